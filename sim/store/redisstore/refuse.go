@@ -7,14 +7,18 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
-// writing are the commands of locks that change something.
-var writing = strings.Fields("SET SETNX DEL EXPIRE PEXPIRE PERSIST INCR HSET HINCRBY HDEL RPUSH LPOP LREM ZADD ZREM")
+// notWriting are the commands that a server still executes while it refuses
+// writes. Any other command counts as a write, so none can slip through halfway
+// into a script.
+var notWriting = strings.Fields(`AUTH CLIENT ECHO EVAL EVALSHA HELLO INFO PING SCRIPT SELECT TIME WAIT
+	PUBLISH SUBSCRIBE UNSUBSCRIBE EXISTS KEYS PTTL SCAN TTL TYPE GET MGET
+	HEXISTS HGET HGETALL HKEYS HLEN HMGET LINDEX LLEN LRANGE ZCARD ZCOUNT ZRANGE ZRANGEBYSCORE ZRANK ZSCORE`)
 
 // refusal is why a command, on its own or in a script, is not carried out; empty
 // where it is.
 func (m *member) refusal(command string) string {
 	switch {
-	case !slices.Contains(writing, command):
+	case slices.Contains(notWriting, command):
 		return ""
 	case m.follows != nil:
 		return "READONLY You can't write against a read only replica."

@@ -28,7 +28,7 @@ func (e *Engine) attempt(ctx context.Context, c Claim) (*Lease, Outcome, error) 
 	case ctx.Err() != nil:
 		return nil, out, e.abandon(ctx, c, ctx.Err())
 	case !e.clk.Now().Before(c.deadline(sent)):
-		return nil, Outcome{}, e.tooLate(ctx, c)
+		return nil, Outcome{late: true}, e.tooLate(ctx, c)
 	}
 	return e.newLease(c, out, sent), out, nil
 }
@@ -60,12 +60,13 @@ func (e *Engine) abandon(ctx context.Context, c Claim, cause error) error {
 	return notAcquired(cause)
 }
 
+var errTooLate = errors.New("the answer came after the lease had ended: no validity time was left")
+
 // tooLate gives back a grant whose answer took longer than the lease itself, as
 // after a pause of the process. A waiter tries again.
 func (e *Engine) tooLate(ctx context.Context, c Claim) error {
 	if _, err := e.protocol.Release(context.WithoutCancel(ctx), c); err != nil {
-		return fmt.Errorf("%w: the answer came after the lease had ended; clean-up failed: %w",
-			lock.ErrNotAcquired, err)
+		return fmt.Errorf("%w: %w; clean-up failed: %w", lock.ErrNotAcquired, errTooLate, err)
 	}
 	return nil
 }

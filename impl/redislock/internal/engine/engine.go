@@ -45,6 +45,9 @@ type Outcome struct {
 	// refused, as Redis' command of that name tells it, where the protocol
 	// learned it along with the refusal.
 	PTTL int64
+
+	// late means that the lock was granted, but only after its lease had ended.
+	late bool
 }
 
 // Engine implements lock.Locker for one protocol.
@@ -121,10 +124,12 @@ func (e *Engine) run(
 }
 
 func (e *Engine) try(ctx context.Context, c Claim) (*Lease, error) {
-	lease, _, err := e.attempt(ctx, c)
+	lease, out, err := e.attempt(ctx, c)
 	switch {
 	case err != nil:
 		return nil, notAcquired(err)
+	case out.late:
+		return nil, notAcquired(errTooLate)
 	case lease == nil:
 		return nil, fmt.Errorf("%w: another owner holds it", lock.ErrNotAcquired)
 	}
