@@ -42,7 +42,7 @@ func (s *scene) detail() cells.Line {
 func (s *scene) who(e *trace.Event) cells.Span {
 	text := e.Actor
 	switch e.Kind {
-	case trace.KindSend, trace.KindPush, trace.KindLost:
+	case trace.KindSend, trace.KindPush, trace.KindLost, trace.KindResend:
 		text += " " + s.sign.to + " " + e.Peer
 	case trace.KindReceive:
 		text += " " + s.sign.from + " " + e.Peer

@@ -57,7 +57,8 @@ func (v *laneView) drawBeside(a cells.Area, e *trace.Event) {
 // besideWhom is the actor in whose lane an event stands. The loss of a message
 // stands at the store: beside the client it would seem to be known there.
 func (v *laneView) besideWhom(e *trace.Event) string {
-	if i, known := v.line.actors[e.Actor]; known && e.Kind == trace.KindLost && v.line.header.Actors[i].Role == trace.RoleClient {
+	inNetwork := e.Kind == trace.KindLost || e.Kind == trace.KindResend
+	if i, known := v.line.actors[e.Actor]; known && inNetwork && v.line.header.Actors[i].Role == trace.RoleClient {
 		return e.Peer
 	}
 	return e.Actor

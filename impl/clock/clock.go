@@ -88,3 +88,13 @@ type Event interface {
 	// or the context's error. See [NoLimit].
 	Wait(ctx context.Context, limit time.Duration) error
 }
+
+// Wall returns the time of day on clk, which jumps when somebody sets the clock.
+// That is clk.Now(), unless clk keeps the two apart with a method Wall() time.Time,
+// as a simulated clock does.
+func Wall(clk Clock) time.Time {
+	if c, ok := clk.(interface{ Wall() time.Time }); ok {
+		return c.Wall()
+	}
+	return clk.Now()
+}

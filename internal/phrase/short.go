@@ -76,6 +76,8 @@ var short = [][3]string{
 	{"its clock jumps by {1}", "clock +{1}|+{1}", "时钟 +{1}|+{1}"},
 	{"the request is lost", "lost", "丢失"},
 	{"the answer is lost", "lost", "丢失"},
+	{"the {1} is stuck behind a lost message", "stuck", "堵住"},
+	{"the {1} is sent again by TCP", "TCP resends|resent", "TCP 重传|重传"},
 	{"starts again with nothing{1}", "empty", "清空重启"},
 	{"starts again{1}", "restart", "重启"},
 	{"saves a snapshot at index {1}", "snapshot", "快照"},

@@ -23,7 +23,7 @@ func (t *transcript) sentence(e *trace.Event) string {
 		return t.received(e)
 	case trace.KindPush:
 		return fmt.Sprintf(w.push, e.Actor, e.Peer, t.said(e.Text))
-	case trace.KindLost:
+	case trace.KindLost, trace.KindResend:
 		return fmt.Sprintf(w.lost, e.Actor, e.Peer, t.said(e.Text))
 	case trace.KindFault:
 		if e.Actor == "" { // it befalls several

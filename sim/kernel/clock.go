@@ -12,6 +12,9 @@ type processClock struct{ p *Process }
 
 func (c processClock) Now() time.Time { return c.p.Now() }
 
+// Wall serves clock.Wall.
+func (c processClock) Wall() time.Time { return c.p.Now().Add(c.p.wall) }
+
 func (c processClock) Sleep(ctx context.Context, d time.Duration) error {
 	t := c.p.k.mustTask("Sleep")
 	if err := ctx.Err(); err != nil || d <= 0 {

@@ -43,9 +43,9 @@ type Kernel struct {
 	chooser   Chooser
 	observers []func()
 
-	stopping bool // Stop was called
-	closing  bool // tasks are being unwound; nothing they do counts any more
-	stalled  bool // a task never came back; its coroutine cannot be unwound
+	stopping bool  // Stop was called
+	closing  bool  // tasks are being unwound; nothing they do counts any more
+	stalled  error // a task never came back; its coroutine cannot be unwound
 	failure  error
 	instant  uint64 // steps at the present one
 	progress atomic.Uint64
@@ -111,6 +111,7 @@ func (k *Kernel) Current() *Process {
 // (a [*LimitError]), a task panics or blocks outside the kernel (a
 // [*StallError]), or ctx ends.
 func (k *Kernel) Run(ctx context.Context) error {
+	k.aborted.Store(ctx.Err() != nil)
 	done := make(chan error, 1)
 	go func() { done <- k.loop() }()
 	return k.supervise(ctx, done)
@@ -154,20 +155,30 @@ func (k *Kernel) dispatch(e *Event) {
 	}
 }
 
-// Close ends the run: every task that has not finished is unwound, with its
-// deferred calls, but nothing that these do has any effect. The kernel cannot
-// be used afterwards.
+// Close ends the run. It unwinds every unfinished task; their deferred calls run
+// but have no effect. It abandons a task that blocks meanwhile after Limits.Stall,
+// see [Kernel.Stalled]. The kernel cannot be used afterwards.
 func (k *Kernel) Close() {
 	k.closing = true
-	if k.stalled {
+	if k.stalled != nil {
 		return
 	}
-	for i := 0; i < len(k.tasks); i++ {
-		k.tasks[i].unwind()
-	}
-	k.tasks = nil
-	k.queue = nil
+	done := make(chan error)
+	go func() {
+		defer close(done)
+		for _, t := range k.tasks {
+			k.progress.Add(1)
+			k.last.Store(t)
+			t.unwind()
+		}
+		k.tasks, k.queue = nil, nil
+	}()
+	_ = k.supervise(context.Background(), done) // Stalled returns the error
 }
+
+// Stalled returns a [*StallError] if Run or Close has abandoned a task, and nil
+// otherwise. Such a task may still hold locks of the libraries that it called.
+func (k *Kernel) Stalled() error { return k.stalled }
 
 // mustTask is the running task. Waiting outside a task is a mistake of the
 // simulator, not of the simulated program.

@@ -309,6 +309,25 @@ func TestTaskThatBlocksOutsideTheKernelIsReported(t *testing.T) {
 	k.Close()
 }
 
+func TestClose_deferredCallBlocks(t *testing.T) {
+	k := New(1, Limits{})
+	release := make(chan struct{})
+	defer close(release)
+	p := k.NewProcess("A")
+	p.Go("main", func() {
+		defer blockOutside(release)
+		_ = p.Clock().NewEvent().Wait(bg, clock.NoLimit)
+	})
+	if err := k.Run(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	k.limits.Stall = 20 * time.Millisecond
+	k.Close()
+	if _, ok := errors.AsType[*StallError](k.Stalled()); !ok {
+		t.Errorf("Stalled() = %v", k.Stalled())
+	}
+}
+
 func blockOutside(c chan struct{}) { <-c }
 
 func TestRunEndsWithItsContext(t *testing.T) {

@@ -13,7 +13,8 @@ type Process struct {
 	k       *Kernel
 	name    string
 	offset  time.Duration
-	drift   float64 // seconds gained per second
+	wall    time.Duration // how far the time of day has been moved
+	drift   float64       // seconds gained per second
 	paused  bool
 	crashed bool
 	exited  bool
@@ -41,6 +42,10 @@ func (p *Process) SetOffset(d time.Duration) { p.offset = d }
 // waiting for is not affected: waits are monotonic.
 func (p *Process) Jump(d time.Duration) { p.offset += d }
 
+// JumpWall moves only the time of day, which clock.Wall reads, by d. Deadlines
+// and durations stay as they are, as on Go's monotonic clock.
+func (p *Process) JumpWall(d time.Duration) { p.wall += d }
+
 // SetDrift makes the clock of this process gain rate seconds per second (a
 // negative rate loses). It counts from the start of the run; the usual bound for
 // a healthy machine is 200 ppm, 0.0002.
@@ -64,7 +69,12 @@ func (p *Process) toKernel(d time.Duration) Time {
 	if p.drift == 0 {
 		return Time(d)
 	}
-	return Time(float64(d) / (1 + p.drift))
+	// A wait that is rounded down to nothing would repeat for ever at one instant.
+	t := Time(float64(d) / (1 + p.drift))
+	if t == 0 && d > 0 {
+		return 1
+	}
+	return t
 }
 
 // After calls f at d from now on the clock of this process, unless it is dead by

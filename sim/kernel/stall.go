@@ -50,12 +50,12 @@ func (k *Kernel) supervise(ctx context.Context, done <-chan error) error {
 // stall reports the task that never came back. Its coroutine stays behind: Go
 // has no way to end a goroutine from outside.
 func (k *Kernel) stall(after time.Duration) error {
-	k.stalled = true
 	name := "the environment"
 	if t := k.last.Load(); t != nil {
 		name = fmt.Sprintf("task %s of %s", t.name, t.proc.name)
 	}
-	return &StallError{Task: name, After: after.Round(100 * time.Millisecond), Place: stuckAt()}
+	k.stalled = &StallError{Task: name, After: after.Round(100 * time.Millisecond), Place: stuckAt()}
+	return k.stalled
 }
 
 // stuckAt is the innermost function of this module, with its line, on the stack of

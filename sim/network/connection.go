@@ -19,24 +19,27 @@ func (l *Link) OnBreak(f func()) { l.onBreak = f }
 // Broken reports whether the connection is gone: nothing travels on it any more.
 func (l *Link) Broken() bool { return l.broken }
 
-// Close ends the connection from the client's side. The server learns it once
-// the news has travelled, behind everything that was sent before.
+// Close ends the connection from the client's side and discards stuck messages.
+// The server learns of it after the messages that are still on their way, and not
+// before a partition between the two has healed.
 func (l *Link) Close() {
 	if l.closed || l.broken {
 		return
 	}
 	l.closed = true
-	l.n.forget(l)
-	if l.n.faults.cut(l.client.Name(), l.server, l.n.k.Now()) {
-		return
-	}
-	at := max(l.n.k.Now()+kernel.Time(l.n.latency), l.arrival[toServer])
-	l.n.k.At(at, func() {
+	sent := l.n.faults.healed(l.client.Name(), l.server, l.n.k.Now())
+	l.n.k.At(max(sent+kernel.Time(l.n.latency), l.streams[toServer].arrival), func() {
 		if !l.broken {
-			l.broken = true
-			call(l.onClose)
+			l.hangUp()
 		}
 	})
+}
+
+// hangUp ends the connection at the server.
+func (l *Link) hangUp() {
+	l.broken = true
+	l.n.links = slices.DeleteFunc(l.n.links, func(o *Link) bool { return o == l })
+	call(l.onClose)
 }
 
 // Break ends the connection at once. What is under way on it is lost, and both
@@ -45,9 +48,7 @@ func (l *Link) Break() {
 	if l.broken {
 		return
 	}
-	l.broken = true
-	l.n.forget(l)
-	call(l.onClose)
+	l.hangUp()
 	l.tell()
 }
 
@@ -61,7 +62,7 @@ func (l *Link) Refuse(r *Request) {
 // tell lets the client know. One that is paused learns it when it goes on.
 func (l *Link) tell() {
 	switch {
-	case l.client.Dead():
+	case l.client.Dead(), l.closed:
 	case l.client.Paused():
 		l.client.After(0, func() { call(l.onBreak) })
 	default:
@@ -75,10 +76,15 @@ func call(f func()) {
 	}
 }
 
-// Disconnect breaks all connections of the client named client.
+// Disconnect breaks all connections of the client named client. A dead client has
+// none, unless it was lost with its host and the servers have not noticed.
 func (n *Network) Disconnect(client string) {
+	links := n.linksOf(func(l *Link) bool { return l.client.Name() == client && !l.closed })
+	if a, ok := n.rec.World().Actor(client); ok && a.Gone() && len(links) == 0 {
+		return
+	}
 	n.rec.Add(trace.Event{Actor: client, Kind: trace.KindFault, Text: "loses its connections"})
-	for _, l := range n.linksOf(func(l *Link) bool { return l.client.Name() == client }) {
+	for _, l := range links {
 		l.Break()
 	}
 }
@@ -91,48 +97,7 @@ func (n *Network) BreakAll(server string) {
 	}
 }
 
-// closeAll ends the connections of a process that is gone, in the order in which
-// they were made.
-func (n *Network) closeAll(client *kernel.Process) {
-	for _, l := range n.linksOf(func(l *Link) bool { return l.client == client }) {
-		l.Close()
-	}
-}
-
 // linksOf selects open connections.
 func (n *Network) linksOf(wanted func(*Link) bool) []*Link {
 	return slices.DeleteFunc(slices.Clone(n.links), func(l *Link) bool { return !wanted(l) })
-}
-
-func (n *Network) forget(l *Link) {
-	n.links = slices.DeleteFunc(n.links, func(o *Link) bool { return o == l })
-}
-
-// CrashProcess crashes proc and records it. The operating system lives on and
-// closes its connections.
-func (n *Network) CrashProcess(proc *kernel.Process) {
-	proc.Crash()
-	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Text: "crashes", State: trace.StateCrashed})
-	n.closeAll(proc)
-}
-
-// LoseHost ends proc together with its host: nobody closes its connections, and
-// the servers hear nothing more.
-func (n *Network) LoseHost(proc *kernel.Process) {
-	proc.Crash()
-	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Text: "is lost with its host", State: trace.StateCrashed})
-}
-
-// EndProcess ends proc in the given state, by its own doing: what the trace says
-// of it is up to the caller.
-func (n *Network) EndProcess(proc *kernel.Process, state trace.ActorState) {
-	switch state {
-	case trace.StateExited:
-		proc.Exit()
-	case trace.StateCrashed:
-		proc.Crash()
-	default:
-		return
-	}
-	n.closeAll(proc)
 }

@@ -47,9 +47,17 @@ func TestWhoLearnsOfTheEndOfAConnection(t *testing.T) {
 		want   []string
 	}{
 		"closed by the client":              {&Faults{}, func(k *kernel.Kernel, _ *Network, l *Link) { k.At(at10, l.Close) }, []string{"server 11ms"}},
-		"closed, but the server is cut off": {cut(), func(k *kernel.Kernel, _ *Network, l *Link) { k.At(at10, l.Close) }, nil},
-		"broken":                            {&Faults{}, func(k *kernel.Kernel, _ *Network, l *Link) { k.At(at10, l.Break) }, []string{"server 10ms", "client 10ms"}},
-		"broken twice":                      {&Faults{}, func(k *kernel.Kernel, _ *Network, l *Link) { k.At(at10, func() { l.Break(); l.Break() }) }, []string{"server 10ms", "client 10ms"}},
+		"closed, but the server is cut off": {cut(), func(k *kernel.Kernel, _ *Network, l *Link) { k.At(at10, l.Close) }, []string{"server 1.001s"}},
+		"stuck for too long": {cut(), func(_ *kernel.Kernel, _ *Network, l *Link) {
+			l.GiveUpAfter(500 * ms)
+			l.SendQuietly(func() { t.Error("delivered on a broken connection") })
+		}, []string{"server 500ms", "client 500ms"}},
+		"healed in time": {cut(), func(_ *kernel.Kernel, _ *Network, l *Link) {
+			l.GiveUpAfter(2000 * ms)
+			l.SendQuietly(func() {})
+		}, nil},
+		"broken":       {&Faults{}, func(k *kernel.Kernel, _ *Network, l *Link) { k.At(at10, l.Break) }, []string{"server 10ms", "client 10ms"}},
+		"broken twice": {&Faults{}, func(k *kernel.Kernel, _ *Network, l *Link) { k.At(at10, func() { l.Break(); l.Break() }) }, []string{"server 10ms", "client 10ms"}},
 		"the process dies, its system lives on": {&Faults{}, func(k *kernel.Kernel, n *Network, l *Link) {
 			k.At(at10, func() { n.CrashProcess(l.Client()) })
 		}, []string{"server 11ms"}},

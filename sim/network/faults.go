@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Point is where in an exchange a fault strikes.
@@ -43,7 +42,8 @@ type Crash struct{}
 // Pause stops the client for a time.
 type Pause struct{ For time.Duration }
 
-// Drop loses the message.
+// Drop loses the message for good. Later messages in its direction are stuck until
+// the connection is given up.
 type Drop struct{}
 
 // Delay makes the message take longer.
@@ -133,13 +133,4 @@ func (n *Network) strike(m matched, p Point, proc *kernel.Process) bool {
 		}
 	}
 	return len(rules) > 0
-}
-
-// PauseProcess pauses proc, its watchdogs and timers included, and records when
-// it stops and when it goes on.
-func (n *Network) PauseProcess(proc *kernel.Process, d time.Duration) {
-	proc.Pause(d, func() {
-		n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindResume, Text: "resumes", State: trace.StateRunning})
-	})
-	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Text: "is paused for " + trace.Instant(int64(d)), State: trace.StatePaused})
 }

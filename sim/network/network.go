@@ -2,7 +2,7 @@
 // is where faults of messages and faults at the places of messages strike.
 //
 // A request and its answer are one exchange. Each connection keeps the order of
-// its messages, as TCP does: what is held back holds back what comes after it.
+// its messages, as TCP does: a late or lost message holds back all later ones.
 // What belongs here: latency, loss, delay, partitions, and the places "before"
 // and "after" a command. What does not: what the messages mean.
 package network
@@ -23,12 +23,21 @@ type Network struct {
 	latency time.Duration
 	faults  *Faults
 	places  map[string][]string // by actor: the commands it has sent, in order of first use
-	links   []*Link             // the open ones, in the order in which they were made
+	links   []*Link             // those that the server has open, oldest first
+	// unread records the loss of each message that waits for a paused process, if
+	// the process dies before it reads the message.
+	unread map[*kernel.Process][]func()
+	// beforePause is the state that a paused process returns to.
+	beforePause map[*kernel.Process]trace.ActorState
 }
 
 // New makes a network in which a message takes latency one way.
 func New(k *kernel.Kernel, rec *record.Recorder, latency time.Duration, faults *Faults) *Network {
-	return &Network{k: k, rec: rec, latency: latency, faults: faults, places: map[string][]string{}}
+	return &Network{
+		k: k, rec: rec, latency: latency, faults: faults,
+		places: map[string][]string{}, unread: map[*kernel.Process][]func(){},
+		beforePause: map[*kernel.Process]trace.ActorState{},
+	}
 }
 
 // Kernel is the run that the network belongs to.
@@ -40,10 +49,11 @@ func (n *Network) Latency() time.Duration { return n.latency }
 // Link is one connection between a client and a server. Messages in one
 // direction arrive in the order in which they were sent.
 type Link struct {
-	n       *Network
-	client  *kernel.Process
-	server  string
-	arrival [2]kernel.Time // of the latest message, by direction
+	n        *Network
+	client   *kernel.Process
+	server   string
+	streams  [2]stream     // by direction
+	patience time.Duration // see GiveUpAfter; 0 means no limit
 
 	onClose, onBreak func()
 	closed           bool // by the client; the server may not know yet
@@ -109,7 +119,7 @@ func (l *Link) Answer(r *Request, text string, receive func()) {
 	}
 	r.answered = true
 	rules := l.n.faults.recall(r.ID)
-	l.transmit(message{r.ID, toClient, "answer"}, rules.of(OnReply), func() {
+	l.transmit(message{id: r.ID, direction: toClient, what: "answer"}, rules.of(OnReply), func() {
 		l.n.rec.Add(trace.Event{
 			Actor: l.client.Name(), Kind: trace.KindReceive, Text: r.Text, Reply: text, Peer: l.server, Msg: r.ID, Wake: r.Wakes,
 		})
@@ -126,106 +136,20 @@ func (l *Link) Push(command, text string, receive func()) {
 	rules := n.faults.match(l.client.Name(), command)
 	id := n.rec.NewMessage()
 	n.rec.Add(trace.Event{Actor: l.server, Kind: trace.KindPush, Text: text, Peer: l.client.Name(), Msg: id})
-	l.transmit(message{id, toClient, "message"}, append(rules.of(OnRequest), rules.of(OnReply)...), func() {
+	l.transmit(message{id: id, direction: toClient, what: "message"}, append(rules.of(OnRequest), rules.of(OnReply)...), func() {
 		n.rec.Add(trace.Event{Actor: l.client.Name(), Kind: trace.KindReceive, Text: text, Peer: l.server, Msg: id, Wake: true})
 		receive()
 		n.strike(rules, AfterReceive, l.client)
 	})
 }
 
-// message is what is under way on a link.
-type message struct {
-	id        int // of its exchange
-	direction int
-	what      string // it is, for the record: a request, an answer, or neither
-}
+// SendQuietly sends a message of the client library's own, such as a ping. It
+// keeps its place in the connection's order and obeys partitions, but it is not
+// recorded and faults cannot name it.
+func (l *Link) SendQuietly(deliver func()) { l.transmit(message{direction: toServer}, nil, deliver) }
 
-func request(id int) message { return message{id, toServer, "request"} }
-
-// transmit schedules the arrival of a message, subject to faults.
-func (l *Link) transmit(m message, rules matched, arrive func()) {
-	n := l.n
-	at := n.k.Now() + kernel.Time(n.latency)
-	lost, breaks, twice := l.cut(m.direction), false, false
-	for _, r := range rules {
-		switch f := r.Do.(type) {
-		case Drop:
-			lost = true
-		case Delay:
-			at += kernel.Time(f.By)
-		case Hold:
-			at = max(at, kernel.Time(f.Until))
-		case Break:
-			breaks = true
-		case Duplicate:
-			twice = true
-		}
-	}
-	if lost || breaks {
-		n.k.At(at, func() {
-			l.lose(m)
-			if breaks {
-				l.Break()
-			}
-		})
-		return
-	}
-	at = max(at, l.arrival[m.direction])
-	l.arrival[m.direction] = at
-	if m.direction == toClient {
-		n.k.At(at, func() { l.reach(m, arrive) })
-		return
-	}
-	for range 1 + present(twice) {
-		n.k.At(at, func() { l.arrive(m, arrive) })
-	}
-}
-
-func present(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
-}
-
-// cut reports whether a message in this direction is lost.
-func (l *Link) cut(direction int) bool {
-	from, to := l.client.Name(), l.server
-	if direction == toClient {
-		from, to = to, from
-	}
-	return l.broken || l.n.Cut(from, to)
-}
-
-// arrive hands a request to the server, unless the connection broke meanwhile.
-func (l *Link) arrive(m message, arrive func()) {
-	if l.broken {
-		l.lose(m)
-		return
-	}
-	arrive()
-}
-
-// reach hands an answer or a message to the client. A dead one never gets it; for a paused
-// one it waits in the socket until the pause is over.
-func (l *Link) reach(m message, arrive func()) {
-	switch {
-	case l.client.Dead() || l.broken:
-		l.lose(m)
-	case l.client.Paused():
-		l.client.After(0, arrive)
-	default:
-		arrive()
-	}
-}
-
-func (l *Link) lose(m message) {
-	from, to := l.client.Name(), l.server
-	if m.direction == toClient {
-		from, to = to, from
-	}
-	l.n.rec.Add(trace.Event{Actor: from, Kind: trace.KindLost, Text: "the " + m.what + " is lost", Peer: to, Msg: m.id})
-}
+// AnswerQuietly is [Link.SendQuietly] from the server to the client.
+func (l *Link) AnswerQuietly(receive func()) { l.transmit(message{direction: toClient}, nil, receive) }
 
 // visit notes a place that the run has reached.
 func (n *Network) visit(actor, command string) {

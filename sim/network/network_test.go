@@ -62,8 +62,8 @@ func TestPointsOfAnExchange(t *testing.T) {
 		want   []string
 	}{
 		"none":          {&Faults{}, []string{"send SET 0ms", "exec SET 1ms", "recv SET 2ms", "send GET 10ms", "exec GET 11ms", "recv GET 12ms"}},
-		"lost request":  {rule(OnRequest, Drop{}), []string{"send SET 0ms", "lost the request is lost 1ms", "send GET 10ms", "exec GET 11ms", "recv GET 12ms"}},
-		"lost answer":   {rule(OnReply, Drop{}), []string{"send SET 0ms", "exec SET 1ms", "lost the answer is lost 2ms", "send GET 10ms", "exec GET 11ms", "recv GET 12ms"}},
+		"lost request":  {rule(OnRequest, Drop{}), []string{"send SET 0ms", "lost the request is lost 1ms", "send GET 10ms", "lost the request is stuck behind a lost message 11ms"}},
+		"lost answer":   {rule(OnReply, Drop{}), []string{"send SET 0ms", "exec SET 1ms", "lost the answer is lost 2ms", "send GET 10ms", "exec GET 11ms", "lost the answer is stuck behind a lost message 12ms"}},
 		"delay":         {rule(OnReply, Delay{5 * ms}), []string{"send SET 0ms", "exec SET 1ms", "recv SET 7ms", "send GET 10ms", "exec GET 11ms", "recv GET 12ms"}},
 		"keeps order":   {rule(OnRequest, Hold{20 * ms}), []string{"send SET 0ms", "send GET 10ms", "exec SET 20ms", "exec GET 20ms", "recv SET 21ms", "recv GET 21ms"}},
 		"crash before":  {rule(BeforeSend, Crash{}), []string{"fault crashes 0ms"}},
@@ -72,7 +72,17 @@ func TestPointsOfAnExchange(t *testing.T) {
 		"pause after":   {rule(AfterReceive, Pause{20 * ms}), []string{"send SET 0ms", "exec SET 1ms", "recv SET 2ms", "fault is paused for 20ms 2ms", "resume resumes 22ms", "send GET 22ms", "exec GET 23ms", "recv GET 24ms"}},
 		"other command": {&Faults{Rules: []*Rule{{Actor: "A", Command: "GET", Nth: 2, Point: OnReply, Do: Drop{}}}}, []string{"send SET 0ms", "exec SET 1ms", "recv SET 2ms", "send GET 10ms", "exec GET 11ms", "recv GET 12ms"}},
 		"partition": {&Faults{Partitions: []Partition{{A: []string{"S"}, B: []string{"A"}, From: 5 * ms, Until: 50 * ms}}}, []string{
-			"send SET 0ms", "exec SET 1ms", "recv SET 2ms", "send GET 10ms", "lost the request is lost 11ms"}},
+			"send SET 0ms", "exec SET 1ms", "recv SET 2ms", "send GET 10ms", "lost the request is lost 11ms",
+			"resend the request is sent again by TCP 210ms", "exec GET 211ms", "recv GET 212ms"}},
+		"traffic after a partition": {&Faults{Partitions: []Partition{{A: []string{"S"}, B: []string{"A"}, Until: 5 * ms}}}, []string{
+			"send SET 0ms", "lost the request is lost 1ms", "send GET 10ms", "resend the request is sent again by TCP 10ms",
+			"exec SET 11ms", "exec GET 11ms", "recv SET 12ms", "recv GET 12ms"}},
+		"overlapping partitions": {&Faults{Partitions: []Partition{
+			{A: []string{"S"}, B: []string{"A"}, From: 15 * ms, Until: 300 * ms, OneWay: true},
+			{A: []string{"S"}, B: []string{"A"}, Until: 20 * ms, OneWay: true},
+		}}, []string{
+			"send SET 0ms", "exec SET 1ms", "lost the answer is lost 2ms", "send GET 10ms", "exec GET 11ms", "lost the answer is lost 12ms",
+			"resend the answer is sent again by TCP 601ms", "resend the answer is sent again by TCP 601ms", "recv SET 602ms", "recv GET 602ms"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if got := exchange(t, tc.faults, "SET", "GET"); !slices.Equal(got, tc.want) {

@@ -15,21 +15,28 @@ type Partition struct {
 	OneWay bool
 }
 
-// cut reports whether a message from one actor to another sent at now is lost.
-func (f *Faults) cut(from, to string, now kernel.Time) bool {
-	for _, p := range f.Partitions {
-		if now < kernel.Time(p.From) || now >= kernel.Time(p.Until) {
-			continue
-		}
-		if slices.Contains(p.A, from) && slices.Contains(p.B, to) {
-			return true
-		}
-		if !p.OneWay && slices.Contains(p.B, from) && slices.Contains(p.A, to) {
-			return true
+// cuts reports whether the partition stops a message that is sent at a time.
+func (p *Partition) cuts(from, to string, at kernel.Time) bool {
+	if at < kernel.Time(p.From) || at >= kernel.Time(p.Until) {
+		return false
+	}
+	return slices.Contains(p.A, from) && slices.Contains(p.B, to) ||
+		!p.OneWay && slices.Contains(p.B, from) && slices.Contains(p.A, to)
+}
+
+// healed returns the first instant, at or after at, when messages pass from one
+// actor to another.
+func (f *Faults) healed(from, to string, at kernel.Time) kernel.Time {
+	for i := range f.Partitions {
+		if p := &f.Partitions[i]; p.cuts(from, to, at) {
+			return f.healed(from, to, kernel.Time(p.Until))
 		}
 	}
-	return false
+	return at
 }
+
+// cut reports whether a message from one actor to another sent at now is lost.
+func (f *Faults) cut(from, to string, now kernel.Time) bool { return f.healed(from, to, now) > now }
 
 // Cut reports whether a message from one actor to another would be lost now.
 // Messages of links obey it by themselves; it is for servers that talk to one

@@ -29,7 +29,9 @@ func (r *Recorder) locate(e *trace.Event) trace.Source {
 	switch e.Kind {
 	case trace.KindSend:
 		r.sources[e.Msg] = src
-	case trace.KindReceive, trace.KindLost:
+	case trace.KindLost, trace.KindResend:
+		src = r.sources[e.Msg]
+	case trace.KindReceive:
 		src = r.sources[e.Msg]
 		delete(r.sources, e.Msg)
 	default:

@@ -197,7 +197,7 @@ func (x *execution) stopAtRest() {
 
 func (x *execution) close() {
 	x.k.Close()
-	if x.backend != nil {
+	if x.backend != nil && x.k.Stalled() == nil { // closing could wait for the stalled task
 		x.backend.close()
 	}
 }

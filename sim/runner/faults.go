@@ -75,6 +75,10 @@ func (x *execution) scheduleClient(f *script.Fault, name string) string {
 		// A client only sees its wall clock jump: Go measures durations and
 		// deadlines on the monotonic clock, which does not.
 		x.at(f, func() {
+			if proc.Dead() {
+				return
+			}
+			proc.JumpWall(x.by(f))
 			x.rec.Add(trace.Event{Actor: name, Kind: trace.KindFault, Text: "its clock jumps by " + trace.Instant(int64(x.by(f)))})
 		})
 	}
@@ -160,9 +164,22 @@ func (x *execution) scheduleNode(f *script.Fault, n node) string {
 	case f.At == nil: // from the beginning
 		do()
 	default:
-		x.at(f, do)
+		x.at(f, func() {
+			if !x.down(n) || slices.Contains(whileDown, f.Kind.Text) {
+				do()
+			}
+		})
 	}
 	return ""
+}
+
+// whileDown are the faults that also affect a node whose process is dead.
+var whileDown = []string{"restart", "vanish", "jump", "set-back"}
+
+// down reports whether the process of a node is dead.
+func (x *execution) down(n node) bool {
+	a, ok := x.rec.World().Actor(n.Name())
+	return ok && a.Gone()
 }
 
 // suffers lists the faults that a node can suffer. All can be cut off.

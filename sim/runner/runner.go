@@ -67,20 +67,29 @@ func Run(ctx context.Context, sc *script.Scenario, variant string, opts Options)
 	if err != nil {
 		return nil, p.failed(err)
 	}
-	defer x.close()
+	r, err := x.result(ctx)
+	x.close()
+	if stalled := x.k.Stalled(); stalled != nil {
+		return nil, p.failed(stalled)
+	}
+	return r, err
+}
+
+// result runs the variant and judges it.
+func (x *execution) result(ctx context.Context) (*Result, error) {
 	t, err := x.run(ctx)
 	if len(x.mistakes) > 0 { // which can be why the run has failed
 		return nil, x.mistakes
 	}
 	if err != nil {
-		return nil, p.failed(err)
+		return nil, x.failed(err)
 	}
 	if errs := slices.Concat(x.unreached(), x.unmarked(t), x.late(t)); len(errs) > 0 {
 		return nil, errs
 	}
 	return &Result{
-		Scenario: sc, Variant: variant, Trace: t,
-		Expects: x.judge(t), Measures: x.measure(t), Changed: p.changed,
+		Scenario: x.sc, Variant: x.variant.Name.Text, Trace: t,
+		Expects: x.judge(t), Measures: x.measure(t), Changed: x.changed,
 	}, nil
 }
 

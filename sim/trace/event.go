@@ -32,6 +32,9 @@ const (
 	KindPush Kind = "push"
 	// KindLost: a message that belongs to Actor does not arrive at Peer.
 	KindLost Kind = "lost"
+	// KindResend: a partition has healed, and TCP sends a lost message from Actor
+	// to Peer again.
+	KindResend Kind = "resend"
 	// KindExpire: a store removes a key because its time ran out.
 	KindExpire Kind = "expire"
 	// KindFault: something is done to Actor: a crash, a pause, a clock jump.

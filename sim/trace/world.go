@@ -240,9 +240,11 @@ func (w *World) move(e *Event) {
 		return
 	}
 	switch e.Kind {
-	case KindSend, KindPush:
+	case KindSend, KindPush, KindResend:
+		sender, known := w.Actor(e.Actor)
+		back := e.Kind == KindPush || e.Kind == KindResend && known && sender.Role != RoleClient
 		w.InFlight = append(w.InFlight, Message{
-			ID: e.Msg, From: e.Actor, To: e.Peer, Text: e.Text, SentAt: e.At, Answer: e.Kind == KindPush,
+			ID: e.Msg, From: e.Actor, To: e.Peer, Text: e.Text, SentAt: e.At, Answer: back,
 		})
 	case KindExec:
 		for i := range w.InFlight {

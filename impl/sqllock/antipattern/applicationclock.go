@@ -37,7 +37,7 @@ type applicationClock struct {
 // in place of the database's.
 func (p applicationClock) now() table.Protocol {
 	wrong := p.right
-	wrong.Dialect = wrong.Dialect.WithNow(strconv.FormatInt(p.clk.Now().UnixMilli(), 10))
+	wrong.Dialect = wrong.Dialect.WithNow(strconv.FormatInt(clock.Wall(p.clk).UnixMilli(), 10))
 	wrong.Statements = table.NewStatements(wrong.Dialect, wrong.Table, false)
 	return wrong
 }

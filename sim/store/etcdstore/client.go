@@ -20,6 +20,10 @@ var errBroken = errors.New("the connection to etcd is broken")
 // errOver is for what unwinding tasks still try to send.
 var errOver = errors.New("the run is over")
 
+// patience is how long a client keeps a stuck connection. It stands for gRPC's
+// keep-alive pings, whose shortest interval is 10 s (keepalive.ClientParameters).
+const patience = 10 * time.Second
+
 // Client is one process's client of a node. It makes its connection again when
 // that has broken.
 type Client struct {
@@ -53,6 +57,7 @@ func (c *call) end(err error) {
 func (c *Client) connection() *network.Link {
 	if c.link == nil || c.link.Broken() {
 		link := c.node.net.Dial(c.proc, c.node.Name())
+		link.GiveUpAfter(patience)
 		link.OnBreak(func() { c.broken(link) })
 		link.OnClose(func() { c.node.hangUp(link) })
 		c.link = link

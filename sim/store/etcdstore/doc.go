@@ -13,5 +13,6 @@
 // begins in the past is served at the next round tenth of a second. A broken
 // connection ends a watch with etcdlock.ErrWatchLost, where etcd's client would
 // resume it. That a client closes a watch travels with whatever else it sends, and
-// leaves no arrow in the record.
+// leaves no arrow in the record. A client gives up a connection that has been stuck
+// for 10 s; a real one does so only if DialKeepAliveTime is set.
 package etcdstore

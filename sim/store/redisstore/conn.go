@@ -158,6 +158,9 @@ func (c *conn) Read(p []byte) (int, error) {
 
 // Close ends the connection and its subscriptions at once.
 func (c *conn) Close() error {
+	if c.link.Stuck() {
+		c.link.Close() // or TCP would send an abandoned request again
+	}
 	c.end()
 	return nil
 }

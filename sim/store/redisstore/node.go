@@ -122,10 +122,14 @@ func (n *Node) SetOffset(d time.Duration) {
 // start; a negative rate loses.
 func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 
-// Jump moves the clock of the node. Keys whose time is over by the new clock
-// end at once.
+// Jump moves the clock of the node. Redis stores expiries as points in time, so
+// keys end sooner after a jump ahead and later after a jump back.
 func (n *Node) Jump(d time.Duration) {
+	before := n.data() // miniredis stores the time that is left instead
 	n.proc.Jump(d)
+	n.mini.SetTime(n.proc.Now())
+	n.mini.ClockTTL(true) // counts from the new time on
+	n.load(before)
 	n.rec.Add(trace.Event{
 		Actor: n.Name(), Kind: trace.KindFault, Text: fmt.Sprintf("its clock jumps by %s", trace.Instant(int64(d))),
 	})

@@ -181,14 +181,22 @@ func (c *Client) note(e *trace.Event, from string, w Writer, err error) {
 	}
 }
 
-// call sends a request and waits for the answer. execute can put the answer in
-// words, where it is not the number.
+// errBroken leaves open whether the resource has executed the request.
+var errBroken = errors.New("the connection to the resource is broken")
+
+// call sends a request and waits for the answer, on a new connection if the last
+// one has broken. execute may set the event's reply; the default is the number.
 func (c *Client) call(
 	ctx context.Context, command, text string, execute func(*trace.Event) (int64, error),
 ) (value int64, err error) {
-	answered := c.clock.NewEvent()
+	if c.link.Broken() {
+		c.link = c.r.net.Dial(c.link.Client(), c.r.name)
+	}
+	link, answered := c.link, c.clock.NewEvent()
+	link.OnBreak(answered.Set)
+	err = errBroken // unless the answer arrives
 	req := &network.Request{Command: command, Text: text}
-	c.link.Send(req, func() {
+	link.Send(req, func() {
 		e := trace.Event{Actor: c.r.name, Kind: trace.KindExec, Text: text, Peer: c.link.Client().Name(), Msg: req.ID}
 		var result int64
 		var failure error
@@ -197,7 +205,7 @@ func (c *Client) call(
 			e.Reply = answer(result, failure)
 		}
 		c.r.rec.Add(e)
-		c.link.Answer(req, e.Reply, func() {
+		link.Answer(req, e.Reply, func() {
 			value, err = result, failure
 			answered.Set()
 		})

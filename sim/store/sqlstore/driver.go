@@ -138,7 +138,8 @@ func (c *conn) BeginTx(ctx context.Context, _ driver.TxOptions) (driver.Tx, erro
 // do sends a statement and waits for the answer. A client that does not wait
 // for it any longer gives up the connection, as the real drivers do: the answer
 // may still come.
-func (c *conn) do(ctx context.Context, s Statement) (Answer, error) {
+func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
+	defer failWhenOver(&err)
 	switch {
 	case c.node.net.Kernel().Closing():
 		return Answer{}, errOver
@@ -157,7 +158,7 @@ func (c *conn) do(ctx context.Context, s Statement) (Answer, error) {
 	c.link.Send(r, func() {
 		c.node.execute(c, r, s, writer(ctx), func(a Answer) { answer = &a; done.Set() })
 	})
-	if err := c.wait(ctx, done); err != nil {
+	if err := done.Wait(ctx, clock.NoLimit); err != nil {
 		c.broken = true
 		return Answer{}, err
 	}
@@ -167,20 +168,17 @@ func (c *conn) do(ctx context.Context, s Statement) (Answer, error) {
 	return *answer, answer.Err
 }
 
-// wait waits for the answer. When the run is over, the kernel unwinds a waiting
-// task with a panic; database/sql keeps locks through that, and a deferred
-// rollback would wait for them. So here it becomes an error.
-func (c *conn) wait(ctx context.Context, done clock.Event) (err error) {
-	defer func() {
-		switch r := recover(); {
-		case r == nil:
-		case kernel.Unwinding(r):
-			err = errOver
-		default:
-			panic(r)
-		}
-	}()
-	return done.Wait(ctx, clock.NoLimit)
+// failWhenOver turns the panic that unwinds a task at the end of a run into an
+// error. Every method of the driver that can wait defers it: database/sql keeps
+// locks through a panic, and a deferred rollback would wait for them for ever.
+func failWhenOver(err *error) {
+	switch r := recover(); {
+	case r == nil:
+	case kernel.Unwinding(r):
+		*err = errOver
+	default:
+		panic(r)
+	}
 }
 
 // isSetting reports whether a statement only says how the connection is to

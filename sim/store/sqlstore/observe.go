@@ -106,7 +106,9 @@ func (n *Node) schedule() {
 		}
 	}
 	if next != 0 {
-		n.expiry = n.net.Kernel().At(n.proc.Virtual(time.UnixMilli(next+1)), n.expire)
+		// A drifting clock may be a rounding error short of the end by then.
+		k := n.net.Kernel()
+		n.expiry = k.At(max(n.proc.Virtual(time.UnixMilli(next+1)), k.Now()+1), n.expire)
 	}
 }
 

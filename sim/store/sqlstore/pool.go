@@ -71,7 +71,8 @@ func (c *pooledConn) Close() error {
 	return c.conn.Close()
 }
 
-func (c pooled) take(ctx context.Context) error {
+func (c pooled) take(ctx context.Context) (err error) {
+	defer failWhenOver(&err)
 	p, me := c.pool, inLine{c.proc.Name(), c.proc.Clock().NewEvent()}
 	if len(p.users) < p.size {
 		p.users = append(p.users, me.client)
@@ -81,7 +82,7 @@ func (c pooled) take(ctx context.Context) error {
 	c.tell(fmt.Sprintf("waits for a connection of the pool, number %d in line", len(p.queue)), trace.SessionChange{
 		State: "waiting", Waits: "a connection", For: slices.Clone(p.users),
 	})
-	err := me.turn.Wait(ctx, clock.NoLimit)
+	err = me.turn.Wait(ctx, clock.NoLimit)
 	if err != nil {
 		p.queue = slices.DeleteFunc(p.queue, func(l inLine) bool { return l.turn == me.turn })
 		c.tell("gives up waiting for a connection", trace.SessionChange{Gone: true})

@@ -26,7 +26,7 @@ type Client struct {
 
 	server    int         // the one that it is or was connected to
 	at        *attachment // nil while disconnected
-	heard     kernel.Time // when the server was last heard of
+	heard     time.Time   // when the server was last heard of
 	connected clock.Event // set while connected; another one after every loss
 	failed    bool        // no server could be reached in the last round
 	closed    bool
@@ -78,7 +78,7 @@ func (c *Client) attach() error {
 	}
 	c.session, c.password = zkconn.Session{ID: r.Session, Timeout: r.Timeout}, r.Password
 	c.store.owners[r.Session] = c.proc.Name()
-	c.at, c.heard, c.failed = a, c.store.net.Kernel().Now(), false
+	c.at, c.heard, c.failed = a, c.clk.Now(), false
 	a.link.OnClose(func() { c.store.machine.Disconnect(r.Session, a) })
 	a.link.OnBreak(func() { c.lose(a) })
 	c.connected.Set()
@@ -138,8 +138,8 @@ func (c *Client) Close(ctx context.Context) error {
 	a, id := c.at, c.session.ID
 	c.closed = true
 	c.sessionEnded()
-	c.store.net.Kernel().After(c.store.net.Latency(), func() {
-		if !a.link.Broken() && a.node.serving() {
+	a.link.SendQuietly(func() {
+		if a.node.serving() {
 			a.close(id)
 		}
 	})
@@ -157,7 +157,7 @@ func (c *Client) do(ctx context.Context, command, text string, req state.Request
 	a, r := c.at, &network.Request{Command: command, Text: text}
 	a.link.Send(r, func() {
 		a.execute(r, req, func(resp state.Response) {
-			c.heard, c.zxid = c.store.net.Kernel().Now(), max(c.zxid, resp.Zxid)
+			c.heard, c.zxid = c.clk.Now(), max(c.zxid, resp.Zxid)
 			p.resp = resp
 			p.done.Set()
 		})

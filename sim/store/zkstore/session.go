@@ -1,11 +1,11 @@
 package zkstore
 
 import (
+	"cmp"
 	"context"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
-	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -13,47 +13,44 @@ import (
 const retryPause = time.Second
 
 // keepAlive pings the server every third of the session timeout, and gives up a
-// connection on which nothing has come back for two thirds, as the client library
-// does.
+// connection that has been silent for two thirds, as the client library does.
 func (c *Client) keepAlive() {
+	third := func() time.Duration { return cmp.Or(c.session.Timeout, c.timeout) / 3 }
+	nextPing := c.clk.Now().Add(third())
 	for !c.closed {
-		every := c.session.Timeout / 3
-		if every == 0 {
-			every = c.timeout / 3
+		now := c.clk.Now()
+		patience := c.heard.Add(2 * third()).Sub(now)
+		if c.at != nil && patience <= 0 {
+			c.at.link.Break()
 		}
-		if c.clk.Sleep(context.Background(), every) != nil {
+		if !now.Before(nextPing) {
+			nextPing = now.Add(third())
+			c.ping()
+		}
+		wait := nextPing.Sub(now)
+		if patience > 0 {
+			wait = min(wait, patience)
+		}
+		if c.clk.Sleep(context.Background(), wait) != nil {
 			return
 		}
-		if c.at == nil {
-			continue
-		}
-		if c.store.net.Kernel().Now()-c.heard >= kernel.Time(2*every) {
-			c.at.link.Break()
-			continue
-		}
-		c.ping(c.at)
 	}
 }
 
-// ping travels there and back without a trace.
-func (c *Client) ping(a *attachment) {
-	k, latency := c.store.net.Kernel(), c.store.net.Latency()
-	if c.store.net.Cut(c.proc.Name(), a.node.Name()) {
+// ping travels there and back on the connection, if there is one. A late or lost
+// message holds it back like any other.
+func (c *Client) ping() {
+	a := c.at
+	if a == nil {
 		return
 	}
-	k.After(latency, func() {
-		switch {
-		case a.link.Broken():
-			return
-		case !a.node.serving():
+	a.link.SendQuietly(func() {
+		if !a.node.serving() {
 			a.link.Break()
 			return
 		}
 		c.store.machine.Do(c.session.ID, a, state.Request{Op: state.OpPing}, func(state.Response) {})
-		if c.store.net.Cut(a.node.Name(), c.proc.Name()) {
-			return
-		}
-		c.proc.After(latency, func() { c.heard = k.Now() })
+		a.link.AnswerQuietly(func() { c.heard = c.clk.Now() })
 	})
 }
 

@@ -82,11 +82,10 @@ func (n *Node) Name() string { return n.proc.Name() }
 
 // SetOffset sets by how much the clock of the server is ahead. ZooKeeper measures
 // sessions and does not read the time of day, so nothing comes of it.
-func (n *Node) SetOffset(d time.Duration) { n.proc.SetOffset(d) }
+func (n *Node) SetOffset(time.Duration) {}
 
 // Jump moves the clock of the server, which changes nothing that is measured.
 func (n *Node) Jump(d time.Duration) {
-	n.proc.Jump(d)
 	n.store.rec.Add(trace.Event{
 		Actor: n.Name(), Kind: trace.KindFault, Text: "its clock jumps by " + trace.Instant(int64(d)),
 	})

@@ -1,0 +1,76 @@
+package network
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// CrashProcess crashes proc and records it. The operating system lives on and
+// closes its connections. It does nothing to a dead process.
+func (n *Network) CrashProcess(proc *kernel.Process) {
+	if n.kill(proc, "crashes") {
+		n.closeAll(proc)
+	}
+}
+
+// LoseHost ends proc together with its host: nobody closes its connections, and
+// the servers hear nothing more. It does nothing to a dead process.
+func (n *Network) LoseHost(proc *kernel.Process) { n.kill(proc, "is lost with its host") }
+
+// kill ends proc and reports whether it was alive.
+func (n *Network) kill(proc *kernel.Process, how string) bool {
+	if proc.Dead() {
+		return false
+	}
+	proc.Crash()
+	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Text: how, State: trace.StateCrashed})
+	n.loseUnread(proc)
+	return true
+}
+
+func (n *Network) loseUnread(proc *kernel.Process) {
+	for _, lose := range n.unread[proc] {
+		lose()
+	}
+	delete(n.unread, proc)
+}
+
+// PauseProcess pauses proc, its watchdogs and timers included, and records when
+// it stops and when it goes on. It does nothing to a dead process.
+func (n *Network) PauseProcess(proc *kernel.Process, d time.Duration) {
+	if proc.Dead() {
+		return
+	}
+	if a, ok := n.rec.World().Actor(proc.Name()); ok && !proc.Paused() {
+		n.beforePause[proc] = a.State
+	}
+	proc.Pause(d, func() {
+		n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindResume, Text: "resumes", State: n.beforePause[proc]})
+	})
+	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Text: "is paused for " + trace.Instant(int64(d)), State: trace.StatePaused})
+}
+
+// EndProcess ends proc in the given state, by its own doing: what the trace says
+// of it is up to the caller.
+func (n *Network) EndProcess(proc *kernel.Process, state trace.ActorState) {
+	switch state {
+	case trace.StateExited:
+		proc.Exit()
+	case trace.StateCrashed:
+		proc.Crash()
+	default:
+		return
+	}
+	n.loseUnread(proc)
+	n.closeAll(proc)
+}
+
+// closeAll ends the connections of a process that is gone, in the order in which
+// they were made.
+func (n *Network) closeAll(client *kernel.Process) {
+	for _, l := range n.linksOf(func(l *Link) bool { return l.client == client }) {
+		l.Close()
+	}
+}
