@@ -10,15 +10,17 @@ import (
 // errDown is what a client gets that connects to a dead server.
 var errDown = errors.New("the database cannot be reached: connection refused")
 
-// Killable is a node whose process can die and start again. Its sessions must not
-// wait for each other: they end one by one, and a statement that waits would still
-// be carried out when the one before it has ended.
+// Killable is a node whose process can die and start again. Its engine must be
+// one of this package.
 type Killable struct{ *Node }
 
 // Kill ends the server's process. Connections break, and what was not committed is
 // undone.
 func (n Killable) Kill() {
 	n.down = true
+	if db, ok := n.engine.(*Snapshots); ok {
+		db.abandonWaits() // or they would be executed as the sessions end one by one
+	}
 	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "is killed", State: trace.StateCrashed})
 	n.net.BreakAll(n.Name())
 }

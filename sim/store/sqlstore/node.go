@@ -121,6 +121,7 @@ func (n *Node) hangUp(c *conn) {
 		return
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: "rolled back: the connection is gone"}
+	e.Sessions = []trace.SessionChange{{Store: n.Name(), Name: c.name, Actor: c.told.Actor, Gone: true}}
 	n.settle(&e)
 	n.rec.Add(e)
 }

@@ -1,10 +1,12 @@
 package sqlstore
 
 import (
+	"cmp"
 	"database/sql/driver"
-	"errors"
 	"fmt"
 	"regexp"
+	"slices"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -27,16 +29,17 @@ const (
 // is committed, with its own changes in it, and a commit makes the changes again
 // where everybody sees them.
 //
-// It has no row locks: two transactions that write the same row do not wait for
-// each other, and a unique index refuses the second row only at the commit. Use it
-// for transactions that insert rows and read them. A test compares it with the
-// real PostgreSQL.
+// A statement waits if it changes a row, or inserts a unique key, that another
+// open transaction has written. Only changes take locks: there is no FOR UPDATE,
+// and a statement that changes nothing never waits. A deadlock is found at once.
+// Tests compare the model with the real PostgreSQL.
 type Snapshots struct {
 	committed *SQLite
 	clk       clock.Clock
 	level     Isolation
-	sessions  map[*snapshotSession]bool
-	sequences map[string]int // by table, the number that was drawn last
+	sessions  []*snapshotSession  // oldest first
+	blocked   []*blockedStatement // oldest first
+	sequences map[string]int      // by table, the number that was drawn last
 }
 
 // NewSnapshots makes a fresh database whose statements read clk.
@@ -45,7 +48,7 @@ func NewSnapshots(clk clock.Clock, level Isolation) (*Snapshots, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Snapshots{committed, clk, level, map[*snapshotSession]bool{}, map[string]int{}}, nil
+	return &Snapshots{committed: committed, clk: clk, level: level, sequences: map[string]int{}}, nil
 }
 
 // Dialect is how clients speak to the database.
@@ -62,14 +65,15 @@ func (db *Snapshots) View(query string) ([][]driver.Value, error) { return db.co
 // Open implements Engine.
 func (db *Snapshots) Open() (Session, error) {
 	s := &snapshotSession{db: db}
-	db.sessions[s] = true
+	db.sessions = append(db.sessions, s)
 	return s, nil
 }
 
 // Close implements Engine.
 func (db *Snapshots) Close() {
-	for s := range db.sessions {
-		s.Close()
+	db.blocked = nil
+	for _, s := range db.sessions {
+		s.end()
 	}
 	db.committed.Close()
 }
@@ -102,12 +106,20 @@ type transaction struct {
 	sees   *SQLite // nil before the first statement
 	writes []Statement
 	failed bool // after an error PostgreSQL takes nothing but the end
+
+	locked    []rowKey      // what it has written
+	overtaken []rowKey      // what others have committed since its snapshot
+	timeout   time.Duration // lock_timeout; 0 means none
 }
 
 // Close implements Session.
 func (s *snapshotSession) Close() {
-	delete(s.db.sessions, s)
+	s.db.sessions = slices.DeleteFunc(s.db.sessions, func(o *snapshotSession) bool { return o == s })
+	for b := s.waiting(); b != nil; b = s.waiting() {
+		s.db.unblock(b)
+	}
 	s.end()
+	s.db.wake()
 }
 
 func (s *snapshotSession) end() {
@@ -148,9 +160,12 @@ func (s *snapshotSession) Do(st Statement, done func(Answer)) {
 	st.Text = s.db.draw(numbered.ReplaceAllString(st.Text, "?$1"))
 	switch command(st.Text) {
 	case "BEGIN":
-		s.tx = &transaction{}
+		s.tx = cmp.Or(s.tx, &transaction{})
 		done(Answer{Affected: noCount})
-	case "SET": // a bound on waiting, and nothing ever waits
+	case "SET":
+		if m := lockTimeout.FindStringSubmatch(st.Text); m != nil && s.tx != nil {
+			s.tx.timeout, _ = time.ParseDuration(m[1] + "ms") // too long a time is no limit
+		}
 		done(Answer{Affected: noCount})
 	case "COMMIT":
 		done(s.commit())
@@ -158,26 +173,46 @@ func (s *snapshotSession) Do(st Statement, done func(Answer)) {
 		s.end()
 		done(Answer{Affected: noCount})
 	default:
-		done(s.run(st))
+		s.attempt(st, done)
 	}
+	s.db.wake()
 }
 
-func (s *snapshotSession) run(st Statement) Answer {
-	if s.tx == nil {
-		return asPostgres(s.db.committed.keep.run(st))
+// attempt executes a statement, or lets it wait for the transaction in its way.
+func (s *snapshotSession) attempt(st Statement, done func(Answer)) {
+	a, in := s.run(st)
+	if in != nil {
+		s.block(st, done, in)
+		return
 	}
-	if s.tx.failed {
-		return Answer{Err: pgError{errors.New("current transaction is aborted"), "25P02"}}
+	s.answer(a, done)
+}
+
+// answer ends a statement. An error aborts the transaction and frees its rows.
+func (s *snapshotSession) answer(a Answer, done func(Answer)) {
+	if a.Err != nil && s.tx != nil {
+		s.tx.failed, s.tx.locked = true, nil
 	}
-	if err := s.look(); err != nil {
-		return Answer{Err: err}
+	done(a)
+}
+
+// run returns the answer to a statement, or the conflict that it must wait out.
+func (s *snapshotSession) run(st Statement) (Answer, *conflict) {
+	target := s.db.committed
+	if s.tx != nil {
+		if s.tx.failed {
+			return Answer{Err: errAborted}, nil
+		}
+		if err := s.look(); err != nil {
+			return Answer{Err: err}, nil
+		}
+		target = s.tx.sees
 	}
-	a := asPostgres(s.tx.sees.keep.run(st))
-	s.tx.failed = a.Err != nil
-	if command(st.Text) != "SELECT" && a.Err == nil {
-		s.tx.writes = append(s.tx.writes, st)
+	m := writtenTable.FindStringSubmatch(st.Text)
+	if m == nil || !slices.ContainsFunc(s.db.sessions, func(o *snapshotSession) bool { return o.tx != nil }) {
+		return asPostgres(target.keep.run(st)), nil
 	}
-	return a
+	return s.write(target, m[1], st)
 }
 
 // look brings what the transaction sees up to date, where its level says so.
@@ -217,12 +252,15 @@ func (s *snapshotSession) commit() Answer {
 		_ = s.db.committed.Run("ROLLBACK") // the error counts that made it necessary
 		return asPostgres(Answer{Err: err})
 	}
+	s.db.overtake(s.tx.locked)
 	return Answer{Affected: noCount, Err: s.db.committed.Run("COMMIT")}
 }
 
 // State implements Observed.
 func (s *snapshotSession) State() SessionState {
-	switch {
+	switch b := s.waiting(); {
+	case b != nil:
+		return SessionState{State: "waiting", Waits: "row " + b.key.values, For: []Session{b.holder}}
 	case s.tx == nil:
 		return SessionState{}
 	case s.tx.failed:
@@ -237,25 +275,4 @@ func (s *snapshotSession) View(query string) ([][]driver.Value, error) {
 		return s.db.View(query)
 	}
 	return s.tx.sees.View(query)
-}
-
-// pgError is an error with PostgreSQL's code.
-type pgError struct {
-	error
-	state string
-}
-
-// SQLState is the five characters, as of the errors of pgx.
-func (e pgError) SQLState() string { return e.state }
-
-// asPostgres puts PostgreSQL's code on an error of SQLite.
-func asPostgres(a Answer) Answer {
-	switch {
-	case a.Err == nil:
-	case dialect.SQLite().Class(a.Err) == dialect.Duplicate:
-		a.Err = pgError{a.Err, "23505"}
-	default:
-		a.Err = pgError{a.Err, "42000"}
-	}
-	return a
 }
