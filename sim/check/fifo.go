@@ -6,10 +6,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// fifo watches the order of grants: who has begun to wait first is granted the
-// lock first. Who has gone is out of the queue.
+// fifo watches the order of grants: the client that began to wait first is granted
+// first. Dead clients leave the queue; renewals and re-entry overtake nobody.
 type fifo struct {
 	base
+	log   grantLog
 	lock  string
 	asked map[string]int // the step at which each waiter began
 }
@@ -24,9 +25,9 @@ func (f *fifo) Check(w *trace.World, e *trace.Event) string {
 		f.asked[e.Actor] = e.Step
 	}
 	reason := ""
-	for _, b := range e.Beliefs {
-		if b.Holds && b.Lock == f.lock {
-			reason = f.overtaken(w, b.Actor)
+	for _, g := range f.log.observe(e) {
+		if g.Lock == f.lock && !g.nested {
+			reason = f.overtaken(w, g.Actor)
 		}
 	}
 	if !waits {

@@ -69,24 +69,30 @@ func (o *oneAtWork) Check(w *trace.World, e *trace.Event) string {
 	return ""
 }
 
-// tokensGrow watches the fencing tokens of grants.
+// tokensGrow watches the fencing tokens of each lock, in the order in which the
+// store gave the grants.
 type tokensGrow struct {
 	base
-	largest uint64
-	grant   string
+	log     grantLog
+	largest map[string]grant // by lock
 }
 
-func newTokensGrow(Setup) Invariant { return &tokensGrow{base: base{"tokens-grow"}} }
+func newTokensGrow(Setup) Invariant {
+	return &tokensGrow{base: base{"tokens-grow"}, largest: map[string]grant{}}
+}
 
 func (t *tokensGrow) Check(_ *trace.World, e *trace.Event) string {
-	for _, b := range e.Beliefs {
-		if !b.Holds || b.Token == 0 || b.Owner == t.grant {
-			continue
+	for _, g := range t.log.observe(e) {
+		largest := t.largest[g.Lock]
+		switch {
+		case g.Token > largest.Token:
+			t.largest[g.Lock] = g
+		case g.Token == 0:
+		case g.Owner == largest.Owner && g.rank == largest.rank: // re-entry
+		case g.Token < largest.Token && 0 < g.rank && g.rank < largest.rank: // its answer was late
+		default:
+			return fmt.Sprintf("%s was granted token %d after token %d", g.Actor, g.Token, largest.Token)
 		}
-		if b.Token <= t.largest {
-			return fmt.Sprintf("%s was granted token %d after token %d", b.Actor, b.Token, t.largest)
-		}
-		t.largest, t.grant = b.Token, b.Owner
 	}
 	return ""
 }

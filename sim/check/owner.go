@@ -2,6 +2,7 @@ package check
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -9,52 +10,76 @@ import (
 
 // onlyOwnerReleases watches the owner in the store. An owner may go because a
 // client's request took the lock away or because its time ran out; the request
-// must have come from the owner.
+// must have come from the owner, or from a client that was handed its grant.
 type onlyOwnerReleases struct {
 	base
-	lock string
-	last trace.Truth
+	lock    string
+	last    trace.Truth
+	actsFor map[string]string // by client: the grant that its current step releases
 }
 
 func newOnlyOwnerReleases(s Setup) Invariant {
-	return &onlyOwnerReleases{base: base{"only-owner-releases"}, lock: s.Lock}
+	return &onlyOwnerReleases{base: base{"only-owner-releases"}, lock: s.Lock, actsFor: map[string]string{}}
 }
 
 func (o *onlyOwnerReleases) Check(w *trace.World, e *trace.Event) string {
+	if e.Kind == trace.KindCall {
+		o.actsFor[e.Actor] = e.ActsFor
+	}
 	before := o.last
 	o.last = w.Truth[o.lock]
 	if e.Kind != trace.KindExec || before.Owner == "" || before == o.last || e.Peer == before.Owner {
 		return ""
 	}
+	handedOver := before.Grant != "" && o.actsFor[e.Peer] == before.Grant
+	if stillShares := slices.Contains(w.Tally(o.lock).Owners, before.Owner); handedOver || stillShares {
+		return ""
+	}
 	return fmt.Sprintf("%s took %s away from %s with %s", e.Peer, o.lock, before.Owner, e.Text)
 }
 
-// onlyOwnerRenews watches the expiry of the lock in the store.
+// onlyOwnerRenews watches the expiry of the lock on each server.
 type onlyOwnerRenews struct {
 	base
-	lock    string
-	expires int64
-	grant   string
+	lock string
+	last map[string]expiry // by server
+}
+
+type expiry struct {
+	grant string
+	at    int64
 }
 
 func newOnlyOwnerRenews(s Setup) Invariant {
-	return &onlyOwnerRenews{base: base{"only-owner-renews"}, lock: s.Lock}
+	return &onlyOwnerRenews{base: base{"only-owner-renews"}, lock: s.Lock, last: map[string]expiry{}}
 }
 
 func (o *onlyOwnerRenews) Check(w *trace.World, e *trace.Event) string {
-	t := w.Truth[o.lock]
 	for _, c := range e.Changes {
-		if c.Key != o.lock || c.Deleted {
+		if c.Key != o.lock {
 			continue
 		}
-		same := t.Grant != "" && t.Grant == o.grant
-		longer := c.Expires > o.expires
-		o.expires, o.grant = c.Expires, t.Grant
-		if same && longer && e.Kind == trace.KindExec && e.Peer != t.Owner {
+		t := soleOwner(w, c.Store, o.lock)
+		before := o.last[c.Store]
+		o.last[c.Store] = expiry{t.Grant, c.Expires}
+		prolonged := t.Grant != "" && t.Grant == before.grant && c.Expires > before.at
+		if prolonged && e.Kind == trace.KindExec && t.Owner != "" && e.Peer != t.Owner {
 			return fmt.Sprintf("%s prolonged the lock of %s with %s", e.Peer, t.Owner, e.Text)
 		}
 	}
 	return ""
+}
+
+// soleOwner returns the owner of a lock on one server, which need not be the
+// majority's. It is empty where several clients share the lock.
+func soleOwner(w *trace.World, server, lock string) trace.Truth {
+	switch h, ok := w.Holdings[trace.HoldingID{Store: server, Lock: lock}]; {
+	case !ok:
+		return w.Truth[lock]
+	case len(h.Owners) == 1:
+		return trace.Truth{Lock: lock, Owner: h.Owners[0], Grant: h.Grant}
+	}
+	return trace.Truth{}
 }
 
 // eventualRelease watches for locks whose holder is gone.

@@ -7,64 +7,43 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noStaleWrite orders grants by when the store made them, and accepted writes
-// by when the resource made them. The second order must not contradict the
-// first. A store that locks rows knows the client alone: the grant gets its name
-// when the client learns of it.
+// noStaleWrite orders grants by when the store gave them, and writes by when the
+// resource accepted them. The second order must not contradict the first.
 type noStaleWrite struct {
 	base
-	grants  int               // so many were made
-	order   map[string]int    // grant → its place in the order of grants
-	owner   map[string]string // grant → client
-	unnamed map[string]int    // client → the place of its grant that has no name yet
-	written map[string]string // resource → the latest grant that has written
+	log     grantLog
+	byOwner map[string]grant // the latest grant under each owner id
+	written map[string]grant // by resource: the latest grant that has written
 }
 
 func newNoStaleWrite(Setup) Invariant {
-	return &noStaleWrite{
-		base:  base{"no-stale-write"},
-		order: map[string]int{}, owner: map[string]string{}, unnamed: map[string]int{}, written: map[string]string{},
-	}
+	return &noStaleWrite{base: base{"no-stale-write"}, byOwner: map[string]grant{}, written: map[string]grant{}}
 }
 
 func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
-	n.note(e)
+	for _, g := range n.log.observe(e) {
+		n.byOwner[g.Owner] = g
+	}
+	for _, t := range e.Truths { // until its client learns of it
+		if _, known := n.byOwner[t.Grant]; !known {
+			n.byOwner[t.Grant] = grant{Belief: trace.Belief{Actor: t.Owner}, rank: n.log.given[named(t)]}
+		}
+	}
 	w := e.Write
 	if w == nil || !w.Accepted || w.Grant == "" {
 		return ""
 	}
-	latest := n.written[w.Name]
-	if n.order[w.Grant] < n.order[latest] {
+	writer, latest := n.byOwner[w.Grant], n.written[w.Name]
+	if writer.rank < latest.rank {
 		did := "overwrote"
 		if w.Adds {
 			did = "added to"
 		}
 		return fmt.Sprintf("%s %s %s: its grant is older than that of %s, which has written already",
-			e.Peer, did, w.Name, n.owner[latest])
+			e.Peer, did, w.Name, latest.Actor)
 	}
-	n.written[w.Name] = w.Grant
+	n.written[w.Name] = writer
 	return ""
-}
-
-// note keeps the order of the grants.
-func (n *noStaleWrite) note(e *trace.Event) {
-	for _, t := range e.Truths {
-		if t.Owner == "" || n.order[t.Grant] > 0 {
-			continue
-		}
-		n.grants++
-		if t.Grant == "" {
-			n.unnamed[t.Owner] = n.grants
-			continue
-		}
-		n.order[t.Grant], n.owner[t.Grant] = n.grants, t.Owner
-	}
-	for _, b := range e.Beliefs {
-		if place := n.unnamed[b.Actor]; place > 0 && b.Holds && n.order[b.Owner] == 0 {
-			n.order[b.Owner], n.owner[b.Owner] = place, b.Actor
-			delete(n.unnamed, b.Actor)
-		}
-	}
 }
 
 // noOversell watches the lower bounds of resources.

@@ -21,17 +21,26 @@ func newNoForgottenWaiter(s Setup) Invariant {
 }
 
 func (n *noForgottenWaiter) Check(w *trace.World, e *trace.Event) string {
+	reason := n.report(n.overdue(e.At)) // before e ends the wait
 	n.waiting = n.waiters(w)
-	n.keep(w.Truth[n.lock].Owner == "" && len(n.waiting) > 0, e.At)
-	return n.report(n.overdue(e.At))
+	n.keep(len(n.waiting) > 0 && available(w, n.lock), e.At)
+	return reason
 }
 
-// Finish finds those who wait when nothing happens any more.
+// available reports whether nobody has the lock, not even a share of it, and
+// enough servers are up to grant it.
+func available(w *trace.World, lock string) bool {
+	t := w.Tally(lock)
+	taken := w.Truth[lock].Owner != "" || len(t.Owners) > 0 || t.Count > 0
+	return !taken && (t.Down == 0 || t.Of-t.Down >= t.Quorum())
+}
+
+// Finish reports the clients that still wait. In a run that has come to rest they
+// wait for ever, so the bound does not matter.
 func (n *noForgottenWaiter) Finish(w *trace.World, orderly bool) string {
-	if !orderly {
-		return ""
+	if orderly {
+		n.bound = 0
 	}
-	n.bound = 0
 	return n.report(n.overdue(w.At))
 }
 

@@ -141,8 +141,13 @@ func (r *Recorder) note(text, invariant, reason string) {
 // says that the run came to rest by itself, so that what is left now is left
 // for good.
 func (r *Recorder) Finish(orderly bool) *trace.Trace {
+	r.world.At = int64(r.k.Now())
 	for _, c := range r.checks {
-		if reason := c.Finish(&r.world, orderly); reason != "" {
+		reason := c.Finish(&r.world, orderly)
+		if timed, ok := c.(check.Timed); ok && reason == "" {
+			reason = timed.Overdue(&r.world, r.world.At)
+		}
+		if reason != "" {
 			r.note("the run is over", c.Name(), reason)
 		}
 	}

@@ -106,6 +106,9 @@ type Event struct {
 	// Outcome is how an action has ended (KindReturn), in one word: ok,
 	// not-acquired, sold-out, deadlock.
 	Outcome string `json:"outcome,omitempty"`
+	// ActsFor is the owner id of another client's grant that this action releases
+	// (KindCall).
+	ActsFor string `json:"acts_for,omitempty"`
 
 	Peer string `json:"peer,omitempty"` // the other end of a message
 	// Msg is the exchange it belongs to: request, execution, answer; 0 if none.

@@ -1,0 +1,87 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// grant is a lock that a client has just learned it holds.
+type grant struct {
+	trace.Belief
+	// rank orders grants by when the store gave them, from 1. It is 0 if no
+	// server ever gave this one.
+	rank int
+	// nested means that the client already held the lock.
+	nested bool
+}
+
+// grantLog tells new grants from renewals, and ranks them. Owner ids alone can do
+// neither: a client may be granted twice under the same id. The zero value is
+// ready to use.
+type grantLog struct {
+	count int
+	given map[trace.Truth]int // the latest rank under each name that a store used
+	held  map[holder][]identity
+}
+
+type holder struct{ client, lock string }
+
+type identity struct {
+	owner string
+	token uint64
+}
+
+// observe returns the grants that clients learn of with e. It must see every event.
+func (l *grantLog) observe(e *trace.Event) (learned []grant) {
+	if l.given == nil {
+		l.given, l.held = map[trace.Truth]int{}, map[holder][]identity{}
+	}
+	for _, h := range e.Holdings { // a deposed primary grants too
+		if t := (trace.Truth{Lock: h.Lock, Grant: h.Grant}); h.Grant != "" && l.given[t] == 0 {
+			l.give(t)
+		}
+	}
+	for _, t := range e.Truths {
+		if t.Owner != "" {
+			l.give(t)
+		}
+	}
+	for _, b := range e.Beliefs {
+		h, id := holder{b.Actor, b.Lock}, identity{b.Owner, b.Token}
+		switch {
+		case !b.Holds:
+			delete(l.held, h)
+		case !slices.Contains(l.held[h], id):
+			learned = append(learned, grant{b, l.rank(b), len(l.held[h]) > 0})
+			l.held[h] = append(l.held[h], id)
+		}
+	}
+	return learned
+}
+
+// named reduces t to what identifies the grant: its id, or its client where the
+// store knows no id, as with row locks.
+func named(t trace.Truth) trace.Truth {
+	if t.Grant != "" {
+		t.Owner = ""
+	}
+	return t
+}
+
+// give ranks a grant after all earlier ones.
+func (l *grantLog) give(t trace.Truth) {
+	l.count++
+	l.given[named(t)] = l.count
+}
+
+// rank returns the rank of a new grant. A share that the store has not named, such
+// as a second reader's, counts from now.
+func (l *grantLog) rank(b trace.Belief) int {
+	byID := trace.Truth{Lock: b.Lock, Grant: b.Owner}
+	if b.Shared && l.given[byID] == 0 {
+		l.give(byID)
+	}
+	return cmp.Or(l.given[byID], l.given[trace.Truth{Lock: b.Lock, Owner: b.Actor}])
+}
