@@ -21,9 +21,9 @@ func WithTTL(d time.Duration) Option {
 	return func(r *Request) { r.TTL = d }
 }
 
-// WithFixedLease grants the lock for d and not longer: nothing renews it. By
-// the convention of the field (Redisson's leaseTime) asking for an explicit
-// lease is how a caller turns the watchdog off.
+// WithFixedLease grants the lock for at most d and turns the watchdog off, as
+// an explicit leaseTime does in Redisson. To set the lease time and keep
+// renewal, use [WithTTL].
 func WithFixedLease(d time.Duration) Option {
 	return func(r *Request) { r.TTL, r.Fixed = d, true }
 }
