@@ -29,8 +29,8 @@ func (l *Lease) Deadline() time.Time {
 	return l.c.s.life.Deadline()
 }
 
-// EntryKey is the etcd key of this grant. It exists for as long as the grant
-// holds the lock; see [Lease.IsOwner].
+// EntryKey returns the etcd key of this grant. Waiters have keys too, so a key
+// proves ownership only after the grant; see [Lease.IsOwner].
 func (l *Lease) EntryKey() string { return l.c.key }
 
 // Release implements [lock.Lease]. It deletes the key of this grant and nothing
