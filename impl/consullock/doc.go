@@ -15,7 +15,7 @@
 // unlock is 1 + 1 requests.
 //
 // The plain way, PUT ?acquire=session and PUT ?release=session, is not used,
-// because a session is a process and not a grant. Consul grants a key again to
+// because a Locker's grants share one session. Consul grants a key again to
 // the session that holds it: two goroutines would both get the lock. And a
 // release that arrives late, or is repeated because its answer was lost, would
 // free whatever the session holds by then. The conditions of the transactions
