@@ -12,7 +12,7 @@
 // the node right before its own to go, and then looks at the queue again. So the
 // grants follow the order in which the requests reached ZooKeeper, and a release
 // wakes one waiter. This is ZooKeeper's own recipe
-// (https://zookeeper.apache.org/doc/r3.8.0/recipes.html#sc_recipes_Locks). On the
+// (https://zookeeper.apache.org/doc/current/recipes.html#sc_recipes_Locks). On the
 // same base path and key, [Mutex] and the Lock of go-zookeeper exclude each other.
 //
 // The name of a node carries a random id. When the connection breaks and the

@@ -3,7 +3,7 @@ package state
 import "fmt"
 
 // Code is the outcome of a request as the protocol numbers it: zero or negative
-// (https://zookeeper.apache.org/doc/r3.8.0/apidocs/zookeeper-server/org/apache/zookeeper/KeeperException.Code.html).
+// (https://zookeeper.apache.org/doc/current/apidocs/zookeeper-server/org/apache/zookeeper/KeeperException.Code.html).
 // It implements error.
 type Code int32
 

@@ -25,7 +25,7 @@ func (s Step) granted() bool { return s.WaitFor == "" && !s.AnyChange }
 
 // Mutex serves nodes one at a time, in order. Each waits for the one right
 // before it, so that a release wakes one waiter, and none needlessly. (The
-// recipe is ZooKeeper's own: https://zookeeper.apache.org/doc/r3.8.0/recipes.html#sc_recipes_Locks.)
+// recipe is ZooKeeper's own: https://zookeeper.apache.org/doc/current/recipes.html#sc_recipes_Locks.)
 type Mutex struct{}
 
 // Kinds implements [Turn].
