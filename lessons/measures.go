@@ -11,10 +11,11 @@ import (
 // A lesson shows the measures of its scenario, one row for each variant, where
 // it has a line
 //
-//	{{measures HEAD; NAME=TITLE; NAME=TITLE}}
+//	{{measures HEAD; NAME=TITLE; NAME=TITLE|WORD}}
 //
-// HEAD is the title of the column of variants. The table is made of runs, so
-// that no number in it is written by hand.
+// HEAD is the title of the variant column. The optional WORD replaces the value
+// "none" in its column: use "never" for a time, where "none" would read as zero.
+// All numbers come from the runs.
 const (
 	measuresOpen  = "{{measures "
 	measuresClose = "}}"
@@ -42,9 +43,21 @@ func WithMeasures(text string, results []*runner.Result) (string, error) {
 // HasMeasures reports whether a text asks for the table.
 func HasMeasures(text string) bool { return strings.Contains(text, measuresOpen) }
 
-// column is a measure with the title that the lesson gives it. The first column
-// is that of the variants, and has no measure.
-type column struct{ measure, title string }
+// column describes one column of the table. The first lists the variants and has
+// no measure.
+type column struct {
+	measure, title string
+	ifNone         string // replaces the value "none", unless empty
+}
+
+// cell returns the column's text for one run.
+func (c column) cell(r *runner.Result) string {
+	value := r.Measure(c.measure)
+	if value == "none" && c.ifNone != "" {
+		return c.ifNone
+	}
+	return value
+}
 
 func measureColumns(spec string, results []*runner.Result) ([]column, error) {
 	var known []string
@@ -60,7 +73,8 @@ func measureColumns(spec string, results []*runner.Result) ([]column, error) {
 		case !isMeasure || !slices.Contains(known, name):
 			return nil, fmt.Errorf("%q is no measure of the scenario; known: %s", name, strings.Join(known, ", "))
 		default:
-			out = append(out, column{name, title})
+			heading, ifNone, _ := strings.Cut(title, "|")
+			out = append(out, column{name, heading, ifNone})
 		}
 	}
 	return out, nil
@@ -77,7 +91,7 @@ func measureTable(columns []column, results []*runner.Result) string {
 	for _, r := range results {
 		cells := []string{r.Variant}
 		for _, c := range columns[1:] {
-			cells = append(cells, r.Measure(c.measure))
+			cells = append(cells, c.cell(r))
 		}
 		row(&b, cells)
 	}

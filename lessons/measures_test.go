@@ -26,6 +26,19 @@ func TestMeasuresBecomeATable(t *testing.T) {
 	}
 }
 
+func TestWithMeasures_wordForNone(t *testing.T) {
+	runs := measuredRuns()
+	runs[1].Measures = []runner.Measured{{Name: "free", Value: "none"}, {Name: "who", Value: "none"}}
+	got, err := WithMeasures("{{measures approach; free=free after|never; who=believers}}", runs)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := "| approach | free after | believers |\n|---|---|---|\n| redis | 30s | A, B |\n| etcd | never | none |"
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
 func TestAMeasureThatIsNotTakenIsNamed(t *testing.T) {
 	_, err := WithMeasures("{{measures approach; freee=free after}}", measuredRuns())
 	if err == nil || !strings.Contains(err.Error(), `"freee" is no measure`) {
@@ -47,8 +60,17 @@ func TestTablesOfLessonsAreMadeOfMeasures(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, err := WithMeasures(l.Body(), results); err != nil {
-				t.Error(err)
+			for line := range strings.Lines(l.Body()) {
+				if !HasMeasures(line) {
+					continue
+				}
+				table, err := WithMeasures(line, results)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if strings.Contains(table, "| none |") {
+					t.Errorf("a cell says none; give its column a word, as in NAME=TITLE|never:\n%s", table)
+				}
 			}
 		})
 	}
