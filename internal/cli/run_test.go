@@ -60,7 +60,7 @@ func TestRunOneVariant(t *testing.T) {
 }
 
 func TestLanguage(t *testing.T) {
-	const narration = "Two clients are inside"
+	const narration = "C finds no key"
 	en := lockstep("run", "redis/02")
 	told := lockstep("run", "redis/02", "--lang", "en")
 	if strings.Contains(en.stdout, narration) || !strings.Contains(told.stdout, narration) {

@@ -85,7 +85,7 @@ func TestOpenRunsALesson(t *testing.T) {
 		}
 	}
 	del := rec.Texts[tui.English].Narration["a-releases"].Body
-	if !strings.Contains(del, "The script compares") {
+	if !strings.Contains(del, "The script expects") {
 		t.Errorf("the narration is that of another variant: %s", del)
 	}
 }
