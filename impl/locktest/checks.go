@@ -6,6 +6,7 @@ var checks = []check{
 	{"every grant has an owner of its own", nil, owners},
 	{"a held lock is refused, and other keys are not", nil, exclusion},
 	{"one of two releases of a lease succeeds", nil, releaseTwice},
+	{"a lock.Releaser releases the named grant and no other", nil, releaseAs},
 	{"requests that cannot be are invalid", nil, invalidRequests},
 	{"a release lets a waiter in", nil, handOver},
 	{"the context bounds the waiting and not the hold", nil, contextOfAcquire},

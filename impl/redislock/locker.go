@@ -28,6 +28,11 @@ func (l locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 	return l.engine.TryAcquire(ctx, key, opts...)
 }
 
+// ReleaseAs implements lock.Releaser.
+func (l locker) ReleaseAs(ctx context.Context, key, owner string) error {
+	return l.engine.ReleaseAs(ctx, key, owner)
+}
+
 // refuseFencing refuses a setting that would promise what a kind of lock cannot
 // keep.
 func refuseFencing(cfg Config, because string) error {

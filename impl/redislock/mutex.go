@@ -43,3 +43,8 @@ func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.engine.TryAcquire(ctx, key, opts...)
 }
+
+// ReleaseAs implements lock.Releaser.
+func (m *Mutex) ReleaseAs(ctx context.Context, key, owner string) error {
+	return m.engine.ReleaseAs(ctx, key, owner)
+}

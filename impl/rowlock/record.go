@@ -104,6 +104,11 @@ func (r *Record) TryAcquire(ctx context.Context, key string, opts ...lock.Option
 	return r.engine.TryAcquire(ctx, key, opts...)
 }
 
+// ReleaseAs implements lock.Releaser.
+func (r *Record) ReleaseAs(ctx context.Context, key, owner string) error {
+	return r.engine.ReleaseAs(ctx, key, owner)
+}
+
 // recordProtocol implements sqlengine.Protocol.
 type recordProtocol struct {
 	db    *DB

@@ -57,6 +57,11 @@ func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 	return m.engine.TryAcquire(ctx, key, opts...)
 }
 
+// ReleaseAs implements lock.Releaser.
+func (m *Mutex) ReleaseAs(ctx context.Context, key, owner string) error {
+	return m.engine.ReleaseAs(ctx, key, owner)
+}
+
 // Wake lets one waiter of this mutex look again at key, and WakeAll one waiter
 // for each key. They are for listeners that hear of a release in another
 // process. A call without a release does no harm.

@@ -8,6 +8,7 @@
 package sqlengine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -54,6 +55,20 @@ func (e *Engine) Acquire(ctx context.Context, key string, opts ...lock.Option) (
 // TryAcquire implements lock.Locker.
 func (e *Engine) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return e.run(ctx, key, opts, e.attempt)
+}
+
+// ReleaseAs implements lock.Releaser.
+func (e *Engine) ReleaseAs(ctx context.Context, key, owner string) error {
+	err := cmp.Or(CheckName("key", key), CheckName("owner", owner))
+	if err == nil {
+		var released bool
+		released, err = e.release(ctx, Claim{Key: key, Owner: owner, ID: owner, TTL: e.cfg.TTL})
+		err = e.releaseError(released, false, err)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: release %q: %w", e.cfg.Name, key, err)
+	}
+	return nil
 }
 
 // Wake lets one waiter of this engine look again at the lock named key.

@@ -45,15 +45,21 @@ func (l *Lease) Release(ctx context.Context) error {
 	}
 	lost := l.endForRelease()
 	released, err := l.giveBack(ctx)
+	return l.describe("release", l.engine.releaseError(released, lost, err))
+}
+
+// releaseError turns the answer to a release into the error of the contract. lost
+// means that the lease had ended before.
+func (e *Engine) releaseError(released, lost bool, err error) error {
 	switch {
 	case err != nil && lost:
-		err = fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
-	case err != nil && !l.engine.changedNothing(err):
-		err = fmt.Errorf("%w, it may last until its time runs out: %w", lock.ErrUnknownOutcome, err)
+		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
+	case err != nil && !e.changedNothing(err):
+		return fmt.Errorf("%w, it may last until its time runs out: %w", lock.ErrUnknownOutcome, err)
 	case err == nil && (lost || !released):
-		err = lock.ErrNotHeld
+		return lock.ErrNotHeld
 	}
-	return l.describe("release", err)
+	return err
 }
 
 // endForRelease ends the lease before the release is sent, so that the holder

@@ -59,7 +59,7 @@ func (e *Engine) newClaim(key string, opts []lock.Option) (Claim, error) {
 	if err := e.cfg.checkTTL(ttl); err != nil {
 		return Claim{}, err
 	}
-	c := e.claim(key, ttl)
+	c := e.claim(key, e.cfg.NewOwner(), ttl)
 	c.Fixed = r.Fixed || e.cfg.NoRenew
 	if r.Owner != "" {
 		c.Owner = r.Owner
@@ -73,8 +73,8 @@ func (e *Engine) newClaim(key string, opts []lock.Option) (Claim, error) {
 	return c, nil
 }
 
-func (e *Engine) claim(key string, ttl time.Duration) Claim {
-	id, channel := e.cfg.NewOwner(), e.cfg.Channel(key)
+func (e *Engine) claim(key, id string, ttl time.Duration) Claim {
+	channel := e.cfg.Channel(key)
 	return Claim{
 		Key: key, TokenKey: e.cfg.TokenKey(key), Channel: channel, Listen: channel,
 		Owner: id, Hold: id,

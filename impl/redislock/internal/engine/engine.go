@@ -105,6 +105,19 @@ func (e *Engine) TryAcquire(ctx context.Context, key string, opts ...lock.Option
 	return e.run(ctx, key, opts, e.try)
 }
 
+// ReleaseAs implements lock.Releaser.
+func (e *Engine) ReleaseAs(ctx context.Context, key, owner string) error {
+	c := e.claim(key, owner, e.cfg.TTL)
+	if err := checkKey(key); err != nil {
+		return describe("release", c, err)
+	}
+	if owner == "" {
+		return describe("release", c, fmt.Errorf("%w: the owner is empty", lock.ErrInvalid))
+	}
+	released, err := e.protocol.Release(ctx, c)
+	return describe("release", c, releaseError(released, false, err))
+}
+
 func (e *Engine) run(
 	ctx context.Context, key string, opts []lock.Option,
 	how func(context.Context, Claim) (*Lease, error),

@@ -54,15 +54,21 @@ func (l *Lease) Release(ctx context.Context) error {
 	l.stopRenewal()
 	lost := l.endForRelease()
 	released, err := l.engine.protocol.Release(ctx, l.claim)
+	return describe("release", l.claim, releaseError(released, lost, err))
+}
+
+// releaseError turns the answer to a release into the error of the contract. lost
+// means that the lease had ended before.
+func releaseError(released, lost bool, err error) error {
 	switch {
 	case err != nil && lost:
-		err = fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
+		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
 	case err != nil && !ChangedNothing(err):
-		err = fmt.Errorf("%w, it may last until its time runs out: %w", lock.ErrUnknownOutcome, err)
+		return fmt.Errorf("%w, it may last until its time runs out: %w", lock.ErrUnknownOutcome, err)
 	case err == nil && (lost || !released):
-		err = lock.ErrNotHeld
+		return lock.ErrNotHeld
 	}
-	return describe("release", l.claim, err)
+	return err
 }
 
 // endForRelease ends the lease before the release is sent, so that the holder
