@@ -48,6 +48,9 @@ func (f Failure) String() string {
 // error means that the scenario cannot be run: it is invalid, a fault is never
 // reached, or it hits a limit.
 func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
+	if err := sc.CheckExpectations(); err != nil {
+		return nil, err
+	}
 	results, err := runner.RunAll(ctx, sc, runner.Options{})
 	if err != nil {
 		return nil, err

@@ -168,7 +168,7 @@ func texts(r *runner.Result, lang lessons.Lang) tui.Text {
 	}
 	l, err := lessons.Load(r.Scenario.ID, lang)
 	if err != nil {
-		t.Lesson = wordsFor(tui.Lang(lang)).tell(r.Variant, failed(r))
+		t.Lesson = wordsFor(tui.Lang(lang)).tell(outcomeOf(r))
 		t.Summary = t.Lesson
 		return t
 	}

@@ -34,6 +34,15 @@ type outcome struct {
 	variant string
 	failed  []runner.Outcome // the expectations that it does not meet
 	err     error            // why it could not be run
+	open    bool             // the file gives no verdict
+	broken  []string         // invariants
+}
+
+func outcomeOf(r *runner.Result) outcome {
+	return outcome{
+		variant: r.Variant, failed: failed(r), broken: r.Trace.Broken(),
+		open: r.Scenario.Variant(r.Variant).Verdict == script.NoVerdict,
+	}
 }
 
 func (o *outcome) ok() bool { return o.err == nil && len(o.failed) == 0 }
@@ -55,19 +64,24 @@ func judge(sc *script.Scenario, limit time.Duration) []outcome {
 		case err != nil:
 			out[i].err = err
 		default:
-			out[i].failed = failed(r)
+			out[i] = outcomeOf(r)
 		}
 	}
 	return out
 }
 
 // verdict is what the file claims that the variant shows, if the run bears it out.
+// Without a claim the run decides.
 func (o *outcome) verdict(claimed tui.Verdict) tui.Verdict {
 	switch {
 	case o.err != nil:
 		return tui.Unjudged
 	case !o.ok():
 		return tui.Unexpected
+	case o.open && len(o.broken) > 0:
+		return tui.GoesWrong
+	case o.open:
+		return tui.StaysRight
 	default:
 		return claimed
 	}
@@ -98,6 +112,9 @@ func (o *own) describe(lang tui.Lang) tui.Lesson {
 		}
 	}
 	out.Question = w.count(len(outcomes), bad)
+	if bad == 0 && o.sc.CheckExpectations() == nil {
+		out.Question += w.ok
+	}
 	return out
 }
 
@@ -117,6 +134,9 @@ type ownWords struct {
 	expected map[tui.Verdict]string // what the file claims, and the run bears out
 	unrun    string                 // %s: why
 	slow     string
+	holds    string // without a verdict in the file
+	breaks   string // the same; %s: invariants
+	found    string // %s: variant, %s: one of the two
 }
 
 var english = ownWords{
@@ -131,6 +151,7 @@ var english = ownWords{
 		tui.DataRight:  "two believe that they hold the lock, the data stay right, as the file expects",
 		tui.GoesWrong:  "goes wrong, as the file expects",
 	},
+	holds: "breaks no invariant", breaks: "breaks `%s`", found: "Variant `%s` %s.",
 	unrun: "cannot be run: `%s`",
 	slow:  "takes too long to tell how it comes out; `lockstep run` waits for it",
 }
@@ -147,6 +168,7 @@ var chinese = ownWords{
 		tui.DataRight:  "两个客户端都自认持有锁，数据仍然正确，与文件中的预期一致",
 		tui.GoesWrong:  "会出错，与文件中的预期一致",
 	},
+	holds: "没有违反任何不变量", breaks: "违反了 `%s`", found: "变体 `%s` %s。",
 	unrun: "无法运行：`%s`",
 	slow:  "运行太久，还不知道结果；`lockstep run` 会等它结束",
 }
@@ -167,12 +189,14 @@ func (w *ownWords) count(all, bad int) string {
 	if bad > 0 {
 		return out + fmt.Sprintf(w.bad, bad)
 	}
-	return out + w.ok
+	return out
 }
 
 // brief says in a sentence how a variant came out.
 func (w *ownWords) brief(o *outcome, v tui.Verdict) string {
 	switch {
+	case o.ok() && o.open:
+		return w.invariants(o)
 	case o.ok():
 		return w.expected[v]
 	case errors.Is(o.err, errSlow):
@@ -184,12 +208,23 @@ func (w *ownWords) brief(o *outcome, v tui.Verdict) string {
 	}
 }
 
-// tell says of a variant that was run how it came out.
-func (w *ownWords) tell(variant string, failed []runner.Outcome) string {
-	if len(failed) == 0 {
-		return fmt.Sprintf(w.met, variant)
+// invariants names what a variant without a verdict breaks.
+func (w *ownWords) invariants(o *outcome) string {
+	if len(o.broken) == 0 {
+		return w.holds
 	}
-	return fmt.Sprintf(w.fails, variant) + "\n  - " + strings.Join(w.lines(failed), "\n  - ")
+	return fmt.Sprintf(w.breaks, strings.Join(o.broken, "`, `"))
+}
+
+// tell says how a variant that was run came out.
+func (w *ownWords) tell(o outcome) string {
+	switch {
+	case !o.ok():
+		return fmt.Sprintf(w.fails, o.variant) + "\n  - " + strings.Join(w.lines(o.failed), "\n  - ")
+	case o.open:
+		return fmt.Sprintf(w.found, o.variant, w.invariants(&o))
+	}
+	return fmt.Sprintf(w.met, o.variant)
 }
 
 // lines are the expectations that were not met.

@@ -2,13 +2,21 @@ package transcript
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // expects tells what came of every expectation, and of all of them together.
 func (t *transcript) expects() {
 	t.gap()
+	if t.r.Scenario.Variant(t.r.Variant).Verdict == script.NoVerdict {
+		t.invariants()
+	}
+	if len(t.r.Expects) == 0 {
+		return
+	}
 	t.line("%s", t.words.expectations)
 	failed, applicable := 0, 0
 	for _, o := range t.r.Expects {
@@ -43,4 +51,13 @@ func (t *transcript) expectation(o runner.Outcome) string {
 		}
 	}
 	return text
+}
+
+// invariants sums up a run for which the file gives no verdict.
+func (t *transcript) invariants() {
+	if broken := t.tr.Broken(); len(broken) > 0 {
+		t.line(t.words.broke, strings.Join(broken, t.words.comma))
+		return
+	}
+	t.line("%s", t.words.held)
 }

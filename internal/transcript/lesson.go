@@ -11,6 +11,13 @@ import (
 
 // WriteAll writes several variants with a blank line between them.
 func WriteAll(w io.Writer, results []*runner.Result, opts Options) error {
+	if err := writeVariants(w, results, opts); err != nil {
+		return err
+	}
+	return writeMeasures(w, results)
+}
+
+func writeVariants(w io.Writer, results []*runner.Result, opts Options) error {
 	for i, r := range results {
 		if i > 0 {
 			if _, err := fmt.Fprintln(w); err != nil {
@@ -21,7 +28,7 @@ func WriteAll(w io.Writer, results []*runner.Result, opts Options) error {
 			return err
 		}
 	}
-	return writeMeasures(w, results)
+	return nil
 }
 
 // writeMeasures compares the variants, if the scenario has measures.
@@ -55,7 +62,11 @@ func WriteLesson(w io.Writer, results []*runner.Result, opts Options) error {
 	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n", l.Title, l.Question); err != nil {
 		return err
 	}
-	if err := WriteAll(w, results, opts); err != nil {
+	write := WriteAll
+	if lessons.HasMeasures(l.Body()) { // the lesson has a table of its own
+		write = writeVariants
+	}
+	if err := write(w, results, opts); err != nil {
 		return err
 	}
 	body, err := lessons.WithMeasures(l.Body(), results)

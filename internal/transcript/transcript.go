@@ -86,25 +86,23 @@ func (t *transcript) head() {
 	t.gap()
 }
 
-// verdict tells what the variant is there to show.
+// verdict writes what the variant is there to show.
 func (t *transcript) verdict() {
-	for _, v := range t.r.Scenario.Variants {
-		if v.Name.Text != t.r.Variant {
-			continue
-		}
-		var names []string
-		for _, w := range v.Violates {
-			names = append(names, w.Text)
-		}
-		violates := strings.Join(names, ", ")
-		switch v.Verdict {
-		case script.StaysRight:
-			t.line(t.words.fixed, t.r.Variant)
-		case script.DataRight:
-			t.line(t.words.harmless, t.r.Variant, violates)
-		case script.GoesWrong:
-			t.line(t.words.broken, t.r.Variant, violates)
-		}
+	v := t.r.Scenario.Variant(t.r.Variant)
+	var names []string
+	for _, w := range v.Violates {
+		names = append(names, w.Text)
+	}
+	violates := strings.Join(names, ", ")
+	switch v.Verdict {
+	case script.NoVerdict:
+		t.line(t.words.open, t.r.Variant)
+	case script.StaysRight:
+		t.line(t.words.fixed, t.r.Variant)
+	case script.DataRight:
+		t.line(t.words.harmless, t.r.Variant, violates)
+	case script.GoesWrong:
+		t.line(t.words.broken, t.r.Variant, violates)
 	}
 }
 

@@ -6,6 +6,7 @@ import "github.com/lockstep-sim/lockstep/lessons"
 type vocabulary struct {
 	title, changed          string
 	fixed, harmless, broken string
+	open, held, broke       string // for a variant without a verdict
 
 	// What happened; the actor comes first.
 	plain, call, err           string
@@ -35,6 +36,9 @@ var words = map[lessons.Lang]*vocabulary{
 		broken:   "Variant %s, which has to break: %s",
 		fixed:    "Variant %s, which must break nothing",
 		harmless: "Variant %s, which has to keep the data right and to break: %s",
+		open:     "Variant %s",
+		held:     "No invariant broke.",
+		broke:    "Broken invariants: %s",
 		changed:  "Changed with --set: %s",
 
 		plain:   "%s: %s",
@@ -86,6 +90,9 @@ var words = map[lessons.Lang]*vocabulary{
 		broken:   "变体 %s，必须违反：%s",
 		fixed:    "变体 %s，不得违反任何不变量",
 		harmless: "变体 %s，数据必须保持正确，但必须违反：%s",
+		open:     "变体 %s",
+		held:     "没有违反任何不变量。",
+		broke:    "违反的不变量：%s",
 		changed:  "用 --set 改动：%s",
 
 		plain:   "%s：%s",

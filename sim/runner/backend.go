@@ -57,6 +57,12 @@ type vanishing interface{ Vanish() }
 // saver is a node that takes snapshots when told to.
 type saver interface{ Save() }
 
+// remover is a node from which a lock can be deleted behind its holder's back.
+type remover interface{ Remove(lock string) }
+
+// flusher is a node that can delete all its keys at once.
+type flusher interface{ Flush() }
+
 // sessionKeeper is a node at which clients have sessions.
 type sessionKeeper interface {
 	// ExpireSession ends the client's session as the server does when it has

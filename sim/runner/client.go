@@ -29,6 +29,8 @@ type client struct {
 	known  map[string]string // what it knows the resources to be: read, or written by itself
 
 	grants  []*grant // what it has asked for and not given back, oldest first
+	history []*grant // all that it was granted, oldest first
+	stopped bool     // an attempt with or-stop has failed
 	ended   bool
 	results []*stepResult
 }
@@ -73,6 +75,7 @@ func (c *client) run() {
 func (c *client) wait(s *script.Step) {
 	var d time.Duration
 	switch {
+	case c.stopped:
 	case s.At != nil:
 		d = c.start + c.x.duration(*s.At) - time.Duration(c.x.k.Now())
 	case s.After != nil:
@@ -101,12 +104,17 @@ func (c *client) perform(s *script.Step, last bool) {
 	if v.waits {
 		c.x.rec.Ask(c.name, c.x.key(s))
 	}
-	c.event(trace.KindCall, text, &text, "")
+	call := trace.Event{Actor: c.name, Kind: trace.KindCall, Text: text, Doing: &text}
+	if g := c.handedOver(s); g != nil {
+		call.ActsFor = g.lease.Owner()
+	}
+	c.x.rec.Add(call)
 	r.first = c.x.rec.Len()
 	err := v.run(c, s)
 	c.x.noteImpossible(s, err)
 	if v.tries {
 		r.lease = c.lease()
+		c.stopped = err != nil && flag(s, "or-stop")
 	}
 	r.outcome = outcome(err)
 	c.finish(c.report(s, err), err, ending(last))
@@ -115,7 +123,10 @@ func (c *client) perform(s *script.Step, last bool) {
 
 func (c *client) skip(s *script.Step, last bool) {
 	why := "the lock was not granted"
-	if c.holds(c.x.key(s)) { // from before: it has asked a second time
+	switch {
+	case c.stopped:
+		why = "the client has stopped"
+	case c.holds(c.x.key(s)): // from before: it has asked a second time
 		why = "the last request was not granted"
 	}
 	c.event(trace.KindReturn, s.Verb.Text+": skipped, "+why, nil, ending(last))

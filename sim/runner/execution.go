@@ -24,6 +24,7 @@ type execution struct {
 	clients   []*client
 	resources map[string]*resource.Resource
 	stopped   bool // by the scenario's own end
+	rested    bool // nothing but background traffic is left
 	timed     []*timed
 	mistakes  script.Errors // steps that cannot be done
 }
@@ -58,12 +59,7 @@ func (x *execution) build() error {
 			x.rec.Mark(traceMark(m, kernel.Time(x.duration(*m.At))))
 		}
 	}
-	if x.sc.Until != nil {
-		x.k.At(kernel.Time(x.duration(*x.sc.Until)), func() {
-			x.stopped = true
-			x.k.Stop()
-		})
-	}
+	x.scheduleEnd()
 	return nil
 }
 
@@ -162,8 +158,7 @@ func (x *execution) client(name script.Word) *client {
 }
 
 func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
-	x.k.AfterStep(x.stopAtRest)
-	if err := x.k.Run(ctx); err != nil {
+	if err := x.k.Run(ctx); err != nil && !x.idledOut(err) {
 		return nil, err
 	}
 	for _, m := range x.sc.Marks {
@@ -172,27 +167,6 @@ func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
 		}
 	}
 	return x.rec.Finish(!x.stopped), nil
-}
-
-// stopAtRest ends the run once every client has ended, no message is under way
-// and the lock is free. What goes on for ever in the background, such as a
-// forgotten watchdog, keeps the lock taken and so the run going.
-func (x *execution) stopAtRest() {
-	for _, c := range x.clients {
-		if !c.ended && !c.proc.Dead() {
-			return
-		}
-	}
-	w := x.rec.World()
-	if len(w.InFlight) > 0 {
-		return
-	}
-	for _, t := range w.Truth {
-		if t.Owner != "" {
-			return
-		}
-	}
-	x.k.Stop()
 }
 
 func (x *execution) close() {

@@ -43,7 +43,10 @@ func (o *Outcome) Found() string {
 
 // judge compares a run with everything that the scenario expects of it.
 func (x *execution) judge(t *trace.Trace) []Outcome {
-	out := []Outcome{x.judgeVerdict(t)}
+	var out []Outcome
+	if x.variant.Verdict != script.NoVerdict {
+		out = append(out, x.judgeVerdict(t))
+	}
 	for i := range x.sc.Expects {
 		e := &x.sc.Expects[i]
 		if !x.applies(e.When) {
@@ -72,12 +75,7 @@ func (x *execution) failure() Status {
 // meant to break. An invariant broken by surprise is a failure whatever the
 // parameters are.
 func (x *execution) judgeVerdict(t *trace.Trace) Outcome {
-	var broken []string
-	for _, v := range t.Violations() {
-		if !slices.Contains(broken, v.Invariant) {
-			broken = append(broken, v.Invariant)
-		}
-	}
+	broken := t.Broken()
 	var wanted []string
 	for _, w := range x.variant.Violates {
 		wanted = append(wanted, w.Text)

@@ -137,6 +137,8 @@ var nodeFaults = map[string]func(x *execution, f *script.Fault, n node) func(){
 	"kill":     onNode(func(_ *execution, _ *script.Fault, n killable) { n.Kill() }),
 	"restart":  onNode((*execution).restart),
 	"vanish":   onNode(func(_ *execution, _ *script.Fault, n vanishing) { n.Vanish() }),
+	"remove":   onNode(func(_ *execution, f *script.Fault, n remover) { n.Remove(f.Key.Text) }),
+	"flush":    onNode(func(_ *execution, _ *script.Fault, n flusher) { n.Flush() }),
 	"save":     onNode(func(_ *execution, _ *script.Fault, n saver) { n.Save() }),
 }
 

@@ -59,7 +59,8 @@ func (c *client) hold(key, mode string, lease lock.Lease, err error) error {
 		c.grants = append(c.grants, &grant{key: key, mode: mode})
 		return err
 	}
-	c.grants = append(c.grants, &grant{key: key, mode: mode, lease: lease})
+	g := &grant{key: key, mode: mode, lease: lease}
+	c.grants, c.history = append(c.grants, g), append(c.history, g)
 	c.x.rec.Hold(c.proc, lease, mode == modeRead || c.x.number("permits") > 1)
 	return nil
 }
@@ -75,10 +76,14 @@ func (c *client) open(key, mode string) *grant {
 	return nil
 }
 
-// skips reports whether a step is left out because the lock was not granted: all
-// are, apart from new attempts and the release of what was granted before.
+// skips reports whether a step is left out because the lock was not granted.
+// Releases of earlier grants always run. New attempts and releases for other
+// clients run unless the client has stopped.
 func (c *client) skips(s *script.Step, v verb) bool {
-	if v.tries || !c.refused() {
+	if v.tries || c.giver(s) != nil {
+		return c.stopped
+	}
+	if !c.refused() {
 		return false
 	}
 	if s.Verb.Text != "release" {
@@ -135,7 +140,7 @@ func (c *client) lockerFor(s *script.Step) (lock.Locker, error) {
 
 // key is the lock that a step is about.
 func (p *plan) key(s *script.Step) string {
-	if v, ok := option(s, "on"); ok {
+	if v, ok := s.Option("on"); ok {
 		return p.text(v)
 	}
 	return p.sc.Lock()

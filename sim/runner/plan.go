@@ -34,11 +34,10 @@ type placed struct {
 }
 
 func newPlan(sc *script.Scenario, variant string, opts Options) (*plan, error) {
-	i := slices.IndexFunc(sc.Variants, func(v script.Variant) bool { return v.Name.Text == variant })
-	if i < 0 {
+	p := &plan{sc: sc, variant: sc.Variant(variant)}
+	if p.variant == nil {
 		return nil, unknownVariant(sc, variant)
 	}
-	p := &plan{sc: sc, variant: &sc.Variants[i], params: map[string]string{}}
 	p.params = sc.ParamsOf(p.variant)
 	if err := p.override(opts.Set); err != nil {
 		return nil, err

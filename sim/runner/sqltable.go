@@ -187,11 +187,24 @@ func (b *tableBackend) db(c *client) *sql.DB {
 	return b.dbs[c]
 }
 
+// tableNode is a database server whose locks are the rows of a table.
+type tableNode struct {
+	sqlstore.Killable
+	table string
+}
+
+// Remove implements remover.
+func (n tableNode) Remove(lock string) { n.DeleteRow(n.table, lock) }
+
 func (b *tableBackend) node(name string) node {
-	if name == b.store.Name() {
-		return sqlstore.Killable{Node: b.store}
+	if name != b.store.Name() {
+		return nil
 	}
-	return nil
+	n := tableNode{sqlstore.Killable{Node: b.store}, lockTable}
+	if b.usesRecords() {
+		n.table = recordTable
+	}
+	return n
 }
 
 func (b *tableBackend) locker(c *client, kind string) (lock.Locker, error) {

@@ -77,7 +77,7 @@ func (c *client) try(s *script.Step) error {
 }
 
 func (c *client) limited(s *script.Step) (context.Context, context.CancelFunc) {
-	if v, ok := option(s, "timeout"); ok {
+	if v, ok := s.Option("timeout"); ok {
 		return c.clk.WithTimeout(background, c.x.duration(v))
 	}
 	return context.WithCancel(background)
@@ -88,27 +88,21 @@ func (c *client) lockOptions(s *script.Step) []lock.Option {
 	if c.x.params["reentry"] == "on" {
 		out = append(out, lock.WithOwner(c.name))
 	}
-	if v, ok := option(s, "ttl"); ok {
+	if v, ok := s.Option("ttl"); ok {
 		out = append(out, lock.WithTTL(c.x.duration(v)))
 	}
-	if v, ok := option(s, "lease"); ok {
+	if v, ok := s.Option("lease"); ok {
 		out = append(out, lock.WithFixedLease(c.x.duration(v)))
 	}
 	return out
 }
 
-func option(s *script.Step, name string) (script.Value, bool) {
-	for _, o := range s.Opts {
-		if o.Name.Text == name {
-			return o.Value, true
-		}
-	}
-	return script.Value{}, false
-}
-
 // release gives back the latest grant of the lock. One that was given back
 // before is given back again, as code does that has lost count.
 func (c *client) release(s *script.Step) error {
+	if c.giver(s) != nil {
+		return c.releaseFor(s)
+	}
 	g := c.open(c.x.key(s), mode(s))
 	if g == nil && len(c.grants) > 0 {
 		g = c.grants[len(c.grants)-1]

@@ -22,7 +22,7 @@ var templates = map[string]string{
 // press likes a post in a function that takes the lock by its argument.
 func (c *client) press(s *script.Step) error {
 	like := postLike{Post: c.x.text(s.Args[0]), User: c.name}
-	if by, ok := option(s, "by"); ok {
+	if by, ok := s.Option("by"); ok {
 		like.User = c.x.text(by)
 	}
 	insert := func(ctx context.Context, _ postLike) (struct{}, error) {

@@ -42,7 +42,7 @@ func (c *client) waits(s *script.Step) rowlock.Wait {
 	if flag(s, "skip-locked") {
 		return rowlock.SkipLocked()
 	}
-	if v, ok := option(s, "wait"); ok {
+	if v, ok := s.Option("wait"); ok {
 		return rowlock.Within(c.x.duration(v))
 	}
 	return rowlock.Wait{}
@@ -52,7 +52,7 @@ func (c *client) waits(s *script.Step) rowlock.Wait {
 // that time for as long as the row is busy, which "sold out" is not.
 func (c *client) buy(s *script.Step) error {
 	err := c.buyOnce(s)
-	pause, again := option(s, "retry")
+	pause, again := s.Option("retry")
 	for again && errors.Is(err, rowlock.ErrBusy) {
 		_ = c.clk.Sleep(background, c.x.duration(pause)) // the background never ends
 		err = c.buyOnce(s)
@@ -70,7 +70,7 @@ func (c *client) buyOnce(s *script.Step) error {
 		return err
 	}
 	item := s.Args[0].Text
-	switch work, works := option(s, "work"); {
+	switch work, works := s.Option("work"); {
 	case works:
 		return buySlowly(c, rows, item, c.x.duration(work), c.waits(s))
 	case flag(s, "in-one"):

@@ -70,6 +70,26 @@ func (s *Scenario) Lock() string {
 	return s.Locks[0].Text
 }
 
+// Variant returns the variant of that name, or nil.
+func (s *Scenario) Variant(name string) *Variant {
+	for i := range s.Variants {
+		if s.Variants[i].Name.Text == name {
+			return &s.Variants[i]
+		}
+	}
+	return nil
+}
+
+// Golden returns the recorded trace of a variant, or nil.
+func (s *Scenario) Golden(variant string) *Golden {
+	for i := range s.Goldens {
+		if s.Goldens[i].Variant.Text == variant {
+			return &s.Goldens[i]
+		}
+	}
+	return nil
+}
+
 // Setting is NAME=VALUE.
 type Setting struct {
 	Name  Word
@@ -119,6 +139,16 @@ type Step struct {
 	Flags     []Word    // bare words after the arguments: work 5s until-lost
 }
 
+// Option returns the value of a named argument, and whether the step has it.
+func (st Step) Option(name string) (Value, bool) {
+	for _, o := range st.Opts {
+		if o.Name.Text == name {
+			return o.Value, true
+		}
+	}
+	return Value{}, false
+}
+
 // Fault is something that goes wrong at a place.
 type Fault struct {
 	Pos    Pos
@@ -127,6 +157,8 @@ type Fault struct {
 	// Sides are the two sides of a partition.
 	Sides [2][]Word
 	Place *Place
+	// Key is the lock that the fault removes.
+	Key Word
 	// State is what a node starts from: empty, snapshot or log.
 	State string
 	// Dir is "request" or "reply" for faults of messages.

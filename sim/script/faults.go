@@ -13,6 +13,7 @@ import (
 //	SIDE                   before or after
 //	DIR                    request or reply
 //	COMMAND                the Nth command of the client: GET or GET#2
+//	KEY                    the key of a lock
 //	STATE                  empty, snapshot or log: what a node starts from
 //	T, D                   an instant, a duration
 type faultForm struct{ pattern, summary, example string }
@@ -27,7 +28,7 @@ var faultForms = []faultForm{
 	{"pause CLIENT at T for D",
 		"the same at an instant", "pause A at 5s for 15s"},
 	{"drop DIR of CLIENT COMMAND",
-		"the message does not arrive", "drop reply of B SET#2"},
+		"the message never arrives, and later ones in its direction are stuck until the client gives up the connection", "drop reply of B SET#2"},
 	{"delay DIR of CLIENT COMMAND by D",
 		"the message takes so much longer", "delay reply of B SET by 3s"},
 	{"hold DIR of CLIENT COMMAND until T",
@@ -48,6 +49,10 @@ var faultForms = []faultForm{
 		"the node starts again with nothing, with its last snapshot, or with its log", "restart redis at 6s from snapshot"},
 	{"save NODE at T",
 		"the node takes a snapshot", "save redis at 1s"},
+	{"remove KEY from NODE at T",
+		"an eviction or an operator deletes the holder's key, node or row; the holder is not told", "remove lock:order:1 from redis at 5s"},
+	{"flush NODE at T",
+		"Redis: FLUSHALL deletes all keys, the counters of fencing tokens too", "flush redis at 5s"},
 	{"offset ACTOR by D",
 		"the clock is ahead from the beginning", "offset A by 5s"},
 	{"jump ACTOR by D at T",
@@ -57,7 +62,7 @@ var faultForms = []faultForm{
 	{"drift ACTOR by D every D",
 		"the clock gains so much in so much time, at most as much again", "drift redis by 10ms every 1s"},
 	{"partition GROUP GROUP from T to T",
-		"no message passes between the two sides", "partition A redis from 1s to 5s"},
+		"no message passes between the two sides; afterwards TCP resends lost messages on connections that are still open", "partition A redis from 1s to 5s"},
 	{"block GROUP GROUP from T to T",
 		"no message passes from the first side to the second; the other direction works", "block redis A from 1s to 5s"},
 }
@@ -120,6 +125,7 @@ var slotHelp = map[string]string{
 	"CLIENT":  "a client",
 	"NODE":    "a node of the store",
 	"ACTOR":   "a client or a node of the store",
+	"KEY":     "the key of a lock",
 	"GROUP":   "clients and nodes of the store, such as A,redis",
 	"COMMAND": "a command such as SET or SET#2",
 	"T":       "an instant such as 5s",
@@ -182,6 +188,8 @@ func (f *Fault) word(w, before string) string {
 	switch w {
 	case "CLIENT", "ACTOR", "NODE":
 		return f.Target.Text
+	case "KEY":
+		return f.Key.Text
 	case "STATE":
 		return f.State
 	case "DIR":

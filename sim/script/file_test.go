@@ -47,7 +47,7 @@ func TestPrintable(t *testing.T) {
 
 func TestMistakesInAFileWithAnUnprintableName(t *testing.T) {
 	_, err := Parse("a\nb.scn", nil)
-	if want := `"a\nb.scn":1:1: nothing in here: a scenario starts with its title`; err == nil || err.Error() != want {
+	if want := `"a\nb.scn":1:1: nothing in here: a scenario needs at least one client line`; err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }

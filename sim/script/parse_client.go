@@ -134,6 +134,8 @@ func (c *cursor) extra(v verb, st *Step) {
 // option reads the value of an option.
 func (c *cursor) option(name string) Value {
 	switch t := optionType(name); t {
+	case typeClient:
+		return Value(c.use(useClient))
 	case typeLock:
 		return Value(c.use(useLock))
 	case TypeDuration:

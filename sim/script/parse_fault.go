@@ -78,6 +78,8 @@ func (c *cursor) fill(f *Fault, w, before string) {
 		f.Target = c.use(useActor)
 	case "NODE":
 		f.Target = c.use(useStore)
+	case "KEY":
+		f.Key = c.use(useLock)
 	case "GROUP":
 		c.side(f)
 	case "STATE":

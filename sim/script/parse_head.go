@@ -122,11 +122,10 @@ func (p *parser) variant(src source) {
 	for c.more() && !c.is("expect") {
 		v.Set = append(v.Set, c.setting(c.changed()))
 	}
-	if !c.failed && !c.accept("expect") {
-		c.fail(c.end, "the verdict is missing: end the line with \"expect no-violation\" or \"expect violation INVARIANT\"")
+	if c.accept("expect") {
+		v.Verdict = Verdict(c.oneOf("verdict", names(Verdicts())).Text)
 	}
-	v.Verdict = Verdict(c.oneOf("verdict", names(Verdicts())).Text)
-	if v.Verdict != StaysRight {
+	if v.Verdict != StaysRight && v.Verdict != NoVerdict {
 		c.list(func() {
 			v.Violates = append(v.Violates, c.fresh(v.Violates, c.oneOf("invariant", names(Invariants()))))
 		})

@@ -35,7 +35,9 @@ func printVariant(s *Scenario, l line) []string {
 	if len(v.Set) > 0 {
 		out += " " + settings(v.Set)
 	}
-	out += " expect " + string(v.Verdict)
+	if v.Verdict != NoVerdict {
+		out += " expect " + string(v.Verdict)
+	}
 	if len(v.Violates) > 0 {
 		out += " " + strings.Join(texts(v.Violates), ", ")
 	}

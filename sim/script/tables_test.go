@@ -9,7 +9,7 @@ import (
 // stage has everything that the examples of the tables refer to.
 const stage = `title T
 store redis
-lock k
+lock k lock:order:1
 resource stock=1 min=0
 variant first expect no-violation
 client A: acquire; work 400ms; release

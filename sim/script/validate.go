@@ -14,11 +14,12 @@ import (
 func (p *parser) validate() {
 	if len(p.seen) == 0 {
 		if len(p.errs) == 0 {
-			p.fail(firstPos, "nothing in here: a scenario starts with its title")
+			p.fail(firstPos, "nothing in here: a scenario needs at least one client line")
 		}
 		return
 	}
 	p.complete()
+	p.fillDefaults()
 	p.checkGroups()
 	p.unique()
 	p.limits()
@@ -192,10 +193,6 @@ func (p *parser) verdicts() {
 		}
 		if v.Verdict == DataRight {
 			p.harmless(&v)
-		}
-		expected := slices.ContainsFunc(s.Expects, func(e Expect) bool { return applies(e.When, v.Name.Text) })
-		if !expected && p.seen["expect"] && p.whole("expect") {
-			p.fail(v.Name.Pos, "variant %q has no expect line: at least one has to hold in it", v.Name.Text)
 		}
 	}
 	for _, e := range s.Expects {

@@ -13,6 +13,13 @@ func (p *parser) conditions() {
 		return
 	}
 	cast := p.roster.cast(p.scn.Variants)
+	for _, c := range p.scn.Clients {
+		for _, st := range c.Steps {
+			if of, ok := st.Option("of"); ok && st.Verb.Text == "release" {
+				p.takesPart(cast, Word(of), c.When)
+			}
+		}
+	}
 	for _, f := range p.scn.Faults {
 		for _, a := range f.Actors() {
 			p.takesPart(cast, a, f.When)

@@ -32,6 +32,8 @@ func (t Type) placeholder() string {
 		return "D"
 	case TypeInteger:
 		return "N"
+	case typeClient:
+		return "CLIENT"
 	case typeLock:
 		return "KEY"
 	}

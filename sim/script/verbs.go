@@ -28,6 +28,7 @@ type arg struct {
 var optionTypes = map[string]Type{
 	"on": typeLock,
 	"by": typeText,
+	"of": typeClient,
 }
 
 func optionType(name string) Type {
@@ -39,16 +40,16 @@ func optionType(name string) Type {
 
 var verbs = []verb{
 	{name: "acquire", tries: true,
-		opts: []string{"on", "ttl", "lease", "timeout"}, either: []string{"ttl", "lease"}, flags: []string{"read", "write"},
+		opts: []string{"on", "ttl", "lease", "timeout"}, either: []string{"ttl", "lease"}, flags: []string{"read", "write", "or-stop"},
 		summary: "wait for the lock, for timeout at most; read and write are the modes of a read-write lock; on names the lock where it is not the first one; ttl is the time to live of this lease, " +
-			"lease the same without renewal",
+			"lease the same without renewal; with or-stop, the client stops if it is not granted",
 		example: "acquire ttl=5s timeout=1s"},
 	{name: "try", tries: true,
-		opts: []string{"on", "ttl", "lease"}, either: []string{"ttl", "lease"}, flags: []string{"read", "write"},
-		summary: "ask for the lock once",
+		opts: []string{"on", "ttl", "lease"}, either: []string{"ttl", "lease"}, flags: []string{"read", "write", "or-stop"},
+		summary: "ask for the lock once; with or-stop, the client stops if it is refused",
 		example: "at 100ms try"},
-	{name: "release", opts: []string{"on"}, flags: []string{"read", "write"},
-		summary: "give the lock back: the latest grant of it",
+	{name: "release", opts: []string{"on", "of"}, flags: []string{"read", "write"},
+		summary: "release the client's latest grant of the lock; with of, release that of another client by its owner id, as the worker of a job queue does (Redis and lock tables)",
 		example: "release"},
 	{name: "latch", args: []arg{{"N", TypeInteger}}, opts: []string{"on"},
 		summary: "make a latch that opens after N calls of count-down",

@@ -11,6 +11,8 @@ type Verdict string
 
 // The verdicts.
 const (
+	// NoVerdict: the file does not say. The variant can be run, but not verified.
+	NoVerdict Verdict = ""
 	// StaysRight: no invariant breaks.
 	StaysRight Verdict = "no-violation"
 	// DataRight: clients believe what is not so, and the data stay right.

@@ -115,6 +115,18 @@ func (t *Trace) Violations() []StepViolation {
 	return out
 }
 
+// Broken returns the names of the broken invariants, each once, in the order in
+// which they broke.
+func (t *Trace) Broken() []string {
+	var names []string
+	for _, v := range t.Violations() {
+		if !slices.Contains(names, v.Invariant) {
+			names = append(names, v.Invariant)
+		}
+	}
+	return names
+}
+
 // StepViolation is a violation with the step and virtual time of its first
 // appearance.
 type StepViolation struct {

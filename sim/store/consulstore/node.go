@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/hashicorp/consul/api"
+
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -118,6 +120,13 @@ func (n *Node) ExpireSession(client string) bool {
 	}
 	n.afterTimer()
 	return found
+}
+
+// Remove deletes the key of a lock, as "consul kv delete" does. Blocking queries
+// return, and the holder's session lives on.
+func (n *Node) Remove(lock string) {
+	_, _ = n.store.Do(api.KVTxnOp{Verb: api.KVDelete, Key: lock}) // fails only where the server is closed
+	n.rec.Add(ledger.Removal(n.Name(), lock, n.settle))
 }
 
 // SetDrift makes the node's clock gain rate seconds in one, its sessions

@@ -125,6 +125,16 @@ func (n *Node) ExpireSession(client string) bool {
 	return len(ids) > 0
 }
 
+// Remove deletes the key of a lock's holder, as "etcdctl del" does. Watchers are
+// notified, and the holder's lease lives on.
+func (n *Node) Remove(lock string) {
+	if k, taken := n.oldest(lock); taken {
+		_, _ = n.machine.Txn(etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Delete(k.Key)}}) // a deletion cannot fail
+	}
+	n.rec.Add(ledger.Removal(n.Name(), lock, n.settle))
+	n.push()
+}
+
 // now is the time on the node's clock since the start of the run.
 func (n *Node) now() time.Duration { return n.proc.Now().Sub(kernel.Epoch) }
 

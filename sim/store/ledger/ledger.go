@@ -84,3 +84,14 @@ func (h Holdings) Settle(e *trace.Event, is trace.Holding) {
 	h[is.Lock] = is
 	e.Holdings = append(e.Holdings, is)
 }
+
+// Removal returns the event for a lock that is deleted from a server behind its
+// holder's back. settle adds what has changed, which may be nothing.
+func Removal(server, lock string, settle func(*trace.Event)) trace.Event {
+	e := trace.Event{Actor: server, Kind: trace.KindFault, Text: lock + " is removed"}
+	settle(&e)
+	if len(e.Changes) == 0 {
+		e.Text = "has no " + lock + " to remove"
+	}
+	return e
+}

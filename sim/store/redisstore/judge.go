@@ -68,7 +68,7 @@ func (j *Judge) grant(lock string) string {
 func (j *Judge) holding(n *Node, lock string) trace.Holding {
 	h := trace.Holding{Store: n.Name(), Lock: lock}
 	grants := 0
-	for _, key := range []string{lock, "{" + lock + "}:readers"} {
+	for _, key := range []string{lock, readersKey(lock)} {
 		k, ok := n.keys[key]
 		if !ok {
 			continue
@@ -90,3 +90,6 @@ func (j *Judge) holding(n *Node, lock string) trace.Holding {
 	h.Owners = slices.Compact(h.Owners)
 	return h
 }
+
+// readersKey returns the key under which a read-write lock keeps its readers.
+func readersKey(lock string) string { return "{" + lock + "}:readers" }

@@ -156,23 +156,23 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	}
 	n.changes(&e)
 	n.rec.Add(e)
-	n.passOn(c, e.Changes)
+	n.passOn(e.Changes)
+	if n.member != nil {
+		c.written = n.member.written
+	}
 	c.link.Answer(req, e.Reply, func() { c.deliver(reply) })
 	n.flushPushes()
 }
 
 // passOn writes changes to the log and sends them to the replicas.
-func (n *Node) passOn(c *conn, changes []trace.KeyChange) {
-	if len(changes) > 0 {
-		n.append()
-	}
-	if n.member == nil {
+func (n *Node) passOn(changes []trace.KeyChange) {
+	if len(changes) == 0 {
 		return
 	}
-	if len(changes) > 0 {
+	n.append()
+	if n.member != nil {
 		n.member.wrote(changes)
 	}
-	c.written = n.member.written
 }
 
 // dispatch hands a command to miniredis, synchronously.

@@ -77,16 +77,20 @@ func (a *attachment) close(session int64) {
 	a.link.Close()
 }
 
-// watched adds to e the watch that a request has set, and those that its
-// execution has fired.
-func (a *attachment) watched(e *trace.Event, req state.Request, resp state.Response) {
-	s := a.node.store
+// fired adds to e the watches that have just fired.
+func (s *Store) fired(e *trace.Event) {
 	for _, p := range s.pushes {
 		if !p.hangUp {
 			_, key := s.shown(p.event.Path)
 			e.Watches = append(e.Watches, trace.WatchChange{Store: p.to.node.Name(), Actor: p.to.client.proc.Name(), Key: key, Gone: true})
 		}
 	}
+}
+
+// watched adds to e the watches that a request has fired or set.
+func (a *attachment) watched(e *trace.Event, req state.Request, resp state.Response) {
+	s := a.node.store
+	s.fired(e)
 	if req.Watch && resp.Code == state.OK {
 		_, key := s.shown(req.Path)
 		e.Watches = append(e.Watches, trace.WatchChange{Store: a.node.Name(), Actor: a.client.proc.Name(), Key: key})

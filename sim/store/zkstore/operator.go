@@ -1,32 +1,65 @@
 package zkstore
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 )
 
-// Prepare makes the nodes at the given paths, below which the queues of locks
-// stand, as earlier use has, and lets their sequence numbers begin where they are
-// told to. It takes no time and is no part of the timeline.
-func (s *Store) Prepare(queues []string, sequence int32) error {
+// asOperator runs work in a session of its own, which takes no time.
+func (s *Store) asOperator(work func(do func(state.Request) state.Code) error) error {
 	link := &attachment{client: &Client{store: s}, node: s.nodes[0]}
 	r, err := s.machine.Connect(state.ConnectRequest{}, link)
 	if err != nil {
 		return err
 	}
-	do := func(req state.Request) state.Code {
-		var code state.Code
+	do := func(req state.Request) (code state.Code) {
 		s.machine.Do(r.Session, link, req, func(resp state.Response) { code = resp.Code })
 		return code
 	}
-	do(state.Request{Op: state.OpCreate, Path: s.cfg.Base, ACL: state.WorldACL()})
-	for _, p := range queues {
-		if do(state.Request{Op: state.OpCreate, Path: p, ACL: state.WorldACL()}) == state.OK && sequence != 0 {
-			if err := s.machine.SetCounter(p, sequence); err != nil {
-				return err
+	err = work(do)
+	do(state.Request{Op: state.OpCloseSession})
+	s.pushes = slices.DeleteFunc(s.pushes, func(p push) bool { return p.to == link })
+	return err
+}
+
+// Prepare creates the parent nodes of the locks' queues, as earlier use would have,
+// and sets their next sequence number. It is no part of the timeline.
+func (s *Store) Prepare(queues []string, sequence int32) error {
+	return s.asOperator(func(do func(state.Request) state.Code) error {
+		do(state.Request{Op: state.OpCreate, Path: s.cfg.Base, ACL: state.WorldACL()})
+		for _, p := range queues {
+			if do(state.Request{Op: state.OpCreate, Path: p, ACL: state.WorldACL()}) == state.OK && sequence != 0 {
+				if err := s.machine.SetCounter(p, sequence); err != nil {
+					return err
+				}
 			}
 		}
+		return nil
+	})
+}
+
+// Remove deletes the node of a lock's holder, as an operator does. Watches fire,
+// and the holder's session lives on. A server without a majority does nothing.
+func (n *Node) Remove(lock string) {
+	if !n.serving() {
+		return
 	}
-	do(state.Request{Op: state.OpCloseSession})
-	s.pushes = nil
-	return nil
+	s, holder := n.store, ""
+	for p, e := range s.entries {
+		if e.lock == lock && (holder == "" || e.czxid < s.entries[holder].czxid) {
+			holder = p
+		}
+	}
+	if holder != "" {
+		_ = s.asOperator(func(do func(state.Request) state.Code) error { // a serving server takes every session
+			do(state.Request{Op: state.OpDelete, Path: holder, Version: state.AnyVersion})
+			return nil
+		})
+	}
+	e := ledger.Removal(n.Name(), lock, s.changes)
+	s.fired(&e)
+	s.rec.Add(e)
+	s.flush()
 }

@@ -1,0 +1,51 @@
+package runner
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+)
+
+// scheduleEnd ends the run at the scenario's until or, without one, at rest.
+func (x *execution) scheduleEnd() {
+	if x.sc.Until == nil {
+		x.k.AfterStep(func() {
+			if x.atRest() {
+				x.k.Stop()
+			}
+		})
+		return
+	}
+	x.k.At(kernel.Time(x.duration(*x.sc.Until)), func() {
+		x.stopped = true
+		x.k.Stop()
+	})
+	x.k.AfterStep(func() {
+		x.rested = x.rested || x.atRest() && !slices.ContainsFunc(x.timed, func(t *timed) bool { return !t.struck })
+	})
+}
+
+// atRest reports whether every client has ended, no message is under way and the
+// locks are free. A forgotten watchdog keeps its lock taken, and so the run going.
+func (x *execution) atRest() bool {
+	for _, c := range x.clients {
+		if !c.ended && !c.proc.Dead() {
+			return false
+		}
+	}
+	w := x.rec.World()
+	for _, t := range w.Truth {
+		if t.Owner != "" {
+			return false
+		}
+	}
+	return len(w.InFlight) == 0
+}
+
+// idledOut reports whether err is a limit that the run reached after it had come
+// to rest. The heartbeats of idle sessions must not make a generous until an error.
+func (x *execution) idledOut(err error) bool {
+	_, limit := errors.AsType[*kernel.LimitError](err)
+	return limit && x.rested
+}

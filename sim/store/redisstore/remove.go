@@ -1,0 +1,27 @@
+package redisstore
+
+import (
+	"github.com/lockstep-sim/lockstep/sim/store/ledger"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Remove deletes the key of a lock and that of its readers, as an eviction or an
+// operator's DEL does. Waiters get no notification.
+func (n *Node) Remove(lock string) {
+	n.tick()
+	n.mini.Del(lock)
+	n.mini.Del(readersKey(lock))
+	e := ledger.Removal(n.Name(), lock, n.changes)
+	n.rec.Add(e)
+	n.passOn(e.Changes)
+}
+
+// Flush deletes all keys, as FLUSHALL does.
+func (n *Node) Flush() {
+	n.tick()
+	n.mini.FlushAll()
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "FLUSHALL removes all keys"}
+	n.changes(&e)
+	n.rec.Add(e)
+	n.passOn(e.Changes)
+}
