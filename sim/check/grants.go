@@ -85,3 +85,8 @@ func (l *grantLog) rank(b trace.Belief) int {
 	}
 	return cmp.Or(l.given[byID], l.given[trace.Truth{Lock: b.Lock, Owner: b.Actor}])
 }
+
+// holds reports whether the client of g still believes in it.
+func (l *grantLog) holds(g grant) bool {
+	return slices.Contains(l.held[holder{g.Actor, g.Lock}], identity{g.Owner, g.Token})
+}

@@ -2,7 +2,6 @@ package check
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -16,6 +15,9 @@ type onlyOwnerReleases struct {
 	lock    string
 	last    trace.Truth
 	actsFor map[string]string // by client: the grant that its current step releases
+	// shared means that several clients have held the lock together since it was
+	// last free. Any request may then clear away a share that has run out.
+	shared bool
 }
 
 func newOnlyOwnerReleases(s Setup) Invariant {
@@ -28,11 +30,13 @@ func (o *onlyOwnerReleases) Check(w *trace.World, e *trace.Event) string {
 	}
 	before := o.last
 	o.last = w.Truth[o.lock]
+	if len(e.Holdings) > 0 {
+		o.shared = o.shared && before.Owner != "" || len(w.Tally(o.lock).Owners) > 1
+	}
 	if e.Kind != trace.KindExec || before.Owner == "" || before == o.last || e.Peer == before.Owner {
 		return ""
 	}
-	handedOver := before.Grant != "" && o.actsFor[e.Peer] == before.Grant
-	if stillShares := slices.Contains(w.Tally(o.lock).Owners, before.Owner); handedOver || stillShares {
+	if handedOver := before.Grant != "" && o.actsFor[e.Peer] == before.Grant; handedOver || o.shared {
 		return ""
 	}
 	return fmt.Sprintf("%s took %s away from %s with %s", e.Peer, o.lock, before.Owner, e.Text)

@@ -35,6 +35,9 @@ func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
 	}
 	writer, latest := n.byOwner[w.Grant], n.written[w.Name]
 	if writer.rank < latest.rank {
+		if writer.Shared && latest.Shared && n.log.holds(writer) {
+			return "" // both have a share, so neither has succeeded the other
+		}
 		did := "overwrote"
 		if w.Adds {
 			did = "added to"

@@ -16,6 +16,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"runtime/debug"
 	"sync/atomic"
 	"time"
 )
@@ -117,7 +118,12 @@ func (k *Kernel) Run(ctx context.Context) error {
 	return k.supervise(ctx, done)
 }
 
-func (k *Kernel) loop() error {
+func (k *Kernel) loop() (err error) {
+	defer func() { // the caller of Run cannot recover on this goroutine
+		if r := recover(); r != nil {
+			err = fmt.Errorf("the simulator panicked at %v: %v\n%s", k.now, r, debug.Stack())
+		}
+	}()
 	for len(k.queue) > 0 && !k.stopping && k.failure == nil {
 		if k.aborted.Load() {
 			return context.Canceled

@@ -40,7 +40,7 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 	w := &watch{c: c, link: c.connection(), key: key, seen: c.proc.Clock().NewEvent()}
 	err := c.send(ctx, &network.Request{Command: "WATCH", Text: text}, func(e *trace.Event) error {
 		e.Reply = "watching"
-		if !w.shut { // or the client has given up waiting for the answer
+		if !w.shut && w.at == nil { // neither given up by the client nor a duplicate
 			c.node.watch(w, revision)
 			e.Watches = append(e.Watches, w.change(false))
 		}

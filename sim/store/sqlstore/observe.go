@@ -1,6 +1,7 @@
 package sqlstore
 
 import (
+	"cmp"
 	"database/sql/driver"
 	"fmt"
 	"strings"
@@ -63,6 +64,7 @@ func (n *Node) shown(row []driver.Value) trace.KeyChange {
 	n.ends[c.Key] = end
 	at := time.UnixMilli(end)
 	c.Expires, c.TTL = int64(n.proc.Virtual(at)), int64(at.Sub(n.proc.Now()))
+	c.Expires = cmp.Or(c.Expires, 1) // a jump can move it to 0, which would mean never
 	if old, known := n.keys[c.Key]; known && old.Expires == c.Expires && old.Value == c.Value {
 		c.TTL = old.TTL
 	}
