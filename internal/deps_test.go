@@ -30,7 +30,7 @@ var allowed = map[string][]string{
 	"sim/store":             {"sim", "impl"},
 	"sim/script":            {"sim/check", "internal/suggest"},
 	"sim/runner":            {"sim", "impl", "internal/suggest"},
-	"scenarios":             {"sim", "internal/suggest"},
+	"scenarios":             {"scenarios", "sim", "internal/suggest"},
 	"lessons":               {"scenarios", "sim", "impl", "tui", "internal/suggest"},
 	"tui":                   {"sim/trace", "tui"},
 	"internal":              {"internal", "lessons", "scenarios", "sim", "tui", "impl"},

@@ -24,6 +24,7 @@ type Report struct {
 	Scenario *script.Scenario
 	Results  []*runner.Result // in the order of the variants
 	Failures []Failure        // in the order of the variants
+	Notices  []Notice         // in the order of the variants
 }
 
 // ErrUnreadable is why [Report.Update] does not record a run whose trace would
@@ -46,7 +47,7 @@ func (f Failure) String() string {
 // Replay runs every variant with the parameters of the file and compares each
 // with its expectations and with its recorded trace, if the file has one. An
 // error means that the scenario cannot be run: it is invalid, a fault is never
-// reached, or it hits a limit.
+// reached, or it hits a limit; or that a variant has no expectations.
 func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	if err := sc.CheckExpectations(); err != nil {
 		return nil, err
@@ -58,12 +59,12 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	r := &Report{Scenario: sc, Results: results}
 	for _, res := range results {
 		r.Failures = append(r.Failures, failedExpects(res)...)
-		r.Failures = append(r.Failures, changedTrace(sc, res)...)
+		r.compareTrace(res)
 	}
 	return r, nil
 }
 
-// OK reports whether nothing differs.
+// OK reports whether nothing fails. There may be notices.
 func (r *Report) OK() bool { return len(r.Failures) == 0 }
 
 // Expected reports whether all expectations are met, whatever the recorded
@@ -79,14 +80,18 @@ func (r *Report) Expected() bool {
 
 // Updated is the scenario file with the traces of this replay in it, formatted.
 // The error is [ErrFailing] while an expectation fails, and [ErrUnreadable] if
-// the result could not be read again.
+// the result could not be read again. Marks that must be moved first give a
+// script.Errors.
 func (r *Report) Updated() ([]byte, error) {
 	if !r.Expected() {
 		return nil, ErrFailing
 	}
 	traces := map[string][]string{}
 	for _, res := range r.Results {
-		if res.Trace.Len() <= maxRecorded {
+		if len(res.StrayMarks) > 0 {
+			return nil, res.StrayMarks
+		}
+		if res.Trace.Len() <= maxRecorded || r.Scenario.Golden(res.Variant) != nil {
 			traces[res.Variant] = runner.Golden(res.Trace)
 		}
 	}
@@ -130,29 +135,4 @@ func failedExpects(res *runner.Result) []Failure {
 		}
 	}
 	return out
-}
-
-// changedTrace finds the first line in which a run differs from its record.
-func changedTrace(sc *script.Scenario, res *runner.Result) []Failure {
-	for _, g := range sc.Goldens {
-		if g.Variant.Text != res.Variant {
-			continue
-		}
-		got := runner.Golden(res.Trace)
-		for i := range max(len(g.Lines), len(got)) {
-			if want, now := lineOf(g.Lines, i), lineOf(got, i); want != now {
-				// The body begins two lines below the directive: the fence is between.
-				return []Failure{{Variant: res.Variant, Line: g.Variant.Pos.Line + 2 + i, Text: want, Got: now}}
-			}
-		}
-	}
-	return nil
-}
-
-// lineOf is a line of a trace, quoted, or "the end" behind the last one.
-func lineOf(lines []string, i int) string {
-	if i < len(lines) {
-		return fmt.Sprintf("%q", lines[i])
-	}
-	return "the end of the trace"
 }

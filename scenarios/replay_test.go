@@ -64,6 +64,9 @@ func TestScenariosReplayAsTheyExpect(t *testing.T) {
 		for _, f := range report.Failures {
 			t.Errorf("%s: %v", sc.File, f)
 		}
+		for _, n := range report.Notices { // the lessons' own traces are exact
+			t.Errorf("%s: %v", sc.File, n)
+		}
 	})
 }
 

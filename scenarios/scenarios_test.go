@@ -201,35 +201,6 @@ func TestUpdateRecordsTracesThatTheNextReplayFinds(t *testing.T) {
 	}
 }
 
-func TestReplayNamesTheFirstChangedLineOfATrace(t *testing.T) {
-	file := write(t, t.TempDir(), "mine.scn", valid)
-	if _, err := replay(t, file).Update(file); err != nil {
-		t.Fatal(err)
-	}
-	lines := strings.Split(contents(t, file), "\n")
-	changed := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "1ms ") })
-	original := lines[changed]
-
-	for _, tt := range []struct {
-		name  string
-		lines []string
-		want  string
-	}{
-		{"changed", slices.Concat(lines[:changed], []string{"2ms"}, lines[changed+1:]), `"2ms"`},
-		{"cut short", append(slices.Clone(lines[:changed]), "----"), "the end of the trace"},
-	} {
-		write(t, filepath.Dir(file), "mine.scn", strings.Join(tt.lines, "\n"))
-		report := replay(t, file)
-		if len(report.Failures) != 1 || !report.Expected() {
-			t.Fatalf("%s: failures %v", tt.name, report.Failures)
-		}
-		f := report.Failures[0]
-		if f.Line != changed+1 || f.Text != tt.want || !strings.Contains(f.Got, original) {
-			t.Errorf("%s: %v; want line %d: %s, got %q", tt.name, f, changed+1, tt.want, original)
-		}
-	}
-}
-
 // TestUpdateRefusesATraceThatIsTooLong shows that no update makes a file that
 // cannot be read any more: a watchdog renews a hundred times here, in 60 variants.
 func TestUpdateRefusesATraceThatIsTooLong(t *testing.T) {

@@ -73,6 +73,10 @@ func (a *app) play(ctx context.Context, name string, opts tui.Options) error {
 
 // tell writes a lesson as text, with one variant or all of them.
 func (a *app) tell(ctx context.Context, name, variant string, lang lessons.Lang) error {
+	return promptly(ctx, func() error { return a.writeLesson(ctx, name, variant, lang) })
+}
+
+func (a *app) writeLesson(ctx context.Context, name, variant string, lang lessons.Lang) error {
 	sc, err := scenarios.Open(name)
 	if err != nil {
 		return err

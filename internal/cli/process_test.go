@@ -134,3 +134,28 @@ func TestASignalEndsADemoWithTheVerdictSoFar(t *testing.T) {
 		t.Errorf("%v", err)
 	}
 }
+
+func TestSignal_outputNobodyReads(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "long.scn", "client A: acquire ttl=1s; work 10m; release\n") // more text than a pipe takes
+	for command, sig := range map[string]syscall.Signal{"run": syscall.SIGTERM, "--plain": syscall.SIGINT} {
+		cmd := child(t, command, "long.scn")
+		out, err := cmd.StdoutPipe()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := out.Read(make([]byte, 1)); err != nil {
+			t.Fatal(err)
+		}
+		if err := cmd.Process.Signal(sig); err != nil {
+			t.Fatal(err)
+		}
+		_ = cmd.Wait() // the status says it
+		if got := cmd.ProcessState.ExitCode(); got != statusInterrupted {
+			t.Errorf("%s: status %d", command, got)
+		}
+	}
+}

@@ -62,7 +62,7 @@ func (a *app) runCommand() *cobra.Command {
 		}
 		return verdict(sc, results)
 	}
-	return cmd
+	return interruptible(cmd)
 }
 
 // writeRun writes runs as text, with narration where a language was asked for.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,7 +15,9 @@ import (
 )
 
 const verifyLong = `Replay scenarios and compare each variant with what its file expects and with
-its recorded trace, if it has one.
+its recorded trace, if it has one. A different outcome fails: the result of a
+step, the order of grants, the broken invariants or the last owner. A difference
+in wording, times or requests is only a notice.
 
 Without a path, the embedded scenarios are replayed; a folder stands for all
 .scn files below it. With --update the traces are recorded anew and the files
@@ -49,7 +53,7 @@ func (a *app) verifyCommand() *cobra.Command {
 		}
 		return v.finish()
 	}
-	return cmd
+	return interruptible(cmd)
 }
 
 // target is one scenario to verify: an embedded one, or a file.
@@ -120,13 +124,49 @@ func (v *verification) verify(ctx context.Context, t target) error {
 	case !v.update && !report.OK():
 		word = "FAILED"
 	}
-	if word != "FAILED" {
-		return v.report(word, t)
-	}
-	v.failed++
 	if err := v.report(word, t); err != nil {
 		return err
 	}
+	if word == "FAILED" {
+		return v.failures(report, t)
+	}
+	return v.notices(report, t)
+}
+
+// notices prints the harmless differences of a scenario that has passed.
+func (v *verification) notices(report *scenarios.Report, t target) error {
+	if v.update || len(report.Notices) == 0 {
+		return nil
+	}
+	for _, n := range report.Notices {
+		if err := v.printf("         notice: %v\n", n); err != nil {
+			return err
+		}
+	}
+	return v.offerUpdate(report, t)
+}
+
+// offerUpdate prints the command that records a file again, if that is possible.
+func (v *verification) offerUpdate(report *scenarios.Report, t target) error {
+	if !t.file || !report.Expected() {
+		return nil
+	}
+	return v.printf("         to record it again: lockstep verify --update %s\n", shellWord(t.name))
+}
+
+var plainWord = regexp.MustCompile(`^[\pL\pN_./:` + regexp.QuoteMeta(string(filepath.Separator)) + `-]+$`)
+
+// shellWord quotes a path so that it is safe to paste into a shell.
+func shellWord(path string) string {
+	if plainWord.MatchString(path) {
+		return path
+	}
+	return "'" + strings.ReplaceAll(script.Printable(path), "'", `'\''`) + "'"
+}
+
+// failures prints and counts the failures of a scenario.
+func (v *verification) failures(report *scenarios.Report, t target) error {
+	v.failed++
 	before := ""
 	for _, f := range report.Failures { // in the order of the variants
 		if f.Variant != before {
@@ -137,7 +177,7 @@ func (v *verification) verify(ctx context.Context, t target) error {
 			return err
 		}
 	}
-	return nil
+	return v.offerUpdate(report, t)
 }
 
 func replay(ctx context.Context, t target) (*scenarios.Report, error) {

@@ -65,7 +65,7 @@ func TestVerifyGoesOnAfterAnInvalidFile(t *testing.T) {
 	write(t, "b.scn", strings.Replace(mine, "= not-held", "= ok", 1))
 	write(t, "c.scn", mine)
 	got := lockstep("verify", ".")
-	if got.status != statusUsage || !strings.HasPrefix(got.stderr, "lockstep: a.scn: 6 mistakes\na.scn:1:1: unknown directive \"titel\": did you mean \"title\"?\n") {
+	if got.status != statusUsage || !strings.HasPrefix(got.stderr, "lockstep: a.scn: 2 mistakes\na.scn:1:1: unknown directive \"titel\": did you mean \"title\"?\n") {
 		t.Errorf("status %d, stderr %q", got.status, got.stderr)
 	}
 	if !strings.HasPrefix(got.stdout, "INVALID  a.scn\nFAILED   b.scn\n") ||
@@ -107,13 +107,13 @@ func TestUpdateRecordsAndFormats(t *testing.T) {
 	}
 }
 
-func TestChangedTraceFailsUntilItIsUpdated(t *testing.T) {
+func TestVerify_changedOutcome(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "mine.scn", mine)
 	lockstep("verify", "--update", "mine.scn")
-	write(t, "mine.scn", strings.Replace(read(t, "mine.scn"), "A#1", "A#9", 1))
+	write(t, "mine.scn", strings.Replace(read(t, "mine.scn"), "release: not-held", "release: lost", 1))
 	got := lockstep("verify", "mine.scn")
-	if got.status != statusDiffers || !strings.Contains(got.stdout, "A#9") {
+	if got.status != statusDiffers || !strings.Contains(got.stdout, "A.release = lost as recorded") {
 		t.Errorf("%+v", got)
 	}
 	if got := lockstep("verify", "--update", "."); got.stdout != "updated  mine.scn\n1 scenario, 2 variants: ok\n" {
@@ -150,5 +150,40 @@ func TestUpdateLeavesFilesAloneThatCannotBeRecorded(t *testing.T) {
 	}
 	if got := lockstep("verify", "--update", "failing.scn"); got.status != statusDiffers {
 		t.Errorf("%+v", got)
+	}
+}
+
+func TestVerify_notice(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "my file.scn", mine)
+	lockstep("verify", "--update", ".")
+	write(t, "my file.scn", strings.Replace(read(t, "my file.scn"), "NX PX", "PX NX", 1))
+	got := lockstep("verify", ".")
+	if got.status != statusOK || !strings.Contains(got.stdout, "notice: ") || !strings.Contains(got.stdout, "lockstep verify --update 'my file.scn'\n") {
+		t.Errorf("got %+v", got)
+	}
+	lockstep("verify", "--update", ".")
+	if got := lockstep("verify", "."); strings.Contains(got.stdout, "notice") {
+		t.Errorf("after an update: %+v", got)
+	}
+}
+
+func TestVerify_clientsOnly(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "first.scn", "client A: acquire; work 1s; release\nclient B: at 500ms try; release\n")
+	write(t, "second.scn", read(t, "first.scn")+"variant evicted\nfault remove lock from redis at 100ms\n")
+	for file, want := range map[string]struct{ run, verify string }{
+		"first.scn":  {"No invariant broke.\n", `the file has no "variant" line`},
+		"second.scn": {"Broken invariants: mutual-exclusion\n", `3:9: the verdict of variant "evicted" is missing`},
+	} {
+		for _, command := range []string{"run", "--plain"} {
+			if got := lockstep(command, file); got.status != statusOK || !strings.HasSuffix(got.stdout, want.run) {
+				t.Errorf("%s %s: %+v", command, file, got)
+			}
+		}
+		got := lockstep("verify", file)
+		if got.status != statusUsage || !strings.Contains(got.stderr, want.verify) || !strings.Contains(got.stderr, "has no expect line") {
+			t.Errorf("verify %s: %+v", file, got)
+		}
 	}
 }

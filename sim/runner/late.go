@@ -25,26 +25,17 @@ func (x *execution) strike(at *script.Value, do func()) {
 	})
 }
 
-// late is an error for everything that is timed after the end of the run: faults
-// that did not strike, marks that stand nowhere, and times that were not looked at.
+// late reports faults and expectations that are timed after the end of the run.
 // A run whose parameters were changed may end sooner.
 func (x *execution) late(t *trace.Trace) (errs script.Errors) {
 	if len(x.changed) > 0 {
 		return nil
 	}
 	end := t.Header().End
-	never := func(at script.Value) {
-		errs = append(errs, script.Error{File: x.sc.File, Pos: at.Pos, Msg: fmt.Sprintf(
-			"variant %s never reaches %s: %s at %s", x.variant.Name.Text, x.text(at), x.ending(), trace.Instant(end))})
-	}
+	never := func(at script.Value) { errs = append(errs, x.neverReaches(t, at)) }
 	for _, f := range x.timed {
 		if !f.struck {
 			never(f.at)
-		}
-	}
-	for _, m := range x.sc.Marks {
-		if x.applies(m.When) && m.At != nil && int64(x.duration(*m.At)) > end {
-			never(*m.At)
 		}
 	}
 	for _, s := range x.subjects() {
@@ -56,6 +47,11 @@ func (x *execution) late(t *trace.Trace) (errs script.Errors) {
 		}
 	}
 	return errs
+}
+
+func (x *execution) neverReaches(t *trace.Trace, at script.Value) script.Error {
+	return script.Error{File: x.sc.File, Pos: at.Pos, Msg: fmt.Sprintf(
+		"variant %s never reaches %s: %s at %s", x.variant.Name.Text, x.text(at), x.ending(), trace.Instant(t.Header().End))}
 }
 
 func (x *execution) ending() string {

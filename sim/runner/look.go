@@ -15,7 +15,7 @@ func (x *execution) look(t *trace.Trace, s *script.Subject) observed {
 	case "step":
 		return x.lookAtStep(t, s)
 	case "sends":
-		return lookAtSends(t, s)
+		return x.lookAtSends(t, s)
 	case "token":
 		return x.lookAtToken(s)
 	case "wakeups":
@@ -165,13 +165,13 @@ func reply(t *trace.Trace, actor string, r *stepResult) string {
 	return "none"
 }
 
-func lookAtSends(t *trace.Trace, s *script.Subject) observed {
+func (x *execution) lookAtSends(t *trace.Trace, s *script.Subject) observed {
 	var at []int64
-	answer := "none"
+	answer, wanted := "none", x.command(s.Arg)
 	for i := 1; i <= t.Len(); i++ {
 		e := t.Event(i)
 		command, _, _ := strings.Cut(e.Text, " ")
-		if e.Actor != s.Actor || command != s.Arg {
+		if e.Actor != s.Actor || command != wanted {
 			continue
 		}
 		switch e.Kind {

@@ -14,23 +14,32 @@ func traceMark(m script.Mark, at kernel.Time) trace.Mark {
 	return trace.Mark{Name: m.Name.Text, At: int64(at), Actor: m.On.Text, Says: m.Says.Text}
 }
 
-// unmarked is an error for every mark that is to stand at a step which the run
-// does not have: what is told there would be told of another one. A run whose
-// parameters were changed may take another course.
+// unmarked reports marks whose instant or step does not occur in the run. A run
+// whose parameters were changed may take another course.
 func (x *execution) unmarked(t *trace.Trace) (errs script.Errors) {
 	if len(x.changed) > 0 {
 		return nil
 	}
 	for _, m := range x.sc.Marks {
 		i := slices.IndexFunc(t.Marks(), func(o trace.Mark) bool { return o.Name == m.Name.Text })
-		if !x.applies(m.When) || m.On.Text == "" || i < 0 {
+		if !x.applies(m.When) || i < 0 {
 			continue
 		}
-		if at := t.Marks()[i]; t.Len() == 0 || !at.Meets(t.Event(at.Step)) {
+		switch at := t.Marks()[i]; {
+		case at.At > t.Header().End:
+			errs = append(errs, x.neverReaches(t, *m.At))
+		case m.On.Text != "" && (t.Len() == 0 || !at.Meets(t.Event(at.Step))):
 			errs = append(errs, script.Error{File: x.sc.File, Pos: m.On.Pos, Msg: x.explainUnmarked(t, at)})
 		}
 	}
 	return errs
+}
+
+// outdated reports whether the file has recorded another trace for the variant.
+// Its marks were then written for the steps of another version.
+func (x *execution) outdated(t *trace.Trace) bool {
+	g := x.sc.Golden(x.variant.Name.Text)
+	return g != nil && !slices.Equal(g.Lines, Golden(t))
 }
 
 func (x *execution) explainUnmarked(t *trace.Trace, m trace.Mark) string {

@@ -35,7 +35,7 @@ func (p *plan) partition(f *script.Fault) network.Partition {
 
 func (p *plan) rule(f *script.Fault) *network.Rule {
 	return &network.Rule{
-		Actor: f.Target.Text, Command: f.Place.Command.Text, Nth: f.Place.Nth,
+		Actor: f.Target.Text, Command: p.command(f.Place.Command.Text), Nth: f.Place.Nth,
 		Point: point(f), Do: p.action(f),
 	}
 }

@@ -34,7 +34,7 @@ type Result struct {
 	Variant  string
 	Trace    *trace.Trace
 	// Expects are the hand-written expectations that apply to the variant, the
-	// verdict of its own line first.
+	// verdict of its own line first, if it has one.
 	Expects []Outcome
 	// Measures are those of the scenario, in its order; empty values for those
 	// that do not apply to the variant.
@@ -42,6 +42,9 @@ type Result struct {
 	// Changed names the parameters that were set from outside to another value
 	// than the scenario's.
 	Changed []string
+	// StrayMarks are the marks whose step does not occur in a run that differs from
+	// its recorded trace. In any other run they are an error.
+	StrayMarks script.Errors
 }
 
 // OK reports whether everything was as expected.
@@ -84,12 +87,16 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	if err != nil {
 		return nil, x.failed(err)
 	}
-	if errs := slices.Concat(x.unreached(), x.unmarked(t), x.late(t)); len(errs) > 0 {
+	errs, stray := slices.Concat(x.unreached(), x.late(t)), x.unmarked(t)
+	if len(stray) > 0 && !x.outdated(t) {
+		errs = append(errs, stray...)
+	}
+	if len(errs) > 0 {
 		return nil, errs
 	}
 	return &Result{
 		Scenario: x.sc, Variant: x.variant.Name.Text, Trace: t,
-		Expects: x.judge(t), Measures: x.measure(t), Changed: x.changed,
+		Expects: x.judge(t), Measures: x.measure(t), Changed: x.changed, StrayMarks: stray,
 	}, nil
 }
 

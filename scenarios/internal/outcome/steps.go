@@ -1,0 +1,106 @@
+package outcome
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// result is the end of a step: "try: not-acquired", "acquire: granted as A#1" or,
+// for a step that ends the client, its verb alone.
+var result = regexp.MustCompile(`^(?:([a-z-]+): ([a-z-]+)|(fail|exit|crash)$)`)
+
+// Steps with these verbs take and release the lock themselves. A trace does not
+// show their grant, so their end stands for it, unless it is one of refusals.
+var (
+	selfLocking = []string{"do", "lock-and-like", "press"}
+	refusals    = []string{"not-acquired", "unknown", "skipped", "error"}
+)
+
+// steps collects what the clients' steps came to.
+type steps struct {
+	mainLock string
+	scripts  map[string][]script.Step // by client
+	counts   map[string]int           // by CLIENT.VERB
+	results  []Fact
+	grants   map[string][]string // by lock: the clients, in order
+	first    map[string]int      // by lock: the line of its first grant
+	holders  map[string]string   // by lock: the client whose transaction holds it
+}
+
+func newSteps(mainLock string, members []script.Member) *steps {
+	s := &steps{
+		mainLock: mainLock, scripts: map[string][]script.Step{}, counts: map[string]int{},
+		grants: map[string][]string{}, first: map[string]int{}, holders: map[string]string{},
+	}
+	for _, m := range members {
+		s.scripts[m.Name] = m.Steps
+	}
+	return s
+}
+
+func (s *steps) isClient(name string) bool { return s.scripts[name] != nil }
+
+func (s *steps) read(l line) {
+	if session, _, ok := strings.Cut(l.text, ": rolled back"); ok {
+		client, _, _ := strings.Cut(session, "/")
+		maps.DeleteFunc(s.holders, func(_, holder string) bool { return holder == client })
+	}
+	m := result.FindStringSubmatch(l.text)
+	if m == nil || !s.isClient(l.actor) {
+		return
+	}
+	verb, value := m[1]+m[3], cmp.Or(m[2], "ok")
+	subject := l.actor + "." + verb
+	s.counts[subject]++
+	nth := s.counts[subject]
+	if nth > 1 {
+		subject += fmt.Sprintf("#%d", nth)
+	}
+	switch lock := s.lockOf(l.actor, verb, nth); {
+	case value == "granted":
+		value, s.holders[lock] = "ok", l.actor
+		s.grant(lock, l)
+	case slices.Contains(selfLocking, verb) && !slices.Contains(refusals, value):
+		s.grant(lock, l)
+	case verb == "release" && value == "ok" && s.holders[lock] == l.actor:
+		delete(s.holders, lock)
+	case verb == "work": // a trace leaves out work that succeeds
+		subject = "unfinished " + subject
+	}
+	s.results = append(s.results, Fact{subject, value, l.index})
+}
+
+func (s *steps) grant(lock string, l line) {
+	if s.grants[lock] == nil {
+		s.first[lock] = l.index
+	}
+	s.grants[lock] = append(s.grants[lock], l.actor)
+}
+
+// lockOf returns the lock of a client's nth step with a verb.
+func (s *steps) lockOf(client, verb string, nth int) string {
+	for _, st := range s.scripts[client] {
+		if st.Verb.Text != verb {
+			continue
+		}
+		if nth--; nth == 0 {
+			on, _ := st.Option("on")
+			return cmp.Or(on.Text, s.mainLock)
+		}
+	}
+	return s.mainLock
+}
+
+func (s *steps) facts() []Fact {
+	out := slices.Clone(s.results)
+	for _, lock := range slices.Sorted(maps.Keys(s.grants)) {
+		out = append(out, Fact{"order of grants of " + lock, strings.Join(s.grants[lock], ", "), s.first[lock]})
+	}
+	return out
+}

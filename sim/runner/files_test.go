@@ -1,0 +1,90 @@
+package runner
+
+import (
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// TestRun_testdata runs small scenarios that each pin down one behaviour of the
+// simulator. Their expect lines and verdicts are the assertions.
+func TestRun_testdata(t *testing.T) {
+	files, err := filepath.Glob("testdata/*.scn")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no files: %v", err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			sc, err := script.ParseFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			results, err := RunAll(t.Context(), sc, Options{})
+			if err := errors.Join(err, sc.CheckExpectations()); err != nil {
+				t.Fatal(err)
+			}
+			for _, r := range results {
+				for _, o := range r.Expects {
+					if o.Status != Met {
+						t.Errorf("%s: %s, got %s\n%s", r.Variant, o.Text, o.Got, strings.Join(Golden(r.Trace), "\n"))
+					}
+				}
+			}
+		})
+	}
+}
+
+func runDefault(t *testing.T, text string, opts Options) *trace.Trace {
+	t.Helper()
+	r, err := Run(t.Context(), parse(t, text), "default", opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r.Trace
+}
+
+func TestRun_redlockOutOfTime(t *testing.T) {
+	tr := runDefault(t, "param kind=redis/redlock nodes=3 ttl=1s\nclient A: try\nfault pause A after SET#3 for 2s\n", Options{})
+	if got := tr.Event(tr.Len()).Reply; !strings.Contains(got, "no validity time was left") {
+		t.Errorf("the reason is %q", got)
+	}
+}
+
+func TestRun_faultsOnTheDead(t *testing.T) {
+	const dead = "store consul\nuntil 5s\nclient A: crash\nfault kill consul at 1s\n"
+	want := Golden(runDefault(t, dead, Options{}))
+	for _, fault := range []string{
+		"pause A at 2s for 1s", "crash A at 2s", "vanish A at 2s", "disconnect A at 2s", "jump A by 1s at 2s",
+		"kill consul at 2s", "save consul at 2s", "remove lock from consul at 2s",
+	} {
+		if got := Golden(runDefault(t, dead+"fault "+fault, Options{})); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", fault, got, want)
+		}
+	}
+}
+
+func TestRun_limitWhileIdle(t *testing.T) {
+	const idle = "store zookeeper\nuntil 24h\nclient A: acquire; release\n"
+	opts := Options{Limits: kernel.Limits{Steps: 1000}}
+	if end := time.Duration(runDefault(t, idle, opts).Header().End); end < time.Minute {
+		t.Errorf("the run ends at %v", end)
+	}
+	_, err := Run(t.Context(), parse(t, idle+"fault crash A at 23h"), "default", opts)
+	if _, ok := errors.AsType[*kernel.LimitError](err); !ok {
+		t.Errorf("with a fault still to come: %v", err)
+	}
+}
+
+func TestRun_releaseOfASessionLock(t *testing.T) {
+	_, err := Run(t.Context(), parse(t, "store etcd\nclient A: acquire; exit\nclient B: at 1s release of=A\n"), "default", Options{})
+	if want := "kind=etcd can be released only by the client that took it"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}

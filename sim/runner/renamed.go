@@ -1,0 +1,16 @@
+package runner
+
+import "cmp"
+
+// formerCommand is a command or script that a released version of a lock sent.
+type formerCommand struct{ kind, command string }
+
+// successors maps a command that a lock no longer sends to the one that does its
+// job, so that faults and expectations in users' files keep their place. The tests
+// of internal/compat fail when a row is missing.
+var successors = map[formerCommand]string{}
+
+// command returns the command that a name in the scenario stands for.
+func (p *plan) command(name string) string {
+	return cmp.Or(successors[formerCommand{p.params["kind"], name}], name)
+}
