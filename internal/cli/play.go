@@ -68,7 +68,9 @@ func (a *app) play(ctx context.Context, name string, opts tui.Options) error {
 	if scenarios.IsFile(name) {
 		own = sc
 	}
-	return a.show(ctx, library.New(own), opts)
+	lib := library.New(own)
+	lib.Prepare(ctx)
+	return a.show(ctx, lib, opts)
 }
 
 // tell writes a lesson as text, with one variant or all of them.

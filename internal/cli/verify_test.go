@@ -171,10 +171,10 @@ func TestVerify_notice(t *testing.T) {
 func TestVerify_clientsOnly(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "first.scn", "client A: acquire; work 1s; release\nclient B: at 500ms try; release\n")
-	write(t, "second.scn", read(t, "first.scn")+"variant evicted\nfault remove lock from redis at 100ms\n")
+	write(t, "second.scn", read(t, "first.scn")+"variant evicted\nfault remove lock from redis at 100ms\nuntil 900ms\n")
 	for file, want := range map[string]struct{ run, verify string }{
 		"first.scn":  {"No invariant broke.\n", `the file has no "variant" line`},
-		"second.scn": {"Broken invariants: mutual-exclusion\n", `3:9: the verdict of variant "evicted" is missing`},
+		"second.scn": {"ends at 900ms. Not finished: A (work 1s)\nBroken invariants: mutual-exclusion\n", `3:9: the verdict of variant "evicted" is missing`},
 	} {
 		for _, command := range []string{"run", "--plain"} {
 			if got := lockstep(command, file); got.status != statusOK || !strings.HasSuffix(got.stdout, want.run) {

@@ -21,12 +21,26 @@ const ownLimit = 3 * time.Second
 // own is a scenario of the user's own. It has no texts: what is told about it is
 // how its variants come out.
 type own struct {
-	sc       *script.Scenario
-	outcomes func() []outcome // in the order of the variants; they are run once
+	sc     *script.Scenario
+	limit  time.Duration
+	once   sync.Once
+	judged []outcome
 }
 
-func newOwn(sc *script.Scenario, limit time.Duration) *own {
-	return &own{sc, sync.OnceValue(func() []outcome { return judge(sc, limit) })}
+func newOwn(sc *script.Scenario, limit time.Duration) *own { return &own{sc: sc, limit: limit} }
+
+// outcomes returns the outcome of each variant. Only the first call runs them.
+func (o *own) outcomes(ctx context.Context) []outcome {
+	o.once.Do(func() { o.judged = judge(ctx, o.sc, o.limit) })
+	return o.judged
+}
+
+// Prepare runs the user's own scenario, if there is one, and returns early when ctx
+// ends. Otherwise the first listing runs it, which cannot be interrupted.
+func (l *Library) Prepare(ctx context.Context) {
+	if l.own != nil {
+		l.own.outcomes(ctx)
+	}
 }
 
 // outcome is how a variant came out.
@@ -51,8 +65,8 @@ func (o *outcome) ok() bool { return o.err == nil && len(o.failed) == 0 }
 var errSlow = errors.New("takes too long to find out")
 
 // judge runs all variants, within a limit of real time.
-func judge(sc *script.Scenario, limit time.Duration) []outcome {
-	ctx, stop := context.WithTimeoutCause(context.Background(), limit, errSlow)
+func judge(ctx context.Context, sc *script.Scenario, limit time.Duration) []outcome {
+	ctx, stop := context.WithTimeoutCause(ctx, limit, errSlow)
 	defer stop()
 	out := make([]outcome, len(sc.Variants))
 	for i, v := range sc.Variants {
@@ -102,7 +116,7 @@ func failed(r *runner.Result) []runner.Outcome {
 func (o *own) describe(lang tui.Lang) tui.Lesson {
 	w := wordsFor(lang)
 	out := describe(o.sc)
-	outcomes, bad := o.outcomes(), 0
+	outcomes, bad := o.outcomes(context.Background()), 0
 	for i := range outcomes {
 		v := &out.Variants[i]
 		v.Verdict = outcomes[i].verdict(v.Verdict)

@@ -6,12 +6,14 @@ import (
 
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // expects tells what came of every expectation, and of all of them together.
 func (t *transcript) expects() {
 	t.gap()
 	if t.r.Scenario.Variant(t.r.Variant).Verdict == script.NoVerdict {
+		t.unfinished()
 		t.invariants()
 	}
 	if len(t.r.Expects) == 0 {
@@ -60,4 +62,21 @@ func (t *transcript) invariants() {
 		return
 	}
 	t.line("%s", t.words.held)
+}
+
+// unfinished names the living clients that still have steps to do at the end.
+func (t *transcript) unfinished() {
+	var names []string
+	for _, a := range t.tr.At(t.tr.Len()).Actors {
+		if a.Role != trace.RoleClient || a.State == trace.StateDone || a.Gone() {
+			continue
+		}
+		if a.Doing != "" {
+			a.Name += fmt.Sprintf(t.words.err, a.Doing)
+		}
+		names = append(names, a.Name)
+	}
+	if len(names) > 0 {
+		t.line(t.words.unfinished, trace.Instant(t.tr.Header().End), strings.Join(names, t.words.comma))
+	}
 }

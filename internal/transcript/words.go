@@ -7,6 +7,7 @@ type vocabulary struct {
 	title, changed          string
 	fixed, harmless, broken string
 	open, held, broke       string // for a variant without a verdict
+	unfinished              string
 
 	// What happened; the actor comes first.
 	plain, call, err           string
@@ -32,14 +33,15 @@ type vocabulary struct {
 
 var words = map[lessons.Lang]*vocabulary{
 	lessons.English: {
-		title:    "%s: %s",
-		broken:   "Variant %s, which has to break: %s",
-		fixed:    "Variant %s, which must break nothing",
-		harmless: "Variant %s, which has to keep the data right and to break: %s",
-		open:     "Variant %s",
-		held:     "No invariant broke.",
-		broke:    "Broken invariants: %s",
-		changed:  "Changed with --set: %s",
+		title:      "%s: %s",
+		broken:     "Variant %s, which has to break: %s",
+		fixed:      "Variant %s, which must break nothing",
+		harmless:   "Variant %s, which has to keep the data right and to break: %s",
+		open:       "Variant %s",
+		unfinished: "The run ends at %s. Not finished: %s",
+		held:       "No invariant broke.",
+		broke:      "Broken invariants: %s",
+		changed:    "Changed with --set: %s",
 
 		plain:   "%s: %s",
 		call:    "%s begins: %s",
@@ -86,14 +88,15 @@ var words = map[lessons.Lang]*vocabulary{
 		someApply:     "%d of %d are met; the others do not apply to the changed parameters.",
 	},
 	lessons.Chinese: {
-		title:    "%s：%s",
-		broken:   "变体 %s，必须违反：%s",
-		fixed:    "变体 %s，不得违反任何不变量",
-		harmless: "变体 %s，数据必须保持正确，但必须违反：%s",
-		open:     "变体 %s",
-		held:     "没有违反任何不变量。",
-		broke:    "违反的不变量：%s",
-		changed:  "用 --set 改动：%s",
+		title:      "%s：%s",
+		broken:     "变体 %s，必须违反：%s",
+		fixed:      "变体 %s，不得违反任何不变量",
+		harmless:   "变体 %s，数据必须保持正确，但必须违反：%s",
+		open:       "变体 %s",
+		unfinished: "运行在 %s 结束。尚未完成：%s",
+		held:       "没有违反任何不变量。",
+		broke:      "违反的不变量：%s",
+		changed:    "用 --set 改动：%s",
 
 		plain:   "%s：%s",
 		call:    "%s 开始：%s",

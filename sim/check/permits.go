@@ -47,17 +47,8 @@ func newNoLostPermit(s Setup) Invariant {
 }
 
 func (n *noLostPermit) Check(w *trace.World, e *trace.Event) string {
-	n.keep(n.anybodyWaits(w) && len(w.Believers(n.lock)) < n.permits, e.At)
+	n.keep(len(readyWaiters(w, n.lock)) > 0 && len(w.Believers(n.lock)) < n.permits, e.At)
 	return n.Overdue(w, e.At)
-}
-
-func (n *noLostPermit) anybodyWaits(w *trace.World) bool {
-	for i := range w.Actors {
-		if a := &w.Actors[i]; a.Asks == n.lock && !a.Gone() {
-			return true
-		}
-	}
-	return false
 }
 
 func (n *noLostPermit) Bound() time.Duration { return n.bound }

@@ -22,17 +22,15 @@ func newNoForgottenWaiter(s Setup) Invariant {
 
 func (n *noForgottenWaiter) Check(w *trace.World, e *trace.Event) string {
 	reason := n.report(n.overdue(e.At)) // before e ends the wait
-	n.waiting = n.waiters(w)
-	n.keep(len(n.waiting) > 0 && available(w, n.lock), e.At)
+	n.waiting = readyWaiters(w, n.lock)
+	n.keep(len(n.waiting) > 0 && free(w, n.lock), e.At)
 	return reason
 }
 
-// available reports whether nobody has the lock, not even a share of it, and
-// enough servers are up to grant it.
-func available(w *trace.World, lock string) bool {
+// free reports whether nobody has the lock, not even a share of it.
+func free(w *trace.World, lock string) bool {
 	t := w.Tally(lock)
-	taken := w.Truth[lock].Owner != "" || len(t.Owners) > 0 || t.Count > 0
-	return !taken && (t.Down == 0 || t.Of-t.Down >= t.Quorum())
+	return w.Truth[lock].Owner == "" && len(t.Owners) == 0 && t.Count == 0
 }
 
 // Finish reports the clients that still wait. In a run that has come to rest they
@@ -52,12 +50,15 @@ func (n *noForgottenWaiter) report(lasted int64, report bool) string {
 		n.lock, trace.Instant(lasted), strings.Join(n.waiting, " and "))
 }
 
-// waiters are the clients that are in the middle of asking for the lock.
-func (n *noForgottenWaiter) waiters(w *trace.World) []string {
+// readyWaiters returns the waiting clients that could be granted the lock now. A
+// paused client cannot, and nobody can while too many servers are down.
+func readyWaiters(w *trace.World, lock string) []string {
+	if t := w.Tally(lock); t.Down > 0 && t.Of-t.Down < t.Quorum() {
+		return nil
+	}
 	var out []string
 	for i := range w.Actors {
-		a := &w.Actors[i]
-		if a.State != trace.StatePaused && !a.Gone() && a.Asks == n.lock {
+		if a := &w.Actors[i]; a.State != trace.StatePaused && !a.Gone() && a.Asks == lock {
 			out = append(out, a.Name)
 		}
 	}

@@ -75,7 +75,6 @@ func (c *client) run() {
 func (c *client) wait(s *script.Step) {
 	var d time.Duration
 	switch {
-	case c.stopped:
 	case s.At != nil:
 		d = c.start + c.x.duration(*s.At) - time.Duration(c.x.k.Now())
 	case s.After != nil:

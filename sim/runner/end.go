@@ -2,9 +2,11 @@ package runner
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // scheduleEnd ends the run at the scenario's until or, without one, at rest.
@@ -48,4 +50,19 @@ func (x *execution) atRest() bool {
 func (x *execution) idledOut(err error) bool {
 	_, limit := errors.AsType[*kernel.LimitError](err)
 	return limit && x.rested
+}
+
+// explainEndless adds the usual cause to a limit that a run without until has
+// reached: a holder that never releases.
+func (x *execution) explainEndless(err error) error {
+	if _, limit := errors.AsType[*kernel.LimitError](err); !limit || x.sc.Until != nil {
+		return err
+	}
+	w := x.rec.World()
+	for _, key := range x.lockKeys() {
+		if a, ok := w.Actor(w.Truth[key].Owner); ok && a.State == trace.StateDone {
+			return fmt.Errorf(`%w; %s has no steps left and still holds %s: add "release" or "exit"`, err, a.Name, key)
+		}
+	}
+	return err
 }

@@ -159,7 +159,7 @@ func (x *execution) client(name script.Word) *client {
 
 func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
 	if err := x.k.Run(ctx); err != nil && !x.idledOut(err) {
-		return nil, err
+		return nil, x.explainEndless(err)
 	}
 	for _, m := range x.sc.Marks {
 		if x.applies(m.When) && m.At == nil {

@@ -88,3 +88,20 @@ func TestRun_releaseOfASessionLock(t *testing.T) {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }
+
+func TestRun_forgottenRelease(t *testing.T) {
+	_, err := Run(t.Context(), parse(t, "client A: acquire\n"), "default", Options{Limits: kernel.Limits{Time: time.Minute}})
+	if want := "A has no steps left and still holds lock"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
+func TestGolden_idleHeartbeats(t *testing.T) {
+	for _, store := range []string{"etcd", "consul"} {
+		text := "store " + store + "\nclient A: acquire; release\n"
+		got, want := Golden(runDefault(t, text+"until 5m", Options{})), Golden(runDefault(t, text, Options{}))
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", store, got, want)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -13,7 +14,7 @@ import (
 // left out.
 func Golden(t *trace.Trace) []string {
 	var out []string
-	for i := 1; i <= t.Len(); i++ {
+	for i, last := 1, lastOfInterest(t); i <= last; i++ {
 		e := t.Event(i)
 		if text := golden(e); text != "" {
 			out = append(out, strings.TrimRight(fmt.Sprintf("%-10s %s", trace.Instant(e.At), text), " "))
@@ -23,6 +24,24 @@ func Golden(t *trace.Trace) []string {
 		}
 	}
 	return out
+}
+
+// lastOfInterest returns the last step before the heartbeats that idle sessions
+// send from the end of all clients to the scenario's until.
+func lastOfInterest(t *trace.Trace) int {
+	last := t.Len()
+	busy := slices.ContainsFunc(t.At(last).Actors, func(a trace.ActorView) bool {
+		return a.Role == trace.RoleClient && a.State != trace.StateDone && !a.Gone()
+	})
+	for ; !busy && last > 0; last-- {
+		e := t.Event(last)
+		command, _, _ := strings.Cut(e.Text, " ")
+		idle := command == "KEEPALIVE" || command == "RENEW" || e.Kind == trace.KindMoment
+		if !idle || len(e.Changes)+len(e.Violations) > 0 {
+			break
+		}
+	}
+	return last
 }
 
 func golden(e *trace.Event) string {

@@ -189,6 +189,9 @@ func (s *Scenario) CheckSetting(name, value string) error {
 		}
 	}
 	if slices.ContainsFunc(Params(), func(p Param) bool { return p.Name == name }) {
+		if len(declared) == 0 {
+			return fmt.Errorf(`parameter %q is not declared by this scenario: add a "param" line for it`, name)
+		}
 		return fmt.Errorf("parameter %q is not declared by this scenario, which declares: %s",
 			name, strings.Join(declared, ", "))
 	}
