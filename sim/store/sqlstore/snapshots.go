@@ -71,7 +71,7 @@ func (db *Snapshots) Open() (Session, error) {
 
 // Close implements Engine.
 func (db *Snapshots) Close() {
-	db.blocked = nil
+	db.abandonWaits()
 	for _, s := range db.sessions {
 		s.end()
 	}
@@ -208,11 +208,10 @@ func (s *snapshotSession) run(st Statement) (Answer, *conflict) {
 		}
 		target = s.tx.sees
 	}
-	m := writtenTable.FindStringSubmatch(st.Text)
-	if m == nil || !slices.ContainsFunc(s.db.sessions, func(o *snapshotSession) bool { return o.tx != nil }) {
+	if command(st.Text) == "SELECT" || !slices.ContainsFunc(s.db.sessions, func(o *snapshotSession) bool { return o.tx != nil }) {
 		return asPostgres(target.keep.run(st)), nil
 	}
-	return s.write(target, m[1], st)
+	return s.write(target, st)
 }
 
 // look brings what the transaction sees up to date, where its level says so.

@@ -227,3 +227,14 @@ func rowsOf(c *sql.Conn, text string) string {
 	}
 	return fmt.Sprint(all)
 }
+
+func TestSnapshots_createInTransaction(t *testing.T) {
+	db := newSnapshots(t, sqlstore.ReadCommitted)
+	s := open(t, db)
+	for _, statement := range []string{"BEGIN", keysTable, oldKey, "COMMIT"} {
+		ask(s, statement)
+	}
+	if rows, err := db.View("SELECT name FROM keys"); fmt.Sprint(rows) != "[[old]]" {
+		t.Errorf("got %v, %v", rows, err)
+	}
+}

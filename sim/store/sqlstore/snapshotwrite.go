@@ -23,7 +23,11 @@ type conflict struct {
 
 // write tries a statement to see which keys it changes, and undoes it if another
 // transaction has got to one of them first.
-func (s *snapshotSession) write(target *SQLite, table string, st Statement) (Answer, *conflict) {
+func (s *snapshotSession) write(target *SQLite, st Statement) (Answer, *conflict) {
+	table := "" // a statement such as CREATE TABLE locks no keys
+	if m := writtenTable.FindStringSubmatch(st.Text); m != nil {
+		table = m[1]
+	}
 	if err := target.Run("SAVEPOINT attempt"); err != nil {
 		return Answer{Err: err}, nil
 	}
@@ -41,7 +45,7 @@ func (s *snapshotSession) write(target *SQLite, table string, st Statement) (Ans
 		end = "ROLLBACK TO attempt; " + end
 	case s.tx == nil:
 		s.db.overtake(keys)
-	case a.Affected > 0 || len(a.Rows) > 0:
+	case table == "" || a.Affected > 0 || len(a.Rows) > 0:
 		s.tx.writes, s.tx.locked = append(s.tx.writes, st), append(s.tx.locked, keys...)
 	}
 	if err := target.Run(end); err != nil {
