@@ -68,7 +68,7 @@ func (t *transcript) invariants() {
 func (t *transcript) unfinished() {
 	var names []string
 	for _, a := range t.tr.At(t.tr.Len()).Actors {
-		if a.Role != trace.RoleClient || a.State == trace.StateDone || a.Gone() {
+		if !a.Unfinished() {
 			continue
 		}
 		if a.Doing != "" {

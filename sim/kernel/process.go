@@ -13,7 +13,7 @@ type Process struct {
 	k       *Kernel
 	name    string
 	offset  time.Duration
-	wall    time.Duration // how far the time of day has been moved
+	wall    time.Duration // how far the time of day is ahead of Now
 	drift   float64       // seconds gained per second
 	paused  bool
 	crashed bool

@@ -80,7 +80,7 @@ func call(f func()) {
 // none, unless it was lost with its host and the servers have not noticed.
 func (n *Network) Disconnect(client string) {
 	links := n.linksOf(func(l *Link) bool { return l.client.Name() == client && !l.closed })
-	if a, ok := n.rec.World().Actor(client); ok && a.Gone() && len(links) == 0 {
+	if n.rec.World().Gone(client) && len(links) == 0 {
 		return
 	}
 	n.rec.Add(trace.Event{Actor: client, Kind: trace.KindFault, Text: "loses its connections"})

@@ -63,7 +63,7 @@ func (l *Link) retransmit(direction int) (again bool) {
 		return false
 	}
 	from, to := l.ends(direction)
-	if sender, ok := l.n.rec.World().Actor(from); ok && sender.Gone() {
+	if l.n.rec.World().Gone(from) {
 		return false
 	}
 	for ; len(s.backlog) > 0; s.backlog = s.backlog[1:] {

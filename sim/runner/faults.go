@@ -167,7 +167,7 @@ func (x *execution) scheduleNode(f *script.Fault, n node) string {
 		do()
 	default:
 		x.at(f, func() {
-			if !x.down(n) || slices.Contains(whileDown, f.Kind.Text) {
+			if !x.rec.World().Gone(n.Name()) || slices.Contains(whileDown, f.Kind.Text) {
 				do()
 			}
 		})
@@ -177,12 +177,6 @@ func (x *execution) scheduleNode(f *script.Fault, n node) string {
 
 // whileDown are the faults that also affect a node whose process is dead.
 var whileDown = []string{"restart", "vanish", "jump", "set-back"}
-
-// down reports whether the process of a node is dead.
-func (x *execution) down(n node) bool {
-	a, ok := x.rec.World().Actor(n.Name())
-	return ok && a.Gone()
-}
 
 // suffers lists the faults that a node can suffer. All can be cut off.
 func (x *execution) suffers(n node) []string {

@@ -30,9 +30,7 @@ func Golden(t *trace.Trace) []string {
 // send from the end of all clients to the scenario's until.
 func lastOfInterest(t *trace.Trace) int {
 	last := t.Len()
-	busy := slices.ContainsFunc(t.At(last).Actors, func(a trace.ActorView) bool {
-		return a.Role == trace.RoleClient && a.State != trace.StateDone && !a.Gone()
-	})
+	busy := slices.ContainsFunc(t.At(last).Actors, func(a trace.ActorView) bool { return a.Unfinished() })
 	for ; !busy && last > 0; last-- {
 		e := t.Event(last)
 		command, _, _ := strings.Cut(e.Text, " ")

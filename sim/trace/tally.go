@@ -33,7 +33,7 @@ func (v *Tally) Quorum() int { return v.Of/2 + 1 }
 func (w *World) Tally(lock string) Tally {
 	v := Tally{Of: len(w.Trusted)}
 	for _, store := range w.Trusted {
-		if a, ok := w.Actor(store); ok && a.Gone() {
+		if w.Gone(store) {
 			v.Down++
 			continue
 		}

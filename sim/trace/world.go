@@ -90,6 +90,17 @@ func (w *World) Waiters() []string {
 	return out
 }
 
+// Gone reports whether the named actor exists and its process has ended.
+func (w *World) Gone(name string) bool {
+	a, ok := w.Actor(name)
+	return ok && a.Gone()
+}
+
+// Unfinished reports whether the actor is a living client with steps left to do.
+func (a *ActorView) Unfinished() bool {
+	return a.Role == RoleClient && a.State != StateDone && !a.Gone()
+}
+
 // Gone reports whether its process has ended.
 func (a *ActorView) Gone() bool { return a.State == StateCrashed || a.State == StateExited }
 
@@ -241,8 +252,11 @@ func (w *World) move(e *Event) {
 	}
 	switch e.Kind {
 	case KindSend, KindPush, KindResend:
-		sender, known := w.Actor(e.Actor)
-		back := e.Kind == KindPush || e.Kind == KindResend && known && sender.Role != RoleClient
+		back := e.Kind == KindPush
+		if e.Kind == KindResend {
+			sender, known := w.Actor(e.Actor)
+			back = known && sender.Role != RoleClient
+		}
 		w.InFlight = append(w.InFlight, Message{
 			ID: e.Msg, From: e.Actor, To: e.Peer, Text: e.Text, SentAt: e.At, Answer: back,
 		})
