@@ -1,0 +1,85 @@
+package apicheck
+
+import (
+	"flag"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+var (
+	update = flag.Bool("update", false, "rewrite api/next.txt")
+	record = flag.String("record", "", "if the file of the release is missing, create it from the source in this `folder`")
+)
+
+const (
+	root         = "../.."
+	releasedFile = root + "/api/ab955ea.txt"
+	nextFile     = root + "/api/next.txt"
+)
+
+func TestAPI(t *testing.T) {
+	if _, err := os.Stat(releasedFile); os.IsNotExist(err) && *record != "" {
+		write(t, releasedFile, load(t, *record).Describe(nil))
+	}
+	released := read(t, releasedFile)
+	current := load(t, root).Describe(released)
+
+	t.Run("released", func(t *testing.T) {
+		for _, message := range Breaks(released, current) {
+			t.Error(message)
+		}
+	})
+	if t.Failed() {
+		return
+	}
+	t.Run("additions", func(t *testing.T) {
+		added := Additions(released, current)
+		if *update {
+			write(t, nextFile, added)
+		}
+		if diff := cmp.Diff(read(t, nextFile), added); diff != "" {
+			t.Errorf("api/next.txt is out of date; run go test ./internal/apicheck -update (-file +code):\n%s", diff)
+		}
+	})
+}
+
+func load(t *testing.T, dir string) Module {
+	t.Helper()
+	// The test cache does not see what go list reads. Listing the folders makes
+	// a changed source file invalidate the cached result.
+	must(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() && path != dir && (strings.HasPrefix(d.Name(), ".") || d.Name() == "testdata") {
+			return fs.SkipDir
+		}
+		return err
+	}))
+	m, err := Load(t.Context(), dir)
+	must(t, err)
+	return m
+}
+
+func read(t *testing.T, file string) API {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	must(t, err)
+	api, err := Parse(string(text))
+	must(t, err)
+	return api
+}
+
+func write(t *testing.T, file string, api API) {
+	t.Helper()
+	must(t, os.WriteFile(file, []byte(api.String()), 0o644))
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
