@@ -3,6 +3,7 @@ package lock
 import (
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -30,14 +31,18 @@ type Renewal struct {
 }
 
 // Watchdog renews one lease in the background until it is stopped or the lease
-// ends. It belongs to that lease alone and never starts again.
+// ends. It belongs to that lease alone and never starts again. Between renewals it
+// is only a timer, so a short hold costs no goroutine.
 type Watchdog struct {
-	clk    clock.Clock
-	grant  *Grant
-	cfg    Renewal
-	stop   clock.Event
-	joined clock.Event
-	cancel context.CancelFunc
+	clk   clock.Clock
+	grant *Grant
+	cfg   Renewal
+
+	mu       sync.Mutex
+	stopped  bool
+	timer    clock.Timer
+	cancel   context.CancelFunc // of the latest request
+	answered clock.Event        // of the latest request; nil before the first
 }
 
 // StartWatchdog starts to renew grant. Stop must be called before the release
@@ -46,16 +51,12 @@ func StartWatchdog(clk clock.Clock, grant *Grant, cfg Renewal) *Watchdog {
 	if cfg.Retry <= 0 {
 		cfg.Retry = max(cfg.Every/4, time.Millisecond)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	w := &Watchdog{
-		clk: clk, grant: grant, cfg: cfg,
-		stop: clk.NewEvent(), joined: clk.NewEvent(), cancel: cancel,
+	if cfg.From.IsZero() {
+		cfg.From = clk.Now()
 	}
-	grant.OnEnd(w.stop.Set)
-	clk.Go(func() {
-		defer w.joined.Set()
-		w.run(ctx)
-	})
+	w := &Watchdog{clk: clk, grant: grant, cfg: cfg}
+	w.schedule(cfg.From.Add(cfg.Every), w.first)
+	grant.OnEnd(w.halt)
 	return w
 }
 
@@ -65,33 +66,72 @@ func (w *Watchdog) Stop() {
 	if w == nil {
 		return
 	}
-	w.stop.Set()
-	w.cancel()
-	// The wait is bounded: a request under way has been cancelled and has a
-	// timeout of its own besides.
-	_ = w.joined.Wait(context.Background(), clock.NoLimit)
-}
-
-func (w *Watchdog) run(ctx context.Context) {
-	sent := w.cfg.From
-	if sent.IsZero() {
-		sent = w.clk.Now()
-	}
-	due := sent.Add(w.cfg.Every)
-	for w.stop.Wait(ctx, max(0, due.Sub(w.clk.Now()))) == clock.ErrTimeout {
-		sent = w.clk.Now()
-		due = sent.Add(w.cfg.Every)
-		if err := w.renew(ctx); err != nil {
-			if reason := final(err); reason != nil {
-				w.grant.End(reason)
-				return
-			}
-			due = w.clk.Now().Add(w.cfg.Retry)
-		}
+	w.halt() // from here on nothing writes the fields below
+	if w.answered != nil {
+		w.cancel()
+		_ = w.answered.Wait(context.Background(), clock.NoLimit) // the request has a limit
 	}
 }
 
-// final is how the lease ends after a renewal that need not be tried again.
+// halt prevents further renewals.
+func (w *Watchdog) halt() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !w.stopped {
+		w.stopped = true
+		w.timer.Stop()
+	}
+}
+
+func (w *Watchdog) schedule(due time.Time, renew func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !w.stopped {
+		w.timer = w.clk.AfterFunc(due.Sub(w.clk.Now()), renew)
+	}
+}
+
+// first sends the first renewal. Only a virtual clock is exactly on time; there a
+// release that is due at the same instant goes ahead and saves the request.
+func (w *Watchdog) first() {
+	if w.clk.Now().Equal(w.cfg.From.Add(w.cfg.Every)) {
+		w.clk.Go(w.renew)
+		return
+	}
+	w.renew()
+}
+
+// renew sends one renewal and schedules the next.
+func (w *Watchdog) renew() {
+	ctx, cancel := w.clk.WithTimeout(context.Background(), w.cfg.Timeout)
+	defer cancel()
+	answered := w.clk.NewEvent()
+	defer answered.Set()
+	if !w.begin(cancel, answered) {
+		return
+	}
+	sent := w.clk.Now()
+	deadline, err := w.cfg.Renew(ctx)
+	if reason := final(err); reason != nil {
+		w.grant.End(reason)
+	} else if err != nil {
+		w.schedule(w.clk.Now().Add(w.cfg.Retry), w.renew)
+	} else if w.grant.Extend(deadline) {
+		w.schedule(sent.Add(w.cfg.Every), w.renew)
+	}
+}
+
+// begin registers a request for Stop. It reports false if Stop came first.
+func (w *Watchdog) begin(cancel context.CancelFunc, answered clock.Event) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !w.stopped {
+		w.cancel, w.answered = cancel, answered
+	}
+	return !w.stopped
+}
+
+// final returns why the lease ends after a renewal, or nil if it goes on.
 func final(err error) error {
 	switch {
 	case errors.Is(err, ErrSessionExpired):
@@ -100,14 +140,4 @@ func final(err error) error {
 		return ErrLost
 	}
 	return nil
-}
-
-func (w *Watchdog) renew(ctx context.Context) error {
-	ctx, cancel := w.clk.WithTimeout(ctx, w.cfg.Timeout)
-	defer cancel()
-	deadline, err := w.cfg.Renew(ctx)
-	if err == nil && !w.grant.Extend(deadline) {
-		return ErrNotHeld
-	}
-	return err
 }
