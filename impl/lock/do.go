@@ -7,7 +7,7 @@ import (
 
 // Do runs fn while holding the lock named key. The context of fn ends when the
 // lease does, with the reason as its cause, so work that heeds its context
-// stops when it loses the lock.
+// stops when it loses the lock. [LeaseFrom] and [TokenFrom] read the lease from it.
 //
 // The error joins what fn returned with what the release returned: a lease that
 // ended while fn ran shows as [ErrNotHeld] even if fn succeeded, because its
@@ -26,12 +26,31 @@ func Do(ctx context.Context, l Locker, key string, fn func(context.Context) erro
 	return fn(held)
 }
 
-// WithLease returns a context that ends when parent or the lease does. The
-// returned function frees its resources and must be called.
+// WithLease returns a context that ends when parent or the lease does, and that
+// carries the lease for [LeaseFrom]. The returned function must be called.
 func WithLease(parent context.Context, lease Lease) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancelCause(parent)
+	ctx, cancel := context.WithCancelCause(context.WithValue(parent, leaseKey{}, lease))
 	onEnd(ctx, lease, func() { cancel(lease.Err()) })
 	return ctx, func() { cancel(context.Canceled) }
+}
+
+type leaseKey struct{}
+
+// LeaseFrom returns the lease of the innermost [Do], [DoTx], [Guard] or
+// [WithLease] that ctx comes from. It reports false if there is none.
+func LeaseFrom(ctx context.Context) (Lease, bool) {
+	lease, ok := ctx.Value(leaseKey{}).(Lease)
+	return lease, ok
+}
+
+// TokenFrom returns the fencing token of the lease in ctx. It reports false if
+// there is no lease, or if the lock gives no tokens.
+func TokenFrom(ctx context.Context) (Token, bool) {
+	lease, ok := LeaseFrom(ctx)
+	if !ok {
+		return 0, false
+	}
+	return lease.Token()
 }
 
 // onEnd calls end when the lease ends. For a lease that is not built on Grant it

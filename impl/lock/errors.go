@@ -5,8 +5,14 @@ import "errors"
 // The errors of every implementation. Test for them with errors.Is: they come
 // wrapped with the key and, where there is one, the cause.
 var (
-	// ErrNotAcquired: the lock was not granted. Nothing was left behind.
+	// ErrNotAcquired: the lock was not granted, for any reason. Nothing was left
+	// behind, unless the error is also [ErrUnknownOutcome].
 	ErrNotAcquired = errors.New("lock not acquired")
+
+	// ErrHeld: the backend answered TryAcquire, and somebody else holds the lock or
+	// is ahead in its queue. It comes together with [ErrNotAcquired]. A job that
+	// skips its turn should test for this error, or it also skips through an outage.
+	ErrHeld = errors.New("another owner holds it")
 
 	// ErrNotHeld: the lease had ended before the call, by time, by loss or by
 	// an earlier release.

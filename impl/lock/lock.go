@@ -24,13 +24,16 @@ type Locker interface {
 	// context governs the waiting only: once granted, the lease lives until
 	// its release or its loss, whatever happens to ctx.
 	//
-	// An Acquire that returns an error leaves nothing behind in the backend:
-	// no key, no queue entry, no session of its own. A context error is joined
-	// to [ErrNotAcquired], so errors.Is finds both.
+	// Once the backend has been reached, Acquire waits through lost connections.
+	// Refused credentials and missing rights are errors at once.
+	//
+	// A failed Acquire leaves no key, queue entry or session of its own behind,
+	// unless the error is also [ErrUnknownOutcome]. A context error is joined to
+	// [ErrNotAcquired], so errors.Is finds both.
 	Acquire(ctx context.Context, key string, opts ...Option) (Lease, error)
 
-	// TryAcquire makes one attempt and returns [ErrNotAcquired] when somebody
-	// else holds the lock. It never waits for the holder.
+	// TryAcquire makes one attempt and never waits for the holder. A failed
+	// attempt is [ErrNotAcquired], and also [ErrHeld] if somebody else has the lock.
 	TryAcquire(ctx context.Context, key string, opts ...Option) (Lease, error)
 }
 
@@ -67,8 +70,9 @@ type Lease interface {
 	// of another holder and must be treated so. Any other error means that the
 	// backend may still hold the lock until its time runs out.
 	//
-	// Every request that it sends is bounded in time by the implementation, so
-	// a context without a deadline is safe to pass.
+	// Every request has a time limit, so ctx needs no deadline. If ctx ends first,
+	// Release returns [ErrUnknownOutcome] and finishes in the background. A ctx that
+	// had already ended, as often in a deferred call, waits up to half a second.
 	Release(ctx context.Context) error
 }
 

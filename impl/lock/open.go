@@ -18,11 +18,13 @@ import (
 // defaultDial bounds Open unless the URL says otherwise.
 const defaultDial = 5 * time.Second
 
-// Client is a [Locker] together with its own connection to a backend.
+// Client is a [Locker] together with its own connection to a backend. The
+// clients of this module's drivers also implement [Inspector], and [Releaser]
+// where their lock does.
 type Client interface {
 	Locker
-	// Close ends the connection. Leases should have been released before: what
-	// becomes of the others is up to the backend, in the end they expire.
+	// Close ends all waits with [ErrClosed], releases everything that is held and
+	// closes the connection. Stop the protected work first.
 	io.Closer
 }
 
@@ -141,20 +143,26 @@ func listed(names []string) string {
 // homes are the packages of this module that register a scheme, for the error
 // of a program that has not imported them.
 var homes = map[string]string{
-	"redis":           driverPath + "redis",
-	"rediss":          driverPath + "redis",
-	"redlock":         driverPath + "redis",
-	"zk":              driverPath + "zk",
-	"etcd":            driverPath + "etcd",
-	"consul":          driverPath + "consul",
-	"sqlite":          driverPath + "sqlite",
-	"postgres":        driverPath + "postgres",
-	"mysql":           driverPath + "mysql",
-	"embedded:redis":  driverPath + "embedded/redis",
-	"embedded:zk":     driverPath + "embedded/zk",
-	"embedded:etcd":   driverPath + "embedded/etcd",
-	"embedded:consul": driverPath + "embedded/consul",
-	"embedded:sqlite": driverPath + "embedded/sqlite",
+	"redis":            driverPath + "redis",
+	"rediss":           driverPath + "redis",
+	"redlock":          driverPath + "redis",
+	"redis+sentinel":   driverPath + "redis",
+	"rediss+sentinel":  driverPath + "redis",
+	"redis+cluster":    driverPath + "redis",
+	"rediss+cluster":   driverPath + "redis",
+	"postgres+session": driverPath + "postgres",
+	"mysql+session":    driverPath + "mysql",
+	"zk":               driverPath + "zk",
+	"etcd":             driverPath + "etcd",
+	"consul":           driverPath + "consul",
+	"sqlite":           driverPath + "sqlite",
+	"postgres":         driverPath + "postgres",
+	"mysql":            driverPath + "mysql",
+	"embedded:redis":   driverPath + "embedded/redis",
+	"embedded:zk":      driverPath + "embedded/zk",
+	"embedded:etcd":    driverPath + "embedded/etcd",
+	"embedded:consul":  driverPath + "embedded/consul",
+	"embedded:sqlite":  driverPath + "embedded/sqlite",
 }
 
 const driverPath = "github.com/lockstep-sim/lockstep/impl/drivers/"

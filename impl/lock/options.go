@@ -14,6 +14,8 @@ type Request struct {
 	Fixed bool
 	// Owner asks for re-entry under this identity; empty means a fresh one.
 	Owner string
+	// Observer receives the events of this call and its lease; it may be nil.
+	Observer Observer
 }
 
 // WithTTL sets the lease time of this grant. Renewal goes on as configured.
@@ -37,6 +39,9 @@ func WithOwner(owner string) Option {
 
 // NewRequest adds up opts.
 func NewRequest(opts ...Option) Request {
+	if len(opts) == 0 {
+		return Request{} // r below escapes to the heap
+	}
 	var r Request
 	for _, o := range opts {
 		o(&r)

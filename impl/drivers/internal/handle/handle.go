@@ -6,6 +6,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"slices"
 	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -18,10 +20,50 @@ type Handle struct {
 	closed atomic.Bool
 }
 
-// New makes a Handle. Close calls the given functions in the reverse of their
-// order, which is that in which things were opened.
-func New(l lock.Locker, closers ...func() error) *Handle {
-	return &Handle{locker: l, close: closers}
+// New returns a client for l, which is a lock.Releaser if l is one. Close first
+// closes l, if it is an io.Closer, and then calls the closers in reverse order.
+func New(l lock.Locker, closers ...func() error) lock.Client {
+	if c, ok := l.(io.Closer); ok {
+		closers = append(slices.Clip(closers), c.Close)
+	}
+	h := &Handle{locker: l, close: closers}
+	if r, ok := l.(lock.Releaser); ok {
+		return &releasing{h, r}
+	}
+	return h
+}
+
+type releasing struct {
+	*Handle
+	lock.Releaser
+}
+
+// Inspect implements lock.Inspector.
+func (h *Handle) Inspect(ctx context.Context, key string) (lock.State, error) {
+	i, err := h.inspector()
+	if err != nil {
+		return lock.State{}, fmt.Errorf("inspect %q: %w", key, err)
+	}
+	return i.Inspect(ctx, key)
+}
+
+// Free implements lock.Inspector.
+func (h *Handle) Free(ctx context.Context, key string, holder lock.Holder) error {
+	i, err := h.inspector()
+	if err != nil {
+		return fmt.Errorf("free %q: %w", key, err)
+	}
+	return i.Free(ctx, key, holder)
+}
+
+func (h *Handle) inspector() (lock.Inspector, error) {
+	if h.closed.Load() {
+		return nil, lock.ErrClosed
+	}
+	if i, ok := h.locker.(lock.Inspector); ok {
+		return i, nil
+	}
+	return nil, errors.ErrUnsupported
 }
 
 // Acquire implements lock.Locker. After Close it returns lock.ErrClosed.

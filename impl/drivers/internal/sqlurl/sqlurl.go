@@ -36,7 +36,7 @@ func Parse(p *lock.Params, d dialect.Dialect) Settings {
 
 // Open makes the lock on an open database and makes sure that it answers. It
 // closes the database when that fails, and with the result.
-func Open(ctx context.Context, db *sql.DB, s Settings) (*handle.Handle, *sqllock.Mutex, error) {
+func Open(ctx context.Context, db *sql.DB, s Settings) (lock.Client, *sqllock.Mutex, error) {
 	m, err := sqllock.New(db, s.Lock)
 	if err == nil {
 		err = db.PingContext(ctx)

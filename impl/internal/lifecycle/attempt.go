@@ -1,0 +1,125 @@
+package lifecycle
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Claim asks for a lock that one request grants for a TTL, under an identity that
+// no other grant has. Its methods limit their own requests and are safe to repeat.
+type Claim interface {
+	// Grant asks for the lock once.
+	Grant(ctx context.Context) (Answer, error)
+	// Renew asks for a full TTL from now. It reports false if the lock is not the claim's.
+	Renew(ctx context.Context) (bool, error)
+	// Release gives the lock back. It reports false if the lock is not the claim's.
+	Release(ctx context.Context) (bool, error)
+	// ChangedNothing reports whether err proves that a request had no effect.
+	ChangedNothing(err error) bool
+}
+
+// Answer is the backend's answer to [Claim.Grant].
+type Answer struct {
+	Granted  bool
+	Token    lock.Token
+	HasToken bool
+}
+
+// Terms describe the lease that a claim asks for.
+type Terms struct {
+	Owner string
+	// TTL is the lease time on the server. The holder counts on Drift less.
+	TTL, Drift time.Duration
+	// RenewEvery is the time between renewals; zero means none.
+	RenewEvery time.Duration
+	// Timeout limits one renewal.
+	Timeout time.Duration
+	// Resend sends an unanswered release once more. Without it the caller may call
+	// Release again.
+	Resend bool
+}
+
+// deadline returns the local end of a lease. It counts from before the request was
+// sent, because the server counts from some later instant.
+func (t Terms) deadline(sent time.Time) time.Time { return sent.Add(t.TTL - t.Drift) }
+
+// ErrTooLate means that a grant was given back because its answer took longer than
+// the lease. A waiter tries again.
+var ErrTooLate = errors.New("the answer came after the lease had ended: no validity time was left")
+
+// Attempt asks for the lock once, and takes back a grant that it cannot use. The
+// error is lock.ErrHeld, [ErrTooLate], or the failure of a request or of ctx.
+//
+// After a failure that is not [Claim.ChangedNothing] the claim must not be used
+// again: its clean-up may still be on its way and would release the next grant.
+func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error) {
+	if err := c.resume(ctx); err != nil {
+		return nil, also(ctx.Err(), err)
+	}
+	sent := c.keeper.clk.Now()
+	a, err := claim.Grant(ctx)
+	if err != nil {
+		if !claim.ChangedNothing(err) {
+			c.abandon(ctx, claim, t)
+		}
+		return nil, also(ctx.Err(), err)
+	}
+	c.Answered()
+	switch {
+	case !a.Granted:
+		return nil, lock.ErrHeld
+	case ctx.Err() != nil:
+		_, _ = c.Withdraw(ctx, claim, t) // the call remembers a failure
+		return nil, ctx.Err()
+	case !c.keeper.clk.Now().Before(t.deadline(sent)):
+		if _, err := c.Withdraw(ctx, claim, t); err != nil {
+			return nil, fmt.Errorf("%v: %w", ErrTooLate, err)
+		}
+		return nil, ErrTooLate
+	}
+	return c.startTimed(claim, t, a, sent), nil
+}
+
+// abandon cleans up after a request without an answer. The clean-up travels on
+// another connection: if it finds nothing, it may have overtaken the request.
+func (c *Call) abandon(ctx context.Context, claim Claim, t Terms) {
+	if released, err := c.Withdraw(ctx, claim, t); err == nil && !released {
+		c.doubt = fmt.Errorf("%w, it may last for %v: the request may still arrive", lock.ErrUnknownOutcome, t.TTL)
+	}
+}
+
+// Withdraw releases a claim that has no lease, even if ctx has ended, and reports
+// whether it had the lock. If that fails, the next attempt repeats it first, and
+// the call's error is also lock.ErrUnknownOutcome.
+func (c *Call) Withdraw(ctx context.Context, claim Claim, t Terms) (released bool, err error) {
+	err = c.keeper.Finish(ctx, func(ctx context.Context) error {
+		released, err := claim.Release(ctx)
+		if err == nil && !released {
+			return lock.ErrNotHeld
+		}
+		return err
+	})
+	if err == nil || errors.Is(err, lock.ErrNotHeld) {
+		return err == nil, nil
+	}
+	c.undone = claim
+	c.doubt = fmt.Errorf("%w, it may last for %v: clean-up failed: %w", lock.ErrUnknownOutcome, t.TTL, err)
+	return false, err
+}
+
+// resume repeats a failed clean-up, so that the call does not wait for its own
+// abandoned grant to expire.
+func (c *Call) resume(ctx context.Context) error {
+	if err := ctx.Err(); err != nil || c.undone == nil {
+		return err
+	}
+	_, err := c.undone.Release(ctx)
+	if err == nil {
+		c.undone = nil
+	}
+	return err
+}

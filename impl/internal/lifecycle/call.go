@@ -1,0 +1,119 @@
+package lifecycle
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Call is one Acquire or TryAcquire. It belongs to the caller's goroutine.
+type Call struct {
+	keeper   *Keeper
+	key      string
+	ctx      context.Context
+	observer lock.Observer
+	began    time.Time // set only for an observer
+
+	waiting     context.Context // nil until the call has to wait
+	stopWaiting func()
+	outage      error // the latest failure, until the backend answers again
+	doubt       error // set if an abandoned request may still take the lock
+	undone      Claim // an abandoned claim whose clean-up failed
+}
+
+// Acquire runs get as one call for a key and a request that have been validated.
+// get returns a lease from [Call.Start] or [Call.Attempt], or the cause of its
+// failure. Every error of Acquire is lock.ErrNotAcquired and names the key.
+func (k *Keeper) Acquire(ctx context.Context, key string, req lock.Request, get func(*Call) (*Lease, error)) (*Lease, error) {
+	c := &Call{keeper: k, key: key, ctx: ctx, observer: req.Observer}
+	c.began = c.now()
+	l, err := c.run(get)
+	if err != nil {
+		err = k.Describe("acquire", key, c.explain(err))
+		c.report(lock.EventNotAcquired, "", c.began, err)
+		return nil, err
+	}
+	return l, nil
+}
+
+func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
+	defer c.keeper.exit()
+	if !c.keeper.enter() {
+		return nil, lock.ErrClosed
+	}
+	if err := c.ctx.Err(); err != nil {
+		return nil, err
+	}
+	l, err := get(c)
+	if c.waiting != nil {
+		if err != nil && c.waiting.Err() != nil && c.ctx.Err() == nil {
+			err = also(lock.ErrClosed, err)
+		}
+		c.stopWaiting()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return l, l.handOver()
+}
+
+// explain adds what the call has learned to the cause of its failure.
+func (c *Call) explain(err error) error {
+	err = also(lock.ErrNotAcquired, err)
+	if c.outage != nil && !errors.Is(err, c.outage) {
+		err = fmt.Errorf("%w; last failure: %w", err, c.outage)
+	}
+	if c.doubt != nil {
+		err = fmt.Errorf("%w; %w", err, c.doubt)
+	}
+	return err
+}
+
+// also returns err with kind in front, unless kind is nil or err already has it.
+func also(kind, err error) error {
+	if kind == nil || errors.Is(err, kind) {
+		return err
+	}
+	return fmt.Errorf("%w: %w", kind, err)
+}
+
+// Waiting reports, once, that the call has to wait. It returns the context to wait
+// with: the caller's, which now also ends with [Keeper.Close] and with the call.
+func (c *Call) Waiting() context.Context {
+	if c.waiting != nil {
+		return c.waiting
+	}
+	k := c.keeper
+	ctx, cancel := context.WithCancel(c.ctx)
+	entry := k.add(&k.waits, cancel)
+	if entry == nil {
+		cancel()
+	}
+	c.waiting = ctx
+	c.stopWaiting = func() {
+		cancel()
+		k.remove(&k.waits, entry)
+	}
+	c.report(lock.EventWaiting, "", c.began, nil)
+	return ctx
+}
+
+// Warn reports a problem that the call lives with.
+func (c *Call) Warn(err error) { c.report(lock.EventWarning, "", c.began, err) }
+
+// now reads the clock only if somebody wants durations.
+func (c *Call) now() time.Time {
+	if c.observer == nil {
+		return time.Time{}
+	}
+	return c.keeper.clk.Now()
+}
+
+func (c *Call) report(kind lock.EventKind, owner string, since time.Time, err error) {
+	if c.observer != nil {
+		c.observer.Observe(c.ctx, lock.Event{Kind: kind, Key: c.key, Owner: owner, Duration: c.now().Sub(since), Err: err})
+	}
+}

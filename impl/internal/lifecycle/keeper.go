@@ -1,0 +1,153 @@
+// Package lifecycle is the life of a lease on every backend: attempt, abandon,
+// renew, release, with their errors and events.
+//
+// A locker has one [Keeper], which runs each Acquire as a [Call]. A lock that one
+// request grants for a TTL implements [Claim] and uses [Call.Attempt]. A lock that
+// lives with a session gets its grant in its own way, implements [Hold] and uses
+// [Call.Start].
+package lifecycle
+
+import (
+	"container/list"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Grace is how long a caller whose context has already ended still waits for a
+// clean-up. A healthy backend answers within it, so a process that exits after a
+// deferred Release leaves nothing behind.
+const Grace = 500 * time.Millisecond
+
+// errClosed is the reason with which Close ends a lease.
+var errClosed = fmt.Errorf("%w: %w", lock.ErrLost, lock.ErrClosed)
+
+// Keeper tracks the calls, leases and background work of one locker.
+type Keeper struct {
+	name    string
+	clk     clock.Clock
+	reached atomic.Bool
+	idle    clock.Event // set once it is closed and nothing is running
+
+	mu      sync.Mutex
+	closed  bool
+	running int       // calls and clean-ups
+	waits   list.List // of context.CancelFunc
+	leases  list.List // of *Lease, until they end
+}
+
+// NewKeeper returns a Keeper whose errors begin with name.
+func NewKeeper(name string, clk clock.Clock) *Keeper {
+	return &Keeper{name: name, clk: clk, idle: clk.NewEvent()}
+}
+
+// Describe adds the locker's name, the operation and the key to err. Nil stays nil.
+func (k *Keeper) Describe(verb, key string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %s %q: %w", k.name, verb, key, err)
+}
+
+// Finish runs cleanUp to its end, whatever happens to ctx, and returns its error.
+// If ctx ends first, Finish returns lock.ErrUnknownOutcome and cleanUp goes on in
+// the background; see also [Grace]. cleanUp must limit its own requests.
+func (k *Keeper) Finish(ctx context.Context, cleanUp func(context.Context) error) error {
+	k.enter()
+	if ctx.Done() == nil {
+		defer k.exit()
+		return cleanUp(ctx)
+	}
+	var err error
+	done := k.clk.NewEvent()
+	detached := context.WithoutCancel(ctx)
+	patience, limit := ctx, clock.NoLimit
+	if ctx.Err() != nil {
+		patience, limit = detached, Grace
+	}
+	k.clk.Go(func() {
+		defer k.exit()
+		defer done.Set()
+		err = cleanUp(detached)
+	})
+	if done.Wait(patience, limit) != nil {
+		return fmt.Errorf("%w, it goes on in the background: %w", lock.ErrUnknownOutcome, ctx.Err())
+	}
+	return err
+}
+
+// Close refuses further calls, ends all waits, releases all leases that have not
+// ended, and waits for calls and clean-ups. It returns the releases that failed.
+func (k *Keeper) Close() error {
+	leases := k.shut()
+	errs := make([]error, len(leases))
+	for i, l := range leases { // all at once, so that a mute server costs one timeout
+		k.enter()
+		k.clk.Go(func() {
+			defer k.exit()
+			errs[i] = l.revoke()
+		})
+	}
+	k.exit()
+	_ = k.idle.Wait(context.Background(), clock.NoLimit) // every request has a limit
+	return errors.Join(errs...)
+}
+
+// shut cancels the waits and returns the leases to release. The caller must call exit.
+func (k *Keeper) shut() (leases []*Lease) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.running++
+	if k.closed {
+		return nil
+	}
+	k.closed = true
+	for e := k.waits.Front(); e != nil; e = e.Next() {
+		e.Value.(context.CancelFunc)()
+	}
+	for e := k.leases.Front(); e != nil; e = e.Next() {
+		leases = append(leases, e.Value.(*Lease))
+	}
+	return leases
+}
+
+// enter counts work that Close waits for, and reports whether the Keeper is open.
+func (k *Keeper) enter() (open bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.running++
+	return !k.closed
+}
+
+func (k *Keeper) exit() {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.running--; k.running == 0 && k.closed {
+		k.idle.Set()
+	}
+}
+
+// add appends v to one of the Keeper's lists. After Close it returns nil instead.
+func (k *Keeper) add(to *list.List, v any) *list.Element {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.closed {
+		return nil
+	}
+	return to.PushBack(v)
+}
+
+// remove undoes add. e may be nil.
+func (k *Keeper) remove(from *list.List, e *list.Element) {
+	if e != nil {
+		k.mu.Lock()
+		defer k.mu.Unlock()
+		from.Remove(e)
+	}
+}

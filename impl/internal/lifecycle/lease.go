@@ -1,0 +1,170 @@
+package lifecycle
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Hold is the backend's half of a lease. Its methods limit their own requests.
+//
+// A Hold that lives with a session may also have a method Deadline() time.Time,
+// which then is the lease's deadline.
+type Hold interface {
+	// Renew prolongs the hold and returns the new local deadline, or zero if the
+	// lease has none of its own. An error that is lock.ErrNotHeld or
+	// lock.ErrSessionExpired ends the lease. It is also called for a lost lease.
+	Renew(ctx context.Context) (time.Time, error)
+
+	// Release gives the lock back. It is called once, after the lease has ended and
+	// its watchdog has stopped; lost is true if the lease had ended by itself. The
+	// error is lock.ErrNotHeld if the backend no longer had the grant.
+	Release(ctx context.Context, lost bool) error
+}
+
+// Lease implements lock.Lease and lock.Renewer.
+type Lease struct {
+	*lock.Grant
+	call      *Call
+	hold      Hold
+	watchdog  *lock.Watchdog
+	granted   time.Time // set only for an observer
+	releasing atomic.Bool
+	// repeatable lets every Release reach the hold, so that a caller can try again.
+	repeatable bool
+}
+
+// Start returns the lease for a grant. The call must return it.
+func (c *Call) Start(info lock.GrantInfo, hold Hold) *Lease {
+	return &Lease{Grant: lock.NewGrant(c.keeper.clk, info), call: c, hold: hold, granted: c.now()}
+}
+
+// Watch renews l in the background through its hold; r.Renew is ignored. It must be
+// called before the call returns l.
+func Watch(l *Lease, r lock.Renewal) {
+	r.Renew = l.prolong
+	l.watchdog = lock.StartWatchdog(l.call.keeper.clk, l.Grant, r)
+}
+
+// Renewed reports a renewal, sent at the given time, that did not go through l's
+// hold: that of a shared session. It reports nothing once l has ended.
+func Renewed(l *Lease, sent time.Time, err error) {
+	switch {
+	case l.Err() != nil:
+	case err == nil:
+		l.call.report(lock.EventRenewed, l.Owner(), sent, nil)
+	default:
+		l.call.report(lock.EventRenewalFailed, l.Owner(), sent, err)
+	}
+}
+
+// handOver registers a new lease with the Keeper, or gives it back after Close.
+func (l *Lease) handOver() error {
+	k := l.call.keeper
+	entry := k.add(&k.leases, l)
+	if entry == nil {
+		if err := l.revoke(); err != nil {
+			return also(lock.ErrClosed, err)
+		}
+		return lock.ErrClosed
+	}
+	l.call.report(lock.EventAcquired, l.Owner(), l.call.began, nil)
+	l.OnEnd(func() {
+		k.remove(&k.leases, entry)
+		if err := l.Err(); !errors.Is(err, lock.ErrReleased) {
+			l.call.report(lock.EventLost, l.Owner(), l.granted, err)
+		}
+	})
+	return nil
+}
+
+// Deadline implements lock.Lease.
+func (l *Lease) Deadline() time.Time {
+	if session, ok := l.hold.(interface{ Deadline() time.Time }); ok {
+		return session.Deadline()
+	}
+	return l.Grant.Deadline()
+}
+
+// inTime reports whether the deadline lies ahead. A process that was paused can
+// run before its timers do.
+func (l *Lease) inTime() bool {
+	deadline := l.Deadline()
+	return deadline.IsZero() || l.call.keeper.clk.Now().Before(deadline)
+}
+
+// Renew implements lock.Renewer.
+func (l *Lease) Renew(ctx context.Context) error {
+	if errors.Is(l.Err(), lock.ErrReleased) || errors.Is(l.Err(), lock.ErrClosed) {
+		return l.describe("renew", lock.ErrNotHeld)
+	}
+	deadline, err := l.prolong(ctx)
+	switch {
+	case errors.Is(err, lock.ErrSessionExpired):
+		l.End(lock.ErrSessionExpired)
+	case errors.Is(err, lock.ErrNotHeld):
+		l.End(lock.ErrLost)
+	case err == nil && !l.Extend(deadline):
+		err = lock.ErrNotHeld
+	}
+	if err != nil && l.Err() != nil {
+		err = also(lock.ErrNotHeld, err)
+	}
+	return l.describe("renew", err)
+}
+
+func (l *Lease) prolong(ctx context.Context) (time.Time, error) {
+	sent := l.call.now()
+	deadline, err := l.hold.Renew(ctx)
+	Renewed(l, sent, err)
+	return deadline, err
+}
+
+// Release implements lock.Lease. The lease ends before the request is sent, so the
+// holder never believes in a lock that the backend has given away.
+func (l *Lease) Release(ctx context.Context) error {
+	k := l.call.keeper
+	open := k.enter() // Close must not slip in between End and Finish
+	defer k.exit()
+	if l.releasing.Swap(true) && !(l.repeatable && open) {
+		return l.describe("release", lock.ErrNotHeld)
+	}
+	if !l.inTime() {
+		l.End(lock.ErrLost)
+	}
+	first := l.End(lock.ErrReleased)
+	lost := !errors.Is(l.Err(), lock.ErrReleased)
+	err := k.Finish(ctx, func(ctx context.Context) error {
+		l.watchdog.Stop()
+		err := l.hold.Release(ctx, lost)
+		if first {
+			l.call.report(lock.EventReleased, l.Owner(), l.granted, err)
+		}
+		return err
+	})
+	if lost {
+		err = also(lock.ErrNotHeld, cmp.Or(err, lock.ErrNotHeld))
+	}
+	return l.describe("release", err)
+}
+
+// revoke takes the lease away from its holder and releases the lock.
+func (l *Lease) revoke() error {
+	if l.releasing.Swap(true) {
+		return nil
+	}
+	lost := !l.End(errClosed)
+	l.watchdog.Stop()
+	if err := l.hold.Release(context.Background(), lost); !errors.Is(err, lock.ErrNotHeld) {
+		return l.describe("release", err)
+	}
+	return nil
+}
+
+func (l *Lease) describe(verb string, err error) error {
+	return l.call.keeper.Describe(verb, l.Key(), err)
+}

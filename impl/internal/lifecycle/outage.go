@@ -1,0 +1,54 @@
+package lifecycle
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net"
+	"os"
+	"slices"
+	"syscall"
+)
+
+// Reached records that the backend has answered, so its address is right.
+func (k *Keeper) Reached() { k.reached.Store(true) }
+
+// Disconnected reports whether err is a lost connection or a request without an
+// answer, which a waiter sits out. A failure to connect counts only after
+// [Keeper.Reached]; before that the address is probably wrong. A TLS error never counts.
+func (k *Keeper) Disconnected(err error) bool {
+	if DialFailed(err) {
+		return k.reached.Load()
+	}
+	if op, ok := errors.AsType[*net.OpError](err); ok {
+		return op.Op != "remote error" && op.Op != "local error" // alerts of crypto/tls
+	}
+	return slices.ContainsFunc(disconnections, func(kind error) bool { return errors.Is(err, kind) })
+}
+
+var disconnections = []error{
+	io.EOF, io.ErrUnexpectedEOF, io.ErrClosedPipe, net.ErrClosed, os.ErrDeadlineExceeded, context.DeadlineExceeded,
+	syscall.ECONNRESET, syscall.EPIPE,
+}
+
+// DialFailed reports whether err is a failure to connect, so that nothing was sent.
+func DialFailed(err error) bool {
+	_, lookup := errors.AsType[*net.DNSError](err)
+	op, ok := errors.AsType[*net.OpError](err)
+	return lookup || ok && op.Op == "dial"
+}
+
+// Outage records a failure that the call sits out. The first of a series is
+// reported as a warning, and the last becomes part of the error if the call gives up.
+func (c *Call) Outage(err error) {
+	if c.outage == nil {
+		c.Warn(err)
+	}
+	c.outage = err
+}
+
+// Answered ends an outage. [Call.Attempt] calls it by itself.
+func (c *Call) Answered() {
+	c.outage = nil
+	c.keeper.Reached()
+}

@@ -1,0 +1,51 @@
+package lock
+
+import (
+	"context"
+	"time"
+)
+
+// Inspector is implemented by lockers that let an operator look at a lock and
+// free it.
+type Inspector interface {
+	// Inspect returns what the backend knows about the lock named key. It changes
+	// nothing. A key that Acquire would refuse is [ErrInvalid].
+	Inspect(ctx context.Context, key string) (State, error)
+
+	// Free takes the lock away from a holder that Inspect returned, and lets the
+	// next waiter in. If that grant has ended meanwhile it changes nothing and
+	// returns [ErrNotHeld]. Fencing tokens go on growing.
+	//
+	// A living holder notices at its next renewal. Until then it works on beside
+	// its successor.
+	Free(ctx context.Context, key string, h Holder) error
+}
+
+// State is a lock as its backend sees it. Its texts come from the backend and may
+// contain anything.
+type State struct {
+	// Holders is empty if the lock is free. Only shared locks have several.
+	Holders []Holder
+	// Waiters names the waiters, in their order where there is one.
+	Waiters []string
+	// WaitersKnown is false if the backend cannot list all waiters.
+	WaitersKnown bool
+}
+
+// Holder is one grant of a lock.
+type Holder struct {
+	// ID identifies the grant for [Inspector.Free]: the stored value, node or
+	// connection.
+	ID string
+	// Owner is [Lease.Owner], or empty if the backend does not store it.
+	Owner string
+	// Remaining is the time until the grant ends unless it is renewed, by the
+	// backend's clock. It counts only if HasRemaining is true.
+	Remaining    time.Duration
+	HasRemaining bool
+	// Token is the fencing token. It counts only if HasToken is true.
+	Token    Token
+	HasToken bool
+	// Detail is anything else that helps an operator, such as a session id.
+	Detail string
+}
