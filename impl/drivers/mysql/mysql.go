@@ -35,7 +35,19 @@ func init() { lock.Register("mysql", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.MySQL())
+	db, err := connect(a)
+	if err != nil {
+		return nil, err
+	}
+	h, _, err := sqlurl.Open(ctx, db, settings)
+	return h, err
+}
+
+// connect returns a pool of connections to the server of a. It sends nothing. It
+// reads tls and reports bad parameters, so the caller reads its own parameters first.
+func connect(a lock.Address) (*sql.DB, error) {
 	cfg := mysql.NewConfig()
+	cfg.InterpolateParams = true // one request for a statement instead of three
 	cfg.TLSConfig = a.Params.String("tls", "preferred")
 	addr, err := a.HostPort(defaultPort)
 	if err == nil {
@@ -53,9 +65,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", lock.ErrInvalid, err)
 	}
-	h, _, err := sqlurl.Open(ctx, sql.OpenDB(connector), settings)
-	if err != nil {
-		return nil, err
-	}
-	return h, nil
+	return sql.OpenDB(connector), nil
 }

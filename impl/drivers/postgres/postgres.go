@@ -19,11 +19,6 @@ package postgres
 
 import (
 	"context"
-	"net/url"
-	"strings"
-
-	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
@@ -32,26 +27,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/pgnotify"
 )
 
-const defaultPort = "5432"
-
 func init() { lock.Register("postgres", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.Postgres())
 	settings.Lock.Notify = a.Params.Bool("notify", true)
-	sslmode := a.Params.String("sslmode", "prefer")
-	hosts, err := a.HostPorts(defaultPort)
-	if err == nil {
-		err = a.Params.Err()
-	}
+	db, err := connect(a)
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := pgx.ParseConfig(dsn(a, hosts, sslmode))
-	if err != nil {
-		return nil, err // pgx leaves the password out
-	}
-	db := stdlib.OpenDB(*cfg)
 	h, m, err := sqlurl.Open(ctx, db, settings)
 	if err != nil {
 		return nil, err
@@ -61,12 +45,4 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	}
 	listener := pgnotify.Listen(db, m, pgnotify.Config{Table: settings.Lock.Table})
 	return handle.New(h, h.Close, handle.NoError(listener.Close)), nil
-}
-
-func dsn(a lock.Address, hosts []string, sslmode string) string {
-	u := url.URL{
-		Scheme: "postgres", User: a.User, Host: strings.Join(hosts, ","), Path: a.Path,
-		RawQuery: url.Values{"sslmode": {sslmode}}.Encode(),
-	}
-	return u.String()
 }

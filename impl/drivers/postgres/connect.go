@@ -1,0 +1,125 @@
+package postgres
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"net/url"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/stdlib"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+const (
+	defaultPort = "5432"
+	// hostLimit is the time to connect to one host if the caller has no deadline.
+	hostLimit = 5 * time.Second
+)
+
+// connect returns a pool of connections to the primary among the hosts of a. It
+// sends nothing. It reads sslmode and reports bad parameters, so the caller reads
+// its own parameters first.
+func connect(a lock.Address) (*sql.DB, error) {
+	c, err := newConnector(a)
+	if err != nil {
+		return nil, err
+	}
+	return sql.OpenDB(c), nil
+}
+
+// connector finds the host that accepts writes. Unlike pgx it remembers that host,
+// so a silent one earlier in the list does not delay every connection.
+type connector struct {
+	hosts  []*pgx.ConnConfig
+	first  atomic.Int64 // index of the host to try first
+	pooled atomic.Bool  // set once a connection has gone through a pooler
+}
+
+func newConnector(a lock.Address) (*connector, error) {
+	query := url.Values{"sslmode": {a.Params.String("sslmode", "prefer")}}.Encode()
+	hosts, err := a.HostPorts(defaultPort)
+	if err := cmp.Or(err, a.Params.Err()); err != nil {
+		return nil, err
+	}
+	c := new(connector)
+	for _, host := range hosts {
+		u := url.URL{Scheme: "postgres", User: a.User, Host: host, Path: a.Path, RawQuery: query}
+		cfg, err := pgx.ParseConfig(u.String())
+		if err != nil {
+			return nil, fmt.Errorf("%w: %w", lock.ErrInvalid, err) // pgx leaves the password out
+		}
+		cfg.ValidateConnect = c.examine
+		c.hosts = append(c.hosts, cfg)
+	}
+	return c, nil
+}
+
+// Driver implements driver.Connector.
+func (c *connector) Driver() driver.Driver { return stdlib.GetDefaultDriver() }
+
+// Connect implements driver.Connector.
+func (c *connector) Connect(ctx context.Context) (driver.Conn, error) {
+	var errs []error
+	first := int(c.first.Load())
+	for tried := range c.hosts {
+		i := (first + tried) % len(c.hosts)
+		limited, cancel := clock.Real().WithTimeout(ctx, share(ctx, len(c.hosts)-tried))
+		conn, err := c.dial(limited, *c.hosts[i])
+		cancel()
+		if err == nil {
+			c.first.Store(int64(i))
+			return conn, nil
+		}
+		errs = append(errs, err)
+	}
+	return nil, errors.Join(errs...)
+}
+
+// share divides the remaining time of ctx among the hosts still to be tried.
+func share(ctx context.Context, hosts int) time.Duration {
+	if deadline, ok := ctx.Deadline(); ok {
+		return deadline.Sub(clock.Real().Now()) / time.Duration(hosts)
+	}
+	return hostLimit
+}
+
+// dial connects to one host. Behind a pooler it does without named prepared
+// statements, because the next statement may run in another session.
+func (c *connector) dial(ctx context.Context, cfg pgx.ConnConfig) (driver.Conn, error) {
+	if !c.pooled.Load() {
+		conn, err := stdlib.GetConnector(cfg).Connect(ctx)
+		if err != nil || !c.pooled.Load() {
+			return conn, err
+		}
+		_ = conn.Close() // its mode cannot be changed
+	}
+	cfg.DefaultQueryExecMode = pgx.QueryExecModeExec
+	return stdlib.GetConnector(cfg).Connect(ctx)
+}
+
+// examine refuses a read-only server and detects a pooler, which makes up the
+// process id that it sends at login.
+func (c *connector) examine(ctx context.Context, conn *pgconn.PgConn) error {
+	r := conn.ExecParams(ctx, "SELECT pg_backend_pid() WHERE current_setting('transaction_read_only') = 'off'",
+		nil, nil, nil, nil).Read()
+	switch {
+	case r.Err != nil:
+		return r.Err
+	case len(r.Rows) == 0:
+		return sqlengine.ErrReadOnly
+	case string(r.Rows[0][0]) != strconv.FormatUint(uint64(conn.PID()), 10):
+		c.pooled.Store(true)
+	}
+	return nil
+}
