@@ -30,6 +30,10 @@
 //     5 minutes by default and 10 minutes at most.
 //   - The index of a key is its ModifyIndex; of a missing key that of the last
 //     write to any key; of a list that of its youngest key or deletion.
+//   - A free key has no Session field in JSON. A transaction has at most 128
+//     operations. A key in a URL may contain any printable character.
+//   - Failed operations on keys and sessions report the texts of Consul 1.14,
+//     because clients match on them. Malformed parameters and bodies do not.
 //   - [Store.Restore] puts back an older snapshot, as into a rebuilt cluster:
 //     indexes go backwards, and queries that are blocked return at once, with
 //     the state of before. Who asks again with its index waits until wait is

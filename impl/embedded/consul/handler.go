@@ -1,13 +1,17 @@
 package consul
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 	"time"
+	"unicode"
 )
 
 // handler serves the HTTP API over a Store.
@@ -42,35 +46,52 @@ func Handler(s *Store) http.Handler {
 	return mux
 }
 
-// httpError is an error with a status other than 500.
+// httpError is the status and body of an answer that reports a failure.
 type httpError struct {
 	status int
-	err    error
+	body   string
 }
 
-func (e httpError) Error() string { return e.err.Error() }
-func (e httpError) Unwrap() error { return e.err }
+func (e httpError) Error() string { return e.body }
+
+func statusError(status int, format string, args ...any) error {
+	return httpError{status, fmt.Sprintf(format, args...)}
+}
 
 func badRequest(format string, args ...any) error {
-	return httpError{http.StatusBadRequest, fmt.Errorf(format, args...)}
+	return statusError(http.StatusBadRequest, format, args...)
 }
 
 func (h handler) wrap(serve endpoint) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		err := h.checkScope(r.URL.Query())
+		err := cmp.Or(checkPath(r.URL.Path), h.checkScope(r.URL.Query()))
 		if err == nil {
 			err = serve(w, r)
 		}
-		if err == nil {
-			return
+		if err != nil {
+			writeError(w, err)
 		}
-		status := http.StatusInternalServerError
-		var known httpError
-		if errors.As(err, &known) {
-			status = known.status
-		}
-		http.Error(w, err.Error(), status)
 	}
+}
+
+// writeError is http.Error without the final newline, which the real server does not send.
+func writeError(w http.ResponseWriter, err error) {
+	status := http.StatusInternalServerError
+	if known, ok := errors.AsType[httpError](err); ok {
+		status = known.status
+	}
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	w.WriteHeader(status)
+	_, _ = io.WriteString(w, err.Error()) // fails only if the client has gone
+}
+
+// checkPath refuses unprintable characters. Like the real server, it gives no reason.
+func checkPath(path string) error {
+	if strings.ContainsFunc(path, func(r rune) bool { return !unicode.IsPrint(r) }) {
+		return httpError{status: http.StatusBadRequest}
+	}
+	return nil
 }
 
 // checkScope refuses what would be answered by another part of a real cluster.
@@ -81,7 +102,7 @@ func (h handler) checkScope(params url.Values) error {
 		}
 	}
 	if dc := params.Get("dc"); dc != "" && dc != h.store.opts.Datacenter {
-		return fmt.Errorf("no path to datacenter %q, this is %q", dc, h.store.opts.Datacenter)
+		return statusError(http.StatusInternalServerError, "No path to datacenter")
 	}
 	return nil
 }

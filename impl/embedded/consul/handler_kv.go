@@ -42,7 +42,7 @@ func (h handler) readKV(w http.ResponseWriter, r *http.Request) error {
 		_, err = w.Write(entry.Value)
 		return err
 	}
-	return writeJSON(w, http.StatusOK, api.KVPairs{entry})
+	return writeJSON(w, http.StatusOK, wireEntries(entry))
 }
 
 func (h handler) readTree(w http.ResponseWriter, r *http.Request, prefix string, q Query) error {
@@ -55,7 +55,7 @@ func (h handler) readTree(w http.ResponseWriter, r *http.Request, prefix string,
 		w.WriteHeader(http.StatusNotFound)
 		return nil
 	}
-	return writeJSON(w, http.StatusOK, list)
+	return writeJSON(w, http.StatusOK, wireEntries(list...))
 }
 
 func (h handler) readKeys(w http.ResponseWriter, r *http.Request, prefix string, q Query) error {
@@ -128,7 +128,7 @@ func (h handler) deleteKV(w http.ResponseWriter, r *http.Request) error {
 func (h handler) do(w http.ResponseWriter, op api.KVTxnOp) error {
 	ok, err := h.store.Do(op)
 	if err != nil {
-		return err
+		return fmt.Errorf("raft apply failed: %w", err)
 	}
 	return writeJSON(w, http.StatusOK, ok)
 }
@@ -149,10 +149,10 @@ func (h handler) txn(w http.ResponseWriter, r *http.Request) error {
 	}
 	var in []txnOp
 	if err := json.Unmarshal(data, &in); err != nil {
-		return badRequest("transaction: %w", err)
+		return badRequest("transaction: %v", err)
 	}
 	if len(in) > maxTxnOps {
-		return httpError{http.StatusRequestEntityTooLarge, fmt.Errorf("transaction: %d operations, at most %d are allowed", len(in), maxTxnOps)}
+		return statusError(http.StatusRequestEntityTooLarge, "Transaction contains too many operations (%d > %d)", len(in), maxTxnOps)
 	}
 	ops := make([]api.KVTxnOp, len(in))
 	for i, op := range in {
@@ -166,22 +166,14 @@ func (h handler) txn(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if len(failed) > 0 {
-		return writeJSON(w, http.StatusConflict, api.TxnResponse{Errors: failed})
+		return writeJSON(w, http.StatusConflict, wireTxn{Errors: failed})
 	}
-	results := make(api.TxnResults, len(entries))
-	for i, e := range entries {
-		results[i] = &api.TxnResult{KV: e}
-	}
-	return writeJSON(w, http.StatusOK, api.TxnResponse{Results: results})
+	return writeJSON(w, http.StatusOK, wireTxn{Results: wireResults(entries)})
 }
 
-// checkKey refuses the names that a real server refuses by default.
 func checkKey(key string) error {
-	switch {
-	case key == "":
-		return badRequest("no key name given")
-	case strings.TrimSpace(key) != key:
-		return badRequest("key %q starts or ends with a space", key)
+	if key == "" {
+		return badRequest("Missing key name")
 	}
 	return nil
 }
@@ -221,9 +213,9 @@ func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	var tooLarge *http.MaxBytesError
 	switch {
 	case errors.As(err, &tooLarge):
-		return nil, httpError{http.StatusRequestEntityTooLarge, fmt.Errorf("the body is larger than %d bytes", maxValueSize)}
+		return nil, statusError(http.StatusRequestEntityTooLarge, "the body is larger than %d bytes", maxValueSize)
 	case err != nil:
-		return nil, badRequest("read the body: %w", err)
+		return nil, badRequest("read the body: %v", err)
 	case len(data) == 0:
 		return nil, nil
 	}

@@ -66,7 +66,7 @@ func (h handler) createSession(w http.ResponseWriter, r *http.Request) error {
 	var req sessionRequest
 	if len(data) > 0 {
 		if err := json.Unmarshal(data, &req); err != nil {
-			return badRequest("session: %w", err)
+			return badRequest("session: %v", err)
 		}
 	}
 	id, err := h.store.CreateSession(req.entry())
@@ -82,7 +82,7 @@ func (h handler) renewSession(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if !found {
-		return httpError{http.StatusNotFound, fmt.Errorf("session %q does not exist", r.PathValue("id"))}
+		return statusError(http.StatusNotFound, "Session id '%s' not found", r.PathValue("id"))
 	}
 	return writeJSON(w, http.StatusOK, []api.SessionEntry{entry})
 }

@@ -1,19 +1,6 @@
 package consul
 
-import (
-	"errors"
-	"fmt"
-
-	"github.com/hashicorp/consul/api"
-)
-
-// errRefused marks the operations that were carried out and said no: the
-// condition of the write did not hold.
-var errRefused = errors.New("refused")
-
-// ErrBadOp is the error of an operation that could never succeed: an unknown
-// verb, no key, or a session that does not exist.
-var ErrBadOp = errors.New("invalid operation")
+import "github.com/hashicorp/consul/api"
 
 // operation carries out one verb within t and returns the entries it concerns.
 type operation func(t *tx, op *api.KVTxnOp) (api.KVPairs, error)
@@ -37,7 +24,7 @@ var operations = map[api.KVOp]operation{
 func (t *tx) do(op *api.KVTxnOp) (api.KVPairs, error) {
 	f, ok := operations[op.Verb]
 	if !ok {
-		return nil, fmt.Errorf("%w: unknown verb %q", ErrBadOp, op.Verb)
+		return nil, badOp("unknown KV verb %q", op.Verb)
 	}
 	return f(t, op)
 }
@@ -62,15 +49,17 @@ func setCAS(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 		have = old.ModifyIndex
 	}
 	if have != op.Index {
-		return nil, fmt.Errorf("%w: set %q: index %d is stale, it is %d", errRefused, op.Key, op.Index, have)
+		return nil, refused("failed to set key %q, index is stale", op.Key)
 	}
 	return set(t, op)
 }
 
 func lock(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
+	if op.Session == "" {
+		return nil, badOp("missing session")
+	}
 	if _, ok := t.s.sessions[op.Session]; !ok {
-		// Clients tell this from other failures by its first two words.
-		return nil, fmt.Errorf("invalid session %q: lock %q: %w", op.Session, op.Key, ErrBadOp)
+		return nil, badOp("invalid session %q", op.Session)
 	}
 	e := entryOf(op)
 	e.Session, e.LockIndex = op.Session, 1
@@ -81,7 +70,7 @@ func lock(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 		case "":
 			e.LockIndex = old.LockIndex + 1
 		default:
-			return nil, fmt.Errorf("%w: lock %q: session %s holds it", errRefused, op.Key, old.Session)
+			return nil, refused("failed to lock key %q, lock is already held", op.Key)
 		}
 	}
 	return api.KVPairs{t.put(e)}, nil
@@ -89,11 +78,11 @@ func lock(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 
 func unlock(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 	if op.Session == "" {
-		return nil, fmt.Errorf("%w: unlock %q: no session given", ErrBadOp, op.Key)
+		return nil, badOp("missing session")
 	}
 	old := t.get(op.Key)
 	if old == nil || old.Session != op.Session {
-		return nil, fmt.Errorf("%w: unlock %q: session %s does not hold it", errRefused, op.Key, op.Session)
+		return nil, refused("failed to unlock key %q, lock isn't held, or is held by another session", op.Key)
 	}
 	e := entryOf(op)
 	e.LockIndex = old.LockIndex
@@ -107,7 +96,7 @@ func remove(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 
 func removeCAS(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 	if old := t.get(op.Key); old != nil && old.ModifyIndex != op.Index {
-		return nil, fmt.Errorf("%w: delete %q: index %d is stale, it is %d", errRefused, op.Key, op.Index, old.ModifyIndex)
+		return nil, refused("failed to delete key %q, index is stale", op.Key)
 	}
 	return remove(t, op)
 }
@@ -120,7 +109,7 @@ func removeTree(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 func get(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 	e := t.get(op.Key)
 	if e == nil {
-		return nil, fmt.Errorf("%w: get %q: no such key", errRefused, op.Key)
+		return nil, refused("key %q doesn't exist", op.Key)
 	}
 	return api.KVPairs{e}, nil
 }
@@ -136,23 +125,29 @@ func getTree(t *tx, op *api.KVTxnOp) (api.KVPairs, error) { return t.list(op.Key
 
 func checkSession(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 	e := t.get(op.Key)
-	if e == nil || e.Session != op.Session {
-		return nil, fmt.Errorf("%w: check %q: not held by session %q", errRefused, op.Key, op.Session)
+	if e == nil {
+		return nil, refused("failed to check session, key %q doesn't exist", op.Key)
+	}
+	if e.Session != op.Session {
+		return nil, refused("failed session check for key %q, current session %q != %q", op.Key, e.Session, op.Session)
 	}
 	return api.KVPairs{e}, nil
 }
 
 func checkIndex(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 	e := t.get(op.Key)
-	if e == nil || e.ModifyIndex != op.Index {
-		return nil, fmt.Errorf("%w: check %q: its index is not %d", errRefused, op.Key, op.Index)
+	if e == nil {
+		return nil, refused("failed to check index, key %q doesn't exist", op.Key)
+	}
+	if e.ModifyIndex != op.Index {
+		return nil, refused("failed index check for key %q, current modify index %d != %d", op.Key, e.ModifyIndex, op.Index)
 	}
 	return api.KVPairs{e}, nil
 }
 
 func checkNotExists(t *tx, op *api.KVTxnOp) (api.KVPairs, error) {
 	if t.get(op.Key) != nil {
-		return nil, fmt.Errorf("%w: check %q: it exists", errRefused, op.Key)
+		return nil, refused("key %q exists", op.Key)
 	}
 	return nil, nil
 }

@@ -20,7 +20,7 @@ const (
 	maxWait           = 10 * time.Minute
 	jitterFraction    = 16
 	maxValueSize      = 512 << 10
-	maxTxnOps         = 64
+	maxTxnOps         = 128
 )
 
 // Options describes a server. The zero value behaves like a real server with

@@ -2,8 +2,6 @@ package consul
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -15,9 +13,6 @@ import (
 
 // SerfCheck is the only check that a session can be tied to. It never fails.
 const SerfCheck = "serfHealth"
-
-// ErrBadSession is the error of a session that cannot be created as asked for.
-var ErrBadSession = errors.New("invalid session request")
 
 // session is a live session with the timer of its TTL.
 type session struct {
@@ -46,7 +41,7 @@ func (s *Store) CreateSession(entry api.SessionEntry) (string, error) {
 	entry.Node = orDefault(entry.Node, s.opts.Node)
 	entry.Behavior = orDefault(entry.Behavior, api.SessionBehaviorRelease)
 	if err := s.checkSession(entry); err != nil {
-		return "", fmt.Errorf("%w: %w", ErrBadSession, err)
+		return "", err
 	}
 	s.index++
 	entry.ID, entry.CreateIndex = s.opts.NewID(), s.index
@@ -58,17 +53,17 @@ func (s *Store) CreateSession(entry api.SessionEntry) (string, error) {
 func (s *Store) checkSession(entry api.SessionEntry) error {
 	switch {
 	case entry.Node != s.opts.Node:
-		return fmt.Errorf("node %q is not registered, only %q is", entry.Node, s.opts.Node)
+		return badSession("apply failed: Missing node registration")
 	case entry.Behavior != api.SessionBehaviorRelease && entry.Behavior != api.SessionBehaviorDelete:
-		return fmt.Errorf("behavior %q is neither %q nor %q", entry.Behavior, api.SessionBehaviorRelease, api.SessionBehaviorDelete)
+		return badSession("Invalid Behavior setting '%s'", entry.Behavior)
 	case entry.LockDelay < 0:
-		return fmt.Errorf("lock-delay %v is negative", entry.LockDelay)
+		return badSession("lock-delay %v is negative", entry.LockDelay)
 	case len(entry.ServiceChecks) > 0:
-		return errors.New("service checks are not supported")
+		return badSession("service checks are not supported")
 	}
 	for _, check := range slices.Concat(entry.Checks, entry.NodeChecks) {
 		if check != SerfCheck {
-			return fmt.Errorf("check %q is not registered, only %q is", check, SerfCheck)
+			return badSession("apply failed: Missing check '%s' registration", check)
 		}
 	}
 	ttl, err := parseTTL(entry.TTL)
@@ -76,7 +71,7 @@ func (s *Store) checkSession(entry api.SessionEntry) error {
 		return err
 	}
 	if ttl != 0 && (ttl < s.opts.MinTTL || ttl > maxTTL) {
-		return fmt.Errorf("TTL %v is not between %v and %v", ttl, s.opts.MinTTL, maxTTL)
+		return badSession("Invalid Session TTL '%d', must be between [%v=%v]", ttl, s.opts.MinTTL, maxTTL)
 	}
 	return nil
 }
@@ -87,7 +82,7 @@ func parseTTL(text string) (time.Duration, error) {
 	}
 	ttl, err := time.ParseDuration(text)
 	if err != nil {
-		return 0, fmt.Errorf("TTL %q is not a duration such as 15s", text)
+		return 0, badSession("Session TTL '%s' invalid: %v", text, err)
 	}
 	return ttl, nil
 }

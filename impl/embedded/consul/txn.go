@@ -2,7 +2,6 @@ package consul
 
 import (
 	"errors"
-	"fmt"
 
 	"github.com/hashicorp/consul/api"
 )
@@ -74,13 +73,10 @@ func appendError(list api.TxnErrors, index int, err error) api.TxnErrors {
 // log must mean the same to every server.
 func (s *Store) precheck(op *api.KVTxnOp) error {
 	if op.Key == "" && op.Verb != api.KVDeleteTree && op.Verb != api.KVGetTree {
-		return fmt.Errorf("%w: %s: no key given", ErrBadOp, op.Verb)
+		return badOp("Must provide key")
 	}
-	if op.Verb == api.KVLock {
-		if left := s.delayLeft(op.Key); left > 0 {
-			// Clients tell this from other refusals by the words "lock delay".
-			return fmt.Errorf("%w: lock %q: the lock delay lasts another %v", errRefused, op.Key, left)
-		}
+	if op.Verb == api.KVLock && s.delayLeft(op.Key) > 0 {
+		return refused("failed to lock key %q due to lock delay", op.Key)
 	}
 	return nil
 }
