@@ -13,6 +13,17 @@ type quiet struct{}
 
 func (quiet) Printf(string, ...any) {}
 
+// listen starts a server on a loopback port for the length of the test.
+func listen(t testing.TB, opts zk.Options) *zk.Server {
+	t.Helper()
+	srv, err := zk.Listen(opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = srv.Close() })
+	return srv
+}
+
 // connect opens a session of the unmodified client over a link. It is closed at
 // the end of the test.
 func connect(t testing.TB, link *zk.Link, timeout time.Duration) (*client.Conn, <-chan client.Event) {

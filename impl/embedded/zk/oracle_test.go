@@ -170,6 +170,29 @@ var calls = map[string]func(b *box){
 		_, _, err = a.GetACL(b.path("/none"))
 		b.log("get ACL of a missing node", err)
 	},
+	"acl entries": func(b *box) {
+		a := b.sessions["A"]
+		set := func(scheme, id string) {
+			entry := client.ACL{Perms: client.PermRead, Scheme: scheme, ID: id}
+			_, err := a.SetACL(b.root, []client.ACL{entry, client.WorldACL(client.PermAll)[0], entry}, -1)
+			b.log("set ACL "+scheme+" "+id, err)
+			acl, _, err := a.GetACL(b.root)
+			b.log("get ACL", acl, err)
+		}
+		for _, id := range []string{
+			"127.0.0.1", "127.0.0.0/8", "127.0.0.1/0", "127.0.0.1/32", "127.0.0.01", "127.0.0.+1", "", "::1", "127.0.1",
+			"127.0.0.256", "127.0.0.1.", "127.0.0.1/", "127.0.0.1/33", "127.0.0.1/-1", "127.0.0.1/x", "127.0.0.1/8/8",
+		} {
+			set("ip", id)
+		}
+		for _, id := range []string{"u:h", "u", "u:", ":h", ":", "u:h:", "u:h:x"} {
+			set("digest", id)
+		}
+		b.log("auth by address", a.AddAuth("ip", nil))
+		set("auth", "")
+		b.log("auth without a colon", a.AddAuth("digest", []byte("x")))
+		set("auth", "")
+	},
 	"refused kinds": func(b *box) {
 		a := b.sessions["A"]
 		_, err := a.CreateTTL(b.path("/ttl"), nil, client.FlagTTL, client.WorldACL(31), time.Second)
@@ -216,11 +239,7 @@ var calls = map[string]func(b *box){
 
 func TestEmbeddedAnswersAsTheRealServer(t *testing.T) {
 	oracle := realServer(t)
-	srv, err := zk.Listen(zk.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = srv.Close() })
+	srv := listen(t, zk.Options{})
 	for name, run := range calls {
 		t.Run(name, func(t *testing.T) {
 			want := record(t, dialTo(oracle), name, run)
@@ -233,11 +252,7 @@ func TestEmbeddedAnswersAsTheRealServer(t *testing.T) {
 // TestCallsOverPipeAndPortAgree runs the same calls where there is no real
 // server: over a loopback port and over a pipe in virtual time.
 func TestCallsOverPipeAndPortAgree(t *testing.T) {
-	srv, err := zk.Listen(zk.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = srv.Close() })
+	srv := listen(t, zk.Options{})
 	for name, run := range calls {
 		t.Run(name, func(t *testing.T) {
 			want := record(t, dialTo(srv.Addr()), name, run)

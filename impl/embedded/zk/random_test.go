@@ -14,11 +14,7 @@ import (
 // TestRandomCallsAreAnsweredAsByTheRealServer draws what [calls] has by hand.
 func TestRandomCallsAreAnsweredAsByTheRealServer(t *testing.T) {
 	oracle := dialTo(realServer(t))
-	srv, err := zk.Listen(zk.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = srv.Close() })
+	srv := listen(t, zk.Options{})
 	sequence := 0
 	rapid.Check(t, func(rt *rapid.T) {
 		sequence++

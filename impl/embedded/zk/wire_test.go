@@ -101,7 +101,7 @@ func TestRequestsThatTheGoClientDoesNotMake(t *testing.T) {
 		if code != state.OK || !bytes.Equal(body, fields(int32(2), "x", "zookeeper")) {
 			t.Errorf("list: %v, %q", code, body)
 		}
-		for name, op := range map[string]state.Op{"create container": 19, "create TTL": 21, "add watch": 106, "nonsense": 4711} {
+		for name, op := range map[string]state.Op{"create TTL": 21, "nonsense": 4711} {
 			if code, _ := c.ask(op, "/y", "", int32(0), int32(0)); code != state.Unimplemented {
 				t.Errorf("%s: %v, want Unimplemented", name, code)
 			}

@@ -47,7 +47,7 @@ func ReadRequest(frame []byte) (xid int32, req state.Request, err error) {
 func (r *reader) request(op state.Op) state.Request {
 	q := state.Request{Op: op}
 	switch op {
-	case state.OpCreate, state.OpCreate2:
+	case state.OpCreate, state.OpCreate2, state.OpCreateContainer:
 		q.Path, q.Data, q.ACL, q.Flags = r.string(), r.bytes(), r.acl(), r.int32()
 	case state.OpDelete, state.OpCheck:
 		q.Path, q.Version = r.string(), r.int32()
@@ -62,8 +62,13 @@ func (r *reader) request(op state.Op) state.Request {
 	case state.OpSetAuth:
 		r.int32() // type, always 0
 		q.Auth = state.Auth{Scheme: r.string(), Data: r.bytes()}
-	case state.OpSetWatches:
+	case state.OpAddWatch, state.OpCheckWatches, state.OpRemoveWatches:
+		q.Path, q.Flags = r.string(), r.int32()
+	case state.OpSetWatches, state.OpSetWatches2:
 		q.Watches = &state.OldWatches{Since: r.int64(), Data: r.strings(), Exist: r.strings(), Child: r.strings()}
+		if op == state.OpSetWatches2 {
+			q.Watches.Persistent, q.Watches.Recursive = r.strings(), r.strings()
+		}
 	}
 	return q
 }
@@ -89,7 +94,7 @@ func (r *reader) multi() []state.Request {
 
 func allowedInMulti(op state.Op) bool {
 	switch op {
-	case state.OpCreate, state.OpCreate2, state.OpDelete, state.OpSetData, state.OpCheck:
+	case state.OpCreate, state.OpCreate2, state.OpCreateContainer, state.OpDelete, state.OpSetData, state.OpCheck:
 		return true
 	}
 	return false

@@ -42,7 +42,7 @@ func appendBody(b []byte, r state.Response) []byte {
 	switch r.Op {
 	case state.OpCreate, state.OpSync:
 		b = appendString(b, r.Path)
-	case state.OpCreate2:
+	case state.OpCreate2, state.OpCreateContainer:
 		b = appendStat(appendString(b, r.Path), r.Stat)
 	case state.OpExists, state.OpSetData, state.OpSetACL:
 		b = appendStat(b, r.Stat)
@@ -54,7 +54,7 @@ func appendBody(b []byte, r state.Response) []byte {
 		b = appendStrings(b, r.Children)
 	case state.OpGetChildren2:
 		b = appendStat(appendStrings(b, r.Children), r.Stat)
-	case state.OpError:
+	case state.OpError, state.OpAddWatch:
 		b = appendInt32(b, int32(r.Code))
 	}
 	return b

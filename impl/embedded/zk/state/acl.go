@@ -3,30 +3,42 @@ package state
 import (
 	"crypto/sha1"
 	"encoding/base64"
-	"net/netip"
+	"slices"
+	"strconv"
 	"strings"
 )
 
-// digestID is the identity that the scheme "digest" derives from
-// "user:password": the user, and a hash of both.
-func digestID(userPassword []byte) (string, bool) {
-	user, _, ok := strings.Cut(string(userPassword), ":")
-	if !ok {
-		return "", false
+func setAuth(who *session, a Auth) Response {
+	switch a.Scheme {
+	case "digest":
+		if id := digestID(a.Data); !slices.Contains(who.identities, id) {
+			who.identities = append(who.identities, id)
+		}
+	case "ip": // an address does not count for the scheme "auth"
+	default:
+		return Response{Code: AuthFailed}
 	}
-	sum := sha1.Sum(userPassword)
-	return user + ":" + base64.StdEncoding.EncodeToString(sum[:]), true
+	return Response{}
 }
 
-// resolveACL checks a list as the server does and replaces the scheme "auth",
-// which stands for whoever the client has proved to be.
+// digestID returns the identity for "user:password": the user and a hash of both.
+// Without a colon, the whole text is the user.
+func digestID(userPassword []byte) string {
+	user, _, _ := strings.Cut(string(userPassword), ":")
+	sum := sha1.Sum(userPassword)
+	return user + ":" + base64.StdEncoding.EncodeToString(sum[:])
+}
+
+// resolveACL validates a list, drops repeated entries and replaces the scheme
+// "auth" with the client's identities.
 func resolveACL(list []ACL, identities []string) ([]ACL, Code) {
 	if len(list) == 0 {
 		return nil, InvalidACL
 	}
 	var out []ACL
-	for _, a := range list {
+	for i, a := range list {
 		switch {
+		case slices.Contains(list[:i], a): // repeated
 		case a.Scheme == "auth":
 			if len(identities) == 0 {
 				return nil, InvalidACL
@@ -48,11 +60,27 @@ func validID(a ACL) bool {
 	case "world":
 		return a.ID == "anyone"
 	case "digest":
-		return strings.Count(a.ID, ":") == 1
+		return strings.Count(strings.TrimRight(a.ID, ":"), ":") == 1
 	case "ip":
-		addr, _, _ := strings.Cut(a.ID, "/")
-		_, err := netip.ParseAddr(addr)
-		return err == nil
+		return validNetwork(a.ID)
 	}
 	return false
+}
+
+// validNetwork accepts an IPv4 address with an optional prefix length. Unlike
+// net/netip, ZooKeeper 3.8 allows signs and leading zeros and refuses IPv6.
+func validNetwork(id string) bool {
+	addr, bits, hasBits := strings.Cut(id, "/")
+	octets := strings.Split(addr, ".")
+	for _, octet := range octets {
+		if !numberUpTo(octet, 255) {
+			return false
+		}
+	}
+	return len(octets) == 4 && (!hasBits || numberUpTo(bits, 32))
+}
+
+func numberUpTo(text string, limit int) bool {
+	n, err := strconv.Atoi(text)
+	return err == nil && n >= 0 && n <= limit
 }

@@ -14,6 +14,8 @@ const (
 	// RuntimeInconsistency stands in the results of a failed Multi for the
 	// requests after the one that failed.
 	RuntimeInconsistency Code = -2
+	// MarshallingError answers a request for an unknown kind of watch.
+	MarshallingError Code = -5
 	// Unimplemented answers a request or node type that is not supported.
 	Unimplemented Code = -6
 	BadArguments  Code = -8
@@ -28,11 +30,14 @@ const (
 	AuthFailed              Code = -115
 	// SessionMoved answers a connection whose session goes on over another one.
 	SessionMoved Code = -118
+	// NoWatcher answers a CheckWatches or RemoveWatches that finds no watch.
+	NoWatcher Code = -121
 )
 
 var codeTexts = map[Code]string{
 	OK:                      "ok",
 	RuntimeInconsistency:    "not carried out: another request of the multi failed",
+	MarshallingError:        "malformed request",
 	Unimplemented:           "not supported",
 	BadArguments:            "bad arguments",
 	NoNode:                  "no such node",
@@ -44,6 +49,7 @@ var codeTexts = map[Code]string{
 	InvalidACL:              "invalid ACL",
 	AuthFailed:              "authentication failed",
 	SessionMoved:            "session moved to another connection",
+	NoWatcher:               "no such watch",
 }
 
 // Error implements error.

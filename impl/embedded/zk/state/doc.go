@@ -5,7 +5,7 @@
 // tests of package zk send the same requests to both.
 //
 // What belongs here: everything that decides an answer. What does not: bytes,
-// connections and goroutines. The only thing that happens by itself is the end
-// of a session, which the injected clock.Clock calls for; a simulator therefore
-// runs a [Machine] in virtual time and carries the requests and answers itself.
+// connections and goroutines. Only the expiry of sessions and the removal of
+// empty containers happen without a request. Both use the injected clock.Clock,
+// so a simulator can run a [Machine] in virtual time.
 package state

@@ -44,6 +44,9 @@ type Options struct {
 	Wrap Wrap
 	// Secret is what session passwords are made from. Zero means a random one.
 	Secret uint64
+	// ContainerCheck is the interval at which containers that have lost their
+	// last child are removed. Zero means 1 minute.
+	ContainerCheck time.Duration
 }
 
 func (o Options) withDefaults() Options {
@@ -56,6 +59,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.MaxTimeout <= 0 {
 		o.MaxTimeout = 20 * o.Tick
+	}
+	if o.ContainerCheck <= 0 {
+		o.ContainerCheck = time.Minute
 	}
 	if o.Secret == 0 {
 		var b [8]byte
@@ -78,6 +84,7 @@ type Machine struct {
 	sessions    map[int64]*session
 	lastSession int64
 	watchers    map[watchKey][]*session
+	sweeper     clock.Timer // nil unless a check of containers is pending
 	suspended   bool
 }
 
@@ -124,7 +131,7 @@ func (m *Machine) do(id int64, link Link, r Request) Response {
 	switch r.Op {
 	case OpCloseSession:
 		return Response{Op: r.Op, Zxid: m.end(s)}
-	case OpCreate, OpCreate2, OpDelete, OpSetData, OpSetACL, OpMulti:
+	case OpCreate, OpCreate2, OpCreateContainer, OpDelete, OpSetData, OpSetACL, OpMulti:
 		return m.write(s, r)
 	}
 	return m.read(s, r)
@@ -135,12 +142,13 @@ func (m *Machine) nextZxid() int64 {
 	return m.zxid
 }
 
-// Suspend stops the clock of all sessions: a server that is not running expires
-// none.
+// Suspend stops all timers: a server that is not running expires no sessions and
+// removes no containers.
 func (m *Machine) Suspend() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.suspended = true
+	m.cancelSweep()
 	for _, s := range m.sessions {
 		if s.timer != nil {
 			s.timer.Stop()
@@ -155,6 +163,9 @@ func (m *Machine) Resume() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.suspended = false
+	if len(m.spentContainers()) > 0 {
+		m.scheduleSweep()
+	}
 	for _, id := range slices.Sorted(maps.Keys(m.sessions)) {
 		m.touch(m.sessions[id])
 	}

@@ -185,12 +185,10 @@ func TestWhatIsNotSupportedSaysSo(t *testing.T) {
 	m := state.New(state.Options{})
 	defer m.Suspend()
 	p := connect(t, m)
-	const addWatch, reconfig = 106, 16
+	const reconfig = 16
 	for name, r := range map[string]state.Request{
-		"container":         create("/x", state.Container),
 		"TTL":               create("/x", state.PersistentTTL),
 		"sequential TTL":    create("/x", state.SequentialTTL),
-		"add watch":         {Op: addWatch},
 		"reconfigure":       {Op: reconfig},
 		"check by itself":   {Op: state.OpCheck, Path: "/"},
 		"unknown operation": {Op: 4711},

@@ -35,11 +35,12 @@ func WorldACL() []ACL { return []ACL{{Perms: 31, Scheme: "world", ID: "anyone"}}
 // ever created; the sequence numbers are taken from it, and the cversion that
 // clients see is computed from it.
 type node struct {
-	data     []byte
-	acl      []ACL
-	stat     Stat // without the fields that fullStat computes
-	creates  int32
-	children map[string]struct{}
+	data      []byte
+	acl       []ACL
+	stat      Stat // without the fields that fullStat computes
+	creates   int32
+	children  map[string]struct{}
+	container bool
 }
 
 func newNode(data []byte, acl []ACL, owner, zxid int64, now time.Time) *node {

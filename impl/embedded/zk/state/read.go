@@ -31,8 +31,15 @@ func (m *Machine) look(who *session, r Request) Response {
 		return Response{}
 	case OpSetAuth:
 		return setAuth(who, r.Auth)
-	case OpSetWatches:
+	case OpSetWatches, OpSetWatches2:
 		return m.setWatches(who, r.Watches)
+	case OpAddWatch:
+		return m.addWatch(who, r)
+	case OpCheckWatches:
+		// ZooKeeper 3.8 counts the watches of other sessions too.
+		return findWatches(r, func(k watchKey) bool { return len(m.watchers[k]) > 0 })
+	case OpRemoveWatches:
+		return findWatches(r, func(k watchKey) bool { return m.unwatch(who, k) })
 	}
 	return Response{Code: Unimplemented}
 }
@@ -41,7 +48,7 @@ func (m *Machine) look(who *session, r Request) Response {
 // is created.
 func (m *Machine) exists(who *session, r Request) Response {
 	if r.Watch {
-		m.watch(who, dataWatch, r.Path)
+		m.watch(who, dataWatch, r.Path, oneShot)
 	}
 	n := m.nodes[r.Path]
 	if n == nil {
@@ -57,7 +64,7 @@ func (m *Machine) getData(who *session, r Request) Response {
 		return Response{Code: NoNode}
 	}
 	if r.Watch {
-		m.watch(who, dataWatch, r.Path)
+		m.watch(who, dataWatch, r.Path, oneShot)
 	}
 	return Response{Data: bytes.Clone(n.data), Stat: n.fullStat()}
 }
@@ -68,7 +75,7 @@ func (m *Machine) getChildren(who *session, r Request) Response {
 		return Response{Code: NoNode}
 	}
 	if r.Watch {
-		m.watch(who, childWatch, r.Path)
+		m.watch(who, childWatch, r.Path, oneShot)
 	}
 	return Response{Children: n.childNames(), Stat: n.fullStat()}
 }
@@ -79,18 +86,4 @@ func (m *Machine) getACL(r Request) Response {
 		return Response{Code: NoNode}
 	}
 	return Response{ACL: slices.Clone(n.acl), Stat: n.fullStat()}
-}
-
-func setAuth(who *session, a Auth) Response {
-	if a.Scheme != "digest" {
-		return Response{Code: AuthFailed}
-	}
-	id, ok := digestID(a.Data)
-	if !ok {
-		return Response{Code: AuthFailed}
-	}
-	if !slices.Contains(who.identities, id) {
-		who.identities = append(who.identities, id)
-	}
-	return Response{}
 }

@@ -54,7 +54,7 @@ type session struct {
 	link       Link // nil while disconnected
 	identities []string
 	ephemerals map[string]struct{}
-	watching   map[watchKey]struct{}
+	watching   map[watchKey]watchMode
 }
 
 // Connect opens or resumes a session over link. A session that was connected
@@ -96,7 +96,7 @@ func (m *Machine) newSession() *session {
 	s := &session{
 		id:         m.lastSession,
 		ephemerals: make(map[string]struct{}),
-		watching:   make(map[watchKey]struct{}),
+		watching:   make(map[watchKey]watchMode),
 	}
 	m.sessions[s.id] = s
 	return s

@@ -6,7 +6,7 @@ import "time"
 // operation has changed can be undone until the watches are fired.
 type txn struct {
 	m    *Machine
-	who  *session
+	who  *session // nil for the removal of a container
 	zxid int64
 	now  time.Time
 
@@ -30,7 +30,7 @@ func (m *Machine) write(who *session, r Request) Response {
 // apply dispatches one operation. Nothing of it is visible to watchers yet.
 func (t *txn) apply(r Request) Response {
 	switch r.Op {
-	case OpCreate, OpCreate2:
+	case OpCreate, OpCreate2, OpCreateContainer:
 		return t.create(r)
 	case OpDelete:
 		return t.delete(r)
@@ -67,7 +67,6 @@ func (t *txn) multi(requests []Request) Response {
 	results := make([]Response, 0, len(requests))
 	for _, r := range requests {
 		resp := t.applyPart(r)
-		resp.Op = r.Op
 		results = append(results, resp)
 		if resp.Code != OK {
 			t.rollback()
@@ -77,11 +76,23 @@ func (t *txn) multi(requests []Request) Response {
 	return Response{Results: results}
 }
 
+// applyPart runs one request of a multi. Here the flags, not the operation,
+// decide whether a node is a container, and a container is answered as Create2.
 func (t *txn) applyPart(r Request) Response {
-	if r.Op == OpMulti || r.Op == OpSetACL {
+	answer := r.Op
+	switch r.Op {
+	case OpMulti, OpSetACL:
 		return Response{Code: Unimplemented}
+	case OpCreate, OpCreate2, OpCreateContainer:
+		if r.Flags == Container {
+			r.Op, answer = OpCreateContainer, OpCreate2
+		} else if r.Op == OpCreateContainer {
+			r.Op, answer = OpCreate, OpCreate
+		}
 	}
-	return t.apply(r)
+	resp := t.apply(r)
+	resp.Op = answer
+	return resp
 }
 
 func failedResults(done []Response, n int) []Response {

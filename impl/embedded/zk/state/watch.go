@@ -11,6 +11,15 @@ const (
 	childWatch
 )
 
+// watchMode says how long a watch lasts and how far it reaches.
+type watchMode int
+
+const (
+	oneShot watchMode = iota
+	persistent
+	recursive // persistent, and covers all nodes below its path
+)
+
 type watchKey struct {
 	kind watchKind
 	path string
@@ -22,63 +31,133 @@ type trigger struct {
 	path string
 }
 
-// watch registers a watch of s, once however often it is asked for. Watchers
-// are kept in the order of their registration, so that a run can be repeated.
-func (m *Machine) watch(s *session, kind watchKind, path string) {
+// watch registers a watch of s. As in ZooKeeper 3.8, a session has one watch for
+// each kind and path, and the latest mode wins. Watchers stay in the order of
+// their registration, so that a run can be repeated.
+func (m *Machine) watch(s *session, kind watchKind, path string, mode watchMode) {
 	k := watchKey{kind, path}
-	if _, ok := s.watching[k]; ok {
-		return
+	if _, ok := s.watching[k]; !ok {
+		m.watchers[k] = append(m.watchers[k], s)
 	}
-	s.watching[k] = struct{}{}
-	m.watchers[k] = append(m.watchers[k], s)
+	s.watching[k] = mode
 }
 
-// unwatchAll forgets the watches of a session that has lost its connection. The
-// client sets them anew over the next one.
+// watchBoth watches the data and the children of each path.
+func (m *Machine) watchBoth(s *session, mode watchMode, paths ...string) {
+	for _, path := range paths {
+		m.watch(s, dataWatch, path, mode)
+		m.watch(s, childWatch, path, mode)
+	}
+}
+
+func (m *Machine) addWatch(s *session, r Request) Response {
+	switch r.Flags {
+	case WatchPersistent:
+		m.watchBoth(s, persistent, r.Path)
+	case WatchRecursive:
+		m.watchBoth(s, recursive, r.Path)
+	default:
+		return Response{Code: MarshallingError}
+	}
+	return Response{}
+}
+
+// findWatches calls found for each kind of watch that r selects. It answers
+// NoWatcher if no call reports true.
+func findWatches(r Request, found func(watchKey) bool) Response {
+	if r.Flags < ChildWatches || r.Flags > AnyWatches {
+		return Response{Code: MarshallingError}
+	}
+	data := r.Flags&DataWatches != 0 && found(watchKey{dataWatch, r.Path})
+	child := r.Flags&ChildWatches != 0 && found(watchKey{childWatch, r.Path})
+	if !data && !child {
+		return Response{Code: NoWatcher}
+	}
+	return Response{}
+}
+
+// unwatch removes a watch of s and reports whether it existed.
+func (m *Machine) unwatch(s *session, k watchKey) bool {
+	_, existed := s.watching[k]
+	delete(s.watching, k)
+	m.prune(k)
+	return existed
+}
+
+// unwatchAll removes the watches of a session that has lost its connection. The
+// client sets them again over the next one.
 func (m *Machine) unwatchAll(s *session) {
 	for k := range s.watching {
-		rest := slices.DeleteFunc(m.watchers[k], func(w *session) bool { return w == s })
-		if len(rest) == 0 {
-			delete(m.watchers, k)
-		} else {
-			m.watchers[k] = rest
-		}
+		m.unwatch(s, k)
 	}
-	clear(s.watching)
 }
 
-// fire sends the events of a committed transaction. A watch fires once.
+// prune drops the watchers of k whose watch has ended.
+func (m *Machine) prune(k watchKey) {
+	rest := slices.DeleteFunc(m.watchers[k], func(s *session) bool {
+		_, watching := s.watching[k]
+		return !watching
+	})
+	if len(rest) == 0 {
+		delete(m.watchers, k)
+	} else {
+		m.watchers[k] = rest
+	}
+}
+
+// fire sends the events of a committed transaction. A session gets each event
+// once, however many of its watches match.
 func (m *Machine) fire(triggers []trigger) {
 	for _, t := range triggers {
-		switch t.typ {
-		case NodeDeleted:
-			watchers := m.take(watchKey{dataWatch, t.path})
-			for _, s := range m.take(watchKey{childWatch, t.path}) {
-				if !slices.Contains(watchers, s) {
-					watchers = append(watchers, s)
-				}
+		told := make(map[*session]bool)
+		for _, s := range m.audience(t) {
+			if !told[s] {
+				told[s] = true
+				s.link.Event(Event{Type: t.typ, Path: t.path})
 			}
-			notify(watchers, t)
-		case NodeChildrenChanged:
-			notify(m.take(watchKey{childWatch, t.path}), t)
-		default:
-			notify(m.take(watchKey{dataWatch, t.path}), t)
 		}
 	}
 }
 
-func (m *Machine) take(k watchKey) []*session {
-	watchers := m.watchers[k]
-	delete(m.watchers, k)
-	for _, s := range watchers {
-		delete(s.watching, k)
+// audience returns the session of each watch that t fires, and ends the one-shot watches among them.
+func (m *Machine) audience(t trigger) []*session {
+	data, child := watchKey{dataWatch, t.path}, watchKey{childWatch, t.path}
+	switch t.typ {
+	case NodeChildrenChanged:
+		return m.take(child)
+	case NodeDeleted:
+		return slices.Concat(m.take(data), m.covering(data), m.take(child), m.covering(child))
 	}
-	return watchers
+	return append(m.take(data), m.covering(data)...)
 }
 
-func notify(watchers []*session, t trigger) {
-	for _, s := range watchers {
-		s.link.Event(Event{Type: t.typ, Path: t.path})
+// take returns the non-recursive watchers of k and ends its one-shot watches.
+func (m *Machine) take(k watchKey) (list []*session) {
+	for _, s := range m.watchers[k] {
+		mode := s.watching[k]
+		if mode != recursive {
+			list = append(list, s)
+		}
+		if mode == oneShot {
+			delete(s.watching, k)
+		}
+	}
+	m.prune(k)
+	return list
+}
+
+// covering returns the recursive watchers of an absolute path and of its ancestors.
+func (m *Machine) covering(k watchKey) (list []*session) {
+	for {
+		for _, s := range m.watchers[k] {
+			if s.watching[k] == recursive {
+				list = append(list, s)
+			}
+		}
+		if k.path == "/" {
+			return list
+		}
+		k.path, _, _ = split(k.path)
 	}
 }
 
@@ -96,12 +175,14 @@ func (m *Machine) setWatches(s *session, w *OldWatches) Response {
 		if m.nodes[path] != nil {
 			s.link.Event(Event{Type: NodeCreated, Path: path})
 		} else {
-			m.watch(s, dataWatch, path)
+			m.watch(s, dataWatch, path, oneShot)
 		}
 	}
 	for _, path := range w.Child {
 		m.resume(s, childWatch, path, NodeChildrenChanged, func(n *node) bool { return n.stat.Pzxid > w.Since })
 	}
+	m.watchBoth(s, persistent, w.Persistent...)
+	m.watchBoth(s, recursive, w.Recursive...)
 	return Response{}
 }
 
@@ -112,6 +193,6 @@ func (m *Machine) resume(s *session, kind watchKind, path string, changed EventT
 	case missed(n):
 		s.link.Event(Event{Type: changed, Path: path})
 	default:
-		m.watch(s, kind, path)
+		m.watch(s, kind, path, oneShot)
 	}
 }

@@ -30,20 +30,22 @@ func (t *txn) create(r Request) Response {
 	case parent.stat.EphemeralOwner != 0:
 		return Response{Code: NoChildrenForEphemerals}
 	}
+	container := r.Op == OpCreateContainer
 	var owner int64
-	if r.Flags&Ephemeral != 0 {
+	if r.Flags&Ephemeral != 0 && !container {
 		owner = t.who.id
 	}
 	n := newNode(bytes.Clone(r.Data), acl, owner, t.zxid, t.now)
+	n.container = container
 	t.link(parentPath, parent, path, n)
 	return Response{Path: path, Stat: n.fullStat()}
 }
 
 func checkFlags(flags int32) Code {
 	switch flags {
-	case Persistent, Ephemeral, Sequential, EphemeralSequential:
+	case Persistent, Ephemeral, Sequential, EphemeralSequential, Container:
 		return OK
-	case Container, PersistentTTL, SequentialTTL:
+	case PersistentTTL, SequentialTTL:
 		return Unimplemented
 	}
 	return BadArguments
@@ -91,6 +93,9 @@ func (t *txn) unlink(parentPath, name, path string, n *node) {
 	})
 	t.m.remove(parent, name, path, n)
 	parent.stat.Pzxid = t.zxid
+	if parent.spent() {
+		t.m.scheduleSweep()
+	}
 	t.emit(NodeDeleted, path)
 	t.emit(NodeChildrenChanged, parentPath)
 }
