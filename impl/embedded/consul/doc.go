@@ -31,7 +31,8 @@
 //   - The index of a key is its ModifyIndex; of a missing key that of the last
 //     write to any key; of a list that of its youngest key or deletion.
 //   - A free key has no Session field in JSON. A transaction has at most 128
-//     operations. A key in a URL may contain any printable character.
+//     operations. A key in a URL may contain any printable character, as in
+//     Consul 1.14. Consul 1.22 also refuses a space at either end.
 //   - Failed operations on keys and sessions report the texts of Consul 1.14,
 //     because clients match on them. Malformed parameters and bodies do not.
 //   - [Store.Restore] puts back an older snapshot, as into a rebuilt cluster:

@@ -81,12 +81,20 @@ func txnOfSize(n int) string { return txnOf(slices.Repeat([]string{"set free"}, 
 
 func TestHandler_matchesRealServer(t *testing.T) {
 	t.Parallel()
+	oracle := realserver.Consul(t).Addr()
+	self, err := clientAt(t, oracle).Agent().Self()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if version := fmt.Sprint(self["Config"]["Version"]); !strings.HasPrefix(version, "1.14.") {
+		t.Skipf("needs Consul 1.14, not %s: the rules for keys depend on the version", version)
+	}
 	srv, err := consul.Start(consul.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = srv.Close() })
-	want, got := rawAnswers(t, realserver.Consul(t).Addr()), rawAnswers(t, srv.Addr())
+	want, got := rawAnswers(t, oracle), rawAnswers(t, srv.Addr())
 	for i, request := range rawRequests {
 		if got[i] != want[i] {
 			t.Errorf("%.100s\nembedded: %.600q\n    real: %.600q", request, got[i], want[i])
