@@ -23,7 +23,8 @@ type Config struct {
 	RequestTimeout time.Duration
 
 	// NewOwner makes the identity of a grant, which stands in the name of its
-	// node. It must never return the same string twice, in any process. Nil
+	// node. It must never return the same string twice, in any process. A slash
+	// in it makes Acquire fail with lock.ErrInvalid. Nil
 	// means 128 random bits from crypto/rand in hexadecimal digits.
 	NewOwner func() string
 }

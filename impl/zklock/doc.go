@@ -33,6 +33,11 @@
 // which only the leader of an ensemble can answer. (It asks no majority: a leader
 // that has just been cut off answers until it notices.)
 //
+// On an ensemble the leader hears of a request up to half a tick late, or never if
+// the follower dies. There the lease counts from a request or ping that is a
+// quarter of the timeout older (see zkconn.Session.Lag), and is renewed every sixth
+// of the timeout.
+//
 // All locks of one client share its session. When it expires, all of them are
 // lost at once, and the client goes on with a new session.
 //

@@ -175,6 +175,7 @@ func TestKeysStayApart(t *testing.T) {
 func TestInvalidRequests(t *testing.T) {
 	inBubble(t, func(t *testing.T, w world) {
 		p := w.process()
+		before := w.srv.Requests()
 		long := fmt.Sprintf("%01025d", 0)
 		for name, err := range map[string]error{
 			"empty key":      second(p.Acquire(t.Context(), "")),
@@ -187,7 +188,7 @@ func TestInvalidRequests(t *testing.T) {
 				t.Errorf("%s: %v, want ErrInvalid", name, err)
 			}
 		}
-		if got := w.srv.Requests(); len(got) != 0 {
+		if got := w.srv.Requests(); !maps.Equal(got, before) {
 			t.Errorf("invalid requests reached the server: %v", got)
 		}
 	})

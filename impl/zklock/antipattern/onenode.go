@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
@@ -61,7 +62,7 @@ func (n oneNode) contend(ctx context.Context, t *engine.Ticket, patient bool) er
 		case !errors.Is(err, zkconn.ErrNodeExists):
 			return err
 		case !patient:
-			return engine.ErrHeld
+			return lock.ErrHeld
 		}
 		if err := n.engine.WaitFor(ctx, t, engine.Step{WaitFor: theNode}, nil); err != nil {
 			return err

@@ -38,6 +38,10 @@ var (
 	// not known; it is not going to be carried out later.
 	ErrDisconnected = errors.New("zookeeper: connection lost")
 
+	// ErrNoServer: no server could be reached, so the request was not sent. It is
+	// also ErrDisconnected.
+	ErrNoServer = fmt.Errorf("%w: no server can be reached", ErrDisconnected)
+
 	// ErrClosed: the Conn was closed. It is also lock.ErrClosed.
 	ErrClosed = fmt.Errorf("zookeeper: %w", lock.ErrClosed)
 )
@@ -63,6 +67,8 @@ type Session struct {
 	// Timeout is what client and server agreed on: a session that the server
 	// has not heard of for so long expires.
 	Timeout time.Duration
+
+	traffic *traffic // nil on a standalone server
 }
 
 // Node is a node as one request saw it.
@@ -118,8 +124,7 @@ type Conn interface {
 	// the list next changes. Otherwise it is like Watch.
 	WatchChildren(ctx context.Context, path string, notify func()) ([]string, func(), error)
 
-	// Sync returns when the server has caught up with its leader. It proves
-	// that the leader still knows the session, which an answer to a read does
-	// not.
+	// Sync returns when the server has caught up with its leader. Unlike a read,
+	// it proves that the server still reaches the leader. See also [Session.Lag].
 	Sync(ctx context.Context, path string) error
 }

@@ -5,8 +5,6 @@ import (
 	"net"
 	"sync"
 	"time"
-
-	"github.com/go-zookeeper/zk"
 )
 
 // firstContact opens the client's connections, and notices when no server can
@@ -28,10 +26,7 @@ func (f *firstContact) dial(network, address string, timeout time.Duration) (net
 		f.failed(err)
 		return nil, err
 	}
-	return &wire{
-		Conn: nc, opened: f.sessions.opened, watching: f.watches.any,
-		written: f.cfg.Clock.NewSignal(),
-	}, nil
+	return newWire(nc, f.cfg, f.sessions, f.watches.any), nil
 }
 
 func (f *firstContact) failed(err error) {
@@ -53,28 +48,4 @@ func (f *firstContact) explain(err error) error {
 		return err
 	}
 	return fmt.Errorf("%w: %w", err, f.last)
-}
-
-// hosts chooses the server to connect to. The client's own choice comes round to
-// the same server at once where there is one only; the client takes that for a
-// failure of all and pauses for a second before it dials, which is a good part of
-// a session. Here the first try after a connection has broken goes without the
-// pause.
-type hosts struct {
-	*zk.DNSHostProvider
-	connected bool
-}
-
-// Connected implements zk.HostProvider.
-func (h *hosts) Connected() {
-	h.connected = true
-	h.DNSHostProvider.Connected()
-}
-
-// Next implements zk.HostProvider.
-func (h *hosts) Next() (server string, retryStart bool) {
-	server, retryStart = h.DNSHostProvider.Next()
-	retryStart = retryStart && !h.connected
-	h.connected = false
-	return server, retryStart
 }

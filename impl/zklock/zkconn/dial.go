@@ -30,7 +30,8 @@ const (
 // Config says how to reach ZooKeeper.
 type Config struct {
 	// Servers are host:port pairs of one ensemble; the port may be left out and
-	// is 2181 then.
+	// is 2181 then. One name that resolves is enough. Names are looked up again
+	// whenever no known address works.
 	Servers []string
 
 	// SessionTimeout is the wish of the client; the server raises or lowers it
@@ -60,13 +61,17 @@ type Config struct {
 // the connection once, after the dial timeout, or with ctx. A setting that
 // cannot work is lock.ErrInvalid.
 func Dial(ctx context.Context, cfg Config) (*Client, error) {
+	return dial(ctx, cfg, net.DefaultResolver.LookupHost)
+}
+
+func dial(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {
 		return nil, fmt.Errorf("zookeeper: %w", err)
 	}
 	o := &opening{dial: cfg.Dialer}
 	cfg.Dialer = o.connect
-	c, first, err := connect(cfg)
+	c, first, err := connect(ctx, cfg, lookup)
 	if err != nil {
 		return nil, fmt.Errorf("zookeeper: connect to %s: %w", strings.Join(cfg.Servers, ","), err)
 	}
@@ -111,7 +116,11 @@ func (cfg Config) withDefaults() (Config, error) {
 }
 
 // connect starts the client, which goes on trying until it is closed.
-func connect(cfg Config) (*Client, *firstContact, error) {
+func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *firstContact, error) {
+	servers, err := newHosts(ctx, cfg, lookup)
+	if err != nil {
+		return nil, nil, err
+	}
 	c := &Client{
 		acl: zk.WorldACL(zk.PermAll), sessions: newSessions(cfg.Clock), watches: newWatches(),
 		clk: cfg.Clock, idle: cfg.Clock.NewEvent(),
@@ -119,7 +128,7 @@ func connect(cfg Config) (*Client, *firstContact, error) {
 	if cfg.Auth != "" {
 		c.acl = zk.AuthACL(zk.PermAll)
 	}
-	first := &firstContact{cfg: cfg, hosts: &hosts{DNSHostProvider: zk.NewDNSHostProvider()}, sessions: c.sessions, watches: c.watches}
+	first := &firstContact{cfg: cfg, hosts: servers, sessions: c.sessions, watches: c.watches}
 	conn, events, err := zk.Connect(cfg.Servers, cfg.SessionTimeout,
 		zk.WithHostProvider(first.hosts),
 		zk.WithDialer(first.dial),
@@ -133,7 +142,7 @@ func connect(cfg Config) (*Client, *firstContact, error) {
 	return c, first, nil
 }
 
-// open waits for the first session and proves who the client is.
+// open waits for the first session, authenticates and learns the kind of server.
 func (c *Client) open(ctx context.Context, cfg Config, first *firstContact) error {
 	err := c.sessions.ready.Wait(ctx, cfg.DialTimeout)
 	if errors.Is(err, clock.ErrTimeout) {
@@ -144,11 +153,31 @@ func (c *Client) open(ctx context.Context, cfg Config, first *firstContact) erro
 	if err != nil {
 		return first.explain(err)
 	}
-	if cfg.Auth == "" {
+	ctx, cancel := cfg.Clock.WithTimeout(ctx, cfg.DialTimeout)
+	defer cancel()
+	if cfg.Auth != "" {
+		_, err = call(ctx, c, func() (none, error) { return none{}, c.zk.AddAuth("digest", []byte(cfg.Auth)) })
+		if err != nil {
+			return c.translate("authenticate", "digest", err)
+		}
+	}
+	return c.detectEnsemble(ctx)
+}
+
+// configNode lists the members of an ensemble. It is empty on a standalone server.
+const configNode = "/zookeeper/config"
+
+// detectEnsemble assumes an ensemble unless the server shows that it is standalone.
+func (c *Client) detectEnsemble(ctx context.Context) error {
+	standalone, err := call(ctx, c, func() (bool, error) {
+		found, stat, err := c.zk.Exists(configNode)
+		return err == nil && found && stat.DataLength == 0, err
+	})
+	c.sessions.ensemble.Store(!standalone)
+	if errors.Is(err, zk.ErrNoAuth) {
 		return nil
 	}
-	_, err = call(ctx, c, func() (none, error) { return none{}, c.zk.AddAuth("digest", []byte(cfg.Auth)) })
-	return c.translate("authenticate", "digest", err)
+	return c.translate("look at", configNode, err)
 }
 
 // logger lets a function be the client's logger.

@@ -82,12 +82,6 @@ func TestDialEndsWithItsTimeoutOrContext(t *testing.T) {
 	})
 }
 
-func TestDialOfAnUnknownHost(t *testing.T) {
-	if _, err := Dial(t.Context(), Config{Servers: []string{"host.invalid:2181"}}); err == nil {
-		t.Error("an unknown host was dialled")
-	}
-}
-
 // inBubble runs a test with a server and a client in virtual time.
 func inBubble(t *testing.T, f func(t *testing.T, srv *zk.Server, link *zk.Link, c *Client)) {
 	synctest.Test(t, func(t *testing.T) {

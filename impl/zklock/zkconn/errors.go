@@ -51,6 +51,8 @@ func (c *Client) kind(err error) error {
 	switch {
 	case c.isClosed():
 		return ErrClosed
+	case errors.Is(err, zk.ErrNoServer):
+		return ErrNoServer
 	case strings.HasPrefix(err.Error(), unknownAnswer):
 		return ErrRefused
 	}

@@ -2,13 +2,16 @@ package zkconn
 
 import (
 	"sync"
+	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
 // sessions follows the client from session to session.
 type sessions struct {
-	ready clock.Event // set by the first session
+	ready    clock.Event // set by the first session
+	traffic  traffic
+	ensemble atomic.Bool
 
 	mu        sync.Mutex
 	current   Session
@@ -16,13 +19,17 @@ type sessions struct {
 }
 
 func newSessions(clk clock.Clock) *sessions {
-	return &sessions{ready: clk.NewEvent(), listeners: make(map[*func(int64)]struct{})}
+	return &sessions{ready: clk.NewEvent(), traffic: traffic{clk: clk}, listeners: make(map[*func(int64)]struct{})}
 }
 
 func (s *sessions) get() Session {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.current
+	current := s.current
+	if current.ID != 0 && s.ensemble.Load() {
+		current.traffic = &s.traffic
+	}
+	return current
 }
 
 // opened takes what a server answered to a connection: the session as before, a

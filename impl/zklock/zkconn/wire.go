@@ -1,6 +1,8 @@
 package zkconn
 
 import (
+	"bufio"
+	"bytes"
 	"context"
 	"encoding/binary"
 	"net"
@@ -17,15 +19,22 @@ const (
 	setWatches = 101
 )
 
+// eventXid takes the place of the request's number in the event of a watch.
+const eventXid = "\xff\xff\xff\xff"
+
+// minHandshake is the least time that a server gets to answer a handshake.
+const minHandshake = 2 * time.Second
+
 // holdLimit is how long answers are held back at most. A quarter of the session
 // timeout applies where that is shorter: the client gives a connection up that is
 // silent for two thirds.
 const holdLimit = 500 * time.Millisecond
 
-// wire is a connection of the client that makes up for two things.
+// wire is a connection of the client that makes up for its gaps.
 //
 // The client agrees with the server on the session timeout and tells nobody what
-// it has agreed on; so the wire reads along.
+// it has agreed on; so the wire reads along. It also records the traffic for
+// [Session.Lag].
 //
 // When it comes back over a new connection, the client sets its watches anew and
 // says which transaction it has seen last. It reads that number while answers to
@@ -35,7 +44,12 @@ const holdLimit = 500 * time.Millisecond
 // for the watches is written.
 type wire struct {
 	net.Conn
-	opened func(Session)
+	reader   *bufio.Reader // saves the client's second system call for each frame
+	sessions *sessions
+	dialled  time.Time
+	// mute cuts a connection without a handshake. The client would wait for almost
+	// seven session timeouts before it tries the next server.
+	mute clock.Timer
 	// watching reports whether the client has watches to set anew.
 	watching func() bool
 
@@ -48,16 +62,28 @@ type wire struct {
 	free    int // answers to authentication, which comes before the watches
 }
 
-// Read implements net.Conn.
+func newWire(nc net.Conn, cfg Config, s *sessions, watching func() bool) *wire {
+	return &wire{
+		Conn: nc, reader: bufio.NewReader(nc), sessions: s, watching: watching,
+		dialled: cfg.Clock.Now(), written: cfg.Clock.NewSignal(),
+		mute: clock.Real().AfterFunc(max(cfg.SessionTimeout/3, minHandshake), func() { _ = nc.Close() }),
+	}
+}
+
+// Read implements net.Conn. The client never reads beyond the end of a frame.
 func (w *wire) Read(p []byte) (int, error) {
 	if w.in.between() {
 		w.hold()
 	}
-	n, err := w.Conn.Read(p)
-	first := w.in.complete == 0
+	n, err := w.reader.Read(p)
+	before := w.in.complete
 	w.in.follow(p[:n])
-	if first && w.in.complete > 0 {
+	switch {
+	case w.in.complete == before:
+	case before == 0:
 		w.handshake()
+	case !bytes.HasPrefix(w.in.start, []byte(eventXid)):
+		w.sessions.traffic.answered()
 	}
 	return n, err
 }
@@ -65,8 +91,9 @@ func (w *wire) Read(p []byte) (int, error) {
 // handshake takes the session from the first frame: a version (4 bytes), the
 // timeout in milliseconds (4), the id (8) and a password.
 func (w *wire) handshake() {
-	first := w.in.first
-	if len(first) < 16 {
+	w.mute.Stop()
+	first := w.in.start
+	if len(first) < headerSize {
 		return // the client will refuse it
 	}
 	s := Session{
@@ -77,7 +104,12 @@ func (w *wire) handshake() {
 	w.mu.Lock()
 	w.holding = w.watching()
 	w.mu.Unlock()
-	w.opened(s)
+	if s.ID == 0 {
+		_ = w.Close() // the client leaks the connection that reports an expiry
+	} else {
+		w.sessions.traffic.restart(w.dialled, s.Timeout)
+	}
+	w.sessions.opened(s)
 }
 
 // hold waits until the next answer may be read.
@@ -108,6 +140,7 @@ func (w *wire) release() {
 
 // Write implements net.Conn.
 func (w *wire) Write(p []byte) (int, error) {
+	w.sessions.traffic.sending()
 	n, err := w.Conn.Write(p)
 	if err == nil && len(p) >= 12 {
 		w.wrote(binary.BigEndian.Uint32(p[8:]))
@@ -129,17 +162,21 @@ func (w *wire) wrote(kind uint32) {
 
 // Close implements net.Conn.
 func (w *wire) Close() error {
+	w.mute.Stop()
 	w.release()
 	return w.Conn.Close()
 }
 
+// headerSize covers the session in a handshake, and the header of any other frame.
+const headerSize = 16
+
 // frames follows a stream of frames, each a length in four bytes and content. It
-// keeps the content of the first.
+// keeps the start of the latest content.
 type frames struct {
 	head     []byte
 	left     int // of the content of a frame
 	complete int
-	first    []byte
+	start    []byte
 }
 
 // between reports whether the next byte begins a frame after the first.
@@ -153,14 +190,12 @@ func (f *frames) follow(b []byte) {
 			b = b[n:]
 			if len(f.head) == 4 {
 				f.left = int(binary.BigEndian.Uint32(f.head))
-				f.head = f.head[:0]
+				f.head, f.start = f.head[:0], f.start[:0]
 			}
 			continue
 		}
 		n := min(len(b), f.left)
-		if f.complete == 0 {
-			f.first = append(f.first, b[:n]...)
-		}
+		f.start = append(f.start, b[:min(n, headerSize-len(f.start))]...)
 		b, f.left = b[n:], f.left-n
 		if f.left == 0 {
 			f.complete++

@@ -28,13 +28,11 @@ func frame(n int) []byte {
 // the handshake. The server answers with small frames and takes what it is sent.
 func heldWire(t *testing.T) (w *wire, answers func(n int)) {
 	client, server := net.Pipe()
-	w = &wire{
-		Conn: client, written: clock.Real().NewSignal(),
-		opened: func(Session) {}, watching: func() bool { return true },
-	}
+	w = newWire(client, Config{Clock: clock.Real()}, newSessions(clock.Real()), func() bool { return true })
 	t.Cleanup(func() { _ = w.Close() })
 	go func() { _, _ = io.Copy(io.Discard, server) }()
 	handshake := frame(36)
+	handshake[19] = 1 // the session
 	binary.BigEndian.PutUint32(handshake[8:], uint32(time.Minute.Milliseconds()))
 	go func() { _, _ = server.Write(handshake) }()
 	if _, err := io.ReadFull(w, make([]byte, len(handshake))); err != nil {
@@ -115,7 +113,7 @@ func write(t *testing.T, w *wire, b []byte) {
 }
 
 func TestFramesAreFollowedHoweverTheyAreCut(t *testing.T) {
-	stream := []byte{0, 0, 0, 3, 'a', 'b', 'c', 0, 0, 0, 0, 0, 0, 0, 1, 'd'}
+	stream := []byte{0, 0, 0, 3, 'a', 'b', 'c', 0, 0, 0, 0, 0, 0, 0, 2, 'd', 'e'}
 	for step := 1; step <= len(stream); step++ {
 		var f frames
 		var between []int
@@ -125,8 +123,8 @@ func TestFramesAreFollowedHoweverTheyAreCut(t *testing.T) {
 			}
 			f.follow(stream[at:min(at+step, len(stream))])
 		}
-		if string(f.first) != "abc" || !f.between() {
-			t.Errorf("in pieces of %d: first frame %q, between frames %v", step, f.first, f.between())
+		if string(f.start) != "de" || !f.between() {
+			t.Errorf("in pieces of %d: last frame %q, between frames %v", step, f.start, f.between())
 		}
 		if step == 1 && len(between) != 2 {
 			t.Errorf("byte by byte the frames begin at %v, want 7 and 11", between)

@@ -11,9 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// ErrHeld is the answer to an attempt that does not wait.
-var ErrHeld = errors.New("another owner holds it or is ahead in the queue")
-
 // await looks at the queue, waits for what stands in the way, and looks again.
 // That the node it waited for has gone does not make it the ticket's turn: the
 // node may have given up, with others still before it.
@@ -28,7 +25,7 @@ func (e *Engine) await(ctx context.Context, t *Ticket, patient bool) error {
 		switch {
 		case step.granted():
 			// After a pause since the look, the session may be over.
-			if e.clk.Now().Before(t.contact.Add(t.session.Timeout)) {
+			if e.clk.Now().Before(e.sessionEnd(t, t.contact)) {
 				t.crowded = len(q) > own+1
 				return nil
 			}
@@ -134,7 +131,7 @@ func same(a, b []Entry) bool {
 // glance is WaitFor for those who do not wait.
 func (e *Engine) glance(ctx context.Context, t *Ticket, step Step, passed map[string]bool) error {
 	if !step.MayPass {
-		return ErrHeld
+		return lock.ErrHeld
 	}
 	n, err := e.get(ctx, t, t.Sibling(step.WaitFor))
 	switch {
@@ -143,7 +140,7 @@ func (e *Engine) glance(ctx context.Context, t *Ticket, step Step, passed map[st
 	case err != nil:
 		return err
 	case len(n.Data) == 0:
-		return ErrHeld
+		return lock.ErrHeld
 	}
 	passed[step.WaitFor] = true
 	return nil

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -107,9 +106,14 @@ func node(t *Ticket) (path string, mode zkconn.Mode) { return t.prefix(), zkconn
 
 // own looks for the node by the id in its name.
 func (e *Engine) own(ctx context.Context, t *Ticket) (string, error) {
+	if e.conn.Session().Ensemble() { // this server may not have applied the create yet
+		if err := e.conn.Sync(ctx, t.parent); err != nil {
+			return "", err
+		}
+	}
 	names, err := e.conn.Children(ctx, t.parent)
 	for _, name := range names {
-		if strings.HasPrefix(name, t.protected()) {
+		if id, ok := idOf(name, t.kind); ok && id == t.id {
 			return name, nil
 		}
 	}
@@ -143,9 +147,8 @@ func (e *Engine) adopt(ctx context.Context, t *Ticket, name string) (bool, error
 		return true, nil
 	}
 	err = e.delete(ctx, t, n.Path)
-	t.id = e.cfg.NewOwner()
-	if errors.Is(err, zkconn.ErrNoNode) {
-		err = nil
+	if err == nil || errors.Is(err, zkconn.ErrNoNode) {
+		err = e.identify(t)
 	}
 	return false, err
 }

@@ -63,6 +63,20 @@ func sequence(name string, k Kind) (int32, bool) {
 	return int32(seq), err == nil && len(digits) >= sequenceDigits
 }
 
+// protected begins the name of a node that carries an id, as in go-zookeeper and
+// Curator.
+const protected = "_c_"
+
+// idOf returns the id in the name of a node of kind k, if it has one.
+func idOf(name string, k Kind) (string, bool) {
+	rest, hasID := strings.CutPrefix(name, protected)
+	end := strings.LastIndex(rest, "-"+string(k))
+	if _, ok := sequence(name, k); !ok || !hasID || end < 0 {
+		return "", false
+	}
+	return rest[:end], true
+}
+
 // inOrder sorts a queue by the order in which its nodes were made.
 //
 // The sequence numbers tell that order until they run out. After 2147483647

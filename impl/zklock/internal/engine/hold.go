@@ -40,7 +40,7 @@ func (h *Hold) begin() (*Lease, error) {
 	h.Grant = lock.NewGrant(e.clk, lock.GrantInfo{
 		Key: t.key, Owner: t.identity(),
 		Token: lock.Token(t.czxid), HasToken: true,
-		Deadline: t.deadline(t.contact),
+		Deadline: e.deadline(t, t.contact),
 	})
 	h.shared = t.kind == Read
 	e.mu.Lock()
@@ -88,10 +88,15 @@ func (h *Hold) add(k Kind) *Lease {
 	return l
 }
 
-// keep renews the hold, by a third of the session timeout as is the custom.
+// keep renews the hold every third of the session timeout, and twice as often on
+// an ensemble, where each renewal gains less time.
 func (e *Engine) keep(h *Hold) (stop func()) {
+	every := h.t.session.Timeout / 3
+	if h.t.session.Ensemble() {
+		every /= 2
+	}
 	return lock.StartWatchdog(e.clk, h.Grant, lock.Renewal{
-		From: h.t.contact, Every: h.t.session.Timeout / 3, Timeout: e.requestTimeout(),
+		From: h.t.contact, Every: every, Timeout: e.requestTimeout(),
 		Renew: h.renew,
 	}).Stop
 }
@@ -113,7 +118,7 @@ func (h *Hold) renew(ctx context.Context) (time.Time, error) {
 	if errors.Is(err, zkconn.ErrNoNode) || err == nil && n.Owner != t.session.ID {
 		return sent, fmt.Errorf("%w: its node is gone", lock.ErrNotHeld)
 	}
-	return t.deadline(sent), err
+	return e.deadline(t, sent), err
 }
 
 // ended ends the leases of a hold that has ended, whatever the reason. A node

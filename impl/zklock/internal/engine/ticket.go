@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -41,7 +42,7 @@ func (e *Engine) newTicket(a Ask, key string, r lock.Request) (*Ticket, error) {
 	}
 	t := &Ticket{
 		key: key, parent: e.cfg.Base + "/" + e.Path(key), kind: a.Kind, turn: a.Turn,
-		owner: r.Owner, id: e.cfg.NewOwner(),
+		owner: r.Owner,
 	}
 	switch {
 	case r.Owner != "" && !a.Reentrant:
@@ -52,15 +53,19 @@ func (e *Engine) newTicket(a Ask, key string, r lock.Request) (*Ticket, error) {
 		return nil, fmt.Errorf("%w: a lock on ZooKeeper has no TTL of its own, it lives with its session; set the session timeout, or ask for a fixed lease", lock.ErrInvalid)
 	}
 	t.limit = r.TTL
-	return t, nil
+	return t, e.identify(t)
 }
 
-// protected begins the name of the node, as the names of go-zookeeper and
-// Curator do that are meant to be found again.
-func (t *Ticket) protected() string { return "_c_" + t.id }
+// identify gives the ticket a new id.
+func (e *Engine) identify(t *Ticket) error {
+	if t.id = e.cfg.NewOwner(); strings.Contains(t.id, "/") {
+		return fmt.Errorf("%w: the id %q from NewOwner contains a slash", lock.ErrInvalid, t.id)
+	}
+	return nil
+}
 
 // prefix is the path of the node without its sequence number.
-func (t *Ticket) prefix() string { return t.parent + "/" + t.protected() + "-" + string(t.kind) }
+func (t *Ticket) prefix() string { return t.parent + "/" + protected + t.id + "-" + string(t.kind) }
 
 // Sibling is the path of another node in the same queue.
 func (t *Ticket) Sibling(name string) string { return t.parent + "/" + name }
@@ -79,10 +84,15 @@ func (t *Ticket) Heard(at time.Time) { t.contact = at }
 
 func (t *Ticket) path() string { return t.parent + "/" + t.name }
 
-// deadline is until when the session is sure to live, as far as sent tells, or
-// until the end of a fixed lease.
-func (t *Ticket) deadline(sent time.Time) time.Time {
-	d := sent.Add(t.session.Timeout)
+// sessionEnd returns until when the ticket's session is sure to live, given an
+// answered request that was sent at that time.
+func (e *Engine) sessionEnd(t *Ticket, sent time.Time) time.Time {
+	return sent.Add(t.session.Timeout - t.session.Lag(e.clk.Now().Sub(sent)))
+}
+
+// deadline returns sessionEnd, or the end of a fixed lease if that comes first.
+func (e *Engine) deadline(t *Ticket, sent time.Time) time.Time {
+	d := e.sessionEnd(t, sent)
 	if t.limit > 0 && t.began.Add(t.limit).Before(d) {
 		return t.began.Add(t.limit)
 	}

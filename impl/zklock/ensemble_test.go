@@ -1,0 +1,82 @@
+package zklock_test
+
+import (
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+)
+
+// follower makes the server look like a member of an ensemble, and keeps the
+// leader's view of the one client: a follower reports contacts every half tick.
+type follower struct {
+	began time.Time
+
+	mu      sync.Mutex
+	reports []time.Time
+}
+
+func (w world) follower(halfTick time.Duration) (*follower, process) {
+	admin := w.dial(w.srv.NewLink())
+	if err := admin.Set(w.Context(), "/zookeeper/config", []byte("server.1=a\nserver.2=b\nserver.3=c")); err != nil {
+		w.Fatal(err)
+	}
+	admin.Close()
+	f := &follower{began: time.Now(), reports: []time.Time{time.Now()}}
+	w.srv.SetFault(func(int64, state.Request) zk.Action {
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		f.reports = append(f.reports, f.began.Add(time.Since(f.began).Truncate(halfTick)+halfTick))
+		return zk.Pass
+	})
+	return f, w.process()
+}
+
+// expiry returns when the leader may end the session if the follower dies now.
+func (f *follower) expiry() (at time.Time) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, report := range f.reports {
+		if !report.After(time.Now()) {
+			at = report.Add(sessionTimeout)
+		}
+	}
+	return at
+}
+
+func TestDeadline_followerDiesBeforeItReports(t *testing.T) {
+	for _, halfTick := range []time.Duration{100 * time.Millisecond, time.Second, sessionTimeout / 4} {
+		inBubble(t, func(t *testing.T, w world) {
+			f, p := w.follower(halfTick)
+			for idle := time.Duration(0); idle < sessionTimeout; idle += 700 * time.Millisecond {
+				time.Sleep(idle)
+				lease := w.acquire(p, "k")
+				for range 100 {
+					if over := lease.Deadline().Sub(f.expiry()); over > 0 {
+						t.Fatalf("half tick %v, idle %v: the lease outlives the session by %v", halfTick, idle, over)
+					}
+					if left := time.Until(lease.Deadline()); left < sessionTimeout/5 {
+						t.Fatalf("half tick %v, idle %v: a healthy lease has only %v left", halfTick, idle, left)
+					}
+					time.Sleep(130 * time.Millisecond)
+				}
+				w.release(lease)
+			}
+		})
+	}
+}
+
+// The next server of an ensemble may not have applied the create yet.
+func TestAcquire_lostReplyOnEnsembleSyncs(t *testing.T) {
+	inBubble(t, func(t *testing.T, w world) {
+		_, p := w.follower(time.Second)
+		w.release(w.acquire(p, "k"))
+		w.srv.SetFault(cutOnce(state.OpCreate))
+		if got := w.requests(func() { w.acquire(p, "k") }); got[state.OpSync] != 1 {
+			t.Errorf("requests %v, want one sync", got)
+		}
+		w.wantQueue("k", 1)
+	})
+}
