@@ -47,8 +47,8 @@ Part of an ID is enough if no other one begins with it.`,
 	return cmd
 }
 
-// play opens the player, which runs the variant. What is wrong with the names is
-// told before, by the command and not by the screen.
+// play opens the player. It checks the names first, so that mistakes appear on the
+// command line.
 func (a *app) play(ctx context.Context, name string, opts tui.Options) error {
 	sc, err := scenarios.Open(name)
 	if err != nil {
@@ -57,12 +57,13 @@ func (a *app) play(ctx context.Context, name string, opts tui.Options) error {
 	if opts.Variant == "" {
 		opts.Variant = sc.Variants[0].Name.Text
 	}
-	if err := runner.Check(sc, opts.Variant, runner.Options{}); err != nil {
+	if err := (runner.Settings{Scenario: sc, Variant: opts.Variant}).Check(); err != nil {
 		return err
 	}
 	if !a.terminal() {
 		return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", name)
 	}
+	a.noteParams(sc, "", nil) // the player can open any variant
 	opts.Lesson = sc.ID
 	var own *script.Scenario
 	if scenarios.IsFile(name) {
@@ -83,7 +84,7 @@ func (a *app) writeLesson(ctx context.Context, name, variant string, lang lesson
 	if err != nil {
 		return err
 	}
-	results, err := runVariants(ctx, sc, variant, runner.Options{})
+	results, err := a.runVariants(ctx, sc, variant, runner.Options{})
 	if err != nil {
 		return err
 	}

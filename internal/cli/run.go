@@ -48,7 +48,7 @@ func (a *app) runCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		results, err := runVariants(cmd.Context(), sc, variant, opts)
+		results, err := a.runVariants(cmd.Context(), sc, variant, opts)
 		if err != nil {
 			return err
 		}
@@ -78,8 +78,9 @@ func (a *app) writeRun(sc *script.Scenario, results []*runner.Result, lang *lang
 	return transcript.WriteAll(a.out, results, opts)
 }
 
-// runVariants runs one variant or, without a name, all of them.
-func runVariants(ctx context.Context, sc *script.Scenario, variant string, opts runner.Options) ([]*runner.Result, error) {
+// runVariants prints the notices of one variant and runs it. An empty name means all.
+func (a *app) runVariants(ctx context.Context, sc *script.Scenario, variant string, opts runner.Options) ([]*runner.Result, error) {
+	a.noteParams(sc, variant, opts.Set)
 	if variant == "" {
 		return runner.RunAll(ctx, sc, opts)
 	}
@@ -90,7 +91,24 @@ func runVariants(ctx context.Context, sc *script.Scenario, variant string, opts 
 	return []*runner.Result{r}, nil
 }
 
-// verdict is an error if a variant is not as expected.
+// noteParams prints each notice about a variant's parameters once, on standard error. An
+// empty name means all variants.
+func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]string) {
+	seen := map[runner.Notice]bool{}
+	for _, v := range sc.Variants {
+		if variant != "" && variant != v.Name.Text {
+			continue
+		}
+		for _, n := range (runner.Settings{Scenario: sc, Variant: v.Name.Text, Params: set}).Notices() {
+			if !seen[n] {
+				seen[n] = true
+				fmt.Fprintf(a.errOut, "lockstep: notice: %v\n", n)
+			}
+		}
+	}
+}
+
+// verdict returns an error if a variant is not as expected.
 func verdict(sc *script.Scenario, results []*runner.Result) error {
 	failed := 0
 	first := ""

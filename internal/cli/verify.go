@@ -62,8 +62,8 @@ type target struct {
 	file bool
 }
 
-// targets lists what the arguments stand for. Problems are paths that cannot be
-// read, which keeps nothing else from being verified.
+// targets expands the arguments. Unreadable paths are returned as problems and do not
+// stop the others.
 func targets(args []string, update bool) (out []target, problems []error, err error) {
 	if update && len(args) == 0 {
 		return nil, nil, errors.New("--update needs files or folders: the embedded scenarios cannot be rewritten")
@@ -94,7 +94,7 @@ func targets(args []string, update bool) (out []target, problems []error, err er
 	return out, problems, nil
 }
 
-// verification counts what came out.
+// verification tallies the results.
 type verification struct {
 	*app
 	update              bool
@@ -104,10 +104,10 @@ type verification struct {
 	invalid, unreadable int // scenarios, and paths
 }
 
-// verify replays one scenario and reports it. What is wrong with the scenario is
-// told and does not end the whole.
+// verify replays and reports one scenario. A faulty scenario does not stop the
+// command.
 func (v *verification) verify(ctx context.Context, t target) error {
-	report, err := replay(ctx, t)
+	report, err := v.replay(ctx, t)
 	v.scenarios++
 	if err != nil {
 		return v.unusable(ctx, t, err)
@@ -180,7 +180,7 @@ func (v *verification) failures(report *scenarios.Report, t target) error {
 	return v.offerUpdate(report, t)
 }
 
-func replay(ctx context.Context, t target) (*scenarios.Report, error) {
+func (v *verification) replay(ctx context.Context, t target) (*scenarios.Report, error) {
 	load := scenarios.Load
 	if t.file {
 		load = scenarios.LoadFile
@@ -189,6 +189,7 @@ func replay(ctx context.Context, t target) (*scenarios.Report, error) {
 	if err != nil {
 		return nil, err
 	}
+	v.noteParams(sc, "", nil)
 	return scenarios.Replay(ctx, sc)
 }
 
@@ -226,7 +227,7 @@ func (v *verification) finish() error {
 	return nil
 }
 
-// outcome counts what is not ok.
+// outcome summarises the failures, or returns "ok".
 func (v *verification) outcome() string {
 	var out []string
 	for _, c := range []struct {

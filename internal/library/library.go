@@ -1,9 +1,5 @@
-// Package library gives the terminal interface what it shows: the lessons with
-// their texts, the runs of their scenarios and the sources of the locks.
-//
-// What belongs here: putting together what lessons, scenarios, the runner and
-// impl have. What does not: any of that itself, and showing it (tui). A run is
-// not kept: the interface keeps those that it has opened.
+// Package library supplies the player with lessons, their runs and the sources of the
+// locks. It keeps no runs; the player keeps those that it has opened.
 package library
 
 import (
@@ -29,10 +25,8 @@ type Library struct {
 	measured map[string][]*runner.Result // the measures of lessons that compare, without the runs
 }
 
-// New makes a library of the embedded lessons and, unless it is nil, one
-// scenario of the user's own. That comes first; instead of the texts of a lesson
-// it has what came of its expectations when all variants were run, which is done
-// when its chapter is asked for first.
+// New returns a library of the embedded lessons, preceded by the user's scenario
+// unless sc is nil. That scenario's text reports how its variants came out.
 func New(sc *script.Scenario) *Library {
 	l := &Library{measured: map[string][]*runner.Result{}}
 	if sc != nil {
@@ -57,8 +51,8 @@ func (l *Library) Chapters(lang tui.Lang) []tui.Chapter {
 	return out
 }
 
-// lesson is the entry of an embedded lesson. What cannot be read is left out
-// here; opening the lesson says why.
+// lesson returns the entry of an embedded lesson. Unreadable parts are left out;
+// opening the lesson reports the error.
 func lesson(id string, lang lessons.Lang) tui.Lesson {
 	out := tui.Lesson{ID: id, Title: id}
 	if sc, err := scenarios.Load(id); err == nil {
@@ -74,7 +68,7 @@ func lesson(id string, lang lessons.Lang) tui.Lesson {
 	return out
 }
 
-// allTexts is a lesson in every language.
+// allTexts returns a lesson's text in every language.
 func allTexts(id string) string {
 	var b strings.Builder
 	for _, l := range lessons.Langs {
@@ -91,7 +85,7 @@ var verdicts = map[script.Verdict]tui.Verdict{
 	script.GoesWrong:  tui.GoesWrong,
 }
 
-// describe is what a scenario alone tells.
+// describe returns an entry with the scenario's title and variants.
 func describe(sc *script.Scenario) tui.Lesson {
 	out := tui.Lesson{ID: sc.ID, Title: sc.Title}
 	for _, v := range sc.Variants {
@@ -106,10 +100,7 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*tui.Recording,
 	if err != nil {
 		return nil, err
 	}
-	if variant == "" {
-		variant = sc.Variants[0].Name.Text
-	}
-	r, err := runner.Run(ctx, sc, variant, runner.Options{})
+	r, err := runner.Settings{Scenario: sc, Variant: variant}.Run(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -155,8 +146,8 @@ func (l *Library) scenario(id string) (*script.Scenario, error) {
 	return scenarios.Load(id)
 }
 
-// texts are what is told about a run. A scenario of the user's own has no
-// narration, and for a lesson what came of the expectations.
+// texts returns the texts for a run. A user's scenario has no narration, and the
+// results of its expectations replace the lesson.
 func texts(r *runner.Result, lang lessons.Lang) tui.Text {
 	t := tui.Text{Narration: map[string]tui.Narration{}, Invariants: map[string]string{}}
 	for _, i := range check.All() {

@@ -24,15 +24,15 @@ func (x *execution) scheduleEnd() {
 		x.k.Stop()
 	})
 	x.k.AfterStep(func() {
-		x.rested = x.rested || x.atRest() && !slices.ContainsFunc(x.timed, func(t *timed) bool { return !t.struck })
+		x.rested = x.rested || x.atRest() && !slices.ContainsFunc(x.faults, func(f *fault) bool { return f.due != nil })
 	})
 }
 
 // atRest reports whether every client has ended, no message is under way and the
 // locks are free. A forgotten watchdog keeps its lock taken, and so the run going.
 func (x *execution) atRest() bool {
-	for _, c := range x.clients {
-		if !c.ended && !c.proc.Dead() {
+	for _, c := range x.stage.Clients {
+		if !c.Ended && !c.Proc.Dead() {
 			return false
 		}
 	}
@@ -59,7 +59,7 @@ func (x *execution) explainEndless(err error) error {
 		return err
 	}
 	w := x.rec.World()
-	for _, key := range x.lockKeys() {
+	for _, key := range x.stage.Locks {
 		if a, ok := w.Actor(w.Truth[key].Owner); ok && a.State == trace.StateDone {
 			return fmt.Errorf(`%w; %s has no steps left and still holds %s: add "release" or "exit"`, err, a.Name, key)
 		}

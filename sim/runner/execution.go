@@ -5,37 +5,35 @@ import (
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // execution is the world of one run.
 type execution struct {
 	*plan
-	k         *kernel.Kernel
-	rec       *record.Recorder
-	net       *network.Network
-	owners    *owners
-	backend   backend
-	clients   []*client
-	resources map[string]*resource.Resource
-	stopped   bool // by the scenario's own end
-	rested    bool // nothing but background traffic is left
-	timed     []*timed
-	mistakes  script.Errors // steps that cannot be done
+	k       *kernel.Kernel
+	rec     *record.Recorder
+	net     *network.Network
+	stage   *stage.Stage
+	stopped bool // by the scenario's own end
+	rested  bool // nothing but background traffic is left
 }
 
-func newExecution(p *plan, opts Options) (*execution, error) {
-	x := &execution{
-		plan: p, k: kernel.New(opts.Seed, opts.Limits),
-		owners: newOwners(p.clientNames()), resources: map[string]*resource.Resource{},
+func newExecution(p *plan) (*execution, error) {
+	st, err := stage.New(p.setup())
+	if err != nil {
+		return nil, err
 	}
-	x.rec = record.New(x.k, x.header(opts.Seed), x.invariants())
-	x.net = network.New(x.k, x.rec, p.param("latency"), &p.faults)
+	s := p.settings
+	x := &execution{plan: p, stage: st, k: kernel.New(s.Seed, s.Limits)}
+	header := trace.Header{Scenario: p.sc.ID, Variant: s.Variant, Seed: s.Seed, Lock: p.sc.Lock(), Actors: st.Actors()}
+	x.rec = record.New(x.k, header, x.invariants())
+	x.net = network.New(x.k, x.rec, st.Latency(), p.networkFaults())
 	if err := x.build(); err != nil {
 		x.close()
 		return nil, err
@@ -44,11 +42,7 @@ func newExecution(p *plan, opts Options) (*execution, error) {
 }
 
 func (x *execution) build() error {
-	if err := x.addStore(); err != nil {
-		return err
-	}
-	x.addResources()
-	if err := x.addClients(); err != nil {
+	if err := x.stage.Start(x.k, x.rec, x.net); err != nil {
 		return err
 	}
 	if err := x.scheduleFaults(); err != nil {
@@ -63,98 +57,35 @@ func (x *execution) build() error {
 	return nil
 }
 
-// header names the lanes: clients up to the middle, stores, the other clients,
-// resources. Arrows then cross few lanes.
-func (x *execution) header(seed uint64) trace.Header {
-	h := trace.Header{Scenario: x.sc.ID, Variant: x.variant.Name.Text, Seed: seed, Lock: x.sc.Lock()}
-	names := x.clientNames()
-	half := (len(names) + 1) / 2
-	h.Actors = addActors(h.Actors, trace.RoleClient, names[:half]...)
-	stores := len(x.nodes) - len(x.redisSentinels())
-	h.Actors = addActors(h.Actors, trace.RoleStore, x.nodes[:stores]...)
-	h.Actors = addActors(h.Actors, trace.RoleMonitor, x.nodes[stores:]...)
-	h.Actors = addActors(h.Actors, trace.RoleClient, names[half:]...)
-	for _, r := range x.sc.Resources {
-		if x.ownResources() {
-			h.Actors = addActors(h.Actors, trace.RoleResource, r.Name.Text)
-		}
-	}
-	return h
-}
-
-func addActors(list []trace.Actor, role trace.Role, names ...string) []trace.Actor {
-	for _, n := range names {
-		list = append(list, trace.Actor{Name: n, Role: role})
-	}
-	return list
-}
-
-func (p *plan) clientNames() []string {
-	var names []string
-	for _, m := range p.members {
-		names = append(names, m.Name)
-	}
-	return names
-}
-
 func (x *execution) invariants() []check.Invariant {
-	setup := check.Setup{Lock: x.sc.Lock(), Bound: x.param("bound"), Permits: int(x.number("permits")), Min: map[string]int{}}
-	for _, l := range x.sc.Locks[1:] {
-		setup.More = append(setup.More, l.Text)
-	}
+	setup := x.stage.Checks()
+	setup.Min = map[string]int{}
 	for _, r := range x.sc.Resources {
 		if r.Min != nil {
 			setup.Min[r.Name.Text] = int(x.integer(*r.Min))
 		}
 	}
-	wanted := map[string]bool{}
-	for _, c := range x.sc.Checks {
-		wanted[c.Text] = true
-	}
 	var out []check.Invariant
-	harmless := x.variant.Verdict == script.DataRight // which all that are about data have to say
-	for _, info := range check.All() {
-		if wanted[info.Name] || len(wanted) == 0 && info.Default || harmless && info.Topic == check.Data {
-			out = append(out, info.New(setup))
-		}
+	for _, info := range x.judgedBy() {
+		out = append(out, info.New(setup))
 	}
 	return out
 }
 
-func (x *execution) addStore() error {
-	if x.store == "" {
-		x.backend = noStore{}
-		return nil
+// judgedBy returns the invariants that apply to the run.
+func (x *execution) judgedBy() []check.Info {
+	wanted := map[string]bool{}
+	for _, c := range x.sc.Checks {
+		wanted[c.Text] = true
 	}
-	b, err := builders[x.store].build(x)
-	if err != nil {
-		return err
-	}
-	x.backend = b
-	return nil
-}
-
-func (x *execution) addClients() error {
-	for _, m := range x.members {
-		c, err := x.newClient(m)
-		if err != nil {
-			return fmt.Errorf("client %s: %w", m.Name, err)
-		}
-		x.clients = append(x.clients, c)
-	}
-	for _, c := range x.clients {
-		c.proc.Go("main", c.run)
-	}
-	return nil
-}
-
-func (x *execution) client(name script.Word) *client {
-	for _, c := range x.clients {
-		if c.name == name.Text {
-			return c
+	var out []check.Info
+	harmless := x.variant.Verdict == script.DataRight // every invariant about data must confirm this
+	for _, info := range check.All() {
+		if wanted[info.Name] || len(wanted) == 0 && info.Default || harmless && info.Topic == check.Data {
+			out = append(out, info)
 		}
 	}
-	panic("unchecked client " + name.Text)
+	return out
 }
 
 func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
@@ -171,7 +102,18 @@ func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
 
 func (x *execution) close() {
 	x.k.Close()
-	if x.backend != nil && x.k.Stalled() == nil { // closing could wait for the stalled task
-		x.backend.close()
+	if x.k.Stalled() == nil { // closing could wait for the stalled task
+		x.stage.Close()
 	}
+}
+
+// impossible reports the steps that the variant's lock or store cannot perform.
+func (x *execution) impossible() (errs script.Errors) {
+	for _, m := range x.stage.Impossible {
+		errs = append(errs, script.Error{
+			File: x.sc.File, Pos: script.Pos{Line: m.Step.Line, Col: m.Step.Col},
+			Msg: fmt.Sprintf("variant %s cannot %s: %s", x.variant.Name.Text, m.Step.Verb.Name, m.Why),
+		})
+	}
+	return errs
 }

@@ -18,8 +18,8 @@ type Status string
 const (
 	Met    Status = "ok"
 	Failed Status = "failed"
-	// NotApplicable: it was written for other parameters than the run's and
-	// does not hold with these.
+	// NotApplicable: the expectation does not hold, but the run has other parameters or
+	// more faults than it was written for.
 	NotApplicable Status = "not applicable"
 )
 
@@ -29,11 +29,11 @@ type Outcome struct {
 	Text   string
 	Status Status
 	Got    string // in the words of the language
-	// Why is a sentence about what Got leaves open; mostly there is none.
+	// Why explains Got where needed; usually empty.
 	Why string
 }
 
-// Found is what the run gave, in full.
+// Found returns Got together with Why.
 func (o *Outcome) Found() string {
 	if o.Why == "" {
 		return o.Got
@@ -62,10 +62,10 @@ func (x *execution) judge(t *trace.Trace) []Outcome {
 	return out
 }
 
-// failure is the status of what does not hold. With parameters changed from
-// outside, the numbers of the file no longer speak of this run.
+// failure returns the status of an unmet expectation. The file's numbers do not bind a
+// changed run.
 func (x *execution) failure() Status {
-	if len(x.changed) > 0 {
+	if x.altered() {
 		return NotApplicable
 	}
 	return Failed
@@ -102,7 +102,7 @@ func (x *execution) judgeVerdict(t *trace.Trace) Outcome {
 	return o
 }
 
-// verdict is written as in a scenario.
+// verdict formats a verdict as in a scenario file.
 func verdict(v script.Verdict, invariants []string) string {
 	if len(invariants) == 0 {
 		return string(script.StaysRight)
@@ -110,8 +110,7 @@ func verdict(v script.Verdict, invariants []string) string {
 	return string(v) + " " + strings.Join(invariants, ", ")
 }
 
-// observed is what a run shows for a subject: words or, where they can be
-// compared by size, numbers.
+// observed is the value of a subject: words, and also numbers if they can be ordered.
 type observed struct {
 	text    string
 	words   []string

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -15,13 +16,12 @@ import (
 // target cannot suffer is an error of the scenario.
 func (x *execution) scheduleFaults() error {
 	var errs script.Errors
-	for i := range x.sc.Faults {
-		f := &x.sc.Faults[i]
-		if !x.applies(f.When) || f.Place != nil {
+	for _, f := range x.faults {
+		if f.Place != nil {
 			continue
 		}
 		if why := x.schedule(f); why != "" {
-			errs = append(errs, script.Error{File: x.sc.File, Pos: f.Kind.Pos, Msg: why})
+			errs = append(errs, script.Error{File: f.file, Pos: f.Kind.Pos, Msg: why})
 		}
 	}
 	if len(errs) > 0 {
@@ -30,8 +30,9 @@ func (x *execution) scheduleFaults() error {
 	return nil
 }
 
-// schedule lets f happen at its time. It says why where that is not possible.
-func (x *execution) schedule(f *script.Fault) string {
+// schedule arranges for f to strike at its time. It returns the reason if that is
+// impossible.
+func (x *execution) schedule(f *fault) string {
 	if len(f.Sides[0]) > 0 {
 		x.announcePartition(f)
 		return ""
@@ -40,17 +41,17 @@ func (x *execution) schedule(f *script.Fault) string {
 		return fmt.Sprintf("a clock cannot gain %v every %v: at most as much again", x.optional(f.By), x.optional(f.Every))
 	}
 	name := f.Target.Text
-	if n := x.backend.node(name); n != nil {
+	if n := x.stage.Node(name); n != nil {
 		return x.scheduleNode(f, n)
 	}
 	return x.scheduleClient(f, name)
 }
 
-// at lets do happen at the time of f.
-func (x *execution) at(f *script.Fault, do func()) { x.strike(f.At, do) }
+// at calls do at the time of f.
+func (x *execution) at(f *fault, do func()) { x.strike(f, f.At, do) }
 
-func (x *execution) scheduleClient(f *script.Fault, name string) string {
-	proc := x.client(f.Target).proc
+func (x *execution) scheduleClient(f *fault, name string) string {
+	proc := x.stage.Client(name).Proc
 	switch f.Kind.Text {
 	case "crash":
 		x.at(f, func() { x.net.CrashProcess(proc) })
@@ -85,11 +86,11 @@ func (x *execution) scheduleClient(f *script.Fault, name string) string {
 	return ""
 }
 
-// sessionKeepers are the nodes at which clients have sessions.
+// sessionKeepers returns the nodes that keep sessions.
 func (x *execution) sessionKeepers() []sessionKeeper {
 	var out []sessionKeeper
 	for _, name := range x.nodes {
-		if s, ok := x.backend.node(name).(sessionKeeper); ok {
+		if s, ok := x.stage.Node(name).(sessionKeeper); ok {
 			out = append(out, s)
 		}
 	}
@@ -105,21 +106,20 @@ func expire(keepers []sessionKeeper, client string) {
 	}
 }
 
-// by is how far a clock jumps; back is negative.
-func (x *execution) by(f *script.Fault) time.Duration {
+// by returns the size of a clock jump, negative if backwards.
+func (x *execution) by(f *fault) time.Duration {
 	if f.Kind.Text == "set-back" {
 		return -x.optional(f.By)
 	}
 	return x.optional(f.By)
 }
 
-// maxRate is how many seconds a clock can gain in one: it then runs at double
-// speed. A clock that is much faster has timers due at nearly every nanosecond.
+// maxRate is the most that a clock may gain per second, in seconds. A much faster
+// clock would have timers due at nearly every nanosecond.
 const maxRate = 1
 
-// rate is how many seconds a clock gains in one. In no time it gains nothing, or
-// more than it can.
-func (x *execution) rate(f *script.Fault) float64 {
+// rate returns the seconds that a clock gains per second. A gain in no time is +Inf.
+func (x *execution) rate(f *fault) float64 {
 	by, every := x.optional(f.By), x.optional(f.Every)
 	if by == 0 {
 		return 0
@@ -127,24 +127,24 @@ func (x *execution) rate(f *script.Fault) float64 {
 	return float64(by) / float64(every)
 }
 
-// nodeFaults are what can happen to a node, by the kind of fault. Each gives nil
-// for a node that cannot suffer it.
-var nodeFaults = map[string]func(x *execution, f *script.Fault, n node) func(){
-	"offset":   onNode(func(x *execution, f *script.Fault, n clocked) { n.SetOffset(x.optional(f.By)) }),
-	"jump":     onNode(func(x *execution, f *script.Fault, n clocked) { n.Jump(x.by(f)) }),
-	"set-back": onNode(func(x *execution, f *script.Fault, n clocked) { n.Jump(x.by(f)) }),
-	"drift":    onNode(func(x *execution, f *script.Fault, n drifting) { n.SetDrift(x.rate(f)) }),
-	"kill":     onNode(func(_ *execution, _ *script.Fault, n killable) { n.Kill() }),
+// nodeFaults holds the faults of nodes by kind. Each returns its effect, or nil if the
+// node cannot suffer it.
+var nodeFaults = map[string]func(x *execution, f *fault, n stage.Node) func(){
+	"offset":   onNode(func(x *execution, f *fault, n clocked) { n.SetOffset(x.optional(f.By)) }),
+	"jump":     onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.by(f)) }),
+	"set-back": onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.by(f)) }),
+	"drift":    onNode(func(x *execution, f *fault, n drifting) { n.SetDrift(x.rate(f)) }),
+	"kill":     onNode(func(_ *execution, _ *fault, n killable) { n.Kill() }),
 	"restart":  onNode((*execution).restart),
-	"vanish":   onNode(func(_ *execution, _ *script.Fault, n vanishing) { n.Vanish() }),
-	"remove":   onNode(func(_ *execution, f *script.Fault, n remover) { n.Remove(f.Key.Text) }),
-	"flush":    onNode(func(_ *execution, _ *script.Fault, n flusher) { n.Flush() }),
-	"save":     onNode(func(_ *execution, _ *script.Fault, n saver) { n.Save() }),
+	"vanish":   onNode(func(_ *execution, _ *fault, n vanishing) { n.Vanish() }),
+	"remove":   onNode(func(_ *execution, f *fault, n remover) { n.Remove(f.Key.Text) }),
+	"flush":    onNode(func(_ *execution, _ *fault, n flusher) { n.Flush() }),
+	"save":     onNode(func(_ *execution, _ *fault, n saver) { n.Save() }),
 }
 
-// onNode is a fault of the nodes that are a T.
-func onNode[T any](do func(*execution, *script.Fault, T)) func(*execution, *script.Fault, node) func() {
-	return func(x *execution, f *script.Fault, n node) func() {
+// onNode defines a fault for the nodes that implement T.
+func onNode[T any](do func(*execution, *fault, T)) func(*execution, *fault, stage.Node) func() {
+	return func(x *execution, f *fault, n stage.Node) func() {
 		able, ok := n.(T)
 		if !ok {
 			return nil
@@ -153,7 +153,7 @@ func onNode[T any](do func(*execution, *script.Fault, T)) func(*execution, *scri
 	}
 }
 
-func (x *execution) scheduleNode(f *script.Fault, n node) string {
+func (x *execution) scheduleNode(f *fault, n stage.Node) string {
 	if k, ok := n.(killable); ok && f.Kind.Text == "restart" {
 		if err := k.StartsFrom(f.State); err != nil {
 			return err.Error()
@@ -179,10 +179,10 @@ func (x *execution) scheduleNode(f *script.Fault, n node) string {
 var whileDown = []string{"restart", "vanish", "jump", "set-back"}
 
 // suffers lists the faults that a node can suffer. All can be cut off.
-func (x *execution) suffers(n node) []string {
+func (x *execution) suffers(n stage.Node) []string {
 	out := []string{"block", "partition"}
-	for kind, fault := range nodeFaults {
-		if fault(x, nil, n) != nil {
+	for kind, prepare := range nodeFaults {
+		if prepare(x, nil, n) != nil {
 			out = append(out, kind)
 		}
 	}
@@ -190,14 +190,14 @@ func (x *execution) suffers(n node) []string {
 	return out
 }
 
-// restart starts a node again; one that cannot ends the run.
-func (x *execution) restart(f *script.Fault, k killable) {
+// restart starts a node again. A failure ends the run.
+func (x *execution) restart(f *fault, k killable) {
 	if err := k.Restart(f.State); err != nil {
-		x.k.Fail(script.Errors{{File: x.sc.File, Pos: f.Kind.Pos, Msg: err.Error()}})
+		x.k.Fail(script.Errors{{File: f.file, Pos: f.Kind.Pos, Msg: err.Error()}})
 	}
 }
 
-func (x *execution) announcePartition(f *script.Fault) {
+func (x *execution) announcePartition(f *fault) {
 	side := func(i int) string {
 		var names []string
 		for _, w := range f.Sides[i] {
@@ -213,7 +213,7 @@ func (x *execution) announcePartition(f *script.Fault) {
 	if len(f.Sides[0]) > 1 {
 		actor, from, until = "", side(0)+": cut off from ", side(0)+": reach "
 	}
-	x.strike(f.From, func() {
+	x.strike(f, f.From, func() {
 		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Text: from + side(1)})
 	})
 	x.k.At(kernel.Time(x.optional(f.Until)), func() {

@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// look finds what a run shows for the subject of an expectation.
+// look returns the value of a subject in a run.
 func (x *execution) look(t *trace.Trace, s *script.Subject) observed {
 	switch s.Name {
 	case "step":
@@ -51,8 +52,7 @@ func (x *execution) look(t *trace.Trace, s *script.Subject) observed {
 	panic(fmt.Sprintf("unchecked subject %q", s.Name))
 }
 
-// count counts the events of one client or all that are like wanted, in the
-// time that s says.
+// count counts the wanted events of the subject's client, or of all, within its span.
 func (x *execution) count(t *trace.Trace, s *script.Subject, wanted func(*trace.Event) bool) observed {
 	from, to := x.span(t, s)
 	n := int64(0)
@@ -65,7 +65,7 @@ func (x *execution) count(t *trace.Trace, s *script.Subject, wanted func(*trace.
 	return number(n)
 }
 
-// span is the time that s says, up to but without the second instant.
+// span returns the subject's interval, excluding to.
 func (x *execution) span(t *trace.Trace, s *script.Subject) (from, to int64) {
 	if s.At == nil {
 		return int64(x.duration(*s.From)), t.Header().End + 1
@@ -78,7 +78,7 @@ func (x *execution) isRequest(e *trace.Event) bool {
 	return e.Kind == trace.KindSend && slices.Contains(x.nodes, e.Peer) && !slices.Contains(x.nodes, e.Actor)
 }
 
-// world is the state at an instant: after everything that happened then.
+// world returns the state after all events of an instant.
 func (x *execution) world(t *trace.Trace, at *script.Value) trace.World {
 	if at == nil {
 		return t.At(t.Len())
@@ -88,13 +88,13 @@ func (x *execution) world(t *trace.Trace, at *script.Value) trace.World {
 
 func (x *execution) lookAtValue(w *trace.World, name string) observed {
 	where := name
-	if !x.ownResources() {
+	if !x.stage.OwnResources() {
 		where = x.nodes[0]
 	}
 	return word(w.Keys[trace.KeyID{Store: where, Key: name}].Value)
 }
 
-// lookAtTTL is what is left of the lock's time to live at an instant.
+// lookAtTTL returns the lock's remaining time to live at an instant.
 func (x *execution) lookAtTTL(w *trace.World, at *script.Value) observed {
 	k, exists := w.Keys[trace.KeyID{Store: x.nodes[0], Key: x.sc.Lock()}]
 	switch {
@@ -108,15 +108,16 @@ func (x *execution) lookAtTTL(w *trace.World, at *script.Value) observed {
 	return instant(k.Expires - int64(x.duration(*at)))
 }
 
-// step is the Nth step of a client with a verb, or nil if it did not get there.
-func (x *execution) step(s *script.Subject) *stepResult {
+// step returns the result of the subject's step, or nil if the client did not reach
+// it.
+func (x *execution) step(s *script.Subject) *stage.StepResult {
 	seen := 0
-	for _, c := range x.clients {
-		if c.name != s.Actor {
+	for _, c := range x.stage.Clients {
+		if c.Name != s.Actor {
 			continue
 		}
-		for _, r := range c.results {
-			if r.verb != s.Verb {
+		for _, r := range c.Results {
+			if r.Verb != s.Verb {
 				continue
 			}
 			if seen++; seen == s.Nth {
@@ -132,32 +133,32 @@ func (x *execution) lookAtStep(t *trace.Trace, s *script.Subject) observed {
 	if r == nil {
 		return word("waiting") // an earlier step has not ended
 	}
-	start := t.Event(r.first).At
+	start := t.Event(r.First).At
 	switch s.Field {
 	case "":
-		return word(r.outcome)
+		return word(r.Outcome)
 	case "start":
 		return instant(start)
 	case "reply":
 		return word(reply(t, s.Actor, r))
 	}
-	if r.last == 0 {
+	if r.Last == 0 {
 		return word("none")
 	}
-	end := t.Event(r.last).At
+	end := t.Event(r.Last).At
 	if s.Field == "took" {
 		return instant(end - start)
 	}
 	return instant(end)
 }
 
-// reply is the last answer that the client got during a step.
-func reply(t *trace.Trace, actor string, r *stepResult) string {
-	last := r.last
+// reply returns the last reply that the client received during a step.
+func reply(t *trace.Trace, actor string, r *stage.StepResult) string {
+	last := r.Last
 	if last == 0 {
 		last = t.Len()
 	}
-	for i := last; i >= r.first; i-- {
+	for i := last; i >= r.First; i-- {
 		if e := t.Event(i); e.Actor == actor && e.Kind == trace.KindReceive && e.Reply != "" {
 			return e.Reply
 		}
@@ -192,13 +193,13 @@ func (x *execution) lookAtSends(t *trace.Trace, s *script.Subject) observed {
 
 func (x *execution) lookAtToken(s *script.Subject) observed {
 	seen := 0
-	for _, c := range x.clients {
-		for _, r := range c.results {
-			if c.name != s.Actor || r.lease == nil {
+	for _, c := range x.stage.Clients {
+		for _, r := range c.Results {
+			if c.Name != s.Actor || r.Lease == nil {
 				continue
 			}
 			if seen++; seen == s.Nth {
-				if token, ok := r.lease.Token(); ok {
+				if token, ok := r.Lease.Token(); ok {
 					return number(int64(token))
 				}
 				return word("none")

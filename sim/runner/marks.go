@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -14,25 +15,34 @@ func traceMark(m script.Mark, at kernel.Time) trace.Mark {
 	return trace.Mark{Name: m.Name.Text, At: int64(at), Actor: m.On.Text, Says: m.Says.Text}
 }
 
-// unmarked reports marks whose instant or step does not occur in the run. A run
-// whose parameters were changed may take another course.
-func (x *execution) unmarked(t *trace.Trace) (errs script.Errors) {
-	if len(x.changed) > 0 {
-		return nil
-	}
-	for _, m := range x.sc.Marks {
-		i := slices.IndexFunc(t.Marks(), func(o trace.Mark) bool { return o.Name == m.Name.Text })
-		if !x.applies(m.When) || i < 0 {
-			continue
+// marks yields each mark of the variant with its counterpart in the trace.
+func (x *execution) marks(t *trace.Trace) iter.Seq2[script.Mark, trace.Mark] {
+	return func(yield func(script.Mark, trace.Mark) bool) {
+		for _, m := range x.sc.Marks {
+			i := slices.IndexFunc(t.Marks(), func(o trace.Mark) bool { return o.Name == m.Name.Text })
+			if x.applies(m.When) && i >= 0 && !yield(m, t.Marks()[i]) {
+				return
+			}
 		}
-		switch at := t.Marks()[i]; {
+	}
+}
+
+// unmarked reports marks whose instant or step does not occur in the run.
+func (x *execution) unmarked(t *trace.Trace) (errs script.Errors) {
+	for m, at := range x.marks(t) {
+		switch {
 		case at.At > t.Header().End:
-			errs = append(errs, x.neverReaches(t, *m.At))
-		case m.On.Text != "" && (t.Len() == 0 || !at.Meets(t.Event(at.Step))):
+			errs = append(errs, x.neverReaches(t, x.sc.File, *m.At))
+		case lacksStep(t, at):
 			errs = append(errs, script.Error{File: x.sc.File, Pos: m.On.Pos, Msg: x.explainUnmarked(t, at)})
 		}
 	}
 	return errs
+}
+
+// lacksStep reports whether a mark names a step that does not occur.
+func lacksStep(t *trace.Trace, m trace.Mark) bool {
+	return m.Actor != "" && (t.Len() == 0 || !m.Meets(t.Event(m.Step)))
 }
 
 // outdated reports whether the file has recorded another trace for the variant.

@@ -14,68 +14,102 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// plan is a scenario with one variant chosen and every parameter known.
+// plan holds the checked and resolved settings of one run.
 type plan struct {
-	sc      *script.Scenario
-	variant *script.Variant
-	params  map[string]string
-	store   string   // of this variant; empty for a lock without one
-	nodes   []string // the lanes of the store
-	members []script.Member
-	changed []string
-	faults  network.Faults
-	placed  []placed
+	settings Settings
+	sc       *script.Scenario
+	variant  *script.Variant // includes the overridden parameters
+	params   map[string]string
+	store    string   // of this variant; empty for a lock without one
+	nodes    []string // the lanes of the store
+	members  []script.Member
+	changed  []string
+	faults   []*fault // the variant's, then the added ones
 }
 
-// placed is a rule of the network with the fault it comes from.
-type placed struct {
-	rule  *network.Rule
-	fault *script.Fault
+// fault is a fault of the run with its progress.
+type fault struct {
+	script.Fault
+	file string        // for messages
+	rule *network.Rule // of a fault at a place
+	due  *script.Value // the instant of a timed fault, until it strikes
 }
 
-func newPlan(sc *script.Scenario, variant string, opts Options) (*plan, error) {
-	p := &plan{sc: sc, variant: sc.Variant(variant)}
+func (f *fault) unreached() bool { return f.rule != nil && !f.rule.Hit() }
+
+func newPlan(s Settings) (*plan, error) {
+	sc := s.Scenario
+	if sc == nil || len(sc.Variants) == 0 {
+		return nil, &UsageError{"the settings have no scenario with a variant"}
+	}
+	s.Variant = cmp.Or(s.Variant, sc.Variants[0].Name.Text)
+	s.Params, s.Faults = maps.Clone(s.Params), slices.Clone(s.Faults) // the result keeps them
+	p := &plan{settings: s, sc: sc, variant: sc.Variant(s.Variant)}
 	if p.variant == nil {
-		return nil, unknownVariant(sc, variant)
+		return nil, unknownVariant(sc, s.Variant)
 	}
 	p.params = sc.ParamsOf(p.variant)
-	if err := p.override(opts.Set); err != nil {
+	if err := p.override(s.Params); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(sc.CheckGroups(variant, p.params), sc.CheckStore(p.params), sc.CheckEnd(p.params)); err != nil {
-		return nil, &UsageError{flags(opts.Set) + err.Error()} // the file alone has passed these checks
+	if err := cmp.Or(sc.CheckGroups(s.Variant, p.params), sc.CheckStore(p.params), sc.CheckEnd(p.params)); err != nil {
+		return nil, &UsageError{flags(s.Params) + err.Error()} // the file alone has passed these checks
 	}
-	p.members = sc.Members(variant, p.params)
+	p.members = sc.Members(s.Variant, p.params)
 	p.store = sc.StoreOf(p.params)
 	p.nodes = script.NodesOf(p.store, func(name string) int { return int(p.number(name)) })
+	if err := p.collectFaults(); err != nil {
+		return nil, err
+	}
 	if err := p.checkTargets(); err != nil {
 		return nil, err
 	}
-	p.setFaults()
 	return p, nil
 }
 
-// checkTargets finds what asks for nodes, clients or keys that the variant does
-// not have.
+// collectFaults lists the variant's faults and parses the added ones.
+func (p *plan) collectFaults() error {
+	for _, f := range p.sc.Faults {
+		if p.applies(f.When) {
+			p.faults = append(p.faults, &fault{Fault: f, file: p.sc.File})
+		}
+	}
+	for _, text := range p.settings.Faults {
+		name := fmt.Sprintf("fault %q", text)
+		f, err := p.sc.ParseFault(p.variant, name, text)
+		if err != nil {
+			return err
+		}
+		p.faults = append(p.faults, &fault{Fault: f, file: name})
+	}
+	return nil
+}
+
+// altered reports whether the run differs from the one that the file describes.
+func (p *plan) altered() bool { return len(p.changed)+len(p.settings.Faults) > 0 }
+
+// checkTargets reports references to nodes, clients or keys that the variant lacks.
 func (p *plan) checkTargets() error {
 	var errs script.Errors
-	missing := func(pos script.Pos, what string) {
-		errs = append(errs, script.Error{File: p.sc.File, Pos: pos, Msg: fmt.Sprintf(
-			"variant %s has no %s%s", p.variant.Name.Text, what, p.whyNot())})
+	missing := func(file string, pos script.Pos, what string) {
+		errs = append(errs, script.Error{File: file, Pos: pos, Msg: fmt.Sprintf("variant %s has no %s", p.variant.Name.Text, what)})
 	}
-	have := slices.Concat(p.nodes, p.clientNames())
-	for _, f := range p.sc.Faults {
-		if !p.applies(f.When) {
-			continue
-		}
+	for _, f := range p.faults {
 		for _, w := range f.Actors() {
-			if !slices.Contains(have, w.Text) {
-				missing(w.Pos, w.Text)
+			if !slices.Contains(p.nodes, w.Text) && !p.hasClient(w.Text) {
+				missing(f.file, w.Pos, w.Text+p.whyNot())
+			}
+		}
+	}
+	for _, m := range p.members {
+		for _, s := range m.Steps {
+			if of, ok := s.Option("of"); ok && s.Verb.Text == "release" && m.Index == 0 && !p.hasClient(of.Text) {
+				missing(p.sc.File, of.Pos, of.Text)
 			}
 		}
 	}
 	if p.store == "" {
-		p.checkKeys(missing)
+		p.checkKeys(func(pos script.Pos, what string) { missing(p.sc.File, pos, what+p.whyNot()) })
 	}
 	if len(errs) == 0 {
 		return nil
@@ -83,9 +117,13 @@ func (p *plan) checkTargets() error {
 	return errs
 }
 
-// checkKeys finds what needs keys of a store where there is no store.
+func (p *plan) hasClient(name string) bool {
+	return slices.ContainsFunc(p.members, func(m script.Member) bool { return m.Name == name })
+}
+
+// checkKeys reports the resources and subjects that need a store.
 func (p *plan) checkKeys(missing func(pos script.Pos, what string)) {
-	if !p.ownResources() {
+	if !p.setup().OwnResources() {
 		for _, r := range p.sc.Resources {
 			missing(r.Name.Pos, "store that keeps "+r.Name.Text)
 		}
@@ -97,7 +135,7 @@ func (p *plan) checkKeys(missing func(pos script.Pos, what string)) {
 	}
 }
 
-// subjects are what the expectations and measures of the variant look at.
+// subjects returns the subjects of the variant's expectations and measures.
 func (p *plan) subjects() []*script.Subject {
 	var out []*script.Subject
 	for i := range p.sc.Expects {
@@ -140,21 +178,25 @@ func unknownVariant(sc *script.Scenario, name string) error {
 		sc.ID, name, strings.Join(names, ", "), suggest.DidYouMean(name, names))}
 }
 
+// override sets parameters and notes which of them change.
 func (p *plan) override(set map[string]string) error {
+	if len(set) == 0 {
+		return nil
+	}
+	v, err := p.sc.VariantWith(p.variant, set)
+	if err != nil {
+		return &UsageError{err.Error()}
+	}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
-		value := set[name]
-		if err := p.sc.CheckSetting(name, value); err != nil {
-			return &UsageError{fmt.Sprintf("--set %s=%s: %v", name, value, err)}
-		}
-		if p.params[name] != value {
+		if p.params[name] != set[name] {
 			p.changed = append(p.changed, name)
 		}
-		p.params[name] = value
 	}
+	p.variant, p.params = v, p.sc.ParamsOf(v)
 	return nil
 }
 
-// flags are changed parameters as they are given on the command line.
+// flags formats overridden parameters as on the command line.
 func flags(set map[string]string) string {
 	var out []string
 	for _, name := range slices.Sorted(maps.Keys(set)) {
@@ -163,7 +205,7 @@ func flags(set map[string]string) string {
 	return strings.Join(out, " ") + ": "
 }
 
-// text is the value with references resolved.
+// text returns the text of v, or the value of the parameter that it refers to.
 func (p *plan) text(v script.Value) string {
 	if name, isRef := strings.CutPrefix(v.Text, "$"); isRef {
 		return p.params[name]
@@ -171,7 +213,7 @@ func (p *plan) text(v script.Value) string {
 	return v.Text
 }
 
-// duration resolves a value of a kind that the parser has checked.
+// duration resolves a duration that the parser has checked.
 func (p *plan) duration(v script.Value) time.Duration {
 	d, err := script.ParseDuration(p.text(v))
 	if err != nil {
@@ -187,7 +229,7 @@ func (p *plan) optional(v *script.Value) time.Duration {
 	return p.duration(*v)
 }
 
-// number is a parameter of the language that is an integer.
+// number returns an integer parameter.
 func (p *plan) number(name string) int64 { return p.integer(script.Value{Text: p.params[name]}) }
 
 func (p *plan) integer(v script.Value) int64 {
@@ -196,11 +238,6 @@ func (p *plan) integer(v script.Value) int64 {
 		panic(fmt.Sprintf("unchecked integer: %v", err))
 	}
 	return n
-}
-
-// param is a parameter of the language that is a duration.
-func (p *plan) param(name string) time.Duration {
-	return p.duration(script.Value{Text: p.params[name]})
 }
 
 // applies reports whether something with this condition is part of the variant.

@@ -2,27 +2,25 @@ package runner
 
 import (
 	"github.com/lockstep-sim/lockstep/sim/network"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// setFaults turns the faults of messages, and those at places, into rules of
-// the network. Faults at a time are scheduled by the execution.
-func (p *plan) setFaults() {
-	for i := range p.sc.Faults {
-		f := &p.sc.Faults[i]
+// networkFaults returns the partitions, and a rule for each fault at a place. The
+// execution schedules the timed faults.
+func (p *plan) networkFaults() *network.Faults {
+	var out network.Faults
+	for _, f := range p.faults {
 		switch {
-		case !p.applies(f.When):
 		case f.Kind.Text == "partition" || f.Kind.Text == "block":
-			p.faults.Partitions = append(p.faults.Partitions, p.partition(f))
+			out.Partitions = append(out.Partitions, p.partition(f))
 		case f.Place != nil:
-			r := p.rule(f)
-			p.faults.Rules = append(p.faults.Rules, r)
-			p.placed = append(p.placed, placed{r, f})
+			f.rule = p.rule(f)
+			out.Rules = append(out.Rules, f.rule)
 		}
 	}
+	return &out
 }
 
-func (p *plan) partition(f *script.Fault) network.Partition {
+func (p *plan) partition(f *fault) network.Partition {
 	out := network.Partition{From: p.optional(f.From), Until: p.optional(f.Until), OneWay: f.Kind.Text == "block"}
 	for _, w := range f.Sides[0] {
 		out.A = append(out.A, w.Text)
@@ -33,15 +31,15 @@ func (p *plan) partition(f *script.Fault) network.Partition {
 	return out
 }
 
-func (p *plan) rule(f *script.Fault) *network.Rule {
+func (p *plan) rule(f *fault) *network.Rule {
 	return &network.Rule{
 		Actor: f.Target.Text, Command: p.command(f.Place.Command.Text), Nth: f.Place.Nth,
 		Point: point(f), Do: p.action(f),
 	}
 }
 
-// point is where in an exchange the fault strikes.
-func point(f *script.Fault) network.Point {
+// point returns where in an exchange the fault strikes.
+func point(f *fault) network.Point {
 	switch {
 	case f.Dir == "reply":
 		return network.OnReply
@@ -53,7 +51,7 @@ func point(f *script.Fault) network.Point {
 	return network.AfterReceive
 }
 
-func (p *plan) action(f *script.Fault) network.Action {
+func (p *plan) action(f *fault) network.Action {
 	switch f.Kind.Text {
 	case "crash":
 		return network.Crash{}

@@ -1,16 +1,12 @@
-// Package runner runs scenarios: it builds the simulated world that a scenario
-// describes, lets its clients run the implementations of impl/ in it, and
-// compares what happened with what the scenario expects.
-//
-// What belongs here: the meaning of the scenario language. What does not: its
-// syntax (sim/script), the world (kernel, network, stores) and any lock
-// algorithm (impl).
+// Package runner runs scenarios and compares what happened with what they expect. Every
+// run is made from one [Settings] value, which can also be written as a scenario file.
 package runner
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -36,15 +32,18 @@ type Result struct {
 	// Expects are the hand-written expectations that apply to the variant, the
 	// verdict of its own line first, if it has one.
 	Expects []Outcome
-	// Measures are those of the scenario, in its order; empty values for those
-	// that do not apply to the variant.
+	// Measures holds the scenario's measures in order. Those that do not apply to the
+	// variant have empty values.
 	Measures []Measured
-	// Changed names the parameters that were set from outside to another value
-	// than the scenario's.
+	// Changed names the parameters that were overridden with a different value.
 	Changed []string
 	// StrayMarks are the marks whose step does not occur in a run that differs from
 	// its recorded trace. In any other run they are an error.
 	StrayMarks script.Errors
+	// Missed explains each fault that never struck in a changed run.
+	Missed script.Errors
+	// Settings made this run. Their Variant is never empty.
+	Settings Settings
 }
 
 // OK reports whether everything was as expected.
@@ -52,42 +51,58 @@ func (r *Result) OK() bool {
 	return !slices.ContainsFunc(r.Expects, func(o Outcome) bool { return o.Status == Failed })
 }
 
-// Check reports what keeps a variant from being run, as far as that shows before:
-// an unknown name, for one. Run gives the same error.
-func Check(sc *script.Scenario, variant string, opts Options) error {
-	_, err := newPlan(sc, variant, opts)
-	return err
+// settings returns the settings for a variant. Unlike [Settings], options need the variant's
+// name and can change only declared parameters.
+func (o Options) settings(sc *script.Scenario, variant string) (Settings, error) {
+	if sc.Variant(variant) == nil {
+		return Settings{}, unknownVariant(sc, variant)
+	}
+	for _, name := range slices.Sorted(maps.Keys(o.Set)) {
+		if err := sc.CheckSetting(name, o.Set[name]); err != nil {
+			return Settings{}, &UsageError{fmt.Sprintf("--set %s=%s: %v", name, o.Set[name], err)}
+		}
+	}
+	return Settings{Scenario: sc, Variant: variant, Params: o.Set, Seed: o.Seed, Limits: o.Limits}, nil
 }
 
-// Run runs one variant. The error is a script.Errors for a scenario that cannot
-// be run as it stands, or one of the kernel's.
+// Check returns the errors of [Run] that show without running, such as an unknown name.
+func Check(sc *script.Scenario, variant string, opts Options) error {
+	s, err := opts.settings(sc, variant)
+	if err != nil {
+		return err
+	}
+	return s.Check()
+}
+
+// Run runs one variant like [Settings.Run], except that a fault whose place is not reached
+// is an error even if parameters were changed.
 func Run(ctx context.Context, sc *script.Scenario, variant string, opts Options) (*Result, error) {
-	p, err := newPlan(sc, variant, opts)
+	s, err := opts.settings(sc, variant)
 	if err != nil {
 		return nil, err
 	}
-	x, err := newExecution(p, opts)
-	if err != nil {
-		return nil, p.failed(err)
-	}
-	r, err := x.result(ctx)
-	x.close()
-	if stalled := x.k.Stalled(); stalled != nil {
-		return nil, p.failed(stalled)
-	}
-	return r, err
+	return s.execute(ctx, func(x *execution, _ *trace.Trace) error {
+		if errs := x.unreached(); len(errs) > 0 {
+			return errs
+		}
+		return nil
+	})
 }
 
 // result runs the variant and judges it.
 func (x *execution) result(ctx context.Context) (*Result, error) {
 	t, err := x.run(ctx)
-	if len(x.mistakes) > 0 { // which can be why the run has failed
-		return nil, x.mistakes
+	if errs := x.impossible(); len(errs) > 0 { // they may have caused err
+		return nil, errs
 	}
 	if err != nil {
 		return nil, x.failed(err)
 	}
-	errs, stray := slices.Concat(x.unreached(), x.late(t)), x.unmarked(t)
+	missed := slices.Concat(x.unreached(), x.lateFaults(t))
+	var errs, stray script.Errors
+	if !x.altered() { // a changed run may take another course
+		errs, stray = slices.Concat(missed, x.lateSubjects(t)), x.unmarked(t)
+	}
 	if len(stray) > 0 && !x.outdated(t) {
 		errs = append(errs, stray...)
 	}
@@ -97,11 +112,11 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	return &Result{
 		Scenario: x.sc, Variant: x.variant.Name.Text, Trace: t,
 		Expects: x.judge(t), Measures: x.measure(t), Changed: x.changed, StrayMarks: stray,
+		Missed: missed, Settings: x.settings,
 	}, nil
 }
 
-// failed says where the scenario asks for what could not be run: on the line of
-// the variant, unless the error knows better.
+// failed adds the position of the variant's line to an error that has none.
 func (p *plan) failed(err error) error {
 	if known := (script.Errors{}); errors.As(err, &known) {
 		return err

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"errors"
-	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -232,29 +231,6 @@ expect A.release.start = 102ms
 `,
 	} {
 		t.Run(name, func(t *testing.T) { mustRun(t, body) })
-	}
-}
-
-func TestEveryVerbOfTheLanguageHasAMeaning(t *testing.T) {
-	var known []string
-	for _, v := range script.Verbs() {
-		known = append(known, v.Name)
-	}
-	slices.Sort(known)
-	if got := slices.Sorted(maps.Keys(verbs)); !slices.Equal(got, known) {
-		t.Errorf("the runner knows %v, the language %v", got, known)
-	}
-}
-
-func TestEveryKindOfLockCanBeBuilt(t *testing.T) {
-	got := []string{localMutex}
-	for _, b := range builders {
-		got = append(got, b.kinds...)
-	}
-	slices.Sort(got)
-	got = slices.Compact(got)
-	if known := slices.Sorted(maps.Keys(script.Kinds)); !slices.Equal(got, known) {
-		t.Errorf("the runner builds %v, the language knows %v", got, known)
 	}
 }
 

@@ -8,22 +8,22 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// unreached is an error for every fault whose place the run did not come to: a
-// fault that silently does nothing would teach the opposite of what it is for.
+// unreached reports faults whose place the run did not reach. A fault that silently
+// does nothing would teach the wrong lesson.
 func (x *execution) unreached() (errs script.Errors) {
-	for _, p := range x.placed {
-		if !p.rule.Hit() {
-			errs = append(errs, script.Error{File: x.sc.File, Pos: p.fault.Place.Command.Pos, Msg: x.explainUnreached(p)})
+	for _, f := range x.faults {
+		if f.unreached() {
+			errs = append(errs, script.Error{File: f.file, Pos: f.Place.Command.Pos, Msg: x.explainUnreached(f)})
 		}
 	}
 	return errs
 }
 
-func (x *execution) explainUnreached(p placed) string {
-	command, sent := p.rule.Command, x.net.Places(p.rule.Actor)
-	msg := fmt.Sprintf("variant %s never reaches this place: %s does not send %s", x.variant.Name.Text, p.rule.Actor, command)
-	if p.rule.Nth > 1 {
-		msg += fmt.Sprintf(" %d times", p.rule.Nth)
+func (x *execution) explainUnreached(f *fault) string {
+	command, sent := f.rule.Command, x.net.Places(f.rule.Actor)
+	msg := fmt.Sprintf("variant %s never reaches this place: %s does not send %s", x.variant.Name.Text, f.rule.Actor, command)
+	if f.rule.Nth > 1 {
+		msg += fmt.Sprintf(" %d times", f.rule.Nth)
 	}
 	if len(sent) == 0 {
 		return msg + "; it sends nothing"

@@ -1,12 +1,6 @@
-// Package script is the scenario language: it reads scenario files, says what is
-// wrong with them, formats and rewrites them.
-//
-// What belongs here: the syntax tree, the parser, the formatter, the tables of
-// directives, verbs, faults and subjects that drive both, and the reference that
-// is generated from the tables. What does not: running a scenario and comparing
-// (package runner), the lock algorithms (impl), and anything about go test: the
-// terminal, the command line and the tests all load the same files through this
-// package.
+// Package script parses, checks, formats and rewrites scenario files, and generates the
+// language's reference. Verbs, kinds of lock and parameters are defined in
+// sim/internal/stage; package runner runs scenarios.
 package script
 
 import "time"
@@ -36,8 +30,8 @@ type Scenario struct {
 	Measures  []Measure
 	Goldens   []Golden
 
-	// least are the shortest durations that parameters can stand for, because of
-	// the places where they do.
+	// least has an entry for each parameter that the file refers to: the shortest duration
+	// that those references allow.
 	least map[string]time.Duration
 
 	// lines keeps every line in order, comments included, for Format.
@@ -46,7 +40,7 @@ type Scenario struct {
 	source []byte
 }
 
-// Source is what the scenario was parsed from.
+// Source returns the text that the scenario was parsed from.
 func (s *Scenario) Source() []byte { return s.source }
 
 // Word is a name with its position.
@@ -62,7 +56,7 @@ type Value struct {
 	Pos  Pos
 }
 
-// Lock is the key of the lock that the scenario is mainly about.
+// Lock returns the key of the scenario's main lock.
 func (s *Scenario) Lock() string {
 	if len(s.Locks) == 0 {
 		return ""
@@ -180,8 +174,8 @@ type Place struct {
 type Mark struct {
 	Name Word
 	At   *Value // nil is the end of the run
-	// On is whose step it is of those at that instant, and Says a part of its text;
-	// without them it is the last one.
+	// On names the actor of the marked step, and Says a part of its text. Without them the
+	// mark takes the last step of its instant.
 	On, Says Word
 	When     []Word
 }
@@ -201,7 +195,7 @@ type Expect struct {
 type Measure struct {
 	Name    Word
 	Subject Subject
-	// Less is subtracted, or else From is; both are nil where nothing is.
+	// Less or From is subtracted from the subject; at most one is set.
 	Less *Subject
 	From *Value
 	When []Word

@@ -39,7 +39,7 @@ func (s *Scenario) impliedStores() []Word {
 	var out []Word
 	defaults := defaultsOf(s.Parameters())
 	for i := range s.Variants {
-		params := s.Variants[i].over(defaults)
+		params := s.paramsIn(&s.Variants[i], defaults)
 		w := Word{Text: params["store"], Pos: firstPos}
 		if !slices.Contains(storeNames(), w.Text) {
 			w.Text = defaultStore

@@ -14,7 +14,7 @@ func FuzzParse(f *testing.F) {
 	f.Add(base)
 	f.Add(mistaken)
 	for _, line := range exampleLines() {
-		f.Add(stage + line + "\n")
+		f.Add(backdrop + line + "\n")
 	}
 	f.Fuzz(func(t *testing.T, src string) {
 		s, err := Parse("x.scn", []byte(src))

@@ -11,6 +11,19 @@ import (
 // Parse reads a scenario. The file name is only used in messages. The error is
 // an [Errors] with everything that is wrong; the scenario is nil then.
 func Parse(file string, src []byte) (*Scenario, error) {
+	p, err := readLines(file, src)
+	if err != nil {
+		return nil, err
+	}
+	p.validate()
+	if len(p.errs) > 0 {
+		return nil, p.errs.sorted()
+	}
+	return p.scn, nil
+}
+
+// readLines parses each line, without the checks that span several.
+func readLines(file string, src []byte) (*parser, error) {
 	lines, err := splitSource(file, src)
 	if err != nil {
 		return nil, err
@@ -24,11 +37,7 @@ func Parse(file string, src []byte) (*Scenario, error) {
 	for p.n < len(p.input) {
 		p.line()
 	}
-	p.validate()
-	if len(p.errs) > 0 {
-		return nil, p.errs.sorted()
-	}
-	return p.scn, nil
+	return p, nil
 }
 
 // parser turns lines into a Scenario. It goes on after a mistake, so that one
@@ -46,17 +55,17 @@ type parser struct {
 	uses   []use
 }
 
-// paramRef is a place where $name stands.
+// paramRef is an occurrence of $name.
 type paramRef struct {
 	name string
 	pos  Pos
 	typ  Type
 	what string
-	// least is the shortest duration that means something there.
+	// least is the shortest duration allowed there.
 	least time.Duration
 }
 
-// use is a place where the name of something stands that is defined elsewhere.
+// use is an occurrence of a name that is defined on another line.
 type use struct {
 	kind useKind
 	name Word
@@ -79,11 +88,11 @@ func (p *parser) fail(pos Pos, format string, args ...any) {
 	p.errs = append(p.errs, Error{File: p.scn.File, Pos: pos, Msg: fmt.Sprintf(format, args...)})
 }
 
-// maxSuggestions is how many mistakes a file may have before its words are no
-// longer compared with the known ones, which takes time and helps nobody then.
+// maxSuggestions is the number of mistakes after which the parser stops suggesting
+// words, which is slow.
 const maxSuggestions = 100
 
-// unknown complains about a word that is not among the known ones.
+// unknown reports an unknown word.
 func (p *parser) unknown(pos Pos, what, word string, known []string) {
 	if len(p.errs) >= maxSuggestions {
 		p.fail(pos, "unknown %s %q", what, word)
@@ -144,8 +153,8 @@ func (p *parser) directive() {
 	})
 }
 
-// misspelt complains about an unknown directive and passes over what belongs to
-// it. The one that was meant counts as present but unreadable.
+// misspelt reports an unknown directive and skips its rows. The directive that was
+// probably meant counts as present but unreadable.
 func (p *parser) misspelt(src *source) {
 	mistakes := len(p.errs)
 	p.checkWidth(src.name.Text, src.name.Pos)
@@ -161,7 +170,7 @@ func (p *parser) misspelt(src *source) {
 	p.skipIndented()
 }
 
-// order checks that the directive may stand where it stands.
+// order checks that the directive is allowed at this position.
 func (p *parser) order(d *directive, pos Pos) {
 	switch {
 	case d.once && p.seen[d.Name]:

@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
 func (p *parser) client(src source) {
@@ -19,15 +21,15 @@ func (p *parser) client(src source) {
 	p.scn.Clients = append(p.scn.Clients, cl)
 }
 
-// apart complains about a first step that is written at the colon, and so is one
-// word with what comes before it. Names of locks have colons, too.
+// apart reports a missing blank after the client's colon. The lexer cannot split
+// there, because lock keys contain colons too.
 func (c *cursor) apart() {
 	for n, t := range c.toks {
 		if t.punct && t.text == ":" {
 			return
 		}
 		before, after, glued := strings.Cut(t.text, ":")
-		_, isVerb := findVerb(after)
+		isVerb := stage.FindVerb(after) != nil
 		if glued && (n == 0 || isVerb || after == "at" || after == "after") {
 			c.fail(t.pos.shift(len(before)+1), "a blank is missing after the colon")
 			return
@@ -35,8 +37,8 @@ func (c *cursor) apart() {
 	}
 }
 
-// steps reads the steps behind the colon of a client, each on its own, so that
-// a mistake in one does not hide those in the others.
+// steps reads a client's steps separately, so that one mistake does not hide the
+// others.
 func (p *parser) steps(toks []token, pos Pos) []Step {
 	var out []Step
 	for {
@@ -50,7 +52,7 @@ func (p *parser) steps(toks []token, pos Pos) []Step {
 	}
 }
 
-// step reads one step; before are those that the client does first.
+// step reads one step; before holds the client's earlier steps.
 func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 	c := p.cursor(toks, pos)
 	var st Step
@@ -59,14 +61,14 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 		return st
 	}
 	c.delay(&st)
-	st.Verb = c.oneOf("verb", names(Verbs()))
-	v, ok := findVerb(st.Verb.Text)
-	if !ok {
+	st.Verb = c.oneOf("verb", verbNames)
+	v := stage.FindVerb(st.Verb.Text)
+	if v == nil {
 		return st
 	}
 	if n := len(before); n > 0 {
-		if last, _ := findVerb(before[n-1].Verb.Text); last.last {
-			c.fail(st.Verb.Pos, "nothing can follow %q: the client does nothing more", last.name)
+		if last := stage.FindVerb(before[n-1].Verb.Text); last != nil && last.Last() {
+			c.fail(st.Verb.Pos, "nothing can follow %q: the client does nothing more", last.Name)
 		}
 	}
 	c.arguments(v, &st)
@@ -91,15 +93,15 @@ func (c *cursor) delay(st *Step) {
 	}
 }
 
-// arguments reads what the verb has to be followed by.
-func (c *cursor) arguments(v verb, st *Step) {
-	for _, a := range v.args {
-		if a.typ != typeResource {
-			st.Args = append(st.Args, c.value(a.typ, article(string(a.typ))+" after "+v.name))
+// arguments reads the verb's required arguments.
+func (c *cursor) arguments(v *stage.Verb, st *Step) {
+	for _, a := range v.Args {
+		if Type(a.Type) != typeResource {
+			st.Args = append(st.Args, c.value(Type(a.Type), article(string(a.Type))+" after "+v.Name))
 			continue
 		}
 		name := c.use(useResource)
-		if !v.assign {
+		if !v.Assign {
 			st.Args = append(st.Args, Value(name))
 			continue
 		}
@@ -109,51 +111,52 @@ func (c *cursor) arguments(v verb, st *Step) {
 }
 
 // extra reads an option or a flag.
-func (c *cursor) extra(v verb, st *Step) {
-	w := c.word("an option of " + v.name)
+func (c *cursor) extra(v *stage.Verb, st *Step) {
+	w := c.word("an option of " + v.Name)
 	if !c.is("=") {
 		c.flag(v, st, w)
 		return
 	}
 	c.next()
-	if !slices.Contains(v.opts, w.Text) {
-		c.unknown(w.Pos, "option of "+v.name, w.Text, v.opts)
+	i := slices.Index(argNames(v.Options), w.Text)
+	if i < 0 {
+		c.unknown(w.Pos, "option of "+v.Name, w.Text, argNames(v.Options))
 		return
 	}
 	for _, have := range st.Opts {
 		switch {
 		case have.Name.Text == w.Text:
 			c.fail(w.Pos, "option %q is given twice", w.Text)
-		case slices.Contains(v.either, w.Text) && slices.Contains(v.either, have.Name.Text):
+		case slices.Contains(v.Either, w.Text) && slices.Contains(v.Either, have.Name.Text):
 			c.fail(w.Pos, "%q and %q exclude each other", have.Name.Text, w.Text)
 		}
 	}
-	st.Opts = append(st.Opts, Setting{Name: w, Value: c.option(w.Text)})
+	st.Opts = append(st.Opts, Setting{Name: w, Value: c.option(v.Options[i])})
 }
 
 // option reads the value of an option.
-func (c *cursor) option(name string) Value {
-	switch t := optionType(name); t {
+func (c *cursor) option(o stage.Arg) Value {
+	switch t := Type(o.Type); t {
 	case typeClient:
 		return Value(c.use(useClient))
 	case typeLock:
 		return Value(c.use(useLock))
 	case TypeDuration:
 		d := c.value(t, "a duration")
-		c.longEnough(name, d)
+		c.longEnough(o.Name, o.Least, d)
 		return d
 	default:
 		return c.value(t, article(string(t)))
 	}
 }
 
-func (c *cursor) flag(v verb, st *Step, w Word) {
+func (c *cursor) flag(v *stage.Verb, st *Step, w Word) {
 	switch {
 	case c.failed:
-	case slices.Contains(v.opts, w.Text):
+	case slices.Contains(argNames(v.Options), w.Text):
 		c.fail(w.Pos, "option %q lacks its value: write %s=VALUE", w.Text, w.Text)
-	case !slices.Contains(v.flags, w.Text):
-		c.unknown(w.Pos, "argument of "+v.name, w.Text, slices.Concat(v.opts, v.flags))
+	case !slices.Contains(v.Flags, w.Text):
+		c.unknown(w.Pos, "argument of "+v.Name, w.Text, slices.Concat(argNames(v.Options), v.Flags))
 	default:
 		st.Flags = append(st.Flags, c.fresh(st.Flags, w))
 	}

@@ -66,8 +66,8 @@ func (p *parser) params(src source) {
 	}
 }
 
-// setting reads what follows the name of a parameter that is given a value. The
-// value is a literal, so that one look at a variant tells what it runs with.
+// setting reads "=VALUE". The value must be a literal, so that a variant's line shows
+// what it runs with.
 func (c *cursor) setting(name Word) Setting {
 	c.need("=")
 	v := Value(c.word("a value"))
@@ -100,7 +100,7 @@ func (p *parser) checks(src source) {
 	}
 }
 
-// fresh complains about a word that is in the list already.
+// fresh reports a word that is already in the list.
 func (c *cursor) fresh(list []Word, w Word) Word {
 	if !c.failed && slices.ContainsFunc(list, func(o Word) bool { return o.Text == w.Text }) {
 		c.fail(w.Pos, "%q is listed twice", w.Text)
@@ -111,7 +111,7 @@ func (c *cursor) fresh(list []Word, w Word) Word {
 func (p *parser) until(src source) {
 	c := src.cursor(p)
 	end := c.value(TypeDuration, "an instant such as 60s")
-	c.longEnough("until", end)
+	c.longEnough("until", leastUntil, end)
 	c.finish()
 	p.scn.Until = &end
 }

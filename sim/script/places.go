@@ -5,15 +5,16 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
-// StoreOf is the store that a variant runs on, given the value of every
-// parameter that is set: the one that is named, or the first of the scenario's
-// stores that the kind of lock can live in. It is empty for a lock without a
-// store.
+// StoreOf returns the store for these parameter values: the named one, or else the
+// scenario's first store that the kind of lock can live in. It is empty for a lock
+// without a store.
 func (s *Scenario) StoreOf(params map[string]string) string {
 	kind := Kinds[params["kind"]]
-	if named := params["store"]; named != "" && named != anyStore && len(kind.Stores) > 0 {
+	if named := params["store"]; named != "" && named != stage.AnyStore && len(kind.Stores) > 0 {
 		return named
 	}
 	for _, st := range s.Stores {
@@ -27,8 +28,7 @@ func (s *Scenario) StoreOf(params map[string]string) string {
 // MaxTime is how long a run can last, in virtual time.
 const MaxTime = 24 * time.Hour
 
-// CheckEnd says that the scenario wants to end later than any run does, given the
-// value of every parameter.
+// CheckEnd returns an error if until exceeds [MaxTime] with these parameter values.
 func (s *Scenario) CheckEnd(params map[string]string) error {
 	if s.Until == nil {
 		return nil
@@ -40,7 +40,7 @@ func (s *Scenario) CheckEnd(params map[string]string) error {
 	return nil
 }
 
-// resolved is a value with the parameter that it refers to.
+// resolved returns the text of v, or the value of the parameter that it refers to.
 func resolved(v Value, params map[string]string) string {
 	if name, ok := isRef(v.Text); ok {
 		return params[name]
@@ -48,14 +48,14 @@ func resolved(v Value, params map[string]string) string {
 	return v.Text
 }
 
-// CheckStore says why no lock of the kind can be had in a store of the scenario,
-// given the value of every parameter.
+// CheckStore returns an error if the kind of lock and the store in params do not fit
+// each other or the store line.
 func (s *Scenario) CheckStore(params map[string]string) error {
 	named, lives := params["store"], Kinds[params["kind"]].Stores
 	switch {
 	case len(lives) == 0: // a lock without a store, or a kind that is not known
 		return nil
-	case named != "" && named != anyStore:
+	case named != "" && named != stage.AnyStore:
 		if !slices.Contains(lives, named) {
 			return fmt.Errorf("a lock of kind=%s lives in %s, not in store=%s", params["kind"], orList(lives), named)
 		}
@@ -71,11 +71,8 @@ func (s *Scenario) CheckStore(params map[string]string) error {
 
 func orList(names []string) string { return strings.Join(names, " or ") }
 
-// anyStore is the value of the parameter store where the kind of lock decides.
-const anyStore = "any"
-
-// NodesOf names the lanes of a store, in order. count gives the value of a
-// parameter that is an integer.
+// NodesOf returns the names of a store's nodes, in order. count supplies integer
+// parameters.
 func NodesOf(store string, count func(param string) int) []string {
 	for _, s := range Stores() {
 		if s.Name != store {
@@ -89,22 +86,19 @@ func NodesOf(store string, count func(param string) int) []string {
 	return nil
 }
 
-// ParamsOf is the value of every parameter in a variant.
+// ParamsOf returns the value of every parameter in a variant.
 func (s *Scenario) ParamsOf(v *Variant) map[string]string {
-	return v.over(defaultsOf(s.Parameters()))
+	return s.paramsIn(v, defaultsOf(s.Parameters()))
 }
 
-// counts reads parameters that are small numbers; what is none, which is
-// reported where it is set, counts as 0.
+// counts returns a reader for numbers of nodes. Invalid values count as 0; they are
+// reported where they are set.
 func counts(params map[string]string) func(string) int {
 	return func(name string) int {
 		n, err := parseInteger(params[name])
 		if err != nil {
 			return 0
 		}
-		return int(max(0, min(n, maxNodes)))
+		return int(max(0, min(n, stage.MaxNodes)))
 	}
 }
-
-// maxNodes bounds the nodes of a store: more are no help to a learner.
-const maxNodes = 9

@@ -4,10 +4,12 @@ import (
 	"bytes"
 	_ "embed"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"text/template"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
 //go:embed reference.md.tmpl
@@ -25,25 +27,24 @@ client A: aquire; work 400; release
 expect A.release = ok
 `
 
-// Reference is docs/scenario-language.md: the description of the language, made
-// from the tables that drive the parser.
+// Reference returns the text of docs/scenario-language.md, generated from the tables
+// that drive the parser.
 func Reference() []byte {
 	_, mistakes := Parse("order.scn", []byte(mistaken))
 	t := template.Must(template.New("reference").Funcs(template.FuncMap{
 		"table": entryTable, "rows": summaryTable, "subjects": subjectTable, "kinds": kindTable, "invariants": invariantTable,
-		"codes": codes, "paramType": paramType,
+		"codes": codes, "verbs": verbTable, "params": paramTable, "defaultKind": defaultKind,
 	}).Parse(referenceText))
 	var out bytes.Buffer
-	// Writing to memory cannot fail, and a mistake in the template is one that
-	// every run of the tests finds.
+	// Writing to memory cannot fail, and the tests catch mistakes in the template.
 	_ = t.Execute(&out, map[string]any{
 		"Example": example, "Mistakes": fmt.Sprintln(mistakes),
-		"Directives": Directives(), "Verdicts": Verdicts(), "Verbs": Verbs(), "Outcomes": Outcomes(),
+		"Directives": Directives(), "Verdicts": Verdicts(), "Verbs": verbEntries(false), "ServiceVerbs": verbEntries(true), "Outcomes": Outcomes(),
 		"Faults": Faults(), "Subjects": Subjects(), "Invariants": Invariants(),
 		"DefaultInvariants": defaultInvariants(),
 		"Params":            Params(), "Kinds": kindEntries(), "Stores": Stores(),
 		"ResourceCommands": resourceCommands, "Operators": operators,
-		"MaxName": maxName, "MaxShown": maxShown, "MaxNumber": maxExact, "Least": leastDurations(),
+		"MaxName": maxName, "MaxShown": maxShown, "MaxNumber": stage.MaxInteger, "Least": leastDurations(),
 	})
 	return out.Bytes()
 }
@@ -56,10 +57,28 @@ func kindEntries() []Entry {
 	return out
 }
 
-// entryTable shows what is written, what it means, and an example.
+// entryTable shows the syntax, meaning and example of each row.
 func entryTable(rows []Entry) string {
 	return markdownTable([]string{"write", "meaning", "example"}, rows, func(e Entry) []string {
 		return []string{code(strings.TrimSpace(e.Name + " " + e.Args)), e.Summary, code(e.Example)}
+	})
+}
+
+// verbTable is like entryTable, with a column for the stores.
+func verbTable(rows []Entry) string {
+	return markdownTable([]string{"write", "stores", "meaning", "example"}, rows, func(e Entry) []string {
+		return []string{code(strings.TrimSpace(e.Name + " " + e.Args)), stage.FindVerb(e.Name).On.String(), e.Summary, code(e.Example)}
+	})
+}
+
+func paramTable(params []Param) string {
+	return markdownTable([]string{"parameter", "type", "default", "stores", "meaning"}, stage.Params, func(row stage.Param) []string {
+		p := params[slices.IndexFunc(params, isNamed(row.Name))]
+		value := code(p.Default)
+		if p.Name == "kind" {
+			value = "by store"
+		}
+		return []string{code(p.Name), paramType(p), value, row.On.String(), p.Summary}
 	})
 }
 
@@ -90,7 +109,7 @@ func summaryTable(name, summary string, rows []Entry) string {
 	})
 }
 
-func markdownTable(head []string, rows []Entry, cells func(Entry) []string) string {
+func markdownTable[T any](head []string, rows []T, cells func(T) []string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "| %s |\n", strings.Join(head, " | "))
 	fmt.Fprintf(&b, "|%s\n", strings.Repeat("---|", len(head)))
@@ -112,13 +131,25 @@ func paramType(p Param) string {
 	return string(p.Type)
 }
 
-// leastDurations lists what has a shortest duration, with that.
+// leastDurations lists the directives, parameters and options that have a minimum.
 func leastDurations() string {
 	var out []string
-	for _, place := range slices.Sorted(maps.Keys(least)) {
-		out = append(out, fmt.Sprintf("%s %v", code(place), least[place]))
+	add := func(name string, least time.Duration) {
+		if least > 0 {
+			out = append(out, fmt.Sprintf("%s %v", code(name), least))
+		}
 	}
-	return strings.Join(out, ", ")
+	add("until", leastUntil)
+	for _, p := range stage.Params {
+		add(p.Name, p.Least)
+	}
+	for _, v := range stage.Verbs {
+		for _, o := range v.Options {
+			add(o.Name, o.Least)
+		}
+	}
+	slices.Sort(out)
+	return strings.Join(slices.Compact(out), ", ")
 }
 
 func code(s string) string { return "`" + s + "`" }

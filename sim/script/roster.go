@@ -1,12 +1,13 @@
 package script
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 )
 
-// roster is who there is in every variant, found out once for all checks: a herd
-// has a thousand clients.
+// roster lists the actors of every variant. All checks share it, because a herd has a
+// thousand clients.
 type roster struct {
 	members [][]Member // of each variant, in the order of the file
 	clients []string   // of all variants, each once
@@ -19,7 +20,7 @@ func newRoster(s *Scenario) *roster {
 	clients, nodes := nameSet{}, nameSet{}
 	for i := range s.Variants {
 		v := &s.Variants[i]
-		params := v.over(defaults)
+		params := s.paramsIn(v, defaults)
 		members := s.Members(v.Name.Text, params)
 		r.members = append(r.members, members)
 		for _, m := range members {
@@ -34,7 +35,7 @@ func newRoster(s *Scenario) *roster {
 	return r
 }
 
-// nameSet is what a list has already.
+// nameSet tracks the names in a list.
 type nameSet map[string]bool
 
 // add appends a name that list does not have yet.
@@ -46,10 +47,10 @@ func (s nameSet) add(list []string, name string) []string {
 	return append(list, name)
 }
 
-// hasNode reports whether a lane of some store is called so.
+// hasNode reports whether any store has a node of that name.
 func (r *roster) hasNode(name string) bool { return slices.Contains(r.nodes, name) }
 
-// cast tells who takes part in which variant.
+// cast records which clients take part in which variants.
 type cast map[string]map[string]*Client // by client, then by variant
 
 func (r *roster) cast(variants []Variant) cast {
@@ -65,7 +66,7 @@ func (r *roster) cast(variants []Variant) cast {
 	return out
 }
 
-// defaultsOf is the value of every parameter where no variant changes it.
+// defaultsOf returns the default of every parameter.
 func defaultsOf(params []Param) map[string]string {
 	out := map[string]string{}
 	for _, p := range params {
@@ -74,11 +75,20 @@ func defaultsOf(params []Param) map[string]string {
 	return out
 }
 
-// over is the value of every parameter in the variant.
-func (v *Variant) over(defaults map[string]string) map[string]string {
+// paramsIn returns the value of every parameter in a variant. If nothing names a kind of
+// lock and the default cannot live in the variant's store, that store decides.
+func (s *Scenario) paramsIn(v *Variant, defaults map[string]string) map[string]string {
 	out := maps.Clone(defaults)
 	for _, set := range v.Set {
 		out[set.Name.Text] = set.Value.Text
 	}
+	named := slices.ContainsFunc(v.Set, sets("kind")) || slices.ContainsFunc(s.Params, sets("kind"))
+	if !named && !slices.Contains(Kinds[out["kind"]].Stores, out["store"]) {
+		out["kind"] = cmp.Or(defaultKind(out["store"]), out["kind"])
+	}
 	return out
+}
+
+func sets(param string) func(Setting) bool {
+	return func(s Setting) bool { return s.Name.Text == param }
 }

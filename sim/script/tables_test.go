@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// stage has everything that the examples of the tables refer to.
-const stage = `title T
+// backdrop has everything that the examples of the tables refer to.
+const backdrop = `title T
 store redis
 lock k lock:order:1
 resource stock=1 min=0
@@ -35,12 +35,11 @@ func exampleLines() []string {
 	return out
 }
 
-// What the reference shows as an example has to be right, and in its canonical
-// form.
+// The reference's examples must parse and be in canonical form.
 func TestExamplesOfTheTablesParse(t *testing.T) {
 	for _, line := range exampleLines() {
 		t.Run(line, func(t *testing.T) {
-			src := stage + line + "\n"
+			src := backdrop + line + "\n"
 			if got := string(Format(mustParse(t, src))); got != src {
 				t.Errorf("formatted differently:\n%s", got)
 			}

@@ -8,9 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/suggest"
 )
 
-// validate checks what no single line can tell. Where a directive had a line
-// that could not be read, the checks that would miss it are left out: a mistake
-// is reported once, not once more for everything that relies on its line.
+// validate runs the checks that span several lines. Checks that depend on an
+// unreadable line are skipped, so that each mistake is reported once.
 func (p *parser) validate() {
 	if len(p.seen) == 0 {
 		if len(p.errs) == 0 {
@@ -79,7 +78,7 @@ func (p *parser) stores() {
 	defaults := defaultsOf(p.scn.Parameters())
 	for i := range p.scn.Variants {
 		v := &p.scn.Variants[i]
-		if err := p.scn.CheckStore(v.over(defaults)); err != nil {
+		if err := p.scn.CheckStore(p.scn.paramsIn(v, defaults)); err != nil {
 			p.fail(v.Name.Pos, "variant %q: %v", v.Name.Text, err)
 		}
 	}
@@ -92,7 +91,7 @@ func (p *parser) end() {
 	}
 	defaults := defaultsOf(p.scn.Parameters())
 	for i := range p.scn.Variants {
-		if err := p.scn.CheckEnd(p.scn.Variants[i].over(defaults)); err != nil {
+		if err := p.scn.CheckEnd(p.scn.paramsIn(&p.scn.Variants[i], defaults)); err != nil {
 			p.fail(p.scn.Until.Pos, "%v", err)
 			return
 		}
@@ -135,9 +134,8 @@ func (p *parser) references() {
 	}
 }
 
-// unused checks that something refers to every parameter of the scenario's own:
-// one that nothing does is a parameter of the language, misspelt. In a file with
-// other mistakes it could be one of them that hides the use.
+// unused reports own parameters that nothing refers to, usually misspelt ones of the
+// language. It skips files with other mistakes, which could hide a reference.
 func (p *parser) unused() {
 	if len(p.errs) > 0 {
 		return
@@ -184,7 +182,7 @@ func applies(when []Word, variant string) bool {
 	return len(when) == 0 || slices.ContainsFunc(when, func(w Word) bool { return w.Text == variant })
 }
 
-// verdicts checks that what the variants promise is looked at.
+// verdicts checks that the invariants named by verdicts and expectations are judged.
 func (p *parser) verdicts() {
 	s := p.scn
 	for _, v := range s.Variants {
@@ -202,7 +200,7 @@ func (p *parser) verdicts() {
 	}
 }
 
-// checked complains about an invariant that the runs are not judged by.
+// checked reports an invariant that the file does not check.
 func (p *parser) checked(invariant Word) {
 	if !p.whole("check") {
 		return

@@ -20,12 +20,7 @@ func (p *parser) conditions() {
 			}
 		}
 	}
-	for _, f := range p.scn.Faults {
-		for _, a := range f.Actors() {
-			p.takesPart(cast, a, f.When)
-		}
-		p.lasts("a partition that begins at %s cannot end at %s", f.From, f.Until, f.When)
-	}
+	p.faultConditions(cast)
 	for _, e := range p.scn.Expects {
 		p.subjectTakesPart(cast, e.Subject, e.When)
 		p.lasts(emptySpan, e.Subject.From, e.Subject.At, e.When)
@@ -38,10 +33,19 @@ func (p *parser) conditions() {
 	}
 }
 
+func (p *parser) faultConditions(cast cast) {
+	for _, f := range p.scn.Faults {
+		for _, a := range f.Actors() {
+			p.takesPart(cast, a, f.When)
+		}
+		p.lasts("a partition that begins at %s cannot end at %s", f.From, f.Until, f.When)
+	}
+}
+
 const emptySpan = "nothing can happen from %s on and before %s"
 
-// lasts checks that there is any time between two instants, in every variant in
-// which the line applies; nil for until is the end of the run.
+// lasts checks that from is before until in every variant that the line applies to. A
+// nil until means the end of the run.
 func (p *parser) lasts(complaint string, from, until *Value, when []Word) {
 	if from == nil || until == nil || !p.whole("param") {
 		return
@@ -52,7 +56,7 @@ func (p *parser) lasts(complaint string, from, until *Value, when []Word) {
 		if !applies(when, v.Name.Text) {
 			continue
 		}
-		params := v.over(defaults)
+		params := p.scn.paramsIn(v, defaults)
 		first, last := resolved(*from, params), resolved(*until, params)
 		begin, err1 := parseDuration(first)
 		end, err2 := parseDuration(last)
@@ -63,8 +67,8 @@ func (p *parser) lasts(complaint string, from, until *Value, when []Word) {
 	}
 }
 
-// takesPart checks a client against a condition. What is not a client, or not a
-// known one, passes.
+// takesPart checks that a client exists in every variant that a condition admits. It
+// returns false without a complaint for other names.
 func (p *parser) takesPart(cast cast, client Word, when []Word) bool {
 	parts, ok := cast[client.Text]
 	if !ok {
@@ -91,8 +95,8 @@ func (p *parser) subjectTakesPart(cast cast, s Subject, when []Word) {
 	}
 }
 
-// hasStep checks that a step that is looked at exists in every variant in which
-// it is.
+// hasStep checks that the subject's step exists in every variant that the line applies
+// to.
 func (p *parser) hasStep(cast cast, s Subject, when []Word) {
 	for _, v := range p.scn.variantsOf(when) {
 		n := 0

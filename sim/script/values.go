@@ -6,9 +6,11 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
-// Type is the sort of value that stands at some place.
+// Type is the type of a value.
 type Type string
 
 // The types of values.
@@ -18,14 +20,14 @@ const (
 	TypeWord     Type = "word"     // a letter, then letters, digits and . _ / -
 	TypeChoice   Type = "choice"   // one of a few words
 
-	// Where a name stands, a parameter cannot.
-	typeResource Type = "resource" // the name of a resource
-	typeClient   Type = "client"   // the name of a client
-	typeText     Type = "text"     // any word: what a store answered
-	typeLock     Type = "lock"     // the key of a lock
+	// Names cannot be replaced by parameters.
+	typeResource = Type(stage.TypeResource) // the name of a resource
+	typeClient   = Type(stage.TypeClient)   // the name of a client
+	typeText     = Type(stage.TypeText)     // any word, such as a store's reply
+	typeLock     = Type(stage.TypeLock)     // the key of a lock
 )
 
-// placeholder stands for a value of the type in the reference.
+// placeholder returns the type's symbol in the reference.
 func (t Type) placeholder() string {
 	switch t {
 	case TypeDuration:
@@ -56,12 +58,11 @@ func parseDuration(s string) (time.Duration, error) {
 	return d, nil
 }
 
-// parseInteger reads a number up to maxExact either way, which is also far from
-// the end of int64: what clients add up does not wrap round.
+// parseInteger reads a number within ±2^53, so that sums cannot overflow.
 func parseInteger(s string) (int64, error) {
 	n, err := strconv.ParseInt(s, 10, 64)
-	if errors.Is(err, strconv.ErrRange) || n > maxExact || n < -maxExact {
-		return 0, fmt.Errorf("number %q is out of range: at most %d either way", s, maxExact)
+	if errors.Is(err, strconv.ErrRange) || n > stage.MaxInteger || n < -stage.MaxInteger {
+		return 0, fmt.Errorf("number %q is out of range: at most %d either way", s, stage.MaxInteger)
 	}
 	if err != nil || strings.HasPrefix(s, "+") {
 		return 0, fmt.Errorf("bad number %q: write it like 5 or -2", s)
@@ -69,7 +70,7 @@ func parseInteger(s string) (int64, error) {
 	return n, nil
 }
 
-// check says what is wrong with s as a literal of type t.
+// check returns an error unless s is a literal of type t.
 func (t Type) check(s string) error {
 	var err error
 	switch t {
@@ -85,7 +86,7 @@ func (t Type) check(s string) error {
 	return err
 }
 
-// typeOf tells the type of a literal by its look.
+// typeOf infers the type of a literal.
 func typeOf(s string) (Type, error) {
 	for _, t := range []Type{TypeInteger, TypeDuration, TypeWord} {
 		if t.check(s) == nil {
@@ -111,8 +112,8 @@ func isWord(s string) bool {
 // maxName keeps names narrow enough for a lane of the timeline.
 const maxName = 40
 
-// checkName says what is wrong with s as the name of a client, parameter,
-// resource, variant or mark.
+// checkName returns an error unless s can name a client, parameter, resource, variant
+// or mark.
 func checkName(s string) error {
 	switch {
 	case !isWord(s) || strings.ContainsAny(s, "./"):

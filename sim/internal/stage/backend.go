@@ -1,0 +1,102 @@
+package stage
+
+import (
+	"slices"
+	"strings"
+)
+
+// backend is the simulated store of one run.
+type backend interface {
+	// node returns the named node, or nil.
+	node(name string) Node
+	// close frees the backend's servers and connections. It is called once.
+	close()
+}
+
+// Node is one server of a store. The runner finds out which faults it can suffer
+// from its other methods.
+type Node interface{ Name() string }
+
+// Backends is a set of simulated stores. PostgreSQL and MySQL have two each: one
+// models lock tables, the other row locks.
+type Backends uint
+
+const (
+	inZooKeeper Backends = 1 << iota
+	inRedis
+	inEtcd
+	inConsul
+	inPostgresTables
+	inPostgresRows
+	inMySQLTables
+	inMySQLRows
+	inSQLite
+	inProcess // no store
+
+	everywhere = inProcess<<1 - 1
+	inTables   = inSQLite | inPostgresTables | inMySQLTables
+	inRows     = inPostgresRows | inMySQLRows
+	inSessions = inZooKeeper | inEtcd | inConsul
+)
+
+// model describes one member of [Backends].
+type model struct {
+	id    Backends
+	store string // as in scenario files
+	part  string // distinguishes the models of one store
+	start func(*Stage) (backend, error)
+}
+
+var models = []model{
+	{inZooKeeper, "zookeeper", "", newZooKeeper},
+	{inRedis, "redis", "", newRedis},
+	{inEtcd, "etcd", "", newEtcd},
+	{inConsul, "consul", "", newConsul},
+	{inPostgresTables, "postgres", "lock table", newPostgres},
+	{inPostgresRows, "postgres", "row locks", newRowStore},
+	{inMySQLTables, "mysql", "lock table", newMySQL},
+	{inMySQLRows, "mysql", "row locks", newRowStore},
+	{inSQLite, "sqlite", "", newSQLite},
+	{inProcess, "", "", func(*Stage) (backend, error) { return noStore{}, nil }},
+}
+
+func (b Backends) has(other Backends) bool { return b&other != 0 }
+
+// Stores returns the names of the stores in the set.
+func (b Backends) Stores() []string {
+	var out []string
+	for _, m := range models {
+		if b.has(m.id) && m.store != "" {
+			out = append(out, m.store)
+		}
+	}
+	return slices.Compact(out)
+}
+
+// String lists the set for readers, such as "redis, postgres (lock table)".
+func (b Backends) String() string {
+	switch b {
+	case everywhere:
+		return "all"
+	case inProcess:
+		return "a lock without a store"
+	}
+	var out []string
+	for _, m := range models {
+		switch {
+		case !b.has(m.id) || m.store == "":
+		case slices.Contains((everywhere &^ b).Stores(), m.store):
+			out = append(out, m.store+" ("+m.part+")")
+		default:
+			out = append(out, m.store)
+		}
+	}
+	return strings.Join(slices.Compact(out), ", ")
+}
+
+// noStore is the backend of locks that need no store.
+type noStore struct{}
+
+func (noStore) node(string) Node { return nil }
+
+func (noStore) close() {}

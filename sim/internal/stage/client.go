@@ -1,0 +1,142 @@
+package stage
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Client is a process that performs the steps of a role.
+type Client struct {
+	Role
+	Proc    *kernel.Process
+	Ended   bool          // it has performed its last step
+	Results []*StepResult // of the steps begun so far
+
+	x      *Stage
+	clk    clock.Clock
+	locker lock.Locker
+	links  map[string]register
+	reads  map[string]int64  // the last value read from each resource
+	known  map[string]string // the last value read from or written to each resource
+
+	grants  []*grant // open attempts, oldest first
+	history []*grant // all successful attempts, oldest first
+	stopped bool     // an attempt with or-stop has failed
+}
+
+func (x *Stage) newClient(r Role) (*Client, error) {
+	c := &Client{
+		Role: r, Proc: x.k.NewProcess(r.Name), x: x,
+		links: map[string]register{}, reads: map[string]int64{}, known: map[string]string{},
+	}
+	c.clk = c.Proc.Clock()
+	if err := c.connect(); err != nil {
+		return nil, err
+	}
+	var err error
+	c.locker, err = x.kind.build(c)
+	return c, err
+}
+
+func (c *Client) newOwner() string { return c.x.owners.next(c.Name) }
+
+// StepResult records how a step went.
+type StepResult struct {
+	Verb    string
+	Outcome string
+	Lease   lock.Lease // the grant, if the step asked for the lock and got it
+	// First and Last are the events that begin and end the step. Last is 0 until it ends.
+	First, Last int
+}
+
+// run performs the steps one after the other.
+func (c *Client) run() {
+	_ = c.clk.Sleep(background, c.Start) // the context is never cancelled
+	for i := range c.Steps {
+		c.wait(&c.Steps[i])
+		c.perform(&c.Steps[i], i == len(c.Steps)-1)
+	}
+	c.Ended = true
+}
+
+// wait sleeps until the step is due.
+func (c *Client) wait(s *Step) {
+	d := s.After
+	if s.At != nil {
+		d = c.Start + *s.At - time.Duration(c.x.k.Now())
+	}
+	_ = c.clk.Sleep(background, d) // the context is never cancelled
+}
+
+// perform runs one step and records its beginning and its end. The end of the
+// script is recorded with the end of its last step.
+func (c *Client) perform(s *Step, last bool) {
+	v := s.Verb
+	if c.skips(s) {
+		c.skip(s, last)
+		return
+	}
+	text := s.Text
+	r := &StepResult{Verb: s.Verb.Name, Outcome: "waiting"}
+	c.Results = append(c.Results, r)
+	if v.end != "" { // fail, exit and crash
+		c.event(trace.KindCall, text, new(string), v.end)
+		r.Outcome, r.First, r.Last = "ok", c.x.rec.Len(), c.x.rec.Len()
+		c.x.net.EndProcess(c.Proc, v.end)
+		return
+	}
+	if v.waits {
+		c.x.rec.Ask(c.Name, c.key(s))
+	}
+	call := trace.Event{Actor: c.Name, Kind: trace.KindCall, Text: text, Doing: &text}
+	if g := c.handedOver(s); g != nil {
+		call.ActsFor = g.lease.Owner()
+	}
+	c.x.rec.Add(call)
+	r.First = c.x.rec.Len()
+	err := c.act(s)
+	if v.tries {
+		r.Lease = c.lease()
+		c.stopped = err != nil && s.flag("or-stop")
+	}
+	r.Outcome = outcome(err)
+	c.finish(c.report(s, err), err, ending(last))
+	r.Last = c.x.rec.Len()
+}
+
+func (c *Client) skip(s *Step, last bool) {
+	why := "the lock was not granted"
+	switch {
+	case c.stopped:
+		why = "the client has stopped"
+	case c.holds(c.key(s)): // a second request failed while the first grant is open
+		why = "the last request was not granted"
+	}
+	c.event(trace.KindReturn, s.Verb.Name+": skipped, "+why, nil, ending(last))
+	n := c.x.rec.Len()
+	c.Results = append(c.Results, &StepResult{Verb: s.Verb.Name, Outcome: "skipped", First: n, Last: n})
+}
+
+func ending(last bool) trace.ActorState {
+	if last {
+		return trace.StateDone
+	}
+	return ""
+}
+
+// finish records the end of an action, with the error as the code returned it.
+func (c *Client) finish(text string, err error, state trace.ActorState) {
+	e := trace.Event{Actor: c.Name, Kind: trace.KindReturn, Text: text, Outcome: outcome(err), Doing: new(string), State: state}
+	if err != nil {
+		e.Reply = err.Error()
+	}
+	c.x.rec.Add(e)
+}
+
+func (c *Client) event(kind trace.Kind, text string, doing *string, state trace.ActorState) {
+	c.x.rec.Add(trace.Event{Actor: c.Name, Kind: kind, Text: text, Doing: doing, State: state})
+}

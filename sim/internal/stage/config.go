@@ -1,0 +1,78 @@
+package stage
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/consullock"
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/impl/likes"
+	"github.com/lockstep-sim/lockstep/impl/redislock"
+	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+)
+
+// config holds the parameters of a run in the form that stores and locks take. Only the
+// rows of [Params] write to it.
+type config struct {
+	latency, ttl, poll, bound time.Duration
+	noRenew, reentry          bool
+	permits                   int
+	resource                  string
+	keyTemplate               string // empty: join the parts without escaping
+
+	redis                 redislock.Config
+	group                 redisstore.GroupConfig
+	fsync                 redisstore.Fsync
+	independent, replicas bool
+	sentinels, waitFor    int
+	earlierGrants         int64
+
+	wrap     state.Wrap
+	sequence int32
+
+	consul consullock.Config
+
+	defence   likes.Defence
+	order     likeOrder
+	isolation sqlstore.Isolation
+
+	pool, coupons int
+	index         bool
+	idleTimeout   time.Duration
+}
+
+// configure applies the parameters that count for the backend.
+func (x *Stage) configure() error {
+	for i := range Params {
+		p := &Params[i]
+		if p.refuse != nil {
+			if err := p.refuse(x.model.id, x.Params[p.Name]); err != nil {
+				return err
+			}
+		}
+		if p.apply != nil && !x.Ignores(p) {
+			p.apply(&x.cfg, x.Params[p.Name])
+		}
+	}
+	return nil
+}
+
+// Ignores reports whether the run's store ignores the parameter.
+func (x *Stage) Ignores(p *Param) bool { return !p.On.has(x.model.id) }
+
+// Caveat returns a sentence that explains why the run does not use the parameter's value
+// as written, or "" if it does.
+func (x *Stage) Caveat(p *Param) string {
+	why := ""
+	switch {
+	case x.Ignores(p):
+		why = fmt.Sprintf("is ignored by %v: it counts only for %v", x.model.id, p.On)
+	case p.caveat != nil:
+		why = p.caveat(x)
+	}
+	if why == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s=%s %s", p.Name, x.Params[p.Name], why)
+}

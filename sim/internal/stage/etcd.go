@@ -1,0 +1,73 @@
+package stage
+
+import (
+	"strconv"
+
+	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/store/etcdstore"
+)
+
+// onEtcd adapts a lock's constructor for [Kinds].
+func onEtcd[L lock.Locker](build func(etcdlock.Store, etcdlock.Config) (L, error)) builder {
+	return on(inEtcd, func(b *etcdBackend, c *Client) (lock.Locker, error) {
+		return build(b.store.Client(c.Proc), etcdlock.Config{
+			Clock:      c.clk,
+			TTL:        b.x.cfg.ttl,
+			NewOwner:   c.newOwner,
+			NewLeaseID: b.nextLease,
+		})
+	})
+}
+
+// etcdBackend is one etcd member.
+type etcdBackend struct {
+	x     *Stage
+	store *etcdstore.Node
+	lease etcdlock.LeaseID // the last id handed out
+}
+
+func newEtcd(x *Stage) (backend, error) {
+	b := &etcdBackend{x: x}
+	b.store = etcdstore.New(x.k.NewProcess(x.Nodes[0]), x.net, x.rec, etcdstore.Config{
+		Locks: x.Locks, Owner: x.owners.client, Registers: x.resourceNames(),
+	})
+	return b, b.preload()
+}
+
+// preload writes the initial values of resources that are kept in etcd.
+func (b *etcdBackend) preload() error {
+	if b.x.OwnResources() {
+		return nil
+	}
+	for _, r := range b.x.Resources {
+		if err := b.store.Put(r.Name, strconv.FormatInt(r.Initial, 10)); err != nil {
+			return err
+		}
+	}
+	b.store.Begin()
+	return nil
+}
+
+func (b *etcdBackend) node(name string) Node {
+	if name == b.store.Name() {
+		return b.store
+	}
+	return nil
+}
+
+// nextLease numbers the leases; a real client picks random ids.
+func (b *etcdBackend) nextLease() etcdlock.LeaseID {
+	b.lease++
+	return b.lease
+}
+
+func (b *etcdBackend) close() {}
+
+func (x *Stage) resourceNames() []string {
+	var names []string
+	for _, r := range x.Resources {
+		names = append(names, r.Name)
+	}
+	return names
+}

@@ -1,0 +1,144 @@
+package stage
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// grant is a client's attempt to get a lock. Re-entry nests grants of the same lock.
+type grant struct {
+	key   string
+	lease lock.Lease // nil if refused
+	mode  string     // read or write; empty for locks that have no modes
+	over  bool       // released, or refused and its release skipped
+}
+
+// refused reports whether the client's last attempt was refused.
+func (c *Client) refused() bool {
+	n := len(c.grants)
+	return n > 0 && c.grants[n-1].lease == nil
+}
+
+// holds reports whether the client has an unreleased grant of the lock.
+func (c *Client) holds(key string) bool {
+	return slices.ContainsFunc(c.grants, func(g *grant) bool { return g.key == key && g.lease != nil && !g.over })
+}
+
+// lease returns the lease that the client acts under, or nil after a refusal. The
+// lease may have ended without the client knowing.
+func (c *Client) lease() lock.Lease {
+	if len(c.grants) == 0 {
+		return nil
+	}
+	open := slices.Clone(c.grants)
+	open = slices.DeleteFunc(open, func(g *grant) bool { return g.over && g.lease != nil })
+	if len(open) > 0 {
+		return open[len(open)-1].lease
+	}
+	return c.grants[len(c.grants)-1].lease
+}
+
+// attempt forgets refusals and released grants before a new attempt.
+func (c *Client) attempt() {
+	for c.refused() {
+		c.grants = c.grants[:len(c.grants)-1]
+	}
+	c.grants = slices.DeleteFunc(c.grants, func(g *grant) bool { return g.over })
+}
+
+// hold records the result of an attempt and returns err.
+func (c *Client) hold(key, mode string, lease lock.Lease, err error) error {
+	c.x.rec.Ask(c.Name, "")
+	c.attempt()
+	if err != nil {
+		c.grants = append(c.grants, &grant{key: key, mode: mode})
+		return err
+	}
+	g := &grant{key: key, mode: mode, lease: lease}
+	c.grants, c.history = append(c.grants, g), append(c.history, g)
+	c.x.rec.Hold(c.Proc, lease, mode == modeRead || c.x.cfg.permits > 1)
+	return nil
+}
+
+// open returns the latest unreleased grant of a lock, or nil. An empty mode matches
+// any.
+func (c *Client) open(key, mode string) *grant {
+	for _, g := range slices.Backward(c.grants) {
+		if g.key == key && !g.over && (mode == "" || g.mode == mode) {
+			return g
+		}
+	}
+	return nil
+}
+
+// skips reports whether a step is left out because the lock was not granted.
+// Releases of earlier grants always run. New attempts and releases for other
+// clients run unless the client has stopped.
+func (c *Client) skips(s *Step) bool {
+	if s.Verb.tries || c.giver(s) != nil {
+		return c.stopped
+	}
+	if !c.refused() {
+		return false
+	}
+	if s.Verb.Name != "release" {
+		return true
+	}
+	g := c.open(c.key(s), s.mode())
+	if g == nil {
+		return true
+	}
+	if g.lease == nil {
+		g.over = true
+		return true
+	}
+	return false
+}
+
+// The modes of a read-write lock.
+const (
+	modeRead  = "read"
+	modeWrite = "write"
+)
+
+// mode returns the mode that the step names, or "".
+func (s *Step) mode() string {
+	for _, m := range []string{modeRead, modeWrite} {
+		if s.flag(m) {
+			return m
+		}
+	}
+	return ""
+}
+
+// readWriter is a lock that has modes.
+type readWriter interface {
+	Reader() lock.Locker
+	Writer() lock.Locker
+}
+
+// lockerFor returns the client's lock in the step's mode.
+func (c *Client) lockerFor(s *Step) (lock.Locker, error) {
+	m := s.mode()
+	if m == "" {
+		return c.locker, nil
+	}
+	rw, ok := c.locker.(readWriter)
+	switch {
+	case !ok:
+		return nil, cannot("this lock cannot be acquired for " + strings.TrimSuffix(m, "e") + "ing")
+	case m == modeRead:
+		return rw.Reader(), nil
+	}
+	return rw.Writer(), nil
+}
+
+// key returns the key of the step's lock.
+func (c *Client) key(s *Step) string {
+	if v, ok := s.Options["on"]; ok {
+		return v
+	}
+	return c.x.Locks[0]
+}

@@ -1,0 +1,163 @@
+package stage
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/impl/consullock"
+	consulanti "github.com/lockstep-sim/lockstep/impl/consullock/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	etcdanti "github.com/lockstep-sim/lockstep/impl/etcdlock/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	lockanti "github.com/lockstep-sim/lockstep/impl/lock/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/redislock"
+	redisanti "github.com/lockstep-sim/lockstep/impl/redislock/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/sqllock"
+	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/zklock"
+	zkanti "github.com/lockstep-sim/lockstep/impl/zklock/antipattern"
+)
+
+// Kind is a lock implementation that the parameter kind chooses.
+type Kind struct {
+	Name string
+	builder
+	Summary string
+}
+
+// builder creates the lock of a client. Each store has an adapter, such as onRedis,
+// that makes one from a constructor in impl/.
+type builder struct {
+	// On is where the lock can live.
+	On      Backends
+	build   func(*Client) (lock.Locker, error)
+	records bool // the database needs the tables of lock records
+}
+
+// Kinds lists the kinds of lock. The first one that lives in a store is that store's
+// default.
+var Kinds = []Kind{
+	{"redis", onRedis(redislock.New),
+		"the reference: SET NX PX with an owner, compare-and-delete, watchdog"},
+	{"redis/counted-permits", withPermits(redisanti.NewCountedPermits),
+		"a number of taken permits: that of a dead holder never comes back"},
+	{"redis/fair", onRedis(redislock.NewFair),
+		"a queue beside the lock, with a deadline for each waiter"},
+	{"redis/get-then-delete", onRedis(redisanti.NewGetThenDelete),
+		"the owner check and the DEL of the release are two commands"},
+	{"redis/latch", onRedis(newLatch),
+		"a count-down latch: many wait until it has been counted down"},
+	{"redis/multi", multi(lock.NewMulti),
+		"all locks of the scenario at once, where the first one is asked for: all of them or none"},
+	{"redis/multi-kept", multi(lockanti.NewForgetfulMulti),
+		"the same, but what has been granted is kept when the next one is not"},
+	{"redis/plain-delete", onRedis(redisanti.NewPlainDelete),
+		"the release is DEL, whoever owns the key"},
+	{"redis/polling", onRedis(redisanti.NewPolling),
+		"a waiter asks again after every poll interval, and is told nothing"},
+	{"redis/read-write", onRedis(newReadWrite),
+		"readers share, a writer excludes; an upgrade is an error"},
+	{"redis/redlock", on(inRedis, newRedlock),
+		"the lock counts where a majority of independent servers grant it"},
+	{"redis/reentrant", onRedis(redislock.NewReentrant),
+		"a hash of owner and hold count: its owner can enter again"},
+	{"redis/renew-without-owner", onRedis(redisanti.NewRenewWithoutOwner),
+		"the renewal is PEXPIRE, whoever owns the key"},
+	{"redis/replicated", on(inRedis, newReplicated),
+		"a grant counts once WAIT says that replicas have it"},
+	{"redis/semaphore", withPermits(redislock.NewSemaphore),
+		"as many holders as there are permits, each with its own end"},
+	{"redis/setnx-expire", onRedis(redisanti.NewSetnxExpire),
+		"SETNX, and the time to live in a second command"},
+	{"redis/token-read-later", onRedis(redisanti.NewTokenReadLater),
+		"a write takes its token from the shared counter, not from the grant"},
+	{"redis/unstopped-watchdog", onRedis(redisanti.NewUnstoppedWatchdog),
+		"the release does not stop the renewal"},
+	{"redis/waiting-upgrade", onRedis(redisanti.NewWaitingUpgrade),
+		"a reader that asks to write waits until it is the only reader"},
+
+	{"zookeeper", onZooKeeper(zklock.New),
+		"the reference: ephemeral sequential nodes, each waits for the one before it"},
+	{"zookeeper/herd", onZooKeeper(zkanti.NewHerdWatch),
+		"every waiter watches the holder's node"},
+	{"zookeeper/immortal-session", onZooKeeper(zkanti.NewImmortalSession),
+		"the holder takes its session to live for ever"},
+	{"zookeeper/numeric-order", onZooKeeper(zkanti.NewNumericOrder),
+		"the queue is sorted by the numbers in the names"},
+	{"zookeeper/one-node", onZooKeeper(zkanti.NewOneNode),
+		"all contend for one ephemeral node, without a queue"},
+	{"zookeeper/predecessor-gone", onZooKeeper(zkanti.NewPredecessorGone),
+		"a waiter whose predecessor has gone takes the lock without looking again"},
+	{"zookeeper/replaced-key", onZooKeeper(zkanti.NewReplacedKey),
+		"characters of the key that do not suit a path are replaced"},
+	{"zookeeper/unprotected-create", onZooKeeper(zkanti.NewUnprotectedCreate),
+		"a create whose answer is lost is made again"},
+	{"zookeeper/watch-gap", onZooKeeper(zkanti.NewWatchGap),
+		"the queue is not looked at again after the watch is set"},
+
+	{"etcd", onEtcd(etcdlock.NewOnStore),
+		"the reference: a queue of keys by create revision, each waiter watches the one before its own"},
+	{"etcd/granted-without-key", onEtcd(etcdanti.NewGrantedWithoutKey),
+		"a waiter takes the absence of others for its turn, and does not look for its own key"},
+	{"etcd/herd", onEtcd(etcdanti.NewHerdWatch),
+		"one key that all waiters watch"},
+	{"etcd/ignore-keepalive", onEtcd(etcdanti.NewIgnoreKeepAlive),
+		"keep-alives are sent, and nobody looks at what becomes of them"},
+	{"etcd/unconditional-delete", onEtcd(etcdanti.NewUnconditionalDelete),
+		"the release is a deletion, whoever created the key"},
+	{"etcd/watch-gap", onEtcd(etcdanti.NewWatchGap),
+		"refused, it opens a watch and does not look again"},
+	{"etcd/watch-past", onEtcd(etcdanti.NewWatchPast),
+		"refused, it watches from the revision after the refusal"},
+
+	{"consul", onConsul(consullock.New),
+		"the reference: a session, and keys that it holds, taken and freed in transactions on the state that was seen"},
+	{"consul/session-owner", onConsul(consulanti.NewSessionOwner),
+		"the session is the owner: PUT ?acquire and PUT ?release, with one session for the whole process"},
+	{"consul/stuck-index", onConsul(consulanti.NewStuckIndex),
+		"a waiter keeps the largest index that it has seen"},
+
+	{"sqlite", onTable(inSQLite, sqllock.New),
+		"the reference: a row with an owner and an expiry, taken, renewed and freed by one statement each"},
+	{"sqlite/application-clock", onTable(inSQLite, sqlanti.NewApplicationClock),
+		"the client's clock decides what has expired"},
+	{"sqlite/insert-only", onTable(inSQLite, sqlanti.NewInsertOnly),
+		"a row that is inserted and deleted, without an expiry"},
+	{"sqlite/record", onRecords(newRecord),
+		"the lock record: a transaction reads the row, writes the owner and commits; an owner of its own for each grant"},
+	{"sqlite/release-by-commit", onRecords(newReleaseByCommit),
+		"the lock record, with the end of a transaction taken for the release"},
+	{"sqlite/release-without-owner", onTable(inSQLite, sqlanti.NewReleaseWithoutOwner),
+		"the release asks for the name only"},
+	{"sqlite/shared-owner", onRecords(newSharedOwner),
+		"the lock record, with one owner for all clients of a service: A for A1 and A2"},
+	{"sqlite/two-step-clean-up", onTable(inSQLite, newTwoStepCleanUp),
+		"the clean-up looks for expired rows and then deletes them by name"},
+
+	{"postgres", onTable(inPostgresTables, sqllock.New),
+		"the reference: a row with an owner and an expiry, as on sqlite"},
+
+	{"rowlock", on(inRows, newRowMutex),
+		"the reference: a row that a transaction keeps locked for as long as it lasts"},
+
+	{"mysql/expiry-first", onTable(inMySQLTables, sqlanti.NewExpiryFirst),
+		"the take-over assigns the expiry before the owner, and MySQL assigns from left to right"},
+
+	{"local-mutex", on(inProcess, newLocalMutex),
+		"a mutex in the memory of each process: no shared lock at all"},
+}
+
+func findKind(name string) *Kind {
+	if i := slices.IndexFunc(Kinds, func(k Kind) bool { return k.Name == name }); i >= 0 {
+		return &Kinds[i]
+	}
+	return nil
+}
+
+// on returns a builder for backends of type B.
+func on[B backend](where Backends, build func(B, *Client) (lock.Locker, error)) builder {
+	return builder{On: where, build: func(c *Client) (lock.Locker, error) { return build(c.x.backend.(B), c) }}
+}
+
+func newLocalMutex(_ noStore, c *Client) (lock.Locker, error) {
+	return lockanti.NewLocalMutex(c.clk), nil
+}

@@ -1,0 +1,83 @@
+package stage
+
+import (
+	"context"
+	"database/sql"
+
+	"github.com/lockstep-sim/lockstep/impl/likes"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// press is the like that every client sends: one person presses a button twice.
+var press = likes.Like{Post: 1, Person: "ann", Request: "click-1"}
+
+// likeView shows the likes. Two rows with the same value are a double count.
+const likeView = "SELECT 'likes#' || id, CASE times WHEN 1 THEN '' ELSE times || ' times: ' END || " +
+	"'post ' || post || ' by ' || person, NULL FROM likes"
+
+// requestView shows the completed requests, for defence=idempotency.
+const requestView = "SELECT 'request ' || request, result, NULL FROM like_requests"
+
+// like presses the button.
+func (c *Client) like(*Step) error {
+	s, err := c.likes()
+	if err != nil {
+		return err
+	}
+	return s.Like(sqlstore.Writing(background, "likes", c.writeTo("likes")), press)
+}
+
+// writeTo describes a write to a table under the client's current grant.
+func (c *Client) writeTo(table string) *trace.Write {
+	w := &trace.Write{Name: table}
+	if lease := c.lease(); lease != nil {
+		w.Grant = lease.Owner()
+	}
+	return w
+}
+
+// likeOrder is one way to nest the lock and the transaction of a like.
+type likeOrder func(context.Context, *likes.Service, lock.Locker, string, likes.Like) error
+
+func lockOutside(ctx context.Context, s *likes.Service, l lock.Locker, key string, like likes.Like) error {
+	return s.LikeLocked(ctx, l, key, like)
+}
+
+// lockAndLike presses the button at a service that takes the lock itself.
+func (c *Client) lockAndLike(s *Step) error {
+	service, err := c.likes()
+	if err != nil {
+		return err
+	}
+	c.attempt()
+	return c.x.cfg.order(background, service, holding{c}, c.key(s), press)
+}
+
+func (c *Client) likes() (*likes.Service, error) {
+	b := c.x.backend.(*tableBackend)
+	return b.service(b.db(c), c)
+}
+
+func (b *tableBackend) service(db *sql.DB, c *Client) (*likes.Service, error) {
+	rows, err := b.rows(db, c)
+	if err != nil {
+		return nil, err
+	}
+	return likes.New(rows, b.x.cfg.defence)
+}
+
+// prepareLikes creates the service's tables, as its installation would.
+func (b *tableBackend) prepareLikes() error {
+	return b.beforehand(func(db *sql.DB) error {
+		s, err := b.service(db, nil)
+		if err == nil {
+			err = s.CreateSchema(background)
+		}
+		if err == nil {
+			err = s.Prepare(background, press.Post, press.Person)
+		}
+		return err
+	})
+}

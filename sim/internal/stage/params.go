@@ -1,0 +1,180 @@
+package stage
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/consullock"
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/impl/likes"
+	likesanti "github.com/lockstep-sim/lockstep/impl/likes/antipattern"
+	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+)
+
+// Param is a parameter of the language.
+type Param struct {
+	Name, Default, Summary string
+	// On is where the parameter counts. Other backends never see its value.
+	On Backends
+	Value
+
+	refuse func(in Backends, value string) error // optional: rejects a value that must not be ignored
+	caveat func(*Stage) string                   // optional: explains why the value is not used as written
+}
+
+// Params lists the parameters in the order of the reference. Three of them act through
+// the [Setup] instead of the config: kind, store and servers.
+var Params = []Param{
+	{Name: "latency", Default: "1ms", On: everywhere,
+		Summary: "the one-way message delay",
+		Value:   duration(0, func(c *config, d time.Duration) { c.latency = d })},
+	{Name: "ttl", Default: "30s", On: inRedis | inSessions | inTables,
+		Summary: "the time to live of a lease or a session",
+		Value:   duration(minTTL, func(c *config, d time.Duration) { c.ttl = d })},
+	{Name: "renew", Default: "on", On: inRedis | inTables,
+		Summary: "whether a watchdog renews leases, every third of their time to live; stores with sessions always renew, and refuse off",
+		Value:   onOff(func(c *config, on bool) { c.noRenew = !on }),
+		refuse:  alwaysRenewed},
+	{Name: "fencing", Default: "off", On: inRedis,
+		Summary: "whether a grant brings a fencing token",
+		Value:   onOff(func(c *config, on bool) { c.redis.Fencing = on })},
+	{Name: "first-token", Default: "1", On: inRedis,
+		Summary: "the fencing token of the first grant: how many there were before, plus one",
+		Value:   integer(1, MaxInteger, func(c *config, n int64) { c.earlierGrants = n - 1 })},
+	{Name: "kind", Default: "redis", On: everywhere,
+		Summary: "the lock implementation that the clients use",
+		Value:   Value{Type: TypeChoice}},
+	{Name: "store", Default: AnyStore, On: everywhere,
+		Summary: "the store to run on; any: the first one on the store line that the kind of lock can live in",
+		Value:   Value{Type: TypeChoice}},
+	{Name: "reentry", Default: "off", On: everywhere,
+		Summary: "whether all grants of a client have one owner, so that a lock that knows re-entry lets it in again",
+		Value:   onOff(func(c *config, on bool) { c.reentry = on })},
+	{Name: "permits", Default: "1", On: everywhere,
+		Summary: "how many clients can hold a semaphore at a time; the invariants judge any lock by it",
+		Value:   integer(1, maxRows, func(c *config, n int64) { c.permits = int(n) })},
+	{Name: "servers", Default: "1", On: inZooKeeper,
+		Summary: "how many servers the ensemble has, zk1, zk2, …",
+		Value:   Value{Type: TypeInteger, From: 1, To: MaxNodes}},
+	{Name: "sequence", Default: "0", On: inZooKeeper,
+		Summary: "how many nodes the queue has seen before: the number of the next one",
+		Value:   integer(math.MinInt32, math.MaxInt32, func(c *config, n int64) { c.sequence = int32(n) })},
+	{Name: "wrap", Default: "sticks", On: inZooKeeper,
+		Summary: "what sequence numbers do after 2147483647: stay there, as version 3.8 does, or go on below zero",
+		Value: oneOf(func(c *config, w state.Wrap) { c.wrap = w },
+			[]choice[state.Wrap]{{"sticks", state.WrapSticks}, {"signed", state.WrapSigned}})},
+	{Name: "nodes", Default: "1", On: inRedis,
+		Summary: "how many independent servers there are, n1, n2, …",
+		Value:   integer(1, MaxNodes, func(c *config, n int64) { c.independent = n > 1 })},
+	{Name: "replicas", Default: "0", On: inRedis,
+		Summary: "how many replicas copy the primary",
+		Value:   integer(0, MaxNodes, func(c *config, n int64) { c.replicas = n > 0 })},
+	{Name: "sentinels", Default: "0", On: inRedis,
+		Summary: "how many sentinels watch the primary, s1, s2, …",
+		Value:   integer(0, MaxNodes, func(c *config, n int64) { c.sentinels = int(n) })},
+	{Name: "lag", Default: "100ms", On: inRedis,
+		Summary: "how much later than the primary a replica carries out a write",
+		Value:   duration(0, func(c *config, d time.Duration) { c.group.Lag = d })},
+	{Name: "wait", Default: "1", On: inRedis,
+		Summary: "how many replicas WAIT asks for, where the kind of lock sends it",
+		Value:   integer(0, MaxNodes, func(c *config, n int64) { c.waitFor = int(n) })},
+	{Name: "min-replicas", Default: "0", On: inRedis,
+		Summary: "min-replicas-to-write, without which a primary refuses writes",
+		Value:   integer(0, MaxNodes, func(c *config, n int64) { c.group.MinReplicas = int(n) })},
+	{Name: "max-lag", Default: "10s", On: inRedis,
+		Summary: "min-replicas-max-lag, how long a replica counts after it was last heard of",
+		Value:   duration(0, func(c *config, d time.Duration) { c.group.MaxLag = d })},
+	{Name: "down-after", Default: "30s", On: inRedis,
+		Summary: "how long a sentinel hears nothing of the primary before it takes it for down, its down-after-milliseconds",
+		Value:   duration(0, func(c *config, d time.Duration) { c.group.DownAfter = d })},
+	{Name: "fsync", Default: "no-log", On: inRedis,
+		Summary: "when the append-only log reaches the disk, its appendfsync; no-log: there is none",
+		Value:   word(func(c *config, w redisstore.Fsync) { c.fsync = w }, "no-log", "everysec", "always")},
+	{Name: "request-timeout", Default: "0s", On: inRedis,
+		Summary: "how long a lock waits for the reply to one request, but at most a third of the lease's time to live; 0s: the default of the kind of lock",
+		Value:   duration(0, func(c *config, d time.Duration) { c.redis.RequestTimeout = d }),
+		caveat:  cappedTimeout},
+	{Name: "resource", Default: "plain", On: everywhere,
+		Summary: "what the resources make of the token of a write: plain ones ignore it, fenced ones refuse an old one, fenced-by-grant also the same one from another grant, check-then-write asks for it in a request of its own; " +
+			"fenced-by-mark needs none: a read leaves the reader's mark, and a write is accepted only while that stands; " +
+			"etcd keeps them as keys beside the lock, etcd-guarded writes those under the condition that the lock's key exists; " +
+			"in a database, versioned rows are written under the condition of their version, unversioned ones without, version-elsewhere checks the version of another row, upsert inserts or overwrites; stock is for databases with row locks, and stock-in-lock is written in the transaction that holds the lock",
+		Value: word(func(c *config, w string) { c.resource = w },
+			"plain", "fenced", "fenced-by-grant", "fenced-by-mark", "check-then-write", "etcd", "etcd-guarded", "versioned", "unversioned", "version-elsewhere", "upsert", "stock", "stock-in-lock")},
+	{Name: "defence", Default: "none", On: inTables,
+		Summary: "what keeps likes right beside the lock: nothing, a unique index, a conditional update, or the key of the request",
+		Value:   word(func(c *config, w likes.Defence) { c.defence = w }, "none", "unique", "conditional", "idempotency")},
+	{Name: "order", Default: "outside", On: inTables,
+		Summary: "lock and transaction of lock-and-like: the lock outside, which is right; released inside the transaction, written out or by an annotation; " +
+			"or right but for a snapshot that is older than the grant",
+		Value: oneOf(func(c *config, o likeOrder) { c.order = o }, []choice[likeOrder]{
+			{"outside", lockOutside}, {"inside", likesanti.ReleaseInside},
+			{"declarative", likesanti.Declarative}, {"early-snapshot", likesanti.EarlySnapshot}})},
+	{Name: "key-per", Default: "user", On: everywhere,
+		Summary: "the key of press: one for each post, one for each post and user, or the latter with the parts joined as they are",
+		Value: oneOf(func(c *config, template string) { c.keyTemplate = template },
+			[]choice[string]{{"post", "post:like:{post}"}, {"user", "post:like:{post}:{user}"}, {"joined", ""}})},
+	{Name: "isolation", Default: "read-committed", On: inPostgresTables,
+		Summary: "what transactions of postgres see: what is committed at each statement, or at the first one",
+		Value:   word(func(c *config, w sqlstore.Isolation) { c.isolation = w }, "read-committed", "repeatable-read")},
+	{Name: "pool", Default: "0", On: inRows,
+		Summary: "how many connections the clients have together; 0: as many as they want",
+		Value:   integer(0, maxRows, func(c *config, n int64) { c.pool = int(n) })},
+	{Name: "index", Default: "on", On: inRows,
+		Summary: "whether an index leads to the rows of the stock",
+		Value:   onOff(func(c *config, on bool) { c.index = on })},
+	{Name: "coupons", Default: "0", On: inRows,
+		Summary: "how many coupons there are to take",
+		Value:   integer(0, maxRows, func(c *config, n int64) { c.coupons = int(n) })},
+	{Name: "idle-timeout", Default: "0s", On: inRows,
+		Summary: "how long a transaction may be idle before the server ends it, idle_in_transaction_session_timeout; 0s: for ever",
+		Value:   duration(0, func(c *config, d time.Duration) { c.idleTimeout = d })},
+	{Name: "poll", Default: "15s", On: inRedis | inConsul,
+		Summary: "how long a waiter goes without a notification before it checks the lock again",
+		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.poll = d })},
+	{Name: "lock-delay", Default: "15s", On: inConsul,
+		Summary: "how long a key is kept from everybody when the session that held it has been invalidated; 0s: not at all",
+		Value:   duration(0, func(c *config, d time.Duration) { c.consul.LockDelay = cmp.Or(d, consullock.NoLockDelay) })},
+	{Name: "delay-poll", Default: "1s", On: inConsul,
+		Summary: "the time between two attempts on a key in its lock-delay",
+		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.consul.DelayPoll = d })},
+	{Name: "behavior", Default: "release", On: inConsul,
+		Summary: "what becomes of the keys of a session that is invalidated",
+		Value:   word(func(c *config, w string) { c.consul.Behavior = w }, "release", "delete")},
+	{Name: "min-ttl", Default: "10s", On: inConsul,
+		Summary: "the shortest time to live of a session that the server takes, its session_ttl_min",
+		Value:   duration(minTTL, func(c *config, d time.Duration) { c.consul.MinTTL = d })},
+	{Name: "bound", Default: "1m", On: everywhere,
+		Summary: "how long a lock may stay taken after its holder is gone, and how long other things may last that invariants put a bound on",
+		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.bound = d })},
+}
+
+// alwaysRenewed rejects renew=off on stores with sessions.
+func alwaysRenewed(in Backends, value string) error {
+	if value != "off" || !inSessions.has(in) {
+		return nil
+	}
+	return fmt.Errorf("locks on %s: renew=off has no meaning there", map[Backends]string{
+		inZooKeeper: "ZooKeeper live as long as their session",
+		inEtcd:      "etcd always renew their leases",
+		inConsul:    "Consul always renew their sessions",
+	}[in])
+}
+
+// cappedTimeout reports the first lease that is too short for the request timeout; see
+// redislock.Config.RequestTimeout.
+func cappedTimeout(x *Stage) string {
+	for _, r := range x.Roles {
+		for _, s := range r.Steps {
+			ttl := mustDuration(cmp.Or(s.Options["ttl"], s.Options["lease"], x.Params["ttl"]))
+			if s.Verb.tries && x.cfg.redis.RequestTimeout > ttl/3 {
+				return fmt.Sprintf("is cut to %v, a third of the TTL of %v, so that a lost request leaves time for another",
+					(ttl / 3).Round(time.Millisecond), ttl)
+			}
+		}
+	}
+	return ""
+}

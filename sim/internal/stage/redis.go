@@ -1,0 +1,138 @@
+package stage
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/redislock"
+	redisanti "github.com/lockstep-sim/lockstep/impl/redislock/antipattern"
+	"github.com/lockstep-sim/lockstep/sim/store/redisstore"
+)
+
+// onRedis adapts a lock's constructor for [Kinds].
+func onRedis[L lock.Locker](build func(redislock.Client, redislock.Config) (L, error)) builder {
+	return on(inRedis, func(b *redisBackend, c *Client) (lock.Locker, error) { return build(b.client(c), b.config(c)) })
+}
+
+// redisBackend is one Redis server, several independent ones, or a primary with
+// replicas and sentinels.
+type redisBackend struct {
+	x     *Stage
+	nodes []*redisstore.Node
+	group *redisstore.Group // nil where there are no replicas
+	rdbs  []*redis.Client
+}
+
+func newRedis(x *Stage) (backend, error) {
+	b := &redisBackend{x: x}
+	if err := b.build(); err != nil {
+		b.close()
+		return nil, err
+	}
+	return b, nil
+}
+
+func (b *redisBackend) build() error {
+	judge := redisstore.NewJudge(b.x.owners.client, b.x.Locks...)
+	for _, name := range b.x.servers() {
+		n, err := redisstore.New(b.x.k.NewProcess(name), b.x.net, b.x.rec, redisstore.Config{
+			Lock: b.x.Locks[0], Owner: b.x.owners.client, Scripts: known(),
+			Judge: judge, Fsync: b.x.cfg.fsync,
+		})
+		if err != nil {
+			return err
+		}
+		b.nodes = append(b.nodes, n)
+	}
+	for _, n := range b.nodes { // before some of them become replicas, which take no writes
+		if err := b.preload(n); err != nil {
+			return err
+		}
+	}
+	return b.arrange(judge)
+}
+
+// preload fills the script cache and the token counter, as earlier clients would have.
+// It takes no time and does not appear in the timeline.
+func (b *redisBackend) preload(n *redisstore.Node) error {
+	rdb := n.Client(b.x.k.NewProcess("setup"))
+	defer rdb.Close() //nolint:errcheck // closing an in-memory connection cannot fail
+	for _, s := range scripts() {
+		if err := rdb.ScriptLoad(background, s.Source).Err(); err != nil {
+			return fmt.Errorf("load %s: %w", s.Name, err)
+		}
+	}
+	if earlier := b.x.cfg.earlierGrants; earlier > 0 {
+		if err := rdb.Set(background, tokenKey(b.x.Locks[0]), earlier, 0).Err(); err != nil {
+			return err
+		}
+	}
+	n.Begin()
+	return nil
+}
+
+func (b *redisBackend) node(name string) Node {
+	for _, n := range b.nodes {
+		if n.Name() == name {
+			return n
+		}
+	}
+	if b.group == nil {
+		return nil
+	}
+	if s := b.group.Sentinel(name); s != nil {
+		return s
+	}
+	return nil
+}
+
+// config returns the configuration of a client's lock.
+func (b *redisBackend) config(c *Client) redislock.Config {
+	cfg := b.x.cfg.redis
+	cfg.Clock, cfg.NewOwner, cfg.TokenKey = c.clk, c.newOwner, tokenKey
+	cfg.TTL, cfg.NoRenew, cfg.Poll = b.x.cfg.ttl, b.x.cfg.noRenew, b.x.cfg.poll
+	return cfg
+}
+
+func (b *redisBackend) close() {
+	for _, rdb := range b.rdbs {
+		_ = rdb.Close() // an in-memory connection: nothing can fail
+	}
+	for _, n := range b.nodes {
+		n.Close()
+	}
+}
+
+// scripts returns the Lua scripts that clients may run.
+func scripts() []redislock.Script { return append(redislock.Scripts(), redisanti.Scripts()...) }
+
+// known returns the scripts by SHA.
+func known() map[string]redisstore.Script {
+	out := map[string]redisstore.Script{}
+	add := func(folder string, scripts []redislock.Script) {
+		for _, s := range scripts {
+			out[s.SHA] = redisstore.Script{Name: s.Name, File: folder + s.Name, Line: firstCode(s.Source)}
+		}
+	}
+	add("impl/redislock/internal/lua/", redislock.Scripts())
+	add("impl/redislock/antipattern/", redisanti.Scripts())
+	return out
+}
+
+// firstCode returns the number of the first line that is not a comment.
+func firstCode(lua string) int {
+	n := 1
+	for line := range strings.Lines(lua) {
+		if text := strings.TrimSpace(line); text != "" && !strings.HasPrefix(text, "--") {
+			return n
+		}
+		n++
+	}
+	return 1
+}
+
+// tokenKey returns the key that counts the grants of a lock.
+func tokenKey(lock string) string { return lock + ":token" }

@@ -1,0 +1,75 @@
+package stage
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/impl/fencing"
+	fencinganti "github.com/lockstep-sim/lockstep/impl/fencing/antipattern"
+	"github.com/lockstep-sim/lockstep/sim/store/resource"
+)
+
+// register is a client's handle on a resource. The writer is the client's lease, or
+// nil.
+type register interface {
+	Read(ctx context.Context, w resource.Writer) (int64, error)
+	Write(ctx context.Context, u resource.Update, w resource.Writer) error
+	Add(ctx context.Context, delta int64, w resource.Writer) (int64, error)
+}
+
+// registerKeeper is a store that can keep the resources among its own data.
+type registerKeeper interface {
+	register(c *Client, name string) (register, error)
+}
+
+// registers builds the resources that are separate services, by the value of the
+// parameter resource.
+var registers = map[string]func(initial map[string]int64) resource.Registers{
+	"plain":  func(initial map[string]int64) resource.Registers { return fencinganti.NewUnfenced(initial) },
+	"fenced": func(initial map[string]int64) resource.Registers { return fencing.NewResource(initial) },
+	"fenced-by-grant": func(initial map[string]int64) resource.Registers {
+		return fencing.NewByGrant(initial)
+	},
+	"fenced-by-mark": func(initial map[string]int64) resource.Registers {
+		return fencing.NewByMark(initial)
+	},
+	"check-then-write": func(initial map[string]int64) resource.Registers {
+		return fencinganti.NewCheckThenWrite(initial)
+	},
+}
+
+// OwnResources reports whether the resources are separate services rather than data in
+// the store.
+func (s Setup) OwnResources() bool { return registers[s.Params["resource"]] != nil }
+
+func (x *Stage) addResources() {
+	if !x.OwnResources() {
+		return
+	}
+	for _, r := range x.Resources {
+		regs := registers[x.cfg.resource](map[string]int64{r.Name: r.Initial})
+		res := resource.New(r.Name, regs, x.net, x.rec)
+		x.resources[r.Name] = res
+		x.rec.Add(res.State())
+	}
+}
+
+// connect gives the client a handle on each resource.
+func (c *Client) connect() error {
+	for _, r := range c.x.Resources {
+		name := r.Name
+		if c.x.OwnResources() {
+			c.links[name] = c.x.resources[name].Client(c.Proc)
+			continue
+		}
+		keeper, ok := c.x.backend.(registerKeeper)
+		if !ok {
+			return fmt.Errorf("resource=%s: the store %s keeps no resources", c.x.cfg.resource, c.x.Store)
+		}
+		var err error
+		if c.links[name], err = keeper.register(c, name); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,126 @@
+package stage
+
+import (
+	"database/sql"
+	"fmt"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/store/rowstore"
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+)
+
+// The tables of impl/rowlock, and the table of the verb claim.
+const (
+	rowTable    = "lockstep_rows"
+	stockTable  = "lockstep_stock"
+	couponTable = "lockstep_coupons"
+	claimTable  = "claims"
+)
+
+// dialects maps each store with row locks to its SQL dialect.
+var dialects = map[string]dialect.Dialect{"postgres": dialect.Postgres(), "mysql": dialect.MySQL()}
+
+// rowBackend is a database whose transactions lock rows.
+type rowBackend struct {
+	x      *Stage
+	engine *rowstore.DB
+	store  *sqlstore.Node
+	pool   *sqlstore.Pool // nil where every client has connections of its own
+	dbs    map[*Client]*sql.DB
+}
+
+func newRowStore(x *Stage) (backend, error) {
+	b := &rowBackend{x: x, dbs: map[*Client]*sql.DB{}}
+	b.engine = rowstore.New(rowstore.Config{
+		Kind: dialects[x.Store].Kind(), Idle: x.cfg.idleTimeout,
+		After: func(d time.Duration, do func()) (cancel func()) {
+			e := x.k.After(d, do)
+			return func() { x.k.Cancel(e) }
+		},
+	})
+	views := b.views()
+	b.store = sqlstore.New(x.k.NewProcess(x.Nodes[0]), x.net, x.rec, b.engine, sqlstore.Config{
+		Locks: x.Locks, Owner: x.owners.client, LockTable: rowTable, Views: views, Rows: views,
+	})
+	if n := x.cfg.pool; n > 0 {
+		b.pool = sqlstore.NewPool(n)
+	}
+	if err := b.prepare(); err != nil {
+		b.close()
+		return nil, fmt.Errorf("preparing the tables: %w", err)
+	}
+	b.store.Begin()
+	return b, nil
+}
+
+// locks reports whether clients of the run take the lock itself.
+func (b *rowBackend) locks() bool {
+	return b.x.uses("acquire") || b.x.uses("try") || b.x.uses("do")
+}
+
+// views returns the queries that show the tables in use.
+func (b *rowBackend) views() (out []string) {
+	if !b.x.OwnResources() && len(b.x.Resources) > 0 {
+		out = append(out, "SELECT item, quantity, NULL FROM "+stockTable)
+	}
+	if b.x.uses("take-coupons") && b.x.cfg.coupons > 0 {
+		out = append(out, "SELECT code, taken_by, NULL FROM "+couponTable+" WHERE taken_by <> ''",
+			"SELECT code, 'free', NULL FROM "+couponTable+" WHERE taken_by = ''")
+	}
+	if b.x.uses("claim") {
+		out = append(out, "SELECT name, owner, NULL FROM "+claimTable)
+	}
+	if b.locks() {
+		out = append(out, "SELECT name, 'a row', NULL FROM "+rowTable)
+	}
+	return out
+}
+
+// db returns the client's database handle.
+func (b *rowBackend) db(c *Client) *sql.DB {
+	if b.dbs[c] == nil {
+		b.dbs[c] = b.open(c.Proc, b.pool)
+	}
+	return b.dbs[c]
+}
+
+func (b *rowBackend) open(proc *kernel.Process, pool *sqlstore.Pool) *sql.DB {
+	if pool == nil {
+		return b.store.DB(proc)
+	}
+	return b.store.Pooled(proc, pool)
+}
+
+// rows returns a client's handle for transactions. Zero tries means rowlock's default.
+func (b *rowBackend) rows(c *Client, tries int) (*rowlock.DB, error) {
+	return rowlock.New(b.db(c), rowlock.Config{Dialect: dialects[b.x.Store], Clock: c.clk, Tries: tries, Rand: unspread})
+}
+
+func (b *rowBackend) node(name string) Node {
+	if name == b.store.Name() {
+		return b.store
+	}
+	return nil
+}
+
+func newRowMutex(b *rowBackend, c *Client) (lock.Locker, error) { return b.mutex(b.db(c), c) }
+
+func (b *rowBackend) mutex(db *sql.DB, c *Client) (*rowlock.Mutex, error) {
+	cfg := rowlock.MutexConfig{Dialect: dialects[b.x.Store], Table: rowTable}
+	if c != nil {
+		cfg.Clock = c.clk
+		cfg.NewOwner = c.newOwner
+	}
+	return rowlock.NewMutex(db, cfg)
+}
+
+func (b *rowBackend) close() {
+	for _, db := range b.dbs {
+		_ = db.Close() // its connections are in memory: nothing can fail
+	}
+	b.store.Close()
+}

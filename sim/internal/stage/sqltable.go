@@ -1,0 +1,181 @@
+package stage
+
+import (
+	"context"
+	"database/sql"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock"
+	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+)
+
+// onTable adapts a lock's constructor for [Kinds].
+func onTable[L lock.Locker](where Backends, build func(*sql.DB, sqllock.Config) (L, error)) builder {
+	return on(where, func(b *tableBackend, c *Client) (lock.Locker, error) { return build(b.db(c), b.config(c)) })
+}
+
+// cleaner is a lock that can delete unused rows.
+type cleaner interface {
+	CleanUp(ctx context.Context, idle time.Duration) (deleted int64, err error)
+}
+
+// twoStepCleanUp combines the reference lock with a faulty clean-up.
+type twoStepCleanUp struct {
+	lock.Locker
+	cleaner
+}
+
+func newTwoStepCleanUp(db *sql.DB, cfg sqllock.Config) (lock.Locker, error) {
+	m, err := sqllock.New(db, cfg)
+	if err != nil {
+		return nil, err
+	}
+	job, err := sqlanti.NewTwoStepCleanUp(db, cfg)
+	return twoStepCleanUp{m, job}, err
+}
+
+// lockTable holds the locks, and lockView shows their owners.
+const (
+	lockTable = "locks"
+	lockView  = "SELECT name, CASE owner WHEN '' THEN 'free' ELSE owner END, " +
+		"CASE owner WHEN '' THEN NULL ELSE expires_ms END FROM " + lockTable
+)
+
+// database is the engine of a run: the real SQLite, or a model that keeps its rows
+// in one.
+type database interface {
+	sqlstore.Engine
+	Dialect() dialect.Dialect
+	Run(statements ...string) error // in SQLite's dialect
+}
+
+// tableBackend is one database with the locks in a table.
+type tableBackend struct {
+	x      *Stage
+	engine database
+	store  *sqlstore.Node
+	dbs    map[*Client]*sql.DB
+}
+
+func newSQLite(x *Stage) (backend, error) {
+	proc := x.k.NewProcess(x.Nodes[0])
+	engine, err := sqlstore.NewSQLite(proc.Clock())
+	if err != nil {
+		return nil, err
+	}
+	return newTable(x, proc, engine)
+}
+
+func newPostgres(x *Stage) (backend, error) {
+	proc := x.k.NewProcess(x.Nodes[0])
+	engine, err := sqlstore.NewSnapshots(proc.Clock(), x.cfg.isolation)
+	if err != nil {
+		return nil, err
+	}
+	return newTable(x, proc, engine)
+}
+
+func newMySQL(x *Stage) (backend, error) {
+	proc := x.k.NewProcess(x.Nodes[0])
+	engine, err := sqlstore.NewLeftToRight(proc.Clock())
+	if err != nil {
+		return nil, err
+	}
+	return newTable(x, proc, engine)
+}
+
+func newTable(x *Stage, proc *kernel.Process, engine database) (backend, error) {
+	b := &tableBackend{x: x, engine: engine, dbs: map[*Client]*sql.DB{}}
+	b.store = sqlstore.New(proc, x.net, x.rec, engine, sqlstore.Config{
+		Locks: x.Locks, Owner: x.owners.recorded, Views: append(x.sqlViews(), b.lockView()), Rows: x.sqlViews(),
+	})
+	if err := b.prepare(); err != nil {
+		b.close()
+		return nil, err
+	}
+	b.store.Begin()
+	return b, nil
+}
+
+// prepare creates the tables and their initial rows.
+func (b *tableBackend) prepare() error {
+	schema, err := sqllock.Schema(b.config(nil))
+	if err == nil {
+		err = b.engine.Run(append(schema, b.x.sqlSchema()...)...)
+	}
+	if err == nil && b.x.kind.records {
+		err = b.prepareRecords()
+	}
+	if err == nil && (b.x.uses("like") || b.x.uses("lock-and-like")) {
+		err = b.prepareLikes()
+	}
+	if err == nil && b.x.uses("enter") {
+		err = b.prepareLedger()
+	}
+	return err
+}
+
+func (b *tableBackend) lockView() string {
+	if b.x.kind.records {
+		return recordView
+	}
+	return lockView
+}
+
+// unspread turns off the jitter of retries, so that lessons have round times.
+func unspread() float64 { return 0 }
+
+// config returns the configuration of a client's lock, or of the setup if c is nil.
+func (b *tableBackend) config(c *Client) sqllock.Config {
+	cfg := sqllock.Config{
+		Dialect: dialect.SQLite(), Table: lockTable,
+		TTL: b.x.cfg.ttl, NoRenew: b.x.cfg.noRenew,
+		Rand: unspread,
+	}
+	if c == nil {
+		cfg.Clock = b.x.k.NewProcess("setup").Clock()
+	} else {
+		cfg.Dialect, cfg.Clock = b.engine.Dialect(), c.clk
+		cfg.NewOwner = c.newOwner
+	}
+	return cfg
+}
+
+// db returns the client's database handle.
+func (b *tableBackend) db(c *Client) *sql.DB {
+	if b.dbs[c] == nil {
+		b.dbs[c] = b.store.DB(c.Proc)
+	}
+	return b.dbs[c]
+}
+
+// tableNode is a database server whose locks are the rows of a table.
+type tableNode struct {
+	sqlstore.Killable
+	table string
+}
+
+// Remove deletes the row of a lock.
+func (n tableNode) Remove(lock string) { n.DeleteRow(n.table, lock) }
+
+func (b *tableBackend) node(name string) Node {
+	if name != b.store.Name() {
+		return nil
+	}
+	n := tableNode{sqlstore.Killable{Node: b.store}, lockTable}
+	if b.x.kind.records {
+		n.table = recordTable
+	}
+	return n
+}
+
+func (b *tableBackend) close() {
+	for _, db := range b.dbs {
+		_ = db.Close() // its connections are in memory: nothing can fail
+	}
+	b.store.Close()
+}

@@ -1,0 +1,158 @@
+// Package stage defines the verbs, kinds of lock and parameters of the scenario
+// language, and builds the stores, resources and clients that act them out.
+//
+// Each of the three has one row, in [Verbs], [Kinds] or [Params], with its syntax,
+// summary, stores and meaning. sim/script parses and documents files by these rows;
+// sim/runner turns a parsed file into a [Setup], adds faults and judges the run.
+package stage
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/network"
+	"github.com/lockstep-sim/lockstep/sim/record"
+	"github.com/lockstep-sim/lockstep/sim/store/resource"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Setup describes a run. Its values have passed the parser's checks, and references
+// to parameters are resolved.
+type Setup struct {
+	Store     string            // empty for a lock without a store
+	Nodes     []string          // the store's servers, then its monitors
+	Locks     []string          // keys, the main one first; at least one
+	Params    map[string]string // a value for every row of [Params]
+	Resources []Resource
+	Roles     []Role
+}
+
+// Resource is a number that clients read and write.
+type Resource struct {
+	Name    string
+	Initial int64
+}
+
+// Role is the script of one client.
+type Role struct {
+	Name  string
+	Start time.Duration // since the start of the run
+	Steps []Step        // members of a group share the slice
+}
+
+// Stage holds the actors of one run.
+type Stage struct {
+	Setup
+	// Clients has one entry for each role once Start has succeeded.
+	Clients []*Client
+	// Impossible lists the steps that the run's lock or store cannot perform.
+	Impossible []Impossible
+
+	kind      *Kind
+	model     model
+	cfg       config
+	k         *kernel.Kernel
+	rec       *record.Recorder
+	net       *network.Network
+	owners    *owners
+	backend   backend
+	resources map[string]*resource.Resource
+}
+
+// New applies the parameters and starts nothing. It fails if the kind of lock does
+// not exist in the store, or if the store refuses a parameter.
+func New(s Setup) (*Stage, error) {
+	kind := findKind(s.Params["kind"])
+	i := slices.IndexFunc(models, func(m model) bool { return kind != nil && kind.On.has(m.id) && m.store == s.Store })
+	if i < 0 {
+		return nil, fmt.Errorf("store %q has no lock of kind=%s", s.Store, s.Params["kind"])
+	}
+	x := &Stage{Setup: s, kind: kind, model: models[i], owners: newOwners(s.Roles), resources: map[string]*resource.Resource{}}
+	if err := x.configure(); err != nil {
+		return nil, err
+	}
+	return x, nil
+}
+
+// Start builds the store, the resources and the clients, which act when the kernel
+// runs. Call Close afterwards, even if Start fails.
+func (x *Stage) Start(k *kernel.Kernel, rec *record.Recorder, net *network.Network) error {
+	x.k, x.rec, x.net = k, rec, net
+	b, err := x.model.start(x)
+	if err != nil {
+		return err
+	}
+	x.backend = b
+	x.addResources()
+	for _, r := range x.Roles {
+		c, err := x.newClient(r)
+		if err != nil {
+			return fmt.Errorf("client %s: %w", r.Name, err)
+		}
+		x.Clients = append(x.Clients, c)
+	}
+	for _, c := range x.Clients {
+		c.Proc.Go("main", c.run)
+	}
+	return nil
+}
+
+// Close frees the store. Close the kernel first.
+func (x *Stage) Close() {
+	if x.backend != nil {
+		x.backend.close()
+	}
+}
+
+// Node returns the named node of the store, or nil.
+func (x *Stage) Node(name string) Node { return x.backend.node(name) }
+
+// Client returns the named client, or nil.
+func (x *Stage) Client(name string) *Client {
+	for _, c := range x.Clients {
+		if c.Name == name {
+			return c
+		}
+	}
+	return nil
+}
+
+// Latency returns the one-way message delay.
+func (x *Stage) Latency() time.Duration { return x.cfg.latency }
+
+// Checks returns the locks and limits that invariants judge by.
+func (x *Stage) Checks() check.Setup {
+	return check.Setup{Lock: x.Locks[0], More: x.Locks[1:], Bound: x.cfg.bound, Permits: x.cfg.permits}
+}
+
+// Actors returns the lanes of the timeline: half of the clients, the store, the other
+// clients, the resources. In this order arrows cross few lanes.
+func (x *Stage) Actors() []trace.Actor {
+	var clients, nodes, resources []trace.Actor
+	for _, r := range x.Roles {
+		clients = append(clients, trace.Actor{Name: r.Name, Role: trace.RoleClient})
+	}
+	for _, name := range x.servers() {
+		nodes = append(nodes, trace.Actor{Name: name, Role: trace.RoleStore})
+	}
+	for _, name := range x.sentinels() {
+		nodes = append(nodes, trace.Actor{Name: name, Role: trace.RoleMonitor})
+	}
+	if x.OwnResources() {
+		for _, r := range x.Resources {
+			resources = append(resources, trace.Actor{Name: r.Name, Role: trace.RoleResource})
+		}
+	}
+	half := (len(clients) + 1) / 2
+	return slices.Concat(clients[:half], nodes, clients[half:], resources)
+}
+
+// uses reports whether any client has a step with the verb.
+func (x *Stage) uses(verb string) bool {
+	return slices.ContainsFunc(x.Roles, func(r Role) bool {
+		return slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Verb.Name == verb })
+	})
+}

@@ -1,0 +1,50 @@
+package stage
+
+import (
+	"errors"
+	"slices"
+	"time"
+)
+
+// Step is one action of a client.
+type Step struct {
+	Verb    *Verb
+	Args    []string // NAME=VALUE counts as two
+	Options map[string]string
+	Flags   []string
+	// At delays the step until this long after the client's start. If At is nil, the
+	// step begins After the end of the previous one.
+	At    *time.Duration
+	After time.Duration
+
+	Text      string // as the timeline shows it
+	Line, Col int    // of the verb in the scenario file
+}
+
+func (s *Step) flag(name string) bool { return slices.Contains(s.Flags, name) }
+
+// Impossible is a step that fails whatever else happens in the run, which makes it a
+// mistake in the scenario.
+type Impossible struct {
+	Step *Step
+	Why  string
+}
+
+// cannot is the error of a step that the lock or the store does not support.
+type cannot string
+
+func (c cannot) Error() string { return string(c) }
+
+// act carries out the step's verb and notes if that is impossible.
+func (c *Client) act(s *Step) error {
+	var err error = s.Verb.refusal
+	if s.Verb.On.has(c.x.model.id) {
+		err = s.Verb.run(c, s)
+	}
+	if why, ok := errors.AsType[cannot](err); ok {
+		if m := (Impossible{s, string(why)}); !slices.Contains(c.x.Impossible, m) { // once for a whole group
+			c.x.Impossible = append(c.x.Impossible, m)
+		}
+	}
+	return err
+}

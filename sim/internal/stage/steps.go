@@ -1,0 +1,152 @@
+package stage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+var background = context.Background()
+
+func (c *Client) acquire(s *Step) error {
+	ctx, cancel := c.limited(s)
+	defer cancel()
+	locker, err := c.lockerFor(s)
+	if err != nil {
+		return c.hold(c.key(s), s.mode(), nil, err)
+	}
+	lease, err := locker.Acquire(ctx, c.key(s), c.lockOptions(s)...)
+	return c.hold(c.key(s), s.mode(), lease, err)
+}
+
+func (c *Client) try(s *Step) error {
+	locker, err := c.lockerFor(s)
+	if err != nil {
+		return c.hold(c.key(s), s.mode(), nil, err)
+	}
+	lease, err := locker.TryAcquire(background, c.key(s), c.lockOptions(s)...)
+	return c.hold(c.key(s), s.mode(), lease, err)
+}
+
+func (c *Client) limited(s *Step) (context.Context, context.CancelFunc) {
+	if v, ok := s.Options["timeout"]; ok {
+		return c.clk.WithTimeout(background, mustDuration(v))
+	}
+	return context.WithCancel(background)
+}
+
+func (c *Client) lockOptions(s *Step) []lock.Option {
+	var out []lock.Option
+	if c.x.cfg.reentry {
+		out = append(out, lock.WithOwner(c.Name))
+	}
+	if v, ok := s.Options["ttl"]; ok {
+		out = append(out, lock.WithTTL(mustDuration(v)))
+	}
+	if v, ok := s.Options["lease"]; ok {
+		out = append(out, lock.WithFixedLease(mustDuration(v)))
+	}
+	return out
+}
+
+// release releases the latest grant of the lock. If none is open, it releases the last
+// one again, like code that has lost count.
+func (c *Client) release(s *Step) error {
+	if c.giver(s) != nil {
+		return c.releaseFor(s)
+	}
+	g := c.open(c.key(s), s.mode())
+	if g == nil && len(c.grants) > 0 {
+		g = c.grants[len(c.grants)-1]
+	}
+	if g == nil || g.lease == nil {
+		return lock.ErrNotHeld
+	}
+	g.over = true
+	return g.lease.Release(background)
+}
+
+func (c *Client) renew(s *Step) error {
+	r, ok := c.lease().(lock.Renewer)
+	if !ok {
+		return s.Verb.refusal
+	}
+	return r.Renew(background)
+}
+
+func (c *Client) work(s *Step) error {
+	ctx := background
+	if lease := c.lease(); s.flag("until-lost") && lease != nil {
+		held, stop := lock.WithLease(background, lease)
+		defer stop()
+		ctx = held
+	}
+	return c.workUntil(ctx, s)
+}
+
+// workUntil works for the step's duration. If ctx ends first, it returns the cause.
+func (c *Client) workUntil(ctx context.Context, s *Step) error {
+	switch {
+	case c.clk.Sleep(ctx, mustDuration(s.Args[0])) != nil:
+		return context.Cause(ctx)
+	case s.flag("fail"):
+		return errWorkFailed
+	}
+	return nil
+}
+
+var errWorkFailed = errors.New("the work failed")
+
+// do works inside lock.Do, which also releases.
+func (c *Client) do(s *Step) error {
+	c.attempt()
+	return lock.Do(background, holding{c}, c.key(s), func(ctx context.Context) error {
+		return c.innerWork(mustDuration(s.Args[0]), func() error { return c.workUntil(ctx, s) })
+	})
+}
+
+// holding wraps the client's locker to record attempts made by code that hides its
+// lease, such as lock.Do.
+type holding struct{ *Client }
+
+func (h holding) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	h.x.rec.Ask(h.Name, key)
+	lease, err := h.locker.Acquire(ctx, key, opts...)
+	return lease, h.hold(key, "", lease, err)
+}
+
+func (h holding) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	lease, err := h.locker.TryAcquire(ctx, key, opts...)
+	return lease, h.hold(key, "", lease, err)
+}
+
+// innerWork records work of length d that happens inside another step.
+func (c *Client) innerWork(d time.Duration, work func() error) error {
+	doing := fmt.Sprintf("work %v", d)
+	c.event(trace.KindCall, doing, &doing, "")
+	err := work()
+	c.finish(result("work", err), err, "")
+	return err
+}
+
+func (c *Client) closeSession(s *Step) error {
+	if l, ok := c.locker.(io.Closer); ok {
+		return l.Close()
+	}
+	return s.Verb.refusal
+}
+
+// cleanUp runs the job that deletes unused rows from the lock table.
+func (c *Client) cleanUp(s *Step) error {
+	job, ok := c.locker.(cleaner)
+	if !ok {
+		return s.Verb.refusal
+	}
+	_, err := job.CleanUp(background, mustDuration(s.Args[0]))
+	return err
+}

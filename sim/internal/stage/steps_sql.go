@@ -1,0 +1,173 @@
+package stage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	rowanti "github.com/lockstep-sim/lockstep/impl/rowlock/antipattern"
+)
+
+// errRefused is a refusal that gives no reason.
+var errRefused = errors.New("refused")
+
+// rowsOf returns the client's handle for transactions. Zero tries means rowlock's
+// default.
+func (c *Client) rowsOf(tries int) (*rowlock.DB, error) {
+	return c.x.backend.(*rowBackend).rows(c, tries)
+}
+
+// stockRows is like rowsOf, but fails unless the database keeps the resources.
+func (c *Client) stockRows(tries int) (*rowlock.DB, error) {
+	rows, err := c.rowsOf(tries)
+	if err == nil && c.x.OwnResources() {
+		err = cannot("the resources are not in this store: resource=stock puts them there")
+	}
+	return rows, err
+}
+
+// waits returns how the step waits for a locked row.
+func (c *Client) waits(s *Step) rowlock.Wait {
+	if s.flag("nowait") {
+		return rowlock.NoWait()
+	}
+	if s.flag("skip-locked") {
+		return rowlock.SkipLocked()
+	}
+	if v, ok := s.Options["wait"]; ok {
+		return rowlock.Within(mustDuration(v))
+	}
+	return rowlock.Wait{}
+}
+
+// buy takes one item from the stock. With retry, it tries again while the row is busy,
+// but not when the item is sold out.
+func (c *Client) buy(s *Step) error {
+	err := c.buyOnce(s)
+	pause, again := s.Options["retry"]
+	for again && errors.Is(err, rowlock.ErrBusy) {
+		_ = c.clk.Sleep(background, mustDuration(pause)) // the context is never cancelled
+		err = c.buyOnce(s)
+	}
+	return err
+}
+
+func (c *Client) buyOnce(s *Step) error {
+	rows, err := c.stockRows(0)
+	if err != nil {
+		return err
+	}
+	stock, err := rowlock.NewStock(rows, stockTable)
+	if err != nil {
+		return err
+	}
+	item := s.Args[0]
+	switch work, works := s.Options["work"]; {
+	case works:
+		return buySlowly(c, rows, item, mustDuration(work), c.waits(s))
+	case s.flag("in-one"):
+		return stock.DeductInOne(background, item, 1)
+	case s.flag("one-answer"):
+		if !(rowanti.OneAnswer{Stock: stock}).Deduct(background, item, 1) {
+			return errRefused
+		}
+		return nil
+	}
+	_, err = stock.Deduct(background, item, 1, c.waits(s))
+	return err
+}
+
+// buySlowly works while the transaction is open, such as by calling another
+// service.
+func buySlowly(c *Client, rows *rowlock.DB, item string, work time.Duration, w rowlock.Wait) error {
+	return rows.InTx(background, w, func(ctx context.Context, tx *rowlock.Tx) error {
+		var left int64
+		err := tx.One(ctx, "SELECT quantity FROM "+stockTable+" WHERE item = ? {lock}", []any{item}, &left)
+		if err == nil && left == 0 {
+			err = rowlock.ErrSoldOut
+		}
+		if err == nil {
+			err = c.clk.Sleep(ctx, work)
+		}
+		if err != nil {
+			return err
+		}
+		_, err = tx.Exec(ctx, "UPDATE "+stockTable+" SET quantity = quantity - 1 WHERE item = ?", item)
+		return err
+	})
+}
+
+// buyEither takes the first of two items that is available at once.
+func (c *Client) buyEither(s *Step) error {
+	items := []string{s.Args[0], s.Args[1]}
+	rows, err := c.stockRows(0)
+	if err != nil {
+		return err
+	}
+	if s.flag("no-savepoint") {
+		_, err := rowanti.NoSavepoint{DB: c.x.backend.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}.DeductEither(background, items)
+		return err
+	}
+	stock, err := rowlock.NewStock(rows, stockTable)
+	if err != nil {
+		return err
+	}
+	_, err = stock.DeductEither(background, items, 1)
+	return err
+}
+
+// move transfers one unit between two stocks.
+func (c *Client) move(s *Step) error {
+	from, to := s.Args[0], s.Args[1]
+	if s.flag("call-order") {
+		rows, err := c.stockRows(1)
+		if err != nil {
+			return err
+		}
+		return rowanti.CallOrder{DB: rows, Table: stockTable}.Move(background, from, to, 1)
+	}
+	rows, err := c.stockRows(0)
+	if err != nil {
+		return err
+	}
+	stock, err := rowlock.NewStock(rows, stockTable)
+	if err != nil {
+		return err
+	}
+	return stock.Move(background, from, to, 1, c.waits(s))
+}
+
+// takeCoupons takes up to N coupons out of the queue.
+func (c *Client) takeCoupons(s *Step) error {
+	rows, err := c.rowsOf(0)
+	if err != nil {
+		return err
+	}
+	if c.x.cfg.coupons == 0 {
+		return cannot("there are none: the parameter coupons says how many")
+	}
+	q, err := rowlock.NewQueue(rows, couponTable)
+	if err != nil {
+		return err
+	}
+	taken, err := q.Take(background, c.Name, int(mustInteger(s.Args[0])), c.waits(s))
+	if err == nil && len(taken) == 0 {
+		err = rowlock.ErrSoldOut
+	}
+	return err
+}
+
+// claim writes the client into a row that need not exist yet.
+func (c *Client) claim(s *Step) error {
+	rows, err := c.rowsOf(1)
+	if err != nil {
+		return err
+	}
+	mine, err := rowanti.AbsentRow{DB: rows, Table: claimTable}.Claim(background, c.key(s), c.Name)
+	if err == nil && !mine {
+		err = fmt.Errorf("%s: %w", c.key(s), errRefused)
+	}
+	return err
+}

@@ -1,0 +1,219 @@
+package stage
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Verb is something that a client can do.
+type Verb struct {
+	Name, Summary, Example string
+	Service                bool // belongs to an example service, not to the core of the language
+
+	Args    []Arg    // required, in order
+	Assign  bool     // the only argument has the form NAME=VALUE
+	Options []Arg    // written NAME=VALUE, each at most once
+	Either  []string // options that exclude one another
+	Flags   []string
+
+	On      Backends // where at least one kind of lock supports it
+	refusal cannot   // the error with any other store or lock
+
+	run   func(*Client, *Step) error
+	end   trace.ActorState // instead of run: the state in which the client ends
+	tries bool             // asks for the lock, so it is not skipped after a refusal
+	waits bool             // counts as waiting for the lock from its start
+	inner bool             // releases its own grant
+}
+
+// Arg is an argument or an option of a verb.
+type Arg struct {
+	Name  string
+	Type  Type
+	Least time.Duration // the minimum of an option that is a duration
+}
+
+// Last reports whether the verb ends the client.
+func (v *Verb) Last() bool { return v.end != "" }
+
+// FindVerb returns the named verb, or nil.
+func FindVerb(name string) *Verb {
+	for i := range Verbs {
+		if Verbs[i].Name == name {
+			return &Verbs[i]
+		}
+	}
+	return nil
+}
+
+// Options that several verbs share.
+var (
+	onLock        = Arg{Name: "on", Type: TypeLock}
+	ttlOption     = Arg{Name: "ttl", Type: TypeDuration, Least: minTTL}
+	leaseOption   = Arg{Name: "lease", Type: TypeDuration, Least: minTTL}
+	timeoutOption = Arg{Name: "timeout", Type: TypeDuration, Least: time.Millisecond}
+)
+
+// Refusals that several verbs share.
+const (
+	noLatch cannot = "this kind of lock is no latch"
+	noLikes cannot = "this store keeps no likes"
+	noRows  cannot = "this store locks no rows"
+)
+
+// Verbs lists the verbs in the order of the reference.
+var Verbs = []Verb{
+	{Name: "acquire", On: everywhere,
+		Options: []Arg{onLock, ttlOption, leaseOption, timeoutOption},
+		Either:  []string{"ttl", "lease"},
+		Flags:   []string{"read", "write", "or-stop"},
+		Summary: "wait for the lock, for timeout at most; read and write are the modes of a read-write lock; on names the lock where it is not the first one; ttl is the time to live of this lease, " +
+			"lease the same without renewal; with or-stop, the client stops if it is not granted",
+		Example: "acquire ttl=5s timeout=1s",
+		run:     (*Client).acquire, tries: true, waits: true},
+	{Name: "try", On: everywhere,
+		Options: []Arg{onLock, ttlOption, leaseOption},
+		Either:  []string{"ttl", "lease"},
+		Flags:   []string{"read", "write", "or-stop"},
+		Summary: "ask for the lock once; with or-stop, the client stops if it is refused",
+		Example: "at 100ms try",
+		run:     (*Client).try, tries: true},
+	{Name: "release", On: everywhere,
+		Options: []Arg{onLock, {Name: "of", Type: TypeClient}},
+		Flags:   []string{"read", "write"},
+		Summary: "release the client's latest grant of the lock; with of, release that of another client by its owner id, as the worker of a job queue does (Redis and lock tables)",
+		Example: "release",
+		run:     (*Client).release},
+	{Name: "latch", On: inRedis, refusal: noLatch,
+		Args:    []Arg{{Name: "N", Type: TypeInteger}},
+		Options: []Arg{onLock},
+		Summary: "make a latch that opens after N calls of count-down",
+		Example: "latch 3",
+		run:     (*Client).setLatch},
+	{Name: "count-down", On: inRedis, refusal: noLatch,
+		Options: []Arg{onLock},
+		Summary: "count a latch down by one",
+		Example: "count-down",
+		run:     (*Client).countDown},
+	{Name: "await", On: inRedis, refusal: noLatch,
+		Options: []Arg{onLock, timeoutOption},
+		Summary: "wait until the latch is open, for timeout at most",
+		Example: "await timeout=1s",
+		run:     (*Client).await, waits: true},
+	{Name: "close", On: inSessions, refusal: "this lock has no session to close",
+		Summary: "close the client's session in order, as a process does that shuts down",
+		Example: "close",
+		run:     (*Client).closeSession},
+	{Name: "renew", On: inRedis | inSessions | inTables, refusal: "this lock cannot be renewed by hand",
+		Summary: "prolong the lease by hand",
+		Example: "at 1100ms renew",
+		run:     (*Client).renew},
+	{Name: "work", On: everywhere,
+		Args:  []Arg{{Name: "D", Type: TypeDuration}},
+		Flags: []string{"until-lost", "fail"},
+		Summary: "work under the lock; with until-lost, stop when the lease ends, which fails the work; " +
+			"with fail, the work fails at its end and the client goes on with its next step",
+		Example: "work 400ms until-lost",
+		run:     (*Client).work},
+	{Name: "do", On: everywhere,
+		Args:    []Arg{{Name: "D", Type: TypeDuration}},
+		Options: []Arg{onLock},
+		Flags:   []string{"fail"},
+		Summary: "lock.Do: acquire, work, and release whatever happens; with fail, the work fails",
+		Example: "do 400ms fail",
+		run:     (*Client).do, tries: true, waits: true, inner: true},
+	{Name: "read", On: everywhere,
+		Args:    []Arg{{Name: "NAME", Type: TypeResource}},
+		Summary: "read the value of a resource",
+		Example: "read stock",
+		run:     (*Client).read},
+	{Name: "write", On: everywhere,
+		Args: []Arg{{Name: "NAME", Type: TypeResource}}, Assign: true,
+		Summary: "write a value to a resource, with the fencing token if the lease has one",
+		Example: "write stock=0",
+		run:     (*Client).write},
+	{Name: "take", On: everywhere,
+		Args:    []Arg{{Name: "NAME", Type: TypeResource}},
+		Summary: "make a resource one less if the value that was read last is above zero",
+		Example: "take stock",
+		run:     (*Client).take},
+	{Name: "change", On: everywhere,
+		Args: []Arg{{Name: "NAME", Type: TypeResource}}, Assign: true,
+		Summary: "add a number to a resource, in the way that the resource has for it; a row of a database is read, computed and written",
+		Example: "change stock=-1",
+		run:     (*Client).change},
+	{Name: "clean-up", On: inSQLite | inPostgresTables, refusal: "this kind of lock has nothing to clean up",
+		Args:    []Arg{{Name: "D", Type: TypeDuration}},
+		Summary: "delete the rows of locks that have been free or expired for that long, where the kind of lock has a job for it",
+		Example: "clean-up 1m",
+		run:     (*Client).cleanUp},
+	{Name: "fail", On: everywhere,
+		Summary: "the work fails: the client forgets the lock and does nothing more; its process lives on",
+		Example: "fail",
+		end:     trace.StateDone},
+	{Name: "exit", On: everywhere,
+		Summary: "the process ends in order, with everything that runs in it",
+		Example: "exit",
+		end:     trace.StateExited},
+	{Name: "crash", On: everywhere,
+		Summary: "the process dies where it stands",
+		Example: "crash",
+		end:     trace.StateCrashed},
+
+	{Name: "like", Service: true, On: inTables, refusal: noLikes,
+		Summary: "the service of impl/likes counts a like, as the parameter defence says; all presses are of one person for one post, and one request",
+		Example: "like",
+		run:     (*Client).like},
+	{Name: "lock-and-like", Service: true, On: inTables, refusal: noLikes,
+		Summary: "the service takes the lock itself, in the order that the parameter order says, and counts a like in a transaction",
+		Example: "lock-and-like",
+		run:     (*Client).lockAndLike, tries: true, inner: true},
+	{Name: "press", Service: true, On: everywhere,
+		Args:    []Arg{{Name: "POST", Type: TypeText}, {Name: "D", Type: TypeDuration}},
+		Options: []Arg{{Name: "by", Type: TypeText}},
+		Summary: "a function behind lock.Guard: a user likes a post, which takes so long; by names the user, who is the client itself otherwise; the parameter key-per tells how the key is made of both",
+		Example: "press 7 20ms by=ann",
+		run:     (*Client).press, tries: true, inner: true},
+	{Name: "enter", Service: true, On: inTables, refusal: "this store keeps no ledger",
+		Args:    []Arg{{Name: "TEXT", Type: TypeText}},
+		Flags:   []string{"once"},
+		Summary: "write a row with that text into a table, the ledger; with once, commit the text as the key of the request together with it, so that a second time changes nothing",
+		Example: "enter fee-june-2 once",
+		run:     (*Client).enter},
+	{Name: "buy", Service: true, On: inRows, refusal: noRows,
+		Args:    []Arg{{Name: "NAME", Type: TypeResource}},
+		Options: []Arg{{Name: "work", Type: TypeDuration}, {Name: "wait", Type: TypeDuration}, {Name: "retry", Type: TypeDuration}},
+		Either:  []string{"work", "retry"},
+		Flags:   []string{"nowait", "in-one", "one-answer"},
+		Summary: "take one of a stock in a transaction that locks its row, waiting for it for 3s, or as long as wait says, or not at all; " +
+			"with work, work that long before the commit; with retry, try again after that time while the row is busy; " +
+			"in-one is one statement with a condition, one-answer does not tell why there was none",
+		Example: "buy stock retry=50ms nowait",
+		run:     (*Client).buy},
+	{Name: "buy-either", Service: true, On: inRows, refusal: noRows,
+		Args:    []Arg{{Name: "NAME", Type: TypeResource}, {Name: "NAME", Type: TypeResource}},
+		Flags:   []string{"no-savepoint"},
+		Summary: "take one of the first of two stocks whose row is free and which has some, in one transaction with a savepoint before each attempt, or without",
+		Example: "buy-either stock stock",
+		run:     (*Client).buyEither},
+	{Name: "move", Service: true, On: inRows, refusal: noRows,
+		Args:    []Arg{{Name: "NAME", Type: TypeResource}, {Name: "NAME", Type: TypeResource}},
+		Options: []Arg{{Name: "wait", Type: TypeDuration}},
+		Flags:   []string{"call-order"},
+		Summary: "move one from a stock to another, with both rows locked in the order of their names; with call-order, in the order of the step",
+		Example: "move stock stock",
+		run:     (*Client).move},
+	{Name: "take-coupons", Service: true, On: inRows, refusal: noRows,
+		Args:    []Arg{{Name: "N", Type: TypeInteger}},
+		Options: []Arg{{Name: "wait", Type: TypeDuration}},
+		Flags:   []string{"nowait", "skip-locked"},
+		Summary: "take up to N coupons, the oldest that nobody has taken; with skip-locked, that nobody is taking",
+		Example: "take-coupons 1 skip-locked",
+		run:     (*Client).takeCoupons},
+	{Name: "claim", Service: true, On: inRows, refusal: noRows,
+		Options: []Arg{onLock},
+		Summary: "look for the row of the lock's name with FOR UPDATE and insert it, with the client in it, where there is none",
+		Example: "claim",
+		run:     (*Client).claim},
+}

@@ -1,0 +1,66 @@
+package stage
+
+import (
+	"context"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/zklock"
+	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
+)
+
+// onZooKeeper adapts a lock's constructor for [Kinds].
+func onZooKeeper[L lock.Locker](build func(zkconn.Conn, zklock.Config) (L, error)) builder {
+	return on(inZooKeeper, func(b *zkBackend, c *Client) (lock.Locker, error) {
+		conn, err := b.store.Client(c.Proc, b.x.cfg.ttl)
+		if err != nil {
+			return nil, err
+		}
+		l, err := build(conn, zklock.Config{
+			Clock: c.clk, Base: zkBase, NewOwner: c.newOwner,
+		})
+		return session{l, conn}, err
+	})
+}
+
+// zkBase is the path of all locks, the default of zklock.
+const zkBase = "/lockstep"
+
+// zkBackend is one ZooKeeper server or an ensemble.
+type zkBackend struct {
+	x     *Stage
+	store *zkstore.Store
+}
+
+func newZooKeeper(x *Stage) (backend, error) {
+	b := &zkBackend{x: x}
+	var procs []*kernel.Process
+	for _, name := range x.Nodes {
+		procs = append(procs, x.k.NewProcess(name))
+	}
+	b.store = zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap})
+	var queues []string
+	for _, key := range x.Locks {
+		queues = append(queues, zklock.QueuePath(zkBase, key))
+	}
+	return b, b.store.Prepare(queues, x.cfg.sequence)
+}
+
+func (b *zkBackend) node(name string) Node {
+	if n := b.store.Node(name); n != nil {
+		return n
+	}
+	return nil
+}
+
+func (b *zkBackend) close() {}
+
+// session is a lock with the session that it lives in.
+type session struct {
+	lock.Locker
+	conn interface{ Close(context.Context) error }
+}
+
+// Close ends the session, as a process does on shutdown.
+func (s session) Close() error { return s.conn.Close(background) }

@@ -1,0 +1,72 @@
+package runner
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Notice reports a parameter that a run does not use as written. It is not an error.
+type Notice struct {
+	File string
+	Pos  script.Pos // zero for a parameter from [Settings.Params]
+	Text string
+}
+
+// String returns "file:line:col: text", or only the text if there is no position.
+func (n Notice) String() string {
+	if n.Pos == (script.Pos{}) {
+		return n.Text
+	}
+	return script.Error{File: n.File, Pos: n.Pos, Msg: n.Text}.Error()
+}
+
+// Notices returns the parameters that are set although the store ignores them or the lock
+// changes their value. It runs nothing, and returns nil for invalid settings.
+func (s Settings) Notices() []Notice {
+	p, st := s.unstarted()
+	if st == nil {
+		return nil
+	}
+	var out []Notice
+	for i := range stage.Params {
+		param := &stage.Params[i]
+		set, shared := findSetting(p.variant.Set, param.Name), false
+		if set == nil {
+			set, shared = findSetting(p.sc.Params, param.Name), true
+		}
+		if set == nil || st.Ignores(param) && (p.sc.RefersTo(param.Name) || shared && anyVariantUses(p.sc, param)) {
+			continue
+		}
+		if text := st.Caveat(param); text != "" {
+			out = append(out, Notice{File: p.sc.File, Pos: set.Name.Pos, Text: text})
+		}
+	}
+	return out
+}
+
+// unstarted returns the plan and the configured stage, or nil for invalid settings.
+func (s Settings) unstarted() (*plan, *stage.Stage) {
+	p, err := newPlan(s)
+	if err != nil {
+		return nil, nil
+	}
+	st, _ := stage.New(p.setup()) // Run reports the error
+	return p, st
+}
+
+// anyVariantUses reports whether the parameter counts for the store of any variant.
+func anyVariantUses(sc *script.Scenario, param *stage.Param) bool {
+	return slices.ContainsFunc(sc.Variants, func(v script.Variant) bool {
+		_, st := Settings{Scenario: sc, Variant: v.Name.Text}.unstarted()
+		return st != nil && !st.Ignores(param)
+	})
+}
+
+func findSetting(list []script.Setting, name string) *script.Setting {
+	if i := slices.IndexFunc(list, func(s script.Setting) bool { return s.Name.Text == name }); i >= 0 {
+		return &list[i]
+	}
+	return nil
+}

@@ -1,0 +1,103 @@
+package runner
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func TestSettingsNotices(t *testing.T) {
+	const cut = "request-timeout=3s is cut to 1s, a third of the TTL of 3s, so that a lost request leaves time for another"
+	for head, want := range map[string]string{
+		"store etcd\nparam lag=1s":                         "2:7: lag=1s is ignored by etcd: it counts only for redis",
+		"store etcd\nparam sentinels=3\nvariant v":         "2:7: sentinels=3 is ignored by etcd: it counts only for redis",
+		"store postgres\nvariant v pool=2":                 "2:11: pool=2 is ignored by postgres (lock table): it counts only for postgres (row locks), mysql (row locks)",
+		"variant v kind=etcd lag=1s\nvariant w":            "1:21: lag=1s is ignored by etcd: it counts only for redis",
+		"param lag=1s\nvariant v kind=etcd\nvariant w":     "",
+		"store etcd\nparam lag=1s\nclient B: work $lag":    "",
+		"param request-timeout=3s ttl=3s":                  "1:7: " + cut,
+		"param request-timeout=3s\nclient B: try lease=3s": "1:7: " + cut,
+		"param request-timeout=3s ttl=9s":                  "",
+	} {
+		s := Settings{Scenario: parse(t, head+"\nclient A: acquire; release\n")}
+		got := ""
+		for _, n := range s.Notices() {
+			got += strings.TrimPrefix(n.String(), "test.scn:")
+		}
+		if _, err := s.Run(t.Context()); err != nil || got != want {
+			t.Errorf("%q: got %q, %v; want %q", head, got, err, want)
+		}
+	}
+}
+
+// The notice repeats a rule of impl/redislock, so the two must agree.
+func TestRun_requestTimeoutIsCut(t *testing.T) {
+	mustRun(t, `variant v ttl=3s request-timeout=3s expect no-violation
+client A: try
+fault drop request of A SET
+expect A.try.took >= 1s
+expect A.try.took < 1100ms
+`)
+}
+
+func TestRun_redisTopologyOnEtcd(t *testing.T) {
+	tr := runDefault(t, "store etcd\nparam replicas=1 sentinels=3\nclient A: try; release\n", Options{})
+	if got := tr.Header().Actors; len(got) != 2 || got[1].Role != trace.RoleStore {
+		t.Errorf("actors: %v", got)
+	}
+}
+
+func TestRun_atInAGroup(t *testing.T) {
+	mustRun(t, `variant v expect no-violation
+client A[3] every 1s: at 500ms try; release
+expect A1.try.start = 500ms
+expect A3.try.start = 2.5s
+`)
+}
+
+func TestRun_storeDecidesKind(t *testing.T) {
+	for head, want := range map[string]string{
+		"store redis postgres\nvariant default store=postgres": "postgres",
+		"store postgres mysql\nparam store=mysql":              "rowlock",
+		"store mysql postgres\nvariant default store=postgres": "rowlock", // the first store's lock fits
+	} {
+		text := head + "\nclient A: acquire; release\n"
+		if got := Golden(runDefault(t, text, Options{})); !slices.Equal(got, Golden(runDefault(t, text+"param kind="+want, Options{}))) {
+			t.Errorf("%q does not run kind=%s: %q", head, want, got)
+		}
+	}
+	tr := runDefault(t, "store redis etcd\nparam store=any\nclient A: try; release\n", Options{Set: map[string]string{"store": "etcd"}})
+	if got := tr.Header().Actors[1].Name; got != "etcd" {
+		t.Errorf("--set store=etcd runs on %s", got)
+	}
+}
+
+// The reference lists a store for a verb only if some kind of lock supports it there.
+func TestVerbs_listedStores(t *testing.T) {
+	for _, v := range stage.Verbs {
+		for _, store := range v.On.Stores() {
+			if !slices.ContainsFunc(stage.Kinds, func(k stage.Kind) bool {
+				return slices.Contains((k.On&v.On).Stores(), store) && performs(t, store, k.Name, v.Example)
+			}) {
+				t.Errorf("no lock on %s can %s", store, v.Name)
+			}
+		}
+	}
+}
+
+// performs reports whether a client begins the step, and the run accepts it.
+func performs(t *testing.T, store, kind, step string) bool {
+	t.Helper()
+	text := "store " + store + "\nresource stock=1\nuntil 2s\nparam coupons=1 kind=" + kind
+	if kind == "rowlock" {
+		text += " resource=stock"
+	}
+	if kind != "redis/latch" {
+		step = "try; " + step
+	}
+	r, err := Settings{Scenario: parse(t, text+"\nclient A: "+step)}.Run(t.Context())
+	return err == nil && !strings.Contains(strings.Join(Golden(r.Trace), "\n"), "skipped")
+}

@@ -1,0 +1,69 @@
+package runner
+
+import (
+	"context"
+
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Settings determine a run: equal settings give equal traces. Running does not modify
+// them, so one parsed scenario can serve many runs, also concurrently.
+//
+// Settings with other parameter values than the file's, or with added faults, give a
+// changed run. There, expectations that do not hold are [NotApplicable], and faults that
+// never strike are listed in [Result.Missed]; in an unchanged run they are an error.
+type Settings struct {
+	Scenario *script.Scenario
+	// Variant names one of the scenario's variants. Empty means the first.
+	Variant string
+	// Params overrides parameters by name. The scenario need not declare those of the
+	// language.
+	Params map[string]string
+	// Faults are added to the variant's own. Each is written as after the word "fault" in
+	// a file, such as "pause A at 102ms for 300ms".
+	Faults []string
+	// Seed starts the run's randomness.
+	Seed uint64
+	// Limits bound the run; zero fields mean kernel.DefaultLimits.
+	Limits kernel.Limits
+}
+
+// Check returns the errors of [Settings.Run] that show without running: a [UsageError] for
+// a wrong variant or parameter, or a script.Errors for a wrong fault or target.
+func (s Settings) Check() error {
+	_, err := newPlan(s)
+	return err
+}
+
+// Run runs and judges the variant. The error is one of [Settings.Check], a script.Errors
+// for a scenario that cannot run as written, or one of the kernel's.
+func (s Settings) Run(ctx context.Context) (*Result, error) {
+	return s.execute(ctx, func(*execution, *trace.Trace) error { return nil })
+}
+
+// execute is like Run, and calls inspect before it closes a successful execution.
+// Closing unwinds the clients, which can change the results of unfinished steps.
+func (s Settings) execute(ctx context.Context, inspect func(*execution, *trace.Trace) error) (*Result, error) {
+	p, err := newPlan(s)
+	if err != nil {
+		return nil, err
+	}
+	x, err := newExecution(p)
+	if err != nil {
+		return nil, p.failed(err)
+	}
+	r, err := x.result(ctx)
+	if err == nil {
+		err = inspect(x, r.Trace)
+	}
+	x.close()
+	if stalled := x.k.Stalled(); stalled != nil {
+		return nil, p.failed(stalled)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return r, nil
+}

@@ -1,0 +1,120 @@
+package script
+
+import (
+	"errors"
+	"maps"
+	"slices"
+)
+
+// VariantWith returns a copy of the variant with these parameters set. The new settings have
+// no position. An unknown parameter or an invalid value gives an error.
+func (s *Scenario) VariantWith(v *Variant, params map[string]string) (*Variant, error) {
+	out := *v
+	out.Set = slices.Clone(v.Set)
+	for _, name := range slices.Sorted(maps.Keys(params)) {
+		all := s.Parameters()
+		i := slices.IndexFunc(all, isNamed(name))
+		if i < 0 {
+			return nil, errors.New(unknown("parameter", name, paramNames(all)))
+		}
+		if err := all[i].Check(params[name]); err != nil {
+			return nil, err
+		}
+		out.Set = append(slices.DeleteFunc(out.Set, sets(name)), Setting{Word{Text: name}, Value{Text: params[name]}})
+	}
+	return &out, nil
+}
+
+// ParseFault reads an additional fault for a variant of s. The text is a fault line
+// without "fault" and without a condition, such as "pause A at 1s for 5s". The error is
+// an [Errors] that has name as its file.
+func (s *Scenario) ParseFault(v *Variant, name, text string) (Fault, error) {
+	alone := *s
+	alone.File, alone.Variants, alone.Faults = name, []Variant{*v}, nil
+	p := &parser{scn: &alone, roster: newRoster(&alone)}
+	if at, why := badText(text); why != "" {
+		p.fail(firstPos.shift(at), "%s", why)
+		return Fault{}, p.errs
+	}
+	src := source{name: Word{Pos: firstPos}, pos: firstPos}
+	p.addRow(&src, text, firstPos)
+	p.fault(src)
+	f := alone.Faults[0]
+	if len(f.When) > 0 {
+		p.fail(f.When[0].Pos, "an added fault takes no condition")
+	}
+	if len(p.errs) == 0 {
+		p.references()
+		p.known()
+		p.faultConditions(p.roster.cast(alone.Variants))
+	}
+	if len(p.errs) > 0 {
+		return Fault{}, p.errs.sorted()
+	}
+	return f, nil
+}
+
+// FormatVariant returns a scenario file with v as its only variant and the lines of s
+// that apply to it. Comments, traces and unused parameters are left out. Unlike [Format],
+// it accepts a parsed scenario whose lists were edited. The error is an [Errors] if the
+// result is not a valid file.
+func (s *Scenario) FormatVariant(v *Variant) ([]byte, error) {
+	out, name := *s, v.Name.Text
+	out.Variants, out.Goldens = []Variant{*v}, nil
+	out.Clients = only(name, s.Clients, func(c *Client) *[]Word { return &c.When })
+	out.Faults = only(name, s.Faults, func(f *Fault) *[]Word { return &f.When })
+	out.Marks = only(name, s.Marks, func(m *Mark) *[]Word { return &m.When })
+	out.Expects = only(name, s.Expects, func(e *Expect) *[]Word { return &e.When })
+	out.Measures = only(name, s.Measures, func(m *Measure) *[]Word { return &m.When })
+	draft, err := readLines(s.File, out.reformat())
+	if err != nil {
+		return nil, err
+	}
+	needed := paramNames(Params())
+	for _, r := range draft.refs {
+		needed = append(needed, r.name)
+	}
+	unused := func(set Setting) bool { return !slices.Contains(needed, set.Name.Text) }
+	out.Params = slices.DeleteFunc(slices.Clone(s.Params), unused)
+	out.Variants[0].Set = slices.DeleteFunc(slices.Clone(v.Set), unused)
+	text := out.reformat()
+	if _, err := Parse(s.File, text); err != nil {
+		return nil, err
+	}
+	return text, nil
+}
+
+// only returns the items that apply to a variant, without their conditions.
+func only[T any](variant string, items []T, when func(*T) *[]Word) []T {
+	var out []T
+	for _, item := range items {
+		if applies(*when(&item), variant) {
+			*when(&item) = nil
+			out = append(out, item)
+		}
+	}
+	return out
+}
+
+// perRow is how many steps or parameters reformat puts on a row, to stay below MaxLine.
+const perRow = 6
+
+// reformat replaces the layout of s with the canonical one and returns the text.
+func (s *Scenario) reformat() []byte {
+	s.lines = nil
+	for _, l := range s.layout() {
+		if l.directive == "client" {
+			l.rows = nil
+			for steps := range slices.Chunk(s.Clients[l.from].Steps, perRow) {
+				l.rows = append(l.rows, row{steps: len(steps)})
+			}
+		}
+		for ; l.directive == "param" && l.to-l.from > perRow; l.from += perRow {
+			part := l
+			part.to = l.from + perRow
+			s.lines = append(s.lines, part)
+		}
+		s.lines = append(s.lines, l)
+	}
+	return Format(s)
+}
