@@ -2,6 +2,7 @@ package sqlfencing_test
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"log"
@@ -9,7 +10,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
 func Example() {
@@ -65,4 +68,33 @@ func ExampleIdempotency() {
 	// Output:
 	// receipt 17 false <nil>
 	// receipt 17 true <nil>
+}
+
+func ExampleFence_UpdateHeld() {
+	ctx := context.Background()
+	db, err := sqlite.Open(ctx, sqlite.Config{})
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer db.Close()
+	locks, err := sqllock.New(db.DB, sqllock.Config{Dialect: db.Dialect})
+	if err != nil {
+		log.Fatal(err)
+	}
+	_, err = db.ExecContext(ctx, "CREATE TABLE accounts AS SELECT 7 AS id, 100 AS balance, 0 AS token")
+	if err := errors.Join(err, locks.CreateSchema(ctx)); err != nil {
+		log.Fatal(err)
+	}
+
+	accounts := sqlfencing.Fence{Table: "accounts", Key: "id", Token: "token"}
+	begin := func(ctx context.Context) (*sql.Tx, error) { return db.BeginTx(ctx, nil) }
+	err = lock.DoTx(ctx, locks, "account:7", begin, func(ctx context.Context, tx *sql.Tx) error {
+		// A stale token is an error, so DoTx rolls the whole transaction back.
+		return accounts.UpdateHeld(ctx, sqlfencing.On(tx, db.Dialect), 7, "balance = balance - ?", 30)
+	})
+	fmt.Println(err)
+	fmt.Println(accounts.Seen(ctx, sqlfencing.On(db, db.Dialect), 7))
+	// Output:
+	// <nil>
+	// 1 <nil>
 }

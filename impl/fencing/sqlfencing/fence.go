@@ -8,10 +8,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 // ErrNoRow: the row to be written does not exist.
 var ErrNoRow = rowlock.ErrNoRow
+
+// ErrNoToken: the context has no lease, or its lock gives no fencing tokens.
+var ErrNoToken = errors.New("no fencing token in the context")
 
 // Fence guards the rows of a table of the caller's own. The table has a column
 // for the largest token that the row has been written with.
@@ -29,6 +33,11 @@ type Fence struct {
 //
 // A refused update changes nothing and is a *fencing.StaleError, which is
 // fencing.ErrStale. Without such a row it is [ErrNoRow].
+//
+// Above READ COMMITTED, PostgreSQL refuses to update a row that has changed since
+// the transaction's snapshot, and does not show its token; so does MariaDB with
+// innodb_snapshot_isolation. That error has the class dialect.Retry. Running the
+// transaction again, as rowlock.DB.InTx does, gives ErrStale if the token is stale.
 func (f Fence) Update(ctx context.Context, c Conn, key any, token lock.Token, set string, args ...any) error {
 	args = append(append([]any{}, args...), int64(token), key, int64(token))
 	changed, err := c.Exec(ctx, "UPDATE "+f.Table+" SET "+set+", "+f.Token+" = ? "+
@@ -42,19 +51,43 @@ func (f Fence) Update(ctx context.Context, c Conn, key any, token lock.Token, se
 	return nil
 }
 
-// whyNot finds the reason why no row was changed. On MySQL it may be that the
-// row was right already: it counts changed rows, not found ones.
-func (f Fence) whyNot(ctx context.Context, c Conn, key any, token lock.Token) error {
-	seen, err := f.Seen(ctx, c, key)
-	if err != nil || seen <= token {
-		return err
+// UpdateHeld is [Fence.Update] with the token of the lease in ctx, which comes from
+// lock.Do, lock.DoTx or lock.Guard. Without a token it returns [ErrNoToken].
+func (f Fence) UpdateHeld(ctx context.Context, c Conn, key any, set string, args ...any) error {
+	token, ok := lock.TokenFrom(ctx)
+	if !ok {
+		return fmt.Errorf("sqlfencing: update %s %v: %w", f.Table, key, ErrNoToken)
 	}
-	return &fencing.StaleError{Name: fmt.Sprint(key), Token: token, Seen: seen}
+	return f.Update(ctx, c, key, token, set, args...)
 }
 
-// Seen returns the largest token that the row has been written with.
+// whyNot returns the reason why an update changed no row.
+func (f Fence) whyNot(ctx context.Context, c Conn, key any, token lock.Token) error {
+	mysql := c.Dialect().Kind() == dialect.KindMySQL
+	locking := ""
+	if mysql {
+		locking = " FOR UPDATE" // the update saw the latest row; a plain SELECT sees the snapshot
+	}
+	seen, err := f.read(ctx, c, key, locking)
+	switch {
+	case err != nil:
+		return err
+	case seen > token:
+		return &fencing.StaleError{Name: fmt.Sprint(key), Token: token, Seen: seen}
+	case seen == token && mysql:
+		return nil // MySQL does not count a row that already had the new values
+	}
+	return ErrNoRow // it was inserted after the update
+}
+
+// Seen returns the largest token that the row has been written with. Inside a
+// transaction the answer may be as old as its snapshot.
 func (f Fence) Seen(ctx context.Context, c Conn, key any) (token lock.Token, err error) {
-	err = c.One(ctx, "SELECT "+f.Token+" FROM "+f.Table+" WHERE "+f.Key+" = ?", []any{key}, &token)
+	return f.read(ctx, c, key, "")
+}
+
+func (f Fence) read(ctx context.Context, c Conn, key any, locking string) (token lock.Token, err error) {
+	err = c.One(ctx, "SELECT "+f.Token+" FROM "+f.Table+" WHERE "+f.Key+" = ?"+locking, []any{key}, &token)
 	if err != nil && !errors.Is(err, ErrNoRow) {
 		err = fmt.Errorf("read token: %w", err)
 	}

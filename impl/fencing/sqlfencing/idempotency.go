@@ -21,11 +21,11 @@ func NewIdempotency(db *rowlock.DB, table string) *Idempotency {
 	return &Idempotency{db, table}
 }
 
-// CreateSchema creates the table where it is missing.
+// CreateSchema creates the table if it is missing. On MySQL an existing table that
+// is not InnoDB is lock.ErrInvalid.
 func (i *Idempotency) CreateSchema(ctx context.Context) error {
 	text := nameType(i.db)
-	return createTable(ctx, i.db, "CREATE TABLE IF NOT EXISTS "+i.table+" ("+
-		"request "+text+" NOT NULL PRIMARY KEY, result "+text+" NOT NULL)")
+	return createTable(ctx, i.db, i.table, "request "+text+" NOT NULL PRIMARY KEY, result "+text+" NOT NULL")
 }
 
 // Do runs work in a transaction, unless it was run under this key before; then

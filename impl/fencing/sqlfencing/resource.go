@@ -22,10 +22,11 @@ func NewResource(conn Conn, table string) *Resource {
 	return &Resource{conn, Fence{Table: table, Key: "name", Token: "token"}}
 }
 
-// CreateSchema creates the table where it is missing.
+// CreateSchema creates the table if it is missing. On MySQL an existing table that
+// is not InnoDB is lock.ErrInvalid.
 func (r *Resource) CreateSchema(ctx context.Context) error {
-	return createTable(ctx, r.conn, "CREATE TABLE IF NOT EXISTS "+r.fence.Table+" ("+
-		"name "+nameType(r.conn)+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL)")
+	return createTable(ctx, r.conn, r.fence.Table,
+		"name "+nameType(r.conn)+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
 }
 
 // Create makes the number of that name, unless it exists.
@@ -67,11 +68,14 @@ func nameType(c Conn) string {
 	return "TEXT"
 }
 
-func createTable(ctx context.Context, c Conn, statement string) error {
+func createTable(ctx context.Context, c Conn, table, columns string) error {
 	err := sqlengine.Create(ctx, func(ctx context.Context, statement string) error {
 		_, err := c.Exec(ctx, statement)
 		return err
-	}, statement)
+	}, "CREATE TABLE IF NOT EXISTS "+table+" ("+columns+")"+sqlengine.TableOptions(c.Dialect()))
+	if err == nil {
+		err = sqlengine.RequireInnoDB(ctx, c.Dialect(), c.One, table)
+	}
 	if err != nil {
 		return fmt.Errorf("sqlfencing: %w", err)
 	}

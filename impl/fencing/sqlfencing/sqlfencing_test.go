@@ -48,6 +48,10 @@ func TestEachDatabase(t *testing.T) {
 			"a request is carried out once":                   requestOnce,
 			"a request that failed may be sent again":         requestFails,
 			"a request that comes twice at a time":            requestAtATime,
+			"Update_staleAfterSnapshot":                       staleAfterSnapshot,
+			"Update_rowAppears":                               rowAppears,
+			"UpdateHeld_inDoTx":                               tokenFromDoTx,
+			"CreateSchema_otherEngine":                        otherEngine,
 		} {
 			t.Run(name, func(t *testing.T) { test(t, &world{b, rows, worlds.Add(1)}) })
 		}

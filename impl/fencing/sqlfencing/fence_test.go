@@ -1,0 +1,88 @@
+package sqlfencing_test
+
+import (
+	"context"
+	"database/sql"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/fencing"
+	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func staleAfterSnapshot(t *testing.T, w *world) {
+	if w.Kind() == dialect.KindSQLite {
+		t.Skip("a reader keeps the successor from writing")
+	}
+	successor := w.resource(t)
+	for i, level := range []sql.IsolationLevel{sql.LevelReadCommitted, sql.LevelRepeatableRead} {
+		token := lock.Token(i + 1)
+		tx, err := w.DB.BeginTx(t.Context(), &sql.TxOptions{Isolation: level})
+		must(t, err)
+		paused := sqlfencing.NewResource(sqlfencing.On(tx, w.Dialect), w.table("resource"))
+		_, err = paused.Read(t.Context(), "x")
+		must(t, err)
+		must(t, successor.Write(t.Context(), "x", 20, token+1))
+
+		err = paused.Write(t.Context(), "x", 30, token)
+		if w.Dialect.Class(err) != dialect.Retry { // the database may refuse the write by itself
+			wantErr(t, level.String(), err, fencing.ErrStale)
+		}
+		must(t, tx.Rollback())
+	}
+}
+
+func rowAppears(t *testing.T, w *world) {
+	r := w.resource(t)
+	w.Tap.On("SELECT token", func(ctx context.Context, send func() error) error {
+		wantErr(t, "Create", r.Create(ctx, "late", 0), nil)
+		return send()
+	})
+	wantErr(t, "Write", r.Write(t.Context(), "late", 1, 5), sqlfencing.ErrNoRow)
+}
+
+func otherEngine(t *testing.T, w *world) {
+	if w.Kind() != dialect.KindMySQL {
+		t.Skip("only MySQL has engines")
+	}
+	conn, err := w.DB.Conn(t.Context())
+	must(t, err)
+	defer conn.Close()
+	_, err = conn.ExecContext(t.Context(), "SET default_storage_engine = MyISAM")
+	must(t, err)
+	defer conn.ExecContext(t.Context(), "SET default_storage_engine = InnoDB")
+	r := sqlfencing.NewResource(sqlfencing.On(conn, w.Dialect), "lockstep."+w.table("resource"))
+	must(t, r.CreateSchema(t.Context()))
+	w.Exec(t, "ALTER TABLE "+w.table("resource")+" ENGINE = MyISAM")
+	wantErr(t, "CreateSchema", r.CreateSchema(t.Context()), lock.ErrInvalid)
+}
+
+func tokenFromDoTx(t *testing.T, w *world) {
+	r := w.resource(t)
+	locks, err := sqllock.New(w.DB, sqllock.Config{Dialect: w.Dialect, Table: w.table("locks")})
+	must(t, err)
+	must(t, locks.CreateSchema(t.Context()))
+	fence := sqlfencing.Fence{Table: w.table("resource"), Key: "name", Token: "token"}
+	begin := func(ctx context.Context) (*sql.Tx, error) { return w.DB.BeginTx(ctx, nil) }
+	add := func(ctx context.Context, tx *sql.Tx) error {
+		return fence.UpdateHeld(ctx, sqlfencing.On(tx, w.Dialect), "x", "value = value + ?", 1)
+	}
+	overtaken := func(ctx context.Context) (*sql.Tx, error) {
+		w.Exec(t, "UPDATE "+w.table("locks")+" SET expires_ms = 0")
+		must(t, lock.DoTx(t.Context(), locks, "x", begin, add))
+		return begin(ctx)
+	}
+	wantErr(t, "DoTx", lock.DoTx(t.Context(), locks, "x", overtaken, add, lock.WithFixedLease(time.Hour)), fencing.ErrStale)
+	wantErr(t, "without a lease", fence.UpdateHeld(t.Context(), w.rows, "x", "value = 0"), sqlfencing.ErrNoToken)
+	wantValue(t, r, 11, 2)
+}
