@@ -53,6 +53,12 @@ type Config struct {
 	// Rand returns a number in [0, 1) for the spread of the pauses. Nil means
 	// math/rand/v2.
 	Rand func() float64
+
+	// ReadCommitted runs transactions at READ COMMITTED instead of the connection's
+	// level. Set it if a locked row protects other rows. At REPEATABLE READ,
+	// PostgreSQL takes its snapshot before it waits for the row, so later reads miss
+	// the previous holder's writes. SQLite ignores it.
+	ReadCommitted bool
 }
 
 const (
@@ -114,6 +120,11 @@ func (d *DB) One(ctx context.Context, query string, args []any, dest ...any) err
 		return ErrNoRow
 	}
 	return err
+}
+
+// detached returns the context for a request that the caller must not cut short.
+func (d *DB) detached(ctx context.Context) (context.Context, context.CancelFunc) {
+	return d.cfg.Clock.WithTimeout(context.WithoutCancel(ctx), d.cfg.RequestTimeout)
 }
 
 func (d *DB) backoff() *sqlengine.Backoff {

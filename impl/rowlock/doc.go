@@ -16,6 +16,10 @@
 // (idle_in_transaction_session_timeout, idle_transaction_timeout on MariaDB)
 // accordingly.
 //
+// All clients must use one writing node: Galera and multi-primary Group Replication
+// do not share row locks, so each node would grant the lock. MySQL tables must use
+// InnoDB.
+//
 // An index must lead to the rows. Without one InnoDB locks every row that it
 // looks at; PostgreSQL locks only those that match.
 //

@@ -6,6 +6,7 @@ import (
 	"database/sql/driver"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -19,6 +20,8 @@ import (
 // serialization failure is run again from its beginning, so what work does
 // outside the transaction it must be able to do twice. When the connection
 // breaks during the commit, the error is also lock.ErrUnknownOutcome.
+//
+// Only ctx limits how long InTx waits for an answer, so give it a deadline.
 //
 // Keep the work short: it occupies a connection of the pool, and whoever wants
 // the same rows waits. A call to another service does not belong in it.
@@ -61,8 +64,8 @@ func (d *DB) once(ctx context.Context, w Wait, work func(context.Context, *Tx) e
 	if err := work(ctx, tx); err != nil {
 		return err
 	}
-	if tx.aborted != nil {
-		return fmt.Errorf("rowlock: commit: %w: %w", ErrAborted, tx.aborted)
+	if err := tx.usable(ctx); err != nil { // COMMIT would report success
+		return fmt.Errorf("rowlock: commit: %w", err)
 	}
 	if err := tx.commit(ctx); err != nil {
 		return err
@@ -91,14 +94,12 @@ func (d *DB) beginOnce(ctx context.Context, w Wait) (_ *Tx, lost bool, _ error) 
 	if err != nil {
 		return nil, false, err
 	}
-	tx := &Tx{db: d, conn: conn, wait: w, script: w.script(d.cfg.Dialect.Kind())}
+	tx := &Tx{db: d, conn: conn, wait: w, script: w.script(d.cfg)}
 	if d.cfg.Dialect.Kind() == dialect.KindSQLite {
 		err = tx.boundSQLite(ctx)
 	}
-	for _, statement := range tx.script.begin {
-		if err == nil {
-			_, err = conn.ExecContext(ctx, statement)
-		}
+	if err == nil {
+		err = tx.send(ctx, slices.Concat(tx.script.setUp, tx.script.begin)...)
 	}
 	if err != nil {
 		return nil, !tx.rollback(ctx), tx.explain(err)
@@ -133,7 +134,7 @@ func (t *Tx) commit(ctx context.Context) error {
 // rollback undoes the transaction whatever has become of ctx. If that cannot be
 // done, the connection is closed, the server does it, and the answer is false.
 func (t *Tx) rollback(ctx context.Context) bool {
-	ctx, cancel := t.db.cfg.Clock.WithTimeout(context.WithoutCancel(ctx), t.db.cfg.RequestTimeout)
+	ctx, cancel := t.db.detached(ctx)
 	defer cancel()
 	_, err := t.conn.ExecContext(ctx, "ROLLBACK")
 	if err != nil && !t.nothingToUndo(err) {
@@ -152,11 +153,9 @@ func (t *Tx) nothingToUndo(err error) bool {
 
 // giveBack returns the connection to the pool as it was, or not at all.
 func (t *Tx) giveBack(ctx context.Context) {
-	for _, statement := range t.script.end {
-		if _, err := t.conn.ExecContext(ctx, statement); err != nil {
-			discard(t.conn)
-			return
-		}
+	if t.send(ctx, t.script.end...) != nil {
+		discard(t.conn)
+		return
 	}
 	_ = t.conn.Close() // fails only if it is closed already
 }

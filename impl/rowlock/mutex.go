@@ -67,7 +67,10 @@ type Mutex struct {
 // NewMutex makes a mutex. It sends nothing. A setting that cannot work is
 // lock.ErrInvalid; SQLite, which has no row to lock, is errors.ErrUnsupported.
 func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
-	rows, err := New(db, Config{Dialect: cfg.Dialect, Clock: cfg.Clock, RequestTimeout: cfg.RequestTimeout})
+	rows, err := New(db, Config{
+		Dialect: cfg.Dialect, Clock: cfg.Clock, RequestTimeout: cfg.RequestTimeout,
+		ReadCommitted: cfg.Dialect.Kind() == dialect.KindPostgres,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +98,8 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	return &Mutex{db: rows, cfg: cfg, table: table}, nil
 }
 
-// CreateSchema creates the table where it is missing.
+// CreateSchema creates the table if it is missing. An existing MySQL table whose
+// engine is not InnoDB is lock.ErrInvalid.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
 	return m.db.createSchema(ctx, map[string]string{"table": m.table},
 		"CREATE TABLE IF NOT EXISTS {table} (name {name} NOT NULL PRIMARY KEY)")

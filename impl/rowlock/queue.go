@@ -51,10 +51,11 @@ id BIGINT NOT NULL PRIMARY KEY AUTO_INCREMENT,
 code {name} NOT NULL,
 taken_by {name} NOT NULL DEFAULT '',
 KEY free_ones (taken_by, id)
-) ENGINE = InnoDB`,
+)`,
 }
 
-// CreateSchema creates the table where it is missing.
+// CreateSchema creates the table if it is missing. An existing MySQL table whose
+// engine is not InnoDB is lock.ErrInvalid.
 func (q *Queue) CreateSchema(ctx context.Context) error {
 	return q.db.createSchema(ctx, map[string]string{"table": q.table}, queueSchema[q.db.cfg.Dialect.Kind()])
 }

@@ -25,11 +25,8 @@ func (t *Tx) Try(ctx context.Context, part func(context.Context) error) error {
 	if t.db.isVictim(t.aborted) {
 		return failed
 	}
-	_, err := t.conn.ExecContext(ctx, "ROLLBACK TO SAVEPOINT "+savepoint)
-	if err == nil {
-		_, err = t.conn.ExecContext(ctx, "RELEASE SAVEPOINT "+savepoint)
-	}
-	if err != nil {
+	t.suspect = nil // if the transaction is gone, so is the savepoint
+	if err := t.send(ctx, "ROLLBACK TO SAVEPOINT "+savepoint, "RELEASE SAVEPOINT "+savepoint); err != nil {
 		t.aborted = err
 		return errors.Join(failed, t.explain(err))
 	}

@@ -28,7 +28,8 @@ func NewStock(db *DB, table string) (*Stock, error) {
 	return &Stock{db, table}, nil
 }
 
-// CreateSchema creates the table where it is missing.
+// CreateSchema creates the table if it is missing. An existing MySQL table whose
+// engine is not InnoDB is lock.ErrInvalid.
 func (s *Stock) CreateSchema(ctx context.Context) error {
 	return s.db.createSchema(ctx, map[string]string{"table": s.table}, `
 CREATE TABLE IF NOT EXISTS {table} (

@@ -12,13 +12,15 @@ import (
 // and ends with it. It is not safe for concurrent use.
 //
 // Statements have ? for their arguments on every database, and {lock} behind a
-// SELECT where its rows are to be locked.
+// SELECT where its rows are to be locked. After an error that has undone the
+// transaction, every statement fails with [ErrAborted].
 type Tx struct {
 	db      *DB
 	conn    *sql.Conn
 	wait    Wait
 	script  script
 	aborted error // the error that has undone the transaction
+	suspect error // an error that may have undone it
 }
 
 // Dialect is the dialect of the database.
@@ -27,7 +29,7 @@ func (t *Tx) Dialect() dialect.Dialect { return t.db.cfg.Dialect }
 // Exec carries out a statement and returns how many rows it changed. MySQL does
 // not count a row that had the new values already.
 func (t *Tx) Exec(ctx context.Context, statement string, args ...any) (changed int64, err error) {
-	err = t.guard(func() error {
+	err = t.guard(ctx, func() error {
 		r, err := t.conn.ExecContext(ctx, t.rewrite(statement), args...)
 		if err != nil {
 			return err
@@ -57,7 +59,7 @@ func (t *Tx) One(ctx context.Context, query string, args []any, dest ...any) err
 // Each calls row for every row of the result, with the function that reads it.
 // The next statement must wait until Each has returned.
 func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan func(...any) error) error) error {
-	return t.guard(func() error {
+	return t.guard(ctx, func() error {
 		rows, err := t.conn.QueryContext(ctx, t.rewrite(query), args...)
 		if err != nil {
 			return err
@@ -72,24 +74,14 @@ func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan f
 	})
 }
 
-// guard keeps statements from being sent after the transaction is gone, when
-// they would take effect by themselves, and remembers when it goes.
-func (t *Tx) guard(send func() error) error {
-	if t.aborted != nil {
-		return fmt.Errorf("rowlock: %w: %w", ErrAborted, t.aborted)
+// send executes statements that control the transaction, up to the first error.
+func (t *Tx) send(ctx context.Context, statements ...string) error {
+	for _, statement := range statements {
+		if _, err := t.conn.ExecContext(ctx, statement); err != nil {
+			return err
+		}
 	}
-	err := send()
-	if err != nil && t.aborts(err) {
-		t.aborted = err
-	}
-	return t.explain(err)
-}
-
-// aborts reports whether the transaction is gone after err: on PostgreSQL after
-// any error, elsewhere for the victim of a deadlock. PostgreSQL would answer the
-// COMMIT of such a transaction with a rollback, and not call it an error.
-func (t *Tx) aborts(err error) bool {
-	return t.db.cfg.Dialect.Kind() == dialect.KindPostgres || t.db.isVictim(err)
+	return nil
 }
 
 // explain gives an error that means a locked row its name. The databases have

@@ -65,35 +65,36 @@ func (w Wait) millis() int64 {
 // seconds is the bound in the unit of MySQL.
 func (w Wait) seconds() int64 { return (w.millis() + 999) / 1000 }
 
-// script is what surrounds a transaction.
+// script contains the statements around a transaction.
 type script struct {
-	begin []string // up to and with the start of the transaction
-	end   []string // after COMMIT or ROLLBACK, on the same connection
+	setUp []string // change the connection's settings
+	begin []string // start the transaction
+	end   []string // restore the settings before the connection returns to its pool
 }
 
-// script bounds the wait in the way of the database. On PostgreSQL the setting
-// ends with the transaction; elsewhere it belongs to the connection, which goes
-// back to a pool, and so is put back.
-func (w Wait) script(k dialect.Kind) script {
-	switch k {
+// script returns the statements that set the isolation level and bound the wait.
+func (w Wait) script(cfg Config) (s script) {
+	switch cfg.Dialect.Kind() {
 	case dialect.KindPostgres:
-		if w.how != bounded {
-			return script{begin: []string{"BEGIN"}}
+		s.begin = []string{"BEGIN"}
+		if cfg.ReadCommitted {
+			s.begin[0] = "BEGIN ISOLATION LEVEL READ COMMITTED"
 		}
-		return script{begin: []string{"BEGIN", fmt.Sprintf("SET LOCAL lock_timeout = %d", w.millis())}}
+		if w.how == bounded {
+			s.begin = append(s.begin, fmt.Sprintf("SET LOCAL lock_timeout = %d", w.millis()))
+		}
 	case dialect.KindMySQL:
-		if w.how != bounded {
-			return script{begin: []string{"START TRANSACTION"}}
+		if cfg.ReadCommitted {
+			s.begin = []string{"SET TRANSACTION ISOLATION LEVEL READ COMMITTED"}
 		}
-		return script{
-			begin: []string{
-				fmt.Sprintf("SET @lockstep_wait = @@SESSION.innodb_lock_wait_timeout, "+
-					"SESSION innodb_lock_wait_timeout = %d", w.seconds()),
-				"START TRANSACTION",
-			},
-			end: []string{"SET SESSION innodb_lock_wait_timeout = @lockstep_wait"},
+		s.begin = append(s.begin, "START TRANSACTION")
+		if w.how == bounded {
+			s.setUp = []string{fmt.Sprintf("SET @lockstep_wait = @@SESSION.innodb_lock_wait_timeout, "+
+				"SESSION innodb_lock_wait_timeout = %d", w.seconds())}
+			s.end = []string{"SET SESSION innodb_lock_wait_timeout = @lockstep_wait"}
 		}
 	default:
-		return script{begin: []string{"BEGIN IMMEDIATE"}}
+		s.begin = []string{"BEGIN IMMEDIATE"}
 	}
+	return s
 }

@@ -23,6 +23,7 @@ const (
 	noTable
 	notNull
 	syntax
+	inTransaction // MySQL only
 )
 
 var postgresFaults = map[fault]pgconn.PgError{
@@ -46,6 +47,8 @@ var mysqlFaults = map[fault]mysql.MySQLError{
 	noTable:     {Number: 1146, SQLState: [5]byte([]byte("42S02")), Message: "Table doesn't exist"},
 	notNull:     {Number: 1048, SQLState: [5]byte([]byte("23000")), Message: "Column cannot be null"},
 	syntax:      {Number: 1064, SQLState: [5]byte([]byte("42000")), Message: "You have an error in your SQL syntax"},
+
+	inTransaction: {Number: 1568, SQLState: [5]byte([]byte("25001")), Message: "Transaction characteristics can't be changed while a transaction is in progress"},
 }
 
 // fail is the database's own error for f.

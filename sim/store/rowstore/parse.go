@@ -62,6 +62,9 @@ type setting struct{ name, value string }
 
 // parse reads a statement.
 func parse(text string, args []any) (st *statement, err error) {
+	if strings.Contains(text, "FROM information_schema.TABLES") {
+		text = "SELECT 'InnoDB'" // the only engine in the model
+	}
 	p := &parser{list: tokens.FindAllString(text, -1), args: args}
 	defer func() {
 		switch r := recover().(type) {
@@ -106,8 +109,10 @@ func (p *parser) statement() *statement {
 // control reads the statements about transactions and settings.
 func (p *parser) control(st *statement) {
 	switch {
-	case p.take("BEGIN"), p.take("START", "TRANSACTION"):
+	case p.take("BEGIN", "ISOLATION", "LEVEL", "READ", "COMMITTED"), p.take("BEGIN"), p.take("START", "TRANSACTION"):
 		st.verb = "BEGIN"
+	case p.take("SET", "TRANSACTION", "READ", "WRITE"):
+		st.verb = "SET TRANSACTION"
 	case p.take("COMMIT"):
 		st.verb = "COMMIT"
 	case p.take("ROLLBACK", "TO", "SAVEPOINT"):

@@ -96,6 +96,10 @@ func (s *session) control(st *statement) (sqlstore.Answer, bool) {
 		s.lockWait = s.afterTransaction()
 	case "SAVEPOINT", "ROLLBACK TO", "RELEASE":
 		return sqlstore.Answer{Affected: -1, Err: s.savepoint(st)}, true
+	case "SET TRANSACTION":
+		if s.tx != nil && s.db.innodb() {
+			return failed(s.db.fail(inTransaction)), true
+		}
 	case "SET":
 		for _, v := range st.settings {
 			s.set(v)
