@@ -35,7 +35,7 @@ func (s server) client(b *testing.B) *zkconn.Client {
 func (s server) mutex(b *testing.B) func() error {
 	m := must(zklock.New(s.client(b), zklock.Config{}))
 	b.Cleanup(func() { _ = m.Close() })
-	ctx := context.WithoutCancel(b.Context())
+	ctx := b.Context()
 	return func() error {
 		lease, err := m.Acquire(ctx, "k")
 		if err != nil {

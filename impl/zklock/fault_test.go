@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
 // A create that was carried out, with only the answer lost, must not leave an
@@ -216,26 +215,6 @@ func TestServerRestartKeepsTheLock(t *testing.T) {
 		w.release(holder)
 		if !waiter.granted() {
 			t.Error("the waiter was not woken after the restart")
-		}
-	})
-}
-
-func TestNoServerForTooLongEndsTheAttempt(t *testing.T) {
-	inBubble(t, func(t *testing.T, w world) {
-		holder := w.acquire(w.process(), "k")
-		waiter := w.begin(w.process(), "k")
-		w.srv.Stop()
-		before := time.Now()
-		_, err := waiter.result()
-		if !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, zkconn.ErrDisconnected) {
-			t.Errorf("waiter: %v, want ErrNotAcquired and the lost connection", err)
-		}
-		if after := time.Since(before); after > 4*sessionTimeout {
-			t.Errorf("gave up after %v", after)
-		}
-		<-holder.Done()
-		if !errors.Is(holder.Err(), lock.ErrLost) {
-			t.Errorf("holder: %v, want ErrLost", holder.Err())
 		}
 	})
 }

@@ -39,19 +39,33 @@ func New(conn zkconn.Conn, cfg Config) (*Mutex, error) {
 // lease by itself, after which the client deletes the node; if the client is gone
 // by then, the node goes with the session.
 //
-// When the connection breaks, the attempt goes on as long as its session may
-// still be alive, and keeps its place in the queue. A session that expires in the
-// queue is lock.ErrSessionExpired. When an attempt is given up and its node could
-// not be deleted at once, the error is lock.ErrUnknownOutcome besides, and the
-// deletion goes on in the background until it is done or the session has ended.
+// Acquire waits through an outage until ctx ends. It keeps its place in the queue
+// while its session lives, and queues again if the session has timed out. A session
+// that the server ends before its time is lock.ErrSessionExpired.
+//
+// If a failed call cannot delete its node at once, the error is also
+// lock.ErrUnknownOutcome, and the deletion goes on in the background.
 func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.engine.Acquire(ctx, exclusive, key, opts)
 }
 
-// TryAcquire implements lock.Locker. It stands in the queue for a moment, and
-// fails when somebody is before it there.
+// TryAcquire implements lock.Locker. It queues for a moment, and returns
+// lock.ErrHeld if somebody is ahead. It repeats an unanswered request for one
+// RequestTimeout, and gives up as soon as no server can be reached.
 func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.engine.TryAcquire(ctx, exclusive, key, opts)
+}
+
+// Inspect implements lock.Inspector. Holders and waiters go by the names of their
+// nodes. Holder.Owner is the id from Config.NewOwner: ZooKeeper does not know the
+// owner of lock.WithOwner, and does not report a session's remaining time.
+func (m *Mutex) Inspect(ctx context.Context, key string) (lock.State, error) {
+	return m.engine.Inspect(ctx, engine.Mutex{}, key)
+}
+
+// Free implements lock.Inspector. It deletes the holder's node.
+func (m *Mutex) Free(ctx context.Context, key string, h lock.Holder) error {
+	return m.engine.Free(ctx, engine.Mutex{}, key, h)
 }
 
 // Forget deletes the node of a key that nobody holds or waits for. It is safe at

@@ -108,6 +108,7 @@ func TestNodesOfAnotherUserAreRefusedOnTheRealServer(t *testing.T) {
 	if err := lease.Release(t.Context()); err != nil {
 		t.Error(err)
 	}
+	t.Run("restricted user", func(t *testing.T) { restrictedUser(t, srv.Addr()) })
 }
 
 // deadAddr is an address at which nobody listens.

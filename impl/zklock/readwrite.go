@@ -39,6 +39,16 @@ func (rw *ReadWrite) Writer() lock.Locker {
 	return side{rw.engine, engine.Ask{Kind: engine.Write, Turn: engine.Writer{}, Reentrant: true}}
 }
 
+// Inspect implements lock.Inspector for both sides; see [Mutex.Inspect].
+func (rw *ReadWrite) Inspect(ctx context.Context, key string) (lock.State, error) {
+	return rw.engine.Inspect(ctx, engine.Writer{}, key)
+}
+
+// Free implements lock.Inspector. It deletes the holder's node.
+func (rw *ReadWrite) Free(ctx context.Context, key string, h lock.Holder) error {
+	return rw.engine.Free(ctx, engine.Writer{}, key, h)
+}
+
 // Forget is that of [Mutex].
 func (rw *ReadWrite) Forget(ctx context.Context, key string) error { return rw.engine.Forget(ctx, key) }
 

@@ -45,6 +45,16 @@ func (s *Semaphore) TryAcquire(ctx context.Context, key string, opts ...lock.Opt
 	return s.engine.TryAcquire(ctx, s.ask, key, opts)
 }
 
+// Inspect implements lock.Inspector; see [Mutex.Inspect].
+func (s *Semaphore) Inspect(ctx context.Context, key string) (lock.State, error) {
+	return s.engine.Inspect(ctx, s.ask.Turn, key)
+}
+
+// Free implements lock.Inspector. It deletes the holder's node.
+func (s *Semaphore) Free(ctx context.Context, key string, h lock.Holder) error {
+	return s.engine.Free(ctx, s.ask.Turn, key, h)
+}
+
 // Forget is that of [Mutex].
 func (s *Semaphore) Forget(ctx context.Context, key string) error { return s.engine.Forget(ctx, key) }
 

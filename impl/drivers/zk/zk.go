@@ -54,5 +54,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		client.Close()
 		return nil, err
 	}
-	return handle.New(m, handle.NoError(client.Close), m.Close), nil
+	return handle.New(m, handle.NoError(client.Close)), nil
 }

@@ -49,7 +49,7 @@ func (g *WatchGap) await(ctx context.Context, t *engine.Ticket) error {
 		if granted {
 			return nil
 		}
-		if err := g.waitFor(ctx, t.Sibling(step.WaitFor)); err != nil {
+		if err := g.waitFor(t.Waiting(), t.Sibling(step.WaitFor)); err != nil {
 			return err
 		}
 	}

@@ -180,7 +180,7 @@ func (c *Client) await(ctx context.Context) error {
 			return zkconn.ErrClosed
 		}
 		if c.failed {
-			return zkconn.ErrDisconnected
+			return zkconn.ErrNoServer
 		}
 		if err := c.connected.Wait(ctx, c.timeout/10); err != nil && ctx.Err() != nil {
 			return ctx.Err()

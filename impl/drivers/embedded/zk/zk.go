@@ -48,5 +48,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		_ = handle.CloseAll(closers) // the error above says what matters
 		return nil, err
 	}
-	return handle.New(m, append(closers, m.Close)...), nil
+	return handle.New(m, closers...), nil
 }

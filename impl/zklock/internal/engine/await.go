@@ -25,7 +25,7 @@ func (e *Engine) await(ctx context.Context, t *Ticket, patient bool) error {
 		switch {
 		case step.granted():
 			// After a pause since the look, the session may be over.
-			if e.clk.Now().Before(e.sessionEnd(t, t.contact)) {
+			if e.clk.Now().Before(t.alive) {
 				t.crowded = len(q) > own+1
 				return nil
 			}
@@ -45,14 +45,10 @@ func (e *Engine) await(ctx context.Context, t *Ticket, patient bool) error {
 // Look lists the queue in order and finds the ticket's place in it. A ticket
 // that has none has lost its session, or somebody deleted its node.
 func (e *Engine) Look(ctx context.Context, t *Ticket) (q []Entry, own int, err error) {
-	if e.isClosed() {
+	if e.closed.Load() {
 		return nil, 0, lock.ErrClosed
 	}
-	names, err := e.children(ctx, t)
-	if err != nil && !errors.Is(err, zkconn.ErrNoNode) {
-		return nil, 0, err
-	}
-	q, err = e.InOrder(ctx, t, parse(names, t.turn.Kinds()))
+	q, err = e.list(ctx, t)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -64,6 +60,15 @@ func (e *Engine) Look(ctx context.Context, t *Ticket) (q []Entry, own int, err e
 		return nil, 0, fmt.Errorf("%w: its node was deleted", lock.ErrLost)
 	}
 	return q, own, nil
+}
+
+// list returns the queue in order.
+func (e *Engine) list(ctx context.Context, t *Ticket) ([]Entry, error) {
+	names, err := e.children(ctx, t)
+	if err != nil && !errors.Is(err, zkconn.ErrNoNode) {
+		return nil, err
+	}
+	return e.InOrder(ctx, t, parse(names, t.turn.Kinds()))
 }
 
 // WaitFor waits until a node ends or lets others pass. It returns without
@@ -89,7 +94,7 @@ func (e *Engine) WaitFor(ctx context.Context, t *Ticket, step Step, passed map[s
 		passed[step.WaitFor] = true
 		return nil
 	}
-	return e.sleep(ctx, t, signal)
+	return t.sleep(signal)
 }
 
 // waitForChange waits until the queue is no longer q.
@@ -113,7 +118,7 @@ func (e *Engine) waitForChange(ctx context.Context, t *Ticket, q []Entry) error 
 	if !same(parse(w.names, t.turn.Kinds()), q) {
 		return nil // it changed between the look and the watch
 	}
-	return e.sleep(ctx, t, signal)
+	return t.sleep(signal)
 }
 
 // same reports whether two lists have the same nodes, in whatever order.
@@ -149,18 +154,10 @@ func (e *Engine) glance(ctx context.Context, t *Ticket, step Step, passed map[st
 // sleep waits for the notification of a watch. It comes when the session ends,
 // too. Should one be lost all the same, or the ticket's own node be deleted, a
 // look once in a session timeout finds out.
-func (e *Engine) sleep(ctx context.Context, t *Ticket, signal clock.Signal) error {
-	e.mu.Lock()
-	e.waiting[t] = signal
-	closed := e.closed
-	e.mu.Unlock()
-	if closed {
-		signal.Notify()
-	}
-	err := signal.Wait(ctx, t.session.Timeout)
-	e.mu.Lock()
-	delete(e.waiting, t)
-	e.mu.Unlock()
+func (t *Ticket) sleep(signal clock.Signal) error {
+	t.behind.Store(true)
+	defer t.behind.Store(false)
+	err := signal.Wait(t.Waiting(), t.session.Timeout)
 	if errors.Is(err, clock.ErrTimeout) {
 		return nil
 	}

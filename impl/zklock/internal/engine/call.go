@@ -11,25 +11,47 @@ import (
 // none is the result of a request that has none.
 type none = struct{}
 
-// request sends a request that may be repeated, until it is answered. It gives
-// up when ctx ends, or when no answer came for so long that the session cannot
-// be alive any more.
+// request repeats a request until it is answered or ctx ends. Unless the ticket is
+// patient, it tries for one request timeout: enough to reconnect, but not to sit
+// out an outage.
 func request[T any](ctx context.Context, e *Engine, t *Ticket, send func(context.Context) (T, error)) (T, error) {
-	giveUp := e.clk.Now().Add(e.patience())
-	for {
-		sent := e.clk.Now()
+	began := e.clk.Now()
+	for sent := began; ; sent = e.clk.Now() {
 		v, err := once(ctx, e, send)
 		if err == nil || answered(err) {
-			t.contact = sent
+			e.heard(t, sent)
 			return v, err
 		}
-		if ctx.Err() != nil || over(err) || !e.clk.Now().Before(giveUp) {
-			return v, err
-		}
-		if err := e.clk.Sleep(ctx, retryPause); err != nil {
+		if err := e.pause(ctx, t, began, err); err != nil {
 			return v, err
 		}
 	}
+}
+
+// heard records the answer to a request.
+func (e *Engine) heard(t *Ticket, sent time.Time) {
+	if t.call == nil {
+		return
+	}
+	t.call.Answered()
+	if t.contact = sent; e.conn.Session().ID == t.session.ID {
+		t.alive = e.sessionEnd(t, sent)
+	}
+}
+
+// pause waits before an unanswered request, first sent at began, is repeated. It
+// returns an error if the ticket gives up instead.
+func (e *Engine) pause(ctx context.Context, t *Ticket, began time.Time, failure error) error {
+	switch {
+	case over(failure), ctx.Err() != nil && errors.Is(failure, ctx.Err()):
+		return failure
+	case t.patient:
+		ctx = t.Waiting()
+		t.call.Outage(failure)
+	case errors.Is(failure, zkconn.ErrNoServer), e.clk.Now().Sub(began) >= e.requestTimeout():
+		return failure
+	}
+	return e.clk.Sleep(ctx, retryPause)
 }
 
 // once bounds one request.
@@ -45,6 +67,9 @@ func answered(err error) bool {
 		errors.Is(err, zkconn.ErrNotEmpty) || errors.Is(err, zkconn.ErrRefused)
 }
 
+// changedNothing reports whether err proves that a request had no effect.
+func changedNothing(err error) bool { return answered(err) || errors.Is(err, zkconn.ErrNoServer) }
+
 // over reports whether err says that another try is of no use.
 func over(err error) bool {
 	return errors.Is(err, zkconn.ErrClosed) || errors.Is(err, zkconn.ErrSessionExpired)
@@ -54,14 +79,6 @@ func over(err error) bool {
 func (e *Engine) requestTimeout() time.Duration {
 	if s := e.conn.Session(); s.Timeout > 0 {
 		return min(e.cfg.RequestTimeout, s.Timeout/3)
-	}
-	return e.cfg.RequestTimeout
-}
-
-// patience is how long a session lives without contact.
-func (e *Engine) patience() time.Duration {
-	if s := e.conn.Session(); s.Timeout > 0 {
-		return s.Timeout
 	}
 	return e.cfg.RequestTimeout
 }

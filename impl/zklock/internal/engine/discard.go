@@ -2,19 +2,25 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
 // maxPause bounds the pause between two tries in the background.
 const maxPause = time.Second
 
-// discard removes whatever the ticket has in the queue, in the background, and
-// sets the event when nothing is left. A node that stayed would block everybody
-// for as long as the session lives, so this does not give up before the session
-// does.
-func (e *Engine) discard(t *Ticket) (gone clock.Event) {
+// errand is a request that is repeated in the background.
+type errand struct {
+	done clock.Event
+	err  error // valid once done; nil if the request succeeded or the node is gone
+}
+
+// discard removes the ticket's node in the background. A node that stayed would
+// block everybody, so it keeps trying for as long as the session lives.
+func (e *Engine) discard(t *Ticket) *errand {
 	return e.insist(t, func(ctx context.Context) error { return e.sweep(ctx, t) })
 }
 
@@ -33,27 +39,32 @@ func (e *Engine) sweep(ctx context.Context, t *Ticket) error {
 	return e.conn.Delete(ctx, t.Sibling(name))
 }
 
-// insist repeats a request until the server has answered it, whatever it says,
-// or the ticket's session, the client or the engine is over. It begins when the ticket's
-// node has been made or has not.
-func (e *Engine) insist(t *Ticket, send func(context.Context) error) (done clock.Event) {
-	done = e.clk.NewEvent()
+// insist runs repeat in the background, after the ticket's create has an outcome.
+func (e *Engine) insist(t *Ticket, send func(context.Context) error) *errand {
+	r := &errand{done: e.clk.NewEvent()}
 	e.tasks.run(func() {
-		defer done.Set()
-		ctx := context.Background()
-		_ = t.settled.Wait(ctx, clock.NoLimit)
-		pause := retryPause
-		for !e.outlived(t) {
-			last := e.isClosed()
-			_, err := once(ctx, e, func(ctx context.Context) (none, error) { return none{}, send(ctx) })
-			if err == nil || answered(err) || over(err) || last {
-				return
-			}
-			_ = e.clk.Sleep(ctx, pause)
-			pause = min(2*pause, maxPause)
-		}
+		defer r.done.Set()
+		t.settle()
+		r.err = e.repeat(context.Background(), t, send)
 	})
-	return done
+	return r
+}
+
+// repeat sends a request until the server answers, or until the ticket's session,
+// the client or the engine ends.
+func (e *Engine) repeat(ctx context.Context, t *Ticket, send func(context.Context) error) error {
+	for pause := retryPause; !e.outlived(t); pause = min(2*pause, maxPause) {
+		last := e.closed.Load()
+		_, err := once(ctx, e, func(ctx context.Context) (none, error) { return none{}, send(ctx) })
+		switch {
+		case err == nil || errors.Is(err, zkconn.ErrNoNode) || over(err):
+			return nil
+		case answered(err) || last:
+			return err
+		}
+		_ = e.clk.Sleep(ctx, pause)
+	}
+	return nil
 }
 
 // outlived reports whether the ticket's session has been replaced by another

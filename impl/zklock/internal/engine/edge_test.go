@@ -118,7 +118,7 @@ func TestSessionThatEndsDuringTheCreate(t *testing.T) {
 	})
 }
 
-// No answer for so long that the session must be over: the attempt fails, and
+// No answer comes before the context ends: the attempt fails, and
 // what the create may have made is removed when the server can be reached.
 func TestCreateWithoutAnAnswerIsCleanedUpInTheEnd(t *testing.T) {
 	withFake(t, func(t *testing.T, e *Engine, conn *fake) {
@@ -133,7 +133,9 @@ func TestCreateWithoutAnAnswerIsCleanedUpInTheEnd(t *testing.T) {
 			first = first && op != state.OpCreate
 			return carriedOut, zkconn.ErrDisconnected
 		})
-		_, err := acquire(t.Context(), e)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		_, err := acquire(ctx, e)
 		if !errors.Is(err, zkconn.ErrDisconnected) || !errors.Is(err, lock.ErrUnknownOutcome) || !errors.Is(err, lock.ErrNotAcquired) {
 			t.Errorf("acquire: %v, want ErrNotAcquired with an unknown outcome", err)
 		}

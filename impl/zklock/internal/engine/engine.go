@@ -2,10 +2,13 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
@@ -30,21 +33,19 @@ type Engine struct {
 	// Await returns when it is the ticket's turn; a caller that is not patient
 	// gets an error instead of waiting.
 	Await func(ctx context.Context, t *Ticket, patient bool) error
-	// Keep looks after a hold until it ends and returns what stops that.
-	Keep func(h *Hold) (stop func())
 
 	conn zkconn.Conn
 	cfg  Config
 	clk  clock.Clock
 
+	keeper     *lifecycle.Keeper
 	tasks      *tasks
 	stopEvents func()
+	closed     atomic.Bool
 
-	mu      sync.Mutex
-	closed  bool
-	live    map[*Hold]struct{}       // every hold that has not ended
-	owned   map[ownerKey]*Hold       // those that can be re-entered, and those to come
-	waiting map[*Ticket]clock.Signal // what to notify when the engine is closed
+	mu    sync.Mutex
+	live  map[*hold]struct{} // every hold that has not ended
+	owned map[ownerKey]*hold // holds with an owner, begun or not
 }
 
 // New checks cfg and fills in its defaults. The error is lock.ErrInvalid.
@@ -58,12 +59,12 @@ func New(conn zkconn.Conn, cfg Config) (*Engine, error) {
 	}
 	e := &Engine{
 		conn: conn, cfg: cfg, clk: cfg.Clock, tasks: newTasks(cfg.Clock), Path: Escape,
-		live:    make(map[*Hold]struct{}),
-		owned:   make(map[ownerKey]*Hold),
-		waiting: make(map[*Ticket]clock.Signal),
+		live:   make(map[*hold]struct{}),
+		owned:  make(map[ownerKey]*hold),
+		keeper: lifecycle.NewKeeper("zklock", cfg.Clock),
 	}
 	e.Node, e.Own, e.Queue = node, e.own, e.queue
-	e.InOrder, e.Find, e.Await, e.Keep = e.inOrder, e.find, e.await, e.keep
+	e.InOrder, e.Find, e.Await = e.inOrder, e.find, e.await
 	e.stopEvents = conn.OnSessionEnd(e.sessionEnded)
 	return e, nil
 }
@@ -87,31 +88,33 @@ func (e *Engine) TryAcquire(ctx context.Context, a Ask, key string, opts []lock.
 }
 
 func (e *Engine) run(ctx context.Context, a Ask, key string, opts []lock.Option, patient bool) (lock.Lease, error) {
-	t, err := e.newTicket(a, key, lock.NewRequest(opts...))
+	req := lock.NewRequest(opts...)
+	t, err := e.newTicket(a, key, req)
 	if err != nil {
-		return nil, fmt.Errorf("zklock: acquire %q: %w", key, err)
+		return nil, e.keeper.Describe("acquire", key, err)
 	}
-	var l *Lease
-	if t.owner == "" {
-		l, err = e.enter(ctx, t, e.newHold(t), patient)
-	} else {
-		l, err = e.reenter(ctx, t, patient)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("zklock: acquire %q: %w", key, err)
+	l, err := e.keeper.Acquire(ctx, key, req, func(call *lifecycle.Call) (*Lease, error) {
+		t.call, t.patient = call, patient
+		if t.owner != "" {
+			return e.reenter(ctx, t)
+		}
+		return e.enter(ctx, &hold{e: e, t: t})
+	})
+	switch {
+	case errors.Is(err, errUpgrade): // a mistake of the caller, not a failed attempt
+		return nil, e.keeper.Describe("acquire", key, errUpgrade)
+	case err != nil:
+		return nil, err
 	}
 	return l, nil
 }
 
-// enter takes a place in the queue and waits for its turn. h is the hold to
-// come.
-func (e *Engine) enter(ctx context.Context, t *Ticket, h *Hold, patient bool) (*Lease, error) {
-	if err := ctx.Err(); err != nil {
-		return nil, notAcquired(err)
-	}
-	err := e.Queue(ctx, t, patient)
-	if err == nil {
-		err = e.passOn(ctx, t)
+// enter queues h's ticket, waits for its turn and begins the hold.
+func (e *Engine) enter(ctx context.Context, h *hold) (*Lease, error) {
+	t := h.t
+	err := e.Queue(ctx, t, t.patient)
+	for t.patient && e.timedOut(t, err) {
+		err = e.requeue(t, err)
 	}
 	if err == nil {
 		err = ctx.Err() // nobody waits for the grant any more
@@ -119,24 +122,40 @@ func (e *Engine) enter(ctx context.Context, t *Ticket, h *Hold, patient bool) (*
 	if err != nil {
 		return nil, e.abandon(ctx, t, err)
 	}
-	t.began = e.clk.Now()
 	return h.begin()
 }
 
-// abandon gives up an attempt and its place in the queue. ctx may be the reason
-// and must not stop that.
-func (e *Engine) abandon(ctx context.Context, t *Ticket, cause error) error {
-	gone := e.discard(t)
-	if gone.Wait(context.WithoutCancel(ctx), e.requestTimeout()) != nil {
-		return fmt.Errorf("%w; %w: its place in the queue is not yet removed", notAcquired(cause), lock.ErrUnknownOutcome)
-	}
-	return notAcquired(cause)
+// timedOut reports whether err is the end of a session that had been out of touch
+// for too long. A session that ends earlier was ended on purpose.
+func (e *Engine) timedOut(t *Ticket, err error) bool {
+	return errors.Is(err, lock.ErrSessionExpired) && !e.clk.Now().Before(t.alive)
 }
 
-func notAcquired(cause error) error { return fmt.Errorf("%w: %w", lock.ErrNotAcquired, cause) }
+// requeue starts again at the end of the queue. The old node went with its session.
+func (e *Engine) requeue(t *Ticket, cause error) error {
+	t.name, t.doubt = "", false
+	t.call.Warn(fmt.Errorf("lost its place in the queue: %w", cause))
+	if err := e.clk.Sleep(t.Waiting(), retryPause); err != nil {
+		return err
+	}
+	return e.Queue(t.Waiting(), t, true)
+}
 
-func (e *Engine) isClosed() bool {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	return e.closed
+// abandon removes the node of a failed call, even if ctx has ended. It returns cause,
+// with lock.ErrUnknownOutcome if the node may still be there.
+func (e *Engine) abandon(ctx context.Context, t *Ticket, cause error) error {
+	if !t.doubt {
+		return cause
+	}
+	removal := e.discard(t)
+	err := e.keeper.Finish(ctx, func(ctx context.Context) error {
+		if err := removal.done.Wait(ctx, e.requestTimeout()); err != nil {
+			return err
+		}
+		return removal.err
+	})
+	if err != nil {
+		return fmt.Errorf("%w; %w: its place in the queue is not yet removed", cause, lock.ErrUnknownOutcome)
+	}
+	return cause
 }

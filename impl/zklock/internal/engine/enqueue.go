@@ -15,70 +15,90 @@ func (e *Engine) queue(ctx context.Context, t *Ticket, patient bool) error {
 	if err := e.Enqueue(ctx, t); err != nil {
 		return err
 	}
-	return e.Await(ctx, t, patient)
+	if err := e.Await(ctx, t, patient); err != nil {
+		return err
+	}
+	return e.passOn(ctx, t)
 }
 
-// Enqueue makes the ticket's node. It runs in a task of its own, which goes on
-// when ctx ends: only the answer tells what there is to clean up, and a request
-// that is left alone may be carried out after the clean-up.
+// Enqueue creates the ticket's node, and its parents where they are missing.
 func (e *Engine) Enqueue(ctx context.Context, t *Ticket) error {
-	t.settled = e.clk.NewEvent()
-	if e.isClosed() {
-		t.settled.Set()
-		return lock.ErrClosed
-	}
-	var err error
-	e.tasks.run(func() {
-		defer t.settled.Set()
-		err = e.place(context.WithoutCancel(ctx), t)
-	})
-	if waitErr := t.settled.Wait(ctx, clock.NoLimit); waitErr != nil {
-		return waitErr
-	}
-	return err
-}
-
-// place creates the node, and its parents where they are missing, until there is
-// an answer that says so. It gives up when the session cannot be alive any more.
-func (e *Engine) place(ctx context.Context, t *Ticket) error {
-	giveUp := e.clk.Now().Add(e.patience())
-	for {
+	began := e.clk.Now()
+	for orphaned := 0; !e.closed.Load(); {
 		err := e.create(ctx, t)
 		switch {
 		case err == nil:
 			return e.attribute(ctx, t)
-		case errors.Is(err, zkconn.ErrNoNode):
+		case errors.Is(err, zkconn.ErrNoNode) && orphaned < maxOrphaned:
+			orphaned++
 			if err := e.ensure(ctx, t, t.parent); err != nil {
 				return err
 			}
-		case answered(err) || over(err):
+		case answered(err) || t.creating != nil:
 			return err
-		default: // no answer came: look what became of it, once there is a connection
-			if err := e.clk.Sleep(ctx, retryPause); err != nil {
+		default: // no answer came: once there is a connection, see what became of it
+			if err := e.pause(ctx, t, began, err); err != nil {
 				return err
 			}
 			if found, err := e.Find(ctx, t); found || err != nil {
 				return err
 			}
 		}
-		if !e.clk.Now().Before(giveUp) {
-			return fmt.Errorf("no node in the queue after %v: %w", e.patience(), err)
-		}
 	}
+	return lock.ErrClosed
 }
 
+// maxOrphaned is how often a call makes the queue's node again after somebody
+// has deleted it.
+const maxOrphaned = 1000
+
+// creation is a create request. It runs to its end even if the call gives up,
+// because an abandoned request could overtake the clean-up.
+type creation struct {
+	done clock.Event
+	node zkconn.Node
+	err  error
+}
+
+// create sends one create. If it returns before the outcome, t.creating stays set.
 func (e *Engine) create(ctx context.Context, t *Ticket) error {
-	t.session, t.doubt = e.conn.Session(), true
+	c := &creation{done: e.clk.NewEvent()}
+	t.session, t.doubt, t.creating = e.conn.Session(), true, c
 	sent := e.clk.Now()
 	p, mode := e.Node(t)
-	n, err := e.conn.Create(ctx, p, mode)
-	if err == nil {
-		t.contact, t.name, t.czxid = sent, path.Base(n.Path), n.Czxid
+	e.tasks.run(func() {
+		defer c.done.Set()
+		c.node, c.err = e.conn.Create(context.WithoutCancel(ctx), p, mode)
+	})
+	err := c.done.Wait(ctx, e.requestTimeout())
+	if errors.Is(err, clock.ErrTimeout) {
+		err = fmt.Errorf("create %s: %w", p, context.DeadlineExceeded)
+		if t.patient {
+			waiting := t.Waiting()
+			t.call.Outage(err)
+			err = c.done.Wait(waiting, clock.NoLimit)
+		}
 	}
-	if answered(err) {
-		t.doubt = false
+	if err != nil {
+		return err
 	}
-	return err
+	if t.settle(); c.err == nil {
+		e.heard(t, sent)
+	}
+	return c.err
+}
+
+// settle waits for the create that is under way, if any, and records its outcome.
+func (t *Ticket) settle() {
+	c := t.creating
+	if c == nil {
+		return
+	}
+	_ = c.done.Wait(context.Background(), clock.NoLimit) // it ends with the connection
+	t.creating, t.doubt = nil, !changedNothing(c.err)
+	if c.err == nil {
+		t.name, t.czxid = path.Base(c.node.Path), c.node.Czxid
+	}
 }
 
 // attribute makes sure that the node belongs to the session of now: the one

@@ -4,96 +4,85 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// Lease is one entry into a hold. It implements lock.Lease and lock.Renewer.
-type Lease struct {
-	*lock.Grant
-	hold *Hold
-	kind Kind
+// Lease is the type of the engine's leases.
+type Lease = lifecycle.Lease
+
+// share is one lease's part in a hold. It implements lifecycle.Hold.
+type share struct {
+	hold  *hold
+	kind  Kind
+	lease *Lease
 }
 
-// Deadline implements lock.Lease. It is that of the session, or of a fixed lease.
-func (l *Lease) Deadline() time.Time { return l.hold.Deadline() }
+// Deadline returns the deadline of the hold.
+func (s *share) Deadline() time.Time { return s.hold.Deadline() }
 
-// Renew implements lock.Renewer.
-func (l *Lease) Renew(ctx context.Context) error {
-	if l.Err() != nil {
-		return fmt.Errorf("zklock: renew %q: %w", l.Key(), lock.ErrNotHeld)
+// Renew implements lifecycle.Hold.
+func (s *share) Renew(ctx context.Context) (time.Time, error) {
+	h := s.hold
+	if h.Err() != nil {
+		return time.Time{}, lock.ErrNotHeld
 	}
-	deadline, err := once(ctx, l.hold.e, l.hold.renew)
-	if err == nil && !l.hold.Extend(deadline) {
+	deadline, err := once(ctx, h.e, h.renew)
+	switch {
+	case errors.Is(err, lock.ErrSessionExpired):
+		h.End(lock.ErrSessionExpired)
+	case errors.Is(err, lock.ErrNotHeld):
+		h.End(lock.ErrLost)
+	case err == nil && !h.Extend(deadline):
 		err = lock.ErrNotHeld
 	}
-	if errors.Is(err, lock.ErrNotHeld) {
-		l.hold.End(lock.ErrLost)
-	}
-	if err != nil {
-		return fmt.Errorf("zklock: renew %q: %w", l.Key(), err)
-	}
-	return nil
+	return time.Time{}, err
 }
 
-// Release implements lock.Lease.
-func (l *Lease) Release(ctx context.Context) error {
-	if err := l.release(ctx); err != nil {
-		return fmt.Errorf("zklock: release %q: %w", l.Key(), err)
+// Release implements lifecycle.Hold. The last share deletes the node.
+func (s *share) Release(ctx context.Context, lost bool) error {
+	h := s.hold
+	if lost {
+		h.End(lock.ErrLost) // after a pause the release can come before the hold's timer
 	}
-	return nil
-}
-
-func (l *Lease) release(ctx context.Context) error {
-	h := l.hold
-	last, downgrade, ok := h.leave(l)
-	if !ok {
+	last, downgrade, ok := h.leave(s)
+	switch {
+	case !ok:
 		return lock.ErrNotHeld
-	}
-	if last {
-		return h.close(ctx, l)
-	}
-	if !l.End(lock.ErrReleased) {
-		return lock.ErrNotHeld
-	}
-	if downgrade {
+	case last:
+		return h.release(ctx)
+	case downgrade:
 		return h.e.letPass(ctx, h.t)
 	}
 	return nil
 }
 
-// leave takes a lease out of its hold: it is released now, once. It reports
-// whether it was the last one, and whether only readers are left.
-func (h *Hold) leave(l *Lease) (last, downgrade, ok bool) {
+// leave takes a share out of its hold. It reports whether that was the last share,
+// or the last one for writing. ok is false if the hold has ended.
+func (h *hold) leave(s *share) (last, downgrade, ok bool) {
 	h.e.mu.Lock()
 	defer h.e.mu.Unlock()
-	if _, ok := h.leases[l]; !ok {
+	i := slices.Index(h.shares, s)
+	if i < 0 {
 		return false, false, false
 	}
-	delete(h.leases, l)
-	if l.kind != Read {
-		h.writes--
+	if h.shares = slices.Delete(h.shares, i, i+1); len(h.shares) == 0 {
+		h.disown()
+		return true, false, true
 	}
-	last = len(h.leases) == 0
-	if k := (ownerKey{h.t.key, h.t.owner}); last && h.e.owned[k] == h {
-		delete(h.e.owned, k) // whoever enters from now on needs a node of its own
-	}
-	if !last && h.writes == 0 && !h.shared {
-		h.shared = true
-		return false, true, true
-	}
-	return last, false, true
+	downgrade = !h.shared && !slices.ContainsFunc(h.shares, func(s *share) bool { return s.kind != Read })
+	h.shared = h.shared || downgrade
+	return false, downgrade, true
 }
 
-// close ends a hold with its last lease. The renewal has ended before the node
-// is deleted.
-func (h *Hold) close(ctx context.Context, l *Lease) error {
-	h.stop()
-	released := h.End(lock.ErrReleased)
-	l.End(h.Err())
-	if !released {
+// release stops the renewal, ends the hold and deletes its node.
+func (h *hold) release(ctx context.Context) error {
+	h.watchdog.Stop()
+	if !h.End(lock.ErrReleased) {
 		return lock.ErrNotHeld
 	}
 	return h.e.remove(ctx, h.t)

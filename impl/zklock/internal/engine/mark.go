@@ -20,7 +20,10 @@ func (e *Engine) passOn(ctx context.Context, t *Ticket) error {
 		return nil
 	}
 	err := e.set(ctx, t, passMark)
-	if errors.Is(err, zkconn.ErrNoNode) {
+	switch {
+	case e.conn.Session().ID != t.session.ID:
+		return lock.ErrSessionExpired
+	case errors.Is(err, zkconn.ErrNoNode):
 		return fmt.Errorf("%w: its node was deleted", lock.ErrLost)
 	}
 	return err

@@ -15,6 +15,7 @@ func Escape(key string) string {
 		return strings.ReplaceAll(key, ".", "%2E") // these two are no names
 	}
 	var b strings.Builder
+	b.Grow(len(key))
 	for i := range len(key) {
 		if c := key[i]; plain(c) {
 			b.WriteByte(c)
@@ -24,6 +25,8 @@ func Escape(key string) string {
 	}
 	return b.String()
 }
+
+func (e *Engine) queuePath(key string) string { return e.cfg.Base + "/" + e.Path(key) }
 
 func plain(c byte) bool {
 	switch {

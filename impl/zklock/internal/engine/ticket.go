@@ -1,18 +1,20 @@
 package engine
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// Ticket is one attempt to get a lock, and its node. It belongs to one task at a
-// time: to the one that makes the node until that has an outcome, then to the
-// one that waits for it.
+// Ticket is one attempt to get a lock, and its node. It belongs to the call, and
+// afterwards to the hold or the clean-up.
 type Ticket struct {
 	key    string
 	parent string // the path of the queue
@@ -21,16 +23,21 @@ type Ticket struct {
 	owner  string        // asked for by the caller; empty for a grant without one
 	limit  time.Duration // of a fixed lease, else 0
 
+	call    *lifecycle.Call // nil after the grant
+	patient bool            // the call waits for its turn and through outages
+	behind  atomic.Bool     // it waits for another node; the owner's other calls read this
+
 	// id stands in the name of the node. By it the node is found again when
 	// the answer to its creation was lost.
-	id      string
-	settled clock.Event // the creation under way has an outcome
-	doubt   bool        // a node may have been made
-	name    string      // of the node, empty until it is known
-	czxid   int64
-	session zkconn.Session
+	id       string
+	creating *creation // the create under way, or nil
+	doubt    bool      // a node may have been made
+	name     string    // of the node, empty until it is known
+	czxid    int64
+	session  zkconn.Session
 	// contact is when the last request was sent that was answered.
 	contact time.Time
+	alive   time.Time // the session cannot time out before this
 	began   time.Time // the grant
 	crowded bool      // others were in the queue behind it
 	czxids  map[string]int64
@@ -41,7 +48,7 @@ func (e *Engine) newTicket(a Ask, key string, r lock.Request) (*Ticket, error) {
 		return nil, err
 	}
 	t := &Ticket{
-		key: key, parent: e.cfg.Base + "/" + e.Path(key), kind: a.Kind, turn: a.Turn,
+		key: key, parent: e.queuePath(key), kind: a.Kind, turn: a.Turn,
 		owner: r.Owner,
 	}
 	switch {
@@ -99,10 +106,10 @@ func (e *Engine) deadline(t *Ticket, sent time.Time) time.Time {
 	return d
 }
 
-// identity is what the lease calls its owner.
-func (t *Ticket) identity() string {
-	if t.owner != "" {
-		return t.owner
-	}
-	return t.id
+// Waiting reports that the call has to wait, and returns the context to wait with.
+func (t *Ticket) Waiting() context.Context { return t.call.Waiting() }
+
+// grantInfo describes a lease on the ticket's node, without a deadline.
+func (t *Ticket) grantInfo() lock.GrantInfo {
+	return lock.GrantInfo{Key: t.key, Owner: cmp.Or(t.owner, t.id), Token: lock.Token(t.czxid), HasToken: true}
 }
