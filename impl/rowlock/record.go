@@ -47,6 +47,7 @@ type RecordConfig struct {
 type Record struct {
 	engine   *sqlengine.Engine
 	protocol recordProtocol
+	admin    sqlengine.Admin
 }
 
 // NewRecord makes a record. It sends nothing. A setting that cannot work is
@@ -73,12 +74,13 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Record{engine: e, protocol: p}, nil
+	admin := sqlengine.Admin{Engine: e, Pool: sqlengine.Pool{DB: db}, Table: table, Side: table + "_holds"}
+	return &Record{engine: e, protocol: p, admin: admin}, nil
 }
 
 // CreateSchema creates the tables where they are missing.
 func (r *Record) CreateSchema(ctx context.Context) error {
-	return r.protocol.db.createSchema(ctx,
+	err := r.protocol.db.createSchema(ctx,
 		map[string]string{"table": r.protocol.table, "holds": r.protocol.table + "_holds"}, `
 CREATE TABLE IF NOT EXISTS {table} (
 name {name} NOT NULL PRIMARY KEY,
@@ -91,10 +93,14 @@ name {name} NOT NULL,
 grant_id {name} NOT NULL,
 PRIMARY KEY (name, grant_id)
 )`)
+	if err == nil {
+		r.admin.Reached()
+	}
+	return err
 }
 
 // Acquire implements lock.Locker. With lock.WithOwner it re-enters, which keeps
-// the token and never shortens the lease.
+// the token and never shortens the lease. It treats outages as sqllock.Mutex does.
 func (r *Record) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return r.engine.Acquire(ctx, key, opts...)
 }
@@ -108,6 +114,16 @@ func (r *Record) TryAcquire(ctx context.Context, key string, opts ...lock.Option
 func (r *Record) ReleaseAs(ctx context.Context, key, owner string) error {
 	return r.engine.ReleaseAs(ctx, key, owner)
 }
+
+// Ping checks that the tables exist and that the user may write locks; on MySQL a
+// table that is not InnoDB is lock.ErrInvalid. It changes nothing. Call it at
+// start-up if your own migrations create the tables.
+func (r *Record) Ping(ctx context.Context) error { return r.admin.Ping(ctx) }
+
+// Close ends all waits with lock.ErrClosed, releases all leases and waits for
+// background work. It returns the releases that failed and leaves the database
+// open. It may be called more than once.
+func (r *Record) Close() error { return r.engine.Close() }
 
 // recordProtocol implements sqlengine.Protocol.
 type recordProtocol struct {
@@ -124,7 +140,7 @@ func (p recordProtocol) Grant(ctx context.Context, c sqlengine.Claim) (token loc
 		return token, granted, err
 	}
 	if err := p.create(ctx, c.Key); err != nil {
-		return 0, false, err
+		return 0, false, sqlengine.NoEffect(err) // the row is created free
 	}
 	return p.grant(ctx, c)
 }
@@ -146,37 +162,54 @@ func (p recordProtocol) grant(ctx context.Context, c sqlengine.Claim) (token loc
 		if err != nil {
 			return err
 		}
-		granted = true
 		_, err = tx.Exec(ctx, p.name("INSERT INTO {holds} (name, grant_id) VALUES (?, ?)"), c.Key, c.ID)
+		granted = err == nil
 		return err
 	})
-	return token, granted && err == nil, err
+	if !granted {
+		return 0, false, sqlengine.NoEffect(err)
+	}
+	return token, err == nil, err
 }
 
 // Renew implements sqlengine.Protocol. It needs no transaction: one statement
 // checks the owner and prolongs the lease.
 func (p recordProtocol) Renew(ctx context.Context, c sqlengine.Claim) (bool, error) {
-	n, err := p.db.Exec(ctx, p.name(renewRecord), c.Millis(), c.Millis(), c.Key, c.Owner)
+	n, err := p.db.Exec(ctx, p.name(renewRecord), c.Millis(), c.Millis(), c.Key, c.Owner, c.Key, c.ID)
 	return n > 0, err
 }
 
 // Release implements sqlengine.Protocol.
-func (p recordProtocol) Release(ctx context.Context, c sqlengine.Claim) (released bool, err error) {
+func (p recordProtocol) Release(ctx context.Context, c sqlengine.Claim) (bool, error) {
+	return p.release(ctx, c, func(ctx context.Context, tx *Tx, _ record) (bool, error) {
+		n, err := tx.Exec(ctx, p.name("DELETE FROM {holds} WHERE name = ? AND grant_id = ?"), c.Key, c.ID)
+		return n > 0, err
+	})
+}
+
+// release lets drop delete holds of the claim's owner, and frees the lock if none
+// is left.
+func (p recordProtocol) release(
+	ctx context.Context, c sqlengine.Claim, drop func(context.Context, *Tx, record) (bool, error),
+) (released bool, err error) {
 	err = p.db.inTx(ctx, Wait{}, func(ctx context.Context, tx *Tx) error {
 		r, err := p.read(ctx, tx, c.Key)
-		if released = r.heldBy(c); !released || err != nil {
+		if !r.heldBy(c) || err != nil {
 			return err
 		}
-		n, err := tx.Exec(ctx, p.name("DELETE FROM {holds} WHERE name = ? AND grant_id = ?"), c.Key, c.ID)
-		if released = n > 0; !released || err != nil {
+		if dropped, err := drop(ctx, tx, r); !dropped || err != nil {
 			return err
 		}
 		_, err = tx.Exec(ctx, p.name("UPDATE {table} SET owner = '', expires_ms = {now} "+
 			"WHERE name = ? AND NOT EXISTS (SELECT 1 FROM {holds} WHERE {holds}.name = ?)"), c.Key, c.Key)
+		released = err == nil
 		return err
 	})
-	if errors.Is(err, ErrNoRow) {
+	switch {
+	case errors.Is(err, ErrNoRow):
 		return false, nil
+	case !released:
+		return false, sqlengine.NoEffect(err)
 	}
-	return released && err == nil, err
+	return err == nil, err
 }

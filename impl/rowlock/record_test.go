@@ -22,6 +22,8 @@ var recordTests = suite{
 	"a lost re-entry does not raise the hold count":     reentryAnswerLost,
 	"absent rows make no deadlock":                      absentRows,
 	"a renewal keeps the record and a lost one is told": recordRenewal,
+	"RecordFree_namedOwner":                             recordFree,
+	"RecordRelease_lostBeforeCommit":                    recordReleaseLost,
 }
 
 const key = "lock:order:1"
@@ -209,4 +211,33 @@ func recordRenewal(t *testing.T, w *world) {
 	if !errors.Is(lease.Err(), lock.ErrLost) {
 		t.Errorf("Err = %v, want lock.ErrLost", lease.Err())
 	}
+}
+
+func recordFree(t *testing.T, w *world) {
+	r, owner := w.record(t, rowlock.RecordConfig{}), lock.WithOwner("job")
+	wantErr(t, "Ping", r.Ping(t.Context()), nil)
+	old := acquire(t, r, owner)
+	acquire(t, r, owner)
+	state, err := r.Inspect(t.Context(), key)
+	if err != nil || len(state.Holders) != 1 {
+		t.Fatalf("Inspect = %+v, %v", state, err)
+	}
+	wantErr(t, "Free", r.Free(t.Context(), key, state.Holders[0]), nil)
+	if token, _ := acquire(t, r, owner).Token(); token != 2 {
+		t.Errorf("next token %d, want 2", token)
+	}
+	wantErr(t, "second Free", r.Free(t.Context(), key, state.Holders[0]), lock.ErrNotHeld)
+	wantErr(t, "Renew of the freed grant", old.(lock.Renewer).Renew(t.Context()), lock.ErrNotHeld)
+	wantErr(t, "Close", r.Close(), nil)
+	if owner, holds, _ := w.recordRow(t); owner != "" || holds != 0 {
+		t.Errorf("after Close: owner %q, %d holds", owner, holds)
+	}
+}
+
+func recordReleaseLost(t *testing.T, w *world) {
+	r := w.record(t, rowlock.RecordConfig{})
+	lease := acquire(t, r)
+	w.Tap.LoseReply("DELETE")
+	release(t, lease)
+	release(t, acquire(t, r))
 }

@@ -32,7 +32,11 @@ func (p recordProtocol) takeOver(ctx context.Context, tx *Tx, c sqlengine.Claim)
 	if err != nil {
 		return err
 	}
-	_, err = tx.Exec(ctx, p.name("DELETE FROM {holds} WHERE name = ?"), c.Key)
+	return p.dropHolds(ctx, tx, c.Key)
+}
+
+func (p recordProtocol) dropHolds(ctx context.Context, tx *Tx, key string) error {
+	_, err := tx.Exec(ctx, p.name("DELETE FROM {holds} WHERE name = ?"), key)
 	return err
 }
 
@@ -44,11 +48,13 @@ func (p recordProtocol) prolong(ctx context.Context, tx *Tx, c sqlengine.Claim) 
 }
 
 // renewRecord always changes the row, if only by a millisecond, because MySQL
-// counts changed rows, not found ones.
+// counts changed rows, not found ones. It checks the hold too, because a named
+// owner may have lost the lock and taken it again.
 const renewRecord = `
 UPDATE {table}
 SET expires_ms = CASE WHEN expires_ms < {now} + ? THEN {now} + ? ELSE expires_ms + 1 END
-WHERE name = ? AND owner = ? AND expires_ms >= {now}`
+WHERE name = ? AND owner = ? AND expires_ms >= {now}
+AND EXISTS (SELECT 1 FROM {holds} WHERE {holds}.name = ? AND grant_id = ?)`
 
 // create makes the row where it is missing, free.
 func (p recordProtocol) create(ctx context.Context, key string) error {

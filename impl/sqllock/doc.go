@@ -15,6 +15,11 @@
 // must be taken outside the transaction that it guards and released after its
 // commit, hence New wants the *sql.DB and never a *sql.Tx.
 //
+// To free a stuck lock use [Mutex.Free] or "lockstep locks URL KEY --free". Never
+// delete its row: the holder notices that too, but fencing tokens start again, and
+// a fence then prefers the old holder to its successors. All clients must write to
+// the same server, also on Galera.
+//
 // Waiting is polling, with growing random pauses: the order of arrival is not
 // kept. Release wakes a waiter of the same process at once; see [Config.Notify]
 // for other processes.

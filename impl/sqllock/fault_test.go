@@ -55,7 +55,7 @@ func requestOfGrantLost(t *testing.T, w *world) {
 	w.Tap.LoseRequest("INSERT")
 	_, err := w.mutex(t, sqllock.Config{}).TryAcquire(t.Context(), key)
 	wantErr(t, "TryAcquire", err, lock.ErrNotAcquired)
-	wantNot(t, "TryAcquire", err, lock.ErrUnknownOutcome)
+	wantErr(t, "TryAcquire", err, lock.ErrUnknownOutcome) // the client cannot tell lost from late
 	var rows int
 	if w.Scan(t, "SELECT COUNT(*) FROM "+w.table, nil, &rows); rows != 0 {
 		t.Errorf("%d rows, want none", rows)

@@ -5,13 +5,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
 var restartTests = suite{
 	"a lease outlives a restart of the server": leaseOutlivesRestart,
-	"a dead server is an error soon":           deadServer,
+	"Acquire_deadServer":                       deadServer,
 }
 
 func (w *world) needsServer(t *testing.T) {
@@ -57,12 +58,20 @@ func deadServer(t *testing.T, w *world) {
 	m := w.mutex(t, sqllock.Config{})
 	lease := acquire(t, m, lock.WithTTL(time.Minute))
 	w.Server.Kill()
-	defer w.Server.Restart(t)
 	for range 2 { // the first one may find a broken connection, the second one none
-		_, err := m.Acquire(t.Context(), key)
-		wantErr(t, "Acquire", err, lock.ErrNotAcquired)
+		_, err := m.TryAcquire(t.Context(), key)
+		wantErr(t, "TryAcquire", err, lock.ErrNotAcquired)
+		wantNot(t, "TryAcquire", err, lock.ErrHeld)
 	}
 	if err := lease.Release(t.Context()); err == nil {
 		t.Error("a release without a server reported success")
 	}
+	_, err := w.mutex(t, sqllock.Config{}).Acquire(t.Context(), key)
+	wantErr(t, "Acquire on a server that was never reached", err, lock.ErrNotAcquired)
+
+	result := sqltest.Wait(t, m, "another key")
+	w.Server.Restart(t)
+	next, err := result()
+	must(t, err)
+	release(t, next)
 }

@@ -19,14 +19,22 @@ func Schema(cfg Config) ([]string, error) {
 }
 
 // CreateSchema creates the tables where they are missing. Several processes may
-// do so at once.
+// do so at once. On MySQL an existing table that is not InnoDB is lock.ErrInvalid.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
 	err := sqlengine.Create(ctx, func(ctx context.Context, statement string) error {
 		_, err := m.engine.Do(ctx, m.protocol.Exec(statement))
 		return err
 	}, m.protocol.Statements.Schema...)
+	if err == nil {
+		err = m.admin.RequireInnoDB(ctx)
+	}
 	if err != nil {
 		return fmt.Errorf("sqllock: %w", err)
 	}
 	return nil
 }
+
+// Ping checks that the tables exist and that the user may write locks; on MySQL a
+// table that is not InnoDB is lock.ErrInvalid. It changes nothing. Call it at
+// start-up if your own migrations create the tables.
+func (m *Mutex) Ping(ctx context.Context) error { return m.admin.Ping(ctx) }

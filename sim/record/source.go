@@ -71,7 +71,7 @@ var plumbing = []string{"clock.", "embedded/", "redislock/internal/engine.Conn."
 // others, and parts of the names of those that do so elsewhere. Names alone do
 // not tell: the compiler puts what it inlines a function into in front.
 var (
-	senderFiles = []string{"impl/rowlock/tx.go", "impl/rowlock/config.go"}
+	senderFiles = []string{"impl/internal/sqlengine/pool.go", "impl/rowlock/tx.go", "impl/rowlock/config.go"}
 	senderNames = []string{"Protocol.Exec.func"}
 )
 

@@ -39,8 +39,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, _, err := sqlurl.Open(ctx, db, settings)
-	return h, err
+	return sqlurl.Open(ctx, db, settings)
 }
 
 // connect returns a pool of connections to the server of a. It sends nothing. It

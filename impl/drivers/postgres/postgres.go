@@ -13,12 +13,17 @@
 //	notify    whether releases are announced and listened for, true
 //	sslmode   as libpq has it, prefer
 //
-// What belongs here: making a connection of a URL. What does not: the lock
-// (package sqllock).
+// Among several hosts the driver uses the one that accepts writes, and looks for it
+// again after a failover. Open fails if there are only standbys.
+//
+// A pooler such as PgBouncer is detected, and the lock table works in transaction
+// mode. Behind a pooler waiters only poll; in session mode, write notify=true to
+// make them listen too.
 package postgres
 
 import (
 	"context"
+	"database/sql"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
@@ -32,17 +37,19 @@ func init() { lock.Register("postgres", open) }
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.Postgres())
 	settings.Lock.Notify = a.Params.Bool("notify", true)
-	db, err := connect(a)
+	c, err := newConnector(a)
 	if err != nil {
 		return nil, err
 	}
-	h, m, err := sqlurl.Open(ctx, db, settings)
+	db := sql.OpenDB(c)
+	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
 		return nil, err
 	}
-	if !settings.Lock.Notify {
-		return h, nil
+	// In transaction mode a pooler hands the listening session to other clients.
+	if listen := a.Params.Bool("notify", !c.pooled.Load()); !listen {
+		return handle.New(m, db.Close), nil
 	}
-	listener := pgnotify.Listen(db, m, pgnotify.Config{Table: settings.Lock.Table})
-	return handle.New(h, h.Close, handle.NoError(listener.Close)), nil
+	listener := pgnotify.ListenOnDemand(db, m, pgnotify.Config{Table: settings.Lock.Table})
+	return handle.New(m, db.Close, handle.NoError(listener.Close)), nil
 }

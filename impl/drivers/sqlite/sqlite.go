@@ -41,11 +41,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, _, err := sqlurl.Open(ctx, db.DB, settings)
-	if err != nil {
-		return nil, err
-	}
-	return h, nil
+	return sqlurl.Open(ctx, db.DB, settings)
 }
 
 func pathOf(a lock.Address) (string, error) {

@@ -30,8 +30,7 @@ type Claim struct {
 // Millis is the TTL in the unit of the table.
 func (c Claim) Millis() int64 { return c.TTL.Milliseconds() }
 
-func (e *Engine) newClaim(key string, opts []lock.Option) (Claim, error) {
-	r := lock.NewRequest(opts...)
+func (e *Engine) newClaim(key string, r lock.Request) (Claim, error) {
 	if err := CheckName("key", key); err != nil {
 		return Claim{}, err
 	}

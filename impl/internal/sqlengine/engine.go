@@ -1,19 +1,15 @@
-// Package sqlengine carries out what the locks that live in a database have in
-// common: attempts and their repetition, waiting, the clean-up after an answer
-// that never came, renewal and release. What is said to the database is decided
-// by a [Protocol].
-//
-// What belongs here: anything that holds for every lease kept in a table. What
-// does not: statements, and locks that are a transaction held open.
+// Package sqlengine runs leases that live in a database table: it limits and
+// repeats requests, polls, and sits out outages. A [Protocol] supplies the
+// statements, and package lifecycle the life of a lease.
 package sqlengine
 
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -35,8 +31,12 @@ type Engine struct {
 	protocol Protocol
 	cfg      Config
 	clk      clock.Clock
-	waiting  *waiters
+	keeper   *lifecycle.Keeper
+	waiting  *Waiters
 }
+
+// Lease is the type of an engine's leases.
+type Lease = lifecycle.Lease
 
 // New checks cfg and fills in its defaults. The error is lock.ErrInvalid.
 func New(protocol Protocol, cfg Config) (*Engine, error) {
@@ -44,32 +44,36 @@ func New(protocol Protocol, cfg Config) (*Engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cfg.Name, err)
 	}
-	return &Engine{protocol: protocol, cfg: cfg, clk: cfg.Clock, waiting: newWaiters(cfg.Clock)}, nil
+	return &Engine{
+		protocol: protocol, cfg: cfg, clk: cfg.Clock,
+		keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock), waiting: newWaiters(cfg),
+	}, nil
 }
 
 // Acquire implements lock.Locker.
 func (e *Engine) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return e.run(ctx, key, opts, e.acquire)
+	return e.run(ctx, key, opts, (*request).acquire)
 }
 
 // TryAcquire implements lock.Locker.
 func (e *Engine) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return e.run(ctx, key, opts, e.attempt)
+	return e.run(ctx, key, opts, (*request).attempt)
 }
 
 // ReleaseAs implements lock.Releaser.
 func (e *Engine) ReleaseAs(ctx context.Context, key, owner string) error {
-	err := cmp.Or(CheckName("key", key), CheckName("owner", owner))
-	if err == nil {
-		var released bool
-		released, err = e.release(ctx, Claim{Key: key, Owner: owner, ID: owner, TTL: e.cfg.TTL})
-		err = e.releaseError(released, false, err)
-	}
-	if err != nil {
-		return fmt.Errorf("%s: release %q: %w", e.cfg.Name, key, err)
-	}
-	return nil
+	return e.releaseAs(ctx, e.protocol, key, owner)
 }
+
+func (e *Engine) releaseAs(ctx context.Context, p Protocol, key, owner string) error {
+	if err := cmp.Or(CheckName("key", key), CheckName("owner", owner)); err != nil {
+		return e.keeper.Describe("release", key, err)
+	}
+	return e.keeper.ReleaseAs(ctx, key, &request{e, p, Claim{Key: key, Owner: owner, ID: owner, TTL: e.cfg.TTL}})
+}
+
+// Close ends all waits and releases all leases. It may be called more than once.
+func (e *Engine) Close() error { return e.keeper.Close() }
 
 // Wake lets one waiter of this engine look again at the lock named key.
 func (e *Engine) Wake(key string) { e.waiting.wake(key) }
@@ -79,44 +83,18 @@ func (e *Engine) WakeAll() { e.waiting.wakeAll() }
 
 func (e *Engine) run(
 	ctx context.Context, key string, opts []lock.Option,
-	how func(context.Context, Claim) (*Lease, error),
+	how func(*request, context.Context, *lifecycle.Call) (*Lease, error),
 ) (lock.Lease, error) {
-	c, err := e.newClaim(key, opts)
-	if err == nil {
-		var lease *Lease
-		if lease, err = how(ctx, c); err == nil {
-			return lease, nil
-		}
+	req := lock.NewRequest(opts...)
+	c, err := e.newClaim(key, req)
+	if err != nil {
+		return nil, e.keeper.Describe("acquire", key, err)
 	}
-	return nil, fmt.Errorf("%s: acquire %q: %w", e.cfg.Name, key, err)
-}
-
-// acquire repeats the attempt until it is granted. A database cannot be relied
-// on to tell when a row is freed, so the pauses grow, up to a bound, and are
-// spread at random: waiters that were refused together do not come back
-// together. A release in this process, or [Engine.Wake], ends the pause.
-//
-// The waiter is known before the first attempt, so that a release between a
-// refusal and the pause is not missed.
-func (e *Engine) acquire(ctx context.Context, c Claim) (lease *Lease, err error) {
-	news, leave := e.waiting.join(c.Key)
-	defer func() {
-		leave()
-		if err != nil {
-			e.Wake(c.Key) // the news that this waiter used up may be news to another one
-		}
-	}()
-	pause := e.backoff()
-	for {
-		lease, err = e.attempt(ctx, c)
-		if !isRefusal(err) {
-			return lease, err
-		}
-		switch woken := news.Wait(ctx, pause.Next()); {
-		case woken == nil:
-			pause = e.backoff()
-		case !errors.Is(woken, clock.ErrTimeout):
-			return nil, fmt.Errorf("%w: %w", err, woken)
-		}
+	lease, err := e.keeper.Acquire(ctx, key, req, func(call *lifecycle.Call) (*Lease, error) {
+		return how(&request{e, e.protocol, c}, ctx, call)
+	})
+	if err != nil {
+		return nil, err
 	}
+	return lease, nil
 }

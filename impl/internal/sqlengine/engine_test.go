@@ -190,7 +190,7 @@ func TestNothingIsLeftOfWaiters(t *testing.T) {
 func TestAnUnknownErrorEndsTheWaitingAndIsPartOfTheResult(t *testing.T) {
 	errBroken := errors.New("broken")
 	_, err := engine(t, &table{answer: errBroken}).Acquire(t.Context(), "x")
-	if !errors.Is(err, errBroken) || !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrUnknownOutcome) {
-		t.Errorf("Acquire = %v; want it not acquired, for that reason, and known to be so", err)
+	if !errors.Is(err, errBroken) || !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, lock.ErrUnknownOutcome) {
+		t.Errorf("Acquire = %v; want it not acquired, for that reason, with an unknown outcome", err)
 	}
 }

@@ -43,25 +43,13 @@ func send[T any](ctx context.Context, e *Engine, c Claim, request func(context.C
 func (e *Engine) Do(ctx context.Context, request func(context.Context) (int64, error)) (int64, error) {
 	ctx, cancel := e.clk.WithTimeout(ctx, e.cfg.RequestTimeout)
 	defer cancel()
-	return Retry(ctx, e.clk, e.backoff(), maxTries, e.passing, request)
+	n, err := Retry(ctx, e.clk, e.backoff(), maxTries, e.passing, request)
+	if err == nil {
+		e.keeper.Reached()
+	}
+	return n, err
 }
 
 func (e *Engine) passing(err error) bool { return e.class(err).Transient() }
 
 func (e *Engine) class(err error) dialect.Class { return e.cfg.Dialect.Class(err) }
-
-func (e *Engine) renew(ctx context.Context, c Claim) (bool, error) {
-	return send(ctx, e, c, func(ctx context.Context) (bool, error) {
-		return e.protocol.Renew(ctx, c)
-	})
-}
-
-func (e *Engine) release(ctx context.Context, c Claim) (bool, error) {
-	released, err := send(ctx, e, c, func(ctx context.Context) (bool, error) {
-		return e.protocol.Release(ctx, c)
-	})
-	if released {
-		e.Wake(c.Key)
-	}
-	return released, err
-}

@@ -4,12 +4,14 @@ import (
 	"context"
 	"database/sql/driver"
 	"errors"
+	"fmt"
+	"io"
 	"strings"
 	"sync"
 )
 
 // ErrCut is what a statement fails with whose connection a [Tap] has cut.
-var ErrCut = errors.New("connection cut by the test")
+var ErrCut = fmt.Errorf("connection cut by the test: %w", io.ErrUnexpectedEOF)
 
 // Tap sits between database/sql and a driver: it counts statements and can cut
 // the connection in the middle of one.

@@ -39,7 +39,7 @@ func (j *TwoStepCleanUp) CleanUp(ctx context.Context, idle time.Duration) (delet
 }
 
 func (j *TwoStepCleanUp) expired(ctx context.Context, idle time.Duration) (names []string, err error) {
-	rows, err := j.protocol.DB.QueryContext(ctx,
+	rows, err := j.protocol.Pool.DB.QueryContext(ctx,
 		j.rewrite("SELECT name FROM {table} WHERE expires_ms < {now} - ?"), idle.Milliseconds())
 	if err != nil {
 		return nil, err

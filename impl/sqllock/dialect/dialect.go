@@ -37,7 +37,8 @@ func SQLite() Dialect {
 // clock_timestamp: now() would be the start of the transaction, which can lie
 // far back when the statement had to wait for a row.
 func Postgres() Dialect {
-	return Dialect{KindPostgres, "CAST(FLOOR(EXTRACT(EPOCH FROM clock_timestamp()) * 1000) AS BIGINT)"}
+	// EXTRACT would compute in NUMERIC, which is slower.
+	return Dialect{KindPostgres, "CAST(FLOOR(date_part('epoch', clock_timestamp()) * 1000) AS BIGINT)"}
 }
 
 // MySQL is the dialect of MySQL 8.0 and MariaDB 10.6 and later. Its clock is UTC,

@@ -48,6 +48,7 @@ type Config struct {
 type Listener struct {
 	db     *sql.DB
 	waker  Waker
+	needed func(ctx context.Context, limit time.Duration) bool
 	cfg    Config
 	cancel context.CancelFunc
 	joined clock.Event
@@ -57,6 +58,22 @@ type Listener struct {
 // one of pgx. A connection that cannot be had is not an error: the listener goes
 // on trying.
 func Listen(db *sql.DB, waker Waker, cfg Config) *Listener {
+	return start(db, waker, func(context.Context, time.Duration) bool { return true }, cfg)
+}
+
+// ListenOnDemand is like [Listen], and the better choice for a single mutex. It
+// listens only once m has waiters and stops when it has had none for a while, so
+// uncontended releases wake nobody. It wakes with [sqllock.Mutex.WakeInTurn], so
+// processes take turns.
+func ListenOnDemand(db *sql.DB, m *sqllock.Mutex, cfg Config) *Listener {
+	return start(db, inTurn{m}, m.Contended, cfg)
+}
+
+type inTurn struct{ *sqllock.Mutex }
+
+func (m inTurn) Wake(key string) { m.WakeInTurn(key) }
+
+func start(db *sql.DB, waker Waker, needed func(context.Context, time.Duration) bool, cfg Config) *Listener {
 	cfg.Clock = clock.Or(cfg.Clock)
 	if cfg.Table == "" {
 		cfg.Table = sqllock.DefaultTable
@@ -65,7 +82,7 @@ func Listen(db *sql.DB, waker Waker, cfg Config) *Listener {
 		cfg.Retry = time.Second
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	l := &Listener{db: db, waker: waker, cfg: cfg, cancel: cancel, joined: cfg.Clock.NewEvent()}
+	l := &Listener{db: db, waker: waker, needed: needed, cfg: cfg, cancel: cancel, joined: cfg.Clock.NewEvent()}
 	cfg.Clock.Go(func() {
 		defer l.joined.Set()
 		l.run(ctx)
@@ -80,7 +97,7 @@ func (l *Listener) Close() {
 }
 
 func (l *Listener) run(ctx context.Context) {
-	for ctx.Err() == nil {
+	for ctx.Err() == nil && l.needed(ctx, clock.NoLimit) {
 		_ = l.listen(ctx) // whatever it is, the answer is a new connection
 		_ = l.cfg.Clock.Sleep(ctx, l.cfg.Retry)
 	}
@@ -92,27 +109,38 @@ func (l *Listener) listen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	defer conn.Close()
 	return conn.Raw(func(driverConn any) error {
 		c, ok := driverConn.(*stdlib.Conn)
 		if !ok {
 			return fmt.Errorf("pgnotify: the driver is %T, not pgx", driverConn)
 		}
-		_ = l.receive(ctx, c.Conn())
+		for l.needed(ctx, clock.NoLimit) {
+			if l.receive(ctx, c.Conn()) != nil {
+				break
+			}
+		}
 		// A connection that listens must not go back to the pool.
 		return driver.ErrBadConn
 	})
 }
 
+// checkEvery is the number of announcements between two checks for waiters.
+const checkEvery = 100
+
+// receive passes announcements on. It returns nil once nobody needs them.
 func (l *Listener) receive(ctx context.Context, c *pgx.Conn) error {
 	if _, err := c.Exec(ctx, "LISTEN "+pgx.Identifier{l.cfg.Table}.Sanitize()); err != nil {
 		return err
 	}
 	l.waker.WakeAll() // for what was announced before
-	for {
+	for heard := 1; heard%checkEvery != 0 || l.needed(ctx, 0); heard++ {
 		n, err := c.WaitForNotification(ctx)
 		if err != nil {
 			return err
 		}
 		l.waker.Wake(n.Payload)
 	}
+	_, err := c.Exec(ctx, "UNLISTEN *")
+	return err
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -17,13 +18,21 @@ import (
 
 var (
 	// errBroken is what a client makes of a connection that has broken.
-	errBroken = errors.New("the connection to the database is broken")
+	errBroken = &netError{"the connection to the database is broken", "read"}
 	// errOver is for what unwinding tasks still try to send.
 	errOver        = errors.New("the run is over")
 	errNotPrepared = errors.New("prepared statements are not supported")
 	// errWaits: before the run there is nobody to wait for.
 	errWaits = errors.New("the statement waits, and nothing runs that could end that")
 )
+
+// netError has a text for the timeline, and unwraps to the error that a real
+// driver would pass on.
+type netError struct{ text, op string }
+
+func (e *netError) Error() string { return e.text }
+
+func (e *netError) Unwrap() error { return &net.OpError{Op: e.op, Net: "tcp", Err: errors.New(e.text)} }
 
 // idle is how many connections a client keeps for later use: all of them.
 const idle = 1 << 10

@@ -1,14 +1,13 @@
 package sqlstore
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // errDown is what a client gets that connects to a dead server.
-var errDown = errors.New("the database cannot be reached: connection refused")
+var errDown = &netError{"the database cannot be reached: connection refused", "dial"}
 
 // Killable is a node whose process can die and start again. Its engine must be
 // one of this package.

@@ -27,9 +27,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	h, _, err := sqlurl.Open(ctx, db.DB, settings)
-	if err != nil {
-		return nil, err
-	}
-	return h, nil
+	return sqlurl.Open(ctx, db.DB, settings)
 }

@@ -5,6 +5,8 @@ package sqlurl
 import (
 	"context"
 	"database/sql"
+	"errors"
+	"fmt"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -34,19 +36,40 @@ func Parse(p *lock.Params, d dialect.Dialect) Settings {
 	}
 }
 
-// Open makes the lock on an open database and makes sure that it answers. It
-// closes the database when that fails, and with the result.
-func Open(ctx context.Context, db *sql.DB, s Settings) (lock.Client, *sqllock.Mutex, error) {
+// Open returns a client for the lock table in db, and takes over closing db.
+func Open(ctx context.Context, db *sql.DB, s Settings) (lock.Client, error) {
+	m, err := Mutex(ctx, db, s)
+	if err != nil {
+		return nil, err
+	}
+	return handle.New(m, db.Close), nil
+}
+
+// Mutex returns a mutex whose table is ready for use. On failure it closes db.
+func Mutex(ctx context.Context, db *sql.DB, s Settings) (*sqllock.Mutex, error) {
 	m, err := sqllock.New(db, s.Lock)
 	if err == nil {
 		err = db.PingContext(ctx)
 	}
-	if err == nil && s.Schema {
-		err = m.CreateSchema(ctx)
+	if err == nil {
+		err = prepare(ctx, m, s)
 	}
 	if err != nil {
 		_ = db.Close() // the error above says what matters
-		return nil, nil, err
+		return nil, err
 	}
-	return handle.New(m, db.Close), m, nil
+	return m, nil
+}
+
+// prepare creates the tables only if they cannot be used: CREATE TABLE IF NOT
+// EXISTS needs the right to create even if the table exists.
+func prepare(ctx context.Context, m *sqllock.Mutex, s Settings) error {
+	unusable := m.Ping(ctx)
+	if unusable == nil || !s.Schema || errors.Is(unusable, lock.ErrInvalid) {
+		return unusable
+	}
+	if err := m.CreateSchema(ctx); err != nil {
+		return fmt.Errorf("%w; %w", unusable, err)
+	}
+	return m.Ping(ctx)
 }

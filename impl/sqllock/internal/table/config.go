@@ -74,7 +74,7 @@ func NewProtocol(db *sql.DB, c Config) (Protocol, error) {
 			lock.ErrInvalid, table, maxChannel)
 	}
 	return Protocol{
-		DB: db, Dialect: c.Dialect, Table: table,
+		Pool: sqlengine.Pool{DB: db}, Dialect: c.Dialect, Table: table,
 		Statements: NewStatements(c.Dialect, table, c.Notify),
 	}, nil
 }

@@ -2,7 +2,6 @@ package table
 
 import (
 	"context"
-	"database/sql"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -11,7 +10,7 @@ import (
 
 // Protocol sends the statements of leases. It implements sqlengine.Protocol.
 type Protocol struct {
-	DB         *sql.DB
+	Pool       sqlengine.Pool
 	Dialect    dialect.Dialect
 	Table      string
 	Statements Statements
@@ -23,26 +22,12 @@ func (p Protocol) Grant(ctx context.Context, c sqlengine.Claim) (lock.Token, boo
 	if p.Dialect.Kind() == dialect.KindMySQL {
 		return p.grantMySQL(ctx, c)
 	}
-	rows, err := p.DB.QueryContext(ctx, p.Statements.Acquire, c.Key, c.Owner, c.Millis(), c.Millis())
-	if err != nil {
-		return 0, false, err
-	}
-	defer rows.Close()
-	var token lock.Token
-	granted := false
-	// The rows are read to their end, since the commit comes after the last
-	// one and may yet fail.
-	for rows.Next() {
-		if err := rows.Scan(&token); err != nil {
-			return 0, false, err
-		}
-		granted = true
-	}
-	return token, granted, rows.Err()
+	token, err := p.Pool.Number(ctx, p.Statements.Acquire, c.Key, c.Owner, c.Millis(), c.Millis())
+	return lock.Token(token.Int64), token.Valid, err
 }
 
 func (p Protocol) grantMySQL(ctx context.Context, c sqlengine.Claim) (lock.Token, bool, error) {
-	r, err := p.DB.ExecContext(ctx, p.Statements.Acquire,
+	r, err := p.Pool.Exec(ctx, p.Statements.Acquire,
 		c.Key, c.Owner, c.Millis(), c.Owner, c.Owner, c.Millis())
 	if err != nil {
 		return 0, false, err
@@ -73,7 +58,7 @@ func (p Protocol) changed(ctx context.Context, statement string, args ...any) (b
 // changed.
 func (p Protocol) Exec(statement string, args ...any) func(context.Context) (int64, error) {
 	return func(ctx context.Context) (int64, error) {
-		r, err := p.DB.ExecContext(ctx, statement, args...)
+		r, err := p.Pool.Exec(ctx, statement, args...)
 		if err != nil {
 			return 0, err
 		}

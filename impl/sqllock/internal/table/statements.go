@@ -51,12 +51,8 @@ WHERE name = ? AND owner = ? AND expires_ms >= {now}`
 
 	// The announcement is part of the statement: it is made if and only if the
 	// release takes effect, and costs no request of its own.
-	releaseNotify = `
-WITH freed AS (
-UPDATE {table} SET owner = '', expires_ms = {now}
-WHERE name = ? AND owner = ? AND expires_ms >= {now}
-RETURNING name)
-SELECT pg_notify('{table}', name) FROM freed`
+	releaseNotify = release + `
+RETURNING pg_notify('{table}', name)`
 )
 
 // The clean-up. See sqllock.Mutex.CleanUp for the floor.
