@@ -13,23 +13,6 @@ import (
 // mysqlInTransaction is ER_CANT_CHANGE_TX_CHARACTERISTICS.
 const mysqlInTransaction = 1568
 
-// guard sends a statement only while the transaction is open. After a rollback by
-// the database, the statement would commit by itself.
-func (t *Tx) guard(ctx context.Context, send func() error) error {
-	if err := t.usable(ctx); err != nil {
-		return fmt.Errorf("rowlock: %w", err)
-	}
-	err := send()
-	switch {
-	case err == nil:
-	case t.Dialect().Kind() == dialect.KindPostgres || t.db.isVictim(err):
-		t.aborted = err
-	default:
-		t.suspect = err
-	}
-	return t.explain(err)
-}
-
 // usable returns [ErrAborted] if an error has undone the transaction. On MySQL and
 // SQLite the error code does not show that: it depends on settings such as
 // innodb_rollback_on_timeout and on clauses such as OR ROLLBACK.

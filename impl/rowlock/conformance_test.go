@@ -3,16 +3,10 @@ package rowlock_test
 import (
 	"context"
 	"database/sql"
-	"errors"
-	"net"
-	"sync"
 	"testing"
 	"time"
 
-	"github.com/go-sql-driver/mysql"
-	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/stdlib"
-
+	"github.com/lockstep-sim/lockstep/impl/internal/pinned/pinnedtest"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
@@ -67,9 +61,9 @@ func TestConformance(t *testing.T) {
 }
 
 func (k kind) on(t *testing.T, b sqltest.Backend) locktest.Backend {
-	connect := func(t *testing.T) (*wires, schemaLocker) {
-		w := &wires{}
-		db := w.open(t, b)
+	connect := func(t *testing.T) (*pinnedtest.Wires, schemaLocker) {
+		w := &pinnedtest.Wires{}
+		db := w.Open(t, b)
 		t.Cleanup(func() { _ = db.Close() })
 		l, err := k.make(db, b.Dialect)
 		if err != nil {
@@ -83,60 +77,6 @@ func (k kind) on(t *testing.T, b sqltest.Backend) locktest.Backend {
 	}
 	return locktest.Backend{Client: func(t *testing.T) (lock.Locker, func()) {
 		w, l := connect(t)
-		return l, w.cut
+		return l, w.Cut
 	}}
-}
-
-// wires are the connections of one client. They end as those of a process that
-// is killed: the server sees it.
-type wires struct {
-	mu    sync.Mutex
-	down  bool
-	conns []net.Conn
-}
-
-var errDown = errors.New("the client has crashed")
-
-func (w *wires) open(t *testing.T, b sqltest.Backend) *sql.DB {
-	t.Helper()
-	if b.Kind() == dialect.KindPostgres {
-		cfg, err := pgx.ParseConfig(b.Server.DSN())
-		if err != nil {
-			t.Fatal(err)
-		}
-		cfg.DialFunc = w.dial
-		return stdlib.OpenDB(*cfg)
-	}
-	cfg, err := mysql.ParseDSN(b.Server.DSN())
-	if err != nil {
-		t.Fatal(err)
-	}
-	cfg.DialFunc, cfg.Logger = w.dial, &mysql.NopLogger{}
-	connector, err := mysql.NewConnector(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return sql.OpenDB(connector)
-}
-
-func (w *wires) dial(ctx context.Context, network, addr string) (net.Conn, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.down {
-		return nil, errDown
-	}
-	c, err := new(net.Dialer).DialContext(ctx, network, addr)
-	if err == nil {
-		w.conns = append(w.conns, c)
-	}
-	return c, err
-}
-
-func (w *wires) cut() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.down = true
-	for _, c := range w.conns {
-		_ = c.Close() // the driver may have closed it
-	}
 }

@@ -2,12 +2,11 @@ package rowlock
 
 import (
 	"context"
-	"database/sql"
-	"database/sql/driver"
 	"errors"
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -74,10 +73,9 @@ func (d *DB) once(ctx context.Context, w Wait, work func(context.Context, *Tx) e
 	return nil
 }
 
-// begin takes a connection out of the pool and starts a transaction on it. One
-// that was lost while it lay there, as all are when the server starts again, shows
-// only now. Nothing has been done on it, so another one is taken, as [sql.DB.BeginTx]
-// does: at most as many as were open, and then a new one.
+// begin takes a connection from the pool and starts a transaction on it. An idle
+// connection may have died, for example in a restart. Like [sql.DB.BeginTx], begin
+// then takes another: at most as many as were open, and then a new one.
 func (d *DB) begin(ctx context.Context, w Wait) (*Tx, error) {
 	for old := d.db.Stats().OpenConnections; ; old-- {
 		tx, lost, err := d.beginOnce(ctx, w)
@@ -131,14 +129,14 @@ func (t *Tx) commit(ctx context.Context) error {
 	return nil
 }
 
-// rollback undoes the transaction whatever has become of ctx. If that cannot be
-// done, the connection is closed, the server does it, and the answer is false.
+// rollback undoes the transaction even if ctx has ended. If that fails, it closes
+// the connection, so that the server rolls back, and reports false.
 func (t *Tx) rollback(ctx context.Context) bool {
 	ctx, cancel := t.db.detached(ctx)
 	defer cancel()
 	_, err := t.conn.ExecContext(ctx, "ROLLBACK")
 	if err != nil && !t.nothingToUndo(err) {
-		discard(t.conn)
+		pinned.Discard(t.conn)
 		return false
 	}
 	t.giveBack(ctx)
@@ -154,17 +152,8 @@ func (t *Tx) nothingToUndo(err error) bool {
 // giveBack returns the connection to the pool as it was, or not at all.
 func (t *Tx) giveBack(ctx context.Context) {
 	if t.send(ctx, t.script.end...) != nil {
-		discard(t.conn)
+		pinned.Discard(t.conn)
 		return
 	}
 	_ = t.conn.Close() // fails only if it is closed already
-}
-
-// discard closes the connection instead of giving it back to the pool, which is
-// what the error of driver.ErrBadConn asks database/sql to do.
-func discard(conn *sql.Conn) {
-	err := conn.Raw(func(any) error { return driver.ErrBadConn })
-	if !errors.Is(err, sql.ErrConnDone) {
-		_ = conn.Close()
-	}
 }

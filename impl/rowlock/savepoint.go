@@ -26,7 +26,11 @@ func (t *Tx) Try(ctx context.Context, part func(context.Context) error) error {
 		return failed
 	}
 	t.suspect = nil // if the transaction is gone, so is the savepoint
-	if err := t.send(ctx, "ROLLBACK TO SAVEPOINT "+savepoint, "RELEASE SAVEPOINT "+savepoint); err != nil {
+	err := t.send(ctx, "ROLLBACK TO SAVEPOINT "+savepoint)
+	if err == nil {
+		err = t.send(ctx, "RELEASE SAVEPOINT "+savepoint)
+	}
+	if err != nil {
 		t.aborted = err
 		return errors.Join(failed, t.explain(err))
 	}

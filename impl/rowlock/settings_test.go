@@ -2,6 +2,7 @@ package rowlock_test
 
 import (
 	"context"
+	"runtime"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
@@ -106,7 +107,8 @@ func (w *world) waiters(t *testing.T) (n int) {
 func (w *world) behind(t *testing.T, ctx context.Context, l lock.Locker, work func(context.Context) error) <-chan error {
 	result := make(chan error, 1)
 	go func() { result <- lock.Do(ctx, l, key, work) }()
-	for len(result) == 0 && w.waiters(t) == 0 { // each query takes a round trip
+	for len(result) == 0 && w.waiters(t) == 0 {
+		runtime.Gosched()
 	}
 	return result
 }

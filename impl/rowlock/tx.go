@@ -74,6 +74,23 @@ func (t *Tx) Each(ctx context.Context, query string, args []any, row func(scan f
 	})
 }
 
+// guard sends a statement only while the transaction is open. After a rollback by
+// the database, the statement would commit by itself.
+func (t *Tx) guard(ctx context.Context, send func() error) error {
+	if err := t.usable(ctx); err != nil {
+		return fmt.Errorf("rowlock: %w", err)
+	}
+	err := send()
+	switch {
+	case err == nil:
+	case t.Dialect().Kind() == dialect.KindPostgres || t.db.isVictim(err):
+		t.aborted = err
+	default:
+		t.suspect = err
+	}
+	return t.explain(err)
+}
+
 // send executes statements that control the transaction, up to the first error.
 func (t *Tx) send(ctx context.Context, statements ...string) error {
 	for _, statement := range statements {

@@ -1,0 +1,113 @@
+package pinned
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// waitingAfter is how long a locking statement runs before the call counts as
+// waiting. The database does not announce a wait.
+const waitingAfter = 100 * time.Millisecond
+
+// request is a running [Session.Lock]. It outlives the caller's context, because
+// drivers close the connection of a cancelled statement. The server notices that
+// late, and may give the lock to the dead session meanwhile.
+type request struct {
+	session Session
+	tag     string          // empty if the request cannot be interrupted
+	ctx     context.Context // ends with the request
+	cancel  context.CancelFunc
+	done    clock.Event
+	err     error // valid after done
+}
+
+// attempt asks for the lock on one connection, and sets c.lease if it succeeds.
+func (c *call) attempt(ctx context.Context, wait time.Duration) error {
+	l := c.locker
+	s, err := l.begin(ctx, c.key, wait)
+	if err != nil {
+		return err
+	}
+	c.warn()
+	r := l.send(ctx, s, wait)
+	if wait > 0 && errors.Is(r.done.Wait(ctx, waitingAfter), clock.ErrTimeout) {
+		ctx = c.Waiting()
+	}
+	if err := cmp.Or(r.done.Wait(ctx, clock.NoLimit), ctx.Err()); err != nil {
+		c.cleanUp(ctx, r, l.abandon)
+		return err
+	}
+	l.tags.put(r.tag)
+	if r.err != nil {
+		c.cleanUp(ctx, r, l.refuse)
+		return r.err
+	}
+	c.lease = c.start(s)
+	return nil
+}
+
+func (l *Locker) begin(ctx context.Context, key string, wait time.Duration) (Session, error) {
+	if err := l.examine(ctx); err != nil {
+		return nil, err
+	}
+	ctx, cancel := l.limited(ctx)
+	defer cancel()
+	return l.protocol.Begin(ctx, key, wait)
+}
+
+func (l *Locker) send(ctx context.Context, s Session, wait time.Duration) *request {
+	clk := l.cfg.Clock
+	l.keeper.Reached()
+	r := &request{session: s, done: clk.NewEvent()}
+	if wait > 0 && l.hasCatalog {
+		r.tag = l.tags.get()
+	}
+	r.ctx, r.cancel = clk.WithTimeout(context.WithoutCancel(ctx), wait+l.cfg.RequestTimeout)
+	clk.Go(func() {
+		defer r.done.Set()
+		defer r.cancel()
+		r.err = s.Lock(r.ctx, r.tag)
+	})
+	return r
+}
+
+// cleanUp runs undo to its end, and remembers if the session may have the lock.
+func (c *call) cleanUp(ctx context.Context, r *request, undo func(context.Context, *request) error) {
+	err := c.locker.keeper.Finish(ctx, func(ctx context.Context) error { return undo(ctx, r) })
+	if err != nil && (!r.done.IsSet() || r.err == nil || c.locker.unanswered(r.err)) {
+		c.doubt = fmt.Errorf("%w, it may last until the server ends the session: %v", lock.ErrUnknownOutcome, err)
+	}
+}
+
+// refuse ends the session of a failed request. After an unexpected error it closes
+// the connection, which may lead to a demoted server.
+func (l *Locker) refuse(ctx context.Context, r *request) error {
+	return l.end(ctx, r.session, r.session.Undo, errors.Is(r.err, lock.ErrHeld))
+}
+
+// abandon stops a request that nobody waits for. It undoes the request on its own
+// connection, so the clean-up cannot overtake it.
+func (l *Locker) abandon(ctx context.Context, r *request) error {
+	if !l.hasCatalog {
+		r.cancel()
+		_ = r.done.Wait(ctx, clock.NoLimit) // ctx never ends
+		Discard(r.session.Conn())
+		return nil
+	}
+	interrupted := false
+	// An interrupt can fail or arrive before the statement, so it is repeated.
+	for pause := time.Millisecond; r.done.Wait(ctx, pause) != nil; pause = min(2*pause, pauseMax) {
+		if r.tag != "" {
+			interrupted = true
+			_ = l.alone(r.ctx, func(ctx context.Context) error { return l.interrupt(ctx, r.tag) })
+		}
+	}
+	// A late interrupt must not hit the connection's next user.
+	return l.end(ctx, r.session, r.session.Undo, !interrupted)
+}

@@ -1,0 +1,155 @@
+package pinned
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Lease implements lock.Lease. It has no deadline to prolong, so it is not a
+// lock.Renewer.
+type Lease struct {
+	*lock.Grant
+	life    *lifecycle.Lease
+	locker  *Locker
+	session Session
+
+	mu       sync.Mutex
+	watchdog *lock.Watchdog
+	loan     *loan // set during Use
+}
+
+// loan is one call of [Use].
+type loan struct {
+	cancel   context.CancelFunc
+	returned clock.Event
+}
+
+func (c *call) start(s Session) *Lease {
+	l := &Lease{locker: c.locker, session: s}
+	l.life = c.Start(lock.GrantInfo{Key: c.key, Owner: s.Owner()}, hold{l})
+	l.Grant = l.life.Grant
+	l.watch()
+	return l
+}
+
+// Release implements lock.Lease. A failed request is also lock.ErrNotHeld: the
+// connection is lost, and nobody knows since when.
+func (l *Lease) Release(ctx context.Context) error { return l.life.Release(ctx) }
+
+func (l *Lease) watch() {
+	cfg := &l.locker.cfg
+	l.watchdog = lock.StartWatchdog(cfg.Clock, l.Grant, lock.Renewal{
+		Every: cfg.CheckEvery, Timeout: cfg.RequestTimeout, Renew: hold{l}.Renew,
+	})
+}
+
+// SessionOf returns the session of a lease, or nil if the lease is not a [*Lease].
+func SessionOf(lease lock.Lease) Session {
+	if l, ok := lease.(*Lease); ok {
+		return l.session
+	}
+	return nil
+}
+
+// Use lends the connection to work and pauses the checks meanwhile. If work panics
+// or reports that the session is not intact, the lock is lost. The error is also
+// lock.ErrNotHeld if the lease has ended.
+func Use(ctx context.Context, l *Lease, work func(context.Context) (intact bool, err error)) (err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	lent := &loan{cancel, l.locker.cfg.Clock.NewEvent()}
+	if err := l.lend(lent); err != nil {
+		return err
+	}
+	defer lent.returned.Set()
+	intact := false
+	defer func() {
+		if !intact || !l.takeBack() {
+			err = errors.Join(lock.ErrNotHeld, l.Err(), ctx.Err(), err)
+			l.End(lock.ErrLost)
+			_ = l.locker.end(ctx, l.session, l.session.Undo, true) // a failure closes the connection
+		}
+	}()
+	l.watchdog.Stop()
+	intact, err = work(ctx)
+	return err
+}
+
+func (l *Lease) lend(to *loan) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	switch {
+	case l.Err() != nil:
+		return errors.Join(lock.ErrNotHeld, l.Err())
+	case l.loan != nil:
+		return fmt.Errorf("%w: the lease's connection is already in use", lock.ErrInvalid)
+	}
+	l.loan = to
+	return nil
+}
+
+// takeBack resumes the checks. It reports false if the lease has ended; the
+// borrower then has to end the session.
+func (l *Lease) takeBack() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.Err() != nil {
+		return false
+	}
+	l.loan = nil
+	l.watch()
+	return true
+}
+
+// hold implements lifecycle.Hold.
+type hold struct{ *Lease }
+
+// Renew checks the connection; any failure ends the lease. The request outlives
+// ctx, because a release cancels ctx and the driver would close the connection.
+func (h hold) Renew(ctx context.Context) (time.Time, error) {
+	ctx, cancel := h.locker.limited(context.WithoutCancel(ctx))
+	defer cancel()
+	sent := h.locker.cfg.Clock.Now()
+	err := h.session.Check(ctx)
+	lifecycle.Renewed(h.life, sent, err)
+	if err != nil {
+		h.End(lock.ErrSessionExpired) // before closing frees the lock
+		Discard(h.session.Conn())
+	}
+	return time.Time{}, err
+}
+
+// Release ends the session. Only the holder's own release commits its writes.
+func (h hold) Release(ctx context.Context, lost bool) error {
+	h.mu.Lock()
+	watchdog, lent := h.watchdog, h.loan
+	h.mu.Unlock()
+	watchdog.Stop()
+	switch {
+	case lost: // the session ended with the lease
+		return nil
+	case lent != nil:
+		lent.cancel()
+		if lent.returned.Wait(ctx, h.locker.cfg.RequestTimeout) != nil {
+			return errors.New("the lock stays taken until the work on its connection returns")
+		}
+		return lock.ErrNotHeld
+	case !errors.Is(h.Err(), lock.ErrReleased):
+		return h.locker.end(ctx, h.session, h.session.Undo, true)
+	}
+	err := h.locker.end(ctx, h.session, h.session.Unlock, true)
+	if err == nil {
+		return nil
+	}
+	if h.locker.unanswered(err) {
+		err = and(err, lock.ErrUnknownOutcome)
+	}
+	return and(err, lock.ErrNotHeld)
+}

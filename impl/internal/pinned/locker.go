@@ -1,0 +1,200 @@
+// Package pinned runs locks that last as long as one database connection: row
+// locks and session locks. A [Protocol] supplies the statements; this package
+// waits, gives up, checks the connection and releases.
+package pinned
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+)
+
+// ErrAgain means that an attempt ended without a decision and can be repeated.
+var ErrAgain = errors.New("the attempt was interrupted")
+
+// Protocol is one kind of lock. The caller limits its requests through ctx.
+type Protocol interface {
+	// Examine checks that the server suits the lock. It runs before the first
+	// attempt, and again until it succeeds.
+	Examine(ctx context.Context) error
+	// Begin pins a connection for one attempt, which waits for the holder for up to
+	// wait; zero means not at all. It locks nothing.
+	Begin(ctx context.Context, key string, wait time.Duration) (Session, error)
+}
+
+// Session is one attempt, and then its grant. Its methods never run concurrently.
+type Session interface {
+	// Conn returns the pinned connection.
+	Conn() *sql.Conn
+	// Lock takes the lock or returns lock.ErrHeld. It appends tag, an SQL comment,
+	// to every statement that may wait.
+	Lock(ctx context.Context, tag string) error
+	// Owner returns the identity of the grant. It is called once, after Lock.
+	Owner() string
+	// Check returns an error unless the session still has the lock.
+	Check(ctx context.Context) error
+	// Unlock releases the lock.
+	Unlock(ctx context.Context) error
+	// Undo takes back everything that Begin and Lock may have done.
+	Undo(ctx context.Context) error
+	// GiveBack returns the connection to its pool after Unlock or Undo.
+	GiveBack(ctx context.Context)
+}
+
+// Config contains the settings of a [Locker]; see rowlock.MutexConfig.
+type Config struct {
+	// Name begins every error message.
+	Name                              string
+	Dialect                           dialect.Dialect
+	Clock                             clock.Clock
+	CheckEvery, RequestTimeout, Slice time.Duration
+	// TryFirst makes Acquire start with an attempt that does not wait.
+	TryFirst bool
+	// Warning, if not nil, returns a problem that every call should report, or nil.
+	Warning func() error
+}
+
+// Locker implements lock.Locker for a [Protocol].
+type Locker struct {
+	db       *sql.DB
+	protocol Protocol
+	cfg      Config
+	keeper   *lifecycle.Keeper
+	tags     tags
+	examined atomic.Bool
+	turn     clock.Signal // see alone
+	// hasCatalog is false for a connector without a driver, such as a simulated
+	// database. There is no catalog to examine and no process list to search.
+	hasCatalog bool
+}
+
+// New returns a Locker and sends nothing. A bad setting is lock.ErrInvalid.
+func New(db *sql.DB, p Protocol, cfg Config) (*Locker, error) {
+	if err := cfg.check(db); err != nil {
+		return nil, fmt.Errorf("%s: %w: %w", cfg.Name, lock.ErrInvalid, err)
+	}
+	cfg.Clock = clock.Or(cfg.Clock)
+	cfg.CheckEvery = cmp.Or(cfg.CheckEvery, time.Second)
+	cfg.RequestTimeout = cmp.Or(cfg.RequestTimeout, 3*time.Second)
+	cfg.Slice = cmp.Or(cfg.Slice, time.Second)
+	if cfg.Dialect.Kind() == dialect.KindMySQL { // it counts whole seconds
+		cfg.Slice = (cfg.Slice + time.Second - 1).Truncate(time.Second)
+	}
+	l := &Locker{
+		db: db, protocol: p, cfg: cfg, keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock),
+		turn: cfg.Clock.NewSignal(), hasCatalog: db.Driver() != nil,
+	}
+	l.turn.Notify()
+	return l, nil
+}
+
+func (c Config) check(db *sql.DB) error {
+	switch {
+	case db == nil:
+		return errors.New("no database")
+	case c.Dialect.Kind() == "":
+		return errors.New("no dialect given")
+	case c.Dialect.Kind() == dialect.KindSQLite:
+		return fmt.Errorf("%w: SQLite can only lock the whole database: use sqllock", errors.ErrUnsupported)
+	case c.CheckEvery < 0 || c.RequestTimeout < 0 || c.Slice < 0:
+		return fmt.Errorf("CheckEvery %v, RequestTimeout %v and Slice %v must not be negative",
+			c.CheckEvery, c.RequestTimeout, c.Slice)
+	}
+	return nil
+}
+
+// Ping reaches the server and examines it.
+func (l *Locker) Ping(ctx context.Context) error {
+	err := l.db.PingContext(ctx)
+	if err == nil {
+		l.keeper.Reached()
+		err = l.examine(ctx)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", l.cfg.Name, err)
+	}
+	return nil
+}
+
+// Reached records that the server has answered a request of the caller's.
+func (l *Locker) Reached() { l.keeper.Reached() }
+
+// Close ends all waits and leases. It leaves the pool open.
+func (l *Locker) Close() error { return l.keeper.Close() }
+
+// Operate runs an operator's request about key within the request timeout.
+func (l *Locker) Operate(ctx context.Context, verb, key string, request func(context.Context) error) error {
+	ctx, cancel := l.limited(ctx)
+	defer cancel()
+	err := sqlengine.CheckName("key", key)
+	if err == nil {
+		err = request(ctx)
+	}
+	return l.keeper.Describe(verb, key, err)
+}
+
+func (l *Locker) examine(ctx context.Context) error {
+	if !l.hasCatalog || l.examined.Load() {
+		return nil
+	}
+	return l.alone(ctx, func(ctx context.Context) (err error) {
+		if !l.examined.Load() {
+			err = l.protocol.Examine(ctx)
+			l.examined.Store(err == nil)
+		}
+		return err
+	})
+}
+
+// alone runs requests that need extra connections one at a time, so that a hundred
+// waiters giving up together do not open a hundred more.
+func (l *Locker) alone(ctx context.Context, request func(context.Context) error) error {
+	ctx, cancel := l.limited(ctx)
+	defer cancel()
+	if err := l.turn.Wait(ctx, clock.NoLimit); err != nil {
+		return err
+	}
+	defer l.turn.Notify()
+	return request(ctx)
+}
+
+func (l *Locker) limited(ctx context.Context) (context.Context, context.CancelFunc) {
+	return l.cfg.Clock.WithTimeout(ctx, l.cfg.RequestTimeout)
+}
+
+// end sends a session's last request, whatever happens to ctx. It closes the
+// connection if that fails or reuse is false; the server then frees the lock.
+func (l *Locker) end(ctx context.Context, s Session, last func(context.Context) error, reuse bool) error {
+	ctx, cancel := l.limited(context.WithoutCancel(ctx))
+	defer cancel()
+	err := last(ctx)
+	if err == nil && reuse {
+		s.GiveBack(ctx)
+	} else {
+		Discard(s.Conn())
+	}
+	return err
+}
+
+// unanswered reports whether a request that failed with err may have taken effect.
+func (l *Locker) unanswered(err error) bool {
+	return l.cfg.Dialect.Class(err) == dialect.Unknown &&
+		!errors.Is(err, lock.ErrHeld) && !errors.Is(err, lock.ErrNotHeld) &&
+		!errors.Is(err, driver.ErrBadConn) && !errors.Is(err, sql.ErrConnDone)
+}
+
+// Discard closes a connection instead of returning it to its pool.
+func Discard(conn *sql.Conn) {
+	_ = conn.Raw(func(any) error { return driver.ErrBadConn }) // this error makes database/sql close it
+}
