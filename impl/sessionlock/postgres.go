@@ -1,0 +1,118 @@
+package sessionlock
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+)
+
+// advisory is an advisory lock of PostgreSQL. Two 32-bit keys are packed into key.
+type advisory struct {
+	key int64
+	sql *advisorySQL
+}
+
+func (a advisory) begin(ctx context.Context, s session) (pinned.Session, error) {
+	if !s.protocol.cfg.InTransaction && !s.protocol.pooled.Load() {
+		return &advisorySession{s, a, a.sql.inSession}, nil
+	}
+	// A higher level would keep its snapshot and hold back VACUUM.
+	err := s.exec(ctx, "BEGIN ISOLATION LEVEL READ COMMITTED")
+	return &advisoryTransaction{advisorySession{s, a, a.sql.inTransaction}}, err
+}
+
+func (a advisory) inspect(ctx context.Context, db *sql.DB) (lock.State, error) {
+	rows, err := db.QueryContext(ctx, a.sql.inspect, a.key)
+	if err != nil {
+		return lock.State{}, err
+	}
+	defer rows.Close()
+	state := lock.State{WaitersKnown: true}
+	for rows.Next() {
+		var holds bool
+		var h lock.Holder
+		if err := rows.Scan(&holds, &h.ID, &h.Detail); err != nil {
+			return lock.State{}, err
+		}
+		if holds {
+			_, h.Owner, _ = strings.Cut(h.ID, "/"+ownerPrefix)
+			state.Holders = append(state.Holders, h)
+		} else {
+			state.Waiters = append(state.Waiters, h.Detail)
+		}
+	}
+	return state, rows.Err()
+}
+
+func (a advisory) kill(ctx context.Context, db *sql.DB, id string) (bool, error) {
+	r, err := db.ExecContext(ctx, a.sql.kill, a.key, id)
+	if err != nil {
+		return false, err
+	}
+	n, err := r.RowsAffected()
+	return n > 0, err
+}
+
+// advisorySession implements pinned.Session with pg_advisory_lock.
+type advisorySession struct {
+	session
+	advisory
+	lock lockSQL
+}
+
+func (s *advisorySession) Lock(ctx context.Context, tag string) (err error) {
+	if s.wait == 0 {
+		err = s.take(ctx, s.lock.try, s.key, s.owner)
+	} else {
+		err = s.take(ctx, s.lock.wait+tag, s.key, s.owner, strconv.FormatInt(max(1, s.wait.Milliseconds()), 10))
+	}
+	if s.answer == shared {
+		s.protocol.pooled.Store(true)
+	}
+	if err != nil && s.protocol.cfg.Dialect.Class(err) == dialect.Busy {
+		return lock.ErrHeld
+	}
+	return err
+}
+
+func (s *advisorySession) Check(ctx context.Context) error {
+	return s.moved(s.confirm(ctx, "SELECT "+sessionOwner+" = $1", s.owner))
+}
+
+func (s *advisorySession) Unlock(ctx context.Context) error {
+	return s.moved(s.confirm(ctx, s.sql.unlock, s.key, s.owner))
+}
+
+// moved explains a living connection without its lock: a pooler changed the session.
+func (s *advisorySession) moved(err error) error {
+	if !errors.Is(err, lock.ErrNotHeld) {
+		return err
+	}
+	s.protocol.pooled.Store(true)
+	return fmt.Errorf("%w: %w", err, ErrPooler)
+}
+
+func (s *advisorySession) Undo(ctx context.Context) error {
+	switch {
+	case s.refused():
+		return nil
+	case s.answer == granted:
+		return s.Unlock(ctx)
+	}
+	// A timeout or an interrupt can strike just after the grant. That takes the
+	// marks back, but not the lock.
+	return s.exec(ctx, s.sql.sweep, s.key)
+}
+
+// advisoryTransaction implements pinned.Session with pg_advisory_xact_lock.
+type advisoryTransaction struct{ advisorySession }
+
+func (s *advisoryTransaction) Unlock(ctx context.Context) error { return s.exec(ctx, "COMMIT") }
+func (s *advisoryTransaction) Undo(ctx context.Context) error   { return s.exec(ctx, "ROLLBACK") }
