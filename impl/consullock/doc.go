@@ -22,8 +22,11 @@
 // name the grant instead, and each grant writes a random owner as the value, by
 // which it finds out what became of a request without an answer.
 //
-// Waiters look at the key with blocking queries. Consul wakes all of them, and
-// one gets the lock: there is no order among them.
+// The waiters of one Locker queue for each key, and only the first watches it with
+// a blocking query. There is no order between Lockers. A Locker watches up to 32
+// keys and polls further ones: a Mutex every 250 ms, 64 keys to a request, a
+// Semaphore every second. It has at most 96 requests under way, because an agent
+// accepts 200 connections from one address. Share one Locker within a process.
 //
 // # When a holder dies
 //
@@ -36,9 +39,13 @@
 //
 // Sessions are created without health checks. With Consul's default, the check
 // serfHealth of the node, a flap of the gossip would end all of its locks at
-// once, and no local deadline can foresee that. An operator who destroys the
-// session or deletes the key is noticed with the next renewal, before the
-// lock-delay is over, or by Renew.
+// once, and no local deadline can foresee that.
+//
+// Every renewal also reads the keys that the session has held. A holder therefore
+// notices within a third of the TTL that its session was destroyed or its key
+// deleted; only the former starts a lock-delay. A released key that a restored
+// snapshot has brought back is freed. After 256 different keys, further grants get
+// a new session.
 //
 // # The token
 //
@@ -51,7 +58,7 @@
 //
 // # What it costs
 //
-// Besides the requests for the grants: one renewal in a third of the TTL for
-// each Locker, held locks or not, and one request in Config.Wait for each
-// waiter. Writes go through Raft, so a lock costs two commits by a majority.
+// Besides the requests for the grants: every third of the TTL one renewal and one
+// read for each 64 keys, and one request in Config.Wait for each key with waiters.
+// Writes go through Raft, so a lock costs two commits by a majority.
 package consullock

@@ -36,7 +36,7 @@ func TestLostRequestIsReportedAndLeavesNothing(t *testing.T) {
 		store := newStore(t)
 		a := newProcess(t, store, Config{})
 		a.net.inject(fault{kind: take, before: cut})
-		_, err := a.Acquire(background, "k")
+		_, err := a.TryAcquire(background, "k")
 		if !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, errCut) || errors.Is(err, lock.ErrUnknownOutcome) {
 			t.Errorf("error = %v, want ErrNotAcquired with the cause", err)
 		}
@@ -53,7 +53,7 @@ func TestOutcomeIsUnknownOnlyWhenNothingAnswers(t *testing.T) {
 			a.net.setDown(true)
 			return errCut
 		}})
-		_, err := a.Acquire(background, "k")
+		_, err := a.TryAcquire(background, "k")
 		if !errors.Is(err, lock.ErrUnknownOutcome) || !errors.Is(err, lock.ErrNotAcquired) {
 			t.Fatalf("error = %v, want ErrUnknownOutcome", err)
 		}

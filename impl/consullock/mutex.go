@@ -42,21 +42,36 @@ func newEngine(client *api.Client, cfg Config) (*engine.Engine, error) {
 // key with blocking queries and tries again when the key is free.
 //
 // A key that is empty, longer than 512 bytes or no clean path, and a TTL out of
-// bounds, is lock.ErrInvalid; so is a key that holds other data. An error of the
-// connection ends the attempt, except that looking waits out an outage of up to
-// one TTL. When no answer comes to a request that may have taken the lock, the
-// key tells; if that does not answer either, the error is also
-// lock.ErrUnknownOutcome, and the lock may stay taken until its session has
-// expired.
+// bounds, is lock.ErrInvalid; so is a key that holds other data.
+//
+// Once the server has answered this Mutex, Acquire waits through outages until ctx
+// ends. If it gives up while an unanswered request may have taken the lock, the error
+// is also lock.ErrUnknownOutcome; the key is then freed by the next renewal of the
+// session, or with its end.
 func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.engine.Acquire(ctx, key, engine.OneKey(key), true, opts)
 }
 
 // TryAcquire implements lock.Locker. It sends one request and, when that does
-// not succeed, looks and perhaps tries once more. A lock-delay counts as held.
-// Its errors are those of Acquire.
+// not succeed, looks and perhaps tries once more. A lock-delay counts as
+// lock.ErrHeld. An outage is an error at once.
 func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.engine.Acquire(ctx, key, engine.OneKey(key), false, opts)
+}
+
+// Ping checks, until ctx ends, that the server answers, has a leader and knows the
+// token. It needs no rights. After it has succeeded, Acquire waits through outages.
+func (m *Mutex) Ping(ctx context.Context) error { return m.engine.Ping(ctx) }
+
+// Inspect implements lock.Inspector. Consul reports neither the waiters nor the time
+// that a session has left, and a key in its lock-delay looks free.
+func (m *Mutex) Inspect(ctx context.Context, key string) (lock.State, error) {
+	return m.engine.Inspect(ctx, key, engine.OneKey(key))
+}
+
+// Free implements lock.Inspector. It deletes the key, so no lock-delay applies.
+func (m *Mutex) Free(ctx context.Context, key string, h lock.Holder) error {
+	return m.engine.Free(ctx, key, engine.OneKey(key), h)
 }
 
 // Close ends every attempt under way with lock.ErrClosed, gives back every

@@ -36,6 +36,7 @@ const (
 	take    = "lock"
 	free    = "unlock"
 	read    = "read"  // does not wait
+	check   = "check" // reads several keys
 	watch   = "watch" // waits for an index
 )
 
@@ -177,6 +178,13 @@ func (n *network) requests() []string {
 	return sent
 }
 
+// reply makes answers for fault.instead.
+func reply(status int, body string) func() *http.Response {
+	return func() *http.Response {
+		return &http.Response{StatusCode: status, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(body))}
+	}
+}
+
 // cut loses a request or an answer at once, as a broken connection does.
 func cut(context.Context) error { return errCut }
 
@@ -203,6 +211,9 @@ func kindOf(r *http.Request) (string, *http.Request) {
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	if bytes.Contains(body, []byte(`"lock"`)) {
 		return take, r
+	}
+	if bytes.Contains(body, []byte(api.KVGetOrEmpty)) {
+		return check, r
 	}
 	return free, r
 }

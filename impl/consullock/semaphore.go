@@ -49,6 +49,19 @@ func (s *Semaphore) TryAcquire(ctx context.Context, key string, opts ...lock.Opt
 	return s.engine.Acquire(ctx, key, s.slots(key), false, opts)
 }
 
+// Ping works like [Mutex.Ping].
+func (s *Semaphore) Ping(ctx context.Context) error { return s.engine.Ping(ctx) }
+
+// Inspect implements lock.Inspector, with one holder for each permit that is taken.
+func (s *Semaphore) Inspect(ctx context.Context, key string) (lock.State, error) {
+	return s.engine.Inspect(ctx, key, s.slots(key))
+}
+
+// Free implements lock.Inspector. It frees one permit.
+func (s *Semaphore) Free(ctx context.Context, key string, h lock.Holder) error {
+	return s.engine.Free(ctx, key, s.slots(key), h)
+}
+
 func (s *Semaphore) slots(key string) engine.Slots {
 	return engine.Slots{Prefix: key + "/", Limit: s.limit}
 }

@@ -2,7 +2,6 @@ package consullock
 
 import (
 	"errors"
-	"io"
 	"net"
 	"net/http"
 	"slices"
@@ -156,10 +155,8 @@ func TestAnswerOfTheServerThatSaysNoIsFinal(t *testing.T) {
 			mustRelease(t, mustAcquire(t, a, "warm-up"))
 			a.net.requests()
 			// The request is lost, and somebody answers in place of the server.
-			a.net.inject(fault{kind: take, instead: func() *http.Response {
-				return &http.Response{StatusCode: tc.status, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(tc.body))}
-			}})
-			_, err := a.Acquire(background, "k")
+			a.net.inject(fault{kind: take, instead: reply(tc.status, tc.body)})
+			_, err := a.TryAcquire(background, "k")
 			if !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrUnknownOutcome) {
 				t.Errorf("error = %v, want ErrNotAcquired", err)
 			}

@@ -174,9 +174,9 @@ func TestFailureToCreateASessionIsToldToAllWhoWait(t *testing.T) {
 		a.net.latency = time.Second
 		a.net.inject(fault{kind: create, before: cut})
 		failed := make(chan error)
-		for range 3 {
+		for _, key := range []string{"a", "b", "c"} {
 			go func() {
-				_, err := a.Acquire(background, "k")
+				_, err := a.Acquire(background, key)
 				failed <- err
 			}()
 		}

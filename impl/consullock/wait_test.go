@@ -3,6 +3,7 @@ package consullock
 import (
 	"net/http"
 	"slices"
+	"strconv"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -77,7 +78,7 @@ func TestWaitersSendOneRequestForEachWait(t *testing.T) {
 		mustRelease(t, lease)
 		for range got {
 		}
-		sent := slices.DeleteFunc(b.net.requests(), func(kind string) bool { return kind == renew })
+		sent := slices.DeleteFunc(b.net.requests(), func(kind string) bool { return kind == renew || kind == check })
 		if want := []string{take, read, watch, watch, watch, take, free}; !slices.Equal(sent, want) {
 			t.Errorf("requests = %q, want %q", sent, want)
 		}
@@ -103,23 +104,40 @@ func TestWaiterWaitsOutAnOutageOfOneTTL(t *testing.T) {
 	})
 }
 
-func TestWaiterDoesNotWaitForADeadServerForEver(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		store := newStore(t)
-		a, b := newProcess(t, store, Config{}), newProcess(t, store, Config{Wait: time.Second})
-		mustAcquire(t, a, "k")
-		start, failed := time.Now(), make(chan error)
-		go func() {
-			_, err := b.Acquire(background, "k")
-			failed <- err
-		}()
-		time.Sleep(10 * time.Second)
-		b.net.setDown(true)
-		if err := <-failed; err == nil {
-			t.Error("acquired a lock that is held")
-		}
-		if d := time.Since(start); d > 10*time.Second+2*ttl {
-			t.Errorf("gave up after %v", d)
-		}
-	})
+func TestAcquire_manyWaiters(t *testing.T) {
+	const waiters = 250
+	for _, tc := range []struct{ keys, queries, perSecond int }{{1, 1, 0}, {waiters, 32, 16}} {
+		synctest.Test(t, func(t *testing.T) {
+			store := newStore(t)
+			a, b := newProcess(t, store, Config{}), newProcess(t, store, Config{})
+			var all []<-chan time.Duration
+			for i := range waiters {
+				if i < tc.keys {
+					mustAcquire(t, a, strconv.Itoa(i))
+				}
+				all = append(all, acquired(t, b, strconv.Itoa(i%tc.keys)))
+			}
+			synctest.Wait()
+			b.net.requests()
+			time.Sleep(time.Second)
+			synctest.Wait()
+			// A poll that is not full may take keys from the round before it.
+			if n := len(b.net.requests()); store.Blocked() != tc.queries || n > 2*tc.perSecond {
+				t.Errorf("%+v: %d blocking queries, %d requests", tc, store.Blocked(), n)
+			}
+			if err := a.Close(); err != nil {
+				t.Error(err)
+			}
+			for _, got := range all {
+				for d := range got {
+					if d > 1250*time.Millisecond {
+						t.Errorf("%+v: granted after %v", tc, d)
+					}
+				}
+			}
+			if n := len(b.net.requests()); n > 5*waiters {
+				t.Errorf("%+v: %d requests for the grants", tc, n)
+			}
+		})
+	}
 }

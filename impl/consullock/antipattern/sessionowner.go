@@ -59,6 +59,9 @@ func (b sessionOwner) Unlock(ctx context.Context, p engine.Place, c engine.Claim
 	return ok, engine.Classify(err)
 }
 
+// Read checks no key: a living session is all that this lock asks for.
+func (sessionOwner) Read(context.Context, []string) ([]engine.Entry, error) { return nil, nil }
+
 func pairOf(p engine.Place, c engine.Claim) *api.KVPair {
 	return &api.KVPair{Key: p.Key, Session: c.Session, Value: []byte(c.Owner), Flags: c.Flags}
 }

@@ -54,5 +54,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		closeClient()
 		return nil, err
 	}
-	return handle.New(m, handle.NoError(closeClient), m.Close), nil
+	return handle.New(m, handle.NoError(closeClient)), nil
 }

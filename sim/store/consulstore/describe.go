@@ -26,7 +26,7 @@ func describe(r *http.Request, body []byte) *network.Request {
 	case strings.HasPrefix(path, "session/destroy/"):
 		text = "DESTROY " + strings.TrimPrefix(path, "session/destroy/")
 	case path == "txn":
-		text = "TXN " + txnText(body)
+		text = txnText(body)
 	case strings.HasPrefix(path, "kv/"):
 		text = keyText(r, body)
 	}
@@ -70,7 +70,8 @@ func short(duration string) string {
 }
 
 // txnText is a transaction: its conditions, and what it does; KEY@N is a key in
-// the state of index N.
+// the state of index N. A transaction that only reads is called CHECK, so that a
+// fault on the nth TXN counts only locks and releases.
 func txnText(body []byte) string {
 	var ops []struct{ KV api.KVTxnOp }
 	_ = json.Unmarshal(body, &ops) // the client wrote it
@@ -78,7 +79,10 @@ func txnText(body []byte) string {
 	for _, op := range ops {
 		parts = append(parts, operation(op.KV))
 	}
-	return strings.Join(parts, " ")
+	if len(ops) > 0 && ops[0].KV.Verb == api.KVGetOrEmpty {
+		return "CHECK " + strings.Join(parts, " ")
+	}
+	return "TXN " + strings.Join(parts, " ")
 }
 
 func operation(op api.KVTxnOp) string {
@@ -87,6 +91,8 @@ func operation(op api.KVTxnOp) string {
 		return "if no " + op.Key + ":"
 	case api.KVCheckIndex:
 		return fmt.Sprintf("if %s@%d:", op.Key, op.Index)
+	case api.KVGetOrEmpty:
+		return op.Key
 	case api.KVLock:
 		return fmt.Sprintf("LOCK %s by %s", op.Value, op.Session)
 	}
@@ -105,6 +111,8 @@ func outcome(r *network.Request, resp *http.Response, body []byte) string {
 	case resp.StatusCode >= http.StatusBadRequest:
 		line, _, _ := strings.Cut(string(body), "\n")
 		return fmt.Sprintf("%d: %s", resp.StatusCode, line)
+	case command == "CHECK":
+		return checkOutcome(body)
 	case command == "CREATE":
 		var created struct{ ID string }
 		_ = json.Unmarshal(body, &created) // the server wrote it
@@ -145,9 +153,26 @@ func entryText(resp *http.Response, body []byte) string {
 	}
 	var parts []string
 	for _, p := range pairs {
-		parts = append(parts, fmt.Sprintf("%s@%d%s", p.Value, p.ModifyIndex, holder(p)))
+		parts = append(parts, pairText(p))
 	}
 	return strings.Join(parts, ", ")
+}
+
+func checkOutcome(body []byte) string {
+	var answer api.TxnResponse
+	_ = json.Unmarshal(body, &answer) // the server wrote it
+	var parts []string
+	for _, r := range answer.Results {
+		parts = append(parts, pairText(r.KV))
+	}
+	return strings.Join(parts, ", ")
+}
+
+func pairText(p *api.KVPair) string {
+	if p.ModifyIndex == 0 {
+		return "none"
+	}
+	return fmt.Sprintf("%s@%d%s", p.Value, p.ModifyIndex, holder(p))
 }
 
 func holder(p *api.KVPair) string {

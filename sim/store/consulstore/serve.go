@@ -22,6 +22,8 @@ func (n *Node) arrive(x *exchange) {
 	case n.killed:
 		x.end(nil, errRefused)
 		x.link.Refuse(x.message)
+	case x.message.Command == "CHECK":
+		n.answer(x, n.check(x.body))
 	case n.blocks(x):
 		n.hold(x)
 	default:

@@ -5,18 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"strings"
 	"time"
 
 	"github.com/hashicorp/consul/api"
-)
-
-// The errors after which the outcome of a request is known: nothing happened.
-var (
-	ErrRejected = errors.New("rejected by the server")
-	ErrNotSent  = errors.New("not sent")
 )
 
 // API is the backend on the official client.
@@ -131,6 +124,44 @@ func (a API) Get(ctx context.Context, key string) (Entry, error) {
 	return entryOf(key, pair), Classify(err)
 }
 
+// Read implements [Backend].
+func (a API) Read(ctx context.Context, keys []string) ([]Entry, error) {
+	ops := make(api.TxnOps, len(keys))
+	for i, key := range keys {
+		ops[i] = &api.TxnOp{KV: &api.KVTxnOp{Verb: api.KVGetOrEmpty, Key: key}}
+	}
+	ok, answer, _, err := a.Client.Txn().Txn(ops, (&api.QueryOptions{RequireConsistent: true}).WithContext(ctx))
+	if err != nil {
+		return nil, Classify(err)
+	}
+	entries := make([]Entry, len(keys))
+	for i, key := range keys {
+		// Old servers refuse the verb, and ACLs drop results without a word. A plain
+		// read works on the former and reports the latter.
+		if ok && len(answer.Results) == len(keys) {
+			entries[i] = entryOf(key, answer.Results[i].KV)
+		} else if entries[i], err = a.Get(ctx, key); err != nil {
+			return nil, err
+		}
+	}
+	return entries, nil
+}
+
+// Ping implements [Backend]. Reading a session that does not exist needs no rights,
+// but fails for an unknown token.
+func (a API) Ping(ctx context.Context) error {
+	q := new(api.QueryOptions).WithContext(ctx)
+	leader, err := a.Client.Status().LeaderWithQueryOptions(q)
+	if err != nil {
+		return err
+	}
+	if leader == "" {
+		return errors.New("the Consul server has no leader at the moment")
+	}
+	_, _, err = a.Client.Session().Info("00000000-0000-0000-0000-000000000000", q)
+	return err
+}
+
 // WatchKey implements [Backend].
 func (a API) WatchKey(ctx context.Context, key string, since uint64, wait time.Duration) (Entry, uint64, error) {
 	pair, meta, err := a.Client.KV().Get(key, waitOptions(ctx, since, wait))
@@ -158,20 +189,6 @@ func entryOf(key string, pair *api.KVPair) Entry {
 		return Entry{Key: key}
 	}
 	return Entry{Key: key, Index: pair.ModifyIndex, Session: pair.Session, Owner: string(pair.Value), Flags: pair.Flags}
-}
-
-// Classify marks an error of the client with [ErrRejected] or [ErrNotSent]
-// where it tells the outcome of the request.
-func Classify(err error) error {
-	var status api.StatusError
-	var op *net.OpError
-	switch {
-	case errors.As(err, &status) && status.Code >= 400 && status.Code < 500:
-		return fmt.Errorf("%w: %w", ErrRejected, err)
-	case errors.As(err, &op) && op.Op == "dial":
-		return fmt.Errorf("%w: %w", ErrNotSent, err)
-	}
-	return err
 }
 
 func writeOptions(ctx context.Context) *api.WriteOptions {

@@ -3,58 +3,97 @@ package engine
 import (
 	"context"
 	"errors"
+	"net"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// retryPause is the time between two looks where the first one led to nothing:
-// it failed, or the index went backwards.
+// retryPause follows a failed request, or an index that went backwards.
 const retryPause = 100 * time.Millisecond
 
-// await returns the free places as soon as there are any. An attempt that does
-// not wait looks once.
-//
-// An outage of up to one TTL is waited out, because looking does no harm and a
-// change of the leader is such an outage.
-func (x *call) await(ctx context.Context) ([]Place, error) {
+// waiting reports that the call has to wait, and returns the context to wait with.
+func (x *call) waiting() context.Context {
+	x.ctx = x.life.Waiting()
+	return x.ctx
+}
+
+// await returns the free places as soon as there are any. TryAcquire looks once.
+// A server that has never answered gets one TTL to come up.
+func (x *call) await() ([]Place, error) {
 	var since uint64
-	lastSeen := x.clk.Now()
+	patience := x.clk.Now().Add(x.cfg.TTL)
 	for {
-		places, index, err := x.look(ctx, since)
-		now := x.clk.Now()
+		places, index, err := x.look(since)
 		switch {
+		case err != nil:
+			_, unknownHost := errors.AsType[*net.DNSError](err)
+			since, err = 0, x.sitOut(err, !unknownHost && !x.clk.Now().After(patience))
 		case len(places) > 0:
 			return places, nil
-		case err == nil && !x.waits:
-			return nil, errors.New("somebody else holds it")
-		case err != nil && (!x.waits || x.isFinal(err) || now.Sub(lastSeen) > x.cfg.TTL):
-			return nil, err
-		case err == nil:
-			lastSeen = now
-			index = x.target.Follow(since, index)
-		}
-		if since = index; since == 0 {
-			if err := x.clk.Sleep(ctx, retryPause); err != nil {
-				return nil, err
+		case !x.waits:
+			err = lock.ErrHeld
+		default:
+			ctx := x.waiting()
+			if since = x.target.Follow(since, index); since == 0 {
+				err = x.clk.Sleep(ctx, retryPause)
 			}
+		}
+		if err != nil {
+			return nil, err
 		}
 	}
 }
 
-// isFinal reports whether looking again is no use.
-func (x *call) isFinal(err error) bool {
-	return errors.Is(err, lock.ErrInvalid) || errors.Is(err, ErrRejected) || x.parent.Err() != nil || x.isClosed()
+// sitOut pauses after a failure that may pass, and returns any other. Unless the
+// call is patient, it does not wait for a server that has never answered.
+func (x *call) sitOut(err error, patient bool) error {
+	known := x.reached.Load() || errors.Is(err, errBusy)
+	if !x.waits || x.ctx.Err() != nil || isFinal(err) || !known && !patient {
+		return err
+	}
+	ctx := x.waiting()
+	x.life.Outage(err)
+	return x.clk.Sleep(ctx, retryPause)
 }
 
-func (x *call) look(ctx context.Context, since uint64) ([]Place, uint64, error) {
+func (x *call) look(since uint64) ([]Place, uint64, error) {
+	if err := x.resume(); err != nil {
+		return nil, 0, err
+	}
 	q := Lookup{Owner: x.owner, Since: since, Wait: x.cfg.Wait}
 	limit := x.cfg.requestTimeout(x.cfg.TTL)
 	if since > 0 {
 		// The server adds up to a sixteenth to the time that it waits.
 		limit += q.Wait + q.Wait/16
 	}
-	ctx, cancel := x.clk.WithTimeout(ctx, limit)
+	ctx, cancel := x.clk.WithTimeout(x.ctx, limit)
 	defer cancel()
-	return x.target.Look(ctx, x.backend, q)
+	places, index, err := x.target.Look(ctx, x.backend, q)
+	if err == nil {
+		x.reached.Store(true)
+		x.life.Answered()
+	}
+	return places, index, err
+}
+
+// resume frees a key that the call took just before an outage. The call would
+// otherwise wait for its own abandoned session to expire.
+func (x *call) resume() error {
+	h := x.unsettled
+	if h == nil {
+		return nil
+	}
+	taken, err := h.settle(x.ctx)
+	if taken {
+		err = h.undo(x.ctx)
+	}
+	if err != nil {
+		return err
+	}
+	if h.session.grant.Err() != nil {
+		x.destroy(x.ctx, h.session)
+	}
+	x.unsettled = nil
+	return nil
 }

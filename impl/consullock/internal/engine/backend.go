@@ -5,6 +5,9 @@ import (
 	"time"
 )
 
+// maxRead is the number of operations that every Consul allows in a transaction.
+const maxRead = 64
+
 // Backend is what a lock needs of Consul. Its methods block only in a request.
 // An error that is [ErrRejected] was answered by the server and changed nothing;
 // one that is [ErrNotSent] never left; after any other one it is unknown whether
@@ -31,6 +34,12 @@ type Backend interface {
 
 	// Get returns the key as the current leader has it. It never waits.
 	Get(ctx context.Context, key string) (Entry, error)
+
+	// Read is Get for up to maxRead keys in one request.
+	Read(ctx context.Context, keys []string) ([]Entry, error)
+
+	// Ping checks that the server has a leader and knows the token.
+	Ping(ctx context.Context) error
 
 	// WatchKey returns the key once its index exceeds since, which 0 always
 	// does, or when wait has passed, with the index to go on from.

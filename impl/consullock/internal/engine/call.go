@@ -1,11 +1,11 @@
 package engine
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -16,14 +16,15 @@ const sessionTries = 2
 // call is one Acquire or TryAcquire under way.
 type call struct {
 	*Engine
-	target Target
-	key    string // as it was given
-	req    lock.Request
-	owner  string
-	waits  bool
-	parent context.Context // of the caller
-	cancel context.CancelFunc
-	done   clock.Event
+	target    Target
+	key       string // as it was given
+	req       lock.Request
+	owner     string
+	waits     bool
+	life      *lifecycle.Call
+	ctx       context.Context // the caller's; once the call waits it also ends with Close
+	unsettled *hold           // a request that may have taken its key
+	doubt     error           // lock.ErrUnknownOutcome, if the call may leave something behind
 }
 
 // Acquire runs an Acquire of the lock named key, which is at t, or a TryAcquire
@@ -33,19 +34,17 @@ func (en *Engine) Acquire(ctx context.Context, key string, t Target, waits bool,
 	if err := en.checkRequest(key, req); err != nil {
 		return nil, err
 	}
-	x := &call{
-		Engine: en, target: t, key: key, req: req, owner: en.cfg.NewOwner(),
-		waits: waits, parent: ctx, done: en.clk.NewEvent(),
-	}
-	ctx, x.cancel = context.WithCancel(ctx)
-	defer x.cancel()
-	if err := en.enter(x); err != nil {
-		return nil, err
-	}
-	defer en.exit(x)
-	held, err := x.run(ctx)
+	x := &call{Engine: en, target: t, key: key, req: req, owner: en.cfg.NewOwner(), waits: waits, ctx: ctx}
+	held, err := en.keeper.Acquire(ctx, key, req, func(life *lifecycle.Call) (*lifecycle.Lease, error) {
+		x.life = life
+		held, err := x.inLine()
+		if err != nil {
+			return nil, both(both(ctx.Err(), err), x.doubt)
+		}
+		return held, nil
+	})
 	if err != nil {
-		return nil, x.failure(err)
+		return nil, err
 	}
 	return held, nil
 }
@@ -62,55 +61,43 @@ func (en *Engine) checkRequest(key string, req lock.Request) error {
 	return checkKey(key)
 }
 
-// failure says that the lock was not acquired and why: because the caller or
-// Close ended the attempt, where that is so, and otherwise because of err.
-func (x *call) failure(err error) error {
-	if ended := x.parent.Err(); ended != nil && !errors.Is(err, ended) {
-		err = fmt.Errorf("%w: %w", ended, err)
-	} else if ended == nil && x.isClosed() {
-		err = fmt.Errorf("%w: %w", lock.ErrClosed, err)
-	}
-	return fmt.Errorf("consullock: acquire %q: %w: %w", x.key, lock.ErrNotAcquired, err)
-}
-
-// run looks and tries in turn until the lock is granted.
-func (x *call) run(ctx context.Context) (*lease, error) {
-	var places []Place
-	if x.req.TTL == 0 {
-		// A session of its own is worth creating only once a place is free.
-		places = x.target.Guess()
-	}
+// run looks and tries in turn until the lock is granted. It begins with the given
+// places, if any.
+func (x *call) run(places []Place) (*lifecycle.Lease, error) {
 	for looked := false; ; looked = true {
 		var err error
 		if len(places) == 0 {
-			if places, err = x.await(ctx); err != nil {
+			if places, err = x.await(); err != nil {
 				return nil, err
 			}
 		}
-		held, v, err := x.takeAny(ctx, places)
+		held, v, err := x.takeAny(places)
 		switch {
-		case held != nil || err != nil:
-			return held, err
+		case held != nil:
+			return held, nil
+		case err != nil:
+			places, err = nil, x.sitOut(err, false)
 		case v == Delayed && x.waits:
-			// Nothing announces the end of a lock-delay: try again at times.
-			if err := x.clk.Sleep(ctx, x.cfg.DelayPoll); err != nil {
-				return nil, err
-			}
+			// Nothing announces the end of a lock-delay.
+			err = x.clk.Sleep(x.waiting(), x.cfg.DelayPoll)
 		case v == Delayed:
-			return nil, errors.New("a lock-delay keeps it free for now")
+			err = fmt.Errorf("%w: its lock-delay has not ended", lock.ErrHeld)
 		case looked && !x.waits:
-			return nil, errors.New("somebody else was faster")
+			err = lock.ErrHeld
 		default:
 			places = nil
+		}
+		if err != nil {
+			return nil, err
 		}
 	}
 }
 
 // takeAny tries one place after the other.
-func (x *call) takeAny(ctx context.Context, places []Place) (*lease, Verdict, error) {
+func (x *call) takeAny(places []Place) (*lifecycle.Lease, Verdict, error) {
 	all := Delayed
 	for _, p := range places {
-		held, v, err := x.take(ctx, p)
+		held, v, err := x.take(p)
 		if held != nil || err != nil {
 			return held, v, err
 		}
@@ -121,54 +108,73 @@ func (x *call) takeAny(ctx context.Context, places []Place) (*lease, Verdict, er
 	return nil, all, nil
 }
 
-// take tries one place, and again with a new session where the old one is gone.
-func (x *call) take(ctx context.Context, p Place) (*lease, Verdict, error) {
+// take tries one place, and again with a new session if the old one is gone.
+func (x *call) take(p Place) (*lifecycle.Lease, Verdict, error) {
 	for range sessionTries {
-		s, err := x.sessionFor(ctx, x.req)
+		s, err := x.join(x.ctx, x.req)
 		if err != nil {
 			return nil, Refused, err
 		}
-		held, v, err := x.takeFor(ctx, s, p)
-		if held != nil {
-			return held, Granted, nil
-		}
-		x.leave(ctx, s)
-		if err != nil || v != SessionGone {
+		h := x.newHold(s, p, Claim{Session: s.id, Owner: x.owner, Flags: x.target.Flags()})
+		v, err := x.request(h)
+		if err != nil || v == Refused || v == Delayed {
 			return nil, v, err
+		}
+		if v == Granted && x.start(h) {
+			return h.lease, v, nil
 		}
 	}
 	return nil, SessionGone, lock.ErrSessionExpired
 }
 
-// takeFor tries one place for a session. A lease that it returns uses s.
-func (x *call) takeFor(ctx context.Context, s *session, p Place) (*lease, Verdict, error) {
-	if err := ctx.Err(); err != nil {
-		return nil, Refused, err // nothing was sent that would have to be settled
-	}
-	cl := Claim{Session: s.id, Owner: x.owner, Flags: x.target.Flags()}
-	index, v, err := x.request(ctx, s, p, cl)
-	if err != nil {
-		index, v, err = x.settle(ctx, s, p, cl, err)
-	}
+// request asks for the key. Unless it is granted, h leaves its session.
+func (x *call) request(h *hold) (Verdict, error) {
+	v, err := h.lock(x.ctx)
 	switch {
-	case err != nil:
-		return nil, Refused, err
+	case isOpen(err) && x.tookEffect(h):
+		return Granted, nil
+	case isOpen(err):
+		return Refused, err
 	case v == SessionGone:
-		x.lost(s)
-	case v == Granted:
-		held := newLease(x, s, cl, Place{p.Key, index})
-		if x.attach(held) {
-			return held, Granted, nil
-		}
-		// The session or the lock has ended meanwhile.
-		_ = x.giveBack(ctx, held)
-		return nil, SessionGone, nil
+		x.lost(h.session)
 	}
-	return nil, v, nil
+	if v != Granted {
+		h.leave(x.ctx)
+	}
+	return v, err
 }
 
-func (x *call) request(ctx context.Context, s *session, p Place, cl Claim) (uint64, Verdict, error) {
-	ctx, cancel := x.clk.WithTimeout(ctx, x.cfg.requestTimeout(s.ttl))
-	defer cancel()
-	return x.backend.Lock(ctx, p, cl)
+// tookEffect reports whether an unanswered request has got the key for a caller that
+// still wants it. Otherwise it cleans up.
+func (x *call) tookEffect(h *hold) bool {
+	if x.ctx.Err() == nil {
+		taken, err := h.settle(x.ctx)
+		if taken {
+			return true
+		}
+		if x.ctx.Err() == nil {
+			h.leave(x.ctx)
+			if doubt := cmp.Or(err, h.mayArrive()); doubt != nil {
+				x.unsettled, x.doubt = h, doubt
+			}
+			return false
+		}
+	}
+	x.doubt = cmp.Or(x.keeper.Finish(x.ctx, h.abandon), x.doubt)
+	return false
+}
+
+// start gives a granted hold its lease. If the session or the engine has ended
+// meanwhile, it frees the key and reports false.
+func (x *call) start(h *hold) bool {
+	info := lock.GrantInfo{Key: x.key, Owner: x.owner, Token: lock.Token(h.place.Index), HasToken: true}
+	if h.attach(x.life.Start(info, h)) {
+		return true
+	}
+	err := x.keeper.Finish(x.ctx, func(ctx context.Context) error {
+		defer h.leave(ctx)
+		return h.undo(ctx)
+	})
+	x.doubt = cmp.Or(err, x.doubt)
+	return false
 }

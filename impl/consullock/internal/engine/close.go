@@ -3,92 +3,56 @@ package engine
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Close ends every attempt under way with lock.ErrClosed, gives back every
-// lease and destroys the session. What cannot be given back because the server
-// does not answer is free when its session has expired. Closing again does
-// nothing.
+// Close ends all waits with lock.ErrClosed, releases all leases and destroys the
+// sessions. Closing again does nothing.
 func (en *Engine) Close() error {
-	ctx := context.Background()
-	calls, leases, shared := en.shut()
-	for _, x := range calls {
-		x.cancel()
+	if en.closed.Swap(true) {
+		return nil
 	}
-	for _, x := range calls {
-		// Bounded by the time limits of the requests for the clean-up.
-		_ = x.done.Wait(ctx, clock.NoLimit)
-	}
-	var failed []error
-	for _, x := range leases {
-		if err := x.Release(ctx); err != nil && !errors.Is(err, lock.ErrNotHeld) {
-			failed = append(failed, err)
+	var results []func() error
+	for _, s := range en.sessions() {
+		for _, h := range en.granted(s) {
+			results = append(results, en.startRelease(h.lease))
 		}
 	}
-	if shared != nil {
-		en.leave(ctx, shared)
+	errs := []error{en.keeper.Close()}
+	for _, result := range results {
+		if err := result(); !errors.Is(err, lock.ErrNotHeld) {
+			errs = append(errs, err)
+		}
 	}
-	en.bury(ctx)
-	return errors.Join(failed...)
-}
-
-// shut marks the lock as closed and returns what there is to end. The shared
-// session is retired, and used once more until everything else has ended.
-func (en *Engine) shut() ([]*call, []*lease, *session) {
-	en.mu.Lock()
-	defer en.mu.Unlock()
-	shared := en.shared
-	if shared != nil {
-		en.shared, shared.retired = nil, true
-		shared.users++
+	for _, s := range en.sessions() {
+		s.grant.End(lock.ErrReleased)
 	}
-	en.closed = true
-	return slices.Clone(en.calls), slices.Clone(en.leases), shared
+	en.bury(context.Background())
+	return errors.Join(errs...)
 }
 
-// enter registers an attempt, so that Close can end it.
-func (en *Engine) enter(x *call) error {
-	en.mu.Lock()
-	defer en.mu.Unlock()
-	if en.closed {
-		return fmt.Errorf("consullock: %w", lock.ErrClosed)
+// startRelease ends l with lock.ErrReleased, where the Keeper would call it lost. The
+// returned function waits for the server's answer.
+func (en *Engine) startRelease(l *lifecycle.Lease) func() error {
+	ctx, done := context.Background(), en.clk.NewEvent()
+	var err error
+	en.clk.Go(func() {
+		defer done.Set()
+		err = l.Release(ctx)
+	})
+	_ = l.Ended().Wait(ctx, clock.NoLimit) // Release ends it before it sends anything
+	return func() error {
+		_ = done.Wait(ctx, clock.NoLimit) // every request has a limit
+		return err
 	}
-	en.calls = append(en.calls, x)
-	return nil
 }
 
-func (en *Engine) exit(x *call) {
-	en.mu.Lock()
-	en.calls = slices.DeleteFunc(en.calls, func(y *call) bool { return y == x })
-	en.mu.Unlock()
-	x.done.Set()
-}
-
-func (en *Engine) isClosed() bool {
+func (en *Engine) sessions() []*session {
 	en.mu.Lock()
 	defer en.mu.Unlock()
-	return en.closed
-}
-
-// attach makes x end with its session and with the lock. It reports false when
-// one of the two has ended.
-func (en *Engine) attach(x *lease) bool {
-	en.mu.Lock()
-	defer en.mu.Unlock()
-	if en.closed || !x.session.alive(en.clk.Now()) {
-		return false
-	}
-	en.leases = append(en.leases, x)
-	return true
-}
-
-func (en *Engine) detach(x *lease) {
-	en.mu.Lock()
-	defer en.mu.Unlock()
-	en.leases = slices.DeleteFunc(en.leases, func(y *lease) bool { return y == x })
+	return slices.Clone(en.live)
 }

@@ -39,8 +39,8 @@ func TestEngineForgetsWhatHasEnded(t *testing.T) {
 	if err := acquire().Release(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if len(en.leases) != 0 || len(en.calls) != 0 {
-		t.Errorf("%d leases and %d calls are kept after the release", len(en.leases), len(en.calls))
+	if len(en.shared.holds) != 0 || len(en.lines) != 0 {
+		t.Errorf("%d leases and %d calls are kept after the release", len(en.shared.holds), len(en.lines))
 	}
 
 	lost := acquire()
@@ -50,8 +50,8 @@ func TestEngineForgetsWhatHasEnded(t *testing.T) {
 	if err := lost.(lock.Renewer).Renew(ctx); !errors.Is(err, lock.ErrNotHeld) {
 		t.Fatalf("renew: %v, want ErrNotHeld", err)
 	}
-	if len(en.leases) != 0 || en.shared != nil {
-		t.Errorf("%d leases and the session %v are kept after the loss", len(en.leases), en.shared)
+	if len(en.live) != 0 || en.shared != nil {
+		t.Errorf("%d sessions and the shared one %v are kept after the loss", len(en.live), en.shared)
 	}
 	if err := en.Close(); err != nil {
 		t.Error(err)

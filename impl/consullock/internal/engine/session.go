@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -23,8 +24,10 @@ type session struct {
 	gone  atomic.Bool    // the server said that it does not exist
 
 	// Guarded by Engine.mu.
-	retired bool // takes no more grants, and ends with its last user
-	users   int  // attempts under way and leases
+	retired bool              // takes no more grants, and ends with its last user
+	users   int               // attempts under way and leases
+	holds   []*hold           // those users that have asked for a key
+	keys    map[string]uint64 // every key that it may ever have held, with the flags of the request
 }
 
 // alive reports whether the session can carry grants at the given time. After
@@ -33,10 +36,11 @@ func (s *session) alive(now time.Time) bool {
 	return s.grant.Err() == nil && now.Before(s.grant.Deadline())
 }
 
-// open creates a session and starts its life. It goes on when ctx ends, because
-// a session whose creation nobody waits for would be left behind.
-func (en *Engine) open(ctx context.Context, ttl time.Duration, fixed bool) (*session, error) {
-	ctx, cancel := en.detached(ctx, ttl)
+// open creates a session and starts its life. If req has a TTL, the caller is the
+// session's only user.
+func (en *Engine) open(ctx context.Context, req lock.Request) (*session, error) {
+	ttl := cmp.Or(req.TTL, en.cfg.TTL)
+	ctx, cancel := en.limited(ctx, ttl)
 	defer cancel()
 	spec := SessionSpec{Name: en.cfg.Name, TTL: ttl, LockDelay: max(0, en.cfg.LockDelay), Behavior: en.cfg.Behavior}
 	sent := en.clk.Now()
@@ -44,31 +48,24 @@ func (en *Engine) open(ctx context.Context, ttl time.Duration, fixed bool) (*ses
 	if err != nil {
 		return nil, fmt.Errorf("create a session: %w", err)
 	}
-	s := &session{id: id, ttl: ttl, users: 1}
+	en.reached.Store(true)
+	s := &session{id: id, ttl: ttl, keys: map[string]uint64{}}
+	if req.TTL != 0 {
+		s.retired, s.users = true, 1
+	}
 	s.grant = lock.NewGrant(en.clk, lock.GrantInfo{Key: id, Deadline: sent.Add(ttl)})
-	if !fixed {
+	if !req.Fixed {
 		s.dog = lock.StartWatchdog(en.clk, s.grant, lock.Renewal{
 			From: sent, Every: ttl / 3, Retry: min(time.Second, ttl/10),
 			Timeout: en.cfg.requestTimeout(ttl),
-			Renew:   func(ctx context.Context) (time.Time, error) { return en.renew(ctx, s) },
+			Renew:   func(ctx context.Context) (time.Time, error) { return en.maintain(ctx, s) },
 		})
 	}
+	en.mu.Lock()
+	en.live = append(en.live, s)
+	en.mu.Unlock()
 	s.grant.OnEnd(func() { en.ended(s) })
 	return s, nil
-}
-
-// renew asks the server for another TTL and returns the new local deadline.
-func (en *Engine) renew(ctx context.Context, s *session) (time.Time, error) {
-	sent := en.clk.Now()
-	found, err := en.backend.RenewSession(ctx, s.id)
-	if err != nil {
-		return time.Time{}, err
-	}
-	if !found {
-		s.gone.Store(true)
-		return time.Time{}, lock.ErrSessionExpired
-	}
-	return sent.Add(s.ttl), nil
 }
 
 // lost ends a session that the server said does not exist.
@@ -81,20 +78,14 @@ func (en *Engine) lost(s *session) {
 // live on, up to twice its TTL, when it was only out of reach.
 func (en *Engine) ended(s *session) {
 	en.mu.Lock()
-	var leases []*lease
-	en.leases = slices.DeleteFunc(en.leases, func(x *lease) bool {
-		if x.session == s {
-			leases = append(leases, x)
-		}
-		return x.session == s
-	})
+	en.live = slices.DeleteFunc(en.live, func(other *session) bool { return other == s })
 	if en.shared == s {
 		en.shared = nil
 	}
 	en.dead = append(en.dead, s)
 	en.mu.Unlock()
-	for _, x := range leases {
-		x.End(errSession)
+	for _, h := range en.granted(s) {
+		h.lease.End(errSession)
 	}
 }
 
@@ -108,46 +99,22 @@ func (en *Engine) bury(ctx context.Context) {
 	en.mu.Unlock()
 	for _, s := range dead {
 		s.dog.Stop()
-		if !s.gone.Load() {
-			_ = en.destroy(ctx, s)
-		}
+		en.destroy(ctx, s)
 	}
 }
 
-func (en *Engine) destroy(ctx context.Context, s *session) error {
-	ctx, cancel := en.detached(ctx, s.ttl)
+// destroy removes s from the server, and sets s.gone if that succeeds.
+func (en *Engine) destroy(ctx context.Context, s *session) {
+	ctx, cancel := en.limited(ctx, s.ttl)
 	defer cancel()
-	return en.backend.DestroySession(ctx, s.id)
-}
-
-// retire keeps a session from getting more grants. That is the answer to a
-// request of it that may still be under way: what it takes when it arrives late
-// ends with the session.
-func (en *Engine) retire(s *session) {
-	en.mu.Lock()
-	defer en.mu.Unlock()
-	s.retired = true
-	if en.shared == s {
-		en.shared = nil
+	if !s.gone.Load() && en.backend.DestroySession(ctx, s.id) == nil {
+		s.gone.Store(true)
 	}
 }
 
-// leave gives up one use of s. The last user of a retired session ends it.
-func (en *Engine) leave(ctx context.Context, s *session) {
-	en.mu.Lock()
-	s.users--
-	last := s.users == 0 && s.retired
-	en.mu.Unlock()
-	if !last {
-		return
-	}
-	s.grant.End(lock.ErrReleased)
-	en.bury(ctx)
-}
-
-// isLast reports whether s ends with its next leave.
-func (en *Engine) isLast(s *session) bool {
+// granted returns the holds of s that have a lease.
+func (en *Engine) granted(s *session) []*hold {
 	en.mu.Lock()
 	defer en.mu.Unlock()
-	return s.retired && s.users == 1
+	return slices.DeleteFunc(slices.Clone(s.holds), func(h *hold) bool { return h.lease == nil })
 }

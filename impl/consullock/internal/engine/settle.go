@@ -9,85 +9,112 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// giveBackTries is how often a key is freed that turns out to be taken still.
+// giveBackTries is how often a key is freed that turns out to be still taken.
 const giveBackTries = 2
 
 var errChanging = errors.New("the key changes all the time")
 
-// settle finds out what became of a request for p that failed with cause. It
-// asks the key: the session alone would not do, because every grant of this
-// process has the same, so the owner decides.
-//
-// A request that the key does not show may still be on its way. Its session is
-// therefore retired: what the request takes, should it arrive late, ends with
-// the session instead of being renewed for ever.
-func (x *call) settle(ctx context.Context, s *session, p Place, cl Claim, cause error) (uint64, Verdict, error) {
-	if isKnown(cause) {
-		return 0, Refused, cause
+// lock asks for the key once.
+func (h *hold) lock(ctx context.Context) (Verdict, error) {
+	if err := ctx.Err(); err != nil {
+		return Refused, fmt.Errorf("%w: %w", ErrNotSent, err)
 	}
-	e, err := x.ask(ctx, s, p.Key)
-	switch {
-	case err != nil:
-		x.retire(s)
-		return 0, Refused, fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, both(cause, err))
-	case !cl.holds(e):
-		x.retire(s)
-		return 0, Refused, cause
-	case ctx.Err() == nil:
-		return e.Index, Granted, nil
-	}
-	if err := x.giveBack(ctx, newLease(x, s, cl, Place{p.Key, e.Index})); err != nil {
-		return 0, Refused, both(cause, err)
-	}
-	return 0, Refused, cause
-}
-
-// ask reads a key even if the caller has given up.
-func (en *Engine) ask(ctx context.Context, s *session, key string) (Entry, error) {
-	ctx, cancel := en.detached(ctx, s.ttl)
+	ctx, cancel := h.en.limited(ctx, h.session.ttl)
 	defer cancel()
-	return en.backend.Get(ctx, key)
+	index, v, err := h.en.backend.Lock(ctx, h.place, h.claim)
+	if v == Granted || isOpen(err) {
+		h.place.Index = index
+		h.remember()
+	}
+	return v, err
 }
 
-// giveBack frees the key of a grant. The index of the key decides whose it is,
-// since no other grant ever has the same; so a request that arrives late, or
-// twice, frees nobody else's. Where the answer does not come, the key tells.
+// settle reports whether an unanswered request took the key. The owner decides,
+// because all grants of a locker have the same session. A request that the key does
+// not show may still be on its way, so its session is retired.
+func (h *hold) settle(ctx context.Context) (bool, error) {
+	e, err := h.read(ctx)
+	if err == nil && h.claim.holds(e) {
+		h.place.Index = e.Index
+		return true, nil
+	}
+	h.en.retire(h.session)
+	return false, unknown(err)
+}
+
+// abandon takes back an unanswered request. The error is lock.ErrUnknownOutcome
+// if the request may have the key, or may still get it.
+func (h *hold) abandon(ctx context.Context) error {
+	taken, err := h.settle(ctx)
+	if taken {
+		defer h.leave(ctx)
+		return h.undo(ctx)
+	}
+	h.leave(ctx)
+	return cmp.Or(err, h.mayArrive())
+}
+
+// undo frees a key that no lease was handed out for.
+func (h *hold) undo(ctx context.Context) error {
+	if err := h.giveBack(ctx); !errors.Is(err, lock.ErrNotHeld) {
+		return unknown(err)
+	}
+	return nil
+}
+
+// mayArrive returns lock.ErrUnknownOutcome unless the session is gone, which makes
+// a late request fail.
+func (h *hold) mayArrive() error {
+	if h.session.gone.Load() {
+		return nil
+	}
+	return unknown(errors.New("the request may still arrive"))
+}
+
+func (h *hold) read(ctx context.Context) (Entry, error) {
+	ctx, cancel := h.en.limited(ctx, h.session.ttl)
+	defer cancel()
+	return h.en.backend.Get(ctx, h.place.Key)
+}
+
+// giveBack frees the key of a grant. No other grant has the same index, so a request
+// that arrives late, or twice, frees nobody else's. Without an answer it reads the key.
 //
-// It returns lock.ErrNotHeld when the key no longer belonged to the grant, and
-// lock.ErrUnknownOutcome when it could not be found out. A session whose key may
+// It returns lock.ErrNotHeld if the key no longer belonged to the grant, and
+// lock.ErrUnknownOutcome if that could not be found out. A session whose key may
 // still be taken is retired, so that the key becomes free with it.
-func (en *Engine) giveBack(ctx context.Context, x *lease) error {
-	p, cause := x.place, error(nil)
+func (h *hold) giveBack(ctx context.Context) error {
+	p, cause := h.place, error(nil)
 	for range giveBackTries {
-		freed, err := en.unlock(ctx, x, p)
+		freed, err := h.unlock(ctx, p)
 		if freed {
 			return nil
 		}
-		if isKnown(err) {
-			en.retire(x.session)
+		if err != nil && !isOpen(err) {
+			h.en.retire(h.session)
 			return err
 		}
-		e, failed := en.ask(ctx, x.session, p.Key)
+		e, failed := h.read(ctx)
 		if failed != nil {
-			en.retire(x.session)
-			return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, both(err, failed))
+			cause = both(err, failed)
+			break
 		}
-		if !x.claim.holds(e) {
-			return en.notHeld(x, e, err)
+		if !h.claim.holds(e) {
+			return h.notHeld(e, err)
 		}
 		p.Index, cause = e.Index, cmp.Or(err, errChanging)
 	}
-	en.retire(x.session)
-	return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, cause)
+	h.en.retire(h.session)
+	return unknown(cause)
 }
 
-// notHeld tells what it means that the key, in the state e, is not x's after a
-// request to free it that failed with err, or was refused.
-func (en *Engine) notHeld(x *lease, e Entry, err error) error {
-	if e.Session == x.session.id {
-		// Another grant of this process has it, or somebody wrote over the
-		// owner. In case of the latter, it becomes free with the session.
-		en.retire(x.session)
+// notHeld returns the result of a release that was refused or failed with err, after
+// which the key, in the state e, is not the grant's.
+func (h *hold) notHeld(e Entry, err error) error {
+	if e.Session == h.session.id {
+		// Another grant of this locker has it, or somebody overwrote the owner. In
+		// that case it becomes free with the session.
+		h.en.retire(h.session)
 	}
 	if err == nil {
 		return lock.ErrNotHeld
@@ -95,19 +122,14 @@ func (en *Engine) notHeld(x *lease, e Entry, err error) error {
 	return nil // the request was carried out, only its answer was lost
 }
 
-func (en *Engine) unlock(ctx context.Context, x *lease, p Place) (bool, error) {
-	ctx, cancel := en.detached(ctx, x.session.ttl)
+// unlock sends a release, and repeats it within its time limit while the server is busy.
+func (h *hold) unlock(ctx context.Context, p Place) (bool, error) {
+	ctx, cancel := h.en.limited(ctx, h.session.ttl)
 	defer cancel()
-	return en.backend.Unlock(ctx, p, x.claim)
-}
-
-// isKnown reports whether the request that failed with err changed nothing.
-func isKnown(err error) bool { return errors.Is(err, ErrRejected) || errors.Is(err, ErrNotSent) }
-
-// both is a and b in one line, where a may be nil.
-func both(a, b error) error {
-	if a == nil {
-		return b
+	for {
+		freed, err := h.en.backend.Unlock(ctx, p, h.claim)
+		if !errors.Is(err, errBusy) || h.en.clk.Sleep(ctx, retryPause) != nil {
+			return freed, err
+		}
 	}
-	return fmt.Errorf("%w; %w", a, b)
 }

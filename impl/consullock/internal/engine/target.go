@@ -1,8 +1,10 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"hash/fnv"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -22,6 +24,9 @@ type Target interface {
 	// answer exceeds that of q or the wait of q has passed, with the index to
 	// go on from.
 	Look(ctx context.Context, b Backend, q Lookup) ([]Place, uint64, error)
+
+	// Entries returns the lock's keys as they are now.
+	Entries(ctx context.Context, b Backend) ([]Entry, error)
 
 	// Follow returns the index to wait on after an answer with the index got
 	// to a look with the index since; 0 means to look without waiting.
@@ -62,15 +67,26 @@ func (k OneKey) Guess() []Place { return []Place{{Key: string(k)}} }
 // Look implements [Target].
 func (k OneKey) Look(ctx context.Context, b Backend, q Lookup) ([]Place, uint64, error) {
 	e, index, err := b.WatchKey(ctx, string(k), q.Since, q.Wait)
-	switch {
+	switch err = cmp.Or(err, k.check(e)); {
 	case err != nil:
 		return nil, 0, err
-	case e.Index != 0 && e.Flags != k.Flags():
-		return nil, 0, Invalid("key %q holds something that is not a lock", string(k))
 	case e.Session != "":
 		return nil, index, nil
 	}
 	return []Place{{e.Key, e.Index}}, index, nil
+}
+
+// Entries implements [Target].
+func (k OneKey) Entries(ctx context.Context, b Backend) ([]Entry, error) {
+	e, err := b.Get(ctx, string(k))
+	return []Entry{e}, cmp.Or(err, k.check(e))
+}
+
+func (k OneKey) check(e Entry) error {
+	if e.Index != 0 && e.Flags != k.Flags() {
+		return Invalid("key %q holds something that is not a lock", string(k))
+	}
+	return nil
 }
 
 // Follow implements [Target].
@@ -99,11 +115,23 @@ func (t Slots) Look(ctx context.Context, b Backend, q Lookup) ([]Place, uint64, 
 	return rotate(places, q.Owner), index, err
 }
 
+// Entries implements [Target].
+func (t Slots) Entries(ctx context.Context, b Backend) ([]Entry, error) {
+	entries, _, err := b.WatchTree(ctx, t.Prefix, 0, 0)
+	_, conflict := t.free(entries)
+	return slices.DeleteFunc(entries, func(e Entry) bool {
+		_, err := t.number(e)
+		return err != nil
+	}), cmp.Or(err, conflict)
+}
+
+func (t Slots) number(e Entry) (int, error) { return strconv.Atoi(strings.TrimPrefix(e.Key, t.Prefix)) }
+
 // free returns the slots that nobody holds, in the order of their numbers.
 func (t Slots) free(entries []Entry) ([]Place, error) {
 	seen := make(map[int]Entry, len(entries))
 	for _, e := range entries {
-		n, err := strconv.Atoi(strings.TrimPrefix(e.Key, t.Prefix))
+		n, err := t.number(e)
 		if err != nil {
 			continue // not a slot
 		}

@@ -45,5 +45,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		store.Close()
 		return nil, err
 	}
-	return handle.New(m, handle.NoError(store.Close), m.Close), nil
+	return handle.New(m, handle.NoError(store.Close)), nil
 }

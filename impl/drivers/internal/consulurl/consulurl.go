@@ -4,7 +4,6 @@ package consulurl
 
 import (
 	"context"
-	"errors"
 
 	"github.com/hashicorp/consul/api"
 
@@ -35,21 +34,16 @@ func Client(conn *api.Config) (client *api.Client, closeIdle func(), err error) 
 	return client, conn.Transport.CloseIdleConnections, err
 }
 
-// New makes the lock and makes sure that the server answers and has a leader.
+// New makes the lock and makes sure that the server answers, has a leader and knows
+// the token.
 func New(ctx context.Context, client *api.Client, cfg consullock.Config) (*consullock.Mutex, error) {
 	m, err := consullock.New(client, cfg)
 	if err != nil {
 		return nil, err
 	}
-	leader, err := client.Status().LeaderWithQueryOptions((&api.QueryOptions{}).WithContext(ctx))
-	if err == nil && leader == "" {
-		err = errNoLeader
-	}
-	if err != nil {
+	if err := m.Ping(ctx); err != nil {
 		_ = m.Close() // the error above says what matters
 		return nil, err
 	}
 	return m, nil
 }
-
-var errNoLeader = errors.New("the Consul server has no leader at the moment")

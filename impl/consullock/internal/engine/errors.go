@@ -1,0 +1,82 @@
+package engine
+
+import (
+	"cmp"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/consul/api"
+
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// The errors after which the outcome of a request is known: nothing happened.
+var (
+	ErrRejected = errors.New("rejected by the server")
+	ErrNotSent  = errors.New("not sent")
+
+	errBusy = errors.New("the server is busy")
+	errTLS  = errors.New("TLS failed")
+)
+
+// Classify marks an error of the client if it proves that the request changed nothing.
+func Classify(err error) error {
+	status, _ := errors.AsType[api.StatusError](err)
+	var kind error
+	switch {
+	case status.Code == http.StatusTooManyRequests:
+		kind = errBusy
+	case status.Code >= 400 && status.Code < 500,
+		strings.Contains(strings.ToLower(status.Body), "invalid session ttl"): // has status 500
+		kind = ErrRejected
+	case lifecycle.DialFailed(err):
+		kind = ErrNotSent
+	case handshakeFailed(err):
+		kind = errTLS
+	default:
+		return err
+	}
+	return fmt.Errorf("%w: %w", kind, err)
+}
+
+func handshakeFailed(err error) bool {
+	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
+	op, ok := errors.AsType[*net.OpError](err)
+	return untrusted || ok && op.Op == "remote error" || errors.Is(err, http.ErrSchemeMismatch)
+}
+
+// isOpen reports whether err leaves open whether its request was carried out.
+func isOpen(err error) bool {
+	return err != nil && !isAny(err, ErrRejected, ErrNotSent, errBusy, errTLS)
+}
+
+// isFinal reports whether trying again after err is no use.
+func isFinal(err error) bool {
+	return isAny(err, ErrRejected, errTLS, lock.ErrInvalid, lock.ErrClosed, lock.ErrSessionExpired)
+}
+
+func isAny(err error, kinds ...error) bool {
+	return slices.ContainsFunc(kinds, func(kind error) bool { return errors.Is(err, kind) })
+}
+
+// unknown adds lock.ErrUnknownOutcome to err. Nil stays nil.
+func unknown(err error) error {
+	if err == nil || errors.Is(err, lock.ErrUnknownOutcome) {
+		return err
+	}
+	return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
+}
+
+// both joins two errors in one line. Either may be nil.
+func both(a, b error) error {
+	if a == nil || b == nil || errors.Is(b, a) {
+		return cmp.Or(b, a)
+	}
+	return fmt.Errorf("%w; %w", a, b)
+}
