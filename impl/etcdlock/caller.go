@@ -7,43 +7,53 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+)
+
+var (
+	// errOutage marks the failures that Acquire waits through.
+	errOutage = errors.New("no answer from etcd")
+	// errNotSent marks a request that never left the process.
+	errNotSent = errors.New("not connected")
 )
 
 // caller sends requests that are bounded in time.
 type caller struct {
 	store   Store
 	clk     clock.Clock
+	keeper  *lifecycle.Keeper
 	timeout time.Duration // of one attempt
+	hasty   bool          // it does not wait for a connection to come back
 }
 
-// insist sends a request and, as long as no answer comes, sends it again: for
-// one timeout longer than the first attempt may take, so that an answer that was
-// lost without a sign is asked for once more. The request must be one that can
-// be repeated.
-func (c caller) insist(ctx context.Context, request func(context.Context) error) error {
+// insist repeats a request until it is answered, for two timeouts at most, so that a
+// silently lost answer is asked for once more. The request must be safe to repeat.
+// sure is false if any attempt was sent and not answered.
+func (c caller) insist(ctx context.Context, request func(context.Context) error) (sure bool, err error) {
 	within := 2 * c.timeout
-	budget, cancel := c.clk.WithTimeout(ctx, within)
-	defer cancel()
+	end := c.clk.Now().Add(within)
 	var cause error
-	for {
-		err := c.once(budget, request)
-		switch {
-		case answered(err):
-			return err
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case !errors.Is(err, context.DeadlineExceeded):
+	for sure = true; ctx.Err() == nil && c.timeout > 0; c.timeout = min(c.timeout, end.Sub(c.clk.Now())) {
+		if err = c.once(ctx, request); answered(err) {
+			return sure, err
+		}
+		if !errors.Is(err, errNotSent) {
+			sure = false
+		} else if c.hasty {
+			return sure, fmt.Errorf("%w: %w", errOutage, err)
+		}
+		if !errors.Is(err, context.DeadlineExceeded) { // the caller would take it for its own
 			cause = err
 		}
-		if c.clk.Sleep(budget, retryPause) == nil {
-			continue
-		}
-		// The deadline was ours, so the caller must not take it for its own.
-		if cause == nil {
-			return fmt.Errorf("no answer from etcd within %v", within)
-		}
-		return fmt.Errorf("no answer from etcd within %v: %w", within, cause)
+		_ = c.clk.Sleep(ctx, min(retryPause, end.Sub(c.clk.Now()))) // the loop checks ctx
 	}
+	switch {
+	case ctx.Err() != nil:
+		return sure, ctx.Err()
+	case cause == nil:
+		return sure, fmt.Errorf("%w within %v", errOutage, within)
+	}
+	return sure, fmt.Errorf("%w within %v: %w", errOutage, within, cause)
 }
 
 // once sends a request with a limit on its time.
@@ -53,16 +63,18 @@ func (c caller) once(ctx context.Context, request func(context.Context) error) e
 	return request(ctx)
 }
 
-// txn is an insistent transaction; first reports whether the first attempt was
-// the one that was answered.
-func (c caller) txn(ctx context.Context, txn Txn) (res Result, first bool, err error) {
-	attempts := 0
-	err = c.insist(ctx, func(ctx context.Context) (err error) {
-		attempts++
+// txn insists on a transaction.
+func (c caller) txn(ctx context.Context, txn Txn) (res Result, sure bool, err error) {
+	sure, err = c.insist(ctx, func(ctx context.Context) (err error) {
+		if client, ok := c.store.(*client); ok {
+			if err := client.connected(ctx); err != nil {
+				return err
+			}
+		}
 		res, err = c.store.Txn(ctx, txn)
 		return err
 	})
-	return res, attempts == 1 && answered(err), err
+	return res, sure, err
 }
 
 // answered reports whether err, nil included, is etcd's answer: what became of

@@ -1,111 +1,107 @@
 package etcdlock
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// errStale says that the session turned out to have ended before the claim
-// entered the queue. Nothing was changed, so the claim may be made again.
+// errStale means that the session turned out to be unusable before the claim entered
+// the queue. The claim may be made again.
 var errStale = fmt.Errorf("%w before the lock was asked for", lock.ErrSessionExpired)
 
-// errBusy is the reason why a try fails.
-var errBusy = errors.New("somebody else holds it or waits for it")
-
-// claim is one call's way to a grant: first a place in the queue, then the lock.
+// claim is one key on its way through the queue. Once granted, it is the lease's
+// lifecycle.Hold.
 type claim struct {
 	caller
-	name    string // of the lock
+	call    *call
 	owner   string
-	key     string // of the place in the queue
+	stop    context.CancelCauseFunc // ends the wait
 	s       *session
+	suffix  string // sets key apart from those of the session's other claims
+	key     string
 	tracked bool // a request that creates the key may have been carried out
+	late    bool // such a request may still be on its way
 	queued  bool // it had to wait
 
-	// Guarded by s.mu.
-	revision int64           // at which key was created, 0 before
-	end      func(err error) // called when the session ends
+	// Written under s.mu.
+	revision int64              // at which key was created, 0 before
+	lease    *lifecycle.Lease   // nil before the grant
+	unwatch  context.CancelFunc // ends the latest watch
 }
 
-// attempt makes one claim and sees it through.
-func (l *Locker) attempt(ctx context.Context, name string, req lock.Request, way func(*claim, context.Context) error) (lock.Lease, error) {
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-	waiting, stop := context.WithCancelCause(ctx)
-	defer stop(nil)
-	c := &claim{
-		caller: l.caller, name: name, owner: l.cfg.NewOwner(),
-		end: func(reason error) { stop(expired(reason)) },
-	}
-	var err error
-	if c.s, err = l.join(ctx, c, req); err != nil {
-		return nil, err
-	}
-	c.key = entryKey(name, c.s.id, c.owner)
-	lease, err := c.proceed(waiting, req, way)
-	if err == nil {
-		return lease, nil
-	}
-	if waiting.Err() != nil && !errors.Is(err, errStale) {
-		err = ctx.Err()
-		if err == nil { // it was not the caller but the session that ended
-			err = context.Cause(waiting)
-		}
-	}
-	return nil, c.withdraw(ctx, err)
+// sender returns the caller for the requests that lead to the queue.
+func (c *claim) sender() caller {
+	sender := c.caller
+	sender.hasty = !c.call.waits
+	return sender
 }
 
-// proceed takes the claim to the head of the queue and makes a lease of it.
-func (c *claim) proceed(ctx context.Context, req lock.Request, way func(*claim, context.Context) error) (*Lease, error) {
-	if err := way(c, ctx); err != nil {
-		return nil, err
+// proceed takes the claim to the head of the queue and gives it its lease.
+func (c *claim) proceed(ctx context.Context) error {
+	way := c.try
+	if c.call.waits {
+		way = c.queue
 	}
-	return c.grant(ctx, req)
-}
-
-// expired tells a waiter why its session has ended.
-func expired(reason error) error {
-	if errors.Is(reason, lock.ErrSessionExpired) {
-		return reason
+	if err := way(ctx); err != nil {
+		return err
 	}
-	return fmt.Errorf("%w: %w", lock.ErrSessionExpired, reason)
-}
-
-// grant turns a claim at the head of the queue into a lease.
-func (c *claim) grant(ctx context.Context, req lock.Request) (*Lease, error) {
-	info := lock.GrantInfo{Key: c.name, Owner: c.owner, Token: lock.Token(c.revision), HasToken: true}
-	lease := &Lease{c: c}
-	if req.Fixed {
+	info := lock.GrantInfo{Key: c.call.name, Owner: c.owner, Token: lock.Token(c.revision), HasToken: true}
+	if req := c.call.req; req.Fixed {
 		start, err := c.fix(ctx)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		lease.fixed = req.TTL
 		info.Deadline = start.Add(req.TTL)
 	}
-	lease.Grant = lock.NewGrant(c.clk, info)
-	if !c.s.hold(c, func(reason error) { lease.End(reason) }) {
+	if lease := c.call.Start(info, c); !c.s.hold(c, lease) {
 		lease.End(lock.ErrSessionExpired)
-		return nil, expired(c.s.life.Err())
+		return c.s.expired(cmp.Or(c.s.life.Err(), errKeyGone))
 	}
-	return lease, nil
+	return nil
 }
 
-// withdraw leaves the queue, whatever has become of ctx, and returns the reason.
-func (c *claim) withdraw(ctx context.Context, reason error) error {
-	ctx = context.WithoutCancel(ctx)
-	defer c.s.detach(ctx, c)
-	if !c.tracked || errors.Is(c.s.life.Err(), lock.ErrSessionExpired) {
-		return reason // no key, or etcd has removed it
+// end ends the lease or the wait of a claim that its session has dropped.
+func (c *claim) end(reason error) {
+	if c.lease != nil {
+		c.lease.End(reason)
+	} else {
+		c.stop(c.s.expired(reason))
 	}
-	_, _, err := c.txn(ctx, Txn{Then: []Op{Delete(c.key)}})
-	if err != nil {
-		c.s.orphan(c.key)
-		return fmt.Errorf("%w: %w: remove %s: %w", reason, lock.ErrUnknownOutcome, c.key, err)
-	}
-	return reason
 }
+
+// withdraw leaves the queue. The error is lock.ErrUnknownOutcome.
+func (c *claim) withdraw(ctx context.Context) error {
+	if !c.tracked || errors.Is(c.s.life.Err(), lock.ErrSessionExpired) {
+		c.s.detach(ctx, c) // there is no key, or it goes with the session
+		return nil
+	}
+	err := c.remove(ctx)
+	if err != nil || c.late {
+		c.s.orphan(c.key)
+	}
+	revoked := c.s.detach(ctx, c)
+	switch {
+	case err != nil:
+		return fmt.Errorf("%w: remove %s: %w", lock.ErrUnknownOutcome, c.key, err)
+	case c.late && !revoked:
+		return fmt.Errorf("%w: the request for %s may still arrive", lock.ErrUnknownOutcome, c.key)
+	}
+	return nil
+}
+
+// remove deletes the key, whatever its revision.
+func (c *claim) remove(ctx context.Context) error {
+	_, sure, err := c.txn(ctx, Txn{Then: []Op{Delete(c.key)}})
+	if !sure {
+		c.s.retire() // a late request must not find a successor under the same key
+	}
+	return err
+}
+
+// held is the comparison that holds while the grant does.
+func (c *claim) held() []Compare { return []Compare{{Key: c.key, CreateRevision: c.revision}} }

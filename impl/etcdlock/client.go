@@ -10,12 +10,15 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/connectivity"
 )
 
 // NewStore makes a [Store] of an etcd client, which stays the caller's to close.
 func NewStore(c *clientv3.Client) Store {
-	return &client{kv: c.KV, watcher: c.Watcher, lease: pb.NewLeaseClient(c.ActiveConnection())}
+	conn := c.ActiveConnection()
+	return &client{conn: conn, kv: c.KV, watcher: c.Watcher, leases: c.Lease, lease: pb.NewLeaseClient(conn)}
 }
 
 // client speaks to the lease service directly, for two reasons. clientv3's
@@ -26,15 +29,20 @@ func NewStore(c *clientv3.Client) Store {
 type client struct {
 	kv      clientv3.KV
 	watcher clientv3.Watcher
+	conn    *grpc.ClientConn
+	leases  clientv3.Lease // names keys as kv does if the client has a namespace
 	lease   pb.LeaseClient
 }
 
 func (c *client) Grant(ctx context.Context, id LeaseID, ttl time.Duration) (time.Duration, error) {
+	down := c.connected(ctx) // the request then fails at once, with the reason
 	seconds := int64((ttl + time.Second - 1) / time.Second)
 	reply, err := c.lease.LeaseGrant(ctx, &pb.LeaseGrantRequest{ID: int64(id), TTL: seconds})
 	switch err = meaning(ctx, err); {
 	case errors.Is(err, rpctypes.ErrLeaseExist):
 		return time.Duration(seconds) * time.Second, nil
+	case !answered(err) && down != nil:
+		return 0, fmt.Errorf("%w: %w", down, err)
 	case err != nil:
 		return 0, err
 	}
@@ -65,8 +73,53 @@ func (c *client) Revoke(ctx context.Context, id LeaseID) error {
 	return meaning(ctx, err)
 }
 
+func (c *client) remaining(ctx context.Context, id LeaseID) (time.Duration, error) {
+	reply, err := c.leases.TimeToLive(ctx, clientv3.LeaseID(id))
+	if err != nil {
+		return 0, meaning(ctx, err)
+	}
+	return time.Duration(reply.TTL) * time.Second, nil
+}
+
+func (c *client) attached(ctx context.Context, id LeaseID) (keys []string, err error) {
+	reply, err := c.leases.TimeToLive(ctx, clientv3.LeaseID(id), clientv3.WithAttachedKeys())
+	if err != nil {
+		return nil, meaning(ctx, err)
+	}
+	for _, key := range reply.Keys {
+		keys = append(keys, string(key))
+	}
+	return keys, nil
+}
+
+// connected waits while a connection is being made, and fails if there is none. The
+// etcd client would hold a request back until its time is up, and not tell that it
+// was never sent.
+func (c *client) connected(ctx context.Context) error {
+	for {
+		state := c.conn.GetState()
+		switch state {
+		case connectivity.Ready:
+			return nil
+		case connectivity.Shutdown:
+			return fmt.Errorf("%w: the client is closed", ErrRefused)
+		case connectivity.Idle:
+			c.conn.Connect()
+		}
+		if state == connectivity.TransientFailure || !c.conn.WaitForStateChange(ctx, state) {
+			return errNotSent
+		}
+	}
+}
+
+// localDeadline hides a context's deadline from gRPC, which would encode it in a header
+// and start a second timer on the server. The request still ends with the context.
+type localDeadline struct{ context.Context }
+
+func (localDeadline) Deadline() (time.Time, bool) { return time.Time{}, false }
+
 func (c *client) Txn(ctx context.Context, txn Txn) (Result, error) {
-	reply, err := c.kv.Txn(ctx).If(compares(txn.If)...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
+	reply, err := c.kv.Txn(localDeadline{ctx}).If(compares(txn.If)...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
 	if err != nil {
 		return Result{}, meaning(ctx, err)
 	}
@@ -137,7 +190,7 @@ func meaning(ctx context.Context, err error) error {
 		return nil
 	case errors.Is(err, rpctypes.ErrLeaseNotFound):
 		return ErrLeaseNotFound
-	case !errors.As(err, &named):
+	case !errors.As(err, &named), errors.Is(err, rpctypes.ErrTooManyRequests):
 		return err
 	}
 	switch named.Code() {

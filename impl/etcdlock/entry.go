@@ -8,10 +8,10 @@ import (
 // queuePrefix is what the keys of one lock's queue begin with.
 func queuePrefix(name string) string { return name + "/" }
 
-// entryKey is the key of one grant: that of etcd's concurrency.Mutex, made
-// unique to the grant by its owner.
-func entryKey(name string, id LeaseID, owner string) string {
-	return queuePrefix(name) + leaseName(id) + "-" + owner
+// entryKey returns the key of etcd's concurrency.Mutex with a suffix, so that one
+// session can have several entries in a queue.
+func entryKey(name string, id LeaseID, suffix string) string {
+	return queuePrefix(name) + leaseName(id) + "-" + suffix
 }
 
 // isEntry reports whether kv is a place in the queue under prefix: its name
@@ -28,3 +28,8 @@ func isEntry(prefix string, kv KV) bool {
 
 // leaseName writes a lease as etcd's tools do.
 func leaseName(id LeaseID) string { return strconv.FormatInt(int64(id), 16) }
+
+// removal deletes an entry, unless a later claim has reused its key.
+func removal(kv KV) Txn {
+	return Txn{If: []Compare{{Key: kv.Key, CreateRevision: kv.CreateRevision}}, Then: []Op{Delete(kv.Key)}}
+}

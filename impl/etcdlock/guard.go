@@ -32,7 +32,7 @@ func GuardedTxn(ctx context.Context, lease lock.Lease, ops ...Op) (Result, error
 	}
 	var res Result
 	err := l.c.once(ctx, func(ctx context.Context) (err error) {
-		res, err = l.c.store.Txn(ctx, Txn{If: []Compare{l.held()}, Then: ops})
+		res, err = l.c.store.Txn(ctx, Txn{If: l.c.held(), Then: ops})
 		return err
 	})
 	switch {

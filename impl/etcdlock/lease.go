@@ -11,8 +11,7 @@ import (
 // Lease is one grant of a lock: a [lock.Lease] and a [lock.Renewer].
 type Lease struct {
 	*lock.Grant
-	c     *claim
-	fixed time.Duration // of a lease that is not renewed in the background
+	c *claim
 }
 
 var (
@@ -22,15 +21,10 @@ var (
 
 // Deadline implements [lock.Lease]. Unless the lease is fixed it is the deadline
 // of the session, which all grants on it share.
-func (l *Lease) Deadline() time.Time {
-	if l.fixed != 0 {
-		return l.Grant.Deadline()
-	}
-	return l.c.s.life.Deadline()
-}
+func (l *Lease) Deadline() time.Time { return l.c.Deadline() }
 
-// EntryKey returns the etcd key of this grant. Waiters have keys too, so a key
-// proves ownership only after the grant; see [Lease.IsOwner].
+// EntryKey returns the etcd key of this grant. Waiters have keys too, and later
+// grants reuse them, so only [Lease.IsOwner] proves ownership.
 func (l *Lease) EntryKey() string { return l.c.key }
 
 // Release implements [lock.Lease]. It deletes the key of this grant and nothing
@@ -38,79 +32,70 @@ func (l *Lease) EntryKey() string { return l.c.key }
 // the key is deleted with the next renewal of the session that succeeds, or
 // vanishes with the session.
 func (l *Lease) Release(ctx context.Context) error {
-	l.checkDeadline()
-	if !l.End(lock.ErrReleased) {
-		return fmt.Errorf("etcdlock: release %q: %w: %w", l.Key(), lock.ErrNotHeld, l.Err())
-	}
-	if err := l.c.release(ctx); err != nil {
-		return fmt.Errorf("etcdlock: release %q: %w", l.Key(), err)
-	}
-	return nil
+	l.c.s.alive()
+	return l.c.lease.Release(ctx)
 }
 
 // Renew implements [lock.Renewer]. It renews the session, and with it all grants
 // that live on it, and makes sure that this grant still has its key.
 func (l *Lease) Renew(ctx context.Context) error {
-	l.checkDeadline()
-	if err := l.Err(); err != nil {
-		return fmt.Errorf("etcdlock: renew %q: %w: %w", l.Key(), lock.ErrNotHeld, err)
+	if l.c.s.alive() && !l.c.clk.Now().Before(l.Deadline()) {
+		l.End(lock.ErrLost) // the timer of a fixed lease is late
 	}
-	if err := l.renew(ctx); err != nil {
-		return fmt.Errorf("etcdlock: renew %q: %w", l.Key(), err)
-	}
-	return nil
+	return l.c.lease.Renew(ctx)
 }
 
-func (l *Lease) renew(ctx context.Context) error {
-	start, err := l.c.s.prolong(ctx)
-	if err != nil {
-		return err
+// Deadline returns the local end of the claim's lease.
+func (c *claim) Deadline() time.Time {
+	if c.call.req.Fixed {
+		return c.lease.Grant.Deadline()
 	}
-	res, _, err := l.c.txn(ctx, Txn{If: []Compare{l.held()}})
+	return c.s.life.Deadline()
+}
+
+// Renew implements lifecycle.Hold.
+func (c *claim) Renew(ctx context.Context) (time.Time, error) {
+	if c.lease.Err() != nil {
+		return time.Time{}, c.ended()
+	}
+	start, err := c.s.prolong(ctx)
+	if err != nil {
+		return time.Time{}, err
+	}
+	res, _, err := c.txn(ctx, Txn{If: c.held()})
 	switch {
 	case err != nil:
-		return err
+		return time.Time{}, err
 	case !res.Succeeded:
-		l.c.s.lose(l.c)
-	case l.fixed != 0:
-		l.Extend(start.Add(l.fixed))
+		c.s.lose(c)
+		return time.Time{}, c.ended()
+	case c.call.req.Fixed:
+		return start.Add(c.call.req.TTL), nil
 	}
-	if err := l.Err(); err != nil {
-		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
-	}
-	return nil
+	return time.Time{}, nil
 }
 
-// checkDeadline ends a lease whose time has run out although no timer has said
-// so yet.
-func (l *Lease) checkDeadline() {
-	l.c.s.alive()
-	if !l.c.clk.Now().Before(l.Deadline()) {
-		l.End(lock.ErrLost)
+// Release implements lifecycle.Hold. The key of a lost lease is gone, or goes with
+// its session.
+func (c *claim) Release(ctx context.Context, lost bool) error {
+	if lost {
+		return c.ended()
 	}
-}
-
-// held is the comparison that holds while the grant does.
-func (l *Lease) held() Compare {
-	return Compare{Key: l.c.key, CreateRevision: l.c.revision}
-}
-
-// release deletes the key of a granted claim.
-func (c *claim) release(ctx context.Context) error {
 	defer c.s.detach(ctx, c)
 	c.s.quiesce()
-	res, first, err := c.txn(ctx, Txn{
-		If:   []Compare{{Key: c.key, CreateRevision: c.revision}},
-		Then: []Op{Delete(c.key)},
-	})
-	switch {
-	case err != nil:
+	res, sure, err := c.txn(ctx, Txn{If: c.held(), Then: []Op{Delete(c.key)}})
+	if err != nil || c.late {
 		c.s.orphan(c.key)
+	}
+	switch {
+	case err != nil && !sure:
 		return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
-	case res.Succeeded:
-		return nil
-	case !first && c.s.alive():
-		return nil // the lease has lived on, so our own first attempt did it
+	case err != nil || res.Succeeded:
+		return err
+	case !sure && c.s.alive():
+		return nil // the session has lived on, so an unanswered attempt did it
 	}
 	return fmt.Errorf("%w: the key is gone from etcd", lock.ErrNotHeld)
 }
+
+func (c *claim) ended() error { return fmt.Errorf("%w: %w", lock.ErrNotHeld, c.lease.Err()) }

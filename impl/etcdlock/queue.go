@@ -18,6 +18,7 @@ func (c *claim) queue(ctx context.Context) error {
 	ahead, err := c.enter(ctx)
 	for err == nil && ahead != nil {
 		c.queued = true
+		c.call.Waiting() // ctx ends with the session, and so with Close
 		ahead, err = c.outlast(ctx, *ahead)
 	}
 	return err
@@ -25,7 +26,7 @@ func (c *claim) queue(ctx context.Context) error {
 
 // try takes the lock if the queue is empty.
 func (c *claim) try(ctx context.Context) error {
-	prefix := queuePrefix(c.name)
+	prefix := queuePrefix(c.call.name)
 	res, err := c.create(ctx, Txn{
 		If:   []Compare{{Key: prefix, Prefix: true}},
 		Then: []Op{Put(c.key, c.owner, c.s.id)},
@@ -41,13 +42,13 @@ func (c *claim) try(ctx context.Context) error {
 		c.s.entered(c, res.Read[0][0].CreateRevision)
 		return nil
 	case isEntry(prefix, res.Read[1][0]):
-		c.tracked = false
-		return errBusy
+		c.tracked = c.late
+		return lock.ErrHeld
 	}
 	// A key that is no entry stands in the way, so the queue has to be read.
 	ahead, err := c.enter(ctx)
 	if err == nil && ahead != nil {
-		return errBusy
+		return lock.ErrHeld
 	}
 	return err
 }
@@ -57,7 +58,7 @@ func (c *claim) try(ctx context.Context) error {
 func (c *claim) enter(ctx context.Context) (ahead *KV, err error) {
 	res, err := c.create(ctx, Txn{
 		If:   []Compare{{Key: c.key, CreateRevision: 0}},
-		Then: []Op{Put(c.key, c.owner, c.s.id), Newest(queuePrefix(c.name), 2, 0)},
+		Then: []Op{Put(c.key, c.owner, c.s.id), Newest(queuePrefix(c.call.name), 2, 0)},
 		Else: []Op{Get(c.key)},
 	})
 	if err != nil {
@@ -74,21 +75,25 @@ func (c *claim) enter(ctx context.Context) (ahead *KV, err error) {
 	return c.look(ctx)
 }
 
-// create sends a transaction that puts the claim's key.
+// create sends a transaction that puts the claim's key, or else first reads it.
 func (c *claim) create(ctx context.Context, txn Txn) (Result, error) {
-	c.tracked = true
-	res, first, err := c.txn(ctx, txn)
-	if !first {
-		c.s.retire() // the attempt without an answer may arrive late
+	res, sure, err := c.sender().txn(ctx, txn)
+	if !sure {
+		c.late = true
+		c.s.retire()
 	}
+	c.tracked = c.late || err == nil
 	switch {
 	case errors.Is(err, ErrLeaseNotFound):
 		c.s.expire()
 		return res, errStale
-	case errors.Is(err, ErrRefused):
-		c.tracked = !first
+	case err != nil:
+		return res, err
+	case !res.Succeeded && len(res.Read[0]) > 0 && res.Read[0][0].Value != c.owner:
+		return res, errStale // a restored snapshot has brought back an earlier grant
 	}
-	return res, err
+	c.call.Answered()
+	return res, nil
 }
 
 // outlast waits until the entry ahead is gone, and returns the one that is ahead
@@ -102,6 +107,9 @@ func (c *claim) outlast(ctx context.Context, ahead KV) (*KV, error) {
 		now, err = c.look(ctx)
 	}
 	if err != nil && !answered(err) && !errors.Is(err, errNoPlace) {
+		if errors.Is(err, errOutage) {
+			c.call.Outage(err)
+		}
 		// The place is kept for as long as the session lives.
 		return &ahead, c.rest(ctx)
 	}
@@ -112,7 +120,12 @@ func (c *claim) outlast(ctx context.Context, ahead KV) (*KV, error) {
 // look after it, so a key that goes between a look and the watch is not waited
 // for.
 func (c *claim) watchOut(ctx context.Context, ahead KV) (*KV, error) {
-	watch, err := c.watch(ctx, ahead.Key)
+	watching, unwatch := context.WithCancel(ctx)
+	defer unwatch()
+	c.s.watching(c, unwatch)
+	limit := c.clk.AfterFunc(c.timeout, unwatch)
+	watch, err := c.store.Watch(watching, ahead.Key)
+	limit.Stop()
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrWatchLost, err)
 	}
@@ -121,38 +134,10 @@ func (c *claim) watchOut(ctx context.Context, ahead KV) (*KV, error) {
 	if err != nil || now == nil || *now != ahead {
 		return now, err
 	}
-	if err := watch.WaitDeleted(ctx); err != nil {
+	if err := watch.WaitDeleted(watching); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrWatchLost, err)
 	}
 	return c.look(ctx)
-}
-
-// watch opens a watch within the time of one request.
-func (c *claim) watch(ctx context.Context, key string) (Watch, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	limit := c.clk.AfterFunc(c.timeout, cancel)
-	watch, err := c.store.Watch(ctx, key)
-	if !limit.Stop() && err == nil {
-		watch.Close()
-		err = ErrWatchLost
-	}
-	if err != nil {
-		cancel()
-		return nil, err
-	}
-	return boundWatch{Watch: watch, cancel: cancel}, nil
-}
-
-// boundWatch ends the context of a watch with it.
-type boundWatch struct {
-	Watch
-	cancel context.CancelFunc
-}
-
-// Close implements [Watch].
-func (w boundWatch) Close() {
-	w.Watch.Close()
-	w.cancel()
 }
 
 // rest waits a little before something that failed is tried again.
@@ -163,10 +148,11 @@ func (c *claim) rest(ctx context.Context) error { return c.clk.Sleep(ctx, retryP
 // absence of others does not mean that the lock is ours.
 func (c *claim) look(ctx context.Context) (*KV, error) {
 	for limit := 2; ; limit = 0 {
-		res, _, err := c.txn(ctx, Txn{Then: []Op{Newest(queuePrefix(c.name), limit, c.revision)}})
+		res, _, err := c.txn(ctx, Txn{Then: []Op{Newest(queuePrefix(c.call.name), limit, c.revision)}})
 		if err != nil {
 			return nil, err
 		}
+		c.call.Answered()
 		seen := res.Read[0]
 		if len(seen) == 0 || seen[0].Key != c.key {
 			return nil, errNoPlace
@@ -181,7 +167,7 @@ func (c *claim) look(ctx context.Context) (*KV, error) {
 // not sure if all of the few keys that were read were no entries.
 func (c *claim) before(seen []KV, limit int) (ahead *KV, sure bool) {
 	for _, kv := range seen[1:] {
-		if isEntry(queuePrefix(c.name), kv) {
+		if isEntry(queuePrefix(c.call.name), kv) {
 			return &kv, true
 		}
 	}

@@ -1,42 +1,62 @@
 package etcdlock
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
-
-// txnLimit keeps a transaction below the 128 operations that etcd allows.
-const txnLimit = 100
 
 // errKeyGone ends a grant whose key was deleted under it.
 var errKeyGone = fmt.Errorf("%w: its key was deleted", lock.ErrLost)
 
-// renew is one turn of the watchdog: it prolongs the lease, deletes what could
-// not be deleted before, and looks whether the keys of the claims still exist.
-// The latter two may fail; the next turn makes up for it.
+// renew is one turn of the watchdog: it prolongs the lease, and then compares its keys
+// with its claims. If the comparison fails, the next turn repeats it.
 func (s *session) renew(ctx context.Context) (time.Time, error) {
-	before := s.clk.Now()
+	sent := s.clk.Now()
+	troubled := sent.Before(s.life.Deadline()) && s.cutOff.Swap(true)
 	ttl, err := s.store.KeepAlive(ctx, s.id)
-	switch {
-	case errors.Is(err, ErrLeaseNotFound):
+	if errors.Is(err, ErrLeaseNotFound) {
 		s.expire()
-		return time.Time{}, lock.ErrSessionExpired
-	case err != nil:
+	}
+	if err != nil {
+		s.report(sent, err)
 		return time.Time{}, err
 	}
-	deadline := before.Add(ttl)
-	s.life.Extend(deadline)
-	s.sweep(ctx)
-	s.verify(ctx)
-	if s.finished() {
-		_ = s.store.Revoke(ctx, s.id)
-		return time.Time{}, lock.ErrNotHeld
+	s.life.Extend(sent.Add(ttl))
+	if troubled {
+		s.rewatch()
 	}
-	return deadline, nil
+	err = cmp.Or(s.sweep(ctx), s.verify(ctx), s.dropRevived(ctx))
+	s.cutOff.Store(!answered(err))
+	s.report(sent, err)
+	if s.finished() {
+		_ = s.store.Revoke(ctx, s.id) // or else it runs out
+	}
+	return sent.Add(ttl), nil
+}
+
+// report tells the observers of all leases about a renewal.
+func (s *session) report(sent time.Time, err error) {
+	for _, c := range s.claimsWhere(func(c *claim) bool { return c.lease != nil }) {
+		lifecycle.Renewed(c.lease, sent, err)
+	}
+}
+
+// rewatch makes all waiters look again. Requests go to the members in turn, so an
+// unanswered one may mean that the member with the watches has gone silent.
+func (s *session) rewatch() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.claims {
+		if c.unwatch != nil {
+			c.unwatch()
+		}
+	}
 }
 
 // finished ends a retired session that has lost its last claim to verify.
@@ -47,67 +67,12 @@ func (s *session) finished() bool {
 	return idle && s.life.End(lock.ErrReleased)
 }
 
-// sweep deletes orphaned keys.
-func (s *session) sweep(ctx context.Context) {
-	s.mu.Lock()
-	var txn Txn
-	for _, key := range s.orphans[:min(len(s.orphans), txnLimit)] {
-		txn.Then = append(txn.Then, Delete(key))
-	}
-	s.mu.Unlock()
-	if len(txn.Then) == 0 {
-		return
-	}
-	if _, err := s.store.Txn(ctx, txn); err != nil {
-		return
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.orphans = s.orphans[len(txn.Then):]
-}
-
-// verify ends the claims whose keys are gone although the lease lives.
-func (s *session) verify(ctx context.Context) {
-	claims := s.inQueue()
-	for len(claims) > 0 {
-		some := claims[:min(len(claims), txnLimit)]
-		claims = claims[len(some):]
-		var txn Txn
-		for _, c := range some {
-			txn.Then = append(txn.Then, Get(c.key))
-		}
-		res, err := s.store.Txn(ctx, txn)
-		if err != nil {
-			return
-		}
-		for i, c := range some {
-			if len(res.Read[i]) == 0 {
-				s.lose(c)
-			}
-		}
-	}
-}
-
-// inQueue lists the claims that have a key.
-func (s *session) inQueue() []*claim {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	var out []*claim
-	for _, c := range s.claims {
-		if c.revision != 0 {
-			out = append(out, c)
-		}
-	}
-	return out
-}
-
 // lose ends one claim.
 func (s *session) lose(c *claim) {
 	s.mu.Lock()
 	s.remove(c)
-	end := c.end
 	s.mu.Unlock()
-	end(errKeyGone)
+	c.end(errKeyGone)
 }
 
 // quiesce stops the renewal of a session that serves one grant only, before that
@@ -126,7 +91,7 @@ func (s *session) quiesce() {
 func (s *session) prolong(ctx context.Context) (start time.Time, err error) {
 	start = s.clk.Now()
 	var ttl time.Duration
-	err = s.insist(ctx, func(ctx context.Context) (err error) {
+	_, err = s.insist(ctx, func(ctx context.Context) (err error) {
 		ttl, err = s.store.KeepAlive(ctx, s.id)
 		return err
 	})

@@ -3,7 +3,9 @@ package etcdlock
 import (
 	"context"
 	"errors"
+	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -22,10 +24,13 @@ type session struct {
 	born time.Time   // before the grant was asked for
 	life *lock.Grant // the local half of the lease
 	dog  *lock.Watchdog
+	// cutOff is set from sending a renewal in time until etcd has answered all of it.
+	cutOff atomic.Bool
 
 	mu      sync.Mutex
 	claims  []*claim // in the order of their coming
-	orphans []string // keys that could not be deleted
+	orphans []string // keys that could not be deleted, or may be written late
+	spare   []string // key suffixes that no claim uses
 	retired bool
 	ended   bool
 }
@@ -81,15 +86,23 @@ func (s *session) expire() { s.life.End(lock.ErrSessionExpired) }
 func (s *session) endClaims() {
 	s.mu.Lock()
 	s.ended = true
-	var ends []func(error)
-	for _, c := range s.claims {
-		ends = append(ends, c.end)
-	}
+	claims := s.claims
 	s.claims = nil
 	s.mu.Unlock()
-	for _, end := range ends {
-		end(s.life.Err())
+	for _, c := range claims {
+		c.end(s.life.Err())
 	}
+}
+
+// expired returns the error for a waiter that has lost its key or its session.
+func (s *session) expired(reason error) error {
+	switch {
+	case errors.Is(reason, lock.ErrSessionExpired):
+		return reason
+	case s.cutOff.Load() && !errors.Is(reason, errKeyGone):
+		return fmt.Errorf("%w until the session ran out", errOutage)
+	}
+	return fmt.Errorf("%w: %w", lock.ErrSessionExpired, reason)
 }
 
 // close ends the session and gives its lease back to etcd. Those who hold a
@@ -100,7 +113,7 @@ func (s *session) close(ctx context.Context, reason error) error {
 	if ended && errors.Is(s.life.Err(), lock.ErrReleased) {
 		return nil // it has been closed before
 	}
-	err := s.insist(context.WithoutCancel(ctx), func(ctx context.Context) error {
+	_, err := s.insist(context.WithoutCancel(ctx), func(ctx context.Context) error {
 		return s.store.Revoke(ctx, s.id)
 	})
 	if errors.Is(err, ErrLeaseNotFound) {

@@ -64,6 +64,14 @@ type Store interface {
 	Watch(ctx context.Context, key string) (Watch, error)
 }
 
+// leaseReader is a Store that can look at leases, as that of [NewStore] can.
+type leaseReader interface {
+	// remaining returns the lease's time in whole seconds; it is negative once the lease has ended.
+	remaining(ctx context.Context, id LeaseID) (time.Duration, error)
+	// attached returns the keys that are bound to the lease.
+	attached(ctx context.Context, id LeaseID) ([]string, error)
+}
+
 // Watch is an open watch on one key.
 type Watch interface {
 	// WaitDeleted blocks until the key is deleted. It fails with [ErrWatchLost]

@@ -16,10 +16,17 @@ package etcd
 import (
 	"context"
 	"crypto/tls"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -27,9 +34,21 @@ import (
 
 const (
 	defaultPort = "2379"
-	// probe is a key that is read to see whether the server answers. It need
-	// not exist.
-	probe = "lockstep"
+
+	// A member that is silent for pingAfter is pinged, and given up after pingTimeout.
+	// gRPC allows no shorter interval.
+	pingAfter   = 10 * time.Second
+	pingTimeout = 3 * time.Second
+
+	// Attempts to connect are retryPause apart at first, then up to maxPause. With
+	// gRPC's own two minutes, sessions would run out long after etcd is back.
+	retryPause     = 100 * time.Millisecond
+	maxPause       = time.Second
+	connectTimeout = 5 * time.Second
+
+	// window is the flow-control window in bytes. A fixed one saves the ping with
+	// which gRPC measures the bandwidth after each answer.
+	window = 1 << 20
 )
 
 func init() { lock.Register("etcd", open) }
@@ -50,36 +69,74 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	client, err := connect(ctx, a, hosts, secure)
+	conn := connection(hosts, secure)
+	if a.User != nil {
+		// Logging in ignores ctx and hides why it cannot connect, so connect first.
+		if anonymous, err := connect(ctx, conn, cfg); err == nil {
+			_ = anonymous.Close() // it holds nothing
+		} else if !errors.Is(err, etcdlock.ErrRefused) {
+			return nil, err
+		}
+		conn.Username = a.User.Username()
+		conn.Password, _ = a.User.Password()
+		if deadline, ok := ctx.Deadline(); ok {
+			conn.DialTimeout = max(deadline.Sub(clock.Real().Now()), time.Millisecond)
+		}
+	}
+	return connect(ctx, conn, cfg)
+}
+
+// connection returns the client's settings, without credentials.
+func connection(hosts []string, secure bool) clientv3.Config {
+	pauses := backoff.DefaultConfig
+	pauses.BaseDelay, pauses.MaxDelay = retryPause, maxPause
+	conn := clientv3.Config{
+		Endpoints: hosts, Logger: zap.NewNop(),
+		DialKeepAliveTime: pingAfter, DialKeepAliveTimeout: pingTimeout,
+		DialOptions: []grpc.DialOption{
+			grpc.WithConnectParams(grpc.ConnectParams{Backoff: pauses, MinConnectTimeout: connectTimeout}),
+			grpc.WithStaticStreamWindowSize(window), grpc.WithStaticConnWindowSize(window),
+		},
+	}
+	if secure {
+		conn.TLS = &tls.Config{MinVersion: tls.VersionTLS12}
+	}
+	return conn
+}
+
+// connect returns a client that etcd has answered.
+func connect(ctx context.Context, conn clientv3.Config, cfg etcdlock.Config) (lock.Client, error) {
+	client, err := clientv3.New(conn)
 	if err != nil {
 		return nil, err
 	}
 	l, err := etcdlock.New(client, cfg)
+	if err == nil {
+		err = reach(ctx, l)
+	}
 	if err != nil {
 		_ = client.Close() // the error above says what matters
 		return nil, err
 	}
-	return handle.New(l, client.Close, l.Close), nil
+	return handle.New(l, client.Close), nil
 }
 
-// connect makes a client and makes sure that the server answers.
-func connect(ctx context.Context, a lock.Address, hosts []string, secure bool) (*clientv3.Client, error) {
-	cfg := clientv3.Config{Endpoints: hosts, Logger: zap.NewNop()}
-	if secure {
-		cfg.TLS = &tls.Config{MinVersion: tls.VersionTLS12}
+// reach waits for a server that may be starting, until ctx ends.
+func reach(ctx context.Context, l *etcdlock.Locker) error {
+	for {
+		err := l.Ping(ctx)
+		if err == nil || misconfigured(err) {
+			return err
+		}
+		if ended := clock.Real().Sleep(ctx, retryPause); ended != nil {
+			return fmt.Errorf("%w: %w", ended, err)
+		}
 	}
-	if a.User != nil {
-		cfg.Username = a.User.Username()
-		cfg.Password, _ = a.User.Password()
-		cfg.DialTimeout = a.Params.Duration("dial", 0)
-	}
-	client, err := clientv3.New(cfg)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := client.Get(ctx, probe, clientv3.WithCountOnly()); err != nil {
-		_ = client.Close() // the error above says what matters
-		return nil, err
-	}
-	return client, nil
+}
+
+// misconfigured reports whether waiting is no use. gRPC passes on the cause of a
+// failed connection only as text.
+func misconfigured(err error) bool {
+	return errors.Is(err, etcdlock.ErrRefused) ||
+		strings.Contains(err.Error(), "handshake failed") || strings.Contains(err.Error(), "no such host")
 }

@@ -46,5 +46,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		_ = handle.CloseAll(closers) // the error above says what matters
 		return nil, err
 	}
-	return handle.New(l, append(closers, l.Close)...), nil
+	return handle.New(l, closers...), nil
 }

@@ -1,0 +1,56 @@
+package etcdlock_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+func TestAcquire_reusedKey(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	l := w.locker(etcdlock.Config{})
+	first := w.acquire(l, "k")
+	w.release(first)
+	second := w.acquire(l, "k")
+	if first.EntryKey() != second.EntryKey() {
+		t.Errorf("keys %s and %s: each stays in etcd's index", first.EntryKey(), second.EntryKey())
+	}
+	if err := etcdlock.GuardedPut(t.Context(), first, "data", "x"); !errors.Is(err, lock.ErrNotHeld) {
+		t.Errorf("write of the first holder = %v, want ErrNotHeld", err)
+	}
+	w.release(second)
+}
+
+func TestLocker_revivedKey(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	l := w.locker(etcdlock.Config{TTL: 5 * time.Second})
+	first := w.acquire(l, "k")
+	session := clientv3.WithLease(w.leaseOf(first.EntryKey()))
+	put := func(key string) lock.Token {
+		res, err := w.client.Put(t.Context(), key, first.Owner(), session)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return lock.Token(res.Header.Revision)
+	}
+	w.release(first)
+	revived := put(first.EntryKey())
+	second := w.acquire(l, "k")
+	if token, _ := second.Token(); token <= revived {
+		t.Errorf("token %d: it adopted the revived key", token)
+	}
+	w.release(second)
+
+	data := first.EntryKey() + "/data"
+	put(first.EntryKey())
+	put(data)
+	w.eventually("a renewal deletes only the entry", func() bool { return slices.Equal(w.keys("k/"), []string{data}) })
+}
