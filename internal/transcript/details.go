@@ -7,8 +7,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// details are the lines below a step: what changed in the store, who owns the
-// lock, who believes it, and which invariants broke.
+// details returns the lines below a step: its changes to keys, owners and beliefs, and
+// its violations.
 func (t *transcript) details(e *trace.Event) []string {
 	var out []string
 	for _, c := range e.Changes {
@@ -18,7 +18,9 @@ func (t *transcript) details(e *trace.Event) []string {
 			out = append(out, t.change(c))
 		}
 	}
-	out = append(out, t.tallies(e)...)
+	for _, c := range t.timeline.OwnerChanges(e.Step) {
+		out = append(out, t.tally(e.Actor, c.Lock, &c.Tally))
+	}
 	for _, b := range e.Beliefs {
 		out = append(out, t.belief(b))
 	}

@@ -2,12 +2,12 @@ package transcript
 
 import (
 	"fmt"
-	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// sentence is what happened in a step.
+// sentence describes a step.
 func (t *transcript) sentence(e *trace.Event) string {
 	w := t.words
 	switch e.Kind {
@@ -26,7 +26,7 @@ func (t *transcript) sentence(e *trace.Event) string {
 	case trace.KindLost, trace.KindResend:
 		return fmt.Sprintf(w.lost, e.Actor, e.Peer, t.said(e.Text))
 	case trace.KindFault:
-		if e.Actor == "" { // it befalls several
+		if e.Actor == "" { // it affects several actors
 			return fmt.Sprintf(w.outage, t.said(e.Text))
 		}
 		return fmt.Sprintf(w.fault, e.Actor, t.said(e.Text))
@@ -37,7 +37,7 @@ func (t *transcript) sentence(e *trace.Event) string {
 	return fmt.Sprintf(w.plain, e.Actor, t.said(e.Text))
 }
 
-// returned is the error with which an action ended, as the code gave it.
+// returned formats the error that an action returned, if any.
 func (t *transcript) returned(e *trace.Event) string {
 	if e.Reply == "" {
 		return ""
@@ -49,11 +49,10 @@ func (t *transcript) received(e *trace.Event) string {
 	if e.Reply == "" {
 		return fmt.Sprintf(t.words.receive, e.Actor, e.Peer, t.said(e.Text))
 	}
-	command, _, _ := strings.Cut(e.Text, " ")
-	return fmt.Sprintf(t.words.answer, e.Actor, e.Peer, command, e.Reply)
+	return fmt.Sprintf(t.words.answer, e.Actor, e.Peer, timeline.Command(e), e.Reply)
 }
 
-// source is the line of impl/ that sends.
+// source formats the line of impl/ that sent a message, if known.
 func source(e *trace.Event) string {
 	if e.Source.File == "" {
 		return ""

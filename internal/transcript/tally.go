@@ -2,44 +2,12 @@ package transcript
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// pronouncement is what the stores together say of a lock, as far as it is worth a
-// line when it changes. The zero value stands for a free lock.
-type pronouncement struct {
-	owners, grant string
-	silent        bool
-}
-
-// tallies are the locks of which the stores say something else after e.
-func (t *transcript) tallies(e *trace.Event) []string {
-	t.world.Apply(e)
-	if len(e.Holdings) == 0 && e.Trusted == nil && e.State == "" {
-		return nil
-	}
-	for _, h := range e.Holdings {
-		if _, known := t.told[h.Lock]; !known {
-			t.told[h.Lock] = pronouncement{}
-		}
-	}
-	var out []string
-	for _, lock := range slices.Sorted(maps.Keys(t.told)) {
-		v, before := t.world.Tally(lock), t.told[lock]
-		now := pronouncement{strings.Join(v.Owners, ", "), v.Grant, v.Silent()}
-		if now == before || now.silent && before == (pronouncement{}) {
-			continue
-		}
-		t.told[lock] = now
-		out = append(out, t.tally(e.Actor, lock, &v))
-	}
-	return out
-}
-
+// tally says who owns a lock and, with several servers, by what majority.
 func (t *transcript) tally(store, lock string, v *trace.Tally) string {
 	w, owners := t.words, strings.Join(v.Owners, t.words.comma)
 	switch {

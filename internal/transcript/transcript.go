@@ -1,9 +1,6 @@
-// Package transcript writes a run as plain text, step by step, for pipes, logs
-// and screen readers.
-//
-// What belongs here: the order of the text and its words in every language.
-// What does not: the texts of lessons, the translation of what the simulator
-// says (internal/phrase), and colours or drawings, of which there are none.
+// Package transcript writes a run as plain text, step by step, for pipes, logs and
+// screen readers. It puts the events and the findings of package timeline into words,
+// in English or Chinese.
 package transcript
 
 import (
@@ -13,26 +10,24 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/phrase"
+	"github.com/lockstep-sim/lockstep/internal/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Options choose what is told besides the run.
+// Options select the language and the lesson that accompanies a run.
 type Options struct {
 	Lang lessons.Lang
-	// Lesson tells its title and its narration at the marks; nil leaves both
-	// out.
+	// Lesson supplies the title and the narration at marks; nil omits both.
 	Lesson *lessons.Lesson
 }
 
-// Write writes one variant: what was run, every step, and what came of the
-// expectations. The error is that of w.
+// Write writes one variant: its heading, every step and the results of its
+// expectations. It fails only if w does.
 func Write(w io.Writer, r *runner.Result, opts Options) error {
-	t := &transcript{r: r, tr: r.Trace, opts: opts, words: words[opts.Lang], told: map[string]pronouncement{}}
-	header := r.Trace.Header()
-	t.world = header.Start()
+	t := &transcript{r: r, tr: r.Trace, opts: opts, words: words[opts.Lang], timeline: timeline.New(r.Trace)}
 	t.head()
 	t.steps()
 	t.expects()
@@ -41,13 +36,12 @@ func Write(w io.Writer, r *runner.Result, opts Options) error {
 }
 
 type transcript struct {
-	r     *runner.Result
-	tr    *trace.Trace
-	opts  Options
-	words *vocabulary
-	out   strings.Builder
-	world trace.World              // after the last step that was told
-	told  map[string]pronouncement // by lock
+	r        *runner.Result
+	tr       *trace.Trace
+	opts     Options
+	words    *vocabulary
+	out      strings.Builder
+	timeline *timeline.Timeline
 }
 
 // line writes a line of its own.
@@ -55,7 +49,7 @@ func (t *transcript) line(format string, args ...any) {
 	fmt.Fprintf(&t.out, format+"\n", args...)
 }
 
-// said is a sentence of the simulator in the language of the transcript.
+// said translates a sentence of the simulator into the transcript's language.
 func (t *transcript) said(text string) string {
 	if t.opts.Lang == lessons.Chinese {
 		text, _ = phrase.Chinese(text)
@@ -86,7 +80,7 @@ func (t *transcript) head() {
 	t.gap()
 }
 
-// verdict writes what the variant is there to show.
+// verdict writes the outcome that the variant is meant to demonstrate.
 func (t *transcript) verdict() {
 	v := t.r.Scenario.Variant(t.r.Variant)
 	var names []string
@@ -106,8 +100,7 @@ func (t *transcript) verdict() {
 	}
 }
 
-// steps tells every step, with the narration of a mark before the first step
-// that it belongs to.
+// steps writes every step, preceded by the narration of its marks.
 func (t *transcript) steps() {
 	t.narrate(lessons.Start, 0)
 	marks := t.tr.Marks()
@@ -125,7 +118,7 @@ func (t *transcript) steps() {
 	}
 }
 
-// narrate writes what the lesson tells at a mark.
+// narrate writes the lesson's narration for a mark, if it has one.
 func (t *transcript) narrate(mark string, at int64) {
 	if t.opts.Lesson == nil {
 		return

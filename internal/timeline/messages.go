@@ -1,0 +1,64 @@
+package timeline
+
+import "github.com/lockstep-sim/lockstep/sim/trace"
+
+// Leg links a step to the other ends of the messages that leave and arrive in it.
+type Leg struct {
+	Arrives int32 // the step in which the departing message arrives or is lost; 0 if never
+	Lost    bool  // the departing message is lost
+	Left    int32 // the step in which the arriving message left; 0 if nothing arrives
+}
+
+// Leg returns the links of a step's messages.
+func (t *Timeline) Leg(step int) Leg { return t.legs[step] }
+
+// InFlight reports whether a message left in step sent and is under way after step.
+func (t *Timeline) InFlight(sent, step int) bool {
+	if sent == 0 || sent > step || !Departs(t.Trace.Event(sent)) {
+		return false
+	}
+	arrives := int(t.legs[sent].Arrives)
+	return arrives == 0 || arrives > step
+}
+
+// UnderWay returns the travel time of the message that arrives in a step, or 0.
+func (t *Timeline) UnderWay(step int) int64 {
+	if t.legs[step].Left == 0 {
+		return 0
+	}
+	return t.At(step) - t.At(int(t.legs[step].Left))
+}
+
+// Departs reports whether a message leaves with the event.
+func Departs(e *trace.Event) bool {
+	switch e.Kind {
+	case trace.KindSend, trace.KindPush:
+		return true
+	case trace.KindExec:
+		return e.Msg != 0 && e.Peer != ""
+	default:
+		return false
+	}
+}
+
+// legs pairs each departure with its arrival or loss.
+func legs(tr *trace.Trace) []Leg {
+	out := make([]Leg, tr.Len()+1)
+	open := map[int]int{} // the step at which the current leg of a message began
+	for step := 1; step <= tr.Len(); step++ {
+		e := tr.Event(step)
+		if e.Msg == 0 {
+			continue
+		}
+		if began := open[e.Msg]; began > 0 {
+			out[began].Arrives, out[began].Lost = int32(step), e.Kind == trace.KindLost
+			out[step].Left = int32(began)
+		}
+		if Departs(e) {
+			open[e.Msg] = step
+		} else {
+			delete(open, e.Msg)
+		}
+	}
+	return out
+}

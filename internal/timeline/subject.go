@@ -1,0 +1,44 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Subject is the thing that a run's clients contend for.
+type Subject uint8
+
+// The subjects.
+const (
+	SubjectLock  Subject = iota
+	SubjectRows          // rows that transactions lock
+	SubjectCount         // a count without an owner, such as a latch
+	SubjectNone          // nobody asks for a lock
+)
+
+// subjectOf classifies a run. A lock that is never granted counts if an event names it.
+func subjectOf(tr *trace.Trace) Subject {
+	lock := tr.Header().Lock
+	var rows, counted, named bool
+	for step := 1; step <= tr.Len(); step++ {
+		e := tr.Event(step)
+		if slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Holds }) ||
+			slices.ContainsFunc(e.Holdings, func(h trace.Holding) bool { return len(h.Owners) > 0 }) {
+			return SubjectLock
+		}
+		rows = rows || len(e.Sessions) > 0
+		counted = counted || slices.ContainsFunc(e.Holdings, func(h trace.Holding) bool { return h.Count > 0 })
+		named = named || mentions(e, lock)
+	}
+	switch {
+	case rows:
+		return SubjectRows
+	case counted:
+		return SubjectCount
+	case named:
+		return SubjectLock
+	default:
+		return SubjectNone
+	}
+}

@@ -1,0 +1,83 @@
+// Package timeline works out what a recorded run means: who believes, owns and waits,
+// what is in flight, which steps matter and where two runs differ. The player and the
+// transcript are views of it; it has no wording or drawing of its own.
+//
+// Steps count from 1, and step 0 is the state before the first event. An actor is an
+// index into Header.Actors. Times are nanoseconds of virtual time.
+package timeline
+
+import (
+	"slices"
+	"sort"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Timeline answers questions about any step of a run without replaying it. It is safe
+// for concurrent use; callers must not modify its fields or the slices it returns.
+type Timeline struct {
+	Trace   *trace.Trace
+	Header  trace.Header
+	Stores  []string // in header order
+	Locks   []string // the scenario's lock and every lock a server ever has, sorted
+	Subject Subject
+	Stops   []int // the steps worth stopping at, ascending
+
+	actors   map[string]int   // index by name
+	states   []history[State] // by actor
+	leases   []history[Lease] // by actor
+	parted   history[int]
+	partings map[int][]int // actors, by step
+
+	tallies      history[Tally]
+	ownerChanges map[int][]OwnerChange // by step
+	changed      map[trace.KeyID][]int // steps, ascending
+
+	legs     []Leg       // by step
+	source   []int32     // by step
+	counts   []Counts    // by step
+	instants []stepRange // the instants that changed a count, ascending
+}
+
+// Len returns the number of the last step.
+func (t *Timeline) Len() int { return t.Trace.Len() }
+
+// At returns the virtual time of a step.
+func (t *Timeline) At(step int) int64 {
+	if step == 0 {
+		return 0
+	}
+	return t.Trace.Event(step).At
+}
+
+// GapBefore returns the time between a step and the previous one, or 0 for step Len()+1.
+func (t *Timeline) GapBefore(step int) int64 { return t.At(min(step, t.Len())) - t.At(step-1) }
+
+// Actor returns the index of the named actor and whether it exists.
+func (t *Timeline) Actor(name string) (int, bool) {
+	i, ok := t.actors[name]
+	return i, ok
+}
+
+// SourceStep returns the latest step up to step that has a source line, or 0.
+func (t *Timeline) SourceStep(step int) int { return int(t.source[step]) }
+
+// ChangedAt returns the latest step up to step that changed key, or 0.
+func (t *Timeline) ChangedAt(step int, key trace.KeyID) int {
+	steps := t.changed[key]
+	if i := sort.SearchInts(steps, step+1); i > 0 {
+		return steps[i-1]
+	}
+	return 0
+}
+
+func (t *Timeline) isStore(name string) bool {
+	i, known := t.actors[name]
+	return known && t.Header.Actors[i].Role == trace.RoleStore
+}
+
+// inOrder sorts actor names into header order, in place, and drops duplicates.
+func (t *Timeline) inOrder(names []string) []string {
+	slices.SortFunc(names, func(a, b string) int { return t.actors[a] - t.actors[b] })
+	return slices.Compact(names)
+}
