@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -8,11 +9,22 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/library"
 	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-// TestEveryVariantCanBeDrawn steps through every variant of every lesson, in both
-// languages in turn, and looks whether its narration has room, in both.
-func TestEveryVariantCanBeDrawn(t *testing.T) {
+func open(t *testing.T, lib tui.Library, opts tui.Options) (*screen.App, *player.Player) {
+	t.Helper()
+	a := tui.NewApp(t.Context(), lib, opts)
+	p := a.Top().(*player.Player)
+	if err := p.Load(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	return a, p
+}
+
+func TestLessons_everyVariantFits(t *testing.T) {
 	langs := []tui.Lang{tui.English, tui.Chinese}
 	lib, n := library.New(nil), 0
 	for _, chapter := range lib.Chapters(tui.English) {
@@ -22,47 +34,46 @@ func TestEveryVariantCanBeDrawn(t *testing.T) {
 				n++
 				t.Run(lesson.ID+"/"+v.Name, func(t *testing.T) {
 					t.Parallel()
-					p, err := tui.OpenPlayer(t.Context(), lib, tui.Options{Lang: lang, Lesson: lesson.ID, Variant: v.Name})
-					if err != nil {
-						t.Fatal(err)
-					}
-					everyScreen(t, p)
-					everyNarration(t, p, langs)
+					a, p := open(t, lib, tui.Options{Lang: lang, Lesson: lesson.ID, Variant: v.Name})
+					everyScreen(t, a, p)
+					everyNarration(t, a, p)
+					a.SwitchLang()
+					everyNarration(t, a, p)
 				})
 			}
 		}
 	}
 }
 
-// everyScreen draws the steps of a run, each at one of the sizes in turn and at
-// most so many of a long run.
-func everyScreen(t *testing.T, p *tui.Player) {
+// everyScreen draws the steps of a run, or a sample of a long one, at alternating sizes.
+func everyScreen(t *testing.T, a *screen.App, p *player.Player) {
 	t.Helper()
 	const most = 120
 	sizes := [][2]int{{80, 24}, {120, 40}, {40, 12}, {100, 30}, {61, 18}}
-	stride := max(1, p.Steps()/most)
-	for step := 0; step <= p.Steps(); step += stride {
+	steps := p.View().Run.Line.Len()
+	stride := max(1, steps/most)
+	for step := 0; step <= steps; step += stride {
 		size := sizes[step/stride%len(sizes)]
-		fits(t, step, size, p.Screen(step, size[0], size[1]))
+		screentest.Resize(a, size[0], size[1])
+		p.MoveTo(step)
+		fits(t, step, size, a.View())
 	}
 }
 
-// everyNarration looks whether every narration can be read without scrolling.
-func everyNarration(t *testing.T, p *tui.Player, langs []tui.Lang) {
+// everyNarration checks that the question, each stop and the summary need no scrolling.
+func everyNarration(t *testing.T, a *screen.App, p *player.Player) {
 	t.Helper()
-	for _, lang := range langs {
-		for step := 0; step <= p.Steps()+1; step++ { // the summary is behind the last one
-			if !p.Marked(step) {
-				continue
-			}
-			if n := p.HiddenNarration(lang, step, 80, 24); n > 0 {
-				t.Errorf("step %d: %d lines of the narration in %s have no room at 80×24", step, n, lang)
-			}
+	screentest.Resize(a, 80, 24)
+	line := p.View().Run.Line
+	for _, step := range slices.Concat([]int{0}, line.Stops, []int{line.Len() + 1}) {
+		p.MoveTo(step)
+		if n := p.View().Frame().Overflow().Narration; n > 0 {
+			t.Errorf("step %d: %d lines of the narration in %s have no room at 80×24", step, n, a.Lang)
 		}
 	}
 }
 
-// fits checks that a screen is as large as it has to be, with all texts filled in.
+// fits checks a screen's size and that no text lacks its arguments.
 func fits(t *testing.T, step int, size [2]int, screen string) {
 	t.Helper()
 	lines := strings.Split(screen, "\n")

@@ -5,28 +5,32 @@ import (
 	"fmt"
 
 	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/player"
 )
 
-// Frame is the screen that a user of the given size would see at a step of the
-// lesson of opts, or the list if opts names no lesson. It needs no terminal: the
-// pictures in the documentation are made with it. Lines are separated by line
-// feeds and carry colours unless opts forbid them.
-//
-// Steps count from 1; 0 is the beginning and -1 the end.
+// Frame renders one screen of width × height cells without a terminal: a step of the
+// lesson in opts, or the list if opts name none. Steps count from 1; 0 is the beginning
+// and -1 the last step. Lines are separated by line feeds, and coloured unless
+// opts.NoColor is set. Frame fails if the library cannot open the lesson.
 func Frame(ctx context.Context, lib Library, opts Options, width, height, step int) (string, error) {
 	a := newApp(ctx, lib, opts, !opts.NoColor)
 	a.Update(tea.WindowSizeMsg{Width: width, Height: height})
-	if a.player == nil {
+	p, ok := a.Top().(*player.Player)
+	if !ok {
 		return a.View(), nil
 	}
-	run, err := load(ctx, lib, a.player.wanted())
-	if err != nil {
+	if err := p.Load(ctx); err != nil {
 		return "", fmt.Errorf("tui: lesson %q: %w", opts.Lesson, err)
 	}
-	a.opened(openedMsg{id: a.player.wanted(), run: run})
 	if step < 0 {
-		step = run.line.len()
+		step = p.View().Run.Line.Len()
 	}
-	a.player.moveTo(step)
+	p.MoveTo(step)
 	return a.View(), nil
 }
+
+// ASCII replaces typographic signs in text with ASCII. Letters, such as Chinese ones,
+// are kept.
+func ASCII(text string) string { return looks.ASCII(text) }

@@ -1,89 +1,88 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/sim/trace"
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-func TestNoTwoBindingsClash(t *testing.T) {
-	for _, in := range []scope{inList, inPlayer, inPage, inGuide} {
-		owner := map[string]int{}
-		for i := range bindings {
-			if bindings[i].scope&in == 0 {
-				continue
+// eachScreen calls f with the program showing each kind of screen.
+func eachScreen(t *testing.T, f func(name string, a *app)) {
+	for name, key := range map[string]string{"list": "q", "player": "l", "page": "K", "guide": "W"} {
+		a := start(t, 120, 60, Options{Lesson: tracetest.MisDeleteID})
+		screentest.Press(a, key)
+		f(name, a)
+	}
+}
+
+func TestKeys_wellFormed(t *testing.T) {
+	eachScreen(t, func(where string, a *app) {
+		var bound, hinted []string
+		for _, k := range a.Top().Keys() {
+			bound = append(bound, k.Names...)
+			for _, h := range k.Hints {
+				hinted = append(hinted, h.Keys...)
 			}
-			for _, k := range bindings[i].keys {
-				if first, taken := owner[k]; taken {
-					t.Errorf("scope %d: key %q is bound by %q and %q", in, k,
-						bindings[first].help.in(English), bindings[i].help.in(English))
-				}
-				owner[k] = i
+		}
+		for i, name := range bound {
+			switch msg := screentest.KeyMsg(name); {
+			case slices.Contains(bound[:i], name):
+				t.Errorf("%s: %q is bound twice", where, name)
+			case len(msg.Runes) > 1:
+				t.Errorf("%s: Bubble Tea has no key %q", where, name)
+			case strings.ContainsAny(string(msg.Runes), "0123456789"):
+				t.Errorf("%s: %q is reserved for counts", where, name)
 			}
+		}
+		for _, name := range hinted {
+			if !slices.Contains(bound, name) {
+				t.Errorf("%s: a hint shows the unbound key %q", where, name)
+			}
+		}
+	})
+}
+
+func TestKeys_quit(t *testing.T) {
+	for _, keys := range []string{"q", "ctrl+c", "enter ctrl+c", "/ ctrl+c", "? ctrl+c", "enter / ctrl+c"} {
+		a := start(t, 80, 24, Options{})
+		if _, ok := screentest.Press(a, strings.Fields(keys)...).(tea.QuitMsg); !ok {
+			t.Errorf("%s does not quit", keys)
 		}
 	}
 }
 
-func TestDigitsAreFreeForCounts(t *testing.T) {
-	for i := range bindings {
-		for _, k := range bindings[i].keys {
-			if len(k) == 1 && k[0] >= '0' && k[0] <= '9' {
-				t.Errorf("key %q is a digit", k)
+func TestHelp_everyKey(t *testing.T) {
+	eachScreen(t, func(_ string, a *app) {
+		keys := a.Top().Keys()
+		for _, next := range []string{"?", "L"} {
+			screentest.Press(a, next)
+			for _, k := range keys {
+				screentest.WantSeen(t, a, k.Help.In(a.Lang), a.Theme.KeyName(k.Names[0]))
 			}
 		}
-	}
+	})
 }
 
-func TestEveryHintHasAKey(t *testing.T) {
-	th := newTheme(false, true, backgroundUnknown)
-	for in, hints := range map[scope][]hint{inList: listHints, inPlayer: playerHints, inPage: pageHints, inGuide: guideHints} {
-		for _, h := range append(hints, hint{[]action{actHelp}, txtHintHelp}) {
-			for _, act := range h.actions {
-				if th.keyOf(in, act) == "" {
-					t.Errorf("scope %d: the hint %q has no key", in, h.text.in(English))
-				}
-			}
-		}
-	}
+func TestHelp_suspendNeedsNoRun(t *testing.T) {
+	a := start(t, 200, 60, Options{Lesson: "redis/09-failover"})
+	screentest.Press(a, "?")
+	screentest.WantSeen(t, a, "the shell's fg resumes\n")
 }
 
-func TestHelpShowsEveryBinding(t *testing.T) {
-	for _, lang := range []Lang{English, Chinese} {
-		for in, lesson := range map[scope]string{inPlayer: misDeleteID, inList: ""} {
-			a := start(t, 120, 60, Options{Lang: lang, Lesson: lesson})
-			press(a, "?")
-			for i := range bindings {
-				if b := &bindings[i]; b.scope&in != 0 {
-					wantSeen(t, a, b.help.in(lang), a.theme.keyName(b.keys[0]))
-				}
-			}
-		}
-	}
-}
-
-func TestHelpExplainsTheSignsOfRows(t *testing.T) {
-	a := start(t, 120, 80, Options{Lesson: misDeleteID})
-	press(a, "?")
-	v := &laneView{scene: &scene{theme: a.theme}}
-	for _, kind := range []trace.Kind{
-		trace.KindCall, trace.KindReturn, trace.KindReceive, trace.KindLost, trace.KindExpire, trace.KindFault, trace.KindResume, trace.KindNote,
-	} {
-		sign, _ := v.signOf(&trace.Event{Kind: kind})
-		wantSeen(t, a, sign+" ")
-	}
-	wantSeen(t, a, "██▁▁", "req, woken, wait")
-}
-
-func TestHelpSaysWhyAKeyIsDisabled(t *testing.T) {
+func TestHelp_unavailableKeys(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		lesson string
 		keys   []string
 		want   []string
 	}{
-		{"nothing searched", misDeleteID, nil, []string{"next hit (nothing has been searched for)"}},
-		{"nothing found", misDeleteID, []string{"/", "x", "y", "enter"}, []string{"next hit (the search found nothing)"}},
+		{"nothing searched", tracetest.MisDeleteID, nil, []string{"next hit (nothing has been searched for)"}},
+		{"nothing found", tracetest.MisDeleteID, []string{"/", "x", "y", "enter"}, []string{"next hit (the search found nothing)"}},
 		{"no text", "why/02-granularity", nil, []string{"read the lesson (this lesson has no text)"}},
 		{"one variant", "why/02-granularity", nil, []string{"next variant, same instant; at the end: its start (this lesson has one variant only)"}},
 		{"no run", "redis/09-failover", nil, []string{"next step (no run is open)"}},
@@ -93,39 +92,53 @@ func TestHelpSaysWhyAKeyIsDisabled(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			a := start(t, 200, 60, Options{Lesson: c.lesson})
-			press(a, c.keys...)
-			press(a, "?")
-			wantSeen(t, a, c.want...)
+			screentest.Press(a, c.keys...)
+			screentest.Press(a, "?")
+			screentest.WantSeen(t, a, c.want...)
 		})
 	}
 }
 
-func TestADisabledKeySaysWhyAndDoesNothing(t *testing.T) {
-	a := start(t, 80, 24, Options{Lesson: "why/02-granularity"})
-	press(a, "5", "l", "t")
-	wantSeen(t, a, "this lesson has no text")
-	wantStep(t, a, 5)
-	press(a, "l")
-	if strings.Contains(seen(a), "this lesson has no text") {
-		t.Error("the notice stays after the next key")
-	}
-}
-
-func TestHelpClosesOnTheSameKeyAndOnEscape(t *testing.T) {
+func TestHelp_closes(t *testing.T) {
 	for _, key := range []string{"?", "esc", "q"} {
-		a := start(t, 80, 24, Options{Lesson: misDeleteID})
+		a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
 		before := a.View()
-		press(a, "?", "j", key)
+		screentest.Press(a, "?", "j", key)
 		if a.View() != before {
 			t.Errorf("%s does not close the help", key)
 		}
 	}
 }
 
-func TestHelpScrollsToItsEnd(t *testing.T) {
-	a := start(t, 40, 12, Options{Lesson: misDeleteID})
-	press(a, "?", "G")
-	wantSeen(t, a, "req, woken, wait", "▲")
-	press(a, "j", "j", "g")
-	wantSeen(t, a, "Keys", "next step", "▼")
+func TestHelp_scrolls(t *testing.T) {
+	a := start(t, 40, 12, Options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "?", "G")
+	screentest.WantSeen(t, a, "req, woken, wait", "▲")
+	screentest.Press(a, "j", "j", "g")
+	screentest.WantSeen(t, a, "Keys", "next step", "▼")
+}
+
+func TestHelp_wheel(t *testing.T) {
+	a := start(t, 40, 12, Options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "?")
+	screentest.MouseAt(a, 1, 1, tea.MouseButtonWheelDown)
+	screentest.WantSeen(t, a, "▲")
+}
+
+func TestHelp_searchWithinColumn(t *testing.T) {
+	a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "?")
+	for _, query := range []string{"up, or step back", "the store says otherwise"} { // one in each column
+		screentest.Press(a, "/", query)
+		screentest.WantSeen(t, a, "1/1")
+		screentest.Press(a, "enter")
+	}
+}
+
+func TestHelp_describesCoveredScreen(t *testing.T) {
+	a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "?", "/", "search in the steps")
+	screentest.WantSeen(t, a, "1/1")
+	screentest.Press(a, "enter", "q", "t", "?")
+	screentest.WantSeen(t, a, "search in this text")
 }

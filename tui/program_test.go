@@ -13,20 +13,23 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 	"go.uber.org/goleak"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// screen is the output of a program; others can wait for what appears on it.
-type screen struct {
+// output collects what a program writes and lets a test wait for it.
+type output struct {
 	mu   sync.Mutex
 	buf  bytes.Buffer
 	more chan struct{} // closed and replaced at every write
 }
 
-func newScreen() *screen { return &screen{more: make(chan struct{})} }
+func newOutput() *output { return &output{more: make(chan struct{})} }
 
-func (s *screen) Write(p []byte) (int, error) {
+func (s *output) Write(p []byte) (int, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	close(s.more)
@@ -35,7 +38,7 @@ func (s *screen) Write(p []byte) (int, error) {
 }
 
 // wait returns once text has been written.
-func (s *screen) wait(t *testing.T, text string) {
+func (s *output) wait(t *testing.T, text string) {
 	t.Helper()
 	limit := time.After(10 * time.Second)
 	for {
@@ -53,13 +56,13 @@ func (s *screen) wait(t *testing.T, text string) {
 	}
 }
 
-// program starts the interface on a pipe and gives what it needs to be driven.
-func program(t *testing.T, ctx context.Context, opts Options) (in *io.PipeWriter, out *screen, done chan error) {
+// program starts the interface on a pipe and returns its input, output and result.
+func program(t *testing.T, ctx context.Context, opts Options) (in *io.PipeWriter, out *output, done chan error) {
 	t.Helper()
 	r, in := io.Pipe()
-	out, done = newScreen(), make(chan error, 1)
+	out, done = newOutput(), make(chan error, 1)
 	go func() {
-		done <- run(ctx, &fakeLibrary{}, opts, tea.WithInput(r), tea.WithOutput(out), tea.WithAltScreen(), tea.WithMouseCellMotion(),
+		done <- run(ctx, &screentest.Fixtures{}, opts, tea.WithInput(r), tea.WithOutput(out), tea.WithAltScreen(), tea.WithMouseCellMotion(),
 			tea.WithFilter(sized))
 		r.Close()
 	}()
@@ -70,8 +73,8 @@ func program(t *testing.T, ctx context.Context, opts Options) (in *io.PipeWriter
 
 // sized gives the program a size, which a pipe does not have.
 func sized(m tea.Model, msg tea.Msg) tea.Msg {
-	if a := m.(*app); a.width == 0 {
-		a.width, a.height = 80, 24
+	if a := m.(*app); a.Width == 0 {
+		a.Width, a.Height = 80, 24
 	}
 	return msg
 }
@@ -87,9 +90,9 @@ func ended(t *testing.T, done chan error) error {
 	}
 }
 
-// restored fails unless the last thing that a program wrote puts the terminal
-// back: the normal screen, the cursor, no mouse.
-func (s *screen) restored(t *testing.T) {
+// restored fails unless the program left the normal screen, a visible cursor and no mouse
+// reporting.
+func (s *output) restored(t *testing.T) {
 	t.Helper()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -104,7 +107,7 @@ func (s *screen) restored(t *testing.T) {
 	}
 }
 
-func TestAProgramRunsFromTheListThroughALessonToItsEnd(t *testing.T) {
+func TestRun_wholeSession(t *testing.T) {
 	in, out, done := program(t, t.Context(), Options{})
 	for _, do := range []struct{ keys, want string }{
 		{"", "distributed locks"}, {"j\r", "0/40"}, {"22l", "22/40"}, {"v", "compare-and-delete"},
@@ -122,8 +125,8 @@ func TestAProgramRunsFromTheListThroughALessonToItsEnd(t *testing.T) {
 	out.restored(t)
 }
 
-func TestCtrlCLeavesTheTerminalAsItWas(t *testing.T) {
-	in, out, done := program(t, t.Context(), Options{Lesson: misDeleteID})
+func TestRun_ctrlC(t *testing.T) {
+	in, out, done := program(t, t.Context(), Options{Lesson: tracetest.MisDeleteID})
 	out.wait(t, "0/40")
 	io.WriteString(in, "\x03")
 	if err := ended(t, done); err != nil {
@@ -132,7 +135,7 @@ func TestCtrlCLeavesTheTerminalAsItWas(t *testing.T) {
 	out.restored(t)
 }
 
-func TestTheEndOfTheContextIsAnError(t *testing.T) {
+func TestRun_contextEnds(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	_, out, done := program(t, ctx, Options{})
 	out.wait(t, "distributed locks")
@@ -143,7 +146,7 @@ func TestTheEndOfTheContextIsAnError(t *testing.T) {
 	out.restored(t)
 }
 
-func TestSignalsEndTheProgramInOrder(t *testing.T) {
+func TestRun_signals(t *testing.T) {
 	for _, sig := range []os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP} {
 		t.Run(sig.String(), func(t *testing.T) {
 			in, out, done := program(t, t.Context(), Options{})
@@ -165,18 +168,31 @@ func TestSignalsEndTheProgramInOrder(t *testing.T) {
 	}
 }
 
-func TestFrameIsWhatTheProgramShows(t *testing.T) {
-	a := start(t, 100, 30, Options{Lesson: misDeleteID})
-	press(a, "2", "2", "l")
-	got, err := Frame(t.Context(), &fakeLibrary{}, Options{Lesson: misDeleteID}, 100, 30, 22)
+func TestRun_endedContext(t *testing.T) {
+	why := errors.New("somebody was faster")
+	ctx, cancel := context.WithCancelCause(t.Context())
+	cancel(why)
+	out := newOutput()
+	if err := run(ctx, &screentest.Fixtures{}, Options{}, tea.WithInput(nil), tea.WithOutput(out)); !errors.Is(err, why) {
+		t.Errorf("got %v", err)
+	}
+	if out.buf.Len() > 0 {
+		t.Errorf("wrote %q", out.buf.Bytes())
+	}
+}
+
+func TestFrame_matchesProgram(t *testing.T) {
+	a := start(t, 100, 30, Options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "2", "2", "l")
+	got, err := Frame(t.Context(), &screentest.Fixtures{}, Options{Lesson: tracetest.MisDeleteID}, 100, 30, 22)
 	if err != nil || got != a.View() {
 		t.Errorf("error %v, or another screen:\n%s", err, got)
 	}
-	press(a, "G")
-	if got, _ = Frame(t.Context(), &fakeLibrary{}, Options{Lesson: misDeleteID}, 100, 30, -1); got != a.View() {
+	screentest.Press(a, "G")
+	if got, _ = Frame(t.Context(), &screentest.Fixtures{}, Options{Lesson: tracetest.MisDeleteID}, 100, 30, -1); got != a.View() {
 		t.Error("step -1 is not the end")
 	}
-	if _, err := Frame(t.Context(), &fakeLibrary{}, Options{Lesson: "redis/09-failover"}, 100, 30, 0); !errors.Is(err, errFixture) {
+	if _, err := Frame(t.Context(), &screentest.Fixtures{}, Options{Lesson: "redis/09-failover"}, 100, 30, 0); !errors.Is(err, screentest.ErrOpen) {
 		t.Errorf("a lesson that cannot be opened: got %v", err)
 	}
 }

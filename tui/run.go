@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/terminal"
 )
 
@@ -20,24 +21,22 @@ type Options struct {
 	Lesson  string // id of the lesson to open at once; empty for the list
 	Variant string // its variant; empty for the first one
 
-	background background
+	background looks.Background
 }
 
-// Run shows the interface on the terminal until the user leaves it, ctx ends or
-// the process is told to end (SIGINT, SIGTERM, SIGHUP). In every case the
-// terminal is left as it was. It is as it was, too, while the process is stopped
-// (ctrl+z, SIGTSTP), and when SIGQUIT makes the process dump its stacks.
+// Run shows the interface until the user quits, ctx ends, or the process receives
+// SIGINT, SIGTERM or SIGHUP. It restores the terminal on return, while the process is
+// suspended (ctrl+z, SIGTSTP), and before SIGQUIT dumps the stacks.
 //
-// Leaving by a key is no error. The end of ctx is, namely its cause, and so is a
-// signal to end, which the error names; errors.Is takes that for
-// [context.Canceled]. If ctx has ended already, nothing is shown. A terminal that
-// cannot be used is an error as well.
+// Run returns nil if the user quits and the cause of ctx if that ends; an ended ctx
+// shows nothing. A signal gives an error that names it and matches [context.Canceled].
+// An unusable terminal is an error too.
 //
-// After the process has been stopped and continued, only Run gets the signals to
-// end, until it returns: what others have asked of os/signal before is undone.
+// Suspending the process undoes other os/signal registrations for the terminating
+// signals: from then on only Run receives them, until it returns.
 //
-// NO_COLOR, if it is not empty, and a terminal without colours are heeded, and so
-// is COLORFGBG if the terminal sets it: the colours then suit its background.
+// Run honours NO_COLOR and terminals without colour. If COLORFGBG is set, it picks
+// colours that suit the background.
 func Run(ctx context.Context, lib Library, opts Options) error {
 	return run(ctx, lib, opts, tea.WithAltScreen(), tea.WithMouseCellMotion())
 }
@@ -50,7 +49,7 @@ func run(ctx context.Context, lib Library, opts Options, more ...tea.ProgramOpti
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	opts.background = backgroundFrom(os.Getenv("COLORFGBG"))
+	opts.background = looks.BackgroundFrom(os.Getenv("COLORFGBG"))
 	color := !opts.NoColor && lipgloss.ColorProfile() != termenv.Ascii
 	model := newApp(ctx, lib, opts, color)
 	model.signals = caught

@@ -2,24 +2,30 @@ package tui
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-// someKeys are the keys that random walks press: all bound ones but those that
-// end the program, digits, and text for the prompts.
-func someKeys() []string {
-	keys := []string{"1", "2", "7", "0", "d", "é", "锁", "backspace", "ctrl+u", "ctrl+w", "esc", "enter"}
-	for i := range bindings {
-		if bindings[i].action != actQuit {
-			keys = append(keys, bindings[i].keys...)
+// SomeKeys returns the keys for random walks: every bound key but ctrl+c, some digits,
+// and text for the prompts.
+func SomeKeys(t *testing.T) []string {
+	keys := []string{"1", "2", "7", "0", "d", "é", "锁", "backspace", "ctrl+u", "ctrl+w"}
+	eachScreen(t, func(_ string, a *app) {
+		for _, k := range a.Top().Keys() {
+			keys = append(keys, k.Names...)
 		}
-	}
-	return keys
+	})
+	slices.Sort(keys)
+	return slices.DeleteFunc(slices.Compact(keys), func(k string) bool { return k == "ctrl+c" })
 }
 
 func drawOptions(t *rapid.T) Options {
@@ -27,17 +33,17 @@ func drawOptions(t *rapid.T) Options {
 		Lang:    rapid.SampledFrom([]Lang{English, Chinese}).Draw(t, "lang"),
 		ASCII:   rapid.Bool().Draw(t, "ascii"),
 		NoColor: rapid.Bool().Draw(t, "nocolor"),
-		Lesson:  rapid.SampledFrom([]string{"", misDeleteID, "redis/15-long-pause", "why/02-granularity", "redis/09-failover"}).Draw(t, "lesson"),
+		Lesson:  rapid.SampledFrom([]string{"", tracetest.MisDeleteID, "redis/15-long-pause", "why/02-granularity", "redis/09-failover"}).Draw(t, "lesson"),
 	}
 }
 
-// anySize is that of a window in one direction, a tiny one as often as any other.
+// anySize generates a width or height; half of them are tiny.
 func anySize(most int) *rapid.Generator[int] {
 	return rapid.OneOf(rapid.IntRange(0, 5), rapid.IntRange(0, most))
 }
 
-func TestEveryScreenHasItsSize(t *testing.T) {
-	keys := someKeys()
+func TestView_anySize(t *testing.T) {
+	keys := SomeKeys(t)
 	rapid.Check(t, func(r *rapid.T) {
 		width, height := rapid.IntRange(40, 200).Draw(r, "width"), rapid.IntRange(12, 60).Draw(r, "height")
 		a := start(t, width, height, drawOptions(r))
@@ -50,39 +56,38 @@ func TestEveryScreenHasItsSize(t *testing.T) {
 					Button: rapid.SampledFrom([]tea.MouseButton{tea.MouseButtonLeft, tea.MouseButtonWheelUp, tea.MouseButtonWheelDown}).Draw(r, "button"),
 				})
 			case 1:
-				a.Update(tea.WindowSizeMsg{Width: anySize(200).Draw(r, "width"), Height: anySize(60).Draw(r, "height")})
+				screentest.Resize(a, anySize(200).Draw(r, "width"), anySize(60).Draw(r, "height"))
 			default:
-				press(a, rapid.SampledFrom(keys).Draw(r, "key"))
+				screentest.Press(a, rapid.SampledFrom(keys).Draw(r, "key"))
 			}
 			checkSize(r, a)
 		}
 	})
 }
 
-// checkSize checks that no line is too long and that there are as many as the
-// terminal has, and what the options promise.
+// checkSize fails unless the view has the terminal's height and fits its width.
 func checkSize(t *rapid.T, a *app) {
 	view := a.View()
-	if a.width == 0 || a.height == 0 {
+	if a.Width == 0 || a.Height == 0 {
 		return
 	}
 	lines := strings.Split(view, "\n")
-	if len(lines) != a.height {
-		t.Fatalf("%d lines on %d rows:\n%s", len(lines), a.height, ansi.Strip(view))
+	if len(lines) != a.Height {
+		t.Fatalf("%d lines on %d rows:\n%s", len(lines), a.Height, ansi.Strip(view))
 	}
 	for i, l := range lines {
-		if w := ansi.StringWidth(l); w > a.width {
-			t.Fatalf("line %d takes %d of %d cells:\n%s", i, w, a.width, ansi.Strip(view))
+		if w := ansi.StringWidth(l); w > a.Width {
+			t.Fatalf("line %d takes %d of %d cells:\n%s", i, w, a.Width, ansi.Strip(view))
 		}
 	}
 }
 
 var sgr = regexp.MustCompile("\x1b\\[([0-9;]*)m")
 
-func TestWithoutColourThereIsNone(t *testing.T) {
+func TestView_noColour(t *testing.T) {
 	for _, s := range screens {
 		a := start(t, 100, 30, Options{NoColor: true, Lesson: s.lesson})
-		press(a, s.keys...)
+		screentest.Press(a, s.keys...)
 		for _, m := range sgr.FindAllStringSubmatch(a.View(), -1) {
 			for code := range strings.SplitSeq(m[1], ";") {
 				if code != "" && code != "0" && code != "1" && code != "4" && code != "7" {
@@ -93,10 +98,10 @@ func TestWithoutColourThereIsNone(t *testing.T) {
 	}
 }
 
-func TestColoursAreOfTheFirstSixteen(t *testing.T) {
+func TestView_sixteenColours(t *testing.T) {
 	for _, s := range screens {
 		a := start(t, 100, 30, Options{Lesson: s.lesson})
-		press(a, s.keys...)
+		screentest.Press(a, s.keys...)
 		view := a.View()
 		if !strings.Contains(view, "\x1b[") {
 			t.Errorf("%s: no colours at all", s.name)
@@ -107,11 +112,11 @@ func TestColoursAreOfTheFirstSixteen(t *testing.T) {
 	}
 }
 
-func TestASCIIModeInEnglishIsASCII(t *testing.T) {
+func TestView_ascii(t *testing.T) {
 	for _, s := range screens {
 		a := start(t, 100, 30, Options{ASCII: true, Lesson: s.lesson})
-		press(a, s.keys...)
-		for i, r := range seen(a) {
+		screentest.Press(a, s.keys...)
+		for i, r := range screentest.Seen(a) {
 			if r >= 0x80 {
 				t.Errorf("%s: %q at byte %d", s.name, r, i)
 			}
@@ -119,36 +124,35 @@ func TestASCIIModeInEnglishIsASCII(t *testing.T) {
 	}
 }
 
-// TestColourSaysNothingAlone strips the colours of two screens that differ in
-// what they tell and expects them to differ still.
-func TestColourSaysNothingAlone(t *testing.T) {
-	broken := start(t, 100, 30, Options{Lesson: misDeleteID})
-	press(broken, "G", "z", "tab", "tab", "tab")
-	fixed := start(t, 100, 30, Options{Lesson: misDeleteID, Variant: "compare-and-delete"})
-	press(fixed, "G", "z", "tab", "tab", "tab")
-	wantSeen(t, broken, "✗ mutual exclusion", "✗ del-unlock")
-	wantSeen(t, fixed, "✓ mutual exclusion", "✓ compare-and-delete")
+func TestView_verdictsWithoutColour(t *testing.T) {
+	broken := start(t, 100, 30, Options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(broken, "G", "z", "tab", "tab", "tab")
+	fixed := start(t, 100, 30, Options{Lesson: tracetest.MisDeleteID, Variant: "compare-and-delete"})
+	screentest.Press(fixed, "G", "z", "tab", "tab", "tab")
+	screentest.WantSeen(t, broken, "✗ mutual exclusion", "✗ del-unlock")
+	screentest.WantSeen(t, fixed, "✓ mutual exclusion", "✓ compare-and-delete")
 }
 
-func TestTooSmallTerminalsAreToldWhatIsNeeded(t *testing.T) {
+func TestView_tooSmall(t *testing.T) {
 	for _, size := range [][2]int{{39, 12}, {40, 11}, {10, 3}} {
-		a := start(t, size[0], size[1], Options{Lesson: misDeleteID})
-		if view := strings.ReplaceAll(seen(a), "\n", " "); !strings.HasPrefix("lockstep needs a terminal of 40×12 or more", strings.TrimSpace(view)[:10]) {
+		a := start(t, size[0], size[1], Options{Lesson: tracetest.MisDeleteID})
+		if view := strings.ReplaceAll(screentest.Seen(a), "\n", " "); !strings.HasPrefix("lockstep needs a terminal of 40×12 or more", strings.TrimSpace(view)[:10]) {
 			t.Errorf("%v: got %q", size, view)
 		}
-		a.Update(tea.WindowSizeMsg{Width: 40, Height: 12})
-		wantSeen(t, a, "DEL deletes")
-		a.Update(tea.WindowSizeMsg{Width: size[0], Height: size[1]})
-		press(a, "shift+tab", "j", "z", "?", "j") // what needs room must not fail without
-		if _, ok := press(a, "ctrl+c").(tea.QuitMsg); !ok {
+		screentest.Resize(a, 40, 12)
+		screentest.WantSeen(t, a, "DEL deletes")
+		screentest.Resize(a, size[0], size[1])
+		screentest.Press(a, "shift+tab", "j", "z", "?", "j") // these keys need a layout
+		if _, ok := screentest.Press(a, "ctrl+c").(tea.QuitMsg); !ok {
 			t.Errorf("%v: ctrl+c does not quit", size)
 		}
 	}
 }
 
-func TestTextOfALessonCannotSteerTheTerminal(t *testing.T) {
+func TestView_controlCharacters(t *testing.T) {
 	a := start(t, 80, 24, Options{})
-	a.list.replace([]Chapter{{Title: "x\x1b[2J", Lessons: []Lesson{{ID: "a", Title: "b\x1b]0;c\x07\u009bd", Summary: "e\x1b[31m"}}}})
+	a.Contents = []Chapter{{Title: "x\x1b[2J", Lessons: []Lesson{{ID: "a", Title: "b\x1b]0;c\x07\u009bd", Summary: "e\x1b[31m"}}}}
+	a.Push(list.New(a.App, ""))
 	if view := a.View(); strings.ContainsAny(sgr.ReplaceAllString(view, ""), "\x1b\x07\u009b") || strings.Contains(view, "\x1b[2J") {
 		t.Errorf("control characters reach the terminal: %q", view)
 	}

@@ -1,30 +1,18 @@
 package tui
 
 import (
-	"context"
 	"errors"
 	"reflect"
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 	"github.com/lockstep-sim/lockstep/tui/terminal"
 )
 
-func TestNothingIsShownIfTheContextHasEnded(t *testing.T) {
-	why := errors.New("somebody was faster")
-	ctx, cancel := context.WithCancelCause(t.Context())
-	cancel(why)
-	out := newScreen()
-	if err := run(ctx, &fakeLibrary{}, Options{}, tea.WithInput(nil), tea.WithOutput(out)); !errors.Is(err, why) {
-		t.Errorf("got %v", err)
-	}
-	if out.buf.Len() > 0 {
-		t.Errorf("wrote %q", out.buf.Bytes())
-	}
-}
-
-func TestCtrlZSuspendsWhereverTheUserIs(t *testing.T) {
+func TestSuspend_anywhere(t *testing.T) {
 	for name, tt := range map[string]struct {
 		width  int
 		lesson string
@@ -32,17 +20,17 @@ func TestCtrlZSuspendsWhereverTheUserIs(t *testing.T) {
 	}{
 		"list":      {80, "", nil},
 		"filter":    {80, "", []string{"/", "x"}},
-		"player":    {80, misDeleteID, nil},
-		"search":    {80, misDeleteID, []string{"/", "x"}},
-		"count":     {80, misDeleteID, []string{"5"}},
-		"help":      {80, misDeleteID, []string{"?"}},
-		"too small": {5, misDeleteID, nil},
+		"player":    {80, tracetest.MisDeleteID, nil},
+		"search":    {80, tracetest.MisDeleteID, []string{"/", "x"}},
+		"count":     {80, tracetest.MisDeleteID, []string{"5"}},
+		"help":      {80, tracetest.MisDeleteID, []string{"?"}},
+		"too small": {5, tracetest.MisDeleteID, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := start(t, tt.width, 24, Options{Lesson: tt.lesson})
-			press(a, tt.keys...)
+			screentest.Press(a, tt.keys...)
 			before := a.View()
-			for _, msg := range []tea.Msg{keyMsg("ctrl+z"), terminal.SuspendMsg{}} {
+			for _, msg := range []tea.Msg{screentest.KeyMsg("ctrl+z"), terminal.SuspendMsg{}} {
 				_, cmd := a.Update(msg)
 				// Bubble Tea does not export the message that has a command executed.
 				if cmd == nil || reflect.TypeOf(cmd()) != reflect.TypeOf(tea.Exec(nil, nil)()) {
@@ -56,26 +44,26 @@ func TestCtrlZSuspendsWhereverTheUserIs(t *testing.T) {
 	}
 }
 
-func TestWithoutAShellNothingStops(t *testing.T) {
+func TestSuspend_withoutShell(t *testing.T) {
 	a := start(t, 80, 24, Options{})
 	a.signals.NoShell = true
-	if _, cmd := a.Update(keyMsg("ctrl+z")); cmd != nil {
+	if _, cmd := a.Update(screentest.KeyMsg("ctrl+z")); cmd != nil {
 		t.Error("ctrl+z does something")
 	}
-	wantSeen(t, a, "no shell could resume it here")
+	screentest.WantSeen(t, a, "no shell could resume it here")
 	for _, page := range []string{"", "K", "W"} {
-		press(a, page, "?", "G")
-		wantSeen(t, a, "suspend; the shell's fg resumes (no shell could resume it here)")
-		press(a, "q", "q")
+		screentest.Press(a, page, "?", "G")
+		screentest.WantSeen(t, a, "suspend; the shell's fg resumes (no shell could resume it here)")
+		screentest.Press(a, "q", "q")
 	}
 }
 
-func TestAfterAStopTheMouseIsAskedForAgain(t *testing.T) {
+func TestResume_enablesMouse(t *testing.T) {
 	a := start(t, 80, 24, Options{})
 	_, cmd := a.Update(terminal.ResumedMsg{})
 	if cmd == nil || cmd() != tea.EnableMouseCellMotion() {
 		t.Error("the mouse is not switched on")
 	}
 	a.Update(terminal.ResumedMsg{Err: errors.New("no terminal")})
-	wantSeen(t, a, "no terminal")
+	screentest.WantSeen(t, a, "no terminal")
 }

@@ -6,15 +6,18 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/library"
 	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-// TestNoTitleIsCutInTheList: a lesson is chosen by its title, which has to be
-// readable without going there first. The list is narrowest at 72 columns.
-func TestNoTitleIsCutInTheList(t *testing.T) {
+// Users choose a lesson by its title, so none may be truncated. The list is narrowest at
+// 72 columns.
+func TestLessons_titlesFit(t *testing.T) {
 	lib := library.New(nil)
 	for _, lang := range []tui.Lang{tui.English, tui.Chinese} {
 		for _, width := range []int{72, 80} {
-			shown := titles(tui.ListScreen(t.Context(), lib, lang, width))
+			a := tui.NewApp(t.Context(), lib, tui.Options{Lang: lang})
+			screentest.Resize(a, width, 3*len(lessonIDs(lib)))
+			shown := titles(screentest.Seen(a))
 			for _, chapter := range lib.Chapters(lang) {
 				if !shown[chapter.Title] {
 					t.Errorf("%d columns, %s: the list has no room for the title of a chapter: %s", width, lang, chapter.Title)
@@ -29,7 +32,7 @@ func TestNoTitleIsCutInTheList(t *testing.T) {
 	}
 }
 
-// titles are the entries of the list on a screen.
+// titles returns the list's entries on a screen.
 func titles(screen string) map[string]bool {
 	out := map[string]bool{}
 	for line := range strings.Lines(screen) {

@@ -1,0 +1,42 @@
+package catalog
+
+import (
+	"slices"
+	"strings"
+)
+
+// Contents lists all chapters in one language.
+type Contents []Chapter
+
+// Find returns the lesson with an ID. An unknown lesson gets its ID as its title.
+func (all Contents) Find(id string) Lesson {
+	for _, c := range all {
+		for _, lesson := range c.Lessons {
+			if lesson.ID == id {
+				return lesson
+			}
+		}
+	}
+	return Lesson{ID: id, Title: id}
+}
+
+// Resolve expands a full or short lesson ID, such as redis/02. It returns "" if no lesson
+// matches.
+func (all Contents) Resolve(text string) string {
+	for _, c := range all {
+		for _, lesson := range c.Lessons {
+			if lesson.ID == text || strings.HasPrefix(lesson.ID, text+"-") {
+				return lesson.ID
+			}
+		}
+	}
+	return ""
+}
+
+// VariantAfter returns the variant after (by = 1) or before (by = -1) the named one,
+// wrapping around. The lesson must have at least two variants.
+func VariantAfter(l Lesson, name string, by int) Variant {
+	n := len(l.Variants)
+	i := slices.IndexFunc(l.Variants, func(v Variant) bool { return v.Name == name })
+	return l.Variants[(i+by+n)%n]
+}

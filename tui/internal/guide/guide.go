@@ -1,0 +1,172 @@
+// Package guide is the screen that leads through a few questions to a kind of lock.
+package guide
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+type guide struct {
+	app    *screen.App
+	keys   []screen.Key
+	trail  []string // IDs of the questions after the opening one; the last is shown
+	chosen int      // index of an answer
+	read   int      // lines of a long question that the user has scrolled past
+}
+
+// Key returns the key that opens and closes the guide.
+func Key(app *screen.App) screen.Key {
+	open := func() screen.Screen { return newGuide(app) }
+	return screen.Key{
+		Names: []string{"W"}, Help: txt.New("which lock when: a few questions", "怎么选锁：几个问题"),
+		Do:    func() { app.Toggle("guide", open) },
+		Hints: []screen.Hint{{Text: txt.New("guide", "选锁")}},
+	}
+}
+
+func newGuide(app *screen.App) *guide {
+	g := &guide{app: app}
+	g.keys = slices.Concat(
+		[]screen.Key{
+			{
+				Names: []string{"left", "h", "q", "esc"}, Help: txt.HelpBack,
+				Do:    g.back,
+				Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
+			},
+			{
+				Names: []string{"enter", "right", "l"}, Help: txt.New("go where the answer leads", "按此回答继续"),
+				Do:    g.answer,
+				Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
+			},
+		},
+		screen.LineKeys(txt.HintChoose, g.moveAnswer),
+		app.GlobalKeys(nil),
+	)
+	return g
+}
+
+func (g *guide) Keys() []screen.Key { return g.keys }
+
+func (g *guide) Mouse(_, _, wheel int) { g.moveAnswer(wheel) }
+
+func (g *guide) Draw(area cells.Area) {
+	lines, _, _ := g.lines(g.app.TextWidth())
+	g.app.DrawText(area, txt.GuideTitle.In(g.app.Lang), lines, g.top())
+}
+
+// question returns the current question, if there is one.
+func (g *guide) question() (q catalog.Question, ok bool) {
+	questions := g.app.Library.Guide(g.app.Lang)
+	if len(questions) == 0 {
+		return catalog.Question{}, false
+	}
+	trail := g.trail
+	if len(trail) == 0 {
+		return questions[0], true
+	}
+	i := slices.IndexFunc(questions, func(q catalog.Question) bool { return q.ID == trail[len(trail)-1] })
+	if i < 0 {
+		return catalog.Question{}, false
+	}
+	return questions[i], true
+}
+
+// back returns to the previous question with the given answer chosen, or closes the
+// guide at the opening question.
+func (g *guide) back() {
+	last := len(g.trail) - 1
+	if last < 0 {
+		g.app.Pop()
+		return
+	}
+	left := g.trail[last]
+	g.trail, g.read = g.trail[:last], screen.Far
+	q, _ := g.question()
+	g.chosen = max(0, slices.IndexFunc(q.Answers, func(to catalog.Answer) bool { return to.Next == left }))
+}
+
+// moveAnswer chooses another answer. At the first answer it scrolls a long question
+// instead.
+func (g *guide) moveAnswer(by int) {
+	q, _ := g.question()
+	if text := g.textAboveAnswer(); g.chosen == 0 && (by < 0 || g.read < text) {
+		g.read = max(0, min(g.read, text)+by)
+		return
+	}
+	g.chosen = max(0, min(g.chosen+by, len(q.Answers)-1))
+}
+
+// textAboveAnswer returns how many lines must scroll away to reveal the chosen answer.
+func (g *guide) textAboveAnswer() int {
+	_, first, end := g.lines(g.app.TextWidth())
+	return max(0, min(first, end-g.app.TextRows()))
+}
+
+// top returns the first visible line.
+func (g *guide) top() int {
+	top := g.textAboveAnswer()
+	if g.chosen == 0 {
+		return min(top, g.read)
+	}
+	return top
+}
+
+// answer follows the chosen answer to another question or to a lesson.
+func (g *guide) answer() {
+	q, ok := g.question()
+	if !ok || g.chosen >= len(q.Answers) {
+		return
+	}
+	if text := g.textAboveAnswer(); g.top() < text {
+		g.read = text // reveal the answer before following it
+		return
+	}
+	chosen := q.Answers[g.chosen]
+	if chosen.Lesson == "" {
+		g.trail, g.chosen, g.read = append(g.trail, chosen.Next), 0, 0
+		return
+	}
+	g.app.OpenLesson(chosen.Lesson)
+}
+
+// lines renders the question and its answers. The chosen answer is lines[first:end].
+func (g *guide) lines(width int) (lines []cells.Line, first, end int) {
+	q, ok := g.question()
+	if !ok {
+		return []cells.Line{{{Text: txt.NoGuide.In(g.app.Lang), Look: looks.Dim}}}, 0, 1
+	}
+	lines = cells.Wrap(cells.Line{{Text: q.Title, Look: looks.Title}}, width)
+	lines = append(append(lines, nil), g.app.Theme.Markdown(q.Text, width)...)
+	lines = append(lines, nil)
+	for i, answer := range q.Answers {
+		from := len(lines)
+		lines = append(lines, g.answerLines(answer, i == g.chosen, width)...)
+		if i == g.chosen {
+			first, end = from, len(lines)
+		}
+	}
+	return lines, first, end
+}
+
+// answerLines renders an answer and the lesson that it opens.
+func (g *guide) answerLines(answer catalog.Answer, chosen bool, width int) []cells.Line {
+	sign, look := "  ", looks.Plain
+	if chosen {
+		sign, look = g.app.Theme.Sign.Selected+" ", cells.Bold
+	}
+	text := cells.Line{{Text: answer.Text, Look: look}}
+	if answer.Lesson != "" {
+		text = append(text, cells.Span{Text: " " + g.app.Theme.Sign.To + " " + answer.Lesson, Look: looks.Accent})
+	}
+	var lines []cells.Line
+	for _, part := range cells.Wrap(text, width-2) {
+		lines = append(lines, append(cells.Line{{Text: sign, Look: looks.Accent}}, part...))
+		sign = "  "
+	}
+	return lines
+}

@@ -1,0 +1,121 @@
+package list
+
+import (
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// Keys implements [screen.Screen].
+func (l *List) Keys() []screen.Key { return l.keys }
+
+func (l *List) declareKeys() []screen.Key {
+	return slices.Concat(
+		[]screen.Key{
+			{
+				Names: []string{"enter", "right", "l"}, Help: txt.HelpOpen,
+				Do: l.open, Off: l.needsLesson,
+				Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
+			},
+			{
+				Names: []string{"/"}, Help: txt.New("filter the lessons", "筛选课程"),
+				Do:    func() { l.filter.Active = true },
+				Hints: []screen.Hint{{Rank: 30, Text: txt.New("filter", "筛选")}},
+			},
+			{
+				Names: []string{"esc"}, Help: txt.New("show all lessons again", "重新显示全部课程"),
+				Do: l.clearFilter, Off: l.needsFilter,
+			},
+			{
+				Names: []string{"tab", "]"}, Help: txt.New("next chapter", "下一章"),
+				Do:    func() { l.moveChapter(1) },
+				Hints: []screen.Hint{{Rank: 80, Text: txt.New("chapter", "章")}},
+			},
+			{
+				Names: []string{"shift+tab", "["}, Help: txt.New("previous chapter", "上一章"),
+				Do: func() { l.moveChapter(-1) },
+			},
+		},
+		screen.LineKeys(txt.HintChoose, l.move),
+		screen.PageKeys(l.pageRows, l.move),
+		[]screen.Key{
+			{
+				Names: []string{"q"}, Help: txt.HelpQuit,
+				Do:    l.app.Quit,
+				Hints: []screen.Hint{{Rank: 70, Text: txt.New("quit", "退出")}},
+			},
+		},
+		l.app.GlobalKeys(map[string]int{"W": 40, "K": 50, "L": 60}),
+	)
+}
+
+func (l *List) needsLesson() *txt.Text {
+	if l.index() < 0 {
+		return txt.NoLesson
+	}
+	return nil
+}
+
+func (l *List) needsFilter() *txt.Text {
+	if l.filter.Value() == "" {
+		return txt.NoFilter
+	}
+	return nil
+}
+
+func (l *List) open() { l.app.OpenLesson(l.chosen) }
+
+func (l *List) clearFilter() {
+	l.filter = screen.Prompt{}
+	l.apply()
+}
+
+// Prompt implements [screen.Editor].
+func (l *List) Prompt() *screen.Prompt { return &l.filter }
+
+// Remark implements [screen.Editor].
+func (l *List) Remark() string { return txt.LessonCount.Format(l.app.Lang, l.count()) }
+
+// Type edits the filter and chooses the best match. The arrows still move the choice.
+func (l *List) Type(msg tea.KeyMsg) {
+	best := false
+	switch msg.Type {
+	case tea.KeyEnter:
+		l.filter.Active = false
+	case tea.KeyEsc:
+		l.filter = screen.Prompt{}
+	case tea.KeyUp:
+		l.move(-1)
+	case tea.KeyDown:
+		l.move(1)
+	default:
+		before := l.filter.Value()
+		l.filter.Edit(msg)
+		best = l.filter.Value() != "" && l.filter.Value() != before
+	}
+	l.apply()
+	if best {
+		l.move(-len(l.entries))
+	}
+}
+
+// Mouse moves the choice with the wheel or a click. A click on the chosen lesson opens it.
+func (l *List) Mouse(x, y, wheel int) {
+	if wheel != 0 {
+		l.move(wheel)
+		return
+	}
+	r := layOutList(l.app.Width, l.app.Height).list
+	i := l.firstEntry(r.H) + y - r.Y
+	if !r.Contains(x, y) || i >= len(l.entries) || !l.entries[i].isLesson() {
+		return
+	}
+	if l.entries[i].lesson.ID == l.chosen {
+		l.open()
+		return
+	}
+	l.chosen = l.entries[i].lesson.ID
+}

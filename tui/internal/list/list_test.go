@@ -1,0 +1,87 @@
+package list
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func start(width, height int) *screen.App {
+	a := screentest.NewApp(&screentest.Fixtures{}, width, height)
+	a.Push(New(a, ""))
+	return a
+}
+
+func TestMove_stopsAtEnds(t *testing.T) {
+	const first, last = "why/02-granularity", "redis/15-long-pause"
+	for _, c := range []struct{ keys, want string }{
+		{"k", first}, {"G", last}, {"G j", last}, {"G g", first},
+		{"pgdown", last}, {"end home", first}, {"pgdown pgup", first}, {"j j k", "redis/02-del-mis-delete"},
+	} {
+		a := start(80, 24)
+		screentest.Press(a, strings.Fields(c.keys)...)
+		if a.Top().(*List).chosen != c.want {
+			t.Errorf("%s: on %s, want %s", c.keys, a.Top().(*List).chosen, c.want)
+		}
+	}
+}
+
+func TestFilter_summaries(t *testing.T) {
+	a := start(80, 24)
+	screentest.Press(a, "/", "s", "c", "r", "i", "p", "t")
+	screentest.WantSeen(t, a, "▸ DEL deletes", "lessons: 1")
+}
+
+func TestFilter_titlesBeforeTexts(t *testing.T) {
+	lesson := func(id, title, text string) catalog.Lesson {
+		return catalog.Lesson{ID: id, Title: title, Text: func() string { return text }}
+	}
+	a := start(80, 24)
+	l := a.Top().(*List)
+	a.Contents = []catalog.Chapter{
+		{Title: "One", Lessons: []catalog.Lesson{lesson("a", "A pause", "the GC, 停顿"), lesson("b", "A crash", "no leader")}},
+		{Title: "Two", Lessons: []catalog.Lesson{lesson("c", "The leader", "its crash")}},
+	}
+	for _, c := range []struct{ typed, want string }{
+		{"gc", "+ a"}, {"停顿", "+ a"}, {"leader", "Two c + b"}, {"crash", "One b + c"}, {"crash two", "+ c"}, {"gc leader", ""},
+	} {
+		l.filter = screen.Prompt{}
+		l.chosen = "a"
+		for _, r := range c.typed {
+			l.Type(screentest.KeyMsg(string(r)))
+		}
+		var got []string
+		for _, e := range l.entries {
+			switch {
+			case e.isLesson():
+				got = append(got, e.lesson.ID)
+			case e.inTexts:
+				got = append(got, "+")
+			case e.isTitle():
+				got = append(got, e.chapter)
+			}
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%q leaves %q, want %q", c.typed, got, c.want)
+		}
+		if i := l.index(); c.want != "" && i != 1 {
+			t.Errorf("%q chooses entry %d, want the first lesson", c.typed, i)
+		}
+	}
+}
+
+func TestMoveChapter_keys(t *testing.T) {
+	const why, redis, last = "why/02-granularity", "redis/02-del-mis-delete", "redis/15-long-pause"
+	for _, c := range []struct{ keys, want string }{
+		{"tab", redis}, {"] ]", redis}, {"G [", redis}, {"G [ [", why}, {"shift+tab", why}, {"G ]", last},
+	} {
+		a := start(40, 12)
+		screentest.Press(a, strings.Fields(c.keys)...)
+		if a.Top().(*List).chosen != c.want {
+			t.Errorf("%s: on %s, want %s", c.keys, a.Top().(*List).chosen, c.want)
+		}
+	}
+}

@@ -1,0 +1,35 @@
+package looks
+
+import (
+	"strconv"
+	"strings"
+)
+
+// Background is the terminal's background, if known. The terminal is never queried,
+// because many do not answer and the program would have to wait.
+type Background int
+
+// The backgrounds.
+const (
+	BackgroundUnknown Background = iota
+	BackgroundDark
+	BackgroundLight
+)
+
+// BackgroundFrom parses COLORFGBG, which some terminals set to the colour numbers
+// "text;background" or "text;other;background".
+func BackgroundFrom(colorFGBG string) Background {
+	text, last, found := strings.Cut(colorFGBG, ";")
+	if i := strings.LastIndexByte(last, ';'); i >= 0 {
+		last = last[i+1:]
+	}
+	number, err := strconv.Atoi(last)
+	switch {
+	case !found || text == "" || err != nil || number < 0 || number > 15:
+		return BackgroundUnknown
+	case number == 7 || number > 8: // white and the bright colours; 8 is grey
+		return BackgroundLight
+	default:
+		return BackgroundDark
+	}
+}

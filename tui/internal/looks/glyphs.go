@@ -1,0 +1,113 @@
+package looks
+
+import (
+	"maps"
+	"strings"
+	"sync"
+)
+
+// Glyphs is a set of signs, each one cell wide unless noted.
+type Glyphs struct {
+	Ellipsis string // any width
+
+	Cursor, Gap, Rule, Column string
+
+	// Lanes.
+	Lane, Paused, PausedMark, Ended string
+	Crashed                         string
+	Holds, Doubts, Works            string // see timeline.Claim
+	Store                           string // a store's lane while the lock is held
+
+	// Arrows.
+	End, Left, Right, OpenLeft, OpenRight string
+	Line, Dash, Cross, Lost               string
+
+	// Rows.
+	Call, Ret, Receive, Expire, Fault, Resume, Note string
+	Broken, Parted, Mark, Hit                       string // flags
+
+	// Panes.
+	Yes, No       string // any width
+	Surprise      string
+	Unknown       string
+	Full, Rest    string // a bar
+	Bullet, Quote string
+	Executing     string
+	Changed, Gone string
+	More, Up      string
+	Play          string
+	To, From      string // any width
+	Separator     string // any width
+	Selected      string
+}
+
+var unicodeGlyphs = Glyphs{
+	Ellipsis: "…",
+	Cursor:   "▸", Gap: "┊", Rule: "─", Column: "│",
+
+	Lane: "│", Paused: "┊", PausedMark: "z", Ended: " ", Crashed: "╳",
+	Holds: "█", Doubts: "▒", Works: "░", Store: "┃",
+
+	End: "●", Left: "◀", Right: "▶", OpenLeft: "◁", OpenRight: "▷",
+	Line: "─", Dash: "╌", Cross: "┼", Lost: "✗",
+
+	Call: "┌", Ret: "└", Receive: "◂", Expire: "○", Fault: "!", Resume: "↻", Note: "·",
+	Broken: "✗", Parted: "≠", Mark: "◆", Hit: "/",
+
+	Yes: "✓", No: "✗", Surprise: "!", Unknown: "?", Full: "█", Rest: "▁",
+	Bullet: "•", Quote: "│", Executing: "▶", Changed: "◂", Gone: "−",
+	More: "▼", Up: "▲", Play: "▶", To: "→", From: "←", Separator: " · ",
+	Selected: "▸",
+}
+
+var asciiGlyphs = Glyphs{
+	Ellipsis: "..",
+	Cursor:   ">", Gap: ":", Rule: "-", Column: "|",
+
+	Lane: "|", Paused: ":", PausedMark: "z", Ended: " ", Crashed: "X",
+	Holds: "#", Doubts: "%", Works: "~", Store: "H",
+
+	End: "o", Left: "<", Right: ">", OpenLeft: "(", OpenRight: ")",
+	Line: "-", Dash: ".", Cross: "+", Lost: "x",
+
+	Call: "+", Ret: "'", Receive: "<", Expire: "o", Fault: "!", Resume: "@", Note: ".",
+	Broken: "x", Parted: "%", Mark: "*", Hit: "/",
+
+	Yes: "ok", No: "x", Surprise: "!", Unknown: "?", Full: "#", Rest: ".",
+	Bullet: "-", Quote: "|", Executing: ">", Changed: "<", Gone: "-",
+	More: "v", Up: "^", Play: ">", To: "->", From: "<-", Separator: " | ",
+	Selected: ">",
+}
+
+// typography maps signs of lesson texts to plain ones of the same width.
+var typography = map[string]string{
+	"‘": "'", "’": "'", "“": `"`, "”": `"`, "–": "-", "—": "-", "−": "-", "…": "~",
+	"·": "|", "•": "-", "×": "x", "→": ">", "←": "<", "⇒": ">", "≤": "<", "≥": ">",
+	"≠": "%", "≈": "~", "✓": "+", "✗": "x", "\u00a0": " ", "½": "~", "µ": "u",
+}
+
+// plainASCII returns the ASCII form of a sign. Letters, such as Chinese ones, are kept.
+func plainASCII(char string) string {
+	if s, ok := typography[char]; ok {
+		return s
+	}
+	return char
+}
+
+// spelled holds clearer, wider replacements for text that needs no alignment.
+var spelled = map[string]string{
+	"…": "...", "→": "->", "←": "<-", "⇒": "=>", "≤": "<=", "≥": ">=", "≠": "!=", "✓": "ok", "½": "1/2",
+}
+
+var toASCII = sync.OnceValue(func() *strings.Replacer {
+	all := maps.Clone(typography)
+	maps.Copy(all, spelled)
+	var pairs []string
+	for char, s := range all {
+		pairs = append(pairs, char, s)
+	}
+	return strings.NewReplacer(pairs...)
+})
+
+// ASCII replaces typographic signs with ASCII. Letters, such as Chinese ones, are kept.
+func ASCII(text string) string { return toASCII().Replace(text) }

@@ -1,0 +1,102 @@
+package page
+
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// LegendScreen is a screen whose signs the help explains.
+type LegendScreen interface {
+	Legend() (signs []looks.Meaning, footnote *txt.Text)
+}
+
+// HelpKey returns the key that opens and closes the help for the top screen.
+func HelpKey(app *screen.App) screen.Key {
+	return screen.Key{
+		Names: []string{"?"}, Help: txt.New("this help", "本帮助"),
+		Do:    func() { toggle(app, "help", help{app, app.Top()}) },
+		Hints: []screen.Hint{{Rank: screen.Pinned, Text: txt.New("help", "帮助")}},
+	}
+}
+
+// Widths in the help, in cells.
+const (
+	keyColumn  = 11
+	signColumn = 5
+	twoColumns = 76 // from this width on, keys and signs are side by side
+)
+
+type help struct {
+	app   *screen.App
+	about screen.Screen
+}
+
+func (h help) heading() string { return txt.HelpTitle.In(h.app.Lang) }
+
+func (h help) document() document {
+	width := h.app.Width - 2
+	signs, ok := h.about.(LegendScreen)
+	if !ok {
+		return newDocument(column{sections: h.keys(width)})
+	}
+	if width < twoColumns {
+		keys := h.keys(width)
+		last := &keys[len(keys)-1]
+		last.lines = append(last.lines, nil)
+		return newDocument(column{sections: append(keys, h.legend(signs, width)...)})
+	}
+	left := width * 55 / 100
+	return newDocument(column{sections: h.keys(left - 2)}, column{left, h.legend(signs, width-left)})
+}
+
+// keys lists the screen's keys, with the reason for each unavailable one.
+func (h help) keys(width int) []section {
+	lang := h.app.Lang
+	out := []section{h.subheading(txt.HelpKeys)}
+	for _, k := range h.about.Keys() {
+		name := h.app.Theme.Fit(h.app.KeyLabels(k.Names, " "), keyColumn-1)
+		text := cells.Line{{Text: k.Help.In(lang)}}
+		if reason := k.WhyOff(); reason != nil {
+			text[0].Look = looks.Dim
+			text = append(text, cells.Span{Text: txt.WithReason.Format(lang, reason.In(lang)), Look: looks.Dim})
+		}
+		out = append(out, explained(cells.Span{Text: name, Look: looks.Accent}, keyColumn, text, width))
+	}
+	if c, ok := h.about.(screen.Counter); ok {
+		out = append(out, h.note(c.CountHelp(), width))
+	}
+	return append(out, h.note(txt.HelpMouse, width))
+}
+
+func (h help) legend(s LegendScreen, width int) []section {
+	signs, footnote := s.Legend()
+	out := []section{h.subheading(txt.HelpSigns)}
+	for _, m := range signs {
+		text := cells.Line{{Text: m.Text.In(h.app.Lang)}}
+		out = append(out, explained(cells.Span{Text: m.Sign, Look: m.Look}, signColumn, text, width))
+	}
+	return append(out, h.note(footnote, width))
+}
+
+func (h help) subheading(text *txt.Text) section {
+	return section{lines: []cells.Line{{{Text: text.In(h.app.Lang), Look: looks.Title}}}}
+}
+
+func (h help) note(text *txt.Text, width int) section {
+	return section{lines: cells.Wrap(cells.Line{{Text: text.In(h.app.Lang), Look: looks.Dim}}, width)}
+}
+
+// explained renders a key or sign, and its meaning from column at on.
+func explained(what cells.Span, at int, text cells.Line, width int) section {
+	line := cells.Line{what, {Text: strings.Repeat(" ", max(at-cells.Width(what.Text), 0))}}
+	var s section
+	for _, part := range cells.Wrap(text, width-at) {
+		s.lines = append(s.lines, append(line, part...))
+		line = cells.Line{{Text: strings.Repeat(" ", at)}}
+	}
+	return s
+}

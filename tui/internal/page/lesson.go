@@ -1,0 +1,64 @@
+package page
+
+import (
+	"github.com/lockstep-sim/lockstep/tui/internal/markdown"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// LessonScreen is a base screen with a lesson to read.
+type LessonScreen interface {
+	// LessonText returns the title and the Markdown text in the current language.
+	// ok is false while no run is open.
+	LessonText() (heading, text string, ok bool)
+}
+
+// LessonKeyName names the key of [LessonKey], for texts that mention it.
+const LessonKeyName = "t"
+
+// LessonKey returns the key that opens and closes the text of the base screen's lesson.
+func LessonKey(app *screen.App) screen.Key {
+	l := &lesson{app: app}
+	return screen.Key{
+		Names: []string{LessonKeyName}, Help: txt.New("read the lesson", "阅读课文"),
+		Do: func() { toggle(app, "lesson", l) }, Off: l.needsText,
+		Hints: []screen.Hint{{Text: txt.New("read", "课文")}},
+	}
+}
+
+type lesson struct {
+	app   *screen.App
+	cache cache
+}
+
+func (l *lesson) read() (heading, text string, ok bool) {
+	if s, ok := l.app.Base().(LessonScreen); ok {
+		return s.LessonText()
+	}
+	return "", "", false
+}
+
+func (l *lesson) needsText() *txt.Text {
+	switch _, text, ok := l.read(); {
+	case !ok:
+		return txt.NothingOpen
+	case text == "":
+		return txt.NoText
+	}
+	return nil
+}
+
+func (l *lesson) heading() string {
+	heading, _, _ := l.read()
+	return heading
+}
+
+func (l *lesson) document() document {
+	_, text, _ := l.read()
+	return l.cache.get(text, l.app.TextWidth(), func(width int) (out []section) {
+		for _, lines := range markdown.Sections(text, width, l.app.Theme.Prose()) {
+			out = append(out, section{lines: lines})
+		}
+		return out
+	})
+}

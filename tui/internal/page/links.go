@@ -1,0 +1,55 @@
+package page
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// lessonPattern matches a full or short lesson ID, such as redis/04.
+var lessonPattern = regexp.MustCompile(`\b[a-z]+/` + lineBreak + `\d\d(?:-` + lineBreak + `[a-z0-9]+)*`)
+
+var lineBreaks = regexp.MustCompile(lineBreak)
+
+// unfolded returns the text of a stretch without line breaks.
+func (d *document) unfolded(s stretch) string {
+	return lineBreaks.ReplaceAllString(d.text[s.from:s.to], "")
+}
+
+// lessonsIn returns the page's links: the stretches that name a known lesson.
+func (p *page) lessonsIn(d *document) []stretch {
+	return slices.DeleteFunc(d.find(lessonPattern), func(s stretch) bool { return p.app.Contents.Resolve(d.unfolded(s)) == "" })
+}
+
+// chosenLesson returns the ID of the lesson whose link is chosen, or "".
+func (p *page) chosenLesson(d document) string {
+	for _, s := range p.lessonsIn(&d) {
+		if s.from == p.at {
+			return p.app.Contents.Resolve(d.unfolded(s))
+		}
+	}
+	return ""
+}
+
+// moveToLesson chooses the next or previous link.
+func (p *page) moveToLesson(direction int) {
+	d := p.document()
+	if at := startsOf(p.lessonsIn(&d)).Next(p.at, direction); at >= 0 {
+		p.goTo(&d, at)
+	}
+}
+
+func (p *page) needsLinks() *txt.Text {
+	if d := p.document(); len(p.lessonsIn(&d)) == 0 {
+		return txt.NoneNamed
+	}
+	return nil
+}
+
+func (p *page) needsChoice() *txt.Text {
+	if p.chosenLesson(p.document()) == "" {
+		return txt.NoneChosen
+	}
+	return nil
+}

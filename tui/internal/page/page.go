@@ -1,0 +1,124 @@
+// Package page is the screen for long texts: a lesson, the glossary and the help. The
+// user can scroll and search a page, and open the lessons that it names.
+package page
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// source supplies a page's content for the current size and language.
+type source interface {
+	heading() string
+	document() document
+}
+
+type page struct {
+	source
+	app    *screen.App
+	keys   []screen.Key
+	scroll int // the first visible line
+	at     int // the offset of the current hit or link; before the top line if none
+	search screen.Search
+
+	laid    setting  // the setting that scroll and at refer to
+	laidOut document // the document in that setting
+	mark    bookmark
+}
+
+// toggle opens or closes the named page.
+func toggle(app *screen.App, name string, src source) {
+	app.Toggle(name, func() screen.Screen {
+		p := &page{source: src, app: app}
+		p.keys = p.declareKeys()
+		return p
+	})
+}
+
+func (p *page) Keys() []screen.Key { return p.keys }
+
+func (p *page) declareKeys() []screen.Key {
+	return slices.Concat(
+		[]screen.Key{
+			{
+				Names: []string{"/"}, Help: txt.New("search in this text", "在本页中搜索"),
+				Do:    p.beginSearch,
+				Hints: []screen.Hint{{Rank: 20, Text: txt.HintSearch}},
+			},
+			{
+				Names: []string{"n"}, Help: txt.HelpNextHit,
+				Do: func() { p.moveToHit(1) }, Off: p.needsHits,
+				Hints: []screen.Hint{{Rank: 60, Text: txt.New("next hit", "下一个匹配"), Keys: []string{"n", "N"}}},
+			},
+			{
+				Names: []string{"N"}, Help: txt.HelpPrevHit,
+				Do: func() { p.moveToHit(-1) }, Off: p.needsHits,
+			},
+			LessonKey(p.app),
+			{
+				Names: []string{"q", "esc"}, Help: txt.HelpBack,
+				Do:    p.app.Pop,
+				Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
+			},
+			{
+				Names: []string{"tab"}, Help: txt.New("choose the next lesson that is named", "选择课文提到的下一课"),
+				Do: func() { p.moveToLesson(1) }, Off: p.needsLinks,
+				Hints: []screen.Hint{{Rank: 50, Text: txt.New("lesson", "选课")}},
+			},
+			{
+				Names: []string{"shift+tab"}, Help: txt.New("choose the lesson named before", "选择课文提到的上一课"),
+				Do: func() { p.moveToLesson(-1) }, Off: p.needsLinks,
+			},
+			{
+				Names: []string{"enter"}, Help: txt.HelpOpen,
+				Do: func() { p.app.OpenLesson(p.chosenLesson(p.document())) }, Off: p.needsChoice,
+				Hints: []screen.Hint{{Rank: 40, Text: txt.HintOpen}},
+			},
+		},
+		screen.LineKeys(txt.New("scroll", "滚动"), p.scrollBy),
+		screen.PageKeys(func() int { return p.app.TextRows() - 1 }, p.scrollBy),
+		p.app.GlobalKeys(nil),
+	)
+}
+
+func (p *page) Mouse(_, _, wheel int) { p.scrollBy(wheel) }
+
+// scrollBy scrolls by lines. The next hit or link is then sought from the top line.
+func (p *page) scrollBy(by int) {
+	d := p.document()
+	p.scroll = max(0, min(p.scroll+by, len(d.lines)-p.app.TextRows()))
+	p.at = d.startOf(p.scroll) - 1
+}
+
+// goTo makes an offset the current one and scrolls it into view.
+func (p *page) goTo(d *document, at int) {
+	line, rows := d.lineAt(at), p.app.TextRows()
+	p.at = at
+	if line < p.scroll || line >= p.scroll+rows {
+		p.scroll = max(0, min(line-rows/3, len(d.lines)-rows))
+	}
+}
+
+func (p *page) Draw(area cells.Area) {
+	d := p.document()
+	body, top := p.app.DrawText(area, p.heading(), d.lines, p.scroll)
+	p.highlight(body, &d, top)
+}
+
+// highlight underlines links and hits, and reverses the current one.
+func (p *page) highlight(body cells.Area, d *document, top int) {
+	mark := func(list []stretch, look cells.Look) {
+		for _, s := range list {
+			own := look
+			if s.from == p.at {
+				own |= cells.Reverse
+			}
+			d.restyle(body, top, s, func(l cells.Look) cells.Look { return l | own })
+		}
+	}
+	mark(p.lessonsIn(d), cells.Underline)
+	mark(d.found(p.search.Value()), cells.Bold|cells.Underline)
+}

@@ -1,0 +1,124 @@
+package page
+
+import (
+	"cmp"
+	"slices"
+	"unicode"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+)
+
+// setting holds the inputs of a text's layout.
+type setting struct {
+	width, height int
+	lang          catalog.Lang
+}
+
+// bookmark is a reading position that can be found again in any setting.
+type bookmark struct {
+	passage  string
+	read, of int    // the passage's letters before the position, and in total
+	chosen   string // the lesson whose link is chosen, or empty
+	found    bool   // the position is a hit or link, not just the top of the screen
+	line     int    // its row on the screen
+
+	scroll, at int // the page's position when the bookmark was last applied
+}
+
+// Refit keeps the reading position when the size or language changes. It reuses the
+// bookmark until the user moves, so switching back and forth does not drift.
+func (p *page) Refit() {
+	now := setting{p.app.Width, p.app.Height, p.app.Lang}
+	if p.laid != (setting{}) && p.laid != now {
+		if p.scroll != p.mark.scroll || p.at != p.mark.at {
+			p.takeMark(p.laidOut)
+		}
+		p.goToMark()
+	}
+	p.laid, p.laidOut = now, p.document()
+}
+
+// takeMark bookmarks the reading position in d.
+func (p *page) takeMark(d document) {
+	top := d.startOf(p.scroll)
+	at := max(p.at, top)
+	m := bookmark{passage: d.passageAt(at), chosen: p.chosenLesson(d), found: p.at >= top, line: d.lineAt(at) - p.scroll}
+	from, to := d.bounds(m.passage)
+	m.read, m.of = letters(d.text[from:at]), letters(d.text[from:to])
+	p.mark = m
+}
+
+// goToMark scrolls to the bookmark.
+func (p *page) goToMark() {
+	d := p.document()
+	m := &p.mark
+	from, to := d.bounds(m.passage)
+	at := from + afterLetters(d.text[from:to], letters(d.text[from:to])*m.read/max(m.of, 1))
+	if m.chosen != "" {
+		at = p.nearestNamed(&d, m.chosen, at)
+	}
+	p.scroll = d.lineAt(at) - m.line
+	p.scrollBy(0)
+	if m.found {
+		p.goTo(&d, at)
+	}
+	m.scroll, m.at = p.scroll, p.at
+}
+
+// nearestNamed returns the offset of the nearest link to a lesson, or at if there is none.
+func (p *page) nearestNamed(d *document, id string, at int) int {
+	named := slices.DeleteFunc(p.lessonsIn(d), func(s stretch) bool { return p.app.Contents.Resolve(d.unfolded(s)) != id })
+	if len(named) == 0 {
+		return at
+	}
+	away := func(s stretch) int { return max(s.from-at, at-s.from) }
+	return slices.MinFunc(named, func(s, t stretch) int { return cmp.Compare(away(s), away(t)) }).from
+}
+
+// passageAt returns the ID of the passage that contains an offset.
+func (d *document) passageAt(at int) string {
+	id := ""
+	for _, p := range d.passages {
+		if p.at <= at {
+			id = p.id
+		}
+	}
+	return id
+}
+
+// bounds returns the offsets at which a passage begins and ends.
+func (d *document) bounds(id string) (from, to int) {
+	i := slices.IndexFunc(d.passages, func(p passage) bool { return p.id == id })
+	switch {
+	case i < 0:
+		return 0, 0
+	case i+1 < len(d.passages):
+		return d.passages[i].at, d.passages[i+1].at
+	default:
+		return d.passages[i].at, len(d.text)
+	}
+}
+
+// letters counts letters and digits, which line breaking does not change.
+func letters(text string) int {
+	n := 0
+	for _, r := range text {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			n++
+		}
+	}
+	return n
+}
+
+// afterLetters returns the offset of the letter or digit that follows the first n.
+func afterLetters(text string, n int) int {
+	for i, r := range text {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			if n == 0 {
+				return i
+			}
+			n--
+		}
+	}
+	return max(len(text)-1, 0)
+}

@@ -1,0 +1,94 @@
+package player
+
+import (
+	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// MoveTo puts the cursor on a step of the loaded run. Step 0 shows the question, and any
+// step after the last shows the summary.
+func (p *Player) MoveTo(step int) {
+	before := p.part()
+	p.step = max(0, min(step, p.line().Len()+1))
+	p.settings.Scroll = 0
+	p.left = nil
+	p.comeFrom(before)
+}
+
+// advance moves by n steps. It stops at the last step first; the next call moves to the
+// summary.
+func (p *Player) advance(n int) {
+	step, last := p.step+n, p.line().Len()
+	if p.step < last {
+		step = min(step, last)
+	}
+	p.MoveTo(step)
+}
+
+func (p *Player) moveToCountOrEnd() {
+	if p.app.Count == 0 {
+		p.advance(p.line().Len() + 1)
+		return
+	}
+	p.MoveTo(min(p.app.Count, p.line().Len()))
+}
+
+// moveToMark moves by up to n stops. After the last stop it goes to the summary; before
+// the first it stays put and shows a notice.
+func (p *Player) moveToMark(n, direction int) {
+	step := p.step
+	for range n {
+		next := p.line().NextStop(step, direction)
+		if next < 0 {
+			break
+		}
+		step = next
+	}
+	switch {
+	case step != p.step:
+		p.MoveTo(step)
+	case direction > 0:
+		p.MoveTo(p.line().Len() + 1)
+	default:
+		p.app.Notice = txt.FirstMark.In(p.app.Lang)
+	}
+}
+
+func (p *Player) atLastStep() bool { return p.step == p.line().Len() }
+
+// atEnd reports whether the cursor is at the summary.
+func (p *Player) atEnd() bool { return p.step > p.line().Len() }
+
+// part is one of the three phases of a lesson.
+type part int
+
+const (
+	partQuestion part = iota
+	partSteps
+	partSummary
+)
+
+func (p *Player) part() part {
+	switch {
+	case p.run == nil || p.step == 0:
+		return partQuestion
+	case p.atEnd():
+		return partSummary
+	default:
+		return partSteps
+	}
+}
+
+// comeFrom adjusts the focus when the cursor enters another part. No pane may cover the
+// summary, and the lanes regain the focus after the user has read the question or summary.
+func (p *Player) comeFrom(before part) {
+	now := p.part()
+	switch {
+	case now == before:
+	case now == partSummary && p.settings.Focus != runview.PaneNarration:
+		p.settings.Enlarged = false
+		p.focusOn(runview.PaneLanes)
+	case now == partSteps && p.settings.Focus == runview.PaneNarration && !p.settings.Enlarged:
+		p.focusOn(runview.PaneLanes)
+	}
+}

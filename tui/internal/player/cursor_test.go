@@ -1,0 +1,131 @@
+package player
+
+import (
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func TestCursor_keys(t *testing.T) {
+	for _, c := range []struct {
+		keys string
+		want int
+	}{
+		{"l", 1},
+		{"right right h", 1},
+		{"1 2 l", 12},
+		{"1 0 l 3 h", 7},
+		{"0 l", 1},
+		{"7 esc l", 1},
+		{"h", 0},
+		{"9 9 9 l", 40},
+		{"G", 40},
+		{"9 9 9 l l", 41}, // the summary follows the last step
+		{"G G", 41},
+		{"G G G l", 41},
+		{"G l h", 40},
+		{"G l M", 29},
+		{"9 9 9 G", 40},
+		{"G g", 0},
+		{"1 7 G", 17},
+		{"m", 2},
+		{"m m", 12},
+		{"3 m", 21},
+		{"4 m", 22}, // an invariant breaks
+		{"G M", 29},
+		{"9 m", 29},
+		{"9 m m", 41}, // no mark follows: the summary
+		{"9 m m m", 41},
+		{"9 m m M", 29},
+		{"m m M", 2},
+		{"j j k", 1},
+		{"pgdown", 8},
+		{"pgdown pgup", 0},
+	} {
+		t.Run(c.keys, func(t *testing.T) {
+			a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+			screentest.Press(a, strings.Fields(c.keys)...)
+			if c.keys == "pgdown" {
+				c.want = playerOf(a).frame().Rect(runview.PaneLanes).H - 1
+			}
+			wantStep(t, a, c.want)
+		})
+	}
+}
+
+func TestCursor_alwaysVisible(t *testing.T) {
+	for _, size := range [][2]int{{40, 12}, {80, 24}, {120, 40}} {
+		a := start(t, size[0], size[1], options{Lesson: tracetest.MisDeleteID})
+		for range playerOf(a).line().Len() + 1 {
+			screentest.WantSeen(t, a, "▸")
+			screentest.Press(a, "l")
+		}
+	}
+}
+
+func TestMoveToMark_unmarkedParting(t *testing.T) {
+	a := openTrace(t, catalog.English, tracetest.LongPause())
+	screentest.Press(a, "g", "m", "m")
+	wantStep(t, a, 8)
+	screentest.WantSeen(t, a, "─ ≠ ", " · belief and truth part here ─", "\n ≠ A still believes it holds the lock; the store says: free")
+}
+
+func TestMoveToMark_beforeFirst(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "M")
+	screentest.WantSeen(t, a, "no mark comes before")
+}
+
+func TestSummary_neverCovered(t *testing.T) {
+	for _, size := range [][2]int{{80, 24}, {120, 40}, {40, 12}} {
+		for _, pane := range []string{"", "tab", "tab tab", "tab tab tab"} {
+			a := start(t, size[0], size[1], options{Lesson: tracetest.MisDeleteID})
+			screentest.Press(a, append([]string{"G"}, strings.Fields(pane+" z")...)...)
+			screentest.Press(a, "right")
+			screentest.WantSeen(t, a, "─ summary", "Delete only what is yours.")
+		}
+	}
+}
+
+func TestSummary_backShowsLanes(t *testing.T) {
+	for _, size := range [][2]int{{80, 12}, {40, 12}, {80, 24}} {
+		for _, keys := range []string{"G G tab left", "tab right", "G G tab M", "1 G v G G tab V"} {
+			a := start(t, size[0], size[1], options{Lesson: tracetest.MisDeleteID})
+			screentest.Press(a, strings.Fields(keys)...)
+			if l := playerOf(a).frame(); l.Enlarged() || l.Rect(runview.PaneLanes).H == 0 {
+				t.Errorf("%v, %s: the lanes are gone:\n%s", size, keys, screentest.Seen(a))
+			}
+		}
+	}
+}
+
+// straight returns the screen after opening a variant and going directly to a step.
+func straight(t testing.TB, variant string, step int) string {
+	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID, Variant: variant})
+	playerOf(a).MoveTo(step)
+	return a.View()
+}
+
+func TestCursor_anyPathShowsTheSame(t *testing.T) {
+	moves := []string{"l", "h", "right", "left", "m", "M", "g", "G", "v", "V", "n", "N", "j", "k", "pgup", "pgdown", "3", "1"}
+	rapid.Check(t, func(r *rapid.T) {
+		a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
+		screentest.Press(a, rapid.SliceOfN(rapid.SampledFrom(moves), 1, 60).Draw(r, "moves")...)
+		screentest.Press(a, "esc") // discards a count, or else closes the player
+		if playerOf(a) == nil {
+			screentest.Press(a, "enter")
+		}
+		screentest.Press(a, rapid.SliceOfN(rapid.SampledFrom(moves), 1, 60).Draw(r, "more")...)
+		a.Notice, a.Count = "", 0 // these depend on the last key, not on the step
+		want := straight(t, playerOf(a).variant, playerOf(a).step)
+		if got := a.View(); got != want {
+			r.Fatalf("step %d of %s:\n%s\nstraight:\n%s", playerOf(a).step, playerOf(a).variant, got, want)
+		}
+	})
+}

@@ -1,0 +1,97 @@
+package player
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func TestLoader_caches(t *testing.T) {
+	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "v", "v", "V", "q", "enter")
+	if got := len(a.Library.(*screentest.Fixtures).Opened); got != 2 {
+		t.Errorf("the library was asked %d times for two variants", got)
+	}
+}
+
+// A held key repeats faster than a run loads.
+func TestLoader_heldKey(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	lib := a.Library.(*screentest.Fixtures)
+	var runs []tea.Cmd
+	for range 41 {
+		_, cmd := a.Update(screentest.KeyMsg("v"))
+		runs = append(runs, cmd)
+	}
+	for _, run := range runs {
+		screentest.Finish(a, run)
+	}
+	if len(lib.Opened) != 2 || playerOf(a).variant != "compare-and-delete" {
+		t.Errorf("shows %s after the runs %v", playerOf(a).variant, lib.Opened)
+	}
+}
+
+// slowLibrary blocks in Open until the context ends.
+type slowLibrary struct {
+	screentest.Fixtures
+	begun chan struct{}
+}
+
+func (l *slowLibrary) Open(ctx context.Context, _, _ string) (*catalog.Recording, error) {
+	l.begun <- struct{}{}
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+func TestLoader_cancelsUnwantedRun(t *testing.T) {
+	for _, key := range []string{"v", "q"} {
+		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+		lib := &slowLibrary{begun: make(chan struct{})}
+		playerOf(a).loader.lib = lib
+		_, run := a.Update(screentest.KeyMsg("v"))
+		ended := make(chan tea.Msg)
+		go func() { ended <- run() }()
+		<-lib.begun
+		a.Update(screentest.KeyMsg(key)) // back to the first variant, or to the list
+		if msg := <-ended; msg != nil {
+			t.Errorf("%s: the run that was cancelled tells %+v", key, msg)
+		}
+	}
+}
+
+func TestOpened_error(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: "redis/09-failover"})
+	screentest.WantSeen(t, a, "✗ scenarios/redis/09-failover.scn:3:1: unknown store")
+	screentest.Press(a, "l", "m", "tab", "/", "z", "G", " ", "t", "v") // none of these may panic
+	screentest.WantSeen(t, a, "this lesson has one variant only")
+	screentest.Press(a, "q")
+	screentest.WantSeen(t, a, "Failover loses the lock")
+}
+
+func TestOpened_lateErrorClosesOverlays(t *testing.T) {
+	for _, keys := range []string{"t", "?", "/ d e l"} {
+		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+		a.Update(screentest.KeyMsg("v")) // the other variant is wanted; its run is on the way
+		screentest.Press(a, strings.Fields(keys)...)
+		a.Update(openedMsg{id: playerOf(a).wanted(), err: screentest.ErrOpen})
+		screentest.Press(a, "x", "enter", "j")
+		screentest.WantSeen(t, a, "unknown store")
+	}
+}
+
+func TestOpened_unwantedRun(t *testing.T) {
+	a := launch(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	first := a.Init()
+	screentest.WantSeen(t, a, "running the lesson")
+	screentest.Press(a, "v") // the other variant is wanted before the first one has come
+	screentest.Finish(a, first)
+	if playerOf(a).variant != "compare-and-delete" {
+		t.Errorf("shows %s", playerOf(a).variant)
+	}
+}

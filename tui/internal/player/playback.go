@@ -1,0 +1,78 @@
+package player
+
+import (
+	"math"
+	"strconv"
+	"time"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// speeds are the playback factors; normalSpeed indexes the initial one.
+var speeds = []float64{0.25, 0.5, 1, 2, 4, 8, 16}
+
+const normalSpeed = 2
+
+// tickMsg asks a player for its next step. run identifies the playback, so ticks from
+// before a pause are ignored.
+type tickMsg struct {
+	player *Player
+	run    int
+}
+
+// pause returns how long to show a step that is gap virtual nanoseconds before the next.
+// It grows logarithmically, so long waits are noticeable but short.
+func pause(gap int64, speed float64) time.Duration {
+	ms := 400 + 250*math.Log10(1+float64(gap)/1e6)
+	return time.Duration(ms / speed * float64(time.Millisecond))
+}
+
+// speedText formats the playback factor, such as 0.5×.
+func (p *Player) speedText() string {
+	sign := "×"
+	if p.app.Theme.ASCII {
+		sign = "x"
+	}
+	return strconv.FormatFloat(speeds[p.speed], 'g', -1, 64) + sign
+}
+
+// tick schedules the next step of the playback.
+func (p *Player) tick() {
+	msg := tickMsg{p, p.playRun}
+	wait := pause(p.line().GapBefore(p.step+1), speeds[p.speed])
+	p.app.Start(tea.Tick(wait, func(time.Time) tea.Msg { return msg }))
+}
+
+// togglePlay starts or pauses playback. From the summary it starts over.
+func (p *Player) togglePlay() {
+	if p.playing {
+		p.playing = false
+		return
+	}
+	if p.atEnd() {
+		p.MoveTo(0)
+	}
+	p.playing = true
+	p.playRun++
+	p.tick()
+}
+
+// ticked advances the playback by one step.
+func (p *Player) ticked(msg tickMsg) {
+	if !p.playing || msg != (tickMsg{p, p.playRun}) || p.run == nil {
+		return
+	}
+	p.advance(1)
+	if p.atEnd() {
+		p.playing = false
+		return
+	}
+	p.tick()
+}
+
+func (p *Player) changeSpeed(by int) {
+	p.speed = max(0, min(p.speed+by, len(speeds)-1))
+	p.app.Notice = txt.Speed.Format(p.app.Lang, p.speedText())
+}

@@ -1,0 +1,142 @@
+package player
+
+import (
+	"strings"
+	"testing"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/page"
+	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+type options struct {
+	Lang    catalog.Lang
+	Lesson  string
+	Variant string
+}
+
+// launch returns a player over the list, before its run is loaded.
+func launch(t testing.TB, width, height int, opts options) *screen.App {
+	a := screentest.NewApp(&screentest.Fixtures{}, width, height)
+	loader := NewLoader(t.Context(), a.Library)
+	a.Global = append(a.Global, page.HelpKey(a))
+	a.OpenLesson = func(id string) { a.Push(New(a, loader, id, opts.Variant)) }
+	if opts.Lang == catalog.Chinese {
+		a.SwitchLang()
+	}
+	a.Push(list.New(a, opts.Lesson))
+	a.OpenLesson(opts.Lesson)
+	return a
+}
+
+// start is launch with the run loaded.
+func start(t testing.TB, width, height int, opts options) *screen.App {
+	a := launch(t, width, height, opts)
+	screentest.Finish(a, a.Init())
+	return a
+}
+
+// openTrace shows the last step of a trace.
+func openTrace(t *testing.T, lang catalog.Lang, tr *trace.Trace) *screen.App {
+	a := start(t, 120, 40, options{Lang: lang, Lesson: "own", Variant: "only"})
+	playerOf(a).show(runOf(tr), nil)
+	playerOf(a).MoveTo(tr.Len())
+	return a
+}
+
+func runOf(tr *trace.Trace) *runview.Run {
+	return runview.NewRun(&catalog.Recording{Trace: tr}, (&screentest.Fixtures{}).Source)
+}
+
+func playerOf(a *screen.App) *Player {
+	p, _ := a.Base().(*Player)
+	return p
+}
+
+func wantStep(t *testing.T, a *screen.App, step int) {
+	t.Helper()
+	if playerOf(a).step != step {
+		t.Errorf("the cursor is on step %d, want %d", playerOf(a).step, step)
+	}
+}
+
+func TestKeys_unavailable(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: "why/02-granularity"})
+	screentest.Press(a, "5", "l", "t")
+	screentest.WantSeen(t, a, "this lesson has no text")
+	wantStep(t, a, 5)
+	screentest.Press(a, "l")
+	if strings.Contains(screentest.Seen(a), "this lesson has no text") {
+		t.Error("the notice stays after the next key")
+	}
+}
+
+func TestCount_shown(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "1", "7")
+	screentest.WantSeen(t, a, " 17  ←/→ step")
+}
+
+func TestKeys_typedAtOnce(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "12lh")
+	wantStep(t, a, 11)
+	a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("Gq"), Paste: true})
+	wantStep(t, a, 11)
+}
+
+func TestHints_nextVariant(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "G")
+	screentest.WantSeen(t, a, "v now see compare-and-delete ✓")
+}
+
+func TestHints_onlyWhenUseful(t *testing.T) {
+	a := start(t, 100, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.WantSeen(t, a, "f hide what comes")
+	screentest.Press(a, "2", "2", "l")
+	if strings.Contains(screentest.Seen(a), "hide what comes") || strings.Contains(screentest.Seen(a), "whole step") {
+		t.Errorf("a hint without a point:\n%s", screentest.Seen(a))
+	}
+	a = start(t, 45, 16, options{Lesson: "why/02-granularity"})
+	screentest.Press(a, "9", "0", "l")
+	screentest.WantSeen(t, a, "z whole step")
+}
+
+func TestHints_truncatedStep(t *testing.T) {
+	for _, size := range [][2]int{{40, 12}, {46, 20}, {60, 20}, {79, 24}} {
+		for _, lesson := range []string{tracetest.MisDeleteID, "redis/15-long-pause"} {
+			a := start(t, size[0], size[1], options{Lesson: lesson})
+			steps := playerOf(a).line().Len()
+			for step := 1; step <= steps; step++ {
+				screentest.Press(a, "l")
+				screentest.Resize(a, 300, 12) // wide enough for the step, on the third row from the bottom
+				full := strings.TrimSpace(strings.Split(screentest.Seen(a), "\n")[9])
+				screentest.Resize(a, size[0], size[1])
+				if !strings.Contains(strings.Join(strings.Fields(screentest.Seen(a)), " "), full) {
+					screentest.WantSeen(t, a, "z whole step")
+				}
+			}
+			screentest.WantSeen(t, a, "→ summary")
+		}
+	}
+}
+
+func TestTranslate_keepsPosition(t *testing.T) {
+	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "2", "1", "l", "tab")
+	before := a.View()
+	screentest.Press(a, "L")
+	screentest.WantSeen(t, a, "DEL 删掉了别人的锁", "存储")
+	screentest.Press(a, "L")
+	if a.View() != before {
+		t.Error("switching the language there and back shows another screen")
+	}
+}

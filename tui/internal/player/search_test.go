@@ -1,0 +1,80 @@
+package player
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/match"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func TestSearch_keys(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "5", "l", "/", "D", "e", "l", " ", "r", "e", "d", "i", "s")
+	wantStep(t, a, 21) // the first hit after the cursor, in any case
+	screentest.WantSeen(t, a, "/Del redis", "1/9")
+	screentest.Press(a, "enter", "n")
+	wantStep(t, a, 22)
+	screentest.Press(a, "N", "N")
+	wantStep(t, a, 40-1) // wraps around
+	screentest.Press(a, "3", "n")
+	wantStep(t, a, 23)
+}
+
+func TestSearch_visibleText(t *testing.T) {
+	for _, c := range []struct {
+		lang  catalog.Lang
+		query string
+		step  int // the first hit
+	}{
+		{catalog.English, "broken", 22}, {catalog.English, "deleted", 22}, {catalog.English, "holds the lock", 5}, {catalog.English, "owner releases", 22},
+		{catalog.English, "still believes", 22}, {catalog.English, "DEL", 21}, // not the expiry, whose row does not say "deleted"
+		{catalog.Chinese, "互斥", 29}, {catalog.Chinese, "违反", 22}, {catalog.Chinese, "已删除", 22}, {catalog.Chinese, "B仍认为", 22},
+	} {
+		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID, Lang: c.lang})
+		screentest.Press(a, "/", c.query)
+		if playerOf(a).step != c.step {
+			t.Errorf("%q is found first in step %d, want %d", c.query, playerOf(a).step, c.step)
+		}
+	}
+}
+
+func TestSearch_phraseBeforeWords(t *testing.T) {
+	r := &tracetest.Tape{}
+	for _, text := range []string{"the lease of a lock ends", "lock: a lease", "A lock is free", "nothing"} {
+		r.Add(0, trace.Event{Actor: "A", Kind: trace.KindNote, Text: text})
+	}
+	a := openTrace(t, catalog.English, r.Trace(trace.Header{Actors: []trace.Actor{{Name: "A", Role: trace.RoleClient}}}))
+	for query, want := range map[string]match.Hits{
+		"a  Lock": {1, 3}, "lease lock": {1, 2}, "ends lock": {1}, "ends nothing": nil, "note": nil, " ": nil,
+	} {
+		if got := playerOf(a).View().Find(query); !slices.Equal(got, want) {
+			t.Errorf("%q is found in %v, want %v", query, got, want)
+		}
+	}
+}
+
+func TestSearch_escape(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "5", "l", "/", "D", "E", "L", "enter", "/", "x", "esc")
+	wantStep(t, a, 21)
+	screentest.Press(a, "n")
+	wantStep(t, a, 22) // the previous query is restored
+}
+
+func TestSearch_otherVariant(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "/", "l", "u", "a", "enter")
+	wantStep(t, a, 0)
+	screentest.Press(a, "v", "n")
+	wantStep(t, a, 21)
+}
+
+func TestSearch_noHits(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "/", "x", "y", "enter")
+	screentest.WantSeen(t, a, `nothing found for "xy"`)
+}

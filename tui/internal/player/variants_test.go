@@ -1,0 +1,87 @@
+package player
+
+import (
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+func TestSwitchVariant_sameInstant(t *testing.T) {
+	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "2", "1", "l") // A sends its DEL at 402 ms, the second event of that time
+	before := a.View()
+	at := playerOf(a).line().At(21)
+	screentest.Press(a, "v")
+	if got := playerOf(a).line().At(playerOf(a).step); playerOf(a).variant != "compare-and-delete" || got != at {
+		t.Errorf("variant %s at %d ns, want compare-and-delete at %d ns", playerOf(a).variant, got, at)
+	}
+	screentest.Press(a, "v")
+	if a.View() != before {
+		t.Errorf("switching there and back shows another screen:\n%s\nwant:\n%s", a.View(), before)
+	}
+}
+
+func TestSwitchVariant_atBeginning(t *testing.T) {
+	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "v")
+	wantStep(t, a, 0)
+}
+
+func TestSwitchVariant_atEnd(t *testing.T) {
+	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
+	screentest.Press(a, "G")
+	end := playerOf(a).step
+	screentest.Press(a, "v")
+	wantStep(t, a, 0)
+	screentest.Press(a, "v") // back again, without having moved
+	wantStep(t, a, end)
+}
+
+func TestSwitchVariant_prefersMarks(t *testing.T) {
+	run := func(marks ...trace.Mark) *runview.Run {
+		r := &tracetest.Tape{}
+		for _, what := range []string{"first", "second", "third"} {
+			r.Add(0, trace.Event{Actor: "A", Kind: trace.KindNote, Text: what})
+		}
+		r.Add(5, trace.Event{Actor: "A", Kind: trace.KindNote, Text: "later"})
+		r.Add(9, trace.Event{Actor: "A", Kind: trace.KindNote, Text: "last"})
+		tr := r.Trace(trace.Header{Actors: []trace.Actor{{Name: "A", Role: trace.RoleClient}}}, marks...)
+		return runOf(tr)
+	}
+	first := trace.Mark{Name: "first", Says: "first"}
+	second := trace.Mark{Name: "second", Says: "second"}
+	for _, c := range []struct {
+		name   string
+		marks  []trace.Mark // of the other variant
+		from   int
+		want   int
+		before []trace.Mark
+	}{
+		{"no mark", nil, 1, 3, nil},
+		{"a mark", []trace.Mark{first}, 2, 1, nil},
+		{"the mark that is told", []trace.Mark{first, second}, 1, 1, []trace.Mark{first, second}},
+		{"a mark of another instant", []trace.Mark{first}, 4, 4, nil},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			p := playerOf(launch(t, 80, 24, options{Lesson: tracetest.MisDeleteID}))
+			p.show(run(c.before...), nil)
+			p.MoveTo(c.from)
+			p.switchVariant(1)
+			p.show(run(c.marks...), nil)
+			if p.step != c.want {
+				t.Errorf("leads to step %d, want %d", p.step, c.want)
+			}
+		})
+	}
+}
+
+func TestStatus_variantLoading(t *testing.T) {
+	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	_, run := a.Update(screentest.KeyMsg("v"))
+	screentest.WantSeen(t, a, "running the variant compare-and-delete…")
+	screentest.Finish(a, run)
+	screentest.WantSeen(t, a, "v variant")
+}

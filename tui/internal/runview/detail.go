@@ -1,0 +1,71 @@
+package runview
+
+import (
+	"strconv"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// drawDetail writes the current step in full, as far as the area allows.
+func (s *scene) drawDetail(a cells.Area) {
+	for y, line := range cells.WrapRows(s.detail(), a.Width()-2, a.Height()) {
+		a.PutLine(1, y, line.Fit(a.Width()-2, s.Sign.Ellipsis))
+	}
+}
+
+// detail describes the current step in words.
+func (s *scene) detail() cells.Line {
+	e := s.event()
+	if e == nil {
+		return cells.Line{{Text: s.tr(txt.BeforeFirst), Look: looks.Dim}}
+	}
+	if s.atEnd {
+		return cells.Line{{Text: s.tr(txt.AfterLast), Look: looks.Dim}}
+	}
+	l := cells.Line{{Text: strconv.Itoa(e.Step) + " ", Look: looks.Dim}}
+	l = append(l, s.who(e), cells.Span{Text: s.what(e), Look: looks.Plain})
+	if belief := s.beliefText(e); belief != "" {
+		l = append(l, cells.Span{Text: s.Sign.Separator + belief, Look: looks.Good})
+	}
+	if since := s.line.UnderWay(e.Step); since >= gapShown {
+		l = append(l, cells.Span{Text: s.Sign.Separator + s.trf(txt.UnderWay, clockText(since)), Look: looks.Doubtful})
+	}
+	for _, v := range e.Violations {
+		l = append(l, cells.Span{Text: s.Sign.Separator + s.Sign.No + " " + s.invariant(v.Invariant), Look: looks.Bad})
+	}
+	return l
+}
+
+// who names an event's actor and, for a message, its direction and peer.
+func (s *scene) who(e *trace.Event) cells.Span {
+	text := e.Actor
+	switch e.Kind {
+	case trace.KindSend, trace.KindPush, trace.KindLost, trace.KindResend:
+		text += " " + s.Sign.To + " " + e.Peer
+	case trace.KindReceive:
+		text += " " + s.Sign.From + " " + e.Peer
+	case trace.KindExec:
+		if e.Peer != "" {
+			text += " (" + e.Peer + ")"
+		}
+	}
+	if text != "" {
+		text += s.tr(txt.Colon)
+	}
+	return cells.Span{Text: text, Look: looks.Title}
+}
+
+// what returns an event's text and reply.
+func (s *scene) what(e *trace.Event) string {
+	text := s.phrase(e.Text)
+	if e.Reply != "" {
+		if text == "" {
+			return e.Reply
+		}
+		text += " " + s.Sign.To + " " + e.Reply
+	}
+	return text
+}

@@ -1,0 +1,96 @@
+package runview
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// scene is a view with the facts at its cursor. It lives for one frame.
+type scene struct {
+	View
+	line  *timeline.Timeline
+	step  int               // the step shown; the last one at the summary
+	atEnd bool              // the cursor is at the summary
+	world timeline.Snapshot // after step
+
+	whole   bool                     // one pane fills the screen, so long lines wrap
+	cut     []cells.Line             // truncated texts; see withCut
+	watched map[trace.KeyID][]string // cache of watchers
+}
+
+func newScene(v View) *scene {
+	line := v.Run.Line
+	step := min(v.Cursor, line.Len())
+	return &scene{View: v, line: line, step: step, atEnd: v.Cursor > step, world: line.Snapshot(step)}
+}
+
+// tr returns an interface text in the scene's language.
+func (s *scene) tr(id *txt.Text) string { return id.In(s.Lang) }
+
+// trf is tr with arguments filled in.
+func (s *scene) trf(id *txt.Text, args ...any) string { return id.Format(s.Lang, args...) }
+
+// invariant returns the title of an invariant.
+func (s *scene) invariant(name string) string {
+	if title := s.Run.Text(s.Lang).Invariants[name]; title != "" {
+		return title
+	}
+	return name
+}
+
+// phrase translates a text of the run into the scene's language.
+func (s *scene) phrase(text string) string {
+	if f := s.Run.Text(s.Lang).Phrase; f != nil {
+		return f(text)
+	}
+	return text
+}
+
+// short appends the abbreviations of text to labels.
+func (s *scene) short(labels []string, text string) []string {
+	if f := s.Run.Text(s.Lang).Short; f != nil {
+		return append(labels, f(text)...)
+	}
+	return labels
+}
+
+// event returns the event under the cursor, or nil before the first step.
+func (s *scene) event() *trace.Event {
+	if s.step == 0 {
+		return nil
+	}
+	return s.line.Trace.Event(s.step)
+}
+
+// content fills a pane. Unless the user scrolls, line top is the first one shown.
+type content struct {
+	title string
+	lines []cells.Line
+	top   int
+}
+
+// pane returns a pane's content for the given size.
+func (s *scene) pane(p Pane, width, height int) content {
+	switch p {
+	case PaneNarration:
+		return s.withCut(s.narration(width), width, height)
+	case PaneStore:
+		return s.stores(width, height)
+	case PaneInvariants:
+		return s.invariants(width)
+	case PaneCode:
+		return s.code(width, height)
+	case PaneCounters:
+		return s.counts(width)
+	default:
+		return content{title: s.tr(txt.PaneLanes)}
+	}
+}
+
+// scrolled returns the visible lines after scrolling, and the index of the first.
+func (c *content) scrolled(by, height int) (top int, lines []cells.Line) {
+	top = max(0, min(c.top+by, len(c.lines)-height))
+	return top, c.lines[top:min(top+height, len(c.lines))]
+}

@@ -1,0 +1,72 @@
+package runview
+
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/match"
+)
+
+// Find returns the steps whose visible text contains the query, ignoring case. If no step
+// contains it as typed, its words may occur in any order. An empty query finds nothing.
+func (v View) Find(query string) match.Hits {
+	words := match.Words(query)
+	if len(words) == 0 {
+		return nil
+	}
+	phrase := strings.TrimSpace(match.Normalize(query))
+	var asTyped, scattered match.Hits
+	for i, text := range v.stepTexts() {
+		if strings.Contains(text, phrase) {
+			asTyped = append(asTyped, i+1)
+		}
+		if match.All(text, words) {
+			scattered = append(scattered, i+1)
+		}
+	}
+	if asTyped != nil {
+		return asTyped
+	}
+	return scattered
+}
+
+// stepTexts returns each step's searchable text. It is cached because every typed
+// character starts a search.
+func (v View) stepTexts() []string {
+	run := v.Run
+	if run.searched != nil && run.searchedIn == v.Lang {
+		return run.searched
+	}
+	s := scene{View: v, line: run.Line}
+	run.searched, run.searchedIn = make([]string, run.Line.Len()), v.Lang
+	for i := range run.searched {
+		s.step = i + 1
+		said := s.saidOfStep()
+		for i := range said {
+			said[i] = match.Normalize(said[i])
+		}
+		run.searched[i] = strings.Join(said, "\n") // so that no phrase spans two texts
+	}
+	return run.searched
+}
+
+// saidOfStep returns the long and short texts that the lanes and the detail line may show
+// for the step.
+func (s *scene) saidOfStep() []string {
+	e := s.event()
+	said := []string{s.detail()[1:].Text()}              // without its number
+	if e.Kind == trace.KindExec && timeline.Departs(e) { // see drawNote
+		said = append(said, s.changesText(e)...)
+	}
+	said = s.short(s.short(said, e.Text), e.Reply)
+	for _, r := range s.Run.rowsOf(s.step) {
+		switch r.kind {
+		case rowParted:
+			said = append(said, s.partedText(r))
+		case rowBroken:
+			said = append(said, s.broken(e.Violations[r.item])...)
+		}
+	}
+	return said
+}

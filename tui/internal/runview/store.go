@@ -1,0 +1,207 @@
+package runview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// barWidth is the width of a key's TTL bar.
+const barWidth = 8
+
+// keyWidth is the minimum width of a key that is shortened to fit its value.
+const keyWidth = 7
+
+// partWidth is that minimum for a lock's auxiliary keys, such as …:readers.
+const partWidth = 9
+
+// keeper is a store or resource with the keys that the pane shows.
+type keeper struct {
+	name   string
+	role   trace.Role
+	keys   []keyRow
+	latest int // the last step that changed one of the keys
+}
+
+// keyRow is a key that exists or that the current step removed.
+type keyRow struct {
+	trace.KeyChange
+	changedAt   int
+	unreachable bool // it is not deleted: its store is down
+}
+
+// stores lists the keys of resources, then of stores, and marks the step's changes. If
+// they do not fit, the latest changes come first and "no expiry" notes are dropped.
+func (s *scene) stores(width, height int) content {
+	keepers := s.keepers()
+	c := s.storeContent(keepers, width, false)
+	if len(c.lines) <= height {
+		return c
+	}
+	for _, k := range keepers {
+		slices.SortStableFunc(k.keys, func(a, b keyRow) int { return cmp.Compare(b.changedAt, a.changedAt) })
+	}
+	slices.SortStableFunc(keepers, func(a, b keeper) int {
+		return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(b.latest, a.latest))
+	})
+	return s.storeContent(keepers, width, true)
+}
+
+// storeContent lists the keepers. If only one needs a name, it goes into the title.
+func (s *scene) storeContent(keepers []keeper, width int, short bool) content {
+	c := content{title: s.tr(txt.PaneStore)}
+	named := slices.DeleteFunc(slices.Clone(keepers), func(k keeper) bool { return !k.isNamed() })
+	if len(named) == 1 {
+		c.title += s.Sign.Separator + named[0].name
+	}
+	for _, k := range keepers {
+		if len(k.keys) == 0 {
+			c.lines = append(c.lines, cells.Line{{Text: s.Fit(s.empty(k.name, len(keepers)), width), Look: looks.Dim}})
+			c.lines = append(c.lines, s.sessionLines(k.name, width)...)
+			continue
+		}
+		if len(named) > 1 && k.isNamed() {
+			c.lines = append(c.lines, cells.Line{{Text: s.Fit(k.name, width), Look: looks.Title}})
+		}
+		for _, row := range k.keys {
+			c.lines = append(c.lines, s.keyLines(row, k.isStore() && !short, width)...)
+		}
+		c.lines = append(c.lines, s.sessionLines(k.name, width)...)
+	}
+	return c
+}
+
+// empty says that a store is down or has no keys.
+func (s *scene) empty(name string, keepers int) string {
+	if a, ok := s.world.Actor(name); ok && a.Gone() {
+		return s.trf(txt.IsDown, name)
+	}
+	if keepers == 1 {
+		return s.tr(txt.Empty)
+	}
+	return s.trf(txt.IsEmpty, name)
+}
+
+func (k *keeper) isStore() bool { return k.role == trace.RoleStore }
+
+// rank sorts resources before stores.
+func (k *keeper) rank() int {
+	if k.isStore() {
+		return 1
+	}
+	return 0
+}
+
+// isNamed reports whether the keeper needs a heading. A resource whose only key is its own
+// name does not.
+func (k *keeper) isNamed() bool {
+	return k.isStore() || slices.ContainsFunc(k.keys, func(r keyRow) bool { return r.Key != k.name })
+}
+
+// keepers returns the non-empty resources and then the stores, each in header order.
+func (s *scene) keepers() []keeper {
+	var resources, stores []keeper
+	for i := range s.world.Actors {
+		k := keeper{name: s.world.Actors[i].Name, role: s.world.Actors[i].Role}
+		k.keys = s.keyRows(k.name)
+		for _, row := range k.keys {
+			k.latest = max(k.latest, row.changedAt)
+		}
+		switch {
+		case k.isStore():
+			stores = append(stores, k)
+		case len(k.keys) > 0:
+			resources = append(resources, k)
+		}
+	}
+	return append(resources, stores...)
+}
+
+func (s *scene) keyRows(store string) []keyRow {
+	var rows []keyRow
+	for _, k := range s.world.KeysOf(store) {
+		rows = append(rows, keyRow{KeyChange: k, changedAt: s.line.ChangedAt(s.step, trace.KeyID{Store: store, Key: k.Key})})
+	}
+	for _, c := range s.changes() {
+		if c.Deleted && c.Store == store {
+			rows = append(rows, keyRow{c, s.step, s.event().Unreachable(c)})
+		}
+	}
+	return rows
+}
+
+// keyLines renders a key with its value, lifetime and watchers.
+func (s *scene) keyLines(k keyRow, sayEndless bool, width int) []cells.Line {
+	if k.Deleted {
+		return []cells.Line{{{Text: s.deleted(k, width), Look: looks.Dim}}}
+	}
+	look, flag := looks.Plain, ""
+	if s.step > 0 && k.changedAt == s.step {
+		look, flag = cells.Bold, " "+s.Sign.Changed
+	}
+	value := s.phrase(k.Value)
+	text := k.Key + " = " + value
+	if !s.whole {
+		text = s.pair(k.Key, value, width-cells.Width(flag))
+	}
+	lines := cells.Hang(cells.Line{{Text: text, Look: look}, {Text: flag, Look: looks.Accent}}, width, 2)
+	switch {
+	case k.Expires > 0:
+		lines = append(lines, s.timeLeft(k.KeyChange, width))
+	case k.Session != "" && sayEndless:
+		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.trf(txt.WithSession, k.Session), width), Look: looks.Dim}})
+	case sayEndless && slices.Contains(s.line.Locks, k.Key): // only locks are expected to expire
+		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.tr(txt.NoExpiry), width), Look: looks.Dim}})
+	}
+	if k.Seen > 0 {
+		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.trf(txt.SeenToken, k.Seen), width), Look: looks.Dim}})
+	}
+	if watchers := s.watchers()[trace.KeyID{Store: k.Store, Key: k.Key}]; len(watchers) > 0 {
+		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.trf(txt.WatchedBy, some(watchers)), width), Look: looks.Dim}})
+	}
+	return lines
+}
+
+// pair fits "key = value" into width. It shortens the key first, starting with the lock's
+// name in keys such as {lock}:queue.
+func (s *scene) pair(key, value string, width int) string {
+	tail := " = " + value
+	room := max(width-cells.Width(tail), keyWidth)
+	if lock := s.line.Header.Lock; cells.Width(key) > room && lock != "" && key != lock {
+		key = strings.NewReplacer("{"+lock+"}", s.Sign.Ellipsis, lock, s.Sign.Ellipsis).Replace(key)
+		room = max(room, partWidth)
+	}
+	return s.Fit(cells.FitMiddle(key, room, s.Sign.Ellipsis)+tail, width)
+}
+
+// deleted says that a key is gone, or out of reach.
+func (s *scene) deleted(k keyRow, width int) string {
+	text := txt.KeyDeleted
+	if k.unreachable {
+		text = txt.KeyOutOfReach
+	}
+	room := width - cells.Width(s.Sign.Gone+" "+s.trf(text, ""))
+	short := cells.FitMiddle(k.Key, max(room, keyWidth), s.Sign.Ellipsis)
+	return s.Fit(s.Sign.Gone+" "+s.trf(text, short), width)
+}
+
+// timeLeft renders the remaining TTL of a key as a bar and a number.
+func (s *scene) timeLeft(k trace.KeyChange, width int) cells.Line {
+	left := max(k.Expires-s.world.At, 0)
+	text := s.Choose(width-barWidth-3,
+		s.trf(txt.TimeLeftOf, clockText(left), clockText(k.TTL)), clockText(left))
+	return cells.Line{{Text: "  "}, {Text: s.Bar(barWidth, left, k.TTL), Look: looks.Store}, {Text: " " + text}}
+}
+
+// changes returns the keys that the current step changed.
+func (s *scene) changes() []trace.KeyChange {
+	if e := s.event(); e != nil {
+		return e.Changes
+	}
+	return nil
+}

@@ -1,0 +1,125 @@
+package runview
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+)
+
+// keysScene returns a scene of a run with one key change per step. Its actors are the
+// stores and the resource "report".
+func keysScene(step int, stores []string, changes ...trace.KeyChange) *scene {
+	h := trace.Header{Lock: "lock:report"}
+	for _, name := range stores {
+		h.Actors = append(h.Actors, trace.Actor{Name: name, Role: trace.RoleStore})
+	}
+	h.Actors = append(h.Actors, trace.Actor{Name: "report", Role: trace.RoleResource})
+	t := &tracetest.Tape{}
+	for i, c := range changes {
+		t.Add(int64(i), trace.Event{Actor: c.Store, Kind: trace.KindNote, Changes: []trace.KeyChange{c}})
+	}
+	return sceneAt(t.Trace(h), step)
+}
+
+func linesText(lines []cells.Line) string {
+	var texts []string
+	for _, l := range lines {
+		texts = append(texts, l.Text())
+	}
+	return strings.Join(texts, "\n")
+}
+
+func TestStores_importantKeysFirst(t *testing.T) {
+	one := []string{"redis"}
+	written := []trace.KeyChange{
+		{Store: "redis", Key: "lock:report", Value: "A#1", Expires: 300 * tracetest.Milli, TTL: 300 * tracetest.Milli},
+		{Store: "redis", Key: "lock:report:token", Value: "34"},
+		{Store: "report", Key: "report", Value: "7"},
+	}
+	again := append(written[:2:2], trace.KeyChange{Store: "redis", Key: "lock:report", Value: "A#1", Expires: 302 * tracetest.Milli, TTL: 300 * tracetest.Milli})
+	for _, c := range []struct {
+		name    string
+		stores  []string
+		changes []trace.KeyChange
+		width   int
+		height  int
+		title   string
+		want    string
+	}{
+		{"resources are first, all fits", one, written, 40, 5, "store · redis",
+			"report = 7 ◂\nlock:report = A#1\n  ████████ 298 ms of 300 ms\nlock:report:token = 34"},
+		{"a lock that never ends", one, []trace.KeyChange{{Store: "redis", Key: "lock:report", Value: "A#1"}}, 40, 5, "store · redis",
+			"lock:report = A#1 ◂\n  no expiry"},
+		{"few rows: the last change is first, nothing about what never ends", one, written, 40, 3, "store · redis",
+			"report = 7 ◂\nlock:report:token = 34\nlock:report = A#1\n  ████████ 298 ms of 300 ms"},
+		{"few rows: an older key that has changed again is first", one, again, 40, 3, "store · redis",
+			"lock:report = A#1 ◂\n  ████████ 300 ms of 300 ms\nlock:report:token = 34"},
+		{"few columns: the key gives way to the value", one, written, 20, 3, "store · redis",
+			"report = 7 ◂\n…:token = 34\nlock:report = A#1\n  ████████ 298 ms"},
+		{"few columns: no key vanishes", one, written[1:2], 13, 1, "store · redis", "…:token =… ◂"},
+		{"a resource that looks at tokens", one, []trace.KeyChange{{Store: "report", Key: "report", Value: "7", Seen: 34}}, 20, 4,
+			"store · redis", "report = 7 ◂\n  largest token 34\nredis has no entries"},
+		{"a resource alone", nil, written[2:], 20, 4, "store", "report = 7 ◂"},
+		{"an empty store beside a resource", one, written[2:], 20, 4, "store · redis", "report = 7 ◂\nredis has no entries"},
+		{"an empty store", one, nil, 20, 4, "store · redis", "no entries"},
+		{"a key that is gone", one, append(written[:1:1], trace.KeyChange{Store: "redis", Key: "lock:report", Deleted: true}), 17, 4,
+			"store · redis", "− loc…ort deleted"},
+		{"two stores have their names", []string{"n1", "n2"}, []trace.KeyChange{
+			{Store: "n1", Key: "k", Value: "1"}, {Store: "n2", Key: "k", Value: "2"},
+		}, 20, 9, "store", "n1\nk = 1\nn2\nk = 2 ◂"},
+		{"two stores and few rows: the last change is first", []string{"n1", "n2"}, []trace.KeyChange{
+			{Store: "n1", Key: "k", Value: "1"}, {Store: "n2", Key: "k", Value: "2"},
+		}, 20, 3, "store", "n2\nk = 2 ◂\nn1\nk = 1"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			got := keysScene(len(c.changes), c.stores, c.changes...).stores(c.width, c.height)
+			if got.title != c.title || linesText(got.lines) != c.want {
+				t.Errorf("got  %q\n%s\nwant %q\n%s", got.title, linesText(got.lines), c.title, c.want)
+			}
+		})
+	}
+}
+
+func TestChangesText_checkIsNoWrite(t *testing.T) {
+	change := trace.KeyChange{Store: "report", Key: "report", Value: "7", Seen: 34}
+	s := keysScene(1, []string{"redis"}, change)
+	check := &trace.Event{Actor: "report", Changes: []trace.KeyChange{change}}
+	if got := s.changesText(check); got != nil {
+		t.Errorf("a check of the token says %q, as if it had written", got)
+	}
+	write := &trace.Event{Actor: "report", Changes: []trace.KeyChange{change}, Write: &trace.Write{Name: "report", Value: "7"}}
+	if got := s.changesText(write); len(got) == 0 || got[0] != "report = 7" {
+		t.Errorf("a write says %q", got)
+	}
+}
+
+func TestStores_translatesValues(t *testing.T) {
+	s := keysScene(1, []string{"postgres"}, trace.KeyChange{Store: "postgres", Key: "k", Value: "a row"})
+	s.Run.Texts = map[catalog.Lang]catalog.Text{catalog.English: {Phrase: strings.ToUpper}}
+	if got := s.stores(40, 4).lines[0].Text(); !strings.HasPrefix(got, "k = A ROW") {
+		t.Errorf("the pane says %q", got)
+	}
+	if got := s.changesText(s.event())[0]; got != "k = A ROW" {
+		t.Errorf("the lane says %q", got)
+	}
+}
+
+func TestKeyLines_wrapsWhenEnlarged(t *testing.T) {
+	s := keysScene(0, nil)
+	k := keyRow{KeyChange: trace.KeyChange{Key: "mood", Value: "post 1 by ann, counted once"}}
+	if got := s.keyLines(k, false, 20); len(got) != 1 {
+		t.Errorf("%d lines in a narrow pane", len(got))
+	}
+	s.whole = true
+	var text []string
+	for _, l := range s.keyLines(k, false, 20) {
+		text = append(text, strings.TrimSpace(l.Text()))
+	}
+	if got := strings.Join(text, " "); got != "mood = post 1 by ann, counted once" {
+		t.Errorf("got %q", got)
+	}
+}

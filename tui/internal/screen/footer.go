@@ -1,0 +1,98 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// HintGap is the number of cells after each hint.
+const HintGap = 2
+
+// drawFooter draws the active prompt, or else a notice, a status or the hints.
+func (a *App) drawFooter(area cells.Area) {
+	if e := a.editing(); e != nil {
+		e.Prompt().draw(area, e.Remark())
+		return
+	}
+	message := a.Notice
+	if w, ok := a.Base().(Worker); ok && message == "" {
+		message = w.Status()
+	}
+	if message != "" {
+		area.Put(1, 0, a.Theme.Fit(message, area.Width()-2), looks.Doubtful)
+		return
+	}
+	a.drawHints(area)
+}
+
+func (a *App) drawHints(area cells.Area) {
+	hints := a.hints()
+	x, end := 1, area.Width()-1
+	if len(hints) > 0 && hints[0].Rank == Pinned {
+		line := a.HintLine(hints[0].Text, hints[0].Keys...)
+		end -= line.Width()
+		area.PutLine(end, 0, line)
+		hints = hints[1:]
+	}
+	if a.Count > 0 {
+		x = area.Put(x, 0, strconv.Itoa(a.Count), cells.Reverse) + HintGap
+	}
+	for _, line := range a.hintLines(hints, end-x) {
+		if x+line.Width()+HintGap <= end {
+			x = area.PutLine(x, 0, line) + HintGap
+		}
+	}
+}
+
+// hints returns the top screen's hints that apply, by rank and with Keys filled in.
+func (a *App) hints() []Hint {
+	var hints []Hint
+	for _, k := range a.Top().Keys() {
+		for _, h := range k.Hints {
+			if h.Rank == 0 || k.WhyOff() != nil || h.When != nil && !h.When() {
+				continue
+			}
+			if h.Keys == nil {
+				h.Keys = k.Names[:1]
+			}
+			hints = append(hints, h)
+		}
+	}
+	slices.SortStableFunc(hints, func(a, b Hint) int { return cmp.Compare(a.Rank, b.Rank) })
+	return hints
+}
+
+// hintLines renders hints, the urgent ones first.
+func (a *App) hintLines(hints []Hint, room int) []cells.Line {
+	lines := make([]cells.Line, 0, len(hints))
+	for _, h := range hints {
+		if h.Urgent != nil {
+			if line := h.Urgent(room); line != nil {
+				lines = slices.Insert(lines, 0, line)
+				continue
+			}
+		}
+		lines = append(lines, a.HintLine(h.Text, h.Keys...))
+	}
+	return lines
+}
+
+// HintLine renders a hint as the footer shows it.
+func (a *App) HintLine(text *txt.Text, keys ...string) cells.Line {
+	return cells.Line{{Text: a.KeyLabels(keys, "/"), Look: looks.Accent | cells.Bold}, {Text: " " + text.In(a.Lang)}}
+}
+
+// KeyLabels joins the labels of keys with sep.
+func (a *App) KeyLabels(keys []string, sep string) string {
+	labels := make([]string, len(keys))
+	for i, k := range keys {
+		labels[i] = a.Theme.KeyName(k)
+	}
+	return strings.Join(labels, sep)
+}

@@ -1,0 +1,102 @@
+package screen
+
+import (
+	"slices"
+	"strconv"
+
+	tea "github.com/charmbracelet/bubbletea"
+)
+
+// keys splits a message into keys, because fast typing arrives as one message. Pasted
+// text only ever fills a prompt.
+func (a *App) keys(msg tea.KeyMsg) {
+	if len(msg.Runes) < 2 {
+		a.key(msg)
+		return
+	}
+	if msg.Paste && a.editing() == nil {
+		return
+	}
+	for _, r := range msg.Runes {
+		a.key(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune{r}, Alt: msg.Alt})
+		a.refit()
+	}
+}
+
+func (a *App) key(msg tea.KeyMsg) {
+	a.Notice = ""
+	if k := a.lookUp(msg.Type.String()); k != nil && k.Always {
+		a.Perform(k)
+		return
+	}
+	if a.tooSmall() {
+		return
+	}
+	if e := a.editing(); e != nil {
+		e.Type(msg)
+		return
+	}
+	if a.digit(msg) {
+		return
+	}
+	if k := a.lookUp(msg.String()); k != nil {
+		a.Perform(k)
+	}
+	a.Count = 0
+}
+
+func (a *App) lookUp(name string) *Key {
+	keys := a.Top().Keys()
+	for i := range keys {
+		if slices.Contains(keys[i].Names, name) {
+			return &keys[i]
+		}
+	}
+	return nil
+}
+
+// Perform runs a key's action, or shows why the key is unavailable.
+func (a *App) Perform(k *Key) {
+	if reason := k.WhyOff(); reason != nil {
+		a.Notice = reason.In(a.Lang)
+		return
+	}
+	k.Do()
+}
+
+// editing returns the top screen if its prompt is active, and otherwise nil.
+func (a *App) editing() Editor {
+	if e, ok := a.Top().(Editor); ok && e.Prompt().Active {
+		return e
+	}
+	return nil
+}
+
+// maxCount bounds the count before a key.
+const maxCount = 1_000_000
+
+// digit appends a digit to the count and reports whether it did. A count cannot start
+// with 0.
+func (a *App) digit(msg tea.KeyMsg) bool {
+	_, counts := a.Top().(Counter)
+	n, err := strconv.Atoi(msg.String())
+	if !counts || err != nil || n == 0 && a.Count == 0 {
+		return false
+	}
+	a.Count = min(a.Count*10+n, maxCount)
+	return true
+}
+
+func (a *App) mouse(e tea.MouseMsg) {
+	if e.Action != tea.MouseActionPress || a.tooSmall() {
+		return
+	}
+	switch e.Button {
+	case tea.MouseButtonLeft:
+		a.Top().Mouse(e.X, e.Y, 0)
+	case tea.MouseButtonWheelUp:
+		a.Top().Mouse(e.X, e.Y, -1)
+	case tea.MouseButtonWheelDown:
+		a.Top().Mouse(e.X, e.Y, 1)
+	}
+}

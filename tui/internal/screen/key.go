@@ -1,0 +1,106 @@
+package screen
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// Key declares a key once. Dispatch, the help and the footer all derive from it.
+type Key struct {
+	Names []string // as Bubble Tea names them; hints show the first
+	Help  *txt.Text
+	Do    func()
+	// Off returns why the key is unavailable, or nil if it works. It is optional.
+	Off   func() *txt.Text
+	Hints []Hint
+	// Always makes a control key work in a prompt and in a terminal that is too small.
+	Always bool
+}
+
+// Hint advertises an available key in the footer.
+type Hint struct {
+	// Rank orders the hints from the left; high ranks are the first not to fit.
+	// A hint without a rank is hidden.
+	Rank int
+	Text *txt.Text
+	Keys []string    // shown instead of the key's first name, for pairs such as ←/→
+	When func() bool // limits the hint to when it is useful; optional
+	// Urgent may return a line of at most room cells, which then replaces the hint
+	// and comes before all others. It is optional.
+	Urgent func(room int) cells.Line
+}
+
+// Pinned is the rank of the hint that always stays at the right end of the footer.
+const Pinned = -1
+
+// WhyOff returns why the key is unavailable, or nil if it works.
+func (k *Key) WhyOff() *txt.Text {
+	if k.Off == nil {
+		return nil
+	}
+	return k.Off()
+}
+
+// Ranked returns a copy of a shared key whose hints have the given rank.
+func (k *Key) Ranked(rank int) Key {
+	ranked := *k
+	ranked.Hints = slices.Clone(k.Hints)
+	for i := range ranked.Hints {
+		ranked.Hints[i].Rank = rank
+	}
+	return ranked
+}
+
+// GlobalKeys returns the keys that every screen appends to its own. ranks selects, by
+// first name, the ones that the screen wants in its footer.
+func (a *App) GlobalKeys(ranks map[string]int) []Key {
+	keys := slices.Clone(a.Global)
+	for i := range keys {
+		if rank, ok := ranks[keys[i].Names[0]]; ok {
+			keys[i] = keys[i].Ranked(rank)
+		}
+	}
+	return keys
+}
+
+// Far is more lines than any screen has.
+const Far = 1 << 20
+
+// LineKeys returns the keys that move up and down by one. Their hint comes first.
+func LineKeys(hint *txt.Text, move func(by int)) []Key {
+	return []Key{
+		{
+			Names: []string{"up", "k"}, Help: txt.New("up", "上移"),
+			Do:    func() { move(-1) },
+			Hints: []Hint{{Rank: 10, Text: hint, Keys: []string{"up", "down"}}},
+		},
+		{
+			Names: []string{"down", "j"}, Help: txt.New("down", "下移"),
+			Do: func() { move(1) },
+		},
+	}
+}
+
+// PageKeys returns the keys that move by a page of rows and, by [Far], to either end.
+func PageKeys(rows func() int, move func(by int)) []Key {
+	return []Key{
+		{
+			Names: []string{"pgup"}, Help: txt.HelpPageUp,
+			Do: func() { move(-rows()) },
+		},
+		{
+			Names: []string{"pgdown", " "}, Help: txt.HelpPageDown,
+			Do: func() { move(rows()) },
+		},
+		{
+			Names: []string{"g", "home"}, Help: txt.New("to the top", "到顶部"),
+			Do: func() { move(-Far) },
+		},
+		{
+			Names: []string{"G", "end"}, Help: txt.New("to the bottom", "到底部"),
+			Do: func() { move(Far) },
+		},
+	}
+}

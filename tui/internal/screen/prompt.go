@@ -1,0 +1,62 @@
+package screen
+
+import (
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// Prompt is a line of input in the footer.
+type Prompt struct {
+	Active bool
+	text   []rune
+}
+
+// maxPrompt limits typed and pasted text, in characters.
+const maxPrompt = 80
+
+// Edit applies a key to the text. The screen handles enter and escape itself.
+func (p *Prompt) Edit(msg tea.KeyMsg) {
+	switch msg.Type {
+	case tea.KeyBackspace:
+		p.text = p.text[:max(len(p.text)-1, 0)]
+	case tea.KeyCtrlU:
+		p.text = nil
+	case tea.KeyCtrlW:
+		p.deleteWord()
+	case tea.KeyRunes, tea.KeySpace:
+		for _, r := range msg.Runes {
+			if r >= ' ' && len(p.text) < maxPrompt {
+				p.text = append(p.text, r)
+			}
+		}
+	}
+}
+
+func (p *Prompt) deleteWord() {
+	n := len(p.text)
+	for n > 0 && p.text[n-1] == ' ' {
+		n--
+	}
+	for n > 0 && p.text[n-1] != ' ' {
+		n--
+	}
+	p.text = p.text[:n]
+}
+
+// Value returns the text.
+func (p *Prompt) Value() string { return string(p.text) }
+
+// draw writes the prompt and a right-aligned remark. A long text shows its end.
+func (p *Prompt) draw(a cells.Area, remark string) {
+	room := a.Width() - cells.Width(remark) - 4
+	text := p.text
+	for len(text) > 0 && cells.Width(string(text)) > room {
+		text = text[1:]
+	}
+	x := a.Put(1, 0, "/", looks.Accent|cells.Bold)
+	x = a.Put(x, 0, string(text), looks.Plain)
+	a.Put(x, 0, " ", cells.Reverse)
+	a.Put(a.Width()-cells.Width(remark)-1, 0, remark, looks.Dim)
+}

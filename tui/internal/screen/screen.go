@@ -1,0 +1,60 @@
+// Package screen runs a stack of screens as a Bubble Tea model. It routes input to the
+// top screen and draws the footer from that screen's keys, without knowing any
+// particular screen.
+package screen
+
+import (
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// Screen is one view with its own state, keys and drawing. It may also implement the
+// other interfaces of this package.
+type Screen interface {
+	// Keys returns the keys in force, in the order of the help.
+	Keys() []Key
+	// Draw draws on the whole terminal except for the last row, which is the footer.
+	Draw(area cells.Area)
+	// Mouse handles a left click (wheel = 0) or a turn of the wheel up (-1) or down (1).
+	Mouse(x, y, wheel int)
+}
+
+// Editor is a screen with a prompt. An active prompt replaces the footer and takes
+// the keys.
+type Editor interface {
+	Prompt() *Prompt
+	// Type handles a key while the prompt is active.
+	Type(tea.KeyMsg)
+	// Remark returns the text beside the prompt, such as the number of hits.
+	Remark() string
+}
+
+// Counter is a screen on which digits before a key set [App.Count].
+type Counter interface {
+	// CountHelp explains counts in the help.
+	CountHelp() *txt.Text
+}
+
+// Worker is a base screen with background work. The work goes on under overlays.
+type Worker interface {
+	// Activate is called whenever the screen becomes the base.
+	Activate()
+	// Receive handles the results of commands passed to [App.Start].
+	Receive(tea.Msg)
+	// Status returns a progress message for the footer, or "".
+	Status() string
+}
+
+// Translator is a screen that keeps state in the current language.
+type Translator interface {
+	// Translate is called after the language changes, even if the screen is covered.
+	Translate()
+}
+
+// Refitter is a screen whose position depends on its layout.
+type Refitter interface {
+	// Refit is called on the top screen after every key and message.
+	Refit()
+}

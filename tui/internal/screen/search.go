@@ -1,0 +1,69 @@
+package screen
+
+import (
+	"fmt"
+	"slices"
+
+	tea "github.com/charmbracelet/bubbletea"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/match"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// Search is an incremental search through the steps of a run or the text of a page.
+type Search struct {
+	Prompt
+	Hits   match.Hits
+	Origin int    // the step or offset at which the search began
+	before []rune // the previous query, which escape restores
+}
+
+// Begin opens the prompt for a new query at a step or offset.
+func (s *Search) Begin(at int) {
+	s.before, s.text = s.text, nil
+	s.Active, s.Hits, s.Origin = true, nil, at
+}
+
+// Take handles a key in the prompt. It returns the position to show (the first hit, the
+// origin, or -1 to stay) and a notice for the footer, which is usually empty.
+func (s *Search) Take(msg tea.KeyMsg, lang catalog.Lang, find func(query string) match.Hits) (at int, notice string) {
+	switch msg.Type {
+	case tea.KeyEnter:
+		s.Active = false
+		if s.Value() != "" && len(s.Hits) == 0 {
+			notice = txt.FoundNothing.Format(lang, s.Value())
+		}
+		return -1, notice
+	case tea.KeyEsc:
+		s.Active, s.text = false, s.before
+	default:
+		s.Edit(msg)
+	}
+	s.Hits = find(s.Value())
+	if s.Active && len(s.Hits) > 0 {
+		return s.Hits.Next(s.Origin-1, 1), ""
+	}
+	return s.Origin, ""
+}
+
+// Remark returns the number of the hit at a position and the total, such as "2/9".
+func (s *Search) Remark(at int) string {
+	i, on := slices.BinarySearch(s.Hits, at)
+	if on {
+		i++
+	}
+	return fmt.Sprintf("%d/%d", i, len(s.Hits))
+}
+
+// WhyNoHits returns why there is no hit to move to, or nil if there is one.
+func (s *Search) WhyNoHits() *txt.Text {
+	switch {
+	case s.Value() == "":
+		return txt.NoSearch
+	case len(s.Hits) == 0:
+		return txt.NoHits
+	default:
+		return nil
+	}
+}
