@@ -22,12 +22,7 @@ var operatorTests = suite{
 	"Ping_otherEngine":          otherEngine,
 }
 
-func must(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = sqltest.Must
 
 func freeKeepsTokens(t *testing.T, w *world) {
 	operator := w.mutex(t, sqllock.Config{})

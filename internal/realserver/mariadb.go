@@ -17,7 +17,7 @@ type MariaDBServer struct{ database }
 // mariadbInit is carried out by the server at every start.
 const mariadbInit = `CREATE DATABASE IF NOT EXISTS lockstep;
 CREATE OR REPLACE USER 'lockstep'@'127.0.0.1' IDENTIFIED BY 'lockstep';
-GRANT ALL ON *.* TO 'lockstep'@'127.0.0.1';
+GRANT ALL ON *.* TO 'lockstep'@'127.0.0.1' WITH GRANT OPTION;
 `
 
 // MariaDB starts a MariaDB for the length of a test.

@@ -17,19 +17,33 @@ type PostgresServer struct{ database }
 // another user, through setpriv.
 func Postgres(t testing.TB) *PostgresServer {
 	t.Helper()
+	return startPostgres(t, "ready to accept connections", "initdb", "-A", "trust", "-E", "UTF8", "--locale=C")
+}
+
+// Standby starts an asynchronous replica of s that answers reads. "SELECT
+// pg_promote()" makes it a primary.
+func (s *PostgresServer) Standby(t testing.TB) *PostgresServer {
+	t.Helper()
+	return startPostgres(t, "ready to accept", "pg_basebackup",
+		"-h", "127.0.0.1", "-p", strconv.Itoa(s.port), "--write-recovery-conf", "--checkpoint=fast")
+}
+
+// startPostgres lets tool create a data folder and starts a server on it.
+func startPostgres(t testing.TB, ready, tool string, args ...string) *PostgresServer {
+	t.Helper()
 	program := findPostgres(t)
-	s := &PostgresServer{database{dir: folder(t), ready: "ready to accept connections", quit: syscall.SIGQUIT}}
+	s := &PostgresServer{database{dir: folder(t), ready: ready, quit: syscall.SIGQUIT}}
 	prefix, err := unprivileged(s.dir)
 	if err != nil {
 		missing(t, "postgresql", err.Error())
 		return nil
 	}
 	data := filepath.Join(s.dir, "data")
-	initdb := commandLine(prefix, filepath.Join(filepath.Dir(program), "initdb"),
-		"-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync")
-	initdb.Dir = s.dir
-	if out, err := initdb.CombinedOutput(); err != nil {
-		t.Fatalf("initdb: %v\n%s", err, out)
+	setUp := commandLine(prefix, filepath.Join(filepath.Dir(program), tool),
+		append(args, "-D", data, "-U", "postgres", "--no-sync")...)
+	setUp.Dir = s.dir
+	if out, err := setUp.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", tool, err, out)
 	}
 	t.Cleanup(s.stop)
 	err = onFreePort(func(port int) error {
@@ -60,5 +74,9 @@ func findPostgres(t testing.TB) string {
 	t.Helper()
 	debian, _ := filepath.Glob("/usr/lib/postgresql/*/bin/postgres") // the pattern is a good one
 	slices.Reverse(debian)
-	return find(t, "postgresql", append([]string{"postgres"}, debian...)...)
+	program := find(t, "postgresql", append([]string{"postgres"}, debian...)...)
+	if target, err := filepath.EvalSymlinks(program); err == nil {
+		return target // the tools are beside the file, not beside a link to it
+	}
+	return program
 }

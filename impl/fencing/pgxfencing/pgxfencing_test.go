@@ -10,16 +10,12 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/fencing/pgxfencing"
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/realserver"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+var must = sqltest.Must
 
 func TestBegin_inDoTx(t *testing.T) {
 	url := realserver.Postgres(t).DSN()

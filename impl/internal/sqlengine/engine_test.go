@@ -3,7 +3,9 @@ package sqlengine
 import (
 	"context"
 	"errors"
+	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -193,4 +195,40 @@ func TestAnUnknownErrorEndsTheWaitingAndIsPartOfTheResult(t *testing.T) {
 	if !errors.Is(err, errBroken) || !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, lock.ErrUnknownOutcome) {
 		t.Errorf("Acquire = %v; want it not acquired, for that reason, with an unknown outcome", err)
 	}
+}
+
+func TestWakeInTurn_nobodyStarves(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := &table{owner: "somebody"}
+		var engines []*Engine
+		var grants [8]atomic.Int64
+		for i := range grants {
+			e := engine(t, p)
+			e.waiting.rand = rand.New(rand.NewPCG(1, uint64(i))).Float64
+			engines = append(engines, e)
+			defer e.Close()
+			go func() {
+				for {
+					if _, err := e.Acquire(t.Context(), "x"); err != nil {
+						return
+					}
+					grants[i].Add(1)
+				}
+			}()
+		}
+		for range 400 {
+			synctest.Wait()
+			p.free()
+			for _, e := range engines { // always in the same order
+				e.waiting.WakeInTurn("x")
+				synctest.Wait()
+			}
+			time.Sleep(turnSpread)
+		}
+		for i := range grants {
+			if n := grants[i].Load(); n < 35 || n > 70 {
+				t.Errorf("process %d got %d of 400 grants", i, n)
+			}
+		}
+	})
 }

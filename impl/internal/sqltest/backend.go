@@ -33,6 +33,7 @@ type Backend struct {
 
 // Server is a database server that a test can hit.
 type Server interface {
+	Addr() string
 	DSN() string
 	Kill()
 	Restart(t testing.TB)

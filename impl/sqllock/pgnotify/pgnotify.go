@@ -115,8 +115,8 @@ func (l *Listener) listen(ctx context.Context) error {
 		if !ok {
 			return fmt.Errorf("pgnotify: the driver is %T, not pgx", driverConn)
 		}
-		for l.needed(ctx, clock.NoLimit) {
-			if l.receive(ctx, c.Conn()) != nil {
+		for l.receive(ctx, c.Conn()) == nil {
+			if !l.needed(ctx, clock.NoLimit) {
 				break
 			}
 		}

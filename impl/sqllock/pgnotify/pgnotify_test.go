@@ -3,6 +3,7 @@ package pgnotify_test
 import (
 	"context"
 	"database/sql"
+	"strings"
 	"testing"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 	"go.uber.org/goleak"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -73,6 +75,7 @@ func TestListener(t *testing.T) {
 			handOver(t, holder, waiter.Mutex)
 		}
 	})
+	t.Run("on demand", func(t *testing.T) { onDemand(t, server.DSN()) })
 	t.Run("a broken connection is replaced", func(t *testing.T) {
 		_, err := db.ExecContext(t.Context(),
 			"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query LIKE 'LISTEN%'")
@@ -91,20 +94,49 @@ func handOver(t *testing.T, holder, waiter lock.Locker) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	result := make(chan error, 1)
-	go func() {
-		next, err := waiter.Acquire(t.Context(), key)
-		if err == nil {
-			err = next.Release(context.Background())
-		}
-		result <- err
-	}()
-	// The waiter may be refused before or after the release; a release that
-	// comes first is seen by its attempt, a later one is announced.
+	result := sqltest.Wait(t, waiter, key)
 	if err := lease.Release(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if err := <-result; err != nil {
+	next, err := result()
+	if err == nil {
+		err = next.Release(t.Context())
+	}
+	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// listenLog reports the LISTEN and UNLISTEN statements of a connection.
+type listenLog chan string
+
+func (l listenLog) TraceQueryStart(ctx context.Context, _ *pgx.Conn, q pgx.TraceQueryStartData) context.Context {
+	l <- strings.Fields(q.SQL)[0]
+	return ctx
+}
+
+func (listenLog) TraceQueryEnd(context.Context, *pgx.Conn, pgx.TraceQueryEndData) {}
+
+func onDemand(t *testing.T, dsn string) {
+	db, log := openDB(t, dsn), make(listenLog, 16)
+	holder, waiter := mutex(t, db), mutex(t, db)
+	cfg, err := pgx.ParseConfig(dsn)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg.Tracer = log
+	traced := stdlib.OpenDB(*cfg)
+	defer traced.Close()
+	defer pgnotify.ListenOnDemand(traced, waiter, pgnotify.Config{}).Close()
+	for range 2 {
+		for range 3 {
+			handOver(t, holder, waiter)
+		}
+		if _, err := db.Exec("SELECT pg_notify($1, n::text) FROM generate_series(1, 200) n", sqllock.DefaultTable); err != nil {
+			t.Fatal(err)
+		}
+		if got := <-log + " " + <-log; got != "LISTEN UNLISTEN" {
+			t.Fatalf("the listener sent %s", got)
+		}
 	}
 }

@@ -1,0 +1,33 @@
+package mysql_test
+
+import (
+	"testing"
+
+	_ "github.com/lockstep-sim/lockstep/impl/drivers/mysql"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
+)
+
+func TestOpen_table(t *testing.T) {
+	t.Parallel()
+	b := sqltest.MariaDB(t)
+	url := func(user string) string { return "mysql://" + user + "@" + b.Server.Addr() + "/lockstep?tls=false" }
+	sqltest.Use(t, url("lockstep:lockstep"))
+
+	sqltest.Refused(t, url("app"), "Access denied")
+	b.Exec(t, "CREATE USER app")
+	b.Exec(t, "GRANT SELECT ON lockstep_locks TO app")
+	b.Exec(t, "GRANT SELECT ON lockstep_locks_floor TO app")
+	sqltest.Refused(t, url("app"), "INSERT command denied")
+	b.Exec(t, "GRANT INSERT, UPDATE ON lockstep_locks TO app")
+	c := sqltest.Use(t, url("app"))
+
+	b.Exec(t, "SET GLOBAL read_only = ON")
+	sqltest.Refused(t, url("app"), "read-only")
+	result := sqltest.Wait(t, c, "x")
+	b.Exec(t, "SET GLOBAL read_only = OFF")
+	_, err := result()
+	sqltest.Must(t, err)
+
+	b.Exec(t, "ALTER TABLE lockstep_locks ENGINE = MyISAM")
+	sqltest.Refused(t, url("app")+"&schema=false", "InnoDB")
+}

@@ -1,0 +1,70 @@
+package postgres_test
+
+import (
+	"net"
+	"strings"
+	"testing"
+
+	_ "github.com/lockstep-sim/lockstep/impl/drivers/postgres"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/realserver"
+)
+
+func tableURL(user string, hosts ...string) string {
+	return "postgres://" + user + "@" + strings.Join(hosts, ",") + "/postgres?sslmode=disable"
+}
+
+func TestOpen_table(t *testing.T) {
+	t.Parallel()
+	b := sqltest.Postgres(t)
+	server := b.Server.(*realserver.PostgresServer)
+	sqltest.Refused(t, server.DSN()+"&schema=false", "does not exist")
+	sqltest.Use(t, server.DSN())
+
+	t.Run("restricted user", func(t *testing.T) {
+		url := tableURL("app", server.Addr())
+		sqltest.Refused(t, url, `role "app" does not exist`)
+		b.Exec(t, "CREATE USER app; GRANT SELECT ON lockstep_locks, lockstep_locks_floor TO app")
+		sqltest.Refused(t, url, "permission denied for table lockstep_locks")
+		b.Exec(t, "GRANT INSERT, UPDATE ON lockstep_locks TO app")
+		sqltest.Use(t, url)
+	})
+	t.Run("pooler", func(t *testing.T) {
+		pooler := realserver.PgBouncer(t, server, "default_pool_size = 1")
+		holder, waiter := sqltest.Use(t, pooler.DSN()), sqltest.Use(t, pooler.DSN())
+		lease, err := holder.Acquire(t.Context(), "pooled")
+		sqltest.Must(t, err)
+		result := sqltest.Wait(t, waiter, "pooled")
+		sqltest.Must(t, lease.Release(t.Context()))
+		_, err = result()
+		sqltest.Must(t, err)
+	})
+	t.Run("silent first host", func(t *testing.T) {
+		silent, err := net.Listen("tcp", "127.0.0.1:0")
+		sqltest.Must(t, err)
+		defer silent.Close()
+		c, err := lock.Open(t.Context(), tableURL("postgres", silent.Addr().String(), server.Addr())+"&dial=8s")
+		sqltest.Must(t, err)
+		sqltest.Must(t, c.Close())
+	})
+}
+
+func TestOpen_tableWithStandby(t *testing.T) {
+	t.Parallel()
+	primary := realserver.Postgres(t)
+	sqltest.Use(t, primary.DSN())
+	standby := primary.Standby(t)
+	sqltest.Refused(t, standby.DSN(), "standby")
+	c := sqltest.Use(t, tableURL("postgres", standby.Addr(), primary.Addr()))
+
+	primary.Kill()
+	result := sqltest.Wait(t, c, "x")
+	db, _, err := sqltest.Dial("postgres", standby.DSN())
+	sqltest.Must(t, err)
+	defer db.Close()
+	_, err = db.Exec("SELECT pg_promote()")
+	sqltest.Must(t, err)
+	_, err = result()
+	sqltest.Must(t, err)
+}

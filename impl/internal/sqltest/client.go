@@ -1,0 +1,79 @@
+package sqltest
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Wait starts an Acquire and returns once it has to wait. The test fails if the
+// call ends first. The returned function waits for its result.
+func Wait(t testing.TB, l lock.Locker, key string) func() (lock.Lease, error) {
+	t.Helper()
+	var lease lock.Lease
+	var err error
+	clk := clock.Real()
+	started, done := clk.NewEvent(), clk.NewEvent()
+	waited := false
+	clk.Go(func() {
+		defer started.Set()
+		defer done.Set()
+		lease, err = l.Acquire(t.Context(), key, lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
+			if e.Kind == lock.EventWaiting {
+				waited = true
+				started.Set()
+			}
+		})))
+	})
+	_ = started.Wait(context.Background(), clock.NoLimit)
+	if !waited {
+		t.Fatalf("Acquire did not wait: %v", err)
+	}
+	return func() (lock.Lease, error) {
+		_ = done.Wait(context.Background(), clock.NoLimit)
+		return lease, err
+	}
+}
+
+// Open calls lock.Open, with time limits that suit a busy machine, and closes the
+// client with the test. url must already have a parameter.
+func Open(t testing.TB, url string) (lock.Client, error) {
+	c, err := lock.Open(t.Context(), url+"&dial=1m&timeout=10s")
+	if err == nil {
+		t.Cleanup(func() { _ = c.Close() })
+	}
+	return c, err
+}
+
+// Use opens url and acquires, renews, inspects and frees a lock there.
+func Use(t testing.TB, url string) lock.Client {
+	t.Helper()
+	c, err := Open(t, url)
+	Must(t, err)
+	lease, err := c.TryAcquire(t.Context(), "used")
+	Must(t, err)
+	Must(t, lease.(lock.Renewer).Renew(t.Context()))
+	state, err := c.(lock.Inspector).Inspect(t.Context(), "used")
+	Must(t, err)
+	Must(t, c.(lock.Inspector).Free(t.Context(), "used", state.Holders[0]))
+	return c
+}
+
+// Refused fails the test unless opening url gives an error that contains reason.
+func Refused(t testing.TB, url, reason string) {
+	t.Helper()
+	if _, err := Open(t, url); err == nil || !strings.Contains(err.Error(), reason) {
+		t.Errorf("Open(%s) = %v, want an error with %q", url, err, reason)
+	}
+}
+
+// Must ends the test if err is not nil.
+func Must(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
