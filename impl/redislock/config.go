@@ -64,6 +64,6 @@ type Config struct {
 	TokenKey func(key string) string
 
 	// Channel names the channel on which a release of the lock named key is
-	// announced. Nil means the like with ":released".
+	// announced. Nil means "{key}:released", formed like TokenKey's default.
 	Channel func(key string) string
 }

@@ -22,9 +22,20 @@
 // random owner and whose TTL is the lease. It is granted by one SET with NX and PX, released by a script that deletes the key
 // if the owner is still in it, and prolonged by a script that does the same with
 // PEXPIRE (https://redis.io/docs/latest/develop/use/patterns/distributed-locks/).
-// A release is announced on a channel, to which a waiting Acquire subscribes. A
-// message that is lost delays a waiter by no more than what is left of the
-// holder's lease.
+//
+// # Waiting
+//
+// A waiter subscribes to the lock's channel and joins a line, the sorted set
+// "{key}:waiters". A release names the first waiter in its message, and only that
+// one asks for the lock. In case it has died, the second checks after 100 ms, and
+// all others after 180 ms unless they hear that the lock is taken. A lost message
+// delays a waiter no longer than the rest of the holder's lease. A waiter that gives
+// up leaves the line just after Acquire has returned.
+//
+// Readers and the waiters of a latch all wake, since all of them may go on. [Fair]
+// has a queue of its own. If the server refuses the line's key, a release wakes all
+// waiters; if it refuses the channel, they poll every second. Both are reported as
+// lock.EventWarning.
 //
 // # What it does not do
 //
@@ -35,16 +46,15 @@
 // do harm, set Config.Fencing and let the resource refuse old tokens; see package
 // fencing.
 //
-// Waiters are not served in the order of their arrival, but by [Fair].
+// A newcomer can overtake the line. Only [Fair] keeps the order of arrival.
 //
 // # The client
 //
-// Every request is bounded by Config.RequestTimeout. go-redis observes that bound
-// only with Options.ContextTimeoutEnabled; without it, its own ReadTimeout and
-// WriteTimeout apply. No request is repeated by go-redis, whatever MaxRetries
-// says: an attempt that was granted, with only the answer lost, would seem to be
-// refused when it is sent again.
+// Every request is bounded by Config.RequestTimeout. Unless the client is a
+// *redis.Client with Options.ContextTimeoutEnabled, that costs a goroutine for each
+// request and up to 20 ms more. go-redis repeats no request, whatever MaxRetries says:
+// if only the answer to a grant was lost, the repetition would be refused.
 //
-// A waiting Acquire takes one connection outside the pool for as long as it
-// waits.
+// All waiters that use one client share one connection outside its pool (on a Ring,
+// one for each lock). It closes within 300 ms of the last wait.
 package redislock

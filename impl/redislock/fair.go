@@ -43,7 +43,7 @@ func NewFair(rdb Client, cfg Config) (*Fair, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.engine.Queued = true
+	l.engine.Queued, l.engine.Line = true, nil
 	return &Fair{l}, nil
 }
 
@@ -61,9 +61,9 @@ func queue(c engine.Claim) []string {
 
 // Grant takes the lock if it is free and nobody comes before the claim.
 func (p fair) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	alive := int64(0)
-	if c.Queued {
-		alive = p.alive.Milliseconds()
+	alive := p.alive.Milliseconds()
+	if !c.Queued {
+		return lua.FairAcquire.RunGrant(ctx, p.conn, c, p.fencing, queue(c), c.Owner, c.Millis(), 0, alive)
 	}
 	return lua.FairAcquire.RunGrant(ctx, p.conn, c, p.fencing, queue(c), c.Owner, c.Millis(), alive)
 }

@@ -68,7 +68,7 @@ func TestAnAttemptIsNotRepeatedByTheClient(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := m.Acquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, io.EOF) {
+		if _, err := m.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, io.EOF) {
 			t.Errorf("Acquire = %v, want ErrNotAcquired and the cause", err)
 		}
 		if n := cut.sent.Load(); n != 1 {

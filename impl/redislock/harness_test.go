@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -173,6 +174,30 @@ func (a *acquisition) result(t *testing.T) (lock.Lease, error) {
 		t.Fatal("Acquire did not return")
 	}
 	return a.lease, a.err
+}
+
+// granted waits for the lease.
+func (a *acquisition) granted(t *testing.T) lock.Lease {
+	t.Helper()
+	lease, err := a.result(t)
+	if err != nil {
+		t.Fatalf("Acquire = %v", err)
+	}
+	return lease
+}
+
+// warnings is an observer that keeps the latest warning.
+type warnings struct{ last atomic.Value }
+
+func (w *warnings) Observe(_ context.Context, e lock.Event) {
+	if e.Kind == lock.EventWarning {
+		w.last.Store(e.Err.Error())
+	}
+}
+
+func (w *warnings) text() string {
+	text, _ := w.last.Load().(string)
+	return text
 }
 
 // wire sees every request of one client, and can have faults.

@@ -79,7 +79,7 @@ func (l *Latch) countDown(ctx context.Context, c engine.Claim) (int, error) {
 
 // Wait returns nil when the latch is open. It returns [ErrNoLatch] when there is
 // none, also if that happens while it waits, and the error of ctx when that ends.
-// An error of the connection ends the waiting.
+// It waits through an outage once the server has answered.
 func (l *Latch) Wait(ctx context.Context, key string) error {
 	c, err := l.engine.Claim(key)
 	if err != nil {

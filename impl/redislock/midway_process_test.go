@@ -56,11 +56,11 @@ func TestAConnectionThatIsCutWhileAcquiringLeavesNothing(t *testing.T) {
 			onRealServer(t, func(t *testing.T, s *store, _ *realserver.RedisServer) {
 				m, w := s.mutex(midway(fencing))
 				err := s.strike(t, command, func() error {
-					_, err := m.Acquire(t.Context(), key)
+					_, err := m.TryAcquire(t.Context(), key)
 					return err
 				}, func() { s.cut(t) })
-				if !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrUnknownOutcome) {
-					t.Errorf("Acquire = %v, want ErrNotAcquired and no doubt, after the clean-up", err)
+				if !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, lock.ErrUnknownOutcome) {
+					t.Errorf("TryAcquire = %v, want ErrNotAcquired and doubt, since the clean-up found nothing", err)
 				}
 				if n := w.count("release.lua"); n != 1 || s.owner(key) != "" {
 					t.Errorf("%d clean-ups, the key holds %q; want one, and nothing", n, s.owner(key))
@@ -77,7 +77,7 @@ func TestAServerThatDiesWhileAcquiringLeavesDoubt(t *testing.T) {
 			onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 				m, _ := s.mutex(midway(fencing))
 				err := s.strike(t, command, func() error {
-					_, err := m.Acquire(t.Context(), key)
+					_, err := m.TryAcquire(t.Context(), key)
 					return err
 				}, server.Kill)
 				if !errors.Is(err, lock.ErrNotAcquired) || !errors.Is(err, lock.ErrUnknownOutcome) {

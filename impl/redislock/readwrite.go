@@ -1,8 +1,11 @@
 package redislock
 
 import (
+	"errors"
+
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/line"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/readwrite"
 )
 
@@ -39,6 +42,8 @@ func NewReadWrite(rdb Client, cfg Config) (*ReadWrite, error) {
 		return nil, err
 	}
 	read.engine.Reentrant, write.engine.Reentrant = true, true
+	read.engine.Line, read.engine.Calls = nil, true // readers enter together, so all of them wake
+	write.engine.Line = line.Line{Conn: conn, Permits: 1, Keys: readwrite.Sets}
 	return &ReadWrite{read: read, write: write}, nil
 }
 
@@ -47,3 +52,6 @@ func (rw *ReadWrite) Reader() lock.Locker { return rw.read }
 
 // Writer is the lock for writing. Its leases implement lock.Renewer.
 func (rw *ReadWrite) Writer() lock.Locker { return rw.write }
+
+// Close closes the lock for reading and the lock for writing; see [Mutex.Close].
+func (rw *ReadWrite) Close() error { return errors.Join(rw.write.Close(), rw.read.Close()) }

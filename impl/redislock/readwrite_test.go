@@ -192,8 +192,8 @@ func TestALostAnswerToAReaderLeavesNothing(t *testing.T) {
 				}
 				return err
 			})
-			if _, err := l.Acquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
-				t.Errorf("%s: Acquire = %v, want ErrNotAcquired", name, err)
+			if _, err := l.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
+				t.Errorf("%s: TryAcquire = %v, want ErrNotAcquired", name, err)
 			}
 			s.checkNothingLeft()
 		}

@@ -85,7 +85,12 @@ func NewRedlock(servers []Client, cfg Config) (*Redlock, error) {
 		return nil, err
 	}
 	e.Drift = drift
-	return &Redlock{locker{e}}, nil
+	var all conns
+	for i, rdb := range servers {
+		e.Adopt(rdb)
+		all = append(all, p.nodes[i].Conn)
+	}
+	return &Redlock{locker{e, &all}}, nil
 }
 
 // drift is how much earlier than the servers a holder must take its lease to

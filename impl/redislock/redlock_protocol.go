@@ -24,7 +24,7 @@ func (p *redlock) quorum() int { return len(p.nodes)/2 + 1 }
 
 // Grant asks all servers. What it got from a minority it gives back at once.
 func (p *redlock) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	v := p.ask(ctx, c, func(n mutex.Protocol, c engine.Claim) (bool, error) {
+	v := p.ask(c, func(n mutex.Protocol, c engine.Claim) (bool, error) {
 		out, err := n.Grant(ctx, c)
 		return out.Granted, err
 	})
@@ -33,13 +33,18 @@ func (p *redlock) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, er
 		return engine.Outcome{Granted: true}, nil
 	case ctx.Err() != nil:
 		return engine.Outcome{}, ctx.Err()
-	case v.yes+v.no < p.quorum():
-		return engine.Outcome{}, v.failure(ctx, p.quorum()) // whoever asked cleans up
+	case v.yes+v.no < p.quorum() && v.yes+v.unanswered() >= p.quorum():
+		return engine.Outcome{}, v.failure(ctx, p.quorum()) // it may have the lock: the caller cleans up
 	}
 	// What a server keeps that cannot be reached ends with its TTL. It is in
 	// nobody's way as long as a majority can be reached.
-	_, _ = p.Release(context.WithoutCancel(ctx), c)
-	return engine.Outcome{}, nil
+	detached := context.WithoutCancel(ctx)
+	undone := p.ask(c, func(n mutex.Protocol, c engine.Claim) (bool, error) { return n.Release(detached, c) })
+	out := engine.Outcome{Spent: undone.unanswered() > 0}
+	if v.yes+v.no < p.quorum() {
+		return out, &quorumError{votes: v, quorum: p.quorum(), undone: true}
+	}
+	return out, nil
 }
 
 // Renew needs the majority of those that granted it to do it again.
@@ -57,7 +62,7 @@ func (p *redlock) Release(ctx context.Context, c engine.Claim) (bool, error) {
 func (p *redlock) byQuorum(
 	ctx context.Context, c engine.Claim, f func(mutex.Protocol, engine.Claim) (bool, error),
 ) (bool, error) {
-	v := p.ask(ctx, c, f)
+	v := p.ask(c, f)
 	switch {
 	case v.yes >= p.quorum():
 		return true, nil
@@ -73,28 +78,43 @@ type votes struct {
 	errs    []error
 }
 
+// unanswered counts the servers that may have carried out the request in silence.
+func (v votes) unanswered() int { return len(v.errs) - v.failed(engine.ChangedNothing) }
+
+func (v votes) failed(with func(error) bool) (n int) {
+	for _, err := range v.errs {
+		if with(err) {
+			n++
+		}
+	}
+	return n
+}
+
+// together calls f(0) to f(n-1) at the same time and waits for all of them.
+func together(clk clock.Clock, n int, f func(i int)) {
+	done := make([]clock.Event, n)
+	for i := range done {
+		done[i] = clk.NewEvent()
+		clk.Go(func() {
+			defer done[i].Set()
+			f(i)
+		})
+	}
+	for _, d := range done {
+		_ = d.Wait(context.Background(), clock.NoLimit) // every request has a limit
+	}
+}
+
 // ask puts one question to all servers at the same time, and waits until each of
 // them has answered or its time is over: a request that is still under way could
 // be carried out after the one that undoes it.
-func (p *redlock) ask(
-	ctx context.Context, c engine.Claim, f func(mutex.Protocol, engine.Claim) (bool, error),
-) votes {
+func (p *redlock) ask(c engine.Claim, f func(mutex.Protocol, engine.Claim) (bool, error)) votes {
 	c.Timeout = p.nodeTimeout(c.TTL)
 	yes := make([]bool, len(p.nodes))
 	errs := make([]error, len(p.nodes))
-	answered := make([]clock.Event, len(p.nodes))
-	for i, n := range p.nodes {
-		done := p.clk.NewEvent()
-		answered[i] = done
-		p.clk.Go(func() {
-			defer done.Set()
-			yes[i], errs[i] = f(n, c)
-		})
-	}
+	together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = f(p.nodes[i], c) })
 	var v votes
-	for i, done := range answered {
-		// No limit is needed: the request has one.
-		_ = done.Wait(context.WithoutCancel(ctx), clock.NoLimit)
+	for i := range p.nodes {
 		switch {
 		case errs[i] != nil:
 			v.errs = append(v.errs, fmt.Errorf("server %d: %w", i+1, errs[i]))
@@ -131,10 +151,20 @@ type quorumError struct {
 	quorum int
 	// ctx is the error of the caller's context, if it has ended.
 	ctx error
+	// undone means that the grant cannot have reached a majority, and was taken back.
+	undone bool
+}
+
+// Clean implements engine.PartialError.
+func (e *quorumError) Clean() bool { return e.undone || e.yes+e.unanswered() == 0 }
+
+// Curable implements engine.PartialError.
+func (e *quorumError) Curable(passes func(error) bool) bool {
+	return e.yes+e.no+e.failed(passes) >= e.quorum
 }
 
 func (v votes) failure(ctx context.Context, quorum int) error {
-	return &quorumError{v, quorum, ctx.Err()}
+	return &quorumError{votes: v, quorum: quorum, ctx: ctx.Err()}
 }
 
 // Unwrap returns the error of the caller's context, or nil.

@@ -52,7 +52,7 @@ func (p reentrant) Renew(ctx context.Context, c engine.Claim) (bool, error) {
 
 // Release ends the hold, and the lock with the last one.
 func (p reentrant) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	return lua.ReentrantRelease.Run(ctx, p.conn, c, []string{c.Key}, c.Owner, c.Hold, c.Channel).Bool()
+	return lua.ReentrantRelease.RunRelease(ctx, p.conn, c, c.Key, c.Owner, c.Hold, c.Channel)
 }
 
 // Remaining is what is left of the holder's lease.

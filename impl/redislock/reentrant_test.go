@@ -114,8 +114,8 @@ func TestALostAnswerToReentryLeavesTheCountAlone(t *testing.T) {
 			}
 			return err
 		})
-		if _, err := l.Acquire(t.Context(), key, alice); !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrUnknownOutcome) {
-			t.Errorf("Acquire = %v, want ErrNotAcquired with a known outcome", err)
+		if _, err := l.TryAcquire(t.Context(), key, alice); !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrUnknownOutcome) {
+			t.Errorf("TryAcquire = %v, want ErrNotAcquired with a known outcome", err)
 		}
 		w.fail(nil)
 		if got := s.holds("alice"); got != "1" {

@@ -49,7 +49,7 @@ func NewReplicated(rdb PipelineClient, replicas int, cfg Config) (*Replicated, e
 	waiting := waitClient{PipelineClient: rdb, replicas: replicas, clk: clock.Or(cfg.Clock)}
 	p := replicated{
 		Protocol: mutex.Protocol{Conn: engine.NewConn(rdb, cfg.Clock), Fencing: cfg.Fencing},
-		granting: mutex.Protocol{Conn: engine.NewConn(waiting, cfg.Clock), Fencing: cfg.Fencing},
+		granting: mutex.Protocol{Conn: engine.NewConn(rdb, cfg.Clock).Through(waiting), Fencing: cfg.Fencing},
 	}
 	l, err := newLocker(rdb, p, cfg)
 	if err != nil {

@@ -3,6 +3,7 @@ package redislock_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -69,7 +70,7 @@ func TestRequestsAreBoundedByTheConfiguredTimeout(t *testing.T) {
 				m, w := s.mutex(c.cfg)
 				w.fail(func(ctx context.Context, _ string, _ func() error) error {
 					<-ctx.Done()
-					return ctx.Err()
+					return fmt.Errorf("read: %w", ctx.Err())
 				})
 				before := time.Now()
 				_, err := m.Acquire(context.Background(), key)

@@ -15,7 +15,7 @@ type Script struct {
 	Name string
 	// SHA is the hexadecimal digest by which EVALSHA names it.
 	SHA string
-	// Source is its text.
+	// Source is its text. Scripts that free a lock end with the shared wake.lua.
 	Source string
 }
 

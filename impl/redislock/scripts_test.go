@@ -1,6 +1,7 @@
 package redislock_test
 
 import (
+	"bytes"
 	"crypto/sha1"
 	"encoding/hex"
 	"os"
@@ -16,12 +17,19 @@ func TestScriptsAreTheFiles(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("files %v, %v", files, err)
 	}
+	wake, err := os.ReadFile("internal/lua/wake.lua")
+	if err != nil {
+		t.Fatal(err)
+	}
 	var names []string
 	for _, s := range redislock.Scripts() {
 		names = append(names, s.Name)
 		source, err := os.ReadFile(filepath.Join("internal/lua", s.Name))
 		if err != nil {
 			t.Fatal(err)
+		}
+		if bytes.Contains(source, []byte("wake.lua, which follows")) {
+			source = append(source, wake...)
 		}
 		sum := sha1.Sum(source)
 		if s.Source != string(source) || s.SHA != hex.EncodeToString(sum[:]) {
@@ -31,7 +39,7 @@ func TestScriptsAreTheFiles(t *testing.T) {
 	for i := range files {
 		files[i] = filepath.Base(files[i])
 	}
-	if !slices.Equal(names, files) {
+	if !slices.Equal(append(names, "wake.lua"), files) {
 		t.Errorf("Scripts() = %v, the folder has %v", names, files)
 	}
 }

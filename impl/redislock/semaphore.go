@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/line"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
 )
 
@@ -32,6 +33,7 @@ func NewSemaphore(rdb Client, permits int, cfg Config) (*Semaphore, error) {
 	if err != nil {
 		return nil, err
 	}
+	l.engine.Line = line.Line{Conn: engine.NewConn(rdb, cfg.Clock), Permits: permits}
 	return &Semaphore{l}, nil
 }
 
@@ -53,7 +55,7 @@ func (p semaphore) Renew(ctx context.Context, c engine.Claim) (bool, error) {
 
 // Release puts the permit back.
 func (p semaphore) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	return lua.SemaphoreRelease.Run(ctx, p.conn, c, []string{c.Key}, c.Owner, c.Channel).Bool()
+	return lua.SemaphoreRelease.RunRelease(ctx, p.conn, c, c.Key, c.Owner, c.Channel)
 }
 
 // Remaining is the time to the end of the first permit.

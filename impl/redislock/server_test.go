@@ -14,21 +14,24 @@ import (
 
 // What only a server of its own process can show.
 
-func TestAServerThatDiesEndsTheWaiting(t *testing.T) {
+func TestAcquire_serverRestartsDuringTheWait(t *testing.T) {
 	onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 		a, _ := s.mutex(redislock.Config{TTL: long})
 		b, w := s.mutex(redislock.Config{TTL: long, Poll: time.Hour})
 		lease := acquire(t, a)
-		waiting := start(t.Context(), b)
+		var warned warnings
+		waiting := start(t.Context(), b, lock.WithObserver(&warned))
 		s.settled(t, w, false)
 		server.Kill()
-		_, err := waiting.result(t)
-		if !errors.Is(err, lock.ErrNotAcquired) {
-			t.Errorf("Acquire = %v, want ErrNotAcquired", err)
+		eventually(t, "the outage is reported", func() bool { return warned.text() != "" })
+		if _, err := b.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrHeld) {
+			t.Errorf("TryAcquire = %v, want ErrNotAcquired without ErrHeld", err)
 		}
 		if err := lease.Release(t.Context()); err == nil || errors.Is(err, lock.ErrNotHeld) {
 			t.Errorf("Release = %v, want the failure of the connection", err)
 		}
+		server.Restart(t)
+		release(t, waiting.granted(t))
 	})
 }
 
@@ -61,7 +64,7 @@ func TestAWaiterWhoseSubscriptionIsCutHearsTheRelease(t *testing.T) {
 		if err := s.admin.ClientKillByFilter(t.Context(), "TYPE", "pubsub").Err(); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "it subscribes again", func() bool { return s.subscribers(key) == 1 && w.count("PTTL") >= 1 })
+		eventually(t, "it subscribes again", func() bool { return s.subscribers(key) == 1 && w.count("wait.lua") >= 1 })
 		release(t, lease)
 		next, err := waiting.result(t)
 		if err != nil {

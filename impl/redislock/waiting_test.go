@@ -52,7 +52,7 @@ func (s *store) settled(t *testing.T, w *wire, fencing bool) {
 		if fencing {
 			return w.count("acquire.lua") >= 2
 		}
-		return w.count("PTTL") >= 1
+		return w.count("wait.lua") >= 1
 	})
 }
 
@@ -229,7 +229,7 @@ func TestEveryWaiterGetsItsTurn(t *testing.T) {
 		for i := range waiting {
 			waiting[i] = start(t.Context(), m)
 		}
-		eventually(t, "all wait", func() bool { return w.count("PTTL") >= len(waiting) })
+		eventually(t, "all wait", func() bool { return w.count("wait.lua") >= len(waiting) })
 		release(t, lease)
 		for range waiting {
 			next := firstOf(t, &waiting)

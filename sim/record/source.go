@@ -56,7 +56,7 @@ func caller() trace.Source {
 			return trace.Source{File: here, Line: f.Line}
 		case ok && sender == (trace.Source{}) && slices.Contains(senderFiles, here):
 			sender = trace.Source{File: here, Line: f.Line}
-		case sender != (trace.Source{}) && strings.HasPrefix(f.Function, module+"/sim/runner"), !more:
+		case sender != (trace.Source{}) && strings.HasPrefix(f.Function, module+"/sim/internal/stage"), !more:
 			return sender
 		}
 	}
@@ -65,6 +65,7 @@ func caller() trace.Source {
 // plumbing are the functions of impl/ that are no lock code: the clock, the
 // servers, and what only hands a command on.
 var plumbing = []string{"clock.", "embedded/", "redislock/internal/engine.Conn.", "redislock/internal/lua.",
+	"redislock/internal/engine.Claim.WithLine",
 	"consullock/internal/engine.API.txn", "sqllock/internal/table.Protocol.changed", "internal/sqlengine.Retry", "internal/sqlengine.(*Engine).Do", "etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn"}
 
 // senders are the files whose functions send any statement of a database for

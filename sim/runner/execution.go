@@ -50,7 +50,7 @@ func (x *execution) build() error {
 	}
 	for _, m := range x.sc.Marks {
 		if x.applies(m.When) && m.At != nil {
-			x.rec.Mark(traceMark(m, kernel.Time(x.duration(*m.At))))
+			x.rec.Mark(x.traceMark(m, kernel.Time(x.duration(*m.At))))
 		}
 	}
 	x.scheduleEnd()
@@ -94,7 +94,7 @@ func (x *execution) run(ctx context.Context) (*trace.Trace, error) {
 	}
 	for _, m := range x.sc.Marks {
 		if x.applies(m.When) && m.At == nil {
-			x.rec.Mark(traceMark(m, x.k.Now()))
+			x.rec.Mark(x.traceMark(m, x.k.Now()))
 		}
 	}
 	return x.rec.Finish(!x.stopped), nil

@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-func traceMark(m script.Mark, at kernel.Time) trace.Mark {
-	return trace.Mark{Name: m.Name.Text, At: int64(at), Actor: m.On.Text, Says: m.Says.Text}
+func (x *execution) traceMark(m script.Mark, at kernel.Time) trace.Mark {
+	return trace.Mark{Name: m.Name.Text, At: int64(at), Actor: m.On.Text, Says: x.command(m.Says.Text)}
 }
 
 // marks yields each mark of the variant with its counterpart in the trace.

@@ -6,9 +6,17 @@ import "cmp"
 type formerCommand struct{ kind, command string }
 
 // successors maps a command that a lock no longer sends to the one that does its
-// job, so that faults and expectations in users' files keep their place. The tests
+// job, so that faults, marks and expectations in users' files keep their place. The tests
 // of internal/compat fail when a row is missing.
-var successors = map[formerCommand]string{}
+var successors = map[formerCommand]string{
+	{"redis", "PTTL"}:                     "wait.lua",
+	{"redis/multi", "PTTL"}:               "wait.lua",
+	{"redis/multi-kept", "PTTL"}:          "wait.lua",
+	{"redis/renew-without-owner", "PTTL"}: "wait.lua",
+	{"redis/replicated", "PTTL"}:          "wait.lua",
+	{"redis/setnx-expire", "PTTL"}:        "wait.lua",
+	{"redis/unstopped-watchdog", "PTTL"}:  "wait.lua",
+}
 
 // command returns the command that a name in the scenario stands for.
 func (p *plan) command(name string) string {

@@ -58,7 +58,7 @@ var ErrTooLate = errors.New("the answer came after the lease had ended: no valid
 // again: its clean-up may still be on its way and would release the next grant.
 func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error) {
 	if err := c.resume(ctx); err != nil {
-		return nil, also(ctx.Err(), err)
+		return nil, Also(ctx.Err(), err)
 	}
 	sent := c.keeper.clk.Now()
 	a, err := claim.Grant(ctx)
@@ -66,7 +66,7 @@ func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error
 		if !claim.ChangedNothing(err) {
 			c.abandon(ctx, claim, t)
 		}
-		return nil, also(ctx.Err(), err)
+		return nil, Also(ctx.Err(), err)
 	}
 	c.Answered()
 	switch {
@@ -104,6 +104,7 @@ func (c *Call) Withdraw(ctx context.Context, claim Claim, t Terms) (released boo
 		return err
 	})
 	if err == nil || errors.Is(err, lock.ErrNotHeld) {
+		c.keeper.Reached()
 		return err == nil, nil
 	}
 	c.undone = claim

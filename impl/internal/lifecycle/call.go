@@ -50,7 +50,7 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 	l, err := get(c)
 	if c.waiting != nil {
 		if err != nil && c.waiting.Err() != nil && c.ctx.Err() == nil {
-			err = also(lock.ErrClosed, err)
+			err = Also(lock.ErrClosed, err)
 		}
 		c.stopWaiting()
 	}
@@ -62,7 +62,7 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 
 // explain adds what the call has learned to the cause of its failure.
 func (c *Call) explain(err error) error {
-	err = also(lock.ErrNotAcquired, err)
+	err = Also(lock.ErrNotAcquired, err)
 	if c.outage != nil && !errors.Is(err, c.outage) {
 		err = fmt.Errorf("%w; last failure: %w", err, c.outage)
 	}
@@ -72,8 +72,8 @@ func (c *Call) explain(err error) error {
 	return err
 }
 
-// also returns err with kind in front, unless kind is nil or err already has it.
-func also(kind, err error) error {
+// Also returns err with kind in front, unless kind is nil or err already has it.
+func Also(kind, err error) error {
 	if kind == nil || errors.Is(err, kind) {
 		return err
 	}

@@ -55,6 +55,15 @@ func (k *Keeper) Describe(verb, key string, err error) error {
 	return fmt.Errorf("%s: %s %q: %w", k.name, verb, key, err)
 }
 
+// Go runs f in the background. Close waits for it.
+func (k *Keeper) Go(f func()) {
+	k.enter()
+	k.clk.Go(func() {
+		defer k.exit()
+		f()
+	})
+}
+
 // Finish runs cleanUp to its end, whatever happens to ctx, and returns its error.
 // If ctx ends first, Finish returns lock.ErrUnknownOutcome and cleanUp goes on in
 // the background; see also [Grace]. cleanUp must limit its own requests.
@@ -88,11 +97,7 @@ func (k *Keeper) Close() error {
 	leases := k.shut()
 	errs := make([]error, len(leases))
 	for i, l := range leases { // all at once, so that a mute server costs one timeout
-		k.enter()
-		k.clk.Go(func() {
-			defer k.exit()
-			errs[i] = l.revoke()
-		})
+		k.Go(func() { errs[i] = l.revoke() })
 	}
 	k.exit()
 	_ = k.idle.Wait(context.Background(), clock.NoLimit) // every request has a limit

@@ -68,7 +68,7 @@ func (l *Lease) handOver() error {
 	entry := k.add(&k.leases, l)
 	if entry == nil {
 		if err := l.revoke(); err != nil {
-			return also(lock.ErrClosed, err)
+			return Also(lock.ErrClosed, err)
 		}
 		return lock.ErrClosed
 	}
@@ -112,7 +112,7 @@ func (l *Lease) Renew(ctx context.Context) error {
 		err = lock.ErrNotHeld
 	}
 	if err != nil && l.Err() != nil {
-		err = also(lock.ErrNotHeld, err)
+		err = Also(lock.ErrNotHeld, err)
 	}
 	return l.describe("renew", err)
 }
@@ -147,7 +147,7 @@ func (l *Lease) Release(ctx context.Context) error {
 		return err
 	})
 	if lost {
-		err = also(lock.ErrNotHeld, cmp.Or(err, lock.ErrNotHeld))
+		err = Also(lock.ErrNotHeld, cmp.Or(err, lock.ErrNotHeld))
 	}
 	return l.describe("release", err)
 }

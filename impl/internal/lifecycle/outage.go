@@ -13,6 +13,9 @@ import (
 // Reached records that the backend has answered, so its address is right.
 func (k *Keeper) Reached() { k.reached.Store(true) }
 
+// HasReached reports whether the backend has ever answered.
+func (k *Keeper) HasReached() bool { return k.reached.Load() }
+
 // Disconnected reports whether err is a lost connection or a request without an
 // answer, which a waiter sits out. A failure to connect counts only after
 // [Keeper.Reached]; before that the address is probably wrong. A TLS error never counts.

@@ -17,7 +17,7 @@ type RenewWithoutOwner struct{ *engine.Engine }
 
 // NewRenewWithoutOwner makes one; the arguments are those of redislock.New.
 func NewRenewWithoutOwner(rdb redislock.Client, cfg redislock.Config) (*RenewWithoutOwner, error) {
-	e, err := newEngine(rdb, renewWithoutOwner{correct(rdb, cfg)}, cfg)
+	e, err := newMutex(rdb, renewWithoutOwner{correct(rdb, cfg)}, cfg)
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ type SetnxExpire struct{ *engine.Engine }
 // NewSetnxExpire makes one; the arguments are those of redislock.New.
 func NewSetnxExpire(rdb redislock.Client, cfg redislock.Config) (*SetnxExpire, error) {
 	cfg.Fencing = false
-	e, err := newEngine(rdb, setnxExpire{correct(rdb, cfg)}, cfg)
+	e, err := newMutex(rdb, setnxExpire{correct(rdb, cfg)}, cfg)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ type TokenReadLater struct {
 func NewTokenReadLater(rdb redislock.Client, cfg redislock.Config) (*TokenReadLater, error) {
 	cfg.Fencing = true
 	p := correct(rdb, cfg)
-	e, err := newEngine(rdb, p, cfg)
+	e, err := newMutex(rdb, p, cfg)
 	if err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ type UnstoppedWatchdog struct{ *engine.Engine }
 // NewUnstoppedWatchdog makes one; the arguments are those of redislock.New.
 func NewUnstoppedWatchdog(rdb redislock.Client, cfg redislock.Config) (*UnstoppedWatchdog, error) {
 	p := renewWithoutOwner{correct(rdb, cfg)}
-	e, err := newEngine(rdb, p, cfg)
+	e, err := newMutex(rdb, p, cfg)
 	if err != nil {
 		return nil, err
 	}

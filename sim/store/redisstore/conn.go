@@ -118,6 +118,9 @@ func (c *conn) command() ([]string, bool) {
 // send lets the command travel, except those that set a connection up: they are
 // no part of any lock and take no time.
 func (c *conn) send(args []string) {
+	if strings.EqualFold(args[0], "SUBSCRIBE") {
+		slices.Sort(args[1:]) // after a reconnect go-redis lists them in the order of a map
+	}
 	switch {
 	case setup(args[0]) || !c.node.net.Kernel().InTask():
 		c.in.Write(c.node.dispatch(c, args))

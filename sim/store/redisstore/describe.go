@@ -29,6 +29,7 @@ func (n *Node) describeCommand(args []string) string {
 	rest := args[1:]
 	if _, ok := n.script(args); ok && len(rest) >= 2 {
 		rest = rest[2:] // the script and the number of keys
+		rest = essentials(words[0], rest)
 	}
 	for _, a := range rest {
 		if slices.Contains(keywords, a) {
@@ -37,6 +38,18 @@ func (n *Node) describeCommand(args []string) string {
 		words = append(words, a)
 	}
 	return strings.Join(words, " ")
+}
+
+// essentials leaves out the arguments of a script that would crowd out its lock and
+// owner: the key of the line of waiters, and the settings of wait.lua.
+func essentials(script string, args []string) []string {
+	if script == "wait.lua" {
+		args = args[:max(0, len(args)-3)]
+	}
+	if i := slices.IndexFunc(args, func(a string) bool { return strings.HasSuffix(a, ":waiters") }); i > 0 {
+		return slices.Concat(args[:i], args[i+1:])
+	}
+	return args
 }
 
 // describeReply is a reply in a few words, as redis-cli would print it.

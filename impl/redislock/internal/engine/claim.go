@@ -32,23 +32,23 @@ type Claim struct {
 	Fixed bool
 	// Queued means that a refused attempt stands in a queue on the server.
 	Queued bool
+	// Line is the key of the lock's [Line]; empty if it has none.
+	Line string
+
+	bar *bar
 }
 
 // Millis is the TTL in the unit of PX and PEXPIRE.
 func (c Claim) Millis() int64 { return c.TTL.Milliseconds() }
 
 // Beside names a further key of the lock, in the hash slot of the lock itself.
-func (c Claim) Beside(suffix string) string { return sameSlot(c.Key) + ":" + suffix }
-
-// deadline is when a lease ends whose request was sent at the given time.
-func (c Claim) deadline(sent time.Time) time.Time { return sent.Add(c.TTL - c.Drift) }
+func (c Claim) Beside(suffix string) string { return beside(c.Key, suffix) }
 
 // Claim is a claim on key without options, for requests that are about no lease.
 // The error is lock.ErrInvalid.
-func (e *Engine) Claim(key string) (Claim, error) { return e.newClaim(key, nil) }
+func (e *Engine) Claim(key string) (Claim, error) { return e.newClaim(key, lock.Request{}) }
 
-func (e *Engine) newClaim(key string, opts []lock.Option) (Claim, error) {
-	r := lock.NewRequest(opts...)
+func (e *Engine) newClaim(key string, r lock.Request) (Claim, error) {
 	if err := checkKey(key); err != nil {
 		return Claim{}, err
 	}
@@ -75,11 +75,30 @@ func (e *Engine) newClaim(key string, opts []lock.Option) (Claim, error) {
 
 func (e *Engine) claim(key, id string, ttl time.Duration) Claim {
 	channel := e.cfg.Channel(key)
-	return Claim{
-		Key: key, TokenKey: e.cfg.TokenKey(key), Channel: channel, Listen: channel,
-		Owner: id, Hold: id,
-		TTL: ttl.Truncate(time.Millisecond), Timeout: e.cfg.requestTimeout(ttl),
+	c := Claim{
+		Key: key, Channel: channel, Listen: channel, Owner: id, Hold: id,
+		TTL: ttl.Truncate(time.Millisecond), Timeout: e.cfg.requestTimeout(ttl), bar: &e.bar,
 	}
+	if e.cfg.Fencing {
+		c.TokenKey = e.cfg.TokenKey(key)
+	}
+	if e.Line != nil || e.Calls {
+		c.Line = c.Beside("waiters")
+	}
+	return c
+}
+
+// rename returns c under a new identity. An owner that the caller has named stays.
+func (e *Engine) rename(c Claim) Claim {
+	id := e.cfg.NewOwner()
+	if c.Owner == c.Hold {
+		c.Owner = id
+	}
+	c.Hold = id
+	if e.Queued {
+		c.Listen = c.Channel + ":" + c.Owner
+	}
+	return c
 }
 
 func (e *Engine) checkOwner(owner string) error {

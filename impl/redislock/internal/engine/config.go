@@ -56,10 +56,10 @@ func (c Config) withDefaults() (Config, error) {
 		c.NewOwner = rand.Text
 	}
 	if c.TokenKey == nil {
-		c.TokenKey = func(key string) string { return sameSlot(key) + ":token" }
+		c.TokenKey = func(key string) string { return beside(key, "token") }
 	}
 	if c.Channel == nil {
-		c.Channel = func(key string) string { return sameSlot(key) + ":released" }
+		c.Channel = func(key string) string { return beside(key, "released") }
 	}
 	if c.Poll < 0 || c.RequestTimeout < 0 || c.RenewEvery < 0 {
 		return c, fmt.Errorf("%w: Poll %v, RequestTimeout %v and RenewEvery %v must not be negative",
@@ -96,11 +96,11 @@ func orDefault(d, otherwise time.Duration) time.Duration {
 	return d
 }
 
-// sameSlot returns key in a form whose derived names fall into the slot of key
-// itself on Redis Cluster: a hash tag in key is kept, otherwise key becomes one.
-func sameSlot(key string) string {
+// beside returns a name in the same slot of a cluster as key. A hash tag in key is
+// kept; otherwise key becomes one.
+func beside(key, suffix string) string {
 	if _, rest, found := strings.Cut(key, "{"); found && strings.Index(rest, "}") > 0 {
-		return key
+		return key + ":" + suffix
 	}
-	return "{" + key + "}"
+	return "{" + key + "}:" + suffix
 }

@@ -12,8 +12,8 @@ func TestDerivedNamesShareTheSlotOfTheKey(t *testing.T) {
 		"order{":         "{order{}",
 		"one:{two}three": "one:{two}three",
 	} {
-		if got := sameSlot(key); got != want {
-			t.Errorf("sameSlot(%q) = %q, want %q", key, got, want)
+		if got := beside(key, "x"); got != want+":x" {
+			t.Errorf("beside(%q) = %q, want %s:x", key, got, want)
 		}
 	}
 }

@@ -1,19 +1,20 @@
-// Package engine carries out what all locks on Redis have in common: attempts,
-// waiting for a release, the clean-up after an answer that never came, renewal
-// and release. What is sent to Redis is decided by a [Protocol].
-//
-// What belongs here: anything that holds for every kind of lock on one Redis.
-// What does not: commands and scripts of one kind of lock.
+// Package engine joins the locks on Redis to the life cycle of a lease, and does
+// their waiting. A [Protocol] decides what each kind of lock sends.
 package engine
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"sync/atomic"
+
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/feed"
 )
 
 // Protocol is what one kind of lock says to Redis, through a [Conn]. Each method
@@ -46,14 +47,15 @@ type Outcome struct {
 	// learned it along with the refusal.
 	PTTL int64
 
-	// late means that the lock was granted, but only after its lease had ended.
-	late bool
+	// Spent means that a release of the claim may still be on its way. It would free
+	// the claim's next grant, so the next attempt needs a new identity.
+	Spent bool
 }
 
 // Engine implements lock.Locker for one protocol.
 type Engine struct {
-	// Watch starts the renewal of a lease and returns what stops and joins it.
-	// New sets it; an antipattern may change it before the first use.
+	// Watch, if an antipattern sets it, replaces the watchdog. It starts the renewal
+	// of a lease and returns a function to call when the lease ends.
 	Watch func(l *Lease, r lock.Renewal) (stop func())
 
 	// Reentrant means that callers may name an owner. It is set, as the fields
@@ -65,10 +67,20 @@ type Engine struct {
 	// Drift is what to take off a TTL. Nil means nothing.
 	Drift func(ttl time.Duration) time.Duration
 
+	// Line lets a release wake one waiter. Nil means that it wakes all.
+	Line Line
+	// Calls means that releases call from a line in which this engine's waiters do not
+	// stand: readers call writers.
+	Calls bool
+
 	rdb      Client
 	protocol Protocol
 	cfg      Config
 	clk      clock.Clock
+	keeper   *lifecycle.Keeper
+	source   feed.Source
+	bar      bar
+	lastWait atomic.Pointer[time.Time] // when the latest wait ended
 }
 
 // New checks cfg and fills in its defaults. The error is lock.ErrInvalid.
@@ -90,82 +102,83 @@ func newEngine(rdb Client, protocol Protocol, cfg Config) (*Engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("redislock: %w", err)
 	}
-	e := &Engine{rdb: rdb, protocol: protocol, cfg: cfg, clk: cfg.Clock}
-	e.Watch = e.watch
+	e := &Engine{rdb: rdb, protocol: protocol, cfg: cfg, clk: cfg.Clock, keeper: lifecycle.NewKeeper("redislock", cfg.Clock)}
+	e.bar.clk = cfg.Clock
+	if rdb != nil {
+		e.source = feed.NewSource(rdb, cfg.Clock)
+		e.Adopt(rdb)
+	}
 	return e, nil
 }
 
 // Acquire implements lock.Locker.
 func (e *Engine) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return e.run(ctx, key, opts, e.acquire)
+	return e.run(ctx, key, opts, true)
 }
 
 // TryAcquire implements lock.Locker.
 func (e *Engine) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return e.run(ctx, key, opts, e.try)
+	return e.run(ctx, key, opts, false)
 }
 
 // ReleaseAs implements lock.Releaser.
 func (e *Engine) ReleaseAs(ctx context.Context, key, owner string) error {
-	c := e.claim(key, owner, e.cfg.TTL)
 	if err := checkKey(key); err != nil {
-		return describe("release", c, err)
+		return e.keeper.Describe("release", key, err)
 	}
 	if owner == "" {
-		return describe("release", c, fmt.Errorf("%w: the owner is empty", lock.ErrInvalid))
+		return e.keeper.Describe("release", key, fmt.Errorf("%w: the owner is empty", lock.ErrInvalid))
 	}
-	released, err := e.protocol.Release(ctx, c)
-	return describe("release", c, releaseError(released, false, err))
+	return e.keeper.ReleaseAs(ctx, key, &request{protocol: e.protocol, claim: e.claim(key, owner, e.cfg.TTL)})
 }
 
-func (e *Engine) run(
-	ctx context.Context, key string, opts []lock.Option,
-	how func(context.Context, Claim) (*Lease, error),
-) (lock.Lease, error) {
-	c, err := e.newClaim(key, opts)
+// Close ends all waits and releases all leases.
+func (e *Engine) Close() error {
+	defer e.source.Flush()
+	return e.keeper.Close()
+}
+
+// Adopt notes whether rdb is connected. If it is, its address is right, and a
+// failure to connect is an outage from the first Acquire on.
+func (e *Engine) Adopt(rdb Client) {
+	if r, ok := rdb.(*redis.Client); ok && r != nil && r.PoolStats().TotalConns > 0 {
+		e.keeper.Reached()
+	}
+}
+
+// Ping asks conn's server for an answer.
+func (e *Engine) Ping(ctx context.Context, conn Conn) error {
+	err := conn.Do(ctx, Claim{Timeout: e.cfg.RequestTimeout}, "PING").Err()
+	if err != nil && !hasCode(err, "NOPERM") { // a lock does not need the right to ping
+		return err
+	}
+	e.keeper.Reached()
+	return nil
+}
+
+func (e *Engine) run(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
+	req := lock.NewRequest(opts...)
+	c, err := e.newClaim(key, req)
 	if err != nil {
-		return nil, fmt.Errorf("redislock: acquire %q: %w", key, err)
+		return nil, e.keeper.Describe("acquire", key, err)
 	}
-	if err := ctx.Err(); err != nil {
-		return nil, fmt.Errorf("redislock: acquire %q: %w", key, notAcquired(err))
-	}
-	lease, err := how(ctx, c)
-	if err != nil {
-		return nil, fmt.Errorf("redislock: acquire %q: %w", key, err)
-	}
-	return lease, nil
-}
-
-func (e *Engine) try(ctx context.Context, c Claim) (*Lease, error) {
-	lease, out, err := e.attempt(ctx, c)
-	switch {
-	case err != nil:
-		return nil, notAcquired(err)
-	case out.late:
-		return nil, notAcquired(errTooLate)
-	case lease == nil:
-		return nil, fmt.Errorf("%w: another owner holds it", lock.ErrNotAcquired)
-	}
-	return lease, nil
-}
-
-func (e *Engine) acquire(ctx context.Context, c Claim) (*Lease, error) {
-	c.Queued = e.Queued
-	var lease *Lease
-	var refused Outcome
-	err := e.Await(ctx, c, func() (done bool, err error) {
-		lease, refused, err = e.attempt(ctx, c)
-		return lease != nil, err
-	}, func() (time.Duration, error) {
-		return e.protocol.Remaining(ctx, c, refused)
+	a := &acquisition{engine: e, request: &request{protocol: e.protocol, claim: c}}
+	granted, err := e.keeper.Acquire(ctx, key, req, func(call *lifecycle.Call) (_ *lifecycle.Lease, err error) {
+		if a.Call = call; wait {
+			err = a.wait(ctx)
+		} else {
+			err = a.try(ctx)
+		}
+		return a.lease, err
 	})
-	switch {
-	case err == nil:
-		return lease, nil
-	case c.Queued && !errors.Is(err, lock.ErrNotAcquired):
-		return nil, e.abandon(ctx, c, err)
+	if err != nil {
+		return nil, err
 	}
-	return nil, notAcquired(err)
+	l := &Lease{granted, a.request}
+	if e.Watch != nil && !c.Fixed {
+		l.OnEnd(e.Watch(l, lock.Renewal{Every: e.cfg.renewEvery(c.TTL), Timeout: c.Timeout}))
+	}
+	return l, nil
 }
 
 // UntilExpired turns an answer of PTTL into a time to wait. Redis keeps a key
@@ -179,13 +192,4 @@ func UntilExpired(pttl int64) time.Duration {
 		return -1
 	}
 	return time.Duration(pttl+1) * time.Millisecond
-}
-
-// notAcquired says of a cause, which may say so already, that it has left the
-// caller without the lock.
-func notAcquired(cause error) error {
-	if errors.Is(cause, lock.ErrNotAcquired) {
-		return cause
-	}
-	return fmt.Errorf("%w: %w", lock.ErrNotAcquired, cause)
 }

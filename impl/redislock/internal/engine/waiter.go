@@ -2,84 +2,155 @@ package engine
 
 import (
 	"context"
-	"errors"
+	"fmt"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
-	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/feed"
 )
 
-// resubscribePause keeps a waiter whose subscription fails again and again from
-// spinning. Every failure also makes it look at the lock, so this is its
-// polling interval until the connection is back.
-const resubscribePause = time.Second
+// deafPoll is the longest pause of a waiter without a working subscription.
+const deafPoll = time.Second
 
-// waiter listens to the channel of one lock on behalf of one Acquire. It takes
-// a connection of its own, which is closed with it.
+// waiter passes the time between two looks at a goal.
 type waiter struct {
-	pubsub *redis.PubSub
-	news   clock.Signal
-	stop   clock.Event
-	joined clock.Event
-	cancel context.CancelFunc
+	*Engine
+	goal     goal
+	listener *feed.Listener // nil before the first sleep, and in a silent engine
+	on       Claim          // the claim that listens
+	cue      feed.Cue       // what ended the last sleep
+	stood    bool           // the claim has been put into the line
+	warned   bool
+	// busy means that the previous wait of the engine has only just ended, so that
+	// another is likely to follow.
+	busy bool
 }
 
-// listen subscribes. A failure to do so is not an error of the Acquire: it
-// shows at the first Receive, and the waiter falls back to looking by itself.
-// A silent engine has nothing to listen to.
-func (e *Engine) listen(ctx context.Context, c Claim) *waiter {
-	if e.rdb == nil {
-		return &waiter{news: e.clk.NewSignal()}
-	}
-	ctx, done := e.clk.WithTimeout(ctx, c.Timeout)
-	defer done()
-	w := &waiter{
-		pubsub: e.rdb.Subscribe(ctx, c.Listen),
-		news:   e.clk.NewSignal(), stop: e.clk.NewEvent(), joined: e.clk.NewEvent(),
-	}
-	receiving, cancel := context.WithCancel(context.Background())
-	w.cancel = cancel
-	e.clk.Go(func() {
-		defer w.joined.Set()
-		w.receive(receiving)
-	})
-	return w
+func (e *Engine) newWaiter(g goal) *waiter {
+	last := e.lastWait.Load()
+	return &waiter{Engine: e, goal: g, busy: last != nil && e.clk.Now().Sub(*last) < feed.Linger}
 }
 
-// receive turns whatever arrives into a notification: a message, since the lock
-// was released; the confirmation of a subscription, the first as well as one
-// after a reconnect, and an error, since a message may have been missed. A lost
-// connection has often been replaced when its error arrives, so it takes a
-// second error to wait.
-func (w *waiter) receive(ctx context.Context) {
-	failed := false
-	for !w.stop.IsSet() {
-		_, err := w.pubsub.Receive(ctx)
-		w.news.Notify()
-		if err != nil && failed {
-			_ = w.stop.Wait(ctx, resubscribePause)
+// sleep returns when it is time to look again. It subscribes first, and has the
+// server asked once more after that: a release in between is either seen or heard.
+func (w *waiter) sleep(ctx context.Context) error {
+	if w.rdb == nil {
+		again, err := w.goal.patience(ctx)
+		if err != nil {
+			return err
 		}
-		failed = err != nil
+		return w.clk.Sleep(ctx, w.atMostPoll(again))
+	}
+	if c := w.goal.claim(); w.listener == nil || c.Owner != w.on.Owner {
+		if look, err := w.listen(ctx, c); look || err != nil {
+			return err
+		}
+	}
+	for {
+		limit, err := w.limit(ctx)
+		if err == nil {
+			w.cue, err = w.listener.Wait(ctx, limit)
+		}
+		if limit == 0 {
+			w.cue = max(w.cue, feed.Try)
+		}
+		if err != nil || w.cue != feed.Check && w.cue != feed.Deputy {
+			return err
+		}
 	}
 }
 
-// wait returns nil when it is time to look again, or the error of ctx.
-func (w *waiter) wait(ctx context.Context, limit time.Duration) error {
-	if err := w.news.Wait(ctx, limit); !errors.Is(err, clock.ErrTimeout) {
-		return err
+// listen subscribes for c, and reports whether a look must follow. Joining the line
+// counts as one.
+func (w *waiter) listen(ctx context.Context, c Claim) (look bool, err error) {
+	if w.listener != nil {
+		w.leave(ctx)
+		w.listener.Close(true)
 	}
-	return nil
+	w.listener, w.on, w.cue = w.source.Listen(c.Listen, c.Owner, c.Timeout), c, feed.Try
+	if live, refusal := w.listener.Live(); live || refusal != nil {
+		return w.Line == nil, nil
+	}
+	w.cue, err = w.listener.Wait(ctx, c.Timeout)
+	return true, err
 }
 
-// close ends the subscription and waits for its goroutine. The context goes
-// first: a reconnect under way would hold up the Close.
+// limit returns the longest time to wait for a message.
+func (w *waiter) limit(ctx context.Context) (again time.Duration, err error) {
+	live, refusal := w.listener.Live()
+	if refusal != nil {
+		w.warn(fmt.Errorf("cannot subscribe to %q, so the waiter polls every %v: %w", w.on.Listen, w.atMostPoll(deafPoll), refusal))
+	} else if !live {
+		w.missedMessage()
+	}
+	if w.Line != nil {
+		again, err = w.stand(ctx, live)
+	} else {
+		again, err = w.goal.patience(ctx)
+	}
+	if again = w.atMostPoll(again); !live {
+		again = min(again, deafPoll)
+	}
+	return again, err
+}
+
+// stand joins the line, if the waiter can hear its call, and returns what is left of
+// the holder's lease.
+func (w *waiter) stand(ctx context.Context, live bool) (time.Duration, error) {
+	c := w.on
+	if !live {
+		c.Line = ""
+	}
+	joining := live && w.bar.reason() == nil
+	w.stood = w.stood || joining
+	w.listener.SetInLine(joining)
+	pttl, err := w.Line.Stand(ctx, c, w.cue, w.cfg.Poll)
+	if reason := w.bar.reason(); reason != nil {
+		w.warn(reason)
+		w.listener.SetInLine(false)
+	}
+	if pttl == MissedCall {
+		w.missedMessage()
+		return 0, nil
+	}
+	return UntilExpired(pttl), err
+}
+
+// missedMessage is called when something has happened that the server should have
+// announced. If the last sleep ran out instead, the connection may hang.
+func (w *waiter) missedMessage() {
+	if w.listener != nil && w.cue == feed.Timeout {
+		w.listener.Distrust()
+	}
+}
+
+func (w *waiter) warn(err error) {
+	if !w.warned {
+		w.warned = true
+		w.goal.Warn(err)
+	}
+}
+
+// leave takes the claim out of the line. The caller need not wait for that: if it
+// fails, the next waiter steps in.
+func (w *waiter) leave(ctx context.Context) {
+	if c := w.on; w.stood {
+		w.stood = false
+		w.keeper.Go(func() { _ = w.Line.Leave(context.WithoutCancel(ctx), c) })
+	}
+}
+
 func (w *waiter) close() {
-	if w.pubsub == nil {
-		return
+	if w.listener != nil {
+		now := w.clk.Now()
+		w.lastWait.Store(&now)
+		w.listener.Close(w.busy)
 	}
-	w.stop.Set()
-	w.cancel()
-	_ = w.pubsub.Close() // nothing depends on how a connection ends that is given up
-	_ = w.joined.Wait(context.Background(), clock.NoLimit)
+}
+
+// atMostPoll bounds a time to wait, which is negative when it is not known.
+func (e *Engine) atMostPoll(again time.Duration) time.Duration {
+	if again < 0 {
+		return e.cfg.Poll
+	}
+	return min(again, e.cfg.Poll)
 }

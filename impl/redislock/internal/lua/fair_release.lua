@@ -7,6 +7,9 @@ local holder = redis.call("GET", lock)
 local held = holder == owner
 if held then
   redis.call("DEL", lock)
+  if redis.call("EXISTS", queue) == 0 then
+    return 1
+  end
 end
 redis.call("ZREM", deadlines, owner)
 redis.call("LREM", queue, 1, owner)
@@ -20,7 +23,7 @@ if held or not holder then
     head = redis.call("LINDEX", queue, 0)
   end
   if head then
-    redis.call("PUBLISH", ARGV[2] .. ":" .. head, "your turn")
+    redis.pcall("PUBLISH", ARGV[2] .. ":" .. head, "your turn")
   end
 end
 return held and 1 or 0

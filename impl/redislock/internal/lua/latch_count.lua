@@ -10,6 +10,6 @@ end
 count = redis.call("HINCRBY", KEYS[1], "count", -1)
 if count == 0 then
   redis.call("PEXPIRE", KEYS[1], ARGV[3])
-  redis.call("PUBLISH", ARGV[2], "open")
+  redis.pcall("PUBLISH", ARGV[2], "open")
 end
 return count

@@ -36,10 +36,19 @@ func New(name, source string) *Script {
 // know the digest: it has then run nothing, so the second request is no retry.
 func (s *Script) Run(ctx context.Context, conn engine.Conn, c engine.Claim, keys []string, args ...any) *redis.Cmd {
 	cmd := conn.Do(ctx, c, call("EVALSHA", s.SHA, keys, args)...)
-	if errors.Is(cmd.Err(), redis.ErrNoScript) || redis.HasErrorPrefix(cmd.Err(), "NOSCRIPT") {
+	if err := cmd.Err(); err != nil && (errors.Is(err, redis.ErrNoScript) || redis.HasErrorPrefix(err, "NOSCRIPT")) {
 		return conn.Do(ctx, c, call("EVAL", s.Source, keys, args)...)
 	}
 	return cmd
+}
+
+// RunRelease runs a script that ends in wake.lua, on key and the claim's line.
+func (s *Script) RunRelease(ctx context.Context, conn engine.Conn, c engine.Claim, key string, args ...any) (released bool, err error) {
+	err = c.WithLine(func(line ...string) (err error) {
+		released, err = s.Run(ctx, conn, c, append(append(make([]string, 0, 2), key), line...), args...).Bool()
+		return err
+	})
+	return released, err
 }
 
 // RunPair runs a script that answers with two numbers.

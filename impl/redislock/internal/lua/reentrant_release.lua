@@ -1,11 +1,11 @@
--- Ends one hold; with the last one it deletes the lock and tells those who wait.
--- KEYS: the lock. ARGV: owner, hold, channel. Answers 1, or 0 if there is no such hold.
+-- Ends one hold; with the last one it deletes the lock and wakes the next waiter.
+-- KEYS: the lock, optionally its line. ARGV: owner, hold, channel. Answers 1, or 0 if there is no such hold.
 local lock, owner = KEYS[1], ARGV[1]
 if redis.call("HDEL", lock, owner .. ":" .. ARGV[2]) == 0 then
   return 0
 end
-if redis.call("HINCRBY", lock, owner, -1) == 0 then
-  redis.call("DEL", lock)
-  redis.call("PUBLISH", ARGV[3], "released")
+if redis.call("HINCRBY", lock, owner, -1) ~= 0 then
+  return 1
 end
-return 1
+redis.call("DEL", lock)
+local channel, line = ARGV[3], KEYS[2] -- for wake.lua, which follows

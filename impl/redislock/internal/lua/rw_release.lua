@@ -1,12 +1,13 @@
--- Ends one hold, and tells those who wait when it was the last of its kind.
--- KEYS: the holds of its kind. ARGV: hold, channel. Answers 1, or 0 if there is no such hold.
+-- Ends one hold. The last of its kind wakes all readers and the next writer.
+-- KEYS: the holds of its kind, optionally the line. ARGV: hold, channel. Answers 1, or 0 if there is no such hold.
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 redis.call("ZREMRANGEBYSCORE", KEYS[1], "-inf", "(" .. now)
 if redis.call("ZREM", KEYS[1], ARGV[1]) == 0 then
   return 0
 end
-if redis.call("EXISTS", KEYS[1]) == 0 then
-  redis.call("PUBLISH", ARGV[2], "released")
+if redis.call("EXISTS", KEYS[1]) == 1 then
+  return 1
 end
-return 1
+local length, rest = string.match(ARGV[1], "^(%d+):(.*)") -- a hold is LENGTH:OWNER:ID
+local owner, channel, line = string.sub(rest, 1, tonumber(length)), ARGV[2], KEYS[2] -- for wake.lua, which follows

@@ -1,80 +1,54 @@
 package lua
 
-import _ "embed" // for the directives below
-
-var (
-	//go:embed acquire.lua
-	acquire string
-	//go:embed fair_acquire.lua
-	fairAcquire string
-	//go:embed fair_release.lua
-	fairRelease string
-	//go:embed hold_renew.lua
-	holdRenew string
-	//go:embed latch_count.lua
-	latchCount string
-	//go:embed latch_look.lua
-	latchLook string
-	//go:embed latch_set.lua
-	latchSet string
-	//go:embed reentrant_acquire.lua
-	reentrantAcquire string
-	//go:embed reentrant_release.lua
-	reentrantRelease string
-	//go:embed reentrant_renew.lua
-	reentrantRenew string
-	//go:embed release.lua
-	release string
-	//go:embed renew.lua
-	renew string
-	//go:embed rw_acquire.lua
-	rwAcquire string
-	//go:embed rw_release.lua
-	rwRelease string
-	//go:embed semaphore_acquire.lua
-	semaphoreAcquire string
-	//go:embed semaphore_release.lua
-	semaphoreRelease string
+import (
+	"embed"
+	"slices"
 )
 
-// The scripts. Each file says what its keys, arguments and answers are.
+//go:embed *.lua
+var files embed.FS
+
+var all []*Script
+
+// The scripts, in the order of their names. Each file documents its keys, arguments
+// and answers.
 var (
-	Acquire          = New("acquire.lua", acquire)
-	FairAcquire      = New("fair_acquire.lua", fairAcquire)
-	FairRelease      = New("fair_release.lua", fairRelease)
-	HoldRenew        = New("hold_renew.lua", holdRenew)
-	LatchCount       = New("latch_count.lua", latchCount)
-	LatchLook        = New("latch_look.lua", latchLook)
-	LatchSet         = New("latch_set.lua", latchSet)
-	ReentrantAcquire = New("reentrant_acquire.lua", reentrantAcquire)
-	ReentrantRelease = New("reentrant_release.lua", reentrantRelease)
-	ReentrantRenew   = New("reentrant_renew.lua", reentrantRenew)
-	Release          = New("release.lua", release)
-	Renew            = New("renew.lua", renew)
-	RWAcquire        = New("rw_acquire.lua", rwAcquire)
-	RWRelease        = New("rw_release.lua", rwRelease)
-	SemaphoreAcquire = New("semaphore_acquire.lua", semaphoreAcquire)
-	SemaphoreRelease = New("semaphore_release.lua", semaphoreRelease)
+	Acquire          = load("acquire.lua")
+	FairAcquire      = load("fair_acquire.lua")
+	FairRelease      = load("fair_release.lua")
+	Free             = load("free.lua")
+	HoldRenew        = load("hold_renew.lua")
+	Inspect          = load("inspect.lua")
+	LatchCount       = load("latch_count.lua")
+	LatchLook        = load("latch_look.lua")
+	LatchSet         = load("latch_set.lua")
+	Leave            = load("leave.lua", "wake.lua")
+	ReentrantAcquire = load("reentrant_acquire.lua")
+	ReentrantRelease = load("reentrant_release.lua", "wake.lua")
+	ReentrantRenew   = load("reentrant_renew.lua")
+	Release          = load("release.lua", "wake.lua")
+	Renew            = load("renew.lua")
+	RWAcquire        = load("rw_acquire.lua")
+	RWRelease        = load("rw_release.lua", "wake.lua")
+	SemaphoreAcquire = load("semaphore_acquire.lua")
+	SemaphoreRelease = load("semaphore_release.lua", "wake.lua")
+	Wait             = load("wait.lua")
 )
+
+// load joins files into one script, named after the first.
+func load(names ...string) *Script {
+	var source []byte
+	for _, name := range names {
+		text, err := files.ReadFile(name)
+		if err != nil {
+			panic(err) // the files are embedded
+		}
+		source = append(source, text...)
+	}
+	s := New(names[0], string(source))
+	all = append(all, s)
+	return s
+}
 
 // All returns every script, in the order of their names.
-func All() []*Script {
-	return []*Script{
-		Acquire,
-		FairAcquire,
-		FairRelease,
-		HoldRenew,
-		LatchCount,
-		LatchLook,
-		LatchSet,
-		ReentrantAcquire,
-		ReentrantRelease,
-		ReentrantRenew,
-		Release,
-		Renew,
-		RWAcquire,
-		RWRelease,
-		SemaphoreAcquire,
-		SemaphoreRelease,
-	}
-}
+func All() []*Script { return slices.Clone(all) }

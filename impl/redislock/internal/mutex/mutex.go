@@ -42,7 +42,7 @@ func (p Protocol) Renew(ctx context.Context, c engine.Claim) (bool, error) {
 
 // Release deletes the key if it still has the claim's owner.
 func (p Protocol) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	return lua.Release.Run(ctx, p.Conn, c, []string{c.Key}, c.Owner, c.Channel).Bool()
+	return lua.Release.RunRelease(ctx, p.Conn, c, c.Key, c.Owner, c.Channel)
 }
 
 // Remaining is what is left of the holder's lease. SET does not tell it, so a

@@ -75,7 +75,7 @@ func (p Protocol) Renew(ctx context.Context, c engine.Claim) (bool, error) {
 // Release ends the hold.
 func (p Protocol) Release(ctx context.Context, c engine.Claim) (bool, error) {
 	_, hold := Hold(c)
-	return lua.RWRelease.Run(ctx, p.Conn, c, []string{p.holds(c)}, hold, c.Channel).Bool()
+	return lua.RWRelease.RunRelease(ctx, p.Conn, c, p.holds(c), hold, c.Channel)
 }
 
 // Remaining is the time to the end of the last hold in the way.

@@ -1,0 +1,155 @@
+package feed
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+)
+
+// Cue says why a wait has ended. Of several cues the highest counts.
+type Cue int
+
+// The cues.
+const (
+	Timeout Cue = iota // nothing has been heard
+	Check              // see whether the lock is still free
+	Deputy             // the same, and tell the others if it is not
+	Try                // ask for the lock
+	Called             // the same; a release has taken this waiter out of the line
+)
+
+// Listener is one waiter's subscription. It belongs to one goroutine.
+type Listener struct {
+	owner string
+	news  clock.Signal
+	topic *topic
+	heard int // the feed's count when the last wait began
+
+	// Guarded by the feed's mutex:
+	cue    Cue
+	inLine bool
+}
+
+// Listen subscribes to a channel for the waiter named owner, without blocking.
+// Unless the subscription is live already, its confirmation ends the first Wait.
+// The caller must call Close.
+func (s Source) Listen(channel, owner string, timeout time.Duration) *Listener {
+	if _, ring := s.rdb.(*redis.Ring); ring {
+		s.channel = channel
+	}
+	l := &Listener{owner: owner, news: s.clk.NewSignal()}
+	l.attach(s, channel, timeout)
+	return l
+}
+
+func (l *Listener) attach(s Source, channel string, timeout time.Duration) {
+	for joined := false; !joined; {
+		joined = s.open(timeout).join(l, channel)
+	}
+}
+
+func (f *feed) join(l *Listener, channel string) bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.closed {
+		return false
+	}
+	t := f.topics[channel]
+	if t == nil {
+		t = &topic{feed: f, channel: channel}
+		f.topics[channel] = t
+		f.enqueue(command{channels: []string{channel}})
+	}
+	t.listeners = append(t.listeners, l)
+	l.topic = t
+	return true
+}
+
+// Live reports whether messages arrive. The error is the server's refusal, if any.
+func (l *Listener) Live() (bool, error) {
+	l.topic.feed.mu.Lock()
+	defer l.topic.feed.mu.Unlock()
+	return l.topic.live, l.topic.refusal
+}
+
+// SetInLine says whether the waiter stands in the server's line. If it does, it
+// sleeps through releases that call somebody else.
+func (l *Listener) SetInLine(in bool) {
+	l.topic.feed.mu.Lock()
+	defer l.topic.feed.mu.Unlock()
+	l.inLine = in
+}
+
+func (l *Listener) wake(cue Cue) {
+	l.cue = max(l.cue, cue)
+	l.news.Notify()
+}
+
+// Wait waits for a cue, at most for limit. The error is that of ctx.
+func (l *Listener) Wait(ctx context.Context, limit time.Duration) (Cue, error) {
+	if t := l.topic; t.feed.ctx.Err() != nil {
+		l.detach(false)
+		l.attach(t.feed.Source, t.channel, t.feed.timeout)
+	}
+	f := l.topic.feed
+	l.heard = f.count()
+	for end := f.clk.Now().Add(limit); ; limit = max(0, end.Sub(f.clk.Now())) {
+		err := l.news.Wait(ctx, limit)
+		if err != nil && !errors.Is(err, clock.ErrTimeout) {
+			return Timeout, err
+		}
+		if cue := l.takeCue(); cue != Timeout || err != nil {
+			return cue, nil
+		}
+	}
+}
+
+func (l *Listener) takeCue() (cue Cue) {
+	l.topic.feed.mu.Lock()
+	defer l.topic.feed.mu.Unlock()
+	cue, l.cue = l.cue, Timeout
+	return cue
+}
+
+func (f *feed) count() int {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.heard
+}
+
+// Distrust replaces the connection if nothing has arrived on it since the last Wait
+// began. A waiter calls it when it finds that it should have heard something: a
+// connection can hang without being closed.
+func (l *Listener) Distrust() {
+	if f := l.topic.feed; f.count() == l.heard {
+		f.retire()
+	}
+}
+
+// Close ends the subscription. With linger it stays for a moment, for the next waiter.
+func (l *Listener) Close(linger bool) {
+	l.detach(linger)
+	l.topic.feed.settle()
+}
+
+func (l *Listener) detach(linger bool) {
+	t, f := l.topic, l.topic.feed
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	t.listeners = slices.DeleteFunc(t.listeners, func(o *Listener) bool { return o == l })
+	if len(t.listeners) > 0 {
+		return
+	}
+	t.disarm()
+	if linger && t.live {
+		t.idleSince = f.clk.Now()
+		f.sweepLater()
+		return
+	}
+	f.drop(t.channel)
+}

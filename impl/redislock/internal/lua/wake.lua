@@ -1,0 +1,22 @@
+-- The end of every script that frees a lock: tells the waiters whose turn it is.
+-- The script has set owner, channel and line, which may be nil. The lock is free
+-- already, so a missing right must not become an error: hence pcall.
+local message = "released" -- wakes all waiters
+if line and redis.pcall("EXISTS", line) == 1 then
+  local place = redis.pcall("ZRANK", line, owner)
+  if type(place) == "number" and place > 0 then
+    -- The owner has overtaken waiters, which may be dead. The living line up again.
+    redis.pcall("DEL", line)
+  else
+    if place == 0 then
+      redis.pcall("ZREM", line, owner)
+    end
+    local first = redis.pcall("ZRANGE", line, 0, 1)
+    if first and first[1] then
+      redis.pcall("ZREM", line, first[1])
+      message = "next " .. table.concat(first, " then ")
+    end
+  end
+end
+redis.pcall("PUBLISH", channel, message)
+return 1
