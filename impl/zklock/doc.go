@@ -19,7 +19,9 @@
 // answer to a create is lost, the node is found again by it; without it, it would
 // be an orphan that blocks everybody for as long as the session lives.
 //
-// An uncontended lock and unlock takes 2 + 1 requests: create and list, delete.
+// An uncontended lock and unlock takes two requests, create and delete: the answer
+// to the create shows that the queue was empty. With a zkconn.Conn that does not
+// report this, such as the simulator's, the lock also lists the queue, as the recipe does.
 //
 // # Sessions
 //

@@ -31,7 +31,7 @@ func New(conn zkconn.Conn, cfg Config) (*Mutex, error) {
 	return &Mutex{engine: e}, nil
 }
 
-// Acquire implements lock.Locker. Without contention it sends two requests, and
+// Acquire implements lock.Locker. Without contention it sends one request, and
 // one more for each missing node above, the first time.
 //
 // A key that is empty or longer than 1024 bytes is lock.ErrInvalid, and so is

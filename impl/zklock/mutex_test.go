@@ -13,14 +13,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func TestUncontendedLockAndUnlockIsTwoAndOneRequests(t *testing.T) {
+func TestAcquire_uncontendedRequests(t *testing.T) {
 	inBubble(t, func(t *testing.T, w world) {
 		p := w.process()
 		w.release(w.acquire(p, "k")) // makes the parents
 		var lease lock.Lease
 		got := w.requests(func() { lease = w.acquire(p, "k") })
-		if want := (map[state.Op]int{state.OpMulti: 1, state.OpGetChildren2: 1}); !maps.Equal(got, want) {
-			t.Errorf("acquire made requests %v, want one multi (create) and one list", got)
+		if want := (map[state.Op]int{state.OpMulti: 1}); !maps.Equal(got, want) {
+			t.Errorf("acquire made requests %v, want one multi (create)", got)
 		}
 		got = w.requests(func() { w.release(lease) })
 		if want := (map[state.Op]int{state.OpDelete: 1}); !maps.Equal(got, want) {

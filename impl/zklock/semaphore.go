@@ -33,7 +33,7 @@ func NewSemaphore(conn zkconn.Conn, permits int, cfg Config) (*Semaphore, error)
 	return &Semaphore{engine: e, ask: engine.Ask{Kind: engine.Permit, Turn: engine.Permits(permits)}}, nil
 }
 
-// Acquire implements lock.Locker. Without contention it sends two requests. See
+// Acquire implements lock.Locker. It sends one request if no permit is in use. See
 // [Mutex.Acquire] for its errors.
 func (s *Semaphore) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return s.engine.Acquire(ctx, s.ask, key, opts)

@@ -23,9 +23,8 @@ func (c *Client) Create(ctx context.Context, p string, mode Mode) (Node, error) 
 }
 
 // createEphemeral makes the node and writes the empty data of its parent in one
-// transaction. The answer to a create does not say what the transaction was; the
-// answer to a write does, in the stat of the node that was written. So the
-// number of the transaction comes without a request of its own.
+// transaction. The answer to the write contains the parent's stat, which gives the
+// transaction's number and the length of the queue without another request.
 func (c *Client) createEphemeral(p string, flags int32) (Node, error) {
 	results, err := c.zk.Multi(
 		&zk.CreateRequest{Path: p, Acl: c.acl, Flags: flags},
@@ -34,7 +33,9 @@ func (c *Client) createEphemeral(p string, flags int32) (Node, error) {
 	if err != nil {
 		return Node{}, err
 	}
-	return Node{Path: results[0].String, Czxid: results[1].Stat.Mzxid}, nil
+	parent := results[1].Stat
+	counted := parent.Pzxid == parent.Mzxid // the stat includes the new child
+	return Node{Path: results[0].String, Czxid: parent.Mzxid, Alone: counted && parent.NumChildren == 1}, nil
 }
 
 // Delete implements [Conn].

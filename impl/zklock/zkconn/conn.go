@@ -80,6 +80,9 @@ type Node struct {
 	// Owner is the session of an ephemeral node, else 0.
 	Owner int64
 	Data  []byte
+	// Alone means that Create made the only child of its parent, so that a lock need
+	// not list its queue. A Conn may always leave it false.
+	Alone bool
 }
 
 // Conn is a client of ZooKeeper: one session after another, each kept alive by

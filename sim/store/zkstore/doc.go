@@ -15,4 +15,8 @@
 // Pings, the end of a session, and the way back to a server after a connection
 // broke travel like all messages but leave no arrows in the record: the code of a
 // lock sends none of them.
+//
+// A Client never sets zkconn.Node.Alone, so every acquire lists the queue as
+// ZooKeeper's recipe does; scenario files count on that request. With zkconn.Client
+// the lock saves it when the queue was empty.
 package zkstore

@@ -15,6 +15,9 @@ func (e *Engine) queue(ctx context.Context, t *Ticket, patient bool) error {
 	if err := e.Enqueue(ctx, t); err != nil {
 		return err
 	}
+	if t.alone && e.clk.Now().Before(t.alive) {
+		return nil // first in any kind of queue
+	}
 	if err := e.Await(ctx, t, patient); err != nil {
 		return err
 	}
@@ -95,7 +98,7 @@ func (t *Ticket) settle() {
 		return
 	}
 	_ = c.done.Wait(context.Background(), clock.NoLimit) // it ends with the connection
-	t.creating, t.doubt = nil, !changedNothing(c.err)
+	t.creating, t.doubt, t.alone = nil, !changedNothing(c.err), c.err == nil && c.node.Alone
 	if c.err == nil {
 		t.name, t.czxid = path.Base(c.node.Path), c.node.Czxid
 	}

@@ -34,6 +34,7 @@ type Ticket struct {
 	doubt    bool      // a node may have been made
 	name     string    // of the node, empty until it is known
 	czxid    int64
+	alone    bool // the queue was empty when the node was made
 	session  zkconn.Session
 	// contact is when the last request was sent that was answered.
 	contact time.Time
