@@ -68,11 +68,11 @@ func TestOfTwoWaitersOneGetsTheFreedPermit(t *testing.T) {
 				results <- lease
 			}()
 		}
-		eventually(t, "both listen and have looked", func() bool { return w.count("semaphore_acquire.lua") == 4 })
+		eventually(t, "both listen and stand in line", func() bool { return s.admin.ZCard(t.Context(), lineKey).Val() == 2 })
 		w.forget()
 		release(t, a)
 		first := <-results
-		eventually(t, "the other has looked as well", func() bool { return w.count("semaphore_acquire.lua") == 2 })
+		eventually(t, "the other has looked as well", func() bool { return w.count("wait.lua") >= 1 })
 		if n := s.permitsOut(); n != 2 {
 			t.Errorf("%d permits are out, want 2", n)
 		}
