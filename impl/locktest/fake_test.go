@@ -110,7 +110,7 @@ func (s *server) holder(key string) *held {
 }
 
 // grant asks for the lock. A waiter has an id and stands in the queue.
-func (s *server) grant(key, owner, id string) (lock.Token, bool) {
+func (s *server) grant(key, owner, id string, ttl time.Duration) (lock.Token, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if h := s.holder(key); h != nil && s.flaw != grantsToAll && (h.owner != owner || s.flaw == refusesOwner) {
@@ -131,7 +131,6 @@ func (s *server) grant(key, owner, id string) (lock.Token, bool) {
 	if s.flaw != equalTokens {
 		s.tokens++
 	}
-	ttl := fakeTTL
 	if s.flaw == expiresEarly {
 		ttl /= 2
 	}
@@ -207,7 +206,9 @@ func (s *server) release(key, owner string) bool {
 type client struct {
 	*server
 	crashed atomic.Bool
+	shut    atomic.Bool
 	caps    Capabilities
+	leases  []*lease // guarded by the server's mutex
 }
 
 var errCrashed = errors.New("the client has crashed")
@@ -215,13 +216,16 @@ var errCrashed = errors.New("the client has crashed")
 // Acquire implements lock.Locker.
 func (c *client) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	id := c.newID("waiter")
-	for {
+	for first := true; ; first = false {
 		lease, err := c.try(ctx, key, id, opts)
 		if err != nil && !c.crashed.Load() {
 			c.leave(key, id)
 		}
 		if lease != nil || err != nil {
 			return lease, err
+		}
+		if first || c.flaw == waitsRepeatedly {
+			report(lock.NewRequest(opts...), lock.Event{Kind: lock.EventWaiting, Key: key})
 		}
 		again := time.NewTimer(time.Millisecond)
 		waiting := ctx
@@ -240,10 +244,16 @@ func (c *client) Acquire(ctx context.Context, key string, opts ...lock.Option) (
 // TryAcquire implements lock.Locker.
 func (c *client) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	lease, err := c.try(ctx, key, "", opts)
-	if lease == nil && err == nil {
+	switch {
+	case lease != nil:
+		return lease, nil
+	case err == nil && c.flaw == neverHeld:
 		err = lock.ErrNotAcquired
+	case err == nil, c.flaw == heldInOutage:
+		err = errors.Join(lock.ErrNotAcquired, lock.ErrHeld)
 	}
-	return lease, err
+	report(lock.NewRequest(opts...), lock.Event{Kind: lock.EventNotAcquired, Key: key, Err: err})
+	return nil, err
 }
 
 func (c *client) gaveUp(ctx context.Context) error {
@@ -263,6 +273,8 @@ func (c *client) newID(kind string) string {
 func (c *client) try(ctx context.Context, key, id string, opts []lock.Option) (lock.Lease, error) {
 	r := lock.NewRequest(opts...)
 	switch {
+	case c.shut.Load():
+		return nil, errors.Join(lock.ErrNotAcquired, lock.ErrClosed)
 	case c.crashed.Load():
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, errCrashed)
 	case key == "" && c.flaw != takesAnyKey, r.Owner != "" && !c.caps.Reentrant && c.flaw != takesAnyOwner:
@@ -281,7 +293,7 @@ func (c *client) try(ctx context.Context, key, id string, opts []lock.Option) (l
 	if c.flaw == oneLockForAllKeys {
 		asked = "all"
 	}
-	token, granted := c.grant(asked, owner, id)
+	token, granted := c.grant(asked, owner, id, max(r.TTL, fakeTTL))
 	if !granted {
 		return nil, nil
 	}
@@ -299,8 +311,9 @@ func (c *client) lease(ctx context.Context, key, asked, owner string, token lock
 	case wrongKey:
 		info.Key = "another"
 	}
-	l := &lease{Grant: lock.NewGrant(clock.Real(), info), client: c, asked: asked}
-	if !r.Fixed && c.flaw != doesNotRenew {
+	l := &lease{Grant: lock.NewGrant(clock.Real(), info), client: c, asked: asked, request: r}
+	c.track(l)
+	if !r.Fixed && c.flaw != doesNotRenew && (!c.caps.NoRenew || c.flaw == renewsAnyway) {
 		l.dog = lock.StartWatchdog(clock.Real(), l.Grant, lock.Renewal{
 			Every: fakeTTL / 3, Timeout: fakeTTL / 3, Renew: l.prolong,
 		})
@@ -319,6 +332,7 @@ type lease struct {
 	releasing sync.Mutex
 	client    *client
 	asked     string
+	request   lock.Request
 	dog       *lock.Watchdog
 }
 
@@ -327,20 +341,26 @@ func (l *lease) prolong(context.Context) (time.Time, error) {
 	if l.client.crashed.Load() {
 		return deadline, errCrashed
 	}
-	if !l.client.renew(l.asked, l.Owner()) {
+	if !l.client.renew(l.asked, l.Owner()) && l.client.flaw != freeUnnoticed {
 		return deadline, lock.ErrNotHeld
+	}
+	if l.client.flaw != silentRenewal {
+		l.report(lock.EventRenewed, nil)
 	}
 	return deadline, nil
 }
 
 // Release implements lock.Lease.
-func (l *lease) Release(context.Context) error {
+func (l *lease) Release(ctx context.Context) error {
 	l.dog.Stop()
 	l.releasing.Lock() // of two releases at once, one is the first in every respect
 	defer l.releasing.Unlock()
 	first := l.End(lock.ErrReleased)
 	if l.client.crashed.Load() {
 		return errors.Join(lock.ErrNotHeld, errCrashed)
+	}
+	if ctx.Err() != nil && l.client.flaw == dropsRelease {
+		return lock.ErrUnknownOutcome
 	}
 	released := l.client.release(l.asked, l.Owner())
 	switch {

@@ -51,7 +51,7 @@ type Suite struct {
 type Backend struct {
 	// Client makes a Locker with a connection of its own, as another process
 	// would have, which ends with t. Its leases last for Capabilities.TTL
-	// and are renewed. The function that comes with it makes the client
+	// and are renewed, unless NoRenew is set. The function makes the client
 	// crash: nothing that it sends from then on reaches the backend,
 	// renewals included. If it is nil, nothing is shown about crashes.
 	Client func(t *testing.T) (l lock.Locker, crash func())
@@ -94,6 +94,27 @@ type Capabilities struct {
 	// Unbounded: leases do not end by time, but with the connection, and
 	// have no deadline.
 	Unbounded bool
+
+	// NoRenew: leases are not renewed in the background, and end after the TTL.
+	// A lease that implements lock.Renewer is checked with or without it.
+	NoRenew bool
+
+	// ReportsHeld: TryAcquire returns lock.ErrHeld for a held lock, and never in
+	// an outage.
+	ReportsHeld bool
+
+	// Events: lock.WithObserver receives the events of a call and its lease.
+	Events bool
+
+	// FinishesRelease: Release frees the lock even if its context has ended.
+	FinishesRelease bool
+
+	// Inspects: the lockers implement lock.Inspector.
+	Inspects bool
+
+	// Closes: the lockers implement io.Closer as lock.Client describes it, and
+	// may be closed more than once.
+	Closes bool
 }
 
 func (c Capabilities) grace() time.Duration {

@@ -31,10 +31,18 @@ func suite(f flaw, caps Capabilities) Suite {
 	}
 }
 
-var everything = Capabilities{Fencing: true, Fair: true, Reentrant: true}
+var everything = Capabilities{
+	Fencing: true, Fair: true, Reentrant: true,
+	ReportsHeld: true, Events: true, FinishesRelease: true, Inspects: true, Closes: true,
+}
 
 func TestACorrectLockPasses(t *testing.T) {
 	t.Run("with all capabilities", func(t *testing.T) { Run(t, suite(none, everything)) })
+	t.Run("without renewal", func(t *testing.T) {
+		caps := everything
+		caps.NoRenew = true
+		Run(t, suite(none, caps))
+	})
 	t.Run("with none", func(t *testing.T) { Run(t, suite(none, Capabilities{})) })
 }
 

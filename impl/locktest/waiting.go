@@ -49,20 +49,23 @@ func (a *attempt) granted(limit time.Duration) error {
 
 // cancelled waits for the end of an Acquire whose context was cancelled.
 func (a *attempt) cancelled() error {
+	return a.failed("an Acquire whose context ended", context.Canceled)
+}
+
+// failed waits until the Acquire returns lock.ErrNotAcquired with the given cause.
+func (a *attempt) failed(what string, cause error) error {
 	timeout := time.NewTimer(patience)
 	defer timeout.Stop()
 	select {
 	case <-a.done:
 	case <-timeout.C:
-		return fmt.Errorf("an Acquire whose context ended did not return within %v", patience)
+		return fmt.Errorf("%s did not return within %v", what, patience)
 	}
 	if a.err == nil {
 		_ = a.lease.Release(context.Background())
-		return errors.New("an Acquire of a lock that another holds was granted")
+		return fmt.Errorf("%s was granted the lock", what)
 	}
-	return errors.Join(
-		wantErr("an Acquire whose context ended", a.err, lock.ErrNotAcquired),
-		wantErr("an Acquire whose context ended", a.err, context.Canceled))
+	return errors.Join(wantErr(what, a.err, lock.ErrNotAcquired), wantErr(what, a.err, cause))
 }
 
 // waits sees that a waiter really waits, as far as the backend can tell.
@@ -143,15 +146,7 @@ func cancelledWait(e *env) error {
 	if err := e.released(lease); err != nil {
 		return err
 	}
-	var next lock.Lease
-	err = e.eventually("the lock is free after a waiter has gone", e.caps.TTL/2, func() bool {
-		next, err = c.TryAcquire(e.t.Context(), key)
-		return err == nil
-	})
-	if err != nil {
-		return err
-	}
-	return e.released(next)
+	return e.available(c, "after a waiter has gone")
 }
 
 func endedContext(e *env) error {

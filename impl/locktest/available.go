@@ -1,0 +1,67 @@
+package locktest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// try calls TryAcquire and returns its error. It releases a granted lease.
+func (e *env) try(ctx context.Context, l lock.Locker) error {
+	lease, err := l.TryAcquire(ctx, key)
+	if err == nil {
+		_ = lease.Release(context.WithoutCancel(ctx)) // the caller reports the grant
+	}
+	return err
+}
+
+// available expects the lock to be free before a leftover grant could expire.
+func (e *env) available(l lock.Locker, when string) error {
+	var lease lock.Lease
+	err := e.eventually("the lock is free "+when, e.caps.TTL/2, func() bool {
+		var err error
+		lease, err = l.TryAcquire(e.t.Context(), key)
+		return err == nil
+	})
+	if err != nil {
+		return err
+	}
+	return e.released(lease)
+}
+
+// succeeded expects a new client to get the lock by waiting.
+func (e *env) succeeded(when string) error {
+	lease, err := e.acquire(e.client(), key)
+	if err != nil {
+		return fmt.Errorf("%s: %w", when, err)
+	}
+	return e.released(lease)
+}
+
+func heldError(e *env) error {
+	a, b := e.client(), e.client()
+	lease, err := e.acquire(a, key)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := e.ctx()
+	defer cancel()
+	return errors.Join(
+		wantErr("TryAcquire of a lock that the same client holds", e.try(ctx, a), lock.ErrHeld),
+		wantErr("TryAcquire of a lock that another client holds", e.try(ctx, b), lock.ErrHeld),
+		e.released(lease),
+	)
+}
+
+func outageError(e *env) error {
+	l, crash := e.mortal()
+	crash()
+	ctx, cancel := context.WithTimeout(e.t.Context(), e.caps.TTL)
+	defer cancel()
+	if err := e.try(ctx, l); !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrHeld) {
+		return fmt.Errorf("TryAcquire in an outage = %v, want %q without %q", err, lock.ErrNotAcquired, lock.ErrHeld)
+	}
+	return nil
+}

@@ -1,0 +1,100 @@
+package locktest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// recorder collects the events of one call and its lease.
+type recorder struct {
+	mu     sync.Mutex
+	events []lock.Event
+}
+
+// Observe implements lock.Observer.
+func (r *recorder) Observe(_ context.Context, e lock.Event) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.events = append(r.events, e)
+}
+
+// only returns the events of the given kinds, in the order of their arrival.
+func (r *recorder) only(kinds ...lock.EventKind) []lock.Event {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(r.events), func(e lock.Event) bool { return !slices.Contains(kinds, e.Kind) })
+}
+
+// observed waits for an event of the given kind.
+func (e *env) observed(r *recorder, kind lock.EventKind) error {
+	return e.eventually(fmt.Sprintf("the event %q", kind), patience+e.caps.TTL, func() bool { return len(r.only(kind)) > 0 })
+}
+
+// reported expects exactly the given events, apart from renewals and warnings.
+// Each Err must match with errors.Is; Key and Duration of want are ignored.
+func (e *env) reported(r *recorder, want ...lock.Event) error {
+	if err := e.observed(r, want[len(want)-1].Kind); err != nil {
+		return err
+	}
+	got := r.only(lock.EventWaiting, lock.EventAcquired, lock.EventNotAcquired, lock.EventLost, lock.EventReleased)
+	matches := func(got, want lock.Event) bool {
+		return got.Kind == want.Kind && got.Key == key && got.Owner == want.Owner && got.Duration >= 0 && errors.Is(got.Err, want.Err)
+	}
+	if !slices.EqualFunc(got, want, matches) {
+		return fmt.Errorf("events of %q = %+v, want the kinds, owners and errors of %+v", key, got, want)
+	}
+	return nil
+}
+
+func callEvents(e *env) error {
+	var holder, refused, waiter recorder
+	a, b := e.client(), e.client()
+	lease, err := e.acquire(a, key, lock.WithObserver(&holder))
+	if err != nil {
+		return err
+	}
+	if err := e.refused(b, key, lock.WithObserver(&refused)); err != nil {
+		return err
+	}
+	next := e.start(e.t.Context(), lock.Observe(b, &waiter), key)
+	if err := errors.Join(e.observed(&waiter, lock.EventWaiting), e.released(lease), next.granted(patience)); err != nil {
+		return err
+	}
+	first, second := lease.Owner(), next.lease.Owner()
+	return errors.Join(
+		e.released(next.lease),
+		e.reported(&holder, lock.Event{Kind: lock.EventAcquired, Owner: first}, lock.Event{Kind: lock.EventReleased, Owner: first}),
+		e.reported(&refused, lock.Event{Kind: lock.EventNotAcquired, Err: lock.ErrNotAcquired}),
+		e.reported(&waiter, lock.Event{Kind: lock.EventWaiting},
+			lock.Event{Kind: lock.EventAcquired, Owner: second}, lock.Event{Kind: lock.EventReleased, Owner: second}),
+	)
+}
+
+func leaseEvents(e *env) error {
+	var r recorder
+	l, crash := e.mortal()
+	lease, err := e.acquire(l, key, lock.WithObserver(&r))
+	if err != nil {
+		return err
+	}
+	if !e.caps.NoRenew && !e.caps.Unbounded {
+		if err := e.observed(&r, lock.EventRenewed); err != nil {
+			return err
+		}
+	}
+	crash()
+	if err := e.endsByItself(lease, patience+e.caps.TTL); err != nil {
+		return err
+	}
+	_ = lease.Release(e.t.Context()) // it fails, and must not report a second end
+	return errors.Join(
+		e.reported(&r, lock.Event{Kind: lock.EventAcquired, Owner: lease.Owner()},
+			lock.Event{Kind: lock.EventLost, Owner: lease.Owner(), Err: lease.Err()}),
+		e.succeeded("after its holder crashed"),
+	)
+}

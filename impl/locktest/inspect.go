@@ -1,0 +1,111 @@
+package locktest
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// inspecting runs a check with an operator's client and a lease of another client.
+func inspecting(run func(*env, lock.Inspector, lock.Lease, lock.Holder) error) func(*env) error {
+	return func(e *env) error {
+		operator, ok := e.client().(lock.Inspector)
+		if !ok {
+			return errors.New("Inspects is declared, but the locker is not a lock.Inspector")
+		}
+		if _, err := e.state(operator, 0); err != nil {
+			return err
+		}
+		lease, err := e.acquire(e.client(), key)
+		if err != nil {
+			return err
+		}
+		s, err := e.state(operator, 1)
+		if err != nil {
+			return err
+		}
+		return run(e, operator, lease, s.Holders[0])
+	}
+}
+
+// state inspects the lock and expects the given number of holders.
+func (e *env) state(operator lock.Inspector, holders int) (lock.State, error) {
+	ctx, cancel := e.ctx()
+	defer cancel()
+	s, err := operator.Inspect(ctx, key)
+	if err != nil || len(s.Holders) != holders {
+		return s, fmt.Errorf("Inspect = %+v, %v, want %d holders", s, err, holders)
+	}
+	return s, nil
+}
+
+func inspectHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
+	token, hasToken := lease.Token()
+	switch {
+	case h.ID == "", h.Owner != "" && h.Owner != lease.Owner():
+		return fmt.Errorf("Inspect shows %+v, want an ID, and owner %q or none", h, lease.Owner())
+	case h.HasToken && hasToken && h.Token != token:
+		return fmt.Errorf("Inspect shows token %d, want %d", h.Token, token)
+	case h.HasRemaining && (h.Remaining < 0 || h.Remaining > e.caps.TTL+e.caps.grace()):
+		return fmt.Errorf("Inspect shows %v left of a lease of %v", h.Remaining, e.caps.TTL)
+	}
+	if err := e.released(lease); err != nil {
+		return err
+	}
+	_, afterRelease := e.state(operator, 0)
+	_, emptyKey := operator.Inspect(e.t.Context(), "")
+	return errors.Join(afterRelease, wantErr("Inspect with an empty key", emptyKey, lock.ErrInvalid))
+}
+
+func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
+	next := e.start(e.t.Context(), e.client(), key)
+	err := e.eventually("Inspect lists the waiter, or reports that it cannot", patience, func() bool {
+		s, err := e.state(operator, 1)
+		return err == nil && (!s.WaitersKnown || len(s.Waiters) == 1)
+	})
+	if err != nil {
+		return err
+	}
+	ctx, cancel := e.ctx()
+	defer cancel()
+	if err := operator.Free(ctx, key, h); err != nil {
+		return fmt.Errorf("Free = %w, want nil", err)
+	}
+	if err := next.granted(patience); err != nil {
+		return fmt.Errorf("after Free: %w", err)
+	}
+	before, _ := lease.Token()
+	if after, _ := next.lease.Token(); e.caps.Fencing && after <= before {
+		return fmt.Errorf("after Free: token %d came after %d", after, before)
+	}
+	if err := errors.Join(e.released(next.lease), e.endsByItself(lease, e.late())); err != nil {
+		return fmt.Errorf("after Free: %w", err)
+	}
+	return wantErr("Release after Free", lease.Release(ctx), lock.ErrNotHeld)
+}
+
+// staleFree takes the last two grants with one client. They may then share a
+// session or a connection, which must not be all that identifies them.
+func staleFree(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
+	ctx, cancel := e.ctx()
+	defer cancel()
+	err := errors.Join(e.released(lease), wantErr("Free of a free lock", operator.Free(ctx, key, h), lock.ErrNotHeld))
+	if err != nil {
+		return err
+	}
+	l := e.client()
+	for range 2 {
+		next, err := e.acquire(l, key)
+		if err != nil {
+			return err
+		}
+		refusal := wantErr("Free of an earlier grant", operator.Free(ctx, key, h), lock.ErrNotHeld)
+		s, err := e.state(operator, 1)
+		if err := errors.Join(refusal, err, e.released(next)); err != nil {
+			return err
+		}
+		h = s.Holders[0]
+	}
+	return nil
+}
