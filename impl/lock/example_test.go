@@ -16,7 +16,7 @@ import (
 func newLocker() (lock.Locker, func()) {
 	server := redisd.InMemory()
 	rdb := server.Client()
-	locker, err := redislock.New(rdb, redislock.Config{})
+	locker, err := redislock.New(rdb, redislock.Config{Fencing: true})
 	if err != nil {
 		log.Fatal(err)
 	}

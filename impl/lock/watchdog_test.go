@@ -141,3 +141,63 @@ func TestTheWatchdogEndsWithItsLease(t *testing.T) {
 		}
 	})
 }
+
+// A slow grant and slow answers must not push renewals towards the deadline.
+func TestWatchdog_countsFromSending(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var sent []time.Duration
+		start := time.Now()
+		w := lock.StartWatchdog(clock.Real(), newGrant(ttl), lock.Renewal{
+			From: start.Add(-15 * time.Second), Every: 10 * time.Second, Timeout: time.Minute,
+			Renew: func(context.Context) (time.Time, error) {
+				sent = append(sent, time.Since(start))
+				time.Sleep(4 * time.Second)
+				return time.Now().Add(ttl), nil
+			},
+		})
+		time.Sleep(25 * time.Second)
+		if w.Stop(); !slices.Equal(sent, seconds(0, 10, 20)) {
+			t.Errorf("renewed at %v", sent)
+		}
+	})
+}
+
+func TestWatchdog_timeoutAndDefaultRetry(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var sent []time.Duration
+		start := time.Now()
+		w := lock.StartWatchdog(clock.Real(), newGrant(ttl), lock.Renewal{
+			Every: 8 * time.Second, Timeout: 3 * time.Second,
+			Renew: func(ctx context.Context) (time.Time, error) {
+				sent = append(sent, time.Since(start))
+				<-ctx.Done()
+				return time.Time{}, ctx.Err()
+			},
+		})
+		time.Sleep(time.Minute)
+		if w.Stop(); !slices.Equal(sent, seconds(8, 13, 18, 23, 28)) {
+			t.Errorf("renewed at %v", sent)
+		}
+	})
+}
+
+func TestWatchdog_stopWhenRenewalIsDue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for i := range 100 {
+			stopped := false
+			w := lock.StartWatchdog(clock.Real(), newGrant(ttl), lock.Renewal{
+				Every: time.Second, Timeout: time.Second,
+				Renew: func(context.Context) (time.Time, error) {
+					if stopped {
+						t.Error("a renewal ran after Stop")
+					}
+					return time.Now().Add(ttl), nil
+				},
+			})
+			time.Sleep(time.Duration(1+i%2) * time.Second)
+			go w.Stop()
+			w.Stop()
+			stopped = true
+		}
+	})
+}
