@@ -1,0 +1,112 @@
+package lifecycle_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+func TestAttempt_failures(t *testing.T) {
+	late := reply{after: 29 * time.Second}
+	for name, tt := range map[string]struct {
+		replies  []reply
+		requests string
+		want     []error
+	}{
+		"held":                   {[]reply{no}, "grant", []error{lock.ErrHeld}},
+		"not sent":               {[]reply{unsent}, "grant", []error{errUnsent}},
+		"cleaned up":             {[]reply{unanswered, yes}, "grant, release", []error{errUnanswered}},
+		"clean-up may overtake":  {[]reply{unanswered, no}, "grant, release", []error{errUnanswered, lock.ErrUnknownOutcome}},
+		"clean-up fails":         {[]reply{unanswered, unsent}, "grant, release", []error{errUnanswered, lock.ErrUnknownOutcome}},
+		"too late":               {[]reply{late, no}, "grant, release", []error{lifecycle.ErrTooLate}},
+		"too late and stuck":     {[]reply{late, unsent}, "grant, release", []error{lock.ErrUnknownOutcome}},
+		"context ends meanwhile": {[]reply{{after: time.Hour}}, "grant, release", []error{context.DeadlineExceeded}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, tt.replies, func(w *world) {
+				_, err := w.try(w.timeout(time.Minute))
+				w.wantErr(err, append(tt.want, lock.ErrNotAcquired)...)
+				w.wantLog(&w.requests, tt.requests)
+				w.wantLog(&w.events, "not acquired "+tt.replies[0].after.String())
+			})
+		})
+	}
+}
+
+func TestAttempt_deadlineCountsFromSending(t *testing.T) {
+	run(t, []reply{{after: 5 * time.Second}}, func(w *world) {
+		l := w.lease()
+		if token, ok := l.Token(); token != 7 || !ok || l.Owner() != "A" || l.Key() != "k" {
+			w.Errorf("token %d, %v, owner %q, key %q", token, ok, l.Owner(), l.Key())
+		}
+		<-l.Done()
+		w.wantTime(29 * time.Second)
+		w.wantErr(l.Release(w.Context()), lock.ErrNotHeld)
+		w.wantLog(&w.requests, "grant, release")
+		w.wantLog(&w.events, "acquired 5s, lost 24s")
+	})
+}
+
+func TestAttempt_repeatsFailedCleanUp(t *testing.T) {
+	run(t, []reply{unanswered, unsent, unsent, yes, no}, func(w *world) {
+		w.must(w.call(w.Context(), func(c *lifecycle.Call) (l *lifecycle.Lease, err error) {
+			for range 4 {
+				l, err = c.Attempt(w.Context(), w, w.terms)
+			}
+			return l, err
+		}))
+		w.wantLog(&w.requests, "grant, release, release, release, grant, grant")
+	})
+}
+
+func TestAcquire_endedContext(t *testing.T) {
+	run(t, nil, func(w *world) {
+		_, err := w.call(w.timeout(0), nil)
+		w.wantErr(err, lock.ErrNotAcquired, context.DeadlineExceeded)
+	})
+}
+
+func TestOutage_oneWarningForEachSeries(t *testing.T) {
+	run(t, nil, func(w *world) {
+		_, err := w.call(w.timeout(time.Second), func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+			c.Outage(io.EOF)
+			c.Answered()
+			c.Outage(io.EOF)
+			c.Outage(errUnsent)
+			<-c.Waiting().Done()
+			return nil, c.Waiting().Err()
+		})
+		w.wantErr(err, context.DeadlineExceeded, errUnsent)
+		w.wantLog(&w.events, "warning 0s, warning 0s, waiting 0s, not acquired 1s")
+	})
+}
+
+func TestDisconnected(t *testing.T) {
+	fresh, reached := lifecycle.NewKeeper("fresh", clock.Real()), lifecycle.NewKeeper("reached", clock.Real())
+	reached.Reached()
+	for _, err := range []error{&net.OpError{Op: "dial", Err: errUnsent}, &net.DNSError{}} {
+		if fresh.Disconnected(err) || !reached.Disconnected(err) {
+			t.Errorf("%v must count only after Reached", err)
+		}
+	}
+	for err, want := range map[error]bool{
+		fmt.Errorf("read: %w", io.EOF):                                       true,
+		context.DeadlineExceeded:                                             true,
+		&net.OpError{Op: "read", Err: errUnanswered}:                         true,
+		&net.OpError{Op: "remote error", Err: errors.New("bad certificate")}: false,
+		errors.New("wrong password"):                                         false,
+		context.Canceled:                                                     false,
+	} {
+		if got := reached.Disconnected(err); got != want {
+			t.Errorf("Disconnected(%v) = %v", err, got)
+		}
+	}
+}
