@@ -1,0 +1,207 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+const locksLong = `Show who holds a lock on a real server, until when, with which fencing token,
+and who waits. Anything that the backend does not know is "unknown". Pass the
+URL and the key that your service uses, with parameters such as kind and table.
+Looking creates no table or database file.
+
+--free shows the lock, then asks about each holder. It frees only the grant that
+it showed, never a successor. A running holder notices at its next renewal and
+works on until then, so stop it first if you can. Fencing tokens keep growing.
+
+Without a terminal, --free needs --yes. If there are several holders, --yes also
+needs --holder.
+
+Exit status: 0 if the lock was shown, freed or already free, 1 if you declined
+or the holder changed, 2 for wrong usage and for a server that cannot be used.`
+
+const locksExample = `  lockstep locks redis://localhost:6379 order:1
+  lockstep locks postgres://user@localhost/app order:1 --free
+  lockstep locks zk://localhost order:1 --format json
+  lockstep locks sqlite:locks.db order:1 --free --yes --holder VALUE`
+
+// inspection is one run of the locks command.
+type inspection struct {
+	*app
+	inspector lock.Inspector
+	report    lockReport
+	words     lockWords
+	format    formatFlag
+	free, yes bool
+	only      []string      // values of the holders to free; empty means all
+	answers   *bufio.Reader // nil without a terminal
+}
+
+func (a *app) locksCommand() *cobra.Command {
+	in := &inspection{app: a}
+	cmd := &cobra.Command{
+		Use:               "locks URL KEY",
+		Short:             "Show who holds a real lock, or free it",
+		Long:              locksLong,
+		Example:           locksExample,
+		Args:              in.checkArgs,
+		ValidArgsFunction: cobra.NoFileCompletions,
+	}
+	cmd.Flags().BoolVar(&in.free, "free", false, "take the lock from its holder, after asking")
+	cmd.Flags().BoolVar(&in.yes, "yes", false, "with --free: do not ask")
+	cmd.Flags().StringArrayVar(&in.only, "holder", nil, "with --free: only the holder with this `VALUE` (repeatable)")
+	completeFunc(cmd, "holder", cobra.NoFileCompletions)
+	format := addFormat(cmd)
+	lang := a.addLang(cmd, "`LANG` of the texts, en or zh (default: that of the environment)")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		in.format, in.words = *format, locksWords[lang.lang]
+		if isTerminal(a.in) {
+			in.answers = bufio.NewReader(a.in)
+		}
+		return withInspector(cmd.Context(), args[0], func(server string, i lock.Inspector) error {
+			in.inspector = i
+			return in.run(cmd.Context(), server, args[1])
+		})
+	}
+	return interruptible(cmd)
+}
+
+// checkArgs never quotes an argument, since any of them may contain a password.
+func (in *inspection) checkArgs(_ *cobra.Command, args []string) error {
+	switch {
+	case len(args) != 2:
+		return errors.New("locks needs a URL and a key, such as redis://localhost:6379 order:1")
+	case !in.free && (in.yes || len(in.only) > 0):
+		return errors.New("--yes and --holder need --free")
+	}
+	return nil
+}
+
+func (in *inspection) run(ctx context.Context, server, key string) error {
+	state, err := in.inspector.Inspect(ctx, key)
+	if err != nil {
+		return err
+	}
+	in.report = newLockReport(server, key, state, time.Now())
+	if err = in.say(in.report.text(in.words)); err == nil && in.free && in.report.Held {
+		err = in.freeHolders(ctx)
+	}
+	if in.format == formatJSON {
+		return errors.Join(err, in.report.encode(in.out))
+	}
+	return err
+}
+
+// say writes text for people. Beside JSON it appears only if they have to decide.
+func (in *inspection) say(text string) (err error) {
+	switch {
+	case in.format == formatText:
+		_, err = io.WriteString(in.out, text)
+	case in.free && !in.yes && in.answers != nil:
+		_, err = io.WriteString(in.errOut, text)
+	}
+	return err
+}
+
+func (in *inspection) freeHolders(ctx context.Context) error {
+	holders, err := in.chosen()
+	if err != nil {
+		return err
+	}
+	left := 0
+	for _, h := range holders {
+		if h.Result, err = in.freeHolder(ctx, h.holder); err != nil {
+			return err
+		}
+		if err := in.say(fmt.Sprintf(in.words.results[h.Result]+"\n", script.Printable(h.Value))); err != nil {
+			return err
+		}
+		if h.Result != resultFreed {
+			left++
+		}
+	}
+	if left > 0 {
+		return notFreedError(count(left, "holder") + " not freed")
+	}
+	return nil
+}
+
+// chosen returns the holders that the flags allow --free to act on.
+func (in *inspection) chosen() (holders []*holderReport, err error) {
+	all := in.report.Holders
+	switch {
+	case !in.yes && in.answers == nil:
+		return nil, errors.New("nothing freed: there is no terminal to ask on; add --yes to free without asking")
+	case len(in.only) == 0 && in.yes && len(all) > 1:
+		return nil, fmt.Errorf("nothing freed: the lock has %d holders; name those to free with --holder", len(all))
+	case len(in.only) == 0:
+		return all, nil
+	}
+	for _, value := range in.only {
+		i := slices.IndexFunc(all, func(h *holderReport) bool { return h.Value == value || script.Printable(h.Value) == value })
+		if i < 0 {
+			return nil, notFreedError(fmt.Sprintf("nothing freed: no holder has the value %q", value))
+		}
+		if !slices.Contains(holders, all[i]) {
+			holders = append(holders, all[i])
+		}
+	}
+	return holders, nil
+}
+
+func (in *inspection) freeHolder(ctx context.Context, h lock.Holder) (freeResult, error) {
+	if !in.yes {
+		if agreed, err := in.ask(ctx, fmt.Sprintf(in.words.question, script.Printable(h.ID))); err != nil || !agreed {
+			return resultKept, err
+		}
+	}
+	switch err := in.inspector.Free(ctx, in.report.Key, h); {
+	case errors.Is(err, lock.ErrNotHeld):
+		return resultChanged, nil
+	case err != nil:
+		return resultFailed, err
+	}
+	return resultFreed, nil
+}
+
+// ask reports whether the user answers with a complete line that says yes. If ctx
+// ends first, the read stays behind until the process exits.
+func (in *inspection) ask(ctx context.Context, question string) (bool, error) {
+	if _, err := io.WriteString(in.errOut, question); err != nil {
+		return false, err
+	}
+	lines := make(chan string, 1)
+	go func() {
+		line, _ := in.answers.ReadString('\n') // a failed read leaves the line incomplete
+		lines <- line
+	}()
+	var line string
+	select {
+	case line = <-lines:
+	case <-ctx.Done():
+	}
+	if !strings.HasSuffix(line, "\n") {
+		fmt.Fprintln(in.errOut)
+		return false, ctx.Err()
+	}
+	return slices.Contains([]string{"y", "yes", "是"}, strings.ToLower(strings.TrimSpace(line))), ctx.Err()
+}
+
+// notFreedError reports that --free left a holder alone.
+type notFreedError string
+
+func (e notFreedError) Error() string { return string(e) }
+
+// Is gives the error exit status 1.
+func (e notFreedError) Is(target error) bool { return target == errDiffers }

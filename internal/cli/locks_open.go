@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"os"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/demo/backend"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// errBadURL quotes nothing: in a malformed URL, any part may be the password.
+var errBadURL = errors.New("the URL must have the form scheme://user:password@host:port/path?name=value or sqlite:FILE; " +
+	"within a part, write @ / ? # % as %40 %2F %3F %23 %25")
+
+// withInspector connects to a server for the duration of use, which also gets the
+// server's name without credentials.
+func withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
+	rawURL, err := lookingURL(rawURL)
+	if err != nil {
+		return err
+	}
+	b, err := backend.Open(ctx, rawURL, 0)
+	if err != nil {
+		return err
+	}
+	defer b.Close() // it holds nothing, so a failure changes no result
+	client, err := b.Connect(ctx)
+	if err != nil {
+		return cmp.Or(ctx.Err(), err)
+	}
+	inspector, ok := client.(lock.Inspector)
+	if !ok {
+		return fmt.Errorf("inspect %s: %w", b.Name, errors.ErrUnsupported)
+	}
+	return use(b.Name, inspector)
+}
+
+// lookingURL checks a URL and changes it so that opening it creates nothing.
+func lookingURL(rawURL string) (string, error) {
+	a, err := lock.ParseAddress(rawURL)
+	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
+	switch {
+	case err != nil:
+		return "", errBadURL
+	case a.Scheme == "embedded":
+		return "", errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
+	case a.Scheme == "sqlite":
+		return withoutSchema(base, query), checkSQLiteFile(a)
+	case len(a.Hosts) == 0 || strayAt(rawURL):
+		return "", errBadURL
+	case a.Scheme == "postgres" || a.Scheme == "mysql":
+		return withoutSchema(base, query), nil
+	}
+	return rawURL, nil
+}
+
+// strayAt reports an @ after the hosts. A password with an unescaped / or ? causes
+// that, and would then be printed as a host, path or parameter.
+func strayAt(rawURL string) bool {
+	_, rest, _ := strings.Cut(rawURL, "://")
+	end := strings.IndexAny(rest, "/?")
+	return end >= 0 && strings.Contains(rest[end:], "@")
+}
+
+func withoutSchema(base, query string) string {
+	params, _ := url.ParseQuery(query) // lock.ParseAddress has accepted it
+	params.Set("schema", "false")
+	return base + "?" + params.Encode()
+}
+
+// checkSQLiteFile refuses files that the driver would change by opening them: it
+// creates a missing database, and switches an existing one to WAL mode for good.
+func checkSQLiteFile(a lock.Address) error {
+	name, err := url.PathUnescape(a.Name)
+	path := cmp.Or(a.Path, name)
+	if err != nil || path == "" || len(a.Hosts) > 0 {
+		return errors.New("name an SQLite file as sqlite:///absolute/path.db or sqlite:path.db")
+	}
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		return fmt.Errorf("%s: not a regular file", path)
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return script.FileError(path, err)
+	}
+	defer f.Close()
+	const writeVersion, wal = 18, 2 // an offset in the database header, and its value
+	var header [writeVersion + 1]byte
+	if _, err := io.ReadFull(f, header[:]); err != nil || header[writeVersion] != wal {
+		return fmt.Errorf("%s: not an SQLite database in WAL mode; opening it would change it", path)
+	}
+	return nil
+}
