@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"path/filepath"
+	"runtime"
 	"testing"
 	"time"
 
@@ -71,7 +72,12 @@ func onDatabase(t *testing.T, connect func(*testing.T) *sql.DB, d dialect.Dialec
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
 			db := connect(t)
-			return make(t, db), func() { _ = db.Close() }
+			return make(t, db), func() {
+				_ = db.Close()
+				for db.Stats().InUse > 0 { // Close lets a running statement finish
+					runtime.Gosched()
+				}
+			}
 		},
 		Left: func(t *testing.T) (held []string) {
 			rows, err := admin.QueryContext(t.Context(), "SELECT name FROM "+sqllock.DefaultTable+" WHERE owner <> ''")

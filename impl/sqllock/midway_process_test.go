@@ -52,7 +52,8 @@ func (w *world) blocked(t *testing.T) (id int64) {
 	t.Helper()
 	query := "SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
 	if w.Kind() == dialect.KindMySQL {
-		query = "SELECT trx_mysql_thread_id FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'"
+		query = "SELECT trx_mysql_thread_id FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT' " +
+			"AND trx_query LIKE '%" + w.table + "%'"
 	}
 	// InnoDB shows again what it showed within the last 0.1 s, even if that is
 	// asked for again and again.
@@ -117,7 +118,7 @@ func cutWhileAcquiring(t *testing.T, w *world) {
 	m := w.midwayMutex(t)
 	err := w.strike(t, tryAcquire(t, m), w.cut(t))
 	wantErr(t, "TryAcquire", err, lock.ErrNotAcquired)
-	wantNot(t, "TryAcquire", err, lock.ErrUnknownOutcome)
+	wantErr(t, "TryAcquire", err, lock.ErrUnknownOutcome) // the clean-up finds nothing, which proves nothing
 	if owner, token, _ := w.row(t); owner != "" || token != 1 {
 		t.Errorf("the row has owner %q and token %d, want it as it was", owner, token)
 	}
