@@ -77,6 +77,18 @@ func (c caller) txn(ctx context.Context, txn Txn) (res Result, sure bool, err er
 	return res, sure, err
 }
 
+// inBackground starts a clean-up that Close waits for. ctx must never end.
+func (c caller) inBackground(ctx context.Context, cleanUp func(context.Context) error) {
+	counted := c.clk.NewEvent()
+	c.clk.Go(func() {
+		_ = c.keeper.Finish(ctx, func(ctx context.Context) error { // nobody is left to tell
+			counted.Set()
+			return cleanUp(ctx)
+		})
+	})
+	_ = counted.Wait(ctx, clock.NoLimit)
+}
+
 // answered reports whether err, nil included, is etcd's answer: what became of
 // the request is then certain.
 func answered(err error) bool {

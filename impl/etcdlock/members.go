@@ -66,7 +66,7 @@ func (s *session) detach(ctx context.Context, c *claim) (revoked bool) {
 	}
 	last := s.idle()
 	s.mu.Unlock()
-	return last && s.close(ctx, lock.ErrReleased) == nil
+	return last && s.keeper.Finish(ctx, func(ctx context.Context) error { return s.close(ctx, lock.ErrReleased) }) == nil
 }
 
 // idle reports whether a retired session has lost its last claim. The caller
