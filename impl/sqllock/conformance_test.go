@@ -72,9 +72,10 @@ func onDatabase(t *testing.T, connect func(*testing.T) *sql.DB, d dialect.Dialec
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
 			db := connect(t)
+			pinned := db.Stats().InUse // the embedded SQLite keeps one connection
 			return make(t, db), func() {
 				_ = db.Close()
-				for db.Stats().InUse > 0 { // Close lets a running statement finish
+				for db.Stats().InUse > pinned { // Close lets a running statement finish
 					runtime.Gosched()
 				}
 			}
