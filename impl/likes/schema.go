@@ -3,6 +3,7 @@ package likes
 import (
 	"context"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
@@ -23,7 +24,7 @@ func (s *Service) CreateSchema(ctx context.Context) error {
 	if s.defence == Unique {
 		columns += ", UNIQUE (post, person)"
 	}
-	if _, err := s.db.Exec(ctx, "CREATE TABLE IF NOT EXISTS likes ("+columns+")"); err != nil {
+	if _, err := s.db.Exec(ctx, "CREATE TABLE IF NOT EXISTS likes ("+columns+")"+sqlengine.TableOptions(s.db.Dialect())); err != nil {
 		return err
 	}
 	if s.defence == Idempotency {

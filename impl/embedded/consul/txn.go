@@ -2,6 +2,8 @@ package consul
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"github.com/hashicorp/consul/api"
 )
@@ -47,7 +49,10 @@ func (s *Store) Txn(ops []api.KVTxnOp) (api.KVPairs, api.TxnErrors, error) {
 	if len(failed) > 0 {
 		return nil, failed, nil
 	}
-	t := s.begin()
+	t := &tx{s: s} // reads stay out of the log, so they use up no index
+	if slices.ContainsFunc(ops, writes) {
+		t = s.begin()
+	}
 	var results api.KVPairs
 	for i := range ops {
 		entries, err := t.do(&ops[i])
@@ -59,6 +64,10 @@ func (s *Store) Txn(ops []api.KVTxnOp) (api.KVPairs, api.TxnErrors, error) {
 	}
 	t.commit()
 	return results, nil, nil
+}
+
+func writes(op api.KVTxnOp) bool {
+	return !strings.HasPrefix(string(op.Verb), "get") && !strings.HasPrefix(string(op.Verb), "check-")
 }
 
 func appendError(list api.TxnErrors, index int, err error) api.TxnErrors {
