@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 )
@@ -26,7 +27,7 @@ func TestConformance(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			locktest.Run(t, locktest.Suite{
 				// The server ends a session after two TTLs.
-				Capabilities: locktest.Capabilities{TTL: conformanceTTL, Grace: conformanceTTL + time.Second, Fencing: true},
+				Capabilities: contract.Full(locktest.Capabilities{TTL: conformanceTTL, Grace: conformanceTTL + time.Second, Fencing: true}),
 				In:           synctest.Test,
 				Start:        func(t *testing.T) locktest.Backend { return onStore(t, make) },
 			})

@@ -6,6 +6,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 )
@@ -17,7 +18,7 @@ func TestConformance(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = server.Close() })
 	locktest.Run(t, locktest.Suite{
-		Capabilities: locktest.Capabilities{TTL: MinTTL, Grace: 2 * MinTTL, Fencing: true, Fair: true},
+		Capabilities: contract.Full(locktest.Capabilities{TTL: MinTTL, Grace: 2 * MinTTL, Fencing: true, Fair: true}),
 		Start:        func(t *testing.T) locktest.Backend { return onServer(t, server) },
 	})
 }

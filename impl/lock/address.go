@@ -48,6 +48,9 @@ func ParseAddress(rawURL string) (Address, error) {
 		a.Hosts = strings.Split(hosts, ",")
 	}
 	for _, h := range a.Hosts {
+		if !validHost(h) && strings.Contains(u.Path+u.RawQuery, "@") { // h may be half a password
+			return Address{}, fmt.Errorf("%w: a / or ? in a password must be written %%2F or %%3F", ErrInvalid)
+		}
 		if !validHost(h) {
 			return Address{}, fmt.Errorf("%w: %q is not host or host:port", ErrInvalid, h)
 		}

@@ -120,7 +120,8 @@ func (g *Grant) End(reason error) bool {
 	return true
 }
 
-// OnEnd calls f once when the grant ends, or at once when it has ended.
+// OnEnd calls f once when the grant ends, or at once when it has ended. f may run in
+// the watchdog, so it must not block or release the lease.
 func (g *Grant) OnEnd(f func()) {
 	g.mu.Lock()
 	if g.err == nil {

@@ -160,3 +160,10 @@ func TestParamsAreRead(t *testing.T) {
 		t.Errorf("Err = %v", err)
 	}
 }
+
+func TestParseAddress_slashInPassword(t *testing.T) {
+	_, err := lock.ParseAddress("redis://me:s3cret/x@localhost")
+	if !errors.Is(err, lock.ErrInvalid) || strings.Contains(err.Error(), "s3cret") {
+		t.Errorf("ParseAddress = %v, want ErrInvalid without the password", err)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned/pinnedtest"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -31,13 +32,13 @@ type schemaLocker interface {
 var conforming = map[string]kind{
 	"mutex": {
 		// It lasts as long as its connection.
-		locktest.Capabilities{TTL: conformanceTTL, Unbounded: true},
+		contract.Full(locktest.Capabilities{TTL: conformanceTTL, Unbounded: true}),
 		func(db *sql.DB, d dialect.Dialect) (schemaLocker, error) {
 			return rowlock.NewMutex(db, rowlock.MutexConfig{Dialect: d, CheckEvery: conformanceTTL / 5, Slice: conformanceTTL / 5})
 		},
 	},
 	"record": {
-		locktest.Capabilities{TTL: conformanceTTL, Fencing: true, Reentrant: true},
+		contract.Full(locktest.Capabilities{TTL: conformanceTTL, Fencing: true, Reentrant: true}),
 		func(db *sql.DB, d dialect.Dialect) (schemaLocker, error) {
 			return rowlock.NewRecord(db, rowlock.RecordConfig{Dialect: d, TTL: conformanceTTL})
 		},
@@ -50,6 +51,9 @@ func TestConformance(t *testing.T) {
 			b := open(t)
 			for name, k := range conforming {
 				t.Run(name, func(t *testing.T) {
+					if k.caps.Unbounded && b.Dialect.Kind() == dialect.KindMySQL {
+						k.caps.Inspects = false // MySQL does not say which connection holds a row
+					}
 					locktest.Run(t, locktest.Suite{
 						Capabilities: k.caps,
 						Start:        func(t *testing.T) locktest.Backend { return k.on(t, b) },

@@ -10,6 +10,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned/pinnedtest"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
@@ -105,7 +106,7 @@ func (s server) conformance(t *testing.T) {
 		return s.mutex(t, db, sessionlock.Config{CheckEvery: ttl / 5, Slice: ttl / 5}), w.Cut
 	}
 	locktest.Run(t, locktest.Suite{
-		Capabilities: locktest.Capabilities{TTL: ttl, Unbounded: true},
+		Capabilities: contract.Full(locktest.Capabilities{TTL: ttl, Unbounded: true}),
 		Start:        func(*testing.T) locktest.Backend { return locktest.Backend{Client: client} },
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
@@ -21,7 +22,7 @@ const conformanceTTL = 500 * time.Millisecond
 
 func TestConformance(t *testing.T) {
 	locktest.Run(t, locktest.Suite{
-		Capabilities: locktest.Capabilities{TTL: conformanceTTL, Fencing: true},
+		Capabilities: contract.Full(locktest.Capabilities{TTL: conformanceTTL, Fencing: true}),
 		Start: func(t *testing.T) locktest.Backend {
 			file := sqlite.Config{Path: filepath.Join(t.TempDir(), "locks.db")}
 			connect := func(t *testing.T) *sql.DB {
@@ -50,7 +51,7 @@ func TestConformanceOnServers(t *testing.T) {
 				return db
 			}
 			locktest.Run(t, locktest.Suite{
-				Capabilities: locktest.Capabilities{TTL: conformanceTTL, Fencing: true},
+				Capabilities: contract.Full(locktest.Capabilities{TTL: conformanceTTL, Fencing: true}),
 				Start:        func(t *testing.T) locktest.Backend { return onDatabase(t, connect, b.Dialect) },
 			})
 		})

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
@@ -21,7 +22,7 @@ func TestConformance(t *testing.T) {
 		"semaphore of one": func(c zkconn.Conn) (closing, error) { return zklock.NewSemaphore(c, 1, zklock.Config{}) },
 	}
 	for name, make := range kinds {
-		caps := locktest.Capabilities{TTL: sessionTimeout, Grace: tick + time.Second, Fencing: true, Fair: true, Reentrant: true}
+		caps := contract.Full(locktest.Capabilities{TTL: sessionTimeout, Grace: tick + time.Second, Fencing: true, Fair: true, Reentrant: true})
 		if name != "mutex" {
 			caps.Fair, caps.Reentrant = false, false
 		}

@@ -107,7 +107,7 @@ func (c *Call) Withdraw(ctx context.Context, claim Claim, t Terms) (released boo
 		c.keeper.Reached()
 		return err == nil, nil
 	}
-	c.undone = claim
+	c.undone, c.olderDoubt = claim, c.doubt
 	c.doubt = fmt.Errorf("%w, it may last for %v: clean-up failed: %w", lock.ErrUnknownOutcome, t.TTL, err)
 	return false, err
 }
@@ -118,9 +118,12 @@ func (c *Call) resume(ctx context.Context) error {
 	if err := ctx.Err(); err != nil || c.undone == nil {
 		return err
 	}
-	_, err := c.undone.Release(ctx)
+	released, err := c.undone.Release(ctx)
 	if err == nil {
 		c.undone = nil
+	}
+	if released {
+		c.doubt = c.olderDoubt
 	}
 	return err
 }

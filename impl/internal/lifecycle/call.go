@@ -22,6 +22,7 @@ type Call struct {
 	outage      error // the latest failure, until the backend answers again
 	doubt       error // set if an abandoned request may still take the lock
 	undone      Claim // an abandoned claim whose clean-up failed
+	olderDoubt  error // the doubt that remains if undone can be released
 }
 
 // Acquire runs get as one call for a key and a request that have been validated.

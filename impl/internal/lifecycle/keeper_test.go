@@ -20,8 +20,8 @@ func TestClose_releasesInParallel(t *testing.T) {
 		w.wantErr(w.keeper.Close())
 		for _, l := range leases {
 			w.wantErr(l.Err(), lock.ErrLost, lock.ErrClosed)
-			w.wantErr(l.Renew(w.Context()), lock.ErrNotHeld)
-			w.wantErr(l.Release(w.Context()), lock.ErrNotHeld)
+			w.wantErr(l.Renew(w.Context()), lock.ErrNotHeld, lock.ErrLost, lock.ErrClosed)
+			w.wantErr(l.Release(w.Context()), lock.ErrNotHeld, lock.ErrLost, lock.ErrClosed)
 		}
 		_, err := w.try(w.Context())
 		w.wantErr(err, lock.ErrNotAcquired, lock.ErrClosed)

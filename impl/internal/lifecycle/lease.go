@@ -32,7 +32,8 @@ type Lease struct {
 	call      *Call
 	hold      Hold
 	watchdog  *lock.Watchdog
-	granted   time.Time // set only for an observer
+	granted   time.Time   // set only for an observer
+	announced atomic.Bool // the observer knows of the grant
 	releasing atomic.Bool
 	// repeatable lets every Release reach the hold, so that a caller can try again.
 	repeatable bool
@@ -54,7 +55,7 @@ func Watch(l *Lease, r lock.Renewal) {
 // hold: that of a shared session. It reports nothing once l has ended.
 func Renewed(l *Lease, sent time.Time, err error) {
 	switch {
-	case l.Err() != nil:
+	case l.Err() != nil, !l.announced.Load():
 	case err == nil:
 		l.call.report(lock.EventRenewed, l.Owner(), sent, nil)
 	default:
@@ -68,15 +69,17 @@ func (l *Lease) handOver() error {
 	entry := k.add(&k.leases, l)
 	if entry == nil {
 		if err := l.revoke(); err != nil {
-			return Also(lock.ErrClosed, err)
+			return Also(lock.ErrClosed, Also(lock.ErrUnknownOutcome, err))
 		}
 		return lock.ErrClosed
 	}
 	l.call.report(lock.EventAcquired, l.Owner(), l.call.began, nil)
+	l.announced.Store(true)
 	l.OnEnd(func() {
 		k.remove(&k.leases, entry)
-		if err := l.Err(); !errors.Is(err, lock.ErrReleased) {
-			l.call.report(lock.EventLost, l.Owner(), l.granted, err)
+		if err := l.Err(); l.call.observer != nil && !errors.Is(err, lock.ErrReleased) {
+			// A slow observer must not delay the callbacks that stop the work.
+			k.Go(func() { l.call.report(lock.EventLost, l.Owner(), l.granted, err) })
 		}
 	})
 	return nil
@@ -99,8 +102,8 @@ func (l *Lease) inTime() bool {
 
 // Renew implements lock.Renewer.
 func (l *Lease) Renew(ctx context.Context) error {
-	if errors.Is(l.Err(), lock.ErrReleased) || errors.Is(l.Err(), lock.ErrClosed) {
-		return l.describe("renew", lock.ErrNotHeld)
+	if l.releasing.Load() || errors.Is(l.Err(), lock.ErrClosed) {
+		return l.describe("renew", l.notHeld())
 	}
 	deadline, err := l.prolong(ctx)
 	switch {
@@ -118,6 +121,8 @@ func (l *Lease) Renew(ctx context.Context) error {
 }
 
 func (l *Lease) prolong(ctx context.Context) (time.Time, error) {
+	l.call.keeper.enter() // Close waits for the renewal of a lost lease too
+	defer l.call.keeper.exit()
 	sent := l.call.now()
 	deadline, err := l.hold.Renew(ctx)
 	Renewed(l, sent, err)
@@ -131,7 +136,7 @@ func (l *Lease) Release(ctx context.Context) error {
 	open := k.enter() // Close must not slip in between End and Finish
 	defer k.exit()
 	if l.releasing.Swap(true) && !(l.repeatable && open) {
-		return l.describe("release", lock.ErrNotHeld)
+		return l.describe("release", l.notHeld())
 	}
 	if !l.inTime() {
 		l.End(lock.ErrLost)
@@ -168,3 +173,6 @@ func (l *Lease) revoke() error {
 func (l *Lease) describe(verb string, err error) error {
 	return l.call.keeper.Describe(verb, l.Key(), err)
 }
+
+// notHeld returns lock.ErrNotHeld with the reason why the lease has ended.
+func (l *Lease) notHeld() error { return Also(lock.ErrNotHeld, cmp.Or(l.Err(), lock.ErrReleased)) }

@@ -77,6 +77,10 @@ func (h *timed) resend(ctx context.Context, first error) (bool, error) {
 
 // ReleaseAs releases a grant of another process, with the errors of lock.Releaser.
 func (k *Keeper) ReleaseAs(ctx context.Context, key string, claim Claim) error {
+	defer k.exit()
+	if !k.enter() {
+		return k.Describe("release", key, lock.ErrClosed)
+	}
 	return k.Describe("release", key, k.Finish(ctx, func(ctx context.Context) error {
 		released, err := claim.Release(ctx)
 		return releaseError(claim, released, err)
