@@ -41,7 +41,8 @@ func TestMain(m *testing.M) {
 
 func TestEverySchemeIsRegistered(t *testing.T) {
 	want := []string{"consul", "embedded:consul", "embedded:etcd", "embedded:redis", "embedded:sqlite", "embedded:zk",
-		"etcd", "mysql", "postgres", "redis", "rediss", "redlock", "sqlite", "zk"}
+		"etcd", "mysql", "mysql+session", "postgres", "postgres+session", "redis", "redis+cluster", "redis+sentinel",
+		"rediss", "rediss+cluster", "rediss+sentinel", "redlock", "sqlite", "zk"}
 	if got := lock.Schemes(); !slices.Equal(got, want) {
 		t.Errorf("Schemes() = %v, want %v", got, want)
 	}
@@ -178,6 +179,10 @@ func TestURLsThatCannotWorkAreOneClearError(t *testing.T) {
 		"redis://localhost/orders":            "not the number of a database",
 		"redis://localhost,other":             "names 2 hosts",
 		"redis://":                            "names no host",
+		"redis+sentinel://localhost":          "needs the name of the primary",
+		"redis+sentinel://localhost/m/x":      "not the number of a database",
+		"redis+cluster://localhost/1":         "only database 0",
+		"redis://localhost?sentineluser=a":    "unknown parameter",
 		"redlock://a,b,c?fencing=true":        "unknown parameter",
 		"embedded:redis?ttl=5ms":              "below the minimum",
 		"embedded:zk?ttl=1ms":                 "",
@@ -225,13 +230,26 @@ func dial(rawURL string) string {
 	return "?dial=1s"
 }
 
+var networked = []string{
+	"redis", "rediss", "redis+sentinel", "rediss+sentinel", "redis+cluster", "rediss+cluster", "redlock",
+	"zk", "etcd", "consul", "postgres", "mysql",
+}
+
+// path returns the path that a scheme cannot do without.
+func path(scheme string) string {
+	if strings.HasSuffix(scheme, "+sentinel") {
+		return "/mymaster"
+	}
+	return ""
+}
+
 func TestAServerThatIsNotThereIsAnErrorWithinTheDialTimeout(t *testing.T) {
 	silent := listenSilently(t, func() {})
 	for name, addr := range map[string]string{"refused": "127.0.0.1:1", "silent": silent} {
-		for _, scheme := range []string{"redis", "rediss", "redlock", "zk", "etcd", "consul", "postgres", "mysql"} {
+		for _, scheme := range networked {
 			t.Run(scheme+" "+name, func(t *testing.T) {
 				begin := time.Now()
-				c, err := lock.Open(t.Context(), scheme+"://user:s3cret@"+addr+"?dial=300ms")
+				c, err := lock.Open(t.Context(), scheme+"://user:s3cret@"+addr+path(scheme)+"?dial=300ms")
 				if err == nil {
 					_ = c.Close()
 					t.Fatal("it opened")
@@ -286,13 +304,13 @@ func TestOpenEndsWithItsContext(t *testing.T) {
 }
 
 func TestOpenEndsWhenItsContextIsCancelledMeanwhile(t *testing.T) {
-	for _, scheme := range []string{"redis", "rediss", "redlock", "zk", "etcd", "consul", "postgres", "mysql"} {
+	for _, scheme := range networked {
 		t.Run(scheme, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
 			addr := listenSilently(t, cancel)
 			begin := time.Now()
-			if c, err := lock.Open(ctx, scheme+"://"+addr+"?dial=20s"); !errors.Is(err, context.Canceled) {
+			if c, err := lock.Open(ctx, scheme+"://"+addr+path(scheme)+"?dial=20s"); !errors.Is(err, context.Canceled) {
 				t.Errorf("Open = %v, %v; want context.Canceled", c, err)
 			}
 			if took := time.Since(begin); took > 10*time.Second {

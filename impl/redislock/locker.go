@@ -56,6 +56,9 @@ func (l locker) ReleaseAs(ctx context.Context, key, owner string) error {
 // Ping checks that the server answers, or a majority of a Redlock's servers. Until a
 // server has answered once, Acquire takes a failure to connect for a wrong address and
 // returns it. After that it waits.
+//
+// Ping refuses a *redis.Client that leads to a replica, a sentinel or one shard of
+// several. It waits until the deadline of ctx, or without one for Config.RequestTimeout.
 func (l locker) Ping(ctx context.Context) error {
 	err := l.onMajority(func(_ int, conn engine.Conn) error { return l.engine.Ping(ctx, conn) })
 	if err != nil {

@@ -2,10 +2,11 @@ package realserver
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"testing"
 )
@@ -22,14 +23,28 @@ type RedisServer struct {
 	dir     string
 	port    int
 	running *process
+
+	config    string // lines of its configuration file
+	sentinel  bool
+	clustered bool
+	busPort   int // for the other nodes of its cluster
 }
 
 // Redis starts a redis-server for the length of a test.
 func Redis(t testing.TB) *RedisServer {
 	t.Helper()
-	s := &RedisServer{program: find(t, "redis", "redis-server"), dir: t.TempDir()}
+	return startRedis(t, &RedisServer{})
+}
+
+func startRedis(t testing.TB, s *RedisServer) *RedisServer {
+	t.Helper()
+	s.program, s.dir = find(t, "redis", "redis-server"), t.TempDir()
 	t.Cleanup(s.Kill)
-	if err := s.startOnFreePort(t.Context()); err != nil {
+	err := onFreePort(func(port int) error {
+		s.port = port
+		return s.start(t.Context())
+	})
+	if err != nil {
 		t.Fatal(err)
 	}
 	return s
@@ -55,22 +70,24 @@ func (s *RedisServer) Restart(t testing.TB) {
 	}
 }
 
-func (s *RedisServer) startOnFreePort(ctx context.Context) (err error) {
-	for range portTries {
-		if s.port, err = freePort(); err != nil {
-			return fmt.Errorf("redis-server: find a free port: %w", err)
-		}
-		if err = s.start(ctx); !errors.Is(err, errExited) {
-			return err
-		}
-	}
-	return err
-}
-
 func (s *RedisServer) start(ctx context.Context) (err error) {
-	cmd := exec.Command(s.program,
-		"--bind", "127.0.0.1", "--port", strconv.Itoa(s.port),
-		"--dir", s.dir, "--save", "", "--appendonly", "no")
-	s.running, err = launch(ctx, cmd, redisReady)
+	file := filepath.Join(s.dir, "redis.conf") // a sentinel needs one to write to
+	if err := os.WriteFile(file, []byte(s.config+"\n"), 0o600); err != nil {
+		return err
+	}
+	args, ready := []string{file, "--bind", "127.0.0.1", "--port", strconv.Itoa(s.port), "--dir", s.dir}, redisReady
+	if s.sentinel {
+		args, ready = append(args, "--sentinel"), "+monitor"
+	} else {
+		args = append(args, "--save", "", "--appendonly", "no", "--repl-diskless-sync-delay", "0")
+	}
+	if s.clustered {
+		if s.busPort, err = freePort(); err != nil {
+			return fmt.Errorf("find a free port: %w", err)
+		}
+		// CLUSTER SLOTS lists a replica only once it has received something, such as a ping.
+		args = append(args, "--cluster-enabled", "yes", "--cluster-port", strconv.Itoa(s.busPort), "--repl-ping-replica-period", "1")
+	}
+	s.running, err = launch(ctx, exec.Command(s.program, args...), ready)
 	return err
 }

@@ -18,14 +18,8 @@ import (
 
 func init() { lock.Register("embedded:redis", open) }
 
-func open(_ context.Context, a lock.Address) (lock.Client, error) {
+func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	server := redisd.InMemory()
 	rdb := server.Client()
-	closers := []func() error{handle.NoError(server.Close), rdb.Close}
-	l, err := redisurl.New(rdb, a.Params)
-	if err != nil {
-		_ = handle.CloseAll(closers) // the error above says what matters
-		return nil, err
-	}
-	return handle.New(l, closers...), nil
+	return redisurl.Open(ctx, rdb, a.Params, handle.NoError(server.Close), rdb.Close)
 }

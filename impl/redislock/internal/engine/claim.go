@@ -36,6 +36,8 @@ type Claim struct {
 	Line string
 
 	bar *bar
+	// hasFallback means that the request need not wait for a slot to finish moving.
+	hasFallback bool
 }
 
 // Millis is the TTL in the unit of PX and PEXPIRE.

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -58,7 +59,7 @@ func (c Conn) Do(ctx context.Context, claim Claim, args ...any) *redis.Cmd {
 	defer cancel()
 	for {
 		cmd := c.send(ctx, args)
-		if !hasCode(cmd.Err(), "TRYAGAIN") || c.clk.Sleep(ctx, tryAgainPause) != nil {
+		if claim.hasFallback || !hasCode(cmd.Err(), "TRYAGAIN") || c.clk.Sleep(ctx, tryAgainPause) != nil {
 			return cmd
 		}
 	}
@@ -85,10 +86,22 @@ func (c Conn) send(ctx context.Context, args []any) *redis.Cmd {
 func (c Conn) process(ctx context.Context, args []any) *redis.Cmd {
 	cmd := once{redis.NewCmd(ctx, args...)}
 	err := c.rdb.Process(ctx, cmd) // cmd has the error too
-	// go-redis returns the bare error of the context only while it waits for a
-	// connection. A read that times out is an error of the network.
-	if c.plain && err != nil && err == ctx.Err() && cmd.Val() == nil {
+	if err == nil || err == redis.Nil {
+		return cmd.Cmd
+	}
+	switch {
+	case noSentinel(err) && errors.Is(err, redis.Nil):
+		// Not wrapped: the sentinel's nil would pass for the refusal of a grant.
+		cmd.SetErr(errUnknownPrimary)
+	case c.plain && err == ctx.Err() && cmd.Val() == nil:
+		// go-redis returns the bare error of the context only while it waits for a
+		// connection. A read that times out is an error of the network.
 		cmd.SetErr(fmt.Errorf("%w: %w", ErrNotSent, err))
+	}
+	if cluster, ok := c.rdb.(*redis.ClusterClient); ok && !isReply(err) {
+		// A dead primary redirects nobody. By itself go-redis looks for the successor
+		// once a minute, which is longer than a lease.
+		cluster.ReloadState(ctx)
 	}
 	return cmd.Cmd
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"sync/atomic"
-
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -144,16 +143,6 @@ func (e *Engine) Adopt(rdb Client) {
 	if r, ok := rdb.(*redis.Client); ok && r != nil && r.PoolStats().TotalConns > 0 {
 		e.keeper.Reached()
 	}
-}
-
-// Ping asks conn's server for an answer.
-func (e *Engine) Ping(ctx context.Context, conn Conn) error {
-	err := conn.Do(ctx, Claim{Timeout: e.cfg.RequestTimeout}, "PING").Err()
-	if err != nil && !hasCode(err, "NOPERM") { // a lock does not need the right to ping
-		return err
-	}
-	e.keeper.Reached()
-	return nil
 }
 
 func (e *Engine) run(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {

@@ -14,6 +14,8 @@ import (
 // ErrNotSent marks a request that never left the client.
 var ErrNotSent = errors.New("the request was not sent")
 
+var errUnknownPrimary = errors.New("the sentinels know no primary of that name")
+
 // PartialError is the failure of a request to several servers.
 type PartialError interface {
 	error
@@ -59,9 +61,10 @@ func poolBusy(err error) bool {
 	return errors.Is(err, redis.ErrPoolTimeout) || errors.Is(err, redis.ErrPoolExhausted)
 }
 
-// noSentinel recognises an error of go-redis that has no type of its own.
+// noSentinel reports whether no sentinel has named a primary. go-redis has no type for that.
 func noSentinel(err error) bool {
-	return err != nil && strings.Contains(err.Error(), "all sentinels specified in configuration are unreachable")
+	return errors.Is(err, errUnknownPrimary) ||
+		err != nil && strings.Contains(err.Error(), "all sentinels specified in configuration are unreachable")
 }
 
 func isReply(err error) bool {

@@ -24,8 +24,12 @@ type Line interface {
 // MissedCall is the answer to a waiter that has heard nothing and is no longer in line.
 const MissedCall = -3
 
-// barTime is how long an engine does without lines after the server has refused one.
-const barTime = time.Minute
+// An engine does without lines for barTime after the server has refused one, and for
+// shortBarTime if the reason will pass.
+const (
+	barTime      = time.Minute
+	shortBarTime = time.Second
+)
 
 // bar remembers such a refusal.
 type bar struct {
@@ -48,19 +52,25 @@ func (b *bar) reason() error {
 
 // WithLine calls send with the key of the claim's line, or with none if it has no
 // line. If the server refuses that key, send is called again without it.
-func (c Claim) WithLine(send func(line ...string) error) error {
+func (c Claim) WithLine(send func(c Claim, line ...string) error) error {
 	if c.Line == "" || c.bar.reason() != nil {
-		return send()
+		return send(c)
 	}
-	first := send(c.Line)
+	hasty := c
+	hasty.hasFallback = true
+	first := send(hasty, c.Line)
 	if !Refused(first) && !hasCode(first, "TRYAGAIN", "NOREPLICAS") {
 		return first
 	}
-	err := send()
+	err := send(c)
 	if err == nil {
+		d := barTime
+		if !Refused(first) {
+			d = shortBarTime
+		}
 		c.bar.last.Store(&refusal{
 			err:   fmt.Errorf("cannot use the key %q, so a release wakes all waiters: %w", c.Line, first),
-			until: c.bar.clk.Now().Add(barTime),
+			until: c.bar.clk.Now().Add(d),
 		})
 	}
 	return err

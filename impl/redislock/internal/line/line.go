@@ -29,7 +29,7 @@ func (l Line) Stand(ctx context.Context, c engine.Claim, cue feed.Cue, poll time
 		keys = l.Keys(c)
 	}
 
-	err = c.WithLine(func(line ...string) (err error) {
+	err = c.WithLine(func(c engine.Claim, line ...string) (err error) {
 		pttl, err = lua.Wait.Run(ctx, l.Conn, c, slices.Concat(keys, line),
 			c.Owner, role(cue, len(line) > 0), l.Permits, poll.Milliseconds(), c.Channel).Int64()
 		return err

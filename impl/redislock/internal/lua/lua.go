@@ -44,7 +44,7 @@ func (s *Script) Run(ctx context.Context, conn engine.Conn, c engine.Claim, keys
 
 // RunRelease runs a script that ends in wake.lua, on key and the claim's line.
 func (s *Script) RunRelease(ctx context.Context, conn engine.Conn, c engine.Claim, key string, args ...any) (released bool, err error) {
-	err = c.WithLine(func(line ...string) (err error) {
+	err = c.WithLine(func(c engine.Claim, line ...string) (err error) {
 		released, err = s.Run(ctx, conn, c, append(append(make([]string, 0, 2), key), line...), args...).Bool()
 		return err
 	})

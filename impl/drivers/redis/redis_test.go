@@ -1,0 +1,127 @@
+package redis_test
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9/logging"
+	"go.uber.org/goleak"
+
+	_ "github.com/lockstep-sim/lockstep/impl/drivers/redis"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/realserver"
+)
+
+func TestMain(m *testing.M) {
+	logging.Disable() // go-redis reports the faults that the tests make
+	// After a failed dial go-redis sleeps for a second before it sees that it is closed.
+	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/redis/go-redis/v9/internal/pool.(*ConnPool).tryDial"))
+}
+
+// untimed are parameters with which only a message ends a wait.
+const untimed = "?ttl=1h&poll=1h&dial=30s&timeout=30s"
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func open(t *testing.T, url string) lock.Client {
+	t.Helper()
+	c, err := lock.Open(t.Context(), url)
+	must(t, err)
+	t.Cleanup(func() { _ = c.Close() })
+	return c
+}
+
+func refuses(t *testing.T, url, because string) {
+	t.Helper()
+	c, err := lock.Open(t.Context(), url)
+	if err == nil {
+		_ = c.Close()
+	}
+	if err == nil || !strings.Contains(err.Error(), because) || strings.Contains(err.Error(), "s3cret") {
+		t.Errorf("Open(%s) = %v, want an error with %q and without a password", url, err, because)
+	}
+}
+
+// start begins an Acquire. The function that it returns waits for the lease.
+func start(t *testing.T, l lock.Locker, key string, opts ...lock.Option) func() lock.Lease {
+	ctx, cancel := context.WithTimeout(t.Context(), 40*time.Second)
+	var lease lock.Lease
+	done := make(chan error, 1)
+	go func() {
+		defer cancel()
+		var err error
+		lease, err = l.Acquire(ctx, key, opts...)
+		done <- err
+	}()
+	return func() lock.Lease {
+		t.Helper()
+		must(t, <-done)
+		return lease
+	}
+}
+
+// renewed waits until a lease has been renewed, on whichever server.
+func renewed(t *testing.T, lease lock.Lease) {
+	t.Helper()
+	for end, tick := time.Now().Add(30*time.Second), time.Tick(20*time.Millisecond); ; <-tick {
+		if err := lease.(lock.Renewer).Renew(t.Context()); err == nil || lease.Err() != nil || time.Now().After(end) {
+			must(t, err)
+			return
+		}
+	}
+}
+
+func TestOpen_marksTheServerAsReached(t *testing.T) {
+	t.Parallel()
+	server := realserver.Redis(t)
+	server.Do(t, "ACL", "SETUSER", "app", "on", ">s3cret", "+@all", "-ping", "~*")
+	c := open(t, "redis://app:s3cret@"+server.Addr()+untimed)
+	server.Kill()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+	defer cancel()
+	if _, err := c.Acquire(ctx, "job"); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("Acquire = %v, want it to wait until its deadline", err)
+	}
+}
+
+func TestOpen_sentinel(t *testing.T) {
+	t.Parallel()
+	primary := realserver.Redis(t)
+	replica := primary.Replica(t)
+	sentinel := primary.Sentinel(t)
+	sentinel.Do(t, "ACL", "SETUSER", "watch", "on", ">s3cret", "+sentinel", "+subscribe", "+ping", "&*")
+	gone := realserver.Redis(t)
+	gone.Kill()
+	hosts := "redis+sentinel://" + gone.Addr() + "," + sentinel.Addr() + "/"
+	url := hosts + realserver.RedisName + untimed + "&fencing=true&sentineluser=watch&sentinelpassword=s3cret"
+
+	refuses(t, "redis://"+replica.Addr(), "is a replica")
+	refuses(t, "redis://"+sentinel.Addr(), "use redis+sentinel://")
+	refuses(t, "redis+cluster://"+primary.Addr(), "cluster support disabled")
+	refuses(t, hosts+"other", "no primary of that name")
+	refuses(t, url+"x", "WRONGPASS")
+
+	other := start(t, open(t, hosts+realserver.RedisName+"/3"), "job")()
+	primary.Await(t, "db3:", "INFO", "keyspace")
+	must(t, other.Release(t.Context()))
+
+	lease := start(t, open(t, url), "job")()
+	granted := start(t, open(t, url), "job")
+	replica.Await(t, "1", "ZCARD", "{job}:waiters")
+	primary.Kill()
+	sentinel.Await(t, "OK", "SENTINEL", "FAILOVER", realserver.RedisName)
+	renewed(t, lease)
+	replica.Await(t, "{job}:released", "PUBSUB", "CHANNELS")
+	must(t, lease.Release(t.Context()))
+	if token, _ := granted().Token(); token != 2 {
+		t.Errorf("the waiter has token %d, want 2", token)
+	}
+}
