@@ -1,0 +1,163 @@
+package search
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Role is a client's relation to the lock at a point of a run.
+type Role string
+
+// The roles.
+const (
+	Holds Role = "holds" // it believes that it holds a lock
+	Asks  Role = "asks"  // it waits for one
+	Idle  Role = "idle"  // neither; this includes a release under way
+)
+
+// point is a place or an instant of a run at which a deviation can strike.
+type point struct {
+	story.Deviation // without class and length
+	role            Role
+	now             time.Duration
+	leaseEnd        time.Duration // of the client's latest lease; 0 if unknown
+}
+
+// chart lists the points of a run.
+type chart struct {
+	places []point // before each request, and after each answer or notification
+	lulls  []point // for each client that holds or asks, in the middle of each quiet stretch
+	calls  []point // where a client begins a step
+}
+
+// maxPoints bounds each list of a chart, and so the memory for a crowded scenario.
+const maxPoints = 5_000
+
+// repeats is how many requests of one name a client may send in one step before further
+// ones count as more of the same, as a waiter's polls do.
+const repeats = 3
+
+// charter builds a chart from the events of a run.
+type charter struct {
+	chart
+	world     trace.World
+	sent      map[[2]string]int         // by client and command
+	inStep    map[string]map[string]int // the same, since the client's step began or ended
+	exchanges map[int]exchange
+	leaseEnds map[string]time.Duration
+	// skipped holds each client's latest repeated request and its answer. They are charted
+	// if they turn out to be the last of their step.
+	skipped map[string][]point
+}
+
+type exchange struct {
+	place    story.Deviation
+	repeated bool
+}
+
+func chartOf(t *trace.Trace, latency time.Duration) chart {
+	header := t.Header()
+	c := charter{
+		world: header.Start(), sent: map[[2]string]int{}, inStep: map[string]map[string]int{},
+		exchanges: map[int]exchange{}, leaseEnds: map[string]time.Duration{}, skipped: map[string][]point{},
+	}
+	var since time.Duration // of the quiet stretch
+	for e := range events(t) {
+		if now := time.Duration(e.At); e.Kind == trace.KindCall || len(e.Beliefs)+len(e.Truths) > 0 {
+			if now-since > max(10*latency, 2*time.Millisecond) {
+				c.lull(roundBetween(since, now))
+			}
+			since = now
+		}
+		c.world.Apply(e)
+		if c.visit(e); len(c.places) >= maxPoints {
+			break
+		}
+	}
+	return c.chart
+}
+
+// roundBetween returns a round time near the middle of an interval.
+func roundBetween(from, to time.Duration) time.Duration {
+	unit := time.Millisecond
+	for unit*15 < to-from && unit < time.Second {
+		unit *= 10
+	}
+	return ((from + to) / 2).Round(unit)
+}
+
+func (c *charter) lull(at time.Duration) {
+	for _, a := range c.world.Actors {
+		if len(c.lulls) < maxPoints && !a.Gone() && (a.Doing != "" || len(a.Beliefs) > 0) {
+			p := c.point(story.Deviation{Actor: a.Name, At: at})
+			p.now = at
+			c.lulls = append(c.lulls, p)
+		}
+	}
+}
+
+func (c *charter) visit(e *trace.Event) {
+	for _, b := range e.Beliefs {
+		if b.Holds {
+			c.leaseEnds[b.Actor] = time.Duration(b.Until)
+		}
+	}
+	switch e.Kind {
+	case trace.KindCall:
+		c.calls = append(c.calls, c.point(story.Deviation{Actor: e.Actor}))
+	case trace.KindReturn:
+		c.places = append(c.places, c.skipped[e.Actor]...)
+		delete(c.skipped, e.Actor)
+		delete(c.inStep, e.Actor)
+	case trace.KindSend:
+		delete(c.skipped, e.Actor)
+		c.add(c.open(e.Actor, e))
+	case trace.KindPush:
+		c.open(e.Peer, e)
+	case trace.KindReceive:
+		x := c.exchanges[e.Msg]
+		x.place.Reply = true
+		c.add(x)
+	}
+}
+
+// open numbers an exchange as faults do.
+func (c *charter) open(client string, e *trace.Event) exchange {
+	command := commandOf(e)
+	if c.inStep[client] == nil {
+		c.inStep[client] = map[string]int{}
+	}
+	c.inStep[client][command]++
+	c.sent[[2]string{client, command}]++
+	c.exchanges[e.Msg] = exchange{
+		place:    story.Deviation{Actor: client, Command: command, Nth: c.sent[[2]string{client, command}]},
+		repeated: c.inStep[client][command] > repeats,
+	}
+	return c.exchanges[e.Msg]
+}
+
+func (c *charter) add(x exchange) {
+	switch client := x.place.Actor; {
+	case x.place.Command == "": // faults cannot name it
+	case x.repeated:
+		c.skipped[client] = append(c.skipped[client], c.point(x.place))
+	default:
+		c.places = append(c.places, c.point(x.place))
+	}
+}
+
+func (c *charter) point(d story.Deviation) point {
+	return point{Deviation: d, role: roleOf(&c.world, d.Actor), now: time.Duration(c.world.At), leaseEnd: c.leaseEnds[d.Actor]}
+}
+
+func roleOf(w *trace.World, client string) Role {
+	switch a, ok := w.Actor(client); {
+	case ok && len(a.Beliefs) > 0:
+		return Holds
+	case ok && a.Asks != "":
+		return Asks
+	}
+	return Idle
+}

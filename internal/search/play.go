@@ -1,0 +1,159 @@
+package search
+
+import (
+	"context"
+	"errors"
+	"iter"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Outcome is a story and its run.
+type Outcome struct {
+	Story story.Story
+	// Trace is nil if the run ended in Err.
+	Trace *trace.Trace
+	Err   error
+	// Missed reports that a fault never struck.
+	Missed bool
+
+	endless bool // the run was cut off at the horizon
+}
+
+// Play runs a story. If it never comes to rest, it ends once every bound has had time to pass.
+func Play(ctx context.Context, st story.Story) Outcome {
+	o := Outcome{Story: st}
+	open := st.Base.Scenario.Until == nil
+	if open {
+		st.Base.Limits.Time = horizon(st)
+	}
+	r, err := st.Run(ctx)
+	if o.endless = open && is[*kernel.LimitError](err); o.endless {
+		r, err = o.finite().Run(ctx)
+	}
+	if o.Err = err; err == nil {
+		o.Trace, o.Missed = r.Trace, len(r.Missed) > 0
+	}
+	return o
+}
+
+func horizon(st story.Story) time.Duration {
+	sc := scaleOf(st.Base)
+	end := sc.span + sc.ttl + sc.linger + sc.bound
+	for _, d := range st.Deviations {
+		end += d.At + d.Length
+	}
+	return min(end.Truncate(10*time.Second)+10*time.Second, script.MaxTime)
+}
+
+// finite returns the story, with an until line if it needs one.
+func (o Outcome) finite() story.Story {
+	if !o.endless {
+		return o.Story
+	}
+	return rewritten(o.Story, func(sc *script.Scenario) {
+		sc.Until = &script.Value{Text: trace.Instant(int64(horizon(o.Story)))}
+	})
+}
+
+// rewritten returns the story with a shallow copy of its scenario that edit has changed.
+func rewritten(st story.Story, edit func(*script.Scenario)) story.Story {
+	sc := *st.Base.Scenario
+	edit(&sc)
+	st.Base.Scenario = &sc
+	return st
+}
+
+// Broken returns the invariants that the run broke, in order.
+func (o Outcome) Broken() []string {
+	if o.Trace == nil {
+		return nil
+	}
+	return o.Trace.Broken()
+}
+
+// Breaks reports whether the run broke an invariant.
+func (o Outcome) Breaks(invariant string) bool { return slices.Contains(o.Broken(), invariant) }
+
+// violation returns the first violation of an invariant that the run broke.
+func (o Outcome) violation(invariant string) trace.StepViolation {
+	all := o.Trace.Violations()
+	return all[slices.IndexFunc(all, func(v trace.StepViolation) bool { return v.Invariant == invariant })]
+}
+
+func (o Outcome) stuck() bool {
+	verdict, _ := mishap(o.Err)
+	return verdict == Stuck
+}
+
+// mishap classifies an error that the lock's code caused, and returns the line at fault.
+// The verdict is empty for any other error.
+func mishap(err error) (verdict Verdict, line string) {
+	if e, ok := errors.AsType[*kernel.StallError](err); ok {
+		return Stuck, e.Place
+	}
+	if err != nil && strings.Contains(err.Error(), " panicked: ") {
+		return Panic, ""
+	}
+	return "", ""
+}
+
+func is[E error](err error) bool {
+	_, ok := errors.AsType[E](err)
+	return ok
+}
+
+// PlayAll plays stories on up to workers goroutines and yields the outcomes in the order
+// of the stories. It keeps few of them in memory, and ends after a stuck run or with ctx.
+func PlayAll(ctx context.Context, workers int, stories []story.Story) iter.Seq2[int, Outcome] {
+	return func(yield func(int, Outcome) bool) {
+		var running sync.WaitGroup
+		defer running.Wait()
+		var over atomic.Bool
+		var queue []chan Outcome
+		slots := make(chan struct{}, max(workers, 1))
+		for i := range stories {
+			for len(queue) < 2*cap(slots)-1 && i+len(queue) < len(stories) {
+				if slots <- struct{}{}; over.Load() {
+					<-slots
+					break
+				}
+				st, done := stories[i+len(queue)], make(chan Outcome, 1)
+				queue = append(queue, done)
+				running.Go(func() {
+					o := Play(ctx, st)
+					over.CompareAndSwap(false, o.stuck())
+					done <- o
+					<-slots
+				})
+			}
+			o := <-queue[0]
+			if queue = queue[1:]; ctx.Err() != nil && !o.stuck() || !yield(i, o) || o.stuck() {
+				return
+			}
+		}
+	}
+}
+
+func events(t *trace.Trace) iter.Seq[*trace.Event] {
+	return func(yield func(*trace.Event) bool) {
+		for step := 1; step <= t.Len() && yield(t.Event(step)); step++ {
+		}
+	}
+}
+
+func commandOf(e *trace.Event) string {
+	f := strings.Fields(e.Text + " ?")
+	if strings.HasPrefix(f[0], "EVAL") {
+		return f[1]
+	}
+	return f[0]
+}

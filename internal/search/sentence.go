@@ -1,0 +1,152 @@
+package search
+
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Sentence tells the finding: what happens, who is harmed, and the threshold.
+func (f *Finding) Sentence(lang lessons.Lang) string {
+	if len(f.Story.Deviations) == 0 {
+		return say("%v, and %v; no fault is needed.", "%v，结果 %v；不需要任何故障。", f.setting, f.harm()).in(lang)
+	}
+	causes := f.cause(f.Story.Deviations[0])
+	for _, d := range f.Story.Deviations[1:] {
+		causes = say("%v, %v", "%v，%v", causes, f.cause(d))
+	}
+	return say("%v, and %v%v.", "%v，结果 %v%v。", causes, f.harm(), f.threshold()).in(lang)
+}
+
+func (f *Finding) threshold() words {
+	switch {
+	case f.Threshold < 0:
+		return words{}
+	case len(f.Neighbour.Broken()) > 0:
+		return say("; with %v that does not happen", "；换成 %v 就不会这样", f.figure()-time.Millisecond)
+	}
+	return say("; with %v nothing breaks", "；换成 %v 则一切正常", f.figure()-time.Millisecond)
+}
+
+// figure returns the number that the sentence gives for the deviation with the threshold.
+func (f *Finding) figure() time.Duration {
+	d := f.Story.Deviations[f.Threshold]
+	if d.Class == story.Shift {
+		return f.start(d.Actor)
+	}
+	return d.Length
+}
+
+func (f *Finding) start(client string) time.Duration {
+	for e := range events(f.Trace) {
+		if e.Kind == trace.KindCall && e.Actor == client {
+			return time.Duration(e.At)
+		}
+	}
+	return 0
+}
+
+func (f *Finding) cause(d story.Deviation) words {
+	who := d.Actor
+	switch d.Class {
+	case story.Shift:
+		return f.lateStart(d)
+	case story.GiveUp:
+		return say("%v gives up waiting after %v", "%v 等了 %v 后放弃", who, d.Length)
+	case story.Exit:
+		return say("%v exits without releasing", "%v 没有释放锁就退出", who)
+	case story.Crash:
+		return say("%v crashes %v", "%v %v崩溃", who, f.moment(d))
+	case story.Break:
+		if d.Command == "" {
+			return say("%v loses its connection %v", "%v %v连接中断", who, f.moment(d))
+		}
+		return say("%v is lost with the connection", "%v因连接中断而丢失", f.message(d))
+	case story.Partition:
+		return say("%v is cut off from %v for %v %v", "%[1]v %[4]v与 %[2]v 失联 %[3]v", who, names(d.Peers), d.Length, f.moment(d))
+	case story.Delay:
+		return say("%v arrives %v late", "%v晚到 %v", f.message(d), d.Length)
+	case story.Pause:
+		return say("%v pauses for %v %v", "%[1]v %[3]v暂停 %[2]v", who, d.Length, f.moment(d))
+	case story.Expire:
+		return say("%v loses its session %v", "%v %v会话被终止", who, f.moment(d))
+	case story.ClientClock:
+		return say("%v's clock is %v ahead", "%v 的时钟快了 %v", who, d.Length)
+	case story.Restart:
+		return say("%v restarts from its log at %v", "%v 在 %v 时重启并从日志恢复", who, d.At+d.Length)
+	case story.Wipe:
+		return say("%v restarts without its data at %v", "%v 在 %v 时重启并丢失全部数据", who, d.At+d.Length)
+	case story.StoreClock:
+		return say("%v's clock jumps %v ahead at %v", "%[1]v 的时钟在 %[3]v 时向前跳了 %[2]v", who, d.Length, d.At)
+	case story.Restore:
+		return say("%v is restored at %v from a snapshot taken at %v", "%v 在 %v 时恢复到 %v 时的快照", who, d.At, d.At-d.Length)
+	}
+	return words{d.String(), d.String()}
+}
+
+// lateStart names the release that a shifted client runs into, if there is one.
+func (f *Finding) lateStart(d story.Deviation) words {
+	if f.Trace == nil {
+		return say("%v starts %v later", "%v 晚 %v 开始", d.Actor, d.Length)
+	}
+	start, near := f.start(d.Actor), 2*lead*scaleOf(f.Story.Base).latency
+	for e := range events(f.Trace) {
+		for _, b := range e.Beliefs {
+			if !b.Holds && b.Actor != d.Actor && (time.Duration(e.At)-start).Abs() <= near {
+				return say("%v starts at %v, just as %v lets go", "%v 在 %v 时开始，恰逢 %v 放手", d.Actor, start, b.Actor)
+			}
+		}
+	}
+	return say("%v starts at %v", "%v 在 %v 时开始", d.Actor, start)
+}
+
+func command(d story.Deviation) words {
+	if d.Nth <= 1 {
+		return words{d.Command, " " + d.Command}
+	}
+	return words{ordinal(d.Nth) + " " + d.Command, "第 " + grouped(int64(d.Nth)) + " 次 " + d.Command}
+}
+
+// pushed reports whether the deviation's place is a notification rather than a request.
+func (f *Finding) pushed(d story.Deviation) bool {
+	if f.Trace == nil {
+		return false
+	}
+	for e := range events(f.Trace) {
+		if e.Kind == trace.KindPush && commandOf(e) == d.Command {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *Finding) message(d story.Deviation) words {
+	switch {
+	case f.pushed(d):
+		return say("%v's %v notification", "%v 的%v 通知", d.Actor, command(d))
+	case d.Reply:
+		return say("%v's %v reply", "%v 的%v 响应", d.Actor, command(d))
+	}
+	return say("%v's %v", "%v 的%v 请求", d.Actor, command(d))
+}
+
+// moment says when a deviation strikes a client.
+func (f *Finding) moment(d story.Deviation) words {
+	switch {
+	case d.Reply:
+		return say("just after its %v", "在%v 之后", command(d))
+	case d.Command != "":
+		return say("just before its %v", "在发出%v 之前", command(d))
+	case f.Trace != nil:
+		world := f.Trace.At(f.Trace.StepBefore(int64(d.At) - 1))
+		switch roleOf(&world, d.Actor) {
+		case Holds:
+			return say("while it holds the lock", "在持锁期间")
+		case Asks:
+			return say("while it waits for the lock", "在等锁期间")
+		}
+	}
+	return say("at %v", "在 %v 时", d.At)
+}

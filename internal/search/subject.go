@@ -1,0 +1,103 @@
+package search
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
+
+// Subject is the lock to break.
+type Subject struct {
+	// Kind names a kind of lock, for which the search chooses workloads. It is ignored if
+	// Settings has a scenario.
+	Kind string
+	// Settings go to every run of the subject. Runs of the reference get only their
+	// scenario, parameters, seed and limits. A scenario supplies the clients, resources and
+	// checks; its faults are left out.
+	Settings runner.Settings
+	// Own names a lock of the caller's that Settings put in the place of the kind. The kind
+	// then serves as its reference.
+	Own string
+}
+
+// imitates lists the kinds whose reference is not the lock named before the slash. A
+// kind that maps to itself is a reference.
+var imitates = map[string]string{
+	"local-mutex":              "redis",
+	"mysql/expiry-first":       "sqlite",
+	"redis/counted-permits":    "redis/semaphore",
+	"redis/fair":               "redis/fair",
+	"redis/latch":              "redis/latch",
+	"redis/multi":              "redis/multi",
+	"redis/multi-kept":         "redis/multi",
+	"redis/read-write":         "redis/read-write",
+	"redis/redlock":            "redis/redlock",
+	"redis/reentrant":          "redis/reentrant",
+	"redis/replicated":         "redis/replicated",
+	"redis/semaphore":          "redis/semaphore",
+	"redis/waiting-upgrade":    "redis/read-write",
+	"sqlite/record":            "sqlite/record",
+	"sqlite/release-by-commit": "sqlite/record",
+	"sqlite/shared-owner":      "sqlite/record",
+}
+
+// ReferenceOf returns the correct lock that offers the same as kind. For a correct lock
+// that is kind itself.
+func ReferenceOf(kind string) string {
+	store, _, _ := strings.Cut(kind, "/")
+	return cmp.Or(imitates[kind], store)
+}
+
+func (s Subject) isScenario() bool { return s.Settings.Scenario != nil }
+
+func (s Subject) kind() string {
+	if s.isScenario() {
+		return paramsOf(s.Settings)["kind"]
+	}
+	return s.Kind
+}
+
+func (s Subject) name() string {
+	if s.isScenario() {
+		return s.Settings.Scenario.ID + " (" + variantOf(s.Settings).Name.Text + ")"
+	}
+	return cmp.Or(s.Own, s.Kind)
+}
+
+// reference returns the kind to compare with, or "" if the subject is a reference.
+func (s Subject) reference() string {
+	if ref := ReferenceOf(s.kind()); s.Own != "" || ref != s.kind() {
+		return ref
+	}
+	return ""
+}
+
+// onReference returns the same story with the reference lock.
+func (s Subject) onReference(st story.Story) story.Story {
+	ref, sc := s.reference(), *st.Base.Scenario
+	params := map[string]string{}
+	maps.Copy(params, st.Base.Params)
+	params["kind"] = ref
+	if stores := script.Kinds[ref].Stores; !slices.Contains(stores, sc.StoreOf(paramsOf(st.Base))) {
+		sc.Stores, params["store"] = []script.Word{{Text: stores[0]}}, stores[0]
+	}
+	st.Base = runner.Settings{Scenario: &sc, Params: params, Seed: st.Base.Seed, Limits: st.Base.Limits}
+	return st
+}
+
+// variantOf returns the variant of checked settings.
+func variantOf(s runner.Settings) *script.Variant {
+	return cmp.Or(s.Scenario.Variant(s.Variant), &s.Scenario.Variants[0])
+}
+
+// paramsOf returns the value of every parameter of checked settings.
+func paramsOf(s runner.Settings) map[string]string {
+	params := s.Scenario.ParamsOf(variantOf(s))
+	maps.Copy(params, s.Params)
+	return params
+}

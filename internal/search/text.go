@@ -1,0 +1,150 @@
+package search
+
+import (
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// page collects lines in one language.
+type page struct {
+	strings.Builder
+	lang lessons.Lang
+}
+
+// line adds a line. Control characters, which a lock's values or errors may contain, are quoted.
+func (p *page) line(indent int, text words) {
+	p.WriteString(strings.Repeat(" ", indent) + script.Printable(text.in(p.lang)) + "\n")
+}
+
+func (p *page) block(text string) {
+	for line := range strings.Lines(text) {
+		if line = strings.TrimRight(strings.ReplaceAll(line, "\t", "  "), "\n"); line != "" {
+			p.line(2, words{line, line})
+		}
+	}
+}
+
+func (p *page) gap() { p.WriteString("\n") }
+
+// Text returns the report for people to read.
+func (r *Report) Text(lang lessons.Lang) string {
+	p := &page{lang: lang}
+	for _, f := range r.Findings {
+		p.finding(r, f)
+		p.gap()
+	}
+	if len(r.Findings) == 0 {
+		p.line(0, say("%v: no defect found. That does not prove that there is none.", "%v：没有找到缺陷，但这不能证明它没有缺陷。", r.Subject))
+		p.gap()
+	}
+	if len(r.Limits) > 0 {
+		p.line(0, say("It does break where a correct lock does too:", "在正确的锁也无能为力的地方，它同样会出错："))
+		for _, f := range r.Limits {
+			p.block(f.Sentence(lang))
+			p.line(4, limits[f.Limit])
+		}
+		p.gap()
+	}
+	p.line(0, say("%v%v.", "%v%v。", r.Tried.Text(lang), endings[r.Ending]))
+	return p.String()
+}
+
+// Text says what was tried, without a full stop.
+func (t Tried) Text(lang lessons.Lang) string {
+	text := say("Tried: workloads %v, single deviations %v of %v, combinations %v", "已尝试：负载 %v 种，单个扰动 %v 个（共 %v 个），组合 %v 个",
+		t.Workloads, t.Singles, t.AllSingles, t.Combinations)
+	if t.Unjudged > 0 {
+		text = say("%v; %v could not be judged", "%v；其中 %v 个无法判定", text, t.Unjudged)
+	}
+	return text.in(lang)
+}
+
+var endings = map[Ending]words{
+	OutOfRuns:   {"; the runs are used up", "；次数已用完"},
+	OutOfTime:   {"; the budget is used up", "；时间已用完"},
+	Interrupted: {"; interrupted", "；搜索被中断"},
+}
+
+var limits = map[Limit]words{
+	PausedHolder: {"A paused holder cannot notice that its lease has ended. Protect the data with fencing tokens.",
+		"暂停中的持有者无法察觉租约已到期。请用防护令牌保护数据。"},
+	Unfenced: {"No lock can stop work that outlasts its lease. The resource itself has to refuse the late write.",
+		"任何锁都拦不住租约结束后仍在进行的工作，只能由资源自己拒绝迟到的写入。"},
+	Revoked: {"When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
+		"存储提前收回锁时，持有者要过一会儿才知道。请用防护令牌保护数据。"},
+	LostState: {"A store that loses its data forgets the holder. Make it durable, or keep it down for one TTL.",
+		"存储丢了数据，也就忘了谁在持锁。请开启持久化，或等一个 TTL 再恢复服务。"},
+	Outage: {"The faults and the leases that have to run out take longer than the bound allows.",
+		"故障本身加上等待租约到期的时间，超过了 bound 允许的时长。"},
+}
+
+// Text explains a known limit and what to do about it.
+func (l Limit) Text(lang lessons.Lang) string { return limits[l].in(lang) }
+
+func (p *page) finding(r *Report, f *Finding) {
+	p.line(0, say("%v: %v", "%v：%v", r.Subject, f.Sentence(p.lang)))
+	p.gap()
+	if f.Err != nil {
+		p.block(f.Err.Error())
+	} else {
+		v := f.Violation
+		p.line(0, say("Broken at %v (step %v): %v", "%v 时（第 %v 步）违反了 %v", time.Duration(v.At), v.Step, v.Invariant))
+		p.line(2, recorded(v.Reason))
+		p.line(0, f.meaning(r.Reference))
+		p.difference(f)
+	}
+	p.gap()
+	p.line(0, say("The story:", "完整场景："))
+	p.block(string(f.File))
+}
+
+func (f *Finding) meaning(reference string) words {
+	switch {
+	case f.Verdict == KnownLimit:
+		return say("This is a known limit, not a defect of the lock. %v", "这是已知的局限，不是锁的缺陷。%v", limits[f.Limit])
+	case f.Verdict == Unexplained:
+		return say("This happens with a reference lock, and no known limit explains it. Check the steps and the bound first.",
+			"参考实现也会这样，且不属于已知的局限。请先检查场景的步骤和 bound。")
+	case f.Withstood > 1:
+		return say("This is a defect: the reference lock, %v, did not show it in %v similar runs.",
+			"这是缺陷：参考实现 %v 在 %v 次类似的运行中都没有这个问题。", reference, f.Withstood)
+	}
+	return say("This is a defect: the reference lock, %v, does not show it.", "这是缺陷：参考实现 %v 没有这个问题。", reference)
+}
+
+func (p *page) difference(f *Finding) {
+	broken, harmless := f.Difference()
+	if broken == nil && harmless == nil {
+		return
+	}
+	this, other := say("this lock", "被测的锁"), say("reference", "参考实现")
+	if f.Threshold >= 0 {
+		this, other = say("with %v", "取 %v", f.figure()), say("with %v", "取 %v", f.figure()-time.Millisecond)
+	}
+	p.gap()
+	p.line(0, say("Where the two runs part:", "两次运行的分岔点："))
+	p.line(2, say("%v: %v", "%v：%v", this, describe(broken)))
+	p.line(2, say("%v: %v", "%v：%v", other, describe(harmless)))
+}
+
+func describe(e *trace.Event) words {
+	if e == nil {
+		return say("nothing more happens", "此后再无动静")
+	}
+	text := recorded(e.Text)
+	switch {
+	case e.Kind == trace.KindExec:
+		text = say("%v runs %v's %v → %v", "%v 执行 %v 的 %v → %v", e.Actor, e.Peer, text, recorded(e.Reply))
+	case e.Kind == trace.KindSend:
+		text = say("%v sends %v", "%v 发出 %v", e.Actor, text)
+	case e.Kind == trace.KindReceive:
+		text = say("%v hears back: %v → %v", "%v 收到：%v → %v", e.Actor, text, recorded(e.Reply))
+	case e.Actor != "":
+		text = say("%v: %v", "%v：%v", e.Actor, text)
+	}
+	return say("at %v, %v", "%v 时，%v", time.Duration(e.At), text)
+}

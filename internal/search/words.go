@@ -1,0 +1,68 @@
+package search
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/phrase"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+// words is a text in both languages.
+type words struct{ en, zh string }
+
+func (w words) in(lang lessons.Lang) string {
+	if lang == lessons.Chinese {
+		return w.zh
+	}
+	return w.en
+}
+
+// say formats a text in both languages. Arguments can be words themselves. Durations are
+// written in milliseconds, and integers with thousands separators.
+func say(en, zh string, args ...any) words {
+	format := func(pattern string, lang lessons.Lang) string {
+		texts := make([]any, len(args))
+		for i, arg := range args {
+			switch arg := arg.(type) {
+			case words:
+				texts[i] = arg.in(lang)
+			case time.Duration:
+				texts[i] = grouped(arg.Milliseconds()) + " ms"
+			case int:
+				texts[i] = grouped(int64(arg))
+			default:
+				texts[i] = arg
+			}
+		}
+		return fmt.Sprintf(pattern, texts...)
+	}
+	return words{format(en, lessons.English), format(zh, lessons.Chinese)}
+}
+
+func grouped(n int64) string {
+	text := strconv.FormatInt(n, 10)
+	for i := len(text) - 3; i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+// recorded returns a sentence of a run in both languages.
+func recorded(text string) words {
+	zh, _ := phrase.Chinese(text)
+	return words{text, zh}
+}
+
+func names(list []string) words {
+	return words{strings.Join(list, " and "), strings.Join(list, " 和 ")}
+}
+
+func ordinal(n int) string {
+	if n%10 >= 1 && n%10 <= 3 && n%100/10 != 1 {
+		return strconv.Itoa(n) + []string{"st", "nd", "rd"}[n%10-1]
+	}
+	return strconv.Itoa(n) + "th"
+}

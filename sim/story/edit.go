@@ -1,0 +1,106 @@
+package story
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// edited returns a copy of the scenario in which d has changed a client's steps.
+func edited(s runner.Settings, d Deviation) (*script.Scenario, error) {
+	if err := s.Check(); err != nil {
+		return nil, err
+	}
+	sc := *s.Scenario
+	variant := cmp.Or(s.Variant, sc.Variants[0].Name.Text)
+	i := slices.IndexFunc(sc.Clients, func(c script.Client) bool {
+		plays := len(c.When) == 0 || slices.ContainsFunc(c.When, func(w script.Word) bool { return w.Text == variant })
+		return plays && c.Name.Text == d.Actor
+	})
+	if i < 0 {
+		return nil, fmt.Errorf("deviation %q: variant %s has no such client line", d, variant)
+	}
+	params := sc.ParamsOf(sc.Variant(variant))
+	maps.Copy(params, s.Params)
+	steps, err := d.edit(slices.Clone(sc.Clients[i].Steps), params)
+	if err != nil {
+		return nil, fmt.Errorf("deviation %q: %w", d, err)
+	}
+	sc.Clients = slices.Clone(sc.Clients)
+	sc.Clients[i].Steps = steps
+	sc.Variants = slices.Clone(sc.Variants)
+	for i := range sc.Variants {
+		sc.Variants[i].Verdict, sc.Variants[i].Violates = script.NoVerdict, nil
+	}
+	sc.Marks, sc.Measures, sc.Expects, sc.Goldens = nil, nil, nil, nil
+	return &sc, nil
+}
+
+// edit applies d to steps, which it may overwrite.
+func (d Deviation) edit(steps []script.Step, params map[string]string) ([]script.Step, error) {
+	if _, err := script.ParseDuration(instant(d.Length)); err != nil {
+		return nil, err
+	}
+	switch d.Class {
+	case Shift:
+		return steps, d.shift(steps, params)
+	case GiveUp:
+		i, err := d.find(steps, "acquire")
+		if err != nil {
+			return nil, err
+		}
+		opts := slices.DeleteFunc(slices.Clone(steps[i].Opts), func(o script.Setting) bool { return o.Name.Text == "timeout" })
+		steps[i].Opts = append(opts, script.Setting{Name: script.Word{Text: "timeout"}, Value: script.Value{Text: instant(d.Length)}})
+		return steps, nil
+	case Exit:
+		i, err := d.find(steps, "release")
+		if err != nil {
+			return nil, err
+		}
+		return append(steps[:i], script.Step{At: steps[i].At, After: steps[i].After, Verb: script.Word{Text: "exit"}}), nil
+	}
+	return nil, errors.New("unknown class")
+}
+
+// shift postpones the first step and every step that has a time of its own.
+func (d Deviation) shift(steps []script.Step, params map[string]string) error {
+	steps[0].At, steps[0].After = cmp.Or(steps[0].At, steps[0].After, &script.Value{Text: "0s"}), nil
+	for i, step := range steps {
+		if step.At == nil {
+			continue
+		}
+		text := step.At.Text
+		if name, isRef := strings.CutPrefix(text, "$"); isRef {
+			text = params[name]
+		}
+		at, err := script.ParseDuration(text)
+		if err != nil {
+			return err
+		}
+		steps[i].At = &script.Value{Text: instant(at + d.Length)}
+		if _, err := script.ParseDuration(steps[i].At.Text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// find returns the index of the Nth step with a verb.
+func (d Deviation) find(steps []script.Step, verb string) (int, error) {
+	seen := 0
+	for i, step := range steps {
+		if step.Verb.Text != verb {
+			continue
+		}
+		if seen++; seen >= d.Nth {
+			return i, nil
+		}
+	}
+	return 0, fmt.Errorf("the client has no %s#%d", verb, max(d.Nth, 1))
+}
