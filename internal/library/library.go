@@ -154,9 +154,6 @@ func texts(r *runner.Result, lang lessons.Lang) tui.Text {
 		t.Invariants[i.Name] = lessons.Invariant(i.Name, lang)
 	}
 	t.Short = func(s string) []string { return phrase.Short(s, lang == lessons.Chinese) }
-	if lang == lessons.Chinese {
-		t.Phrase = func(s string) string { out, _ := phrase.Chinese(s); return out }
-	}
 	l, err := lessons.Load(r.Scenario.ID, lang)
 	if err != nil {
 		t.Lesson = wordsFor(tui.Lang(lang)).tell(outcomeOf(r))

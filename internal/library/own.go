@@ -8,9 +8,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/phrase"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -176,7 +177,7 @@ var chinese = ownWords{
 	met:   "变体 `%s` 符合全部预期。",
 	fails: "- 变体 `%s` **不**符合文件中的预期：",
 	line:  "第 %d 行：预期 `%s`，实际 `%s`", between: "；",
-	and: "，而且", said: func(s string) string { out, _ := phrase.Chinese(s); return out },
+	and: "，而且", said: func(s string) string { return trace.Term(s).Or(s).In(string(lessons.Chinese)) },
 	expected: map[tui.Verdict]string{
 		tui.StaysRight: "正确，与文件中的预期一致",
 		tui.DataRight:  "两个客户端都自认持有锁，数据仍然正确，与文件中的预期一致",

@@ -1,106 +1,58 @@
-// Package phrase says in other languages what a run records in English: the
-// texts of events that are not commands, the reasons of violations, and what stands in
-// a store where a run has words for it; and it says them shorter, where there is little
-// room.
-//
-// What belongs here: the table of these sentences and the matching. What does
-// not: the words of an interface around them, and the lessons. A test replays
-// all scenarios and fails for a sentence that the table lacks.
+// Package phrase abbreviates the commands and replies of stores for narrow lanes. Lock code
+// and servers write these texts; the simulator's own sentences are facts of sim/trace.
 package phrase
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 )
 
-// Chinese translates a sentence. It reports false, and returns the text as it
-// is, for one that the table does not have.
-func Chinese(text string) (string, bool) {
-	if first, rest, several := strings.Cut(text, "; "); several { // reasons that were put together
-		a, ok := Chinese(first)
-		b, also := Chinese(rest)
-		if ok && also {
-			return a + "；" + b, true
+// Short returns the abbreviations of a command or a reply, longest first, or nil if there
+// are none.
+func Short(text string, chinese bool) []string {
+	for i, literals := range patterns() {
+		args, ok := match(literals, text)
+		if !ok {
+			continue
 		}
-	}
-	for _, p := range compiled().sentences {
-		if out, ok := p.translate(text, argument); ok {
-			return out, true
+		forms := short[i][1]
+		if chinese && short[i][2] != "" {
+			forms = short[i][2]
 		}
+		out := strings.Split(forms, "|")
+		for j, form := range out {
+			out[j] = slot.ReplaceAllStringFunc(form, func(n string) string { return args[n[1]-'1'] })
+		}
+		return out
 	}
-	return text, false
+	return nil
 }
 
-// argument translates what stands in a sentence: a name stays as it is.
-func argument(text string) string {
-	for _, p := range compiled().parts {
-		if out, ok := p.translate(text, argument); ok {
-			return out
-		}
-	}
-	return text
-}
+var slot = regexp.MustCompile(`\{[1-9]\}`)
 
-// pattern is a sentence with places for arguments.
-type pattern struct {
-	literals []string // what comes before, between and behind the places
-	says     string   // instead, with {1} for the first place, and so on
-}
-
-var place = regexp.MustCompile(`\{[1-9]\}`)
-
-func compile(table [][2]string) []pattern {
-	out := make([]pattern, len(table))
-	for i, row := range table {
-		out[i] = pattern{literals: place.Split(row[0], -1), says: row[1]}
+// patterns returns the texts around the slots of each row of short.
+var patterns = sync.OnceValue(func() (out [][]string) {
+	for _, row := range short {
+		out = append(out, slot.Split(row[0], -1))
 	}
 	return out
-}
-
-var compiled = sync.OnceValue(func() (t struct{ sentences, parts []pattern }) {
-	t.sentences, t.parts = compile(slices.Concat(sentences, things)), compile(slices.Concat(parts, things))
-	return t
 })
 
-// translate fills the arguments of text, each translated, into what the pattern
-// says instead, if text has this pattern.
-func (p *pattern) translate(text string, argument func(string) string) (string, bool) {
-	args, ok := p.match(text)
-	if !ok {
-		return "", false
-	}
-	out := place.ReplaceAllStringFunc(p.says, func(n string) string {
-		return argument(args[n[1]-'1'])
-	})
-	return comma.ReplaceAllString(blank.ReplaceAllString(out, "$1$2"), "$1，"), true
-}
-
-// blank is one that an argument has brought between Chinese characters, which takes
-// none: it stands between them and others.
-var blank = regexp.MustCompile(`(\p{Han}) (\p{Han})`)
-
-// comma is one of English behind a Chinese character, where a list has been translated.
-var comma = regexp.MustCompile(`(\p{Han}), `)
-
-// match cuts the arguments out of text. Each is as short as it can be.
-func (p *pattern) match(text string) (args []string, ok bool) {
-	rest, ok := strings.CutPrefix(text, p.literals[0])
+// match returns the shortest parts of text between two or more literals.
+func match(literals []string, text string) (args []string, ok bool) {
+	rest, ok := strings.CutPrefix(text, literals[0])
 	if !ok {
 		return nil, false
 	}
-	if len(p.literals) == 1 {
-		return nil, rest == ""
-	}
-	last := len(p.literals) - 1
-	for _, l := range p.literals[1:last] {
-		arg, behind, found := strings.Cut(rest, l)
+	last := len(literals) - 1
+	for _, l := range literals[1:last] {
+		arg, after, found := strings.Cut(rest, l)
 		if !found {
 			return nil, false
 		}
-		args, rest = append(args, arg), behind
+		args, rest = append(args, arg), after
 	}
-	arg, ok := strings.CutSuffix(rest, p.literals[last])
+	arg, ok := strings.CutSuffix(rest, literals[last])
 	return append(args, arg), ok
 }

@@ -47,7 +47,7 @@ func (f *Finding) harm() words {
 			}
 		}
 	}
-	return recorded(v.Reason)
+	return recorded(v.Fact, v.Reason)
 }
 
 func (s *scene) twoHolders(lock string) (words, bool) {

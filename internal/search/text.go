@@ -93,7 +93,7 @@ func (p *page) finding(r *Report, f *Finding) {
 	} else {
 		v := f.Violation
 		p.line(0, say("Broken at %v (step %v): %v", "%v 时（第 %v 步）违反了 %v", time.Duration(v.At), v.Step, v.Invariant))
-		p.line(2, recorded(v.Reason))
+		p.line(2, recorded(v.Fact, v.Reason))
 		p.line(0, f.meaning(r.Reference))
 		p.difference(f)
 	}
@@ -135,14 +135,14 @@ func describe(e *trace.Event) words {
 	if e == nil {
 		return say("nothing more happens", "此后再无动静")
 	}
-	text := recorded(e.Text)
+	text := recorded(e.Fact, e.Text)
 	switch {
 	case e.Kind == trace.KindExec:
-		text = say("%v runs %v's %v → %v", "%v 执行 %v 的 %v → %v", e.Actor, e.Peer, text, recorded(e.Reply))
+		text = say("%v runs %v's %v → %v", "%v 执行 %v 的 %v → %v", e.Actor, e.Peer, text, e.Reply)
 	case e.Kind == trace.KindSend:
 		text = say("%v sends %v", "%v 发出 %v", e.Actor, text)
 	case e.Kind == trace.KindReceive:
-		text = say("%v hears back: %v → %v", "%v 收到：%v → %v", e.Actor, text, recorded(e.Reply))
+		text = say("%v hears back: %v → %v", "%v 收到：%v → %v", e.Actor, text, e.Reply)
 	case e.Actor != "":
 		text = say("%v: %v", "%v：%v", e.Actor, text)
 	}

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/phrase"
 	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // words is a text in both languages.
@@ -51,9 +51,8 @@ func grouped(n int64) string {
 }
 
 // recorded returns a sentence of a run in both languages.
-func recorded(text string) words {
-	zh, _ := phrase.Chinese(text)
-	return words{text, zh}
+func recorded(f trace.Fact, text string) words {
+	return words{text, f.Or(text).In(string(lessons.Chinese))}
 }
 
 func names(list []string) words {

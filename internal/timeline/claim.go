@@ -30,7 +30,7 @@ func (b *builder) claim(w *trace.World, a *trace.ActorView) Claim {
 	switch {
 	case len(a.Beliefs) > 0:
 		return ClaimHolds
-	case hasHeld && performs(a, "work"):
+	case hasHeld && a.Performs("work"):
 		return ClaimWorks
 	default:
 		return ClaimNone

@@ -17,7 +17,7 @@ type Snapshot struct {
 func (t *Timeline) Snapshot(step int) Snapshot { return Snapshot{t.Trace.At(step), t} }
 
 // Releasing reports whether an actor is in the middle of a release.
-func (s *Snapshot) Releasing(actor int) bool { return performs(&s.Actors[actor], "release") }
+func (s *Snapshot) Releasing(actor int) bool { return s.Actors[actor].Performs("release") }
 
 // SessionsAt returns a store's sessions in the header order of their clients.
 func (s *Snapshot) SessionsAt(store string) []trace.SessionChange {
@@ -44,9 +44,10 @@ func (s *Snapshot) WatchersByKey() map[trace.KeyID][]string {
 // Wait describes a blocked client.
 type Wait struct {
 	Actor string
-	What  string   // a lock, or a row or gap as the store names it
-	For   []string // the lock's owners, or the sessions that the store names as blockers
-	Store string   // the store in which its session is blocked; empty for a lock
+	What  string     // a lock, or a row or gap as the store names it
+	For   []string   // the lock's owners, or the sessions that the store names as blockers
+	Store string     // the store in which its session is blocked; empty for a lock
+	Fact  trace.Fact // the source of What, if that contains words
 }
 
 // Waits returns who waits for whom: first the sessions blocked inside each store, then
@@ -57,7 +58,7 @@ func (s *Snapshot) Waits() []Wait {
 	for i := range s.Actors {
 		for _, c := range s.SessionsAt(s.Actors[i].Name) {
 			if c.Waits != "" {
-				waits = append(waits, Wait{c.Actor, c.Waits, c.For, c.Store})
+				waits = append(waits, Wait{c.Actor, c.Waits, c.For, c.Store, c.WaitFact})
 				blocked[c.Actor] = true
 			}
 		}

@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -41,4 +42,12 @@ func subjectOf(tr *trace.Trace) Subject {
 	default:
 		return SubjectNone
 	}
+}
+
+// mentions reports whether an event changes the lock's key, or names it or a key made
+// from it.
+func mentions(e *trace.Event, lock string) bool {
+	return lock != "" && (e.Act().Options["on"] == lock ||
+		slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == lock }) ||
+		slices.ContainsFunc(e.Sent().Args, func(arg string) bool { return strings.Contains(arg, lock) }))
 }

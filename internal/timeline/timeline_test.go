@@ -39,11 +39,11 @@ func TestWaits_locksAndRows(t *testing.T) {
 		want []Wait
 	}{
 		{tracetest.MisDelete("del-unlock"), nil},
-		{tracetest.Crowd(2, 2), []Wait{{"w2", tracetest.LockKey, []string{"w1"}, ""}}},
+		{tracetest.Crowd(2, 2), []Wait{{Actor: "w2", What: tracetest.LockKey, For: []string{"w1"}, Store: ""}}},
 		{tracetest.Transactions(), []Wait{
-			{"B", "row 1", []string{"A"}, "mysql"},
-			{"W2", "row 1", []string{"A", "B"}, "mysql"},
-			{"W10", "row 1", []string{"A", "B", "W2"}, "mysql"},
+			{Actor: "B", What: "row 1", For: []string{"A"}, Store: "mysql"},
+			{Actor: "W2", What: "row 1", For: []string{"A", "B"}, Store: "mysql"},
+			{Actor: "W10", What: "row 1", For: []string{"A", "B", "W2"}, Store: "mysql"},
 		}},
 	} {
 		end := New(c.run).Snapshot(c.run.Len())

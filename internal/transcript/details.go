@@ -31,7 +31,7 @@ func (t *transcript) details(e *trace.Event) []string {
 }
 
 func (t *transcript) change(c trace.KeyChange) string {
-	value := t.said(c.Value)
+	value := t.said(c.Fact, c.Value)
 	switch {
 	case c.Deleted:
 		return fmt.Sprintf(t.words.gone, c.Store, c.Key)
@@ -62,5 +62,5 @@ func (t *transcript) violation(v trace.Violation) string {
 	if title := lessons.Invariant(name, t.opts.Lang); t.opts.Lang != lessons.English {
 		name = title + "（" + name + "）"
 	}
-	return fmt.Sprintf(t.words.violation, name, t.said(v.Reason))
+	return fmt.Sprintf(t.words.violation, name, t.said(v.Fact, v.Reason))
 }

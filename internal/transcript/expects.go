@@ -49,7 +49,7 @@ func (t *transcript) expectation(o runner.Outcome) string {
 	if o.Status != runner.Met {
 		text += fmt.Sprintf(t.words.got, o.Got)
 		if o.Why != "" {
-			text += t.words.and + t.said(o.Why)
+			text += t.words.and + t.said(trace.Term(o.Why), o.Why)
 		}
 	}
 	return text

@@ -40,10 +40,11 @@ type (
 		Value string `json:"value"`
 	}
 	violation struct {
-		Invariant string `json:"invariant"`
-		Step      int    `json:"step"`
-		At        int64  `json:"at_ns"`
-		Reason    string `json:"reason"`
+		Invariant string     `json:"invariant"`
+		Step      int        `json:"step"`
+		At        int64      `json:"at_ns"`
+		Reason    string     `json:"reason"`
+		Fact      trace.Fact `json:"fact,omitzero"`
 	}
 	step struct {
 		Step   int    `json:"step"`
@@ -52,6 +53,10 @@ type (
 		Kind   string `json:"kind"`
 		Text   string `json:"text"`
 		Source string `json:"source,omitempty"` // FILE:LINE
+
+		Fact    trace.Fact     `json:"fact,omitzero"`
+		Action  *trace.Action  `json:"action,omitempty"`
+		Command *trace.Command `json:"command,omitempty"`
 	}
 )
 
@@ -76,7 +81,7 @@ func encode(r *runner.Result) variant {
 		})
 	}
 	for _, b := range r.Trace.Violations() {
-		v.Violations = append(v.Violations, violation{b.Invariant, b.Step, b.At, b.Reason})
+		v.Violations = append(v.Violations, violation{b.Invariant, b.Step, b.At, b.Reason, b.Fact})
 	}
 	for _, m := range r.Measures {
 		v.Measures = append(v.Measures, measured(m))
@@ -90,6 +95,7 @@ func encode(r *runner.Result) variant {
 // encodeStep leaves what a step changed to the full record of package trace.
 func encodeStep(e *trace.Event) step {
 	s := step{Step: e.Step, At: e.At, Actor: e.Actor, Kind: string(e.Kind), Text: e.Text}
+	s.Fact, s.Action, s.Command = e.Fact, e.Action, e.Command
 	switch {
 	case e.Reply == "":
 	case e.Kind == trace.KindReturn:

@@ -3,7 +3,6 @@ package transcript
 import (
 	"fmt"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -14,7 +13,7 @@ func (t *transcript) sentence(e *trace.Event) string {
 	case trace.KindCall:
 		return fmt.Sprintf(w.call, e.Actor, e.Text)
 	case trace.KindReturn:
-		return fmt.Sprintf(w.plain, e.Actor, t.said(e.Text)) + t.returned(e)
+		return fmt.Sprintf(w.plain, e.Actor, t.said(e.Fact, e.Text)) + t.returned(e)
 	case trace.KindSend:
 		return fmt.Sprintf(w.send, e.Actor, e.Peer, e.Text) + source(e)
 	case trace.KindExec:
@@ -22,19 +21,19 @@ func (t *transcript) sentence(e *trace.Event) string {
 	case trace.KindReceive:
 		return t.received(e)
 	case trace.KindPush:
-		return fmt.Sprintf(w.push, e.Actor, e.Peer, t.said(e.Text))
+		return fmt.Sprintf(w.push, e.Actor, e.Peer, t.said(e.Fact, e.Text))
 	case trace.KindLost, trace.KindResend:
-		return fmt.Sprintf(w.lost, e.Actor, e.Peer, t.said(e.Text))
+		return fmt.Sprintf(w.lost, e.Actor, e.Peer, t.said(e.Fact, e.Text))
 	case trace.KindFault:
 		if e.Actor == "" { // it affects several actors
-			return fmt.Sprintf(w.outage, t.said(e.Text))
+			return fmt.Sprintf(w.outage, t.said(e.Fact, e.Text))
 		}
-		return fmt.Sprintf(w.fault, e.Actor, t.said(e.Text))
+		return fmt.Sprintf(w.fault, e.Actor, t.said(e.Fact, e.Text))
 	}
 	if e.Actor == "" {
-		return t.said(e.Text)
+		return t.said(e.Fact, e.Text)
 	}
-	return fmt.Sprintf(w.plain, e.Actor, t.said(e.Text))
+	return fmt.Sprintf(w.plain, e.Actor, t.said(e.Fact, e.Text))
 }
 
 // returned formats the error that an action returned, if any.
@@ -47,9 +46,9 @@ func (t *transcript) returned(e *trace.Event) string {
 
 func (t *transcript) received(e *trace.Event) string {
 	if e.Reply == "" {
-		return fmt.Sprintf(t.words.receive, e.Actor, e.Peer, t.said(e.Text))
+		return fmt.Sprintf(t.words.receive, e.Actor, e.Peer, t.said(e.Fact, e.Text))
 	}
-	return fmt.Sprintf(t.words.answer, e.Actor, e.Peer, timeline.Command(e), e.Reply)
+	return fmt.Sprintf(t.words.answer, e.Actor, e.Peer, e.Sent().Name, e.Reply)
 }
 
 // source formats the line of impl/ that sent a message, if known.

@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/phrase"
 	"github.com/lockstep-sim/lockstep/internal/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -49,12 +48,9 @@ func (t *transcript) line(format string, args ...any) {
 	fmt.Fprintf(&t.out, format+"\n", args...)
 }
 
-// said translates a sentence of the simulator into the transcript's language.
-func (t *transcript) said(text string) string {
-	if t.opts.Lang == lessons.Chinese {
-		text, _ = phrase.Chinese(text)
-	}
-	return text
+// said renders a fact in the transcript's language, or returns text if there is none.
+func (t *transcript) said(f trace.Fact, text string) string {
+	return f.Or(text).In(string(t.opts.Lang))
 }
 
 // gap leaves a blank line, unless there is one.

@@ -25,34 +25,37 @@ const ms = 1_000_000
 func everyKind() *trace.Trace {
 	doing := "work 1s"
 	events := []trace.Event{
-		{Actor: "stock", Kind: trace.KindNote, Text: "stock is 1", Changes: []trace.KeyChange{{Store: "stock", Key: "stock", Value: "1"}}},
+		{Actor: "stock", Kind: trace.KindNote, Fact: trace.NewFact("key-is", "stock", 1), Changes: []trace.KeyChange{{Store: "stock", Key: "stock", Value: "1"}}},
 		{Actor: "A", Kind: trace.KindCall, Text: "work 1s", Doing: &doing},
 		{Actor: "A", Kind: trace.KindSend, Text: "SET k A#1", Peer: "redis", Msg: 1, Source: trace.Source{File: "impl/x/y.go", Line: 7}},
 		{At: ms, Actor: "redis", Kind: trace.KindExec, Text: "SET k A#1", Reply: "OK", Peer: "A", Msg: 1,
 			Changes:  []trace.KeyChange{{Store: "redis", Key: "k", Value: "A#1", Expires: 301 * ms}, {Store: "redis", Key: "n", Value: "1"}},
 			Holdings: []trace.Holding{{Store: "redis", Lock: "k", Owners: []string{"A"}, Grant: "A#1"}}},
 		{At: 2 * ms, Actor: "A", Kind: trace.KindReceive, Text: "SET k A#1", Reply: "OK", Peer: "redis", Msg: 1},
-		{At: 2 * ms, Actor: "A", Kind: trace.KindReturn, Text: "acquire: granted as A#1, until 300ms",
+		{At: 2 * ms, Actor: "A", Kind: trace.KindReturn, Fact: trace.NewFact("granted-until", "acquire", "A#1", "300ms"),
 			Beliefs: []trace.Belief{{Actor: "A", Lock: "k", Holds: true, Owner: "A#1", Until: 300 * ms}}},
-		{At: 3 * ms, Actor: "redis", Kind: trace.KindPush, Text: "message on ch", Peer: "B", Msg: 2},
-		{At: 4 * ms, Actor: "B", Kind: trace.KindReceive, Text: "message on ch", Peer: "redis", Msg: 2},
+		{At: 3 * ms, Actor: "redis", Kind: trace.KindPush, Fact: trace.NewFact("published", "ch"), Peer: "B", Msg: 2},
+		{At: 4 * ms, Actor: "B", Kind: trace.KindReceive, Fact: trace.NewFact("published", "ch"), Peer: "redis", Msg: 2},
 		{At: 5 * ms, Actor: "B", Kind: trace.KindSend, Text: "DEL k", Peer: "redis", Msg: 3},
-		{At: 6 * ms, Actor: "B", Kind: trace.KindLost, Text: "the request is lost", Peer: "redis", Msg: 3},
-		{At: 7 * ms, Actor: "A", Kind: trace.KindFault, Text: "is paused for 2s", State: trace.StatePaused},
-		{At: 301 * ms, Actor: "redis", Kind: trace.KindExpire, Text: "k expires",
+		{At: 6 * ms, Actor: "B", Kind: trace.KindLost, Fact: trace.NewFact("message-lost", trace.NewFact("request")), Peer: "redis", Msg: 3},
+		{At: 7 * ms, Actor: "A", Kind: trace.KindFault, Fact: trace.NewFact("pause", "2s"), State: trace.StatePaused},
+		{At: 301 * ms, Actor: "redis", Kind: trace.KindExpire, Fact: trace.NewFact("key-expires", "k"),
 			Changes: []trace.KeyChange{{Store: "redis", Key: "k", Deleted: true}}, Holdings: []trace.Holding{{Store: "redis", Lock: "k"}}},
-		{At: 2007 * ms, Actor: "A", Kind: trace.KindResume, Text: "resumes", State: trace.StateRunning},
-		{At: 2007 * ms, Actor: "A", Kind: trace.KindBelief, Text: "its lease is over: lock lost",
+		{At: 2007 * ms, Actor: "A", Kind: trace.KindResume, Fact: trace.NewFact("resume"), State: trace.StateRunning},
+		{At: 2007 * ms, Actor: "A", Kind: trace.KindBelief, Fact: trace.NewFact("lease-over", trace.NewFact("lock-lost")),
 			Beliefs: []trace.Belief{{Actor: "A", Lock: "k"}}},
-		{At: 2008 * ms, Actor: "B", Kind: trace.KindReturn, Text: "acquire: granted as B#1",
-			Beliefs:    []trace.Belief{{Actor: "B", Lock: "k", Holds: true, Owner: "B#1"}},
-			Violations: []trace.Violation{{Invariant: "mutual-exclusion", Reason: "A and B believe that they hold k"}}},
-		{At: 2009 * ms, Actor: "A", Kind: trace.KindReturn, Text: "release: not-held", Reply: "release k: lock not held"},
-		{At: 700_000 * ms, Kind: trace.KindNote, Text: "a rule's time limit is reached",
-			Violations: []trace.Violation{{Invariant: "eventual-release", Reason: "k is still taken by B, which has been gone for 1m0s"}}},
+		{At: 2008 * ms, Actor: "B", Kind: trace.KindReturn, Fact: trace.NewFact("granted", "acquire", "B#1"),
+			Beliefs: []trace.Belief{{Actor: "B", Lock: "k", Holds: true, Owner: "B#1"}},
+			Violations: []trace.Violation{{Invariant: "mutual-exclusion", Reason: "A and B believe that they hold k",
+				Fact: trace.NewFact("several-believe", trace.And([]string{"A", "B"}), "k")}}},
+		{At: 2009 * ms, Actor: "A", Kind: trace.KindReturn, Fact: trace.NewFact("not-held", "release"), Reply: "release k: lock not held"},
+		{At: 700_000 * ms, Kind: trace.KindNote, Fact: trace.NewFact("bound-reached"),
+			Violations: []trace.Violation{{Invariant: "eventual-release", Reason: "k is still taken by B, which has been gone for 1m0s",
+				Fact: trace.NewFact("holder-gone", "k", "B", "1m0s")}}},
 	}
 	for i := range events {
 		events[i].Step = i + 1
+		events[i].Text += events[i].Fact.String()
 	}
 	marks := []trace.Mark{{Name: "granted", At: 2 * ms}, {Name: "untold", At: 3 * ms}, {Name: "expired", At: 300 * ms}, {Name: "again", At: 301 * ms}}
 	return trace.New(trace.Header{Scenario: "x/01", Variant: "v", Lock: "k", Actors: []trace.Actor{

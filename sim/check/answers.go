@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -13,33 +12,37 @@ import (
 // noConflictError watches for actions that end with an error of the database
 // because others were at work on the same rows. A lock makes those who come
 // second wait, or refuses them; it does not fail them.
-type noConflictError struct{ base }
+type noConflictError struct {
+	base
+	explained
+}
 
-func newNoConflictError(Setup) Invariant { return noConflictError{base{"no-conflict-error"}} }
+func newNoConflictError(Setup) Invariant { return &noConflictError{base: base{"no-conflict-error"}} }
 
-func (noConflictError) Check(_ *trace.World, e *trace.Event) string {
+func (n *noConflictError) Check(_ *trace.World, e *trace.Event) string {
 	if !slices.Contains([]string{"deadlock", "duplicate", "aborted"}, e.Outcome) {
 		return ""
 	}
-	return fmt.Sprintf("%s fails with %s: others were at the same rows", e.Actor, e.Outcome)
+	return n.because(trace.NewFact("conflict-error", e.Actor, e.Outcome))
 }
 
 // noLostSale watches for clients that go away for good, believing that a resource
 // is at its lower bound, while it is not.
 type noLostSale struct {
 	base
+	explained
 	min map[string]int
 }
 
-func newNoLostSale(s Setup) Invariant { return noLostSale{base{"no-lost-sale"}, s.Min} }
+func newNoLostSale(s Setup) Invariant { return &noLostSale{base: base{"no-lost-sale"}, min: s.Min} }
 
-func (n noLostSale) Check(w *trace.World, e *trace.Event) string {
+func (n *noLostSale) Check(w *trace.World, e *trace.Event) string {
 	if e.Outcome != "sold-out" && e.Outcome != "refused" {
 		return ""
 	}
 	for _, name := range slices.Sorted(maps.Keys(n.min)) {
 		if left, ok := quantity(w, name); ok && left > n.min[name] {
-			return fmt.Sprintf("%s is sent away (%s) while %s is %d", e.Actor, e.Outcome, name, left)
+			return n.because(trace.NewFact("lost-sale", e.Actor, e.Outcome, name, left))
 		}
 	}
 	return ""

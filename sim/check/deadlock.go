@@ -1,9 +1,7 @@
 package check
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -14,6 +12,7 @@ import (
 // that is answered within the bound has not waited.
 type noDeadlock struct {
 	base
+	explained
 	grace
 	circle []string
 }
@@ -39,9 +38,9 @@ func (n *noDeadlock) Overdue(_ *trace.World, now int64) string {
 		return ""
 	}
 	if len(n.circle) == 1 {
-		return fmt.Sprintf("%s waits for a lock that it holds itself", n.circle[0])
+		return n.because(trace.NewFact("waits-for-itself", n.circle[0]))
 	}
-	return fmt.Sprintf("%s wait for each other", strings.Join(n.circle, " and "))
+	return n.because(trace.NewFact("wait-cycle", trace.And(n.circle)))
 }
 
 // find is a circle of clients each of which waits for a lock that the next one

@@ -1,8 +1,6 @@
 package check
 
 import (
-	"fmt"
-
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -10,6 +8,7 @@ import (
 // first. Dead clients leave the queue; renewals and re-entry overtake nobody.
 type fifo struct {
 	base
+	explained
 	log   grantLog
 	lock  string
 	asked map[string]int // the step at which each waiter began
@@ -47,7 +46,7 @@ func (f *fifo) overtaken(w *trace.World, granted string) string {
 			continue
 		}
 		if !known || began < since {
-			return fmt.Sprintf("%s was granted %s before %s, which asked earlier", granted, f.lock, a.Name)
+			return f.because(trace.NewFact("overtaken", granted, f.lock, a.Name))
 		}
 	}
 	return ""

@@ -1,9 +1,7 @@
 package check
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -12,6 +10,7 @@ import (
 // one are woken for nothing.
 type noHerd struct {
 	base
+	explained
 	lock  string
 	woken []string // since the lock last became free
 }
@@ -31,5 +30,5 @@ func (n *noHerd) Check(_ *trace.World, e *trace.Event) string {
 	if len(n.woken) != 2 {
 		return ""
 	}
-	return fmt.Sprintf("%s are woken, and one of them can get %s", strings.Join(n.woken, " and "), n.lock)
+	return n.because(trace.NewFact("herd", trace.And(n.woken), n.lock))
 }

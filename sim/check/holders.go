@@ -1,9 +1,7 @@
 package check
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -13,6 +11,7 @@ import (
 // on what they believe.
 type mutualExclusion struct {
 	base
+	explained
 	lock string
 	last []string
 }
@@ -31,7 +30,7 @@ func (m *mutualExclusion) Check(w *trace.World, e *trace.Event) string {
 	if len(who) < 2 || !joined || allShare(w, who, m.lock) {
 		return ""
 	}
-	return fmt.Sprintf("%s believe that they hold %s", strings.Join(who, " and "), m.lock)
+	return m.because(trace.NewFact("several-believe", trace.And(who), m.lock))
 }
 
 // allShare reports whether all of them have a grant that others may have too.
@@ -48,20 +47,21 @@ func allShare(w *trace.World, who []string, lock string) bool {
 // section when it loses the lock.
 type oneAtWork struct {
 	base
+	explained
 	inside []string
 }
 
 func newOneAtWork(Setup) Invariant { return &oneAtWork{base: base{"one-at-work"}} }
 
 func (o *oneAtWork) Check(w *trace.World, e *trace.Event) string {
-	working := e.Doing != nil && strings.HasPrefix(*e.Doing, "work")
+	working := e.Doing != nil && *e.Doing != "" && e.Act().Verb == "work"
 	leaving := (e.Doing != nil && !working) || gone(e.State)
 	i := slices.Index(o.inside, e.Actor)
 	switch {
 	case working && i < 0:
 		o.inside = append(o.inside, e.Actor)
 		if len(o.inside) > 1 {
-			return fmt.Sprintf("%s are at work at the same time", strings.Join(o.inside, " and "))
+			return o.because(trace.NewFact("several-work", trace.And(o.inside)))
 		}
 	case leaving && i >= 0:
 		o.inside = slices.Delete(o.inside, i, i+1)
@@ -73,6 +73,7 @@ func (o *oneAtWork) Check(w *trace.World, e *trace.Event) string {
 // store gave the grants.
 type tokensGrow struct {
 	base
+	explained
 	log     grantLog
 	largest map[string]grant // by lock
 }
@@ -91,7 +92,7 @@ func (t *tokensGrow) Check(_ *trace.World, e *trace.Event) string {
 		case g.Owner == largest.Owner && g.rank == largest.rank: // re-entry
 		case g.Token < largest.Token && 0 < g.rank && g.rank < largest.rank: // its answer was late
 		default:
-			return fmt.Sprintf("%s was granted token %d after token %d", g.Actor, g.Token, largest.Token)
+			return t.because(trace.NewFact("token-not-larger", g.Actor, g.Token, largest.Token))
 		}
 	}
 	return ""

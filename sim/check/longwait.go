@@ -1,8 +1,6 @@
 package check
 
 import (
-	"fmt"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -12,6 +10,7 @@ import (
 // bound: a lock that they have asked for, a row, or a connection.
 type noLongWait struct {
 	base
+	explained
 	bound time.Duration
 	waits map[string]*wait // by client
 }
@@ -19,11 +18,11 @@ type noLongWait struct {
 // wait is one client's.
 type wait struct {
 	grace
-	what string
+	what trace.Fact
 }
 
 func newNoLongWait(s Setup) Invariant {
-	return &noLongWait{base{"no-long-wait"}, s.Bound, map[string]*wait{}}
+	return &noLongWait{base: base{"no-long-wait"}, bound: s.Bound, waits: map[string]*wait{}}
 }
 
 func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {
@@ -38,7 +37,7 @@ func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {
 		}
 	}
 	for client := range n.waits {
-		if now[client] == "" {
+		if _, waiting := now[client]; !waiting {
 			delete(n.waits, client)
 		}
 	}
@@ -46,15 +45,15 @@ func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {
 }
 
 // waits is what each client waits for.
-func waits(w *trace.World) map[string]string {
-	out := map[string]string{}
+func waits(w *trace.World) map[string]trace.Fact {
+	out := map[string]trace.Fact{}
 	for _, name := range w.Waiters() {
 		a, _ := w.Actor(name)
-		out[name] = a.Asks
+		out[name] = trace.Literal(a.Asks)
 	}
 	for _, s := range w.Sessions {
 		if _, ok := out[s.Actor]; ok && s.Waits != "" {
-			out[s.Actor] = s.Waits
+			out[s.Actor] = s.WaitFact.Or(s.Waits)
 		}
 	}
 	return out
@@ -63,7 +62,7 @@ func waits(w *trace.World) map[string]string {
 func (n *noLongWait) Bound() time.Duration { return n.bound }
 
 func (n *noLongWait) Overdue(w *trace.World, now int64) string {
-	var reasons []string
+	var reasons []trace.Fact
 	for i := 0; i < len(w.Actors); i++ {
 		first, ok := n.waits[w.Actors[i].Name]
 		if !ok {
@@ -80,15 +79,15 @@ func (n *noLongWait) Overdue(w *trace.World, now int64) string {
 				names = append(names, a.Name)
 			}
 		}
-		reasons = append(reasons, fmt.Sprintf("%s waited %s for %s, the limit", several(names), trace.Instant(lasted), first.what))
+		reasons = append(reasons, trace.NewFact("long-wait", several(names), trace.Instant(lasted), first.what))
 	}
-	return strings.Join(reasons, "; ")
+	return n.because(trace.Clauses(reasons))
 }
 
 // several is a list of names, of which only the first are said if it is long.
-func several(names []string) string {
+func several(names []string) trace.Fact {
 	if len(names) > 3 {
-		return fmt.Sprintf("%s and %d others", strings.Join(names[:2], ", "), len(names)-2)
+		return trace.NewFact("and-others", names[0], names[1], len(names)-2)
 	}
-	return strings.Join(names, " and ")
+	return trace.And(names)
 }

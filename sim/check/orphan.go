@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -12,6 +11,7 @@ import (
 // them.
 type noOrphan struct {
 	base
+	explained
 	grace
 	lock  string
 	grant string // the orphan, or empty
@@ -52,5 +52,5 @@ func (n *noOrphan) Overdue(_ *trace.World, now int64) string {
 	if !report {
 		return ""
 	}
-	return fmt.Sprintf("%s belongs to %s, which does not know of it, for %s", n.lock, n.owner, trace.Instant(lasted))
+	return n.because(trace.NewFact("orphan", n.lock, n.owner, trace.Instant(lasted)))
 }

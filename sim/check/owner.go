@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -12,6 +11,7 @@ import (
 // must have come from the owner, or from a client that was handed its grant.
 type onlyOwnerReleases struct {
 	base
+	explained
 	lock    string
 	last    trace.Truth
 	actsFor map[string]string // by client: the grant that its current step releases
@@ -39,12 +39,13 @@ func (o *onlyOwnerReleases) Check(w *trace.World, e *trace.Event) string {
 	if handedOver := before.Grant != "" && o.actsFor[e.Peer] == before.Grant; handedOver || o.shared {
 		return ""
 	}
-	return fmt.Sprintf("%s took %s away from %s with %s", e.Peer, o.lock, before.Owner, e.Text)
+	return o.because(trace.NewFact("taken-away", e.Peer, o.lock, before.Owner, e.Text))
 }
 
 // onlyOwnerRenews watches the expiry of the lock on each server.
 type onlyOwnerRenews struct {
 	base
+	explained
 	lock string
 	last map[string]expiry // by server
 }
@@ -68,7 +69,7 @@ func (o *onlyOwnerRenews) Check(w *trace.World, e *trace.Event) string {
 		o.last[c.Store] = expiry{t.Grant, c.Expires}
 		prolonged := t.Grant != "" && t.Grant == before.grant && c.Expires > before.at
 		if prolonged && e.Kind == trace.KindExec && t.Owner != "" && e.Peer != t.Owner {
-			return fmt.Sprintf("%s prolonged the lock of %s with %s", e.Peer, t.Owner, e.Text)
+			return o.because(trace.NewFact("prolonged-by-other", e.Peer, t.Owner, e.Text))
 		}
 	}
 	return ""
@@ -89,6 +90,7 @@ func soleOwner(w *trace.World, server, lock string) trace.Truth {
 // eventualRelease watches for locks whose holder is gone.
 type eventualRelease struct {
 	base
+	explained
 	lock     string
 	bound    time.Duration
 	since    map[string]int64 // when each client was seen to be gone
@@ -117,12 +119,13 @@ func (r *eventualRelease) Overdue(w *trace.World, now int64) string {
 		return ""
 	}
 	r.reported = t
-	return fmt.Sprintf("%s is still taken by %s, which has been gone for %s", r.lock, t.Owner, trace.Instant(now-since))
+	return r.because(trace.NewFact("holder-gone", r.lock, t.Owner, trace.Instant(now-since)))
 }
 
 // nothingLeftBehind looks at the end of a run.
 type nothingLeftBehind struct {
 	base
+	explained
 	lock string
 }
 
@@ -134,7 +137,7 @@ func (*nothingLeftBehind) Check(*trace.World, *trace.Event) string { return "" }
 
 func (n *nothingLeftBehind) Finish(w *trace.World, _ bool) string {
 	if t := w.Truth[n.lock]; t.Owner != "" {
-		return fmt.Sprintf("%s still belongs to %s", n.lock, t.Owner)
+		return n.because(trace.NewFact("left-behind", n.lock, t.Owner))
 	}
 	return ""
 }

@@ -2,7 +2,6 @@ package check
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -14,13 +13,13 @@ func perLock(f func(Setup) Invariant) func(Setup) Invariant {
 		if len(s.More) == 0 {
 			return f(s)
 		}
-		var g group
+		g := &group{}
 		for _, l := range append([]string{s.Lock}, s.More...) {
 			one := s
 			one.Lock = l
-			g = append(g, f(one))
+			g.members = append(g.members, f(one))
 		}
-		if slices.ContainsFunc(g, func(i Invariant) bool { _, ok := i.(Timed); return ok }) {
+		if slices.ContainsFunc(g.members, func(i Invariant) bool { _, ok := i.(Timed); return ok }) {
 			return timedGroup{g}
 		}
 		return g
@@ -28,33 +27,36 @@ func perLock(f func(Setup) Invariant) func(Setup) Invariant {
 }
 
 // group is the same invariant for several locks.
-type group []Invariant
+type group struct {
+	explained
+	members []Invariant
+}
 
-func (g group) Name() string { return g[0].Name() }
+func (g *group) Name() string { return g.members[0].Name() }
 
-func (g group) Check(w *trace.World, e *trace.Event) string {
+func (g *group) Check(w *trace.World, e *trace.Event) string {
 	return g.ask(func(i Invariant) string { return i.Check(w, e) })
 }
 
-func (g group) Finish(w *trace.World, orderly bool) string {
+func (g *group) Finish(w *trace.World, orderly bool) string {
 	return g.ask(func(i Invariant) string { return i.Finish(w, orderly) })
 }
 
 // ask puts the reasons of all together.
-func (g group) ask(f func(Invariant) string) string {
-	var reasons []string
-	for _, i := range g {
+func (g *group) ask(f func(Invariant) string) string {
+	var reasons []trace.Fact
+	for _, i := range g.members {
 		if reason := f(i); reason != "" {
-			reasons = append(reasons, reason)
+			reasons = append(reasons, Violation(i, reason).Fact.Or(reason))
 		}
 	}
-	return strings.Join(reasons, "; ")
+	return g.because(trace.Clauses(reasons))
 }
 
 // timedGroup is a group that can be broken by nothing happening.
-type timedGroup struct{ group }
+type timedGroup struct{ *group }
 
-func (g timedGroup) Bound() time.Duration { return g.group[0].(Timed).Bound() }
+func (g timedGroup) Bound() time.Duration { return g.members[0].(Timed).Bound() }
 
 func (g timedGroup) Overdue(w *trace.World, now int64) string {
 	return g.ask(func(i Invariant) string { return i.(Timed).Overdue(w, now) })

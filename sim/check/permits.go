@@ -1,8 +1,6 @@
 package check
 
 import (
-	"fmt"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -11,6 +9,7 @@ import (
 // atMostPermits counts the holders of a semaphore.
 type atMostPermits struct {
 	base
+	explained
 	lock    string
 	permits int
 	last    int
@@ -30,13 +29,14 @@ func (a *atMostPermits) Check(w *trace.World, e *trace.Event) string {
 	if len(who) <= a.permits || !more {
 		return ""
 	}
-	return fmt.Sprintf("%s believe that they hold a permit of %d", strings.Join(who, " and "), a.permits)
+	return a.because(trace.NewFact("too-many-permits", trace.And(who), a.permits))
 }
 
 // noLostPermit watches for clients that wait although fewer than all permits are
 // held, for longer than the bound.
 type noLostPermit struct {
 	base
+	explained
 	grace
 	lock    string
 	permits int
@@ -58,6 +58,5 @@ func (n *noLostPermit) Overdue(w *trace.World, now int64) string {
 	if !report {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d permits of %s have been held for %s, and somebody waits for one",
-		len(w.Believers(n.lock)), n.permits, n.lock, trace.Instant(lasted))
+	return n.because(trace.NewFact("permit-unused", len(w.Believers(n.lock)), n.permits, n.lock, trace.Instant(lasted)))
 }

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -11,6 +10,7 @@ import (
 // resource accepted them. The second order must not contradict the first.
 type noStaleWrite struct {
 	base
+	explained
 	log     grantLog
 	byOwner map[string]grant // the latest grant under each owner id
 	written map[string]grant // by resource: the latest grant that has written
@@ -38,12 +38,10 @@ func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
 		if writer.Shared && latest.Shared && n.log.holds(writer) {
 			return "" // both have a share, so neither has succeeded the other
 		}
-		did := "overwrote"
 		if w.Adds {
-			did = "added to"
+			return n.because(trace.NewFact("stale-insert", e.Peer, w.Name, latest.Actor))
 		}
-		return fmt.Sprintf("%s %s %s: its grant is older than that of %s, which has written already",
-			e.Peer, did, w.Name, latest.Actor)
+		return n.because(trace.NewFact("stale-write", e.Peer, w.Name, latest.Actor))
 	}
 	n.written[w.Name] = writer
 	return ""
@@ -52,10 +50,11 @@ func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
 // noOversell watches the lower bounds of resources.
 type noOversell struct {
 	base
+	explained
 	min map[string]int
 }
 
-func newNoOversell(s Setup) Invariant { return &noOversell{base{"no-oversell"}, s.Min} }
+func newNoOversell(s Setup) Invariant { return &noOversell{base: base{"no-oversell"}, min: s.Min} }
 
 func (n *noOversell) Check(_ *trace.World, e *trace.Event) string {
 	if e.Write == nil || !e.Write.Accepted {
@@ -66,5 +65,5 @@ func (n *noOversell) Check(_ *trace.World, e *trace.Event) string {
 	if !bounded || err != nil || value >= least {
 		return ""
 	}
-	return fmt.Sprintf("%s is %d, below %d", e.Write.Name, value, least)
+	return n.because(trace.NewFact("below-minimum", e.Write.Name, value, least))
 }

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -11,11 +10,12 @@ import (
 // A writer that has never known the value overwrites it on purpose.
 type noLostUpdate struct {
 	base
+	explained
 	written map[string]string // resource → the value that was accepted last
 }
 
 func newNoLostUpdate(Setup) Invariant {
-	return &noLostUpdate{base{"no-lost-update"}, map[string]string{}}
+	return &noLostUpdate{base: base{"no-lost-update"}, written: map[string]string{}}
 }
 
 func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
@@ -28,15 +28,18 @@ func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
 	if !known || w.From == "" || w.From == before {
 		return ""
 	}
-	return fmt.Sprintf("%s made %s %s out of %s, and overwrote %s", e.Peer, w.Name, w.Value, w.From, before)
+	return n.because(trace.NewFact("lost-update", e.Peer, w.Name, w.Value, w.From, before))
 }
 
 // noDuplicates looks at rows that are shown as TABLE#ID.
-type noDuplicates struct{ base }
+type noDuplicates struct {
+	base
+	explained
+}
 
-func newNoDuplicates(Setup) Invariant { return noDuplicates{base{"no-duplicates"}} }
+func newNoDuplicates(Setup) Invariant { return &noDuplicates{base: base{"no-duplicates"}} }
 
-func (noDuplicates) Check(w *trace.World, e *trace.Event) string {
+func (n *noDuplicates) Check(w *trace.World, e *trace.Event) string {
 	for _, c := range e.Changes {
 		table, _, isRow := strings.Cut(c.Key, "#")
 		if !isRow || c.Deleted {
@@ -45,7 +48,7 @@ func (noDuplicates) Check(w *trace.World, e *trace.Event) string {
 		for id, k := range w.Keys {
 			other, _, _ := strings.Cut(id.Key, "#")
 			if id.Store == c.Store && other == table && id.Key != c.Key && k.Value == c.Value {
-				return fmt.Sprintf("%s holds twice: %s", table, c.Value)
+				return n.because(trace.NewFact("duplicate-row", table, c.Fact.Or(c.Value)))
 			}
 		}
 	}

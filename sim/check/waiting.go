@@ -1,9 +1,6 @@
 package check
 
 import (
-	"fmt"
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -11,6 +8,7 @@ import (
 // event that should have woken them has passed them by.
 type noForgottenWaiter struct {
 	base
+	explained
 	grace   // since the lock was free first while somebody waited
 	lock    string
 	waiting []string // who does
@@ -46,8 +44,7 @@ func (n *noForgottenWaiter) report(lasted int64, report bool) string {
 	if !report {
 		return ""
 	}
-	return fmt.Sprintf("%s has been free for %s, and nobody has told %s",
-		n.lock, trace.Instant(lasted), strings.Join(n.waiting, " and "))
+	return n.because(trace.NewFact("forgotten-waiter", n.lock, trace.Instant(lasted), trace.And(n.waiting)))
 }
 
 // readyWaiters returns the waiting clients that could be granted the lock now. A

@@ -83,7 +83,7 @@ func (n *Network) Disconnect(client string) {
 	if n.rec.World().Gone(client) && len(links) == 0 {
 		return
 	}
-	n.rec.Add(trace.Event{Actor: client, Kind: trace.KindFault, Text: "loses its connections"})
+	n.rec.Add(trace.Event{Actor: client, Kind: trace.KindFault, Fact: trace.NewFact("disconnect")})
 	for _, l := range links {
 		l.Break()
 	}

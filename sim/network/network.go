@@ -80,7 +80,9 @@ func (l *Link) Client() *kernel.Process { return l.client }
 type Request struct {
 	// Command is the name by which faults find it, such as SET.
 	Command string
-	// Text is the whole of it in one line.
+	// Args are its arguments, as trace.Command describes them.
+	Args []string
+	// Text is the whole request in one line.
 	Text string
 	// Wakes tells that the answer wakes a client that has waited for a change. A
 	// server sets it before it answers a query that blocked.
@@ -102,7 +104,10 @@ func (l *Link) Send(r *Request, deliver func()) {
 		n.k.Yield() // a crash or pause takes effect here
 	}
 	r.ID = n.rec.NewMessage()
-	n.rec.Add(trace.Event{Actor: l.client.Name(), Kind: trace.KindSend, Text: r.Text, Peer: l.server, Msg: r.ID})
+	n.rec.Add(trace.Event{
+		Actor: l.client.Name(), Kind: trace.KindSend, Text: r.Text, Peer: l.server, Msg: r.ID,
+		Command: &trace.Command{Name: r.Command, Args: r.Args},
+	})
 	n.faults.remember(r.ID, rules)
 	l.transmit(request(r.ID), rules.of(OnRequest), deliver)
 }
@@ -119,7 +124,7 @@ func (l *Link) Answer(r *Request, text string, receive func()) {
 	}
 	r.answered = true
 	rules := l.n.faults.recall(r.ID)
-	l.transmit(message{id: r.ID, direction: toClient, what: "answer"}, rules.of(OnReply), func() {
+	l.transmit(message{id: r.ID, direction: toClient, what: trace.NewFact("answer")}, rules.of(OnReply), func() {
 		l.n.rec.Add(trace.Event{
 			Actor: l.client.Name(), Kind: trace.KindReceive, Text: r.Text, Reply: text, Peer: l.server, Msg: r.ID, Wake: r.Wakes,
 		})
@@ -128,16 +133,21 @@ func (l *Link) Answer(r *Request, text string, receive func()) {
 	})
 }
 
-// Push sends the client a message that it did not ask for now. Faults find it
-// as a request of the client named command.
+// Push is [Link.Notify] with a text that is the same in every language.
 func (l *Link) Push(command, text string, receive func()) {
+	l.Notify(command, trace.Literal(text), receive)
+}
+
+// Notify sends the client a message that answers no request. Faults find it as if the
+// client had sent command.
+func (l *Link) Notify(command string, fact trace.Fact, receive func()) {
 	n := l.n
 	n.visit(l.client.Name(), command)
 	rules := n.faults.match(l.client.Name(), command)
-	id := n.rec.NewMessage()
-	n.rec.Add(trace.Event{Actor: l.server, Kind: trace.KindPush, Text: text, Peer: l.client.Name(), Msg: id})
-	l.transmit(message{id: id, direction: toClient, what: "message"}, append(rules.of(OnRequest), rules.of(OnReply)...), func() {
-		n.rec.Add(trace.Event{Actor: l.client.Name(), Kind: trace.KindReceive, Text: text, Peer: l.server, Msg: id, Wake: true})
+	id, sent := n.rec.NewMessage(), &trace.Command{Name: command}
+	n.rec.Add(trace.Event{Actor: l.server, Kind: trace.KindPush, Fact: fact, Command: sent, Peer: l.client.Name(), Msg: id})
+	l.transmit(message{id: id, direction: toClient, what: trace.NewFact("message")}, append(rules.of(OnRequest), rules.of(OnReply)...), func() {
+		n.rec.Add(trace.Event{Actor: l.client.Name(), Kind: trace.KindReceive, Fact: fact, Command: sent, Peer: l.server, Msg: id, Wake: true})
 		receive()
 		n.strike(rules, AfterReceive, l.client)
 	})

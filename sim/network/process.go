@@ -10,22 +10,22 @@ import (
 // CrashProcess crashes proc and records it. The operating system lives on and
 // closes its connections. It does nothing to a dead process.
 func (n *Network) CrashProcess(proc *kernel.Process) {
-	if n.kill(proc, "crashes") {
+	if n.kill(proc, trace.NewFact("crash")) {
 		n.closeAll(proc)
 	}
 }
 
 // LoseHost ends proc together with its host: nobody closes its connections, and
 // the servers hear nothing more. It does nothing to a dead process.
-func (n *Network) LoseHost(proc *kernel.Process) { n.kill(proc, "is lost with its host") }
+func (n *Network) LoseHost(proc *kernel.Process) { n.kill(proc, trace.NewFact("vanish")) }
 
 // kill ends proc and reports whether it was alive.
-func (n *Network) kill(proc *kernel.Process, how string) bool {
+func (n *Network) kill(proc *kernel.Process, how trace.Fact) bool {
 	if proc.Dead() {
 		return false
 	}
 	proc.Crash()
-	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Text: how, State: trace.StateCrashed})
+	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
 	n.loseUnread(proc)
 	return true
 }
@@ -47,9 +47,9 @@ func (n *Network) PauseProcess(proc *kernel.Process, d time.Duration) {
 		n.beforePause[proc] = a.State
 	}
 	proc.Pause(d, func() {
-		n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindResume, Text: "resumes", State: n.beforePause[proc]})
+		n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindResume, Fact: trace.NewFact("resume"), State: n.beforePause[proc]})
 	})
-	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Text: "is paused for " + trace.Instant(int64(d)), State: trace.StatePaused})
+	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Fact: trace.NewFact("pause", d), State: trace.StatePaused})
 }
 
 // EndProcess ends proc in the given state, by its own doing: what the trace says

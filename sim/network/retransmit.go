@@ -32,7 +32,7 @@ func (l *Link) Stuck() bool {
 func (l *Link) GiveUpAfter(d time.Duration) { l.patience = d }
 
 // withhold records that a message does not arrive, and keeps it to send it again.
-func (l *Link) withhold(m message, fate string) {
+func (l *Link) withhold(m message, fate trace.Fact) {
 	l.n.k.At(m.due, func() { l.record(m, trace.KindLost, fate) })
 	s := &l.streams[m.direction]
 	s.backlog = append(s.backlog, m)
@@ -74,7 +74,7 @@ func (l *Link) retransmit(direction int) (again bool) {
 		if m.due >= k.Now() || l.n.Cut(from, to) { // its loss is recorded first
 			return true
 		}
-		l.record(m, trace.KindResend, "is sent again by TCP")
+		l.record(m, trace.KindResend, trace.NewFact("message-resent", m.what))
 		m.due = k.Now() + kernel.Time(l.n.latency)
 		l.carry(m)
 	}

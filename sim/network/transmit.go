@@ -9,14 +9,16 @@ import (
 type message struct {
 	id        int // of its exchange; 0 if it is not recorded
 	direction int
-	what      string // "request", "answer" or "message", for the record
+	what      trace.Fact // "request", "answer" or "message", for the record
 	arrive    func()
 	due       kernel.Time // when it arrives, or is recorded as lost
 	dropped   bool        // it never arrives, however often TCP sends it
 	twice     bool
 }
 
-func request(id int) message { return message{id: id, direction: toServer, what: "request"} }
+func request(id int) message {
+	return message{id: id, direction: toServer, what: trace.NewFact("request")}
+}
 
 // transmit schedules the arrival of a message, subject to faults.
 func (l *Link) transmit(m message, rules matched, arrive func()) {
@@ -45,9 +47,9 @@ func (l *Link) transmit(m message, rules matched, arrive func()) {
 			l.Break()
 		})
 	case m.dropped || l.n.Cut(l.ends(m.direction)):
-		l.withhold(m, "is lost")
+		l.withhold(m, trace.NewFact("message-lost", m.what))
 	case len(l.streams[m.direction].backlog) > 0:
-		l.withhold(m, "is stuck behind a lost message")
+		l.withhold(m, trace.NewFact("message-stuck", m.what))
 	default:
 		l.carry(m)
 	}
@@ -87,12 +89,12 @@ func (l *Link) ends(direction int) (from, to string) {
 	return l.client.Name(), l.server
 }
 
-func (l *Link) lose(m message) { l.record(m, trace.KindLost, "is lost") }
+func (l *Link) lose(m message) { l.record(m, trace.KindLost, trace.NewFact("message-lost", m.what)) }
 
-func (l *Link) record(m message, kind trace.Kind, fate string) {
+func (l *Link) record(m message, kind trace.Kind, fate trace.Fact) {
 	if m.id == 0 {
 		return
 	}
 	from, to := l.ends(m.direction)
-	l.n.rec.Add(trace.Event{Actor: from, Kind: kind, Text: "the " + m.what + " " + fate, Peer: to, Msg: m.id})
+	l.n.rec.Add(trace.Event{Actor: from, Kind: kind, Fact: fate, Peer: to, Msg: m.id})
 }

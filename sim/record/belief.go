@@ -112,7 +112,7 @@ func (r *Recorder) flush() {
 		slices.SortStableFunc(pending, func(a, b *belief) int { return r.lane(a) - r.lane(b) })
 		for _, b := range pending {
 			if slices.Contains(r.pending, b) {
-				r.Add(trace.Event{Actor: b.proc.Name(), Kind: trace.KindBelief, Text: b.ending()})
+				r.Add(trace.Event{Actor: b.proc.Name(), Kind: trace.KindBelief, Fact: b.ending()})
 			}
 		}
 	}
@@ -125,14 +125,14 @@ func (r *Recorder) lane(b *belief) int {
 }
 
 // ending says how the last lease has ended. A release is no expiry.
-func (b *belief) ending() string {
+func (b *belief) ending() trace.Fact {
 	switch err := b.leases[len(b.leases)-1].Err(); {
 	case err == nil:
-		return "its lease is over: a part of it"
+		return trace.NewFact("lease-partly-over")
 	case errors.Is(err, lock.ErrReleased):
-		return "its lease is released"
+		return trace.NewFact("lease-released")
 	default:
-		return "its lease is over: " + err.Error()
+		return trace.NewFact("lease-over", trace.Term(err.Error()).Or(err.Error()))
 	}
 }
 

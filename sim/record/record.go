@@ -22,27 +22,27 @@ const MaxEvents = 100_000
 
 // Recorder takes down one run.
 type Recorder struct {
-	k       *kernel.Kernel
-	header  trace.Header
-	world   trace.World
-	events  []trace.Event
-	marks   []trace.Mark // in order of time
-	passed  int          // how many of them lie behind
-	checks  []check.Invariant
-	beliefs map[string][]*belief // by actor
-	pending []*belief            // that no event has carried yet
-	asks    map[string]string    // by actor: the lock that it asks for, where no event has told it yet
-	trusted []string             // the servers whose word counts, where no event has told it yet
-	sources map[int]trace.Source
-	lastMsg int
-	sealed  bool
+	k        *kernel.Kernel
+	header   trace.Header
+	world    trace.World
+	events   []trace.Event
+	marks    []trace.Mark // in order of time
+	passed   int          // how many of them lie behind
+	checks   []check.Invariant
+	beliefs  map[string][]*belief // by actor
+	pending  []*belief            // that no event has carried yet
+	asks     map[string]string    // by actor: the lock that it asks for, where no event has told it yet
+	trusted  []string             // the servers whose word counts, where no event has told it yet
+	requests map[int]request      // by exchange, until the answer arrives
+	lastMsg  int
+	sealed   bool
 }
 
 // New makes a recorder for k. The header's End is filled in by Finish.
 func New(k *kernel.Kernel, h trace.Header, checks []check.Invariant) *Recorder {
 	r := &Recorder{
 		k: k, header: h, checks: checks,
-		beliefs: map[string][]*belief{}, sources: map[int]trace.Source{}, asks: map[string]string{},
+		beliefs: map[string][]*belief{}, requests: map[int]request{}, asks: map[string]string{},
 	}
 	for _, c := range checks {
 		r.header.Checks = append(r.header.Checks, c.Name())
@@ -73,9 +73,9 @@ func (r *Recorder) Trust(servers []string) {
 	}
 }
 
-// Add appends an event. Step, time and, unless it is set, the source position
-// are filled in. After Finish it does nothing, so what unwinding tasks do is
-// never seen.
+// Add appends an event and fills in its step and time. Unless they are set, it also fills
+// in the source position, and Text from Fact. After Finish it does nothing, which hides the
+// work of unwinding tasks.
 func (r *Recorder) Add(e trace.Event) {
 	if r.sealed {
 		return
@@ -86,7 +86,7 @@ func (r *Recorder) Add(e trace.Event) {
 	}
 	e.At = int64(r.k.Now())
 	r.pass(e.At)
-	e.Source = r.locate(&e)
+	r.locate(&e)
 	if e.State == trace.StateCrashed || e.State == trace.StateExited {
 		r.forget(e.Actor)
 	}
@@ -102,10 +102,13 @@ func (r *Recorder) Add(e trace.Event) {
 // append gives an event its number, and lets the invariants look at what it did.
 func (r *Recorder) append(e trace.Event) {
 	e.Step = len(r.events) + 1
+	if e.Text == "" {
+		e.Text = e.Fact.String()
+	}
 	r.world.Apply(&e)
 	for _, c := range r.checks {
 		if reason := c.Check(&r.world, &e); reason != "" {
-			v := trace.Violation{Invariant: c.Name(), Reason: reason}
+			v := check.Violation(c, reason)
 			e.Violations = append(e.Violations, v)
 			r.world.Violations = append(r.world.Violations, trace.StepViolation{Violation: v, Step: e.Step, At: e.At})
 		}
@@ -123,18 +126,15 @@ func (r *Recorder) askLater() {
 		}
 		r.k.After(timed.Bound(), func() {
 			if reason := timed.Overdue(&r.world, int64(r.k.Now())); reason != "" {
-				r.note("a rule's time limit is reached", c.Name(), reason)
+				r.note(trace.NewFact("bound-reached"), c, reason)
 			}
 		})
 	}
 }
 
 // note records an invariant that is broken without an event of anybody's.
-func (r *Recorder) note(text, invariant, reason string) {
-	r.Add(trace.Event{
-		Kind: trace.KindNote, Text: text,
-		Violations: []trace.Violation{{Invariant: invariant, Reason: reason}},
-	})
+func (r *Recorder) note(occasion trace.Fact, c check.Invariant, reason string) {
+	r.Add(trace.Event{Kind: trace.KindNote, Fact: occasion, Violations: []trace.Violation{check.Violation(c, reason)}})
 }
 
 // Finish judges the end of the run, closes the record and returns it. orderly
@@ -148,7 +148,7 @@ func (r *Recorder) Finish(orderly bool) *trace.Trace {
 			reason = timed.Overdue(&r.world, r.world.At)
 		}
 		if reason != "" {
-			r.note("the run is over", c.Name(), reason)
+			r.note(trace.NewFact("run-over"), c, reason)
 		}
 	}
 	r.header.End = int64(r.k.Now())

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"runtime"
 	"slices"
 	"strings"
@@ -16,30 +17,33 @@ var module = func() string {
 	return name
 }()
 
-// locate is the source position of an event: the innermost frame of impl/ that
-// is executing, or for the later events of an exchange that of its request.
-func (r *Recorder) locate(e *trace.Event) trace.Source {
-	src := e.Source
-	if src.File == "" && r.k.InTask() {
-		src = caller()
+// request holds the fields that the later events of an exchange take from its first.
+type request struct {
+	source  trace.Source
+	command *trace.Command
+}
+
+// locate sets the source position of e to the innermost frame of impl/. The later events
+// of an exchange get the position and the command of its request.
+func (r *Recorder) locate(e *trace.Event) {
+	req := r.requests[e.Msg]
+	switch {
+	case e.Msg != 0 && (e.Kind == trace.KindLost || e.Kind == trace.KindResend || e.Kind == trace.KindReceive):
+		e.Source = req.source
+	case e.Source.File == "" && r.k.InTask():
+		e.Source = caller()
 	}
-	if e.Msg == 0 {
-		return src
+	e.Source = cmp.Or(e.Source, req.source)
+	switch {
+	case e.Msg == 0:
+	case e.Kind == trace.KindSend:
+		r.requests[e.Msg] = request{e.Source, e.Command}
+	case e.Kind == trace.KindExec:
+		e.Command = cmp.Or(e.Command, req.command)
+	case e.Kind == trace.KindReceive:
+		e.Command = cmp.Or(e.Command, req.command)
+		delete(r.requests, e.Msg)
 	}
-	switch e.Kind {
-	case trace.KindSend:
-		r.sources[e.Msg] = src
-	case trace.KindLost, trace.KindResend:
-		src = r.sources[e.Msg]
-	case trace.KindReceive:
-		src = r.sources[e.Msg]
-		delete(r.sources, e.Msg)
-	default:
-		if src.File == "" {
-			src = r.sources[e.Msg]
-		}
-	}
-	return src
 }
 
 // caller walks the stack to the first frame that lies in impl/ and shows what is

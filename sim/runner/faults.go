@@ -80,7 +80,7 @@ func (x *execution) scheduleClient(f *fault, name string) string {
 				return
 			}
 			proc.JumpWall(x.by(f))
-			x.rec.Add(trace.Event{Actor: name, Kind: trace.KindFault, Text: "its clock jumps by " + trace.Instant(int64(x.by(f)))})
+			x.rec.Add(trace.Event{Actor: name, Kind: trace.KindFault, Fact: trace.ClockJump(x.by(f))})
 		})
 	}
 	return ""
@@ -198,25 +198,25 @@ func (x *execution) restart(f *fault, k killable) {
 }
 
 func (x *execution) announcePartition(f *fault) {
-	side := func(i int) string {
+	side := func(i int) trace.Fact {
 		var names []string
 		for _, w := range f.Sides[i] {
 			names = append(names, w.Text)
 		}
-		return strings.Join(names, ", ")
+		return trace.List(names)
 	}
-	from, until := "is cut off from ", "reaches "
+	from, until := trace.NewFact("partition", side(1)), trace.NewFact("heal", side(1))
 	if f.Kind.Text == "block" {
-		from = "no longer reaches "
+		from = trace.NewFact("block", side(1))
 	}
 	actor := f.Sides[0][0].Text
 	if len(f.Sides[0]) > 1 {
-		actor, from, until = "", side(0)+": cut off from ", side(0)+": reach "
+		actor, from, until = "", trace.NewFact("group-partition", side(0), side(1)), trace.NewFact("group-heal", side(0), side(1))
 	}
 	x.strike(f, f.From, func() {
-		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Text: from + side(1)})
+		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Fact: from})
 	})
 	x.k.At(kernel.Time(x.optional(f.Until)), func() {
-		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Text: until + side(1) + " again"})
+		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Fact: until})
 	})
 }

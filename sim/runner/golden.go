@@ -33,7 +33,7 @@ func lastOfInterest(t *trace.Trace) int {
 	busy := slices.ContainsFunc(t.At(last).Actors, func(a trace.ActorView) bool { return a.Unfinished() })
 	for ; !busy && last > 0; last-- {
 		e := t.Event(last)
-		command, _, _ := strings.Cut(e.Text, " ")
+		command := e.Sent().Name
 		idle := command == "KEEPALIVE" || command == "RENEW" || e.Kind == trace.KindMoment
 		if !idle || len(e.Changes)+len(e.Violations) > 0 {
 			break
@@ -58,7 +58,7 @@ func golden(e *trace.Event) string {
 			return ""
 		}
 	case trace.KindReturn:
-		if strings.HasPrefix(e.Text, "work: ok") {
+		if e.Act().Verb == "work" && e.Outcome == "ok" {
 			return ""
 		}
 	case trace.KindNote:

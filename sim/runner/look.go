@@ -1,9 +1,9 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -171,15 +171,14 @@ func (x *execution) lookAtSends(t *trace.Trace, s *script.Subject) observed {
 	answer, wanted := "none", x.command(s.Arg)
 	for i := 1; i <= t.Len(); i++ {
 		e := t.Event(i)
-		command, _, _ := strings.Cut(e.Text, " ")
-		if e.Actor != s.Actor || command != wanted {
+		if e.Actor != s.Actor || e.Sent().Name != wanted {
 			continue
 		}
 		switch e.Kind {
 		case trace.KindSend:
 			at = append(at, e.At)
 		case trace.KindReceive:
-			answer = e.Reply
+			answer = cmp.Or(e.Reply, answer) // a notification has none
 		}
 	}
 	switch s.Field {

@@ -1,10 +1,8 @@
 // Package trace is the immutable record of one run of the simulator: what
 // happened, in order, and what the world looked like after every step.
 //
-// What belongs here: the event types, the record, the reconstruction of the
-// world at any step and the JSON form. What does not: producing events (the
-// simulator does) and showing them (the terminal and the command line do). The
-// package imports nothing of this project, so that every other one may use it.
+// Events say what happened as a [Fact], an [Action] or a [Command], and facts render
+// themselves in English and Chinese. The package imports nothing of this project.
 package trace
 
 import (
@@ -100,6 +98,14 @@ type Event struct {
 	Actor string `json:"actor,omitempty"`
 	Kind  Kind   `json:"kind"`
 	Text  string `json:"text"` // one line, terse: "SET lock:order:1 A#1 NX PX 300"
+	// Fact is the source of Text, unless Text is an action or a request. Its id is the
+	// kind of fault, for example.
+	Fact Fact `json:"fact,omitzero"`
+	// Action is set on calls and returns; [Event.Act] also works without it.
+	Action *Action `json:"action,omitempty"`
+	// Command is set when a message is sent, executed or received; [Event.Sent] also
+	// works without it.
+	Command *Command `json:"command,omitempty"`
 	// Reply is the answer (KindExec and KindReceive), "OK", "(nil)", "1", or the
 	// error that an action returned (KindReturn).
 	Reply string `json:"reply,omitempty"`
@@ -158,6 +164,7 @@ type KeyChange struct {
 	Store   string `json:"store"`
 	Key     string `json:"key"`
 	Value   string `json:"value,omitempty"`
+	Fact    Fact   `json:"fact,omitzero"` // the source of Value, if that contains words
 	Deleted bool   `json:"deleted,omitempty"`
 	// Expires is the virtual time at which the key ends; 0 means never.
 	Expires int64 `json:"expires_ns,omitempty"`
@@ -202,6 +209,9 @@ type SessionChange struct {
 	Waits string   `json:"waits,omitempty"`
 	For   []string `json:"for,omitempty"`
 	Gone  bool     `json:"gone,omitempty"`
+	// HoldFacts and WaitFact are the sources of Holds and Waits, if those contain words.
+	HoldFacts []Fact `json:"hold_facts,omitempty"`
+	WaitFact  Fact   `json:"wait_fact,omitzero"`
 }
 
 // Belief is what a client would answer to "do you hold this lock?".
@@ -258,6 +268,7 @@ type Holding struct {
 type Violation struct {
 	Invariant string `json:"invariant"`
 	Reason    string `json:"reason"`
+	Fact      Fact   `json:"fact,omitzero"` // the source of Reason, if the invariant gave one
 }
 
 // Mark is a named instant that narration refers to.

@@ -41,7 +41,7 @@ func event(step int, now int64, pick func(max int) int) Event {
 		e.Kind = KindReceive
 		e.Beliefs = []Belief{{Actor: client, Lock: "lock", Holds: pick(2) == 0, Until: now + 100}}
 		if pick(20) == 0 {
-			e.Violations = []Violation{{"mutual-exclusion", "A and B"}}
+			e.Violations = []Violation{{Invariant: "mutual-exclusion", Reason: "A and B"}}
 		}
 		if pick(10) == 0 {
 			e.State = StatePaused

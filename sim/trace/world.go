@@ -38,6 +38,7 @@ type ActorView struct {
 	Actor
 	State   ActorState
 	Doing   string
+	Action  *Action  // Doing as data; nil between actions
 	Asks    string   // the lock that it asks for and waits for, or empty
 	Beliefs []Belief // the locks that it believes it holds, by name
 }
@@ -150,7 +151,7 @@ func (w *World) Apply(e *Event) {
 			a.State = e.State
 		}
 		if e.Doing != nil {
-			a.Doing = *e.Doing
+			a.begin(e)
 		}
 	}
 	if e.Asks != nil {

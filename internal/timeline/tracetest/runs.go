@@ -24,7 +24,7 @@ func MisDelete(variant string) *trace.Trace {
 	t.Call(2, "A", "work 400ms")
 	t.Call(100, "B", "try")
 	t.exchange(100, "B", "redis", "SET "+LockKey+" B#1 NX PX 5000", "(nil)", AcquireGo, 12)
-	t.ret(102, "B", "try: not-acquired")
+	t.ret(102, "B", trace.NewFact("not-acquired", "try"))
 	t.Add(300, trace.Event{Actor: "A", Kind: trace.KindBelief, Text: "its lease is over: lock lost", Beliefs: noBelief("A")})
 	freed(t.Add(301, trace.Event{Actor: "redis", Kind: trace.KindExpire, Text: LockKey + " expires"}))
 	t.acquire(350, "B", "acquire ttl=5s", "B#2", 5000)
@@ -52,7 +52,7 @@ func misDeleteEnd(t *Tape) {
 	exec.Violations = []trace.Violation{{
 		Invariant: "only-owner-releases", Reason: "A took " + LockKey + " away from B with DEL " + LockKey,
 	}}
-	t.ret(404, "A", "release: not-held").State = trace.StateDone
+	t.ret(404, "A", trace.NewFact("not-held", "release")).State = trace.StateDone
 	t.acquire(452, "C", "acquire", "C#1", 300).Violations = []trace.Violation{{
 		Invariant: "mutual-exclusion", Reason: "B and C believe that they hold " + LockKey,
 	}}
@@ -60,21 +60,21 @@ func misDeleteEnd(t *Tape) {
 	t.Call(554, "C", "release").Beliefs = noBelief("C")
 	exec, _ = t.exchange(554, "C", "redis", "DEL "+LockKey, "1", PlainGo, 9)
 	freed(exec)
-	t.ret(556, "C", "release: ok").State = trace.StateDone
+	t.ret(556, "C", trace.NewFact("ok", "release")).State = trace.StateDone
 	t.Call(2352, "B", "release").Beliefs = noBelief("B")
 	t.exchange(2352, "B", "redis", "DEL "+LockKey, "0", PlainGo, 9)
-	t.ret(2354, "B", "release: not-held").State = trace.StateDone
+	t.ret(2354, "B", trace.NewFact("not-held", "release")).State = trace.StateDone
 }
 
 func compareAndDeleteEnd(t *Tape) {
 	t.exchange(402, "A", "redis", "release.lua "+LockKey+" A#1", "0", ReleaseLua, 3)
-	t.ret(404, "A", "release: not-held").State = trace.StateDone
+	t.ret(404, "A", trace.NewFact("not-held", "release")).State = trace.StateDone
 	t.Call(452, "C", "acquire")
 	t.exchange(452, "C", "redis", "SET "+LockKey+" C#1 NX PX 300", "(nil)", AcquireGo, 12)
 	t.Call(2352, "B", "release").Beliefs = noBelief("B")
 	exec, _ := t.exchange(2352, "B", "redis", "release.lua "+LockKey+" B#2", "1", ReleaseLua, 4)
 	freed(exec)
-	t.ret(2354, "B", "release: ok").State = trace.StateDone
+	t.ret(2354, "B", trace.NewFact("ok", "release")).State = trace.StateDone
 }
 
 // LongPause returns a run with a pause, a wrong belief, a lost message, a message that is

@@ -68,9 +68,9 @@ func (t *Tape) Call(at int64, client, doing string) *trace.Event {
 	return t.Add(at, trace.Event{Actor: client, Kind: trace.KindCall, Text: doing, Doing: &doing, Asks: &asks})
 }
 
-func (t *Tape) ret(at int64, client, outcome string) *trace.Event {
+func (t *Tape) ret(at int64, client string, result trace.Fact) *trace.Event {
 	idle := ""
-	return t.Add(at, trace.Event{Actor: client, Kind: trace.KindReturn, Text: outcome, Doing: &idle, Asks: &idle})
+	return t.Add(at, trace.Event{Actor: client, Kind: trace.KindReturn, Text: result.String(), Fact: result, Doing: &idle, Asks: &idle})
 }
 
 // acquire adds a successful SET NX PX and returns the event that grants the lock.
@@ -81,7 +81,7 @@ func (t *Tape) acquire(at int64, client, action, grant string, ttl int64) *trace
 	exec.Changes = []trace.KeyChange{{Store: exec.Actor, Key: LockKey, Value: grant, Expires: exec.At + ttl*Milli, TTL: ttl * Milli}}
 	exec.Truths = []trace.Truth{{Lock: LockKey, Owner: client, Grant: grant}}
 	verb, _, _ := strings.Cut(action, " ")
-	told := t.ret(at+2, client, fmt.Sprintf("%s: granted as %s, until %dms", verb, grant, at+ttl))
+	told := t.ret(at+2, client, trace.NewFact("granted-until", verb, grant, fmt.Sprint(at+ttl, "ms")))
 	told.Beliefs = []trace.Belief{{Actor: client, Lock: LockKey, Holds: true, Owner: grant, Until: (at + ttl) * Milli}}
 	return told
 }

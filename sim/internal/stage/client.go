@@ -80,11 +80,12 @@ func (c *Client) perform(s *Step, last bool) {
 		c.skip(s, last)
 		return
 	}
-	text := s.Text
+	call := c.call(s.action(), s.Text)
 	r := &StepResult{Verb: s.Verb.Name, Outcome: "waiting"}
 	c.Results = append(c.Results, r)
 	if v.end != "" { // fail, exit and crash
-		c.event(trace.KindCall, text, new(string), v.end)
+		call.Doing, call.State = new(string), v.end
+		c.x.rec.Add(call)
 		r.Outcome, r.First, r.Last = "ok", c.x.rec.Len(), c.x.rec.Len()
 		c.x.net.EndProcess(c.Proc, v.end)
 		return
@@ -92,7 +93,6 @@ func (c *Client) perform(s *Step, last bool) {
 	if v.waits {
 		c.x.rec.Ask(c.Name, c.key(s))
 	}
-	call := trace.Event{Actor: c.Name, Kind: trace.KindCall, Text: text, Doing: &text}
 	if g := c.handedOver(s); g != nil {
 		call.ActsFor = g.lease.Owner()
 	}
@@ -104,19 +104,19 @@ func (c *Client) perform(s *Step, last bool) {
 		c.stopped = err != nil && s.flag("or-stop")
 	}
 	r.Outcome = outcome(err)
-	c.finish(c.report(s, err), err, ending(last))
+	c.finish(call.Action, c.report(s, err), err, ending(last))
 	r.Last = c.x.rec.Len()
 }
 
 func (c *Client) skip(s *Step, last bool) {
-	why := "the lock was not granted"
+	why := trace.NewFact("skipped", s.Verb.Name)
 	switch {
 	case c.stopped:
-		why = "the client has stopped"
+		why = trace.NewFact("skipped-stopped", s.Verb.Name)
 	case c.holds(c.key(s)): // a second request failed while the first grant is open
-		why = "the last request was not granted"
+		why = trace.NewFact("skipped-nested", s.Verb.Name)
 	}
-	c.event(trace.KindReturn, s.Verb.Name+": skipped, "+why, nil, ending(last))
+	c.x.rec.Add(trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: s.action(), Fact: why, State: ending(last)})
 	n := c.x.rec.Len()
 	c.Results = append(c.Results, &StepResult{Verb: s.Verb.Name, Outcome: "skipped", First: n, Last: n})
 }
@@ -129,14 +129,15 @@ func ending(last bool) trace.ActorState {
 }
 
 // finish records the end of an action, with the error as the code returned it.
-func (c *Client) finish(text string, err error, state trace.ActorState) {
-	e := trace.Event{Actor: c.Name, Kind: trace.KindReturn, Text: text, Outcome: outcome(err), Doing: new(string), State: state}
+func (c *Client) finish(a *trace.Action, result trace.Fact, err error, state trace.ActorState) {
+	e := trace.Event{Actor: c.Name, Kind: trace.KindReturn, Action: a, Fact: result, Outcome: outcome(err), Doing: new(string), State: state}
 	if err != nil {
 		e.Reply = err.Error()
 	}
 	c.x.rec.Add(e)
 }
 
-func (c *Client) event(kind trace.Kind, text string, doing *string, state trace.ActorState) {
-	c.x.rec.Add(trace.Event{Actor: c.Name, Kind: kind, Text: text, Doing: doing, State: state})
+// call returns the event that begins an action.
+func (c *Client) call(a *trace.Action, text string) trace.Event {
+	return trace.Event{Actor: c.Name, Kind: trace.KindCall, Action: a, Text: text, Doing: &text}
 }

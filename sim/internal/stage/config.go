@@ -30,6 +30,7 @@ type config struct {
 
 	wrap     state.Wrap
 	sequence int32
+	skipList bool
 
 	consul consullock.Config
 

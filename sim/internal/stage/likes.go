@@ -15,7 +15,8 @@ var press = likes.Like{Post: 1, Person: "ann", Request: "click-1"}
 
 // likeView shows the likes. Two rows with the same value are a double count.
 const likeView = "SELECT 'likes#' || id, CASE times WHEN 1 THEN '' ELSE times || ' times: ' END || " +
-	"'post ' || post || ' by ' || person, NULL FROM likes"
+	"'post ' || post || ' by ' || person, NULL, " +
+	"CASE times WHEN 1 THEN 'like' ELSE 'likes' END, NULLIF(times, 1), post, person FROM likes"
 
 // requestView shows the completed requests, for defence=idempotency.
 const requestView = "SELECT 'request ' || request, result, NULL FROM like_requests"

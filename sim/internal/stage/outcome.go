@@ -2,7 +2,7 @@ package stage
 
 import (
 	"errors"
-	"fmt"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/likes"
@@ -79,19 +79,24 @@ func isAborted(err error) bool {
 }
 
 // report describes the end of a step in one line.
-func (c *Client) report(s *Step, err error) string {
+func (c *Client) report(s *Step, err error) trace.Fact {
 	if err != nil || !s.Verb.tries || s.Verb.inner {
 		return result(s.Verb.Name, err)
 	}
-	lease := c.lease()
-	text := s.Verb.Name + ": granted as " + lease.Owner()
-	if token, ok := lease.Token(); ok && token != 0 {
-		text += fmt.Sprintf(", token %d", token)
+	verb, lease := s.Verb.Name, c.lease()
+	token, fenced := lease.Token()
+	fenced = fenced && token != 0
+	if lease.Deadline().IsZero() {
+		if fenced {
+			return trace.NewFact("granted-token", verb, lease.Owner(), uint64(token))
+		}
+		return trace.NewFact("granted", verb, lease.Owner())
 	}
-	if d := lease.Deadline(); !d.IsZero() {
-		text += ", until " + trace.Instant(int64(c.Proc.Virtual(d)))
+	until := time.Duration(c.Proc.Virtual(lease.Deadline()))
+	if fenced {
+		return trace.NewFact("granted-token-until", verb, lease.Owner(), uint64(token), until)
 	}
-	return text
+	return trace.NewFact("granted-until", verb, lease.Owner(), until)
 }
 
-func result(verb string, err error) string { return verb + ": " + outcome(err) }
+func result(verb string, err error) trace.Fact { return trace.NewFact(outcome(err), verb) }

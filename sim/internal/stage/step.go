@@ -2,8 +2,11 @@ package stage
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Step is one action of a client.
@@ -22,6 +25,19 @@ type Step struct {
 }
 
 func (s *Step) flag(name string) bool { return slices.Contains(s.Flags, name) }
+
+// action returns the step as the record has it.
+func (s *Step) action() *trace.Action {
+	a := &trace.Action{Verb: s.Verb.Name, Args: s.Args, Flags: s.Flags}
+	switch {
+	case s.Verb.Assign:
+		a.Args, a.Options = nil, map[string]string{s.Args[0]: s.Args[1]}
+		maps.Copy(a.Options, s.Options)
+	case len(s.Options) > 0:
+		a.Options = s.Options
+	}
+	return a
+}
 
 // Impossible is a step that fails whatever else happens in the run, which makes it a
 // mistake in the scenario.

@@ -3,7 +3,6 @@ package stage
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"time"
 
@@ -127,10 +126,10 @@ func (h holding) TryAcquire(ctx context.Context, key string, opts ...lock.Option
 
 // innerWork records work of length d that happens inside another step.
 func (c *Client) innerWork(d time.Duration, work func() error) error {
-	doing := fmt.Sprintf("work %v", d)
-	c.event(trace.KindCall, doing, &doing, "")
+	a := &trace.Action{Verb: "work", Args: []string{d.String()}}
+	c.x.rec.Add(c.call(a, "work "+d.String()))
 	err := work()
-	c.finish(result("work", err), err, "")
+	c.finish(a, result("work", err), err, "")
 	return err
 }
 

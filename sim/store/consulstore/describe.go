@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 func describe(r *http.Request, body []byte) *network.Request {
 	text := r.Method + " " + r.URL.Path
 	path := strings.TrimPrefix(r.URL.Path, "/v1/")
+	var keys []string
 	switch {
 	case path == "session/create":
 		text = "CREATE session " + sessionText(body)
@@ -26,12 +28,12 @@ func describe(r *http.Request, body []byte) *network.Request {
 	case strings.HasPrefix(path, "session/destroy/"):
 		text = "DESTROY " + strings.TrimPrefix(path, "session/destroy/")
 	case path == "txn":
-		text = txnText(body)
+		text, keys = txnText(body)
 	case strings.HasPrefix(path, "kv/"):
-		text = keyText(r, body)
+		text, keys = keyText(r, body), []string{key(r)}
 	}
 	command, _, _ := strings.Cut(text, " ")
-	return &network.Request{Command: command, Text: text}
+	return &network.Request{Command: command, Args: slices.Compact(keys), Text: text}
 }
 
 // key is the key that a request for one is about.
@@ -72,17 +74,17 @@ func short(duration string) string {
 // txnText is a transaction: its conditions, and what it does; KEY@N is a key in
 // the state of index N. A transaction that only reads is called CHECK, so that a
 // fault on the nth TXN counts only locks and releases.
-func txnText(body []byte) string {
+func txnText(body []byte) (text string, keys []string) {
 	var ops []struct{ KV api.KVTxnOp }
 	_ = json.Unmarshal(body, &ops) // the client wrote it
 	var parts []string
 	for _, op := range ops {
-		parts = append(parts, operation(op.KV))
+		parts, keys = append(parts, operation(op.KV)), append(keys, op.KV.Key)
 	}
 	if len(ops) > 0 && ops[0].KV.Verb == api.KVGetOrEmpty {
-		return "CHECK " + strings.Join(parts, " ")
+		return "CHECK " + strings.Join(parts, " "), keys
 	}
-	return "TXN " + strings.Join(parts, " ")
+	return "TXN " + strings.Join(parts, " "), keys
 }
 
 func operation(op api.KVTxnOp) string {

@@ -104,7 +104,7 @@ func (n *Node) afterTimer() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire}
 	n.settle(&e)
 	if len(e.Sessions) > 0 {
-		e.Text = n.over(e.Sessions)
+		e.Fact = n.over(e.Sessions)
 		n.rec.Add(e)
 	}
 }
@@ -136,14 +136,14 @@ func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 // Save keeps a snapshot, as "consul snapshot save" does.
 func (n *Node) Save() {
 	n.saved = n.store.Snapshot()
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: fmt.Sprintf("saves a snapshot at index %d", n.store.Index())})
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("save-index", n.store.Index())})
 }
 
 // Kill ends the server's process. Connections break.
 func (n *Node) Kill() {
 	n.killed = true
 	n.logged = n.store.Snapshot()
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "is killed", State: trace.StateCrashed})
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
 	n.net.BreakAll(n.Name())
 }
 
@@ -155,22 +155,24 @@ func (*Node) StartsFrom(string) error { return nil }
 // that was not killed keeps its connections, as when a snapshot is restored with
 // "consul snapshot restore".
 func (n *Node) Restart(from string) error {
-	state, text := n.empty, "starts again with nothing"
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, State: trace.StateRunning}
 	switch {
 	case from == "snapshot":
-		state, text = n.saved, "restores the snapshot"
+		e.Fact = trace.NewFact("restore-index", n.restore(n.saved))
 	case from == "log" && !n.killed:
 		return fmt.Errorf("%s has not been killed: it goes on with its log", n.Name())
 	case from == "log":
-		state, text = n.logged, "starts again"
-	}
-	n.store.Restore(state)
-	e := trace.Event{
-		Actor: n.Name(), Kind: trace.KindFault, State: trace.StateRunning,
-		Text: fmt.Sprintf("%s, index %d", text, n.store.Index()),
+		e.Fact = trace.NewFact("restart-index", n.restore(n.logged))
+	default:
+		e.Fact = trace.NewFact("restart-empty-index", n.restore(n.empty))
 	}
 	n.killed = false
 	n.settle(&e)
 	n.rec.Add(e)
 	return nil
+}
+
+func (n *Node) restore(state consul.Snapshot) (index uint64) {
+	n.store.Restore(state)
+	return n.store.Index()
 }

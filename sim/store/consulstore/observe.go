@@ -1,9 +1,9 @@
 package consulstore
 
 import (
-	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/consul/api"
 
@@ -33,7 +33,8 @@ func (n *Node) settleKeys(e *trace.Event, entries api.KVPairs) {
 func (n *Node) describeKey(p *api.KVPair) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: p.Key, Value: string(p.Value)}
 	if p.Session == "" {
-		c.Value += holder(p)
+		c.Fact = trace.NewFact("unheld", c.Value)
+		c.Value = c.Fact.String()
 		return c
 	}
 	c.Session = n.clients[p.Session]
@@ -83,21 +84,22 @@ func (n *Node) judge(e *trace.Event, entries api.KVPairs) {
 
 // over says which sessions have ended, and whether that keeps a lock from
 // everybody for a while.
-func (n *Node) over(changes []trace.SessionChange) string {
-	var ended, delay string
+func (n *Node) over(changes []trace.SessionChange) trace.Fact {
+	var ended []string
+	var delay time.Duration
 	for _, c := range changes {
 		if !c.Gone {
 			continue
 		}
-		if ended != "" {
-			ended += " and "
-		}
-		ended += c.Name
+		ended = append(ended, c.Name)
 		for _, key := range c.Holds {
 			if left := n.store.LockDelay(key); left > 0 {
-				delay = fmt.Sprintf(", lock-delay %s", trace.Instant(int64(left)))
+				delay = left
 			}
 		}
 	}
-	return "invalidates " + ended + delay
+	if delay > 0 {
+		return trace.NewFact("invalidates-delay", trace.And(ended), delay)
+	}
+	return trace.NewFact("invalidates", trace.And(ended))
 }

@@ -67,7 +67,7 @@ func (n *Node) hold(x *exchange) {
 	// The server's process ends the query, so that it looks at its context.
 	x.hangUp = func() { n.proc.After(0, cancel) }
 	n.rec.Add(trace.Event{
-		Actor: n.Name(), Kind: trace.KindNote, Text: "holds the query of " + x.client + " until " + watch.Key + " changes",
+		Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("holds-query", x.client, watch.Key),
 		Watches: []trace.WatchChange{watch},
 	})
 	end := n.net.Kernel().Now() + kernel.Time(waitOf(x.http))

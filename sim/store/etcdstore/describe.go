@@ -2,10 +2,12 @@ package etcdstore
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // command is the name by which faults and counters find a transaction: that of
@@ -117,4 +119,20 @@ func entries(kvs []etcdlock.KV) []string {
 	return out
 }
 
-func leaseName(id etcdlock.LeaseID) string { return "lease " + strconv.FormatInt(int64(id), 16) }
+func leaseName(id etcdlock.LeaseID) string { return lease(id).String() }
+
+func lease(id etcdlock.LeaseID) trace.Fact {
+	return trace.NewFact("lease", strconv.FormatInt(int64(id), 16))
+}
+
+// keysOf returns the keys and prefixes that a transaction names, sorted.
+func keysOf(txn etcdlock.Txn) (keys []string) {
+	for _, c := range txn.If {
+		keys = append(keys, c.Key)
+	}
+	for _, o := range slices.Concat(txn.Then, txn.Else) {
+		keys = append(keys, o.Key)
+	}
+	slices.Sort(keys)
+	return slices.Compact(keys)
+}

@@ -71,7 +71,7 @@ func (n *Node) SetOffset(time.Duration) {}
 // Jump moves the clock of the node, which changes nothing that is measured.
 func (n *Node) Jump(d time.Duration) {
 	n.rec.Add(trace.Event{
-		Actor: n.Name(), Kind: trace.KindFault, Text: "its clock jumps by " + trace.Instant(int64(d)),
+		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d),
 	})
 }
 
@@ -81,7 +81,7 @@ func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 // Kill ends the node's process. Connections break.
 func (n *Node) Kill() {
 	n.killed = true
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "is killed", State: trace.StateCrashed})
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
 	n.net.BreakAll(n.Name())
 	n.schedule()
 }
@@ -102,7 +102,7 @@ func (n *Node) Restart(state string) error {
 	n.killed = false
 	n.ending = nil
 	n.machine.Restart(n.now())
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: "starts again", State: trace.StateRunning}
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart"), State: trace.StateRunning}
 	n.settle(&e)
 	n.rec.Add(e)
 	return nil
@@ -121,7 +121,7 @@ func (n *Node) ExpireSession(client string) bool {
 	for _, id := range ids {
 		_ = n.machine.Revoke(id) // it was just found
 	}
-	n.ended("revoked before its time: ", ids)
+	n.ended(trace.NewFact("leases-revoked", leases(ids)), ids)
 	return len(ids) > 0
 }
 
@@ -169,13 +169,14 @@ func (n *Node) at(t, every time.Duration, do func(turn time.Duration)) *kernel.E
 // expire is a turn of the loop that ends leases.
 func (n *Node) expire(turn time.Duration) {
 	n.expiry = nil
-	n.ended("out of time and revoked: ", n.machine.Expire(turn))
+	ids := n.machine.Expire(turn)
+	n.ended(trace.NewFact("leases-expire", leases(ids)), ids)
 }
 
 // ended records how leases have ended, and answers who has asked for them.
-func (n *Node) ended(how string, ids []etcdlock.LeaseID) {
+func (n *Node) ended(how trace.Fact, ids []etcdlock.LeaseID) {
 	if len(ids) > 0 {
-		e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire, Text: how + leaseNames(ids)}
+		e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire, Fact: how}
 		n.settle(&e)
 		n.rec.Add(e)
 		n.push()

@@ -19,11 +19,7 @@ func (n *Node) Begin() {
 	if len(e.Changes) == 0 {
 		return
 	}
-	var parts []string
-	for _, c := range e.Changes {
-		parts = append(parts, c.Key+" is "+c.Value)
-	}
-	e.Text = strings.Join(parts, ", ")
+	e.Fact = ledger.Initial(e.Changes...)
 	n.rec.Add(e)
 }
 
@@ -95,11 +91,11 @@ func (n *Node) write(txn etcdlock.Txn, res etcdlock.Result, w trace.Write) *trac
 	return nil
 }
 
-// leaseNames lists leases for the timeline.
-func leaseNames(ids []etcdlock.LeaseID) string {
-	var names []string
+// leases lists leases for the timeline.
+func leases(ids []etcdlock.LeaseID) trace.Fact {
+	var names []trace.Fact
 	for _, id := range ids {
-		names = append(names, leaseName(id))
+		names = append(names, lease(id))
 	}
-	return strings.Join(names, ", ")
+	return trace.List(names)
 }

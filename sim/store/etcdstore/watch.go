@@ -38,7 +38,7 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 		text += fmt.Sprintf(" from %d", revision)
 	}
 	w := &watch{c: c, link: c.connection(), key: key, seen: c.proc.Clock().NewEvent()}
-	err := c.send(ctx, &network.Request{Command: "WATCH", Text: text}, func(e *trace.Event) error {
+	err := c.send(ctx, &network.Request{Command: "WATCH", Args: []string{key}, Text: text}, func(e *trace.Event) error {
 		e.Reply = "watching"
 		if !w.shut && w.at == nil { // neither given up by the client nor a duplicate
 			c.node.watch(w, revision)
@@ -115,7 +115,6 @@ func (n *Node) push() {
 	for _, notice := range n.machine.Notices() {
 		i := slices.IndexFunc(n.watches, func(w *watch) bool { return w.at == notice.Watch })
 		w := n.watches[i]
-		text := fmt.Sprintf("event: %s deleted at %d", notice.Key, notice.Revision)
-		w.link.Push("EVENT", text, w.seen.Set)
+		w.link.Notify("EVENT", trace.NewFact("deleted-at", notice.Key, notice.Revision), w.seen.Set)
 	}
 }

@@ -88,10 +88,20 @@ func (h Holdings) Settle(e *trace.Event, is trace.Holding) {
 // Removal returns the event for a lock that is deleted from a server behind its
 // holder's back. settle adds what has changed, which may be nothing.
 func Removal(server, lock string, settle func(*trace.Event)) trace.Event {
-	e := trace.Event{Actor: server, Kind: trace.KindFault, Text: lock + " is removed"}
+	e := trace.Event{Actor: server, Kind: trace.KindFault, Fact: trace.NewFact("remove", lock)}
 	settle(&e)
 	if len(e.Changes) == 0 {
-		e.Text = "has no " + lock + " to remove"
+		e.Fact = trace.NewFact("remove-nothing", lock)
 	}
+	e.Text = e.Fact.String()
 	return e
+}
+
+// Initial describes the keys that a store has at the start of a run.
+func Initial(keys ...trace.KeyChange) trace.Fact {
+	var facts []trace.Fact
+	for _, c := range keys {
+		facts = append(facts, trace.NewFact("key-is", c.Key, c.Value))
+	}
+	return trace.List(facts)
 }

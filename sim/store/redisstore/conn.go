@@ -127,7 +127,7 @@ func (c *conn) send(args []string) {
 	case c.refused:
 		c.refuse()
 	default:
-		req := &network.Request{Command: c.node.command(args), Text: c.node.describeCommand(args)}
+		req := c.node.request(args)
 		c.link.Send(req, func() { c.node.execute(c, args, req) })
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/alicebob/miniredis/v2/proto"
+
+	"github.com/lockstep-sim/lockstep/sim/network"
 )
 
 // keywords are the argument words that are shown in capitals, as in the Redis
@@ -23,8 +25,8 @@ func (n *Node) command(args []string) string {
 	return strings.ToUpper(args[0])
 }
 
-// describeCommand is the command in one readable line.
-func (n *Node) describeCommand(args []string) string {
+// request returns the message that carries a command.
+func (n *Node) request(args []string) *network.Request {
 	words := []string{n.command(args)}
 	rest := args[1:]
 	if _, ok := n.script(args); ok && len(rest) >= 2 {
@@ -37,7 +39,7 @@ func (n *Node) describeCommand(args []string) string {
 		}
 		words = append(words, a)
 	}
-	return strings.Join(words, " ")
+	return &network.Request{Command: words[0], Args: words[1:], Text: strings.Join(words, " ")}
 }
 
 // essentials leaves out the arguments of a script that would crowd out its lock and

@@ -59,13 +59,13 @@ func (n *Node) Save() {
 		return
 	}
 	n.disk.snapshot = n.data()
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: "takes a snapshot"})
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("save")})
 }
 
 // Kill ends the server's process. Its machine lives on: connections are closed,
 // and the operating system still writes out what was handed to it.
 func (n *Node) Kill() {
-	n.die("dies", n.net.Kernel().Now())
+	n.die(trace.NewFact("die"), n.net.Kernel().Now())
 	n.net.BreakAll(n.Name())
 	if n.member != nil {
 		n.member.hangUp()
@@ -79,11 +79,11 @@ func (n *Node) Vanish() {
 	if n.cfg.Fsync != Always {
 		synced -= synced % kernel.Time(time.Second)
 	}
-	n.die("loses power", synced)
+	n.die(trace.NewFact("power-cut"), synced)
 	n.lost = true
 }
 
-func (n *Node) die(how string, log kernel.Time) {
+func (n *Node) die(how trace.Fact, log kernel.Time) {
 	if n.down {
 		return
 	}
@@ -91,7 +91,7 @@ func (n *Node) die(how string, log kernel.Time) {
 	n.disk.kept = n.disk.logUntil(log)
 	n.pushes, n.subs = nil, map[string][]*conn{}
 	n.mini.FlushAll()
-	n.reborn(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: how, State: trace.StateCrashed})
+	n.reborn(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
 }
 
 // StartsFrom refuses a log that the node does not keep.
@@ -110,16 +110,14 @@ func (n *Node) Restart(from string) error {
 		return err
 	}
 	var d data
-	text := "starts again with "
+	how := trace.NewFact("restart-empty")
 	switch {
 	case !n.down:
 		return fmt.Errorf("%s is running and cannot be started", n.Name())
 	case from == "log":
-		d, text = n.disk.kept, text+"its log"
+		d, how = n.disk.kept, trace.NewFact("restart-log")
 	case from == "snapshot":
-		d, text = n.disk.snapshot, text+"its last snapshot"
-	default:
-		text += "nothing"
+		d, how = n.disk.snapshot, trace.NewFact("restart-snapshot")
 	}
 	n.net.BreakAll(n.Name()) // its machine knows nothing of old connections
 	n.down, n.lost = false, false
@@ -127,7 +125,7 @@ func (n *Node) Restart(from string) error {
 	n.load(d)
 	n.disk.log = nil
 	n.append()
-	n.reborn(trace.Event{Actor: n.Name(), Kind: trace.KindResume, Text: text, State: trace.StateRunning})
+	n.reborn(trace.Event{Actor: n.Name(), Kind: trace.KindResume, Fact: how, State: trace.StateRunning})
 	if n.member != nil {
 		n.member.resync()
 	}

@@ -17,11 +17,7 @@ func (n *Node) Begin() {
 	if len(e.Changes) == 0 {
 		return
 	}
-	var parts []string
-	for _, c := range e.Changes {
-		parts = append(parts, c.Key+" is "+c.Value)
-	}
-	e.Text = strings.Join(parts, ", ")
+	e.Fact = ledger.Initial(e.Changes...)
 	n.rec.Add(e)
 }
 
@@ -43,9 +39,9 @@ func (n *Node) tick() {
 		}
 	}
 	if len(gone) > 0 {
-		e.Text = strings.Join(gone, ", ") + " expires"
+		e.Fact = trace.NewFact("key-expires", trace.List(gone))
 	} else {
-		e.Kind, e.Text = trace.KindNote, strings.Join(moved, ", ")+" ends at another time now"
+		e.Kind, e.Fact = trace.KindNote, trace.NewFact("expiry-moved", trace.List(moved))
 	}
 	n.rec.Add(e)
 }

@@ -131,7 +131,7 @@ func (n *Node) Jump(d time.Duration) {
 	n.mini.ClockTTL(true) // counts from the new time on
 	n.load(before)
 	n.rec.Add(trace.Event{
-		Actor: n.Name(), Kind: trace.KindFault, Text: fmt.Sprintf("its clock jumps by %s", trace.Instant(int64(d))),
+		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d),
 	})
 	n.tick()
 }
@@ -140,7 +140,8 @@ func (n *Node) Jump(d time.Duration) {
 func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	if n.down {
 		n.rec.Add(trace.Event{
-			Actor: c.link.Client().Name(), Kind: trace.KindLost, Text: "the request is lost", Peer: n.Name(), Msg: req.ID,
+			Actor: c.link.Client().Name(), Kind: trace.KindLost, Peer: n.Name(), Msg: req.ID,
+			Fact: trace.NewFact("message-lost", trace.NewFact("request")),
 		})
 		return
 	}

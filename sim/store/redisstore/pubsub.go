@@ -2,9 +2,12 @@ package redisstore
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/alicebob/miniredis/v2/proto"
 	"github.com/alicebob/miniredis/v2/server"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // push is a message of a channel on its way out.
@@ -107,6 +110,15 @@ func (n *Node) flushPushes() {
 	n.pushes = nil
 	for _, p := range pushes {
 		message := []byte(proto.Strings("message", p.channel, p.payload))
-		p.to.link.Push("MESSAGE", "message on "+p.channel, func() { p.to.deliver(message) })
+		p.to.link.Notify("MESSAGE", p.fact(), func() { p.to.deliver(message) })
 	}
+}
+
+// fact describes the message. It includes only payloads that decide what a waiter does:
+// who is next, or for how long the lock is taken.
+func (p push) fact() trace.Fact {
+	if strings.HasPrefix(p.payload, "next ") || strings.HasPrefix(p.payload, "taken ") {
+		return trace.NewFact("published-payload", p.channel, p.payload)
+	}
+	return trace.NewFact("published", p.channel)
 }

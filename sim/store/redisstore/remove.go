@@ -20,7 +20,7 @@ func (n *Node) Remove(lock string) {
 func (n *Node) Flush() {
 	n.tick()
 	n.mini.FlushAll()
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "FLUSHALL removes all keys"}
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("flush")}
 	n.changes(&e)
 	n.rec.Add(e)
 	n.passOn(e.Changes)

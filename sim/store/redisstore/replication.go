@@ -3,7 +3,6 @@ package redisstore
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -144,7 +143,7 @@ func (r *member) copy(p *member, write int, effect data) {
 	}
 	r.mini.SetTime(r.proc.Now())
 	r.apply(effect)
-	r.note("copies " + p.Name())
+	r.note(trace.NewFact("copies", p.Name()))
 	r.copied = write
 	r.acknowledge()
 }
@@ -155,7 +154,7 @@ func (r *member) copyAll() {
 	r.behind = false
 	r.mini.SetTime(r.proc.Now())
 	r.load(p.data())
-	r.note("copies everything from " + p.Name())
+	r.note(trace.NewFact("copies-all", p.Name()))
 	r.copied = p.written
 	r.acknowledge()
 }
@@ -173,8 +172,8 @@ func (r *member) acknowledge() {
 
 // note records a change that no client asked for. One that changes nothing is
 // not worth a line.
-func (m *member) note(text string) {
-	e := trace.Event{Actor: m.Name(), Kind: trace.KindNote, Text: text}
+func (m *member) note(fact trace.Fact) {
+	e := trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: fact}
 	m.changes(&e)
 	if len(e.Changes) > 0 {
 		m.rec.Add(e)
@@ -196,7 +195,7 @@ func (m *member) promote() {
 	m.follows = nil
 	m.written = m.copied
 	m.group.judge.Trust(m.Node)
-	e := trace.Event{Actor: m.Name(), Kind: trace.KindNote, Text: "becomes the primary"}
+	e := trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: trace.NewFact("becomes-primary")}
 	m.changes(&e)
 	m.rec.Add(e)
 }
@@ -208,7 +207,7 @@ func (m *member) follow(p *member) {
 	m.follows, m.waits = p, nil
 	p.heard[m] = m.group.k.Now()
 	if was == nil {
-		m.rec.Add(trace.Event{Actor: m.Name(), Kind: trace.KindNote, Text: fmt.Sprintf("becomes a replica of %s", p.Name())})
+		m.rec.Add(trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: trace.NewFact("becomes-replica", p.Name())})
 		m.net.BreakAll(m.Name())
 	}
 	m.copyAll()

@@ -1,7 +1,6 @@
 package redisstore
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -78,14 +77,14 @@ func (s *Sentinel) watch() {
 	now := s.group.k.Now()
 	if s.reaches(s.knows) {
 		if s.down {
-			s.note("hears of " + s.knows.Name() + " again")
+			s.note(trace.NewFact("hears-again", s.knows.Name()))
 		}
 		s.heard, s.down = now, false
 		return
 	}
 	if !s.down && now-s.heard >= kernel.Time(s.group.cfg.DownAfter) {
 		s.down = true
-		s.note("takes " + s.knows.Name() + " for down")
+		s.note(trace.NewFact("suspects", s.knows.Name()))
 	}
 }
 
@@ -102,7 +101,7 @@ func (s *Sentinel) failOver() {
 		return
 	}
 	next := furthest(candidates)
-	s.note(fmt.Sprintf("promotes %s, %d of %d agree", next.Name(), agree, len(s.group.sentinels)))
+	s.note(trace.NewFact("promotes", next.Name(), agree, len(s.group.sentinels)))
 	next.promote()
 	s.adopt(next, s.epoch+1)
 }
@@ -131,6 +130,6 @@ func (s *Sentinel) arrange() {
 	}
 }
 
-func (s *Sentinel) note(text string) {
-	s.group.rec.Add(trace.Event{Actor: s.name, Kind: trace.KindNote, Text: text})
+func (s *Sentinel) note(fact trace.Fact) {
+	s.group.rec.Add(trace.Event{Actor: s.name, Kind: trace.KindNote, Fact: fact})
 }

@@ -195,7 +195,7 @@ func (c *Client) call(
 	link, answered := c.link, c.clock.NewEvent()
 	link.OnBreak(answered.Set)
 	err = errBroken // unless the answer arrives
-	req := &network.Request{Command: command, Text: text}
+	req := &network.Request{Command: command, Args: []string{c.r.name}, Text: text}
 	link.Send(req, func() {
 		e := trace.Event{Actor: c.r.name, Kind: trace.KindExec, Text: text, Peer: c.link.Client().Name(), Msg: req.ID}
 		var result int64
@@ -235,9 +235,10 @@ func answer(value int64, err error) string {
 
 // State is the event that shows the register before anything has happened.
 func (r *Resource) State() trace.Event {
+	fact := trace.NewFact("key-is", r.name, r.regs.Read(r.name))
 	return trace.Event{
 		Actor: r.name, Kind: trace.KindNote,
-		Text: fmt.Sprintf("%s is %d", r.name, r.regs.Read(r.name)), Changes: []trace.KeyChange{r.state()},
+		Text: fact.String(), Fact: fact, Changes: []trace.KeyChange{r.state()},
 	}
 }
 

@@ -14,7 +14,7 @@ func TestAGapSaysWhereItIs(t *testing.T) {
 		"gap cup to mug": {lo: key("cup"), hi: key("mug")},
 		"gap before 4":   {hi: key(int64(4))},
 	} {
-		if got := g.String(); got != want {
+		if got := g.name().String(); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -65,7 +65,7 @@ func (db *DB) insertRow(r *running, t *table, values []driver.Value) (int64, *wa
 		if db.innodb() {
 			r.tx.share(same)
 		}
-		return 0, nil, db.explain(duplicate, same.name())
+		return 0, nil, db.explain(duplicate, same.name().String())
 	case same != nil:
 		return db.onDuplicate(r, t, same)
 	}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // gap is an open interval of an index into which nobody else may insert. Ends
@@ -19,17 +21,17 @@ func (g gap) contains(entry []driver.Value) bool {
 	return (g.lo == nil || compareAll(g.lo, entry) < 0) && (g.hi == nil || compareAll(entry, g.hi) < 0)
 }
 
-// String is how a gap is shown. One that is open at both ends covers all others.
-func (g gap) String() string {
+// name describes the gap. One that is open at both ends covers all others.
+func (g gap) name() trace.Fact {
 	switch {
 	case g.lo == nil && g.hi == nil:
-		return "all gaps"
+		return trace.NewFact("all-gaps")
 	case g.lo == nil:
-		return "gap before " + shown(g.hi[0])
+		return trace.NewFact("gap-before", shown(g.hi[0]))
 	case g.hi == nil:
-		return "gap after " + shown(g.lo[0])
+		return trace.NewFact("gap-after", shown(g.lo[0]))
 	default:
-		return "gap " + shown(g.lo[0]) + " to " + shown(g.hi[0])
+		return trace.NewFact("gap", shown(g.lo[0]), shown(g.hi[0]))
 	}
 }
 
@@ -43,11 +45,11 @@ func shown(v driver.Value) string {
 
 // name is how a row is shown: by its first column, which every table here is
 // looked up by.
-func (r *row) name() string {
+func (r *row) name() trace.Fact {
 	if values := r.newest(r.locker); len(values) > 0 {
-		return "row " + fmt.Sprint(values[0])
+		return trace.NewFact("row", values[0])
 	}
-	return "row " + fmt.Sprint(r.key[0])
+	return trace.NewFact("row", r.key[0])
 }
 
 // free reports whether tx may lock a row: nobody else has it, and nobody else
@@ -72,11 +74,11 @@ type wait struct {
 	cancel  []func()
 }
 
-func (w *wait) name() string {
+func (w *wait) name() trace.Fact {
 	if w.row != nil {
 		return w.row.name()
 	}
-	return "gap before " + shown(w.entries[0][0])
+	return trace.NewFact("gap-before", shown(w.entries[0][0]))
 }
 
 // blockers are the transactions in the way of w, each once, the ones before it in

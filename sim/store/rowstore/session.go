@@ -192,13 +192,13 @@ func (s *session) State() sqlstore.SessionState {
 		out.State = "aborted"
 	}
 	for _, r := range tx.locks {
-		out.Holds = append(out.Holds, r.name())
+		out.Hold(r.name())
 	}
 	for _, g := range tx.gaps {
-		out.Holds = append(out.Holds, g.String())
+		out.Hold(g.name())
 	}
 	if w := s.waiting; w != nil {
-		out.State, out.Waits = "waiting", w.name()
+		out.Wait(w.name())
 		for _, b := range s.db.blockers(w, sqlstore.MaxFor+1) {
 			out.For = append(out.For, b.session)
 		}

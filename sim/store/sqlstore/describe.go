@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -22,6 +23,15 @@ func command(statement string) string {
 	word, _, _ := strings.Cut(strings.TrimSpace(statement), " ")
 	word, _, _ = strings.Cut(word, "\n")
 	return strings.ToUpper(word)
+}
+
+// request returns the message that carries a statement.
+func request(s Statement) *network.Request {
+	r := &network.Request{Command: command(s.Text), Text: describe(s)}
+	for _, a := range s.Args {
+		r.Args = append(r.Args, fmt.Sprint(a))
+	}
+	return r
 }
 
 // mentions reports whether a statement is about a table.

@@ -160,7 +160,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	if isSetting(s.Text) || !c.node.net.Kernel().InTask() {
 		return c.setup(s)
 	}
-	r := &network.Request{Command: command(s.Text), Text: describe(s)}
+	r := request(s)
 	var answer *Answer
 	done := c.clk.NewEvent()
 	c.done = done

@@ -20,7 +20,7 @@ func (n Killable) Kill() {
 	if db, ok := n.engine.(*Snapshots); ok {
 		db.abandonWaits() // or they would be executed as the sessions end one by one
 	}
-	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "is killed", State: trace.StateCrashed})
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
 	n.net.BreakAll(n.Name())
 }
 
@@ -39,7 +39,7 @@ func (n Killable) Restart(state string) error {
 		return err
 	}
 	n.down = false
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: "starts again with its log", State: trace.StateRunning}
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart-log"), State: trace.StateRunning}
 	n.settle(&e)
 	n.rec.Add(e)
 	return nil

@@ -14,7 +14,8 @@ import (
 // Config is what a node needs to know to explain itself.
 type Config struct {
 	// Views are queries whose rows are shown as keys of the store: a name, a
-	// value, and the milliseconds since 1970 at which it ends, or NULL.
+	// value, and the milliseconds since 1970 at which it ends, or NULL. Further
+	// columns give the value as a trace.Fact: its id, then its arguments; NULLs are skipped.
 	Views []string
 	// Rows are those of the views whose rows transactions are about: a session
 	// shows what it sees of them.
@@ -77,7 +78,7 @@ func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 // about the time means another instant.
 func (n *Node) Jump(d time.Duration) {
 	n.proc.Jump(d)
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "its clock jumps by " + trace.Instant(int64(d))}
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d)}
 	n.settle(&e)
 	n.rec.Add(e)
 }
@@ -120,7 +121,7 @@ func (n *Node) hangUp(c *conn) {
 	if c.told.State == "" {
 		return
 	}
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: "rolled back: the connection is gone"}
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("rollback-disconnected")}
 	e.Sessions = []trace.SessionChange{{Store: n.Name(), Name: c.name, Actor: c.told.Actor, Gone: true}}
 	n.settle(&e)
 	n.rec.Add(e)

@@ -17,12 +17,12 @@ import (
 func (n *Node) Begin() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
 	n.settle(&e)
-	var parts []string
+	var parts []trace.Fact
 	for _, c := range e.Changes {
-		parts = append(parts, c.Key+" = "+c.Value)
+		parts = append(parts, trace.NewFact("equals", c.Key, c.Fact.Or(c.Value)))
 	}
 	if len(parts) > 0 {
-		e.Text = "at the beginning: " + strings.Join(parts, ", ")
+		e.Fact = trace.NewFact("initial-rows", trace.List(parts))
 		n.rec.Add(e)
 	}
 }
@@ -57,6 +57,7 @@ var never = kernel.Epoch.AddDate(10, 0, 0).UnixMilli()
 // which the end was written.
 func (n *Node) shown(row []driver.Value) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: fmt.Sprint(row[0]), Value: fmt.Sprint(row[1])}
+	c.Fact = valueFact(c.Value, row[3:])
 	end, ok := row[2].(int64)
 	if !ok || end >= never {
 		return c
@@ -70,6 +71,20 @@ func (n *Node) shown(row []driver.Value) trace.KeyChange {
 	}
 	c.TTL = max(c.TTL, 0)
 	return c
+}
+
+// valueFact returns the fact in the further columns of a view, or else the value's term.
+func valueFact(value string, columns []driver.Value) trace.Fact {
+	if len(columns) == 0 {
+		return trace.Term(value)
+	}
+	var args []any
+	for _, v := range columns[1:] {
+		if v != nil {
+			args = append(args, v)
+		}
+	}
+	return trace.NewFact(fmt.Sprint(columns[0]), args...)
 }
 
 // over reports whether the time of a row has passed. The statements of the locks
@@ -128,7 +143,7 @@ func (n *Node) expire() {
 		names = append(names, t.Lock)
 	}
 	if len(names) > 0 {
-		e.Text = "the lease on " + strings.Join(names, ", ") + " is over, its row stays"
+		e.Fact = trace.NewFact("row-lease-over", trace.List(names))
 		n.rec.Add(e)
 	}
 }

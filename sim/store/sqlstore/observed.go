@@ -25,6 +25,19 @@ type SessionState struct {
 	Holds []string  // what it has locked, in the order of locking
 	Waits string    // what it waits for
 	For   []Session // and who is in its way; of more than MaxFor only one more
+
+	holdFacts []trace.Fact
+	waitFact  trace.Fact
+}
+
+// Hold appends a row or a gap to Holds, in a form that can be translated.
+func (s *SessionState) Hold(what trace.Fact) {
+	s.Holds, s.holdFacts = append(s.Holds, what.String()), append(s.holdFacts, what)
+}
+
+// Wait sets State and Waits for a session that is blocked by a row or a gap.
+func (s *SessionState) Wait(what trace.Fact) {
+	s.State, s.Waits, s.waitFact = "waiting", what.String(), what
 }
 
 // MaxFor is how many of those in the way of a session are named. In a long queue
@@ -50,7 +63,7 @@ func (n *Node) happened(text string, s Session) {
 	if c == nil {
 		return
 	}
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: c.name + ": " + text}
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("session-ended", c.name, trace.Term(text).Or(text))}
 	n.settle(&e)
 	n.rec.Add(e)
 }
@@ -65,8 +78,8 @@ func (n *Node) pending(c *conn) {
 	if st.Waits == "" {
 		return
 	}
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: fmt.Sprintf(
-		"%s waits for %s, behind %s", c.name, st.Waits, strings.Join(n.namesOf(st.For), ", "))}
+	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
+	e.Fact = trace.NewFact("session-waits", c.name, st.waitFact.Or(st.Waits), trace.List(n.namesOf(st.For)))
 	n.settle(&e)
 	n.rec.Add(e)
 }
@@ -109,6 +122,7 @@ func (n *Node) observe(e *trace.Event) {
 		now := trace.SessionChange{
 			Store: n.Name(), Name: c.name, Actor: c.link.Client().Name(), Gone: st.State == "",
 			State: st.State, Holds: st.Holds, Waits: st.Waits, For: n.namesOf(st.For),
+			HoldFacts: st.holdFacts, WaitFact: st.waitFact,
 		}
 		if !now.Gone {
 			now.Sees = n.sees(o, committed())

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"database/sql/driver"
-	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -79,25 +78,26 @@ func (c pooled) take(ctx context.Context) (err error) {
 		return nil
 	}
 	p.queue = append(p.queue, me)
-	c.tell(fmt.Sprintf("waits for a connection of the pool, number %d in line", len(p.queue)), trace.SessionChange{
-		State: "waiting", Waits: "a connection", For: slices.Clone(p.users),
+	what := trace.NewFact("connection")
+	c.tell(trace.NewFact("pool-wait", len(p.queue)), trace.SessionChange{
+		State: "waiting", Waits: what.String(), WaitFact: what, For: slices.Clone(p.users),
 	})
 	err = me.turn.Wait(ctx, clock.NoLimit)
 	if err != nil {
 		p.queue = slices.DeleteFunc(p.queue, func(l inLine) bool { return l.turn == me.turn })
-		c.tell("gives up waiting for a connection", trace.SessionChange{Gone: true})
+		c.tell(trace.NewFact("pool-given-up"), trace.SessionChange{Gone: true})
 		return err
 	}
-	c.tell("gets a connection of the pool", trace.SessionChange{Gone: true})
+	c.tell(trace.NewFact("pool-served"), trace.SessionChange{Gone: true})
 	return nil
 }
 
 // tell records that the client has begun or ceased to wait, which shows beside the
 // sessions of the database.
-func (c pooled) tell(text string, s trace.SessionChange) {
+func (c pooled) tell(fact trace.Fact, s trace.SessionChange) {
 	client := c.proc.Name()
 	s.Store, s.Name, s.Actor = c.node.Name(), client+"/pool", client
-	c.node.rec.Add(trace.Event{Actor: client, Kind: trace.KindNote, Text: text, Sessions: []trace.SessionChange{s}})
+	c.node.rec.Add(trace.Event{Actor: client, Kind: trace.KindNote, Fact: fact, Sessions: []trace.SessionChange{s}})
 }
 
 // give takes a connection back from a client, and passes it on to whoever has

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Isolation is how much of others' work a transaction sees.
@@ -259,7 +260,9 @@ func (s *snapshotSession) commit() Answer {
 func (s *snapshotSession) State() SessionState {
 	switch b := s.waiting(); {
 	case b != nil:
-		return SessionState{State: "waiting", Waits: "row " + b.key.values, For: []Session{b.holder}}
+		st := SessionState{For: []Session{b.holder}}
+		st.Wait(trace.NewFact("row", b.key.values))
+		return st
 	case s.tx == nil:
 		return SessionState{}
 	case s.tx.failed:

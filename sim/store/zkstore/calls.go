@@ -34,7 +34,9 @@ func (c *Client) Create(ctx context.Context, p string, mode zkconn.Mode) (zkconn
 	if err != nil {
 		return zkconn.Node{}, err
 	}
-	return zkconn.Node{Path: r.Results[0].Path, Czxid: r.Results[1].Stat.Mzxid}, nil
+	parent := r.Results[1].Stat
+	alone := c.store.cfg.ReportAlone && parent.Pzxid == parent.Mzxid && parent.NumChildren == 1
+	return zkconn.Node{Path: r.Results[0].Path, Czxid: parent.Mzxid, Alone: alone}, nil
 }
 
 // Delete implements zkconn.Conn.
@@ -75,4 +77,12 @@ func node(p string, r state.Response) zkconn.Node {
 func (c *Client) name(p string) string {
 	_, key := c.store.shown(p)
 	return key
+}
+
+// target returns the name of the node that a request, or its first part, is about.
+func (c *Client) target(req state.Request) string {
+	if len(req.Multi) > 0 {
+		req = req.Multi[0]
+	}
+	return c.name(req.Path)
 }

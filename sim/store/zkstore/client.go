@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Client is a client of ZooKeeper as a simulated process has it: what the client
@@ -103,7 +104,7 @@ func (c *Client) lose(a *attachment) {
 	c.at, c.connected = nil, c.clk.NewEvent()
 	c.failPending()
 	if !c.closed {
-		c.note("is disconnected from " + a.node.Name())
+		c.note(trace.NewFact("disconnected", a.node.Name()))
 		c.proc.Go("zookeeper", c.reconnect)
 	}
 }
@@ -134,7 +135,7 @@ func (c *Client) Close(ctx context.Context) error {
 	if err := c.await(ctx); err != nil {
 		return err
 	}
-	c.note("closes its session")
+	c.note(trace.NewFact("closes-session"))
 	a, id := c.at, c.session.ID
 	c.closed = true
 	c.sessionEnded()
@@ -154,7 +155,7 @@ func (c *Client) do(ctx context.Context, command, text string, req state.Request
 	}
 	p := &call{done: c.clk.NewEvent()}
 	c.pending = append(c.pending, p)
-	a, r := c.at, &network.Request{Command: command, Text: text}
+	a, r := c.at, &network.Request{Command: command, Args: []string{c.target(req)}, Text: text}
 	a.link.Send(r, func() {
 		a.execute(r, req, func(resp state.Response) {
 			c.heard, c.zxid = c.clk.Now(), max(c.zxid, resp.Zxid)

@@ -16,7 +16,7 @@
 // broke travel like all messages but leave no arrows in the record: the code of a
 // lock sends none of them.
 //
-// A Client never sets zkconn.Node.Alone, so every acquire lists the queue as
-// ZooKeeper's recipe does; scenario files count on that request. With zkconn.Client
-// the lock saves it when the queue was empty.
+// By default every acquire lists the queue, as in ZooKeeper's recipe; scenario files
+// count on that request. With [Config.ReportAlone] the lock skips it when the queue was
+// empty, as it does in production.
 package zkstore

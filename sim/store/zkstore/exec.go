@@ -30,15 +30,21 @@ func (a *attachment) HangUp() {
 	s.pushes = append(s.pushes, push{to: a, hangUp: true})
 }
 
-var eventNames = map[state.EventType]string{
-	state.NodeCreated: "created", state.NodeDeleted: "deleted",
-	state.NodeDataChanged: "changed", state.NodeChildrenChanged: "children changed",
+func eventFact(t state.EventType, key string) trace.Fact {
+	switch t {
+	case state.NodeCreated:
+		return trace.NewFact("node-created", key)
+	case state.NodeDeleted:
+		return trace.NewFact("node-deleted", key)
+	case state.NodeChildrenChanged:
+		return trace.NewFact("children-changed", key)
+	}
+	return trace.NewFact("node-changed", key)
 }
 
 func (a *attachment) push(e state.Event) {
 	_, key := a.node.store.shown(e.Path)
-	text := fmt.Sprintf("event: %s %s", key, eventNames[e.Type])
-	a.link.Push("EVENT", text, func() { a.client.fire(e) })
+	a.link.Notify("EVENT", eventFact(e.Type, key), func() { a.client.fire(e) })
 }
 
 // execute runs a request that has arrived at the server.
@@ -68,7 +74,7 @@ func (a *attachment) close(session int64) {
 	delete(s.owners, session)
 	client := a.client.proc.Name()
 	e := trace.Event{
-		Actor: a.node.Name(), Kind: trace.KindNote, Text: "the session of " + client + " is closed",
+		Actor: a.node.Name(), Kind: trace.KindNote, Fact: trace.NewFact("session-closed", client),
 		Sessions: []trace.SessionChange{{Store: a.node.Name(), Name: client, Actor: client, Gone: true}},
 	}
 	s.changes(&e)

@@ -23,7 +23,7 @@ type push struct {
 // settle records the sessions that ended without a request.
 func (s *Store) settle() {
 	if names := s.ended(); len(names) > 0 {
-		e := trace.Event{Kind: trace.KindExpire, Text: "the session of " + strings.Join(names, ", ") + " expires"}
+		e := trace.Event{Kind: trace.KindExpire, Fact: trace.NewFact("session-expires", trace.List(names))}
 		if n := s.majority(); n != nil {
 			e.Actor = n.Name()
 		}

@@ -87,15 +87,15 @@ func (c *Client) tryServer() {
 		return // a client that has seen more than the server looks for another
 	}
 	if c.session.ID == before {
-		c.note("is connected to " + n.Name() + ", its session goes on")
+		c.note(trace.NewFact("reconnected", n.Name()))
 		c.rewatch()
 		return
 	}
-	c.note("is connected to " + n.Name() + ": its session has expired, it has a new one")
+	c.note(trace.NewFact("new-session", n.Name()))
 }
 
-func (c *Client) note(text string) {
-	e := trace.Event{Actor: c.proc.Name(), Kind: trace.KindNote, Text: text}
+func (c *Client) note(fact trace.Fact) {
+	e := trace.Event{Actor: c.proc.Name(), Kind: trace.KindNote, Fact: fact}
 	c.store.changes(&e) // what a server that was cut off has caught up with
 	c.store.rec.Add(e)
 }

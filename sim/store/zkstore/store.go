@@ -36,6 +36,8 @@ type Config struct {
 	Wrap state.Wrap
 	// Base is the path of the locks; it is left out of what is shown.
 	Base string
+	// ReportAlone makes clients set zkconn.Node.Alone, as zkconn.Client does.
+	ReportAlone bool
 }
 
 // Node is one server.
@@ -87,14 +89,14 @@ func (n *Node) SetOffset(time.Duration) {}
 // Jump moves the clock of the server, which changes nothing that is measured.
 func (n *Node) Jump(d time.Duration) {
 	n.store.rec.Add(trace.Event{
-		Actor: n.Name(), Kind: trace.KindFault, Text: "its clock jumps by " + trace.Instant(int64(d)),
+		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d),
 	})
 }
 
 // Kill ends the server's process. Its clients look for another one.
 func (n *Node) Kill() {
 	n.killed = true
-	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Text: "is killed", State: trace.StateCrashed})
+	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
 	n.store.net.BreakAll(n.Name())
 	if n.store.majority() == nil {
 		n.store.machine.Suspend()
@@ -117,7 +119,7 @@ func (n *Node) Restart(state string) error {
 	}
 	lost := n.store.majority() == nil
 	n.killed = false
-	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Text: "starts again", State: trace.StateRunning})
+	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart"), State: trace.StateRunning})
 	if lost && n.store.majority() != nil {
 		n.store.machine.Resume()
 	}

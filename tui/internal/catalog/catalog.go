@@ -110,10 +110,10 @@ type Text struct {
 	Invariants map[string]string    // a short title for the name of an invariant
 	// Phrase translates the run's own words: the texts of its events, the reasons
 	// of violations, the values of keys. Commands and other untranslatable
-	// texts come back unchanged. Nil translates nothing.
+	// texts come back unchanged. With nil the player renders the trace's facts.
 	Phrase func(string) string
 	// Short returns the abbreviations of such a text or of a reply, longest first.
-	// Nil abbreviates nothing.
+	// They follow those that facts and actions have themselves. It may be nil.
 	Short func(string) []string
 }
 

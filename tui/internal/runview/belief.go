@@ -62,7 +62,7 @@ func (s *scene) rowsLine() cells.Line {
 	for i := range s.world.Actors {
 		for _, c := range s.world.SessionsAt(s.world.Actors[i].Name) {
 			if len(c.Holds) > 0 {
-				add(c.Name+" "+s.trf(txt.SessionHolds, some(s.phrases(c.Holds))), looks.Store)
+				add(c.Name+" "+s.trf(txt.SessionHolds, some(s.held(c))), looks.Store)
 			}
 		}
 	}
@@ -72,13 +72,14 @@ func (s *scene) rowsLine() cells.Line {
 		if w.Store == "" {
 			continue
 		}
-		if waiters[w.What] == nil {
-			wanted = append(wanted, w.What)
+		what := s.phrase(w.Fact, w.What)
+		if waiters[what] == nil {
+			wanted = append(wanted, what)
 		}
-		waiters[w.What] = append(waiters[w.What], w.Actor)
+		waiters[what] = append(waiters[what], w.Actor)
 	}
 	for _, what := range wanted {
-		add(s.trf(txt.WaitFor, s.phrase(what), some(waiters[what])), looks.Doubtful)
+		add(s.trf(txt.WaitFor, what, some(waiters[what])), looks.Doubtful)
 	}
 	if line == nil {
 		add(s.tr(txt.NoRowLocked), looks.Dim)

@@ -60,7 +60,7 @@ func (s *scene) who(e *trace.Event) cells.Span {
 
 // what returns an event's text and reply.
 func (s *scene) what(e *trace.Event) string {
-	text := s.phrase(e.Text)
+	text := s.phrase(e.Fact, e.Text)
 	if e.Reply != "" {
 		if text == "" {
 			return e.Reply

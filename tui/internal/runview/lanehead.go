@@ -19,7 +19,7 @@ func (v *laneView) drawHead(a cells.Area) {
 		if dead && a.Height() < 2 {
 			slot.Put(x+1, 0, v.Sign.Crashed, looks.Bad)
 		} else if state := v.stateText(l); state != "" {
-			v.putState(slot, x, state)
+			v.putState(slot, x, state, &v.world.Actors[l.actors[0]])
 		}
 		switch {
 		case a.Height() < 2:
@@ -35,8 +35,12 @@ func (v *laneView) drawHead(a cells.Area) {
 }
 
 // putState writes an actor's action, unless too little of it fits to be useful.
-func (v *laneView) putState(slot cells.Area, x int, state string) {
-	texts := prefixed(v.Sign.Separator, v.short([]string{state, withoutOptions(state)}, state))
+func (v *laneView) putState(slot cells.Area, x int, state string, a *trace.ActorView) {
+	forms := []string{state}
+	if state == a.Doing {
+		forms = append(forms, shortAction(*a.Action)...)
+	}
+	texts := prefixed(v.Sign.Separator, v.short(forms, state))
 	const least = 9
 	room := slot.Width() - x - 1
 	if room >= least || room >= cells.Width(texts[len(texts)-1]) {

@@ -184,7 +184,7 @@ func (v *laneView) edge(lane, step int) int {
 // broken returns a violation's long form, with the invariant's name, and its short form,
 // with only the reason.
 func (s *scene) broken(b trace.Violation) []string {
-	reason := s.phrase(b.Reason)
+	reason := s.phrase(b.Fact, b.Reason)
 	return prefixed(s.Sign.Broken+" ", []string{s.trf(txt.BrokenHere, s.invariant(b.Invariant), reason), reason})
 }
 

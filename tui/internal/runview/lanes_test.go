@@ -56,8 +56,8 @@ func TestHoldingText_eachServer(t *testing.T) {
 	}
 }
 
-func TestWithoutOptions_keepsWords(t *testing.T) {
-	if got := withoutOptions("acquire timeout=5s write"); got != "acquire write" {
+func TestShortAction_keepsWords(t *testing.T) {
+	if got := shortAction((&trace.Event{Kind: trace.KindCall, Text: "acquire timeout=5s write"}).Act())[0]; got != "acquire write" {
 		t.Errorf("got %q", got)
 	}
 }

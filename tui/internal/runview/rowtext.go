@@ -23,7 +23,7 @@ func (v *laneView) drawEvent(a cells.Area, step int) {
 		v.drawBeside(a, e)
 		return
 	}
-	labels := v.named(e.Actor, v.short(v.commands(e.Text), e.Text))
+	labels := v.named(e.Actor, v.messageLabels(e))
 	if e.Kind == trace.KindExec {
 		labels = v.named(e.Peer, v.short([]string{e.Reply}, e.Reply))
 		v.drawNote(a, e, from, from < to)
@@ -43,7 +43,7 @@ func (v *laneView) drawBeside(a cells.Area, e *trace.Event) {
 	i, known := v.line.Actor(v.besideWhom(e))
 	if !known {
 		sign, look := v.signOf(e)
-		v.drawBanner(a, e.Step, sign+" "+v.phrase(e.Text), look|v.labelLook(e.Step))
+		v.drawBanner(a, e.Step, sign+" "+v.phrase(e.Fact, e.Text), look|v.labelLook(e.Step))
 		return
 	}
 	if e.State == trace.StateCrashed {
@@ -155,21 +155,15 @@ func (v *laneView) signOf(e *trace.Event) (string, cells.Look) {
 
 // happened returns the labels of a step without an arrow, longest first.
 func (v *laneView) happened(e *trace.Event) []string {
-	text := v.phrase(e.Text)
+	text := v.phrase(e.Fact, e.Text)
 	if e.Kind == trace.KindReceive && e.Reply != "" {
 		text = e.Reply
 	}
 	if !timeline.Granted(e, e.Actor) {
-		labels := v.commands(text)
-		switch {
-		case e.Kind == trace.KindReturn:
-			labels = append(labels, shortResults(text)...)
-		case e.Kind == trace.KindCall:
-			labels = append(labels, withoutOptions(text))
-		case e.Kind == trace.KindReceive && e.Reply != "":
-			return v.short(labels, e.Reply)
+		if e.Kind == trace.KindReceive && e.Reply != "" {
+			return v.short(v.withoutLock(text), e.Reply)
 		}
-		return v.short(labels, e.Text)
+		return v.shortEvent(v.withoutLock(text), e)
 	}
 	holds := v.tr(txt.Holds)
 	return []string{text + v.Sign.Separator + v.tr(txt.NowHolds), text + v.Sign.Separator + holds, holds}
@@ -210,7 +204,7 @@ func (s *scene) changesText(e *trace.Event) []string {
 	case c.Deleted:
 		return []string{s.trf(txt.KeyDeleted, c.Key), s.trf(txt.KeyDeleted, s.shortKey(c.Key)), s.tr(txt.Deleted)}
 	}
-	now := " = " + s.phrase(c.Value)
+	now := " = " + s.phrase(c.Fact, c.Value)
 	value, short := c.Key+now, s.shortKey(c.Key)+now // a bare "= value" would seem to describe the owner
 	if c.Expires > 0 {
 		ttl := s.Sign.Separator + clockText(c.Expires-e.At)

@@ -40,22 +40,6 @@ func (s *scene) invariant(name string) string {
 	return name
 }
 
-// phrase translates a text of the run into the scene's language.
-func (s *scene) phrase(text string) string {
-	if f := s.Run.Text(s.Lang).Phrase; f != nil {
-		return f(text)
-	}
-	return text
-}
-
-// short appends the abbreviations of text to labels.
-func (s *scene) short(labels []string, text string) []string {
-	if f := s.Run.Text(s.Lang).Short; f != nil {
-		return append(labels, f(text)...)
-	}
-	return labels
-}
-
 // event returns the event under the cursor, or nil before the first step.
 func (s *scene) event() *trace.Event {
 	if s.step == 0 {

@@ -59,7 +59,7 @@ func (s *scene) saidOfStep() []string {
 	if e.Kind == trace.KindExec && timeline.Departs(e) { // see drawNote
 		said = append(said, s.changesText(e)...)
 	}
-	said = s.short(s.short(said, e.Text), e.Reply)
+	said = s.short(s.shortEvent(said, e), e.Reply)
 	for _, r := range s.Run.rowsOf(s.step) {
 		switch r.kind {
 		case rowParted:

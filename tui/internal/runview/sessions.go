@@ -30,16 +30,16 @@ func (s *scene) sessionLine(c trace.SessionChange) cells.Line {
 		l, between = append(l, cells.Span{Text: between}, cells.Span{Text: text, Look: look}), s.Sign.Separator
 	}
 	if c.Waits == "" { // otherwise it says that it waits
-		add(s.phrase(c.State), looks.Plain)
+		add(s.phrase(trace.Term(c.State), c.State), looks.Plain)
 	}
 	if len(c.Holds) > 0 {
-		add(s.trf(txt.SessionHolds, some(s.phrases(c.Holds))), looks.Store)
+		add(s.trf(txt.SessionHolds, some(s.held(c))), looks.Store)
 	}
 	switch {
 	case c.Waits != "" && len(c.For) > 0:
-		add(s.trf(txt.SessionBehind, s.phrase(c.Waits), some(c.For)), looks.Doubtful)
+		add(s.trf(txt.SessionBehind, s.phrase(c.WaitFact, c.Waits), some(c.For)), looks.Doubtful)
 	case c.Waits != "":
-		add(s.trf(txt.SessionWaits, s.phrase(c.Waits)), looks.Doubtful)
+		add(s.trf(txt.SessionWaits, s.phrase(c.WaitFact, c.Waits)), looks.Doubtful)
 	}
 	if c.Sees != "" {
 		add(s.trf(txt.SessionSees, c.Sees), looks.Dim)
@@ -47,11 +47,13 @@ func (s *scene) sessionLine(c trace.SessionChange) cells.Line {
 	return l
 }
 
-// phrases translates texts of the run into the scene's language.
-func (s *scene) phrases(list []string) []string {
-	out := make([]string, len(list))
-	for i, text := range list {
-		out[i] = s.phrase(text)
+// held returns the locks of a session in the scene's language.
+func (s *scene) held(c trace.SessionChange) []string {
+	facts := make([]trace.Fact, len(c.Holds))
+	copy(facts, c.HoldFacts) // a record may lack them
+	out := make([]string, len(c.Holds))
+	for i, text := range c.Holds {
+		out[i] = s.phrase(facts[i], text)
 	}
 	return out
 }

@@ -144,7 +144,7 @@ func (s *scene) keyLines(k keyRow, sayEndless bool, width int) []cells.Line {
 	if s.step > 0 && k.changedAt == s.step {
 		look, flag = cells.Bold, " "+s.Sign.Changed
 	}
-	value := s.phrase(k.Value)
+	value := s.phrase(k.Fact, k.Value)
 	text := k.Key + " = " + value
 	if !s.whole {
 		text = s.pair(k.Key, value, width-cells.Width(flag))

@@ -1,0 +1,92 @@
+package transcript_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func TestFacts_everyOutcome(t *testing.T) {
+	for _, o := range script.Outcomes() {
+		short := trace.NewFact(o.Name, "release").Short("zh")
+		if o.Name != "waiting" && (len(short) == 0 || utf8.RuneCountInString(short[len(short)-1]) > 2) {
+			t.Errorf("no Chinese in two characters for the outcome %q", o.Name)
+		}
+	}
+}
+
+func TestFacts_everyInvariant(t *testing.T) {
+	for _, info := range check.All() {
+		if _, ok := info.New(check.Setup{}).(check.Explainer); !ok {
+			t.Errorf("%s gives no facts: embed explained and return because(trace.NewFact(…))", info.Name)
+		}
+	}
+}
+
+func TestFacts_everyLesson(t *testing.T) {
+	for _, id := range scenarios.List() {
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			sc, err := scenarios.Load(id)
+			if err != nil {
+				t.Fatal(err)
+			}
+			results, err := runner.RunAll(t.Context(), sc, runner.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, r := range results {
+				for i := 1; i <= r.Trace.Len(); i++ {
+					checkText(t, r.Trace.Event(i))
+					checkDetails(t, r.Trace.Event(i))
+				}
+			}
+		})
+	}
+}
+
+func checkText(t *testing.T, e *trace.Event) {
+	switch {
+	case e.Kind == trace.KindCall:
+		if e.Action == nil || !strings.HasPrefix(e.Text+" ", e.Action.Verb+" ") {
+			t.Errorf("%q has the action %+v", e.Text, e.Action)
+		}
+	case e.Kind == trace.KindSend, e.Kind == trace.KindExec, e.Kind == trace.KindReceive && e.Reply != "":
+		if e.Command == nil || !strings.HasPrefix(e.Text+" ", e.Command.Name+" ") {
+			t.Errorf("%q has the command %+v", e.Text, e.Command)
+		}
+	default:
+		checkTranslated(t, e.Fact, e.Text)
+	}
+}
+
+// inWords matches the values of keys that a run has put into words.
+var inWords = regexp.MustCompile(`^free$|\([a-z]+\)|\b[a-z]+ `)
+
+func checkDetails(t *testing.T, e *trace.Event) {
+	for _, v := range e.Violations {
+		checkTranslated(t, v.Fact, v.Reason)
+	}
+	for _, c := range e.Changes {
+		if inWords.MatchString(c.Value) {
+			checkTranslated(t, c.Fact, c.Value)
+		}
+	}
+	for _, s := range e.Sessions {
+		checkTranslated(t, trace.Term(s.State), s.State)
+		checkTranslated(t, s.WaitFact, s.Waits)
+	}
+}
+
+func checkTranslated(t *testing.T, f trace.Fact, text string) {
+	if text != "" && f.Or(text).In("zh") == text {
+		t.Errorf("no Chinese for %q", text)
+	}
+}

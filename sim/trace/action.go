@@ -1,0 +1,74 @@
+package trace
+
+import "strings"
+
+// Action is one step of a client's script, such as "acquire timeout=5s write".
+type Action struct {
+	Verb    string            `json:"verb"`
+	Args    []string          `json:"args,omitempty"`
+	Options map[string]string `json:"options,omitempty"` // every NAME=VALUE
+	Flags   []string          `json:"flags,omitempty"`
+}
+
+// Command is the content of a message.
+type Command struct {
+	// Name is the name that faults use, such as SET or release.lua.
+	Name string `json:"name"`
+	// Args holds the shown arguments of a Redis command, the values bound to an SQL
+	// statement, or the keys that a request to another store names.
+	Args []string `json:"args,omitempty"`
+}
+
+// Act returns the action that e begins or ends, or the zero Action. For an event recorded
+// with text alone, it reads the verb and the arguments from the text.
+func (e *Event) Act() Action {
+	switch {
+	case e.Action != nil:
+		return *e.Action
+	case e.Doing != nil && *e.Doing != "":
+		return parseAction(*e.Doing)
+	case e.Kind == KindCall:
+		return parseAction(e.Text)
+	case e.Kind == KindReturn:
+		verb, _, _ := strings.Cut(e.Text, ":")
+		return Action{Verb: verb}
+	}
+	return Action{}
+}
+
+func parseAction(text string) Action {
+	verb, rest, _ := strings.Cut(text, " ")
+	a := Action{Verb: verb}
+	for word := range strings.FieldsSeq(rest) {
+		if !strings.Contains(word, "=") {
+			a.Args = append(a.Args, word)
+		}
+	}
+	return a
+}
+
+// Sent returns the command that e sends, executes or answers, or the zero Command. For an
+// event recorded with text alone, it splits the text into words.
+func (e *Event) Sent() Command {
+	switch {
+	case e.Command != nil:
+		return *e.Command
+	case e.Kind == KindSend, e.Kind == KindExec, e.Kind == KindReceive:
+		name, rest, _ := strings.Cut(e.Text, " ")
+		return Command{name, strings.Fields(rest)}
+	}
+	return Command{}
+}
+
+// begin sets the action that the actor is in after e, whose Doing is not nil.
+func (a *ActorView) begin(e *Event) {
+	a.Doing, a.Action = *e.Doing, nil
+	if a.Doing != "" {
+		a.Action = new(e.Act())
+	}
+}
+
+// Performs reports whether the actor is alive and in an action with the given verb.
+func (a *ActorView) Performs(verb string) bool {
+	return !a.Gone() && a.Action != nil && a.Action.Verb == verb
+}

@@ -1,0 +1,119 @@
+package trace
+
+// eventWords words the facts of events.
+var eventWords = []wording{
+	// The end of an action. {1} is the verb, and the id of a plain outcome is Event.Outcome.
+	say("ok", "{1}: ok", "{1}：成功（ok）").orShort("ok", "成功（ok）|成功|ok"),
+	say("not-acquired", "{1}: not-acquired", "{1}：没有获得锁（not-acquired）").orShort("not-acquired|no lock", "没有获得锁（not-acquired）|没拿到|没锁"),
+	say("not-held", "{1}: not-held", "{1}：已不再持有锁（not-held）").orShort("not-held|not held", "已不再持有锁（not-held）|已不持有|无锁"),
+	say("lost", "{1}: lost", "{1}：租约已丢失（lost）").orShort("lost", "租约已丢失（lost）|已丢失|丢失"),
+	say("rejected", "{1}: rejected", "{1}：被资源拒绝（rejected）").orShort("rejected", "被资源拒绝（rejected）|被拒绝|被拒"),
+	say("sold-out", "{1}: sold-out", "{1}：已售罄（sold-out）").orShort("sold-out|sold out", "已售罄（sold-out）|已售罄|售罄"),
+	say("already", "{1}: already", "{1}：之前已经做过（already）").orShort("already", "之前已经做过（already）|已做过|做过"),
+	say("conflict", "{1}: conflict", "{1}：版本冲突（conflict）").orShort("conflict", "版本冲突（conflict）|冲突"),
+	say("failed", "{1}: failed", "{1}：失败（failed）").orShort("failed", "失败（failed）|失败"),
+	say("busy", "{1}: busy", "{1}：行已被锁住（busy）").orShort("busy", "行已被锁住（busy）|行已锁|已锁"),
+	say("timeout", "{1}: timeout", "{1}：等锁超时（timeout）").orShort("timeout", "等锁超时（timeout）|超时"),
+	say("deadlock", "{1}: deadlock", "{1}：成为死锁的牺牲者（deadlock）").orShort("deadlock", "成为死锁的牺牲者（deadlock）|死锁"),
+	say("duplicate", "{1}: duplicate", "{1}：违反唯一约束（duplicate）").orShort("duplicate", "违反唯一约束（duplicate）|重复"),
+	say("aborted", "{1}: aborted", "{1}：事务早已中止（aborted）").orShort("aborted", "事务早已中止（aborted）|已中止|中止"),
+	say("refused", "{1}: refused", "{1}：被拒绝，原因不明（refused）").orShort("refused", "被拒绝，原因不明（refused）|被拒绝|被拒"),
+	say("unknown", "{1}: unknown", "{1}：结果未知（unknown）").orShort("unknown", "结果未知（unknown）|未知"),
+	say("error", "{1}: error", "{1}：出错（error）").orShort("error", "出错（error）|出错"),
+	say("granted", "{1}: granted as {2}", "{1}：已获得锁，身份 {2}").orShort("granted as {2}|granted", "已获得锁"),
+	say("granted-token", "{1}: granted as {2}, token {3}", "{1}：已获得锁，身份 {2}，令牌 {3}").orShort("granted as {2}|granted", "已获得锁"),
+	say("granted-until", "{1}: granted as {2}, until {3}", "{1}：已获得锁，身份 {2}，有效至 {3}").orShort("granted as {2}|granted", "已获得锁"),
+	say("granted-token-until", "{1}: granted as {2}, token {3}, until {4}", "{1}：已获得锁，身份 {2}，令牌 {3}，有效至 {4}").orShort("granted as {2}|granted", "已获得锁"),
+	say("skipped", "{1}: skipped, the lock was not granted", "{1}：跳过，因为没有获得锁").orShort("{1}: skipped|skipped|skip", "{1}：跳过|跳过"),
+	say("skipped-nested", "{1}: skipped, the last request was not granted", "{1}：跳过，因为最近一次请求没有获准").orShort("{1}: skipped|skipped|skip", "{1}：跳过|跳过"),
+	say("skipped-stopped", "{1}: skipped, the client has stopped", "{1}：跳过，因为客户端已停止").orShort("{1}: skipped|skipped|skip", "{1}：跳过|跳过"),
+
+	// Beliefs and the passing of time.
+	say("lease-released", "its lease is released", "租约已释放").orShort("released", "已释放|释放"),
+	say("lease-over", "its lease is over: {1}", "租约已结束：{1}").orShort("lease over|over", "租约已结束|到期"),
+	say("lease-partly-over", "its lease is over: a part of it", "部分租约已结束").orShort("lease over|over", "租约已结束|到期"),
+	say("bound-reached", "a rule's time limit is reached", "到了规则的时限"),
+	say("run-over", "the run is over", "运行结束"),
+	say("time-passes", "time passes", "时间流逝"),
+
+	// Faults.
+	say("crash", "crashes", "崩溃").orShort("crash", "崩溃"),
+	say("vanish", "is lost with its host", "连同主机一起消失").orShort("lost", "消失"),
+	say("pause", "is paused for {1}", "暂停 {1}").orShort("paused {1}|pause", "停 {1}|暂停"),
+	say("resume", "resumes", "恢复运行"),
+	say("disconnect", "loses its connections", "连接断开").orShort("cut off", "断开"),
+	say("partition", "is cut off from {1}", "与 {1} 失去联系").orShort("cut off", "失联"),
+	say("block", "no longer reaches {1}", "发出的消息到不了 {1}").orShort("cut off", "失联"),
+	say("heal", "reaches {1} again", "与 {1} 恢复联系").orShort("back", "恢复"),
+	say("group-partition", "{1}: cut off from {2}", "{1}：与 {2} 失去联系"),
+	say("group-heal", "{1}: reach {2} again", "{1}：与 {2} 恢复联系"),
+	say("jump", "its clock jumps by {1}", "时钟跳变 {1}").orShort("clock +{1}|+{1}", "时钟 +{1}|+{1}"),
+	say("set-back", "its clock jumps by -{1}", "时钟跳变 -{1}").orShort("clock -{1}|-{1}", "时钟 -{1}|-{1}"),
+	say("kill", "is killed", "被杀死").orShort("killed", "被杀"),
+	say("die", "dies", "进程死亡").orShort("dies", "死亡"),
+	say("power-cut", "loses power", "机器断电").orShort("no power", "断电"),
+	say("remove", "{1} is removed", "{1} 被删除").orShort("removed", "被删除|被删"),
+	say("remove-nothing", "has no {1} to remove", "没有 {1} 可删").orShort("no key", "无此键"),
+	say("flush", "FLUSHALL removes all keys", "FLUSHALL 清空了所有键").orShort("FLUSHALL|flush", "FLUSHALL|flush"),
+	say("save", "takes a snapshot", "保存快照").orShort("snapshot", "快照"),
+	say("restart", "starts again", "重新启动").orShort("restart", "重启"),
+	say("restart-empty", "starts again with nothing", "重新启动，没有任何数据").orShort("empty", "清空重启"),
+	say("restart-log", "starts again with its log", "用日志重新启动").orShort("restart", "重启"),
+	say("restart-snapshot", "starts again with its last snapshot", "用最近的快照重新启动").orShort("restart", "重启"),
+
+	// The network. {1} is the request, the answer or the message.
+	say("message-lost", "{1} is lost", "{1}丢失").orShort("lost", "丢失"),
+	say("message-stuck", "{1} is stuck behind a lost message", "{1}被前面丢失的消息堵住").orShort("stuck", "堵住"),
+	say("message-resent", "{1} is sent again by TCP", "TCP 重传{1}").orShort("TCP resends|resent", "TCP 重传|重传"),
+
+	// Keys.
+	say("key-is", "{1} is {2}", "{1} 为 {2}"),
+	say("key-expires", "{1} expires", "{1} 到期"),
+	say("expiry-moved", "{1} ends at another time now", "{1} 的到期时间变了"),
+
+	// Redis.
+	say("published", "message on {1}", "频道 {1} 上的消息").orShort("message", "消息"),
+	say("published-payload", "message on {1}: {2}", "频道 {1} 上的消息：{2}").orShort("{2}|message", "{2}|消息"),
+	say("copies", "copies {1}", "从 {1} 复制").orShort("copies", "复制"),
+	say("copies-all", "copies everything from {1}", "从 {1} 全量复制").orShort("copies all", "全量复制"),
+	say("becomes-primary", "becomes the primary", "成为主节点").orShort("primary", "升主"),
+	say("becomes-replica", "becomes a replica of {1}", "成为 {1} 的副本").orShort("replica", "变副本"),
+	say("suspects", "takes {1} for down", "判定 {1} 已下线").orShort("{1} down|down", "{1} 下线|下线"),
+	say("hears-again", "hears of {1} again", "又收到 {1} 的应答"),
+	say("promotes", "promotes {1}, {2} of {3} agree", "把 {1} 提升为主节点，{3} 个哨兵中有 {2} 个同意").orShort("elects {1}|elects", "选 {1}|选主"),
+
+	// ZooKeeper.
+	say("disconnected", "is disconnected from {1}", "与 {1} 的连接断开").orShort("cut off", "断开"),
+	say("reconnected", "is connected to {1}, its session goes on", "连上 {1}，会话继续").orShort("reconnected", "重连"),
+	say("new-session", "is connected to {1}: its session has expired, it has a new one", "连上 {1}：原会话已过期，得到新的会话").orShort("new session", "新会话"),
+	say("closes-session", "closes its session", "关闭会话"),
+	say("session-closed", "the session of {1} is closed", "{1} 的会话已关闭"),
+	say("session-expires", "the session of {1} expires", "{1} 的会话过期").orShort("{1} expires", "{1} 过期"),
+	say("node-created", "event: {1} created", "事件：{1} 被创建"),
+	say("node-deleted", "event: {1} deleted", "事件：{1} 被删除").orShort("deleted", "被删除"),
+	say("node-changed", "event: {1} changed", "事件：{1} 已改变"),
+	say("children-changed", "event: {1} children changed", "事件：{1} 的子节点已改变"),
+
+	// etcd.
+	say("deleted-at", "event: {1} deleted at {2}", "事件：{1} 于版本 {2} 被删除").orShort("deleted", "被删除"),
+	say("leases-expire", "out of time and revoked: {1}", "已到期并撤销：{1}").orShort("{1} over", "{1} 到期"),
+	say("leases-revoked", "revoked before its time: {1}", "未到期就被撤销：{1}"),
+
+	// Consul.
+	say("holds-query", "holds the query of {1} until {2} changes", "挂起 {1} 的查询，直到 {2} 有变化").orShort("{1} waits", "{1} 等待"),
+	say("invalidates", "invalidates {1}", "令 {1} 失效").orShort("{1} over", "{1} 失效"),
+	say("invalidates-delay", "invalidates {1}, lock-delay {2}", "令 {1} 失效，锁延迟 {2}").orShort("{1} over", "{1} 失效"),
+	say("save-index", "saves a snapshot at index {1}", "保存快照，索引 {1}").orShort("snapshot", "快照"),
+	say("restart-index", "starts again, index {1}", "重新启动，索引 {1}").orShort("restart", "重启"),
+	say("restart-empty-index", "starts again with nothing, index {1}", "重新启动，没有任何数据，索引 {1}").orShort("empty", "清空重启"),
+	say("restore-index", "restores the snapshot, index {1}", "恢复快照，索引 {1}").orShort("restored", "恢复快照"),
+
+	// SQL databases.
+	say("initial-rows", "at the beginning: {1}", "开始时：{1}").orShort("{1}", "{1}"),
+	say("row-lease-over", "the lease on {1} is over, its row stays", "{1} 的租约已结束，但行还在").orShort("lease over", "租约到期"),
+	say("session-waits", "{1} waits for {2}, behind {3}", "{1} 在等待{2}，排在 {3} 之后").orShort("{1} waits", "{1} 等待"),
+	say("session-ended", "{1}: {2}", "{1}：{2}").orShort("rolled back", "被回滚|回滚"),
+	say("pool-wait", "waits for a connection of the pool, number {1} in line", "等待连接池中的连接，排在第 {1} 位").orShort("no. {1}", "排第 {1}"),
+	say("pool-served", "gets a connection of the pool", "从连接池得到一个连接").orShort("connected", "有连接"),
+	say("pool-given-up", "gives up waiting for a connection", "不再等待连接"),
+}
