@@ -47,6 +47,9 @@ func subjectOf(tr *trace.Trace) Subject {
 // mentions reports whether an event changes the lock's key, or names it or a key made
 // from it.
 func mentions(e *trace.Event, lock string) bool {
+	if e.Command == nil && e.Action == nil && e.Fact.ID() == "" { // recorded with text alone
+		return lock != "" && strings.Contains(e.Text, lock)
+	}
 	return lock != "" && (e.Act().Options["on"] == lock ||
 		slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == lock }) ||
 		slices.ContainsFunc(e.Sent().Args, func(arg string) bool { return strings.Contains(arg, lock) }))
