@@ -26,7 +26,8 @@ func (a *app) playCommand() *cobra.Command {
 		Long: `Step through a lesson, or a scenario of your own, in the terminal.
 
 With --plain the lesson is told as text, for screen readers, pipes and logs.
-Part of an ID is enough if no other one begins with it.`,
+Part of an ID is enough if no other one begins with it. A FILE that ends in
+.json is a recorded run, as package breaktest saves for a lock of your own.`,
 		Example: "  lockstep play redis/02\n  lockstep play redis/02 --variant compare-and-delete --lang zh\n" +
 			"  lockstep play redis/02 --plain\n  lockstep play mine.scn",
 		Args:              oneScenario,
@@ -50,6 +51,9 @@ Part of an ID is enough if no other one begins with it.`,
 // play opens the player. It checks the names first, so that mistakes appear on the
 // command line.
 func (a *app) play(ctx context.Context, name string, opts tui.Options) error {
+	if isRecording(name) {
+		return a.playRecording(ctx, name, opts)
+	}
 	sc, err := scenarios.Open(name)
 	if err != nil {
 		return err
@@ -61,7 +65,7 @@ func (a *app) play(ctx context.Context, name string, opts tui.Options) error {
 		return err
 	}
 	if !a.terminal() {
-		return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", name)
+		return noTerminal(name)
 	}
 	a.noteParams(sc, "", nil) // the player can open any variant
 	opts.Lesson = sc.ID
@@ -74,12 +78,19 @@ func (a *app) play(ctx context.Context, name string, opts tui.Options) error {
 	return a.show(ctx, lib, opts)
 }
 
+func noTerminal(name string) error {
+	return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", name)
+}
+
 // tell writes a lesson as text, with one variant or all of them.
 func (a *app) tell(ctx context.Context, name, variant string, lang lessons.Lang) error {
 	return promptly(ctx, func() error { return a.writeLesson(ctx, name, variant, lang) })
 }
 
 func (a *app) writeLesson(ctx context.Context, name, variant string, lang lessons.Lang) error {
+	if isRecording(name) {
+		return a.writeRecording(name, variant, lang)
+	}
 	sc, err := scenarios.Open(name)
 	if err != nil {
 		return err

@@ -149,11 +149,7 @@ func (l *Library) scenario(id string) (*script.Scenario, error) {
 // texts returns the texts for a run. A user's scenario has no narration, and the
 // results of its expectations replace the lesson.
 func texts(r *runner.Result, lang lessons.Lang) tui.Text {
-	t := tui.Text{Narration: map[string]tui.Narration{}, Invariants: map[string]string{}}
-	for _, i := range check.All() {
-		t.Invariants[i.Name] = lessons.Invariant(i.Name, lang)
-	}
-	t.Short = func(s string) []string { return phrase.Short(s, lang == lessons.Chinese) }
+	t := commonTexts(lang)
 	l, err := lessons.Load(r.Scenario.ID, lang)
 	if err != nil {
 		t.Lesson = wordsFor(tui.Lang(lang)).tell(outcomeOf(r))
@@ -166,6 +162,16 @@ func texts(r *runner.Result, lang lessons.Lang) tui.Text {
 			t.Narration[m.Name] = tui.Narration{Body: text}
 		}
 	}
+	return t
+}
+
+// commonTexts returns the texts that do not depend on the run.
+func commonTexts(lang lessons.Lang) tui.Text {
+	t := tui.Text{Narration: map[string]tui.Narration{}, Invariants: map[string]string{}}
+	for _, i := range check.All() {
+		t.Invariants[i.Name] = lessons.Invariant(i.Name, lang)
+	}
+	t.Short = func(s string) []string { return phrase.Short(s, lang == lessons.Chinese) }
 	return t
 }
 

@@ -19,17 +19,17 @@ var ErrNotRegular = errors.New("not a regular file")
 // scenario can have, however large the file is. The error is an [Errors] if the
 // file could be read, or else begins with its name.
 func ParseFile(path string) (*Scenario, error) {
-	src, err := readFile(path)
+	src, err := ReadRegular(path, MaxBytes+1)
 	if err != nil {
 		return nil, FileError(path, err)
 	}
 	return Parse(path, src)
 }
 
-// readFile reads a regular file. The name is looked at before it is opened:
-// opening a pipe waits for a writer, and opening a device can do anything. What
-// takes its place between the two is opened without waiting, and looked at too.
-func readFile(path string) ([]byte, error) {
+// ReadRegular reads at most limit bytes of a file, or fails with [ErrNotRegular]. It checks
+// before opening, because opening a pipe waits and opening a device can do anything, and
+// again afterwards, in case the file was replaced.
+func ReadRegular(path string, limit int64) ([]byte, error) {
 	if err := regular(os.Stat(path)); err != nil {
 		return nil, err
 	}
@@ -41,7 +41,7 @@ func readFile(path string) ([]byte, error) {
 	if err := regular(f.Stat()); err != nil {
 		return nil, err
 	}
-	return io.ReadAll(io.LimitReader(f, MaxBytes+1))
+	return io.ReadAll(io.LimitReader(f, limit))
 }
 
 // regular is an error unless a file is a regular one.

@@ -48,7 +48,7 @@ func rewrite(path string, old, content []byte) error {
 	case info.Mode().Perm()&0o200 == 0:
 		return ErrReadOnly
 	}
-	if now, err := readFile(target); err == nil && bytes.Equal(now, content) {
+	if now, err := ReadRegular(target, MaxBytes+1); err == nil && bytes.Equal(now, content) {
 		return nil
 	}
 	return replace(target, old, content, info)
@@ -76,7 +76,7 @@ func replace(target string, old, content []byte, info fs.FileInfo) (err error) {
 
 // holds is an error unless the file has that content.
 func holds(path string, content []byte) error {
-	now, err := readFile(path)
+	now, err := ReadRegular(path, MaxBytes+1)
 	if err == nil && !bytes.Equal(now, content) {
 		return ErrChanged
 	}

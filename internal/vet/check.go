@@ -1,7 +1,6 @@
-package impl_test
+package vet
 
 import (
-	"fmt"
 	"go/ast"
 	"go/token"
 	"path"
@@ -9,49 +8,40 @@ import (
 	"strings"
 )
 
-// breach is one place where a rule is broken.
-type breach struct {
-	file               string
-	line               int
-	what, why, instead string
-}
-
-func (b breach) at() string { return fmt.Sprintf("%s:%d", b.file, b.line) }
-
-func (b breach) String() string {
-	return fmt.Sprintf("%s: %s: %s; %s", b.at(), b.what, b.why, b.instead)
-}
-
 const (
 	whyTime  = "time must come from the injected clock, or the code cannot run in virtual time"
 	whyWait  = "code may wait only in a backend call or in a primitive of the clock"
-	whyMutex = "whoever else wants the mutex waits as long as the backend takes"
+	whyMutex = "another goroutine that wants the mutex would block the simulator"
 	whyMark  = "an exemption must say why and stand beside what it exempts"
 )
 
 // banned are the names that break rule 1 or 2 by themselves, by import path.
-var banned = map[string]map[string]breach{
+var banned = map[string]map[string]Breach{
 	"time": {
-		"Now":       {why: whyTime, instead: "use clock.Clock.Now"},
-		"Since":     {why: whyTime, instead: "subtract from clock.Clock.Now"},
-		"Until":     {why: whyTime, instead: "subtract clock.Clock.Now"},
-		"Sleep":     {why: whyTime, instead: "use clock.Clock.Sleep"},
-		"After":     {why: whyTime, instead: "use clock.Clock.Sleep or a Wait with a limit"},
-		"AfterFunc": {why: whyTime, instead: "use clock.Clock.AfterFunc"},
-		"NewTimer":  {why: whyTime, instead: "use clock.Clock.AfterFunc or a Wait with a limit"},
-		"NewTicker": {why: whyTime, instead: "use clock.Clock.Sleep in a loop"},
-		"Tick":      {why: whyTime, instead: "use clock.Clock.Sleep in a loop"},
+		"Now":       {Why: whyTime, Remedy: "use clock.Clock.Now"},
+		"Since":     {Why: whyTime, Remedy: "subtract from clock.Clock.Now"},
+		"Until":     {Why: whyTime, Remedy: "subtract clock.Clock.Now"},
+		"Sleep":     {Why: whyTime, Remedy: "use clock.Clock.Sleep"},
+		"After":     {Why: whyTime, Remedy: "use clock.Clock.Sleep or a Wait with a limit"},
+		"AfterFunc": {Why: whyTime, Remedy: "use clock.Clock.AfterFunc"},
+		"NewTimer":  {Why: whyTime, Remedy: "use clock.Clock.AfterFunc or a Wait with a limit"},
+		"NewTicker": {Why: whyTime, Remedy: "use clock.Clock.Sleep in a loop"},
+		"Tick":      {Why: whyTime, Remedy: "use clock.Clock.Sleep in a loop"},
 	},
 	"context": {
-		"WithTimeout":       {why: whyTime, instead: "use clock.Clock.WithTimeout"},
-		"WithTimeoutCause":  {why: whyTime, instead: "use clock.Clock.WithTimeout"},
-		"WithDeadline":      {why: whyTime, instead: "use clock.Clock.WithTimeout"},
-		"WithDeadlineCause": {why: whyTime, instead: "use clock.Clock.WithTimeout"},
+		"WithTimeout":       {Why: whyTime, Remedy: "use clock.Clock.WithTimeout"},
+		"WithTimeoutCause":  {Why: whyTime, Remedy: "use clock.Clock.WithTimeout"},
+		"WithDeadline":      {Why: whyTime, Remedy: "use clock.Clock.WithTimeout"},
+		"WithDeadlineCause": {Why: whyTime, Remedy: "use clock.Clock.WithTimeout"},
+	},
+	"golang.org/x/sync/errgroup": {
+		"Group":       {Why: whyWait, Remedy: "use clock.Clock.Go"},
+		"WithContext": {Why: whyWait, Remedy: "use clock.Clock.Go"},
 	},
 	"sync": {
-		"WaitGroup": {why: whyWait, instead: "join through a clock.Event for each clock.Clock.Go"},
-		"Cond":      {why: whyWait, instead: "use clock.Signal or clock.Event"},
-		"NewCond":   {why: whyWait, instead: "use clock.Signal or clock.Event"},
+		"WaitGroup": {Why: whyWait, Remedy: "join through a clock.Event for each clock.Clock.Go"},
+		"Cond":      {Why: whyWait, Remedy: "use clock.Signal or clock.Event"},
+		"NewCond":   {Why: whyWait, Remedy: "use clock.Signal or clock.Event"},
 	},
 }
 
@@ -60,7 +50,7 @@ type checker struct {
 	source
 	imports  map[string]string // local name → import path, of the banned ones
 	marks    map[int]*mark     // by line
-	breaches []breach
+	breaches []Breach
 }
 
 // mark is a comment that exempts its line from rule 2.
@@ -71,9 +61,8 @@ type mark struct {
 
 const marker = "//lockstep:bare-wait"
 
-// check returns the breaches in f. A range over a channel escapes it: that
-// takes types.
-func check(f source) []breach {
+// check returns the breaches in f. It misses a range over a channel, which only types reveal.
+func check(f source) []Breach {
 	c := &checker{source: f, imports: make(map[string]string), marks: make(map[int]*mark)}
 	for p := range banned {
 		if name := importName(f.syntax, p); name != "" {
@@ -93,7 +82,7 @@ func check(f source) []breach {
 	return c.breaches
 }
 
-// importName is the name by which a file calls a package, or empty.
+// importName returns the name under which a file imports a package, or "".
 func importName(f *ast.File, importPath string) string {
 	for _, spec := range f.Imports {
 		if p, err := strconv.Unquote(spec.Path.Value); err != nil || p != importPath {
@@ -110,7 +99,7 @@ func importName(f *ast.File, importPath string) string {
 func (c *checker) line(pos token.Pos) int { return c.fset.Position(pos).Line }
 
 func (c *checker) report(pos token.Pos, what, why, instead string) {
-	c.breaches = append(c.breaches, breach{file: c.path, line: c.line(pos), what: what, why: why, instead: instead})
+	c.breaches = append(c.breaches, Breach{File: c.path, Line: c.line(pos), What: what, Why: why, Remedy: instead})
 }
 
 // wait reports a breach of rule 2 unless its line is marked.
@@ -124,12 +113,12 @@ func (c *checker) wait(pos token.Pos, what, instead string) {
 
 func (c *checker) checkMarks() {
 	for line, m := range c.marks {
-		b := breach{file: c.path, line: line, why: whyMark}
+		b := Breach{File: c.path, Line: line, Why: whyMark}
 		switch {
 		case m.reason == "":
-			b.what, b.instead = "mark without a reason", "write "+marker+" and the reason"
+			b.What, b.Remedy = "mark without a reason", "write "+marker+" and the reason"
 		case !m.used:
-			b.what, b.instead = "mark without a wait", "remove it or put it on the line of the wait"
+			b.What, b.Remedy = "mark without a wait", "remove it or put it on the line of the wait"
 		default:
 			continue
 		}
@@ -158,7 +147,7 @@ func (c *checker) node(n ast.Node) bool {
 	return true
 }
 
-// clauses goes on below a select. Its own sends and receives are part of it.
+// clauses checks the bodies of a select, whose own sends and receives are already reported.
 func (c *checker) clauses(s *ast.SelectStmt) {
 	for _, stmt := range s.Body.List {
 		for _, body := range stmt.(*ast.CommClause).Body {
@@ -178,9 +167,9 @@ func (c *checker) selector(s *ast.SelectorExpr) {
 		return
 	}
 	what := importPath + "." + s.Sel.Name
-	if b.why == whyWait {
-		c.wait(s.Pos(), what, b.instead)
+	if b.Why == whyWait {
+		c.wait(s.Pos(), what, b.Remedy)
 		return
 	}
-	c.report(s.Pos(), what, b.why, b.instead)
+	c.report(s.Pos(), what, b.Why, b.Remedy)
 }

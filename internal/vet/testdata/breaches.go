@@ -6,6 +6,8 @@ import (
 	stdctx "context"
 	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 )
 
 type client struct {
@@ -64,6 +66,8 @@ func bareWaits(c chan int) {
 	// want sync.WaitGroup
 	var wg sync.WaitGroup
 	wg.Wait()
+	// want golang.org/x/sync/errgroup.Group
+	var _ errgroup.Group
 	// want sync.Cond
 	var cond *sync.Cond
 	cond.Wait()

@@ -1,4 +1,4 @@
-package impl_test
+package vet
 
 import (
 	"go/ast"
@@ -102,8 +102,8 @@ func (c *checker) exprStmt(s *ast.ExprStmt, h held) held {
 // nothing is the alternative of taking no branch at all.
 var nothing []ast.Stmt
 
-// branches follows alternatives. What is locked after any of them that goes on
-// is taken to be locked after all.
+// branches follows alternatives. A mutex counts as locked afterwards if any branch
+// that falls through leaves it locked.
 func (c *checker) branches(h held, bodies ...[]ast.Stmt) (after held, goesOn bool) {
 	after = held{}
 	for _, body := range bodies {
@@ -122,7 +122,7 @@ func elseOf(s *ast.IfStmt) []ast.Stmt {
 	return []ast.Stmt{s.Else}
 }
 
-// clausesOf are the alternatives of a switch or select. A switch without a
+// clausesOf returns the alternatives of a switch or select. A switch without a
 // default can take none of them; a select then waits.
 func clausesOf(body *ast.BlockStmt) (bodies [][]ast.Stmt) {
 	all := false

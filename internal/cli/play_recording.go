@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/recording"
+	"github.com/lockstep-sim/lockstep/internal/transcript"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/tui"
+)
+
+func isRecording(name string) bool { return strings.EqualFold(filepath.Ext(name), ".json") }
+
+// openRecording reads a recorded run. The variant must be empty or the recorded one.
+func openRecording(path, variant string) (*recording.Recording, error) {
+	r, err := recording.ReadFile(path)
+	if err == nil && variant != "" && variant != r.Trace.Header().Variant {
+		return nil, fmt.Errorf("%s has no variant %q, it has: %s", script.Printable(path), variant, r.Trace.Header().Variant)
+	}
+	return r, err
+}
+
+func (a *app) playRecording(ctx context.Context, path string, opts tui.Options) error {
+	r, err := openRecording(path, opts.Variant)
+	if err != nil {
+		return err
+	}
+	if !a.terminal() {
+		return noTerminal(path)
+	}
+	opts.Lesson, opts.Variant = library.RecordedID, ""
+	return a.show(ctx, library.WithRecording(script.Printable(filepath.Base(path)), r), opts)
+}
+
+// writeRecording writes the run like that of a scenario without expectations.
+func (a *app) writeRecording(path, variant string, lang lessons.Lang) error {
+	r, err := openRecording(path, variant)
+	if err != nil {
+		return err
+	}
+	h := r.Trace.Header()
+	sc := &script.Scenario{
+		ID: script.Printable(filepath.Base(path)), Title: cmp.Or(r.Summary, h.Scenario),
+		Variants: []script.Variant{{Name: script.Word{Text: h.Variant}, Verdict: script.NoVerdict}},
+	}
+	return transcript.Write(a.out, &runner.Result{Scenario: sc, Variant: h.Variant, Trace: r.Trace}, transcript.Options{Lang: lang})
+}

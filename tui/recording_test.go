@@ -1,0 +1,75 @@
+package tui_test
+
+import (
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/recording"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// A damaged recording is refused, or plays without a panic or a terminal code.
+func TestPlayer_damagedRecordings(t *testing.T) {
+	rng, played := rand.New(rand.NewPCG(1, 2)), 0
+	path := filepath.Join(t.TempDir(), "run.json")
+	for _, id := range []string{"redis/02", "zookeeper/02"} {
+		lesson, err := library.New(nil).Open(t.Context(), id, "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		whole, err := lesson.Trace.MarshalJSON()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 6 {
+			var last *recording.Recording
+			for data, tries := whole, 0; tries < 25; tries++ {
+				damaged := damage(rng, data)
+				if err := os.WriteFile(path, damaged, 0o600); err != nil {
+					t.Fatal(err)
+				}
+				if r, err := recording.ReadFile(path); err == nil {
+					last, data = r, damaged
+				}
+			}
+			if last != nil {
+				playRecording(t, last)
+				played++
+			}
+		}
+	}
+	if played == 0 {
+		t.Error("every recording was refused")
+	}
+}
+
+var jsonValue = regexp.MustCompile(`":(\d+|"[^"]*")`)
+
+// damage replaces one value by another of its type.
+func damage(rng *rand.Rand, data []byte) []byte {
+	values := jsonValue.FindAllSubmatchIndex(data, -1)
+	at, choices := values[rng.IntN(len(values))], []string{"0", "-1", "3", "9223372036854775807"}
+	if data[at[2]] == '"' {
+		choices = []string{`""`, `"\u001b[2J"`, `"A"`, `"recv"`, `"exec"`, `"send"`, `"impl/lock/do.go:99999"`}
+	}
+	return slices.Concat(data[:at[2]], []byte(choices[rng.IntN(len(choices))]), data[at[3]:])
+}
+
+func playRecording(t *testing.T, r *recording.Recording) {
+	a := tui.NewApp(t.Context(), library.WithRecording("run.json", r), tui.Options{Lesson: library.RecordedID})
+	screentest.Finish(a, a.Init())
+	screentest.Resize(a, 120, 40)
+	screentest.WantSeen(t, a, "run.json", "0/")
+	for range r.Trace.Len() + 1 {
+		if screentest.Press(a, "right"); strings.Contains(a.View(), "\x1b[2J") {
+			t.Fatal("a text of the file reached the terminal")
+		}
+	}
+}
