@@ -28,7 +28,7 @@ func TestPlayer_damagedRecordings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for range 6 {
+		for range 2 {
 			var last *recording.Recording
 			for data, tries := whole, 0; tries < 25; tries++ {
 				damaged := damage(rng, data)

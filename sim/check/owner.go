@@ -61,7 +61,7 @@ func newOnlyOwnerRenews(s Setup) Invariant {
 
 func (o *onlyOwnerRenews) Check(w *trace.World, e *trace.Event) string {
 	for _, c := range e.Changes {
-		if c.Key != o.lock {
+		if c.Key != o.lock && c.Lock != o.lock {
 			continue
 		}
 		t := soleOwner(w, c.Store, o.lock)

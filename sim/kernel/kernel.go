@@ -16,7 +16,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"runtime/debug"
 	"sync/atomic"
 	"time"
 )
@@ -121,7 +120,7 @@ func (k *Kernel) Run(ctx context.Context) error {
 func (k *Kernel) loop() (err error) {
 	defer func() { // the caller of Run cannot recover on this goroutine
 		if r := recover(); r != nil {
-			err = fmt.Errorf("the simulator panicked at %v: %v\n%s", k.now, r, debug.Stack())
+			err = k.panicked("", r)
 		}
 	}()
 	for len(k.queue) > 0 && !k.stopping && k.failure == nil {

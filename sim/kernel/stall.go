@@ -3,10 +3,11 @@ package kernel
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"runtime"
 	"strings"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/frames"
 )
 
 // StallError says that a task did not give control back to the kernel: it
@@ -14,7 +15,7 @@ import (
 type StallError struct {
 	Task  string // the task and its process
 	After time.Duration
-	Place string // the function of this module that it is in, or empty
+	Place string // the importer's function and line, or else this module's; may be empty
 }
 
 func (e *StallError) Error() string {
@@ -54,37 +55,24 @@ func (k *Kernel) stall(after time.Duration) error {
 	if t := k.last.Load(); t != nil {
 		name = fmt.Sprintf("task %s of %s", t.name, t.proc.name)
 	}
-	k.stalled = &StallError{Task: name, After: after.Round(100 * time.Millisecond), Place: stuckAt()}
+	k.stalled = &StallError{Task: name, After: after.Round(100 * time.Millisecond), Place: k.stuckAt()}
 	return k.stalled
 }
 
-// stuckAt is the innermost function of this module, with its line, on the stack of
-// the goroutine that runs a task or, when none does, the loop.
-func stuckAt() string {
-	buf := make([]byte, 1<<20)
+// stuckAt returns the position of this kernel's running task or, if there is none, of its
+// loop. The receivers' addresses in the stacks distinguish them from those of other runs.
+func (k *Kernel) stuckAt() string {
+	buf := make([]byte, 16<<20)
 	buf = buf[:runtime.Stack(buf, true)]
-	loop := ""
+	task, loop := fmt.Sprintf("kernel.(*Task).run(%p", k.last.Load()), fmt.Sprintf("kernel.(*Kernel).loop(%p", k)
+	found := ""
 	for g := range strings.SplitSeq(string(buf), "\n\n") {
-		frames, _, task := strings.Cut(g, "kernel.(*Task).run(")
 		switch {
-		case task && !strings.Contains(frames, "[coroutine]"):
-			return innermost(frames)
-		case strings.Contains(g, "kernel.(*Kernel).loop("):
-			loop = innermost(g)
+		case strings.Contains(g, task) && !strings.Contains(g, " [coroutine"):
+			return frames.Innermost(g)
+		case strings.Contains(g, loop):
+			found = frames.Innermost(g)
 		}
 	}
-	return loop
-}
-
-const module = "github.com/lockstep-sim/lockstep/"
-
-// frame is a function of this module in a stack, and its place.
-var frame = regexp.MustCompile(`(?m)^` + module + `(.*)\(.*\)\n\t.*/([^/]+\.go:\d+)`)
-
-func innermost(stack string) string {
-	m := frame.FindStringSubmatch(stack)
-	if m == nil {
-		return ""
-	}
-	return m[1] + " (" + m[2] + ")"
+	return found
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 	"iter"
-	"runtime/debug"
+	"runtime"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -75,10 +75,11 @@ func (t *Task) run(f func()) {
 		switch r := recover(); r.(type) {
 		case nil, killed:
 		default:
-			t.k.Fail(fmt.Errorf("task %s of %s panicked: %v\n%s", t.name, t.proc.name, r, debug.Stack()))
+			t.k.Fail(t.k.panicked(fmt.Sprintf("task %s of %s", t.name, t.proc.name), r))
 		}
 	}()
 	f()
+	runtime.KeepAlive(t) // stuckAt looks for it in the stack
 }
 
 // resume continues the task until it waits again or ends.

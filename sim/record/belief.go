@@ -107,6 +107,9 @@ func (b *belief) latest() held {
 // flush records changes of belief that no event of the client has carried: a
 // lease that ran out by its own clock, and one that a renewal has prolonged.
 func (r *Recorder) flush() {
+	if r.adapter != nil {
+		r.adapter.Poll()
+	}
 	if len(r.pending) > 0 {
 		pending := slices.Clone(r.pending)
 		slices.SortStableFunc(pending, func(a, b *belief) int { return r.lane(a) - r.lane(b) })

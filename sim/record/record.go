@@ -35,6 +35,7 @@ type Recorder struct {
 	trusted  []string             // the servers whose word counts, where no event has told it yet
 	requests map[int]request      // by exchange, until the answer arrives
 	lastMsg  int
+	adapter  Adapter // nil for the built-in locks
 	sealed   bool
 }
 
@@ -104,6 +105,9 @@ func (r *Recorder) append(e trace.Event) {
 	e.Step = len(r.events) + 1
 	if e.Text == "" {
 		e.Text = e.Fact.String()
+	}
+	if r.adapter != nil {
+		r.adapter.Amend(&e)
 	}
 	r.world.Apply(&e)
 	for _, c := range r.checks {

@@ -31,7 +31,7 @@ func (r *Recorder) locate(e *trace.Event) {
 	case e.Msg != 0 && (e.Kind == trace.KindLost || e.Kind == trace.KindResend || e.Kind == trace.KindReceive):
 		e.Source = req.source
 	case e.Source.File == "" && r.k.InTask():
-		e.Source = caller()
+		e.Source = r.position()
 	}
 	e.Source = cmp.Or(e.Source, req.source)
 	switch {

@@ -137,7 +137,7 @@ var nodeFaults = map[string]func(x *execution, f *fault, n stage.Node) func(){
 	"kill":     onNode(func(_ *execution, _ *fault, n killable) { n.Kill() }),
 	"restart":  onNode((*execution).restart),
 	"vanish":   onNode(func(_ *execution, _ *fault, n vanishing) { n.Vanish() }),
-	"remove":   onNode(func(_ *execution, f *fault, n remover) { n.Remove(f.Key.Text) }),
+	"remove":   onNode(func(x *execution, f *fault, n remover) { n.Remove(x.stage.Stored(f.Key.Text)) }),
 	"flush":    onNode(func(_ *execution, _ *fault, n flusher) { n.Flush() }),
 	"save":     onNode(func(_ *execution, _ *fault, n saver) { n.Save() }),
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/suggest"
 	"github.com/lockstep-sim/lockstep/sim/network"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -24,7 +25,8 @@ type plan struct {
 	nodes    []string // the lanes of the store
 	members  []script.Member
 	changed  []string
-	faults   []*fault // the variant's, then the added ones
+	own      *ownlock.Lock // nil unless kind=own
+	faults   []*fault      // the variant's, then the added ones
 }
 
 // fault is a fault of the run with its progress.
@@ -58,7 +60,7 @@ func newPlan(s Settings) (*plan, error) {
 	p.members = sc.Members(s.Variant, p.params)
 	p.store = sc.StoreOf(p.params)
 	p.nodes = script.NodesOf(p.store, func(name string) int { return int(p.number(name)) })
-	if err := p.collectFaults(); err != nil {
+	if err := cmp.Or(p.chooseOwn(), p.collectFaults()); err != nil {
 		return nil, err
 	}
 	if err := p.checkTargets(); err != nil {

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -22,6 +23,8 @@ type Options struct {
 	Seed uint64
 	// Limits of the run; zero fields mean kernel.DefaultLimits.
 	Limits kernel.Limits
+	// Lock is your own lock. Variants with kind=own need it, and others ignore it.
+	Lock *ownlock.Lock
 }
 
 // Result is one variant that was run and judged.
@@ -62,7 +65,7 @@ func (o Options) settings(sc *script.Scenario, variant string) (Settings, error)
 			return Settings{}, &UsageError{fmt.Sprintf("--set %s=%s: %v", name, o.Set[name], err)}
 		}
 	}
-	return Settings{Scenario: sc, Variant: variant, Params: o.Set, Seed: o.Seed, Limits: o.Limits}, nil
+	return Settings{Scenario: sc, Variant: variant, Params: o.Set, Seed: o.Seed, Limits: o.Limits, Lock: o.Lock}, nil
 }
 
 // Check returns the errors of [Run] that show without running, such as an unknown name.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -28,6 +29,8 @@ type Settings struct {
 	Seed uint64
 	// Limits bound the run; zero fields mean kernel.DefaultLimits.
 	Limits kernel.Limits
+	// Lock is your own lock. Variants with kind=own need it, and others ignore it.
+	Lock *ownlock.Lock
 }
 
 // Check returns the errors of [Settings.Run] that show without running: a [UsageError] for

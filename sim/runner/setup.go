@@ -9,7 +9,7 @@ import (
 
 // setup describes the plan to the stage, with all parameters resolved.
 func (p *plan) setup() stage.Setup {
-	s := stage.Setup{Store: p.store, Nodes: p.nodes, Params: p.params}
+	s := stage.Setup{Store: p.store, Nodes: p.nodes, Params: p.params, Own: p.own}
 	for _, l := range p.sc.Locks {
 		s.Locks = append(s.Locks, l.Text)
 	}

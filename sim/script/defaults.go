@@ -43,7 +43,7 @@ func (s *Scenario) impliedStores() []Word {
 		w := Word{Text: params["store"], Pos: firstPos}
 		if !slices.Contains(storeNames(), w.Text) {
 			w.Text = defaultStore
-			if lives := Kinds[params["kind"]].Stores; len(lives) > 0 {
+			if lives := kindOf(params["kind"]).Stores; len(lives) > 0 {
 				w.Text = lives[0]
 			}
 		}

@@ -3,8 +3,10 @@ package script
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
 // Kind is a lock implementation that the parameter kind chooses.
@@ -36,4 +38,19 @@ func defaultKind(store string) string {
 	return ""
 }
 
-func kindNames() []string { return slices.Sorted(maps.Keys(Kinds)) }
+// kindOf looks a name up in [Kinds], and also knows the kind of an importer's lock.
+func kindOf(name string) Kind {
+	if name == ownlock.Kind {
+		return Kind{Summary: stage.Own.Summary, Stores: ownlock.Stores()}
+	}
+	return Kinds[name]
+}
+
+func kindNames() []string { return append(slices.Sorted(maps.Keys(Kinds)), ownlock.Kind) }
+
+// ownCommand reports whether an importer's lock in the scenario could send the command.
+// Only a run can tell whether it does.
+func (s *Scenario) ownCommand(name string) bool {
+	return name == strings.ToUpper(name) &&
+		slices.ContainsFunc(s.Variants, func(v Variant) bool { return s.ParamsOf(&v)["kind"] == ownlock.Kind })
+}

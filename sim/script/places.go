@@ -13,7 +13,7 @@ import (
 // scenario's first store that the kind of lock can live in. It is empty for a lock
 // without a store.
 func (s *Scenario) StoreOf(params map[string]string) string {
-	kind := Kinds[params["kind"]]
+	kind := kindOf(params["kind"])
 	if named := params["store"]; named != "" && named != stage.AnyStore && len(kind.Stores) > 0 {
 		return named
 	}
@@ -51,7 +51,7 @@ func resolved(v Value, params map[string]string) string {
 // CheckStore returns an error if the kind of lock and the store in params do not fit
 // each other or the store line.
 func (s *Scenario) CheckStore(params map[string]string) error {
-	named, lives := params["store"], Kinds[params["kind"]].Stores
+	named, lives := params["store"], kindOf(params["kind"]).Stores
 	switch {
 	case len(lives) == 0: // a lock without a store, or a kind that is not known
 		return nil

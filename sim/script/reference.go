@@ -52,7 +52,7 @@ func Reference() []byte {
 func kindEntries() []Entry {
 	var out []Entry
 	for _, k := range kindNames() {
-		out = append(out, Entry{Name: k, Args: strings.Join(Kinds[k].Stores, ", "), Summary: Kinds[k].Summary})
+		out = append(out, Entry{Name: k, Args: strings.Join(kindOf(k).Stores, ", "), Summary: kindOf(k).Summary})
 	}
 	return out
 }

@@ -83,7 +83,7 @@ func (s *Scenario) paramsIn(v *Variant, defaults map[string]string) map[string]s
 		out[set.Name.Text] = set.Value.Text
 	}
 	named := slices.ContainsFunc(v.Set, sets("kind")) || slices.ContainsFunc(s.Params, sets("kind"))
-	if !named && !slices.Contains(Kinds[out["kind"]].Stores, out["store"]) {
+	if !named && !slices.Contains(kindOf(out["kind"]).Stores, out["store"]) {
 		out["kind"] = cmp.Or(defaultKind(out["store"]), out["kind"])
 	}
 	return out

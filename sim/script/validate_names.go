@@ -120,7 +120,7 @@ func (p *parser) known() {
 	}
 	for _, u := range p.uses {
 		k := kinds[u.kind]
-		if p.whole(k.directives...) && !k.has[u.name.Text] {
+		if p.whole(k.directives...) && !k.has[u.name.Text] && (u.kind != useCommand || !p.scn.ownCommand(u.name.Text)) {
 			p.unknown(u.name.Pos, string(u.kind), u.name.Text, k.names)
 		}
 	}

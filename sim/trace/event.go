@@ -166,6 +166,8 @@ type KeyChange struct {
 	Value   string `json:"value,omitempty"`
 	Fact    Fact   `json:"fact,omitzero"` // the source of Value, if that contains words
 	Deleted bool   `json:"deleted,omitempty"`
+	// Lock names the lock that an importer's code keeps under this key; otherwise it is empty.
+	Lock string `json:"lock,omitempty"`
 	// Expires is the virtual time at which the key ends; 0 means never.
 	Expires int64 `json:"expires_ns,omitempty"`
 	// TTL is the full time to live that was set last; 0 means none. The bar of

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
@@ -67,6 +68,9 @@ func newSQLite(x *Stage) (backend, error) {
 	if err != nil {
 		return nil, err
 	}
+	if x.Own != nil {
+		return newTable(x, proc, foreign.SQLite{SQLite: engine})
+	}
 	return newTable(x, proc, engine)
 }
 
@@ -104,6 +108,9 @@ func newTable(x *Stage, proc *kernel.Process, engine database) (backend, error) 
 // prepare creates the tables and their initial rows.
 func (b *tableBackend) prepare() error {
 	schema, err := sqllock.Schema(b.config(nil))
+	if b.x.Own != nil {
+		schema = foreign.Schema(b.x.Own.Table)
+	}
 	if err == nil {
 		err = b.engine.Run(append(schema, b.x.sqlSchema()...)...)
 	}
@@ -120,6 +127,9 @@ func (b *tableBackend) prepare() error {
 }
 
 func (b *tableBackend) lockView() string {
+	if b.x.Own != nil {
+		return "SELECT * FROM " + foreign.View
+	}
 	if b.x.kind.records {
 		return recordView
 	}
@@ -169,6 +179,8 @@ func (b *tableBackend) node(name string) Node {
 	n := tableNode{sqlstore.Killable{Node: b.store}, lockTable}
 	if b.x.kind.records {
 		n.table = recordTable
+	} else if b.x.Own != nil {
+		n.table = foreign.View
 	}
 	return n
 }

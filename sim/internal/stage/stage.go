@@ -12,8 +12,10 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/record"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -28,6 +30,7 @@ type Setup struct {
 	Params    map[string]string // a value for every row of [Params]
 	Resources []Resource
 	Roles     []Role
+	Own       *ownlock.Lock // the lock of kind=own; nil for other kinds
 }
 
 // Resource is a number that clients read and write.
@@ -58,6 +61,7 @@ type Stage struct {
 	rec       *record.Recorder
 	net       *network.Network
 	owners    *owners
+	foreign   *foreign.Adapter // set with Own
 	backend   backend
 	resources map[string]*resource.Resource
 }
@@ -66,6 +70,9 @@ type Stage struct {
 // not exist in the store, or if the store refuses a parameter.
 func New(s Setup) (*Stage, error) {
 	kind := findKind(s.Params["kind"])
+	if s.Own != nil {
+		kind = &Own
+	}
 	i := slices.IndexFunc(models, func(m model) bool { return kind != nil && kind.On.has(m.id) && m.store == s.Store })
 	if i < 0 {
 		return nil, fmt.Errorf("store %q has no lock of kind=%s", s.Store, s.Params["kind"])
@@ -81,6 +88,7 @@ func New(s Setup) (*Stage, error) {
 // runs. Call Close afterwards, even if Start fails.
 func (x *Stage) Start(k *kernel.Kernel, rec *record.Recorder, net *network.Network) error {
 	x.k, x.rec, x.net = k, rec, net
+	x.adaptOwn()
 	b, err := x.model.start(x)
 	if err != nil {
 		return err

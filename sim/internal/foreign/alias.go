@@ -1,0 +1,113 @@
+package foreign
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// alias is the readable name of a random id or of a Lua script. With aliases, equal runs
+// have equal records. The lock and the store never see them.
+type alias struct{ raw, name string }
+
+// The shapes of random ids: padded Base64, long words, hexadecimal. In the names of
+// ZooKeeper's nodes, hyphens and underscores are separators, except in a UUID.
+var (
+	randomID = regexp.MustCompile(`[[:alnum:]+/]{20,}==?|[\w-]{20,}|\b[0-9a-f]{14,}\b`)
+	nodeID   = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[[:alnum:]]{14,}`)
+	leaseID  = regexp.MustCompile(`lease ([0-9a-f]{7,})`)
+)
+
+const shortHash = 7
+
+// learn names the script and the ids that a request is the first to send.
+func (a *Adapter) learn(e *trace.Event) {
+	c := e.Sent()
+	if strings.HasPrefix(c.Name, "EVAL") && len(c.Args) > 0 && a.text(c.Args[0]) == c.Args[0] {
+		hash := c.Args[0]
+		if !strings.HasPrefix(c.Name, "EVALSHA") {
+			hash = redis.NewScript(hash).Hash()
+		}
+		if len(hash) > shortHash && c.Args[0] != "" {
+			a.aliases = append(a.aliases, alias{c.Args[0], hash[:shortHash]})
+		}
+	}
+	for _, m := range leaseID.FindAllStringSubmatch(e.Text, -1) {
+		a.name(m[1], "of-"+e.Actor)
+	}
+	shape := randomID
+	if a.store == "zookeeper" {
+		shape = nodeID
+	}
+	for _, text := range append(slices.Clip(c.Args), e.Text) {
+		for _, id := range shape.FindAllString(a.text(text), -1) {
+			words := strings.Trim(id, "abcdefghijklmnopqrstuvwxyz_-") == ""
+			if !words && !slices.ContainsFunc(a.locks, func(l Lock) bool { return strings.Contains(l.Key, id) }) {
+				a.name(id, a.attempt(e.Actor))
+			}
+		}
+	}
+}
+
+// name calls a new id base, or base.2 and so on if that is taken.
+func (a *Adapter) name(id, base string) {
+	n := 1
+	for _, known := range a.aliases {
+		if known.raw == id {
+			return
+		}
+		if known.name == base || strings.HasPrefix(known.name, base+".") {
+			n++
+		}
+	}
+	if n > 1 {
+		base = fmt.Sprintf("%s.%d", base, n)
+	}
+	a.aliases = append(a.aliases, alias{id, base})
+}
+
+// rename applies the aliases to e. It copies what e may share with the store.
+func (a *Adapter) rename(e *trace.Event) {
+	e.Text, e.Reply, e.Fact = a.text(e.Text), a.text(e.Reply), a.fact(e.Fact)
+	if c := e.Command; c != nil {
+		e.Command = &trace.Command{Name: c.Name, Args: mapped(c.Args, a.text)}
+	}
+	e.Changes = mapped(e.Changes, func(c trace.KeyChange) trace.KeyChange {
+		c.Key, c.Value, c.Fact = a.text(c.Key), a.text(c.Value), a.fact(c.Fact)
+		return c
+	})
+	e.Watches = mapped(e.Watches, func(w trace.WatchChange) trace.WatchChange {
+		w.Key = a.text(w.Key)
+		return w
+	})
+	e.Sessions = mapped(e.Sessions, func(s trace.SessionChange) trace.SessionChange {
+		s.Holds = mapped(s.Holds, a.text)
+		return s
+	})
+}
+
+func (a *Adapter) text(s string) string {
+	for _, known := range a.aliases {
+		s = strings.ReplaceAll(s, known.raw, known.name)
+	}
+	return s
+}
+
+func (a *Adapter) fact(f trace.Fact) trace.Fact {
+	if f.ID() == "" {
+		return trace.Literal(a.text(f.String()))
+	}
+	return trace.NewFact(f.ID(), mapped(f.Args(), func(arg trace.Fact) any { return a.fact(arg) })...)
+}
+
+func mapped[T, U any](in []T, f func(T) U) (out []U) {
+	for _, v := range in {
+		out = append(out, f(v))
+	}
+	return out
+}

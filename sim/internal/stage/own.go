@@ -1,0 +1,75 @@
+package stage
+
+import (
+	"math/rand/v2"
+	"net/url"
+	"path"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+)
+
+// Own is the kind of an importer's lock. It is not among [Kinds], because it cannot run
+// without [Setup.Own].
+var Own = Kind{Name: ownlock.Kind, builder: builder{On: inRedis | inSessions | inSQLite, build: newOwn},
+	Summary: "your own lock in Go; only a Go program that supplies its constructor can run it"}
+
+// adaptOwn prepares the record for the importer's lock, if the run has one.
+func (x *Stage) adaptOwn() {
+	if x.Own == nil {
+		return
+	}
+	var locks []foreign.Lock
+	for _, name := range x.Locks {
+		key := x.ownKey(name)
+		if x.model.id == inZooKeeper {
+			key = strings.TrimPrefix(path.Join("/", key), zkBase+"/")
+		}
+		locks = append(locks, foreign.Lock{Name: name, Key: key})
+	}
+	x.foreign = foreign.New(x.k, x.rec, x.Store, locks)
+}
+
+func (x *Stage) ownKey(name string) string {
+	if x.Own.Key == nil {
+		return name
+	}
+	return x.Own.Key(name)
+}
+
+// Stored returns the name under which the store's nodes can remove a lock.
+func (x *Stage) Stored(lock string) string {
+	if x.Own == nil {
+		return lock
+	}
+	key := x.ownKey(lock)
+	switch x.model.id {
+	case inEtcd:
+		return strings.TrimSuffix(key, "/")
+	case inZooKeeper:
+		if queue, err := url.PathUnescape(path.Base(key)); err == nil {
+			return queue
+		}
+	}
+	return key
+}
+
+func newOwn(c *Client) (_ lock.Locker, err error) {
+	x := c.x
+	env := ownlock.Env{Clock: c.clk, TTL: x.cfg.ttl, Process: c.Name, Rand: rand.New(rand.NewPCG(x.k.Rand().Uint64(), 0))}
+	switch b := x.backend.(type) {
+	case *redisBackend:
+		env.Redis = b.client(c)
+	case *zkBackend:
+		env.ZooKeeper, err = b.store.Client(c.Proc, x.cfg.ttl)
+	case *etcdBackend:
+		env.Etcd = b.store.Client(c.Proc)
+	case *consulBackend:
+		env.Consul, err = b.store.Client(c.Proc)
+	case *tableBackend:
+		env.SQL = b.db(c)
+	}
+	return x.foreign.Locker(c.Proc, func() (lock.Locker, error) { return x.Own.New(env) }), err
+}
