@@ -157,6 +157,10 @@ type acquisition struct {
 }
 
 func start(ctx context.Context, m lock.Locker, opts ...lock.Option) *acquisition {
+	return startOn(ctx, m, key, opts...)
+}
+
+func startOn(ctx context.Context, m lock.Locker, key string, opts ...lock.Option) *acquisition {
 	a := &acquisition{done: make(chan struct{})}
 	go func() {
 		defer close(a.done)

@@ -32,6 +32,7 @@ func (s *store) left() []string {
 
 func (s *store) checkNothingLeft() {
 	s.t.Helper()
+	eventually(s.t, "all waiters leave the line", func() bool { return !slices.Contains(s.left(), lineKey) })
 	if left := s.left(); len(left) > 0 {
 		s.t.Errorf("left behind: %v", left)
 	}

@@ -40,8 +40,9 @@ func (e *Engine) await(ctx context.Context, g goal) error {
 	for pause := minOutagePause; !done; {
 		switch {
 		case err == nil:
-			pause = minOutagePause
-			err = w.sleep(ctx)
+			if err = w.sleep(ctx); err == nil {
+				pause = minOutagePause
+			}
 		case ctx.Err() == nil && e.outage(err):
 			g.Outage(err)
 			err = e.clk.Sleep(ctx, pause)
@@ -53,6 +54,9 @@ func (e *Engine) await(ctx context.Context, g goal) error {
 		if err == nil {
 			done, err = g.look(ctx)
 		}
+	}
+	if g.claim().Owner != w.on.Owner {
+		w.leave(ctx) // the release removes only the new name from the line
 	}
 	w.missedMessage()
 	return nil

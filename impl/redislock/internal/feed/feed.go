@@ -4,14 +4,10 @@ package feed
 
 import (
 	"context"
-	"errors"
 	"maps"
-	"reflect"
 	"slices"
 	"sync"
 	"time"
-
-	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
@@ -19,39 +15,10 @@ import (
 const (
 	// Linger is how long a busy lock stays subscribed without a waiter, at most twice over.
 	Linger = 150 * time.Millisecond
-	// reconnectPause keeps a connection that fails again and again from spinning.
-	reconnectPause = time.Second
 	// closePatience bounds the wait for a connection's goroutines. They take longer
 	// only while go-redis is connecting.
 	closePatience = 100 * time.Millisecond
 )
-
-// Subscriber is the part of go-redis that a feed needs.
-type Subscriber interface {
-	Subscribe(ctx context.Context, channels ...string) *redis.PubSub
-}
-
-// Source is where a locker gets its subscriptions. Equal sources share a connection.
-type Source struct {
-	rdb Subscriber
-	clk clock.Clock
-	// channel is set for a Ring, whose servers do not pass messages on to each other.
-	channel string
-}
-
-// NewSource returns the source for a client and a clock.
-func NewSource(rdb Subscriber, clk clock.Clock) Source {
-	if !reflect.ValueOf(rdb).Comparable() {
-		rdb = &struct{ Subscriber }{rdb}
-	}
-	if !reflect.ValueOf(clk).Comparable() {
-		clk = &struct{ clock.Clock }{clk}
-	}
-	return Source{rdb: rdb, clk: clk}
-}
-
-// feeds maps a Source to its open *feed.
-var feeds sync.Map
 
 // feed is one subscriber connection. It exists while it has topics.
 type feed struct {
@@ -65,145 +32,46 @@ type feed struct {
 	mu      sync.Mutex
 	topics  map[string]*topic
 	pending []command
+	sent    *command    // awaits its answer
 	sweeper clock.Timer // set while topics linger
 	heard   int         // counts what has arrived
 	closed  bool
 }
 
-// command subscribes to channels or, if leave is set, unsubscribes.
-type command struct {
-	leave    bool
-	channels []string
-}
-
-// open returns the source's feed, which may be closing at this moment.
-func (s Source) open(timeout time.Duration) *feed {
-	if f, ok := feeds.Load(s); ok {
-		return f.(*feed)
-	}
-	f := &feed{Source: s, timeout: timeout, work: s.clk.NewSignal(), done: s.clk.NewEvent(), topics: map[string]*topic{}}
-	f.ctx, f.cancel = context.WithCancel(context.Background())
-	if other, loaded := feeds.LoadOrStore(s, f); loaded {
-		f.cancel()
-		return other.(*feed)
-	}
-	s.clk.Go(f.write)
-	return f
-}
-
-// write sends the commands, so that no waiter blocks while go-redis connects.
-func (f *feed) write() {
-	defer f.done.Set()
-	var conn *redis.PubSub
-	read := f.clk.NewEvent()
-	for f.work.Wait(f.ctx, clock.NoLimit) == nil {
-		for _, c := range f.take() {
-			first := conn == nil
-			if conn = f.send(conn, c); first {
-				reading := conn
-				f.clk.Go(func() {
-					defer read.Set()
-					f.read(reading)
-				})
-			}
-		}
-	}
-	if conn != nil {
-		_ = conn.Close() // nothing depends on how it ends
-		_ = read.Wait(context.Background(), clock.NoLimit)
-	}
-}
-
-func (f *feed) take() (pending []command) {
+// retire gives the connection up. Its listeners wake and move to a new one.
+func (f *feed) retire() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	pending, f.pending = f.pending, nil
-	return pending
+	f.close()
 }
 
-// send sends one command, and connects if conn is nil. A failure shows as a
-// subscription that is not confirmed.
-func (f *feed) send(conn *redis.PubSub, c command) *redis.PubSub {
-	ctx, cancel := f.clk.WithTimeout(f.ctx, f.timeout)
-	defer cancel()
-	switch {
-	case conn == nil:
-		return f.rdb.Subscribe(ctx, c.channels...)
-	case c.leave:
-		_ = conn.Unsubscribe(ctx, c.channels...)
-	default:
-		_ = conn.Subscribe(ctx, c.channels...)
-	}
-	return conn
-}
-
-// read passes on what arrives. go-redis has often replaced a lost connection by
-// the time it reports the error, so only a second error causes a pause.
-func (f *feed) read(conn *redis.PubSub) {
-	defer f.retire()
-	for failed := false; f.ctx.Err() == nil; {
-		received, err := conn.Receive(f.ctx)
-		_, refused := errors.AsType[redis.Error](err)
-		switch {
-		case errors.Is(err, redis.ErrClosed):
-			return
-		case err == nil:
-			f.deliver(received)
-		case refused:
-			f.each(func(t *topic) { t.refuse(err) })
-		default:
-			f.each(func(t *topic) { t.setLive(false) })
-		}
-		if err != nil && failed && !redis.HasErrorPrefix(err, "NOPERM") {
-			_ = f.clk.Sleep(f.ctx, reconnectPause)
-		}
-		failed = err != nil
-	}
-}
-
-func (f *feed) deliver(received any) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.heard++
-	switch m := received.(type) {
-	case *redis.Subscription:
-		if t := f.topics[m.Channel]; t != nil && m.Kind == "subscribe" {
-			t.setLive(true)
-		}
-	case *redis.Message:
-		if t := f.topics[m.Channel]; t != nil {
-			t.announce(m.Payload)
-		}
-	}
-}
-
-// each calls do for every topic, in a fixed order.
+// each calls do for every topic, in a fixed order. The caller holds f.mu, as for close,
+// enqueue and drop.
 func (f *feed) each(do func(*topic)) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
 	for _, channel := range slices.Sorted(maps.Keys(f.topics)) {
 		do(f.topics[channel])
 	}
 }
 
-// retire gives the connection up. Its listeners wake and move to a new one.
-func (f *feed) retire() {
-	f.mu.Lock()
-	f.close()
-	f.mu.Unlock()
-	f.each(func(t *topic) { t.setLive(false) })
-}
-
-// close ends the goroutines. The caller holds f.mu, as for enqueue and drop.
+// close ends the goroutines and wakes the listeners.
 func (f *feed) close() {
-	f.closed, f.pending = true, nil
+	if f.closed {
+		return
+	}
+	f.closed = true
 	feeds.CompareAndDelete(f.Source, f)
 	stop(f.sweeper)
 	f.cancel()
+	f.each(func(t *topic) { t.setLive(false) })
 }
 
+// enqueue adds a command, or merges it into the last one of the queue.
 func (f *feed) enqueue(c command) {
-	if !f.closed && len(c.channels) > 0 {
+	switch last := len(f.pending) - 1; {
+	case f.closed || len(c.channels) == 0:
+	case last >= 0 && f.pending[last].leave == c.leave && !f.pending[last].alone:
+		f.pending[last].channels = append(f.pending[last].channels, c.channels...)
+	default:
 		f.pending = append(f.pending, c)
 		f.work.Notify()
 	}
@@ -251,14 +119,6 @@ func (f *feed) sweepLater() {
 func (f *feed) settle() {
 	if f.ctx.Err() != nil {
 		_ = f.done.Wait(context.Background(), closePatience)
-	}
-}
-
-// Flush ends the subscriptions that linger.
-func (s Source) Flush() {
-	if f, ok := feeds.Load(s); ok {
-		f.(*feed).sweep(0)
-		f.(*feed).settle()
 	}
 }
 

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
@@ -39,7 +37,7 @@ type Listener struct {
 // Unless the subscription is live already, its confirmation ends the first Wait.
 // The caller must call Close.
 func (s Source) Listen(channel, owner string, timeout time.Duration) *Listener {
-	if _, ring := s.rdb.(*redis.Ring); ring {
+	if s.ring {
 		s.channel = channel
 	}
 	l := &Listener{owner: owner, news: s.clk.NewSignal()}
@@ -63,7 +61,7 @@ func (f *feed) join(l *Listener, channel string) bool {
 	if t == nil {
 		t = &topic{feed: f, channel: channel}
 		f.topics[channel] = t
-		f.enqueue(command{channels: []string{channel}})
+		t.subscribe()
 	}
 	t.listeners = append(t.listeners, l)
 	l.topic = t
@@ -122,12 +120,19 @@ func (f *feed) count() int {
 	return f.heard
 }
 
-// Distrust replaces the connection if nothing has arrived on it since the last Wait
-// began. A waiter calls it when it finds that it should have heard something: a
-// connection can hang without being closed.
+// Distrust is for a waiter that should perhaps have heard something: a connection can
+// hang without being closed. If nothing has arrived since the last Wait began, the
+// connection is replaced. If that would disturb the waiters of other locks, it is first
+// tested by subscribing again.
 func (l *Listener) Distrust() {
-	if f := l.topic.feed; f.count() == l.heard {
-		f.retire()
+	t, f := l.topic, l.topic.feed
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	switch quiet := f.heard == l.heard; {
+	case quiet && len(f.topics) == 1 && t.refusal == nil:
+		f.close()
+	case (quiet || !t.live) && f.clk.Now().Sub(t.askedAt) >= reconnectPause:
+		t.subscribe()
 	}
 }
 

@@ -22,19 +22,24 @@ type topic struct {
 	listeners []*Listener // in order of arrival
 	live      bool        // the server has confirmed the subscription
 	refusal   error       // the server has refused it
+	askedAt   time.Time   // when it was last requested
 	idleSince time.Time
 	alarm     clock.Timer
 	alarms    int // numbers the alarms, so that a replaced one does nothing
 }
 
+func (t *topic) subscribe() {
+	t.askedAt = t.feed.clk.Now()
+	t.feed.enqueue(command{channels: []string{t.channel}})
+}
+
 // setLive wakes everybody, since a message may have been missed.
 func (t *topic) setLive(live bool) {
-	t.live, t.refusal = live, nil
+	t.live, t.refusal = live && !t.feed.closed, nil
 	t.wakeAll(Try)
 }
 
-// refuse takes an error reply. It does not name its channel, so it counts for every
-// subscription that has not been confirmed.
+// refuse records why a subscription has not been confirmed.
 func (t *topic) refuse(err error) {
 	if !t.live && t.refusal == nil {
 		t.refusal = err

@@ -6,4 +6,11 @@ redis.call("ZREMRANGEBYSCORE", KEYS[1], "-inf", "(" .. now)
 if redis.call("ZREM", KEYS[1], ARGV[1]) == 0 then
   return 0
 end
+-- A waiter that got its permit without a call is still in the line. It must not use up this call.
+while KEYS[2] do
+  local first = (redis.pcall("ZRANGE", KEYS[2], 0, 0) or {})[1]
+  if not (first and (first == ARGV[1] or redis.call("ZSCORE", KEYS[1], first)) and redis.pcall("ZREM", KEYS[2], first) == 1) then
+    break
+  end
+end
 local owner, channel, line = ARGV[1], ARGV[2], KEYS[2] -- for wake.lua, which follows
