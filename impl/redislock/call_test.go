@@ -132,3 +132,23 @@ func TestClose_endsWaitsAndReleases(t *testing.T) {
 		s.checkNoSubscribers()
 	})
 }
+
+// If such a release woke everybody, the next winner would have overtaken the line too,
+// and a crowd would never calm down.
+func TestRelease_afterOvertakingWakesOne(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, s *store) {
+		m, w := s.mutex(redislock.Config{})
+		defer m.Close()
+		eager, _ := s.mutex(redislock.Config{Poll: time.Second})
+		s.admin.Set(t.Context(), key, "holder", 0)
+		first := s.joinLine(t.Context(), m)
+		s.joinLine(t.Context(), m)
+		last := s.joinLine(t.Context(), eager)
+		s.admin.Del(t.Context(), key)
+		w.forget()
+		handOver(t, last.granted(t), first)
+		if synctest.Wait(); len(w.requests()) != 1 {
+			t.Errorf("the two overtaken waiters sent %v, want one SET", w.requests())
+		}
+	})
+}

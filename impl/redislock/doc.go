@@ -28,7 +28,8 @@
 // A waiter subscribes to the lock's channel and joins a line, the sorted set
 // "{key}:waiters". A release names the first waiter in its message, and only that
 // one asks for the lock. In case it has died, the second checks after 100 ms, and
-// all others after 180 ms unless they hear that the lock is taken. A lost message
+// all others after 180 ms unless they hear that the lock is taken. If they find it
+// free, the next release wakes all, and the living form a new line. A lost message
 // delays a waiter no longer than the rest of the holder's lease. A waiter that gives
 // up leaves the line just after Acquire has returned.
 //
@@ -49,6 +50,11 @@
 // A newcomer can overtake the line. Only [Fair] keeps the order of arrival.
 //
 // # The client
+//
+// On a cluster all requests go to primaries. While a lock's slot moves, a request that
+// needs several keys, such as a fenced grant, is repeated until the move is over or its
+// time is up. A key with a closing brace and no hash tag shares its slot with no other
+// key: it has no line, and [Fair], [ReadWrite] and fencing fail with CROSSSLOT.
 //
 // Every request is bounded by Config.RequestTimeout. Unless the client is a
 // *redis.Client with Options.ContextTimeoutEnabled, that costs a goroutine for each

@@ -29,6 +29,11 @@ const (
 //
 // Only the first of the queue is woken by a release. The owner of the lock is
 // its value, as with Mutex.
+//
+// The order has a price. A grant after a wait costs five requests, and one more for
+// each Config.Poll of waiting. A dead waiter delays the next by up to 3 s by default,
+// where a Mutex takes 200 ms: the server cannot tell it from a slow one, which must
+// keep its turn. A shorter Poll trades the one cost for the other.
 type Fair struct{ locker }
 
 // NewFair makes a fair lock. It sends nothing. All users of a key must have the

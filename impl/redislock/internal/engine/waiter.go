@@ -67,7 +67,7 @@ func (w *waiter) listen(ctx context.Context, c Claim) (look bool, err error) {
 		w.listener.Close(true)
 	}
 	w.listener, w.on, w.cue = w.source.Listen(c.Listen, c.Owner, c.Timeout), c, feed.Try
-	if live, refusal := w.listener.Live(); live || refusal != nil {
+	if !w.listener.Early() {
 		return w.Line == nil, nil
 	}
 	w.cue, err = w.listener.Wait(ctx, c.Timeout)

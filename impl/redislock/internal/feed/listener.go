@@ -26,6 +26,7 @@ type Listener struct {
 	owner string
 	news  clock.Signal
 	topic *topic
+	early bool
 	heard int // the feed's count when the last wait began
 
 	// Guarded by the feed's mutex:
@@ -34,7 +35,6 @@ type Listener struct {
 }
 
 // Listen subscribes to a channel for the waiter named owner, without blocking.
-// Unless the subscription is live already, its confirmation ends the first Wait.
 // The caller must call Close.
 func (s Source) Listen(channel, owner string, timeout time.Duration) *Listener {
 	if s.ring {
@@ -64,9 +64,13 @@ func (f *feed) join(l *Listener, channel string) bool {
 		t.subscribe()
 	}
 	t.listeners = append(t.listeners, l)
-	l.topic = t
+	l.topic, l.early = t, !t.live && t.refusal == nil
 	return true
 }
+
+// Early reports whether the listener came before the server's answer to the
+// subscription. That answer then ends the first Wait.
+func (l *Listener) Early() bool { return l.early }
 
 // Live reports whether messages arrive. The error is the server's refusal, if any.
 func (l *Listener) Live() (bool, error) {

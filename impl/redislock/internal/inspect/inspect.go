@@ -47,7 +47,8 @@ func (l Lock) State(ctx context.Context) (s lock.State, err error) {
 	// Only a fair lock lists everybody: readers and older versions wait unseen.
 	s.Waiters, s.WaitersKnown = queue.items, queue.kind == "list"
 	for pair := range slices.Chunk(line.items, 2) {
-		if !slices.ContainsFunc(s.Holders, func(h lock.Holder) bool { return h.Owner == pair[0] }) {
+		// The empty name is a mark of wait.lua.
+		if pair[0] != "" && !slices.ContainsFunc(s.Holders, func(h lock.Holder) bool { return h.Owner == pair[0] }) {
 			s.Waiters = append(s.Waiters, pair[0])
 		}
 	}

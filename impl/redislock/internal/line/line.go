@@ -47,6 +47,8 @@ func role(cue feed.Cue, joins bool) string {
 		return "again"
 	case cue == feed.Deputy:
 		return "deputy"
+	case cue == feed.Check:
+		return "check"
 	}
 	return "last"
 }

@@ -3,7 +3,8 @@
 -- ARGV: owner; role; number of permits; longest wait in milliseconds; channel.
 -- Roles: "last" joins at the end; "first" was called in vain and returns to the front;
 -- "deputy" also tells the others that the lock is taken; "again" has heard nothing;
--- "look" stays outside. Answers the PTTL of the lock, or -3 if "again" has missed its call.
+-- "check" has heard nothing from the deputy; "look" stays outside.
+-- Answers the PTTL of the lock, or -3 if "again" has missed its call.
 local owner, role, permits = ARGV[1], ARGV[2], tonumber(ARGV[3])
 local line = role ~= "look" and KEYS[#KEYS]
 
@@ -22,6 +23,10 @@ end
 local left = -2
 for i = 1, line and #KEYS - 1 or #KEYS do
   left = math.max(left, pttl(KEYS[i]))
+end
+if left == -2 and role == "check" and (redis.call("ZRANK", line, owner) or 0) > 0 then
+  -- Neither the called waiter nor its deputy came. The empty name tells wake.lua.
+  redis.call("ZADD", line, 0, "")
 end
 if left == -2 or not line then
   return left

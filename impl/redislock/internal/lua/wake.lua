@@ -3,14 +3,11 @@
 -- already, so a missing right must not become an error: hence pcall.
 local message = "released" -- wakes all waiters
 if line and redis.pcall("EXISTS", line) == 1 then
-  local place = redis.pcall("ZRANK", line, owner)
-  if type(place) == "number" and place > 0 then
-    -- The owner has overtaken waiters, which may be dead. The living line up again.
+  if redis.pcall("ZREM", line, "") == 1 then
+    -- wait.lua has marked the line as full of dead waiters. The living line up again.
     redis.pcall("DEL", line)
   else
-    if place == 0 then
-      redis.pcall("ZREM", line, owner)
-    end
+    redis.pcall("ZREM", line, owner)
     local first = redis.pcall("ZRANGE", line, 0, 1)
     if first and first[1] then
       redis.pcall("ZREM", line, first[1])
