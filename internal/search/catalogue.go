@@ -54,8 +54,11 @@ var (
 // catalogue lists the workloads. The first one that suits a lock must run; the others are
 // skipped if the lock cannot perform their steps.
 var catalogue = []template{
-	{name: "turns", setting: inTurn, early: Classes, body: threeInTurn},
 	{name: "hand-over", setting: inTurn, early: []story.Class{story.Shift}, calm: true, params: "bound=PROMPT", body: twoInTurn},
+	{name: "turns", setting: inTurn, early: Classes, body: threeInTurn},
+	{name: "long-work", setting: words{"A holds the lock through several renewals", "A 长时间持锁并多次续期"}, early: []story.Class{story.Partition}, body: `lock job
+client A: acquire; work $long until-lost; release
+client B: at 1s acquire; work $work; release`},
 	{name: "latecomer", setting: words{"A client asks once, without waiting", "客户端只尝试一次，不等待"}, body: `lock job
 client A: acquire; work $work; release
 client B: at 1s try; work $work; release
@@ -106,17 +109,19 @@ const (
 	semaphoreChecks = "at-most-permits no-lost-permit"
 )
 
-// usualParams returns the parameters of a reference's workloads. The work spans one
-// renewal, and the bound is far longer than the recovery from one fault.
+// usualParams returns the parameters of a reference's workloads. Work spans one renewal,
+// long work a whole take-over, and the bound is far longer than the recovery from one fault.
 func usualParams(reference string) string {
-	const lease = "ttl=6s work=3s bound=30s"
+	const lease = "ttl=6s work=3s long=15s bound=30s"
 	switch reference {
 	case "consul": // its shortest TTL; a dead holder blocks the lock for twice that plus the lock-delay
-		return "ttl=10s work=4s bound=90s"
+		return "ttl=10s work=4s long=50s bound=90s"
 	case "rowlock":
-		return "work=3s bound=30s"
+		return "work=3s long=15s bound=30s"
+	case "redis/fair": // a dead waiter keeps its place for several polls
+		return lease + " poll=1s"
 	case "redis/redlock":
-		return lease + " nodes=3"
+		return lease + " poll=1s nodes=3"
 	case "redis/replicated":
 		return lease + " replicas=1 lag=10ms"
 	}
@@ -149,10 +154,10 @@ func (t template) scenario(s Subject) (*script.Scenario, error) {
 	if stores[0] == "redis" {
 		tokens = "fencing=on"
 	}
-	params := strings.Fields(usualParams(ref))
-	if !strings.Contains(t.body, "$work") {
-		params = slices.DeleteFunc(params, func(p string) bool { return strings.HasPrefix(p, "work=") })
-	}
+	params := slices.DeleteFunc(strings.Fields(usualParams(ref)), func(param string) bool {
+		name, _, _ := strings.Cut(param, "=")
+		return (name == "work" || name == "long") && !strings.Contains(t.body, "$"+name)
+	})
 	text := fmt.Sprintf("title What breaks this lock\nstore %s\nparam %s\ncheck %s\nvariant %s kind=%s %s\n%s\n",
 		strings.Join(stores, " "), strings.Join(params, " "), checks, t.name, s.Kind,
 		strings.NewReplacer("PROMPT", s.prompt(), "TOKENS", tokens).Replace(t.params), t.body)

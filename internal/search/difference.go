@@ -3,6 +3,7 @@ package search
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -11,14 +12,23 @@ import (
 // different courses. An event is nil if its run has ended by then; both are nil without a
 // neighbour, or if the runs differ in their times alone.
 //
-// It compares who owns the lock, who believes so, and how steps and writes end. Times and
-// messages would differ long before anything that matters does.
+// It compares owners, grants, failed steps and writes. Times and messages would differ long
+// before anything that matters does.
 func (f *Finding) Difference() (broken, harmless *trace.Event) {
 	if f.Neighbour == nil {
 		return nil, nil
 	}
-	a, b := course(f.Trace), course(f.Neighbour)
-	for i := 0; i < min(len(a), len(b)); i++ {
+	if f.Threshold < 0 { // another lock keeps other records, so try what the clients see first
+		broken, harmless = part(course(f.Trace, false), course(f.Neighbour, false))
+	}
+	if harmless == nil {
+		broken, harmless = part(course(f.Trace, true), course(f.Neighbour, true))
+	}
+	return broken, cmp.Or(counterpart(broken, f.Neighbour), harmless)
+}
+
+func part(a, b []milestone) (*trace.Event, *trace.Event) {
+	for i := range min(len(a), len(b)) {
 		if a[i].turn != b[i].turn {
 			return a[i].event, b[i].event
 		}
@@ -26,31 +36,49 @@ func (f *Finding) Difference() (broken, harmless *trace.Event) {
 	return nil, nil
 }
 
-// turn is the part of an event that Difference compares.
-type turn struct {
-	what, who, outcome string
+// counterpart returns what became of a harmful request in the other run: the same client's
+// request at the same time or 1 ms earlier. It returns nil if there is none.
+func counterpart(harmful *trace.Event, other *trace.Trace) *trace.Event {
+	if harmful == nil || harmful.Kind != trace.KindExec || len(harmful.Violations) == 0 || overdue(harmful) {
+		return nil
+	}
+	for e := range events(other) {
+		early := time.Duration(harmful.At - e.At)
+		if e.Kind == trace.KindExec && e.Peer == harmful.Peer && 0 <= early && early <= time.Millisecond {
+			return e
+		}
+	}
+	return nil
 }
+
+// overdue reports whether an event carries a violation only because a bound had passed by then.
+func overdue(e *trace.Event) bool {
+	return len(e.Violations) > 0 && (e.Kind == trace.KindNote || slices.Contains(liveness, e.Violations[0].Invariant))
+}
+
+// turn is the part of an event that Difference compares.
+type turn struct{ what, who, how string }
 
 type milestone struct {
 	turn
 	event *trace.Event
 }
 
-// course returns the milestones of a run. The last one is its end, without an event.
-func course(t *trace.Trace) []milestone {
+// course returns the milestones of a run, with or without the owners in the store. The last
+// one is the end of the run, and has no event.
+func course(t *trace.Trace, owners bool) []milestone {
 	var out []milestone
 	for e := range events(t) {
+		granted := slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Holds })
 		switch {
 		case len(e.Violations) > 0:
 			out = append(out, milestone{turn{"violation", e.Actor, e.Violations[0].Invariant}, e})
-		case len(e.Truths) > 0:
+		case owners && len(e.Truths) > 0:
 			out = append(out, milestone{turn{"owner", e.Truths[0].Owner, e.Truths[0].Lock}, e})
 		case e.Write != nil && e.Write.Accepted:
 			out = append(out, milestone{turn{"write", e.Peer, e.Write.Name}, e})
-		case e.Kind == trace.KindReturn && e.Outcome != "" && (e.Outcome != "ok" || len(e.Beliefs) > 0):
+		case e.Kind == trace.KindReturn && e.Outcome != "" && (e.Outcome != "ok" || granted):
 			out = append(out, milestone{turn{"step", e.Actor, e.Outcome}, e})
-		case slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return !b.Holds }):
-			out = append(out, milestone{turn{"belief", cmp.Or(e.Beliefs[0].Actor, e.Actor), ""}, e})
 		}
 	}
 	return append(out, milestone{})

@@ -31,7 +31,7 @@ type Finding struct {
 	Neighbour *trace.Trace
 	// Withstood counts the runs of the reference that back the verdict Defect.
 	Withstood int
-	// Err and Line describe a panic, a leak or a stuck run. Line is empty if unknown.
+	// Err and Line describe a panic or a stuck run. Line is empty if unknown.
 	Err  error
 	Line string
 

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -26,6 +27,8 @@ var harms = map[string]func(s *scene, lock string) (words, bool){
 	"no-forgotten-waiter": (*scene).forgotten,
 	"no-lost-permit":      (*scene).lostPermit,
 	"no-stale-write":      (*scene).overwritten,
+	"no-herd":             (*scene).herd,
+	"at-most-permits":     (*scene).tooMany,
 }
 
 // harm says what goes wrong, and for whom.
@@ -33,8 +36,6 @@ func (f *Finding) harm() words {
 	switch f.Verdict {
 	case Panic:
 		return say("the lock's code panics", "锁的代码发生 panic")
-	case Leak:
-		return say("the lock's code leaves something running", "锁的代码留下了未结束的任务")
 	case Stuck:
 		return say("the lock's code blocks or spins without letting time pass", "锁的代码阻塞或空转，虚拟时间无法前进")
 	}
@@ -62,20 +63,23 @@ func (s *scene) twoHolders(lock string) (words, bool) {
 	return say("%v gets the lock while %v still believes it holds it", "%v 拿到了锁，而 %v 仍以为自己持有", joined[0], earlier[0]), true
 }
 
+func (s *scene) tooMany(lock string) (words, bool) {
+	return say("%v each believe they hold a permit, which is more than exist", "%v 都以为自己持有许可，超出了许可总数", names(s.after.Believers(lock))), true
+}
+
 // request names the request that the store executes.
 func (s *scene) request() words {
-	for e := range events(s.trace) {
-		if e.Kind == trace.KindSend && e.Msg == s.event.Msg {
-			return say("%v's %v", "%v 的 %v", e.Actor, commandOf(e))
-		}
-	}
-	return words{s.event.Peer, s.event.Peer}
+	return say("%v's %v", "%v 的 %v", s.event.Peer, s.event.Sent().Name)
 }
 
 func (s *scene) removed(lock string) (words, bool) {
 	before, after := s.before.Truth[lock], s.after.Truth[lock]
 	if after.Owner == s.event.Peer {
 		return say("%v takes the lock away from %v", "%v 抢走了 %v 的锁", s.request(), before.Owner), before != after
+	}
+	previous := s.last(func(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Peer == s.event.Peer })
+	if name := s.event.Sent().Name; previous != nil && previous.Text == s.event.Text {
+		return say("%v repeats the %v, which removes %v's lock", "%v 重发的 %v 删掉了 %v 的锁", s.event.Peer, name, before.Owner), before != after
 	}
 	return say("%v removes %v's lock", "%v 删掉了 %v 的锁", s.request(), before.Owner), before != after
 }
@@ -97,20 +101,25 @@ func (s *scene) neverFreed(lock string) (words, bool) {
 
 func (s *scene) orphaned(lock string) (words, bool) {
 	owner := s.after.Truth[lock].Owner
-	return say("%v owns the lock %q for %v without knowing it%v", "%v 占着锁 %v 达 %v 却不自知%v", owner, lock, s.bound, s.blocked(lock)),
-		owner != "" && !slices.Contains(s.after.Believers(lock), owner)
+	if owner == "" || slices.Contains(s.after.Believers(lock), owner) {
+		return words{}, false
+	}
+	step := s.last(func(e *trace.Event) bool { return e.Actor == owner && e.Action != nil })
+	if step != nil && step.Action.Verb == "release" && step.Outcome == "ok" {
+		return say("%v's release reports success but leaves the lock %q taken%v", "%v 的释放报告成功，锁 %v 却仍被占着%v", owner, lock, s.blocked(lock)), true
+	}
+	if slices.Contains(s.waiters(lock), owner) {
+		return say("%v goes on waiting for a lock that the store has already given it", "%v 还在等一把其实已经归它的锁", owner), true
+	}
+	return say("%v owns the lock %q for %v without knowing it%v", "%v 占着锁 %v 达 %v 却不自知%v", owner, lock, s.bound, s.blocked(lock)), true
 }
 
 // blocked returns a clause about the clients that wait for a lock, if any do.
 func (s *scene) blocked(lock string) words {
-	switch waiters := s.waiters(lock); {
-	case len(waiters) == 0:
-		return words{}
-	case slices.Contains(waiters, s.after.Truth[lock].Owner):
-		return say(", waiting behind itself", "，还在等自己让出")
-	default:
+	if waiters := s.waiters(lock); len(waiters) > 0 {
 		return say(", which keeps %v waiting", "，%v 只能一直等", names(waiters))
 	}
+	return words{}
 }
 
 func (s *scene) waiters(lock string) []string {
@@ -125,8 +134,18 @@ func (s *scene) waiters(lock string) []string {
 
 func (s *scene) forgotten(lock string) (words, bool) {
 	waiters := s.waiters(lock)
-	return say("the lock is free but keeps %v waiting", "%v 还在等一把已经空出来的锁", names(waiters)),
-		len(waiters) > 0 && s.before.Truth[lock].Owner == ""
+	if len(waiters) == 0 || s.before.Truth[lock].Owner != "" {
+		return words{}, false
+	}
+	end := s.trace.At(s.trace.Len())
+	if a, _ := end.Actor(waiters[0]); a.Asks == lock && end.Truth[lock].Owner == "" {
+		return say("%v goes on waiting although the lock is free", "锁已经空出来了，%v 却还在等", a.Name), true
+	}
+	since := s.last(func(e *trace.Event) bool {
+		return e.Actor == waiters[0] && e.Asks != nil || slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Lock == lock })
+	})
+	return say("%v waits at least %v for the lock %q although it is free", "锁 %[3]v 明明空着，%[1]v 却等了至少 %[2]v",
+		waiters[0], time.Duration(s.event.At-cmp.Or(since, s.event).At), lock), true
 }
 
 func (s *scene) lostPermit(lock string) (words, bool) {
@@ -136,15 +155,37 @@ func (s *scene) lostPermit(lock string) (words, bool) {
 
 func (s *scene) overwritten(string) (words, bool) {
 	stale := s.event.Write
-	for step := s.event.Step - 1; step > 0 && stale != nil && !stale.Adds; step-- {
-		e := s.trace.Event(step)
-		if e.Write == nil || !e.Write.Accepted || e.Write.Name != stale.Name || e.Peer == s.event.Peer {
-			continue
-		}
-		if stale.Token != 0 && stale.Token == e.Write.Token {
-			return say("%v overwrites %v's newer data, using %[2]v's token", "%v 用 %v 的令牌覆盖了 %[2]v 更新的数据", s.event.Peer, e.Peer), true
-		}
-		return say("%v overwrites %v's newer data", "%v 覆盖了 %v 更新的数据", s.event.Peer, e.Peer), true
+	if s.last(func(e *trace.Event) bool {
+		return slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Owner == s.event.Peer })
+	}) == nil {
+		return say("%v writes as the holder although the store never made it the owner", "%v 以持有者的身份写入，可存储从未把它记为所有者", s.event.Peer), true
 	}
-	return words{}, false
+	newer := s.last(func(e *trace.Event) bool {
+		return e.Write != nil && e.Write.Accepted && e.Write.Name == stale.Name && e.Peer != s.event.Peer
+	})
+	switch {
+	case newer == nil || stale.Adds:
+		return words{}, false
+	case stale.Token != 0 && stale.Token == newer.Write.Token:
+		return say("%v overwrites %v's newer data, using %[2]v's token", "%v 拿着 %v 的令牌，覆盖了 %[2]v 写入的新数据", s.event.Peer, newer.Peer), true
+	}
+	return say("%v overwrites %v's newer data", "%v 覆盖了 %v 写入的新数据", s.event.Peer, newer.Peer), true
+}
+
+func (s *scene) herd(string) (words, bool) {
+	other := s.last(func(e *trace.Event) bool { return e.Wake && e.Actor != s.event.Actor })
+	if other == nil {
+		return words{}, false
+	}
+	return say("both %v and %v are woken although only one can get the lock", "%v 和 %v 都被唤醒，而锁只能给其中一个", other.Actor, s.event.Actor), true
+}
+
+// last returns the latest matching event before the violation, or nil.
+func (s *scene) last(matches func(*trace.Event) bool) *trace.Event {
+	for step := s.event.Step - 1; step > 0; step-- {
+		if e := s.trace.Event(step); matches(e) {
+			return e
+		}
+	}
+	return nil
 }

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"math/rand/v2"
 	"slices"
@@ -17,12 +18,11 @@ const (
 	Defect Verdict = "defect"
 	// KnownLimit means that a correct lock breaks in this way too; see [Limit].
 	KnownLimit Verdict = "limit"
-	// Unexplained means that a reference lock breaks, and no known limit explains it. The
+	// Unexplained means that no known limit applies, and the reference does no better. The
 	// cause may be the lock, or the scenario's steps and checks.
 	Unexplained Verdict = "unexplained"
-	// Panic, Leak and Stuck mean that the lock's code did not get through the run.
+	// Panic and Stuck mean that the lock's code did not get through the run.
 	Panic Verdict = "panic"
-	Leak  Verdict = "leak"
 	Stuck Verdict = "stuck"
 )
 
@@ -76,21 +76,21 @@ func (s *searcher) judge(ctx context.Context, w *Workload, o Outcome, role Role)
 	}
 }
 
+// limitsByHarm lists the known limits, the most harmful first.
+var limitsByHarm = []Limit{Unfenced, PausedHolder, Revoked, LostState, Outage}
+
 // rank orders suspects by how much they say; lower is better.
 func (n suspect) rank() int {
-	switch {
-	case n.verdict == Defect && n.workload.Name != crowd:
-		return 0
-	case n.verdict == Defect:
-		return 1
-	case len(n.story.Deviations) == 0 && n.err == nil:
-		return 2
-	case n.verdict == Unexplained && aboutSafety(n.invariant):
-		return 3
-	case n.verdict == Unexplained:
-		return 8
+	first := []bool{
+		n.verdict == Defect && n.workload.Name != crowd,
+		n.verdict == Defect,
+		n.verdict == Unexplained && len(n.story.Deviations) == 0,
+		n.verdict == Unexplained && aboutSafety(n.invariant),
 	}
-	return map[Limit]int{Unfenced: 4, PausedHolder: 5, Revoked: 6, LostState: 7, Outage: 9}[n.limit]
+	if i := slices.Index(first, true); i >= 0 {
+		return i
+	}
+	return len(first) + slices.Index(limitsByHarm, cmp.Or(n.limit, Outage))
 }
 
 // answer returns the best suspect that counts as a finding, or nil.
@@ -108,7 +108,7 @@ func (s *searcher) answer() *suspect {
 // compare returns how many stories like the suspect's the reference withstands, or 0 if it
 // fails one. Whether a known limit shows in one particular story is a matter of timing, so a
 // violation that a limit explains is never held against the lock.
-func (s *searcher) compare(ctx context.Context, n suspect, role Role) int {
+func (s *searcher) compare(ctx context.Context, n suspect, role Role) (runs int) {
 	if s.subject.reference() == "" || n.limit != "" {
 		return 0
 	}
@@ -116,15 +116,18 @@ func (s *searcher) compare(ctx context.Context, n suspect, role Role) int {
 	if same.fails(n.invariant) {
 		return 0
 	}
+	if same.Err == nil && !same.Missed {
+		runs = 1
+	}
 	if len(n.story.Deviations) == 0 {
-		return 1
+		return runs
 	}
 	last := n.story.Deviations[len(n.story.Deviations)-1]
 	v := s.survey(ctx, surveyKey{n.workload, last.Class, role})
 	if v.failed[n.invariant] {
 		return 0
 	}
-	return 1 + v.runs
+	return runs + v.runs
 }
 
 // fails reports whether the run breaks an invariant without a known limit to explain it.

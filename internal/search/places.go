@@ -125,7 +125,7 @@ func (c *charter) visit(e *trace.Event) {
 
 // open numbers an exchange as faults do.
 func (c *charter) open(client string, e *trace.Event) exchange {
-	command := commandOf(e)
+	command := e.Sent().Name
 	if c.inStep[client] == nil {
 		c.inStep[client] = map[string]int{}
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"iter"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -100,8 +99,8 @@ func mishap(err error) (verdict Verdict, line string) {
 	if e, ok := errors.AsType[*kernel.StallError](err); ok {
 		return Stuck, e.Place
 	}
-	if err != nil && strings.Contains(err.Error(), " panicked: ") {
-		return Panic, ""
+	if e, ok := errors.AsType[*kernel.PanicError](err); ok {
+		return Panic, e.Place
 	}
 	return "", ""
 }
@@ -148,12 +147,4 @@ func events(t *trace.Trace) iter.Seq[*trace.Event] {
 		for step := 1; step <= t.Len() && yield(t.Event(step)); step++ {
 		}
 	}
-}
-
-func commandOf(e *trace.Event) string {
-	f := strings.Fields(e.Text + " ?")
-	if strings.HasPrefix(f[0], "EVAL") {
-		return f[1]
-	}
-	return f[0]
 }

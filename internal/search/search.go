@@ -96,7 +96,7 @@ type Report struct {
 	// is a reference itself.
 	Reference string
 	// Findings holds the best story that breaks an invariant, if any, and then the
-	// panics, leaks and stuck runs, one for each line.
+	// panics and stuck runs, one for each line.
 	Findings []*Finding
 	// Limits holds one story for each known limit that the search met. It is filled only
 	// for a kind of lock without findings; in a scenario, a known limit is a finding.

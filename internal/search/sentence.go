@@ -115,7 +115,7 @@ func (f *Finding) pushed(d story.Deviation) bool {
 		return false
 	}
 	for e := range events(f.Trace) {
-		if e.Kind == trace.KindPush && commandOf(e) == d.Command {
+		if e.Kind == trace.KindPush && e.Sent().Name == d.Command {
 			return true
 		}
 	}

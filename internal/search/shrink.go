@@ -47,10 +47,11 @@ func (s *shrinker) deviations() {
 	}
 }
 
-// clients removes halves, then quarters and so on, so that a crowd takes few runs.
+// clients removes halves, then quarters and so on, so that a crowd takes few runs. Two
+// clients stay, so that the story shows who is harmed.
 func (s *shrinker) clients() {
 	for size := len(s.best.Base.Scenario.Clients) / 2; size > 0; size /= 2 {
-		for to := len(s.best.Base.Scenario.Clients); to >= size; to -= size {
+		for to := len(s.best.Base.Scenario.Clients); to >= size && len(s.best.Base.Scenario.Clients)-size >= 2; to -= size {
 			s.try(rewritten(s.best, func(sc *script.Scenario) { sc.Clients = without(sc.Clients, to-size, to) }))
 		}
 	}

@@ -13,8 +13,8 @@ import (
 
 // Subject is the lock to break.
 type Subject struct {
-	// Kind names a kind of lock, for which the search chooses workloads. It is ignored if
-	// Settings has a scenario.
+	// Kind names a kind of lock, for which the search chooses workloads. A scenario in
+	// Settings replaces them and, unless Own is set, the kind too.
 	Kind string
 	// Settings go to every run of the subject. Runs of the reference get only their
 	// scenario, parameters, seed and limits. A scenario supplies the clients, resources and
@@ -56,7 +56,7 @@ func ReferenceOf(kind string) string {
 func (s Subject) isScenario() bool { return s.Settings.Scenario != nil }
 
 func (s Subject) kind() string {
-	if s.isScenario() {
+	if s.isScenario() && s.Own == "" {
 		return paramsOf(s.Settings)["kind"]
 	}
 	return s.Kind

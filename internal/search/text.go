@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -89,7 +90,8 @@ func (p *page) finding(r *Report, f *Finding) {
 	p.line(0, say("%v: %v", "%v：%v", r.Subject, f.Sentence(p.lang)))
 	p.gap()
 	if f.Err != nil {
-		p.block(f.Err.Error())
+		message, _, _ := strings.Cut(f.Err.Error(), "\ngoroutine ") // a stack differs from run to run
+		p.block(message)
 	} else {
 		v := f.Violation
 		p.line(0, say("Broken at %v (step %v): %v", "%v 时（第 %v 步）违反了 %v", time.Duration(v.At), v.Step, v.Invariant))
@@ -107,8 +109,8 @@ func (f *Finding) meaning(reference string) words {
 	case f.Verdict == KnownLimit:
 		return say("This is a known limit, not a defect of the lock. %v", "这是已知的局限，不是锁的缺陷。%v", limits[f.Limit])
 	case f.Verdict == Unexplained:
-		return say("This happens with a reference lock, and no known limit explains it. Check the steps and the bound first.",
-			"参考实现也会这样，且不属于已知的局限。请先检查场景的步骤和 bound。")
+		return say("No known limit explains this, and a reference lock does no better. Look at the clients' steps and the checks first.",
+			"这不属于已知的局限，参考实现也无法避免。请先检查客户端的步骤和 check 设置。")
 	case f.Withstood > 1:
 		return say("This is a defect: the reference lock, %v, did not show it in %v similar runs.",
 			"这是缺陷：参考实现 %v 在 %v 次类似的运行中都没有这个问题。", reference, f.Withstood)
@@ -137,12 +139,14 @@ func describe(e *trace.Event) words {
 	}
 	text := recorded(e.Fact, e.Text)
 	switch {
+	case overdue(e):
+		text = recorded(e.Violations[0].Fact, e.Violations[0].Reason)
 	case e.Kind == trace.KindExec:
 		text = say("%v runs %v's %v → %v", "%v 执行 %v 的 %v → %v", e.Actor, e.Peer, text, e.Reply)
 	case e.Kind == trace.KindSend:
 		text = say("%v sends %v", "%v 发出 %v", e.Actor, text)
 	case e.Kind == trace.KindReceive:
-		text = say("%v hears back: %v → %v", "%v 收到：%v → %v", e.Actor, text, e.Reply)
+		text = say("%v receives %v", "%v 收到 %v", e.Actor, recorded(e.Fact, cmp.Or(e.Reply, e.Text)))
 	case e.Actor != "":
 		text = say("%v: %v", "%v：%v", e.Actor, text)
 	}

@@ -2,6 +2,7 @@ package search
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -39,8 +40,11 @@ func say(en, zh string, args ...any) words {
 		}
 		return fmt.Sprintf(pattern, texts...)
 	}
-	return words{format(en, lessons.English), format(zh, lessons.Chinese)}
+	return words{format(en, lessons.English), hanGap.ReplaceAllString(format(zh, lessons.Chinese), "$1$2")}
 }
+
+// hanGap matches a space that a pattern left for a Latin word, where Chinese came instead.
+var hanGap = regexp.MustCompile(`(\p{Han}) (\p{Han})`)
 
 func grouped(n int64) string {
 	text := strconv.FormatInt(n, 10)

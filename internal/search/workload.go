@@ -27,7 +27,7 @@ type Workload struct {
 	setting words
 }
 
-// Workloads returns the subject's workloads, each run once. A panic, a leak or a stuck
+// Workloads returns the subject's workloads, each run once. A panic or a stuck
 // run is reported in the workload's outcome, and a stuck run ends the list.
 func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
 	if s.isScenario() {

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -51,6 +52,9 @@ func (d Deviation) edit(steps []script.Step, params map[string]string) ([]script
 	case Shift:
 		return steps, d.shift(steps, params)
 	case GiveUp:
+		if d.Length < time.Millisecond {
+			return nil, errors.New("a client waits for at least 1ms")
+		}
 		i, err := d.find(steps, "acquire")
 		if err != nil {
 			return nil, err

@@ -1,0 +1,157 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lockstep-sim/lockstep/internal/search"
+	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
+
+const breakLong = `Search for a short story that breaks a lock, and tell it with its threshold.
+
+For a kind of lock, the search chooses the workloads. A lesson or a file
+supplies its clients, resources and checks, but not its faults. The same --seed
+and --runs give the same answer; --budget and ctrl-C only stop earlier.
+
+Exit status: 1 if something was found, 0 if not. The known limits of every
+lease count as found in a lesson or a file, but not for a kind of lock.`
+
+const breakExample = `  lockstep break redis/get-then-delete
+  lockstep break zookeeper/watch-gap --save gap.scn
+  lockstep break mine.scn --variant fenced --runs 5000
+  lockstep break etcd --budget 10m --shard 3/16 --format json`
+
+func (a *app) breakCommand() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:               "break KIND|ID|FILE",
+		Short:             "Search for a story that breaks a lock",
+		Long:              breakLong,
+		Example:           breakExample,
+		Args:              oneSubject,
+		ValidArgsFunction: completeSubject,
+	}
+	flags := a.addBreakFlags(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error { return a.breakLock(cmd.Context(), args[0], flags) }
+	return cmd
+}
+
+func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) error {
+	subject, err := breakSubject(name, flags.variant)
+	if err != nil {
+		return err
+	}
+	if err := checkSave(flags.save, name); err != nil {
+		return err
+	}
+	report, err := a.searchWithProgress(ctx, subject, flags)
+	if err != nil {
+		return err
+	}
+	if err := a.writeBreak(report, flags); err != nil {
+		return err
+	}
+	switch {
+	case len(report.Findings) > 0:
+		return fmt.Errorf("%w: a story breaks %s", errDiffers, report.Subject)
+	case report.Ending == search.Interrupted:
+		return ctx.Err()
+	}
+	return nil
+}
+
+// breakSubject resolves a name: an exact kind first, then a lesson, then a file.
+func breakSubject(name, variant string) (search.Subject, error) {
+	if _, isKind := script.Kinds[name]; isKind {
+		if variant != "" {
+			return search.Subject{}, fmt.Errorf("--variant needs a lesson or a file: %s is a kind of lock", name)
+		}
+		return search.Subject{Kind: name}, nil
+	}
+	sc, err := scenarios.Open(name)
+	if err != nil && !scenarios.IsFile(name) {
+		if near := suggest.DidYouMean(name, slices.Sorted(maps.Keys(script.Kinds))); near != "" && !strings.ContainsAny(name, "0123456789") {
+			err = fmt.Errorf("unknown kind of lock %q%s", name, near)
+		}
+	}
+	return search.Subject{Settings: runner.Settings{Scenario: sc, Variant: variant}}, err
+}
+
+// searchWithProgress keeps a count of the runs on standard error, if that is a terminal.
+func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, flags *breakFlags) (*search.Report, error) {
+	opts := flags.opts
+	if isTerminal(a.errOut) && os.Getenv("TERM") != "dumb" {
+		const clearLine = "\r\x1b[K"
+		defer fmt.Fprint(a.errOut, clearLine)
+		var shown time.Time
+		opts.Progress = func(t search.Tried) {
+			if time.Since(shown) >= 100*time.Millisecond {
+				shown = time.Now()
+				fmt.Fprintf(a.errOut, clearLine+breakWords[flags.lang.lang].progress, t.Runs())
+			}
+		}
+	}
+	return search.Search(ctx, subject, opts)
+}
+
+var breakWords = map[lessons.Lang]struct{ progress, play, save, unsaved string }{
+	lessons.English: {
+		"Searching: %d stories", "Step through it: lockstep play %s\n",
+		"To step through it, add --save story.scn, then: lockstep play story.scn\n", "There is no story to save.\n",
+	},
+	lessons.Chinese: {
+		"正在搜索：已试 %d 个场景", "逐步查看：lockstep play %s\n",
+		"想逐步查看，请加上 --save story.scn，再执行 lockstep play story.scn\n", "没有可保存的场景。\n",
+	},
+}
+
+// writeBreak saves the best story and prints the report, even if saving fails.
+func (a *app) writeBreak(report *search.Report, flags *breakFlags) error {
+	lang := flags.lang.lang
+	var hint string
+	var unsaved error
+	switch best := report.Best(); {
+	case best != nil && flags.save != "":
+		if unsaved = story.Save(flags.save, best.File); unsaved == nil {
+			hint = fmt.Sprintf(breakWords[lang].play, shellWord(flags.save))
+		}
+	case best != nil:
+		hint = breakWords[lang].save
+	case flags.save != "":
+		hint = breakWords[lang].unsaved
+	}
+	if *flags.format == formatJSON {
+		return errors.Join(report.WriteJSON(a.out, lang), unsaved)
+	}
+	return errors.Join(a.printf("%s%s", report.Text(lang), hint), unsaved)
+}
+
+func oneSubject(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return errors.New("break needs a kind of lock, such as redis/plain-delete, the ID of a lesson, or a file")
+	}
+	return oneScenario(cmd, args)
+}
+
+func completeSubject(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	out, directive := completeScenario(cmd, args, word)
+	for _, name := range slices.Sorted(maps.Keys(script.Kinds)) {
+		if len(args) == 0 && strings.HasPrefix(name, word) {
+			out = append(out, cobra.CompletionWithDesc(name, script.Kinds[name].Summary))
+		}
+	}
+	return out, directive
+}

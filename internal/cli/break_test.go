@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+)
+
+func TestBreak_text(t *testing.T) {
+	for _, lang := range []string{"en", "zh"} {
+		got := lockstep("break", "etcd/watch-gap", "--runs", "100", "--lang", lang)
+		if got.status != statusDiffers {
+			t.Errorf("got %+v", got)
+		}
+		compare(t, "break-"+lang+".txt", got.stdout)
+	}
+}
+
+func TestBreak_saveLesson(t *testing.T) {
+	t.Chdir(t.TempDir())
+	got := lockstep("break", "etcd/02", "--variant", "ignored", "--runs", "300", "--save", "story.scn", "--format", "json")
+	var report struct {
+		Findings []struct{ Verdict, Scenario string }
+	}
+	if err := json.Unmarshal([]byte(got.stdout), &report); err != nil || got.status != statusDiffers {
+		t.Fatalf("%v: %+v", err, got)
+	}
+	if f := report.Findings[0]; f.Verdict != "defect" || f.Scenario != read(t, "story.scn") {
+		t.Errorf("got %+v", f)
+	}
+	if got := lockstep("verify", "story.scn"); got.status != statusOK || got.stderr != "" {
+		t.Errorf("verify: %+v", got)
+	}
+}
+
+func TestBreak_nothingFound(t *testing.T) {
+	got := lockstep("break", "etcd", "--runs", "20", "--shard", "2/3", "--lang", "en")
+	if got.status != statusOK || got.stderr != "" || !strings.Contains(got.stdout, "Tried: ") {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestBreak_wrongUsage(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "mine.scn", "client A: try; release\n")
+	for args, want := range map[string]string{
+		"":                           "needs a kind of lock",
+		"redis/plain-delet":          `did you mean "redis/plain-delete"`,
+		"redis --variant v":          "is a kind of lock",
+		"mine.scn --variant v":       `no variant "v"`,
+		"redis --runs 0":             "--runs:",
+		"redis --faults 6":           "from 1 to 5",
+		"redis --budget 20":          "such as 20s",
+		"redis --shard 4/3":          "such as 3/16",
+		"redis --save main.go":       "does not end in .scn",
+		"redis --save no/a.scn":      "--save: no:",
+		"mine.scn --save ./mine.scn": "the file being searched",
+	} {
+		if got := lockstep(strings.Fields("break " + args)...); got.status != statusUsage || !strings.Contains(got.stderr, want) {
+			t.Errorf("break %s: got %+v, want %q", args, got, want)
+		}
+	}
+}

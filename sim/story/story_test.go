@@ -1,0 +1,104 @@
+package story
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+func parse(t *testing.T, text []byte) Story {
+	t.Helper()
+	sc, err := script.Parse("story.scn", text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Story{Base: runner.Settings{Scenario: sc}}
+}
+
+const turns = `store consul
+param start=1s
+until 6s
+variant v expect no-violation
+client A: acquire; work 3s; release
+client B: at $start acquire timeout=9s; at 4s release
+expect B.acquire = ok
+`
+
+func TestFile_everyClass(t *testing.T) {
+	const s = time.Second
+	base := parse(t, []byte(turns))
+	for want, d := range map[string]Deviation{
+		"at 2s acquire timeout=9s; at 5s release": {Class: Shift, Actor: "B", Length: s},
+		"acquire timeout=1s;":                     {Class: GiveUp, Actor: "B", Length: s},
+		"at 4s exit":                              {Class: Exit, Actor: "B"},
+		"crash A after TXN":                       {Class: Crash, Actor: "A", Command: "TXN", Reply: true},
+		"break request of A TXN#2":                {Class: Break, Actor: "A", Command: "TXN", Nth: 2},
+		"disconnect A at 1s":                      {Class: Break, Actor: "A", At: s},
+		"partition A consul from 1s to 2s":        {Class: Partition, Actor: "A", Peers: []string{"consul"}, At: s, Length: s},
+		"delay reply of A TXN by 1s":              {Class: Delay, Actor: "A", Command: "TXN", Reply: true, Length: s},
+		"pause A at 1s for 2s":                    {Class: Pause, Actor: "A", At: s, Length: 2 * s},
+		"expire A at 1s":                          {Class: Expire, Actor: "A", At: s},
+		"offset A by 1s":                          {Class: ClientClock, Actor: "A", Length: s},
+		"restart consul at 2s from log":           {Class: Restart, Actor: "consul", At: s, Length: s},
+		"restart consul at 2s from empty":         {Class: Wipe, Actor: "consul", At: s, Length: s},
+		"save consul at 1s":                       {Class: Restore, Actor: "consul", At: 3 * s, Length: 2 * s},
+	} {
+		st := base.With(d)
+		file, err := st.File(t.Context())
+		if err != nil || !strings.Contains(string(file), want) {
+			t.Fatalf("want %q, got %v\n%s", want, err, file)
+		}
+		direct, err := st.Run(t.Context())
+		saved, savedErr := parse(t, file).Run(t.Context())
+		if err := errors.Join(err, savedErr); err != nil {
+			t.Fatal(err)
+		}
+		if !direct.OK() || !saved.OK() || !slices.Equal(runner.Golden(direct.Trace), runner.Golden(saved.Trace)) {
+			t.Errorf("%v: the file gives another run:\n%s", d, file)
+		}
+	}
+	if got := string(script.Format(base.Base.Scenario)); got != turns {
+		t.Errorf("the scenario was modified:\n%s", got)
+	}
+}
+
+func TestRun_wrongDeviation(t *testing.T) {
+	for want, d := range map[string]Deviation{
+		"unknown class":            {Class: "melt", Actor: "A"},
+		"no such client":           {Class: Shift, Actor: "Z"},
+		"no release#2":             {Class: Exit, Actor: "A", Nth: 2},
+		"-1s":                      {Class: Shift, Actor: "A", Length: -time.Second},
+		"at least 1ms":             {Class: GiveUp, Actor: "A"},
+		"jump nobody by 1s at 0ms": {Class: StoreClock, Actor: "nobody", Length: time.Second},
+	} {
+		if _, err := parse(t, []byte(turns)).With(d).Run(t.Context()); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
+func TestSave_wholeFiles(t *testing.T) {
+	dir := t.TempDir()
+	path := filepath.Join(dir, "story.scn")
+	for _, content := range []string{"the first", "second"} {
+		err := Save(path, []byte(content))
+		if got, _ := os.ReadFile(path); err != nil || string(got) != content {
+			t.Errorf("got %q, %v", got, err)
+		}
+	}
+	for _, wrong := range []string{dir, filepath.Join(dir, "missing", "story.scn")} {
+		if Save(wrong, nil) == nil {
+			t.Errorf("%s: no error", wrong)
+		}
+	}
+	if entries, _ := os.ReadDir(dir); len(entries) != 1 {
+		t.Errorf("left behind: %v", entries)
+	}
+}
