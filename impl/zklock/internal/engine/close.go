@@ -20,7 +20,6 @@ func (e *Engine) Close() {
 		h.close()
 	}
 	_ = e.keeper.Close() // no lease is left whose release could fail
-	e.tasks.join()
 }
 
 // close ends all leases of the hold at once, and deletes the node in the background.

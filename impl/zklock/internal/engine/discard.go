@@ -42,7 +42,7 @@ func (e *Engine) sweep(ctx context.Context, t *Ticket) error {
 // insist runs repeat in the background, after the ticket's create has an outcome.
 func (e *Engine) insist(t *Ticket, send func(context.Context) error) *errand {
 	r := &errand{done: e.clk.NewEvent()}
-	e.tasks.run(func() {
+	e.keeper.Go(func() {
 		defer r.done.Set()
 		t.settle()
 		r.err = e.repeat(context.Background(), t, send)

@@ -39,7 +39,6 @@ type Engine struct {
 	clk  clock.Clock
 
 	keeper     *lifecycle.Keeper
-	tasks      *tasks
 	stopEvents func()
 	closed     atomic.Bool
 
@@ -58,7 +57,7 @@ func New(conn zkconn.Conn, cfg Config) (*Engine, error) {
 		return nil, fmt.Errorf("zklock: %w", err)
 	}
 	e := &Engine{
-		conn: conn, cfg: cfg, clk: cfg.Clock, tasks: newTasks(cfg.Clock), Path: Escape,
+		conn: conn, cfg: cfg, clk: cfg.Clock, Path: Escape,
 		live:   make(map[*hold]struct{}),
 		owned:  make(map[ownerKey]*hold),
 		keeper: lifecycle.NewKeeper("zklock", cfg.Clock),

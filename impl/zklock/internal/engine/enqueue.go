@@ -69,7 +69,7 @@ func (e *Engine) create(ctx context.Context, t *Ticket) error {
 	t.session, t.doubt, t.creating = e.conn.Session(), true, c
 	sent := e.clk.Now()
 	p, mode := e.Node(t)
-	e.tasks.run(func() {
+	e.keeper.Go(func() {
 		defer c.done.Set()
 		c.node, c.err = e.conn.Create(context.WithoutCancel(ctx), p, mode)
 	})
