@@ -47,7 +47,7 @@ type suite map[string]func(*testing.T, *world)
 // which is started once.
 func TestEachDatabase(t *testing.T) {
 	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
-		for _, tests := range []suite{txTests, beginTests, stockTests, queueTests, recordTests, mutexTests, inLeaseTests, holderTests, settingsTests, pinnedTests} {
+		for _, tests := range []suite{txTests, beginTests, stockTests, queueTests, recordTests, recordTxTests, mutexTests, inLeaseTests, holderTests, settingsTests, pinnedTests} {
 			for name, test := range tests {
 				t.Run(name, func(t *testing.T) { test(t, newWorld(t, b)) })
 			}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -43,7 +44,8 @@ type RecordConfig struct {
 //
 // It implements lock.Locker. An acquire is a transaction of several statements,
 // and so is a release. Package sqllock needs one statement each, and is the
-// better choice where nothing has to be re-entered.
+// better choice where nothing has to be re-entered. A client that is cut off in one of
+// these transactions blocks the key for one RequestTimeout.
 type Record struct {
 	engine   *sqlengine.Engine
 	protocol recordProtocol
@@ -64,7 +66,7 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := recordProtocol{db: rows, table: table}
+	p := recordProtocol{db: rows, table: table, logsStatements: new(atomic.Bool)}
 	e, err := sqlengine.New(p, sqlengine.Config{
 		Name: "rowlock", Dialect: cfg.Dialect, Reentrant: true,
 		Clock: cfg.Clock, TTL: cfg.TTL, RenewEvery: cfg.RenewEvery, NoRenew: cfg.NoRenew,
@@ -129,6 +131,8 @@ func (r *Record) Close() error { return r.engine.Close() }
 type recordProtocol struct {
 	db    *DB
 	table string
+	// logsStatements is set once MySQL has refused READ COMMITTED.
+	logsStatements *atomic.Bool
 }
 
 // Grant implements sqlengine.Protocol. The row is created beforehand, in a
@@ -146,7 +150,7 @@ func (p recordProtocol) Grant(ctx context.Context, c sqlengine.Claim) (token loc
 }
 
 func (p recordProtocol) grant(ctx context.Context, c sqlengine.Claim) (token lock.Token, granted bool, err error) {
-	err = p.db.inTx(ctx, Wait{}, func(ctx context.Context, tx *Tx) error {
+	err = p.inTx(ctx, func(ctx context.Context, tx *Tx) error {
 		r, err := p.read(ctx, tx, c.Key)
 		if err != nil {
 			return err
@@ -192,7 +196,7 @@ func (p recordProtocol) Release(ctx context.Context, c sqlengine.Claim) (bool, e
 func (p recordProtocol) release(
 	ctx context.Context, c sqlengine.Claim, drop func(context.Context, *Tx, record) (bool, error),
 ) (released bool, err error) {
-	err = p.db.inTx(ctx, Wait{}, func(ctx context.Context, tx *Tx) error {
+	err = p.inTx(ctx, func(ctx context.Context, tx *Tx) error {
 		r, err := p.read(ctx, tx, c.Key)
 		if !r.heldBy(c) || err != nil {
 			return err

@@ -153,7 +153,7 @@ func oldRecordLease(t *testing.T, w *world) {
 func recordAnswerLost(t *testing.T, w *world) {
 	r := w.record(t, rowlock.RecordConfig{})
 	release(t, acquire(t, r)) // makes the row
-	w.Tap.LoseReply("COMMIT")
+	w.onGrantCommit(loseReply)
 	_, err := r.TryAcquire(t.Context(), key)
 	wantErr(t, "TryAcquire", err, lock.ErrNotAcquired)
 	wantErr(t, "TryAcquire", err, sqltest.ErrCut)
@@ -165,7 +165,7 @@ func reentryAnswerLost(t *testing.T, w *world) {
 	r := w.record(t, rowlock.RecordConfig{})
 	me := lock.WithOwner("me")
 	outer := acquire(t, r, me)
-	w.Tap.LoseReply("COMMIT")
+	w.onGrantCommit(loseReply)
 	_, err := r.TryAcquire(t.Context(), key, me)
 	wantErr(t, "the re-entry", err, lock.ErrNotAcquired)
 	inner := acquire(t, r, me)

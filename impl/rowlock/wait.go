@@ -12,6 +12,9 @@ import (
 type Wait struct {
 	how   manner
 	limit time.Duration
+	// idle, if set on a bounded wait, makes the server end the session once the client
+	// has been silent for that long in the transaction.
+	idle time.Duration
 }
 
 type manner int
@@ -30,7 +33,7 @@ const DefaultWait = 3 * time.Second
 // Within waits for up to limit, then fails with [ErrWaitTimeout]. The server
 // counts the time: PostgreSQL and SQLite in milliseconds, MySQL and MariaDB in
 // seconds, to which limit is rounded up.
-func Within(limit time.Duration) Wait { return Wait{bounded, limit} }
+func Within(limit time.Duration) Wait { return Wait{how: bounded, limit: limit} }
 
 // NoWait fails with [ErrBusy] at once.
 func NoWait() Wait { return Wait{how: atOnce} }
@@ -83,6 +86,9 @@ func (w Wait) script(cfg Config) (s script) {
 		if w.how == bounded {
 			s.begin = append(s.begin, fmt.Sprintf("SET LOCAL lock_timeout = %d", w.millis()))
 		}
+		if w.idle > 0 {
+			s.begin[1] += fmt.Sprintf("; SET LOCAL idle_in_transaction_session_timeout = %d", Within(w.idle).millis())
+		}
 	case dialect.KindMySQL:
 		if cfg.ReadCommitted {
 			s.begin = []string{"SET TRANSACTION ISOLATION LEVEL READ COMMITTED"}
@@ -92,6 +98,10 @@ func (w Wait) script(cfg Config) (s script) {
 			s.setUp = []string{fmt.Sprintf("SET @lockstep_wait = @@SESSION.innodb_lock_wait_timeout, "+
 				"SESSION innodb_lock_wait_timeout = %d", w.seconds())}
 			s.end = []string{"SET SESSION innodb_lock_wait_timeout = @lockstep_wait"}
+		}
+		if w.idle > 0 {
+			s.setUp[0] += fmt.Sprintf(", @lockstep_idle = @@SESSION.wait_timeout, SESSION wait_timeout = %d", Within(w.idle).seconds())
+			s.end[0] += ", SESSION wait_timeout = @lockstep_idle"
 		}
 	default:
 		s.begin = []string{"BEGIN IMMEDIATE"}

@@ -44,6 +44,7 @@ var errRefused = &net.OpError{Op: "dial"}
 // (numbers).
 var (
 	interruptedStates = []string{
+		"25P03", // idle_in_transaction_session_timeout
 		"57P01", // admin_shutdown
 		"57P02", // crash_shutdown
 		"57P05", // idle_session_timeout
