@@ -188,10 +188,14 @@ func (l *Locker) end(ctx context.Context, s Session, last func(context.Context) 
 }
 
 // unanswered reports whether a request that failed with err may have taken effect.
+// driver.ErrBadConn should mean that nothing was sent, but pgx also returns it for a
+// COMMIT whose answer was lost.
 func (l *Locker) unanswered(err error) bool {
+	if errors.Is(err, driver.ErrBadConn) {
+		return l.cfg.Dialect.Kind() == dialect.KindPostgres
+	}
 	return l.cfg.Dialect.Class(err) == dialect.Unknown &&
-		!errors.Is(err, lock.ErrHeld) && !errors.Is(err, lock.ErrNotHeld) &&
-		!errors.Is(err, driver.ErrBadConn) && !errors.Is(err, sql.ErrConnDone)
+		!errors.Is(err, lock.ErrHeld) && !errors.Is(err, lock.ErrNotHeld) && !errors.Is(err, sql.ErrConnDone)
 }
 
 // Discard closes a connection instead of returning it to its pool.
