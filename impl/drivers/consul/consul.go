@@ -8,6 +8,7 @@
 //	ttl        of the session, 15s; from minttl to 24h
 //	minttl     the session_ttl_min of the server, 10s
 //	lockdelay  see consullock.Config.LockDelay; 0s means none
+//	wait       limit of one blocking query, 1m; see consullock.Config.Wait
 //	timeout    see consullock.Config.RequestTimeout
 //	tls        whether to connect over TLS, false
 //

@@ -11,11 +11,12 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Config reads ttl, minttl, lockdelay and timeout.
+// Config reads ttl, minttl, lockdelay, wait and timeout.
 func Config(p *lock.Params) consullock.Config {
 	cfg := consullock.Config{
 		TTL:            p.Duration("ttl", 0),
 		MinTTL:         p.Duration("minttl", 0),
+		Wait:           p.Duration("wait", 0),
 		RequestTimeout: p.Duration("timeout", 0),
 	}
 	if p.String("lockdelay", "") == "0s" {
