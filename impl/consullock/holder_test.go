@@ -26,8 +26,7 @@ func TestMain(m *testing.M) {
 		}
 		return
 	}
-	// Started for the real server, and never ended.
-	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/hashicorp/consul/sdk/freeport.checkFreedPorts"))
+	goleak.VerifyTestMain(m)
 }
 
 // brief is for tests that wait in real time, on a server with briefMinTTL.

@@ -11,28 +11,32 @@ import (
 
 // PostgresServer is a running PostgreSQL with an empty database. It does not
 // wait for the disk, so a commit outlives the process but not the machine.
-type PostgresServer struct{ database }
+type PostgresServer struct {
+	database
+	settings []string
+}
 
 // Postgres starts a PostgreSQL for the length of a test. As root it runs it as
-// another user, through setpriv.
-func Postgres(t testing.TB) *PostgresServer {
+// another user, through setpriv. Settings such as "max_connections=200" override
+// the defaults.
+func Postgres(t testing.TB, settings ...string) *PostgresServer {
 	t.Helper()
-	return startPostgres(t, "ready to accept connections", "initdb", "-A", "trust", "-E", "UTF8", "--locale=C")
+	return startPostgres(t, settings, "ready to accept connections", "initdb", "-A", "trust", "-E", "UTF8", "--locale=C")
 }
 
 // Standby starts an asynchronous replica of s that answers reads. "SELECT
 // pg_promote()" makes it a primary.
 func (s *PostgresServer) Standby(t testing.TB) *PostgresServer {
 	t.Helper()
-	return startPostgres(t, "ready to accept", "pg_basebackup",
+	return startPostgres(t, s.settings, "ready to accept", "pg_basebackup",
 		"-h", "127.0.0.1", "-p", strconv.Itoa(s.port), "--write-recovery-conf", "--checkpoint=fast")
 }
 
 // startPostgres lets tool create a data folder and starts a server on it.
-func startPostgres(t testing.TB, ready, tool string, args ...string) *PostgresServer {
+func startPostgres(t testing.TB, settings []string, ready, tool string, args ...string) *PostgresServer {
 	t.Helper()
 	program := findPostgres(t)
-	s := &PostgresServer{database{dir: folder(t), ready: ready, quit: syscall.SIGQUIT}}
+	s := &PostgresServer{database{dir: folder(t), ready: ready, quit: syscall.SIGQUIT}, settings}
 	prefix, err := unprivileged(s.dir)
 	if err != nil {
 		missing(t, "postgresql", err.Error())
@@ -52,6 +56,9 @@ func startPostgres(t testing.TB, ready, tool string, args ...string) *PostgresSe
 			cmd := commandLine(prefix, program, "-D", data, "-p", strconv.Itoa(port),
 				"-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=",
 				"-c", "fsync=off", "-c", "max_connections=60", "-c", "shared_buffers=16MB")
+			for _, setting := range settings {
+				cmd.Args = append(cmd.Args, "-c", setting)
+			}
 			cmd.Dir = s.dir
 			return cmd
 		}
