@@ -1,0 +1,9 @@
+// Package survival tests every backend on its real server, behind a TCP proxy that
+// goes away, hangs and loses replies. Nobody may wait for ever, a holder must learn
+// of a loss in the documented time, and nothing may be left behind.
+//
+// The package has only tests. They spend their time waiting for real leases, so all
+// cases run at once, whatever -parallel says, and -short skips them. To run one:
+//
+//	go test -run TestSurvival/postgres/record/hang_holding
+package survival

@@ -1,0 +1,67 @@
+package survival
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/go-sql-driver/mysql"
+	"github.com/redis/go-redis/v9/logging"
+	"go.uber.org/goleak"
+)
+
+func TestMain(m *testing.M) {
+	logging.Disable() // these two libraries log every fault
+	_ = mysql.SetLogger(&mysql.NopLogger{})
+	goleak.VerifyTestMain(m)
+}
+
+var cases = map[string]struct {
+	pace pace
+	play func(*world)
+}{
+	"away_waiting":   {calm, under((*proxy).away, waiterOutlasts)},
+	"hang_waiting":   {brisk, under((*proxy).hang, waiterOutlasts)},
+	"away_arriving":  {brisk, under((*proxy).away, newcomerOutlasts)},
+	"hang_arriving":  {brisk, under((*proxy).hang, newcomerOutlasts)},
+	"away_holding":   {brisk, under((*proxy).away, holderIsTold)},
+	"hang_holding":   {brisk, under((*proxy).hang, holderIsTold)},
+	"away_giving_up": {brisk, under((*proxy).away, waiterGivesUp)},
+	"hang_giving_up": {brisk, under((*proxy).hang, waiterGivesUp)},
+	"away_trying":    {brisk, under((*proxy).away, tryIsNotHeld)},
+	"hang_trying":    {brisk, under((*proxy).hang, tryIsNotHeld)},
+	"away_closing":   {brisk, under((*proxy).away, closeReturns)},
+	"hang_closing":   {brisk, under((*proxy).hang, closeReturns)},
+	"hang_releasing": {calm, releaseHeedsContext},
+	"deleted":        {brisk, operatorDeletes},
+	"freed":          {brisk, operatorFrees},
+	"closed":         {calm, closeReleases},
+}
+
+func TestSurvival(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for real leases to run out")
+	}
+	all := group{t: t}
+	defer all.Wait()
+	all.run("postgres_failover", postgresFailover)
+	for name, start := range products {
+		all.run(name, func(t *testing.T) {
+			backends := group{t: t}
+			defer backends.Wait()
+			for _, b := range start(t) {
+				backends.run(b.name, b.test)
+			}
+		})
+	}
+}
+
+func (b backend) test(t *testing.T) {
+	s := site{b, b.connect(t, strings.Join(b.servers, ","), calm)}
+	g := group{t: t}
+	defer g.Wait()
+	g.run("misconfigured", b.refusesMistakes)
+	g.run("lost_reply", s.losesReplies)
+	for name, c := range cases {
+		g.run(name, func(t *testing.T) { s.play(t, c.pace, c.play) })
+	}
+}
