@@ -20,15 +20,21 @@ func newNoForgottenWaiter(s Setup) Invariant {
 
 func (n *noForgottenWaiter) Check(w *trace.World, e *trace.Event) string {
 	reason := n.report(n.overdue(e.At)) // before e ends the wait
-	n.waiting = readyWaiters(w, n.lock)
-	n.keep(len(n.waiting) > 0 && free(w, n.lock), e.At)
+	n.waiting = nil
+	if free(w, n.lock) {
+		n.waiting = readyWaiters(w, n.lock)
+	}
+	n.keep(len(n.waiting) > 0, e.At)
 	return reason
 }
 
 // free reports whether nobody has the lock, not even a share of it.
 func free(w *trace.World, lock string) bool {
+	if w.Truth[lock].Owner != "" {
+		return false
+	}
 	t := w.Tally(lock)
-	return w.Truth[lock].Owner == "" && len(t.Owners) == 0 && t.Count == 0
+	return len(t.Owners) == 0 && t.Count == 0
 }
 
 // Finish reports the clients that still wait. In a run that has come to rest they
@@ -50,14 +56,14 @@ func (n *noForgottenWaiter) report(lasted int64, report bool) string {
 // readyWaiters returns the waiting clients that could be granted the lock now. A
 // paused client cannot, and nobody can while too many servers are down.
 func readyWaiters(w *trace.World, lock string) []string {
-	if t := w.Tally(lock); t.Down > 0 && t.Of-t.Down < t.Quorum() {
-		return nil
-	}
 	var out []string
 	for i := range w.Actors {
 		if a := &w.Actors[i]; a.State != trace.StatePaused && !a.Gone() && a.Asks == lock {
 			out = append(out, a.Name)
 		}
+	}
+	if t := w.Tally(lock); t.Down > 0 && t.Of-t.Down < t.Quorum() {
+		return nil
 	}
 	return out
 }

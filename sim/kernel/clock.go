@@ -28,7 +28,7 @@ func (c processClock) Sleep(ctx context.Context, d time.Duration) error {
 
 func (c processClock) AfterFunc(d time.Duration, f func()) clock.Timer {
 	e := c.p.After(d, func() { c.p.goNow("timer", f) })
-	return timer{c.p.k, e}
+	return timer{e}
 }
 
 func (c processClock) Go(f func()) { c.p.Go("go", f) }
@@ -41,9 +41,6 @@ func (c processClock) WithTimeout(parent context.Context, d time.Duration) (cont
 	return newTimeout(c.p, parent, d)
 }
 
-type timer struct {
-	k *Kernel
-	e *Event
-}
+type timer struct{ e *Event }
 
-func (t timer) Stop() bool { return t.k.Cancel(t.e) }
+func (t timer) Stop() bool { return t.e.proc.k.Cancel(t.e) }

@@ -35,6 +35,7 @@ type Kernel struct {
 	now       Time
 	seq       uint64
 	queue     queue
+	unused    []Event // allocated in batches, because a run needs hundreds
 	current   *Task
 	tasks     []*Task
 	finished  int // tasks in the list that have ended

@@ -24,7 +24,11 @@ func (e *Event) run(k *Kernel) {
 }
 
 func (k *Kernel) schedule(at Time, p *Process, fn func()) *Event {
-	e := &Event{at: at, proc: p, fn: fn, index: -1}
+	if len(k.unused) == 0 {
+		k.unused = make([]Event, 32)
+	}
+	e := &k.unused[0]
+	*e, k.unused = Event{at: at, proc: p, fn: fn, index: -1}, k.unused[1:]
 	k.push(e)
 	return e
 }

@@ -62,10 +62,20 @@ func (p *Process) newTask(name string, f func()) *Task {
 	t.wakeup = Event{proc: p, task: t, index: -1}
 	t.next, t.stop = iter.Pull(func(yield func(struct{}) bool) {
 		t.yield = yield
+		growStack(0)
 		t.run(f)
 	})
 	k.tasks = append(k.tasks, t)
 	return t
+}
+
+// growStack makes the runtime enlarge a new task's stack while that is cheap. Otherwise it
+// would copy the stack several times, deep inside a client library.
+//
+//go:noinline
+func growStack(i int) byte {
+	var frame [10 << 10]byte
+	return frame[i]
 }
 
 // run is the bottom of the coroutine. A panic of the simulated program ends the

@@ -15,5 +15,5 @@ func (r *Recorder) takeAsks(actor string) *string {
 	if a, ok := r.world.Actor(actor); !ok || a.Asks == lock {
 		return nil
 	}
-	return &lock
+	return new(lock)
 }

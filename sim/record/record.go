@@ -10,6 +10,7 @@ package record
 import (
 	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -29,6 +30,7 @@ type Recorder struct {
 	marks    []trace.Mark // in order of time
 	passed   int          // how many of them lie behind
 	checks   []check.Invariant
+	timed    []timedCheck
 	beliefs  map[string][]*belief // by actor
 	pending  []*belief            // that no event has carried yet
 	asks     map[string]string    // by actor: the lock that it asks for, where no event has told it yet
@@ -36,17 +38,21 @@ type Recorder struct {
 	requests map[int]request      // by exchange, until the answer arrives
 	lastMsg  int
 	adapter  Adapter // nil for the built-in locks
+	noSource bool
 	sealed   bool
 }
 
 // New makes a recorder for k. The header's End is filled in by Finish.
 func New(k *kernel.Kernel, h trace.Header, checks []check.Invariant) *Recorder {
 	r := &Recorder{
-		k: k, header: h, checks: checks,
+		k: k, header: h, checks: checks, events: *buffers.Get().(*[]trace.Event),
 		beliefs: map[string][]*belief{}, requests: map[int]request{}, asks: map[string]string{},
 	}
 	for _, c := range checks {
 		r.header.Checks = append(r.header.Checks, c.Name())
+		if timed, ok := c.(check.Timed); ok {
+			r.addTimed(timed)
+		}
 	}
 	r.world = r.header.Start()
 	k.AfterStep(r.flush)
@@ -101,39 +107,46 @@ func (r *Recorder) Add(e trace.Event) {
 }
 
 // append gives an event its number, and lets the invariants look at what it did.
-func (r *Recorder) append(e trace.Event) {
-	e.Step = len(r.events) + 1
+func (r *Recorder) append(event trace.Event) {
+	r.events = append(r.events, event)
+	e := &r.events[len(r.events)-1]
+	e.Step = len(r.events)
 	if e.Text == "" {
 		e.Text = e.Fact.String()
 	}
 	if r.adapter != nil {
-		r.adapter.Amend(&e)
+		r.adapter.Amend(e)
 	}
-	r.world.Apply(&e)
+	r.world.Apply(e)
 	for _, c := range r.checks {
-		if reason := c.Check(&r.world, &e); reason != "" {
+		if reason := c.Check(&r.world, e); reason != "" {
 			v := check.Violation(c, reason)
 			e.Violations = append(e.Violations, v)
 			r.world.Violations = append(r.world.Violations, trace.StepViolation{Violation: v, Step: e.Step, At: e.At})
 		}
 	}
-	r.events = append(r.events, e)
 }
 
 // askLater makes sure that the timed invariants are asked when the bound that
 // may have begun now is over, even if nothing else happens then.
 func (r *Recorder) askLater() {
-	for _, c := range r.checks {
-		timed, ok := c.(check.Timed)
-		if !ok {
-			continue
-		}
-		r.k.After(timed.Bound(), func() {
-			if reason := timed.Overdue(&r.world, int64(r.k.Now())); reason != "" {
-				r.note(trace.NewFact("bound-reached"), c, reason)
-			}
-		})
+	for _, t := range r.timed {
+		r.k.After(t.Bound(), t.ask)
 	}
+}
+
+// timedCheck is a timed invariant with the function that asks it and records its answer.
+type timedCheck struct {
+	check.Timed
+	ask func()
+}
+
+func (r *Recorder) addTimed(c check.Timed) {
+	r.timed = append(r.timed, timedCheck{c, func() {
+		if reason := c.Overdue(&r.world, int64(r.k.Now())); reason != "" {
+			r.note(trace.NewFact("bound-reached"), c, reason)
+		}
+	}})
 }
 
 // note records an invariant that is broken without an event of anybody's.
@@ -157,6 +170,24 @@ func (r *Recorder) Finish(orderly bool) *trace.Trace {
 	}
 	r.header.End = int64(r.k.Now())
 	r.pass(r.header.End + 1)
+	if !r.sealed { // otherwise the events belong to a trace
+		r.recycle()
+	}
 	r.sealed = true
-	return trace.New(r.header, slices.Clip(r.events), r.marks)
+	return trace.New(r.header, r.events, r.marks)
+}
+
+// buffers holds empty event slices, so that a run need not grow its own.
+var buffers = sync.Pool{New: func() any { return new([]trace.Event) }}
+
+// maxRecycled is the capacity of the largest buffer worth keeping, in events.
+const maxRecycled = 4096
+
+// recycle moves the events out of their buffer and passes it on to another run.
+func (r *Recorder) recycle() {
+	if buffer := r.events; cap(buffer) <= maxRecycled {
+		r.events = append([]trace.Event(nil), buffer...)
+		clear(buffer)
+		buffers.Put(new(buffer[:0]))
+	}
 }

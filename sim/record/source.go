@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -16,6 +17,9 @@ var module = func() string {
 	name, _, _ := strings.Cut(runtime.FuncForPC(pc).Name(), "/sim/record")
 	return name
 }()
+
+// OmitSource stops the recorder from walking the stack for the source position of events.
+func (r *Recorder) OmitSource() { r.noSource = true }
 
 // request holds the fields that the later events of an exchange take from its first.
 type request struct {
@@ -30,7 +34,7 @@ func (r *Recorder) locate(e *trace.Event) {
 	switch {
 	case e.Msg != 0 && (e.Kind == trace.KindLost || e.Kind == trace.KindResend || e.Kind == trace.KindReceive):
 		e.Source = req.source
-	case e.Source.File == "" && r.k.InTask():
+	case e.Source.File == "" && r.k.InTask() && !r.noSource:
 		e.Source = r.position()
 	}
 	e.Source = cmp.Or(e.Source, req.source)
@@ -46,24 +50,46 @@ func (r *Recorder) locate(e *trace.Event) {
 	}
 }
 
-// caller walks the stack to the first frame that lies in impl/ and shows what is
-// sent. Where a sender was called from outside impl/, that is the sender.
-func caller() trace.Source {
+// caller returns the innermost frame of impl/ that shows what is sent. If a sender was
+// called from outside impl/, it returns the sender.
+func caller() (sender trace.Source) {
 	var pcs [48]uintptr
-	frames := runtime.CallersFrames(pcs[:runtime.Callers(3, pcs[:])])
-	var sender trace.Source
-	for {
-		f, more := frames.Next()
-		rest, ok := strings.CutPrefix(f.Function, module+"/impl/")
-		switch here := file(f); {
-		case ok && teaches(rest, here):
-			return trace.Source{File: here, Line: f.Line}
-		case ok && sender == (trace.Source{}) && slices.Contains(senderFiles, here):
-			sender = trace.Source{File: here, Line: f.Line}
-		case sender != (trace.Source{}) && strings.HasPrefix(f.Function, module+"/sim/internal/stage"), !more:
+	for _, pc := range pcs[:runtime.Callers(3, pcs[:])] {
+		switch s, found := siteAt(pc), sender.File != ""; {
+		case s.teaches:
+			return s.source
+		case s.sends && !found:
+			sender = s.source
+		case s.onStage && found:
 			return sender
 		}
 	}
+	return sender
+}
+
+// site classifies one call in the program.
+type site struct {
+	source                  trace.Source
+	teaches, sends, onStage bool
+}
+
+// sites caches a *site for each program counter, because resolving one is slow.
+var sites sync.Map
+
+func siteAt(pc uintptr) *site {
+	if s, ok := sites.Load(pc); ok {
+		return s.(*site)
+	}
+	f, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+	name, inImpl := strings.CutPrefix(f.Function, module+"/impl/")
+	s := &site{
+		source:  trace.Source{File: file(f), Line: f.Line},
+		teaches: inImpl && teaches(name, file(f)),
+		sends:   inImpl && slices.Contains(senderFiles, file(f)),
+		onStage: strings.HasPrefix(f.Function, module+"/sim/internal/stage"),
+	}
+	sites.Store(pc, s)
+	return s
 }
 
 // plumbing are the functions of impl/ that are no lock code: the clock, the

@@ -23,6 +23,8 @@ type Options struct {
 	Seed uint64
 	// Limits of the run; zero fields mean kernel.DefaultLimits.
 	Limits kernel.Limits
+	// NoSource sets [Settings.NoSource].
+	NoSource bool
 	// Lock is your own lock. Variants with kind=own need it, and others ignore it.
 	Lock *ownlock.Lock
 }
@@ -65,7 +67,7 @@ func (o Options) settings(sc *script.Scenario, variant string) (Settings, error)
 			return Settings{}, &UsageError{fmt.Sprintf("--set %s=%s: %v", name, o.Set[name], err)}
 		}
 	}
-	return Settings{Scenario: sc, Variant: variant, Params: o.Set, Seed: o.Seed, Limits: o.Limits, Lock: o.Lock}, nil
+	return Settings{Scenario: sc, Variant: variant, Params: o.Set, Seed: o.Seed, Limits: o.Limits, NoSource: o.NoSource, Lock: o.Lock}, nil
 }
 
 // Check returns the errors of [Run] that show without running, such as an unknown name.

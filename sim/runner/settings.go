@@ -29,6 +29,9 @@ type Settings struct {
 	Seed uint64
 	// Limits bound the run; zero fields mean kernel.DefaultLimits.
 	Limits kernel.Limits
+	// NoSource leaves the lines of Go code out of the trace, which saves about a sixth of
+	// the time. Nothing else changes.
+	NoSource bool
 	// Lock is your own lock. Variants with kind=own need it, and others ignore it.
 	Lock *ownlock.Lock
 }

@@ -104,6 +104,9 @@ func (f Fact) Args() (args []Fact) {
 	return args
 }
 
+// Equal reports whether f == g. It lets go-cmp compare events.
+func (f Fact) Equal(g Fact) bool { return f == g }
+
 // Or returns f if it renders as text in English, and otherwise text as a literal. Views
 // use it because a record may lack facts or contain unknown ones.
 func (f Fact) Or(text string) Fact {

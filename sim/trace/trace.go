@@ -3,6 +3,7 @@ package trace
 import (
 	"cmp"
 	"slices"
+	"sync"
 )
 
 // interval is the number of steps between two stored worlds: small enough for a
@@ -12,10 +13,13 @@ const interval = 64
 
 // Trace is a finished run. It is immutable and safe for concurrent use.
 type Trace struct {
-	header      Header
-	events      []Event
-	marks       []Mark
-	checkpoints []World // the world after step i*interval
+	header Header
+	events []Event
+	marks  []Mark
+	// checkpoints holds the world after each step i*interval. At computes them on first
+	// use, because a search never looks into most of its runs.
+	checkpoints []World
+	replayed    sync.Once
 }
 
 // Header says what was run.
@@ -34,19 +38,23 @@ type Header struct {
 // their name and time. The slices belong to the trace from then on.
 func New(h Header, events []Event, marks []Mark) *Trace {
 	t := &Trace{header: h, events: events, marks: marks}
-	w := h.Start()
-	t.checkpoints = append(t.checkpoints, w.clone())
-	for i := range events {
-		w.Apply(&events[i])
-		if (i+1)%interval == 0 {
-			t.checkpoints = append(t.checkpoints, w.clone())
-		}
-	}
 	for i := range t.marks {
 		t.marks[i].Step = t.markStep(t.marks[i])
 	}
 	slices.SortStableFunc(t.marks, func(a, b Mark) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Step, b.Step)) })
 	return t
+}
+
+func (t *Trace) replay() []World {
+	w := t.header.Start()
+	worlds := []World{w.clone()}
+	for i := range t.events {
+		w.Apply(&t.events[i])
+		if (i+1)%interval == 0 {
+			worlds = append(worlds, w.clone())
+		}
+	}
+	return worlds
 }
 
 // Header says what was run.
@@ -92,6 +100,7 @@ func (t *Trace) StepBefore(at int64) int {
 // taken as the nearest one. The result is the caller's.
 func (t *Trace) At(step int) World {
 	step = max(0, min(step, len(t.events)))
+	t.replayed.Do(func() { t.checkpoints = t.replay() })
 	w := t.checkpoints[step/interval].clone()
 	for i := step / interval * interval; i < step; i++ {
 		w.Apply(&t.events[i])

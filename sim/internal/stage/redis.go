@@ -1,8 +1,8 @@
 package stage
 
 import (
-	"fmt"
 	"strings"
+	"sync"
 
 	"github.com/redis/go-redis/v9"
 
@@ -55,17 +55,12 @@ func (b *redisBackend) build() error {
 	return b.arrange(judge)
 }
 
-// preload fills the script cache and the token counter, as earlier clients would have.
+// preload sets the token counter, as earlier clients would have.
 // It takes no time and does not appear in the timeline.
 func (b *redisBackend) preload(n *redisstore.Node) error {
-	rdb := n.Client(b.x.k.NewProcess("setup"))
-	defer rdb.Close() //nolint:errcheck // closing an in-memory connection cannot fail
-	for _, s := range scripts() {
-		if err := rdb.ScriptLoad(background, s.Source).Err(); err != nil {
-			return fmt.Errorf("load %s: %w", s.Name, err)
-		}
-	}
 	if earlier := b.x.cfg.earlierGrants; earlier > 0 {
+		rdb := n.Client(b.x.k.NewProcess("setup"))
+		defer rdb.Close() //nolint:errcheck // closing an in-memory connection cannot fail
 		if err := rdb.Set(background, tokenKey(b.x.Locks[0]), earlier, 0).Err(); err != nil {
 			return err
 		}
@@ -106,21 +101,18 @@ func (b *redisBackend) close() {
 	}
 }
 
-// scripts returns the Lua scripts that clients may run.
-func scripts() []redislock.Script { return append(redislock.Scripts(), redisanti.Scripts()...) }
-
-// known returns the scripts by SHA.
-func known() map[string]redisstore.Script {
+// known returns the scripts of impl/ by SHA. Runs share the map and only read it.
+var known = sync.OnceValue(func() map[string]redisstore.Script {
 	out := map[string]redisstore.Script{}
 	add := func(folder string, scripts []redislock.Script) {
 		for _, s := range scripts {
-			out[s.SHA] = redisstore.Script{Name: s.Name, File: folder + s.Name, Line: firstCode(s.Source)}
+			out[s.SHA] = redisstore.Script{Name: s.Name, File: folder + s.Name, Line: firstCode(s.Source), Source: s.Source}
 		}
 	}
 	add("impl/redislock/internal/lua/", redislock.Scripts())
 	add("impl/redislock/antipattern/", redisanti.Scripts())
 	return out
-}
+})
 
 // firstCode returns the number of the first line that is not a comment.
 func firstCode(lua string) int {

@@ -16,10 +16,8 @@ import (
 // every transaction an index, which would shift later tokens; a real one keeps reads
 // out of its log.
 func (n *Node) check(body []byte) *http.Response {
-	var ops api.TxnOps
-	_ = json.Unmarshal(body, &ops) // the client wrote it
 	var answer api.TxnResponse
-	for _, op := range ops {
+	for _, op := range decodeOps(string(body)) {
 		pair, _, _ := n.store.Get(background, op.KV.Key, consul.Query{}) // fails only where the server is closed
 		answer.Results = append(answer.Results, &api.TxnResult{KV: cmp.Or(pair, &api.KVPair{Key: op.KV.Key})})
 	}

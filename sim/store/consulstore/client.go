@@ -108,8 +108,11 @@ func (t *transport) connection() *network.Link {
 // withoutEnvironment is r without what the client takes from the environment of
 // whoever runs the simulator.
 func withoutEnvironment(r *http.Request) *http.Request {
+	params := r.URL.Query()
+	if !params.Has("ns") && !params.Has("partition") {
+		return r
+	}
 	out := r.Clone(r.Context())
-	params := out.URL.Query()
 	params.Del("ns")
 	params.Del("partition")
 	out.URL.RawQuery = params.Encode()

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -75,8 +77,7 @@ func short(duration string) string {
 // the state of index N. A transaction that only reads is called CHECK, so that a
 // fault on the nth TXN counts only locks and releases.
 func txnText(body []byte) (text string, keys []string) {
-	var ops []struct{ KV api.KVTxnOp }
-	_ = json.Unmarshal(body, &ops) // the client wrote it
+	ops := decodeOps(string(body))
 	var parts []string
 	for _, op := range ops {
 		parts, keys = append(parts, operation(op.KV)), append(keys, op.KV.Key)
@@ -101,6 +102,19 @@ func operation(op api.KVTxnOp) string {
 	return strings.ToUpper(string(op.Verb))
 }
 
+// Decoders of bodies. Their results are shared and must not be changed.
+var (
+	decodeOps       = memo.Of(decode[[]struct{ KV api.KVTxnOp }])
+	decodeTxnAnswer = memo.Of(decode[api.TxnResponse])
+	decodeSessions  = memo.Of(decode[[]api.SessionEntry])
+	decodePairs     = memo.Of(decode[api.KVPairs])
+)
+
+func decode[T any](body string) (v T) {
+	_ = json.Unmarshal([]byte(body), &v) // an empty body or an error message gives the zero value
+	return v
+}
+
 // outcome is an answer in a few words.
 func outcome(r *network.Request, resp *http.Response, body []byte) string {
 	switch command := r.Command; {
@@ -120,16 +134,13 @@ func outcome(r *network.Request, resp *http.Response, body []byte) string {
 		_ = json.Unmarshal(body, &created) // the server wrote it
 		return created.ID
 	case command == "RENEW":
-		var renewed []api.SessionEntry
-		_ = json.Unmarshal(body, &renewed) // the server wrote it
-		return short(renewed[0].TTL)
+		return short(decodeSessions(string(body))[0].TTL)
 	}
 	return string(body)
 }
 
 func txnOutcome(text string, resp *http.Response, body []byte) string {
-	var answer api.TxnResponse
-	_ = json.Unmarshal(body, &answer) // the server wrote it
+	answer := decodeTxnAnswer(string(body))
 	if resp.StatusCode == http.StatusOK {
 		if strings.Contains(text, ": LOCK ") { // the last operation, with the key as its result
 			return fmt.Sprintf("done at %d", answer.Results[len(answer.Results)-1].KV.ModifyIndex)
@@ -148,8 +159,7 @@ func txnOutcome(text string, resp *http.Response, body []byte) string {
 }
 
 func entryText(resp *http.Response, body []byte) string {
-	var pairs api.KVPairs
-	_ = json.Unmarshal(body, &pairs) // the server wrote it, if the key exists
+	pairs := decodePairs(string(body))
 	if len(pairs) == 0 {
 		return "none at " + resp.Header.Get(indexHeader)
 	}
@@ -161,8 +171,7 @@ func entryText(resp *http.Response, body []byte) string {
 }
 
 func checkOutcome(body []byte) string {
-	var answer api.TxnResponse
-	_ = json.Unmarshal(body, &answer) // the server wrote it
+	answer := decodeTxnAnswer(string(body))
 	var parts []string
 	for _, r := range answer.Results {
 		parts = append(parts, pairText(r.KV))

@@ -46,7 +46,6 @@ func (n *Node) describeKey(p *api.KVPair) trace.KeyChange {
 
 func (n *Node) settleSessions(e *trace.Event, entries api.KVPairs) {
 	list, _, _ := n.store.Sessions(background, consul.Query{}) // fails only where the server is closed
-	now := map[string]trace.SessionChange{}
 	for _, s := range list {
 		c := trace.SessionChange{Store: n.Name(), Name: s.ID, Actor: n.clients[s.ID], State: "alive"}
 		for _, p := range entries {
@@ -54,19 +53,22 @@ func (n *Node) settleSessions(e *trace.Event, entries api.KVPairs) {
 				c.Holds = append(c.Holds, p.Key)
 			}
 		}
-		now[s.ID] = c
 		if old, known := n.sessions[s.ID]; !known || !slices.Equal(old.Holds, c.Holds) {
+			n.sessions[s.ID] = c
 			e.Sessions = append(e.Sessions, c)
 		}
 	}
+	if len(n.sessions) == len(list) {
+		return
+	}
 	for _, id := range slices.Sorted(maps.Keys(n.sessions)) {
-		if _, exists := now[id]; !exists {
+		if !slices.ContainsFunc(list, func(s api.SessionEntry) bool { return s.ID == id }) {
 			old := n.sessions[id]
 			old.Gone = true
+			delete(n.sessions, id)
 			e.Sessions = append(e.Sessions, old)
 		}
 	}
-	n.sessions = now
 }
 
 // judge adds to e who owns the locks, where that changed.

@@ -36,7 +36,7 @@ var background = context.Background()
 // serve lets the server answer. It waits where the request is a blocking query
 // that has to.
 func (n *Node) serve(ctx context.Context, r *http.Request, body []byte) *http.Response {
-	r = r.Clone(ctx)
+	r = r.WithContext(ctx)
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	resp, err := n.server.RoundTrip(r)
 	if err != nil {

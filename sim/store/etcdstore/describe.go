@@ -119,7 +119,7 @@ func entries(kvs []etcdlock.KV) []string {
 	return out
 }
 
-func leaseName(id etcdlock.LeaseID) string { return lease(id).String() }
+func leaseName(id etcdlock.LeaseID) string { return "lease " + strconv.FormatInt(int64(id), 16) }
 
 func lease(id etcdlock.LeaseID) trace.Fact {
 	return trace.NewFact("lease", strconv.FormatInt(int64(id), 16))

@@ -128,7 +128,7 @@ func (n *Node) ExpireSession(client string) bool {
 // Remove deletes the key of a lock's holder, as "etcdctl del" does. Watchers are
 // notified, and the holder's lease lives on.
 func (n *Node) Remove(lock string) {
-	if k, taken := n.oldest(lock); taken {
+	if k, taken := oldest(n.machine.Keys(), lock); taken {
 		_, _ = n.machine.Txn(etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Delete(k.Key)}}) // a deletion cannot fail
 	}
 	n.rec.Add(ledger.Removal(n.Name(), lock, n.settle))

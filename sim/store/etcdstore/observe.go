@@ -26,12 +26,12 @@ func (n *Node) Begin() {
 // settle adds to e what is different from the last record, and makes sure that
 // the node's loops go on.
 func (n *Node) settle(e *trace.Event) {
-	now := ledger.Keys{}
-	for _, k := range n.machine.Keys() {
+	now, keys := ledger.Keys{}, n.machine.Keys()
+	for _, k := range keys {
 		now[k.Key] = n.describe(k)
 	}
 	n.keys.Settle(e, n.Name(), now)
-	n.judge(e)
+	n.judge(e, keys)
 	n.forget(e)
 	n.schedule()
 }
@@ -46,10 +46,10 @@ func (n *Node) describe(k model.Entry) trace.KeyChange {
 }
 
 // judge adds to e who owns the locks, where that changed.
-func (n *Node) judge(e *trace.Event) {
+func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 	for _, lock := range n.cfg.Locks {
 		t := trace.Truth{Lock: lock}
-		if k, taken := n.oldest(lock); taken {
+		if k, taken := oldest(keys, lock); taken {
 			t.Grant = k.Value
 			t.Owner = n.cfg.Owner(t.Grant)
 		}
@@ -59,9 +59,9 @@ func (n *Node) judge(e *trace.Event) {
 
 // oldest is the key of a lock that was created first, among those that live with
 // a lease.
-func (n *Node) oldest(lock string) (model.Entry, bool) {
+func oldest(keys []model.Entry, lock string) (model.Entry, bool) {
 	var first model.Entry
-	for _, k := range n.machine.Keys() {
+	for _, k := range keys {
 		if k.Lease == 0 || k.Key != lock && !strings.HasPrefix(k.Key, lock+"/") {
 			continue
 		}

@@ -8,6 +8,7 @@ package ledger
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -18,28 +19,25 @@ type Keys map[string]trace.KeyChange
 // Settle adds to e the keys that are not as they were told, those that are gone
 // included, by name. The keys that are must belong to store.
 func (k *Keys) Settle(e *trace.Event, store string, are Keys) {
-	for _, key := range slices.Sorted(maps.Keys(union(*k, are))) {
-		now, exists := are[key]
-		old, known := (*k)[key]
-		switch {
-		case !exists:
+	first := len(e.Changes)
+	for key := range *k {
+		if _, exists := are[key]; !exists {
 			e.Changes = append(e.Changes, trace.KeyChange{Store: store, Key: key, Deleted: true})
-		case !known || old != now:
+		}
+	}
+	for key, now := range are {
+		if old, known := (*k)[key]; !known || old != now {
 			e.Changes = append(e.Changes, now)
 		}
 	}
-	*k = are
-}
-
-func union(a, b Keys) map[string]bool {
-	out := make(map[string]bool, len(b))
-	for key := range a {
-		out[key] = true
+	slices.SortFunc(e.Changes[first:], func(a, b trace.KeyChange) int { return strings.Compare(a.Key, b.Key) })
+	if *k == nil {
+		*k = Keys{}
 	}
-	for key := range b {
-		out[key] = true
+	if len(e.Changes) > first { // copying lets the caller keep its map on the stack
+		clear(*k)
+		maps.Copy(*k, are)
 	}
-	return out
 }
 
 // Truths is who owns each lock as it was last told, by lock.

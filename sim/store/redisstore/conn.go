@@ -13,6 +13,8 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+
 	"github.com/alicebob/miniredis/v2/proto"
 	"github.com/alicebob/miniredis/v2/server"
 	"github.com/redis/go-redis/v9"
@@ -101,19 +103,29 @@ func (c *conn) Write(p []byte) (int, error) {
 
 // command takes the next whole command out of what the client has sent.
 func (c *conn) command() ([]string, bool) {
-	r := bytes.NewReader(c.out.Bytes())
-	buffered := bufio.NewReader(r)
-	raw, err := proto.Read(buffered)
+	cmd := firstCommand(c.out.String())
+	c.out.Next(cmd.size)
+	return slices.Clone(cmd.args), cmd.size > 0
+}
+
+// parsed is a command and its size in bytes.
+type parsed struct {
+	args []string
+	size int
+}
+
+// firstCommand returns the first command of a stream, or nothing if it is incomplete.
+var firstCommand = memo.Of(func(stream string) parsed {
+	raw, err := proto.Read(bufio.NewReader(strings.NewReader(stream)))
 	if err != nil {
-		return nil, false
+		return parsed{}
 	}
 	args, err := proto.ReadStrings(raw)
 	if err != nil || len(args) == 0 {
-		return nil, false
+		return parsed{}
 	}
-	c.out.Next(len(raw))
-	return args, true
-}
+	return parsed{args, len(raw)}
+})
 
 // send lets the command travel, except those that set a connection up: they are
 // no part of any lock and take no time.

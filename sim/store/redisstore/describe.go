@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+
 	"github.com/alicebob/miniredis/v2/proto"
 
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -54,17 +56,17 @@ func essentials(script string, args []string) []string {
 	return args
 }
 
-// describeReply is a reply in a few words, as redis-cli would print it.
-func describeReply(raw []byte) string {
-	if strings.HasPrefix(string(raw), "$-1") || strings.HasPrefix(string(raw), "*-1") {
+// describeReply returns a reply in a few words, as redis-cli would print it.
+var describeReply = memo.Of(func(raw string) string {
+	if strings.HasPrefix(raw, "$-1") || strings.HasPrefix(raw, "*-1") {
 		return "(nil)" // proto.Parse takes the empty answer for an error
 	}
-	v, err := proto.Parse(string(raw))
+	v, err := proto.Parse(raw)
 	if err != nil {
 		return err.Error()
 	}
 	return describeValue(v)
-}
+})
 
 func describeValue(v any) string {
 	switch v := v.(type) {

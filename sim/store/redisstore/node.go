@@ -45,6 +45,8 @@ type Node struct {
 	disk      disk
 	member    *member // of a group with replicas, if it is in one
 	refused   string  // why a part of the executing command was not carried out
+
+	handedOver bool // see handOver
 }
 
 // Config is what a node needs to know to explain itself.
@@ -67,6 +69,10 @@ type Script struct {
 	Name string // release.lua
 	File string // impl/redislock/release.lua
 	Line int    // the first line of code in it
+	// Source, if set, puts the script into the cache from the start and runs it in a shared
+	// Lua state. It may use redis.call, redis.pcall and the base, table, string and math
+	// libraries, and must not change them.
+	Source string
 }
 
 // New starts a node. It must be closed.
@@ -152,7 +158,7 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	}
 	reply := n.dispatch(c, args)
 	e := trace.Event{
-		Actor: n.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(reply),
+		Actor: n.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(string(reply)),
 		Peer: c.link.Client().Name(), Msg: req.ID, Source: n.scriptSource(args),
 	}
 	n.changes(&e)
@@ -215,5 +221,5 @@ func (n *Node) script(args []string) (Script, bool) {
 
 // newPeer is miniredis' side of a connection.
 func newPeer(reply *bytes.Buffer) *server.Peer {
-	return server.NewPeer(bufio.NewWriter(reply))
+	return server.NewPeer(bufio.NewWriterSize(reply, 256))
 }

@@ -16,9 +16,8 @@ type push struct {
 	channel, payload string
 }
 
-// intercept takes the commands of publish and subscribe before miniredis does,
-// also those that a script sends, and what the place in a group forbids.
-// Everything else is left to miniredis.
+// intercept handles publish and subscribe, preloaded scripts, and writes that a group
+// forbids, also within a script. It leaves other commands to miniredis.
 func (n *Node) intercept(p *server.Peer, cmd string, args ...string) bool {
 	if n.member != nil {
 		if why := n.member.refusal(cmd); why != "" {
@@ -28,6 +27,11 @@ func (n *Node) intercept(p *server.Peer, cmd string, args ...string) bool {
 		}
 	}
 	switch cmd {
+	case "EVAL", "EVALSHA":
+		return n.runPreloaded(p, cmd, args)
+	case "MULTI", "SCRIPT", "EVALSHA_RO":
+		n.handOver(p)
+		return false
 	case "PUBLISH":
 		if len(args) != 2 {
 			return false

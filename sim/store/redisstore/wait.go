@@ -73,7 +73,7 @@ func (m *member) end(w *waiting) {
 
 func (m *member) answer(c *conn, req *network.Request, reply string) {
 	e := trace.Event{
-		Actor: m.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply([]byte(reply)),
+		Actor: m.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(reply),
 		Peer: c.link.Client().Name(), Msg: req.ID,
 	}
 	m.rec.Add(e)

@@ -4,11 +4,16 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/memo"
 )
 
 // tokens are words and numbers, literals in single quotes (a quote within one is
 // doubled), placeholders, and signs.
 var tokens = regexp.MustCompile(`'(?:[^']|'')*'|\$\d+|[@A-Za-z_][@A-Za-z0-9_.]*|\d+|<=|>=|<>|!=|[-+*=<>(),?;]`)
+
+// lex returns the tokens of a statement. Callers must not change them.
+var lex = memo.Of(func(text string) []string { return tokens.FindAllString(text, -1) })
 
 // parser reads one statement.
 type parser struct {

@@ -65,7 +65,7 @@ func parse(text string, args []any) (st *statement, err error) {
 	if strings.Contains(text, "FROM information_schema.TABLES") {
 		text = "SELECT 'InnoDB'" // the only engine in the model
 	}
-	p := &parser{list: tokens.FindAllString(text, -1), args: args}
+	p := &parser{list: lex(text), args: args}
 	defer func() {
 		switch r := recover().(type) {
 		case nil:

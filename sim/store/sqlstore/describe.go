@@ -9,6 +9,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/memo"
+
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -36,8 +38,10 @@ func request(s Statement) *network.Request {
 
 // mentions reports whether a statement is about a table.
 func mentions(statement, table string) bool {
-	return regexp.MustCompile(`\b` + table + `\b`).MatchString(statement)
+	return wordPattern(table).MatchString(statement)
 }
+
+var wordPattern = memo.Of(func(word string) *regexp.Regexp { return regexp.MustCompile(`\b` + word + `\b`) })
 
 // leftOut are the parts of statements that a reader does without, and what
 // stands for them.
@@ -63,7 +67,10 @@ var leftOut = []struct {
 // describe is a statement in one line, with its arguments filled in, the parts
 // that say little left out, and instants counted from the start of the run.
 func describe(s Statement) string {
-	text := fill(strings.Join(strings.Fields(s.Text), " "), s.Args)
+	return abridge(fill(s.Text, s.Args))
+}
+
+var abridge = memo.Of(func(text string) string {
 	for _, l := range leftOut {
 		text = l.pattern.ReplaceAllString(text, l.with)
 	}
@@ -72,28 +79,41 @@ func describe(s Statement) string {
 		text = string([]rune(text)[:longest-1]) + "…"
 	}
 	return text
-}
+})
 
 var placeholder = regexp.MustCompile(`\?|\$\d+`)
 
-// fill puts the arguments where their places are.
-func fill(text string, args []driver.Value) string {
-	next := 0
-	return placeholder.ReplaceAllStringFunc(text, func(p string) string {
-		i := next
+// template is a statement in one line, split at its placeholders.
+type template struct{ texts, placeholders []string }
+
+var templateOf = memo.Of(func(statement string) template {
+	line := strings.Join(strings.Fields(statement), " ")
+	return template{placeholder.Split(line, -1), placeholder.FindAllString(line, -1)}
+})
+
+// fill returns a statement in one line, with its arguments instead of placeholders.
+func fill(statement string, args []driver.Value) string {
+	t := templateOf(statement)
+	out := append(make([]byte, 0, 512), t.texts[0]...)
+	for n, p := range t.placeholders {
+		i := n
 		if p != "?" {
 			i, _ = strconv.Atoi(p[1:])
 			i--
 		}
-		next++
-		if i >= len(args) {
-			return p
+		if 0 <= i && i < len(args) {
+			p = literal(args[i])
 		}
-		if s, ok := args[i].(string); ok {
-			return "'" + s + "'"
-		}
-		return fmt.Sprint(args[i])
-	})
+		out = append(append(out, p...), t.texts[n+1]...)
+	}
+	return string(out)
+}
+
+func literal(v driver.Value) string {
+	if s, ok := v.(string); ok {
+		return "'" + s + "'"
+	}
+	return fmt.Sprint(v)
 }
 
 // number is one that can be an instant: milliseconds since 1970.

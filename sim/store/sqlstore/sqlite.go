@@ -20,7 +20,7 @@ import (
 // told that the database is busy, at once or after its busy_timeout.
 type SQLite struct {
 	clk       clock.Clock
-	connector driver.Connector
+	connector *clockedConnector // nil once closed
 	dialect   dialect.Dialect
 	keep      *sqliteSession // the database lives as long as a connection to it
 	sessions  map[*sqliteSession]bool
@@ -29,13 +29,12 @@ type SQLite struct {
 
 // NewSQLite makes a fresh database whose statements read clk.
 func NewSQLite(clk clock.Clock) (*SQLite, error) {
-	cfg := sqlite.Config{Clock: clk, BusyTimeout: -1}
-	connector, err := sqlite.NewConnector(cfg)
+	connector, err := takeConnector(clk)
 	if err != nil {
 		return nil, err
 	}
 	db := &SQLite{
-		clk: clk, connector: connector, dialect: sqlite.DialectFor(cfg),
+		clk: clk, connector: connector, dialect: sqlite.DialectFor(sqlite.Config{Clock: clk}),
 		sessions: map[*sqliteSession]bool{}, seen: map[string][][]driver.Value{},
 	}
 	db.keep, err = db.open()
@@ -59,11 +58,14 @@ func (db *SQLite) Dialect() dialect.Dialect { return db.dialect }
 func (db *SQLite) Open() (Session, error) { return db.open() }
 
 func (db *SQLite) open() (*sqliteSession, error) {
+	if db.connector == nil {
+		return nil, errors.New("the database is closed")
+	}
 	c, err := db.connector.Connect(context.Background())
 	if err != nil {
 		return nil, err
 	}
-	s := &sqliteSession{db: db, conn: c}
+	s := &sqliteSession{db: db, conn: c, prepared: map[string]driver.Stmt{}}
 	db.sessions[s] = true
 	return s, nil
 }
@@ -84,6 +86,10 @@ func (db *SQLite) Close() {
 	for s := range db.sessions {
 		s.Close()
 	}
+	if db.connector != nil {
+		db.connector.release()
+		db.connector = nil
+	}
 }
 
 // sqliteSession is one connection of SQLite.
@@ -91,14 +97,42 @@ type sqliteSession struct {
 	db   *SQLite
 	conn driver.Conn
 	busy time.Duration // its busy_timeout
+
+	prepared map[string]driver.Stmt // queries by text; parsing costs more than executing
 }
 
 // Close implements Session.
 func (s *sqliteSession) Close() {
 	if s.db.sessions[s] {
 		delete(s.db.sessions, s)
+		s.forget()
 		_ = s.conn.Close() // rolls back; a database in memory has nothing to lose
 	}
+}
+
+// maxPrepared bounds the memory of a session whose statements all differ.
+const maxPrepared = 64
+
+func (s *sqliteSession) prepare(text string) (driver.Stmt, error) {
+	if stmt, ok := s.prepared[text]; ok {
+		return stmt, nil
+	}
+	if len(s.prepared) == maxPrepared {
+		s.forget()
+	}
+	stmt, err := s.conn.Prepare(text)
+	if err == nil {
+		s.prepared[text] = stmt
+	}
+	return stmt, err
+}
+
+// forget closes the prepared statements, which would otherwise keep the connection open.
+func (s *sqliteSession) forget() {
+	for _, stmt := range s.prepared {
+		_ = stmt.Close() // it can only repeat the error of its last execution
+	}
+	clear(s.prepared)
 }
 
 func (s *sqliteSession) run(st Statement) Answer {
@@ -128,7 +162,11 @@ func (s *sqliteSession) run(st Statement) Answer {
 }
 
 func (s *sqliteSession) query(text string, args []driver.NamedValue) Answer {
-	rows, err := s.conn.(driver.QueryerContext).QueryContext(context.Background(), text, args)
+	stmt, err := s.prepare(text)
+	if err != nil {
+		return Answer{Err: plain(err)}
+	}
+	rows, err := stmt.(driver.StmtQueryContext).QueryContext(context.Background(), args)
 	if err != nil {
 		return Answer{Err: plain(err)}
 	}

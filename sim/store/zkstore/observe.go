@@ -70,11 +70,11 @@ func (s *Store) changes(e *trace.Event) {
 			s.seen = zxid
 			s.entries = s.ephemerals()
 			s.first = holders(s.entries)
+			s.judge(e)
 		}
 		n.seen = zxid
 		n.catchUp(e)
 	}
-	s.judge(e)
 }
 
 // catchUp adds to e how the server differs from what it showed before.
@@ -192,11 +192,12 @@ func holders(entries map[string]entry) map[string]trace.Truth {
 // shown takes the path of a node in a queue apart: the grant that it belongs to, if
 // its name tells, and the path without it, which is what a learner should see.
 func (s *Store) shown(p string) (grant, key string) {
-	name := path.Base(p)
+	dir, name := path.Split(p)
 	if rest, ok := strings.CutPrefix(name, "_c_"); ok {
 		grant, name, _ = strings.Cut(rest, "-")
+		p = dir + name
 	}
-	return grant, strings.TrimPrefix(path.Join(path.Dir(p), name), s.cfg.Base+"/")
+	return grant, strings.TrimPrefix(path.Clean(p), s.cfg.Base+"/")
 }
 
 // judge adds to e who owns each lock, if that changed.

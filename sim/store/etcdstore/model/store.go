@@ -48,7 +48,7 @@ func (s *Store) Revision() int64 { return s.revision }
 
 // Keys lists all keys by name.
 func (s *Store) Keys() []Entry {
-	var out []Entry
+	out := slices.Grow([]Entry(nil), len(s.keys))
 	for _, e := range s.keys {
 		out = append(out, e)
 	}
