@@ -9,9 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noConflictError watches for actions that end with an error of the database
-// because others were at work on the same rows. A lock makes those who come
-// second wait, or refuses them; it does not fail them.
+// noConflictError reports actions that fail because others use the same rows. A lock should
+// make latecomers wait or refuse them.
 type noConflictError struct {
 	base
 	explained
@@ -48,7 +47,7 @@ func (n *noLostSale) Check(w *trace.World, e *trace.Event) string {
 	return ""
 }
 
-// quantity is the value of a resource in its store.
+// quantity returns the value of a resource in its store.
 func quantity(w *trace.World, name string) (int, bool) {
 	ids := slices.SortedFunc(maps.Keys(w.Keys), func(a, b trace.KeyID) int { return cmp.Compare(a.Store, b.Store) })
 	for _, id := range ids {

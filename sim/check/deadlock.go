@@ -7,9 +7,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noDeadlock watches for clients that wait, directly or through others, for a
-// lock that they hold themselves: nobody is left who could give way. An attempt
-// that is answered within the bound has not waited.
+// noDeadlock reports clients that wait longer than the bound, directly or through others,
+// for a lock that they hold themselves.
 type noDeadlock struct {
 	base
 	explained
@@ -79,7 +78,7 @@ func (n *noDeadlock) reach(w *trace.World, from, target string, way []string) []
 	return nil
 }
 
-// inTheWay are the holders of a lock that keep a client out of it. A part that
+// inTheWay returns the holders of a lock that keep a client out of it. A part that
 // it shares with others is not in its own way.
 func inTheWay(w *trace.World, client, key string) []string {
 	a, _ := w.Actor(client)

@@ -35,8 +35,7 @@ func (f *fifo) Check(w *trace.World, e *trace.Event) string {
 	return reason
 }
 
-// overtaken names who was waiting before a client that has just been granted the
-// lock.
+// overtaken reports a client that began to wait before the one just granted.
 func (f *fifo) overtaken(w *trace.World, granted string) string {
 	since, known := f.asked[granted]
 	for i := range w.Actors {

@@ -6,8 +6,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noHerd counts whom the end of a grant wakes. One can get the lock, so more than
-// one are woken for nothing.
+// noHerd reports the end of a grant that wakes several clients, although only one can get
+// the lock.
 type noHerd struct {
 	base
 	explained

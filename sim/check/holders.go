@@ -6,9 +6,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// mutualExclusion compares beliefs: what a client's code would answer to "do
-// you hold it?". What the store says does not matter here, because clients act
-// on what they believe.
+// mutualExclusion reports several clients that believe they hold the lock. It ignores the
+// store, because clients act on their beliefs.
 type mutualExclusion struct {
 	base
 	explained

@@ -44,7 +44,7 @@ func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {
 	return reason
 }
 
-// waits is what each client waits for.
+// waits returns the lock, row or connection that each client waits for.
 func waits(w *trace.World) map[string]trace.Fact {
 	out := map[string]trace.Fact{}
 	for _, name := range w.Waiters() {

@@ -6,8 +6,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noLostUpdate compares what a change was computed from with what is overwritten.
-// A writer that has never known the value overwrites it on purpose.
+// noLostUpdate reports a write that was computed from an outdated value. A writer that
+// never knew the value overwrites it on purpose.
 type noLostUpdate struct {
 	base
 	explained

@@ -68,7 +68,7 @@ func readyWaiters(w *trace.World, lock string) []string {
 	return out
 }
 
-// waitsFor is the lock that a client asks for and waits for, or empty.
+// waitsFor returns the lock that a client asks for and waits for, or empty.
 func waitsFor(w *trace.World, client string) string {
 	a, ok := w.Actor(client)
 	if !ok || a.Gone() {

@@ -23,7 +23,7 @@ import (
 // Time is virtual time: nanoseconds from the start of the run.
 type Time int64
 
-// Epoch is what a process clock without offset shows at virtual time 0.
+// Epoch is the time on a process clock without offset at virtual time 0.
 var Epoch = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // String formats t as a duration from the start of the run.
@@ -63,10 +63,10 @@ func New(seed uint64, limits Limits) *Kernel {
 	}
 }
 
-// Now is the virtual time.
+// Now returns the virtual time.
 func (k *Kernel) Now() Time { return k.now }
 
-// Rand is the only source of randomness of a run.
+// Rand returns the only source of randomness of a run.
 func (k *Kernel) Rand() *rand.Rand { return k.rng }
 
 // After calls f at d from now, outside any task. It is how the environment acts:
@@ -93,14 +93,14 @@ func (k *Kernel) Fail(err error) {
 	}
 }
 
-// Closing reports whether the run is over and its tasks are being unwound.
-// Connections use it to refuse what deferred calls still try to send.
+// Closing reports whether the run is over and its tasks are being unwound. Connections then
+// refuse the requests of deferred calls.
 func (k *Kernel) Closing() bool { return k.closing }
 
 // InTask reports whether a task is running, as opposed to the environment.
 func (k *Kernel) InTask() bool { return k.current != nil }
 
-// Current is the process whose task is running, or nil.
+// Current returns the process whose task is running, or nil.
 func (k *Kernel) Current() *Process {
 	if k.current == nil {
 		return nil
@@ -186,7 +186,7 @@ func (k *Kernel) Close() {
 // otherwise. Such a task may still hold locks of the libraries that it called.
 func (k *Kernel) Stalled() error { return k.stalled }
 
-// mustTask is the running task. Waiting outside a task is a mistake of the
+// mustTask returns the running task. Waiting outside a task is a mistake of the
 // simulator, not of the simulated program.
 func (k *Kernel) mustTask(what string) *Task {
 	if k.current == nil {

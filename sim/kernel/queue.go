@@ -10,7 +10,7 @@ type Event struct {
 	fn    func()
 }
 
-// At is the virtual time at which the event is due.
+// At returns the virtual time at which the event is due.
 func (e *Event) At() Time { return e.at }
 
 func (e *Event) run(k *Kernel) {

@@ -29,9 +29,9 @@ type Task struct {
 // killed unwinds a task at the end of the run.
 type killed struct{}
 
-// Unwinding reports whether a value that was recovered is what a task is unwound
-// with. Code between a task and a library that does not bear a panic may turn it
-// into an error; the task is unwound when it waits next.
+// Unwinding reports whether a recovered value is the panic that unwinds a task. Code may
+// turn it into an error for a library that cannot survive a panic; the task is then unwound
+// at its next wait.
 func Unwinding(recovered any) bool {
 	_, ok := recovered.(killed)
 	return ok

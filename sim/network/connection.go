@@ -7,13 +7,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// OnClose sets what happens at the server when it learns that the client has
-// closed the connection, or that its process is gone: the operating system of
-// the client says so, unless the whole host is lost.
+// OnClose calls f at the server when it learns that the client has closed the connection or
+// died. It never learns of a client whose whole host is lost.
 func (l *Link) OnClose(f func()) { l.onClose = f }
 
-// OnBreak sets what happens at the client when it learns that the connection is
-// broken.
+// OnBreak calls f at the client when it learns that the connection is broken.
 func (l *Link) OnBreak(f func()) { l.onBreak = f }
 
 // Broken reports whether the connection is gone: nothing travels on it any more.
@@ -42,8 +40,7 @@ func (l *Link) hangUp() {
 	call(l.onClose)
 }
 
-// Break ends the connection at once. What is under way on it is lost, and both
-// ends notice.
+// Break ends the connection at once. Messages in flight are lost, and both ends notice.
 func (l *Link) Break() {
 	if l.broken {
 		return
@@ -52,14 +49,13 @@ func (l *Link) Break() {
 	l.tell()
 }
 
-// Refuse is what becomes of a request that has arrived at a server whose process
-// is gone: it is lost, and the connection breaks.
+// Refuse loses a request that has reached a dead server, and breaks the connection.
 func (l *Link) Refuse(r *Request) {
 	l.lose(request(r.ID))
 	l.Break()
 }
 
-// tell lets the client know. One that is paused learns it when it goes on.
+// tell notifies the client of a break, after its pause if it is paused.
 func (l *Link) tell() {
 	switch {
 	case l.client.Dead(), l.closed:

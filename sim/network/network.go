@@ -40,10 +40,10 @@ func New(k *kernel.Kernel, rec *record.Recorder, latency time.Duration, faults *
 	}
 }
 
-// Kernel is the run that the network belongs to.
+// Kernel returns the run that the network belongs to.
 func (n *Network) Kernel() *kernel.Kernel { return n.k }
 
-// Latency is the time that a message takes one way.
+// Latency returns the time that a message takes one way.
 func (n *Network) Latency() time.Duration { return n.latency }
 
 // Link is one connection between a client and a server. Messages in one
@@ -73,7 +73,7 @@ func (n *Network) Dial(client *kernel.Process, server string) *Link {
 	return l
 }
 
-// Client is the process that made the connection.
+// Client returns the process that made the connection.
 func (l *Link) Client() *kernel.Process { return l.client }
 
 // Request is a message from a client to a server.
@@ -84,8 +84,8 @@ type Request struct {
 	Args []string
 	// Text is the whole request in one line.
 	Text string
-	// Wakes tells that the answer wakes a client that has waited for a change. A
-	// server sets it before it answers a query that blocked.
+	// Wakes means that the answer wakes a waiting client. A server sets it before it answers a
+	// blocked query.
 	Wakes bool
 	// ID of the exchange, set by Send.
 	ID int
@@ -112,7 +112,7 @@ func (l *Link) Send(r *Request, deliver func()) {
 	l.transmit(request(r.ID), rules.of(OnRequest), deliver)
 }
 
-// Server is the name of the actor at the other end.
+// Server returns the name of the actor at the other end.
 func (l *Link) Server() string { return l.server }
 
 // Answer sends the answer to r back. receive is called at the client when it
@@ -168,6 +168,6 @@ func (n *Network) visit(actor, command string) {
 	}
 }
 
-// Places are the commands that actor has sent, in order of first use: the places
+// Places returns the commands that actor has sent, in order of first use: the places
 // at which a fault could have been set.
 func (n *Network) Places(actor string) []string { return n.places[actor] }

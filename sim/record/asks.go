@@ -5,7 +5,7 @@ package record
 // client carries that.
 func (r *Recorder) Ask(client, lock string) { r.asks[client] = lock }
 
-// takeAsks is what an event has to say about whether its actor waits.
+// takeAsks returns Event.Asks for the actor's next event.
 func (r *Recorder) takeAsks(actor string) *string {
 	lock, news := r.asks[actor]
 	if !news {

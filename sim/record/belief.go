@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// belief is what one client holds of one lock, as far as it knows.
+// belief is one client's view of one lock.
 type belief struct {
 	proc   *kernel.Process
 	key    string
@@ -46,14 +46,14 @@ func (r *Recorder) belief(proc *kernel.Process, key string) *belief {
 	return b
 }
 
-// await puts b among those whose change an event has yet to carry.
+// await queues b until an event carries its change.
 func (r *Recorder) await(b *belief) {
 	if !slices.Contains(r.pending, b) {
 		r.pending = append(r.pending, b)
 	}
 }
 
-// takeBeliefs is how the beliefs of actor differ from what was last recorded.
+// takeBeliefs returns the actor's beliefs that changed since they were last recorded.
 func (r *Recorder) takeBeliefs(actor string) []trace.Belief {
 	var out []trace.Belief
 	for _, b := range r.beliefs[actor] {
@@ -74,7 +74,7 @@ func (r *Recorder) forget(actor string) {
 	}
 }
 
-// now is what the client's own code would answer if asked.
+// now returns the belief according to the client's leases.
 func (b *belief) now() trace.Belief {
 	t := trace.Belief{Actor: b.proc.Name(), Lock: b.key}
 	lease := b.latest()
@@ -94,7 +94,7 @@ func (b *belief) shared() bool {
 	return !slices.ContainsFunc(b.leases, func(l held) bool { return l.Err() == nil && !l.shared })
 }
 
-// latest is the last lease that has not ended, as far as the client knows.
+// latest returns the last lease that has not ended, as far as the client knows.
 func (b *belief) latest() held {
 	for _, l := range slices.Backward(b.leases) {
 		if l.Err() == nil {
@@ -104,8 +104,8 @@ func (b *belief) latest() held {
 	return held{}
 }
 
-// flush records changes of belief that no event of the client has carried: a
-// lease that ran out by its own clock, and one that a renewal has prolonged.
+// flush records changes of belief that no event has carried: leases that ran out or were
+// renewed.
 func (r *Recorder) flush() {
 	if r.adapter != nil {
 		r.adapter.Poll()
@@ -122,7 +122,7 @@ func (r *Recorder) flush() {
 	r.amend()
 }
 
-// lane is the place of a client among the lanes.
+// lane returns the place of a client among the lanes.
 func (r *Recorder) lane(b *belief) int {
 	return slices.IndexFunc(r.header.Actors, func(a trace.Actor) bool { return a.Name == b.proc.Name() })
 }
@@ -139,9 +139,8 @@ func (b *belief) ending() trace.Fact {
 	}
 }
 
-// amend adds to the last event what its client has made of it: the answer to a
-// renewal is an event of the network, and the client moves its deadline a
-// moment later, at the same instant.
+// amend adds a renewed deadline to the last event. The client moves its deadline just after
+// the network has recorded the answer.
 func (r *Recorder) amend() {
 	if r.sealed || len(r.events) == 0 {
 		return

@@ -13,9 +13,8 @@ func (r *Recorder) Mark(m trace.Mark) {
 	r.marks = slices.Insert(r.marks, i, m)
 }
 
-// pass makes a step for every mark before now at whose instant nothing has
-// happened, so that what is said there is said of that instant, and not of
-// whatever happens next.
+// pass adds a step for each mark before now whose instant has none. Otherwise its narration
+// would appear at the next event.
 func (r *Recorder) pass(now int64) {
 	for ; r.passed < len(r.marks) && r.marks[r.passed].At < now; r.passed++ {
 		at := r.marks[r.passed].At

@@ -1,10 +1,5 @@
-// Package record builds the trace of a run while the run goes on.
-//
-// It stamps every event with virtual time and with the line of impl/ that was
-// executing, notes whose belief changed, keeps the current world and lets the
-// invariants look at it. What belongs here: that, and nothing that makes events
-// happen. What does not: the record itself (sim/trace) and the invariants
-// (sim/check).
+// Package record builds the trace of a run. It stamps each event with virtual time, the
+// executing line of impl/ and changes of belief, and then asks the invariants.
 package record
 
 import (
@@ -59,20 +54,19 @@ func New(k *kernel.Kernel, h trace.Header, checks []check.Invariant) *Recorder {
 	return r
 }
 
-// World is the current state. It must not be changed.
+// World returns the current state. It must not be changed.
 func (r *Recorder) World() *trace.World { return &r.world }
 
-// Len is the number of events so far.
+// Len returns the number of events so far.
 func (r *Recorder) Len() int { return len(r.events) }
 
-// NewMessage is the id of a new exchange.
+// NewMessage returns the id of a new exchange.
 func (r *Recorder) NewMessage() int {
 	r.lastMsg++
 	return r.lastMsg
 }
 
-// Trust notes the servers whose word counts from now on for who owns a lock. The
-// next event carries that.
+// Trust sets the servers that decide who owns a lock. The next event carries the change.
 func (r *Recorder) Trust(servers []string) {
 	r.trusted = nil
 	if !slices.Equal(r.world.Trusted, servers) {
@@ -106,7 +100,7 @@ func (r *Recorder) Add(e trace.Event) {
 	}
 }
 
-// append gives an event its number, and lets the invariants look at what it did.
+// append numbers an event, applies it to the world and asks the invariants.
 func (r *Recorder) append(event trace.Event) {
 	r.events = append(r.events, event)
 	e := &r.events[len(r.events)-1]
@@ -154,9 +148,8 @@ func (r *Recorder) note(occasion trace.Fact, c check.Invariant, reason string) {
 	r.Add(trace.Event{Kind: trace.KindNote, Fact: occasion, Violations: []trace.Violation{check.Violation(c, reason)}})
 }
 
-// Finish judges the end of the run, closes the record and returns it. orderly
-// says that the run came to rest by itself, so that what is left now is left
-// for good.
+// Finish judges the end of the run, closes the record and returns it. orderly means that
+// the run came to rest by itself, so its state is final.
 func (r *Recorder) Finish(orderly bool) *trace.Trace {
 	r.world.At = int64(r.k.Now())
 	for _, c := range r.checks {

@@ -92,15 +92,14 @@ func siteAt(pc uintptr) *site {
 	return s
 }
 
-// plumbing are the functions of impl/ that are no lock code: the clock, the
-// servers, and what only hands a command on.
+// plumbing lists the functions of impl/ that are not lock code: the clock, the servers, and
+// helpers that pass a command on.
 var plumbing = []string{"clock.", "embedded/", "redislock/internal/engine.Conn.", "redislock/internal/lua.",
 	"redislock/internal/engine.Claim.WithLine",
 	"consullock/internal/engine.API.txn", "sqllock/internal/table.Protocol.changed", "internal/sqlengine.Retry", "internal/sqlengine.(*Engine).Do", "etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn"}
 
-// senders are the files whose functions send any statement of a database for
-// others, and parts of the names of those that do so elsewhere. Names alone do
-// not tell: the compiler puts what it inlines a function into in front.
+// Senders pass on SQL statements for other functions. They are matched by file or by part
+// of their name, because inlining adds a prefix to names.
 var (
 	senderFiles = []string{"impl/internal/sqlengine/pool.go", "impl/rowlock/tx.go", "impl/rowlock/config.go"}
 	senderNames = []string{"Protocol.Exec.func"}
@@ -113,9 +112,8 @@ func teaches(function, file string) bool {
 		!slices.ContainsFunc(senderNames, func(p string) bool { return strings.Contains(function, p) })
 }
 
-// file is the path of a frame's file inside the module, wherever the module was
-// built. It does not follow from the function's name: an inlined one is called
-// after what it was inlined into.
+// file returns the path of a frame's file within the module. The function's name cannot
+// give it, because inlining changes names.
 func file(f runtime.Frame) string {
 	if i := strings.LastIndex(f.File, "/impl/"); i >= 0 {
 		return f.File[i+1:]

@@ -8,10 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Golden is the terse record of a run that stands in the scenario file: one line
-// for an exchange (when the store executes it), one for the end of an action,
-// one for everything that happens to somebody. What only repeats the script is
-// left out.
+// Golden returns the terse record that a scenario file stores: one line for each executed
+// request, finished action and other incident. It omits events that only repeat the script.
 func Golden(t *trace.Trace) []string {
 	var out []string
 	for i, last := 1, lastOfInterest(t); i <= last; i++ {
@@ -69,7 +67,7 @@ func golden(e *trace.Event) string {
 	return strings.TrimPrefix(e.Actor+" "+e.Text, " ") + changes(e)
 }
 
-// changes is what an event did to the stores.
+// changes describes an event's effect on the stores.
 func changes(e *trace.Event) string {
 	var parts []string
 	for _, c := range e.Changes {

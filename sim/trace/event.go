@@ -136,12 +136,12 @@ type Event struct {
 	Holdings   []Holding   `json:"holdings,omitempty"`   // what single servers have of locks, where that changed
 	Violations []Violation `json:"violations,omitempty"` // invariants broken by this step
 
-	// Trusted are the servers whose word counts for who owns a lock, if that
-	// changed: one, or several of which a majority must agree.
+	// Trusted lists the servers that decide ownership, if they changed. Of several, a majority
+	// must agree.
 	Trusted []string `json:"trusted,omitempty"`
 
-	// Wake tells that this message wakes a client that waited for a change: a
-	// notification, or the answer to a query that blocked until then.
+	// Wake means that this message wakes a waiting client: a notification, or the answer to a
+	// blocked query.
 	Wake     bool            `json:"wake,omitempty"`
 	Watches  []WatchChange   `json:"watches,omitempty"`  // who watches what, where that changed
 	Sessions []SessionChange `json:"sessions,omitempty"` // sessions of a store that changed
@@ -199,15 +199,14 @@ type SessionChange struct {
 	Store string `json:"store"`
 	Name  string `json:"name"` // such as A, or A/2 for the second one of a client
 	Actor string `json:"actor"`
-	// State is one word or two for what it is doing: idle, in transaction,
-	// waiting, aborted, connected, disconnected.
+	// State is a term such as idle, in transaction, waiting or aborted; see [Term].
 	State string `json:"state,omitempty"`
-	// Sees is what its snapshot shows of the rows in question, in one line.
+	// Sees describes the relevant rows of its snapshot in one line.
 	Sees string `json:"sees,omitempty"`
 	// Holds are the locks that it holds in the store, in the order of granting.
 	Holds []string `json:"holds,omitempty"`
-	// Waits is the lock that it waits for, and For names the sessions in its way;
-	// [AndMore] as the last name stands for those that are too many.
+	// Waits is the lock that it waits for, and For names the blocking sessions. A shortened
+	// list ends with [AndMore].
 	Waits string   `json:"waits,omitempty"`
 	For   []string `json:"for,omitempty"`
 	Gone  bool     `json:"gone,omitempty"`
@@ -216,13 +215,13 @@ type SessionChange struct {
 	WaitFact  Fact   `json:"wait_fact,omitzero"`
 }
 
-// Belief is what a client would answer to "do you hold this lock?".
+// Belief is a client's answer to "do you hold this lock?".
 type Belief struct {
 	Actor string `json:"actor"`
 	Lock  string `json:"lock"`
 	Holds bool   `json:"holds"`
 	Owner string `json:"owner,omitempty"` // the identity of the grant
-	// Shared tells that others may hold it too: a reader, or one permit of several.
+	// Shared means that others may hold it too: a reader, or one permit of several.
 	Shared bool `json:"shared,omitempty"`
 	// Token is the fencing token of the grant; 0 means none.
 	Token uint64 `json:"token,omitempty"`
@@ -242,20 +241,19 @@ type Write struct {
 	Grant    string `json:"grant,omitempty"`
 	Token    uint64 `json:"token,omitempty"`
 	Accepted bool   `json:"accepted"`
-	// Adds tells that a row was to be added, and none to be replaced.
+	// Adds means that the write inserts a row and replaces none.
 	Adds bool `json:"adds,omitempty"`
 }
 
-// Truth is who owns a lock in the store. Owner is the name of an actor, or empty
-// when the lock is free.
+// Truth names a lock's owner in the store: an actor, or nobody if the lock is free.
 type Truth struct {
 	Lock  string `json:"lock"`
 	Owner string `json:"owner"`
 	Grant string `json:"grant,omitempty"` // the identity of the grant
 }
 
-// Holding is what one server of a store has of a lock. It has nothing where there
-// are no owners and no count. [World.Tally] is what all servers together say.
+// Holding is the state of a lock on one server; without owners and count it is free there.
+// [World.Tally] combines all servers.
 type Holding struct {
 	Store string `json:"store"`
 	Lock  string `json:"lock"`
@@ -277,8 +275,8 @@ type Violation struct {
 type Mark struct {
 	Name string `json:"name"`
 	At   int64  `json:"at_ns"`
-	// Actor is whose step it is of those at At, and Says a part of its text; without
-	// them it can be anybody's, with any text.
+	// Actor and Says select a step at At by its actor and a part of its text. Empty values
+	// match any step.
 	Actor string `json:"actor,omitempty"`
 	Says  string `json:"says,omitempty"`
 	// Step is the last such step. In a record without one it is the last one at At,
@@ -286,7 +284,7 @@ type Mark struct {
 	Step int `json:"step"`
 }
 
-// Meets reports whether a mark can stand at an event.
+// Meets reports whether an event matches the mark.
 func (m Mark) Meets(e *Event) bool {
 	return e.At == m.At && (m.Actor == "" || e.Actor == m.Actor) && strings.Contains(e.Text, m.Says)
 }

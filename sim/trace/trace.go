@@ -60,17 +60,17 @@ func (t *Trace) replay() []World {
 // Header says what was run.
 func (t *Trace) Header() Header { return t.header }
 
-// Len is the number of steps.
+// Len returns the number of steps.
 func (t *Trace) Len() int { return len(t.events) }
 
-// Event is the event of step (1 ≤ step ≤ Len). It must not be changed.
+// Event returns the event of step (1 ≤ step ≤ Len). It must not be changed.
 func (t *Trace) Event(step int) *Event { return &t.events[step-1] }
 
-// Marks are the named instants in order of time and steps. They must not be changed.
+// Marks returns the named instants in order of time and steps. They must not be changed.
 func (t *Trace) Marks() []Mark { return t.marks }
 
-// markStep is the last step that a mark can stand at, so that everything that
-// happens then has happened, or the first one after it where nothing does.
+// markStep returns the last step that matches a mark, else the last at its instant, else
+// the next.
 func (t *Trace) markStep(m Mark) int {
 	last := t.StepBefore(m.At)
 	for i := last; i > 0 && t.events[i-1].At == m.At; i-- {
@@ -84,19 +84,19 @@ func (t *Trace) markStep(m Mark) int {
 	return t.StepAt(m.At)
 }
 
-// StepAt is the first step at or after the virtual time at, or the last step.
+// StepAt returns the first step at or after the virtual time at, or the last step.
 func (t *Trace) StepAt(at int64) int {
 	i, _ := slices.BinarySearchFunc(t.events, at, func(e Event, at int64) int { return cmp.Compare(e.At, at) })
 	return min(i+1, len(t.events))
 }
 
-// StepBefore is the last step at or before the virtual time at, or 0.
+// StepBefore returns the last step at or before the virtual time at, or 0.
 func (t *Trace) StepBefore(at int64) int {
 	i, _ := slices.BinarySearchFunc(t.events, at+1, func(e Event, at int64) int { return cmp.Compare(e.At, at) })
 	return i
 }
 
-// At is the world after step. Step 0 is the beginning; steps out of range are
+// At returns the world after step. Step 0 is the beginning; steps out of range are
 // taken as the nearest one. The result is the caller's.
 func (t *Trace) At(step int) World {
 	step = max(0, min(step, len(t.events)))
@@ -144,7 +144,7 @@ type StepViolation struct {
 	At   int64 `json:"at_ns"`
 }
 
-// Start is the world before the first step.
+// Start returns the world before the first step.
 func (h *Header) Start() World {
 	w := World{
 		Keys: map[KeyID]KeyChange{}, Truth: map[string]Truth{}, Holdings: map[HoldingID]Holding{},

@@ -24,7 +24,7 @@ type World struct {
 // KeyID names a key of a store.
 type KeyID struct{ Store, Key string }
 
-// HoldingID names what one server has of one lock.
+// HoldingID names one lock on one server.
 type HoldingID struct{ Store, Lock string }
 
 // WatchID is one client's watch of one key.
@@ -105,7 +105,7 @@ func (a *ActorView) Unfinished() bool {
 // Gone reports whether its process has ended.
 func (a *ActorView) Gone() bool { return a.State == StateCrashed || a.State == StateExited }
 
-// Belief is the belief that this actor holds lock.
+// Belief returns the belief that this actor holds lock.
 func (a *ActorView) Belief(lock string) (Belief, bool) {
 	for _, b := range a.Beliefs {
 		if b.Lock == lock {
@@ -233,7 +233,7 @@ func (w *World) Ask(actor, lock string) {
 	}
 }
 
-// Believe makes w know what an actor believes.
+// Believe sets an actor's belief.
 func (w *World) Believe(b Belief) {
 	a, ok := w.Actor(b.Actor)
 	if !ok {

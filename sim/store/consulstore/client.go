@@ -14,20 +14,20 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/network"
 )
 
-// errBroken is what a client makes of a connection that has broken.
+// errBroken is a client's error for a broken connection.
 var errBroken = errors.New("the connection to consul is broken")
 
-// errRefused is what a client makes of a server that is not there.
+// errRefused is a client's error for a dead server.
 var errRefused = &net.OpError{Op: "dial", Net: "tcp", Err: errors.New("connection refused")}
 
-// errOver is for what unwinding tasks still try to send.
+// errOver refuses the requests of unwinding tasks.
 var errOver = errors.New("the run is over")
 
-// anyToken keeps the client from reading one from the environment of whoever
-// runs the simulator. The server ignores it.
+// anyToken keeps the client from reading a token from the environment. The server ignores
+// it.
 const anyToken = "any"
 
-// Client is the official client for one process.
+// Client returns the official client for one process.
 func (n *Node) Client(proc *kernel.Process) (*api.Client, error) {
 	return api.NewClient(&api.Config{
 		Address: n.Name(), Scheme: "http", Token: anyToken,
@@ -94,7 +94,7 @@ func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return x.resp, nil
 }
 
-// connection is one that has been used before, or a new one.
+// connection returns an idle connection or a new one.
 func (t *transport) connection() *network.Link {
 	t.idle = slices.DeleteFunc(t.idle, (*network.Link).Broken)
 	if n := len(t.idle); n > 0 {
@@ -105,8 +105,8 @@ func (t *transport) connection() *network.Link {
 	return t.node.net.Dial(t.proc, t.node.Name())
 }
 
-// withoutEnvironment is r without what the client takes from the environment of
-// whoever runs the simulator.
+// withoutEnvironment returns r without the parameters that the client took from environment
+// variables.
 func withoutEnvironment(r *http.Request) *http.Request {
 	params := r.URL.Query()
 	if !params.Has("ns") && !params.Has("partition") {

@@ -38,7 +38,7 @@ func describe(r *http.Request, body []byte) *network.Request {
 	return &network.Request{Command: command, Args: slices.Compact(keys), Text: text}
 }
 
-// key is the key that a request for one is about.
+// key returns the key that a request for one is about.
 func key(r *http.Request) string { return strings.TrimPrefix(r.URL.Path, "/v1/kv/") }
 
 func keyText(r *http.Request, body []byte) string {

@@ -18,7 +18,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Config is what a node needs to know to explain itself.
+// Config sets up a node and its part of the record.
 type Config struct {
 	// Locks are the keys of the locks. The owner of one is in its value, while a
 	// session holds it.
@@ -71,11 +71,10 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, cfg C
 	return n
 }
 
-// Name is the name of the node's process, which is its lane in the timeline.
+// Name returns the name of the node's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
 
-// serverClock is the clock of the server, with somebody who looks at what its
-// timers have done.
+// serverClock calls after whenever one of the server's timers has fired.
 type serverClock struct {
 	clock.Clock
 	after func()
@@ -150,10 +149,9 @@ func (n *Node) Kill() {
 // StartsFrom refuses nothing.
 func (*Node) StartsFrom(string) error { return nil }
 
-// Restart starts the server again: from its log with what it had, all sessions
-// with their full time to live; from the last snapshot; or with nothing. A server
-// that was not killed keeps its connections, as when a snapshot is restored with
-// "consul snapshot restore".
+// Restart starts the server from its log, from the last snapshot, or empty. Sessions get
+// their full TTL again. A server that was not killed keeps its connections, as with "consul
+// snapshot restore".
 func (n *Node) Restart(from string) error {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, State: trace.StateRunning}
 	switch {

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// settle adds to e what is different from the last record.
+// settle adds the unrecorded changes to e.
 func (n *Node) settle(e *trace.Event) {
 	entries, _, _ := n.store.List(background, "", consul.Query{}) // fails only where the server is closed
 	n.settleKeys(e, entries)
@@ -28,7 +28,7 @@ func (n *Node) settleKeys(e *trace.Event, entries api.KVPairs) {
 	n.keys.Settle(e, n.Name(), now)
 }
 
-// describeKey is the state of one key. Whoever holds it does so until its
+// describeKey returns the state of one key. Whoever holds it does so until its
 // session ends.
 func (n *Node) describeKey(p *api.KVPair) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: p.Key, Value: string(p.Value)}
@@ -71,7 +71,7 @@ func (n *Node) settleSessions(e *trace.Event, entries api.KVPairs) {
 	}
 }
 
-// judge adds to e who owns the locks, where that changed.
+// judge adds changes of lock ownership to e.
 func (n *Node) judge(e *trace.Event, entries api.KVPairs) {
 	for _, lock := range n.cfg.Locks {
 		t := trace.Truth{Lock: lock}

@@ -89,8 +89,7 @@ func waitOf(r *http.Request) time.Duration {
 	return d
 }
 
-// answer records what the server has done, and sends its answer. None means that
-// the client has given up.
+// answer records an execution and sends resp, which is nil if the client has given up.
 func (n *Node) answer(x *exchange, resp *http.Response, watches ...trace.WatchChange) {
 	e := trace.Event{
 		Actor: n.Name(), Kind: trace.KindExec, Text: x.message.Text, Peer: x.client, Msg: x.message.ID,

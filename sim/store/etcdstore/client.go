@@ -14,10 +14,10 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// errBroken is what a client makes of a connection that has broken.
+// errBroken is a client's error for a broken connection.
 var errBroken = errors.New("the connection to etcd is broken")
 
-// errOver is for what unwinding tasks still try to send.
+// errOver refuses the requests of unwinding tasks.
 var errOver = errors.New("the run is over")
 
 // patience is how long a client keeps a stuck connection. It stands for gRPC's
@@ -53,7 +53,7 @@ func (c *call) end(err error) {
 	}
 }
 
-// connection is the connection, made anew if it has broken.
+// connection returns the connection, made anew if it has broken.
 func (c *Client) connection() *network.Link {
 	if c.link == nil || c.link.Broken() {
 		link := c.node.net.Dial(c.proc, c.node.Name())
@@ -65,7 +65,7 @@ func (c *Client) connection() *network.Link {
 	return c.link
 }
 
-// broken fails what waits for an answer or an event on a connection.
+// broken fails the pending requests and watches of a connection.
 func (c *Client) broken(link *network.Link) {
 	for _, call := range c.calls {
 		if call.link == link {
@@ -79,8 +79,8 @@ func (c *Client) broken(link *network.Link) {
 	}
 }
 
-// send sends a request and waits for its answer. execute says at the node what
-// the answer is, in a few words, and what else there is to record.
+// send sends a request and waits for its answer. execute runs at the node and fills in the
+// event's reply and effects.
 func (c *Client) send(ctx context.Context, r *network.Request, execute func(*trace.Event) error) error {
 	if c.node.net.Kernel().Closing() {
 		return errOver
@@ -176,9 +176,8 @@ func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result
 // writerKey is that of a write in a context.
 type writerKey struct{}
 
-// Writing makes a context for writes with what w says of the writer: its grant, and
-// the value that it had read. etcd does not get to know it; the record of the run
-// does.
+// Writing returns a context whose writes are recorded with the grant and the previously
+// read value in w. etcd sees neither.
 func Writing(ctx context.Context, w trace.Write) context.Context {
 	return context.WithValue(ctx, writerKey{}, w)
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// command is the name by which faults and counters find a transaction: that of
+// command returns the name by which faults and counters find a transaction: that of
 // its operation, where it is one without a condition.
 func command(txn etcdlock.Txn) string {
 	if len(txn.If) == 0 && len(txn.Then) == 1 {
@@ -23,9 +23,8 @@ var verbs = map[etcdlock.OpKind]string{
 	etcdlock.OpPut: "PUT", etcdlock.OpDelete: "DELETE", etcdlock.OpGet: "GET", etcdlock.OpNewest: "NEWEST",
 }
 
-// describe is a transaction in one line; KEY@N is a key that was created at
-// revision N. What it does where its condition does
-// not hold is left out: that only reads.
+// describe returns a transaction in one line; KEY@N is a key created at revision N. It
+// omits the else branch, which only reads.
 func describe(txn etcdlock.Txn) string {
 	var about string // the key that the condition is about, which need not be repeated
 	text := ""
@@ -77,7 +76,7 @@ func operation(o etcdlock.Op, about string) string {
 	return strings.Join(words, " ")
 }
 
-// outcome is the answer to a transaction in a few words. before is the revision
+// outcome returns the answer to a transaction in a few words. before is the revision
 // of the store before it.
 func outcome(txn etcdlock.Txn, res etcdlock.Result, before int64) string {
 	var parts []string

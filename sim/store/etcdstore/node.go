@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Config is what a node needs to know to explain itself.
+// Config sets up a node and its part of the record.
 type Config struct {
 	// Locks are the names of the locks. The owner of one is in the value of the
 	// oldest key that is called so, or begins so and with a slash.
@@ -55,7 +55,7 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, cfg C
 	}
 }
 
-// Name is the name of the node's process, which is its lane in the timeline.
+// Name returns the name of the node's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
 
 // Put writes a key before the run begins.
@@ -108,8 +108,7 @@ func (n *Node) Restart(state string) error {
 	return nil
 }
 
-// ExpireSession ends the leases that the client has asked for, at once: etcd does
-// so before their time when somebody revokes them by hand.
+// ExpireSession revokes the client's leases at once, as an operator could.
 func (n *Node) ExpireSession(client string) bool {
 	var ids []etcdlock.LeaseID
 	for id, by := range n.granted {
@@ -135,7 +134,7 @@ func (n *Node) Remove(lock string) {
 	n.push()
 }
 
-// now is the time on the node's clock since the start of the run.
+// now returns the time on the node's clock since the start of the run.
 func (n *Node) now() time.Duration { return n.proc.Now().Sub(kernel.Epoch) }
 
 // schedule makes sure that the loops of the member run when they are needed.
@@ -173,7 +172,7 @@ func (n *Node) expire(turn time.Duration) {
 	n.ended(trace.NewFact("leases-expire", leases(ids)), ids)
 }
 
-// ended records how leases have ended, and answers who has asked for them.
+// ended records the end of leases and answers their pending keep-alives.
 func (n *Node) ended(how trace.Fact, ids []etcdlock.LeaseID) {
 	if len(ids) > 0 {
 		e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire, Fact: how}

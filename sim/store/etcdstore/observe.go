@@ -11,8 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Begin records what is in the store before anything has happened, if there is
-// something.
+// Begin records the initial contents, if there are any.
 func (n *Node) Begin() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
 	n.settle(&e)
@@ -23,8 +22,7 @@ func (n *Node) Begin() {
 	n.rec.Add(e)
 }
 
-// settle adds to e what is different from the last record, and makes sure that
-// the node's loops go on.
+// settle adds the unrecorded changes to e and schedules the node's loops.
 func (n *Node) settle(e *trace.Event) {
 	now, keys := ledger.Keys{}, n.machine.Keys()
 	for _, k := range keys {
@@ -36,7 +34,7 @@ func (n *Node) settle(e *trace.Event) {
 	n.schedule()
 }
 
-// describe is the state of one key. A key ends with its lease.
+// describe returns the state of one key. A key ends with its lease.
 func (n *Node) describe(k model.Entry) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: k.Key, Value: k.Value}
 	if end, ttl, ok := n.machine.Lease(k.Lease); ok {
@@ -45,7 +43,7 @@ func (n *Node) describe(k model.Entry) trace.KeyChange {
 	return c
 }
 
-// judge adds to e who owns the locks, where that changed.
+// judge adds changes of lock ownership to e.
 func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 	for _, lock := range n.cfg.Locks {
 		t := trace.Truth{Lock: lock}
@@ -57,8 +55,7 @@ func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 	}
 }
 
-// oldest is the key of a lock that was created first, among those that live with
-// a lease.
+// oldest returns the oldest key of a lock that has a lease.
 func oldest(keys []model.Entry, lock string) (model.Entry, bool) {
 	var first model.Entry
 	for _, k := range keys {
@@ -80,7 +77,7 @@ func (n *Node) forget(e *trace.Event) {
 	n.closed = nil
 }
 
-// write is what a transaction did to a register, nil if it was about none.
+// write returns a transaction's write to a register, or nil.
 func (n *Node) write(txn etcdlock.Txn, res etcdlock.Result, w trace.Write) *trace.Write {
 	for _, o := range txn.Then {
 		if o.Kind == etcdlock.OpPut && slices.Contains(n.cfg.Registers, o.Key) {

@@ -30,8 +30,8 @@ func (c *Client) Watch(ctx context.Context, key string) (etcdlock.Watch, error) 
 	return c.WatchFrom(ctx, key, 0)
 }
 
-// WatchFrom is Watch for what has happened from a revision on; see
-// [model.ResyncEvery] for when it is told. 0 means from now on.
+// WatchFrom is like Watch but starts at a revision; 0 means the current one.
+// [model.ResyncEvery] says when past events arrive.
 func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etcdlock.Watch, error) {
 	text := "WATCH " + key
 	if revision > 0 {

@@ -1,8 +1,5 @@
-// Package ledger keeps what the timeline was last told of a store, so that each
-// event tells what is new and nothing twice.
-//
-// What belongs here: comparing what is with what was told. What does not: finding
-// out what is, which every store does in its own way.
+// Package ledger remembers the recorded state of a store, so that each event contains only
+// changes.
 package ledger
 
 import (
@@ -13,11 +10,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Keys is the state of each key of one store as it was last told, by name.
+// Keys holds the recorded state of one store's keys, by name.
 type Keys map[string]trace.KeyChange
 
-// Settle adds to e the keys that are not as they were told, those that are gone
-// included, by name. The keys that are must belong to store.
+// Settle adds the new, changed and deleted keys to e, sorted by name. are holds the current
+// keys of store.
 func (k *Keys) Settle(e *trace.Event, store string, are Keys) {
 	first := len(e.Changes)
 	for key := range *k {
@@ -40,11 +37,10 @@ func (k *Keys) Settle(e *trace.Event, store string, are Keys) {
 	}
 }
 
-// Truths is who owns each lock as it was last told, by lock.
+// Truths holds the recorded owner of each lock.
 type Truths map[string]trace.Truth
 
-// Settle adds to e who owns a lock, where that is news: a lock that nobody has had
-// yet is not told to be free.
+// Settle adds a lock's owner to e if it has changed. A lock starts out free.
 func (t Truths) Settle(e *trace.Event, is trace.Truth) {
 	if told := t[is.Lock]; is != told && (is.Owner != "" || told.Owner != "") {
 		t[is.Lock] = is
@@ -52,7 +48,7 @@ func (t Truths) Settle(e *trace.Event, is trace.Truth) {
 	}
 }
 
-// SettleAlone is [Truths.Settle] for a store of one server, which has what is true.
+// SettleAlone is like [Truths.Settle] and also adds the holding of the store's only server.
 func (t Truths) SettleAlone(e *trace.Event, store string, is trace.Truth) {
 	before := len(e.Truths)
 	t.Settle(e, is)
@@ -61,7 +57,7 @@ func (t Truths) SettleAlone(e *trace.Event, store string, is trace.Truth) {
 	}
 }
 
-// HoldingOf is what a server has that says what is true.
+// HoldingOf returns the holding of a server that agrees with the truth.
 func HoldingOf(store string, is trace.Truth) trace.Holding {
 	h := trace.Holding{Store: store, Lock: is.Lock, Grant: is.Grant}
 	if is.Owner != "" {
@@ -70,10 +66,10 @@ func HoldingOf(store string, is trace.Truth) trace.Holding {
 	return h
 }
 
-// Holdings is what one server has of each lock as it was last told, by lock.
+// Holdings contains one server's recorded holding of each lock.
 type Holdings map[string]trace.Holding
 
-// Settle adds to e what the server has of a lock, where that is news.
+// Settle adds a holding to e if it has changed.
 func (h Holdings) Settle(e *trace.Event, is trace.Holding) {
 	told := h[is.Lock]
 	if slices.Equal(told.Owners, is.Owners) && told.Grant == is.Grant && told.Count == is.Count {

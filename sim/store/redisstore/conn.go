@@ -86,7 +86,7 @@ func (n *Node) dial(proc *kernel.Process) *conn {
 	return c
 }
 
-// Write takes what the client sends and passes on every whole command.
+// Write buffers the client's bytes and sends each complete command.
 func (c *conn) Write(p []byte) (int, error) {
 	if c.closed || c.node.net.Kernel().Closing() {
 		return 0, net.ErrClosed
@@ -101,7 +101,7 @@ func (c *conn) Write(p []byte) (int, error) {
 	}
 }
 
-// command takes the next whole command out of what the client has sent.
+// command removes the next complete command from the buffer.
 func (c *conn) command() ([]string, bool) {
 	cmd := firstCommand(c.out.String())
 	c.out.Next(cmd.size)
@@ -127,8 +127,8 @@ var firstCommand = memo.Of(func(stream string) parsed {
 	return parsed{args, len(raw)}
 })
 
-// send lets the command travel, except those that set a connection up: they are
-// no part of any lock and take no time.
+// send puts a command on the network. Commands that set up a connection run at once,
+// because they are not part of any lock.
 func (c *conn) send(args []string) {
 	if strings.EqualFold(args[0], "SUBSCRIBE") {
 		slices.Sort(args[1:]) // after a reconnect go-redis lists them in the order of a map

@@ -18,7 +18,7 @@ import (
 // documentation.
 var keywords = []string{"nx", "xx", "px", "ex", "get", "keepttl"}
 
-// command is the name by which faults and counters find a command: the name of
+// command returns the name by which faults and counters find a command: the name of
 // the script for script calls, the command itself otherwise.
 func (n *Node) command(args []string) string {
 	if s, ok := n.script(args); ok {

@@ -16,13 +16,13 @@ type Fsync string
 const (
 	// NoLog: there is no append-only log.
 	NoLog Fsync = "no-log"
-	// EverySecond: what the log has at each full second.
+	// EverySecond: at each full second.
 	EverySecond Fsync = "everysec"
 	// Always: before every answer.
 	Always Fsync = "always"
 )
 
-// disk is what outlives the process of a node.
+// disk holds the data that outlive a node's process.
 type disk struct {
 	snapshot data
 	log      []logged
@@ -35,14 +35,14 @@ type logged struct {
 	data data
 }
 
-// append writes down what a command has changed.
+// append logs the data after a change.
 func (n *Node) append() {
 	if n.cfg.Fsync == EverySecond || n.cfg.Fsync == Always {
 		n.disk.log = append(n.disk.log, logged{n.net.Kernel().Now(), n.data()})
 	}
 }
 
-// logUntil is the data as the log had it at an instant.
+// logUntil returns the data as the log had it at an instant.
 func (d *disk) logUntil(t kernel.Time) data {
 	var out data
 	for _, l := range d.log {
@@ -62,8 +62,8 @@ func (n *Node) Save() {
 	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("save")})
 }
 
-// Kill ends the server's process. Its machine lives on: connections are closed,
-// and the operating system still writes out what was handed to it.
+// Kill ends the server's process. Its operating system closes the connections and writes
+// out the log.
 func (n *Node) Kill() {
 	n.die(trace.NewFact("die"), n.net.Kernel().Now())
 	n.net.BreakAll(n.Name())
@@ -72,8 +72,8 @@ func (n *Node) Kill() {
 	}
 }
 
-// Vanish ends the node together with its machine, as a power cut does: nobody
-// closes its connections, and what the log has not been synced to is lost.
+// Vanish cuts the node's power: its connections stay open, and the unsynced part of the log
+// is lost.
 func (n *Node) Vanish() {
 	synced := n.net.Kernel().Now()
 	if n.cfg.Fsync != Always {

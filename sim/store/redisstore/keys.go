@@ -9,8 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Begin records what is in the store before anything has happened, if there is
-// something.
+// Begin records the initial contents, if there are any.
 func (n *Node) Begin() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
 	n.changes(&e)
@@ -21,8 +20,8 @@ func (n *Node) Begin() {
 	n.rec.Add(e)
 }
 
-// tick brings the server's clock up to date and records the keys whose time has
-// run out, and those that end at another time since the clock was set.
+// tick updates the server's clock and records the keys that expired or whose expiry a jump
+// has moved.
 func (n *Node) tick() {
 	n.mini.SetTime(n.proc.Now())
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire}
@@ -46,8 +45,7 @@ func (n *Node) tick() {
 	n.rec.Add(e)
 }
 
-// changes adds to e what is different from the last record, and makes sure that
-// the next expiry happens at its time.
+// changes adds the unrecorded changes to e and schedules the next expiry.
 func (n *Node) changes(e *trace.Event) {
 	now := ledger.Keys{}
 	var next int64
@@ -63,7 +61,7 @@ func (n *Node) changes(e *trace.Event) {
 	n.schedule(next)
 }
 
-// describe is the state of one key. The full TTL is kept from the moment when
+// describe returns the state of one key. The full TTL is kept from the moment when
 // the expiry was set, because only the rest of it can be asked for.
 func (n *Node) describe(key string) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: key, Value: n.value(key)}
@@ -100,10 +98,9 @@ func (n *Node) value(key string) string {
 	}
 }
 
-// grantsOf are the identities of the grants in the value of a lock: the value
-// itself or, for a hash of hold counts, its first field. Of a set of holds it is
-// every one, the one that ends first in front; a hold is named LENGTH:OWNER:GRANT
-// or only GRANT.
+// grantsOf returns the grant ids in a lock's value: the value itself, the first field of a
+// hash, or all holds of a set in order of expiry. A hold is named LENGTH:OWNER:GRANT or
+// GRANT.
 func grantsOf(value string) []string {
 	if inner, isHash := strings.CutPrefix(value, "{"); isHash {
 		field, _, _ := strings.Cut(inner, ":")
@@ -119,8 +116,8 @@ func grantsOf(value string) []string {
 	return []string{value}
 }
 
-// countOf is the number in a value that names nobody: the permits that a counter
-// has given out, or what a latch still waits for.
+// countOf returns the number in a value without owners: the permits given out, or a latch's
+// remaining count.
 func countOf(value string) int {
 	if _, count, isLatch := strings.Cut(strings.TrimSuffix(value, "}"), "count: "); isLatch {
 		value = count

@@ -1,11 +1,7 @@
-// Package redisstore puts Redis behind the simulated network and on the virtual
-// clock: unmodified go-redis clients talk to a miniredis server over an
-// in-memory connection, and every command travels as a message of sim/network.
-//
-// What belongs here: the connection, publish and subscribe (miniredis delivers
-// messages from goroutines of its own, which a deterministic run cannot have),
-// expiry at its exact virtual time, and what changed in the store. What does
-// not: lock code, and anything that miniredis does already.
+// Package redisstore puts miniredis behind the simulated network and on the virtual clock,
+// for unmodified go-redis clients. It implements publish and subscribe itself, because
+// miniredis delivers messages from its own goroutines, and runs preloaded scripts itself
+// for speed.
 package redisstore
 
 import (
@@ -49,7 +45,7 @@ type Node struct {
 	handedOver bool // see handOver
 }
 
-// Config is what a node needs to know to explain itself.
+// Config sets up a node and its part of the record.
 type Config struct {
 	// Lock is the key whose value names the owner.
 	Lock string
@@ -107,10 +103,10 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, cfg C
 // Close stops the server.
 func (n *Node) Close() { n.mini.Close() }
 
-// Name is the name of the node's process, which is its lane in the timeline.
+// Name returns the name of the node's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
 
-// TTL is the remaining time to live of the lock key: ok is false if the key does
+// TTL returns the remaining time to live of the lock key: ok is false if the key does
 // not exist, and 0 means that it does not expire.
 func (n *Node) TTL() (left time.Duration, ok bool) {
 	n.mini.SetTime(n.proc.Now())

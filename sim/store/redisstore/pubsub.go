@@ -49,7 +49,7 @@ func (n *Node) intercept(p *server.Peer, cmd string, args ...string) bool {
 	return true
 }
 
-// connOf is the connection that is executing a command on peer p.
+// connOf returns the connection that is executing a command on peer p.
 func (n *Node) connOf(p *server.Peer) *conn {
 	if n.executing != nil && n.executing.peer == p {
 		return n.executing

@@ -21,7 +21,7 @@ type GroupConfig struct {
 	// have been heard of within MaxLag. With MinReplicas 0 it never does.
 	MinReplicas int
 	MaxLag      time.Duration
-	// Sentinels names those that watch the primary.
+	// Sentinels names the monitors of the primary.
 	Sentinels []string
 	// DownAfter is how long a sentinel waits for an answer before it takes the
 	// primary for down, Redis' down-after-milliseconds.
@@ -102,7 +102,7 @@ func (g *Group) connected(a, b *member) bool {
 	return !a.down && !b.down && !g.net.Cut(a.Name(), b.Name()) && !g.net.Cut(b.Name(), a.Name())
 }
 
-// beat lets the replicas report, and copy what they have missed.
+// beat makes the replicas report and catch up.
 func (g *Group) beat() {
 	for _, r := range g.members {
 		if r.follows == nil || !g.connected(r, r.follows) {
@@ -115,12 +115,12 @@ func (g *Group) beat() {
 	}
 }
 
-// replicas are the members that follow m.
+// replicas returns the members that follow m.
 func (m *member) replicas() []*member {
 	return slices.DeleteFunc(slices.Clone(m.group.members), func(r *member) bool { return r.follows != m })
 }
 
-// wrote passes on what a command has changed.
+// wrote sends a command's changes to the replicas.
 func (m *member) wrote(changes []trace.KeyChange) {
 	m.written++
 	write, effect := m.written, data{}
@@ -170,8 +170,7 @@ func (r *member) acknowledge() {
 	})
 }
 
-// note records a change that no client asked for. One that changes nothing is
-// not worth a line.
+// note records a change that no client asked for, unless no key changed.
 func (m *member) note(fact trace.Fact) {
 	e := trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: fact}
 	m.changes(&e)
@@ -181,8 +180,7 @@ func (m *member) note(fact trace.Fact) {
 	m.append()
 }
 
-// resync makes those that copied m before it was restarted copy it anew, and m
-// itself its primary.
+// resync marks a restarted member and its replicas for a full copy.
 func (m *member) resync() {
 	m.behind = m.follows != nil
 	for _, r := range m.replicas() {
@@ -200,8 +198,8 @@ func (m *member) promote() {
 	m.rec.Add(e)
 }
 
-// follow makes m a replica of p. What it has and p has not is thrown away. Its
-// clients are disconnected, as Redis does, so that they look for the primary.
+// follow makes m a replica of p and discards its own data. Like Redis, it disconnects its
+// clients so that they look for the primary.
 func (m *member) follow(p *member) {
 	was := m.follows
 	m.follows, m.waits = p, nil
@@ -213,7 +211,7 @@ func (m *member) follow(p *member) {
 	m.copyAll()
 }
 
-// furthest is the one of the members that has copied most, the first of equals.
+// furthest returns the one of the members that has copied most, the first of equals.
 func furthest(members []*member) *member {
 	return slices.MaxFunc(members, func(a, b *member) int { return cmp.Compare(a.copied, b.copied) })
 }

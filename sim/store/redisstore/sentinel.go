@@ -35,10 +35,10 @@ func newSentinel(g *Group, name string) *Sentinel {
 	return s
 }
 
-// Name is the sentinel's lane in the timeline.
+// Name returns the sentinel's lane in the timeline.
 func (s *Sentinel) Name() string { return s.name }
 
-// Sentinel is the one of that name, nil if there is none.
+// Sentinel returns the one of that name, nil if there is none.
 func (g *Group) Sentinel(name string) *Sentinel {
 	i := slices.IndexFunc(g.sentinels, func(s *Sentinel) bool { return s.name == name })
 	if i < 0 {
@@ -63,7 +63,7 @@ func (s *Sentinel) look() {
 	s.arrange()
 }
 
-// listen takes over what another sentinel knows of a later failover.
+// listen learns of later failovers from other sentinels.
 func (s *Sentinel) listen() {
 	for _, o := range s.group.sentinels {
 		if s.passes(o.name) && o.epoch > s.epoch {
@@ -106,8 +106,7 @@ func (s *Sentinel) failOver() {
 	s.adopt(next, s.epoch+1)
 }
 
-// adopt takes a new primary for the one in office and tells the clients of the
-// old one, which close their connections to it.
+// adopt accepts a new primary and makes clients close their connections to the old one.
 func (s *Sentinel) adopt(m *member, epoch int) {
 	old := s.knows
 	s.knows, s.epoch, s.heard, s.down = m, epoch, s.group.k.Now(), false

@@ -52,7 +52,7 @@ func (m *member) reached(write int) int {
 	return count
 }
 
-// answerWaits answers those that have what they wait for.
+// answerWaits answers each WAIT that has enough acknowledgements.
 func (m *member) answerWaits() {
 	for _, w := range slices.Clone(m.waits) {
 		if m.reached(w.write) >= w.replicas {
@@ -61,7 +61,7 @@ func (m *member) answerWaits() {
 	}
 }
 
-// end answers a WAIT that is still open with what has been reached.
+// end answers an open WAIT with the acknowledgements so far.
 func (m *member) end(w *waiting) {
 	i := slices.Index(m.waits, w)
 	if i < 0 || m.down {

@@ -1,8 +1,5 @@
-// Package resource is the protected resource as an actor of its own: a service
-// behind the simulated network whose registers clients read and write.
-//
-// What belongs here: requests, answers and the record of both. What does not:
-// the decision whether a write is accepted, which is that of impl/fencing.
+// Package resource simulates the protected resource: a service whose registers clients read
+// and write over the network. impl/fencing decides whether a write is accepted.
 package resource
 
 import (
@@ -20,8 +17,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Registers is what the actor guards: integers by name. The token is that of the
-// writer's lease, or 0.
+// Registers holds the resource's integers by name. The token is that of the writer's lease,
+// or 0.
 type Registers interface {
 	Read(name string) int64
 	Write(name string, value int64, token lock.Token) error
@@ -82,8 +79,7 @@ type Writer interface {
 	Token() (lock.Token, bool)
 }
 
-// Update is a new value, with the one that the writer has made it from: the last
-// that it knew of, or nothing where it knew of none.
+// Update is a new value and the last value that its writer knew, if any.
 type Update struct {
 	Value int64
 	From  string
@@ -233,7 +229,7 @@ func answer(value int64, err error) string {
 	return strconv.FormatInt(value, 10)
 }
 
-// State is the event that shows the register before anything has happened.
+// State returns the event that shows the register before anything has happened.
 func (r *Resource) State() trace.Event {
 	fact := trace.NewFact("key-is", r.name, r.regs.Read(r.name))
 	return trace.Event{
@@ -258,7 +254,7 @@ func token(w Writer) lock.Token {
 	return t
 }
 
-// shown is what a request says of the lease that it is made under.
+// shown describes the lease of a request.
 func (r *Resource) shown(w Writer) string {
 	if _, ok := r.regs.(ByMark); ok && w != nil {
 		return " if mark " + w.Owner()

@@ -23,7 +23,7 @@ func (db *DB) insert(r *running, t *table) (sqlstore.Answer, *wait) {
 	return sqlstore.Answer{Affected: affected}, nil
 }
 
-// fill makes a row of what is given, the defaults and the next number.
+// fill builds a row from the given values, the defaults and the next number.
 func (t *table) fill(db *DB, columns []string, exprs []expr) ([]driver.Value, error) {
 	values := make([]driver.Value, len(t.columns))
 	for i, c := range t.columns {
@@ -89,8 +89,8 @@ func (db *DB) insertRow(r *running, t *table, values []driver.Value) (int64, *wa
 	return 1, nil, nil
 }
 
-// sameRow is a row that a unique index does not let the new one stand beside, or
-// the wait for a transaction that decides whether there is one.
+// sameRow returns the row that conflicts with the new one in a unique index, or the wait
+// for a transaction that decides this.
 func (db *DB) sameRow(r *running, t *table, values []driver.Value) (*row, *wait) {
 	for _, other := range t.rows {
 		if !t.collides(other.newest(r.tx), values) && (other.pending == nil || !t.collides(other.pending.values, values)) {
@@ -120,7 +120,7 @@ func (t *table) collides(a, b []driver.Value) bool {
 	return false
 }
 
-// onDuplicate does what the INSERT says for a row that exists.
+// onDuplicate applies the INSERT's clause for an existing row.
 func (db *DB) onDuplicate(r *running, t *table, same *row) (int64, *wait, error) {
 	if r.st.onDup == dupIgnored {
 		return 0, nil, nil

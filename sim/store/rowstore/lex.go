@@ -30,7 +30,7 @@ func (p *parser) errorf(format string, args ...any) {
 	panic(syntaxError(fmt.Sprintf(format, args...)))
 }
 
-// peek is the next token, words in upper case; it is empty at the end.
+// peek returns the next token, words in upper case; it is empty at the end.
 func (p *parser) peek() string {
 	if p.next == len(p.list) {
 		return ""

@@ -81,7 +81,7 @@ func (w *wait) name() trace.Fact {
 	return trace.NewFact("gap-before", shown(w.entries[0][0]))
 }
 
-// blockers are the transactions in the way of w, each once, the ones before it in
+// blockers returns the transactions in the way of w, each once, the ones before it in
 // the queue included, and not more of them than most.
 func (db *DB) blockers(w *wait, most int) (out []*transaction) {
 	for tx := range db.inTheWay(w) {
@@ -95,7 +95,7 @@ func (db *DB) blockers(w *wait, most int) (out []*transaction) {
 	return out
 }
 
-// blocked reports whether somebody is in the way of w.
+// blocked reports whether a transaction blocks w.
 func (db *DB) blocked(w *wait) bool {
 	for range db.inTheWay(w) {
 		return true
@@ -128,7 +128,7 @@ func (db *DB) inTheWay(w *wait) iter.Seq[*transaction] {
 	}
 }
 
-// inTheGap yields those who keep the new row of w out of its gaps.
+// inTheGap yields the transactions whose gap locks block the new row of w.
 func (db *DB) inTheGap(w *wait) iter.Seq[*transaction] {
 	return func(yield func(*transaction) bool) {
 		for _, tx := range db.transactions() {
@@ -145,7 +145,7 @@ func (db *DB) inTheGap(w *wait) iter.Seq[*transaction] {
 	}
 }
 
-// before are the waits before w in the queue: all of them, if w is not in it.
+// before returns the waits before w in the queue: all of them, if w is not in it.
 func (db *DB) before(w *wait) []*wait {
 	if i := slices.Index(db.waits, w); i >= 0 {
 		return db.waits[:i]
@@ -156,7 +156,7 @@ func (db *DB) before(w *wait) []*wait {
 // wantsInto reports whether the new row that w is about belongs into a gap.
 func (w *wait) wantsInto(g gap) bool { return g.table == w.table && g.contains(w.entries[g.index]) }
 
-// transactions are those that are under way, in the order of the sessions.
+// transactions returns the open transactions in session order.
 func (db *DB) transactions() (out []*transaction) {
 	for _, s := range db.sessions {
 		if tx := s.current(); tx != nil {
@@ -202,8 +202,8 @@ func (db *DB) giveUp(w *wait, why fault) {
 	db.finish(w.running, failed(db.fail(why)))
 }
 
-// wake lets the first statements in the queues go on whose way is free. All of
-// them have what they waited for before any of them goes on and wants more.
+// wake resumes the unblocked statements at the heads of the queues. All get their locks
+// before any continues.
 func (db *DB) wake() {
 	for ready := db.granted(); len(ready) > 0; ready = db.granted() {
 		for _, w := range ready {
@@ -229,7 +229,7 @@ func (db *DB) granted() (ready []*wait) {
 	}
 }
 
-// circle is the waits of a deadlock that w is part of, w first; none if there is
+// circle returns the waits of a deadlock that w is part of, w first; none if there is
 // no deadlock.
 func (db *DB) circle(w *wait) []*wait {
 	var path []*wait
@@ -252,7 +252,7 @@ func (db *DB) circle(w *wait) []*wait {
 	return nil
 }
 
-// lightest is the victim that InnoDB chooses: the transaction with the fewest
+// lightest returns the victim that InnoDB chooses: the transaction with the fewest
 // locks and changes, and the last one to wait among equals.
 func (db *DB) lightest(circle []*wait) (victim *wait) {
 	least := 0

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// statement is one that has been parsed, its arguments filled in.
+// statement is a parsed statement with its arguments filled in.
 type statement struct {
 	verb  string // CREATE, SELECT, INSERT, UPDATE, DELETE or one of control
 	table string
@@ -27,7 +27,7 @@ type statement struct {
 	settings []setting
 }
 
-// onDup is what an INSERT does where the row exists.
+// onDup says how an INSERT treats an existing row.
 type onDup int
 
 const (
@@ -36,7 +36,7 @@ const (
 	dupUpdates
 )
 
-// locking is what a SELECT does about rows that others have locked.
+// locking says how a SELECT treats rows that others have locked.
 type locking int
 
 const (
@@ -167,7 +167,7 @@ func (p *parser) selectFrom(st *statement) {
 	}
 }
 
-// label is the name of the result that comes next.
+// label returns the name of the result that comes next.
 func (p *parser) label() string {
 	if p.next == len(p.list) {
 		return ""

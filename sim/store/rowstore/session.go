@@ -110,8 +110,7 @@ func (s *session) control(st *statement) (sqlstore.Answer, bool) {
 	return ok, true
 }
 
-// begin starts a transaction. Within one, InnoDB commits what there is, and
-// PostgreSQL only warns.
+// begin starts a transaction. If one is open, InnoDB commits it and PostgreSQL only warns.
 func (s *session) begin() {
 	if s.tx != nil && !s.db.innodb() {
 		return
@@ -133,7 +132,7 @@ func (s *session) commit() {
 	s.lockWait = s.afterTransaction()
 }
 
-// afterTransaction is the bound on waits: on PostgreSQL a setting that is LOCAL
+// afterTransaction returns the bound on waits: on PostgreSQL a setting that is LOCAL
 // ends with the transaction.
 func (s *session) afterTransaction() time.Duration {
 	if s.db.innodb() {
@@ -165,8 +164,8 @@ func (s *session) savepoint(st *statement) error {
 	return nil
 }
 
-// set changes the bound on waits: milliseconds on PostgreSQL, seconds on InnoDB.
-// A value that is a variable puts back what the variable has kept.
+// set changes the bound on waits: milliseconds on PostgreSQL, seconds on InnoDB. A variable
+// restores the value saved in it.
 func (s *session) set(v setting) {
 	n, err := strconv.Atoi(v.value)
 	switch {
@@ -215,7 +214,7 @@ func (s *session) View(query string) ([][]driver.Value, error) {
 	return s.db.view(query, tx, snapshot)
 }
 
-// current is the transaction of the session, that of a single statement which
+// current returns the transaction of the session, that of a single statement which
 // waits included.
 func (s *session) current() *transaction {
 	if s.tx == nil && s.waiting != nil {

@@ -19,7 +19,7 @@ import (
 // longest is how many characters of a statement are shown.
 const longest = 200
 
-// command is the first word of a statement, by which faults and counters find
+// command returns the first word of a statement, by which faults and counters find
 // it.
 func command(statement string) string {
 	word, _, _ := strings.Cut(strings.TrimSpace(statement), " ")
@@ -43,8 +43,8 @@ func mentions(statement, table string) bool {
 
 var wordPattern = memo.Of(func(word string) *regexp.Regexp { return regexp.MustCompile(`\b` + word + `\b`) })
 
-// leftOut are the parts of statements that a reader does without, and what
-// stands for them.
+// leftOut lists the parts of statements that readers can do without, and their
+// replacements.
 var leftOut = []struct {
 	pattern *regexp.Regexp
 	with    string
@@ -116,7 +116,7 @@ func literal(v driver.Value) string {
 	return fmt.Sprint(v)
 }
 
-// number is one that can be an instant: milliseconds since 1970.
+// number matches a possible instant in milliseconds since 1970.
 var number = regexp.MustCompile(`\b\d{12,13}\b`)
 
 func instant(digits string) string {

@@ -17,9 +17,9 @@ import (
 )
 
 var (
-	// errBroken is what a client makes of a connection that has broken.
+	// errBroken is a client's error for a broken connection.
 	errBroken = &netError{"the connection to the database is broken", "read"}
-	// errOver is for what unwinding tasks still try to send.
+	// errOver refuses the requests of unwinding tasks.
 	errOver        = errors.New("the run is over")
 	errNotPrepared = errors.New("prepared statements are not supported")
 	// errWaits: before the run there is nobody to wait for.
@@ -104,7 +104,7 @@ var (
 	_ driver.Validator      = (*conn)(nil)
 )
 
-// lose is what the client notices when the connection breaks.
+// lose handles a broken connection at the client.
 func (c *conn) lose() {
 	c.broken = true
 	if c.done != nil {
@@ -196,8 +196,7 @@ func isSetting(statement string) bool {
 	return slices.Contains([]string{"PRAGMA", "SET"}, command(statement))
 }
 
-// setup carries out what is no part of the timeline: settings, and what happens
-// before the run. It takes no time.
+// setup executes a setting, or a statement before the run, at once and unrecorded.
 func (c *conn) setup(s Statement) (answer Answer, err error) {
 	err = errWaits
 	c.session.Do(s, func(a Answer) { answer, err = a, a.Err })
@@ -246,9 +245,8 @@ func (r *rows) Next(dest []driver.Value) error {
 // writerKey is that of a write in a context.
 type writerKey struct{}
 
-// Writing makes a context for statements that change a resource of the run: the
-// next change of the table is recorded as w, with what has become of it. The
-// database does not get to know it. w may be completed until then.
+// Writing returns a context whose next change of the table is recorded as w, with its
+// result. The caller may complete w until then. The database does not see it.
 func Writing(ctx context.Context, table string, w *trace.Write) context.Context {
 	return context.WithValue(ctx, writerKey{}, &writing{table, w})
 }

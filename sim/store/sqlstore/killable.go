@@ -6,15 +6,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// errDown is what a client gets that connects to a dead server.
+// errDown is a client's error for a dead server.
 var errDown = &netError{"the database cannot be reached: connection refused", "dial"}
 
 // Killable is a node whose process can die and start again. Its engine must be
 // one of this package.
 type Killable struct{ *Node }
 
-// Kill ends the server's process. Connections break, and what was not committed is
-// undone.
+// Kill ends the server's process. Connections break and open transactions roll back.
 func (n Killable) Kill() {
 	n.down = true
 	if db, ok := n.engine.(*Snapshots); ok {
@@ -33,7 +32,7 @@ func (Killable) StartsFrom(state string) error {
 	return nil
 }
 
-// Restart starts the server again with what was committed.
+// Restart starts the server again with its committed data.
 func (n Killable) Restart(state string) error {
 	if err := n.StartsFrom(state); err != nil {
 		return err

@@ -11,14 +11,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Config is what a node needs to know to explain itself.
+// Config sets up a node and its part of the record.
 type Config struct {
 	// Views are queries whose rows are shown as keys of the store: a name, a
 	// value, and the milliseconds since 1970 at which it ends, or NULL. Further
 	// columns give the value as a trace.Fact: its id, then its arguments; NULLs are skipped.
 	Views []string
-	// Rows are those of the views whose rows transactions are about: a session
-	// shows what it sees of them.
+	// Rows lists the views for which sessions show their own snapshots.
 	Rows []string
 	// Locks are the names of the locks. The row that is shown under the name of
 	// a lock has the identity of its grant as its value; more may follow in
@@ -65,7 +64,7 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, engin
 // Close closes the database.
 func (n *Node) Close() { n.engine.Close() }
 
-// Name is the name of the node's process, which is its lane in the timeline.
+// Name returns the name of the node's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
 
 // SetOffset sets by how much the clock of the node is ahead from the start.
@@ -74,8 +73,8 @@ func (n *Node) SetOffset(d time.Duration) { n.proc.SetOffset(d) }
 // SetDrift makes the node's clock gain rate seconds in one.
 func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 
-// Jump moves the clock of the node. Rows do not change by it, but what they say
-// about the time means another instant.
+// Jump moves the node's clock. Rows stay the same, but their expiries fall on other
+// instants.
 func (n *Node) Jump(d time.Duration) {
 	n.proc.Jump(d)
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d)}
@@ -102,7 +101,7 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 	}
 }
 
-// note adds to e what a statement did to the resource that it is meant for.
+// note adds a statement's write to e if it concerns the resource.
 func (w *writing) note(e *trace.Event, s Statement, a Answer) {
 	if w == nil || !slices.Contains([]string{"INSERT", "UPDATE"}, command(s.Text)) || !mentions(s.Text, w.table) {
 		return

@@ -12,8 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Begin records what is in the database before anything has happened, if there
-// is something.
+// Begin records the initial contents, if there are any.
 func (n *Node) Begin() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
 	n.settle(&e)
@@ -27,8 +26,7 @@ func (n *Node) Begin() {
 	}
 }
 
-// settle adds to e what is different from the last record, and makes sure that
-// the end of a lease is noticed when it comes.
+// settle adds the unrecorded changes to e and schedules the end of the next lease.
 func (n *Node) settle(e *trace.Event) {
 	now := ledger.Keys{}
 	clear(n.ends)
@@ -49,8 +47,8 @@ func (n *Node) settle(e *trace.Event) {
 	n.schedule()
 }
 
-// never is the least number of milliseconds since 1970 that stands for no end:
-// ten years after the start of a run.
+// never is the earliest expiry that means "no end", in milliseconds since 1970: ten years
+// into a run.
 var never = kernel.Epoch.AddDate(10, 0, 0).UnixMilli()
 
 // shown is a row as a key of the store. The full TTL is kept from the moment at
@@ -94,7 +92,7 @@ func (n *Node) over(key string) bool {
 	return ends && n.proc.Now().UnixMilli() > end
 }
 
-// judge adds to e who owns the locks, where that changed.
+// judge adds changes of lock ownership to e.
 func (n *Node) judge(e *trace.Event) {
 	for _, lock := range n.cfg.Locks {
 		t := trace.Truth{Lock: lock}
@@ -129,8 +127,7 @@ func (n *Node) schedule() {
 	}
 }
 
-// expire records leases that are over. Nothing happens in the database: the row
-// stays as it is, and only who asks for the lock finds out.
+// expire records leases that are over. Their rows do not change.
 func (n *Node) expire() {
 	n.expiry = nil
 	if n.down {

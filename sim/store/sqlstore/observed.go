@@ -10,16 +10,15 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Observed is a session that can say what it has locked and what it waits for.
+// Observed is a session that reports its locks and waits.
 type Observed interface {
 	Session
 	State() SessionState
-	// View runs a query about what the session sees: its own changes, and
-	// otherwise its snapshot if it has one.
+	// View runs a query on the session's snapshot, if any, and its own changes.
 	View(query string) ([][]driver.Value, error)
 }
 
-// SessionState is what a session is doing.
+// SessionState describes a session's transaction.
 type SessionState struct {
 	State string    // in transaction, waiting or aborted; empty when it is idle
 	Holds []string  // what it has locked, in the order of locking
@@ -40,13 +39,13 @@ func (s *SessionState) Wait(what trace.Fact) {
 	s.State, s.Waits, s.waitFact = "waiting", what.String(), what
 }
 
-// MaxFor is how many of those in the way of a session are named. In a long queue
-// for one row everybody is in the way of everybody behind.
+// MaxFor limits the named blockers of a session. In a long queue each waiter blocks all
+// later ones.
 const MaxFor = 20
 
 // Spontaneous is an engine in which things happen without a statement.
 type Spontaneous interface {
-	// OnChange sets what is called when something has happened to a session.
+	// OnChange calls f when a session changes without a statement.
 	OnChange(f func(text string, s Session))
 }
 
@@ -57,7 +56,7 @@ type RowLocker interface {
 	LockedBy(table, key string) Session
 }
 
-// happened records what has befallen a session.
+// happened records a spontaneous change of a session.
 func (n *Node) happened(text string, s Session) {
 	c := n.connOf[s]
 	if c == nil {
@@ -84,7 +83,7 @@ func (n *Node) pending(c *conn) {
 	n.rec.Add(e)
 }
 
-// namesOf are the names of sessions, as far as they are named.
+// namesOf returns the names of sessions, as far as they are named.
 func (n *Node) namesOf(list []Session) (out []string) {
 	for i, s := range list {
 		if i == MaxFor {
@@ -97,7 +96,7 @@ func (n *Node) namesOf(list []Session) (out []string) {
 	return out
 }
 
-// lockedBy is the client whose session has locked the row of a lock, where locks
+// lockedBy returns the client whose session has locked the row of a lock, where locks
 // are rows that are locked.
 func (n *Node) lockedBy(lock string) string {
 	engine, ok := n.engine.(RowLocker)
@@ -135,14 +134,13 @@ func (n *Node) observe(e *trace.Event) {
 	}
 }
 
-// same reports whether a session is as it was told to be.
+// same reports whether a session still has its recorded state.
 func same(told, now trace.SessionChange) bool {
 	return told.Gone == now.Gone && told.State == now.State && told.Sees == now.Sees && told.Waits == now.Waits &&
 		slices.Equal(told.Holds, now.Holds) && slices.Equal(told.For, now.For)
 }
 
-// rows are those that are committed, by view, without the views that cannot be
-// read.
+// rows returns the committed rows of each readable view.
 func (n *Node) rows() map[string][][]driver.Value {
 	out := map[string][][]driver.Value{}
 	for _, view := range n.cfg.Rows {
@@ -153,7 +151,7 @@ func (n *Node) rows() map[string][][]driver.Value {
 	return out
 }
 
-// sees is what is different for a session from what is committed.
+// sees describes how a session's rows differ from the committed ones.
 func (n *Node) sees(o Observed, committed map[string][][]driver.Value) string {
 	var parts []string
 	for _, view := range n.cfg.Rows {
@@ -165,7 +163,7 @@ func (n *Node) sees(o Observed, committed map[string][][]driver.Value) string {
 	return strings.Join(parts, ", ")
 }
 
-// difference says how the rows that a session sees differ from what is committed.
+// difference lists the differences between seen and committed rows.
 func difference(seen, committed [][]driver.Value) (parts []string) {
 	find := func(rows [][]driver.Value, key driver.Value) int {
 		return slices.IndexFunc(rows, func(r []driver.Value) bool { return r[0] == key })

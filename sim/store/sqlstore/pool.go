@@ -11,10 +11,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Pool bounds how many connections a group of clients has together, like the
-// pool of a service whose requests they are. Who wants one more waits in line.
-//
-// The limit of database/sql itself would let tasks wait outside the kernel.
+// Pool limits the connections of a group of clients, like the pool of a service. Further
+// requests queue. The limit of database/sql would make tasks wait outside the kernel.
 type Pool struct {
 	size  int
 	users []string // the clients that have a connection, in the order of getting it
@@ -92,16 +90,14 @@ func (c pooled) take(ctx context.Context) (err error) {
 	return nil
 }
 
-// tell records that the client has begun or ceased to wait, which shows beside the
-// sessions of the database.
+// tell records the start or end of a client's wait, as a session of the database.
 func (c pooled) tell(fact trace.Fact, s trace.SessionChange) {
 	client := c.proc.Name()
 	s.Store, s.Name, s.Actor = c.node.Name(), client+"/pool", client
 	c.node.rec.Add(trace.Event{Actor: client, Kind: trace.KindNote, Fact: fact, Sessions: []trace.SessionChange{s}})
 }
 
-// give takes a connection back from a client, and passes it on to whoever has
-// waited longest.
+// give passes a client's connection on to the longest waiter.
 func (p *Pool) give(client string) {
 	i := slices.Index(p.users, client)
 	p.users = slices.Delete(p.users, i, i+1)

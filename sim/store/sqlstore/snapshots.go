@@ -16,8 +16,7 @@ import (
 // Isolation is how much of others' work a transaction sees.
 type Isolation string
 
-// The two levels that are in general use: PostgreSQL's default, and the one that
-// is InnoDB's.
+// The default levels of PostgreSQL and InnoDB.
 const (
 	// ReadCommitted: every statement sees what is committed when it begins.
 	ReadCommitted Isolation = "read-committed"
@@ -102,7 +101,7 @@ type snapshotSession struct {
 	tx *transaction // nil outside one
 }
 
-// transaction is what a session has done since BEGIN.
+// transaction holds a session's work since BEGIN.
 type transaction struct {
 	sees   *SQLite // nil before the first statement
 	writes []Statement
@@ -215,7 +214,7 @@ func (s *snapshotSession) run(st Statement) (Answer, *conflict) {
 	return s.write(target, st)
 }
 
-// look brings what the transaction sees up to date, where its level says so.
+// look refreshes the transaction's snapshot if its level requires that.
 func (s *snapshotSession) look() error {
 	if s.tx.sees != nil {
 		if s.db.level == RepeatableRead {

@@ -70,8 +70,8 @@ func (db *SQLite) open() (*sqliteSession, error) {
 	return s, nil
 }
 
-// View implements Engine. While a session is writing, SQLite in memory lets
-// nobody read; then what was committed before is still what is committed.
+// View implements Engine. SQLite in memory refuses reads while a session writes; the
+// previous result is then still valid.
 func (db *SQLite) View(query string) ([][]driver.Value, error) {
 	a := db.keep.run(Statement{Text: query, Query: true})
 	if db.dialect.Class(a.Err) == dialect.Busy {
@@ -186,7 +186,7 @@ func (s *sqliteSession) query(text string, args []driver.NamedValue) Answer {
 	return a
 }
 
-// sqliteError is an error of SQLite without what the driver adds on both sides.
+// sqliteError is an error of SQLite without the driver's prefix and suffix.
 type sqliteError struct {
 	error
 	code int

@@ -8,8 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// ephemeral is how the kinds of nodes that end with their session are called, and
-// what the machine calls them.
+// ephemeral gives the label and the flags of each kind of node that ends with its session.
 var ephemeral = map[zkconn.Mode]struct {
 	text  string
 	flags int32

@@ -14,8 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Client is a client of ZooKeeper as a simulated process has it: what the client
-// library does beside the code of the locks.
+// Client simulates the ZooKeeper client library of one process.
 type Client struct {
 	store    *Store
 	proc     *kernel.Process
@@ -96,7 +95,7 @@ func (c *Client) sessionEnded() {
 	c.fireAll()
 }
 
-// lose is what a broken connection means to the client: no answer comes any more.
+// lose handles a broken connection: pending requests get no answer.
 func (c *Client) lose(a *attachment) {
 	if c.at != a {
 		return
@@ -197,7 +196,7 @@ var answers = map[state.Code]error{
 	state.SessionMoved: zkconn.ErrDisconnected,
 }
 
-// failure is the error of an answer: that of the first request of a multi that
+// failure returns the error of an answer: that of the first request of a multi that
 // failed.
 func failure(r state.Response) error {
 	for _, part := range r.Results {

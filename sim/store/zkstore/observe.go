@@ -36,9 +36,8 @@ func (s *Store) settle() {
 	s.flush()
 }
 
-// ended names the clients whose sessions have ended since it was last asked. The
-// machine is asked, for the nodes that are gone do not tell: a server that
-// catches up loses some that were deleted long ago.
+// ended returns the clients whose sessions have ended since the last call. Missing nodes
+// cannot show this, because a server that catches up also drops nodes deleted long ago.
 func (s *Store) ended() []string {
 	if s.machine.Zxid() == s.seen {
 		return nil // the end of a session is a transaction
@@ -57,9 +56,8 @@ func (s *Store) ended() []string {
 	return names
 }
 
-// changes adds to e which ephemeral nodes have come and gone at each server that
-// is part of the majority. A minority keeps what it had, and catches up when it
-// belongs to the majority again.
+// changes adds to e the created and deleted ephemeral nodes at each server of the majority.
+// Other servers catch up when they rejoin it.
 func (s *Store) changes(e *trace.Event) {
 	zxid := s.machine.Zxid()
 	for _, n := range s.nodes {
@@ -77,7 +75,7 @@ func (s *Store) changes(e *trace.Event) {
 	}
 }
 
-// catchUp adds to e how the server differs from what it showed before.
+// catchUp adds the server's unrecorded changes to e.
 func (n *Node) catchUp(e *trace.Event) {
 	before, now := n.entries, n.store.entries
 	var new, gone []string
@@ -105,7 +103,7 @@ func (n *Node) catchUp(e *trace.Event) {
 	n.hold(e)
 }
 
-// hold adds to e who has the locks at the server, where that changed.
+// hold adds the server's changed holdings to e.
 func (n *Node) hold(e *trace.Event) {
 	for _, lock := range slices.Sorted(maps.Keys(n.holdings)) {
 		if _, taken := n.store.first[lock]; !taken {
@@ -129,8 +127,8 @@ type entry struct {
 	czxid  int64
 }
 
-// ephemerals describes the nodes that live with a session, by path. What was
-// known before is not looked at again: in a herd that is nearly all of them.
+// ephemerals returns the ephemeral nodes by path. It reuses known entries, which in a herd
+// are nearly all.
 func (s *Store) ephemerals() map[string]entry {
 	now := s.machine.Ephemerals()
 	slices.SortFunc(now, func(a, b state.SessionNode) int { return cmp.Compare(a.Czxid, b.Czxid) })
@@ -171,7 +169,7 @@ func called(entries map[string]entry, name string) bool {
 	return false
 }
 
-// holders are the owners of the locks: the client whose node in the queue was made
+// holders returns the owners of the locks: the client whose node in the queue was made
 // first.
 func holders(entries map[string]entry) map[string]trace.Truth {
 	out, first := map[string]trace.Truth{}, map[string]int64{}
@@ -189,8 +187,8 @@ func holders(entries map[string]entry) map[string]trace.Truth {
 	return out
 }
 
-// shown takes the path of a node in a queue apart: the grant that it belongs to, if
-// its name tells, and the path without it, which is what a learner should see.
+// shown splits a queue node's path into its grant, if it names one, and the path that
+// learners see.
 func (s *Store) shown(p string) (grant, key string) {
 	dir, name := path.Split(p)
 	if rest, ok := strings.CutPrefix(name, "_c_"); ok {
@@ -200,7 +198,7 @@ func (s *Store) shown(p string) (grant, key string) {
 	return grant, strings.TrimPrefix(path.Clean(p), s.cfg.Base+"/")
 }
 
-// judge adds to e who owns each lock, if that changed.
+// judge adds changes of lock ownership to e.
 func (s *Store) judge(e *trace.Event) {
 	for _, lock := range slices.Sorted(maps.Keys(s.truths)) {
 		if _, taken := s.first[lock]; !taken {
@@ -212,7 +210,7 @@ func (s *Store) judge(e *trace.Event) {
 	}
 }
 
-// lockOf is the key of the lock in whose queue a node stands.
+// lockOf returns the lock whose queue contains a node.
 func lockOf(p string) string {
 	dir := path.Base(path.Dir(p))
 	if key, err := url.PathUnescape(dir); err == nil {
@@ -221,7 +219,7 @@ func lockOf(p string) string {
 	return dir
 }
 
-// flush sends what the state machine has told to others meanwhile.
+// flush sends the state machine's pending notifications.
 func (s *Store) flush() {
 	pushes := s.pushes
 	s.pushes = nil

@@ -62,7 +62,7 @@ func (c *Client) reconnect() {
 			c.server = (c.server + 1) % len(c.store.nodes)
 		}
 		if tried >= len(c.store.nodes) {
-			// Nobody could be reached: what waits for a connection is told so.
+			// No server is reachable, so requests that wait for a connection fail.
 			c.failed = true
 			if c.clk.Sleep(context.Background(), retryPause) != nil {
 				return

@@ -30,11 +30,11 @@ type Store struct {
 	owners  map[int64]string       // clients by session, of those that go on
 }
 
-// Config is what a store needs to know.
+// Config sets up a store.
 type Config struct {
-	// Wrap is what sequence numbers do at the end of their range.
+	// Wrap says how sequence numbers behave at the end of their range.
 	Wrap state.Wrap
-	// Base is the path of the locks; it is left out of what is shown.
+	// Base is the path of the locks. The record omits it.
 	Base string
 	// ReportAlone makes clients set zkconn.Node.Alone, as zkconn.Client does.
 	ReportAlone bool
@@ -66,10 +66,10 @@ func New(procs []*kernel.Process, net *network.Network, rec *record.Recorder, cf
 	return s
 }
 
-// Machine is the state of the store, for what happened before the run.
+// Machine returns the store's state, for setup before the run.
 func (s *Store) Machine() *state.Machine { return s.machine }
 
-// Node is the server of that name, or nil.
+// Node returns the server of that name, or nil.
 func (s *Store) Node(name string) *Node {
 	for _, n := range s.nodes {
 		if n.Name() == name {
@@ -79,7 +79,7 @@ func (s *Store) Node(name string) *Node {
 	return nil
 }
 
-// Name is the name of the server's process, which is its lane in the timeline.
+// Name returns the name of the server's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
 
 // SetOffset sets by how much the clock of the server is ahead. ZooKeeper measures
@@ -154,7 +154,7 @@ func (n *Node) serving() bool {
 	return 2*reached > len(n.store.nodes)
 }
 
-// majority is the first server that serves, or nil.
+// majority returns the first server that serves, or nil.
 func (s *Store) majority() *Node {
 	for _, n := range s.nodes {
 		if n.serving() {
@@ -164,8 +164,7 @@ func (s *Store) majority() *Node {
 	return nil
 }
 
-// watching is the clock of the state machine. What a timer of it has changed, the
-// end of a session, is recorded once the machine is done.
+// watching is the state machine's clock. It records the sessions that a timer has ended.
 type watching struct {
 	clock.Clock
 	s *Store

@@ -67,8 +67,7 @@ func (s *Store) put(o etcdlock.Op, revision int64) {
 	s.keys[o.Key] = e
 }
 
-// remove deletes a key at a revision and tells those who watch it. It reports
-// whether there was one.
+// remove deletes a key at a revision, notifies its watchers and reports whether it existed.
 func (s *Store) remove(key string, revision int64) bool {
 	if _, exists := s.keys[key]; !exists {
 		return false
@@ -84,7 +83,7 @@ func (s *Store) remove(key string, revision int64) bool {
 	return true
 }
 
-// newest reads the keys with a prefix, the one that was created last first.
+// newest returns the keys with a prefix, newest first.
 func (s *Store) newest(o etcdlock.Op) []etcdlock.KV {
 	var out []etcdlock.KV
 	for _, e := range s.Keys() {
