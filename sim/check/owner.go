@@ -113,6 +113,9 @@ func (r *eventualRelease) Check(w *trace.World, e *trace.Event) string {
 func (r *eventualRelease) Bound() time.Duration { return r.bound }
 
 func (r *eventualRelease) Overdue(w *trace.World, now int64) string {
+	if len(r.since) == 0 {
+		return ""
+	}
 	t := w.Truth[r.lock]
 	since, isGone := r.since[t.Owner]
 	if !isGone || t == r.reported || now-since < int64(r.bound) {

@@ -38,6 +38,7 @@ type Kernel struct {
 	unused    []Event // allocated in batches, because a run needs hundreds
 	current   *Task
 	tasks     []*Task
+	idle      []*coroutine
 	finished  int // tasks in the list that have ended
 	rng       *rand.Rand
 	limits    Limits
@@ -119,6 +120,7 @@ func (k *Kernel) Run(ctx context.Context) error {
 }
 
 func (k *Kernel) loop() (err error) {
+	defer k.dismissIdle()
 	defer func() { // the caller of Run cannot recover on this goroutine
 		if r := recover(); r != nil {
 			err = k.panicked("", r)

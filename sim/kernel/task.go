@@ -3,7 +3,6 @@ package kernel
 import (
 	"context"
 	"fmt"
-	"iter"
 	"runtime"
 	"time"
 
@@ -15,10 +14,8 @@ type Task struct {
 	k      *Kernel
 	proc   *Process
 	name   string
-	next   func() (struct{}, bool)
-	stop   func()
-	yield  func(struct{}) bool
-	wakeup Event // the one event that continues this task
+	co     *coroutine // nil once the task has ended
+	wakeup Event      // the one event that continues this task
 	done   bool
 
 	waiting bool
@@ -60,22 +57,9 @@ func (p *Process) newTask(name string, f func()) *Task {
 	}
 	t := &Task{k: k, proc: p, name: name}
 	t.wakeup = Event{proc: p, task: t, index: -1}
-	t.next, t.stop = iter.Pull(func(yield func(struct{}) bool) {
-		t.yield = yield
-		growStack(0)
-		t.run(f)
-	})
+	k.assign(t, f)
 	k.tasks = append(k.tasks, t)
 	return t
-}
-
-// growStack makes the runtime enlarge a new task's stack while that is cheap. Otherwise it
-// would copy the stack several times, deep inside a client library.
-//
-//go:noinline
-func growStack(i int) byte {
-	var frame [10 << 10]byte
-	return frame[i]
 }
 
 // run is the bottom of the coroutine. A panic of the simulated program ends the
@@ -94,20 +78,24 @@ func (t *Task) run(f func()) {
 
 // resume continues the task until it waits again or ends.
 func (t *Task) resume() {
+	if t.done {
+		return
+	}
 	if t.waiting { // nobody ended the wait, so its limit did
 		t.waiting, t.result = false, clock.ErrTimeout
 	}
 	outer := t.k.current
 	t.k.current = t
 	t.k.last.Store(t)
-	_, alive := t.next()
+	ended, _ := t.co.next()
 	t.k.current = outer
-	if !alive {
+	if ended {
 		t.finish()
 	}
 }
 
 func (t *Task) finish() {
+	t.k.idle, t.co = append(t.k.idle, t.co), nil
 	t.done = true
 	t.proc.forget(t)
 	t.k.compact()
@@ -137,14 +125,14 @@ func (t *Task) unwind() {
 	}
 	outer := t.k.current
 	t.k.current = t
-	t.stop()
+	t.co.stop()
 	t.k.current = outer
 	t.done = true
 }
 
 // park gives control back to the kernel until the task's event is due.
 func (t *Task) park() {
-	if t.k.closing || !t.yield(struct{}{}) {
+	if t.k.closing || !t.co.yield(false) {
 		panic(killed{})
 	}
 }
