@@ -1,6 +1,8 @@
 package homegrown
 
 import (
+	"net/url"
+
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
@@ -12,7 +14,7 @@ func Lock(store string, m Mistake) *ownlock.Lock {
 		Table: ownlock.Table{Schema: Schema, Name: "mutexes", Key: "id", Owner: "holder", Expires: "until"},
 		Key: func(name string) string {
 			return map[string]string{
-				"redis": "mutex:" + name, "zookeeper": "/mutex-" + name, "etcd": "/mutex/" + name,
+				"redis": "mutex:" + name, "zookeeper": "/mutex-" + url.PathEscape(name), "etcd": "/mutex/" + name,
 				"consul": "service/" + name + "/leader", "sqlite": name,
 			}[store]
 		},

@@ -3,6 +3,7 @@ package homegrown
 import (
 	"context"
 	"errors"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -14,7 +15,7 @@ import (
 // exceed the session timeout.
 func ZooKeeper(conn zkconn.Conn, cfg Config) lock.Locker {
 	return &locker{cfg, func(key, owner string) claim {
-		z := &zkClaim{conn, cfg.Mistake, "/mutex-" + key, owner + "-"}
+		z := &zkClaim{conn, cfg.Mistake, "/mutex-" + url.PathEscape(key), owner + "-"}
 		c := claim{take: z.take, renew: z.renew, free: z.free}
 		if cfg.Mistake == QuitterStays {
 			c.withdraw = func(context.Context) (bool, error) { return false, nil }
