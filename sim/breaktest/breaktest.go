@@ -1,0 +1,124 @@
+// Package breaktest searches for a short story that breaks your own lock, from a Go test.
+// It runs your code in virtual time against a simulated store, with crashes, pauses and
+// late or lost messages. See docs/own-lock.md for the rules and the limits.
+package breaktest
+
+import (
+	"cmp"
+	"errors"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/search"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+)
+
+type (
+	// Lock is the lock under test: its store, its constructor and its keys.
+	Lock = ownlock.Lock
+	// Env is what the constructor gets: the clock and the store's client.
+	Env = ownlock.Env
+	// Table describes the table of a lock in SQLite.
+	Table = ownlock.Table
+)
+
+// DefaultRuns is the size of a search whose options set neither Runs nor Budget.
+const DefaultRuns = 2000
+
+// Options bound a search. No number may be negative. Without a Budget, equal options give
+// the same result on every machine.
+type Options struct {
+	// Runs is the most stories to try. Zero means DefaultRuns, or no limit if Budget is set.
+	Runs int
+	// Budget is the most real time for trying stories; zero means no limit.
+	Budget time.Duration
+	// Seed chooses among the stories.
+	Seed uint64
+	// Faults is the most deviations in one story, up to 5; zero means 2.
+	Faults int
+	// Dir holds the findings of this lock alone. Empty means testdata/lockstep/TESTNAME.
+	Dir string
+	// Stall is how long the lock's code may block or compute, in real time, before it
+	// counts as stuck; zero means 5 s.
+	Stall time.Duration
+}
+
+// Run fails the test if it can break the lock in a way that the store's reference lock
+// withstands, or if the lock panics, leaks, blocks or spins.
+//
+// It saves each story that it finds in [Options.Dir], as a scenario file and, if the run
+// came to an end, as a recording for "lockstep play". Later calls replay the saved
+// stories first, and search again only when all of them pass.
+func Run(t testing.TB, l Lock, opts Options) {
+	t.Helper()
+	err := l.Check()
+	if opts.Stall < 0 || opts.Stall > 0 && opts.Stall < time.Millisecond {
+		err = errors.New("the option Stall must be zero or at least 1ms")
+	}
+	if err != nil {
+		t.Errorf("breaktest: %v", err)
+		return
+	}
+	if opts.Budget == 0 {
+		opts.Runs = cmp.Or(opts.Runs, DefaultRuns)
+	}
+	s := &session{
+		t: t, base: runner.Settings{Lock: &l, Limits: kernel.Limits{Stall: opts.Stall}},
+		dir: cmp.Or(opts.Dir, filepath.Join("testdata", "lockstep", unsafeInPath.ReplaceAllString(t.Name(), "_"))),
+	}
+	if s.replay() && s.probe() {
+		s.search(opts)
+	}
+}
+
+var unsafeInPath = regexp.MustCompile(`[^\pL\pN_/-]`)
+
+// session is one call of Run.
+type session struct {
+	t    testing.TB
+	base runner.Settings // without a scenario
+	dir  string
+}
+
+func (s *session) search(opts Options) {
+	s.t.Helper()
+	subject := search.Subject{Kind: s.base.Lock.Store, Own: s.t.Name(), Settings: s.base}
+	subject.Settings.Params = map[string]string{"kind": ownlock.Kind}
+	report, err := search.Search(s.t.Context(), subject, search.Options{Runs: opts.Runs, Budget: opts.Budget, Seed: opts.Seed, Faults: opts.Faults})
+	if err != nil {
+		s.fail(err)
+		return
+	}
+	text := report.Text(lessons.English)
+	// An unexplained story breaks the reference lock too.
+	defects := slices.DeleteFunc(report.Findings, func(f *search.Finding) bool { return f.Verdict == search.Unexplained })
+	if len(defects) == 0 {
+		s.t.Logf("%s", text)
+		return
+	}
+	s.t.Errorf("%s", text)
+	for _, f := range defects {
+		s.fail(s.save(f))
+	}
+}
+
+var control = regexp.MustCompile(`[^\PC\n\t]`)
+
+// fail reports err, unless it is nil. The text may contain values from the store.
+func (s *session) fail(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Errorf("breaktest: %s", control.ReplaceAllString(err.Error(), "\uFFFD"))
+	}
+}
+
+func stuck(err error) bool {
+	_, is := errors.AsType[*kernel.StallError](err)
+	return is
+}

@@ -1,0 +1,119 @@
+package breaktest
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/recording"
+	"github.com/lockstep-sim/lockstep/internal/search"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// save writes a finding's scenario and its recording.
+func (s *session) save(f *search.Finding) error {
+	s.t.Helper()
+	file, err := s.scenarioOf(f)
+	if err := cmp.Or(err, os.MkdirAll(s.dir, 0o777)); err != nil {
+		return err
+	}
+	sum := sha256.Sum256(file)
+	path := filepath.Join(s.dir, fmt.Sprintf("%s-%x.scn", cmp.Or(f.Violation.Invariant, string(f.Verdict)), sum[:4]))
+	if err := story.Save(path, file); err != nil {
+		return err
+	}
+	s.t.Logf("Saved %s, which this test replays from now on.", path)
+	if f.Trace == nil {
+		return nil
+	}
+	return s.record(path, f.Trace, f.Sentence(lessons.English))
+}
+
+// scenarioOf returns a file that checks only the finding's invariant. The story may break
+// others even with a correct lock.
+func (s *session) scenarioOf(f *search.Finding) ([]byte, error) {
+	if f.Trace == nil {
+		return f.File, nil
+	}
+	st, sc := f.Story, *f.Story.Base.Scenario
+	sc.Checks = []script.Word{{Text: f.Violation.Invariant}}
+	st.Base.Scenario = &sc
+	return st.File(s.t.Context())
+}
+
+func recordingOf(scenario string) string { return strings.TrimSuffix(scenario, ".scn") + ".json" }
+
+func (s *session) record(scenario string, run *trace.Trace, summary string) error {
+	s.t.Helper()
+	data, err := recording.Marshal(run, summary)
+	if err == nil {
+		err = os.WriteFile(recordingOf(scenario), data, 0o666)
+	}
+	if err == nil {
+		s.t.Logf("Step through it: lockstep play %s", script.Printable(recordingOf(scenario)))
+	}
+	return err
+}
+
+// replay runs the saved stories and reports whether all of them pass.
+func (s *session) replay() bool {
+	s.t.Helper()
+	entries, err := os.ReadDir(s.dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return true
+	}
+	for _, e := range entries {
+		if filepath.Ext(e.Name()) == ".scn" && !stuck(err) {
+			err = errors.Join(err, s.replayFile(filepath.Join(s.dir, e.Name())))
+		}
+	}
+	s.fail(err)
+	return err == nil
+}
+
+func (s *session) replayFile(path string) error {
+	s.t.Helper()
+	st, err := s.load(path)
+	if err != nil {
+		return err
+	}
+	o := search.Play(s.t.Context(), st)
+	if len(o.Broken()) > 0 {
+		v := o.Trace.Violations()[0]
+		broken := fmt.Errorf("%s still breaks %s at %s: %s", path, v.Invariant, trace.Instant(v.At), v.Reason)
+		return errors.Join(broken, s.record(path, o.Trace, v.Reason))
+	}
+	if o.Missed {
+		s.t.Logf("%s: a fault no longer strikes, because the lock sends other requests; you can delete the file.", script.Printable(path))
+	}
+	return o.Err
+}
+
+// load reads a saved story without its expectations, which describe the defect. Its
+// faults become added ones, which a mended lock need not reach.
+func (s *session) load(path string) (story.Story, error) {
+	sc, err := script.ParseFile(path)
+	if err != nil {
+		return story.Story{}, err
+	}
+	if len(sc.Variants) != 1 || sc.ParamsOf(&sc.Variants[0])["kind"] != ownlock.Kind {
+		return story.Story{}, fmt.Errorf("%s needs exactly one variant, with kind=own", path)
+	}
+	base := s.base
+	for _, f := range sc.Faults {
+		f.When = nil
+		base.Faults = append(base.Faults, f.String())
+	}
+	sc.Faults, sc.Marks, sc.Expects, sc.Measures = nil, nil, nil, nil
+	base.Scenario = sc
+	return story.Story{Base: base}, nil
+}
