@@ -12,7 +12,7 @@ import (
 // template is a workload for kinds of lock.
 type template struct {
 	name string
-	// setting introduces a story without deviations.
+	// setting introduces a story without deviations, if there is anything special to say.
 	setting words
 	// only lists the references that it suits; empty means all but the latch.
 	only []string
@@ -46,16 +46,11 @@ client A: acquire; work $work; write data=1; release
 client B: at 100ms acquire; write data=2; work $work; release`
 )
 
-var (
-	inTurn    = words{"The clients take turns", "各客户端依次加锁"}
-	asWritten = words{"The clients run as written", "各客户端照原样执行"}
-)
-
 // catalogue lists the workloads. The first one that suits a lock must run; the others are
 // skipped if the lock cannot perform their steps.
 var catalogue = []template{
-	{name: "hand-over", setting: inTurn, early: []story.Class{story.Shift}, calm: true, params: "bound=PROMPT", body: twoInTurn},
-	{name: "turns", setting: inTurn, early: Classes, body: threeInTurn},
+	{name: "hand-over", early: []story.Class{story.Shift}, calm: true, params: "bound=PROMPT", body: twoInTurn},
+	{name: "turns", early: Classes, body: threeInTurn},
 	{name: "long-work", setting: words{"A holds the lock through several renewals", "A 长时间持锁并多次续期"}, early: []story.Class{story.Partition}, body: `lock job
 client A: acquire; work $long until-lost; release
 client B: at 1s acquire; work $work; release`},
@@ -75,7 +70,7 @@ client A: acquire; work $work; release
 client B: at 100ms acquire on=a/b; work $work; release on=a/b`},
 	{name: fenced, setting: words{"The clients write with fencing tokens", "各客户端带着防护令牌写入"},
 		early: []story.Class{story.Pause}, params: "resource=fenced TOKENS", body: twoWriters},
-	{name: "unfenced", setting: words{"The clients write under the lock", "各客户端在锁内写入"}, body: twoWriters},
+	{name: "unfenced", body: twoWriters},
 	{name: "upgrade", setting: words{"Two readers both ask to write", "两个读者都想升级为写者"},
 		only: []string{"redis/read-write"}, params: "reentry=on", body: `lock job
 client A: acquire read; work 1s; acquire write; work 1s; release write; release read

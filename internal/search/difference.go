@@ -24,6 +24,9 @@ func (f *Finding) Difference() (broken, harmless *trace.Event) {
 	if harmless == nil {
 		broken, harmless = part(course(f.Trace, true), course(f.Neighbour, true))
 	}
+	if f.Threshold >= 0 && broken != nil && overdue(broken) { // something failed to happen: look for crossed requests
+		return part(requests(f.Trace), requests(f.Neighbour))
+	}
 	return broken, cmp.Or(counterpart(broken, f.Neighbour), harmless)
 }
 
@@ -62,6 +65,17 @@ type turn struct{ what, who, how string }
 type milestone struct {
 	turn
 	event *trace.Event
+}
+
+// requests is like course, with the requests in the order of their execution.
+func requests(t *trace.Trace) []milestone {
+	var out []milestone
+	for e := range events(t) {
+		if e.Kind == trace.KindExec || len(e.Violations) > 0 {
+			out = append(out, milestone{turn{string(e.Kind), e.Peer, e.Sent().Name}, e})
+		}
+	}
+	return append(out, milestone{})
 }
 
 // course returns the milestones of a run, with or without the owners in the store. The last

@@ -49,7 +49,7 @@ func Explain(ctx context.Context, st story.Story, invariant string) (*Finding, e
 	if o.Err != nil {
 		return nil, o.Err
 	}
-	f := &Finding{Verdict: Unexplained, Story: o.finite(), Threshold: -1, setting: asWritten}
+	f := &Finding{Verdict: Unexplained, Story: o.finite(), Threshold: -1}
 	if err := f.replay(ctx); err != nil {
 		return nil, err
 	}

@@ -11,6 +11,9 @@ import (
 // Sentence tells the finding: what happens, who is harmed, and the threshold.
 func (f *Finding) Sentence(lang lessons.Lang) string {
 	if len(f.Story.Deviations) == 0 {
+		if f.setting == (words{}) {
+			return say("Even without a fault, %v.", "不需要任何故障就会出错：%v。", f.harm()).in(lang)
+		}
 		return say("%v, and %v; no fault is needed.", "%v，结果 %v；不需要任何故障。", f.setting, f.harm()).in(lang)
 	}
 	causes := f.cause(f.Story.Deviations[0])

@@ -65,7 +65,7 @@ func (s Subject) scenarioWorkloads(ctx context.Context) ([]*Workload, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := template{name: variantOf(base).Name.Text, early: Classes, setting: asWritten}
+	t := template{name: variantOf(base).Name.Text, early: Classes}
 	w, err := t.start(ctx, base)
 	if err != nil {
 		return nil, err
