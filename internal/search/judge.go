@@ -131,7 +131,9 @@ func (s *searcher) compare(ctx context.Context, n suspect, role Role) (runs int)
 }
 
 // fails reports whether the run breaks an invariant without a known limit to explain it.
-func (o Outcome) fails(invariant string) bool { return o.Breaks(invariant) && o.Limit(invariant) == "" }
+func (o Outcome) fails(invariant string) bool {
+	return !o.Missed && o.Breaks(invariant) && o.Limit(invariant) == ""
+}
 
 // survey is how the reference fares under the deviations of one class and role. The same
 // story alone would prove little, because the reference may send other commands.

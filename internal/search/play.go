@@ -21,7 +21,7 @@ type Outcome struct {
 	// Trace is nil if the run ended in Err.
 	Trace *trace.Trace
 	Err   error
-	// Missed reports that a fault never struck.
+	// Missed reports that a deviation never struck. Such a run says nothing about the lock.
 	Missed bool
 
 	endless bool // the run was cut off at the horizon
@@ -39,9 +39,22 @@ func Play(ctx context.Context, st story.Story) Outcome {
 		r, err = o.finite().Run(ctx)
 	}
 	if o.Err = err; err == nil {
-		o.Trace, o.Missed = r.Trace, len(r.Missed) > 0
+		o.Trace, o.Missed = r.Trace, len(r.Missed) > 0 || skipsExit(st, r.Trace)
 	}
 	return o
+}
+
+// skipsExit reports whether a client that should exit lives on. After a refused attempt it
+// skips the exit like any other step, and would then seem to have forgotten its release.
+func skipsExit(st story.Story, t *trace.Trace) bool {
+	return slices.ContainsFunc(st.Deviations, func(d story.Deviation) bool {
+		if d.Class != story.Exit {
+			return false
+		}
+		end := t.At(t.Len())
+		a, ok := end.Actor(d.Actor)
+		return ok && a.State != trace.StateExited
+	})
 }
 
 func horizon(st story.Story) time.Duration {

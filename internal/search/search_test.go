@@ -89,6 +89,13 @@ func TestSearch_scenario(t *testing.T) {
 	}
 }
 
+func TestSearch_skippedExit(t *testing.T) {
+	s := file(t, "store etcd\ncheck eventual-release\nclient A: acquire; try; release; release")
+	if r := search(t, s, Options{Runs: 10}); len(r.Findings) > 0 {
+		t.Error(r.Text(lessons.English))
+	}
+}
+
 func TestSearch_twoDeviations(t *testing.T) {
 	s := ownLock(func(env ownlock.Env, l lock.Locker) lock.Locker {
 		return &brittle{Locker: l, patience: 2, react: func() { panic("twice") }}
