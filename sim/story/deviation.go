@@ -86,7 +86,11 @@ func (d Deviation) faults() []string {
 	case StoreClock:
 		return []string{"jump " + d.Actor + " by " + length + at}
 	case Restore:
-		return []string{"save " + d.Actor + " at " + instant(d.At-d.Length), "restart " + d.Actor + at + " from snapshot"}
+		save, restore := "save "+d.Actor+" at "+instant(d.At-d.Length), "restart "+d.Actor+at+" from snapshot"
+		if d.Actor == "consul" { // it restores a snapshot while it runs
+			return []string{save, restore}
+		}
+		return []string{save, "kill " + d.Actor + at, restore}
 	}
 	return nil
 }
