@@ -79,14 +79,7 @@ func (c caller) txn(ctx context.Context, txn Txn) (res Result, sure bool, err er
 
 // inBackground starts a clean-up that Close waits for. ctx must never end.
 func (c caller) inBackground(ctx context.Context, cleanUp func(context.Context) error) {
-	counted := c.clk.NewEvent()
-	c.clk.Go(func() {
-		_ = c.keeper.Finish(ctx, func(ctx context.Context) error { // nobody is left to tell
-			counted.Set()
-			return cleanUp(ctx)
-		})
-	})
-	_ = counted.Wait(ctx, clock.NoLimit)
+	c.keeper.Go(func() { _ = cleanUp(ctx) }) // nobody is left to tell
 }
 
 // answered reports whether err, nil included, is etcd's answer: what became of

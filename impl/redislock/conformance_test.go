@@ -11,6 +11,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
@@ -133,7 +134,7 @@ func locks(t *testing.T, rdb *redis.Client) []string {
 func TestConformanceOfRedlock(t *testing.T) {
 	const n = 3
 	locktest.Run(t, locktest.Suite{
-		Capabilities: locktest.Capabilities{TTL: conformanceTTL},
+		Capabilities: contract.Full(locktest.Capabilities{TTL: conformanceTTL}),
 		In:           synctest.Test,
 		Start: func(t *testing.T) locktest.Backend {
 			var options []*redis.Options

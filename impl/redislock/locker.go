@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/line"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
 )
 
 // locker has the methods that all kinds of lock share.
@@ -60,7 +61,13 @@ func (l locker) ReleaseAs(ctx context.Context, key, owner string) error {
 // Ping refuses a *redis.Client that leads to a replica, a sentinel or one shard of
 // several. It waits until the deadline of ctx, or without one for Config.RequestTimeout.
 func (l locker) Ping(ctx context.Context) error {
-	err := l.onMajority(func(_ int, conn engine.Conn) error { return l.engine.Ping(ctx, conn) })
+	err := l.onMajority(func(_ int, conn engine.Conn) error {
+		err := l.engine.Ping(ctx, conn)
+		if err == nil {
+			conn.Preload(ctx, lua.Release.Source, lua.FairRelease.Source, lua.ReentrantRelease.Source)
+		}
+		return err
+	})
 	if err != nil {
 		return fmt.Errorf("redislock: ping: %w", err)
 	}

@@ -45,3 +45,11 @@ func missing(t testing.TB, server, why string) {
 	}
 	t.Skipf("needs a real %s: %s (set %s=%s to make this a failure)", server, why, variable, required)
 }
+
+// Slow skips a long test on real servers unless LOCKSTEP_REAL=require asks for them.
+func Slow(t testing.TB) {
+	t.Helper()
+	if os.Getenv(variable) != required {
+		t.Skipf("a long test on real servers: set %s=%s to run it", variable, required)
+	}
+}

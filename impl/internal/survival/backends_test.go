@@ -44,9 +44,6 @@ type backend struct {
 	pinned bool
 	// cannotFree is set where Free is documented as unsupported.
 	cannotFree bool
-	// callerRepeats is set where an unanswered release is not sent again unless the
-	// caller repeats Release. It may have had no effect, as after Redis's NOSCRIPT.
-	callerRepeats bool
 	// erase removes a lock as an operator would with the server's own tools.
 	erase func(*world) error
 	// litter, if set, counts stored items that should have gone with the lock.
@@ -90,7 +87,7 @@ func redisBackend(t *testing.T, name, url string, servers []string) backend {
 		admins = append(admins, closeLater(t, redis.NewClient(&redis.Options{Addr: addr, ReadTimeout: patience})))
 	}
 	return backend{
-		name: name, servers: servers, open: byURL(url), callerRepeats: true,
+		name: name, servers: servers, open: byURL(url),
 		erase: func(w *world) (err error) {
 			for _, admin := range admins {
 				err = errors.Join(err, admin.Del(w.Context(), w.key).Err())

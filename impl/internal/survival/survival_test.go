@@ -7,6 +7,8 @@ import (
 	"github.com/go-sql-driver/mysql"
 	"github.com/redis/go-redis/v9/logging"
 	"go.uber.org/goleak"
+
+	"github.com/lockstep-sim/lockstep/internal/realserver"
 )
 
 func TestMain(m *testing.M) {
@@ -38,9 +40,7 @@ var cases = map[string]struct {
 }
 
 func TestSurvival(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for real leases to run out")
-	}
+	realserver.Slow(t)
 	all := group{t: t}
 	defer all.Wait()
 	all.run("postgres_failover", postgresFailover)

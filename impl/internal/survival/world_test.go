@@ -126,9 +126,6 @@ func (w *world) finish(c *call) {
 	w.Helper()
 	if err := c.release(); err != nil {
 		w.Log(err)
-		if w.callerRepeats {
-			_ = c.release() // play finds a lock that stays
-		}
 		return
 	}
 	for _, h := range w.holders() {

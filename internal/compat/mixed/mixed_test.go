@@ -6,9 +6,12 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/realserver"
 )
 
 func TestLocks_sharedWithRelease(t *testing.T) {
+	realserver.Slow(t)
 	released := releasedVersion(buildReleased(t))
 	for name, start := range stores {
 		t.Run(name, func(t *testing.T) {

@@ -70,3 +70,17 @@ func field(reply any, name string) any {
 	}
 	return nil
 }
+
+// Preload puts scripts into the cache of a single server, as far as it allows. A release
+// whose NOSCRIPT reply is lost has released nothing.
+func (c Conn) Preload(ctx context.Context, sources ...string) {
+	if _, direct := c.rdb.(*redis.Client); !direct {
+		return
+	}
+	c.punctual = false // as in Ping
+	for _, source := range sources {
+		if c.Do(ctx, Claim{Timeout: defaultRequestTimeout}, "SCRIPT", "LOAD", source).Err() != nil {
+			return
+		}
+	}
+}
