@@ -73,7 +73,7 @@ func TestWrongUsageOfDemo(t *testing.T) {
 		{"demo redis --ttl soon", `--ttl: "soon" is not a duration above zero, such as 10s`},
 		{"demo redis --ttl 1ms", "redislock: invalid lock request: TTL 1ms is below the minimum of 10ms"},
 		{"demo redis --nolock", "unknown flag --nolock: did you mean --no-lock?"},
-		{"demo redis://127.0.0.1:1", "lock: open redis://127.0.0.1:1: dial tcp 127.0.0.1:1: connect: connection refused"},
+		{"demo redis://127.0.0.1:1", "lock: open redis://127.0.0.1:1: redislock: ping: dial tcp 127.0.0.1:1: connect: connection refused"},
 	} {
 		t.Run(tt.args, func(t *testing.T) {
 			want := output{stderr: "lockstep: " + tt.want + "\n", status: statusUsage}

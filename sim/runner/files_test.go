@@ -97,7 +97,7 @@ func TestRun_forgottenRelease(t *testing.T) {
 }
 
 func TestGolden_idleHeartbeats(t *testing.T) {
-	for _, store := range []string{"etcd"} {
+	for _, store := range []string{"etcd", "consul"} {
 		text := "store " + store + "\nclient A: acquire; release\n"
 		got, want := Golden(runDefault(t, text+"until 5m", Options{})), Golden(runDefault(t, text, Options{}))
 		if !slices.Equal(got, want) {

@@ -32,7 +32,7 @@ func lastOfInterest(t *trace.Trace) int {
 	for ; !busy && last > 0; last-- {
 		e := t.Event(last)
 		command := e.Sent().Name
-		idle := command == "KEEPALIVE" || command == "RENEW" || e.Kind == trace.KindMoment
+		idle := command == "KEEPALIVE" || command == "RENEW" || command == "CHECK" || e.Kind == trace.KindMoment
 		if !idle || len(e.Changes)+len(e.Violations) > 0 {
 			break
 		}

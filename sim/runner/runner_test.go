@@ -96,7 +96,7 @@ expect A.release = ok
 variant v expect no-violation
 client A: try; after 2s try
 fault drop request of A SET
-expect A.try = not-acquired
+expect A.try = unknown
 expect A.try#2 = ok
 expect A.sends[SET] = 2
 `,
@@ -152,7 +152,7 @@ variant v expect no-violation
 client A: at 100ms try
 client B: at 100ms try
 fault partition A,B redis from 50ms to 400ms
-expect A.try = not-acquired
+expect A.try = unknown
 expect A.try.at > 400ms
 expect B.try.at > 400ms
 `,

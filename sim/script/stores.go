@@ -46,7 +46,7 @@ func Stores() []Store {
 		{
 			Entry: Entry{Name: "consul", Example: "store consul",
 				Summary: "one Consul server in the process that the real Consul client talks to; GET after an index is a blocking query"},
-			Commands: []string{"ACQUIRE", "CREATE", "DELETE", "DESTROY", "GET", "PUT", "RELEASE", "RENEW", "TXN"},
+			Commands: []string{"ACQUIRE", "CHECK", "CREATE", "DELETE", "DESTROY", "GET", "PUT", "RELEASE", "RENEW", "TXN"},
 			nodes:    oneNode("consul"),
 		},
 		{

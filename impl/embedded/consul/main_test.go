@@ -17,8 +17,7 @@ import (
 // a seed is given.
 func TestMain(m *testing.M) {
 	testflag.Default(map[string]string{"rapid.steps": "80", "rapid.seed": "1"})
-	// Started for the real server, and never ended.
-	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/hashicorp/consul/sdk/freeport.checkFreedPorts"))
+	goleak.VerifyTestMain(m)
 }
 
 // newStore makes a store that the test closes, without jitter.

@@ -39,7 +39,7 @@ func newZooKeeper(x *Stage) (backend, error) {
 	for _, name := range x.Nodes {
 		procs = append(procs, x.k.NewProcess(name))
 	}
-	b.store = zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList})
+	b.store = zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
 	var queues []string
 	for _, key := range x.Locks {
 		queues = append(queues, zklock.QueuePath(zkBase, key))

@@ -22,8 +22,6 @@ func (n *Node) arrive(x *exchange) {
 	case n.killed:
 		x.end(nil, errRefused)
 		x.link.Refuse(x.message)
-	case x.message.Command == "CHECK":
-		n.answer(x, n.check(x.body))
 	case n.blocks(x):
 		n.hold(x)
 	default:

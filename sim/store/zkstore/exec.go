@@ -2,6 +2,7 @@ package zkstore
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
@@ -56,6 +57,12 @@ func (a *attachment) execute(r *network.Request, req state.Request, done func(st
 	}
 	var resp state.Response
 	s.machine.Do(a.client.session.ID, a, req, func(got state.Response) { resp = got })
+	if s.cfg.NewestFirst {
+		const digits = 10
+		slices.SortStableFunc(resp.Children, func(a, b string) int {
+			return strings.Compare(b[max(0, len(b)-digits):], a[max(0, len(a)-digits):])
+		})
+	}
 	e := trace.Event{
 		Actor: a.node.Name(), Kind: trace.KindExec, Text: r.Text, Reply: s.describe(resp),
 		Peer: a.client.proc.Name(), Msg: r.ID,

@@ -38,6 +38,9 @@ type Config struct {
 	Base string
 	// ReportAlone makes clients set zkconn.Node.Alone, as zkconn.Client does.
 	ReportAlone bool
+	// NewestFirst lists children by falling sequence number instead of by name, so that
+	// random names do not change a run. A real server promises no order.
+	NewestFirst bool
 }
 
 // Node is one server.
