@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/sim/trace"
+
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -144,22 +146,26 @@ type runDoc struct {
 			Got     string `json:"got"`
 		} `json:"expects"`
 		Violations []struct {
-			Invariant string `json:"invariant"`
-			Step      int    `json:"step"`
-			At        int64  `json:"at_ns"`
-			Reason    string `json:"reason"`
+			Invariant string     `json:"invariant"`
+			Step      int        `json:"step"`
+			At        int64      `json:"at_ns"`
+			Reason    string     `json:"reason"`
+			Fact      trace.Fact `json:"fact"`
 		} `json:"violations"`
 		Measures []struct {
 			Name  string `json:"name"`
 			Value string `json:"value"`
 		} `json:"measures"`
 		Steps []struct {
-			Step   int    `json:"step"`
-			At     int64  `json:"at_ns"`
-			Actor  string `json:"actor"`
-			Kind   string `json:"kind"`
-			Text   string `json:"text"`
-			Source string `json:"source"`
+			Step    int           `json:"step"`
+			At      int64         `json:"at_ns"`
+			Actor   string        `json:"actor"`
+			Kind    string        `json:"kind"`
+			Text    string        `json:"text"`
+			Source  string        `json:"source"`
+			Fact    trace.Fact    `json:"fact"`
+			Action  trace.Action  `json:"action"`
+			Command trace.Command `json:"command"`
 		} `json:"steps"`
 	} `json:"variants"`
 }

@@ -80,8 +80,6 @@ func (l *Link) Client() *kernel.Process { return l.client }
 type Request struct {
 	// Command is the name by which faults find it, such as SET.
 	Command string
-	// Args are its arguments, as trace.Command describes them.
-	Args []string
 	// Text is the whole request in one line.
 	Text string
 	// Wakes means that the answer wakes a waiting client. A server sets it before it answers a
@@ -90,7 +88,20 @@ type Request struct {
 	// ID of the exchange, set by Send.
 	ID int
 
+	args     *[]string // a pointer keeps Request comparable
 	answered bool
+}
+
+// NewRequest returns a request with its arguments, as trace.Command describes them.
+func NewRequest(command, text string, args ...string) *Request {
+	return &Request{Command: command, Text: text, args: &args}
+}
+
+func (r *Request) command() *trace.Command {
+	if r.args == nil {
+		return &trace.Command{Name: r.Command}
+	}
+	return &trace.Command{Name: r.Command, Args: *r.args}
 }
 
 // Send sends r. It must be called from a task of the client; a fault placed
@@ -106,7 +117,7 @@ func (l *Link) Send(r *Request, deliver func()) {
 	r.ID = n.rec.NewMessage()
 	n.rec.Add(trace.Event{
 		Actor: l.client.Name(), Kind: trace.KindSend, Text: r.Text, Peer: l.server, Msg: r.ID,
-		Command: &trace.Command{Name: r.Command, Args: r.Args},
+		Command: r.command(),
 	})
 	n.faults.remember(r.ID, rules)
 	l.transmit(request(r.ID), rules.of(OnRequest), deliver)

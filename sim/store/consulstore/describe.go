@@ -35,7 +35,7 @@ func describe(r *http.Request, body []byte) *network.Request {
 		text, keys = keyText(r, body), []string{key(r)}
 	}
 	command, _, _ := strings.Cut(text, " ")
-	return &network.Request{Command: command, Args: slices.Compact(keys), Text: text}
+	return network.NewRequest(command, text, slices.Compact(keys)...)
 }
 
 // key returns the key that a request for one is about.

@@ -161,7 +161,7 @@ func (c *Client) Revoke(ctx context.Context, id etcdlock.LeaseID) error {
 
 // Txn implements etcdlock.Store.
 func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result, err error) {
-	r := &network.Request{Command: command(txn), Args: keysOf(txn), Text: describe(txn)}
+	r := network.NewRequest(command(txn), describe(txn), keysOf(txn)...)
 	err = c.send(ctx, r, func(e *trace.Event) (err error) {
 		before := c.node.machine.Revision()
 		if res, err = c.node.machine.Txn(txn); err == nil {

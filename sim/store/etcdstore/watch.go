@@ -38,7 +38,7 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 		text += fmt.Sprintf(" from %d", revision)
 	}
 	w := &watch{c: c, link: c.connection(), key: key, seen: c.proc.Clock().NewEvent()}
-	err := c.send(ctx, &network.Request{Command: "WATCH", Args: []string{key}, Text: text}, func(e *trace.Event) error {
+	err := c.send(ctx, network.NewRequest("WATCH", text, key), func(e *trace.Event) error {
 		e.Reply = "watching"
 		if !w.shut && w.at == nil { // neither given up by the client nor a duplicate
 			c.node.watch(w, revision)

@@ -41,7 +41,7 @@ func (n *Node) request(args []string) *network.Request {
 		}
 		words = append(words, a)
 	}
-	return &network.Request{Command: words[0], Args: words[1:], Text: strings.Join(words, " ")}
+	return network.NewRequest(words[0], strings.Join(words, " "), words[1:]...)
 }
 
 // essentials leaves out the arguments of a script that would crowd out its lock and

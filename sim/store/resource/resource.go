@@ -191,7 +191,7 @@ func (c *Client) call(
 	link, answered := c.link, c.clock.NewEvent()
 	link.OnBreak(answered.Set)
 	err = errBroken // unless the answer arrives
-	req := &network.Request{Command: command, Args: []string{c.r.name}, Text: text}
+	req := network.NewRequest(command, text, c.r.name)
 	link.Send(req, func() {
 		e := trace.Event{Actor: c.r.name, Kind: trace.KindExec, Text: text, Peer: c.link.Client().Name(), Msg: req.ID}
 		var result int64

@@ -29,11 +29,11 @@ func command(statement string) string {
 
 // request returns the message that carries a statement.
 func request(s Statement) *network.Request {
-	r := &network.Request{Command: command(s.Text), Text: describe(s)}
+	var args []string
 	for _, a := range s.Args {
-		r.Args = append(r.Args, fmt.Sprint(a))
+		args = append(args, fmt.Sprint(a))
 	}
-	return r
+	return network.NewRequest(command(s.Text), describe(s), args...)
 }
 
 // mentions reports whether a statement is about a table.

@@ -154,7 +154,7 @@ func (c *Client) do(ctx context.Context, command, text string, req state.Request
 	}
 	p := &call{done: c.clk.NewEvent()}
 	c.pending = append(c.pending, p)
-	a, r := c.at, &network.Request{Command: command, Args: []string{c.target(req)}, Text: text}
+	a, r := c.at, network.NewRequest(command, text, c.target(req))
 	a.link.Send(r, func() {
 		a.execute(r, req, func(resp state.Response) {
 			c.heard, c.zxid = c.clk.Now(), max(c.zxid, resp.Zxid)
