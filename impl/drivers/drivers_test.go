@@ -183,6 +183,7 @@ func TestURLsThatCannotWorkAreOneClearError(t *testing.T) {
 		"redis+sentinel://localhost/m/x":      "not the number of a database",
 		"redis+cluster://localhost/1":         "only database 0",
 		"redis://localhost?sentineluser=a":    "unknown parameter",
+		"redlock://127.0.0.1:1,127.0.0.1:1":   "named twice",
 		"redlock://a,b,c?fencing=true":        "unknown parameter",
 		"embedded:redis?ttl=5ms":              "below the minimum",
 		"embedded:zk?ttl=1ms":                 "",

@@ -132,6 +132,9 @@ func (a Address) HostPort(port string) (string, error) {
 
 // String is the URL without user, password and parameters.
 func (a Address) String() string {
+	if i := strings.LastIndex(a.Name, "@"); i >= 0 && a.Scheme != "sqlite" { // user:password@host without "//"
+		return a.Scheme + ":…" + a.Name[i:]
+	}
 	if a.Name != "" {
 		return a.Scheme + ":" + a.Name
 	}

@@ -167,3 +167,10 @@ func TestParseAddress_slashInPassword(t *testing.T) {
 		t.Errorf("ParseAddress = %v, want ErrInvalid without the password", err)
 	}
 }
+
+func TestOpen_passwordWithoutScheme(t *testing.T) {
+	_, err := lock.Open(t.Context(), "me:s3cret@localhost")
+	if !errors.Is(err, lock.ErrInvalid) || strings.Contains(err.Error(), "s3cret") {
+		t.Errorf("Open = %v, want ErrInvalid without the password", err)
+	}
+}

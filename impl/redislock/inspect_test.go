@@ -158,3 +158,13 @@ func TestFree_redlock(t *testing.T) {
 		freeIs(t, operator, h, lock.ErrUnknownOutcome)
 	})
 }
+
+func TestInspect_ordinarySortedSet(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, s *store) {
+		s.admin.Do(t.Context(), "ZADD", key, 9999999999999, "bob")
+		m, _ := s.mutex(redislock.Config{})
+		if state, err := m.Inspect(t.Context(), key); !errors.Is(err, lock.ErrInvalid) {
+			t.Errorf("Inspect = %v, %v; want ErrInvalid", state, err)
+		}
+	})
+}

@@ -86,7 +86,7 @@ func (l locker) onMajority(f func(i int, conn engine.Conn) error) error {
 	case len(all) == 1:
 		return errs[0]
 	default:
-		return fmt.Errorf("%d of %d servers answer, which is no majority: %w", up, len(all), errs[0])
+		return fmt.Errorf("%d of %d servers answer without an error, which is no majority: %w", up, len(all), errs[0])
 	}
 }
 

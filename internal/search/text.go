@@ -39,7 +39,7 @@ func (r *Report) Text(lang lessons.Lang) string {
 		p.gap()
 	}
 	if len(r.Findings) == 0 {
-		p.line(0, say("%v: no defect found. That does not prove that there is none.", "%v：没有找到缺陷，但这不能证明它没有缺陷。", r.Subject))
+		p.line(0, say("%v: no defect found. That does not prove that there is none: a longer search may find one.", "%v：没有找到缺陷，但这不能证明它没有缺陷：搜索更久也许就能找到。", r.Subject))
 		p.gap()
 	}
 	if len(r.Limits) > 0 {

@@ -25,7 +25,9 @@ package redis
 
 import (
 	"context"
+	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -83,6 +85,9 @@ func openRedlock(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := redisurl.Config(a.Params)
 	if err := a.Params.Err(); err != nil {
 		return nil, err
+	}
+	if len(slices.Compact(slices.Sorted(slices.Values(o.Addrs)))) < len(o.Addrs) {
+		return nil, fmt.Errorf("%w: a server is named twice, and a Redlock needs independent ones", lock.ErrInvalid)
 	}
 	var servers []redislock.Client
 	var closers []func() error

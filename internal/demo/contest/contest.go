@@ -60,7 +60,10 @@ func New(cfg Config, lockers []lock.Locker) *Contest {
 func (c *Contest) Probe(ctx context.Context) error {
 	for range 2 {
 		before := c.traffic().Requests
-		lease, err := c.lockers[0].Acquire(ctx, Key)
+		lease, err := c.lockers[0].TryAcquire(ctx, Key) // Acquire would sit out a broken server
+		if errors.Is(err, lock.ErrHeld) {
+			lease, err = c.lockers[0].Acquire(ctx, Key)
+		}
 		if err != nil {
 			return err
 		}

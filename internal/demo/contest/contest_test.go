@@ -37,7 +37,7 @@ func newFake() *fake {
 }
 
 func (f *fake) TryAcquire(context.Context, string, ...lock.Option) (lock.Lease, error) {
-	return nil, lock.ErrNotAcquired
+	return nil, errors.Join(lock.ErrNotAcquired, lock.ErrHeld)
 }
 
 func (f *fake) Acquire(ctx context.Context, key string, _ ...lock.Option) (lock.Lease, error) {

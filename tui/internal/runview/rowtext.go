@@ -187,6 +187,9 @@ func (s *scene) shortKey(key string) string {
 	if rest, inQueue := strings.CutPrefix(key, lock+"/"); inQueue && lock != "" {
 		return s.Sign.Ellipsis + rest
 	}
+	if strings.HasSuffix(key, "}:waiters") { // or a waiter would read as the lock's value
+		return s.Sign.Ellipsis + "waiters"
+	}
 	return s.Sign.Ellipsis
 }
 

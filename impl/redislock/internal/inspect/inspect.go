@@ -107,7 +107,9 @@ func (c content) holders() ([]lock.Holder, error) {
 	h := lock.Holder{Remaining: max(c.pttl, 0), HasRemaining: c.pttl >= 0}
 	switch c.kind {
 	case "none", "zset":
-		return c.holds(""), nil
+		if c.kind == "none" || h.HasRemaining { // a set of holds always expires
+			return c.holds(""), nil
+		}
 	case "string":
 		h.ID, h.Owner = c.items[0], c.items[0]
 		if !h.HasRemaining {
