@@ -66,7 +66,7 @@ type careless struct {
 
 func (c careless) TryAcquire(ctx context.Context, key string, _ ...lock.Option) (lock.Lease, error) {
 	l := passiveLease{env: c.env, end: c.env.Clock.Now().Add(time.Second)}
-	return l, c.env.Redis.SetEx(ctx, "my:"+key, 1, c.env.TTL).Err()
+	return l, c.env.Redis.Do(ctx, "SETEX", "my:"+key, int(c.env.TTL.Seconds()), 1).Err()
 }
 
 // passiveLease has no timer: it looks at the clock when asked.

@@ -3,7 +3,6 @@ package postgres
 import (
 	"cmp"
 	"context"
-	"database/sql"
 	"database/sql/driver"
 	"errors"
 	"fmt"
@@ -26,17 +25,6 @@ const (
 	// hostLimit is the time to connect to one host if the caller has no deadline.
 	hostLimit = 5 * time.Second
 )
-
-// connect returns a pool of connections to the primary among the hosts of a. It
-// sends nothing. It reads sslmode and reports bad parameters, so the caller reads
-// its own parameters first.
-func connect(a lock.Address) (*sql.DB, error) {
-	c, err := newConnector(a)
-	if err != nil {
-		return nil, err
-	}
-	return sql.OpenDB(c), nil
-}
 
 // connector finds the host that accepts writes. Unlike pgx it remembers that host,
 // so a silent one earlier in the list does not delay every connection.
