@@ -194,11 +194,12 @@ func acquireInBackground(ctx context.Context, l lock.Locker) <-chan error {
 func waiterGivesUp(t *testing.T, w *world) {
 	m := w.mutex(t, sqllock.Config{})
 	lease := acquire(t, m)
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Millisecond)
+	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	_, err := m.Acquire(ctx, key)
+	// It gives up as its first pause begins. Within a statement the outcome would be unknown.
+	_, err := m.Acquire(ctx, key, lock.WithObserver(lock.ObserverFunc(func(context.Context, lock.Event) { cancel() })))
 	wantErr(t, "Acquire", err, lock.ErrNotAcquired)
-	wantErr(t, "Acquire", err, context.DeadlineExceeded)
+	wantErr(t, "Acquire", err, context.Canceled)
 	wantNot(t, "Acquire", err, lock.ErrUnknownOutcome)
 	if owner, _, _ := w.row(t); owner != lease.Owner() {
 		t.Errorf("the row belongs to %q, want the holder's %q", owner, lease.Owner())
