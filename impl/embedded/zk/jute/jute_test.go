@@ -26,7 +26,7 @@ func appendRequest(b []byte, xid int32, q state.Request) []byte {
 
 func appendRecord(b []byte, q state.Request) []byte {
 	switch q.Op {
-	case state.OpCreate, state.OpCreate2:
+	case state.OpCreate, state.OpCreate2, state.OpCreateContainer:
 		b = appendInt32(appendACL(appendBytes(appendString(b, q.Path), q.Data), q.ACL), q.Flags)
 	case state.OpDelete, state.OpCheck:
 		b = appendInt32(appendString(b, q.Path), q.Version)
@@ -40,10 +40,15 @@ func appendRecord(b []byte, q state.Request) []byte {
 		b = appendString(b, q.Path)
 	case state.OpSetAuth:
 		b = appendBytes(appendString(appendInt32(b, 0), q.Auth.Scheme), q.Auth.Data)
-	case state.OpSetWatches:
+	case state.OpAddWatch, state.OpCheckWatches, state.OpRemoveWatches:
+		b = appendInt32(appendString(b, q.Path), q.Flags)
+	case state.OpSetWatches, state.OpSetWatches2:
 		b = appendInt64(b, q.Watches.Since)
 		for _, list := range [][]string{q.Watches.Data, q.Watches.Exist, q.Watches.Child} {
 			b = appendStrings(b, list)
+		}
+		if q.Op == state.OpSetWatches2 {
+			b = appendStrings(appendStrings(b, q.Watches.Persistent), q.Watches.Recursive)
 		}
 	}
 	return b
@@ -63,6 +68,11 @@ var requests = []state.Request{
 	{Op: state.OpGetChildren, Path: "/"},
 	{Op: state.OpGetChildren2, Path: "/", Watch: true},
 	{Op: state.OpSync, Path: "/"},
+	{Op: state.OpCreateContainer, Path: "/a", ACL: state.WorldACL(), Flags: 4},
+	{Op: state.OpCheckWatches, Path: "/a", Flags: 3},
+	{Op: state.OpSetWatches2, Watches: &state.OldWatches{
+		Data: []string{}, Exist: []string{}, Child: []string{}, Persistent: []string{"/p"}, Recursive: []string{"/r"},
+	}},
 	{Op: state.OpSetAuth, Auth: state.Auth{Scheme: "digest", Data: []byte("u:p")}},
 	{Op: state.OpSetWatches, Watches: &state.OldWatches{
 		Since: 1 << 40, Data: []string{"/a", "/b"}, Exist: []string{}, Child: []string{"/"},
