@@ -83,22 +83,12 @@ func (k *Keeper) Finish(ctx context.Context, cleanUp func(context.Context) error
 	k.clk.Go(func() {
 		defer k.exit()
 		defer done.Set()
-		growStack(0)
 		err = cleanUp(detached)
 	})
 	if done.Wait(patience, limit) != nil {
 		return fmt.Errorf("%w, it goes on in the background: %w", lock.ErrUnknownOutcome, ctx.Err())
 	}
 	return err
-}
-
-// growStack grows a new goroutine's stack in one step, while it is still empty. Inside
-// a client library it would be copied several times, at a twentieth of a lock and unlock.
-//
-//go:noinline
-func growStack(i int) byte {
-	var frame [8 << 10]byte
-	return frame[i]
 }
 
 // Close refuses further calls, ends all waits, releases all leases that have not
