@@ -4,7 +4,6 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"errors"
-	"net"
 	"slices"
 	"strings"
 
@@ -29,16 +28,13 @@ func Outage(k *lifecycle.Keeper, d dialect.Dialect, err error) bool {
 	case slices.Contains(unavailableStates, state), slices.Contains(unavailableNumbers, number),
 		strings.HasPrefix(state, "08"), // connection exception; PgBouncer uses it for all its refusals
 		readOnly(err):
-		return k.Disconnected(errRefused)
+		return k.HasReached()
 	case d.Class(err) != dialect.Unknown:
 		return false
 	}
 	return k.Disconnected(err) ||
 		errors.Is(err, driver.ErrBadConn) || errors.Is(err, sql.ErrConnDone) || errors.Is(err, mysql.ErrInvalidConn)
 }
-
-// errRefused makes the Keeper judge a refusal as it judges a closed port.
-var errRefused = &net.OpError{Op: "dial"}
 
 // Codes from the error references of PostgreSQL (states), and of MySQL and MariaDB
 // (numbers).
