@@ -54,11 +54,14 @@ func (d *database) launch(t testing.TB) (err error) {
 
 // stop lets the server tidy up what is not in its folder, such as shared
 // memory.
-func (d *database) stop() {
+func (d *database) stop() { d.shutDown(d.quit) }
+
+// shutDown sends the signal and kills the server if it has not ended by stopLimit.
+func (d *database) shutDown(signal syscall.Signal) {
 	if d.running == nil {
 		return
 	}
-	_ = d.running.cmd.Process.Signal(d.quit) // Kill follows in any case
+	_ = d.running.cmd.Process.Signal(signal) // Kill follows in any case
 	select {
 	case <-d.running.exited:
 	case <-time.After(stopLimit):

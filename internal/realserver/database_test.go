@@ -23,6 +23,7 @@ func TestDatabasesKeepTheirDataOverARestart(t *testing.T) {
 	for name, start := range map[string]func(*testing.T) (driver string, s server){
 		"postgres": func(t *testing.T) (string, server) { return "pgx", realserver.Postgres(t) },
 		"mariadb":  func(t *testing.T) (string, server) { return "mysql", realserver.MariaDB(t) },
+		"mysql":    func(t *testing.T) (string, server) { return "mysql", realserver.MySQL(t) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			driver, s := start(t)

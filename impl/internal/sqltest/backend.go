@@ -117,7 +117,18 @@ func Postgres(t testing.TB) Backend {
 // MariaDB starts a MariaDB for the length of the test.
 func MariaDB(t testing.TB) Backend {
 	t.Helper()
-	server := realserver.MariaDB(t)
+	return mysqlBackend(t, "mariadb", realserver.MariaDB(t))
+}
+
+// MySQL starts a MySQL for the length of the test. Settings such as
+// "autocommit=0" override the server's defaults.
+func MySQL(t testing.TB, settings ...string) Backend {
+	t.Helper()
+	return mysqlBackend(t, "mysql", realserver.MySQL(t, settings...))
+}
+
+func mysqlBackend(t testing.TB, name string, server Server) Backend {
+	t.Helper()
 	cfg, err := mysql.ParseDSN(server.DSN())
 	if err != nil {
 		t.Fatal(err)
@@ -127,7 +138,7 @@ func MariaDB(t testing.TB) Backend {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := tapped(t, "mariadb", connector, dialect.MySQL())
+	b := tapped(t, name, connector, dialect.MySQL())
 	b.Server = server
 	return b
 }

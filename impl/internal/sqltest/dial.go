@@ -16,7 +16,7 @@ func Dial(name, dsn string) (*sql.DB, dialect.Dialect, error) {
 	case "postgres":
 		db, err := sql.Open("pgx", dsn)
 		return db, dialect.Postgres(), err
-	case "mariadb":
+	case "mariadb", "mysql":
 		cfg, err := mysql.ParseDSN(dsn)
 		if err != nil {
 			return nil, dialect.Dialect{}, err

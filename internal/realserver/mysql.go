@@ -1,0 +1,99 @@
+package realserver
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"syscall"
+	"testing"
+)
+
+// MySQLServer is a running MySQL with an empty database named lockstep. It does
+// not wait for the disk, so a commit outlives the process but not the machine.
+type MySQLServer struct {
+	database
+	settings []string
+}
+
+// mysqlInit runs once, when the data folder is created.
+const mysqlInit = `CREATE DATABASE lockstep;
+CREATE USER 'lockstep'@'127.0.0.1' IDENTIFIED BY 'lockstep';
+GRANT ALL ON *.* TO 'lockstep'@'127.0.0.1' WITH GRANT OPTION;
+`
+
+// MySQL starts a MySQL, without a binary log, for the length of a test. Settings
+// such as "autocommit=0" or "log-bin" override the defaults. A start takes about
+// two seconds of CPU, so subtests should share a server.
+func MySQL(t testing.TB, settings ...string) *MySQLServer {
+	t.Helper()
+	program := findMySQL(t)
+	s := &MySQLServer{database{dir: folder(t), ready: "mysqld: ready for connections", quit: syscall.SIGKILL}, settings}
+	command := func(args ...string) *exec.Cmd {
+		cmd := exec.Command(program, "--no-defaults", "--datadir="+filepath.Join(s.dir, "data"), "--tmpdir="+s.dir,
+			"--character-set-server=utf8mb4", "--collation-server=utf8mb4_0900_ai_ci", // some builds have other defaults
+			"--skip-log-bin", "--innodb-flush-method=nosync", "--innodb-doublewrite=OFF",
+			"--innodb-redo-log-capacity=32M", "--innodb-buffer-pool-size=64M")
+		if os.Getuid() == 0 {
+			cmd.Args = append(cmd.Args, "--user=root")
+		}
+		cmd.Args = append(cmd.Args, args...)
+		return cmd
+	}
+	initFile := filepath.Join(s.dir, "init.sql")
+	if err := os.WriteFile(initFile, []byte(mysqlInit), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := command("--initialize-insecure", "--init-file="+initFile).CombinedOutput(); err != nil {
+		t.Fatalf("mysqld --initialize-insecure: %v\n%s", err, out)
+	}
+	t.Cleanup(s.stop)
+	err := onFreePort(t, func(port int) error {
+		s.port = port
+		s.command = func() *exec.Cmd {
+			cmd := command("--bind-address=127.0.0.1", "--port="+strconv.Itoa(port), "--mysqlx=OFF",
+				"--socket="+filepath.Join(s.dir, "s"), "--pid-file="+filepath.Join(s.dir, "pid"),
+				"--skip-name-resolve", "--server-id="+strconv.Itoa(port))
+			for _, setting := range s.settings {
+				cmd.Args = append(cmd.Args, "--"+setting)
+			}
+			return cmd
+		}
+		return s.launch(t)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// RestartWith shuts the server down cleanly and starts it on the same data with
+// other settings.
+func (s *MySQLServer) RestartWith(t testing.TB, settings ...string) {
+	t.Helper()
+	s.shutDown(syscall.SIGTERM)
+	s.settings = settings
+	s.Restart(t)
+}
+
+// DSN returns the data source name for go-sql-driver/mysql, with which a
+// statement with parameters is one request.
+func (s *MySQLServer) DSN() string {
+	return "lockstep:lockstep@tcp(" + s.Addr() + ")/lockstep?interpolateParams=true"
+}
+
+// findMySQL returns the first mysqld on PATH that is not MariaDB's, which
+// installs a link of that name.
+func findMySQL(t testing.TB) string {
+	t.Helper()
+	for _, dir := range append(filepath.SplitList(os.Getenv("PATH")), "/usr/sbin") {
+		program := filepath.Join(dir, "mysqld")
+		version, err := exec.Command(program, "--version").Output()
+		if err == nil && !bytes.Contains(version, []byte("MariaDB")) {
+			return program
+		}
+	}
+	missing(t, "mysql", "PATH has no mysqld other than MariaDB's")
+	return ""
+}
