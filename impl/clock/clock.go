@@ -98,3 +98,10 @@ func Wall(clk Clock) time.Time {
 	}
 	return clk.Now()
 }
+
+// Simulated reports whether clk belongs to a simulator, which says so with a method
+// Simulated() bool. The servers behind such a clock are stand-ins without settings.
+func Simulated(clk Clock) bool {
+	c, ok := clk.(interface{ Simulated() bool })
+	return ok && c.Simulated()
+}

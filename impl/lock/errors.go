@@ -9,9 +9,10 @@ var (
 	// behind, unless the error is also [ErrUnknownOutcome].
 	ErrNotAcquired = errors.New("lock not acquired")
 
-	// ErrHeld: the backend answered TryAcquire, and somebody else holds the lock or
-	// is ahead in its queue. It comes together with [ErrNotAcquired]. A job that
-	// skips its turn should test for this error, or it also skips through an outage.
+	// ErrHeld: the backend said that somebody else holds the lock or is ahead in its
+	// queue. It comes together with [ErrNotAcquired]: from TryAcquire, and from an
+	// Acquire whose context ends while that is the backend's latest answer. Test for it
+	// before you skip a job or answer "busy", or you also do so through an outage.
 	ErrHeld = errors.New("another owner holds it")
 
 	// ErrNotHeld: the lease had ended before the call, by time, by loss or by
@@ -33,6 +34,10 @@ var (
 	// ErrUnknownOutcome: a request was sent, no answer came, and whether the
 	// backend carried it out could not be found out.
 	ErrUnknownOutcome = errors.New("lock outcome unknown")
+
+	// ErrUnsafeServer: a setting or the role of the server would let two clients hold
+	// one lock. The error names it. No lock was taken.
+	ErrUnsafeServer = errors.New("server unsafe for locks")
 
 	// ErrInvalid: a key, option or setting that no backend was asked about.
 	ErrInvalid = errors.New("invalid lock request")

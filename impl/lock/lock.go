@@ -29,7 +29,8 @@ type Locker interface {
 	//
 	// A failed Acquire leaves no key, queue entry or session of its own behind,
 	// unless the error is also [ErrUnknownOutcome]. A context error is joined to
-	// [ErrNotAcquired], so errors.Is finds both.
+	// [ErrNotAcquired], so errors.Is finds both. If the wait ran out on a busy
+	// lock, and not in an outage, the error is also [ErrHeld].
 	Acquire(ctx context.Context, key string, opts ...Option) (Lease, error)
 
 	// TryAcquire makes one attempt and never waits for the holder. A failed

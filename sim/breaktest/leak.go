@@ -78,6 +78,9 @@ func (c countingClock) count() (done func()) {
 	return func() { c.live[line]-- }
 }
 
+// Simulated serves clock.Simulated, which embedding an interface hides.
+func (c countingClock) Simulated() bool { return clock.Simulated(c.Clock) }
+
 func (c countingClock) Go(f func()) {
 	done := c.count()
 	c.Clock.Go(func() { f(); done() })

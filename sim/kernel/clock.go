@@ -15,6 +15,9 @@ func (c processClock) Now() time.Time { return c.p.Now() }
 // Wall serves clock.Wall.
 func (c processClock) Wall() time.Time { return c.p.Now().Add(c.p.wall) }
 
+// Simulated serves clock.Simulated.
+func (processClock) Simulated() bool { return true }
+
 func (c processClock) Sleep(ctx context.Context, d time.Duration) error {
 	t := c.p.k.mustTask("Sleep")
 	if err := ctx.Err(); err != nil || d <= 0 {

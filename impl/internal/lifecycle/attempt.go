@@ -68,10 +68,12 @@ func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error
 		}
 		return nil, Also(ctx.Err(), err)
 	}
+	if !a.Granted {
+		c.Held()
+		return nil, lock.ErrHeld
+	}
 	c.Answered()
 	switch {
-	case !a.Granted:
-		return nil, lock.ErrHeld
 	case ctx.Err() != nil:
 		_, _ = c.Withdraw(ctx, claim, t) // the call remembers a failure
 		return nil, ctx.Err()

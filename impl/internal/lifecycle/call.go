@@ -19,6 +19,7 @@ type Call struct {
 
 	waiting     context.Context // nil until the call has to wait
 	stopWaiting func()
+	held        bool  // the backend's latest answer was that somebody else has the lock
 	outage      error // the latest failure, until the backend answers again
 	doubt       error // set if an abandoned request may still take the lock
 	undone      Claim // an abandoned claim whose clean-up failed
@@ -48,7 +49,7 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 	if err := c.ctx.Err(); err != nil {
 		return nil, err
 	}
-	l, err := get(c)
+	l, err := c.getChecked(get)
 	if c.waiting != nil {
 		if err != nil && c.waiting.Err() != nil && c.ctx.Err() == nil {
 			err = Also(lock.ErrClosed, err)
@@ -61,8 +62,31 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 	return l, l.handOver()
 }
 
+// getChecked runs get on a server that the check does not refuse. If the check gets no
+// answer, get deals with the outage, and the check is repeated once there is a grant.
+func (c *Call) getChecked(get func(*Call) (*Lease, error)) (*Lease, error) {
+	checkErr := c.checkServer()
+	switch {
+	case errors.Is(checkErr, lock.ErrUnsafeServer):
+		return nil, checkErr
+	case checkErr != nil && c.ctx.Err() != nil:
+		return nil, Also(c.ctx.Err(), checkErr)
+	}
+	l, err := get(c)
+	if err != nil || checkErr == nil {
+		return l, err
+	}
+	if err := c.checkServer(); errors.Is(err, lock.ErrUnsafeServer) {
+		return nil, l.discard(err)
+	}
+	return l, nil
+}
+
 // explain adds what the call has learned to the cause of its failure.
 func (c *Call) explain(err error) error {
+	if ended := c.ctx.Err(); c.held && ended != nil && errors.Is(err, ended) && !errors.Is(err, lock.ErrHeld) {
+		err = fmt.Errorf("%w: %w", err, lock.ErrHeld)
+	}
 	err = Also(lock.ErrNotAcquired, err)
 	if c.outage != nil && !errors.Is(err, c.outage) {
 		err = fmt.Errorf("%w; last failure: %w", err, c.outage)

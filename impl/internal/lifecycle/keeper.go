@@ -33,6 +33,7 @@ type Keeper struct {
 	name    string
 	clk     clock.Clock
 	reached atomic.Bool
+	server  serverCheck
 	idle    clock.Event // set once it is closed and nothing is running
 
 	mu      sync.Mutex

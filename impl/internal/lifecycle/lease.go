@@ -68,10 +68,7 @@ func (l *Lease) handOver() error {
 	k := l.call.keeper
 	entry := k.add(&k.leases, l)
 	if entry == nil {
-		if err := l.revoke(); err != nil {
-			return Also(lock.ErrClosed, Also(lock.ErrUnknownOutcome, err))
-		}
-		return lock.ErrClosed
+		return l.discard(lock.ErrClosed)
 	}
 	l.call.report(lock.EventAcquired, l.Owner(), l.call.began, nil)
 	l.announced.Store(true)
@@ -83,6 +80,14 @@ func (l *Lease) handOver() error {
 		}
 	})
 	return nil
+}
+
+// discard gives back a grant that the caller will not get, and returns the call's error.
+func (l *Lease) discard(reason error) error {
+	if err := l.revoke(); err != nil {
+		return Also(reason, Also(lock.ErrUnknownOutcome, err))
+	}
+	return reason
 }
 
 // Deadline implements lock.Lease.

@@ -47,11 +47,19 @@ func (c *Call) Outage(err error) {
 	if c.outage == nil {
 		c.Warn(err)
 	}
-	c.outage = err
+	c.outage, c.held = err, false
 }
 
 // Answered ends an outage. [Call.Attempt] calls it by itself.
 func (c *Call) Answered() {
 	c.outage = nil
 	c.keeper.Reached()
+}
+
+// Held records the answer that somebody else has the lock or is ahead. If the wait
+// then runs out without an [Call.Outage], its error is also lock.ErrHeld.
+// [Call.Attempt] calls it by itself.
+func (c *Call) Held() {
+	c.Answered()
+	c.held = true
 }

@@ -43,10 +43,10 @@ func Level(e lock.Event) slog.Level {
 	switch {
 	case e.Kind == lock.EventLost && !is(lock.ErrClosed), e.Kind == lock.EventReleased && is(lock.ErrNotHeld):
 		return slog.LevelError
-	case e.Err == nil, gaveUpCleanly && is(lock.ErrHeld):
-		return slog.LevelDebug
 	case gaveUpCleanly && (is(context.Canceled) || is(lock.ErrClosed)):
 		return slog.LevelInfo
+	case e.Err == nil, gaveUpCleanly && is(lock.ErrHeld) && !is(context.DeadlineExceeded):
+		return slog.LevelDebug
 	}
 	return slog.LevelWarn
 }

@@ -1,0 +1,87 @@
+package lifecycle
+
+import (
+	"context"
+	"sync/atomic"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Check asks a server for the settings and roles that break a lock. It limits its own
+// requests. An error means that the server did not answer; a server that will not
+// tell, for lack of a right or of the command, gives an empty Verdict.
+type Check func(ctx context.Context) (Verdict, error)
+
+// Verdict is the result of a [Check].
+type Verdict struct {
+	// Refusal names a setting that gives two holders.
+	Refusal error
+	// Warnings name the settings that may.
+	Warnings []error
+}
+
+// serverCheck runs a Check until it has passed once.
+type serverCheck struct {
+	check    Check
+	due      atomic.Bool
+	running  atomic.Pointer[clock.Event] // set while a caller asks; the others wait for it
+	warnings atomic.Pointer[[]error]     // until a call with an observer reports them
+}
+
+// SetCheck makes the first call ask the server before it takes a lock. It must be
+// called before any call. A simulated server has no settings and is not asked.
+func (k *Keeper) SetCheck(check Check) {
+	k.server.check = check
+	k.server.due.Store(!clock.Simulated(k.clk))
+}
+
+// CheckServer runs the check, unless it has passed before. A refusal is
+// lock.ErrUnsafeServer. It is not remembered, since settings and roles change.
+func (k *Keeper) CheckServer(ctx context.Context) error {
+	s := &k.server
+	if !s.due.Load() {
+		return nil
+	}
+	done := k.clk.NewEvent()
+	if s.running.CompareAndSwap(nil, &done) {
+		defer done.Set()
+		defer s.running.Store(nil)
+	} else if other := s.running.Load(); other != nil {
+		// If the other caller fails, all who waited ask at once, not one timeout after another.
+		if err := (*other).Wait(ctx, clock.NoLimit); err != nil {
+			return err
+		}
+	}
+	if !s.due.Load() {
+		return nil
+	}
+	verdict, err := s.check(ctx)
+	if err != nil {
+		return err
+	}
+	k.Reached()
+	if verdict.Refusal != nil {
+		return Also(lock.ErrUnsafeServer, verdict.Refusal)
+	}
+	if s.due.Swap(false) && len(verdict.Warnings) > 0 {
+		s.warnings.Store(&verdict.Warnings)
+	}
+	return nil
+}
+
+// checkServer runs the check for a call and reports its warnings.
+func (c *Call) checkServer() error {
+	if err := c.keeper.CheckServer(c.ctx); err != nil {
+		return err
+	}
+	if c.observer == nil {
+		return nil
+	}
+	if warnings := c.keeper.server.warnings.Swap(nil); warnings != nil {
+		for _, w := range *warnings {
+			c.Warn(w)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,118 @@
+package lifecycle_test
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+var errSetting = errors.New("a bad setting")
+
+// checkWith sets a check that takes the next reply: "no" refuses, "yes" warns.
+func (w *world) checkWith() {
+	w.keeper.SetCheck(func(ctx context.Context) (lifecycle.Verdict, error) {
+		ok, err := w.send(ctx, "check")
+		if !ok {
+			return lifecycle.Verdict{Refusal: errSetting}, err
+		}
+		return lifecycle.Verdict{Warnings: []error{errSetting}}, nil
+	})
+}
+
+func TestCheckServer_warnsOnce(t *testing.T) {
+	run(t, nil, func(w *world) {
+		w.checkWith()
+		w.wantErr(w.keeper.CheckServer(w.Context())) // as lock.Open does, without an observer
+		w.lease()
+		w.lease()
+		w.wantLog(&w.requests, "check, grant, grant")
+		w.wantLog(&w.events, "warning 0s, acquired 0s, acquired 0s")
+	})
+}
+
+func TestCheckServer_refusalIsNotRemembered(t *testing.T) {
+	run(t, []reply{no}, func(w *world) {
+		w.checkWith()
+		_, err := w.try(w.Context())
+		w.wantErr(err, lock.ErrNotAcquired, lock.ErrUnsafeServer, errSetting)
+		w.lease()
+		w.wantLog(&w.requests, "check, check, grant")
+	})
+}
+
+func TestCheckServer_refusalAfterAnOutage(t *testing.T) {
+	run(t, []reply{unanswered, yes, no}, func(w *world) {
+		w.checkWith()
+		_, err := w.try(w.Context())
+		w.wantErr(err, lock.ErrNotAcquired, lock.ErrUnsafeServer)
+		w.wantLog(&w.requests, "check, grant, check, release")
+	})
+}
+
+func TestCheckServer_neverAnswered(t *testing.T) {
+	run(t, []reply{unanswered, yes, unanswered}, func(w *world) {
+		w.checkWith()
+		w.wantErr(w.lease().Err())
+	})
+}
+
+func TestCheckServer_manyFirstCalls(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		answer error
+		checks int32
+		took   time.Duration
+	}{
+		{"one asks for all", nil, 1, time.Second},
+		{"a mute server costs two timeouts", errUnanswered, 20, 2 * time.Second},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			run(t, nil, func(w *world) {
+				var checks atomic.Int32
+				w.keeper.SetCheck(func(ctx context.Context) (lifecycle.Verdict, error) {
+					checks.Add(1)
+					return lifecycle.Verdict{}, errors.Join(clock.Real().Sleep(ctx, time.Second), c.answer)
+				})
+				var calls sync.WaitGroup
+				for range 20 {
+					calls.Go(func() { w.wantErr(w.keeper.CheckServer(w.Context()), c.answer) })
+				}
+				calls.Wait()
+				w.wantTime(c.took)
+				if checks.Load() != c.checks {
+					w.Errorf("%d checks, want %d", checks.Load(), c.checks)
+				}
+			})
+		})
+	}
+}
+
+func TestAcquire_waitRunsOut(t *testing.T) {
+	for name, outage := range map[string]bool{"busy lock": false, "outage": true} {
+		t.Run(name, func(t *testing.T) {
+			run(t, []reply{no}, func(w *world) {
+				ctx := w.timeout(time.Second)
+				_, err := w.call(ctx, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+					_, _ = c.Attempt(ctx, w, w.terms)
+					if outage {
+						c.Outage(errUnanswered)
+					}
+					<-ctx.Done()
+					return nil, ctx.Err()
+				})
+				if outage {
+					w.wantErr(err, context.DeadlineExceeded, errUnanswered)
+				} else {
+					w.wantErr(err, context.DeadlineExceeded, lock.ErrHeld)
+				}
+			})
+		})
+	}
+}
