@@ -59,7 +59,7 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 	if err != nil {
 		return nil, err
 	}
-	return l, l.handOver()
+	return l, l.register()
 }
 
 // getChecked runs get on a server that the check does not refuse. If the check gets no

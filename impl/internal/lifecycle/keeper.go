@@ -87,9 +87,14 @@ func (k *Keeper) Finish(ctx context.Context, cleanUp func(context.Context) error
 		err = cleanUp(detached)
 	})
 	if done.Wait(patience, limit) != nil {
-		return fmt.Errorf("%w, it goes on in the background: %w", lock.ErrUnknownOutcome, ctx.Err())
+		return inBackground(ctx)
 	}
 	return err
+}
+
+// inBackground returns the error for a clean-up that has outlasted ctx.
+func inBackground(ctx context.Context) error {
+	return fmt.Errorf("%w, it goes on in the background: %w", lock.ErrUnknownOutcome, ctx.Err())
 }
 
 // Close refuses further calls, ends all waits, releases all leases that have not

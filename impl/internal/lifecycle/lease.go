@@ -20,9 +20,10 @@ type Hold interface {
 	// lock.ErrSessionExpired ends the lease. It is also called for a lost lease.
 	Renew(ctx context.Context) (time.Time, error)
 
-	// Release gives the lock back. It is called once, after the lease has ended and
-	// its watchdog has stopped; lost is true if the lease had ended by itself. The
-	// error is lock.ErrNotHeld if the backend no longer had the grant.
+	// Release gives the lock back, after the lease has ended and its watchdog has
+	// stopped. It is called once, unless the lease is [Interruptible]. lost is true if
+	// the lease had ended by itself. The error is lock.ErrNotHeld if the backend no
+	// longer had the grant.
 	Release(ctx context.Context, lost bool) error
 }
 
@@ -37,6 +38,8 @@ type Lease struct {
 	releasing atomic.Bool
 	// repeatable lets every Release reach the hold, so that a caller can try again.
 	repeatable bool
+	// interruptible means that the hold's Release returns as soon as its context ends.
+	interruptible bool
 }
 
 // Start returns the lease for a grant. The call must return it.
@@ -63,8 +66,8 @@ func Renewed(l *Lease, sent time.Time, err error) {
 	}
 }
 
-// handOver registers a new lease with the Keeper, or gives it back after Close.
-func (l *Lease) handOver() error {
+// register adds a new lease to the Keeper, or gives it back after Close.
+func (l *Lease) register() error {
 	k := l.call.keeper
 	entry := k.add(&k.leases, l)
 	if entry == nil {
@@ -80,14 +83,6 @@ func (l *Lease) handOver() error {
 		}
 	})
 	return nil
-}
-
-// discard gives back a grant that the caller will not get, and returns the call's error.
-func (l *Lease) discard(reason error) error {
-	if err := l.revoke(); err != nil {
-		return Also(reason, Also(lock.ErrUnknownOutcome, err))
-	}
-	return reason
 }
 
 // Deadline implements lock.Lease.
@@ -132,47 +127,6 @@ func (l *Lease) prolong(ctx context.Context) (time.Time, error) {
 	deadline, err := l.hold.Renew(ctx)
 	Renewed(l, sent, err)
 	return deadline, err
-}
-
-// Release implements lock.Lease. The lease ends before the request is sent, so the
-// holder never believes in a lock that the backend has given away.
-func (l *Lease) Release(ctx context.Context) error {
-	k := l.call.keeper
-	open := k.enter() // Close must not slip in between End and Finish
-	defer k.exit()
-	if l.releasing.Swap(true) && !(l.repeatable && open) {
-		return l.describe("release", l.notHeld())
-	}
-	if !l.inTime() {
-		l.End(lock.ErrLost)
-	}
-	first := l.End(lock.ErrReleased)
-	lost := !errors.Is(l.Err(), lock.ErrReleased)
-	err := k.Finish(ctx, func(ctx context.Context) error {
-		l.watchdog.Stop()
-		err := l.hold.Release(ctx, lost)
-		if first {
-			l.call.report(lock.EventReleased, l.Owner(), l.granted, err)
-		}
-		return err
-	})
-	if lost {
-		err = Also(lock.ErrNotHeld, cmp.Or(err, lock.ErrNotHeld))
-	}
-	return l.describe("release", err)
-}
-
-// revoke takes the lease away from its holder and releases the lock.
-func (l *Lease) revoke() error {
-	if l.releasing.Swap(true) {
-		return nil
-	}
-	lost := !l.End(errClosed)
-	l.watchdog.Stop()
-	if err := l.hold.Release(context.Background(), lost); !errors.Is(err, lock.ErrNotHeld) {
-		return l.describe("release", err)
-	}
-	return nil
 }
 
 func (l *Lease) describe(verb string, err error) error {

@@ -1,0 +1,101 @@
+package lifecycle
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Interruptible lets l be released on the caller's goroutine, which saves starting one.
+// The hold's Release must then return as soon as its context ends, with an error that
+// wraps the context's, and be safe to call again: the second call finishes the job in
+// the background. Interruptible must be called before the call returns l.
+func Interruptible(l *Lease) { l.interruptible = true }
+
+// Release implements lock.Lease. The lease ends before the request is sent, so the
+// holder never believes in a lock that the backend has given away.
+func (l *Lease) Release(ctx context.Context) error {
+	k := l.call.keeper
+	open := k.enter() // Close must not slip in between End and Finish
+	defer k.exit()
+	if l.releasing.Swap(true) && !(l.repeatable && open) {
+		return l.describe("release", l.notHeld())
+	}
+	if !l.inTime() {
+		l.End(lock.ErrLost)
+	}
+	r := release{Lease: l, first: l.End(lock.ErrReleased)}
+	r.lost = !errors.Is(l.Err(), lock.ErrReleased)
+	var err error
+	if l.interruptible && ctx.Err() == nil {
+		err = r.inline(ctx)
+	} else {
+		err = k.Finish(ctx, r.complete)
+	}
+	if r.lost {
+		err = Also(lock.ErrNotHeld, cmp.Or(err, lock.ErrNotHeld))
+	}
+	return l.describe("release", err)
+}
+
+// release is one call of Lease.Release.
+type release struct {
+	*Lease
+	first bool // this call has ended the lease
+	lost  bool // the lease had ended by itself
+}
+
+// complete releases the hold under a context that does not end.
+func (r release) complete(ctx context.Context) error {
+	r.watchdog.Stop()
+	return r.report(r.hold.Release(ctx, r.lost))
+}
+
+// inline releases the hold under the caller's context. If that ends first, it starts
+// over in the background.
+func (r release) inline(ctx context.Context) error {
+	r.watchdog.Stop()
+	err := r.hold.Release(ctx, r.lost)
+	if ended := ctx.Err(); ended == nil || !errors.Is(err, ended) {
+		return r.report(err)
+	}
+	r.call.keeper.Go(func() {
+		err := r.hold.Release(context.WithoutCancel(ctx), r.lost)
+		if errors.Is(err, lock.ErrNotHeld) && r.inTime() {
+			err = nil // the interrupted request has done it
+		}
+		_ = r.report(err)
+	})
+	return inBackground(ctx)
+}
+
+// report tells the observer the outcome, and returns it.
+func (r release) report(err error) error {
+	if r.first {
+		r.call.report(lock.EventReleased, r.Owner(), r.granted, err)
+	}
+	return err
+}
+
+// revoke takes the lease away from its holder and releases the lock.
+func (l *Lease) revoke() error {
+	if l.releasing.Swap(true) {
+		return nil
+	}
+	lost := !l.End(errClosed)
+	l.watchdog.Stop()
+	if err := l.hold.Release(context.Background(), lost); !errors.Is(err, lock.ErrNotHeld) {
+		return l.describe("release", err)
+	}
+	return nil
+}
+
+// discard gives back a grant that the caller will not get, and returns the call's error.
+func (l *Lease) discard(reason error) error {
+	if err := l.revoke(); err != nil {
+		return Also(reason, Also(lock.ErrUnknownOutcome, err))
+	}
+	return reason
+}
