@@ -23,8 +23,9 @@ const (
 	EventRenewalFailed EventKind = "renewal failed"
 	// EventLost: the lease ended without a release; Err says why. Time it was held.
 	EventLost EventKind = "lost"
-	// EventReleased: the lease was released; Err is set if the backend did not
-	// confirm that. Time it was held. A lease ends with this event or with EventLost.
+	// EventReleased: the lease was released or handed over; Err is set if the backend
+	// did not confirm that. Time it was held. A lease ends with this event or with
+	// EventLost.
 	EventReleased EventKind = "released"
 	// EventWarning: the lock goes on despite Err, such as a missing right or an
 	// outage during a wait. Time since the call.
@@ -80,8 +81,9 @@ func (b both) Observe(ctx context.Context, e Event) {
 	b[1].Observe(ctx, e)
 }
 
-// Observe returns a Locker that adds [WithObserver] to every call of l.
-func Observe(l Locker, o Observer) Locker { return &observed{l, WithObserver(o)} }
+// Observe returns a Locker that adds [WithObserver] to every call of l. It is an
+// io.Closer, an [Inspector] or a [Releaser] if l is.
+func Observe(l Locker, o Observer) Locker { return wrap(&observed{l, WithObserver(o)}, l) }
 
 type observed struct {
 	locker Locker
