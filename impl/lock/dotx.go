@@ -26,19 +26,26 @@ type Tx interface {
 //
 //	func(ctx context.Context) (*sql.Tx, error) { return db.BeginTx(ctx, nil) }
 //
-// The errors are those of [Do]. [ErrNotHeld] beside no other error means that the
-// lease ended during the commit, which then took place all the same.
+// The errors are those of [Do]. If the commit took place and the release then failed,
+// the error is also [ErrCommitted]; with [ErrNotHeld], the lease ended during the commit.
 func DoTx[T Tx](
 	ctx context.Context, l Locker, key string,
 	begin func(context.Context) (T, error), fn func(context.Context, T) error, opts ...Option,
 ) error {
-	return Do(ctx, l, key, func(ctx context.Context) error {
+	committed := false
+	err := Do(ctx, l, key, func(ctx context.Context) error {
 		tx, err := begin(ctx)
 		if err != nil {
 			return fmt.Errorf("begin: %w", err)
 		}
-		return inTx(ctx, tx, fn)
+		err = inTx(ctx, tx, fn)
+		committed = err == nil
+		return err
 	}, opts...)
+	if committed && err != nil {
+		return fmt.Errorf("%w: %w", ErrCommitted, err)
+	}
+	return err
 }
 
 func inTx[T Tx](ctx context.Context, tx T, fn func(context.Context, T) error) (err error) {

@@ -3,6 +3,7 @@ package lock_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -52,6 +53,9 @@ func TestDoTxPutsTheLockOutsideTheTransaction(t *testing.T) {
 					t.Errorf("error %v, want %v", err, want)
 				}
 			}
+			if errors.Is(err, lock.ErrCommitted) {
+				t.Errorf("error %v, but no release failed after a commit", err)
+			}
 			want := slices.Concat([]string{"lock x"}, c.want, []string{"unlock x"})
 			if got := l.noted(); !slices.Equal(got, want) {
 				t.Errorf("did %v, want %v", got, want)
@@ -85,4 +89,16 @@ func TestDoTxThatCannotBeginReleases(t *testing.T) {
 		t.Errorf("error %v, want the one of begin", err)
 	}
 	free(t, l, "x")
+}
+
+func TestDoTx_releaseFailsAfterCommit(t *testing.T) {
+	l := newLocal()
+	l.stuck = lock.ErrUnknownOutcome
+	for fnErr, want := range map[error]bool{nil: true, errors.New("failed"): false} {
+		tx := &fakeTx{locker: l}
+		err := lock.DoTx(t.Context(), l, fmt.Sprint(want), tx.begin, func(context.Context, *fakeTx) error { return fnErr })
+		if !errors.Is(err, l.stuck) || errors.Is(err, lock.ErrCommitted) != want {
+			t.Errorf("fn returned %v: error %v, want the release's, and ErrCommitted to be %v", fnErr, err, want)
+		}
+	}
 }

@@ -35,6 +35,10 @@ var (
 	// backend carried it out could not be found out.
 	ErrUnknownOutcome = errors.New("lock outcome unknown")
 
+	// ErrCommitted: [DoTx] has committed its transaction, and only the release failed.
+	// Do not repeat the work.
+	ErrCommitted = errors.New("transaction committed")
+
 	// ErrUnsafeServer: a setting or the role of the server would let two clients hold
 	// one lock. The error names it. No lock was taken.
 	ErrUnsafeServer = errors.New("server unsafe for locks")
