@@ -3,8 +3,10 @@ package lock_test
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"log"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
@@ -106,4 +108,42 @@ func ExampleMulti() {
 	// Output:
 	// holding stock:42 and wallet:42
 	// <nil>
+}
+
+// A producer queues a job only if it is not pending yet, and the worker frees the lock.
+func ExampleHandOver() {
+	ctx := context.Background()
+	server := redisd.InMemory()
+	defer server.Close()
+	rdb := server.Client()
+	defer rdb.Close()
+	queue := make(chan string, 2)
+
+	produce := func() error { // one life of the producer's process
+		locker, err := redislock.New(rdb, redislock.Config{})
+		if err != nil {
+			return err
+		}
+		defer locker.Close()
+		lease, err := locker.TryAcquire(ctx, "job:report", lock.WithFixedLease(time.Hour))
+		if err != nil {
+			return err
+		}
+		defer lease.Release(ctx) // frees the lock if queueing fails
+		queue <- lease.Owner()
+		return lock.HandOver(lease)
+	}
+	fmt.Println("queued:", produce())
+	fmt.Println("pending after a restart:", errors.Is(produce(), lock.ErrHeld))
+
+	worker, err := redislock.New(rdb, redislock.Config{})
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer worker.Close()
+	fmt.Println("released:", worker.ReleaseAs(ctx, "job:report", <-queue))
+	// Output:
+	// queued: <nil>
+	// pending after a restart: true
+	// released: <nil>
 }

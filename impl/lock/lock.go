@@ -87,21 +87,6 @@ type Renewer interface {
 	Renew(ctx context.Context) error
 }
 
-// Releaser is implemented by lockers that can release a grant of another process,
-// as in a job queue where the producer locks and the worker unlocks. Locks that
-// live with a session or a transaction cannot.
-type Releaser interface {
-	// ReleaseAs releases key if it still belongs to the grant whose [Lease.Owner]
-	// is owner. Otherwise it returns [ErrNotHeld], as it does for a grant that was
-	// taken with [WithOwner]. An empty key or owner is [ErrInvalid]; a request
-	// without an answer is [ErrUnknownOutcome].
-	//
-	// The original Lease is not told. Take it with [WithFixedLease], and stop
-	// using it once its owner id has been handed over. Closing its locker still
-	// releases it.
-	ReleaseAs(ctx context.Context, key, owner string) error
-}
-
 // Token is a fencing token: a number that only grows from grant to grant of one
 // lock. See Martin Kleppmann, "How to do distributed locking" (8 February 2016).
 type Token uint64

@@ -34,6 +34,7 @@ var checks = []check{
 	{"Free passes the lock on", inspects, inspecting(freeHolder)},
 	{"a stale Free is refused", inspects, inspecting(staleFree)},
 	{"Close releases held locks", closes, closing(closeHolder)},
+	{"Close leaves a lock that was handed over", closes, handedOver},
 	{"Close ends waits", closes, closing(closeWaiter)},
 	{"goroutines end with their leases", nil, goroutines},
 }

@@ -3,6 +3,7 @@ package locktest
 import (
 	"errors"
 	"fmt"
+	"io"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -35,4 +36,32 @@ func releaseAs(e *env) error {
 		wantErr("ReleaseAs with an old owner id", r.ReleaseAs(ctx, key, first.Owner()), lock.ErrNotHeld),
 		e.released(second),
 	)
+}
+
+// handedOver checks leases that support lock.HandOver; others pass.
+func handedOver(e *env) error {
+	producer, worker := e.client(), e.client()
+	closer, canClose := producer.(io.Closer)
+	releaser, canRelease := worker.(lock.Releaser)
+	if !canClose || !canRelease {
+		return nil
+	}
+	lease, err := e.acquire(producer, key)
+	if err != nil {
+		return err
+	}
+	if err := lock.HandOver(lease); errors.Is(err, lock.ErrInvalid) {
+		return e.released(lease)
+	} else if err != nil {
+		return fmt.Errorf("HandOver: %w", err)
+	}
+	if err := closer.Close(); err != nil {
+		return fmt.Errorf("Close: %w", err)
+	}
+	ctx, cancel := e.ctx()
+	defer cancel()
+	if err := releaser.ReleaseAs(ctx, key, lease.Owner()); err != nil {
+		return fmt.Errorf("ReleaseAs after HandOver and Close: %w", err)
+	}
+	return nil
 }

@@ -15,6 +15,7 @@ type Call struct {
 	key      string
 	ctx      context.Context
 	observer lock.Observer
+	reentry  bool      // the caller has named an owner
 	began    time.Time // set only for an observer
 
 	waiting     context.Context // nil until the call has to wait
@@ -30,7 +31,7 @@ type Call struct {
 // get returns a lease from [Call.Start] or [Call.Attempt], or the cause of its
 // failure. Every error of Acquire is lock.ErrNotAcquired and names the key.
 func (k *Keeper) Acquire(ctx context.Context, key string, req lock.Request, get func(*Call) (*Lease, error)) (*Lease, error) {
-	c := &Call{keeper: k, key: key, ctx: ctx, observer: req.Observer}
+	c := &Call{keeper: k, key: key, ctx: ctx, observer: req.Observer, reentry: req.Owner != ""}
 	c.began = c.now()
 	l, err := c.run(get)
 	if err != nil {

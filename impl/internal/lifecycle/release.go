@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -20,6 +21,9 @@ func (l *Lease) Release(ctx context.Context) error {
 	k := l.call.keeper
 	open := k.enter() // Close must not slip in between End and Finish
 	defer k.exit()
+	if l.Err() == errHandedOver {
+		return nil
+	}
 	if l.releasing.Swap(true) && !(l.repeatable && open) {
 		return l.describe("release", l.notHeld())
 	}
@@ -77,6 +81,25 @@ func (r release) report(err error) error {
 		r.call.report(lock.EventReleased, r.Owner(), r.granted, err)
 	}
 	return err
+}
+
+// errHandedOver is the reason with which HandOver ends a lease.
+var errHandedOver = fmt.Errorf("%w: handed over to another process", lock.ErrReleased)
+
+// HandOver serves lock.HandOver.
+func (l *Lease) HandOver() error {
+	if _, ok := l.hold.(*timed); !ok || l.call.reentry {
+		return l.describe("hand over", fmt.Errorf("%w: only this process can release it", lock.ErrInvalid))
+	}
+	if !l.inTime() {
+		l.End(lock.ErrLost)
+	}
+	if l.Err() != nil || l.releasing.Swap(true) || !l.End(errHandedOver) {
+		return l.describe("hand over", l.notHeld())
+	}
+	l.watchdog.Stop()
+	l.call.report(lock.EventReleased, l.Owner(), l.granted, nil)
+	return nil
 }
 
 // revoke takes the lease away from its holder and releases the lock.

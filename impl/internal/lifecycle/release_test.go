@@ -60,3 +60,35 @@ func TestRelease_interruptible(t *testing.T) {
 		})
 	}
 }
+
+func TestHandOver_sendsNothing(t *testing.T) {
+	run(t, nil, func(w *world) {
+		w.terms.RenewEvery = time.Second
+		l := w.lease()
+		w.wantErr(lock.HandOver(l))
+		w.wantErr(l.Err(), lock.ErrReleased)
+		w.wantErr(clock.Real().Sleep(w.Context(), time.Hour))
+		w.wantErr(l.Renew(w.Context()), lock.ErrNotHeld)
+		w.wantErr(lock.HandOver(l), lock.ErrNotHeld)
+		w.wantErr(l.Release(w.Context()))
+		w.wantErr(w.keeper.Close())
+		w.wantLog(&w.requests, "grant")
+		w.wantLog(&w.events, "acquired 0s, released 0s")
+	})
+}
+
+func TestHandOver_refused(t *testing.T) {
+	run(t, nil, func(w *world) {
+		reentered := w.must(w.keeper.Acquire(w.Context(), "k", lock.Request{Owner: "A"}, func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+			return c.Attempt(w.Context(), w, w.terms)
+		}))
+		foreign := struct{ lock.Lease }{w.lease()}
+		for _, l := range []lock.Lease{w.sessionLease(), reentered, foreign} {
+			w.wantErr(lock.HandOver(l), lock.ErrInvalid)
+			w.wantErr(l.Err())
+		}
+		lost := w.lease()
+		<-lost.Done()
+		w.wantErr(lock.HandOver(lost), lock.ErrNotHeld, lock.ErrLost)
+	})
+}
