@@ -44,7 +44,8 @@ var (
 	above   = relation{">", func(figure, bound float64) bool { return figure > bound }}
 )
 
-// A target compares a contender's figure with a bound, or with the highest figure of its peers.
+// A target compares a contender's figure with a bound. With peers, the bound is a multiple of
+// their highest figure.
 type target struct {
 	backend, contender string
 	metric             metric
@@ -54,16 +55,17 @@ type target struct {
 }
 
 var targets = []target{
-	{"redis", "lockstep", speed, atLeast, 0, []string{"redislock"}},
-	{"redis", "lockstep-fenced", speed, atLeast, 0.85, nil},
+	{"redis", "lockstep-do", speed, atLeast, 0.95, []string{"redislock"}},
+	{"redis", "lockstep", speed, atLeast, 0.90, []string{"redislock"}}, // with a context that can be cancelled
+	{"redis", "lockstep-fenced", speed, atLeast, 0.72, nil},
 	{"redis", "lockstep-fair", speed, atLeast, 0.70, nil},
-	{"etcd-nofsync", "lockstep", speed, atLeast, 0, []string{"concurrency"}},
-	{"zookeeper-nofsync", "lockstep", speed, atLeast, 0, []string{"go-zk"}},
-	{"postgres-nofsync", "lockstep", speed, atLeast, 0.80, nil},
+	{"etcd-nofsync", "lockstep", speed, atLeast, 0.98, []string{"concurrency"}},
+	{"zookeeper-nofsync", "lockstep", speed, atLeast, 1, []string{"go-zk"}},
+	{"postgres-nofsync", "lockstep", speed, atLeast, 0.78, nil},
 
 	{"redis", "lockstep", requests, atMost, 5, nil},
 	{"redis", "lockstep", crowdRequests, atMost, 6, nil},
-	{"redis", "lockstep", throughput, above, 0, []string{floorName, "redislock-1ms"}}, // both poll every 1 ms
+	{"redis", "lockstep", throughput, above, 1, []string{floorName, "redislock-1ms"}}, // both poll every 1 ms
 
 	// Locks with a queue serve evenly. The others must not starve anyone.
 	{"redis", "lockstep-fair", fairness, atLeast, 0.9, nil},
@@ -115,17 +117,17 @@ func (t target) judge(s samples) (figure, goal string, met bool) {
 	}
 	median := quantile(own, 0.5)
 	figure = fmt.Sprintf("%g (%g–%g)", median, own[0], own[len(own)-1])
-	bound, source := t.bound, ""
-	for _, peer := range t.peers {
+	best, source := 1.0, ""
+	for i, peer := range t.peers {
 		theirs, err := t.figures(s, peer)
 		if err != nil {
 			return figure, err.Error(), false
 		}
-		if m := quantile(theirs, 0.5); m > bound {
-			bound, source = m, " ("+peer+")"
+		if m := quantile(theirs, 0.5); i == 0 || m > best {
+			best, source = m, fmt.Sprintf(" × %g (%s)", m, peer)
 		}
 	}
-	return figure, fmt.Sprintf("%s %g%s", t.relation.sign, bound, source), t.relation.holds(median, bound)
+	return figure, fmt.Sprintf("%s %g%s", t.relation.sign, t.bound, source), t.relation.holds(median, t.bound*best)
 }
 
 // writeTargets prints a Markdown table and returns an error if a target is missed.

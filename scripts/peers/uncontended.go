@@ -71,6 +71,9 @@ func measureUncontended(ctx context.Context, srv *server, es []entry, rounds int
 }
 
 func pairOf(ctx context.Context, c Client, key string) func() error {
+	if p, ok := c.(pairClient); ok {
+		return func() error { return p.LockAndUnlock(ctx, key) }
+	}
 	return func() error {
 		if err := c.Lock(ctx, key); err != nil {
 			return fmt.Errorf("lock: %w", err)
