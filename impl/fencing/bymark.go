@@ -44,11 +44,11 @@ func (r *ByMark) Begin(owner, name string) int64 {
 }
 
 // Write is refused with [ErrNotBegun]: it is made under no mark. Use WriteAs.
-func (r *ByMark) Write(name string, _ int64, _ lock.Token) error { return r.check("", name) }
+func (r *ByMark) Write(name string, _ int64, _ lock.Token) error { return notBegun(name) }
 
 // Add is refused as Write is. Use AddAs.
 func (r *ByMark) Add(name string, _ int64, _ lock.Token) (int64, error) {
-	return r.Read(name), r.check("", name)
+	return r.Read(name), notBegun(name)
 }
 
 // WriteAs sets the value on behalf of the grant of owner. Where the mark of another
@@ -73,13 +73,16 @@ func (r *ByMark) AddAs(owner, name string, delta int64, token lock.Token) (int64
 	return r.Resource.Add(name, delta, token)
 }
 
+// check returns an error unless name has the mark of owner. The caller holds r.mu.
 func (r *ByMark) check(owner, name string) error {
 	mark := r.marks[name]
 	switch {
 	case owner == "" || mark == "":
-		return fmt.Errorf("write to %q refused: %w", name, ErrNotBegun)
+		return notBegun(name)
 	case mark != owner:
 		return fmt.Errorf("write to %q refused: %w: the mark is %q, not %q", name, ErrBegunSince, mark, owner)
 	}
 	return nil
 }
+
+func notBegun(name string) error { return fmt.Errorf("write to %q refused: %w", name, ErrNotBegun) }

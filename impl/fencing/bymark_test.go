@@ -2,6 +2,7 @@ package fencing_test
 
 import (
 	"errors"
+	"sync"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
@@ -68,5 +69,16 @@ func TestByMarkRefusesWhoHasLeftNone(t *testing.T) {
 	refused("an addition without a mark", err)
 	if v != 7 {
 		t.Errorf("the addition answers %d, want 7", v)
+	}
+}
+
+// The race detector finds a Write that reads the marks without their mutex.
+func TestByMarkWrite_duringBegin(t *testing.T) {
+	r := fencing.NewByMark(nil)
+	var other sync.WaitGroup
+	defer other.Wait()
+	other.Go(func() { r.Begin("A", "report") })
+	if err := r.Write("report", 1, 0); !errors.Is(err, fencing.ErrNotBegun) {
+		t.Error(err)
 	}
 }
