@@ -27,9 +27,9 @@ func Do(ctx context.Context, l Locker, key string, fn func(context.Context) erro
 }
 
 // WithLease returns a context that ends when parent or the lease does, and that
-// carries the lease for [LeaseFrom]. The returned function must be called.
+// carries the lease for [LeaseFrom] and [LeaseFor]. The returned function must be called.
 func WithLease(parent context.Context, lease Lease) (context.Context, context.CancelFunc) {
-	ctx, cancel := context.WithCancelCause(context.WithValue(parent, leaseKey{}, lease))
+	ctx, cancel := context.WithCancelCause(&leaseContext{parent, lease})
 	onEnd(ctx, lease, func() { cancel(lease.Err()) })
 	return ctx, func() { cancel(context.Canceled) }
 }

@@ -51,14 +51,29 @@ func (f Fence) Update(ctx context.Context, c Conn, key any, token lock.Token, se
 	return nil
 }
 
-// UpdateHeld is [Fence.Update] with the token of the lease in ctx, which comes from
-// lock.Do, lock.DoTx or lock.Guard. Without a token it returns [ErrNoToken].
+// UpdateHeld is [Fence.Update] with the token of the innermost lease in ctx, which comes
+// from lock.Do, lock.DoTx or lock.Guard. Without a token it returns [ErrNoToken].
+//
+// Use [Fence.UpdateUnder] in code that may run under several locks. Tokens of different
+// locks are unrelated, and a larger one from another lock shuts out the row's own holders.
 func (f Fence) UpdateHeld(ctx context.Context, c Conn, key any, set string, args ...any) error {
 	token, ok := lock.TokenFrom(ctx)
 	if !ok {
 		return fmt.Errorf("sqlfencing: update %s %v: %w", f.Table, key, ErrNoToken)
 	}
 	return f.Update(ctx, c, key, token, set, args...)
+}
+
+// UpdateUnder is [Fence.Update] with the token of the lock named lockKey, which may be
+// any of the locks that ctx holds. It returns [ErrNoToken] if ctx has no lease of that
+// lock, or if the lock gives no tokens.
+func (f Fence) UpdateUnder(ctx context.Context, c Conn, lockKey string, key any, set string, args ...any) error {
+	if lease, ok := lock.LeaseFor(ctx, lockKey); ok {
+		if token, ok := lease.Token(); ok {
+			return f.Update(ctx, c, key, token, set, args...)
+		}
+	}
+	return fmt.Errorf("sqlfencing: update %s %v: lock %q: %w", f.Table, key, lockKey, ErrNoToken)
 }
 
 // whyNot returns the reason why an update changed no row.

@@ -82,3 +82,36 @@ func tokenFromDoTx(t *testing.T, w *world) {
 	wantErr(t, "without a lease", fence.UpdateHeld(t.Context(), w.rows, "x", "value = 0"), sqlfencing.ErrNoToken)
 	wantValue(t, r, 11, 2)
 }
+
+func nestedLocks(t *testing.T, w *world) {
+	r := w.resource(t)
+	fence := sqlfencing.Fence{Table: w.table("resource"), Key: "name", Token: "token"}
+	ctx := holding(t, t.Context(), "row", 3)
+	ctx = holding(t, ctx, "no tokens", 0)
+	ctx = holding(t, ctx, "inner", 900)
+
+	must(t, fence.UpdateUnder(ctx, w.rows, "row", "x", "value = ?", 1))
+	for _, name := range []string{"no tokens", "not held"} {
+		wantErr(t, name, fence.UpdateUnder(ctx, w.rows, name, "x", "value = ?", 2), sqlfencing.ErrNoToken)
+	}
+	wantValue(t, r, 1, 3)
+	must(t, fence.UpdateHeld(ctx, w.rows, "x", "value = ?", 2))
+	wantValue(t, r, 2, 900)
+}
+
+// tokenLease is a lease that never ends. Token 0 stands for none.
+type tokenLease struct {
+	lock.Lease
+	key   string
+	token lock.Token
+}
+
+func (l tokenLease) Key() string               { return l.key }
+func (l tokenLease) Token() (lock.Token, bool) { return l.token, l.token != 0 }
+func (tokenLease) OnEnd(func())                {}
+
+func holding(t *testing.T, ctx context.Context, key string, token lock.Token) context.Context {
+	ctx, stop := lock.WithLease(ctx, tokenLease{key: key, token: token})
+	t.Cleanup(stop)
+	return ctx
+}

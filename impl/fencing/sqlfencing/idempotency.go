@@ -2,9 +2,11 @@ package sqlfencing
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 // Idempotency carries out a request once, however often it is sent: the key of
@@ -24,38 +26,59 @@ func NewIdempotency(db *rowlock.DB, table string) *Idempotency {
 // CreateSchema creates the table if it is missing. On MySQL an existing table that
 // is not InnoDB is lock.ErrInvalid.
 func (i *Idempotency) CreateSchema(ctx context.Context) error {
-	text := nameType(i.db)
+	text := textType(i.db)
 	return createTable(ctx, i.db, i.table, "request "+text+" NOT NULL PRIMARY KEY, result "+text+" NOT NULL")
 }
 
 // Do runs work in a transaction, unless it was run under this key before; then
-// it returns what work returned that time, and replayed is true. A second call
-// that comes while the first one is under way waits for its end.
+// it returns that run's result, and replayed is true. A call that finds the first
+// one under way waits for it as long as ctx allows. Statements of work wait for a
+// row for up to rowlock.DefaultWait.
 //
-// The key stands for the request, not for the client or the time: whoever
-// repeats the request must send the same one. Both it and the result have at
-// most 255 bytes. When work fails, everything is undone, and the key is free
-// again. Work must do what it does through tx: what it does elsewhere is done
-// again with every try.
+// The key identifies the request: a repetition must send the same one. On MySQL a
+// key or a result of more than 255 bytes is lock.ErrInvalid, and nothing is committed.
+// When work fails, everything is undone and the key is free again. Work must make
+// its changes through tx, because its other effects are repeated with every try.
 func (i *Idempotency) Do(
 	ctx context.Context, key string, work func(ctx context.Context, tx *rowlock.Tx) (result string, err error),
 ) (result string, replayed bool, err error) {
-	err = i.db.InTx(ctx, rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) (err error) {
-		first, err := InsertOnce(ctx, tx, "INSERT INTO "+i.table+" (request, result) VALUES (?, '')", key)
-		if err != nil {
-			return err
-		}
-		if replayed = !first; replayed {
-			return tx.One(ctx, "SELECT result FROM "+i.table+" WHERE request = ?", []any{key}, &result)
-		}
-		if result, err = work(ctx, tx); err != nil {
-			return err
-		}
-		_, err = tx.Exec(ctx, "UPDATE "+i.table+" SET result = ? WHERE request = ?", result, key)
-		return err
-	})
-	if err != nil {
-		return "", false, fmt.Errorf("sqlfencing: request %q: %w", key, err)
+	if err := checkLength(i.db, "key", key); err != nil {
+		return "", false, fmt.Errorf("sqlfencing: request %.40q…: %w", key, err)
 	}
-	return result, replayed, nil
+	for {
+		working := false
+		err = i.db.InTx(ctx, rowlock.Wait{}, func(ctx context.Context, tx *rowlock.Tx) (err error) {
+			working, err = InsertOnce(ctx, tx, "INSERT INTO "+i.table+" (request, result) VALUES (?, '')", key)
+			if err != nil {
+				return err
+			}
+			if !working {
+				return tx.One(ctx, "SELECT result FROM "+i.table+" WHERE request = ?", []any{key}, &result)
+			}
+			if result, err = work(ctx, tx); err != nil {
+				return err
+			}
+			return i.store(ctx, tx, key, result)
+		})
+		if err == nil {
+			return result, !working, nil
+		}
+		if working || !i.stillWaiting(err) {
+			return "", false, fmt.Errorf("sqlfencing: request %q: %w", key, err)
+		}
+	}
+}
+
+func (i *Idempotency) store(ctx context.Context, tx *rowlock.Tx, key, result string) error {
+	if err := checkLength(tx, "result", result); err != nil {
+		return err
+	}
+	_, err := tx.Exec(ctx, "UPDATE "+i.table+" SET result = ? WHERE request = ?", result, key)
+	return err
+}
+
+// stillWaiting reports whether the database has only interrupted the wait for another
+// call. On MySQL, the waiters deadlock with each other when that call rolls back.
+func (i *Idempotency) stillWaiting(err error) bool {
+	return errors.Is(err, rowlock.ErrWaitTimeout) || i.db.Dialect().Class(err) == dialect.Retry
 }

@@ -4,9 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 // Resource is a table of named numbers behind a [Fence]: what fencing.Resource
@@ -26,11 +24,15 @@ func NewResource(conn Conn, table string) *Resource {
 // is not InnoDB is lock.ErrInvalid.
 func (r *Resource) CreateSchema(ctx context.Context) error {
 	return createTable(ctx, r.conn, r.fence.Table,
-		"name "+nameType(r.conn)+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
+		"name "+textType(r.conn)+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
 }
 
-// Create makes the number of that name, unless it exists.
+// Create makes the number of that name, unless it exists. On MySQL a name of more
+// than 255 bytes is lock.ErrInvalid.
 func (r *Resource) Create(ctx context.Context, name string, value int64) error {
+	if err := checkLength(r.conn, "name", name); err != nil {
+		return fmt.Errorf("sqlfencing: create %.40q…: %w", name, err)
+	}
 	_, err := InsertOnce(ctx, r.conn, "INSERT INTO "+r.fence.Table+" (name, value, token) VALUES (?, ?, 0)", name, value)
 	return err
 }
@@ -58,26 +60,4 @@ func (r *Resource) Write(ctx context.Context, name string, value int64, token lo
 // Add adds to the number. Its errors are those of [Fence.Update].
 func (r *Resource) Add(ctx context.Context, name string, delta int64, token lock.Token) error {
 	return r.fence.Update(ctx, r.conn, name, token, "value = value + ?", delta)
-}
-
-// nameType is a column type that is compared byte by byte.
-func nameType(c Conn) string {
-	if c.Dialect().Kind() == dialect.KindMySQL {
-		return "VARBINARY(255)"
-	}
-	return "TEXT"
-}
-
-func createTable(ctx context.Context, c Conn, table, columns string) error {
-	err := sqlengine.Create(ctx, func(ctx context.Context, statement string) error {
-		_, err := c.Exec(ctx, statement)
-		return err
-	}, "CREATE TABLE IF NOT EXISTS "+table+" ("+columns+")"+sqlengine.TableOptions(c.Dialect()))
-	if err == nil {
-		err = sqlengine.RequireInnoDB(ctx, c.Dialect(), c.One, table)
-	}
-	if err != nil {
-		return fmt.Errorf("sqlfencing: %w", err)
-	}
-	return nil
 }

@@ -51,6 +51,11 @@ func TestEachDatabase(t *testing.T) {
 			"Update_staleAfterSnapshot":                       staleAfterSnapshot,
 			"Update_rowAppears":                               rowAppears,
 			"UpdateHeld_inDoTx":                               tokenFromDoTx,
+			"UpdateUnder_nestedLocks":                         nestedLocks,
+			"Do_longKeyAndResult":                             longRequest,
+			"Do_slowFirstCall":                                slowFirstCall,
+			"Do_waitCancelled":                                waitCancelled,
+			"Create_longName":                                 longName,
 			"CreateSchema_otherEngine":                        otherEngine,
 		} {
 			t.Run(name, func(t *testing.T) { test(t, &world{b, rows, worlds.Add(1)}) })
