@@ -9,12 +9,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// expects tells what came of every expectation, and of all of them together.
+// expects writes the end of a run: what no invariant reports, then the result of each
+// expectation and their sum.
 func (t *transcript) expects() {
 	t.gap()
+	t.unfinished()
+	t.overlap()
 	unlisted := len(t.r.Settings.Faults) > 0 || t.opts.Brief && t.r.OK()
 	if unlisted || t.r.Scenario.Variant(t.r.Variant).Verdict == script.NoVerdict {
-		t.unfinished()
 		t.invariants()
 	}
 	if unlisted || len(t.r.Expects) == 0 {

@@ -58,7 +58,7 @@ func everyKind() *trace.Trace {
 		events[i].Text += events[i].Fact.String()
 	}
 	marks := []trace.Mark{{Name: "granted", At: 2 * ms}, {Name: "untold", At: 3 * ms}, {Name: "expired", At: 300 * ms}, {Name: "again", At: 301 * ms}}
-	return trace.New(trace.Header{Scenario: "x/01", Variant: "v", Lock: "k", Actors: []trace.Actor{
+	return trace.New(trace.Header{Scenario: "x/01", Variant: "v", Lock: "k", End: 700_000 * ms, Actors: []trace.Actor{
 		{Name: "A", Role: trace.RoleClient}, {Name: "redis", Role: trace.RoleStore}, {Name: "B", Role: trace.RoleClient},
 	}}, events, marks)
 }

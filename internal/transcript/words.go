@@ -10,7 +10,7 @@ type vocabulary struct {
 	title, changed          string
 	fixed, harmless, broken string
 	open, held, broke       string // for a variant without a verdict
-	unfinished              string
+	unfinished, overlap     string
 
 	// What happened; the actor comes first.
 	plain, call, err           string
@@ -42,6 +42,7 @@ var words = map[lessons.Lang]*vocabulary{
 		harmless:   "Variant %s, which has to keep the data right and to break: %s",
 		open:       "Variant %s",
 		unfinished: "The run ends at %s. Not finished: %s",
+		overlap:    "Notice: %s and %s work at once from %s to %s. \"check one-at-work\" makes that a violation.",
 		held:       "No invariant broke.",
 		broke:      "Broken invariants: %s",
 		changed:    "Changed with --set: %s",
@@ -100,6 +101,7 @@ var words = map[lessons.Lang]*vocabulary{
 		harmless:   "变体 %s，数据必须保持正确，但必须违反：%s",
 		open:       "变体 %s",
 		unfinished: "运行在 %s 结束。尚未完成：%s",
+		overlap:    "注意：%s 和 %s 从 %s 到 %s 同时在工作。加上 check one-at-work，这就算违反不变量。",
 		held:       "没有违反任何不变量。",
 		broke:      "违反的不变量：%s",
 		changed:    "用 --set 改动：%s",
