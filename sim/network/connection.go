@@ -51,9 +51,13 @@ func (l *Link) Break() {
 
 // Refuse loses a request that has reached a dead server, and breaks the connection.
 func (l *Link) Refuse(r *Request) {
-	l.lose(request(r.ID))
+	l.Lose(r)
 	l.Break()
 }
+
+// Lose records that the server will never answer a request that has arrived. Without
+// that the request stays in flight, and the run never comes to rest.
+func (l *Link) Lose(r *Request) { l.lose(request(r.ID)) }
 
 // tell notifies the client of a break, after its pause if it is paused.
 func (l *Link) tell() {

@@ -29,6 +29,7 @@ type Network struct {
 	unread map[*kernel.Process][]func()
 	// beforePause is the state that a paused process returns to.
 	beforePause map[*kernel.Process]trace.ActorState
+	onDeath     map[*kernel.Process][]func()
 }
 
 // New makes a network in which a message takes latency one way.
@@ -36,7 +37,7 @@ func New(k *kernel.Kernel, rec *record.Recorder, latency time.Duration, faults *
 	return &Network{
 		k: k, rec: rec, latency: latency, faults: faults,
 		places: map[string][]string{}, unread: map[*kernel.Process][]func(){},
-		beforePause: map[*kernel.Process]trace.ActorState{},
+		beforePause: map[*kernel.Process]trace.ActorState{}, onDeath: map[*kernel.Process][]func(){},
 	}
 }
 

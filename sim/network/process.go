@@ -1,6 +1,7 @@
 package network
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -26,13 +27,19 @@ func (n *Network) kill(proc *kernel.Process, how trace.Fact) bool {
 	}
 	proc.Crash()
 	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
-	n.loseUnread(proc)
+	n.died(proc)
 	return true
 }
 
-func (n *Network) loseUnread(proc *kernel.Process) {
-	for _, lose := range n.unread[proc] {
-		lose()
+// OnDeath calls f when proc crashes, exits or is lost with its host.
+func (n *Network) OnDeath(proc *kernel.Process, f func()) {
+	n.onDeath[proc] = append(n.onDeath[proc], f)
+}
+
+// died loses the unread messages of proc and reports its death.
+func (n *Network) died(proc *kernel.Process) {
+	for _, f := range slices.Concat(n.unread[proc], n.onDeath[proc]) {
+		f()
 	}
 	delete(n.unread, proc)
 }
@@ -63,7 +70,7 @@ func (n *Network) EndProcess(proc *kernel.Process, state trace.ActorState) {
 	default:
 		return
 	}
-	n.loseUnread(proc)
+	n.died(proc)
 	n.closeAll(proc)
 }
 

@@ -20,6 +20,7 @@ func TestSettingsNotices(t *testing.T) {
 		"store etcd\nparam lag=1s\nclient B: work $lag":    "",
 		"param request-timeout=3s ttl=3s":                  "1:7: " + cut,
 		"param request-timeout=3s\nclient B: try lease=3s": "1:7: " + cut,
+		"param idle-timeout=3s kind=sessionlock pooler=on": "1:7: idle-timeout=3s ends only idle transactions with pooler=on, not the pooler's sessions",
 		"param request-timeout=3s ttl=9s":                  "",
 	} {
 		s := Settings{Scenario: parse(t, head+"\nclient A: acquire; release\n")}

@@ -113,6 +113,7 @@ var eventWords = []wording{
 	say("row-lease-over", "the lease on {1} is over, its row stays", "{1} 的租约已结束，但行还在").orShort("lease over", "租约到期"),
 	say("session-waits", "{1} waits for {2}, behind {3}", "{1} 在等待{2}，排在 {3} 之后").orShort("{1} waits", "{1} 等待"),
 	say("session-locks-freed", "the connection of {1} is gone, and its session locks with it", "{1} 的连接已断，会话锁随之释放").orShort("freed", "已释放"),
+	say("session-idle", "ends the idle session of {1}, and its session locks with it", "{1} 的会话空闲过久，被断开，会话锁随之释放").orShort("freed", "已释放"),
 	say("session-ended", "{1}: {2}", "{1}：{2}").orShort("rolled back", "被回滚|回滚"),
 	say("pool-wait", "waits for a connection of the pool, number {1} in line", "等待连接池中的连接，排在第 {1} 位").orShort("no. {1}", "排第 {1}"),
 	say("pool-served", "gets a connection of the pool", "从连接池得到一个连接").orShort("connected", "有连接"),

@@ -133,8 +133,9 @@ var Params = []Param{
 		Summary: "how many coupons there are to take",
 		Value:   integer(0, maxRows, func(c *config, n int64) { c.coupons = int(n) })},
 	{Name: "idle-timeout", Default: "0s", On: inRows,
-		Summary: "how long a transaction may be idle before the server ends it, idle_in_transaction_session_timeout; 0s: for ever",
-		Value:   duration(0, func(c *config, d time.Duration) { c.idleTimeout = d })},
+		Summary: "how long a transaction, or a session with a session lock, may be idle before the server ends it: idle_in_transaction_session_timeout, idle_session_timeout, wait_timeout; 0s: for ever",
+		Value:   duration(0, func(c *config, d time.Duration) { c.idleTimeout = d }),
+		caveat:  idleBehindPooler},
 	{Name: "poll", Default: "15s", On: inRedis | inConsul,
 		Summary: "how long a waiter goes without a notification before it checks the lock again",
 		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.poll = d })},
@@ -178,6 +179,14 @@ func cappedTimeout(x *Stage) string {
 					(ttl / 3).Round(time.Millisecond), ttl)
 			}
 		}
+	}
+	return ""
+}
+
+// idleBehindPooler reports that the model's pooler keeps its sessions for ever.
+func idleBehindPooler(x *Stage) string {
+	if x.cfg.idleTimeout > 0 && x.cfg.pooler && x.kind.sessionLocks {
+		return "ends only idle transactions with pooler=on, not the pooler's sessions"
 	}
 	return ""
 }

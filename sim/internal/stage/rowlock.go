@@ -36,7 +36,7 @@ type rowBackend struct {
 func newRowStore(x *Stage) (backend, error) {
 	b := &rowBackend{x: x, dbs: map[*Client]*sql.DB{}}
 	b.engine = rowstore.New(rowstore.Config{
-		Kind: dialects[x.Store].Kind(), Idle: x.cfg.idleTimeout, Pooler: x.cfg.pooler,
+		Kind: dialects[x.Store].Kind(), Idle: x.cfg.idleTimeout, IdleSession: x.cfg.idleTimeout, Pooler: x.cfg.pooler,
 		After: func(d time.Duration, do func()) (cancel func()) {
 			e := x.k.After(d, do)
 			return func() { x.k.Cancel(e) }

@@ -83,7 +83,7 @@ func (n *Node) Kill() {
 	n.killed = true
 	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
 	n.net.BreakAll(n.Name())
-	n.schedule()
+	n.ended(trace.Fact{}, nil) // loses the pending keep-alives
 }
 
 // StartsFrom refuses everything but the log: etcd writes to it before it answers.
@@ -100,7 +100,6 @@ func (n *Node) Restart(state string) error {
 		return err
 	}
 	n.killed = false
-	n.ending = nil
 	n.machine.Restart(n.now())
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart"), State: trace.StateRunning}
 	n.settle(&e)

@@ -92,6 +92,9 @@ func (n *Node) die(how trace.Fact, log kernel.Time) {
 	n.pushes, n.subs = nil, map[string][]*conn{}
 	n.mini.FlushAll()
 	n.reborn(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
+	if n.member != nil {
+		n.member.loseWaits()
+	}
 }
 
 // StartsFrom refuses a log that the node does not keep.

@@ -141,10 +141,7 @@ func (n *Node) Jump(d time.Duration) {
 // execute runs one command that has arrived and sends the answer.
 func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	if n.down {
-		n.rec.Add(trace.Event{
-			Actor: c.link.Client().Name(), Kind: trace.KindLost, Peer: n.Name(), Msg: req.ID,
-			Fact: trace.NewFact("message-lost", trace.NewFact("request")),
-		})
+		c.link.Lose(req)
 		return
 	}
 	n.tick()

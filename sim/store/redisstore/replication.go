@@ -202,12 +202,13 @@ func (m *member) promote() {
 // clients so that they look for the primary.
 func (m *member) follow(p *member) {
 	was := m.follows
-	m.follows, m.waits = p, nil
+	m.follows = p
 	p.heard[m] = m.group.k.Now()
 	if was == nil {
 		m.rec.Add(trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: trace.NewFact("becomes-replica", p.Name())})
 		m.net.BreakAll(m.Name())
 	}
+	m.loseWaits()
 	m.copyAll()
 }
 

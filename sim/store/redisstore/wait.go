@@ -64,11 +64,19 @@ func (m *member) answerWaits() {
 // end answers an open WAIT with the acknowledgements so far.
 func (m *member) end(w *waiting) {
 	i := slices.Index(m.waits, w)
-	if i < 0 || m.down {
+	if i < 0 {
 		return
 	}
 	m.waits = slices.Delete(m.waits, i, i+1)
 	m.answer(w.conn, w.req, fmt.Sprintf(":%d\r\n", m.reached(w.write)))
+}
+
+// loseWaits drops the open WAITs of a server that dies or becomes a replica.
+func (m *member) loseWaits() {
+	for _, w := range m.waits {
+		w.conn.link.Lose(w.req)
+	}
+	m.waits = nil
 }
 
 func (m *member) answer(c *conn, req *network.Request, reply string) {

@@ -38,6 +38,10 @@ func (s *session) dropBackend() bool {
 	return len(s.db.holds) < before
 }
 
+func (s *session) hasSessionLock() bool {
+	return slices.ContainsFunc(s.db.holds, func(h hold) bool { return h.backend == s.backend })
+}
+
 // config is one call of set_config. A local one ends with its transaction.
 type config struct {
 	name, value string

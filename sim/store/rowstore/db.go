@@ -25,6 +25,11 @@ type Config struct {
 	// idle_transaction_timeout on MariaDB. Zero means never, which is the
 	// default of both.
 	Idle time.Duration
+	// IdleSession ends a session that has a session lock and has been idle outside a
+	// transaction for that long, as idle_session_timeout and wait_timeout do. Other
+	// sessions are spared: drivers replace them unnoticed. Zero means never. It has no
+	// effect with Pooler.
+	IdleSession time.Duration
 	// Pooler makes connections borrow a server session for each transaction or single
 	// statement, as PgBouncer does in transaction mode. The pool has no limit.
 	Pooler bool

@@ -20,6 +20,7 @@ const (
 	duplicate
 	aborted
 	terminated
+	idleSession
 	noTable
 	notNull
 	syntax
@@ -33,6 +34,7 @@ var postgresFaults = map[fault]pgconn.PgError{
 	duplicate:   {Severity: "ERROR", Code: "23505", Message: "duplicate key value violates unique constraint"},
 	aborted:     {Severity: "ERROR", Code: "25P02", Message: "current transaction is aborted"},
 	terminated:  {Severity: "FATAL", Code: "25P03", Message: "terminating connection due to idle-in-transaction timeout"},
+	idleSession: {Severity: "FATAL", Code: "57P05", Message: "terminating connection due to idle-session timeout"},
 	noTable:     {Severity: "ERROR", Code: "42P01", Message: "relation does not exist"},
 	notNull:     {Severity: "ERROR", Code: "23502", Message: "null value violates not-null constraint"},
 	syntax:      {Severity: "ERROR", Code: "42601", Message: "syntax error"},
@@ -44,6 +46,7 @@ var mysqlFaults = map[fault]mysql.MySQLError{
 	lockedNow:   {Number: 3572, SQLState: [5]byte([]byte("HY000")), Message: "Statement aborted because lock(s) could not be acquired immediately and NOWAIT is set."},
 	duplicate:   {Number: 1062, SQLState: [5]byte([]byte("23000")), Message: "Duplicate entry"},
 	terminated:  {Number: 1927, SQLState: [5]byte([]byte("70100")), Message: "Connection was killed"},
+	idleSession: {Number: 4031, SQLState: [5]byte([]byte("HY000")), Message: "The client was disconnected by the server because of inactivity."},
 	noTable:     {Number: 1146, SQLState: [5]byte([]byte("42S02")), Message: "Table doesn't exist"},
 	notNull:     {Number: 1048, SQLState: [5]byte([]byte("23000")), Message: "Column cannot be null"},
 	syntax:      {Number: 1064, SQLState: [5]byte([]byte("42000")), Message: "You have an error in your SQL syntax"},

@@ -18,7 +18,8 @@ type session struct {
 	saved    time.Duration // the bound before it was changed, as impl/rowlock keeps it in a variable
 	waiting  *wait
 	closed   bool
-	idle     func() // cancels the end of an idle transaction
+	timedOut bool   // closed for Config.IdleSession
+	idle     func() // cancels the end of an idle session
 }
 
 var _ sqlstore.Observed = (*session)(nil)
@@ -26,7 +27,11 @@ var _ sqlstore.Observed = (*session)(nil)
 // Do implements sqlstore.Session.
 func (s *session) Do(st sqlstore.Statement, done func(sqlstore.Answer)) {
 	s.stopIdling()
-	if s.closed {
+	switch {
+	case s.timedOut:
+		done(sqlstore.Answer{Err: s.db.fail(idleSession), Last: true})
+		return
+	case s.closed:
 		done(sqlstore.Answer{Err: s.db.fail(terminated)})
 		return
 	}
@@ -59,23 +64,26 @@ func (s *session) end(why string) {
 	freed := s.dropBackend()
 	if undone != nil {
 		s.db.rollback(undone)
+	}
+	if undone != nil || freed {
 		s.db.changed(why, s)
-	} else if freed {
-		s.db.changed("locks freed: the connection is gone", s)
 	}
 	s.db.sessions = slices.DeleteFunc(s.db.sessions, func(o *session) bool { return o == s })
 	s.db.wake()
 }
 
-// startIdling ends the session if its transaction stays idle for too long.
+// startIdling ends the session if it stays idle for too long.
 func (s *session) startIdling() {
-	if s.db.cfg.Idle == 0 || s.tx == nil || s.closed {
-		return
+	switch cfg := s.db.cfg; {
+	case s.closed:
+	case s.tx != nil && cfg.Idle > 0:
+		s.idle = cfg.After(cfg.Idle, func() { s.end("rolled back: the transaction was idle for too long") })
+	case s.tx == nil && cfg.IdleSession > 0 && !cfg.Pooler && s.hasSessionLock():
+		s.idle = cfg.After(cfg.IdleSession, func() {
+			s.timedOut = true
+			s.end(sqlstore.IdleSession)
+		})
 	}
-	s.idle = s.db.cfg.After(s.db.cfg.Idle, func() {
-		s.idle = nil
-		s.end("rolled back: the transaction was idle for too long")
-	})
 }
 
 func (s *session) stopIdling() {

@@ -72,7 +72,7 @@ func (c connector) Connect(context.Context) (driver.Conn, error) {
 	}
 	cn := &conn{
 		node: c.node, session: session, name: c.node.sessionName(c.proc.Name()),
-		clk: c.proc.Clock(), link: c.node.net.Dial(c.proc, c.node.Name()),
+		clk: c.proc.Clock(), link: c.node.net.Dial(c.proc, c.node.Name()), onEnd: func() {},
 	}
 	c.node.open = append(c.node.open, cn)
 	c.node.connOf[session], c.node.clientOf[session] = cn, c.proc.Name()
@@ -101,6 +101,7 @@ type conn struct {
 	done    clock.Event // of the statement under way
 	broken  bool
 	told    trace.SessionChange // as last recorded
+	onEnd   func()              // called when the server ends the session; may be called twice
 }
 
 var (
@@ -180,6 +181,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	if answer == nil {
 		return Answer{}, errBroken
 	}
+	c.broken = c.broken || answer.Last
 	return *answer, answer.Err
 }
 

@@ -46,6 +46,7 @@ type Answer struct {
 	Query    bool  // the answer is rows
 	Err      error
 	Backend  int64 // the server session that a pooler chose, where it matters; otherwise 0
+	Last     bool  // the server has closed the connection
 }
 
 // String is the answer in a few words.

@@ -120,6 +120,7 @@ func (w *writing) note(e *trace.Event, s Statement, a Answer) {
 // hangUp ends the session of a connection that is gone.
 func (n *Node) hangUp(c *conn) {
 	c.session.Close()
+	c.onEnd()
 	delete(n.connOf, c.session)
 	n.open = slices.DeleteFunc(n.open, func(o *conn) bool { return o == c })
 	if c.told.State == "" {

@@ -45,9 +45,12 @@ const MaxFor = 20
 
 // Spontaneous is an engine in which things happen without a statement.
 type Spontaneous interface {
-	// OnChange calls f when a session changes without a statement.
+	// OnChange calls f when a session ends and that frees something; text says why.
 	OnChange(f func(text string, s Session))
 }
+
+// IdleSession is the text of [Spontaneous] for a session that timed out between transactions.
+const IdleSession = "locks freed: the session was idle for too long"
 
 // RowLocker is an engine whose sessions lock rows.
 type RowLocker interface {
@@ -56,18 +59,22 @@ type RowLocker interface {
 	LockedBy(table, key string) Session
 }
 
-// happened records a spontaneous change of a session.
+// happened records the end of a session.
 func (n *Node) happened(text string, s Session) {
 	c := n.connOf[s]
 	if c == nil {
 		return
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("session-ended", c.name, trace.Term(text).Or(text))}
-	if c.told.State == "" && n.cfg.SessionKeys != nil { // there was no transaction to roll back
+	switch {
+	case text == IdleSession:
+		e.Fact = trace.NewFact("session-idle", c.name)
+	case c.told.State == "" && n.cfg.SessionKeys != nil: // there was no transaction to roll back
 		e.Fact = trace.NewFact("session-locks-freed", c.name)
 	}
 	n.settle(&e)
 	n.rec.Add(e)
+	c.onEnd()
 }
 
 // pending records that a statement waits, if it does.

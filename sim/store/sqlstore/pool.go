@@ -15,24 +15,26 @@ import (
 // requests queue. The limit of database/sql would make tasks wait outside the kernel.
 type Pool struct {
 	size  int
-	users []string // the clients that have a connection, in the order of getting it
-	queue []inLine
+	users []*ticket // in the order of getting their turn
+	queue []*ticket
 }
 
-// inLine is a client that waits for a connection.
-type inLine struct {
-	client string
+// ticket is one request for a connection, from its wait until the connection is closed.
+type ticket struct {
+	client *kernel.Process
 	turn   clock.Event
+	open   bool // its session exists at the server
 }
 
 // NewPool makes a pool of n connections, n > 0.
 func NewPool(n int) *Pool { return &Pool{size: n} }
 
-// Pooled is like DB, for a client that takes its connections out of a pool and
-// gives each one back when it is done with it.
+// Pooled is like DB, but takes each connection from a pool and returns it after use. A
+// dead client's connection returns once the server has ended its session.
 func (n *Node) Pooled(proc *kernel.Process, p *Pool) *sql.DB {
 	db := sql.OpenDB(pooled{connector{n, proc}, p})
 	db.SetMaxIdleConns(-1) // what is not in use is back in the pool
+	n.net.OnDeath(proc, p.reclaim)
 	return db
 }
 
@@ -44,45 +46,56 @@ type pooled struct {
 
 // Connect implements driver.Connector.
 func (c pooled) Connect(ctx context.Context) (driver.Conn, error) {
-	if err := c.take(ctx); err != nil {
-		return nil, err
+	t := &ticket{client: c.proc, turn: c.proc.Clock().NewEvent()}
+	var made driver.Conn
+	err := c.take(ctx, t)
+	if err == nil {
+		made, err = c.connector.Connect(ctx)
 	}
-	cn, err := c.connector.Connect(ctx)
 	if err != nil {
-		c.pool.give(c.proc.Name())
+		c.pool.drop(t)
 		return nil, err
 	}
-	return &pooledConn{cn.(*conn), c.pool}, nil
+	cn := made.(*conn)
+	t.open = true
+	cn.onEnd = func() {
+		t.open = false
+		c.pool.reclaim()
+	}
+	return &pooledConn{cn, c.pool, t}, nil
 }
 
-// pooledConn gives its place back when it is closed, which database/sql does
-// once.
+// pooledConn returns its ticket when it is closed.
 type pooledConn struct {
 	*conn
-	pool *Pool
+	pool   *Pool
+	ticket *ticket
 }
 
 // Close implements driver.Conn.
 func (c *pooledConn) Close() error {
-	c.pool.give(c.link.Client().Name())
+	c.pool.drop(c.ticket)
 	return c.conn.Close()
 }
 
-func (c pooled) take(ctx context.Context) (err error) {
+// take waits for the ticket's turn.
+func (c pooled) take(ctx context.Context, t *ticket) (err error) {
 	defer failWhenOver(&err)
-	p, me := c.pool, inLine{c.proc.Name(), c.proc.Clock().NewEvent()}
+	p := c.pool
 	if len(p.users) < p.size {
-		p.users = append(p.users, me.client)
+		p.users = append(p.users, t)
 		return nil
 	}
-	p.queue = append(p.queue, me)
+	p.queue = append(p.queue, t)
+	var users []string
+	for _, u := range p.users {
+		users = append(users, u.client.Name())
+	}
 	what := trace.NewFact("connection")
 	c.tell(trace.NewFact("pool-wait", len(p.queue)), trace.SessionChange{
-		State: "waiting", Waits: what.String(), WaitFact: what, For: slices.Clone(p.users),
+		State: "waiting", Waits: what.String(), WaitFact: what, For: users,
 	})
-	err = me.turn.Wait(ctx, clock.NoLimit)
-	if err != nil {
-		p.queue = slices.DeleteFunc(p.queue, func(l inLine) bool { return l.turn == me.turn })
+	if err := t.turn.Wait(ctx, clock.NoLimit); err != nil {
 		c.tell(trace.NewFact("pool-given-up"), trace.SessionChange{Gone: true})
 		return err
 	}
@@ -97,15 +110,18 @@ func (c pooled) tell(fact trace.Fact, s trace.SessionChange) {
 	c.node.rec.Add(trace.Event{Actor: client, Kind: trace.KindNote, Fact: fact, Sessions: []trace.SessionChange{s}})
 }
 
-// give passes a client's connection on to the longest waiter.
-func (p *Pool) give(client string) {
-	i := slices.Index(p.users, client)
-	p.users = slices.Delete(p.users, i, i+1)
-	if len(p.queue) == 0 {
-		return
+// drop ends a ticket, whether or not it has had its turn.
+func (p *Pool) drop(t *ticket) { p.remove(func(o *ticket) bool { return o == t }) }
+
+// reclaim ends the tickets of dead clients that have no session at the server.
+func (p *Pool) reclaim() { p.remove(func(t *ticket) bool { return t.client.Dead() && !t.open }) }
+
+// remove ends the matching tickets and passes their connections on to the longest waiters.
+func (p *Pool) remove(ended func(*ticket) bool) {
+	p.users, p.queue = slices.DeleteFunc(p.users, ended), slices.DeleteFunc(p.queue, ended)
+	for len(p.users) < p.size && len(p.queue) > 0 {
+		next := p.queue[0]
+		p.users, p.queue = append(p.users, next), p.queue[1:]
+		next.turn.Set()
 	}
-	next := p.queue[0]
-	p.queue = p.queue[1:]
-	p.users = append(p.users, next.client)
-	next.turn.Set()
 }
