@@ -1,16 +1,16 @@
 package lock
 
 import (
-	"errors"
 	"fmt"
 	"net"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 )
 
-// Address is a URL of [Open], taken apart. Unlike a URL of net/url it may have
-// several hosts.
+// Address is a parsed URL of [Open]. Unlike a URL of net/url it may have several
+// hosts.
 type Address struct {
 	// Scheme is in lower case.
 	Scheme string
@@ -22,79 +22,81 @@ type Address struct {
 	Path string
 	// Name is what follows a scheme without "//", as in embedded:NAME.
 	Name string
-	// Params are the parameters behind the question mark.
+	// Params are the parameters after the question mark.
 	Params *Params
+
+	unprintable bool // any part may be a credential; see misplaced
 }
 
-// ParseAddress takes a URL apart. The error is [ErrInvalid] and keeps what may
-// be a password to itself.
+// errMalformed quotes nothing: in a malformed URL, any part may be the password.
+var errMalformed = fmt.Errorf("%w: %s", ErrInvalid, urlForm)
+
+// ParseAddress parses a URL. Its error is [ErrInvalid] and quotes no part of the URL.
 func ParseAddress(rawURL string) (Address, error) {
 	scheme, rest, ok := strings.Cut(rawURL, ":")
 	if !ok || scheme == "" || strings.ContainsAny(scheme, "/?#@ ") {
 		return Address{}, fmt.Errorf("%w: the URL has no scheme, such as redis://localhost:6379", ErrInvalid)
 	}
 	a := Address{Scheme: strings.ToLower(scheme)}
-	rest, hosts, found := cutHosts(rest)
-	u, err := url.Parse(a.Scheme + ":" + rest)
-	if err != nil {
-		return Address{}, fmt.Errorf("%w: the URL cannot be read: %w", ErrInvalid, withoutURL(err))
-	}
-	values, err := url.ParseQuery(u.RawQuery)
+	standard, hosts := cutHosts(rest)
+	u, err := url.Parse(a.Scheme + ":" + standard)
 	if err != nil || u.Fragment != "" {
-		return Address{}, fmt.Errorf("%w: the URL does not end in parameters such as ?ttl=10s&fencing=true", ErrInvalid)
+		return Address{}, errMalformed
 	}
-	a.User, a.Path, a.Name, a.Params = u.User, u.Path, u.Opaque, newParams(values)
-	if found && hosts != "" {
+	if a.Params, ok = parseParams(u.RawQuery); !ok {
+		return Address{}, errMalformed
+	}
+	a.User, a.Path, a.Name = u.User, u.Path, u.Opaque
+	if inner, ok := strings.CutPrefix(hosts, "tcp("); ok { // as go-sql-driver/mysql writes it
+		hosts = strings.TrimSuffix(inner, ")")
+	}
+	if hosts != "" {
 		a.Hosts = strings.Split(hosts, ",")
 	}
-	for _, h := range a.Hosts {
-		if !validHost(h) && strings.Contains(u.Path+u.RawQuery, "@") { // h may be half a password
-			return Address{}, fmt.Errorf("%w: a / or ? in a password must be written %%2F or %%3F", ErrInvalid)
-		}
-		if !validHost(h) {
-			return Address{}, fmt.Errorf("%w: %q is not host or host:port", ErrInvalid, h)
-		}
+	if i := slices.IndexFunc(a.Hosts, invalidHost); i >= 0 {
+		return Address{}, fmt.Errorf("%w: host number %d is not host or host:port; %s", ErrInvalid, i+1, urlForm)
 	}
+	a.unprintable = a.misplaced(rest)
 	return a, nil
 }
 
-// cutHosts takes the hosts out of what follows the scheme, since net/url has
-// room for one only, and leaves a placeholder.
-func cutHosts(rest string) (without, hosts string, found bool) {
-	authority, found := strings.CutPrefix(rest, "//")
+// cutHosts replaces the hosts in the text after the scheme with a placeholder,
+// since net/url has room for one only.
+func cutHosts(rest string) (without, hosts string) {
+	after, found := strings.CutPrefix(rest, "//")
 	if !found {
-		return rest, "", false
+		return rest, ""
 	}
-	end := len(authority)
-	if i := strings.IndexAny(authority, "/?#"); i >= 0 {
-		end = i
-	}
-	start := strings.LastIndex(authority[:end], "@") + 1
-	return "//" + authority[:start] + "hosts" + authority[end:], authority[start:end], true
+	authority, tail := cutAuthority(after)
+	start := strings.LastIndex(authority, "@") + 1
+	return "//" + authority[:start] + "hosts" + tail, authority[start:]
 }
 
-// withoutURL drops the text of the URL from an error of net/url.
-func withoutURL(err error) error {
-	var e *url.Error
-	if errors.As(err, &e) {
-		return errors.New("its form is scheme://user:password@host:port/path?parameters, with % escapes where needed")
+// cutAuthority splits the text after "//" where the hosts end.
+func cutAuthority(s string) (authority, tail string) {
+	if i := strings.IndexAny(s, "/?#"); i >= 0 {
+		return s[:i], s[i:]
 	}
-	return err
+	return s, ""
 }
 
-func validHost(s string) bool {
-	if !strings.Contains(s, ":") {
-		return s != "" && !strings.ContainsAny(s, " []")
-	}
-	host, port, err := net.SplitHostPort(s)
-	if err != nil || host == "" {
-		return false
+func invalidHost(s string) bool {
+	host, port, err := net.SplitHostPort(withPort(s, "0"))
+	if err != nil || host == "" || strings.ContainsAny(host, " =") {
+		return true
 	}
 	_, err = strconv.ParseUint(port, 10, 16)
-	return err == nil
+	return err != nil
 }
 
-// Driver is the name under which the driver is registered.
+func withPort(host, port string) string {
+	if !strings.Contains(host, ":") || strings.HasSuffix(host, "]") {
+		return host + ":" + port
+	}
+	return host
+}
+
+// Driver returns the name under which the driver is registered.
 func (a Address) Driver() string {
 	if a.Scheme == "embedded" {
 		return "embedded:" + a.Name
@@ -102,23 +104,20 @@ func (a Address) Driver() string {
 	return a.Scheme
 }
 
-// HostPorts are the hosts, with a port added where there is none. There is at
-// least one, or the error is [ErrInvalid].
+// HostPorts returns the hosts, with port added to those that have none. A URL
+// without a host is [ErrInvalid].
 func (a Address) HostPorts(port string) ([]string, error) {
 	if len(a.Hosts) == 0 {
 		return nil, fmt.Errorf("%w: the URL names no host", ErrInvalid)
 	}
 	all := make([]string, len(a.Hosts))
 	for i, h := range a.Hosts {
-		all[i] = h
-		if !strings.Contains(h, ":") {
-			all[i] = net.JoinHostPort(h, port)
-		}
+		all[i] = withPort(h, port)
 	}
 	return all, nil
 }
 
-// HostPort is the only host. The error is [ErrInvalid].
+// HostPort returns the only host. Any other number of hosts is [ErrInvalid].
 func (a Address) HostPort(port string) (string, error) {
 	all, err := a.HostPorts(port)
 	if err != nil {
@@ -130,13 +129,18 @@ func (a Address) HostPort(port string) (string, error) {
 	return all[0], nil
 }
 
-// String is the URL without user, password and parameters.
+// String returns the URL without user, password and parameters. It also leaves out
+// any other part that may be a credential.
 func (a Address) String() string {
-	if i := strings.LastIndex(a.Name, "@"); i >= 0 && a.Scheme != "sqlite" { // user:password@host without "//"
-		return a.Scheme + ":…" + a.Name[i:]
+	switch {
+	case a.unprintable && !isScheme(a.Scheme): // user:password@host
+		return hidden
+	case a.unprintable:
+		return a.Scheme + "://" + hidden
+	case a.Name == "":
+		return a.Scheme + "://" + strings.Join(a.Hosts, ",") + a.Path
+	case !isScheme(a.Scheme):
+		return a.Scheme + ":" + hidden
 	}
-	if a.Name != "" {
-		return a.Scheme + ":" + a.Name
-	}
-	return a.Scheme + "://" + strings.Join(a.Hosts, ",") + a.Path
+	return a.Scheme + ":" + a.Name
 }

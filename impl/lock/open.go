@@ -72,8 +72,9 @@ func Schemes() []string {
 // bounds Open, as ctx does; neither bounds the life of the result, which the
 // caller must Close.
 //
-// A URL or a parameter that cannot work is [ErrInvalid]. Errors do not show the
-// user and password of the URL.
+// A URL or a parameter that cannot work is [ErrInvalid]. The text of an error never
+// contains the user, the password or a secret parameter; see [Address.Redact]. Write
+// the characters @ / ? & # % in them as %40 %2F %3F %26 %23 %25.
 func Open(ctx context.Context, rawURL string) (Client, error) {
 	a, err := ParseAddress(rawURL)
 	if err != nil {
@@ -81,25 +82,19 @@ func Open(ctx context.Context, rawURL string) (Client, error) {
 	}
 	c, err := open(ctx, a)
 	if err != nil {
-		return nil, &openError{fmt.Errorf("lock: open %s: %w", a, err)}
+		return nil, &rewordedError{fmt.Sprintf("lock: open %s: %s", a, oneLine(a.Redact(err).Error())), err}
 	}
 	return c, nil
 }
 
-// openError puts what a driver says over several lines into one.
-type openError struct{ error }
-
-// Error implements error.
-func (e *openError) Error() string {
-	lines := strings.Split(e.error.Error(), "\n")
+// oneLine joins the lines of a driver's error.
+func oneLine(text string) string {
+	lines := strings.Split(text, "\n")
 	for i := range lines {
 		lines[i] = strings.TrimSpace(lines[i])
 	}
 	return strings.Join(lines, " ")
 }
-
-// Unwrap returns the error as it was.
-func (e *openError) Unwrap() error { return e.error }
 
 func open(ctx context.Context, a Address) (Client, error) {
 	opener, err := find(a.Driver())
@@ -131,6 +126,11 @@ func find(scheme string) (Opener, error) {
 		return nil, fmt.Errorf("%w: unknown scheme %q%s", ErrInvalid, scheme, hint)
 	}
 	return nil, fmt.Errorf("%w: unknown scheme %q; registered are %s", ErrInvalid, scheme, listed(Schemes()))
+}
+
+// isScheme reports whether a driver is registered for scheme, or this module has one.
+func isScheme(scheme string) bool {
+	return scheme == "embedded" || homes[scheme] != "" || slices.Contains(Schemes(), scheme)
 }
 
 func listed(names []string) string {

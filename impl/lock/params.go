@@ -2,96 +2,148 @@ package lock
 
 import (
 	"fmt"
-	"maps"
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/suggest"
 )
 
-// Params reads the parameters of a URL. A driver asks for every parameter that
-// it knows and then for Err, which also tells of those that nobody asked for.
+// Params reads the parameters of a URL. A driver asks for every parameter that it
+// knows and then calls Err, which also reports those that nobody asked for.
 type Params struct {
-	values url.Values
-	known  []string
-	errs   []error
+	given    []param // in the order of the URL
+	known    []string
+	unlisted []string            // accepted, but not offered by Err
+	aliases  map[string][]string // by the name that they stand for
+	errs     []error
 }
 
-func newParams(values url.Values) *Params { return &Params{values: values} }
+type param struct{ name, value string }
 
-// read returns the text of a parameter. A parameter that is given twice is an
-// error, since only one of them could count.
-func (p *Params) read(name string) (text string, given bool) {
+func parseParams(query string) (p *Params, ok bool) {
+	p = &Params{aliases: map[string][]string{}}
+	for pair := range strings.SplitSeq(query, "&") {
+		one, err := url.ParseQuery(pair)
+		if err != nil {
+			return nil, false
+		}
+		for name := range one {
+			p.given = append(p.given, param{name, one.Get(name)})
+		}
+	}
+	return p, true
+}
+
+// Alias accepts other spellings of a parameter. Call it before reading name.
+func (p *Params) Alias(name string, others ...string) {
+	p.aliases[name] = append(p.aliases[name], others...)
+}
+
+// Ignore accepts parameters that have no effect on a lock, so that an application
+// can pass the URL that it also uses for its own connections.
+func (p *Params) Ignore(names ...string) { p.unlisted = append(p.unlisted, names...) }
+
+// read returns a parameter as the URL spells it. Giving it twice is an error.
+func (p *Params) read(name string) (found param, given bool) {
 	if !slices.Contains(p.known, name) {
 		p.known = append(p.known, name)
+		p.Ignore(p.aliases[name]...)
 	}
-	all := p.values[name]
-	if len(all) > 1 {
-		p.refuse("parameter %s is given %d times", name, len(all))
+	count := 0
+	for _, g := range slices.Backward(p.given) {
+		if g.name == name || slices.Contains(p.aliases[name], g.name) {
+			found = g
+			count++
+		}
 	}
-	if len(all) == 0 {
-		return "", false
+	if count > 1 {
+		p.refuse("parameter %s is given %d times", name, count)
 	}
-	return all[0], true
+	return found, count > 0
+}
+
+func (p *Params) knows(name string) bool {
+	return slices.Contains(p.known, name) || slices.Contains(p.unlisted, name)
 }
 
 func (p *Params) refuse(format string, args ...any) {
 	p.errs = append(p.errs, fmt.Errorf("%w: "+format, append([]any{ErrInvalid}, args...)...))
 }
 
-// String is a parameter that may be any text.
+// String returns a parameter that may be any text.
 func (p *Params) String(name, otherwise string) string {
-	if text, given := p.read(name); given {
-		return text
+	if g, given := p.read(name); given {
+		return g.value
 	}
 	return otherwise
 }
 
-// Duration is a parameter such as 300ms, which must be above zero.
+// Duration returns a parameter such as 300ms, which must be above zero.
 func (p *Params) Duration(name string, otherwise time.Duration) time.Duration {
-	text, given := p.read(name)
+	g, given := p.read(name)
 	if !given {
 		return otherwise
 	}
-	d, err := time.ParseDuration(text)
+	d, err := time.ParseDuration(g.value)
 	if err != nil || d <= 0 {
-		p.refuse("%s=%s is not a duration above zero, such as 10s", name, text)
+		p.refuse("%s=%s is not a duration above zero, such as 10s", g.name, g.value)
 		return otherwise
 	}
 	return d
 }
 
-// Bool is a parameter that is true or false.
-func (p *Params) Bool(name string, otherwise bool) bool {
-	text, given := p.read(name)
+// Int returns a parameter that is a whole number above zero.
+func (p *Params) Int(name string, otherwise int) int {
+	g, given := p.read(name)
 	if !given {
 		return otherwise
 	}
-	b, err := strconv.ParseBool(text)
+	n, err := strconv.ParseInt(g.value, 10, 32)
+	if err != nil || n <= 0 {
+		p.refuse("%s=%s is not a whole number above zero", g.name, g.value)
+		return otherwise
+	}
+	return int(n)
+}
+
+// Bool returns a parameter that is true or false.
+func (p *Params) Bool(name string, otherwise bool) bool {
+	g, given := p.read(name)
+	if !given {
+		return otherwise
+	}
+	b, err := strconv.ParseBool(g.value)
 	if err != nil {
-		p.refuse("%s=%s is neither true nor false", name, text)
+		p.refuse("%s=%s is neither true nor false", g.name, g.value)
 	}
 	return b
 }
 
-// Err is nil if every parameter of the URL was asked for and had a value that
-// can be. Otherwise it is [ErrInvalid], about the first that is wrong.
+// Err returns [ErrInvalid] for the first parameter that had a wrong value or that
+// nobody asked for, and otherwise nil.
 func (p *Params) Err() error {
 	if len(p.errs) > 0 {
 		return p.errs[0]
 	}
-	for _, name := range slices.Sorted(maps.Keys(p.values)) {
-		if !slices.Contains(p.known, name) {
-			return fmt.Errorf("%w: unknown parameter %q%s", ErrInvalid, name, p.instead(name))
+	secret := ""
+	for _, g := range p.given {
+		switch {
+		case !p.knows(g.name) && secret != "":
+			return fmt.Errorf("%w: unknown parameter after %s (write an & in its value as %%26)%s", ErrInvalid, secret, p.instead(g.name))
+		case !p.knows(g.name):
+			return fmt.Errorf("%w: unknown parameter %q%s", ErrInvalid, g.name, p.instead(g.name))
+		case secret == "" && isSecret(g.name):
+			secret = g.name
 		}
 	}
 	return nil
 }
 
 func (p *Params) instead(name string) string {
-	if hint := suggest.DidYouMean(name, p.known); hint != "" {
+	if hint := suggest.DidYouMean(name, slices.Concat(p.known, p.unlisted)); hint != "" {
 		return hint
 	}
 	return "; there are " + listed(slices.Sorted(slices.Values(p.known)))

@@ -3,21 +3,69 @@ package cli
 import (
 	"fmt"
 	"os"
-	"regexp"
+	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// address matches a URL, a data source such as user:password@tcp(host), or password=….
-var address = regexp.MustCompile(`(?is)://|^([^/\\:]{2,})?:.*@|\bpassword=`)
+// takesURL is the annotation of commands that connect to a server.
+const takesURL = "takes a URL"
 
-// refuseAddresses reports a server's address in the place of a file. It quotes nothing,
-// because any part of an address may be a password.
-func refuseAddresses(cmd *cobra.Command, args []string) error {
-	for _, arg := range args {
-		if _, err := os.Lstat(arg); err != nil && address.MatchString(arg) {
-			return fmt.Errorf("%s takes files, not URLs; to look at a server, use lockstep locks", cmd.Name())
+// refuseCredentials stops a command that has no use for credentials before it can
+// print them, or make a file name of them.
+func refuseCredentials(root *cobra.Command, args []string) error {
+	cmd, _, _ := root.Find(args) // an unknown command is reported later
+	if cmd.Annotations[takesURL] != "" || len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
+		return nil
+	}
+	for _, value := range values(args) {
+		if lock.Redact(value) != value && !exists(value) {
+			return notAFile(cmd)
 		}
 	}
 	return nil
+}
+
+// refuseAddresses reports a URL in the place of a file.
+func refuseAddresses(cmd *cobra.Command, args []string) error {
+	for _, arg := range args {
+		if strings.Contains(arg, "://") && !exists(arg) {
+			return notAFile(cmd)
+		}
+	}
+	return nil
+}
+
+func notAFile(cmd *cobra.Command) error {
+	return fmt.Errorf("%s takes names and files, not URLs; to look at a server, use lockstep locks", cmd.Name())
+}
+
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
+}
+
+// redactArgs hides the credentials of every argument that a message quotes.
+func redactArgs(message string, args []string) string {
+	for _, value := range values(args) {
+		if safe := lock.Redact(value); safe != value && !exists(value) {
+			message = strings.NewReplacer(strconv.Quote(value), strconv.Quote(safe), value, safe).Replace(message)
+		}
+	}
+	return message
+}
+
+// values returns the arguments, with --flag=value reduced to its value.
+func values(args []string) []string {
+	all := make([]string, len(args))
+	for i, arg := range args {
+		all[i] = arg
+		if name, value, ok := strings.Cut(arg, "="); ok && strings.HasPrefix(name, "-") && !strings.Contains(name, ":") {
+			all[i] = value
+		}
+	}
+	return all
 }

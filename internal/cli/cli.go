@@ -38,6 +38,7 @@ type app struct {
 	out    *quiet
 	errOut io.Writer
 	lang   lessons.Lang // that the environment asks for
+	args   []string     // the command line, whose credentials no message may quote
 
 	// show opens the terminal interface. Tests replace it.
 	show func(context.Context, tui.Library, tui.Options) error
@@ -62,7 +63,11 @@ func (a *app) execute(args []string) int {
 	defer stop()
 	// The first signal asks what runs to end; a second one ends the process.
 	context.AfterFunc(ctx, stop)
+	a.args = args
 	root := a.root()
+	if err := refuseCredentials(root, args); err != nil {
+		return a.status(ctx, err)
+	}
 	root.SetArgs(append([]string{}, args...)) // without any, nil would mean those of the process
 	root.SetIn(a.in)
 	root.SetOut(a.out)

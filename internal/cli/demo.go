@@ -43,11 +43,12 @@ func (a *app) demoCommand() *cobra.Command {
 	workers, duration, ttl := workersFlag(8), durationFlag(5*time.Second), durationFlag(0)
 	var noLock, plain bool
 	cmd := &cobra.Command{
-		Use:     "demo NAME|URL",
-		Short:   "Let workers compete for a real lock",
-		Long:    demoLong,
-		Example: demoExample,
-		Args:    oneBackend,
+		Use:         "demo NAME|URL",
+		Short:       "Let workers compete for a real lock",
+		Long:        demoLong,
+		Example:     demoExample,
+		Args:        oneBackend,
+		Annotations: map[string]string{takesURL: "yes"},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 			if len(args) > 0 {
 				return nil, cobra.ShellCompDirectiveNoFileComp

@@ -27,7 +27,7 @@ func (a *app) complain(err error) {
 		fmt.Fprintf(a.errOut, "lockstep: %s: %d mistakes\n%v\n", script.Printable(mistakes[0].File), len(mistakes), mistakes)
 		return
 	}
-	fmt.Fprintf(a.errOut, "lockstep: %s\n", oneLine(err.Error()))
+	fmt.Fprintf(a.errOut, "lockstep: %s\n", oneLine(redactArgs(err.Error(), a.args)))
 }
 
 // oneLine is a message on one line, and without anything that a terminal could

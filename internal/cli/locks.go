@@ -57,6 +57,7 @@ func (a *app) locksCommand() *cobra.Command {
 		Long:              locksLong,
 		Example:           locksExample,
 		Args:              in.checkArgs,
+		Annotations:       map[string]string{takesURL: "yes"},
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 	cmd.Flags().BoolVar(&in.free, "free", false, "take the lock from its holder, after asking")
@@ -85,6 +86,8 @@ func (in *inspection) checkArgs(_ *cobra.Command, args []string) error {
 		return errors.New("locks needs a URL and a key, such as redis://localhost:6379 order:1")
 	case !in.free && (in.yes || len(in.only) > 0):
 		return errors.New("--yes and --holder need --free")
+	case strings.Contains(args[1], "://") && lock.Redact(args[1]) != args[1]: // the report would print it
+		return errors.New("the key is a URL with credentials: locks needs the URL first, then the key")
 	}
 	return nil
 }

@@ -15,10 +15,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// errBadURL quotes nothing: in a malformed URL, any part may be the password.
-var errBadURL = errors.New("the URL must have the form scheme://user:password@host:port/path?name=value or sqlite:FILE; " +
-	"within a part, write @ / ? # % as %40 %2F %3F %23 %25")
-
 // withInspector connects to a server for the duration of use, which also gets the
 // server's name without credentials.
 func withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
@@ -48,25 +44,15 @@ func lookingURL(rawURL string) (string, error) {
 	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
 	switch {
 	case err != nil:
-		return "", errBadURL
+		return "", err
 	case a.Scheme == "embedded":
 		return "", errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
 	case a.Scheme == "sqlite":
 		return withoutSchema(base, query), checkSQLiteFile(a)
-	case len(a.Hosts) == 0 || strayAt(rawURL):
-		return "", errBadURL
 	case a.Scheme == "postgres" || a.Scheme == "mysql":
 		return withoutSchema(base, query), nil
 	}
 	return rawURL, nil
-}
-
-// strayAt reports an @ after the hosts. A password with an unescaped / or ? causes
-// that, and would then be printed as a host, path or parameter.
-func strayAt(rawURL string) bool {
-	_, rest, _ := strings.Cut(rawURL, "://")
-	end := strings.IndexAny(rest, "/?")
-	return end >= 0 && strings.Contains(rest[end:], "@")
 }
 
 func withoutSchema(base, query string) string {

@@ -107,7 +107,7 @@ func TestLocks_wrongUsageHidesPasswords(t *testing.T) {
 		"redis://:s3cret@ADDR":           "needs a URL and a key",
 		"a b redis://:s3cret@ADDR":       "needs a URL and a key",
 		"redis://:s3cret@ADDR k --yes":   "need --free",
-		"order:1 redis://:s3cret@ADDR":   "must have the form",
+		"order:1 redis://:s3cret@ADDR":   "the URL first",
 		"me:s3cret@ADDR k":               "must have the form",
 		"redis:/me:s3cret@ADDR k":        "must have the form",
 		"redis://me:s3cret/x@ADDR k":     "must have the form",

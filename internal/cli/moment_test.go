@@ -63,14 +63,3 @@ func TestRun_measureOfOneVariant(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
-
-func TestRefuseAddresses(t *testing.T) {
-	for _, command := range []string{"", "play", "play redis/02", "run", "vet", "break", "verify", "show", "new"} {
-		for _, url := range []string{"redis://:s3cret@db.invalid/a.scn", "redis://db.invalid?password=s3cret", "app:s3cret@tcp(db.invalid)/a.json"} {
-			got := lockstep(append(strings.Fields(command), url)...)
-			if got.status != statusUsage || !strings.Contains(got.stderr, "not URLs") || strings.Contains(got.stdout+got.stderr, "s3cret") {
-				t.Errorf("%s %s: %+v", command, url, got)
-			}
-		}
-	}
-}

@@ -28,7 +28,7 @@ import (
 
 const defaultPort = "8500"
 
-func init() { lock.Register("consul", open) }
+func init() { handle.Register("consul", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := consulurl.Config(a.Params)

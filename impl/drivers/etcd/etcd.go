@@ -51,7 +51,7 @@ const (
 	window = 1 << 20
 )
 
-func init() { lock.Register("etcd", open) }
+func init() { handle.Register("etcd", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := etcdlock.Config{

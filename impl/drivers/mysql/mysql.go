@@ -24,6 +24,7 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -31,7 +32,7 @@ import (
 
 const defaultPort = "3306"
 
-func init() { lock.Register("mysql", open) }
+func init() { handle.Register("mysql", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.MySQL())
@@ -64,5 +65,5 @@ func connect(a lock.Address) (*sql.DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", lock.ErrInvalid, err)
 	}
-	return sql.OpenDB(connector), nil
+	return sqlurl.Pool(connector, a), nil
 }

@@ -1,10 +1,13 @@
 package mysql_test
 
 import (
+	"context"
+	"strings"
 	"testing"
 
 	_ "github.com/lockstep-sim/lockstep/impl/drivers/mysql"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 func TestOpen_table(t *testing.T) {
@@ -27,6 +30,16 @@ func TestOpen_table(t *testing.T) {
 	b.Exec(t, "SET GLOBAL read_only = OFF")
 	_, err := result()
 	sqltest.Must(t, err)
+
+	b.Exec(t, "REVOKE INSERT, UPDATE ON lockstep_locks FROM app")
+	var seen error
+	_, err = c.TryAcquire(t.Context(), "y", lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) { seen = e.Err })))
+	for _, err := range []error{err, seen} {
+		if err == nil || !strings.Contains(err.Error(), "denied to user '…'") {
+			t.Errorf("error %v, want the refusal without the user", err)
+		}
+	}
+	b.Exec(t, "GRANT INSERT, UPDATE ON lockstep_locks TO app")
 
 	b.Exec(t, "ALTER TABLE lockstep_locks ENGINE = MyISAM")
 	sqltest.Refused(t, url("app")+"&schema=false", "InnoDB")

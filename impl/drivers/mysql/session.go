@@ -10,12 +10,13 @@ package mysql
 import (
 	"context"
 
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sessionurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-func init() { lock.Register("mysql+session", openSession) }
+func init() { handle.Register("mysql+session", openSession) }
 
 func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := sessionurl.Parse(a.Params, dialect.MySQL())

@@ -23,7 +23,6 @@ package postgres
 
 import (
 	"context"
-	"database/sql"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
@@ -32,7 +31,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/pgnotify"
 )
 
-func init() { lock.Register("postgres", open) }
+func init() { handle.Register("postgres", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.Postgres())
@@ -41,7 +40,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	db := sql.OpenDB(c)
+	db := sqlurl.Pool(c, a)
 	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
 		return nil, err

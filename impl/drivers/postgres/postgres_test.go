@@ -24,7 +24,7 @@ func TestOpen_table(t *testing.T) {
 
 	t.Run("restricted user", func(t *testing.T) {
 		url := tableURL("app", server.Addr())
-		sqltest.Refused(t, url, `role "app" does not exist`)
+		sqltest.Refused(t, url, `role "…" does not exist`)
 		b.Exec(t, "CREATE USER app; GRANT SELECT ON lockstep_locks, lockstep_locks_floor TO app")
 		sqltest.Refused(t, url, "permission denied for table lockstep_locks")
 		b.Exec(t, "GRANT INSERT, UPDATE ON lockstep_locks TO app")

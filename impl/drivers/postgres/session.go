@@ -9,15 +9,16 @@ package postgres
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sessionurl"
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-func init() { lock.Register("postgres+session", openSession) }
+func init() { handle.Register("postgres+session", openSession) }
 
 func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := sessionurl.Parse(a.Params, dialect.Postgres())
@@ -25,7 +26,7 @@ func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	db := sql.OpenDB(c)
+	db := sqlurl.Pool(c, a)
 	if err := db.PingContext(ctx); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}

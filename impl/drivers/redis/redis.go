@@ -41,11 +41,11 @@ import (
 
 func init() {
 	for _, scheme := range []string{"redis", "rediss"} {
-		lock.Register(scheme, opener(single))
-		lock.Register(scheme+"+sentinel", opener(sentinel))
-		lock.Register(scheme+"+cluster", opener(cluster))
+		handle.Register(scheme, opener(single))
+		handle.Register(scheme+"+sentinel", opener(sentinel))
+		handle.Register(scheme+"+cluster", opener(cluster))
 	}
-	lock.Register("redlock", openRedlock)
+	handle.Register("redlock", openRedlock)
 }
 
 func opener(client func(lock.Address) (redis.UniversalClient, error)) lock.Opener {

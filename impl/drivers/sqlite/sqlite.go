@@ -20,12 +20,13 @@ import (
 	"fmt"
 	"net/url"
 
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func init() { lock.Register("sqlite", open) }
+func init() { handle.Register("sqlite", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	path, err := pathOf(a)

@@ -25,7 +25,7 @@ import (
 
 const defaultPort = "2181"
 
-func init() { lock.Register("zk", open) }
+func init() { handle.Register("zk", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	dial := zkconn.Config{SessionTimeout: a.Params.Duration("ttl", 0)}

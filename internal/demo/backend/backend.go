@@ -77,7 +77,7 @@ func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, erro
 		return b, nil
 	}
 	if !strings.Contains(target, ":") || name != target {
-		return nil, unknown(name)
+		return nil, unknown(strings.TrimPrefix(lock.Redact(target), prefix))
 	}
 	return openURL(target, ttl)
 }

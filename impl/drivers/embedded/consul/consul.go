@@ -21,7 +21,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func init() { lock.Register("embedded:consul", open) }
+func init() { handle.Register("embedded:consul", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := consulurl.Config(a.Params)

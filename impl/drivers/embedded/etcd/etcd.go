@@ -18,7 +18,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func init() { lock.Register("embedded:etcd", open) }
+func init() { handle.Register("embedded:etcd", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := etcdlock.Config{

@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func init() { lock.Register("embedded:redis", open) }
+func init() { handle.Register("embedded:redis", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	server := redisd.InMemory()

@@ -10,12 +10,13 @@ package sqlite
 import (
 	"context"
 
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func init() { lock.Register("embedded:sqlite", open) }
+func init() { handle.Register("embedded:sqlite", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	var cfg sqlite.Config

@@ -24,7 +24,7 @@ import (
 // that needs no look-up.
 const nowhere = "127.0.0.1:2181"
 
-func init() { lock.Register("embedded:zk", open) }
+func init() { handle.Register("embedded:zk", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	ttl := a.Params.Duration("ttl", 4*time.Second)

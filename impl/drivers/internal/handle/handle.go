@@ -1,5 +1,4 @@
-// Package handle makes a lock.Client of a locker and of what has to be closed
-// with it. What does not belong here: anything about one backend.
+// Package handle combines a locker and its connections into a lock.Client.
 package handle
 
 import (
@@ -18,6 +17,8 @@ type Handle struct {
 	locker lock.Locker
 	close  []func() error
 	closed atomic.Bool
+
+	address lock.Address // set by Register
 }
 
 // New returns a client for l, which is a lock.Releaser if l is one. Close first
@@ -35,7 +36,12 @@ func New(l lock.Locker, closers ...func() error) lock.Client {
 
 type releasing struct {
 	*Handle
-	lock.Releaser
+	releaser lock.Releaser
+}
+
+// ReleaseAs implements lock.Releaser.
+func (r *releasing) ReleaseAs(ctx context.Context, key, owner string) error {
+	return r.address.Redact(r.releaser.ReleaseAs(ctx, key, owner))
 }
 
 // Inspect implements lock.Inspector.
@@ -44,7 +50,8 @@ func (h *Handle) Inspect(ctx context.Context, key string) (lock.State, error) {
 	if err != nil {
 		return lock.State{}, fmt.Errorf("inspect %q: %w", key, err)
 	}
-	return i.Inspect(ctx, key)
+	state, err := i.Inspect(ctx, key)
+	return state, h.address.Redact(err)
 }
 
 // Free implements lock.Inspector.
@@ -53,7 +60,7 @@ func (h *Handle) Free(ctx context.Context, key string, holder lock.Holder) error
 	if err != nil {
 		return fmt.Errorf("free %q: %w", key, err)
 	}
-	return i.Free(ctx, key, holder)
+	return h.address.Redact(i.Free(ctx, key, holder))
 }
 
 func (h *Handle) inspector() (lock.Inspector, error) {
@@ -68,22 +75,26 @@ func (h *Handle) inspector() (lock.Inspector, error) {
 
 // Acquire implements lock.Locker. After Close it returns lock.ErrClosed.
 func (h *Handle) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	if h.closed.Load() {
-		return nil, closed(key)
-	}
-	return h.locker.Acquire(ctx, key, opts...)
+	return h.acquire(ctx, key, opts, lock.Locker.Acquire)
 }
 
 // TryAcquire implements lock.Locker. After Close it returns lock.ErrClosed.
 func (h *Handle) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	if h.closed.Load() {
-		return nil, closed(key)
-	}
-	return h.locker.TryAcquire(ctx, key, opts...)
+	return h.acquire(ctx, key, opts, lock.Locker.TryAcquire)
 }
 
-func closed(key string) error {
-	return fmt.Errorf("acquire %q: %w: %w", key, lock.ErrNotAcquired, lock.ErrClosed)
+// acquireMethod is Acquire or TryAcquire.
+type acquireMethod func(lock.Locker, context.Context, string, ...lock.Option) (lock.Lease, error)
+
+func (h *Handle) acquire(ctx context.Context, key string, opts []lock.Option, method acquireMethod) (lock.Lease, error) {
+	if h.closed.Load() {
+		return nil, fmt.Errorf("acquire %q: %w: %w", key, lock.ErrNotAcquired, lock.ErrClosed)
+	}
+	if len(opts) > 0 {
+		opts = append(slices.Clip(opts), h.redactEvents)
+	}
+	lease, err := method(h.locker, ctx, key, opts...)
+	return lease, h.address.Redact(err)
 }
 
 // Close implements lock.Client. Closing again does nothing.
@@ -91,7 +102,7 @@ func (h *Handle) Close() error {
 	if h.closed.Swap(true) {
 		return nil
 	}
-	return CloseAll(h.close)
+	return h.address.Redact(CloseAll(h.close))
 }
 
 // CloseAll calls the functions in reverse order, all of them whatever they

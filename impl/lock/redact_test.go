@@ -1,0 +1,110 @@
+package lock_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"net/url"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// registerEcho registers a driver that connects to nothing and quotes all that it gets.
+var registerEcho = sync.OnceFunc(func() {
+	lock.Register("unreserved", func(_ context.Context, a lock.Address) (lock.Client, error) {
+		password, _ := a.User.Password()
+		secret := a.Params.String("sentinelpassword", "")
+		a.Params.Duration("ttl", 0)
+		if err := a.Params.Err(); err != nil {
+			return nil, err
+		}
+		return nil, fmt.Errorf("%v %s %s: user %q (%s) with %q (%s) or %q is refused: %w",
+			a.Hosts, a.Path, a.Name, a.User.Username(), a.User, password, password, secret, errEcho)
+	})
+})
+
+var errEcho = errors.New("echo")
+
+// randomSecret joins recognisable words with the characters that end a part of a URL.
+func randomSecret(r *rand.Rand) string {
+	words := []string{"Qx7", "Zk9w", "4711", "ttl=Vv3"}
+	signs := []string{"/", "?", "&", "#", "@", "%", ":", "=", ",", ";", " ", "+", "\"", "\\", "[", "]", "%2F", "%40", "://", "é", "\n", ""}
+	var b strings.Builder
+	for i := range 1 + r.IntN(4) {
+		if i > 0 || r.IntN(4) == 0 {
+			b.WriteString(signs[r.IntN(len(signs))])
+		}
+		b.WriteString(words[r.IntN(len(words))])
+	}
+	return b.String()
+}
+
+func showsSecret(text string) bool {
+	for _, word := range []string{"qx7", "zk9w", "4711", "vv3", "us3r"} {
+		if strings.Contains(strings.ToLower(text), word) {
+			return true
+		}
+	}
+	return false
+}
+
+// Only the echo driver is registered here, so no half of a password is ever dialled.
+func TestOpen_neverShowsCredentials(t *testing.T) {
+	registerEcho()
+	r := rand.New(rand.NewPCG(1, 2))
+	forms := []string{
+		"SCHEME://us3r:SECRET@db:1/path?ttl=1s", "SCHEME://:SECRET@db", "SCHEME://SECRET@db,other", "SCHEME://us3r:SECRET@tcp(db:1)/path",
+		"SCHEME://db?sentinelpassword=SECRET", "SCHEME://db?ttl=1s&password=SECRET&user=us3r", "SCHEME://db/0&password=SECRET",
+		"SCHEME://db?ttl=1s?token=SECRET", "SCHEME://db:1,password=SECRET", "SCHEME:/us3r:SECRET@db", "us3r:SECRET@tcp(db)/path",
+		"host=db user=us3r password=SECRET", "jdbc:SCHEME://db?password=SECRET",
+	}
+	schemes := []string{"unreserved", "unreserved", "unreserved", "redis", "postgres", "embedded", "misspelt"}
+	for range 10000 {
+		secret := randomSecret(r)
+		if r.IntN(4) == 0 {
+			secret = url.QueryEscape(secret)
+		}
+		rawURL := strings.NewReplacer("SCHEME", schemes[r.IntN(len(schemes))], "SECRET", secret).Replace(forms[r.IntN(len(forms))])
+		_, err := lock.Open(t.Context(), rawURL)
+		a, _ := lock.ParseAddress(rawURL)
+		for _, text := range []string{err.Error(), a.String(), lock.Redact(rawURL)} {
+			if showsSecret(text) {
+				t.Fatalf("%q is shown as %q", rawURL, text)
+			}
+		}
+	}
+}
+
+func TestOpen_keepsTheCause(t *testing.T) {
+	registerEcho()
+	for rawURL, want := range map[string]string{
+		"unreserved://db:x@db.internal/path": `lock: open unreserved://db.internal/path: [db.internal] /path : user "…" (…) with "…" (…) or "" is refused: echo`,
+		"unreserved://db:1/path@home":        "lock: open unreserved://…: the cause is hidden",
+	} {
+		if _, err := lock.Open(t.Context(), rawURL); !errors.Is(err, errEcho) || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("Open(%s) = %v, want the driver's error as %s", rawURL, err, want)
+		}
+	}
+}
+
+func TestRedact(t *testing.T) {
+	for _, s := range []string{"redis/02", `C:\runs\a@2.scn`, "dir/a@b:c", "token=3", "key=user:1@eu", "redis://db/0?ttl=1s", "sqlite:a.db", "crash A: at@1s"} {
+		if got := lock.Redact(s); got != s {
+			t.Errorf("Redact(%q) = %q, want it unchanged", s, got)
+		}
+	}
+	for s, want := range map[string]string{
+		"redis://me:pw@db:1/0?ttl=1s": "redis://db:1/0",
+		"redis://me:12/pw@db":         "redis://…",
+		"me:pw@tcp(db)/app":           "…",
+		"sqlite:///a@b.db":            "sqlite:///a@b.db",
+	} {
+		if got := lock.Redact(s); got != want {
+			t.Errorf("Redact(%q) = %q, want %q", s, got, want)
+		}
+	}
+}
