@@ -13,32 +13,39 @@ import (
 
 var (
 	update = flag.Bool("update", false, "rewrite api/next.txt")
-	record = flag.String("record", "", "if the file of the release is missing, create it from the source in this `folder`")
+	record = flag.String("record", "", "if the file of the latest release is missing, create it from the source in this `folder`")
 )
 
 const (
-	root         = "../.."
-	releasedFile = root + "/api/ab955ea.txt"
-	nextFile     = root + "/api/next.txt"
+	root     = "../.."
+	nextFile = root + "/api/next.txt"
 )
 
-func TestAPI(t *testing.T) {
-	if _, err := os.Stat(releasedFile); os.IsNotExist(err) && *record != "" {
-		write(t, releasedFile, load(t, *record).Describe(nil))
-	}
-	released := read(t, releasedFile)
-	current := load(t, root).Describe(released)
+// releases are the released commits, oldest first. Each has a file in api/.
+var releases = []string{"ab955ea", "19a8ac36"}
 
-	t.Run("released", func(t *testing.T) {
-		for _, message := range Breaks(released, current) {
-			t.Error(message)
-		}
-	})
+func releaseFile(commit string) string { return root + "/api/" + commit + ".txt" }
+
+func TestAPI(t *testing.T) {
+	latest := releaseFile(releases[len(releases)-1])
+	if _, err := os.Stat(latest); os.IsNotExist(err) && *record != "" {
+		write(t, latest, load(t, *record).Describe(nil))
+	}
+	module := load(t, root)
+	for _, commit := range releases {
+		t.Run(commit, func(t *testing.T) {
+			released := read(t, releaseFile(commit))
+			for _, message := range Breaks(released, module.Describe(released)) {
+				t.Error(message)
+			}
+		})
+	}
 	if t.Failed() {
 		return
 	}
 	t.Run("additions", func(t *testing.T) {
-		added := Additions(released, current)
+		released := read(t, latest)
+		added := Additions(released, module.Describe(released))
 		if *update {
 			write(t, nextFile, added)
 		}
