@@ -18,12 +18,12 @@ type Grant struct {
 	owner    string
 	token    Token
 	hasToken bool
-	ended    clock.Event
 
 	mu       sync.Mutex
 	deadline time.Time
 	timer    clock.Timer
 	err      error
+	ended    clock.Event // made on demand: most holders never ask for it
 	onEnd    []func()
 }
 
@@ -37,13 +37,16 @@ type GrantInfo struct {
 	Deadline time.Time
 }
 
+// usualCallbacks is room for those of a watchdog, a locker and [WithLease].
+const usualCallbacks = 3
+
 // NewGrant starts the life of a lease. A deadline in the past gives a grant
 // that ends at once.
 func NewGrant(clk clock.Clock, info GrantInfo) *Grant {
 	g := &Grant{
 		clk: clk, key: info.Key, owner: info.Owner,
 		token: info.Token, hasToken: info.HasToken,
-		ended: clk.NewEvent(), deadline: info.Deadline,
+		deadline: info.Deadline, onEnd: make([]func(), 0, usualCallbacks),
 	}
 	if !info.Deadline.IsZero() {
 		g.mu.Lock()
@@ -63,10 +66,20 @@ func (g *Grant) Owner() string { return g.owner }
 func (g *Grant) Token() (Token, bool) { return g.token, g.hasToken }
 
 // Done implements [Lease].
-func (g *Grant) Done() <-chan struct{} { return g.ended.Done() }
+func (g *Grant) Done() <-chan struct{} { return g.Ended().Done() }
 
-// Ended is the event behind Done, for code that waits on the clock.
-func (g *Grant) Ended() clock.Event { return g.ended }
+// Ended returns the event behind Done, for code that waits on the clock.
+func (g *Grant) Ended() clock.Event {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.ended == nil {
+		g.ended = g.clk.NewEvent()
+		if g.err != nil {
+			g.ended.Set()
+		}
+	}
+	return g.ended
+}
 
 // Deadline implements [Lease].
 func (g *Grant) Deadline() time.Time {
@@ -109,11 +122,13 @@ func (g *Grant) End(reason error) bool {
 	if g.timer != nil {
 		g.timer.Stop()
 	}
-	callbacks := g.onEnd
+	ended, callbacks := g.ended, g.onEnd
 	g.onEnd = nil
 	g.mu.Unlock()
 
-	g.ended.Set()
+	if ended != nil {
+		ended.Set()
+	}
 	for _, f := range callbacks {
 		f()
 	}
