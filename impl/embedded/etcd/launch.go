@@ -46,43 +46,68 @@ func (s *Server) startOnFreePorts(ctx context.Context) error {
 	return nil
 }
 
-// freeURLs finds two unused loopback ports. The server has to know its ports
-// beforehand, because it advertises them in its member list.
+// freeURLs returns the addresses of one member.
 func freeURLs() (client, peer url.URL, err error) {
-	for _, u := range []*url.URL{&client, &peer} {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			return client, peer, err
-		}
-		defer l.Close()
-		*u = url.URL{Scheme: "http", Host: l.Addr().String()}
-	}
-	return client, peer, nil
+	var urls [2]url.URL
+	err = pickFree(urls[:])
+	return urls[0], urls[1], err
 }
 
-// launch starts a member and waits until it is ready.
+// pickFree fills urls with unused loopback ports. A member has to know its ports
+// beforehand, because it advertises them in its member list.
+func pickFree(urls []url.URL) error {
+	for i := range urls {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			return err
+		}
+		defer l.Close()
+		urls[i] = url.URL{Scheme: "http", Host: l.Addr().String()}
+	}
+	return nil
+}
+
+// launch starts a single member and waits until it is ready.
 func launch(ctx context.Context, dir string, client, peer url.URL) (*instance, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	open := newStreams()
-	e, err := embed.StartEtcd(config(dir, client, peer, open))
+	run, err := begin(config(dir, client, peer))
 	if err != nil {
 		return nil, err
 	}
-	run := &instance{etcd: e, streams: open}
-	select {
-	case <-e.Server.ReadyNotify():
-		return run, nil
-	case err = <-e.Err():
-	case <-ctx.Done():
-		err = ctx.Err()
+	if err := run.ready(ctx); err != nil {
+		run.stop()
+		return nil, err
 	}
-	run.stop()
-	return nil, err
+	return run, nil
 }
 
-func config(dir string, client, peer url.URL, open *streams) *embed.Config {
+// begin starts a member without waiting for it.
+func begin(cfg *embed.Config) (*instance, error) {
+	open := newStreams()
+	cfg.GRPCAdditionalServerOptions = []grpc.ServerOption{grpc.ChainStreamInterceptor(open.intercept)}
+	e, err := embed.StartEtcd(cfg)
+	if err != nil {
+		return nil, err
+	}
+	return &instance{etcd: e, streams: open}, nil
+}
+
+// ready waits until the member serves clients.
+func (i *instance) ready(ctx context.Context) error {
+	select {
+	case <-i.etcd.Server.ReadyNotify():
+		return nil
+	case err := <-i.etcd.Err():
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// config returns the settings of a single member.
+func config(dir string, client, peer url.URL) *embed.Config {
 	cfg := embed.NewConfig()
 	cfg.Name = "lockstep"
 	cfg.Dir = dir
@@ -94,7 +119,6 @@ func config(dir string, client, peer url.URL, open *streams) *embed.Config {
 	cfg.BcryptCost = passwordCost
 	cfg.EnableGRPCGateway = false
 	cfg.ZapLoggerBuilder = embed.NewZapLoggerBuilder(zap.NewNop())
-	cfg.GRPCAdditionalServerOptions = []grpc.ServerOption{grpc.ChainStreamInterceptor(open.intercept)}
 	return cfg
 }
 

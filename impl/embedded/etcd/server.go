@@ -1,13 +1,10 @@
-// Package etcd runs a real etcd server inside the process: one member, on
-// loopback ports of its own, with its data in a temporary folder. Tests,
-// examples and the demo use it; nothing has to be installed.
+// Package etcd runs a real etcd inside the process, on loopback ports and with its
+// data in a temporary folder: one member as a [Server], three as a [Cluster].
+// Tests, examples and the demo use it; nothing has to be installed.
 //
-// What belongs here: starting, restarting and stopping that server, and making
-// clients for it. What does not: anything about locks. The server is etcd's own
-// code (go.etcd.io/etcd/server/v3/embed), not an imitation, so what holds here
-// holds for an installed etcd, with two differences: writes are not forced to
-// disk, and elections are quick, which lowers the smallest lease that the server
-// grants from 2 s to [MinTTL].
+// It is etcd's own code (go.etcd.io/etcd/server/v3/embed), and differs from an
+// installed etcd in two ways: writes are not forced to disk, and elections are
+// quick, which lowers the shortest lease from 2 s to [MinTTL].
 package etcd
 
 import (
@@ -71,11 +68,11 @@ func (s *Server) Endpoint() string { return s.client.String() }
 // close it, best before the server. Options may add interceptors, for example
 // to count requests.
 func (s *Server) NewClient(opts ...grpc.DialOption) (*clientv3.Client, error) {
-	return clientv3.New(clientv3.Config{
-		Endpoints:   []string{s.Endpoint()},
-		DialOptions: opts,
-		Logger:      zap.NewNop(),
-	})
+	return newClient([]string{s.Endpoint()}, opts)
+}
+
+func newClient(endpoints []string, opts []grpc.DialOption) (*clientv3.Client, error) {
+	return clientv3.New(clientv3.Config{Endpoints: endpoints, DialOptions: opts, Logger: zap.NewNop()})
 }
 
 // Stop stops the server and keeps its data and ports for a later Restart.
