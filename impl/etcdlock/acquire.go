@@ -52,7 +52,7 @@ func (x *call) run(parent context.Context) (*claim, error) {
 		if err != nil && parent.Err() != nil {
 			return nil, parent.Err()
 		}
-		if !x.waits || !errors.Is(err, errOutage) || !x.locker.reached.Load() {
+		if !x.waits || !isOutage(err) || !x.locker.keeper.HasReached() {
 			return c, err
 		}
 		ctx = x.Waiting()
@@ -83,6 +83,9 @@ func (x *call) attempt(ctx context.Context) (*claim, error) {
 	}
 	if doubt := c.keeper.Finish(ctx, c.withdraw); doubt != nil {
 		x.left, x.doubt = c, doubt
+		if c.queued && ctx.Err() != nil && !c.removed.Load() {
+			x.Outage(errOutage) // a watch stays quiet when etcd goes away
+		}
 	}
 	return nil, err
 }

@@ -10,13 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 )
 
-var (
-	// errOutage marks the failures that Acquire waits through.
-	errOutage = errors.New("no answer from etcd")
-	// errNotSent marks a request that never left the process.
-	errNotSent = errors.New("not connected")
-)
-
 // caller sends requests that are bounded in time.
 type caller struct {
 	store   Store
@@ -28,19 +21,21 @@ type caller struct {
 
 // insist repeats a request until it is answered, for two timeouts at most, so that a
 // silently lost answer is asked for once more. The request must be safe to repeat.
-// sure is false if any attempt was sent and not answered.
+// sure is false if a failed attempt may have been carried out.
 func (c caller) insist(ctx context.Context, request func(context.Context) error) (sure bool, err error) {
 	within := 2 * c.timeout
 	end := c.clk.Now().Add(within)
 	var cause error
 	for sure = true; ctx.Err() == nil && c.timeout > 0; c.timeout = min(c.timeout, end.Sub(c.clk.Now())) {
-		if err = c.once(ctx, request); answered(err) {
+		switch err = c.once(ctx, request); {
+		case answered(err):
 			return sure, err
-		}
-		if !errors.Is(err, errNotSent) {
-			sure = false
-		} else if c.hasty {
+		case errors.Is(err, errFull): // it lasts until an operator acts
+			return false, err
+		case errors.Is(err, errNotSent) && c.hasty:
 			return sure, fmt.Errorf("%w: %w", errOutage, err)
+		case !changedNothing(err):
+			sure = false
 		}
 		if !errors.Is(err, context.DeadlineExceeded) { // the caller would take it for its own
 			cause = err
@@ -75,15 +70,4 @@ func (c caller) txn(ctx context.Context, txn Txn) (res Result, sure bool, err er
 		return err
 	})
 	return res, sure, err
-}
-
-// inBackground starts a clean-up that Close waits for. ctx must never end.
-func (c caller) inBackground(ctx context.Context, cleanUp func(context.Context) error) {
-	c.keeper.Go(func() { _ = cleanUp(ctx) }) // nobody is left to tell
-}
-
-// answered reports whether err, nil included, is etcd's answer: what became of
-// the request is then certain.
-func answered(err error) bool {
-	return err == nil || errors.Is(err, ErrRefused) || errors.Is(err, ErrLeaseNotFound)
 }

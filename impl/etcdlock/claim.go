@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -27,6 +28,8 @@ type claim struct {
 	tracked bool // a request that creates the key may have been carried out
 	late    bool // such a request may still be on its way
 	queued  bool // it had to wait
+
+	removed atomic.Bool // etcd has answered the withdrawal, which may run in the background
 
 	// Written under s.mu.
 	revision int64              // at which key was created, 0 before
@@ -58,7 +61,9 @@ func (c *claim) proceed(ctx context.Context) error {
 		}
 		info.Deadline = start.Add(req.TTL)
 	}
-	if lease := c.call.Start(info, c); !c.s.hold(c, lease) {
+	lease := c.call.Start(info, c)
+	lifecycle.Interruptible(lease)
+	if !c.s.hold(c, lease) {
 		lease.End(lock.ErrSessionExpired)
 		return c.s.expired(cmp.Or(c.s.life.Err(), errKeyGone))
 	}
@@ -81,6 +86,7 @@ func (c *claim) withdraw(ctx context.Context) error {
 		return nil
 	}
 	err := c.remove(ctx)
+	c.removed.Store(answered(err))
 	if err != nil || c.late {
 		c.s.orphan(c.key)
 	}

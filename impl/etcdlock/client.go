@@ -11,14 +11,13 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/connectivity"
 )
 
 // NewStore makes a [Store] of an etcd client, which stays the caller's to close.
 func NewStore(c *clientv3.Client) Store {
 	conn := c.ActiveConnection()
-	return &client{conn: conn, kv: c.KV, watcher: c.Watcher, leases: c.Lease, lease: pb.NewLeaseClient(conn)}
+	return &client{etcd: c, conn: conn, kv: c.KV, watcher: c.Watcher, leases: c.Lease, lease: pb.NewLeaseClient(conn)}
 }
 
 // client speaks to the lease service directly, for two reasons. clientv3's
@@ -27,6 +26,7 @@ func NewStore(c *clientv3.Client) Store {
 // repeats a failed request at once and without end, which keeps a processor busy
 // for as long as the server is away.
 type client struct {
+	etcd    *clientv3.Client
 	kv      clientv3.KV
 	watcher clientv3.Watcher
 	conn    *grpc.ClientConn
@@ -34,11 +34,35 @@ type client struct {
 	lease   pb.LeaseClient
 }
 
+// send runs a request and classifies its error. A member without a leader would
+// hold the request until its time is up, so it is told to decline instead. gRPC
+// takes the members in turn, so repeating the request reaches another one.
+func (c *client) send(ctx context.Context, request func(context.Context) error) error {
+	ctx = clientv3.WithRequireLeader(ctx)
+	for tries := 1; ; tries++ {
+		err := clientv3.ContextError(ctx, request(ctx))
+		learner := errors.Is(err, errLearner)
+		if !learner && !errors.Is(err, rpctypes.ErrNoLeader) {
+			return classify(err)
+		}
+		switch members := len(c.etcd.Endpoints()); {
+		case members == 1 && learner:
+			return fmt.Errorf("%w: %w", ErrRefused, err)
+		case members == 1, tries >= 2*members: // concurrent requests take turns too
+			return classify(err)
+		}
+	}
+}
+
 func (c *client) Grant(ctx context.Context, id LeaseID, ttl time.Duration) (time.Duration, error) {
 	down := c.connected(ctx) // the request then fails at once, with the reason
 	seconds := int64((ttl + time.Second - 1) / time.Second)
-	reply, err := c.lease.LeaseGrant(ctx, &pb.LeaseGrantRequest{ID: int64(id), TTL: seconds})
-	switch err = meaning(ctx, err); {
+	var reply *pb.LeaseGrantResponse
+	err := c.send(ctx, func(ctx context.Context) (err error) {
+		reply, err = c.lease.LeaseGrant(ctx, &pb.LeaseGrantRequest{ID: int64(id), TTL: seconds})
+		return err
+	})
+	switch {
 	case errors.Is(err, rpctypes.ErrLeaseExist):
 		return time.Duration(seconds) * time.Second, nil
 	case !answered(err) && down != nil:
@@ -52,16 +76,20 @@ func (c *client) Grant(ctx context.Context, id LeaseID, ttl time.Duration) (time
 func (c *client) KeepAlive(ctx context.Context, id LeaseID) (time.Duration, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // ends the stream
-	stream, err := c.lease.LeaseKeepAlive(ctx)
-	if err != nil {
-		return 0, meaning(ctx, err)
-	}
-	// A send that fails says only that the stream has ended; Recv says why.
-	_ = stream.Send(&pb.LeaseKeepAliveRequest{ID: int64(id)})
-	reply, err := stream.Recv()
+	var reply *pb.LeaseKeepAliveResponse
+	err := c.send(ctx, func(ctx context.Context) error {
+		stream, err := c.lease.LeaseKeepAlive(ctx)
+		if err != nil {
+			return err
+		}
+		// A send that fails says only that the stream has ended; Recv says why.
+		_ = stream.Send(&pb.LeaseKeepAliveRequest{ID: int64(id)})
+		reply, err = stream.Recv()
+		return err
+	})
 	switch {
 	case err != nil:
-		return 0, meaning(ctx, err)
+		return 0, err
 	case reply.TTL <= 0:
 		return 0, ErrLeaseNotFound
 	}
@@ -69,27 +97,37 @@ func (c *client) KeepAlive(ctx context.Context, id LeaseID) (time.Duration, erro
 }
 
 func (c *client) Revoke(ctx context.Context, id LeaseID) error {
-	_, err := c.lease.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: int64(id)})
-	return meaning(ctx, err)
+	return c.send(ctx, func(ctx context.Context) error {
+		_, err := c.lease.LeaseRevoke(ctx, &pb.LeaseRevokeRequest{ID: int64(id)})
+		return err
+	})
 }
 
 func (c *client) remaining(ctx context.Context, id LeaseID) (time.Duration, error) {
-	reply, err := c.leases.TimeToLive(ctx, clientv3.LeaseID(id))
+	reply, err := c.timeToLive(ctx, id)
 	if err != nil {
-		return 0, meaning(ctx, err)
+		return 0, err
 	}
 	return time.Duration(reply.TTL) * time.Second, nil
 }
 
 func (c *client) attached(ctx context.Context, id LeaseID) (keys []string, err error) {
-	reply, err := c.leases.TimeToLive(ctx, clientv3.LeaseID(id), clientv3.WithAttachedKeys())
+	reply, err := c.timeToLive(ctx, id, clientv3.WithAttachedKeys())
 	if err != nil {
-		return nil, meaning(ctx, err)
+		return nil, err
 	}
 	for _, key := range reply.Keys {
 		keys = append(keys, string(key))
 	}
 	return keys, nil
+}
+
+func (c *client) timeToLive(ctx context.Context, id LeaseID, opts ...clientv3.LeaseOption) (reply *clientv3.LeaseTimeToLiveResponse, err error) {
+	err = c.send(ctx, func(ctx context.Context) (err error) {
+		reply, err = c.leases.TimeToLive(ctx, clientv3.LeaseID(id), opts...)
+		return err
+	})
+	return reply, err
 }
 
 // connected waits while a connection is being made, and fails if there is none. The
@@ -119,9 +157,13 @@ type localDeadline struct{ context.Context }
 func (localDeadline) Deadline() (time.Time, bool) { return time.Time{}, false }
 
 func (c *client) Txn(ctx context.Context, txn Txn) (Result, error) {
-	reply, err := c.kv.Txn(localDeadline{ctx}).If(compares(txn.If)...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
+	var reply *clientv3.TxnResponse
+	err := c.send(localDeadline{ctx}, func(ctx context.Context) (err error) {
+		reply, err = c.kv.Txn(ctx).If(compares(txn.If)...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
+		return err
+	})
 	if err != nil {
-		return Result{}, meaning(ctx, err)
+		return Result{}, err
 	}
 	res := Result{Succeeded: reply.Succeeded, Revision: reply.Header.Revision}
 	for _, r := range reply.Responses {
@@ -178,24 +220,4 @@ func kvs(in []*mvccpb.KeyValue) []KV {
 		})
 	}
 	return out
-}
-
-// meaning sorts an error of the client into what is certain: etcd's own errors
-// are answers, except those that report a failure on the way to one.
-func meaning(ctx context.Context, err error) error {
-	err = clientv3.ContextError(ctx, err)
-	var named rpctypes.EtcdError
-	switch {
-	case err == nil:
-		return nil
-	case errors.Is(err, rpctypes.ErrLeaseNotFound):
-		return ErrLeaseNotFound
-	case !errors.As(err, &named), errors.Is(err, rpctypes.ErrTooManyRequests):
-		return err
-	}
-	switch named.Code() {
-	case codes.Unavailable, codes.Canceled, codes.DeadlineExceeded, codes.DataLoss:
-		return err
-	}
-	return fmt.Errorf("%w: %w", ErrRefused, err)
 }

@@ -2,13 +2,16 @@ package etcdlock
 
 import (
 	"testing"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
+	"github.com/lockstep-sim/lockstep/internal/realserver"
 )
 
 func TestConformance(t *testing.T) {
@@ -17,15 +20,32 @@ func TestConformance(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = server.Close() })
+	conform(t, MinTTL, server.NewClient)
+}
+
+func TestConformance_cluster(t *testing.T) {
+	realserver.Slow(t)
+	t.Parallel()
+	cluster, err := etcd.StartCluster(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = cluster.Close() })
+	conform(t, 2*MinTTL, cluster.NewClient) // a lease has to outlast an election
+}
+
+type clientMaker func(...grpc.DialOption) (*clientv3.Client, error)
+
+func conform(t *testing.T, ttl time.Duration, newClient clientMaker) {
 	locktest.Run(t, locktest.Suite{
-		Capabilities: contract.Full(locktest.Capabilities{TTL: MinTTL, Grace: 2 * MinTTL, Fencing: true, Fair: true}),
-		Start:        func(t *testing.T) locktest.Backend { return onServer(t, server) },
+		Capabilities: contract.Full(locktest.Capabilities{TTL: ttl, Grace: 2 * MinTTL, Fencing: true, Fair: true}),
+		Start:        func(t *testing.T) locktest.Backend { return backend(t, ttl, newClient) },
 	})
 }
 
-func onServer(t *testing.T, server *etcd.Server) locktest.Backend {
+func backend(t *testing.T, ttl time.Duration, newClient clientMaker) locktest.Backend {
 	connect := func(t *testing.T) *clientv3.Client {
-		client, err := server.NewClient()
+		client, err := newClient()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -46,7 +66,7 @@ func onServer(t *testing.T, server *etcd.Server) locktest.Backend {
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
 			client := connect(t)
-			l, err := New(client, Config{TTL: MinTTL})
+			l, err := New(client, Config{TTL: ttl})
 			if err != nil {
 				t.Fatal(err)
 			}

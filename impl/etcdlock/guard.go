@@ -2,6 +2,7 @@ package etcdlock
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -36,6 +37,8 @@ func GuardedTxn(ctx context.Context, lease lock.Lease, ops ...Op) (Result, error
 		return err
 	})
 	switch {
+	case errors.Is(err, errDeclined):
+		err = fmt.Errorf("%w: %w", ErrRefused, err)
 	case !answered(err):
 		err = fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
 	case err == nil && !res.Succeeded:

@@ -2,7 +2,6 @@ package etcdlock
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -45,7 +44,7 @@ func (l *Locker) sharedSession(ctx context.Context, sender caller) (*session, er
 		if err := opening.done.Wait(ctx, clock.NoLimit); err != nil {
 			return nil, err
 		}
-		if errors.Is(opening.err, errOutage) {
+		if isOutage(opening.err) {
 			return nil, opening.err
 		}
 	}
@@ -99,7 +98,7 @@ func (l *Locker) open(ctx context.Context, sender caller, ttl time.Duration) (*s
 		}
 		return nil, fmt.Errorf("open a session: %w", err)
 	}
-	l.reached.Store(true)
+	l.keeper.Reached()
 	s := startSession(l.caller, id, born, granted)
 	if !l.adopt(s) {
 		_ = s.close(ctx, errClosed) // or else it runs out: nothing renews it

@@ -33,16 +33,8 @@ func (l *Lease) EntryKey() string { return l.c.key }
 // vanishes with the session.
 func (l *Lease) Release(ctx context.Context) error {
 	l.c.s.alive()
-	if ctx.Err() == nil {
-		// The life cycle would start a goroutine for a ctx that can end, which costs a
-		// tenth of a lock and unlock. The claim starts one only once ctx has ended.
-		ctx = context.WithValue(context.WithoutCancel(ctx), patienceKey{l.c}, ctx)
-	}
 	return l.c.lease.Release(ctx)
 }
-
-// patienceKey carries the caller's own context to [claim.Release].
-type patienceKey struct{ c *claim }
 
 // Renew implements [lock.Renewer]. It renews the session, and with it all grants
 // that live on it, and makes sure that this grant still has its key.
@@ -89,19 +81,10 @@ func (c *claim) Release(ctx context.Context, lost bool) error {
 	if lost {
 		return c.ended()
 	}
-	if patience, ok := ctx.Value(patienceKey{c}).(context.Context); ok {
-		ctx = patience
-	}
 	c.s.quiesce()
-	return c.giveBack(ctx)
-}
-
-// giveBack deletes the grant's key. If ctx ends first, it starts over in the background.
-func (c *claim) giveBack(ctx context.Context) error {
 	res, sure, err := c.txn(ctx, Txn{If: c.held(), Then: []Op{Delete(c.key)}})
 	if !answered(err) && ctx.Err() != nil {
-		c.inBackground(context.WithoutCancel(ctx), c.giveBack)
-		return fmt.Errorf("%w, it goes on in the background: %w", lock.ErrUnknownOutcome, ctx.Err())
+		return ctx.Err() // the life cycle calls again, in the background
 	}
 	defer c.s.detach(ctx, c)
 	if err != nil || c.late {

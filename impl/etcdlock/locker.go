@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"sync"
-	"sync/atomic"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -20,8 +19,7 @@ import (
 // They are not reentrant.
 type Locker struct {
 	caller
-	cfg     Config
-	reached atomic.Bool // etcd has answered, so its address is right
+	cfg Config
 
 	mu       sync.Mutex
 	shared   *session   // nil until it is first needed
@@ -35,8 +33,8 @@ var _ lock.Locker = (*Locker)(nil)
 // New makes a Locker on an etcd client, which stays the caller's to close, after
 // the Locker. It sends no request. The error is [lock.ErrInvalid].
 //
-// Set the client's DialKeepAliveTime and DialKeepAliveTimeout, or it keeps sending
-// requests to a member that has gone silent.
+// Make the client with [NewClient], or one connection that goes silent can cost the
+// Locker its leases.
 func New(client *clientv3.Client, cfg Config) (*Locker, error) {
 	if client == nil {
 		return nil, fmt.Errorf("etcdlock: %w: the client is nil", lock.ErrInvalid)
@@ -50,10 +48,14 @@ func NewOnStore(store Store, cfg Config) (*Locker, error) {
 	if err != nil {
 		return nil, fmt.Errorf("etcdlock: %w", err)
 	}
-	return &Locker{
+	l := &Locker{
 		caller: caller{store: store, clk: cfg.Clock, timeout: cfg.RequestTimeout, keeper: lifecycle.NewKeeper("etcdlock", cfg.Clock)},
 		cfg:    cfg,
-	}, nil
+	}
+	if c, ok := store.(*client); ok {
+		l.keeper.SetCheck(func(ctx context.Context) (lifecycle.Verdict, error) { return l.checkServer(ctx, c) })
+	}
+	return l, nil
 }
 
 // Acquire implements [lock.Locker]. The grants of one lock follow the order in
@@ -65,9 +67,10 @@ func NewOnStore(store Store, cfg Config) (*Locker, error) {
 // not from the beginning of the wait; if it is not released, etcd passes the
 // lock on when its own lease of whole seconds has run out.
 //
-// Once etcd has answered this Locker, Acquire waits through outages until ctx ends;
-// after one that outlasts the session it queues again at the end. A waiter whose
-// session is revoked, or runs out during a pause, gets [lock.ErrSessionExpired].
+// Once etcd has answered this Locker, Acquire waits through outages and a full
+// database until ctx ends. After an outage that outlasts the session it queues again
+// at the end. A waiter whose session is revoked, or runs out during a pause, gets
+// [lock.ErrSessionExpired].
 func (l *Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return l.acquire(ctx, key, lock.NewRequest(opts...), true)
 }
@@ -78,9 +81,10 @@ func (l *Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option
 	return l.acquire(ctx, key, lock.NewRequest(opts...), false)
 }
 
-// Ping checks with one request that etcd answers and accepts the credentials. It
-// renews a lease that does not exist, which needs no rights. After it has succeeded,
-// Acquire waits through outages.
+// Ping checks that etcd answers, has a leader and accepts the credentials. It renews
+// a lease that does not exist, which needs no rights. The error is
+// [lock.ErrUnsafeServer] if the client's endpoints belong to different clusters.
+// After Ping has succeeded, Acquire waits through outages.
 func (l *Locker) Ping(ctx context.Context) error {
 	err := l.once(ctx, func(ctx context.Context) error {
 		_, err := l.store.KeepAlive(ctx, l.cfg.NewLeaseID())
@@ -89,7 +93,10 @@ func (l *Locker) Ping(ctx context.Context) error {
 	if err != nil && !errors.Is(err, ErrLeaseNotFound) {
 		return fmt.Errorf("etcdlock: %w", err)
 	}
-	l.reached.Store(true)
+	l.keeper.Reached()
+	if err := l.keeper.CheckServer(ctx); errors.Is(err, lock.ErrUnsafeServer) {
+		return fmt.Errorf("etcdlock: %w", err)
+	}
 	return nil
 }
 
@@ -113,19 +120,24 @@ func (l *Locker) Close() error {
 
 // closeAll revokes the sessions together, so that a mute server delays Close only once.
 func (l *Locker) closeAll(sessions []*session) error {
-	ctx := context.Background()
-	errs, done := make([]error, len(sessions)), make([]clock.Event, len(sessions))
-	for i, s := range sessions {
-		done[i] = l.clk.NewEvent()
-		l.clk.Go(func() {
+	errs := make([]error, len(sessions))
+	together(l.clk, len(sessions), func(i int) { errs[i] = sessions[i].close(context.Background(), errClosed) })
+	return cmp.Or(errs...)
+}
+
+// together runs f(0) to f(n-1) concurrently and waits for all. f must limit its requests.
+func together(clk clock.Clock, n int, f func(i int)) {
+	done := make([]clock.Event, n)
+	for i := range done {
+		done[i] = clk.NewEvent()
+		clk.Go(func() {
 			defer done[i].Set()
-			errs[i] = s.close(ctx, errClosed)
+			f(i)
 		})
 	}
 	for _, d := range done {
-		_ = d.Wait(ctx, clock.NoLimit) // every request has a limit
+		_ = d.Wait(context.Background(), clock.NoLimit)
 	}
-	return cmp.Or(errs...)
 }
 
 // errClosed is what a lease ends with when its Locker is closed.

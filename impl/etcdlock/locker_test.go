@@ -144,7 +144,7 @@ func TestAHandOffTakesOneRequestOnEitherSide(t *testing.T) {
 	holding, waiting := newWire(), newWire()
 	a := w.acquire(w.locker(etcdlock.Config{TTL: time.Minute}, holding.options()...), "k")
 	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{TTL: time.Minute}, waiting.options()...), "k")
-	w.eventually("session, entry, watch and second look", func() bool { return waiting.total() == 4 })
+	w.eventually("status, session, entry, watch and second look", func() bool { return waiting.total() == 5 })
 	holding.reset()
 	waiting.reset()
 	w.release(a)

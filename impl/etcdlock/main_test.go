@@ -3,6 +3,7 @@ package etcdlock_test
 import (
 	"context"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -27,9 +28,10 @@ func TestMain(m *testing.M) {
 
 // world is a real etcd server with a client that nothing interferes with.
 type world struct {
-	t      testing.TB
-	server *etcd.Server
-	client *clientv3.Client
+	t         testing.TB
+	server    *etcd.Server // nil on a cluster
+	client    *clientv3.Client
+	newClient func(...grpc.DialOption) (*clientv3.Client, error)
 }
 
 func newWorld(t testing.TB) *world {
@@ -38,7 +40,7 @@ func newWorld(t testing.TB) *world {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &world{t: t, server: server}
+	w := &world{t: t, server: server, newClient: server.NewClient}
 	t.Cleanup(func() { server.Close() })
 	w.client = w.connect()
 	return w
@@ -46,7 +48,7 @@ func newWorld(t testing.TB) *world {
 
 func (w *world) connect(opts ...grpc.DialOption) *clientv3.Client {
 	w.t.Helper()
-	c, err := w.server.NewClient(opts...)
+	c, err := w.newClient(opts...)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -263,4 +265,17 @@ func (w *wire) onStream(ctx context.Context, desc *grpc.StreamDesc, cc *grpc.Cli
 		}
 	}
 	return open(ctx, desc, cc, method, opts...)
+}
+
+// observe returns an option that passes on the first 100 events of the given kinds.
+func observe(kinds ...lock.EventKind) (<-chan lock.Event, lock.Option) {
+	seen := make(chan lock.Event, 100)
+	return seen, lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
+		if slices.Contains(kinds, e.Kind) {
+			select {
+			case seen <- e:
+			default:
+			}
+		}
+	}))
 }

@@ -107,7 +107,7 @@ func (c *claim) outlast(ctx context.Context, ahead KV) (*KV, error) {
 		now, err = c.look(ctx)
 	}
 	if err != nil && !answered(err) && !errors.Is(err, errNoPlace) {
-		if errors.Is(err, errOutage) {
+		if isOutage(err) {
 			c.call.Outage(err)
 		}
 		// The place is kept for as long as the session lives.
@@ -163,11 +163,12 @@ func (c *claim) look(ctx context.Context) (*KV, error) {
 	}
 }
 
-// before picks the entry ahead from keys that begin with the claim's own. It is
-// not sure if all of the few keys that were read were no entries.
+// before finds the entry ahead in seen, which begins with the claim's own key. sure is
+// false if seen contains no other entry but was cut off at limit.
 func (c *claim) before(seen []KV, limit int) (ahead *KV, sure bool) {
 	for _, kv := range seen[1:] {
 		if isEntry(queuePrefix(c.call.name), kv) {
+			c.call.Held()
 			return &kv, true
 		}
 	}

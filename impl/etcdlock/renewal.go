@@ -24,6 +24,10 @@ func (s *session) renew(ctx context.Context) (time.Time, error) {
 		s.expire()
 	}
 	if err != nil {
+		// One more renewal fits into the lease. It must not go the same silent way.
+		if r, ok := s.store.(reconnecter); ok && errors.Is(err, context.DeadlineExceeded) {
+			r.Reconnect()
+		}
 		s.report(sent, err)
 		return time.Time{}, err
 	}

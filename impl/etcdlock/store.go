@@ -35,6 +35,9 @@ type KV struct {
 
 // Store is the part of etcd that the lock uses. [NewStore] makes one of an etcd
 // client. Every method blocks for the answer until its context ends.
+//
+// A Store may also have a method Reconnect(), which replaces its connections and does
+// not block. The lock calls it when a renewal has timed out.
 type Store interface {
 	// Grant makes a lease named id for ttl, rounded up to whole seconds. It
 	// returns the time granted, which the server may have raised. Granting an
@@ -63,6 +66,9 @@ type Store interface {
 	// The watch ends with ctx or by Close.
 	Watch(ctx context.Context, key string) (Watch, error)
 }
+
+// reconnecter is a Store that can replace its connections.
+type reconnecter interface{ Reconnect() }
 
 // leaseReader is a Store that can look at leases, as that of [NewStore] can.
 type leaseReader interface {

@@ -106,7 +106,7 @@ func connection(hosts []string, secure bool) clientv3.Config {
 
 // connect returns a client that etcd has answered.
 func connect(ctx context.Context, conn clientv3.Config, cfg etcdlock.Config) (lock.Client, error) {
-	client, err := clientv3.New(conn)
+	client, err := etcdlock.NewClient(conn)
 	if err != nil {
 		return nil, err
 	}
