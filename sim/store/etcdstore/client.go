@@ -20,9 +20,12 @@ var errBroken = errors.New("the connection to etcd is broken")
 // errOver refuses the requests of unwinding tasks.
 var errOver = errors.New("the run is over")
 
-// patience is how long a client keeps a stuck connection. It stands for gRPC's
-// keep-alive pings, whose shortest interval is 10 s (keepalive.ClientParameters).
-const patience = 10 * time.Second
+// A client pings a connection that has been silent for pingAfter, and gives it up after
+// another pingTimeout. These are the settings of impl/drivers/etcd.
+const (
+	pingAfter   = 10 * time.Second
+	pingTimeout = 3 * time.Second
+)
 
 // Client is one process's client of a node. It makes its connection again when
 // that has broken.
@@ -30,7 +33,8 @@ type Client struct {
 	node  *Node
 	proc  *kernel.Process
 	link  *network.Link
-	calls []*call // without an answer, oldest first
+	heard time.Time // when link was made or last brought a message
+	calls []*call   // without an answer, oldest first
 	open  []*watch
 }
 
@@ -57,12 +61,32 @@ func (c *call) end(err error) {
 func (c *Client) connection() *network.Link {
 	if c.link == nil || c.link.Broken() {
 		link := c.node.net.Dial(c.proc, c.node.Name())
-		link.GiveUpAfter(patience)
 		link.OnBreak(func() { c.broken(link) })
 		link.OnClose(func() { c.node.hangUp(link) })
 		c.link = link
+		c.hear(link)
 	}
 	return c.link
+}
+
+// hear starts the wait for the next ping anew.
+func (c *Client) hear(link *network.Link) {
+	c.heard = c.proc.Now()
+	link.GiveUpAfter(pingAfter + pingTimeout)
+}
+
+// patience returns how long the connection lasts if it gets stuck at this instant.
+func (c *Client) patience() time.Duration {
+	return max(pingAfter-c.proc.Now().Sub(c.heard), 0) + pingTimeout
+}
+
+// Reconnect closes the connection, as the store of a client from etcdlock.NewClient does.
+func (c *Client) Reconnect() {
+	if c.link != nil {
+		c.link.Close()
+		c.broken(c.link)
+		c.link = nil
+	}
 }
 
 // broken fails the pending requests and watches of a connection.
@@ -89,6 +113,7 @@ func (c *Client) send(ctx context.Context, r *network.Request, execute func(*tra
 		return err
 	}
 	link := c.connection()
+	link.GiveUpAfter(c.patience())
 	pending := &call{link: link, done: c.proc.Clock().NewEvent()}
 	c.calls = append(c.calls, pending)
 	link.Send(r, func() { c.arrive(link, r, pending, execute) })
@@ -118,7 +143,10 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 	}
 	n.settle(&e)
 	n.rec.Add(e)
-	link.Answer(r, e.Reply, func() { pending.end(err) })
+	link.Answer(r, e.Reply, func() {
+		c.hear(link)
+		pending.end(err)
+	})
 	n.push()
 }
 

@@ -13,6 +13,6 @@
 // begins in the past is served at the next round tenth of a second. A broken
 // connection ends a watch with etcdlock.ErrWatchLost, where etcd's client would
 // resume it. That a client closes a watch travels with whatever else it sends, and
-// leaves no arrow in the record. A client gives up a connection that has been stuck
-// for 10 s; a real one does so only if DialKeepAliveTime is set.
+// leaves no arrow in the record. A client behaves like that of lock.Open: it gives up a
+// stuck connection when a renewal times out, or 13 s after the last message on it.
 package etcdstore

@@ -115,6 +115,9 @@ func (n *Node) push() {
 	for _, notice := range n.machine.Notices() {
 		i := slices.IndexFunc(n.watches, func(w *watch) bool { return w.at == notice.Watch })
 		w := n.watches[i]
-		w.link.Notify("EVENT", trace.NewFact("deleted-at", notice.Key, notice.Revision), w.seen.Set)
+		w.link.Notify("EVENT", trace.NewFact("deleted-at", notice.Key, notice.Revision), func() {
+			w.c.hear(w.link)
+			w.seen.Set()
+		})
 	}
 }
