@@ -58,7 +58,7 @@ func TestOneNodeWakesEverybodyAndServesInNoOrder(t *testing.T) {
 			attempts = append(attempts, w.begin(l, "k"))
 		}
 		got := w.requests(func() { w.release(holder) })
-		if got[state.OpMulti] != waiters {
+		if got[state.OpCreate] != waiters {
 			t.Errorf("%v after a release, want all %d waiters to try", got, waiters)
 		}
 		granted := 0

@@ -5,12 +5,16 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"io"
+	"log"
 	"net"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	client "github.com/go-zookeeper/zk"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -23,6 +27,7 @@ import (
 // next run on the embedded and on the real one.
 type backend struct {
 	addr    string
+	real    bool
 	restart func(t *testing.T)
 	session time.Duration // the clients' session timeout; zero means limit
 }
@@ -36,7 +41,7 @@ const limit = 30 * time.Second
 
 func onEveryServer(t *testing.T, f func(t *testing.T, b backend)) {
 	t.Run("embedded", func(t *testing.T) {
-		srv := must(zk.Listen(zk.Options{Tick: realserver.ZooKeeperTick, MaxTimeout: time.Minute}))
+		srv := must(zk.Listen(zk.Options{Tick: realserver.ZooKeeperTick, MaxTimeout: time.Minute, ContainerCheck: 100 * time.Millisecond}))
 		t.Cleanup(func() { _ = srv.Close() })
 		f(t, backend{addr: srv.Addr(), restart: func(t *testing.T) {
 			if err := srv.Restart(); err != nil {
@@ -45,8 +50,8 @@ func onEveryServer(t *testing.T, f func(t *testing.T, b backend)) {
 		}})
 	})
 	t.Run("real", func(t *testing.T) {
-		srv := realserver.ZooKeeper(t)
-		f(t, backend{addr: srv.Addr(), restart: func(t *testing.T) { srv.Restart(t) }})
+		srv := realserver.ZooKeeper(t, realserver.ZooKeeperSettings("enforceQuota=true"))
+		f(t, backend{addr: srv.Addr(), real: true, restart: func(t *testing.T) { srv.Restart(t) }})
 	})
 }
 
@@ -62,6 +67,21 @@ func (b backend) client(t *testing.T) (*zkconn.Client, *network) {
 	}
 	t.Cleanup(c.Close)
 	return c, n
+}
+
+// admin connects with the client library alone, as another application does.
+func (b backend) admin(t *testing.T) *client.Conn {
+	t.Helper()
+	c, events, err := client.Connect([]string{b.addr}, limit, client.WithLogger(log.New(io.Discard, "", 0)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		c.Close()
+		for range events {
+		}
+	})
+	return c
 }
 
 func (b backend) mutex(t *testing.T) (*zklock.Mutex, *network) {

@@ -7,7 +7,7 @@
 //
 // # How it works
 //
-// A lock is a persistent node, and the queue for it are the ephemeral sequential
+// Each key has a node, and its queue consists of the ephemeral sequential
 // nodes below. The one that was made first holds the lock; every other waits for
 // the node right before its own to go, and then looks at the queue again. So the
 // grants follow the order in which the requests reached ZooKeeper, and a release
@@ -19,9 +19,19 @@
 // answer to a create is lost, the node is found again by it; without it, it would
 // be an orphan that blocks everybody for as long as the session lives.
 //
-// An uncontended lock and unlock takes two requests, create and delete: the answer
-// to the create shows that the queue was empty. With a zkconn.Conn that does not
-// report this, such as the simulator's, the lock also lists the queue, as the recipe does.
+// An uncontended lock and unlock takes three requests, as in the recipe: create, list
+// and delete.
+//
+// # The node of a key
+//
+// A lock never writes the node of its key, so you can lock a node that has data.
+// A missing node is made as a container, as Curator does: the server deletes it after
+// its last child, by default within a minute, and with whatever data it has by then.
+// Create the node yourself, before the first lock, if you keep data in it or if a
+// library needs it to stay (kazoo's Lock creates it only once).
+//
+// Persistent nodes stay until [Mutex.Forget]. The lock makes such nodes on ZooKeeper 3.4,
+// and through a zkconn.Conn without the method CreateContainer.
 //
 // # Sessions
 //
@@ -50,9 +60,6 @@
 // earlier grant of the same lock.
 //
 // # What it does not do
-//
-// The node of a key stays when nobody holds the lock. Where keys are many and
-// each is used once, call Forget.
 //
 // A process that is paused for longer than its session goes on until it looks at
 // Done. Where a stale write would do harm, let the resource refuse old tokens;

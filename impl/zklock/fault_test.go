@@ -182,7 +182,7 @@ func TestParentDeletedBetweenEnsureAndCreate(t *testing.T) {
 		p, admin := w.process(), w.process()
 		var deletions atomic.Int32
 		w.srv.SetFault(func(_ int64, req state.Request) zk.Action {
-			if req.Op == state.OpMulti && deletions.Load() < 3 {
+			if req.Flags == state.EphemeralSequential && deletions.Load() < 3 {
 				for _, path := range []string{"/lockstep/k", "/lockstep"} {
 					if admin.conn.Delete(t.Context(), path) == nil {
 						deletions.Add(1)

@@ -31,8 +31,8 @@ func New(conn zkconn.Conn, cfg Config) (*Mutex, error) {
 	return &Mutex{engine: e}, nil
 }
 
-// Acquire implements lock.Locker. Without contention it sends one request, and
-// one more for each missing node above, the first time.
+// Acquire implements lock.Locker. Without contention it sends two requests, and
+// two more if the key's node is missing.
 //
 // A key that is empty or longer than 1024 bytes is lock.ErrInvalid, and so is
 // lock.WithTTL: a lease lives with the session. lock.WithFixedLease ends the
@@ -68,9 +68,9 @@ func (m *Mutex) Free(ctx context.Context, key string, h lock.Holder) error {
 	return m.engine.Free(ctx, engine.Mutex{}, key, h)
 }
 
-// Forget deletes the node of a key that nobody holds or waits for. It is safe at
-// any time: a node with a queue below is not deleted, which is an error, and the
-// next Acquire makes it anew. Tokens go on growing.
+// Forget deletes the node of a key at once, also a persistent one. It is safe at any
+// time: a node with a queue or with data stays, which is an error. The next Acquire
+// makes the node again, and tokens keep growing.
 func (m *Mutex) Forget(ctx context.Context, key string) error { return m.engine.Forget(ctx, key) }
 
 // Close ends the leases and waits of this Mutex with lock.ErrClosed and deletes

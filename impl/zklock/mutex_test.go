@@ -19,8 +19,8 @@ func TestAcquire_uncontendedRequests(t *testing.T) {
 		w.release(w.acquire(p, "k")) // makes the parents
 		var lease lock.Lease
 		got := w.requests(func() { lease = w.acquire(p, "k") })
-		if want := (map[state.Op]int{state.OpMulti: 1}); !maps.Equal(got, want) {
-			t.Errorf("acquire made requests %v, want one multi (create)", got)
+		if want := (map[state.Op]int{state.OpCreate: 1, state.OpGetChildren2: 1}); !maps.Equal(got, want) {
+			t.Errorf("acquire made requests %v, want a create and a list", got)
 		}
 		got = w.requests(func() { w.release(lease) })
 		if want := (map[state.Op]int{state.OpDelete: 1}); !maps.Equal(got, want) {

@@ -23,6 +23,9 @@ func TestOnServers(t *testing.T) {
 			"lost answers":                  lostAnswers,
 			"cut off holder":                cutOffHolder,
 			"readers, writers, a downgrade": readersAndWriters,
+			"node with data":                nodeWithData,
+			"key nodes go away":             keyNodesGoAway,
+			"odd keys":                      oddKeys,
 			"permits":                       permits,
 		} {
 			t.Run(name, func(t *testing.T) { f(t, b) })
@@ -115,7 +118,7 @@ func lostAnswers(t *testing.T, b backend) {
 		t.Fatal(err)
 	}
 	for range 3 {
-		network.loseAnswer(int32(state.OpMulti))
+		network.loseAnswer(int32(state.OpCreate))
 		lease := b.acquire(t, m, "lost")
 		b.waitQueue(t, watcher, "lost", 1)
 		network.loseAnswer(int32(state.OpDelete))

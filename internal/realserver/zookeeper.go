@@ -2,6 +2,7 @@ package realserver
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"os"
@@ -25,8 +26,9 @@ const ZooKeeperTick = 200 * time.Millisecond
 // log go to the standard error output.
 var debianJars = []string{"/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-simple.jar"}
 
-// ZooKeeperServer is a running standalone ZooKeeper. It accepts session timeouts
-// from two ticks to a minute and does not force its log to disk.
+// ZooKeeperServer is a running ZooKeeper, by default standalone. It accepts session
+// timeouts from two ticks to a minute, deletes empty containers every 100 ms, and does
+// not force its log to disk.
 type ZooKeeperServer struct {
 	java    string
 	dir     string
@@ -60,6 +62,30 @@ func ZooKeeper(t testing.TB, prepare ...func(dataDir string) error) *ZooKeeperSe
 	return s
 }
 
+// zooKeeperSettings is the file in the data folder that is appended to zoo.cfg.
+const zooKeeperSettings = "settings.cfg"
+
+// ZooKeeperSettings adds lines such as "enforceQuota=true" to a server's zoo.cfg. The
+// server turns a name that it does not know into the system property zookeeper.NAME.
+func ZooKeeperSettings(lines ...string) func(string) error {
+	return func(dataDir string) error {
+		return os.WriteFile(filepath.Join(dataDir, zooKeeperSettings), []byte(strings.Join(lines, "\n")), 0o600)
+	}
+}
+
+// ZooKeeperEnsemble is [ZooKeeperSettings] for the only member of an ensemble. Some
+// settings, such as local sessions, have no effect on a standalone server.
+func ZooKeeperEnsemble(t testing.TB, lines ...string) func(string) error {
+	return func(dataDir string) error {
+		quorum, err1 := reservePort(t)
+		election, err2 := reservePort(t)
+		member := fmt.Sprintf("standaloneEnabled=false\nserver.1=127.0.0.1:%d:%d\ninitLimit=300\nsyncLimit=300", quorum, election)
+		return errors.Join(err1, err2,
+			os.WriteFile(filepath.Join(dataDir, "myid"), []byte("1"), 0o600),
+			ZooKeeperSettings(append([]string{member}, lines...)...)(dataDir))
+	}
+}
+
 // Addr is the host and port of the server. It stays the same over a Restart.
 func (s *ZooKeeperServer) Addr() string {
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(s.port))
@@ -83,16 +109,19 @@ func (s *ZooKeeperServer) Restart(t testing.TB) {
 }
 
 func (s *ZooKeeperServer) start(ctx context.Context) error {
+	settings, err := os.ReadFile(filepath.Join(s.dir, zooKeeperSettings))
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
 	config := filepath.Join(s.dir, "zoo.cfg")
-	if err := os.WriteFile(config, []byte(s.config()), 0o600); err != nil {
+	if err := os.WriteFile(config, append([]byte(s.config()), settings...), 0o600); err != nil {
 		return err
 	}
 	// The options of the virtual machine save start-up time and memory.
 	cmd := exec.Command(s.java, "-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-		"-Dzookeeper.forceSync=no", "-Dzookeeper.jmx.log4j.disable=true",
+		"-Dzookeeper.forceSync=no", "-Dzookeeper.jmx.log4j.disable=true", "-Dznode.container.checkIntervalMs=100",
 		"-cp", strings.Join(debianJars, ":"),
 		"org.apache.zookeeper.server.quorum.QuorumPeerMain", config)
-	var err error
 	s.running, err = launch(ctx, cmd, zooKeeperReady)
 	return err
 }

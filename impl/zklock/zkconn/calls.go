@@ -2,41 +2,9 @@ package zkconn
 
 import (
 	"context"
-	"path"
 
 	"github.com/go-zookeeper/zk"
 )
-
-// Create implements [Conn].
-func (c *Client) Create(ctx context.Context, p string, mode Mode) (Node, error) {
-	n, err := call(ctx, c, func() (Node, error) {
-		switch mode {
-		case EphemeralSequential:
-			return c.createEphemeral(p, zk.FlagEphemeralSequential)
-		case Ephemeral:
-			return c.createEphemeral(p, zk.FlagEphemeral)
-		}
-		made, err := c.zk.Create(p, nil, zk.FlagPersistent, c.acl)
-		return Node{Path: made}, err
-	})
-	return n, c.translate("create", p, err)
-}
-
-// createEphemeral makes the node and writes the empty data of its parent in one
-// transaction. The answer to the write contains the parent's stat, which gives the
-// transaction's number and the length of the queue without another request.
-func (c *Client) createEphemeral(p string, flags int32) (Node, error) {
-	results, err := c.zk.Multi(
-		&zk.CreateRequest{Path: p, Acl: c.acl, Flags: flags},
-		&zk.SetDataRequest{Path: path.Dir(p), Version: -1},
-	)
-	if err != nil {
-		return Node{}, err
-	}
-	parent := results[1].Stat
-	counted := parent.Pzxid == parent.Mzxid // the stat includes the new child
-	return Node{Path: results[0].String, Czxid: parent.Mzxid, Alone: counted && parent.NumChildren == 1}, nil
-}
 
 // Delete implements [Conn].
 func (c *Client) Delete(ctx context.Context, p string) error {

@@ -15,9 +15,11 @@ type Client struct {
 	acl      []zk.ACL
 	sessions *sessions
 	watches  *watches
+	creates  *creates
 	over     <-chan zk.Event // closed when the client has ended
 
-	clk clock.Clock
+	clk        clock.Clock
+	containers bool // the server has container nodes
 
 	mu     sync.Mutex
 	closed bool

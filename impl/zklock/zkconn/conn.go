@@ -81,7 +81,7 @@ type Node struct {
 	Owner int64
 	Data  []byte
 	// Alone means that Create made the only child of its parent, so that a lock need
-	// not list its queue. A Conn may always leave it false.
+	// not list its queue. A Conn may always leave it false, as [Client] does.
 	Alone bool
 }
 
@@ -101,8 +101,8 @@ type Conn interface {
 	// it.
 	OnSessionEnd(f func(id int64)) (stop func())
 
-	// Create makes a node. The name of a sequential one is in the result, of
-	// which Czxid is set for ephemeral ones only.
+	// Create makes a node. The result has its full name and, at least for an
+	// ephemeral node, its Czxid.
 	Create(ctx context.Context, path string, mode Mode) (Node, error)
 
 	// Delete removes a node of any version.

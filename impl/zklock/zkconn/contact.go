@@ -14,6 +14,7 @@ type firstContact struct {
 	hosts    *hosts
 	sessions *sessions
 	watches  *watches
+	creates  *creates
 
 	mu       sync.Mutex
 	failures int
@@ -26,7 +27,7 @@ func (f *firstContact) dial(network, address string, timeout time.Duration) (net
 		f.failed(err)
 		return nil, err
 	}
-	return newWire(nc, f.cfg, f.sessions, f.watches.any), nil
+	return newWire(nc, f.cfg, f.sessions, f.creates, f.watches.any), nil
 }
 
 func (f *firstContact) failed(err error) {

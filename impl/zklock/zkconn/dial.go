@@ -122,13 +122,13 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *firs
 		return nil, nil, err
 	}
 	c := &Client{
-		acl: zk.WorldACL(zk.PermAll), sessions: newSessions(cfg.Clock), watches: newWatches(),
+		acl: zk.WorldACL(zk.PermAll), sessions: newSessions(cfg.Clock), watches: newWatches(), creates: newCreates(),
 		clk: cfg.Clock, idle: cfg.Clock.NewEvent(),
 	}
 	if cfg.Auth != "" {
 		c.acl = zk.AuthACL(zk.PermAll)
 	}
-	first := &firstContact{cfg: cfg, hosts: servers, sessions: c.sessions, watches: c.watches}
+	first := &firstContact{cfg: cfg, hosts: servers, sessions: c.sessions, watches: c.watches, creates: c.creates}
 	conn, events, err := zk.Connect(cfg.Servers, cfg.SessionTimeout,
 		zk.WithHostProvider(first.hosts),
 		zk.WithDialer(first.dial),
@@ -161,20 +161,25 @@ func (c *Client) open(ctx context.Context, cfg Config, first *firstContact) erro
 			return c.translate("authenticate", "digest", err)
 		}
 	}
-	return c.detectEnsemble(ctx)
+	return c.detectServer(ctx)
 }
 
-// configNode lists the members of an ensemble. It is empty on a standalone server.
+// configNode lists the members of an ensemble. It is empty on a standalone server, and
+// came with ZooKeeper 3.5, like container nodes.
 const configNode = "/zookeeper/config"
 
-// detectEnsemble assumes an ensemble unless the server shows that it is standalone.
-func (c *Client) detectEnsemble(ctx context.Context) error {
-	standalone, err := call(ctx, c, func() (bool, error) {
+// detectServer assumes an ensemble unless the server shows that it is standalone.
+func (c *Client) detectServer(ctx context.Context) error {
+	stat, err := call(ctx, c, func() (*zk.Stat, error) {
 		found, stat, err := c.zk.Exists(configNode)
-		return err == nil && found && stat.DataLength == 0, err
+		if err != nil || !found {
+			return nil, err
+		}
+		return stat, nil
 	})
-	c.sessions.ensemble.Store(!standalone)
-	if errors.Is(err, zk.ErrNoAuth) {
+	c.sessions.ensemble.Store(stat == nil || stat.DataLength > 0)
+	hidden := errors.Is(err, zk.ErrNoAuth)
+	if c.containers = stat != nil || hidden; hidden {
 		return nil
 	}
 	return c.translate("look at", configNode, err)

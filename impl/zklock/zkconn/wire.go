@@ -2,25 +2,15 @@ package zkconn
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"encoding/binary"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
-
-// The client writes every frame at once: its length, the number of the request
-// and its kind, four bytes each, and the rest. These are kinds.
-const (
-	setAuth    = 100
-	setWatches = 101
-)
-
-// eventXid takes the place of the request's number in the event of a watch.
-const eventXid = "\xff\xff\xff\xff"
 
 // minHandshake is the least time that a server gets to answer a handshake.
 const minHandshake = 2 * time.Second
@@ -34,7 +24,7 @@ const holdLimit = 500 * time.Millisecond
 //
 // The client agrees with the server on the session timeout and tells nobody what
 // it has agreed on; so the wire reads along. It also records the traffic for
-// [Session.Lag].
+// [Session.Lag], and the zxids for [Client.Create].
 //
 // When it comes back over a new connection, the client sets its watches anew and
 // says which transaction it has seen last. It reads that number while answers to
@@ -46,6 +36,7 @@ type wire struct {
 	net.Conn
 	reader   *bufio.Reader // saves the client's second system call for each frame
 	sessions *sessions
+	creates  *creates
 	dialled  time.Time
 	// mute cuts a connection without a handshake. The client would wait for almost
 	// seven session timeouts before it tries the next server.
@@ -53,18 +44,20 @@ type wire struct {
 	// watching reports whether the client has watches to set anew.
 	watching func() bool
 
-	in      frames        // what was read
-	limit   time.Duration // of the wait before an answer
-	written clock.Signal
+	established atomic.Bool   // the handshake is over
+	in          frames        // what was read
+	limit       time.Duration // of the wait before an answer
+	written     clock.Signal
 
 	mu      sync.Mutex
 	holding bool
 	free    int // answers to authentication, which comes before the watches
 }
 
-func newWire(nc net.Conn, cfg Config, s *sessions, watching func() bool) *wire {
+func newWire(nc net.Conn, cfg Config, s *sessions, c *creates, watching func() bool) *wire {
+	c.restart()
 	return &wire{
-		Conn: nc, reader: bufio.NewReader(nc), sessions: s, watching: watching,
+		Conn: nc, reader: bufio.NewReader(nc), sessions: s, creates: c, watching: watching,
 		dialled: cfg.Clock.Now(), written: cfg.Clock.NewSignal(),
 		mute: clock.Real().AfterFunc(max(cfg.SessionTimeout/3, minHandshake), func() { _ = nc.Close() }),
 	}
@@ -82,17 +75,28 @@ func (w *wire) Read(p []byte) (int, error) {
 	case w.in.complete == before:
 	case before == 0:
 		w.handshake()
-	case !bytes.HasPrefix(w.in.start, []byte(eventXid)):
-		w.sessions.traffic.answered()
+	default:
+		w.received(w.in.content)
 	}
 	return n, err
+}
+
+// received takes the content of a frame after the handshake.
+func (w *wire) received(content []byte) {
+	id := xidOf(content)
+	if id == eventXid {
+		return
+	}
+	w.sessions.traffic.answered()
+	w.creates.answered(id, content)
 }
 
 // handshake takes the session from the first frame: a version (4 bytes), the
 // timeout in milliseconds (4), the id (8) and a password.
 func (w *wire) handshake() {
 	w.mute.Stop()
-	first := w.in.start
+	w.established.Store(true)
+	first := w.in.content
 	if len(first) < headerSize {
 		return // the client will refuse it
 	}
@@ -138,12 +142,19 @@ func (w *wire) release() {
 	w.written.Notify()
 }
 
-// Write implements net.Conn.
+// Write implements net.Conn. The client writes each frame in one call.
 func (w *wire) Write(p []byte) (int, error) {
 	w.sessions.traffic.sending()
+	if !w.established.Load() || len(p) < 12 {
+		return w.Conn.Write(p) // the handshake
+	}
+	id, kind := xidOf(p[4:]), binary.BigEndian.Uint32(p[8:])
+	if kind == create {
+		w.creates.sending(id)
+	}
 	n, err := w.Conn.Write(p)
-	if err == nil && len(p) >= 12 {
-		w.wrote(binary.BigEndian.Uint32(p[8:]))
+	if err == nil {
+		w.wrote(kind)
 	}
 	return n, err
 }
@@ -165,40 +176,4 @@ func (w *wire) Close() error {
 	w.mute.Stop()
 	w.release()
 	return w.Conn.Close()
-}
-
-// headerSize covers the session in a handshake, and the header of any other frame.
-const headerSize = 16
-
-// frames follows a stream of frames, each a length in four bytes and content. It
-// keeps the start of the latest content.
-type frames struct {
-	head     []byte
-	left     int // of the content of a frame
-	complete int
-	start    []byte
-}
-
-// between reports whether the next byte begins a frame after the first.
-func (f *frames) between() bool { return f.complete > 0 && f.left == 0 && len(f.head) == 0 }
-
-func (f *frames) follow(b []byte) {
-	for len(b) > 0 {
-		if f.left == 0 {
-			n := min(len(b), 4-len(f.head))
-			f.head = append(f.head, b[:n]...)
-			b = b[n:]
-			if len(f.head) == 4 {
-				f.left = int(binary.BigEndian.Uint32(f.head))
-				f.head, f.start = f.head[:0], f.start[:0]
-			}
-			continue
-		}
-		n := min(len(b), f.left)
-		f.start = append(f.start, b[:min(n, headerSize-len(f.start))]...)
-		b, f.left = b[n:], f.left-n
-		if f.left == 0 {
-			f.complete++
-		}
-	}
 }

@@ -28,7 +28,7 @@ func frame(n int) []byte {
 // the handshake. The server answers with small frames and takes what it is sent.
 func heldWire(t *testing.T) (w *wire, answers func(n int)) {
 	client, server := net.Pipe()
-	w = newWire(client, Config{Clock: clock.Real()}, newSessions(clock.Real()), func() bool { return true })
+	w = newWire(client, Config{Clock: clock.Real()}, newSessions(clock.Real()), newCreates(), func() bool { return true })
 	t.Cleanup(func() { _ = w.Close() })
 	go func() { _, _ = io.Copy(io.Discard, server) }()
 	handshake := frame(36)
@@ -123,8 +123,8 @@ func TestFramesAreFollowedHoweverTheyAreCut(t *testing.T) {
 			}
 			f.follow(stream[at:min(at+step, len(stream))])
 		}
-		if string(f.start) != "de" || !f.between() {
-			t.Errorf("in pieces of %d: last frame %q, between frames %v", step, f.start, f.between())
+		if string(f.content) != "de" || !f.between() {
+			t.Errorf("in pieces of %d: last frame %q, between frames %v", step, f.content, f.between())
 		}
 		if step == 1 && len(between) != 2 {
 			t.Errorf("byte by byte the frames begin at %v, want 7 and 11", between)

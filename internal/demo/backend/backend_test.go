@@ -51,7 +51,7 @@ func acquire(t *testing.T, l lock.Locker) lock.Lease {
 // TestEmbedded shows that two clients of a backend exclude each other, and that
 // requests and renewals are counted.
 func TestEmbedded(t *testing.T) {
-	requests := map[string]int64{"consul": 2, "etcd": 2, "redis": 2, "sqlite": 2, "zk": 2}
+	requests := map[string]int64{"consul": 2, "etcd": 2, "redis": 2, "sqlite": 2, "zk": 3}
 	for _, name := range Names() {
 		t.Run(name, func(t *testing.T) {
 			b := open(t, name, time.Minute) // a session's renewal would be counted too

@@ -63,7 +63,7 @@ var Params = []Param{
 		Summary: "the sequence number of the next node, as if the queue had already seen that many",
 		Value:   integer(math.MinInt32, math.MaxInt32, func(c *config, n int64) { c.sequence = int32(n) })},
 	{Name: "skip-list", Default: "off", On: inZooKeeper,
-		Summary: "whether the answer to CREATE says that the queue was empty, as with the real client, so that the lock need not LIST it",
+		Summary: "whether the answer to CREATE says that the queue was empty, so that the lock need not LIST it; a real server does not say so",
 		Value:   onOff(func(c *config, on bool) { c.skipList = on })},
 	{Name: "wrap", Default: "sticks", On: inZooKeeper,
 		Summary: "what sequence numbers do after 2147483647: stay there, as version 3.8 does, or go on below zero",

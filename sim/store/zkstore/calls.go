@@ -2,7 +2,6 @@ package zkstore
 
 import (
 	"context"
-	"path"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
@@ -17,26 +16,17 @@ var ephemeral = map[zkconn.Mode]struct {
 	zkconn.EphemeralSequential: {" ephemeral sequential", state.EphemeralSequential},
 }
 
-// Create implements zkconn.Conn. An ephemeral node is made together with a write
-// of its parent, as the client of impl/zklock does, because the answer to the
-// write tells the transaction.
+// Create implements zkconn.Conn.
 func (c *Client) Create(ctx context.Context, p string, mode zkconn.Mode) (zkconn.Node, error) {
-	text := "CREATE " + c.name(p)
-	if mode == zkconn.Persistent {
-		r, err := c.do(ctx, "CREATE", text, state.Request{Op: state.OpCreate, Path: p, ACL: state.WorldACL()})
-		return zkconn.Node{Path: r.Path}, err
-	}
-	r, err := c.do(ctx, "CREATE", text+ephemeral[mode].text, state.Request{Op: state.OpMulti, Multi: []state.Request{
-		{Op: state.OpCreate, Path: p, ACL: state.WorldACL(), Flags: ephemeral[mode].flags},
-		{Op: state.OpSetData, Path: path.Dir(p), Version: state.AnyVersion},
-	}})
-	if err != nil {
-		return zkconn.Node{}, err
-	}
-	parent := r.Results[1].Stat
-	alone := c.store.cfg.ReportAlone && parent.Pzxid == parent.Mzxid && parent.NumChildren == 1
-	return zkconn.Node{Path: r.Results[0].Path, Czxid: parent.Mzxid, Alone: alone}, nil
+	kind := ephemeral[mode]
+	req := state.Request{Op: state.OpCreate, Path: p, ACL: state.WorldACL(), Flags: kind.flags}
+	r, err := c.do(ctx, "CREATE", "CREATE "+c.name(p)+kind.text, req)
+	return zkconn.Node{Path: r.Path, Czxid: r.Stat.Czxid, Alone: r.alone}, err
 }
+
+// Prune deletes the node of a key. Simulated keys have no data, so it leaves out the
+// read with which zkconn.Client protects data.
+func (c *Client) Prune(ctx context.Context, p string) error { return c.Delete(ctx, p) }
 
 // Delete implements zkconn.Conn.
 func (c *Client) Delete(ctx context.Context, p string) error {
@@ -68,7 +58,7 @@ func (c *Client) Sync(ctx context.Context, p string) error {
 	return err
 }
 
-func node(p string, r state.Response) zkconn.Node {
+func node(p string, r answer) zkconn.Node {
 	return zkconn.Node{Path: p, Czxid: r.Stat.Czxid, Owner: r.Stat.EphemeralOwner, Data: r.Data}
 }
 
@@ -76,12 +66,4 @@ func node(p string, r state.Response) zkconn.Node {
 func (c *Client) name(p string) string {
 	_, key := c.store.shown(p)
 	return key
-}
-
-// target returns the name of the node that a request, or its first part, is about.
-func (c *Client) target(req state.Request) string {
-	if len(req.Multi) > 0 {
-		req = req.Multi[0]
-	}
-	return c.name(req.Path)
 }

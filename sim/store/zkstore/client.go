@@ -41,7 +41,7 @@ var _ zkconn.Conn = (*Client)(nil)
 // call is a request that waits for its answer.
 type call struct {
 	done clock.Event
-	resp state.Response
+	resp answer
 	lost bool
 }
 
@@ -148,15 +148,15 @@ func (c *Client) Close(ctx context.Context) error {
 
 // do makes a request. Without a connection it waits for one, and fails once no
 // server can be reached.
-func (c *Client) do(ctx context.Context, command, text string, req state.Request) (state.Response, error) {
+func (c *Client) do(ctx context.Context, command, text string, req state.Request) (answer, error) {
 	if err := c.await(ctx); err != nil {
-		return state.Response{}, err
+		return answer{}, err
 	}
 	p := &call{done: c.clk.NewEvent()}
 	c.pending = append(c.pending, p)
-	a, r := c.at, network.NewRequest(command, text, c.target(req))
+	a, r := c.at, network.NewRequest(command, text, c.name(req.Path))
 	a.link.Send(r, func() {
-		a.execute(r, req, func(resp state.Response) {
+		a.execute(r, req, func(resp answer) {
 			c.heard, c.zxid = c.clk.Now(), max(c.zxid, resp.Zxid)
 			p.resp = resp
 			p.done.Set()
@@ -166,11 +166,11 @@ func (c *Client) do(ctx context.Context, command, text string, req state.Request
 	c.pending = slices.DeleteFunc(c.pending, func(o *call) bool { return o == p })
 	switch {
 	case err != nil:
-		return state.Response{}, err
+		return answer{}, err
 	case p.lost:
-		return state.Response{}, zkconn.ErrDisconnected
+		return answer{}, zkconn.ErrDisconnected
 	}
-	return p.resp, failure(p.resp)
+	return p.resp, failure(p.resp.Code)
 }
 
 // await waits for a connection.
@@ -196,19 +196,13 @@ var answers = map[state.Code]error{
 	state.SessionMoved: zkconn.ErrDisconnected,
 }
 
-// failure returns the error of an answer: that of the first request of a multi that
-// failed.
-func failure(r state.Response) error {
-	for _, part := range r.Results {
-		if part.Op == state.OpError && part.Code != state.OK && part.Code != state.RuntimeInconsistency {
-			return failure(state.Response{Code: part.Code})
-		}
-	}
-	if r.Code == state.OK {
+// failure returns the error for the code of an answer.
+func failure(code state.Code) error {
+	if code == state.OK {
 		return nil
 	}
-	if err := answers[r.Code]; err != nil {
+	if err := answers[code]; err != nil {
 		return err
 	}
-	return fmt.Errorf("%w: %w", zkconn.ErrRefused, r.Code)
+	return fmt.Errorf("%w: %w", zkconn.ErrRefused, code)
 }

@@ -16,7 +16,6 @@
 // broke travel like all messages but leave no arrows in the record: the code of a
 // lock sends none of them.
 //
-// By default every acquire lists the queue, as in ZooKeeper's recipe; scenario files
-// count on that request. With [Config.ReportAlone] the lock skips it when the queue was
-// empty, as it does in production.
+// By default every acquire lists the queue, as it does in production. With
+// [Config.ReportAlone] the lock skips that request when the queue was empty.
 package zkstore

@@ -2,6 +2,7 @@ package zkstore
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -48,8 +49,26 @@ func (a *attachment) push(e state.Event) {
 	a.link.Notify("EVENT", eventFact(e.Type, key), func() { a.client.fire(e) })
 }
 
+// answer is what a request returns to the client.
+type answer struct {
+	state.Response
+	alone bool // see Config.ReportAlone
+}
+
+// alone reports whether req has just made the only child of a node.
+func (a *attachment) alone(req state.Request, resp state.Response) (alone bool) {
+	s := a.node.store
+	if s.cfg.ReportAlone && req.Flags&state.Ephemeral != 0 && resp.Code == state.OK {
+		parent := state.Request{Op: state.OpExists, Path: path.Dir(req.Path)}
+		s.machine.Do(a.client.session.ID, a, parent, func(r state.Response) {
+			alone = r.Stat.NumChildren == 1 && r.Stat.Pzxid == resp.Zxid
+		})
+	}
+	return alone
+}
+
 // execute runs a request that has arrived at the server.
-func (a *attachment) execute(r *network.Request, req state.Request, done func(state.Response)) {
+func (a *attachment) execute(r *network.Request, req state.Request, done func(answer)) {
 	s := a.node.store
 	if !a.node.serving() {
 		a.link.Refuse(r)
@@ -70,7 +89,8 @@ func (a *attachment) execute(r *network.Request, req state.Request, done func(st
 	s.changes(&e)
 	a.watched(&e, req, resp)
 	s.rec.Add(e)
-	a.link.Answer(r, e.Reply, func() { done(resp) })
+	result := answer{resp, a.alone(req, resp)}
+	a.link.Answer(r, e.Reply, func() { done(result) })
 	s.flush()
 }
 
@@ -112,14 +132,6 @@ func (a *attachment) watched(e *trace.Event, req state.Request, resp state.Respo
 
 // describe is an answer in a few words.
 func (s *Store) describe(r state.Response) string {
-	if r.Code == state.OK && len(r.Results) > 0 {
-		for _, part := range r.Results {
-			if part.Op == state.OpError && part.Code != state.OK && part.Code != state.RuntimeInconsistency {
-				return reason(part.Code)
-			}
-		}
-		r = r.Results[0]
-	}
 	switch {
 	case r.Code != state.OK:
 		return reason(r.Code)

@@ -36,7 +36,7 @@ type Config struct {
 	Wrap state.Wrap
 	// Base is the path of the locks. The record omits it.
 	Base string
-	// ReportAlone makes clients set zkconn.Node.Alone, as zkconn.Client does.
+	// ReportAlone makes clients set zkconn.Node.Alone, which zkconn.Client does not.
 	ReportAlone bool
 	// NewestFirst lists children by falling sequence number instead of by name, so that
 	// random names do not change a run. A real server promises no order.

@@ -108,10 +108,3 @@ func (e *Engine) delete(ctx context.Context, t *Ticket, p string) error {
 	})
 	return err
 }
-
-func (e *Engine) createPersistent(ctx context.Context, t *Ticket, p string) error {
-	_, err := request(ctx, e, t, func(ctx context.Context) (zkconn.Node, error) {
-		return e.conn.Create(ctx, p, zkconn.Persistent)
-	})
-	return err
-}

@@ -1,12 +1,6 @@
 package engine
 
-import (
-	"context"
-	"errors"
-
-	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
-)
+import "github.com/lockstep-sim/lockstep/impl/lock"
 
 // Close ends every hold and every wait with lock.ErrClosed, deletes their nodes
 // as far as the server can be reached, and waits until nothing runs in the
@@ -29,18 +23,4 @@ func (h *hold) close() {
 	if first {
 		h.e.discard(h.t)
 	}
-}
-
-// Forget deletes the queue of a key, if it is empty.
-func (e *Engine) Forget(ctx context.Context, key string) error {
-	if err := checkKey(key); err != nil {
-		return e.keeper.Describe("forget", key, err)
-	}
-	_, err := once(ctx, e, func(ctx context.Context) (none, error) {
-		return none{}, e.conn.Delete(ctx, e.queuePath(key))
-	})
-	if err != nil && !errors.Is(err, zkconn.ErrNoNode) {
-		return e.keeper.Describe("forget", key, err)
-	}
-	return nil
 }

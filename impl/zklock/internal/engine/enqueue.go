@@ -175,18 +175,3 @@ func (e *Engine) adopt(ctx context.Context, t *Ticket, name string) (bool, error
 	}
 	return false, err
 }
-
-// ensure makes the persistent node p and those above it.
-func (e *Engine) ensure(ctx context.Context, t *Ticket, p string) error {
-	err := e.createPersistent(ctx, t, p)
-	if errors.Is(err, zkconn.ErrNoNode) && path.Dir(p) != "/" {
-		if err := e.ensure(ctx, t, path.Dir(p)); err != nil {
-			return err
-		}
-		err = e.createPersistent(ctx, t, p)
-	}
-	if errors.Is(err, zkconn.ErrNodeExists) || errors.Is(err, zkconn.ErrNoNode) {
-		return nil // somebody else made it, or has removed one above it: the caller tries again
-	}
-	return err
-}

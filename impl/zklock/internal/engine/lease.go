@@ -116,12 +116,3 @@ func (e *Engine) remove(ctx context.Context, t *Ticket) error {
 		}
 	}
 }
-
-// renewCounter lets a queue begin again at number 0 whose sequence numbers have
-// run out: its parent goes, if it is empty, and is made anew by the next who
-// comes. It does not matter if that fails.
-func (e *Engine) renewCounter(ctx context.Context, t *Ticket) {
-	if seq, ok := sequence(t.name, t.kind); ok && (Entry{Seq: seq}).ranOut() {
-		_ = e.conn.Delete(ctx, t.parent)
-	}
-}
