@@ -42,8 +42,8 @@ func newEngine(client *api.Client, cfg Config) (*engine.Engine, error) {
 // first time another one for the session. When it has to wait, it looks at the
 // key with blocking queries and tries again when the key is free.
 //
-// A key that is empty, longer than 512 bytes or no clean path, and a TTL out of
-// bounds, is lock.ErrInvalid; so is a key that holds other data.
+// A key must be a clean path of 1 to 512 bytes of printable UTF-8. Any other key, a
+// key that holds other data and a TTL out of bounds are lock.ErrInvalid.
 //
 // Once the server has answered this Mutex, Acquire waits through outages until ctx
 // ends. If it gives up while an unanswered request may have taken the lock, the error

@@ -38,6 +38,8 @@ const (
 	read    = "read"  // does not wait
 	check   = "check" // reads several keys
 	watch   = "watch" // waits for an index
+
+	describe = "self" // asks for the agent's settings; not counted, and without latency
 )
 
 var errCut = errors.New("connection cut")
@@ -79,6 +81,9 @@ func (n *network) RoundTrip(r *http.Request) (*http.Response, error) {
 	f, down := n.next(kind)
 	if down {
 		return nil, hang(r.Context())
+	}
+	if kind == describe && f.kind == "" {
+		return n.server.RoundTrip(r)
 	}
 	if f.late != nil {
 		go n.deliver(r.WithContext(context.WithoutCancel(r.Context())), f)
@@ -143,7 +148,9 @@ func steps(ctx context.Context, list ...func(context.Context) error) error {
 func (n *network) next(kind string) (fault, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.sent = append(n.sent, kind)
+	if kind != describe {
+		n.sent = append(n.sent, kind)
+	}
 	for i, f := range n.faults {
 		if f.kind != kind {
 			continue
@@ -199,7 +206,7 @@ func hang(ctx context.Context) error {
 func kindOf(r *http.Request) (string, *http.Request) {
 	path := strings.TrimPrefix(r.URL.Path, "/v1/")
 	switch {
-	case strings.HasPrefix(path, "session/"):
+	case strings.HasPrefix(path, "session/"), path == "agent/self":
 		return strings.Split(path, "/")[1], r
 	case r.URL.Query().Has("index"):
 		return watch, r

@@ -92,4 +92,7 @@ func TestMutexOnARealServer(t *testing.T) {
 	if keys, _, err := client.KV().Keys("", "", nil); err != nil || len(keys) != 0 {
 		t.Errorf("keys left behind: %q, %v", keys, err)
 	}
+
+	testOddKeys(t, client)
+	testForeignData(t, client)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -72,8 +73,14 @@ func (a API) Unlock(ctx context.Context, p Place, c Claim) (bool, error) {
 		ops = append(ops, &api.KVTxnOp{Verb: api.KVCheckSession, Key: p.Key, Session: c.Session})
 	}
 	_, failed, err := a.txn(ctx, append(ops, &api.KVTxnOp{Verb: api.KVDelete, Key: p.Key})...)
+	if i := slices.IndexFunc(failed, denied); i >= 0 {
+		return false, fmt.Errorf("%w: %s", ErrRejected, failed[i].What)
+	}
 	return err == nil && len(failed) == 0, err
 }
+
+// denied reports whether an operation failed for lack of a right.
+func denied(f *api.TxnError) bool { return strings.Contains(f.What, "ermission denied") }
 
 // asSeen is the condition that p still is what it was.
 func asSeen(p Place) *api.KVTxnOp {
@@ -92,7 +99,7 @@ func judge(failed api.TxnErrors) (Verdict, error) {
 			return Delayed, nil
 		case strings.Contains(f.What, "invalid session"):
 			return SessionGone, nil
-		case strings.Contains(f.What, "ermission denied"):
+		case denied(f):
 			return Refused, fmt.Errorf("%w: %s", ErrRejected, f.What)
 		}
 		condition = condition || f.OpIndex == 0
@@ -166,6 +173,12 @@ func (a API) Ping(ctx context.Context) error {
 	return err
 }
 
+// Agent implements [Backend].
+func (a API) Agent(ctx context.Context) (agent Agent, err error) {
+	_, err = a.Client.Raw().Query("/v1/agent/self", &agent, new(api.QueryOptions).WithContext(ctx))
+	return agent, err
+}
+
 // WatchKey implements [Backend].
 func (a API) WatchKey(ctx context.Context, key string, since uint64, wait time.Duration) (Entry, uint64, error) {
 	pair, meta, err := a.Client.KV().Get(key, waitOptions(ctx, since, wait))
@@ -192,7 +205,10 @@ func entryOf(key string, pair *api.KVPair) Entry {
 	if pair == nil {
 		return Entry{Key: key}
 	}
-	return Entry{Key: key, Index: pair.ModifyIndex, Session: pair.Session, Owner: string(pair.Value), Flags: pair.Flags}
+	return Entry{
+		Key: key, Index: pair.ModifyIndex, Session: pair.Session, Owner: string(pair.Value),
+		Flags: pair.Flags, Plain: pair.LockIndex == 0,
+	}
 }
 
 func writeOptions(ctx context.Context) *api.WriteOptions {

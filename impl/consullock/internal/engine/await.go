@@ -34,6 +34,7 @@ func (x *call) await() ([]Place, error) {
 		case !x.waits:
 			err = lock.ErrHeld
 		default:
+			x.held()
 			ctx := x.waiting()
 			if since = x.target.Follow(since, index); since == 0 {
 				err = x.clk.Sleep(ctx, retryPause)
@@ -53,7 +54,7 @@ func (x *call) sitOut(err error, patient bool) error {
 		return err
 	}
 	ctx := x.waiting()
-	x.life.Outage(err)
+	x.outage(err)
 	return x.clk.Sleep(ctx, retryPause)
 }
 

@@ -41,6 +41,9 @@ type Backend interface {
 	// Ping checks that the server has a leader and knows the token.
 	Ping(ctx context.Context) error
 
+	// Agent returns the settings of the agent that the client talks to.
+	Agent(ctx context.Context) (Agent, error)
+
 	// WatchKey returns the key once its index exceeds since, which 0 always
 	// does, or when wait has passed, with the index to go on from.
 	WatchKey(ctx context.Context, key string, since uint64, wait time.Duration) (Entry, uint64, error)
@@ -64,6 +67,7 @@ type Entry struct {
 	Session string // that holds the key, or empty
 	Owner   string // the value
 	Flags   uint64
+	Plain   bool // the latest write was no lock operation, so LockIndex is 0
 }
 
 // Place is a key in the state in which it was seen: absent where the index is 0.

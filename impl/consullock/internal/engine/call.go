@@ -21,6 +21,7 @@ type call struct {
 	req       lock.Request
 	owner     string
 	waits     bool
+	line      *line // nil unless the call waits
 	life      *lifecycle.Call
 	ctx       context.Context // the caller's; once the call waits it also ends with Close
 	unsettled *hold           // a request that may have taken its key
@@ -78,6 +79,7 @@ func (x *call) run(places []Place) (*lifecycle.Lease, error) {
 		case err != nil:
 			places, err = nil, x.sitOut(err, false)
 		case v == Delayed && x.waits:
+			x.held()
 			// Nothing announces the end of a lock-delay.
 			err = x.clk.Sleep(x.waiting(), x.cfg.DelayPoll)
 		case v == Delayed:

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/hashicorp/consul/api"
 
@@ -90,8 +92,7 @@ func (c Config) requestTimeout(ttl time.Duration) time.Duration {
 	return min(c.RequestTimeout, ttl/3)
 }
 
-// checkKey refuses the names that are no usable path of a key in Consul: some
-// are changed on the way through HTTP, others refused by newer servers.
+// checkKey refuses the keys that Consul rejects or that change on the way to it.
 func checkKey(key string) error {
 	switch {
 	case key == "":
@@ -100,8 +101,10 @@ func checkKey(key string) error {
 		return Invalid("the key has %d bytes, at most %d are allowed", len(key), maxKey)
 	case strings.TrimSpace(key) != key:
 		return Invalid("key %q starts or ends with a space", key)
-	case strings.ContainsFunc(key, func(r rune) bool { return r < ' ' || r == 0x7f }):
-		return Invalid("key %q has control characters", key)
+	case !utf8.ValidString(key): // JSON would turn different keys into one
+		return Invalid("key %q is not UTF-8", key)
+	case strings.ContainsFunc(key, func(r rune) bool { return !unicode.IsPrint(r) }): // the agent refuses such a path
+		return Invalid("key %q has unprintable characters", key)
 	}
 	for segment := range strings.SplitSeq(key, "/") {
 		if segment == "" || segment == "." || segment == ".." {

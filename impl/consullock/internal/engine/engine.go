@@ -35,10 +35,12 @@ func New(b Backend, cfg Config) (*Engine, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Engine{
+	en := &Engine{
 		clk: cfg.Clock, cfg: cfg, backend: newRationed(b, cfg.Clock),
 		keeper: lifecycle.NewKeeper("consullock", cfg.Clock), lines: map[string]*line{},
-	}, nil
+	}
+	en.keeper.SetCheck(en.checkServer)
+	return en, nil
 }
 
 // limited returns the context for one request on behalf of a session with the given TTL.

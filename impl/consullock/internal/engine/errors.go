@@ -25,15 +25,27 @@ var (
 	errTLS  = errors.New("TLS failed")
 )
 
+// statusClientGone is nginx's status for a request that it has given up.
+const statusClientGone = 499
+
 // Classify marks an error of the client if it proves that the request changed nothing.
+//
+// Consul gives a status from 400 to 499 only before it writes (handleErr in its
+// agent/http.go). Every other failure has status 500 or 503, whether it comes before
+// or after the write and whether it can pass or not, so the permanent ones are known
+// by their text.
 func Classify(err error) error {
 	status, _ := errors.AsType[api.StatusError](err)
+	reason := strings.ToLower(status.Body)
 	var kind error
 	switch {
 	case status.Code == http.StatusTooManyRequests:
 		kind = errBusy
-	case status.Code >= 400 && status.Code < 500,
-		strings.Contains(strings.ToLower(status.Body), "invalid session ttl"): // has status 500
+	case status.Code == http.StatusRequestTimeout, status.Code == statusClientGone:
+		return err // from a proxy, which may have passed the request on
+	case strings.Contains(reason, "invalid key name"): // hashicorp/consul issue 22835
+		kind = fmt.Errorf("%w: %w", lock.ErrInvalid, ErrRejected)
+	case status.Code >= 400 && status.Code < 500, strings.Contains(reason, "invalid session ttl"):
 		kind = ErrRejected
 	case lifecycle.DialFailed(err):
 		kind = ErrNotSent

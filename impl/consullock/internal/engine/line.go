@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"sync/atomic"
+
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 )
 
@@ -8,7 +10,8 @@ import (
 // cost one blocking query together, and a release causes one attempt.
 type line struct {
 	turn  gate
-	calls int // guarded by Engine.mu
+	calls int         // guarded by Engine.mu
+	held  atomic.Bool // the server's latest word to the first call was that the lock is taken
 }
 
 // inLine runs the call when its turn has come. TryAcquire does not queue.
@@ -20,16 +23,36 @@ func (x *call) inLine() (*lifecycle.Lease, error) {
 	if !x.waits {
 		return x.run(guess)
 	}
-	l := x.countIn(x.key, 1)
+	x.line = x.countIn(x.key, 1)
 	defer x.countIn(x.key, -1)
-	if !l.turn.tryEnter() {
-		if err := l.turn.enter(x.waiting()); err != nil {
+	if !x.line.turn.tryEnter() {
+		err := x.line.turn.enter(x.waiting())
+		if x.line.held.Load() {
+			x.life.Held()
+		}
+		if err != nil {
 			return nil, err
 		}
 		guess = nil // the call ahead has probably got the lock
 	}
-	defer l.turn.exit()
-	return x.run(guess)
+	defer x.line.turn.exit()
+	lease, err := x.run(guess)
+	if err == nil {
+		x.line.held.Store(true)
+	}
+	return lease, err
+}
+
+// held records, for the whole line, that the call waits for somebody else.
+func (x *call) held() {
+	x.life.Held()
+	x.line.held.Store(true)
+}
+
+// outage records, for the whole line, that the call waits for the server.
+func (x *call) outage(err error) {
+	x.life.Outage(err)
+	x.line.held.Store(false)
 }
 
 // countIn adds n to the calls in a key's line, which exists while it has any.

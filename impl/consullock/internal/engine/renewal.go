@@ -86,7 +86,7 @@ func (en *Engine) isStray(s *session, e Entry) bool {
 	if e.Session != s.id || slices.ContainsFunc(s.holds, func(h *hold) bool { return h.claim.holds(e) }) {
 		return false
 	}
-	if e.Flags != s.keys[e.Key] {
+	if e.Plain || e.Flags != s.keys[e.Key] {
 		s.retired = true
 		return false
 	}

@@ -120,22 +120,30 @@ func (t Slots) Entries(ctx context.Context, b Backend) ([]Entry, error) {
 	entries, _, err := b.WatchTree(ctx, t.Prefix, 0, 0)
 	_, conflict := t.free(entries)
 	return slices.DeleteFunc(entries, func(e Entry) bool {
-		_, err := t.number(e)
-		return err != nil
+		_, isSlot := t.number(e)
+		return !isSlot
 	}), cmp.Or(err, conflict)
 }
 
-func (t Slots) number(e Entry) (int, error) { return strconv.Atoi(strings.TrimPrefix(e.Key, t.Prefix)) }
+// number returns the number of the slot that e is. "07" is not slot 7.
+func (t Slots) number(e Entry) (n int, isSlot bool) {
+	n, err := strconv.Atoi(strings.TrimPrefix(e.Key, t.Prefix))
+	return n, err == nil && e.Key == t.key(n)
+}
+
+func (t Slots) key(n int) string { return t.Prefix + strconv.Itoa(n) }
 
 // free returns the slots that nobody holds, in the order of their numbers.
 func (t Slots) free(entries []Entry) ([]Place, error) {
 	seen := make(map[int]Entry, len(entries))
 	for _, e := range entries {
-		n, err := t.number(e)
-		if err != nil {
-			continue // not a slot
-		}
-		if e.Flags != t.Flags() {
+		n, isSlot := t.number(e)
+		switch {
+		case !isSlot:
+			continue
+		case e.Plain: // its flags may equal the limit by chance
+			return nil, Invalid("key %q holds something that is not a permit", e.Key)
+		case e.Flags != t.Flags():
 			return nil, Invalid("%q belongs to something else than a semaphore with limit %d, its flags are %d", e.Key, t.Limit, e.Flags)
 		}
 		seen[n] = e
@@ -143,7 +151,7 @@ func (t Slots) free(entries []Entry) ([]Place, error) {
 	var places []Place
 	for n := range t.Limit {
 		if e := seen[n]; e.Session == "" {
-			places = append(places, Place{t.Prefix + strconv.Itoa(n), e.Index})
+			places = append(places, Place{t.key(n), e.Index})
 		}
 	}
 	return places, nil
