@@ -73,7 +73,8 @@ func (l *Locker) checkServer(ctx context.Context, c *client) (lifecycle.Verdict,
 		reply, err := c.status(ctx, endpoints[i], len(endpoints) == 1)
 		members[i] = member{endpoints[i], reply, err}
 	})
-	if !slices.ContainsFunc(members, func(m member) bool { return answered(m.err) }) {
+	// An etcd that answers other requests but not this one must not delay every lock.
+	if !l.keeper.HasReached() && !slices.ContainsFunc(members, func(m member) bool { return answered(m.err) }) {
 		return lifecycle.Verdict{}, cmp.Or(ctx.Err(), errOutage)
 	}
 	return judge(slices.DeleteFunc(members, func(m member) bool { return m.err != nil })), nil
