@@ -187,6 +187,16 @@ func startOn(ctx context.Context, m lock.Locker, key string, opts ...lock.Option
 	return a
 }
 
+// ended reports whether the Acquire has returned.
+func (a *acquisition) ended() bool {
+	select {
+	case <-a.done:
+		return true
+	default:
+		return false
+	}
+}
+
 // result waits for the end of the Acquire.
 func (a *acquisition) result(t *testing.T) (lock.Lease, error) {
 	t.Helper()
@@ -280,7 +290,7 @@ func (w *wire) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.Process
 func (w *wire) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 	return func(ctx context.Context, cmd redis.Cmder) error {
 		name := requestName(cmd)
-		if name == "HELLO" { // the client's set-up of a new connection
+		if name == "HELLO" || name == "INFO" { // the set-up of a connection, and the check of the server
 			return next(ctx, cmd)
 		}
 		w.mu.Lock()

@@ -41,8 +41,8 @@ func (l locker) Free(ctx context.Context, key string, h lock.Holder) error {
 		return nil
 	case err == nil:
 		err = lock.ErrNotHeld
-	case !engine.ChangedNothing(err):
-		err = fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
+	default:
+		err = withDoubt(err)
 	}
 	return fmt.Errorf("redislock: free %q: %w", key, err)
 }

@@ -39,7 +39,8 @@ func NewLatch(rdb Client, cfg Config) (*Latch, error) {
 }
 
 // Set makes a latch that opens after count calls of CountDown, at least one. It
-// reports false if there is one of that name, open or not, and leaves it alone.
+// reports false if there is one of that name, open or not, and leaves it alone. If
+// the request fails and may have had an effect, the error is lock.ErrUnknownOutcome.
 func (l *Latch) Set(ctx context.Context, key string, count int) (bool, error) {
 	if count < 1 {
 		return false, fmt.Errorf("redislock: set latch %q: %w: count %d, it must be at least one", key, lock.ErrInvalid, count)
@@ -49,7 +50,7 @@ func (l *Latch) Set(ctx context.Context, key string, count int) (bool, error) {
 		return false, describe("set", key, err)
 	}
 	set, err := lua.LatchSet.Run(ctx, l.conn, c, []string{key}, count, c.Millis()).Bool()
-	return set, describe("set", key, err)
+	return set, describe("set", key, withDoubt(err))
 }
 
 // CountDown counts down by one and returns what is left. On an open latch it
@@ -61,11 +62,10 @@ func (l *Latch) CountDown(ctx context.Context, key string) (left int, err error)
 		return 0, describe("count down", key, err)
 	}
 	left, err = l.countDown(ctx, c)
-	if err != nil && !engine.ChangedNothing(err) {
-		left, err = l.countDown(ctx, c)
-		if err != nil {
-			err = fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
-		}
+	if err == nil || engine.ChangedNothing(err) || engine.Aborted(err) {
+		err = withDoubt(err) // a second run would skip what an aborted one has left undone
+	} else if left, err = l.countDown(ctx, c); err != nil {
+		err = fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
 	}
 	if err == nil && left < 0 {
 		left, err = 0, ErrNoLatch

@@ -40,12 +40,16 @@ func TestRedlock_hangingServerWithDefaultClient(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		began := time.Now()
-		lease := acquire(t, l)
-		if took := time.Since(began); took > 70*time.Millisecond {
-			t.Errorf("Acquire took %v with a limit of 50ms for each server", took)
+		const limit = 70 * time.Millisecond // for each server, and 20 ms more on this client
+		// The first call also checks the servers.
+		for _, want := range []time.Duration{2 * limit, limit} {
+			began := time.Now()
+			lease := acquire(t, l)
+			if took := time.Since(began); took > want {
+				t.Errorf("Acquire took %v, want at most %v", took, want)
+			}
+			release(t, lease)
 		}
-		release(t, lease)
 	})
 }
 

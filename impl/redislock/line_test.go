@@ -189,15 +189,7 @@ func TestAcquire_restrictedUser(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			onRealServer(t, func(t *testing.T, s *store, _ *realserver.RedisServer) {
-				if err := s.admin.ACLSetUser(t.Context(), "app", strings.Fields("on >secret "+c.rights)...).Err(); err != nil {
-					t.Fatal(err)
-				}
-				options := s.options
-				s.options = func() *redis.Options {
-					o := options()
-					o.Username, o.Password = "app", "secret"
-					return o
-				}
+				s = s.as(t, c.rights)
 				a, _ := s.mutex(redislock.Config{TTL: long})
 				b, w := s.mutex(redislock.Config{TTL: long, Poll: time.Hour})
 				lease := acquire(t, a)

@@ -1,7 +1,9 @@
 package redislock
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -28,6 +30,7 @@ func newLocker(rdb Client, p engine.Protocol, cfg Config) (locker, error) {
 	}
 	conn := engine.NewConn(rdb, cfg.Clock)
 	e.Line = line.Line{Conn: conn}
+	e.SetCheck(engine.Needs{Tokens: cfg.Fencing}, conn)
 	return locker{e, &conns{conn}}, nil
 }
 
@@ -59,7 +62,8 @@ func (l locker) ReleaseAs(ctx context.Context, key, owner string) error {
 // returns it. After that it waits.
 //
 // Ping refuses a *redis.Client that leads to a replica, a sentinel or one shard of
-// several. It waits until the deadline of ctx, or without one for Config.RequestTimeout.
+// several, and checks the server's settings as the first Acquire would; see the package
+// comment. It waits until the deadline of ctx, or without one for Config.RequestTimeout.
 func (l locker) Ping(ctx context.Context) error {
 	err := l.onMajority(func(_ int, conn engine.Conn) error {
 		err := l.engine.Ping(ctx, conn)
@@ -68,6 +72,9 @@ func (l locker) Ping(ctx context.Context) error {
 		}
 		return err
 	})
+	if err == nil || errors.Is(err, engine.ErrReplica) {
+		err = cmp.Or(l.engine.CheckServer(ctx), err)
+	}
 	if err != nil {
 		return fmt.Errorf("redislock: ping: %w", err)
 	}
@@ -78,7 +85,7 @@ func (l locker) Ping(ctx context.Context) error {
 func (l locker) onMajority(f func(i int, conn engine.Conn) error) error {
 	all := *l.servers
 	errs := make([]error, len(all))
-	together(all[0].Clock(), len(all), func(i int) { errs[i] = f(i, all[i]) })
+	engine.Together(all[0].Clock(), len(all), func(i int) { errs[i] = f(i, all[i]) })
 	errs = slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 	switch up := len(all) - len(errs); {
 	case up > len(all)/2:
@@ -93,6 +100,15 @@ func (l locker) onMajority(f func(i int, conn engine.Conn) error) error {
 // Close ends all waits with lock.ErrClosed and releases all leases. It leaves the
 // Redis client open. A locker without leases and waits needs no Close.
 func (l locker) Close() error { return l.engine.Close() }
+
+// withDoubt adds lock.ErrUnknownOutcome to the error of a request that may have had
+// an effect. Nil stays nil.
+func withDoubt(err error) error {
+	if err == nil || engine.ChangedNothing(err) {
+		return err
+	}
+	return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
+}
 
 // refuseFencing refuses a setting that would promise what a kind of lock cannot
 // keep.

@@ -1,6 +1,7 @@
 package redislock
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -90,6 +91,7 @@ func NewRedlock(servers []Client, cfg Config) (*Redlock, error) {
 		e.Adopt(rdb)
 		all = append(all, p.nodes[i].Conn)
 	}
+	e.SetCheck(engine.Needs{Timeout: p.nodeTimeout(cmp.Or(cfg.TTL, engine.DefaultTTL))}, all...)
 	return &Redlock{locker{e, &all}}, nil
 }
 

@@ -90,21 +90,6 @@ func (v votes) failed(with func(error) bool) (n int) {
 	return n
 }
 
-// together calls f(0) to f(n-1) at the same time and waits for all of them.
-func together(clk clock.Clock, n int, f func(i int)) {
-	done := make([]clock.Event, n)
-	for i := range done {
-		done[i] = clk.NewEvent()
-		clk.Go(func() {
-			defer done[i].Set()
-			f(i)
-		})
-	}
-	for _, d := range done {
-		_ = d.Wait(context.Background(), clock.NoLimit) // every request has a limit
-	}
-}
-
 // ask puts one question to all servers at the same time, and waits until each of
 // them has answered or its time is over: a request that is still under way could
 // be carried out after the one that undoes it.
@@ -112,7 +97,7 @@ func (p *redlock) ask(c engine.Claim, f func(mutex.Protocol, engine.Claim) (bool
 	c.Timeout = p.nodeTimeout(c.TTL)
 	yes := make([]bool, len(p.nodes))
 	errs := make([]error, len(p.nodes))
-	together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = f(p.nodes[i], c) })
+	engine.Together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = f(p.nodes[i], c) })
 	var v votes
 	for i := range p.nodes {
 		switch {

@@ -19,7 +19,11 @@ import (
 var ErrReplicas = errors.New("too few replicas have the grant")
 
 // PipelineClient is a [Client] that can send commands one after the other on one
-// connection, which WAIT needs. *redis.Client is one.
+// connection, which WAIT needs. *redis.Client, *redis.ClusterClient and *redis.Ring are.
+//
+// A wrapper around the last two must embed the pointer, not redis.UniversalClient, so
+// that the lock can find a key's shard. On a cluster any other wrapper is
+// lock.ErrUnsafeServer; around a Ring it goes unnoticed.
 type PipelineClient interface {
 	Client
 	Pipelined(ctx context.Context, fn func(redis.Pipeliner) error) ([]redis.Cmder, error)
@@ -46,52 +50,68 @@ func NewReplicated(rdb PipelineClient, replicas int, cfg Config) (*Replicated, e
 	if rdb == nil {
 		return nil, fmt.Errorf("redislock: %w: no Redis client", lock.ErrInvalid)
 	}
-	waiting := waitClient{PipelineClient: rdb, replicas: replicas, clk: clock.Or(cfg.Clock)}
 	p := replicated{
 		Protocol: mutex.Protocol{Conn: engine.NewConn(rdb, cfg.Clock), Fencing: cfg.Fencing},
-		granting: mutex.Protocol{Conn: engine.NewConn(rdb, cfg.Clock).Through(waiting), Fencing: cfg.Fencing},
+		waiting:  waitClient{PipelineClient: rdb, replicas: replicas, clk: clock.Or(cfg.Clock)},
 	}
 	l, err := newLocker(rdb, p, cfg)
 	if err != nil {
 		return nil, err
 	}
+	l.engine.SetCheck(engine.Needs{Tokens: cfg.Fencing, Wait: true}, *l.servers...)
 	return &Replicated{l}, nil
 }
 
 // replicated implements engine.Protocol. Only its grants wait for replicas.
 type replicated struct {
 	mutex.Protocol
-	granting mutex.Protocol
+	waiting waitClient
 }
 
 // Grant implements engine.Protocol.
 func (p replicated) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	return p.granting.Grant(ctx, c)
+	p.waiting.key = c.Key
+	p.Conn = p.Conn.Through(p.waiting)
+	return p.Protocol.Grant(ctx, c)
 }
 
-// waitClient sends WAIT behind every command.
+// waitClient sends WAIT after every command for one key.
 type waitClient struct {
 	PipelineClient
+	key      string
 	replicas int
 	clk      clock.Clock
 }
 
-// Process implements Client.
+// Process implements Client. WAIT counts only the writes of its own connection. It has
+// no key, so a client of several shards would send it to any of them.
 func (w waitClient) Process(ctx context.Context, cmd redis.Cmder) error {
+	server := w.PipelineClient
+	switch shard, err := engine.Shard(ctx, server, w.key); {
+	case err != nil:
+		cmd.SetErr(fmt.Errorf("%w: %w", engine.ErrNotSent, err))
+		return cmd.Err()
+	case shard != nil:
+		server = shard
+	}
 	var reached *redis.Cmd
-	_, _ = w.Pipelined(ctx, func(p redis.Pipeliner) error { // each command has its own error
+	_, err := server.Pipelined(ctx, func(p redis.Pipeliner) error {
 		_ = p.Process(ctx, cmd)
 		reached = p.Do(ctx, "WAIT", w.replicas, w.patience(ctx).Milliseconds())
 		return nil
 	})
+	if err != nil && cmd.Err() == nil && reached.Err() == nil {
+		cmd.SetErr(err) // a refused login is the error of no command
+	}
 	if err := cmd.Err(); err != nil {
 		return err
 	}
 	n, err := reached.Int64()
 	switch {
+	case redis.HasErrorPrefix(err, "UNBLOCKED"):
+		cmd.SetErr(fmt.Errorf("%w: WAIT: %w", ErrReplicas, err)) // a failover, which Acquire waits through
 	case err != nil:
-		// It does not unwrap to the error: a refusal of WAIT is none of the
-		// grant, which has to be taken back.
+		// Not wrapped: a refusal of WAIT would pass for one of the grant, which has to be taken back.
 		cmd.SetErr(fmt.Errorf("%w: WAIT: %v", ErrReplicas, err))
 	case n < int64(w.replicas):
 		cmd.SetErr(fmt.Errorf("%w: %d of %d", ErrReplicas, n, w.replicas))

@@ -3,6 +3,7 @@ package redislock_test
 import (
 	"errors"
 	"net"
+	"regexp"
 	"testing"
 
 	"github.com/redis/go-redis/v9"
@@ -76,5 +77,25 @@ func TestWithoutReplicasAGrantIsTakenBack(t *testing.T) {
 		if _, err := redislock.NewReplicated(nil, 1, redislock.Config{}); !errors.Is(err, lock.ErrInvalid) {
 			t.Errorf("no client: %v, want ErrInvalid", err)
 		}
+	})
+}
+
+func TestReplicated_errorReplies(t *testing.T) {
+	onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
+		t.Run("refused login", func(t *testing.T) {
+			user := s.as(t, "off")
+			_, err := user.replicated(1, unhurried).Acquire(t.Context(), key)
+			if !redis.HasErrorPrefix(err, "WRONGPASS") || errors.Is(err, lock.ErrUnknownOutcome) {
+				t.Errorf("Acquire = %v, want WRONGPASS without a doubt", err)
+			}
+		})
+		t.Run("WAIT is interrupted", func(t *testing.T) {
+			waiting := start(t.Context(), s.replicated(1, unhurried))
+			server.Await(t, "flags=b", "CLIENT", "LIST")
+			id := regexp.MustCompile(`(?m)^id=(\d+) .* flags=b `).FindStringSubmatch(server.Do(t, "CLIENT", "LIST"))[1]
+			server.Do(t, "CLIENT", "UNBLOCK", id, "ERROR")
+			server.Replica(t)
+			release(t, waiting.granted(t))
+		})
 	})
 }

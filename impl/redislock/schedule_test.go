@@ -73,9 +73,9 @@ func TestRequestsAreBoundedByTheConfiguredTimeout(t *testing.T) {
 					return fmt.Errorf("read: %w", ctx.Err())
 				})
 				before := time.Now()
-				_, err := m.Acquire(context.Background(), key)
+				_, err := m.TryAcquire(context.Background(), key)
 				if !errors.Is(err, lock.ErrUnknownOutcome) || !errors.Is(err, context.DeadlineExceeded) {
-					t.Errorf("Acquire = %v, want ErrUnknownOutcome and context.DeadlineExceeded", err)
+					t.Errorf("TryAcquire = %v, want ErrUnknownOutcome and context.DeadlineExceeded", err)
 				}
 				if took, want := time.Since(before), 2*c.want; took != want { // the attempt and its clean-up
 					t.Errorf("gave up after %v, want %v", took, want)

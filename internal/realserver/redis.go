@@ -17,7 +17,7 @@ const redisReady = "Ready to accept connections"
 // portTries bounds how often a start is repeated on another port.
 const portTries = 5
 
-// RedisServer is a running redis-server, without persistence.
+// RedisServer is a running redis-server or valkey-server, without persistence.
 type RedisServer struct {
 	program string
 	dir     string
@@ -30,7 +30,7 @@ type RedisServer struct {
 	busPort   int // for the other nodes of its cluster
 }
 
-// Redis starts a redis-server for the length of a test.
+// Redis starts a server for the length of a test: Redis, or Valkey if only that is installed.
 func Redis(t testing.TB) *RedisServer {
 	t.Helper()
 	return startRedis(t, &RedisServer{})
@@ -38,7 +38,7 @@ func Redis(t testing.TB) *RedisServer {
 
 func startRedis(t testing.TB, s *RedisServer) *RedisServer {
 	t.Helper()
-	s.program, s.dir = find(t, "redis", "redis-server"), t.TempDir()
+	s.program, s.dir = find(t, "redis", "redis-server", "valkey-server"), t.TempDir()
 	t.Cleanup(s.Kill)
 	err := onFreePort(t, func(port int) error {
 		s.port = port

@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 const (
@@ -28,11 +29,14 @@ type Conn struct {
 	plain bool
 	// punctual means that rdb observes the deadline of a context.
 	punctual bool
+	// cluster is set if rdb is a cluster client, or embeds one.
+	cluster cluster
 }
 
 // NewConn returns a Conn. A nil clock means the real one.
 func NewConn(rdb Client, clk clock.Clock) Conn {
 	c := Conn{rdb: rdb, clk: clock.Or(clk)}
+	c.cluster, _ = rdb.(cluster)
 	switch r := rdb.(type) {
 	case *redis.Client:
 		// A negative ReadTimeout switches all deadlines off.
@@ -90,18 +94,23 @@ func (c Conn) process(ctx context.Context, args []any) *redis.Cmd {
 		return cmd.Cmd
 	}
 	switch {
-	case noSentinel(err) && errors.Is(err, redis.Nil):
+	case noServer(err) && errors.Is(err, redis.Nil):
 		// Not wrapped: the sentinel's nil would pass for the refusal of a grant.
 		cmd.SetErr(errUnknownPrimary)
 	case c.plain && err == ctx.Err() && cmd.Val() == nil:
 		// go-redis returns the bare error of the context only while it waits for a
 		// connection. A read that times out is an error of the network.
 		cmd.SetErr(fmt.Errorf("%w: %w", ErrNotSent, err))
+	case hasCode(err, "CROSSSLOT"):
+		cmd.SetErr(fmt.Errorf("%w: the lock's keys need a common hash tag: %w", lock.ErrInvalid, err))
+	case c.cluster != nil && hasCode(err, redirects...):
+		// go-redis has given up following them, or the request went to one node.
+		cmd.SetErr(reply("TRYAGAIN the slot is moving: " + err.Error()))
 	}
-	if cluster, ok := c.rdb.(*redis.ClusterClient); ok && !isReply(err) {
+	if c.cluster != nil && (!isReply(err) || hasCode(err, redirects...) || hasCode(err, demoted...)) {
 		// A dead primary redirects nobody. By itself go-redis looks for the successor
 		// once a minute, which is longer than a lease.
-		cluster.ReloadState(ctx)
+		c.cluster.ReloadState(ctx)
 	}
 	return cmd.Cmd
 }

@@ -13,8 +13,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
+// DefaultTTL is the default of Config.TTL.
+const DefaultTTL = 30 * time.Second
+
 const (
-	defaultTTL            = 30 * time.Second
 	defaultPoll           = 15 * time.Second
 	defaultRequestTimeout = 3 * time.Second
 
@@ -49,7 +51,7 @@ type Config struct {
 // withDefaults fills in what is zero and refuses what cannot work.
 func (c Config) withDefaults() (Config, error) {
 	c.Clock = clock.Or(c.Clock)
-	c.TTL = orDefault(c.TTL, defaultTTL)
+	c.TTL = orDefault(c.TTL, DefaultTTL)
 	c.Poll = orDefault(c.Poll, defaultPoll)
 	c.RequestTimeout = orDefault(c.RequestTimeout, defaultRequestTimeout)
 	if c.NewOwner == nil {

@@ -17,10 +17,8 @@ import (
 )
 
 // Protocol is what one kind of lock says to Redis, through a [Conn]. Each method
-// is one request, and safe to carry out twice for the same claim.
-//
-// An error reply of the server means that the request changed nothing; scripts
-// are written so that this holds for them as well.
+// is one request, and safe to carry out twice for the same claim. Release also takes back a
+// Grant that was [Aborted].
 type Protocol interface {
 	// Grant asks for the lock once.
 	Grant(ctx context.Context, c Claim) (Outcome, error)

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"github.com/redis/go-redis/v9"
@@ -26,52 +25,48 @@ type PartialError interface {
 	Curable(passes func(error) bool) bool
 }
 
-// ChangedNothing reports whether err proves that a request was not carried out:
-// the server or the protocol refused it, or it was never sent.
+// ChangedNothing reports whether err proves that a request had no effect: the server
+// or the protocol refused it, or it was never sent.
 func ChangedNothing(err error) bool {
 	if partial, ok := errors.AsType[PartialError](err); ok {
 		return partial.Clean()
 	}
-	return isReply(err) || lifecycle.DialFailed(err) || poolBusy(err) || noSentinel(err) ||
+	if _, ok := errors.AsType[undone](err); ok {
+		return true
+	}
+	return hasCode(err, notExecuted...) && !Aborted(err) || lifecycle.DialFailed(err) || poolBusy(err) || noServer(err) ||
 		errors.Is(err, ErrNotSent) || errors.Is(err, redis.ErrClosed) || errors.Is(err, lock.ErrInvalid)
 }
 
-// Refused reports whether err is an error reply that waiting does not cure, such as
-// a missing right.
-func Refused(err error) bool { return isReply(err) && !notReady(err) && !hasCode(err, "NOREPLICAS") }
+// undone is the error of an [Aborted] grant whose writes have been taken back.
+type undone struct{ error }
+
+// Unwrap returns the error of the script.
+func (u undone) Unwrap() error { return u.error }
 
 // outage reports whether a waiter should sit err out.
 func (e *Engine) outage(err error) bool {
 	if partial, ok := errors.AsType[PartialError](err); ok {
 		return partial.Curable(e.outage)
 	}
-	if noSentinel(err) || hasCode(err, "READONLY") || e.keeper.Disconnected(err) {
+	if noServer(err) || hasCode(err, demoted...) || e.keeper.Disconnected(err) {
 		// Before the first answer these mean a wrong address, or a server that wants TLS.
 		return e.keeper.HasReached()
 	}
-	return notReady(err) || poolBusy(err)
-}
-
-// notReady reports the replies of a server that is starting, busy or changing its role.
-func notReady(err error) bool {
-	return hasCode(err, "LOADING", "BUSY ", "TRYAGAIN", "CLUSTERDOWN", "MASTERDOWN", "READONLY", "max number of clients")
+	return passes(err) || poolBusy(err)
 }
 
 func poolBusy(err error) bool {
 	return errors.Is(err, redis.ErrPoolTimeout) || errors.Is(err, redis.ErrPoolExhausted)
 }
 
-// noSentinel reports whether no sentinel has named a primary. go-redis has no type for that.
-func noSentinel(err error) bool {
+// noServer reports whether go-redis has found no server for a request: no sentinel has
+// named a primary, or all shards of a Ring are down. It has no types for these errors.
+func noServer(err error) bool {
+	if err == nil {
+		return false
+	}
 	return errors.Is(err, errUnknownPrimary) ||
-		err != nil && strings.Contains(err.Error(), "all sentinels specified in configuration are unreachable")
-}
-
-func isReply(err error) bool {
-	_, ok := errors.AsType[redis.Error](err)
-	return ok
-}
-
-func hasCode(err error, codes ...string) bool {
-	return err != nil && slices.ContainsFunc(codes, func(code string) bool { return redis.HasErrorPrefix(err, code) })
+		strings.Contains(err.Error(), "all sentinels specified in configuration are unreachable") ||
+		strings.Contains(err.Error(), "all ring shards are down")
 }

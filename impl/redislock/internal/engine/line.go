@@ -59,7 +59,7 @@ func (c Claim) WithLine(send func(c Claim, line ...string) error) error {
 	hasty := c
 	hasty.hasFallback = true
 	first := send(hasty, c.Line)
-	if !Refused(first) && !hasCode(first, "TRYAGAIN", "NOREPLICAS") {
+	if !Refused(first) && !hasCode(first, "TRYAGAIN") && !hasCode(first, writesRefused...) {
 		return first
 	}
 	err := send(c)

@@ -2,13 +2,9 @@ package engine
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"strings"
 
 	"github.com/redis/go-redis/v9"
-
-	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // Ping checks that conn's server answers and can store locks.
@@ -30,44 +26,6 @@ func (e *Engine) Ping(ctx context.Context, conn Conn) error {
 		}
 	}
 	e.keeper.Reached()
-	return nil
-}
-
-// checkRole refuses a server that would turn locks away. HELLO needs no rights. A
-// server before Redis 6.2 refuses it in this form, and passes.
-func (c Conn) checkRole(ctx context.Context) error {
-	answer, err := c.send(ctx, []any{"HELLO"}).Result()
-	switch {
-	case err != nil && !isReply(err):
-		return err
-	case field(answer, "mode") == "sentinel":
-		return fmt.Errorf("%w: the server is a sentinel: use redis+sentinel:// or a failover client", lock.ErrInvalid)
-	case field(answer, "mode") == "cluster" && !c.onlyShard(ctx):
-		return fmt.Errorf("%w: the server is a node of a cluster: use redis+cluster:// or a cluster client", lock.ErrInvalid)
-	case field(answer, "role") == "replica":
-		return errors.New("the server is a replica, and locks need the primary")
-	}
-	return nil
-}
-
-// onlyShard reports whether one primary has all slots, so that a plain client works.
-func (c Conn) onlyShard(ctx context.Context) bool {
-	info, _ := c.send(ctx, []any{"CLUSTER", "INFO"}).Text()
-	return strings.Contains(info, "cluster_size:1\r")
-}
-
-// field returns one value of a map reply, which RESP2 sends as a list.
-func field(reply any, name string) any {
-	switch r := reply.(type) {
-	case map[any]any:
-		return r[name]
-	case []any:
-		for i := 0; i+1 < len(r); i += 2 {
-			if r[i] == name {
-				return r[i+1]
-			}
-		}
-	}
 	return nil
 }
 

@@ -27,8 +27,20 @@ type request struct {
 
 func (r *request) Grant(ctx context.Context) (_ lifecycle.Answer, err error) {
 	r.last, err = r.protocol.Grant(ctx, r.claim)
+	if Aborted(err) {
+		err = r.undo(ctx, err)
+	}
 	r.last.Spent = r.last.Spent || r.last.Granted || err != nil && !ChangedNothing(err)
 	return lifecycle.Answer{Granted: r.last.Granted, Token: r.last.Token, HasToken: r.last.HasToken}, err
+}
+
+// undo takes back the writes of an aborted grant. Unlike a request without an answer,
+// that grant cannot arrive later, so any answer to the release settles it.
+func (r *request) undo(ctx context.Context, aborted error) error {
+	if _, err := r.Release(ctx); err != nil {
+		return aborted
+	}
+	return undone{aborted}
 }
 
 func (r *request) Renew(ctx context.Context) (bool, error) { return r.protocol.Renew(ctx, r.claim) }

@@ -4,6 +4,7 @@
 package lua
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,11 +45,16 @@ func (s *Script) Run(ctx context.Context, conn engine.Conn, c engine.Claim, keys
 
 // RunRelease runs a script that ends in wake.lua, on key and the claim's line.
 func (s *Script) RunRelease(ctx context.Context, conn engine.Conn, c engine.Claim, key string, args ...any) (released bool, err error) {
+	var aborted error
 	err = c.WithLine(func(c engine.Claim, line ...string) (err error) {
 		released, err = s.Run(ctx, conn, c, append(append(make([]string, 0, 2), key), line...), args...).Bool()
+		if engine.Aborted(err) {
+			// The line is not the cause, and a second run would take a half-released lock for a lost one.
+			aborted, err = err, nil
+		}
 		return err
 	})
-	return released, err
+	return released, cmp.Or(aborted, err)
 }
 
 // RunPair runs a script that answers with two numbers.

@@ -1,0 +1,231 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// ErrReplica is the answer of [Engine.Ping] to a client that leads to a replica.
+var ErrReplica = errors.New("the server is a replica, and locks need the primary")
+
+// The findings of the check. The paths are below https://redis.io/docs/latest/.
+var (
+	// operate/oss_and_stack/management/replication: writes to a replica stay local.
+	errWritableReplica = errors.New("the server is a replica that accepts writes (replica-read-only no), " +
+		"and the clients of its primary do not see its locks")
+	errPerhapsWritable = errors.New("the server is a replica: if it accepts writes, the clients of its primary do not see its locks")
+	// develop/reference/eviction: the volatile policies pick keys with a TTL, as locks are.
+	errEviction = errors.New("a full server evicts held locks unless its maxmemory-policy is noeviction")
+	// operate/oss_and_stack/management/persistence: a snapshot lacks the latest writes.
+	errTokensUnsaved = errors.New("the server has no append-only file and no replica, so fencing tokens go back " +
+		"after a crash: set appendonly yes, or see redislock.RaiseToken")
+	// develop/clients/patterns/distributed-locks: the servers are "totally independent".
+	errSameServer = errors.New("two of the Redlock's clients lead to the same server, so one failure costs both votes")
+	// commands/wait: it waits for the writes "sent in the context of the current connection".
+	errHiddenCluster = errors.New("the client hides the shards of its cluster, so WAIT would ask the wrong one: " +
+		"pass the *redis.ClusterClient, or a type that embeds it")
+	// The comment of redis.Ring: it is for those who "can tolerate losing data".
+	errRing = errors.New("a Ring moves keys to other servers when it misses a shard, and a held lock is free there")
+)
+
+// Needs is what a kind of lock relies on beyond the server's keeping of its keys.
+type Needs struct {
+	// Tokens means that counters must outlast a restart.
+	Tokens bool
+	// Wait means that WAIT must reach the server of the grant.
+	Wait bool
+	// Timeout limits the check. Zero means the limit of a request.
+	Timeout time.Duration
+}
+
+// SetCheck makes the first call check the settings behind conns: those of the lock's
+// one client, or of a Redlock's several.
+func (e *Engine) SetCheck(needs Needs, conns ...Conn) {
+	limit := cmp.Or(needs.Timeout, e.cfg.requestTimeout(e.cfg.TTL))
+	e.keeper.SetCheck(func(ctx context.Context) (lifecycle.Verdict, error) {
+		ctx, cancel := e.clk.WithTimeout(ctx, limit)
+		defer cancel()
+		found := make([]findings, len(conns))
+		Together(e.clk, len(conns), func(i int) { found[i] = conns[i].check(ctx, needs) })
+		return judge(found)
+	})
+}
+
+// CheckServer runs the check now, and returns its refusal. If the server does not
+// answer, the next call asks again.
+func (e *Engine) CheckServer(ctx context.Context) error {
+	if err := e.keeper.CheckServer(ctx); errors.Is(err, lock.ErrUnsafeServer) {
+		return err
+	}
+	return nil
+}
+
+// findings is the result of the check for one client.
+type findings struct {
+	lifecycle.Verdict
+	runIDs []string // identify its servers
+	err    error    // none of its servers has answered
+}
+
+// judge merges the findings for independent servers. It takes a majority to answer or
+// to refuse, since a minority can neither grant a lock nor prevent a grant.
+func judge(found []findings) (v lifecycle.Verdict, err error) {
+	var answered, refused int
+	var refusal error
+	var runIDs []string
+	for i, f := range found {
+		if err = cmp.Or(err, f.err); f.err != nil {
+			continue
+		}
+		answered++
+		if f.Refusal != nil {
+			refused, refusal = refused+1, f.Refusal
+			f.Warnings = append(f.Warnings, fmt.Errorf("server %d: %w", i+1, f.Refusal))
+		}
+		if slices.ContainsFunc(f.runIDs, func(id string) bool { return slices.Contains(runIDs, id) }) {
+			f.Warnings = append(f.Warnings, errSameServer)
+		}
+		v.Warnings, runIDs = append(v.Warnings, f.Warnings...), append(runIDs, f.runIDs...)
+	}
+	switch half := len(found) / 2; {
+	case answered <= half:
+		return lifecycle.Verdict{}, err
+	case refused > half:
+		return lifecycle.Verdict{Refusal: refusal}, nil
+	}
+	// Servers that are set up alike get one warning.
+	slices.SortFunc(v.Warnings, func(a, b error) int { return strings.Compare(a.Error(), b.Error()) })
+	v.Warnings = slices.CompactFunc(v.Warnings, func(a, b error) bool { return a.Error() == b.Error() })
+	return v, nil
+}
+
+// check asks all servers of c's client. It goes by those that answer, so that one dead
+// shard does not delay every call.
+func (c Conn) check(ctx context.Context, needs Needs) findings {
+	shards, err := c.shards(ctx)
+	if err != nil {
+		return findings{err: err}
+	}
+	infos, errs := make([]info, len(shards)), make([]error, len(shards))
+	Together(c.clk, len(shards), func(i int) { infos[i], errs[i] = shards[i].info(ctx) })
+	if !slices.Contains(errs, nil) {
+		return findings{err: cmp.Or(append(errs, ErrNotSent)...)}
+	}
+	var f findings
+	for i, in := range infos {
+		_, direct := shards[i].rdb.(single)
+		f.add(in, needs, direct)
+	}
+	_, isRing := c.rdb.(ring)
+	_, direct := c.rdb.(single)
+	switch {
+	case isRing && len(shards) > 1:
+		f.Warnings = append(f.Warnings, errRing)
+	case needs.Wait && !direct && c.cluster == nil && infos[0]["cluster_enabled"] == "1" && !c.onlyShard(ctx):
+		f.Refusal = errHiddenCluster
+	}
+	return f
+}
+
+// add applies the rules for one server. Unless direct is set, the client may have sent
+// the question to another server than it sends locks to.
+func (f *findings) add(in info, needs Needs, direct bool) {
+	if id := in["run_id"]; id != "" {
+		f.runIDs = append(f.runIDs, id)
+	}
+	// A replica in a cluster redirects writes, and a read-only one refuses them.
+	if in["role"] == "slave" && in["cluster_enabled"] != "1" && in["slave_read_only"] != "1" {
+		if direct && in["slave_read_only"] == "0" {
+			f.Refusal = errWritableReplica
+		} else {
+			f.Warnings = append(f.Warnings, errPerhapsWritable)
+		}
+	}
+	// Some hosted servers report the policy without the limit.
+	if policy := in["maxmemory_policy"]; policy != "" && policy != "noeviction" && in["maxmemory"] != "0" {
+		f.Warnings = append(f.Warnings, fmt.Errorf("%w, and it is %s", errEviction, policy))
+	}
+	if needs.Tokens && in["aof_enabled"] == "0" && in["role"] == "master" && in["connected_slaves"] == "0" {
+		f.Warnings = append(f.Warnings, errTokensUnsaved)
+	}
+}
+
+// info has the fields of INFO that a server has revealed.
+type info map[string]string
+
+// info asks with INFO, since hosted servers often disable CONFIG. For a user without
+// that right it falls back on HELLO, which needs none and names only role and mode.
+func (c Conn) info(ctx context.Context) (info, error) {
+	c.punctual = false // as in Ping
+	in := info{}
+	answer, err := c.send(ctx, []any{"INFO"}).Result()
+	if text, ok := answer.(string); ok {
+		for line := range strings.Lines(text) {
+			name, value, _ := strings.Cut(strings.TrimSpace(line), ":")
+			in[name] = value
+		}
+		return in, nil
+	}
+	if err == nil || withheld(err) {
+		answer, err = c.send(ctx, []any{"HELLO"}).Result()
+	}
+	if err != nil && !withheld(err) {
+		return nil, err
+	}
+	if field(answer, "role") == "replica" {
+		in["role"] = "slave"
+	}
+	if field(answer, "mode") == "cluster" {
+		in["cluster_enabled"] = "1"
+	}
+	return in, nil
+}
+
+// withheld reports whether the server will not answer this user's question.
+func withheld(err error) bool { return Refused(err) && !hasCode(err, loginRefused...) }
+
+// checkRole refuses, for Ping, a server that would turn locks away. A server before
+// Redis 6.2 refuses HELLO in this form, and passes.
+func (c Conn) checkRole(ctx context.Context) error {
+	answer, err := c.send(ctx, []any{"HELLO"}).Result()
+	switch {
+	case err != nil && !isReply(err):
+		return err
+	case field(answer, "mode") == "sentinel":
+		return fmt.Errorf("%w: the server is a sentinel: use redis+sentinel:// or a failover client", lock.ErrInvalid)
+	case field(answer, "mode") == "cluster" && !c.onlyShard(ctx):
+		return fmt.Errorf("%w: the server is a node of a cluster: use redis+cluster:// or a cluster client", lock.ErrInvalid)
+	case field(answer, "role") == "replica":
+		return ErrReplica
+	}
+	return nil
+}
+
+// onlyShard reports whether one primary has all slots, so that a plain client works.
+func (c Conn) onlyShard(ctx context.Context) bool {
+	info, _ := c.send(ctx, []any{"CLUSTER", "INFO"}).Text()
+	return strings.Contains(info, "cluster_size:1\r")
+}
+
+// field returns one value of a map reply, which RESP2 sends as a list.
+func field(reply any, name string) any {
+	switch r := reply.(type) {
+	case map[any]any:
+		return r[name]
+	case []any:
+		for i := 0; i+1 < len(r); i += 2 {
+			if r[i] == name {
+				return r[i+1]
+			}
+		}
+	}
+	return nil
+}

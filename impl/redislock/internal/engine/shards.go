@@ -1,0 +1,90 @@
+package engine
+
+import (
+	"context"
+	"sync"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+)
+
+// cluster is a *redis.ClusterClient, or a type that embeds one.
+type cluster interface {
+	MasterForKey(ctx context.Context, key string) (*redis.Client, error)
+	ForEachMaster(ctx context.Context, f func(context.Context, *redis.Client) error) error
+	ReloadState(ctx context.Context)
+}
+
+// ring is a *redis.Ring, or a type that embeds one.
+type ring interface {
+	GetShardClientForKey(key string) (*redis.Client, error)
+	GetShardClients() []*redis.Client
+}
+
+// single is a *redis.Client, or a type that embeds one.
+type single interface{ Options() *redis.Options }
+
+// Shard returns the client of the server that stores key, or nil if rdb is neither a
+// cluster client nor a Ring.
+func Shard(ctx context.Context, rdb Client, key string) (*redis.Client, error) {
+	switch r := rdb.(type) {
+	case cluster:
+		return r.MasterForKey(ctx, key)
+	case ring:
+		return r.GetShardClientForKey(key)
+	}
+	return nil, nil
+}
+
+// shards returns a Conn for each primary of a cluster or server of a Ring, or else c.
+func (c Conn) shards(ctx context.Context) (all []Conn, err error) {
+	switch r := c.rdb.(type) {
+	case cluster:
+		return c.primaries(ctx)
+	case ring:
+		for _, shard := range r.GetShardClients() {
+			all = append(all, NewConn(shard, c.clk))
+		}
+		return all, nil
+	}
+	return []Conn{c}, nil
+}
+
+// primaries asks in the background, since go-redis may ignore the end of ctx.
+func (c Conn) primaries(ctx context.Context) ([]Conn, error) {
+	var (
+		mu   sync.Mutex
+		all  []Conn
+		err  error
+		done = c.clk.NewEvent()
+	)
+	c.clk.Go(func() {
+		defer done.Set()
+		err = c.cluster.ForEachMaster(ctx, func(_ context.Context, node *redis.Client) error {
+			mu.Lock()
+			defer mu.Unlock()
+			all = append(all, NewConn(node, c.clk))
+			return nil
+		})
+	})
+	if err := done.Wait(ctx, clock.NoLimit); err != nil {
+		return nil, err
+	}
+	return all, err
+}
+
+// Together calls f(0) to f(n-1) at the same time and waits for all of them.
+func Together(clk clock.Clock, n int, f func(i int)) {
+	done := make([]clock.Event, n)
+	for i := range done {
+		done[i] = clk.NewEvent()
+		clk.Go(func() {
+			defer done[i].Set()
+			f(i)
+		})
+	}
+	for _, d := range done {
+		_ = d.Wait(context.Background(), clock.NoLimit) // every request has a limit
+	}
+}
