@@ -67,7 +67,7 @@ func TestTheEndOfTheContextGivesTheVerdictSoFar(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	granted := regexp.MustCompile(`; [1-9]\d* grants/s`)
-	o.Out = io.MultiWriter(&out, onWrite(func() {
+	o.Out = io.MultiWriter(&out, onWrite(func([]byte) {
 		if granted.Match(out.Bytes()) {
 			cancel()
 		}

@@ -62,5 +62,8 @@ func (s *stage) progress(now, earlier contest.Snapshot) string {
 	if now.Failures > 0 {
 		parts = append(parts, fmt.Sprintf("%d errors", now.Failures))
 	}
+	if now.Warnings > 0 {
+		parts = append(parts, fmt.Sprintf("%d warnings", now.Warnings))
+	}
 	return strings.Join(parts, "; ")
 }

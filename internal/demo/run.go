@@ -18,6 +18,9 @@ import (
 // connecting, and the first grant.
 const setUp = 10 * time.Second
 
+// lastCheck bounds the request that shows whether the server is still there at the end.
+const lastCheck = 5 * time.Second
+
 // Options describe a demo.
 type Options struct {
 	// Target is the name of an embedded backend or the URL of another one.
@@ -75,15 +78,15 @@ func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result c
 	return result, s.outage(ctx, result)
 }
 
-// outage returns an error if the grants stopped because the server is gone. The workers
-// cannot tell, since Acquire waits through an outage. Lost updates take precedence.
+// outage returns an error if the server is gone, even if the user has ended the demo. The
+// workers cannot tell, since Acquire waits through an outage. Lost updates take precedence.
 func (s *stage) outage(ctx context.Context, r contest.Snapshot) error {
-	if s.embedded || s.NoLock || r.Lost() > 0 || r.Idle < min(time.Second, s.Duration/10) {
+	if s.embedded || s.NoLock || r.Lost() > 0 {
 		return nil
 	}
-	brief, cancel := context.WithTimeout(ctx, 2*time.Second)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastCheck)
 	defer cancel()
-	if err := s.contest.Ping(brief); err != nil && ctx.Err() == nil {
+	if err := s.contest.Ping(ctx); err != nil {
 		return fmt.Errorf("%s: the server stopped granting the lock after %v: %w", s.name, (r.Elapsed - r.Idle).Round(time.Millisecond), err)
 	}
 	return nil

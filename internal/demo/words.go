@@ -45,6 +45,9 @@ func exceptions(now contest.Snapshot) (list []fact) {
 	if now.Failures > 0 {
 		list = append(list, fact{"errors", fmt.Sprintf("%d, the latest: %v", now.Failures, now.LastErr)})
 	}
+	if now.Warnings > 0 {
+		list = append(list, fact{"warnings", fmt.Sprintf("%d, the latest: %v", now.Warnings, now.LastWarning)})
+	}
 	return list
 }
 

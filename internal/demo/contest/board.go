@@ -1,8 +1,11 @@
 package contest
 
 import (
+	"context"
 	"sync"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // nobody stands for the number of a worker.
@@ -12,23 +15,25 @@ const nobody = -1
 // holders is what they believe: a worker holds the lock from the return of its
 // Acquire to its call of Release.
 type board struct {
-	mu        sync.Mutex
-	began     time.Time // zero before the start
-	ended     time.Time // zero until the end
-	alone     int64     // requests of a lock and unlock without contention
-	base      int64     // requests before the start
-	perWorker []int64   // grants
-	inside    int       // workers that hold the lock now
-	holder    int       // the latest of them
-	overlaps  int64     // grants while another worker was inside
-	kept      int64     // grants to the worker that released last
-	waits     histogram
-	handOffs  histogram
-	leftBy    int       // worker that released last
-	leftAt    time.Time // when it did
-	losses    int64     // leases that were over at the release
-	failures  int64
-	lastErr   error
+	mu          sync.Mutex
+	began       time.Time // zero before the start
+	ended       time.Time // zero until the end
+	alone       int64     // requests of a lock and unlock without contention
+	base        int64     // requests before the start
+	perWorker   []int64   // grants
+	inside      int       // workers that hold the lock now
+	holder      int       // the latest of them
+	overlaps    int64     // grants while another worker was inside
+	kept        int64     // grants to the worker that released last
+	waits       histogram
+	handOffs    histogram
+	leftBy      int       // worker that released last
+	leftAt      time.Time // when it did
+	losses      int64     // leases that were over at the release
+	failures    int64
+	lastErr     error
+	warnings    int64
+	lastWarning error
 }
 
 func (b *board) probed(requests int64) {
@@ -91,4 +96,15 @@ func (b *board) failed(err error) {
 	defer b.mu.Unlock()
 	b.failures++
 	b.lastErr = err
+}
+
+// Observe counts the lock's warnings. An outage that Acquire waits through shows only there.
+func (b *board) Observe(_ context.Context, e lock.Event) {
+	if e.Kind != lock.EventWarning {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.warnings++
+	b.lastWarning = e.Err
 }

@@ -124,7 +124,7 @@ func (c *Contest) turn(ctx context.Context, worker int, l lock.Locker) {
 		return
 	}
 	asked := time.Now()
-	lease, err := l.Acquire(ctx, Key)
+	lease, err := l.Acquire(ctx, Key, lock.WithObserver(&c.board))
 	if err != nil {
 		if !over(ctx) {
 			c.failed(ctx, err)

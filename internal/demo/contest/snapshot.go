@@ -30,6 +30,9 @@ type Snapshot struct {
 
 	Failures int64
 	LastErr  error // the latest of them
+
+	Warnings    int64 // of the lock, such as about an outage that a worker waited through
+	LastWarning error
 }
 
 // Lost is the number of lost updates: increments that do not show in the counter.
@@ -76,7 +79,7 @@ func (b *board) snapshot() Snapshot {
 		Overlaps: b.overlaps, Kept: b.kept, Losses: b.losses,
 		WaitP50: b.waits.quantile(0.5), WaitP99: b.waits.quantile(0.99),
 		HandOffP50: b.handOffs.quantile(0.5), HandOffP99: b.handOffs.quantile(0.99),
-		Failures: b.failures, LastErr: b.lastErr,
+		Failures: b.failures, LastErr: b.lastErr, Warnings: b.warnings, LastWarning: b.lastWarning,
 	}
 	s.Idle = s.Elapsed - max(b.leftAt.Sub(b.began), 0)
 	for _, n := range s.PerWorker {
