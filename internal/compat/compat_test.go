@@ -1,5 +1,5 @@
-// Package compat_test replays scenario files of released versions. Each folder of
-// testdata is named after the commit that verified its files; never edit them.
+// Package compat_test opens the files that released versions wrote. Each folder of
+// testdata is named after the commit that wrote or verified its files; never edit them.
 package compat_test
 
 import (

@@ -1,0 +1,30 @@
+package progress
+
+import (
+	"os"
+	"testing"
+)
+
+// TestOpen_releasedFile reads a file that the player of 19a8ac36 wrote. Commit ab955ea
+// kept no progress.
+func TestOpen_releasedFile(t *testing.T) {
+	data, err := os.ReadFile("../../../internal/compat/testdata/19a8ac36/progress.json")
+	must(t, err)
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	const own = "the TTL is 250 ms, A pauses for 300 ms after its SET"
+	wantEqual(t, s.Settings(), Settings{LaterSteps: true, Lang: "zh"})
+	wantEqual(t, s.Lesson("redis/02-del-mis-delete"), Lesson{
+		Seen: []string{"del", "compare-and-delete"}, Done: true, Resume: Resume{Variant: own, Step: 2, Time: "0 ms"},
+		Own: []Own{{Name: own, Base: "compare-and-delete", If: []string{"pause A after SET for 300ms"}, Set: []string{"ttl=250ms"}}},
+	})
+	wantEqual(t, s.Card("mutex"), Card{Practised: true})
+	wantEqual(t, s.Card("lock"), Card{Practised: true, Again: true})
+
+	// Saving the same progress gives the same file, which the released player can still read.
+	must(t, os.Remove(path))
+	s.SetLang("zh")
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
