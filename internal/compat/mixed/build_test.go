@@ -10,12 +10,16 @@ import (
 	"testing"
 )
 
-const releasedCommit = "ab955ea9ed60b61052280777169b48c4e8a56a0c"
+// releases are the released commits, oldest first.
+var releases = []struct{ name, commit string }{
+	{"ab955ea", "ab955ea9ed60b61052280777169b48c4e8a56a0c"},
+	{"19a8ac36", "19a8ac36d593c92ff09279a47f347cb45f16fe53"},
+}
 
-// buildReleased builds the worker against the released source and returns its path.
+// buildReleased builds the worker against the source of a commit and returns its path.
 // An overlay adds this package, so the cached source stays as it was committed.
-func buildReleased(t *testing.T) string {
-	source, dir := releasedSource(t), t.TempDir()
+func buildReleased(t *testing.T, commit string) string {
+	source, dir := releasedSource(t, commit), t.TempDir()
 	replace := map[string]string{}
 	for _, file := range []string{"open.go", "serve.go", "testdata/main.go"} {
 		path, err := filepath.Abs(file)
@@ -31,19 +35,19 @@ func buildReleased(t *testing.T) string {
 	return binary
 }
 
-// releasedSource returns a folder with the released source. Its path is always the
+// releasedSource returns a folder with the source of a commit. Its path is always the
 // same, because the path is part of the key in Go's build cache.
-func releasedSource(t *testing.T) string {
-	if err := exec.Command("git", "cat-file", "-e", releasedCommit).Run(); err != nil {
-		t.Skipf("needs git and a clone that contains commit %.7s: %v", releasedCommit, err)
+func releasedSource(t *testing.T, commit string) string {
+	if err := exec.Command("git", "cat-file", "-e", commit).Run(); err != nil {
+		t.Skipf("needs git and a clone that contains commit %.7s: %v", commit, err)
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		cache = t.TempDir()
 	}
-	source := filepath.Join(cache, "lockstep", releasedCommit)
+	source := filepath.Join(cache, "lockstep", commit)
 	if _, err := os.Stat(source); err != nil {
-		unpack(t, output(t, "../../..", "git", "archive", "--format=zip", releasedCommit), source)
+		unpack(t, output(t, "../../..", "git", "archive", "--format=zip", commit), source)
 	}
 	return source
 }

@@ -3,6 +3,7 @@ package mixed
 import (
 	"fmt"
 	"hash/crc32"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -12,20 +13,32 @@ import (
 
 func TestLocks_sharedWithRelease(t *testing.T) {
 	realserver.Slow(t)
-	released := releasedVersion(buildReleased(t))
+	var released []version
+	for _, r := range releases {
+		released = append(released, releasedVersion(r.name, buildReleased(t, r.commit)))
+	}
 	for name, start := range stores {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for _, s := range start(t) {
-				t.Run(s.name, func(t *testing.T) {
-					s.start(t, released) // creates the tables
-					t.Run("released holds", func(t *testing.T) { s.play(t, released, current) })
-					t.Run("current holds", func(t *testing.T) { s.play(t, current, released) })
-					t.Run("contest", func(t *testing.T) { s.contest(t, released, current, released, current) })
-				})
+				t.Run(s.name, func(t *testing.T) { s.share(t, released) })
 			}
 		})
 	}
+}
+
+// share plays each release that has this lock against the current version, and then all
+// of them at once.
+func (s subject) share(t *testing.T, released []version) {
+	if s.since != "" {
+		released = released[slices.IndexFunc(released, func(v version) bool { return v.name == s.since }):]
+	}
+	s.start(t, released[0]) // creates the tables
+	for _, old := range released {
+		t.Run(old.name+" holds", func(t *testing.T) { s.play(t, old, current) })
+		t.Run(old.name+" waits", func(t *testing.T) { s.play(t, current, old) })
+	}
+	t.Run("contest", func(t *testing.T) { s.contest(t, append([]version{current, current}, released...)...) })
 }
 
 func (s subject) start(t *testing.T, v version) *worker { return v.start(t, s.kind, s.address) }

@@ -1,6 +1,6 @@
 // Package mixed is a lock client driven by lines of text. Its tests compile it
-// against both the released and the current source and let the two share a store,
-// so it may use only the released API.
+// against each released and the current source and let the versions share a store,
+// so it may use only the API of the oldest release.
 package mixed
 
 import (

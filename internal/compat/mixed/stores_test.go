@@ -18,6 +18,7 @@ type subject struct {
 	reentrant bool
 	permits   int    // 0 for a lock with one holder
 	reader    string // the kind of the reading side, if there is one
+	since     string // the first release that has this lock; empty for the oldest
 }
 
 func (s subject) holders() int { return max(s.permits, 1) }
@@ -41,12 +42,14 @@ var stores = map[string]func(*testing.T) []subject{
 	},
 	"postgres": func(t *testing.T) []subject {
 		dsn := realserver.Postgres(t).DSN()
-		return append(rowLocks("postgres", dsn), subject{name: "table", kind: "postgres/table", address: dsn, tokens: true})
+		table := subject{name: "table", kind: "postgres/table", address: dsn, tokens: true}
+		return append(rowLocks("postgres", dsn), table, sessionLock(dsn+"&timeout="+timeout.String()))
 	},
 	"mariadb": func(t *testing.T) []subject {
 		server := realserver.MariaDB(t)
-		url := "mysql://lockstep:lockstep@" + server.Addr() + "/lockstep" + settings
-		return append(rowLocks("mysql", server.DSN()), byURL("table", url)...)
+		url := "mysql://lockstep:lockstep@" + server.Addr() + "/lockstep"
+		table := subject{name: "table", kind: "url", address: url + settings, tokens: true}
+		return append(rowLocks("mysql", server.DSN()), table, sessionLock(url+"?timeout="+timeout.String()))
 	},
 	"sqlite": func(t *testing.T) []subject {
 		return byURL("table", "sqlite:"+filepath.ToSlash(filepath.Join(t.TempDir(), "locks.db"))+settings)
@@ -67,6 +70,11 @@ var stores = map[string]func(*testing.T) []subject{
 
 func byURL(name, url string) []subject {
 	return []subject{{name: name, kind: "url", address: url, tokens: true}}
+}
+
+// sessionLock returns the session lock of the database at url.
+func sessionLock(url string) subject {
+	return subject{name: "session", kind: "url", address: strings.Replace(url, "://", "+session://", 1), since: "19a8ac36"}
 }
 
 func rowLocks(store, dsn string) []subject {

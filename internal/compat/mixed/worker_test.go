@@ -32,12 +32,12 @@ var current = version{"current", func(t *testing.T, kind, address string, in, ou
 	Serve(t.Context(), kind, address, in, out)
 }}
 
-func releasedVersion(binary string) version {
-	return version{"released", func(t *testing.T, kind, address string, in, out *os.File) {
+func releasedVersion(name, binary string) version {
+	return version{name, func(t *testing.T, kind, address string, in, out *os.File) {
 		cmd := exec.CommandContext(t.Context(), binary, kind, address)
 		cmd.Stdin, cmd.Stdout, cmd.Stderr = in, out, t.Output()
 		if err := cmd.Run(); t.Context().Err() == nil {
-			t.Errorf("the released worker ended early: %v", err)
+			t.Errorf("the %s worker ended early: %v", name, err)
 		}
 	}}
 }
