@@ -50,6 +50,9 @@
 // quarter of the timeout older (see zkconn.Session.Lag), and is renewed every sixth
 // of the timeout.
 //
+// If a request goes unanswered for the time between two renewals, the client connects
+// again. So one silent connection costs no lease while a server can be reached.
+//
 // All locks of one client share its session. When it expires, all of them are
 // lost at once, and the client goes on with a new session.
 //

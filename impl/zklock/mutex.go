@@ -39,9 +39,9 @@ func New(conn zkconn.Conn, cfg Config) (*Mutex, error) {
 // lease by itself, after which the client deletes the node; if the client is gone
 // by then, the node goes with the session.
 //
-// Acquire waits through an outage until ctx ends. It keeps its place in the queue
-// while its session lives, and queues again if the session has timed out. A session
-// that the server ends before its time is lock.ErrSessionExpired.
+// Acquire waits through an outage, throttling or an exceeded quota until ctx ends. It
+// keeps its place in the queue while its session lives, and queues again if the session
+// has timed out. A session that the server ends before its time is lock.ErrSessionExpired.
 //
 // If a failed call cannot delete its node at once, the error is also
 // lock.ErrUnknownOutcome, and the deletion goes on in the background.

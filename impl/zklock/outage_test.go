@@ -122,3 +122,38 @@ func TestWithObserver_lifeOfLeases(t *testing.T) {
 		}
 	})
 }
+
+func TestAcquire_timeoutTellsBusyFromOutage(t *testing.T) {
+	for name, c := range map[string]struct {
+		wait, cutAt time.Duration
+		owner       bool // another call of the same owner is ahead
+		held        bool
+	}{
+		"busy":                  {wait: time.Second, held: true},
+		"busy for long":         {wait: time.Minute + time.Second, held: true},
+		"busy, same owner":      {wait: time.Second, owner: true, held: true},
+		"outage from the start": {wait: time.Second, cutAt: -1},
+		"outage, same owner":    {wait: time.Second, cutAt: -1, owner: true},
+		"outage while asleep":   {wait: 2 * time.Second, cutAt: time.Second},
+		"outage for long":       {wait: time.Minute, cutAt: time.Second},
+	} {
+		inBubble(t, func(t *testing.T, w world) {
+			w.acquire(w.process(), "k")
+			p, me := w.process(), lock.WithOwner("me")
+			if c.cutAt < 0 {
+				p.link.Partition()
+			} else if c.cutAt > 0 {
+				time.AfterFunc(c.cutAt, p.link.Partition)
+			}
+			if c.owner {
+				w.begin(p, "k", me)
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), c.wait)
+			defer cancel()
+			if _, err := p.Acquire(ctx, "k", me); !errors.Is(err, context.DeadlineExceeded) || errors.Is(err, lock.ErrHeld) != c.held {
+				t.Errorf("%s: %v; want ErrHeld: %v", name, err, c.held)
+			}
+			p.link.Heal()
+		})
+	}
+}

@@ -30,6 +30,9 @@ func TestOnServers(t *testing.T) {
 		} {
 			t.Run(name, func(t *testing.T) { f(t, b) })
 		}
+		if b.real { // the embedded server has no quotas
+			t.Run("quota", func(t *testing.T) { quota(t, b) })
+		}
 		t.Run("restart", func(t *testing.T) { restart(t, b) })
 	})
 }

@@ -3,6 +3,7 @@ package zkconn
 import (
 	"context"
 	"sync"
+	"time"
 
 	"github.com/go-zookeeper/zk"
 
@@ -18,8 +19,11 @@ type Client struct {
 	creates  *creates
 	over     <-chan zk.Event // closed when the client has ended
 
-	clk        clock.Clock
-	containers bool // the server has container nodes
+	clk clock.Clock
+
+	containers     bool          // the server has container nodes
+	requested      time.Duration // the session timeout that the client asked for
+	severalServers bool          // at the first look-up of the names
 
 	mu     sync.Mutex
 	closed bool

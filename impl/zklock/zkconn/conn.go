@@ -27,8 +27,16 @@ var (
 	// ErrNotEmpty: the node has children and cannot be deleted.
 	ErrNotEmpty = errors.New("zookeeper: node has children")
 
-	// ErrRefused: the server answered with any other error. Nothing changed.
+	// ErrRefused: the server refused the request for another reason. Nothing changed.
 	ErrRefused = errors.New("zookeeper: request refused")
+
+	// ErrBusy: the server throttles requests or a quota is exceeded, so the same
+	// request may succeed later. It is also ErrRefused.
+	ErrBusy = fmt.Errorf("%w for the time being", ErrRefused)
+
+	// ErrServerFailure: the server answered with an internal or unknown error. The
+	// request may have been carried out.
+	ErrServerFailure = errors.New("zookeeper: server failure")
 
 	// ErrSessionExpired: the session ended before the request was carried out.
 	// It is also lock.ErrSessionExpired.
@@ -97,8 +105,9 @@ type Conn interface {
 	Session() Session
 
 	// OnSessionEnd calls f with the id of every session that has expired, as
-	// soon as the client knows. f must not block. The returned function ends
-	// it.
+	// soon as the client knows. It also does so when a server resumes the session
+	// with a shorter timeout, which voids deadlines that count on the old one.
+	// f must not block. The returned function ends the calls.
 	OnSessionEnd(f func(id int64)) (stop func())
 
 	// Create makes a node. The result has its full name and, at least for an

@@ -36,7 +36,9 @@ type Config struct {
 
 	// SessionTimeout is the wish of the client; the server raises or lowers it
 	// to its own bounds, by default 4 s to 40 s. At least 100 ms, at most
-	// 2^31-1 ms, which are nearly 25 days; zero means 10 s.
+	// 2^31-1 ms, which are nearly 25 days; zero means 10 s. The client
+	// reconnects if a request goes unanswered for a third of the granted timeout, or
+	// for a sixth on an ensemble.
 	SessionTimeout time.Duration
 
 	// DialTimeout bounds the wait for the first session. Zero means 5 s.
@@ -124,6 +126,7 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *firs
 	c := &Client{
 		acl: zk.WorldACL(zk.PermAll), sessions: newSessions(cfg.Clock), watches: newWatches(), creates: newCreates(),
 		clk: cfg.Clock, idle: cfg.Clock.NewEvent(),
+		requested: cfg.SessionTimeout, severalServers: severalServers(servers.addresses),
 	}
 	if cfg.Auth != "" {
 		c.acl = zk.AuthACL(zk.PermAll)

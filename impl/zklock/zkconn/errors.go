@@ -1,6 +1,7 @@
 package zkconn
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,8 +10,7 @@ import (
 	"github.com/go-zookeeper/zk"
 )
 
-// answers are the errors of the client that a server has sent. Any other one
-// means that no answer came.
+// answers maps the errors of go-zookeeper that prove that a request changed nothing.
 var answers = map[error]error{
 	zk.ErrNoNode:                  ErrNoNode,
 	zk.ErrNodeExists:              ErrNodeExists,
@@ -26,9 +26,22 @@ var answers = map[error]error{
 	zk.ErrBadArguments:            ErrRefused,
 }
 
-// unknownAnswer is how the client begins the text of an error code that it does
-// not know; it has no value for them.
+// unknownAnswer precedes the code of an error that go-zookeeper has no value for.
 const unknownAnswer = "unknown error: "
+
+// codes maps such codes (KeeperException.Code in ZooKeeper's source). Any other one is
+// ErrServerFailure: FinalRequestProcessor, for one, can send -5 after applying a write.
+var codes = map[string]error{
+	"-4":   ErrDisconnected, // ConnectionLoss
+	"-7":   ErrDisconnected, // OperationTimeout
+	"-122": ErrDisconnected, // RequestTimeout
+	"-6":   fmt.Errorf("%w: not implemented", ErrRefused),
+	"-120": fmt.Errorf("%w: a lock needs a global session; set localSessionsUpgradingEnabled=true on the servers", ErrRefused),
+	"-124": fmt.Errorf("%w: the server requires authentication", ErrRefused),
+	"-119": fmt.Errorf("%w: the server is read-only", ErrBusy),
+	"-125": fmt.Errorf("%w: a quota is exceeded", ErrBusy),
+	"-127": fmt.Errorf("%w: the server throttles requests", ErrBusy),
+}
 
 // translate turns an error of the client into one of this package.
 func (c *Client) translate(op, path string, err error) error {
@@ -48,13 +61,14 @@ func (c *Client) kind(err error) error {
 			return ours
 		}
 	}
+	code, isAnswer := strings.CutPrefix(err.Error(), unknownAnswer)
 	switch {
 	case c.isClosed():
 		return ErrClosed
 	case errors.Is(err, zk.ErrNoServer):
 		return ErrNoServer
-	case strings.HasPrefix(err.Error(), unknownAnswer):
-		return ErrRefused
+	case isAnswer:
+		return cmp.Or(codes[code], ErrServerFailure)
 	}
 	return ErrDisconnected
 }

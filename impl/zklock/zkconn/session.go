@@ -32,12 +32,12 @@ func (s *sessions) get() Session {
 	return current
 }
 
-// opened takes what a server answered to a connection: the session as before, a
-// new one, or none, which means that the one before has expired.
+// opened takes the server's answer to a handshake: the same session, a new one, or none
+// if the previous one has expired. See [Conn] for a session whose timeout shrinks.
 func (s *sessions) opened(next Session) {
 	s.mu.Lock()
 	ended := s.current.ID
-	if ended == next.ID {
+	if ended == next.ID && next.Timeout >= s.current.Timeout {
 		ended = 0
 	}
 	s.current = next

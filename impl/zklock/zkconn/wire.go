@@ -12,9 +12,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// minHandshake is the least time that a server gets to answer a handshake.
-const minHandshake = 2 * time.Second
-
 // holdLimit is how long answers are held back at most. A quarter of the session
 // timeout applies where that is shorter: the client gives a connection up that is
 // silent for two thirds.
@@ -38,9 +35,7 @@ type wire struct {
 	sessions *sessions
 	creates  *creates
 	dialled  time.Time
-	// mute cuts a connection without a handshake. The client would wait for almost
-	// seven session timeouts before it tries the next server.
-	mute clock.Timer
+	silence  *silence
 	// watching reports whether the client has watches to set anew.
 	watching func() bool
 
@@ -59,7 +54,7 @@ func newWire(nc net.Conn, cfg Config, s *sessions, c *creates, watching func() b
 	return &wire{
 		Conn: nc, reader: bufio.NewReader(nc), sessions: s, creates: c, watching: watching,
 		dialled: cfg.Clock.Now(), written: cfg.Clock.NewSignal(),
-		mute: clock.Real().AfterFunc(max(cfg.SessionTimeout/3, minHandshake), func() { _ = nc.Close() }),
+		silence: newSilence(cfg.SessionTimeout, func() { _ = nc.Close() }),
 	}
 }
 
@@ -88,13 +83,15 @@ func (w *wire) received(content []byte) {
 		return
 	}
 	w.sessions.traffic.answered()
-	w.creates.answered(id, content)
+	if id != pingXid {
+		w.silence.answered()
+		w.creates.answered(id, content)
+	}
 }
 
 // handshake takes the session from the first frame: a version (4 bytes), the
 // timeout in milliseconds (4), the id (8) and a password.
 func (w *wire) handshake() {
-	w.mute.Stop()
 	w.established.Store(true)
 	first := w.in.content
 	if len(first) < headerSize {
@@ -114,6 +111,7 @@ func (w *wire) handshake() {
 		w.sessions.traffic.restart(w.dialled, s.Timeout)
 	}
 	w.sessions.opened(s)
+	w.silence.established(func() time.Duration { return w.sessions.get().answerLimit() })
 }
 
 // hold waits until the next answer may be read.
@@ -149,6 +147,9 @@ func (w *wire) Write(p []byte) (int, error) {
 		return w.Conn.Write(p) // the handshake
 	}
 	id, kind := xidOf(p[4:]), binary.BigEndian.Uint32(p[8:])
+	if id != pingXid {
+		w.silence.sending()
+	}
 	if kind == create {
 		w.creates.sending(id)
 	}
@@ -173,7 +174,7 @@ func (w *wire) wrote(kind uint32) {
 
 // Close implements net.Conn.
 func (w *wire) Close() error {
-	w.mute.Stop()
+	w.silence.stop()
 	w.release()
 	return w.Conn.Close()
 }

@@ -155,9 +155,13 @@ func (c *Client) do(ctx context.Context, command, text string, req state.Request
 	p := &call{done: c.clk.NewEvent()}
 	c.pending = append(c.pending, p)
 	a, r := c.at, network.NewRequest(command, text, c.name(req.Path))
+	if a.unanswered++; a.unanswered == 1 {
+		a.since = c.clk.Now()
+	}
 	a.link.Send(r, func() {
 		a.execute(r, req, func(resp answer) {
 			c.heard, c.zxid = c.clk.Now(), max(c.zxid, resp.Zxid)
+			a.unanswered, a.since = max(0, a.unanswered-1), c.heard
 			p.resp = resp
 			p.done.Set()
 		})

@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -16,6 +17,9 @@ type attachment struct {
 	client *Client
 	node   *Node
 	link   *network.Link
+
+	unanswered int       // requests; pings do not count
+	since      time.Time // on the client's clock, when the oldest was sent or the latest answer came
 }
 
 var _ state.Link = (*attachment)(nil)

@@ -13,13 +13,17 @@ import (
 const retryPause = time.Second
 
 // keepAlive pings the server every third of the session timeout, and gives up a
-// connection that has been silent for two thirds, as the client library does.
+// connection that has been silent for two thirds, as the client library does. Like
+// zkconn.Client, it also gives up after a third without the answer to a request.
 func (c *Client) keepAlive() {
 	third := func() time.Duration { return cmp.Or(c.session.Timeout, c.timeout) / 3 }
 	nextPing := c.clk.Now().Add(third())
 	for !c.closed {
 		now := c.clk.Now()
 		patience := c.heard.Add(2 * third()).Sub(now)
+		if c.at != nil && c.at.unanswered > 0 {
+			patience = min(patience, c.at.since.Add(third()).Sub(now))
+		}
 		if c.at != nil && patience <= 0 {
 			c.at.link.Break()
 		}

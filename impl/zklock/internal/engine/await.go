@@ -23,6 +23,9 @@ func (e *Engine) await(ctx context.Context, t *Ticket, patient bool) error {
 			return err
 		}
 		step := t.turn.Next(q, own, passed)
+		if !step.granted() {
+			t.held()
+		}
 		switch {
 		case step.granted():
 			// After a pause since the look, the session may be over.

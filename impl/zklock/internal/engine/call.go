@@ -34,22 +34,28 @@ func (e *Engine) heard(t *Ticket, sent time.Time) {
 		return
 	}
 	t.call.Answered()
-	if t.contact = sent; e.conn.Session().ID == t.session.ID {
+	t.contact = sent
+	if s := e.conn.Session(); s.ID == t.session.ID {
+		t.session = s // another server may have granted another timeout
 		t.alive = e.sessionEnd(t, sent)
 	}
 }
 
-// pause waits before an unanswered request, first sent at began, is repeated. It
-// returns an error if the ticket gives up instead.
+// pause waits before a failed request, first sent at began, is repeated. It returns an
+// error if the ticket gives up instead.
 func (e *Engine) pause(ctx context.Context, t *Ticket, began time.Time, failure error) error {
+	busy := errors.Is(failure, zkconn.ErrBusy)
 	switch {
-	case over(failure), ctx.Err() != nil && errors.Is(failure, ctx.Err()):
+	case over(failure), errors.Is(failure, zkconn.ErrServerFailure), ctx.Err() != nil && errors.Is(failure, ctx.Err()):
 		return failure
 	case t.patient:
 		ctx = t.Waiting()
-		t.call.Outage(failure)
-	case errors.Is(failure, zkconn.ErrNoServer), e.clk.Now().Sub(began) >= e.requestTimeout():
+		t.outage(failure)
+	case busy, errors.Is(failure, zkconn.ErrNoServer), e.clk.Now().Sub(began) >= e.requestTimeout():
 		return failure
+	}
+	if busy {
+		return e.clk.Sleep(ctx, busyPause)
 	}
 	return e.clk.Sleep(ctx, retryPause)
 }
@@ -61,14 +67,16 @@ func once[T any](ctx context.Context, e *Engine, send func(context.Context) (T, 
 	return send(ctx)
 }
 
-// answered reports whether err is what the server said.
+// answered reports whether err is the server's final answer to a request.
 func answered(err error) bool {
 	return errors.Is(err, zkconn.ErrNoNode) || errors.Is(err, zkconn.ErrNodeExists) ||
-		errors.Is(err, zkconn.ErrNotEmpty) || errors.Is(err, zkconn.ErrRefused)
+		errors.Is(err, zkconn.ErrNotEmpty) || errors.Is(err, zkconn.ErrRefused) && !errors.Is(err, zkconn.ErrBusy)
 }
 
 // changedNothing reports whether err proves that a request had no effect.
-func changedNothing(err error) bool { return answered(err) || errors.Is(err, zkconn.ErrNoServer) }
+func changedNothing(err error) bool {
+	return answered(err) || errors.Is(err, zkconn.ErrBusy) || errors.Is(err, zkconn.ErrNoServer)
+}
 
 // over reports whether err says that another try is of no use.
 func over(err error) bool {

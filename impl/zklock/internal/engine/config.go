@@ -19,6 +19,9 @@ const (
 	// next one. The client waits for its connection within each.
 	retryPause = 50 * time.Millisecond
 
+	// busyPause replaces retryPause after zkconn.ErrBusy, to take load off the server.
+	busyPause = 500 * time.Millisecond
+
 	// maxKey is far above any sensible name and, escaped, far below what a
 	// server takes for a path.
 	maxKey = 1024

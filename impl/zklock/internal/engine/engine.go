@@ -66,6 +66,11 @@ func New(conn zkconn.Conn, cfg Config) (*Engine, error) {
 	}
 	e.Node, e.Own, e.Queue = node, e.own, e.queue
 	e.InOrder, e.Find, e.Await, e.Abandon = e.inOrder, e.find, e.await, e.abandon
+	if c, ok := conn.(interface{ ServerWarnings() []error }); ok {
+		e.keeper.SetCheck(func(context.Context) (lifecycle.Verdict, error) {
+			return lifecycle.Verdict{Warnings: c.ServerWarnings()}, nil
+		})
+	}
 	e.stopEvents = conn.OnSessionEnd(e.sessionEnded)
 	return e, nil
 }
@@ -142,6 +147,8 @@ func (e *Engine) requeue(t *Ticket, cause error) error {
 	return e.Queue(t.Waiting(), t, true)
 }
 
+var errNoRemoval = errors.New("the server did not confirm that the waiter has left the queue")
+
 // abandon removes the node of a failed call, even if ctx has ended. It returns cause,
 // with lock.ErrUnknownOutcome if the node may still be there.
 func (e *Engine) abandon(ctx context.Context, t *Ticket, cause error) error {
@@ -156,6 +163,9 @@ func (e *Engine) abandon(ctx context.Context, t *Ticket, cause error) error {
 		return removal.err
 	})
 	if err != nil {
+		if t.patient && t.blocked { // it slept on a watch and has not noticed the outage
+			t.outage(errNoRemoval)
+		}
 		return fmt.Errorf("%w; %w: its place in the queue is not yet removed", cause, lock.ErrUnknownOutcome)
 	}
 	return cause

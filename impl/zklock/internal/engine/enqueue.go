@@ -39,7 +39,7 @@ func (e *Engine) Enqueue(ctx context.Context, t *Ticket) error {
 			}
 		case answered(err) || t.creating != nil:
 			return err
-		default: // no answer came: once there is a connection, see what became of it
+		default: // no final answer: once the server can be asked, see what became of the create
 			if err := e.pause(ctx, t, began, err); err != nil {
 				return err
 			}
@@ -78,7 +78,7 @@ func (e *Engine) create(ctx context.Context, t *Ticket) error {
 		err = fmt.Errorf("create %s: %w", p, context.DeadlineExceeded)
 		if t.patient {
 			waiting := t.Waiting()
-			t.call.Outage(err)
+			t.outage(err)
 			err = c.done.Wait(waiting, clock.NoLimit)
 		}
 	}

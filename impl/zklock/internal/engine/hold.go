@@ -15,6 +15,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
+// errShortened ends a hold whose deadline counts on a timeout that no longer applies.
+var errShortened = fmt.Errorf("%w: a server has shortened the session timeout", lock.ErrLost)
+
 // hold is a node whose turn has come, with one share for each lease of its owner.
 // It ends with the last share or with the node.
 type hold struct {
@@ -47,6 +50,8 @@ func (h *hold) begin() (*Lease, error) {
 		return nil, lock.ErrClosed
 	case e.conn.Session().ID != t.session.ID:
 		h.End(lock.ErrSessionExpired) // the news came before the engine knew the hold
+	case e.conn.Session().Timeout < t.session.Timeout:
+		h.End(errShortened)
 	}
 	return l, nil
 }
@@ -140,11 +145,15 @@ func (e *Engine) holds() []*hold {
 	return slices.SortedFunc(maps.Keys(e.live), func(a, b *hold) int { return cmp.Compare(a.t.czxid, b.t.czxid) })
 }
 
-// sessionEnded ends the holds of a session that has expired.
+// sessionEnded ends the holds of a session that has expired or was shortened.
 func (e *Engine) sessionEnded(id int64) {
+	reason := lock.ErrSessionExpired
+	if e.conn.Session().ID == id {
+		reason = errShortened
+	}
 	for _, h := range e.holds() {
 		if h.t.session.ID == id {
-			h.End(lock.ErrSessionExpired)
+			h.End(reason)
 		}
 	}
 }

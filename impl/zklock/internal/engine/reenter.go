@@ -34,6 +34,9 @@ func (e *Engine) reenter(ctx context.Context, t *Ticket) (*Lease, error) {
 			return nil, errUndecided
 		}
 		if err := h.decided.Wait(t.Waiting(), clock.NoLimit); err != nil {
+			if h.t.behind.Load() {
+				t.call.Held()
+			}
 			return nil, err
 		}
 	}

@@ -25,6 +25,7 @@ type Ticket struct {
 
 	call    *lifecycle.Call // nil after the grant
 	patient bool            // the call waits for its turn and through outages
+	blocked bool            // the latest news is that another node is ahead
 	behind  atomic.Bool     // it waits for another node; the owner's other calls read this
 
 	// id stands in the name of the node. By it the node is found again when
@@ -109,6 +110,18 @@ func (e *Engine) deadline(t *Ticket, sent time.Time) time.Time {
 
 // Waiting reports that the call has to wait, and returns the context to wait with.
 func (t *Ticket) Waiting() context.Context { return t.call.Waiting() }
+
+// held records the answer that another node is ahead.
+func (t *Ticket) held() {
+	t.blocked = true
+	t.call.Held()
+}
+
+// outage records a failure that the call sits out.
+func (t *Ticket) outage(err error) {
+	t.blocked = false
+	t.call.Outage(err)
+}
 
 // grantInfo describes a lease on the ticket's node, without a deadline.
 func (t *Ticket) grantInfo() lock.GrantInfo {
