@@ -126,6 +126,13 @@ func startZooKeeper(t *testing.T) []backend {
 			}
 			return err
 		},
+		litter: func(w *world) (int, error) {
+			found, _, err := admin.Exists("/locks/" + w.key)
+			if found {
+				return 1, err
+			}
+			return 0, err
+		},
 		mistakes: map[string]opener{
 			"refused":   byURL("zk://" + stranger + "@HOSTS/closed?ttl=TTL"),
 			"base path": byURL("zk://HOSTS/a//b?ttl=TTL"),
