@@ -1,15 +1,34 @@
-// Package drivers has no code: the packages below it register the backends of
-// this module with lock.Open, each for itself, so that a program contains only
-// what it imports.
+// Package drivers has no code. Each package below it registers one backend with
+// lock.Open, so that a program contains only what it imports, and describes its URLs.
 //
 //	redis             redis and rediss, also with +sentinel or +cluster; redlock
 //	zk                zk
 //	etcd              etcd
 //	consul            consul
 //	sqlite            sqlite
-//	postgres          postgres, postgres+session
-//	mysql             mysql, mysql+session
+//	postgres          postgres and postgresql, also with +session
+//	mysql             mysql, also with +session
 //	embedded/redis    embedded:redis, and so on for zk, etcd, consul and sqlite
 //
-// What belongs here: making a client and a lock of a URL. What does not: any lock.
+// Every scheme takes these parameters; the value after the comma is the default:
+//
+//	dial         limit of lock.Open, 5s
+//	prefix       text that the backend gets before every key, such as staging/, none
+//
+// With a prefix, leases and events have the caller's key, but a lease is no longer of
+// its backend's own type. All clients of a lock need the same prefix.
+//
+// Every scheme with a host also takes:
+//
+//	user         another place for the user
+//	password     another place for the password
+//	sslrootcert  PEM file of the CA that signed the server's certificate, the system's
+//	sslcert      PEM file of the client's certificate, none
+//	sslkey       PEM file of its key, none
+//
+// Each of the three files turns TLS on. An unknown parameter is an error. Write the
+// characters @ / ? & # % + ; within a part as %40 %2F %3F %26 %23 %25 %2B %3B.
+//
+// A URL that works, but probably not as meant, sends one lock.EventWarning to the
+// first call that has an observer.
 package drivers

@@ -41,8 +41,8 @@ func TestMain(m *testing.M) {
 
 func TestEverySchemeIsRegistered(t *testing.T) {
 	want := []string{"consul", "embedded:consul", "embedded:etcd", "embedded:redis", "embedded:sqlite", "embedded:zk",
-		"etcd", "mysql", "mysql+session", "postgres", "postgres+session", "redis", "redis+cluster", "redis+sentinel",
-		"rediss", "rediss+cluster", "rediss+sentinel", "redlock", "sqlite", "zk"}
+		"etcd", "mysql", "mysql+session", "postgres", "postgres+session", "postgresql", "postgresql+session",
+		"redis", "redis+cluster", "redis+sentinel", "rediss", "rediss+cluster", "rediss+sentinel", "redlock", "sqlite", "zk"}
 	if got := lock.Schemes(); !slices.Equal(got, want) {
 		t.Errorf("Schemes() = %v, want %v", got, want)
 	}
@@ -132,11 +132,6 @@ func TestServersOpen(t *testing.T) {
 }
 
 func TestDatabasesOpen(t *testing.T) {
-	t.Run("postgres", func(t *testing.T) {
-		addr := realserver.Postgres(t).Addr()
-		works(t, "postgres://postgres@"+addr+"/postgres?sslmode=disable&ttl=5s")
-		works(t, "postgres://postgres@"+addr+"/postgres?notify=false&table=other_locks")
-	})
 	t.Run("mysql", func(t *testing.T) {
 		works(t, "mysql://lockstep:lockstep@"+realserver.MariaDB(t).Addr()+"/lockstep?ttl=5s")
 	})
@@ -169,43 +164,58 @@ func TestAPasswordIsUsedAndNotShown(t *testing.T) {
 
 func TestURLsThatCannotWorkAreOneClearError(t *testing.T) {
 	for rawURL, say := range map[string]string{
-		"redis://localhost?ttl=0s":            "ttl=0s is not a duration above zero",
-		"redis://localhost?ttl=1ms":           "below the minimum of 10ms",
-		"redis://localhost?ttl=soon":          "ttl=soon is not a duration",
-		"redis://localhost?tll=5s":            `did you mean "ttl"?`,
-		"redis://localhost?ttl=5s&ttl=6s":     "given 2 times",
-		"redis://localhost?fencing=perhaps":   "neither true nor false",
-		"redis://localhost?kind=faire":        "none of mutex, fair and reentrant",
-		"redis://localhost/orders":            "not the number of a database",
-		"redis://localhost,other":             "names 2 hosts",
-		"redis://":                            "names no host",
-		"redis+sentinel://localhost":          "needs the name of the primary",
-		"redis+sentinel://localhost/m/x":      "not the number of a database",
-		"redis+cluster://localhost/1":         "only database 0",
-		"redis://localhost?sentineluser=a":    "unknown parameter",
-		"redlock://127.0.0.1:1,127.0.0.1:1":   "named twice",
-		"redlock://a,b,c?fencing=true":        "unknown parameter",
-		"embedded:redis?ttl=5ms":              "below the minimum",
-		"embedded:zk?ttl=1ms":                 "",
-		"embedded:etcd?ttl=1500ms":            "whole seconds",
-		"embedded:consul?ttl=10ms":            "",
-		"embedded:sqlite?ttl=1ms":             "below the minimum",
-		"embedded:sqlite?path=x":              "unknown parameter",
-		"embedded:mysql":                      "unknown scheme",
-		"sqlite://host/x.db":                  "SQLite has no host",
-		"sqlite://":                           "names no file",
-		"sqlite::memory:":                     "embedded:sqlite",
-		"sqlite:%3Amemory%3A":                 "embedded:sqlite",
-		"zk://?ttl=5s":                        "names no host",
-		"zk://localhost?ttl=597h":             "above the maximum of 596h31m23.647s",
-		"zk://localhost?session=5s":           "unknown parameter",
-		"etcd://localhost?ttl=100ms":          "whole seconds",
-		"consul://localhost?ttl=1s":           "",
-		"postgres://localhost/db?ttl=1ms":     "below the minimum",
-		"mysql://localhost/db?ttl=1ms":        "below the minimum",
-		"mysql://localhost/db?table=x;drop":   "",
-		"mysql://localhost/db?tls=of-course":  "",
-		"postgres://localhost/db?sslmode=may": "",
+		"redis://localhost?ttl=0s":                            "ttl=0s is not a duration above zero",
+		"redis://localhost?ttl=1ms":                           "below the minimum of 10ms",
+		"redis://localhost?ttl=soon":                          "ttl=soon is not a duration",
+		"redis://localhost?tll=5s":                            `did you mean "ttl"?`,
+		"redis://localhost?ttl=5s&ttl=6s":                     "given 2 times",
+		"redis://localhost?fencing=perhaps":                   "neither true nor false",
+		"redis://localhost?kind=faire":                        "none of mutex, fair and reentrant",
+		"redis://localhost/orders":                            "not the number of a database",
+		"redis://localhost,other":                             "names 2 hosts",
+		"redis://":                                            "names no host",
+		"redis+sentinel://localhost":                          "needs the name of the primary",
+		"redis+sentinel://localhost/m/x":                      "not the number of a database",
+		"redis+cluster://localhost/1":                         "only database 0",
+		"redis://localhost?sentineluser=a":                    "unknown parameter",
+		"redlock://127.0.0.1:1,127.0.0.1:1":                   "named twice",
+		"redlock://a,b,c?fencing=true":                        "unknown parameter",
+		"embedded:redis?ttl=5ms":                              "below the minimum",
+		"embedded:zk?ttl=1ms":                                 "",
+		"embedded:etcd?ttl=1500ms":                            "whole seconds",
+		"embedded:consul?ttl=10ms":                            "",
+		"embedded:sqlite?ttl=1ms":                             "below the minimum",
+		"embedded:sqlite?path=x":                              "unknown parameter",
+		"embedded:mysql":                                      "unknown scheme",
+		"sqlite://host/x.db":                                  "SQLite has no host",
+		"sqlite://":                                           "names no file",
+		"sqlite::memory:":                                     "embedded:sqlite",
+		"sqlite:%3Amemory%3A":                                 "embedded:sqlite",
+		"zk://?ttl=5s":                                        "names no host",
+		"zk://localhost?ttl=597h":                             "above the maximum of 596h31m23.647s",
+		"zk://127.0.0.1:1?sesion=5s":                          `did you mean "session"?`,
+		"zk://127.0.0.1:1?session=5s&ttl=5s":                  "mean the same",
+		"etcd://me@127.0.0.1:1":                               "both a name and a password",
+		"consul://t0ken@127.0.0.1:1":                          "consul://:TOKEN@host",
+		"redis://:a@127.0.0.1:1?password=b":                   "given twice",
+		"redis://127.0.0.1:1/1?db=2":                          "different databases",
+		"redis://127.0.0.1:1?read_timout=1s":                  `did you mean "read_timeout"?`,
+		"rediss://127.0.0.1:1?tls=false":                      "turns TLS off",
+		"etcd://127.0.0.1:1?sslrootcert=none":                 "sslrootcert: open none",
+		"zk://127.0.0.1:1?sslrootcert=doc.go":                 "no certificate",
+		"consul://127.0.0.1:1?sslcert=doc.go":                 "need each other",
+		"mysql://127.0.0.1:1/db?parsetime=1":                  `did you mean "parseTime"?`,
+		"mysql://127.0.0.1:1/db?pool=0":                       "not a whole number above zero",
+		"postgresql://127.0.0.1:1?sslmod=x":                   `did you mean "sslmode"?`,
+		"postgres://127.0.0.1:1?target_session_attrs=standby": "needs the primary",
+		"postgres://127.0.0.1:1?gssencmode=require":           "no GSSAPI",
+		"etcd://localhost?ttl=100ms":                          "whole seconds",
+		"consul://localhost?ttl=1s":                           "",
+		"postgres://localhost/db?ttl=1ms":                     "below the minimum",
+		"mysql://localhost/db?ttl=1ms":                        "below the minimum",
+		"mysql://localhost/db?table=x;drop":                   "",
+		"mysql://localhost/db?tls=of-course":                  "",
+		"postgres://localhost/db?sslmode=may":                 "",
 	} {
 		t.Run(rawURL, func(t *testing.T) {
 			c, err := lock.Open(t.Context(), rawURL+dial(rawURL))

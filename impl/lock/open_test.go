@@ -23,6 +23,7 @@ func TestAnAddressIsTakenApart(t *testing.T) {
 		"sqlite:///var/locks.db":     {scheme: "sqlite", driver: "sqlite", path: "/var/locks.db", shown: "sqlite:///var/locks.db"},
 		"sqlite:locks.db":            {scheme: "sqlite", driver: "sqlite", name: "locks.db", shown: "sqlite:locks.db"},
 		"embedded:redis?ttl=1s":      {scheme: "embedded", driver: "embedded:redis", name: "redis", shown: "embedded:redis"},
+		"mysql://u@tcp(h:1)/db":      {scheme: "mysql", driver: "mysql", user: "u", path: "/db", hosts: []string{"h:1"}, shown: "mysql://h:1/db"},
 		"consul://:t0ken@h":          {scheme: "consul", driver: "consul", password: "t0ken", hosts: []string{"h"}, shown: "consul://h"},
 	} {
 		t.Run(rawURL, func(t *testing.T) {
@@ -58,15 +59,15 @@ func TestAddressesThatCannotBeReadAreInvalidAndShowNoPassword(t *testing.T) {
 }
 
 func TestHostPorts(t *testing.T) {
-	a, err := lock.ParseAddress("zk://a,b:1")
+	a, err := lock.ParseAddress("zk://a,b:1,[::1]")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, err := a.HostPorts("2181"); err != nil || !slices.Equal(got, []string{"a:2181", "b:1"}) {
+	if got, err := a.HostPorts("2181"); err != nil || !slices.Equal(got, []string{"a:2181", "b:1", "[::1]:2181"}) {
 		t.Errorf("HostPorts = %v, %v", got, err)
 	}
 	if got, err := a.HostPort("2181"); !errors.Is(err, lock.ErrInvalid) {
-		t.Errorf("HostPort of two = %q, %v; want ErrInvalid", got, err)
+		t.Errorf("HostPort of three = %q, %v; want ErrInvalid", got, err)
 	}
 	if a, err = lock.ParseAddress("zk://"); err != nil {
 		t.Fatal(err)

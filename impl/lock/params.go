@@ -52,17 +52,21 @@ func (p *Params) read(name string) (found param, given bool) {
 		p.known = append(p.known, name)
 		p.Ignore(p.aliases[name]...)
 	}
-	count := 0
-	for _, g := range slices.Backward(p.given) {
+	var all []param
+	for _, g := range p.given {
 		if g.name == name || slices.Contains(p.aliases[name], g.name) {
-			found = g
-			count++
+			all = append(all, g)
 		}
 	}
-	if count > 1 {
-		p.refuse("parameter %s is given %d times", name, count)
+	switch {
+	case len(all) == 0:
+		return param{}, false
+	case len(all) > 1 && all[0].name == all[1].name:
+		p.refuse("parameter %s is given %d times", all[0].name, len(all))
+	case len(all) > 1:
+		p.refuse("parameters %s and %s mean the same; give one", all[0].name, all[1].name)
 	}
-	return found, count > 0
+	return all[0], true
 }
 
 func (p *Params) knows(name string) bool {
@@ -143,7 +147,11 @@ func (p *Params) Err() error {
 }
 
 func (p *Params) instead(name string) string {
-	if hint := suggest.DidYouMean(name, slices.Concat(p.known, p.unlisted)); hint != "" {
+	candidates := slices.Concat(p.known, p.unlisted)
+	if p.knows("ttl") { // it wins a tie with tls
+		candidates = slices.Insert(candidates, 0, "ttl")
+	}
+	if hint := suggest.DidYouMean(name, candidates); hint != "" {
 		return hint
 	}
 	return "; there are " + listed(slices.Sorted(slices.Values(p.known)))

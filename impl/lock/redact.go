@@ -16,7 +16,7 @@ import (
 // the values of parameters with names such as password, token or user.
 
 const (
-	passwordNames = `password|passwd|pass|pwd|secret|token`
+	passwordNames = `password|passwd|pass|pwd|secret|token|ssl[-_]?key`
 	userNames     = `user|username`
 
 	// hidden replaces a credential.

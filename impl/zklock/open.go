@@ -1,11 +1,11 @@
 package zklock
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
+	"github.com/lockstep-sim/lockstep/impl/internal/zkurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
@@ -17,14 +17,17 @@ const Scheme = "zk"
 // Owned is a [Mutex] together with its client.
 type Owned struct {
 	*Mutex
-	client *zkconn.Client
+	client  *zkconn.Client
+	warning urlopt.Warning
 }
 
-// Open connects to ZooKeeper and makes a mutex there. The URL names the servers
-// of one ensemble, and where wanted a user, the base path and the session
-// timeout:
+// Open connects to ZooKeeper and returns a mutex there. It takes the URLs of package
+// drivers/zk, except for the parameter prefix:
 //
-//	zk://[user:password@]host[:port][,host[:port]...][/base][?timeout=10s]
+//	zk://[user:password@]host[:port][,host[:port]...][/base][?session=10s]
+//
+// In a URL without session, timeout is the session timeout. lock.Open reads it as
+// the limit of a request, so the first call with an observer gets a warning.
 //
 // A URL of another form is lock.ErrInvalid. The caller must Close the result,
 // which closes the client too.
@@ -44,18 +47,18 @@ func open(ctx context.Context, a lock.Address) (*Owned, error) {
 	if a.Scheme != Scheme {
 		return nil, fmt.Errorf("%w: the URL does not begin with %s://", lock.ErrInvalid, Scheme)
 	}
-	servers, err := a.HostPorts("2181")
-	dial := zkconn.Config{Servers: servers, SessionTimeout: a.Params.Duration("timeout", 0)}
-	if a.User != nil {
-		password, _ := a.User.Password()
-		dial.Auth = a.User.Username() + ":" + password
-	}
-	cfg := Config{Base: strings.TrimSuffix(a.Path, "/")}
-	_, invalid := engine.Config(cfg).WithDefaults()
-	if err := cmp.Or(err, a.Params.Err(), invalid); err != nil {
+	s, err := zkurl.Parse(a)
+	if err != nil {
 		return nil, err
 	}
-	client, err := zkconn.Dial(ctx, dial)
+	if s.Conn.SessionTimeout == 0 {
+		s.Conn.SessionTimeout, s.RequestTimeout = s.RequestTimeout, 0
+	}
+	cfg := Config{Base: s.Base, RequestTimeout: s.RequestTimeout}
+	if _, err := engine.Config(cfg).WithDefaults(); err != nil {
+		return nil, err
+	}
+	client, err := s.Dial(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +67,19 @@ func open(ctx context.Context, a lock.Address) (*Owned, error) {
 		client.Close()
 		return nil, err
 	}
-	return &Owned{Mutex: m, client: client}, nil
+	return &Owned{Mutex: m, client: client, warning: urlopt.Warning{Err: s.Warning}}, nil
+}
+
+// Acquire is [Mutex.Acquire].
+func (o *Owned) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	o.warning.Deliver(ctx, key, opts)
+	return o.Mutex.Acquire(ctx, key, opts...)
+}
+
+// TryAcquire is [Mutex.TryAcquire].
+func (o *Owned) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	o.warning.Deliver(ctx, key, opts)
+	return o.Mutex.TryAcquire(ctx, key, opts...)
 }
 
 // Close closes the mutex and then its client.

@@ -47,7 +47,7 @@ func TestOpenTakesTheServersThePathAndTheTimeout(t *testing.T) {
 func TestOpenRefusesABadURL(t *testing.T) {
 	for _, url := range []string{
 		"", "zk", "zk://", "redis://host", "zk:///path", "zk://a,,b", "zk://host:port", "zk://host:99999",
-		"zk://:2181", "zk://host?timeout=x", "zk://host?timeout=0s", "zk://host?timeout=1ms", "zk://host?ttl=1s",
+		"zk://:2181", "zk://host?timeout=x", "zk://host?timeout=0s", "zk://host?timeout=1ms", "zk://host?prefix=a",
 		"zk://host/a//b", "zk://host/a b", "zk://host/..", "zk://host#x", "zk://user:secret@host:x/",
 	} {
 		_, err := zklock.Open(t.Context(), url)

@@ -3,6 +3,8 @@ package cli
 import (
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
 )
 
 // Nothing listens on port 1.
@@ -47,6 +49,20 @@ func TestRedactArgs(t *testing.T) {
 	for _, url := range urlsWithCredentials {
 		if got := lockstep("demo", url); got.status != statusUsage || leaks(got) {
 			t.Errorf("demo %s: %+v", url, got)
+		}
+	}
+}
+
+func TestURLWarning(t *testing.T) {
+	server, err := zk.Listen(zk.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer server.Close()
+	url := server.URL() + "?timeout=30s"
+	for _, args := range [][]string{{"locks", url, "k"}, {"demo", url, "--workers=2", "--duration=1ms", "--no-lock"}} {
+		if got := lockstep(args...); got.status == statusUsage || strings.Count(got.stderr, "lockstep: warning: without session") != 1 {
+			t.Errorf("%q: %+v", args, got)
 		}
 	}
 }

@@ -68,7 +68,7 @@ func (a *app) demoCommand() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		o := demo.Options{
 			Target: args[0], Workers: int(workers), Duration: time.Duration(duration), TTL: time.Duration(ttl),
-			NoLock: noLock, Out: a.out, Live: !plain && a.terminal(),
+			NoLock: noLock, Out: a.out, Warn: a.warn, Live: !plain && a.terminal(),
 		}
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()

@@ -30,6 +30,9 @@ func (a *app) complain(err error) {
 	fmt.Fprintf(a.errOut, "lockstep: %s\n", oneLine(redactArgs(err.Error(), a.args)))
 }
 
+// warn reports a problem that does not change the exit status.
+func (a *app) warn(err error) { a.complain(fmt.Errorf("warning: %w", err)) }
+
 // oneLine is a message on one line, and without anything that a terminal could
 // take for a command. Errors that were joined stand on lines of their own.
 func oneLine(msg string) string {

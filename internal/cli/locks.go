@@ -71,7 +71,7 @@ func (a *app) locksCommand() *cobra.Command {
 		if isTerminal(a.in) {
 			in.answers = bufio.NewReader(a.in)
 		}
-		return withInspector(cmd.Context(), args[0], func(server string, i lock.Inspector) error {
+		return a.withInspector(cmd.Context(), args[0], func(server string, i lock.Inspector) error {
 			in.inspector = i
 			return in.run(cmd.Context(), server, args[1])
 		})

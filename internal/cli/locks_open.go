@@ -17,7 +17,7 @@ import (
 
 // withInspector connects to a server for the duration of use, which also gets the
 // server's name without credentials.
-func withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
+func (a *app) withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
 	rawURL, err := lookingURL(rawURL)
 	if err != nil {
 		return err
@@ -30,6 +30,9 @@ func withInspector(ctx context.Context, rawURL string, use func(server string, i
 	client, err := b.Connect(ctx)
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
+	}
+	if b.Warning != nil {
+		a.warn(b.Warning)
 	}
 	inspector, ok := client.(lock.Inspector)
 	if !ok {
@@ -49,7 +52,7 @@ func lookingURL(rawURL string) (string, error) {
 		return "", errors.New("an embedded backend cannot be seen from another process: name a server, such as redis://localhost:6379")
 	case a.Scheme == "sqlite":
 		return withoutSchema(base, query), checkSQLiteFile(a)
-	case a.Scheme == "postgres" || a.Scheme == "mysql":
+	case a.Scheme == "postgres" || a.Scheme == "postgresql" || a.Scheme == "mysql":
 		return withoutSchema(base, query), nil
 	}
 	return rawURL, nil

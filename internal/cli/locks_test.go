@@ -104,18 +104,18 @@ func decodeLock(t *testing.T, got output) (r lockReport) {
 func TestLocks_wrongUsageHidesPasswords(t *testing.T) {
 	server := strings.TrimPrefix(redisURL(t), "redis://")
 	for args, want := range map[string]string{
-		"redis://:s3cret@ADDR":           "needs a URL and a key",
-		"a b redis://:s3cret@ADDR":       "needs a URL and a key",
-		"redis://:s3cret@ADDR k --yes":   "need --free",
-		"order:1 redis://:s3cret@ADDR":   "the URL first",
-		"me:s3cret@ADDR k":               "must have the form",
-		"redis:/me:s3cret@ADDR k":        "must have the form",
-		"redis://me:s3cret/x@ADDR k":     "must have the form",
-		"redis://ADDR/s3cret@ADDR k":     "must have the form",
-		"redis://ADDR?s3cret@ADDR k":     "must have the form",
-		"redis://ADDR?password=s3cret k": "unknown parameter",
-		"rdis://:s3cret@ADDR k":          "did you mean",
-		"embedded:redis k":               "another process",
+		"redis://:s3cret@ADDR":          "needs a URL and a key",
+		"a b redis://:s3cret@ADDR":      "needs a URL and a key",
+		"redis://:s3cret@ADDR k --yes":  "need --free",
+		"order:1 redis://:s3cret@ADDR":  "the URL first",
+		"me:s3cret@ADDR k":              "must have the form",
+		"redis:/me:s3cret@ADDR k":       "must have the form",
+		"redis://me:s3cret/x@ADDR k":    "must have the form",
+		"redis://ADDR/s3cret@ADDR k":    "must have the form",
+		"redis://ADDR?s3cret@ADDR k":    "must have the form",
+		"redis://ADDR?pasword=s3cret k": "unknown parameter",
+		"rdis://:s3cret@ADDR k":         "did you mean",
+		"embedded:redis k":              "another process",
 	} {
 		got := lockstep(strings.Fields("locks " + strings.ReplaceAll(args, "ADDR", server))...)
 		if got.status != statusUsage || got.stdout != "" || !strings.Contains(got.stderr, want) || strings.Contains(got.stderr, "s3cret") {

@@ -36,6 +36,8 @@ type Options struct {
 
 	// Out takes the verdict and the plain lines.
 	Out io.Writer
+	// Warn receives a warning about the URL. It may be nil.
+	Warn func(error)
 	// Live shows what happens on the terminal instead of writing plain lines.
 	Live bool
 }
@@ -101,6 +103,9 @@ func prepare(ctx context.Context, b *backend.Backend, o Options) (*contest.Conte
 			return nil, err
 		}
 		lockers = append(lockers, l)
+	}
+	if b.Warning != nil && o.Warn != nil {
+		o.Warn(b.Warning)
 	}
 	cfg := contest.Config{Duration: o.Duration, NoLock: o.NoLock}
 	if b.Embedded {

@@ -1,28 +1,32 @@
-// Package consul registers the scheme consul with lock.Open: a lock on Consul. It
-// is imported for that effect alone.
+// Package consul registers the scheme consul with lock.Open: a lock on Consul (package
+// consullock). It is imported for that effect alone.
 //
 //	consul://[:token@]host[:port]
 //
-// The default port is 8500. Parameters:
+// The default port is 8500. Parameters, besides those of package drivers:
 //
-//	ttl        of the session, 15s; from minttl to 24h
+//	session    the session's TTL, 15s; from minttl to 24h
+//	ttl        another name for session
 //	minttl     the session_ttl_min of the server, 10s
 //	lockdelay  see consullock.Config.LockDelay; 0s means none
 //	wait       limit of one blocking query, 1m; see consullock.Config.Wait
 //	timeout    see consullock.Config.RequestTimeout
 //	tls        whether to connect over TLS, false
+//	token      another place for the token
 //
-// What belongs here: making a client of a URL. What does not: the lock (package
-// consullock).
+// A path is ignored with a warning; prefix separates keys.
 package consul
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/consulurl"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -32,28 +36,38 @@ func init() { handle.Register("consul", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := consulurl.Config(a.Params)
-	conn := &api.Config{Scheme: "http"}
-	if a.Params.Bool("tls", false) {
-		conn.Scheme = "https"
-	}
-	var err error
-	if conn.Address, err = a.HostPort(defaultPort); err == nil {
-		err = a.Params.Err()
-	}
-	if err != nil {
+	host, errHost := a.HostPort(defaultPort)
+	secure, errTLS := urlopt.TLS(a.Params, false)
+	token, errToken := readToken(a)
+	if err := cmp.Or(errHost, a.Params.Err(), errToken, errTLS); err != nil {
 		return nil, err
 	}
-	if a.User != nil {
-		conn.Token, _ = a.User.Password()
+	transport := api.DefaultConfig().Transport
+	conn := &api.Config{Scheme: "http", Address: host, Token: token, Transport: transport}
+	if secure != nil {
+		conn.Scheme = "https"
 	}
-	client, closeClient, err := consulurl.Client(conn)
+	if urlopt.TLSFiles(a.Params).Given() { // otherwise the client reads CONSUL_CACERT and the like
+		transport.TLSClientConfig = secure
+	}
+	client, err := api.NewClient(conn)
 	if err != nil {
 		return nil, err
 	}
 	m, err := consulurl.New(ctx, client, cfg)
 	if err != nil {
-		closeClient()
-		return nil, err
+		transport.CloseIdleConnections()
+		return nil, urlopt.SuggestTLS(err, secure, "add tls=true")
 	}
-	return handle.New(m, handle.NoError(closeClient)), nil
+	return handle.Warn(handle.New(m, handle.NoError(transport.CloseIdleConnections)), urlopt.IgnoredPath(a)), nil
+}
+
+// readToken refuses a user without a token, who would be anonymous.
+func readToken(a lock.Address) (string, error) {
+	a.Params.Alias("password", "token")
+	user, token, err := urlopt.Login(a)
+	if user != "" && token == "" {
+		return "", fmt.Errorf("%w: Consul needs a token, not a name: write consul://:TOKEN@host", lock.ErrInvalid)
+	}
+	return token, err
 }

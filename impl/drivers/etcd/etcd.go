@@ -1,19 +1,20 @@
-// Package etcd registers the scheme etcd with lock.Open: a lock on etcd. It is
-// imported for that effect alone.
+// Package etcd registers the scheme etcd with lock.Open: a lock on etcd (package
+// etcdlock). It is imported for that effect alone.
 //
 //	etcd://[user:password@]host[:port][,host…]
 //
-// The default port is 2379. Parameters:
+// The default port is 2379. Parameters, besides those of package drivers:
 //
-//	ttl       the lease of the session in whole seconds, 10s
+//	session   the lease of the session in whole seconds, 10s
+//	ttl       another name for session
 //	timeout   see etcdlock.Config.RequestTimeout
 //	tls       whether to connect over TLS, false
 //
-// What belongs here: making a client of a URL. What does not: the lock (package
-// etcdlock).
+// A path is ignored with a warning; prefix separates keys.
 package etcd
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -29,6 +30,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -55,53 +57,56 @@ func init() { handle.Register("etcd", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := etcdlock.Config{
-		TTL:            a.Params.Duration("ttl", 0),
+		TTL:            urlopt.Session(a.Params, 0),
 		RequestTimeout: a.Params.Duration("timeout", 0),
 	}
-	secure := a.Params.Bool("tls", false)
-	hosts, err := a.HostPorts(defaultPort)
-	if err == nil {
-		err = a.Params.Err()
-	}
-	if err == nil {
-		_, err = cfg.WithDefaults() // a wrong setting shows before a server that is down
-	}
-	if err != nil {
+	_, errConfig := cfg.WithDefaults() // a wrong setting shows before a server that is down
+	hosts, errHosts := a.HostPorts(defaultPort)
+	secure, errTLS := urlopt.TLS(a.Params, false)
+	user, password, errLogin := urlopt.Login(a)
+	if err := cmp.Or(errHosts, a.Params.Err(), errLogin, errTLS, errConfig); err != nil {
 		return nil, err
 	}
-	conn := connection(hosts, secure)
-	if a.User != nil {
-		// Logging in ignores ctx and hides why it cannot connect, so connect first.
-		if anonymous, err := connect(ctx, conn, cfg); err == nil {
-			_ = anonymous.Close() // it holds nothing
-		} else if !errors.Is(err, etcdlock.ErrRefused) {
-			return nil, err
-		}
-		conn.Username = a.User.Username()
-		conn.Password, _ = a.User.Password()
-		if deadline, ok := ctx.Deadline(); ok {
-			conn.DialTimeout = max(deadline.Sub(clock.Real().Now()), time.Millisecond)
-		}
+	if (user == "") != (password == "") { // etcd's client would skip the login
+		return nil, fmt.Errorf("%w: a login to etcd needs both a name and a password", lock.ErrInvalid)
+	}
+	c, err := logIn(ctx, connection(hosts, secure), user, password, cfg)
+	if err != nil {
+		return nil, urlopt.SuggestTLS(err, secure, "add tls=true")
+	}
+	return handle.Warn(c, urlopt.IgnoredPath(a)), nil
+}
+
+// logIn connects as user, who may be empty.
+func logIn(ctx context.Context, conn clientv3.Config, user, password string, cfg etcdlock.Config) (lock.Client, error) {
+	if user == "" {
+		return connect(ctx, conn, cfg)
+	}
+	// Logging in ignores ctx and hides why it cannot connect, so connect first.
+	if anonymous, err := connect(ctx, conn, cfg); err == nil {
+		_ = anonymous.Close() // it holds nothing
+	} else if !errors.Is(err, etcdlock.ErrRefused) {
+		return nil, err
+	}
+	conn.Username, conn.Password = user, password
+	if deadline, ok := ctx.Deadline(); ok {
+		conn.DialTimeout = max(deadline.Sub(clock.Real().Now()), time.Millisecond)
 	}
 	return connect(ctx, conn, cfg)
 }
 
 // connection returns the client's settings, without credentials.
-func connection(hosts []string, secure bool) clientv3.Config {
+func connection(hosts []string, secure *tls.Config) clientv3.Config {
 	pauses := backoff.DefaultConfig
 	pauses.BaseDelay, pauses.MaxDelay = retryPause, maxPause
-	conn := clientv3.Config{
-		Endpoints: hosts, Logger: zap.NewNop(),
+	return clientv3.Config{
+		Endpoints: hosts, TLS: secure, Logger: zap.NewNop(),
 		DialKeepAliveTime: pingAfter, DialKeepAliveTimeout: pingTimeout,
 		DialOptions: []grpc.DialOption{
 			grpc.WithConnectParams(grpc.ConnectParams{Backoff: pauses, MinConnectTimeout: connectTimeout}),
 			grpc.WithStaticStreamWindowSize(window), grpc.WithStaticConnWindowSize(window),
 		},
 	}
-	if secure {
-		conn.TLS = &tls.Config{MinVersion: tls.VersionTLS12}
-	}
-	return conn
 }
 
 // connect returns a client that etcd has answered.
@@ -137,6 +142,6 @@ func reach(ctx context.Context, l *etcdlock.Locker) error {
 // misconfigured reports whether waiting is no use. gRPC passes on the cause of a
 // failed connection only as text.
 func misconfigured(err error) bool {
-	return errors.Is(err, etcdlock.ErrRefused) ||
+	return errors.Is(err, etcdlock.ErrRefused) || errors.Is(err, lock.ErrUnsafeServer) ||
 		strings.Contains(err.Error(), "handshake failed") || strings.Contains(err.Error(), "no such host")
 }

@@ -1,69 +1,67 @@
-// Package mysql registers the scheme mysql with lock.Open: a lock table on MySQL
-// or MariaDB. It is imported for that effect alone.
+// Package mysql registers the schemes for MySQL and MariaDB with lock.Open. It is
+// imported for that effect alone.
 //
-//	mysql://[user:password@]host[:port]/database
+//	mysql://[user:password@]host[:port]/database          a lock table (package sqllock)
+//	mysql+session://[user:password@]host[:port]/database  a session lock (package sessionlock)
 //
-// The default port is 3306. Parameters:
+// The default port is 3306, and tcp(host:port) works too. Parameters of a lock table,
+// besides those of package drivers:
 //
 //	ttl       length of a lease, 30s
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
 //	schema    whether the table is made where it is missing, true
-//	tls       true, false, skip-verify or preferred, preferred
+//	pool      most connections, 10
 //
-// What belongs here: making a connection of a URL. What does not: the lock
-// (package sqllock).
+// Parameters of a session lock:
+//
+//	raw       whether keys reach the server without hashing, false
+//	check     time between a holder's checks of its session, 1s
+//	slice     time that one statement waits for the lock, 1s
+//	timeout   limit of a request, 3s
+//	pool      most connections, no limit; each holder and each waiter needs one
+//
+// Parameters of both:
+//
+//	tls       true, false, preferred, skip-verify or verify_ca; preferred, or true with
+//	          a certificate file. ssl-mode and its values work too
+//	socket    path of a Unix socket, which replaces the host
+//
+// allowCleartextPasswords and allowNativePasswords work as in go-sql-driver/mysql. The
+// usual parameters for an application's own queries, such as parseTime and charset, are
+// accepted and ignored. Connections always use autocommit.
 package mysql
 
 import (
 	"context"
-	"database/sql"
-	"fmt"
-	"strings"
-
-	"github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sessionurl"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-const defaultPort = "3306"
+func init() {
+	handle.Register("mysql", openTable)
+	handle.Register("mysql+session", openSession)
+}
 
-func init() { handle.Register("mysql", open) }
-
-func open(ctx context.Context, a lock.Address) (lock.Client, error) {
+func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.MySQL())
-	db, err := connect(a)
+	db, err := connect(a, sqlurl.PoolSize(a.Params))
 	if err != nil {
 		return nil, err
 	}
 	return sqlurl.Open(ctx, db, settings)
 }
 
-// connect returns a pool of connections to the server of a. It sends nothing. It
-// reads tls and reports bad parameters, so the caller reads its own parameters first.
-func connect(a lock.Address) (*sql.DB, error) {
-	cfg := mysql.NewConfig()
-	cfg.InterpolateParams = true // one request for a statement instead of three
-	cfg.TLSConfig = a.Params.String("tls", "preferred")
-	addr, err := a.HostPort(defaultPort)
-	if err == nil {
-		err = a.Params.Err()
-	}
+func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
+	cfg := sessionurl.Parse(a.Params, dialect.MySQL())
+	db, err := connect(a, sessionurl.PoolSize(a.Params))
 	if err != nil {
 		return nil, err
 	}
-	cfg.Net, cfg.Addr, cfg.DBName = "tcp", addr, strings.TrimPrefix(a.Path, "/")
-	if a.User != nil {
-		cfg.User = a.User.Username()
-		cfg.Passwd, _ = a.User.Password()
-	}
-	connector, err := mysql.NewConnector(cfg)
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", lock.ErrInvalid, err)
-	}
-	return sqlurl.Pool(connector, a), nil
+	return sessionurl.Open(ctx, db, cfg)
 }

@@ -1,12 +1,9 @@
 package postgres
 
 import (
-	"cmp"
 	"context"
 	"database/sql/driver"
 	"errors"
-	"fmt"
-	"net/url"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -20,11 +17,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-const (
-	defaultPort = "5432"
-	// hostLimit is the time to connect to one host if the caller has no deadline.
-	hostLimit = 5 * time.Second
-)
+// hostLimit is the time to connect to one host if the caller has no deadline.
+const hostLimit = 5 * time.Second
 
 // connector finds the host that accepts writes. Unlike pgx it remembers that host,
 // so a silent one earlier in the list does not delay every connection.
@@ -34,21 +28,15 @@ type connector struct {
 	pooled atomic.Bool  // set once a connection has gone through a pooler
 }
 
+// newConnector reports bad parameters, so the caller reads its own first.
 func newConnector(a lock.Address) (*connector, error) {
-	query := url.Values{"sslmode": {a.Params.String("sslmode", "prefer")}}.Encode()
-	hosts, err := a.HostPorts(defaultPort)
-	if err := cmp.Or(err, a.Params.Err()); err != nil {
+	hosts, err := configs(a)
+	if err != nil {
 		return nil, err
 	}
-	c := new(connector)
-	for _, host := range hosts {
-		u := url.URL{Scheme: "postgres", User: a.User, Host: host, Path: a.Path, RawQuery: query}
-		cfg, err := pgx.ParseConfig(u.String())
-		if err != nil {
-			return nil, fmt.Errorf("%w: %w", lock.ErrInvalid, err) // pgx leaves the password out
-		}
+	c := &connector{hosts: hosts}
+	for _, cfg := range hosts {
 		cfg.ValidateConnect = c.examine
-		c.hosts = append(c.hosts, cfg)
 	}
 	return c, nil
 }

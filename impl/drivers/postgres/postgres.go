@@ -1,9 +1,11 @@
-// Package postgres registers the scheme postgres with lock.Open: a lock table on
-// PostgreSQL. It is imported for that effect alone.
+// Package postgres registers the schemes for PostgreSQL with lock.Open. It is imported
+// for that effect alone.
 //
-//	postgres://[user:password@]host[:port][,host…]/database
+//	postgres://[user:password@]host[:port][,host…]/database          a lock table (package sqllock)
+//	postgres+session://[user:password@]host[:port][,host…]/database  a session lock (package sessionlock)
 //
-// The default port is 5432. Parameters:
+// Both may be spelt postgresql. The default port is 5432. Parameters of a lock table,
+// besides those of package drivers:
 //
 //	ttl       length of a lease, 30s
 //	renew     whether leases are renewed, true
@@ -11,7 +13,21 @@
 //	table     name of the table
 //	schema    whether the table is made where it is missing, true
 //	notify    whether releases are announced and listened for, true
-//	sslmode   as libpq has it, prefer
+//	pool      most connections, 10; listening takes one more
+//
+// Parameters of a session lock:
+//
+//	raw       whether keys reach the server without hashing, false
+//	check     time between a holder's checks of its session, 1s
+//	slice     time that one statement waits for the lock, 1s
+//	timeout   limit of a request, 3s
+//	pool      most connections, no limit; each holder and each waiter needs one
+//
+// Both take libpq's and pgx's parameters and environment variables, such as sslmode,
+// application_name, options, search_path, and host for a Unix socket. sslmode is prefer,
+// or require with a certificate file; only verify-full checks the server's name. The
+// usual parameters for an application's own queries, such as statement_timeout and
+// pool_max_conns, are accepted and ignored.
 //
 // Among several hosts the driver uses the one that accepts writes, and looks for it
 // again after a failover. Open fails if there are only standbys.
@@ -31,16 +47,22 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/pgnotify"
 )
 
-func init() { handle.Register("postgres", open) }
+func init() {
+	for _, scheme := range []string{"postgres", "postgresql"} {
+		handle.Register(scheme, openTable)
+		handle.Register(scheme+"+session", openSession)
+	}
+}
 
-func open(ctx context.Context, a lock.Address) (lock.Client, error) {
+func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.Postgres())
 	settings.Lock.Notify = a.Params.Bool("notify", true)
+	size := sqlurl.PoolSize(a.Params)
 	c, err := newConnector(a)
 	if err != nil {
 		return nil, err
 	}
-	db := sqlurl.Pool(c, a)
+	db := sqlurl.Pool(c, a, size)
 	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
 		return nil, err
@@ -49,6 +71,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if listen := a.Params.Bool("notify", !c.pooled.Load()); !listen {
 		return handle.New(m, db.Close), nil
 	}
-	listener := pgnotify.ListenOnDemand(db, m, pgnotify.Config{Table: settings.Lock.Table})
-	return handle.New(m, db.Close, handle.NoError(listener.Close)), nil
+	listening := sqlurl.Pool(c, a, 1) // the listener keeps its connection, which must not starve the lock
+	listener := pgnotify.ListenOnDemand(listening, m, pgnotify.Config{Table: settings.Lock.Table})
+	return handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), nil
 }

@@ -8,7 +8,8 @@
 //
 // The schemes rediss, rediss+sentinel and rediss+cluster use TLS for all connections.
 // The default port is 6379, or 26379 for a sentinel; the default db is 0. The user and
-// password are those of the servers that store the locks. Parameters:
+// password are those of the servers that store the locks. A user without a password must
+// have the ACL rule nopass. Parameters, besides those of package drivers:
 //
 //	ttl               length of a lease, 30s
 //	renew             whether leases are renewed, true
@@ -18,6 +19,14 @@
 //	kind              mutex, fair or reentrant, mutex; not with redlock
 //	sentineluser      the user on the sentinels, none
 //	sentinelpassword  the password on the sentinels, none
+//	db                another place for the database
+//	pool              connections to each server, go-redis's default
+//	client_name       the name in CLIENT LIST, none
+//	tls               whether to connect over TLS, false; also for redlock
+//	skip_verify       whether to accept any certificate, false; or ssl_cert_reqs=none
+//
+// The usual parameters for an application's own commands, such as read_timeout and
+// pool_size, are accepted and ignored.
 //
 // With redis://, Open refuses a replica, a sentinel, and a node of a cluster with
 // several shards.
@@ -48,13 +57,14 @@ func init() {
 	handle.Register("redlock", openRedlock)
 }
 
-func opener(client func(lock.Address) (redis.UniversalClient, error)) lock.Opener {
+func opener(client newClient) lock.Opener {
 	return func(ctx context.Context, a lock.Address) (lock.Client, error) {
-		rdb, err := client(a)
+		rdb, o, err := client(a)
 		if err != nil {
 			return nil, err
 		}
-		return redisurl.Open(ctx, rdb, a.Params, func() error { return closeSoon(rdb) })
+		c, err := redisurl.Open(ctx, rdb, a.Params, func() error { return closeSoon(rdb) })
+		return c, advise(err, o)
 	}
 }
 
@@ -102,5 +112,6 @@ func openRedlock(ctx context.Context, a lock.Address) (lock.Client, error) {
 		_ = handle.CloseAll(closers) // the error above says what matters
 		return nil, err
 	}
-	return redisurl.Connect(ctx, l, closers...)
+	c, err := redisurl.Connect(ctx, l, closers...)
+	return c, advise(err, o)
 }

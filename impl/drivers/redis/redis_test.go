@@ -3,6 +3,7 @@ package redis_test
 import (
 	"context"
 	"errors"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -123,5 +124,25 @@ func TestOpen_sentinel(t *testing.T) {
 	must(t, lease.Release(t.Context()))
 	if token, _ := granted().Token(); token != 2 {
 		t.Errorf("the waiter has token %d, want 2", token)
+	}
+}
+
+func TestOpen_login(t *testing.T) {
+	t.Parallel()
+	server := realserver.Redis(t)
+	server.Do(t, "ACL", "SETUSER", "open", "on", "nopass", "+@all", "~*", "&*")
+	server.Do(t, "ACL", "SETUSER", "guarded", "on", ">s3cret", "+@all", "~*", "&*")
+
+	open(t, "redis://open@"+server.Addr()+"/2"+untimed)
+	if clients := server.Do(t, "CLIENT", "LIST"); !strings.Contains(clients, "user=open") {
+		t.Errorf("no connection of the URL's user:\n%s", clients)
+	}
+	refuses(t, "redis://guarded@"+server.Addr()+untimed, "WRONGPASS")
+	refuses(t, "redis://s3cret@"+server.Addr()+untimed, "redis://:PASSWORD@host")
+	open(t, "redis://default@"+server.Addr()+untimed)
+
+	open(t, "redis://"+server.Addr()+untimed+"&username=guarded&password=s3cret&db=5&client_name=shop&pool_size=50&read_timeout=1ns")
+	if clients := server.Do(t, "CLIENT", "LIST"); !regexp.MustCompile(`name=shop .*db=5 .*user=guarded`).MatchString(clients) {
+		t.Errorf("no connection with the URL's parameters:\n%s", clients)
 	}
 }

@@ -4,15 +4,13 @@
 //	sqlite:///absolute/path.db
 //	sqlite:path.db
 //
-// Parameters:
+// Parameters, besides dial and prefix (see package drivers):
 //
 //	ttl       length of a lease, 30s
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
 //	schema    whether the table is made where it is missing, true
-//
-// What belongs here: opening the file. What does not: the lock (package sqllock).
 package sqlite
 
 import (

@@ -33,6 +33,8 @@ type Backend struct {
 	// Embedded is whether the server is inside this process. Only then does
 	// Traffic know anything.
 	Embedded bool
+	// Warning is set by Connect if the URL probably does not mean what its author meant.
+	Warning error
 
 	connect func(context.Context) (lock.Locker, error)
 	meter   meter

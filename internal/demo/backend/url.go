@@ -33,6 +33,9 @@ func openURL(rawURL string, ttl time.Duration) (*Backend, error) {
 			return nil, err
 		}
 		b.close.add(client.Close)
+		if c, ok := client.(interface{ URLWarning() error }); ok {
+			b.Warning = c.URLWarning()
+		}
 		return client, nil
 	}
 	return b, nil

@@ -1,10 +1,7 @@
 // Package consul registers embedded:consul with lock.Open: a Consul inside the
 // process, made by every Open anew and gone with its Close. It is imported for
-// that effect alone. The parameters are those of package drivers/consul but tls;
+// that effect alone. The parameters are those of package drivers/consul for the lock;
 // minttl is 1s by default, and lockdelay 0s.
-//
-// What belongs here: joining that server and its lock. What does not: either of
-// them.
 package consul
 
 import (

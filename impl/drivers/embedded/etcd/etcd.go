@@ -2,11 +2,9 @@
 // process, started by every Open anew and gone with its Close. It is imported
 // for that effect alone. Parameters:
 //
-//	ttl       the lease of the session in whole seconds, 10s
+//	session   the lease of the session in whole seconds, 10s
+//	ttl       another name for session
 //	timeout   see etcdlock.Config.RequestTimeout
-//
-// What belongs here: joining that server and its lock. What does not: either of
-// them.
 package etcd
 
 import (
@@ -15,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -22,7 +21,7 @@ func init() { handle.Register("embedded:etcd", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	cfg := etcdlock.Config{
-		TTL:            a.Params.Duration("ttl", 0),
+		TTL:            urlopt.Session(a.Params, 0),
 		RequestTimeout: a.Params.Duration("timeout", 0),
 	}
 	if err := a.Params.Err(); err != nil {

@@ -1,10 +1,7 @@
 // Package redis registers embedded:redis with lock.Open: a Redis inside the
 // process, made by every Open anew and gone with its Close. It is imported for
-// that effect alone. The parameters are those of package drivers/redis for one
-// server.
-//
-// What belongs here: joining that server and its lock. What does not: either of
-// them.
+// that effect alone. The parameters are those of package drivers/redis for the
+// lock.
 package redis
 
 import (

@@ -2,9 +2,6 @@
 // memory of the process, made by every Open anew and gone with its Close. It is
 // imported for that effect alone. The parameters are those of package
 // drivers/sqlite.
-//
-// What belongs here: joining that database and its lock. What does not: either
-// of them.
 package sqlite
 
 import (

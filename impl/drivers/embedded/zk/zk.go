@@ -2,11 +2,9 @@
 // process, made by every Open anew and gone with its Close. It is imported for
 // that effect alone. Parameters:
 //
-//	ttl       the session timeout, 4s; from 100ms to 1h
+//	session   the session timeout, 4s; from 100ms to 1h
+//	ttl       another name for session
 //	timeout   see zklock.Config.RequestTimeout
-//
-// What belongs here: joining that server and its lock. What does not: either of
-// them.
 package zk
 
 import (
@@ -15,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
@@ -27,7 +26,7 @@ const nowhere = "127.0.0.1:2181"
 func init() { handle.Register("embedded:zk", open) }
 
 func open(ctx context.Context, a lock.Address) (lock.Client, error) {
-	ttl := a.Params.Duration("ttl", 4*time.Second)
+	ttl := urlopt.Session(a.Params, 4*time.Second)
 	cfg := zklock.Config{RequestTimeout: a.Params.Duration("timeout", 0)}
 	if err := a.Params.Err(); err != nil {
 		return nil, err

@@ -1,5 +1,4 @@
-// Package consulurl makes locks on Consul of the parameters of a URL. What does
-// not belong here: where the server is.
+// Package consulurl builds a lock on Consul from the parameters of a URL.
 package consulurl
 
 import (
@@ -8,13 +7,14 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/consullock"
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Config reads ttl, minttl, lockdelay, wait and timeout.
+// Config reads session, minttl, lockdelay, wait and timeout.
 func Config(p *lock.Params) consullock.Config {
 	cfg := consullock.Config{
-		TTL:            p.Duration("ttl", 0),
+		TTL:            urlopt.Session(p, 0),
 		MinTTL:         p.Duration("minttl", 0),
 		Wait:           p.Duration("wait", 0),
 		RequestTimeout: p.Duration("timeout", 0),
@@ -25,14 +25,6 @@ func Config(p *lock.Params) consullock.Config {
 		cfg.LockDelay = p.Duration("lockdelay", 0)
 	}
 	return cfg
-}
-
-// Client makes a client with connections of its own, which the returned function
-// closes.
-func Client(conn *api.Config) (client *api.Client, closeIdle func(), err error) {
-	conn.Transport = api.DefaultConfig().Transport
-	client, err = api.NewClient(conn)
-	return client, conn.Transport.CloseIdleConnections, err
 }
 
 // New makes the lock and makes sure that the server answers, has a leader and knows

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -18,7 +19,9 @@ type Handle struct {
 	close  []func() error
 	closed atomic.Bool
 
-	address lock.Address // set by Register
+	address lock.Address
+	prefix  string
+	warning urlopt.Warning
 }
 
 // New returns a client for l, which is a lock.Releaser if l is one. Close first
@@ -41,7 +44,7 @@ type releasing struct {
 
 // ReleaseAs implements lock.Releaser.
 func (r *releasing) ReleaseAs(ctx context.Context, key, owner string) error {
-	return r.address.Redact(r.releaser.ReleaseAs(ctx, key, owner))
+	return r.address.Redact(r.releaser.ReleaseAs(ctx, r.stored(key), owner))
 }
 
 // Inspect implements lock.Inspector.
@@ -50,7 +53,7 @@ func (h *Handle) Inspect(ctx context.Context, key string) (lock.State, error) {
 	if err != nil {
 		return lock.State{}, fmt.Errorf("inspect %q: %w", key, err)
 	}
-	state, err := i.Inspect(ctx, key)
+	state, err := i.Inspect(ctx, h.stored(key))
 	return state, h.address.Redact(err)
 }
 
@@ -60,7 +63,7 @@ func (h *Handle) Free(ctx context.Context, key string, holder lock.Holder) error
 	if err != nil {
 		return fmt.Errorf("free %q: %w", key, err)
 	}
-	return h.address.Redact(i.Free(ctx, key, holder))
+	return h.address.Redact(i.Free(ctx, h.stored(key), holder))
 }
 
 func (h *Handle) inspector() (lock.Inspector, error) {
@@ -91,9 +94,13 @@ func (h *Handle) acquire(ctx context.Context, key string, opts []lock.Option, me
 		return nil, fmt.Errorf("acquire %q: %w: %w", key, lock.ErrNotAcquired, lock.ErrClosed)
 	}
 	if len(opts) > 0 {
-		opts = append(slices.Clip(opts), h.redactEvents)
+		h.warning.Deliver(ctx, key, opts)
+		opts = append(slices.Clip(opts), h.translateEvents)
 	}
-	lease, err := method(h.locker, ctx, key, opts...)
+	lease, err := method(h.locker, ctx, h.stored(key), opts...)
+	if err == nil && h.prefix != "" {
+		lease = withKey(lease, key)
+	}
 	return lease, h.address.Redact(err)
 }
 

@@ -12,9 +12,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// idleConns is the size of the idle pool. Every holder and waiter needs a connection,
-// so database/sql's default of two would make a busy client reconnect all the time.
-const idleConns = 8
+// PoolSize reads the parameter pool. The default is no limit: every holder and waiter
+// pins a connection, so with a limit, holders that need a second lock can deadlock.
+func PoolSize(p *lock.Params) int { return p.Int("pool", 0) }
 
 // Parse reads raw, check, slice and timeout. The caller checks p.Err.
 func Parse(p *lock.Params, d dialect.Dialect) sessionlock.Config {
@@ -29,7 +29,6 @@ func Parse(p *lock.Params, d dialect.Dialect) sessionlock.Config {
 
 // Open reaches the server and returns a client that owns db. It closes db if it fails.
 func Open(ctx context.Context, db *sql.DB, cfg sessionlock.Config) (lock.Client, error) {
-	db.SetMaxIdleConns(idleConns)
 	m, err := sessionlock.New(db, cfg)
 	if err == nil {
 		err = m.Ping(ctx)

@@ -1,5 +1,4 @@
-// Package sqlurl makes locks on SQL databases of the parameters of a URL. What
-// does not belong here: opening a database, which differs.
+// Package sqlurl builds a pool and a lock table from the parameters of a URL.
 package sqlurl
 
 import (
