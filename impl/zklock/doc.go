@@ -27,8 +27,8 @@
 // A lock never writes the node of its key, so you can lock a node that has data.
 // A missing node is made as a container, as Curator does: the server deletes it after
 // its last child, by default within a minute, and with whatever data it has by then.
-// Create the node yourself, before the first lock, if you keep data in it or if a
-// library needs it to stay (kazoo's Lock creates it only once).
+// Create the node yourself, before the first lock, if you keep data in it or if other
+// code needs it to stay: kazoo's recipes create their node only once.
 //
 // Persistent nodes stay until [Mutex.Forget]. The lock makes such nodes on ZooKeeper 3.4,
 // and through a zkconn.Conn without the method CreateContainer.

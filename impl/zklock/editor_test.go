@@ -89,7 +89,13 @@ func relay(from, to net.Conn, passes filter) {
 
 // edited returns a process whose frames pass an editor. It has used the key k before.
 func (w world) edited() (process, *editor) {
-	e, link := &editor{struck: map[string]int32{}}, w.srv.NewLink()
+	e := &editor{}
+	return w.editedBy(e), e
+}
+
+func (w world) editedBy(e *editor) process {
+	e.struck = map[string]int32{}
+	link := w.srv.NewLink()
 	conn := must(zkconn.Dial(w.Context(), zkconn.Config{
 		Servers: []string{"127.0.0.1"}, SessionTimeout: sessionTimeout,
 		Dialer: func(network, address string, timeout time.Duration) (net.Conn, error) {
@@ -104,5 +110,5 @@ func (w world) edited() (process, *editor) {
 	p := process{must(zklock.New(conn, zklock.Config{})), conn, link}
 	w.Cleanup(func() { _ = p.Close() })
 	w.release(w.acquire(p, "k"))
-	return p, e
+	return p
 }

@@ -131,6 +131,16 @@ func TestForget_dataWrittenMeanwhile(t *testing.T) {
 	})
 }
 
+// ZooKeeper 3.4 has no /zookeeper/config, and hangs up on a request for a container.
+func TestAcquire_serverWithoutContainers(t *testing.T) {
+	inBubble(t, func(t *testing.T, w world) {
+		w.editedBy(&editor{op: state.OpExists, code: int32(state.NoNode)})
+		if n := w.srv.Requests()[state.OpCreateContainer]; n != 0 {
+			t.Errorf("%d requests for a container", n)
+		}
+	})
+}
+
 // An importer's own Conn has only the methods of the interface.
 func TestForget_ownConn(t *testing.T) {
 	inBubble(t, func(t *testing.T, w world) {
