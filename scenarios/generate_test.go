@@ -97,6 +97,9 @@ func (d dice) fault(tr *trace.Trace) string {
 			"partition WHO NODE from NOW to LATER", "block WHO NODE from NOW to LATER", "block NODE WHO from NOW to LATER",
 			"kill NODE at NOW\nfault restart NODE at LATER from log", "remove a from NODE at NOW",
 			"set-back NODE by LENGTH at NOW", "jump NODE by LENGTH at NOW", "drift NODE by 7ms every 1s")
+		if !strings.HasPrefix(r.Peer, "zk") { // not the servers of an ensemble
+			forms = append(forms, "pause NODE at NOW for LENGTH")
+		}
 	}
 	now := time.Duration(r.At) + pick(d, 0, time.Millisecond, 2*time.Millisecond)
 	later := now + pick(d, 5*time.Millisecond, time.Second, 5*time.Second, 15*time.Second)

@@ -41,6 +41,7 @@ func TestWrite_overlappingWork(t *testing.T) {
 	for name, tt := range map[string]struct{ scenario, want string }{
 		"lease ends":  {late, "Notice: A and B work at once from 3.502s to 4.002s" + hint},
 		"crash":       {late + "fault crash A at 3600ms", "Notice: A and B work at once from 3.502s to 3.6s" + hint},
+		"refused":     {"client A: do 2s\nclient B: at 1s try or-continue; work 5s", "Notice: A and B work at once from 1.002s to 2.002s" + hint},
 		"checked":     {late + "check one-at-work", ""},
 		"until-lost":  {strings.Replace(late, "4s", "4s until-lost", 1), ""},
 		"other locks": {"lock a b\nclient A: do 1s\nclient B: do 1s on=b", ""},

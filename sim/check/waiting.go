@@ -54,7 +54,7 @@ func (n *noForgottenWaiter) report(lasted int64, report bool) string {
 }
 
 // readyWaiters returns the waiting clients that could be granted the lock now. A
-// paused client cannot, and nobody can while too many servers are down.
+// paused client cannot, and nobody can while too many servers are down or paused.
 func readyWaiters(w *trace.World, lock string) []string {
 	var out []string
 	for i := range w.Actors {
@@ -62,7 +62,14 @@ func readyWaiters(w *trace.World, lock string) []string {
 			out = append(out, a.Name)
 		}
 	}
-	if t := w.Tally(lock); t.Down > 0 && t.Of-t.Down < t.Quorum() {
+	t := w.Tally(lock)
+	silent := t.Down
+	for _, name := range w.Trusted {
+		if a, ok := w.Actor(name); ok && a.State == trace.StatePaused {
+			silent++
+		}
+	}
+	if silent > 0 && t.Of-silent < t.Quorum() {
 		return nil
 	}
 	return out

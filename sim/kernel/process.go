@@ -83,6 +83,9 @@ func (p *Process) After(d time.Duration, f func()) *Event {
 	return p.k.schedule(p.k.now+p.toKernel(max(d, 0)), p, f)
 }
 
+// At is like After, but takes a virtual time, so drift does not apply.
+func (p *Process) At(t Time, f func()) *Event { return p.k.schedule(max(t, p.k.now), p, f) }
+
 // Pause stops all tasks and timers of the process for d, as a stop-the-world
 // pause or a SIGSTOP does. What becomes due meanwhile happens, in order, at the
 // end. A longer pause replaces a shorter one. onResume is called at the end; it
@@ -99,6 +102,15 @@ func (p *Process) Pause(d time.Duration, onResume func()) {
 	}
 	p.paused = true
 	p.resume = p.k.After(d, func() { p.wakeUp(onResume) })
+}
+
+// EndPause ends a pause early, without calling its onResume. It does nothing to a running
+// process.
+func (p *Process) EndPause() {
+	if p.paused {
+		p.k.Cancel(p.resume)
+		p.wakeUp(nil)
+	}
 }
 
 func (p *Process) wakeUp(onResume func()) {

@@ -27,9 +27,11 @@ func (l *Link) Close() {
 	l.closed = true
 	sent := l.n.faults.healed(l.client.Name(), l.server, l.n.k.Now())
 	l.n.k.At(max(sent+kernel.Time(l.n.latency), l.streams[toServer].arrival), func() {
-		if !l.broken {
-			l.hangUp()
-		}
+		l.n.AtServer(l.server, func() {
+			if !l.broken {
+				l.hangUp()
+			}
+		})
 	})
 }
 
@@ -37,7 +39,7 @@ func (l *Link) Close() {
 func (l *Link) hangUp() {
 	l.broken = true
 	l.n.links = slices.DeleteFunc(l.n.links, func(o *Link) bool { return o == l })
-	call(l.onClose)
+	l.n.AtServer(l.server, func() { call(l.onClose) })
 }
 
 // Break ends the connection at once. Messages in flight are lost, and both ends notice.

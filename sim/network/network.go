@@ -30,6 +30,7 @@ type Network struct {
 	// beforePause is the state that a paused process returns to.
 	beforePause map[*kernel.Process]trace.ActorState
 	onDeath     map[*kernel.Process][]func()
+	stalls      map[string]*stall // of the servers that have been paused
 }
 
 // New makes a network in which a message takes latency one way.
@@ -38,6 +39,7 @@ func New(k *kernel.Kernel, rec *record.Recorder, latency time.Duration, faults *
 		k: k, rec: rec, latency: latency, faults: faults,
 		places: map[string][]string{}, unread: map[*kernel.Process][]func(){},
 		beforePause: map[*kernel.Process]trace.ActorState{}, onDeath: map[*kernel.Process][]func(){},
+		stalls: map[string]*stall{},
 	}
 }
 

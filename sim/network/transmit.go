@@ -65,12 +65,20 @@ func (l *Link) carry(m message) {
 	}
 }
 
-// deliver hands a message over. For a paused client it waits in the socket.
+// deliver hands a message over. For a paused receiver it waits in the socket.
 func (l *Link) deliver(m message) {
 	switch {
 	case l.broken, m.direction == toClient && l.client.Dead():
 		l.lose(m)
-	case m.direction == toClient && l.client.Paused():
+	case m.direction == toServer:
+		l.n.AtServer(l.server, func() {
+			if l.broken {
+				l.lose(m)
+			} else {
+				m.arrive()
+			}
+		})
+	case l.client.Paused():
 		l.n.unread[l.client] = append(l.n.unread[l.client], func() { l.lose(m) })
 		l.client.After(0, func() {
 			l.n.unread[l.client] = l.n.unread[l.client][1:]

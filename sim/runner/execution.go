@@ -25,7 +25,7 @@ type execution struct {
 }
 
 func newExecution(p *plan) (*execution, error) {
-	st, err := stage.New(p.setup())
+	st, err := stage.New(p.setup)
 	if err != nil {
 		return nil, err
 	}

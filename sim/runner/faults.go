@@ -64,10 +64,9 @@ func (x *execution) scheduleClient(f *fault, name string) string {
 	case "expire":
 		keepers := x.sessionKeepers()
 		if len(keepers) == 0 {
-			return fmt.Sprintf("%s cannot suffer the fault %q: variant %s has no store that keeps sessions",
-				name, f.Kind.Text, x.variant.Name.Text)
+			return fmt.Sprintf("%s cannot suffer the fault %q: %s", name, f.Kind.Text, x.insteadOfExpire(f))
 		}
-		x.at(f, func() { expire(keepers, name) })
+		x.at(f, func() { x.net.AtServer(x.nodes[0], func() { expire(keepers, name) }) })
 	case "offset":
 		proc.SetOffset(x.optional(f.By))
 	case "drift":
@@ -95,6 +94,18 @@ func (x *execution) sessionKeepers() []sessionKeeper {
 		}
 	}
 	return out
+}
+
+// insteadOfExpire names the fault that takes a lock away where no session can expire.
+func (x *execution) insteadOfExpire(f *fault) string {
+	kind, at := x.params["kind"], f.At.Text
+	if x.store == "" {
+		return fmt.Sprintf("a lock of kind=%s has no session", kind)
+	}
+	if _, ok := x.stage.Node(x.nodes[0]).(remover); ok {
+		return fmt.Sprintf(`a lock of kind=%s has no session; "remove %s from %s at %s" takes it away`, kind, x.sc.Lock(), x.nodes[0], at)
+	}
+	return fmt.Sprintf(`a lock of kind=%s lasts as long as its connection; "disconnect %s at %s" ends that`, kind, f.Target.Text, at)
 }
 
 // expire ends the session of a client at the first node that has one.
@@ -134,6 +145,7 @@ var nodeFaults = map[string]func(x *execution, f *fault, n stage.Node) func(){
 	"jump":     onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.by(f)) }),
 	"set-back": onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.by(f)) }),
 	"drift":    onNode(func(x *execution, f *fault, n drifting) { n.SetDrift(x.rate(f)) }),
+	"pause":    (*execution).pause,
 	"kill":     onNode(func(_ *execution, _ *fault, n killable) { n.Kill() }),
 	"restart":  onNode((*execution).restart),
 	"vanish":   onNode(func(_ *execution, _ *fault, n vanishing) { n.Vanish() }),
@@ -166,17 +178,43 @@ func (x *execution) scheduleNode(f *fault, n stage.Node) string {
 	case f.At == nil: // from the beginning
 		do()
 	default:
-		x.at(f, func() {
-			if !x.rec.World().Gone(n.Name()) || slices.Contains(whileDown, f.Kind.Text) {
-				do()
-			}
-		})
+		x.at(f, func() { x.strikeNode(f.Kind.Text, n.Name(), do) })
 	}
 	return ""
 }
 
-// whileDown are the faults that also affect a node whose process is dead.
-var whileDown = []string{"restart", "vanish", "jump", "set-back"}
+// Faults differ in what they do to a node that is dead or paused.
+var (
+	whileDown   = []string{"restart", "vanish", "jump", "set-back"} // also affect a dead node
+	endsPause   = []string{"kill", "restart", "vanish"}
+	awaitsPause = []string{"flush", "remove", "save"} // commands, which the server has to execute
+)
+
+// strikeNode applies a fault of some kind according to the node's state.
+func (x *execution) strikeNode(kind, node string, do func()) {
+	ifAlive := func() {
+		if !x.rec.World().Gone(node) || slices.Contains(whileDown, kind) {
+			do()
+		}
+	}
+	if proc := x.stage.Pausable(node); proc != nil && slices.Contains(endsPause, kind) {
+		proc.EndPause()
+	}
+	if slices.Contains(awaitsPause, kind) {
+		x.net.AtServer(node, ifAlive)
+	} else {
+		ifAlive()
+	}
+}
+
+// pause returns the effect of pausing a node, or nil if it cannot be paused.
+func (x *execution) pause(f *fault, n stage.Node) func() {
+	proc := x.stage.Pausable(n.Name())
+	if proc == nil {
+		return nil
+	}
+	return func() { x.net.PauseServer(proc, x.optional(f.For)) }
+}
 
 // suffers lists the faults that a node can suffer. All can be cut off.
 func (x *execution) suffers(n stage.Node) []string {

@@ -89,7 +89,7 @@ func (x *execution) world(t *trace.Trace, at *script.Value) trace.World {
 func (x *execution) lookAtValue(w *trace.World, name string) observed {
 	where := name
 	if !x.stage.OwnResources() {
-		where = x.nodes[0]
+		where = cmp.Or(x.dataNode, x.store)
 	}
 	return word(w.Keys[trace.KeyID{Store: where, Key: name}].Value)
 }

@@ -94,7 +94,7 @@ fault expire A at 10ms
 expect A.release = ok
 `)
 	_, err := Run(t.Context(), sc, "v", Options{})
-	want := `test.scn:8:7: A cannot suffer the fault "expire": variant v has no store that keeps sessions`
+	want := `test.scn:8:7: A cannot suffer the fault "expire": a lock of kind=redis has no session; "remove lock:x from redis at 10ms" takes it away`
 	if err == nil || !strings.HasSuffix(err.Error(), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
@@ -123,19 +123,20 @@ expect A.release = ok
 }
 
 func TestAStepThatCannotBeDoneIsAnError(t *testing.T) {
+	const addStore = `; add a store for the data, as in "store redis postgres"`
 	for _, tt := range []struct{ where, step, why string }{
-		{"redis", "enter x once", "this store keeps no ledger"},
-		{"redis", "like", "this store keeps no likes"},
-		{"redis", "lock-and-like", "this store keeps no likes"},
-		{"redis", "claim", "this store locks no rows"},
-		{"redis", "take-coupons 1", "this store locks no rows"},
-		{"redis", "buy s", "this store locks no rows"},
+		{"redis", "enter x once", "this store keeps no ledger" + addStore},
+		{"redis", "like", "this store keeps no likes" + addStore},
+		{"redis", "lock-and-like", "this store keeps no likes" + addStore},
+		{"redis", "claim", "this store locks no rows" + addStore},
+		{"redis", "take-coupons 1", "this store locks no rows" + addStore},
+		{"redis", "buy s", "this store locks no rows" + addStore},
 		{"redis", "latch 3", "this kind of lock is no latch"},
 		{"redis", "acquire read", "this lock cannot be acquired for reading"},
 		{"redis kind=redis/latch", "try", "a latch is set, counted down and waited for, not acquired"},
 		{"etcd kind=etcd resource=etcd", "change s=1", "etcd does not add to a key: read and write it"},
 		{"sqlite kind=sqlite/insert-only", "clean-up 1m", "this kind of lock has nothing to clean up"},
-		{"postgres kind=rowlock", "enter x", "this store keeps no ledger"},
+		{"postgres kind=rowlock", "enter x", "this store keeps no ledger; use kind=postgres, or add another database to the store line"},
 		{"postgres kind=rowlock", "buy s", "the resources are not in this store: resource=stock puts them there"},
 		{"mysql kind=rowlock", "take-coupons 1", "there are none: the parameter coupons says how many"},
 	} {
@@ -157,7 +158,11 @@ func TestAFaultThatANodeCannotSufferIsAnError(t *testing.T) {
 	const rest = "\nlock x\nvariant v kind=%s expect no-violation\nclient A: acquire; release\nexpect A.acquire = ok\n"
 	for _, tt := range []struct{ store, kind, faults, want string }{
 		{"postgres", "rowlock", "fault kill postgres at 1ms",
-			`test.scn:7:7: postgres cannot suffer the fault "kill", only: block, drift, jump, offset, partition, set-back`},
+			`test.scn:7:7: postgres cannot suffer the fault "kill", only: block, drift, jump, offset, partition, pause, set-back`},
+		{"postgres", "sessionlock", "fault expire A at 1ms",
+			`test.scn:7:7: A cannot suffer the fault "expire": a lock of kind=sessionlock lasts as long as its connection; "disconnect A at 1ms" ends that`},
+		{"zookeeper", "zookeeper servers=3", "fault pause zk1 at 1ms for 1s",
+			`test.scn:7:7: zk1 cannot suffer the fault "pause", only: block, jump, kill, offset, partition, remove, restart, set-back`},
 		{"sqlite", "sqlite", "fault kill sqlite at 1ms\nfault restart sqlite at 2ms from snapshot\nfault restart sqlite at 3ms from empty",
 			"test.scn:8:7: a database starts from its log, not from \"snapshot\"\n" +
 				"test.scn:9:7: a database starts from its log, not from \"empty\""},

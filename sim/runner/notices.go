@@ -52,7 +52,7 @@ func (s Settings) unstarted() (*plan, *stage.Stage) {
 	if err != nil {
 		return nil, nil
 	}
-	st, _ := stage.New(p.setup()) // Run reports the error
+	st, _ := stage.New(p.setup) // Run reports the error
 	return p, st
 }
 

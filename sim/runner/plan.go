@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -23,6 +24,8 @@ type plan struct {
 	params   map[string]string
 	store    string   // of this variant; empty for a lock without one
 	nodes    []string // the lanes of the store
+	dataNode string   // the lane of another store that keeps the data, or empty
+	setup    stage.Setup
 	members  []script.Member
 	changed  []string
 	own      *ownlock.Lock // nil unless kind=own
@@ -63,6 +66,8 @@ func newPlan(s Settings) (*plan, error) {
 	if err := cmp.Or(p.chooseOwn(), p.collectFaults()); err != nil {
 		return nil, err
 	}
+	p.setup = p.describe()
+	p.dataNode = p.setup.DataStore()
 	if err := p.checkTargets(); err != nil {
 		return nil, err
 	}
@@ -96,7 +101,7 @@ func (p *plan) checkTargets() error {
 	}
 	for _, f := range p.faults {
 		for _, w := range f.Actors() {
-			if !slices.Contains(p.nodes, w.Text) && !p.hasClient(w.Text) {
+			if !slices.Contains(p.nodes, w.Text) && w.Text != p.dataNode && !p.hasClient(w.Text) {
 				missing(f.file, w.Pos, w.Text+p.whyNot())
 			}
 		}
@@ -123,7 +128,7 @@ func (p *plan) hasClient(name string) bool {
 
 // checkKeys reports the resources and subjects that need a store.
 func (p *plan) checkKeys(missing func(pos script.Pos, what string)) {
-	if !p.setup().OwnResources() {
+	if !p.setup.OwnResources() && p.dataNode == "" {
 		for _, r := range p.sc.Resources {
 			missing(r.Name.Pos, "store that keeps "+r.Name.Text)
 		}

@@ -12,16 +12,17 @@ import (
 func TestSettingsNotices(t *testing.T) {
 	const cut = "request-timeout=3s is cut to 1s, a third of the TTL of 3s, so that a lost request leaves time for another"
 	for head, want := range map[string]string{
-		"store etcd\nparam lag=1s":                         "2:7: lag=1s is ignored by etcd: it counts only for redis",
-		"store etcd\nparam sentinels=3\nvariant v":         "2:7: sentinels=3 is ignored by etcd: it counts only for redis",
-		"store postgres\nvariant v pool=2":                 "2:11: pool=2 is ignored by postgres (lock table): it counts only for postgres (row locks), mysql (row locks)",
-		"variant v kind=etcd lag=1s\nvariant w":            "1:21: lag=1s is ignored by etcd: it counts only for redis",
-		"param lag=1s\nvariant v kind=etcd\nvariant w":     "",
-		"store etcd\nparam lag=1s\nclient B: work $lag":    "",
-		"param request-timeout=3s ttl=3s":                  "1:7: " + cut,
-		"param request-timeout=3s\nclient B: try lease=3s": "1:7: " + cut,
-		"param idle-timeout=3s kind=sessionlock pooler=on": "1:7: idle-timeout=3s ends only idle transactions with pooler=on, not the pooler's sessions",
-		"param request-timeout=3s ttl=9s":                  "",
+		"store etcd\nparam lag=1s":                           "2:7: lag=1s is ignored by etcd: it counts only for redis",
+		"store etcd\nparam sentinels=3\nvariant v":           "2:7: sentinels=3 is ignored by etcd: it counts only for redis",
+		"store postgres\nvariant v pool=2":                   "2:11: pool=2 is ignored by postgres (lock table): it counts only for postgres (row locks), mysql (row locks)",
+		"variant v kind=etcd lag=1s\nvariant w":              "1:21: lag=1s is ignored by etcd: it counts only for redis",
+		"param lag=1s\nvariant v kind=etcd\nvariant w":       "",
+		"store etcd\nparam lag=1s\nclient B: work $lag":      "",
+		"param request-timeout=3s ttl=3s":                    "1:7: " + cut,
+		"param request-timeout=3s\nclient B: try lease=3s":   "1:7: " + cut,
+		"param idle-timeout=3s kind=sessionlock pooler=on":   "1:7: idle-timeout=3s ends only idle transactions with pooler=on, not the pooler's sessions",
+		"store etcd\nparam resource=versioned\nresource n=1": `2:7: resource=versioned is a plain key in etcd: add a store for the data, as in "store etcd postgres"`,
+		"param request-timeout=3s ttl=9s":                    "",
 	} {
 		s := Settings{Scenario: parse(t, head+"\nclient A: acquire; release\n")}
 		got := ""

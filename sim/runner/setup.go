@@ -7,20 +7,20 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// setup describes the plan to the stage, with all parameters resolved.
-func (p *plan) setup() stage.Setup {
-	s := stage.Setup{Store: p.store, Nodes: p.nodes, Params: p.params, Own: p.own}
-	for _, l := range p.sc.Locks {
-		s.Locks = append(s.Locks, l.Text)
+// describe returns the plan as the stage takes it, with all parameters resolved.
+func (p *plan) describe() stage.Setup {
+	s := stage.Setup{Store: p.store, Nodes: p.nodes, Params: p.params, Own: p.own, Locks: p.sc.LocksOf(p.members)}
+	for _, w := range p.sc.Stores {
+		s.Stores = append(s.Stores, w.Text)
 	}
 	for _, r := range p.sc.Resources {
 		s.Resources = append(s.Resources, stage.Resource{Name: r.Name.Text, Initial: p.integer(r.Initial)})
 	}
 	var steps []stage.Step
 	for _, m := range p.members {
-		if m.Index == 0 { // later members of a group share the steps
+		if m.Index == 0 || p.sc.HasMemberKeys(m.Client) { // otherwise a group shares its steps
 			steps = nil
-			for _, st := range m.Steps {
+			for _, st := range p.sc.StepsOf(m) {
 				steps = append(steps, p.resolve(st))
 			}
 		}

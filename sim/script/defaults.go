@@ -23,7 +23,7 @@ func (p *parser) fillDefaults() {
 		s.Title = ansi.Truncate(Printable(filepath.Base(s.File)), maxTitle, "…")
 	}
 	if !p.seen["lock"] {
-		s.Locks = []Word{{Text: defaultLock, Pos: firstPos}}
+		s.Locks = []Word{{Text: s.impliedLock(), Pos: firstPos}}
 	}
 	if !p.seen["variant"] {
 		s.Variants = []Variant{{Name: Word{Text: defaultVariant, Pos: firstPos}}}

@@ -25,7 +25,7 @@ var directives = []directive{
 		once: true, verbatim: true,
 		parse: (*parser).title, print: printTitle,
 		count: func(s *Scenario) int { return present(s.Title != "") }},
-	{Entry: Entry{"store", "STORE …", "the store; list several if the variants need different ones", "store redis"},
+	{Entry: Entry{"store", "STORE …", "the store; list several if the variants need different ones, or to [keep the data apart](#data-in-another-store)", "store redis"},
 		once:  true,
 		parse: (*parser).store, print: printStore,
 		count: func(s *Scenario) int { return present(len(s.Stores) > 0) }},

@@ -17,6 +17,7 @@ func (p *parser) client(src source) {
 	c.need(":")
 	if !c.failed {
 		cl.Steps = p.steps(c.toks, colon.shift(1))
+		p.useLocks(&cl)
 	}
 	p.scn.Clients = append(p.scn.Clients, cl)
 }
@@ -61,6 +62,9 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 		return st
 	}
 	c.delay(&st)
+	if t := c.peek(); foreignVerbs[t.text] != "" {
+		c.fail(t.pos, "unknown verb %q: %s", t.text, foreignVerbs[t.text])
+	}
 	st.Verb = c.oneOf("verb", verbNames)
 	v := stage.FindVerb(st.Verb.Text)
 	if v == nil {
@@ -106,8 +110,21 @@ func (c *cursor) arguments(v *stage.Verb, st *Step) {
 			continue
 		}
 		c.need("=")
-		st.Opts = append(st.Opts, Setting{Name: name, Value: c.value(TypeInteger, "a number")})
+		st.Opts = append(st.Opts, Setting{Name: name, Value: c.assigned(v)})
 	}
+}
+
+// assigned reads the number after "NAME=". That of change may have a plus sign, as in runs.
+func (c *cursor) assigned(v *stage.Verb) Value {
+	w := c.word("a number")
+	digits, plus := strings.CutPrefix(w.Text, "+")
+	switch n, err := parseInteger(digits); {
+	case !plus || err != nil || n < 0:
+		return c.literal(w, TypeInteger, "a number")
+	case v.Name != "change":
+		c.fail(w.Pos, `%s sets a value and takes no plus sign: "change" adds to it`, v.Name)
+	}
+	return Value(w)
 }
 
 // extra reads an option or a flag.
@@ -140,7 +157,7 @@ func (c *cursor) option(o stage.Arg) Value {
 	case typeClient:
 		return Value(c.use(useClient))
 	case typeLock:
-		return Value(c.use(useLock))
+		return Value(c.word("a lock")) // see useLocks
 	case TypeDuration:
 		d := c.value(t, "a duration")
 		c.longEnough(o.Name, o.Least, d)
@@ -157,7 +174,12 @@ func (c *cursor) flag(v *stage.Verb, st *Step, w Word) {
 		c.fail(w.Pos, "option %q lacks its value: write %s=VALUE", w.Text, w.Text)
 	case !slices.Contains(v.Flags, w.Text):
 		c.unknown(w.Pos, "argument of "+v.Name, w.Text, slices.Concat(argNames(v.Options), v.Flags))
+	case slices.ContainsFunc(st.Flags, func(f Word) bool { return f.Text != w.Text && onRefusal(f) && onRefusal(w) }):
+		c.fail(w.Pos, `"or-stop" and "or-continue" exclude each other`)
 	default:
 		st.Flags = append(st.Flags, c.fresh(st.Flags, w))
 	}
 }
+
+// onRefusal reports whether a flag says what follows a refused attempt.
+func onRefusal(flag Word) bool { return strings.HasPrefix(flag.Text, "or-") }

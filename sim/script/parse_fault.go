@@ -24,14 +24,26 @@ func (p *parser) fault(src source) {
 		if !ok {
 			break
 		}
-		forms = slices.DeleteFunc(forms, func(form faultForm) bool { return form.words()[i] != w })
+		forms = slices.DeleteFunc(forms, func(form faultForm) bool {
+			return form.words()[i] != w && (targets[w] == "" || targets[form.words()[i]] == "")
+		})
 		c.fill(&f, w, before)
 		before = w
+	}
+	if !c.failed { // only the whole form tells whether its target can be a node
+		for _, w := range forms[0].words() {
+			if kind := targets[w]; kind != "" {
+				c.uses(kind, f.Target)
+			}
+		}
 	}
 	f.When = c.when()
 	c.finish()
 	p.scn.Faults = append(p.scn.Faults, f)
 }
+
+// targets maps the placeholders for a fault's target to the names that they accept.
+var targets = map[string]useKind{"CLIENT": useClient, "ACTOR": useActor, "NODE": useStore}
 
 // wordsAt lists what the forms have at place i of their patterns.
 func wordsAt(forms []faultForm, i int) []string {
@@ -56,7 +68,9 @@ func (c *cursor) match(words []string) (string, bool) {
 			}
 			continue
 		}
-		help = append(help, slotHelp[w])
+		if w != "CLIENT" || !slices.Contains(words, "ACTOR") {
+			help = append(help, slotHelp[w])
+		}
 		if t.text != "" && !t.punct {
 			return w, true
 		}
@@ -72,12 +86,8 @@ func (c *cursor) match(words []string) (string, bool) {
 // the word in front of it.
 func (c *cursor) fill(f *Fault, w, before string) {
 	switch w {
-	case "CLIENT":
-		f.Target = c.use(useClient)
-	case "ACTOR":
-		f.Target = c.use(useActor)
-	case "NODE":
-		f.Target = c.use(useStore)
+	case "CLIENT", "ACTOR", "NODE":
+		f.Target = c.word(slotHelp[w])
 	case "KEY":
 		f.Key = c.use(useLock)
 	case "GROUP":

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
 // roster lists the actors of every variant. All checks share it, because a herd has a
@@ -11,13 +13,14 @@ import (
 type roster struct {
 	members [][]Member // of each variant, in the order of the file
 	clients []string   // of all variants, each once
+	locks   []string   // of all variants, each once
 	nodes   []string   // that the stores can have in any variant, each once
 }
 
 func newRoster(s *Scenario) *roster {
 	r := &roster{}
 	defaults := s.defaults()
-	clients, nodes := nameSet{}, nameSet{}
+	clients, locks, nodes := nameSet{}, nameSet{}, nameSet{}
 	for i := range s.Variants {
 		v := &s.Variants[i]
 		params := s.paramsIn(v, defaults)
@@ -25,6 +28,9 @@ func newRoster(s *Scenario) *roster {
 		r.members = append(r.members, members)
 		for _, m := range members {
 			r.clients = clients.add(r.clients, m.Name)
+		}
+		for _, key := range s.LocksOf(members) {
+			r.locks = locks.add(r.locks, key)
 		}
 		for _, st := range s.Stores {
 			for _, n := range NodesOf(st.Text, counts(params)) {
@@ -67,17 +73,36 @@ func (r *roster) cast(variants []Variant) cast {
 }
 
 // paramsIn returns the value of every parameter in a variant. If nothing names a kind of
-// lock and the default cannot live in the variant's store, that store decides.
+// lock and the default does not suit the variant's store, that store decides.
 func (s *Scenario) paramsIn(v *Variant, defaults map[string]string) map[string]string {
 	out := maps.Clone(defaults)
 	for _, set := range v.Set {
 		out[set.Name.Text] = set.Value.Text
 	}
 	named := slices.ContainsFunc(v.Set, sets("kind")) || slices.ContainsFunc(s.Params, sets("kind"))
-	if !named && !slices.Contains(kindOf(out["kind"]).Stores, out["store"]) {
+	if !named && !s.suits(v, out) {
 		out["kind"] = cmp.Or(defaultKind(out["store"]), out["kind"])
 	}
 	return out
+}
+
+// suits reports whether a variant keeps the default kind of lock in the store that it names.
+// It does if the kind lives there, unless only the store's own reference can run the variant.
+func (s *Scenario) suits(v *Variant, params map[string]string) bool {
+	kind, store := params["kind"], params["store"]
+	if !slices.Contains(kindOf(kind).Stores, store) {
+		return false
+	}
+	var verbs []string
+	for _, c := range s.Clients {
+		if applies(c.When, v.Name.Text) {
+			for _, st := range c.Steps {
+				verbs = append(verbs, st.Verb.Text)
+			}
+		}
+	}
+	resource := params["resource"]
+	return stage.Supports(kind, store, resource, verbs) || !stage.Supports(defaultKind(store), store, resource, verbs)
 }
 
 func sets(param string) func(Setting) bool {

@@ -114,13 +114,18 @@ func (p *parser) known() {
 		useActor:    newVocabulary(slices.Concat(clients, nodes), "client", "store", "variant", "param"),
 		useLane:     newVocabulary(slices.Concat(clients, nodes, p.scn.resourceNames()), "client", "store", "resource", "variant", "param"),
 		useResource: newVocabulary(p.scn.resourceNames(), "resource"),
-		useLock:     newVocabulary(texts(p.scn.Locks), "lock"),
+		useLock:     newVocabulary(p.roster.locks, "lock", "client", "variant", "param"),
 		useVariant:  newVocabulary(p.scn.variantsOf(nil), "variant"),
 		useCommand:  newVocabulary(commands(texts(p.scn.Stores)), "store"),
 	}
 	for _, u := range p.uses {
 		k := kinds[u.kind]
-		if p.whole(k.directives...) && !k.has[u.name.Text] && (u.kind != useCommand || !p.scn.ownCommand(u.name.Text)) {
+		if !p.whole(k.directives...) || k.has[u.name.Text] || u.kind == useCommand && p.scn.ownCommand(u.name.Text) {
+			continue
+		}
+		if hint := p.misplaced(u); hint != "" {
+			p.fail(u.name.Pos, "%s", hint)
+		} else {
 			p.unknown(u.name.Pos, string(u.kind), u.name.Text, k.names)
 		}
 	}

@@ -60,7 +60,8 @@ func Compare(sc *script.Scenario, variant string, recorded, now []string) []Diff
 // that it does not understand.
 func Read(sc *script.Scenario, variant string, lines []string) []Fact {
 	params := sc.ParamsOf(sc.Variant(variant))
-	steps := newSteps(sc.Lock(), sc.Members(variant, params))
+	members := sc.Members(variant, params)
+	steps := newSteps(sc, members)
 	keys := newKeys(sc.StoreOf(params), params)
 	broken := map[string]int{}
 	for i, text := range lines {
@@ -79,13 +80,13 @@ func Read(sc *script.Scenario, variant string, lines []string) []Fact {
 	for _, name := range slices.Sorted(maps.Keys(broken)) {
 		facts = append(facts, Fact{"violation of " + name, "found", broken[name]})
 	}
-	for _, lock := range sc.Locks {
-		owner := keys.owner(lock.Text)
+	for _, lock := range sc.LocksOf(members) {
+		owner := keys.owner(lock)
 		if params["kind"] == "rowlock" { // no key names the owner
-			owner = steps.holders[lock.Text]
+			owner = steps.holders[lock]
 		}
 		if steps.isClient(owner) {
-			facts = append(facts, Fact{"last owner of " + lock.Text, owner, len(lines) - 1})
+			facts = append(facts, Fact{"last owner of " + lock, owner, len(lines) - 1})
 		}
 	}
 	return facts

@@ -33,13 +33,13 @@ type steps struct {
 	holders  map[string]string   // by lock: the client whose transaction holds it
 }
 
-func newSteps(mainLock string, members []script.Member) *steps {
+func newSteps(sc *script.Scenario, members []script.Member) *steps {
 	s := &steps{
-		mainLock: mainLock, scripts: map[string][]script.Step{}, counts: map[string]int{},
+		mainLock: sc.Lock(), scripts: map[string][]script.Step{}, counts: map[string]int{},
 		grants: map[string][]string{}, first: map[string]int{}, holders: map[string]string{},
 	}
 	for _, m := range members {
-		s.scripts[m.Name] = m.Steps
+		s.scripts[m.Name] = sc.StepsOf(m)
 	}
 	return s
 }

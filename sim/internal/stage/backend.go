@@ -44,7 +44,7 @@ type model struct {
 	id    Backends
 	store string // as in scenario files
 	part  string // distinguishes the models of one store
-	start func(*Stage) (backend, error)
+	start func(*Stage, duty) (backend, error)
 }
 
 var models = []model{
@@ -57,7 +57,17 @@ var models = []model{
 	{inMySQLTables, "mysql", "lock table", newMySQL},
 	{inMySQLRows, "mysql", "row locks", newRowStore},
 	{inSQLite, "sqlite", "", newSQLite},
-	{inProcess, "", "", func(*Stage) (backend, error) { return noStore{}, nil }},
+	{inProcess, "", "", func(*Stage, duty) (backend, error) { return noStore{}, nil }},
+}
+
+// modelOf returns the model of a store among some backends.
+func modelOf(store string, among Backends) (model, bool) {
+	for _, m := range models {
+		if m.store == store && among.has(m.id) {
+			return m, true
+		}
+	}
+	return model{}, false
 }
 
 func (b Backends) has(other Backends) bool { return b&other != 0 }

@@ -102,6 +102,9 @@ func (c *Client) perform(s *Step, last bool) {
 	if v.tries {
 		r.Lease = c.lease()
 		c.stopped = err != nil && s.flag("or-stop")
+		if err != nil && s.flag("or-continue") {
+			c.grants[len(c.grants)-1].ignored = true
+		}
 	}
 	r.Outcome = outcome(err)
 	c.finish(call.Action, c.report(s, err), err, ending(last))

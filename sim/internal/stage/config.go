@@ -59,8 +59,8 @@ func (x *Stage) configure() error {
 	return nil
 }
 
-// Ignores reports whether the run's store ignores the parameter.
-func (x *Stage) Ignores(p *Param) bool { return !p.On.has(x.model.id) }
+// Ignores reports whether the run's stores ignore the parameter.
+func (x *Stage) Ignores(p *Param) bool { return !p.On.has(x.model.id | x.dataModel.id) }
 
 // Caveat returns a sentence that explains why the run does not use the parameter's value
 // as written, or "" if it does.

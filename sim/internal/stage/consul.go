@@ -27,8 +27,8 @@ type consulBackend struct {
 	store *consulstore.Node
 }
 
-func newConsul(x *Stage) (backend, error) {
-	return &consulBackend{x, consulstore.New(x.k.NewProcess(x.Nodes[0]), x.net, x.rec, consulstore.Config{
+func newConsul(x *Stage, _ duty) (backend, error) {
+	return &consulBackend{x, consulstore.New(x.newServer(x.Nodes[0]), x.net, x.rec, consulstore.Config{
 		Locks: x.Locks, Owner: x.owners.client, MinTTL: x.cfg.consul.MinTTL,
 	})}, nil
 }

@@ -39,11 +39,14 @@ type etcdBackend struct {
 	sessions map[string]*antipattern.SharedSession // by service
 }
 
-func newEtcd(x *Stage) (backend, error) {
+func newEtcd(x *Stage, d duty) (backend, error) {
 	b := &etcdBackend{x: x, sessions: map[string]*antipattern.SharedSession{}}
-	b.store = etcdstore.New(x.k.NewProcess(x.Nodes[0]), x.net, x.rec, etcdstore.Config{
-		Locks: x.Locks, Owner: x.owners.client, Registers: x.resourceNames(),
+	b.store = etcdstore.New(x.newServer(d.store), x.net, x.rec, etcdstore.Config{
+		Locks: d.locks, Owner: x.owners.client, Registers: x.resourceNames(),
 	})
+	if !d.data {
+		return b, nil
+	}
 	return b, b.preload()
 }
 

@@ -13,6 +13,8 @@ type grant struct {
 	lease lock.Lease // nil if refused
 	mode  string     // read or write; empty for locks that have no modes
 	over  bool       // released, or refused and its release skipped
+
+	ignored bool // refused, but the client goes on
 }
 
 // refused reports whether the client's last attempt was refused.
@@ -26,14 +28,14 @@ func (c *Client) holds(key string) bool {
 	return slices.ContainsFunc(c.grants, func(g *grant) bool { return g.key == key && g.lease != nil && !g.over })
 }
 
-// lease returns the lease that the client acts under, or nil after a refusal. The
-// lease may have ended without the client knowing.
+// lease returns the lease that the client acts under, or nil after a refusal that it
+// heeds. The lease may have ended without the client knowing.
 func (c *Client) lease() lock.Lease {
 	if len(c.grants) == 0 {
 		return nil
 	}
 	open := slices.Clone(c.grants)
-	open = slices.DeleteFunc(open, func(g *grant) bool { return g.over && g.lease != nil })
+	open = slices.DeleteFunc(open, func(g *grant) bool { return g.over && g.lease != nil || g.ignored })
 	if len(open) > 0 {
 		return open[len(open)-1].lease
 	}
@@ -75,7 +77,8 @@ func (c *Client) open(key, mode string) *grant {
 
 // skips reports whether a step is left out because the lock was not granted.
 // Releases of earlier grants always run. New attempts, inspections and releases for other
-// clients run unless the client has stopped.
+// clients run unless the client has stopped. After or-continue, only steps that need the
+// missing lease are left out.
 func (c *Client) skips(s *Step) bool {
 	if s.Verb.tries || s.Verb.Name == "inspect" || c.giver(s) != nil {
 		return c.stopped
@@ -84,7 +87,7 @@ func (c *Client) skips(s *Step) bool {
 		return false
 	}
 	if s.Verb.Name != "release" {
-		return true
+		return !c.grants[len(c.grants)-1].ignored || s.Verb.Name == "renew" && c.lease() == nil
 	}
 	g := c.open(c.key(s), s.mode())
 	if g == nil {

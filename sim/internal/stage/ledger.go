@@ -28,7 +28,7 @@ var errEntered = errors.New("entered before")
 // enter writes a row into the ledger. With once, it commits an idempotency key
 // together with the row.
 func (c *Client) enter(s *Step) error {
-	b := c.x.backend.(*tableBackend)
+	b := c.x.data.(*tableBackend)
 	rows, err := b.rows(b.db(c), c)
 	if err != nil {
 		return err

@@ -57,7 +57,7 @@ func (c *Client) lockAndLike(s *Step) error {
 }
 
 func (c *Client) likes() (*likes.Service, error) {
-	b := c.x.backend.(*tableBackend)
+	b := c.x.data.(*tableBackend)
 	return b.service(b.db(c), c)
 }
 

@@ -26,7 +26,7 @@ type redisBackend struct {
 	rdbs  []*redis.Client
 }
 
-func newRedis(x *Stage) (backend, error) {
+func newRedis(x *Stage, _ duty) (backend, error) {
 	b := &redisBackend{x: x}
 	if err := b.build(); err != nil {
 		b.close()
@@ -38,7 +38,7 @@ func newRedis(x *Stage) (backend, error) {
 func (b *redisBackend) build() error {
 	judge := redisstore.NewJudge(b.x.owners.client, b.x.Locks...)
 	for _, name := range b.x.servers() {
-		n, err := redisstore.New(b.x.k.NewProcess(name), b.x.net, b.x.rec, redisstore.Config{
+		n, err := redisstore.New(b.x.newServer(name), b.x.net, b.x.rec, redisstore.Config{
 			Lock: b.x.Locks[0], Owner: b.x.owners.client, Scripts: known(),
 			Judge: judge, Fsync: b.x.cfg.fsync,
 		})

@@ -66,9 +66,9 @@ func (c *Client) connect() error {
 			c.links[name] = c.service(name, r.Initial)
 			continue
 		}
-		keeper, ok := c.x.backend.(registerKeeper)
+		keeper, ok := c.x.data.(registerKeeper)
 		if !ok {
-			return fmt.Errorf("resource=%s: the store %s keeps no resources", c.x.cfg.resource, c.x.Store)
+			return c.x.keepsNoResources()
 		}
 		var err error
 		if c.links[name], err = keeper.register(c, name); err != nil {
@@ -76,4 +76,12 @@ func (c *Client) connect() error {
 		}
 	}
 	return nil
+}
+
+func (x *Stage) keepsNoResources() error {
+	way := "it needs the lock and the data in one store"
+	if homes, ok := resourceHomes[x.cfg.resource]; ok {
+		way = x.wayToKeep(homes)
+	}
+	return fmt.Errorf("resource=%s: the store %s keeps no resources; %s", x.cfg.resource, x.Store, way)
 }

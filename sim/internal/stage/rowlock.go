@@ -27,24 +27,26 @@ var dialects = map[string]dialect.Dialect{"postgres": dialect.Postgres(), "mysql
 // rowBackend is a database whose transactions lock rows.
 type rowBackend struct {
 	x      *Stage
+	duty   duty
 	engine *rowstore.DB
 	store  *sqlstore.Node
 	pool   *sqlstore.Pool // nil where every client has connections of its own
 	dbs    map[*Client]*sql.DB
 }
 
-func newRowStore(x *Stage) (backend, error) {
-	b := &rowBackend{x: x, dbs: map[*Client]*sql.DB{}}
+func newRowStore(x *Stage, d duty) (backend, error) {
+	b := &rowBackend{x: x, duty: d, dbs: map[*Client]*sql.DB{}}
+	proc := x.newServer(d.store)
 	b.engine = rowstore.New(rowstore.Config{
-		Kind: dialects[x.Store].Kind(), Idle: x.cfg.idleTimeout, IdleSession: x.cfg.idleTimeout, Pooler: x.cfg.pooler,
+		Kind: dialects[d.store].Kind(), Idle: x.cfg.idleTimeout, IdleSession: x.cfg.idleTimeout, Pooler: x.cfg.pooler,
 		After: func(d time.Duration, do func()) (cancel func()) {
-			e := x.k.After(d, do)
+			e := proc.At(x.k.Now()+kernel.Time(d), do)
 			return func() { x.k.Cancel(e) }
 		},
 	})
 	views := b.views()
-	b.store = sqlstore.New(x.k.NewProcess(x.Nodes[0]), x.net, x.rec, b.engine, sqlstore.Config{
-		Locks: x.Locks, Owner: x.owners.client, LockTable: rowTable, Views: views, Rows: views, SessionKeys: b.sessionKeys(),
+	b.store = sqlstore.New(proc, x.net, x.rec, b.engine, sqlstore.Config{
+		Locks: d.locks, Owner: x.owners.client, LockTable: rowTable, Views: views, Rows: views, SessionKeys: b.sessionKeys(),
 	})
 	if n := x.cfg.pool; n > 0 {
 		b.pool = sqlstore.NewPool(n)
@@ -59,11 +61,21 @@ func newRowStore(x *Stage) (backend, error) {
 
 // locks reports whether clients of the run take locks that are rows.
 func (b *rowBackend) locks() bool {
-	return !b.x.kind.sessionLocks && (b.x.uses("acquire") || b.x.uses("try") || b.x.uses("do"))
+	return b.duty.locks != nil && !b.x.kind.sessionLocks && (b.x.uses("acquire") || b.x.uses("try") || b.x.uses("do"))
 }
 
 // views returns the queries that show the tables in use.
 func (b *rowBackend) views() (out []string) {
+	if b.duty.data {
+		out = b.dataViews()
+	}
+	if b.locks() {
+		out = append(out, "SELECT name, 'a row', NULL FROM "+rowTable)
+	}
+	return out
+}
+
+func (b *rowBackend) dataViews() (out []string) {
 	if !b.x.OwnResources() && len(b.x.Resources) > 0 {
 		out = append(out, "SELECT item, quantity, NULL FROM "+stockTable)
 	}
@@ -73,9 +85,6 @@ func (b *rowBackend) views() (out []string) {
 	}
 	if b.x.uses("claim") {
 		out = append(out, "SELECT name, owner, NULL FROM "+claimTable)
-	}
-	if b.locks() {
-		out = append(out, "SELECT name, 'a row', NULL FROM "+rowTable)
 	}
 	return out
 }
@@ -97,7 +106,7 @@ func (b *rowBackend) open(proc *kernel.Process, pool *sqlstore.Pool) *sql.DB {
 
 // rows returns a client's handle for transactions. Zero tries means rowlock's default.
 func (b *rowBackend) rows(c *Client, tries int) (*rowlock.DB, error) {
-	return rowlock.New(b.db(c), rowlock.Config{Dialect: dialects[b.x.Store], Clock: c.clk, Tries: tries, Rand: unspread})
+	return rowlock.New(b.db(c), rowlock.Config{Dialect: dialects[b.duty.store], Clock: c.clk, Tries: tries, Rand: unspread})
 }
 
 func (b *rowBackend) node(name string) Node {
@@ -110,7 +119,7 @@ func (b *rowBackend) node(name string) Node {
 func newRowMutex(b *rowBackend, c *Client) (lock.Locker, error) { return b.mutex(b.db(c), c) }
 
 func (b *rowBackend) mutex(db *sql.DB, c *Client) (*rowlock.Mutex, error) {
-	cfg := rowlock.MutexConfig{Dialect: dialects[b.x.Store], Table: rowTable}
+	cfg := rowlock.MutexConfig{Dialect: dialects[b.duty.store], Table: rowTable}
 	if c != nil {
 		cfg.Clock = c.clk
 		cfg.NewOwner = c.newOwner

@@ -14,11 +14,14 @@ import (
 func (b *rowBackend) prepare() error {
 	db := b.open(b.x.k.NewProcess("setup"), nil)
 	defer db.Close() //nolint:errcheck // an in-memory connection: nothing can fail
-	rows, err := rowlock.New(db, rowlock.Config{Dialect: dialects[b.x.Store]})
+	rows, err := rowlock.New(db, rowlock.Config{Dialect: dialects[b.duty.store]})
 	if err != nil {
 		return err
 	}
-	return errors.Join(b.prepareLocks(db), b.prepareStock(rows), b.prepareCoupons(rows), b.prepareClaims())
+	if err := b.prepareLocks(db); err != nil || !b.duty.data {
+		return err
+	}
+	return errors.Join(b.prepareStock(rows), b.prepareCoupons(rows), b.prepareClaims())
 }
 
 // prepareLocks creates a row for each lock, as a service's installation would.

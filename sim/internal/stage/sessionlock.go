@@ -24,7 +24,7 @@ func newPooledLocker(db *sql.DB, cfg sessionlock.Config) (lock.Locker, error) {
 
 // sessionKeys returns the server's key for each lock, or nil if the locks are rows.
 func (b *rowBackend) sessionKeys() map[string]driver.Value {
-	if !b.x.kind.sessionLocks {
+	if !b.x.kind.sessionLocks || b.duty.locks == nil {
 		return nil
 	}
 	keys := map[string]driver.Value{}

@@ -3,6 +3,7 @@ package stage
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -54,50 +55,56 @@ type database interface {
 	Run(statements ...string) error // in SQLite's dialect
 }
 
-// tableBackend is one database with the locks in a table.
+// tableBackend is one database with a table of locks, the data of the run, or both.
 type tableBackend struct {
 	x      *Stage
+	duty   duty
 	engine database
 	store  *sqlstore.Node
 	dbs    map[*Client]*sql.DB
 }
 
-func newSQLite(x *Stage) (backend, error) {
-	proc := x.k.NewProcess(x.Nodes[0])
+func newSQLite(x *Stage, d duty) (backend, error) {
+	proc := x.newServer(d.store)
 	engine, err := sqlstore.NewSQLite(proc.Clock())
 	if err != nil {
 		return nil, err
 	}
-	if x.Own != nil {
-		return newTable(x, proc, foreign.SQLite{SQLite: engine})
+	if x.Own != nil && d.locks != nil {
+		return newTable(x, d, proc, foreign.SQLite{SQLite: engine})
 	}
-	return newTable(x, proc, engine)
+	return newTable(x, d, proc, engine)
 }
 
-func newPostgres(x *Stage) (backend, error) {
-	proc := x.k.NewProcess(x.Nodes[0])
+func newPostgres(x *Stage, d duty) (backend, error) {
+	proc := x.newServer(d.store)
 	engine, err := sqlstore.NewSnapshots(proc.Clock(), x.cfg.isolation)
 	if err != nil {
 		return nil, err
 	}
-	return newTable(x, proc, engine)
+	return newTable(x, d, proc, engine)
 }
 
-func newMySQL(x *Stage) (backend, error) {
-	proc := x.k.NewProcess(x.Nodes[0])
+func newMySQL(x *Stage, d duty) (backend, error) {
+	proc := x.newServer(d.store)
 	engine, err := sqlstore.NewLeftToRight(proc.Clock())
 	if err != nil {
 		return nil, err
 	}
-	return newTable(x, proc, engine)
+	return newTable(x, d, proc, engine)
 }
 
-func newTable(x *Stage, proc *kernel.Process, engine database) (backend, error) {
-	b := &tableBackend{x: x, engine: engine, dbs: map[*Client]*sql.DB{}}
-	b.store = sqlstore.New(proc, x.net, x.rec, engine, sqlstore.Config{
-		Locks: x.Locks, Owner: x.owners.recorded, Views: append(x.sqlViews(), b.lockView()), Rows: x.sqlViews(),
-	})
-	if err := b.prepare(); err != nil {
+func newTable(x *Stage, d duty, proc *kernel.Process, engine database) (backend, error) {
+	b := &tableBackend{x: x, duty: d, engine: engine, dbs: map[*Client]*sql.DB{}}
+	cfg := sqlstore.Config{Locks: d.locks, Owner: x.owners.recorded}
+	if d.data {
+		cfg.Views, cfg.Rows = x.sqlViews(), x.sqlViews()
+	}
+	if d.locks != nil {
+		cfg.Views = append(cfg.Views, b.lockView())
+	}
+	b.store = sqlstore.New(proc, x.net, x.rec, engine, cfg)
+	if err := errors.Join(b.prepareLocks(), b.prepareData()); err != nil {
 		b.close()
 		return nil, err
 	}
@@ -105,18 +112,30 @@ func newTable(x *Stage, proc *kernel.Process, engine database) (backend, error) 
 	return b, nil
 }
 
-// prepare creates the tables and their initial rows.
-func (b *tableBackend) prepare() error {
+// prepareLocks creates the tables of the locks.
+func (b *tableBackend) prepareLocks() error {
+	if b.duty.locks == nil {
+		return nil
+	}
 	schema, err := sqllock.Schema(b.config(nil))
 	if b.x.Own != nil {
 		schema = foreign.Schema(b.x.Own.Table)
 	}
 	if err == nil {
-		err = b.engine.Run(append(schema, b.x.sqlSchema()...)...)
+		err = b.engine.Run(schema...)
 	}
 	if err == nil && b.x.kind.records {
 		err = b.prepareRecords()
 	}
+	return err
+}
+
+// prepareData creates the application's tables and their initial rows.
+func (b *tableBackend) prepareData() error {
+	if !b.duty.data {
+		return nil
+	}
+	err := b.engine.Run(b.x.sqlSchema()...)
 	if err == nil && (b.x.uses("like") || b.x.uses("lock-and-like")) {
 		err = b.prepareLikes()
 	}
@@ -175,6 +194,9 @@ func (n tableNode) Remove(lock string) { n.DeleteRow(n.table, lock) }
 func (b *tableBackend) node(name string) Node {
 	if name != b.store.Name() {
 		return nil
+	}
+	if b.duty.locks == nil {
+		return sqlstore.Killable{Node: b.store}
 	}
 	n := tableNode{sqlstore.Killable{Node: b.store}, lockTable}
 	if b.x.kind.records {

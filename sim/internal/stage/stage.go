@@ -7,6 +7,7 @@
 package stage
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -25,6 +26,7 @@ import (
 // to parameters are resolved.
 type Setup struct {
 	Store     string            // empty for a lock without a store
+	Stores    []string          // those that may keep the data, in order of preference
 	Nodes     []string          // the store's servers, then its monitors
 	Locks     []string          // keys, the main one first; at least one
 	Params    map[string]string // a value for every row of [Params]
@@ -43,7 +45,7 @@ type Resource struct {
 type Role struct {
 	Name  string
 	Start time.Duration // since the start of the run
-	Steps []Step        // members of a group share the slice
+	Steps []Step        // members of a group may share the slice
 }
 
 // Stage holds the actors of one run.
@@ -55,45 +57,51 @@ type Stage struct {
 	Impossible []Impossible
 
 	kind      *Kind
-	model     model
+	model     model // of the locks
+	dataModel model
 	cfg       config
 	k         *kernel.Kernel
 	rec       *record.Recorder
 	net       *network.Network
 	owners    *owners
-	foreign   *foreign.Adapter // set with Own
-	backend   backend
+	foreign   *foreign.Adapter           // set with Own
+	backend   backend                    // of the locks
+	data      backend                    // the same, unless another store keeps the data
+	procs     map[string]*kernel.Process // of the servers, by name
 	resources map[string]*resource.Resource
 }
 
 // New applies the parameters and starts nothing. It fails if the kind of lock does
 // not exist in the store, or if the store refuses a parameter.
 func New(s Setup) (*Stage, error) {
-	kind := findKind(s.Params["kind"])
-	if s.Own != nil {
-		kind = &Own
-	}
-	i := slices.IndexFunc(models, func(m model) bool { return kind != nil && kind.On.has(m.id) && m.store == s.Store })
-	if i < 0 {
+	kind := s.lockKind()
+	m, ok := modelOf(s.Store, kind.On)
+	if !ok {
 		return nil, fmt.Errorf("store %q has no lock of kind=%s", s.Store, s.Params["kind"])
 	}
-	x := &Stage{Setup: s, kind: kind, model: models[i], owners: newOwners(s.Roles), resources: map[string]*resource.Resource{}}
+	x := &Stage{Setup: s, kind: kind, model: m, dataModel: s.dataModel(m), owners: newOwners(s.Roles), resources: map[string]*resource.Resource{}}
 	if err := x.configure(); err != nil {
 		return nil, err
 	}
 	return x, nil
 }
 
+// lockKind returns the kind of lock. An unknown kind lives in no store.
+func (s Setup) lockKind() *Kind {
+	if s.Own != nil {
+		return &Own
+	}
+	return cmp.Or(findKind(s.Params["kind"]), &Kind{})
+}
+
 // Start builds the store, the resources and the clients, which act when the kernel
 // runs. Call Close afterwards, even if Start fails.
 func (x *Stage) Start(k *kernel.Kernel, rec *record.Recorder, net *network.Network) error {
-	x.k, x.rec, x.net = k, rec, net
+	x.k, x.rec, x.net, x.procs = k, rec, net, map[string]*kernel.Process{}
 	x.adaptOwn()
-	b, err := x.model.start(x)
-	if err != nil {
+	if err := x.startBackends(); err != nil {
 		return err
 	}
-	x.backend = b
 	x.addResources()
 	for _, r := range x.Roles {
 		c, err := x.newClient(r)
@@ -108,15 +116,38 @@ func (x *Stage) Start(k *kernel.Kernel, rec *record.Recorder, net *network.Netwo
 	return nil
 }
 
-// Close frees the store. Close the kernel first.
+// Close frees the stores. Close the kernel first.
 func (x *Stage) Close() {
 	if x.backend != nil {
 		x.backend.close()
 	}
+	if x.data != nil && x.data != x.backend {
+		x.data.close()
+	}
 }
 
-// Node returns the named node of the store, or nil.
-func (x *Stage) Node(name string) Node { return x.backend.node(name) }
+// Node returns the named node of either store, or nil.
+func (x *Stage) Node(name string) Node {
+	if n := x.backend.node(name); n != nil {
+		return n
+	}
+	return x.data.node(name)
+}
+
+func (x *Stage) newServer(name string) *kernel.Process {
+	x.procs[name] = x.k.NewProcess(name)
+	return x.procs[name]
+}
+
+// Pausable returns the process of a node, or nil if the model cannot show its pause. That
+// applies to sentinels, which have no TILT mode here, and to the servers of an ensemble,
+// which has no leader.
+func (x *Stage) Pausable(node string) *kernel.Process {
+	if x.model.id == inZooKeeper && len(x.Nodes) > 1 && slices.Contains(x.Nodes, node) {
+		return nil
+	}
+	return x.procs[node]
+}
 
 // Client returns the named client, or nil.
 func (x *Stage) Client(name string) *Client {
@@ -148,6 +179,9 @@ func (x *Stage) Actors() []trace.Actor {
 	}
 	for _, name := range x.sentinels() {
 		nodes = append(nodes, trace.Actor{Name: name, Role: trace.RoleMonitor})
+	}
+	if x.dataApart() { // it has no say in who owns a lock
+		resources = append(resources, trace.Actor{Name: x.dataModel.store, Role: trace.RoleResource})
 	}
 	if x.OwnResources() {
 		for _, r := range x.Resources {

@@ -53,13 +53,19 @@ func (c cannot) Error() string { return string(c) }
 
 // act carries out the step's verb and notes if that is impossible.
 func (c *Client) act(s *Step) error {
-	var err error = s.Verb.refusal
-	if s.Verb.On.has(c.x.model.id) {
-		err = s.Verb.run(c, s)
+	var err error
+	switch v := s.Verb; {
+	case v.Service && !v.On.has(c.x.dataModel.id):
+		err = v.refusal + cannot("; "+c.x.wayToKeep(v.On))
+	case !v.Service && !v.On.has(c.x.model.id):
+		err = v.refusal
+	default:
+		err = v.run(c, s)
 	}
 	if why, ok := errors.AsType[cannot](err); ok {
-		if m := (Impossible{s, string(why)}); !slices.Contains(c.x.Impossible, m) { // once for a whole group
-			c.x.Impossible = append(c.x.Impossible, m)
+		same := func(m Impossible) bool { return m.Step.Line == s.Line && m.Step.Col == s.Col }
+		if !slices.ContainsFunc(c.x.Impossible, same) { // once for a whole group
+			c.x.Impossible = append(c.x.Impossible, Impossible{s, string(why)})
 		}
 	}
 	return err

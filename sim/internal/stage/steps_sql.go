@@ -16,7 +16,7 @@ var errRefused = errors.New("refused")
 // rowsOf returns the client's handle for transactions. Zero tries means rowlock's
 // default.
 func (c *Client) rowsOf(tries int) (*rowlock.DB, error) {
-	return c.x.backend.(*rowBackend).rows(c, tries)
+	return c.x.data.(*rowBackend).rows(c, tries)
 }
 
 // stockRows is like rowsOf, but fails unless the database keeps the resources.
@@ -107,7 +107,7 @@ func (c *Client) buyEither(s *Step) error {
 		return err
 	}
 	if s.flag("no-savepoint") {
-		_, err := rowanti.NoSavepoint{DB: c.x.backend.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}.DeductEither(background, items)
+		_, err := rowanti.NoSavepoint{DB: c.x.data.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}.DeductEither(background, items)
 		return err
 	}
 	stock, err := rowlock.NewStock(rows, stockTable)

@@ -36,11 +36,11 @@ type zkBackend struct {
 	store *zkstore.Store
 }
 
-func newZooKeeper(x *Stage) (backend, error) {
+func newZooKeeper(x *Stage, _ duty) (backend, error) {
 	b := &zkBackend{x: x}
 	var procs []*kernel.Process
 	for _, name := range x.Nodes {
-		procs = append(procs, x.k.NewProcess(name))
+		procs = append(procs, x.newServer(name))
 	}
 	b.store = zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
 	var queues []string

@@ -164,7 +164,7 @@ func (n *Node) cancel(e **kernel.Event) {
 // at calls do at the first turn of a loop at t or later, by the node's clock.
 func (n *Node) at(t, every time.Duration, do func(turn time.Duration)) *kernel.Event {
 	turn := (t + every - 1).Truncate(every)
-	return n.net.Kernel().At(n.proc.Virtual(kernel.Epoch.Add(turn)), func() { do(turn) })
+	return n.proc.At(n.proc.Virtual(kernel.Epoch.Add(turn)), func() { do(turn) })
 }
 
 // expire is a turn of the loop that ends leases.

@@ -97,10 +97,13 @@ func (g *Group) every(d time.Duration, f func()) {
 	})
 }
 
-// connected reports whether both are up and messages pass in both directions.
+// connected reports whether both are running and messages pass in both directions.
 func (g *Group) connected(a, b *member) bool {
-	return !a.down && !b.down && !g.net.Cut(a.Name(), b.Name()) && !g.net.Cut(b.Name(), a.Name())
+	return a.running() && b.running() && !g.net.Cut(a.Name(), b.Name()) && !g.net.Cut(b.Name(), a.Name())
 }
+
+// running reports whether the server is neither dead nor paused.
+func (m *member) running() bool { return !m.down && !m.proc.Paused() }
 
 // beat makes the replicas report and catch up.
 func (g *Group) beat() {

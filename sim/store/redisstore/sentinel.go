@@ -52,7 +52,7 @@ func (s *Sentinel) passes(actor string) bool {
 	return !s.group.net.Cut(s.name, actor) && !s.group.net.Cut(actor, s.name)
 }
 
-func (s *Sentinel) reaches(m *member) bool { return !m.down && s.passes(m.Name()) }
+func (s *Sentinel) reaches(m *member) bool { return m.running() && s.passes(m.Name()) }
 
 func (s *Sentinel) look() {
 	s.listen()

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -37,7 +38,7 @@ func (m *member) wait(c *conn, args []string, req *network.Request) {
 	m.waits = append(m.waits, w)
 	m.answerWaits()
 	if millis > 0 {
-		m.group.k.After(time.Duration(millis)*time.Millisecond, func() { m.end(w) })
+		m.proc.At(m.group.k.Now()+kernel.Time(time.Duration(millis)*time.Millisecond), func() { m.end(w) })
 	}
 }
 

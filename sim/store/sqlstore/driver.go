@@ -100,6 +100,7 @@ type conn struct {
 	clk     clock.Clock
 	done    clock.Event // of the statement under way
 	broken  bool
+	pending *network.Request    // waits at the server
 	told    trace.SessionChange // as last recorded
 	onEnd   func()              // called when the server ends the session; may be called twice
 }

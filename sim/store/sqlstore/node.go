@@ -90,9 +90,9 @@ func (n *Node) Jump(d time.Duration) {
 // execute lets the database execute a statement that has arrived, and sends the
 // answer when there is one.
 func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, receive func(Answer)) {
-	answered := false
+	c.pending = r
 	c.session.Do(s, func(a Answer) {
-		answered = true
+		c.pending = nil
 		e := trace.Event{
 			Actor: n.Name(), Kind: trace.KindExec, Text: r.Text, Reply: a.String(), Peer: c.link.Client().Name(), Msg: r.ID,
 		}
@@ -101,7 +101,7 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		n.rec.Add(e)
 		c.link.Answer(r, e.Reply, func() { receive(a) })
 	})
-	if !answered {
+	if c.pending != nil {
 		n.pending(c)
 	}
 }
@@ -121,6 +121,9 @@ func (w *writing) note(e *trace.Event, s Statement, a Answer) {
 func (n *Node) hangUp(c *conn) {
 	c.session.Close()
 	c.onEnd()
+	if c.pending != nil && n.cfg.Locks == nil {
+		c.link.Lose(c.pending) // or the heartbeats of the locks' store would keep the run going
+	}
 	delete(n.connOf, c.session)
 	n.open = slices.DeleteFunc(n.open, func(o *conn) bool { return o == c })
 	if c.told.State == "" {

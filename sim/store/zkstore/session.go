@@ -83,7 +83,7 @@ func (c *Client) reconnect() {
 func (c *Client) tryServer() {
 	n := c.store.nodes[c.server]
 	net := c.store.net
-	if !n.serving() || net.Cut(c.proc.Name(), n.Name()) || net.Cut(n.Name(), c.proc.Name()) {
+	if !n.serving() || n.proc.Paused() || net.Cut(c.proc.Name(), n.Name()) || net.Cut(n.Name(), c.proc.Name()) {
 		return
 	}
 	before := c.session.ID

@@ -1,0 +1,36 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+const (
+	noBranches = `steps have no conditions: after a refused "try" they are skipped up to the next attempt; ` +
+		`"try or-continue" runs them anyway, and "try or-stop" ends the client`
+	noLoops = `steps have no loops: repeat the steps, or write "acquire", which waits for the lock`
+	noSleep = `write "after 1s STEP" to delay a step, or "work 1s"`
+)
+
+// foreignVerbs maps words from programming languages to the way that works in a scenario.
+var foreignVerbs = map[string]string{
+	"if": noBranches, "else": noBranches, "unless": noBranches, "then": noBranches,
+	"for": noLoops, "while": noLoops, "loop": noLoops, "repeat": noLoops, "retry": noLoops,
+	"sleep": noSleep, "wait": noSleep,
+	"lock": `write "acquire" or "try"`, "unlock": `write "release"`,
+	"pause": `a pause is a fault, such as "fault pause A at 1s for 5s"`,
+}
+
+// misplaced explains a name that exists but does not fit where it is used, or returns "".
+func (p *parser) misplaced(u use) string {
+	switch name := u.name.Text; {
+	case u.kind == useClient && p.roster.hasNode(name):
+		return fmt.Sprintf(`%s is a server, not a client: its faults include "kill %[1]s at T" and "pause %[1]s at T for D"`, name)
+	case u.kind == useStore && slices.Contains(p.roster.clients, name):
+		return fmt.Sprintf(`%s is a client, not a server: its faults include "crash %[1]s at T" and "pause %[1]s at T for D"`, name)
+	case u.kind == useLock && strings.Contains(name, "$"):
+		return fmt.Sprintf(`unknown lock %q: a key takes only $i, the number of a group's member, as in "client W[3]: try on=job:$i"`, name)
+	}
+	return ""
+}
