@@ -3,6 +3,7 @@ package scenarios_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"time"
 
@@ -44,6 +45,9 @@ func (d dice) workload(kind string) string {
 	}
 	if kind == "redis/latch" || kind == "redis/setnx-expire" {
 		params = ""
+	}
+	if slices.Contains([]string{"redis", "zookeeper", "etcd", "consul"}, store) {
+		store, work = store+" postgres", append(work, "enter x once")
 	}
 	text := fmt.Sprintf("title Random\nstore %s\nlock a b\nresource n=5\nparam kind=%s ttl=6s min-ttl=1s fsync=always bound=30s %s\n",
 		store, kind, params)

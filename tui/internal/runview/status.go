@@ -34,6 +34,8 @@ func (s *scene) status(actor int) status {
 		return status{prefixed(s.Sign.Crashed+" ", s.forms(isCrashed)), looks.Plain}
 	case a.Role == trace.RoleClient:
 		return s.belief(actor)
+	case a.State == trace.StatePaused:
+		return s.says(looks.Plain, isPaused)
 	case a.Role == trace.RoleStore:
 		return s.truth(actor)
 	default:
