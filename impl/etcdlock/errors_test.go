@@ -65,6 +65,7 @@ func TestAcquire_fullDatabase(t *testing.T) {
 func testFullDatabase(w *world) {
 	t := w.t
 	w.alarm(pb.AlarmRequest_ACTIVATE)
+	defer w.alarm(pb.AlarmRequest_DEACTIVATE) // other tests share a cluster
 	l := w.locker(etcdlock.Config{TTL: time.Minute})
 	w.eventually("Ping succeeds", func() bool { return l.Ping(t.Context()) == nil })
 	seen, observer := observe(lock.EventWarning, lock.EventNotAcquired)
