@@ -93,6 +93,16 @@ func TestAcquire_timesOut(t *testing.T) {
 	}
 }
 
+// collectWarnings returns an option that appends the warnings of a call to a list.
+func collectWarnings() (*[]string, lock.Option) {
+	var warnings []string
+	return &warnings, lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
+		if e.Kind == lock.EventWarning {
+			warnings = append(warnings, e.Err.Error())
+		}
+	}))
+}
+
 func TestAcquire_serverWarnings(t *testing.T) {
 	for _, c := range []struct {
 		status     int
@@ -111,16 +121,11 @@ func TestAcquire_serverWarnings(t *testing.T) {
 				t.Errorf("%d %s: asked twice", c.status, c.body)
 				return nil
 			}})
-			var warnings []string
-			observer := lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
-				if e.Kind == lock.EventWarning {
-					warnings = append(warnings, e.Err.Error())
-				}
-			}))
+			warnings, observer := collectWarnings()
 			mustRelease(t, mustAcquire(t, a, "k", observer))
 			mustRelease(t, mustAcquire(t, a, "k", observer))
-			if len(warnings) != min(len(c.want), 1) || !strings.Contains(strings.Join(warnings, ""), c.want) {
-				t.Errorf("%d %s: warnings %q, want %q", c.status, c.body, warnings, c.want)
+			if len(*warnings) != min(len(c.want), 1) || !strings.Contains(strings.Join(*warnings, ""), c.want) {
+				t.Errorf("%d %s: warnings %q, want %q", c.status, c.body, *warnings, c.want)
 			}
 		})
 	}

@@ -2,10 +2,12 @@ package consullock
 
 import (
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/hashicorp/consul/api"
+	"github.com/hashicorp/consul/sdk/testutil"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/realserver"
@@ -95,4 +97,23 @@ func TestMutexOnARealServer(t *testing.T) {
 
 	testOddKeys(t, client)
 	testForeignData(t, client)
+}
+
+func TestAcquire_devAgent(t *testing.T) {
+	realserver.Slow(t)
+	server := realserver.Consul(t, func(c *testutil.TestServerConfig) { c.Args = append(c.Args, "-dev") })
+	client, err := api.NewClient(&api.Config{Address: server.Addr()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, err := New(client, Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer m.Close()
+	warnings, observer := collectWarnings()
+	mustRelease(t, mustAcquire(t, m, "k", observer))
+	if !strings.Contains(strings.Join(*warnings, ""), "-dev") {
+		t.Errorf("warnings = %q, want one about -dev", *warnings)
+	}
 }

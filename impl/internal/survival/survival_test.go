@@ -44,6 +44,7 @@ func TestSurvival(t *testing.T) {
 	all := group{t: t}
 	defer all.Wait()
 	all.run("postgres_failover", postgresFailover)
+	all.run("etcd_silent", etcdGoesSilent)
 	for name, start := range products {
 		all.run(name, func(t *testing.T) {
 			backends := group{t: t}
