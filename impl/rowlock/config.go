@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -73,6 +74,8 @@ const (
 type DB struct {
 	db  *sql.DB
 	cfg Config
+	// autocommits is set once single statements are known to commit.
+	autocommits *atomic.Bool
 }
 
 // New makes a DB. It sends nothing. A setting that cannot work is
@@ -97,7 +100,9 @@ func New(db *sql.DB, cfg Config) (*DB, error) {
 	if cfg.Rand == nil {
 		cfg.Rand = rand.Float64
 	}
-	return &DB{db: db, cfg: cfg}, nil
+	d := &DB{db: db, cfg: cfg, autocommits: new(atomic.Bool)}
+	d.autocommits.Store(cfg.Dialect.Kind() != dialect.KindMySQL || clock.Simulated(cfg.Clock))
+	return d, nil
 }
 
 // Dialect is the dialect of the database.
@@ -105,12 +110,31 @@ func (d *DB) Dialect() dialect.Dialect { return d.cfg.Dialect }
 
 // Exec carries out one statement in a transaction of its own, and returns how
 // many rows it changed. The notation is that of [Tx], without {lock}.
+// On MySQL the first call asks whether autocommit is off, which is lock.ErrUnsafeServer.
 func (d *DB) Exec(ctx context.Context, statement string, args ...any) (changed int64, err error) {
+	if err := d.requireAutocommit(ctx); err != nil {
+		return 0, err
+	}
 	r, err := d.db.ExecContext(ctx, d.cfg.Dialect.Rewrite(statement, nil), args...)
 	if err != nil {
 		return 0, err
 	}
 	return r.RowsAffected()
+}
+
+func (d *DB) requireAutocommit(ctx context.Context) error {
+	if d.autocommits.Load() {
+		return nil
+	}
+	var on bool
+	if err := d.One(ctx, "SELECT @@autocommit", nil, &on); err != nil {
+		return err
+	}
+	if !on {
+		return fmt.Errorf("%w: autocommit is OFF: %w", lock.ErrUnsafeServer, sqlengine.ErrAutocommit)
+	}
+	d.autocommits.Store(true)
+	return nil
 }
 
 // One reads the first row of the result, or returns [ErrNoRow].

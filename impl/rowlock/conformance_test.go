@@ -47,7 +47,7 @@ var conforming = map[string]kind{
 }
 
 func TestConformance(t *testing.T) {
-	for name, open := range map[string]func(testing.TB) sqltest.Backend{"postgres": sqltest.Postgres, "mariadb": sqltest.MariaDB} {
+	for name, open := range sqltest.Servers {
 		t.Run(name, func(t *testing.T) {
 			b := open(t)
 			for name, k := range conforming {

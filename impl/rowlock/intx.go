@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -88,7 +87,7 @@ func (d *DB) begin(ctx context.Context, w Wait) (*Tx, error) {
 // beginOnce is begin with the first connection that the pool gives. It reports
 // whether that one turned out to be lost.
 func (d *DB) beginOnce(ctx context.Context, w Wait) (_ *Tx, lost bool, _ error) {
-	conn, err := d.db.Conn(ctx)
+	conn, err := sqlengine.Conn(ctx, d.db)
 	if err != nil {
 		return nil, false, err
 	}
@@ -136,7 +135,7 @@ func (t *Tx) rollback(ctx context.Context) bool {
 	defer cancel()
 	_, err := t.conn.ExecContext(ctx, "ROLLBACK")
 	if err != nil && !t.nothingToUndo(err) {
-		pinned.Discard(t.conn)
+		sqlengine.Discard(t.conn)
 		return false
 	}
 	t.giveBack(ctx)
@@ -152,7 +151,7 @@ func (t *Tx) nothingToUndo(err error) bool {
 // giveBack returns the connection to the pool as it was, or not at all.
 func (t *Tx) giveBack(ctx context.Context) {
 	if t.send(ctx, t.script.end...) != nil {
-		pinned.Discard(t.conn)
+		sqlengine.Discard(t.conn)
 		return
 	}
 	_ = t.conn.Close() // fails only if it is closed already

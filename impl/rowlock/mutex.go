@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -56,7 +57,11 @@ type MutexConfig struct {
 // PostgreSQL and InnoDB serve waiters roughly in order of arrival.
 //
 // On PostgreSQL a held lock keeps VACUUM from removing rows that died after it was
-// taken. For long holds use package sessionlock or sqllock.
+// taken. For long holds use package sessionlock or sqllock. CREATE INDEX CONCURRENTLY
+// does not wait for a holder, except on the lock's table and on tables that the holder
+// has written with [InLease].
+//
+// A holder loses its lease when MySQL or MariaDB becomes read-only, as in a switchover.
 type Mutex struct {
 	db     *DB
 	table  string
@@ -82,6 +87,7 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	}
 	locker, err := pinned.New(db, newRowProtocol(rows, table, cfg.NewOwner), pinned.Config{
 		Name: "rowlock", Dialect: cfg.Dialect, Clock: cfg.Clock,
+		Server:     sqlengine.Server{Lock: sqlengine.RowLock, Tables: []string{table}},
 		CheckEvery: cfg.CheckEvery, RequestTimeout: cfg.RequestTimeout, Slice: cfg.Slice,
 	})
 	if err != nil {
@@ -96,13 +102,14 @@ func (m *Mutex) CreateSchema(ctx context.Context) error {
 	err := m.db.createSchema(ctx, map[string]string{"table": m.table},
 		"CREATE TABLE IF NOT EXISTS {table} (name {name} NOT NULL PRIMARY KEY)")
 	if err == nil {
-		m.locker.Reached()
+		m.locker.Wrote()
 	}
 	return err
 }
 
-// Ping checks that the server answers and that a MySQL table uses InnoDB. Until the
-// mutex has reached the server once, Acquire does not wait for it to come up.
+// Ping checks that the server answers. The first time, a standby or a MySQL table whose
+// engine is not InnoDB is lock.ErrUnsafeServer; the latter is also lock.ErrInvalid. Until
+// the mutex has reached the server once, Acquire does not wait for it to come up.
 func (m *Mutex) Ping(ctx context.Context) error { return m.locker.Ping(ctx) }
 
 // Acquire implements lock.Locker. The database does not announce a wait, so
@@ -111,7 +118,8 @@ func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 	return m.locker.Acquire(ctx, key, opts...)
 }
 
-// TryAcquire implements lock.Locker. A locked row is lock.ErrHeld and [ErrBusy].
+// TryAcquire implements lock.Locker. A locked row is lock.ErrHeld and [ErrBusy]. A table
+// that is locked as a whole, as by REINDEX or ALTER TABLE, gives another error.
 func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.locker.TryAcquire(ctx, key, opts...)
 }

@@ -30,10 +30,15 @@ func (m *Mutex) Inspect(ctx context.Context, key string) (state lock.State, err 
 
 func (m *Mutex) holders(ctx context.Context, key string) ([]lock.Holder, error) {
 	if m.db.Dialect().Kind() == dialect.KindMySQL {
-		err := m.db.InTx(ctx, NoWait(), func(ctx context.Context, tx *Tx) error {
-			return tx.One(ctx, inTable(m.table, "SELECT 1 FROM {table} WHERE name = ? {lock}"), []any{key}, new(int))
+		// NOWAIT would not do: MariaDB gives the same error for a locked table.
+		query := inTable(m.table, "SELECT 1 FROM {table} WHERE name = ?")
+		if err := m.db.One(ctx, query, []any{key}, new(int)); err != nil {
+			return nil, err
+		}
+		err := m.db.InTx(ctx, SkipLocked(), func(ctx context.Context, tx *Tx) error {
+			return tx.One(ctx, query+" {lock}", []any{key}, new(int))
 		})
-		if errors.Is(err, ErrBusy) {
+		if errors.Is(err, ErrNoRow) {
 			return []lock.Holder{{Detail: "a transaction in information_schema.INNODB_TRX"}}, nil
 		}
 		return nil, err

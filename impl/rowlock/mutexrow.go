@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
-	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -19,78 +19,115 @@ type rowProtocol struct {
 	db       *DB
 	table    string
 	newOwner func() string
-	// The statements, in the database's dialect.
-	lockWaiting, lockAtOnce, insert string
+	server   rowServer
+	insert   string // in the database's dialect
 }
 
 func newRowProtocol(db *DB, table string, newOwner func() string) *rowProtocol {
 	d := db.Dialect()
-	query := d.Rewrite("SELECT name FROM "+table+" WHERE name = ? FOR UPDATE", nil)
+	var server rowServer = postgresRows{}
 	ifPresent := "ON CONFLICT (name) DO NOTHING"
 	if d.Kind() == dialect.KindMySQL {
-		ifPresent = "ON DUPLICATE KEY UPDATE name = name"
+		server, ifPresent = mysqlRows{}, "ON DUPLICATE KEY UPDATE name = name"
+	}
+	if clock.Simulated(db.cfg.Clock) {
+		server = simulatedRows{d}
 	}
 	return &rowProtocol{
-		db: db, table: table, newOwner: newOwner, lockWaiting: query, lockAtOnce: query + " NOWAIT",
+		db: db, table: table, newOwner: newOwner, server: server,
 		insert: d.Rewrite("INSERT INTO "+table+" (name) VALUES (?) "+ifPresent, nil),
 	}
 }
 
-// Examine implements pinned.Protocol.
-func (p *rowProtocol) Examine(ctx context.Context) error {
-	if !pinned.HasCatalog(p.db.db) {
-		return nil
-	}
-	return sqlengine.RequireInnoDB(ctx, p.db.Dialect(), p.db.One, p.table)
-}
-
 // Begin implements pinned.Protocol.
 func (p *rowProtocol) Begin(ctx context.Context, key string, wait time.Duration) (pinned.Session, error) {
-	w, query := NoWait(), p.lockAtOnce
+	w := NoWait()
 	if wait > 0 {
-		w, query = Within(wait), p.lockWaiting
+		w = Within(wait)
 	}
 	tx, err := p.db.begin(ctx, w)
 	if err != nil {
 		return nil, err
 	}
-	return &rowSession{protocol: p, tx: tx, key: key, query: query}, nil
+	return &rowSession{protocol: p, tx: tx, key: key}, nil
 }
 
 // rowSession is the transaction that locks one row. It implements pinned.Session.
 type rowSession struct {
-	protocol   *rowProtocol
-	tx         *Tx
-	key, query string
+	protocol *rowProtocol
+	tx       *Tx
+	key      string
 }
 
 func (s *rowSession) Conn() *sql.Conn                  { return s.tx.conn }
 func (s *rowSession) Owner() string                    { return s.protocol.newOwner() }
-func (s *rowSession) Check(ctx context.Context) error  { return s.tx.send(ctx, "SELECT 1") }
+func (s *rowSession) Check(ctx context.Context) error  { return s.protocol.server.check(ctx, s.tx.conn) }
 func (s *rowSession) Unlock(ctx context.Context) error { return s.tx.send(ctx, "COMMIT") }
 func (s *rowSession) Undo(ctx context.Context) error   { return s.tx.send(ctx, "ROLLBACK") }
 func (s *rowSession) GiveBack(ctx context.Context)     { s.tx.giveBack(ctx) }
 
 func (s *rowSession) Lock(ctx context.Context, tag string) error {
-	err := s.lockRow(ctx, tag)
+	err := s.lockRow(ctx, s.tx.wait, tag)
 	if errors.Is(err, sql.ErrNoRows) {
 		if err = s.createRow(ctx, tag); err == nil {
-			err = s.lockRow(ctx, tag)
+			err = s.lockRow(ctx, s.tx.wait, tag)
 		}
 	}
 	switch {
 	case err == nil:
 		return nil
-	case s.tx.Dialect().Class(err) == dialect.Busy:
-		return fmt.Errorf("%w: %w", lock.ErrHeld, s.tx.explain(err))
 	case s.tx.db.isVictim(err), errors.Is(err, sql.ErrNoRows): // an operator may delete the new row
 		return fmt.Errorf("%w: %w", pinned.ErrAgain, err)
+	case !s.isBusy(err):
+		return err
+	case s.tx.wait.how == atOnce && !s.protocol.server.blamesRow(err):
+		return s.lockUnlessHeld(ctx, err)
+	}
+	return s.held(err)
+}
+
+func (s *rowSession) isBusy(err error) bool { return s.tx.Dialect().Class(err) == dialect.Busy }
+
+func (s *rowSession) held(busy error) error {
+	return fmt.Errorf("%w: %w", lock.ErrHeld, s.tx.explain(busy))
+}
+
+func (s *rowSession) lockRow(ctx context.Context, w Wait, tag string) error {
+	return s.protocol.server.lock(ctx, s.tx.conn, s.protocol.table, s.key, w.clause(s.tx.Dialect().Kind())+tag)
+}
+
+// lockUnlessHeld follows an error that may mean a locked row or a locked table. SKIP
+// LOCKED tells them apart: it passes over the row, but waits for the table.
+func (s *rowSession) lockUnlessHeld(ctx context.Context, busy error) error {
+	t := s.tx
+	err := t.send(ctx, append([]string{"ROLLBACK"}, t.script.begin...)...)
+	if err == nil {
+		err = s.lockRow(ctx, SkipLocked(), "")
+	}
+	if errors.Is(err, sql.ErrNoRows) {
+		if err = s.findRow(ctx); err == nil {
+			return s.held(busy)
+		}
+	}
+	switch {
+	case errors.Is(err, sql.ErrNoRows): // it was the insert that had to wait
+		return fmt.Errorf("%w: %w", pinned.ErrAgain, busy)
+	case s.isBusy(err):
+		return fmt.Errorf("%w: %w", pinned.ErrTableLocked, err)
 	}
 	return err
 }
 
-func (s *rowSession) lockRow(ctx context.Context, tag string) error {
-	return s.tx.conn.QueryRowContext(ctx, s.query+tag, s.key).Scan(new(string))
+// findRow returns sql.ErrNoRows unless the row exists. It does not wait for a holder.
+func (s *rowSession) findRow(ctx context.Context) error {
+	d := s.tx.Dialect()
+	if d.Kind() == dialect.KindMySQL { // in a SERIALIZABLE transaction every read locks
+		if err := s.tx.send(ctx, "ROLLBACK"); err != nil {
+			return err
+		}
+	}
+	query := d.Rewrite("SELECT 1 FROM "+s.protocol.table+" WHERE name = ?", nil)
+	return s.tx.conn.QueryRowContext(ctx, query, s.key).Scan(new(int))
 }
 
 // createRow inserts the row in a separate transaction. On InnoDB, two transactions

@@ -60,9 +60,12 @@ func (q *Queue) CreateSchema(ctx context.Context) error {
 	return q.db.createSchema(ctx, map[string]string{"table": q.table}, queueSchema[q.db.cfg.Dialect.Kind()])
 }
 
-// Put adds a coupon.
+// Put adds a coupon. A code over 255 bytes is lock.ErrInvalid on MySQL.
 func (q *Queue) Put(ctx context.Context, code string) error {
-	_, err := q.db.Exec(ctx, inTable(q.table, "INSERT INTO {table} (code) VALUES (?)"), code)
+	err := q.db.fits("code", code)
+	if err == nil {
+		_, err = q.db.Exec(ctx, inTable(q.table, "INSERT INTO {table} (code) VALUES (?)"), code)
+	}
 	if err != nil {
 		return fmt.Errorf("rowlock: put coupon: %w", err)
 	}
@@ -75,6 +78,9 @@ func (q *Queue) Put(ctx context.Context, code string) error {
 // fails. With another w than [SkipLocked] all workers queue for the same first
 // row.
 func (q *Queue) Take(ctx context.Context, worker string, n int, w Wait) (taken []Coupon, err error) {
+	if err := q.db.fits("worker", worker); err != nil {
+		return nil, fmt.Errorf("rowlock: take coupons: %w", err)
+	}
 	err = q.db.InTx(ctx, w, func(ctx context.Context, tx *Tx) error {
 		taken = nil // the transaction may be run again
 		if err := q.lock(ctx, tx, n, &taken); err != nil || len(taken) == 0 {

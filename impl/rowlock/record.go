@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -69,7 +70,8 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 	p := recordProtocol{db: rows, table: table, logsStatements: new(atomic.Bool)}
 	e, err := sqlengine.New(p, sqlengine.Config{
 		Name: "rowlock", Dialect: cfg.Dialect, Reentrant: true,
-		Clock: cfg.Clock, TTL: cfg.TTL, RenewEvery: cfg.RenewEvery, NoRenew: cfg.NoRenew,
+		Server: sqlengine.Server{DB: db, Dialect: cfg.Dialect, Lock: sqlengine.RecordLock, Tables: []string{table, table + "_holds"}},
+		Clock:  cfg.Clock, TTL: cfg.TTL, RenewEvery: cfg.RenewEvery, NoRenew: cfg.NoRenew,
 		RequestTimeout: cfg.RequestTimeout, PollMin: cfg.PollMin, PollMax: cfg.PollMax,
 		Rand: cfg.Rand, NewOwner: cfg.NewOwner,
 	})
@@ -80,7 +82,8 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 	return &Record{engine: e, protocol: p, admin: admin}, nil
 }
 
-// CreateSchema creates the tables where they are missing.
+// CreateSchema creates the tables where they are missing, and checks the server's
+// settings as [Record.Ping] does.
 func (r *Record) CreateSchema(ctx context.Context) error {
 	err := r.protocol.db.createSchema(ctx,
 		map[string]string{"table": r.protocol.table, "holds": r.protocol.table + "_holds"}, `
@@ -95,10 +98,14 @@ name {name} NOT NULL,
 grant_id {name} NOT NULL,
 PRIMARY KEY (name, grant_id)
 )`)
-	if err == nil {
-		r.admin.Reached()
+	if err != nil {
+		return err
 	}
-	return err
+	r.admin.Reached()
+	if err := r.admin.CheckServer(ctx); err != nil {
+		return fmt.Errorf("rowlock: %w", err)
+	}
+	return nil
 }
 
 // Acquire implements lock.Locker. With lock.WithOwner it re-enters, which keeps
@@ -119,7 +126,8 @@ func (r *Record) ReleaseAs(ctx context.Context, key, owner string) error {
 
 // Ping checks that the tables exist and that the user may write locks; on MySQL a
 // table that is not InnoDB is lock.ErrInvalid. It changes nothing. Call it at
-// start-up if your own migrations create the tables.
+// start-up if your own migrations create the tables. A standby, or a pool with MySQL's
+// autocommit off or completion_type=CHAIN, is lock.ErrUnsafeServer.
 func (r *Record) Ping(ctx context.Context) error { return r.admin.Ping(ctx) }
 
 // Close ends all waits with lock.ErrClosed, releases all leases and waits for

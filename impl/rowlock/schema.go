@@ -19,6 +19,14 @@ var nameType = map[dialect.Kind]string{
 	dialect.KindMySQL:    "VARBINARY(255)",
 }
 
+// fits returns lock.ErrInvalid for a name that MySQL would cut without a strict sql_mode.
+func (d *DB) fits(what, name string) error {
+	if d.Dialect().Kind() != dialect.KindMySQL || len(name) <= sqlengine.MaxKey {
+		return nil
+	}
+	return sqlengine.CheckName(what, name)
+}
+
 // createSchema runs CREATE TABLE statements. names maps their placeholders to
 // tables, and {name} is the column type for names. On MySQL the tables use InnoDB;
 // an existing one with another engine is lock.ErrInvalid.

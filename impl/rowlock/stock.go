@@ -38,8 +38,11 @@ quantity BIGINT NOT NULL CHECK (quantity >= 0)
 )`)
 }
 
-// Put sets how many of the item there are.
+// Put sets how many of the item there are. A name over 255 bytes is lock.ErrInvalid on MySQL.
 func (s *Stock) Put(ctx context.Context, item string, quantity int64) error {
+	if err := s.db.fits("item", item); err != nil {
+		return s.describe("put", item, err)
+	}
 	upsert := "INSERT INTO {table} (item, quantity) VALUES (?, ?) ON CONFLICT (item) DO UPDATE SET quantity = ?"
 	if s.db.cfg.Dialect.Kind() == dialect.KindMySQL {
 		upsert = "INSERT INTO {table} (item, quantity) VALUES (?, ?) ON DUPLICATE KEY UPDATE quantity = ?"

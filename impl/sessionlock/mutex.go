@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -24,10 +25,14 @@ type Config struct {
 	RawKeys bool
 
 	// InTransaction holds each lock with pg_advisory_xact_lock in an open transaction,
-	// which a pooler keeps in one session. It costs one more request and excludes the
+	// which a pooler keeps in one session. It costs two more requests and excludes the
 	// same holders. The server then drops a silent holder after
 	// idle_in_transaction_session_timeout. It is for PostgreSQL only.
 	InTransaction bool
+
+	// AllowReplica accepts a writable MySQL or MariaDB that replicates from another
+	// server, such as the active one of two primaries. All clients must use that server.
+	AllowReplica bool
 
 	// CheckEvery is how often a holder checks its session. It learns of a loss within
 	// CheckEvery + RequestTimeout. Zero means 1 s.
@@ -75,9 +80,14 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	if cfg.NewOwner == nil {
 		cfg.NewOwner = rand.Text
 	}
-	p := &protocol{db: db, cfg: cfg}
+	p := &protocol{db: db, cfg: cfg, simulated: clock.Simulated(cfg.Clock)}
+	server := sqlengine.Server{Lock: sqlengine.SessionLock, AllowReplica: cfg.AllowReplica}
+	if cfg.InTransaction {
+		server.Lock = sqlengine.TransactionLock
+	}
 	locker, err := pinned.New(db, p, pinned.Config{
-		Name: "sessionlock", Dialect: cfg.Dialect, Clock: cfg.Clock, TryFirst: true, Warning: p.warning,
+		Name: "sessionlock", Dialect: cfg.Dialect, Clock: cfg.Clock, TryFirst: true,
+		Server: server, Examine: p.examine, Warning: p.warning,
 		CheckEvery: cfg.CheckEvery, RequestTimeout: cfg.RequestTimeout, Slice: cfg.Slice,
 	})
 	if err != nil {
@@ -86,7 +96,8 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	return &Mutex{protocol: p, locker: locker}, nil
 }
 
-// Ping checks that the server answers and, the first time, that it is a primary.
+// Ping checks that the server answers and, the first time, that it is a primary; a
+// standby is lock.ErrUnsafeServer.
 // Until the mutex has reached the server once, Acquire does not wait for it to come up.
 func (m *Mutex) Ping(ctx context.Context) error { return m.locker.Ping(ctx) }
 

@@ -48,6 +48,13 @@ func TestMutex_mariadb(t *testing.T) {
 	t.Run("readOnly", s.readOnly)
 }
 
+func TestMutex_mysql(t *testing.T) {
+	t.Parallel()
+	s := server{sqltest.MySQL(t)}
+	s.run(t)
+	t.Run("readOnly", s.readOnly)
+}
+
 func (s server) run(t *testing.T) {
 	t.Run("conformance", s.conformance)
 	s.subject().Run(t)

@@ -10,6 +10,7 @@ import (
 	"github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -19,7 +20,7 @@ const (
 	serials    = 1000 // within the default limit of a recursive query
 	serialLock = "CONCAT('lockstep:', CONNECTION_ID(), ':', ?)"
 
-	mysqlReadOnly = "(CONCAT(@@read_only) NOT IN ('0', 'OFF'))"
+	mysqlReadOnly = sqlengine.MySQLReadOnly
 	mysqlOwnLock  = "IS_USED_LOCK(?) = CONNECTION_ID()"
 
 	// GET_LOCK would grant a session its own lock again. It returns NULL if interrupted.
@@ -79,7 +80,16 @@ type namedSession struct {
 }
 
 func (s *namedSession) Lock(ctx context.Context, tag string) error {
-	return s.take(ctx, mysqlLock+tag, s.name, s.name, int64(s.wait/time.Second), s.serial)
+	err := s.take(ctx, mysqlLock+tag, s.name, s.name, int64(s.wait/time.Second), s.serial)
+	if err != nil || s.wait == 0 || s.protocol.simulated {
+		return err
+	}
+	// The statement has read the server's role before its wait. A switchover since then
+	// may be the very reason why the holder let go.
+	if err = s.Check(ctx); errors.Is(err, lock.ErrNotHeld) {
+		return sqlengine.ErrReadOnly
+	}
+	return err
 }
 
 func (s *namedSession) Check(ctx context.Context) error { return s.confirm(ctx, mysqlCheck, s.name) }

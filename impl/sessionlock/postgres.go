@@ -76,7 +76,7 @@ func (s *advisorySession) Lock(ctx context.Context, tag string) (err error) {
 	if s.answer == shared {
 		s.protocol.pooled.Store(true)
 	}
-	if err != nil && s.protocol.cfg.Dialect.Class(err) == dialect.Busy {
+	if err != nil && s.wait > 0 && s.protocol.cfg.Dialect.Class(err) == dialect.Busy {
 		return lock.ErrHeld
 	}
 	return err
@@ -113,6 +113,23 @@ func (s *advisorySession) Undo(ctx context.Context) error {
 
 // advisoryTransaction implements pinned.Session with pg_advisory_xact_lock.
 type advisoryTransaction struct{ advisorySession }
+
+// Lock ends with a check. Until its next statement, the session would keep the snapshot
+// of the locking one, and CREATE INDEX CONCURRENTLY would wait for the release.
+func (s *advisoryTransaction) Lock(ctx context.Context, tag string) error {
+	if err := s.advisorySession.Lock(ctx, tag); err != nil || s.protocol.simulated {
+		return err
+	}
+	return s.Check(ctx)
+}
+
+// Check sends a statement that takes no snapshot. No pooler moves an open transaction.
+func (s *advisoryTransaction) Check(ctx context.Context) error {
+	if s.protocol.simulated {
+		return s.advisorySession.Check(ctx)
+	}
+	return s.exec(ctx, "SHOW lockstep.owner")
+}
 
 func (s *advisoryTransaction) Unlock(ctx context.Context) error { return s.exec(ctx, "COMMIT") }
 func (s *advisoryTransaction) Undo(ctx context.Context) error   { return s.exec(ctx, "ROLLBACK") }

@@ -23,15 +23,15 @@ type target interface {
 
 // protocol implements pinned.Protocol.
 type protocol struct {
-	db       *sql.DB
-	cfg      Config
-	pooled   atomic.Bool   // set once a pooler in transaction mode has shown itself
-	attempts atomic.Uint64 // numbers the grants on MySQL
+	db        *sql.DB
+	cfg       Config
+	simulated bool          // the server has no snapshots and never changes its role
+	pooled    atomic.Bool   // set once a pooler in transaction mode has shown itself
+	attempts  atomic.Uint64 // numbers the grants on MySQL
 }
 
-// Examine refuses a replica, which would grant locks that the primary knows nothing
-// of, and looks for a pooler.
-func (p *protocol) Examine(ctx context.Context) error {
+// examine waits for a server that is not read-only, and looks for a pooler there.
+func (p *protocol) examine(ctx context.Context) error {
 	postgres := p.cfg.Dialect.Kind() == dialect.KindPostgres
 	query := "SELECT " + mysqlReadOnly
 	if postgres {
@@ -55,13 +55,13 @@ func (p *protocol) Begin(ctx context.Context, key string, wait time.Duration) (p
 	if err != nil {
 		return nil, err
 	}
-	conn, err := p.db.Conn(ctx)
+	conn, err := sqlengine.Conn(ctx, p.db)
 	if err != nil {
 		return nil, err
 	}
 	s, err := t.begin(ctx, session{protocol: p, conn: conn, wait: wait, owner: p.cfg.NewOwner()})
 	if err != nil {
-		pinned.Discard(conn)
+		sqlengine.Discard(conn)
 	}
 	return s, err
 }

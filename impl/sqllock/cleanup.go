@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
 // MinIdle is the shortest idle time that [Mutex.CleanUp] takes.
@@ -17,6 +18,10 @@ const MinIdle = time.Minute
 // and then, from one process or from several: it deletes what the run before it
 // announced, so a row goes after one to two times idle.
 //
+// It works in batches of 500 rows, each within RequestTimeout, and skips rows that
+// are locked, so renewals go on meanwhile. Only ctx limits the whole run. After an
+// error, deleted counts the batches that were done.
+//
 // With a row goes the count of its grants, and tokens must never start again.
 // So the largest token of the rows to be deleted is first put into the floor, a
 // table of one row above which new rows start to count. It must be there long
@@ -27,10 +32,11 @@ func (m *Mutex) CleanUp(ctx context.Context, idle time.Duration) (deleted int64,
 		return 0, fmt.Errorf("sqllock: clean up: %w: idle time %v is below the minimum of %v",
 			lock.ErrInvalid, idle, MinIdle)
 	}
-	ms := idle.Milliseconds()
-	deleted, err = m.engine.Do(ctx, m.protocol.DeleteIdle(ms))
-	if err == nil {
-		_, err = m.engine.Do(ctx, m.protocol.RaiseFloor(ms))
+	job := table.CleanUp{Protocol: m.protocol, Idle: idle, Do: m.engine.Do}
+	if m.simulated {
+		deleted, err = job.AtOnce(ctx)
+	} else {
+		deleted, err = job.InBatches(ctx)
 	}
 	if err != nil {
 		return deleted, fmt.Errorf("sqllock: clean up: %w", err)

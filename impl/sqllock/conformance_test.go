@@ -40,7 +40,7 @@ func TestConformance(t *testing.T) {
 }
 
 func TestConformanceOnServers(t *testing.T) {
-	for name, open := range map[string]func(testing.TB) sqltest.Backend{"postgres": sqltest.Postgres, "mariadb": sqltest.MariaDB} {
+	for name, open := range sqltest.Servers {
 		t.Run(name, func(t *testing.T) {
 			b := open(t)
 			connect := func(t *testing.T) *sql.DB {

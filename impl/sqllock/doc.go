@@ -26,7 +26,8 @@
 //
 // Drivers: jackc/pgx/v5/stdlib, go-sql-driver/mysql and modernc.org/sqlite are
 // the tested ones. For MySQL set interpolateParams=true in the data source name;
-// without it, the driver makes three requests of every statement.
+// without it, the driver makes three requests of every statement. A pool with
+// autocommit off is refused.
 //
 // What belongs here: locks that are rows with a lease, their clean-up, and the
 // optimistic version check that so often makes a lock needless. What does not:

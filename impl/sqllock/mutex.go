@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
@@ -19,9 +20,10 @@ const MaxKey = sqlengine.MaxKey
 // It is not reentrant: a holder that asks again waits for itself, and
 // lock.WithOwner is lock.ErrInvalid.
 type Mutex struct {
-	engine   *sqlengine.Engine
-	protocol table.Protocol
-	admin    sqlengine.Admin
+	engine    *sqlengine.Engine
+	protocol  table.Protocol
+	admin     sqlengine.Admin
+	simulated bool
 }
 
 // New makes a mutex. It sends nothing: [Mutex.CreateSchema] creates the tables.
@@ -31,12 +33,17 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	if err != nil {
 		return nil, err
 	}
-	engine, err := sqlengine.New(protocol, table.Config(cfg).Engine())
+	floor := protocol.Table + "_floor"
+	settings := table.Config(cfg).Engine()
+	settings.Server = sqlengine.Server{
+		DB: db, Dialect: cfg.Dialect, Lock: sqlengine.TableLock, Tables: []string{protocol.Table, floor},
+	}
+	engine, err := sqlengine.New(protocol, settings)
 	if err != nil {
 		return nil, err
 	}
-	admin := sqlengine.Admin{Engine: engine, Pool: protocol.Pool, Table: protocol.Table, Side: protocol.Table + "_floor"}
-	return &Mutex{engine: engine, protocol: protocol, admin: admin}, nil
+	admin := sqlengine.Admin{Engine: engine, Pool: protocol.Pool, Table: protocol.Table, Side: floor}
+	return &Mutex{engine: engine, protocol: protocol, admin: admin, simulated: clock.Simulated(cfg.Clock)}, nil
 }
 
 // Acquire implements lock.Locker. Without contention it sends one statement;
@@ -46,7 +53,7 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 // it, and a TTL below 10 ms, is lock.ErrInvalid. Acquire waits through
 // deadlocks, a busy database and lost connections. Once the database has answered
 // this mutex (see [Mutex.Ping]), it also waits through restarts and failovers. Any
-// other error ends the wait.
+// other error ends the wait. The first call checks the server's settings as Ping does.
 //
 // After a statement without an answer, Acquire releases what it may have been
 // granted. If that release fails, or finds nothing and so may have overtaken the

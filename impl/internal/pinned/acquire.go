@@ -107,12 +107,15 @@ func (c *call) wait(ctx context.Context) error {
 	}
 }
 
-// passing reports whether a waiter goes on after err, and records an outage.
+// passing reports whether a waiter goes on after err, and records why it has to.
 func (c *call) passing(ctx context.Context, err error) bool {
+	d := c.locker.cfg.Dialect
 	switch {
-	case errors.Is(err, lock.ErrHeld), errors.Is(err, ErrAgain):
+	case errors.Is(err, lock.ErrHeld):
+		c.Held()
+	case errors.Is(err, ErrAgain):
 		c.Answered()
-	case ctx.Err() == nil && sqlengine.Outage(c.locker.keeper, c.locker.cfg.Dialect, err):
+	case ctx.Err() == nil && (d.Class(err).Transient() || sqlengine.Outage(c.locker.keeper, d, err)):
 		c.Outage(err)
 	default:
 		return false

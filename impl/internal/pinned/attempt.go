@@ -5,9 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -24,7 +26,8 @@ type request struct {
 	ctx     context.Context // ends with the request
 	cancel  context.CancelFunc
 	done    clock.Event
-	err     error // valid after done
+	err     error        // valid after done
+	blocker atomic.Int32 // what an interrupt found the statement waiting for
 }
 
 // attempt asks for the lock on one connection, and sets c.lease if it succeeds.
@@ -41,9 +44,18 @@ func (c *call) attempt(ctx context.Context, wait time.Duration) error {
 	}
 	if err := cmp.Or(r.done.Wait(ctx, clock.NoLimit), ctx.Err()); err != nil {
 		c.cleanUp(ctx, r, l.abandon)
+		switch r.blocker.Load() {
+		case byHolder:
+			c.Held()
+		case byTable:
+			c.Outage(ErrTableLocked)
+		}
 		return err
 	}
 	l.tags.put(r.tag)
+	if wait > 0 && sqlengine.TimedOut(r.err) { // the server's limit is shorter than the slice
+		r.err = fmt.Errorf("%w: %w", lock.ErrHeld, r.err)
+	}
 	if r.err != nil {
 		c.cleanUp(ctx, r, l.refuse)
 		return r.err
@@ -65,7 +77,7 @@ func (l *Locker) send(ctx context.Context, s Session, wait time.Duration) *reque
 	clk := l.cfg.Clock
 	l.keeper.Reached()
 	r := &request{session: s, done: clk.NewEvent()}
-	if wait > 0 && l.hasCatalog {
+	if wait > 0 && !clock.Simulated(clk) {
 		r.tag = l.tags.get()
 	}
 	r.ctx, r.cancel = clk.WithTimeout(context.WithoutCancel(ctx), wait+l.cfg.RequestTimeout)
@@ -94,10 +106,10 @@ func (l *Locker) refuse(ctx context.Context, r *request) error {
 // abandon stops a request that nobody waits for. It undoes the request on its own
 // connection, so the clean-up cannot overtake it.
 func (l *Locker) abandon(ctx context.Context, r *request) error {
-	if !l.hasCatalog {
+	if clock.Simulated(l.cfg.Clock) { // there is no process list to find the statement in
 		r.cancel()
 		_ = r.done.Wait(ctx, clock.NoLimit) // ctx never ends
-		Discard(r.session.Conn())
+		sqlengine.Discard(r.session.Conn())
 		return nil
 	}
 	interrupted := false
@@ -105,7 +117,7 @@ func (l *Locker) abandon(ctx context.Context, r *request) error {
 	for pause := time.Millisecond; r.done.Wait(ctx, pause) != nil; pause = min(2*pause, pauseMax) {
 		if r.tag != "" {
 			interrupted = true
-			_ = l.alone(r.ctx, func(ctx context.Context) error { return l.interrupt(ctx, r.tag) })
+			_ = l.alone(r.ctx, func(ctx context.Context) error { return l.interrupt(ctx, r) })
 		}
 	}
 	// A late interrupt must not hit the connection's next user.

@@ -37,9 +37,25 @@ func (t *tags) put(tag string) {
 	}
 }
 
-// interrupt cancels the running statement that ends with tag. Users need no
-// privilege to see and cancel their own statements.
-func (l *Locker) interrupt(ctx context.Context, tag string) error {
+// What a statement waits for.
+const (
+	byNothing = iota
+	byHolder
+	byTable
+)
+
+// These queries return the session that runs the statement with a tag, and what that
+// statement waits for. MySQL has no state of its own for the wait for a row.
+const (
+	postgresStatement = "SELECT pid, CASE WHEN wait_event IN ('transactionid', 'tuple', 'advisory') THEN 1 " +
+		"WHEN wait_event = 'relation' THEN 2 ELSE 0 END FROM pg_stat_activity WHERE state = 'active' AND query LIKE $1"
+	mysqlStatement = "SELECT ID, IF(STATE LIKE 'Waiting for %lock' OR STATE LIKE 'Waiting for table%', 2, 1) " +
+		"FROM information_schema.PROCESSLIST WHERE INFO LIKE ?"
+)
+
+// interrupt cancels the running statement of r, and records what it was waiting for.
+// Users need no privilege to see and cancel their own statements.
+func (l *Locker) interrupt(ctx context.Context, r *request) error {
 	conn, err := l.db.Conn(ctx)
 	if err != nil {
 		return err
@@ -48,14 +64,20 @@ func (l *Locker) interrupt(ctx context.Context, tag string) error {
 	// ctx ends as soon as the interrupt works, which would cost this connection too.
 	ctx, cancel := l.limited(context.WithoutCancel(ctx))
 	defer cancel()
-	if l.cfg.Dialect.Kind() == dialect.KindPostgres {
-		_, err := conn.ExecContext(ctx,
-			"SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE state = 'active' AND query LIKE $1", "%"+tag)
-		return err
+	postgres, find := l.cfg.Dialect.Kind() == dialect.KindPostgres, mysqlStatement
+	if postgres {
+		find = postgresStatement
 	}
 	var id uint64
-	err = conn.QueryRowContext(ctx, "SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE ?", "%"+tag).Scan(&id)
-	if err == nil {
+	var blocker int32
+	if err := conn.QueryRowContext(ctx, find, "%"+r.tag).Scan(&id, &blocker); err != nil {
+		return err
+	}
+	r.blocker.CompareAndSwap(byNothing, blocker)
+	if postgres { // behind a pooler the session may serve another client by now
+		_, err = conn.ExecContext(ctx,
+			"SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE state = 'active' AND query LIKE $1", "%"+r.tag)
+	} else {
 		_, err = conn.ExecContext(ctx, fmt.Sprintf("KILL QUERY %d", id))
 	}
 	return err

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -121,7 +122,7 @@ func (h hold) Renew(ctx context.Context) (time.Time, error) {
 	lifecycle.Renewed(h.life, sent, err)
 	if err != nil {
 		h.End(lock.ErrSessionExpired) // before closing frees the lock
-		Discard(h.session.Conn())
+		sqlengine.Discard(h.session.Conn())
 	}
 	return time.Time{}, err
 }

@@ -23,11 +23,12 @@ import (
 // ErrAgain means that an attempt ended without a decision and can be repeated.
 var ErrAgain = errors.New("the attempt was interrupted")
 
+// ErrTableLocked means that a lock on the whole table, as during a schema change, kept
+// an attempt from finding out whether the key is held.
+var ErrTableLocked = errors.New("the lock's table is locked by another session")
+
 // Protocol is one kind of lock. The caller limits its requests through ctx.
 type Protocol interface {
-	// Examine checks that the server suits the lock. It runs before the first
-	// attempt, and again until it succeeds.
-	Examine(ctx context.Context) error
 	// Begin pins a connection for one attempt, which waits for the holder for up to
 	// wait; zero means not at all. It locks nothing.
 	Begin(ctx context.Context, key string, wait time.Duration) (Session, error)
@@ -59,6 +60,10 @@ type Config struct {
 	Dialect                           dialect.Dialect
 	Clock                             clock.Clock
 	CheckEvery, RequestTimeout, Slice time.Duration
+	// Server is checked before the first attempt. New fills in its DB, Dialect and Silence.
+	Server sqlengine.Server
+	// Examine, if not nil, must succeed once before the first attempt.
+	Examine func(context.Context) error
 	// TryFirst makes Acquire start with an attempt that does not wait.
 	TryFirst bool
 	// Warning, if not nil, returns a problem that every call should report, or nil.
@@ -73,9 +78,8 @@ type Locker struct {
 	keeper   *lifecycle.Keeper
 	tags     tags
 	examined atomic.Bool
+	wrote    atomic.Bool
 	turn     clock.Signal // see alone
-
-	hasCatalog bool // see HasCatalog
 }
 
 // New returns a Locker and sends nothing. A bad setting is lock.ErrInvalid.
@@ -90,10 +94,10 @@ func New(db *sql.DB, p Protocol, cfg Config) (*Locker, error) {
 	if cfg.Dialect.Kind() == dialect.KindMySQL { // it counts whole seconds
 		cfg.Slice = (cfg.Slice + time.Second - 1).Truncate(time.Second)
 	}
-	l := &Locker{
-		db: db, protocol: p, cfg: cfg, keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock),
-		turn: cfg.Clock.NewSignal(), hasCatalog: HasCatalog(db),
-	}
+	cfg.Server.DB, cfg.Server.Dialect, cfg.Server.Silence = db, cfg.Dialect, cfg.CheckEvery+cfg.RequestTimeout
+	l := &Locker{db: db, protocol: p, cfg: cfg, keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock), turn: cfg.Clock.NewSignal()}
+	l.keeper.SetCheck(l.checkServer)
+	l.examined.Store(cfg.Examine == nil)
 	l.turn.Notify()
 	return l, nil
 }
@@ -113,11 +117,14 @@ func (c Config) check(db *sql.DB) error {
 	return nil
 }
 
-// Ping reaches the server and examines it.
+// Ping reaches the server and, until that has passed once, checks its settings.
 func (l *Locker) Ping(ctx context.Context) error {
-	err := l.db.PingContext(ctx)
+	err := sqlengine.ExplainFullPool(l.db, l.db.PingContext(ctx))
 	if err == nil {
 		l.keeper.Reached()
+		err = l.keeper.CheckServer(ctx)
+	}
+	if err == nil {
 		err = l.examine(ctx)
 	}
 	if err != nil {
@@ -126,8 +133,21 @@ func (l *Locker) Ping(ctx context.Context) error {
 	return nil
 }
 
-// Reached records that the server has answered a request of the caller's.
-func (l *Locker) Reached() { l.keeper.Reached() }
+// Wrote records that the server has accepted a write of the caller's.
+func (l *Locker) Wrote() {
+	l.keeper.Reached()
+	l.wrote.Store(true)
+}
+
+// checkServer implements lifecycle.Check. A server that has turned read-only after a
+// write is in a switchover, which a waiter sits out.
+func (l *Locker) checkServer(ctx context.Context) (lifecycle.Verdict, error) {
+	v, err := l.cfg.Server.Check(l.cfg.Clock, l.cfg.RequestTimeout)(ctx)
+	if l.wrote.Load() && errors.Is(v.Refusal, sqlengine.ErrReadOnly) {
+		return lifecycle.Verdict{}, v.Refusal
+	}
+	return v, err
+}
 
 // Close ends all waits and leases. It leaves the pool open.
 func (l *Locker) Close() error { return l.keeper.Close() }
@@ -138,7 +158,7 @@ func (l *Locker) Operate(ctx context.Context, verb, key string, request func(con
 	defer cancel()
 	err := sqlengine.CheckName("key", key)
 	if err == nil {
-		err = request(ctx)
+		err = sqlengine.ExplainFullPool(l.db, request(ctx))
 	}
 	return l.keeper.Describe(verb, key, err)
 }
@@ -149,7 +169,7 @@ func (l *Locker) examine(ctx context.Context) error {
 	}
 	return l.alone(ctx, func(ctx context.Context) (err error) {
 		if !l.examined.Load() {
-			err = l.protocol.Examine(ctx)
+			err = sqlengine.ExplainFullPool(l.db, l.cfg.Examine(ctx))
 			l.examined.Store(err == nil)
 		}
 		return err
@@ -181,7 +201,7 @@ func (l *Locker) end(ctx context.Context, s Session, last func(context.Context) 
 	if err == nil && reuse {
 		s.GiveBack(ctx)
 	} else {
-		Discard(s.Conn())
+		sqlengine.Discard(s.Conn())
 	}
 	return err
 }
@@ -195,9 +215,4 @@ func (l *Locker) unanswered(err error) bool {
 	}
 	return l.cfg.Dialect.Class(err) == dialect.Unknown &&
 		!errors.Is(err, lock.ErrHeld) && !errors.Is(err, lock.ErrNotHeld) && !errors.Is(err, sql.ErrConnDone)
-}
-
-// Discard closes a connection instead of returning it to its pool.
-func Discard(conn *sql.Conn) {
-	_ = conn.Raw(func(any) error { return driver.ErrBadConn }) // this error makes database/sql close it
 }

@@ -51,9 +51,13 @@ var probes = []string{
 	"UPDATE {table} SET token = token WHERE 1 = 0",
 }
 
-// Ping checks that the tables exist, have a fit engine, and may be used.
+// Ping checks the server's settings, and that the tables exist, have a fit engine,
+// and may be used.
 func (a Admin) Ping(ctx context.Context) error {
-	err := a.probe(ctx)
+	err := a.CheckServer(ctx)
+	if err == nil {
+		err = a.probe(ctx)
+	}
 	if err == nil {
 		err = a.RequireInnoDB(ctx)
 	}
@@ -79,6 +83,9 @@ func (a Admin) probe(ctx context.Context) error {
 	}
 	return nil
 }
+
+// CheckServer applies the rules of servercheck.go, unless they have passed before.
+func (a Admin) CheckServer(ctx context.Context) error { return a.Engine.keeper.CheckServer(ctx) }
 
 // Reached records that the database has answered a request sent past the engine.
 func (a Admin) Reached() { a.Engine.keeper.Reached() }

@@ -50,7 +50,7 @@ func (e *Engine) newClaim(key string, r lock.Request) (Claim, error) {
 func (e *Engine) owner(asked, fresh string) (string, error) {
 	switch {
 	case asked == "":
-		return fresh, nil
+		return fresh, CheckName("result of NewOwner", fresh)
 	case !e.cfg.Reentrant:
 		return "", fmt.Errorf("%w: this lock is not reentrant, so it takes no owner", lock.ErrInvalid)
 	}

@@ -28,6 +28,8 @@ type Config struct {
 	Name      string // of the package, for errors
 	Dialect   dialect.Dialect
 	Reentrant bool // whether a caller may name the owner
+	// Server, if it has a DB, is checked before the first attempt.
+	Server Server
 
 	Clock          clock.Clock
 	TTL            time.Duration

@@ -44,10 +44,11 @@ func New(protocol Protocol, cfg Config) (*Engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cfg.Name, err)
 	}
-	return &Engine{
-		protocol: protocol, cfg: cfg, clk: cfg.Clock,
-		keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock), waiting: newWaiters(cfg),
-	}, nil
+	keeper := lifecycle.NewKeeper(cfg.Name, cfg.Clock)
+	if cfg.Server.DB != nil {
+		keeper.SetCheck(cfg.Server.Check(cfg.Clock, cfg.RequestTimeout))
+	}
+	return &Engine{protocol: protocol, cfg: cfg, clk: cfg.Clock, keeper: keeper, waiting: newWaiters(cfg)}, nil
 }
 
 // Acquire implements lock.Locker.

@@ -21,8 +21,7 @@ func TableOptions(d dialect.Dialect) string {
 type ReadRow func(ctx context.Context, query string, args []any, dest ...any) error
 
 // engineOf always returns one row. The engine is empty for a view or a missing table.
-const engineOf = "SELECT COALESCE(MAX(ENGINE), '') FROM information_schema.TABLES " +
-	"WHERE TABLE_SCHEMA = COALESCE(?, DATABASE()) AND TABLE_NAME = ?"
+const engineOf = "SELECT COALESCE(MAX(ENGINE), '') FROM information_schema.TABLES" + ofTable
 
 // RequireInnoDB returns lock.ErrInvalid if one of the MySQL tables has another
 // engine: MyISAM, Aria and MEMORY silently ignore FOR UPDATE and ROLLBACK. It sends
@@ -32,12 +31,8 @@ func RequireInnoDB(ctx context.Context, d dialect.Dialect, read ReadRow, tables 
 		return nil
 	}
 	for _, table := range tables {
-		args := []any{nil, table}
-		if schema, name, ok := strings.Cut(table, "."); ok {
-			args = []any{schema, name}
-		}
 		var engine string
-		if err := read(ctx, engineOf, args, &engine); err != nil {
+		if err := read(ctx, engineOf, tableArgs(table), &engine); err != nil {
 			return fmt.Errorf("look up the engine of table %s: %w", table, err)
 		}
 		if engine != "" && !strings.EqualFold(engine, "InnoDB") {

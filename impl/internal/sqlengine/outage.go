@@ -13,21 +13,18 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// ErrReadOnly is a connector's error for a server that does not accept writes.
+// ErrReadOnly is the error for a server that does not accept writes.
 var ErrReadOnly = errors.New("the server is a standby or read-only; locks need the primary")
 
 // Outage reports whether a waiter should sit err out: a lost connection, a request
-// without an answer, or a server that is starting, stopping, full or read-only.
-// Refusals count only once k has reached the server; before that the address is
-// probably wrong. The caller checks its own context first.
+// that was interrupted or got no answer, or a server that is starting, stopping, full
+// or read-only. Refusals count only once k has reached the server; before that the
+// address is probably wrong. The caller checks its own context first.
 func Outage(k *lifecycle.Keeper, d dialect.Dialect, err error) bool {
-	state, number := codes(err)
 	switch {
-	case slices.Contains(interruptedStates, state), slices.Contains(interruptedNumbers, number):
+	case interrupted.match(err), TimedOut(err):
 		return true
-	case slices.Contains(unavailableStates, state), slices.Contains(unavailableNumbers, number),
-		strings.HasPrefix(state, "08"), // connection exception; PgBouncer uses it for all its refusals
-		readOnly(err):
+	case unavailable.match(err), readOnly(err):
 		return k.HasReached()
 	case d.Class(err) != dialect.Unknown:
 		return false
@@ -36,47 +33,118 @@ func Outage(k *lifecycle.Keeper, d dialect.Dialect, err error) bool {
 		errors.Is(err, driver.ErrBadConn) || errors.Is(err, sql.ErrConnDone) || errors.Is(err, mysql.ErrInvalidConn)
 }
 
-// Codes from the error references of PostgreSQL (states), and of MySQL and MariaDB
-// (numbers).
+// TimedOut reports whether the server has ended a statement at its own time limit.
+func TimedOut(err error) bool { return timedOut.match(err) }
+
+// codes is a set of errors: SQLSTATEs of PostgreSQL or their two-letter classes, and
+// numbers of MySQL and MariaDB. The names are those of the servers' error references.
+type codes struct {
+	states  []string
+	numbers []uint16
+}
+
 var (
-	interruptedStates = []string{
-		"25P03", // idle_in_transaction_session_timeout
-		"57P01", // admin_shutdown
-		"57P02", // crash_shutdown
-		"57P05", // idle_session_timeout
+	timedOut = codes{
+		[]string{"57014"}, // query_canceled, also by an operator
+		[]uint16{
+			1969, // ER_STATEMENT_TIMEOUT of MariaDB
+			3024, // ER_QUERY_TIMEOUT
+		},
 	}
-	unavailableStates = []string{
-		"53300", // too_many_connections
-		"57P03", // cannot_connect_now
+
+	// interrupted ends a statement or a session that the server had accepted.
+	interrupted = codes{
+		[]string{
+			"25P03", // idle_in_transaction_session_timeout
+			"25P04", // transaction_timeout
+			"40003", // statement_completion_unknown
+			"57P01", // admin_shutdown
+			"57P02", // crash_shutdown
+			"57P05", // idle_session_timeout
+		},
+		[]uint16{
+			1053,                   // ER_SERVER_SHUTDOWN
+			1152,                   // ER_ABORTING_CONNECTION
+			1158, 1159, 1160, 1161, // ER_NET_*: the server failed to read or write
+			1180,       // ER_ERROR_DURING_COMMIT, as from a Galera node that loses its cluster
+			1317,       // ER_QUERY_INTERRUPTED, by KILL QUERY or a shutdown
+			1412,       // ER_TABLE_DEF_CHANGED
+			1615,       // ER_NEED_REPREPARE
+			1689,       // ER_LOCK_ABORTED
+			1927,       // ER_CONNECTION_KILLED of MariaDB
+			2006, 2013, // CR_SERVER_GONE_ERROR and CR_SERVER_LOST, passed on by a proxy
+			3058,       // ER_USER_LOCK_DEADLOCK
+			3100,       // ER_RUN_HOOK_ERROR, from a group member without a majority
+			3169,       // ER_SESSION_WAS_KILLED
+			3781, 3782, // ER_GR_HOLD_*: a new primary is still catching up
+			4031, // ER_CLIENT_INTERACTION_TIMEOUT
+		},
 	}
-	interruptedNumbers = []uint16{
-		1053, // ER_SERVER_SHUTDOWN
-		1927, // ER_CONNECTION_KILLED
-		4031, // ER_CLIENT_INTERACTION_TIMEOUT
+
+	// unavailable turns a client away until the server has started or has room.
+	unavailable = codes{
+		[]string{
+			"08",    // connection exception; PgBouncer uses it for all its refusals
+			"53",    // insufficient resources: disk, memory, connections
+			"57P03", // cannot_connect_now
+		},
+		[]uint16{
+			1021, 1114, 3675, // ER_DISK_FULL, ER_RECORD_FILE_FULL, ER_DISK_FULL_NOWAIT
+			1037, 1041, 3015, // ER_OUTOFMEMORY, ER_OUT_OF_RESOURCES, ER_ENGINE_OUT_OF_MEMORY
+			1040, // ER_CON_COUNT_ERROR
+			1047, // ER_UNKNOWN_COM_ERROR, from a Galera node that is not ready
+			1135, // ER_CANT_CREATE_THREAD
+			1203, // ER_TOO_MANY_USER_CONNECTIONS
+			1206, // ER_LOCK_TABLE_FULL
+			1226, // ER_USER_LIMIT_REACHED
+			1461, // ER_MAX_PREPARED_STMT_COUNT_REACHED
+			1637, // ER_TOO_MANY_CONCURRENT_TRXS
+			3032, // ER_SERVER_OFFLINE_MODE
+			3168, // ER_SERVER_ISNT_AVAILABLE
+			4081, // ER_DA_GLOBAL_CONN_LIMIT
+		},
 	}
-	unavailableNumbers = []uint16{
-		1040, // ER_CON_COUNT_ERROR
-		1047, // ER_UNKNOWN_COM_ERROR, from a Galera node that is not ready
-		1203, // ER_TOO_MANY_USER_CONNECTIONS
-	}
-	readOnlyNumbers = []uint16{
-		1290, // ER_OPTION_PREVENTS_STATEMENT
-		1792, // ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION
-		1836, // ER_READ_ONLY_MODE
+
+	writesRefused = codes{
+		[]string{"25006"}, // read_only_sql_transaction
+		[]uint16{
+			1036, // ER_OPEN_AS_READONLY
+			1290, // ER_OPTION_PREVENTS_STATEMENT
+			1792, // ER_CANT_EXECUTE_IN_READ_ONLY_TRANSACTION
+			1836, // ER_READ_ONLY_MODE
+			1874, // ER_INNODB_READ_ONLY
+			3989, // ER_SCHEMA_READ_ONLY
+		},
 	}
 )
 
-// readOnly reports whether err comes from a server that does not accept writes.
-func readOnly(err error) bool {
-	state, number := codes(err)
-	if state == "" && number == 0 {
-		return errors.Is(err, ErrReadOnly)
-	}
-	return state == "25006" || slices.Contains(readOnlyNumbers, number) // read_only_sql_transaction
+func (c codes) match(err error) bool {
+	state, number := codeOf(err)
+	return slices.Contains(c.numbers, number) ||
+		slices.ContainsFunc(c.states, func(prefix string) bool { return strings.HasPrefix(state, prefix) })
 }
 
-// codes returns the SQLSTATE of a PostgreSQL error or the number of a MySQL error.
-func codes(err error) (state string, number uint16) {
+// readOnly reports whether err comes from a server that does not accept writes.
+func readOnly(err error) bool {
+	if !fromServer(err) {
+		return errors.Is(err, ErrReadOnly)
+	}
+	return writesRefused.match(err)
+}
+
+// refusedForGood reports whether the server will give the same error next time, as for
+// a missing privilege or an unknown function.
+func refusedForGood(err error) bool {
+	return fromServer(err) && !interrupted.match(err) && !timedOut.match(err) && !unavailable.match(err)
+}
+
+func fromServer(err error) bool {
+	state, number := codeOf(err)
+	return state != "" || number != 0
+}
+
+// codeOf returns the SQLSTATE of a PostgreSQL error or the number of a MySQL error.
+func codeOf(err error) (state string, number uint16) {
 	var pg interface{ SQLState() string }
 	if errors.As(err, &pg) {
 		return pg.SQLState(), 0

@@ -24,7 +24,16 @@ func (p Pool) Exec(ctx context.Context, statement string, args ...any) (r sql.Re
 
 // One is a [ReadRow]. Without a row it returns sql.ErrNoRows.
 func (p Pool) One(ctx context.Context, query string, args []any, dest ...any) error {
-	return p.DB.QueryRowContext(ctx, query, args...).Scan(dest...)
+	return ExplainFullPool(p.DB, p.DB.QueryRowContext(ctx, query, args...).Scan(dest...))
+}
+
+// Text returns all rows of a query as text. NULL is empty.
+func (p Pool) Text(ctx context.Context, query string, args ...any) (rows [][]string, err error) {
+	err = p.use(ctx, func(conn *sql.Conn) error {
+		rows, err = readText(ctx, conn, query, args)
+		return err
+	})
+	return rows, err
 }
 
 // Number runs a statement that returns one number or no row. Its arguments must be
@@ -95,13 +104,13 @@ func (p Pool) use(ctx context.Context, send func(*sql.Conn) error) error {
 }
 
 func (p Pool) useOnce(ctx context.Context, send func(*sql.Conn) error) error {
-	conn, err := p.DB.Conn(ctx)
+	conn, err := Conn(ctx, p.DB)
 	if err != nil {
 		return NoEffect(err)
 	}
 	defer conn.Close()
 	if err = send(conn); err != nil && readOnly(err) {
-		_ = conn.Raw(func(any) error { return driver.ErrBadConn }) // makes the pool drop it
+		Discard(conn)
 	}
 	return err
 }

@@ -24,9 +24,7 @@ func (r *request) acquire(ctx context.Context, call *lifecycle.Call) (lease *Lea
 		switch {
 		case err == nil:
 			return lease, nil
-		case errors.Is(err, lock.ErrHeld):
-			err = errStillHeld
-		case errors.Is(err, lifecycle.ErrTooLate), e.passing(err):
+		case errors.Is(err, lock.ErrHeld), errors.Is(err, lifecycle.ErrTooLate), e.passing(err):
 		case ctx.Err() == nil && Outage(e.keeper, e.cfg.Dialect, err):
 			call.Outage(err)
 			r = r.after(err)
@@ -37,14 +35,14 @@ func (r *request) acquire(ctx context.Context, call *lifecycle.Call) (lease *Lea
 		switch woken := e.waiting.pause(ctx, q, pause.Next()); {
 		case woken == nil:
 			pause = *e.backoff()
-		case !errors.Is(woken, clock.ErrTimeout):
+		case errors.Is(woken, clock.ErrTimeout):
+		case errors.Is(err, lock.ErrHeld):
+			return nil, woken // the call adds lock.ErrHeld
+		default:
 			return nil, fmt.Errorf("%w: %w", err, woken)
 		}
 	}
 }
-
-// errStillHeld explains why a wait ran out. lock.ErrHeld itself is for TryAcquire.
-var errStillHeld = errors.New(lock.ErrHeld.Error())
 
 // after returns the request to use after a failure. If a clean-up may still be on
 // its way, the request gets a new identity, which that clean-up cannot release.

@@ -84,6 +84,14 @@ func Each(t *testing.T, test func(t *testing.T, b Backend)) {
 	}
 }
 
+// Servers starts each database server by its name. Unlike [Each] it includes MySQL,
+// which takes seconds to start.
+var Servers = map[string]func(testing.TB) Backend{
+	"postgres": Postgres,
+	"mariadb":  MariaDB,
+	"mysql":    func(t testing.TB) Backend { return MySQL(t) },
+}
+
 // SQLite opens a database in memory. A clock makes it read that clock.
 func SQLite(t testing.TB, clk clock.Clock) Backend {
 	t.Helper()

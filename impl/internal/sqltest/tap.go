@@ -60,6 +60,13 @@ func (t *Tap) On(match string, run func(ctx context.Context, send func() error) 
 	t.faults = append(t.faults, &fault{match, run})
 }
 
+// Clear forgets the faults that have not struck.
+func (t *Tap) Clear() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.faults = nil
+}
+
 func (t *Tap) take(statement string) *fault {
 	t.mu.Lock()
 	defer t.mu.Unlock()

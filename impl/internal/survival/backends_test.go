@@ -30,6 +30,7 @@ var products = map[string]func(*testing.T) []backend{
 	"redis":     startRedis,
 	"postgres":  startPostgres,
 	"mariadb":   startMariaDB,
+	"mysql":     startMySQL,
 	"zookeeper": startZooKeeper,
 	"etcd":      startEtcd,
 	"consul":    startConsul,

@@ -64,6 +64,12 @@ func startMariaDB(t *testing.T) []backend {
 	return mariadb.backends(t, addr)
 }
 
+func startMySQL(t *testing.T) []backend {
+	mysql := mariadb
+	mysql.name = "mysql"
+	return mysql.backends(t, realserver.MySQL(t, "max-connections=800", "max-connect-errors=100000").Addr())
+}
+
 func (d database) backends(t *testing.T, addr string) []backend {
 	admin := d.admin(t, addr)
 	disconnect := func(w *world) error { return d.disconnect(admin, w.proxy.sources()) }
@@ -80,7 +86,7 @@ func (d database) backends(t *testing.T, addr string) []backend {
 	return []backend{
 		d.complete(addr, database.table, backend{name: "table", erase: deleteFrom("lockstep_locks")}),
 		d.complete(addr, database.record, backend{name: "record", erase: deleteFrom("lockstep_records"), litter: holds}),
-		d.complete(addr, database.row, backend{name: "row", erase: disconnect, pinned: true, cannotFree: d.name == "mariadb"}),
+		d.complete(addr, database.row, backend{name: "row", erase: disconnect, pinned: true, cannotFree: d.name != "postgres"}),
 		d.complete(addr, database.sessionLock, backend{name: "session", erase: disconnect, pinned: true}),
 	}
 }

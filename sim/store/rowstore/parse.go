@@ -144,7 +144,7 @@ func (p *parser) setting() setting {
 
 func (p *parser) selectFrom(st *statement) {
 	st.verb = "SELECT"
-	if p.callsFunction() {
+	if p.isFormula() {
 		p.selectFormula(st)
 		return
 	}

@@ -6,8 +6,11 @@ import (
 	"strings"
 )
 
-// callsFunction reports whether the statement calls one of [functions].
-func (p *parser) callsFunction() bool {
+// isFormula reports whether the statement calls one of [functions] or reads a server variable.
+func (p *parser) isFormula() bool {
+	if strings.HasPrefix(p.peek(), "@@") {
+		return true
+	}
 	for i := 1; i < len(p.list); i++ {
 		if p.list[i] == "(" && functions[strings.ToUpper(p.list[i-1])].call != nil {
 			return true
@@ -92,7 +95,9 @@ func (p *parser) term() formula {
 		return constant(true)
 	case p.take("FALSE"):
 		return constant(false)
-	case p.take("@@READ_ONLY"):
+	case p.take("@@AUTOCOMMIT"):
+		return constant(int64(1))
+	case p.take("@@READ_ONLY"), p.take("@@INNODB_READ_ONLY"):
 		return constant(int64(0))
 	}
 	e := p.operand()

@@ -53,7 +53,7 @@ var leftOut = []struct {
 	{regexp.MustCompile(`^SELECT (?:CASE|COALESCE).*?((?:pg_\w*advisory\w*|GET_LOCK|RELEASE_LOCK)\([^)]*\)).*`), "SELECT $1 …"},
 	{regexp.MustCompile(`^(SELECT pg_advisory\w*\([^)]*\)) .*`), "$1 …"},
 	{regexp.MustCompile(`COALESCE\((current_setting\('[^']*'), true\), ''\)`), "$1)"},
-	{regexp.MustCompile(`\(CONCAT\(@@read_only\) NOT IN \('0', 'OFF'\)\)`), "@@read_only"},
+	{regexp.MustCompile(`\(CONCAT\(@@read_only, [^)]*\) NOT IN \([^)]*\)\)`), "@@read_only"},
 	{regexp.MustCompile(`lockstep_now_ms\(\)`), "now"},
 	{regexp.MustCompile(`\blockstep_`), ""},
 	{regexp.MustCompile(`\bheld\.`), ""},

@@ -56,9 +56,6 @@ func (c connector) Driver() driver.Driver { return c }
 // Open implements driver.Driver.
 func (c connector) Open(string) (driver.Conn, error) { return c.Connect(context.Background()) }
 
-// HasCatalog tells the locks that there is no process list or other system table to query.
-func (connector) HasCatalog() bool { return false }
-
 func (c connector) Connect(context.Context) (driver.Conn, error) {
 	if c.node.net.Kernel().Closing() {
 		return nil, errOver

@@ -64,7 +64,7 @@ func Mutex(ctx context.Context, db *sql.DB, s Settings) (*sqllock.Mutex, error) 
 // EXISTS needs the right to create even if the table exists.
 func prepare(ctx context.Context, m *sqllock.Mutex, s Settings) error {
 	unusable := m.Ping(ctx)
-	if unusable == nil || !s.Schema || errors.Is(unusable, lock.ErrInvalid) {
+	if unusable == nil || !s.Schema || errors.Is(unusable, lock.ErrInvalid) || errors.Is(unusable, lock.ErrUnsafeServer) {
 		return unusable
 	}
 	if err := m.CreateSchema(ctx); err != nil {

@@ -65,18 +65,3 @@ func (p Protocol) Exec(statement string, args ...any) func(context.Context) (int
 		return r.RowsAffected()
 	}
 }
-
-// DeleteIdle makes the request that deletes rows idle for so many milliseconds
-// whose tokens the floor has covered for as long.
-func (p Protocol) DeleteIdle(ms int64) func(context.Context) (int64, error) {
-	return p.Exec(p.Statements.DeleteIdle, ms, ms)
-}
-
-// RaiseFloor makes the request that puts the largest token of the idle rows
-// into the floor.
-func (p Protocol) RaiseFloor(ms int64) func(context.Context) (int64, error) {
-	if p.Dialect.Kind() == dialect.KindMySQL {
-		return p.Exec(p.Statements.RaiseFloor, ms, ms, ms)
-	}
-	return p.Exec(p.Statements.RaiseFloor, ms, ms)
-}

@@ -4,9 +4,8 @@ import "github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 
 // Keys are compared byte by byte in each of the databases. On MySQL that takes
 // a binary type: a text column would hold "a" and "A", or "a" and "a ", to be
-// the same lock. The index on the expiry is for MySQL alone, whose clean-up
-// would otherwise lock every row that it looks at; elsewhere it would only make
-// each renewal dearer.
+// the same lock. The index on the expiry is for processes of released versions on
+// MySQL, whose clean-up would otherwise lock every row.
 var schema = map[dialect.Kind][]string{
 	dialect.KindSQLite: {`
 CREATE TABLE IF NOT EXISTS {table} (

@@ -55,48 +55,18 @@ WHERE name = ? AND owner = ? AND expires_ms >= {now}`
 RETURNING pg_notify('{table}', name)`
 )
 
-// The clean-up. See sqllock.Mutex.CleanUp for the floor.
-const (
-	// One statement looks and deletes. Between a look and a delete of its own
-	// a row could be taken over, and a live lock would go.
-	deleteIdle = `
-DELETE FROM {table}
-WHERE expires_ms < {now} - ?
-AND token <= (SELECT token FROM {floor} WHERE raised_ms < {now} - ?)`
-
-	raiseFloor = `
-INSERT INTO {floor} AS f (id, token, raised_ms)
-SELECT 1, MAX(token), {now} FROM {table} WHERE expires_ms < {now} - ? HAVING COUNT(*) > 0
-ON CONFLICT (id) DO UPDATE
-SET token = excluded.token, raised_ms = excluded.raised_ms
-WHERE f.token < excluded.token AND f.raised_ms < {now} - ?`
-
-	// The time is assigned after the token, whose new value still satisfies its
-	// condition: see acquireMySQL.
-	raiseFloorMySQL = `
-INSERT INTO {floor} (id, token, raised_ms)
-SELECT 1, MAX(token), {now} FROM {table} WHERE expires_ms < {now} - ? HAVING COUNT(*) > 0
-ON DUPLICATE KEY UPDATE
-token = IF({floor}.token < VALUES(token) AND {floor}.raised_ms < {now} - ?, VALUES(token), {floor}.token),
-raised_ms = IF({floor}.token <= VALUES(token) AND {floor}.raised_ms < {now} - ?, VALUES(raised_ms), {floor}.raised_ms)`
-)
-
 // Statements are those above in the words of one database.
 type Statements struct {
 	Acquire, Renew, Release string
-	DeleteIdle, RaiseFloor  string
 	Schema                  []string
 }
 
 // NewStatements writes them for the table of the given name.
 func NewStatements(d dialect.Dialect, name string, notify bool) Statements {
 	write := func(statement string) string { return Rewrite(d, name, statement) }
-	s := Statements{
-		Acquire: write(acquireReturning), Renew: write(renew), Release: write(release),
-		DeleteIdle: write(deleteIdle), RaiseFloor: write(raiseFloor),
-	}
+	s := Statements{Acquire: write(acquireReturning), Renew: write(renew), Release: write(release)}
 	if d.Kind() == dialect.KindMySQL {
-		s.Acquire, s.RaiseFloor = write(acquireMySQL), write(raiseFloorMySQL)
+		s.Acquire = write(acquireMySQL)
 	}
 	if notify && d.Kind() == dialect.KindPostgres {
 		s.Release = write(releaseNotify)
