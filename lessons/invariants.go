@@ -20,6 +20,7 @@ var invariants = map[string]map[Lang]string{
 	"no-lost-sale":        {English: "sells what is left", Chinese: "有货就能卖出"},
 	"no-orphan":           {English: "holders know of it", Chinese: "持有者自己知情"},
 	"no-false-renewal":    {English: "notices a lost lock", Chinese: "能察觉锁已丢失"},
+	"no-lost-lease":       {English: "keeps its lease", Chinese: "工作期间不丢租约"},
 	"no-herd":             {English: "wakes only one", Chinese: "一次只唤醒一个"},
 	"no-deadlock":         {English: "deadlock-free", Chinese: "不会死锁"},
 	"fifo":                {English: "in order of asking", Chinese: "先到先得"},

@@ -19,6 +19,7 @@ var rules = map[string]map[Lang]string{
 	"no-lost-sale":        {English: "no buyer may be turned away while stock is left", Chinese: "还有库存时不得拒绝购买"},
 	"no-orphan":           {English: "a client must not own a lock for long without knowing it", Chinese: "客户端不得长时间占着锁而不自知"},
 	"no-false-renewal":    {English: "a client must not keep extending a lease that it has lost", Chinese: "客户端不得继续延长已经失去的租约"},
+	"no-lost-lease":       {English: "a client must keep its lease until its work is done", Chinese: "工作完成之前，客户端不得失去租约"},
 	"no-herd":             {English: "a release may wake only one waiting client", Chinese: "一次释放只能唤醒一个等待者"},
 	"no-deadlock":         {English: "clients must not wait for themselves or for each other", Chinese: "客户端不得等待自己，也不得互相等待"},
 	"fifo":                {English: "clients must get the lock in the order they asked", Chinese: "客户端必须按请求的顺序获得锁"},

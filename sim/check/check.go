@@ -88,6 +88,7 @@ func All() []Info {
 		{"no-lost-sale", Lock, "no step ends as sold-out or refused when a resource is above its lower bound", false, newNoLostSale},
 		{"no-orphan", Lock, "no live client owns a lock without knowing it for longer than the bound", false, perLock(newNoOrphan)},
 		{"no-false-renewal", Lock, "no client moves its deadline more than once after the store has ended its grant", false, perLock(newNoFalseRenewal)},
+		{"no-lost-lease", Lock, "no client's lease ends while it works", false, newNoLostLease},
 		{"no-herd", Lock, "the end of a grant wakes at most one waiter", false, newNoHerd},
 		{"fifo", Lock, "grants follow the order in which clients have asked", false, newFIFO},
 		{"at-most-permits", Beliefs, "the clients that believe they hold a permit never outnumber the permits", false, newAtMostPermits},

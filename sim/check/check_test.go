@@ -201,6 +201,8 @@ func TestInvariants(t *testing.T) {
 			until("A#1", 12), until("A#2", 15), until("A#2", 18)}, ""},
 		{"no-herd", "two are woken", history{granted("A", "A#1", 9), freed("A"), woken("A"), woken("B")}, "A and B are woken"},
 		{"no-herd", "one after each release", history{freed("A"), woken("B"), granted("B", "B#1", 9), freed("B"), woken("A")}, ""},
+		{"no-lost-lease", "lost at work", history{believes("A", "A#1", 0), doing("A", "work 1s"), stops("A")}, "A loses its lease on l"},
+		{"no-lost-lease", "released", history{believes("A", "A#1", 0), doing("A", "work 1s"), doing("A", "release"), stops("A")}, ""},
 		{"fifo", "overtaken", history{asks("A"), asks("B"), believes("B", "B#1", 0)}, "B was granted l before A"},
 		{"fifo", "in order", history{asks("A"), asks("B"), believes("A", "A#1", 0)}, ""},
 		{"fifo", "a try gets in between", history{asks("A"), doing("B", "try"), believes("B", "B#1", 0)}, "B was granted l before A"},

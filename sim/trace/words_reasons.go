@@ -19,6 +19,7 @@ var reasonWords = []wording{
 	say("herd", "{1} are woken, and one of them can get {2}", "{1} 同时被唤醒，却只有一个能拿到 {2}"),
 	say("orphan", "{1} belongs to {2}, which does not know of it, for {3}", "{1} 归 {2} 所有已达 {3}，{2} 却毫不知情"),
 	say("false-renewal", "{1} keeps extending its lease although it no longer holds {2}", "{1} 已不再持有 {2}，却仍在延长自己的租约"),
+	say("lost-at-work", "{1} loses its lease on {2} in the middle of its work", "{1} 的工作还没做完，就失去了 {2} 的租约"),
 	say("waits-for-itself", "{1} waits for a lock that it holds itself", "{1} 在等待自己持有的锁"),
 	say("wait-cycle", "{1} wait for each other", "{1} 互相等待"),
 	say("overtaken", "{1} was granted {2} before {3}, which asked earlier", "{3} 请求在先，{1} 却先拿到了 {2}"),
