@@ -28,6 +28,8 @@ const (
 	Wipe        Class = "wipe"         // the server dies at At and starts empty after Length
 	StoreClock  Class = "store-clock"  // the server's clock jumps Length ahead at At
 	Restore     Class = "restore"      // at At, the server returns to a snapshot that is Length old
+	Drop        Class = "drop"         // the message at the place never arrives, and nobody is told
+	Failover    Class = "failover"     // the primary dies at At and stays down, so that a replica has to take over
 )
 
 // Deviation is one way in which a run departs from its scenario.
@@ -76,6 +78,8 @@ func (d Deviation) faults() []string {
 		return []string{fmt.Sprintf("partition %s %s from %s to %s", d.Actor, strings.Join(d.Peers, ","), instant(d.At), end)}
 	case Delay:
 		return []string{"delay " + message + " by " + length}
+	case Drop:
+		return []string{"drop " + message}
 	case Pause:
 		return []string{"pause " + moment + " for " + length}
 	case Expire:
@@ -86,6 +90,8 @@ func (d Deviation) faults() []string {
 		return []string{"kill " + d.Actor + at, "restart " + d.Actor + " at " + end + " from log"}
 	case Wipe:
 		return []string{"kill " + d.Actor + at, "restart " + d.Actor + " at " + end + " from empty"}
+	case Failover:
+		return []string{"kill " + d.Actor + at}
 	case StoreClock:
 		return []string{"jump " + d.Actor + " by " + length + at}
 	case Restore:

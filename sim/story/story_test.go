@@ -48,6 +48,8 @@ func TestFile_everyClass(t *testing.T) {
 		"offset A by 1s":                          {Class: ClientClock, Actor: "A", Length: s},
 		"restart consul at 2s from log":           {Class: Restart, Actor: "consul", At: s, Length: s},
 		"restart consul at 2s from empty":         {Class: Wipe, Actor: "consul", At: s, Length: s},
+		"drop reply of A TXN":                     {Class: Drop, Actor: "A", Command: "TXN", Reply: true},
+		"kill consul at 1s":                       {Class: Failover, Actor: "consul", At: s},
 		"save consul at 1s":                       {Class: Restore, Actor: "consul", At: 3 * s, Length: 2 * s},
 	} {
 		st := base.With(d)
