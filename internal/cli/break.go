@@ -22,18 +22,26 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-const breakLong = `Search for a short story of faults that breaks a lock. If a fault's length
-matters, the report also gives the length at which the lock starts to fail.
+const breakLong = `Search for short stories of faults that break a lock. The report tells the
+gravest story in full, with the length at which its fault starts to do harm.
+One sentence follows for each other class of fault, defects first.
 
 For a KIND of lock, the search chooses the workloads. For a lesson or a file, it
 keeps the clients, resources and checks, and replaces the faults. The same
---seed and --runs give the same result, unless --budget or ctrl-C stops it early.
+--seed and --runs give the same result, unless --budget or ctrl-C ends it early.
 
 Exit status: 1 if the search finds a failure, 0 if not. The known limits of all
-leases count as failures for a lesson or a file, but not for a KIND.`
+leases count as failures for a lesson or a file, but not for a KIND.
+
+Classes of fault, for --only and --skip:
+`
+
+// reportWidth is the number of columns at which the report's prose is wrapped.
+const reportWidth = 80
 
 const breakExample = `  lockstep break redis/get-then-delete
   lockstep break zookeeper/watch-gap --save gap.scn
+  lockstep break redis/09 --only failover
   lockstep break mine.scn --variant fenced --runs 5000
   lockstep break etcd --budget 10m --shard 3/16 --format json`
 
@@ -41,7 +49,7 @@ func (a *app) breakCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "break KIND|ID|FILE",
 		Short:             "Search for a story that breaks a lock",
-		Long:              breakLong,
+		Long:              breakLong + classList(),
 		Example:           breakExample,
 		Args:              oneSubject,
 		ValidArgsFunction: completeSubject,
@@ -130,14 +138,16 @@ func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, fl
 	return search.Search(ctx, subject, opts)
 }
 
-var breakWords = map[lessons.Lang]struct{ progress, play, save, unsaved string }{
+var breakWords = map[lessons.Lang]struct{ progress, play, save, unsaved, choose string }{
 	lessons.English: {
 		"Searching: %d stories", "Step through it: lockstep play %s\n",
 		"To step through it, add --save story.scn, then: lockstep play story.scn\n", "There is no story to save.\n",
+		"To bring another class of fault to the front, add --only CLASS.\n",
 	},
 	lessons.Chinese: {
 		"正在搜索：已试 %d 个场景", "逐步查看：lockstep play %s\n",
 		"想逐步查看，请加上 --save story.scn，再执行 lockstep play story.scn\n", "没有可保存的场景。\n",
+		"想先看另一类故障，请加上 --only 类名。\n",
 	},
 }
 
@@ -156,10 +166,14 @@ func (a *app) writeBreak(report *search.Report, flags *breakFlags) error {
 	case flags.save != "":
 		hint = breakWords[lang].unsaved
 	}
+	further := func(f *search.Finding) bool { return f != report.Best() && len(f.Story.Deviations) > 0 }
+	if slices.ContainsFunc(report.Stories, further) && len(flags.opts.Only) != 1 {
+		hint += breakWords[lang].choose
+	}
 	if *flags.format == formatJSON {
 		return errors.Join(report.WriteJSON(a.out, lang), unsaved)
 	}
-	return errors.Join(a.printf("%s%s", report.Text(lang), hint), unsaved)
+	return errors.Join(a.printf("%s%s", report.Wrapped(lang, reportWidth), hint), unsaved)
 }
 
 func oneSubject(cmd *cobra.Command, args []string) error {

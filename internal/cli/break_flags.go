@@ -5,6 +5,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -12,8 +13,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/search"
+	"github.com/lockstep-sim/lockstep/internal/suggest"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
 type breakFlags struct {
@@ -24,15 +27,19 @@ type breakFlags struct {
 }
 
 func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
-	f := &breakFlags{format: addFormat(cmd), lang: a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")}
+	f := &breakFlags{opts: search.Options{EachClass: true}, format: addFormat(cmd), lang: a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")}
 	flags := cmd.Flags()
-	flags.StringVar(&f.variant, "variant", "", "`NAME` of the lesson's or file's variant (default: the first)")
-	flags.Var(outputPath{&f.save}, "save", "write the story to `FILE.scn`")
+	flags.StringVar(&f.variant, "variant", "", "`NAME` of the variant to search (default: the first)")
+	flags.Var(outputPath{&f.save}, "save", "write the first story to `FILE.scn`")
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")
-	flags.Func("budget", "stop after this `TIME` (default: 20s, or no limit with --runs)", f.setBudget)
+	flags.Func("budget", "stop after this `TIME` (default: 20s; none with --runs)", f.setBudget)
 	flags.Func("runs", "try at most `N` stories", countUpTo(math.MaxInt32, &f.opts.Runs))
 	flags.Func("faults", "at most `N` deviations in a story, 1 to 5 (default 2)", countUpTo(search.MaxFaults, &f.opts.Faults))
 	flags.Func("shard", "do only part `I/N` of the search, such as 3/16", f.setShard)
+	flags.Func("only", "try only the faults of `CLASS,...` (see above)", addClasses(&f.opts.Only))
+	flags.Func("skip", "leave out the faults of `CLASS,...`", addClasses(&f.opts.Skip))
+	completeFunc(cmd, "only", completeClasses)
+	completeFunc(cmd, "skip", completeClasses)
 	completeFunc(cmd, "variant", completeVariant)
 	for _, name := range []string{"seed", "budget", "runs", "faults", "shard"} {
 		completeFunc(cmd, name, cobra.NoFileCompletions)
@@ -47,6 +54,46 @@ func countUpTo(most int, n *int) func(string) error {
 		}
 		return nil
 	}
+}
+
+// addClasses returns a function that adds a comma-separated list to classes.
+func addClasses(classes *[]story.Class) func(string) error {
+	return func(text string) error {
+		var known []string
+		for _, c := range search.AllClasses {
+			known = append(known, string(c))
+		}
+		for name := range strings.SplitSeq(text, ",") {
+			if name = strings.TrimSpace(name); !slices.Contains(known, name) {
+				return fmt.Errorf("unknown class of fault %q%s (the classes are %s)", name, suggest.DidYouMean(name, known), strings.Join(known, ", "))
+			}
+			if !slices.Contains(*classes, story.Class(name)) {
+				*classes = append(*classes, story.Class(name))
+			}
+		}
+		return nil
+	}
+}
+
+// classList describes each class of fault on a line of its own.
+func classList() string {
+	var lines []string
+	for _, c := range search.AllClasses {
+		lines = append(lines, fmt.Sprintf("  %-14s%s", c, search.Summary(c)))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// completeClasses completes the last item of a comma-separated list.
+func completeClasses(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+	before := word[:strings.LastIndex(word, ",")+1]
+	var out []cobra.Completion
+	for _, c := range search.AllClasses {
+		if list := before + string(c); strings.HasPrefix(list, word) && !slices.Contains(strings.Split(before, ","), string(c)) {
+			out = append(out, cobra.CompletionWithDesc(list, search.Summary(c)))
+		}
+	}
+	return out, cobra.ShellCompDirectiveNoFileComp
 }
 
 func (f *breakFlags) setBudget(text string) (err error) {

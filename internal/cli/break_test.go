@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -33,6 +34,37 @@ func TestBreak_saveLesson(t *testing.T) {
 	}
 }
 
+func TestBreak_furtherStories(t *testing.T) {
+	for _, lang := range []string{"en", "zh"} {
+		got := lockstep("break", "redis/09", "--runs", "200", "--faults", "1", "--lang", lang)
+		if got.status != statusDiffers {
+			t.Errorf("got %+v", got)
+		}
+		compare(t, "break-failover-"+lang+".txt", got.stdout)
+	}
+}
+
+func TestBreak_chosenClasses(t *testing.T) {
+	t.Chdir(t.TempDir())
+	got := lockstep("break", "redis/09", "--only", "wipe,pause", "--only", "failover", "--skip", "wipe",
+		"--runs", "80", "--faults", "1", "--save", "story.scn", "--format", "json")
+	var report struct {
+		Findings, Limits, Stories []struct {
+			Limit   string
+			Classes []string
+		}
+	}
+	if err := json.Unmarshal([]byte(got.stdout), &report); err != nil || got.status != statusDiffers {
+		t.Fatalf("%v: %+v", err, got)
+	}
+	if got, want := fmt.Sprint(report), "{[{unreplicated [failover]}] [] [{unreplicated [failover]}]}"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	if saved := read(t, "story.scn"); !strings.Contains(saved, "fault kill primary at 50ms") {
+		t.Errorf("saved:\n%s", saved)
+	}
+}
+
 func TestBreak_nothingFound(t *testing.T) {
 	got := lockstep("break", "etcd", "--runs", "20", "--shard", "2/3", "--lang", "en")
 	if got.status != statusOK || got.stderr != "" || !strings.Contains(got.stdout, "Tried: ") {
@@ -44,17 +76,20 @@ func TestBreak_wrongUsage(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "mine.scn", "client A: try; release\n")
 	for args, want := range map[string]string{
-		"":                           "needs a kind of lock",
-		"redis/plain-delet":          `did you mean "redis/plain-delete"`,
-		"redis --variant v":          "is a kind of lock",
-		"mine.scn --variant v":       `no variant "v"`,
-		"redis --runs 0":             "--runs:",
-		"redis --faults 6":           "from 1 to 5",
-		"redis --budget 20":          "such as 20s",
-		"redis --shard 4/3":          "such as 3/16",
-		"redis --save main.go":       "does not end in .scn",
-		"redis --save no/a.scn":      "--save: no:",
-		"mine.scn --save ./mine.scn": "the file being searched",
+		"":                              "needs a kind of lock",
+		"redis/plain-delet":             `did you mean "redis/plain-delete"`,
+		"redis --variant v":             "is a kind of lock",
+		"mine.scn --variant v":          `no variant "v"`,
+		"redis --only pase":             `did you mean "pause"? (the classes are shift, give-up,`,
+		"redis --skip pause,":           `--skip: unknown class of fault ""`,
+		"redis --only drop --skip drop": "no class of fault is left",
+		"redis --runs 0":                "--runs:",
+		"redis --faults 6":              "from 1 to 5",
+		"redis --budget 20":             "such as 20s",
+		"redis --shard 4/3":             "such as 3/16",
+		"redis --save main.go":          "does not end in .scn",
+		"redis --save no/a.scn":         "--save: no:",
+		"mine.scn --save ./mine.scn":    "the file being searched",
 	} {
 		if got := lockstep(strings.Fields("break " + args)...); got.status != statusUsage || !strings.Contains(got.stderr, want) {
 			t.Errorf("break %s: got %+v, want %q", args, got, want)

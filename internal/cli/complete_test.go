@@ -37,6 +37,8 @@ func TestCompletion(t *testing.T) {
 		{[]string{"demo", ""}, []string{"consul", "etcd", "redis", "sqlite", "zk"}},
 		{[]string{"demo", "redis", ""}, nil},
 		{[]string{"demo", "--ttl", ""}, nil},
+		{[]string{"break", "redis", "--only", "res"}, []string{"restart", "restore"}},
+		{[]string{"break", "redis", "--skip", "pause,p"}, []string{"pause,partition"}},
 	} {
 		got := lockstep(append([]string{"__complete"}, tt.args...)...)
 		var words []string

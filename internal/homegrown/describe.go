@@ -11,7 +11,9 @@ import (
 func Lock(store string, m Mistake) *ownlock.Lock {
 	return &ownlock.Lock{
 		Store: store,
-		Table: ownlock.Table{Schema: Schema, Name: "mutexes", Key: "id", Owner: "holder", Expires: "until"},
+		// Unlike the reference, the ZooKeeper lock learns of an expired session only when it renews.
+		Limits: map[string][]string{"zookeeper": {"revoked"}}[store],
+		Table:  ownlock.Table{Schema: Schema, Name: "mutexes", Key: "id", Owner: "holder", Expires: "until"},
 		Key: func(name string) string {
 			return map[string]string{
 				"redis": "mutex:" + name, "zookeeper": "/mutex-" + url.PathEscape(name), "etcd": "/mutex/" + name,

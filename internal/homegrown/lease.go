@@ -86,14 +86,21 @@ func (h *lease) expire() {
 }
 
 func (h *lease) renew() {
-	for h.ended.Wait(context.Background(), h.locker.TTL/3) != nil {
-		switch deadline, err := h.locker.prolong(context.Background(), h.claim.renew); {
+	request := h.claim.renew
+	if h.locker.Mistake == EndlessRenewal {
+		request = func(ctx context.Context) (bool, error) { return h.claim.renew(context.WithoutCancel(ctx)) }
+	}
+	for pause := h.locker.TTL / 3; h.ended.Wait(context.Background(), pause) != nil; {
+		pause = h.locker.TTL / 3
+		switch deadline, err := h.locker.prolong(context.Background(), request); {
 		case errors.Is(err, lock.ErrHeld):
 			h.lose()
 		case err == nil || h.locker.Mistake == FailureExtends:
 			h.mu.Lock()
 			h.deadline = deadline
 			h.mu.Unlock()
+		default: // after a timeout, a whole interval would outlast the lease
+			pause = h.locker.TTL / 20
 		}
 	}
 }

@@ -22,11 +22,12 @@ const (
 	QuitterStays        Mistake = "quitter-stays"         // a waiter that gives up leaves its node
 	LeaseAttachedLater  Mistake = "lease-attached-later"  // a second request binds the key to its lease
 	StaleLease          Mistake = "stale-lease"           // the lease ages while its client waits
+	EndlessRenewal      Mistake = "endless-renewal"       // a renewal waits for its reply without a time limit
 )
 
 // Mistakes lists the mistakes that each store's lock can make.
 var Mistakes = map[string][]Mistake{
-	"redis":     {DeadlineFromReply, ErrorMeansGranted, RenewalInSeconds, OwnerFromClock, CleanUpDeletes},
+	"redis":     {DeadlineFromReply, ErrorMeansGranted, RenewalInSeconds, OwnerFromClock, CleanUpDeletes, EndlessRenewal},
 	"sqlite":    {SelectThenWrite, TakeOverKeepsExpiry, RenewalUnchecked},
 	"consul":    {SessionWithoutTTL, FailureExtends},
 	"zookeeper": {SortsWholeNames, QuitterStays},

@@ -9,17 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Classes lists the classes of deviation in the order in which they are tried: everyday
-// events first.
-var Classes = []story.Class{
-	story.Shift, story.GiveUp, story.Exit, story.Crash, story.Break, story.Partition, story.Delay, story.Pause,
-	story.Expire, story.ClientClock, story.Restart, story.Restore, story.Wipe, story.StoreClock,
-}
-
-func onServer(c story.Class) bool {
-	return c == story.Restart || c == story.Wipe || c == story.Restore || c == story.StoreClock
-}
-
 // Candidate is a deviation worth trying.
 type Candidate struct {
 	story.Deviation
@@ -37,8 +26,11 @@ func (o Outcome) Candidates(class story.Class) []Candidate {
 	g := generator{class: class, scale: scaleOf(o.Story.Base), clients: o.Story.Base.Scenario.Clients}
 	g.chart = chartOf(o.Trace, g.latency)
 	for _, a := range o.Trace.Header().Actors {
-		if a.Role == trace.RoleStore {
+		switch a.Role {
+		case trace.RoleStore:
 			g.servers = append(g.servers, a.Name)
+		case trace.RoleMonitor:
+			g.watched = true
 		}
 	}
 	g.generate()
@@ -65,8 +57,11 @@ func fits(st story.Story, d story.Deviation) bool {
 
 // backAt returns when a server runs again, if the deviation stops it.
 func backAt(d story.Deviation) (at time.Duration, down bool) {
-	if d.Class == story.Restore {
+	switch d.Class {
+	case story.Restore:
 		return d.At, true
+	case story.Failover:
+		return script.MaxTime, true
 	}
 	return d.At + d.Length, d.Class == story.Restart || d.Class == story.Wipe
 }
@@ -77,7 +72,8 @@ type generator struct {
 	scale
 	class   story.Class
 	clients []script.Client
-	servers []string
+	servers []string // a primary comes first
+	watched bool     // sentinels can promote a replica
 	out     []Candidate
 }
 
@@ -97,6 +93,10 @@ func (g *generator) generate() {
 		}
 	case story.Delay:
 		g.at(g.places, func(p point) []time.Duration { return append(g.lengths(p), 10*time.Millisecond) })
+	case story.Drop: // elsewhere a client may have to wait without a time limit
+		g.at(slices.DeleteFunc(g.places, func(p point) bool { return p.role != Holds || !p.works }), fixed(0))
+	case story.Failover:
+		g.failovers()
 	case story.Pause:
 		g.at(slices.Concat(g.lulls, g.places), g.lengths)
 	case story.Expire, story.Vanish:
@@ -169,6 +169,24 @@ func (g *generator) serverPoints() []point {
 		}
 	}
 	return out
+}
+
+// failovers kills the primary while a grant is on its way to the replicas, and in each lull.
+func (g *generator) failovers() {
+	if !g.watched || len(g.servers) < 2 {
+		return
+	}
+	var instants []time.Duration
+	for _, granted := range g.grants {
+		instants = append(instants, roundBetween(granted, granted+g.lag))
+	}
+	for _, lull := range g.lulls {
+		instants = append(instants, lull.At)
+	}
+	slices.Sort(instants)
+	for _, at := range slices.Compact(instants) {
+		g.add(story.Deviation{Actor: g.servers[0], At: at}, "", 0)
+	}
 }
 
 // lead is how many one-way delays before another client's step a shifted client may start.

@@ -18,8 +18,8 @@ type template struct {
 	only []string
 	// early lists the classes of the first round. The others wait for the second.
 	early []story.Class
-	// calm workloads have a bound that any fault would exceed, so they get only the
-	// early classes.
+	// calm workloads have checks that most faults would break, so they get only the early
+	// classes.
 	calm bool
 	// params are set on the variant, and checks replace the usual ones.
 	params, checks string
@@ -28,8 +28,9 @@ type template struct {
 
 // The workloads that the search treats specially.
 const (
-	fenced = "fenced" // needs tokens
-	crowd  = "crowd"  // finds a cost rather than a harm
+	fenced   = "fenced"   // needs tokens
+	crowd    = "crowd"    // finds a cost rather than a harm
+	renewals = "renewals" // the same; needs a lock that renews
 )
 
 const (
@@ -104,6 +105,15 @@ client B: at 71s acquire; work $work; release`},
 		only: []string{"redis/latch"}, early: []story.Class{story.Shift}, calm: true, checks: "no-long-wait", body: `lock job
 client A: latch 1; work 1s; count-down
 client B: at 100ms await timeout=1m`},
+	{name: renewals, setting: words{"A holds the lock through several renewals", "A 长时间持锁并多次续期"},
+		early: []story.Class{story.Break, story.Drop}, calm: true, checks: "no-lost-lease", body: `lock job
+client A: acquire; work $long until-lost; release`},
+	{name: "replicas", setting: words{"Sentinels watch a primary and its replica", "哨兵监控着一主一从"},
+		only: []string{"redis"}, early: []story.Class{story.Failover}, calm: true,
+		params: "replicas=1 sentinels=3 down-after=1s", checks: "mutual-exclusion", body: `lock job
+until 6s
+client A: try; work $work; release
+client B: at 2s try; release`},
 }
 
 func (t template) suits(reference string) bool {
@@ -153,7 +163,7 @@ func (t template) scenario(s Subject) (*script.Scenario, error) {
 	}
 	checks, tokens := t.checks, ""
 	switch {
-	case ref == "redis/semaphore":
+	case ref == "redis/semaphore" && t.name != renewals:
 		checks = semaphoreChecks
 	case checks == "":
 		checks = lockChecks

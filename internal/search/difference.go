@@ -18,6 +18,9 @@ func (f *Finding) Difference() (broken, harmless *trace.Event) {
 	if f.Neighbour == nil {
 		return nil, nil
 	}
+	if f.Threshold < 0 && f.Avoidable != "" { // the reference's holder notices in time, or keeps its lease
+		return part(beliefs(f.Trace), beliefs(f.Neighbour))
+	}
 	if f.Threshold < 0 { // another lock keeps other records, so try what the clients see first
 		broken, harmless = part(course(f.Trace, false), course(f.Neighbour, false))
 	}

@@ -16,12 +16,15 @@ type searcher struct {
 	tried     Tried
 	unjudged  []Outcome
 	surveys   map[surveyKey]*survey
-	suspects  []suspect // the first of each sort
-	settled   bool      // further stories cannot improve the answer
+	shared    map[limitKey]bool // the known limits that the reference has too
+	suspects  []suspect         // the first of each sort
+	sorts     map[string]bool
+	settled   bool // further stories cannot improve the answer
 }
 
 // batch is a list of deviations to try, one at a time, on top of a story.
 type batch struct {
+	class      story.Class // of single deviations
 	workload   *Workload
 	base       story.Story
 	candidates []Candidate
@@ -51,7 +54,7 @@ func (s *searcher) explore(parent context.Context) Ending {
 	for _, b := range singles {
 		s.try(ctx, b)
 	}
-	s.settled = s.settled || s.goesOn(ctx) && s.answer() != nil
+	s.settled = s.settled || s.goesOn(ctx) && slices.ContainsFunc(s.suspects, func(n suspect) bool { return n.verdict == Defect })
 	s.combine(ctx)
 	switch {
 	case s.settled:
@@ -70,22 +73,27 @@ func (s *searcher) goesOn(ctx context.Context) bool {
 	return !s.settled && ctx.Err() == nil && (s.Runs == 0 || s.tried.Runs() < s.Runs)
 }
 
-// singles returns this shard's single deviations in the order of the rounds.
+// singles returns this shard's single deviations in the order of the rounds. It also samples
+// the classes that are left out, so that a class gets the same stories whichever others are tried.
 func (s *searcher) singles() []batch {
 	var rounds [3][]batch
 	random, dealt := rand.New(rand.NewPCG(s.Seed, 0)), 0
-	for _, class := range Classes {
+	for _, class := range AllClasses {
 		for _, w := range s.workloads {
 			if !slices.Contains(w.Classes, class) {
 				continue
 			}
 			rest := slices.DeleteFunc(w.Candidates(class), func(Candidate) bool { dealt++; return dealt%s.Shards != s.Shard-1 })
-			s.tried.AllSingles += len(rest)
+			wanted := s.wants(class) && len(rest) > 0
+			if wanted {
+				s.tried.AllSingles += len(rest)
+			}
 			for round, size := range []int{firstRound, secondRound, len(rest)} {
 				if round > 0 || slices.Contains(w.early, class) {
-					b := batch{workload: w, base: w.Story}
-					b.candidates, rest = sample(rest, size, random)
-					rounds[round] = append(rounds[round], b)
+					b := batch{class: class, workload: w, base: w.Story}
+					if b.candidates, rest = sample(rest, size, random); wanted {
+						rounds[round] = append(rounds[round], b)
+					}
 				}
 			}
 		}
@@ -109,7 +117,7 @@ func sample[T any](all []T, n int, random *rand.Rand) (picked, rest []T) {
 // combine tries random combinations. Each further deviation is taken from the run of those
 // before it, so that it can strike the code that recovers from them.
 func (s *searcher) combine(ctx context.Context) {
-	usable := slices.DeleteFunc(slices.Clone(s.workloads), func(w *Workload) bool { return len(w.Classes) == 0 })
+	usable := slices.DeleteFunc(slices.Clone(s.workloads), func(w *Workload) bool { return !slices.ContainsFunc(w.Classes, s.wants) })
 	if s.Faults < 2 || len(usable) == 0 {
 		return
 	}
@@ -117,8 +125,9 @@ func (s *searcher) combine(ctx context.Context) {
 	const patience = 200 // beginnings in a row that lead to no story
 	for barren := 0; s.goesOn(ctx) && barren < patience; barren++ {
 		w := usable[random.IntN(len(usable))]
+		classes := slices.DeleteFunc(slices.Clone(w.Classes), func(c story.Class) bool { return !s.wants(c) })
 		pick := func(o Outcome, n int) []Candidate {
-			picked, _ := sample(o.Candidates(w.Classes[random.IntN(len(w.Classes))]), n, random)
+			picked, _ := sample(o.Candidates(classes[random.IntN(len(classes))]), n, random)
 			return picked
 		}
 		o := w.Outcome
@@ -129,7 +138,7 @@ func (s *searcher) combine(ctx context.Context) {
 		}
 		s.noteMishap(w, o)
 		if next := pick(o, followUps); len(next) > 0 && len(o.Story.Deviations) > 0 {
-			s.try(ctx, batch{w, o.Story, next})
+			s.try(ctx, batch{workload: w, base: o.Story, candidates: next})
 			barren = 0
 		}
 	}
@@ -143,12 +152,16 @@ func (b batch) stories() []story.Story {
 	return out
 }
 
+// try plays a batch, until its class has shown a grave defect.
 func (s *searcher) try(ctx context.Context, b batch) {
-	if !s.goesOn(ctx) {
+	over := func() bool {
+		return !s.goesOn(ctx) || b.class != "" && slices.ContainsFunc(s.suspects, func(n suspect) bool { return n.grave() && n.class() == b.class })
+	}
+	if over() {
 		return
 	}
 	for i, o := range PlayAll(ctx, s.workersFor(b.workload), b.stories()) {
-		if s.record(ctx, b.workload, o, b.candidates[i].Role); !s.goesOn(ctx) {
+		if s.record(ctx, b.workload, o, b.candidates[i].Role); over() {
 			return
 		}
 	}

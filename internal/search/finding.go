@@ -17,9 +17,12 @@ import (
 // Finding is a story that goes wrong.
 type Finding struct {
 	Verdict Verdict
-	// Limit is set for the verdict KnownLimit.
-	Limit Limit
-	Story story.Story
+	// Limit is set for the verdict KnownLimit, and Declared says that the lock declares it.
+	Limit    Limit
+	Declared bool
+	// Avoidable is the known limit that would explain a Defect, if the reference had it too.
+	Avoidable Limit
+	Story     story.Story
 	// File is the story as a scenario file. Unless Err is set, it passes verification, and
 	// Trace is the run of that file.
 	File      []byte
@@ -45,7 +48,7 @@ type Finding struct {
 func (f *Finding) Narrated(lang lessons.Lang) []byte {
 	text := f.Sentence(lang)
 	if f.Verdict == KnownLimit {
-		text = say("%v %v", "%v%v", text, f.Limit.Caveat(lang)).in(lang)
+		text = say("%v %v", "%v%v", text, f.caveat()).in(lang)
 	}
 	file := fmt.Appendf(slices.Clone(f.File), "tell %s: %s\n", script.StartMark, strings.Join(strings.Fields(text), " "))
 	if _, err := script.Parse("story.scn", file); err != nil {

@@ -15,6 +15,7 @@ type reportJSON struct {
 	Reference string        `json:"reference,omitempty"`
 	Findings  []findingJSON `json:"findings"`
 	Limits    []findingJSON `json:"limits"`
+	Stories   []findingJSON `json:"stories"`
 	Tried     Tried         `json:"tried"`
 	Ending    Ending        `json:"ending"`
 }
@@ -22,6 +23,7 @@ type reportJSON struct {
 type findingJSON struct {
 	Verdict    Verdict             `json:"verdict"`
 	Limit      Limit               `json:"limit,omitempty"`
+	Classes    []story.Class       `json:"classes"`
 	Sentence   string              `json:"sentence"`
 	Violation  trace.StepViolation `json:"violation,omitzero"`
 	Deviations []story.Deviation   `json:"deviations"`
@@ -39,14 +41,17 @@ type findingJSON struct {
 func (r *Report) WriteJSON(w io.Writer, lang lessons.Lang) error {
 	enc := json.NewEncoder(w)
 	enc.SetIndent("", "  ")
-	return enc.Encode(reportJSON{1, r.Subject, r.Reference, encode(r.Findings, lang), encode(r.Limits, lang), r.Tried, r.Ending})
+	return enc.Encode(reportJSON{
+		Version: 1, Subject: r.Subject, Reference: r.Reference, Tried: r.Tried, Ending: r.Ending,
+		Findings: encode(r.Findings, lang), Limits: encode(r.Limits, lang), Stories: encode(r.Stories, lang),
+	})
 }
 
 func encode(findings []*Finding, lang lessons.Lang) []findingJSON {
 	out := []findingJSON{}
 	for _, f := range findings {
 		j := findingJSON{
-			Verdict: f.Verdict, Limit: f.Limit, Sentence: f.Sentence(lang), Violation: f.Violation,
+			Verdict: f.Verdict, Limit: f.Limit, Classes: classesOf(f.Story), Sentence: f.Sentence(lang), Violation: f.Violation,
 			Deviations: append([]story.Deviation{}, f.Story.Deviations...), Line: f.Line, Scenario: string(f.Narrated(lang)),
 		}
 		j.Difference.Broken, j.Difference.Harmless = f.Difference()

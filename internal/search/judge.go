@@ -3,7 +3,7 @@ package search
 import (
 	"cmp"
 	"context"
-	"math/rand/v2"
+	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -16,7 +16,8 @@ type Verdict string
 const (
 	// Defect means that the reference lock withstands the same.
 	Defect Verdict = "defect"
-	// KnownLimit means that a correct lock breaks in this way too; see [Limit].
+	// KnownLimit means that a correct lock breaks in this way too, or that the lock
+	// declares the [Limit].
 	KnownLimit Verdict = "limit"
 	// Unexplained means that no known limit applies, and the reference does no better. The
 	// cause may be the lock, or the scenario's steps and checks.
@@ -32,18 +33,38 @@ type suspect struct {
 	story     story.Story
 	verdict   Verdict
 	invariant string
-	limit     Limit
-	withstood int // similar stories that the reference has withstood
+	limit     Limit // that would explain it; for a Defect, the reference does not have this limit
+	withstood int   // similar stories that the reference has withstood
 	err       error
 	line      string
+	finding   *Finding // once it is polished
+}
+
+func (n suspect) faultless() bool { return len(n.story.Deviations) == 0 }
+func (n suspect) combined() bool  { return len(n.story.Deviations) > 1 }
+
+// class returns the class of the last deviation, or "" without one.
+func (n suspect) class() story.Class {
+	if n.faultless() {
+		return ""
+	}
+	return n.story.Deviations[len(n.story.Deviations)-1].Class
+}
+
+// grave reports whether the suspect is a defect that does harm, rather than one that costs
+// time or work.
+func (n suspect) grave() bool {
+	return n.verdict == Defect && n.workload.Name != crowd && n.workload.Name != renewals
 }
 
 // note keeps a suspect unless there is one of its sort.
 func (s *searcher) note(n suspect) {
-	if !slices.ContainsFunc(s.suspects, func(o suspect) bool {
-		return o.verdict == n.verdict && o.limit == n.limit && o.line == n.line && o.rank() == n.rank()
-	}) {
-		s.suspects = append(s.suspects, n)
+	sort := fmt.Sprintf("%s %s %s", n.verdict, n.limit, n.line)
+	if n.err == nil {
+		sort += fmt.Sprint(s.rank(n), classesOf(n.story))
+	}
+	if !s.sorts[sort] {
+		s.sorts[sort], s.suspects = true, append(s.suspects, n)
 	}
 }
 
@@ -56,13 +77,19 @@ func (s *searcher) noteMishap(w *Workload, o Outcome) {
 
 // judge notes the violations of a run, except those that its workload has anyway.
 func (s *searcher) judge(ctx context.Context, w *Workload, o Outcome, role Role) {
-	plain := len(o.Story.Deviations) == 0
 	for _, invariant := range o.Broken() {
-		if s.settled || o.Missed || !plain && w.Breaks(invariant) {
+		n := suspect{workload: w, story: o.Story, verdict: Unexplained, invariant: invariant}
+		if s.settled || o.Missed || !n.faultless() && w.Breaks(invariant) {
 			continue
 		}
-		n := suspect{workload: w, story: o.Story, verdict: Unexplained, invariant: invariant, limit: o.Limit(invariant)}
-		if n.withstood = s.compare(ctx, n, role); n.withstood > 0 {
+		switch n.limit = o.Limit(invariant); {
+		case s.subject.reference() == "":
+		case n.limit == "":
+			n.withstood = s.compare(ctx, n, role)
+		default:
+			n.withstood = s.challenge(ctx, n, o.violation(invariant).At)
+		}
+		if n.withstood > 0 {
 			n.verdict = Defect
 		} else if n.limit != "" {
 			n.verdict = KnownLimit
@@ -71,101 +98,44 @@ func (s *searcher) judge(ctx context.Context, w *Workload, o Outcome, role Role)
 			return
 		}
 		s.note(n)
-		alone := s.subject.reference() == ""
-		s.settled = n.verdict == Defect && w.Name != crowd || alone && (plain || n.verdict == Unexplained && !s.subject.isScenario())
+		s.settled = n.grave() && (!s.EachClass || n.combined())
 	}
 }
 
-// limitsByHarm lists the known limits, the most harmful first.
-var limitsByHarm = []Limit{Unfenced, PausedHolder, Revoked, LostState, Outage}
-
-// rank orders suspects by how much they say; lower is better.
-func (n suspect) rank() int {
+// rank orders suspects by how much they say; lower is better. Defects come first, those that no limit
+// would explain before the others. Among the rest, single faults come before combinations.
+func (s *searcher) rank(n suspect) int {
+	asked := !n.faultless() || len(s.Only) == 0 // with Only, the chosen classes come first
 	first := []bool{
-		n.verdict == Defect && n.workload.Name != crowd,
+		n.grave() && asked && n.limit == "",
+		n.grave() && asked,
+		n.grave(),
+		n.verdict == Defect && asked,
 		n.verdict == Defect,
-		n.verdict == Unexplained && len(n.story.Deviations) == 0,
-		n.verdict == Unexplained && aboutSafety(n.invariant),
+		n.faultless() && asked && (n.verdict == Unexplained || s.subject.reference() == ""),
+		n.verdict == Unexplained && asked && !n.combined() && aboutSafety(n.invariant),
 	}
 	if i := slices.Index(first, true); i >= 0 {
 		return i
 	}
-	return len(first) + slices.Index(limitsByHarm, cmp.Or(n.limit, Outage))
+	harm := slices.Index(limitsByHarm, cmp.Or(n.limit, Outage))
+	if n.verdict == Unexplained && aboutSafety(n.invariant) {
+		harm = -1
+	}
+	if n.combined() || !asked {
+		harm += len(limitsByHarm) + 1
+	}
+	return len(first) + harm
 }
 
-// answer returns the best suspect that counts as a finding, or nil.
-func (s *searcher) answer() *suspect {
-	var best *suspect
-	for i, n := range s.suspects {
-		counts := n.err == nil && (n.verdict != KnownLimit || s.subject.isScenario())
-		if counts && (best == nil || n.rank() < best.rank()) {
-			best = &s.suspects[i]
+// ranked returns the suspects that broke an invariant, the best first.
+func (s *searcher) ranked() []*suspect {
+	var out []*suspect
+	for _, n := range s.suspects {
+		if n.err == nil {
+			out = append(out, &n)
 		}
 	}
-	return best
-}
-
-// compare returns how many stories like the suspect's the reference withstands, or 0 if it
-// fails one. Whether a known limit shows in one particular story is a matter of timing, so a
-// violation that a limit explains is never held against the lock.
-func (s *searcher) compare(ctx context.Context, n suspect, role Role) (runs int) {
-	if s.subject.reference() == "" || n.limit != "" {
-		return 0
-	}
-	same := Play(ctx, s.subject.onReference(n.story))
-	if same.fails(n.invariant) {
-		return 0
-	}
-	if same.Err == nil && !same.Missed {
-		runs = 1
-	}
-	if len(n.story.Deviations) == 0 {
-		return runs
-	}
-	last := n.story.Deviations[len(n.story.Deviations)-1]
-	v := s.survey(ctx, surveyKey{n.workload, last.Class, role})
-	if v.failed[n.invariant] {
-		return 0
-	}
-	return runs + v.runs
-}
-
-// fails reports whether the run breaks an invariant without a known limit to explain it.
-func (o Outcome) fails(invariant string) bool {
-	return !o.Missed && o.Breaks(invariant) && o.Limit(invariant) == ""
-}
-
-// survey is how the reference fares under the deviations of one class and role. The same
-// story alone would prove little, because the reference may send other commands.
-type survey struct {
-	runs   int
-	failed map[string]bool // by invariant
-}
-
-type surveyKey struct {
-	workload *Workload
-	class    story.Class
-	role     Role
-}
-
-const surveySize = 150
-
-func (s *searcher) survey(ctx context.Context, key surveyKey) *survey {
-	if v := s.surveys[key]; v != nil {
-		return v
-	}
-	v := &survey{failed: map[string]bool{}}
-	s.surveys[key] = v
-	base := Play(ctx, s.subject.onReference(key.workload.Story))
-	alike := slices.DeleteFunc(base.Candidates(key.class), func(c Candidate) bool { return c.Role != key.role })
-	alike, _ = sample(alike, surveySize, rand.New(rand.NewPCG(s.Seed, 0)))
-	for _, o := range PlayAll(ctx, s.workersFor(key.workload), batch{base: base.Story, candidates: alike}.stories()) {
-		if o.Err == nil && !o.Missed {
-			v.runs++
-		}
-		for _, invariant := range o.Broken() {
-			v.failed[invariant] = v.failed[invariant] || o.fails(invariant)
-		}
-	}
-	return v
+	slices.SortStableFunc(out, func(a, b *suspect) int { return s.rank(*a) - s.rank(*b) })
+	return out
 }

@@ -73,7 +73,7 @@ func TestSearch_wrongKinds(t *testing.T) {
 	var others []string
 	_, wrong := Kinds()
 	for _, kind := range wrong {
-		f := search(t, Subject{Kind: kind}, Options{Runs: 450}).Best()
+		f := search(t, Subject{Kind: kind}, Options{Runs: 500}).Best()
 		if f == nil || f.Verdict != Defect {
 			t.Errorf("%s: no defect found", kind)
 			continue

@@ -24,7 +24,23 @@ const (
 	LostState Limit = "lost-state"
 	// Outage means that recovering from the faults can take longer than the bound.
 	Outage Limit = "outage"
+	// Unreplicated means that a replica takes over without the latest grants.
+	Unreplicated Limit = "unreplicated"
+	// LostLease means that a fault costs a working holder its lease.
+	LostLease Limit = "lost-lease"
 )
+
+// limitsByHarm lists the known limits, the most harmful first.
+var limitsByHarm = []Limit{Unfenced, PausedHolder, Revoked, LostState, Unreplicated, Outage, LostLease}
+
+// LimitNames returns the names of the known limits.
+func LimitNames() []string {
+	var out []string
+	for _, l := range limitsByHarm {
+		out = append(out, string(l))
+	}
+	return out
+}
 
 // Limit returns the known limit that explains why the run broke an invariant, or "" if
 // none does. The run must have broken it.
@@ -37,9 +53,14 @@ func (o Outcome) Limit(invariant string) Limit {
 	acts := info.Topic == check.Data || invariant == "one-at-work"
 	overlap := acts || info.Topic == check.Beliefs
 	world := o.Trace.At(v.Step)
+	forgets := overlap || invariant == "tokens-grow" || invariant == "no-false-renewal"
 	switch {
-	case (overlap || invariant == "tokens-grow" || invariant == "no-false-renewal") && o.suffered(v, story.Wipe, story.Restore):
+	case invariant == "no-lost-lease":
+		return LostLease
+	case forgets && o.suffered(v, story.Wipe, story.Restore):
 		return LostState
+	case forgets && o.suffered(v, story.Failover):
+		return Unreplicated
 	case invariant == "no-stale-write" && o.fenced(), !overlap:
 		return ""
 	case acts && o.lostGrant(v):
@@ -107,6 +128,8 @@ func (o Outcome) outage(invariant string) Limit {
 			total += 2 * d.Length
 		case story.Delay, story.Pause, story.Restart, story.Wipe:
 			total += d.Length
+		case story.Failover:
+			total += duration(paramsOf(o.Story.Base), "$down-after")
 		case story.Restore: // it can bring back the grant of a holder that left that long ago
 			if invariant == "eventual-release" {
 				total += d.Length

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -21,15 +22,17 @@ const (
 type point struct {
 	story.Deviation // without class and length
 	role            Role
+	works           bool // the client is in the middle of its work
 	now             time.Duration
 	leaseEnd        time.Duration // of the client's latest lease; 0 if unknown
 }
 
 // chart lists the points of a run.
 type chart struct {
-	places []point // before each request, and after each answer or notification
-	lulls  []point // for each client that holds or asks, in the middle of each quiet stretch
-	calls  []point // where a client begins a step
+	places []point         // before each request, and after each answer or notification
+	lulls  []point         // for each client that holds or asks, in the middle of each quiet stretch
+	calls  []point         // where a client begins a step
+	grants []time.Duration // when the store gives a lock to a client
 }
 
 // maxPoints bounds each list of a chart, and so the memory for a crowded scenario.
@@ -104,6 +107,9 @@ func (c *charter) visit(e *trace.Event) {
 			c.leaseEnds[b.Actor] = time.Duration(b.Until)
 		}
 	}
+	if len(c.grants) < maxPoints && slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Owner != "" }) {
+		c.grants = append(c.grants, time.Duration(e.At))
+	}
 	switch e.Kind {
 	case trace.KindCall:
 		c.calls = append(c.calls, c.point(story.Deviation{Actor: e.Actor}))
@@ -149,7 +155,9 @@ func (c *charter) add(x exchange) {
 }
 
 func (c *charter) point(d story.Deviation) point {
-	return point{Deviation: d, role: roleOf(&c.world, d.Actor), now: time.Duration(c.world.At), leaseEnd: c.leaseEnds[d.Actor]}
+	a, ok := c.world.Actor(d.Actor)
+	works := ok && a.Action != nil && a.Action.Verb == "work"
+	return point{Deviation: d, role: roleOf(&c.world, d.Actor), works: works, now: time.Duration(c.world.At), leaseEnd: c.leaseEnds[d.Actor]}
 }
 
 func roleOf(w *trace.World, client string) Role {

@@ -11,7 +11,10 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
+	"slices"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
 // Defaults and ranges of [Options].
@@ -22,8 +25,8 @@ const (
 	maxWorkers    = 16 // each holds one run in memory
 )
 
-// Options bound a search. The report depends on Runs, Seed, Faults and the shard alone,
-// unless Budget or the context stops the search earlier.
+// Options bound a search. The report is the same for any number of workers, unless Budget
+// or the context stops the search.
 type Options struct {
 	// Runs is the most stories to try; 0 means no limit. Runs that compare, shrink and
 	// replay a finding are extra.
@@ -35,6 +38,12 @@ type Options struct {
 	Seed uint64
 	// Faults is the most deviations in a story, up to MaxFaults; 0 means DefaultFaults.
 	Faults int
+	// Only, unless empty, lists the classes of [AllClasses] to try, and Skip those to leave
+	// out. The workloads always run once without a deviation.
+	Only, Skip []story.Class
+	// EachClass makes the search go on after a defect, until it has tried the single
+	// deviations of the other classes, and fills [Report.Stories].
+	EachClass bool
 	// Shard, from 1 to Shards, selects a part of the search. Two zeros mean all of it.
 	Shard, Shards int
 	// Workers is the number of concurrent runs; 0 means one for each processor, up to 16.
@@ -54,12 +63,18 @@ func (o Options) resolved() (Options, error) {
 		return o, fmt.Errorf("a story has 1 to %d faults, not %d", MaxFaults, o.Faults)
 	case o.Shard < 1 || o.Shard > o.Shards:
 		return o, fmt.Errorf("there is no shard %d of %d", o.Shard, o.Shards)
+	case !slices.ContainsFunc(AllClasses, o.wants):
+		return o, errors.New("no class of fault is left to try")
 	case o.Runs == 0 && o.Budget == 0:
 		o.Budget = DefaultBudget
 	}
 	o.Faults = cmp.Or(o.Faults, DefaultFaults)
 	o.Workers = cmp.Or(o.Workers, min(runtime.GOMAXPROCS(0), maxWorkers))
 	return o, nil
+}
+
+func (o Options) wants(c story.Class) bool {
+	return (len(o.Only) == 0 || slices.Contains(o.Only, c)) && !slices.Contains(o.Skip, c)
 }
 
 // Tried counts the stories of a search.
@@ -101,12 +116,16 @@ type Report struct {
 	// Limits holds one story for each known limit that the search met. It is filled only
 	// for a kind of lock without findings; in a scenario, a known limit is a finding.
 	Limits []*Finding
-	Tried  Tried
-	Ending Ending
+	// Stories holds, with [Options.EachClass], one story for each class of fault that broke an
+	// invariant, and one without a fault. Defects come first, and [Report.Best] leads.
+	Stories []*Finding
+	Tried   Tried
+	Ending  Ending
 	// Unjudged holds the first few stories whose runs ended in an error.
 	Unjudged []Outcome
 
 	faultsLeftOut bool
+	inapplicable  []story.Class // of Options.Only, with no place in any workload
 }
 
 // Best returns the first finding, or else the first limit, or nil.
@@ -126,13 +145,24 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 	if err != nil {
 		return nil, err
 	}
+	if err := subject.checkLimits(); err != nil {
+		return nil, err
+	}
 	workloads, err := subject.Workloads(ctx)
 	if err != nil {
 		return nil, err
 	}
-	s := &searcher{Options: opts, subject: subject, workloads: workloads, surveys: map[surveyKey]*survey{}}
+	s := &searcher{
+		Options: opts, subject: subject, workloads: workloads,
+		surveys: map[surveyKey]*survey{}, shared: map[limitKey]bool{}, sorts: map[string]bool{},
+	}
 	report := &Report{Subject: subject.name(), Reference: subject.reference(), Ending: s.explore(ctx)}
 	report.Tried, report.Unjudged, report.faultsLeftOut = s.tried, s.unjudged, subject.hasFaults()
+	for _, class := range opts.Only {
+		if !slices.ContainsFunc(workloads, func(w *Workload) bool { return slices.Contains(w.Classes, class) && len(w.Candidates(class)) > 0 }) {
+			report.inapplicable = append(report.inapplicable, class)
+		}
+	}
 	if err := s.conclude(ctx, report); err != nil {
 		return nil, err
 	}

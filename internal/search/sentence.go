@@ -9,14 +9,16 @@ import (
 )
 
 // Sentence tells the finding: what happens, who is harmed, and the threshold.
-func (f *Finding) Sentence(lang lessons.Lang) string {
+func (f *Finding) Sentence(lang lessons.Lang) string { return f.sentence(f.threshold()).in(lang) }
+
+func (f *Finding) sentence(threshold words) words {
 	if len(f.Story.Deviations) == 0 {
 		if f.setting == (words{}) {
-			return say("Even without a fault, %v.", "不需要任何故障就会出错：%v。", f.harm()).in(lang)
+			return say("Even without a fault, %v.", "不需要任何故障就会出错：%v。", f.harm())
 		}
-		return say("%v, and %v; no fault is needed.", "%v，结果 %v；不需要任何故障。", f.setting, f.harm()).in(lang)
+		return say("%v, and %v; no fault is needed.", "%v，结果 %v；不需要任何故障。", f.setting, f.harm())
 	}
-	return say("%v, and %v%v.", "%v，结果 %v%v。", f.causes(), f.harm(), f.threshold()).in(lang)
+	return say("%v, and %v%v.", "%v，结果 %v%v。", f.causes(), f.harm(), threshold)
 }
 
 // Causes tells the story's deviations, without a full stop. It must have at least one.
@@ -82,6 +84,10 @@ func (f *Finding) cause(d story.Deviation) words {
 		return say("%v is cut off from %v for %v %v", "%[1]v %[4]v与 %[2]v 失联 %[3]v", who, names(d.Peers), d.Length, f.moment(d))
 	case story.Delay:
 		return say("%v arrives %v late", "%v晚到 %v", f.message(d), d.Length)
+	case story.Drop:
+		return say("%v never arrives", "%v一直没有送达", f.message(d))
+	case story.Failover:
+		return say("%v dies at %v, a replica takes over", "%v 在 %v 时宕机，从节点接替", who, d.At)
 	case story.Pause:
 		return say("%v pauses for %v %v", "%[1]v %[3]v暂停 %[2]v", who, d.Length, f.moment(d))
 	case story.Expire:

@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -98,6 +99,24 @@ func (s Subject) reference() string {
 		return ref
 	}
 	return ""
+}
+
+// declares reports whether the caller's lock declares a known limit.
+func (s Subject) declares(l Limit) bool {
+	return s.Settings.Lock != nil && slices.Contains(s.Settings.Lock.Limits, string(l))
+}
+
+// checkLimits returns an error if the caller's lock declares an unknown limit.
+func (s Subject) checkLimits() error {
+	if s.Settings.Lock == nil {
+		return nil
+	}
+	for _, name := range s.Settings.Lock.Limits {
+		if known := LimitNames(); !slices.Contains(known, name) {
+			return fmt.Errorf("the lock's Limits contain %q: use any of %s", name, strings.Join(known, ", "))
+		}
+	}
+	return nil
 }
 
 // onReference returns the same story with the reference lock.

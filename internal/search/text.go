@@ -2,38 +2,22 @@ package search
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/lessons"
-	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// page collects lines in one language.
-type page struct {
-	strings.Builder
-	lang lessons.Lang
-}
+// Text returns the report for logs, with each sentence on one line.
+func (r *Report) Text(lang lessons.Lang) string { return r.Wrapped(lang, 0) }
 
-// line adds a line. Control characters, which a lock's values or errors may contain, are quoted.
-func (p *page) line(indent int, text words) {
-	p.WriteString(strings.Repeat(" ", indent) + script.Printable(text.in(p.lang)) + "\n")
-}
-
-func (p *page) block(text string) {
-	for line := range strings.Lines(text) {
-		if line = strings.TrimRight(strings.ReplaceAll(line, "\t", "  "), "\n"); line != "" {
-			p.line(2, words{line, line})
-		}
-	}
-}
-
-func (p *page) gap() { p.WriteString("\n") }
-
-// Text returns the report for people to read.
-func (r *Report) Text(lang lessons.Lang) string {
-	p := &page{lang: lang}
+// Wrapped returns the report with its prose wrapped at width columns; 0 means no limit. The
+// lines of a scenario file stay whole.
+func (r *Report) Wrapped(lang lessons.Lang, width int) string {
+	p := &page{lang: lang, width: width}
 	for _, f := range r.Findings {
 		p.finding(r, f)
 		p.gap()
@@ -42,13 +26,10 @@ func (r *Report) Text(lang lessons.Lang) string {
 		p.line(0, say("%v: no defect found. That does not prove that there is none: a longer search may find one.", "%v：没有找到缺陷，但这不能证明它没有缺陷：搜索更久也许就能找到。", r.Subject))
 		p.gap()
 	}
-	if len(r.Limits) > 0 {
-		p.line(0, say("It does break where a correct lock does too:", "在正确的锁也无能为力的地方，它同样会出错："))
-		for _, f := range r.Limits {
-			p.block(f.Sentence(lang))
-			p.line(4, limits[f.Limit])
-		}
-		p.gap()
+	p.further(r)
+	if len(r.inapplicable) > 0 {
+		p.line(0, say("Not tried, because it cannot happen with this store and these clients: %v.",
+			"在这种存储和这些客户端上不会发生，因此没有尝试：%v。", join(r.inapplicable, ", ")))
 	}
 	if r.faultsLeftOut {
 		p.line(0, say("The search left out the scenario's own faults. In the player, b keeps them and adds more.",
@@ -56,6 +37,66 @@ func (r *Report) Text(lang lessons.Lang) string {
 	}
 	p.line(0, say("%v%v.", "%v%v。", r.Tried.Text(lang), endings[r.Ending]))
 	return p.String()
+}
+
+// further lists the stories that are not told in full, each after its class of fault. Stories
+// with the same meaning share a heading.
+func (p *page) further(r *Report) {
+	rest := slices.DeleteFunc(slices.Clone(r.Stories), func(f *Finding) bool { return slices.Contains(r.Findings, f) })
+	if r.Stories == nil {
+		rest = slices.Clone(r.Limits)
+	}
+	advise := len(rest) > 0 && r.Best().Verdict != Defect // a defect has to be mended first
+	if advise && len(r.Findings) > 0 {
+		p.line(0, say("Other faults break it too.", "其他故障也会让它出错。"))
+		p.gap()
+	}
+	for len(rest) > 0 {
+		heading := rest[0].heading(advise)
+		p.line(0, heading)
+		rest = slices.DeleteFunc(rest, func(f *Finding) bool {
+			belongs := f.heading(advise) == heading
+			if belongs && len(r.Findings) > 0 {
+				p.item(f.label(), f.sentence(words{}))
+			} else if belongs {
+				p.item(f.label(), f.sentence(f.threshold()))
+			}
+			return belongs
+		})
+		p.gap()
+	}
+}
+
+// heading says what a story in the list means and, with advise, what to do about a known limit.
+func (f *Finding) heading(advise bool) words {
+	switch {
+	case f.Verdict == Defect:
+		return say("It also breaks in these cases, and the reference lock does not:", "下列情况下它也会出错，参考实现则不会：")
+	case f.Verdict == Unexplained:
+		return say("No known limit explains these, and a reference lock does no better:", "下列情况不属于已知的局限，参考实现也无法避免：")
+	case f.Declared:
+		return f.caveat()
+	case advise:
+		return say("Known limit of any such lock (%v): %v", "这类锁的已知局限（%v）：%v", string(f.Limit), limits[f.Limit])
+	}
+	return say("Known limits, which a correct lock has too:", "已知的局限，正确的锁也无法避免：")
+}
+
+// label names the story's classes of fault.
+func (f *Finding) label() words {
+	if len(f.Story.Deviations) == 0 {
+		return words{"no fault", "无故障"}
+	}
+	label := join(classesOf(f.Story), ",")
+	return words{label, label}
+}
+
+func join(classes []story.Class, separator string) string {
+	texts := make([]string, len(classes))
+	for i, c := range classes {
+		texts[i] = string(c)
+	}
+	return strings.Join(texts, separator)
 }
 
 // Text says what was tried, without a full stop.
@@ -85,6 +126,10 @@ var limits = map[Limit]words{
 		"存储丢了数据，也就忘了谁在持锁。请开启持久化，或等一个 TTL 再恢复服务。"},
 	Outage: {"The faults and the leases that have to run out take longer than the bound allows.",
 		"故障本身加上等待租约到期的时间，超过了 bound 允许的时长。"},
+	Unreplicated: {"A new primary can lack the latest grant and repeat its token. Use a store with consensus.",
+		"新的主节点可能还没收到最近一次加锁，并会重复发出同一个令牌。请改用基于共识的存储。"},
+	LostLease: {"A holder that cannot renew its lease in time loses it. Stop the work when the lease ends.",
+		"持有者来不及续期，就会失去租约。租约结束时请停止工作。"},
 }
 
 // Text explains a known limit and what to do about it.
@@ -95,6 +140,13 @@ func (l Limit) Caveat(lang lessons.Lang) string { return l.caveat().in(lang) }
 
 func (l Limit) caveat() words {
 	return say("This is a known limit, not a defect of the lock. %v", "这是已知的局限，不是锁的缺陷。%v", limits[l])
+}
+
+func (f *Finding) caveat() words {
+	if f.Declared {
+		return say("The lock declares the limit %q: %v", "这把锁声明了局限“%v”：%v", string(f.Limit), limits[f.Limit])
+	}
+	return f.Limit.caveat()
 }
 
 func (p *page) finding(r *Report, f *Finding) {
@@ -118,7 +170,7 @@ func (p *page) finding(r *Report, f *Finding) {
 func (f *Finding) meaning(reference string) words {
 	switch {
 	case f.Verdict == KnownLimit:
-		return f.Limit.caveat()
+		return f.caveat()
 	case f.Verdict == Unexplained:
 		return say("No known limit explains this, and a reference lock does no better. Look at the clients' steps and the checks first.",
 			"这不属于已知的局限，参考实现也无法避免。请先检查客户端的步骤和 check 设置。")
@@ -140,8 +192,8 @@ func (p *page) difference(f *Finding) {
 	}
 	p.gap()
 	p.line(0, say("Where the two runs part:", "两次运行的分岔点："))
-	p.line(2, say("%v: %v", "%v：%v", this, describe(broken)))
-	p.line(2, say("%v: %v", "%v：%v", other, describe(harmless)))
+	p.hang("  ", 4, say("%v: %v", "%v：%v", this, describe(broken)))
+	p.hang("  ", 4, say("%v: %v", "%v：%v", other, describe(harmless)))
 }
 
 func describe(e *trace.Event) words {

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -50,7 +51,7 @@ func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
 		switch {
 		case err != nil && (len(out) == 0 || ctx.Err() != nil):
 			return nil, err
-		case err != nil, t.name == fenced && w.Err == nil && !hasTokens(w.Trace):
+		case err != nil, w.Err == nil && (t.name == fenced && !hasTokens(w.Trace) || t.name == renewals && w.outlivesFixedLease()):
 			continue
 		}
 		if out = append(out, w); w.stuck() {
@@ -65,7 +66,7 @@ func (s Subject) scenarioWorkloads(ctx context.Context) ([]*Workload, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := template{name: variantOf(base).Name.Text, early: Classes}
+	t := template{name: variantOf(base).Name.Text, early: AllClasses}
 	w, err := t.start(ctx, base)
 	if err != nil {
 		return nil, err
@@ -83,9 +84,14 @@ func (t template) start(ctx context.Context, base runner.Settings) (*Workload, e
 	case t.calm:
 		w.Classes = t.early
 	default:
-		w.Classes = slices.DeleteFunc(slices.Clone(Classes), func(c story.Class) bool { return !w.suffers(ctx, c) })
+		w.Classes = slices.DeleteFunc(union(Classes, t.early), func(c story.Class) bool { return !w.suffers(ctx, c) })
 	}
 	return w, nil
+}
+
+// union returns the classes that are in a or b, in the order of [AllClasses].
+func union(a, b []story.Class) []story.Class {
+	return slices.DeleteFunc(slices.Clone(AllClasses), func(c story.Class) bool { return !slices.Contains(a, c) && !slices.Contains(b, c) })
 }
 
 // suffers reports whether the store supports a class. The runner refuses a fault before
@@ -111,6 +117,19 @@ func hasTokens(t *trace.Trace) bool {
 		}
 	}
 	return false
+}
+
+// outlivesFixedLease reports whether the work outlasts a lease that was never extended.
+func (w *Workload) outlivesFixedLease() bool {
+	var first int64
+	for e := range events(w.Trace) {
+		for _, b := range e.Beliefs {
+			if first = cmp.Or(first, b.Until); b.Until > first {
+				return false
+			}
+		}
+	}
+	return first != 0 && w.Breaks("no-lost-lease")
 }
 
 // clientsOnly returns settings for the variant alone, without its faults and expectations.
@@ -145,6 +164,7 @@ func duration(params map[string]string, text string) time.Duration {
 // scale holds the lengths of time that matter in a scenario.
 type scale struct {
 	ttl, latency, bound time.Duration
+	lag                 time.Duration // of a replica
 	// linger is how long the store may keep others out after a lease has ended.
 	linger time.Duration
 	work   time.Duration // the longest work
@@ -154,6 +174,7 @@ type scale struct {
 func scaleOf(s runner.Settings) scale {
 	params := paramsOf(s)
 	sc := scale{ttl: duration(params, "$ttl"), latency: duration(params, "$latency"), bound: duration(params, "$bound")}
+	sc.lag = duration(params, "$lag")
 	if s.Scenario.StoreOf(params) == "consul" {
 		sc.linger = sc.ttl + duration(params, "$lock-delay")
 	}

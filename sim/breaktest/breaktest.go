@@ -50,7 +50,7 @@ type Options struct {
 }
 
 // Run fails the test if it can break the lock in a way that the store's reference lock
-// withstands, or if the lock panics, leaks, blocks or spins.
+// withstands and that Lock.Limits does not declare, or if the lock panics, leaks, blocks or spins.
 //
 // It saves each story that it finds in [Options.Dir], as a scenario file and, if the run
 // came to an end, as a recording for "lockstep play". Later calls replay the saved
@@ -105,6 +105,9 @@ func (s *session) search(opts Options) {
 	s.t.Errorf("%s", text)
 	for _, f := range defects {
 		s.fail(s.save(f))
+		if f.Avoidable != "" {
+			s.t.Logf("If your lock accepts this by design, add %q to Lock.Limits and delete the saved story.", f.Avoidable)
+		}
 	}
 }
 

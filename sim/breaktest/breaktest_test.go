@@ -100,6 +100,8 @@ func TestRun_wrongSetup(t *testing.T) {
 	l := homegrown.Lock("redis", "")
 	try(t, l, Options{Stall: -1}).want(true, "Stall")
 	try(t, l, Options{Runs: -1}).want(true, "negative")
+	l.Limits = []string{"revoke"}
+	try(t, l, Options{}).want(true, `"revoke": use any of`, "revoked")
 	l.Key = nil
 	try(t, l, Options{}).want(true, "check Lock.Key", "mutex:job")
 	l.New = func(Env) (lock.Locker, error) { return nil, errors.New("no\x1b") }

@@ -36,6 +36,12 @@ func TestRun_renewalOfALostLock(t *testing.T) {
 	try(t, homegrown.Lock("sqlite", homegrown.RenewalUnchecked), Options{Runs: 500}).want(true, "no-false-renewal", "A keeps extending its lease")
 }
 
+func TestRun_renewalWithoutTimeLimit(t *testing.T) {
+	t.Parallel()
+	try(t, homegrown.Lock("redis", homegrown.EndlessRenewal), Options{Runs: 500}).
+		want(true, "never arrives, and A loses its lease", `add "lost-lease" to Lock.Limits`)
+}
+
 func TestRun_homegrownCorrect(t *testing.T) {
 	for _, store := range ownlock.Stores() {
 		t.Run(store, func(t *testing.T) {

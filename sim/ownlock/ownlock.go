@@ -37,6 +37,10 @@ type Lock struct {
 	Key func(name string) string
 	// Table is required for sqlite.
 	Table Table
+	// Limits names the known limits that the lock has by design, such as "revoked";
+	// docs/break.md lists them. The search counts any other limit as a defect if the
+	// store's reference lock does not have it.
+	Limits []string
 }
 
 // Table describes a table with one row for each lock. Its fields are SQL and run as

@@ -109,7 +109,9 @@ func (j judge) search(ctx context.Context) practice.Verdict {
 	if err != nil {
 		return j.aborted(err)
 	}
-	r, err := search.Search(ctx, search.Subject{Kind: j.store, Own: "your-lock", Settings: s}, search.Options{Runs: maxRuns, Faults: 1})
+	s.Lock.Limits = search.LimitNames() // an exercise asks for less than the reference lock offers
+	opts := search.Options{Runs: maxRuns, Faults: 1, Skip: []story.Class{story.Drop}}
+	r, err := search.Search(ctx, search.Subject{Kind: j.store, Own: "your-lock", Settings: s}, opts)
 	if err != nil {
 		return j.aborted(err)
 	}
