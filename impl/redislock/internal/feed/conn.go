@@ -32,15 +32,15 @@ func (f *feed) write() {
 	defer f.done.Set()
 	defer f.retire()
 	var conn *redis.PubSub
-	read := f.clk.NewEvent()
+	var helpers []clock.Event
 	for c := f.next(); c != nil; c = f.next() {
 		first, heard := conn == nil, f.count()
 		if conn = f.send(conn, c); first && conn != nil {
 			reading := conn
-			f.clk.Go(func() {
-				defer read.Set()
-				f.read(reading)
-			})
+			helpers = append(helpers, f.start(func() { f.read(reading) }))
+			if f.followsSentinel() {
+				helpers = append(helpers, f.start(func() { f.probe(c.channels[0]) }))
+			}
 		}
 		if c.answered.Wait(f.ctx, max(f.timeout, reconnectPause)) != nil && f.count() == heard {
 			f.retire()
@@ -48,8 +48,20 @@ func (f *feed) write() {
 	}
 	if conn != nil {
 		_ = conn.Close() // nothing depends on how it ends
-		_ = read.Wait(context.Background(), clock.NoLimit)
 	}
+	for _, ended := range helpers {
+		_ = ended.Wait(context.Background(), clock.NoLimit)
+	}
+}
+
+// start runs do in the background, and returns the event of its end.
+func (f *feed) start(do func()) clock.Event {
+	ended := f.clk.NewEvent()
+	f.clk.Go(func() {
+		defer ended.Set()
+		do()
+	})
+	return ended
 }
 
 // next waits for a command. It returns nil once the feed is closed.
@@ -130,6 +142,8 @@ func (f *feed) deliver(received any) {
 	case *redis.Message:
 		if t := f.topics[m.Channel]; t != nil {
 			t.announce(m.Payload)
+		} else if m.Payload == probeMessage {
+			f.echo.Notify()
 		}
 	}
 }

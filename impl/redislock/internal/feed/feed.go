@@ -25,7 +25,8 @@ type feed struct {
 	Source
 	timeout time.Duration // for sending a command
 	work    clock.Signal  // wakes the writer
-	done    clock.Event   // both goroutines have ended
+	echo    clock.Signal  // a probe has come back
+	done    clock.Event   // its goroutines have ended
 	ctx     context.Context
 	cancel  context.CancelFunc
 

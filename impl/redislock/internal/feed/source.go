@@ -11,14 +11,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// Subscriber is the part of go-redis that a feed needs.
-type Subscriber interface {
+// Client is the part of go-redis that a feed needs.
+type Client interface {
+	Process(ctx context.Context, cmd redis.Cmder) error
 	Subscribe(ctx context.Context, channels ...string) *redis.PubSub
 }
 
 // Source is where a locker gets its subscriptions. Equal sources share a connection.
 type Source struct {
-	rdb Subscriber
+	rdb Client
 	clk clock.Clock
 	// The servers of a Ring do not pass messages on, so each channel is a source of its own.
 	ring    bool
@@ -26,10 +27,10 @@ type Source struct {
 }
 
 // NewSource returns the source for a client and a clock.
-func NewSource(rdb Subscriber, clk clock.Clock) Source {
+func NewSource(rdb Client, clk clock.Clock) Source {
 	_, ring := rdb.(interface{ SetAddrs(map[string]string) }) // a Ring, or a type that embeds one
 	if !reflect.ValueOf(rdb).Comparable() {
-		rdb = &struct{ Subscriber }{rdb}
+		rdb = &struct{ Client }{rdb}
 	}
 	if !reflect.ValueOf(clk).Comparable() {
 		clk = &struct{ clock.Clock }{clk}
@@ -46,6 +47,7 @@ func (s Source) open(timeout time.Duration) *feed {
 		return f.(*feed)
 	}
 	f := &feed{Source: s, timeout: timeout, work: s.clk.NewSignal(), done: s.clk.NewEvent(), topics: map[string]*topic{}}
+	f.echo = s.clk.NewSignal()
 	f.ctx, f.cancel = context.WithCancel(context.Background())
 	if other, loaded := feeds.LoadOrStore(s, f); loaded {
 		f.cancel()

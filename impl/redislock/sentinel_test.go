@@ -1,0 +1,64 @@
+package redislock_test
+
+import (
+	"testing"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/redislock"
+	"github.com/lockstep-sim/lockstep/internal/realserver"
+)
+
+func TestAcquire_plannedFailover(t *testing.T) {
+	realserver.Slow(t)
+	primary := realserver.Redis(t)
+	replica := primary.Replica(t)
+	sentinel := primary.Sentinel(t)
+	// The sentinel would demote the old primary after some seconds, and cut its subscribers off.
+	primary.Do(t, "ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill")
+	options := func() *redis.FailoverOptions {
+		return &redis.FailoverOptions{MasterName: realserver.RedisName, SentinelAddrs: []string{sentinel.Addr()}, ReadTimeout: patience}
+	}
+	plain, routing := redis.NewFailoverClient(options()), redis.NewFailoverClusterClient(options())
+	defer plain.Close()
+	defer routing.Close()
+	waiting := map[string]*acquisition{}
+	for key, rdb := range map[string]redislock.Client{"a": plain, "b": routing} {
+		primary.Do(t, "SET", key, "holder")
+		m := must(redislock.New(rdb, unhurried))
+		defer m.Close()
+		waiting[key] = startOn(t.Context(), m, key)
+		replica.Await(t, "1", "ZCARD", "{"+key+"}:waiters")
+	}
+
+	sentinel.Await(t, "OK", "SENTINEL", "FAILOVER", realserver.RedisName)
+	replica.Await(t, "role:master", "INFO", "replication")
+	holder := must(redislock.New(clientOf(t, replica), unhurried))
+	for key, next := range waiting {
+		if err := holder.ReleaseAs(t.Context(), key, "holder"); err != nil {
+			t.Fatal(err)
+		}
+		release(t, next.granted(t))
+	}
+}
+
+// failoverLike passes for a client that follows sentinels.
+type failoverLike struct{ *redis.Client }
+
+func (failoverLike) Options() *redis.Options { return &redis.Options{Addr: "FailoverClient"} }
+
+func TestAcquire_probesLeaveAHealthyConnectionAlone(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, s *store) {
+		rdb, w := s.client()
+		m := must(redislock.New(failoverLike{rdb}, unhurried))
+		lease := acquire(t, m)
+		waiting := s.joinLine(t.Context(), m)
+		w.forget()
+		eventually(t, "it probes", func() bool { return w.count("PUBLISH") == 10 })
+		if sent := w.requests(); len(sent) != 10 {
+			t.Errorf("requests %v, want only the probes", sent)
+		}
+		release(t, handOver(t, lease, waiting))
+		s.checkNothingLeft()
+	})
+}
