@@ -24,7 +24,8 @@ type Inspector interface {
 // State is a lock as its backend sees it. Its texts come from the backend and may
 // contain anything.
 type State struct {
-	// Holders is empty if the lock is free. Only shared locks have several.
+	// Holders is empty if the lock is free. Only shared locks have several, apart from
+	// those with [Holder.Minority].
 	Holders []Holder
 	// Waiters names the waiters, in their order where there is one.
 	Waiters []string
@@ -46,6 +47,9 @@ type Holder struct {
 	// Token is the fencing token. It counts only if HasToken is true.
 	Token    Token
 	HasToken bool
+	// Minority means that too few of several independent servers have the grant. It does
+	// not hold the lock, but keeps those servers from voting for others.
+	Minority bool
 	// Detail is anything else that helps an operator, such as a session id.
 	Detail string
 }

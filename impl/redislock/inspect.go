@@ -1,9 +1,11 @@
 package redislock
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
@@ -12,18 +14,25 @@ import (
 
 // Inspect implements lock.Inspector for every kind of lock of this package, whichever
 // kind it is called on. It reports a token only with Config.Fencing. On a Redlock it
-// lists every owner that some server has, and Detail says on how many.
+// lists every owner that some server has: Detail says on how many, and Minority that
+// they are too few.
 func (l locker) Inspect(ctx context.Context, key string) (lock.State, error) {
 	states := make([]lock.State, len(*l.servers))
-	err := l.visit(key, func(i int, target inspect.Lock) (err error) {
-		states[i], err = target.State(ctx)
-		return err
+	var silent atomic.Int32
+	err := l.visit(key, func(i int, target inspect.Lock) error {
+		s, err := target.State(ctx)
+		if err != nil {
+			silent.Add(1)
+			return err
+		}
+		states[i] = s
+		return nil
 	})
 	switch {
 	case err != nil:
 		return lock.State{}, fmt.Errorf("redislock: inspect %q: %w", key, err)
 	case len(states) > 1:
-		return tally(states), nil
+		return tally(states, int(silent.Load())), nil
 	}
 	return states[0], nil
 }
@@ -55,18 +64,29 @@ func (l locker) visit(key string, f func(i int, target inspect.Lock) error) erro
 	return l.onMajority(func(i int, conn engine.Conn) error { return f(i, inspect.Lock{Conn: conn, Claim: c}) })
 }
 
-// tally merges what independent servers have.
-func tally(states []lock.State) (merged lock.State) {
-	count := map[string]int{}
+// tally merges the states of independent servers, of which so many were silent. A grant
+// is a minority only if the silent servers could not make it a majority.
+func tally(states []lock.State, silent int) (merged lock.State) {
+	copies := map[string][]lock.Holder{}
 	for _, s := range states {
 		for _, h := range s.Holders {
-			if count[h.ID]++; count[h.ID] == 1 {
+			if copies[h.ID] = append(copies[h.ID], h); len(copies[h.ID]) == 1 {
 				merged.Holders = append(merged.Holders, h)
 			}
 		}
 	}
-	for i, h := range merged.Holders {
-		merged.Holders[i].Detail = fmt.Sprintf("on %d of %d servers", count[h.ID], len(states))
+	quorum := len(states)/2 + 1
+	for i, first := range merged.Holders {
+		all := copies[first.ID]
+		// The grant lasts as long as a majority of its copies.
+		slices.SortStableFunc(all, func(a, b lock.Holder) int { return cmp.Compare(b.Remaining, a.Remaining) })
+		h := all[min(quorum, len(all))-1]
+		h.Minority = len(all)+silent < quorum
+		h.Detail = fmt.Sprintf("on %d of %d servers", len(all), len(states))
+		if len(all) < quorum && !h.Minority {
+			h.Detail += fmt.Sprintf(", and perhaps on %d without an answer", silent)
+		}
+		merged.Holders[i] = h
 	}
 	return merged
 }

@@ -168,3 +168,23 @@ func TestInspect_ordinarySortedSet(t *testing.T) {
 		}
 	})
 }
+
+func TestInspect_redlockMinority(t *testing.T) {
+	fiveInVirtualTime(t, func(t *testing.T, all nodes) {
+		operator, wires := all.redlock(patient)
+		all[3].admin.Set(t.Context(), key, "A", 3*time.Minute)
+		all[4].admin.Set(t.Context(), key, "A", 2*time.Minute)
+		if h := inspect(t, operator, 1).Holders[0]; !h.Minority {
+			t.Errorf("holder %+v, want a minority", h)
+		}
+		down(wires, 1)
+		if h := inspect(t, operator, 1).Holders[0]; h.Minority || h.Detail != "on 2 of 5 servers, and perhaps on 1 without an answer" {
+			t.Errorf("holder %+v, want one that may have a majority", h)
+		}
+		all[1].admin.Set(t.Context(), key, "A", time.Hour)
+		all[2].admin.Set(t.Context(), key, "A", time.Hour)
+		if h := inspect(t, operator, 1).Holders[0]; h.Minority || h.Remaining != 3*time.Minute {
+			t.Errorf("holder %+v, want one that loses its majority in 3m", h)
+		}
+	})
+}

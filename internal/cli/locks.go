@@ -21,6 +21,7 @@ and who waits. Details that the backend cannot provide appear as "unknown".
 
 Pass the URL and key that your service uses, including parameters such as kind
 and table. Showing a lock never creates a table or a database file.
+A Redlock counts as held only if a majority of its servers may have the same value.
 
 --free shows the lock, then asks about each holder. It frees only the grant that
 it showed, never a successor. A running holder notices at its next renewal and
@@ -98,7 +99,7 @@ func (in *inspection) run(ctx context.Context, server, key string) error {
 		return err
 	}
 	in.report = newLockReport(server, key, state, time.Now())
-	if err = in.say(in.report.text(in.words)); err == nil && in.free && in.report.Held {
+	if err = in.say(in.report.text(in.words)); err == nil && in.free && len(in.report.Holders) > 0 {
 		err = in.freeHolders(ctx)
 	}
 	if in.format == formatJSON {

@@ -35,7 +35,8 @@ type holderReport struct {
 	Owner     *string        `json:"owner"`
 	Until     *time.Time     `json:"until"` // on this machine's clock
 	Remaining *time.Duration `json:"remaining_ns"`
-	Token     *lock.Token    `json:"token,string"` // it may not fit a float64
+	Token     *lock.Token    `json:"token,string"`       // it may not fit a float64
+	Minority  bool           `json:"minority,omitempty"` // too few servers have it to hold the lock
 	Detail    string         `json:"detail,omitempty"`
 	Result    freeResult     `json:"result,omitempty"`
 	holder    lock.Holder
@@ -53,9 +54,9 @@ const (
 
 // lockWords are the texts of the locks command in one language.
 type lockWords struct {
-	key, server, state, value, owner, until, token, detail, waiters     string
-	free, held, shared, unknown, none, perhapsMore, remaining, question string
-	results                                                             map[freeResult]string
+	key, server, state, value, owner, until, token, detail, waiters               string
+	free, held, shared, minority, unknown, none, perhapsMore, remaining, question string
+	results                                                                       map[freeResult]string
 }
 
 var locksWords = map[lessons.Lang]lockWords{
@@ -63,6 +64,7 @@ var locksWords = map[lessons.Lang]lockWords{
 		key: "key", server: "server", state: "state", value: "value", owner: "owner",
 		until: "until", token: "token", detail: "detail", waiters: "waiters",
 		free: "free", held: "held", shared: "held by %d", unknown: "unknown", none: "none",
+		minority:    "not held: no value is on a majority of the servers",
 		perhapsMore: "(others unknown)", remaining: "%s (in %v, unless renewed)",
 		question: "\nA running holder works on until its next renewal, beside its successor.\nFree %s? [y/N] ",
 		results: map[freeResult]string{
@@ -75,6 +77,7 @@ var locksWords = map[lessons.Lang]lockWords{
 		key: "键", server: "服务器", state: "状态", value: "值", owner: "持有者",
 		until: "到期", token: "令牌", detail: "详情", waiters: "等待者",
 		free: "空闲", held: "已被持有", shared: "有 %d 个持有者", unknown: "未知", none: "无",
+		minority:    "无人持有：没有哪个值存在于多数服务器上",
 		perhapsMore: "（其余未知）", remaining: "%s（若不续期，还剩 %v）",
 		question: "\n仍在运行的持有者要到下次续期才会发现，此前会与新持有者同时工作。\n强制释放 %s？[y/N] ",
 		results: map[freeResult]string{
@@ -87,12 +90,13 @@ var locksWords = map[lessons.Lang]lockWords{
 
 func newLockReport(server, key string, s lock.State, now time.Time) lockReport {
 	r := lockReport{
-		Version: locksVersion, Server: server, Key: key, Held: len(s.Holders) > 0,
+		Version: locksVersion, Server: server, Key: key,
 		Holders: []*holderReport{}, Waiters: append([]string{}, s.Waiters...), WaitersKnown: s.WaitersKnown,
 	}
 	for _, h := range s.Holders {
+		r.Held = r.Held || !h.Minority
 		r.Holders = append(r.Holders, &holderReport{
-			Value: h.ID, Detail: h.Detail, holder: h,
+			Value: h.ID, Minority: h.Minority, Detail: h.Detail, holder: h,
 			Owner:     ifKnown(h.Owner != "", h.Owner),
 			Until:     ifKnown(h.HasRemaining, now.Add(h.Remaining).UTC().Truncate(time.Millisecond)),
 			Remaining: ifKnown(h.HasRemaining, h.Remaining),
@@ -109,14 +113,26 @@ func ifKnown[T any](known bool, v T) *T {
 	return &v
 }
 
-func (r lockReport) text(w lockWords) string {
-	state := w.free
-	if n := len(r.Holders); n == 1 {
-		state = w.held
-	} else if n > 1 {
-		state = fmt.Sprintf(w.shared, n)
+func (r lockReport) state(w lockWords) string {
+	n := 0
+	for _, h := range r.Holders {
+		if !h.Minority {
+			n++
+		}
 	}
-	blocks := []string{labelled(w.key, r.Key) + labelled(w.server, r.Server) + labelled(w.state, state) + r.waitersText(w)}
+	switch {
+	case n > 1:
+		return fmt.Sprintf(w.shared, n)
+	case n == 1:
+		return w.held
+	case len(r.Holders) > 0:
+		return w.minority
+	}
+	return w.free
+}
+
+func (r lockReport) text(w lockWords) string {
+	blocks := []string{labelled(w.key, r.Key) + labelled(w.server, r.Server) + labelled(w.state, r.state(w)) + r.waitersText(w)}
 	for _, h := range r.Holders {
 		blocks = append(blocks, h.text(w))
 	}

@@ -135,3 +135,27 @@ func TestLocks_leavesFilesAlone(t *testing.T) {
 		t.Errorf("files have changed: %v", files)
 	}
 }
+
+func TestLocks_redlockMinority(t *testing.T) {
+	servers := []*miniredis.Miniredis{miniredis.RunT(t), miniredis.RunT(t), miniredis.RunT(t)}
+	url := "redlock://" + servers[0].Addr() + "," + servers[1].Addr() + "," + servers[2].Addr() + "?timeout=10s"
+	check := func(held bool, state string) {
+		t.Helper()
+		if got := decodeLock(t, lockstep("locks", url, "order:1", "--format", "json")); got.Held != held {
+			t.Errorf("held = %v, want %v", got.Held, held)
+		}
+		if got := lockstep("locks", url, "order:1", "--lang", "en"); !strings.Contains(got.stdout, "state    "+state) {
+			t.Errorf("want the state %q:\n%s", state, got.stdout)
+		}
+	}
+	_ = servers[0].Set("order:1", "stray")
+	check(false, "not held")
+	_, _ = servers[1].Set("order:1", "A"), servers[2].Set("order:1", "A")
+	check(true, "held\n")
+	servers[1].FlushAll()
+	servers[2].FlushAll()
+	if got := lockstep("locks", url, "order:1", "--free", "--yes"); got.status != statusOK {
+		t.Errorf("with --free: %+v", got)
+	}
+	check(false, "free")
+}
