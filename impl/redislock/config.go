@@ -38,13 +38,17 @@ type Config struct {
 
 	// Fencing gives every lease a token. It costs a second key for each lock
 	// ever used, which never expires: evicting or deleting it makes the tokens
-	// start again from 1. Kinds of lock that can have none refuse it.
+	// start again from 1; see [RaiseToken]. Kinds of lock that can have none refuse it.
 	Fencing bool
+
+	// PreferWriters makes new readers of a [ReadWrite] wait behind a waiting
+	// writer. Other kinds of lock ignore it.
+	PreferWriters bool
 
 	// Poll bounds the time between two looks at a lock that is waited for,
 	// should neither a notification nor the end of the holder's lease come
-	// first. Zero means 15 s. Fair and Redlock have a meaning and a default of
-	// their own for it.
+	// first. Zero means 15 s. Fair, Redlock and preferred writers have a meaning
+	// and a default of their own for it.
 	Poll time.Duration
 
 	// RequestTimeout bounds every request. Zero means 3 s, but see NewRedlock.

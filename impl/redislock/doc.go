@@ -38,6 +38,22 @@
 // waiters; if it refuses the channel, they poll every second. Both are reported as
 // lock.EventWarning.
 //
+// # The server's settings
+//
+// Before its first grant a locker reads INFO, on a cluster from every primary. A replica
+// that accepts writes is lock.ErrUnsafeServer. These are reported once, as
+// lock.EventWarning: a maxmemory-policy that evicts; Config.Fencing on a server with
+// neither an append-only file nor a replica; a Ring; a [Redlock] that has one server
+// twice. A user without the right to INFO gets locks all the same.
+//
+// # Keys
+//
+// A key may contain any bytes. A lock keeps further keys named "{key}:suffix", or
+// "key:suffix" if key has a hash tag; the suffixes are token, waiters, readers, writers,
+// queue and deadlines. Use those names for nothing else, and do not use both "x" and
+// "{x}" as locks, because they share these keys. A hash or sorted set without a TTL is
+// taken for somebody's data and never changed.
+//
 // # What it does not do
 //
 // Redis replicates asynchronously: a failover can lose a lock that was granted,
@@ -54,7 +70,7 @@
 // On a cluster all requests go to primaries. While a lock's slot moves, a request that
 // needs several keys, such as a fenced grant, is repeated until the move is over or its
 // time is up. A key with a closing brace and no hash tag shares its slot with no other
-// key: it has no line, and [Fair], [ReadWrite] and fencing fail with CROSSSLOT.
+// key: it has no line, and [Fair], [ReadWrite] and fencing fail with lock.ErrInvalid.
 //
 // Every request is bounded by Config.RequestTimeout. Unless the client is a
 // *redis.Client with Options.ContextTimeoutEnabled, that costs a goroutine for each
@@ -62,5 +78,6 @@
 // if only the answer to a grant was lost, the repetition would be refused.
 //
 // All waiters that use one client share one connection outside its pool (on a Ring,
-// one for each lock). It closes within 300 ms of the last wait.
+// one for each lock). It closes within 300 ms of the last wait. With Sentinel it is
+// tested twice a second, so that it follows a failover within about a second.
 package redislock

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// fairPoll is the default of Config.Poll for a fair lock.
+	// fairPoll is the default of Config.Poll for a waiter that keeps others waiting.
 	fairPoll = time.Second
 	// signsOfLife is how many of them a waiter may fail to give.
 	signsOfLife = 3
@@ -48,7 +48,7 @@ func NewFair(rdb Client, cfg Config) (*Fair, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.engine.Queued, l.engine.Line = true, nil
+	l.engine.Queued, l.engine.OwnChannels, l.engine.Line = true, true, nil
 	return &Fair{l}, nil
 }
 

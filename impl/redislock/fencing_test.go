@@ -128,3 +128,30 @@ func TestNamesOfKeysCanBeChosen(t *testing.T) {
 		}
 	})
 }
+
+func TestRaiseToken(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock, TokenKey: func(key string) string { return "n:" + key }}
+		m, _ := s.mutex(cfg)
+		const high = 1<<52 - 1
+		for _, step := range []struct{ floor, counter lock.Token }{{40, 40}, {7, 41}, {0, 42}, {high, high}, {100, high + 1}} {
+			if got, err := redislock.RaiseToken(t.Context(), s.admin, cfg, key, step.floor); got != step.counter || err != nil {
+				t.Fatalf("RaiseToken(%d) = %d, %v; want %d", step.floor, got, err, step.counter)
+			}
+			lease := granted(t, m)
+			if got := token(t, lease); got != step.counter+1 {
+				t.Errorf("after RaiseToken(%d): token %d, want %d", step.floor, got, step.counter+1)
+			}
+			release(t, lease)
+		}
+		for key, floor := range map[string]lock.Token{"": 1, key: 1 << 53} {
+			if _, err := redislock.RaiseToken(t.Context(), s.admin, cfg, key, floor); !errors.Is(err, lock.ErrInvalid) {
+				t.Errorf("RaiseToken(%q, %d) = %v, want ErrInvalid", key, floor, err)
+			}
+		}
+		s.admin.Set(t.Context(), "n:other", "data", 0)
+		if _, err := redislock.RaiseToken(t.Context(), s.admin, cfg, "other", 1); err == nil || s.owner("n:other") != "data" {
+			t.Errorf("RaiseToken = %v, and the key holds %q; want an error and the data", err, s.owner("n:other"))
+		}
+	})
+}

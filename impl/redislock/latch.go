@@ -49,8 +49,11 @@ func (l *Latch) Set(ctx context.Context, key string, count int) (bool, error) {
 	if err != nil {
 		return false, describe("set", key, err)
 	}
-	set, err := lua.LatchSet.Run(ctx, l.conn, c, []string{key}, count, c.Millis()).Bool()
-	return set, describe("set", key, withDoubt(err))
+	set, err := lua.LatchSet.Run(ctx, l.conn, c, []string{key}, count, c.Millis()).Int()
+	if set < 0 {
+		err = lua.ErrForeign
+	}
+	return set == 1, describe("set", key, withDoubt(err))
 }
 
 // CountDown counts down by one and returns what is left. On an open latch it

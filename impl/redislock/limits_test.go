@@ -63,7 +63,7 @@ func TestTryAcquire_exhaustedPool(t *testing.T) {
 		only := rdb.Conn()
 		defer only.Close()
 		only.Ping(t.Context())
-		_, err := s.lockerOn(rdb, "mutex").TryAcquire(t.Context(), key, lock.WithTTL(short))
+		_, err := must(redislock.New(rdb, redislock.Config{TTL: short})).TryAcquire(t.Context(), key)
 		if !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrUnknownOutcome) || errors.Is(err, lock.ErrHeld) {
 			t.Errorf("TryAcquire = %v, want only ErrNotAcquired", err)
 		}

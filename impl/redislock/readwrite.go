@@ -1,7 +1,9 @@
 package redislock
 
 import (
+	"cmp"
 	"errors"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
@@ -25,24 +27,36 @@ var ErrUpgrade = readwrite.ErrUpgrade
 // renew theirs. Leases to write have tokens, if Config.Fencing is set; those to
 // read have none.
 //
-// Readers that come one after another without a gap keep a writer out for as
-// long as they do.
+// By default a reader never waits for a writer that is only waiting, so readers that
+// overlap can keep a writer out for ever. With Config.PreferWriters new readers wait
+// until no writer holds the lock or waits for it; writers that overlap then keep the
+// readers out. A reader that asks again must name its owner, or it waits behind a writer
+// that waits for it. A waiting writer shows that it is alive every Config.Poll, here 1 s
+// by default, and a dead one delays readers for three times that. Processes with and
+// without the option exclude each other, but readers without it still overtake.
 type ReadWrite struct{ read, write locker }
 
 // NewReadWrite makes a read-write lock. It sends nothing. A setting that cannot
 // work is lock.ErrInvalid.
 func NewReadWrite(rdb Client, cfg Config) (*ReadWrite, error) {
 	conn := engine.NewConn(rdb, cfg.Clock)
-	read, err := newLocker(rdb, readwrite.Protocol{Conn: conn, Mode: readwrite.Reading}, cfg)
+	var precedence time.Duration
+	writeCfg := cfg
+	if cfg.PreferWriters {
+		writeCfg.Poll = cmp.Or(cfg.Poll, fairPoll)
+		precedence = max(signsOfLife*writeCfg.Poll, time.Millisecond)
+	}
+	read, err := newLocker(rdb, readwrite.Protocol{Conn: conn, Mode: readwrite.Reading, Precedence: precedence}, cfg)
 	if err != nil {
 		return nil, err
 	}
-	write, err := newLocker(rdb, readwrite.Protocol{Conn: conn, Mode: readwrite.Writing, Fencing: cfg.Fencing}, cfg)
+	write, err := newLocker(rdb, readwrite.Protocol{Conn: conn, Mode: readwrite.Writing, Fencing: cfg.Fencing, Precedence: precedence}, writeCfg)
 	if err != nil {
 		return nil, err
 	}
 	read.engine.Reentrant, write.engine.Reentrant = true, true
 	read.engine.Line, read.engine.Calls = nil, true // readers enter together, so all of them wake
+	write.engine.Queued = cfg.PreferWriters
 	write.engine.Line = line.Line{Conn: conn, Permits: 1, Keys: readwrite.Sets}
 	return &ReadWrite{read: read, write: write}, nil
 }

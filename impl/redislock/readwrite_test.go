@@ -197,3 +197,80 @@ func TestALostAnswerToAReaderLeavesNothing(t *testing.T) {
 		}
 	})
 }
+
+var preferWriters = redislock.Config{TTL: time.Hour, PreferWriters: true, Fencing: true, Poll: time.Hour}
+
+func TestPreferWriters_laterReadersWait(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		r, w := s.readWrite(preferWriters)
+		plain, plainWriter := s.readWrite(redislock.Config{TTL: long})
+		me := lock.WithOwner("me")
+		first := granted(t, r, me)
+		refused(t, w)
+		release(t, granted(t, r)) // a refused TryAcquire does not wait
+
+		writer := s.joinLine(t.Context(), w, lock.WithOwner("writer"))
+		if _, err := r.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrHeld) {
+			t.Fatalf("TryAcquire of a later reader = %v, want ErrHeld", err)
+		}
+		release(t, granted(t, r, me)) // the writer waits for this owner
+		overtaker := granted(t, plain)
+		later := start(t.Context(), r)
+		release(t, first)
+		refused(t, w)
+		release(t, overtaker)
+
+		lease := writer.granted(t)
+		if got := token(t, lease); got != 1 {
+			t.Errorf("token %d, want 1", got)
+		}
+		refused(t, plain)
+		refused(t, plainWriter)
+		second := s.joinLine(t.Context(), w)
+		release(t, granted(t, r, lock.WithOwner("writer"))) // a downgrade passes the second writer
+		release(t, lease)
+		release(t, second.granted(t))
+		release(t, later.granted(t))
+		s.checkNothingLeft()
+	})
+}
+
+func TestPreferWriters_writerGivesUp(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		r, w := s.readWrite(preferWriters)
+		first := granted(t, r)
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		writer := s.joinLine(ctx, w)
+		readers, wire := locker(s, redislock.NewReadWrite, preferWriters)
+		later := start(t.Context(), readers.Reader())
+		eventually(t, "the reader waits", func() bool { return wire.answered("rw_acquire.lua") >= 2 })
+		cancel()
+		if _, err := writer.result(t); !errors.Is(err, context.Canceled) {
+			t.Errorf("Acquire = %v, want Canceled", err)
+		}
+		release(t, later.granted(t))
+		release(t, first)
+		s.checkNothingLeft()
+	})
+}
+
+func TestPreferWriters_writerDies(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, s *store) {
+		cfg := redislock.Config{PreferWriters: true}
+		r, _ := s.readWrite(cfg)
+		dying, wire := locker(s, redislock.NewReadWrite, cfg)
+		defer dying.Close()
+		first := granted(t, r)
+		s.joinLine(t.Context(), dying.Writer())
+		<-time.After(time.Minute)
+		refused(t, r) // a living writer keeps its precedence
+		wire.fail(func(context.Context, string, func() error) error { return errReset })
+		died := time.Now()
+		release(t, acquire(t, r))
+		if took := time.Since(died); took > 3001*time.Millisecond {
+			t.Errorf("the reader waited %v, want three times Poll at most", took)
+		}
+		release(t, first)
+	})
+}

@@ -74,6 +74,7 @@ func TestCluster(t *testing.T) {
 	})
 	t.Run("WAIT while the slot moves", func(t *testing.T) {
 		to, from := nodes[0], nodes[1]
+		from.ClusterReplica(t, nodes) // or the WAIT behind each redirected grant would take its full time
 		slot, toID := from.Do(t, "CLUSTER", "KEYSLOT", "d"), to.Do(t, "CLUSTER", "MYID")
 		to.Do(t, "CLUSTER", "SETSLOT", slot, "IMPORTING", from.Do(t, "CLUSTER", "MYID"))
 		from.Do(t, "CLUSTER", "SETSLOT", slot, "MIGRATING", toID)

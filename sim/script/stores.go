@@ -33,7 +33,7 @@ func Stores() []Store {
 				"acquire.lua", "release.lua", "renew.lua", "wait.lua", "leave.lua", "inspect.lua", "fair_acquire.lua", "fair_release.lua",
 				"hold_renew.lua", "latch_count.lua", "latch_look.lua", "latch_set.lua",
 				"reentrant_acquire.lua", "reentrant_release.lua", "reentrant_renew.lua",
-				"rw_acquire.lua", "rw_release.lua", "rw_write.lua", "semaphore_acquire.lua", "semaphore_release.lua",
+				"rw_acquire.lua", "rw_release.lua", "rw_withdraw.lua", "rw_write.lua", "semaphore_acquire.lua", "semaphore_release.lua",
 			},
 			nodes: redisNodes,
 		},

@@ -66,7 +66,7 @@ func (e *Engine) newClaim(key string, r lock.Request) (Claim, error) {
 	if r.Owner != "" {
 		c.Owner = r.Owner
 	}
-	if e.Queued {
+	if e.OwnChannels {
 		c.Listen += ":" + c.Owner
 	}
 	if e.Drift != nil {
@@ -100,7 +100,7 @@ func (e *Engine) rename(c Claim) Claim {
 		c.Owner = id
 	}
 	c.Hold = id
-	if e.Queued {
+	if e.OwnChannels {
 		c.Listen = c.Channel + ":" + c.Owner
 	}
 	return c

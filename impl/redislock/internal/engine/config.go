@@ -41,6 +41,7 @@ type Config struct {
 	RenewEvery     time.Duration
 	NoRenew        bool
 	Fencing        bool
+	PreferWriters  bool
 	Poll           time.Duration
 	RequestTimeout time.Duration
 	NewOwner       func() string

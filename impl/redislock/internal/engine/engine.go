@@ -59,8 +59,10 @@ type Engine struct {
 	// below are, before the first use.
 	Reentrant bool
 	// Queued means that the protocol keeps a queue of those who wait: Release
-	// also takes a claim out of it, and each waiter has a channel of its own.
+	// also takes a claim out of it.
 	Queued bool
+	// OwnChannels means that each waiter listens on a channel of its own.
+	OwnChannels bool
 	// Drift is what to take off a TTL. Nil means nothing.
 	Drift func(ttl time.Duration) time.Duration
 

@@ -3,6 +3,9 @@
 -- KEYS: the latch. ARGV: the name of this count, which is counted once however
 -- often it is sent; channel; how long the latch lasts in milliseconds.
 -- Answers what is left, or -1 if there is no latch.
+if redis.call("PTTL", KEYS[1]) == -1 then -- a latch always expires
+  return -1
+end
 local count = tonumber(redis.call("HGET", KEYS[1], "count") or -1)
 if count <= 0 or redis.call("HSETNX", KEYS[1], "done:" .. ARGV[1], 1) == 0 then
   return count

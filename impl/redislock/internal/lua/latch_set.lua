@@ -1,8 +1,11 @@
 -- Makes a latch unless there is one.
 -- KEYS: the latch, a hash: "count", and one field for each count that was made.
--- ARGV: the count, how long the latch lasts in milliseconds. Answers 1, or 0 if there is one.
-if redis.call("HSETNX", KEYS[1], "count", ARGV[1]) == 0 then
-  return 0
+-- ARGV: the count, how long the latch lasts in milliseconds. Answers 1, 0 if there is one,
+-- or -2 if the key is no latch.
+local pttl = redis.call("PTTL", KEYS[1])
+if pttl ~= -2 then
+  return pttl >= 0 and redis.call("HGET", KEYS[1], "count") and 0 or -2
 end
+redis.call("HSETNX", KEYS[1], "count", ARGV[1])
 redis.call("PEXPIRE", KEYS[1], ARGV[2])
 return 1

@@ -18,6 +18,9 @@ import (
 // ErrRefused is the answer of a script to a request that it will never grant.
 var ErrRefused = fmt.Errorf("%w: the server refuses it for good", lock.ErrInvalid)
 
+// ErrForeign is the answer of a script whose key holds somebody else's data.
+var ErrForeign = fmt.Errorf("%w: the key holds data that is not a lock", lock.ErrInvalid)
+
 // Script is one file. It is immutable.
 type Script struct {
 	// Name is the name of the file.
@@ -71,9 +74,9 @@ func (s *Script) RunPair(
 	return answer[0], answer[1], nil
 }
 
-// RunGrant runs a script that answers {1, token} or {0, milliseconds}. If the
-// claim is numbered, the token counter is added to the keys and the outcome has
-// the token.
+// RunGrant runs a script that answers {1, token}, {0, milliseconds}, {-1, 0} for
+// [ErrRefused] or {-2, 0} for [ErrForeign]. If the claim is numbered, the token counter
+// is added to the keys and the outcome has the token.
 func (s *Script) RunGrant(
 	ctx context.Context, conn engine.Conn, c engine.Claim, numbered bool, keys []string, args ...any,
 ) (engine.Outcome, error) {
@@ -86,6 +89,8 @@ func (s *Script) RunGrant(
 		return engine.Outcome{}, err
 	case granted == 0:
 		return engine.Outcome{PTTL: value}, nil
+	case granted == -2:
+		return engine.Outcome{}, ErrForeign
 	case granted < 0:
 		return engine.Outcome{}, ErrRefused
 	case numbered:

@@ -3,11 +3,14 @@
 -- has the number of its holds, and each hold has a field "owner:hold" of its
 -- own, so that a repeated request is not counted twice.
 -- ARGV: owner, hold, TTL in milliseconds.
--- Answers {1, token} when granted, {0, PTTL of the lock} when not.
+-- Answers {1, token} when granted, {0, PTTL of the lock} when not, {-2, 0} if the key is no lock.
 local lock, owner, hold = KEYS[1], ARGV[1], ARGV[1] .. ":" .. ARGV[2]
 local free = redis.call("EXISTS", lock) == 0
 if not free and redis.call("HEXISTS", lock, owner) == 0 then
   return {0, redis.call("PTTL", lock)}
+end
+if not free and redis.call("PTTL", lock) == -1 then -- a lock always expires
+  return {-2, 0}
 end
 local token = 0
 if KEYS[2] then

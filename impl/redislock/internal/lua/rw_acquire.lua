@@ -1,13 +1,18 @@
 -- Grants one hold to read or to write.
--- KEYS: the holds to write, the holds to read, optionally the token counter.
--- Both are sorted sets by the end of each hold in milliseconds of this server's
--- clock; a hold begins with the name of its owner, in a form such that no name
--- is the beginning of another.
--- ARGV: "read" or "write", the beginning of the owner's holds, hold, TTL in ms.
+-- KEYS: the holds to write, the holds to read; the waiting writers if they are
+-- preferred; optionally the token counter. The first three are sorted sets by the
+-- end of each entry in milliseconds of this server's clock. A hold begins with the
+-- name of its owner, in a form such that no name is the beginning of another.
+-- ARGV: "read" or "write", the beginning of the owner's holds, hold, TTL in ms; if
+-- writers are preferred, how long a refused one counts as waiting, in ms.
 -- Answers {1, token} when granted (0 to a reader); when not, {0, milliseconds to
 -- the end of the last hold in the way}; {-1, 0} to an owner that reads and
--- would have to wait for itself to write.
-local mode, mine, hold = ARGV[1], ARGV[2], ARGV[3]
+-- would have to wait for itself to write; {-2, 0} if the key is no lock.
+local mode, mine, hold, patience = ARGV[1], ARGV[2], ARGV[3], tonumber(ARGV[5] or -1)
+local waiting, counter = patience >= 0 and KEYS[3], KEYS[patience >= 0 and 4 or 3]
+if redis.call("PTTL", KEYS[1]) == -1 or redis.call("PTTL", KEYS[2]) == -1 then -- a set of holds always expires
+  return {-2, 0}
+end
 local wanted = mode == "write" and KEYS[1] or KEYS[2]
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
@@ -28,6 +33,13 @@ local function owns(set)
   return own, ends
 end
 
+-- add enters the hold into a set, which lasts as long as its last entry.
+local function add(set, ms)
+  redis.call("ZADD", set, now + ms, hold)
+  local last = redis.call("ZRANGE", set, -1, -1, "WITHSCORES")
+  redis.call("PEXPIRE", set, last[2] - now + 1)
+end
+
 local writes, ends = owns(KEYS[1])
 if mode == "write" and not ends and not writes then
   local reads, last = owns(KEYS[2])
@@ -35,18 +47,25 @@ if mode == "write" and not ends and not writes then
     return {-1, 0}
   end
   ends = last
+elseif waiting and not ends and not writes then
+  -- A reader goes behind the waiting writers, unless they wait for its owner.
+  local _, last = owns(waiting)
+  ends = last and not owns(KEYS[2]) and last
 end
 if ends then
+  if patience > 0 then
+    add(waiting, patience)
+  end
   return {0, ends - now}
 end
 
 -- The counter comes first: should it fail, nothing has been granted yet.
 local token = 0
-if mode == "write" and KEYS[3] then
-  token = tonumber(redis.call(writes and "GET" or "INCR", KEYS[3]) or 0)
+if mode == "write" and counter then
+  token = tonumber(redis.call(writes and "GET" or "INCR", counter) or 0)
 end
-redis.call("ZADD", wanted, now + ARGV[4], hold)
--- The set lasts as long as the last of its holds.
-local last = redis.call("ZRANGE", wanted, -1, -1, "WITHSCORES")
-redis.call("PEXPIRE", wanted, last[2] - now + 1)
+add(wanted, ARGV[4])
+if patience > 0 then
+  redis.call("ZREM", waiting, hold)
+end
 return {1, token}

@@ -1,5 +1,8 @@
 -- Ends one hold. The last of its kind wakes all readers and the next writer.
 -- KEYS: the holds of its kind, optionally the line. ARGV: hold, channel. Answers 1, or 0 if there is no such hold.
+if not redis.call("ZSCORE", KEYS[1], ARGV[1]) then -- the key may be no lock, so it is not trimmed
+  return 0
+end
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 redis.call("ZREMRANGEBYSCORE", KEYS[1], "-inf", "(" .. now)

@@ -1,5 +1,8 @@
 -- Takes a permit back and wakes the next waiter.
 -- KEYS: the permits that are out, optionally the line. ARGV: owner, channel. Answers 1, or 0 if the owner has none.
+if not redis.call("ZSCORE", KEYS[1], ARGV[1]) then -- the key may be no lock, so it is not trimmed
+  return 0
+end
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 redis.call("ZREMRANGEBYSCORE", KEYS[1], "-inf", "(" .. now)

@@ -35,10 +35,15 @@ type Protocol struct {
 	Mode Mode
 	// Fencing numbers the grants to write.
 	Fencing bool
+	// Precedence is how long a waiting writer keeps new readers out after each of its
+	// attempts. Zero means that writers are not preferred.
+	Precedence time.Duration
 }
 
 // Sets are the keys of the holds to write and of those to read, in this order.
 func Sets(c engine.Claim) []string { return []string{c.Key, c.Beside("readers")} }
+
+func waitingWriters(c engine.Claim) string { return c.Beside("writers") }
 
 // holds is where the leases of this mode stand.
 func (p Protocol) holds(c engine.Claim) string {
@@ -56,10 +61,20 @@ func Hold(c engine.Claim) (mine, hold string) {
 	return mine, mine + c.Hold
 }
 
-// Grant adds a hold unless one of another owner is in the way.
+// Grant adds a hold unless one of another owner, or a preferred writer, is in the way.
 func (p Protocol) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
+	if err := p.Conn.CheckBeside(c); err != nil {
+		return engine.Outcome{}, err
+	}
 	mine, hold := Hold(c)
-	out, err := lua.RWAcquire.RunGrant(ctx, p.Conn, c, p.Fencing, Sets(c), string(p.Mode), mine, hold, c.Millis())
+	keys, args := Sets(c), []any{string(p.Mode), mine, hold, c.Millis()}
+	switch {
+	case c.Queued:
+		keys, args = append(keys, waitingWriters(c)), append(args, p.Precedence.Milliseconds())
+	case p.Precedence > 0 && p.Mode == Reading:
+		keys, args = append(keys, waitingWriters(c)), append(args, 0)
+	}
+	out, err := lua.RWAcquire.RunGrant(ctx, p.Conn, c, p.Fencing, keys, args...)
 	if errors.Is(err, lua.ErrRefused) {
 		err = ErrUpgrade
 	}
@@ -72,10 +87,14 @@ func (p Protocol) Renew(ctx context.Context, c engine.Claim) (bool, error) {
 	return lua.HoldRenew.Run(ctx, p.Conn, c, []string{p.holds(c)}, hold, c.Millis()).Bool()
 }
 
-// Release ends the hold.
+// Release ends the hold, or the precedence of a writer that has not got one.
 func (p Protocol) Release(ctx context.Context, c engine.Claim) (bool, error) {
 	_, hold := Hold(c)
-	return lua.RWRelease.RunRelease(ctx, p.Conn, c, p.holds(c), hold, c.Channel)
+	released, err := lua.RWRelease.RunRelease(ctx, p.Conn, c, p.holds(c), hold, c.Channel)
+	if c.Queued && !released && err == nil {
+		err = lua.RWWithdraw.Run(ctx, p.Conn, c, []string{waitingWriters(c)}, hold, c.Channel).Err()
+	}
+	return released, err
 }
 
 // Remaining is the time to the end of the last hold in the way.

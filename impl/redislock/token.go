@@ -1,0 +1,42 @@
+package redislock
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
+)
+
+// maxFloor leaves room to count: a token passes through Lua, whose numbers are exact
+// only up to 2⁵³.
+const maxFloor = 1 << 52
+
+// RaiseToken makes every later holder of the lock named key get a token above floor,
+// and returns the counter. It never lowers the counter, so it is safe to repeat and to
+// call while the lock is in use. A present holder keeps its token.
+//
+// Call it after Redis has lost data: tokens then start again, and a fenced resource
+// refuses them. floor is the highest token that the resource has seen, plus a margin for
+// holders that have not written yet. cfg must have the TokenKey of the lock. A floor
+// above 2⁵² is lock.ErrInvalid.
+func RaiseToken(ctx context.Context, rdb Client, cfg Config, key string, floor lock.Token) (lock.Token, error) {
+	cfg.Fencing = true
+	e, err := engine.New(rdb, nil, engine.Config(cfg)) // no Protocol: nothing is granted
+	if err != nil {
+		return 0, err
+	}
+	c, err := e.Claim(key)
+	if err == nil && floor > maxFloor {
+		err = fmt.Errorf("%w: the floor %d is above %d", lock.ErrInvalid, floor, uint64(maxFloor))
+	}
+	var counter uint64
+	if err == nil {
+		counter, err = lua.RaiseToken.Run(ctx, engine.NewConn(rdb, cfg.Clock), c, []string{key, c.TokenKey}, uint64(floor)).Uint64()
+	}
+	if err != nil {
+		return 0, fmt.Errorf("redislock: raise the token of %q: %w", key, err)
+	}
+	return lock.Token(counter), nil
+}
