@@ -28,13 +28,10 @@ type ConsulServer struct{ addr string }
 // configure may change its settings and add to Args. The SDK's own launcher is not
 // used, because it gives a busy machine only two seconds.
 //
-// Distributions do not package Consul, so a test without it is skipped even where the
-// other servers are required; .ci/consul builds one.
+// Distributions do not package Consul; .ci/consul builds one.
 func Consul(t testing.TB, configure ...func(*testutil.TestServerConfig)) *ConsulServer {
 	t.Helper()
-	if _, err := exec.LookPath("consul"); err != nil {
-		t.Skip("needs a real Consul: no consul on PATH")
-	}
+	find(t, "consul", "consul")
 	cfg := &testutil.TestServerConfig{
 		NodeName: "test", Bind: "127.0.0.1", Server: true, Bootstrap: true, DisableCheckpoint: true,
 		Performance: &testutil.TestPerformanceConfig{RaftMultiplier: 1},
