@@ -179,6 +179,9 @@ func (k *Kernel) Close() {
 			k.last.Store(t)
 			t.unwind()
 		}
+		for _, e := range k.queue {
+			e.index = -1 // stores may still cancel their timers
+		}
 		k.tasks, k.queue = nil, nil
 	}()
 	_ = k.supervise(context.Background(), done) // Stalled returns the error

@@ -107,3 +107,12 @@ func TestKeyLines_wrapsWhenEnlarged(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestStatus_pausedServer(t *testing.T) {
+	tape := &tracetest.Tape{}
+	tape.Add(1, trace.Event{Actor: "redis", Kind: trace.KindFault, State: trace.StatePaused})
+	s := sceneAt(tape.Trace(trace.Header{Lock: "k", Actors: []trace.Actor{{Name: "redis", Role: trace.RoleStore}}}), 1)
+	if got := s.status(0).forms; len(got) == 0 || !strings.Contains(got[0], "paused") {
+		t.Errorf("the status is %q", got)
+	}
+}
