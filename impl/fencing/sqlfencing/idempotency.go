@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -80,5 +81,5 @@ func (i *Idempotency) store(ctx context.Context, tx *rowlock.Tx, key, result str
 // stillWaiting reports whether the database has only interrupted the wait for another
 // call. On MySQL, the waiters deadlock with each other when that call rolls back.
 func (i *Idempotency) stillWaiting(err error) bool {
-	return errors.Is(err, rowlock.ErrWaitTimeout) || i.db.Dialect().Class(err) == dialect.Retry
+	return errors.Is(err, rowlock.ErrWaitTimeout) || sqlengine.TimedOut(err) || i.db.Dialect().Class(err) == dialect.Retry
 }

@@ -5,20 +5,49 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/go-sql-driver/mysql"
+
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/internal/realserver"
 )
 
-// slowFirstCall keeps the first call at work until the database has ended the second
-// call's wait, which takes rowlock.DefaultWait.
+// slowFirstCall lets the lock timeout, rowlock.DefaultWait, end the second call's wait.
 func slowFirstCall(t *testing.T, w *world) {
 	if w.Kind() != dialect.KindSQLite {
 		realserver.Slow(t)
 	}
+	w.outlastWait(t, func() {})
+}
+
+// statementTimeout lets a limit on statements end the second call's wait.
+func statementTimeout(t *testing.T, w *world) {
+	set, ok := map[string][2]string{
+		"postgres": {"ALTER ROLE CURRENT_USER SET statement_timeout = 200", "ALTER ROLE CURRENT_USER RESET statement_timeout"},
+		"mariadb":  {"SET GLOBAL max_statement_time = 0.2", "SET GLOBAL max_statement_time = 0"},
+	}[w.Name]
+	if !ok {
+		return // the other databases cannot limit the time of an INSERT
+	}
+	admin, err := w.DB.Conn(t.Context())
+	must(t, err)
+	defer admin.Close()
+	w.DB.SetMaxIdleConns(0) // the setting applies to new sessions
+	defer w.DB.SetMaxIdleConns(2)
+	defer admin.ExecContext(t.Context(), set[1])
+	w.outlastWait(t, func() {
+		_, err := admin.ExecContext(t.Context(), set[0])
+		must(t, err)
+	})
+}
+
+// outlastWait sends a request twice. The first call runs between, starts the second one,
+// and goes on working until that one has rolled back once.
+func (w *world) outlastWait(t *testing.T, between func()) {
 	i, transfer, count := w.transfers(t)
 	var second sync.WaitGroup
 	_, _, err := i.Do(t.Context(), "request", func(ctx context.Context, tx *rowlock.Tx) (string, error) {
+		between()
 		waitEnded := make(chan struct{})
 		w.Tap.On("ROLLBACK", func(_ context.Context, send func() error) error {
 			defer close(waitEnded)
@@ -59,5 +88,19 @@ func waitCancelled(t *testing.T, w *world) {
 	})
 	if wantErr(t, "first Do", err, rowlock.ErrWaitTimeout); calls != 1 {
 		t.Errorf("work ran %d times", calls)
+	}
+}
+
+// waitersDeadlock makes a call the victim of other waiters more often than InTx tries.
+func waitersDeadlock(t *testing.T, w *world) {
+	if w.Kind() != dialect.KindMySQL {
+		return // elsewhere a waiter holds no lock
+	}
+	i, transfer, count := w.transfers(t)
+	for range 6 {
+		w.Tap.On("INSERT", func(context.Context, func() error) error { return &mysql.MySQLError{Number: 1213} })
+	}
+	if _, _, err := i.Do(t.Context(), "request", transfer); err != nil || count() != 1 {
+		t.Errorf("Do = %v after %d transfers", err, count())
 	}
 }

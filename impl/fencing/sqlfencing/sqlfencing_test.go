@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/internal/realserver"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -30,37 +31,44 @@ var worlds atomic.Int64
 
 func (w *world) table(what string) string { return fmt.Sprintf("%s_%d", what, w.id) }
 
-func TestEachDatabase(t *testing.T) {
-	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
-		rows, err := rowlock.New(b.DB, rowlock.Config{Dialect: b.Dialect})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for name, test := range map[string]func(*testing.T, *world){
-			"a write needs a token not smaller than any seen": tokens,
-			"a write is one statement":                        oneStatement,
-			"the largest token wins, whatever the order":      largestTokenWins,
-			"a write of what is there already is accepted":    sameAgain,
-			"a missing row is not a stale token":              missingRow,
-			"a fence in a transaction":                        fenceInTransaction,
-			"a unique index lets one row in":                  insertOnce,
-			"a refused row does not end the transaction":      insertOnceInTransaction,
-			"a request is carried out once":                   requestOnce,
-			"a request that failed may be sent again":         requestFails,
-			"a request that comes twice at a time":            requestAtATime,
-			"Update_staleAfterSnapshot":                       staleAfterSnapshot,
-			"Update_rowAppears":                               rowAppears,
-			"UpdateHeld_inDoTx":                               tokenFromDoTx,
-			"UpdateUnder_nestedLocks":                         nestedLocks,
-			"Do_longKeyAndResult":                             longRequest,
-			"Do_slowFirstCall":                                slowFirstCall,
-			"Do_waitCancelled":                                waitCancelled,
-			"Create_longName":                                 longName,
-			"CreateSchema_otherEngine":                        otherEngine,
-		} {
-			t.Run(name, func(t *testing.T) { test(t, &world{b, rows, worlds.Add(1)}) })
-		}
-	})
+func TestEachDatabase(t *testing.T) { sqltest.Each(t, allCases) }
+
+func TestMySQL(t *testing.T) {
+	realserver.Slow(t)
+	allCases(t, sqltest.MySQL(t))
+}
+
+func allCases(t *testing.T, b sqltest.Backend) {
+	rows, err := rowlock.New(b.DB, rowlock.Config{Dialect: b.Dialect})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, test := range map[string]func(*testing.T, *world){
+		"a write needs a token not smaller than any seen": tokens,
+		"a write is one statement":                        oneStatement,
+		"the largest token wins, whatever the order":      largestTokenWins,
+		"a write of what is there already is accepted":    sameAgain,
+		"a missing row is not a stale token":              missingRow,
+		"a fence in a transaction":                        fenceInTransaction,
+		"a unique index lets one row in":                  insertOnce,
+		"a refused row does not end the transaction":      insertOnceInTransaction,
+		"a request is carried out once":                   requestOnce,
+		"a request that failed may be sent again":         requestFails,
+		"a request that comes twice at a time":            requestAtATime,
+		"Update_staleAfterSnapshot":                       staleAfterSnapshot,
+		"Update_rowAppears":                               rowAppears,
+		"UpdateHeld_inDoTx":                               tokenFromDoTx,
+		"UpdateUnder_nestedLocks":                         nestedLocks,
+		"Do_longKeyAndResult":                             longRequest,
+		"Do_slowFirstCall":                                slowFirstCall,
+		"Do_statementTimeout":                             statementTimeout,
+		"Do_waitersDeadlock":                              waitersDeadlock,
+		"Do_waitCancelled":                                waitCancelled,
+		"Create_longName":                                 longName,
+		"CreateSchema_otherEngine":                        otherEngine,
+	} {
+		t.Run(name, func(t *testing.T) { test(t, &world{b, rows, worlds.Add(1)}) })
+	}
 }
 
 func wantErr(t *testing.T, what string, err, want error) {
