@@ -113,6 +113,11 @@ func TestOpen_postgres(t *testing.T) {
 		works(t, base+certs.trust()+"&sslmode=verify-full")
 		refused(t, base+other.trust(), "unknown authority")
 	})
+	t.Run("unsafe server", func(t *testing.T) {
+		const readOnly = "&options=-c%20default_transaction_read_only%3Don"
+		unsafeAtOpen(t, "postgres"+at+readOnly)
+		unsafeAtOpen(t, "postgres+session"+at+readOnly)
+	})
 	t.Run("TLS required", func(t *testing.T) { refused(t, "postgres"+at+"&ssl=true", "refused TLS") })
 }
 
@@ -158,5 +163,11 @@ func TestOpen_mysql(t *testing.T) {
 		refused(t, base+certs.trust()+certs.identity(), "not 127.0.0.1")
 		refused(t, base+other.trust()+certs.identity()+"&ssl-mode=REQUIRED", "unknown authority")
 		refused(t, base+certs.trust()+"&tls=false", "turns TLS off")
+	})
+	t.Run("unsafe server", func(t *testing.T) {
+		_, err := admin.Exec("SET GLOBAL read_only = ON")
+		must(t, err)
+		unsafeAtOpen(t, "mysql"+at)
+		unsafeAtOpen(t, "mysql+session"+at)
 	})
 }

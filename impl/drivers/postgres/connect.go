@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql/driver"
 	"errors"
+	"fmt"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -98,4 +99,13 @@ func (c *connector) examine(ctx context.Context, conn *pgconn.PgConn) error {
 		c.pooled.Store(true)
 	}
 	return nil
+}
+
+// refusal marks the error of a first connection that found only standbys. The connector
+// turns them away before the lock's own check could.
+func refusal(err error) error {
+	if errors.Is(err, sqlengine.ErrReadOnly) && !errors.Is(err, lock.ErrUnsafeServer) {
+		return fmt.Errorf("%w: %w", lock.ErrUnsafeServer, err)
+	}
+	return err
 }

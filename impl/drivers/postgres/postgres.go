@@ -30,7 +30,7 @@
 // pool_max_conns, are accepted and ignored.
 //
 // Among several hosts the driver uses the one that accepts writes, and looks for it
-// again after a failover. Open fails if there are only standbys.
+// again after a failover. With only standbys, Open returns lock.ErrUnsafeServer.
 //
 // A pooler such as PgBouncer is detected, and the lock table works in transaction
 // mode. Behind a pooler waiters only poll; in session mode, write notify=true to
@@ -65,7 +65,7 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 	db := sqlurl.Pool(c, a, size)
 	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
-		return nil, err
+		return nil, refusal(err)
 	}
 	// In transaction mode a pooler hands the listening session to other clients.
 	if listen := a.Params.Bool("notify", !c.pooled.Load()); !listen {

@@ -19,7 +19,7 @@ func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
 	}
 	db := sqlurl.Pool(c, a, size)
 	if err := db.PingContext(ctx); err != nil {
-		return nil, errors.Join(err, db.Close())
+		return nil, errors.Join(refusal(err), db.Close())
 	}
 	// The login shows a pooler but not its mode, so assume that it shares sessions.
 	cfg.InTransaction = c.pooled.Load()
