@@ -30,7 +30,8 @@ type protocol struct {
 	attempts  atomic.Uint64 // numbers the grants on MySQL
 }
 
-// examine waits for a server that is not read-only, and looks for a pooler there.
+// examine looks for a pooler, on a server that is not read-only. Unlike the check of
+// the settings, it must get its answer before any lock is taken.
 func (p *protocol) examine(ctx context.Context) error {
 	postgres := p.cfg.Dialect.Kind() == dialect.KindPostgres
 	query := "SELECT " + mysqlReadOnly

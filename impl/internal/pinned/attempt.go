@@ -44,12 +44,7 @@ func (c *call) attempt(ctx context.Context, wait time.Duration) error {
 	}
 	if err := cmp.Or(r.done.Wait(ctx, clock.NoLimit), ctx.Err()); err != nil {
 		c.cleanUp(ctx, r, l.abandon)
-		switch r.blocker.Load() {
-		case byHolder:
-			c.Held()
-		case byTable:
-			c.Outage(ErrTableLocked)
-		}
+		c.noteBlocker(r)
 		return err
 	}
 	l.tags.put(r.tag)
@@ -62,6 +57,18 @@ func (c *call) attempt(ctx context.Context, wait time.Duration) error {
 	}
 	c.lease = c.start(s)
 	return nil
+}
+
+// noteBlocker records why an abandoned request was waiting. Until its slice is over,
+// that is the only way to learn of a holder.
+func (c *call) noteBlocker(r *request) {
+	switch blocker := r.blocker.Load(); {
+	case r.done.IsSet() && r.err == nil: // it was granted after all
+	case blocker == byHolder:
+		c.Held()
+	case blocker == byTable:
+		c.Outage(ErrTableLocked)
+	}
 }
 
 func (l *Locker) begin(ctx context.Context, key string, wait time.Duration) (Session, error) {

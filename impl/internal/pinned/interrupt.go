@@ -37,7 +37,7 @@ func (t *tags) put(tag string) {
 	}
 }
 
-// What a statement waits for.
+// What a statement waits for, as the queries below number it.
 const (
 	byNothing = iota
 	byHolder

@@ -78,7 +78,7 @@ type Locker struct {
 	keeper   *lifecycle.Keeper
 	tags     tags
 	examined atomic.Bool
-	wrote    atomic.Bool
+	wrote    atomic.Bool  // see Wrote
 	turn     clock.Signal // see alone
 }
 
