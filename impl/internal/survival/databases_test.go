@@ -35,7 +35,7 @@ var postgres = database{
 	session: "SELECT pid FROM pg_stat_activity WHERE client_port = %d",
 	kill:    "SELECT pg_terminate_backend(%d)",
 	mistakes: map[string]*strings.Replacer{
-		`role "nobody"`:      strings.NewReplacer("postgres@", stranger+"@"),
+		"SQLSTATE 28000":     strings.NewReplacer("postgres@", stranger+"@"),
 		`database "nowhere"`: strings.NewReplacer("/postgres?", "/nowhere?"),
 		"TLS":                strings.NewReplacer("=disable", "=require"),
 	},
