@@ -1,6 +1,8 @@
 package redislock_test
 
 import (
+	"context"
+	"sync/atomic"
 	"testing"
 
 	"github.com/redis/go-redis/v9"
@@ -16,11 +18,19 @@ func TestAcquire_plannedFailover(t *testing.T) {
 	sentinel := primary.Sentinel(t)
 	// The sentinel would demote the old primary after some seconds, and cut its subscribers off.
 	primary.Do(t, "ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill")
-	options := func() *redis.FailoverOptions {
-		return &redis.FailoverOptions{MasterName: realserver.RedisName, SentinelAddrs: []string{sentinel.Addr()}, ReadTimeout: patience}
-	}
-	plain, routing := redis.NewFailoverClient(options()), redis.NewFailoverClusterClient(options())
+	plain := redis.NewFailoverClient(&redis.FailoverOptions{
+		MasterName: realserver.RedisName, SentinelAddrs: []string{sentinel.Addr()}, ReadTimeout: patience,
+	})
 	defer plain.Close()
+	// This is how NewFailoverClusterClient works, whose goroutines outlive its Close.
+	var current atomic.Pointer[realserver.RedisServer]
+	current.Store(primary)
+	routing := redis.NewClusterClient(&redis.ClusterOptions{
+		ReadTimeout: patience,
+		ClusterSlots: func(context.Context) ([]redis.ClusterSlot, error) {
+			return []redis.ClusterSlot{{End: 16383, Nodes: []redis.ClusterNode{{Addr: current.Load().Addr()}}}}, nil
+		},
+	})
 	defer routing.Close()
 	waiting := map[string]*acquisition{}
 	for key, rdb := range map[string]redislock.Client{"a": plain, "b": routing} {
@@ -33,6 +43,8 @@ func TestAcquire_plannedFailover(t *testing.T) {
 
 	sentinel.Await(t, "OK", "SENTINEL", "FAILOVER", realserver.RedisName)
 	replica.Await(t, "role:master", "INFO", "replication")
+	current.Store(replica)
+	routing.ReloadState(t.Context())
 	holder := must(redislock.New(clientOf(t, replica), unhurried))
 	for key, next := range waiting {
 		if err := holder.ReleaseAs(t.Context(), key, "holder"); err != nil {
