@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -29,9 +28,6 @@ func newRowProtocol(db *DB, table string, newOwner func() string) *rowProtocol {
 	ifPresent := "ON CONFLICT (name) DO NOTHING"
 	if d.Kind() == dialect.KindMySQL {
 		server, ifPresent = mysqlRows{}, "ON DUPLICATE KEY UPDATE name = name"
-	}
-	if clock.Simulated(db.cfg.Clock) {
-		server = simulatedRows{d}
 	}
 	return &rowProtocol{
 		db: db, table: table, newOwner: newOwner, server: server,

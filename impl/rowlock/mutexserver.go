@@ -10,7 +10,6 @@ import (
 	"github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
-	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 // rowServer sends the two statements of a [Mutex] that differ between servers.
@@ -82,19 +81,3 @@ func requirePrimary(row *sql.Row) error {
 	}
 	return sqlengine.ErrReadOnly
 }
-
-// simulatedRows sends the same requests in their plain form. A simulated server has no
-// portals, roles or table locks.
-type simulatedRows struct{ dialect dialect.Dialect }
-
-func (s simulatedRows) lock(ctx context.Context, conn *sql.Conn, table, key, clause string) error {
-	query := s.dialect.Rewrite("SELECT name FROM "+table+" WHERE name = ? "+clause, nil)
-	return conn.QueryRowContext(ctx, query, key).Scan(new(string))
-}
-
-func (simulatedRows) check(ctx context.Context, conn *sql.Conn) error {
-	_, err := conn.ExecContext(ctx, "SELECT 1")
-	return err
-}
-
-func (simulatedRows) blamesRow(error) bool { return true }

@@ -286,5 +286,6 @@ type Mark struct {
 
 // Meets reports whether an event matches the mark.
 func (m Mark) Meets(e *Event) bool {
-	return e.At == m.At && (m.Actor == "" || e.Actor == m.Actor) && strings.Contains(e.Text, m.Says)
+	return e.At == m.At && (m.Actor == "" || e.Actor == m.Actor) &&
+		(strings.Contains(e.Text, m.Says) || e.Command != nil && e.Command.Name == m.Says)
 }

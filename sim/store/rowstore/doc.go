@@ -8,8 +8,9 @@
 // transaction's first one, and a statement that locks or writes sees the newest
 // rows, locks every row that it looks at, and the gaps between them.
 //
-// What the model leaves out: SELECT … FOR SHARE, other levels of isolation, and
-// locks of tables. A statement that had to wait is executed again from its
+// What the model leaves out: SELECT … FOR SHARE, other levels of isolation,
+// locks of tables, and roles: the server is always a writable primary.
+// A statement that had to wait is executed again from its
 // beginning, with the locks that it already has; so an INSERT that waits for a gap
 // of a second index has made no row yet, where InnoDB has put it into the primary
 // one. And a row is locked as a whole, where InnoDB locks its entry in each index

@@ -110,7 +110,7 @@ func (db *DB) execute(r *running) (sqlstore.Answer, *wait) {
 		}
 		return sqlstore.Answer{Affected: -1}, nil
 	}
-	if st.formula != nil {
+	if st.formula != nil && st.table == "" {
 		return r.compute()
 	}
 	if st.table == "" { // SELECT 1
@@ -129,6 +129,11 @@ func (db *DB) execute(r *running) (sqlstore.Answer, *wait) {
 	found, w, err := db.lockRows(r, t)
 	if err != nil || w != nil {
 		return failed(err), w
+	}
+	if st.formula != nil { // it reads no column, so it is the same for every row
+		a, w := r.compute()
+		a.Rows = slices.Repeat(a.Rows, len(found))
+		return a, w
 	}
 	if st.verb == "SELECT" {
 		return t.project(st, found), nil

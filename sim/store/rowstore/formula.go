@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
-// formula computes a value in a SELECT without a table. Nil is NULL.
+// formula computes a value of a SELECT that reads no column. Nil is NULL.
 type formula func(*running) driver.Value
 
 // compute evaluates such a SELECT, as far as it gets without waiting.

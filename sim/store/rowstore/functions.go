@@ -62,6 +62,14 @@ func currentSetting(r *running, args []driver.Value) driver.Value {
 	return nil
 }
 
+// show returns the value of a setting, as PostgreSQL's SHOW does.
+func show(name string) formula {
+	if name == "transaction_isolation" {
+		return constant("read committed")
+	}
+	return func(r *running) driver.Value { return currentSetting(r, []driver.Value{name}) }
+}
+
 func setConfig(r *running, args []driver.Value) driver.Value {
 	value, _ := args[1].(string) // NULL resets the setting
 	r.tx.configs = append(r.tx.configs, config{fmt.Sprint(args[0]), value, isTrue(args[2])})

@@ -1,6 +1,7 @@
 package rowstore
 
 import (
+	"encoding/hex"
 	"strconv"
 	"strings"
 )
@@ -37,8 +38,21 @@ func (p *parser) operand() expr {
 		return expr{literal: n}
 	case strings.EqualFold(w, "NULL"):
 		return expr{}
+	case strings.EqualFold(w, "convert_from"):
+		return expr{literal: p.hexText()}
 	}
 	return expr{column: w}
+}
+
+// hexText reads the arguments of convert_from around a text in hexadecimal digits.
+func (p *parser) hexText() string {
+	p.need("(", "DECODE", "(")
+	text, err := hex.DecodeString(strings.Trim(p.word(), "'"))
+	if err != nil {
+		p.errorf("%v", err)
+	}
+	p.need(lex(", 'HEX'), PG_CLIENT_ENCODING())")...)
+	return string(text)
 }
 
 func (p *parser) number() int64 {

@@ -90,6 +90,8 @@ func (p *parser) statement() *statement {
 	switch {
 	case p.take("SELECT"):
 		p.selectFrom(st)
+	case p.take("SHOW"):
+		st.verb, st.formula, st.filter = "SELECT", show(p.word()), constant(true)
 	case p.take("INSERT"):
 		p.insert(st)
 	case p.take("UPDATE"):
@@ -146,12 +148,12 @@ func (p *parser) selectFrom(st *statement) {
 	st.verb = "SELECT"
 	if p.isFormula() {
 		p.selectFormula(st)
-		return
+	} else {
+		p.each(func() {
+			st.columns = append(st.columns, p.label())
+			st.exprs = append(st.exprs, p.expr())
+		})
 	}
-	p.each(func() {
-		st.columns = append(st.columns, p.label())
-		st.exprs = append(st.exprs, p.expr())
-	})
 	if !p.take("FROM") {
 		return
 	}
@@ -170,6 +172,8 @@ func (p *parser) selectFrom(st *statement) {
 		} else if p.take("SKIP", "LOCKED") {
 			st.lock = lockSkips
 		}
+	} else if st.formula != nil {
+		p.errorf("FOR UPDATE expected before %q", p.peek())
 	}
 }
 

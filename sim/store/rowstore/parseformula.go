@@ -19,10 +19,10 @@ func (p *parser) isFormula() bool {
 	return false
 }
 
-// selectFormula reads a SELECT of one computed value.
+// selectFormula reads the computed value of a SELECT, and a query of pg_locks if one follows.
 func (p *parser) selectFormula(st *statement) {
 	st.formula, st.filter = p.formula(), constant(true)
-	if p.peek() == "FROM" {
+	if p.next+1 < len(p.list) && strings.EqualFold(p.list[p.next+1], "pg_locks") {
 		st.filter = p.ownLock()
 	}
 }

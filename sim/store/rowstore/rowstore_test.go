@@ -40,6 +40,11 @@ func TestTransactions(t *testing.T) {
 			{"A", "BEGIN", "A: 0 rows"}, {"A", set1, "A: 1 rows"}, {"B", lock1, " | waits: B"},
 			{"A", "", "B: [[10]]"},
 		}},
+		"a computed value for each locked row": {innodb, []step{
+			{"A", "BEGIN", "A: 0 rows"}, {"A", "SELECT CONCAT(@@read_only) FROM numbers WHERE id = 2 FOR UPDATE", "A: []"},
+			{"A", "SELECT CONCAT(@@read_only) FROM numbers WHERE id = 1 FOR UPDATE", "A: [[0]]"},
+			{"B", lock1 + " NOWAIT", "B: error busy"},
+		}},
 		"NOWAIT and SKIP LOCKED": {innodb, []step{
 			{"A", "BEGIN", "A: 0 rows"}, {"A", lock1, "A: [[10]]"},
 			{"B", lock1 + " NOWAIT", "B: error busy"},

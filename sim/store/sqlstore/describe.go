@@ -2,6 +2,7 @@ package sqlstore
 
 import (
 	"database/sql/driver"
+	"encoding/hex"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -20,11 +21,15 @@ import (
 const longest = 200
 
 // command returns the first word of a statement, by which faults and counters find
-// it.
+// it. SHOW counts as SELECT, so a place in a scenario means the same query whichever of
+// the two a lock uses to check its connection.
 func command(statement string) string {
 	word, _, _ := strings.Cut(strings.TrimSpace(statement), " ")
 	word, _, _ = strings.Cut(word, "\n")
-	return strings.ToUpper(word)
+	if word = strings.ToUpper(word); word != "SHOW" {
+		return word
+	}
+	return "SELECT"
 }
 
 // request returns the message that carries a statement.
@@ -64,7 +69,7 @@ var leftOut = []struct {
 	{regexp.MustCompile(` RETURNING token$`), ""},
 	{regexp.MustCompile(`^(INSERT INTO \w+) AS \w+ \([^)]*\) SELECT .*`), "$1 SELECT …"},
 	{regexp.MustCompile(`ON CONFLICT \(\w+\) DO UPDATE SET .* WHERE`), "ON CONFLICT UPDATE … WHERE"},
-	{regexp.MustCompile(`^SELECT [\w, ]+ (FROM .* FOR UPDATE)`), "SELECT … $1"},
+	{regexp.MustCompile(`^SELECT [\w, @]+ (FROM .* FOR UPDATE)`), "SELECT … $1"},
 	{regexp.MustCompile(`ORDER BY \w+ LIMIT \d+ FOR UPDATE`), "… FOR UPDATE"},
 	{regexp.MustCompile(`SET quantity = quantity - \d+ (WHERE .* AND )`), "SET … $1"},
 }
@@ -79,6 +84,7 @@ var abridge = memo.Of(func(text string) string {
 	for _, l := range leftOut {
 		text = l.pattern.ReplaceAllString(text, l.with)
 	}
+	text = hexText.ReplaceAllStringFunc(text, decoded)
 	text = number.ReplaceAllStringFunc(text, instant)
 	if utf8.RuneCountInString(text) > longest {
 		text = string([]rune(text)[:longest-1]) + "…"
@@ -119,6 +125,14 @@ func literal(v driver.Value) string {
 		return "'" + s + "'"
 	}
 	return fmt.Sprint(v)
+}
+
+// hexText matches a text that a statement spells in hexadecimal digits.
+var hexText = regexp.MustCompile(`convert_from\(decode\('((?:[0-9a-f]{2})*)', 'hex'\), pg_client_encoding\(\)\)`)
+
+func decoded(call string) string {
+	text, _ := hex.DecodeString(hexText.FindStringSubmatch(call)[1]) // the pattern admits only pairs of digits
+	return literal(string(text))
 }
 
 // number matches a possible instant in milliseconds since 1970.

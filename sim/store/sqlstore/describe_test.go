@@ -15,3 +15,14 @@ func TestWhatAStatementLocksAndDemandsIsShown(t *testing.T) {
 		}
 	}
 }
+
+func TestRequest_rowLock(t *testing.T) {
+	for text, want := range map[string]string{
+		"SELECT name FROM lockstep_rows WHERE name = convert_from(decode('6a6f62', 'hex'), pg_client_encoding()) FOR UPDATE": "SELECT … FROM rows WHERE name = 'job' FOR UPDATE",
+		"SHOW transaction_isolation": "SHOW transaction_isolation",
+	} {
+		if r := request(Statement{Text: text}); r.Text != want || r.Command != "SELECT" {
+			t.Errorf("%s\nis a %s, shown as %s\nwant a SELECT, shown as %s", text, r.Command, r.Text, want)
+		}
+	}
+}

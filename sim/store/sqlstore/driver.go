@@ -131,6 +131,9 @@ func (c *conn) Prepare(string) (driver.Stmt, error) { return nil, errNotPrepared
 
 func (c *conn) ExecContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Result, error) {
 	a, err := c.do(ctx, Statement{Text: statement, Args: values(args)})
+	if a.Query { // PostgreSQL counts the rows that it returns
+		return driver.RowsAffected(len(a.Rows)), err
+	}
 	return driver.RowsAffected(a.Affected), err
 }
 

@@ -108,9 +108,6 @@ func (s *scene) replyForms(e *trace.Event) []string {
 	if _, err := strconv.Atoi(e.Reply); err == nil && e.Sent().Name == "PUBLISH" {
 		return s.forms(listeners, e.Reply)
 	}
-	if e.Text == "SELECT 1" && e.Reply == "1 1" { // the column's name, then its value
-		return []string{"1"}
-	}
 	forms := append(s.elided(e.Reply), s.short(e.Reply)...)
 	if head, _, more := strings.Cut(forms[len(forms)-1], ", "); more {
 		forms = append(forms, head+","+s.Sign.Ellipsis)
