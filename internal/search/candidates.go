@@ -30,7 +30,7 @@ func (o Outcome) Candidates(class story.Class) []Candidate {
 		case trace.RoleStore:
 			g.servers = append(g.servers, a.Name)
 		case trace.RoleMonitor:
-			g.watched = true
+			g.sentinels = append(g.sentinels, a.Name)
 		}
 	}
 	g.generate()
@@ -70,11 +70,11 @@ func backAt(d story.Deviation) (at time.Duration, down bool) {
 type generator struct {
 	chart
 	scale
-	class   story.Class
-	clients []script.Client
-	servers []string // a primary comes first
-	watched bool     // sentinels can promote a replica
-	out     []Candidate
+	class     story.Class
+	clients   []script.Client
+	servers   []string // a primary comes first
+	sentinels []string
+	out       []Candidate
 }
 
 func (g *generator) generate() {
@@ -172,8 +172,9 @@ func (g *generator) serverPoints() []point {
 }
 
 // failovers kills the primary while a grant is on its way to the replicas, and in each lull.
+// It also cuts the primary off before each grant, which loses the grant whatever the lag.
 func (g *generator) failovers() {
-	if !g.watched || len(g.servers) < 2 {
+	if len(g.sentinels) == 0 || len(g.servers) < 2 {
 		return
 	}
 	var instants []time.Duration
@@ -186,6 +187,11 @@ func (g *generator) failovers() {
 	slices.Sort(instants)
 	for _, at := range slices.Compact(instants) {
 		g.add(story.Deviation{Actor: g.servers[0], At: at}, "", 0)
+	}
+	others := slices.Concat(g.servers[1:], g.sentinels)
+	for _, granted := range g.grants {
+		at := max(granted-g.latency-g.downAfter/2, 0).Truncate(time.Millisecond)
+		g.add(story.Deviation{Actor: g.servers[0], Peers: others, At: at}, "", g.downAfter+g.ttl)
 	}
 }
 

@@ -32,7 +32,7 @@ var summaries = map[story.Class]string{
 	story.Wipe:        "a server restarts without its data",
 	story.StoreClock:  "a server's clock jumps ahead",
 	story.Drop:        "a working holder's message never arrives",
-	story.Failover:    "the primary dies and a replica takes over",
+	story.Failover:    "a replica takes over from a dead or cut-off primary",
 }
 
 // Summary says in a few words what happens in a class of [AllClasses].

@@ -48,6 +48,18 @@ func TestSearch_goesOnAfterALimit(t *testing.T) {
 	}
 }
 
+func TestSearch_splitBrain(t *testing.T) {
+	t.Parallel()
+	s := testdata(t, "failover.scn")
+	s.Settings.Params = map[string]string{"lag": "0s"}
+	r := search(t, s, Options{Runs: 20, Only: []story.Class{story.Failover}})
+	f := r.Best()
+	if f == nil || f.Limit != Unreplicated || !strings.Contains(string(f.File), "fault partition primary replica,s1,s2,s3") {
+		t.Fatal(r.Text(lessons.English))
+	}
+	checkFinding(t, f)
+}
+
 func TestSearch_goesOnAfterALimitWithoutFault(t *testing.T) {
 	t.Parallel()
 	s := file(t, `param ttl=1s renew=off

@@ -129,7 +129,7 @@ func (o Outcome) outage(invariant string) Limit {
 		case story.Delay, story.Pause, story.Restart, story.Wipe:
 			total += d.Length
 		case story.Failover:
-			total += duration(paramsOf(o.Story.Base), "$down-after")
+			total += sc.downAfter
 		case story.Restore: // it can bring back the grant of a holder that left that long ago
 			if invariant == "eventual-release" {
 				total += d.Length

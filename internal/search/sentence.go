@@ -87,6 +87,9 @@ func (f *Finding) cause(d story.Deviation) words {
 	case story.Drop:
 		return say("%v never arrives", "%v一直没有送达", f.message(d))
 	case story.Failover:
+		if len(d.Peers) > 0 {
+			return say("%v is cut off from the other servers at %v, a replica takes over", "%v 在 %v 时与其他服务器失联，从节点接替", who, d.At)
+		}
 		return say("%v dies at %v, a replica takes over", "%v 在 %v 时宕机，从节点接替", who, d.At)
 	case story.Pause:
 		return say("%v pauses for %v %v", "%[1]v %[3]v暂停 %[2]v", who, d.Length, f.moment(d))

@@ -164,7 +164,8 @@ func duration(params map[string]string, text string) time.Duration {
 // scale holds the lengths of time that matter in a scenario.
 type scale struct {
 	ttl, latency, bound time.Duration
-	lag                 time.Duration // of a replica
+	// lag is that of a replica, and downAfter the patience of the sentinels.
+	lag, downAfter time.Duration
 	// linger is how long the store may keep others out after a lease has ended.
 	linger time.Duration
 	work   time.Duration // the longest work
@@ -174,7 +175,7 @@ type scale struct {
 func scaleOf(s runner.Settings) scale {
 	params := paramsOf(s)
 	sc := scale{ttl: duration(params, "$ttl"), latency: duration(params, "$latency"), bound: duration(params, "$bound")}
-	sc.lag = duration(params, "$lag")
+	sc.lag, sc.downAfter = duration(params, "$lag"), duration(params, "$down-after")
 	if s.Scenario.StoreOf(params) == "consul" {
 		sc.linger = sc.ttl + duration(params, "$lock-delay")
 	}

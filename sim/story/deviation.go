@@ -29,7 +29,7 @@ const (
 	StoreClock  Class = "store-clock"  // the server's clock jumps Length ahead at At
 	Restore     Class = "restore"      // at At, the server returns to a snapshot that is Length old
 	Drop        Class = "drop"         // the message at the place never arrives, and nobody is told
-	Failover    Class = "failover"     // the primary dies at At and stays down, so that a replica has to take over
+	Failover    Class = "failover"     // the primary dies at At or, with Peers, is cut off from them for Length
 )
 
 // Deviation is one way in which a run departs from its scenario.
@@ -74,7 +74,10 @@ func (d Deviation) faults() []string {
 			return []string{"disconnect " + moment}
 		}
 		return []string{"break " + message}
-	case Partition:
+	case Partition, Failover:
+		if d.Class == Failover && len(d.Peers) == 0 {
+			return []string{"kill " + d.Actor + at}
+		}
 		return []string{fmt.Sprintf("partition %s %s from %s to %s", d.Actor, strings.Join(d.Peers, ","), instant(d.At), end)}
 	case Delay:
 		return []string{"delay " + message + " by " + length}
@@ -90,8 +93,6 @@ func (d Deviation) faults() []string {
 		return []string{"kill " + d.Actor + at, "restart " + d.Actor + " at " + end + " from log"}
 	case Wipe:
 		return []string{"kill " + d.Actor + at, "restart " + d.Actor + " at " + end + " from empty"}
-	case Failover:
-		return []string{"kill " + d.Actor + at}
 	case StoreClock:
 		return []string{"jump " + d.Actor + " by " + length + at}
 	case Restore:
