@@ -63,6 +63,11 @@ func (c *etcdClaim) owned(r etcdlock.Result, err error) (int64, error) {
 }
 
 func (c *etcdClaim) renew(ctx context.Context) (bool, error) {
+	defer func() { // after a timeout, the next request would be stuck behind this one
+		if r, ok := c.store.(interface{ Reconnect() }); ok && ctx.Err() != nil {
+			r.Reconnect()
+		}
+	}()
 	if _, err := c.store.KeepAlive(ctx, c.id); err != nil {
 		return leaseExisted(err)
 	}

@@ -55,6 +55,16 @@ func TestSearch_declaredLimit(t *testing.T) {
 	}
 }
 
+func TestSearch_correctWatchdogsKeepTheirLease(t *testing.T) {
+	t.Parallel()
+	for _, store := range ownlock.Stores() {
+		r := search(t, homegrownSubject(store, ""), Options{Runs: 60, Faults: 1, Only: []story.Class{story.Drop}})
+		if len(r.Findings) > 0 || r.Tried.Singles == 0 {
+			t.Errorf("%s: %s", store, r.Text(lessons.English))
+		}
+	}
+}
+
 func TestWorkloads_renewalsNeedARenewingLock(t *testing.T) {
 	t.Parallel()
 	for renew, want := range map[string]bool{"on": true, "off": false} {
