@@ -80,7 +80,7 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	if cfg.NewOwner == nil {
 		cfg.NewOwner = rand.Text
 	}
-	p := &protocol{db: db, cfg: cfg, simulated: clock.Simulated(cfg.Clock)}
+	p := &protocol{db: db, cfg: cfg}
 	server := sqlengine.Server{Lock: sqlengine.SessionLock, AllowReplica: cfg.AllowReplica}
 	if cfg.InTransaction {
 		server.Lock = sqlengine.TransactionLock

@@ -81,7 +81,7 @@ type namedSession struct {
 
 func (s *namedSession) Lock(ctx context.Context, tag string) error {
 	err := s.take(ctx, mysqlLock+tag, s.name, s.name, int64(s.wait/time.Second), s.serial)
-	if err != nil || s.wait == 0 || s.protocol.simulated {
+	if err != nil || s.wait == 0 {
 		return err
 	}
 	// The statement has read the server's role before its wait. A switchover since then

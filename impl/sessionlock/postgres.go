@@ -117,7 +117,7 @@ type advisoryTransaction struct{ advisorySession }
 // Lock ends with a check. Until its next statement, the session would keep the snapshot
 // of the locking one, and CREATE INDEX CONCURRENTLY would wait for the release.
 func (s *advisoryTransaction) Lock(ctx context.Context, tag string) error {
-	if err := s.advisorySession.Lock(ctx, tag); err != nil || s.protocol.simulated {
+	if err := s.advisorySession.Lock(ctx, tag); err != nil {
 		return err
 	}
 	return s.Check(ctx)
@@ -125,9 +125,6 @@ func (s *advisoryTransaction) Lock(ctx context.Context, tag string) error {
 
 // Check sends a statement that takes no snapshot. No pooler moves an open transaction.
 func (s *advisoryTransaction) Check(ctx context.Context) error {
-	if s.protocol.simulated {
-		return s.advisorySession.Check(ctx)
-	}
 	return s.exec(ctx, "SHOW lockstep.owner")
 }
 

@@ -23,11 +23,10 @@ type target interface {
 
 // protocol implements pinned.Protocol.
 type protocol struct {
-	db        *sql.DB
-	cfg       Config
-	simulated bool          // the server has no snapshots and never changes its role
-	pooled    atomic.Bool   // set once a pooler in transaction mode has shown itself
-	attempts  atomic.Uint64 // numbers the grants on MySQL
+	db       *sql.DB
+	cfg      Config
+	pooled   atomic.Bool   // set once a pooler in transaction mode has shown itself
+	attempts atomic.Uint64 // numbers the grants on MySQL
 }
 
 // examine looks for a pooler, on a server that is not read-only. Unlike the check of

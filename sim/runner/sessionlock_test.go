@@ -8,7 +8,8 @@ import (
 
 // B waits for several slices, C gives up, and D follows a crash.
 func TestRun_sessionLockWaiters(t *testing.T) {
-	for _, setting := range []string{"store=postgres", "store=postgres pooler=on", "store=mysql"} {
+	// Behind a pooler, a check follows the grant.
+	for setting, ms := range map[string]string{"store=postgres": "2", "store=postgres pooler=on": "4", "store=mysql": "2"} {
 		t.Run(setting, func(t *testing.T) {
 			runFile(t, `store postgres mysql
 variant v kind=sessionlock `+setting+` expect no-violation
@@ -17,9 +18,9 @@ client B: at 100ms acquire; at 4s crash
 client C: at 200ms acquire timeout=500ms
 client D: at 3500ms acquire; release
 expect A.release = ok
-expect B.acquire.at = 2502ms
+expect B.acquire.at = 250`+ms+`ms
 expect C.acquire = not-acquired
-expect D.acquire.at = 4002ms
+expect D.acquire.at = 400`+ms+`ms
 expect owner at end = none
 `)
 		})

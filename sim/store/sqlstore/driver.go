@@ -100,6 +100,8 @@ type conn struct {
 	pending *network.Request    // waits at the server
 	told    trace.SessionChange // as last recorded
 	onEnd   func()              // called when the server ends the session; may be called twice
+
+	rechecks bool // the next statement takes no time; see grantedAfterWait
 }
 
 var (
@@ -165,7 +167,8 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	case ctx.Err() != nil:
 		return Answer{}, ctx.Err()
 	}
-	if isSetting(s.Text) || !c.node.net.Kernel().InTask() {
+	if isSetting(s.Text) || c.rechecks || !c.node.net.Kernel().InTask() {
+		c.rechecks = false
 		return c.setup(s)
 	}
 	r := request(c.node.readable(s))
@@ -183,6 +186,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 		return Answer{}, errBroken
 	}
 	c.broken = c.broken || answer.Last
+	c.rechecks = grantedAfterWait(r.Text, *answer)
 	return *answer, answer.Err
 }
 
@@ -205,10 +209,11 @@ func isSetting(statement string) bool {
 	return slices.Contains([]string{"PRAGMA", "SET"}, command(statement))
 }
 
-// setup executes a setting, or a statement before the run, at once and unrecorded.
+// setup executes a statement at once and unrecorded.
 func (c *conn) setup(s Statement) (answer Answer, err error) {
 	err = errWaits
 	c.session.Do(s, func(a Answer) { answer, err = a, a.Err })
+	c.broken = c.broken || answer.Last
 	return answer, err
 }
 

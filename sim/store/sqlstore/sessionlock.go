@@ -2,6 +2,7 @@ package sqlstore
 
 import (
 	"database/sql/driver"
+	"regexp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
@@ -35,6 +36,16 @@ func (n *Node) showSessionLocks(keys ledger.Keys) {
 			keys[lock] = trace.KeyChange{Store: n.Name(), Key: lock, Value: value.String(), Fact: value}
 		}
 	}
+}
+
+// waitingGetLock matches the short form of impl/sessionlock's GET_LOCK with a timeout.
+var waitingGetLock = regexp.MustCompile(`^SELECT GET_LOCK\(.*, [1-9]\d*\) …$`)
+
+// grantedAfterWait reports whether a statement, as shown, has waited for a session lock
+// of MySQL and got it. The lock then asks for the server's role again. That query gets no
+// round trip, because released scenario files expect the grant when this answer arrives.
+func grantedAfterWait(shown string, a Answer) bool {
+	return len(a.Rows) == 1 && a.Rows[0][0] == "granted" && waitingGetLock.MatchString(shown)
 }
 
 // hashOf stands for the hash of a lock's name, which would tell readers nothing.
