@@ -38,6 +38,7 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	settings.Server = sqlengine.Server{
 		DB: db, Dialect: cfg.Dialect, Lock: sqlengine.TableLock, Tables: []string{protocol.Table, floor},
 	}
+	settings.Interruptible = sqlengine.Interruptible(db)
 	engine, err := sqlengine.New(protocol, settings)
 	if err != nil {
 		return nil, err

@@ -58,6 +58,9 @@ func (h *timed) Release(ctx context.Context, lost bool) error {
 	if err != nil && h.terms.Resend && !h.claim.ChangedNothing(err) {
 		released, err = h.resend(ctx, err)
 	}
+	if err != nil {
+		err = Also(ctx.Err(), err) // see Interruptible
+	}
 	if lost {
 		return err
 	}

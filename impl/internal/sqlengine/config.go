@@ -30,6 +30,8 @@ type Config struct {
 	Reentrant bool // whether a caller may name the owner
 	// Server, if it has a DB, is checked before the first attempt.
 	Server Server
+	// Interruptible means that a release is one statement on an [Interruptible] pool.
+	Interruptible bool
 
 	Clock          clock.Clock
 	TTL            time.Duration

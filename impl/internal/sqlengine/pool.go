@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"errors"
+	"fmt"
 	"io"
 )
 
@@ -113,4 +114,12 @@ func (p Pool) useOnce(ctx context.Context, send func(*sql.Conn) error) error {
 		Discard(conn)
 	}
 	return err
+}
+
+// Interruptible reports whether a statement returns as soon as its context ends, even
+// on a mute server. pgx and go-sql-driver/mysql close the connection; lib/pq asks the
+// server to cancel, and waits. Names are compared so that no driver has to be imported.
+func Interruptible(db *sql.DB) bool {
+	name := fmt.Sprintf("%T", db.Driver())
+	return name == "*stdlib.Driver" || name == "*mysql.MySQLDriver"
 }

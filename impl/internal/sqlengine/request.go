@@ -35,7 +35,11 @@ func (r *request) attempt(ctx context.Context, call *lifecycle.Call) (*Lease, er
 	if !c.Fixed {
 		terms.RenewEvery = cfg.renewEvery(c.TTL)
 	}
-	return call.Attempt(ctx, r, terms)
+	lease, err := call.Attempt(ctx, r, terms)
+	if err == nil && cfg.Interruptible {
+		lifecycle.Interruptible(lease)
+	}
+	return lease, err
 }
 
 // Grant implements lifecycle.Claim.
