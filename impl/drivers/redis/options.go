@@ -36,6 +36,7 @@ func options(a lock.Address, port, db string) (*redis.UniversalOptions, error) {
 	o := &redis.UniversalOptions{
 		ClientName: p.String("client_name", ""),
 		PoolSize:   p.Int("pool", 0),
+		Protocol:   2, // with RESP3, go-redis looks for push messages before every reply
 		// The locks bound their requests by context, and decide what to repeat.
 		ContextTimeoutEnabled:    true,
 		MaxRetries:               -1,

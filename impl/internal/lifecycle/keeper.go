@@ -84,12 +84,23 @@ func (k *Keeper) Finish(ctx context.Context, cleanUp func(context.Context) error
 	k.clk.Go(func() {
 		defer k.exit()
 		defer done.Set()
+		growStack(0)
 		err = cleanUp(detached)
 	})
 	if done.Wait(patience, limit) != nil {
 		return inBackground(ctx)
 	}
 	return err
+}
+
+// growStack makes room for a client library's calls. The runtime would otherwise copy
+// a new goroutine's stack in the middle of a request, which costs a twentieth of a Redis
+// lock and unlock. The argument and the result keep the compiler from removing the array.
+//
+//go:noinline
+func growStack(i int) byte {
+	var room [7 << 10]byte
+	return room[i]
 }
 
 // inBackground returns the error for a clean-up that has outlasted ctx.

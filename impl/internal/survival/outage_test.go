@@ -83,6 +83,14 @@ func waiterGivesUp(w *world, fail func()) {
 	must(w.T, holder.release())
 }
 
+// busyIsHeld checks that a caller can tell a wait on a busy lock from an outage.
+func busyIsHeld(w *world) {
+	holder, waiter := w.queue()
+	waiter.cancel()
+	wantErr(w.T, "Acquire", waiter.result(), lock.ErrNotAcquired, context.Canceled, lock.ErrHeld)
+	must(w.T, holder.release())
+}
+
 func tryIsNotHeld(w *world, fail func()) {
 	w.finish(w.acquire().granted())
 	fail()

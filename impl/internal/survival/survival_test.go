@@ -34,6 +34,7 @@ var cases = map[string]struct {
 	"away_closing":   {brisk, under((*proxy).away, closeReturns)},
 	"hang_closing":   {brisk, under((*proxy).hang, closeReturns)},
 	"hang_releasing": {calm, releaseHeedsContext},
+	"busy":           {calm, busyIsHeld},
 	"deleted":        {brisk, operatorDeletes},
 	"freed":          {brisk, operatorFrees},
 	"closed":         {calm, closeReleases},
