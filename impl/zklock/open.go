@@ -18,7 +18,7 @@ const Scheme = "zk"
 type Owned struct {
 	*Mutex
 	client  *zkconn.Client
-	warning urlopt.Warning
+	warning *urlopt.Warning
 }
 
 // Open connects to ZooKeeper and returns a mutex there. It takes the URLs of package
@@ -67,17 +67,17 @@ func open(ctx context.Context, a lock.Address) (*Owned, error) {
 		client.Close()
 		return nil, err
 	}
-	return &Owned{Mutex: m, client: client, warning: urlopt.Warning{Err: s.Warning}}, nil
+	return &Owned{Mutex: m, client: client, warning: &urlopt.Warning{Err: s.Warning}}, nil
 }
 
 // Acquire is [Mutex.Acquire].
-func (o *Owned) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+func (o Owned) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	o.warning.Deliver(ctx, key, opts)
 	return o.Mutex.Acquire(ctx, key, opts...)
 }
 
 // TryAcquire is [Mutex.TryAcquire].
-func (o *Owned) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+func (o Owned) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	o.warning.Deliver(ctx, key, opts)
 	return o.Mutex.TryAcquire(ctx, key, opts...)
 }

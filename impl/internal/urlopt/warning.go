@@ -16,7 +16,7 @@ type Warning struct {
 
 // Deliver sends the warning to the observer in opts, unless an earlier call has had it.
 func (w *Warning) Deliver(ctx context.Context, key string, opts []lock.Option) {
-	if w.Err == nil || w.delivered.Load() {
+	if w == nil || w.Err == nil || w.delivered.Load() {
 		return
 	}
 	if o := lock.NewRequest(opts...).Observer; o != nil && !w.delivered.Swap(true) {
