@@ -4,8 +4,6 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/rivo/uniseg"
-
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -27,39 +25,34 @@ func (p *page) line(indent int, text words) { p.hang(strings.Repeat(" ", indent)
 func (p *page) item(label, text words) {
 	const column = 16 // fits the name of any class
 	first := "  " + label.in(p.lang) + "  "
-	p.hang(first+strings.Repeat(" ", max(column-uniseg.StringWidth(first), 0)), column, text)
+	p.hang(first+strings.Repeat(" ", max(column-columns(first), 0)), column, text)
 }
 
 // hang adds a paragraph that begins after first, and indents its further lines.
 func (p *page) hang(first string, indent int, text words) {
 	line := first
-	for i, piece := range pieces(script.Printable(text.in(p.lang))) {
-		if i > 0 && p.width > 0 && uniseg.StringWidth(strings.TrimRight(line+piece, " ")) > p.width {
+	for i, next := range piece.FindAllString(script.Printable(text.in(p.lang)), -1) {
+		if i > 0 && p.width > 0 && columns(strings.TrimRight(line+next, " ")) > p.width {
 			p.WriteString(strings.TrimRight(line, " ") + "\n")
 			line = strings.Repeat(" ", indent)
 		}
-		line += piece
+		line += next
 	}
 	p.WriteString(line + "\n")
 }
 
-// glued matches two pieces, joined by a NUL, that belong together: a number and its unit, or
-// the parts of a name such as redis/plain-delete.
-var glued = regexp.MustCompile(`\d \x00ms\b|[!-~]\x00[!-~]`)
+// piece matches what stays on one line: a number with its unit, a word or a Chinese character,
+// each with the punctuation around it. It spares importers of sim/breaktest a dependency.
+var piece = regexp.MustCompile(`[（“]*(?:[\d,]+ ms\b[!-~]*|\p{Han}|[^\p{Han} ，。；：、（）“”]+)[，。；：、）”]* *|.`)
 
-// pieces splits a text where a line may end.
-func pieces(text string) []string {
-	var out []string
-	for state := -1; text != ""; {
-		var piece string
-		piece, text, _, state = uniseg.FirstLineSegmentInString(text, state)
-		if last := len(out) - 1; last >= 0 && glued.MatchString(out[last]+"\x00"+piece) {
-			out[last] += piece
-		} else {
-			out = append(out, piece)
+// columns returns the width of a text, in which Chinese characters and punctuation count twice.
+func columns(text string) (n int) {
+	for _, r := range text {
+		if n++; r >= 0x2E80 {
+			n++
 		}
 	}
-	return out
+	return n
 }
 
 // block adds indented lines, which are never wrapped.
