@@ -34,7 +34,7 @@ func outline(r *Report) string {
 func TestSearch_goesOnAfterALimit(t *testing.T) {
 	t.Parallel()
 	r := search(t, testdata(t, "failover.scn"), Options{Runs: 170, EachClass: true})
-	if got, want := outline(r), "store-clock=limit restore=limit wipe=limit failover=limit"; got != want || r.Tried.Combinations == 0 {
+	if got, want := outline(r), "failover=limit store-clock=limit restore=limit wipe=limit"; got != want || r.Tried.Combinations == 0 {
 		t.Fatalf("got %s after %+v, want %s and combinations", got, r.Tried, want)
 	}
 	if len(r.Findings) != 1 || r.Best() != r.Stories[0] || len(r.Limits) > 0 {

@@ -30,8 +30,9 @@ const (
 	LostLease Limit = "lost-lease"
 )
 
-// limitsByHarm lists the known limits, the most harmful first.
-var limitsByHarm = []Limit{Unfenced, PausedHolder, Revoked, LostState, Unreplicated, Outage, LostLease}
+// limitsByHarm lists the known limits, the most harmful first. A failover leads,
+// because it needs no slow client and only a scenario with replicas can show it.
+var limitsByHarm = []Limit{Unreplicated, Unfenced, PausedHolder, Revoked, LostState, Outage, LostLease}
 
 // LimitNames returns the names of the known limits.
 func LimitNames() []string {
