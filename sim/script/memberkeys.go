@@ -31,9 +31,14 @@ func takesLock(st Step) bool {
 	return v != nil && slices.Contains(argNames(v.Options), "on")
 }
 
-// HasMemberKeys reports whether the members of a group differ in the keys of their steps.
+// HasMemberKeys reports whether the members of a group differ in the keys of their steps:
+// those of locks, or the idempotency keys of "enter".
 func (s *Scenario) HasMemberKeys(c *Client) bool {
-	return c.Count != nil && slices.ContainsFunc(c.Steps, s.hasMemberKey)
+	return c.Count != nil && (slices.ContainsFunc(c.Steps, s.hasMemberKey) || slices.ContainsFunc(c.Steps, hasMemberEntry))
+}
+
+func hasMemberEntry(st Step) bool {
+	return st.Verb.Text == "enter" && len(st.Args) > 0 && memberNumber.MatchString(st.Args[0].Text)
 }
 
 // hasMemberKey reports whether a step's key contains $i. A key on the lock line is literal.
@@ -49,11 +54,18 @@ func (s *Scenario) StepsOf(m Member) []Step {
 	}
 	steps := slices.Clone(m.Steps)
 	for i := range steps {
-		if st := &steps[i]; s.hasMemberKey(*st) {
+		var key *Value
+		switch st := &steps[i]; {
+		case s.hasMemberKey(*st):
 			st.Opts = slices.Clone(st.Opts)
-			key := &st.Opts[slices.IndexFunc(st.Opts, sets("on"))].Value
-			key.Text = memberNumber.ReplaceAllString(key.Text, strconv.Itoa(m.Index+1))
+			key = &st.Opts[slices.IndexFunc(st.Opts, sets("on"))].Value
+		case hasMemberEntry(*st):
+			st.Args = slices.Clone(st.Args)
+			key = &st.Args[0]
+		default:
+			continue
 		}
+		key.Text = memberNumber.ReplaceAllString(key.Text, strconv.Itoa(m.Index+1))
 	}
 	return steps
 }
