@@ -85,7 +85,7 @@ func (c *Call) getChecked(get func(*Call) (*Lease, error)) (*Lease, error) {
 
 // explain adds what the call has learned to the cause of its failure.
 func (c *Call) explain(err error) error {
-	if ended := c.ctx.Err(); c.held && ended != nil && errors.Is(err, ended) && !errors.Is(err, lock.ErrHeld) {
+	if c.endedOnBusyLock(err) && !errors.Is(err, lock.ErrHeld) {
 		err = fmt.Errorf("%w: %w", err, lock.ErrHeld)
 	}
 	err = Also(lock.ErrNotAcquired, err)
@@ -96,6 +96,13 @@ func (c *Call) explain(err error) error {
 		err = fmt.Errorf("%w; %w", err, c.doubt)
 	}
 	return err
+}
+
+// endedOnBusyLock reports whether the wait ran out while somebody else had the lock. A
+// server that hangs shows only when the waiter's clean-up gets no answer.
+func (c *Call) endedOnBusyLock(err error) bool {
+	cleanUpFailed := c.undone != nil || errors.Is(err, lock.ErrUnknownOutcome)
+	return c.held && !cleanUpFailed && c.ctx.Err() != nil && errors.Is(err, c.ctx.Err())
 }
 
 // Also returns err with kind in front, unless kind is nil or err already has it.

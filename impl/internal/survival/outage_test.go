@@ -91,6 +91,18 @@ func busyIsHeld(w *world) {
 	must(w.T, holder.release())
 }
 
+func outageIsNotHeld(w *world, fail func()) {
+	holder, waiter := w.queue()
+	fail()
+	waiter.keepsWaiting(outage)
+	waiter.cancel()
+	if err := waiter.result(); !errors.Is(err, context.Canceled) || errors.Is(err, lock.ErrHeld) {
+		w.Errorf("Acquire = %v, want context.Canceled without ErrHeld", err)
+	}
+	w.proxy.heal()
+	must(w.T, holder.release())
+}
+
 func tryIsNotHeld(w *world, fail func()) {
 	w.finish(w.acquire().granted())
 	fail()

@@ -48,7 +48,7 @@ func (e *Engine) await(ctx context.Context, g goal) error {
 			err = e.clk.Sleep(ctx, pause)
 			pause = min(2*pause, maxOutagePause)
 		default:
-			w.leave(ctx)
+			w.giveUp(ctx)
 			return lifecycle.Also(ctx.Err(), err)
 		}
 		if err == nil {

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -19,6 +20,7 @@ type waiter struct {
 	on       Claim          // the claim that listens
 	cue      feed.Cue       // what ended the last sleep
 	stood    bool           // the claim has been put into the line
+	heard    time.Time      // when the server last confirmed its place there
 	warned   bool
 	// busy means that the previous wait of the engine has only just ended, so that
 	// another is likely to follow.
@@ -101,9 +103,14 @@ func (w *waiter) stand(ctx context.Context, live bool) (time.Duration, error) {
 		c.Line = ""
 	}
 	joining := live && c.bar.reason() == nil
-	w.stood = w.stood || joining
+	if joining && !w.stood {
+		w.stood, w.heard = true, w.clk.Now() // a look has just been answered
+	}
 	w.listener.SetInLine(joining)
 	pttl, err := w.Line.Stand(ctx, c, w.cue, w.cfg.Poll)
+	if err == nil {
+		w.heard = w.clk.Now()
+	}
 	if reason := c.bar.reason(); reason != nil {
 		w.warn(reason)
 		w.listener.SetInLine(false)
@@ -136,6 +143,21 @@ func (w *waiter) leave(ctx context.Context) {
 	if c := w.on; w.stood {
 		w.stood = false
 		w.keeper.Go(func() { _ = w.Line.Leave(context.WithoutCancel(ctx), c) })
+	}
+}
+
+var errSilent = errors.New("the server did not confirm that the waiter has left the line")
+
+// giveUp leaves the line. A subscription stays quiet when the server hangs, so after a
+// long silence it waits for the answer, which tells a busy lock from an outage.
+func (w *waiter) giveUp(ctx context.Context) {
+	if !w.stood || w.clk.Now().Sub(w.heard) <= w.cfg.RequestTimeout {
+		w.leave(ctx)
+		return
+	}
+	err := w.keeper.Finish(ctx, func(ctx context.Context) error { return w.Line.Leave(ctx, w.on) })
+	if err != nil && !isReply(err) {
+		w.goal.Outage(errSilent)
 	}
 }
 
