@@ -5,6 +5,8 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -40,6 +42,9 @@ func (l locker) Inspect(ctx context.Context, key string) (lock.State, error) {
 // Free implements lock.Inspector. It ends all holds of a reentrant owner. The first
 // waiter of a [Fair] lock notices within Config.Poll, all others at once.
 func (l locker) Free(ctx context.Context, key string, h lock.Holder) error {
+	if _, err := strconv.ParseUint(h.ID, 10, 64); err == nil && !h.HasRemaining && strings.HasSuffix(key, ":token") {
+		return fmt.Errorf("redislock: free %q: %w: this is a lock's token counter, and without it the tokens would start again", key, lock.ErrInvalid)
+	}
 	freed := make([]bool, len(*l.servers))
 	err := l.visit(key, func(i int, target inspect.Lock) (err error) {
 		freed[i], err = target.Free(ctx, h)

@@ -98,6 +98,18 @@ func TestFree_oneOfSeveralHolders(t *testing.T) {
 	})
 }
 
+func TestFree_tokenCounter(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		const counter = "{a}:token"
+		operator, _ := s.mutex(redislock.Config{})
+		s.admin.Set(t.Context(), counter, 7, 0)
+		err := operator.Free(t.Context(), counter, lock.Holder{ID: "7"})
+		if left := s.admin.Get(t.Context(), counter).Val(); !errors.Is(err, lock.ErrInvalid) || left != "7" {
+			t.Errorf("Free = %v and the counter is %q, want ErrInvalid and 7", err, left)
+		}
+	})
+}
+
 func TestFree_reentrantOwner(t *testing.T) {
 	onEachStore(t, func(t *testing.T, s *store) {
 		l, _ := locker(s, redislock.NewReentrant, redislock.Config{})
