@@ -104,6 +104,12 @@ func TestOpen_postgres(t *testing.T) {
 		if number(t, admin, "SELECT count(*) FROM shop.lockstep_locks") == 0 {
 			t.Error("the lock is not in the schema of the URL")
 		}
+		_, err = admin.Exec(`CREATE SCHEMA "Prisma"`)
+		must(t, err)
+		works(t, "postgresql"+at+"&schema=Prisma&connection_limit=5")
+		if number(t, admin, `SELECT count(*) FROM "Prisma".lockstep_locks`) == 0 {
+			t.Error("the lock is not in the schema that Prisma's parameter names")
+		}
 		host, port, _ := net.SplitHostPort(server.Addr())
 		works(t, "postgresql://"+patient+"&user=postgres&dbname=postgres&host="+host+"&port="+port)
 	})

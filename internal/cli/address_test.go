@@ -53,6 +53,19 @@ func TestRedactArgs(t *testing.T) {
 	}
 }
 
+func TestLocks_badlyEscapedPassword(t *testing.T) {
+	for _, url := range []string{
+		"mysql://127.0.0.1:1/d?user=app&password=Sek&aZq",
+		"postgres://127.0.0.1:1/Sek?aZq@127.0.0.1:1/d",
+		"postgres://127.0.0.1:1/d?schema=shop&password=Sek&aZq=1",
+	} {
+		got := lockstep("locks", url, "k")
+		if text := got.stdout + got.stderr; got.status != statusUsage || strings.Contains(text, "Sek") || strings.Contains(text, "aZq") {
+			t.Errorf("%s: %+v", url, got)
+		}
+	}
+}
+
 func TestURLWarning(t *testing.T) {
 	server, err := zk.Listen(zk.Options{})
 	if err != nil {

@@ -112,6 +112,7 @@ func TestWrongUsage(t *testing.T) {
 		{"help lesons", `unknown command "lesons": did you mean "lessons"?`},
 		{"--plian", "unknown flag --plian: did you mean --plain?"},
 		{"run redis/02 --fromat json", "unknown flag --fromat: did you mean --format?"},
+		{"break redis/02 --json", "unknown flag --json: write --format json"},
 		{"run redis/02 --zzz", "unknown flag --zzz: see lockstep run --help"},
 		{"run -x", "unknown flag -x: see lockstep run --help"},
 		{"run redis/02 --format", "--format needs a value"},

@@ -76,6 +76,9 @@ func unknownFlag(cmd *cobra.Command, e *pflag.NotExistError) error {
 	if name == "--plain" { // of a command without a live view
 		return fmt.Errorf("unknown flag %s: %s writes plain text anyway; lockstep play --plain tells a whole lesson", name, cmd.CommandPath())
 	}
+	if name == "--json" && cmd.Flags().Lookup("format") != nil {
+		return fmt.Errorf("unknown flag %s: write --format json", name)
+	}
 	if owners := commandsWith(cmd.Root(), e.GetSpecifiedName()); len(owners) > 0 {
 		return fmt.Errorf("unknown flag %s: it belongs to %s", name, strings.Join(owners, ", "))
 	}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/url"
 	"os"
+	"strconv"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -58,10 +59,19 @@ func lookingURL(rawURL string) (string, error) {
 	return rawURL, nil
 }
 
+// withoutSchema sets schema=false. It leaves the rest of the query as it is written,
+// because lock.Open recognises a badly escaped password by its form.
 func withoutSchema(base, query string) string {
-	params, _ := url.ParseQuery(query) // lock.ParseAddress has accepted it
-	params.Set("schema", "false")
-	return base + "?" + params.Encode()
+	var params []string
+	for param := range strings.SplitSeq(query, "&") {
+		value, isSchema := strings.CutPrefix(param, "schema=")
+		if _, notBool := strconv.ParseBool(value); isSchema && notBool != nil {
+			params = append(params, "currentSchema=%22"+value+"%22") // Prisma's way to name a schema
+		} else if !isSchema && param != "" {
+			params = append(params, param)
+		}
+	}
+	return base + "?" + strings.Join(append(params, "schema=false"), "&")
 }
 
 // checkSQLiteFile refuses files that the driver would change by opening them: it

@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -80,6 +81,9 @@ func readSettings(a lock.Address) (map[string]string, error) {
 	s := map[string]string{"user": user, "password": password, "sslrootcert": files.CA, "sslcert": files.Cert, "sslkey": files.Key}
 	for _, name := range passed {
 		s[name] = p.String(name, "")
+	}
+	if name := sqlurl.SchemaName(p); name != "" {
+		s["search_path"] = cmp.Or(s["search_path"], pgx.Identifier{name}.Sanitize())
 	}
 	s["dbname"] = cmp.Or(s["dbname"], strings.TrimLeft(a.Path, "/"))
 	if p.Bool("ssl", false) {

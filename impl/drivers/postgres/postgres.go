@@ -11,7 +11,8 @@
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
-//	schema    whether the table is made where it is missing, true
+//	schema    whether the table is made where it is missing, true; any other value
+//	          is the search_path, as in Prisma's URLs
 //	notify    whether releases are announced and listened for, true
 //	pool      most connections, 10; listening takes one more
 //

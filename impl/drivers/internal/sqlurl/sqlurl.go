@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"strconv"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -20,6 +21,16 @@ type Settings struct {
 	Schema bool
 }
 
+// SchemaName returns the parameter schema if it is neither true nor false. Prisma's URLs
+// name a PostgreSQL schema with it.
+func SchemaName(p *lock.Params) string {
+	name := p.String("schema", "")
+	if _, err := strconv.ParseBool(name); err == nil {
+		return ""
+	}
+	return name
+}
+
 // Parse reads ttl, renew, timeout, table and schema. The caller reads what it
 // has beyond that, and then asks for Err of the parameters.
 func Parse(p *lock.Params, d dialect.Dialect) Settings {
@@ -31,7 +42,7 @@ func Parse(p *lock.Params, d dialect.Dialect) Settings {
 			RequestTimeout: p.Duration("timeout", 0),
 			Table:          p.String("table", ""),
 		},
-		Schema: p.Bool("schema", true),
+		Schema: d.Kind() == dialect.KindPostgres && SchemaName(p) != "" || p.Bool("schema", true),
 	}
 }
 
