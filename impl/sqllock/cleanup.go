@@ -33,12 +33,7 @@ func (m *Mutex) CleanUp(ctx context.Context, idle time.Duration) (deleted int64,
 			lock.ErrInvalid, idle, MinIdle)
 	}
 	job := table.CleanUp{Protocol: m.protocol, Idle: idle, Do: m.engine.Do}
-	if m.simulated {
-		deleted, err = job.AtOnce(ctx)
-	} else {
-		deleted, err = job.InBatches(ctx)
-	}
-	if err != nil {
+	if deleted, err = job.Run(ctx); err != nil {
 		return deleted, fmt.Errorf("sqllock: clean up: %w", err)
 	}
 	return deleted, nil

@@ -5,7 +5,6 @@ import (
 	"database/sql"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
@@ -20,10 +19,9 @@ const MaxKey = sqlengine.MaxKey
 // It is not reentrant: a holder that asks again waits for itself, and
 // lock.WithOwner is lock.ErrInvalid.
 type Mutex struct {
-	engine    *sqlengine.Engine
-	protocol  table.Protocol
-	admin     sqlengine.Admin
-	simulated bool
+	engine   *sqlengine.Engine
+	protocol table.Protocol
+	admin    sqlengine.Admin
 }
 
 // New makes a mutex. It sends nothing: [Mutex.CreateSchema] creates the tables.
@@ -44,7 +42,7 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 		return nil, err
 	}
 	admin := sqlengine.Admin{Engine: engine, Pool: protocol.Pool, Table: protocol.Table, Side: floor}
-	return &Mutex{engine: engine, protocol: protocol, admin: admin, simulated: clock.Simulated(cfg.Clock)}, nil
+	return &Mutex{engine: engine, protocol: protocol, admin: admin}, nil
 }
 
 // Acquire implements lock.Locker. Without contention it sends one statement;

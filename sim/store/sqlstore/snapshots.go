@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -30,8 +31,9 @@ const (
 // where everybody sees them.
 //
 // A statement waits if it changes a row, or inserts a unique key, that another
-// open transaction has written. Only changes take locks: there is no FOR UPDATE,
-// and a statement that changes nothing never waits. A deadlock is found at once.
+// open transaction has written. Only changes take locks: FOR UPDATE SKIP LOCKED is
+// ignored, other locking clauses are errors, and a statement that changes nothing
+// never waits. A deadlock is found at once.
 // Tests compare the model with the real PostgreSQL.
 type Snapshots struct {
 	committed *SQLite
@@ -157,6 +159,7 @@ func (db *Snapshots) numbers(table string) bool {
 
 // Do implements Session.
 func (s *snapshotSession) Do(st Statement, done func(Answer)) {
+	st.Text = strings.ReplaceAll(st.Text, " FOR UPDATE SKIP LOCKED", "")
 	st.Text = s.db.draw(numbered.ReplaceAllString(st.Text, "?$1"))
 	switch command(st.Text) {
 	case "BEGIN":

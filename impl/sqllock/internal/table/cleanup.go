@@ -23,15 +23,9 @@ const (
 WHERE expires_ms < {now} - ?
 AND token <= (SELECT token FROM {floor} WHERE raised_ms < {now} - ?)`
 
-	deleteAll = "DELETE FROM {table}" + deletable
-
-	// These take the place of raiseFloor's {highest}.
-	highestOfAll = "SELECT 1, MAX(token), {now} FROM {table} WHERE expires_ms < {now} - ? HAVING COUNT(*) > 0"
-	highestGiven = "VALUES (1, ?, {now})"
-
 	raiseFloor = `
 INSERT INTO {floor} AS f (id, token, raised_ms)
-{highest}
+VALUES (1, ?, {now})
 ON CONFLICT (id) DO UPDATE
 SET token = excluded.token, raised_ms = excluded.raised_ms
 WHERE f.token < excluded.token AND f.raised_ms < {now} - ?`
@@ -45,10 +39,10 @@ ON DUPLICATE KEY UPDATE
 token = IF(token < VALUES(token) AND raised_ms < {now} - ?, VALUES(token), token),
 raised_ms = IF(token <= VALUES(token) AND raised_ms < {now} - ?, VALUES(raised_ms), raised_ms)`
 
-	readFloor = "SELECT token, CASE WHEN raised_ms < {now} - ? THEN 1 ELSE 0 END FROM {floor}"
+	readFloor = "SELECT token, CASE WHEN raised_ms < {now} - ? THEN 1 ELSE 0 END AS settled FROM {floor}"
 
 	// readBatch locks nothing. The token of a row that is not idle reads as 0.
-	readBatch = "SELECT name, CASE WHEN expires_ms < {now} - ? THEN token ELSE 0 END FROM {table} WHERE name > ? ORDER BY name LIMIT {size}"
+	readBatch = "SELECT name, CASE WHEN expires_ms < {now} - ? THEN token ELSE 0 END AS idle_token FROM {table} WHERE name > ? ORDER BY name LIMIT {size}"
 )
 
 // deleteBatch deletes those of the {names} that nobody has locked. On MySQL the LIMIT
@@ -70,20 +64,9 @@ type CleanUp struct {
 	Do func(context.Context, func(context.Context) (int64, error)) (int64, error)
 }
 
-// AtOnce treats the whole table as one batch. It is for the simulator's few rows, on
-// SQLite or PostgreSQL.
-func (c CleanUp) AtOnce(ctx context.Context) (deleted int64, err error) {
-	ms := c.Idle.Milliseconds()
-	deleted, err = c.Do(ctx, c.Exec(c.rewrite(deleteAll), ms, ms))
-	if err == nil {
-		_, err = c.Do(ctx, c.Exec(c.rewrite(raiseFloor, "{highest}", highestOfAll), ms, ms))
-	}
-	return deleted, err
-}
-
-// InBatches walks the table by its primary key. It deletes the idle rows that the floor
+// Run walks the table by its primary key. It deletes the idle rows that the floor
 // covers, and then raises the floor over the other idle rows.
-func (c CleanUp) InBatches(ctx context.Context) (deleted int64, err error) {
+func (c CleanUp) Run(ctx context.Context) (deleted int64, err error) {
 	floor, settled, err := c.floor(ctx)
 	if err != nil || !settled {
 		return 0, err
@@ -94,14 +77,14 @@ func (c CleanUp) InBatches(ctx context.Context) (deleted int64, err error) {
 		if err != nil {
 			return deleted, err
 		}
-		var covered []any
+		var idle []any // the DELETE decides which of them the floor covers
 		for _, r := range rows {
 			after, highest = r.name, max(highest, r.idleToken)
-			if r.idleToken > 0 && r.idleToken <= floor {
-				covered = append(covered, r.name)
+			if r.idleToken > 0 {
+				idle = append(idle, r.name)
 			}
 		}
-		n, err := c.delete(ctx, covered)
+		n, err := c.delete(ctx, idle)
 		if deleted += n; err != nil {
 			return deleted, err
 		}
@@ -165,7 +148,7 @@ func (c CleanUp) delete(ctx context.Context, names []any) (int64, error) {
 
 func (c CleanUp) raise(ctx context.Context, token int64) error {
 	ms := c.Idle.Milliseconds()
-	request := c.Exec(c.rewrite(raiseFloor, "{highest}", highestGiven), token, ms)
+	request := c.Exec(c.rewrite(raiseFloor), token, ms)
 	if c.Dialect.Kind() == dialect.KindMySQL {
 		request = c.Exec(c.rewrite(raiseFloorMySQL), token, ms, ms)
 	}
