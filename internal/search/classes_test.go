@@ -43,7 +43,7 @@ func TestSearch_goesOnAfterALimit(t *testing.T) {
 	for _, f := range r.Stories {
 		checkFinding(t, f)
 	}
-	if f := r.Stories[3]; f.Limit != Unreplicated || f.Story.Deviations[0].String() != "kill primary at 50ms" {
+	if f := r.Stories[0]; f.Limit != Unreplicated || f.Story.Deviations[0].String() != "kill primary at 50ms" {
 		t.Errorf("got %s: %v", f.Limit, f.Story.Deviations)
 	}
 }
