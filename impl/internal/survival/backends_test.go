@@ -43,6 +43,8 @@ type backend struct {
 	open    opener
 	// pinned locks last as long as one connection. The others have a TTL.
 	pinned bool
+	// polls means that a waiter notices a hanging server only when a request times out.
+	polls bool
 	// cannotFree is set where Free is documented as unsupported.
 	cannotFree bool
 	// erase removes a lock as an operator would with the server's own tools.
@@ -168,7 +170,7 @@ func startConsul(t *testing.T) []backend {
 	admin, err := api.NewClient(&api.Config{Address: addr})
 	must(t, err)
 	return []backend{{
-		name: "mutex", servers: []string{addr}, open: byURL("consul://HOSTS?ttl=TTL&lockdelay=1s&wait=5s"),
+		name: "mutex", servers: []string{addr}, open: byURL("consul://HOSTS?ttl=TTL&lockdelay=1s&wait=5s"), polls: true,
 		erase: func(w *world) error {
 			_, err := admin.KV().Delete(w.key, nil)
 			return err

@@ -93,6 +93,7 @@ func (d database) backends(t *testing.T, addr string) []backend {
 
 // complete adds the right and the wrong ways to open b.
 func (d database) complete(addr string, kind func(database) opener, b backend) backend {
+	b.polls = true
 	b.servers, b.open, b.mistakes = []string{addr}, kind(d), map[string]opener{}
 	for want, change := range d.mistakes {
 		b.mistakes[want] = kind(database{name: d.name, url: change.Replace(d.url), dsn: change.Replace(d.dsn)})

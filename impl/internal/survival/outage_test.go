@@ -93,8 +93,12 @@ func busyIsHeld(w *world) {
 
 func outageIsNotHeld(w *world, fail func()) {
 	holder, waiter := w.queue()
+	warnings := len(waiter.seen(lock.EventWarning))
 	fail()
 	waiter.keepsWaiting(outage)
+	if w.polls {
+		waiter.nth(warnings, lock.EventWarning)
+	}
 	waiter.cancel()
 	if err := waiter.result(); !errors.Is(err, context.Canceled) || errors.Is(err, lock.ErrHeld) {
 		w.Errorf("Acquire = %v, want context.Canceled without ErrHeld", err)
