@@ -82,6 +82,9 @@ func (d dice) fault(tr *trace.Trace) string {
 	for i := 1; i <= tr.Len(); i++ {
 		if e := tr.Event(i); e.Kind == trace.KindSend && e.At < int64(30*time.Second) {
 			command, _, _ := strings.Cut(e.Text, " ")
+			if command == "SHOW" {
+				command = e.Sent().Name
+			}
 			sent[e.Actor+command]++
 			requests = append(requests, request{e, fmt.Sprintf("%s#%d", command, sent[e.Actor+command])})
 		}

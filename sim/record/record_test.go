@@ -119,8 +119,10 @@ func TestTheSourceIsTheInnermostLineOfImpl(t *testing.T) {
 	p := k.NewProcess("A")
 	p.Go("main", func() {
 		l := localanti.NewLocalMutex(observed{p.Clock(), r})
-		if _, err := l.TryAcquire(t.Context(), "l"); err != nil {
+		if lease, err := l.TryAcquire(t.Context(), "l"); err != nil {
 			t.Error(err)
+		} else {
+			lease.Done() // makes the event that is observed
 		}
 		k.Stop()
 	})

@@ -29,6 +29,8 @@ func (p *parser) misplaced(u use) string {
 		return fmt.Sprintf(`%s is a server, not a client: its faults include "kill %[1]s at T" and "pause %[1]s at T for D"`, name)
 	case u.kind == useStore && slices.Contains(p.roster.clients, name):
 		return fmt.Sprintf(`%s is a client, not a server: its faults include "crash %[1]s at T" and "pause %[1]s at T for D"`, name)
+	case u.kind == useCommand && name == "SHOW":
+		return `a SHOW counts as a SELECT: write "SELECT", and count both`
 	case u.kind == useLock && strings.Contains(name, "$"):
 		return fmt.Sprintf(`unknown lock %q: a key takes only $i, the number of a group's member, as in "client W[3]: try on=job:$i"`, name)
 	}

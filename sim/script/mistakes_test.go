@@ -380,3 +380,10 @@ func TestLargestFile(t *testing.T) {
 		t.Errorf("%d lines of %d bytes", len(s.lines), len(src))
 	}
 }
+
+func TestParse_showIsASelect(t *testing.T) {
+	_, err := Parse("x.scn", []byte("store postgres\nclient A: acquire\nfault drop reply of A SHOW\n"))
+	if err == nil || !strings.Contains(err.Error(), `write "SELECT"`) {
+		t.Errorf("got %v, want the advice to write SELECT", err)
+	}
+}
