@@ -59,7 +59,11 @@ func checkText(t *testing.T, e *trace.Event) {
 			t.Errorf("%q has the action %+v", e.Text, e.Action)
 		}
 	case e.Kind == trace.KindSend, e.Kind == trace.KindExec, e.Kind == trace.KindReceive && e.Reply != "":
-		if e.Command == nil || !strings.HasPrefix(e.Text+" ", e.Command.Name+" ") {
+		text := e.Text
+		if rest, ok := strings.CutPrefix(text, "SHOW "); ok { // faults count it as a SELECT
+			text = "SELECT " + rest
+		}
+		if e.Command == nil || !strings.HasPrefix(text+" ", e.Command.Name+" ") {
 			t.Errorf("%q has the command %+v", e.Text, e.Command)
 		}
 	default:
