@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/redis/go-redis/v9"
@@ -38,6 +39,10 @@ func TestAGrantCountsWhenTheReplicaHasIt(t *testing.T) {
 		if err := second.ReplicaOf(t.Context(), host, port).Err(); err != nil {
 			t.Fatal(err)
 		}
+		// Valkey 9.1 can count a primary's first replica in WAIT before it has loaded its snapshot.
+		eventually(t, "the replica has its snapshot", func() bool {
+			return strings.Contains(second.Info(t.Context(), "replication").Val(), "master_link_status:up")
+		})
 		for _, fencing := range []bool{false, true} {
 			cfg := redislock.Config{TTL: long, Fencing: fencing}
 			l := s.replicated(1, cfg)
