@@ -13,7 +13,6 @@ type firstContact struct {
 	cfg      Config
 	hosts    *hosts
 	sessions *sessions
-	watches  *watches
 	creates  *creates
 
 	mu       sync.Mutex
@@ -27,7 +26,7 @@ func (f *firstContact) dial(network, address string, timeout time.Duration) (net
 		f.failed(err)
 		return nil, err
 	}
-	return newWire(nc, f.cfg, f.sessions, f.creates, f.watches.any), nil
+	return newWire(nc, f.cfg, f.sessions, f.creates), nil
 }
 
 func (f *firstContact) failed(err error) {

@@ -2,7 +2,6 @@ package zkconn
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"sync"
@@ -92,7 +91,7 @@ func (c *creates) answered(id xid, answer []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.pending[id] && len(answer) > headerSize+4 {
-		c.czxids[string(answer[headerSize+4:])] = int64(binary.BigEndian.Uint64(answer[4:]))
+		c.czxids[string(answer[headerSize+4:])] = zxidOf(answer)
 	}
 	delete(c.pending, id)
 }

@@ -131,7 +131,7 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *firs
 	if cfg.Auth != "" {
 		c.acl = zk.AuthACL(zk.PermAll)
 	}
-	first := &firstContact{cfg: cfg, hosts: servers, sessions: c.sessions, watches: c.watches, creates: c.creates}
+	first := &firstContact{cfg: cfg, hosts: servers, sessions: c.sessions, creates: c.creates}
 	conn, events, err := zk.Connect(cfg.Servers, cfg.SessionTimeout,
 		zk.WithHostProvider(first.hosts),
 		zk.WithDialer(first.dial),

@@ -1,6 +1,11 @@
 package zkconn
 
-import "encoding/binary"
+import (
+	"bytes"
+	"encoding/binary"
+	"io"
+	"slices"
+)
 
 // A frame is a length (4 bytes) and its content. After the handshake, the content of a
 // request begins with an xid and a kind (4 bytes each), and that of an answer with the
@@ -18,12 +23,17 @@ const (
 // Kinds of requests.
 const (
 	create     = 1
-	setAuth    = 100
 	setWatches = 101
 )
 
 // headerSize covers the session in a handshake, and the header of any answer.
 const headerSize = 16
+
+// Offsets of the client's last zxid in the frames that carry it.
+const (
+	handshakeZxidAt  = 8  // after the length and a version
+	setWatchesZxidAt = 12 // after the length, the xid and the kind
+)
 
 // xidOf returns the xid in the content of a frame, or 0 if that is too short.
 func xidOf(content []byte) xid {
@@ -33,34 +43,30 @@ func xidOf(content []byte) xid {
 	return xid(binary.BigEndian.Uint32(content))
 }
 
-// frames follows a stream of frames and keeps the content of the latest.
-type frames struct {
-	head     []byte
-	left     int // bytes missing from content
-	complete int
-	content  []byte
+// zxidOf returns the zxid in the content of an answer, or 0 if that is too short.
+func zxidOf(content []byte) int64 {
+	if len(content) < headerSize {
+		return 0
+	}
+	return int64(binary.BigEndian.Uint64(content[4:]))
 }
 
-// between reports whether the next byte begins a frame after the first.
-func (f *frames) between() bool { return f.complete > 0 && f.left == 0 && len(f.head) == 0 }
+// withZxid returns a copy of frame with zxid at the offset.
+func withZxid(frame []byte, offset int, zxid int64) []byte {
+	frame = slices.Clone(frame)
+	binary.BigEndian.PutUint64(frame[offset:], uint64(zxid))
+	return frame
+}
 
-func (f *frames) follow(b []byte) {
-	for len(b) > 0 {
-		if f.left == 0 {
-			n := min(len(b), 4-len(f.head))
-			f.head = append(f.head, b[:n]...)
-			b = b[n:]
-			if len(f.head) == 4 {
-				f.left = int(binary.BigEndian.Uint32(f.head))
-				f.head, f.content = f.head[:0], f.content[:0]
-			}
-			continue
-		}
-		n := min(len(b), f.left)
-		f.content = append(f.content, b[:n]...)
-		b, f.left = b[n:], f.left-n
-		if f.left == 0 {
-			f.complete++
-		}
+// readFrame reads one frame into the empty buf, and returns its content within buf.
+// After an error buf is empty.
+func readFrame(r io.Reader, buf *bytes.Buffer) (content []byte, err error) {
+	if _, err = io.CopyN(buf, r, 4); err == nil {
+		_, err = io.CopyN(buf, r, int64(binary.BigEndian.Uint32(buf.Bytes())))
 	}
+	if err != nil {
+		buf.Reset()
+		return nil, err
+	}
+	return buf.Bytes()[4:], nil
 }

@@ -12,6 +12,7 @@ type sessions struct {
 	ready    clock.Event // set by the first session
 	traffic  traffic
 	ensemble atomic.Bool
+	lastZxid atomic.Int64 // of the latest answer; 0 after an expiry
 
 	mu        sync.Mutex
 	current   Session

@@ -76,18 +76,6 @@ func (w *watches) confirm(k watchKey, entry *watched) {
 	w.keys[k].set = true
 }
 
-// any reports whether the server has a watch that has not fired.
-func (w *watches) any() bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, entry := range w.keys {
-		if entry.set {
-			return true
-		}
-	}
-	return false
-}
-
 // event is called by the client for every event, in order with the answers.
 func (w *watches) event(e zk.Event) {
 	switch e.Type {

@@ -1,133 +1,135 @@
 package zkconn
 
 import (
+	"bytes"
 	"encoding/binary"
 	"io"
 	"net"
+	"slices"
 	"sync/atomic"
 	"testing"
+	"testing/iotest"
 	"testing/synctest"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
 )
 
-// requestOf is a frame as the client writes it.
-func requestOf(kind uint32) []byte {
-	b := binary.BigEndian.AppendUint32(nil, 8)
-	b = binary.BigEndian.AppendUint32(b, 1)
-	return binary.BigEndian.AppendUint32(b, kind)
-}
-
-// frame is one as the server writes it.
-func frame(n int) []byte {
-	return append(binary.BigEndian.AppendUint32(nil, uint32(n)), make([]byte, n)...)
-}
-
-// heldWire is the wire of a client that has come back with watches, and has read
-// the handshake. The server answers with small frames and takes what it is sent.
-func heldWire(t *testing.T) (w *wire, answers func(n int)) {
-	client, server := net.Pipe()
-	w = newWire(client, Config{Clock: clock.Real()}, newSessions(clock.Real()), newCreates(), func() bool { return true })
-	t.Cleanup(func() { _ = w.Close() })
-	go func() { _, _ = io.Copy(io.Discard, server) }()
-	handshake := frame(36)
-	handshake[19] = 1 // the session
-	binary.BigEndian.PutUint32(handshake[8:], uint32(time.Minute.Milliseconds()))
-	go func() { _, _ = server.Write(handshake) }()
-	if _, err := io.ReadFull(w, make([]byte, len(handshake))); err != nil {
-		t.Fatal(err)
+// frameOf encodes a frame of fixed-size fields.
+func frameOf(fields ...any) []byte {
+	var content []byte
+	for _, f := range fields {
+		content, _ = binary.Append(content, binary.BigEndian, f)
 	}
-	return w, func(n int) {
-		go func() {
-			for range n {
-				_, _ = server.Write(frame(4))
-			}
-		}()
-	}
+	return append(binary.BigEndian.AppendUint32(nil, uint32(len(content))), content...)
 }
 
-// readAll counts the frames that the client gets to read.
-func readAll(w *wire) *atomic.Int32 {
-	var n atomic.Int32
-	go func() {
-		for {
-			if _, err := io.ReadFull(w, make([]byte, 8)); err != nil {
-				return
-			}
-			n.Add(1)
-		}
-	}()
-	return &n
+func handshakeRequest(zxid int64) []byte  { return frameOf(int32(0), zxid) }
+func setWatchesRequest(zxid int64) []byte { return frameOf(xid(1), int32(setWatches), zxid) }
+func answerWith(zxid int64) []byte        { return frameOf(xid(1), zxid, int32(0)) }
+
+// ends is a wire and the server's end of its connection.
+type ends struct {
+	*testing.T
+	client *wire
+	server net.Conn
 }
 
-func TestAnswersWaitForTheWatches(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w, answers := heldWire(t)
-		got := readAll(w)
-		answers(2)
-		write(t, w, requestOf(4))
-		synctest.Wait()
-		if got.Load() != 0 {
-			t.Fatal("an answer came before the watches were set")
-		}
-		write(t, w, requestOf(setWatches))
-		synctest.Wait()
-		if got.Load() != 2 {
-			t.Errorf("%d answers after the watches were set, want 2", got.Load())
-		}
-	})
-}
-
-func TestOnlyTheAnswerToAnAuthenticationComesBefore(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w, answers := heldWire(t)
-		got := readAll(w)
-		answers(2)
-		write(t, w, requestOf(setAuth))
-		synctest.Wait()
-		if got.Load() != 1 {
-			t.Errorf("%d answers, want that to the authentication", got.Load())
-		}
-	})
-}
-
-func TestAnswersDoNotWaitForEver(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w, answers := heldWire(t)
-		got := readAll(w)
-		answers(1)
-		time.Sleep(holdLimit)
-		synctest.Wait()
-		if got.Load() != 1 {
-			t.Error("the answer did not come")
-		}
-	})
-}
-
-func write(t *testing.T, w *wire, b []byte) {
+// connectTo makes a handshake that grants the session id, and checks the zxid in it.
+func connectTo(t *testing.T, s *sessions, id, wantZxid int64) ends {
 	t.Helper()
-	if _, err := w.Write(b); err != nil {
-		t.Fatal(err)
+	client, server := net.Pipe()
+	l := ends{t, newWire(client, Config{Clock: clock.Real()}, s, newCreates()), server}
+	t.Cleanup(func() { _ = l.client.Close() })
+	l.pass(l.client, l.server, handshakeRequest(0), handshakeRequest(wantZxid))
+	granted := frameOf(int32(0), int32(time.Minute.Milliseconds()), id)
+	l.pass(l.server, l.client, granted, granted)
+	return l
+}
+
+// pass sends a frame and compares what arrives.
+func (l ends) pass(from io.Writer, to io.Reader, sent, want []byte) {
+	l.Helper()
+	go func() { _, _ = from.Write(sent) }()
+	got := make([]byte, len(want))
+	if _, err := io.ReadFull(to, got); err != nil || !bytes.Equal(got, want) {
+		l.Errorf("received %x, %v; want %x", got, err, want)
 	}
 }
 
-func TestFramesAreFollowedHoweverTheyAreCut(t *testing.T) {
-	stream := []byte{0, 0, 0, 3, 'a', 'b', 'c', 0, 0, 0, 0, 0, 0, 0, 2, 'd', 'e'}
-	for step := 1; step <= len(stream); step++ {
-		var f frames
-		var between []int
-		for at := 0; at < len(stream); at += step {
-			if f.between() {
-				between = append(between, at)
+func TestWire_keepsTheZxidForTheClient(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSessions(clock.Real())
+		first := connectTo(t, s, 1, 0)
+		first.pass(first.server, first.client, answerWith(7), answerWith(0))
+		first.pass(first.client, first.server, setWatchesRequest(0), setWatchesRequest(7))
+
+		// An answer overtakes the watches. They must still name the zxid from before the gap.
+		second := connectTo(t, s, 1, 7)
+		second.pass(second.server, second.client, answerWith(9), answerWith(0))
+		second.pass(second.client, second.server, setWatchesRequest(0), setWatchesRequest(7))
+
+		const expired = 0
+		connectTo(t, s, expired, 9)
+		connectTo(t, s, 2, 0)
+	})
+}
+
+func TestWire_failedWriteEndsTheConnection(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := connectTo(t, newSessions(clock.Real()), 1, 0)
+		_ = l.client.SetWriteDeadline(time.Now().Add(time.Second))
+		request := setWatchesRequest(0)
+		if n, err := l.client.Write(request); n != len(request) || err != nil {
+			t.Errorf("Write returned %d, %v; the client must learn of the failure only by reading", n, err)
+		}
+		_ = l.server.SetReadDeadline(time.Now().Add(time.Second))
+		if _, err := l.server.Read(make([]byte, 4)); err != io.EOF {
+			t.Errorf("the server read %v, want the end of the connection", err)
+		}
+	})
+}
+
+func TestWatchChildren_acrossConnections(t *testing.T) {
+	inBubble(t, func(t *testing.T, srv *zk.Server, link *zk.Link, c *Client) {
+		ctx := t.Context()
+		other, err := Dial(ctx, Config{Servers: []string{"127.0.0.1"}, Dialer: srv.Dial})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer other.Close()
+		var quiet, changed atomic.Int32
+		for path, events := range map[string]*atomic.Int32{"/quiet": &quiet, "/changed": &changed} {
+			if _, err := c.Create(ctx, path, Persistent); err != nil {
+				t.Fatal(err)
 			}
-			f.follow(stream[at:min(at+step, len(stream))])
+			if _, _, err := c.WatchChildren(ctx, path, func() { events.Add(1) }); err != nil {
+				t.Fatal(err)
+			}
 		}
-		if string(f.content) != "de" || !f.between() {
-			t.Errorf("in pieces of %d: last frame %q, between frames %v", step, f.content, f.between())
+		link.Cut()
+		if _, err := other.Create(ctx, "/changed/child", Persistent); err != nil {
+			t.Fatal(err)
 		}
-		if step == 1 && len(between) != 2 {
-			t.Errorf("byte by byte the frames begin at %v, want 7 and 11", between)
+		time.Sleep(2 * time.Second) // the client reconnects within one
+		synctest.Wait()
+		if quiet.Load() != 0 || changed.Load() != 1 {
+			t.Errorf("%d events for the quiet node and %d for the changed one, want 0 and 1", quiet.Load(), changed.Load())
 		}
+	})
+}
+
+func TestReadFrame_inPieces(t *testing.T) {
+	r := iotest.OneByteReader(bytes.NewReader(slices.Concat(frameOf([]byte("abc")), frameOf(), frameOf([]byte("de"))[:5])))
+	var buf bytes.Buffer
+	for _, want := range []string{"abc", ""} {
+		if got, err := readFrame(r, &buf); string(got) != want || err != nil {
+			t.Errorf("read %q, %v; want %q", got, err, want)
+		}
+		buf.Reset()
+	}
+	if _, err := readFrame(r, &buf); err == nil || buf.Len() != 0 {
+		t.Errorf("a frame that is cut short gave %v and left %d bytes", err, buf.Len())
 	}
 }
