@@ -9,7 +9,6 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -121,23 +120,8 @@ func (l *Locker) Close() error {
 // closeAll revokes the sessions together, so that a mute server delays Close only once.
 func (l *Locker) closeAll(sessions []*session) error {
 	errs := make([]error, len(sessions))
-	together(l.clk, len(sessions), func(i int) { errs[i] = sessions[i].close(context.Background(), errClosed) })
+	lifecycle.Together(l.clk, len(sessions), func(i int) { errs[i] = sessions[i].close(context.Background(), errClosed) })
 	return cmp.Or(errs...)
-}
-
-// together runs f(0) to f(n-1) concurrently and waits for all. f must limit its requests.
-func together(clk clock.Clock, n int, f func(i int)) {
-	done := make([]clock.Event, n)
-	for i := range done {
-		done[i] = clk.NewEvent()
-		clk.Go(func() {
-			defer done[i].Set()
-			f(i)
-		})
-	}
-	for _, d := range done {
-		_ = d.Wait(context.Background(), clock.NoLimit)
-	}
 }
 
 // errClosed is what a lease ends with when its Locker is closed.

@@ -69,7 +69,7 @@ func (l *Locker) checkServer(ctx context.Context, c *client) (lifecycle.Verdict,
 	defer cancel()
 	endpoints := c.etcd.Endpoints()
 	members := make([]member, len(endpoints))
-	together(l.clk, len(members), func(i int) {
+	lifecycle.Together(l.clk, len(members), func(i int) {
 		reply, err := c.status(ctx, endpoints[i], len(endpoints) == 1)
 		members[i] = member{endpoints[i], reply, err}
 	})

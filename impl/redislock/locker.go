@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/line"
@@ -85,7 +86,7 @@ func (l locker) Ping(ctx context.Context) error {
 func (l locker) onMajority(f func(i int, conn engine.Conn) error) error {
 	all := *l.servers
 	errs := make([]error, len(all))
-	engine.Together(all[0].Clock(), len(all), func(i int) { errs[i] = f(i, all[i]) })
+	lifecycle.Together(all[0].Clock(), len(all), func(i int) { errs[i] = f(i, all[i]) })
 	errs = slices.DeleteFunc(errs, func(err error) bool { return err == nil })
 	switch up := len(all) - len(errs); {
 	case up > len(all)/2:

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
 )
@@ -97,7 +98,7 @@ func (p *redlock) ask(c engine.Claim, f func(mutex.Protocol, engine.Claim) (bool
 	c.Timeout = p.nodeTimeout(c.TTL)
 	yes := make([]bool, len(p.nodes))
 	errs := make([]error, len(p.nodes))
-	engine.Together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = f(p.nodes[i], c) })
+	lifecycle.Together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = f(p.nodes[i], c) })
 	var v votes
 	for i := range p.nodes {
 		switch {

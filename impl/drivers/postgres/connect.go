@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql/driver"
 	"errors"
-	"fmt"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -104,8 +104,8 @@ func (c *connector) examine(ctx context.Context, conn *pgconn.PgConn) error {
 // refusal marks the error of a first connection that found only standbys. The connector
 // turns them away before the lock's own check could.
 func refusal(err error) error {
-	if errors.Is(err, sqlengine.ErrReadOnly) && !errors.Is(err, lock.ErrUnsafeServer) {
-		return fmt.Errorf("%w: %w", lock.ErrUnsafeServer, err)
+	if errors.Is(err, sqlengine.ErrReadOnly) {
+		return lifecycle.Also(lock.ErrUnsafeServer, err)
 	}
 	return err
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 )
 
 // lookupTimeout limits the look-up of all names.
@@ -47,19 +48,12 @@ func (h *hosts) refresh(ctx context.Context) error {
 	clk := clock.Real()
 	ctx, cancel := clk.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
-	errs := make([]error, len(h.known))
-	done := make([]clock.Event, len(h.known))
-	for i, server := range zk.FormatServers(h.cfg.Servers) {
-		done[i] = clk.NewEvent()
-		clk.Go(func() {
-			defer done[i].Set()
-			errs[i] = h.resolve(ctx, i, server)
-		})
-	}
-	for i := range done {
-		_ = done[i].Wait(context.Background(), clock.NoLimit) // the look-up has a limit
-		if errs[i] != nil {
-			h.cfg.Logf("%v", errs[i])
+	servers := zk.FormatServers(h.cfg.Servers)
+	errs := make([]error, len(servers))
+	lifecycle.Together(clk, len(servers), func(i int) { errs[i] = h.resolve(ctx, i, servers[i]) })
+	for _, err := range errs {
+		if err != nil {
+			h.cfg.Logf("%v", err)
 		}
 	}
 	all := slices.Concat(h.known...)

@@ -54,7 +54,7 @@ func (e *Engine) SetCheck(needs Needs, conns ...Conn) {
 		ctx, cancel := e.clk.WithTimeout(ctx, limit)
 		defer cancel()
 		found := make([]findings, len(conns))
-		Together(e.clk, len(conns), func(i int) { found[i] = conns[i].check(ctx, needs) })
+		lifecycle.Together(e.clk, len(conns), func(i int) { found[i] = conns[i].check(ctx, needs) })
 		return judge(found)
 	})
 }
@@ -115,7 +115,7 @@ func (c Conn) check(ctx context.Context, needs Needs) findings {
 		return findings{err: err}
 	}
 	infos, errs := make([]info, len(shards)), make([]error, len(shards))
-	Together(c.clk, len(shards), func(i int) { infos[i], errs[i] = shards[i].info(ctx) })
+	lifecycle.Together(c.clk, len(shards), func(i int) { infos[i], errs[i] = shards[i].info(ctx) })
 	if !slices.Contains(errs, nil) {
 		return findings{err: cmp.Or(append(errs, ErrNotSent)...)}
 	}

@@ -84,18 +84,3 @@ func (c Conn) primaries(ctx context.Context) ([]Conn, error) {
 	}
 	return all, err
 }
-
-// Together calls f(0) to f(n-1) at the same time and waits for all of them.
-func Together(clk clock.Clock, n int, f func(i int)) {
-	done := make([]clock.Event, n)
-	for i := range done {
-		done[i] = clk.NewEvent()
-		clk.Go(func() {
-			defer done[i].Set()
-			f(i)
-		})
-	}
-	for _, d := range done {
-		_ = d.Wait(context.Background(), clock.NoLimit) // every request has a limit
-	}
-}
