@@ -40,3 +40,12 @@ type boundStream struct {
 
 // Context implements grpc.ServerStream.
 func (b boundStream) Context() context.Context { return b.ctx }
+
+// SendMsg sends nothing once the stream has ended. etcd would refuse a watch that
+// arrives just then, and after that refusal its client can hang in Close.
+func (b boundStream) SendMsg(m any) error {
+	if err := b.ctx.Err(); err != nil {
+		return status.FromContextError(err).Err()
+	}
+	return b.ServerStream.SendMsg(m)
+}
