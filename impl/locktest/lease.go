@@ -174,37 +174,46 @@ func reentry(e *env) error {
 	return e.released(lease)
 }
 
-// goroutines compares how many there are before and after many leases and
-// waits. What is made once, such as a session, comes with the first of them.
+// goroutines fails if their number grows with every batch of leases and waits. Growth
+// in one batch proves nothing: a connection or a session can be made at any time.
 func goroutines(e *env) error {
-	const rounds, slack = 30, 10
+	const batches, rounds, slack = 3, 30, 10
 	a, b := e.client(), e.client()
-	cycle := func() error {
-		lease, err := e.acquire(a, key)
+	if err := leasesAndWaits(e, a, b, rounds); err != nil { // warm-up
+		return err
+	}
+	first, now := runtime.NumGoroutine(), 0
+	for range batches {
+		before := runtime.NumGoroutine()
+		if err := leasesAndWaits(e, a, b, rounds); err != nil {
+			return err
+		}
+		steady := func() bool { now = runtime.NumGoroutine(); return now < before+slack }
+		if e.eventually("", patience/batches, steady) == nil {
+			return nil
+		}
+	}
+	return fmt.Errorf("%d goroutines became %d over %d leases and waits", first, now, batches*rounds)
+}
+
+// leasesAndWaits lets two clients take turns: one holds the lock, the other waits and gives up.
+func leasesAndWaits(e *env, holder, waiter lock.Locker, rounds int) error {
+	for range rounds {
+		lease, err := e.acquire(holder, key)
 		if err != nil {
 			return err
 		}
 		ctx, cancel := context.WithCancel(e.t.Context())
-		waiting := e.start(ctx, b, key)
+		waiting := e.start(ctx, waiter, key)
 		runtime.Gosched() // so that some of them get as far as to wait
 		cancel()
 		if err := waiting.cancelled(); err != nil {
 			return err
 		}
-		return e.released(lease)
-	}
-	before := 0
-	for i := range 2 * rounds {
-		if i == rounds {
-			before = runtime.NumGoroutine()
-		}
-		if err := cycle(); err != nil {
+		if err := e.released(lease); err != nil {
 			return err
 		}
-	}
-	now := 0
-	if err := e.eventually("", patience, func() bool { now = runtime.NumGoroutine(); return now < before+slack }); err != nil {
-		return fmt.Errorf("%d goroutines became %d over %d leases and waits", before, now, rounds)
+		holder, waiter = waiter, holder
 	}
 	return nil
 }
