@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -83,16 +84,25 @@ type opened struct{ lock.Locker }
 // Close implements lock.Client.
 func (opened) Close() error { return nil }
 
+// openTest is the driver for test://. A scheme can be registered only once, also with -count.
+var (
+	openTest     func(context.Context, lock.Address) (lock.Client, error)
+	registerTest = sync.OnceFunc(func() {
+		lock.Register("test", func(ctx context.Context, a lock.Address) (lock.Client, error) { return openTest(ctx, a) })
+	})
+)
+
 func TestOpenHandsTheAddressToTheDriver(t *testing.T) {
 	var got lock.Address
-	lock.Register("test", func(ctx context.Context, a lock.Address) (lock.Client, error) {
+	registerTest()
+	openTest = func(ctx context.Context, a lock.Address) (lock.Client, error) {
 		got = a
 		deadline, ok := ctx.Deadline()
 		if left := time.Until(deadline); !ok || left > 7*time.Second || left < 6*time.Second {
 			t.Errorf("deadline in %v, want the dial timeout of 7s", left)
 		}
 		return opened{newLocal()}, a.Params.Err()
-	})
+	}
 	c, err := lock.Open(t.Context(), "test://h/p?dial=7s")
 	if err != nil {
 		t.Fatal(err)
