@@ -46,6 +46,7 @@ type store struct {
 	options func() *redis.Options
 	admin   *redis.Client
 	clock   clock.Clock // the default for locks; nil in virtual time
+	virtual bool        // the test runs in a synctest bubble
 }
 
 // patientClock lifts the time limit of requests. That limit is a third of the TTL,
@@ -82,7 +83,9 @@ func inVirtualTime(t *testing.T, test func(t *testing.T, s *store)) {
 	synctest.Test(t, func(t *testing.T) {
 		server := redisd.InMemory()
 		t.Cleanup(server.Close)
-		test(t, newStore(t, server.Options))
+		s := newStore(t, server.Options)
+		s.virtual = true
+		test(t, s)
 	})
 }
 
@@ -93,6 +96,14 @@ func newStore(t *testing.T, options func() *redis.Options) *store {
 		t.Fatal(err)
 	}
 	return s
+}
+
+// settle waits until every request and message under way has been handled. It does
+// nothing on a real server, where a test must not depend on that.
+func (s *store) settle() {
+	if s.virtual {
+		synctest.Wait()
+	}
 }
 
 // client makes a client of its own, as another process would have, and the wire

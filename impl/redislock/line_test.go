@@ -47,9 +47,11 @@ func (s *store) lockerOn(rdb redislock.Client, kind string) lock.Locker {
 // joinLine starts an Acquire and returns once it stands in the line.
 func (s *store) joinLine(ctx context.Context, l lock.Locker, opts ...lock.Option) *acquisition {
 	s.t.Helper()
+	s.settle() // the message of an earlier release would wake the new waiter
 	before := s.admin.ZCard(ctx, lineKey).Val()
 	a := start(ctx, l, opts...)
 	eventually(s.t, "the waiter lines up", func() bool { return s.admin.ZCard(ctx, lineKey).Val() > before })
+	s.settle()
 	return a
 }
 

@@ -28,7 +28,10 @@ func listen(t testing.TB, opts zk.Options) *zk.Server {
 // the end of the test.
 func connect(t testing.TB, link *zk.Link, timeout time.Duration) (*client.Conn, <-chan client.Event) {
 	t.Helper()
-	c, events, err := client.Connect([]string{"127.0.0.1:1"}, timeout,
+	// The client's own channel drops events while six are unread.
+	events := make(chan client.Event, 10_000)
+	c, _, err := client.Connect([]string{"127.0.0.1:1"}, timeout,
+		client.WithEventCallback(func(e client.Event) { events <- e }),
 		client.WithDialer(link.Dial), client.WithLogger(quiet{}), client.WithLogInfo(false))
 	if err != nil {
 		t.Fatal(err)

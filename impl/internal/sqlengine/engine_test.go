@@ -150,7 +150,10 @@ func TestAWaiterThatFailsPassesTheNewsOn(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		first, second := make(chan error, 1), make(chan error, 1)
 		go func() {
-			_, err := e.Acquire(ctx, "x")
+			lease, err := e.Acquire(ctx, "x")
+			if err == nil { // granted before cancel
+				err = lease.Release(t.Context())
+			}
 			first <- err
 		}()
 		synctest.Wait()
