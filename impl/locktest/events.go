@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -35,6 +36,10 @@ func (e *env) observed(r *recorder, kind lock.EventKind) error {
 	return e.eventually(fmt.Sprintf("the event %q", kind), patience+e.caps.TTL, func() bool { return len(r.only(kind)) > 0 })
 }
 
+// slowRequest is the time after which a first request may have timed out. Acquire then
+// retries, and reports that it waits even though the lock is free.
+const slowRequest = 50 * time.Millisecond
+
 // reported expects exactly the given events, apart from renewals and warnings.
 // Each Err must match with errors.Is; Key and Duration of want are ignored.
 func (e *env) reported(r *recorder, want ...lock.Event) error {
@@ -42,6 +47,9 @@ func (e *env) reported(r *recorder, want ...lock.Event) error {
 		return err
 	}
 	got := r.only(lock.EventWaiting, lock.EventAcquired, lock.EventNotAcquired, lock.EventLost, lock.EventReleased)
+	if want[0].Kind == lock.EventAcquired && got[0].Kind == lock.EventWaiting && got[0].Duration >= slowRequest {
+		got = got[1:]
+	}
 	matches := func(got, want lock.Event) bool {
 		return got.Kind == want.Kind && got.Key == key && got.Owner == want.Owner && got.Duration >= 0 && errors.Is(got.Err, want.Err)
 	}

@@ -217,6 +217,9 @@ var errCrashed = errors.New("the client has crashed")
 func (c *client) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	id := c.newID("waiter")
 	for first := true; ; first = false {
+		if !first && c.flaw == waitsRepeatedly {
+			report(lock.NewRequest(opts...), lock.Event{Kind: lock.EventWaiting, Key: key})
+		}
 		lease, err := c.try(ctx, key, id, opts)
 		if err != nil && !c.crashed.Load() {
 			c.leave(key, id)
@@ -224,7 +227,7 @@ func (c *client) Acquire(ctx context.Context, key string, opts ...lock.Option) (
 		if lease != nil || err != nil {
 			return lease, err
 		}
-		if first || c.flaw == waitsRepeatedly {
+		if first {
 			report(lock.NewRequest(opts...), lock.Event{Kind: lock.EventWaiting, Key: key})
 		}
 		again := time.NewTimer(time.Millisecond)
