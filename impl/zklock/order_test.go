@@ -2,6 +2,7 @@ package zklock_test
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	gozk "github.com/go-zookeeper/zk"
@@ -73,6 +74,7 @@ func TestExcludesTheLockOfTheClientLibrary(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer conn.Close()
+		synctest.Wait() // this client races if a watch is set while it connects
 		theirs := gozk.NewLock(conn, "/lockstep/k", gozk.WorldACL(gozk.PermAll))
 
 		ours := w.acquire(w.process(), "k")

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"sync"
@@ -35,6 +36,16 @@ type dialer = client.Dialer
 
 // longTimeout is a session timeout that no test outlives.
 const longTimeout = 30 * time.Second
+
+// skipUnderRace skips a test that uses a box in real time. The client itself races when
+// a watch is set just after it connects (samuel/go-zookeeper#260), and a caller cannot
+// see when that moment has passed.
+func skipUnderRace(t *testing.T) {
+	t.Helper()
+	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		t.Skip("the unmodified go-zookeeper client has a data race; run this test without -race")
+	}
+}
 
 // newBox makes the root of a case first.
 func newBox(t testing.TB, dial dialer, root string) *box {

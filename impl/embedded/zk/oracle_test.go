@@ -238,6 +238,7 @@ var calls = map[string]func(b *box){
 }
 
 func TestEmbeddedAnswersAsTheRealServer(t *testing.T) {
+	skipUnderRace(t)
 	oracle := realServer(t)
 	srv := listen(t, zk.Options{})
 	for name, run := range calls {
@@ -252,6 +253,7 @@ func TestEmbeddedAnswersAsTheRealServer(t *testing.T) {
 // TestCallsOverPipeAndPortAgree runs the same calls where there is no real
 // server: over a loopback port and over a pipe in virtual time.
 func TestCallsOverPipeAndPortAgree(t *testing.T) {
+	skipUnderRace(t)
 	srv := listen(t, zk.Options{})
 	for name, run := range calls {
 		t.Run(name, func(t *testing.T) {

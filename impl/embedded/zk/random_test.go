@@ -13,6 +13,7 @@ import (
 
 // TestRandomCallsAreAnsweredAsByTheRealServer draws what [calls] has by hand.
 func TestRandomCallsAreAnsweredAsByTheRealServer(t *testing.T) {
+	skipUnderRace(t)
 	oracle := dialTo(realServer(t))
 	srv := listen(t, zk.Options{})
 	sequence := 0

@@ -41,6 +41,7 @@ func TestRecipes_goZooKeeperLock(t *testing.T) {
 		granted := make(chan int, len(locks))
 		for i := range locks {
 			conns[i], _ = connect(t, srv.NewLink(), longTimeout)
+			synctest.Wait() // see skipUnderRace
 			locks[i] = client.NewLock(conns[i], "/lock/deep", client.WorldACL(client.PermAll))
 			go func() {
 				if err := locks[i].Lock(); err != nil {
