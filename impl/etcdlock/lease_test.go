@@ -10,6 +10,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
+// checkDeadline checks that the lease lasts for ttl, counted from a moment between
+// begun and now, however slow the grant was. A tenth may be kept as a safety margin.
+func checkDeadline(t *testing.T, lease lock.Lease, begun time.Time, ttl time.Duration) {
+	t.Helper()
+	if end := lease.Deadline(); end.Sub(begun) < ttl*9/10 || time.Until(end) > ttl {
+		t.Errorf("the lease ends %v after the request and %v from now, want a TTL of %v", end.Sub(begun), time.Until(end), ttl)
+	}
+}
+
 func TestALeaseIsRenewedBeyondItsTTL(t *testing.T) {
 	w := newWorld(t)
 	lease := w.acquire(w.locker(etcdlock.Config{TTL: time.Second}), "k")
@@ -129,9 +138,7 @@ func TestAFixedLeaseIsNotRenewedAndPassesOn(t *testing.T) {
 	l := w.locker(etcdlock.Config{})
 	begun := time.Now()
 	a := w.acquire(l, "k", lock.WithFixedLease(300*time.Millisecond))
-	if d := a.Deadline().Sub(begun); d > 400*time.Millisecond {
-		t.Errorf("deadline %v from now, want about 300ms", d)
-	}
+	checkDeadline(t, a, begun, 300*time.Millisecond)
 	b := w.enqueue(t.Context(), l, "k")
 	within(t, 2*time.Second, "Done", a.Done())
 	if !errors.Is(a.Err(), lock.ErrLost) {
@@ -159,9 +166,7 @@ func TestAFixedLeaseCountsFromItsGrant(t *testing.T) {
 	if got.err != nil {
 		t.Fatal(got.err)
 	}
-	if left := got.lease.Deadline().Sub(granted); left < 900*time.Millisecond || left > 4*time.Second {
-		t.Errorf("lease ends %v after the grant, want about 1s", left)
-	}
+	checkDeadline(t, got.lease, granted, time.Second)
 	within(t, 3*time.Second, "Done", got.lease.Done())
 }
 
@@ -170,10 +175,9 @@ func TestAnOwnTTLTakesALeaseOfItsOwnAndGivesItBack(t *testing.T) {
 	l := w.locker(etcdlock.Config{})
 	w.release(w.acquire(l, "opens the session"))
 	before := len(w.leases())
+	begun := time.Now()
 	a := w.acquire(l, "k", lock.WithTTL(3*time.Second))
-	if d := time.Until(a.Deadline()); d > 3*time.Second || d < 2*time.Second {
-		t.Errorf("deadline in %v, want 3s", d)
-	}
+	checkDeadline(t, a, begun, 3*time.Second)
 	if got := len(w.leases()); got != before+1 {
 		t.Errorf("%d leases, want %d", got, before+1)
 	}

@@ -49,9 +49,10 @@ func wholeLife(t *testing.T, w *world) {
 		}
 	}
 	w.age(t, 2*time.Hour)
+	begun := time.Now()
 	next := acquire(t, m)
 	owner, token, left := w.row(t)
-	if owner != next.Owner() || token != 2 || left < 29*time.Second || left > 30*time.Second {
+	if owner != next.Owner() || token != 2 || left < 29*time.Second-time.Since(begun) || left > 30*time.Second {
 		t.Errorf("taken over: owner %q, token %d, %v left", owner, token, left)
 	}
 	wantErr(t, "the old lease's release", a.Release(t.Context()), lock.ErrNotHeld)

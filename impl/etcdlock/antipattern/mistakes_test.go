@@ -207,7 +207,8 @@ func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			w := newWorld(t)
-			l, s := w.lock(tc.kind, etcdlock.Config{TTL: time.Second})
+			// The wrong locks do not retry, so a slow request must not time out.
+			l, s := w.lock(tc.kind, etcdlock.Config{TTL: 2 * time.Second, RequestTimeout: 1900 * time.Millisecond})
 			a := w.acquire(l)
 			w.expire(nil)
 			sent := s.keepAlives.Load()

@@ -107,8 +107,9 @@ func TestURL(t *testing.T) {
 	if b.Embedded || b.Name != server.URL() {
 		t.Errorf("%+v", b)
 	}
+	begun := time.Now()
 	lease := acquire(t, connect(t, b))
-	if left := time.Until(lease.Deadline()); left > 2*time.Second || left < time.Second {
+	if left := time.Until(lease.Deadline()); left > 2*time.Second || lease.Deadline().Sub(begun) < time.Second {
 		t.Errorf("the lease lasts for %v, want the 2 s that were asked for", left)
 	}
 	if _, ok := lease.Token(); !ok {
