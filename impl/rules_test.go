@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/vet"
+	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
 )
 
 func TestImpl_threeRules(t *testing.T) {

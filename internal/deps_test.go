@@ -6,96 +6,123 @@ import (
 	"io/fs"
 	"os"
 	"path"
-	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
 
-const (
-	module    = "github.com/lockstep-sim/lockstep/"
-	bubbleTea = "github.com/charmbracelet/bubbletea"
-)
+const module = "github.com/lockstep-sim/lockstep/"
 
-// rules maps each path pattern of the "Packages" table to its "may import" cell.
-type rules map[string]string
+// A room is a group of folders on one floor, whose packages may import each other.
+type room struct{ floor, index int }
+
+// rules are the import rules in the section "Floors" of docs/architecture.md.
+type rules struct {
+	rooms     map[string]room     // by folder
+	only      map[string][]string // by folder: all that it may import from outside itself
+	testsOnly []string
+}
 
 func parseRules(doc string) rules {
-	_, section, _ := strings.Cut(doc, "## Packages")
-	section, _, _ = strings.Cut(section, "\n#")
-	r := rules{}
+	_, section, _ := strings.Cut(doc, "## Floors")
+	_, section, _ = strings.Cut(section, "```\n")
+	section, _, _ = strings.Cut(section, "```")
+	r := rules{rooms: map[string]room{}, only: map[string][]string{}}
 	for line := range strings.Lines(section) {
-		if cells := strings.Split(line, "|"); len(cells) == 5 {
-			for _, p := range patterns(cells[1]) {
-				r[p] = strings.TrimSpace(cells[3])
+		line, _, _ = strings.Cut(strings.ReplaceAll(line, ",", " "), "#")
+		first, rest, _ := strings.Cut(line, " ")
+		if floor, err := strconv.Atoi(first); err == nil {
+			for i, folders := range strings.Split(rest, "│") {
+				for _, folder := range strings.Fields(folders) {
+					r.rooms[folder] = room{floor, i}
+				}
 			}
+		} else if folders, ok := strings.CutPrefix(line, "only tests import"); ok {
+			r.testsOnly = strings.Fields(folders)
+		} else if folders, allowed, ok := strings.Cut(line, " imports only "); ok {
+			r.only[strings.TrimSpace(folders)] = strings.Fields(allowed)
 		}
 	}
 	return r
 }
 
-var codeSpan = regexp.MustCompile("`([^`]+)`")
+func within(pkg string, folders ...string) bool {
+	return slices.ContainsFunc(folders, func(f string) bool { return pkg == f || strings.HasPrefix(pkg, f+"/") })
+}
 
-func patterns(cell string) (out []string) {
-	for _, m := range codeSpan.FindAllStringSubmatch(cell, -1) {
-		out = append(out, m[1])
+// roomOf returns the room of the innermost folder around pkg; its floor is 0 if there is none.
+func (r rules) roomOf(pkg string) room {
+	for ; pkg != "."; pkg = path.Dir(pkg) {
+		if found, ok := r.rooms[pkg]; ok {
+			return found
+		}
 	}
-	return out
+	return room{}
 }
 
-// matches reports whether pattern names pkg. "x/…" names x and everything below it.
-func matches(pattern, pkg string) bool {
-	dir, tree := strings.CutSuffix(pattern, "/…")
-	return pkg == dir || tree && strings.HasPrefix(pkg, dir+"/")
-}
-
-// of returns the cell of the most specific row for pkg, or "" if there is no row.
-func (r rules) of(pkg string) string {
-	cell := r[pkg]
-	for dir := pkg; cell == "" && dir != "."; dir = path.Dir(dir) {
-		cell = r[dir+"/…"]
+// forbid returns why pkg must not import another package of the module, or "".
+func (r rules) forbid(pkg, imported string) string {
+	from, to := r.roomOf(pkg), r.roomOf(imported)
+	switch {
+	case within(pkg, r.testsOnly...):
+		return ""
+	case within(imported, r.testsOnly...):
+		return "it is for tests only"
+	case from.floor == 0 || to.floor == 0:
+		return "one of the two has no floor"
+	case from != to && from.floor <= to.floor:
+		return "it is not on a lower floor"
 	}
-	return cell
-}
-
-func (r rules) allow(pkg, importPath string) bool {
-	own, ok := strings.CutPrefix(importPath, module)
-	if !ok {
-		return importPath != bubbleTea || !strings.Contains(r.of(pkg), "no Bubble Tea")
+	for folder, allowed := range r.only {
+		if within(pkg, folder) && !within(imported, folder) && !within(imported, allowed...) {
+			return folder + " imports only " + strings.Join(allowed, ", ")
+		}
 	}
-	return slices.ContainsFunc(append(patterns(r.of(pkg)), pkg+"/…"), func(p string) bool { return matches(p, own) })
+	return ""
 }
 
-func TestImports_followArchitecture(t *testing.T) {
+func TestImports_followFloors(t *testing.T) {
 	doc, err := os.ReadFile("../docs/architecture.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	table, files := parseRules(string(doc)), sourceFiles(t)
-	for pattern := range table {
-		if !slices.ContainsFunc(files, func(f string) bool { return matches(pattern, path.Dir(f)) }) {
-			t.Errorf("docs/architecture.md lists %s, which matches no package", pattern)
+	r := parseRules(string(doc))
+	if len(r.only) == 0 || len(r.testsOnly) == 0 {
+		t.Fatalf("docs/architecture.md gives only these rules: %+v", r)
+	}
+	named := slices.Clone(r.testsOnly)
+	for folder := range r.rooms {
+		named = append(named, folder)
+	}
+	for folder, allowed := range r.only {
+		named = append(append(named, folder), allowed...)
+	}
+	for _, folder := range named {
+		if _, err := os.Stat("../" + folder); err != nil {
+			t.Errorf("docs/architecture.md names a missing folder: %v", err)
 		}
 	}
-	for _, file := range files {
-		checkImports(t, table, file)
+	for _, file := range sourceFiles(t) {
+		checkImports(t, r, file)
 	}
 }
 
-func checkImports(t *testing.T, table rules, file string) {
+func checkImports(t *testing.T, r rules, file string) {
 	t.Helper()
-	pkg := path.Dir(file)
-	if table.of(pkg) == "" {
-		t.Errorf("%s: docs/architecture.md has no row for %s", file, pkg)
-		return
-	}
 	tree, err := parser.ParseFile(token.NewFileSet(), "../"+file, nil, parser.ImportsOnly)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, imp := range tree.Imports {
-		if name := strings.Trim(imp.Path.Value, `"`); !table.allow(pkg, name) {
-			t.Errorf("%s imports %s; docs/architecture.md allows %s", file, name, table.of(pkg))
+		name := strings.Trim(imp.Path.Value, `"`)
+		if name == "github.com/charmbracelet/bubbletea" {
+			name = module + "tui" // whoever may import the one may import the other
+		}
+		if own, ok := strings.CutPrefix(name, module); ok {
+			if why := r.forbid(path.Dir(file), own); why != "" {
+				t.Errorf("%s imports %s, but %s (docs/architecture.md)", file, imp.Path.Value, why)
+			}
 		}
 	}
 }
@@ -124,28 +151,19 @@ func sourceFiles(t *testing.T) (files []string) {
 	return files
 }
 
-func TestRules_allow(t *testing.T) {
-	table := parseRules("## Packages\n" +
-		"| `a/…` | mentions `d` | `b/…`, `c` |\n" +
-		"| `a/leaf`, `b` | | nothing; no Bubble Tea |\n" +
-		"## Other\n| `a/new` | | `d` |\n")
-	for _, c := range []struct {
-		pkg, imports string
-		want         bool
-	}{
-		{"a", module + "b", true},
-		{"a/new", module + "b/sub", true},
-		{"a/new", module + "d", false},
-		{"a", module + "bb", false},
-		{"a", module + "c/sub", false},
-		{"a/leaf", module + "b", false},
-		{"a/leaf", module + "a/leaf/sub", true},
-		{"a", bubbleTea, true},
-		{"b", bubbleTea, false},
-		{"b", "fmt", true},
+func TestRules_forbid(t *testing.T) {
+	r := parseRules("## Floors\n```\n" +
+		"3  top, low/lifted  # not 1\n2  left │ right, annex\n1  low\n\n" +
+		"left imports only low/open\nonly tests import dev\n```\n4  stray\n")
+	for imports, allowed := range map[string]bool{
+		"top left": true, "top/a low/b": true, "right annex": true, "low/lifted right": true,
+		"left low/open/a": true, "left/a left/b": true, "dev top": true,
+		"low top": false, "right left": false, "left low": false, "right low/lifted": false,
+		"top dev/a": false, "stray low": false, "top lower": false,
 	} {
-		if got := table.allow(c.pkg, c.imports); got != c.want {
-			t.Errorf("%s imports %s: allowed = %v", c.pkg, c.imports, got)
+		pkg, imported, _ := strings.Cut(imports, " ")
+		if why := r.forbid(pkg, imported); (why == "") != allowed {
+			t.Errorf("%s imports %s: allowed = %v, but forbid returns %q", pkg, imported, allowed, why)
 		}
 	}
 }

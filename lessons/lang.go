@@ -4,16 +4,17 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 // Lang is a language of the texts.
-type Lang string
+type Lang = i18n.Lang
 
 // The languages.
 const (
-	English Lang = "en"
-	Chinese Lang = "zh"
+	English Lang = i18n.English
+	Chinese Lang = i18n.Chinese
 )
 
 // Langs are all languages.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 // maxPoints is the number of points to remember that a reader can be expected

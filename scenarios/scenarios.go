@@ -15,7 +15,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/guide"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -20,23 +21,23 @@ func (a *app) globalKeys() []screen.Key {
 }
 
 func (a *app) languageKey() screen.Key {
-	help, hint := txt.New("switch to Chinese (中文)", "切换到英文（English）"), txt.New("中文", "English")
+	help, hint := i18n.New("switch to Chinese (中文)", "切换到英文（English）"), i18n.New("中文", "English")
 	if a.Theme.ASCII { // the terminal may lack Chinese characters
-		help, hint = txt.New("switch to Chinese", "切换到英文（English）"), txt.New("Chinese", "English")
+		help, hint = i18n.New("switch to Chinese", "切换到英文（English）"), i18n.New("Chinese", "English")
 	}
 	return screen.Key{Names: []string{"L"}, Help: help, Do: a.SwitchLang, Hints: []screen.Hint{{Text: hint}}}
 }
 
 func (a *app) suspendKey() screen.Key {
 	return screen.Key{
-		Names: []string{"ctrl+z"}, Help: txt.New("suspend; the shell's fg resumes", "挂起，在 shell 中用 fg 恢复"),
+		Names: []string{"ctrl+z"}, Help: i18n.New("suspend; the shell's fg resumes", "挂起，在 shell 中用 fg 恢复"),
 		Do: func() { a.Start(a.signals.Suspend()) }, Off: a.needsShell, Always: true,
 	}
 }
 
-func (a *app) needsShell() *txt.Text {
+func (a *app) needsShell() i18n.Text {
 	if a.signals.NoShell {
 		return txt.NoShell
 	}
-	return nil
+	return i18n.Text{}
 }

@@ -1,14 +1,17 @@
 package tui
 
-import "github.com/lockstep-sim/lockstep/tui/internal/catalog"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
 
 // Lang is a language of the interface and of the lesson texts.
-type Lang = catalog.Lang
+type Lang = i18n.Lang
 
 // The languages.
 const (
-	English Lang = catalog.English
-	Chinese Lang = catalog.Chinese
+	English Lang = i18n.English
+	Chinese Lang = i18n.Chinese
 )
 
 // Library supplies the chapters, runs, glossary, guide and source files. Its methods

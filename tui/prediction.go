@@ -1,6 +1,6 @@
 package tui
 
-import "github.com/lockstep-sim/lockstep/tui/internal/catalog"
+import "github.com/lockstep-sim/lockstep/internal/model/catalog"
 
 // Prediction is a question that the reader answers before a decisive step.
 type Prediction = catalog.Prediction

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/consul/sdk/testutil"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // The properties of the lock that depend on the server, on the real one.

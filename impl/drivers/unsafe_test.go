@@ -7,7 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func unsafeAtOpen(t *testing.T, rawURL string) {

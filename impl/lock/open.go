@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 // defaultDial bounds Open unless the URL says otherwise.

@@ -15,8 +15,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
-	"github.com/lockstep-sim/lockstep/internal/holdertest"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/holdertest"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // The lease of a holder in another process is short enough to be waited out, and

@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // unhurried lets no request and no lease run out on a busy machine.

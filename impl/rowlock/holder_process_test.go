@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
-	"github.com/lockstep-sim/lockstep/internal/holdertest"
+	"github.com/lockstep-sim/lockstep/internal/dev/holdertest"
 )
 
 var holderTests = suite{

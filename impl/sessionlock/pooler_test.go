@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned/pinnedtest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sessionlock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 const unprepared = "&default_query_exec_mode=exec"

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // server is where a benchmark runs.

@@ -13,9 +13,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/search"
-	"github.com/lockstep-sim/lockstep/internal/suggest"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -138,13 +138,13 @@ func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, fl
 	return search.Search(ctx, subject, opts)
 }
 
-var breakWords = map[lessons.Lang]struct{ progress, play, save, unsaved, choose string }{
-	lessons.English: {
+var breakWords = map[i18n.Lang]struct{ progress, play, save, unsaved, choose string }{
+	i18n.English: {
 		"Searching: %d stories", "Step through it: lockstep play %s\n",
 		"To step through it, add --save story.scn, then: lockstep play story.scn\n", "There is no story to save.\n",
 		"To bring another class of fault to the front, add --only CLASS.\n",
 	},
-	lessons.Chinese: {
+	i18n.Chinese: {
 		"正在搜索：已试 %d 个场景", "逐步查看：lockstep play %s\n",
 		"想逐步查看，请加上 --save story.scn，再执行 lockstep play story.scn\n", "没有可保存的场景。\n",
 		"想先看另一类故障，请加上 --only 类名。\n",

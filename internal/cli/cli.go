@@ -3,7 +3,7 @@
 //
 // What belongs here: one file for each command, which turns arguments into calls
 // of other packages. What does not: finding and replaying scenarios (scenarios),
-// running them (sim/runner), and how a run is written (internal/transcript) or
+// running them (sim/runner), and how a run is written (internal/cli/transcript) or
 // shown (tui).
 package cli
 
@@ -19,6 +19,7 @@ import (
 
 	"github.com/charmbracelet/x/term"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -37,8 +38,8 @@ type app struct {
 	in     io.Reader
 	out    *quiet
 	errOut io.Writer
-	lang   lessons.Lang // that the environment asks for
-	args   []string     // the command line, whose credentials no message may quote
+	lang   i18n.Lang // that the environment asks for
+	args   []string  // the command line, whose credentials no message may quote
 
 	// show opens the terminal interface. Tests replace it.
 	show func(context.Context, tui.Library, tui.Options) error

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/demo"
-	"github.com/lockstep-sim/lockstep/internal/demo/contest"
+	"github.com/lockstep-sim/lockstep/internal/cli/demo"
+	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
 func TestDemoTellsItsVerdict(t *testing.T) {

@@ -11,10 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 const exportLong = `Write a lesson, a scenario of your own or a recorded run as a web page.
@@ -37,9 +36,9 @@ const exportExample = `  lockstep export redis/02
   lockstep export redis/02 --format svg
   lockstep export --site public mine.scn`
 
-var exportWords = map[lessons.Lang]struct{ wrote, progress, wroteSite string }{
-	lessons.English: {"Wrote %s (%d KB).\n", "Building the site: %d of %d files", "Wrote %d files. Open %s in a browser.\n"},
-	lessons.Chinese: {"已写入 %s（%d KB）。\n", "正在生成站点：%d/%d 个文件", "已写入 %d 个文件。请用浏览器打开 %s。\n"},
+var exportWords = map[i18n.Lang]struct{ wrote, progress, wroteSite string }{
+	i18n.English: {"Wrote %s (%d KB).\n", "Building the site: %d of %d files", "Wrote %d files. Open %s in a browser.\n"},
+	i18n.Chinese: {"已写入 %s（%d KB）。\n", "正在生成站点：%d/%d 个文件", "已写入 %d 个文件。请用浏览器打开 %s。\n"},
 }
 
 type exportFlags struct {
@@ -50,9 +49,9 @@ type exportFlags struct {
 }
 
 // pageLang returns the language that pages open in, or "" to leave that to the browser.
-func (f *exportFlags) pageLang() tui.Lang {
+func (f *exportFlags) pageLang() i18n.Lang {
 	if f.lang.given {
-		return tui.Lang(f.lang.lang)
+		return i18n.Lang(f.lang.lang)
 	}
 	return ""
 }

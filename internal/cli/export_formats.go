@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -26,8 +27,10 @@ var exportFormats = []exportFormat{
 	{"html", ".html", renderPage},
 	{"svg", ".svg", renderPicture(picture.SVG)},
 	{"mermaid", ".mmd", renderPicture(picture.Mermaid)},
-	{"text", ".txt", renderPicture(picture.Text)},
+	{"text", ".txt", renderPicture(drawText)},
 }
+
+func drawText(w io.Writer, r picture.Run) error { return picture.Text(w, r, tui.Lanes) }
 
 func exportFormatNames() (names []string) {
 	for _, f := range exportFormats {
@@ -83,7 +86,7 @@ func renderPicture(draw func(io.Writer, picture.Run) error) renderer {
 		if err != nil {
 			return err
 		}
-		lang := tui.Lang(f.lang.lang)
+		lang := i18n.Lang(f.lang.lang)
 		lesson, _ := s.Lesson(lang)
 		return draw(w, picture.Run{ID: s.Name(), Title: lesson.Title, Variant: v.Name, Recording: v.Recording, Lang: lang, At: f.at})
 	}

@@ -7,15 +7,16 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/suggest"
-	"github.com/lockstep-sim/lockstep/internal/timeline/moment"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // langFlag is a language. It implements pflag.Value.
 type langFlag struct {
-	lang  lessons.Lang
+	lang  i18n.Lang
 	given bool
 }
 

@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -31,8 +31,8 @@ func (a *app) lessonsCommand() *cobra.Command {
 	return cmd
 }
 
-func (a *app) listLessons(lang lessons.Lang) error {
-	chapters := library.New(nil).Chapters(tui.Lang(lang))
+func (a *app) listLessons(lang i18n.Lang) error {
+	chapters := library.New(nil).Chapters(i18n.Lang(lang))
 	width := 0
 	for _, c := range chapters {
 		for _, l := range c.Lessons {
@@ -62,7 +62,7 @@ const lessonsVersion = 1
 type (
 	lessonList struct {
 		Version  int           `json:"version"`
-		Lang     lessons.Lang  `json:"lang"`
+		Lang     i18n.Lang     `json:"lang"`
 		Chapters []chapterInfo `json:"chapters"`
 	}
 	chapterInfo struct {
@@ -82,9 +82,9 @@ type (
 	}
 )
 
-func (a *app) encodeLessons(lang lessons.Lang) error {
+func (a *app) encodeLessons(lang i18n.Lang) error {
 	list := lessonList{Version: lessonsVersion, Lang: lang, Chapters: []chapterInfo{}}
-	for _, c := range library.New(nil).Chapters(tui.Lang(lang)) {
+	for _, c := range library.New(nil).Chapters(i18n.Lang(lang)) {
 		chapter := chapterInfo{Title: c.Title, Lessons: []lessonInfo{}}
 		for _, l := range c.Lessons {
 			info := lessonInfo{ID: l.ID, Title: l.Title, Question: l.Question, Variants: []variantInfo{}}

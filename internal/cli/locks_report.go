@@ -12,7 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -59,8 +59,8 @@ type lockWords struct {
 	results                                                                       map[freeResult]string
 }
 
-var locksWords = map[lessons.Lang]lockWords{
-	lessons.English: {
+var locksWords = map[i18n.Lang]lockWords{
+	i18n.English: {
 		key: "key", server: "server", state: "state", value: "value", owner: "owner",
 		until: "until", token: "token", detail: "detail", waiters: "waiters",
 		free: "free", held: "held", shared: "held by %d", unknown: "unknown", none: "none",
@@ -73,7 +73,7 @@ var locksWords = map[lessons.Lang]lockWords{
 			resultChanged: "Not freed: %s no longer holds the lock. Run the command again to see who does.",
 		},
 	},
-	lessons.Chinese: {
+	i18n.Chinese: {
 		key: "键", server: "服务器", state: "状态", value: "值", owner: "持有者",
 		until: "到期", token: "令牌", detail: "详情", waiters: "等待者",
 		free: "空闲", held: "已被持有", shared: "有 %d 个持有者", unknown: "未知", none: "无",

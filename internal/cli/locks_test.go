@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 func TestLockReport_output(t *testing.T) {
@@ -26,7 +26,7 @@ func TestLockReport_output(t *testing.T) {
 		}},
 	} {
 		r := newLockReport("zk://localhost", "order:1", state, time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC))
-		out.WriteString(r.text(locksWords[lessons.English]) + r.text(locksWords[lessons.Chinese]))
+		out.WriteString(r.text(locksWords[i18n.English]) + r.text(locksWords[i18n.Chinese]))
 		if err := r.encode(&out); err != nil {
 			t.Fatal(err)
 		}
@@ -73,7 +73,7 @@ func TestLocks_free(t *testing.T) {
 			server := &listedHolders{ids: strings.Fields(tt.holders)}
 			in := &inspection{
 				app: &app{out: &quiet{w: &stdout}, errOut: &stderr}, inspector: server,
-				words: locksWords[lessons.English], format: formatJSON, free: true, yes: tt.yes, only: strings.Fields(tt.only),
+				words: locksWords[i18n.English], format: formatJSON, free: true, yes: tt.yes, only: strings.Fields(tt.only),
 			}
 			if tt.typed != "" {
 				in.answers = bufio.NewReader(strings.NewReader(tt.typed))

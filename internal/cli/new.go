@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/whatif"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -26,9 +26,9 @@ const newLong = `Write a small scenario with comments, ready to play and to edit
 An existing file is never overwritten. Without a FILE, the name is mine.scn,
 with a number added if that exists. A missing .scn is added to FILE.`
 
-var newWritten = map[lessons.Lang]string{
-	lessons.English: "Wrote %s. Open it, then edit and save it to see the new run:\n\n  %s\n",
-	lessons.Chinese: "已创建 %s。用下面的命令打开；之后每次修改并保存，都会重新运行：\n\n  %s\n",
+var newWritten = map[i18n.Lang]string{
+	i18n.English: "Wrote %s. Open it, then edit and save it to see the new run:\n\n  %s\n",
+	i18n.Chinese: "已创建 %s。用下面的命令打开；之后每次修改并保存，都会重新运行：\n\n  %s\n",
 }
 
 func (a *app) newCommand() *cobra.Command {
@@ -56,7 +56,7 @@ func (a *app) newCommand() *cobra.Command {
 }
 
 // writeStarter writes the file, or into the folder, that args name, and returns its path.
-func writeStarter(args []string, lang lessons.Lang) (string, error) {
+func writeStarter(args []string, lang i18n.Lang) (string, error) {
 	text, err := starters.ReadFile("starter/" + string(lang) + scenarios.Ext)
 	if err != nil {
 		return "", err

@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/whatif"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 )
 
 var plainWord = regexp.MustCompile(`^[\pL\pN_./:` + regexp.QuoteMeta(string(filepath.Separator)) + `-]+$`)

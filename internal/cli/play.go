@@ -9,8 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/matrix"
-	"github.com/lockstep-sim/lockstep/internal/transcript"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -80,11 +81,11 @@ func noTerminal(name string) error {
 }
 
 // tell writes a lesson as text, with one variant or all of them.
-func (a *app) tell(ctx context.Context, name string, m *momentFlags, lang lessons.Lang) error {
+func (a *app) tell(ctx context.Context, name string, m *momentFlags, lang i18n.Lang) error {
 	return promptly(ctx, func() error { return a.writeLesson(ctx, name, m, lang) })
 }
 
-func (a *app) writeLesson(ctx context.Context, name string, m *momentFlags, lang lessons.Lang) error {
+func (a *app) writeLesson(ctx context.Context, name string, m *momentFlags, lang i18n.Lang) error {
 	if isRecording(name) {
 		return a.writeRecording(name, m, lang)
 	}

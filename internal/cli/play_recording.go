@@ -6,10 +6,10 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/internal/recording"
-	"github.com/lockstep-sim/lockstep/internal/transcript"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -32,7 +32,7 @@ func openRecording(path string, m *momentFlags) (*recording.Recording, error) {
 }
 
 // writeRecording writes the run like that of a scenario without expectations.
-func (a *app) writeRecording(path string, m *momentFlags, lang lessons.Lang) error {
+func (a *app) writeRecording(path string, m *momentFlags, lang i18n.Lang) error {
 	r, err := openRecording(path, m)
 	if err != nil {
 		return err

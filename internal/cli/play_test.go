@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -24,7 +24,7 @@ func onTerminal(t *testing.T, result error, args ...string) (shown, output) {
 	var s shown
 	var stdout, stderr bytes.Buffer
 	a := &app{
-		in: strings.NewReader(""), out: &quiet{w: &stdout}, errOut: &stderr, lang: lessons.English,
+		in: strings.NewReader(""), out: &quiet{w: &stdout}, errOut: &stderr, lang: i18n.English,
 		terminal: func() bool { return true },
 		show: func(ctx context.Context, lib tui.Library, opts tui.Options) error {
 			s = shown{s.times + 1, lib, opts}
@@ -42,14 +42,14 @@ func TestTerminalInterfaceIsOpened(t *testing.T) {
 		args string
 		want tui.Options
 	}{
-		{"", tui.Options{Lang: tui.English}},
-		{"--lang zh --ascii", tui.Options{Lang: tui.Chinese, ASCII: true}},
-		{"redis/02", tui.Options{Lang: tui.English, Lesson: "redis/02-del-mis-delete", Variant: "del"}},
-		{"--ascii mine.scn", tui.Options{Lang: tui.English, ASCII: true, Lesson: "mine.scn", Variant: "del"}},
-		{"play redis/02", tui.Options{Lang: tui.English, Lesson: "redis/02-del-mis-delete", Variant: "del"}},
+		{"", tui.Options{Lang: i18n.English}},
+		{"--lang zh --ascii", tui.Options{Lang: i18n.Chinese, ASCII: true}},
+		{"redis/02", tui.Options{Lang: i18n.English, Lesson: "redis/02-del-mis-delete", Variant: "del"}},
+		{"--ascii mine.scn", tui.Options{Lang: i18n.English, ASCII: true, Lesson: "mine.scn", Variant: "del"}},
+		{"play redis/02", tui.Options{Lang: i18n.English, Lesson: "redis/02-del-mis-delete", Variant: "del"}},
 		{"play redis/02 --variant compare-and-delete --ascii --lang zh", tui.Options{
-			Lang: tui.Chinese, ASCII: true, Lesson: "redis/02-del-mis-delete", Variant: "compare-and-delete"}},
-		{"play mine.scn", tui.Options{Lang: tui.English, Lesson: "mine.scn", Variant: "del"}},
+			Lang: i18n.Chinese, ASCII: true, Lesson: "redis/02-del-mis-delete", Variant: "compare-and-delete"}},
+		{"play mine.scn", tui.Options{Lang: i18n.English, Lesson: "mine.scn", Variant: "del"}},
 	} {
 		s, out := onTerminal(t, nil, strings.Fields(tt.args)...)
 		if s.times != 1 || s.opts != tt.want || out != (output{}) {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/practice"
-	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 const practiceLong = `List the exercises: short locks in Go, each with one defect for you to fix.
@@ -77,7 +77,7 @@ func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) 
 
 // exerciseProgress keeps one line up to date on a terminal, where an empty phase clears
 // it. Elsewhere it prints each phase once.
-func (a *app) exerciseProgress(lang lessons.Lang) func(string, int) {
+func (a *app) exerciseProgress(lang i18n.Lang) func(string, int) {
 	live, last := isTerminal(a.errOut) && os.Getenv("TERM") != "dumb", ""
 	return func(phase string, packages int) {
 		switch {
@@ -92,7 +92,7 @@ func (a *app) exerciseProgress(lang lessons.Lang) func(string, int) {
 	}
 }
 
-func (a *app) listExercises(lang lessons.Lang) error {
+func (a *app) listExercises(lang i18n.Lang) error {
 	var list strings.Builder
 	for _, e := range practice.Exercises(lang) {
 		fmt.Fprintf(&list, "%4d  %-10s %s\n", e.Number, e.Store, e.Title)

@@ -6,8 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/matrix"
-	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
@@ -21,7 +22,7 @@ func (a *app) glossaryCommand() *cobra.Command {
 	}
 	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
 	cmd.ValidArgsFunction = func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-		return termIDs(lessons.English), cobra.ShellCompDirectiveNoFileComp
+		return termIDs(i18n.English), cobra.ShellCompDirectiveNoFileComp
 	}
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		if len(args) == 1 {
@@ -45,7 +46,7 @@ func oneTerm(_ *cobra.Command, args []string) error {
 }
 
 // explain prints one term, by its ID or its name in the language.
-func (a *app) explain(term string, lang lessons.Lang) error {
+func (a *app) explain(term string, lang i18n.Lang) error {
 	terms, err := lessons.Glossary(lang)
 	if err != nil {
 		return err
@@ -63,7 +64,7 @@ func (a *app) explain(term string, lang lessons.Lang) error {
 	return fmt.Errorf("no term %q in the glossary%s", term, help)
 }
 
-func termIDs(lang lessons.Lang) []string {
+func termIDs(lang i18n.Lang) []string {
 	terms, err := lessons.Glossary(lang)
 	if err != nil {
 		return nil // the command itself says why

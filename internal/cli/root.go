@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -30,15 +30,15 @@ const rootExample = `  lockstep                      open the lessons
   lockstep run redis/02 --set work=100ms`
 
 // withoutTerminal says how to go on.
-var withoutTerminal = map[lessons.Lang]string{
-	lessons.English: `The lessons need a terminal. Without one:
+var withoutTerminal = map[i18n.Lang]string{
+	i18n.English: `The lessons need a terminal. Without one:
 
   lockstep lessons             lists the lessons
   lockstep --plain redis/02    tells a lesson as text
   lockstep run redis/02        prints what happens, step by step
   lockstep --help              shows everything else
 `,
-	lessons.Chinese: `交互课程需要终端。没有终端时可以用：
+	i18n.Chinese: `交互课程需要终端。没有终端时可以用：
 
   lockstep lessons             列出课程
   lockstep --plain redis/02    以纯文本讲解一课

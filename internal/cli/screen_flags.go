@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -27,7 +28,7 @@ func (a *app) addScreenFlags(cmd *cobra.Command) *screenFlags {
 // screenOptions applies the flags to the output and returns them for the player.
 func (a *app) screenOptions(f *screenFlags) tui.Options {
 	a.out.ascii = f.ascii
-	opts := tui.Options{Lang: tui.Lang(f.lang.lang), ASCII: f.ascii}
+	opts := tui.Options{Lang: i18n.Lang(f.lang.lang), ASCII: f.ascii}
 	if f.fresh || !a.terminal() {
 		return opts
 	}

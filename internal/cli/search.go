@@ -8,9 +8,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/internal/lookup"
-	"github.com/lockstep-sim/lockstep/internal/whatif"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/course/lookup"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -24,15 +25,15 @@ Chinese texts, and need no spaces between them.`
 // bestMatches is how many matches of each kind are shown without --all.
 const bestMatches = 5
 
-var searchWords = map[lessons.Lang]struct {
+var searchWords = map[i18n.Lang]struct {
 	headings   []string // by lookup.Kind
 	more, none string
 }{
-	lessons.English: {
+	i18n.English: {
 		[]string{"Lessons (lockstep play ID)", "Glossary (lockstep glossary TERM)", "Guide (lockstep guide)", "Interview questions (lockstep guide)"},
 		"  and %d more; --all shows them\n", "Nothing found. Try fewer or shorter words.\n",
 	},
-	lessons.Chinese: {
+	i18n.Chinese: {
 		[]string{"课程（lockstep play ID）", "术语（lockstep glossary TERM）", "选锁指南（lockstep guide）", "面试题（lockstep guide）"},
 		"  还有 %d 条，加上 --all 可全部显示\n", "没有找到。请减少关键词，或换个说法。\n",
 	},
@@ -52,7 +53,7 @@ func (a *app) searchCommand() *cobra.Command {
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		query := strings.Join(args, " ")
 		if !lang.given && lookup.IsChinese(query) {
-			lang.lang = lessons.Chinese
+			lang.lang = i18n.Chinese
 		}
 		return a.searchTexts(lookup.Words(query), lang.lang, all)
 	}
@@ -60,11 +61,11 @@ func (a *app) searchCommand() *cobra.Command {
 }
 
 // searchTexts prints the matches in a language or, if it has none, in the other one.
-func (a *app) searchTexts(words []string, lang lessons.Lang, all bool) error {
+func (a *app) searchTexts(words []string, lang i18n.Lang, all bool) error {
 	if len(words) == 0 {
 		return errors.New("search needs an English or Chinese word, such as redlock")
 	}
-	others := slices.DeleteFunc(slices.Clone(lessons.Langs), func(l lessons.Lang) bool { return l == lang })
+	others := slices.DeleteFunc(slices.Clone(lessons.Langs), func(l i18n.Lang) bool { return l == lang })
 	for _, in := range slices.Insert(others, 0, lang) {
 		entries, err := lookup.Entries(in)
 		if err != nil {
@@ -77,7 +78,7 @@ func (a *app) searchTexts(words []string, lang lessons.Lang, all bool) error {
 	return a.printf("%s", searchWords[lang].none)
 }
 
-func listMatches(matches []lookup.Match, lang lessons.Lang, all bool) string {
+func listMatches(matches []lookup.Match, lang i18n.Lang, all bool) string {
 	var sections []string
 	for kind, heading := range searchWords[lang].headings {
 		section, n := heading+"\n", 0

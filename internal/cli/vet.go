@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/vet"
+	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

@@ -8,7 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/server"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -74,7 +75,7 @@ func (a *app) webCommand() *cobra.Command {
 func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
 	config := server.Config{Port: f.port, Log: a.errOut}
 	if f.lang.given {
-		config.Lang = tui.Lang(f.lang.lang)
+		config.Lang = i18n.Lang(f.lang.lang)
 	}
 	var setup tui.Setup
 	if len(args) == 1 {

@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/vet"
+	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // fakeGo puts a shell script in the place of the go command.
@@ -58,7 +58,7 @@ printf '#!/bin/sh\nyes "\033[2J" | head -n 9999' >"$2"; chmod +x "$2"`)
 }
 
 func TestStart_failedWriteLeavesNothing(t *testing.T) {
-	f := Folder{Dir: t.TempDir(), Lang: lessons.English}
+	f := Folder{Dir: t.TempDir(), Lang: i18n.English}
 	// A file that appears during the download makes the fourth write fail.
 	fakeGo(t, fmt.Sprintf(`echo mine >'%s'; echo '{"Dir": "%s"}'`, f.path("go.sum"), Self().Checkout))
 	wantError(t, f.Start(t.Context(), first, Origin{Version: "v1.0.0"}), "go.sum")

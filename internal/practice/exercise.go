@@ -8,7 +8,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 //go:embed text exercises/*/lock.go
@@ -31,7 +31,7 @@ type Exercise struct {
 }
 
 // Exercises returns all exercises, easiest first.
-func Exercises(lang lessons.Lang) []Exercise {
+func Exercises(lang i18n.Lang) []Exercise {
 	var all []Exercise
 	for i, block := range strings.Split(strings.TrimSpace(embedded("text/exercises."+string(lang)+".md")), "\n\n") {
 		heading, body, _ := strings.Cut(strings.TrimPrefix(block, "# "), "\n")
@@ -41,13 +41,13 @@ func Exercises(lang lessons.Lang) []Exercise {
 	return all
 }
 
-func (e Exercise) page(lang lessons.Lang) (string, error) {
+func (e Exercise) page(lang i18n.Lang) (string, error) {
 	var page strings.Builder
 	err := template.Must(template.New("").Parse(embedded("text/page."+string(lang)+".md"))).Execute(&page, e)
 	return page.String() + rules(lang), err
 }
 
-func rules(lang lessons.Lang) string {
+func rules(lang i18n.Lang) string {
 	return Say(lang, `1. Take time from m.Clock: Now, Sleep, WithTimeout.
 2. Wait only for the store or on m.Clock. Start goroutines with m.Clock.Go.
 3. Hold no sync.Mutex across a call to the store.

@@ -10,8 +10,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/lockstep-sim/lockstep/internal/wholefile"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/wholefile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -19,7 +19,7 @@ import (
 // Folder is where a learner works on one exercise.
 type Folder struct {
 	Dir  string
-	Lang lessons.Lang // of texts and errors
+	Lang i18n.Lang // of texts and errors
 	// Progress, unless nil, is told each slow phase, and then repeatedly how many packages
 	// that phase has finished. Calls do not overlap.
 	Progress func(phase string, packages int)

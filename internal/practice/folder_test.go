@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/vet"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -40,18 +40,18 @@ func edit(t *testing.T, path, from, to string) {
 	must(t, os.WriteFile(path, []byte(strings.Replace(read(t, path), from, to, 1)), 0o666))
 }
 
-var first = Exercises(lessons.English)[0]
+var first = Exercises(i18n.English)[0]
 
 func started(t *testing.T) Folder {
 	t.Helper()
-	f := Folder{Dir: filepath.Join(t.TempDir(), "my 练习"), Lang: lessons.English}
+	f := Folder{Dir: filepath.Join(t.TempDir(), "my 练习"), Lang: i18n.English}
 	must(t, f.Start(t.Context(), first, Self()))
 	return f
 }
 
 func TestExercises_complete(t *testing.T) {
-	en, han := Exercises(lessons.English), regexp.MustCompile(`\p{Han}`)
-	for _, lang := range []lessons.Lang{lessons.English, lessons.Chinese} {
+	en, han := Exercises(i18n.English), regexp.MustCompile(`\p{Han}`)
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		all := Exercises(lang)
 		if len(all) != 12 {
 			t.Fatalf("%s has %d exercises", lang, len(all))
@@ -64,7 +64,7 @@ func TestExercises_complete(t *testing.T) {
 				t.Errorf("%+v has the page:\n%s", e, page)
 			}
 			for _, text := range append(e.Hints, e.Title, e.Symptom) {
-				if han.MatchString(text) != (lang == lessons.Chinese) {
+				if han.MatchString(text) != (lang == i18n.Chinese) {
 					t.Errorf("not in %s: %q", lang, text)
 				}
 			}

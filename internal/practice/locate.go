@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // DefaultDir returns the usual name of exercise n's folder.
@@ -23,7 +23,7 @@ func Locate(name string) string {
 	}
 	if n, err := strconv.Atoi(name); err == nil {
 		for _, dir := range []string{".", DefaultDir(n), filepath.Join("..", DefaultDir(n))} {
-			if e, _, err := (Folder{Dir: dir, Lang: lessons.English}).Exercise(); err == nil && e.Number == n {
+			if e, _, err := (Folder{Dir: dir, Lang: i18n.English}).Exercise(); err == nil && e.Number == n {
 				return dir
 			}
 		}

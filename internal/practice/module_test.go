@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 func TestOriginOf(t *testing.T) {
@@ -56,7 +56,7 @@ func publish(t *testing.T) {
 
 func TestStart_installedVersion(t *testing.T) {
 	publish(t)
-	f := Folder{Dir: filepath.Join(t.TempDir(), "new"), Lang: lessons.English}
+	f := Folder{Dir: filepath.Join(t.TempDir(), "new"), Lang: i18n.English}
 	wantError(t, f.Start(t.Context(), first, Origin{}), "cannot find its source")
 	wantError(t, f.Start(t.Context(), first, Origin{Version: "v1.0.0"}), "cannot be downloaded")
 	if _, err := os.Stat(f.Dir); err == nil {

@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/recording"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // TestCheck_releasedFolder goes on with a folder that 19a8ac36 wrote, after the checkout
 // that it points to was updated. Commit ab955ea had no exercises.
 func TestCheck_releasedFolder(t *testing.T) {
-	f := Folder{Dir: t.TempDir(), Lang: lessons.English}
-	must(t, os.CopyFS(f.Dir, os.DirFS("../compat/testdata/19a8ac36/exercise")))
+	f := Folder{Dir: t.TempDir(), Lang: i18n.English}
+	must(t, os.CopyFS(f.Dir, os.DirFS("../dev/compat/testdata/19a8ac36/exercise")))
 	if e, open, err := f.Hint(); err != nil || e.Number != 3 || open != 2 || !strings.HasPrefix(e.Lesson, "redis/03") {
 		t.Fatalf("Hint = %+v, %d, %v; want the second hint of the exercise on redis/03", e, open, err)
 	}

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // Verdict is the result of a check. It passes as JSON from the learner's program to
@@ -19,9 +19,9 @@ type Verdict struct {
 }
 
 // Say formats the English or the Chinese pattern.
-func Say(lang lessons.Lang, en, zh string, args ...any) string {
+func Say(lang i18n.Lang, en, zh string, args ...any) string {
 	pattern := en
-	if lang == lessons.Chinese {
+	if lang == i18n.Chinese {
 		pattern = zh
 	}
 	return fmt.Sprintf(pattern, args...)

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/search"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -95,7 +95,7 @@ func (s *session) search(opts Options) {
 		s.fail(err)
 		return
 	}
-	text := report.Text(lessons.English)
+	text := report.Text(i18n.English)
 	// An unexplained story breaks the reference lock too.
 	defects := slices.DeleteFunc(report.Findings, func(f *search.Finding) bool { return f.Verdict == search.Unexplained })
 	if len(defects) == 0 {

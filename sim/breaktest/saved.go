@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/recording"
-	"github.com/lockstep-sim/lockstep/internal/search"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -35,7 +35,7 @@ func (s *session) save(f *search.Finding) error {
 	if f.Trace == nil {
 		return nil
 	}
-	return s.record(path, f.Trace, f.Sentence(lessons.English))
+	return s.record(path, f.Trace, f.Sentence(i18n.English))
 }
 
 // scenarioOf returns a file that checks only the finding's invariant. The story may break

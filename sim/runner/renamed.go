@@ -7,7 +7,7 @@ type formerCommand struct{ kind, command string }
 
 // successors maps a command that a lock no longer sends to the one that does its
 // job, so that faults, marks and expectations in users' files keep their place. The tests
-// of internal/compat fail when a row is missing.
+// of internal/dev/compat fail when a row is missing.
 var successors = map[formerCommand]string{
 	{"redis", "PTTL"}:                     "wait.lua",
 	{"redis/multi", "PTTL"}:               "wait.lua",

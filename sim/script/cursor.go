@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 // cursor reads the tokens of one directive, or of one step of a client. Its

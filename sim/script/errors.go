@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 // maxShown is how many mistakes of one file a message lists.

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/lockstep-sim/lockstep/internal/wholefile"
+	"github.com/lockstep-sim/lockstep/internal/base/wholefile"
 )
 
 // ErrReadOnly is why [Rewrite] refuses a file without write permission.

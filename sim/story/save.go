@@ -5,7 +5,7 @@ import (
 	"io/fs"
 	"os"
 
-	"github.com/lockstep-sim/lockstep/internal/wholefile"
+	"github.com/lockstep-sim/lockstep/internal/base/wholefile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/consul/sdk/testutil"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func must(t *testing.T, err error) {

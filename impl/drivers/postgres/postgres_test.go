@@ -8,7 +8,7 @@ import (
 	_ "github.com/lockstep-sim/lockstep/impl/drivers/postgres"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func tableURL(user string, hosts ...string) string {

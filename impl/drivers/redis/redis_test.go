@@ -13,7 +13,7 @@ import (
 
 	_ "github.com/lockstep-sim/lockstep/impl/drivers/redis"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func TestMain(m *testing.M) {

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/consul/sdk/testutil"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // The documentation promises no more than that a session lives for its TTL. Locks

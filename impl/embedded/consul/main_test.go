@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/consul/api"
 	"go.uber.org/goleak"
 
-	"github.com/lockstep-sim/lockstep/internal/testflag"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
 // TestMain makes random sequences of calls longer than usual: the rare cases need

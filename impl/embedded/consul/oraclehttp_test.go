@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 const deadSession = "11111111-2222-3333-4444-555555555555"

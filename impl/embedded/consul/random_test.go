@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // TestRandomCallsAreAnsweredAlike gives the same calls to this server and to a

@@ -5,7 +5,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/lockstep-sim/lockstep/internal/testflag"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
 // TestMain draws the same sequences of calls in every run, unless a seed is given.

@@ -3,7 +3,7 @@ package zk_test
 import (
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // realServer starts Apache ZooKeeper for this test, or skips it.

@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 var must = sqltest.Must

@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // slowFirstCall lets the lock timeout, rowlock.DefaultWait, end the second call's wait.

@@ -22,7 +22,7 @@ import (
 	_ "github.com/lockstep-sim/lockstep/impl/drivers/zk"
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/internal/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 // products start a server and return the backends that share it.

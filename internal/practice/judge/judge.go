@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/practice"
-	"github.com/lockstep-sim/lockstep/internal/search"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -28,7 +28,7 @@ const maxRuns = 2000
 func Main(exercise int, mutex Constructor) {
 	lang, file := flag.String("lang", "en", "en or zh"), flag.String("verdict", "", "write the verdict to this `file`")
 	flag.Parse()
-	v := Check(context.Background(), exercise, mutex, lessons.Lang(*lang))
+	v := Check(context.Background(), exercise, mutex, i18n.Lang(*lang))
 	if *file == "" {
 		fmt.Print(v.Text)
 		return
@@ -42,7 +42,7 @@ func Main(exercise int, mutex Constructor) {
 
 // Check runs a lock without faults, and then searches for one fault that breaks it.
 // A lock that cannot be judged, for example because it panics, does not pass.
-func Check(ctx context.Context, exercise int, mutex Constructor, lang lessons.Lang) practice.Verdict {
+func Check(ctx context.Context, exercise int, mutex Constructor, lang i18n.Lang) practice.Verdict {
 	t, known := tasks[exercise]
 	j := judge{t, exercise, mutex, lang}
 	if !known {
@@ -60,7 +60,7 @@ type judge struct {
 	task
 	exercise int
 	mutex    Constructor
-	lang     lessons.Lang
+	lang     i18n.Lang
 }
 
 const scenario = `title %s

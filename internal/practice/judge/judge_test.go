@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	e01 "github.com/lockstep-sim/lockstep/internal/practice/exercises/e01"
 	e02 "github.com/lockstep-sim/lockstep/internal/practice/exercises/e02"
 	e03 "github.com/lockstep-sim/lockstep/internal/practice/exercises/e03"
@@ -25,7 +26,6 @@ import (
 	renewallock "github.com/lockstep-sim/lockstep/internal/practice/solutions/renewal"
 	tablelock "github.com/lockstep-sim/lockstep/internal/practice/solutions/table"
 	tokenlock "github.com/lockstep-sim/lockstep/internal/practice/solutions/token"
-	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 var exercises = []struct {
@@ -50,13 +50,13 @@ func TestCheck_exercises(t *testing.T) {
 	for i, e := range exercises {
 		t.Run(strconv.Itoa(i+1), func(t *testing.T) {
 			t.Parallel()
-			v := Check(t.Context(), i+1, e.delivered, lessons.English)
+			v := Check(t.Context(), i+1, e.delivered, i18n.English)
 			t.Log(v.Text)
 			wantFailure(t, v.Passed, v.Text, e.story)
 			if !strings.Contains(string(v.Recording), "func (m *Mutex) TryLock") {
 				t.Error("the recording lacks the learner's code")
 			}
-			v = Check(t.Context(), i+1, e.solution, lessons.English)
+			v = Check(t.Context(), i+1, e.solution, i18n.English)
 			if t.Log(v.Text); !v.Passed {
 				t.Error("the model solution does not pass")
 			}

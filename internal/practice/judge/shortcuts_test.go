@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
@@ -69,7 +69,7 @@ func TestCheck_uselessLocks(t *testing.T) {
 	} {
 		for i, e := range exercises {
 			t.Run(fmt.Sprint(how, " ", i+1), func(t *testing.T) {
-				v := Check(t.Context(), i+1, spoil(e.solution, how), lessons.English)
+				v := Check(t.Context(), i+1, spoil(e.solution, how), i18n.English)
 				wantFailure(t, v.Passed, v.Text, want)
 			})
 		}
@@ -92,12 +92,12 @@ func TestCheck_wrongRemedies(t *testing.T) {
 		}, "B believes"},
 		{12, plain, "B has waited longer"},
 	} {
-		v := Check(t.Context(), c.exercise, c.mutex, lessons.English)
+		v := Check(t.Context(), c.exercise, c.mutex, i18n.English)
 		wantFailure(t, v.Passed, v.Text, c.want)
 	}
 }
 
 func TestCheck_chinese(t *testing.T) {
-	v := Check(t.Context(), 2, exercises[1].delivered, lessons.Chinese)
+	v := Check(t.Context(), 2, exercises[1].delivered, i18n.Chinese)
 	wantFailure(t, v.Passed, v.Text, `(?s)删掉了 B 的锁.*场景.*DEL lock:order:42 → 1  \(lock.go:\d+\)`)
 }

@@ -9,7 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/lockstep-sim/lockstep/internal/wholefile"
+	"github.com/lockstep-sim/lockstep/internal/base/wholefile"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 

@@ -5,14 +5,15 @@ import (
 	"fmt"
 	"regexp"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
-	"github.com/lockstep-sim/lockstep/internal/whatif"
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // Show returns the options that open a setup at a moment, written as for --at. If the setup
 // changes its variant, Show runs it and adds it to the page, with the errors of [Page.Add].
-func (p *Page) Show(ctx context.Context, s tui.Setup, at string) (Options, error) {
+func (p *Page) Show(ctx context.Context, s catalog.Setup, at string) (Options, error) {
 	o := Options{Variant: s.Variant, Moment: at}
 	if s.Change.IsZero() {
 		return o, nil
@@ -25,9 +26,9 @@ func (p *Page) Show(ctx context.Context, s tui.Setup, at string) (Options, error
 	return o, p.Add(v)
 }
 
-// Try runs a changed setup. It fails if the change is wrong or the library is no [tui.Lab].
-func (s Source) Try(ctx context.Context, setup tui.Setup) (Variant, error) {
-	lab, ok := s.Library.(tui.Lab)
+// Try runs a changed setup. It fails if the change is wrong or the library is no [catalog.Lab].
+func (s Source) Try(ctx context.Context, setup catalog.Setup) (Variant, error) {
+	lab, ok := s.Library.(catalog.Lab)
 	if !ok {
 		return Variant{}, fmt.Errorf("%q cannot be changed", s.Name())
 	}
@@ -49,18 +50,18 @@ type change struct {
 var punctuation = regexp.MustCompile(`[[:punct:]]`)
 
 // Changed returns a trial of a setup as a variant. Its name is the original's with a star.
-func Changed(src Source, s tui.Setup, t *tui.Trial) Variant {
+func Changed(src Source, s catalog.Setup, t *catalog.Trial) Variant {
 	escape := func(text string) string { return punctuation.ReplaceAllString(text, `\$0`) }
-	en, zh := "Changed: "+t.Name[tui.English]+".", "改动："+t.Name[tui.Chinese]+"。"
+	en, zh := "Changed: "+t.Name[i18n.English]+".", "改动："+t.Name[i18n.Chinese]+"。"
 	s.Lesson = src.Name()
 	return Variant{
 		Name:    t.Recording.Trace.Header().Variant + "*",
-		Text:    convert(escape, en+" "+t.Effect[tui.English], zh+t.Effect[tui.Chinese]),
+		Text:    convert(escape, en+" "+t.Effect[i18n.English], zh+t.Effect[i18n.Chinese]),
 		Verdict: t.Verdict, Recording: t.Recording, Scenario: src.Scenario, Set: s.Change.Set,
 		change: change{
 			Base:     scene.Clean(t.Recording.Trace.Header().Variant),
 			Question: convert(plainHTML, en, zh),
-			Intro:    convert(plainHTML, t.Effect[tui.English], t.Effect[tui.Chinese]),
+			Intro:    convert(plainHTML, t.Effect[i18n.English], t.Effect[i18n.Chinese]),
 			Command:  whatif.Command(s, ""),
 		},
 	}

@@ -3,9 +3,9 @@ package page
 import (
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // excerpt is a running line of source with the line before it and the two after it.
@@ -15,7 +15,7 @@ type excerpt struct {
 	Lines []Text `json:"lines"` // from max(Line-1, 1); none if the file cannot be read
 }
 
-func (d *variantData) addExcerpts(lib tui.Library) {
+func (d *variantData) addExcerpts(lib catalog.Library) {
 	known := map[trace.Source]int{}
 	for i, s := range d.Steps {
 		event := d.line.SourceStep(s.Event)

@@ -16,7 +16,7 @@ import (
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // converter lacks the parsers for raw HTML, which therefore stays text.

@@ -7,10 +7,11 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // Text is a text in both languages.
@@ -30,8 +31,8 @@ type Variant struct {
 	Name      string
 	Text      Text // Markdown: how it differs from the others
 	Spoiler   bool // Text tells the outcome, so it waits until the run's questions are answered
-	Verdict   tui.Verdict
-	Recording *tui.Recording
+	Verdict   catalog.Verdict
+	Recording *catalog.Recording
 	Scenario  *script.Scenario // supplies the clients' plans; may be nil
 	Set       []string         // changed parameters for the plans, as NAME=VALUE
 
@@ -58,8 +59,8 @@ type lessonData struct {
 // Build runs every variant of the source. It fails if the library lacks the ID, if a
 // variant cannot be run, or with [ErrTooLarge].
 func Build(ctx context.Context, src Source) (*Page, error) {
-	en, chapterEn := src.Lesson(tui.English)
-	zh, chapterZh := src.Lesson(tui.Chinese)
+	en, chapterEn := src.Lesson(i18n.English)
+	zh, chapterZh := src.Lesson(i18n.Chinese)
 	if len(en.Variants) == 0 || len(zh.Variants) != len(en.Variants) {
 		return nil, fmt.Errorf("no lesson %q", src.ID)
 	}

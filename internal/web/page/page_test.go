@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 const (
@@ -57,7 +57,7 @@ func ownSource(t testing.TB, text string) Source {
 }
 
 func lessonIDs() (ids []string) {
-	for _, c := range library.New(nil).Chapters(tui.English) {
+	for _, c := range library.New(nil).Chapters(i18n.English) {
 		for _, l := range c.Lessons {
 			ids = append(ids, l.ID)
 		}
@@ -114,7 +114,7 @@ func TestWrite_sameBytes(t *testing.T) {
 }
 
 func TestWrite_withoutScript(t *testing.T) {
-	for _, lang := range []tui.Lang{tui.English, tui.Chinese} {
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		html := regexp.MustCompile(`(?s)<script.*</script>`).ReplaceAllString(string(lessonPage(t, misDelete, Options{Lang: lang})), "")
 		p, l := built[misDelete], string(lang)
 		for _, want := range []string{

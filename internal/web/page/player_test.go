@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // reader is a browser with assertions about the player.
@@ -130,7 +130,7 @@ func links(r reader) {
 	r.open("variant=nope&at=soon&step=-1&compare=del&lang=xx&%")
 	r.sees("#position", "step 0 of")
 	r.OpenHTML(lessonPage(r.t, misDelete, Options{
-		Lang: tui.Chinese, Variant: "compare-and-delete", Moment: "403ms",
+		Lang: i18n.Chinese, Variant: "compare-and-delete", Moment: "403ms",
 	}), "")
 	r.sees("#headline", "B = redis 中 B")
 	r.finds(copied, "#variant=compare-and-delete&at=403ms")

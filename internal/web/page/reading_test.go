@@ -3,15 +3,15 @@ package page
 import (
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 func changedRun(r reader) {
 	const command = `dispatchEvent(new Event("beforeprint")); document.querySelector("#handout > code").textContent`
 	r.open("")
 	p := build(r.t, built[misDelete].source)
-	o, err := p.Show(r.t.Context(), tui.Setup{Lesson: misDelete, Variant: "del", Change: tui.Change{Set: []string{"ttl=1s"}}}, "")
+	o, err := p.Show(r.t.Context(), catalog.Setup{Lesson: misDelete, Variant: "del", Change: catalog.Change{Set: []string{"ttl=1s"}}}, "")
 	if err != nil {
 		r.t.Fatal(err)
 	}

@@ -5,8 +5,8 @@ import (
 	"net/http/httptest"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/internal/recording"
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 

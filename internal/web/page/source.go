@@ -7,14 +7,15 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // Source names the lesson, run of the matrix, scenario or saved run of a page.
 type Source struct {
-	Library tui.Library
+	Library catalog.Library
 	ID      string
 	// File is the path of the user's file, or empty for an embedded run.
 	File string
@@ -47,23 +48,23 @@ func plainHTML(text string) string { return html.EscapeString(scene.Clean(text))
 
 // unlister is a library with runs that no chapter lists.
 type unlister interface {
-	Unlisted(id string, lang tui.Lang) (tui.Lesson, bool)
+	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
 }
 
 // Lesson returns the source's entry and the title of its chapter, if it has one. The entry
 // of an unknown ID has no variants.
-func (s Source) Lesson(lang tui.Lang) (lesson tui.Lesson, chapter string) {
+func (s Source) Lesson(lang i18n.Lang) (lesson catalog.Lesson, chapter string) {
 	if lib, ok := s.Library.(unlister); ok && s.File == "" {
 		if lesson, ok = lib.Unlisted(s.ID, lang); ok {
 			return lesson, ""
 		}
 	}
 	for _, c := range s.Library.Chapters(lang) {
-		if i := slices.IndexFunc(c.Lessons, func(l tui.Lesson) bool { return l.ID == s.ID }); i >= 0 {
+		if i := slices.IndexFunc(c.Lessons, func(l catalog.Lesson) bool { return l.ID == s.ID }); i >= 0 {
 			lesson = c.Lessons[i]
 			lesson.Title = cmp.Or(lesson.Title, s.Name())
 			return lesson, c.Title
 		}
 	}
-	return tui.Lesson{}, ""
+	return catalog.Lesson{}, ""
 }

@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // variantData is a scene with its texts; see js/types.d.ts.
@@ -17,7 +18,7 @@ type variantData struct {
 	*scene.Run
 	change
 	Name      string            `json:"name"`
-	Verdict   tui.Verdict       `json:"verdict"`
+	Verdict   catalog.Verdict   `json:"verdict"`
 	About     Text              `json:"about"` // HTML
 	Spoiler   bool              `json:"spoiler,omitempty"`
 	Lesson    Text              `json:"lesson,omitzero"`  // HTML; left out if it equals the first variant's
@@ -49,8 +50,8 @@ type question struct {
 
 func (p *Page) describe(v Variant) (*variantData, error) {
 	line := timeline.New(v.Recording.Trace)
-	en := v.Recording.Texts[tui.English]
-	zh, translated := v.Recording.Texts[tui.Chinese]
+	en := v.Recording.Texts[i18n.English]
+	zh, translated := v.Recording.Texts[i18n.Chinese]
 	if !translated {
 		zh = en
 	}
@@ -104,7 +105,7 @@ func untoldFrom(line *timeline.Timeline, changed bool) int {
 
 // addMoments makes a moment of every mark. Another stop becomes one if it breaks an
 // invariant for the first time outside a marked instant, or if it is in the untold part.
-func (d *variantData) addMoments(stops []int, untold int, en, zh map[string]tui.Narration, markdown func(string) string) {
+func (d *variantData) addMoments(stops []int, untold int, en, zh map[string]catalog.Narration, markdown func(string) string) {
 	marked, broken := map[int64]bool{}, map[string]bool{}
 	for _, m := range d.line.Trace.Marks() {
 		marked[d.line.At(m.Step)] = true
@@ -131,7 +132,7 @@ func (d *variantData) addMoments(stops []int, untold int, en, zh map[string]tui.
 	}
 }
 
-func (d *variantData) addQuestions(en, zh []tui.Prediction) {
+func (d *variantData) addQuestions(en, zh []catalog.Prediction) {
 	for i, e := range en {
 		z := e
 		if i < len(zh) && len(zh[i].Choices) == len(e.Choices) {

@@ -8,11 +8,11 @@ import (
 	"io"
 	"sync"
 
-	moments "github.com/lockstep-sim/lockstep/internal/timeline/moment"
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
-	"github.com/lockstep-sim/lockstep/internal/whatif"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	moments "github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // Generator occurs within the first 200 bytes of every page.
@@ -20,13 +20,13 @@ const Generator = `<meta name="generator" content="lockstep">`
 
 // Options say how a page opens and what surrounds it. The address overrides Lang, Variant and Moment.
 type Options struct {
-	Lang    tui.Lang // empty lets the reader's browser decide
-	Variant string   // empty means the first
-	Moment  string   // where the page opens, written as for --at; empty means the start
-	Home    string   // the address behind the name "lockstep"
-	Links   []Link   // shown in the top bar
-	Next    *Link    // offered after the last variant
-	Tour    []string // the variants that the dark button leads through; empty means all
+	Lang    i18n.Lang // empty lets the reader's browser decide
+	Variant string    // empty means the first
+	Moment  string    // where the page opens, written as for --at; empty means the start
+	Home    string    // the address behind the name "lockstep"
+	Links   []Link    // shown in the top bar
+	Next    *Link     // offered after the last variant
+	Tour    []string  // the variants that the dark button leads through; empty means all
 	// Shared is the relative address of a folder with the [SharedFiles], such as "../". Unless it
 	// is empty or there is a Script, the page loads these instead of containing them.
 	Shared string
@@ -44,13 +44,13 @@ type Link struct {
 // pageData is everything that the script reads; see js/types.d.ts.
 type pageData struct {
 	lessonData
-	Lang    tui.Lang `json:"lang"`
-	Variant string   `json:"variant"`
-	Step    int      `json:"step"`
-	Tour    []string `json:"tour,omitempty"`
-	Links   []Link   `json:"links"`
-	Next    *Link    `json:"next,omitempty"`
-	Command Text     `json:"command"`
+	Lang    i18n.Lang `json:"lang"`
+	Variant string    `json:"variant"`
+	Step    int       `json:"step"`
+	Tour    []string  `json:"tour,omitempty"`
+	Links   []Link    `json:"links"`
+	Next    *Link     `json:"next,omitempty"`
+	Command Text      `json:"command"`
 }
 
 var pageTemplate = sync.OnceValue(func() *template.Template {
@@ -85,11 +85,11 @@ func (p *Page) Write(w io.Writer, o Options) error {
 	if shared == "" || o.Script != "" {
 		policy, shared = Policy(scripts, []string{style}, o.Script != ""), ""
 	}
-	lang := string(cmp.Or(o.Lang, tui.English))
+	lang := string(cmp.Or(o.Lang, i18n.English))
 	return pageTemplate().Execute(w, map[string]any{
 		"Generator": template.HTML(Generator), "Policy": policy, "Shared": shared, "Version": sharedVersion(),
 		"Style": template.CSS(style), "Script": template.JS(scripts[0]), "Extra": template.JS(o.Script), "Data": template.JS(encoded),
-		"Chinese": o.Lang == tui.Chinese, "Home": o.Home, "Title": p.lesson.Title.In(lang), "Chapter": p.lesson.Chapter.In(lang),
+		"Chinese": o.Lang == i18n.Chinese, "Home": o.Home, "Title": p.lesson.Title.In(lang), "Chapter": p.lesson.Chapter.In(lang),
 		"Question": template.HTML(cmp.Or(v.Question, p.lesson.Question).In(lang)),
 		"Intro":    template.HTML(cmp.Or(v.Intro, p.lesson.Intro).In(lang)),
 		"Lesson":   template.HTML(cmp.Or(v.Lesson, p.variants[0].Lesson).In(lang)),

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 func drawBar(l *layer, bar scene.Bar, b box, more string) {

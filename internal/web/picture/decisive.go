@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
 // decisiveEvent returns the first violation or rejected write that the lesson asks about. Failing

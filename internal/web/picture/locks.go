@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // maxStrands limits the lines that run side by side. More would be hairlines, so they overlap.

@@ -8,10 +8,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
-	"github.com/lockstep-sim/lockstep/internal/timeline/moment"
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 )
 
 // Run selects what a picture shows.
@@ -19,8 +20,8 @@ type Run struct {
 	ID        string // the lesson's id or the file's name
 	Title     string // in Lang; empty means ID
 	Variant   string // empty means the trace's
-	Recording *tui.Recording
-	Lang      tui.Lang // empty means English
+	Recording *catalog.Recording
+	Lang      i18n.Lang // empty means English
 	// At is a moment as [moment.Find] reads it. If it is empty, [SVG] shows the decisive
 	// moment, and the other formats show the whole run.
 	At string
@@ -59,7 +60,7 @@ type view struct {
 	*scene.Run
 	source Run
 	line   *timeline.Timeline
-	texts  tui.Text
+	texts  catalog.Text
 	step   int
 	now    scene.Step
 }
@@ -68,7 +69,7 @@ type view struct {
 func open(r Run, usual func(*view) int) (*view, error) {
 	texts, translated := r.Recording.Texts[r.Lang]
 	if !translated {
-		texts = r.Recording.Texts[tui.English]
+		texts = r.Recording.Texts[i18n.English]
 	}
 	v := &view{source: r, line: timeline.New(r.Recording.Trace), texts: texts}
 	event, err := r.event(usual(v))

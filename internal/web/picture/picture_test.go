@@ -7,8 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -16,13 +18,15 @@ import (
 type writer = func(io.Writer, Run) error
 
 var (
-	formats  = map[string]writer{"svg": SVG, "mermaid": Mermaid, "text": Text}
+	formats  = map[string]writer{"svg": SVG, "mermaid": Mermaid, "text": drawText}
 	lessons  = library.New(nil)
-	chapters = map[tui.Lang][]tui.Chapter{tui.English: lessons.Chapters(tui.English), tui.Chinese: lessons.Chapters(tui.Chinese)}
+	chapters = map[i18n.Lang][]catalog.Chapter{i18n.English: lessons.Chapters(i18n.English), i18n.Chinese: lessons.Chapters(i18n.Chinese)}
 )
 
 // lesson opens the lesson whose id begins with id.
-func lesson(t testing.TB, id, variant, at string, lang tui.Lang) Run {
+func drawText(w io.Writer, r Run) error { return Text(w, r, tui.Lanes) }
+
+func lesson(t testing.TB, id, variant, at string, lang i18n.Lang) Run {
 	t.Helper()
 	for _, c := range chapters[lang] {
 		for _, l := range c.Lessons {
@@ -58,7 +62,7 @@ func saved(text string, n int) Run {
 		events[2*n-1].Violations = []trace.Violation{{Invariant: text, Reason: text}}
 	}
 	header := trace.Header{Variant: text, Lock: text, Actors: []trace.Actor{{Name: client, Role: trace.RoleClient}, {Name: store, Role: trace.RoleStore}}}
-	return Run{ID: text, Recording: &tui.Recording{Trace: trace.New(header, events, nil)}}
+	return Run{ID: text, Recording: &catalog.Recording{Trace: trace.New(header, events, nil)}}
 }
 
 func written(t testing.TB, write writer, r Run) string {
@@ -97,7 +101,7 @@ func TestRecognize(t *testing.T) {
 }
 
 func TestFormats_refusals(t *testing.T) {
-	unknown, large := lesson(t, "redis/02", "", "soon", tui.English), saved("x", scene.MaxSteps/2+1)
+	unknown, large := lesson(t, "redis/02", "", "soon", i18n.English), saved("x", scene.MaxSteps/2+1)
 	for name, write := range formats {
 		var b strings.Builder
 		if err := write(&b, unknown); err == nil || !strings.Contains(err.Error(), "a-releases") {
@@ -118,7 +122,7 @@ func TestFormats_noSteps(t *testing.T) {
 func TestFormats_userText(t *testing.T) {
 	const markup = `</script><u>"'&amp;]]>%s`
 	contains(t, shown(t, written(t, SVG, saved(markup, 1))), markup)
-	contains(t, written(t, Text, saved(markup, 1)), markup)
+	contains(t, written(t, drawText, saved(markup, 1)), markup)
 	for _, text := range []string{markup, "a\x1b[2J\x00\xff\uffffb", "a\u202eb", "a\r\nend\nb", " ", strings.Repeat("x", 10_000)} {
 		shown(t, written(t, SVG, saved(text, 1)))
 		for name, write := range formats {
@@ -132,20 +136,20 @@ func TestFormats_userText(t *testing.T) {
 }
 
 func TestText_upToAMoment(t *testing.T) {
-	got := written(t, Text, lesson(t, "redis/02", "del", "403ms", tui.English))
+	got := written(t, drawText, lesson(t, "redis/02", "del", "403ms", i18n.English))
 	contains(t, got, " · del\n", " 1 ms", "SET", "301 ms", "403 ms", "DEL", "✗ broken: ", "A took", "the clients believe: B ≠ redis says: nobody\n")
 	if strings.Contains(got, "452 ms") {
 		t.Errorf("the future shows:\n%s", got)
 	}
-	contains(t, written(t, Text, lesson(t, "redis/02", "del", "", tui.Chinese)), " 1 ms", "452 ms", "违反", "客户端认为")
+	contains(t, written(t, drawText, lesson(t, "redis/02", "del", "", i18n.Chinese)), " 1 ms", "452 ms", "违反", "客户端认为")
 }
 
 func TestMermaid_messages(t *testing.T) {
-	contains(t, written(t, Mermaid, lesson(t, "redis/02", "del", "403ms", tui.English)),
+	contains(t, written(t, Mermaid, lesson(t, "redis/02", "del", "403ms", i18n.English)),
 		"participant p0 as A", "participant p3 as redis", "p0->>p3: 1 ms · SET lock:order:1 A#35;1 NX PX 300\n", "p3-->>p0: 2 ms · OK\n  activate p0",
 		"deactivate p0", "Note over p3: 301 ms · lock:order:1 expires", "p0->>p3: 403 ms · DEL", "Note over p1: ≠", "✗ broken",
 		"p3-->>p0: 1 (on its way)\n  deactivate p1\n")
-	contains(t, written(t, Mermaid, lesson(t, "zookeeper/06", "", "", tui.Chinese)), "--xp", "丢失")
+	contains(t, written(t, Mermaid, lesson(t, "zookeeper/06", "", "", i18n.Chinese)), "--xp", "丢失")
 }
 
 func TestMermaid_tooLong(t *testing.T) {

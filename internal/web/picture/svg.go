@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // Columns in pixels. The width is about that of a README.
@@ -40,7 +40,7 @@ func SVG(w io.Writer, r Run) error {
 
 	var out layer
 	out.add(`%[1]s width="%[2]v" height="%[3]v" viewBox="0 0 %[2]v %[3]v" role="img" xml:lang="%[4]s" font-family="%[5]s" stroke-linejoin="round">`,
-		svgSignature, width, height, escapeXML(string(cmp.Or(r.Lang, tui.English))), sansFonts)
+		svgSignature, width, height, escapeXML(string(cmp.Or(r.Lang, i18n.English))), sansFonts)
 	out.add(`<title>%s</title>`, escapeXML(r.title()))
 	out.add(`<desc>%s</desc>`, escapeXML(strings.Join(append([]string{scene.Clock(v.now.At), v.headline()}, v.brokenNow()...), ". ")))
 	out.add(`<style>%s</style>`, darkStyle())

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // shown returns the visible texts of an SVG, separated by "|". It fails the test if the
@@ -27,19 +27,19 @@ func shown(t *testing.T, svg string) string {
 func TestSVG_moments(t *testing.T) {
 	for name, c := range map[string]struct {
 		id, variant, at string
-		lang            tui.Lang
+		lang            i18n.Lang
 		hatched         bool
 		want            []string
 	}{
-		"decisive":   {"redis/02", "del", "", tui.English, true, []string{"|B|≠|redis says|nobody|403 ms|", "A took lock:order:1 away from B", "lease over", "B still counts on it, until 5.301 s", "A: DEL lock:order:1"}},
-		"right":      {"redis/02", "compare-and-delete", "", tui.English, false, []string{"|B|=|redis says|B|403 ms|", "B's lease, until 5.301 s"}},
-		"at a mark":  {"redis/02", "del", "a-granted", tui.English, false, []string{"|A|=|redis says|A|2 ms|", "A's lease, until 300 ms"}},
-		"Chinese":    {"redis/02", "del", "", tui.Chinese, true, []string{"客户端认为|B|≠|redis 中|无人", "B 仍以为持有，至 5.301 s"}},
-		"crowd":      {"zookeeper/02", "herd-1000", "", tui.English, false, []string{"|999|≠|", "W3 … W999", "999 woken"}},
-		"deadlock":   {"database/06", "call-order-postgres", "", tui.English, false, []string{"|⇄|", "waits for"}},
-		"shared":     {"zookeeper/13", "earlier-writers", "4004ms", tui.English, false, []string{"|B, C|=|", "B's lease", "C's lease"}},
-		"long reply": {"database/14", "same-session", "", tui.English, true, []string{"|→ true (session 1)|"}},
-		"no server":  {"why/01", "", "", tui.English, false, []string{"≠|a lock allows|one"}},
+		"decisive":   {"redis/02", "del", "", i18n.English, true, []string{"|B|≠|redis says|nobody|403 ms|", "A took lock:order:1 away from B", "lease over", "B still counts on it, until 5.301 s", "A: DEL lock:order:1"}},
+		"right":      {"redis/02", "compare-and-delete", "", i18n.English, false, []string{"|B|=|redis says|B|403 ms|", "B's lease, until 5.301 s"}},
+		"at a mark":  {"redis/02", "del", "a-granted", i18n.English, false, []string{"|A|=|redis says|A|2 ms|", "A's lease, until 300 ms"}},
+		"Chinese":    {"redis/02", "del", "", i18n.Chinese, true, []string{"客户端认为|B|≠|redis 中|无人", "B 仍以为持有，至 5.301 s"}},
+		"crowd":      {"zookeeper/02", "herd-1000", "", i18n.English, false, []string{"|999|≠|", "W3 … W999", "999 woken"}},
+		"deadlock":   {"database/06", "call-order-postgres", "", i18n.English, false, []string{"|⇄|", "waits for"}},
+		"shared":     {"zookeeper/13", "earlier-writers", "4004ms", i18n.English, false, []string{"|B, C|=|", "B's lease", "C's lease"}},
+		"long reply": {"database/14", "same-session", "", i18n.English, true, []string{"|→ true (session 1)|"}},
+		"no server":  {"why/01", "", "", i18n.English, false, []string{"≠|a lock allows|one"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			svg := written(t, SVG, lesson(t, c.id, c.variant, c.at, c.lang))
@@ -60,9 +60,9 @@ func TestSVG_longRunLosesItsBeginning(t *testing.T) {
 }
 
 func TestSVG_everyLesson(t *testing.T) {
-	for _, c := range chapters[tui.English] {
+	for _, c := range chapters[i18n.English] {
 		for _, l := range c.Lessons {
-			r := lesson(t, l.ID, "", "", tui.English)
+			r := lesson(t, l.ID, "", "", i18n.English)
 			svg := written(t, SVG, r)
 			contains(t, shown(t, svg), l.Title, "|lockstep")
 			if svg != written(t, SVG, r) {
@@ -91,7 +91,7 @@ func TestFont_wrap(t *testing.T) {
 }
 
 func BenchmarkSVG(b *testing.B) {
-	r := lesson(b, "redis/02", "del", "", tui.English)
+	r := lesson(b, "redis/02", "del", "", i18n.English)
 	for b.Loop() {
 		if err := SVG(io.Discard, r); err != nil {
 			b.Fatal(err)

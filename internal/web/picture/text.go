@@ -7,20 +7,24 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
-const textWidth = 100 // cells, as in tui.Lanes
+const textWidth = 100 // cells, as wide as the terminal's lanes
+
+// Lanes renders the terminal's lanes from the beginning of a run up to a step.
+type Lanes func(rec *catalog.Recording, lang i18n.Lang, step int) (string, error)
 
 // Text writes the terminal player's lanes without colours, followed by the violations and
-// the headline. It fails like [SVG] and [tui.Lanes].
-func Text(w io.Writer, r Run) error {
+// the headline. It fails like [SVG] and like render.
+func Text(w io.Writer, r Run, render Lanes) error {
 	v, err := open(r, (*view).lastEvent)
 	if err != nil {
 		return err
 	}
-	lanes, err := tui.Lanes(r.Recording, r.Lang, v.now.Event)
+	lanes, err := render(r.Recording, r.Lang, v.now.Event)
 	if err != nil {
 		return fmt.Errorf("%w; end the picture earlier with --at", err)
 	}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 type reader struct {
@@ -17,7 +17,7 @@ type reader struct {
 }
 
 func (r reader) open(c *client, faults ...string) {
-	r.Open(must(c.URLOf(r.t.Context(), tui.Setup{Lesson: misDelete, Variant: safe, Change: tui.Change{If: faults}}, "102ms")))
+	r.Open(must(c.URLOf(r.t.Context(), catalog.Setup{Lesson: misDelete, Variant: safe, Change: catalog.Change{If: faults}}, "102ms")))
 }
 
 // shows waits for a run, and checks the number of variants.

@@ -6,8 +6,8 @@ import (
 	"html"
 	"net/http"
 
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
 )
 
 // failure is an error as the browser gets it.

@@ -4,15 +4,15 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/moment"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/internal/whatif"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
-// offer is a [tui.Offer]. As in all answers, the name of a run replaces each change.
+// offer is a [catalog.Offer]. As in all answers, the name of a run replaces each change.
 type offer struct {
 	Subject page.Text `json:"subject"`
 	Options []option  `json:"options"`
@@ -38,7 +38,7 @@ func (p *player) offers(ctx context.Context, q request) (any, error) {
 	return out, err
 }
 
-// trial is a [tui.Trial].
+// trial is a [catalog.Trial].
 type trial struct {
 	Data    json.RawMessage `json:"data"`
 	Title   page.Text       `json:"title"`
@@ -63,7 +63,7 @@ func (p *player) try(ctx context.Context, q request) (any, error) {
 	}, err
 }
 
-// threshold is a [tui.Threshold].
+// threshold is a [catalog.Threshold].
 type threshold struct {
 	Text   page.Text `json:"text"`
 	Length string    `json:"length"`
@@ -104,7 +104,7 @@ func (p *player) command(ctx context.Context, q request) (any, error) {
 	return p.lab.Command(setup, moment.Name(run, min(q.Event, run.Len()))), nil
 }
 
-func (p *player) trace(ctx context.Context, s tui.Setup) (*trace.Trace, error) {
+func (p *player) trace(ctx context.Context, s catalog.Setup) (*trace.Trace, error) {
 	if p.lab == nil {
 		rec, err := p.Source.Library.Open(ctx, s.Lesson, s.Variant)
 		if err != nil {

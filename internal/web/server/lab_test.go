@@ -8,11 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 func TestAnswer_requests(t *testing.T) {
@@ -51,7 +52,7 @@ func TestOffers_allRun(t *testing.T) {
 }
 
 func TestSetupOf_reversesNameOf(t *testing.T) {
-	want := tui.Setup{Variant: "v", Change: tui.Change{If: []string{"a x=1; b|c", "%7C"}, Set: []string{"key=a |b"}}}
+	want := catalog.Setup{Variant: "v", Change: catalog.Change{If: []string{"a x=1; b|c", "%7C"}, Set: []string{"key=a |b"}}}
 	p := &player{Player: &site.Player{Setup: want, Options: page.Options{Variant: "v*"}}}
 	for _, name := range []string{nameOf(want), "v*"} {
 		if got := p.setupOf(name); got.Variant != "v" || !got.Change.Equal(want.Change) {
@@ -79,13 +80,13 @@ type endless struct {
 	stopped chan bool
 }
 
-func (e endless) Search(tui.Setup) tui.Search { return e }
+func (e endless) Search(catalog.Setup) catalog.Search { return e }
 
-func (e endless) Next(ctx context.Context, report func(tui.SearchProgress)) (*tui.SearchResult, error) {
-	report(tui.SearchProgress{Faults: 1, Tried: 7, Of: 9, Runs: 7})
+func (e endless) Next(ctx context.Context, report func(catalog.SearchProgress)) (*catalog.SearchResult, error) {
+	report(catalog.SearchProgress{Faults: 1, Tried: 7, Of: 9, Runs: 7})
 	<-ctx.Done()
 	e.stopped <- true
-	return &tui.SearchResult{Found: true, Title: tui.Words{tui.English: "Found late"}}, nil
+	return &catalog.SearchResult{Found: true, Title: catalog.Words{i18n.English: "Found late"}}, nil
 }
 
 func startEndless(t *testing.T) (*client, chan bool) {

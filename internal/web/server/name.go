@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 var (
@@ -16,7 +16,7 @@ var (
 
 // nameOf spells out a run, such as "del|ttl=1s|pause A at 2ms for 3s". The name is part of
 // the page's address, so a changed run survives a reload without any state in the server.
-func nameOf(s tui.Setup) string {
+func nameOf(s catalog.Setup) string {
 	name := s.Variant
 	for _, part := range slices.Concat(s.Change.Set, s.Change.If) {
 		name += "|" + escape.Replace(part)
@@ -25,19 +25,19 @@ func nameOf(s tui.Setup) string {
 }
 
 // nameWith returns the name of a setup with another change.
-func nameWith(s tui.Setup, c tui.Change) string {
+func nameWith(s catalog.Setup, c catalog.Change) string {
 	s.Change = c
 	return nameOf(s)
 }
 
 // setupOf reverses nameOf, unchecked. The first part can also name the changed run that
 // some pages of the site come with.
-func (p *player) setupOf(name string) tui.Setup {
+func (p *player) setupOf(name string) catalog.Setup {
 	parts := strings.Split(name, "|")
-	s := tui.Setup{Lesson: p.Source.ID, Variant: parts[0]}
+	s := catalog.Setup{Lesson: p.Source.ID, Variant: parts[0]}
 	if given := p.Setup.Change; !given.IsZero() && s.Variant == p.Options.Variant {
 		s.Variant = strings.TrimSuffix(s.Variant, "*")
-		s.Change = tui.Change{If: slices.Clone(given.If), Set: slices.Clone(given.Set)}
+		s.Change = catalog.Change{If: slices.Clone(given.If), Set: slices.Clone(given.Set)}
 	}
 	for _, part := range parts[1:] {
 		if part = unescape.Replace(part); assignment.MatchString(part) {

@@ -12,9 +12,9 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 var (
@@ -81,7 +81,7 @@ func (s *Server) render(ctx context.Context, name string) ([]byte, error) {
 // player is the page of a lesson or file.
 type player struct {
 	*site.Player
-	lab tui.Lab // nil if its runs cannot be changed
+	lab catalog.Lab // nil if its runs cannot be changed
 }
 
 // player returns errNoPage if a path is not the page of a run.
@@ -93,7 +93,7 @@ func (s *Server) player(ctx context.Context, name string) (*player, error) {
 			return nil, orNoPage(err)
 		}
 		if p = (&player{Player: built}); built.Source.Scenario != nil {
-			p.lab, _ = built.Source.Library.(tui.Lab)
+			p.lab, _ = built.Source.Library.(catalog.Lab)
 		}
 	}
 	s.players.put(name, p)

@@ -7,10 +7,11 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // request is the body of every call of the script.
@@ -75,6 +76,6 @@ func sendLine(w http.ResponseWriter, value any) error {
 	return send(w, append(line, '\n'))
 }
 
-func textOf(w tui.Words) page.Text {
-	return page.Text{En: scene.Clean(w[tui.English]), Zh: scene.Clean(w[tui.Chinese])}
+func textOf(w catalog.Words) page.Text {
+	return page.Text{En: scene.Clean(w[i18n.English]), Zh: scene.Clean(w[i18n.Chinese])}
 }

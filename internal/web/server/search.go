@@ -6,19 +6,19 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 const progressEvery = 100 * time.Millisecond
 
 // hunt is a search that a later request can continue.
 type hunt struct {
-	setup tui.Setup
+	setup catalog.Setup
 
 	mu     sync.Mutex
-	search tui.Search
-	unseen *tui.SearchResult // found while the reader stopped; the search would not return it again
+	search catalog.Search
+	unseen *catalog.SearchResult // found while the reader stopped; the search would not return it again
 }
 
 // searchLine is one line of the answer. The last has the result or an error.
@@ -28,7 +28,7 @@ type searchLine struct {
 	Error    page.Text `json:"error,omitzero"`
 }
 
-// progress is a [tui.SearchProgress].
+// progress is a [catalog.SearchProgress].
 type progress struct {
 	Faults int       `json:"faults"`
 	Tried  int       `json:"tried"`
@@ -37,7 +37,7 @@ type progress struct {
 	Note   page.Text `json:"note"`
 }
 
-// finding is a [tui.SearchResult].
+// finding is a [catalog.SearchResult].
 type finding struct {
 	Title page.Text `json:"title"`
 	Text  page.Text `json:"text"`
@@ -76,7 +76,7 @@ func (h *hunt) next(ctx context.Context, report func(searchLine)) {
 	var err error
 	if h.unseen = nil; r == nil {
 		var reported time.Time
-		r, err = h.search.Next(ctx, func(p tui.SearchProgress) {
+		r, err = h.search.Next(ctx, func(p catalog.SearchProgress) {
 			if time.Since(reported) >= progressEvery {
 				reported = time.Now()
 				report(searchLine{Progress: &progress{p.Faults, p.Tried, p.Of, p.Runs, textOf(p.Note)}})

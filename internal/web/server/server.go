@@ -15,16 +15,17 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/moment"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // Config says what to serve besides the lessons, and where.
 type Config struct {
-	Port int      // 0 means any free port
-	Lang tui.Lang // empty lets the browser decide
+	Port int       // 0 means any free port
+	Lang i18n.Lang // empty lets the browser decide
 	// Own is the user's file, or nil. Reopen must then read it again; it is called whenever the
 	// browser loads that page.
 	Own    *page.Source
@@ -76,7 +77,7 @@ func (s *Server) URL() string { return "http://" + s.listener.Addr().String() + 
 
 // URLOf returns the address that opens a setup at a moment, written as for the flag --at.
 // It makes the runs, and fails if the page could not show them.
-func (s *Server) URLOf(ctx context.Context, setup tui.Setup, at string) (string, error) {
+func (s *Server) URLOf(ctx context.Context, setup catalog.Setup, at string) (string, error) {
 	path := s.site.Load().PathOf(setup.Lesson)
 	p, err := s.player(ctx, path)
 	if err != nil {

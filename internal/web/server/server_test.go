@@ -12,11 +12,11 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/internal/recording"
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 func TestServe_pagesOfTheSite(t *testing.T) {
@@ -88,7 +88,7 @@ func TestServe_recordedRun(t *testing.T) {
 		t.Error("the page offers changes")
 	}
 	c.expect(c.post("try", request{}), 400, "cannot be changed")
-	if got := must(c.URLOf(t.Context(), tui.Setup{Lesson: src.ID}, "403ms")); !strings.HasSuffix(got, "#event=23&variant=del") {
+	if got := must(c.URLOf(t.Context(), catalog.Setup{Lesson: src.ID}, "403ms")); !strings.HasSuffix(got, "#event=23&variant=del") {
 		t.Errorf("403ms is at %s", got)
 	}
 }

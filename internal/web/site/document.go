@@ -9,17 +9,17 @@ import (
 	"net/url"
 	"sync"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 // documents name the pages that show no run, in the order of the top bar. Each has a
 // template in html/, and a file for each language at the root of the site.
 var documents = []string{"index", "guide", "matrix", "interview", "glossary"}
 
-func documentPath(name string, lang lessons.Lang) string {
-	if lang == lessons.English {
+func documentPath(name string, lang i18n.Lang) string {
+	if lang == i18n.English {
 		return name + ".html"
 	}
 	return name + "." + string(lang) + ".html"
@@ -42,7 +42,7 @@ var (
 type document struct {
 	site *Site
 	Name string
-	Lang lessons.Lang
+	Lang i18n.Lang
 }
 
 func (d document) render(ctx context.Context) ([]byte, error) {
@@ -75,10 +75,10 @@ func (d document) Say(key string) (string, error) {
 
 // Translation returns the document in the other language.
 func (d document) Translation() document {
-	if d.Lang == lessons.English {
-		return document{d.site, d.Name, lessons.Chinese}
+	if d.Lang == i18n.English {
+		return document{d.site, d.Name, i18n.Chinese}
 	}
-	return document{d.site, d.Name, lessons.English}
+	return document{d.site, d.Name, i18n.English}
 }
 
 // Href returns the address of a document in this language.

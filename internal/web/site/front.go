@@ -8,12 +8,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/internal/lookup"
-	"github.com/lockstep-sim/lockstep/internal/web/page/scene"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/course/lookup"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/lessons"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // showcase is the lesson whose decisive moment the front page shows.
@@ -49,7 +50,7 @@ func (e entry) About() template.HTML { return document{}.Line(e.Text) }
 func (d document) front(ctx context.Context) (*front, error) {
 	f := &front{document: d, Path: make([]entry, len(lessons.Path()))}
 	for _, r := range d.site.own {
-		l, _ := r.source.Lesson(tui.Lang(d.Lang))
+		l, _ := r.source.Lesson(i18n.Lang(d.Lang))
 		var variants []string
 		for _, v := range l.Variants {
 			variants = append(variants, v.Name)
@@ -59,7 +60,7 @@ func (d document) front(ctx context.Context) (*front, error) {
 			Title: scene.Plain(l.Title).En, Text: scene.Plain(strings.Join(variants, " · ")).En,
 		})
 	}
-	for _, c := range d.site.lib.Chapters(tui.Lang(d.Lang)) {
+	for _, c := range d.site.lib.Chapters(i18n.Lang(d.Lang)) {
 		f.addChapter(c)
 	}
 	if err := f.addTexts(); err != nil {
@@ -68,7 +69,7 @@ func (d document) front(ctx context.Context) (*front, error) {
 	return f, f.addPicture(ctx)
 }
 
-func (f *front) addChapter(c tui.Chapter) {
+func (f *front) addChapter(c catalog.Chapter) {
 	var entries []entry
 	for _, l := range c.Lessons {
 		e := entry{Href: f.Run(l.ID, "", ""), Label: library.ShortID(l.ID), Title: l.Title, Text: l.Question}
@@ -110,7 +111,7 @@ func (f *front) addPicture(ctx context.Context) error {
 		return err
 	}
 	var svg bytes.Buffer
-	err = picture.SVG(&svg, picture.Run{ID: showcase, Title: f.Showcase.Title, Recording: rec, Lang: tui.Lang(f.Lang)})
+	err = picture.SVG(&svg, picture.Run{ID: showcase, Title: f.Showcase.Title, Recording: rec, Lang: i18n.Lang(f.Lang)})
 	f.Picture = template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes()))
 	return err
 }

@@ -3,8 +3,9 @@ package site
 import (
 	"sync"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // listed is the embedded library with its chapters kept. Listing them parses every
@@ -12,15 +13,15 @@ import (
 type listed struct {
 	*library.Library
 	mu       sync.Mutex
-	chapters map[tui.Lang][]tui.Chapter
+	chapters map[i18n.Lang][]catalog.Chapter
 }
 
 func newListed() *listed {
-	return &listed{Library: library.New(nil), chapters: map[tui.Lang][]tui.Chapter{}}
+	return &listed{Library: library.New(nil), chapters: map[i18n.Lang][]catalog.Chapter{}}
 }
 
-// Chapters implements [tui.Library]. Callers must not modify the result.
-func (l *listed) Chapters(lang tui.Lang) []tui.Chapter {
+// Chapters implements [catalog.Library]. Callers must not modify the result.
+func (l *listed) Chapters(lang i18n.Lang) []catalog.Chapter {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.chapters[lang] == nil {

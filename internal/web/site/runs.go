@@ -9,18 +9,18 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/matrix"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // run describes the page of a run. Its addresses start at the root of the site.
 type run struct {
 	path   string
 	source page.Source
-	setup  tui.Setup // of a changed run
+	setup  catalog.Setup // of a changed run
 	at     string
 	back   page.Link
 	tour   []string // see [page.Options]
@@ -132,7 +132,7 @@ func (s *Site) addChanged(guide []lessons.Question) {
 			if a.Changes != nil && s.runs[changedPath(a)] == nil {
 				s.addRun(&run{
 					path: changedPath(a), source: s.embedded(a.Lesson), at: a.At,
-					setup: tui.Setup{Variant: a.Variant, Change: tui.Change(*a.Changes)},
+					setup: catalog.Setup{Variant: a.Variant, Change: catalog.Change(*a.Changes)},
 					back:  page.Link{Text: words["guide"], Href: "guide.html"},
 				})
 			}

@@ -11,9 +11,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/lessons"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // Index is the path of the front page.
@@ -22,12 +23,12 @@ const Index = "index.html"
 // Config says what a site contains besides the embedded content.
 type Config struct {
 	Own  []page.Source // the user's files
-	Lang tui.Lang      // of the front page and the runs; empty lets the browser decide
+	Lang i18n.Lang     // of the front page and the runs; empty lets the browser decide
 }
 
 // Site is a set of files. It keeps no rendered ones, and is safe for concurrent use.
 type Site struct {
-	lang  tui.Lang
+	lang  i18n.Lang
 	lib   *listed
 	paths []string
 	files map[string]renderer // by path
@@ -43,7 +44,7 @@ func New(c Config) (*Site, error) {
 	s.addOwn(c.Own)
 	s.addLessons()
 	s.addMatrix()
-	guide, err := lessons.Guide(lessons.English) // the targets are the same in every language
+	guide, err := lessons.Guide(i18n.English) // the targets are the same in every language
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +106,7 @@ type Player struct {
 	Page    *page.Page
 	Options page.Options
 	Source  page.Source
-	Setup   tui.Setup // has a change if the page opens with a changed run
+	Setup   catalog.Setup // has a change if the page opens with a changed run
 }
 
 // Player builds the page at a path. It fails with [fs.ErrNotExist] unless the path belongs

@@ -12,7 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -100,7 +101,7 @@ func TestNew_namesOwnFiles(t *testing.T) {
 }
 
 func TestMatrix_coloursByEntry(t *testing.T) {
-	entries := regexp.MustCompile(`class="(holds|breaks)">(?:<strong>)?(\w+)`).FindAllStringSubmatch(string(document{Lang: lessons.English}.Matrix()), -1)
+	entries := regexp.MustCompile(`class="(holds|breaks)">(?:<strong>)?(\w+)`).FindAllStringSubmatch(string(document{Lang: i18n.English}.Matrix()), -1)
 	if len(entries) == 0 {
 		t.Fatal("no entry has a colour")
 	}

@@ -1,9 +1,9 @@
 package site
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/matrix"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 // words include, for each of the documents, its label under NAME and its title under NAMETitle.
@@ -41,7 +41,7 @@ var words = map[string]page.Text{
 	"matrix":      {En: "Faults", Zh: "故障矩阵"},
 	"cells":       {En: "Each cell opens its run. ", Zh: "点击任意一格，即可查看对应的运行。"},
 	"swipe":       {En: "Scroll sideways for more faults.", Zh: "左右滑动可以看到更多故障。"},
-	"matrixTitle": {En: matrix.Title[lessons.English], Zh: matrix.Title[lessons.Chinese]},
+	"matrixTitle": {En: matrix.Title[i18n.English], Zh: matrix.Title[i18n.Chinese]},
 
 	"interview":      {En: "Interview", Zh: "面试题"},
 	"interviewTitle": {En: "Interview questions", Zh: "面试题"},

@@ -10,7 +10,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
-	"github.com/lockstep-sim/lockstep/internal/testflag"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 	"github.com/lockstep-sim/lockstep/sim/store/rowstore"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )

@@ -4,7 +4,8 @@ package guide
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -28,9 +29,9 @@ type guide struct {
 func Key(app *screen.App) screen.Key {
 	open := func() screen.Screen { return newGuide(app) }
 	return screen.Key{
-		Names: []string{"W"}, Help: txt.New("which lock when: a few questions", "怎么选锁：几个问题"),
+		Names: []string{"W"}, Help: i18n.New("which lock when: a few questions", "怎么选锁：几个问题"),
 		Do:    func() { app.Toggle("guide", open) },
-		Hints: []screen.Hint{{Text: txt.New("guide", "选锁")}},
+		Hints: []screen.Hint{{Text: i18n.New("guide", "选锁")}},
 	}
 }
 
@@ -45,7 +46,7 @@ func newGuide(app *screen.App) *guide {
 				Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
 			},
 			{
-				Names: []string{"enter", "right", "l"}, Help: txt.New("go where the answer leads", "按此回答继续"),
+				Names: []string{"enter", "right", "l"}, Help: i18n.New("go where the answer leads", "按此回答继续"),
 				Do:    g.answer,
 				Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
 			},

@@ -4,7 +4,8 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -12,7 +13,7 @@ type linking struct{ screentest.Course }
 
 var pause = catalog.Change{If: []string{"pause A at 1s for 2s"}}
 
-func (*linking) Guide(catalog.Lang) []catalog.Question {
+func (*linking) Guide(i18n.Lang) []catalog.Question {
 	return []catalog.Question{{ID: "start", Answers: []catalog.Answer{
 		{Text: "A run", Lesson: "redis/02", Variant: "del", At: "1s", Changes: &pause},
 		{Text: "Practise", Next: interviewID},

@@ -3,6 +3,7 @@ package interview
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -19,37 +20,37 @@ func (r *round) declareKeys() []screen.Key {
 	return slices.Concat(
 		[]screen.Key{
 			{
-				Names: []string{"enter"}, Help: txt.New("show the points or a follow-up's answer; open the run", "显示要点或追问的答案；打开运行记录"),
+				Names: []string{"enter"}, Help: i18n.New("show the points or a follow-up's answer; open the run", "显示要点或追问的答案；打开运行记录"),
 				Do: r.enter,
 				Hints: []screen.Hint{
-					{Rank: 10, Text: txt.New("compare", "对照"), When: when(compare)},
-					{Rank: 10, Text: txt.New("show", "看答案"), When: when(showAnswer)},
+					{Rank: 10, Text: i18n.New("compare", "对照"), When: when(compare)},
+					{Rank: 10, Text: i18n.New("show", "看答案"), When: when(showAnswer)},
 					{Rank: 10, Text: txt.HintOpen, When: when(openRun)},
 				},
 			},
 			{
-				Names: []string{" "}, Help: txt.New("tick a point that you mentioned", "勾出你提到的要点"),
+				Names: []string{" "}, Help: i18n.New("tick a point that you mentioned", "勾出你提到的要点"),
 				Do: r.enter, Off: r.needsPoint,
-				Hints: []screen.Hint{{Rank: 10, Text: txt.New("tick", "勾选")}},
+				Hints: []screen.Hint{{Rank: 10, Text: i18n.New("tick", "勾选")}},
 			},
 			{
-				Names: []string{"tab", "right", "l"}, Help: txt.New("next question", "下一题"),
+				Names: []string{"tab", "right", "l"}, Help: i18n.New("next question", "下一题"),
 				Do:    r.next,
-				Hints: []screen.Hint{{Rank: 20, Text: txt.New("next", "下一题")}},
+				Hints: []screen.Hint{{Rank: 20, Text: i18n.New("next", "下一题")}},
 			},
 			{
-				Names: []string{"shift+tab", "left", "h"}, Help: txt.New("previous question", "上一题"),
+				Names: []string{"shift+tab", "left", "h"}, Help: i18n.New("previous question", "上一题"),
 				Do: func() { r.at-- }, Off: r.needsPrevious,
 			},
 			{
-				Names: []string{"a"}, Help: txt.New("ask this again after five others, and next time", "隔五题再问一次，下次练习也问"),
+				Names: []string{"a"}, Help: i18n.New("ask this again after five others, and next time", "隔五题再问一次，下次练习也问"),
 				Do:    r.postpone,
-				Hints: []screen.Hint{{Rank: 30, Text: txt.New("again later", "稍后再问")}},
+				Hints: []screen.Hint{{Rank: 30, Text: i18n.New("again later", "稍后再问")}},
 			},
 			{
-				Names: []string{"esc", "q"}, Help: txt.New("end the practice", "结束练习"),
+				Names: []string{"esc", "q"}, Help: i18n.New("end the practice", "结束练习"),
 				Do:    r.app.Pop,
-				Hints: []screen.Hint{{Rank: 50, Text: txt.New("end", "结束")}},
+				Hints: []screen.Hint{{Rank: 50, Text: i18n.New("end", "结束")}},
 			},
 		},
 		moves,
@@ -57,25 +58,25 @@ func (r *round) declareKeys() []screen.Key {
 	)
 }
 
-func (r *round) needsPoints() *txt.Text {
+func (r *round) needsPoints() i18n.Text {
 	if !r.turn().revealed {
 		return compareFirst
 	}
-	return nil
+	return i18n.Text{}
 }
 
-func (r *round) needsPoint() *txt.Text {
+func (r *round) needsPoint() i18n.Text {
 	if r.turn().revealed && r.action() != tick {
 		return notAPoint
 	}
 	return r.needsPoints()
 }
 
-func (r *round) needsPrevious() *txt.Text {
+func (r *round) needsPrevious() i18n.Text {
 	if r.at == 0 {
 		return firstCard
 	}
-	return nil
+	return i18n.Text{}
 }
 
 // Mouse treats a click on an item like choosing it and pressing enter.

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -25,7 +26,7 @@ type menu struct {
 
 // deck is a selection of cards.
 type deck struct {
-	group *txt.Text // its heading in the menu; may be nil
+	group i18n.Text // its heading in the menu; may be nil
 	name  string
 	cards []int // indexes into menu.cards
 }
@@ -40,9 +41,9 @@ func Open(app *screen.App) bool {
 	m.keys = slices.Concat(
 		[]screen.Key{
 			{
-				Names: []string{"enter", "right", "l"}, Help: txt.New("practise these questions", "练习这组题目"),
+				Names: []string{"enter", "right", "l"}, Help: i18n.New("practise these questions", "练习这组题目"),
 				Do:    m.begin,
-				Hints: []screen.Hint{{Rank: 20, Text: txt.New("begin", "开始")}},
+				Hints: []screen.Hint{{Rank: 20, Text: i18n.New("begin", "开始")}},
 			},
 			{
 				Names: []string{"esc", "q", "left", "h"}, Help: txt.HelpBack,
@@ -80,7 +81,7 @@ func (m *menu) again() []int {
 func (m *menu) decks() []deck {
 	var all, subjects, levels []deck
 	for i := range m.cards {
-		all = addCard(all, nil, allQuestions.In(m.app.Lang), i)
+		all = addCard(all, i18n.Text{}, allQuestions.In(m.app.Lang), i)
 		subjects = addCard(subjects, bySubject, m.cards[i].Subject, i)
 		levels = addCard(levels, byLevel, m.cards[i].Level, i)
 	}
@@ -88,7 +89,7 @@ func (m *menu) decks() []deck {
 }
 
 // addCard adds a card to the named deck, which it creates if needed.
-func addCard(decks []deck, group *txt.Text, name string, card int) []deck {
+func addCard(decks []deck, group i18n.Text, name string, card int) []deck {
 	i := slices.IndexFunc(decks, func(d deck) bool { return d.name == name })
 	if i < 0 {
 		return append(decks, deck{group, name, []int{card}})
@@ -125,7 +126,7 @@ func (m *menu) Draw(area cells.Area) { m.sheet().draw(area) }
 func (m *menu) sheet() *sheet {
 	s := &sheet{app: m.app, width: min(m.app.TextWidth(), menuWidth), chosen: m.chosen}
 	s.blank()
-	var group *txt.Text
+	var group i18n.Text
 	for _, d := range m.decks() {
 		if d.group != group {
 			group = d.group

@@ -3,14 +3,15 @@ package list
 import (
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	tagline  = txt.New("distributed locks, taken apart", "拆开来看分布式锁")
-	allCount = txt.New("all %d lessons", "全部 %d 课")
+	tagline  = i18n.New("distributed locks, taken apart", "拆开来看分布式锁")
+	allCount = i18n.New("all %d lessons", "全部 %d 课")
 )
 
 // listLayout positions the list and the preview.

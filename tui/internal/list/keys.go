@@ -5,6 +5,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -21,21 +22,21 @@ func (l *List) declareKeys() []screen.Key {
 				Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
 			},
 			{
-				Names: []string{"/"}, Help: txt.New("filter the lessons", "筛选课程"),
+				Names: []string{"/"}, Help: i18n.New("filter the lessons", "筛选课程"),
 				Do:    func() { l.filter.Active = true },
 				Hints: []screen.Hint{{Rank: 30, Text: txt.HintSearch}},
 			},
 			{
-				Names: []string{"esc"}, Help: txt.New("show all lessons again", "重新显示全部课程"),
+				Names: []string{"esc"}, Help: i18n.New("show all lessons again", "重新显示全部课程"),
 				Do: l.clearFilter, Off: l.needsFilter,
 			},
 			{
-				Names: []string{"tab", "]"}, Help: txt.New("next chapter", "下一章"),
+				Names: []string{"tab", "]"}, Help: i18n.New("next chapter", "下一章"),
 				Do:    func() { l.moveChapter(1) },
-				Hints: []screen.Hint{{Rank: 40, Text: txt.New("chapter", "章")}},
+				Hints: []screen.Hint{{Rank: 40, Text: i18n.New("chapter", "章")}},
 			},
 			{
-				Names: []string{"shift+tab", "["}, Help: txt.New("previous chapter", "上一章"),
+				Names: []string{"shift+tab", "["}, Help: i18n.New("previous chapter", "上一章"),
 				Do: func() { l.moveChapter(-1) },
 			},
 		},
@@ -45,25 +46,25 @@ func (l *List) declareKeys() []screen.Key {
 			{
 				Names: []string{"q"}, Help: txt.HelpQuit,
 				Do:    l.app.Quit,
-				Hints: []screen.Hint{{Rank: 70, Text: txt.New("quit", "退出")}},
+				Hints: []screen.Hint{{Rank: 70, Text: i18n.New("quit", "退出")}},
 			},
 		},
 		l.app.GlobalKeys(map[string]int{"W": 90, "K": 100}),
 	)
 }
 
-func (l *List) needsLesson() *txt.Text {
+func (l *List) needsLesson() i18n.Text {
 	if l.index() < 0 {
 		return txt.NoLesson
 	}
-	return nil
+	return i18n.Text{}
 }
 
-func (l *List) needsFilter() *txt.Text {
+func (l *List) needsFilter() i18n.Text {
 	if l.filter.Value() == "" {
 		return txt.NoFilter
 	}
-	return nil
+	return i18n.Text{}
 }
 
 func (l *List) clearFilter() {

@@ -3,9 +3,9 @@ package list
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // onPath distinguishes the key of a lesson on the path from its key in its chapter.
@@ -13,35 +13,35 @@ const onPath = "path:"
 
 // offer is an entry that opens another screen.
 type offer struct {
-	title, about *txt.Text
+	title, about i18n.Text
 	key          string // the global key that opens it; empty for the interview
 }
 
 var offers = []offer{
 	{
-		txt.New("Which lock for my case?", "我的场景该用哪种锁？"),
-		txt.New("Answer a few questions about your case. The advice comes with the runs that justify it.",
+		i18n.New("Which lock for my case?", "我的场景该用哪种锁？"),
+		i18n.New("Answer a few questions about your case. The advice comes with the runs that justify it.",
 			"回答几个关于场景的问题，得到选型建议，每条建议都有运行记录为证。"),
 		"W",
 	},
 	{
-		txt.New("Practise for an interview", "面试练习"),
-		txt.New("Answer a question aloud, tick the points you mentioned, then watch it happen in a run.",
+		i18n.New("Practise for an interview", "面试练习"),
+		i18n.New("Answer a question aloud, tick the points you mentioned, then watch it happen in a run.",
 			"先把答案说出来，再勾出提到的要点，最后到运行中亲眼看一看。"),
 		"",
 	},
 	{
-		txt.New("Glossary", "术语表"),
-		txt.New("Lease, watchdog, fencing token and the other terms, each in a few lines.",
+		i18n.New("Glossary", "术语表"),
+		i18n.New("Lease, watchdog, fencing token and the other terms, each in a few lines.",
 			"租约、看门狗、栅栏令牌等术语，每条只有几行。"),
 		"K",
 	},
 }
 
 var (
-	startTitle = txt.New("Start here: %d lessons", "从这里开始：%d 课")
-	doneCount  = txt.New("%d done", "已学 %d 课")
-	orTitle    = txt.New("Or", "或者")
+	startTitle = i18n.New("Start here: %d lessons", "从这里开始：%d 课")
+	doneCount  = i18n.New("%d done", "已学 %d 课")
+	orTitle    = i18n.New("Or", "或者")
 )
 
 // addStart appends the path and the offers, if the library has a path.
@@ -103,10 +103,10 @@ func (l *List) open() {
 }
 
 var (
-	beginText  = txt.New("begin", "开始")
-	againText  = txt.New("see it again", "再看一遍")
-	goOnAt     = txt.New("go on at %s", "从 %s 继续")
-	goOnWithIt = txt.New("go on with %s", "接着看 %s")
+	beginText  = i18n.New("begin", "开始")
+	againText  = i18n.New("see it again", "再看一遍")
+	goOnAt     = i18n.New("go on at %s", "从 %s 继续")
+	goOnWithIt = i18n.New("go on with %s", "接着看 %s")
 )
 
 // opening returns where enter opens a lesson, and the words for it.

@@ -4,9 +4,9 @@ import (
 	"math/bits"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/markdown"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // MaxMeasure is the longest line, in cells, that is still easy to read.
@@ -107,5 +107,5 @@ func (t *Theme) KeyName(key string) string {
 type Meaning struct {
 	Sign string
 	Look cells.Look
-	Text *txt.Text
+	Text i18n.Text
 }

@@ -3,13 +3,14 @@ package looks
 import (
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // VerdictTexts spell out the verdicts. Each takes the variant's name.
-var VerdictTexts = map[catalog.Verdict]*txt.Text{
+var VerdictTexts = map[catalog.Verdict]i18n.Text{
 	catalog.StaysRight: txt.VariantRight,
 	catalog.DataRight:  txt.VariantData,
 	catalog.GoesWrong:  txt.VariantWrong,
@@ -35,7 +36,7 @@ func (t *Theme) Verdict(v catalog.Verdict) (string, cells.Look) {
 
 // VariantLines renders a variant's sign, name and description. Without a description it
 // spells out the verdict.
-func (t *Theme) VariantLines(v catalog.Variant, lang catalog.Lang, width int) []cells.Line {
+func (t *Theme) VariantLines(v catalog.Variant, lang i18n.Lang, width int) []cells.Line {
 	sign, look := t.Verdict(v.Verdict)
 	text := txt.VariantText.Format(lang, v.Name, v.Text)
 	if v.Text == "" {

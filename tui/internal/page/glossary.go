@@ -3,6 +3,7 @@ package page
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -14,9 +15,9 @@ const glossaryName = "glossary"
 func GlossaryKey(app *screen.App) screen.Key {
 	g := &glossary{app: app}
 	return screen.Key{
-		Names: []string{"K"}, Help: txt.New("the glossary", "术语表"),
+		Names: []string{"K"}, Help: i18n.New("the glossary", "术语表"),
 		Do:    g.toggle,
-		Hints: []screen.Hint{{Text: txt.New("glossary", "术语")}},
+		Hints: []screen.Hint{{Text: i18n.New("glossary", "术语")}},
 	}
 }
 

@@ -3,6 +3,7 @@ package page
 import (
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -11,15 +12,15 @@ import (
 
 // LegendScreen is a screen whose signs the help explains.
 type LegendScreen interface {
-	Legend() (signs []looks.Meaning, footnote *txt.Text)
+	Legend() (signs []looks.Meaning, footnote i18n.Text)
 }
 
 // HelpKey returns the key that opens and closes the help for the top screen.
 func HelpKey(app *screen.App) screen.Key {
 	return screen.Key{
-		Names: []string{"?"}, Help: txt.New("this help", "本帮助"),
+		Names: []string{"?"}, Help: i18n.New("this help", "本帮助"),
 		Do:    func() { toggle(app, "help", help{app, app.Top()}) },
-		Hints: []screen.Hint{{Rank: screen.Pinned, Text: txt.New("all keys", "全部按键")}},
+		Hints: []screen.Hint{{Rank: screen.Pinned, Text: i18n.New("all keys", "全部按键")}},
 	}
 }
 
@@ -60,7 +61,7 @@ func (h help) keys(width int) []section {
 	for _, k := range h.about.Keys() {
 		name := h.app.Theme.Fit(h.app.KeyLabels(k.Names, " "), keyColumn-1)
 		text := cells.Line{{Text: k.Help.In(lang)}}
-		if reason := k.WhyOff(); reason != nil {
+		if reason := k.WhyOff(); !reason.IsZero() {
 			text[0].Look = looks.Dim
 			text = append(text, cells.Span{Text: txt.WithReason.Format(lang, reason.In(lang)), Look: looks.Dim})
 		}
@@ -82,11 +83,11 @@ func (h help) legend(s LegendScreen, width int) []section {
 	return append(out, h.note(footnote, width))
 }
 
-func (h help) subheading(text *txt.Text) section {
+func (h help) subheading(text i18n.Text) section {
 	return section{lines: []cells.Line{{{Text: text.In(h.app.Lang), Look: looks.Title}}}}
 }
 
-func (h help) note(text *txt.Text, width int) section {
+func (h help) note(text i18n.Text, width int) section {
 	return section{lines: cells.Wrap(cells.Line{{Text: text.In(h.app.Lang), Look: looks.Dim}}, width)}
 }
 

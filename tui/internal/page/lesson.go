@@ -1,6 +1,7 @@
 package page
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/markdown"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -20,9 +21,9 @@ const LessonKeyName = "t"
 func LessonKey(app *screen.App) screen.Key {
 	l := &lesson{app: app}
 	return screen.Key{
-		Names: []string{LessonKeyName}, Help: txt.New("read the lesson", "阅读课文"),
+		Names: []string{LessonKeyName}, Help: i18n.New("read the lesson", "阅读课文"),
 		Do: func() { toggle(app, "lesson", l) }, Off: l.needsText,
-		Hints: []screen.Hint{{Text: txt.New("read", "课文")}},
+		Hints: []screen.Hint{{Text: i18n.New("read", "课文")}},
 	}
 }
 
@@ -38,14 +39,14 @@ func (l *lesson) read() (heading, text string, ok bool) {
 	return "", "", false
 }
 
-func (l *lesson) needsText() *txt.Text {
+func (l *lesson) needsText() i18n.Text {
 	switch _, text, ok := l.read(); {
 	case !ok:
 		return txt.NothingOpen
 	case text == "":
 		return txt.NoText
 	}
-	return nil
+	return i18n.Text{}
 }
 
 func (l *lesson) heading() string {

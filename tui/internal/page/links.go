@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
@@ -40,16 +41,16 @@ func (p *page) moveToLesson(direction int) {
 	}
 }
 
-func (p *page) needsLinks() *txt.Text {
+func (p *page) needsLinks() i18n.Text {
 	if d := p.document(); len(p.lessonsIn(&d)) == 0 {
 		return txt.NoneNamed
 	}
-	return nil
+	return i18n.Text{}
 }
 
-func (p *page) needsChoice() *txt.Text {
+func (p *page) needsChoice() i18n.Text {
 	if p.chosenLesson(p.document()) == "" {
 		return txt.NoneChosen
 	}
-	return nil
+	return i18n.Text{}
 }

@@ -5,6 +5,7 @@ package page
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -44,14 +45,14 @@ func (p *page) declareKeys() []screen.Key {
 	return slices.Concat(
 		[]screen.Key{
 			{
-				Names: []string{"/"}, Help: txt.New("search in this text", "在本页中搜索"),
+				Names: []string{"/"}, Help: i18n.New("search in this text", "在本页中搜索"),
 				Do:    p.beginSearch,
 				Hints: []screen.Hint{{Rank: 20, Text: txt.HintSearch}},
 			},
 			{
 				Names: []string{"n"}, Help: txt.HelpNextHit,
 				Do: func() { p.moveToHit(1) }, Off: p.needsHits,
-				Hints: []screen.Hint{{Rank: 60, Text: txt.New("next hit", "下一个匹配"), Keys: []string{"n", "N"}}},
+				Hints: []screen.Hint{{Rank: 60, Text: i18n.New("next hit", "下一个匹配"), Keys: []string{"n", "N"}}},
 			},
 			{
 				Names: []string{"N"}, Help: txt.HelpPrevHit,
@@ -64,12 +65,12 @@ func (p *page) declareKeys() []screen.Key {
 				Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
 			},
 			{
-				Names: []string{"tab"}, Help: txt.New("choose the next lesson that is named", "选择课文提到的下一课"),
+				Names: []string{"tab"}, Help: i18n.New("choose the next lesson that is named", "选择课文提到的下一课"),
 				Do: func() { p.moveToLesson(1) }, Off: p.needsLinks,
-				Hints: []screen.Hint{{Rank: 50, Text: txt.New("lesson", "选课")}},
+				Hints: []screen.Hint{{Rank: 50, Text: i18n.New("lesson", "选课")}},
 			},
 			{
-				Names: []string{"shift+tab"}, Help: txt.New("choose the lesson named before", "选择课文提到的上一课"),
+				Names: []string{"shift+tab"}, Help: i18n.New("choose the lesson named before", "选择课文提到的上一课"),
 				Do: func() { p.moveToLesson(-1) }, Off: p.needsLinks,
 			},
 			{
@@ -78,7 +79,7 @@ func (p *page) declareKeys() []screen.Key {
 				Hints: []screen.Hint{{Rank: 40, Text: txt.HintOpen}},
 			},
 		},
-		screen.LineKeys(txt.New("scroll", "滚动"), p.scrollBy),
+		screen.LineKeys(i18n.New("scroll", "滚动"), p.scrollBy),
 		screen.PageKeys(func() int { return p.app.TextRows() - 1 }, p.scrollBy),
 		p.app.GlobalKeys(nil),
 	)

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"unicode"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // setting holds the inputs of a text's layout.
 type setting struct {
 	width, height int
-	lang          catalog.Lang
+	lang          i18n.Lang
 }
 
 // bookmark is a reading position that can be found again in any setting.

@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -47,11 +48,11 @@ func TestRefit_keepsChosenLink(t *testing.T) {
 // terms is a library whose glossary has another order in each language.
 type terms struct{ screentest.Fixtures }
 
-func (*terms) Glossary(lang catalog.Lang) []catalog.Term {
+func (*terms) Glossary(lang i18n.Lang) []catalog.Term {
 	var out []catalog.Term
 	for i := range 12 {
 		n := i
-		if lang == catalog.Chinese {
+		if lang == i18n.Chinese {
 			n = i * 5 % 12
 		}
 		id := string(rune('a' + n))

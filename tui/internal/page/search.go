@@ -6,10 +6,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 func (p *page) Prompt() *screen.Prompt { return &p.search.Prompt }
@@ -31,7 +31,7 @@ func (p *page) beginSearch() {
 	p.search.Begin(d.startOf(p.scroll))
 }
 
-func (p *page) needsHits() *txt.Text { return p.currentSearch().WhyNoHits() }
+func (p *page) needsHits() i18n.Text { return p.currentSearch().WhyNoHits() }
 
 // currentSearch returns the search with its hits updated for the size and language.
 func (p *page) currentSearch() *screen.Search {

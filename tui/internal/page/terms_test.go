@@ -5,7 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -16,10 +17,10 @@ type stressing struct {
 }
 
 func (s *stressing) Open(context.Context, string, string) (*catalog.Recording, error) {
-	return &catalog.Recording{Texts: map[catalog.Lang]catalog.Text{catalog.English: {Lesson: s.text}}}, nil
+	return &catalog.Recording{Texts: map[i18n.Lang]catalog.Text{i18n.English: {Lesson: s.text}}}, nil
 }
 
-func (*stressing) Glossary(catalog.Lang) []catalog.Term {
+func (*stressing) Glossary(i18n.Lang) []catalog.Term {
 	more := strings.Repeat("\n\nMore.", 8)
 	return []catalog.Term{
 		{ID: "top", Name: "Belief", Text: more},

@@ -3,20 +3,20 @@ package player
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	textAnswer     = txt.New("Answer: %s", "答案：%s")
-	textRight      = txt.New("Right.", "答对了。")
-	textYourAnswer = txt.New("Your answer: %s", "你的回答：%s")
-	textRightIn    = txt.New("With %s your answer is right. Press v to see it.", "在 %s 中你的回答是对的，按 v 查看。")
-	textWatch      = txt.New("Go on to see the answer", "往下看，答案稍后揭晓")
+	textAnswer     = i18n.New("Answer: %s", "答案：%s")
+	textRight      = i18n.New("Right.", "答对了。")
+	textYourAnswer = i18n.New("Your answer: %s", "你的回答：%s")
+	textRightIn    = i18n.New("With %s your answer is right. Press v to see it.", "在 %s 中你的回答是对的，按 v 查看。")
+	textWatch      = i18n.New("Go on to see the answer", "往下看，答案稍后揭晓")
 )
 
 // answerStep returns the step at which a question's answer is told.
@@ -55,7 +55,7 @@ func (p *Player) tellAnswer() bool {
 		keys := p.onwardKeys()
 		if other := p.rightIn(&q, choice); other != "" {
 			see := func() { p.seeAnswer(p.predictionOf(q.Event), other) }
-			keys = append(keys, action(txt.New("see your answer happen", "看看你的回答何时成立"), see, variantKey))
+			keys = append(keys, action(i18n.New("see your answer happen", "看看你的回答何时成立"), see, variantKey))
 		} else {
 			flip := p.dismissing(p.flipKey())
 			flip.Hints = []screen.Hint{{Rank: actionRank, Text: hintVariant}}
@@ -79,7 +79,7 @@ func (p *Player) onwardKeys() []screen.Key {
 	return []screen.Key{
 		action(hintNext, onward(p.forward), forwardKey, "l"),
 		action(hintNextStop, onward(p.toNextStop), "m", "enter"),
-		unhinted(action(txt.New("close the answer", "关闭答案"), p.closeDialog, "esc")),
+		unhinted(action(i18n.New("close the answer", "关闭答案"), p.closeDialog, "esc")),
 	}
 }
 

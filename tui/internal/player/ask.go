@@ -4,25 +4,25 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	hintAnswer = txt.New("answer", "回答")
-	hintShowMe = txt.New("just show me", "直接看")
+	hintAnswer = i18n.New("answer", "回答")
+	hintShowMe = i18n.New("just show me", "直接看")
 )
 
 // ask returns the dialog of a question. The text of a stop stays above the choices.
 func (p *Player) ask(q *catalog.Prediction) *dialog {
 	d := p.choice(len(q.Choices), func(choice int) { p.answer(q.Event, choice) })
 	d.keys = append(d.keys,
-		action(txt.New("stop asking", "不再提问"), p.toggleQuestions, "a"),
-		unhinted(action(txt.New("close the question", "关闭问题"), func() { p.note(q.Event, skipped) }, "esc")))
+		action(i18n.New("stop asking", "不再提问"), p.toggleQuestions, "a"),
+		unhinted(action(i18n.New("close the question", "关闭问题"), func() { p.note(q.Event, skipped) }, "esc")))
 	d.panel = func() *panel.Panel {
 		var b *panel.Panel
 		if slices.Contains(p.line().Stops, p.step) && p.app.Height >= roomForStop {
@@ -47,7 +47,7 @@ const roomForStop = 20
 // choice returns a dialog, without a panel, whose first n keys choose one of n answers.
 func (p *Player) choice(n int, answer func(choice int)) *dialog {
 	keys := append(answerKeys(n, answer),
-		unhinted(action(txt.New("give the chosen answer", "提交选中的回答"), func() {
+		unhinted(action(i18n.New("give the chosen answer", "提交选中的回答"), func() {
 			if p.quiz.pointer == 0 {
 				p.quiz.pointer = 1
 				return

@@ -5,7 +5,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
@@ -19,14 +20,14 @@ const (
 )
 
 var (
-	textWhatBreaks = txt.New("What breaks %s?", "什么会让 %s 出错？")
-	textOneFault   = txt.New("One fault", "一个故障")
-	textTwoFaults  = txt.New("Two faults", "两个故障")
-	textFaults     = txt.New("%d faults", "%d 个故障")
-	textTried      = txt.New("%d of %d tried", "已试 %d/%d")
-	textAllTried   = txt.New("done", "已完成")
-	textNotNeeded  = txt.New("not needed so far", "暂时用不到")
-	textNoSearch   = txt.New("The search failed", "搜索失败")
+	textWhatBreaks = i18n.New("What breaks %s?", "什么会让 %s 出错？")
+	textOneFault   = i18n.New("One fault", "一个故障")
+	textTwoFaults  = i18n.New("Two faults", "两个故障")
+	textFaults     = i18n.New("%d faults", "%d 个故障")
+	textTried      = i18n.New("%d of %d tried", "已试 %d/%d")
+	textAllTried   = i18n.New("done", "已完成")
+	textNotNeeded  = i18n.New("not needed so far", "暂时用不到")
+	textNoSearch   = i18n.New("The search failed", "搜索失败")
 )
 
 // hunt is a search for faults that break one run.
@@ -60,7 +61,7 @@ func (p *Player) searchOn(h *hunt) {
 	id := idOf(p.run.setup)
 	p.open(&dialog{
 		panel: func() *panel.Panel { return p.progressPanel(h.state.Load()) }, lasts: true,
-		keys: []screen.Key{action(txt.New("stop for now", "暂停搜索"), stop, "esc", "q", "b")},
+		keys: []screen.Key{action(i18n.New("stop for now", "暂停搜索"), stop, "esc", "q", "b")},
 		closed: func() {
 			if stop(); h.result == nil {
 				delete(p.hunts, id)
@@ -119,11 +120,11 @@ func (p *Player) faults(n int) string {
 }
 
 func (p *Player) showFinding(h *hunt) {
-	r, look, more := h.result, looks.Title, txt.New("search on", "继续搜索")
-	keys := []screen.Key{action(txt.New("try something yourself", "自己试试"), p.whatIf, "w")}
+	r, look, more := h.result, looks.Title, i18n.New("search on", "继续搜索")
+	keys := []screen.Key{action(i18n.New("try something yourself", "自己试试"), p.whatIf, "w")}
 	if r.Found {
-		look, more = looks.Bad, txt.New("find another way", "再找一种")
-		keys[0] = action(txt.New("watch it happen", "看它怎样发生"), func() { p.watchFinding(r) }, "enter")
+		look, more = looks.Bad, i18n.New("find another way", "再找一种")
+		keys[0] = action(i18n.New("watch it happen", "看它怎样发生"), func() { p.watchFinding(r) }, "enter")
 	}
 	if r.More {
 		keys = append(keys, action(more, func() { p.searchOn(h) }, "b"))

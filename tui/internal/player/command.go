@@ -3,7 +3,8 @@ package player
 import (
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/moment"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
@@ -12,8 +13,8 @@ import (
 )
 
 var (
-	textCommand = txt.New("This command opens this moment", "这条命令可以打开此刻")
-	textCopied  = txt.New("It is on the clipboard, if your terminal allows that.", "如果终端允许，它已复制到剪贴板。")
+	textCommand = i18n.New("This command opens this moment", "这条命令可以打开此刻")
+	textCopied  = i18n.New("It is on the clipboard, if your terminal allows that.", "如果终端允许，它已复制到剪贴板。")
 )
 
 // command returns the shell command that opens the cursor's step, or "" if there is none.

@@ -29,7 +29,7 @@ func (p *Player) counterpart() string {
 func (p *Player) loadBeside() {
 	p.cancel(slotBeside)
 	p.beside = nil
-	p.comparing = p.comparing && p.needsVariants() == nil
+	p.comparing = p.comparing && p.needsVariants().IsZero()
 	if !p.comparing {
 		return
 	}

@@ -6,8 +6,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -67,7 +67,7 @@ func TestCursor_alwaysVisible(t *testing.T) {
 }
 
 func TestMoveToMark_unmarkedParting(t *testing.T) {
-	a := openTrace(t, catalog.English, tracetest.LongPause())
+	a := openTrace(t, i18n.English, tracetest.LongPause())
 	screentest.Press(a, "g", "m", "m")
 	wantStep(t, a, 8)
 	screentest.WantSeen(t, a, "A still thinks it has the lock")

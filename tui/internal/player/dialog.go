@@ -1,6 +1,7 @@
 package player
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
@@ -88,7 +89,7 @@ func (p *Player) scrollDialog(d *dialog, by int) {
 }
 
 // showError reports a failure below the run, or instead of it if there is none.
-func (p *Player) showError(title *txt.Text, err error) {
+func (p *Player) showError(title i18n.Text, err error) {
 	if p.run == nil {
 		p.fail(err)
 		return
@@ -97,7 +98,7 @@ func (p *Player) showError(title *txt.Text, err error) {
 }
 
 // tell opens a dialog that only shows a text.
-func (p *Player) tell(title *txt.Text, look cells.Look, text string) {
+func (p *Player) tell(title i18n.Text, look cells.Look, text string) {
 	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, panel: func() *panel.Panel {
 		b := p.newPanel(p.tr(title), look)
 		b.Say(text, looks.Plain)
@@ -105,13 +106,13 @@ func (p *Player) tell(title *txt.Text, look cells.Look, text string) {
 	}})
 }
 
-func (p *Player) closeKey(text *txt.Text) screen.Key { return action(text, p.closeDialog, "esc", "q") }
+func (p *Player) closeKey(text i18n.Text) screen.Key { return action(text, p.closeDialog, "esc", "q") }
 
 // actionRank follows the rank of the arrows. Hints of one rank keep their order.
 const actionRank = 15
 
 // action returns a key with the same text in the help and in the footer.
-func action(text *txt.Text, do func(), names ...string) screen.Key {
+func action(text i18n.Text, do func(), names ...string) screen.Key {
 	return screen.Key{Names: names, Help: text, Do: do, Hints: []screen.Hint{{Rank: actionRank, Text: text}}}
 }
 

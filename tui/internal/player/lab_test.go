@@ -13,9 +13,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -32,7 +33,7 @@ type fakeLab struct {
 	variants int        // how many variants each lesson keeps; 0 means all
 }
 
-func (l *fakeLab) Chapters(lang catalog.Lang) []catalog.Chapter {
+func (l *fakeLab) Chapters(lang i18n.Lang) []catalog.Chapter {
 	chapters := slices.Clone(l.Fixtures.Chapters(lang))
 	for i := range chapters {
 		lessons := slices.Clone(chapters[i].Lessons)
@@ -45,7 +46,7 @@ func (l *fakeLab) Chapters(lang catalog.Lang) []catalog.Chapter {
 	return chapters
 }
 
-func english(text string) catalog.Words { return catalog.Words{catalog.English: text} }
+func english(text string) catalog.Words { return catalog.Words{i18n.English: text} }
 
 func adding(c catalog.Change, fault string) catalog.Change {
 	return catalog.Change{If: append(slices.Clone(c.If), fault)}
@@ -56,14 +57,14 @@ func (l *fakeLab) Open(ctx context.Context, id, variant string) (*catalog.Record
 	if err != nil {
 		return nil, err
 	}
-	text := rec.Texts[catalog.English]
+	text := rec.Texts[i18n.English]
 	for _, step := range []int{8, 22, 23} {
 		text.Predictions = append(text.Predictions, catalog.Prediction{
 			Event: step, Text: fmt.Sprintf("Who owns it after step %d?", step), Answer: 2,
 			Choices: []catalog.Choice{{Text: "A"}, {Text: "B", Variants: []string{"compare-and-delete"}}, {Text: "nobody"}},
 		})
 	}
-	return &catalog.Recording{Trace: rec.Trace, Texts: map[catalog.Lang]catalog.Text{catalog.English: text}}, nil
+	return &catalog.Recording{Trace: rec.Trace, Texts: map[i18n.Lang]catalog.Text{i18n.English: text}}, nil
 }
 
 func (*fakeLab) Offers(_ context.Context, s catalog.Setup, _ int) (offers []catalog.Offer, _ error) {
@@ -93,7 +94,7 @@ func (l *fakeLab) Try(ctx context.Context, s catalog.Setup) (*catalog.Trial, err
 	}
 	name, breaks := strings.Join(s.Change.If, "+"), slices.Contains(s.Change.If, "long")
 	return &catalog.Trial{
-		Recording: &catalog.Recording{Trace: run}, Name: catalog.Words{catalog.English: name, catalog.Chinese: "改" + name},
+		Recording: &catalog.Recording{Trace: run}, Name: catalog.Words{i18n.English: name, i18n.Chinese: "改" + name},
 		Matters: breaks, Breaks: breaks, Effect: english("The effect."), Step: 15,
 	}, nil
 }

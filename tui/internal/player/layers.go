@@ -3,8 +3,8 @@ package player
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // Keys implements [screen.Screen]. The keys of a mode cover the player's, and those of a
@@ -24,7 +24,7 @@ func (p *Player) Keys() []screen.Key {
 		keys = cover(p.dialogKeys(d), mapKeys(keys, p.dismissing))
 	}
 	if p.run != nil && p.busy(slotRun) {
-		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: txt.New("cancel the run", "取消运行"), Do: p.cancelRun}}, keys)
+		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: i18n.New("cancel the run", "取消运行"), Do: p.cancelRun}}, keys)
 	}
 	return slices.Concat(keys, p.app.GlobalKeys(nil))
 }

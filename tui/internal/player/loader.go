@@ -7,9 +7,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // slowRun is how long a run may take before the footer mentions it.
@@ -19,7 +19,7 @@ var (
 	errNoRun = errors.New("the lesson has no recorded run")
 	errNoLab = errors.New("the runs of this library cannot be changed")
 
-	textRunning = txt.New("running %s… esc cancels", "正在运行 %s…… 按 esc 取消")
+	textRunning = i18n.New("running %s… esc cancels", "正在运行 %s…… 按 esc 取消")
 )
 
 // runID identifies a run. Runs are deterministic, so it also serves as a cache key.

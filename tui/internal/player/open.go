@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
-	"github.com/lockstep-sim/lockstep/internal/timeline/moment"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 )
 
-var textNoSuchInstant = txt.New(
+var textNoSuchInstant = i18n.New(
 	"No step at %s; this is the last one before it.",
 	"%s 处没有步骤；这里是它之前的最后一步。")
 

@@ -9,20 +9,20 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	textNotOwn    = txt.New("only your own variants have changes", "只有你自己的变体才有改动")
-	textUndone    = txt.New("Undone; w, then enter, repeats it: %s", "已撤销，按 w 再按 enter 可重做：%s")
-	textName      = txt.New("name: ", "名称：")
-	textNameTaken = txt.New("this name is taken", "这个名称已被使用")
-	textSaved     = txt.New("Saved as a scenario file", "已保存为场景文件")
-	textNotSaved  = txt.New("The file could not be saved", "文件未能保存")
+	textNotOwn    = i18n.New("only your own variants have changes", "只有你自己的变体才有改动")
+	textUndone    = i18n.New("Undone; w, then enter, repeats it: %s", "已撤销，按 w 再按 enter 可重做：%s")
+	textName      = i18n.New("name: ", "名称：")
+	textNameTaken = i18n.New("this name is taken", "这个名称已被使用")
+	textSaved     = i18n.New("Saved as a scenario file", "已保存为场景文件")
+	textNotSaved  = i18n.New("The file could not be saved", "文件未能保存")
 )
 
 // edits remembers how the user's variants came about.
@@ -87,11 +87,11 @@ func (p *Player) freeName(name string) string {
 	return free
 }
 
-func (p *Player) needsOwn() *txt.Text {
+func (p *Player) needsOwn() i18n.Text {
 	if p.setupOf(p.variant).Change.IsZero() {
 		return textNotOwn
 	}
-	return nil
+	return i18n.Text{}
 }
 
 // parent returns the run before the last change. For a variant of an earlier session, that

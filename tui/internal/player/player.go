@@ -6,13 +6,13 @@ package player
 import (
 	"cmp"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // Player is the user's position in one lesson.
@@ -82,28 +82,28 @@ func (p *Player) LessonText() (heading, text string, ok bool) {
 	return p.lesson.Title, p.run.Text(p.app.Lang).Lesson, true
 }
 
-var helpVerdict = txt.New(
+var helpVerdict = i18n.New(
 	"With questions on, a variant gets its sign once you have seen it to the end.",
 	"开启提问时，看完一个变体后才会显示它的对错标记。")
 
 // Legend implements [page.LegendScreen].
-func (p *Player) Legend() ([]looks.Meaning, *txt.Text) {
+func (p *Player) Legend() ([]looks.Meaning, i18n.Text) {
 	return runview.Legend(p.app.Theme), helpVerdict
 }
 
-var helpCount = txt.New(
+var helpCount = i18n.New(
 	"5l goes five steps on, 12G to step 12, 5v to the fifth variant. While a question is open, 1 to 4 answer it.",
 	"5l 前进五步，12G 跳到第 12 步，5v 切到第五个变体。提问时，1 到 4 用来回答。")
 
 // CountHelp implements [screen.Counter].
-func (p *Player) CountHelp() *txt.Text { return helpCount }
+func (p *Player) CountHelp() i18n.Text { return helpCount }
 
 func (p *Player) line() *timeline.Timeline { return p.run.Line }
 
 // tr returns an interface text in the user's language.
-func (p *Player) tr(t *txt.Text, args ...any) string { return t.Format(p.app.Lang, args...) }
+func (p *Player) tr(t i18n.Text, args ...any) string { return t.Format(p.app.Lang, args...) }
 
 // words returns a text of the library in the user's language, or else in English.
-func (p *Player) words(w catalog.Words) string { return cmp.Or(w[p.app.Lang], w[catalog.English]) }
+func (p *Player) words(w catalog.Words) string { return cmp.Or(w[p.app.Lang], w[i18n.English]) }
 
-func (p *Player) notify(t *txt.Text, args ...any) { p.app.Notice = p.tr(t, args...) }
+func (p *Player) notify(t i18n.Text, args ...any) { p.app.Notice = p.tr(t, args...) }

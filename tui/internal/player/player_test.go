@@ -6,9 +6,10 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/list"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
@@ -17,7 +18,7 @@ import (
 )
 
 type options struct {
-	Lang    catalog.Lang
+	Lang    i18n.Lang
 	Lesson  string
 	Variant string
 }
@@ -37,7 +38,7 @@ func launch(t testing.TB, width, height int, opts options) *screen.App {
 	a := overList(t, &screentest.Fixtures{}, width, height)
 	a.Progress.SetQuestions(false)
 	a.Progress.SetLaterSteps(true)
-	if opts.Lang == catalog.Chinese {
+	if opts.Lang == i18n.Chinese {
 		a.SwitchLang()
 	}
 	a.Open(catalog.Link{Lesson: opts.Lesson, Variant: opts.Variant})
@@ -52,7 +53,7 @@ func start(t testing.TB, width, height int, opts options) *screen.App {
 }
 
 // openTrace shows the last step of a trace.
-func openTrace(t *testing.T, lang catalog.Lang, tr *trace.Trace) *screen.App {
+func openTrace(t *testing.T, lang i18n.Lang, tr *trace.Trace) *screen.App {
 	a := start(t, 120, 40, options{Lang: lang, Lesson: "own", Variant: "only"})
 	playerOf(a).show("only", runOf(tr), tr.Len())
 	return a

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 func (p *Player) togglePresenting() {
@@ -17,14 +17,14 @@ func (p *Player) togglePresenting() {
 // presentKeys include what clickers send: page keys, arrows, and b or a full stop to blank.
 func (p *Player) presentKeys() []screen.Key {
 	keys := []screen.Key{
-		action(txt.New("next stop: first the question, then the answer", "下一处：先提问，再揭晓"), p.forward, forwardKey, "l", "pgdown", " ", "down", "j", "enter"),
+		action(i18n.New("next stop: first the question, then the answer", "下一处：先提问，再揭晓"), p.forward, forwardKey, "l", "pgdown", " ", "down", "j", "enter"),
 		action(helpPreviousStop, func() { p.MoveTo(p.nextStop(p.step, -1)) }, "left", "h", "pgup", "up", "k"),
-		action(txt.New("blank the screen", "黑屏"), func() { p.blank = true }, "b", "."),
+		action(i18n.New("blank the screen", "黑屏"), func() { p.blank = true }, "b", "."),
 	}
 	if q := p.question(); q != nil && p.dialog == nil {
 		keys = append(keys, answerKeys(len(q.Choices), func(choice int) { p.answer(q.Event, choice) })...)
 	}
-	return append(mapKeys(keys, unhinted), action(txt.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q"))
+	return append(mapKeys(keys, unhinted), action(i18n.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q"))
 }
 
 // blankKeys make every key bring the screen back, and leave the footer empty.

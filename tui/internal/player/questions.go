@@ -3,8 +3,8 @@ package player
 import (
 	"maps"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // skipsBeforeHint is the number of questions skipped in a row before the player mentions
@@ -15,9 +15,9 @@ const skipsBeforeHint = 3
 const skipped = -1
 
 var (
-	textQuestionsOn  = txt.New("Questions are on, in all lessons.", "已开启提问，对所有课生效。")
-	textQuestionsOff = txt.New("Questions are off, in all lessons. Press a to turn them on again.", "已关闭提问，对所有课生效。按 a 重新开启。")
-	textSkipping     = txt.New("Prefer to just watch? Press a to turn the questions off.", "只想看看？按 a 可以关闭提问。")
+	textQuestionsOn  = i18n.New("Questions are on, in all lessons.", "已开启提问，对所有课生效。")
+	textQuestionsOff = i18n.New("Questions are off, in all lessons. Press a to turn them on again.", "已关闭提问，对所有课生效。按 a 重新开启。")
+	textSkipping     = i18n.New("Prefer to just watch? Press a to turn the questions off.", "只想看看？按 a 可以关闭提问。")
 )
 
 type questionID struct {

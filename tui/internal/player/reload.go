@@ -6,18 +6,18 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // watchEvery is the time between two looks at the user's file.
 const watchEvery = 300 * time.Millisecond
 
 var (
-	textReloaded    = txt.New("The file was saved; this is the new run.", "文件已保存，这是新的运行。")
-	textVariantGone = txt.New("The saved file no longer has %s; this is its first variant.", "刚保存的文件里已没有 %s，这是它的第一个变体。")
-	textMisfit      = txt.New("Your change does not fit the saved file", "你的改动不适用于刚保存的文件")
-	textWrongFile   = txt.New("The file has an error; the old run stays", "文件有错误，仍显示之前的运行")
+	textReloaded    = i18n.New("The file was saved; this is the new run.", "文件已保存，这是新的运行。")
+	textVariantGone = i18n.New("The saved file no longer has %s; this is its first variant.", "刚保存的文件里已没有 %s，这是它的第一个变体。")
+	textMisfit      = i18n.New("Your change does not fit the saved file", "你的改动不适用于刚保存的文件")
+	textWrongFile   = i18n.New("The file has an error; the old run stays", "文件有错误，仍显示之前的运行")
 )
 
 // watch follows the lesson's file, if it has one.
@@ -31,8 +31,8 @@ func (p *Player) watch() {
 		for sleep(ctx, watchEvery) {
 			id, err := file.Reload(ctx)
 			if id != "" {
-				l.lib.Chapters(catalog.English) // runs the variants here, not on the screen's goroutine
-				l.reloaded.Store(&id)           // outlives this job, which may be cancelled by now
+				l.lib.Chapters(i18n.English) // runs the variants here, not on the screen's goroutine
+				l.reloaded.Store(&id)        // outlives this job, which may be cancelled by now
 			}
 			if id != "" || err != nil {
 				return func() { p.fileSaved(id, err) }

@@ -3,12 +3,12 @@ package player
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-var textNotSoFar = txt.New("nothing found for %q so far; f shows later steps", "到目前为止没有找到 %q；按 f 显示后续步骤")
+var textNotSoFar = i18n.New("nothing found for %q so far; f shows later steps", "到目前为止没有找到 %q；按 f 显示后续步骤")
 
 // Prompt implements [screen.Editor].
 func (p *Player) Prompt() *screen.Prompt {

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -26,13 +26,13 @@ func TestSearch_keys(t *testing.T) {
 
 func TestSearch_visibleText(t *testing.T) {
 	for _, c := range []struct {
-		lang  catalog.Lang
+		lang  i18n.Lang
 		query string
 		step  int // the first hit
 	}{
-		{catalog.English, "broken", 22}, {catalog.English, "deleted", 22}, {catalog.English, "has the lock", 5}, {catalog.English, "owner releases", 22},
-		{catalog.English, "still thinks", 22}, {catalog.English, "DEL", 21}, // not the expiry, whose row does not say "deleted"
-		{catalog.Chinese, "互斥", 29}, {catalog.Chinese, "违反", 22}, {catalog.Chinese, "已删除", 22}, {catalog.Chinese, "以为", 22},
+		{i18n.English, "broken", 22}, {i18n.English, "deleted", 22}, {i18n.English, "has the lock", 5}, {i18n.English, "owner releases", 22},
+		{i18n.English, "still thinks", 22}, {i18n.English, "DEL", 21}, // not the expiry, whose row does not say "deleted"
+		{i18n.Chinese, "互斥", 29}, {i18n.Chinese, "违反", 22}, {i18n.Chinese, "已删除", 22}, {i18n.Chinese, "以为", 22},
 	} {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID, Lang: c.lang})
 		screentest.Press(a, "/", c.query)
@@ -47,7 +47,7 @@ func TestSearch_phraseBeforeWords(t *testing.T) {
 	for _, text := range []string{"the lease of a lock ends", "lock: a lease", "A lock is free", "nothing"} {
 		r.Add(0, trace.Event{Actor: "A", Kind: trace.KindNote, Text: text})
 	}
-	a := openTrace(t, catalog.English, r.Trace(trace.Header{Actors: []trace.Actor{{Name: "A", Role: trace.RoleClient}}}))
+	a := openTrace(t, i18n.English, r.Trace(trace.Header{Actors: []trace.Actor{{Name: "A", Role: trace.RoleClient}}}))
 	for query, want := range map[string]match.Hits{
 		"a  Lock": {1, 3}, "lease lock": {1, 2}, "ends lock": {1}, "ends nothing": nil, "note": nil, " ": nil,
 	} {

@@ -3,9 +3,9 @@ package player
 import (
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -24,13 +24,13 @@ func queue() *trace.Trace {
 }
 
 func TestDraw_transactions(t *testing.T) {
-	a := openTrace(t, catalog.English, tracetest.Transactions())
+	a := openTrace(t, i18n.English, tracetest.Transactions())
 	screentest.Press(a, "tab", "tab", "z")
 	screentest.WantSeen(t, a, "A in transaction · holds row 1 · sees stock=3", "B waits for row 1 (A)")
 }
 
 func TestDraw_watchers(t *testing.T) {
-	a := openTrace(t, catalog.English, queue())
+	a := openTrace(t, i18n.English, queue())
 	screentest.Press(a, "tab", "tab", "z")
 	screentest.WantSeen(t, a, "lock-1 = A#1", "watched by B, C, D +2", "lock-2 = B#1", "watched by A", "with the session of B")
 	screentest.Press(a, "L")
@@ -60,7 +60,7 @@ func TestDraw_tallies(t *testing.T) {
 			"releasing", "正在释放"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := openTrace(t, catalog.English, tracetest.Servers(c.servers, nil, c.steps...))
+			a := openTrace(t, i18n.English, tracetest.Servers(c.servers, nil, c.steps...))
 			playerOf(a).MoveTo(len(c.steps))
 			screentest.WantSeen(t, a, c.en)
 			screentest.Press(a, "L")

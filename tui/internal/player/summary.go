@@ -1,19 +1,19 @@
 package player
 
 import (
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	textForesaw    = txt.New("You foresaw %d of %d.", "你猜对了 %d 题，共答 %d 题。")
-	textFinish     = txt.New("go on with %s", "接着看 %s")
-	textNextLesson = txt.New("next lesson: %s", "下一课：%s")
-	textPathDone   = txt.New("You have finished the path. Press q for all lessons and interview practice.", "入门路线学完了。按 q 查看全部课程和面试练习。")
+	textForesaw    = i18n.New("You foresaw %d of %d.", "你猜对了 %d 题，共答 %d 题。")
+	textFinish     = i18n.New("go on with %s", "接着看 %s")
+	textNextLesson = i18n.New("next lesson: %s", "下一课：%s")
+	textPathDone   = i18n.New("You have finished the path. Press q for all lessons and interview practice.", "入门路线学完了。按 q 查看全部课程和面试练习。")
 )
 
 // remember records how far the user has come.
@@ -50,12 +50,12 @@ func (p *Player) summaryKeys() []screen.Key {
 		if p.branched.Variant == variant {
 			step = p.branched.Step
 		}
-		return []screen.Key{action(txt.New("go on", "继续"), func() { p.switchTo(variant, func() { p.MoveTo(step) }) }, "enter")}
+		return []screen.Key{action(i18n.New("go on", "继续"), func() { p.switchTo(variant, func() { p.MoveTo(step) }) }, "enter")}
 	}
 	if _, ok := p.app.NextLesson(p.lesson.ID); !ok {
 		return nil
 	}
-	return []screen.Key{action(txt.New("next lesson", "下一课"), func() { p.app.OpenNext(p.lesson.ID) }, "enter")}
+	return []screen.Key{action(i18n.New("next lesson", "下一课"), func() { p.app.OpenNext(p.lesson.ID) }, "enter")}
 }
 
 // scoreText says how many of the user's answers were right, if there were any.
@@ -92,7 +92,7 @@ func (p *Player) suggestsVariant() bool {
 // suggestion returns the variant that comes next and whether its sign is hidden. The current
 // variant stands for none.
 func (p *Player) suggestion() (next catalog.Variant, hidden bool) {
-	if p.needsVariants() != nil || !p.suggestsVariant() {
+	if !p.needsVariants().IsZero() || !p.suggestsVariant() {
 		return catalog.Variant{Name: p.variant}, false
 	}
 	name := p.variantAfter(1)

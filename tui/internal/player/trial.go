@@ -4,7 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
@@ -13,19 +14,19 @@ import (
 )
 
 var (
-	textCannotRun    = txt.New("This does not run", "无法运行")
-	textInstantGone  = txt.New("Nothing happens at %s in this run; this is the last step before.", "这次运行在 %s 没有步骤，已停在它之前的最后一步。")
-	textGuess        = txt.New("%s. What comes of it?", "%s，结果会怎样？")
-	textNewVariant   = txt.New("New variant: %s", "新变体：%s")
-	textNoDifference = txt.New("No difference: %s", "没有区别：%s")
-	hintTry          = txt.New("try %s", "试试 %s")
+	textCannotRun    = i18n.New("This does not run", "无法运行")
+	textInstantGone  = i18n.New("Nothing happens at %s in this run; this is the last step before.", "这次运行在 %s 没有步骤，已停在它之前的最后一步。")
+	textGuess        = i18n.New("%s. What comes of it?", "%s，结果会怎样？")
+	textNewVariant   = i18n.New("New variant: %s", "新变体：%s")
+	textNoDifference = i18n.New("No difference: %s", "没有区别：%s")
+	hintTry          = i18n.New("try %s", "试试 %s")
 )
 
 // guesses are the outcomes of a change, in the order of [outcome].
-var guesses = []*txt.Text{
-	txt.New("a rule breaks that held before", "原本成立的规则被违反"),
-	txt.New("things go differently, but nothing new breaks", "过程变了，但没有新的规则被违反"),
-	txt.New("no difference", "没有区别"),
+var guesses = []i18n.Text{
+	i18n.New("a rule breaks that held before", "原本成立的规则被违反"),
+	i18n.New("things go differently, but nothing new breaks", "过程变了，但没有新的规则被违反"),
+	i18n.New("no difference", "没有区别"),
 }
 
 func outcome(t *catalog.Trial) int {
@@ -119,7 +120,7 @@ func (p *Player) showResult(guess int, isNew bool) {
 	useless := isNew && !p.run.trial.Matters
 	if useless {
 		d.keys = []screen.Key{
-			action(txt.New("something else", "换一个"), func() { p.discard(p.whatIf) }, "w"),
+			action(i18n.New("something else", "换一个"), func() { p.discard(p.whatIf) }, "w"),
 			action(txt.HintBack, func() { p.discard(p.closeDialog) }, "esc", "q"),
 		}
 	}
@@ -143,7 +144,7 @@ func (p *Player) showResult(guess int, isNew bool) {
 
 // thresholdKey returns the key that tries the length from which a fault matters.
 func (p *Player) thresholdKey(t *catalog.Threshold, replace bool) screen.Key {
-	text := txt.New(hintTry.Format(catalog.English, t.Length), hintTry.Format(catalog.Chinese, t.Length))
+	text := i18n.New(hintTry.Format(i18n.English, t.Length), hintTry.Format(i18n.Chinese, t.Length))
 	run := func() { p.change(t.Change, false) }
 	if replace {
 		return action(text, func() { p.discard(run) }, "enter")
@@ -153,19 +154,19 @@ func (p *Player) thresholdKey(t *catalog.Threshold, replace bool) screen.Key {
 
 func (p *Player) resultKeys() []screen.Key {
 	first := p.run.trial.Step
-	onward := action(txt.New("first difference", "第一处不同"), func() { p.MoveTo(first) }, "m")
+	onward := action(i18n.New("first difference", "第一处不同"), func() { p.MoveTo(first) }, "m")
 	if first == 0 || first == p.step {
 		onward = action(hintNextStop, func() { p.moveToMark(p.times(), 1) }, "m")
 	}
 	return []screen.Key{
 		onward,
-		action(txt.New("without it", "原变体"), func() { p.switchTo(p.run.setup.Variant, nil) }, variantKey),
-		action(txt.New("compare", "并排对比"), func() {
+		action(i18n.New("without it", "原变体"), func() { p.switchTo(p.run.setup.Variant, nil) }, variantKey),
+		action(i18n.New("compare", "并排对比"), func() {
 			p.closeDialog()
 			p.comparing = false
 			p.toggleCompare()
 		}, "c"),
-		action(txt.New("undo", "撤销"), p.undo, "backspace"),
+		action(i18n.New("undo", "撤销"), p.undo, "backspace"),
 		p.closeKey(txt.HintBack),
 	}
 }

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 const (
@@ -17,7 +17,7 @@ const (
 	menuColumn  = 38 // cells
 )
 
-var textVariants = txt.New("%d variants, same instant", "%d 个变体，同一时刻")
+var textVariants = i18n.New("%d variants, same instant", "%d 个变体，同一时刻")
 
 // listVariants opens the menu of a lesson with many variants. Any other key closes it.
 func (p *Player) listVariants() {
@@ -25,9 +25,9 @@ func (p *Player) listVariants() {
 		return
 	}
 	p.open(&dialog{panel: p.variantPanel, passes: true, keys: []screen.Key{
-		action(txt.New("next; 3v the third", "下一个；3v 第三个"), p.nextOrNthVariant, variantKey),
-		action(txt.New("previous", "上一个"), func() { p.flip(p.variantAfter(-1)) }, "V"),
-		action(txt.New("close the list", "关闭列表"), p.closeDialog, "esc", "enter"),
+		action(i18n.New("next; 3v the third", "下一个；3v 第三个"), p.nextOrNthVariant, variantKey),
+		action(i18n.New("previous", "上一个"), func() { p.flip(p.variantAfter(-1)) }, "V"),
+		action(i18n.New("close the list", "关闭列表"), p.closeDialog, "esc", "enter"),
 	}})
 }
 

@@ -3,13 +3,13 @@ package player
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-var textNoSuchVariant = txt.New("this lesson has %d variants", "本课只有 %d 个变体")
+var textNoSuchVariant = i18n.New("this lesson has %d variants", "本课只有 %d 个变体")
 
 // variants returns the names of all variants. The user's own follow the one they came from.
 func (p *Player) variants() []string {

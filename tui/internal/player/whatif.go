@@ -4,20 +4,20 @@ import (
 	"context"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	textWhatIf    = txt.New("What if, at %s …", "如果在 %s 时……")
-	textNoLab     = txt.New("this run cannot be changed", "这次运行无法改动")
-	textNoOffers  = txt.New("Nothing can be changed here.", "这里没有可以改动的地方。")
-	textLooking   = txt.New("looking at what can happen…", "正在查看可能发生什么……")
-	textFindBreak = txt.New("find the shortest way to break this lock", "找出让这把锁出错的最简方式")
+	textWhatIf    = i18n.New("What if, at %s …", "如果在 %s 时……")
+	textNoLab     = i18n.New("this run cannot be changed", "这次运行无法改动")
+	textNoOffers  = i18n.New("Nothing can be changed here.", "这里没有可以改动的地方。")
+	textLooking   = i18n.New("looking at what can happen…", "正在查看可能发生什么……")
+	textFindBreak = i18n.New("find the shortest way to break this lock", "找出让这把锁出错的最简方式")
 )
 
 // menu is the state of "what if".
@@ -36,9 +36,9 @@ type entry struct {
 
 func (e *entry) option() catalog.OfferOption { return e.Options[e.Default] }
 
-func actionEntry(subject, text *txt.Text, do func()) *entry {
-	both := func(t *txt.Text) catalog.Words {
-		return catalog.Words{catalog.English: t.In(catalog.English), catalog.Chinese: t.In(catalog.Chinese)}
+func actionEntry(subject, text i18n.Text, do func()) *entry {
+	both := func(t i18n.Text) catalog.Words {
+		return catalog.Words{i18n.English: t.In(i18n.English), i18n.Chinese: t.In(i18n.Chinese)}
 	}
 	return &entry{catalog.Offer{Subject: both(subject), Options: []catalog.OfferOption{{Text: both(text)}}}, do}
 }
@@ -66,7 +66,7 @@ func (m *menu) lengthen(by int) {
 	m.with(func(e *entry) { e.Default = max(0, min(e.Default+by, len(e.Options)-1)) })
 }
 
-func (p *Player) needsLab() *txt.Text {
+func (p *Player) needsLab() i18n.Text {
 	if p.loader.lab == nil {
 		return textNoLab
 	}
@@ -99,16 +99,16 @@ func (p *Player) menuKeys(m *menu) []screen.Key {
 	page := func() int { return p.frame().Panel().H - 1 }
 	return append([]screen.Key{
 		{
-			Names: []string{"left", "h"}, Help: txt.New("shorter", "缩短"), Do: func() { m.lengthen(-1) },
+			Names: []string{"left", "h"}, Help: i18n.New("shorter", "缩短"), Do: func() { m.lengthen(-1) },
 			Hints: []screen.Hint{{
-				Rank: actionRank, Text: txt.New("how long", "多久"), Keys: []string{"left", forwardKey},
+				Rank: actionRank, Text: i18n.New("how long", "多久"), Keys: []string{"left", forwardKey},
 				When: func() bool { return len(m.entries) > 0 && len(m.entries[m.at].Options) > 1 },
 			}},
 		},
-		{Names: []string{forwardKey, "l"}, Help: txt.New("longer", "加长"), Do: func() { m.lengthen(1) }},
-		action(txt.New("run it", "运行"), func() { m.with(p.choose) }, "enter"),
+		{Names: []string{forwardKey, "l"}, Help: i18n.New("longer", "加长"), Do: func() { m.lengthen(1) }},
+		action(i18n.New("run it", "运行"), func() { m.with(p.choose) }, "enter"),
 		unhinted(action(textFindBreak, p.breakIt, "b")),
-		action(txt.New("cancel", "取消"), p.closeDialog, "esc", "q", "w"),
+		action(i18n.New("cancel", "取消"), p.closeDialog, "esc", "q", "w"),
 	}, screen.PageKeys(page, m.jump)...)
 }
 
@@ -117,16 +117,16 @@ func (p *Player) menuKeys(m *menu) []screen.Key {
 func (p *Player) entries(offers []catalog.Offer) []*entry {
 	var all []*entry
 	if own := p.edits.undone; own != nil && idOf(p.parent(p.ownSetup(*own))) == idOf(p.run.setup) {
-		all = append(all, actionEntry(txt.New("again", "重做"), txt.New(own.Name, own.Name), func() { p.redo(*own) }))
+		all = append(all, actionEntry(i18n.New("again", "重做"), i18n.New(own.Name, own.Name), func() { p.redo(*own) }))
 	}
 	for _, o := range offers {
 		all = append(all, &entry{Offer: o})
 	}
 	if p.run.trial != nil {
-		this := txt.New("this variant", "这个变体")
+		this := i18n.New("this variant", "这个变体")
 		all = append(all,
-			actionEntry(this, txt.New("rename", "重命名"), p.beginRename),
-			actionEntry(this, txt.New("save as a scenario file", "保存为场景文件"), p.save))
+			actionEntry(this, i18n.New("rename", "重命名"), p.beginRename),
+			actionEntry(this, i18n.New("save as a scenario file", "保存为场景文件"), p.save))
 	}
 	return all
 }

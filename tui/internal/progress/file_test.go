@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 func must(t *testing.T, err error) {
@@ -36,7 +36,7 @@ func wantProblem(t *testing.T, p *Problem, want string) {
 	if p == nil {
 		t.Fatalf("no problem, want %q", want)
 	}
-	if got := p.In(catalog.English); !strings.Contains(got, want) {
+	if got := p.In(i18n.English); !strings.Contains(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

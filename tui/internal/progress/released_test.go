@@ -8,7 +8,7 @@ import (
 // TestOpen_releasedFile reads a file that the player of 19a8ac36 wrote. Commit ab955ea
 // kept no progress.
 func TestOpen_releasedFile(t *testing.T) {
-	data, err := os.ReadFile("../../../internal/compat/testdata/19a8ac36/progress.json")
+	data, err := os.ReadFile("../../../internal/dev/compat/testdata/19a8ac36/progress.json")
 	must(t, err)
 	path := fileWith(t, string(data))
 	s := open(t, path)

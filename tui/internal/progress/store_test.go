@@ -8,7 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 var lesson = catalog.Lesson{ID: "redis/02", Variants: []catalog.Variant{
@@ -27,7 +28,7 @@ func open(t *testing.T, path string) *Store {
 func wantNone(t *testing.T, p *Problem) {
 	t.Helper()
 	if p != nil {
-		t.Fatal(p.In(catalog.English))
+		t.Fatal(p.In(i18n.English))
 	}
 }
 

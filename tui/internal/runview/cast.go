@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 

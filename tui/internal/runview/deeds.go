@@ -7,7 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -40,7 +41,7 @@ func (s *scene) deed(e *trace.Event) (forms []string, joint string) {
 }
 
 // leaseEnd tells a lease that ran out from one that was lost before its deadline.
-func (s *scene) leaseEnd(e *trace.Event) *txt.Text {
+func (s *scene) leaseEnd(e *trace.Event) i18n.Text {
 	if actor, known := s.line.Actor(e.Actor); known {
 		if l, expires := s.line.Lease(e.Step-1, actor); expires && l.Until <= e.At {
 			return leaseExpired
@@ -65,7 +66,7 @@ func (s *scene) begins(e *trace.Event) []string {
 			object = Clock(int64(d))
 		}
 	}
-	if text := actionTexts[a.Verb]; text != nil {
+	if text := actionTexts[a.Verb]; !text.IsZero() {
 		return s.forms(text, object)
 	}
 	forms := actionForms(e.Text, a)

@@ -4,16 +4,16 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // forms returns the forms of a text, which bars separate, with args filled in.
-func (s *scene) forms(text *txt.Text, args ...any) []string {
+func (s *scene) forms(text i18n.Text, args ...any) []string {
 	out := strings.Split(s.tr(text), "|")
 	for i, form := range out {
 		if strings.Contains(form, "%") {
-			out[i] = s.trf(txt.New(form, form), args...)
+			out[i] = s.trf(i18n.New(form, form), args...)
 		}
 	}
 	return out

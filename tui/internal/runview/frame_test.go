@@ -7,9 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
@@ -23,7 +24,7 @@ var theme = looks.NewTheme(false, false, looks.BackgroundUnknown)
 // open returns a view at 80×24 of the first lesson whose id begins with id.
 func open(t testing.TB, lib catalog.Library, id, variant string) runview.View {
 	t.Helper()
-	for _, c := range lib.Chapters(catalog.English) {
+	for _, c := range lib.Chapters(i18n.English) {
 		for _, l := range c.Lessons {
 			if strings.HasPrefix(l.ID, id) {
 				return openLesson(t, lib, l, variant)
@@ -41,7 +42,7 @@ func openLesson(t testing.TB, lib catalog.Library, l catalog.Lesson, variant str
 		t.Fatal(err)
 	}
 	return runview.View{
-		Theme: theme, Settings: runview.Settings{HideFuture: true}, Lang: catalog.English, Width: 80, Height: 24,
+		Theme: theme, Settings: runview.Settings{HideFuture: true}, Lang: i18n.English, Width: 80, Height: 24,
 		Lesson: l, Variant: variant, Run: runview.NewRun(rec, lib.Source), VariantKey: "v", TextKey: "t",
 	}
 }
@@ -69,7 +70,7 @@ func draw(v runview.View) string { return styled(v, func(cells.Look) string { re
 // screens change the sample into each kind of screen.
 var screens = map[string]func(*runview.View){
 	"step":    func(v *runview.View) { v.Yours = []string{"A pauses 300 ms"} },
-	"chinese": func(v *runview.View) { v.Lang, v.Cursor, v.Focus = catalog.Chinese, 12, runview.PaneStore },
+	"chinese": func(v *runview.View) { v.Lang, v.Cursor, v.Focus = i18n.Chinese, 12, runview.PaneStore },
 	"asking":  func(v *runview.View) { v.Asking, v.HideFuture, v.Panel, v.Cursor = true, false, 9, 21 },
 	"ascii-future": func(v *runview.View) {
 		v.Theme, v.HideFuture, v.Own, v.Cursor = looks.NewTheme(true, false, looks.BackgroundUnknown), false, true, 9

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/library"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 )
 
@@ -63,11 +63,11 @@ func TestDraw_lessons(t *testing.T) {
 // Every step has a row and a text, and the ruler stays where it is.
 func TestDraw_everyLesson(t *testing.T) {
 	const ruler = 15
-	for _, c := range lessons.Chapters(catalog.English) {
+	for _, c := range lessons.Chapters(i18n.English) {
 		for _, l := range c.Lessons {
 			v := openLesson(t, lessons, l, "")
 			for v.Cursor = 1; v.Cursor <= min(v.Run.Line.Len(), 60); v.Cursor++ {
-				for _, v.Lang = range []catalog.Lang{catalog.English, catalog.Chinese} {
+				for _, v.Lang = range []i18n.Lang{i18n.English, i18n.Chinese} {
 					frame := draw(v)
 					rows := strings.Split(frame, "\n")
 					before, _, found := strings.Cut(frame, "\n▸")

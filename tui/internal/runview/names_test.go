@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 )
 
 func TestShorten_staysDistinct(t *testing.T) {

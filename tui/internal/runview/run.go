@@ -1,8 +1,9 @@
 package runview
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/timeline"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
 // Run is a recording prepared for drawing. Drawing fills its caches, so only one
@@ -18,7 +19,7 @@ type Run struct {
 	cast       *cast    // cache of castFor
 	fork       fork     // cache of compare
 	searched   []string // cache of stepTexts
-	searchedIn catalog.Lang
+	searchedIn i18n.Lang
 }
 
 // NewRun prepares a recording and reads the files that its steps point to. The code
@@ -38,9 +39,9 @@ func NewRun(rec *catalog.Recording, readSource func(file string) (string, error)
 }
 
 // Text returns the run's explanations in lang, falling back to English.
-func (r *Run) Text(lang catalog.Lang) catalog.Text {
+func (r *Run) Text(lang i18n.Lang) catalog.Text {
 	if t, ok := r.Texts[lang]; ok {
 		return t
 	}
-	return r.Texts[catalog.English]
+	return r.Texts[i18n.English]
 }

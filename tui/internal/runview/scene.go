@@ -1,7 +1,8 @@
 package runview
 
 import (
-	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -30,10 +31,10 @@ func newScene(v View) *scene {
 }
 
 // tr returns an interface text in the scene's language.
-func (s *scene) tr(id *txt.Text) string { return id.In(s.Lang) }
+func (s *scene) tr(id i18n.Text) string { return id.In(s.Lang) }
 
 // trf is tr with arguments filled in.
-func (s *scene) trf(id *txt.Text, args ...any) string { return id.Format(s.Lang, args...) }
+func (s *scene) trf(id i18n.Text, args ...any) string { return id.Format(s.Lang, args...) }
 
 // invariant returns the rule that an invariant checks.
 func (s *scene) invariant(name string) string {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
@@ -27,7 +27,7 @@ func (s *scene) sentence(e *trace.Event) string {
 
 // sentenceGap returns what stands between two sentences.
 func (s *scene) sentenceGap() string {
-	if s.Lang == catalog.Chinese {
+	if s.Lang == i18n.Chinese {
 		return ""
 	}
 	return " "
@@ -55,7 +55,7 @@ func (s *scene) happening(e *trace.Event) string {
 
 // factSentences word the facts whose own words make no good sentence. Each takes the actor and
 // the fact's arguments.
-var factSentences = map[string]*txt.Text{
+var factSentences = map[string]i18n.Text{
 	"lease-released": givesUp, "initial-rows": startsWith, "session-ended": endsSession, "jump": clockAhead, "set-back": clockBack,
 }
 
@@ -66,7 +66,7 @@ func (s *scene) deedSentence(e *trace.Event, text string) string {
 		args = append(args, arg.In(string(s.Lang)))
 	}
 	switch forms, joint := s.deed(e); {
-	case factSentences[id] != nil && strings.Count(s.tr(factSentences[id]), "%") == len(args):
+	case !factSentences[id].IsZero() && strings.Count(s.tr(factSentences[id]), "%") == len(args):
 		return s.trf(factSentences[id], args...)
 	case strings.HasPrefix(id, "skipped"):
 		_, why, _ := strings.Cut(text, s.tr(clause))

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // status is what a client thinks or what a server knows, in several forms.
@@ -20,7 +20,7 @@ type status struct {
 // loud is the look of a wrong belief, and of nothing else.
 const loud = looks.Bad | cells.Reverse
 
-func (s *scene) says(look cells.Look, text *txt.Text, args ...any) status {
+func (s *scene) says(look cells.Look, text i18n.Text, args ...any) status {
 	if look == loud {
 		return status{prefixed(s.Sign.Parted+" ", s.forms(text, args...)), look}
 	}

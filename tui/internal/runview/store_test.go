@@ -4,9 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
@@ -86,7 +87,7 @@ func TestStores_importantKeysFirst(t *testing.T) {
 
 func TestStores_translatesValues(t *testing.T) {
 	s := keysScene(1, []string{"postgres"}, trace.KeyChange{Store: "postgres", Key: "k", Value: "a row"})
-	s.Run.Texts = map[catalog.Lang]catalog.Text{catalog.English: {Phrase: strings.ToUpper}}
+	s.Run.Texts = map[i18n.Lang]catalog.Text{i18n.English: {Phrase: strings.ToUpper}}
 	if got := s.stores(40, 4).lines[0].Text(); !strings.HasPrefix(got, "k = A ROW") {
 		t.Errorf("the pane says %q", got)
 	}

@@ -1,6 +1,7 @@
 package runview
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -148,8 +149,8 @@ func (p *strip) drawAcross(forms []string) {
 }
 
 var (
-	laneWas    = txt.New("%[1]s's column, earlier|%[1]s, earlier|%[1]s", "此前是 %[1]s 的列|此前是 %[1]s|%[1]s")
-	lanePasses = txt.New("%[1]s's column from here|%[1]s from here|%[1]s", "以下是 %[1]s 的列|以下是 %[1]s|%[1]s")
+	laneWas    = i18n.New("%[1]s's column, earlier|%[1]s, earlier|%[1]s", "此前是 %[1]s 的列|此前是 %[1]s|%[1]s")
+	lanePasses = i18n.New("%[1]s's column from here|%[1]s from here|%[1]s", "以下是 %[1]s 的列|以下是 %[1]s|%[1]s")
 )
 
 // handOver returns the heading, within a lane, of the rows that belong to a tenant.

@@ -1,136 +1,138 @@
 package runview
 
-import "github.com/lockstep-sim/lockstep/tui/internal/txt"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
 
 // A text with bars has several forms, longest first; see scene.forms.
 
 // Punctuation and names.
 var (
-	fullStop   = txt.New(".", "。")
-	clause     = txt.New(", ", "，")
-	possessive = txt.New("'s ", " 的")
-	theLock    = txt.New("the lock", "锁")
-	readLock   = txt.New("a read lock", "读锁")
-	writeLock  = txt.New("the write lock", "写锁")
+	fullStop   = i18n.New(".", "。")
+	clause     = i18n.New(", ", "，")
+	possessive = i18n.New("'s ", " 的")
+	theLock    = i18n.New("the lock", "锁")
+	readLock   = i18n.New("a read lock", "读锁")
+	writeLock  = i18n.New("the write lock", "写锁")
 )
 
 // actionTexts word the start of an action, by verb. Each takes the action's object.
-var actionTexts = map[string]*txt.Text{
-	"acquire":    txt.New("asks for %s|asks", "请求获取 %s|请求"),
-	"try":        txt.New("tries to get %s|tries once|tries", "尝试获取 %s|尝试"),
-	"release":    txt.New("releases %s|releases", "释放 %s|释放"),
-	"renew":      txt.New("renews %s|renews", "为 %s 续期|续期"),
-	"work":       txt.New("works for %[1]s|works %[1]s|works", "开始工作，需要 %[1]s|工作 %[1]s|工作"),
-	"read":       txt.New("reads %s|reads", "读取 %s|读取"),
-	"write":      txt.New("writes %s|writes", "写入 %s|写入"),
-	"take":       txt.New("tries to take one from %s|takes one", "准备从 %s 扣减一个|扣减"),
-	"buy":        txt.New("wants to buy one %[1]s|wants one %[1]s|buys", "要购买一件 %[1]s|购买 %[1]s|购买"),
-	"await":      txt.New("waits for the latch|waits", "等待闩锁打开|等待"),
-	"count-down": txt.New("counts the latch down|counts down", "把闩锁的计数减一|计数减一"),
-	"fail":       txt.New("fails and forgets the lock|fails", "工作失败，忘了释放锁|失败"),
-	"exit":       txt.New("exits", "退出"),
-	"crash":      txt.New("crashes", "崩溃"),
+var actionTexts = map[string]i18n.Text{
+	"acquire":    i18n.New("asks for %s|asks", "请求获取 %s|请求"),
+	"try":        i18n.New("tries to get %s|tries once|tries", "尝试获取 %s|尝试"),
+	"release":    i18n.New("releases %s|releases", "释放 %s|释放"),
+	"renew":      i18n.New("renews %s|renews", "为 %s 续期|续期"),
+	"work":       i18n.New("works for %[1]s|works %[1]s|works", "开始工作，需要 %[1]s|工作 %[1]s|工作"),
+	"read":       i18n.New("reads %s|reads", "读取 %s|读取"),
+	"write":      i18n.New("writes %s|writes", "写入 %s|写入"),
+	"take":       i18n.New("tries to take one from %s|takes one", "准备从 %s 扣减一个|扣减"),
+	"buy":        i18n.New("wants to buy one %[1]s|wants one %[1]s|buys", "要购买一件 %[1]s|购买 %[1]s|购买"),
+	"await":      i18n.New("waits for the latch|waits", "等待闩锁打开|等待"),
+	"count-down": i18n.New("counts the latch down|counts down", "把闩锁的计数减一|计数减一"),
+	"fail":       i18n.New("fails and forgets the lock|fails", "工作失败，忘了释放锁|失败"),
+	"exit":       i18n.New("exits", "退出"),
+	"crash":      i18n.New("crashes", "崩溃"),
 }
 
 // What happens in a row.
 var (
-	starts         = txt.New("starts “%s”", "开始执行 %s")
-	finishes       = txt.New("finishes “%[1]s”|%[1]s: ok|ok", "完成 %[1]s|完成")
-	has            = txt.New("has %s|has it", "持有 %s|持有")
-	hasReleased    = txt.New("has released %s|released", "已释放 %s|已释放")
-	wasRefused     = txt.New("was refused|refused", "被拒绝")
-	notHeld        = txt.New("learns that it no longer had the lock|had lost the lock|had lost it|not held", "得知锁已不属于自己|锁已丢失")
-	workDone       = txt.New("finishes its work|work done", "做完工作")
-	leaseExpired   = txt.New("lease expired|expired", "租约已过期|已过期")
-	leaseLost      = txt.New("lease is lost|lease lost", "租约已丢失|已丢失")
-	keyExpires     = txt.New("the key expires|key expires|expires", "键过期")
-	listeners      = txt.New("%[1]s listening|%[1]s", "%[1]s 个订阅者|%[1]s")
-	variousKeys    = txt.New("%[1]s (various)|%[1]s", "%[1]s（参数不同）|%[1]s")
-	variousWatches = txt.New("watch different nodes|various watches|watch", "监听不同的节点|各自监听")
-	wasDeleted     = txt.New("deleted", "已删除")
+	starts         = i18n.New("starts “%s”", "开始执行 %s")
+	finishes       = i18n.New("finishes “%[1]s”|%[1]s: ok|ok", "完成 %[1]s|完成")
+	has            = i18n.New("has %s|has it", "持有 %s|持有")
+	hasReleased    = i18n.New("has released %s|released", "已释放 %s|已释放")
+	wasRefused     = i18n.New("was refused|refused", "被拒绝")
+	notHeld        = i18n.New("learns that it no longer had the lock|had lost the lock|had lost it|not held", "得知锁已不属于自己|锁已丢失")
+	workDone       = i18n.New("finishes its work|work done", "做完工作")
+	leaseExpired   = i18n.New("lease expired|expired", "租约已过期|已过期")
+	leaseLost      = i18n.New("lease is lost|lease lost", "租约已丢失|已丢失")
+	keyExpires     = i18n.New("the key expires|key expires|expires", "键过期")
+	listeners      = i18n.New("%[1]s listening|%[1]s", "%[1]s 个订阅者|%[1]s")
+	variousKeys    = i18n.New("%[1]s (various)|%[1]s", "%[1]s（参数不同）|%[1]s")
+	variousWatches = i18n.New("watch different nodes|various watches|watch", "监听不同的节点|各自监听")
+	wasDeleted     = i18n.New("deleted", "已删除")
 )
 
 // The head of the lanes.
 var (
-	thinksItHas    = txt.New("thinks it has the lock|thinks it has it|is mistaken|mistaken", "以为自己持有锁|以为持有锁|误判")
-	worksUnleased  = txt.New("works without a lease|works, no lease|no lease", "没有租约，仍在工作|无租约仍工作|无租约")
-	pausedWithLock = txt.New("has the lock, paused|has it, paused|paused", "持有锁，已暂停|已暂停")
-	hasAndAsks     = txt.New("has a lock, asks again|has it, asks|has it", "持有锁，再次请求|持有锁")
-	reliesOn       = txt.New("still relies on %[1]s|relies on %[1]s|has %[1]s", "以为 %[1]s 仍有效|依赖 %[1]s")
-	onlyHere       = txt.New("%[1]s, but it does not count|%[1]s, not counted|%[1]s, ignored", "记着 %[1]s，但不算数|%[1]s，不算数")
-	isPaused       = txt.New("paused", "已暂停")
-	isCrashed      = txt.New("crashed", "已崩溃")
-	isReleasing    = txt.New("releasing", "正在释放")
-	isWaiting      = txt.New("waiting", "等待中")
-	isAsking       = txt.New("asking", "正在请求")
-	isWorking      = txt.New("working", "工作中")
-	isWoken        = txt.New("woken", "被唤醒")
-	isDone         = txt.New("done", "已完成")
-	waitsFor       = txt.New("waits for %[1]s|wants %[1]s|waiting", "等待 %[1]s|等待中")
-	holdsRows      = txt.New("holds %[1]s|%[1]s|locks: %[2]d", "持有 %[1]s|持有 %[2]d 把锁")
-	manyWaiting    = txt.New("%d waiting", "%d 个在等待")
-	manyBusy       = txt.New("%d busy", "%d 个在运行")
-	lockFree       = txt.New("the lock is free|lock is free|free", "锁空闲")
-	ownsLock       = txt.New("%[1]s owns the lock|%[1]s owns it|%[2]s owns it|%[2]s", "锁归 %[1]s|锁归 %[2]s")
-	shareLock      = txt.New("%[1]s share the lock|%[1]s share it|%[2]s share it|%[2]s", "%[1]s 共享锁|%[2]s 共享")
-	locksOf        = txt.New("locks owned by %[1]s|locks: %[1]s|%[2]s", "锁归 %[1]s|锁归 %[2]s")
-	ownsMajority   = txt.New("%[1]s owns the lock (%[2]d of %[3]d)|%[1]s: %[2]d of %[3]d", "锁归 %[1]s（%[2]d/%[3]d）")
-	noMajority     = txt.New("nobody has a majority|no majority", "没有人过半数")
-	countIs        = txt.New("the count is %[1]d|count %[1]d", "计数为 %[1]d")
-	timeLeft       = txt.New("%[1]s left|%[1]s", "剩 %[1]s|%[1]s")
-	largestToken   = txt.New("largest token %[1]d|token %[1]d", "最大令牌 %[1]d|令牌 %[1]d")
-	idle           = txt.New("others: %[1]s|%[2]d more", "其他：%[1]s|另有 %[2]d 个")
-	keyOn          = txt.New("%[1]s's key is on %[2]s", "%[2]s 上有 %[1]s 的键")
-	withReply      = txt.New(", reply: ", "，应答：")
-	noRuleBroken   = txt.New("This run broke none of the lesson's rules.", "这次运行没有违反本课检查的规则。")
-	pointsLater    = txt.New("The points to remember come at the end of the lesson.", "本课要点留到最后再总结。")
-	stepOf         = txt.New("step %[1]d of %[2]d|%[1]d of %[2]d|%[1]d/%[2]d", "第 %[1]d/%[2]d 步|%[1]d/%[2]d|%[1]d/%[2]d")
+	thinksItHas    = i18n.New("thinks it has the lock|thinks it has it|is mistaken|mistaken", "以为自己持有锁|以为持有锁|误判")
+	worksUnleased  = i18n.New("works without a lease|works, no lease|no lease", "没有租约，仍在工作|无租约仍工作|无租约")
+	pausedWithLock = i18n.New("has the lock, paused|has it, paused|paused", "持有锁，已暂停|已暂停")
+	hasAndAsks     = i18n.New("has a lock, asks again|has it, asks|has it", "持有锁，再次请求|持有锁")
+	reliesOn       = i18n.New("still relies on %[1]s|relies on %[1]s|has %[1]s", "以为 %[1]s 仍有效|依赖 %[1]s")
+	onlyHere       = i18n.New("%[1]s, but it does not count|%[1]s, not counted|%[1]s, ignored", "记着 %[1]s，但不算数|%[1]s，不算数")
+	isPaused       = i18n.New("paused", "已暂停")
+	isCrashed      = i18n.New("crashed", "已崩溃")
+	isReleasing    = i18n.New("releasing", "正在释放")
+	isWaiting      = i18n.New("waiting", "等待中")
+	isAsking       = i18n.New("asking", "正在请求")
+	isWorking      = i18n.New("working", "工作中")
+	isWoken        = i18n.New("woken", "被唤醒")
+	isDone         = i18n.New("done", "已完成")
+	waitsFor       = i18n.New("waits for %[1]s|wants %[1]s|waiting", "等待 %[1]s|等待中")
+	holdsRows      = i18n.New("holds %[1]s|%[1]s|locks: %[2]d", "持有 %[1]s|持有 %[2]d 把锁")
+	manyWaiting    = i18n.New("%d waiting", "%d 个在等待")
+	manyBusy       = i18n.New("%d busy", "%d 个在运行")
+	lockFree       = i18n.New("the lock is free|lock is free|free", "锁空闲")
+	ownsLock       = i18n.New("%[1]s owns the lock|%[1]s owns it|%[2]s owns it|%[2]s", "锁归 %[1]s|锁归 %[2]s")
+	shareLock      = i18n.New("%[1]s share the lock|%[1]s share it|%[2]s share it|%[2]s", "%[1]s 共享锁|%[2]s 共享")
+	locksOf        = i18n.New("locks owned by %[1]s|locks: %[1]s|%[2]s", "锁归 %[1]s|锁归 %[2]s")
+	ownsMajority   = i18n.New("%[1]s owns the lock (%[2]d of %[3]d)|%[1]s: %[2]d of %[3]d", "锁归 %[1]s（%[2]d/%[3]d）")
+	noMajority     = i18n.New("nobody has a majority|no majority", "没有人过半数")
+	countIs        = i18n.New("the count is %[1]d|count %[1]d", "计数为 %[1]d")
+	timeLeft       = i18n.New("%[1]s left|%[1]s", "剩 %[1]s|%[1]s")
+	largestToken   = i18n.New("largest token %[1]d|token %[1]d", "最大令牌 %[1]d|令牌 %[1]d")
+	idle           = i18n.New("others: %[1]s|%[2]d more", "其他：%[1]s|另有 %[2]d 个")
+	keyOn          = i18n.New("%[1]s's key is on %[2]s", "%[2]s 上有 %[1]s 的键")
+	withReply      = i18n.New(", reply: ", "，应答：")
+	noRuleBroken   = i18n.New("This run broke none of the lesson's rules.", "这次运行没有违反本课检查的规则。")
+	pointsLater    = i18n.New("The points to remember come at the end of the lesson.", "本课要点留到最后再总结。")
+	stepOf         = i18n.New("step %[1]d of %[2]d|%[1]d of %[2]d|%[1]d/%[2]d", "第 %[1]d/%[2]d 步|%[1]d/%[2]d|%[1]d/%[2]d")
 )
 
 // Generated sentences.
 var (
-	sends         = txt.New("%s sends %s a request: %s.", "%s 向 %s 发出请求：%s。")
-	notifies      = txt.New("%s sends %s a notification (%s).", "%s 向 %s 发出通知（%s）。")
-	answers       = txt.New("%s runs %s's %s and replies: %s.", "%s 执行 %s 的 %s，应答：%s。")
-	receives      = txt.New("%s gets the reply from %s: %s.", "%s 收到 %s 的应答：%s。")
-	wakes         = txt.New("%s is woken by %s (%s).", "%s 被 %s 唤醒（%s）。")
-	between       = txt.New("Between %s and %s, %s.", "%s 与 %s 之间，%s。")
-	givesUp       = txt.New("%s no longer relies on the lock.", "%s 不再认为自己持有锁。")
-	endsWith      = txt.New("%s's “%s” ends with the result: %s.", "%s 执行 %s 的结果：%s。")
-	skips         = txt.New("%s skips “%s”: %s.", "%s 跳过 %s，%s。")
-	startsWith    = txt.New("At the start, %s has %s.", "开始时，%s 中有 %s。")
-	endsSession   = txt.New("%s ends %s's transaction (%s).", "%s 结束了 %s 的事务（%s）。")
-	clockAhead    = txt.New("%s's clock jumps ahead by %s.", "%s 的时钟向前跳了 %s。")
-	clockBack     = txt.New("%s's clock jumps back by %s.", "%s 的时钟回拨了 %s。")
-	atActor       = txt.New("On %s, %s.", "在 %s 上，%s。")
-	withToken     = txt.New(" with token %s", "，令牌为 %s")
-	goodUntil     = txt.New(" and counts on it until %s", "，按它的计算有效至 %s")
-	sentAgo       = txt.New("That took %s.", "这用了 %s。")
-	nowOwned      = txt.New("Now %s belongs to %s.", "现在 %s 归 %s。")
-	nowFree       = txt.New("Now %s is free.", "现在 %s 空闲了。")
-	nowNoMajority = txt.New("Now nobody has a majority.", "现在没有人过半数。")
-	stillOwned    = txt.New("The lock still belongs to %s.", "锁仍归 %s。")
-	worksOn       = txt.New("%s works on without a lease.", "%s 没有租约，却仍在工作。")
-	worksOnEarly  = txt.New(
+	sends         = i18n.New("%s sends %s a request: %s.", "%s 向 %s 发出请求：%s。")
+	notifies      = i18n.New("%s sends %s a notification (%s).", "%s 向 %s 发出通知（%s）。")
+	answers       = i18n.New("%s runs %s's %s and replies: %s.", "%s 执行 %s 的 %s，应答：%s。")
+	receives      = i18n.New("%s gets the reply from %s: %s.", "%s 收到 %s 的应答：%s。")
+	wakes         = i18n.New("%s is woken by %s (%s).", "%s 被 %s 唤醒（%s）。")
+	between       = i18n.New("Between %s and %s, %s.", "%s 与 %s 之间，%s。")
+	givesUp       = i18n.New("%s no longer relies on the lock.", "%s 不再认为自己持有锁。")
+	endsWith      = i18n.New("%s's “%s” ends with the result: %s.", "%s 执行 %s 的结果：%s。")
+	skips         = i18n.New("%s skips “%s”: %s.", "%s 跳过 %s，%s。")
+	startsWith    = i18n.New("At the start, %s has %s.", "开始时，%s 中有 %s。")
+	endsSession   = i18n.New("%s ends %s's transaction (%s).", "%s 结束了 %s 的事务（%s）。")
+	clockAhead    = i18n.New("%s's clock jumps ahead by %s.", "%s 的时钟向前跳了 %s。")
+	clockBack     = i18n.New("%s's clock jumps back by %s.", "%s 的时钟回拨了 %s。")
+	atActor       = i18n.New("On %s, %s.", "在 %s 上，%s。")
+	withToken     = i18n.New(" with token %s", "，令牌为 %s")
+	goodUntil     = i18n.New(" and counts on it until %s", "，按它的计算有效至 %s")
+	sentAgo       = i18n.New("That took %s.", "这用了 %s。")
+	nowOwned      = i18n.New("Now %s belongs to %s.", "现在 %s 归 %s。")
+	nowFree       = i18n.New("Now %s is free.", "现在 %s 空闲了。")
+	nowNoMajority = i18n.New("Now nobody has a majority.", "现在没有人过半数。")
+	stillOwned    = i18n.New("The lock still belongs to %s.", "锁仍归 %s。")
+	worksOn       = i18n.New("%s works on without a lease.", "%s 没有租约，却仍在工作。")
+	worksOnEarly  = i18n.New(
 		"%s should stop now, but keeps working. The store keeps the lock a little longer: for safety, the client's deadline comes first.",
 		"%s 本该停下，却仍在工作。存储会把锁多保留一会儿：为安全起见，客户端的期限算得更早。")
-	reliesOnOld = txt.New("%s still relies on its grant %s, but the store has %s.", "%s 仍以为 %s 有效，存储里却已是 %s。")
-	wrongAtOnce = txt.New("So %s thinks, but the store disagrees.", "这只是 %s 的看法，存储里并非如此。")
-	stillThinks = txt.New("%s still thinks it has the lock.", "%s 仍以为自己持有锁。")
-	ruleBroken  = txt.New("Rule broken: %s.", "违反规则：%s。")
+	reliesOnOld = i18n.New("%s still relies on its grant %s, but the store has %s.", "%s 仍以为 %s 有效，存储里却已是 %s。")
+	wrongAtOnce = i18n.New("So %s thinks, but the store disagrees.", "这只是 %s 的看法，存储里并非如此。")
+	stillThinks = i18n.New("%s still thinks it has the lock.", "%s 仍以为自己持有锁。")
+	ruleBroken  = i18n.New("Rule broken: %s.", "违反规则：%s。")
 )
 
 // Panes, the summary and the comparison.
 var (
-	rulesTitle      = txt.New("rules so far", "规则（至此）")
-	yourVariants    = txt.New("your variants", "你的变体")
-	keyExpired      = txt.New("%s expired", "%s 已过期")
-	dataSafe        = txt.New("The data stayed right, even though two clients thought they had the lock.", "虽然两个客户端都以为自己持有锁，但数据保住了。")
-	unfinished      = txt.New("Not finished when the run ends: %s.", "运行结束时尚未完成：%s。")
-	firstDifference = txt.New("First difference", "第一处不同")
-	nowTitle        = txt.New("Now", "此刻")
-	sameSoFar       = txt.New("So far the two runs are the same.", "到目前为止，两次运行完全相同。")
-	noneBroken      = txt.New("So far neither run breaks a rule.", "到目前为止，两次运行都没有违反规则。")
-	brokenOnlyIn    = txt.New("Rule broken in “%s” alone: %s.", "只有“%s”违反规则：%s。")
-	brokenInBoth    = txt.New("Rule broken in both: %s.", "两边都违反规则：%s。")
+	rulesTitle      = i18n.New("rules so far", "规则（至此）")
+	yourVariants    = i18n.New("your variants", "你的变体")
+	keyExpired      = i18n.New("%s expired", "%s 已过期")
+	dataSafe        = i18n.New("The data stayed right, even though two clients thought they had the lock.", "虽然两个客户端都以为自己持有锁，但数据保住了。")
+	unfinished      = i18n.New("Not finished when the run ends: %s.", "运行结束时尚未完成：%s。")
+	firstDifference = i18n.New("First difference", "第一处不同")
+	nowTitle        = i18n.New("Now", "此刻")
+	sameSoFar       = i18n.New("So far the two runs are the same.", "到目前为止，两次运行完全相同。")
+	noneBroken      = i18n.New("So far neither run breaks a rule.", "到目前为止，两次运行都没有违反规则。")
+	brokenOnlyIn    = i18n.New("Rule broken in “%s” alone: %s.", "只有“%s”违反规则：%s。")
+	brokenInBoth    = i18n.New("Rule broken in both: %s.", "两边都违反规则：%s。")
 )

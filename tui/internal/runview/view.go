@@ -8,8 +8,9 @@
 package runview
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
@@ -19,7 +20,7 @@ import (
 type View struct {
 	*looks.Theme
 	Settings
-	Lang          catalog.Lang
+	Lang          i18n.Lang
 	Width, Height int // of the terminal; the last row stays free for the footer
 
 	Lesson  catalog.Lesson

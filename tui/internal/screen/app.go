@@ -6,7 +6,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
@@ -27,7 +28,7 @@ type App struct {
 	Contents      catalog.Contents // in Lang
 	Progress      *progress.Store  // never nil; saved after every message
 	Theme         *looks.Theme
-	Lang          catalog.Lang
+	Lang          i18n.Lang
 	Width, Height int // in cells; 0 until the terminal reports its size
 
 	Notice string // shown in the footer until the next key
@@ -45,9 +46,9 @@ type App struct {
 }
 
 // NewApp returns an app without screens. An unknown language means English.
-func NewApp(lib catalog.Library, theme *looks.Theme, lang catalog.Lang) *App {
-	if lang != catalog.Chinese {
-		lang = catalog.English
+func NewApp(lib catalog.Library, theme *looks.Theme, lang i18n.Lang) *App {
+	if lang != i18n.Chinese {
+		lang = i18n.English
 	}
 	return &App{Library: lib, Contents: lib.Chapters(lang), Progress: progress.New(), Theme: theme, Lang: lang}
 }
@@ -74,10 +75,10 @@ func (a *App) Quit() { a.Start(tea.Quit) }
 
 // SwitchLang shows all screens in the other language, and remembers the choice.
 func (a *App) SwitchLang() {
-	if a.Lang == catalog.English {
-		a.Lang = catalog.Chinese
+	if a.Lang == i18n.English {
+		a.Lang = i18n.Chinese
 	} else {
-		a.Lang = catalog.English
+		a.Lang = i18n.English
 	}
 	a.Progress.SetLang(string(a.Lang))
 	a.ReadContents()

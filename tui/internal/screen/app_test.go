@@ -8,12 +8,12 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // sample is a screen that shows its name and logs the calls it gets as a worker.
@@ -32,15 +32,15 @@ func (s *sample) Status() string       { return "" }
 
 func TestKey_oneDeclaration(t *testing.T) {
 	a, pressed := screentest.NewApp(&screentest.Fixtures{}, 80, 24), 0
-	var reason *txt.Text
+	var reason i18n.Text
 	a.Push(&sample{keys: []screen.Key{page.HelpKey(a), {
-		Names: []string{"x", "y"}, Help: txt.New("ring the bell", "摇铃"),
-		Do: func() { pressed++ }, Off: func() *txt.Text { return reason },
-		Hints: []screen.Hint{{Rank: 1, Text: txt.New("ring", "铃")}},
+		Names: []string{"x", "y"}, Help: i18n.New("ring the bell", "摇铃"),
+		Do: func() { pressed++ }, Off: func() i18n.Text { return reason },
+		Hints: []screen.Hint{{Rank: 1, Text: i18n.New("ring", "铃")}},
 	}}})
 	screentest.Press(a, "x", "y")
 	screentest.WantSeen(t, a, "x ring")
-	reason = txt.New("it is night", "夜深了")
+	reason = i18n.New("it is night", "夜深了")
 	if strings.Contains(screentest.Seen(a), "x ring") {
 		t.Error("an unavailable key has a hint")
 	}

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // HintGap is the number of cells after each hint.
@@ -55,7 +55,7 @@ func (a *App) hints() []Hint {
 	var hints []Hint
 	for _, k := range a.Top().Keys() {
 		for _, h := range k.Hints {
-			if h.Rank == 0 || k.WhyOff() != nil || h.When != nil && !h.When() {
+			if h.Rank == 0 || !k.WhyOff().IsZero() || h.When != nil && !h.When() {
 				continue
 			}
 			if h.Keys == nil {
@@ -84,7 +84,7 @@ func (a *App) hintLines(hints []Hint, room int) []cells.Line {
 }
 
 // HintLine renders a hint as the footer shows it.
-func (a *App) HintLine(text *txt.Text, keys ...string) cells.Line {
+func (a *App) HintLine(text i18n.Text, keys ...string) cells.Line {
 	return cells.Line{{Text: a.KeyLabels(keys, "/"), Look: looks.Accent | cells.Bold}, {Text: " " + text.In(a.Lang)}}
 }
 

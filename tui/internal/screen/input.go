@@ -83,7 +83,7 @@ func findKey(keys []Key, name string) *Key {
 
 // Perform runs a key's action, or shows why the key is unavailable.
 func (a *App) Perform(k *Key) {
-	if reason := k.WhyOff(); reason != nil {
+	if reason := k.WhyOff(); !reason.IsZero() {
 		a.Notice = reason.In(a.Lang)
 		return
 	}
@@ -109,7 +109,7 @@ func (a *App) digit(msg tea.KeyMsg) bool {
 	if !counts || err != nil || n == 0 && a.Count == 0 {
 		return false
 	}
-	if k := a.lookUp(msg.String()); k != nil && k.WhyOff() == nil {
+	if k := a.lookUp(msg.String()); k != nil && k.WhyOff().IsZero() {
 		return false
 	}
 	a.Count = min(a.Count*10+n, maxCount)

@@ -3,6 +3,7 @@ package screen
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -10,10 +11,10 @@ import (
 // Key declares a key once. Dispatch, the help and the footer all derive from it.
 type Key struct {
 	Names []string // as Bubble Tea names them; hints show the first
-	Help  *txt.Text
+	Help  i18n.Text
 	Do    func()
 	// Off returns why the key is unavailable, or nil if it works. It is optional.
-	Off   func() *txt.Text
+	Off   func() i18n.Text
 	Hints []Hint
 	// Always makes a control key work in a prompt and in a terminal that is too small.
 	Always bool
@@ -24,7 +25,7 @@ type Hint struct {
 	// Rank orders the hints from the left; high ranks are the first not to fit.
 	// A hint without a rank is hidden.
 	Rank int
-	Text *txt.Text
+	Text i18n.Text
 	Keys []string    // shown instead of the key's first name, for pairs such as ←/→
 	When func() bool // limits the hint to when it is useful; optional
 	// Urgent may return a line of at most room cells, which then replaces the hint
@@ -36,9 +37,9 @@ type Hint struct {
 const Pinned = -1
 
 // WhyOff returns why the key is unavailable, or nil if it works.
-func (k *Key) WhyOff() *txt.Text {
+func (k *Key) WhyOff() i18n.Text {
 	if k.Off == nil {
-		return nil
+		return i18n.Text{}
 	}
 	return k.Off()
 }
@@ -69,15 +70,15 @@ func (a *App) GlobalKeys(ranks map[string]int) []Key {
 const Far = 1 << 20
 
 // LineKeys returns the keys that move up and down by one. Their hint comes first.
-func LineKeys(hint *txt.Text, move func(by int)) []Key {
+func LineKeys(hint i18n.Text, move func(by int)) []Key {
 	return []Key{
 		{
-			Names: []string{"up", "k"}, Help: txt.New("up", "上移"),
+			Names: []string{"up", "k"}, Help: i18n.New("up", "上移"),
 			Do:    func() { move(-1) },
 			Hints: []Hint{{Rank: 10, Text: hint, Keys: []string{"up", "down"}}},
 		},
 		{
-			Names: []string{"down", "j"}, Help: txt.New("down", "下移"),
+			Names: []string{"down", "j"}, Help: i18n.New("down", "下移"),
 			Do: func() { move(1) },
 		},
 	}
@@ -101,11 +102,11 @@ func PageKeys(rows func() int, move func(by int)) []Key {
 func EndKeys(move func(by int)) []Key {
 	return []Key{
 		{
-			Names: []string{"g", "home"}, Help: txt.New("to the top", "到顶部"),
+			Names: []string{"g", "home"}, Help: i18n.New("to the top", "到顶部"),
 			Do: func() { move(-Far) },
 		},
 		{
-			Names: []string{"G", "end"}, Help: txt.New("to the bottom", "到底部"),
+			Names: []string{"G", "end"}, Help: i18n.New("to the bottom", "到底部"),
 			Do: func() { move(Far) },
 		},
 	}

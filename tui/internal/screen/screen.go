@@ -6,8 +6,8 @@ package screen
 import (
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // Screen is one view with its own state, keys and drawing. It may also implement the
@@ -34,7 +34,7 @@ type Editor interface {
 // Counter is a screen on which digits before a key set [App.Count].
 type Counter interface {
 	// CountHelp explains counts in the help.
-	CountHelp() *txt.Text
+	CountHelp() i18n.Text
 }
 
 // Worker is a base screen with background work. The work goes on under overlays.

@@ -6,7 +6,7 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -27,7 +27,7 @@ func (s *Search) Begin(at int) {
 
 // Take handles a key in the prompt. It returns the position to show (the first hit, the
 // origin, or -1 to stay) and a notice for the footer, which is usually empty.
-func (s *Search) Take(msg tea.KeyMsg, lang catalog.Lang, find func(query string) match.Hits) (at int, notice string) {
+func (s *Search) Take(msg tea.KeyMsg, lang i18n.Lang, find func(query string) match.Hits) (at int, notice string) {
 	switch msg.Type {
 	case tea.KeyEnter:
 		s.Active = false
@@ -57,13 +57,13 @@ func (s *Search) Remark(at int) string {
 }
 
 // WhyNoHits returns why there is no hit to move to, or nil if there is one.
-func (s *Search) WhyNoHits() *txt.Text {
+func (s *Search) WhyNoHits() i18n.Text {
 	switch {
 	case s.Value() == "":
 		return txt.NoSearch
 	case len(s.Hits) == 0:
 		return txt.NoHits
 	default:
-		return nil
+		return i18n.Text{}
 	}
 }

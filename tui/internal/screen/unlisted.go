@@ -1,10 +1,13 @@
 package screen
 
-import "github.com/lockstep-sim/lockstep/tui/internal/catalog"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
 
 // unlister is a library that can open more than its chapters list.
 type unlister interface {
-	Unlisted(id string, lang catalog.Lang) (catalog.Lesson, bool)
+	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
 }
 
 // Entry returns the entry of anything that the library can open, in the current language.

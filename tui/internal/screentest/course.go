@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // Course is [Fixtures] with a path of three lessons and eight cards, Q1 to Q8.
@@ -23,8 +23,8 @@ func (*Course) Path() []string {
 }
 
 // Cards implements [catalog.Course].
-func (*Course) Cards(lang catalog.Lang) []catalog.Card {
-	in := func(en, zh string) string { return txt.New(en, zh).In(lang) }
+func (*Course) Cards(lang i18n.Lang) []catalog.Card {
+	in := func(en, zh string) string { return i18n.New(en, zh).In(lang) }
 	cards := make([]catalog.Card, 8)
 	for i := range cards {
 		id := fmt.Sprint("Q", i+1)

@@ -8,19 +8,19 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // NewApp returns an English app of the given size without screens. Its only global key
 // is L, which switches the language.
 func NewApp(lib catalog.Library, width, height int) *screen.App {
-	a := screen.NewApp(lib, looks.NewTheme(false, true, looks.BackgroundUnknown), catalog.English)
+	a := screen.NewApp(lib, looks.NewTheme(false, true, looks.BackgroundUnknown), i18n.English)
 	a.Width, a.Height = width, height
-	a.Global = []screen.Key{{Names: []string{"L"}, Help: txt.New("language", "语言"), Do: a.SwitchLang}}
+	a.Global = []screen.Key{{Names: []string{"L"}, Help: i18n.New("language", "语言"), Do: a.SwitchLang}}
 	return a
 }
 

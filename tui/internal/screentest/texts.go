@@ -3,21 +3,22 @@ package screentest
 import (
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/timeline/tracetest"
-	"github.com/lockstep-sim/lockstep/tui/internal/catalog"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 )
 
 // Glossary implements [catalog.Library].
-func (f *Fixtures) Glossary(lang catalog.Lang) []catalog.Term {
-	if lang == catalog.Chinese {
+func (f *Fixtures) Glossary(lang i18n.Lang) []catalog.Term {
+	if lang == i18n.Chinese {
 		return []catalog.Term{{ID: "lease", Name: "租约", Text: "到时自行结束的锁。见 redis/15-long-pause。"}}
 	}
 	return []catalog.Term{{ID: "lease", Name: "lease", Text: "A lock that ends by itself at a time. See redis/15-long-pause."}}
 }
 
 // Guide implements [catalog.Library].
-func (f *Fixtures) Guide(lang catalog.Lang) []catalog.Question {
-	if lang == catalog.Chinese {
+func (f *Fixtures) Guide(lang i18n.Lang) []catalog.Question {
+	if lang == i18n.Chinese {
 		return []catalog.Question{
 			{ID: "start", Title: "做两次会怎样？", Text: "任何锁都无法排除。", Answers: []catalog.Answer{{Text: "只是浪费", Next: "waste"}, {Text: "会出错", Lesson: "redis/15-long-pause"}}},
 			{ID: "waste", Title: "够用的锁", Text: "带所有者的租约。", Answers: []catalog.Answer{{Text: "删锁要当心", Lesson: tracetest.MisDeleteID}, {Text: "再问一次", Next: "start"}, {Text: "再多说些", Next: "long"}}},
@@ -32,8 +33,8 @@ func (f *Fixtures) Guide(lang catalog.Lang) []catalog.Question {
 }
 
 // Chapters implements [catalog.Library].
-func (f *Fixtures) Chapters(lang catalog.Lang) []catalog.Chapter {
-	if lang == catalog.Chinese {
+func (f *Fixtures) Chapters(lang i18n.Lang) []catalog.Chapter {
+	if lang == i18n.Chinese {
 		return []catalog.Chapter{
 			{Title: "为什么需要分布式锁", Lessons: []catalog.Lesson{
 				{ID: "why/02-granularity", Title: "锁的粒度", Question: "一把锁应该保护多大的范围？", Variants: []catalog.Variant{{Name: "only"}}},
@@ -65,8 +66,8 @@ func (f *Fixtures) Chapters(lang catalog.Lang) []catalog.Chapter {
 	}
 }
 
-var misDeleteTexts = map[catalog.Lang]catalog.Text{
-	catalog.English: {
+var misDeleteTexts = map[i18n.Lang]catalog.Text{
+	i18n.English: {
 		Lesson:  "# What happens\n\nA takes the lock for 300 ms and works for 400 ms. Redis removes the key when its time is up, B takes the lock, and then A sends `DEL`: it deletes **B's** lock.\n\n# What to do instead\n\nDelete only what is yours: compare the owner and delete in one script.\n\n> The effects of a script are all-or-nothing: no other command runs in between.\n\n1. Store a random owner.\n2. Compare it when releasing.\n\n```lua\nif redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end\nreturn redis.call('DEL', KEYS[1])\n```",
 		Summary: "- Delete only what is yours.\n- Compare and delete in **one** script.",
 		Narration: map[string]catalog.Narration{
@@ -81,7 +82,7 @@ var misDeleteTexts = map[catalog.Lang]catalog.Text{
 			"eventual-release":    "free again in time",
 		},
 	},
-	catalog.Chinese: {
+	i18n.Chinese: {
 		Lesson:  "# 发生了什么\n\nA 拿到 300 毫秒的锁，工作却要 400 毫秒。时间一到，Redis 删除该键，B 拿到锁，然后 A 发出 `DEL`：删掉的是 **B 的锁。**\n\n# 应该怎么做\n\n只删自己的锁：在一个脚本里先比较所有者再删除。",
 		Summary: "- 只删自己的锁。\n- 比较和删除放在**同一个**脚本里。",
 		Narration: map[string]catalog.Narration{

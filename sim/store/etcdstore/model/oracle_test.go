@@ -13,7 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
-	"github.com/lockstep-sim/lockstep/internal/testflag"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore/model"
 )
 

@@ -1,0 +1,192 @@
+package search
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// scene is the moment of a violation.
+type scene struct {
+	trace         *trace.Trace
+	event         *trace.Event
+	before, after trace.World
+	bound         time.Duration
+}
+
+// harms words the violations of one lock by invariant. Each reports false if the scene
+// does not concern that lock.
+var harms = map[string]func(s *scene, lock string) (i18n.Text, bool){
+	"mutual-exclusion":    (*scene).twoHolders,
+	"only-owner-releases": (*scene).removed,
+	"only-owner-renews":   (*scene).prolonged,
+	"eventual-release":    (*scene).neverFreed,
+	"no-orphan":           (*scene).orphaned,
+	"no-forgotten-waiter": (*scene).forgotten,
+	"no-lost-permit":      (*scene).lostPermit,
+	"no-stale-write":      (*scene).overwritten,
+	"no-herd":             (*scene).herd,
+	"at-most-permits":     (*scene).tooMany,
+}
+
+// harm says what goes wrong, and for whom.
+func (f *Finding) harm() i18n.Text {
+	switch f.Verdict {
+	case Panic:
+		return i18n.New("the lock's code panics", "锁的代码发生 panic")
+	case Stuck:
+		return i18n.New("the lock's code blocks or spins without letting time pass", "锁的代码阻塞或空转，虚拟时间无法前进")
+	}
+	v := f.Violation
+	s := &scene{f.Trace, f.Trace.Event(v.Step), f.Trace.At(v.Step - 1), f.Trace.At(v.Step), scaleOf(f.Story.Base).bound}
+	if describe := harms[v.Invariant]; describe != nil {
+		for _, lock := range f.Story.Base.Scenario.Locks {
+			if text, ok := describe(s, lock.Text); ok {
+				return text
+			}
+		}
+	}
+	return recorded(v.Fact, v.Reason)
+}
+
+func (s *scene) twoHolders(lock string) (i18n.Text, bool) {
+	earlier := s.before.Believers(lock)
+	joined := slices.DeleteFunc(s.after.Believers(lock), func(name string) bool { return slices.Contains(earlier, name) })
+	if len(earlier) != 1 || len(joined) != 1 {
+		return i18n.Text{}, false
+	}
+	if s.after.Truth[lock].Owner == earlier[0] {
+		return i18n.Sprintf("%v believes it has the lock although %v holds it", "%v 以为自己拿到了锁，其实锁在 %v 手里", joined[0], earlier[0]), true
+	}
+	return i18n.Sprintf("%v gets the lock while %v still believes it holds it", "%v 拿到了锁，而 %v 仍以为自己持有", joined[0], earlier[0]), true
+}
+
+func (s *scene) tooMany(lock string) (i18n.Text, bool) {
+	return i18n.Sprintf("%v each believe they hold a permit, which is more than exist", "%v 都以为自己持有许可，超出了许可总数", names(s.after.Believers(lock))), true
+}
+
+// request names the request that the store executes.
+func (s *scene) request() i18n.Text {
+	return i18n.Sprintf("%v's %v", "%v 的 %v", s.event.Peer, s.event.Sent().Name)
+}
+
+func (s *scene) removed(lock string) (i18n.Text, bool) {
+	before, after := s.before.Truth[lock], s.after.Truth[lock]
+	if after.Owner == s.event.Peer {
+		return i18n.Sprintf("%v takes the lock away from %v", "%v 抢走了 %v 的锁", s.request(), before.Owner), before != after
+	}
+	previous := s.last(func(e *trace.Event) bool { return e.Kind == trace.KindExec && e.Peer == s.event.Peer })
+	if name := s.event.Sent().Name; previous != nil && previous.Text == s.event.Text {
+		return i18n.Sprintf("%v repeats the %v, which removes %v's lock", "%v 重发的 %v 删掉了 %v 的锁", s.event.Peer, name, before.Owner), before != after
+	}
+	return i18n.Sprintf("%v removes %v's lock", "%v 删掉了 %v 的锁", s.request(), before.Owner), before != after
+}
+
+func (s *scene) prolonged(lock string) (i18n.Text, bool) {
+	touched := slices.ContainsFunc(s.event.Changes, func(c trace.KeyChange) bool { return c.Key == lock })
+	owner := s.after.Truth[lock].Owner
+	return i18n.Sprintf("%v extends %v's lease", "%v 延长了 %v 的租约", s.request(), owner), touched && owner != ""
+}
+
+func (s *scene) neverFreed(lock string) (i18n.Text, bool) {
+	owner, ok := s.after.Actor(s.after.Truth[lock].Owner)
+	if !ok || !owner.Gone() && owner.State != trace.StateDone {
+		return i18n.Text{}, false
+	}
+	return i18n.Sprintf("%v still owns the lock %q %v after its last step%v", "%[1]v 结束 %[3]v 后仍占着锁 %[2]v%[4]v",
+		owner.Name, lock, s.bound, s.blocked(lock)), true
+}
+
+func (s *scene) orphaned(lock string) (i18n.Text, bool) {
+	owner := s.after.Truth[lock].Owner
+	if owner == "" || slices.Contains(s.after.Believers(lock), owner) {
+		return i18n.Text{}, false
+	}
+	step := s.last(func(e *trace.Event) bool { return e.Actor == owner && e.Action != nil })
+	if step != nil && step.Action.Verb == "release" && step.Outcome == "ok" {
+		return i18n.Sprintf("%v's release reports success but leaves the lock %q taken%v", "%v 的释放报告成功，锁 %v 却仍被占着%v", owner, lock, s.blocked(lock)), true
+	}
+	if slices.Contains(s.waiters(lock), owner) {
+		return i18n.Sprintf("%v goes on waiting for a lock that the store has already given it", "%v 还在等一把其实已经归它的锁", owner), true
+	}
+	return i18n.Sprintf("%v owns the lock %q for %v without knowing it%v", "%v 占着锁 %v 达 %v 却不自知%v", owner, lock, s.bound, s.blocked(lock)), true
+}
+
+// blocked returns a clause about the clients that wait for a lock, if any do.
+func (s *scene) blocked(lock string) i18n.Text {
+	if waiters := s.waiters(lock); len(waiters) > 0 {
+		return i18n.Sprintf(", which keeps %v waiting", "，%v 只能一直等", names(waiters))
+	}
+	return i18n.Text{}
+}
+
+func (s *scene) waiters(lock string) []string {
+	var out []string
+	for _, a := range s.before.Actors {
+		if a.Asks == lock && !a.Gone() {
+			out = append(out, a.Name)
+		}
+	}
+	return out
+}
+
+func (s *scene) forgotten(lock string) (i18n.Text, bool) {
+	waiters := s.waiters(lock)
+	if len(waiters) == 0 || s.before.Truth[lock].Owner != "" {
+		return i18n.Text{}, false
+	}
+	end := s.trace.At(s.trace.Len())
+	if a, _ := end.Actor(waiters[0]); a.Asks == lock && end.Truth[lock].Owner == "" {
+		return i18n.Sprintf("%v goes on waiting although the lock is free", "锁已经空出来了，%v 却还在等", a.Name), true
+	}
+	since := s.last(func(e *trace.Event) bool {
+		return e.Actor == waiters[0] && e.Asks != nil || slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Lock == lock })
+	})
+	return i18n.Sprintf("%v waits at least %v for the lock %q although it is free", "锁 %[3]v 明明空着，%[1]v 却等了至少 %[2]v",
+		waiters[0], time.Duration(s.event.At-cmp.Or(since, s.event).At), lock), true
+}
+
+func (s *scene) lostPermit(lock string) (i18n.Text, bool) {
+	waiters := s.waiters(lock)
+	return i18n.Sprintf("a permit that nobody holds keeps %v waiting for %v", "%v 为一个无人持有的许可等了 %v", names(waiters), s.bound), len(waiters) > 0
+}
+
+func (s *scene) overwritten(string) (i18n.Text, bool) {
+	stale := s.event.Write
+	if s.last(func(e *trace.Event) bool {
+		return slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Owner == s.event.Peer })
+	}) == nil {
+		return i18n.Sprintf("%v writes as the holder although the store never made it the owner", "%v 以持有者的身份写入，可存储从未把它记为所有者", s.event.Peer), true
+	}
+	newer := s.last(func(e *trace.Event) bool {
+		return e.Write != nil && e.Write.Accepted && e.Write.Name == stale.Name && e.Peer != s.event.Peer
+	})
+	switch {
+	case newer == nil || stale.Adds:
+		return i18n.Text{}, false
+	case stale.Token != 0 && stale.Token == newer.Write.Token:
+		return i18n.Sprintf("%v overwrites %v's newer data, using %[2]v's token", "%v 拿着 %v 的令牌，覆盖了 %[2]v 写入的新数据", s.event.Peer, newer.Peer), true
+	}
+	return i18n.Sprintf("%v overwrites %v's newer data", "%v 覆盖了 %v 写入的新数据", s.event.Peer, newer.Peer), true
+}
+
+func (s *scene) herd(string) (i18n.Text, bool) {
+	other := s.last(func(e *trace.Event) bool { return e.Wake && e.Actor != s.event.Actor })
+	if other == nil {
+		return i18n.Text{}, false
+	}
+	return i18n.Sprintf("both %v and %v are woken although only one can get the lock", "%v 和 %v 都被唤醒，而锁只能给其中一个", other.Actor, s.event.Actor), true
+}
+
+// last returns the latest matching event before the violation, or nil.
+func (s *scene) last(matches func(*trace.Event) bool) *trace.Event {
+	for step := s.event.Step - 1; step > 0; step-- {
+		if e := s.trace.Event(step); matches(e) {
+			return e
+		}
+	}
+	return nil
+}

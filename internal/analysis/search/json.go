@@ -1,0 +1,67 @@
+package search
+
+import (
+	"encoding/json"
+	"io"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+type reportJSON struct {
+	Version   int           `json:"version"`
+	Subject   string        `json:"subject"`
+	Reference string        `json:"reference,omitempty"`
+	Findings  []findingJSON `json:"findings"`
+	Limits    []findingJSON `json:"limits"`
+	Stories   []findingJSON `json:"stories"`
+	Tried     Tried         `json:"tried"`
+	Ending    Ending        `json:"ending"`
+}
+
+type findingJSON struct {
+	Verdict    Verdict             `json:"verdict"`
+	Limit      Limit               `json:"limit,omitempty"`
+	Classes    []story.Class       `json:"classes"`
+	Sentence   string              `json:"sentence"`
+	Violation  trace.StepViolation `json:"violation,omitzero"`
+	Deviations []story.Deviation   `json:"deviations"`
+	Threshold  *story.Deviation    `json:"threshold,omitempty"`
+	Difference struct {
+		Broken   *trace.Event `json:"broken"`
+		Harmless *trace.Event `json:"harmless"`
+	} `json:"difference,omitzero"`
+	Error    string `json:"error,omitempty"`
+	Line     string `json:"line,omitempty"`
+	Scenario string `json:"scenario"`
+}
+
+// WriteJSON writes the report as described in docs/break.md, with sentences in lang.
+func (r *Report) WriteJSON(w io.Writer, lang i18n.Lang) error {
+	enc := json.NewEncoder(w)
+	enc.SetIndent("", "  ")
+	return enc.Encode(reportJSON{
+		Version: 1, Subject: r.Subject, Reference: r.Reference, Tried: r.Tried, Ending: r.Ending,
+		Findings: encode(r.Findings, lang), Limits: encode(r.Limits, lang), Stories: encode(r.Stories, lang),
+	})
+}
+
+func encode(findings []*Finding, lang i18n.Lang) []findingJSON {
+	out := []findingJSON{}
+	for _, f := range findings {
+		j := findingJSON{
+			Verdict: f.Verdict, Limit: f.Limit, Classes: classesOf(f.Story), Sentence: f.Sentence(lang), Violation: f.Violation,
+			Deviations: append([]story.Deviation{}, f.Story.Deviations...), Line: f.Line, Scenario: string(f.Narrated(lang)),
+		}
+		j.Difference.Broken, j.Difference.Harmless = f.Difference()
+		if f.Threshold >= 0 {
+			j.Threshold = &f.Story.Deviations[f.Threshold]
+		}
+		if f.Err != nil {
+			j.Error = f.Err.Error()
+		}
+		out = append(out, j)
+	}
+	return out
+}

@@ -1,0 +1,65 @@
+package search
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// page collects lines in one language. It quotes control characters, which a lock's values
+// or errors may contain.
+type page struct {
+	strings.Builder
+	lang  i18n.Lang
+	width int // in columns; 0 means no limit
+}
+
+func (p *page) gap() { p.WriteString("\n") }
+
+// line adds an indented paragraph.
+func (p *page) line(indent int, text i18n.Text) { p.hang(strings.Repeat(" ", indent), indent, text) }
+
+// item adds a paragraph beside a label.
+func (p *page) item(label, text i18n.Text) {
+	const column = 16 // fits the name of any class
+	first := "  " + label.In(p.lang) + "  "
+	p.hang(first+strings.Repeat(" ", max(column-columns(first), 0)), column, text)
+}
+
+// hang adds a paragraph that begins after first, and indents its further lines.
+func (p *page) hang(first string, indent int, text i18n.Text) {
+	line := first
+	for i, next := range piece.FindAllString(script.Printable(text.In(p.lang)), -1) {
+		if i > 0 && p.width > 0 && columns(strings.TrimRight(line+next, " ")) > p.width {
+			p.WriteString(strings.TrimRight(line, " ") + "\n")
+			line = strings.Repeat(" ", indent)
+		}
+		line += next
+	}
+	p.WriteString(line + "\n")
+}
+
+// piece matches what stays on one line: a number with its unit, a word or a Chinese character,
+// each with the punctuation around it. It spares importers of sim/breaktest a dependency.
+var piece = regexp.MustCompile(`[（“]*(?:[\d,]+ ms\b[!-~]*|\p{Han}|[^\p{Han} ，。；：、（）“”]+)[，。；：、）”]* *|.`)
+
+// columns returns the width of a text, in which Chinese characters and punctuation count twice.
+func columns(text string) (n int) {
+	for _, r := range text {
+		if n++; r >= 0x2E80 {
+			n++
+		}
+	}
+	return n
+}
+
+// block adds indented lines, which are never wrapped.
+func (p *page) block(text string) {
+	for line := range strings.Lines(text) {
+		if line = strings.TrimRight(strings.ReplaceAll(line, "\t", "  "), "\n"); line != "" {
+			p.WriteString("  " + script.Printable(line) + "\n")
+		}
+	}
+}

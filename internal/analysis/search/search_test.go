@@ -1,0 +1,230 @@
+package search
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"go.uber.org/goleak"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func parse(t *testing.T, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse("mine.scn", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+func file(t *testing.T, text string) Subject {
+	t.Helper()
+	return Subject{Settings: runner.Settings{Scenario: parse(t, text)}}
+}
+
+func search(t *testing.T, s Subject, opts Options) *Report {
+	t.Helper()
+	r, err := Search(t.Context(), s, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+const (
+	writers = `store etcd
+param ttl=6s
+resource data=0
+client A: acquire; work 1s; write data=1; release
+client B: at 100ms acquire; write data=2; work 1s; release
+`
+	alone = "store etcd\ncheck mutual-exclusion\nclient A: try; work 1s; release\n"
+)
+
+func TestSearch_anyNumberOfWorkers(t *testing.T) {
+	defer goleak.VerifyNone(t, goleak.IgnoreCurrent())
+	for _, s := range []Subject{{Kind: "etcd/unconditional-delete"}, file(t, alone)} {
+		one := search(t, s, Options{Runs: 250, Seed: 7, Workers: 1})
+		many := search(t, s, Options{Runs: 250, Seed: 7, Workers: 5})
+		if a, b := one.Text(i18n.English), many.Text(i18n.English); a != b || len(one.Findings)+one.Tried.Combinations == 0 {
+			t.Errorf("one worker:\n%s\nfive:\n%s", a, b)
+		}
+	}
+}
+
+func TestSearch_shards(t *testing.T) {
+	whole, sum := search(t, file(t, alone), Options{Runs: 1000, Faults: 1}), 0
+	for shard := 1; shard <= 3; shard++ {
+		sum += search(t, file(t, alone), Options{Runs: 1000, Faults: 1, Shard: shard, Shards: 3}).Tried.Singles
+	}
+	if whole.Ending != Exhausted || sum != whole.Tried.Singles || sum != whole.Tried.AllSingles {
+		t.Errorf("the shards tried %d, the whole %+v", sum, whole)
+	}
+}
+
+func TestSearch_scenario(t *testing.T) {
+	for name, tt := range map[string]struct {
+		text    string
+		verdict Verdict
+		limit   Limit
+	}{
+		"unfenced": {writers + "fault crash A at 0s", KnownLimit, Unfenced},
+		"fenced":   {writers + "param resource=fenced", KnownLimit, PausedHolder},
+		"forgets":  {"store etcd\nclient A: acquire", Unexplained, ""},
+		"group":    {"param kind=local-mutex\nclient W[30] every 10ms: acquire; work 1s; release", Defect, ""},
+	} {
+		r := search(t, file(t, tt.text), Options{Runs: 400})
+		if len(r.Findings) != 1 || r.Best().Verdict != tt.verdict || r.Best().Limit != tt.limit || len(r.Best().Story.Base.Scenario.Clients) > 2 {
+			t.Fatalf("%s:\n%s", name, r.Text(i18n.English))
+		}
+		checkFinding(t, r.Best())
+		if text := r.Text(i18n.English); strings.Contains(text, "own faults") != strings.Contains(tt.text, "fault ") {
+			t.Errorf("%s: the report is wrong about faults that were left out:\n%s", name, text)
+		}
+	}
+}
+
+func TestSearch_skippedExit(t *testing.T) {
+	s := file(t, "store etcd\ncheck eventual-release\nclient A: acquire; try; release; release")
+	if r := search(t, s, Options{Runs: 10}); len(r.Findings) > 0 {
+		t.Error(r.Text(i18n.English))
+	}
+}
+
+func TestSearch_twoDeviations(t *testing.T) {
+	s := ownLock(func(env ownlock.Env, l lock.Locker) lock.Locker {
+		return &brittle{Locker: l, patience: 2, react: func() { panic("twice") }}
+	})
+	s.Settings.Scenario = parse(t, "store etcd\ncheck tokens-grow\nclient A: try; release; after 10m try; release")
+	f := search(t, s, Options{Runs: 1500}).Best()
+	if f == nil || len(f.Story.Deviations) != 2 {
+		t.Fatalf("got %+v", f)
+	}
+}
+
+func TestSearch_interrupted(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	r, err := Search(ctx, Subject{Kind: "zookeeper/herd"}, Options{Runs: 1000, Progress: func(tried Tried) {
+		if tried.Singles == 5 {
+			cancel()
+		}
+	}})
+	if err != nil || r.Ending != Interrupted || r.Tried.Singles != 5 || len(r.Findings) != 1 {
+		t.Fatalf("got %+v, %v", r, err)
+	}
+	checkFinding(t, r.Best())
+}
+
+func TestSearch_budget(t *testing.T) {
+	if r := search(t, file(t, alone), Options{Budget: time.Millisecond}); r.Ending != OutOfTime {
+		t.Errorf("got %+v", r)
+	}
+}
+
+// brittle reacts once so many of its attempts have failed.
+type brittle struct {
+	lock.Locker
+	patience int
+	react    func()
+}
+
+func (b *brittle) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	lease, err := b.Locker.TryAcquire(ctx, key, opts...)
+	if err != nil {
+		if b.patience--; b.patience == 0 {
+			b.react()
+		}
+	}
+	return lease, err
+}
+
+func ownLock(wrap func(ownlock.Env, lock.Locker) lock.Locker) Subject {
+	own := homegrown.Lock("etcd", "")
+	build := own.New
+	own.New = func(env ownlock.Env) (lock.Locker, error) {
+		l, err := build(env)
+		return wrap(env, l), err
+	}
+	return Subject{Kind: "etcd", Own: "mine", Settings: runner.Settings{Lock: own, Params: map[string]string{"kind": ownlock.Kind}}}
+}
+
+func TestSearch_panic(t *testing.T) {
+	r := search(t, ownLock(func(_ ownlock.Env, l lock.Locker) lock.Locker {
+		return &brittle{Locker: l, patience: 1, react: func() { panic("refused\x1b[2J") }}
+	}), Options{Runs: 30})
+	f, text := r.Findings[len(r.Findings)-1], r.Text(i18n.English)
+	if f.Verdict != Panic || !strings.Contains(f.Line, "search_test.go:") || r.Tried.Runs() != 30 || strings.Contains(text, "\x1b") {
+		t.Errorf("%q", text)
+	}
+	parse(t, string(f.File))
+}
+
+func TestSearch_stuck(t *testing.T) {
+	t.Parallel()
+	r := search(t, ownLock(func(_ ownlock.Env, l lock.Locker) lock.Locker {
+		return &brittle{Locker: l, patience: 1, react: func() { <-t.Context().Done() }}
+	}), Options{Runs: 30})
+	if f := r.Best(); f == nil || f.Verdict != Stuck || !strings.Contains(f.Line, "search_test.go:") || r.Tried.Singles > 0 {
+		t.Error(r.Text(i18n.English))
+	}
+}
+
+func TestSearch_wrongOptions(t *testing.T) {
+	for _, opts := range []Options{{Runs: -1}, {Faults: MaxFaults + 1}, {Shard: 3, Shards: 2}, {Shards: 2}} {
+		if _, err := Search(t.Context(), Subject{Kind: "etcd"}, opts); err == nil {
+			t.Errorf("%+v: no error", opts)
+		}
+	}
+}
+
+func TestDifference_sameStepInBothRuns(t *testing.T) {
+	t.Parallel()
+	sc := parse(t, "param ttl=300ms renew=off\nclient A: acquire; work 1s\nclient B: at 301ms try; release")
+	st := story.Story{Base: runner.Settings{Scenario: sc}}.With(
+		story.Deviation{Class: story.Pause, Actor: "A", At: 50 * time.Millisecond, Length: 254 * time.Millisecond})
+	f, err := Explain(t.Context(), st, "mutual-exclusion")
+	if err != nil {
+		t.Fatal(err)
+	}
+	broken, harmless := f.Difference()
+	if broken == nil || harmless == nil || broken.Actor != "B" || harmless.Actor != "A" || harmless.Kind != trace.KindBelief {
+		t.Errorf("got %q and %q, want B's grant and the end of A's lease", describe(broken).En, describe(harmless).En)
+	}
+}
+
+func restore(at, age time.Duration) story.Deviation {
+	return story.Deviation{Class: story.Restore, Actor: "consul", At: at, Length: age}
+}
+
+func TestFits_oneSnapshotAtATime(t *testing.T) {
+	st := story.Story{}.With(restore(20*time.Second, 10*time.Second))
+	for at, want := range map[time.Duration]bool{5 * time.Second: true, 15 * time.Second: false, 21 * time.Second: false, 25 * time.Second: true} {
+		if got := fits(st, restore(at, 2*time.Second)); got != want {
+			t.Errorf("a restore at %v fits: %v, want %v", at, got, want)
+		}
+	}
+}
+
+func TestLimit_restoreRevivesAGrant(t *testing.T) {
+	t.Parallel()
+	sc := parse(t, `store consul
+param ttl=10s bound=90s
+check eventual-release
+client A: acquire; work 4s; release
+client B: at 94s work 1m`)
+	o := Play(t.Context(), story.Story{Base: runner.Settings{Scenario: sc}}.With(restore(95*time.Second, 93*time.Second)))
+	if !o.Breaks("eventual-release") || o.Limit("eventual-release") != Outage {
+		t.Errorf("broken %v, error %v; want eventual-release, excused as an outage", o.Broken(), o.Err)
+	}
+}

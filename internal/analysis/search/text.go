@@ -1,0 +1,217 @@
+package search
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Text returns the report for logs, with each sentence on one line.
+func (r *Report) Text(lang i18n.Lang) string { return r.Wrapped(lang, 0) }
+
+// Wrapped returns the report with its prose wrapped at width columns; 0 means no limit. The
+// lines of a scenario file stay whole.
+func (r *Report) Wrapped(lang i18n.Lang, width int) string {
+	p := &page{lang: lang, width: width}
+	for _, f := range r.Findings {
+		p.finding(r, f)
+		p.gap()
+	}
+	if len(r.Findings) == 0 {
+		p.line(0, i18n.Sprintf("%v: no defect found. That does not prove that there is none: a longer search may find one.", "%v：没有找到缺陷，但这不能证明它没有缺陷：搜索更久也许就能找到。", r.Subject))
+		p.gap()
+	}
+	p.further(r)
+	if len(r.inapplicable) > 0 {
+		p.line(0, i18n.Sprintf("Not tried, because it cannot happen with this store and these clients: %v.",
+			"在这种存储和这些客户端上不会发生，因此没有尝试：%v。", join(r.inapplicable, ", ")))
+	}
+	if r.faultsLeftOut {
+		p.line(0, i18n.Sprintf("The search left out the scenario's own faults. In the player, b keeps them and adds more.",
+			"搜索时去掉了场景原有的故障。在播放器里按 b，可以保留这些故障再叠加新的。"))
+	}
+	p.line(0, i18n.Sprintf("%v%v.", "%v%v。", r.Tried.Text(lang), endings[r.Ending]))
+	return p.String()
+}
+
+// further lists the stories that are not told in full, each after its class of fault. Stories
+// with the same meaning share a heading.
+func (p *page) further(r *Report) {
+	rest := slices.DeleteFunc(slices.Clone(r.Stories), func(f *Finding) bool { return slices.Contains(r.Findings, f) })
+	if r.Stories == nil {
+		rest = slices.Clone(r.Limits)
+	}
+	advise := len(rest) > 0 && r.Best().Verdict != Defect // a defect has to be mended first
+	if advise && len(r.Findings) > 0 {
+		p.line(0, i18n.New("Other faults break it too.", "其他故障也会让它出错。"))
+		p.gap()
+	}
+	for len(rest) > 0 {
+		heading := rest[0].heading(advise)
+		p.line(0, heading)
+		rest = slices.DeleteFunc(rest, func(f *Finding) bool {
+			belongs := f.heading(advise) == heading
+			if belongs && len(r.Findings) > 0 {
+				p.item(f.label(), f.sentence(i18n.Text{}))
+			} else if belongs {
+				p.item(f.label(), f.sentence(f.threshold()))
+			}
+			return belongs
+		})
+		p.gap()
+	}
+}
+
+// heading says what a story in the list means and, with advise, what to do about a known limit.
+func (f *Finding) heading(advise bool) i18n.Text {
+	switch {
+	case f.Verdict == Defect:
+		return i18n.New("It also breaks in these cases, and the reference lock does not:", "下列情况下它也会出错，参考实现则不会：")
+	case f.Verdict == Unexplained:
+		return i18n.New("No known limit explains these, and a reference lock does no better:", "下列情况不属于已知的局限，参考实现也无法避免：")
+	case f.Declared:
+		return f.caveat()
+	case advise:
+		return i18n.Sprintf("Known limit of any such lock (%v): %v", "这类锁的已知局限（%v）：%v", string(f.Limit), limits[f.Limit])
+	}
+	return i18n.New("Known limits, which a correct lock has too:", "已知的局限，正确的锁也无法避免：")
+}
+
+// label names the story's classes of fault.
+func (f *Finding) label() i18n.Text {
+	if len(f.Story.Deviations) == 0 {
+		return i18n.New("no fault", "无故障")
+	}
+	label := join(classesOf(f.Story), ",")
+	return i18n.New(label, label)
+}
+
+func join(classes []story.Class, separator string) string {
+	texts := make([]string, len(classes))
+	for i, c := range classes {
+		texts[i] = string(c)
+	}
+	return strings.Join(texts, separator)
+}
+
+// Text says what was tried, without a full stop.
+func (t Tried) Text(lang i18n.Lang) string {
+	text := i18n.Sprintf("Tried: workloads %v, single deviations %v of %v, combinations %v", "已尝试：负载 %v 种，单个扰动 %v 个（共 %v 个），组合 %v 个",
+		t.Workloads, i18n.Count(t.Singles), i18n.Count(t.AllSingles), i18n.Count(t.Combinations))
+	if t.Unjudged > 0 {
+		text = i18n.Sprintf("%v; %v could not be judged", "%v；其中 %v 个无法判定", text, i18n.Count(t.Unjudged))
+	}
+	return text.In(lang)
+}
+
+var endings = map[Ending]i18n.Text{
+	OutOfRuns:   i18n.New("; the runs are used up", "；次数已用完"),
+	OutOfTime:   i18n.New("; the budget is used up", "；时间已用完"),
+	Interrupted: i18n.New("; interrupted", "；搜索被中断"),
+}
+
+var limits = map[Limit]i18n.Text{
+	PausedHolder: i18n.New("A paused holder cannot notice that its lease has ended. Protect the data with fencing tokens.",
+		"暂停中的持有者无法察觉租约已到期。请用栅栏令牌保护数据。"),
+	Unfenced: i18n.New("No lock can stop work that outlasts its lease. The resource itself has to refuse the late write.",
+		"任何锁都拦不住租约结束后仍在进行的工作，只能由资源自己拒绝迟到的写入。"),
+	Revoked: i18n.New("When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
+		"存储提前收回锁时，持有者要过一会儿才知道。请用栅栏令牌保护数据。"),
+	LostState: i18n.New("A store that loses its data forgets the holder. Make it durable, or keep it down for one TTL.",
+		"存储丢了数据，也就忘了谁在持锁。请开启持久化，或等一个 TTL 再恢复服务。"),
+	Outage: i18n.New("The faults and the leases that have to run out take longer than the bound allows.",
+		"故障本身加上等待租约到期的时间，超过了 bound 允许的时长。"),
+	Unreplicated: i18n.New("A new primary can lack the latest grant and repeat its token. Use a store with consensus.",
+		"新的主节点可能还没收到最近一次加锁，并会重复发出同一个令牌。请改用基于共识的存储。"),
+	LostLease: i18n.New("A holder that cannot renew its lease in time loses it. Stop the work when the lease ends.",
+		"持有者来不及续期，就会失去租约。租约结束时请停止工作。"),
+}
+
+// Text explains a known limit and what to do about it.
+func (l Limit) Text(lang i18n.Lang) string { return limits[l].In(lang) }
+
+// Caveat says that the lock is not to blame, and goes on with [Limit.Text].
+func (l Limit) Caveat(lang i18n.Lang) string { return l.caveat().In(lang) }
+
+func (l Limit) caveat() i18n.Text {
+	return i18n.Sprintf("This is a known limit, not a defect of the lock. %v", "这是已知的局限，不是锁的缺陷。%v", limits[l])
+}
+
+func (f *Finding) caveat() i18n.Text {
+	if f.Declared {
+		return i18n.Sprintf("The lock declares the limit %q: %v", "这把锁声明了局限“%v”：%v", string(f.Limit), limits[f.Limit])
+	}
+	return f.Limit.caveat()
+}
+
+func (p *page) finding(r *Report, f *Finding) {
+	p.line(0, i18n.Sprintf("%v: %v", "%v：%v", r.Subject, f.Sentence(p.lang)))
+	p.gap()
+	if f.Err != nil {
+		message, _, _ := strings.Cut(f.Err.Error(), "\ngoroutine ") // a stack differs from run to run
+		p.block(message)
+	} else {
+		v := f.Violation
+		p.line(0, i18n.Sprintf("Broken at %v (step %v): %v", "%v 时（第 %v 步）违反了 %v", time.Duration(v.At), v.Step, v.Invariant))
+		p.line(2, recorded(v.Fact, v.Reason))
+		p.line(0, f.meaning(r.Reference))
+		p.difference(f)
+	}
+	p.gap()
+	p.line(0, i18n.New("The story:", "完整场景："))
+	p.block(string(f.File))
+}
+
+func (f *Finding) meaning(reference string) i18n.Text {
+	switch {
+	case f.Verdict == KnownLimit:
+		return f.caveat()
+	case f.Verdict == Unexplained:
+		return i18n.Sprintf("No known limit explains this, and a reference lock does no better. Look at the clients' steps and the checks first.",
+			"这不属于已知的局限，参考实现也无法避免。请先检查客户端的步骤和 check 设置。")
+	case f.Withstood > 1:
+		return i18n.Sprintf("This is a defect: the reference lock, %v, did not show it in %v similar runs.",
+			"这是缺陷：参考实现 %v 在 %v 次类似的运行中都没有这个问题。", reference, i18n.Count(f.Withstood))
+	}
+	return i18n.Sprintf("This is a defect: the reference lock, %v, does not show it.", "这是缺陷：参考实现 %v 没有这个问题。", reference)
+}
+
+func (p *page) difference(f *Finding) {
+	broken, harmless := f.Difference()
+	if broken == nil && harmless == nil {
+		return
+	}
+	this, other := i18n.New("this lock", "被测的锁"), i18n.New("reference", "参考实现")
+	if f.Threshold >= 0 {
+		this, other = i18n.Sprintf("with %v", "取 %v", f.figure()), i18n.Sprintf("with %v", "取 %v", f.figure()-time.Millisecond)
+	}
+	p.gap()
+	p.line(0, i18n.New("Where the two runs part:", "两次运行的分岔点："))
+	p.hang("  ", 4, i18n.Sprintf("%v: %v", "%v：%v", this, describe(broken)))
+	p.hang("  ", 4, i18n.Sprintf("%v: %v", "%v：%v", other, describe(harmless)))
+}
+
+func describe(e *trace.Event) i18n.Text {
+	if e == nil {
+		return i18n.New("nothing more happens", "此后再无动静")
+	}
+	text := recorded(e.Fact, e.Text)
+	switch {
+	case overdue(e):
+		text = recorded(e.Violations[0].Fact, e.Violations[0].Reason)
+	case e.Kind == trace.KindExec:
+		text = i18n.Sprintf("%v runs %v's %v → %v", "%v 执行 %v 的 %v → %v", e.Actor, e.Peer, text, e.Reply)
+	case e.Kind == trace.KindSend:
+		text = i18n.Sprintf("%v sends %v", "%v 发出 %v", e.Actor, text)
+	case e.Kind == trace.KindReceive:
+		text = i18n.Sprintf("%v receives %v", "%v 收到 %v", e.Actor, recorded(e.Fact, cmp.Or(e.Reply, e.Text)))
+	case e.Actor != "":
+		text = i18n.Sprintf("%v: %v", "%v：%v", e.Actor, text)
+	}
+	return i18n.Sprintf("at %v, %v", "%v 时，%v", time.Duration(e.At), text)
+}

@@ -1,0 +1,121 @@
+// Package i18n holds texts in English and Chinese, and formats durations and counts for
+// readers.
+package i18n
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Lang is a language of the interface and of the lesson texts.
+type Lang string
+
+// The languages.
+const (
+	English Lang = "en"
+	Chinese Lang = "zh"
+)
+
+// Text is one text in both languages. The zero value means no text.
+type Text struct{ En, Zh string }
+
+// New returns a text. If it is a format, both forms must take the same arguments.
+func New(en, zh string) Text { return Text{en, zh} }
+
+// Same returns a text that needs no translation, such as a name.
+func Same(s string) Text { return Text{s, s} }
+
+// Of returns the text that render gives for each language.
+func Of(render func(Lang) string) Text { return Text{render(English), render(Chinese)} }
+
+// Sprintf is short for New(en, zh).With(args...).
+func Sprintf(en, zh string, args ...any) Text { return Text{en, zh}.With(args...) }
+
+// Join puts sep between the parts, and skips the empty ones.
+func Join(sep Text, parts ...Text) Text {
+	var en, zh []string
+	for _, part := range parts {
+		if !part.IsZero() {
+			en, zh = append(en, part.En), append(zh, part.Zh)
+		}
+	}
+	return Text{strings.Join(en, sep.En), closeGaps(strings.Join(zh, sep.Zh))}
+}
+
+// IsZero reports whether t is empty in both languages.
+func (t Text) IsZero() bool { return t == Text{} }
+
+// In returns the text in a language, or in English if the language is unknown.
+func (t Text) In(lang Lang) string {
+	if lang == Chinese {
+		return t.Zh
+	}
+	return t.En
+}
+
+// With fills in the arguments in both languages, as [Text.Format] does.
+func (t Text) With(args ...any) Text {
+	return Text{t.Format(English, args...), t.Format(Chinese, args...)}
+}
+
+// Format uses t as a format of package fmt. An argument that is a Text or a fact of a run
+// is translated, and a time.Duration is written by [Duration].
+func (t Text) Format(lang Lang, args ...any) string {
+	args = slices.Clone(args)
+	for i, arg := range args {
+		switch arg := arg.(type) {
+		case Text:
+			args[i] = arg.In(lang)
+		case interface{ In(lang string) string }:
+			args[i] = arg.In(string(lang))
+		case time.Duration:
+			args[i] = Duration(arg)
+		}
+	}
+	s := fmt.Sprintf(t.In(lang), args...)
+	if lang == Chinese {
+		return closeGaps(s)
+	}
+	return s
+}
+
+// closeGaps removes single spaces between Chinese characters. Formats put spaces around
+// their arguments, which is wrong when the argument is Chinese too.
+func closeGaps(s string) string {
+	var out strings.Builder
+	copied := 0
+	for i := range len(s) {
+		if s[i] != ' ' {
+			continue
+		}
+		before, _ := utf8.DecodeLastRuneInString(s[:i])
+		after, _ := utf8.DecodeRuneInString(s[i+1:])
+		if (before == '”' || unicode.Is(unicode.Han, before)) && (after == '“' || unicode.Is(unicode.Han, after)) {
+			out.WriteString(s[copied:i])
+			copied = i + 1
+		}
+	}
+	return out.String() + s[copied:]
+}
+
+// MarshalJSON writes [English, Chinese], or one string if the two are equal.
+func (t Text) MarshalJSON() ([]byte, error) {
+	if t.En == t.Zh {
+		return json.Marshal(t.En)
+	}
+	return json.Marshal([]string{t.En, t.Zh})
+}
+
+// UnmarshalJSON reads both forms of [Text.MarshalJSON].
+func (t *Text) UnmarshalJSON(data []byte) error {
+	if json.Unmarshal(data, &t.En) == nil {
+		t.Zh = t.En
+		return nil
+	}
+	return json.Unmarshal(data, &[]*string{&t.En, &t.Zh})
+}

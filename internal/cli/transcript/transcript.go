@@ -1,0 +1,163 @@
+// Package transcript writes a run as plain text, step by step, for pipes, logs and
+// screen readers. It puts the events and the findings of package timeline into words,
+// in English or Chinese.
+package transcript
+
+import (
+	"fmt"
+	"io"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Options select the language and the lesson that accompanies a run.
+type Options struct {
+	Lang i18n.Lang
+	// Lesson supplies the title and the narration at marks; nil omits both.
+	Lesson *lessons.Lesson
+	// Brief limits the text to owners, beliefs, faults, writes and violations.
+	Brief bool
+	// At, unless empty, ends the text at a moment; see [moment.Find].
+	At string
+}
+
+// Write writes one variant: its heading, every step and the results of its
+// expectations. It fails if w does, or if the run has no moment opts.At.
+func Write(w io.Writer, r *runner.Result, opts Options) error {
+	t := &transcript{r: r, tr: r.Trace, opts: opts, words: words[opts.Lang], timeline: timeline.New(r.Trace)}
+	t.believes = map[[2]string]bool{}
+	last, _, err := moment.Find(r.Trace, opts.At)
+	if err != nil {
+		return err
+	}
+	t.head()
+	if opts.At == "" {
+		t.steps(r.Trace.Len())
+		t.expects()
+	} else {
+		t.steps(last)
+		t.state(last)
+	}
+	_, err = io.WriteString(w, t.out.String())
+	return err
+}
+
+type transcript struct {
+	r        *runner.Result
+	tr       *trace.Trace
+	opts     Options
+	words    *vocabulary
+	out      strings.Builder
+	timeline *timeline.Timeline
+	believes map[[2]string]bool // by client and lock, as last written in brief
+}
+
+// line writes a line of its own.
+func (t *transcript) line(format string, args ...any) {
+	fmt.Fprintf(&t.out, format+"\n", args...)
+}
+
+// said renders a fact in the transcript's language, or returns text if there is none.
+func (t *transcript) said(f trace.Fact, text string) string {
+	return f.Or(text).In(string(t.opts.Lang))
+}
+
+// gap leaves a blank line, unless there is one.
+func (t *transcript) gap() {
+	if !strings.HasSuffix(t.out.String(), "\n\n") {
+		t.line("")
+	}
+}
+
+func (t *transcript) head() {
+	title := t.r.Scenario.Title
+	if t.opts.Lesson != nil {
+		title = t.opts.Lesson.Title
+	}
+	if id := t.r.Scenario.ID; title == id || title == filepath.Base(id) { // the file has no title
+		t.line("%s", id)
+	} else {
+		t.line(t.words.title, id, title)
+	}
+	t.verdict()
+	if l := t.opts.Lesson; l != nil && l.Variant(t.r.Variant) != "" {
+		t.line("%s", l.Variant(t.r.Variant))
+	}
+	if len(t.r.Changed) > 0 {
+		t.line(t.words.changed, strings.Join(t.r.Changed, ", "))
+	}
+	for _, fault := range t.r.Settings.Faults {
+		t.line(t.words.added, fault)
+	}
+	t.gap()
+}
+
+// verdict writes the outcome that the variant is meant to demonstrate.
+func (t *transcript) verdict() {
+	v := t.r.Scenario.Variant(t.r.Variant)
+	var names []string
+	for _, w := range v.Violates {
+		names = append(names, w.Text)
+	}
+	violates := strings.Join(names, ", ")
+	claim := v.Verdict
+	if len(t.r.Settings.Faults) > 0 {
+		claim = script.NoVerdict
+	}
+	switch claim {
+	case script.NoVerdict:
+		t.line(t.words.open, t.r.Variant)
+	case script.StaysRight:
+		t.line(t.words.fixed, t.r.Variant)
+	case script.DataRight:
+		t.line(t.words.harmless, t.r.Variant, violates)
+	case script.GoesWrong:
+		t.line(t.words.broken, t.r.Variant, violates)
+	}
+}
+
+// steps writes the steps up to last, each preceded by the narration of its marks.
+func (t *transcript) steps(last int) {
+	t.narrate(lessons.Start, 0)
+	marks := t.tr.Marks()
+	width := len(strconv.Itoa(t.tr.Len()))
+	for i := 1; i <= last; i++ {
+		for len(marks) > 0 && marks[0].Step <= i {
+			t.narrate(marks[0].Name, marks[0].At)
+			marks = marks[1:]
+		}
+		e := t.tr.Event(i)
+		if t.opts.Brief {
+			t.briefStep(e)
+			continue
+		}
+		t.line("%*d  %-9s  %s", width, i, trace.Instant(e.At), t.sentence(e))
+		for _, d := range t.details(e) {
+			t.line("%*s%s", width+15, "", d)
+		}
+	}
+}
+
+// narrate writes the narration for a mark, unless a change may have made it false.
+func (t *transcript) narrate(mark string, at int64) {
+	text := t.r.Scenario.Narration(mark, t.r.Variant)
+	if t.opts.Lesson != nil {
+		text, _ = t.opts.Lesson.Narration(mark, t.r.Variant)
+	}
+	if text == "" || t.opts.Brief || t.changed() {
+		return
+	}
+	t.gap()
+	t.line("[%s, %s]", mark, trace.Instant(at))
+	t.line("%s", text)
+	t.gap()
+}

@@ -1,0 +1,93 @@
+package library
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Chapters implements [catalog.Library].
+func (l *Library) Chapters(lang i18n.Lang) []catalog.Chapter {
+	var out []catalog.Chapter
+	if own := l.own.Load(); own != nil {
+		out = append(out, catalog.Chapter{Title: wordsFor(lang).title, Lessons: []catalog.Lesson{own.describe(lang)}})
+	}
+	for _, c := range lessons.Chapters() {
+		chapter := catalog.Chapter{Title: c.Title(i18n.Lang(lang))}
+		for _, id := range c.Lessons() {
+			chapter.Lessons = append(chapter.Lessons, lesson(id, i18n.Lang(lang)))
+		}
+		out = append(out, chapter)
+	}
+	return out
+}
+
+// lesson returns the entry of an embedded lesson. Unreadable parts are left out;
+// opening the lesson reports the error.
+func lesson(id string, lang i18n.Lang) catalog.Lesson {
+	out := catalog.Lesson{ID: id, Title: id, Tour: lessons.Tour(id)}
+	if outline := outlines()[id]; outline != nil {
+		out.Title, out.Variants = outline.Title, slices.Clone(outline.Variants)
+	}
+	if text, err := lessons.Load(id, lang); err == nil {
+		out.Title, out.Question, out.Summary = text.Title, text.Question, text.Intro()
+		for i := range out.Variants {
+			out.Variants[i].Text = text.Variant(out.Variants[i].Name)
+		}
+	}
+	out.Text = sync.OnceValue(func() string { return allTexts(id) })
+	return out
+}
+
+// allTexts returns a lesson's text in every language.
+func allTexts(id string) string {
+	var b strings.Builder
+	for _, l := range lessons.Langs {
+		if text, err := lessons.Load(id, l); err == nil {
+			b.WriteString(strings.Join([]string{text.Title, text.Question, text.Intro(), text.Body(), ""}, "\n"))
+		}
+	}
+	return b.String()
+}
+
+var verdicts = map[script.Verdict]catalog.Verdict{
+	script.StaysRight: catalog.StaysRight,
+	script.DataRight:  catalog.DataRight,
+	script.GoesWrong:  catalog.GoesWrong,
+}
+
+// describe returns an entry with the scenario's title and variants.
+func describe(sc *script.Scenario) catalog.Lesson {
+	out := catalog.Lesson{ID: sc.ID, Title: sc.Title}
+	for _, v := range sc.Variants {
+		out.Variants = append(out.Variants, catalog.Variant{Name: v.Name.Text, Verdict: verdicts[v.Verdict]})
+	}
+	return out
+}
+
+// outlines returns the entries of the embedded scenarios by ID, without the lessons' texts.
+// Callers must not change them.
+var outlines = sync.OnceValue(readOutlines)
+
+// readOutlines parses the scenarios in parallel, because the first screen waits for them.
+func readOutlines() map[string]*catalog.Lesson {
+	out := map[string]*catalog.Lesson{}
+	var wg sync.WaitGroup
+	for _, id := range scenarios.List() {
+		entry := &catalog.Lesson{ID: id, Title: id}
+		out[id] = entry
+		wg.Go(func() {
+			if sc, err := scenarios.Load(id); err == nil {
+				*entry = describe(sc)
+			}
+		})
+	}
+	wg.Wait()
+	return out
+}

@@ -1,0 +1,103 @@
+package library
+
+import (
+	"context"
+	"errors"
+	"regexp"
+
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/scenarios"
+)
+
+var _ catalog.Lab = (*Library)(nil)
+
+func (l *Library) experiment(s catalog.Setup) (*whatif.Experiment, error) {
+	sc, err := l.scenario(s.Lesson)
+	if err != nil && s.Lesson == RecordedID {
+		err = ErrRecorded
+	}
+	if err != nil {
+		return nil, err
+	}
+	return whatif.New(sc, s.Variant, s.Change)
+}
+
+// ErrRecorded is the answer to any attempt to change a recorded run.
+var ErrRecorded = errors.New("a recorded run cannot be changed, because the file does not contain the lock")
+
+// Offers implements [catalog.Lab].
+func (l *Library) Offers(ctx context.Context, s catalog.Setup, step int) ([]catalog.Offer, error) {
+	x, err := l.experiment(s)
+	if err != nil {
+		return nil, err
+	}
+	return x.Offers(ctx, step)
+}
+
+// Try implements [catalog.Lab].
+func (l *Library) Try(ctx context.Context, s catalog.Setup) (*catalog.Trial, error) {
+	x, err := l.experiment(s)
+	if err != nil {
+		return nil, err
+	}
+	base, err := l.Open(ctx, s.Lesson, s.Variant)
+	if err != nil {
+		return nil, err
+	}
+	return x.Try(ctx, base)
+}
+
+// Threshold implements [catalog.Lab].
+func (l *Library) Threshold(ctx context.Context, s catalog.Setup) (*catalog.Threshold, error) {
+	x, err := l.experiment(s)
+	if err != nil {
+		return nil, err
+	}
+	return x.Threshold(ctx)
+}
+
+// Search implements [catalog.Lab]. The search reports a wrong setup when it is first used.
+func (l *Library) Search(s catalog.Setup) catalog.Search {
+	x, err := l.experiment(s)
+	if err != nil {
+		return failedSearch{err}
+	}
+	return x.Search()
+}
+
+type failedSearch struct{ err error }
+
+func (f failedSearch) Next(context.Context, func(catalog.SearchProgress)) (*catalog.SearchResult, error) {
+	return nil, f.err
+}
+
+// Save implements [catalog.Lab].
+func (l *Library) Save(ctx context.Context, s catalog.Setup, dir, name string) (string, error) {
+	x, err := l.experiment(s)
+	if err != nil {
+		return "", err
+	}
+	return x.Save(ctx, dir, name)
+}
+
+// Command implements [catalog.Lab].
+func (l *Library) Command(s catalog.Setup, at string) string {
+	if l.Watches(s.Lesson) {
+		s.Lesson = l.own.Load().sc.File
+	} else {
+		s.Lesson = ShortID(s.Lesson)
+	}
+	return whatif.Command(s, at)
+}
+
+var numbered = regexp.MustCompile(`^[^/]+/\d+`)
+
+// ShortID returns a lesson's ID up to its number, such as redis/02, if that is unambiguous.
+func ShortID(id string) string {
+	short := numbered.FindString(id)
+	if full, err := scenarios.Resolve(short); err == nil && full == id {
+		return short
+	}
+	return id
+}

@@ -1,0 +1,111 @@
+// Package library supplies the player with lessons, their runs and the sources of the
+// locks. It keeps no runs; the player keeps those that it has opened.
+package library
+
+import (
+	"context"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/phrase"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Library implements [catalog.Library]. It is safe for concurrent use.
+type Library struct {
+	own atomic.Pointer[own] // replaced when the file is saved
+
+	mu       sync.Mutex
+	lastRead string                      // the user's file, or its error, as Reload last saw it
+	absent   int                         // calls of Reload in a row that found the file missing or empty
+	measured map[string][]*runner.Result // the measures of lessons that compare, without the runs
+}
+
+// New returns a library of the embedded lessons, preceded by the user's scenario
+// unless sc is nil. That scenario's text reports how its variants came out.
+func New(sc *script.Scenario) *Library {
+	l := &Library{measured: map[string][]*runner.Result{}}
+	if sc != nil {
+		l.own.Store(newOwn(sc, ownLimit))
+	}
+	return l
+}
+
+// Open implements [catalog.Library].
+func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
+	sc, err := l.scenario(id)
+	if err != nil {
+		return nil, err
+	}
+	r, err := runner.Settings{Scenario: sc, Variant: variant}.Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}}
+	for _, lang := range lessons.Langs {
+		text := l.texts(ctx, r, lang)
+		if text.Lesson, err = l.withMeasures(ctx, sc, text.Lesson); err != nil {
+			return nil, err
+		}
+		rec.Texts[i18n.Lang(lang)] = text
+	}
+	return rec, nil
+}
+
+// withMeasures puts the table that compares all variants into a text that asks
+// for it. The runs are made once.
+func (l *Library) withMeasures(ctx context.Context, sc *script.Scenario, text string) (string, error) {
+	if len(sc.Measures) == 0 || !lessons.HasMeasures(text) {
+		return text, nil
+	}
+	l.mu.Lock()
+	results := l.measured[sc.ID]
+	l.mu.Unlock()
+	if results == nil {
+		var err error
+		if results, err = runner.RunAll(ctx, sc, runner.Options{}); err != nil {
+			return "", err
+		}
+		for i, r := range results {
+			results[i] = &runner.Result{Variant: r.Variant, Measures: r.Measures}
+		}
+		l.mu.Lock()
+		l.measured[sc.ID] = results
+		l.mu.Unlock()
+	}
+	return lessons.WithMeasures(text, results)
+}
+
+func (l *Library) scenario(id string) (*script.Scenario, error) {
+	if l.Watches(id) {
+		return l.own.Load().sc, nil
+	}
+	if strings.HasPrefix(id, matrix.Prefix) {
+		return matrix.Load(id)
+	}
+	return scenarios.Load(id)
+}
+
+// commonTexts returns the texts that do not depend on the run.
+func commonTexts(lang i18n.Lang) catalog.Text {
+	t := catalog.Text{Narration: map[string]catalog.Narration{}, Invariants: map[string]string{}}
+	for _, i := range check.All() {
+		t.Invariants[i.Name] = lessons.Rule(i.Name, lang)
+	}
+	t.Short = func(s string) []string { return phrase.Short(s, lang == i18n.Chinese) }
+	return t
+}
+
+// Source implements [catalog.Library].
+func (*Library) Source(file string) (string, error) { return impl.Source(file) }
+
+var _ catalog.Library = (*Library)(nil)

@@ -1,0 +1,76 @@
+package library
+
+import (
+	"context"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/course/quiz"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+)
+
+// texts returns the texts and questions of an unchanged run. For a user's scenario, the
+// results of its expectations replace the lesson.
+func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) catalog.Text {
+	if lesson, err := lessons.Load(r.Scenario.ID, lang); err == nil {
+		return lessonTexts(r, lesson)
+	}
+	t := commonTexts(lang)
+	if run, ok := matrix.Find(r.Scenario.ID); ok {
+		t.Lesson = matrixText(run, lang)
+	} else {
+		t.Lesson, t.Narration = wordsFor(i18n.Lang(lang)).tell(outcomeOf(r)), ownNarration(r)
+	}
+	t.Summary, t.Predictions = t.Lesson, l.ownPredictions(ctx, r, lang)
+	return t
+}
+
+func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Text {
+	t := commonTexts(lesson.Lang)
+	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), quiz.ForLesson(r, lesson)
+	for _, m := range r.Trace.Marks() {
+		if text, ok := lesson.Narration(m.Name, r.Variant); ok {
+			t.Narration[m.Name] = catalog.Narration{Body: text}
+		}
+	}
+	return t
+}
+
+// ownPredictions returns the questions of a run that has no lesson.
+func (l *Library) ownPredictions(ctx context.Context, r *runner.Result, lang i18n.Lang) []catalog.Prediction {
+	var all []*runner.Result
+	if o := l.own.Load(); o != nil && o.sc == r.Scenario {
+		for _, out := range o.outcomes(ctx) {
+			if out.run != nil {
+				all = append(all, out.run)
+			}
+		}
+	}
+	return quiz.ForOwn(r, all, lang)
+}
+
+// ownNarration returns what a user's file tells at the marks of a run.
+func ownNarration(r *runner.Result) map[string]catalog.Narration {
+	out := map[string]catalog.Narration{}
+	for _, m := range r.Trace.Marks() {
+		if text := r.Scenario.Narration(m.Name, r.Variant); text != "" {
+			out[m.Name] = catalog.Narration{Body: asMarkdown(text)}
+		}
+	}
+	return out
+}
+
+// asMarkdown returns Markdown that shows a line of plain text as it is.
+func asMarkdown(text string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if strings.ContainsRune("\\*`[]_#", r) {
+			b.WriteByte('\\')
+		}
+		b.WriteRune(r)
+	}
+	return b.String()
+}

@@ -1,0 +1,86 @@
+package library
+
+import (
+	"context"
+	"path/filepath"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// RecordedID is the ID under which [WithRecording] lists its run.
+const RecordedID = "recording"
+
+// recorded is the library of lessons with a recorded run in front.
+type recorded struct {
+	*Library
+	path string
+	run  *recording.Recording
+}
+
+// WithRecording returns a library of the embedded lessons, preceded by the run that was
+// read from path.
+func WithRecording(path string, run *recording.Recording) catalog.Library {
+	return &recorded{New(nil), path, run}
+}
+
+func (r *recorded) outcome() outcome {
+	o := outcome{variant: inCode(r.run.Trace.Header().Variant), open: true}
+	for _, name := range r.run.Trace.Broken() {
+		o.broken = append(o.broken, inCode(name))
+	}
+	return o
+}
+
+func (r *recorded) Chapters(lang i18n.Lang) []catalog.Chapter {
+	w, o := wordsFor(lang), r.outcome()
+	entry := catalog.Lesson{ID: RecordedID, Title: script.Printable(filepath.Base(r.path)), Question: r.run.Summary, Variants: []catalog.Variant{
+		{Name: o.variant, Text: w.invariants(&o), Verdict: o.verdict(catalog.Unjudged)},
+	}}
+	return append([]catalog.Chapter{{Title: w.title, Lessons: []catalog.Lesson{entry}}}, r.Library.Chapters(lang)...)
+}
+
+func (r *recorded) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
+	if id != RecordedID {
+		return r.Library.Open(ctx, id, variant)
+	}
+	rec := &catalog.Recording{Trace: r.run.Trace, Texts: map[i18n.Lang]catalog.Text{}}
+	for _, lang := range lessons.Langs {
+		t := commonTexts(lang)
+		t.Lesson = wordsFor(i18n.Lang(lang)).tell(r.outcome())
+		if r.run.Summary != "" { // as code, so that it cannot become a link
+			t.Lesson += "\n\n`" + inCode(r.run.Summary) + "`"
+		}
+		t.Summary = t.Lesson
+		rec.Texts[i18n.Lang(lang)] = t
+	}
+	return rec, nil
+}
+
+// File returns the recording's path, and "" for a lesson.
+func (r *recorded) File(id string) string {
+	if id == RecordedID {
+		return r.path
+	}
+	return ""
+}
+
+// Command names the recording by its file.
+func (r *recorded) Command(s catalog.Setup, at string) string {
+	if s.Lesson == RecordedID {
+		return whatif.Command(catalog.Setup{Lesson: r.path}, at)
+	}
+	return r.Library.Command(s, at)
+}
+
+// Source prefers the embedded files, which the lessons need whole.
+func (r *recorded) Source(file string) (string, error) {
+	if text, err := r.Library.Source(file); err == nil {
+		return text, nil
+	}
+	return r.run.Source(file)
+}

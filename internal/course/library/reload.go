@@ -1,0 +1,63 @@
+package library
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+var _ catalog.Reloader = (*Library)(nil)
+
+// savingLooks is how many times in a row a file can be missing or empty while an editor saves it.
+const savingLooks = 5
+
+// Watches implements [catalog.Reloader].
+func (l *Library) Watches(id string) bool {
+	own := l.own.Load()
+	return own != nil && own.sc.ID == id
+}
+
+// File returns the path of the user's scenario file if id names it, and "" otherwise.
+func (l *Library) File(id string) string {
+	if l.Watches(id) {
+		return id
+	}
+	return ""
+}
+
+// Reload implements [catalog.Reloader]. It compares the content, because two quick saves can
+// have the same time and size. A missing or empty file is an error only if it stays so.
+func (l *Library) Reload(context.Context) (string, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	old := l.own.Load()
+	if old == nil {
+		return "", nil
+	}
+	text, err := script.ReadRegular(old.sc.File, script.MaxBytes+1)
+	state := fmt.Sprint(err, string(text))
+	if errors.Is(err, fs.ErrNotExist) || err == nil && len(text) == 0 {
+		l.absent++
+	} else {
+		l.absent = 0
+	}
+	if state == l.lastRead || l.absent > 0 && l.absent <= savingLooks {
+		return "", nil
+	}
+	first := l.lastRead == ""
+	if l.lastRead = state; err != nil {
+		return "", script.FileError(old.sc.File, err)
+	}
+	sc, err := script.Parse(old.sc.File, text)
+	if err != nil || first && bytes.Equal(sc.Source(), old.sc.Source()) {
+		return "", err
+	}
+	sc.ID = old.sc.ID
+	l.own.Store(newOwn(sc, old.limit))
+	return sc.ID, nil
+}

@@ -1,0 +1,128 @@
+package quiz
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// MaxSteps is the longest run that gets automatic questions; nobody steps through more.
+const MaxSteps = 2000
+
+// A probe looks at the instant of an event, in the event's own run or in another one.
+type probe struct {
+	fits    func(*trace.Event) bool
+	subject func(*trace.Event) script.Subject
+	look    func(*timeline.Timeline, *trace.Event) string // empty if that run has no answer
+}
+
+var probes = []probe{
+	{func(e *trace.Event) bool { return e.Kind == trace.KindExec || len(e.Truths) > 0 }, atInstant("owner"), owners},
+	{func(e *trace.Event) bool { return e.Kind == trace.KindReturn || len(e.Beliefs) > 0 }, atInstant("believers"), believers},
+	{guessable, replySubject, reply},
+}
+
+// timeLeft matches a reply that is most likely a TTL in milliseconds, alone or in a refusal.
+var timeLeft = regexp.MustCompile(`^(\d{2,}|\[0 \d+\])$`)
+
+// guessable reports whether an event has a reply that a reader can foresee without arithmetic.
+func guessable(e *trace.Event) bool {
+	name := e.Sent().Name
+	tellsTTL := name == "PTTL" || strings.HasSuffix(name, ".lua")
+	return e.Kind == trace.KindExec && !(tellsTTL && timeLeft.MatchString(e.Reply))
+}
+
+// automatic returns, for each probe, the first step at which the variants differ.
+func automatic(r *runner.Result, all []*runner.Result) []question {
+	if len(all) < 2 || r.Trace.Len() > MaxSteps {
+		return nil
+	}
+	lines := map[string]*timeline.Timeline{r.Variant: timeline.New(r.Trace)}
+	for _, other := range all {
+		if other.Variant != r.Variant && other.Trace.Len() <= MaxSteps {
+			lines[other.Variant] = timeline.New(other.Trace)
+		}
+	}
+	var out []question
+	for _, p := range probes {
+		if q, ok := p.firstDifference(lines[r.Variant], lines); ok {
+			out = append(out, q)
+		}
+	}
+	return out
+}
+
+func (p probe) firstDifference(own *timeline.Timeline, all map[string]*timeline.Timeline) (question, bool) {
+	for step := 1; step <= own.Len(); step++ {
+		e := own.Trace.Event(step)
+		if !p.fits(e) {
+			continue
+		}
+		q := question{ask: script.Ask{Subject: p.subject(e)}, step: step, answer: p.look(own, e), answers: map[string]string{}}
+		differs := false
+		for variant, t := range all {
+			answer := p.look(t, e)
+			q.answers[variant] = answer
+			differs = differs || answer != "" && answer != q.answer
+		}
+		if differs && q.answer != "" {
+			return q, true
+		}
+	}
+	return question{}, false
+}
+
+func atInstant(name string) func(*trace.Event) script.Subject {
+	return func(e *trace.Event) script.Subject {
+		return script.Subject{Name: name, At: &script.Value{Text: trace.Instant(e.At)}}
+	}
+}
+
+func replySubject(e *trace.Event) script.Subject {
+	return script.Subject{Name: "sends", Actor: e.Peer, Arg: e.Sent().Name, Field: "reply"}
+}
+
+// lastStep returns the last step of t up to the instant of e.
+func lastStep(t *timeline.Timeline, e *trace.Event) int {
+	return sort.Search(t.Len(), func(i int) bool { return t.At(i+1) > e.At })
+}
+
+func owners(t *timeline.Timeline, e *trace.Event) string {
+	return list(t.Tally(lastStep(t, e)).Owners)
+}
+
+func believers(t *timeline.Timeline, e *trace.Event) string {
+	var names []string
+	step := lastStep(t, e)
+	for i, a := range t.Header.Actors {
+		if c := t.State(step, i).Claim; c == timeline.ClaimHolds || c == timeline.ClaimDenied {
+			names = append(names, a.Name)
+		}
+	}
+	return list(names)
+}
+
+// reply returns the answer to the same command of the same client, if there is just one.
+func reply(t *timeline.Timeline, e *trace.Event) string {
+	var replies []string
+	for step := lastStep(t, e); step > 0 && t.At(step) == e.At; step-- {
+		if o := t.Trace.Event(step); o.Kind == e.Kind && o.Actor == e.Actor && o.Peer == e.Peer && o.Sent().Name == e.Sent().Name {
+			replies = append(replies, o.Reply)
+		}
+	}
+	if len(replies) != 1 {
+		return ""
+	}
+	return replies[0]
+}
+
+func list(names []string) string {
+	return cmp.Or(strings.Join(slices.Sorted(slices.Values(names)), ", "), none)
+}

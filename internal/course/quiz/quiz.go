@@ -1,0 +1,143 @@
+// Package quiz makes the questions that a run asks before its decisive steps. Every
+// answer is read from the run.
+package quiz
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// ForLesson returns the questions of a lesson's run in step order. The answers of the other
+// variants come from the scenario's expectations, which saves running them.
+func ForLesson(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
+	var out []catalog.Prediction
+	for _, a := range r.Scenario.AsksOf(r.Variant) {
+		q := written(r, a)
+		for _, v := range r.Scenario.Variants {
+			for _, other := range r.Scenario.AsksOf(v.Name.Text) {
+				if other.Mark.Text == q.mark {
+					q.answers[v.Name.Text] = r.Scenario.Expected(other.Subject, v.Name.Text)
+				}
+			}
+		}
+		words, _ := l.Ask(q.mark)
+		out = q.appendTo(out, r, words)
+	}
+	return out
+}
+
+// ForOwn returns the questions of a user's scenario in step order, given the runs of its
+// variants. A file without "ask" lines gets automatic ones where the variants differ.
+func ForOwn(r *runner.Result, all []*runner.Result, lang i18n.Lang) []catalog.Prediction {
+	var questions []question
+	if len(r.Scenario.Asks) == 0 {
+		questions = automatic(r, all)
+	}
+	for _, a := range r.Scenario.AsksOf(r.Variant) {
+		q := written(r, a)
+		for _, other := range all {
+			q.answers[other.Variant] = other.Answers[q.mark]
+		}
+		questions = append(questions, q)
+	}
+	var out []catalog.Prediction
+	for _, q := range questions {
+		words := lessons.Ask{Text: cmp.Or(q.ask.Text, wording(q.ask.Subject, lang))}
+		for _, v := range q.values(r.Trace) {
+			words.Choices = append(words.Choices, lessons.Choice{Value: v, Text: choiceText(q.ask.Subject, v, lang)})
+		}
+		out = q.appendTo(out, r, words)
+	}
+	return out
+}
+
+// question is a question without its words.
+type question struct {
+	ask     script.Ask
+	mark    string
+	step    int
+	answer  string            // of this run; empty if it gives none
+	answers map[string]string // by variant
+}
+
+func written(r *runner.Result, a script.Ask) question {
+	q := question{ask: a, mark: a.Mark.Text, answer: r.Answers[a.Mark.Text], answers: map[string]string{}}
+	for _, m := range r.Trace.Marks() {
+		if m.Name == q.mark {
+			q.step = m.Step
+		}
+	}
+	return q
+}
+
+// appendTo adds the question in step order, unless it has no answer or its step is taken.
+func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words lessons.Ask) []catalog.Prediction {
+	p := catalog.Prediction{Mark: q.mark, Event: q.step, Text: words.Text, Answer: words.Find(q.answer)}
+	at, taken := slices.BinarySearchFunc(list, q.step, func(p catalog.Prediction, step int) int { return p.Event - step })
+	if p.Answer < 0 || q.step < 1 || taken {
+		return list
+	}
+	p.Explained = q.explainedAt(r.Trace)
+	for _, c := range words.Choices {
+		p.Choices = append(p.Choices, catalog.Choice{Value: c.Value, Text: c.Text})
+	}
+	for _, v := range r.Scenario.Variants {
+		if i := words.Find(q.answers[v.Name.Text]); i >= 0 {
+			p.Choices[i].Variants = append(p.Choices[i].Variants, v.Name.Text)
+		}
+	}
+	list = slices.Insert(list, at, p)
+	answerInTurn(list, r.Trace)
+	return list
+}
+
+// values returns two to four choices, sorted so that their order gives nothing away.
+func (q question) values(t *trace.Trace) []string {
+	candidates := append([]string{q.answer}, slices.Sorted(maps.Values(q.answers))...)
+	for _, w := range q.ask.Or {
+		candidates = append(candidates, w.Text)
+	}
+	var kept lessons.Ask
+	var out []string
+	for _, v := range append(candidates, plausible(q.ask.Subject, t)...) {
+		if v != "" && len(out) < lessons.MaxChoices && kept.Find(v) < 0 {
+			kept.Choices, out = append(kept.Choices, lessons.Choice{Value: v}), append(out, v)
+		}
+	}
+	slices.Sort(out)
+	if len(out) < 2 {
+		out = append(out, somethingElse)
+	}
+	return out
+}
+
+// plausible returns values that a reader might expect although no run gives them.
+func plausible(s script.Subject, t *trace.Trace) []string {
+	switch {
+	case namesClients(s):
+		out := []string{none}
+		for _, a := range t.Header().Actors {
+			if a.Role == trace.RoleClient {
+				out = append(out, a.Name)
+			}
+		}
+		return out
+	case s.Name != "step" || s.Field != "":
+		return nil
+	case s.Verb == "acquire" || s.Verb == "try":
+		return []string{"ok", "not-acquired"}
+	case s.Verb == "release" || s.Verb == "renew":
+		return []string{"ok", "not-held"}
+	}
+	return []string{"ok", "error"}
+}
+
+func namesClients(s script.Subject) bool { return s.Name == "owner" || s.Name == "believers" }

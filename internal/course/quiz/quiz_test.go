@@ -1,0 +1,120 @@
+package quiz
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+const twoReleases = `param ttl=300ms renew=off
+variant del kind=redis/plain-delete
+variant safe
+client A: acquire; work 400ms; release
+client B: at 301ms acquire ttl=5s; work 2s; release
+client C: at 450ms try
+`
+
+func check(t *testing.T, r *runner.Result, list []catalog.Prediction, want ...string) {
+	t.Helper()
+	var got []string
+	for _, p := range list {
+		line := trace.Instant(r.Trace.Event(p.Event).At) + " " + p.Text
+		for _, c := range p.Choices {
+			line += fmt.Sprintf(" %s%v", c.Text, c.Variants)
+		}
+		got = append(got, line+" = "+p.Choices[p.Answer].Text)
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func runs(t *testing.T, text string) []*runner.Result {
+	t.Helper()
+	sc, err := script.Parse("own.scn", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, err := runner.RunAll(t.Context(), sc, runner.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+func TestForOwn_automatic(t *testing.T) {
+	all := runs(t, twoReleases)
+	check(t, all[0], ForOwn(all[0], all, i18n.English),
+		"403ms Who owns the lock at 403ms? A[] B[safe] C[] nobody[del] = nobody",
+		"451ms What is the reply to C's SET? (nil)[safe] OK[del] = OK",
+		"452ms Who thinks they have the lock at 452ms? A[] B[safe] B, C[del] nobody[] = B, C")
+}
+
+func TestForOwn_equalVariants(t *testing.T) {
+	all := runs(t, "variant a\nvariant b\nclient A: acquire; release")
+	check(t, all[0], ForOwn(all[0], all, i18n.English))
+}
+
+func TestForOwn_written(t *testing.T) {
+	all := runs(t, twoReleases+"mark c at 452ms\nmark b at 303ms\nask c C.try\nask b B.acquire.at or 0.303s or none: 何时？")
+	check(t, all[1], ForOwn(all[1], all, i18n.Chinese),
+		"303ms 何时？ 303ms[del safe] 永远不会[] = 303ms",
+		"452ms C 的 try 结果如何？ not-acquired[safe] ok[del] = not-acquired")
+}
+
+func TestForLesson(t *testing.T) {
+	const id = "redis/02-del-mis-delete"
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, err := lessons.Load(id, i18n.English)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := runs(t, string(sc.Source()))[0]
+	check(t, r, ForLesson(r, l)[:1],
+		"403ms A's release is on its way. Who owns the lock afterwards? A[] still B[compare-and-delete] nobody[del] = nobody")
+}
+
+func TestForLesson_answersBeforeTheNextQuestion(t *testing.T) {
+	for _, id := range scenarios.List() {
+		sc, err := scenarios.Load(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		l, err := lessons.Load(id, i18n.English)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, v := range sc.Variants {
+			if len(sc.AsksOf(v.Name.Text)) < 2 {
+				continue
+			}
+			r, err := runner.Settings{Scenario: sc, Variant: v.Name.Text, NoSource: true}.Run(t.Context())
+			if err != nil {
+				t.Fatal(err)
+			}
+			list := ForLesson(r, l)
+			for i, next := range list[1:] {
+				if list[i].Explained >= next.Event {
+					t.Errorf("%s %s asks %q before it answers %q", id, r.Variant, next.Text, list[i].Text)
+				}
+			}
+		}
+	}
+}
+
+func TestForOwn_skipsTimeLeft(t *testing.T) {
+	all := runs(t, "variant a ttl=1s\nvariant b ttl=2s\nclient A: acquire; work 200ms; release\nclient B: at 100ms acquire; release")
+	check(t, all[0], ForOwn(all[0], all, i18n.English))
+}

@@ -1,0 +1,193 @@
+package whatif
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// A menu has to fit below the run, so it is limited to the actors that matter most.
+const (
+	maxClients = 3
+	maxServers = 2
+	maxParams  = 3
+)
+
+// Offers lists what can happen after a step of the changed run. A step out of range means
+// the nearest one. The errors are those of [Experiment.Run].
+func (x *Experiment) Offers(ctx context.Context, step int) ([]catalog.Offer, error) {
+	r, err := x.plus().Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	m := menu{x: x, cursor: newCursor(r.Trace, step)}
+	if len(x.settings.Faults)+2 <= MaxFaults {
+		for _, a := range m.clients() {
+			m.client(ctx, a)
+		}
+		m.message(ctx)
+		for _, name := range m.servers() {
+			m.server(ctx, name)
+		}
+	}
+	m.parameters(ctx)
+	return m.offers, ctx.Err()
+}
+
+// menu collects the offers at a cursor.
+type menu struct {
+	*cursor
+	x      *Experiment
+	offers []catalog.Offer
+}
+
+// single offers a fault without a length.
+func (m *menu) single(ctx context.Context, format string, args ...any) {
+	m.ranged(ctx, []length{{}}, func(time.Duration) string { return fmt.Sprintf(format, args...) })
+}
+
+// ifEffective is like single, for faults that a server may ignore, as one without a quorum does.
+func (m *menu) ifEffective(ctx context.Context, format string, args ...any) {
+	if m.affects(ctx, m.x.plus(fmt.Sprintf(format, args...))) {
+		m.single(ctx, format, args...)
+	}
+}
+
+// ranged offers a fault in several lengths, if the store can suffer it.
+func (m *menu) ranged(ctx context.Context, lengths []length, fault func(time.Duration) string) {
+	if len(lengths) == 0 || !m.x.plus(fault(lengths[0].d)).possible(ctx) {
+		return
+	}
+	var offer catalog.Offer
+	for _, l := range lengths {
+		text := fault(l.d)
+		faults := m.x.parse(text)
+		if len(faults) < len(split(text)) { // longer than the language allows
+			break
+		}
+		option := catalog.OfferOption{Text: catalog.WordsOf(m.x.predicate(faults[0])), Note: catalog.WordsOf(l.note), Change: m.x.plus(text).change}
+		if len(faults) > 1 {
+			option.Text = catalog.WordsOf(i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", m.x.predicate(faults[0]), m.x.predicate(faults[1]), l.d))
+		}
+		if l.d > 0 {
+			option.Length = i18n.Duration(l.d)
+		}
+		offer.Subject, offer.Options = catalog.WordsOf(subject(faults[0])), append(offer.Options, option)
+	}
+	offer.Default = len(offer.Options) / 2
+	m.offers = append(m.offers, offer)
+}
+
+func (m *menu) client(ctx context.Context, a trace.ActorView) {
+	at, ok := m.next(a.Name)
+	if !ok {
+		return
+	}
+	lengths, moment := m.lengths(a.Name, at), "at "+instant(at)
+	if send := m.aboutToSend(a.Name); send != nil && m.untouched(a.Name, send) {
+		moment = "before " + command(send)
+	} else if !m.alive(a.Name, at) {
+		return
+	}
+	if a.State != trace.StatePaused {
+		m.ranged(ctx, lengths, func(d time.Duration) string { return fmt.Sprintf("pause %s %s for %s", a.Name, moment, instant(d)) })
+	}
+	m.single(ctx, "crash %s %s", a.Name, moment)
+	if !m.alive(a.Name, at) || !m.connected(a.Name) {
+		return
+	}
+	m.single(ctx, "disconnect %s at %s", a.Name, instant(at))
+	if len(a.Beliefs) > 0 {
+		m.ranged(ctx, lengths, func(d time.Duration) string {
+			return fmt.Sprintf("partition %s %s from %s to %s", a.Name, strings.Join(m.stores(), ","), instant(at), instant(at+d))
+		})
+	}
+	if m.hasSession(a.Name, at) {
+		m.ifEffective(ctx, "expire %s at %s", a.Name, instant(at))
+	}
+}
+
+func (m *menu) message(ctx context.Context) {
+	first := m.exchange()
+	if first == nil {
+		return
+	}
+	client, place := clientOf(first), m.place(first)
+	if !m.untouched(client, place) {
+		return
+	}
+	lengths := m.lengths(client, time.Duration(first.At))
+	offer := func(direction string) {
+		message := fmt.Sprintf("%s of %s %s", direction, client, command(place))
+		m.ranged(ctx, lengths, func(d time.Duration) string { return "delay " + message + " by " + instant(d) })
+		m.single(ctx, "drop %s", message)
+	}
+	if m.reaches(first, trace.KindExec) {
+		offer("request")
+	}
+	if m.reaches(first, trace.KindReceive) {
+		offer("reply")
+	}
+}
+
+// faults returns the variant's faults and the added ones.
+func (m *menu) faults() []script.Fault {
+	out := m.x.parse(m.x.change.If...)
+	for _, f := range m.x.settings.Scenario.Faults {
+		if len(f.When) == 0 || slices.ContainsFunc(f.When, func(w script.Word) bool { return w.Text == m.x.settings.Variant }) {
+			out = append(out, f)
+		}
+	}
+	return out
+}
+
+// untouched reports whether no fault strikes a client's request or its reply yet.
+func (m *menu) untouched(client string, p *script.Place) bool {
+	return !slices.ContainsFunc(m.faults(), func(f script.Fault) bool {
+		return f.Place != nil && f.Target.Text == client && command(f.Place) == command(p) && (onMessage(f) || f.Place.Before)
+	})
+}
+
+// restarts reports whether other faults stop or start a server within an interval. A running
+// server cannot be started again.
+func (m *menu) restarts(server string, from, to time.Duration) bool {
+	return slices.ContainsFunc(m.faults(), func(f script.Fault) bool {
+		at := m.x.value(f.At)
+		return f.Target.Text == server && from <= at && at <= to && slices.Contains([]string{"kill", "vanish", "restart"}, f.Kind.Text)
+	})
+}
+
+func (m *menu) server(ctx context.Context, name string) {
+	at, ok := m.next(name)
+	if !ok || !m.alive(name, at) {
+		return
+	}
+	lengths := m.lengths("", at)
+	outages := slices.DeleteFunc(slices.Clone(lengths), func(l length) bool { return m.restarts(name, at, at+l.d) })
+	for _, state := range []string{"empty", "log"} {
+		before := len(m.offers)
+		m.ranged(ctx, outages, func(d time.Duration) string {
+			return fmt.Sprintf("kill %s at %s; restart %[1]s at %[3]s from %s", name, instant(at), instant(at+d), state)
+		})
+		if len(m.offers) > before {
+			m.offers[before].Default = 0 // a quick restart is the dangerous one
+		}
+	}
+	if len(m.stores()) > 1 {
+		m.single(ctx, "kill %s at %s", name, instant(at))
+	}
+	lock, world := m.run.Header().Lock, m.before(at)
+	if len(world.Holdings[trace.HoldingID{Store: name, Lock: lock}].Owners) > 0 {
+		m.ifEffective(ctx, "remove %s from %s at %s", lock, name, instant(at))
+	}
+	if slices.ContainsFunc(world.KeysOf(name), func(k trace.KeyChange) bool { return k.Expires > 0 }) {
+		m.ranged(ctx, lengths, func(d time.Duration) string { return fmt.Sprintf("jump %s by %s at %s", name, instant(d), instant(at)) })
+	}
+}

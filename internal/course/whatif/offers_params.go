@@ -1,0 +1,72 @@
+package whatif
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
+
+// longRun is the number of steps from which a run is too slow to repeat for a menu.
+const longRun = 5000
+
+// parameters offers other values for declared parameters that affect the run.
+func (m *menu) parameters(ctx context.Context) {
+	limit := len(m.offers) + maxParams
+	for _, name := range []string{"ttl", "work", "pause", "lag", "lock-delay", "renew", "poll"} {
+		offer := catalog.Offer{Subject: catalog.WordsOf(i18n.New("the run", "整个运行"))}
+		for _, value := range m.otherValues(name) {
+			if len(m.offers) == limit || m.x.settings.Scenario.CheckSetting(name, value) != nil {
+				continue
+			}
+			y := m.x.withParam(name, value)
+			if !m.affects(ctx, y) {
+				continue
+			}
+			option := catalog.OfferOption{Text: catalog.WordsOf(setting(name, value)), Change: y.change}
+			if d := m.x.duration(value); d > 0 {
+				option.Length = i18n.Duration(d)
+				option.Text = catalog.WordsOf(i18n.Sprintf("%v instead of %v", "%v（原为 %v）", setting(name, value), m.x.duration("$"+name)))
+			}
+			offer.Options = append(offer.Options, option)
+		}
+		if name == "ttl" { // a longer lease and shorter work are the usual first remedies
+			offer.Default = len(offer.Options) / 2
+		}
+		if len(offer.Options) > 0 {
+			m.offers = append(m.offers, offer)
+		}
+	}
+}
+
+func (m *menu) otherValues(name string) (out []string) {
+	if name == "renew" {
+		return slices.DeleteFunc([]string{"on", "off"}, func(v string) bool { return v == m.x.params()[name] })
+	}
+	now := m.x.duration("$" + name)
+	for _, d := range []time.Duration{(now / 2).Truncate(time.Millisecond), 2 * now, 4 * now} {
+		if d >= m.x.least(name) {
+			out = append(out, instant(d))
+		}
+	}
+	return out
+}
+
+// least returns the shortest value of a parameter that the store takes.
+func (x *Experiment) least(name string) time.Duration {
+	if name == "ttl" && x.onConsul() {
+		return x.duration("$min-ttl")
+	}
+	return time.Millisecond
+}
+
+func (m *menu) affects(ctx context.Context, y *Experiment) bool {
+	if m.run.Len() >= longRun {
+		return y.possible(ctx)
+	}
+	y.settings.Limits.Steps = 20 * longRun // in case it never comes to rest
+	r, err := y.Run(ctx)
+	return err == nil && firstDifference(m.run, r.Trace) > 0
+}

@@ -1,0 +1,87 @@
+package whatif
+
+import (
+	"flag"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+var everywhere = flag.Bool("everywhere", false, "try the offers of every lesson and variant, at more steps")
+
+func TestOffers_runAndStrike(t *testing.T) {
+	for i, id := range scenarios.List() {
+		variants := must(scenarios.Load(id)).Variants
+		for j, v := range variants {
+			if !*everywhere && (i%2 == 1 || j != i/2%len(variants)) {
+				continue
+			}
+			x := experiment(id, v.Name.Text)
+			base := must(x.Run(t.Context())).Trace
+			if base.Len() > 1000 {
+				continue
+			}
+			checkOffers(t, x, base, base.Len()*(1+(i+j)%5)/7)
+			if *everywhere {
+				checkOffers(t, x, base, (7*i+3*j)%(base.Len()+1))
+			}
+		}
+	}
+}
+
+func checkOffers(t *testing.T, x *Experiment, base *trace.Trace, step int) {
+	for i, offer := range must(x.Offers(t.Context(), step)) {
+		o := offer.Options[(i+step)%len(offer.Options)]
+		where := fmt.Sprintf("%s %s, step %d, %q", x.settings.Scenario.ID, x.settings.Variant, step, o.Change)
+		trial, err := changed(x, o.Change).plus().Try(t.Context(), &catalog.Recording{Trace: base})
+		if err != nil {
+			t.Errorf("%s: %v", where, err)
+			continue
+		}
+		if trial.Step == 0 {
+			t.Errorf("%s changes nothing", where)
+		}
+		if !strings.Contains(o.Text[i18n.English], o.Length) || !strings.Contains(o.Text[i18n.Chinese], o.Length) {
+			t.Errorf("%s: %q lacks %q", where, o.Text, o.Length)
+		}
+		checkWords(t, o.Text, trial.Name, trial.Effect)
+	}
+}
+
+// menuAt returns the default options at a moment, one on each line.
+func menuAt(t *testing.T, x *Experiment, at string) (menu string) {
+	step, _, _ := moment.Find(must(x.Run(t.Context())).Trace, at)
+	for _, offer := range must(x.Offers(t.Context(), step)) {
+		o := offer.Options[offer.Default]
+		menu += fmt.Sprintf("%s %s (%s) %v\n", offer.Subject[i18n.English], o.Text[i18n.English], o.Note[i18n.English], o.Change)
+	}
+	return menu
+}
+
+func TestOffers_fitTheMoment(t *testing.T) {
+	for _, tt := range []struct {
+		x               *Experiment
+		at, want, never string
+	}{
+		{safeRelease(), "102ms", "A pauses for 300 ms (past the end of its lease) {[pause A at 102ms for 300ms] []}", "session"},
+		{safeRelease(), "102ms", "B's SET is carried out, but the reply is lost", "C "},
+		{safeRelease(), "302ms", "drop request of B SET#2", "saved data"},
+		{safeRelease(), "2ms", "crash A at 3ms", "at 2ms"},
+		{safeRelease(), "402ms#2", "crash A before release.lua", "C "},
+		{safeRelease(), "1h", "the TTL is 600 ms instead of 300 ms", "crash"},
+		{safeRelease("crash A at 50ms"), "102ms", "[crash A at 50ms drop request of B SET]", "A pauses"},
+		{safeRelease("drop request of B SET"), "100ms", "A pauses", "B's SET"},
+		{safeRelease("kill redis at 110ms; restart redis at 120ms from empty"), "102ms", "redis sets its clock", "restarts empty"},
+		{safeRelease("ttl=1s"), "", "{[] [ttl=2s]}", "ttl=1s ttl"},
+	} {
+		if menu := menuAt(t, tt.x, tt.at); !strings.Contains(menu, tt.want) || strings.Contains(menu, tt.never) {
+			t.Errorf("at %q, want %q and no %q:\n%s", tt.at, tt.want, tt.never, menu)
+		}
+	}
+}

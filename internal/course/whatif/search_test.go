@@ -1,0 +1,87 @@
+package whatif
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+func TestSearch_findsEachWayOnce(t *testing.T) {
+	x := safeRelease()
+	s := x.Search()
+	s.samples = 16
+	var titles []string
+	for r := (&catalog.SearchResult{More: true}); r.More; {
+		r = must(s.Next(t.Context(), nil))
+		checkWords(t, r.Title, r.Text)
+		if titles = append(titles, r.Title[i18n.English]); !r.Found {
+			continue
+		}
+		if trial := try(t, changed(x, r.Change)); !trial.Breaks || trial.Step != r.Step {
+			t.Errorf("%v at step %d gives %+v", r.Change, r.Step, trial)
+		}
+	}
+	want := []string{"Broken by a pause of 4 ms", "Broken by a restart", "Broken by a clock jump of 200 ms"}
+	if !slices.Equal(titles[:3], want) || titles[len(titles)-1] != "No other way found" {
+		t.Errorf("results: %q", titles)
+	}
+}
+
+func TestSearch_stopAndContinue(t *testing.T) {
+	x := safeRelease("ttl=250ms")
+	s := x.Search()
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	r := must(s.Next(ctx, func(p catalog.SearchProgress) {
+		if p.Tried == 5 {
+			stop()
+		}
+	}))
+	if r.Found || !r.More || r.Title[i18n.English] != "Stopped after 5 runs" {
+		t.Fatalf("stopped: %+v", r)
+	}
+	ctx, stopShortening := context.WithCancel(t.Context())
+	defer stopShortening()
+	first := 0
+	r = must(s.Next(ctx, func(p catalog.SearchProgress) {
+		if first = cmp.Or(first, p.Tried); p.Note != nil {
+			stopShortening()
+		}
+	}))
+	if first != 6 || !r.Found || len(r.Change.Set) != 1 || !try(t, changed(x, r.Change)).Breaks {
+		t.Errorf("continued at run %d: %+v", first, r)
+	}
+}
+
+func TestSearch_onlyWrongDataCount(t *testing.T) {
+	const file = "param ttl=300ms renew=off\nresource n=0\nclient A: acquire; work 100ms; write n=1; release\nclient B: at 10ms acquire; write n=2; release\n"
+	x := must(New(must(script.Parse("data.scn", []byte(file))), "", catalog.Change{}))
+	s := x.Search()
+	for range 2 {
+		r := must(s.Next(t.Context(), nil))
+		if broken := try(t, changed(x, r.Change)).Recording.Trace.Broken(); !slices.Contains(broken, "no-stale-write") {
+			t.Errorf("%v breaks only %v", r.Change, broken)
+		}
+	}
+}
+
+func TestSearch_nearMiss(t *testing.T) {
+	const prompt = "param ttl=300ms renew=off\nclient A: acquire; work 100ms; release\nclient B: at 10ms acquire; work 1s; release\n"
+	for want, x := range map[string]*Experiment{
+		"With 3 ms this rule holds, but A still works on while B has the lock": safeRelease(),
+		" ms this rule holds.": must(New(must(script.Parse("prompt.scn", []byte(prompt))), "", catalog.Change{})),
+	} {
+		text := must(x.Search().Next(t.Context(), nil)).Text[i18n.English]
+		for _, part := range []string{"Rule broken: only one client", "cannot notice", want} {
+			if !strings.Contains(text, part) {
+				t.Errorf("%q lacks %q", text, part)
+			}
+		}
+	}
+}

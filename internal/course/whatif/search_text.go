@@ -1,0 +1,128 @@
+package whatif
+
+import (
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+func (s *Search) title(h *hit) i18n.Text {
+	if n := len(h.Story.Deviations); n > 1 {
+		return i18n.Sprintf("Broken by %v faults together", "%v 个故障叠加就会出错", n)
+	}
+	d := h.Story.Deviations[0]
+	kind, _, _ := strings.Cut(d.String(), " ")
+	if noun := nouns[kind]; !noun.IsZero() {
+		return i18n.Sprintf("Broken by a %v of %v", "%v %v 就会出错", noun, d.Length)
+	}
+	cause, ok := causes[kind]
+	if !ok {
+		cause = i18n.New("one fault", "故障")
+	}
+	return i18n.Sprintf("Broken by %v", "一次%v就会出错", cause)
+}
+
+// causes name the faults without a length, by their first word.
+var causes = map[string]i18n.Text{
+	"crash":      i18n.New("a crash", "崩溃"),
+	"break":      i18n.New("a lost connection", "连接中断"),
+	"disconnect": i18n.New("a lost connection", "连接中断"),
+	"expire":     i18n.New("a lost session", "会话终止"),
+	"kill":       i18n.New("a restart", "重启"),
+	"save":       i18n.New("restoring a snapshot", "快照恢复"),
+}
+
+func lines(parts ...i18n.Text) i18n.Text { return join("\n", "\n", parts...) }
+
+func (s *Search) tell(h *hit) *catalog.SearchResult {
+	f := &search.Finding{Story: h.Story, Trace: h.Trace, Violation: h.violation, Threshold: -1}
+	demand := i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(h.violation.Invariant, lang) })
+	text := lines(i18n.Of(f.Sentence), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand))
+	if limit := h.Limit(h.violation.Invariant); limit != "" {
+		text = lines(text, i18n.Of(limit.Text))
+	}
+	return &catalog.SearchResult{
+		Title: catalog.WordsOf(s.title(h)), Text: catalog.WordsOf(lines(text, h.nearMiss(), s.scope())), Found: true, More: true,
+		Change: s.with(h.Story.Deviations).change, Step: firstDifference(s.base.Trace, h.Trace),
+	}
+}
+
+// nearMiss tells what happens if the last fault is 1 ms shorter, or returns nil. That run
+// keeps the one rule, which does not make it safe.
+func (h *hit) nearMiss() i18n.Text {
+	if h.neighbour == nil {
+		return i18n.Text{}
+	}
+	length := h.Story.Deviations[len(h.Story.Deviations)-1].Length - time.Millisecond
+	if late, holder := overlap(timeline.New(h.neighbour)); late != "" {
+		return i18n.Sprintf("With %v this rule holds, but %v still works on while %v has the lock, although it could know that its lease is over.",
+			"换成 %[1]v 不违反这条规则，但 %[2]v 虽能察觉租约已结束，却没有停手，%[3]v 持锁时它仍在工作。", length, late, holder)
+	}
+	return i18n.Sprintf("With %v this rule holds.", "换成 %v 就不违反这条规则。", length)
+}
+
+// overlap returns the first client that works without a lease while another holds the run's
+// only lock, and that holder. Both are empty if there is none.
+func overlap(t *timeline.Timeline) (late, holder string) {
+	for step := 1; step <= t.Len() && len(t.Locks) == 1; step++ {
+		late, holder = "", ""
+		for i, a := range t.Header.Actors {
+			switch t.State(step, i).Claim {
+			case timeline.ClaimWorks:
+				late = a.Name
+			case timeline.ClaimHolds:
+				holder = a.Name
+			}
+		}
+		if late != "" && holder != "" {
+			return late, holder
+		}
+	}
+	return "", ""
+}
+
+// scope says which rules the search has left aside, or returns nil.
+func (s *Search) scope() i18n.Text {
+	switch broken := s.base.Broken(); {
+	case keepsData(s.base.Trace):
+		return i18n.New("Only wrong data counted as broken.", "这里只把数据出错算作出错。")
+	case len(broken) > 0:
+		return i18n.Sprintf("The run already breaks %v; only further rules counted.", "这次运行本来就违反规则%v，搜索只看其余的规则。", rule(broken[0]))
+	}
+	return i18n.Text{}
+}
+
+// withstood reports the end of a round.
+func (s *Search) withstood() *catalog.SearchResult {
+	p := s.progress
+	r := &catalog.SearchResult{Title: catalog.WordsOf(i18n.Sprintf("%v did not break", "%v 没有出错", s.x.settings.Variant)), More: p.Faults < search.MaxFaults && len(s.classes) > 0}
+	if len(s.found) > 0 {
+		r.Title = catalog.WordsOf(i18n.New("No other way found", "没有找到别的办法"))
+	} else if len(s.base.Broken()) > 0 && !keepsData(s.base.Trace) {
+		r.Title = catalog.WordsOf(i18n.New("No further rule broke", "没有违反新的规则"))
+	}
+	text := lines(i18n.Sprintf("Tried %v single faults and %v random combinations of up to %v.", "试过 %v 个单独的故障和 %v 个随机组合（每个最多 %v 个故障）。",
+		s.singles, p.Runs-s.singles, p.Faults), s.scope())
+	if s.outages {
+		text = lines(text, i18n.New("Long waits that the faults themselves explain did not count.", "故障本身造成的长时间等待不计在内。"))
+	}
+	if s.unjudged > 0 {
+		text = lines(text, i18n.Sprintf("%v of the runs could not be judged.", "其中 %v 次运行无法判定。", s.unjudged))
+	}
+	r.Text = catalog.WordsOf(lines(text, i18n.Sprintf("This is not a proof. Not tried: %v faults, other clients and start times.",
+		"这并不是证明。还没试过：%v 个故障叠加、别的客户端和开始时间。", p.Faults+1)))
+	return r
+}
+
+func (s *Search) stopped() *catalog.SearchResult {
+	text := i18n.New("Nothing found so far.", "目前还没有发现问题。")
+	if len(s.found) > 0 {
+		text = i18n.New("No other way found so far.", "目前还没有找到别的办法。")
+	}
+	return &catalog.SearchResult{Title: catalog.WordsOf(i18n.Sprintf("Stopped after %v runs", "运行 %v 次后停止", s.progress.Runs)), Text: catalog.WordsOf(text), More: true}
+}

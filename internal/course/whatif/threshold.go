@@ -1,0 +1,142 @@
+package whatif
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// nouns name the faults that get worse with their length.
+var nouns = map[string]i18n.Text{
+	"pause":     i18n.New("pause", "暂停"),
+	"delay":     i18n.New("delay", "延迟"),
+	"partition": i18n.New("partition", "失联"),
+	"block":     i18n.New("partition", "失联"),
+	"jump":      i18n.New("clock jump", "时钟跳变"),
+	"set-back":  i18n.New("clock jump", "时钟回拨"),
+	"offset":    i18n.New("clock offset", "时钟偏差"),
+}
+
+// Threshold finds the length from which the last fault breaks a further rule or, without
+// faults, from which the last parameter changes the broken rules. It doubles the length and
+// then bisects to 1 ms, so it can miss a narrow window. It returns nil if that fault or
+// parameter has no length. The errors are those of [Experiment.Run].
+func (x *Experiment) Threshold(ctx context.Context) (t *catalog.Threshold, err error) {
+	if n := len(x.change.If); n > 0 {
+		if last := x.parse(x.change.If[n-1]); len(last) == 1 && !nouns[last[0].Kind.Text].IsZero() {
+			t, err = x.withFaults(x.change.If[:n-1]).faultThreshold(ctx, last[0])
+		}
+	} else if n := len(x.change.Set); n > 0 {
+		name, _, _ := strings.Cut(x.change.Set[n-1], "=")
+		t, err = x.paramThreshold(ctx, name)
+	}
+	if ctx.Err() != nil { // interrupted runs have counted as harmless
+		return nil, ctx.Err()
+	}
+	return t, err
+}
+
+// lasting returns a fault with another length.
+func (x *Experiment) lasting(f script.Fault, d time.Duration) string {
+	switch {
+	case f.From != nil:
+		f.Until = &script.Value{Text: instant(x.value(f.From) + d)}
+	case f.For != nil:
+		f.For = &script.Value{Text: instant(d)}
+	default:
+		f.By = &script.Value{Text: instant(d)}
+	}
+	return f.String()
+}
+
+func (x *Experiment) faultThreshold(ctx context.Context, f script.Fault) (*catalog.Threshold, error) {
+	base, err := x.Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var broken string // by the latest length that broke a rule
+	breaks := func(d time.Duration) bool {
+		if r, err := x.plus(x.lasting(f, d)).Run(ctx); err == nil {
+			if fresh := newViolations(base.Trace, r.Trace); len(fresh) > 0 {
+				broken = fresh[0].Invariant
+				return true
+			}
+		}
+		return false
+	}
+	life := x.sessionLife()
+	ladder := []time.Duration{x.length(f), roundUp(life + life/10), roundUp(max(2*life, time.Duration(base.Trace.Header().End)))}
+	for d := 8 * time.Millisecond; d < ladder[2]; d *= 2 {
+		ladder = append(ladder, d)
+	}
+	slices.Sort(ladder)
+	noun := nouns[f.Kind.Text]
+	d, found := climb(0, ladder, breaks)
+	if !found {
+		return &catalog.Threshold{Text: catalog.WordsOf(i18n.Sprintf("No %[2]v here broke a further rule (tried up to %[1]v).",
+			"最长试到 %v，此处的%v都没有违反新的规则。", d, noun))}, nil
+	}
+	return &catalog.Threshold{
+		Text:   catalog.WordsOf(i18n.Sprintf("Here it takes a %v of %v to break the rule %v.", "%v达到 %v 才有影响：会违反规则%v。", noun, d, rule(broken))),
+		Length: i18n.Duration(d), Change: x.plus(x.lasting(f, d)).change,
+	}, nil
+}
+
+func (x *Experiment) paramThreshold(ctx context.Context, name string) (*catalog.Threshold, error) {
+	sc := x.settings.Scenario
+	was, is := x.duration(sc.ParamsOf(sc.Variant(x.settings.Variant))[name]), x.duration("$"+name)
+	if was == 0 || is == 0 || was == is {
+		return nil, nil
+	}
+	base, err := x.withParam(name, instant(was)).Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	ladder, beyond := []time.Duration{is, 2 * is, 4 * is}, i18n.New("or more", "或更长")
+	if is < was {
+		ladder, beyond = []time.Duration{is}, i18n.New("or less", "或更短")
+		for d := is / 2; d >= max(is/8, x.least(name), 10*time.Millisecond); d /= 2 {
+			ladder = append(ladder, d.Truncate(time.Millisecond))
+		}
+	}
+	d, found := climb(was, ladder, func(d time.Duration) bool {
+		r, err := x.withParam(name, instant(d)).Run(ctx)
+		return err == nil && len(newViolations(base.Trace, r.Trace))+len(newViolations(r.Trace, base.Trace)) > 0
+	})
+	if !found {
+		return &catalog.Threshold{Text: catalog.WordsOf(i18n.Sprintf("The same rules hold even if %v.", "即使把 %v，各条规则的结果也不变。", setting(name, instant(d))))}, nil
+	}
+	return &catalog.Threshold{
+		Text:   catalog.WordsOf(i18n.Sprintf("It matters when %v %v.", "%v %v才有影响。", setting(name, instant(d)), beyond)),
+		Length: i18n.Duration(d), Change: x.withParam(name, instant(d)).change,
+	}, nil
+}
+
+// climb goes from a harmless length along a ladder to the first one that matters, and
+// bisects that rung. If none matters, it returns the last one.
+func climb(harmless time.Duration, ladder []time.Duration, matters func(time.Duration) bool) (d time.Duration, found bool) {
+	for _, d := range ladder {
+		if matters(d) {
+			return bisect(harmless, d, matters), true
+		}
+		harmless = d
+	}
+	return harmless, false
+}
+
+// bisect returns a length that matters although its neighbour, 1 ms towards harmless, does not.
+func bisect(harmless, harmful time.Duration, matters func(time.Duration) bool) time.Duration {
+	for (harmful - harmless).Abs() >= 2*time.Millisecond {
+		if middle := ((harmless + harmful) / 2).Truncate(time.Millisecond); matters(middle) {
+			harmful = middle
+		} else {
+			harmless = middle
+		}
+	}
+	return harmful
+}

@@ -1,0 +1,102 @@
+package whatif
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// changeMark is the mark at the first step that a change affects.
+const changeMark = "the-change"
+
+// Try makes the changed run and compares it with base, the recording of the unchanged
+// variant. The errors are those of [Experiment.Run].
+func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog.Trial, error) {
+	if len(x.change.Set) == 0 {
+		x.calmEnd.Store(base.Trace.Header().End)
+	}
+	r, err := x.Run(ctx)
+	if err != nil {
+		return nil, err
+	}
+	t := &catalog.Trial{
+		Recording: base, Name: catalog.WordsOf(x.Name()), Verdict: verdict(r.Trace),
+		Step: firstDifference(base.Trace, r.Trace), Breaks: len(newViolations(base.Trace, r.Trace)) > 0,
+	}
+	told, matters := effect(base.Trace, r, t.Step)
+	if t.Effect, t.Matters = catalog.WordsOf(told), matters; x.change.IsZero() {
+		return t, nil
+	}
+	if !t.Breaks {
+		t.Effect = catalog.WordsOf(join(" ", "", told, cutShort(base.Trace, r.Trace)))
+	}
+	t.Recording = &catalog.Recording{Trace: x.remarked(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}}
+	for lang, text := range base.Texts {
+		t.Recording.Texts[lang] = retold(text, t, lang)
+	}
+	return t, nil
+}
+
+func verdict(t *trace.Trace) catalog.Verdict {
+	switch broken := t.Broken(); {
+	case len(broken) == 0:
+		return catalog.StaysRight
+	case keepsData(t) && !slices.ContainsFunc(broken, func(name string) bool { return topic(name) != check.Beliefs }):
+		return catalog.DataRight
+	}
+	return catalog.GoesWrong
+}
+
+// remarked returns the run with a mark at the first changed step, and without the marks
+// whose narration may be false: later ones, the start, which tells what is to come, and all
+// of them after a change of parameters, whose values they quote.
+func (x *Experiment) remarked(t *trace.Trace, step int) *trace.Trace {
+	marks := slices.DeleteFunc(slices.Clone(t.Marks()), func(m trace.Mark) bool {
+		return len(x.change.Set) > 0 || m.Name == lessons.Start || step > 0 && !precedes(t, m, step)
+	})
+	if step > 0 {
+		e := t.Event(step)
+		marks = append(marks, trace.Mark{Name: changeMark, At: e.At, Actor: e.Actor, Says: e.Text})
+	}
+	events := make([]trace.Event, t.Len())
+	for i := range events {
+		events[i] = *t.Event(i + 1)
+	}
+	return trace.New(t.Header(), events, marks)
+}
+
+// precedes reports whether a mark has its own event, and that comes before a step. A mark
+// at which nothing happens may have lost its event to the change, so it needs a later one.
+func precedes(t *trace.Trace, m trace.Mark, step int) bool {
+	for i := max(m.Step, 1); i < step; i++ {
+		if t.Event(i).Kind != trace.KindMoment {
+			return m.Meets(t.Event(max(m.Step, 1)))
+		}
+	}
+	return false
+}
+
+// noMarkup keeps keys and values of a user's file from acting as Markdown.
+var noMarkup = strings.NewReplacer(`\`, `\\`, "`", "\\`", "[", `\[`, "]", `\]`, "*", `\*`)
+
+// retold returns the texts of the unchanged run as far as they hold for the changed one.
+func retold(text catalog.Text, t *catalog.Trial, lang i18n.Lang) catalog.Text {
+	narration := map[string]catalog.Narration{}
+	for _, m := range t.Recording.Trace.Marks() {
+		if n, ok := text.Narration[m.Name]; ok {
+			narration[m.Name] = n
+		}
+	}
+	change := noMarkup.Replace(i18n.New("Your change: %v.", "你的改动：%v。").Format(lang, t.Name[lang]))
+	narration[changeMark] = catalog.Narration{Body: change}
+	text.Narration, text.Predictions = narration, nil // even an early question can be about the end
+	text.Summary = change + "\n\n" + noMarkup.Replace(t.Effect[lang])
+	text.Lesson = i18n.New("**This text describes the run without your change.**", "**下文讲的是改动之前的运行。**").In(lang) + "\n\n" + text.Lesson
+	return text
+}

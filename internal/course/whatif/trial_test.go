@@ -1,0 +1,93 @@
+package whatif
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+func TestTry_effect(t *testing.T) {
+	for _, tt := range []struct {
+		x       *Experiment
+		want    string
+		verdict catalog.Verdict
+		matters bool
+	}{
+		{safeRelease("pause A at 102ms for 300ms"), "At 303 ms, A and B", catalog.GoesWrong, true},
+		{safeRelease("pause A at 102ms for 50ms"), "Every step ends as before.", catalog.StaysRight, false},
+		{safeRelease("crash A at 1h"), "never reaches", catalog.StaysRight, false},
+		{safeRelease("ttl=600ms"), `"ok" instead of "not-held". B gets the lock at 406 ms instead of 303 ms`, catalog.StaysRight, true},
+		{experiment("redis/02", "del", "work=200ms"), "No rule breaks now.", catalog.StaysRight, true},
+		{experiment("zookeeper/02", "herd", "drop request of H DELETE"), "before H is done", catalog.StaysRight, true},
+		{experiment("fencing/01", "", "resource=fenced"), "still breaks", catalog.DataRight, true},
+	} {
+		if got := try(t, tt.x); !strings.Contains(got.Effect[i18n.English], tt.want) || got.Verdict != tt.verdict || got.Matters != tt.matters {
+			t.Errorf("%v: %+v", tt.x.change, got)
+		}
+	}
+}
+
+func TestTry_dropsFalseNarration(t *testing.T) {
+	for change, want := range map[string]string{
+		"pause A at 200ms for 300ms":    "a-granted b-refused the-change",
+		"delay reply of B SET by 50ms":  "a-granted the-change",
+		"delay request of A SET by 5ms": "the-change",
+		"work=200ms":                    "the-change",
+	} {
+		trial := try(t, safeRelease(change))
+		if got := strings.Join(slices.Sorted(maps.Keys(trial.Recording.Texts[i18n.English].Narration)), " "); got != want {
+			t.Errorf("%s: narration at %s, want %s", change, got, want)
+		}
+		if step, _, _ := moment.Find(trial.Recording.Trace, changeMark); step != trial.Step {
+			t.Errorf("%s: the mark is at step %d, the change at %d", change, step, trial.Step)
+		}
+	}
+}
+
+func TestName_everyFault(t *testing.T) {
+	for _, f := range script.Faults() {
+		checkWords(t, catalog.WordsOf(safeRelease(f.Example).Name()))
+		if x := safeRelease(); x.predicate(x.parse(f.Example)[0]).In(i18n.English) == "" {
+			t.Errorf("%s has no words", f.Example)
+		}
+	}
+	got := safeRelease("ttl=1s", "fault kill redis at 1s； restart redis at 2s from empty;").Name().In(i18n.English)
+	if want := "the TTL is 1 s, redis crashes at 1 s and restarts empty at 2 s"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestNew_wrongChange(t *testing.T) {
+	for _, c := range []catalog.Change{
+		{If: []string{""}}, {If: []string{"crash Z at 1s"}}, {If: []string{"crash A at 1s\nuntil 1s"}},
+		{Set: []string{"ttl"}}, {Set: []string{"ttl=soon"}}, {If: slices.Repeat([]string{"crash A at 1s"}, MaxFaults+1)},
+	} {
+		if _, err := New(safeRelease().settings.Scenario, "", c); err == nil {
+			t.Errorf("%q is accepted", c)
+		}
+	}
+}
+
+func TestThreshold(t *testing.T) {
+	for x, want := range map[*Experiment]string{
+		safeRelease("pause A at 102ms for 50ms"):             "202 ms",
+		safeRelease("pause A at 102ms for 1s"):               "202 ms",
+		safeRelease("partition A redis from 102ms to 200ms"): "",
+		experiment("fencing/01", "", "pause=750ms"):          "601 ms",
+	} {
+		got := must(x.Threshold(t.Context()))
+		checkWords(t, got.Text)
+		if got.Length != want || try(t, changed(x, got.Change)).Matters != (want != "") {
+			t.Errorf("%v: %v, want %q", x.change, got, want)
+		}
+	}
+	if got := must(safeRelease("crash A at 1s").Threshold(t.Context())); got != nil {
+		t.Errorf("a crash has the threshold %v", got)
+	}
+}

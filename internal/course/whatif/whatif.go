@@ -1,0 +1,120 @@
+// Package whatif changes runs: it offers what can happen at a step, compares the changed
+// run with the unchanged one, and searches for changes that break a lock. The terminal
+// player and the web page reach it through package library.
+package whatif
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// MaxFaults is the most faults that a change can add.
+const MaxFaults = 100
+
+// Experiment is a variant of a scenario with a change. It is safe for concurrent use.
+type Experiment struct {
+	change   catalog.Change
+	settings runner.Settings
+	calmEnd  *atomic.Int64 // the end of the run without added faults; 0 until it is known
+}
+
+// New checks a change against a variant; an empty name means the first. One text of
+// Change.If can hold several faults, separated by semicolons. The errors are those of
+// [runner.Settings.Check], and for more than [MaxFaults] faults.
+func New(sc *script.Scenario, variant string, change catalog.Change) (*Experiment, error) {
+	if variant == "" {
+		variant = sc.Variants[0].Name.Text
+	}
+	s := runner.Settings{Scenario: sc, Variant: variant, Params: map[string]string{}}
+	for _, text := range change.If {
+		s.Faults = append(s.Faults, split(text)...)
+	}
+	if len(s.Faults) > MaxFaults {
+		return nil, fmt.Errorf("%d added faults are too many: the limit is %d", len(s.Faults), MaxFaults)
+	}
+	for _, text := range change.Set {
+		name, value, ok := strings.Cut(text, "=")
+		if !ok {
+			return nil, fmt.Errorf("%q is not of the form name=value", text)
+		}
+		s.Params[name] = value
+	}
+	if err := s.Check(); err != nil {
+		return nil, err
+	}
+	return &Experiment{catalog.Change{If: slices.Clone(change.If), Set: slices.Clone(change.Set)}, s, new(atomic.Int64)}, nil
+}
+
+// split returns the faults of one text, at least one. It accepts lines copied from a file,
+// and times as they are printed.
+func split(text string) []string {
+	out := strings.Split(strings.TrimRight(strings.ReplaceAll(text, "；", ";"), "; "), ";")
+	for i, fault := range out {
+		out[i] = moment.Compact(strings.TrimPrefix(strings.TrimSpace(fault), "fault "))
+	}
+	return out
+}
+
+// withFaults returns the experiment with other faults, unchecked, for runs that nobody
+// will look at.
+func (x *Experiment) withFaults(texts []string) *Experiment {
+	y := *x
+	y.change.If, y.settings.Faults, y.settings.NoSource = texts, nil, true
+	for _, text := range texts {
+		y.settings.Faults = append(y.settings.Faults, split(text)...)
+	}
+	return &y
+}
+
+// plus is like withFaults, but keeps the faults that x has.
+func (x *Experiment) plus(texts ...string) *Experiment {
+	return x.withFaults(slices.Concat(x.change.If, texts))
+}
+
+// withParam returns the experiment with another value for a parameter, unchecked.
+func (x *Experiment) withParam(name, value string) *Experiment {
+	y := x.plus()
+	y.change.Set = slices.DeleteFunc(slices.Clone(x.change.Set), func(s string) bool { return strings.HasPrefix(s, name+"=") })
+	y.change.Set = append(y.change.Set, name+"="+value)
+	y.settings.Params, y.calmEnd = maps.Clone(x.settings.Params), new(atomic.Int64)
+	y.settings.Params[name] = value
+	return y
+}
+
+// variant returns the variant with the changed parameters, which New has checked.
+func (x *Experiment) variant() *script.Variant {
+	sc := x.settings.Scenario
+	v, _ := sc.VariantWith(sc.Variant(x.settings.Variant), x.settings.Params)
+	return v
+}
+
+func (x *Experiment) params() map[string]string { return x.settings.Scenario.ParamsOf(x.variant()) }
+
+// duration resolves a literal or a $parameter. Anything but a duration gives 0.
+func (x *Experiment) duration(text string) time.Duration {
+	if name, isRef := strings.CutPrefix(text, "$"); isRef {
+		text = x.params()[name]
+	}
+	d, _ := script.ParseDuration(text)
+	return d
+}
+
+// parse returns the valid faults in texts.
+func (x *Experiment) parse(texts ...string) []script.Fault {
+	var out []script.Fault
+	for _, text := range x.withFaults(texts).settings.Faults {
+		if f, err := x.settings.Scenario.ParseFault(x.variant(), text, text); err == nil {
+			out = append(out, f)
+		}
+	}
+	return out
+}

@@ -1,0 +1,134 @@
+package compat_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+// each runs test on every file of testdata/COMMIT that matches pattern.
+func each(t *testing.T, pattern string, test func(t *testing.T, file string)) {
+	files, _ := filepath.Glob("testdata/*/" + pattern)
+	if len(files) == 0 {
+		t.Fatalf("no release has %s", pattern)
+	}
+	for _, file := range files {
+		t.Run(file, func(t *testing.T) { test(t, file) })
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func decodeFile(t *testing.T, file string, into any) {
+	t.Helper()
+	data, err := os.ReadFile(file)
+	must(t, err)
+	must(t, json.Unmarshal(data, into))
+}
+
+// TestReadFile_releasedRuns checks that "lockstep play" opens a recorded run and loses
+// none of its values.
+func TestReadFile_releasedRuns(t *testing.T) {
+	each(t, "runs/*.json", func(t *testing.T, file string) {
+		r, err := recording.ReadFile(file)
+		must(t, err)
+		var stored, read map[string]any
+		decodeFile(t, file, &stored)
+		data, err := json.Marshal(r.Trace)
+		must(t, err)
+		must(t, json.Unmarshal(data, &read))
+		for _, key := range []string{"header", "marks", "events"} {
+			wantKept(t, key, stored[key], read[key])
+		}
+		if want, _ := stored["summary"].(string); r.Summary != want {
+			t.Errorf("the summary is %q, want %q", r.Summary, want)
+		}
+		sources, _ := stored["sources"].([]any)
+		for _, line := range sources {
+			name, _, _ := strings.Cut(line.(map[string]any)["at"].(string), ":")
+			_, err := r.Source(name)
+			must(t, err)
+		}
+		_, err = library.WithRecording(file, r).Open(t.Context(), library.RecordedID, "")
+		must(t, err)
+	})
+}
+
+// wantKept checks that got contains each value of the JSON tree want. It may have more keys.
+func wantKept(t *testing.T, path string, want, got any) {
+	t.Helper()
+	switch want := want.(type) {
+	case map[string]any:
+		got, _ := got.(map[string]any)
+		for key := range want {
+			wantKept(t, path+"."+key, want[key], got[key])
+		}
+	case []any:
+		got, _ := got.([]any)
+		if len(got) != len(want) {
+			t.Fatalf("%s has %d elements, want %d", path, len(got), len(want))
+		}
+		for i := range want {
+			wantKept(t, fmt.Sprintf("%s[%d]", path, i), want[i], got[i])
+		}
+	case string:
+		if want = strings.ReplaceAll(want, "\n", "; "); got != want { // the reader joins lines
+			t.Errorf("%s = %q, want %q", path, got, want)
+		}
+	default:
+		if got != want {
+			t.Errorf("%s = %v, want %v", path, got, want)
+		}
+	}
+}
+
+// TestProgress_releasedNames checks that the lessons, variants, changes and cards in a
+// progress file still exist. Package progress tests the file's format.
+func TestProgress_releasedNames(t *testing.T) {
+	each(t, "progress.json", func(t *testing.T, file string) {
+		var progress struct {
+			Lessons map[string]struct {
+				Seen []string
+				Own  []struct {
+					Base string
+					catalog.Change
+				}
+			}
+			Cards []string `json:"cards_practised"`
+		}
+		decodeFile(t, file, &progress)
+		lib := library.New(nil)
+		for id, lesson := range progress.Lessons {
+			for _, variant := range lesson.Seen {
+				_, err := lib.Open(t.Context(), id, variant)
+				must(t, err)
+			}
+			for _, own := range lesson.Own {
+				_, err := lib.Try(t.Context(), catalog.Setup{Lesson: id, Variant: own.Base, Change: own.Change})
+				must(t, err)
+			}
+		}
+		cards, err := lessons.Cards(i18n.English)
+		must(t, err)
+		for _, id := range progress.Cards {
+			if !slices.ContainsFunc(cards, func(c lessons.Card) bool { return c.ID == id }) {
+				t.Errorf("there is no card %q", id)
+			}
+		}
+	})
+}

@@ -1,0 +1,85 @@
+package mixed
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+)
+
+// A subject is a kind of lock on a running server.
+type subject struct {
+	name, kind, address string
+
+	tokens    bool
+	reentrant bool
+	permits   int    // 0 for a lock with one holder
+	reader    string // the kind of the reading side, if there is one
+	since     string // the first release that has this lock; empty for the oldest
+}
+
+func (s subject) holders() int { return max(s.permits, 1) }
+
+var settings = fmt.Sprintf("?ttl=%v&timeout=%v", never, timeout)
+
+// stores start a server each. Waiters poll on the tables of MariaDB and SQLite and on
+// rowlock.Record, which have no notifications. All other waiters must be woken.
+var stores = map[string]func(*testing.T) []subject{
+	"redis": func(t *testing.T) []subject {
+		addr := realserver.Redis(t).Addr()
+		url := "redis://" + addr + settings + "&poll=" + never.String()
+		return []subject{
+			{name: "mutex", kind: "url", address: url},
+			{name: "fencing", kind: "url", address: url + "&fencing=true", tokens: true},
+			{name: "fair", kind: "url", address: url + "&fencing=true&kind=fair", tokens: true},
+			{name: "reentrant", kind: "url", address: url + "&fencing=true&kind=reentrant", tokens: true, reentrant: true},
+			{name: "readwrite", kind: "redis/writer", address: addr, tokens: true, reader: "redis/reader"},
+			{name: "semaphore", kind: "redis/semaphore", address: addr, permits: permits},
+		}
+	},
+	"postgres": func(t *testing.T) []subject {
+		dsn := realserver.Postgres(t).DSN()
+		table := subject{name: "table", kind: "postgres/table", address: dsn, tokens: true}
+		return append(rowLocks("postgres", dsn), table, sessionLock(dsn+"&timeout="+timeout.String()))
+	},
+	"mariadb": func(t *testing.T) []subject {
+		server := realserver.MariaDB(t)
+		url := "mysql://lockstep:lockstep@" + server.Addr() + "/lockstep"
+		table := subject{name: "table", kind: "url", address: url + settings, tokens: true}
+		return append(rowLocks("mysql", server.DSN()), table, sessionLock(url+"?timeout="+timeout.String()))
+	},
+	"sqlite": func(t *testing.T) []subject {
+		return byURL("table", "sqlite:"+filepath.ToSlash(filepath.Join(t.TempDir(), "locks.db"))+settings)
+	},
+	"zookeeper": func(t *testing.T) []subject {
+		return byURL("mutex", "zk://"+realserver.ZooKeeper(t).Addr()+"?ttl=1m&timeout="+timeout.String())
+	},
+	"etcd": func(t *testing.T) []subject {
+		server, err := etcd.Start(t.Context())
+		must(t, err)
+		t.Cleanup(func() { must(t, server.Close()) })
+		return byURL("mutex", "etcd://"+strings.TrimPrefix(server.Endpoint(), "http://")+settings)
+	},
+	"consul": func(t *testing.T) []subject {
+		return byURL("mutex", "consul://"+realserver.Consul(t).Addr()+settings)
+	},
+}
+
+func byURL(name, url string) []subject {
+	return []subject{{name: name, kind: "url", address: url, tokens: true}}
+}
+
+// sessionLock returns the session lock of the database at url.
+func sessionLock(url string) subject {
+	return subject{name: "session", kind: "url", address: strings.Replace(url, "://", "+session://", 1), since: "19a8ac36"}
+}
+
+func rowLocks(store, dsn string) []subject {
+	return []subject{
+		{name: "row", kind: store + "/row", address: dsn},
+		{name: "record", kind: store + "/record", address: dsn, tokens: true, reentrant: true},
+	}
+}

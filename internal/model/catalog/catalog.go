@@ -1,0 +1,125 @@
+// Package catalog defines the content that the screens show. Package tui exports its
+// types as aliases, so their fields and methods are public API.
+package catalog
+
+import (
+	"context"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Library supplies all content. Its methods are called from several goroutines.
+type Library interface {
+	// Chapters lists the lessons in their order, with texts in lang.
+	Chapters(lang i18n.Lang) []Chapter
+
+	// Open runs a variant of a lesson; an empty variant means the first one.
+	// It should return within a few milliseconds. Its error is shown as it is.
+	Open(ctx context.Context, id, variant string) (*Recording, error)
+
+	// Glossary explains the terms of the field, in the order in which they are read.
+	Glossary(lang i18n.Lang) []Term
+
+	// Guide returns the questions that lead to a kind of lock, the opening one first.
+	Guide(lang i18n.Lang) []Question
+
+	// Source returns the text of a file as trace.Source names it, such as
+	// impl/redislock/release.go.
+	Source(file string) (string, error)
+}
+
+// Chapter is a group of lessons.
+type Chapter struct {
+	Title   string
+	Lessons []Lesson
+}
+
+// Lesson is an entry of the list.
+type Lesson struct {
+	ID       string // such as redis/02-del-mis-delete
+	Title    string
+	Question string // what the learner should ask, in one line
+	Summary  string // Markdown
+	Variants []Variant
+	// Tour names the variants to see, in order, before the lesson is done. If it is empty,
+	// one that goes wrong and one that does not will do.
+	Tour []string
+	// Text returns the lesson's full text in all languages, for the list's filter.
+	// It is not called until the user filters, and may be nil.
+	Text func() string
+}
+
+// Variant is one way of running a lesson.
+type Variant struct {
+	Name    string
+	Text    string // Markdown: how it differs from the others; may be empty
+	Verdict Verdict
+	Spoiler bool // Text tells the outcome, so it is hidden as long as the verdict is
+}
+
+// Verdict is the outcome that a variant demonstrates.
+type Verdict uint8
+
+// The verdicts.
+const (
+	StaysRight Verdict = iota
+	DataRight          // two clients believe that they hold the lock, and the data stay right
+	GoesWrong
+	Unexpected // it does not do what its file expects
+	Unjudged   // the outcome is unknown
+)
+
+// Term is an entry of the glossary.
+type Term struct {
+	ID   string // the same in every language
+	Name string
+	Text string // Markdown
+}
+
+// Question is a step of the guide to "which lock when".
+type Question struct {
+	ID      string // the same in every language
+	Title   string
+	Text    string // Markdown
+	Answers []Answer
+}
+
+// Answer leads to another question or, if Lesson is not empty, to a lesson.
+type Answer struct {
+	Text    string
+	Next    string  // the ID of a question
+	Lesson  string  // the ID of a lesson
+	Variant string  // empty for the lesson's first
+	At      string  // a time or the name of a mark; empty for the beginning
+	Changes *Change // nil for the variant as it is
+}
+
+// Recording is a lesson that has been run. It is not changed once Open has returned it.
+type Recording struct {
+	Trace *trace.Trace
+	Texts map[i18n.Lang]Text
+}
+
+// Text holds the explanations of a run in one language.
+type Text struct {
+	Lesson     string               // the whole lesson, Markdown
+	Summary    string               // the points to remember, Markdown
+	Narration  map[string]Narration // by the name of a mark
+	Invariants map[string]string    // by name, what each invariant demands; it follows "Rule broken:"
+	// Phrase translates the run's own words: the texts of its events, the reasons
+	// of violations, the values of keys. Commands and other untranslatable
+	// texts come back unchanged. With nil the player renders the trace's facts.
+	Phrase func(string) string
+	// Short returns the abbreviations of such a text or of a reply, longest first.
+	// They follow those that facts and actions have themselves. It may be nil.
+	Short func(string) []string
+	// Predictions are the run's questions in the order of their steps, three at most.
+	Predictions []Prediction
+}
+
+// Narration is the explanation shown from one mark until the next.
+type Narration struct {
+	Title string // may be empty
+	Body  string // Markdown
+}

@@ -1,0 +1,177 @@
+package scene
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// maxLines limits the lines of a figure. The headline still counts every owner.
+const maxLines = 12
+
+// keeping says where a run's locks are kept.
+type keeping uint8
+
+const (
+	byOwner   keeping = iota // a store names the owners
+	byCount                  // a store only counts them
+	inClients                // each client has a mutex of its own
+	unseen                   // the record does not say
+)
+
+func keepingOf(line *timeline.Timeline) keeping {
+	var counted, believed bool
+	for event := 1; event <= line.Len(); event++ {
+		e := line.Trace.Event(event)
+		for _, h := range e.Holdings {
+			if len(h.Owners) > 0 {
+				return byOwner
+			}
+			counted = counted || h.Count > 0
+		}
+		believed = believed || len(e.Beliefs) > 0
+	}
+	switch {
+	case counted:
+		return byCount
+	case !believed:
+		return byOwner
+	case line.Counts(line.Len()).Requests == 0:
+		return inClients
+	}
+	return unseen
+}
+
+// strand is the line that carries one of a lock's simultaneous owners.
+type strand struct {
+	line  int
+	owner string
+}
+
+func (b *builder) followLines() {
+	switch {
+	case b.line.Subject == timeline.SubjectRows:
+		b.followRows()
+	case b.line.Subject != timeline.SubjectLock:
+	case b.keeping == inClients:
+		for i := range b.world.Actors {
+			a := &b.world.Actors[i]
+			var owners []string
+			if len(a.Beliefs) > 0 {
+				owners = []string{a.Name}
+			}
+			b.place(a.Name, say("%s's own mutex", "%s 自己的互斥锁", a.Name), owners, None)
+		}
+	case b.keeping == byOwner:
+		for _, lock := range b.line.Locks {
+			tally, home := b.world.Tally(lock), b.Home
+			if len(tally.Owners) == 0 && undecided(&tally) {
+				home = None
+			}
+			b.place(lock, Plain(lock), tally.Owners, home)
+		}
+	}
+}
+
+// undecided reports whether the servers that are down could make somebody the owner.
+func undecided(t *trace.Tally) bool {
+	return t.Silent() || slices.ContainsFunc(t.Votes, func(v trace.Vote) bool { return v.Servers+t.Down >= t.Quorum() })
+}
+
+// place gives each owner a strand of the lock, and returns the other strands to home. An
+// owner keeps its strand, and an exclusive owner takes all of them.
+func (b *builder) place(lock string, name Text, owners []string, home int) {
+	strands := b.strands[lock]
+	find := func(owner string) int {
+		return slices.IndexFunc(strands, func(s strand) bool { return s.owner == owner })
+	}
+	for i, s := range strands {
+		if !slices.Contains(owners, s.owner) {
+			strands[i].owner = ""
+		}
+	}
+	for _, owner := range owners {
+		switch free := find(""); {
+		case find(owner) >= 0:
+		case free >= 0:
+			strands[free].owner = owner
+		case len(b.Lines) < maxLines:
+			line := Line{Own: b.keeping == inClients, Lane: Track[int]{{0, home}}}
+			if len(strands) == 0 {
+				line.Name = name
+			} else {
+				line.Lane = slices.Clone(b.spare[lock])
+			}
+			strands, b.Lines = append(strands, strand{len(b.Lines), owner}), append(b.Lines, line)
+		}
+	}
+	b.strands[lock] = strands
+	spare := b.spare[lock]
+	if spare == nil {
+		spare = Track[int]{{0, home}}
+	}
+	if len(owners) == 1 && b.exclusive[owners[0]] {
+		home = b.laneOf(owners[0])
+	}
+	spare.Set(b.step, home)
+	b.spare[lock] = spare
+	for _, s := range strands {
+		lane := home
+		if s.owner != "" {
+			lane = b.laneOf(s.owner)
+		}
+		b.Lines[s.line].Lane.Set(b.step, lane)
+	}
+}
+
+// noteExclusive remembers whether a sole owner shuts all others out, as a writer does. The
+// store knows an owner before the client does, so this looks ahead to the grant.
+func (b *builder) noteExclusive(e *trace.Event) {
+	for _, h := range e.Holdings {
+		if len(h.Owners) != 1 {
+			continue
+		}
+		owner := h.Owners[0]
+		if a, ok := b.world.Actor(owner); ok && len(a.Beliefs) > 0 {
+			b.exclusive[owner] = !a.Beliefs[0].Shared
+			continue
+		}
+		for event := e.Step; event <= b.line.Len(); event++ {
+			if next := b.line.Trace.Event(event); timeline.Granted(next, owner) {
+				b.exclusive[owner] = !slices.ContainsFunc(next.Beliefs, func(o trace.Belief) bool { return o.Shared })
+				break
+			}
+		}
+	}
+}
+
+func (b *builder) followRows() {
+	owners, names := map[string][]string{}, map[string]Text{}
+	for row := range b.strands {
+		owners[row] = nil
+	}
+	for _, s := range b.sessions() {
+		for i, row := range s.Holds {
+			owners[row], names[row] = append(owners[row], s.Actor), phrase(heldFact(&s, i), row)
+		}
+	}
+	for _, row := range slices.Sorted(maps.Keys(owners)) {
+		b.place(row, names[row], owners[row], b.Home)
+	}
+}
+
+// nameLines calls a run's only lock "the lock", and draws it even if it is never granted.
+func (b *builder) nameLines() {
+	if b.line.Subject != timeline.SubjectLock || b.keeping != byOwner || len(b.line.Locks) > 1 {
+		return
+	}
+	if len(b.Lines) == 0 {
+		b.Lines = []Line{{Lane: Track[int]{{0, b.Home}}}}
+	}
+	b.Lines[0].Name = Text{"the lock", "锁"}
+	if len(b.Lines) > 1 {
+		b.Lines[0].Name = Text{"the lock: a strand for each holder", "锁：每个持有者一股"}
+	}
+}

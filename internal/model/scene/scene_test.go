@@ -1,0 +1,137 @@
+package scene_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// at returns a lesson's scene and its last step up to a time in milliseconds.
+func at(t *testing.T, id, variant string, ms float64) (r *scene.Run, step int) {
+	t.Helper()
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := runner.Settings{Scenario: sc, Variant: variant}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err = scene.New(timeline.New(result.Trace)); err != nil {
+		t.Fatal(err)
+	}
+	return r, r.StepOf(result.Trace.StepBefore(int64(ms * 1e6)))
+}
+
+func headline(r *scene.Run, step int) string {
+	h := r.Headlines[r.Steps[step].Headline]
+	var sides []string
+	for _, s := range h.Sides {
+		sides = append(sides, strings.TrimSuffix(fmt.Sprintf("%s %s (%s)", s.Label.En, s.Value.En, s.Note.En), " ()"))
+	}
+	return strings.Join(sides, " ["+h.Sign+"] ")
+}
+
+func TestNew_headlineAndLines(t *testing.T) {
+	for _, c := range []struct {
+		id, variant     string
+		ms              float64
+		lines, headline string
+	}{
+		{"redis/02-del-mis-delete", "del", 1, "A", "the clients believe nobody […] redis says A (A has not been told yet)"},
+		{"redis/02-del-mis-delete", "del", 303, "B", "acting as holder A, B (A: working without a lease) [≠] redis says B"},
+		{"redis/02-del-mis-delete", "del", 403, "redis", "the clients believe B [≠] redis says nobody"},
+		{"redis/09-failover", "async", 50, "", "the clients believe A […] primary says — (it is down)"},
+		{"redis/09-failover", "async", 2000, "free", "the clients believe A [≠] replica1 says nobody"},
+		{"redis/09-failover", "redlock", 5002, "A", "the clients believe A [=] the majority says A (4 of 5 servers)"},
+		{"redis/18-semaphore-and-latch", "permits-that-end", 3100, "D B C", "the clients believe B, C, D [=] redis says B, C, D (they share it)"},
+		{"redis/18-semaphore-and-latch", "counter", 4000, "", "the clients believe B, C […] redis says 3 taken (a count without names)"},
+		{"redis/18-semaphore-and-latch", "latch", 200, "", "waiting 6 [] redis says 1"},
+		{"why/01-local-mutex", "local-mutex", 1, "A B", "the clients believe A, B [≠] a lock allows one (no server is asked)"},
+		{"why/01-local-mutex", "local-mutex", 10, "C", "the clients believe C [] a lock allows one (no server is asked)"},
+		{"database/06-deadlock-order", "call-order-postgres", 5, "A B", "A has mug (waits for cup) [⇄] B has cup (waits for mug)"},
+		{"database/10-skip-locked", "wait", 15, "W1 postgres postgres postgres", "W1 has row 1 [] waiting W2, W3, W4 (for row 1)"},
+		{"database/11-optimistic-version", "unversioned", 23, "", "A believes 100 [≠] it really was 120"},
+	} {
+		r, step := at(t, c.id, c.variant, c.ms)
+		var lanes []string
+		for _, l := range r.Lines {
+			if lane := l.Lane.At(step); lane != scene.None {
+				lanes = append(lanes, r.Lanes[lane].Name.En)
+			}
+		}
+		if got := headline(r, step); got != c.headline || strings.Join(lanes, " ") != c.lines {
+			t.Errorf("%v: got %q with lines in %v", c, got, lanes)
+		}
+	}
+}
+
+func TestNew_lateWrite(t *testing.T) {
+	sc, err := script.Parse("mine.scn", []byte(`param ttl=10s renew=off
+resource report=0
+client A: acquire; work 15s; write report=1; release
+client B: at 1s acquire; work 2s; write report=2; release`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := runner.Settings{Scenario: sc}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := scene.New(timeline.New(result.Trace))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := headline(r, r.Violations[0].Step), "acting as holder A (A: working without a lease) [≠] redis says nobody"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	for step := r.StepOf(result.Trace.StepBefore(11e9)); step <= r.Violations[0].Step; step++ {
+		if bar := r.Lanes[0].Bar.At(step); bar != scene.BarWorks {
+			t.Errorf("A's bar is %q at step %d, between the end of its lease and its write", bar, step)
+		}
+	}
+	var expiries []string
+	for _, s := range r.Steps {
+		if s.Kind == trace.KindExpire {
+			expiries = append(expiries, s.Short.En)
+		}
+	}
+	if want := []string{"expires", ""}; !slices.Equal(expiries, want) {
+		t.Errorf("labels %q, want one for the lock and none for its line of waiters", expiries)
+	}
+}
+
+func TestNew_contentsOfTheResource(t *testing.T) {
+	for id, want := range map[string]bool{"fencing/01-stale-write": true, "redis/01-setnx-expire-crash": false} {
+		r, step := at(t, id, "", 1e6)
+		if got := r.Contents.At(step); got.Resource != want {
+			t.Errorf("%s: %+v, want Resource = %t", id, got, want)
+		}
+	}
+}
+
+func TestNew_crowdAsCounts(t *testing.T) {
+	r, step := at(t, "zookeeper/02-herd", "herd-1000", 3006)
+	if len(r.Lanes) != 5 || r.Lanes[3].Name.En != "W3 … W999" || len(r.Steps) > 150 {
+		t.Errorf("%d lanes and %d steps", len(r.Lanes), len(r.Steps))
+	}
+	if h := headline(r, step); h != "woken 999 [≠] can get it 1" || r.Woken.At(step) != 999 || r.Waiting.At(step) != 999 {
+		t.Errorf("headline %q, %d woken, %d waiting", h, r.Woken.At(step), r.Waiting.At(step))
+	}
+}
+
+func TestNew_blockedRequestHasArrived(t *testing.T) {
+	r, _ := at(t, "database/06-deadlock-order", "call-order-postgres", 0)
+	i := slices.IndexFunc(r.Steps, func(s scene.Step) bool { return s.At == 4 && s.Flight != 0 })
+	if got := r.Steps[i+r.Steps[i].Flight].At; got != 5 {
+		t.Errorf("the request of 4 ms arrives at %v ms, want 5", got)
+	}
+}

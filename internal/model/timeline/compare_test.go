@@ -1,0 +1,37 @@
+package timeline
+
+import (
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func TestFirstDifference_events(t *testing.T) {
+	run := func(events ...trace.Event) *trace.Trace { return tracetest.Servers([]string{"n1"}, nil, events...) }
+	a, b := tracetest.Has("n1", "A#1", "A"), tracetest.Has("n1", "B#1", "B")
+	moved := a
+	moved.Source, moved.Msg = trace.Source{File: "other.go", Line: 1}, 7
+	marked := &tracetest.Tape{}
+	marked.Add(0, trace.Event{Kind: trace.KindMoment})
+	marked.Add(1, a)
+	marked.Add(3, b)
+	for _, c := range []struct {
+		name         string
+		a, b         *trace.Trace
+		stepA, stepB int
+	}{
+		{"equal", run(a, b), run(a, b), 0, 0},
+		{"empty", run(), run(), 0, 0},
+		{"other command", tracetest.MisDelete("del-unlock"), tracetest.MisDelete("compare-and-delete"), 21, 21},
+		{"same text, other effect", run(a, a), run(a, b), 2, 2},
+		{"other source line", run(a), run(moved), 0, 0},
+		{"shorter", run(a), run(a, b), 2, 2},
+		{"later, after an extra mark", run(a, b), marked.Trace(run().Header()), 2, 3},
+	} {
+		stepA, stepB, differ := FirstDifference(New(c.a), New(c.b))
+		if stepA != c.stepA || stepB != c.stepB || differ != (c.stepA > 0) {
+			t.Errorf("%s: got %d, %d, %v, want %d, %d", c.name, stepA, stepB, differ, c.stepA, c.stepB)
+		}
+	}
+}
