@@ -50,27 +50,37 @@ func (r *Recorder) locate(e *trace.Event) {
 	}
 }
 
-// caller returns the innermost frame of impl/ that shows what is sent. If a sender was
-// called from outside impl/, it returns the sender.
-func caller() (sender trace.Source) {
+// caller returns the innermost frame of lock code. If the stage called an SQL helper
+// directly, it returns the helper.
+func caller() (helper trace.Source) {
 	var pcs [48]uintptr
 	for _, pc := range pcs[:runtime.Callers(3, pcs[:])] {
-		switch s, found := siteAt(pc), sender.File != ""; {
-		case s.teaches:
+		switch s, found := siteAt(pc), helper.File != ""; {
+		case s.role == lockCode:
 			return s.source
-		case s.sends && !found:
-			sender = s.source
-		case s.onStage && found:
-			return sender
+		case s.role == sqlHelper && !found:
+			helper = s.source
+		case s.role == stage && found:
+			return helper
 		}
 	}
-	return sender
+	return helper
 }
 
-// site classifies one call in the program.
+// role says how caller treats a stack frame.
+type role int
+
+const (
+	skipped role = iota
+	lockCode
+	sqlHelper
+	stage
+)
+
+// site is one call in the program.
 type site struct {
-	source                  trace.Source
-	teaches, sends, onStage bool
+	source trace.Source
+	role   role
 }
 
 // sites caches a *site for each program counter, because resolving one is slow.
@@ -81,35 +91,44 @@ func siteAt(pc uintptr) *site {
 		return s.(*site)
 	}
 	f, _ := runtime.CallersFrames([]uintptr{pc}).Next()
-	name, inImpl := strings.CutPrefix(f.Function, module+"/impl/")
-	s := &site{
-		source:  trace.Source{File: file(f), Line: f.Line},
-		teaches: inImpl && teaches(name, file(f)),
-		sends:   inImpl && slices.Contains(senderFiles, file(f)),
-		onStage: strings.HasPrefix(f.Function, module+"/sim/internal/stage"),
-	}
+	s := &site{trace.Source{File: file(f), Line: f.Line}, roleOf(f)}
 	sites.Store(pc, s)
 	return s
 }
 
-// plumbing lists the functions of impl/ that are not lock code: the clock, the servers, and
-// helpers that pass a command on.
-var plumbing = []string{"clock.", "embedded/", "redislock/internal/engine.Conn.", "redislock/internal/lua.",
-	"redislock/internal/engine.Claim.WithLine", "sessionlock.(*session).",
-	"consullock/internal/engine.API.txn", "sqllock/internal/table.Protocol.changed", "internal/sqlengine.Retry", "internal/sqlengine.(*Engine).Do", "etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn"}
-
-// Senders pass on SQL statements for other functions. They are matched by file or by part
-// of their name, because inlining adds a prefix to names.
+// The parts of impl/ that only pass a request on, so that their caller's line says more.
+// TestPlumbing_namesExist fails for an entry that matches nothing.
 var (
-	senderFiles = []string{"impl/internal/sqlengine/pool.go", "impl/rowlock/tx.go", "impl/rowlock/config.go"}
-	senderNames = []string{"Protocol.Exec.func"}
+	// plumbing lists prefixes of function names.
+	plumbing = []string{
+		"clock.", "embedded/",
+		"consullock/internal/engine.API.txn",
+		"etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn",
+		"internal/sqlengine.Retry", "internal/sqlengine.(*Engine).Do",
+		"redislock/internal/engine.Conn.", "redislock/internal/engine.Claim.WithLine", "redislock/internal/lua.",
+		"sessionlock.(*session).",
+		"sqllock/internal/table.Protocol.changed",
+	}
+	// plumbingClosures lists functions that return such a closure. They match anywhere in
+	// a name, because inlining adds a prefix.
+	plumbingClosures = []string{"Protocol.Exec"}
+	sqlHelperFiles   = []string{"impl/internal/sqlengine/pool.go", "impl/rowlock/tx.go", "impl/rowlock/config.go"}
 )
 
-// teaches reports whether a function of impl/ is worth showing to a learner.
-func teaches(function, file string) bool {
-	return !slices.Contains(senderFiles, file) &&
-		!slices.ContainsFunc(plumbing, func(p string) bool { return strings.HasPrefix(function, p) }) &&
-		!slices.ContainsFunc(senderNames, func(p string) bool { return strings.Contains(function, p) })
+func roleOf(f runtime.Frame) role {
+	name, inImpl := strings.CutPrefix(f.Function, module+"/impl/")
+	switch {
+	case strings.HasPrefix(f.Function, module+"/sim/internal/stage"):
+		return stage
+	case !inImpl:
+		return skipped
+	case slices.Contains(sqlHelperFiles, file(f)):
+		return sqlHelper
+	case slices.ContainsFunc(plumbing, func(p string) bool { return strings.HasPrefix(name, p) }),
+		slices.ContainsFunc(plumbingClosures, func(p string) bool { return strings.Contains(name, p+".func") }):
+		return skipped
+	}
+	return lockCode
 }
 
 // file returns the path of a frame's file within the module. The function's name cannot
