@@ -9,7 +9,7 @@ type Option struct {
 // Chooser answers choice points: given the events that are due at one instant,
 // in the order in which they were scheduled, it returns the index of the one to
 // run first. The others are offered again, together with what has become due at
-// the same instant since. A search over schedules is a Chooser.
+// the same instant since.
 type Chooser func(options []Option) int
 
 // SetChooser replaces the default answer, which is "the first".

@@ -32,8 +32,8 @@ func (c *coroutine) serve(yield func(bool) bool) {
 	}
 }
 
-// dismissIdle ends the coroutines that have no task.
-func (k *Kernel) dismissIdle() {
+// stopIdle ends the coroutines that have no task.
+func (k *Kernel) stopIdle() {
 	for _, c := range k.idle {
 		c.stop()
 	}

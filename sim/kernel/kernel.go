@@ -6,10 +6,6 @@
 // moment. Time stands still while a task runs, and jumps to the next event when
 // none can. Where several events are due at one instant, the order is a choice
 // point, answered by the order of scheduling unless a [Chooser] is set.
-//
-// What belongs here: virtual time, tasks, processes with their clocks and their
-// crashes and pauses, the event queue, seeded randomness, limits. What does not:
-// messages, stores, locks, and the record of what happened.
 package kernel
 
 import (
@@ -49,7 +45,7 @@ type Kernel struct {
 	closing  bool  // tasks are being unwound; nothing they do counts any more
 	stalled  error // a task never came back; its coroutine cannot be unwound
 	failure  error
-	instant  uint64 // steps at the present one
+	instant  uint64 // steps at the current instant
 	progress atomic.Uint64
 	last     atomic.Pointer[Task] // the task that was resumed last, for StallError
 	aborted  atomic.Bool
@@ -120,7 +116,7 @@ func (k *Kernel) Run(ctx context.Context) error {
 }
 
 func (k *Kernel) loop() (err error) {
-	defer k.dismissIdle()
+	defer k.stopIdle()
 	defer func() { // the caller of Run cannot recover on this goroutine
 		if r := recover(); r != nil {
 			err = k.panicked("", r)
@@ -154,8 +150,8 @@ func (k *Kernel) dispatch(e *Event) {
 		e.run(k)
 	case p.Dead():
 	case p.paused:
-		if !p.holds(e) {
-			p.held = append(p.held, e)
+		if !p.isDeferred(e) {
+			p.deferred = append(p.deferred, e)
 		}
 	default:
 		e.run(k)

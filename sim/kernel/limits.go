@@ -33,7 +33,7 @@ func (l Limits) withDefaults() Limits {
 	return l
 }
 
-// check is told how many steps there were, and how many of them at this instant.
+// check returns a [*LimitError] if the steps of the run or of this instant exceed l.
 func (l Limits) check(at Time, steps, instant uint64) error {
 	switch {
 	case instant > l.Instant:
@@ -49,13 +49,13 @@ func (l Limits) check(at Time, steps, instant uint64) error {
 // LimitEvents is the limit on the length of the record, which the recorder sets.
 const LimitEvents = "events"
 
-// What a run that does not end runs into; the first one where time stands still.
+// The limits that an endless run reaches.
 const (
 	limitInstant = "steps at one instant"
 	limitTime    = "virtual time"
 )
 
-// LimitError says which limit a run has reached.
+// LimitError reports which limit a run has reached.
 type LimitError struct {
 	Limit string // "steps", "steps at one instant", "virtual time" or LimitEvents
 	Value string

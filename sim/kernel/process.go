@@ -7,32 +7,32 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// Process is a set of tasks that share a clock and a fate. Clients are
+// Process is a set of tasks that share a clock, and pause or crash together. Clients are
 // processes, and so are the nodes of a store, which have a clock but no tasks.
 type Process struct {
-	k       *Kernel
-	name    string
-	offset  time.Duration
-	wall    time.Duration // how far the time of day is ahead of Now
-	drift   float64       // seconds gained per second
-	paused  bool
-	crashed bool
-	exited  bool
-	held    []*Event // what came due during a pause, in order
-	waiters []*Task  // tasks whose wait ends with a context
-	resume  *Event
+	k        *Kernel
+	name     string
+	offset   time.Duration
+	wall     time.Duration // how far the time of day is ahead of Now
+	drift    float64       // seconds gained per second
+	paused   bool
+	crashed  bool
+	exited   bool
+	deferred []*Event // events that came due during a pause, in order
+	waiters  []*Task  // tasks whose wait ends with a context
+	resume   *Event
 }
 
 // NewProcess adds a process.
 func (k *Kernel) NewProcess(name string) *Process { return &Process{k: k, name: name} }
 
-// Name is the name given to NewProcess.
+// Name returns the name given to NewProcess.
 func (p *Process) Name() string { return p.name }
 
-// Clock is the clock that the code of this process takes.
+// Clock returns the clock to hand to the code of this process.
 func (p *Process) Clock() clock.Clock { return processClock{p} }
 
-// Now is the time that the clock of this process shows.
+// Now returns the time that the clock of this process shows.
 func (p *Process) Now() time.Time { return Epoch.Add(p.offset + p.local(p.k.now)) }
 
 // SetOffset sets by how much the clock of this process is ahead.
@@ -51,10 +51,10 @@ func (p *Process) JumpWall(d time.Duration) { p.wall += d }
 // a healthy machine is 200 ppm, 0.0002.
 func (p *Process) SetDrift(rate float64) { p.drift = rate }
 
-// Virtual is the virtual time at which the clock of this process shows t.
+// Virtual returns the virtual time at which the clock of this process shows t.
 func (p *Process) Virtual(t time.Time) Time { return p.toKernel(t.Sub(Epoch) - p.offset) }
 
-// VirtualAfter is the virtual time at which d has passed on the clock of this
+// VirtualAfter returns the virtual time at which d has passed on the clock of this
 // process, from now.
 func (p *Process) VirtualAfter(d time.Duration) Time { return p.k.now + p.toKernel(d) }
 
@@ -115,25 +115,23 @@ func (p *Process) EndPause() {
 
 func (p *Process) wakeUp(onResume func()) {
 	p.paused = false
-	held := p.held
-	p.held = nil
+	deferred := p.deferred
+	p.deferred = nil
 	if p.Dead() {
 		return
 	}
 	if onResume != nil {
 		onResume()
 	}
-	for _, e := range held {
+	for _, e := range deferred {
 		p.k.move(e, p.k.now)
 	}
 }
 
-// Crash ends the process where it stands: no task of it executes another
-// statement.
+// Crash ends the process at once: none of its tasks executes another statement.
 func (p *Process) Crash() { p.crashed = true }
 
-// Exit ends the process from within: all its tasks stop, its timers with them.
-// Unlike a crash it is meant.
+// Exit ends the process on purpose. Its tasks and timers stop, as in a crash.
 func (p *Process) Exit() { p.exited = true }
 
 // Paused reports whether the process is in a pause.
@@ -142,7 +140,7 @@ func (p *Process) Paused() bool { return p.paused }
 // Dead reports whether the process has crashed or exited.
 func (p *Process) Dead() bool { return p.crashed || p.exited }
 
-func (p *Process) holds(e *Event) bool { return slices.Contains(p.held, e) }
+func (p *Process) isDeferred(e *Event) bool { return slices.Contains(p.deferred, e) }
 
 func (p *Process) forget(t *Task) {
 	t.ctx = nil

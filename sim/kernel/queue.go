@@ -41,7 +41,7 @@ func (k *Kernel) Cancel(e *Event) bool {
 		return true
 	}
 	// An event of a paused process waits in its list, not in the queue.
-	pending := e.fn != nil && e.proc != nil && e.proc.holds(e)
+	pending := e.fn != nil && e.proc != nil && e.proc.isDeferred(e)
 	e.fn = nil
 	return pending
 }

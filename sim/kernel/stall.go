@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/frames"
 )
 
-// StallError says that a task did not give control back to the kernel: it
+// StallError reports that a task did not give control back to the kernel: it
 // blocks, or computes for ever, outside the primitives of impl/clock.
 type StallError struct {
 	Task  string // the task and its process

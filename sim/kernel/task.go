@@ -81,7 +81,7 @@ func (t *Task) resume() {
 	if t.done {
 		return
 	}
-	if t.waiting { // nobody ended the wait, so its limit did
+	if t.waiting { // nothing woke the task, so its wait timed out
 		t.waiting, t.result = false, clock.ErrTimeout
 	}
 	outer := t.k.current

@@ -48,7 +48,7 @@ func (l *Link) Break() {
 		return
 	}
 	l.hangUp()
-	l.tell()
+	l.notifyBreak()
 }
 
 // Refuse loses a request that has reached a dead server, and breaks the connection.
@@ -61,8 +61,8 @@ func (l *Link) Refuse(r *Request) {
 // that the request stays in flight, and the run never comes to rest.
 func (l *Link) Lose(r *Request) { l.lose(request(r.ID)) }
 
-// tell notifies the client of a break, after its pause if it is paused.
-func (l *Link) tell() {
+// notifyBreak calls onBreak at the client, after its pause if it is paused.
+func (l *Link) notifyBreak() {
 	switch {
 	case l.client.Dead(), l.closed:
 	case l.client.Paused():

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
-// Point is where in an exchange a fault strikes.
+// Point is the stage of an exchange at which a fault strikes.
 type Point int
 
 // The points of an exchange, in order.
@@ -32,7 +32,7 @@ type Rule struct {
 // Hit reports whether the run has reached the place.
 func (r *Rule) Hit() bool { return r.hit }
 
-// Action is what a fault does: [Crash] or [Pause] to the client, [Drop], [Delay],
+// Action is the effect of a fault: [Crash] or [Pause] to the client, [Drop], [Delay],
 // [Hold], [Break] or [Duplicate] to the message.
 type Action interface{ fault() }
 
@@ -73,7 +73,7 @@ type Faults struct {
 	Rules      []*Rule
 	Partitions []Partition
 
-	pending map[int]matched // by exchange: the rules that its answer must meet
+	pending map[int]matched // by exchange: the rules that apply to its answer
 }
 
 // matched are the rules that apply to one exchange.

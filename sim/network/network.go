@@ -1,10 +1,8 @@
-// Package network carries messages between simulated processes and stores, and
-// is where faults of messages and faults at the places of messages strike.
+// Package network carries messages between simulated processes and stores. It
+// injects loss, delay and partitions, and crashes or pauses a client at a command.
 //
 // A request and its answer are one exchange. Each connection keeps the order of
 // its messages, as TCP does: a late or lost message holds back all later ones.
-// What belongs here: latency, loss, delay, partitions, and the places "before"
-// and "after" a command. What does not: what the messages mean.
 package network
 
 import (
@@ -33,7 +31,7 @@ type Network struct {
 	stalls      map[string]*stall // of the servers that have been paused
 }
 
-// New makes a network in which a message takes latency one way.
+// New returns a network in which a message takes latency one way.
 func New(k *kernel.Kernel, rec *record.Recorder, latency time.Duration, faults *Faults) *Network {
 	return &Network{
 		k: k, rec: rec, latency: latency, faults: faults,
@@ -52,11 +50,11 @@ func (n *Network) Latency() time.Duration { return n.latency }
 // Link is one connection between a client and a server. Messages in one
 // direction arrive in the order in which they were sent.
 type Link struct {
-	n        *Network
-	client   *kernel.Process
-	server   string
-	streams  [2]stream     // by direction
-	patience time.Duration // see GiveUpAfter; 0 means no limit
+	n           *Network
+	client      *kernel.Process
+	server      string
+	streams     [2]stream     // by direction
+	giveUpAfter time.Duration // see GiveUpAfter; 0 means no limit
 
 	onClose, onBreak func()
 	closed           bool // by the client; the server may not know yet
@@ -69,7 +67,7 @@ const (
 	toClient = 1
 )
 
-// Dial makes a connection from client to the actor named server.
+// Dial opens a connection from client to the actor named server.
 func (n *Network) Dial(client *kernel.Process, server string) *Link {
 	l := &Link{n: n, client: client, server: server}
 	n.links = append(n.links, l)
@@ -175,7 +173,7 @@ func (l *Link) SendQuietly(deliver func()) { l.transmit(message{direction: toSer
 // AnswerQuietly is [Link.SendQuietly] from the server to the client.
 func (l *Link) AnswerQuietly(receive func()) { l.transmit(message{direction: toClient}, nil, receive) }
 
-// visit notes a place that the run has reached.
+// visit records a place that the run has reached.
 func (n *Network) visit(actor, command string) {
 	if !slices.Contains(n.places[actor], command) {
 		n.places[actor] = append(n.places[actor], command)

@@ -59,8 +59,7 @@ func (n *Network) PauseProcess(proc *kernel.Process, d time.Duration) {
 	n.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindFault, Fact: trace.NewFact("pause", d), State: trace.StatePaused})
 }
 
-// EndProcess ends proc in the given state, by its own doing: what the trace says
-// of it is up to the caller.
+// EndProcess lets proc exit or crash by itself. The caller records the event.
 func (n *Network) EndProcess(proc *kernel.Process, state trace.ActorState) {
 	switch state {
 	case trace.StateExited:

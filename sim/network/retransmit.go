@@ -29,7 +29,7 @@ func (l *Link) Stuck() bool {
 
 // GiveUpAfter makes the client break the link once it has been stuck for d > 0,
 // as a client library with keep-alive pings does. By default it waits for ever.
-func (l *Link) GiveUpAfter(d time.Duration) { l.patience = d }
+func (l *Link) GiveUpAfter(d time.Duration) { l.giveUpAfter = d }
 
 // withhold records that a message does not arrive, and keeps it to send it again.
 func (l *Link) withhold(m message, fate trace.Fact) {
@@ -39,8 +39,8 @@ func (l *Link) withhold(m message, fate trace.Fact) {
 	if len(s.backlog) > 1 {
 		return
 	}
-	if l.patience > 0 {
-		s.giveUp = l.client.After(l.patience, l.Break)
+	if l.giveUpAfter > 0 {
+		s.giveUp = l.client.After(l.giveUpAfter, l.Break)
 	}
 	l.retryAfter(firstTimeout, m.direction)
 }

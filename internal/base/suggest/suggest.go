@@ -1,8 +1,4 @@
 // Package suggest finds the word that a misspelt one was probably meant to be.
-//
-// What belongs here: the edit distance and the rules for when two words are
-// close enough to mention. What does not: any list of words, and the wording of
-// messages beyond the question "did you mean …?".
 package suggest
 
 import (
@@ -10,11 +6,11 @@ import (
 	"strings"
 )
 
-// maxLen is the length, in runes, beyond which a word is taken for garbage.
+// maxLen is the length, in runes, beyond which a word gets no suggestion.
 const maxLen = 64
 
-// DidYouMean returns `: did you mean "acquire"?`, ready to be put behind the
-// complaint about word, or "" when none of the known words comes near.
+// DidYouMean returns `: did you mean "acquire"?`, to append to an error
+// about word, or "" when none of the known words is close.
 func DidYouMean(word string, known []string) string {
 	near, ok := Nearest(word, known)
 	if !ok {
@@ -24,7 +20,7 @@ func DidYouMean(word string, known []string) string {
 }
 
 // Nearest returns the known word that is most like word: the one with the
-// fewest typing slips between them, letter case aside, or else the only one that
+// fewest typos between them, letter case aside, or else the only one that
 // contains word. Of two equally near ones the first wins. It reports false when
 // none is near enough to be worth a question.
 func Nearest(word string, known []string) (string, bool) {

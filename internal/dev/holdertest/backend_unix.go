@@ -104,7 +104,7 @@ func (b Backend) StoppedHolder(t *testing.T) {
 func (b Backend) renewed(t *testing.T, h *Holder) time.Time {
 	t.Helper()
 	first := b.heldBy(t, h)
-	look, limit := time.NewTicker(5*time.Millisecond), time.NewTimer(patience)
+	look, limit := time.NewTicker(5*time.Millisecond), time.NewTimer(timeout)
 	defer look.Stop()
 	defer limit.Stop()
 	for {
@@ -139,7 +139,7 @@ type acquisition struct {
 // acquire waits for the lock in the background. The lease is not renewed, so
 // that what stands in the backend tells when it was granted.
 func (b Backend) acquire(t *testing.T) <-chan acquisition {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
 	result, over := make(chan acquisition, 1), make(chan struct{})
 	t.Cleanup(func() { cancel(); <-over })
 	go func() {

@@ -15,9 +15,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// patience is how long a holder lives at most, and how long a test waits for
+// timeout is how long a holder lives at most, and how long a test waits for
 // what must happen.
-const patience = time.Minute
+const timeout = time.Minute
 
 // Holder is a process of its own that holds a lock.
 type Holder struct {
@@ -50,7 +50,7 @@ func Start(t testing.TB, key string, args ...string) *Holder {
 	if err := h.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	overdue := time.AfterFunc(patience, h.end)
+	overdue := time.AfterFunc(timeout, h.end)
 	t.Cleanup(func() {
 		overdue.Stop()
 		h.end()

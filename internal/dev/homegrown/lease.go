@@ -50,7 +50,7 @@ func (h *lease) Release(ctx context.Context) error {
 	if !h.end(lock.ErrReleased) {
 		return lock.ErrNotHeld
 	}
-	ok, err := h.locker.insist(ctx, h.claim.free)
+	ok, err := h.locker.sendWithRetry(ctx, h.claim.free)
 	if err == nil && !ok {
 		return lock.ErrNotHeld
 	}
@@ -71,7 +71,7 @@ func (h *lease) end(why error) bool {
 
 func (h *lease) lose() {
 	if h.end(lock.ErrLost) {
-		_, _ = h.locker.insist(context.Background(), h.claim.free)
+		_, _ = h.locker.sendWithRetry(context.Background(), h.claim.free)
 	}
 }
 

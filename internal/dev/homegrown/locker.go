@@ -86,15 +86,15 @@ func (l *locker) giveUp(c claim) error {
 	if c.withdraw == nil {
 		c.withdraw = c.free
 	}
-	_, err := l.insist(context.Background(), c.withdraw)
+	_, err := l.sendWithRetry(context.Background(), c.withdraw)
 	return err
 }
 
-// insist sends a request and, if it fails, keeps repeating it in the background.
-func (l *locker) insist(ctx context.Context, r request) (bool, error) {
+// sendWithRetry sends a request and, if it fails, keeps repeating it in the background.
+func (l *locker) sendWithRetry(ctx context.Context, r request) (bool, error) {
 	ok, err := l.send(ctx, r)
 	if err != nil {
-		l.Clock.AfterFunc(l.TTL/10, func() { _, _ = l.insist(context.Background(), r) })
+		l.Clock.AfterFunc(l.TTL/10, func() { _, _ = l.sendWithRetry(context.Background(), r) })
 		return false, errors.Join(lock.ErrUnknownOutcome, err)
 	}
 	return ok, nil

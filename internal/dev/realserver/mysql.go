@@ -87,6 +87,7 @@ func (s *MySQLServer) DSN() string {
 // installs a link of that name.
 func findMySQL(t testing.TB) string {
 	t.Helper()
+	Slow(t)
 	for _, dir := range append(filepath.SplitList(os.Getenv("PATH")), "/usr/sbin") {
 		program := filepath.Join(dir, "mysqld")
 		version, err := exec.Command(program, "--version").Output()

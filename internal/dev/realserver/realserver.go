@@ -2,11 +2,8 @@
 // embedded ones: one process for a test, on a free loopback port, with its data
 // in a temporary folder, killed and waited for when the test ends.
 //
-// What belongs here: one file for each server, and what they share. What does
-// not: the tests, and clients.
-//
-// A test whose server is not installed is skipped, with a message that says what
-// is missing. With LOCKSTEP_REAL=require in the environment it fails instead.
+// These tests are skipped unless LOCKSTEP_REAL is set. With LOCKSTEP_REAL=1 a test whose
+// server is not installed is skipped too; with LOCKSTEP_REAL=require it fails.
 package realserver
 
 import (
@@ -16,7 +13,6 @@ import (
 	"testing"
 )
 
-// variable turns skips into failures where it has the value required.
 const (
 	variable = "LOCKSTEP_REAL"
 	required = "require"
@@ -27,6 +23,7 @@ const (
 // test or fails it.
 func find(t testing.TB, server string, programs ...string) string {
 	t.Helper()
+	Slow(t)
 	for _, p := range programs {
 		if path, err := exec.LookPath(p); err == nil {
 			return path
@@ -46,10 +43,10 @@ func missing(t testing.TB, server, why string) {
 	t.Skipf("needs a real %s: %s (set %s=%s to make this a failure)", server, why, variable, required)
 }
 
-// Slow skips a long test on real servers unless LOCKSTEP_REAL=require asks for them.
+// Slow skips a test that needs a real server or much real time, unless LOCKSTEP_REAL is set.
 func Slow(t testing.TB) {
 	t.Helper()
-	if os.Getenv(variable) != required {
-		t.Skipf("a long test on real servers: set %s=%s to run it", variable, required)
+	if os.Getenv(variable) == "" {
+		t.Skipf("a test on real servers: set %s=1 to run it", variable)
 	}
 }

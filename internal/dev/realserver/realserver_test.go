@@ -20,8 +20,8 @@ func (s *spy) Skipf(format string, args ...any) { s.skipped = format }
 
 func (s *spy) Fatalf(format string, args ...any) { s.failed = format }
 
-func TestAMissingServerSkipsUnlessItIsRequired(t *testing.T) {
-	t.Setenv(variable, "")
+func TestFind_missingServer(t *testing.T) {
+	t.Setenv(variable, "1")
 	s := &spy{TB: t}
 	if path := find(s, "redis", "no-such-program"); path != "" || s.skipped == "" || s.failed != "" {
 		t.Errorf("find = %q, skipped %q, failed %q; want a skip", path, s.skipped, s.failed)
@@ -33,7 +33,18 @@ func TestAMissingServerSkipsUnlessItIsRequired(t *testing.T) {
 	}
 }
 
+func TestFind_onlyOnRequest(t *testing.T) {
+	for value, skips := range map[string]bool{"": true, "1": false, required: false} {
+		t.Setenv(variable, value)
+		s := &spy{TB: t}
+		if find(s, "anything", os.Args[0]); (s.skipped != "") != skips {
+			t.Errorf("%s=%s: skipped %q", variable, value, s.skipped)
+		}
+	}
+}
+
 func TestFindTakesTheFirstThatExists(t *testing.T) {
+	t.Setenv(variable, "1")
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -1,7 +1,4 @@
 // Package testflag gives flags of a test binary other defaults.
-//
-// What belongs here: what a TestMain has to do for that. What does not: the values,
-// which stand in the TestMain with their reason.
 package testflag
 
 import "flag"
