@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -14,9 +15,9 @@ type Limit string
 
 // The known limits.
 const (
-	// PausedHolder cannot notice that its lease has ended.
+	// PausedHolder means that a paused holder cannot notice that its lease has ended.
 	PausedHolder Limit = "paused-holder"
-	// Unfenced work goes on, or a write arrives, after the lease has ended.
+	// Unfenced means that work goes on, or a write arrives, after the lease has ended.
 	Unfenced Limit = "unfenced"
 	// Revoked means that the store ends a grant early, and the holder learns of it later.
 	Revoked Limit = "revoked"
@@ -30,9 +31,35 @@ const (
 	LostLease Limit = "lost-lease"
 )
 
-// limitsByHarm lists the known limits, the most harmful first. A failover leads,
+// limitTable lists the known limits with their advice, the most harmful first. A failover leads,
 // because it needs no slow client and only a scenario with replicas can show it.
-var limitsByHarm = []Limit{Unreplicated, Unfenced, PausedHolder, Revoked, LostState, Outage, LostLease}
+var limitTable = []struct {
+	Limit
+	advice i18n.Text
+}{
+	{Unreplicated, i18n.New("A new primary can lack the latest grant and repeat its token. Use a store with consensus.",
+		"新的主节点可能还没收到最近一次加锁，并会重复发出同一个令牌。请改用基于共识的存储。")},
+	{Unfenced, i18n.New("No lock can stop work that outlasts its lease. The resource itself has to refuse the late write.",
+		"任何锁都拦不住租约结束后仍在进行的工作，只能由资源自己拒绝迟到的写入。")},
+	{PausedHolder, i18n.New("A paused holder cannot notice that its lease has ended. Protect the data with fencing tokens.",
+		"暂停中的持有者无法察觉租约已到期。请用栅栏令牌保护数据。")},
+	{Revoked, i18n.New("When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
+		"存储提前收回锁时，持有者要过一会儿才知道。请用栅栏令牌保护数据。")},
+	{LostState, i18n.New("A store that loses its data forgets the holder. Make it durable, or keep it down for one TTL.",
+		"存储丢了数据，也就忘了谁在持锁。请开启持久化，或等一个 TTL 再恢复服务。")},
+	{Outage, i18n.New("The faults and the leases that have to run out take longer than the bound allows.",
+		"故障本身加上等待租约到期的时间，超过了 bound 允许的时长。")},
+	{LostLease, i18n.New("A holder that cannot renew its lease in time loses it. Stop the work when the lease ends.",
+		"持有者来不及续期，就会失去租约。租约结束时请停止工作。")},
+}
+
+// limitsByHarm lists the known limits, the most harmful first.
+var limitsByHarm = func() (out []Limit) {
+	for _, row := range limitTable {
+		out = append(out, row.Limit)
+	}
+	return out
+}()
 
 // LimitNames returns the names of the known limits.
 func LimitNames() []string {
@@ -41,6 +68,14 @@ func LimitNames() []string {
 		out = append(out, string(l))
 	}
 	return out
+}
+
+// Advice explains a known limit and says what to do about it. It is empty for any other value.
+func (l Limit) Advice() i18n.Text {
+	if i := slices.Index(limitsByHarm, l); i >= 0 {
+		return limitTable[i].advice
+	}
+	return i18n.Text{}
 }
 
 // Limit returns the known limit that explains why the run broke an invariant, or "" if
@@ -58,9 +93,9 @@ func (o Outcome) Limit(invariant string) Limit {
 	switch {
 	case invariant == "no-lost-lease":
 		return LostLease
-	case forgets && o.suffered(v, story.Wipe, story.Restore):
+	case forgets && o.struck(v, reveals(LostState)):
 		return LostState
-	case forgets && o.suffered(v, story.Failover):
+	case forgets && o.struck(v, reveals(Unreplicated)):
 		return Unreplicated
 	case invariant == "no-stale-write" && o.fenced(), !overlap:
 		return ""
@@ -68,7 +103,7 @@ func (o Outcome) Limit(invariant string) Limit {
 		return Unfenced
 	case slices.ContainsFunc(world.Actors, pausedHolder):
 		return PausedHolder
-	case o.suffered(v, story.Expire, story.StoreClock), o.onRows() && o.suffered(v, story.Break, story.Restart):
+	case o.struck(v, reveals(Revoked)), o.connectionBound() && o.struck(v, func(c *Class) bool { return c.disconnects }):
 		return Revoked
 	}
 	return ""
@@ -79,10 +114,12 @@ var liveness = []string{"eventual-release", "no-forgotten-waiter", "no-orphan", 
 
 func pausedHolder(a trace.ActorView) bool { return a.State == trace.StatePaused && len(a.Beliefs) > 0 }
 
-// suffered reports whether a deviation of one of the classes began before the violation.
-func (o Outcome) suffered(v trace.StepViolation, classes ...story.Class) bool {
+func reveals(l Limit) func(*Class) bool { return func(c *Class) bool { return c.limit == l } }
+
+// struck reports whether a deviation of a matching class began before the violation.
+func (o Outcome) struck(v trace.StepViolation, matches func(*Class) bool) bool {
 	return slices.ContainsFunc(o.Story.Deviations, func(d story.Deviation) bool {
-		return slices.Contains(classes, d.Class) && int64(d.At) <= v.At
+		return matches(ClassOf(d.Class)) && int64(d.At) <= v.At
 	})
 }
 
@@ -91,8 +128,8 @@ func (o Outcome) fenced() bool {
 	return resource == "fenced" || resource == "fenced-by-grant"
 }
 
-// onRows reports whether the lock ends with its connection.
-func (o Outcome) onRows() bool {
+// connectionBound reports whether the lock ends with its connection.
+func (o Outcome) connectionBound() bool {
 	reference := ReferenceOf(paramsOf(o.Story.Base)["kind"])
 	return reference == "rowlock" || reference == "sessionlock"
 }
@@ -122,26 +159,40 @@ func (o Outcome) outage(invariant string) Limit {
 	sc := scaleOf(o.Story.Base)
 	var total time.Duration
 	for _, d := range o.Story.Deviations {
-		switch d.Class {
-		case story.Shift, story.GiveUp, story.ClientClock:
-			continue
-		case story.Partition: // TCP's back-off can double it
-			total += 2 * d.Length
-		case story.Delay, story.Pause, story.Restart, story.Wipe:
-			total += d.Length
-		case story.Failover:
-			total += sc.downAfter
-		case story.Restore: // it can bring back the grant of a holder that left that long ago
-			if invariant == "eventual-release" {
-				total += d.Length
-			}
+		if cost := ClassOf(d.Class).outage; cost != nil {
+			total += cost(d, sc, invariant)
 		}
-		total += sc.ttl + sc.linger
 	}
 	if total >= sc.bound {
 		return Outage
 	}
 	return ""
+}
+
+// outage returns how long a deviation can keep a correct lock from its waiters.
+type outage func(d story.Deviation, sc scale, invariant string) time.Duration
+
+func oneLease(_ story.Deviation, sc scale, _ string) time.Duration { return sc.recovery() }
+
+func lengthAndLease(d story.Deviation, sc scale, _ string) time.Duration {
+	return d.Length + sc.recovery()
+}
+
+// withBackOff allows for TCP's back-off, which can double the length of a partition.
+func withBackOff(d story.Deviation, sc scale, _ string) time.Duration {
+	return 2*d.Length + sc.recovery()
+}
+
+func untilPromotion(_ story.Deviation, sc scale, _ string) time.Duration {
+	return sc.downAfter + sc.recovery()
+}
+
+// revivedGrant allows for a snapshot that brings back the grant of a holder that left long ago.
+func revivedGrant(d story.Deviation, sc scale, invariant string) time.Duration {
+	if invariant == "eventual-release" {
+		return d.Length + sc.recovery()
+	}
+	return sc.recovery()
 }
 
 // aboutSafety reports whether an invariant guards beliefs or data.

@@ -20,37 +20,37 @@ const (
 
 // point is a place or an instant of a run at which a deviation can strike.
 type point struct {
-	story.Deviation // without class and length
+	story.Deviation // without a class
 	role            Role
 	works           bool // the client is in the middle of its work
 	now             time.Duration
 	leaseEnd        time.Duration // of the client's latest lease; 0 if unknown
 }
 
-// chart lists the points of a run.
-type chart struct {
-	places []point         // before each request, and after each answer or notification
-	lulls  []point         // for each client that holds or asks, in the middle of each quiet stretch
-	calls  []point         // where a client begins a step
-	grants []time.Duration // when the store gives a lock to a client
+// points lists the points of a run.
+type points struct {
+	messages []point         // before each request, and after each answer or notification
+	quiet    []point         // for each client that holds or asks, in the middle of each quiet stretch
+	calls    []point         // where a client begins a step
+	grants   []time.Duration // when the store gives a lock to a client
 }
 
-// maxPoints bounds each list of a chart, and so the memory for a crowded scenario.
+// maxPoints bounds each list of points, and so the memory for a crowded scenario.
 const maxPoints = 5_000
 
-// repeats is how many requests of one name a client may send in one step before further
-// ones count as more of the same, as a waiter's polls do.
-const repeats = 3
+// maxRepeats is how many requests of one name get points within one step. It keeps a
+// waiter's polls from filling the list.
+const maxRepeats = 3
 
-// charter builds a chart from the events of a run.
-type charter struct {
-	chart
+// collector gathers the points from the events of a run.
+type collector struct {
+	points
 	world     trace.World
 	sent      map[[2]string]int         // by client and command
 	inStep    map[string]map[string]int // the same, since the client's step began or ended
 	exchanges map[int]exchange
 	leaseEnds map[string]time.Duration
-	// skipped holds each client's latest repeated request and its answer. They are charted
+	// skipped holds each client's latest repeated request and its answer. They become points
 	// if they turn out to be the last of their step.
 	skipped map[string][]point
 }
@@ -60,9 +60,9 @@ type exchange struct {
 	repeated bool
 }
 
-func chartOf(t *trace.Trace, latency time.Duration) chart {
+func pointsOf(t *trace.Trace, latency time.Duration) points {
 	header := t.Header()
-	c := charter{
+	c := collector{
 		world: header.Start(), sent: map[[2]string]int{}, inStep: map[string]map[string]int{},
 		exchanges: map[int]exchange{}, leaseEnds: map[string]time.Duration{}, skipped: map[string][]point{},
 	}
@@ -70,16 +70,16 @@ func chartOf(t *trace.Trace, latency time.Duration) chart {
 	for e := range events(t) {
 		if now := time.Duration(e.At); e.Kind == trace.KindCall || len(e.Beliefs)+len(e.Truths) > 0 {
 			if now-since > max(10*latency, 2*time.Millisecond) {
-				c.lull(roundBetween(since, now))
+				c.addQuiet(roundBetween(since, now))
 			}
 			since = now
 		}
 		c.world.Apply(e)
-		if c.visit(e); len(c.places) >= maxPoints {
+		if c.visit(e); len(c.messages) >= maxPoints {
 			break
 		}
 	}
-	return c.chart
+	return c.points
 }
 
 // roundBetween returns a round time near the middle of an interval.
@@ -91,17 +91,17 @@ func roundBetween(from, to time.Duration) time.Duration {
 	return ((from + to) / 2).Round(unit)
 }
 
-func (c *charter) lull(at time.Duration) {
+func (c *collector) addQuiet(at time.Duration) {
 	for _, a := range c.world.Actors {
-		if len(c.lulls) < maxPoints && !a.Gone() && (a.Doing != "" || len(a.Beliefs) > 0) {
+		if len(c.quiet) < maxPoints && !a.Gone() && (a.Doing != "" || len(a.Beliefs) > 0) {
 			p := c.point(story.Deviation{Actor: a.Name, At: at})
 			p.now = at
-			c.lulls = append(c.lulls, p)
+			c.quiet = append(c.quiet, p)
 		}
 	}
 }
 
-func (c *charter) visit(e *trace.Event) {
+func (c *collector) visit(e *trace.Event) {
 	for _, b := range e.Beliefs {
 		if b.Holds {
 			c.leaseEnds[b.Actor] = time.Duration(b.Until)
@@ -114,7 +114,7 @@ func (c *charter) visit(e *trace.Event) {
 	case trace.KindCall:
 		c.calls = append(c.calls, c.point(story.Deviation{Actor: e.Actor}))
 	case trace.KindReturn:
-		c.places = append(c.places, c.skipped[e.Actor]...)
+		c.messages = append(c.messages, c.skipped[e.Actor]...)
 		delete(c.skipped, e.Actor)
 		delete(c.inStep, e.Actor)
 	case trace.KindSend:
@@ -129,8 +129,8 @@ func (c *charter) visit(e *trace.Event) {
 	}
 }
 
-// open numbers an exchange as faults do.
-func (c *charter) open(client string, e *trace.Event) exchange {
+// open numbers a new exchange as the #N of a fault line does.
+func (c *collector) open(client string, e *trace.Event) exchange {
 	command := e.Sent().Name
 	if c.inStep[client] == nil {
 		c.inStep[client] = map[string]int{}
@@ -139,22 +139,22 @@ func (c *charter) open(client string, e *trace.Event) exchange {
 	c.sent[[2]string{client, command}]++
 	c.exchanges[e.Msg] = exchange{
 		place:    story.Deviation{Actor: client, Command: command, Nth: c.sent[[2]string{client, command}]},
-		repeated: c.inStep[client][command] > repeats,
+		repeated: c.inStep[client][command] > maxRepeats,
 	}
 	return c.exchanges[e.Msg]
 }
 
-func (c *charter) add(x exchange) {
+func (c *collector) add(x exchange) {
 	switch client := x.place.Actor; {
 	case x.place.Command == "": // faults cannot name it
 	case x.repeated:
 		c.skipped[client] = append(c.skipped[client], c.point(x.place))
 	default:
-		c.places = append(c.places, c.point(x.place))
+		c.messages = append(c.messages, c.point(x.place))
 	}
 }
 
-func (c *charter) point(d story.Deviation) point {
+func (c *collector) point(d story.Deviation) point {
 	a, ok := c.world.Actor(d.Actor)
 	works := ok && a.Action != nil && a.Action.Verb == "work"
 	return point{Deviation: d, role: roleOf(&c.world, d.Actor), works: works, now: time.Duration(c.world.At), leaseEnd: c.leaseEnds[d.Actor]}

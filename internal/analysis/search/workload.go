@@ -85,7 +85,7 @@ func (t template) start(ctx context.Context, base runner.Settings) (*Workload, e
 	case t.calm:
 		w.Classes = t.early
 	default:
-		w.Classes = slices.DeleteFunc(union(Classes, t.early), func(c story.Class) bool { return !w.suffers(ctx, c) })
+		w.Classes = slices.DeleteFunc(union(Classes, t.early), func(c story.Class) bool { return !w.supports(ctx, c) })
 	}
 	return w, nil
 }
@@ -95,10 +95,10 @@ func union(a, b []story.Class) []story.Class {
 	return slices.DeleteFunc(slices.Clone(AllClasses), func(c story.Class) bool { return !slices.Contains(a, c) && !slices.Contains(b, c) })
 }
 
-// suffers reports whether the store supports a class. The runner refuses a fault before
+// supports reports whether the store supports a class. The runner refuses a fault before
 // the run begins, so one step is enough to find out.
-func (w *Workload) suffers(ctx context.Context, class story.Class) bool {
-	if class != story.Expire && !onServer(class) {
+func (w *Workload) supports(ctx context.Context, class story.Class) bool {
+	if !ClassOf(class).optional {
 		return true
 	}
 	candidates := w.Candidates(class)
@@ -165,13 +165,16 @@ func duration(params map[string]string, text string) time.Duration {
 // scale holds the lengths of time that matter in a scenario.
 type scale struct {
 	ttl, latency, bound time.Duration
-	// lag is that of a replica, and downAfter the patience of the sentinels.
+	// lag is that of a replica, and downAfter how long the sentinels wait before a failover.
 	lag, downAfter time.Duration
 	// linger is how long the store may keep others out after a lease has ended.
 	linger time.Duration
 	work   time.Duration // the longest work
 	span   time.Duration // all work in a row, after the latest start
 }
+
+// recovery returns how long the store can take to free the lock of a dead holder.
+func (sc scale) recovery() time.Duration { return sc.ttl + sc.linger }
 
 func scaleOf(s runner.Settings) scale {
 	params := paramsOf(s)

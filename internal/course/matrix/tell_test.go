@@ -33,7 +33,7 @@ func told(t *testing.T, r Run, st story.Story) Run {
 	pattern, figure := coping(t, r, o)
 	r = withStory(t, r, st)
 	for lang, words := range pattern {
-		r.Sentence[lang] = fmt.Sprintf(words, o.Causes(lang), i18n.Duration(figure))
+		r.Sentence[lang] = fmt.Sprintf(words, o.Causes().In(lang), i18n.Duration(figure))
 	}
 	return r
 }

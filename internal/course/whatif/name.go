@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -91,48 +92,14 @@ func subject(f script.Fault) i18n.Text {
 	return literal(f.Target.Text)
 }
 
-// predicates word each fault, by its kind and its direction or state. The placeholders are
-// those of [Experiment.predicate].
-var predicates = map[string]i18n.Text{
-	"crash":            i18n.New("crashes", "崩溃"),
-	"pause":            i18n.New("pauses for LENGTH", "暂停 LENGTH"),
-	"drop":             i18n.New("is lost", "丢失"),
-	"drop reply":       i18n.New("is carried out, but the reply is lost", "已执行，但应答丢失"),
-	"delay":            i18n.New("arrives LENGTH late", "晚到 LENGTH"),
-	"delay reply":      i18n.New("gets its reply LENGTH late", "应答晚到 LENGTH"),
-	"hold":             i18n.New("arrives only at UNTIL", "到 UNTIL 才送达"),
-	"hold reply":       i18n.New("gets its reply only at UNTIL", "应答到 UNTIL 才送达"),
-	"break":            i18n.New("is lost with the connection", "因连接中断而丢失"),
-	"break reply":      i18n.New("is carried out, but the connection breaks", "已执行，但连接中断"),
-	"duplicate":        i18n.New("arrives twice", "送达两次"),
-	"disconnect":       i18n.New("loses its connection", "连接中断"),
-	"vanish":           i18n.New("loses power", "断电"),
-	"expire":           i18n.New("loses its session", "会话被终止"),
-	"kill":             i18n.New("crashes", "崩溃"),
-	"restart empty":    i18n.New("restarts empty", "重启，数据全部丢失"),
-	"restart log":      i18n.New("restarts with its saved data", "重启，恢复已落盘的数据"),
-	"restart snapshot": i18n.New("restarts from its snapshot", "从快照恢复"),
-	"save":             i18n.New("takes a snapshot", "保存快照"),
-	"remove":           i18n.New("loses the lock's entry", "丢失锁的记录"),
-	"flush":            i18n.New("deletes all keys", "清空所有键"),
-	"offset":           i18n.New("has its clock LENGTH ahead", "的时钟快了 LENGTH"),
-	"jump":             i18n.New("sets its clock LENGTH ahead", "把时钟拨快 LENGTH"),
-	"set-back":         i18n.New("sets its clock LENGTH back", "把时钟拨慢 LENGTH"),
-	"drift":            i18n.New("has a clock that gains LENGTH every EVERY", "时钟每 EVERY 快 LENGTH"),
-	"partition":        i18n.New("cannot reach PEERS for LENGTH", "与 PEERS 失联 LENGTH"),
-	"block":            i18n.New("cannot send to PEERS for LENGTH", "发往 PEERS 的消息中断 LENGTH"),
-}
-
 // predicate says what happens to a fault's subject.
 func (x *Experiment) predicate(f script.Fault) i18n.Text {
-	pattern, ok := predicates[f.Kind.Text+" "+f.Dir+f.State]
-	if !ok || onMessage(f) && isNotification(f.Place.Command.Text) {
-		pattern = predicates[f.Kind.Text]
+	form := f.Kind.Text + " " + f.Dir + f.State
+	if search.ClassOfFault(form).Predicates[form].IsZero() || onMessage(f) && isNotification(f.Place.Command.Text) {
+		form = f.Kind.Text
 	}
-	return i18n.Of(func(lang i18n.Lang) string {
-		return strings.NewReplacer("LENGTH", i18n.Duration(x.length(f)), "UNTIL", i18n.Duration(x.value(f.Until)),
-			"EVERY", i18n.Duration(x.value(f.Every)), "PEERS", side(f.Sides[1]).In(lang)).Replace(pattern.In(lang))
-	})
+	details := search.Details{Peers: side(f.Sides[1]), Until: x.value(f.Until), Length: x.length(f), Every: x.value(f.Every)}
+	return details.Fill(search.ClassOfFault(form).Predicates[form])
 }
 
 // isNotification reports whether a store sends a message unasked. Faults treat it as a reply.
@@ -155,7 +122,7 @@ func (x *Experiment) length(f script.Fault) time.Duration {
 	return x.value(cmp.Or(f.For, f.By))
 }
 
-// when says when a fault strikes an actor, or returns nil.
+// when says when a fault strikes an actor, or is empty.
 func (x *Experiment) when(f script.Fault) i18n.Text {
 	switch {
 	case f.At != nil:
