@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -67,7 +66,6 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 	if err := checkSave(flags.save, name); err != nil {
 		return err
 	}
-	defer collectRarely()()
 	report, err := a.searchWithProgress(ctx, subject, flags)
 	if err != nil {
 		return err
@@ -82,19 +80,6 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 		return ctx.Err()
 	}
 	return nil
-}
-
-// collectRarely trades memory for speed until restore is called, unless the user has tuned
-// the garbage collector. A search keeps little and discards much.
-func collectRarely() (restore func()) {
-	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
-		return func() {}
-	}
-	percent, limit := debug.SetGCPercent(400), debug.SetMemoryLimit(400<<20)
-	return func() {
-		debug.SetGCPercent(percent)
-		debug.SetMemoryLimit(limit)
-	}
 }
 
 // brokenError names a lock that a story breaks. It means exit status 1, although the search
@@ -131,49 +116,37 @@ func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, fl
 		opts.Progress = func(t search.Tried) {
 			if time.Since(shown) >= 100*time.Millisecond {
 				shown = time.Now()
-				fmt.Fprintf(a.errOut, clearLine+breakWords[flags.lang.lang].progress, t.Runs())
+				fmt.Fprint(a.errOut, clearLine, i18n.Sprintf("Searching: %d stories", "正在搜索：已试 %d 个场景", t.Runs()).In(flags.lang.lang))
 			}
 		}
 	}
 	return search.Search(ctx, subject, opts)
 }
 
-var breakWords = map[i18n.Lang]struct{ progress, play, save, unsaved, choose string }{
-	i18n.English: {
-		"Searching: %d stories", "Step through it: lockstep play %s\n",
-		"To step through it, add --save story.scn, then: lockstep play story.scn\n", "There is no story to save.\n",
-		"To bring another class of fault to the front, add --only CLASS.\n",
-	},
-	i18n.Chinese: {
-		"正在搜索：已试 %d 个场景", "逐步查看：lockstep play %s\n",
-		"想逐步查看，请加上 --save story.scn，再执行 lockstep play story.scn\n", "没有可保存的场景。\n",
-		"想先看另一类故障，请加上 --only 类名。\n",
-	},
-}
-
 // writeBreak saves the best story and prints the report, even if saving fails.
 func (a *app) writeBreak(report *search.Report, flags *breakFlags) error {
 	lang := flags.lang.lang
-	var hint string
+	var hint i18n.Text
 	var unsaved error
 	switch best := report.Best(); {
 	case best != nil && flags.save != "":
 		if unsaved = story.Save(flags.save, best.Narrated(lang)); unsaved == nil {
-			hint = fmt.Sprintf(breakWords[lang].play, shellWord(flags.save))
+			hint = i18n.Sprintf("Step through it: lockstep play %s\n", "逐步查看：lockstep play %s\n", shellWord(flags.save))
 		}
 	case best != nil:
-		hint = breakWords[lang].save
+		hint = i18n.New("To step through it, add --save story.scn, then: lockstep play story.scn\n",
+			"想逐步查看，请加上 --save story.scn，再执行 lockstep play story.scn\n")
 	case flags.save != "":
-		hint = breakWords[lang].unsaved
+		hint = i18n.New("There is no story to save.\n", "没有可保存的场景。\n")
 	}
 	further := func(f *search.Finding) bool { return f != report.Best() && len(f.Story.Deviations) > 0 }
 	if slices.ContainsFunc(report.Stories, further) && len(flags.opts.Only) != 1 {
-		hint += breakWords[lang].choose
+		hint = i18n.Sprintf("%vTo bring another class of fault to the front, add --only CLASS.\n", "%v想先看另一类故障，请加上 --only 类名。\n", hint)
 	}
 	if *flags.format == formatJSON {
 		return errors.Join(report.WriteJSON(a.out, lang), unsaved)
 	}
-	return errors.Join(a.printf("%s%s", report.Wrapped(lang, reportWidth), hint), unsaved)
+	return errors.Join(a.printf("%s%s", report.Wrapped(lang, reportWidth), hint.In(lang)), unsaved)
 }
 
 func oneSubject(cmd *cobra.Command, args []string) error {

@@ -52,9 +52,9 @@ type Options struct {
 // Run fails the test if it can break the lock in a way that the store's reference lock
 // withstands and that Lock.Limits does not declare, or if the lock panics, leaks, blocks or spins.
 //
-// It saves each story that it finds in [Options.Dir], as a scenario file and, if the run
-// came to an end, as a recording for "lockstep play". Later calls replay the saved
-// stories first, and search again only when all of them pass.
+// It reports a defect for each class of fault. It saves the gravest one, and each panic or stall,
+// in [Options.Dir], as a scenario file and, if the run came to an end, as a recording for "lockstep
+// play". Later calls replay the saved stories first, and search again only when all of them pass.
 func Run(t testing.TB, l Lock, opts Options) {
 	t.Helper()
 	err := l.Check()
@@ -68,7 +68,7 @@ func Run(t testing.TB, l Lock, opts Options) {
 	if opts.Budget == 0 {
 		opts.Runs = cmp.Or(opts.Runs, DefaultRuns)
 	}
-	s := &session{
+	s := &tester{
 		t: t, base: runner.Settings{Lock: &l, Limits: kernel.Limits{Stall: opts.Stall}},
 		dir: cmp.Or(opts.Dir, filepath.Join("testdata", "lockstep", unsafeInPath.ReplaceAllString(t.Name(), "_"))),
 	}
@@ -79,18 +79,20 @@ func Run(t testing.TB, l Lock, opts Options) {
 
 var unsafeInPath = regexp.MustCompile(`[^\pL\pN_/-]`)
 
-// session is one call of Run.
-type session struct {
+// tester holds the state of one call of Run.
+type tester struct {
 	t    testing.TB
 	base runner.Settings // without a scenario
 	dir  string
 }
 
-func (s *session) search(opts Options) {
+func (s *tester) search(opts Options) {
 	s.t.Helper()
 	subject := search.Subject{Kind: s.base.Lock.Store, Own: s.t.Name(), Settings: s.base}
 	subject.Settings.Params = map[string]string{"kind": ownlock.Kind}
-	report, err := search.Search(s.t.Context(), subject, search.Options{Runs: opts.Runs, Budget: opts.Budget, Seed: opts.Seed, Faults: opts.Faults})
+	report, err := search.Search(s.t.Context(), subject, search.Options{
+		Runs: opts.Runs, Budget: opts.Budget, Seed: opts.Seed, Faults: opts.Faults, EachClass: true, DefectsOnly: true,
+	})
 	if err != nil {
 		s.fail(err)
 		return
@@ -114,7 +116,7 @@ func (s *session) search(opts Options) {
 var control = regexp.MustCompile(`[^\PC\n\t]`)
 
 // fail reports err, unless it is nil. The text may contain values from the store.
-func (s *session) fail(err error) {
+func (s *tester) fail(err error) {
 	s.t.Helper()
 	if err != nil {
 		s.t.Errorf("breaktest: %s", control.ReplaceAllString(err.Error(), "\uFFFD"))

@@ -2,6 +2,7 @@ package breaktest
 
 import (
 	"flag"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,44 +10,66 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
-var runs = flag.Int("runs", 200, "stories for each home-grown lock")
+var runs = flag.Int("runs", 0, "least number of stories for each home-grown lock")
+
+// found lists the mistakes that docs/own-lock.md says the search finds, with enough stories
+// for each and parts of its report. The last one is the 15th mistake there.
+var found = map[homegrown.Mistake]struct {
+	runs   int
+	report []string
+}{
+	"clean-up-deletes":      {30, []string{"only-owner-releases"}},
+	"owner-from-clock":      {30, []string{"mutual-exclusion"}},
+	"quitter-stays":         {30, []string{"eventual-release"}},
+	"renewal-in-seconds":    {30, []string{"eventual-release"}},
+	"select-then-write":     {30, []string{"only-owner-releases"}},
+	"lease-attached-later":  {120, []string{"eventual-release"}},
+	"session-without-ttl":   {120, []string{"eventual-release"}},
+	"takeover-keeps-expiry": {120, []string{"mutual-exclusion"}},
+	"error-means-granted":   {200, []string{"mutual-exclusion"}},
+	"deadline-from-reply":   {400, []string{"mutual-exclusion", "It also breaks in these cases"}},
+	"stale-lease":           {400, []string{"mutual-exclusion"}},
+	// A correct lock also has two believers after the store's clock has jumped, but only briefly.
+	"renewal-unchecked": {400, []string{"no-false-renewal", "A keeps extending its lease"}},
+	"endless-renewal":   {500, []string{"never arrives, and A loses its lease", `add "lost-lease" to Lock.Limits`}},
+}
+
+// notFound lists the other mistakes. Random ids decide whether a story of the second one repeats.
+var notFound = []homegrown.Mistake{"failure-extends", homegrown.SortsWholeNames}
 
 func TestRun_homegrownMistakes(t *testing.T) {
 	t.Parallel()
-	found, all := 0, 0
+	all := 0
 	for _, store := range ownlock.Stores() {
 		for _, m := range homegrown.Mistakes[store] {
-			s := try(t, homegrown.Lock(store, m), Options{Runs: *runs})
-			sentence, _, _ := strings.Cut(strings.TrimPrefix(s.text, t.Name()+": "), "\n")
-			t.Logf("%s/%s: %s", store, m, sentence)
-			// The random ids decide whether a story of SortsWholeNames repeats.
-			if all++; s.failed && strings.Contains(s.text, "lockstep play") && m != homegrown.SortsWholeNames {
-				found++
-			}
+			all++
+			t.Run(string(m), func(t *testing.T) {
+				t.Parallel()
+				want, listed := found[m]
+				if !listed && !slices.Contains(notFound, m) {
+					t.Fatal("list this mistake here and in docs/own-lock.md")
+				}
+				if !listed && *runs == 0 {
+					return
+				}
+				s := try(t, homegrown.Lock(store, m), Options{Runs: max(want.runs, *runs)})
+				sentence, _, _ := strings.Cut(s.text, "\n")
+				if t.Log(sentence); listed {
+					s.want(true, append(want.report, "lockstep play")...)
+				}
+			})
 		}
 	}
-	if t.Logf("found %d of %d", found, all); found < 9 {
-		t.Error("want at least 9")
+	if want := len(found) + len(notFound); all != want {
+		t.Errorf("there are %d mistakes, want %d", all, want)
 	}
-}
-
-// A correct lock also has two believers after the store's clock has jumped, but only briefly.
-func TestRun_renewalOfALostLock(t *testing.T) {
-	t.Parallel()
-	try(t, homegrown.Lock("sqlite", homegrown.RenewalUnchecked), Options{Runs: 500}).want(true, "no-false-renewal", "A keeps extending its lease")
-}
-
-func TestRun_renewalWithoutTimeLimit(t *testing.T) {
-	t.Parallel()
-	try(t, homegrown.Lock("redis", homegrown.EndlessRenewal), Options{Runs: 500}).
-		want(true, "never arrives, and A loses its lease", `add "lost-lease" to Lock.Limits`)
 }
 
 func TestRun_homegrownCorrect(t *testing.T) {
 	for _, store := range ownlock.Stores() {
 		t.Run(store, func(t *testing.T) {
 			t.Parallel()
-			s := try(t, homegrown.Lock(store, ""), Options{Runs: *runs})
+			s := try(t, homegrown.Lock(store, ""), Options{Runs: max(200, *runs)})
 			s.want(false, "Tried")
 			t.Log(s.text)
 		})

@@ -13,12 +13,12 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/frames"
 )
 
-// census counts live goroutines and pending timers by the line that is responsible.
-type census map[string]int
+// liveCounts counts live goroutines and pending timers by the line that is responsible.
+type liveCounts map[string]int
 
 // checkLeaks reports goroutines and timers whose number grows with use. A fixed number,
 // such as one that keeps a session alive, is no leak.
-func (s *session) checkLeaks() error {
+func (s *tester) checkLeaks() error {
 	few, err := s.leftAfter(1)
 	if err != nil {
 		return err
@@ -48,8 +48,8 @@ func rounds(n int) string {
 	return text + "client A: " + strings.Join(a, "; ") + "\nclient B: " + strings.Join(b, "; ")
 }
 
-func (s *session) leftAfter(n int) (census, error) {
-	left, counted := census{}, *s.base.Lock
+func (s *tester) leftAfter(n int) (liveCounts, error) {
+	left, counted := liveCounts{}, *s.base.Lock
 	counted.New = func(env Env) (lock.Locker, error) {
 		env.Clock = countingClock{env.Clock, left}
 		return s.base.Lock.New(env)
@@ -62,13 +62,13 @@ func (s *session) leftAfter(n int) (census, error) {
 	return left, nil
 }
 
-// countingClock keeps a census of what it has started.
+// countingClock counts what it has started.
 type countingClock struct {
 	clock.Clock
-	live census
+	live liveCounts
 }
 
-// count adds the caller to the census. Do not defer done: the end of a run unwinds every task.
+// count adds the caller to the counts. Do not defer done: the end of a run unwinds every task.
 func (c countingClock) count() (done func()) {
 	line := "a line of lockstep's own"
 	if file, n := frames.Caller(); file != "" {

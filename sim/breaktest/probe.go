@@ -11,7 +11,7 @@ import (
 )
 
 // probe makes a few fixed runs, and reports whether a search makes sense.
-func (s *session) probe() bool {
+func (s *tester) probe() bool {
 	s.t.Helper()
 	err := s.checkWiring()
 	if _, panicked := errors.AsType[*kernel.PanicError](err); err != nil {
@@ -23,7 +23,7 @@ func (s *session) probe() bool {
 	return !stuck(err)
 }
 
-func (s *session) run(w watch, l *Lock, text string) (*trace.Trace, error) {
+func (s *tester) run(w watch, l *Lock, text string) (*trace.Trace, error) {
 	sc, err := script.Parse("probe", fmt.Appendf(nil, "store %s\nparam kind=own ttl=10s\nlock job\n%s", l.Store, text))
 	if err != nil {
 		return nil, err
@@ -39,7 +39,7 @@ func (s *session) run(w watch, l *Lock, text string) (*trace.Trace, error) {
 
 // checkWiring makes sure that a lone client gets the lock, and that the simulator sees
 // it. Otherwise a search would pass without having tested anything.
-func (s *session) checkWiring() error {
+func (s *tester) checkWiring() error {
 	run, err := s.run(newWatch(), s.base.Lock, "until 6s\nclient A: acquire timeout=5s")
 	if err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
@@ -20,7 +21,7 @@ import (
 )
 
 // save writes a finding's scenario and its recording.
-func (s *session) save(f *search.Finding) error {
+func (s *tester) save(f *search.Finding) error {
 	s.t.Helper()
 	file, err := s.scenarioOf(f)
 	if err := cmp.Or(err, os.MkdirAll(s.dir, 0o777)); err != nil {
@@ -40,7 +41,7 @@ func (s *session) save(f *search.Finding) error {
 
 // scenarioOf returns a file that checks only the finding's invariant. The story may break
 // others even with a correct lock.
-func (s *session) scenarioOf(f *search.Finding) ([]byte, error) {
+func (s *tester) scenarioOf(f *search.Finding) ([]byte, error) {
 	if f.Trace == nil {
 		return f.File, nil
 	}
@@ -52,7 +53,7 @@ func (s *session) scenarioOf(f *search.Finding) ([]byte, error) {
 
 func recordingOf(scenario string) string { return strings.TrimSuffix(scenario, ".scn") + ".json" }
 
-func (s *session) record(scenario string, run *trace.Trace, summary string) error {
+func (s *tester) record(scenario string, run *trace.Trace, summary string) error {
 	s.t.Helper()
 	data, err := recording.Marshal(run, summary)
 	if err == nil {
@@ -65,7 +66,7 @@ func (s *session) record(scenario string, run *trace.Trace, summary string) erro
 }
 
 // replay runs the saved stories and reports whether all of them pass.
-func (s *session) replay() bool {
+func (s *tester) replay() bool {
 	s.t.Helper()
 	entries, err := os.ReadDir(s.dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -80,7 +81,7 @@ func (s *session) replay() bool {
 	return err == nil
 }
 
-func (s *session) replayFile(path string) error {
+func (s *tester) replayFile(path string) error {
 	s.t.Helper()
 	st, err := s.load(path)
 	if err != nil {
@@ -89,7 +90,7 @@ func (s *session) replayFile(path string) error {
 	o := search.Play(s.t.Context(), st)
 	if len(o.Broken()) > 0 {
 		v := o.Trace.Violations()[0]
-		broken := fmt.Errorf("%s still breaks %s at %s: %s", path, v.Invariant, trace.Instant(v.At), v.Reason)
+		broken := fmt.Errorf("%s still breaks %s at %s: %s", path, v.Invariant, i18n.Duration(time.Duration(v.At)), v.Reason)
 		return errors.Join(broken, s.record(path, o.Trace, v.Reason))
 	}
 	if o.Missed {
@@ -100,7 +101,7 @@ func (s *session) replayFile(path string) error {
 
 // load reads a saved story without its expectations, which describe the defect. Its
 // faults become added ones, which a mended lock need not reach.
-func (s *session) load(path string) (story.Story, error) {
+func (s *tester) load(path string) (story.Story, error) {
 	sc, err := script.ParseFile(path)
 	if err != nil {
 		return story.Story{}, err

@@ -42,7 +42,7 @@ func (w watch) run(ctx context.Context, settings runner.Settings) (r *runner.Res
 // sample returns an error once tasks have spent limit on one line, or nil when ctx ends.
 func (w watch) sample(ctx context.Context, limit time.Duration) error {
 	const samples = 20
-	for seen := (census{}); ; {
+	for seen := (liveCounts{}); ; {
 		select {
 		case <-ctx.Done():
 			return nil
@@ -60,9 +60,9 @@ func (w watch) sample(ctx context.Context, limit time.Duration) error {
 }
 
 // strays counts the goroutines that outlive the run, after giving them half a second to end.
-func (w watch) strays() census {
+func (w watch) strays() liveCounts {
 	for pause := time.Millisecond; ; pause *= 2 {
-		found := census{}
+		found := liveCounts{}
 		for line, stack := range w.stacks() {
 			var n int
 			_, _ = fmt.Sscan(stack, &n) // it begins with the number of goroutines

@@ -9,11 +9,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// compare returns how many stories like the suspect's the reference withstands, or 0 if it
+// compare returns how many stories like the suspect's the reference passes, or 0 if it
 // fails one. It is for violations that no known limit explains.
-func (s *searcher) compare(ctx context.Context, n suspect, role Role) (runs int) {
-	same := Play(ctx, s.onReference(n, n.story))
-	if same.fails(n.invariant) {
+func (j *referenceJudge) compare(ctx context.Context, n *Suspect) (runs int) {
+	same := Play(ctx, j.onReference(n, n.Story))
+	if same.fails(n.Invariant) {
 		return 0
 	}
 	if same.judged() {
@@ -22,25 +22,25 @@ func (s *searcher) compare(ctx context.Context, n suspect, role Role) (runs int)
 	if n.faultless() {
 		return runs
 	}
-	v := s.survey(ctx, n, role)
-	if v.failed[n.invariant] {
+	v := j.survey(ctx, n, n.role)
+	if v.failed[n.Invariant] {
 		return 0
 	}
 	return runs + v.runs
 }
 
-// challenge is like compare for a violation that a known limit explains. Whether a limit shows
-// in one story can be a matter of timing, so the reference must withstand the whole class of
+// compareLimit is like compare for a violation that a known limit explains. Whether a limit shows
+// in one story can be a matter of timing, so the reference must pass the whole class of
 // fault, and not merely because its waiters are slower. The limit stands if the lock declares it,
 // and in a combination, whose faults can add up to the limit of any lock.
-func (s *searcher) challenge(ctx context.Context, n suspect, at int64) (runs int) {
-	key := limitKey{n.workload, n.class(), n.invariant}
-	if n.combined() || s.subject.declares(n.limit) || s.shared[key] {
+func (j *referenceJudge) compareLimit(ctx context.Context, n *Suspect) (runs int) {
+	key := limitKey{n.workload, n.class(), n.Invariant}
+	if n.combined() || j.subject.declares(n.limit) || j.shared[key] {
 		return 0
 	}
-	same := Play(ctx, s.onReference(n, n.story))
+	same := Play(ctx, j.onReference(n, n.Story))
 	if same.judged() {
-		if s.shared[key] = same.Breaks(n.invariant) || deceived(same.Trace, at); s.shared[key] {
+		if j.shared[key] = same.Breaks(n.Invariant) || falseBelief(same.Trace, n.violation(n.Invariant).At); j.shared[key] {
 			return 0
 		}
 		runs = 1
@@ -48,8 +48,8 @@ func (s *searcher) challenge(ctx context.Context, n suspect, at int64) (runs int
 	if n.faultless() {
 		return runs
 	}
-	v := s.survey(ctx, n, anyRole)
-	if s.shared[key] = v.broke[n.invariant]; s.shared[key] {
+	v := j.survey(ctx, n, anyRole)
+	if j.shared[key] = v.broke[n.Invariant]; j.shared[key] {
 		return 0
 	}
 	return runs + v.runs
@@ -62,36 +62,32 @@ type limitKey struct {
 	invariant string
 }
 
-// deceived reports whether, at a time, a client believes that it holds a lock that the store
+// falseBelief reports whether, at a time, a client believes that it holds a lock that the store
 // no longer gives it.
-func deceived(t *trace.Trace, at int64) bool {
+func falseBelief(t *trace.Trace, at int64) bool {
 	world := t.At(t.StepBefore(at))
 	return slices.ContainsFunc(world.Actors, func(a trace.ActorView) bool {
 		return slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool { return world.Truth[b.Lock].Owner != a.Name })
 	})
 }
 
-// withstands reports whether the reference gets through a variation of a defect's story.
-func (s *searcher) withstands(ctx context.Context, n suspect, st story.Story) bool {
-	o := Play(ctx, s.onReference(n, st))
+// referencePasses reports whether the reference gets through a variation of a defect's story.
+func (j *referenceJudge) referencePasses(ctx context.Context, n *Suspect, st story.Story) bool {
+	o := Play(ctx, j.onReference(n, st))
 	if n.limit != "" {
-		return o.Missed || !o.Breaks(n.invariant)
+		return o.Missed || !o.Breaks(n.Invariant)
 	}
-	return !o.fails(n.invariant)
+	return !o.fails(n.Invariant)
 }
 
 // onReference returns a story with the reference in the place of the suspect's lock. A lock
 // with a fixed lease has the limits of a fixed lease, so the reference then does without renewals.
-func (s *searcher) onReference(n suspect, st story.Story) story.Story {
-	st = s.subject.onReference(st)
-	if n.limit != "" && s.fixedLease() {
+func (j *referenceJudge) onReference(n *Suspect, st story.Story) story.Story {
+	st = j.subject.onReference(st)
+	if n.limit != "" && j.fixedLease {
 		st.Base.Params["renew"] = "off"
 	}
 	return st
-}
-
-func (s *searcher) fixedLease() bool {
-	return !s.subject.isScenario() && !slices.ContainsFunc(s.workloads, func(w *Workload) bool { return w.Name == renewals })
 }
 
 // judged reports whether the run says anything about the lock.
@@ -118,20 +114,21 @@ type surveyKey struct {
 
 const (
 	surveySize      = 150
-	anyRole    Role = "any" // only for challenges
+	anyRole    Role = "any" // only for compareLimit
 )
 
-func (s *searcher) survey(ctx context.Context, n suspect, role Role) *survey {
+func (j *referenceJudge) survey(ctx context.Context, n *Suspect, role Role) *survey {
 	key := surveyKey{n.workload, n.class(), role}
-	if v := s.surveys[key]; v != nil {
+	if v := j.surveys[key]; v != nil {
 		return v
 	}
 	v := &survey{broke: map[string]bool{}, failed: map[string]bool{}}
-	s.surveys[key] = v
-	base := Play(ctx, s.onReference(n, n.workload.Story))
+	j.surveys[key] = v
+	base := Play(ctx, j.onReference(n, n.workload.Story))
 	alike := slices.DeleteFunc(base.Candidates(key.class), func(c Candidate) bool { return role != anyRole && c.Role != role })
-	alike, _ = sample(alike, surveySize, rand.New(rand.NewPCG(s.Seed, 0)))
-	for _, o := range PlayAll(ctx, s.workersFor(n.workload), batch{base: base.Story, candidates: alike}.stories()) {
+	alike, _ = sample(alike, surveySize, rand.New(rand.NewPCG(j.opts.Seed, 0)))
+	run := func(i int) Outcome { return Play(ctx, base.Story.With(alike[i].Deviation)) }
+	for _, o := range new(pool).outcomes(ctx, j.opts.workersFor(n.workload), len(alike), run) {
 		if !o.judged() {
 			continue
 		}

@@ -19,27 +19,27 @@ func (f *Finding) Difference() (broken, harmless *trace.Event) {
 		return nil, nil
 	}
 	if f.Threshold < 0 && f.Avoidable != "" { // the reference's holder notices in time, or keeps its lease
-		return part(beliefs(f.Trace), beliefs(f.Neighbour))
+		return firstMismatch(beliefs(f.Trace), beliefs(f.Neighbour))
 	}
 	if f.Threshold < 0 { // another lock keeps other records, so try what the clients see first
-		broken, harmless = part(course(f.Trace, false), course(f.Neighbour, false))
+		broken, harmless = firstMismatch(milestones(f.Trace, false), milestones(f.Neighbour, false))
 	}
 	if harmless == nil {
-		broken, harmless = part(course(f.Trace, true), course(f.Neighbour, true))
+		broken, harmless = firstMismatch(milestones(f.Trace, true), milestones(f.Neighbour, true))
 	}
 	if f.Threshold >= 0 && broken != nil && overdue(broken) { // something failed to happen: look for crossed requests
-		return part(requests(f.Trace), requests(f.Neighbour))
+		return firstMismatch(requests(f.Trace), requests(f.Neighbour))
 	}
 	harmless = cmp.Or(counterpart(broken, f.Neighbour), harmless)
 	if broken != nil && describe(broken) == describe(harmless) { // the step is harmful because of what others believe
-		return part(beliefs(f.Trace), beliefs(f.Neighbour))
+		return firstMismatch(beliefs(f.Trace), beliefs(f.Neighbour))
 	}
 	return broken, harmless
 }
 
-func part(a, b []milestone) (*trace.Event, *trace.Event) {
+func firstMismatch(a, b []milestone) (*trace.Event, *trace.Event) {
 	for i := range min(len(a), len(b)) {
-		if a[i].turn != b[i].turn {
+		if a[i].eventKey != b[i].eventKey {
 			return a[i].event, b[i].event
 		}
 	}
@@ -66,32 +66,32 @@ func overdue(e *trace.Event) bool {
 	return len(e.Violations) > 0 && (e.Kind == trace.KindNote || slices.Contains(liveness, e.Violations[0].Invariant))
 }
 
-// turn is the part of an event that Difference compares.
-type turn struct{ what, who, how string }
+// eventKey is the part of an event that Difference compares.
+type eventKey struct{ what, who, how string }
 
 type milestone struct {
-	turn
+	eventKey
 	event *trace.Event
 }
 
-// requests is like course, with the requests in the order of their execution.
+// requests is like milestones, with the requests in the order of their execution.
 func requests(t *trace.Trace) []milestone {
 	var out []milestone
 	for e := range events(t) {
 		if e.Kind == trace.KindExec || len(e.Violations) > 0 {
-			out = append(out, milestone{turn{string(e.Kind), e.Peer, e.Sent().Name}, e})
+			out = append(out, milestone{eventKey{string(e.Kind), e.Peer, e.Sent().Name}, e})
 		}
 	}
 	return append(out, milestone{})
 }
 
-// beliefs is like course, with the beginning and the end of each belief.
+// beliefs is like milestones, with the beginning and the end of each belief.
 func beliefs(t *trace.Trace) []milestone {
 	var out []milestone
-	holds := map[turn]bool{}
+	holds := map[eventKey]bool{}
 	for e := range events(t) {
 		for _, b := range e.Beliefs {
-			if belief := (turn{"belief", b.Actor, b.Lock}); holds[belief] != b.Holds {
+			if belief := (eventKey{"belief", b.Actor, b.Lock}); holds[belief] != b.Holds {
 				holds[belief] = b.Holds
 				out = append(out, milestone{belief, e})
 			}
@@ -100,21 +100,21 @@ func beliefs(t *trace.Trace) []milestone {
 	return append(out, milestone{})
 }
 
-// course returns the milestones of a run, with or without the owners in the store. The last
+// milestones returns the events that matter in a run, with or without the owners in the store. The last
 // one is the end of the run, and has no event.
-func course(t *trace.Trace, owners bool) []milestone {
+func milestones(t *trace.Trace, owners bool) []milestone {
 	var out []milestone
 	for e := range events(t) {
 		granted := slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Holds })
 		switch {
 		case len(e.Violations) > 0:
-			out = append(out, milestone{turn{"violation", e.Actor, e.Violations[0].Invariant}, e})
+			out = append(out, milestone{eventKey{"violation", e.Actor, e.Violations[0].Invariant}, e})
 		case owners && len(e.Truths) > 0:
-			out = append(out, milestone{turn{"owner", e.Truths[0].Owner, e.Truths[0].Lock}, e})
+			out = append(out, milestone{eventKey{"owner", e.Truths[0].Owner, e.Truths[0].Lock}, e})
 		case e.Write != nil && e.Write.Accepted:
-			out = append(out, milestone{turn{"write", e.Peer, e.Write.Name}, e})
+			out = append(out, milestone{eventKey{"write", e.Peer, e.Write.Name}, e})
 		case e.Kind == trace.KindReturn && e.Outcome != "" && (e.Outcome != "ok" || granted):
-			out = append(out, milestone{turn{"step", e.Actor, e.Outcome}, e})
+			out = append(out, milestone{eventKey{"step", e.Actor, e.Outcome}, e})
 		}
 	}
 	return append(out, milestone{})

@@ -34,8 +34,8 @@ type Finding struct {
 	// Neighbour is a run that keeps the invariant, or nil: the one with that shorter
 	// deviation or, without a threshold, the reference's run of the same story.
 	Neighbour *trace.Trace
-	// Withstood counts the runs of the reference that back the verdict Defect.
-	Withstood int
+	// ReferenceRuns counts the runs of the reference that back the verdict Defect.
+	ReferenceRuns int
 	// Err and Line describe a panic or a stuck run. Line is empty if unknown.
 	Err  error
 	Line string
@@ -43,14 +43,17 @@ type Finding struct {
 	setting i18n.Text
 }
 
+// Summary returns [Finding.Sentence] in both languages.
+func (f *Finding) Summary() i18n.Text { return f.sentence(f.threshold()) }
+
 // Narrated returns File with an opening narration: the sentence and, for a known limit, the
 // caveat. It returns File alone if that text does not fit on a line.
 func (f *Finding) Narrated(lang i18n.Lang) []byte {
-	text := f.Sentence(lang)
+	text := f.Summary()
 	if f.Verdict == KnownLimit {
-		text = i18n.Sprintf("%v %v", "%v%v", text, f.caveat()).In(lang)
+		text = i18n.Sprintf("%v %v", "%v%v", text, f.caveat())
 	}
-	file := fmt.Appendf(slices.Clone(f.File), "tell %s: %s\n", script.StartMark, strings.Join(strings.Fields(text), " "))
+	file := fmt.Appendf(slices.Clone(f.File), "tell %s: %s\n", script.StartMark, strings.Join(strings.Fields(text.In(lang)), " "))
 	if _, err := script.Parse("story.scn", file); err != nil {
 		return f.File
 	}
@@ -60,56 +63,64 @@ func (f *Finding) Narrated(lang i18n.Lang) []byte {
 // ErrNotRepeatable means that a story ran differently when it was replayed.
 var ErrNotRepeatable = errors.New("the story does not repeat: does the lock use real time, randomness or global state?")
 
-// Explain writes a story that breaks an invariant as a file, replays the file, and looks for
-// a threshold; see [Bisect]. The verdict is KnownLimit or Unexplained. The error is that of
-// a run, or [ErrNotRepeatable].
+// Finding describes how Best breaks an invariant, and looks for a threshold. The verdict is
+// KnownLimit or Unexplained, and File is empty.
+func (s *Shrinker) Finding(ctx context.Context, invariant string) *Finding {
+	o := s.Best
+	f := &Finding{Verdict: Unexplained, Story: o.finite(), Trace: o.Trace, Violation: o.violation(invariant), Threshold: -1}
+	if f.Limit = o.Limit(invariant); f.Limit != "" {
+		f.Verdict = KnownLimit
+	}
+	for i, d := range slices.Backward(o.Story.Deviations) {
+		if !HasThreshold(d.Class) {
+			continue
+		}
+		if near := s.Run(ctx, withLength(o.Story, i, d.Length-time.Millisecond)); near.Err == nil && !near.Breaks(invariant) {
+			f.Threshold, f.Neighbour = i, near.Trace
+			break
+		}
+	}
+	return f
+}
+
+// Explain writes a story that breaks an invariant as a file, replays the file, and returns
+// [Shrinker.Finding] for that run. The error is that of a run, or [ErrNotRepeatable].
 func Explain(ctx context.Context, st story.Story, invariant string) (*Finding, error) {
 	o := Play(ctx, st)
 	if o.Err != nil {
 		return nil, o.Err
 	}
-	f := &Finding{Verdict: Unexplained, Story: o.finite(), Threshold: -1}
-	if err := f.replay(ctx); err != nil {
+	file, run, err := replay(ctx, o.finite())
+	if err != nil {
 		return nil, err
 	}
-	if !o.Breaks(invariant) || !slices.Equal(o.Broken(), f.Trace.Broken()) {
+	if !o.Breaks(invariant) || !slices.Equal(o.Broken(), run.Broken()) {
 		return nil, fmt.Errorf("%s after %v: %w", invariant, st.Deviations, ErrNotRepeatable)
 	}
-	o.Trace = f.Trace
-	if f.Violation, f.Limit = o.violation(invariant), o.Limit(invariant); f.Limit != "" {
-		f.Verdict = KnownLimit
-	}
-	for i, d := range slices.Backward(st.Deviations) {
-		if !HasThreshold(d.Class) {
-			continue
-		}
-		if near := Play(ctx, withLength(st, i, d.Length-time.Millisecond)); near.Err == nil && !near.Breaks(invariant) {
-			f.Threshold, f.Neighbour = i, near.Trace
-			break
-		}
-	}
+	o.Trace = run
+	f := (&Shrinker{Best: o, Run: Play}).Finding(ctx, invariant)
+	f.File = file
 	return f, nil
 }
 
-// replay sets File and Trace.
-func (f *Finding) replay(ctx context.Context) (err error) {
-	if f.File, err = f.Story.File(ctx); err != nil {
-		return err
+// replay writes a story as a scenario file, and runs that file.
+func replay(ctx context.Context, st story.Story) (file []byte, run *trace.Trace, err error) {
+	if file, err = st.File(ctx); err != nil {
+		return nil, nil, err
 	}
-	saved := f.Story.Base
+	saved := st.Base
 	saved.Params, saved.Faults = nil, nil
-	if saved.Scenario, err = script.Parse("story.scn", f.File); err != nil {
-		return err
+	if saved.Scenario, err = script.Parse("story.scn", file); err != nil {
+		return nil, nil, err
 	}
 	r, err := saved.Run(ctx)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
 	if !r.OK() {
-		return ErrNotRepeatable
+		return nil, nil, ErrNotRepeatable
 	}
-	f.Trace = r.Trace
-	return nil
+	return file, r.Trace, nil
 }
 
 // draft writes a story that cannot be run to its end as a file without a verdict.

@@ -27,115 +27,120 @@ const (
 	Stuck Verdict = "stuck"
 )
 
-// suspect is a story that went wrong, before it is shrunk.
-type suspect struct {
-	workload  *Workload
-	story     story.Story
-	verdict   Verdict
-	invariant string
-	limit     Limit // that would explain it; for a Defect, the reference does not have this limit
-	withstood int   // similar stories that the reference has withstood
-	err       error
-	line      string
-	finding   *Finding // once it is polished
+// Suspect is a story that failed, before it is shrunk.
+type Suspect struct {
+	Outcome
+	// Invariant is the broken one. It is empty if the lock panicked or got stuck.
+	Invariant string
+
+	workload      *Workload
+	role          Role // of the client that the last deviation strikes
+	verdict       Verdict
+	limit         Limit  // that would explain it; for a Defect, the reference does not have this limit
+	referenceRuns int    // similar stories that the reference has passed
+	line          string // of the panic or the stuck run
+	finding       *Finding
 }
 
-func (n suspect) faultless() bool { return len(n.story.Deviations) == 0 }
-func (n suspect) combined() bool  { return len(n.story.Deviations) > 1 }
+// mishapSuspect returns the suspect for a panic or a stuck run, and nil for any other outcome.
+func mishapSuspect(w *Workload, o Outcome) *Suspect {
+	verdict, line := mishap(o.Err)
+	if verdict == "" {
+		return nil
+	}
+	return &Suspect{Outcome: Outcome{Story: o.finite(), Err: o.Err}, workload: w, verdict: verdict, line: line}
+}
+
+func (n *Suspect) faultless() bool { return len(n.Story.Deviations) == 0 }
+func (n *Suspect) combined() bool  { return len(n.Story.Deviations) > 1 }
 
 // class returns the class of the last deviation, or "" without one.
-func (n suspect) class() story.Class {
+func (n *Suspect) class() story.Class {
 	if n.faultless() {
 		return ""
 	}
-	return n.story.Deviations[len(n.story.Deviations)-1].Class
+	return n.Story.Deviations[len(n.Story.Deviations)-1].Class
 }
 
 // grave reports whether the suspect is a defect that does harm, rather than one that costs
 // time or work.
-func (n suspect) grave() bool {
+func (n *Suspect) grave() bool {
 	return n.verdict == Defect && n.workload.Name != crowd && n.workload.Name != renewals
 }
 
-// note keeps a suspect unless there is one of its sort.
-func (s *searcher) note(n suspect) {
-	sort := fmt.Sprintf("%s %s %s", n.verdict, n.limit, n.line)
-	if n.err == nil {
-		sort += fmt.Sprint(s.rank(n), classesOf(n.story))
-	}
-	if !s.sorts[sort] {
-		s.sorts[sort], s.suspects = true, append(s.suspects, n)
+// referenceJudge gives verdicts by comparing the subject with its reference lock. An
+// interrupted comparison stays in its caches, so its search must not continue after that.
+type referenceJudge struct {
+	subject    Subject
+	opts       Options
+	fixedLease bool // the subject never renews
+	surveys    map[surveyKey]*survey
+	shared     map[limitKey]bool // the known limits that the reference has too
+	seen       map[string]bool   // one suspect stands for all with the same key
+}
+
+func newReferenceJudge(subject Subject, workloads []*Workload, opts Options) *referenceJudge {
+	renews := slices.ContainsFunc(workloads, func(w *Workload) bool { return w.Name == renewals })
+	return &referenceJudge{
+		subject: subject, opts: opts, fixedLease: !subject.isScenario() && !renews,
+		surveys: map[surveyKey]*survey{}, shared: map[limitKey]bool{}, seen: map[string]bool{},
 	}
 }
 
-func (s *searcher) noteMishap(w *Workload, o Outcome) {
-	if verdict, line := mishap(o.Err); verdict != "" {
-		s.note(suspect{workload: w, story: o.finite(), verdict: verdict, err: o.Err, line: line})
-		s.settled = s.settled || verdict == Stuck
+// accept implements [Plan.Judge].
+func (j *referenceJudge) accept(ctx context.Context, n *Suspect) bool {
+	key := fmt.Sprintf("%s %s", n.verdict, n.line)
+	if n.Err == nil {
+		if j.setVerdict(ctx, n); ctx.Err() != nil { // the comparison is incomplete
+			return false
+		}
+		key = fmt.Sprintf("%s %s %d %s", n.verdict, n.limit, j.rank(n), classesOf(n.Story))
 	}
+	isNew := !j.seen[key]
+	j.seen[key], n.Trace = true, nil // a trace can be large, and a finding replays its story
+	return isNew
 }
 
-// judge notes the violations of a run, except those that its workload has anyway.
-func (s *searcher) judge(ctx context.Context, w *Workload, o Outcome, role Role) {
-	for _, invariant := range o.Broken() {
-		n := suspect{workload: w, story: o.Story, verdict: Unexplained, invariant: invariant}
-		if s.settled || o.Missed || !n.faultless() && w.Breaks(invariant) {
-			continue
-		}
-		switch n.limit = o.Limit(invariant); {
-		case s.subject.reference() == "":
-		case n.limit == "":
-			n.withstood = s.compare(ctx, n, role)
-		default:
-			n.withstood = s.challenge(ctx, n, o.violation(invariant).At)
-		}
-		if n.withstood > 0 {
-			n.verdict = Defect
-		} else if n.limit != "" {
-			n.verdict = KnownLimit
-		}
-		if ctx.Err() != nil { // the comparison is incomplete
-			return
-		}
-		s.note(n)
-		s.settled = n.grave() && (!s.EachClass || n.combined())
+func (j *referenceJudge) setVerdict(ctx context.Context, n *Suspect) {
+	switch n.limit = n.Limit(n.Invariant); {
+	case j.subject.reference() == "":
+	case n.limit == "":
+		n.referenceRuns = j.compare(ctx, n)
+	default:
+		n.referenceRuns = j.compareLimit(ctx, n)
+	}
+	switch {
+	case n.referenceRuns > 0:
+		n.verdict = Defect
+	case n.limit != "":
+		n.verdict = KnownLimit
+	default:
+		n.verdict = Unexplained
 	}
 }
 
 // rank orders suspects by how much they say; lower is better. Defects come first, those that no limit
 // would explain before the others. Among the rest, single faults come before combinations.
-func (s *searcher) rank(n suspect) int {
-	asked := !n.faultless() || len(s.Only) == 0 // with Only, the chosen classes come first
+func (j *referenceJudge) rank(n *Suspect) int {
+	asked := !n.faultless() || len(j.opts.Only) == 0 // with Only, the chosen classes come first
 	first := []bool{
 		n.grave() && asked && n.limit == "",
 		n.grave() && asked,
 		n.grave(),
 		n.verdict == Defect && asked,
 		n.verdict == Defect,
-		n.faultless() && asked && (n.verdict == Unexplained || s.subject.reference() == ""),
-		n.verdict == Unexplained && asked && !n.combined() && aboutSafety(n.invariant),
+		n.faultless() && asked && (n.verdict == Unexplained || j.subject.reference() == ""),
+		n.verdict == Unexplained && asked && !n.combined() && aboutSafety(n.Invariant),
 	}
 	if i := slices.Index(first, true); i >= 0 {
 		return i
 	}
 	harm := slices.Index(limitsByHarm, cmp.Or(n.limit, Outage))
-	if n.verdict == Unexplained && aboutSafety(n.invariant) {
+	if n.verdict == Unexplained && aboutSafety(n.Invariant) {
 		harm = -1
 	}
 	if n.combined() || !asked {
 		harm += len(limitsByHarm) + 1
 	}
 	return len(first) + harm
-}
-
-// ranked returns the suspects that broke an invariant, the best first.
-func (s *searcher) ranked() []*suspect {
-	var out []*suspect
-	for _, n := range s.suspects {
-		if n.err == nil {
-			out = append(out, &n)
-		}
-	}
-	slices.SortStableFunc(out, func(a, b *suspect) int { return s.rank(*a) - s.rank(*b) })
-	return out
 }

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -25,14 +27,14 @@ func (p *page) line(indent int, text i18n.Text) { p.hang(strings.Repeat(" ", ind
 func (p *page) item(label, text i18n.Text) {
 	const column = 16 // fits the name of any class
 	first := "  " + label.In(p.lang) + "  "
-	p.hang(first+strings.Repeat(" ", max(column-columns(first), 0)), column, text)
+	p.hang(first+strings.Repeat(" ", max(column-ansi.StringWidth(first), 0)), column, text)
 }
 
 // hang adds a paragraph that begins after first, and indents its further lines.
 func (p *page) hang(first string, indent int, text i18n.Text) {
 	line := first
 	for i, next := range piece.FindAllString(script.Printable(text.In(p.lang)), -1) {
-		if i > 0 && p.width > 0 && columns(strings.TrimRight(line+next, " ")) > p.width {
+		if i > 0 && p.width > 0 && ansi.StringWidth(strings.TrimRight(line+next, " ")) > p.width {
 			p.WriteString(strings.TrimRight(line, " ") + "\n")
 			line = strings.Repeat(" ", indent)
 		}
@@ -42,18 +44,9 @@ func (p *page) hang(first string, indent int, text i18n.Text) {
 }
 
 // piece matches what stays on one line: a number with its unit, a word or a Chinese character,
-// each with the punctuation around it. It spares importers of sim/breaktest a dependency.
-var piece = regexp.MustCompile(`[（“]*(?:[\d,]+ ms\b[!-~]*|\p{Han}|[^\p{Han} ，。；：、（）“”]+)[，。；：、）”]* *|.`)
-
-// columns returns the width of a text, in which Chinese characters and punctuation count twice.
-func columns(text string) (n int) {
-	for _, r := range text {
-		if n++; r >= 0x2E80 {
-			n++
-		}
-	}
-	return n
-}
+// each with the punctuation around it. The usual line breakers would separate a number from
+// its unit, and split names such as redis/get-then-delete.
+var piece = regexp.MustCompile(`[（“]*(?:[!-~]*\d (?:ms|s|min|h)\b[!-~]*|\p{Han}|[^\p{Han} ，。；：、（）“”]+)[，。；：、）”]* *|.`)
 
 // block adds indented lines, which are never wrapped.
 func (p *page) block(text string) {

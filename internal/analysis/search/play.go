@@ -5,8 +5,6 @@ import (
 	"errors"
 	"iter"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -58,6 +56,7 @@ func skipsExit(st story.Story, t *trace.Trace) bool {
 	})
 }
 
+// horizon returns a time by which the story has recovered from its deviations, if it ever does.
 func horizon(st story.Story) time.Duration {
 	sc := scaleOf(st.Base)
 	end := sc.span + sc.ttl + sc.linger + sc.bound
@@ -96,16 +95,13 @@ func (o Outcome) Broken() []string {
 // Breaks reports whether the run broke an invariant.
 func (o Outcome) Breaks(invariant string) bool { return slices.Contains(o.Broken(), invariant) }
 
-// violation returns the first violation of an invariant that the run broke.
+// violation returns the first violation of an invariant, which the run must have broken.
 func (o Outcome) violation(invariant string) trace.StepViolation {
 	all := o.Trace.Violations()
 	return all[slices.IndexFunc(all, func(v trace.StepViolation) bool { return v.Invariant == invariant })]
 }
 
-func (o Outcome) stuck() bool {
-	verdict, _ := mishap(o.Err)
-	return verdict == Stuck
-}
+func (o Outcome) stuck() bool { return is[*kernel.StallError](o.Err) }
 
 // mishap classifies an error that the lock's code caused, and returns the line at fault.
 // The verdict is empty for any other error.
@@ -122,38 +118,6 @@ func mishap(err error) (verdict Verdict, line string) {
 func is[E error](err error) bool {
 	_, ok := errors.AsType[E](err)
 	return ok
-}
-
-// PlayAll plays stories on up to workers goroutines and yields the outcomes in the order
-// of the stories. It keeps few of them in memory, and ends after a stuck run or with ctx.
-func PlayAll(ctx context.Context, workers int, stories []story.Story) iter.Seq2[int, Outcome] {
-	return func(yield func(int, Outcome) bool) {
-		var running sync.WaitGroup
-		defer running.Wait()
-		var over atomic.Bool
-		var queue []chan Outcome
-		slots := make(chan struct{}, max(workers, 1))
-		for i := range stories {
-			for len(queue) < 2*cap(slots)-1 && i+len(queue) < len(stories) {
-				if slots <- struct{}{}; over.Load() {
-					<-slots
-					break
-				}
-				st, done := stories[i+len(queue)], make(chan Outcome, 1)
-				queue = append(queue, done)
-				running.Go(func() {
-					o := Play(ctx, st)
-					over.CompareAndSwap(false, o.stuck())
-					done <- o
-					<-slots
-				})
-			}
-			o := <-queue[0]
-			if queue = queue[1:]; ctx.Err() != nil && !o.stuck() || !yield(i, o) || o.stuck() {
-				return
-			}
-		}
-	}
 }
 
 func events(t *trace.Trace) iter.Seq[*trace.Event] {

@@ -27,7 +27,7 @@ func TestSearch_allReferences(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			r := search(t, Subject{Kind: kind}, opts)
 			total += r.Tried.Runs()
-			t.Logf("%s: %s", kind, r.Tried.Text(i18n.English))
+			t.Logf("%s: %s", kind, r.Tried.Text().En)
 			if len(r.Findings) > 0 {
 				t.Error(r.Text(i18n.English))
 			}

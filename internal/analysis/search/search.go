@@ -1,170 +1,211 @@
-// Package search looks for a short story that breaks a lock, and tells it. It knows what
-// each kind of lock offers and which reference it imitates, but nothing of its defects.
+// Package search looks for short stories of faults that break a lock. It knows what each
+// kind of lock offers and which reference it imitates, but nothing of its defects.
 //
-// [Search] is the whole procedure. Its parts also work alone: [Subject.Workloads],
-// [Workload.Candidates], [Play], [Outcome.Limit], [Bisect] and [Explain].
+// A [Searcher] explores stories and returns the failures that a judge accepts, and a
+// [Shrinker] makes them small. [Search] joins the two, with the reference lock as the judge.
 package search
 
 import (
-	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"runtime"
+	"math/rand/v2"
 	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-// Defaults and ranges of [Options].
-const (
-	DefaultBudget = 20 * time.Second
-	DefaultFaults = 2
-	MaxFaults     = 5
-	maxWorkers    = 16 // each holds one run in memory
-)
-
-// Options bound a search. The report is the same for any number of workers, unless Budget
-// or the context stops the search.
-type Options struct {
-	// Runs is the most stories to try; 0 means no limit. Runs that compare, shrink and
-	// replay a finding are extra.
-	Runs int
-	// Budget is the real time for trying stories. 0 means no limit if Runs is set, and
-	// DefaultBudget otherwise.
-	Budget time.Duration
-	// Seed chooses the samples and combinations. The runs themselves do not use it.
-	Seed uint64
-	// Faults is the most deviations in a story, up to MaxFaults; 0 means DefaultFaults.
-	Faults int
-	// Only, unless empty, lists the classes of [AllClasses] to try, and Skip those to leave
-	// out. The workloads always run once without a deviation.
-	Only, Skip []story.Class
-	// EachClass makes the search go on after a defect, until it has tried the single
-	// deviations of the other classes, and fills [Report.Stories].
-	EachClass bool
-	// Shard, from 1 to Shards, selects a part of the search. Two zeros mean all of it.
-	Shard, Shards int
-	// Workers is the number of concurrent runs; 0 means one for each processor, up to 16.
-	Workers int
-	// Progress, unless nil, is called after each story, on the caller's goroutine.
-	Progress func(Tried)
+// Plan says what a [Searcher] explores, and which failures count.
+type Plan struct {
+	Workloads []*Workload
+	// Judge reports whether a failure counts and is new. It runs on the goroutine that calls
+	// Next, in the order of the stories, and may change the suspect. If ctx ends meanwhile,
+	// it gets the same failure again in the next call.
+	Judge func(ctx context.Context, n *Suspect) bool
+	// Run runs a story, and must be safe for concurrent use. Nil means [Play].
+	Run func(context.Context, story.Story) Outcome
+	// Order lists the classes in the order of their single deviations. Nil means [AllClasses].
+	Order []story.Class
+	// RoundRuns, if positive, is the length of round n > 1, whose stories have n deviations each.
+	// With 0, the second round is the last one, has no fixed length, and mixes all sizes.
+	RoundRuns int
 }
 
-func (o Options) resolved() (Options, error) {
-	if o.Shard == 0 && o.Shards == 0 {
-		o.Shard, o.Shards = 1, 1
-	}
-	switch {
-	case o.Runs < 0 || o.Budget < 0 || o.Workers < 0:
-		return o, errors.New("runs, budget and workers must not be negative")
-	case o.Faults < 0 || o.Faults > MaxFaults:
-		return o, fmt.Errorf("a story has 1 to %d faults, not %d", MaxFaults, o.Faults)
-	case o.Shard < 1 || o.Shard > o.Shards:
-		return o, fmt.Errorf("there is no shard %d of %d", o.Shard, o.Shards)
-	case !slices.ContainsFunc(AllClasses, o.wants):
-		return o, errors.New("no class of fault is left to try")
-	case o.Runs == 0 && o.Budget == 0:
-		o.Budget = DefaultBudget
-	}
-	o.Faults = cmp.Or(o.Faults, DefaultFaults)
-	o.Workers = cmp.Or(o.Workers, min(runtime.GOMAXPROCS(0), maxWorkers))
-	return o, nil
+// Searcher explores stories in rounds: first the workloads and every single deviation, then
+// random combinations. It holds no goroutine between calls, and is not safe for concurrent use.
+type Searcher struct {
+	plan Plan
+	opts Options
+
+	round     int         // from 1
+	roundEnd  int         // the value of tried.Combinations that ends the round, with RoundRuns
+	workloads []*Workload // not judged yet
+	queue     []batch
+	pool      pool // runs the first batch of the queue
+	random    rand.PCG
+	deadEnds  int // see maxDeadEnds
+
+	accepted []*Suspect    // not returned yet
+	defect   bool          // a defect was accepted, so combinations are needless
+	finished []story.Class // these have shown a grave defect
+	done     bool          // further stories cannot improve the answer
+
+	tried    Tried
+	unjudged []Outcome
+	spent    time.Duration // of the budget
 }
 
-func (o Options) wants(c story.Class) bool {
-	return (len(o.Only) == 0 || slices.Contains(o.Only, c)) && !slices.Contains(o.Skip, c)
-}
-
-// Tried counts the stories of a search.
-type Tried struct {
-	Workloads int `json:"workloads"` // stories without a deviation
-	Singles   int `json:"singles"`   // with one
-	// AllSingles is the number of single deviations that the search, or its shard, could try.
-	AllSingles   int `json:"all_singles"`
-	Combinations int `json:"combinations"` // with several
-	// Unjudged counts those of the stories above that ended in an error, such as a limit
-	// of the simulator.
-	Unjudged int `json:"unjudged"`
-}
-
-// Runs returns the number of stories, which [Options.Runs] bounds.
-func (t Tried) Runs() int { return t.Workloads + t.Singles + t.Combinations }
-
-// Ending says why a search ended.
-type Ending string
-
-// The endings.
-const (
-	Found       Ending = "found"
-	Exhausted   Ending = "exhausted" // no story was left to try
-	OutOfRuns   Ending = "runs"
-	OutOfTime   Ending = "budget"
-	Interrupted Ending = "interrupted"
-)
-
-// Report is the result of a search.
-type Report struct {
-	Subject string
-	// Reference is the kind that the subject was compared with, or empty if the subject
-	// is a reference itself.
-	Reference string
-	// Findings holds the best story that breaks an invariant, if any, and then the
-	// panics and stuck runs, one for each line.
-	Findings []*Finding
-	// Limits holds one story for each known limit that the search met. It is filled only
-	// for a kind of lock without findings; in a scenario, a known limit is a finding.
-	Limits []*Finding
-	// Stories holds, with [Options.EachClass], one story for each class of fault that broke an
-	// invariant, and one without a fault. Defects come first, and [Report.Best] leads.
-	Stories []*Finding
-	Tried   Tried
-	Ending  Ending
-	// Unjudged holds the first few stories whose runs ended in an error.
-	Unjudged []Outcome
-
-	faultsLeftOut bool
-	inapplicable  []story.Class // of Options.Only, with no place in any workload
-}
-
-// Best returns the first finding, or else the first limit, or nil.
-func (r *Report) Best() *Finding {
-	for _, list := range [][]*Finding{r.Findings, r.Limits} {
-		if len(list) > 0 {
-			return list[0]
-		}
-	}
-	return nil
-}
-
-// Search looks for a story that breaks the subject. If ctx ends, it returns what it has
-// found so far. Errors are for wrong options and for subjects that cannot run.
-func Search(ctx context.Context, subject Subject, opts Options) (*Report, error) {
+// New returns a searcher that has tried nothing yet. The error is for wrong options.
+func New(plan Plan, opts Options) (*Searcher, error) {
 	opts, err := opts.resolved()
 	if err != nil {
 		return nil, err
 	}
-	if err := subject.checkLimits(); err != nil {
-		return nil, err
+	if plan.Run == nil {
+		plan.Run = Play
 	}
-	workloads, err := subject.Workloads(ctx)
-	if err != nil {
-		return nil, err
+	if plan.Order == nil {
+		plan.Order = AllClasses
 	}
-	s := &searcher{
-		Options: opts, subject: subject, workloads: workloads,
-		surveys: map[surveyKey]*survey{}, shared: map[limitKey]bool{}, sorts: map[string]bool{},
+	s := &Searcher{plan: plan, opts: opts, round: 1, workloads: plan.Workloads, random: *rand.NewPCG(opts.Seed, uint64(opts.Shard))}
+	s.queueSingles()
+	return s, nil
+}
+
+// Tried counts the stories so far.
+func (s *Searcher) Tried() Tried { return s.tried }
+
+// Next returns the next failure that the judge accepts, or else nil and the reason to stop.
+// After a failure, [EndOfRound] or [Interrupted], a further call continues the search. The
+// failures do not depend on the number of workers, or on where the search was interrupted.
+func (s *Searcher) Next(ctx context.Context) (*Suspect, Ending) {
+	defer collectRarely()()
+	budget := ctx
+	if s.opts.Budget > 0 {
+		var cancel context.CancelFunc
+		budget, cancel = context.WithTimeout(ctx, s.opts.Budget-s.spent)
+		defer cancel()
+		defer func(start time.Time) { s.spent += time.Since(start) }(time.Now())
 	}
-	report := &Report{Subject: subject.name(), Reference: subject.reference(), Ending: s.explore(ctx)}
-	report.Tried, report.Unjudged, report.faultsLeftOut = s.tried, s.unjudged, subject.hasFaults()
-	for _, class := range opts.Only {
-		if !slices.ContainsFunc(workloads, func(w *Workload) bool { return slices.Contains(w.Classes, class) && len(w.Candidates(class)) > 0 }) {
-			report.inapplicable = append(report.inapplicable, class)
+	for len(s.accepted) == 0 {
+		ending := s.ending(ctx, budget)
+		if ending == "" {
+			ending = s.step(budget)
+		} else if i := slices.IndexFunc(s.workloads, (*Workload).stuck); i >= 0 {
+			// This run has left a goroutine behind, so it is reported whatever ends the search.
+			s.record(budget, s.workloads[i], s.workloads[i].Outcome, "")
+			s.workloads, ending = nil, ""
+		}
+		if ending != "" {
+			return nil, ending
 		}
 	}
-	if err := s.conclude(ctx, report); err != nil {
-		return nil, err
+	n := s.accepted[0]
+	s.accepted = s.accepted[1:]
+	return n, ""
+}
+
+// ending returns why no further story may be tried, or "".
+func (s *Searcher) ending(ctx, budget context.Context) Ending {
+	switch {
+	case s.done:
+		return Found
+	case ctx.Err() != nil:
+		return Interrupted
+	case budget.Err() != nil:
+		return OutOfTime
+	case s.outOfRuns():
+		return OutOfRuns
 	}
-	return report, nil
+	return ""
+}
+
+func (s *Searcher) outOfRuns() bool { return s.opts.Runs > 0 && s.tried.Runs() >= s.opts.Runs }
+
+func (s *Searcher) roundIsFull() bool {
+	return s.round > 1 && s.plan.RoundRuns > 0 && s.tried.Combinations >= s.roundEnd
+}
+
+// step does the next piece of work, and returns "" unless that ends a round.
+func (s *Searcher) step(ctx context.Context) Ending {
+	switch {
+	case len(s.workloads) > 0:
+		if w := s.workloads[0]; s.record(ctx, w, w.Outcome, "") {
+			s.workloads = s.workloads[1:]
+		}
+	case len(s.queue) > 0:
+		s.runBatch(ctx)
+	case s.round > 1 && !s.roundIsFull() && s.deadEnds < maxDeadEnds:
+		s.queueCombinations(ctx)
+	default:
+		return s.endRound()
+	}
+	return ""
+}
+
+func (s *Searcher) endRound() Ending {
+	if s.round == 1 && s.defect {
+		return Found
+	}
+	if s.round >= s.opts.Faults || s.round > 1 && s.plan.RoundRuns == 0 || len(s.combinable()) == 0 {
+		return Exhausted
+	}
+	s.round++
+	s.roundEnd, s.deadEnds = s.tried.Combinations+s.plan.RoundRuns, 0
+	return EndOfRound
+}
+
+// runBatch works on the first batch of the queue until Next has something to return.
+func (s *Searcher) runBatch(ctx context.Context) {
+	b := &s.queue[0]
+	if len(b.candidates) == 0 || slices.Contains(s.finished, b.class) || s.roundIsFull() {
+		s.queue, s.pool = s.queue[1:], pool{}
+		return
+	}
+	candidates := b.candidates
+	run := func(i int) Outcome { return s.plan.Run(ctx, b.base.With(candidates[i].Deviation)) }
+	for i, o := range s.pool.outcomes(ctx, s.opts.workersFor(b.workload), len(candidates), run) {
+		if s.record(ctx, b.workload, o, candidates[i].Role) {
+			b.candidates = candidates[i+1:]
+		}
+		if len(s.accepted) > 0 || ctx.Err() != nil || s.outOfRuns() || s.roundIsFull() {
+			return
+		}
+	}
+}
+
+// record judges a story and counts it. It returns false if the end of ctx has cut the judging short.
+func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, role Role) bool {
+	s.judge(ctx, mishapSuspect(w, o))
+	for _, invariant := range o.Broken() {
+		inherited := len(o.Story.Deviations) > 0 && w.Breaks(invariant)
+		if !s.done && !o.Missed && !inherited {
+			s.judge(ctx, &Suspect{Outcome: o, Invariant: invariant, workload: w, role: role})
+		}
+	}
+	if ctx.Err() != nil && !o.stuck() {
+		return false
+	}
+	s.tried.add(o)
+	if o.Err != nil && len(s.unjudged) < maxUnjudged {
+		s.unjudged = append(s.unjudged, o)
+	}
+	if s.opts.Progress != nil {
+		s.opts.Progress(s.tried)
+	}
+	return true
+}
+
+// judge passes a suspect, unless it is nil, to the judge, and skips the stories that its verdict makes needless.
+func (s *Searcher) judge(ctx context.Context, n *Suspect) {
+	if n == nil || !s.plan.Judge(ctx, n) {
+		return
+	}
+	s.accepted = append(s.accepted, n)
+	s.defect = s.defect || n.verdict == Defect
+	switch {
+	case n.verdict == Stuck, n.grave() && (n.combined() || !s.opts.EachClass):
+		s.done = true
+	case n.grave() && !n.faultless():
+		s.finished = append(s.finished, n.class())
+	}
 }

@@ -9,63 +9,78 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-// shrinker removes from a story whatever its violation does not need.
-type shrinker struct {
-	best  story.Story
-	keeps func(story.Story) bool
-	tries int
+// Shrinker makes a failing story smaller. Once their context ends, its methods leave Best as it is.
+type Shrinker struct {
+	// Best is the smallest failing story so far.
+	Best Outcome
+	// Run runs a story, as [Play] does.
+	Run func(context.Context, story.Story) Outcome
+	// Fails reports whether a smaller story still fails in the same way.
+	Fails func(Outcome) bool
+	// Trying, unless nil, is called with each length before it is tried.
+	Trying func(time.Duration)
+
+	removals int
 }
 
-const maxShrinkTries = 200
+const maxRemovals = 200 // attempts, for one story
 
-func shrink(st story.Story, keeps func(story.Story) bool) story.Story {
-	s := shrinker{best: st, keeps: keeps}
-	s.deviations()
-	s.clients()
-	for c := range s.best.Base.Scenario.Clients {
-		s.steps(c)
+// try makes a story the best one if it fails.
+func (s *Shrinker) try(ctx context.Context, st story.Story) bool {
+	if ctx.Err() != nil {
+		return false
 	}
-	s.resources()
-	return s.best
-}
-
-func (s *shrinker) try(st story.Story) {
-	if s.tries++; s.tries > maxShrinkTries {
-		return
+	o := s.Run(ctx, st)
+	if !s.Fails(o) || ctx.Err() != nil {
+		return false
 	}
-	// A step may refer to a client or a resource that is gone.
-	if _, err := st.Base.Scenario.FormatVariant(variantOf(st.Base)); err == nil && s.keeps(st) {
-		s.best = st
-	}
+	s.Best = o
+	return true
 }
 
 func without[T any](list []T, from, to int) []T { return slices.Concat(list[:from], list[to:]) }
 
-func (s *shrinker) deviations() {
-	for i := len(s.best.Deviations) - 1; i >= 0; i-- {
-		s.try(story.Story{Base: s.best.Base, Deviations: without(s.best.Deviations, i, i+1)})
+// DropDeviations removes the deviations that the failure does not need.
+func (s *Shrinker) DropDeviations(ctx context.Context) {
+	for i := len(s.Best.Story.Deviations) - 1; i >= 0; i-- {
+		s.removals++
+		s.try(ctx, withLength(s.Best.Story, i, 0))
 	}
 }
 
-// clients removes halves, then quarters and so on, so that a crowd takes few runs. Two
-// clients stay, so that the story shows who is harmed.
-func (s *shrinker) clients() {
-	for size := len(s.best.Base.Scenario.Clients) / 2; size > 0; size /= 2 {
-		for to := len(s.best.Base.Scenario.Clients); to >= size && len(s.best.Base.Scenario.Clients)-size >= 2; to -= size {
-			s.try(rewritten(s.best, func(sc *script.Scenario) { sc.Clients = without(sc.Clients, to-size, to) }))
+// dropUnused removes the clients, steps and resources that the failure does not need.
+func (s *Shrinker) dropUnused(ctx context.Context) {
+	best := func() *script.Scenario { return s.Best.Story.Base.Scenario }
+	remove := func(edit func(*script.Scenario)) {
+		if s.removals++; s.removals > maxRemovals {
+			return
+		}
+		st := rewritten(s.Best.Story, edit)
+		// A step may refer to a client or a resource that is gone.
+		if _, err := st.Base.Scenario.FormatVariant(variantOf(st.Base)); err == nil {
+			s.try(ctx, st)
 		}
 	}
-}
-
-func (s *shrinker) steps(client int) {
-	for i := len(s.best.Base.Scenario.Clients[client].Steps) - 1; i >= 0; i-- {
-		steps := s.best.Base.Scenario.Clients[client].Steps
-		if n := removable(steps[i:]); n > 0 && n < len(steps) {
-			s.try(rewritten(s.best, func(sc *script.Scenario) {
-				sc.Clients = slices.Clone(sc.Clients)
-				sc.Clients[client].Steps = without(steps, i, i+n)
-			}))
+	// Halves, then quarters and so on, so that many clients take few runs. Two clients stay,
+	// so that the story shows who is harmed.
+	for size := len(best().Clients) / 2; size > 0; size /= 2 {
+		for to := len(best().Clients); to >= size && len(best().Clients)-size >= 2; to -= size {
+			remove(func(sc *script.Scenario) { sc.Clients = without(sc.Clients, to-size, to) })
 		}
+	}
+	for c := range best().Clients {
+		for i := len(best().Clients[c].Steps) - 1; i >= 0; i-- {
+			steps := best().Clients[c].Steps
+			if n := removable(steps[i:]); n > 0 && n < len(steps) {
+				remove(func(sc *script.Scenario) {
+					sc.Clients = slices.Clone(sc.Clients)
+					sc.Clients[c].Steps = without(steps, i, i+n)
+				})
+			}
+		}
+	}
+	for i := len(best().Resources) - 1; i >= 0; i-- {
+		remove(func(sc *script.Scenario) { sc.Resources = without(sc.Resources, i, i+1) })
 	}
 }
 
@@ -96,31 +111,63 @@ func removable(steps []script.Step) int {
 	return len(steps)
 }
 
-func (s *shrinker) resources() {
-	for i := len(s.best.Base.Scenario.Resources) - 1; i >= 0; i-- {
-		s.try(rewritten(s.best, func(sc *script.Scenario) { sc.Resources = without(sc.Resources, i, i+1) }))
-	}
-}
-
 // HasThreshold reports whether deviations of a class get worse with their length.
 func HasThreshold(c story.Class) bool {
 	return slices.Contains([]story.Class{story.Shift, story.Partition, story.Delay, story.Pause, story.ClientClock, story.StoreClock}, c)
 }
 
-// Bisect shortens deviation i of a story for which breaks is true, until breaks is false for
-// a length of 1 ms less. Still shorter lengths may break again. If ctx ends, it returns the
-// shortest story so far.
+// Shorten makes each deviation that has a threshold end as early as it can.
+func (s *Shrinker) Shorten(ctx context.Context) {
+	for i, d := range s.Best.Story.Deviations {
+		if HasThreshold(d.Class) {
+			s.bisect(ctx, i, false)
+		}
+	}
+}
+
+// Postpone makes each partition, and each pause at a time, begin as late as it can.
+func (s *Shrinker) Postpone(ctx context.Context) {
+	for i, d := range s.Best.Story.Deviations {
+		if d.Class == story.Partition || d.Class == story.Pause && d.Command == "" {
+			s.bisect(ctx, i, true)
+		}
+	}
+}
+
+// bisect shortens deviation i, and keeps either its start or its end.
+func (s *Shrinker) bisect(ctx context.Context, i int, keepEnd bool) {
+	d := s.Best.Story.Deviations[i]
+	BisectLength(0, d.Length, func(length time.Duration) bool {
+		if s.Trying != nil {
+			s.Trying(length)
+		}
+		st := withLength(s.Best.Story, i, length)
+		if keepEnd {
+			st.Deviations[i].At = d.At + d.Length - length
+		}
+		return s.try(ctx, st)
+	})
+}
+
+// Bisect shortens deviation i of a story for which breaks is true, as [BisectLength] does.
+// If ctx ends, it returns the shortest story so far.
 func Bisect(ctx context.Context, st story.Story, i int, breaks func(Outcome) bool) story.Story {
-	harmless, harmful := time.Duration(0), st.Deviations[i].Length
-	for harmful-harmless >= 2*time.Millisecond && ctx.Err() == nil {
-		middle := ((harmless + harmful) / 2).Truncate(time.Millisecond)
-		if breaks(Play(ctx, withLength(st, i, middle))) {
+	s := Shrinker{Best: Outcome{Story: st}, Run: Play, Fails: breaks}
+	s.bisect(ctx, i, false)
+	return s.Best.Story
+}
+
+// BisectLength returns a length that fails although its neighbour, 1 ms towards harmless, does
+// not. Lengths still nearer to harmless may fail again. Either end may be the longer one.
+func BisectLength(harmless, harmful time.Duration, fails func(time.Duration) bool) time.Duration {
+	for (harmful - harmless).Abs() >= 2*time.Millisecond {
+		if middle := ((harmless + harmful) / 2).Truncate(time.Millisecond); fails(middle) {
 			harmful = middle
 		} else {
 			harmless = middle
 		}
 	}
-	return withLength(st, i, harmful)
+	return harmful
 }
 
 // withLength changes the length of deviation i. A length of 0 removes the deviation.

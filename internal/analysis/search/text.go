@@ -32,14 +32,14 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 			"在这种存储和这些客户端上不会发生，因此没有尝试：%v。", join(r.inapplicable, ", ")))
 	}
 	if r.faultsLeftOut {
-		p.line(0, i18n.Sprintf("The search left out the scenario's own faults. In the player, b keeps them and adds more.",
+		p.line(0, i18n.New("The search left out the scenario's own faults. In the player, b keeps them and adds more.",
 			"搜索时去掉了场景原有的故障。在播放器里按 b，可以保留这些故障再叠加新的。"))
 	}
-	p.line(0, i18n.Sprintf("%v%v.", "%v%v。", r.Tried.Text(lang), endings[r.Ending]))
+	p.line(0, i18n.Sprintf("%v%v.", "%v%v。", r.Tried.Text(), endings[r.Ending]))
 	return p.String()
 }
 
-// further lists the stories that are not told in full, each after its class of fault. Stories
+// further lists the stories that are not shown in full, each after its class of fault. Stories
 // with the same meaning share a heading.
 func (p *page) further(r *Report) {
 	rest := slices.DeleteFunc(slices.Clone(r.Stories), func(f *Finding) bool { return slices.Contains(r.Findings, f) })
@@ -59,7 +59,7 @@ func (p *page) further(r *Report) {
 			if belongs && len(r.Findings) > 0 {
 				p.item(f.label(), f.sentence(i18n.Text{}))
 			} else if belongs {
-				p.item(f.label(), f.sentence(f.threshold()))
+				p.item(f.label(), f.Summary())
 			}
 			return belongs
 		})
@@ -87,8 +87,7 @@ func (f *Finding) label() i18n.Text {
 	if len(f.Story.Deviations) == 0 {
 		return i18n.New("no fault", "无故障")
 	}
-	label := join(classesOf(f.Story), ",")
-	return i18n.New(label, label)
+	return i18n.Same(join(classesOf(f.Story), ","))
 }
 
 func join(classes []story.Class, separator string) string {
@@ -100,13 +99,13 @@ func join(classes []story.Class, separator string) string {
 }
 
 // Text says what was tried, without a full stop.
-func (t Tried) Text(lang i18n.Lang) string {
+func (t Tried) Text() i18n.Text {
 	text := i18n.Sprintf("Tried: workloads %v, single deviations %v of %v, combinations %v", "已尝试：负载 %v 种，单个扰动 %v 个（共 %v 个），组合 %v 个",
 		t.Workloads, i18n.Count(t.Singles), i18n.Count(t.AllSingles), i18n.Count(t.Combinations))
 	if t.Unjudged > 0 {
 		text = i18n.Sprintf("%v; %v could not be judged", "%v；其中 %v 个无法判定", text, i18n.Count(t.Unjudged))
 	}
-	return text.In(lang)
+	return text
 }
 
 var endings = map[Ending]i18n.Text{
@@ -150,7 +149,7 @@ func (f *Finding) caveat() i18n.Text {
 }
 
 func (p *page) finding(r *Report, f *Finding) {
-	p.line(0, i18n.Sprintf("%v: %v", "%v：%v", r.Subject, f.Sentence(p.lang)))
+	p.line(0, i18n.Sprintf("%v: %v", "%v：%v", r.Subject, f.Summary()))
 	p.gap()
 	if f.Err != nil {
 		message, _, _ := strings.Cut(f.Err.Error(), "\ngoroutine ") // a stack differs from run to run
@@ -172,11 +171,11 @@ func (f *Finding) meaning(reference string) i18n.Text {
 	case f.Verdict == KnownLimit:
 		return f.caveat()
 	case f.Verdict == Unexplained:
-		return i18n.Sprintf("No known limit explains this, and a reference lock does no better. Look at the clients' steps and the checks first.",
+		return i18n.New("No known limit explains this, and a reference lock does no better. Look at the clients' steps and the checks first.",
 			"这不属于已知的局限，参考实现也无法避免。请先检查客户端的步骤和 check 设置。")
-	case f.Withstood > 1:
+	case f.ReferenceRuns > 1:
 		return i18n.Sprintf("This is a defect: the reference lock, %v, did not show it in %v similar runs.",
-			"这是缺陷：参考实现 %v 在 %v 次类似的运行中都没有这个问题。", reference, i18n.Count(f.Withstood))
+			"这是缺陷：参考实现 %v 在 %v 次类似的运行中都没有这个问题。", reference, i18n.Count(f.ReferenceRuns))
 	}
 	return i18n.Sprintf("This is a defect: the reference lock, %v, does not show it.", "这是缺陷：参考实现 %v 没有这个问题。", reference)
 }

@@ -35,7 +35,7 @@ func effect(base *trace.Trace, r *runner.Result, step int) (text i18n.Text, matt
 	if len(base.Broken()) > 0 {
 		rules = i18n.New("The same rules break as before.", "违反的规则和原来一样。")
 	}
-	was, is := courseOf(base), courseOf(r.Trace)
+	was, is := resultsOf(base), resultsOf(r.Trace)
 	for _, difference := range []i18n.Text{is.otherData(was), is.otherOutcome(was), is.otherOwners(was)} {
 		if !difference.IsZero() {
 			return join(" ", "", difference, is.otherTime(was), rules), true
@@ -56,55 +56,55 @@ func cutShort(base, t *trace.Trace) i18n.Text {
 	return i18n.Text{}
 }
 
-// course is what the clients of a run achieve.
-type course struct {
-	turns   []turn // in the order in which they end
-	returns map[turn]*trace.Event
+// results holds what the clients of a run achieve.
+type results struct {
+	steps   []stepID // in the order in which they end
+	returns map[stepID]*trace.Event
 	owners  []string
 	data    map[string]string // the last accepted value of each resource
 }
 
-// turn is a client's nth step.
-type turn struct {
+// stepID names a client's nth step.
+type stepID struct {
 	client string
 	nth    int
 }
 
-func courseOf(t *trace.Trace) *course {
-	c := &course{returns: map[turn]*trace.Event{}, data: map[string]string{}}
+func resultsOf(t *trace.Trace) *results {
+	r := &results{returns: map[stepID]*trace.Event{}, data: map[string]string{}}
 	done := map[string]int{}
 	for step := 1; step <= t.Len(); step++ {
 		e := t.Event(step)
 		if e.Kind == trace.KindReturn && e.Outcome != "" {
 			done[e.Actor]++
-			k := turn{e.Actor, done[e.Actor]}
-			c.turns, c.returns[k] = append(c.turns, k), e
+			k := stepID{e.Actor, done[e.Actor]}
+			r.steps, r.returns[k] = append(r.steps, k), e
 		}
 		if w := e.Write; w != nil && w.Accepted && !w.Adds {
-			c.data[w.Name] = w.Value
+			r.data[w.Name] = w.Value
 		}
 		for _, truth := range e.Truths {
 			if truth.Owner != "" {
-				c.owners = append(c.owners, truth.Owner)
+				r.owners = append(r.owners, truth.Owner)
 			}
 		}
 	}
-	c.owners = slices.Compact(c.owners)
-	return c
+	r.owners = slices.Compact(r.owners)
+	return r
 }
 
-func (c *course) otherData(was *course) i18n.Text {
-	for _, name := range slices.Sorted(maps.Keys(c.data)) {
-		if old, ok := was.data[name]; ok && old != c.data[name] {
-			return i18n.Sprintf("In the end, %v is %v instead of %v.", "%v 最终是 %v，而不是 %v。", name, c.data[name], old)
+func (r *results) otherData(was *results) i18n.Text {
+	for _, name := range slices.Sorted(maps.Keys(r.data)) {
+		if old, ok := was.data[name]; ok && old != r.data[name] {
+			return i18n.Sprintf("In the end, %v is %v instead of %v.", "%v 最终是 %v，而不是 %v。", name, r.data[name], old)
 		}
 	}
 	return i18n.Text{}
 }
 
-func (c *course) otherOutcome(was *course) i18n.Text {
-	for _, k := range slices.Concat(was.turns, c.turns) {
-		switch old, e := was.returns[k], c.returns[k]; {
+func (r *results) otherOutcome(was *results) i18n.Text {
+	for _, k := range slices.Concat(was.steps, r.steps) {
+		switch old, e := was.returns[k], r.returns[k]; {
 		case e == nil:
 			return i18n.Sprintf("%v does not finish its %v.", "%v 没有完成 %v。", k.client, old.Act().Verb)
 		case old == nil:
@@ -116,17 +116,17 @@ func (c *course) otherOutcome(was *course) i18n.Text {
 	return i18n.Text{}
 }
 
-func (c *course) otherOwners(was *course) i18n.Text {
-	if slices.Equal(c.owners, was.owners) {
+func (r *results) otherOwners(was *results) i18n.Text {
+	if slices.Equal(r.owners, was.owners) {
 		return i18n.Text{}
 	}
 	return i18n.New("The lock changes hands in a different order.", "锁易手的顺序变了。")
 }
 
 // otherTime names the first grant that both runs have, but at different times.
-func (c *course) otherTime(was *course) i18n.Text {
-	for _, k := range c.turns {
-		if old, e := was.returns[k], c.returns[k]; old != nil && old.At != e.At && timeline.Granted(e, k.client) && timeline.Granted(old, k.client) {
+func (r *results) otherTime(was *results) i18n.Text {
+	for _, k := range r.steps {
+		if old, e := was.returns[k], r.returns[k]; old != nil && old.At != e.At && timeline.Granted(e, k.client) && timeline.Granted(old, k.client) {
 			return i18n.Sprintf("%v gets the lock at %v instead of %v.", "%v 在 %v 时拿到锁，原来是 %v。", k.client, time.Duration(e.At), time.Duration(old.At))
 		}
 	}

@@ -19,7 +19,7 @@ import (
 // WithSeed returns the experiment with another start for its randomness.
 func (x *Experiment) WithSeed(seed uint64) *Experiment {
 	y := *x
-	y.settings.Seed, y.calmEnd = seed, new(atomic.Int64)
+	y.settings.Seed, y.baseEnd = seed, new(atomic.Int64)
 	return &y
 }
 
@@ -48,14 +48,14 @@ func (x *Experiment) Run(ctx context.Context) (*runner.Result, error) {
 
 // horizon returns a time by which the run has recovered from its faults, if it ever does.
 func (x *Experiment) horizon(ctx context.Context) (time.Duration, error) {
-	if x.calmEnd.Load() == 0 {
-		calm, err := x.withFaults(nil).Run(ctx)
+	if x.baseEnd.Load() == 0 {
+		base, err := x.withFaults(nil).Run(ctx)
 		if err != nil {
 			return 0, err
 		}
-		x.calmEnd.Store(calm.Trace.Header().End)
+		x.baseEnd.Store(base.Trace.Header().End)
 	}
-	end := 2*time.Duration(x.calmEnd.Load()) + x.duration("$bound")
+	end := 2*time.Duration(x.baseEnd.Load()) + x.duration("$bound")
 	for _, fault := range x.settings.Faults {
 		end += x.sessionLife()
 		for word := range strings.FieldsSeq(fault) {

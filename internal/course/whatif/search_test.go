@@ -15,7 +15,7 @@ import (
 func TestSearch_findsEachWayOnce(t *testing.T) {
 	x := safeRelease()
 	s := x.Search()
-	s.samples = 16
+	s.roundRuns = 16
 	var titles []string
 	for r := (&catalog.SearchResult{More: true}); r.More; {
 		r = must(s.Next(t.Context(), nil))

@@ -9,13 +9,14 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-func (s *Search) title(h *hit) i18n.Text {
-	if n := len(h.Story.Deviations); n > 1 {
+func title(st story.Story) i18n.Text {
+	if n := len(st.Deviations); n > 1 {
 		return i18n.Sprintf("Broken by %v faults together", "%v 个故障叠加就会出错", n)
 	}
-	d := h.Story.Deviations[0]
+	d := st.Deviations[0]
 	kind, _, _ := strings.Cut(d.String(), " ")
 	if noun := nouns[kind]; !noun.IsZero() {
 		return i18n.Sprintf("Broken by a %v of %v", "%v %v 就会出错", noun, d.Length)
@@ -39,27 +40,26 @@ var causes = map[string]i18n.Text{
 
 func lines(parts ...i18n.Text) i18n.Text { return join("\n", "\n", parts...) }
 
-func (s *Search) tell(h *hit) *catalog.SearchResult {
-	f := &search.Finding{Story: h.Story, Trace: h.Trace, Violation: h.violation, Threshold: -1}
-	demand := i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(h.violation.Invariant, lang) })
-	text := lines(i18n.Of(f.Sentence), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand))
-	if limit := h.Limit(h.violation.Invariant); limit != "" {
-		text = lines(text, i18n.Of(limit.Text))
-	}
+func (s *Search) describe(f *search.Finding) *catalog.SearchResult {
+	near := nearMiss(f)
+	f.Threshold = -1 // near says it in more detail than the sentence would
+	demand := i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(f.Violation.Invariant, lang) })
+	text := lines(f.Summary(), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand), i18n.Of(f.Limit.Text), near, s.scope())
 	return &catalog.SearchResult{
-		Title: catalog.WordsOf(s.title(h)), Text: catalog.WordsOf(lines(text, h.nearMiss(), s.scope())), Found: true, More: true,
-		Change: s.with(h.Story.Deviations).change, Step: firstDifference(s.base.Trace, h.Trace),
+		Title: catalog.WordsOf(title(f.Story)), Text: catalog.WordsOf(text), Found: true, More: true,
+		Change: s.with(f.Story).change, Step: firstDifference(s.base.Trace, f.Trace),
 	}
 }
 
-// nearMiss tells what happens if the last fault is 1 ms shorter, or returns nil. That run
-// keeps the one rule, which does not make it safe.
-func (h *hit) nearMiss() i18n.Text {
-	if h.neighbour == nil {
+// nearMiss says what happens if the last fault is 1 ms shorter, provided that the rule then
+// holds. That does not make the run safe.
+func nearMiss(f *search.Finding) i18n.Text {
+	last := len(f.Story.Deviations) - 1
+	length := f.Story.Deviations[last].Length - time.Millisecond
+	if f.Threshold != last || length <= 0 {
 		return i18n.Text{}
 	}
-	length := h.Story.Deviations[len(h.Story.Deviations)-1].Length - time.Millisecond
-	if late, holder := overlap(timeline.New(h.neighbour)); late != "" {
+	if late, holder := overlap(timeline.New(f.Neighbour)); late != "" {
 		return i18n.Sprintf("With %v this rule holds, but %v still works on while %v has the lock, although it could know that its lease is over.",
 			"换成 %[1]v 不违反这条规则，但 %[2]v 虽能察觉租约已结束，却没有停手，%[3]v 持锁时它仍在工作。", length, late, holder)
 	}
@@ -86,7 +86,7 @@ func overlap(t *timeline.Timeline) (late, holder string) {
 	return "", ""
 }
 
-// scope says which rules the search has left aside, or returns nil.
+// scope says which rules the search has left aside, if any.
 func (s *Search) scope() i18n.Text {
 	switch broken := s.base.Broken(); {
 	case keepsData(s.base.Trace):
@@ -97,22 +97,22 @@ func (s *Search) scope() i18n.Text {
 	return i18n.Text{}
 }
 
-// withstood reports the end of a round.
-func (s *Search) withstood() *catalog.SearchResult {
-	p := s.progress
-	r := &catalog.SearchResult{Title: catalog.WordsOf(i18n.Sprintf("%v did not break", "%v 没有出错", s.x.settings.Variant)), More: p.Faults < search.MaxFaults && len(s.classes) > 0}
+// endOfRound sums up the rounds so far.
+func (s *Search) endOfRound(more bool) *catalog.SearchResult {
+	p, tried := s.progress, s.searcher.Tried()
+	r := &catalog.SearchResult{Title: catalog.WordsOf(i18n.Sprintf("%v did not break", "%v 没有出错", s.x.settings.Variant)), More: more}
 	if len(s.found) > 0 {
 		r.Title = catalog.WordsOf(i18n.New("No other way found", "没有找到别的办法"))
 	} else if len(s.base.Broken()) > 0 && !keepsData(s.base.Trace) {
 		r.Title = catalog.WordsOf(i18n.New("No further rule broke", "没有违反新的规则"))
 	}
 	text := lines(i18n.Sprintf("Tried %v single faults and %v random combinations of up to %v.", "试过 %v 个单独的故障和 %v 个随机组合（每个最多 %v 个故障）。",
-		s.singles, p.Runs-s.singles, p.Faults), s.scope())
+		tried.Singles, tried.Combinations, p.Faults), s.scope())
 	if s.outages {
 		text = lines(text, i18n.New("Long waits that the faults themselves explain did not count.", "故障本身造成的长时间等待不计在内。"))
 	}
-	if s.unjudged > 0 {
-		text = lines(text, i18n.Sprintf("%v of the runs could not be judged.", "其中 %v 次运行无法判定。", s.unjudged))
+	if tried.Unjudged > 0 {
+		text = lines(text, i18n.Sprintf("%v of the runs could not be judged.", "其中 %v 次运行无法判定。", tried.Unjudged))
 	}
 	r.Text = catalog.WordsOf(lines(text, i18n.Sprintf("This is not a proof. Not tried: %v faults, other clients and start times.",
 		"这并不是证明。还没试过：%v 个故障叠加、别的客户端和开始时间。", p.Faults+1)))

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -70,13 +71,13 @@ func (x *Experiment) faultThreshold(ctx context.Context, f script.Fault) (*catal
 		return false
 	}
 	life := x.sessionLife()
-	ladder := []time.Duration{x.length(f), roundUp(life + life/10), roundUp(max(2*life, time.Duration(base.Trace.Header().End)))}
-	for d := 8 * time.Millisecond; d < ladder[2]; d *= 2 {
-		ladder = append(ladder, d)
+	lengths := []time.Duration{x.length(f), roundUp(life + life/10), roundUp(max(2*life, time.Duration(base.Trace.Header().End)))}
+	for d := 8 * time.Millisecond; d < lengths[2]; d *= 2 {
+		lengths = append(lengths, d)
 	}
-	slices.Sort(ladder)
+	slices.Sort(lengths)
 	noun := nouns[f.Kind.Text]
-	d, found := climb(0, ladder, breaks)
+	d, found := firstThatMatters(0, lengths, breaks)
 	if !found {
 		return &catalog.Threshold{Text: catalog.WordsOf(i18n.Sprintf("No %[2]v here broke a further rule (tried up to %[1]v).",
 			"最长试到 %v，此处的%v都没有违反新的规则。", d, noun))}, nil
@@ -97,14 +98,14 @@ func (x *Experiment) paramThreshold(ctx context.Context, name string) (*catalog.
 	if err != nil {
 		return nil, err
 	}
-	ladder, beyond := []time.Duration{is, 2 * is, 4 * is}, i18n.New("or more", "或更长")
+	lengths, beyond := []time.Duration{is, 2 * is, 4 * is}, i18n.New("or more", "或更长")
 	if is < was {
-		ladder, beyond = []time.Duration{is}, i18n.New("or less", "或更短")
+		lengths, beyond = []time.Duration{is}, i18n.New("or less", "或更短")
 		for d := is / 2; d >= max(is/8, x.least(name), 10*time.Millisecond); d /= 2 {
-			ladder = append(ladder, d.Truncate(time.Millisecond))
+			lengths = append(lengths, d.Truncate(time.Millisecond))
 		}
 	}
-	d, found := climb(was, ladder, func(d time.Duration) bool {
+	d, found := firstThatMatters(was, lengths, func(d time.Duration) bool {
 		r, err := x.withParam(name, instant(d)).Run(ctx)
 		return err == nil && len(newViolations(base.Trace, r.Trace))+len(newViolations(r.Trace, base.Trace)) > 0
 	})
@@ -117,26 +118,14 @@ func (x *Experiment) paramThreshold(ctx context.Context, name string) (*catalog.
 	}, nil
 }
 
-// climb goes from a harmless length along a ladder to the first one that matters, and
-// bisects that rung. If none matters, it returns the last one.
-func climb(harmless time.Duration, ladder []time.Duration, matters func(time.Duration) bool) (d time.Duration, found bool) {
-	for _, d := range ladder {
+// firstThatMatters tries lengths in order, and bisects between the first that matters and the
+// one before it, which is harmless at first. If none matters, it returns the last one.
+func firstThatMatters(harmless time.Duration, lengths []time.Duration, matters func(time.Duration) bool) (d time.Duration, found bool) {
+	for _, d := range lengths {
 		if matters(d) {
-			return bisect(harmless, d, matters), true
+			return search.BisectLength(harmless, d, matters), true
 		}
 		harmless = d
 	}
 	return harmless, false
-}
-
-// bisect returns a length that matters although its neighbour, 1 ms towards harmless, does not.
-func bisect(harmless, harmful time.Duration, matters func(time.Duration) bool) time.Duration {
-	for (harmful - harmless).Abs() >= 2*time.Millisecond {
-		if middle := ((harmless + harmful) / 2).Truncate(time.Millisecond); matters(middle) {
-			harmful = middle
-		} else {
-			harmless = middle
-		}
-	}
-	return harmful
 }

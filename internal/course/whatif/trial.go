@@ -19,7 +19,7 @@ const changeMark = "the-change"
 // variant. The errors are those of [Experiment.Run].
 func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog.Trial, error) {
 	if len(x.change.Set) == 0 {
-		x.calmEnd.Store(base.Trace.Header().End)
+		x.baseEnd.Store(base.Trace.Header().End)
 	}
 	r, err := x.Run(ctx)
 	if err != nil {
@@ -29,16 +29,16 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		Recording: base, Name: catalog.WordsOf(x.Name()), Verdict: verdict(r.Trace),
 		Step: firstDifference(base.Trace, r.Trace), Breaks: len(newViolations(base.Trace, r.Trace)) > 0,
 	}
-	told, matters := effect(base.Trace, r, t.Step)
-	if t.Effect, t.Matters = catalog.WordsOf(told), matters; x.change.IsZero() {
+	summary, matters := effect(base.Trace, r, t.Step)
+	if t.Effect, t.Matters = catalog.WordsOf(summary), matters; x.change.IsZero() {
 		return t, nil
 	}
 	if !t.Breaks {
-		t.Effect = catalog.WordsOf(join(" ", "", told, cutShort(base.Trace, r.Trace)))
+		t.Effect = catalog.WordsOf(join(" ", "", summary, cutShort(base.Trace, r.Trace)))
 	}
-	t.Recording = &catalog.Recording{Trace: x.remarked(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}}
+	t.Recording = &catalog.Recording{Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}}
 	for lang, text := range base.Texts {
-		t.Recording.Texts[lang] = retold(text, t, lang)
+		t.Recording.Texts[lang] = changedText(text, t, lang)
 	}
 	return t, nil
 }
@@ -53,10 +53,10 @@ func verdict(t *trace.Trace) catalog.Verdict {
 	return catalog.GoesWrong
 }
 
-// remarked returns the run with a mark at the first changed step, and without the marks
-// whose narration may be false: later ones, the start, which tells what is to come, and all
-// of them after a change of parameters, whose values they quote.
-func (x *Experiment) remarked(t *trace.Trace, step int) *trace.Trace {
+// withChangeMark returns the run with a mark at the first changed step. It drops the marks whose
+// narration may be false: later ones, the start, which announces what is to come, and after a
+// change of parameters all of them, because they quote the values.
+func (x *Experiment) withChangeMark(t *trace.Trace, step int) *trace.Trace {
 	marks := slices.DeleteFunc(slices.Clone(t.Marks()), func(m trace.Mark) bool {
 		return len(x.change.Set) > 0 || m.Name == lessons.Start || step > 0 && !precedes(t, m, step)
 	})
@@ -85,8 +85,8 @@ func precedes(t *trace.Trace, m trace.Mark, step int) bool {
 // noMarkup keeps keys and values of a user's file from acting as Markdown.
 var noMarkup = strings.NewReplacer(`\`, `\\`, "`", "\\`", "[", `\[`, "]", `\]`, "*", `\*`)
 
-// retold returns the texts of the unchanged run as far as they hold for the changed one.
-func retold(text catalog.Text, t *catalog.Trial, lang i18n.Lang) catalog.Text {
+// changedText returns the texts of the unchanged run as far as they hold for the changed one.
+func changedText(text catalog.Text, t *catalog.Trial, lang i18n.Lang) catalog.Text {
 	narration := map[string]catalog.Narration{}
 	for _, m := range t.Recording.Trace.Marks() {
 		if n, ok := text.Narration[m.Name]; ok {

@@ -24,7 +24,7 @@ const MaxFaults = 100
 type Experiment struct {
 	change   catalog.Change
 	settings runner.Settings
-	calmEnd  *atomic.Int64 // the end of the run without added faults; 0 until it is known
+	baseEnd  *atomic.Int64 // the end of the run without added faults; 0 until it is known
 }
 
 // New checks a change against a variant; an empty name means the first. One text of
@@ -64,8 +64,7 @@ func split(text string) []string {
 	return out
 }
 
-// withFaults returns the experiment with other faults, unchecked, for runs that nobody
-// will look at.
+// withFaults returns the experiment with other faults, unchecked. Its runs record no source lines.
 func (x *Experiment) withFaults(texts []string) *Experiment {
 	y := *x
 	y.change.If, y.settings.Faults, y.settings.NoSource = texts, nil, true
@@ -85,7 +84,7 @@ func (x *Experiment) withParam(name, value string) *Experiment {
 	y := x.plus()
 	y.change.Set = slices.DeleteFunc(slices.Clone(x.change.Set), func(s string) bool { return strings.HasPrefix(s, name+"=") })
 	y.change.Set = append(y.change.Set, name+"="+value)
-	y.settings.Params, y.calmEnd = maps.Clone(x.settings.Params), new(atomic.Int64)
+	y.settings.Params, y.baseEnd = maps.Clone(x.settings.Params), new(atomic.Int64)
 	y.settings.Params[name] = value
 	return y
 }

@@ -48,8 +48,8 @@ func Check(ctx context.Context, exercise int, mutex Constructor, lang i18n.Lang)
 	if !known {
 		return j.aborted(fmt.Errorf("no exercise %d", exercise))
 	}
-	for _, d := range slices.Concat(basics, t.duties) {
-		if v := j.perform(ctx, d); !v.Passed {
+	for _, c := range slices.Concat(basics, t.checks) {
+		if v := j.run(ctx, c); !v.Passed {
 			return v
 		}
 	}
@@ -77,13 +77,13 @@ func (j judge) settings(body string) (runner.Settings, error) {
 	if strings.Contains(body, "order:420") {
 		locks += " order:420"
 	}
-	title := practice.Say(j.lang, "Exercise %d", "练习 %d", j.exercise)
+	title := i18n.Sprintf("Exercise %d", "练习 %d", j.exercise).In(j.lang)
 	sc, err := script.Parse("practice", fmt.Appendf(nil, scenario, title, j.store, locks, body))
 	return runner.Settings{Scenario: sc, Lock: j.lock(j.mutex)}, err
 }
 
-func (j judge) perform(ctx context.Context, d duty) practice.Verdict {
-	s, err := j.settings(d.clients + "\nuntil 20s\nexpect " + d.expect)
+func (j judge) run(ctx context.Context, c check) practice.Verdict {
+	s, err := j.settings(c.clients + "\nuntil 20s\nexpect " + c.expect)
 	if err != nil {
 		return j.aborted(err)
 	}
@@ -99,7 +99,7 @@ func (j judge) perform(ctx context.Context, d duty) practice.Verdict {
 		}
 		return j.broken(f)
 	case !r.OK():
-		return j.failed(practice.Say(j.lang, d.en, d.zh), d.clients, r.Trace, r.Trace.Len())
+		return j.failed(c.complaint, c.clients, r.Trace, r.Trace.Len())
 	}
 	return practice.Verdict{Passed: true}
 }

@@ -4,26 +4,28 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"time"
 
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 func (j judge) passed(r *search.Report) practice.Verdict {
-	text := practice.Say(j.lang, "Solved: none of %d stories shows a defect. Each had at most one fault, so this is no proof.\n",
+	text := i18n.Sprintf("Solved: none of %d stories shows a defect. Each had at most one fault, so this is no proof.\n",
 		"通过：%d 个场景都没有暴露缺陷。每个场景最多只有一个故障，所以这并不是证明。\n", r.Tried.Runs())
 	if f := r.Best(); f != nil {
-		text += practice.Say(j.lang, "\nEven a correct lock has limits. %s\n", "\n正确的锁也有局限。%s\n", f.Limit.Text(j.lang))
+		text = i18n.Sprintf("%v\nEven a correct lock has limits. %v\n", "%v\n正确的锁也有局限。%v\n", text, i18n.Of(f.Limit.Text))
 	}
-	return practice.Verdict{Passed: true, Text: text}
+	return practice.Verdict{Passed: true, Text: text.In(j.lang)}
 }
 
 func (j judge) aborted(err error) practice.Verdict {
-	return practice.Verdict{Text: practice.Say(j.lang, "A run could not be completed:\n%s\n", "有一次运行未能完成：\n%s\n", withoutStack(err))}
+	return practice.Verdict{Text: i18n.Sprintf("A run could not be completed:\n%s\n", "有一次运行未能完成：\n%s\n", withoutStack(err)).In(j.lang)}
 }
 
 func withoutStack(err error) string {
@@ -35,23 +37,23 @@ func (j judge) broken(f *search.Finding) practice.Verdict {
 	if f.Err != nil {
 		return practice.Verdict{Text: f.Sentence(j.lang) + "\n" + withoutStack(f.Err) + "\n"}
 	}
-	return j.failed(f.Sentence(j.lang), string(f.File), f.Trace, f.Violation.Step)
+	return j.failed(f.Summary(), string(f.File), f.Trace, f.Violation.Step)
 }
 
-// failed tells a run up to the step at which it has gone wrong.
-func (j judge) failed(sentence, scenario string, run *trace.Trace, step int) practice.Verdict {
-	data, err := recording.Marshal(run, sentence)
+// failed describes a run up to the step at which it has gone wrong.
+func (j judge) failed(sentence i18n.Text, scenario string, run *trace.Trace, step int) practice.Verdict {
+	data, err := recording.Marshal(run, sentence.In(j.lang))
 	if err != nil {
 		return j.aborted(err)
 	}
-	text := sentence + practice.Say(j.lang, "\n\nThe story:\n", "\n\n场景：\n")
+	text := i18n.Sprintf("%v\n\nThe story:\n", "%v\n\n场景：\n", sentence).In(j.lang)
 	for line := range strings.SplitSeq(scenario, "\n") {
 		if strings.HasPrefix(line, "client ") || strings.HasPrefix(line, "fault ") {
 			text += "  " + line + "\n"
 		}
 	}
 	if lines := requests(run, step); lines != "" {
-		text += practice.Say(j.lang, "\nWhat the store ran:\n", "\n存储执行的请求：\n") + lines
+		text += i18n.New("\nWhat the store ran:\n", "\n存储执行的请求：\n").In(j.lang) + lines
 	}
 	return practice.Verdict{Text: text, Recording: data}
 }
@@ -69,7 +71,7 @@ func requests(run *trace.Trace, last int) string {
 		case e.Kind != trace.KindExec:
 		case previous[e.Peer] != e.Text+e.Reply:
 			previous[e.Peer] = e.Text + e.Reply
-			line := fmt.Sprintf("%10s  %s  %s → %s", trace.Instant(e.At), e.Peer, clip(e.Text, 44), clip(e.Reply, 160))
+			line := fmt.Sprintf("%10s  %s  %s → %s", i18n.Duration(time.Duration(e.At)), e.Peer, clip(e.Text, 44), clip(e.Reply, 160))
 			if at := sentAt[e.Peer+e.Text]; at.File != "" {
 				line += fmt.Sprintf("  (%s:%d)", path.Base(at.File), at.Line)
 			}

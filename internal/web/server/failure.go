@@ -6,6 +6,7 @@ import (
 	"html"
 	"net/http"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
@@ -13,13 +14,13 @@ import (
 // failure is an error as the browser gets it.
 type failure struct {
 	status int
-	Text   page.Text `json:"error"`
+	Text   i18n.Text `json:"error"`
 }
 
 func (f *failure) Error() string { return f.Text.En }
 
 func newFailure(status int, en, zh string) *failure {
-	return &failure{status, page.Text{En: en, Zh: zh}}
+	return &failure{status, i18n.New(en, zh)}
 }
 
 var (

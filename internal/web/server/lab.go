@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
@@ -14,14 +15,14 @@ import (
 
 // offer is a [catalog.Offer]. As in all answers, the name of a run replaces each change.
 type offer struct {
-	Subject page.Text `json:"subject"`
+	Subject i18n.Text `json:"subject"`
 	Options []option  `json:"options"`
 	Chosen  int       `json:"chosen"`
 }
 
 type option struct {
-	Text page.Text `json:"text"`
-	Note page.Text `json:"note"`
+	Text i18n.Text `json:"text"`
+	Note i18n.Text `json:"note"`
 	Run  string    `json:"run"`
 }
 
@@ -41,12 +42,12 @@ func (p *player) offers(ctx context.Context, q request) (any, error) {
 // trial is a [catalog.Trial].
 type trial struct {
 	Data    json.RawMessage `json:"data"`
-	Title   page.Text       `json:"title"`
+	Title   i18n.Text       `json:"title"`
 	Base    string          `json:"base"`   // the unchanged variant
 	Parent  string          `json:"parent"` // the run without its last change
 	Matters bool            `json:"matters"`
 	Breaks  bool            `json:"breaks"`
-	Effect  page.Text       `json:"effect"`
+	Effect  i18n.Text       `json:"effect"`
 	Event   int             `json:"event"` // the first step that differs from the base, or 0
 }
 
@@ -65,7 +66,7 @@ func (p *player) try(ctx context.Context, q request) (any, error) {
 
 // threshold is a [catalog.Threshold].
 type threshold struct {
-	Text   page.Text `json:"text"`
+	Text   i18n.Text `json:"text"`
 	Length string    `json:"length"`
 	Run    string    `json:"run"`
 }

@@ -13,27 +13,27 @@ const (
 	maxQueued   = 32          // jobs that wait for their turn
 	maxSearches = 2           // running at once
 	maxKept     = 8           // pages of runs, and paused searches
-	patience    = time.Minute // for a job, and for a client to send or read
+	timeout     = time.Minute // for a job, and for a client to send or read
 )
 
-// gate limits concurrent work.
-type gate struct{ admitted, running chan struct{} }
+// limiter limits concurrent work.
+type limiter struct{ admitted, running chan struct{} }
 
-func newGate(running, queued int) *gate {
-	return &gate{make(chan struct{}, running+queued), make(chan struct{}, running)}
+func newLimiter(running, queued int) *limiter {
+	return &limiter{make(chan struct{}, running+queued), make(chan struct{}, running)}
 }
 
 // do runs work in its turn. It returns errBusy at once if the queue is full.
-func (g *gate) do(ctx context.Context, work func() error) error {
+func (l *limiter) do(ctx context.Context, work func() error) error {
 	select {
-	case g.admitted <- struct{}{}:
-		defer func() { <-g.admitted }()
+	case l.admitted <- struct{}{}:
+		defer func() { <-l.admitted }()
 	default:
 		return errBusy
 	}
 	select {
-	case g.running <- struct{}{}:
-		defer func() { <-g.running }()
+	case l.running <- struct{}{}:
+		defer func() { <-l.running }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -41,15 +41,15 @@ func (g *gate) do(ctx context.Context, work func() error) error {
 }
 
 // shut waits for admitted work, and refuses any more.
-func (g *gate) shut() {
-	for range cap(g.admitted) {
-		g.admitted <- struct{}{}
+func (l *limiter) shut() {
+	for range cap(l.admitted) {
+		l.admitted <- struct{}{}
 	}
 }
 
 // job runs work within the limits on concurrency and time.
 func (s *Server) job(ctx context.Context, work func(context.Context) error) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, patience, errSlow)
+	ctx, cancel := context.WithTimeoutCause(ctx, timeout, errSlow)
 	defer cancel()
 	err := s.jobs.do(ctx, func() error { return work(ctx) })
 	if err != nil && ctx.Err() != nil {

@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
 
 // request is the body of every call of the script.
@@ -76,6 +75,6 @@ func sendLine(w http.ResponseWriter, value any) error {
 	return send(w, append(line, '\n'))
 }
 
-func textOf(w catalog.Words) page.Text {
-	return page.Text{En: scene.Clean(w[i18n.English]), Zh: scene.Clean(w[i18n.Chinese])}
+func textOf(w catalog.Words) i18n.Text {
+	return i18n.Of(func(lang i18n.Lang) string { return scene.Clean(w[lang]) })
 }

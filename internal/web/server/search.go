@@ -6,14 +6,14 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
 
 const progressEvery = 100 * time.Millisecond
 
-// hunt is a search that a later request can continue.
-type hunt struct {
+// pausedSearch is a search that a later request can continue.
+type pausedSearch struct {
 	setup catalog.Setup
 
 	mu     sync.Mutex
@@ -25,7 +25,7 @@ type hunt struct {
 type searchLine struct {
 	Progress *progress `json:"progress,omitempty"`
 	Result   *finding  `json:"result,omitempty"`
-	Error    page.Text `json:"error,omitzero"`
+	Error    i18n.Text `json:"error,omitzero"`
 }
 
 // progress is a [catalog.SearchProgress].
@@ -34,13 +34,13 @@ type progress struct {
 	Tried  int       `json:"tried"`
 	Of     int       `json:"of"`
 	Runs   int       `json:"runs"`
-	Note   page.Text `json:"note"`
+	Note   i18n.Text `json:"note"`
 }
 
 // finding is a [catalog.SearchResult].
 type finding struct {
-	Title page.Text `json:"title"`
-	Text  page.Text `json:"text"`
+	Title i18n.Text `json:"title"`
+	Text  i18n.Text `json:"text"`
 	More  bool      `json:"more"`
 	Run   string    `json:"run,omitempty"`   // empty if nothing broke
 	Event int       `json:"event,omitempty"` // where its first fault shows
@@ -48,19 +48,19 @@ type finding struct {
 
 // search streams a search up to its next result. It pauses when the connection closes.
 func (s *Server) search(w http.ResponseWriter, r *http.Request) {
-	var h *hunt
+	var ps *pausedSearch
 	err := s.handle(w, r, func(_ context.Context, p *player, q request) error {
-		if h = s.hunts.get(q); h == nil {
+		if ps = s.paused.get(q); ps == nil {
 			setup := p.setupOf(q.Run)
-			h = &hunt{setup: setup, search: p.lab.Search(setup)}
+			ps = &pausedSearch{setup: setup, search: p.lab.Search(setup)}
 		}
-		s.hunts.put(q, h)
+		s.paused.put(q, ps)
 		return nil
 	})
 	if err == nil {
 		err = s.searches.do(r.Context(), func() error {
 			// A failed write ends the request's context.
-			h.next(r.Context(), func(line searchLine) { _ = sendLine(w, line) })
+			ps.next(r.Context(), func(line searchLine) { _ = sendLine(w, line) })
 			return nil
 		})
 	}
@@ -69,14 +69,14 @@ func (s *Server) search(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (h *hunt) next(ctx context.Context, report func(searchLine)) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	r := h.unseen
+func (ps *pausedSearch) next(ctx context.Context, report func(searchLine)) {
+	ps.mu.Lock()
+	defer ps.mu.Unlock()
+	r := ps.unseen
 	var err error
-	if h.unseen = nil; r == nil {
+	if ps.unseen = nil; r == nil {
 		var reported time.Time
-		r, err = h.search.Next(ctx, func(p catalog.SearchProgress) {
+		r, err = ps.search.Next(ctx, func(p catalog.SearchProgress) {
 			if time.Since(reported) >= progressEvery {
 				reported = time.Now()
 				report(searchLine{Progress: &progress{p.Faults, p.Tried, p.Of, p.Runs, textOf(p.Note)}})
@@ -89,10 +89,10 @@ func (h *hunt) next(ctx context.Context, report func(searchLine)) {
 	case ctx.Err() == nil:
 		f := &finding{Title: textOf(r.Title), Text: textOf(r.Text), More: r.More, Event: r.Step}
 		if r.Found {
-			f.Run = nameWith(h.setup, r.Change)
+			f.Run = nameWith(ps.setup, r.Change)
 		}
 		report(searchLine{Result: f})
 	case r.Found:
-		h.unseen = r
+		ps.unseen = r
 	}
 }

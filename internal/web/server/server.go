@@ -39,14 +39,14 @@ type Server struct {
 	listener net.Listener
 	site     atomic.Pointer[site.Site]
 	players  recent[string, *player] // by path
-	hunts    recent[request, *hunt]
-	// Searches last long, so they have a gate of their own and never hold up a page.
-	jobs, searches *gate
+	paused   recent[request, *pausedSearch]
+	// Searches last long, so they have a limiter of their own and never hold up a page.
+	jobs, searches *limiter
 }
 
 // Listen opens a port on 127.0.0.1, which [Server.Serve] or [Server.Close] closes again.
 func Listen(c Config) (*Server, error) {
-	s := &Server{config: c, jobs: newGate(maxJobs, maxQueued), searches: newGate(maxSearches, 0)}
+	s := &Server{config: c, jobs: newLimiter(maxJobs, maxQueued), searches: newLimiter(maxSearches, 0)}
 	var own []page.Source
 	if c.Own != nil {
 		own = append(own, *c.Own)
@@ -114,7 +114,7 @@ func (s *Server) Serve(ctx context.Context) error {
 	web := &http.Server{
 		Handler:     guard(s.listener.Addr().(*net.TCPAddr).Port, s.routes()),
 		BaseContext: func(net.Listener) context.Context { return ctx },
-		ReadTimeout: patience, MaxHeaderBytes: maxBody,
+		ReadTimeout: timeout, MaxHeaderBytes: maxBody,
 	}
 	if s.config.Log != nil {
 		web.ErrorLog = log.New(s.config.Log, "lockstep: ", 0)
@@ -146,7 +146,7 @@ func (s *Server) routes() http.Handler {
 // send writes to a client, and gives up on one that does not read.
 func send(w http.ResponseWriter, body []byte) error {
 	c := http.NewResponseController(w)
-	if err := c.SetWriteDeadline(time.Now().Add(patience)); err != nil {
+	if err := c.SetWriteDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
 	_, err := w.Write(body)

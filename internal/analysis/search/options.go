@@ -1,0 +1,123 @@
+package search
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
+
+// Defaults and ranges of [Options].
+const (
+	DefaultBudget = 20 * time.Second
+	DefaultFaults = 2
+	MaxFaults     = 5
+	maxWorkers    = 16 // each holds one run in memory
+	maxUnjudged   = 3  // in a report
+)
+
+// Options bound a search. The report is the same for any number of workers, unless Budget
+// or the context stops the search.
+type Options struct {
+	// Runs is the most stories to try; 0 means no limit. Runs that compare, shrink and
+	// replay a finding are extra.
+	Runs int
+	// Budget is the real time for trying stories. 0 means no limit if Runs is set, and
+	// DefaultBudget otherwise.
+	Budget time.Duration
+	// Seed chooses the samples and combinations. The runs themselves do not use it.
+	Seed uint64
+	// Faults is the most deviations in a story, up to MaxFaults; 0 means DefaultFaults.
+	Faults int
+	// Only, unless empty, lists the classes of [AllClasses] to try, and Skip those to leave
+	// out. The workloads always run once without a deviation.
+	Only, Skip []story.Class
+	// EachClass makes the search go on after a defect, until it has tried the single
+	// deviations of the other classes, and fills [Report.Stories].
+	EachClass bool
+	// DefectsOnly keeps all but defects out of [Report.Stories], which saves shrinking the rest.
+	DefectsOnly bool
+	// Shard, from 1 to Shards, selects a part of the search. Two zeros mean all of it.
+	Shard, Shards int
+	// Workers is the number of concurrent runs; 0 means one for each processor, up to 16.
+	Workers int
+	// Progress, unless nil, is called after each story, on the caller's goroutine.
+	Progress func(Tried)
+}
+
+func (o Options) resolved() (Options, error) {
+	if o.Shard == 0 && o.Shards == 0 {
+		o.Shard, o.Shards = 1, 1
+	}
+	switch {
+	case o.Runs < 0 || o.Budget < 0 || o.Workers < 0:
+		return o, errors.New("runs, budget and workers must not be negative")
+	case o.Faults < 0 || o.Faults > MaxFaults:
+		return o, fmt.Errorf("a story has 1 to %d faults, not %d", MaxFaults, o.Faults)
+	case o.Shard < 1 || o.Shard > o.Shards:
+		return o, fmt.Errorf("there is no shard %d of %d", o.Shard, o.Shards)
+	case !slices.ContainsFunc(AllClasses, o.wants):
+		return o, errors.New("no class of fault is left to try")
+	case o.Runs == 0 && o.Budget == 0:
+		o.Budget = DefaultBudget
+	}
+	o.Faults = cmp.Or(o.Faults, DefaultFaults)
+	o.Workers = cmp.Or(o.Workers, min(runtime.GOMAXPROCS(0), maxWorkers))
+	return o, nil
+}
+
+func (o Options) wants(c story.Class) bool {
+	return (len(o.Only) == 0 || slices.Contains(o.Only, c)) && !slices.Contains(o.Skip, c)
+}
+
+// workersFor returns fewer workers for long runs, whose traces take much memory.
+func (o Options) workersFor(w *Workload) int {
+	const eventsAtOnce = 20_000
+	return min(o.Workers, 1+eventsAtOnce/(1+w.Trace.Len()))
+}
+
+// Tried counts the stories of a search.
+type Tried struct {
+	Workloads int `json:"workloads"` // stories without a deviation
+	Singles   int `json:"singles"`   // with one
+	// AllSingles is the number of single deviations that the search, or its shard, could try.
+	AllSingles   int `json:"all_singles"`
+	Combinations int `json:"combinations"` // with several
+	// Unjudged counts those of the stories above that ended in an error, such as a limit
+	// of the simulator.
+	Unjudged int `json:"unjudged"`
+}
+
+// Runs returns the number of stories, which [Options.Runs] bounds.
+func (t Tried) Runs() int { return t.Workloads + t.Singles + t.Combinations }
+
+func (t *Tried) add(o Outcome) {
+	switch len(o.Story.Deviations) {
+	case 0:
+		t.Workloads++
+	case 1:
+		t.Singles++
+	default:
+		t.Combinations++
+	}
+	if o.Err != nil {
+		t.Unjudged++
+	}
+}
+
+// Ending says why a search ended or paused.
+type Ending string
+
+// The endings.
+const (
+	EndOfRound  Ending = "round"     // only from [Searcher.Next]; another round follows
+	Found       Ending = "found"     // a defect or a stuck run
+	Exhausted   Ending = "exhausted" // no story was left to try
+	OutOfRuns   Ending = "runs"
+	OutOfTime   Ending = "budget"
+	Interrupted Ending = "interrupted"
+)

@@ -1,0 +1,238 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/story"
+)
+
+// Report is the result of a search.
+type Report struct {
+	Subject string
+	// Reference is the kind that the subject was compared with, or empty if the subject
+	// is a reference itself.
+	Reference string
+	// Findings holds the best story that breaks an invariant, if any, and then the
+	// panics and stuck runs, one for each line.
+	Findings []*Finding
+	// Limits holds one story for each known limit that the search met. It is filled only
+	// for a kind of lock without findings; in a scenario, a known limit is a finding.
+	Limits []*Finding
+	// Stories holds, with [Options.EachClass], one story for each class of fault that broke an
+	// invariant, and one without a fault. Defects come first, and [Report.Best] leads.
+	Stories []*Finding
+	Tried   Tried
+	Ending  Ending
+	// Unjudged holds the first few stories whose runs ended in an error.
+	Unjudged []Outcome
+
+	faultsLeftOut bool
+	inapplicable  []story.Class // of Options.Only, with no place in any workload
+}
+
+// Best returns the first finding, or else the first limit, or nil.
+func (r *Report) Best() *Finding {
+	for _, list := range [][]*Finding{r.Findings, r.Limits} {
+		if len(list) > 0 {
+			return list[0]
+		}
+	}
+	return nil
+}
+
+// Search explores the subject's workloads, judges each failure against the reference lock, and
+// shrinks the findings. If ctx ends, it returns what it has found so far. Errors are for wrong
+// options and for subjects that cannot run.
+func Search(ctx context.Context, subject Subject, opts Options) (*Report, error) {
+	defer collectRarely()()
+	opts, err := opts.resolved()
+	if err != nil {
+		return nil, err
+	}
+	if err := subject.checkLimits(); err != nil {
+		return nil, err
+	}
+	workloads, err := subject.Workloads(ctx)
+	if err != nil {
+		return nil, err
+	}
+	j := newReferenceJudge(subject, workloads, opts)
+	s, err := New(Plan{Workloads: workloads, Judge: j.accept}, opts)
+	if err != nil {
+		return nil, err
+	}
+	r := reporter{referenceJudge: j, report: &Report{
+		Subject: subject.name(), Reference: subject.reference(),
+		faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
+	}}
+	for r.report.Ending == "" {
+		if n, ending := s.Next(ctx); n != nil {
+			r.suspects = append(r.suspects, n)
+		} else if ending != EndOfRound {
+			r.report.Ending = ending
+		}
+	}
+	r.report.Tried, r.report.Unjudged = s.tried, s.unjudged
+	if err := r.conclude(ctx); err != nil {
+		return nil, err
+	}
+	return r.report, nil
+}
+
+// inapplicable returns the classes that have no place in any workload.
+func inapplicable(classes []story.Class, workloads []*Workload) []story.Class {
+	return slices.DeleteFunc(slices.Clone(classes), func(c story.Class) bool {
+		return slices.ContainsFunc(workloads, func(w *Workload) bool { return slices.Contains(w.Classes, c) && len(w.Candidates(c)) > 0 })
+	})
+}
+
+// reporter turns suspects into the findings, limits and stories of a report.
+type reporter struct {
+	*referenceJudge
+	report   *Report
+	suspects []*Suspect
+}
+
+// afterInterrupt is how long shrinking goes on after the search was interrupted.
+const afterInterrupt = time.Second
+
+func (r *reporter) conclude(ctx context.Context) (err error) {
+	if ctx.Err() != nil {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), afterInterrupt)
+		defer cancel()
+	}
+	ranked := slices.DeleteFunc(slices.Clone(r.suspects), func(n *Suspect) bool { return n.Err != nil })
+	slices.SortStableFunc(ranked, func(a, b *Suspect) int { return r.rank(a) - r.rank(b) })
+	best := slices.IndexFunc(ranked, func(n *Suspect) bool { return n.verdict != KnownLimit || r.subject.isScenario() })
+	switch {
+	case best >= 0:
+		ranked = slices.Concat(ranked[best:best+1], ranked[:best], ranked[best+1:])
+		r.report.Findings, err = r.findings(ctx, ranked[:1], sameLimit)
+	case len(ranked) == len(r.suspects): // nothing panicked or got stuck
+		r.report.Limits, err = r.findings(ctx, ranked, sameLimit)
+	}
+	if err == nil && r.opts.EachClass {
+		r.report.Stories, err = r.onePerClass(ctx, ranked)
+	}
+	if err != nil {
+		return err
+	}
+	return r.addMishaps(ctx)
+}
+
+// onePerClass returns the best story without a fault and of each class. With a Budget,
+// shrinking takes at most a quarter of it.
+func (r *reporter) onePerClass(ctx context.Context, ranked []*Suspect) ([]*Finding, error) {
+	if r.opts.Budget > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, r.opts.Budget/4)
+		defer cancel()
+	}
+	if r.opts.DefectsOnly {
+		ranked = slices.DeleteFunc(ranked, func(n *Suspect) bool { return n.verdict != Defect })
+	}
+	return r.findings(ctx, ranked, sameClass)
+}
+
+// findings returns a finding for each suspect that does not repeat an earlier finding.
+func (r *reporter) findings(ctx context.Context, suspects []*Suspect, repeats func(*Suspect, *Finding) bool) (out []*Finding, err error) {
+	for _, n := range suspects {
+		if slices.ContainsFunc(out, func(f *Finding) bool { return repeats(n, f) }) {
+			continue
+		}
+		if n.finding == nil {
+			if n.finding, err = r.explain(ctx, n); err != nil {
+				return nil, err
+			}
+		}
+		out = append(out, n.finding)
+	}
+	return out, nil
+}
+
+func sameLimit(n *Suspect, f *Finding) bool { return n.limit == f.Limit }
+
+// sameClass reports whether a suspect shares a class of fault with a finding. Almost any two
+// faults can add up to an outage or a lost lease, so one story of each is enough.
+func sameClass(n *Suspect, f *Finding) bool {
+	if n.combined() && sameLimit(n, f) && (n.limit == Outage || n.limit == LostLease) {
+		return true
+	}
+	classes := classesOf(f.Story)
+	if n.faultless() {
+		return len(classes) == 0
+	}
+	return slices.ContainsFunc(n.Story.Deviations, func(d story.Deviation) bool { return slices.Contains(classes, d.Class) })
+}
+
+// explain shrinks a violation's story and replays it. The replay ignores the end of ctx.
+func (r *reporter) explain(ctx context.Context, n *Suspect) (*Finding, error) {
+	st := r.shrink(ctx, n, func(o Outcome) bool {
+		return o.Breaks(n.Invariant) && o.Limit(n.Invariant) == n.limit && (n.verdict != Defect || r.referencePasses(ctx, n, o.Story))
+	})
+	ctx = context.WithoutCancel(ctx)
+	f, err := Explain(ctx, st, n.Invariant)
+	if err != nil {
+		return nil, err
+	}
+	f.Verdict, f.ReferenceRuns, f.setting = n.verdict, n.referenceRuns, n.workload.setting
+	if f.Declared = r.subject.declares(f.Limit); f.Verdict == Defect {
+		f.Limit, f.Avoidable = "", f.Limit
+	}
+	if f.Neighbour == nil && f.Verdict == Defect {
+		if ref := Play(ctx, r.onReference(n, st)); !ref.Missed && !ref.Breaks(n.Invariant) {
+			f.Neighbour = ref.Trace
+		}
+	}
+	return f, nil
+}
+
+// addMishaps adds a finding for each panic and stuck run.
+func (r *reporter) addMishaps(ctx context.Context) error {
+	for _, n := range r.suspects {
+		if n.Err == nil {
+			continue
+		}
+		st := r.shrink(ctx, n, func(o Outcome) bool {
+			verdict, line := mishap(o.Err)
+			return verdict == n.verdict && line == n.line
+		})
+		file, err := draft(st)
+		if err != nil {
+			return err
+		}
+		f := &Finding{Verdict: n.verdict, Story: st, File: file, Threshold: -1, Err: n.Err, Line: n.line, setting: n.workload.setting}
+		if !r.anyStuck() {
+			f.Err = cmp.Or(Play(context.WithoutCancel(ctx), st).Err, n.Err)
+		}
+		r.report.Findings = append(r.report.Findings, f)
+	}
+	return nil
+}
+
+func (r *reporter) anyStuck() bool { return slices.ContainsFunc(r.suspects, (*Suspect).stuck) }
+
+// shrink returns the smallest story that fails in the same way. It gives up after a stuck run,
+// because each one costs seconds and a goroutine that never ends.
+func (r *reporter) shrink(ctx context.Context, n *Suspect, same func(Outcome) bool) story.Story {
+	if r.anyStuck() {
+		return n.Story
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	s := Shrinker{Best: n.Outcome, Run: Play, Fails: func(o Outcome) bool {
+		if o.stuck() {
+			r.suspects = append(r.suspects, mishapSuspect(n.workload, o))
+			cancel()
+		}
+		return !o.Missed && same(o)
+	}}
+	s.DropDeviations(ctx)
+	s.dropUnused(ctx)
+	s.Shorten(ctx)
+	return s.Best.Story
+}
