@@ -18,24 +18,24 @@ var found = map[homegrown.Mistake]struct {
 	runs   int
 	report []string
 }{
-	"clean-up-deletes":      {30, []string{"only-owner-releases"}},
-	"owner-from-clock":      {30, []string{"mutual-exclusion"}},
-	"quitter-stays":         {30, []string{"eventual-release"}},
-	"renewal-in-seconds":    {30, []string{"eventual-release"}},
-	"select-then-write":     {30, []string{"only-owner-releases"}},
-	"lease-attached-later":  {120, []string{"eventual-release"}},
-	"session-without-ttl":   {120, []string{"eventual-release"}},
-	"takeover-keeps-expiry": {120, []string{"mutual-exclusion"}},
-	"error-means-granted":   {200, []string{"mutual-exclusion"}},
-	"deadline-from-reply":   {400, []string{"mutual-exclusion", "It also breaks in these cases"}},
-	"stale-lease":           {400, []string{"mutual-exclusion"}},
+	homegrown.CleanUpDeletes:      {30, []string{"only-owner-releases"}},
+	homegrown.OwnerFromClock:      {30, []string{"mutual-exclusion"}},
+	homegrown.QuitterStays:        {30, []string{"eventual-release"}},
+	homegrown.RenewalInSeconds:    {30, []string{"eventual-release"}},
+	homegrown.SelectThenWrite:     {30, []string{"only-owner-releases"}},
+	homegrown.LeaseAttachedLater:  {120, []string{"eventual-release"}},
+	homegrown.SessionWithoutTTL:   {120, []string{"eventual-release"}},
+	homegrown.TakeOverKeepsExpiry: {120, []string{"mutual-exclusion"}},
+	homegrown.ErrorMeansGranted:   {200, []string{"mutual-exclusion"}},
+	homegrown.DeadlineFromReply:   {400, []string{"mutual-exclusion", "It also breaks in these cases"}},
+	homegrown.StaleLease:          {400, []string{"mutual-exclusion"}},
 	// A correct lock also has two believers after the store's clock has jumped, but only briefly.
-	"renewal-unchecked": {400, []string{"no-false-renewal", "A keeps extending its lease"}},
-	"endless-renewal":   {500, []string{"never arrives, and A loses its lease", `add "lost-lease" to Lock.Limits`}},
+	homegrown.RenewalUnchecked: {400, []string{"no-false-renewal", "A keeps extending its lease"}},
+	homegrown.EndlessRenewal:   {500, []string{"never arrives, and A loses its lease", `add "lost-lease" to Lock.Limits`}},
 }
 
 // notFound lists the other mistakes. Random ids decide whether a story of the second one repeats.
-var notFound = []homegrown.Mistake{"failure-extends", homegrown.SortsWholeNames}
+var notFound = []homegrown.Mistake{homegrown.FailureExtends, homegrown.SortsWholeNames}
 
 func TestRun_homegrownMistakes(t *testing.T) {
 	t.Parallel()

@@ -112,9 +112,7 @@ func removable(steps []script.Step) int {
 }
 
 // HasThreshold reports whether deviations of a class get worse with their length.
-func HasThreshold(c story.Class) bool {
-	return slices.Contains([]story.Class{story.Shift, story.Partition, story.Delay, story.Pause, story.ClientClock, story.StoreClock}, c)
-}
+func HasThreshold(c story.Class) bool { return ClassOf(c).Threshold }
 
 // Shorten makes each deviation that has a threshold end as early as it can.
 func (s *Shrinker) Shorten(ctx context.Context) {
@@ -125,10 +123,10 @@ func (s *Shrinker) Shorten(ctx context.Context) {
 	}
 }
 
-// Postpone makes each partition, and each pause at a time, begin as late as it can.
+// Postpone makes each deviation that lasts for an interval begin as late as it can.
 func (s *Shrinker) Postpone(ctx context.Context) {
 	for i, d := range s.Best.Story.Deviations {
-		if d.Class == story.Partition || d.Class == story.Pause && d.Command == "" {
+		if ClassOf(d.Class).Interval && d.Command == "" {
 			s.bisect(ctx, i, true)
 		}
 	}

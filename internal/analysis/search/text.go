@@ -77,7 +77,7 @@ func (f *Finding) heading(advise bool) i18n.Text {
 	case f.Declared:
 		return f.caveat()
 	case advise:
-		return i18n.Sprintf("Known limit of any such lock (%v): %v", "这类锁的已知局限（%v）：%v", string(f.Limit), limits[f.Limit])
+		return i18n.Sprintf("Known limit of any such lock (%v): %v", "这类锁的已知局限（%v）：%v", string(f.Limit), f.Limit.Advice())
 	}
 	return i18n.New("Known limits, which a correct lock has too:", "已知的局限，正确的锁也无法避免：")
 }
@@ -114,36 +114,16 @@ var endings = map[Ending]i18n.Text{
 	Interrupted: i18n.New("; interrupted", "；搜索被中断"),
 }
 
-var limits = map[Limit]i18n.Text{
-	PausedHolder: i18n.New("A paused holder cannot notice that its lease has ended. Protect the data with fencing tokens.",
-		"暂停中的持有者无法察觉租约已到期。请用栅栏令牌保护数据。"),
-	Unfenced: i18n.New("No lock can stop work that outlasts its lease. The resource itself has to refuse the late write.",
-		"任何锁都拦不住租约结束后仍在进行的工作，只能由资源自己拒绝迟到的写入。"),
-	Revoked: i18n.New("When the store ends a grant early, the holder finds out only later. Protect the data with fencing tokens.",
-		"存储提前收回锁时，持有者要过一会儿才知道。请用栅栏令牌保护数据。"),
-	LostState: i18n.New("A store that loses its data forgets the holder. Make it durable, or keep it down for one TTL.",
-		"存储丢了数据，也就忘了谁在持锁。请开启持久化，或等一个 TTL 再恢复服务。"),
-	Outage: i18n.New("The faults and the leases that have to run out take longer than the bound allows.",
-		"故障本身加上等待租约到期的时间，超过了 bound 允许的时长。"),
-	Unreplicated: i18n.New("A new primary can lack the latest grant and repeat its token. Use a store with consensus.",
-		"新的主节点可能还没收到最近一次加锁，并会重复发出同一个令牌。请改用基于共识的存储。"),
-	LostLease: i18n.New("A holder that cannot renew its lease in time loses it. Stop the work when the lease ends.",
-		"持有者来不及续期，就会失去租约。租约结束时请停止工作。"),
-}
-
-// Text explains a known limit and what to do about it.
-func (l Limit) Text(lang i18n.Lang) string { return limits[l].In(lang) }
-
-// Caveat says that the lock is not to blame, and goes on with [Limit.Text].
+// Caveat says that the lock is not to blame, and goes on with [Limit.Advice].
 func (l Limit) Caveat(lang i18n.Lang) string { return l.caveat().In(lang) }
 
 func (l Limit) caveat() i18n.Text {
-	return i18n.Sprintf("This is a known limit, not a defect of the lock. %v", "这是已知的局限，不是锁的缺陷。%v", limits[l])
+	return i18n.Sprintf("This is a known limit, not a defect of the lock. %v", "这是已知的局限，不是锁的缺陷。%v", l.Advice())
 }
 
 func (f *Finding) caveat() i18n.Text {
 	if f.Declared {
-		return i18n.Sprintf("The lock declares the limit %q: %v", "这把锁声明了局限“%v”：%v", string(f.Limit), limits[f.Limit])
+		return i18n.Sprintf("The lock declares the limit %q: %v", "这把锁声明了局限“%v”：%v", string(f.Limit), f.Limit.Advice())
 	}
 	return f.Limit.caveat()
 }

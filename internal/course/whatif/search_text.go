@@ -1,7 +1,6 @@
 package whatif
 
 import (
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
@@ -17,25 +16,11 @@ func title(st story.Story) i18n.Text {
 		return i18n.Sprintf("Broken by %v faults together", "%v 个故障叠加就会出错", n)
 	}
 	d := st.Deviations[0]
-	kind, _, _ := strings.Cut(d.String(), " ")
-	if noun := nouns[kind]; !noun.IsZero() {
-		return i18n.Sprintf("Broken by a %v of %v", "%v %v 就会出错", noun, d.Length)
+	class := search.ClassOf(d.Class)
+	if class.Threshold {
+		return i18n.Sprintf("Broken by a %v of %v", "%v %v 就会出错", class.Noun, d.Length)
 	}
-	cause, ok := causes[kind]
-	if !ok {
-		cause = i18n.New("one fault", "故障")
-	}
-	return i18n.Sprintf("Broken by %v", "一次%v就会出错", cause)
-}
-
-// causes name the faults without a length, by their first word.
-var causes = map[string]i18n.Text{
-	"crash":      i18n.New("a crash", "崩溃"),
-	"break":      i18n.New("a lost connection", "连接中断"),
-	"disconnect": i18n.New("a lost connection", "连接中断"),
-	"expire":     i18n.New("a lost session", "会话终止"),
-	"kill":       i18n.New("a restart", "重启"),
-	"save":       i18n.New("restoring a snapshot", "快照恢复"),
+	return i18n.Sprintf("Broken by a %v", "一次%v就会出错", class.Noun)
 }
 
 func lines(parts ...i18n.Text) i18n.Text { return join("\n", "\n", parts...) }
@@ -44,7 +29,7 @@ func (s *Search) describe(f *search.Finding) *catalog.SearchResult {
 	near := nearMiss(f)
 	f.Threshold = -1 // near says it in more detail than the sentence would
 	demand := i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(f.Violation.Invariant, lang) })
-	text := lines(f.Summary(), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand), i18n.Of(f.Limit.Text), near, s.scope())
+	text := lines(f.Summary(), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand), f.Limit.Advice(), near, s.scope())
 	return &catalog.SearchResult{
 		Title: catalog.WordsOf(title(f.Story)), Text: catalog.WordsOf(text), Found: true, More: true,
 		Change: s.with(f.Story).change, Step: firstDifference(s.base.Trace, f.Trace),

@@ -12,24 +12,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// nouns name the faults that get worse with their length.
-var nouns = map[string]i18n.Text{
-	"pause":     i18n.New("pause", "暂停"),
-	"delay":     i18n.New("delay", "延迟"),
-	"partition": i18n.New("partition", "失联"),
-	"block":     i18n.New("partition", "失联"),
-	"jump":      i18n.New("clock jump", "时钟跳变"),
-	"set-back":  i18n.New("clock jump", "时钟回拨"),
-	"offset":    i18n.New("clock offset", "时钟偏差"),
-}
-
 // Threshold finds the length from which the last fault breaks a further rule or, without
 // faults, from which the last parameter changes the broken rules. It doubles the length and
 // then bisects to 1 ms, so it can miss a narrow window. It returns nil if that fault or
 // parameter has no length. The errors are those of [Experiment.Run].
 func (x *Experiment) Threshold(ctx context.Context) (t *catalog.Threshold, err error) {
 	if n := len(x.change.If); n > 0 {
-		if last := x.parse(x.change.If[n-1]); len(last) == 1 && !nouns[last[0].Kind.Text].IsZero() {
+		if last := x.parse(x.change.If[n-1]); len(last) == 1 && search.ClassOfFault(last[0].Kind.Text).Threshold {
 			t, err = x.withFaults(x.change.If[:n-1]).faultThreshold(ctx, last[0])
 		}
 	} else if n := len(x.change.Set); n > 0 {
@@ -76,7 +65,7 @@ func (x *Experiment) faultThreshold(ctx context.Context, f script.Fault) (*catal
 		lengths = append(lengths, d)
 	}
 	slices.Sort(lengths)
-	noun := nouns[f.Kind.Text]
+	noun := search.ClassOfFault(f.Kind.Text).Noun
 	d, found := firstThatMatters(0, lengths, breaks)
 	if !found {
 		return &catalog.Threshold{Text: catalog.WordsOf(i18n.Sprintf("No %[2]v here broke a further rule (tried up to %[1]v).",

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"reflect"
 	"regexp"
 	"strconv"
 	"strings"
@@ -46,6 +47,10 @@ var exercises = []struct {
 	{Adapt(e12.New), Adapt(queuelock.New), `redis (restarts|is restored).* goes on waiting although the lock is free`},
 }
 
+// sameSolution maps an exercise to an earlier one with the same model solution. If their tasks are
+// equal too, one search checks both.
+var sameSolution = map[int]int{2: 1, 3: 1, 4: 1, 7: 5}
+
 func TestCheck_exercises(t *testing.T) {
 	for i, e := range exercises {
 		t.Run(strconv.Itoa(i+1), func(t *testing.T) {
@@ -55,6 +60,9 @@ func TestCheck_exercises(t *testing.T) {
 			wantFailure(t, v.Passed, v.Text, e.story)
 			if !strings.Contains(string(v.Recording), "func (m *Mutex) TryLock") {
 				t.Error("the recording lacks the learner's code")
+			}
+			if first, ok := sameSolution[i+1]; ok && reflect.DeepEqual(tasks[first], tasks[i+1]) {
+				return
 			}
 			v = Check(t.Context(), i+1, e.solution, i18n.English)
 			if t.Log(v.Text); !v.Passed {

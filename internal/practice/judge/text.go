@@ -19,7 +19,7 @@ func (j judge) passed(r *search.Report) practice.Verdict {
 	text := i18n.Sprintf("Solved: none of %d stories shows a defect. Each had at most one fault, so this is no proof.\n",
 		"通过：%d 个场景都没有暴露缺陷。每个场景最多只有一个故障，所以这并不是证明。\n", r.Tried.Runs())
 	if f := r.Best(); f != nil {
-		text = i18n.Sprintf("%v\nEven a correct lock has limits. %v\n", "%v\n正确的锁也有局限。%v\n", text, i18n.Of(f.Limit.Text))
+		text = i18n.Sprintf("%v\nEven a correct lock has limits. %v\n", "%v\n正确的锁也有局限。%v\n", text, f.Limit.Advice())
 	}
 	return practice.Verdict{Passed: true, Text: text.In(j.lang)}
 }
