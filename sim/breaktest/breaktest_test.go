@@ -60,7 +60,7 @@ func must[T any](v T, err error) T {
 
 func TestRun_savesAndReplays(t *testing.T) {
 	dir, wrong := t.TempDir(), homegrown.Lock("redis", homegrown.CleanUpDeletes)
-	try(t, wrong, Options{Dir: dir}).want(true, "removes A's lock", "lockstep play")
+	try(t, wrong, Options{Dir: dir, Runs: 30}).want(true, "removes A's lock", "lockstep play")
 	path := must(filepath.Glob(filepath.Join(dir, "*.scn")))[0]
 
 	saved := runner.Settings{Scenario: must(script.ParseFile(path))}

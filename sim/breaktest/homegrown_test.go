@@ -24,10 +24,10 @@ var found = map[homegrown.Mistake]struct {
 	homegrown.RenewalInSeconds:    {30, []string{"eventual-release"}},
 	homegrown.SelectThenWrite:     {30, []string{"only-owner-releases"}},
 	homegrown.LeaseAttachedLater:  {120, []string{"eventual-release"}},
-	homegrown.SessionWithoutTTL:   {120, []string{"eventual-release"}},
+	homegrown.SessionWithoutTTL:   {150, []string{"eventual-release", "It also breaks in these cases"}},
 	homegrown.TakeOverKeepsExpiry: {120, []string{"mutual-exclusion"}},
 	homegrown.ErrorMeansGranted:   {200, []string{"mutual-exclusion"}},
-	homegrown.DeadlineFromReply:   {400, []string{"mutual-exclusion", "It also breaks in these cases"}},
+	homegrown.DeadlineFromReply:   {400, []string{"mutual-exclusion"}},
 	homegrown.StaleLease:          {400, []string{"mutual-exclusion"}},
 	// A correct lock also has two believers after the store's clock has jumped, but only briefly.
 	homegrown.RenewalUnchecked: {400, []string{"no-false-renewal", "A keeps extending its lease"}},

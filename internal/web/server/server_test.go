@@ -102,7 +102,7 @@ func TestListen_portTaken(t *testing.T) {
 
 func TestJob_limits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &Server{jobs: newGate(2, 1)}
+		s := &Server{jobs: newLimiter(2, 1)}
 		began, ended := make(chan bool, 4), make(chan error, 4)
 		for range 4 {
 			go func() {
