@@ -14,8 +14,8 @@ const (
 	searchMemory     = 400 << 20 // bytes, on top of twice the live heap at the start
 )
 
-// collector counts the searches that are under way in this process.
-var collector struct {
+// gcTuning counts the searches that are under way in this process.
+var gcTuning struct {
 	sync.Mutex
 	searches int
 	tuned    bool
@@ -25,15 +25,15 @@ var collector struct {
 // setting lasts until every caller has called restore. A collector that the user has tuned, in
 // the environment or in code, is left alone.
 func collectRarely() (restore func()) {
-	collector.Lock()
-	defer collector.Unlock()
-	if collector.searches++; collector.searches == 1 {
-		collector.tuned = tuneCollector()
+	gcTuning.Lock()
+	defer gcTuning.Unlock()
+	if gcTuning.searches++; gcTuning.searches == 1 {
+		gcTuning.tuned = tuneCollector()
 	}
 	return func() {
-		collector.Lock()
-		defer collector.Unlock()
-		if collector.searches--; collector.searches == 0 && collector.tuned {
+		gcTuning.Lock()
+		defer gcTuning.Unlock()
+		if gcTuning.searches--; gcTuning.searches == 0 && gcTuning.tuned {
 			debug.SetGCPercent(defaultGCPercent)
 			debug.SetMemoryLimit(math.MaxInt64)
 		}
