@@ -6,39 +6,37 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// ByGrant is a [Resource] that tells apart two grants with the same token, by
-// their owners. A store that can lose its last writes can give a token out twice:
-// when a Redis primary dies before it was copied, the count is lost together
-// with the lock, and the next grant has the number of the lost one.
+// ByGrant is a [Resource] that uses the owner to distinguish grants with the same token.
+// A store that loses its latest writes can issue a token twice: if a Redis primary dies
+// before it has replicated, the counter is lost together with the lock.
 //
-// Of two such grants the one that writes first is served, and the other is told
-// that its token is stale, although nobody can say which of the two is older. So
-// no write of one is overwritten by the other; whether the right one was served
-// is for the store to answer. It is safe for concurrent use.
+// The grant that writes first wins, and the other gets a stale-token error, although
+// nobody knows which is older. So neither overwrites the other, but the winner may be the
+// wrong one. It is safe for concurrent use.
 type ByGrant struct {
 	*Resource
 	mu     sync.Mutex
 	owners map[string]string // by name: the owner of the last write
 }
 
-// NewByGrant makes a resource as [NewResource] does.
+// NewByGrant returns a ByGrant with a copy of initial.
 func NewByGrant(initial map[string]int64) *ByGrant {
 	return &ByGrant{Resource: NewResource(initial), owners: map[string]string{}}
 }
 
-// WriteAs is Write on behalf of the grant of owner. A token that another owner
-// has written with is a *[StaleError], too.
+// WriteAs is Write for the grant of owner. It also returns a *[StaleError] if another
+// owner has written with the same token.
 func (r *ByGrant) WriteAs(owner, name string, value int64, token lock.Token) error {
-	_, err := r.as(owner, name, token, func() (int64, error) { return value, r.Write(name, value, token) })
+	_, err := r.updateAs(owner, name, token, func() (int64, error) { return value, r.Write(name, value, token) })
 	return err
 }
 
-// AddAs is Add on behalf of the grant of owner, with the errors of WriteAs.
+// AddAs is Add for the grant of owner, with the errors of WriteAs.
 func (r *ByGrant) AddAs(owner, name string, delta int64, token lock.Token) (int64, error) {
-	return r.as(owner, name, token, func() (int64, error) { return r.Add(name, delta, token) })
+	return r.updateAs(owner, name, token, func() (int64, error) { return r.Add(name, delta, token) })
 }
 
-func (r *ByGrant) as(owner, name string, token lock.Token, update func() (int64, error)) (int64, error) {
+func (r *ByGrant) updateAs(owner, name string, token lock.Token, update func() (int64, error)) (int64, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	last, written := r.owners[name]

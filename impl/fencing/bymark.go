@@ -9,33 +9,32 @@ import (
 )
 
 var (
-	// ErrBegunSince: another grant has begun to work on what was to be written.
+	// ErrBegunSince means that another grant has called Begin since the writer did.
 	ErrBegunSince = errors.New("another has begun since")
-	// ErrNotBegun: there is no mark that the write could be made under.
+	// ErrNotBegun means that the write names no owner, or that nobody has called Begin.
 	ErrNotBegun = errors.New("the writer has left no mark")
 )
 
-// ByMark is a [Resource] for locks whose grants have no token, such as Redlock's.
-// A holder leaves the random owner of its grant as a mark when it begins, and
-// writes on the condition that its mark still stands. Salvatore Sanfilippo
-// proposes this in "Is Redlock safe?" (9 February 2016), https://antirez.com/news/101.
+// ByMark is a [Resource] for locks without tokens, such as Redlock. A holder first stores
+// its grant's random owner as a mark, and its writes succeed only while that mark is
+// unchanged. Salvatore Sanfilippo proposes this in "Is Redlock safe?" (9 February 2016),
+// https://antirez.com/news/101.
 //
-// So no write is made from a value that others have changed since it was read. But
-// a mark does not say which grant is the older one: a holder that was overtaken
-// before it began takes the place of its successor. Write and Add are refused, since
-// they name no owner. It is safe for concurrent use.
+// This prevents writes that are based on an outdated read. But marks have no order: a
+// holder that lost its lock before Begin overwrites its successor's mark. Write and Add
+// always fail, because they name no owner. It is safe for concurrent use.
 type ByMark struct {
 	*Resource
 	mu    sync.Mutex
-	marks map[string]string // by name: the owner that has begun last
+	marks map[string]string // by name: the owner of the latest Begin
 }
 
-// NewByMark makes a resource as [NewResource] does.
+// NewByMark returns a ByMark with a copy of initial.
 func NewByMark(initial map[string]int64) *ByMark {
 	return &ByMark{Resource: NewResource(initial), marks: map[string]string{}}
 }
 
-// Begin leaves the mark of owner on name and returns the value.
+// Begin marks name with owner and returns the value.
 func (r *ByMark) Begin(owner, name string) int64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -43,17 +42,16 @@ func (r *ByMark) Begin(owner, name string) int64 {
 	return r.Read(name)
 }
 
-// Write is refused with [ErrNotBegun]: it is made under no mark. Use WriteAs.
+// Write always returns [ErrNotBegun]. Use WriteAs.
 func (r *ByMark) Write(name string, _ int64, _ lock.Token) error { return notBegun(name) }
 
-// Add is refused as Write is. Use AddAs.
+// Add always returns [ErrNotBegun]. Use AddAs.
 func (r *ByMark) Add(name string, _ int64, _ lock.Token) (int64, error) {
 	return r.Read(name), notBegun(name)
 }
 
-// WriteAs sets the value on behalf of the grant of owner. Where the mark of another
-// stands, the error is [ErrBegunSince], and where none does [ErrNotBegun]; nothing
-// changes then.
+// WriteAs sets the value if name has the mark of owner. Otherwise it changes nothing and
+// returns [ErrBegunSince], or [ErrNotBegun] if there is no mark.
 func (r *ByMark) WriteAs(owner, name string, value int64, token lock.Token) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -63,7 +61,7 @@ func (r *ByMark) WriteAs(owner, name string, value int64, token lock.Token) erro
 	return r.Resource.Write(name, value, token)
 }
 
-// AddAs adds to the value on behalf of the grant of owner, with the errors of WriteAs.
+// AddAs adds to the value for the grant of owner, with the errors of WriteAs.
 func (r *ByMark) AddAs(owner, name string, delta int64, token lock.Token) (int64, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -15,7 +15,7 @@ import (
 type Entry struct {
 	Token lock.Token
 	Data  []byte
-	// ID tells apart entries with the same token and data; [Log.Append] sets it. A store
+	// ID distinguishes entries with the same token and data; [Log.Append] sets it. A store
 	// should keep it where readers of Data need not know it, such as in an object's metadata.
 	ID string `json:",omitempty"`
 }
@@ -70,7 +70,7 @@ func NewLog(name string, store LogStore) *Log { return &Log{name: name, store: s
 // log has an entry with a higher token. After any other error the entry may have been
 // stored, and appending it again may store it twice.
 //
-// A store's client that repeats a create after a lost reply finds the number taken. Append
+// A store's client that retries a create after a lost reply finds the number taken. Append
 // then recognises its own entry, within the limits of the store:
 //
 //   - Without [Entry.ID], it compares token and data. Two handles with one token must then

@@ -1,14 +1,9 @@
-// Package fencing is the side of the protected resource: it refuses what comes
-// from a holder that has been overtaken.
+// Package fencing protects a resource from holders that have lost their lock. Every write
+// carries the grant's fencing token or, if the lock has none, its owner ([ByMark]).
 //
-// What belongs here: resources that check with every write under which grant it is
-// made, by the token of the lock or, where it has none, by a mark ([ByMark]). What
-// does not: locks, and resources that check nothing (package antipattern).
-//
-// A lock cannot stop a holder that was paused for longer than its lease and
-// writes when it wakes. The resource can, if every grant carries a token that
-// only grows and every write brings the token along: see Martin Kleppmann, "How
-// to do distributed locking" (8 February 2016),
+// A lock cannot stop a holder that pauses beyond its lease and then writes. The resource
+// can, if tokens only grow and it checks the token of every write: see Martin Kleppmann,
+// "How to do distributed locking" (8 February 2016),
 // https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html.
 package fencing
 
@@ -21,19 +16,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// ErrStale: a write with a token smaller than one that the resource has seen.
-// It comes as a *[StaleError].
+// ErrStale means that a write had a smaller token than an earlier one. The error is a
+// *[StaleError].
 var ErrStale = errors.New("stale fencing token")
 
-// StaleError says which write was refused. errors.Is finds [ErrStale] in it.
+// StaleError describes a refused write. It matches [ErrStale].
 type StaleError struct {
 	// Name is the register that was to be written.
 	Name string
-	// Token is the one that came with the write, Seen the largest that came
-	// before.
+	// Token is the write's token, and Seen the largest earlier one.
 	Token, Seen lock.Token
-	// By is the owner that wrote with the same token before, where a [ByGrant]
-	// refused it for that.
+	// By is set by [ByGrant]: the owner that has already written with the same token.
 	By string
 }
 
@@ -48,9 +41,9 @@ func (e *StaleError) Error() string {
 // Is makes errors.Is(err, ErrStale) true.
 func (e *StaleError) Is(target error) bool { return target == ErrStale }
 
-// Resource is a store of named numbers that accepts a write only with a token
-// not smaller than any that it has seen for that name. The check and the write
-// are one step. It is safe for concurrent use.
+// Resource stores named numbers, and refuses a write whose token is smaller than an
+// earlier one for that name. The check and the write are atomic. It is safe for
+// concurrent use.
 //
 // Equal tokens are accepted, because a holder may write more than once.
 type Resource struct {
@@ -59,18 +52,16 @@ type Resource struct {
 	seen   map[string]lock.Token
 }
 
-// NewResource makes a resource with the given values, which it copies. A name
-// without a value reads as 0.
+// NewResource returns a Resource with a copy of initial. Other names read as 0.
 func NewResource(initial map[string]int64) *Resource {
 	values := make(map[string]int64, len(initial))
 	maps.Copy(values, initial)
 	return &Resource{values: values, seen: make(map[string]lock.Token)}
 }
 
-// Read returns the value of name. Reading needs no token: a stale holder that
-// acts on what it has read must write, and that is where it is found out. But a
-// read does not show a token either: until the reader writes, a late write of the
-// holder before it is accepted.
+// Read returns the value of name. It needs no token, because a stale holder is caught
+// when it writes. A read does not raise the fence either: until the reader writes, a late
+// write of the previous holder is accepted.
 func (r *Resource) Read(name string) int64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -91,8 +82,8 @@ func (r *Resource) Write(name string, value int64, token lock.Token) error {
 	return err
 }
 
-// Add adds delta to name and returns the new value. A refused one changes
-// nothing and returns the value as it stands with a *[StaleError].
+// Add adds delta to name and returns the new value. A refused Add changes nothing and
+// returns the current value with a *[StaleError].
 func (r *Resource) Add(name string, delta int64, token lock.Token) (int64, error) {
 	return r.update(name, token, func(v int64) int64 { return v + delta })
 }

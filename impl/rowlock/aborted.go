@@ -28,7 +28,7 @@ func (t *Tx) usable(ctx context.Context) error {
 }
 
 // isOpen sends a statement that the database refuses inside a transaction. If it is
-// accepted, the ROLLBACK that follows takes it back.
+// accepted, the ROLLBACK that follows reverts it.
 func (t *Tx) isOpen(ctx context.Context) bool {
 	ctx, cancel := t.db.detached(ctx)
 	defer cancel()

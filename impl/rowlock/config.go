@@ -1,12 +1,12 @@
 package rowlock
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"regexp"
 	"sync/atomic"
 	"time"
 
@@ -16,43 +16,39 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// The errors of transactions that lock rows. Test for them with errors.Is; the
-// database's own error is joined.
+// The errors of transactions that lock rows. Test for them with errors.Is; they are
+// joined with the database's own error.
 var (
-	// ErrBusy: NOWAIT found the row locked by another transaction.
+	// ErrBusy means that NOWAIT found the row locked by another transaction.
 	ErrBusy = errors.New("row is locked")
 
-	// ErrWaitTimeout: the row was still locked when the bounded wait was over.
+	// ErrWaitTimeout means that the row was still locked at the end of a bounded wait.
 	ErrWaitTimeout = errors.New("lock wait timed out")
 
-	// ErrAborted: the transaction goes on after an error that has undone it.
+	// ErrAborted means that an earlier error has rolled the transaction back.
 	ErrAborted = errors.New("transaction aborted by an earlier error")
 
-	// ErrNoRow: the row to be locked does not exist.
+	// ErrNoRow means that the row to be locked does not exist.
 	ErrNoRow = errors.New("no such row")
 )
 
-// Config says how transactions behave. Only Dialect must be given.
+// Config contains the settings of a [DB]. Only Dialect is required.
 type Config struct {
-	// Dialect fits the database: dialect.SQLite(), dialect.Postgres() or
-	// dialect.MySQL().
+	// Dialect is dialect.SQLite(), dialect.Postgres() or dialect.MySQL().
 	Dialect dialect.Dialect
 
-	// Clock is what the pauses between two tries are taken on. Nil means the
-	// real one.
+	// Clock times the pauses between tries. Nil means the real one.
 	Clock clock.Clock
 
-	// Tries bounds how often a transaction is run that the database undoes as
-	// the victim of a deadlock or of a serialization failure. Zero means 5.
+	// Tries limits how often a transaction runs if deadlocks or serialization failures roll
+	// it back. Zero means 5.
 	Tries int
 
-	// RequestTimeout bounds the statements that this package sends of its own
-	// accord when the caller's context has ended, such as ROLLBACK. Zero means
-	// 3 s.
+	// RequestTimeout limits the statements that are sent even after the caller's context
+	// has ended, such as ROLLBACK. Zero means 3 s.
 	RequestTimeout time.Duration
 
-	// Rand returns a number in [0, 1) for the spread of the pauses. Nil means
-	// math/rand/v2.
+	// Rand returns a number in [0, 1) for the jitter of the pauses. Nil means math/rand/v2.
 	Rand func() float64
 
 	// ReadCommitted runs transactions at READ COMMITTED instead of the connection's
@@ -62,13 +58,8 @@ type Config struct {
 	ReadCommitted bool
 }
 
-const (
-	defaultTries          = 5
-	defaultRequestTimeout = 3 * time.Second
-	// The pauses after a deadlock: long enough for the other transaction to
-	// end, which is a short one if it is like this one.
-	pauseMin, pauseMax = 2 * time.Millisecond, 100 * time.Millisecond
-)
+// The pauses after a deadlock are long enough for another short transaction to end.
+const pauseMin, pauseMax = 2 * time.Millisecond, 100 * time.Millisecond
 
 // DB runs transactions that lock rows. It is safe for concurrent use.
 type DB struct {
@@ -78,8 +69,7 @@ type DB struct {
 	autocommits *atomic.Bool
 }
 
-// New makes a DB. It sends nothing. A setting that cannot work is
-// lock.ErrInvalid.
+// New returns a DB and sends nothing. A bad setting is lock.ErrInvalid.
 func New(db *sql.DB, cfg Config) (*DB, error) {
 	switch {
 	case db == nil:
@@ -91,12 +81,8 @@ func New(db *sql.DB, cfg Config) (*DB, error) {
 			lock.ErrInvalid, cfg.Tries, cfg.RequestTimeout)
 	}
 	cfg.Clock = clock.Or(cfg.Clock)
-	if cfg.Tries == 0 {
-		cfg.Tries = defaultTries
-	}
-	if cfg.RequestTimeout == 0 {
-		cfg.RequestTimeout = defaultRequestTimeout
-	}
+	cfg.Tries = cmp.Or(cfg.Tries, 5)
+	cfg.RequestTimeout = cmp.Or(cfg.RequestTimeout, 3*time.Second)
 	if cfg.Rand == nil {
 		cfg.Rand = rand.Float64
 	}
@@ -105,12 +91,12 @@ func New(db *sql.DB, cfg Config) (*DB, error) {
 	return d, nil
 }
 
-// Dialect is the dialect of the database.
+// Dialect returns the dialect of the database.
 func (d *DB) Dialect() dialect.Dialect { return d.cfg.Dialect }
 
-// Exec carries out one statement in a transaction of its own, and returns how
-// many rows it changed. The notation is that of [Tx], without {lock}.
-// On MySQL the first call asks whether autocommit is off, which is lock.ErrUnsafeServer.
+// Exec runs one statement in its own transaction, and returns how many rows it changed.
+// The notation is that of [Tx], without {lock}. On MySQL the first call checks
+// autocommit; if it is off, the error is lock.ErrUnsafeServer.
 func (d *DB) Exec(ctx context.Context, statement string, args ...any) (changed int64, err error) {
 	if err := d.requireAutocommit(ctx); err != nil {
 		return 0, err
@@ -149,23 +135,4 @@ func (d *DB) One(ctx context.Context, query string, args []any, dest ...any) err
 // detached returns the context for a request that the caller must not cut short.
 func (d *DB) detached(ctx context.Context) (context.Context, context.CancelFunc) {
 	return d.cfg.Clock.WithTimeout(context.WithoutCancel(ctx), d.cfg.RequestTimeout)
-}
-
-func (d *DB) backoff() *sqlengine.Backoff {
-	return &sqlengine.Backoff{Min: pauseMin, Max: pauseMax, Rand: d.cfg.Rand}
-}
-
-// tableName allows what needs no quoting in any of the databases.
-var tableName = regexp.MustCompile(`^([A-Za-z_][A-Za-z0-9_]{0,40}\.)?[A-Za-z_][A-Za-z0-9_]{0,40}$`)
-
-// checkTable returns the table of that name, or the default for an empty one.
-func checkTable(name, otherwise string) (string, error) {
-	switch {
-	case name == "":
-		return otherwise, nil
-	case !tableName.MatchString(name):
-		return "", fmt.Errorf("rowlock: %w: table name %q: use up to 41 letters, digits and underscores, "+
-			"after a schema and a dot if need be", lock.ErrInvalid, name)
-	}
-	return name, nil
 }

@@ -1,33 +1,31 @@
-// Package rowlock locks with the rows of a database themselves, and holds the
-// lock for as long as a transaction lasts.
+// Package rowlock uses a database's row locks, which last as long as a transaction.
 //
-// [DB.InTx] runs a short transaction whose SELECTs may lock what they read: with
-// a bounded wait, without a wait (NOWAIT), or passing over what is locked (SKIP
-// LOCKED). [Stock] and [Queue] show what that is good for. [Record] is a lock
-// that outlives the transaction, kept in a row with a lease; it can be
-// re-entered. [Mutex] holds a transaction open for as long as the lock is held, and
-// [InLease] writes in that transaction.
+// [DB.InTx] runs a short transaction whose SELECTs may lock their rows: with a bounded
+// wait, with NOWAIT, or with SKIP LOCKED. [Stock] and [Queue] are examples. [Mutex] keeps
+// a transaction open while the lock is held, and [InLease] writes in that transaction.
+// [Record] is a reentrant lease, stored in a row, that outlives the transaction.
 //
-// The database frees the rows of a holder when its connection ends: at once for
-// a process that dies between two statements, after the statement for one that
-// dies during it, but only after a time-out of TCP or of the server when the
-// holder's host is lost or cut off. Set the server's keep-alive
+// The database frees a holder's rows when its connection ends. If the process dies, that
+// happens at once, or at the end of a running statement. If its host is lost or cut off,
+// it takes a timeout of TCP or of the server. Set the server's keep-alive
 // (tcp_keepalives_idle on PostgreSQL) and its limit for idle transactions
-// (idle_in_transaction_session_timeout, idle_transaction_timeout on MariaDB)
-// accordingly.
+// (idle_in_transaction_session_timeout, idle_transaction_timeout on MariaDB) accordingly.
 //
-// All clients must use one writing node: Galera and multi-primary Group Replication
-// do not share row locks, so each node would grant the lock. MySQL tables must use
-// InnoDB.
+// All clients must use one writing node: Galera and multi-primary Group Replication do
+// not share row locks, so each node would grant the lock. MySQL tables must use InnoDB.
 //
-// An index must lead to the rows. Without one InnoDB locks every row that it
-// looks at; PostgreSQL locks only those that match.
+// Select the rows through an index. Without one InnoDB locks every row that it scans;
+// PostgreSQL locks only those that match.
 //
-// SQLite has no locks on rows. Its transactions here begin as immediate ones,
-// which lock the whole database: [Within] and [NoWait] behave as elsewhere, only
-// coarser, there is never a locked row to skip, and [Mutex] is not supported.
+// SQLite has no row locks, so transactions use BEGIN IMMEDIATE, which locks the whole
+// database. [Within] and [NoWait] apply to that lock, there is never a locked row to
+// skip, and [Mutex] is not supported.
 //
-// What belongs here: locks on rows of business data and the transactions around
-// them. What does not: a lock table on its own (package sqllock, which needs one
-// statement where [Record] needs a transaction).
+// # Read in this order
+//
+//  1. stock.go: SELECT … FOR UPDATE in use.
+//  2. wait.go, intx.go and tx.go: the wait, and the transaction around it.
+//  3. mutex.go and mutexrow.go, then ../internal/pinned/attempt.go: the open transaction
+//     as a lock.
+//  4. record.go and recordprotocol.go: the reentrant lease.
 package rowlock

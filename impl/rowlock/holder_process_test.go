@@ -105,7 +105,7 @@ func killedRowHolder(t *testing.T, w *world) {
 // its row. A holder that gives signs of life is not meant by it.
 func stoppedRowHolder(t *testing.T, w *world) {
 	m := w.mutex(t, rowlock.MutexConfig{})
-	h := holdertest.Start(t, key, "row", w.table("rows"), w.Name, w.limited())
+	h := holdertest.Start(t, key, "row", w.table("rows"), w.Name, w.withTimeout())
 	ctx, cancel := context.WithTimeout(t.Context(), 2*idleLimit)
 	defer cancel()
 	_, err := m.Acquire(ctx, key)
@@ -123,7 +123,7 @@ func stoppedRowHolder(t *testing.T, w *world) {
 }
 
 // limited is the address of the server with a limit for idle transactions.
-func (w *world) limited() string {
+func (w *world) withTimeout() string {
 	if w.Kind() == dialect.KindPostgres {
 		return fmt.Sprintf("%s&idle_in_transaction_session_timeout=%d", w.Server.DSN(), idleLimit.Milliseconds())
 	}

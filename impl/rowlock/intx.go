@@ -11,18 +11,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// InTx runs work in a transaction and commits it if work returns nil. Otherwise
-// everything is undone, the rows are free again, and the error is that of work.
+// InTx runs work in a transaction and commits if work returns nil. Otherwise it rolls
+// back and returns the error of work.
 //
-// A transaction that the database undoes as the victim of a deadlock or of a
-// serialization failure is run again from its beginning, so what work does
-// outside the transaction it must be able to do twice. When the connection
-// breaks during the commit, the error is also lock.ErrUnknownOutcome.
+// After a deadlock or a serialization failure InTx retries the whole transaction, so any
+// effect of work outside it must be safe to repeat. If the connection breaks during the
+// commit, the error is also lock.ErrUnknownOutcome.
 //
 // Only ctx limits how long InTx waits for an answer, so give it a deadline.
 //
-// Keep the work short: it occupies a connection of the pool, and whoever wants
-// the same rows waits. A call to another service does not belong in it.
+// Keep work short, and do not call other services from it: it occupies a connection of
+// the pool, and blocks other transactions that need the same rows.
 func (d *DB) InTx(ctx context.Context, w Wait, work func(context.Context, *Tx) error) error {
 	err := d.inTx(ctx, w, work)
 	var c commitError
@@ -39,16 +38,18 @@ func (e commitError) Error() string { return fmt.Sprintf("rowlock: commit: %v", 
 
 func (e commitError) Unwrap() error { return e.cause }
 
-// inTx is InTx for callers that find out about a broken commit themselves.
+// inTx is InTx for callers that handle an unanswered commit themselves.
 func (d *DB) inTx(ctx context.Context, w Wait, work func(context.Context, *Tx) error) error {
-	_, err := sqlengine.Retry(ctx, d.cfg.Clock, d.backoff(), d.cfg.Tries, d.isVictim,
-		func(ctx context.Context) (struct{}, error) { return struct{}{}, d.once(ctx, w, work) })
+	pause := &sqlengine.Backoff{Min: pauseMin, Max: pauseMax, Rand: d.cfg.Rand}
+	_, err := sqlengine.Retry(ctx, d.cfg.Clock, pause, d.cfg.Tries, d.isVictim,
+		func(ctx context.Context) (struct{}, error) { return struct{}{}, d.runOnce(ctx, w, work) })
 	return err
 }
 
+// isVictim reports whether a deadlock or a conflict has rolled the transaction back.
 func (d *DB) isVictim(err error) bool { return d.cfg.Dialect.Class(err) == dialect.Retry }
 
-func (d *DB) once(ctx context.Context, w Wait, work func(context.Context, *Tx) error) (err error) {
+func (d *DB) runOnce(ctx context.Context, w Wait, work func(context.Context, *Tx) error) (err error) {
 	tx, err := d.begin(ctx, w)
 	if err != nil {
 		return fmt.Errorf("rowlock: begin: %w", err)
@@ -93,7 +94,7 @@ func (d *DB) beginOnce(ctx context.Context, w Wait) (_ *Tx, lost bool, _ error) 
 	}
 	tx := &Tx{db: d, conn: conn, wait: w, script: w.script(d.cfg)}
 	if d.cfg.Dialect.Kind() == dialect.KindSQLite {
-		err = tx.boundSQLite(ctx)
+		err = tx.setBusyTimeout(ctx)
 	}
 	if err == nil {
 		err = tx.send(ctx, slices.Concat(tx.script.setUp, tx.script.begin)...)
@@ -104,15 +105,15 @@ func (d *DB) beginOnce(ctx context.Context, w Wait) (_ *Tx, lost bool, _ error) 
 	return tx, false, nil
 }
 
-// boundSQLite sets how long SQLite waits for the database, and notes what it was
-// before. It can only be set to a number, hence the question.
-func (t *Tx) boundSQLite(ctx context.Context) error {
+// setBusyTimeout sets how long SQLite waits for the database. It reads the old value
+// first, because PRAGMA can only restore a literal number.
+func (t *Tx) setBusyTimeout(ctx context.Context) error {
 	var before int64
 	if err := t.conn.QueryRowContext(ctx, "PRAGMA busy_timeout").Scan(&before); err != nil {
 		return err
 	}
 	limit := t.wait.millis()
-	if t.wait.how == atOnce {
+	if t.wait.mode == noWait {
 		limit = 0
 	}
 	t.script.end = []string{fmt.Sprintf("PRAGMA busy_timeout = %d", before)}
@@ -124,7 +125,7 @@ func (t *Tx) commit(ctx context.Context) error {
 	if _, err := t.conn.ExecContext(ctx, "COMMIT"); err != nil {
 		return commitError{err}
 	}
-	t.giveBack(ctx)
+	t.returnConn(ctx)
 	return nil
 }
 
@@ -134,22 +135,23 @@ func (t *Tx) rollback(ctx context.Context) bool {
 	ctx, cancel := t.db.detached(ctx)
 	defer cancel()
 	_, err := t.conn.ExecContext(ctx, "ROLLBACK")
-	if err != nil && !t.nothingToUndo(err) {
+	if err != nil && !t.noTransaction(err) {
 		sqlengine.Discard(t.conn)
 		return false
 	}
-	t.giveBack(ctx)
+	t.returnConn(ctx)
 	return true
 }
 
-// nothingToUndo: SQLite calls it an error when no transaction is under way, as
-// after a BEGIN that found the database busy.
-func (t *Tx) nothingToUndo(err error) bool {
+// noTransaction reports whether err is SQLite's refusal of a ROLLBACK outside a
+// transaction, as after a BEGIN that found the database busy.
+func (t *Tx) noTransaction(err error) bool {
 	return t.db.cfg.Dialect.Kind() == dialect.KindSQLite && t.db.cfg.Dialect.Class(err) == dialect.Rejected
 }
 
-// giveBack returns the connection to the pool as it was, or not at all.
-func (t *Tx) giveBack(ctx context.Context) {
+// returnConn restores the connection's settings and returns it to the pool. If that
+// fails, it closes the connection.
+func (t *Tx) returnConn(ctx context.Context) {
 	if t.send(ctx, t.script.end...) != nil {
 		sqlengine.Discard(t.conn)
 		return

@@ -13,9 +13,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// MutexConfig says how a [Mutex] behaves. Only Dialect must be given.
+// MutexConfig contains the settings of a [Mutex]. Only Dialect is required.
 type MutexConfig struct {
-	// Dialect fits the database: dialect.Postgres() or dialect.MySQL().
+	// Dialect is dialect.Postgres() or dialect.MySQL().
 	Dialect dialect.Dialect
 
 	// Table is the name of the table. Empty means "lockstep_rows".
@@ -37,7 +37,7 @@ type MutexConfig struct {
 	// again. MySQL rounds it up to whole seconds. Zero means 1 s.
 	Slice time.Duration
 
-	// NewOwner makes the identity of a grant. Nil means 26 characters with 128
+	// NewOwner returns the identity of a grant. Nil means 26 characters with 128
 	// random bits from crypto/rand.
 	NewOwner func() string
 }
@@ -48,9 +48,9 @@ type MutexConfig struct {
 // a holder notices within [MutexConfig.CheckEvery]. lock.WithTTL and
 // lock.WithFixedLease are lock.ErrInvalid.
 //
-// There is no fencing token: a count that is raised in the transaction would be
-// taken back with it when the holder dies, and be given out again. Write what the
-// lock protects with [InLease] instead, and it is taken back as well.
+// There is no fencing token: a counter incremented in the transaction would roll back
+// when the holder dies, and repeat its value. Write the protected data with [InLease]
+// instead, so that it rolls back too.
 //
 // Each holder and each waiter occupies a connection, so give the mutex its own
 // pool. A waiter that gives up briefly needs one more, to cancel its statement.
@@ -68,8 +68,8 @@ type Mutex struct {
 	locker *pinned.Locker
 }
 
-// NewMutex makes a mutex. It sends nothing. A setting that cannot work is
-// lock.ErrInvalid; SQLite, which has no row to lock, is errors.ErrUnsupported.
+// NewMutex returns a Mutex and sends nothing. A bad setting is lock.ErrInvalid; SQLite,
+// which has no row locks, is errors.ErrUnsupported.
 func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	rows, err := New(db, Config{
 		Dialect: cfg.Dialect, Clock: cfg.Clock, RequestTimeout: cfg.RequestTimeout,
@@ -78,7 +78,7 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	if err != nil {
 		return nil, err
 	}
-	table, err := checkTable(cfg.Table, "lockstep_rows")
+	table, err := sqlengine.TableName("rowlock", cfg.Table, "lockstep_rows")
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func (m *Mutex) CreateSchema(ctx context.Context) error {
 	err := m.db.createSchema(ctx, map[string]string{"table": m.table},
 		"CREATE TABLE IF NOT EXISTS {table} (name {name} NOT NULL PRIMARY KEY)")
 	if err == nil {
-		m.locker.Wrote()
+		m.locker.NoteWrite()
 	}
 	return err
 }

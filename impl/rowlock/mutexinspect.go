@@ -30,7 +30,7 @@ func (m *Mutex) Inspect(ctx context.Context, key string) (state lock.State, err 
 
 func (m *Mutex) holders(ctx context.Context, key string) ([]lock.Holder, error) {
 	if m.db.Dialect().Kind() == dialect.KindMySQL {
-		// NOWAIT would not do: MariaDB gives the same error for a locked table.
+		// NOWAIT is ambiguous: MariaDB gives the same error for a locked table.
 		query := inTable(m.table, "SELECT 1 FROM {table} WHERE name = ?")
 		if err := m.db.One(ctx, query, []any{key}, new(int)); err != nil {
 			return nil, err

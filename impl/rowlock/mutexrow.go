@@ -60,7 +60,7 @@ func (s *rowSession) Owner() string                    { return s.protocol.newOw
 func (s *rowSession) Check(ctx context.Context) error  { return s.protocol.server.check(ctx, s.tx.conn) }
 func (s *rowSession) Unlock(ctx context.Context) error { return s.tx.send(ctx, "COMMIT") }
 func (s *rowSession) Undo(ctx context.Context) error   { return s.tx.send(ctx, "ROLLBACK") }
-func (s *rowSession) GiveBack(ctx context.Context)     { s.tx.giveBack(ctx) }
+func (s *rowSession) ReturnConn(ctx context.Context)   { s.tx.returnConn(ctx) }
 
 func (s *rowSession) Lock(ctx context.Context, tag string) error {
 	err := s.lockRow(ctx, s.tx.wait, tag)
@@ -73,10 +73,10 @@ func (s *rowSession) Lock(ctx context.Context, tag string) error {
 	case err == nil:
 		return nil
 	case s.tx.db.isVictim(err), errors.Is(err, sql.ErrNoRows): // an operator may delete the new row
-		return fmt.Errorf("%w: %w", pinned.ErrAgain, err)
+		return fmt.Errorf("%w: %w", pinned.ErrRetry, err)
 	case !s.isBusy(err):
 		return err
-	case s.tx.wait.how == atOnce && !s.protocol.server.blamesRow(err):
+	case s.tx.wait.mode == noWait && !s.protocol.server.isRowLocked(err):
 		return s.lockUnlessHeld(ctx, err)
 	}
 	return s.held(err)
@@ -92,8 +92,8 @@ func (s *rowSession) lockRow(ctx context.Context, w Wait, tag string) error {
 	return s.protocol.server.lock(ctx, s.tx.conn, s.protocol.table, s.key, w.clause(s.tx.Dialect().Kind())+tag)
 }
 
-// lockUnlessHeld follows an error that may mean a locked row or a locked table. SKIP
-// LOCKED tells them apart: it passes over the row, but waits for the table.
+// lockUnlessHeld handles an error that may mean a locked row or a locked table. SKIP
+// LOCKED distinguishes them: it skips the row, but waits for the table.
 func (s *rowSession) lockUnlessHeld(ctx context.Context, busy error) error {
 	t := s.tx
 	err := t.send(ctx, append([]string{"ROLLBACK"}, t.script.begin...)...)
@@ -107,7 +107,7 @@ func (s *rowSession) lockUnlessHeld(ctx context.Context, busy error) error {
 	}
 	switch {
 	case errors.Is(err, sql.ErrNoRows): // it was the insert that had to wait
-		return fmt.Errorf("%w: %w", pinned.ErrAgain, busy)
+		return fmt.Errorf("%w: %w", pinned.ErrRetry, busy)
 	case s.isBusy(err):
 		return fmt.Errorf("%w: %w", pinned.ErrTableLocked, err)
 	}
@@ -131,7 +131,7 @@ func (s *rowSession) findRow(ctx context.Context) error {
 func (s *rowSession) createRow(ctx context.Context, tag string) error {
 	t := s.tx
 	var setUp []string
-	if t.wait.how == atOnce && t.Dialect().Kind() == dialect.KindMySQL {
+	if t.wait.mode == noWait && t.Dialect().Kind() == dialect.KindMySQL {
 		// The insert waits if another client has just created and locked the row.
 		// It has no NOWAIT, so it gets the shortest bound.
 		t.script = Within(time.Second).script(t.db.cfg)

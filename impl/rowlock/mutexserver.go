@@ -18,8 +18,8 @@ type rowServer interface {
 	lock(ctx context.Context, conn *sql.Conn, table, key, clause string) error
 	// check returns an error unless the connection still has its locks.
 	check(ctx context.Context, conn *sql.Conn) error
-	// blamesRow reports whether an error of class dialect.Busy rules out a locked table.
-	blamesRow(busy error) bool
+	// isRowLocked reports whether an error of class dialect.Busy rules out a locked table.
+	isRowLocked(busy error) bool
 }
 
 // postgresRows leaves the holding transaction without a snapshot. CREATE INDEX
@@ -47,8 +47,8 @@ func (postgresRows) check(ctx context.Context, conn *sql.Conn) error {
 	return err
 }
 
-// blamesRow knows the English message only; another language costs more requests.
-func (postgresRows) blamesRow(busy error) bool {
+// isRowLocked knows the English message only; another language costs more requests.
+func (postgresRows) isRowLocked(busy error) bool {
 	return strings.Contains(busy.Error(), "could not obtain lock on row")
 }
 
@@ -69,7 +69,7 @@ func (mysqlRows) check(ctx context.Context, conn *sql.Conn) error {
 	return requirePrimary(conn.QueryRowContext(ctx, mysqlIsPrimary))
 }
 
-func (mysqlRows) blamesRow(busy error) bool {
+func (mysqlRows) isRowLocked(busy error) bool {
 	e, ok := errors.AsType[*mysql.MySQLError](busy)
 	return ok && e.Number == mysqlNoWait
 }

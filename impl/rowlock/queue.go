@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// Queue hands out things that are all alike, such as coupons or jobs, one row
-// each: the example of SKIP LOCKED. Every worker takes other rows than those
-// that are being taken at the same time, and waits for nobody.
+// Queue hands out interchangeable rows, such as coupons or jobs. It is the example of
+// SKIP LOCKED: concurrent workers take different rows and never wait.
 type Queue struct {
 	db    *DB
 	table string
@@ -22,9 +22,9 @@ type Coupon struct {
 	Code string
 }
 
-// NewQueue makes a queue in the given table; empty means "lockstep_coupons".
+// NewQueue returns a Queue in the given table; empty means "lockstep_coupons".
 func NewQueue(db *DB, table string) (*Queue, error) {
-	table, err := checkTable(table, "lockstep_coupons")
+	table, err := sqlengine.TableName("rowlock", table, "lockstep_coupons")
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +44,7 @@ id BIGINT NOT NULL PRIMARY KEY GENERATED ALWAYS AS IDENTITY,
 code TEXT NOT NULL,
 taken_by TEXT NOT NULL DEFAULT ''
 )`,
-	// The index keeps the search from locking what has been taken.
+	// The index keeps the search from locking rows that are taken.
 	dialect.KindMySQL: `
 CREATE TABLE IF NOT EXISTS {table} (
 id BIGINT NOT NULL PRIMARY KEY AUTO_INCREMENT,
@@ -62,7 +62,7 @@ func (q *Queue) CreateSchema(ctx context.Context) error {
 
 // Put adds a coupon. A code over 255 bytes is lock.ErrInvalid on MySQL.
 func (q *Queue) Put(ctx context.Context, code string) error {
-	err := q.db.fits("code", code)
+	err := q.db.checkLength("code", code)
 	if err == nil {
 		_, err = q.db.Exec(ctx, inTable(q.table, "INSERT INTO {table} (code) VALUES (?)"), code)
 	}
@@ -72,17 +72,16 @@ func (q *Queue) Put(ctx context.Context, code string) error {
 	return nil
 }
 
-// Take gives up to n coupons to the worker, the oldest that nobody else is
-// taking at this moment. None is given twice; fewer than n, or none, means that
-// no others could be had, though one may come back when another transaction
-// fails. With another w than [SkipLocked] all workers queue for the same first
-// row.
+// Take assigns up to n of the oldest unlocked coupons to the worker. No coupon is
+// assigned twice. Fewer than n means that no more were available, though a failed
+// transaction may return some. Unless w is [SkipLocked], all workers wait for the same
+// first row.
 func (q *Queue) Take(ctx context.Context, worker string, n int, w Wait) (taken []Coupon, err error) {
-	if err := q.db.fits("worker", worker); err != nil {
+	if err := q.db.checkLength("worker", worker); err != nil {
 		return nil, fmt.Errorf("rowlock: take coupons: %w", err)
 	}
 	err = q.db.InTx(ctx, w, func(ctx context.Context, tx *Tx) error {
-		taken = nil // the transaction may be run again
+		taken = nil // the transaction may be retried
 		if err := q.lock(ctx, tx, n, &taken); err != nil || len(taken) == 0 {
 			return err
 		}

@@ -9,41 +9,41 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// record is a row as it is found, locked until the transaction ends.
+// record is a lock's row, read under a row lock.
 type record struct {
 	owner string
 	token lock.Token
 	free  bool // has no owner, or its lease is over by the database's clock
 }
 
-func (r record) heldBy(c sqlengine.Claim) bool { return !r.free && r.owner == c.Owner }
+func (r record) heldBy(spec sqlengine.LeaseSpec) bool { return !r.free && r.owner == spec.Owner }
 
 func (p recordProtocol) read(ctx context.Context, tx *Tx, key string) (r record, err error) {
-	r.free = true // should it not exist
-	err = tx.One(ctx, p.name("SELECT owner, token, CASE WHEN owner = '' OR expires_ms < {now} THEN 1 ELSE 0 END AS free "+
+	r.free = true // in case the row is missing
+	err = tx.One(ctx, p.sql("SELECT owner, token, CASE WHEN owner = '' OR expires_ms < {now} THEN 1 ELSE 0 END AS free "+
 		"FROM {table} WHERE name = ? {lock}"), []any{key}, &r.owner, &r.token, &r.free)
 	return r, err
 }
 
-// takeOver makes the claim's owner the only one, whoever was there before.
-func (p recordProtocol) takeOver(ctx context.Context, tx *Tx, c sqlengine.Claim) error {
-	_, err := tx.Exec(ctx, p.name("UPDATE {table} SET owner = ?, token = token + 1, expires_ms = {now} + ? "+
-		"WHERE name = ?"), c.Owner, c.Millis(), c.Key)
+// takeOver replaces the row's owner and drops the previous owner's holds.
+func (p recordProtocol) takeOver(ctx context.Context, tx *Tx, spec sqlengine.LeaseSpec) error {
+	_, err := tx.Exec(ctx, p.sql("UPDATE {table} SET owner = ?, token = token + 1, expires_ms = {now} + ? "+
+		"WHERE name = ?"), spec.Owner, spec.Millis(), spec.Key)
 	if err != nil {
 		return err
 	}
-	return p.dropHolds(ctx, tx, c.Key)
+	return p.dropHolds(ctx, tx, spec.Key)
 }
 
 func (p recordProtocol) dropHolds(ctx context.Context, tx *Tx, key string) error {
-	_, err := tx.Exec(ctx, p.name("DELETE FROM {holds} WHERE name = ?"), key)
+	_, err := tx.Exec(ctx, p.sql("DELETE FROM {holds} WHERE name = ?"), key)
 	return err
 }
 
-// prolong gives the owner a full TTL from now, and never less than it had.
-func (p recordProtocol) prolong(ctx context.Context, tx *Tx, c sqlengine.Claim) error {
-	_, err := tx.Exec(ctx, p.name("UPDATE {table} SET expires_ms = {now} + ? "+
-		"WHERE name = ? AND expires_ms < {now} + ?"), c.Millis(), c.Key, c.Millis())
+// extend gives the owner a full TTL from now, and never less than it had.
+func (p recordProtocol) extend(ctx context.Context, tx *Tx, spec sqlengine.LeaseSpec) error {
+	_, err := tx.Exec(ctx, p.sql("UPDATE {table} SET expires_ms = {now} + ? "+
+		"WHERE name = ? AND expires_ms < {now} + ?"), spec.Millis(), spec.Key, spec.Millis())
 	return err
 }
 
@@ -56,7 +56,7 @@ SET expires_ms = CASE WHEN expires_ms < {now} + ? THEN {now} + ? ELSE expires_ms
 WHERE name = ? AND owner = ? AND expires_ms >= {now}
 AND EXISTS (SELECT 1 FROM {holds} WHERE {holds}.name = ? AND grant_id = ?)`
 
-// create makes the row where it is missing, free.
+// create inserts a free row unless the key has one.
 func (p recordProtocol) create(ctx context.Context, key string) error {
 	statement := "INSERT INTO {table} (name, owner, token, expires_ms) VALUES (?, '', 0, 0) "
 	if p.db.cfg.Dialect.Kind() == dialect.KindMySQL {
@@ -64,10 +64,10 @@ func (p recordProtocol) create(ctx context.Context, key string) error {
 	} else {
 		statement += "ON CONFLICT (name) DO NOTHING"
 	}
-	_, err := p.db.Exec(ctx, p.name(statement), key)
+	_, err := p.db.Exec(ctx, p.sql(statement), key)
 	return err
 }
 
-func (p recordProtocol) name(statement string) string {
+func (p recordProtocol) sql(statement string) string {
 	return strings.ReplaceAll(inTable(p.table, statement), "{holds}", p.table+"_holds")
 }

@@ -5,14 +5,12 @@ import (
 	"errors"
 )
 
-// savepoint is one name for all, since a newer one hides an older one of the
-// same name until it is released.
+// savepoint names all savepoints: a newer one shadows an older one until it is released.
 const savepoint = "lockstep"
 
-// Try runs part of the transaction so that it can fail alone: with an error of
-// part, what it did is undone and the transaction can go on. On PostgreSQL that
-// is the only way to go on, because there any error aborts the transaction. It
-// does not help the victim of a deadlock, whose transaction is gone.
+// Try runs part under a savepoint. If part fails, its changes are rolled back and the
+// transaction can continue. PostgreSQL needs this, because there any error aborts the
+// transaction. It does not help after a deadlock, which ends the whole transaction.
 func (t *Tx) Try(ctx context.Context, part func(context.Context) error) error {
 	if _, err := t.Exec(ctx, "SAVEPOINT "+savepoint); err != nil {
 		return err

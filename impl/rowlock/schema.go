@@ -11,16 +11,16 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// nameType is the type of columns that are compared byte by byte. On MySQL a
-// text column would hold "a" and "A" to be the same.
+// nameType is the column type that compares byte by byte. On MySQL a text column would
+// treat "a" and "A" as equal.
 var nameType = map[dialect.Kind]string{
 	dialect.KindSQLite:   "TEXT",
 	dialect.KindPostgres: "TEXT",
 	dialect.KindMySQL:    "VARBINARY(255)",
 }
 
-// fits returns lock.ErrInvalid for a name that MySQL would cut without a strict sql_mode.
-func (d *DB) fits(what, name string) error {
+// checkLength returns lock.ErrInvalid for a name that MySQL would truncate without a strict sql_mode.
+func (d *DB) checkLength(what, name string) error {
 	if d.Dialect().Kind() != dialect.KindMySQL || len(name) <= sqlengine.MaxKey {
 		return nil
 	}
@@ -36,7 +36,7 @@ func (d *DB) createSchema(ctx context.Context, names map[string]string, statemen
 	err := sqlengine.Create(ctx, func(ctx context.Context, statement string) error {
 		_, err := d.db.ExecContext(ctx, d.cfg.Dialect.Rewrite(statement, names)+sqlengine.TableOptions(d.cfg.Dialect))
 		return err
-	}, statements...)
+	}, names["table"], statements...)
 	if err == nil {
 		err = sqlengine.RequireInnoDB(ctx, d.cfg.Dialect, d.One, tables...)
 	}

@@ -8,12 +8,12 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// Tx is a transaction under way. It belongs to the function that [DB.InTx] calls
-// and ends with it. It is not safe for concurrent use.
+// Tx is an open transaction. It is valid until the function that [DB.InTx] calls returns,
+// and is not safe for concurrent use.
 //
-// Statements have ? for their arguments on every database, and {lock} behind a
-// SELECT where its rows are to be locked. After an error that has undone the
-// transaction, every statement fails with [ErrAborted].
+// Statements use ? for their arguments on every database, and {lock} at the end of a
+// SELECT that should lock its rows. After an error that has rolled the transaction back,
+// every statement fails with [ErrAborted].
 type Tx struct {
 	db      *DB
 	conn    *sql.Conn
@@ -23,11 +23,11 @@ type Tx struct {
 	suspect error // an error that may have undone it
 }
 
-// Dialect is the dialect of the database.
+// Dialect returns the dialect of the database.
 func (t *Tx) Dialect() dialect.Dialect { return t.db.cfg.Dialect }
 
-// Exec carries out a statement and returns how many rows it changed. MySQL does
-// not count a row that had the new values already.
+// Exec runs a statement and returns how many rows it changed. MySQL does not count a row
+// that already had the new values.
 func (t *Tx) Exec(ctx context.Context, statement string, args ...any) (changed int64, err error) {
 	err = t.guard(ctx, func() error {
 		r, err := t.conn.ExecContext(ctx, t.rewrite(statement), args...)
@@ -101,14 +101,14 @@ func (t *Tx) send(ctx context.Context, statements ...string) error {
 	return nil
 }
 
-// explain gives an error that means a locked row its name. The databases have
-// one code for NOWAIT and for a wait that was too long, or mix them up; what was
-// asked for tells them apart.
+// explain adds [ErrBusy] or [ErrWaitTimeout] to the error for a locked row. The
+// databases' codes do not distinguish the two reliably, so the transaction's Wait
+// decides.
 func (t *Tx) explain(err error) error {
 	if t.db.cfg.Dialect.Class(err) != dialect.Busy {
 		return err
 	}
-	if t.wait.how == atOnce {
+	if t.wait.mode == noWait {
 		return fmt.Errorf("%w: %w", ErrBusy, err)
 	}
 	return fmt.Errorf("%w: %w", ErrWaitTimeout, err)

@@ -7,57 +7,54 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// Wait says what a transaction does when it meets a row that another one has
-// locked. The zero value waits for up to [DefaultWait].
+// Wait selects what a transaction does at a row that another transaction has locked. The
+// zero value waits for up to [DefaultWait].
 type Wait struct {
-	how   manner
+	mode  waitMode
 	limit time.Duration
 	// idle, if set on a bounded wait, makes the server end the session once the client
 	// has been silent for that long in the transaction.
 	idle time.Duration
 }
 
-type manner int
+type waitMode int
 
 const (
-	bounded manner = iota
-	atOnce
-	passOver
+	bounded waitMode = iota
+	noWait
+	skipLocked
 )
 
-// DefaultWait is the bound of the zero [Wait]. The databases' own is far longer
-// (50 s on MySQL, no end on PostgreSQL), and behind one slow holder the callers
-// pile up until the connections run out.
+// DefaultWait is the limit of the zero [Wait]. The databases' defaults are far longer (50
+// s on MySQL, unlimited on PostgreSQL), so one slow holder would exhaust the pool.
 const DefaultWait = 3 * time.Second
 
-// Within waits for up to limit, then fails with [ErrWaitTimeout]. The server
-// counts the time: PostgreSQL and SQLite in milliseconds, MySQL and MariaDB in
-// seconds, to which limit is rounded up.
-func Within(limit time.Duration) Wait { return Wait{how: bounded, limit: limit} }
+// Within waits for up to limit, then fails with [ErrWaitTimeout]. The server measures the
+// time: PostgreSQL and SQLite in milliseconds, MySQL and MariaDB in seconds, rounded up.
+func Within(limit time.Duration) Wait { return Wait{mode: bounded, limit: limit} }
 
 // NoWait fails with [ErrBusy] at once.
-func NoWait() Wait { return Wait{how: atOnce} }
+func NoWait() Wait { return Wait{mode: noWait} }
 
-// SkipLocked leaves locked rows out of the result, which then is a true answer
-// to no question but "what can I have?". On SQLite, where nothing can be
-// skipped, it waits for the database like the zero value.
-func SkipLocked() Wait { return Wait{how: passOver} }
+// SkipLocked omits locked rows from the result. Use it to claim work, not to count.
+// SQLite cannot skip, and waits for the database like the zero value.
+func SkipLocked() Wait { return Wait{mode: skipLocked} }
 
-// clause is what follows a SELECT that locks its rows.
+// clause returns the locking clause of a SELECT.
 func (w Wait) clause(k dialect.Kind) string {
 	switch {
 	case k == dialect.KindSQLite:
 		return "" // the transaction has locked the database
-	case w.how == atOnce:
+	case w.mode == noWait:
 		return "FOR UPDATE NOWAIT"
-	case w.how == passOver:
+	case w.mode == skipLocked:
 		return "FOR UPDATE SKIP LOCKED"
 	}
 	return "FOR UPDATE"
 }
 
-// millis is the bound in the unit of PostgreSQL and SQLite. It is never 0,
-// which means "for ever" to the one.
+// millis returns the limit for PostgreSQL and SQLite. It is never 0, which PostgreSQL
+// reads as no limit.
 func (w Wait) millis() int64 {
 	if w.limit <= 0 {
 		return DefaultWait.Milliseconds()
@@ -65,7 +62,7 @@ func (w Wait) millis() int64 {
 	return max(1, w.limit.Milliseconds())
 }
 
-// seconds is the bound in the unit of MySQL.
+// seconds returns the limit for MySQL.
 func (w Wait) seconds() int64 { return (w.millis() + 999) / 1000 }
 
 // script contains the statements around a transaction.
@@ -83,7 +80,7 @@ func (w Wait) script(cfg Config) (s script) {
 		if cfg.ReadCommitted {
 			s.begin[0] = "BEGIN ISOLATION LEVEL READ COMMITTED"
 		}
-		if w.how == bounded {
+		if w.mode == bounded {
 			s.begin = append(s.begin, fmt.Sprintf("SET LOCAL lock_timeout = %d", w.millis()))
 		}
 		if w.idle > 0 {
@@ -94,7 +91,7 @@ func (w Wait) script(cfg Config) (s script) {
 			s.begin = []string{"SET TRANSACTION ISOLATION LEVEL READ COMMITTED"}
 		}
 		s.begin = append(s.begin, "START TRANSACTION")
-		if w.how == bounded {
+		if w.mode == bounded {
 			s.setUp = []string{fmt.Sprintf("SET @lockstep_wait = @@SESSION.innodb_lock_wait_timeout, "+
 				"SESSION innodb_lock_wait_timeout = %d", w.seconds())}
 			s.end = []string{"SET SESSION innodb_lock_wait_timeout = @lockstep_wait"}

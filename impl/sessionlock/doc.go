@@ -37,4 +37,12 @@
 //
 // On MySQL there is no warning. A holder that finds itself in another session loses
 // its lease, and a session is never granted a lock that it already has.
+//
+// # Read in this order
+//
+//  1. mutex.go and key.go: the API, and the server's name for a key.
+//  2. session.go: one attempt on a pinned connection.
+//  3. postgres.go with postgressql.go, or mysql.go: the statements.
+//  4. ../internal/pinned/attempt.go: waiting and cancelling.
+//  5. pooler.go: detecting PgBouncer.
 package sessionlock

@@ -39,11 +39,11 @@ func (c *Config) resolve(key string) (target, error) {
 	case postgres:
 		return advisory{AdvisoryKey(key), oneNumber}, nil
 	case !c.RawKeys:
-		return named(LockName(key)), nil
+		return userLock(LockName(key)), nil
 	case utf8.RuneCountInString(key) > maxName:
 		return nil, fmt.Errorf("%w: a raw key has at most %d characters", lock.ErrInvalid, maxName)
 	}
-	return named(key), nil
+	return userLock(key), nil
 }
 
 func parseAdvisory(key string) (target, error) {

@@ -87,7 +87,7 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	}
 	locker, err := pinned.New(db, p, pinned.Config{
 		Name: "sessionlock", Dialect: cfg.Dialect, Clock: cfg.Clock, TryFirst: true,
-		Server: server, Examine: p.examine, Warning: p.warning,
+		Server: server, Preflight: p.preflight, Warning: p.warning,
 		CheckEvery: cfg.CheckEvery, RequestTimeout: cfg.RequestTimeout, Slice: cfg.Slice,
 	})
 	if err != nil {

@@ -14,19 +14,18 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// The server shows only the connection of a holder. To tell that connection's grants
-// apart, a holder takes a second lock whose name ends in a number below serials.
+// The server shows only a holder's connection. To distinguish that connection's grants, a
+// holder takes a second lock whose name ends in a number below serials.
 const (
 	serials    = 1000 // within the default limit of a recursive query
 	serialLock = "CONCAT('lockstep:', CONNECTION_ID(), ':', ?)"
 
-	mysqlReadOnly = sqlengine.MySQLReadOnly
-	mysqlOwnLock  = "IS_USED_LOCK(?) = CONNECTION_ID()"
+	mysqlOwnLock = "IS_USED_LOCK(?) = CONNECTION_ID()"
 
 	// GET_LOCK would grant a session its own lock again. It returns NULL if interrupted.
-	mysqlLock = "SELECT CASE WHEN " + mysqlReadOnly + " THEN 'read-only' WHEN " + mysqlOwnLock + " THEN 'held' " +
+	mysqlLock = "SELECT CASE WHEN " + sqlengine.MySQLReadOnly + " THEN 'read-only' WHEN " + mysqlOwnLock + " THEN 'held' " +
 		"ELSE CASE GET_LOCK(?, ?) WHEN 1 THEN IF(GET_LOCK(" + serialLock + ", 0), 'granted', '') WHEN 0 THEN 'held' ELSE '' END END"
-	mysqlCheck  = "SELECT " + mysqlOwnLock + " AND NOT " + mysqlReadOnly
+	mysqlCheck  = "SELECT " + mysqlOwnLock + " AND NOT " + sqlengine.MySQLReadOnly
 	mysqlUnlock = "SELECT COALESCE(RELEASE_LOCK(?), 0) + COALESCE(RELEASE_LOCK(" + serialLock + "), 0) = 2"
 	mysqlSerial = "WITH RECURSIVE s (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM s WHERE n + 1 < ?) " +
 		"SELECT MIN(n) FROM s WHERE IS_USED_LOCK(CONCAT('lockstep:', ?, ':', n))"
@@ -34,15 +33,15 @@ const (
 	mysqlNoSuchThread = 1094 // ER_NO_SUCH_THREAD
 )
 
-// named is a user-level lock of MySQL or MariaDB.
-type named string
+// userLock is a user-level lock of MySQL or MariaDB.
+type userLock string
 
-func (n named) begin(_ context.Context, s session) (pinned.Session, error) {
-	return &namedSession{s, string(n), s.protocol.attempts.Add(1) % serials}, nil
+func (n userLock) begin(_ context.Context, s session) (pinned.Session, error) {
+	return &userLockSession{s, string(n), s.protocol.attempts.Add(1) % serials}, nil
 }
 
 // holder returns the connection that has the lock, or 0, and the ID of its grant.
-func (n named) holder(ctx context.Context, db *sql.DB) (conn uint64, id string, err error) {
+func (n userLock) holder(ctx context.Context, db *sql.DB) (conn uint64, id string, err error) {
 	err = db.QueryRowContext(ctx, "SELECT COALESCE(IS_USED_LOCK(?), 0)", string(n)).Scan(&conn)
 	if err != nil || conn == 0 {
 		return 0, "", err
@@ -52,7 +51,7 @@ func (n named) holder(ctx context.Context, db *sql.DB) (conn uint64, id string, 
 	return conn, fmt.Sprintf("%d/%s", conn, serial.String), err
 }
 
-func (n named) inspect(ctx context.Context, db *sql.DB) (lock.State, error) {
+func (n userLock) inspect(ctx context.Context, db *sql.DB) (lock.State, error) {
 	conn, id, err := n.holder(ctx, db)
 	if err != nil || conn == 0 {
 		return lock.State{}, err
@@ -60,7 +59,7 @@ func (n named) inspect(ctx context.Context, db *sql.DB) (lock.State, error) {
 	return lock.State{Holders: []lock.Holder{{ID: id, Detail: fmt.Sprint("connection ", conn)}}}, nil
 }
 
-func (n named) kill(ctx context.Context, db *sql.DB, id string) (bool, error) {
+func (n userLock) kill(ctx context.Context, db *sql.DB, id string) (bool, error) {
 	conn, current, err := n.holder(ctx, db)
 	if err != nil || conn == 0 || current != id {
 		return false, err
@@ -72,14 +71,14 @@ func (n named) kill(ctx context.Context, db *sql.DB, id string) (bool, error) {
 	return true, err
 }
 
-// namedSession implements pinned.Session with GET_LOCK.
-type namedSession struct {
+// userLockSession implements pinned.Session with GET_LOCK.
+type userLockSession struct {
 	session
 	name   string
 	serial uint64
 }
 
-func (s *namedSession) Lock(ctx context.Context, tag string) error {
+func (s *userLockSession) Lock(ctx context.Context, tag string) error {
 	err := s.take(ctx, mysqlLock+tag, s.name, s.name, int64(s.wait/time.Second), s.serial)
 	if err != nil || s.wait == 0 {
 		return err
@@ -92,13 +91,13 @@ func (s *namedSession) Lock(ctx context.Context, tag string) error {
 	return err
 }
 
-func (s *namedSession) Check(ctx context.Context) error { return s.confirm(ctx, mysqlCheck, s.name) }
+func (s *userLockSession) Check(ctx context.Context) error { return s.confirm(ctx, mysqlCheck, s.name) }
 
-func (s *namedSession) Unlock(ctx context.Context) error {
+func (s *userLockSession) Unlock(ctx context.Context) error {
 	return s.confirm(ctx, mysqlUnlock, s.name, s.serial)
 }
 
-func (s *namedSession) Undo(ctx context.Context) error {
+func (s *userLockSession) Undo(ctx context.Context) error {
 	if s.refused() {
 		return nil
 	}

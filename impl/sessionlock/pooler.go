@@ -21,8 +21,8 @@ func (p *protocol) warning() error {
 }
 
 // findPooler asks two connections for their backends. Without a pooler in transaction
-// mode each has its own and keeps it. The order of the questions exposes a pooler that
-// reuses the latest session as well as one that rotates them.
+// mode each has its own and keeps it. The order of the queries exposes both a pooler that
+// reuses the latest session and one that rotates them.
 func (p *protocol) findPooler(ctx context.Context) error {
 	if p.db.Stats().MaxOpenConnections == 1 {
 		return nil

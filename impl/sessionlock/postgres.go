@@ -83,15 +83,16 @@ func (s *advisorySession) Lock(ctx context.Context, tag string) (err error) {
 }
 
 func (s *advisorySession) Check(ctx context.Context) error {
-	return s.moved(s.confirm(ctx, "SELECT "+sessionOwner+" = $1", s.owner))
+	return s.explainLoss(s.confirm(ctx, "SELECT "+sessionOwner+" = $1", s.owner))
 }
 
 func (s *advisorySession) Unlock(ctx context.Context) error {
-	return s.moved(s.confirm(ctx, s.sql.unlock, s.key, s.owner))
+	return s.explainLoss(s.confirm(ctx, s.sql.unlock, s.key, s.owner))
 }
 
-// moved explains a living connection without its lock: a pooler changed the session.
-func (s *advisorySession) moved(err error) error {
+// explainLoss adds the cause when a live connection has lost its lock: a pooler changed
+// the session.
+func (s *advisorySession) explainLoss(err error) error {
 	if !errors.Is(err, lock.ErrNotHeld) {
 		return err
 	}
@@ -106,9 +107,9 @@ func (s *advisorySession) Undo(ctx context.Context) error {
 	case s.answer == granted:
 		return s.Unlock(ctx)
 	}
-	// A timeout or an interrupt can strike just after the grant. That takes the
-	// marks back, but not the lock.
-	return s.exec(ctx, s.sql.sweep, s.key)
+	// A timeout or an interrupt can arrive just after the grant. That reverts
+	// lockstep.owner and application_name, but keeps the lock.
+	return s.exec(ctx, s.sql.unlockOrphan, s.key)
 }
 
 // advisoryTransaction implements pinned.Session with pg_advisory_xact_lock.

@@ -7,8 +7,8 @@ package sessionlock
 // A holder marks its session twice. The setting lockstep.owner stays with the
 // session, so it exposes a pooler. The application_name is visible to operators.
 type advisorySQL struct {
-	inSession, inTransaction     lockSQL
-	unlock, sweep, inspect, kill string
+	inSession, inTransaction            lockSQL
+	unlock, unlockOrphan, inspect, kill string
 }
 
 type lockSQL struct{ try, wait string }
@@ -36,9 +36,9 @@ func newAdvisorySQL(key, space string) *advisorySQL {
 		inTransaction: newLockSQL("advisory_xact_lock("+key+")", "true", "EXISTS (SELECT"+own+") THEN 'held'"),
 		unlock: "SELECT CASE WHEN " + sessionOwner + " <> $2 THEN false WHEN pg_advisory_unlock(" + key + ") THEN " +
 			"set_config('lockstep.owner', '', false) || set_config('application_name', NULL, false) IS NOT NULL END",
-		sweep:   "SELECT pg_advisory_unlock(" + key + ")" + own + " AND " + sessionOwner + " = ''",
-		inspect: "SELECT granted, " + id + ", concat_ws(' ', 'backend', pid, usename, host(client_addr))" + all + " ORDER BY query_start, pid",
-		kill:    "SELECT pg_terminate_backend(pid)" + all + " AND granted AND " + id + " = $2",
+		unlockOrphan: "SELECT pg_advisory_unlock(" + key + ")" + own + " AND " + sessionOwner + " = ''",
+		inspect:      "SELECT granted, " + id + ", concat_ws(' ', 'backend', pid, usename, host(client_addr))" + all + " ORDER BY query_start, pid",
+		kill:         "SELECT pg_terminate_backend(pid)" + all + " AND granted AND " + id + " = $2",
 	}
 }
 

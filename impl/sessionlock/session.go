@@ -25,15 +25,15 @@ type target interface {
 type protocol struct {
 	db       *sql.DB
 	cfg      Config
-	pooled   atomic.Bool   // set once a pooler in transaction mode has shown itself
+	pooled   atomic.Bool   // set once a pooler in transaction mode is detected
 	attempts atomic.Uint64 // numbers the grants on MySQL
 }
 
-// examine looks for a pooler, on a server that is not read-only. Unlike the check of
-// the settings, it must get its answer before any lock is taken.
-func (p *protocol) examine(ctx context.Context) error {
+// preflight refuses a read-only server and looks for a pooler. Unlike the check of the
+// settings, it must succeed before any lock is taken.
+func (p *protocol) preflight(ctx context.Context) error {
 	postgres := p.cfg.Dialect.Kind() == dialect.KindPostgres
-	query := "SELECT " + mysqlReadOnly
+	query := "SELECT " + sqlengine.MySQLReadOnly
 	if postgres {
 		query = "SELECT pg_is_in_recovery()"
 	}
@@ -83,9 +83,9 @@ const (
 	shared   = "shared" // the session belongs to another holder
 )
 
-func (s *session) Conn() *sql.Conn          { return s.conn }
-func (s *session) Owner() string            { return s.owner }
-func (s *session) GiveBack(context.Context) { _ = s.conn.Close() } // fails only if it is closed
+func (s *session) Conn() *sql.Conn            { return s.conn }
+func (s *session) Owner() string              { return s.owner }
+func (s *session) ReturnConn(context.Context) { _ = s.conn.Close() } // fails only if it is closed
 
 // take sends a locking statement.
 func (s *session) take(ctx context.Context, query string, args ...any) error {
@@ -101,7 +101,7 @@ func (s *session) take(ctx context.Context, query string, args ...any) error {
 	case readOnly:
 		return sqlengine.ErrReadOnly
 	}
-	return pinned.ErrAgain
+	return pinned.ErrRetry
 }
 
 // refused reports whether the server has said that it granted nothing.

@@ -9,24 +9,24 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
-// MinIdle is the shortest idle time that [Mutex.CleanUp] takes.
+// MinIdle is the shortest idle time that [Mutex.CleanUp] accepts.
 const MinIdle = time.Minute
 
-// CleanUp deletes the rows of locks that have been free, or expired, for longer
-// than idle, and returns how many they were. It is for programs with names
-// without bound, such as one for each order; others do not need it. Run it now
-// and then, from one process or from several: it deletes what the run before it
-// announced, so a row goes after one to two times idle.
+// CleanUp deletes the rows of locks that have been free or expired for longer than idle,
+// and returns their number. Only programs with an unbounded set of keys, such as one for
+// each order, need it. Run it periodically, from one process or from several. A run
+// deletes the rows that the previous run has covered, so a row goes after one to two
+// times idle.
 //
 // It works in batches of 500 rows, each within RequestTimeout, and skips rows that
 // are locked, so renewals go on meanwhile. Only ctx limits the whole run. After an
 // error, deleted counts the batches that were done.
 //
-// With a row goes the count of its grants, and tokens must never start again.
-// So the largest token of the rows to be deleted is first put into the floor, a
-// table of one row above which new rows start to count. It must be there long
-// enough that no statement is still under way that read the floor before: idle
-// must exceed any such time by far. Below [MinIdle] it is lock.ErrInvalid.
+// Tokens must never restart, but a row stores its key's token. So a run first raises the
+// floor to the largest token of the idle rows; the floor is a table of one row, and new
+// rows count from it. The rows are deleted only when no statement that read the old floor
+// can still be running, so idle must far exceed the duration of any statement. Below
+// [MinIdle] it is lock.ErrInvalid.
 func (m *Mutex) CleanUp(ctx context.Context, idle time.Duration) (deleted int64, err error) {
 	if idle < MinIdle {
 		return 0, fmt.Errorf("sqllock: clean up: %w: idle time %v is below the minimum of %v",

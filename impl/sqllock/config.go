@@ -8,34 +8,31 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
-// DefaultTable is the table of the locks unless [Config.Table] says otherwise.
+// DefaultTable is the default of [Config.Table].
 const DefaultTable = table.DefaultName
 
-// Config says how a lock behaves. Only Dialect must be given.
+// Config contains the settings of a [Mutex]. Only Dialect is required.
 type Config struct {
-	// Dialect fits the database: dialect.SQLite(), dialect.Postgres() or
-	// dialect.MySQL().
+	// Dialect is dialect.SQLite(), dialect.Postgres() or dialect.MySQL().
 	Dialect dialect.Dialect
 
-	// Table is the name of the table, with or without a schema: letters, digits
-	// and underscores, up to 41 of them. A second one with the suffix "_floor"
-	// belongs to it. Empty means [DefaultTable].
+	// Table names the table, with or without a schema: up to 41 letters, digits and
+	// underscores, and not a reserved word. The lock uses a second table with the suffix
+	// "_floor". Empty means [DefaultTable].
 	Table string
 
-	// Notify announces every release to other processes, where the database
-	// can: on PostgreSQL with NOTIFY on the channel of the table's name, in the
-	// releasing statement. Package pgnotify listens. Announcements are put in
-	// order by one lock of the whole database, so this is a switch: it pays
-	// where processes wait for each other, not where locks are mostly free.
+	// Notify makes every release on PostgreSQL send a NOTIFY on the channel named like the
+	// table, in the releasing statement. Package pgnotify listens. NOTIFY takes a
+	// database-wide lock, so it pays only where processes wait for each other.
 	Notify bool
 
-	// Clock is the source of local time. Nil means the real one. It decides
-	// when this process stops believing in its lease, never who gets a lock.
+	// Clock is the source of local time. Nil means the real one. It decides when this
+	// process treats its lease as lost, never who gets a lock.
 	Clock clock.Clock
 
-	// TTL is the length of a lease: how long others wait at most when the
-	// holder has died. At least 10 ms; fractions of a millisecond are cut off.
-	// Zero means 30 s. lock.WithTTL changes it for one grant.
+	// TTL is the length of a lease, and so the longest wait after a holder has died. It is
+	// at least 10 ms and is truncated to milliseconds. Zero means 30 s. lock.WithTTL
+	// overrides it for one grant.
 	TTL time.Duration
 
 	// RenewEvery is the time between two renewals. It must be shorter than the
@@ -50,16 +47,14 @@ type Config struct {
 	// applies where that is shorter.
 	RequestTimeout time.Duration
 
-	// PollMin and PollMax bound the pause between two attempts of a waiter,
-	// which doubles from the one to the other and is spread at random. Zero
-	// means 10 ms and 500 ms.
+	// PollMin and PollMax bound a waiter's pause between attempts, which doubles from
+	// PollMin to PollMax, with jitter. Zero means 10 ms and 500 ms.
 	PollMin, PollMax time.Duration
 
-	// Rand returns a number in [0, 1) for the spread. Nil means math/rand/v2.
+	// Rand returns a number in [0, 1) for the jitter. Nil means math/rand/v2.
 	Rand func() float64
 
-	// NewOwner makes the identity of a grant. It must never return the same
-	// string twice, in any process. Nil means 26 characters with 128 random
-	// bits from crypto/rand.
+	// NewOwner returns the identity of a grant, which must be unique across all processes.
+	// Nil means 26 characters with 128 random bits from crypto/rand.
 	NewOwner func() string
 }

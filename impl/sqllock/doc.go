@@ -1,36 +1,33 @@
-// Package sqllock keeps locks in a table of a database: SQLite, PostgreSQL,
-// MySQL or MariaDB, through database/sql.
+// Package sqllock keeps locks in a table of SQLite, PostgreSQL, MySQL or MariaDB, through
+// database/sql. [Versioned] is the optimistic alternative that needs no lock.
 //
-// A lock is a row: its name, its owner, the number of its grants, and when the
-// owner's lease ends. One statement acquires it, whether the row is new, free
-// or expired; one statement that checks the owner renews it; one that checks
-// the owner releases it. Each is a transaction of its own. The database's clock
-// alone decides what has expired, inside the statement that acts on it: clients
-// whose clocks disagree, or that pause between two lines, cannot take a lock
-// before its time.
+// A lock is a row with a name, an owner, a fencing token and an expiry. Acquire, renew
+// and release are one autocommitted statement each, and the last two check the owner. The
+// database's clock decides what has expired, inside the statement, so a client that
+// pauses or has a wrong clock cannot take a lock early.
 //
-// Two things are the caller's to know. The locks are as safe as the database:
-// one that fails over to an asynchronous replica forgets its latest grants, and
-// one whose clock is set back lengthens every lease by as much. And the lock
-// must be taken outside the transaction that it guards and released after its
-// commit, hence New wants the *sql.DB and never a *sql.Tx.
+// The locks are as safe as the database: a failover to an asynchronous replica loses the
+// latest grants, and setting its clock back lengthens every lease. Take the lock outside
+// the transaction that it guards, and release it after the commit; that is why New takes
+// a *sql.DB and not a *sql.Tx.
 //
-// To free a stuck lock use [Mutex.Free] or "lockstep locks URL KEY --free". Never
-// delete its row: the holder notices that too, but fencing tokens start again, and
-// a fence then prefers the old holder to its successors. All clients must write to
-// the same server, also on Galera.
+// To free a stuck lock use [Mutex.Free] or "lockstep locks URL KEY --free". Never delete
+// its row: the holder notices that too, but fencing tokens start again, and a fence then
+// prefers the old holder to its successors. All clients must write to the same server,
+// also on Galera.
 //
-// Waiting is polling, with growing random pauses: the order of arrival is not
-// kept. Release wakes a waiter of the same process at once; see [Config.Notify]
-// for other processes.
+// Waiters poll with jittered exponential backoff, so the lock is not fair. Release wakes
+// a waiter of the same process at once; see [Config.Notify] for other processes.
 //
-// Drivers: jackc/pgx/v5/stdlib, go-sql-driver/mysql and modernc.org/sqlite are
-// the tested ones. For MySQL set interpolateParams=true in the data source name;
-// without it, the driver makes three requests of every statement. A pool with
-// autocommit off is refused.
+// The tested drivers are jackc/pgx/v5/stdlib, go-sql-driver/mysql and modernc.org/sqlite.
+// For MySQL set interpolateParams=true in the data source name, or every statement costs
+// three requests. A pool with autocommit off is refused.
 //
-// What belongs here: locks that are rows with a lease, their clean-up, and the
-// optimistic version check that so often makes a lock needless. What does not:
-// locks that are an open transaction (package rowlock) and the side of the
-// protected data (package sqlfencing).
+// # Read in this order
+//
+//  1. internal/table/statements.go: the SQL of acquire, renew and release.
+//  2. internal/table/protocol.go: how their results are read.
+//  3. mutex.go: the API.
+//  4. ../internal/sqlengine/request.go: waiting and retries.
+//  5. cleanup.go: deleting rows without restarting tokens.
 package sqllock

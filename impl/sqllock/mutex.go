@@ -16,37 +16,32 @@ const MaxKey = sqlengine.MaxKey
 // Mutex grants every key to one owner at a time. It implements lock.Locker, and
 // its leases implement lock.Renewer.
 //
-// It is not reentrant: a holder that asks again waits for itself, and
-// lock.WithOwner is lock.ErrInvalid.
+// It is not reentrant: a holder that asks again waits for itself, and lock.WithOwner is
+// lock.ErrInvalid.
 type Mutex struct {
-	engine   *sqlengine.Engine
+	engine   sqlengine.Admin
 	protocol table.Protocol
-	admin    sqlengine.Admin
 }
 
-// New makes a mutex. It sends nothing: [Mutex.CreateSchema] creates the tables.
-// A setting that cannot work is lock.ErrInvalid.
+// New returns a Mutex and sends nothing; [Mutex.CreateSchema] creates the tables. A bad
+// setting is lock.ErrInvalid.
 func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	protocol, err := table.NewProtocol(db, table.Config(cfg))
 	if err != nil {
 		return nil, err
 	}
-	floor := protocol.Table + "_floor"
 	settings := table.Config(cfg).Engine()
-	settings.Server = sqlengine.Server{
-		DB: db, Dialect: cfg.Dialect, Lock: sqlengine.TableLock, Tables: []string{protocol.Table, floor},
-	}
+	settings.Server = sqlengine.Server{DB: db, Lock: sqlengine.TableLock, Tables: []string{protocol.Table, protocol.Table + "_floor"}}
 	settings.Interruptible = sqlengine.Interruptible(db)
 	engine, err := sqlengine.New(protocol, settings)
 	if err != nil {
 		return nil, err
 	}
-	admin := sqlengine.Admin{Engine: engine, Pool: protocol.Pool, Table: protocol.Table, Side: floor}
-	return &Mutex{engine: engine, protocol: protocol, admin: admin}, nil
+	return &Mutex{engine: sqlengine.Admin{Engine: engine}, protocol: protocol}, nil
 }
 
-// Acquire implements lock.Locker. Without contention it sends one statement;
-// when it has to wait, it tries again after each of its pauses.
+// Acquire implements lock.Locker. Without contention it sends one statement; otherwise it
+// retries with backoff.
 //
 // A key that is empty, longer than [MaxKey] bytes, not UTF-8 or with a NUL in
 // it, and a TTL below 10 ms, is lock.ErrInvalid. Acquire waits through
@@ -61,10 +56,10 @@ func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 	return m.engine.Acquire(ctx, key, opts...)
 }
 
-// TryAcquire implements lock.Locker. It sends one statement, and up to three
-// more if the database turns it away as busy or as the victim of a deadlock,
-// which is then part of the error. It returns lock.ErrHeld if another owner has
-// the lock, and does not wait through an outage. See Acquire for other errors.
+// TryAcquire implements lock.Locker. It sends one statement, and retries up to three
+// times after a busy database or a deadlock, which then is part of the error. It returns
+// lock.ErrHeld if another owner has the lock, and does not wait through an outage. See
+// Acquire for other errors.
 func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.engine.TryAcquire(ctx, key, opts...)
 }
@@ -79,23 +74,33 @@ func (m *Mutex) ReleaseAs(ctx context.Context, key, owner string) error {
 // open. It may be called more than once.
 func (m *Mutex) Close() error { return m.engine.Close() }
 
-// Wake lets one waiter of this mutex look again at key, and WakeAll one waiter
-// for each key. They are for listeners that hear of a release in another
-// process. A call without a release does no harm.
+// Wake makes one waiter for key retry at once. It is for listeners that learn of a
+// release in another process. A spurious call does no harm.
 func (m *Mutex) Wake(key string) { m.engine.Wake(key) }
 
-// WakeAll is described at [Mutex.Wake].
+// WakeAll is [Mutex.Wake] for every key that has waiters.
 func (m *Mutex) WakeAll() { m.engine.WakeAll() }
 
 // WakeInTurn is [Mutex.Wake] for a release that several processes hear of. It
 // returns at once and wakes after a random delay of up to 4 ms, so that the process
 // that hears first does not always win. A process that has missed ten releases is
 // woken without delay.
-func (m *Mutex) WakeInTurn(key string) { sqlengine.WaitersOf(m.engine).WakeInTurn(key) }
+func (m *Mutex) WakeInTurn(key string) { sqlengine.WaitersOf(m.engine.Engine).WakeInTurn(key) }
 
-// Contended reports whether an Acquire of this mutex is waiting or has waited
-// lately, so that a listener is of use. It waits for that until ctx ends, and for
-// at most limit unless limit is negative.
+// Contended reports whether an Acquire of this mutex is waiting or has waited recently,
+// so that a listener is useful. It blocks until that is so, until ctx ends, or for limit
+// unless limit is negative.
 func (m *Mutex) Contended(ctx context.Context, limit time.Duration) bool {
-	return sqlengine.WaitersOf(m.engine).Await(ctx, limit) == nil
+	return sqlengine.WaitersOf(m.engine.Engine).Await(ctx, limit) == nil
+}
+
+// Inspect implements lock.Inspector. The table does not record waiters.
+func (m *Mutex) Inspect(ctx context.Context, key string) (lock.State, error) {
+	return m.engine.Inspect(ctx, key)
+}
+
+// Free implements lock.Inspector. It keeps the row, which counts the fencing
+// tokens; deleting the row by hand would restart them.
+func (m *Mutex) Free(ctx context.Context, key string, h lock.Holder) error {
+	return m.engine.ReleaseAs(ctx, key, h.ID)
 }

@@ -1,6 +1,7 @@
 package sqllock
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -14,31 +15,30 @@ import (
 )
 
 var (
-	// ErrConflict: the row has changed since it was read. Nothing was written.
+	// ErrConflict means that the row has changed since it was read. Nothing was written.
 	ErrConflict = errors.New("version conflict")
 
-	// ErrNoRow: there is no row with that key.
+	// ErrNoRow means that no row has the key.
 	ErrNoRow = errors.New("no such row")
 )
 
-// Versioned is one column of the caller's own table, guarded by a version
-// column of the same row: reading takes no lock, and a write succeeds only if
-// nobody has written since. The version must stand on the row that it protects;
-// one on a lock's row says nothing about any other.
+// Versioned guards one column of the caller's table with a version column in the same
+// row. Reading takes no lock, and a write succeeds only if the version is unchanged. The
+// version must be in the row that it protects; a version in a lock's row says nothing
+// about other rows.
 //
-// T is the type of the value, one that database/sql reads and writes.
+// T is the type of the value, which database/sql must be able to read and write.
 type Versioned[T any] struct {
 	DB      *sql.DB
 	Dialect dialect.Dialect
-	// Table, Key, Value and Version name the table and its columns. They go
-	// into statements as they are and must not come from outside.
+	// Table, Key, Value and Version name the table and its columns. They are not escaped,
+	// so they must not come from untrusted input.
 	Table, Key, Value, Version string
-	// Clock is what Change waits on between tries. Nil means the real one.
+	// Clock times the pauses of Change. Nil means the real one.
 	Clock clock.Clock
 	// Tries bounds the attempts of Change. Zero means 10.
 	Tries int
-	// Rand returns a number in [0, 1) for the spread of the pauses of Change. Nil
-	// means math/rand/v2.
+	// Rand returns a number in [0, 1) for the jitter of the pauses. Nil means math/rand/v2.
 	Rand func() float64
 }
 
@@ -52,9 +52,8 @@ func (v Versioned[T]) Read(ctx context.Context, key any) (value T, version int64
 	return value, version, v.describe("read", key, err)
 }
 
-// Write writes the value if the row still has the version that was read with
-// it, and raises the version. Otherwise it is [ErrConflict], also where the row
-// has been deleted.
+// Write stores value and increments the version, if the row still has that version. It
+// returns [ErrConflict] if the row has changed or has been deleted.
 func (v Versioned[T]) Write(ctx context.Context, key any, value T, version int64) error {
 	r, err := v.DB.ExecContext(ctx, v.rewrite(
 		"UPDATE {table} SET {value} = ?, {version} = {version} + 1 WHERE {key} = ? AND {version} = ?"),
@@ -65,19 +64,15 @@ func (v Versioned[T]) Write(ctx context.Context, key any, value T, version int64
 	return v.describe("write", key, err)
 }
 
-// Change reads, computes and writes, and begins again when somebody was faster.
-// The error is that of compute, or [ErrConflict] once the tries are used up.
-// Much contention is a sign that a lock would do better.
+// Change reads, computes and writes, and retries after a conflict. It returns the error
+// of compute, or [ErrConflict] after the last try. Under heavy contention a lock does
+// better.
 func (v Versioned[T]) Change(ctx context.Context, key any, compute func(T) (T, error)) error {
 	pause := &sqlengine.Backoff{Min: time.Millisecond, Max: 50 * time.Millisecond, Rand: v.Rand}
 	if pause.Rand == nil {
 		pause.Rand = rand.Float64
 	}
-	tries := v.Tries
-	if tries == 0 {
-		tries = 10
-	}
-	_, err := sqlengine.Retry(ctx, clock.Or(v.Clock), pause, tries, v.beaten,
+	_, err := sqlengine.Retry(ctx, clock.Or(v.Clock), pause, cmp.Or(v.Tries, 10), v.retryable,
 		func(ctx context.Context) (struct{}, error) { return struct{}{}, v.change(ctx, key, compute) })
 	return err
 }
@@ -93,7 +88,7 @@ func (v Versioned[T]) change(ctx context.Context, key any, compute func(T) (T, e
 	return v.Write(ctx, key, value, version)
 }
 
-func (v Versioned[T]) beaten(err error) bool {
+func (v Versioned[T]) retryable(err error) bool {
 	return errors.Is(err, ErrConflict) || v.Dialect.Class(err).Transient()
 }
 

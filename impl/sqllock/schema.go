@@ -8,29 +8,29 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
-// Schema is the data definition that CreateSchema carries out, for those who
-// would rather have it in their own migrations. The error is that of [New].
+// Schema returns the statements that CreateSchema runs, for use in your own migrations. A
+// bad table name is lock.ErrInvalid.
 func Schema(cfg Config) ([]string, error) {
-	name, err := table.CheckName(cfg.Table)
+	name, err := sqlengine.TableName("sqllock", cfg.Table, DefaultTable)
 	if err != nil {
 		return nil, err
 	}
 	return table.NewStatements(cfg.Dialect, name, false).Schema, nil
 }
 
-// CreateSchema creates the tables where they are missing. Several processes may
-// do so at once. On MySQL an existing table that is not InnoDB is lock.ErrInvalid.
-// It then checks the server's settings as [Mutex.Ping] does.
+// CreateSchema creates the missing tables, and checks the server's settings as
+// [Mutex.Ping] does. Several processes may call it at once. A table name that is a
+// reserved word, or an existing MySQL table that is not InnoDB, is lock.ErrInvalid.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
 	err := sqlengine.Create(ctx, func(ctx context.Context, statement string) error {
 		_, err := m.engine.Do(ctx, m.protocol.Exec(statement))
 		return err
-	}, m.protocol.Statements.Schema...)
+	}, m.protocol.Table, m.protocol.Statements.Schema...)
 	if err == nil {
-		err = m.admin.RequireInnoDB(ctx)
+		err = m.engine.RequireInnoDB(ctx)
 	}
 	if err == nil {
-		err = m.admin.CheckServer(ctx)
+		err = m.engine.CheckServer(ctx)
 	}
 	if err != nil {
 		return fmt.Errorf("sqllock: %w", err)
@@ -44,4 +44,4 @@ func (m *Mutex) CreateSchema(ctx context.Context) error {
 //
 // A standby, or a pool with MySQL's autocommit off, is lock.ErrUnsafeServer. Settings
 // that may lose grants, such as fsync=off, give the first observed call a warning.
-func (m *Mutex) Ping(ctx context.Context) error { return m.admin.Ping(ctx) }
+func (m *Mutex) Ping(ctx context.Context) error { return m.engine.Ping(ctx) }

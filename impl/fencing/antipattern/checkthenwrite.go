@@ -7,10 +7,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// CheckThenWrite is WRONG: it compares the token in one step and writes in
-// another. A write that passed its check can be overtaken by one with a larger
-// token and then land on top of it. Instead: one step, as in fencing.Resource,
-// or one conditional statement in a database.
+// CheckThenWrite is WRONG: it checks the token in one step and writes in another. A write
+// with a larger token can land in between, and is then overwritten. Instead: one atomic
+// step, as in fencing.Resource, or one conditional statement in a database.
 type CheckThenWrite struct {
 	store *Unfenced
 
@@ -18,7 +17,7 @@ type CheckThenWrite struct {
 	seen map[string]lock.Token
 }
 
-// NewCheckThenWrite makes one with the given values, which it copies.
+// NewCheckThenWrite returns a CheckThenWrite with a copy of initial.
 func NewCheckThenWrite(initial map[string]int64) *CheckThenWrite {
 	return &CheckThenWrite{store: NewUnfenced(initial), seen: make(map[string]lock.Token)}
 }
@@ -26,8 +25,7 @@ func NewCheckThenWrite(initial map[string]int64) *CheckThenWrite {
 // Read returns the value of name.
 func (c *CheckThenWrite) Read(name string) int64 { return c.store.Read(name) }
 
-// Seen returns the largest token that has passed a check for name, 0 before the
-// first.
+// Seen returns the largest token that has passed a check for name, or 0.
 func (c *CheckThenWrite) Seen(name string) lock.Token {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -46,10 +44,10 @@ func (c *CheckThenWrite) Check(name string, token lock.Token) error {
 	return nil
 }
 
-// Put is the second step: it sets name to value without another look.
+// Put is the second step: it sets name to value without checking again.
 func (c *CheckThenWrite) Put(name string, value int64) { _ = c.store.Write(name, value, 0) }
 
-// Write does the one and then the other. Between them anything may happen.
+// Write calls Check and then Put. Other writes can run in between.
 func (c *CheckThenWrite) Write(name string, value int64, token lock.Token) error {
 	if err := c.Check(name, token); err != nil {
 		return err

@@ -1,8 +1,6 @@
-// Package antipattern holds protected resources that are WRONG: they protect
-// nothing, or not all the time.
-//
-// They exist for lessons, scenarios and tests; nothing else may import them.
-// Each has the methods of fencing.Resource or fencing.Log, so that one can stand for the other.
+// Package antipattern contains resources that are WRONG, for lessons and tests: do not
+// use it. Each has the methods of fencing.Resource or fencing.Log, so it can replace
+// them.
 package antipattern
 
 import (
@@ -12,15 +10,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Unfenced is WRONG: it takes every write and ignores the token, so a holder that
-// was paused overwrites what its successor has written. Instead:
-// fencing.Resource.
+// Unfenced is WRONG: it ignores tokens, so a holder that was paused overwrites its
+// successor's writes. Instead: fencing.Resource.
 type Unfenced struct {
 	mu     sync.Mutex
 	values map[string]int64
 }
 
-// NewUnfenced makes one with the given values, which it copies.
+// NewUnfenced returns an Unfenced with a copy of initial.
 func NewUnfenced(initial map[string]int64) *Unfenced {
 	values := make(map[string]int64, len(initial))
 	maps.Copy(values, initial)
@@ -34,7 +31,7 @@ func (u *Unfenced) Read(name string) int64 {
 	return u.values[name]
 }
 
-// Write sets name to value, whoever asks. It never fails.
+// Write sets name to value. It never fails.
 func (u *Unfenced) Write(name string, value int64, _ lock.Token) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -42,8 +39,7 @@ func (u *Unfenced) Write(name string, value int64, _ lock.Token) error {
 	return nil
 }
 
-// Add adds delta to name, whoever asks, and returns the new value. It never
-// fails.
+// Add adds delta to name and returns the new value. It never fails.
 func (u *Unfenced) Add(name string, delta int64, _ lock.Token) (int64, error) {
 	u.mu.Lock()
 	defer u.mu.Unlock()

@@ -1,9 +1,7 @@
-// Package sqlfencing makes data in an SQL database right even when the lock
-// that guards it is not: [Resource] and [Fence] refuse what comes with a stale
-// token, [Idempotency] carries a request out once, and [InsertOnce] leaves it to
-// a unique index that something exists only once.
+// Package sqlfencing keeps data in an SQL database correct even if its lock fails.
+// [Resource] and [Fence] refuse writes with a stale token, [Idempotency] runs a request
+// once, and [InsertOnce] relies on a unique index.
 //
-// Each of them decides in one statement of the database, or in one transaction.
-// None needs the lock to be right; with them a lock saves work and collisions,
-// and no more depends on it.
+// Each decides in one statement or one transaction. With them, a lock only saves work and
+// conflicts; correctness does not depend on it.
 package sqlfencing

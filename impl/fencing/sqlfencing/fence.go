@@ -11,28 +11,26 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// ErrNoRow: the row to be written does not exist.
+// ErrNoRow means that the row to be written does not exist.
 var ErrNoRow = rowlock.ErrNoRow
 
-// ErrNoToken: the context has no lease, or its lock gives no fencing tokens.
+// ErrNoToken means that the context has no lease, or that its lock gives no fencing tokens.
 var ErrNoToken = errors.New("no fencing token in the context")
 
-// Fence guards the rows of a table of the caller's own. The table has a column
-// for the largest token that the row has been written with.
+// Fence guards the rows of the caller's table, which needs a column for the largest token
+// that has written each row.
 type Fence struct {
-	// Table, Key and Token name the table, the column that finds the row, and
-	// the column of the token, a BIGINT that is not null. They go into
-	// statements as they are and must not come from outside.
+	// Table, Key and Token name the table, its key column, and the token column, a BIGINT
+	// NOT NULL. They are not escaped, so they must not come from untrusted input.
 	Table, Key, Token string
 }
 
-// Update carries out "UPDATE … SET set" on the row with that key, if its token
-// is not larger than the given one, and puts the given one there. Comparing and
-// writing are one statement, so nothing comes between them. set has ? for its
-// arguments, as in "balance = balance - ?".
+// Update runs "UPDATE … SET set" on the row with that key and stores token, unless the
+// row has a larger token. One statement does both the check and the write. set uses ? for
+// its arguments, as in "balance = balance - ?".
 //
-// A refused update changes nothing and is a *fencing.StaleError, which is
-// fencing.ErrStale. Without such a row it is [ErrNoRow].
+// A refused update changes nothing and returns a *fencing.StaleError, which is
+// fencing.ErrStale. A missing row is [ErrNoRow].
 //
 // Above READ COMMITTED, PostgreSQL refuses to update a row that has changed since
 // the transaction's snapshot, and does not show its token; so does MariaDB with
@@ -43,7 +41,7 @@ func (f Fence) Update(ctx context.Context, c Conn, key any, token lock.Token, se
 	changed, err := c.Exec(ctx, "UPDATE "+f.Table+" SET "+set+", "+f.Token+" = ? "+
 		"WHERE "+f.Key+" = ? AND "+f.Token+" <= ?", args...)
 	if err == nil && changed == 0 {
-		err = f.whyNot(ctx, c, key, token)
+		err = f.explainUnchanged(ctx, c, key, token)
 	}
 	if err != nil {
 		return fmt.Errorf("sqlfencing: update %s %v: %w", f.Table, key, err)
@@ -76,8 +74,8 @@ func (f Fence) UpdateUnder(ctx context.Context, c Conn, lockKey string, key any,
 	return fmt.Errorf("sqlfencing: update %s %v: lock %q: %w", f.Table, key, lockKey, ErrNoToken)
 }
 
-// whyNot returns the reason why an update changed no row.
-func (f Fence) whyNot(ctx context.Context, c Conn, key any, token lock.Token) error {
+// explainUnchanged returns the reason why an update changed no row.
+func (f Fence) explainUnchanged(ctx context.Context, c Conn, key any, token lock.Token) error {
 	mysql := c.Dialect().Kind() == dialect.KindMySQL
 	locking := ""
 	if mysql {

@@ -10,16 +10,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// Idempotency carries out a request once, however often it is sent: the key of
-// the request and the effect of the work are committed together, in one
-// transaction, with what the work returned.
+// Idempotency runs a request once, however often it is sent. It commits the request's
+// key, the work's writes and its result in one transaction.
 type Idempotency struct {
 	db    *rowlock.DB
 	table string
 }
 
-// NewIdempotency makes one with its keys in the given table, which is the
-// caller's to name and must not come from outside.
+// NewIdempotency returns an Idempotency that keeps its keys in table. The name is not
+// escaped, so it must not come from untrusted input.
 func NewIdempotency(db *rowlock.DB, table string) *Idempotency {
 	return &Idempotency{db, table}
 }
@@ -33,10 +32,10 @@ func (i *Idempotency) CreateSchema(ctx context.Context) error {
 
 // Do runs work in a transaction, unless it was run under this key before; then
 // it returns that run's result, and replayed is true. A call that finds the first
-// one under way waits for it as long as ctx allows. Statements of work wait for a
+// one running waits for it as long as ctx allows. Statements of work wait for a
 // row for up to rowlock.DefaultWait.
 //
-// The key identifies the request: a repetition must send the same one. On MySQL a
+// The key identifies the request: a retry must send the same one. On MySQL a
 // key or a result of more than 255 bytes is lock.ErrInvalid, and nothing is committed.
 // When work fails, everything is undone and the key is free again. Work must make
 // its changes through tx, because its other effects are repeated with every try.

@@ -7,15 +7,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Resource is a table of named numbers behind a [Fence]: what fencing.Resource
-// is in memory.
+// Resource is fencing.Resource in SQL: a table of named numbers, guarded by a [Fence].
 type Resource struct {
 	conn  Conn
 	fence Fence
 }
 
-// NewResource makes a resource in the given table, which is the caller's to
-// name and must not come from outside.
+// NewResource returns a Resource in table. The name is not escaped, so it must not come
+// from untrusted input.
 func NewResource(conn Conn, table string) *Resource {
 	return &Resource{conn, Fence{Table: table, Key: "name", Token: "token"}}
 }
@@ -27,7 +26,7 @@ func (r *Resource) CreateSchema(ctx context.Context) error {
 		"name "+textType(r.conn)+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
 }
 
-// Create makes the number of that name, unless it exists. On MySQL a name of more
+// Create inserts the named number, unless it exists. On MySQL a name of more
 // than 255 bytes is lock.ErrInvalid.
 func (r *Resource) Create(ctx context.Context, name string, value int64) error {
 	if err := checkLength(r.conn, "name", name); err != nil {
@@ -37,8 +36,8 @@ func (r *Resource) Create(ctx context.Context, name string, value int64) error {
 	return err
 }
 
-// Read returns the number, or [ErrNoRow]. Reading needs no token: whoever acts
-// on what it has read must write, and that is where it is found out.
+// Read returns the number, or [ErrNoRow]. It needs no token, because a stale holder is
+// caught when it writes.
 func (r *Resource) Read(ctx context.Context, name string) (value int64, err error) {
 	err = r.conn.One(ctx, "SELECT value FROM "+r.fence.Table+" WHERE name = ?", []any{name}, &value)
 	if err != nil {

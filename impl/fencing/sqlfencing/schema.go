@@ -21,7 +21,7 @@ func textType(c Conn) string {
 }
 
 // checkLength refuses a value that does not fit a column of textType. Without a strict
-// sql_mode, MySQL would cut it and report success.
+// sql_mode, MySQL would truncate it and report success.
 func checkLength(c Conn, what, value string) error {
 	if len(value) > maxText && c.Dialect().Kind() == dialect.KindMySQL {
 		return fmt.Errorf("%w: the %s has %d bytes, and at most %d fit", lock.ErrInvalid, what, len(value), maxText)
@@ -33,7 +33,7 @@ func createTable(ctx context.Context, c Conn, table, columns string) error {
 	err := sqlengine.Create(ctx, func(ctx context.Context, statement string) error {
 		_, err := c.Exec(ctx, statement)
 		return err
-	}, "CREATE TABLE IF NOT EXISTS "+table+" ("+columns+")"+sqlengine.TableOptions(c.Dialect()))
+	}, table, "CREATE TABLE IF NOT EXISTS "+table+" ("+columns+")"+sqlengine.TableOptions(c.Dialect()))
 	if err == nil {
 		err = sqlengine.RequireInnoDB(ctx, c.Dialect(), c.One, table)
 	}

@@ -7,13 +7,12 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// InsertOnce carries out an INSERT of one row, with ? for its arguments, and
-// reports false when a unique index refused the row because it exists. That is
-// an answer and not a failure: the transaction can go on, on PostgreSQL too,
-// where the error of a plain INSERT would abort it.
+// InsertOnce runs an INSERT of one row, with ? for its arguments, and reports false if a
+// unique index already has the row. That is not an error, so the transaction can
+// continue, even on PostgreSQL.
 //
-// An index over what may exist once, such as (post, user), is the defence that
-// cannot be forgotten, cannot expire and needs no lock.
+// A unique index, such as on (post, user), needs no lock, cannot expire, and applies to
+// every writer.
 func InsertOnce(ctx context.Context, c Conn, insert string, args ...any) (inserted bool, err error) {
 	mysql := c.Dialect().Kind() == dialect.KindMySQL
 	if !mysql {

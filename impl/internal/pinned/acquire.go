@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// maxTries limits how often TryAcquire repeats an undecided attempt.
+	// maxTries limits how often TryAcquire retries an undecided attempt.
 	maxTries = 4
 	// The pauses between attempts that fail early.
 	pauseMin, pauseMax = 10 * time.Millisecond, 500 * time.Millisecond
@@ -21,11 +21,11 @@ const (
 // call is one Acquire or TryAcquire.
 type call struct {
 	*lifecycle.Call
-	locker *Locker
-	key    string
-	lease  *Lease // set by the attempt that succeeds
-	doubt  error  // set if an abandoned session may have the lock
-	warned bool
+	locker  *Locker
+	key     string
+	lease   *Lease // set by the attempt that succeeds
+	unknown error  // set if an abandoned session may have the lock
+	warned  bool
 }
 
 // Acquire implements lock.Locker. The lease is a [*Lease].
@@ -46,7 +46,7 @@ func (l *Locker) run(ctx context.Context, key string, req lock.Request, get func
 	_, err := l.keeper.Acquire(ctx, key, req, func(life *lifecycle.Call) (*lifecycle.Lease, error) {
 		c.Call = life
 		if err := get(c, ctx); err != nil {
-			return nil, and(and(err, ctx.Err()), c.doubt)
+			return nil, appendErr(appendErr(err, ctx.Err()), c.unknown)
 		}
 		return c.lease.life, nil
 	})
@@ -66,8 +66,8 @@ func validate(key string, r lock.Request) error {
 	return sqlengine.CheckName("key", key)
 }
 
-// and appends more to err, unless more is nil or err already contains it.
-func and(err, more error) error {
+// appendErr appends more to err, unless more is nil or err already contains it.
+func appendErr(err, more error) error {
 	if more == nil || errors.Is(err, more) {
 		return err
 	}
@@ -76,13 +76,13 @@ func and(err, more error) error {
 
 func (c *call) try(ctx context.Context) error {
 	for tries := 1; ; tries++ {
-		if err := c.attempt(ctx, 0); !errors.Is(err, ErrAgain) || tries == maxTries {
+		if err := c.attempt(ctx, 0); !errors.Is(err, ErrRetry) || tries == maxTries {
 			return err
 		}
 	}
 }
 
-// wait waits in the database, one slice at a time. An endless wait would look the
+// wait blocks in the database for one Slice at a time. An endless wait would look the
 // same as a server that hangs.
 func (c *call) wait(ctx context.Context) error {
 	cfg := &c.locker.cfg
@@ -93,7 +93,7 @@ func (c *call) wait(ctx context.Context) error {
 	for ; ; slice = cfg.Slice {
 		began := cfg.Clock.Now()
 		err := c.attempt(ctx, slice)
-		if err == nil || !c.passing(ctx, err) {
+		if err == nil || !c.retryable(ctx, err) {
 			return err
 		}
 		ctx = c.Waiting()
@@ -107,13 +107,13 @@ func (c *call) wait(ctx context.Context) error {
 	}
 }
 
-// passing reports whether a waiter goes on after err, and records why it has to.
-func (c *call) passing(ctx context.Context, err error) bool {
+// retryable reports whether a waiter should retry after err, and records the reason.
+func (c *call) retryable(ctx context.Context, err error) bool {
 	d := c.locker.cfg.Dialect
 	switch {
 	case errors.Is(err, lock.ErrHeld):
 		c.Held()
-	case errors.Is(err, ErrAgain):
+	case errors.Is(err, ErrRetry):
 		c.Answered()
 	case ctx.Err() == nil && (d.Class(err).Transient() || sqlengine.Outage(c.locker.keeper, d, err)):
 		c.Outage(err)

@@ -27,7 +27,7 @@ type request struct {
 	cancel  context.CancelFunc
 	done    clock.Event
 	err     error        // valid after done
-	blocker atomic.Int32 // what an interrupt found the statement waiting for
+	blocker atomic.Int32 // what blocked the statement when it was interrupted
 }
 
 // attempt asks for the lock on one connection, and sets c.lease if it succeeds.
@@ -52,7 +52,7 @@ func (c *call) attempt(ctx context.Context, wait time.Duration) error {
 		r.err = fmt.Errorf("%w: %w", lock.ErrHeld, r.err)
 	}
 	if r.err != nil {
-		c.cleanUp(ctx, r, l.refuse)
+		c.cleanUp(ctx, r, l.endFailed)
 		return r.err
 	}
 	c.lease = c.start(s)
@@ -72,10 +72,10 @@ func (c *call) noteBlocker(r *request) {
 }
 
 func (l *Locker) begin(ctx context.Context, key string, wait time.Duration) (Session, error) {
-	if err := l.examine(ctx); err != nil {
+	if err := l.preflight(ctx); err != nil {
 		return nil, err
 	}
-	ctx, cancel := l.limited(ctx)
+	ctx, cancel := l.withTimeout(ctx)
 	defer cancel()
 	return l.protocol.Begin(ctx, key, wait)
 }
@@ -100,13 +100,13 @@ func (l *Locker) send(ctx context.Context, s Session, wait time.Duration) *reque
 func (c *call) cleanUp(ctx context.Context, r *request, undo func(context.Context, *request) error) {
 	err := c.locker.keeper.Finish(ctx, func(ctx context.Context) error { return undo(ctx, r) })
 	if err != nil && (!r.done.IsSet() || r.err == nil || c.locker.unanswered(r.err)) {
-		c.doubt = fmt.Errorf("%w, it may last until the server ends the session: %v", lock.ErrUnknownOutcome, err)
+		c.unknown = fmt.Errorf("%w, it may last until the server ends the session: %v", lock.ErrUnknownOutcome, err)
 	}
 }
 
-// refuse ends the session of a failed request. After an unexpected error it closes
+// endFailed ends the session of a failed request. After an unexpected error it closes
 // the connection, which may lead to a demoted server.
-func (l *Locker) refuse(ctx context.Context, r *request) error {
+func (l *Locker) endFailed(ctx context.Context, r *request) error {
 	return l.end(ctx, r.session, r.session.Undo, errors.Is(r.err, lock.ErrHeld))
 }
 
@@ -120,11 +120,11 @@ func (l *Locker) abandon(ctx context.Context, r *request) error {
 		return nil
 	}
 	interrupted := false
-	// An interrupt can fail or arrive before the statement, so it is repeated.
+	// An interrupt can fail or arrive before the statement, so it is retried.
 	for pause := time.Millisecond; r.done.Wait(ctx, pause) != nil; pause = min(2*pause, pauseMax) {
 		if r.tag != "" {
 			interrupted = true
-			_ = l.alone(r.ctx, func(ctx context.Context) error { return l.interrupt(ctx, r) })
+			_ = l.serialized(r.ctx, func(ctx context.Context) error { return l.interrupt(ctx, r) })
 		}
 	}
 	// A late interrupt must not hit the connection's next user.

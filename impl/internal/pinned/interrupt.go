@@ -62,7 +62,7 @@ func (l *Locker) interrupt(ctx context.Context, r *request) error {
 	}
 	defer conn.Close()
 	// ctx ends as soon as the interrupt works, which would cost this connection too.
-	ctx, cancel := l.limited(context.WithoutCancel(ctx))
+	ctx, cancel := l.withTimeout(context.WithoutCancel(ctx))
 	defer cancel()
 	postgres, find := l.cfg.Dialect.Kind() == dialect.KindPostgres, mysqlStatement
 	if postgres {
@@ -83,8 +83,8 @@ func (l *Locker) interrupt(ctx context.Context, r *request) error {
 	return err
 }
 
-// Evict calls kill until it finds no holder, because a server ends a session only
-// after it has answered. It returns lock.ErrNotHeld if the first call finds none.
+// Evict retries kill until it finds no holder, because a server ends a session only after
+// it has answered. It returns lock.ErrNotHeld if the first call finds none.
 func (l *Locker) Evict(ctx context.Context, kill func(context.Context) (found bool, err error)) error {
 	found, err := kill(ctx)
 	if err == nil && !found {

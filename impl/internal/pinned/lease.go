@@ -23,11 +23,11 @@ type Lease struct {
 
 	mu       sync.Mutex
 	watchdog *lock.Watchdog
-	loan     *loan // set during Use
+	inUse    *use // set during Use
 }
 
-// loan is one call of [Use].
-type loan struct {
+// use is one call of [Use].
+type use struct {
 	cancel   context.CancelFunc
 	returned clock.Event
 }
@@ -59,20 +59,20 @@ func SessionOf(lease lock.Lease) Session {
 	return nil
 }
 
-// Use lends the connection to work and pauses the checks meanwhile. If work panics
-// or reports that the session is not intact, the lock is lost. The error is also
+// Use lets work use the lease's connection, and pauses the checks meanwhile. If work
+// panics or reports that the session is not intact, the lock is lost. The error is also
 // lock.ErrNotHeld if the lease has ended.
 func Use(ctx context.Context, l *Lease, work func(context.Context) (intact bool, err error)) (err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	lent := &loan{cancel, l.locker.cfg.Clock.NewEvent()}
-	if err := l.lend(lent); err != nil {
+	inUse := &use{cancel, l.locker.cfg.Clock.NewEvent()}
+	if err := l.beginUse(inUse); err != nil {
 		return err
 	}
-	defer lent.returned.Set()
+	defer inUse.returned.Set()
 	intact := false
 	defer func() {
-		if !intact || !l.takeBack() {
+		if !intact || !l.endUse() {
 			err = errors.Join(lock.ErrNotHeld, l.Err(), ctx.Err(), err)
 			l.End(lock.ErrLost)
 			_ = l.locker.end(ctx, l.session, l.session.Undo, true) // a failure closes the connection
@@ -83,28 +83,28 @@ func Use(ctx context.Context, l *Lease, work func(context.Context) (intact bool,
 	return err
 }
 
-func (l *Lease) lend(to *loan) error {
+func (l *Lease) beginUse(u *use) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch {
 	case l.Err() != nil:
 		return errors.Join(lock.ErrNotHeld, l.Err())
-	case l.loan != nil:
+	case l.inUse != nil:
 		return fmt.Errorf("%w: the lease's connection is already in use", lock.ErrInvalid)
 	}
-	l.loan = to
+	l.inUse = u
 	return nil
 }
 
-// takeBack resumes the checks. It reports false if the lease has ended; the
-// borrower then has to end the session.
-func (l *Lease) takeBack() bool {
+// endUse resumes the checks. It reports false if the lease has ended; the caller must
+// then end the session.
+func (l *Lease) endUse() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.Err() != nil {
 		return false
 	}
-	l.loan = nil
+	l.inUse = nil
 	l.watch()
 	return true
 }
@@ -115,7 +115,7 @@ type hold struct{ *Lease }
 // Renew checks the connection; any failure ends the lease. The request outlives
 // ctx, because a release cancels ctx and the driver would close the connection.
 func (h hold) Renew(ctx context.Context) (time.Time, error) {
-	ctx, cancel := h.locker.limited(context.WithoutCancel(ctx))
+	ctx, cancel := h.locker.withTimeout(context.WithoutCancel(ctx))
 	defer cancel()
 	sent := h.locker.cfg.Clock.Now()
 	err := h.session.Check(ctx)
@@ -130,15 +130,15 @@ func (h hold) Renew(ctx context.Context) (time.Time, error) {
 // Release ends the session. Only the holder's own release commits its writes.
 func (h hold) Release(ctx context.Context, lost bool) error {
 	h.mu.Lock()
-	watchdog, lent := h.watchdog, h.loan
+	watchdog, inUse := h.watchdog, h.inUse
 	h.mu.Unlock()
 	watchdog.Stop()
 	switch {
 	case lost: // the session ended with the lease
 		return nil
-	case lent != nil:
-		lent.cancel()
-		if lent.returned.Wait(ctx, h.locker.cfg.RequestTimeout) != nil {
+	case inUse != nil:
+		inUse.cancel()
+		if inUse.returned.Wait(ctx, h.locker.cfg.RequestTimeout) != nil {
 			return errors.New("the lock stays taken until the work on its connection returns")
 		}
 		return lock.ErrNotHeld
@@ -150,7 +150,7 @@ func (h hold) Release(ctx context.Context, lost bool) error {
 		return nil
 	}
 	if h.locker.unanswered(err) {
-		err = and(err, lock.ErrUnknownOutcome)
+		err = appendErr(err, lock.ErrUnknownOutcome)
 	}
-	return and(err, lock.ErrNotHeld)
+	return appendErr(err, lock.ErrNotHeld)
 }

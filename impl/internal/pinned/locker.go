@@ -20,8 +20,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// ErrAgain means that an attempt ended without a decision and can be repeated.
-var ErrAgain = errors.New("the attempt was interrupted")
+// ErrRetry means that an attempt ended without a decision and can be retried.
+var ErrRetry = errors.New("the attempt was interrupted")
 
 // ErrTableLocked means that a lock on the whole table, as during a schema change, kept
 // an attempt from finding out whether the key is held.
@@ -47,10 +47,10 @@ type Session interface {
 	Check(ctx context.Context) error
 	// Unlock releases the lock.
 	Unlock(ctx context.Context) error
-	// Undo takes back everything that Begin and Lock may have done.
+	// Undo reverts everything that Begin and Lock may have done.
 	Undo(ctx context.Context) error
-	// GiveBack returns the connection to its pool after Unlock or Undo.
-	GiveBack(ctx context.Context)
+	// ReturnConn returns the connection to its pool after Unlock or Undo.
+	ReturnConn(ctx context.Context)
 }
 
 // Config contains the settings of a [Locker]; see rowlock.MutexConfig.
@@ -60,10 +60,10 @@ type Config struct {
 	Dialect                           dialect.Dialect
 	Clock                             clock.Clock
 	CheckEvery, RequestTimeout, Slice time.Duration
-	// Server is checked before the first attempt. New fills in its DB, Dialect and Silence.
+	// Server is checked before the first attempt. New fills in its DB, Dialect and MaxIdle.
 	Server sqlengine.Server
-	// Examine, if not nil, must succeed once before the first attempt.
-	Examine func(context.Context) error
+	// Preflight, if not nil, must succeed once before the first attempt.
+	Preflight func(context.Context) error
 	// TryFirst makes Acquire start with an attempt that does not wait.
 	TryFirst bool
 	// Warning, if not nil, returns a problem that every call should report, or nil.
@@ -72,14 +72,14 @@ type Config struct {
 
 // Locker implements lock.Locker for a [Protocol].
 type Locker struct {
-	db       *sql.DB
-	protocol Protocol
-	cfg      Config
-	keeper   *lifecycle.Keeper
-	tags     tags
-	examined atomic.Bool
-	wrote    atomic.Bool  // see Wrote
-	turn     clock.Signal // see alone
+	db          *sql.DB
+	protocol    Protocol
+	cfg         Config
+	keeper      *lifecycle.Keeper
+	tags        tags
+	preflightOK atomic.Bool
+	wrote       atomic.Bool  // see NoteWrite
+	extraConn   clock.Signal // see serialized
 }
 
 // New returns a Locker and sends nothing. A bad setting is lock.ErrInvalid.
@@ -94,11 +94,11 @@ func New(db *sql.DB, p Protocol, cfg Config) (*Locker, error) {
 	if cfg.Dialect.Kind() == dialect.KindMySQL { // it counts whole seconds
 		cfg.Slice = (cfg.Slice + time.Second - 1).Truncate(time.Second)
 	}
-	cfg.Server.DB, cfg.Server.Dialect, cfg.Server.Silence = db, cfg.Dialect, cfg.CheckEvery+cfg.RequestTimeout
-	l := &Locker{db: db, protocol: p, cfg: cfg, keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock), turn: cfg.Clock.NewSignal()}
+	cfg.Server.DB, cfg.Server.Dialect, cfg.Server.MaxIdle = db, cfg.Dialect, cfg.CheckEvery+cfg.RequestTimeout
+	l := &Locker{db: db, protocol: p, cfg: cfg, keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock), extraConn: cfg.Clock.NewSignal()}
 	l.keeper.SetCheck(l.checkServer)
-	l.examined.Store(cfg.Examine == nil)
-	l.turn.Notify()
+	l.preflightOK.Store(cfg.Preflight == nil)
+	l.extraConn.Notify()
 	return l, nil
 }
 
@@ -125,7 +125,7 @@ func (l *Locker) Ping(ctx context.Context) error {
 		err = l.keeper.CheckServer(ctx)
 	}
 	if err == nil {
-		err = l.examine(ctx)
+		err = l.preflight(ctx)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", l.cfg.Name, err)
@@ -133,14 +133,14 @@ func (l *Locker) Ping(ctx context.Context) error {
 	return nil
 }
 
-// Wrote records that the server has accepted a write of the caller's.
-func (l *Locker) Wrote() {
+// NoteWrite records that the server has accepted a write of the caller's.
+func (l *Locker) NoteWrite() {
 	l.keeper.Reached()
 	l.wrote.Store(true)
 }
 
 // checkServer implements lifecycle.Check. A server that has turned read-only after a
-// write is in a switchover, which a waiter sits out.
+// write is in a switchover, so a waiter retries.
 func (l *Locker) checkServer(ctx context.Context) (lifecycle.Verdict, error) {
 	v, err := l.cfg.Server.Check(l.cfg.Clock, l.cfg.RequestTimeout)(ctx)
 	if l.wrote.Load() && errors.Is(v.Refusal, sqlengine.ErrReadOnly) {
@@ -154,7 +154,7 @@ func (l *Locker) Close() error { return l.keeper.Close() }
 
 // Operate runs an operator's request about key within the request timeout.
 func (l *Locker) Operate(ctx context.Context, verb, key string, request func(context.Context) error) error {
-	ctx, cancel := l.limited(ctx)
+	ctx, cancel := l.withTimeout(ctx)
 	defer cancel()
 	err := sqlengine.CheckName("key", key)
 	if err == nil {
@@ -163,43 +163,43 @@ func (l *Locker) Operate(ctx context.Context, verb, key string, request func(con
 	return l.keeper.Describe(verb, key, err)
 }
 
-func (l *Locker) examine(ctx context.Context) error {
-	if l.examined.Load() {
+func (l *Locker) preflight(ctx context.Context) error {
+	if l.preflightOK.Load() {
 		return nil
 	}
-	return l.alone(ctx, func(ctx context.Context) (err error) {
-		if !l.examined.Load() {
-			err = sqlengine.ExplainFullPool(l.db, l.cfg.Examine(ctx))
-			l.examined.Store(err == nil)
+	return l.serialized(ctx, func(ctx context.Context) (err error) {
+		if !l.preflightOK.Load() {
+			err = sqlengine.ExplainFullPool(l.db, l.cfg.Preflight(ctx))
+			l.preflightOK.Store(err == nil)
 		}
 		return err
 	})
 }
 
-// alone runs requests that need extra connections one at a time, so that a hundred
+// serialized runs requests that need extra connections one at a time, so that a hundred
 // waiters giving up together do not open a hundred more.
-func (l *Locker) alone(ctx context.Context, request func(context.Context) error) error {
-	ctx, cancel := l.limited(ctx)
+func (l *Locker) serialized(ctx context.Context, request func(context.Context) error) error {
+	ctx, cancel := l.withTimeout(ctx)
 	defer cancel()
-	if err := l.turn.Wait(ctx, clock.NoLimit); err != nil {
+	if err := l.extraConn.Wait(ctx, clock.NoLimit); err != nil {
 		return err
 	}
-	defer l.turn.Notify()
+	defer l.extraConn.Notify()
 	return request(ctx)
 }
 
-func (l *Locker) limited(ctx context.Context) (context.Context, context.CancelFunc) {
+func (l *Locker) withTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
 	return l.cfg.Clock.WithTimeout(ctx, l.cfg.RequestTimeout)
 }
 
 // end sends a session's last request, whatever happens to ctx. It closes the
 // connection if that fails or reuse is false; the server then frees the lock.
 func (l *Locker) end(ctx context.Context, s Session, last func(context.Context) error, reuse bool) error {
-	ctx, cancel := l.limited(context.WithoutCancel(ctx))
+	ctx, cancel := l.withTimeout(context.WithoutCancel(ctx))
 	defer cancel()
 	err := last(ctx)
 	if err == nil && reuse {
-		s.GiveBack(ctx)
+		s.ReturnConn(ctx)
 	} else {
 		sqlengine.Discard(s.Conn())
 	}

@@ -1,6 +1,7 @@
 package sqlengine
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -11,14 +12,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// Admin sends the requests that belong to no lease.
-type Admin struct {
-	Engine *Engine
-	Pool   Pool
-	// Table has the columns name, owner, token and expires_ms. Side is the lock's
-	// second table.
-	Table, Side string
-}
+// Admin extends an Engine with the requests that belong to no lease. The engine's Server
+// must have two tables, the first with the columns name, owner, token and expires_ms.
+type Admin struct{ *Engine }
 
 // Inspect implements lock.Inspector.
 func (a Admin) Inspect(ctx context.Context, key string) (lock.State, error) {
@@ -33,26 +29,29 @@ func (a Admin) Inspect(ctx context.Context, key string) (lock.State, error) {
 	case errors.Is(err, sql.ErrNoRows), err == nil && left < 0:
 		return lock.State{}, nil
 	case err != nil:
-		return lock.State{}, a.Engine.keeper.Describe("inspect", key, err)
+		return lock.State{}, a.keeper.Describe("inspect", key, err)
 	}
 	h.ID, h.Remaining = h.Owner, time.Duration(left)*time.Millisecond
 	return lock.State{Holders: []lock.Holder{h}}, nil
 }
 
-// Release ends the grant of owner through p, with the errors of lock.Releaser.
-func (a Admin) Release(ctx context.Context, p Protocol, key, owner string) error {
-	return a.Engine.releaseAs(ctx, p, key, owner)
+// ReleaseWith ends the grant of owner through p, with the errors of lock.Releaser.
+func (a Admin) ReleaseWith(ctx context.Context, p Protocol, key, owner string) error {
+	if err := cmp.Or(CheckName("key", key), CheckName("owner", owner)); err != nil {
+		return a.keeper.Describe("release", key, err)
+	}
+	return a.keeper.ReleaseAs(ctx, key, &request{a.Engine, p, LeaseSpec{Key: key, Owner: owner, ID: owner, TTL: a.cfg.TTL}})
 }
 
-// probes need the tables and the rights of a lock, but touch no row.
+// probes need the tables and the privileges of a lock, but touch no row.
 var probes = []string{
-	"SELECT 1 FROM {table}, {side} WHERE 1 = 0",
+	"SELECT 1 FROM {table}, {second} WHERE 1 = 0",
 	"INSERT INTO {table} (name, owner, token, expires_ms) SELECT name, owner, token, expires_ms FROM {table} WHERE 1 = 0",
 	"UPDATE {table} SET token = token WHERE 1 = 0",
 }
 
-// Ping checks the server's settings, and that the tables exist, have a fit engine,
-// and may be used.
+// Ping checks the server's settings, and that the tables exist, use InnoDB on MySQL, and
+// may be written.
 func (a Admin) Ping(ctx context.Context) error {
 	err := a.CheckServer(ctx)
 	if err == nil {
@@ -62,46 +61,47 @@ func (a Admin) Ping(ctx context.Context) error {
 		err = a.RequireInnoDB(ctx)
 	}
 	if err != nil {
-		return fmt.Errorf("%s: check table %s: %w", a.Engine.cfg.Name, a.Table, err)
+		return fmt.Errorf("%s: check table %s: %w", a.cfg.Name, a.cfg.Server.Tables[0], err)
 	}
 	return nil
 }
 
 func (a Admin) probe(ctx context.Context) error {
 	statements := probes
-	if a.Engine.cfg.Dialect.Kind() == dialect.KindSQLite {
-		statements = probes[:1] // it has no rights, and even an empty write waits for other writers
+	if a.cfg.Dialect.Kind() == dialect.KindSQLite {
+		statements = probes[:1] // it has no privileges, and even an empty write waits for other writers
 	}
 	for _, statement := range statements {
-		_, err := a.Engine.Do(ctx, func(ctx context.Context) (int64, error) {
-			_, err := a.Pool.Exec(ctx, a.rewrite(statement))
+		_, err := a.Do(ctx, func(ctx context.Context) (int64, error) {
+			_, err := Pool{a.cfg.Server.DB}.Exec(ctx, a.rewrite(statement))
 			return 0, err
 		})
 		if err != nil {
-			return err
+			return explainSyntax(a.cfg.Server.Tables[0], err)
 		}
 	}
 	return nil
 }
 
 // CheckServer applies the rules of servercheck.go, unless they have passed before.
-func (a Admin) CheckServer(ctx context.Context) error { return a.Engine.keeper.CheckServer(ctx) }
+func (a Admin) CheckServer(ctx context.Context) error { return a.keeper.CheckServer(ctx) }
 
-// Reached records that the database has answered a request sent past the engine.
-func (a Admin) Reached() { a.Engine.keeper.Reached() }
+// Reached records that the database has answered a request that bypassed the engine.
+func (a Admin) Reached() { a.keeper.Reached() }
 
 // RequireInnoDB applies [RequireInnoDB] to both tables.
 func (a Admin) RequireInnoDB(ctx context.Context) error {
-	return RequireInnoDB(ctx, a.Engine.cfg.Dialect, a.read, a.Table, a.Side)
+	return RequireInnoDB(ctx, a.cfg.Dialect, a.read, a.cfg.Server.Tables...)
 }
 
 func (a Admin) read(ctx context.Context, query string, args []any, dest ...any) error {
-	_, err := a.Engine.Do(ctx, func(ctx context.Context) (int64, error) {
-		return 0, a.Pool.One(ctx, a.rewrite(query), args, dest...)
+	_, err := a.Do(ctx, func(ctx context.Context) (int64, error) {
+		return 0, Pool{a.cfg.Server.DB}.One(ctx, a.rewrite(query), args, dest...)
 	})
 	return err
 }
 
 func (a Admin) rewrite(statement string) string {
-	return a.Engine.cfg.Dialect.Rewrite(statement, map[string]string{"table": a.Table, "side": a.Side})
+	tables := a.cfg.Server.Tables
+	return a.cfg.Dialect.Rewrite(statement, map[string]string{"table": tables[0], "second": tables[1]})
 }

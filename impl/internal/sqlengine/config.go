@@ -1,6 +1,7 @@
 package sqlengine
 
 import (
+	"cmp"
 	"crypto/rand"
 	"fmt"
 	mathrand "math/rand/v2"
@@ -17,18 +18,16 @@ const (
 	defaultPollMin        = 10 * time.Millisecond
 	defaultPollMax        = 500 * time.Millisecond
 
-	// minTTL keeps a third of the TTL, the bound on a request, above the round
-	// trip of a local network.
+	// minTTL keeps the limit of a request, a third of the TTL, above a local round trip.
 	minTTL = 10 * time.Millisecond
 )
 
-// Config says how leases behave. Its fields are documented where they are
-// public: sqllock.Config and rowlock.RecordConfig.
+// Config contains the settings of an [Engine]; see sqllock.Config.
 type Config struct {
 	Name      string // of the package, for errors
 	Dialect   dialect.Dialect
 	Reentrant bool // whether a caller may name the owner
-	// Server, if it has a DB, is checked before the first attempt.
+	// Server is checked before the first attempt, if it has a DB. New fills in its Dialect.
 	Server Server
 	// Interruptible means that a release is one statement on an [Interruptible] pool.
 	Interruptible bool
@@ -45,11 +44,11 @@ type Config struct {
 }
 
 func (c Config) withDefaults() (Config, error) {
-	c.Clock = clock.Or(c.Clock)
-	c.TTL = orDefault(c.TTL, defaultTTL)
-	c.RequestTimeout = orDefault(c.RequestTimeout, defaultRequestTimeout)
-	c.PollMin = orDefault(c.PollMin, defaultPollMin)
-	c.PollMax = max(orDefault(c.PollMax, defaultPollMax), c.PollMin)
+	c.Clock, c.Server.Dialect = clock.Or(c.Clock), c.Dialect
+	c.TTL = cmp.Or(c.TTL, defaultTTL)
+	c.RequestTimeout = cmp.Or(c.RequestTimeout, defaultRequestTimeout)
+	c.PollMin = cmp.Or(c.PollMin, defaultPollMin)
+	c.PollMax = max(cmp.Or(c.PollMax, defaultPollMax), c.PollMin)
 	if c.Rand == nil {
 		c.Rand = mathrand.Float64
 	}
@@ -76,20 +75,8 @@ func (c Config) checkTTL(ttl time.Duration) error {
 	return nil
 }
 
-// renewEvery is the time between two renewals of a lease of length ttl.
-func (c Config) renewEvery(ttl time.Duration) time.Duration {
-	return orDefault(c.RenewEvery, ttl/3)
-}
-
-// requestTimeout bounds one request on behalf of a lease of length ttl. Never
-// more than a third, so that a lost request leaves time for another.
+// requestTimeout returns the limit of one request for a lease of length ttl. It is at
+// most a third of ttl, so that a lost request leaves time for a retry.
 func (c Config) requestTimeout(ttl time.Duration) time.Duration {
 	return min(c.RequestTimeout, ttl/3)
-}
-
-func orDefault(d, otherwise time.Duration) time.Duration {
-	if d == 0 {
-		return otherwise
-	}
-	return d
 }

@@ -1,10 +1,9 @@
-// Package sqlengine runs leases that live in a database table: it limits and
-// repeats requests, polls, and sits out outages. A [Protocol] supplies the
-// statements, and package lifecycle the life of a lease.
+// Package sqlengine runs leases that live in a database table: it limits and retries
+// requests, polls, and waits through outages. A [Protocol] supplies the statements, and
+// package lifecycle renews and ends the leases.
 package sqlengine
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 
@@ -13,17 +12,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Protocol is what one kind of lock says to the database. Each method either
-// takes full effect or none, and is safe to carry out twice for the same claim.
+// Protocol sends the statements of one kind of lock. Each method is atomic, and safe to
+// retry with the same spec.
 type Protocol interface {
-	// Grant asks for the lock once and reports false when somebody else has it.
-	Grant(ctx context.Context, c Claim) (lock.Token, bool, error)
-	// Renew gives the lease a full TTL from now and reports false when the
-	// lock does not belong to the claim.
-	Renew(ctx context.Context, c Claim) (bool, error)
-	// Release gives the lock back and reports false when it does not belong to
-	// the claim.
-	Release(ctx context.Context, c Claim) (bool, error)
+	// Grant asks for the lock once. It reports false if another owner has it.
+	Grant(ctx context.Context, spec LeaseSpec) (lock.Token, bool, error)
+	// Renew gives the lease a full TTL from now. It reports false if the lease is lost.
+	Renew(ctx context.Context, spec LeaseSpec) (bool, error)
+	// Release frees the lock. It reports false if the lease is lost.
+	Release(ctx context.Context, spec LeaseSpec) (bool, error)
 }
 
 // Engine implements lock.Locker for one protocol.
@@ -32,7 +29,7 @@ type Engine struct {
 	cfg      Config
 	clk      clock.Clock
 	keeper   *lifecycle.Keeper
-	waiting  *Waiters
+	waiters  *Waiters
 }
 
 // Lease is the type of an engine's leases.
@@ -48,7 +45,7 @@ func New(protocol Protocol, cfg Config) (*Engine, error) {
 	if cfg.Server.DB != nil {
 		keeper.SetCheck(cfg.Server.Check(cfg.Clock, cfg.RequestTimeout))
 	}
-	return &Engine{protocol: protocol, cfg: cfg, clk: cfg.Clock, keeper: keeper, waiting: newWaiters(cfg)}, nil
+	return &Engine{protocol: protocol, cfg: cfg, clk: cfg.Clock, keeper: keeper, waiters: newWaiters(cfg)}, nil
 }
 
 // Acquire implements lock.Locker.
@@ -63,36 +60,29 @@ func (e *Engine) TryAcquire(ctx context.Context, key string, opts ...lock.Option
 
 // ReleaseAs implements lock.Releaser.
 func (e *Engine) ReleaseAs(ctx context.Context, key, owner string) error {
-	return e.releaseAs(ctx, e.protocol, key, owner)
-}
-
-func (e *Engine) releaseAs(ctx context.Context, p Protocol, key, owner string) error {
-	if err := cmp.Or(CheckName("key", key), CheckName("owner", owner)); err != nil {
-		return e.keeper.Describe("release", key, err)
-	}
-	return e.keeper.ReleaseAs(ctx, key, &request{e, p, Claim{Key: key, Owner: owner, ID: owner, TTL: e.cfg.TTL}})
+	return Admin{e}.ReleaseWith(ctx, e.protocol, key, owner)
 }
 
 // Close ends all waits and releases all leases. It may be called more than once.
 func (e *Engine) Close() error { return e.keeper.Close() }
 
-// Wake lets one waiter of this engine look again at the lock named key.
-func (e *Engine) Wake(key string) { e.waiting.wake(key) }
+// Wake makes one waiter for key retry at once.
+func (e *Engine) Wake(key string) { e.waiters.wake(key) }
 
-// WakeAll does that for every lock that is waited for.
-func (e *Engine) WakeAll() { e.waiting.wakeAll() }
+// WakeAll makes one waiter for each key retry at once.
+func (e *Engine) WakeAll() { e.waiters.wakeAll() }
 
 func (e *Engine) run(
 	ctx context.Context, key string, opts []lock.Option,
-	how func(*request, context.Context, *lifecycle.Call) (*Lease, error),
+	acquire func(*request, context.Context, *lifecycle.Call) (*Lease, error),
 ) (lock.Lease, error) {
 	req := lock.NewRequest(opts...)
-	c, err := e.newClaim(key, req)
+	spec, err := e.newSpec(key, req)
 	if err != nil {
 		return nil, e.keeper.Describe("acquire", key, err)
 	}
 	lease, err := e.keeper.Acquire(ctx, key, req, func(call *lifecycle.Call) (*Lease, error) {
-		return how(&request{e, e.protocol, c}, ctx, call)
+		return acquire(&request{e, e.protocol, spec}, ctx, call)
 	})
 	if err != nil {
 		return nil, err

@@ -74,13 +74,13 @@ type table struct {
 	answer error
 }
 
-func (p *table) Grant(_ context.Context, c Claim) (lock.Token, bool, error) {
+func (p *table) Grant(_ context.Context, spec LeaseSpec) (lock.Token, bool, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.asked++
 	granted := p.owner == "" && p.answer == nil
 	if granted {
-		p.owner = c.Owner
+		p.owner = spec.Owner
 	}
 	if p.onAsk != nil {
 		p.onAsk(p.asked)
@@ -88,7 +88,7 @@ func (p *table) Grant(_ context.Context, c Claim) (lock.Token, bool, error) {
 	return lock.Token(p.asked), granted, p.answer
 }
 
-func (p *table) Renew(context.Context, Claim) (bool, error) { return false, nil }
+func (p *table) Renew(context.Context, LeaseSpec) (bool, error) { return false, nil }
 
 // free lets the lock go without telling the engine.
 func (p *table) free() {
@@ -97,10 +97,10 @@ func (p *table) free() {
 	p.owner = ""
 }
 
-func (p *table) Release(_ context.Context, c Claim) (bool, error) {
+func (p *table) Release(_ context.Context, spec LeaseSpec) (bool, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.owner != c.Owner {
+	if p.owner != spec.Owner {
 		return false, nil
 	}
 	p.owner = ""
@@ -186,7 +186,7 @@ func TestNothingIsLeftOfWaiters(t *testing.T) {
 			all.Go(func() { _, _ = e.Acquire(ctx, "x") })
 		}
 		all.Wait()
-		if n := len(e.waiting.byKey); n != 0 {
+		if n := len(e.waiters.byKey); n != 0 {
 			t.Errorf("%d queues left", n)
 		}
 	})
@@ -207,7 +207,7 @@ func TestWakeInTurn_nobodyStarves(t *testing.T) {
 		var grants [8]atomic.Int64
 		for i := range grants {
 			e := engine(t, p)
-			e.waiting.rand = rand.New(rand.NewPCG(1, uint64(i))).Float64
+			e.waiters.rand = rand.New(rand.NewPCG(1, uint64(i))).Float64
 			engines = append(engines, e)
 			defer e.Close()
 			go func() {
@@ -223,10 +223,10 @@ func TestWakeInTurn_nobodyStarves(t *testing.T) {
 			synctest.Wait()
 			p.free()
 			for _, e := range engines { // always in the same order
-				e.waiting.WakeInTurn("x")
+				e.waiters.WakeInTurn("x")
 				synctest.Wait()
 			}
-			time.Sleep(turnSpread)
+			time.Sleep(maxWakeDelay)
 		}
 		for i := range grants {
 			if n := grants[i].Load(); n < 35 || n > 70 {

@@ -16,10 +16,10 @@ import (
 // ErrReadOnly is the error for a server that does not accept writes.
 var ErrReadOnly = errors.New("the server is a standby or read-only; locks need the primary")
 
-// Outage reports whether a waiter should sit err out: a lost connection, a request
-// that was interrupted or got no answer, or a server that is starting, stopping, full
-// or read-only. Refusals count only once k has reached the server; before that the
-// address is probably wrong. The caller checks its own context first.
+// Outage reports whether a waiter should retry after err: a lost connection, a request
+// that was interrupted or got no answer, or a server that is starting, stopping, full or
+// read-only. Refusals count only once k has reached the server; before that the address
+// is probably wrong. The caller checks its own context first.
 func Outage(k *lifecycle.Keeper, d dialect.Dialect, err error) bool {
 	switch {
 	case interrupted.match(err), TimedOut(err):
@@ -81,7 +81,7 @@ var (
 		},
 	}
 
-	// unavailable turns a client away until the server has started or has room.
+	// unavailable refuses a client until the server has started or has room.
 	unavailable = codes{
 		[]string{
 			"08",    // connection exception; PgBouncer uses it for all its refusals
@@ -104,6 +104,8 @@ var (
 			4081, // ER_DA_GLOBAL_CONN_LIMIT
 		},
 	}
+
+	syntaxError = codes{[]string{"42601"}, []uint16{1064}} // syntax_error, ER_PARSE_ERROR
 
 	writesRefused = codes{
 		[]string{"25006"}, // read_only_sql_transaction
@@ -132,9 +134,9 @@ func readOnly(err error) bool {
 	return writesRefused.match(err)
 }
 
-// refusedForGood reports whether the server will give the same error next time, as for
+// permanent reports whether the server will give the same error next time, as for
 // a missing privilege or an unknown function.
-func refusedForGood(err error) bool {
+func permanent(err error) bool {
 	return fromServer(err) && !interrupted.match(err) && !timedOut.match(err) && !unavailable.match(err)
 }
 

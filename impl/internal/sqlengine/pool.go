@@ -92,7 +92,7 @@ func queryConn(ctx context.Context, conn *sql.Conn, query string, args []any, de
 	return rows.Err()
 }
 
-// use calls send with a connection. Like sql.DB it passes over connections that
+// use calls send with a connection. Like sql.DB it skips connections that
 // turn out to be lost, as all idle ones are after a restart of the server.
 func (p Pool) use(ctx context.Context, send func(*sql.Conn) error) error {
 	err := p.useOnce(ctx, send)
@@ -117,7 +117,7 @@ func (p Pool) useOnce(ctx context.Context, send func(*sql.Conn) error) error {
 }
 
 // Interruptible reports whether a statement returns as soon as its context ends, even
-// on a mute server. pgx and go-sql-driver/mysql close the connection; lib/pq asks the
+// on a silent server. pgx and go-sql-driver/mysql close the connection; lib/pq asks the
 // server to cancel, and waits. Names are compared so that no driver has to be imported.
 func Interruptible(db *sql.DB) bool {
 	name := fmt.Sprintf("%T", db.Driver())

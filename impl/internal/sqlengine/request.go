@@ -1,15 +1,18 @@
 package sqlengine
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// NoEffect marks the error of a request that cannot have changed anything. Nil
-// stays nil.
+// NoEffect marks the error of a request that cannot have changed anything. Nil stays nil.
 func NoEffect(err error) error {
 	if err == nil {
 		return nil
@@ -21,19 +24,19 @@ type noEffect struct{ error }
 
 func (e noEffect) Unwrap() error { return e.error }
 
-// request sends a claim through a protocol. It implements lifecycle.Claim.
+// request sends the statements for one lease through a protocol.
 type request struct {
 	engine   *Engine
 	protocol Protocol
-	claim    Claim
+	spec     LeaseSpec
 }
 
 // attempt asks for the lock once.
 func (r *request) attempt(ctx context.Context, call *lifecycle.Call) (*Lease, error) {
-	c, cfg := r.claim, &r.engine.cfg
-	terms := lifecycle.Terms{Owner: c.Owner, TTL: c.TTL, Timeout: cfg.requestTimeout(c.TTL), Resend: true}
-	if !c.Fixed {
-		terms.RenewEvery = cfg.renewEvery(c.TTL)
+	spec, cfg := r.spec, &r.engine.cfg
+	terms := lifecycle.Terms{Owner: spec.Owner, TTL: spec.TTL, Timeout: cfg.requestTimeout(spec.TTL), Resend: true}
+	if !spec.Fixed {
+		terms.RenewEvery = cmp.Or(cfg.RenewEvery, spec.TTL/3)
 	}
 	lease, err := call.Attempt(ctx, r, terms)
 	if err == nil && cfg.Interruptible {
@@ -42,38 +45,85 @@ func (r *request) attempt(ctx context.Context, call *lifecycle.Call) (*Lease, er
 	return lease, err
 }
 
-// Grant implements lifecycle.Claim.
+// Grant sends the protocol's Grant.
 func (r *request) Grant(ctx context.Context) (lifecycle.Answer, error) {
-	return send(ctx, r.engine, r.claim, func(ctx context.Context) (lifecycle.Answer, error) {
-		token, granted, err := r.protocol.Grant(ctx, r.claim)
+	return send(ctx, r.engine, r.spec, func(ctx context.Context) (lifecycle.Answer, error) {
+		token, granted, err := r.protocol.Grant(ctx, r.spec)
 		return lifecycle.Answer{Granted: granted, Token: token, HasToken: true}, err
 	})
 }
 
-// Renew implements lifecycle.Claim.
+// Renew sends the protocol's Renew.
 func (r *request) Renew(ctx context.Context) (bool, error) {
-	return send(ctx, r.engine, r.claim, func(ctx context.Context) (bool, error) {
-		return r.protocol.Renew(ctx, r.claim)
+	return send(ctx, r.engine, r.spec, func(ctx context.Context) (bool, error) {
+		return r.protocol.Renew(ctx, r.spec)
 	})
 }
 
-// Release implements lifecycle.Claim. If its connection failed before the release
-// could take effect, it tries one more.
+// Release sends the protocol's Release. It retries once if the connection failed before
+// the release could take effect.
 func (r *request) Release(ctx context.Context) (bool, error) {
-	release := func(ctx context.Context) (bool, error) { return r.protocol.Release(ctx, r.claim) }
-	released, err := send(ctx, r.engine, r.claim, release)
+	release := func(ctx context.Context) (bool, error) { return r.protocol.Release(ctx, r.spec) }
+	released, err := send(ctx, r.engine, r.spec, release)
 	if err != nil && r.ChangedNothing(err) && (r.engine.class(err) == dialect.Unknown || readOnly(err)) {
-		released, err = send(ctx, r.engine, r.claim, release)
+		released, err = send(ctx, r.engine, r.spec, release)
 	}
 	if released {
-		r.engine.Wake(r.claim.Key)
+		r.engine.Wake(r.spec.Key)
 	}
 	return released, err
 }
 
-// ChangedNothing implements lifecycle.Claim. driver.ErrBadConn is no proof: pgx
-// also returns it for a COMMIT whose answer was lost.
+// ChangedNothing reports whether err proves that a request had no effect.
+// driver.ErrBadConn is no proof: pgx also returns it for a COMMIT whose answer was lost.
 func (r *request) ChangedNothing(err error) bool {
 	_, marked := errors.AsType[noEffect](err)
 	return marked || lifecycle.DialFailed(err) || r.engine.class(err) != dialect.Unknown
+}
+
+// acquire retries until the lock is granted. The pauses grow and are random, so that
+// waiters do not retry in step; a release ends a pause early. The waiter joins the queue
+// before its first attempt, or it would miss a release between the refusal and the pause.
+func (r *request) acquire(ctx context.Context, call *lifecycle.Call) (lease *Lease, err error) {
+	e := r.engine
+	q := e.waiters.join(r.spec.Key)
+	defer func() { e.waiters.leave(r.spec.Key, q, lease != nil) }()
+	pause := *e.backoff()
+	for {
+		lease, err = r.attempt(ctx, call)
+		switch {
+		case err == nil:
+			return lease, nil
+		case errors.Is(err, lock.ErrHeld), errors.Is(err, lifecycle.ErrTooLate), e.transient(err):
+		case ctx.Err() == nil && Outage(e.keeper, e.cfg.Dialect, err):
+			call.Outage(err)
+			r = r.forRetry(err)
+		default:
+			return nil, err
+		}
+		ctx = call.Waiting()
+		switch woken := e.waiters.pause(ctx, q, pause.Next()); {
+		case woken == nil:
+			pause = *e.backoff()
+		case errors.Is(woken, clock.ErrTimeout):
+		case errors.Is(err, lock.ErrHeld):
+			return nil, woken // the call adds lock.ErrHeld
+		default:
+			return nil, fmt.Errorf("%w: %w", err, woken)
+		}
+	}
+}
+
+// forRetry returns the request to use after a failure. If a clean-up may still be in
+// flight, the request gets a new identity, which that clean-up cannot release.
+func (r *request) forRetry(err error) *request {
+	if r.ChangedNothing(err) {
+		return r
+	}
+	next := *r
+	next.spec.ID = r.engine.cfg.NewOwner()
+	if r.spec.Owner == r.spec.ID {
+		next.spec.Owner = next.spec.ID
+	}
+	return &next
 }

@@ -22,7 +22,7 @@ func TestJudge_rareFacts(t *testing.T) {
 		{fact{factPersistence, "temporary", "locks"}, withTable, 0},
 	} {
 		for kind := TableLock; kind <= TransactionLock; kind <<= 1 {
-			v := Server{Lock: kind, Silence: 4 * time.Second}.judge([]fact{c.fact})
+			v := Server{Lock: kind, MaxIdle: 4 * time.Second}.evaluate([]fact{c.fact})
 			if (v.Refusal != nil) != (c.refused&kind != 0) || (len(v.Warnings) > 0) != (c.warned&kind != 0) {
 				t.Errorf("%v, for the kind %05b: %+v", c.fact, kind, v)
 			}

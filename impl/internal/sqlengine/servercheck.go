@@ -26,8 +26,8 @@ const (
 	SessionLock                       // sessionlock.Mutex
 	TransactionLock                   // sessionlock.Mutex with InTransaction
 
-	stored        = TableLock | RecordLock // the grant is a committed row
-	withTable     = stored | RowLock
+	committedRow  = TableLock | RecordLock // the grant outlives the connection
+	withTable     = committedRow | RowLock
 	withoutTable  = SessionLock | TransactionLock
 	inTransaction = RowLock | TransactionLock
 	allLocks      = withTable | withoutTable
@@ -42,11 +42,11 @@ type Server struct {
 	Tables []string
 	// AllowReplica accepts a writable server that replicates from another.
 	AllowReplica bool
-	// Silence is the longest time between two requests on a holder's connection.
-	Silence time.Duration
+	// MaxIdle is the longest time between two requests on a holder's connection.
+	MaxIdle time.Duration
 }
 
-// A rule names a fact that breaks some kinds of lock and endangers others.
+// A rule names a setting that breaks some kinds of lock and endangers others.
 type rule struct {
 	fact         string
 	bad          func(value string, s Server) bool
@@ -87,7 +87,7 @@ var rules = []rule{
 	{fact: "group_replication_single_primary_mode", bad: is("OFF"), warn: allLocks, consequence: severalWriters},
 
 	// Commits. Row and session locks begin their own transactions or need none.
-	{fact: "autocommit", bad: is("OFF"), refuse: stored, kind: ErrAutocommit},
+	{fact: "autocommit", bad: is("OFF"), refuse: committedRow, kind: ErrAutocommit},
 	{
 		fact: "completion_type", bad: is("CHAIN"), refuse: RecordLock, warn: TableLock,
 		consequence: "a COMMIT on this pool begins another transaction, in which grants and renewals stay uncommitted; " +
@@ -95,16 +95,16 @@ var rules = []rule{
 	},
 
 	// Durability. Row and session locks end with the server anyway.
-	{fact: "fsync", bad: is("off"), warn: stored, consequence: lostInCrash},
-	{fact: "synchronous_commit", bad: is("off"), warn: stored, consequence: lostInCrash},
-	{fact: "innodb_flush_log_at_trx_commit", bad: is("0", "2"), warn: stored, consequence: lostInCrash},
-	{fact: "sql_log_bin", bad: is("OFF"), warn: stored, consequence: "replicas get no grants, so a failover loses all locks and tokens"},
+	{fact: "fsync", bad: is("off"), warn: committedRow, consequence: lostInCrash},
+	{fact: "synchronous_commit", bad: is("off"), warn: committedRow, consequence: lostInCrash},
+	{fact: "innodb_flush_log_at_trx_commit", bad: is("0", "2"), warn: committedRow, consequence: lostInCrash},
+	{fact: "sql_log_bin", bad: is("OFF"), warn: committedRow, consequence: "replicas get no grants, so a failover loses all locks and tokens"},
 
 	// Time limits that free a lock under a living holder.
-	{fact: "idle_session_timeout", bad: belowSilence(time.Millisecond), warn: SessionLock, consequence: endsIdleHolder},
-	{fact: "idle_in_transaction_session_timeout", bad: belowSilence(time.Millisecond), warn: inTransaction, consequence: endsIdleHolder},
-	{fact: "wait_timeout", bad: belowSilence(time.Second), warn: SessionLock | RowLock, consequence: endsIdleHolder},
-	{fact: "idle_transaction_timeout", bad: belowSilence(time.Second), warn: RowLock, consequence: endsIdleHolder},
+	{fact: "idle_session_timeout", bad: belowMaxIdle(time.Millisecond), warn: SessionLock, consequence: endsIdleHolder},
+	{fact: "idle_in_transaction_session_timeout", bad: belowMaxIdle(time.Millisecond), warn: inTransaction, consequence: endsIdleHolder},
+	{fact: "wait_timeout", bad: belowMaxIdle(time.Second), warn: SessionLock | RowLock, consequence: endsIdleHolder},
+	{fact: "idle_transaction_timeout", bad: belowMaxIdle(time.Second), warn: RowLock, consequence: endsIdleHolder},
 	{fact: "transaction_timeout", bad: isNot("0"), warn: inTransaction, consequence: "the server frees every lock that is held for longer"},
 
 	// Tables that somebody else's migration has created; see CREATE TABLE in the manuals.
@@ -122,7 +122,7 @@ var rules = []rule{
 	},
 	{fact: factPersistence, bad: is("temporary"), refuse: withTable, consequence: "each connection has its own table"},
 	{
-		fact: factPersistence, bad: is("unlogged"), warn: stored,
+		fact: factPersistence, bad: is("unlogged"), warn: committedRow,
 		consequence: "a crash or a failover loses all locks and tokens; run ALTER TABLE … SET LOGGED",
 	},
 }
@@ -137,15 +137,16 @@ func isNot(good string) func(string, Server) bool {
 
 func isUnexpectedReplica(value string, s Server) bool { return value == "running" && !s.AllowReplica }
 
-// belowSilence finds a timeout, counted in unit, that a holder may run into. Zero is none.
-func belowSilence(unit time.Duration) func(string, Server) bool {
+// belowMaxIdle matches a timeout, counted in unit, that a holder may exceed. Zero means
+// none.
+func belowMaxIdle(unit time.Duration) func(string, Server) bool {
 	return func(value string, s Server) bool {
 		n, _ := strconv.ParseInt(value, 10, 64)
-		return n > 0 && time.Duration(n)*unit < s.Silence
+		return n > 0 && time.Duration(n)*unit < s.MaxIdle
 	}
 }
 
-// Check returns the check of s, whose requests take timeout at most.
+// Check returns a function that checks the server's settings within timeout.
 func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 	return func(ctx context.Context) (lifecycle.Verdict, error) {
 		if s.Dialect.Kind() == dialect.KindSQLite {
@@ -154,11 +155,11 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 		ctx, cancel := clk.WithTimeout(ctx, timeout)
 		defer cancel()
 		facts, err := s.facts(ctx)
-		return s.judge(facts), err
+		return s.evaluate(facts), err
 	}
 }
 
-func (s Server) judge(facts []fact) (v lifecycle.Verdict) {
+func (s Server) evaluate(facts []fact) (v lifecycle.Verdict) {
 	for _, r := range rules {
 		for _, f := range facts {
 			switch {

@@ -58,83 +58,83 @@ const (
 		"SOURCE_POS_WAIT('binlog.000001', 0, 0.01), SOURCE_POS_WAIT('mysql-bin.000001', 0, 0.01)) IS NOT NULL"
 )
 
-// survey collects facts over one connection. It skips the questions that the server
+// collector gathers facts over one connection. It skips the queries that the server
 // refuses, and stops at the first one that gets no answer.
-type survey struct {
+type collector struct {
 	conn  *sql.Conn
 	facts []fact
 	err   error
 }
 
-// facts asks for everything that the rules need and the user may know.
+// facts returns those inputs of the rules that the user's privileges allow to read.
 func (s Server) facts(ctx context.Context) ([]fact, error) {
 	conn, err := Conn(ctx, s.DB)
 	if err != nil {
 		return nil, err
 	}
 	defer conn.Close()
-	v := &survey{conn: conn}
+	c := &collector{conn: conn}
 	if s.Dialect.Kind() == dialect.KindPostgres {
-		v.postgres(ctx, s.Tables)
+		c.postgres(ctx, s.Tables)
 	} else {
-		v.mysql(ctx, s.Tables)
+		c.mysql(ctx, s.Tables)
 	}
 	// The next connection may lead to the primary, and this one may be in a transaction.
-	if s.judge(v.facts).Refusal != nil || v.value("autocommit") == "OFF" {
+	if s.evaluate(c.facts).Refusal != nil || c.value("autocommit") == "OFF" {
 		Discard(conn)
 	}
-	return v.facts, v.err
+	return c.facts, c.err
 }
 
-func (v *survey) postgres(ctx context.Context, tables []string) {
-	v.collect(ctx, "", postgresRole)
-	v.collect(ctx, "", withVariables(postgresSettings))
+func (c *collector) postgres(ctx context.Context, tables []string) {
+	c.collect(ctx, "", postgresRole)
+	c.collect(ctx, "", withVariables(postgresSettings))
 	for _, table := range tables {
-		v.collect(ctx, table, postgresTable, table)
+		c.collect(ctx, table, postgresTable, table)
 	}
 }
 
-func (v *survey) mysql(ctx context.Context, tables []string) {
-	v.collect(ctx, "", withVariables(mysqlSettings))
-	if v.replicates(ctx) {
-		v.facts = append(v.facts, fact{name: factReplication, value: "running"})
+func (c *collector) mysql(ctx context.Context, tables []string) {
+	c.collect(ctx, "", withVariables(mysqlSettings))
+	if c.replicates(ctx) {
+		c.facts = append(c.facts, fact{name: factReplication, value: "running"})
 	}
 	for i, table := range tables {
 		args := tableArgs(table)
-		v.collect(ctx, table, mysqlEngine, args...)
-		if i > 0 || v.value(factEngine) == "" { // a view or a missing table has no engine
+		c.collect(ctx, table, mysqlEngine, args...)
+		if i > 0 || c.value(factEngine) == "" { // a view or a missing table has no engine
 			continue
 		}
-		v.collect(ctx, table, mysqlKeyType, args...)
-		if keys, answered := v.ask(ctx, mysqlUniqueName, args...); answered && len(keys) == 0 {
-			v.facts = append(v.facts, fact{factPrimaryKey, "missing", table})
+		c.collect(ctx, table, mysqlKeyType, args...)
+		if keys, answered := c.query(ctx, mysqlUniqueName, args...); answered && len(keys) == 0 {
+			c.facts = append(c.facts, fact{factPrimaryKey, "missing", table})
 		}
 	}
 }
 
 // replicates reports whether a MySQL or MariaDB is seen to apply another server's log.
-func (v *survey) replicates(ctx context.Context) bool {
-	if strings.Contains(v.value("version"), "MariaDB") {
-		rows, _ := v.ask(ctx, "SHOW GLOBAL STATUS LIKE 'Slaves_running'")
+func (c *collector) replicates(ctx context.Context) bool {
+	if strings.Contains(c.value("version"), "MariaDB") {
+		rows, _ := c.query(ctx, "SHOW GLOBAL STATUS LIKE 'Slaves_running'")
 		return len(rows) > 0 && rows[0][1] != "0"
 	}
 	const sqlRunning = 11 // the column Replica_SQL_Running
-	if channels, answered := v.ask(ctx, "SHOW REPLICA STATUS"); answered {
-		return slices.ContainsFunc(channels, func(c []string) bool { return len(c) > sqlRunning && c[sqlRunning] == "Yes" })
+	if channels, answered := c.query(ctx, "SHOW REPLICA STATUS"); answered {
+		return slices.ContainsFunc(channels, func(row []string) bool { return len(row) > sqlRunning && row[sqlRunning] == "Yes" })
 	}
-	rows, _ := v.ask(ctx, sourcePosition)
+	rows, _ := c.query(ctx, sourcePosition)
 	return len(rows) > 0
 }
 
 // withVariables fills in the names that the rules mention. Servers ignore unknown ones.
-func withVariables(query string) string {
+func withVariables(statement string) string {
 	var names []string
 	for _, r := range rules {
 		if !strings.ContainsAny(r.fact, " (") {
 			names = append(names, "'"+r.fact+"'")
 		}
 	}
-	return strings.Replace(query, "%s", strings.Join(names, ", "), 1)
+	return strings.Replace(statement, "%s", strings.Join(names, ", "), 1)
 }
 
 func tableArgs(table string) []any {
@@ -145,34 +145,34 @@ func tableArgs(table string) []any {
 }
 
 // value returns the first fact of that name, or "".
-func (v *survey) value(name string) string {
-	if i := slices.IndexFunc(v.facts, func(f fact) bool { return f.name == name }); i >= 0 {
-		return v.facts[i].value
+func (c *collector) value(name string) string {
+	if i := slices.IndexFunc(c.facts, func(f fact) bool { return f.name == name }); i >= 0 {
+		return c.facts[i].value
 	}
 	return ""
 }
 
-func (v *survey) collect(ctx context.Context, table, query string, args ...any) {
-	rows, _ := v.ask(ctx, query, args...)
+func (c *collector) collect(ctx context.Context, table, statement string, args ...any) {
+	rows, _ := c.query(ctx, statement, args...)
 	for _, row := range rows {
-		v.facts = append(v.facts, fact{row[0], row[1], table})
+		c.facts = append(c.facts, fact{row[0], row[1], table})
 	}
 }
 
-func (v *survey) ask(ctx context.Context, query string, args ...any) (rows [][]string, answered bool) {
-	if v.err != nil {
+func (c *collector) query(ctx context.Context, statement string, args ...any) (rows [][]string, answered bool) {
+	if c.err != nil {
 		return nil, false
 	}
-	rows, err := readText(ctx, v.conn, query, args)
-	if err != nil && !refusedForGood(err) {
-		v.err = err
+	rows, err := readText(ctx, c.conn, statement, args)
+	if err != nil && !permanent(err) {
+		c.err = err
 	}
 	return rows, err == nil
 }
 
 // readText returns all rows of a query as text. NULL is empty.
-func readText(ctx context.Context, conn *sql.Conn, query string, args []any) (all [][]string, err error) {
-	rows, err := conn.QueryContext(ctx, query, args...)
+func readText(ctx context.Context, conn *sql.Conn, statement string, args []any) (all [][]string, err error) {
+	rows, err := conn.QueryContext(ctx, statement, args...)
 	if err != nil {
 		return nil, err
 	}

@@ -10,38 +10,38 @@ import (
 )
 
 const (
-	// turnSpread is the longest delay of WakeInTurn. It spans several steps of Go's
+	// maxWakeDelay is the longest delay of WakeInTurn. It spans several steps of Go's
 	// timers, which are a millisecond apart in an idle process.
-	turnSpread = 4 * time.Millisecond
-	// patience is how many releases a process misses before it skips that delay.
-	patience = 10
+	maxWakeDelay = 4 * time.Millisecond
+	// maxMissed is how many releases a process misses before it skips that delay.
+	maxMissed = 10
 )
 
-// Waiters passes news of releases to the Acquire calls of one engine.
+// Waiters wakes the waiting Acquire calls of one engine when a lock is released.
 type Waiters struct {
-	clk    clock.Clock
-	rand   func() float64
-	paused atomic.Int64
-	demand clock.Signal // notified whenever a call pauses
+	clk       clock.Clock
+	rand      func() float64
+	paused    atomic.Int64
+	contended clock.Signal // notified whenever a call pauses
 
 	mu    sync.Mutex
 	byKey map[string]*queue
 }
 
-// queue is shared by the waiters of one key and forgotten with the last one.
+// queue is shared by the waiters of one key and removed with the last one.
 type queue struct {
-	news   clock.Signal
-	size   int
-	missed int         // announced releases since this process was granted the key
-	turn   clock.Timer // of the latest announcement
+	released clock.Signal
+	size     int
+	missed   int         // notifications since this process was granted the key
+	delayed  clock.Timer // the pending WakeInTurn
 }
 
 func newWaiters(cfg Config) *Waiters {
-	return &Waiters{clk: cfg.Clock, rand: cfg.Rand, demand: cfg.Clock.NewSignal(), byKey: map[string]*queue{}}
+	return &Waiters{clk: cfg.Clock, rand: cfg.Rand, contended: cfg.Clock.NewSignal(), byKey: map[string]*queue{}}
 }
 
 // WaitersOf returns the waiters of e.
-func WaitersOf(e *Engine) *Waiters { return e.waiting }
+func WaitersOf(e *Engine) *Waiters { return e.waiters }
 
 // join makes the caller a waiter for key until it calls leave.
 func (w *Waiters) join(key string) *queue {
@@ -49,7 +49,7 @@ func (w *Waiters) join(key string) *queue {
 	defer w.mu.Unlock()
 	q := w.byKey[key]
 	if q == nil {
-		q = &queue{news: w.clk.NewSignal()}
+		q = &queue{released: w.clk.NewSignal()}
 		w.byKey[key] = q
 	}
 	q.size++
@@ -61,27 +61,27 @@ func (w *Waiters) leave(key string, q *queue, granted bool) {
 	defer w.mu.Unlock()
 	switch q.size--; {
 	case q.size == 0:
-		q.stopTurn()
+		q.cancelDelayed()
 		delete(w.byKey, key)
 	case granted:
 		q.missed = 0
 	default:
-		q.news.Notify() // this waiter may have used up news that another one needs
+		q.released.Notify() // this waiter may have consumed a wake-up that another one needs
 	}
 }
 
-func (q *queue) stopTurn() {
-	if q.turn != nil {
-		q.turn.Stop()
+func (q *queue) cancelDelayed() {
+	if q.delayed != nil {
+		q.delayed.Stop()
 	}
 }
 
-// pause waits for news, with the errors of clock.Signal.
+// pause waits for a release, with the errors of clock.Signal.
 func (w *Waiters) pause(ctx context.Context, q *queue, limit time.Duration) error {
 	w.paused.Add(1)
 	defer w.paused.Add(-1)
-	w.demand.Notify()
-	return q.news.Wait(ctx, limit)
+	w.contended.Notify()
+	return q.released.Wait(ctx, limit)
 }
 
 // Await returns nil once a call is pausing or has paused lately. Its errors are
@@ -90,7 +90,7 @@ func (w *Waiters) Await(ctx context.Context, limit time.Duration) error {
 	if w.paused.Load() > 0 {
 		return nil
 	}
-	return w.demand.Wait(ctx, limit)
+	return w.contended.Wait(ctx, limit)
 }
 
 // wake notifies one waiter for key.
@@ -98,12 +98,12 @@ func (w *Waiters) wake(key string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if q := w.byKey[key]; q != nil {
-		q.news.Notify()
+		q.released.Notify()
 	}
 }
 
 // WakeInTurn notifies one waiter for key after a short random delay. A database
-// tells its listeners in a fixed order, so without it the same ones always win.
+// notifies its listeners in a fixed order, so without it the same ones always win.
 func (w *Waiters) WakeInTurn(key string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -111,12 +111,12 @@ func (w *Waiters) WakeInTurn(key string) {
 	if q == nil {
 		return
 	}
-	q.stopTurn()
-	if q.missed++; q.missed > patience {
-		q.news.Notify()
+	q.cancelDelayed()
+	if q.missed++; q.missed > maxMissed {
+		q.released.Notify()
 		return
 	}
-	q.turn = w.clk.AfterFunc(time.Duration(w.rand()*float64(turnSpread)), q.news.Notify)
+	q.delayed = w.clk.AfterFunc(time.Duration(w.rand()*float64(maxWakeDelay)), q.released.Notify)
 }
 
 // wakeAll notifies one waiter for each key.
@@ -124,6 +124,6 @@ func (w *Waiters) wakeAll() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for _, q := range w.byKey {
-		q.news.Notify()
+		q.released.Notify()
 	}
 }

@@ -1,6 +1,3 @@
-// Package antipattern locks rows wrongly, one way each, to be shown and tested:
-// do not use it.
-//
-// What belongs here: a mistake that a lesson shows, with the sentence that names
-// it. What does not: anything that a program could want.
+// Package antipattern contains row locks that are WRONG, for lessons and tests: do not
+// use it. Each type makes one mistake.
 package antipattern

@@ -7,10 +7,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// NoSavepoint goes on in a transaction after NOWAIT has found a row locked. On
-// PostgreSQL that error has aborted the transaction, and every statement after
-// it is refused, also one about a row that is free. InnoDB has undone only the
-// statement, so there it works.
+// NoSavepoint continues a transaction after NOWAIT has found a locked row. On PostgreSQL
+// that error aborts the transaction, so every later statement fails, even for a free row.
+// InnoDB rolls back only the statement, so there it works.
 type NoSavepoint struct {
 	DB      *sql.DB
 	Dialect dialect.Dialect
@@ -18,8 +17,7 @@ type NoSavepoint struct {
 	Table string
 }
 
-// DeductEither takes one of the first of the items that can be had, and returns
-// which.
+// DeductEither takes one of the first available item, and returns its name.
 func (n NoSavepoint) DeductEither(ctx context.Context, items []string) (taken string, err error) {
 	tx, err := n.DB.BeginTx(ctx, nil)
 	if err != nil {
@@ -31,7 +29,7 @@ func (n NoSavepoint) DeductEither(ctx context.Context, items []string) (taken st
 	for _, item := range items {
 		var quantity int64
 		if err = tx.QueryRowContext(ctx, look, item).Scan(&quantity); err != nil || quantity == 0 {
-			continue // then the next one
+			continue
 		}
 		if _, err = tx.ExecContext(ctx, take, item); err != nil {
 			return "", err

@@ -8,9 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )
 
-// SharedOwner re-enters a lock record under the name of the service instance.
-// All goroutines of the instance have that name, so the lock that one of them
-// holds lets the others in.
+// SharedOwner re-enters a lock record under the name of the service instance. All
+// goroutines of the instance share that name, so they do not exclude each other.
 type SharedOwner struct {
 	Record *rowlock.Record
 	// Instance is the name of the service instance.
@@ -27,9 +26,9 @@ func (s SharedOwner) TryAcquire(ctx context.Context, key string, opts ...lock.Op
 	return s.Record.TryAcquire(ctx, key, append(opts, lock.WithOwner(s.Instance))...)
 }
 
-// ReleaseByCommit takes the end of the transaction for the release. That frees
-// the row for other transactions, but the owner still stands in it: the lock
-// stays taken until its time is over, and for ever where it has none.
+// ReleaseByCommit mistakes the end of a transaction for the release. That frees the row
+// lock, but the row still names the owner: the lock stays taken until it expires, or for
+// ever if it has no expiry.
 type ReleaseByCommit struct {
 	DB     *rowlock.DB
 	Record *rowlock.Record
@@ -37,14 +36,12 @@ type ReleaseByCommit struct {
 
 // Acquire implements lock.Locker.
 func (r ReleaseByCommit) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	lease, err := r.Record.Acquire(ctx, key, opts...)
-	return r.wrap(lease, err)
+	return r.wrap(r.Record.Acquire(ctx, key, opts...))
 }
 
 // TryAcquire implements lock.Locker.
 func (r ReleaseByCommit) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	lease, err := r.Record.TryAcquire(ctx, key, opts...)
-	return r.wrap(lease, err)
+	return r.wrap(r.Record.TryAcquire(ctx, key, opts...))
 }
 
 func (r ReleaseByCommit) wrap(lease lock.Lease, err error) (lock.Lease, error) {

@@ -6,10 +6,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )
 
-// OneAnswer tells the caller only whether it got the goods. "Busy", which is
-// worth another try at once, and "sold out", which never is, look the same: the
-// caller either gives up while there is stock, or goes on asking for what is
-// gone.
+// OneAnswer reports only success or failure. "Busy", which is worth a retry, looks the
+// same as "sold out", which is not. The caller either gives up while there is stock, or
+// keeps retrying when there is none.
 type OneAnswer struct{ Stock *rowlock.Stock }
 
 // Deduct takes n of the item if it can.
@@ -18,14 +17,13 @@ func (o OneAnswer) Deduct(ctx context.Context, item string, n int64) bool {
 	return err == nil
 }
 
-// CallOrder locks two rows in the order in which the caller names them. Two
-// moves in opposite directions each hold the row that the other one needs, and
-// the database has to undo one of them.
+// CallOrder locks two rows in the caller's order. Two moves in opposite directions
+// deadlock, and the database rolls one of them back.
 type CallOrder struct {
 	DB *rowlock.DB
 	// Table has the columns "item" and "quantity".
 	Table string
-	// First, if any, is called after the first row has been locked.
+	// First, if not nil, is called after the first row has been locked.
 	First func()
 }
 

@@ -1,11 +1,6 @@
-// Package antipattern does locks in a table wrongly, one way each, to be shown
-// and tested: do not use it.
-//
-// Every type is as close to package sqllock as its one mistake allows, and is
-// made with the same configuration.
-//
-// What belongs here: a mistake that a lesson shows, with the sentence that names
-// it. What does not: anything that a program could want.
+// Package antipattern contains lock tables that are WRONG, for lessons and tests: do not
+// use it. Each type differs from package sqllock by one mistake, and takes the same
+// configuration.
 package antipattern
 
 import (
@@ -16,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
-// build makes an engine of the right protocol with one mistake in it.
+// build returns an engine for the correct protocol with one mistake applied.
 func build(
 	db *sql.DB, cfg sqllock.Config, mistake func(table.Protocol) sqlengine.Protocol,
 ) (*sqlengine.Engine, error) {

@@ -12,14 +12,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
-// ExpiryFirst takes over an expired row on MySQL by assigning the expiry before
-// the owner. MySQL assigns from left to right, so the condition on the owner
-// sees the new expiry and never holds: the row goes on under the OLD owner,
-// while two changed columns tell the caller that it was granted the lock.
+// ExpiryFirst takes over an expired row on MySQL by assigning the expiry before the
+// owner. MySQL assigns from left to right, so the owner's condition sees the new expiry
+// and never holds. The row keeps the OLD owner, but the caller sees a changed row and
+// believes that it has the lock.
 type ExpiryFirst struct{ *sqlengine.Engine }
 
-// NewExpiryFirst makes one. On a database that assigns all columns at once, as
-// every other one does, the statement would be right; it is lock.ErrInvalid.
+// NewExpiryFirst returns an ExpiryFirst. Other databases than MySQL are lock.ErrInvalid:
+// they assign all columns at once, so the statement would be correct.
 func NewExpiryFirst(db *sql.DB, cfg sqllock.Config) (*ExpiryFirst, error) {
 	if kind := cfg.Dialect.Kind(); kind != dialect.KindMySQL {
 		return nil, fmt.Errorf("antipattern: %w: the order of assignments does no harm on %s", lock.ErrInvalid, kind)
@@ -42,8 +42,8 @@ expires_ms = IF(expires_ms < {now}, {now} + ?, expires_ms),
 owner = IF(expires_ms < {now}, ?, owner)`
 
 // Grant implements sqlengine.Protocol.
-func (p expiryFirst) Grant(ctx context.Context, c sqlengine.Claim) (lock.Token, bool, error) {
-	changed, err := p.Exec(table.Rewrite(p.Dialect, p.Table, acquireExpiryFirst),
-		c.Key, c.Owner, c.Millis(), c.Millis(), c.Owner)(ctx)
+func (p expiryFirst) Grant(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Token, bool, error) {
+	changed, err := p.Exec(p.Rewrite(acquireExpiryFirst),
+		spec.Key, spec.Owner, spec.Millis(), spec.Millis(), spec.Owner)(ctx)
 	return 0, changed > 0, err
 }

@@ -13,7 +13,7 @@ import (
 // lease has ended frees the lock of its successor.
 type ReleaseWithoutOwner struct{ *sqlengine.Engine }
 
-// NewReleaseWithoutOwner makes one.
+// NewReleaseWithoutOwner returns a ReleaseWithoutOwner, with the errors of sqllock.New.
 func NewReleaseWithoutOwner(db *sql.DB, cfg sqllock.Config) (*ReleaseWithoutOwner, error) {
 	e, err := build(db, cfg, func(p table.Protocol) sqlengine.Protocol { return releaseWithoutOwner{p} })
 	if err != nil {
@@ -25,8 +25,8 @@ func NewReleaseWithoutOwner(db *sql.DB, cfg sqllock.Config) (*ReleaseWithoutOwne
 type releaseWithoutOwner struct{ table.Protocol }
 
 // Release implements sqlengine.Protocol.
-func (p releaseWithoutOwner) Release(ctx context.Context, c sqlengine.Claim) (bool, error) {
-	changed, err := p.Exec(table.Rewrite(p.Dialect, p.Table,
-		"UPDATE {table} SET owner = '', expires_ms = {now} WHERE name = ? AND owner <> ''"), c.Key)(ctx)
+func (p releaseWithoutOwner) Release(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
+	statement := p.Rewrite("UPDATE {table} SET owner = '', expires_ms = {now} WHERE name = ? AND owner <> ''")
+	changed, err := p.Exec(statement, spec.Key)(ctx)
 	return changed > 0, err
 }

@@ -9,12 +9,12 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
-// TwoStepCleanUp looks for expired rows and then deletes them by name. A row
-// that is taken over between the two is deleted all the same, and with it the
-// lock of its new owner, who does not notice until the next renewal.
+// TwoStepCleanUp selects the expired rows and then deletes them by name. It also deletes
+// a row that was taken over in between, and the new owner does not notice until its next
+// renewal.
 type TwoStepCleanUp struct{ protocol table.Protocol }
 
-// NewTwoStepCleanUp makes one.
+// NewTwoStepCleanUp returns a TwoStepCleanUp, with the errors of sqllock.New.
 func NewTwoStepCleanUp(db *sql.DB, cfg sqllock.Config) (*TwoStepCleanUp, error) {
 	p, err := table.NewProtocol(db, table.Config(cfg))
 	if err != nil {
@@ -24,7 +24,7 @@ func NewTwoStepCleanUp(db *sql.DB, cfg sqllock.Config) (*TwoStepCleanUp, error) 
 }
 
 // CleanUp deletes the rows that have been expired for longer than idle, and
-// returns how many they were.
+// returns their number.
 func (j *TwoStepCleanUp) CleanUp(ctx context.Context, idle time.Duration) (deleted int64, err error) {
 	names, err := j.expired(ctx, idle)
 	for _, name := range names {
@@ -32,7 +32,7 @@ func (j *TwoStepCleanUp) CleanUp(ctx context.Context, idle time.Duration) (delet
 			break
 		}
 		var n int64
-		n, err = j.protocol.Exec(j.rewrite("DELETE FROM {table} WHERE name = ?"), name)(ctx)
+		n, err = j.protocol.Exec(j.protocol.Rewrite("DELETE FROM {table} WHERE name = ?"), name)(ctx)
 		deleted += n
 	}
 	return deleted, err
@@ -40,7 +40,7 @@ func (j *TwoStepCleanUp) CleanUp(ctx context.Context, idle time.Duration) (delet
 
 func (j *TwoStepCleanUp) expired(ctx context.Context, idle time.Duration) (names []string, err error) {
 	rows, err := j.protocol.Pool.DB.QueryContext(ctx,
-		j.rewrite("SELECT name FROM {table} WHERE expires_ms < {now} - ?"), idle.Milliseconds())
+		j.protocol.Rewrite("SELECT name FROM {table} WHERE expires_ms < {now} - ?"), idle.Milliseconds())
 	if err != nil {
 		return nil, err
 	}
@@ -53,8 +53,4 @@ func (j *TwoStepCleanUp) expired(ctx context.Context, idle time.Duration) (names
 		names = append(names, name)
 	}
 	return names, rows.Err()
-}
-
-func (j *TwoStepCleanUp) rewrite(statement string) string {
-	return table.Rewrite(j.protocol.Dialect, j.protocol.Table, statement)
 }

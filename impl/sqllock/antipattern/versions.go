@@ -6,20 +6,19 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
-// Unversioned writes without looking at the version: of two that read the same
-// value and write what they made of it, the first one's change is lost.
+// Unversioned writes without checking the version. If two clients read the same value and
+// both write, the first update is lost.
 type Unversioned[T any] struct{ sqllock.Versioned[T] }
 
-// Write writes the value, whatever the version of the row is by now.
+// Write writes the value, whatever the row's version is.
 func (u Unversioned[T]) Write(ctx context.Context, key any, value T, _ int64) error {
 	_, err := u.DB.ExecContext(ctx, u.Dialect.Rewrite("UPDATE {table} SET {value} = ? WHERE {key} = ?",
 		map[string]string{"table": u.Table, "value": u.Value, "key": u.Key}), value, key)
 	return err
 }
 
-// VersionElsewhere checks a version, but on a row of its own, as one that stands
-// on a lock, and writes the data without one. Whoever writes the data by another
-// way is overwritten.
+// VersionElsewhere checks a version in a lock's row, and writes the data row unchecked.
+// It overwrites any client that changes the data without that lock.
 type VersionElsewhere[T any] struct {
 	Data Unversioned[T]
 	Lock sqllock.Versioned[string]

@@ -6,21 +6,20 @@ import (
 	"github.com/go-sql-driver/mysql"
 )
 
-// Class is what an error of a database means for a lock.
+// Class classifies a database error by its consequence for a lock.
 type Class int
 
 const (
-	// Unknown: the statement may have been carried out. The connection broke, the
+	// Unknown: the statement may have taken effect. The connection broke, the
 	// context ended, or the server was interrupted or failed, perhaps while committing.
 	Unknown Class = iota
 	// Rejected: the server refused the statement; nothing was changed.
 	Rejected
-	// Busy: a row or the database is locked by somebody else. Whether that was
-	// seen at once (NOWAIT) or after a wait is for the caller to know: the
-	// databases use overlapping codes. Nothing was changed.
+	// Busy: another session has locked a row or the database; nothing was changed. The
+	// codes do not distinguish NOWAIT from a wait that timed out.
 	Busy
-	// Retry: the server chose this transaction as the victim of a deadlock or
-	// a conflict and rolled it back. Running it again is the right answer.
+	// Retry: the server rolled the transaction back after a deadlock or a conflict. The
+	// caller should run it again.
 	Retry
 	// Duplicate: a unique index refused the row.
 	Duplicate
@@ -28,16 +27,15 @@ const (
 
 var classNames = [...]string{"unknown", "rejected", "busy", "retry", "duplicate"}
 
-// String is the name of the class.
+// String returns the name of the class.
 func (c Class) String() string { return classNames[c] }
 
-// Transient reports whether the statement had no effect and may simply be sent
-// again.
+// Transient reports whether the statement had no effect and can be retried.
 func (c Class) Transient() bool { return c == Busy || c == Retry }
 
-// Class says what err means. The drivers are told apart by the shape of their
-// errors: pgx and lib/pq have an SQLState method, modernc.org/sqlite a Code
-// method, go-sql-driver/mysql its own type.
+// Class classifies err. It recognises drivers by the shape of their errors: pgx and
+// lib/pq have an SQLState method, modernc.org/sqlite a Code method, and
+// go-sql-driver/mysql its own type.
 func (d Dialect) Class(err error) Class {
 	switch d.kind {
 	case KindPostgres:

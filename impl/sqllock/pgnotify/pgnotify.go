@@ -1,16 +1,14 @@
-// Package pgnotify wakes the waiters of a sqllock.Mutex when another process
-// releases a lock on PostgreSQL: it listens to the announcements that the
-// setting Notify of that process makes. A hand-over then takes a round trip or
-// two instead of half a pause.
+// Package pgnotify wakes the waiters of a sqllock.Mutex when another process releases a
+// lock on PostgreSQL. It uses pgx to LISTEN for the notifications that
+// sqllock.Config.Notify sends, so a hand-over takes a round trip or two instead of half a
+// polling interval.
 //
-// An announcement may be lost, with the connection that listens for example.
-// Waiters go on polling in any case, so that costs no more than one pause.
-//
-// What belongs here: what needs the driver pgx by name. What does not: anything
-// that works with every driver (package sqllock).
+// Notifications can be lost, for example with the listening connection. Waiters keep
+// polling, so a loss costs at most one pause.
 package pgnotify
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"database/sql/driver"
@@ -24,23 +22,22 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
-// Waker is the part of a sqllock.Mutex that is told of releases.
+// Waker is the part of a sqllock.Mutex that is notified of releases.
 type Waker interface {
-	// Wake is told the key that was released.
+	// Wake is called with the key of each release.
 	Wake(key string)
 	// WakeAll is called when releases may have been missed.
 	WakeAll()
 }
 
-// Config says what to listen to. The zero value fits a mutex whose settings have
-// their defaults.
+// Config contains the settings of a [Listener]. The zero value suits a mutex with default
+// settings.
 type Config struct {
-	// Table is that of the mutex. Empty means sqllock.DefaultTable.
+	// Table is the mutex's table. Empty means sqllock.DefaultTable.
 	Table string
 	// Clock is the source of time. Nil means the real one.
 	Clock clock.Clock
-	// Retry is the pause before a new connection after one that broke. Zero
-	// means 1 s.
+	// Retry is the pause before reconnecting. Zero means 1 s.
 	Retry time.Duration
 }
 
@@ -51,12 +48,11 @@ type Listener struct {
 	needed func(ctx context.Context, limit time.Duration) bool
 	cfg    Config
 	cancel context.CancelFunc
-	joined clock.Event
+	done   clock.Event
 }
 
-// Listen starts to listen, on a connection of its own out of db, which must be
-// one of pgx. A connection that cannot be had is not an error: the listener goes
-// on trying.
+// Listen starts listening on a dedicated connection from db, which must use pgx. If it
+// cannot connect, it keeps retrying.
 func Listen(db *sql.DB, waker Waker, cfg Config) *Listener {
 	return start(db, waker, func(context.Context, time.Duration) bool { return true }, cfg)
 }
@@ -75,30 +71,28 @@ func (m inTurn) Wake(key string) { m.WakeInTurn(key) }
 
 func start(db *sql.DB, waker Waker, needed func(context.Context, time.Duration) bool, cfg Config) *Listener {
 	cfg.Clock = clock.Or(cfg.Clock)
-	if cfg.Table == "" {
-		cfg.Table = sqllock.DefaultTable
-	}
+	cfg.Table = cmp.Or(cfg.Table, sqllock.DefaultTable)
 	if cfg.Retry <= 0 {
 		cfg.Retry = time.Second
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	l := &Listener{db: db, waker: waker, needed: needed, cfg: cfg, cancel: cancel, joined: cfg.Clock.NewEvent()}
+	l := &Listener{db: db, waker: waker, needed: needed, cfg: cfg, cancel: cancel, done: cfg.Clock.NewEvent()}
 	cfg.Clock.Go(func() {
-		defer l.joined.Set()
+		defer l.done.Set()
 		l.run(ctx)
 	})
 	return l
 }
 
-// Close ends the listening, and the connection. It may be called more than once.
+// Close stops listening and closes the connection. It may be called more than once.
 func (l *Listener) Close() {
 	l.cancel()
-	_ = l.joined.Wait(context.Background(), clock.NoLimit) // ends soon: its requests are cancelled
+	_ = l.done.Wait(context.Background(), clock.NoLimit) // ends soon: its requests are cancelled
 }
 
 func (l *Listener) run(ctx context.Context) {
 	for ctx.Err() == nil && l.needed(ctx, clock.NoLimit) {
-		_ = l.listen(ctx) // whatever it is, the answer is a new connection
+		_ = l.listen(ctx) // every error leads to a new connection
 		_ = l.cfg.Clock.Sleep(ctx, l.cfg.Retry)
 	}
 }
@@ -125,15 +119,15 @@ func (l *Listener) listen(ctx context.Context) error {
 	})
 }
 
-// checkEvery is the number of announcements between two checks for waiters.
+// checkEvery is the number of notifications between two checks for waiters.
 const checkEvery = 100
 
-// receive passes announcements on. It returns nil once nobody needs them.
+// receive forwards notifications. It returns nil once there are no waiters.
 func (l *Listener) receive(ctx context.Context, c *pgx.Conn) error {
 	if _, err := c.Exec(ctx, "LISTEN "+pgx.Identifier{l.cfg.Table}.Sanitize()); err != nil {
 		return err
 	}
-	l.waker.WakeAll() // for what was announced before
+	l.waker.WakeAll() // for releases before the LISTEN
 	for heard := 1; heard%checkEvery != 0 || l.needed(ctx, 0); heard++ {
 		n, err := c.WaitForNotification(ctx)
 		if err != nil {

@@ -1,8 +1,5 @@
-// Package antipattern guards data in an SQL database wrongly, one way each, to
-// be shown and tested: do not use it.
-//
-// What belongs here: a mistake that a lesson shows, with the sentence that names
-// it. What does not: anything that a program could want.
+// Package antipattern guards SQL data in ways that are WRONG, for lessons and tests: do
+// not use it. Each type makes one mistake.
 package antipattern
 
 import (
@@ -16,10 +13,10 @@ import (
 )
 
 // CheckThenWrite compares the token in one statement and writes in another. A
-// newer holder's write fits in between and is overwritten.
+// newer holder's write can land in between, and is overwritten.
 type CheckThenWrite struct {
 	Conn sqlfencing.Conn
-	// Table is that of a sqlfencing.Resource.
+	// Table is the table of a sqlfencing.Resource.
 	Table string
 }
 
@@ -39,16 +36,15 @@ func (c CheckThenWrite) Write(ctx context.Context, name string, value int64, tok
 	return nil
 }
 
-// PlainUpsert writes whatever comes. It can be repeated without harm, which is
-// often taken for being safe, but the late write of a stale holder is a write
-// like any other and overwrites newer data.
+// PlainUpsert writes unconditionally. It is idempotent, which is often mistaken for safe:
+// a stale holder's late write still overwrites newer data.
 type PlainUpsert struct {
 	Conn sqlfencing.Conn
-	// Table is that of a sqlfencing.Resource.
+	// Table is the table of a sqlfencing.Resource.
 	Table string
 }
 
-// Write sets the number. It has no use for the token.
+// Write sets the number. It ignores the token.
 func (p PlainUpsert) Write(ctx context.Context, name string, value int64, _ lock.Token) error {
 	upsert := "INSERT INTO " + p.Table + " (name, value, token) VALUES (?, ?, 0) "
 	if p.Conn.Dialect().Kind() == dialect.KindMySQL {

@@ -17,8 +17,8 @@ const batchSize = 500
 
 // The statements of the clean-up. See sqllock.Mutex.CleanUp for the floor.
 const (
-	// deletable is part of every DELETE. After a look of its own a row could be taken
-	// over, and a live lock would go.
+	// deletable is part of every DELETE. If it were checked in a separate statement, a row
+	// could be taken over in between, and a live lock would be deleted.
 	deletable = `
 WHERE expires_ms < {now} - ?
 AND token <= (SELECT token FROM {floor} WHERE raised_ms < {now} - ?)`
@@ -96,7 +96,7 @@ func (c CleanUp) Run(ctx context.Context) (deleted int64, err error) {
 	return deleted, err
 }
 
-// floor returns the floor's token, and whether it has not been raised for the idle
+// floor returns the floor's token, and whether its last raise is older than the idle
 // time. Until then nothing may be deleted or raised.
 func (c CleanUp) floor(ctx context.Context) (token int64, settled bool, err error) {
 	_, err = c.Do(ctx, func(ctx context.Context) (int64, error) {
@@ -159,5 +159,5 @@ func (c CleanUp) raise(ctx context.Context, token int64) error {
 // rewrite fills in pairs of a placeholder and its text, and then the table and the dialect.
 func (c CleanUp) rewrite(statement string, pairs ...string) string {
 	pairs = append(pairs, "{size}", strconv.Itoa(batchSize))
-	return Rewrite(c.Dialect, c.Table, strings.NewReplacer(pairs...).Replace(statement))
+	return c.Rewrite(strings.NewReplacer(pairs...).Replace(statement))
 }

@@ -3,7 +3,6 @@ package table
 import (
 	"database/sql"
 	"fmt"
-	"regexp"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -12,14 +11,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// DefaultName is the name of the table unless the configuration says otherwise.
+// DefaultName is the default name of the table.
 const DefaultName = "lockstep_locks"
 
-// maxChannel is the longest name of a channel that PostgreSQL takes, in bytes.
+// maxChannel is the longest name of a channel that PostgreSQL accepts, in bytes.
 const maxChannel = 63
 
-// Config has the fields of sqllock.Config, which is converted to it and has the
-// documentation.
+// Config mirrors sqllock.Config, which documents the fields and converts to it.
 type Config struct {
 	Dialect          dialect.Dialect
 	Table            string
@@ -34,7 +32,7 @@ type Config struct {
 	NewOwner         func() string
 }
 
-// Engine is the part that the engine needs.
+// Engine returns the engine's settings.
 func (c Config) Engine() sqlengine.Config {
 	return sqlengine.Config{
 		Name: "sqllock", Dialect: c.Dialect,
@@ -44,28 +42,12 @@ func (c Config) Engine() sqlengine.Config {
 	}
 }
 
-// name allows what needs no quoting in any of the databases.
-var name = regexp.MustCompile(`^([A-Za-z_][A-Za-z0-9_]{0,40}\.)?[A-Za-z_][A-Za-z0-9_]{0,40}$`)
-
-// CheckName returns the name of the table, or lock.ErrInvalid.
-func CheckName(table string) (string, error) {
-	switch {
-	case table == "":
-		return DefaultName, nil
-	case !name.MatchString(table):
-		return "", fmt.Errorf("sqllock: %w: table name %q: use up to 41 letters, digits and underscores, "+
-			"after a schema and a dot if need be", lock.ErrInvalid, table)
-	}
-	return table, nil
-}
-
-// NewProtocol checks what the protocol needs of the configuration and makes it.
-// The error is lock.ErrInvalid.
+// NewProtocol returns the protocol for c. A bad setting is lock.ErrInvalid.
 func NewProtocol(db *sql.DB, c Config) (Protocol, error) {
 	if db == nil {
 		return Protocol{}, fmt.Errorf("sqllock: %w: no database", lock.ErrInvalid)
 	}
-	table, err := CheckName(c.Table)
+	table, err := sqlengine.TableName("sqllock", c.Table, DefaultName)
 	if err != nil {
 		return Protocol{}, err
 	}

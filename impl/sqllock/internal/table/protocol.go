@@ -16,19 +16,19 @@ type Protocol struct {
 	Statements Statements
 }
 
-// Grant tells a grant from a refusal by the row that comes back, not by an
-// error: an upsert whose condition fails is no error in any of the databases.
-func (p Protocol) Grant(ctx context.Context, c sqlengine.Claim) (lock.Token, bool, error) {
+// Grant implements sqlengine.Protocol. A refusal returns no row: an upsert whose
+// condition fails is not an error in any of the databases.
+func (p Protocol) Grant(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Token, bool, error) {
 	if p.Dialect.Kind() == dialect.KindMySQL {
-		return p.grantMySQL(ctx, c)
+		return p.grantMySQL(ctx, spec)
 	}
-	token, err := p.Pool.Number(ctx, p.Statements.Acquire, c.Key, c.Owner, c.Millis(), c.Millis())
+	token, err := p.Pool.Number(ctx, p.Statements.Acquire, spec.Key, spec.Owner, spec.Millis(), spec.Millis())
 	return lock.Token(token.Int64), token.Valid, err
 }
 
-func (p Protocol) grantMySQL(ctx context.Context, c sqlengine.Claim) (lock.Token, bool, error) {
+func (p Protocol) grantMySQL(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Token, bool, error) {
 	r, err := p.Pool.Exec(ctx, p.Statements.Acquire,
-		c.Key, c.Owner, c.Millis(), c.Owner, c.Owner, c.Millis())
+		spec.Key, spec.Owner, spec.Millis(), spec.Owner, spec.Owner, spec.Millis())
 	if err != nil {
 		return 0, false, err
 	}
@@ -37,25 +37,26 @@ func (p Protocol) grantMySQL(ctx context.Context, c sqlengine.Claim) (lock.Token
 }
 
 // Renew implements sqlengine.Protocol.
-func (p Protocol) Renew(ctx context.Context, c sqlengine.Claim) (bool, error) {
-	return p.changed(ctx, p.Statements.Renew, c.Millis(), c.Millis(), c.Key, c.Owner)
+func (p Protocol) Renew(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
+	return p.changed(ctx, p.Statements.Renew, spec.Millis(), spec.Millis(), spec.Key, spec.Owner)
 }
 
 // Release implements sqlengine.Protocol.
-func (p Protocol) Release(ctx context.Context, c sqlengine.Claim) (bool, error) {
-	return p.changed(ctx, p.Statements.Release, c.Key, c.Owner)
+func (p Protocol) Release(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
+	return p.changed(ctx, p.Statements.Release, spec.Key, spec.Owner)
 }
 
-// changed reports whether the statement found its row. With Notify the release
-// is a query on PostgreSQL; its count of rows comes with the command tag all
-// the same.
+// changed reports whether the statement found its row. With Notify, PostgreSQL's release
+// is a query, but its command tag still contains the count of rows.
 func (p Protocol) changed(ctx context.Context, statement string, args ...any) (bool, error) {
 	n, err := p.Exec(statement, args...)(ctx)
 	return n > 0, err
 }
 
-// Exec makes a request of a statement. The request returns how many rows it
-// changed.
+// Rewrite fills in {table} and {floor}, and translates the statement into the dialect.
+func (p Protocol) Rewrite(statement string) string { return rewrite(p.Dialect, p.Table, statement) }
+
+// Exec returns a request that runs the statement and counts the changed rows.
 func (p Protocol) Exec(statement string, args ...any) func(context.Context) (int64, error) {
 	return func(ctx context.Context) (int64, error) {
 		r, err := p.Pool.Exec(ctx, statement, args...)

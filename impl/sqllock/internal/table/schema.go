@@ -2,10 +2,9 @@ package table
 
 import "github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 
-// Keys are compared byte by byte in each of the databases. On MySQL that takes
-// a binary type: a text column would hold "a" and "A", or "a" and "a ", to be
-// the same lock. The index on the expiry is for processes of released versions on
-// MySQL, whose clean-up would otherwise lock every row.
+// Keys are compared byte by byte. MySQL needs a binary type for that: a text column would
+// treat "a", "A" and "a " as one key. Its index on the expiry serves processes of earlier
+// releases, whose clean-up would otherwise lock every row.
 var schema = map[dialect.Kind][]string{
 	dialect.KindSQLite: {`
 CREATE TABLE IF NOT EXISTS {table} (

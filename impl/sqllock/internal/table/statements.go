@@ -1,14 +1,11 @@
-// Package table has the statements of the lock table in the words of each
-// database, and sends those that belong to a lease.
-//
-// What belongs here: what sqllock and its antipatterns share. What does not:
-// anything about waiting, renewal or local time, which is package sqlengine's.
+// Package table contains the SQL of the lock table for each database, and sends it.
+// Package sqllock and its antipatterns share it.
 package table
 
 import "github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 
-// A row is free when it has no owner or its time is over. "Over" is strict: the
-// clock is cut to milliseconds, and a lease must not end before its TTL.
+// A row is free when it has no owner or has expired. The comparison is strict, because
+// the clock is truncated to milliseconds and a lease must not end before its TTL.
 const (
 	acquireReturning = `
 INSERT INTO {table} AS held (name, owner, token, expires_ms)
@@ -18,16 +15,14 @@ SET owner = excluded.owner, token = held.token + 1, expires_ms = {now} + ?
 WHERE held.owner = '' OR held.expires_ms < {now}
 RETURNING token`
 
-	// MySQL has neither a condition on the update nor a returned row, and it
-	// assigns from left to right: each assignment sees the new values of those
-	// before it. So the expiry, on which the others depend, comes last, and is
-	// told that the row was taken over by its owner, which no other grant ever
-	// has. That is right as well for MariaDB's SIMULTANEOUS_ASSIGNMENT.
+	// MySQL has neither a conditional upsert nor RETURNING, and it assigns from left to
+	// right, so each assignment sees the new values of the earlier ones. The expiry
+	// therefore comes last, and detects a takeover by the new owner, which is unique to
+	// this grant. This also works with MariaDB's SIMULTANEOUS_ASSIGNMENT.
 	//
-	// LAST_INSERT_ID(x) hands x to the client along with the result. Here it
-	// is the token of the grant, and 0 for a refusal. The count of affected
-	// rows would not do: with the clientFoundRows option it is 1 for a row
-	// that was inserted as well as for one that was left alone.
+	// LAST_INSERT_ID(x) returns x to the client with the result: the token of a grant, or 0
+	// for a refusal. The count of affected rows is ambiguous: with the clientFoundRows
+	// option it is 1 both for an inserted row and for an unchanged one.
 	acquireMySQL = `
 INSERT INTO {table} (name, owner, token, expires_ms)
 VALUES (?, ?, LAST_INSERT_ID(COALESCE((SELECT token FROM {floor}), 0) + 1), {now} + ?)
@@ -43,27 +38,27 @@ UPDATE {table}
 SET expires_ms = CASE WHEN expires_ms < {now} + ? THEN {now} + ? ELSE expires_ms + 1 END
 WHERE name = ? AND owner = ? AND expires_ms >= {now}`
 
-	// The row stays, and with it the count of the grants. Its expiry becomes
-	// the time of the release, from which the clean-up counts.
+	// The row stays, to keep the token. Its expiry becomes the time of the release, from
+	// which the clean-up counts idle time.
 	release = `
 UPDATE {table} SET owner = '', expires_ms = {now}
 WHERE name = ? AND owner = ? AND expires_ms >= {now}`
 
-	// The announcement is part of the statement: it is made if and only if the
-	// release takes effect, and costs no request of its own.
+	// The notification is part of the statement, so it is sent exactly when the release
+	// takes effect, and costs no extra request.
 	releaseNotify = release + `
 RETURNING pg_notify('{table}', name)`
 )
 
-// Statements are those above in the words of one database.
+// Statements contains the statements above in one dialect.
 type Statements struct {
 	Acquire, Renew, Release string
 	Schema                  []string
 }
 
-// NewStatements writes them for the table of the given name.
+// NewStatements returns the statements for the named table.
 func NewStatements(d dialect.Dialect, name string, notify bool) Statements {
-	write := func(statement string) string { return Rewrite(d, name, statement) }
+	write := func(statement string) string { return rewrite(d, name, statement) }
 	s := Statements{Acquire: write(acquireReturning), Renew: write(renew), Release: write(release)}
 	if d.Kind() == dialect.KindMySQL {
 		s.Acquire = write(acquireMySQL)
@@ -77,8 +72,7 @@ func NewStatements(d dialect.Dialect, name string, notify bool) Statements {
 	return s
 }
 
-// Rewrite puts the name of the table into a statement and turns it into the
-// dialect. {table} is the table, {floor} the one beside it.
-func Rewrite(d dialect.Dialect, name, statement string) string {
+// rewrite fills in {table} and {floor}, and translates the statement into the dialect.
+func rewrite(d dialect.Dialect, name, statement string) string {
 	return d.Rewrite(statement, map[string]string{"table": name, "floor": name + "_floor"})
 }

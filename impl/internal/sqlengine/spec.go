@@ -1,6 +1,7 @@
 package sqlengine
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -9,17 +10,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// MaxKey is the longest name that fits into every database's key column, in
-// bytes.
+// MaxKey is the longest name that fits every database's key column, in bytes.
 const MaxKey = 255
 
-// Claim is what one Acquire asks for.
-type Claim struct {
+// LeaseSpec describes the lease that one Acquire asks for.
+type LeaseSpec struct {
 	Key string
-	// Owner stands in the row. Without re-entry no other grant ever has it.
+	// Owner is stored in the row. Without re-entry it is unique to this grant.
 	Owner string
-	// ID belongs to this grant alone, even if it is a re-entry under an Owner
-	// that holds the lock already.
+	// ID is unique to this grant, even if it is a re-entry of Owner.
 	ID string
 	// TTL is a whole number of milliseconds, the unit of the table.
 	TTL time.Duration
@@ -27,38 +26,37 @@ type Claim struct {
 	Fixed bool
 }
 
-// Millis is the TTL in the unit of the table.
-func (c Claim) Millis() int64 { return c.TTL.Milliseconds() }
+// Millis returns the TTL in milliseconds.
+func (spec LeaseSpec) Millis() int64 { return spec.TTL.Milliseconds() }
 
-func (e *Engine) newClaim(key string, r lock.Request) (Claim, error) {
+func (e *Engine) newSpec(key string, r lock.Request) (LeaseSpec, error) {
 	if err := CheckName("key", key); err != nil {
-		return Claim{}, err
+		return LeaseSpec{}, err
 	}
-	ttl := orDefault(r.TTL, e.cfg.TTL)
+	ttl := cmp.Or(r.TTL, e.cfg.TTL)
 	if err := e.cfg.checkTTL(ttl); err != nil {
-		return Claim{}, err
+		return LeaseSpec{}, err
 	}
 	id := e.cfg.NewOwner()
 	owner, err := e.owner(r.Owner, id)
-	return Claim{
+	return LeaseSpec{
 		Key: key, Owner: owner, ID: id,
 		TTL:   ttl.Truncate(time.Millisecond),
 		Fixed: r.Fixed || e.cfg.NoRenew,
 	}, err
 }
 
-func (e *Engine) owner(asked, fresh string) (string, error) {
+func (e *Engine) owner(named, generated string) (string, error) {
 	switch {
-	case asked == "":
-		return fresh, CheckName("result of NewOwner", fresh)
+	case named == "":
+		return generated, CheckName("result of NewOwner", generated)
 	case !e.cfg.Reentrant:
 		return "", fmt.Errorf("%w: this lock is not reentrant, so it takes no owner", lock.ErrInvalid)
 	}
-	return asked, CheckName("owner", asked)
+	return named, CheckName("owner", named)
 }
 
-// CheckName refuses what not every database stores as it is. The error is
-// lock.ErrInvalid.
+// CheckName returns lock.ErrInvalid for a name that some database would alter or reject.
 func CheckName(what, name string) error {
 	switch {
 	case name == "":
