@@ -1,5 +1,5 @@
-// Package drivers has no code. Each package below it registers one backend with
-// lock.Open, so that a program contains only what it imports, and describes its URLs.
+// Package drivers has no code. Each package below it registers one backend with lock.Open
+// and documents its URLs, so a program links only the backends that it imports.
 //
 //	redis             redis and rediss, also with +sentinel or +cluster; redlock
 //	zk                zk
@@ -13,15 +13,16 @@
 // Every scheme takes these parameters; the value after the comma is the default:
 //
 //	dial         limit of lock.Open, 5s
-//	prefix       text that the backend gets before every key, such as staging/, none
+//	prefix       prepended to every key, such as staging/, none
 //
-// With a prefix, leases and events have the caller's key, but a lease is no longer of
-// its backend's own type. All clients of a lock need the same prefix.
+// With a prefix, leases and events have the caller's key, but a lease does not have its
+// backend's own type. All clients of a lock need the same prefix. A prefix that makes
+// every key invalid is lock.ErrInvalid.
 //
 // Every scheme with a host also takes:
 //
-//	user         another place for the user
-//	password     another place for the password
+//	user         alternative to the user before the @
+//	password     alternative to the password before the @
 //	sslrootcert  PEM file of the CA that signed the server's certificate, the system's
 //	sslcert      PEM file of the client's certificate, none
 //	sslkey       PEM file of its key, none

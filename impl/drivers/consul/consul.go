@@ -1,5 +1,5 @@
 // Package consul registers the scheme consul with lock.Open: a lock on Consul (package
-// consullock). It is imported for that effect alone.
+// consullock). Import it for its side effect.
 //
 //	consul://[:token@]host[:port]
 //
@@ -12,7 +12,7 @@
 //	wait       limit of one blocking query, 1m; see consullock.Config.Wait
 //	timeout    see consullock.Config.RequestTimeout
 //	tls        whether to connect over TLS, false
-//	token      another place for the token
+//	token      alternative to the token before the @
 //
 // A path is ignored with a warning; prefix separates keys.
 package consul
@@ -54,15 +54,14 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	m, err := consulurl.New(ctx, client, cfg)
+	c, err := consulurl.Open(ctx, client, cfg, transport.CloseIdleConnections)
 	if err != nil {
-		transport.CloseIdleConnections()
 		return nil, urlopt.SuggestTLS(err, secure, "add tls=true")
 	}
-	return handle.Warn(handle.New(m, handle.NoError(transport.CloseIdleConnections)), urlopt.IgnoredPath(a)), nil
+	return handle.Warn(c, urlopt.IgnoredPath(a)), nil
 }
 
-// readToken refuses a user without a token, who would be anonymous.
+// readToken refuses a user name without a token, which Consul would treat as anonymous.
 func readToken(a lock.Address) (string, error) {
 	a.Params.Alias("password", "token")
 	user, token, err := urlopt.Login(a)

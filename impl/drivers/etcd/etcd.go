@@ -1,5 +1,5 @@
 // Package etcd registers the scheme etcd with lock.Open: a lock on etcd (package
-// etcdlock). It is imported for that effect alone.
+// etcdlock). Import it for its side effect.
 //
 //	etcd://[user:password@]host[:port][,host…]
 //
@@ -60,7 +60,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		TTL:            urlopt.Session(a.Params, 0),
 		RequestTimeout: a.Params.Duration("timeout", 0),
 	}
-	_, errConfig := cfg.WithDefaults() // a wrong setting shows before a server that is down
+	_, errConfig := cfg.WithDefaults() // report a bad setting even if the server is down
 	hosts, errHosts := a.HostPorts(defaultPort)
 	secure, errTLS := urlopt.TLS(a.Params, false)
 	user, password, errLogin := urlopt.Login(a)
@@ -77,7 +77,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	return handle.Warn(c, urlopt.IgnoredPath(a)), nil
 }
 
-// logIn connects as user, who may be empty.
+// logIn connects as user, or anonymously if user is empty.
 func logIn(ctx context.Context, conn clientv3.Config, user, password string, cfg etcdlock.Config) (lock.Client, error) {
 	if user == "" {
 		return connect(ctx, conn, cfg)
@@ -117,17 +117,16 @@ func connect(ctx context.Context, conn clientv3.Config, cfg etcdlock.Config) (lo
 	}
 	l, err := etcdlock.New(client, cfg)
 	if err == nil {
-		err = reach(ctx, l)
+		err = pingUntilUp(ctx, l)
 	}
 	if err != nil {
-		_ = client.Close() // the error above says what matters
-		return nil, err
+		return handle.Fail(err, client.Close)
 	}
 	return handle.New(l, client.Close), nil
 }
 
-// reach waits for a server that may be starting, until ctx ends.
-func reach(ctx context.Context, l *etcdlock.Locker) error {
+// pingUntilUp retries until ctx ends, because the server may be starting.
+func pingUntilUp(ctx context.Context, l *etcdlock.Locker) error {
 	for {
 		err := l.Ping(ctx)
 		if err == nil || misconfigured(err) {
@@ -139,7 +138,7 @@ func reach(ctx context.Context, l *etcdlock.Locker) error {
 	}
 }
 
-// misconfigured reports whether waiting is no use. gRPC passes on the cause of a
+// misconfigured reports whether a retry cannot help. gRPC passes on the cause of a
 // failed connection only as text.
 func misconfigured(err error) bool {
 	return errors.Is(err, etcdlock.ErrRefused) || errors.Is(err, lock.ErrUnsafeServer) ||

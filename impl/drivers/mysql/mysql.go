@@ -1,5 +1,5 @@
-// Package mysql registers the schemes for MySQL and MariaDB with lock.Open. It is
-// imported for that effect alone.
+// Package mysql registers the schemes for MySQL and MariaDB with lock.Open. Import it
+// for its side effect.
 //
 //	mysql://[user:password@]host[:port]/database          a lock table (package sqllock)
 //	mysql+session://[user:password@]host[:port]/database  a session lock (package sessionlock)
@@ -11,7 +11,7 @@
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
-//	schema    whether the table is made where it is missing, true
+//	schema    whether to create a missing table, true
 //	pool      most connections, 10
 //
 // Parameters of a session lock:
@@ -38,7 +38,6 @@ import (
 	"context"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
-	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sessionurl"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -59,11 +58,11 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 }
 
 func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
-	cfg := sessionurl.Parse(a.Params, dialect.MySQL())
+	cfg := sqlurl.ParseSession(a.Params, dialect.MySQL())
 	cfg.AllowReplica = a.Params.Bool("replica", false)
-	db, err := connect(a, sessionurl.PoolSize(a.Params))
+	db, err := connect(a, sqlurl.SessionPoolSize(a.Params))
 	if err != nil {
 		return nil, err
 	}
-	return sessionurl.Open(ctx, db, cfg)
+	return sqlurl.OpenSession(ctx, db, cfg)
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"database/sql/driver"
 	"errors"
+	"regexp"
+	"slices"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -37,7 +39,7 @@ func newConnector(a lock.Address) (*connector, error) {
 	}
 	c := &connector{hosts: hosts}
 	for _, cfg := range hosts {
-		cfg.ValidateConnect = c.examine
+		cfg.ValidateConnect = c.validate
 	}
 	return c, nil
 }
@@ -51,20 +53,42 @@ func (c *connector) Connect(ctx context.Context) (driver.Conn, error) {
 	first := int(c.first.Load())
 	for tried := range c.hosts {
 		i := (first + tried) % len(c.hosts)
-		limited, cancel := clock.Real().WithTimeout(ctx, share(ctx, len(c.hosts)-tried))
+		limited, cancel := clock.Real().WithTimeout(ctx, timePerHost(ctx, len(c.hosts)-tried))
 		conn, err := c.dial(limited, *c.hosts[i])
 		cancel()
 		if err == nil {
 			c.first.Store(int64(i))
 			return conn, nil
 		}
-		errs = append(errs, err)
+		errs = append(errs, omitTLSProbe(err, c.hosts[i]))
 	}
 	return nil, errors.Join(errs...)
 }
 
-// share divides the remaining time of ctx among the hosts still to be tried.
-func share(ctx context.Context, hosts int) time.Duration {
+// tlsRefused matches pgx's line for a server that does not offer TLS.
+var tlsRefused = regexp.MustCompile(`\n[^\n]*server refused TLS connection`)
+
+// omitTLSProbe removes the refused TLS attempt from the text of err if cfg falls back to
+// plain text, as sslmode=prefer does. pgx lists it first, before the real cause.
+func omitTLSProbe(err error, cfg *pgx.ConnConfig) error {
+	plain := func(f *pgconn.FallbackConfig) bool { return f.TLSConfig == nil }
+	if !slices.ContainsFunc(cfg.Fallbacks, plain) {
+		return err
+	}
+	return reworded{err, tlsRefused.ReplaceAllString(err.Error(), "")}
+}
+
+// reworded is an error with another text.
+type reworded struct {
+	cause error
+	text  string
+}
+
+func (e reworded) Error() string { return e.text }
+func (e reworded) Unwrap() error { return e.cause }
+
+// timePerHost divides the remaining time of ctx among the hosts still to be tried.
+func timePerHost(ctx context.Context, hosts int) time.Duration {
 	if deadline, ok := ctx.Deadline(); ok {
 		return deadline.Sub(clock.Real().Now()) / time.Duration(hosts)
 	}
@@ -85,9 +109,9 @@ func (c *connector) dial(ctx context.Context, cfg pgx.ConnConfig) (driver.Conn, 
 	return stdlib.GetConnector(cfg).Connect(ctx)
 }
 
-// examine refuses a read-only server and detects a pooler, which makes up the
+// validate refuses a read-only server and detects a pooler, which makes up the
 // process id that it sends at login.
-func (c *connector) examine(ctx context.Context, conn *pgconn.PgConn) error {
+func (c *connector) validate(ctx context.Context, conn *pgconn.PgConn) error {
 	r := conn.ExecParams(ctx, "SELECT pg_backend_pid() WHERE current_setting('transaction_read_only') = 'off'",
 		nil, nil, nil, nil).Read()
 	switch {
@@ -101,9 +125,9 @@ func (c *connector) examine(ctx context.Context, conn *pgconn.PgConn) error {
 	return nil
 }
 
-// refusal marks the error of a first connection that found only standbys. The connector
-// turns them away before the lock's own check could.
-func refusal(err error) error {
+// markUnsafe adds lock.ErrUnsafeServer to the error of a first connection that found only
+// standbys. The connector refuses them before the lock's own check could.
+func markUnsafe(err error) error {
 	if errors.Is(err, sqlengine.ErrReadOnly) {
 		return lifecycle.Also(lock.ErrUnsafeServer, err)
 	}

@@ -1,5 +1,5 @@
-// Package postgres registers the schemes for PostgreSQL with lock.Open. It is imported
-// for that effect alone.
+// Package postgres registers the schemes for PostgreSQL with lock.Open. Import it
+// for its side effect.
 //
 //	postgres://[user:password@]host[:port][,host…]/database          a lock table (package sqllock)
 //	postgres+session://[user:password@]host[:port][,host…]/database  a session lock (package sessionlock)
@@ -11,9 +11,9 @@
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
-//	schema    whether the table is made where it is missing, true; any other value
+//	schema    whether to create a missing table, true; any other value
 //	          is the search_path, as in Prisma's URLs
-//	notify    whether releases are announced and listened for, true
+//	notify    whether to use LISTEN and NOTIFY for releases, true
 //	pool      most connections, 10; listening takes one more
 //
 // Parameters of a session lock:
@@ -66,7 +66,7 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 	db := sqlurl.Pool(c, a, size)
 	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
-		return nil, refusal(err)
+		return nil, markUnsafe(err)
 	}
 	// In transaction mode a pooler hands the listening session to other clients.
 	if listen := a.Params.Bool("notify", !c.pooled.Load()); !listen {
@@ -75,4 +75,20 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 	listening := sqlurl.Pool(c, a, 1) // the listener keeps its connection, which must not starve the lock
 	listener := pgnotify.ListenOnDemand(listening, m, pgnotify.Config{Table: settings.Lock.Table})
 	return handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), nil
+}
+
+func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {
+	cfg := sqlurl.ParseSession(a.Params, dialect.Postgres())
+	size := sqlurl.SessionPoolSize(a.Params)
+	c, err := newConnector(a)
+	if err != nil {
+		return nil, err
+	}
+	db := sqlurl.Pool(c, a, size)
+	if err := db.PingContext(ctx); err != nil {
+		return handle.Fail(markUnsafe(err), db.Close)
+	}
+	// The login shows a pooler but not its mode, so assume that it shares sessions.
+	cfg.InTransaction = c.pooled.Load()
+	return sqlurl.OpenSession(ctx, db, cfg)
 }

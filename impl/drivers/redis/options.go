@@ -16,7 +16,7 @@ import (
 )
 
 // ignored are parameters for an application's own commands and pool. The lock has its
-// own time limits, decides what to repeat, and reads from primaries only.
+// own time limits, decides what to retry, and reads from primaries only.
 var ignored = []string{
 	// go-redis
 	"conn_max_idle_time", "conn_max_lifetime", "context_timeout_enabled", "dial_timeout", "idle_timeout", "max_active_conns",
@@ -37,7 +37,7 @@ func options(a lock.Address, port, db string) (*redis.UniversalOptions, error) {
 		ClientName: p.String("client_name", ""),
 		PoolSize:   p.Int("pool", 0),
 		Protocol:   2, // with RESP3, go-redis looks for push messages before every reply
-		// The locks bound their requests by context, and decide what to repeat.
+		// The locks bound their requests by context, and decide what to retry.
 		ContextTimeoutEnabled:    true,
 		MaxRetries:               -1,
 		DisableIdentity:          true,

@@ -1,5 +1,5 @@
-// Package redis registers the schemes for Redis with lock.Open. It is imported for
-// that effect alone.
+// Package redis registers the schemes for Redis with lock.Open. Import it
+// for its side effect.
 //
 //	redis://[user:password@]host[:port][/db]                  one server
 //	redis+sentinel://[user:password@]host[:port],…/name[/db]  the primary that sentinels know by name
@@ -19,7 +19,7 @@
 //	kind              mutex, fair or reentrant, mutex; not with redlock
 //	sentineluser      the user on the sentinels, none
 //	sentinelpassword  the password on the sentinels, none
-//	db                another place for the database
+//	db                alternative to the database in the path
 //	pool              connections to each server, go-redis's default
 //	client_name       the name in CLIENT LIST, none
 //	tls               whether to connect over TLS, false; also for redlock
@@ -43,7 +43,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
-	"github.com/lockstep-sim/lockstep/impl/drivers/internal/redisurl"
+	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 )
@@ -63,13 +63,43 @@ func opener(client newClient) lock.Opener {
 		if err != nil {
 			return nil, err
 		}
-		c, err := redisurl.Open(ctx, rdb, a.Params, func() error { return closeSoon(rdb) })
+		closer := func() error { return closeSoon(rdb) }
+		l, err := newLocker(rdb, a.Params)
+		if err != nil {
+			return handle.Fail(err, closer)
+		}
+		c, err := handle.Connect(ctx, l, closer)
 		return c, advise(err, o)
 	}
 }
 
-// closePatience bounds the wait for a client to close.
-const closePatience = 250 * time.Millisecond
+// config reads the parameters that all Redis locks share.
+func config(p *lock.Params) redislock.Config {
+	return redislock.Config{
+		TTL:            p.Duration("ttl", 0),
+		NoRenew:        !p.Bool("renew", true),
+		Poll:           p.Duration("poll", 0),
+		RequestTimeout: p.Duration("timeout", 0),
+	}
+}
+
+// newLocker returns the lock that p describes. drivers/embedded/redis has a copy.
+func newLocker(rdb redislock.Client, p *lock.Params) (handle.Pinger, error) {
+	cfg := config(p)
+	cfg.Fencing = p.Bool("fencing", false)
+	switch kind, err := urlopt.RedisKind(p); {
+	case err != nil:
+		return nil, err
+	case kind == "fair":
+		return redislock.NewFair(rdb, cfg)
+	case kind == "reentrant":
+		return redislock.NewReentrant(rdb, cfg)
+	}
+	return redislock.New(rdb, cfg)
+}
+
+// closeTimeout limits the wait for a client to close.
+const closeTimeout = 250 * time.Millisecond
 
 // closeSoon closes rdb, in the background if need be: Close blocks for as long as
 // go-redis waits for a silent sentinel.
@@ -81,7 +111,7 @@ func closeSoon(rdb io.Closer) error {
 		defer closed.Set()
 		err = rdb.Close()
 	})
-	if closed.Wait(context.Background(), closePatience) != nil {
+	if closed.Wait(context.Background(), closeTimeout) != nil {
 		return nil
 	}
 	return err
@@ -92,7 +122,7 @@ func openRedlock(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	cfg := redisurl.Config(a.Params)
+	cfg := config(a.Params)
 	if err := a.Params.Err(); err != nil {
 		return nil, err
 	}
@@ -109,9 +139,8 @@ func openRedlock(ctx context.Context, a lock.Address) (lock.Client, error) {
 	}
 	l, err := redislock.NewRedlock(servers, cfg)
 	if err != nil {
-		_ = handle.CloseAll(closers) // the error above says what matters
-		return nil, err
+		return handle.Fail(err, closers...)
 	}
-	c, err := redisurl.Connect(ctx, l, closers...)
+	c, err := handle.Connect(ctx, l, closers...)
 	return c, advise(err, o)
 }

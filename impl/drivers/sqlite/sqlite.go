@@ -1,5 +1,5 @@
 // Package sqlite registers the scheme sqlite with lock.Open: a lock table in a
-// file, for the processes of one machine. It is imported for that effect alone.
+// file, for the processes of one machine. Import it for its side effect.
 //
 //	sqlite:///absolute/path.db
 //	sqlite:path.db
@@ -10,7 +10,7 @@
 //	renew     whether leases are renewed, true
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
-//	schema    whether the table is made where it is missing, true
+//	schema    whether to create a missing table, true
 package sqlite
 
 import (

@@ -1,5 +1,5 @@
 // Package zk registers the scheme zk with lock.Open: a lock on ZooKeeper (package
-// zklock). It is imported for that effect alone.
+// zklock). Import it for its side effect.
 //
 //	zk://[user:password@]host[:port][,host…][/base]
 //

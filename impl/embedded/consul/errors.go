@@ -5,11 +5,11 @@ import (
 	"fmt"
 )
 
-// ErrBadOp is the error of an operation that could never succeed: an unknown
+// ErrBadOp means that an operation can never succeed: an unknown
 // verb, no key, or a session that does not exist.
 var ErrBadOp = errors.New("invalid operation")
 
-// ErrBadSession is the error of a session that cannot be created as requested.
+// ErrBadSession means that a session cannot be created as requested.
 var ErrBadSession = errors.New("invalid session request")
 
 // errRefused marks a valid operation whose condition did not hold.

@@ -8,54 +8,53 @@ import (
 )
 
 const (
-	// graveTTL is how long the real server remembers a deletion.
-	graveTTL = 15 * time.Minute
-	// minSweep is the number of graves below which none is cleared.
+	// tombstoneTTL is how long the real server remembers a deletion.
+	tombstoneTTL = 15 * time.Minute
+	// minSweep is the number of tombstones below which none is removed.
 	minSweep = 1024
 )
 
-// graveyard remembers at which index keys were deleted, and trees by their prefix,
-// so that the index of a list does not go backwards when its youngest key is deleted.
+// graveyard stores tombstones, as in Consul's state store: the index at which a key or a
+// prefix was deleted. They keep the index of a list from going backwards.
 type graveyard struct {
-	clk     clock.Clock
-	graves  map[string]grave
-	sweepAt int
+	clk        clock.Clock
+	tombstones map[string]tombstone
+	sweepAt    int
 }
 
-type grave struct {
+type tombstone struct {
 	index uint64
 	at    time.Time
 }
 
 func newGraveyard(clk clock.Clock) graveyard {
-	return graveyard{clk: clk, graves: make(map[string]grave), sweepAt: minSweep}
+	return graveyard{clk: clk, tombstones: make(map[string]tombstone), sweepAt: minSweep}
 }
 
-// bury records the deletion of a key, or of the tree below it. Old graves are
-// cleared whenever their number has doubled, which keeps the cost of a deletion
-// constant on average.
-func (g *graveyard) bury(key string, index uint64) {
-	g.graves[key] = grave{index: index, at: g.clk.Now()}
-	if len(g.graves) < g.sweepAt {
+// add records the deletion of a key or a prefix. It removes old tombstones whenever their
+// number has doubled, so a deletion has constant amortised cost.
+func (g *graveyard) add(key string, index uint64) {
+	g.tombstones[key] = tombstone{index: index, at: g.clk.Now()}
+	if len(g.tombstones) < g.sweepAt {
 		return
 	}
-	for k, v := range g.graves {
-		if g.forgotten(v) {
-			delete(g.graves, k)
+	for k, v := range g.tombstones {
+		if g.expired(v) {
+			delete(g.tombstones, k)
 		}
 	}
-	g.sweepAt = max(minSweep, 2*len(g.graves))
+	g.sweepAt = max(minSweep, 2*len(g.tombstones))
 }
 
-// index is the index of the last remembered deletion below prefix, or zero.
+// index returns the index of the last remembered deletion below prefix, or zero.
 func (g *graveyard) index(prefix string) uint64 {
 	var last uint64
-	for key, v := range g.graves {
-		if strings.HasPrefix(key, prefix) && !g.forgotten(v) {
+	for key, v := range g.tombstones {
+		if strings.HasPrefix(key, prefix) && !g.expired(v) {
 			last = max(last, v.index)
 		}
 	}
 	return last
 }
 
-func (g *graveyard) forgotten(v grave) bool { return g.clk.Now().Sub(v.at) > graveTTL }
+func (g *graveyard) expired(v tombstone) bool { return g.clk.Now().Sub(v.at) > tombstoneTTL }

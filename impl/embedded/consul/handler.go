@@ -17,11 +17,10 @@ import (
 // handler serves the HTTP API over a Store.
 type handler struct{ store *Store }
 
-// endpoint answers one kind of request. An error is answered with the status of
-// its httpError, or 500.
+// endpoint serves one route. An error becomes the status of its httpError, or 500.
 type endpoint func(w http.ResponseWriter, r *http.Request) error
 
-// Handler is the HTTP API of s. A blocking query ends when the context of its
+// Handler returns the HTTP API of s. A blocking query ends when the context of its
 // request does.
 func Handler(s *Store) http.Handler {
 	h := handler{store: s}
@@ -94,7 +93,7 @@ func checkPath(path string) error {
 	return nil
 }
 
-// checkScope refuses what would be answered by another part of a real cluster.
+// checkScope refuses namespaces, partitions, peers and other datacenters.
 func (h handler) checkScope(params url.Values) error {
 	for _, name := range []string{"ns", "namespace", "partition", "peer"} {
 		if params.Get(name) != "" {

@@ -2,11 +2,10 @@ package consul
 
 import "net/http"
 
-// raftAddr stands for the address between servers, of which there is none.
+// raftAddr is a placeholder: this server has no Raft port.
 const raftAddr = "127.0.0.1:8300"
 
-// agentInfo is the part of the description of an agent that means something
-// here. Clients ask for it to see whether somebody is there.
+// agentInfo is the subset of /v1/agent/self that applies here. Clients use it as a ping.
 type agentInfo struct {
 	Config struct {
 		Datacenter, NodeName, Version string

@@ -133,14 +133,8 @@ func (h handler) do(w http.ResponseWriter, op api.KVTxnOp) error {
 	return writeJSON(w, http.StatusOK, ok)
 }
 
-// txnOp is an operation of a transaction as it arrives. What is not about keys
-// is only looked at for its presence.
-type txnOp struct {
-	KV      *api.KVTxnOp
-	Node    json.RawMessage
-	Service json.RawMessage
-	Check   json.RawMessage
-}
+// txnOp is the JSON form of an operation in a transaction. Only KV is supported.
+type txnOp struct{ KV *api.KVTxnOp }
 
 func (h handler) txn(w http.ResponseWriter, r *http.Request) error {
 	data, err := body(w, r)
@@ -192,7 +186,7 @@ func exclusive(params url.Values, names ...string) error {
 	return nil
 }
 
-// number reads a parameter that is a number, or zero where it is absent.
+// number returns a numeric parameter, or zero if it is absent.
 func number(params url.Values, name string) (uint64, error) {
 	if !params.Has(name) {
 		return 0, nil

@@ -7,9 +7,8 @@ import (
 	"github.com/hashicorp/consul/api"
 )
 
-// Get returns the entry of key, or nil, with the index of the answer: that of
-// the entry or, without one, that of the last change to any key. It waits as q
-// says. The entry must not be changed.
+// Get returns the entry of key and its index, or nil and the index of the last change to
+// any key. It blocks according to q. The caller must not modify the entry.
 func (s *Store) Get(ctx context.Context, key string, q Query) (entry *api.KVPair, index uint64, err error) {
 	index, err = s.read(ctx, q, interest{key: key}, func() uint64 {
 		if entry = s.kv[key]; entry != nil {
@@ -20,9 +19,9 @@ func (s *Store) Get(ctx context.Context, key string, q Query) (entry *api.KVPair
 	return entry, index, err
 }
 
-// List returns the entries whose keys start with prefix, in the order of keys,
-// with the index of the youngest of them or of the last deletion below prefix.
-// It waits as q says. The entries must not be changed.
+// List returns the entries with the prefix, sorted by key, and the index of the newest
+// entry or deletion there. It blocks according to q. The caller must not modify the
+// entries.
 func (s *Store) List(ctx context.Context, prefix string, q Query) (list api.KVPairs, index uint64, err error) {
 	index, err = s.read(ctx, q, interest{key: prefix, tree: true}, func() uint64 {
 		list = s.listKV(prefix)
@@ -45,7 +44,7 @@ func (s *Store) listIndex(prefix string, list api.KVPairs) uint64 {
 	if prefix == "" {
 		return max(s.kvIndex, firstIndex)
 	}
-	index := s.graves.index(prefix)
+	index := s.graveyard.index(prefix)
 	for _, e := range list {
 		index = max(index, e.ModifyIndex)
 	}
@@ -55,9 +54,9 @@ func (s *Store) listIndex(prefix string, list api.KVPairs) uint64 {
 	return index
 }
 
-// Keys returns the keys that start with prefix, in order, with the index that
-// List would return. With a separator, what follows the first separator after
-// the prefix is cut off, and each result is listed once. It waits as q says.
+// Keys returns the sorted keys with the prefix, and the same index as List. A separator
+// truncates each key after its first occurrence past the prefix, and duplicates are
+// dropped. It blocks according to q.
 func (s *Store) Keys(ctx context.Context, prefix, separator string, q Query) ([]string, uint64, error) {
 	list, index, err := s.List(ctx, prefix, q)
 	if err != nil {

@@ -2,7 +2,7 @@ package consul
 
 import "github.com/hashicorp/consul/api"
 
-// operation carries out one verb within t and returns the entries it concerns.
+// operation applies one verb within t and returns the affected entries.
 type operation func(t *tx, op *api.KVTxnOp) (api.KVPairs, error)
 
 var operations = map[api.KVOp]operation{
@@ -29,8 +29,8 @@ func (t *tx) do(op *api.KVTxnOp) (api.KVPairs, error) {
 	return f(t, op)
 }
 
-// entryOf is what op asks to store, without an owner. Its LockIndex is zero:
-// a plain write starts the count of acquisitions again, on the real server too.
+// entryOf returns the entry that op stores, without a session. Its LockIndex is zero: as
+// on the real server, a plain write restarts the count of acquisitions.
 func entryOf(op *api.KVTxnOp) api.KVPair {
 	return api.KVPair{Key: op.Key, Value: op.Value, Flags: op.Flags}
 }

@@ -1,6 +1,7 @@
 package consul
 
 import (
+	"cmp"
 	"crypto/rand"
 	"fmt"
 	mathrand "math/rand/v2"
@@ -29,7 +30,7 @@ type Options struct {
 	// Clock is the clock of the server. Nil means the real one.
 	Clock clock.Clock
 
-	// Node and Datacenter are the names of the server and of where it stands.
+	// Node and Datacenter name the server and its datacenter.
 	// Empty means "node-1" and "dc1".
 	Node       string
 	Datacenter string
@@ -43,21 +44,20 @@ type Options struct {
 	// promise of a TTL. Zero means 2.
 	TTLMultiplier float64
 
-	// NewID makes the identity of a session. It must never return the same
-	// string twice. Nil means a random UUID.
+	// NewID returns a unique session ID. Nil means a random UUID.
 	NewID func() string
 
-	// Jitter returns what is added to the wait of a blocking query, from 0 up
+	// Jitter returns the extra wait of a blocking query, from 0 up
 	// to limit. Nil means a random duration.
 	Jitter func(limit time.Duration) time.Duration
 }
 
 func (o Options) withDefaults() Options {
 	o.Clock = clock.Or(o.Clock)
-	o.Node = orDefault(o.Node, "node-1")
-	o.Datacenter = orDefault(o.Datacenter, "dc1")
-	o.MinTTL = orDefault(o.MinTTL, defaultMinTTL)
-	o.TTLMultiplier = orDefault(o.TTLMultiplier, defaultMultiplier)
+	o.Node = cmp.Or(o.Node, "node-1")
+	o.Datacenter = cmp.Or(o.Datacenter, "dc1")
+	o.MinTTL = cmp.Or(o.MinTTL, defaultMinTTL)
+	o.TTLMultiplier = cmp.Or(o.TTLMultiplier, defaultMultiplier)
 	if o.NewID == nil {
 		o.NewID = newUUID
 	}
@@ -65,14 +65,6 @@ func (o Options) withDefaults() Options {
 		o.Jitter = func(limit time.Duration) time.Duration { return mathrand.N(limit + 1) }
 	}
 	return o
-}
-
-func orDefault[T comparable](v, otherwise T) T {
-	var zero T
-	if v == zero {
-		return otherwise
-	}
-	return v
 }
 
 func newUUID() string {

@@ -20,8 +20,7 @@ type Server struct {
 	serveErr error
 }
 
-// Start makes a server with an empty state on a free port of the loopback
-// interface.
+// Start starts an empty server on a free loopback port.
 func Start(opts Options) (*Server, error) {
 	store := NewStore(opts)
 	s, err := Serve(store, "127.0.0.1:0")
@@ -33,8 +32,8 @@ func Start(opts Options) (*Server, error) {
 	return s, nil
 }
 
-// Serve makes a server for an existing state. Its Close leaves the state alone,
-// so that another Serve can go on with it: a restart.
+// Serve starts a server for an existing Store. Close leaves the Store open, so a second
+// Serve simulates a restart.
 func Serve(store *Store, addr string) (*Server, error) {
 	l, err := net.Listen("tcp", addr)
 	if err != nil {
@@ -50,8 +49,8 @@ func Serve(store *Store, addr string) (*Server, error) {
 	return s, nil
 }
 
-// count lets Close wait for the goroutines of all connections. New ones are
-// reported by the accept loop, so none can come after it.
+// count lets Close wait for the goroutines of all connections. The accept loop reports
+// new ones, so none is added after it has ended.
 func (s *Server) count(_ net.Conn, state http.ConnState) {
 	switch state {
 	case http.StateNew:
@@ -61,19 +60,19 @@ func (s *Server) count(_ net.Conn, state http.ConnState) {
 	}
 }
 
-// Addr is where the server listens, as host:port.
+// Addr returns the server's host:port.
 func (s *Server) Addr() string { return s.listener.Addr().String() }
 
-// Store is the state behind the server.
+// Store returns the server's state.
 func (s *Server) Store() *Store { return s.store }
 
-// Client makes a client of the server. Its connections end with the server.
+// Client returns a client of the server. Its connections end with the server.
 func (s *Server) Client() (*api.Client, error) {
 	return api.NewClient(&api.Config{Address: s.Addr()})
 }
 
-// Close cuts all connections, also those of blocking queries, and returns when
-// nothing of the server runs any more.
+// Close closes all connections, including those of blocking queries, and waits for the
+// server's goroutines.
 func (s *Server) Close() error {
 	err := s.http.Close()
 	s.running.Wait()

@@ -1,6 +1,7 @@
 package consul
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -28,18 +29,17 @@ func (x *session) disarm() {
 	}
 }
 
-// CreateSession creates a session as entry asks for, with a new ID, and returns
-// the ID. Empty fields get the defaults of a server, except for LockDelay: zero
-// means none. A TTL out of bounds, an unknown node, check or behavior is
-// [ErrBadSession].
+// CreateSession creates a session from entry and returns its new ID. Empty fields get the
+// server's defaults, except that a zero LockDelay means none. A TTL out of bounds, or an
+// unknown node, check or behavior, is [ErrBadSession].
 func (s *Store) CreateSession(entry api.SessionEntry) (string, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
 		return "", ErrClosed
 	}
-	entry.Node = orDefault(entry.Node, s.opts.Node)
-	entry.Behavior = orDefault(entry.Behavior, api.SessionBehaviorRelease)
+	entry.Node = cmp.Or(entry.Node, s.opts.Node)
+	entry.Behavior = cmp.Or(entry.Behavior, api.SessionBehaviorRelease)
 	if err := s.checkSession(entry); err != nil {
 		return "", err
 	}
@@ -87,7 +87,7 @@ func parseTTL(text string) (time.Duration, error) {
 	return ttl, nil
 }
 
-// addSession starts the life of a session that was checked before.
+// addSession adds a validated session and starts its TTL.
 func (s *Store) addSession(entry api.SessionEntry) {
 	ttl, _ := parseTTL(entry.TTL)
 	x := &session{entry: entry, life: time.Duration(float64(ttl) * s.opts.TTLMultiplier)}
@@ -98,8 +98,8 @@ func (s *Store) addSession(entry api.SessionEntry) {
 	}
 }
 
-// arm sets the timer of x. A renewal only moves the end: a timer that fires
-// early sets itself again, which saves a timer operation for every renewal.
+// arm sets the timer of x. A renewal only moves the deadline, and a timer that fires
+// early rearms itself, which saves a timer operation for every renewal.
 func (s *Store) arm(x *session) {
 	x.timer = s.clk.AfterFunc(x.ends.Sub(s.clk.Now()), func() { s.expire(x) })
 }
@@ -132,9 +132,8 @@ func (s *Store) RenewSession(id string) (api.SessionEntry, bool, error) {
 	return x.entry, true, nil
 }
 
-// SessionEnd is when a session will be invalidated unless it is renewed before,
-// and how long it lives from a renewal on. It reports false for a session that
-// does not exist or has no TTL.
+// SessionEnd returns when a session expires unless it is renewed, and how long it lives
+// after a renewal. It reports false if the session does not exist or has no TTL.
 func (s *Store) SessionEnd(id string) (ends time.Time, life time.Duration, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -159,7 +158,7 @@ func (s *Store) DestroySession(id string) error {
 	return nil
 }
 
-// invalidate removes a session, lets go of its keys and starts their lock-delay.
+// invalidate removes a session, releases its keys and starts their lock-delay.
 func (s *Store) invalidate(x *session) {
 	x.disarm()
 	delete(s.sessions, x.entry.ID)
@@ -191,7 +190,7 @@ func (s *Store) sessionsChanged() {
 }
 
 // Sessions lists the live sessions in the order of their creation, with the
-// index of the last change to any of them. It waits as q says.
+// index of the last change to any of them. It blocks according to q.
 func (s *Store) Sessions(ctx context.Context, q Query) (list []api.SessionEntry, index uint64, err error) {
 	index, err = s.read(ctx, q, interest{sessions: true}, func() uint64 {
 		list = s.sessionList()
@@ -206,10 +205,7 @@ func (s *Store) sessionList() []api.SessionEntry {
 		list = append(list, x.entry)
 	}
 	slices.SortFunc(list, func(a, b api.SessionEntry) int {
-		if a.CreateIndex != b.CreateIndex {
-			return int(a.CreateIndex) - int(b.CreateIndex)
-		}
-		return strings.Compare(a.ID, b.ID)
+		return cmp.Or(cmp.Compare(a.CreateIndex, b.CreateIndex), strings.Compare(a.ID, b.ID))
 	})
 	return list
 }

@@ -11,10 +11,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// ErrClosed is the error of everything that is asked of a closed Store.
+// ErrClosed is returned by the methods of a closed Store.
 var ErrClosed = errors.New("embedded consul: server closed")
 
-// firstIndex is the index of a fresh server: a real cluster has written its own
+// firstIndex returns the index of a fresh server: a real cluster has written its own
 // configuration to the log before any client comes.
 const firstIndex = 1
 
@@ -28,7 +28,7 @@ type Store struct {
 	index     uint64 // of the last entry of the log
 	kv        map[string]*api.KVPair
 	kvIndex   uint64 // of the last change to any key
-	graves    graveyard
+	graveyard graveyard
 	sessions  map[string]*session
 	sessIndex uint64 // of the last change to any session
 	delays    map[string]time.Time
@@ -37,15 +37,15 @@ type Store struct {
 	closed    bool
 }
 
-// NewStore makes an empty server state. Close frees its timers.
+// NewStore returns an empty Store. Close frees its timers.
 func NewStore(opts Options) *Store {
 	opts = opts.withDefaults()
 	return &Store{
 		clk: opts.Clock, opts: opts, index: firstIndex,
-		kv:       make(map[string]*api.KVPair),
-		graves:   newGraveyard(opts.Clock),
-		sessions: make(map[string]*session),
-		delays:   make(map[string]time.Time),
+		kv:        make(map[string]*api.KVPair),
+		graveyard: newGraveyard(opts.Clock),
+		sessions:  make(map[string]*session),
+		delays:    make(map[string]time.Time),
 	}
 }
 
@@ -60,14 +60,14 @@ func (s *Store) Close() {
 	s.wakeAll()
 }
 
-// Index is the index of the last entry of the log.
+// Index returns the index of the last entry of the log.
 func (s *Store) Index() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.index
 }
 
-// LockDelay is how much longer the lock-delay of key lasts, or zero.
+// LockDelay returns the remaining lock-delay of key, or zero.
 func (s *Store) LockDelay(key string) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -97,7 +97,7 @@ type Snapshot struct {
 }
 
 // Snapshot records the keys, the sessions and the index. As with the real
-// server, lock-delays and the running time of the TTLs are not part of it.
+// server, lock-delays and the remaining TTLs are not part of it.
 func (s *Store) Snapshot() Snapshot {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -107,10 +107,9 @@ func (s *Store) Snapshot() Snapshot {
 	}
 }
 
-// Restore replaces the whole state by that of snap, as when a cluster is built
-// anew from a backup. The log goes on from the index of the snapshot, so every
-// index that a client has seen since is from the future. Every session gets its
-// full time to live again. Blocked reads return at once, with what they saw before.
+// Restore replaces the whole state with snap, as when a cluster is rebuilt from a backup.
+// The log continues from the snapshot's index, so clients may have seen higher ones.
+// Every session gets its full TTL again. Blocked reads return at once with the old state.
 func (s *Store) Restore(snap Snapshot) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -119,7 +118,7 @@ func (s *Store) Restore(snap Snapshot) {
 	}
 	s.index, s.kvIndex, s.sessIndex = snap.index, snap.kvIndex, snap.sessIndex
 	s.kv = maps.Clone(snap.kv)
-	s.graves = newGraveyard(s.clk)
+	s.graveyard = newGraveyard(s.clk)
 	s.delays = make(map[string]time.Time)
 	s.sessions = make(map[string]*session)
 	for _, entry := range snap.sessions {

@@ -9,13 +9,13 @@ import (
 	"github.com/hashicorp/consul/api"
 )
 
-// tx is an entry of the log under way: a set of writes on top of the Store that
-// take effect together or not at all. The Store is locked meanwhile.
+// tx is a pending entry of the log: writes on top of the Store that commit atomically.
+// The Store is locked meanwhile.
 type tx struct {
-	s      *Store
-	index  uint64
-	writes map[string]*api.KVPair // nil means deleted
-	graves []string               // the keys and trees that are remembered as deleted
+	s          *Store
+	index      uint64
+	writes     map[string]*api.KVPair // nil means deleted
+	tombstones []string               // deleted keys and prefixes
 }
 
 // begin takes the next index of the log, which is used up even if nothing is
@@ -46,8 +46,7 @@ func (t *tx) list(prefix string) api.KVPairs {
 	return sorted(merged)
 }
 
-// put stores e as it is, apart from its indexes. What changes nothing is not
-// stored and keeps its ModifyIndex.
+// put stores e with new indexes. A write that changes nothing keeps its ModifyIndex.
 func (t *tx) put(e api.KVPair) *api.KVPair {
 	e.CreateIndex, e.ModifyIndex = t.index, t.index
 	if old := t.get(e.Key); old != nil {
@@ -63,11 +62,11 @@ func (t *tx) put(e api.KVPair) *api.KVPair {
 func (t *tx) delete(key string) {
 	if t.get(key) != nil {
 		t.writes[key] = nil
-		t.graves = append(t.graves, key)
+		t.tombstones = append(t.tombstones, key)
 	}
 }
 
-// deleteTree deletes all keys that start with prefix. They share one grave, at the
+// deleteTree deletes all keys that start with prefix. They share one tombstone, at the
 // prefix, as on the real server: a list of a longer prefix does not see it.
 func (t *tx) deleteTree(prefix string) {
 	list := t.list(prefix)
@@ -75,11 +74,11 @@ func (t *tx) deleteTree(prefix string) {
 		t.writes[e.Key] = nil
 	}
 	if len(list) > 0 {
-		t.graves = append(t.graves, prefix)
+		t.tombstones = append(t.tombstones, prefix)
 	}
 }
 
-// commit makes the writes part of the Store and wakes who waits for them.
+// commit applies the writes to the Store and wakes the affected blocking queries.
 func (t *tx) commit() {
 	if len(t.writes) == 0 {
 		return
@@ -91,8 +90,8 @@ func (t *tx) commit() {
 			t.s.kv[key] = e
 		}
 	}
-	for _, key := range t.graves {
-		t.s.graves.bury(key, t.index)
+	for _, key := range t.tombstones {
+		t.s.graveyard.add(key, t.index)
 	}
 	t.s.kvIndex = t.index
 	t.s.wake(func(i interest) bool {

@@ -8,10 +8,9 @@ import (
 	"github.com/hashicorp/consul/api"
 )
 
-// Do carries out one operation that changes a key: set, cas, lock, unlock,
-// delete, delete-cas or delete-tree. It reports false when the condition of the
-// operation did not hold: a stale index, a key that is held by another session
-// or lies in a lock-delay. [ErrBadOp] means that it can never succeed.
+// Do applies one write: set, cas, lock, unlock, delete, delete-cas or delete-tree. It
+// reports false if the operation's condition fails: the index is stale, or the key is
+// held by another session or in a lock-delay. [ErrBadOp] means that it can never succeed.
 func (s *Store) Do(op api.KVTxnOp) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -32,10 +31,9 @@ func (s *Store) Do(op api.KVTxnOp) (bool, error) {
 	return false, err
 }
 
-// Txn carries out all operations or, if any of them fails, none, and then says
-// which failed and why. The entries that it returns are those that the
-// operations concern, one after the other: nothing for a deletion and for a
-// check that a key does not exist. Only the reads return values.
+// Txn applies all operations atomically, or returns the ones that failed. It returns the
+// affected entries in order; a deletion and a check-not-exists have none. Only reads
+// return values.
 func (s *Store) Txn(ops []api.KVTxnOp) (api.KVPairs, api.TxnErrors, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -77,9 +75,8 @@ func appendError(list api.TxnErrors, index int, err error) api.TxnErrors {
 	return append(list, &api.TxnError{OpIndex: index, What: err.Error()})
 }
 
-// precheck refuses what does not get into the log at all. The lock-delay is
-// checked here because it is a matter of the leader's clock, and what is in the
-// log must mean the same to every server.
+// precheck refuses operations before they enter the log. The lock-delay is checked here
+// because it depends on the leader's clock, and the log must be deterministic.
 func (s *Store) precheck(op *api.KVTxnOp) error {
 	if op.Key == "" && op.Verb != api.KVDeleteTree && op.Verb != api.KVGetTree {
 		return badOp("Must provide key")

@@ -10,18 +10,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// Query says whether a read waits for news. The zero value does not.
+// Query makes a read a blocking query. The zero value does not block.
 type Query struct {
-	// Index is the index of the answer that the caller has. The read returns
-	// as soon as its answer has a larger one. Zero means at once.
+	// Index is the index of the caller's previous result. The read returns as soon as its
+	// result has a larger one. Zero means at once.
 	Index uint64
-	// Wait bounds the waiting: zero means 5 minutes, and more than 10 minutes
-	// means 10 minutes. Up to a sixteenth is added at random, which keeps many
-	// waiters from coming back at the same moment.
+	// Wait limits the blocking: zero means 5 minutes, and the maximum is 10 minutes. Up to
+	// a sixteenth is added as jitter.
 	Wait time.Duration
 }
 
-// limit is the time that the query may wait on a server with these options.
+// limit returns how long the query may block.
 func (q Query) limit(opts Options) time.Duration {
 	wait := q.Wait
 	if wait <= 0 {
@@ -31,26 +30,26 @@ func (q Query) limit(opts Options) time.Duration {
 	return wait + opts.Jitter(wait/jitterFraction)
 }
 
-// interest is what a read is about.
+// interest selects the changes that wake a read.
 type interest struct {
 	sessions bool   // the sessions, otherwise keys
 	key      string // this key only
-	tree     bool   // or every key that starts like it
+	tree     bool   // or every key with this prefix
 }
 
 func (i interest) covers(key string) bool {
 	return !i.sessions && (i.key == key || i.tree && strings.HasPrefix(key, i.key))
 }
 
-// watch is a blocked read. Its event is set when it shall look again.
+// watch is a blocked read. Its event is set when the result may have changed.
 type watch struct {
 	interest
 	event clock.Event
 	epoch int
-	index uint64 // of the answer as it was last looked at
+	index uint64 // of the latest result
 }
 
-// wake wakes the blocked reads that f selects, in the order of their coming.
+// wake wakes the blocked reads that f selects, in order of arrival.
 func (s *Store) wake(f func(interest) bool) {
 	for _, w := range s.watches {
 		if f(w.interest) {
@@ -61,17 +60,17 @@ func (s *Store) wake(f func(interest) bool) {
 
 func (s *Store) wakeAll() { s.wake(func(interest) bool { return true }) }
 
-// Blocked is the number of reads that wait for news.
+// Blocked returns the number of blocked reads.
 func (s *Store) Blocked() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.watches)
 }
 
-// read calls look, which takes the answer and returns its index, until the
-// answer is the one that q asks for. Look runs under the lock.
-func (s *Store) read(ctx context.Context, q Query, on interest, look func() uint64) (uint64, error) {
-	w, index, err := s.firstLook(q, on, look)
+// read calls fetch until its index satisfies q. fetch stores the result and returns its
+// index, and runs under the lock.
+func (s *Store) read(ctx context.Context, q Query, on interest, fetch func() uint64) (uint64, error) {
+	w, index, err := s.firstFetch(q, on, fetch)
 	if w == nil {
 		return index, err
 	}
@@ -82,20 +81,20 @@ func (s *Store) read(ctx context.Context, q Query, on interest, look func() uint
 			s.unwatch(w)
 			return 0, err
 		}
-		if index, done, err := s.lookAgain(w, q, err != nil, look); done {
+		if index, done, err := s.refetch(w, q, err != nil, fetch); done {
 			return index, err
 		}
 	}
 }
 
-// firstLook answers the query, or returns a watch where it has to wait.
-func (s *Store) firstLook(q Query, on interest, look func() uint64) (*watch, uint64, error) {
+// firstFetch answers the query, or returns a watch if it has to block.
+func (s *Store) firstFetch(q Query, on interest, fetch func() uint64) (*watch, uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
 		return nil, 0, ErrClosed
 	}
-	index := look()
+	index := fetch()
 	if q.Index == 0 || index > q.Index {
 		return nil, index, nil
 	}
@@ -104,8 +103,8 @@ func (s *Store) firstLook(q Query, on interest, look func() uint64) (*watch, uin
 	return w, index, nil
 }
 
-// lookAgain looks after w was woken, or for the last time.
-func (s *Store) lookAgain(w *watch, q Query, last bool, look func() uint64) (index uint64, done bool, err error) {
+// refetch calls fetch after w was woken or has timed out.
+func (s *Store) refetch(w *watch, q Query, last bool, fetch func() uint64) (index uint64, done bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
@@ -113,12 +112,11 @@ func (s *Store) lookAgain(w *watch, q Query, last bool, look func() uint64) (ind
 		return 0, true, ErrClosed
 	}
 	if s.epoch != w.epoch {
-		// The answer is still that of the state which is gone: the real server
-		// does not look again either.
+		// After a Restore the result is stale: the real server does not read again either.
 		s.drop(w)
 		return w.index, true, nil
 	}
-	w.index = look()
+	w.index = fetch()
 	if last || w.index > q.Index {
 		s.drop(w)
 		return w.index, true, nil

@@ -200,7 +200,7 @@ func TestListIndexSurvivesADeletionForAQuarterOfAnHour(t *testing.T) {
 		if _, index, _ := s.List(ctx, "a/", Query{}); index != deleted {
 			t.Errorf("index = %d, want that of the deletion, %d", index, deleted)
 		}
-		time.Sleep(graveTTL + time.Second)
+		time.Sleep(tombstoneTTL + time.Second)
 		if _, index, _ := s.List(ctx, "a/", Query{}); index != first {
 			t.Errorf("index later = %d, want that of the youngest key, %d", index, first)
 		}
@@ -211,10 +211,10 @@ func TestGravesDoNotPileUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := newStore(t, Options{})
 		for i := range 4 * minSweep {
-			s.graves.bury(string(rune(i))+"k", uint64(i))
-			time.Sleep(graveTTL / minSweep)
+			s.graveyard.add(string(rune(i))+"k", uint64(i))
+			time.Sleep(tombstoneTTL / minSweep)
 		}
-		if got := len(s.graves.graves); got > 2*minSweep {
+		if got := len(s.graveyard.tombstones); got > 2*minSweep {
 			t.Errorf("%d graves, want at most %d", got, 2*minSweep)
 		}
 	})

@@ -56,7 +56,7 @@ func StartCluster(ctx context.Context) (*Cluster, error) {
 	}
 }
 
-// start begins all members before it waits for any, since none is ready without a majority.
+// start starts all members before it waits for any, since none is ready without a majority.
 func (c *Cluster) start(ctx context.Context) error {
 	urls := make([]url.URL, 2*clusterSize)
 	if err := pickFree(urls); err != nil {
@@ -78,7 +78,7 @@ func (c *Cluster) start(ctx context.Context) error {
 		cfg.Name, cfg.InitialCluster = name(i), strings.Join(initial, ",")
 		cfg.AdvertisePeerUrls = []url.URL{c.relays[i].url()}
 		cfg.TickMs, cfg.ElectionMs = clusterTickMs, clusterElectionMs
-		m, err := begin(cfg)
+		m, err := startMember(cfg)
 		if err != nil {
 			return err
 		}
@@ -104,7 +104,7 @@ func (c *Cluster) NewClient(opts ...grpc.DialOption) (*clientv3.Client, error) {
 // mend is called. Clients still reach that member. It returns once the member has
 // noticed that it has no leader, or with the error of ctx.
 func (c *Cluster) CutOffFollower(ctx context.Context) (mend func(), err error) {
-	// Members that are out of touch may all believe that they lead; then any will do.
+	// Disconnected members may all believe that they lead; then the first one is used.
 	follower := c.members[max(0, slices.IndexFunc(c.members, follows))].etcd.Server
 	c.links(follower, func(from, to *etcdserver.EtcdServer) { from.CutPeer(to.MemberID()) })
 	mend = func() {

@@ -21,14 +21,14 @@ const (
 )
 
 // passwordCost is bcrypt's lowest cost. etcd's client logs in again for every stream, and
-// under the race detector a login at the default cost outlasts a short lease.
+// under the race detector a login at the default cost takes longer than a short lease.
 const passwordCost = 4
 
-// portTries bounds how often a start that found its port taken is repeated.
+// portTries limits the tries of a start that finds its port taken.
 const portTries = 5
 
 // startOnFreePorts picks ports and starts on them. Another process may take a
-// port between the two, hence the repetition.
+// port in between, so it retries.
 func (s *Server) startOnFreePorts(ctx context.Context) error {
 	var err error
 	for range portTries {
@@ -72,7 +72,7 @@ func launch(ctx context.Context, dir string, client, peer url.URL) (*instance, e
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	run, err := begin(config(dir, client, peer))
+	run, err := startMember(config(dir, client, peer))
 	if err != nil {
 		return nil, err
 	}
@@ -83,8 +83,8 @@ func launch(ctx context.Context, dir string, client, peer url.URL) (*instance, e
 	return run, nil
 }
 
-// begin starts a member without waiting for it.
-func begin(cfg *embed.Config) (*instance, error) {
+// startMember starts a member without waiting for it.
+func startMember(cfg *embed.Config) (*instance, error) {
 	open := newStreams()
 	cfg.GRPCAdditionalServerOptions = []grpc.ServerOption{grpc.ChainStreamInterceptor(open.intercept)}
 	e, err := embed.StartEtcd(cfg)

@@ -40,7 +40,7 @@ type Server struct {
 	running *instance // nil while stopped
 }
 
-// instance is one life of the server, between a start and a stop.
+// instance is the server between one start and the next stop.
 type instance struct {
 	etcd    *embed.Etcd
 	streams *streams
@@ -60,13 +60,12 @@ func Start(ctx context.Context) (*Server, error) {
 	return s, nil
 }
 
-// Endpoint is the URL of the server for clients, such as http://127.0.0.1:32379.
+// Endpoint returns the URL of the server for clients, such as http://127.0.0.1:32379.
 // It stays the same over a Restart.
 func (s *Server) Endpoint() string { return s.client.String() }
 
-// NewClient makes a client of this server that logs nothing. The caller must
-// close it, best before the server. Options may add interceptors, for example
-// to count requests.
+// NewClient returns a client that logs nothing. The caller must close it, preferably
+// before the server. Options may add interceptors, for example to count requests.
 func (s *Server) NewClient(opts ...grpc.DialOption) (*clientv3.Client, error) {
 	return newClient([]string{s.Endpoint()}, opts)
 }
@@ -88,7 +87,7 @@ func (s *Server) Stop() error {
 }
 
 // Restart stops the server, if it runs, and starts it on the same ports and
-// data. Leases survive and count anew from the restart.
+// data. Leases survive, with their full TTL.
 func (s *Server) Restart(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -1,12 +1,8 @@
-// Package redisd runs a Redis inside the process: miniredis, with keys that
-// expire by the clock. Tests, examples and the demo use it; nothing has to be
-// installed.
+// Package redisd runs a Redis inside the process, for tests, examples and the demo. It is
+// miniredis (github.com/alicebob/miniredis) with keys that expire by the clock.
 //
-// What belongs here: starting and stopping that server, and the settings of a
-// client that locks should have. What does not: anything about locks. miniredis
-// (github.com/alicebob/miniredis) keeps its data in memory and has neither
-// replicas nor persistence; it deletes an expired key when it is next looked
-// at, as Redis does.
+// It has neither replicas nor persistence. Like Redis, it deletes an expired key on the
+// next access.
 package redisd
 
 import (
@@ -44,11 +40,10 @@ func Listen() (*Server, error) {
 	return s, nil
 }
 
-// Addr is the host and port of the server, or empty for one without a port.
+// Addr returns the host and port of the server, or empty for one without a port.
 func (s *Server) Addr() string { return s.addr }
 
-// URL is the address as redis.ParseURL takes it, or empty for a server without
-// a port.
+// URL returns the address for redis.ParseURL, or "" for a server without a port.
 func (s *Server) URL() string {
 	if s.addr == "" {
 		return ""
@@ -56,8 +51,7 @@ func (s *Server) URL() string {
 	return "redis://" + s.addr
 }
 
-// Options returns settings for a client of this server. The caller may change
-// them.
+// Options returns settings for a client of this server. The caller may change them.
 func (s *Server) Options() *redis.Options {
 	o := &redis.Options{
 		Addr:                     s.addr,
@@ -74,8 +68,7 @@ func (s *Server) Options() *redis.Options {
 	return o
 }
 
-// Client makes a client with [Server.Options]. The caller must close it, best
-// before the server.
+// Client returns a client with [Server.Options]. Close it before the server.
 func (s *Server) Client() *redis.Client { return redis.NewClient(s.Options()) }
 
 // Close stops the server, ends its connections and waits for them. Closing

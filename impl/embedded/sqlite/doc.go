@@ -1,7 +1,3 @@
-// Package sqlite opens an SQLite database inside the process: without a
-// server, without cgo and, by default, without a file.
-//
-// What belongs here: opening and closing such a database, and its clock. What
-// does not: tables and locks, which are the business of the packages that use
-// them.
+// Package sqlite opens an SQLite database inside the process, without cgo. By default the
+// database is in memory, and its clock can be replaced.
 package sqlite

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"database/sql/driver"
@@ -15,18 +16,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// nowFunction is the SQL function that tells the time of [Config.Clock].
+// nowFunction is the SQL function that reads [Config.Clock].
 const nowFunction = "lockstep_now_ms"
 
-// Config says which database to open. The zero value is a fresh database in
+// Config selects the database. The zero value is a fresh database in
 // memory on the machine's own clock.
 type Config struct {
-	// Path is the file of the database; empty means memory only, gone with
-	// Close. So does SQLite's own name for that, [Memory].
+	// Path is the database file. Empty or [Memory] means a database in memory, which ends
+	// with Close.
 	Path string
-	// Clock is the clock that the database reads when a statement asks for the
-	// time; nil leaves SQLite its own. A simulator or a test puts a clock here
-	// that it can set.
+	// Clock supplies the time to statements, for tests and simulators. Nil means SQLite's
+	// own clock.
 	Clock clock.Clock
 	// BusyTimeout is how long a statement waits for another connection's
 	// write before it fails with SQLITE_BUSY. The default is 2 s; a negative
@@ -34,7 +34,7 @@ type Config struct {
 	BusyTimeout time.Duration
 }
 
-// Memory is what SQLite calls a database in memory.
+// Memory is SQLite's name for a database in memory.
 const Memory = ":memory:"
 
 // DB is an open database together with the dialect that fits it.
@@ -53,8 +53,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 		return nil, err
 	}
 	db := &DB{DB: sql.OpenDB(connector), Dialect: DialectFor(cfg)}
-	// The connection that is kept open keeps the database in memory alive:
-	// SQLite drops it with its last connection.
+	// SQLite drops a database in memory with its last connection, so one stays open.
 	if db.keep, err = db.Conn(ctx); err != nil {
 		_ = db.DB.Close()
 		return nil, fmt.Errorf("embedded sqlite: open %q: %w", cfg.Path, err)
@@ -68,8 +67,8 @@ func (db *DB) Close() error {
 	return db.DB.Close()
 }
 
-// DialectFor is the dialect of a database that was opened with cfg: where a
-// clock is given, its statements read that clock.
+// DialectFor returns the dialect of a database opened with cfg. Its statements read
+// cfg.Clock, if that is set.
 func DialectFor(cfg Config) dialect.Dialect {
 	if cfg.Clock == nil {
 		return dialect.SQLite()
@@ -77,10 +76,8 @@ func DialectFor(cfg Config) dialect.Dialect {
 	return dialect.SQLite().WithNow(nowFunction + "()")
 }
 
-// NewConnector makes what database/sql opens connections with, for callers that
-// wrap it with a driver of their own before they hand it to [sql.OpenDB]. At
-// least one connection must stay open for as long as a database in memory shall
-// live.
+// NewConnector returns the connector for [sql.OpenDB], for callers that wrap it. A
+// database in memory lives only while at least one connection is open.
 func NewConnector(cfg Config) (driver.Connector, error) {
 	drv := new(modernc.Driver)
 	if cfg.Clock != nil {
@@ -115,7 +112,8 @@ func (c connector) Driver() driver.Driver { return c.driver }
 var databases atomic.Int64
 
 func dsn(cfg Config) string {
-	q := url.Values{"_pragma": {fmt.Sprintf("busy_timeout(%d)", busyMillis(cfg.BusyTimeout))}}
+	busy := max(0, cmp.Or(cfg.BusyTimeout, 2*time.Second))
+	q := url.Values{"_pragma": {fmt.Sprintf("busy_timeout(%d)", busy.Milliseconds())}}
 	if cfg.Path == "" || cfg.Path == Memory { // SQLite would give each connection another one
 		q.Set("vfs", "memdb")
 		return fmt.Sprintf("file:/lockstep-%d?%s", databases.Add(1), q.Encode())
@@ -123,11 +121,4 @@ func dsn(cfg Config) string {
 	q.Add("_pragma", "journal_mode(WAL)")
 	q.Add("_pragma", "synchronous(FULL)")
 	return (&url.URL{Scheme: "file", Opaque: url.PathEscape(cfg.Path), RawQuery: q.Encode()}).String()
-}
-
-func busyMillis(d time.Duration) int64 {
-	if d == 0 {
-		d = 2 * time.Second
-	}
-	return max(0, d.Milliseconds())
 }

@@ -16,8 +16,8 @@ const maxFrame = 0xfffff
 
 var errFrameSize = errors.New("embedded zookeeper: frame length out of range")
 
-// conn is one connection. One goroutine reads and carries out requests, another
-// writes; the machine puts answers and events between them in their order.
+// conn is one connection. One goroutine reads and executes requests, and another writes
+// the answers and events that the machine has queued.
 type conn struct {
 	srv     *Server
 	nc      net.Conn
@@ -39,7 +39,7 @@ func newConn(s *Server, nc net.Conn) *conn {
 func (c *conn) run() {
 	var writing sync.WaitGroup
 	writing.Go(c.write)
-	_ = c.read() // the client has gone, or is made to go
+	_ = c.read() // every error ends the connection
 	if c.session != 0 {
 		c.srv.machine.Disconnect(c.session, c)
 	}
@@ -47,8 +47,8 @@ func (c *conn) run() {
 	writing.Wait()
 }
 
-// read serves the client until it hangs up or sends what cannot be read. Then
-// no answer is due: the real server closes the connection too.
+// read serves the client until it hangs up or sends a malformed frame. Like the real
+// server, it closes the connection without an answer.
 func (c *conn) read() error {
 	frame, err := c.readFrame()
 	if err != nil {
@@ -66,7 +66,7 @@ func (c *conn) read() error {
 		if err != nil {
 			return err
 		}
-		if over := c.serve(xid, req); over {
+		if closing := c.serve(xid, req); closing {
 			return nil
 		}
 	}
@@ -86,9 +86,9 @@ func (c *conn) connect(frame []byte) error {
 	return nil
 }
 
-// serve carries out one request, or what a fault makes of it. It reports
-// whether the connection is over.
-func (c *conn) serve(xid int32, req state.Request) (over bool) {
+// serve executes one request, subject to the fault. It reports whether to close the
+// connection.
+func (c *conn) serve(xid int32, req state.Request) (closing bool) {
 	switch c.srv.faultFor(c.session, req) {
 	case CutBefore:
 		c.HangUp()
@@ -103,10 +103,10 @@ func (c *conn) serve(xid int32, req state.Request) (over bool) {
 	}
 	c.srv.count(req.Op)
 	c.srv.machine.Do(c.session, c, req, func(r state.Response) {
-		over = req.Op == state.OpCloseSession || r.Code == state.AuthFailed || r.Code == state.SessionExpired
+		closing = req.Op == state.OpCloseSession || r.Code == state.AuthFailed || r.Code == state.SessionExpired
 		c.send(func(b []byte) []byte { return jute.AppendResponse(b, xid, r) })
 	})
-	return over
+	return closing
 }
 
 // Event implements state.Link.
@@ -114,10 +114,10 @@ func (c *conn) Event(e state.Event) {
 	c.send(func(b []byte) []byte { return jute.AppendEvent(b, e) })
 }
 
-// HangUp implements state.Link. What was not written yet is lost.
+// HangUp implements state.Link. Unwritten frames are lost.
 func (c *conn) HangUp() { _ = c.nc.Close() }
 
-// send queues one frame, whose content body appends. It does not block.
+// send queues one frame, whose content is appended by body. It does not block.
 func (c *conn) send(body func([]byte) []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

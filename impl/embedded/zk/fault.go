@@ -6,32 +6,29 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 )
 
-// Action is what a fault does with a request.
+// Action is a fault's effect on a request.
 type Action int
 
 const (
-	// Pass carries the request out.
+	// Pass executes the request.
 	Pass Action = iota
-	// CutBefore ends the connection instead: the request is lost.
+	// CutBefore closes the connection instead: the request is lost.
 	CutBefore
-	// CutAfter carries the request out and ends the connection instead of
-	// answering: the reply is lost.
+	// CutAfter executes the request and then closes the connection: the reply is lost.
 	CutAfter
 )
 
-// Fault decides about every request, pings included, before it is carried out.
-// It is called by many goroutines.
+// Fault chooses the Action for every request, pings included. It is called concurrently.
 type Fault func(session int64, req state.Request) Action
 
-// SetFault puts a fault in place of the one before. Nil lets every request pass.
+// SetFault replaces the server's fault. Nil lets every request pass.
 func (s *Server) SetFault(f Fault) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.fault = f
 }
 
-// Once is a fault that strikes at the next request of kind op, alone or in a
-// multi, and never again.
+// Once returns a fault for the next request of kind op only, alone or in a multi.
 func Once(op state.Op, a Action) Fault {
 	var struck atomic.Bool
 	return func(_ int64, req state.Request) Action {

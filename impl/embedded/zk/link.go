@@ -20,7 +20,7 @@ type Link struct {
 	conns       []*conn
 }
 
-// NewLink makes a link that works.
+// NewLink returns a working link.
 func (s *Server) NewLink() *Link { return &Link{srv: s} }
 
 // Dial opens a connection through a pipe, whatever the address. It has the form
@@ -51,8 +51,7 @@ func (l *Link) Cut() {
 	l.conns = nil
 }
 
-// Partition lets nothing pass any more. Connections stay open and silent, and
-// new ones are refused.
+// Partition drops all traffic. Open connections go silent, and new ones are refused.
 func (l *Link) Partition() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

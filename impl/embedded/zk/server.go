@@ -55,11 +55,10 @@ func Listen(opts Options) (*Server, error) {
 	return s, nil
 }
 
-// Addr is the host and port of the server, or empty for one without a port.
+// Addr returns the host and port of the server, or empty for one without a port.
 func (s *Server) Addr() string { return s.addr }
 
-// URL is the address as zklock.Open takes it, or empty for a server without a
-// port.
+// URL returns the address for zklock.Open, or "" for a server without a port.
 func (s *Server) URL() string {
 	if s.addr == "" {
 		return ""
@@ -67,8 +66,7 @@ func (s *Server) URL() string {
 	return "zk://" + s.addr
 }
 
-// Machine is what the server keeps, for looking at it and for making sessions
-// expire.
+// Machine returns the server's state, to inspect it or to expire sessions.
 func (s *Server) Machine() *state.Machine { return s.machine }
 
 // Dial opens a connection through a pipe, whatever the address. It has the form
@@ -97,8 +95,7 @@ func (s *Server) serve(nc net.Conn) (*conn, error) {
 	return c, nil
 }
 
-// Requests tells how many requests of each kind have been carried out, pings
-// and the opening of sessions apart.
+// Requests counts the executed requests by kind, without pings and session starts.
 func (s *Server) Requests() map[state.Op]int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -114,7 +111,7 @@ func (s *Server) count(op state.Op) {
 	s.mu.Unlock()
 }
 
-// Stop ends the server as a crash would, and keeps what it has for a Restart.
+// Stop ends the server as a crash would, and keeps its state for a Restart.
 // It returns when all connections are closed.
 func (s *Server) Stop() {
 	s.mu.Lock()
@@ -132,9 +129,8 @@ func (s *Server) Stop() {
 	s.machine.Suspend()
 }
 
-// Restart stops the server, if it runs, and starts it at its old address. Nodes
-// and sessions are as they were, and every session has its whole timeout to come
-// back.
+// Restart stops the server, if it runs, and starts it at its old address. Nodes and
+// sessions are kept, and every session gets its full timeout to reconnect.
 func (s *Server) Restart() error {
 	s.Stop()
 	s.mu.Lock()
@@ -150,8 +146,7 @@ func (s *Server) Restart() error {
 	return s.listen(s.addr)
 }
 
-// Close stops the server for good. No goroutine of it is left, and nothing was
-// ever written to disk.
+// Close stops the server permanently and waits for its goroutines.
 func (s *Server) Close() error {
 	s.mu.Lock()
 	s.closed = true

@@ -138,7 +138,7 @@ func switchover(w *world) {
 		if kind == session {
 			w.slice = time.Hour
 		}
-		waiters = append(waiters, w.acquire(w.locker(kind, w.b.DB)).waiters(""))
+		waiters = append(waiters, w.acquire(w.locker(kind, w.b.DB)).waiting(""))
 	}
 	w.until("SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE STATE = 'User lock'")
 	creator := w.locker(row, w.b.DB)
@@ -150,10 +150,10 @@ func switchover(w *world) {
 		case <-w.within(patience).Done():
 			w.Fatal("a holder keeps its lease on the old primary")
 		}
-		waiters[i].waiters("read-only")
+		waiters[i].waiting("read-only")
 	}
 	w.verdicts(w.b.DB, "read_only is ON", kinds, nil)
-	newcomer := w.acquire(creator).waiters("read-only")
+	newcomer := w.acquire(creator).waiting("read-only")
 	newcomer.cancel()
 	w.want("a first Acquire after CreateSchema", newcomer.result(), context.Canceled)
 	w.exec("SET GLOBAL read_only = OFF")

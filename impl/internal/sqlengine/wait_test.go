@@ -47,7 +47,7 @@ func endsOnBusyLock(w *world) {
 		// A row lock learns of the holder while it gives up. A stalled clean-up has not.
 		for try := 0; try == 0 || try < 5 && errors.Is(err, lock.ErrUnknownOutcome); try++ {
 			waiter := w.locker(kind, w.b.DB)
-			c := w.acquire(waiter).waiters("")
+			c := w.acquire(waiter).waiting("")
 			if kind == row {
 				w.inDatabase()
 			}
@@ -66,14 +66,14 @@ func endsInOutage(w *world) {
 	for _, kind := range kinds {
 		w.take(w.locker(kind, w.b.DB))
 		waiter := w.locker(kind, w.b.DB)
-		c := w.acquire(waiter).waiters("")
+		c := w.acquire(waiter).waiting("")
 		var outage func(context.Context, func() error) error
 		outage = func(context.Context, func() error) error {
 			w.b.Tap.On(locking(kind), outage)
 			return sqltest.ErrCut
 		}
 		w.b.Tap.On(locking(kind), outage)
-		c.waiters(sqltest.ErrCut.Error()).cancel()
+		c.waiting(sqltest.ErrCut.Error()).cancel()
 		w.wantNotHeld(kind, c.result())
 		must(w, waiter.Close())
 		w.b.Tap.Clear()
@@ -130,12 +130,12 @@ func passingRefusals(w *world) {
 func killedQuery(w *world) {
 	w.slice = time.Hour
 	lease := w.take(w.locker(row, w.b.DB))
-	c := w.acquire(w.locker(row, w.b.DB)).waiters("")
+	c := w.acquire(w.locker(row, w.b.DB)).waiting("")
 	w.inDatabase()
 	var id int
 	w.b.Scan(w, "SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE '%/* lockstep % */' AND ID <> CONNECTION_ID()", nil, &id)
 	w.exec(fmt.Sprint("KILL QUERY ", id))
-	c.waiters("1317")
+	c.waiting("1317")
 	must(w, lease.Release(w.Context()))
 	c.granted()
 }
@@ -153,7 +153,7 @@ func (w *world) outlasts(warning, from, until string) {
 	_ = db.Ping() // uses up a limit of one
 	var calls []*call
 	for _, l := range lockers {
-		calls = append(calls, w.acquire(l).waiters(warning))
+		calls = append(calls, w.acquire(l).waiting(warning))
 	}
 	w.exec(until)
 	for _, c := range calls {
@@ -176,7 +176,7 @@ func fullPool(w *world) {
 	lease := w.take(w.locker(session, db))
 	w.timeout = 300 * time.Millisecond
 	for _, kind := range kinds {
-		c := w.acquire(w.locker(kind, db)).waiters("the pool is full")
+		c := w.acquire(w.locker(kind, db)).waiting("the pool is full")
 		c.cancel()
 		w.wantNotHeld(kind, c.result())
 	}
@@ -200,11 +200,11 @@ func lockedTable(w *world) {
 	if state, _ := l.Inspect(w.Context(), w.key); len(state.Holders) > 0 {
 		w.Errorf("Inspect finds the holder %+v", state.Holders[0])
 	}
-	c := w.acquire(waiter).waiters("")
+	c := w.acquire(waiter).waiting("")
 	w.inDatabase()
 	c.cancel()
 	w.wantNotHeld("Acquire", c.result())
-	c = w.acquire(l).waiters("")
+	c = w.acquire(l).waiting("")
 	end()
 	c.granted()
 }

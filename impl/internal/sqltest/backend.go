@@ -1,8 +1,5 @@
-// Package sqltest gives tests the databases that the locks run on, the embedded
-// one and the real ones, each behind a [Tap].
-//
-// What belongs here: what the tests of more than one package of SQL locks need.
-// What does not: anything that is not a test's.
+// Package sqltest gives tests the databases that the SQL locks run on: embedded SQLite
+// and the real servers. A [Tap] records their statements and injects faults.
 package sqltest
 
 import (
@@ -27,11 +24,11 @@ type Backend struct {
 	DB      *sql.DB
 	Dialect dialect.Dialect
 	Tap     *Tap
-	// Server is the process behind it; nil for SQLite.
+	// Server is the database's process; nil for SQLite.
 	Server Server
 }
 
-// Server is a database server that a test can hit.
+// Server is a database server that a test can kill and restart.
 type Server interface {
 	Addr() string
 	DSN() string
@@ -39,17 +36,17 @@ type Server interface {
 	Restart(t testing.TB)
 }
 
-// Kind is the family of the database.
+// Kind returns the family of the database.
 func (b Backend) Kind() dialect.Kind { return b.Dialect.Kind() }
 
-// Now is the database's own time in milliseconds.
+// Now returns the database's time in milliseconds.
 func (b Backend) Now(t testing.TB) (ms int64) {
 	t.Helper()
 	b.Scan(t, "SELECT "+b.Dialect.Now(), nil, &ms)
 	return ms
 }
 
-// Exec carries out a statement with ? for its arguments.
+// Exec runs a statement with ? for its arguments.
 func (b Backend) Exec(t testing.TB, statement string, args ...any) (changed int64) {
 	t.Helper()
 	r, err := b.DB.ExecContext(context.Background(), b.Dialect.Rewrite(statement, nil), args...)
@@ -69,8 +66,7 @@ func (b Backend) Scan(t testing.TB, query string, args []any, dest ...any) {
 	}
 }
 
-// Each runs test against every database that can be had. The real ones are
-// started once for all that test does.
+// Each runs test once for each available database, on a server of its own.
 func Each(t *testing.T, test func(t *testing.T, b Backend)) {
 	for _, b := range []struct {
 		name string
@@ -92,7 +88,7 @@ var Servers = map[string]func(testing.TB) Backend{
 	"mysql":    func(t testing.TB) Backend { return MySQL(t) },
 }
 
-// SQLite opens a database in memory. A clock makes it read that clock.
+// SQLite opens a database in memory, which reads clk if that is not nil.
 func SQLite(t testing.TB, clk clock.Clock) Backend {
 	t.Helper()
 	cfg := sqlite.Config{Clock: clk}

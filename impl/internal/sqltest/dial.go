@@ -9,8 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// Dial opens the database that is the [Backend] of that name in another process,
-// without a Tap.
+// Dial connects to the named [Backend] without a Tap, for example from another process.
 func Dial(name, dsn string) (*sql.DB, dialect.Dialect, error) {
 	switch name {
 	case "postgres":
@@ -21,7 +20,7 @@ func Dial(name, dsn string) (*sql.DB, dialect.Dialect, error) {
 		if err != nil {
 			return nil, dialect.Dialect{}, err
 		}
-		cfg.Logger = &mysql.NopLogger{} // which would report the faults that the tests make
+		cfg.Logger = &mysql.NopLogger{} // the default logs every injected fault
 		connector, err := mysql.NewConnector(cfg)
 		return sql.OpenDB(connector), dialect.MySQL(), err
 	}

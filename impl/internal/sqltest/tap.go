@@ -10,7 +10,7 @@ import (
 	"sync"
 )
 
-// ErrCut is what a statement fails with whose connection a [Tap] has cut.
+// ErrCut is the error of a statement whose connection a [Tap] has cut.
 var ErrCut = fmt.Errorf("connection cut by the test: %w", io.ErrUnexpectedEOF)
 
 // Tap sits between database/sql and a driver: it counts statements and can cut
@@ -36,7 +36,7 @@ func (t *Tap) Requests() []string {
 	return requests
 }
 
-// LoseReply lets the database carry out the next statement that contains match,
+// LoseReply lets the database execute the next statement that contains match,
 // and then cuts the connection before the answer arrives.
 func (t *Tap) LoseReply(match string) {
 	t.On(match, func(_ context.Context, send func() error) error {
@@ -60,7 +60,7 @@ func (t *Tap) On(match string, run func(ctx context.Context, send func() error) 
 	t.faults = append(t.faults, &fault{match, run})
 }
 
-// Clear forgets the faults that have not struck.
+// Clear removes the pending faults.
 func (t *Tap) Clear() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -104,8 +104,8 @@ type tappedConn struct {
 	cut bool
 }
 
-// through sends a statement, with the fault that awaits it. An answer that was
-// to be lost is given to discard.
+// through sends a statement, subject to its fault. It calls discard to drop a lost
+// answer.
 func (c *tappedConn) through(ctx context.Context, statement string, send func() error, discard func()) error {
 	if c.cut {
 		return driver.ErrBadConn
@@ -139,7 +139,7 @@ func (c *tappedConn) QueryContext(ctx context.Context, statement string, args []
 		return err
 	}, func() {
 		if r != nil {
-			_ = r.Close() // the statement is carried out to its end
+			_ = r.Close() // the statement runs to its end
 		}
 	})
 	return r, err

@@ -1,4 +1,4 @@
-// Package urlopt reads the parts of a URL that mean the same for every scheme: the
+// Package urlopt reads the parts of a URL that several drivers share: the
 // login, the session's length and TLS. It also delivers warnings about a URL.
 package urlopt
 
@@ -26,12 +26,22 @@ func Login(a lock.Address) (user, password string, err error) {
 }
 
 // Session returns the length of a session, which is spelt session or ttl.
-func Session(p *lock.Params, otherwise time.Duration) time.Duration {
+func Session(p *lock.Params, fallback time.Duration) time.Duration {
 	p.Alias("ttl", "session")
-	return p.Duration("ttl", otherwise)
+	return p.Duration("ttl", fallback)
 }
 
-// IgnoredPath returns a warning if a, whose scheme has no use for a path, has one.
+// RedisKind returns the parameter kind: mutex, fair or reentrant. It reports the errors
+// of all parameters, so the caller reads its own first.
+func RedisKind(p *lock.Params) (string, error) {
+	kind := p.String("kind", "mutex")
+	if err := p.Err(); err != nil || kind == "mutex" || kind == "fair" || kind == "reentrant" {
+		return kind, err
+	}
+	return "", fmt.Errorf("%w: kind=%s is none of mutex, fair and reentrant", lock.ErrInvalid, kind)
+}
+
+// IgnoredPath returns a warning if a has a path, for schemes that ignore it.
 func IgnoredPath(a lock.Address) error {
 	if a.Path == "" || a.Path == "/" {
 		return nil

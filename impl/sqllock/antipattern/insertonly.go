@@ -57,8 +57,8 @@ type insertOnly struct{ table.Protocol }
 
 // Grant implements sqlengine.Protocol.
 func (p insertOnly) Grant(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Token, bool, error) {
-	statement := p.Rewrite("INSERT INTO {table} (name, owner, token, expires_ms) VALUES (?, ?, 1, ?)")
-	_, err := p.Exec(statement, spec.Key, spec.Owner, forever.Milliseconds())(ctx)
+	_, err := p.Exec(p.Rewrite(
+		"INSERT INTO {table} (name, owner, token, expires_ms) VALUES (?, ?, 1, ?)"), spec.Key, spec.Owner, forever.Milliseconds())(ctx)
 	if p.Dialect.Class(err) == dialect.Duplicate {
 		return 0, false, nil
 	}
@@ -72,7 +72,7 @@ func (p insertOnly) Renew(context.Context, sqlengine.LeaseSpec) (bool, error) {
 
 // Release implements sqlengine.Protocol.
 func (p insertOnly) Release(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
-	statement := p.Rewrite("DELETE FROM {table} WHERE name = ? AND owner = ?")
-	changed, err := p.Exec(statement, spec.Key, spec.Owner)(ctx)
+	changed, err := p.Exec(p.Rewrite(
+		"DELETE FROM {table} WHERE name = ? AND owner = ?"), spec.Key, spec.Owner)(ctx)
 	return changed > 0, err
 }

@@ -26,7 +26,7 @@ type releaseWithoutOwner struct{ table.Protocol }
 
 // Release implements sqlengine.Protocol.
 func (p releaseWithoutOwner) Release(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
-	statement := p.Rewrite("UPDATE {table} SET owner = '', expires_ms = {now} WHERE name = ? AND owner <> ''")
-	changed, err := p.Exec(statement, spec.Key)(ctx)
+	changed, err := p.Exec(p.Rewrite(
+		"UPDATE {table} SET owner = '', expires_ms = {now} WHERE name = ? AND owner <> ''"), spec.Key)(ctx)
 	return changed > 0, err
 }

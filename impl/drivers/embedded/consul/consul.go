@@ -1,10 +1,11 @@
-// Package consul registers embedded:consul with lock.Open: a Consul inside the
-// process, made by every Open anew and gone with its Close. It is imported for
-// that effect alone. The parameters are those of package drivers/consul for the lock;
-// minttl is 1s by default, and lockdelay 0s.
+// Package consul registers embedded:consul with lock.Open. Each Open starts a Consul
+// inside the process, which ends with Close. Import it for its side effect. The
+// parameters are the lock's parameters in drivers/consul; minttl is 1s by default, and
+// lockdelay 0s.
 package consul
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"time"
@@ -25,22 +26,13 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err := a.Params.Err(); err != nil {
 		return nil, err
 	}
-	if cfg.MinTTL == 0 {
-		cfg.MinTTL = time.Second
-	}
-	if cfg.LockDelay == 0 {
-		cfg.LockDelay = consullock.NoLockDelay
-	}
+	cfg.MinTTL = cmp.Or(cfg.MinTTL, time.Second)
+	cfg.LockDelay = cmp.Or(cfg.LockDelay, consullock.NoLockDelay)
 	store := consul.NewStore(consul.Options{MinTTL: cfg.MinTTL})
 	client, err := api.NewClient(&api.Config{HttpClient: &http.Client{Transport: consul.Transport(store)}})
 	if err != nil {
 		store.Close()
 		return nil, err
 	}
-	m, err := consulurl.New(ctx, client, cfg)
-	if err != nil {
-		store.Close()
-		return nil, err
-	}
-	return handle.New(m, handle.NoError(store.Close)), nil
+	return consulurl.Open(ctx, client, cfg, store.Close)
 }

@@ -1,6 +1,5 @@
-// Package etcd registers embedded:etcd with lock.Open: a real etcd inside the
-// process, started by every Open anew and gone with its Close. It is imported
-// for that effect alone. Parameters:
+// Package etcd registers embedded:etcd with lock.Open. Each Open starts a real etcd
+// inside the process, which ends with Close. Import it for its side effect. Parameters:
 //
 //	session   the lease of the session in whole seconds, 10s
 //	ttl       another name for session
@@ -28,7 +27,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		return nil, err
 	}
 	if _, err := cfg.WithDefaults(); err != nil {
-		return nil, err // before a server is started for nothing
+		return nil, err // before starting a server
 	}
 	server, err := etcd.Start(ctx)
 	if err != nil {
@@ -36,14 +35,11 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	}
 	client, err := server.NewClient()
 	if err != nil {
-		_ = server.Close()
-		return nil, err
+		return handle.Fail(err, server.Close)
 	}
-	closers := []func() error{server.Close, client.Close}
 	l, err := etcdlock.New(client, cfg)
 	if err != nil {
-		_ = handle.CloseAll(closers) // the error above says what matters
-		return nil, err
+		return handle.Fail(err, server.Close, client.Close)
 	}
-	return handle.New(l, closers...), nil
+	return handle.New(l, server.Close, client.Close), nil
 }

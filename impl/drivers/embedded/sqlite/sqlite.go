@@ -1,7 +1,6 @@
-// Package sqlite registers embedded:sqlite with lock.Open: a lock table in the
-// memory of the process, made by every Open anew and gone with its Close. It is
-// imported for that effect alone. The parameters are those of package
-// drivers/sqlite.
+// Package sqlite registers embedded:sqlite with lock.Open. Each Open creates a lock table
+// in memory, which ends with Close. Import it for its side effect. The parameters are
+// those of package drivers/sqlite.
 package sqlite
 
 import (

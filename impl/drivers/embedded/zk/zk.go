@@ -1,6 +1,5 @@
-// Package zk registers embedded:zk with lock.Open: a ZooKeeper inside the
-// process, made by every Open anew and gone with its Close. It is imported for
-// that effect alone. Parameters:
+// Package zk registers embedded:zk with lock.Open. Each Open starts a ZooKeeper inside
+// the process, which ends with Close. Import it for its side effect. Parameters:
 //
 //	session   the session timeout, 4s; from 100ms to 1h
 //	ttl       another name for session
@@ -19,9 +18,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// nowhere is the address that the client believes to connect to. It must be one
-// that needs no look-up.
-const nowhere = "127.0.0.1:2181"
+// placeholderAddr is never dialled. It is numeric, so that the client needs no DNS
+// look-up.
+const placeholderAddr = "127.0.0.1:2181"
 
 func init() { handle.Register("embedded:zk", open) }
 
@@ -35,17 +34,15 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 		Tick: 100 * time.Millisecond, MinTimeout: 100 * time.Millisecond, MaxTimeout: time.Hour,
 	})
 	client, err := zkconn.Dial(ctx, zkconn.Config{
-		Servers: []string{nowhere}, Dialer: server.Dial, SessionTimeout: ttl,
+		Servers: []string{placeholderAddr}, Dialer: server.Dial, SessionTimeout: ttl,
 	})
 	if err != nil {
-		_ = server.Close()
-		return nil, err
+		return handle.Fail(err, server.Close)
 	}
 	closers := []func() error{server.Close, handle.NoError(client.Close)}
 	m, err := zklock.New(client, cfg)
 	if err != nil {
-		_ = handle.CloseAll(closers) // the error above says what matters
-		return nil, err
+		return handle.Fail(err, closers...)
 	}
 	return handle.New(m, closers...), nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/consullock"
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -27,16 +28,12 @@ func Config(p *lock.Params) consullock.Config {
 	return cfg
 }
 
-// New makes the lock and makes sure that the server answers, has a leader and knows
-// the token.
-func New(ctx context.Context, client *api.Client, cfg consullock.Config) (*consullock.Mutex, error) {
+// Open returns a client once the server answers, has a leader and accepts the token.
+// It calls closer when the client is closed, or at once on failure.
+func Open(ctx context.Context, client *api.Client, cfg consullock.Config, closer func()) (lock.Client, error) {
 	m, err := consullock.New(client, cfg)
 	if err != nil {
-		return nil, err
+		return handle.Fail(err, handle.NoError(closer))
 	}
-	if err := m.Ping(ctx); err != nil {
-		_ = m.Close() // the error above says what matters
-		return nil, err
-	}
-	return m, nil
+	return handle.Connect(ctx, m, handle.NoError(closer))
 }

@@ -37,6 +37,27 @@ func New(l lock.Locker, closers ...func() error) lock.Client {
 	return h
 }
 
+// Pinger is a locker that can check its server.
+type Pinger interface {
+	lock.Locker
+	Ping(context.Context) error
+}
+
+// Connect is [New] followed by a ping. If the ping fails, it closes the client.
+func Connect(ctx context.Context, l Pinger, closers ...func() error) (lock.Client, error) {
+	c := New(l, closers...)
+	if err := l.Ping(ctx); err != nil {
+		return Fail(err, c.Close)
+	}
+	return c, nil
+}
+
+// Fail calls the closers of an Open that failed with err, and returns err alone.
+func Fail(err error, closers ...func() error) (lock.Client, error) {
+	_ = closeAll(closers)
+	return nil, err
+}
+
 type releasing struct {
 	*Handle
 	releaser lock.Releaser
@@ -44,7 +65,7 @@ type releasing struct {
 
 // ReleaseAs implements lock.Releaser.
 func (r *releasing) ReleaseAs(ctx context.Context, key, owner string) error {
-	return r.address.Redact(r.releaser.ReleaseAs(ctx, r.stored(key), owner))
+	return r.address.Redact(r.releaser.ReleaseAs(ctx, r.backendKey(key), owner))
 }
 
 // Inspect implements lock.Inspector.
@@ -53,7 +74,7 @@ func (h *Handle) Inspect(ctx context.Context, key string) (lock.State, error) {
 	if err != nil {
 		return lock.State{}, fmt.Errorf("inspect %q: %w", key, err)
 	}
-	state, err := i.Inspect(ctx, h.stored(key))
+	state, err := i.Inspect(ctx, h.backendKey(key))
 	return state, h.address.Redact(err)
 }
 
@@ -63,7 +84,7 @@ func (h *Handle) Free(ctx context.Context, key string, holder lock.Holder) error
 	if err != nil {
 		return fmt.Errorf("free %q: %w", key, err)
 	}
-	return h.address.Redact(i.Free(ctx, h.stored(key), holder))
+	return h.address.Redact(i.Free(ctx, h.backendKey(key), holder))
 }
 
 func (h *Handle) inspector() (lock.Inspector, error) {
@@ -97,7 +118,7 @@ func (h *Handle) acquire(ctx context.Context, key string, opts []lock.Option, me
 		h.warning.Deliver(ctx, key, opts)
 		opts = append(slices.Clip(opts), h.translateEvents)
 	}
-	lease, err := method(h.locker, ctx, h.stored(key), opts...)
+	lease, err := method(h.locker, ctx, h.backendKey(key), opts...)
 	if err == nil && h.prefix != "" {
 		lease = withKey(lease, key)
 	}
@@ -109,20 +130,19 @@ func (h *Handle) Close() error {
 	if h.closed.Swap(true) {
 		return nil
 	}
-	return h.address.Redact(CloseAll(h.close))
+	return h.address.Redact(closeAll(h.close))
 }
 
-// CloseAll calls the functions in reverse order, all of them whatever they
-// return.
-func CloseAll(closers []func() error) error {
+// closeAll calls all closers in reverse order, even after an error.
+func closeAll(closers []func() error) error {
 	var errs []error
-	for i := len(closers) - 1; i >= 0; i-- {
-		errs = append(errs, closers[i]())
+	for _, f := range slices.Backward(closers) {
+		errs = append(errs, f())
 	}
 	return errors.Join(errs...)
 }
 
-// NoError gives a function without an error the form that New wants.
+// NoError adapts f to the type of a closer.
 func NoError(f func()) func() error {
 	return func() error { f(); return nil }
 }

@@ -2,6 +2,8 @@ package handle
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -16,12 +18,31 @@ func Register(scheme string, open lock.Opener) {
 		if err != nil {
 			return nil, err
 		}
-		of(c).address, of(c).prefix = a, prefix
+		h := of(c)
+		h.address, h.prefix = a, prefix
+		if err := h.checkPrefix(ctx); err != nil {
+			return Fail(err, c.Close)
+		}
 		return c, nil
 	})
 }
 
-// Warn gives a new client of [New] a warning about its URL, which may be nil.
+// checkPrefix lets the backend validate a prefixed key. That sends nothing: every locker
+// checks the key before the context, which is cancelled here. The key is a digit because
+// raw session locks accept only numbers.
+func (h *Handle) checkPrefix(ctx context.Context) error {
+	if h.prefix == "" {
+		return nil
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	cancel()
+	if _, err := h.locker.TryAcquire(ctx, h.backendKey("1")); errors.Is(err, lock.ErrInvalid) {
+		return fmt.Errorf("prefix=%s gives no valid key: %w", h.prefix, err)
+	}
+	return nil
+}
+
+// Warn attaches a warning about the URL to a client of [New]. The warning may be nil.
 func Warn(c lock.Client, warning error) lock.Client {
 	of(c).warning.Err = warning
 	return c
@@ -36,8 +57,8 @@ func of(c lock.Client) *Handle { return c.(interface{ handle() *Handle }).handle
 
 func (h *Handle) handle() *Handle { return h }
 
-// stored returns the backend's name for key. An empty key stays invalid.
-func (h *Handle) stored(key string) string {
+// backendKey returns the backend's name for key. An empty key stays invalid.
+func (h *Handle) backendKey(key string) string {
 	if key == "" {
 		return ""
 	}

@@ -31,7 +31,7 @@ func Pool(c driver.Connector, a lock.Address, limit int) *sql.DB {
 // PoolSize reads the parameter pool for a lock table.
 func PoolSize(p *lock.Params) int { return p.Int("pool", defaultPool) }
 
-// redacting hides the user, whom servers and drivers name when a login fails.
+// redacting hides the user name, which servers and drivers quote when a login fails.
 type redacting struct {
 	driver.Connector
 	address lock.Address

@@ -1,4 +1,4 @@
-// Package sqlurl builds a pool and a lock table from the parameters of a URL.
+// Package sqlurl builds pools, lock tables and session locks from the parameters of a URL.
 package sqlurl
 
 import (
@@ -14,10 +14,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// Settings are what the parameters of a URL say.
+// Settings contains the parameters of a lock table.
 type Settings struct {
 	Lock sqllock.Config
-	// Schema means that the tables are made where they are missing.
+	// Schema means that missing tables are created.
 	Schema bool
 }
 
@@ -31,8 +31,7 @@ func SchemaName(p *lock.Params) string {
 	return name
 }
 
-// Parse reads ttl, renew, timeout, table and schema. The caller reads what it
-// has beyond that, and then asks for Err of the parameters.
+// Parse reads ttl, renew, timeout, table and schema. The caller checks p.Err.
 func Parse(p *lock.Params, d dialect.Dialect) Settings {
 	return Settings{
 		Lock: sqllock.Config{
@@ -65,14 +64,14 @@ func Mutex(ctx context.Context, db *sql.DB, s Settings) (*sqllock.Mutex, error) 
 		err = prepare(ctx, m, s)
 	}
 	if err != nil {
-		_ = db.Close() // the error above says what matters
+		_ = db.Close() // err is the one to report
 		return nil, err
 	}
 	return m, nil
 }
 
 // prepare creates the tables only if they cannot be used: CREATE TABLE IF NOT
-// EXISTS needs the right to create even if the table exists.
+// EXISTS needs the CREATE privilege even if the table exists.
 func prepare(ctx context.Context, m *sqllock.Mutex, s Settings) error {
 	unusable := m.Ping(ctx)
 	if unusable == nil || !s.Schema || errors.Is(unusable, lock.ErrInvalid) || errors.Is(unusable, lock.ErrUnsafeServer) {

@@ -27,9 +27,7 @@ func ReadConnect(frame []byte) (Connect, error) {
 	return c, r.err
 }
 
-// ReadRequest reads any later frame: the number that the client gave to its
-// request, and the request. Of a kind that is not supported, nothing but Op is
-// read.
+// ReadRequest reads any later frame. For an unsupported request it reads only Op.
 func ReadRequest(frame []byte) (xid int32, req state.Request, err error) {
 	r := reader{rest: frame}
 	xid = r.int32()
@@ -73,9 +71,8 @@ func (r *reader) request(op state.Op) state.Request {
 	return q
 }
 
-// multi reads operations, each behind a header, until a header says that there
-// are no more. An operation that may not stand in a multi has no known length,
-// so nothing can be read behind it.
+// multi reads operations, each after a header, up to the closing header. It stops at an
+// operation that is not allowed in a multi, because its length is unknown.
 func (r *reader) multi() []state.Request {
 	var ops []state.Request
 	for r.err == nil {

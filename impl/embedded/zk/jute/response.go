@@ -18,13 +18,12 @@ func AppendConnected(b []byte, c state.ConnectResponse, readOnly bool) []byte {
 	b = appendInt64(b, c.Session)
 	b = appendBytes(b, c.Password)
 	if readOnly {
-		b = append(b, 0) // this server never is
+		b = append(b, 0) // this server is never read-only
 	}
 	return b
 }
 
-// AppendResponse appends the answer to the request that the client numbered
-// xid.
+// AppendResponse appends the answer to request xid.
 func AppendResponse(b []byte, xid int32, r state.Response) []byte {
 	b = appendInt32(b, xid)
 	b = appendInt64(b, r.Zxid)
@@ -74,7 +73,7 @@ func appendMultiHeader(b []byte, op state.Op, done bool, code state.Code) []byte
 	return appendInt32(b, int32(code))
 }
 
-// AppendEvent appends the message that a watch fired.
+// AppendEvent appends a watch event.
 func AppendEvent(b []byte, e state.Event) []byte {
 	b = appendInt32(b, eventXid)
 	b = appendInt64(b, -1)

@@ -11,8 +11,7 @@ type Code int32
 const (
 	OK Code = 0
 
-	// RuntimeInconsistency stands in the results of a failed Multi for the
-	// requests after the one that failed.
+	// RuntimeInconsistency is the result of the requests after the failed one in a Multi.
 	RuntimeInconsistency Code = -2
 	// MarshallingError answers a request for an unknown kind of watch.
 	MarshallingError Code = -5
@@ -28,7 +27,7 @@ const (
 	SessionExpired          Code = -112
 	InvalidACL              Code = -114
 	AuthFailed              Code = -115
-	// SessionMoved answers a connection whose session goes on over another one.
+	// SessionMoved answers a connection whose session has moved to another one.
 	SessionMoved Code = -118
 	// NoWatcher answers a CheckWatches or RemoveWatches that finds no watch.
 	NoWatcher Code = -121

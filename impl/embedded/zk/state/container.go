@@ -2,13 +2,13 @@ package state
 
 import "slices"
 
-// spent reports whether n is a container that has lost its last child. A
+// emptied reports whether n is a container that has lost its last child. A
 // container that never had a child stays.
-func (n *node) spent() bool { return n.container && n.creates > 0 && len(n.children) == 0 }
+func (n *node) emptied() bool { return n.container && n.creates > 0 && len(n.children) == 0 }
 
-func (m *Machine) spentContainers() (paths []string) {
+func (m *Machine) emptiedContainers() (paths []string) {
 	for path, n := range m.nodes {
-		if n.spent() {
+		if n.emptied() {
 			paths = append(paths, path)
 		}
 	}
@@ -33,7 +33,7 @@ func (m *Machine) cancelSweep() {
 	}
 }
 
-// sweep removes each spent container in a transaction of its own. A parent that
+// sweep removes each emptied container in a transaction of its own. A parent that
 // this leaves empty waits for the next sweep.
 func (m *Machine) sweep() {
 	m.mu.Lock()
@@ -42,7 +42,7 @@ func (m *Machine) sweep() {
 	if m.suspended {
 		return
 	}
-	for _, path := range m.spentContainers() {
+	for _, path := range m.emptiedContainers() {
 		m.write(nil, Request{Op: OpDelete, Path: path, Version: AnyVersion})
 	}
 }

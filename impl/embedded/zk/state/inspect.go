@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Node is a node of the tree as an onlooker sees it.
+// Node is a snapshot of a node.
 type Node struct {
 	Path string
 	Data []byte
@@ -47,11 +47,11 @@ func (m *Machine) Ephemerals() []SessionNode {
 	return out
 }
 
-// Session is a session as an onlooker sees it.
+// Session is a snapshot of a session.
 type Session struct {
 	ID        int64
 	Timeout   time.Duration
-	Deadline  time.Time // when it expires unless the client is heard of
+	Deadline  time.Time // when it expires unless the client sends a request
 	Connected bool
 	Watches   int
 }
@@ -71,9 +71,8 @@ func (m *Machine) Sessions() []Session {
 	return out
 }
 
-// SetCounter sets how many children were ever created below path, which is the
-// sequence number of the next sequential one. It lets a test come near the end
-// of the range, which takes two thousand million creates otherwise.
+// SetCounter sets the sequence number of the next sequential child of path, so that a
+// test can reach the end of the range without two billion creates.
 func (m *Machine) SetCounter(path string, created int32) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -94,11 +93,11 @@ func (m *Machine) ExpireSession(id int64) bool {
 	if s == nil {
 		return false
 	}
-	m.cutAndEnd(s)
+	m.endAndHangUp(s)
 	return true
 }
 
-// Zxid is the last transaction: as long as it stays the same, so does the tree.
+// Zxid returns the last transaction id. The tree changes only when it does.
 func (m *Machine) Zxid() int64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()

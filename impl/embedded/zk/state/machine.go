@@ -11,18 +11,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// Wrap is what becomes of sequence numbers after 2147483647.
+// Wrap selects how sequence numbers continue after 2147483647.
 type Wrap int
 
 const (
-	// WrapSticks is what ZooKeeper 3.8 was seen to do, its programmer's guide
-	// notwithstanding: the counter stays at 2147483647, and every later node of
-	// the parent gets that number. (Requests that are under way together get
-	// negative numbers there, which a machine that finishes one request before
-	// the next does not imitate.)
+	// WrapSticks is the observed behaviour of ZooKeeper 3.8, contrary to its programmer's
+	// guide: every later child gets 2147483647. Concurrent requests get negative numbers
+	// there, which this machine does not imitate.
 	WrapSticks Wrap = iota
-	// WrapSigned is what the guide says and older servers do: the counter goes
-	// on at -2147483648.
+	// WrapSigned follows the guide and older servers: the counter wraps to -2147483648.
 	WrapSigned
 )
 
@@ -40,9 +37,9 @@ type Options struct {
 	// ExactExpiry ends a session exactly one timeout after its last request
 	// instead of at the next tick after that.
 	ExactExpiry bool
-	// Wrap is what the sequence numbers do at the end of their range.
+	// Wrap selects the overflow of sequence numbers.
 	Wrap Wrap
-	// Secret is what session passwords are made from. Zero means a random one.
+	// Secret seeds the session passwords. Zero means a random one.
 	Secret uint64
 	// ContainerCheck is the interval at which containers that have lost their
 	// last child are removed. Zero means 1 minute.
@@ -71,12 +68,11 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// Machine is the state of one server. Its methods are safe for concurrent use;
-// each is one step that the next one sees whole.
+// Machine is the state of one server. Its methods are atomic and safe for concurrent use.
 type Machine struct {
 	opts    Options
 	clk     clock.Clock
-	started time.Time // what the ticks are counted from
+	started time.Time // the origin of the ticks
 
 	mu          sync.Mutex
 	nodes       map[string]*node
@@ -88,8 +84,7 @@ type Machine struct {
 	suspended   bool
 }
 
-// New makes the state of a server that was never used: a root and the nodes
-// below /zookeeper.
+// New returns the state of a fresh server: the root and the nodes below /zookeeper.
 func New(opts Options) *Machine {
 	opts = opts.withDefaults()
 	m := &Machine{
@@ -97,8 +92,8 @@ func New(opts Options) *Machine {
 		nodes:    make(map[string]*node),
 		sessions: make(map[int64]*session),
 		watchers: make(map[watchKey][]*session),
-		// As in the server: 1 for a standalone server, the time in the middle,
-		// so that no session of an earlier server is taken for one of this.
+		// As in ZooKeeper: server id 1, then the time, so that IDs differ from those of an
+		// earlier server.
 		lastSession: 1<<56 | (opts.Clock.Now().UnixMilli()<<24>>8)&(1<<56-1),
 	}
 	m.nodes["/"] = newNode(nil, WorldACL(), 0, 0, time.UnixMilli(0))
@@ -109,10 +104,9 @@ func New(opts Options) *Machine {
 	return m
 }
 
-// Do carries out one request of the session id, which must be connected over
-// link. It calls reply, once, before anything else can change: an Event that
-// the machine sends later belongs behind the answer. The bounds on Link's
-// methods hold for reply as well.
+// Do executes one request of session id, which must be connected over link. It calls
+// reply once, under the machine's lock, so later events follow the answer. Like the
+// methods of Link, reply must neither block nor call the machine.
 func (m *Machine) Do(id int64, link Link, r Request, reply func(Response)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -157,13 +151,12 @@ func (m *Machine) Suspend() {
 	}
 }
 
-// Resume is the restart after Suspend: every session has its whole timeout to
-// come back.
+// Resume undoes Suspend. Every session gets its full timeout to reconnect.
 func (m *Machine) Resume() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.suspended = false
-	if len(m.spentContainers()) > 0 {
+	if len(m.emptiedContainers()) > 0 {
 		m.scheduleSweep()
 	}
 	for _, id := range slices.Sorted(maps.Keys(m.sessions)) {

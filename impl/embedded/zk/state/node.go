@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Stat is what ZooKeeper tells about a node beside its data. Zxids number the
+// Stat is a node's metadata. Zxids number the
 // transactions of the server; times are in milliseconds since 1970.
 type Stat struct {
 	Czxid, Mzxid   int64 // transactions that created the node and last set its data
@@ -26,12 +26,11 @@ type ACL struct {
 	ID     string
 }
 
-// WorldACL is the list that lets everybody do everything.
+// WorldACL returns the list that grants all permissions to anyone.
 func WorldACL() []ACL { return []ACL{{Perms: 31, Scheme: "world", ID: "anyone"}} }
 
-// node is one node of the tree. Its creates field counts the children that were
-// ever created; the sequence numbers are taken from it, and the cversion that
-// clients see is computed from it.
+// node is one node of the tree. creates counts all children ever created, and yields the
+// sequence numbers and the cversion.
 type node struct {
 	data      []byte
 	acl       []ACL
@@ -52,8 +51,8 @@ func newNode(data []byte, acl []ACL, owner, zxid int64, now time.Time) *node {
 	}
 }
 
-// fullStat counts deletions into the cversion as the server does: creations
-// are counted, and what was created and is no longer there was deleted.
+// fullStat returns the stat with its computed fields. The cversion counts creations and
+// deletions; the deletions are the creations minus the remaining children.
 func (n *node) fullStat() Stat {
 	s := n.stat
 	s.DataLength = int32(len(n.data))
@@ -64,6 +63,5 @@ func (n *node) fullStat() Stat {
 
 func (n *node) childNames() []string { return append([]string(nil), n.children...) }
 
-// nextSequence is the suffix for the next sequential child. The counter is a
-// signed 32-bit number, and past 2147483647 that shows: see [Wrap].
+// nextSequence returns the suffix for the next sequential child; see also [Wrap].
 func (n *node) nextSequence() string { return fmt.Sprintf("%010d", n.creates) }

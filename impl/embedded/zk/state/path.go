@@ -1,8 +1,6 @@
 package state
 
-import (
-	"strings"
-)
+import "strings"
 
 // split cuts an absolute path into its parent and its last element.
 func split(path string) (parent, name string, ok bool) {
@@ -39,8 +37,8 @@ func forbidden(r rune) bool {
 	return r <= 0x1f || r >= 0x7f && r <= 0x9f || r >= 0xd800 && r <= 0xf8ff || r >= 0xfff0
 }
 
-// special are the nodes that a server has from the start and keeps.
-func special(path string) bool {
+// builtIn reports whether path is one of the nodes that cannot be deleted.
+func builtIn(path string) bool {
 	switch path {
 	case "/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config":
 		return true

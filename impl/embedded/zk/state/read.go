@@ -7,15 +7,15 @@ import (
 
 // read runs one request that changes nothing in the tree.
 func (m *Machine) read(who *session, r Request) Response {
-	resp := m.look(who, r)
+	resp := m.dispatchRead(who, r)
 	resp.Op = r.Op
-	if r.Op != OpSetAuth { // which the server answers before it knows of any transaction
+	if r.Op != OpSetAuth { // ZooKeeper answers it without a zxid
 		resp.Zxid = m.zxid
 	}
 	return resp
 }
 
-func (m *Machine) look(who *session, r Request) Response {
+func (m *Machine) dispatchRead(who *session, r Request) Response {
 	switch r.Op {
 	case OpExists:
 		return m.exists(who, r)
@@ -44,7 +44,7 @@ func (m *Machine) look(who *session, r Request) Response {
 	return Response{Code: Unimplemented}
 }
 
-// exists leaves its watch even where there is no node: it fires when the node
+// exists sets its watch even if there is no node: it fires when the node
 // is created.
 func (m *Machine) exists(who *session, r Request) Response {
 	if r.Watch {
@@ -57,7 +57,7 @@ func (m *Machine) exists(who *session, r Request) Response {
 	return Response{Stat: n.fullStat()}
 }
 
-// getData leaves no watch where there is no node.
+// getData sets no watch if there is no node.
 func (m *Machine) getData(who *session, r Request) Response {
 	n := m.nodes[r.Path]
 	if n == nil {

@@ -1,5 +1,7 @@
 package state
 
+import "slices"
+
 // Op is the kind of a request, with the number that it has in the protocol.
 type Op int32
 
@@ -59,7 +61,7 @@ const (
 // AnyVersion in a request means that the version is not compared.
 const AnyVersion int32 = -1
 
-// Request is one request of a client. Op says which of the fields count.
+// Request is one request of a client. Op determines which fields apply.
 type Request struct {
 	Op   Op
 	Path string // every Op but Ping, Multi, SetAuth, SetWatches, SetWatches2 and CloseSession
@@ -77,18 +79,10 @@ type Request struct {
 
 // Has reports whether the request is, or as a Multi contains, one of kind op.
 func (r Request) Has(op Op) bool {
-	if r.Op == op {
-		return true
-	}
-	for _, sub := range r.Multi {
-		if sub.Op == op {
-			return true
-		}
-	}
-	return false
+	return r.Op == op || slices.ContainsFunc(r.Multi, func(sub Request) bool { return sub.Op == op })
 }
 
-// OldWatches is what a client that has changed its connection still waits for.
+// OldWatches lists the watches that a client sets again after reconnecting.
 type OldWatches struct {
 	// Since is the last zxid that the client has seen.
 	Since int64
@@ -111,8 +105,7 @@ type Auth struct {
 type Response struct {
 	// Op is that of the request; in the results of a failed Multi, OpError.
 	Op Op
-	// Zxid is the transaction of a request that changes something, and of any
-	// other the last one that it may have seen.
+	// Zxid is the transaction of a write, or the latest transaction for a read.
 	Zxid int64
 	// Code is the outcome. A Multi is answered OK even when it failed; its
 	// results then say why, as in the protocol.
@@ -126,7 +119,7 @@ type Response struct {
 	Results  []Response // Multi: one for each request
 }
 
-// EventType is what happened to a watched node.
+// EventType is the kind of change to a watched node.
 type EventType int32
 
 // The event types, with the numbers of the protocol.

@@ -19,26 +19,25 @@ var ErrAhead = errors.New("zookeeper: the client has seen a later zxid than the 
 // Link is a connection of a client, as the machine sees it. The methods are
 // called with the machine's lock held: they must neither block nor call it.
 type Link interface {
-	// Event tells the client that a watch fired. It has to reach the client
+	// Event notifies the client that a watch fired. It has to reach the client
 	// before any answer that the machine gives later.
 	Event(Event)
-	// HangUp says that the session is over or goes on over another connection.
+	// HangUp closes the connection of a session that has ended or moved.
 	HangUp()
 }
 
-// ConnectRequest opens a session or, with Session set, goes on with one.
+// ConnectRequest opens a session or, with Session set, resumes one.
 type ConnectRequest struct {
 	// LastZxid is the latest zxid that the client has seen, 0 for none.
 	LastZxid int64
-	// Timeout is what the client would like; it is raised or lowered to the
-	// bounds of the server.
+	// Timeout is the requested session timeout; the server clamps it to its bounds.
 	Timeout  time.Duration
 	Session  int64
 	Password []byte
 }
 
-// ConnectResponse tells the client its session. Session 0 means that the one
-// asked for has expired, or that the password was wrong.
+// ConnectResponse describes the client's session. Session 0 means that the requested
+// session has expired, or that the password was wrong.
 type ConnectResponse struct {
 	Session  int64
 	Timeout  time.Duration
@@ -57,8 +56,7 @@ type session struct {
 	watching   map[watchKey]watchMode
 }
 
-// Connect opens or resumes a session over link. A session that was connected
-// otherwise is cut off there.
+// Connect opens or resumes a session over link, and hangs up its previous link.
 func (m *Machine) Connect(r ConnectRequest, link Link) (ConnectResponse, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -102,7 +100,7 @@ func (m *Machine) newSession() *session {
 	return s
 }
 
-// Disconnect says that link is gone. The session lives on until it expires.
+// Disconnect detaches link from its session. The session lives on until it expires.
 func (m *Machine) Disconnect(id int64, link Link) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -116,8 +114,8 @@ func (m *Machine) detach(s *session) {
 	s.link, s.identities = nil, nil
 }
 
-// touch gives s its whole timeout from now. The timer is left alone: when it
-// comes too early, it sets itself again.
+// touch restarts the timeout of s. It leaves the timer alone: a timer that fires early
+// rearms itself.
 func (m *Machine) touch(s *session) {
 	s.deadline = m.expiry(m.clk.Now().Add(s.timeout))
 	if s.timer == nil && !m.suspended {
@@ -125,8 +123,7 @@ func (m *Machine) touch(s *session) {
 	}
 }
 
-// expiry is when a session ends that may end at t: the server looks at its
-// sessions once a tick.
+// expiry rounds t up to the next tick, because the server checks sessions once a tick.
 func (m *Machine) expiry(t time.Time) time.Time {
 	if m.opts.ExactExpiry {
 		return t
@@ -149,11 +146,11 @@ func (m *Machine) expire(s *session) {
 		m.arm(s)
 		return
 	}
-	m.cutAndEnd(s)
+	m.endAndHangUp(s)
 }
 
-// cutAndEnd ends a session that did not ask for it.
-func (m *Machine) cutAndEnd(s *session) {
+// endAndHangUp ends a session and closes its connection.
+func (m *Machine) endAndHangUp(s *session) {
 	link := s.link
 	m.end(s)
 	if link != nil {

@@ -1,9 +1,12 @@
 package state
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
-// txn carries out the changes of one request, all of them or none: what an
-// operation has changed can be undone until the watches are fired.
+// txn applies the changes of one request atomically. They can be undone until the watches
+// fire.
 type txn struct {
 	m    *Machine
 	who  *session // nil for the removal of a container
@@ -46,7 +49,7 @@ func (t *txn) apply(r Request) Response {
 	return Response{Code: Unimplemented}
 }
 
-// onUndo remembers how to take back the change that is about to be made.
+// onUndo registers the inverse of the next change.
 func (t *txn) onUndo(f func()) { t.undo = append(t.undo, f) }
 
 func (t *txn) emit(typ EventType, path string) {
@@ -54,15 +57,14 @@ func (t *txn) emit(typ EventType, path string) {
 }
 
 func (t *txn) rollback() {
-	for i := len(t.undo) - 1; i >= 0; i-- {
-		t.undo[i]()
+	for _, undo := range slices.Backward(t.undo) {
+		undo()
 	}
 	t.undo, t.events = nil, nil
 }
 
-// multi runs the requests in order as one transaction. When one fails, the
-// results say OK for those before it, its own code for the one, and
-// RuntimeInconsistency for those after it, none of them carried out.
+// multi runs the requests in order as one transaction. If one fails, all are rolled back;
+// the results are OK before it, its own code, and RuntimeInconsistency after it.
 func (t *txn) multi(requests []Request) Response {
 	results := make([]Response, 0, len(requests))
 	for _, r := range requests {

@@ -25,7 +25,7 @@ type watchKey struct {
 	path string
 }
 
-// trigger is a change of the tree before it is known who watches for it.
+// trigger is a change to the tree that may fire watches.
 type trigger struct {
 	typ  EventType
 	path string
@@ -109,18 +109,18 @@ func (m *Machine) prune(k watchKey) {
 // once, however many of its watches match.
 func (m *Machine) fire(triggers []trigger) {
 	for _, t := range triggers {
-		told := make(map[*session]bool)
-		for _, s := range m.audience(t) {
-			if !told[s] {
-				told[s] = true
+		notified := make(map[*session]bool)
+		for _, s := range m.firedBy(t) {
+			if !notified[s] {
+				notified[s] = true
 				s.link.Event(Event{Type: t.typ, Path: t.path})
 			}
 		}
 	}
 }
 
-// audience returns the session of each watch that t fires, and ends the one-shot watches among them.
-func (m *Machine) audience(t trigger) []*session {
+// firedBy returns the session of each watch that t fires, and ends the one-shot watches among them.
+func (m *Machine) firedBy(t trigger) []*session {
 	data, child := watchKey{dataWatch, t.path}, watchKey{childWatch, t.path}
 	switch t.typ {
 	case NodeChildrenChanged:
@@ -161,9 +161,8 @@ func (m *Machine) covering(k watchKey) (list []*session) {
 	}
 }
 
-// setWatches takes over the watches of a client that has reconnected. What has
-// happened since the last zxid that it saw is told at once, the rest is watched
-// for.
+// setWatches restores the watches of a client that has reconnected. A watch fires at once
+// if its node has changed since the client's last zxid.
 func (m *Machine) setWatches(s *session, w *OldWatches) Response {
 	if w == nil {
 		return Response{Code: BadArguments}

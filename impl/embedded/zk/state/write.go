@@ -70,7 +70,7 @@ func (t *txn) link(parentPath string, parent *node, path string, n *node) {
 
 func (t *txn) delete(r Request) Response {
 	parentPath, name, ok := split(r.Path)
-	if !ok || special(r.Path) {
+	if !ok || builtIn(r.Path) {
 		return Response{Code: BadArguments}
 	}
 	n := t.m.nodes[r.Path]
@@ -96,7 +96,7 @@ func (t *txn) unlink(parentPath, name, path string, n *node) {
 	})
 	t.m.remove(parent, name, path, n)
 	parent.stat.Pzxid = t.zxid
-	if parent.spent() {
+	if parent.emptied() {
 		t.m.scheduleSweep()
 	}
 	t.emit(NodeDeleted, path)
@@ -175,7 +175,7 @@ func (m *Machine) remove(parent *node, name, path string, n *node) {
 func (m *Machine) countCreate(parent *node, zxid int64) {
 	next := parent.creates + 1
 	if next < parent.creates && m.opts.Wrap == WrapSticks {
-		return // and the pzxid stays behind too, as in the server
+		return // the pzxid stays unchanged too, as in ZooKeeper
 	}
 	parent.creates = next
 	parent.stat.Pzxid = zxid
