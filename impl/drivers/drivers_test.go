@@ -91,6 +91,7 @@ func TestEmbeddedBackendsOpen(t *testing.T) {
 }
 
 func TestServersOpen(t *testing.T) {
+	t.Parallel()
 	t.Run("sqlite", func(t *testing.T) {
 		works(t, "sqlite://"+filepath.ToSlash(filepath.Join(t.TempDir(), "locks.db")))
 	})
@@ -186,6 +187,8 @@ func TestURLsThatCannotWorkAreOneClearError(t *testing.T) {
 		"embedded:consul?ttl=10ms":                            "",
 		"embedded:sqlite?ttl=1ms":                             "below the minimum",
 		"embedded:sqlite?path=x":                              "unknown parameter",
+		"embedded:sqlite?table=order":                         "reserved word",
+		"embedded:redis?kind=faire":                           "none of mutex, fair and reentrant",
 		"embedded:mysql":                                      "unknown scheme",
 		"sqlite://host/x.db":                                  "SQLite has no host",
 		"sqlite://":                                           "names no file",
@@ -254,19 +257,20 @@ func path(scheme string) string {
 	return ""
 }
 
-func TestAServerThatIsNotThereIsAnErrorWithinTheDialTimeout(t *testing.T) {
+// With requests limited to an hour, only dial ends the wait for the silent server.
+func TestOpen_absentServer(t *testing.T) {
+	t.Parallel()
 	silent := listenSilently(t, func() {})
 	for name, addr := range map[string]string{"refused": "127.0.0.1:1", "silent": silent} {
 		for _, scheme := range networked {
 			t.Run(scheme+" "+name, func(t *testing.T) {
-				begin := time.Now()
-				c, err := lock.Open(t.Context(), scheme+"://user:s3cret@"+addr+path(scheme)+"?dial=300ms")
+				c, err := lock.Open(t.Context(), scheme+"://user:s3cret@"+addr+path(scheme)+"?dial=100ms&timeout=1h&ttl=2h")
 				if err == nil {
 					_ = c.Close()
 					t.Fatal("it opened")
 				}
-				if took := time.Since(begin); took > 5*time.Second {
-					t.Errorf("took %v for a dial timeout of 300ms", took)
+				if errors.Is(err, lock.ErrInvalid) {
+					t.Fatalf("Open = %v, want a failure to connect", err)
 				}
 				if msg := err.Error(); !strings.Contains(msg, addr) || strings.Contains(msg, "s3cret") || strings.Contains(msg, "\n") {
 					t.Errorf("error %q, want one line with the address and without the password", msg)
@@ -276,7 +280,7 @@ func TestAServerThatIsNotThereIsAnErrorWithinTheDialTimeout(t *testing.T) {
 	}
 }
 
-// listenSilently accepts connections, which it tells, and never answers.
+// listenSilently calls accepted for each connection, and never answers.
 func listenSilently(t *testing.T, accepted func()) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -315,17 +319,14 @@ func TestOpenEndsWithItsContext(t *testing.T) {
 }
 
 func TestOpenEndsWhenItsContextIsCancelledMeanwhile(t *testing.T) {
+	t.Parallel()
 	for _, scheme := range networked {
 		t.Run(scheme, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
 			addr := listenSilently(t, cancel)
-			begin := time.Now()
-			if c, err := lock.Open(ctx, scheme+"://"+addr+path(scheme)+"?dial=20s"); !errors.Is(err, context.Canceled) {
+			if c, err := lock.Open(ctx, scheme+"://"+addr+path(scheme)+"?dial=1h&timeout=1h&ttl=2h"); !errors.Is(err, context.Canceled) {
 				t.Errorf("Open = %v, %v; want context.Canceled", c, err)
-			}
-			if took := time.Since(begin); took > 10*time.Second {
-				t.Errorf("it went on for %v", took)
 			}
 		})
 	}

@@ -116,6 +116,49 @@ func prefixSeparates(t *testing.T, plain, staging lock.Client) {
 	}
 }
 
+func TestOpen_invalidPrefix(t *testing.T) {
+	tooLong := strings.Repeat("x", 1<<17)
+	for _, rawURL := range []string{
+		"embedded:consul?prefix=/x", "embedded:consul?prefix=a//", "embedded:sqlite?prefix=%00",
+		"embedded:redis?prefix=" + tooLong, "embedded:zk?prefix=" + tooLong,
+	} {
+		c, err := lock.Open(t.Context(), rawURL+"&dial=1m")
+		if err == nil {
+			_ = c.Close()
+		}
+		if !errors.Is(err, lock.ErrInvalid) || !strings.Contains(err.Error(), "gives no valid key") {
+			t.Errorf("Open(%.40s) = %.200v, want ErrInvalid for the prefix", rawURL, err)
+		}
+	}
+}
+
+func TestOpen_prefixTakesNoLock(t *testing.T) {
+	c := open(t, "embedded:sqlite?prefix=staging/")
+	lease, err := c.TryAcquire(t.Context(), "1")
+	must(t, err)
+	if token, _ := lease.Token(); token != 1 {
+		t.Errorf("first token %d, want 1", token)
+	}
+}
+
+// The two Redis drivers each read the lock's parameters.
+func TestOpen_redisDriversAgree(t *testing.T) {
+	for _, base := range []string{"embedded:redis", listenRedis(t)} {
+		for _, kind := range []string{"mutex", "fair", "reentrant"} {
+			c := open(t, base+"?dial=1m&ttl=1h&renew=false&poll=1s&timeout=1m&fencing=true&kind="+kind)
+			lease, err := c.TryAcquire(t.Context(), kind)
+			must(t, err)
+			if _, fenced := lease.Token(); !fenced || time.Until(lease.Deadline()) < time.Minute {
+				t.Errorf("%s, %s: token %v, deadline %v", base, kind, fenced, lease.Deadline())
+			}
+			_, err = c.TryAcquire(t.Context(), "owned"+kind, lock.WithOwner("me"))
+			if (err == nil) != (kind == "reentrant") {
+				t.Errorf("%s, %s: TryAcquire with an owner = %v", base, kind, err)
+			}
+		}
+	}
+}
+
 func TestOpen_prefixAndHandOver(t *testing.T) {
 	c := open(t, "embedded:redis?prefix=staging/")
 	lease, err := c.Acquire(t.Context(), "job")

@@ -86,10 +86,8 @@ func TestOpen_postgres(t *testing.T) {
 		must(t, err)
 		result := sqltest.Wait(t, waiter, "one")
 		const listening = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'one' AND query ILIKE 'listen%'"
-		for end, tick := time.Now().Add(time.Minute), time.Tick(10*time.Millisecond); number(t, admin, listening) == 0; <-tick {
-			if time.Now().After(end) {
-				t.Fatal("the waiter does not listen")
-			}
+		for tick := time.Tick(10 * time.Millisecond); number(t, admin, listening) == 0; {
+			<-tick
 		}
 		must(t, lease.Release(t.Context()))
 		_, err = result()

@@ -1,13 +1,14 @@
 package sqllock_test
 
 import (
-	"context"
 	"database/sql"
 	"path/filepath"
 	"runtime"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
@@ -15,28 +16,43 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-// conformanceTTL is waited out in real time. A request may take a third of it, which
-// must be enough to connect on a busy machine.
+// conformanceTTL passes in real time on files and servers. A request may take a third of
+// it, which must be enough to connect on a busy machine.
 const conformanceTTL = 1200 * time.Millisecond
 
+// TestConformance runs in virtual time, which the database reads too.
 func TestConformance(t *testing.T) {
 	locktest.Run(t, locktest.Suite{
 		Capabilities: contract.Full(locktest.Capabilities{TTL: conformanceTTL, Fencing: true}),
+		In:           synctest.Test,
+		Start:        func(t *testing.T) locktest.Backend { return onSQLite(t, sqlite.Config{Clock: clock.Real()}) },
+	})
+}
+
+func TestConformanceOnFile(t *testing.T) {
+	realserver.Slow(t)
+	locktest.Run(t, locktest.Suite{
+		Capabilities: contract.Full(locktest.Capabilities{TTL: conformanceTTL, Fencing: true}),
 		Start: func(t *testing.T) locktest.Backend {
-			file := sqlite.Config{Path: filepath.Join(t.TempDir(), "locks.db")}
-			connect := func(t *testing.T) *sql.DB {
-				db, err := sqlite.Open(context.WithoutCancel(t.Context()), file)
-				if err != nil {
-					t.Fatal(err)
-				}
-				t.Cleanup(func() { _ = db.Close() }) // a crash has closed it already
-				return db.DB
-			}
-			return onDatabase(t, connect, sqlite.DialectFor(file))
+			return onSQLite(t, sqlite.Config{Path: filepath.Join(t.TempDir(), "locks.db")})
 		},
 	})
+}
+
+func onSQLite(t *testing.T, cfg sqlite.Config) locktest.Backend {
+	connector, err := sqlite.NewConnector(cfg)
+	sqltest.Must(t, err)
+	keep, err := connector.Connect(t.Context()) // a database in memory ends with its last connection
+	sqltest.Must(t, err)
+	t.Cleanup(func() { _ = keep.Close() })
+	return onDatabase(t, func(t *testing.T) *sql.DB {
+		db := sql.OpenDB(connector)
+		t.Cleanup(func() { _ = db.Close() }) // a crash has closed it already
+		return db
+	}, sqlite.DialectFor(cfg))
 }
 
 func TestConformanceOnServers(t *testing.T) {
@@ -74,10 +90,9 @@ func onDatabase(t *testing.T, connect func(*testing.T) *sql.DB, d dialect.Dialec
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
 			db := connect(t)
-			pinned := db.Stats().InUse // the embedded SQLite keeps one connection
 			return make(t, db), func() {
 				_ = db.Close()
-				for db.Stats().InUse > pinned { // Close lets a running statement finish
+				for db.Stats().InUse > 0 { // Close lets a running statement finish
 					runtime.Gosched()
 				}
 			}

@@ -67,7 +67,7 @@ func (w *world) mutex(t testing.TB, cfg sqllock.Config) *sqllock.Mutex {
 	return m
 }
 
-// row is what stands in the table.
+// row reads the lock's row.
 func (w *world) row(t testing.TB) (owner string, token lock.Token, left time.Duration) {
 	t.Helper()
 	var expires int64

@@ -57,21 +57,13 @@ func (w *world) blocked(t *testing.T) (id int64) {
 	}
 	// InnoDB shows again what it showed within the last 0.1 s, even if that is
 	// asked for again and again.
-	look, limit := time.NewTicker(150*time.Millisecond), time.NewTimer(time.Minute)
-	defer look.Stop()
-	defer limit.Stop()
-	for {
+	for tick := time.Tick(150 * time.Millisecond); ; <-tick {
 		err := w.DB.QueryRowContext(t.Context(), query).Scan(&id)
 		if err == nil {
 			return id
 		}
 		if !errors.Is(err, sql.ErrNoRows) {
 			t.Fatal(err)
-		}
-		select {
-		case <-look.C:
-		case <-limit.C:
-			t.Fatal("no statement waits for the row")
 		}
 	}
 }

@@ -133,13 +133,12 @@ func (h *holder) signal(t *testing.T, s syscall.Signal) {
 func killedHolder(t *testing.T, w *world) {
 	h := w.startHolder(t)
 	h.signal(t, syscall.SIGKILL)
-	killed := time.Now()
+	if _, _, left := w.row(t); left > childTTL+time.Second { // each renewal may add 1 ms
+		t.Errorf("the dead holder's lease lasts another %v, with a TTL of %v", left, childTTL)
+	}
 	next, err := w.mutex(t, sqllock.Config{PollMax: 10 * time.Millisecond}).Acquire(t.Context(), key)
 	if err != nil {
 		t.Fatal(err)
-	}
-	if waited := time.Since(killed); waited > childTTL+5*time.Second { // the rest is a slow machine's
-		t.Errorf("the next holder got in %v after the kill, with a lease of %v", waited, childTTL)
 	}
 	if token := tokenOf(t, next); token != 2 {
 		t.Errorf("token %d, want 2", token)

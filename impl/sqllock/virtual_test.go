@@ -31,8 +31,7 @@ func inVirtualTime(t *testing.T, test func(t *testing.T, w *world, database *shi
 	})
 }
 
-// after reports that d has passed since start, to the millisecond that the
-// table's clock is cut to.
+// wantAfter checks that d has passed since start, within the table's resolution of 1 ms.
 func wantAfter(t *testing.T, what string, start time.Time, d time.Duration) {
 	t.Helper()
 	if got := time.Since(start); got < d || got > d+2*time.Millisecond {
@@ -57,12 +56,12 @@ func TestTheWatchdogRenewsEveryThirdOfTheTTL(t *testing.T) {
 func TestAFixedLeaseEndsWithItsTime(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world, _ *shifted) {
 		start := time.Now()
-		a := acquire(t, w.mutex(t, sqllock.Config{}), lock.WithFixedLease(10*time.Second))
+		a := acquire(t, w.mutex(t, sqllock.Config{}), lock.WithFixedLease(time.Second))
 		b, err := w.mutex(t, sqllock.Config{PollMin: time.Millisecond, PollMax: time.Millisecond}).Acquire(t.Context(), key)
 		if err != nil {
 			t.Fatal(err)
 		}
-		wantAfter(t, "B was granted the lock", start, 10*time.Second)
+		wantAfter(t, "B was granted the lock", start, time.Second)
 		wantErr(t, "A's Err", a.Err(), lock.ErrLost)
 		wantErr(t, "A's release", a.Release(t.Context()), lock.ErrNotHeld)
 		release(t, b)
@@ -159,13 +158,13 @@ func TestADatabaseClockSetBack(t *testing.T) {
 		release(t, acquire(t, m))
 		database.shift(-time.Hour)
 		start := time.Now()
-		held := acquire(t, m, lock.WithFixedLease(time.Second)) // the row was free and still is
-		database.shift(-time.Hour - 5*time.Second)
+		held := acquire(t, m, lock.WithFixedLease(100*time.Millisecond)) // the row was free and still is
+		database.shift(-time.Hour - 500*time.Millisecond)
 		next, err := m.Acquire(t.Context(), key)
 		if err != nil {
 			t.Fatal(err)
 		}
-		wantAfter(t, "the next grant", start, 5*time.Second+time.Second)
+		wantAfter(t, "the next grant", start, 600*time.Millisecond)
 		release(t, next)
 		wantErr(t, "the first lease's Err", held.Err(), lock.ErrLost)
 	})

@@ -16,6 +16,7 @@ func TestOpen_table(t *testing.T) {
 	url := func(user string) string { return "mysql://" + user + "@" + b.Server.Addr() + "/lockstep?tls=false" }
 	sqltest.Use(t, url("lockstep:lockstep"))
 
+	sqltest.Refused(t, url("lockstep:lockstep")+"&table=order", `"order" seems to be a reserved word`)
 	sqltest.Refused(t, url("app"), "Access denied")
 	b.Exec(t, "CREATE USER app")
 	b.Exec(t, "GRANT SELECT ON lockstep_locks TO app")

@@ -1,9 +1,14 @@
 package postgres_test
 
 import (
+	"errors"
 	"net"
 	"strings"
+	"sync"
 	"testing"
+
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgproto3"
 
 	_ "github.com/lockstep-sim/lockstep/impl/drivers/postgres"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
@@ -21,6 +26,8 @@ func TestOpen_table(t *testing.T) {
 	server := b.Server.(*realserver.PostgresServer)
 	sqltest.Refused(t, server.DSN()+"&schema=false", "does not exist")
 	sqltest.Use(t, server.DSN())
+	sqltest.Refused(t, server.DSN()+"&table=order", `"order" seems to be a reserved word`)
+	sqltest.Refused(t, server.DSN()+"&table=user", `"user" seems to be a reserved word`) // valid in a SELECT
 
 	t.Run("restricted user", func(t *testing.T) {
 		url := tableURL("app", server.Addr())
@@ -48,6 +55,40 @@ func TestOpen_table(t *testing.T) {
 		sqltest.Must(t, err)
 		sqltest.Must(t, c.Close())
 	})
+}
+
+func TestOpen_wrongPassword(t *testing.T) {
+	url := "postgres://app:wrong@" + refuseLogins(t) + "/db?sslmode="
+	_, err := sqltest.Open(t, url+"prefer")
+	if e, ok := errors.AsType[*pgconn.PgError](err); !ok || !strings.Contains(err.Error(), e.Code) || strings.Contains(err.Error(), "TLS") {
+		t.Errorf("Open = %v, want the server's refusal and nothing about TLS", err)
+	}
+	sqltest.Refused(t, url+"require", "server refused TLS")
+}
+
+// refuseLogins starts a server that offers no TLS and refuses every password.
+func refuseLogins(t *testing.T) (addr string) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	sqltest.Must(t, err)
+	var running sync.WaitGroup
+	t.Cleanup(func() {
+		_ = l.Close()
+		running.Wait()
+	})
+	running.Go(func() {
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+			server := pgproto3.NewBackend(conn, conn)
+			switch first, _ := server.ReceiveStartupMessage(); first.(type) {
+			case *pgproto3.SSLRequest:
+				_, _ = conn.Write([]byte("N"))
+			case *pgproto3.StartupMessage:
+				server.Send(&pgproto3.ErrorResponse{Severity: "FATAL", Code: "28P01", Message: "password authentication failed"})
+				_ = server.Flush()
+			}
+			_ = conn.Close()
+		}
+	})
+	return l.Addr().String()
 }
 
 func TestOpen_tableWithStandby(t *testing.T) {

@@ -98,20 +98,6 @@ func TestRestartKeepsDataAndEndpoint(t *testing.T) {
 	}
 }
 
-func TestStopUnderAnOpenWatchIsQuick(t *testing.T) {
-	s := start(t)
-	c := connect(t, s)
-	events := c.Watch(t.Context(), "k", clientv3.WithCreatedNotify())
-	<-events
-	begun := time.Now()
-	if err := s.Stop(); err != nil {
-		t.Fatal(err)
-	}
-	if took := time.Since(begun); took > 5*time.Second { // etcd's own shutdown waits longer
-		t.Errorf("stop took %v with a watch open", took)
-	}
-}
-
 func TestWatchSurvivesARestart(t *testing.T) {
 	s := start(t)
 	c := connect(t, s)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -35,5 +36,38 @@ func TestStreams_silentWhileStopping(t *testing.T) {
 	})
 	if status.Code(err) != codes.Unavailable || !slices.Equal(client.sent, []any{"before"}) {
 		t.Errorf("the client got %v and %v, want only the first message and Unavailable", client.sent, err)
+	}
+}
+
+// etcd's own shutdown would wait over 5 s for an open watch.
+func TestStop_endsWatchesFirst(t *testing.T) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	s, err := Start(t.Context())
+	must(err)
+	defer s.Close()
+	client, err := s.NewClient()
+	must(err)
+	defer client.Close()
+	watch, err := pb.NewWatchClient(client.ActiveConnection()).Watch(t.Context())
+	must(err)
+	create := &pb.WatchRequest_CreateRequest{CreateRequest: &pb.WatchCreateRequest{Key: []byte("k")}}
+	must(watch.Send(&pb.WatchRequest{RequestUnion: create}))
+	_, err = watch.Recv()
+	must(err)
+
+	var watchErr error
+	end := s.running.streams.end
+	s.running.streams.end = func() { // holds the shutdown until the client has seen the end
+		end()
+		_, watchErr = watch.Recv()
+	}
+	must(s.Stop())
+	if status.Convert(watchErr).Message() != "the server is stopping" {
+		t.Errorf("the watch ended with %v, want the server's own status", watchErr)
 	}
 }

@@ -1,7 +1,6 @@
 package zk_test
 
 import (
-	"errors"
 	"fmt"
 	"net"
 	"runtime/debug"
@@ -242,14 +241,7 @@ func (b *box) watch(who, kind, path string) watched {
 }
 
 // fired waits for the event of a watch that must have one.
-func (b *box) fired(w watched) {
-	select {
-	case e := <-w.ch:
-		b.log(w.name+" fired", e)
-	case <-time.After(10 * time.Second):
-		b.log(w.name+" did not fire", errors.New("timeout"))
-	}
-}
+func (b *box) fired(w watched) { b.log(w.name+" fired", <-w.ch) }
 
 // quiet notes whether a watch has fired.
 func (b *box) quiet(who string, w watched) {

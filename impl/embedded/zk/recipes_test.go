@@ -10,9 +10,11 @@ import (
 	client "github.com/go-zookeeper/zk"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func TestRecipes_curator(t *testing.T) {
+	realserver.Slow(t)
 	t.Parallel()
 	_, err := exec.LookPath("javac") // java needs the compiler to run a source file
 	need(t, "default-jdk-headless", err)
@@ -28,6 +30,7 @@ func TestRecipes_curator(t *testing.T) {
 }
 
 func TestRecipes_kazoo(t *testing.T) {
+	realserver.Slow(t)
 	t.Parallel()
 	const python = "/usr/bin/python3" // the interpreter that sees Debian's packages
 	need(t, "python3-kazoo", exec.CommandContext(t.Context(), python, "-I", "-c", "import kazoo").Run())

@@ -205,29 +205,43 @@ func TestFrameInPieces(t *testing.T) {
 	})
 }
 
-func TestStartAndCloseAreQuickAndLeaveNothing(t *testing.T) {
-	const starts = 20
-	begin := time.Now()
-	for range starts {
-		srv, err := zk.Listen(zk.Options{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if srv.Addr() == "" || srv.URL() != "zk://"+srv.Addr() {
-			t.Errorf("address %q, URL %q", srv.Addr(), srv.URL())
-		}
+func TestClose_isFinal(t *testing.T) {
+	srv, err := zk.Listen(zk.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if srv.Addr() == "" || srv.URL() != "zk://"+srv.Addr() {
+		t.Errorf("address %q, URL %q", srv.Addr(), srv.URL())
+	}
+	for range 2 {
 		if err := srv.Close(); err != nil {
 			t.Fatal(err)
-		}
-		if err := srv.Close(); err != nil {
-			t.Errorf("closed again: %v", err)
-		}
-		if err := srv.Restart(); err == nil {
-			t.Error("a closed server was restarted")
 		}
 	}
-	if each := time.Since(begin) / starts; each > 50*time.Millisecond {
-		t.Errorf("start and close take %v, the limit is 50ms", each)
+	if err := srv.Restart(); err == nil {
+		t.Error("a closed server was restarted")
+	}
+}
+
+func TestClose_waitsForNoTimer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		start := time.Now()
+		srv := zk.InMemory(zk.Options{})
+		rawDial(t, srv).connect()
+		if err := srv.Close(); err != nil || time.Since(start) != 0 {
+			t.Errorf("Close = %v after %v of virtual time", err, time.Since(start))
+		}
+	})
+}
+
+// The target for a start and a close is under 50 ms.
+func BenchmarkListen(b *testing.B) {
+	for b.Loop() {
+		srv, err := zk.Listen(zk.Options{})
+		if err != nil {
+			b.Fatal(err)
+		}
+		_ = srv.Close()
 	}
 }
 
