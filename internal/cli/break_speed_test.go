@@ -17,7 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/practice/judge"
+	exercises "github.com/lockstep-sim/lockstep/internal/practice/judge"
 	leaselock "github.com/lockstep-sim/lockstep/internal/practice/solutions/lease"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/server"
@@ -67,7 +67,7 @@ func BenchmarkSearch_entryPoints(b *testing.B) {
 	})
 	measure("page", func(b *testing.B) int { return sumOfMatches(b, summary, searchOnPage(b, source)) })
 	measure("exercise", func(b *testing.B) int {
-		return sumOfMatches(b, `none of (\d+) stories`, judge.Check(b.Context(), 1, judge.Adapt(leaselock.New), i18n.English).Text)
+		return sumOfMatches(b, `none of (\d+) stories`, exercises.Check(b.Context(), 1, exercises.Adapt(leaselock.New), i18n.English).Text)
 	})
 	measure("breaktest", func(b *testing.B) int {
 		breaktest.Run(unlogged{b}, *homegrown.Lock("redis", ""), breaktest.Options{})
