@@ -90,7 +90,7 @@ func (c *cursor) next(actor string) (at time.Duration, ok bool) {
 	return at, int64(at) < c.run.Header().End
 }
 
-// before returns the world that a timed fault meets.
+// before returns the state in which a timed fault strikes.
 func (c *cursor) before(at time.Duration) trace.World {
 	step := c.run.StepBefore(int64(at) - 1)
 	for step < c.run.Len() && c.run.Event(step+1).At == int64(at) && c.run.Event(step+1).Kind == trace.KindFault {
@@ -133,6 +133,7 @@ func (c *cursor) aboutToSend(client string) *script.Place {
 	return c.place(e)
 }
 
+// opens reports whether an event is the first of an exchange.
 func opens(e *trace.Event) bool { return e.Kind == trace.KindSend || e.Kind == trace.KindPush }
 
 func clientOf(first *trace.Event) string {
@@ -158,7 +159,7 @@ func (c *cursor) reaches(first *trace.Event, kind trace.Kind) bool {
 	return c.find(first.Step, 1, func(e *trace.Event) bool { return e.Msg == first.Msg && e.Kind == kind }) != nil
 }
 
-// place numbers an exchange as faults do.
+// place numbers an exchange as the #N of a fault line does.
 func (c *cursor) place(first *trace.Event) *script.Place {
 	p := &script.Place{Command: script.Word{Text: first.Sent().Name}}
 	for step := 1; step <= first.Step; step++ {

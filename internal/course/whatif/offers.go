@@ -2,9 +2,7 @@ package whatif
 
 import (
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -49,33 +47,33 @@ type menu struct {
 }
 
 // single offers a fault without a length.
-func (m *menu) single(ctx context.Context, format string, args ...any) {
-	m.ranged(ctx, []length{{}}, func(time.Duration) string { return fmt.Sprintf(format, args...) })
+func (m *menu) single(ctx context.Context, f script.Fault) {
+	m.ranged(ctx, []length{{}}, func(time.Duration) faultLines { return faultLines{f} })
 }
 
 // ifEffective is like single, for faults that a server may ignore, as one without a quorum does.
-func (m *menu) ifEffective(ctx context.Context, format string, args ...any) {
-	if m.affects(ctx, m.x.plus(fmt.Sprintf(format, args...))) {
-		m.single(ctx, format, args...)
+func (m *menu) ifEffective(ctx context.Context, f script.Fault) {
+	if m.affects(ctx, m.x.plus(f.String())) {
+		m.single(ctx, f)
 	}
 }
 
-// ranged offers a fault in several lengths, if the store can suffer it.
-func (m *menu) ranged(ctx context.Context, lengths []length, fault func(time.Duration) string) {
-	if len(lengths) == 0 || !m.x.plus(fault(lengths[0].d)).possible(ctx) {
+// ranged offers a fault in several lengths, if the store supports it.
+func (m *menu) ranged(ctx context.Context, lengths []length, build func(time.Duration) faultLines) {
+	if len(lengths) == 0 || !m.x.plus(build(lengths[0].d).String()).possible(ctx) {
 		return
 	}
 	var offer catalog.Offer
 	for _, l := range lengths {
-		text := fault(l.d)
-		faults := m.x.parse(text)
-		if len(faults) < len(split(text)) { // longer than the language allows
+		faults := build(l.d)
+		if slices.ContainsFunc(faults, tooLong) {
 			break
 		}
-		option := catalog.OfferOption{Text: catalog.WordsOf(m.x.predicate(faults[0])), Note: catalog.WordsOf(l.note), Change: m.x.plus(text).change}
+		text := m.x.predicate(faults[0])
 		if len(faults) > 1 {
-			option.Text = catalog.WordsOf(i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", m.x.predicate(faults[0]), m.x.predicate(faults[1]), l.d))
+			text = i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", text, m.x.predicate(faults[1]), l.d)
 		}
+		option := catalog.OfferOption{Text: catalog.WordsOf(text), Note: catalog.WordsOf(l.note), Change: m.x.plus(faults.String()).change}
 		if l.d > 0 {
 			option.Length = i18n.Duration(l.d)
 		}
@@ -90,27 +88,29 @@ func (m *menu) client(ctx context.Context, a trace.ActorView) {
 	if !ok {
 		return
 	}
-	lengths, moment := m.lengths(a.Name, at), "at "+instant(at)
+	lengths, pause, crash := m.lengths(a.Name, at), timed("pause", a.Name, at), timed("crash", a.Name, at)
 	if send := m.aboutToSend(a.Name); send != nil && m.untouched(a.Name, send) {
-		moment = "before " + command(send)
+		send.Before = true
+		pause, crash = placed("pause", a.Name, send, ""), placed("crash", a.Name, send, "")
 	} else if !m.alive(a.Name, at) {
 		return
 	}
 	if a.State != trace.StatePaused {
-		m.ranged(ctx, lengths, func(d time.Duration) string { return fmt.Sprintf("pause %s %s for %s", a.Name, moment, instant(d)) })
+		m.ranged(ctx, lengths, func(d time.Duration) faultLines {
+			pause.For = timeValue(d)
+			return faultLines{pause}
+		})
 	}
-	m.single(ctx, "crash %s %s", a.Name, moment)
+	m.single(ctx, crash)
 	if !m.alive(a.Name, at) || !m.connected(a.Name) {
 		return
 	}
-	m.single(ctx, "disconnect %s at %s", a.Name, instant(at))
+	m.single(ctx, timed("disconnect", a.Name, at))
 	if len(a.Beliefs) > 0 {
-		m.ranged(ctx, lengths, func(d time.Duration) string {
-			return fmt.Sprintf("partition %s %s from %s to %s", a.Name, strings.Join(m.stores(), ","), instant(at), instant(at+d))
-		})
+		m.ranged(ctx, lengths, func(d time.Duration) faultLines { return faultLines{partition(a.Name, m.stores(), at, at+d)} })
 	}
 	if m.hasSession(a.Name, at) {
-		m.ifEffective(ctx, "expire %s at %s", a.Name, instant(at))
+		m.ifEffective(ctx, timed("expire", a.Name, at))
 	}
 }
 
@@ -125,9 +125,8 @@ func (m *menu) message(ctx context.Context) {
 	}
 	lengths := m.lengths(client, time.Duration(first.At))
 	offer := func(direction string) {
-		message := fmt.Sprintf("%s of %s %s", direction, client, command(place))
-		m.ranged(ctx, lengths, func(d time.Duration) string { return "delay " + message + " by " + instant(d) })
-		m.single(ctx, "drop %s", message)
+		m.ranged(ctx, lengths, byLength(placed("delay", client, place, direction)))
+		m.single(ctx, placed("drop", client, place, direction))
 	}
 	if m.reaches(first, trace.KindExec) {
 		offer("request")
@@ -139,13 +138,7 @@ func (m *menu) message(ctx context.Context) {
 
 // faults returns the variant's faults and the added ones.
 func (m *menu) faults() []script.Fault {
-	out := m.x.parse(m.x.change.If...)
-	for _, f := range m.x.settings.Scenario.Faults {
-		if len(f.When) == 0 || slices.ContainsFunc(f.When, func(w script.Word) bool { return w.Text == m.x.settings.Variant }) {
-			out = append(out, f)
-		}
-	}
-	return out
+	return append(m.x.parse(m.x.change.If...), m.x.settings.Scenario.FaultsOf(m.x.settings.Variant)...)
 }
 
 // untouched reports whether no fault strikes a client's request or its reply yet.
@@ -173,21 +166,25 @@ func (m *menu) server(ctx context.Context, name string) {
 	outages := slices.DeleteFunc(slices.Clone(lengths), func(l length) bool { return m.restarts(name, at, at+l.d) })
 	for _, state := range []string{"empty", "log"} {
 		before := len(m.offers)
-		m.ranged(ctx, outages, func(d time.Duration) string {
-			return fmt.Sprintf("kill %s at %s; restart %[1]s at %[3]s from %s", name, instant(at), instant(at+d), state)
+		m.ranged(ctx, outages, func(d time.Duration) faultLines {
+			restart := timed("restart", name, at+d)
+			restart.State = state
+			return faultLines{timed("kill", name, at), restart}
 		})
 		if len(m.offers) > before {
 			m.offers[before].Default = 0 // a quick restart is the dangerous one
 		}
 	}
 	if len(m.stores()) > 1 {
-		m.single(ctx, "kill %s at %s", name, instant(at))
+		m.single(ctx, timed("kill", name, at))
 	}
 	lock, world := m.run.Header().Lock, m.before(at)
 	if len(world.Holdings[trace.HoldingID{Store: name, Lock: lock}].Owners) > 0 {
-		m.ifEffective(ctx, "remove %s from %s at %s", lock, name, instant(at))
+		remove := timed("remove", name, at)
+		remove.Key.Text = lock
+		m.ifEffective(ctx, remove)
 	}
 	if slices.ContainsFunc(world.KeysOf(name), func(k trace.KeyChange) bool { return k.Expires > 0 }) {
-		m.ranged(ctx, lengths, func(d time.Duration) string { return fmt.Sprintf("jump %s by %s at %s", name, instant(d), instant(at)) })
+		m.ranged(ctx, lengths, byLength(timed("jump", name, at)))
 	}
 }

@@ -62,6 +62,7 @@ func (x *Experiment) least(name string) time.Duration {
 	return time.Millisecond
 }
 
+// affects reports whether y runs differently. For a long run it only checks that y can start.
 func (m *menu) affects(ctx context.Context, y *Experiment) bool {
 	if m.run.Len() >= longRun {
 		return y.possible(ctx)
