@@ -19,9 +19,8 @@ type template struct {
 	only []string
 	// early lists the classes of the first round. The others wait for the second.
 	early []story.Class
-	// calm workloads have checks that most faults would break, so they get only the early
-	// classes.
-	calm bool
+	// earlyOnly leaves out the other classes, because most faults would break the checks.
+	earlyOnly bool
 	// params are set on the variant, and checks replace the usual ones.
 	params, checks string
 	body           string
@@ -51,7 +50,7 @@ client B: at 100ms acquire; write data=2; work $work; release`
 // catalogue lists the workloads. The first one that suits a lock must run; the others are
 // skipped if the lock cannot perform their steps.
 var catalogue = []template{
-	{name: "hand-over", early: []story.Class{story.Shift}, calm: true, params: "bound=PROMPT", body: twoInTurn},
+	{name: "hand-over", early: []story.Class{story.Shift}, earlyOnly: true, params: "bound=HANDOVER", body: twoInTurn},
 	{name: "turns", early: Classes, body: threeInTurn},
 	{name: "long-work", setting: i18n.New("A holds the lock through several renewals", "A 长时间持锁并多次续期"),
 		early: []story.Class{story.Partition, story.Expire, story.StoreClock}, checks: lockChecks + " no-false-renewal", body: `lock job
@@ -64,10 +63,10 @@ client C: at 11s try; work $work; release`},
 	{name: "again", setting: i18n.New("A asks again for the lock that it holds", "A 持锁期间再次加锁"), body: `lock job
 client A: acquire; try; release; work $work; release
 client B: at 100ms acquire; work $work; release`},
-	{name: "instances", setting: i18n.New("Two instances of one service ask for the lock", "同一服务的两个实例先后加锁"), calm: true, body: `lock job
+	{name: "instances", setting: i18n.New("Two instances of one service ask for the lock", "同一服务的两个实例先后加锁"), earlyOnly: true, body: `lock job
 client A1: acquire; work 1s; release
 client A2: at 100ms acquire; work 1s; release`},
-	{name: "two-keys", setting: i18n.New("Two locks have similar names", "两把锁的名字相近"), calm: true, params: "bound=PROMPT",
+	{name: "two-keys", setting: i18n.New("Two locks have similar names", "两把锁的名字相近"), earlyOnly: true, params: "bound=HANDOVER",
 		only: []string{"redis", "zookeeper", "etcd", "consul", "sqlite", "postgres", "rowlock", "sessionlock"}, body: `lock a:b a/b
 client A: acquire; work $work; release
 client B: at 100ms acquire on=a/b; work $work; release on=a/b`},
@@ -86,7 +85,7 @@ client C: at 200ms acquire write; work $work; release`},
 	{name: "pooler", setting: i18n.New("The clients share database sessions through a pooler", "各客户端通过连接池代理共用数据库会话"),
 		only: []string{"sessionlock"}, params: "pooler=on", body: twoInTurn},
 	{name: "full-lease", setting: i18n.New("A works until its fixed lease ends", "A 一直工作到固定租期结束"),
-		only: []string{"redis"}, early: []story.Class{story.Delay}, calm: true, body: `lock job
+		only: []string{"redis"}, early: []story.Class{story.Delay}, earlyOnly: true, body: `lock job
 client A: acquire lease=6s; work $work; work $work until-lost; exit
 client B: at 6005ms try; release`},
 	{name: "several", setting: i18n.New("B asks for two locks at once while A holds one of them", "A 持有其中一把锁时，B 同时申请两把锁"),
@@ -101,16 +100,16 @@ client B: at 71s acquire; work $work; release`},
 	{name: "old-queue", setting: i18n.New("The queue's sequence numbers reach 2147483647", "队列的序号到达上限 2147483647"),
 		only: []string{"zookeeper"}, params: "sequence=2147483647", body: threeInTurn},
 	{name: crowd, setting: i18n.New("Two clients wait behind the holder", "两个客户端排在持有者后面"),
-		only: []string{"zookeeper", "etcd"}, calm: true, checks: "no-herd", body: threeInTurn},
+		only: []string{"zookeeper", "etcd"}, earlyOnly: true, checks: "no-herd", body: threeInTurn},
 	{name: "latch", setting: i18n.New("Clients wait for a latch", "客户端等待倒计时闩"),
-		only: []string{"redis/latch"}, early: []story.Class{story.Shift}, calm: true, checks: "no-long-wait", body: `lock job
+		only: []string{"redis/latch"}, early: []story.Class{story.Shift}, earlyOnly: true, checks: "no-long-wait", body: `lock job
 client A: latch 1; work 1s; count-down
 client B: at 100ms await timeout=1m`},
 	{name: renewals, setting: i18n.New("A holds the lock through several renewals", "A 长时间持锁并多次续期"),
-		early: []story.Class{story.Break, story.Drop}, calm: true, checks: "no-lost-lease", body: `lock job
+		early: []story.Class{story.Break, story.Drop}, earlyOnly: true, checks: "no-lost-lease", body: `lock job
 client A: acquire; work $long until-lost; release`},
 	{name: "replicas", setting: i18n.New("Sentinels watch a primary and its replica", "哨兵监控着一主一从"),
-		only: []string{"redis"}, early: []story.Class{story.Failover}, calm: true,
+		only: []string{"redis"}, early: []story.Class{story.Failover}, earlyOnly: true,
 		params: "replicas=1 sentinels=3 down-after=1s", checks: "mutual-exclusion", body: `lock job
 until 6s
 client A: try; work $work; release
@@ -146,9 +145,9 @@ func usualParams(reference string) string {
 	return lease
 }
 
-// prompt returns how long a hand-over may take without faults. Waiters for a lock table or
+// handOverBound returns how long a hand-over may take without faults. Waiters for a lock table or
 // for Redlock have to poll, and a lock of the caller's may choose to.
-func (s Subject) prompt() string {
+func (s Subject) handOverBound() string {
 	if s.Own != "" || slices.Contains([]string{"sqlite", "sqlite/record", "postgres", "redis/redlock"}, ReferenceOf(s.Kind)) {
 		return "2s"
 	}
@@ -178,6 +177,6 @@ func (t template) scenario(s Subject) (*script.Scenario, error) {
 	})
 	text := fmt.Sprintf("title What breaks this lock\nstore %s\nparam %s\ncheck %s\nvariant %s kind=%s %s\n%s\n",
 		strings.Join(stores, " "), strings.Join(params, " "), checks, t.name, s.Kind,
-		strings.NewReplacer("PROMPT", s.prompt(), "TOKENS", tokens).Replace(t.params), t.body)
+		strings.NewReplacer("HANDOVER", s.handOverBound(), "TOKENS", tokens).Replace(t.params), t.body)
 	return script.Parse(t.name, []byte(text))
 }

@@ -56,7 +56,7 @@ type Column struct {
 type scope int
 
 const (
-	inAll     scope = iota // except calm ones
+	inAll     scope = iota // unless a workload takes only its early classes
 	inSpecial              // only those that list it as early, and in scenarios
 	inNone                 // the matrix alone uses it
 )

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -26,6 +27,10 @@ func TestClassTable_completeRows(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	sc, err := script.Parse("two.scn", []byte(twoInTurn))
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, c := range classTable {
 		t.Run(string(c.Name), func(t *testing.T) {
 			if c.places == nil || c.cause == nil {
@@ -34,8 +39,10 @@ func TestClassTable_completeRows(t *testing.T) {
 			d := story.Deviation{Class: c.Name, Actor: "A", Command: "SET", At: 2 * time.Second, Length: time.Second, Peers: []string{"redis"}}
 			cause, other := Outcome{}.cause(d), d
 			other.Length *= 2
+			_, unwritten := story.Story{Base: runner.Settings{Scenario: sc}}.With(d).Settings()
 			for problem, found := range map[string]bool{
 				"a second row has this name":    ClassOf(c.Name).Summary != c.Summary,
+				"package story cannot write it": unwritten != nil,
 				"no summary":                    c.Summary == "",
 				"no noun in both languages":     !inBothLanguages(c.Noun),
 				"no cause in both languages":    !inBothLanguages(cause) || strings.HasSuffix(cause.En, " ") || strings.Contains(cause.En, "  "),

@@ -9,27 +9,27 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// scene is the moment of a violation.
-type scene struct {
+// incident holds the run around a violation.
+type incident struct {
 	trace         *trace.Trace
 	event         *trace.Event
 	before, after trace.World
 	bound         time.Duration
 }
 
-// harms words the violations of one lock by invariant. Each reports false if the scene
+// harms words the violations of one lock by invariant. Each reports false if the incident
 // does not concern that lock.
-var harms = map[string]func(s *scene, lock string) (i18n.Text, bool){
-	"mutual-exclusion":    (*scene).twoHolders,
-	"only-owner-releases": (*scene).removed,
-	"only-owner-renews":   (*scene).prolonged,
-	"eventual-release":    (*scene).neverFreed,
-	"no-orphan":           (*scene).orphaned,
-	"no-forgotten-waiter": (*scene).forgotten,
-	"no-lost-permit":      (*scene).lostPermit,
-	"no-stale-write":      (*scene).overwritten,
-	"no-herd":             (*scene).herd,
-	"at-most-permits":     (*scene).tooMany,
+var harms = map[string]func(s *incident, lock string) (i18n.Text, bool){
+	"mutual-exclusion":    (*incident).twoHolders,
+	"only-owner-releases": (*incident).removed,
+	"only-owner-renews":   (*incident).prolonged,
+	"eventual-release":    (*incident).neverFreed,
+	"no-orphan":           (*incident).orphaned,
+	"no-forgotten-waiter": (*incident).forgotten,
+	"no-lost-permit":      (*incident).lostPermit,
+	"no-stale-write":      (*incident).overwritten,
+	"no-herd":             (*incident).herd,
+	"at-most-permits":     (*incident).tooMany,
 }
 
 // harm says what goes wrong, and for whom.
@@ -41,7 +41,7 @@ func (f *Finding) harm() i18n.Text {
 		return i18n.New("the lock's code blocks or spins without letting time pass", "锁的代码阻塞或空转，虚拟时间无法前进")
 	}
 	v := f.Violation
-	s := &scene{f.Trace, f.Trace.Event(v.Step), f.Trace.At(v.Step - 1), f.Trace.At(v.Step), scaleOf(f.Story.Base).bound}
+	s := &incident{f.Trace, f.Trace.Event(v.Step), f.Trace.At(v.Step - 1), f.Trace.At(v.Step), scaleOf(f.Story.Base).bound}
 	if describe := harms[v.Invariant]; describe != nil {
 		for _, lock := range f.Story.Base.Scenario.Locks {
 			if text, ok := describe(s, lock.Text); ok {
@@ -52,7 +52,7 @@ func (f *Finding) harm() i18n.Text {
 	return recorded(v.Fact, v.Reason)
 }
 
-func (s *scene) twoHolders(lock string) (i18n.Text, bool) {
+func (s *incident) twoHolders(lock string) (i18n.Text, bool) {
 	earlier := s.before.Believers(lock)
 	joined := slices.DeleteFunc(s.after.Believers(lock), func(name string) bool { return slices.Contains(earlier, name) })
 	if len(earlier) != 1 || len(joined) != 1 {
@@ -64,16 +64,16 @@ func (s *scene) twoHolders(lock string) (i18n.Text, bool) {
 	return i18n.Sprintf("%v gets the lock while %v still believes it holds it", "%v 拿到了锁，而 %v 仍以为自己持有", joined[0], earlier[0]), true
 }
 
-func (s *scene) tooMany(lock string) (i18n.Text, bool) {
+func (s *incident) tooMany(lock string) (i18n.Text, bool) {
 	return i18n.Sprintf("%v each believe they hold a permit, which is more than exist", "%v 都以为自己持有许可，超出了许可总数", names(s.after.Believers(lock))), true
 }
 
 // request names the request that the store executes.
-func (s *scene) request() i18n.Text {
+func (s *incident) request() i18n.Text {
 	return i18n.Sprintf("%v's %v", "%v 的 %v", s.event.Peer, s.event.Sent().Name)
 }
 
-func (s *scene) removed(lock string) (i18n.Text, bool) {
+func (s *incident) removed(lock string) (i18n.Text, bool) {
 	before, after := s.before.Truth[lock], s.after.Truth[lock]
 	if after.Owner == s.event.Peer {
 		return i18n.Sprintf("%v takes the lock away from %v", "%v 抢走了 %v 的锁", s.request(), before.Owner), before != after
@@ -85,13 +85,13 @@ func (s *scene) removed(lock string) (i18n.Text, bool) {
 	return i18n.Sprintf("%v removes %v's lock", "%v 删掉了 %v 的锁", s.request(), before.Owner), before != after
 }
 
-func (s *scene) prolonged(lock string) (i18n.Text, bool) {
+func (s *incident) prolonged(lock string) (i18n.Text, bool) {
 	touched := slices.ContainsFunc(s.event.Changes, func(c trace.KeyChange) bool { return c.Key == lock })
 	owner := s.after.Truth[lock].Owner
 	return i18n.Sprintf("%v extends %v's lease", "%v 延长了 %v 的租约", s.request(), owner), touched && owner != ""
 }
 
-func (s *scene) neverFreed(lock string) (i18n.Text, bool) {
+func (s *incident) neverFreed(lock string) (i18n.Text, bool) {
 	owner, ok := s.after.Actor(s.after.Truth[lock].Owner)
 	if !ok || !owner.Gone() && owner.State != trace.StateDone {
 		return i18n.Text{}, false
@@ -100,7 +100,7 @@ func (s *scene) neverFreed(lock string) (i18n.Text, bool) {
 		owner.Name, lock, s.bound, s.blocked(lock)), true
 }
 
-func (s *scene) orphaned(lock string) (i18n.Text, bool) {
+func (s *incident) orphaned(lock string) (i18n.Text, bool) {
 	owner := s.after.Truth[lock].Owner
 	if owner == "" || slices.Contains(s.after.Believers(lock), owner) {
 		return i18n.Text{}, false
@@ -116,14 +116,14 @@ func (s *scene) orphaned(lock string) (i18n.Text, bool) {
 }
 
 // blocked returns a clause about the clients that wait for a lock, if any do.
-func (s *scene) blocked(lock string) i18n.Text {
+func (s *incident) blocked(lock string) i18n.Text {
 	if waiters := s.waiters(lock); len(waiters) > 0 {
 		return i18n.Sprintf(", which keeps %v waiting", "，%v 只能一直等", names(waiters))
 	}
 	return i18n.Text{}
 }
 
-func (s *scene) waiters(lock string) []string {
+func (s *incident) waiters(lock string) []string {
 	var out []string
 	for _, a := range s.before.Actors {
 		if a.Asks == lock && !a.Gone() {
@@ -133,7 +133,7 @@ func (s *scene) waiters(lock string) []string {
 	return out
 }
 
-func (s *scene) forgotten(lock string) (i18n.Text, bool) {
+func (s *incident) forgotten(lock string) (i18n.Text, bool) {
 	waiters := s.waiters(lock)
 	if len(waiters) == 0 || s.before.Truth[lock].Owner != "" {
 		return i18n.Text{}, false
@@ -149,12 +149,12 @@ func (s *scene) forgotten(lock string) (i18n.Text, bool) {
 		waiters[0], time.Duration(s.event.At-cmp.Or(since, s.event).At), lock), true
 }
 
-func (s *scene) lostPermit(lock string) (i18n.Text, bool) {
+func (s *incident) lostPermit(lock string) (i18n.Text, bool) {
 	waiters := s.waiters(lock)
 	return i18n.Sprintf("a permit that nobody holds keeps %v waiting for %v", "%v 为一个无人持有的许可等了 %v", names(waiters), s.bound), len(waiters) > 0
 }
 
-func (s *scene) overwritten(string) (i18n.Text, bool) {
+func (s *incident) overwritten(string) (i18n.Text, bool) {
 	stale := s.event.Write
 	if s.last(func(e *trace.Event) bool {
 		return slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Owner == s.event.Peer })
@@ -173,7 +173,7 @@ func (s *scene) overwritten(string) (i18n.Text, bool) {
 	return i18n.Sprintf("%v overwrites %v's newer data", "%v 覆盖了 %v 写入的新数据", s.event.Peer, newer.Peer), true
 }
 
-func (s *scene) herd(string) (i18n.Text, bool) {
+func (s *incident) herd(string) (i18n.Text, bool) {
 	other := s.last(func(e *trace.Event) bool { return e.Wake && e.Actor != s.event.Actor })
 	if other == nil {
 		return i18n.Text{}, false
@@ -182,7 +182,7 @@ func (s *scene) herd(string) (i18n.Text, bool) {
 }
 
 // last returns the latest matching event before the violation, or nil.
-func (s *scene) last(matches func(*trace.Event) bool) *trace.Event {
+func (s *incident) last(matches func(*trace.Event) bool) *trace.Event {
 	for step := s.event.Step - 1; step > 0; step-- {
 		if e := s.trace.Event(step); matches(e) {
 			return e

@@ -82,7 +82,7 @@ func (t template) start(ctx context.Context, base runner.Settings) (*Workload, e
 	case verdict != "":
 	case w.Err != nil:
 		return nil, w.Err
-	case t.calm:
+	case t.earlyOnly:
 		w.Classes = t.early
 	default:
 		w.Classes = slices.DeleteFunc(union(Classes, t.early), func(c story.Class) bool { return !w.supports(ctx, c) })

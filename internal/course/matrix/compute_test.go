@@ -50,8 +50,8 @@ func computeLock(t *testing.T, kind string) Lock {
 		t.Fatalf("the workload fails without a fault: %v, %v", r.plain.Broken(), r.plain.Err)
 	}
 	r.Tokens = first(r.plain.Outcome, func(e *trace.Event) bool { return e.Write != nil && e.Write.Token != 0 }) != nil
-	for _, f := range faults {
-		r.Cells = append(r.Cells, r.cell(story.Class(f.ID)))
+	for _, f := range columns {
+		r.Cells = append(r.Cells, r.cell(f.Name))
 	}
 	return r.Lock
 }

@@ -16,7 +16,7 @@ func Guide(lang i18n.Lang) []lessons.Question {
 	p := page{lang: lang, plain: true}
 	out := []lessons.Question{{
 		ID: GuideID, Title: Title[lang],
-		Text: fmt.Sprintf("%s\n\n```\n%s\n```\n\n%s\n\n%s", intro[lang], p.overview(), legend[lang], p.columns()),
+		Text: fmt.Sprintf("%s\n\n```\n%s\n```\n\n%s\n\n%s", intro.In(lang), p.overview(), legend.In(lang), p.columnKey()),
 	}}
 	add := func(q lessons.Question) {
 		q.ID = fmt.Sprintf("%s-%d", GuideID, len(out))
@@ -27,12 +27,12 @@ func Guide(lang i18n.Lang) []lessons.Question {
 		q := lessons.Question{Title: l.Kind, Text: l.about(lang)}
 		for i, c := range l.Cells {
 			for _, r := range c.Runs {
-				q.Answers = append(q.Answers, r.answer(faults[i].Title[lang], lang))
+				q.Answers = append(q.Answers, r.answer(columns[i].Column.Label.In(lang), lang))
 			}
 		}
 		add(q)
 	}
-	wrong := lessons.Question{Title: wrongTitle[lang], Text: wrongIntro[lang]}
+	wrong := lessons.Question{Title: wrongTitle.In(lang), Text: wrongIntro.In(lang)}
 	for _, r := range WrongKinds() {
 		wrong.Answers = append(wrong.Answers, r.answer(r.Kind, lang))
 	}
@@ -41,17 +41,14 @@ func Guide(lang i18n.Lang) []lessons.Question {
 }
 
 func (r Run) answer(label string, lang i18n.Lang) lessons.Answer {
-	return lessons.Answer{Text: label + colon[lang] + r.Sentence[lang], Lesson: r.Name}
+	return lessons.Answer{Text: label + colon.In(lang) + r.Sentence[lang], Lesson: r.Name}
 }
 
-// columns names the overview's numbered columns in one paragraph.
-func (p page) columns() string {
-	out := faultHead[p.lang] + colon[p.lang]
-	for i, f := range faults {
-		if i > 0 {
-			out += text(", ", "，")[p.lang]
-		}
-		out += fmt.Sprintf("%d %s", i+1, f.Title[p.lang])
+// columnKey names the overview's numbered columns in one paragraph.
+func (p page) columnKey() string {
+	var labels []i18n.Text
+	for _, f := range columns {
+		labels = append(labels, i18n.Sprintf("%d %v", "%d %v", f.Column.Number, f.Column.Label))
 	}
-	return out
+	return i18n.Join(colon, faultHead, i18n.Join(i18n.New(", ", "，"), labels...)).In(p.lang)
 }

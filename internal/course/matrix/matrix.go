@@ -11,13 +11,17 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// Text is plain text in every language.
-type Text map[i18n.Lang]string
+// columns lists the classes of fault from left to right.
+var columns = search.Columns()
 
-func text(en, zh string) Text { return Text{i18n.English: en, i18n.Chinese: zh} }
+// byLang converts a text for the packages that index it by language.
+func byLang(t i18n.Text) map[i18n.Lang]string {
+	return map[i18n.Lang]string{i18n.English: t.En, i18n.Chinese: t.Zh}
+}
 
 // Lock is the row of a reference lock.
 type Lock struct {
@@ -26,7 +30,7 @@ type Lock struct {
 	Params string `json:"params"`
 	// Tokens reports whether its grants carry fencing tokens.
 	Tokens bool `json:"tokens"`
-	// Cells are in the order of [Faults].
+	// Cells are in the order of [search.Columns].
 	Cells []Cell `json:"cells"`
 }
 
@@ -37,7 +41,7 @@ type Cell struct {
 	// are no runs, if the simulated store does not have this fault.
 	Tried int `json:"tried"`
 	// Runs holds a run for each broken property, and one in which fencing saves the data.
-	// If nothing breaks, its only run shows how the lock copes.
+	// If nothing breaks, its only run shows the lock recovering.
 	Runs []Run `json:"runs,omitempty"`
 	// TakeOver is the longest time from the holder's death to the waiter's grant, or 0.
 	TakeOver time.Duration `json:"take_over_ns,omitempty"`

@@ -21,9 +21,9 @@ func Page(lang i18n.Lang, link func(Run) string) string {
 // Plain returns the same page for a terminal, with aligned columns.
 func Plain(lang i18n.Lang) string { return page{lang: lang, plain: true}.String() }
 
-// Brief returns the cell's entry in the overview: a letter for each broken property, "ok"
+// brief returns the cell's entry in the overview: a letter for each broken property, "ok"
 // or "n/a". The page explains these in each language.
-func (c Cell) Brief(i18n.Lang) string {
+func (c Cell) brief() string {
 	if c.Tried == 0 {
 		return "n/a"
 	}
@@ -43,18 +43,18 @@ type page struct {
 }
 
 func (p page) String() string {
-	parts := []string{"# " + Title[p.lang], intro[p.lang], legend[p.lang], p.overview(), p.faults(), figures[p.lang], whyData[p.lang]}
+	parts := []string{"# " + Title[p.lang], intro.In(p.lang), legend.In(p.lang), p.overview(), p.faults(), figures.In(p.lang), whyData.In(p.lang)}
 	if p.link == nil {
-		parts = append(parts, howToPlay[p.lang])
+		parts = append(parts, howToPlay.In(p.lang))
 	}
 	for _, l := range Locks() {
 		parts = append(parts, "## "+l.Kind, l.about(p.lang), p.details(l))
 	}
-	return strings.Join(append(parts, "## "+wrongTitle[p.lang], wrongIntro[p.lang], p.wrong()), "\n\n") + "\n"
+	return strings.Join(append(parts, "## "+wrongTitle.In(p.lang), wrongIntro.In(p.lang), p.wrong()), "\n\n") + "\n"
 }
 
 func (l Lock) about(lang i18n.Lang) string {
-	return strings.TrimSpace(fmt.Sprintf(paramsLine[lang], l.Params) + "\n\n" + notes[l.Kind][lang])
+	return strings.TrimSpace(paramsLine.Format(lang, l.Params) + "\n\n" + notes[l.Kind].In(lang))
 }
 
 func (p page) linked(label string, r Run, broken bool) string {
@@ -68,19 +68,19 @@ func (p page) linked(label string, r Run, broken bool) string {
 }
 
 func (p page) overview() string {
-	head := []string{lockHead[p.lang]}
-	for i, f := range faults {
+	head := []string{lockHead.In(p.lang)}
+	for i, f := range columns {
 		if p.plain {
 			head = append(head, strconv.Itoa(i+1))
 		} else {
-			head = append(head, f.Title[p.lang])
+			head = append(head, f.Column.Label.In(p.lang))
 		}
 	}
 	rows := [][]string{head}
 	for _, l := range Locks() {
 		row := []string{l.Kind}
 		for _, c := range l.Cells {
-			entry := c.Brief(p.lang)
+			entry := c.brief()
 			if c.Tried > 0 {
 				entry = p.linked(entry, c.Runs[0], entry != "ok")
 			}
@@ -93,30 +93,30 @@ func (p page) overview() string {
 
 func (p page) faults() string {
 	var lines []string
-	for i, f := range faults {
+	for i, f := range columns {
 		bullet := "-"
 		if p.plain {
 			bullet = fmt.Sprintf("%2d.", i+1)
 		}
-		lines = append(lines, bullet+" "+f.Title[p.lang]+colon[p.lang]+f.About[p.lang])
+		lines = append(lines, bullet+" "+f.Column.Label.In(p.lang)+colon.In(p.lang)+f.Column.About.In(p.lang))
 	}
 	return strings.Join(lines, "\n")
 }
 
 func (p page) details(l Lock) string {
-	head := []string{faultHead[p.lang]}
+	head := []string{faultHead.In(p.lang)}
 	for _, property := range properties {
-		head = append(head, propertyHeads[property][p.lang])
+		head = append(head, propertyHeads[property].In(p.lang))
 	}
 	if p.link == nil {
-		head = append(head, runHead[p.lang])
+		head = append(head, runHead.In(p.lang))
 	}
 	rows := [][]string{head}
 	for i, c := range l.Cells {
 		if c.Tried == 0 {
 			continue
 		}
-		row := []string{faults[i].Title[p.lang]}
+		row := []string{columns[i].Column.Label.In(p.lang)}
 		for _, property := range properties {
 			row = append(row, p.answer(l, c, property))
 		}
@@ -130,26 +130,26 @@ func (p page) details(l Lock) string {
 
 func (p page) answer(l Lock, c Cell, property Property) string {
 	r, broken := c.about(property)
-	label := holds[p.lang]
+	label := holds.In(p.lang)
 	switch {
 	case property == Fenced && !l.Tokens:
-		return noTokens[p.lang]
+		return noTokens.In(p.lang)
 	case broken && r.Threshold > 0:
-		label = fmt.Sprintf(breaksFrom[p.lang], i18n.Duration(r.Threshold))
+		label = breaksFrom.Format(p.lang, r.Threshold)
 	case broken && property == Free:
-		label = no[p.lang]
+		label = no.In(p.lang)
 	case broken:
-		label = breaks[p.lang]
+		label = breaks.In(p.lang)
 	case property == Free && c.TakeOver > 0:
-		label = fmt.Sprintf(within[p.lang], i18n.Duration(c.TakeOver))
+		label = within.Format(p.lang, c.TakeOver)
 	case property == Free:
-		label = yes[p.lang]
+		label = yes.In(p.lang)
 	}
 	return p.linked(label, r, broken)
 }
 
 func (p page) wrong() string {
-	rows := [][]string{{lockHead[p.lang], brokenHead[p.lang], storyHead[p.lang]}}
+	rows := [][]string{{lockHead.In(p.lang), brokenHead.In(p.lang), storyHead.In(p.lang)}}
 	var list []string
 	for _, r := range WrongKinds() {
 		rows = append(rows, []string{p.linked(r.Kind, r, false), r.Invariant, r.Sentence[p.lang]})

@@ -31,8 +31,8 @@ type Run struct {
 	Invariant string       `json:"invariant,omitempty"`
 	Limit     search.Limit `json:"limit,omitempty"`
 	// Threshold is the length of a deviation that keeps the invariant if it is 1 ms shorter, or 0.
-	Threshold time.Duration `json:"threshold_ns,omitempty"`
-	Sentence  Text          `json:"sentence"`
+	Threshold time.Duration        `json:"threshold_ns,omitempty"`
+	Sentence  map[i18n.Lang]string `json:"sentence"`
 	// Base is the scenario file to which Deviations apply.
 	Base       string            `json:"base"`
 	Deviations []story.Deviation `json:"deviations,omitempty"`
@@ -69,9 +69,9 @@ func Load(name string) (*script.Scenario, error) {
 
 // Title names the lock and, for a cell, the fault.
 func (r Run) Title(lang i18n.Lang) string {
-	for _, f := range faults {
-		if f.ID == r.Fault {
-			return r.Kind + colon[lang] + f.Title[lang]
+	for _, f := range columns {
+		if string(f.Name) == r.Fault {
+			return r.Kind + colon.In(lang) + f.Column.Label.In(lang)
 		}
 	}
 	return r.Kind
@@ -81,9 +81,9 @@ func (r Run) Title(lang i18n.Lang) string {
 // and the notes on the lock. It may be empty.
 func (r Run) Remark(lang i18n.Lang) string {
 	if r.Limit == "" {
-		return notes[r.Kind][lang]
+		return notes[r.Kind].In(lang)
 	}
-	return strings.TrimSpace(r.Limit.Caveat(lang) + "\n\n" + notes[r.Kind][lang])
+	return strings.TrimSpace(r.Limit.Caveat(lang) + "\n\n" + notes[r.Kind].In(lang))
 }
 
 func (r Run) story() (story.Story, error) {

@@ -1,7 +1,6 @@
 package matrix
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -9,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -22,41 +20,40 @@ func told(t *testing.T, r Run, st story.Story) Run {
 		t.Fatalf("%s: %v does not strike (error: %v)", r.Name, st.Deviations, o.Err)
 	}
 	if invariant := broken(o, r.Property); invariant != "" {
-		r = withFinding(t, r, must(search.Explain(t.Context(), st, invariant))(t))
-		if r.Property == Fenced {
-			for lang, more := range text(" The resource checks tokens, but B's is no higher than A's.", "资源虽然检查令牌，但 B 的令牌并不比 A 的大。") {
-				r.Sentence[lang] = strings.NewReplacer(", using B's token", "", "拿着 B 的令牌，", "").Replace(r.Sentence[lang]) + more
-			}
+		f := must(search.Explain(t.Context(), st, invariant))(t)
+		if r = withFinding(t, r, f); r.Property == Fenced {
+			more := i18n.New(" The resource checks tokens, but B's is no higher than A's.", "资源虽然检查令牌，但 B 的令牌并不比 A 的大。")
+			r.Sentence = byLang(i18n.Of(func(lang i18n.Lang) string {
+				return strings.NewReplacer(", using B's token", "", "拿着 B 的令牌，", "").Replace(f.Sentence(lang)) + more.In(lang)
+			}))
 		}
 		return r
 	}
 	pattern, figure := coping(t, r, o)
 	r = withStory(t, r, st)
-	for lang, words := range pattern {
-		r.Sentence[lang] = fmt.Sprintf(words, o.Causes().In(lang), i18n.Duration(figure))
-	}
+	r.Sentence = byLang(pattern.With(o.Causes(), figure))
 	return r
 }
 
 // coping words a run in which the property holds.
-func coping(t *testing.T, r Run, o search.Outcome) (pattern Text, figure time.Duration) {
+func coping(t *testing.T, r Run, o search.Outcome) (pattern i18n.Text, figure time.Duration) {
 	refusal := first(o, func(e *trace.Event) bool { return e.Write != nil && !e.Write.Accepted && e.Peer == "A" })
 	grant := first(o, grantOfB)
 	switch {
 	case r.Property == Fenced && refusal != nil:
-		return text("%s, and the resource refuses A's old token at %s.", "%s，资源在 %s 时拒绝了 A 的旧令牌。"), time.Duration(refusal.At)
+		return i18n.New("%s, and the resource refuses A's old token at %s.", "%s，资源在 %s 时拒绝了 A 的旧令牌。"), time.Duration(refusal.At)
 	case r.Property != "" || len(o.Broken()) > 0 || grant == nil:
 		t.Errorf("%s: %v does not show the lock coping; it breaks %v", r.Name, o.Story.Deviations, o.Broken())
-		return nil, 0
+		return i18n.Text{}, 0
 	case takeOver(o) > 0:
-		return text("%s, and B gets the lock %s later.", "%s，B 在 %s 后拿到锁。"), takeOver(o)
+		return i18n.New("%s, and B gets the lock %s later.", "%s，B 在 %s 后拿到锁。"), takeOver(o)
 	}
-	return text("%s, and nothing breaks; B gets the lock at %s.", "%s，没有出错；B 在 %s 时拿到锁。"), time.Duration(grant.At)
+	return i18n.New("%s, and nothing breaks; B gets the lock at %s.", "%s，没有出错；B 在 %s 时拿到锁。"), time.Duration(grant.At)
 }
 
 func withStory(t *testing.T, r Run, st story.Story) Run {
 	sc := st.Base.Scenario
-	r.Base, r.Deviations, r.Sentence = string(must(sc.FormatVariant(&sc.Variants[0]))(t)), st.Deviations, Text{}
+	r.Base, r.Deviations = string(must(sc.FormatVariant(&sc.Variants[0]))(t)), st.Deviations
 	return r
 }
 
@@ -66,9 +63,7 @@ func withFinding(t *testing.T, r Run, f *search.Finding) Run {
 	if f.Threshold >= 0 {
 		r.Threshold = f.Story.Deviations[f.Threshold].Length
 	}
-	for _, lang := range lessons.Langs {
-		r.Sentence[lang] = f.Sentence(lang)
-	}
+	r.Sentence = byLang(i18n.Of(f.Sentence))
 	return r
 }
 
