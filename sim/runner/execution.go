@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
@@ -13,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// execution is the world of one run.
+// execution holds the kernel, network, stores and clients of one run.
 type execution struct {
 	*plan
 	k       *kernel.Kernel
@@ -77,14 +78,11 @@ func (x *execution) invariants() []check.Invariant {
 
 // judgedBy returns the invariants that apply to the run.
 func (x *execution) judgedBy() []check.Info {
-	wanted := map[string]bool{}
-	for _, c := range x.sc.Checks {
-		wanted[c.Text] = true
-	}
+	wanted := texts(x.sc.Checks)
 	var out []check.Info
 	harmless := x.variant.Verdict == script.DataRight // every invariant about data must confirm this
 	for _, info := range check.All() {
-		if wanted[info.Name] || len(wanted) == 0 && info.Default || harmless && info.Topic == check.Data {
+		if slices.Contains(wanted, info.Name) || len(wanted) == 0 && info.Default || harmless && info.Topic == check.Data {
 			out = append(out, info)
 		}
 	}

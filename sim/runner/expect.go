@@ -11,19 +11,19 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Status is how an expectation came out.
+// Status is the result of checking an expectation.
 type Status string
 
 // The outcomes of expectations.
 const (
 	Met    Status = "ok"
 	Failed Status = "failed"
-	// NotApplicable: the expectation does not hold, but the run has other parameters or
-	// more faults than it was written for.
+	// NotApplicable means that the expectation does not hold, but the run has other parameters or more
+	// faults than it was written for.
 	NotApplicable Status = "not applicable"
 )
 
-// Outcome is one expectation with what the run gave.
+// Outcome is an expectation with its result.
 type Outcome struct {
 	Line   int
 	Text   string
@@ -52,7 +52,7 @@ func (x *execution) judge(t *trace.Trace) []Outcome {
 		if !x.applies(e.When) {
 			continue
 		}
-		got := x.look(t, &e.Subject)
+		got := x.observe(t, &e.Subject)
 		o := Outcome{Line: e.Pos.Line, Text: e.String(), Got: got.text, Status: Met}
 		if !x.holds(got, e) {
 			o.Status = x.failure()
@@ -62,8 +62,7 @@ func (x *execution) judge(t *trace.Trace) []Outcome {
 	return out
 }
 
-// failure returns the status of an unmet expectation. The file's numbers do not bind a
-// changed run.
+// failure returns the status of an unmet expectation, which a changed run need not meet.
 func (x *execution) failure() Status {
 	if x.altered() {
 		return NotApplicable
@@ -71,15 +70,10 @@ func (x *execution) failure() Status {
 	return Failed
 }
 
-// judgeVerdict compares the broken invariants with those that the variant is
-// meant to break. An invariant broken by surprise is a failure whatever the
-// parameters are.
+// judgeVerdict compares the broken invariants with the expected ones. An unexpected violation fails
+// even in a changed run.
 func (x *execution) judgeVerdict(t *trace.Trace) Outcome {
-	broken := t.Broken()
-	var wanted []string
-	for _, w := range x.variant.Violates {
-		wanted = append(wanted, w.Text)
-	}
+	broken, wanted := t.Broken(), texts(x.variant.Violates)
 	o := Outcome{
 		Line: x.variant.Name.Pos.Line, Status: Met,
 		Text: verdict(x.variant.Verdict, wanted), Got: verdict(x.variant.Verdict, broken),
@@ -146,7 +140,7 @@ func list(names []string) observed {
 	return observed{text: strings.Join(names, ", "), words: names}
 }
 
-// holds compares what was seen with what was expected.
+// holds reports whether an observed value meets an expectation.
 func (p *plan) holds(got observed, e *script.Expect) bool {
 	var wantWords []string
 	var wantNumbers []int64

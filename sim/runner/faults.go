@@ -2,156 +2,77 @@ package runner
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// scheduleFaults schedules the faults that strike at a time. A fault that its
-// target cannot suffer is an error of the scenario.
-func (x *execution) scheduleFaults() error {
-	var errs script.Errors
-	for _, f := range x.faults {
-		if f.Place != nil {
-			continue
-		}
-		if why := x.schedule(f); why != "" {
-			errs = append(errs, script.Error{File: f.file, Pos: f.Kind.Pos, Msg: why})
-		}
-	}
-	if len(errs) > 0 {
-		return errs
-	}
-	return nil
+// effect is the meaning of a kind of fault: one function for each target that its syntax in
+// sim/script/faults.go allows. A fault without a time or a place applies from the start.
+type effect struct {
+	// message gives the action of a fault at a place.
+	message func(*plan, *fault) network.Action
+	client  func(*execution, *fault, *kernel.Process)
+	// node returns the action, or nil if the node does not support it.
+	node func(*execution, *fault, stage.Node) func()
+	// check, unless nil, rejects a fault before the run begins.
+	check func(*execution, *fault) error
+
+	cuts, oneWay bool // it separates two sides, perhaps in one direction only
+	whileDown    bool // it also affects a dead node
+	endsPause    bool // it ends the node's pause
+	command      bool // the server has to execute it, so it waits for the end of a pause
 }
 
-// schedule arranges for f to strike at its time. It returns the reason if that is
-// impossible.
-func (x *execution) schedule(f *fault) string {
-	if len(f.Sides[0]) > 0 {
-		x.announcePartition(f)
-		return ""
-	}
-	if f.Kind.Text == "drift" && x.rate(f) > maxRate {
-		return fmt.Sprintf("a clock cannot gain %v every %v: at most as much again", x.optional(f.By), x.optional(f.Every))
-	}
-	name := f.Target.Text
-	if n := x.stage.Node(name); n != nil {
-		return x.scheduleNode(f, n)
-	}
-	return x.scheduleClient(f, name)
+// effects holds the meaning of each kind of fault.
+var effects = map[string]effect{
+	"crash": {
+		message: always(network.Crash{}),
+		client:  func(x *execution, _ *fault, c *kernel.Process) { x.net.CrashProcess(c) },
+	},
+	"pause": {
+		message: func(p *plan, f *fault) network.Action { return network.Pause{For: p.optional(f.For)} },
+		client:  func(x *execution, f *fault, c *kernel.Process) { x.net.PauseProcess(c, x.optional(f.For)) },
+		node:    (*execution).pauseNode,
+	},
+	"drop":       {message: always(network.Drop{})},
+	"delay":      {message: func(p *plan, f *fault) network.Action { return network.Delay{By: p.optional(f.By)} }},
+	"hold":       {message: func(p *plan, f *fault) network.Action { return network.Hold{Until: p.optional(f.Until)} }},
+	"break":      {message: always(network.Break{})},
+	"duplicate":  {message: always(network.Duplicate{})},
+	"disconnect": {client: func(x *execution, _ *fault, c *kernel.Process) { x.net.Disconnect(c.Name()) }},
+	"vanish": {
+		client:    func(x *execution, _ *fault, c *kernel.Process) { x.net.LoseHost(c) },
+		node:      onNode(func(_ *execution, _ *fault, n interface{ Vanish() }) { n.Vanish() }),
+		whileDown: true, endsPause: true,
+	},
+	"expire":  {client: (*execution).expire, check: (*execution).checkExpire},
+	"kill":    {node: onNode(func(_ *execution, _ *fault, n killable) { n.Kill() }), endsPause: true},
+	"restart": {node: onNode((*execution).restart), check: (*execution).checkRestart, whileDown: true, endsPause: true},
+	"save":    {node: onNode(func(_ *execution, _ *fault, n interface{ Save() }) { n.Save() }), command: true},
+	"remove":  {node: onNode(func(x *execution, f *fault, n remover) { n.Remove(x.stage.Stored(f.Key.Text)) }), command: true},
+	"flush":   {node: onNode(func(_ *execution, _ *fault, n interface{ Flush() }) { n.Flush() }), command: true},
+	"offset": {
+		client: func(x *execution, f *fault, c *kernel.Process) { c.SetOffset(x.optional(f.By)) },
+		node:   onNode(func(x *execution, f *fault, n clocked) { n.SetOffset(x.optional(f.By)) }),
+	},
+	"jump":     clockJump(1),
+	"set-back": clockJump(-1),
+	"drift": {
+		client: func(x *execution, f *fault, c *kernel.Process) { c.SetDrift(x.rate(f)) },
+		node:   onNode(func(x *execution, f *fault, n interface{ SetDrift(float64) }) { n.SetDrift(x.rate(f)) }),
+		check:  (*execution).checkDrift,
+	},
+	"partition": {cuts: true},
+	"block":     {cuts: true, oneWay: true},
 }
 
-// at calls do at the time of f.
-func (x *execution) at(f *fault, do func()) { x.strike(f, f.At, do) }
-
-func (x *execution) scheduleClient(f *fault, name string) string {
-	proc := x.stage.Client(name).Proc
-	switch f.Kind.Text {
-	case "crash":
-		x.at(f, func() { x.net.CrashProcess(proc) })
-	case "vanish":
-		x.at(f, func() { x.net.LoseHost(proc) })
-	case "pause":
-		x.at(f, func() { x.net.PauseProcess(proc, x.optional(f.For)) })
-	case "disconnect":
-		x.at(f, func() { x.net.Disconnect(name) })
-	case "expire":
-		keepers := x.sessionKeepers()
-		if len(keepers) == 0 {
-			return fmt.Sprintf("%s cannot suffer the fault %q: %s", name, f.Kind.Text, x.insteadOfExpire(f))
-		}
-		x.at(f, func() { x.net.AtServer(x.nodes[0], func() { expire(keepers, name) }) })
-	case "offset":
-		proc.SetOffset(x.optional(f.By))
-	case "drift":
-		proc.SetDrift(x.rate(f))
-	case "jump", "set-back":
-		// A client only sees its wall clock jump: Go measures durations and
-		// deadlines on the monotonic clock, which does not.
-		x.at(f, func() {
-			if proc.Dead() {
-				return
-			}
-			proc.JumpWall(x.by(f))
-			x.rec.Add(trace.Event{Actor: name, Kind: trace.KindFault, Fact: trace.ClockJump(x.by(f))})
-		})
-	}
-	return ""
-}
-
-// sessionKeepers returns the nodes that keep sessions.
-func (x *execution) sessionKeepers() []sessionKeeper {
-	var out []sessionKeeper
-	for _, name := range x.nodes {
-		if s, ok := x.stage.Node(name).(sessionKeeper); ok {
-			out = append(out, s)
-		}
-	}
-	return out
-}
-
-// insteadOfExpire names the fault that takes a lock away where no session can expire.
-func (x *execution) insteadOfExpire(f *fault) string {
-	kind, at := x.params["kind"], f.At.Text
-	if x.store == "" {
-		return fmt.Sprintf("a lock of kind=%s has no session", kind)
-	}
-	if _, ok := x.stage.Node(x.nodes[0]).(remover); ok {
-		return fmt.Sprintf(`a lock of kind=%s has no session; "remove %s from %s at %s" takes it away`, kind, x.sc.Lock(), x.nodes[0], at)
-	}
-	return fmt.Sprintf(`a lock of kind=%s lasts as long as its connection; "disconnect %s at %s" ends that`, kind, f.Target.Text, at)
-}
-
-// expire ends the session of a client at the first node that has one.
-func expire(keepers []sessionKeeper, client string) {
-	for _, s := range keepers {
-		if s.ExpireSession(client) {
-			return
-		}
-	}
-}
-
-// by returns the size of a clock jump, negative if backwards.
-func (x *execution) by(f *fault) time.Duration {
-	if f.Kind.Text == "set-back" {
-		return -x.optional(f.By)
-	}
-	return x.optional(f.By)
-}
-
-// maxRate is the most that a clock may gain per second, in seconds. A much faster
-// clock would have timers due at nearly every nanosecond.
-const maxRate = 1
-
-// rate returns the seconds that a clock gains per second. A gain in no time is +Inf.
-func (x *execution) rate(f *fault) float64 {
-	by, every := x.optional(f.By), x.optional(f.Every)
-	if by == 0 {
-		return 0
-	}
-	return float64(by) / float64(every)
-}
-
-// nodeFaults holds the faults of nodes by kind. Each returns its effect, or nil if the
-// node cannot suffer it.
-var nodeFaults = map[string]func(x *execution, f *fault, n stage.Node) func(){
-	"offset":   onNode(func(x *execution, f *fault, n clocked) { n.SetOffset(x.optional(f.By)) }),
-	"jump":     onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.by(f)) }),
-	"set-back": onNode(func(x *execution, f *fault, n clocked) { n.Jump(x.by(f)) }),
-	"drift":    onNode(func(x *execution, f *fault, n drifting) { n.SetDrift(x.rate(f)) }),
-	"pause":    (*execution).pause,
-	"kill":     onNode(func(_ *execution, _ *fault, n killable) { n.Kill() }),
-	"restart":  onNode((*execution).restart),
-	"vanish":   onNode(func(_ *execution, _ *fault, n vanishing) { n.Vanish() }),
-	"remove":   onNode(func(x *execution, f *fault, n remover) { n.Remove(x.stage.Stored(f.Key.Text)) }),
-	"flush":    onNode(func(_ *execution, _ *fault, n flusher) { n.Flush() }),
-	"save":     onNode(func(_ *execution, _ *fault, n saver) { n.Save() }),
+func always(a network.Action) func(*plan, *fault) network.Action {
+	return func(*plan, *fault) network.Action { return a }
 }
 
 // onNode defines a fault for the nodes that implement T.
@@ -165,67 +86,37 @@ func onNode[T any](do func(*execution, *fault, T)) func(*execution, *fault, stag
 	}
 }
 
-func (x *execution) scheduleNode(f *fault, n stage.Node) string {
-	if k, ok := n.(killable); ok && f.Kind.Text == "restart" {
-		if err := k.StartsFrom(f.State); err != nil {
-			return err.Error()
-		}
-	}
-	do := nodeFaults[f.Kind.Text](x, f, n)
-	switch {
-	case do == nil:
-		return fmt.Sprintf("%s cannot suffer the fault %q, only: %s", n.Name(), f.Kind.Text, strings.Join(x.suffers(n), ", "))
-	case f.At == nil: // from the beginning
-		do()
-	default:
-		x.at(f, func() { x.strikeNode(f.Kind.Text, n.Name(), do) })
-	}
-	return ""
+// clocked is a node with a clock of its own.
+type clocked interface {
+	SetOffset(time.Duration)
+	Jump(time.Duration) // forwards or backwards
 }
 
-// Faults differ in what they do to a node that is dead or paused.
-var (
-	whileDown   = []string{"restart", "vanish", "jump", "set-back"} // also affect a dead node
-	endsPause   = []string{"kill", "restart", "vanish"}
-	awaitsPause = []string{"flush", "remove", "save"} // commands, which the server has to execute
-)
-
-// strikeNode applies a fault of some kind according to the node's state.
-func (x *execution) strikeNode(kind, node string, do func()) {
-	ifAlive := func() {
-		if !x.rec.World().Gone(node) || slices.Contains(whileDown, kind) {
-			do()
-		}
-	}
-	if proc := x.stage.Pausable(node); proc != nil && slices.Contains(endsPause, kind) {
-		proc.EndPause()
-	}
-	if slices.Contains(awaitsPause, kind) {
-		x.net.AtServer(node, ifAlive)
-	} else {
-		ifAlive()
-	}
+// killable is a node that can be killed and started again.
+type killable interface {
+	Kill()
+	// StartsFrom returns an error if the store or a parameter rules out starting from the state.
+	StartsFrom(state string) error
+	// Restart starts the node empty, from its last snapshot, or from its log.
+	Restart(state string) error
 }
 
-// pause returns the effect of pausing a node, or nil if it cannot be paused.
-func (x *execution) pause(f *fault, n stage.Node) func() {
+// remover is a node that can delete a lock without telling its holder.
+type remover interface{ Remove(lock string) }
+
+// sessionKeeper is a node at which clients have sessions.
+type sessionKeeper interface {
+	// ExpireSession ends the client's session as a timeout would. It reports whether there was one.
+	ExpireSession(client string) bool
+}
+
+// pauseNode returns the action that pauses a node, or nil if it cannot be paused.
+func (x *execution) pauseNode(f *fault, n stage.Node) func() {
 	proc := x.stage.Pausable(n.Name())
 	if proc == nil {
 		return nil
 	}
 	return func() { x.net.PauseServer(proc, x.optional(f.For)) }
-}
-
-// suffers lists the faults that a node can suffer. All can be cut off.
-func (x *execution) suffers(n stage.Node) []string {
-	out := []string{"block", "partition"}
-	for kind, prepare := range nodeFaults {
-		if prepare(x, nil, n) != nil {
-			out = append(out, kind)
-		}
-	}
-	slices.Sort(out)
-	return out
 }
 
 // restart starts a node again. A failure ends the run.
@@ -235,26 +126,69 @@ func (x *execution) restart(f *fault, k killable) {
 	}
 }
 
-func (x *execution) announcePartition(f *fault) {
-	side := func(i int) trace.Fact {
-		var names []string
-		for _, w := range f.Sides[i] {
-			names = append(names, w.Text)
+func (x *execution) checkRestart(f *fault) error {
+	if k, ok := x.stage.Node(f.Target.Text).(killable); ok {
+		return k.StartsFrom(f.State)
+	}
+	return nil
+}
+
+// expire ends the client's session at the first node that has one.
+func (x *execution) expire(_ *fault, c *kernel.Process) {
+	x.net.AtServer(x.nodes[0], func() {
+		for _, name := range x.nodes {
+			if s, ok := x.stage.Node(name).(sessionKeeper); ok && s.ExpireSession(c.Name()) {
+				return
+			}
 		}
-		return trace.List(names)
-	}
-	from, until := trace.NewFact("partition", side(1)), trace.NewFact("heal", side(1))
-	if f.Kind.Text == "block" {
-		from = trace.NewFact("block", side(1))
-	}
-	actor := f.Sides[0][0].Text
-	if len(f.Sides[0]) > 1 {
-		actor, from, until = "", trace.NewFact("group-partition", side(0), side(1)), trace.NewFact("group-heal", side(0), side(1))
-	}
-	x.strike(f, f.From, func() {
-		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Fact: from})
 	})
-	x.k.At(kernel.Time(x.optional(f.Until)), func() {
-		x.rec.Add(trace.Event{Actor: actor, Kind: trace.KindFault, Fact: until})
-	})
+}
+
+// checkExpire rejects a store without sessions, and names the fault that takes its lock away.
+func (x *execution) checkExpire(f *fault) error {
+	why := "has no session"
+	if x.store != "" {
+		switch x.stage.Node(x.nodes[0]).(type) {
+		case sessionKeeper:
+			return nil
+		case remover:
+			why += fmt.Sprintf(`; "remove %s from %s at %s" takes it away`, x.sc.Lock(), x.nodes[0], f.At.Text)
+		default:
+			why = fmt.Sprintf(`lasts as long as its connection; "disconnect %s at %s" ends that`, f.Target.Text, f.At.Text)
+		}
+	}
+	return fmt.Errorf("%s cannot suffer the fault %q: a lock of kind=%s %s", f.Target.Text, f.Kind.Text, x.params["kind"], why)
+}
+
+// clockJump moves a clock forwards (direction 1) or backwards (-1). On a client only the wall
+// clock moves: Go measures durations and deadlines on the monotonic clock.
+func clockJump(direction time.Duration) effect {
+	return effect{
+		client: func(x *execution, f *fault, c *kernel.Process) {
+			if by := direction * x.optional(f.By); !c.Dead() {
+				c.JumpWall(by)
+				x.rec.Add(trace.Event{Actor: c.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(by)})
+			}
+		},
+		node:      onNode(func(x *execution, f *fault, n clocked) { n.Jump(direction * x.optional(f.By)) }),
+		whileDown: true,
+	}
+}
+
+// rate returns the seconds that a clock gains per second. A gain in no time is +Inf.
+func (x *execution) rate(f *fault) float64 {
+	by, every := x.optional(f.By), x.optional(f.Every)
+	if by == 0 {
+		return 0
+	}
+	return float64(by) / float64(every)
+}
+
+// checkDrift rejects a clock of more than double speed, which would have timers due at nearly
+// every nanosecond.
+func (x *execution) checkDrift(f *fault) error {
+	if x.rate(f) > 1 {
+		return fmt.Errorf("a clock cannot gain %v every %v: at most as much again", x.optional(f.By), x.optional(f.Every))
+	}
+	return nil
 }

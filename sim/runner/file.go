@@ -9,9 +9,9 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// File returns a scenario file with one variant that gives the same run and passes
-// verification. To that end it makes the run: the verdict names the invariants that broke,
-// and faults, marks and expectations that the run does not bear out are left out.
+// File returns a scenario file with one variant that gives the same run and passes verification. It
+// runs the settings, names the broken invariants in the verdict, and leaves out the faults, marks and
+// expectations that the run does not confirm.
 //
 // The language has no words for Seed and Limits; a seed other than 0 is noted in a comment.
 // The errors are those of [Settings.Run] and of script.Scenario.FormatVariant.
@@ -80,7 +80,7 @@ func (x *execution) reachedMarks(t *trace.Trace) []script.Mark {
 func (x *execution) metExpects(t *trace.Trace) []script.Expect {
 	var out []script.Expect
 	for _, e := range x.sc.Expects {
-		if x.applies(e.When) && x.observable(t, &e.Subject) && x.holds(x.look(t, &e.Subject), &e) {
+		if x.applies(e.When) && x.observable(t, &e.Subject) && x.holds(x.observe(t, &e.Subject), &e) {
 			out = append(out, e)
 		}
 	}
@@ -88,7 +88,7 @@ func (x *execution) metExpects(t *trace.Trace) []script.Expect {
 		return out
 	}
 	owner := script.Subject{Name: "owner"}
-	return []script.Expect{{Subject: owner, Op: "=", Want: []script.Value{{Text: x.look(t, &owner).text}}}}
+	return []script.Expect{{Subject: owner, Op: "=", Want: []script.Value{{Text: x.observe(t, &owner).text}}}}
 }
 
 // observable reports whether the run has the subject's client and reaches its instant.

@@ -27,14 +27,14 @@ func (x *execution) marks(t *trace.Trace) iter.Seq2[script.Mark, trace.Mark] {
 	}
 }
 
-// unmarked reports marks whose instant or step does not occur in the run.
-func (x *execution) unmarked(t *trace.Trace) (errs script.Errors) {
+// strayMarks reports marks whose instant or step does not occur in the run.
+func (x *execution) strayMarks(t *trace.Trace) (errs script.Errors) {
 	for m, at := range x.marks(t) {
 		switch {
 		case at.At > t.Header().End:
 			errs = append(errs, x.neverReaches(t, x.sc.File, *m.At))
 		case lacksStep(t, at):
-			errs = append(errs, script.Error{File: x.sc.File, Pos: m.On.Pos, Msg: x.explainUnmarked(t, at)})
+			errs = append(errs, script.Error{File: x.sc.File, Pos: m.On.Pos, Msg: x.explainStray(t, at)})
 		}
 	}
 	return errs
@@ -52,7 +52,7 @@ func (x *execution) outdated(t *trace.Trace) bool {
 	return g != nil && !slices.Equal(g.Lines, Golden(t))
 }
 
-func (x *execution) explainUnmarked(t *trace.Trace, m trace.Mark) string {
+func (x *execution) explainStray(t *trace.Trace, m trace.Mark) string {
 	step := "no step"
 	if m.Says != "" {
 		step += fmt.Sprintf(" with %q", m.Says)

@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Measured is one measure of a scenario as it came out in a run.
+// Measured is the value of a measure in one run.
 type Measured struct {
 	Name string
 	// Value is the number or words as expectations show them, or empty where the
@@ -37,11 +37,11 @@ func (x *execution) measure(t *trace.Trace) []Measured {
 }
 
 func (x *execution) difference(t *trace.Trace, m *script.Measure) string {
-	got := x.look(t, &m.Subject)
+	got := x.observe(t, &m.Subject)
 	var less int64
 	switch {
 	case m.Less != nil:
-		other := x.look(t, m.Less)
+		other := x.observe(t, m.Less)
 		if len(other.numbers) != 1 {
 			return other.text
 		}
@@ -57,11 +57,11 @@ func (x *execution) difference(t *trace.Trace, m *script.Measure) string {
 	if !got.timed {
 		return number(got.numbers[0] - less).text
 	}
-	// What compares variants is easier to read without nanoseconds.
+	// Nanoseconds would clutter the table of variants.
 	return trace.Instant(int64(time.Duration(got.numbers[0] - less).Round(time.Millisecond)))
 }
 
-// Measure is the value of a measure, or a dash where there is none.
+// Measure returns the value of a measure, or a dash if the variant has none.
 func (r *Result) Measure(name string) string {
 	for _, m := range r.Measures {
 		if m.Name == name && m.Value != "" {
@@ -69,4 +69,17 @@ func (r *Result) Measure(name string) string {
 		}
 	}
 	return "–"
+}
+
+// answers returns the values that the variant's questions ask for, by mark.
+func (x *execution) answers(t *trace.Trace) map[string]string {
+	out := map[string]string{}
+	for _, a := range x.sc.AsksOf(x.variant.Name.Text) {
+		for _, m := range t.Marks() {
+			if m.Name == a.Mark.Text && !lacksStep(t, m) && x.observable(t, &a.Subject) {
+				out[m.Name] = x.observe(t, &a.Subject).text
+			}
+		}
+	}
+	return out
 }

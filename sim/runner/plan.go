@@ -66,7 +66,7 @@ func newPlan(s Settings) (*plan, error) {
 	if err := cmp.Or(p.chooseOwn(), p.collectFaults()); err != nil {
 		return nil, err
 	}
-	p.setup = p.describe()
+	p.setup = p.stageSetup()
 	p.dataNode = p.setup.DataStore()
 	if err := p.checkTargets(); err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (p *plan) checkTargets() error {
 	for _, f := range p.faults {
 		for _, w := range f.Actors() {
 			if !slices.Contains(p.nodes, w.Text) && w.Text != p.dataNode && !p.hasClient(w.Text) {
-				missing(f.file, w.Pos, w.Text+p.whyNot())
+				missing(f.file, w.Pos, w.Text+p.storeHint())
 			}
 		}
 	}
@@ -114,12 +114,9 @@ func (p *plan) checkTargets() error {
 		}
 	}
 	if p.store == "" {
-		p.checkKeys(func(pos script.Pos, what string) { missing(p.sc.File, pos, what+p.whyNot()) })
+		p.checkKeys(func(pos script.Pos, what string) { missing(p.sc.File, pos, what+p.storeHint()) })
 	}
-	if len(errs) == 0 {
-		return nil
-	}
-	return errs
+	return orNil(errs)
 }
 
 func (p *plan) hasClient(name string) bool {
@@ -164,8 +161,8 @@ func (p *plan) subjects() []*script.Subject {
 	return out
 }
 
-// whyNot explains why a node is missing.
-func (p *plan) whyNot() string {
+// storeHint explains why a node is missing.
+func (p *plan) storeHint() string {
 	if p.store == "" {
 		return ": its lock does not live in a store"
 	}
@@ -251,4 +248,19 @@ func (p *plan) integer(v script.Value) int64 {
 // applies reports whether something with this condition is part of the variant.
 func (p *plan) applies(when []script.Word) bool {
 	return len(when) == 0 || slices.ContainsFunc(when, func(w script.Word) bool { return w.Text == p.variant.Name.Text })
+}
+
+func texts(words []script.Word) (out []string) {
+	for _, w := range words {
+		out = append(out, w.Text)
+	}
+	return out
+}
+
+// orNil returns errs, or a nil error if it is empty.
+func orNil(errs script.Errors) error {
+	if len(errs) == 0 {
+		return nil
+	}
+	return errs
 }

@@ -34,8 +34,7 @@ type Result struct {
 	Scenario *script.Scenario
 	Variant  string
 	Trace    *trace.Trace
-	// Expects are the hand-written expectations that apply to the variant, the
-	// verdict of its own line first, if it has one.
+	// Expects holds the expectations that apply to the variant, starting with its verdict if it has one.
 	Expects []Outcome
 	// Measures holds the scenario's measures in order. Those that do not apply to the
 	// variant have empty values.
@@ -89,12 +88,7 @@ func Run(ctx context.Context, sc *script.Scenario, variant string, opts Options)
 	if err != nil {
 		return nil, err
 	}
-	return s.execute(ctx, func(x *execution, _ *trace.Trace) error {
-		if errs := x.unreached(); len(errs) > 0 {
-			return errs
-		}
-		return nil
-	})
+	return s.execute(ctx, func(x *execution, _ *trace.Trace) error { return orNil(x.unreached()) })
 }
 
 // result runs the variant and judges it.
@@ -104,12 +98,12 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 		return nil, errs
 	}
 	if err != nil {
-		return nil, x.failed(err)
+		return nil, x.withPosition(err)
 	}
 	missed := slices.Concat(x.unreached(), x.lateFaults(t))
 	var errs, stray script.Errors
 	if !x.altered() { // a changed run may take another course
-		errs, stray = slices.Concat(missed, x.lateSubjects(t)), x.unmarked(t)
+		errs, stray = slices.Concat(missed, x.lateSubjects(t)), x.strayMarks(t)
 	}
 	if len(stray) > 0 && !x.outdated(t) {
 		errs = append(errs, stray...)
@@ -124,8 +118,8 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 	}, nil
 }
 
-// failed adds the position of the variant's line to an error that has none.
-func (p *plan) failed(err error) error {
+// withPosition adds the position of the variant's line to an error that has none.
+func (p *plan) withPosition(err error) error {
 	if known := (script.Errors{}); errors.As(err, &known) {
 		return err
 	}

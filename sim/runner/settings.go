@@ -58,7 +58,7 @@ func (s Settings) execute(ctx context.Context, inspect func(*execution, *trace.T
 	}
 	x, err := newExecution(p)
 	if err != nil {
-		return nil, p.failed(err)
+		return nil, p.withPosition(err)
 	}
 	r, err := x.result(ctx)
 	if err == nil {
@@ -66,7 +66,7 @@ func (s Settings) execute(ctx context.Context, inspect func(*execution, *trace.T
 	}
 	x.close()
 	if stalled := x.k.Stalled(); stalled != nil {
-		return nil, p.failed(stalled)
+		return nil, p.withPosition(stalled)
 	}
 	if err != nil {
 		return nil, err

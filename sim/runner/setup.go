@@ -1,18 +1,17 @@
 package runner
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// describe returns the plan as the stage takes it, with all parameters resolved.
-func (p *plan) describe() stage.Setup {
-	s := stage.Setup{Store: p.store, Nodes: p.nodes, Params: p.params, Own: p.own, Locks: p.sc.LocksOf(p.members)}
-	for _, w := range p.sc.Stores {
-		s.Stores = append(s.Stores, w.Text)
-	}
+// stageSetup returns the plan as the stage takes it, with all parameters resolved.
+func (p *plan) stageSetup() stage.Setup {
+	s := stage.Setup{Store: p.store, Stores: texts(p.sc.Stores), Nodes: p.nodes, Params: p.params, Own: p.own, Locks: p.sc.LocksOf(p.members)}
 	for _, r := range p.sc.Resources {
 		s.Resources = append(s.Resources, stage.Resource{Name: r.Name.Text, Initial: p.integer(r.Initial)})
 	}
@@ -33,7 +32,7 @@ func (p *plan) describe() stage.Setup {
 func (p *plan) resolve(s script.Step) stage.Step {
 	out := stage.Step{
 		Verb: stage.FindVerb(s.Verb.Text), Options: map[string]string{}, After: p.optional(s.After),
-		Line: s.Verb.Pos.Line, Col: s.Verb.Pos.Col,
+		Flags: texts(s.Flags), Line: s.Verb.Pos.Line, Col: s.Verb.Pos.Col,
 	}
 	if s.At != nil {
 		out.At = new(p.duration(*s.At))
@@ -52,9 +51,24 @@ func (p *plan) resolve(s script.Step) stage.Step {
 			out.Options[o.Name.Text] = o.Value.Text
 		}
 	}
-	for _, f := range s.Flags {
-		out.Flags = append(out.Flags, f.Text)
-	}
 	out.Text = shown.String()
 	return out
+}
+
+// chooseOwn sets p.own for a variant with kind=own, or reports why the settings' lock does not fit.
+func (p *plan) chooseOwn() error {
+	if p.params["kind"] != ownlock.Kind {
+		return nil
+	}
+	file := script.Printable(p.sc.File)
+	if p.own = p.settings.Lock; p.own == nil {
+		return &UsageError{file + ": kind=own needs the Go code of its lock: run the test that saved this file, or play the .json file beside it"}
+	}
+	if err := p.own.Check(); err != nil {
+		return &UsageError{err.Error()}
+	}
+	if p.own.Store != p.store {
+		return &UsageError{fmt.Sprintf("%s runs on %s, but the lock lives in %s", file, p.store, p.own.Store)}
+	}
+	return nil
 }

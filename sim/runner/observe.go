@@ -4,21 +4,22 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// look returns the value of a subject in a run.
-func (x *execution) look(t *trace.Trace, s *script.Subject) observed {
+// observe returns the value of a subject in a run.
+func (x *execution) observe(t *trace.Trace, s *script.Subject) observed {
 	switch s.Name {
 	case "step":
-		return x.lookAtStep(t, s)
+		return x.observeStep(t, s)
 	case "sends":
-		return x.lookAtSends(t, s)
+		return x.observeSends(t, s)
 	case "token":
-		return x.lookAtToken(s)
+		return x.observeToken(s)
 	case "wakeups":
 		return x.count(t, s, func(e *trace.Event) bool { return e.Kind == trace.KindReceive && e.Wake })
 	case "requests":
@@ -38,16 +39,13 @@ func (x *execution) look(t *trace.Trace, s *script.Subject) observed {
 	case "waiting":
 		return number(int64(len(w.Waiters())))
 	case "owner":
-		if o := w.Truth[x.sc.Lock()].Owner; o != "" {
-			return word(o)
-		}
-		return word("none")
+		return word(cmp.Or(w.Truth[x.sc.Lock()].Owner, "none"))
 	case "believers":
 		return list(w.Believers(x.sc.Lock()))
 	case "value":
-		return x.lookAtValue(&w, s.Arg)
+		return x.observeValue(&w, s.Arg)
 	case "ttl":
-		return x.lookAtTTL(&w, s.At)
+		return x.observeTTL(&w, s.At)
 	}
 	panic(fmt.Sprintf("unchecked subject %q", s.Name))
 }
@@ -86,7 +84,7 @@ func (x *execution) world(t *trace.Trace, at *script.Value) trace.World {
 	return t.At(t.StepBefore(int64(x.duration(*at))))
 }
 
-func (x *execution) lookAtValue(w *trace.World, name string) observed {
+func (x *execution) observeValue(w *trace.World, name string) observed {
 	where := name
 	if !x.stage.OwnResources() {
 		where = cmp.Or(x.dataNode, x.store)
@@ -94,8 +92,8 @@ func (x *execution) lookAtValue(w *trace.World, name string) observed {
 	return word(w.Keys[trace.KeyID{Store: where, Key: name}].Value)
 }
 
-// lookAtTTL returns the lock's remaining time to live at an instant.
-func (x *execution) lookAtTTL(w *trace.World, at *script.Value) observed {
+// observeTTL returns the lock's remaining time to live at an instant.
+func (x *execution) observeTTL(w *trace.World, at *script.Value) observed {
 	k, exists := w.Keys[trace.KeyID{Store: x.nodes[0], Key: x.sc.Lock()}]
 	switch {
 	case !exists:
@@ -108,28 +106,25 @@ func (x *execution) lookAtTTL(w *trace.World, at *script.Value) observed {
 	return instant(k.Expires - int64(x.duration(*at)))
 }
 
-// step returns the result of the subject's step, or nil if the client did not reach
-// it.
-func (x *execution) step(s *script.Subject) *stage.StepResult {
-	seen := 0
-	for _, c := range x.stage.Clients {
-		if c.Name != s.Actor {
+// nthResult returns the client's Nth matching step, or nil if it did not get that far.
+func (x *execution) nthResult(s *script.Subject, matches func(*stage.StepResult) bool) *stage.StepResult {
+	c, seen := x.stage.Client(s.Actor), 0
+	if c == nil {
+		return nil
+	}
+	for _, r := range c.Results {
+		if !matches(r) {
 			continue
 		}
-		for _, r := range c.Results {
-			if r.Verb != s.Verb {
-				continue
-			}
-			if seen++; seen == s.Nth {
-				return r
-			}
+		if seen++; seen == s.Nth {
+			return r
 		}
 	}
 	return nil
 }
 
-func (x *execution) lookAtStep(t *trace.Trace, s *script.Subject) observed {
-	r := x.step(s)
+func (x *execution) observeStep(t *trace.Trace, s *script.Subject) observed {
+	r := x.nthResult(s, func(r *stage.StepResult) bool { return r.Verb == s.Verb })
 	if r == nil {
 		return word("waiting") // an earlier step has not ended
 	}
@@ -155,11 +150,7 @@ func (x *execution) lookAtStep(t *trace.Trace, s *script.Subject) observed {
 // reply returns the last reply that the client received during a step. A PUBLISH only
 // tells waiters what an earlier command has decided, so its reply does not count.
 func reply(t *trace.Trace, actor string, r *stage.StepResult) string {
-	last := r.Last
-	if last == 0 {
-		last = t.Len()
-	}
-	for i := last; i >= r.First; i-- {
+	for i := cmp.Or(r.Last, t.Len()); i >= r.First; i-- {
 		if e := t.Event(i); e.Actor == actor && e.Kind == trace.KindReceive && e.Reply != "" && e.Sent().Name != "PUBLISH" {
 			return e.Reply
 		}
@@ -167,7 +158,7 @@ func reply(t *trace.Trace, actor string, r *stage.StepResult) string {
 	return "none"
 }
 
-func (x *execution) lookAtSends(t *trace.Trace, s *script.Subject) observed {
+func (x *execution) observeSends(t *trace.Trace, s *script.Subject) observed {
 	var at []int64
 	answer, wanted := "none", x.command(s.Arg)
 	for i := 1; i <= t.Len(); i++ {
@@ -191,20 +182,48 @@ func (x *execution) lookAtSends(t *trace.Trace, s *script.Subject) observed {
 	return number(int64(len(at)))
 }
 
-func (x *execution) lookAtToken(s *script.Subject) observed {
-	seen := 0
-	for _, c := range x.stage.Clients {
-		for _, r := range c.Results {
-			if c.Name != s.Actor || r.Lease == nil {
-				continue
-			}
-			if seen++; seen == s.Nth {
-				if token, ok := r.Lease.Token(); ok {
-					return number(int64(token))
-				}
-				return word("none")
-			}
+func (x *execution) observeToken(s *script.Subject) observed {
+	if r := x.nthResult(s, func(r *stage.StepResult) bool { return r.Lease != nil }); r != nil {
+		if token, ok := r.Lease.Token(); ok {
+			return number(int64(token))
 		}
 	}
 	return word("none")
+}
+
+// handOff returns the mean time from one owner's end to the next one's start in the store, rounded to
+// 0.1 ms. Only hand-offs to a waiting client count. In a queue the next client owns the lock at once,
+// which counts as 0.
+func (x *execution) handOff(t *trace.Trace, s *script.Subject) observed {
+	from, to := x.span(t, s)
+	var free, sum, n int64
+	waited := false
+	first := max(t.StepAt(from), 1)
+	before := t.At(first - 1)
+	owner := before.Truth[x.sc.Lock()].Owner
+	for i := first; i <= t.Len(); i++ {
+		e := t.Event(i)
+		if e.At >= to {
+			break
+		}
+		for _, truth := range e.Truths {
+			if truth.Lock != x.sc.Lock() || e.At < from {
+				continue
+			}
+			switch {
+			case truth.Owner == "":
+				w := t.At(i)
+				free, waited = e.At, len(w.Waiters()) > 0
+			case waited:
+				sum, n, waited = sum+e.At-free, n+1, false
+			case owner != "" && owner != truth.Owner:
+				n++
+			}
+			owner = truth.Owner
+		}
+	}
+	if n == 0 {
+		return word("none")
+	}
+	return instant(int64(time.Duration(sum / n).Round(100 * time.Microsecond)))
 }
