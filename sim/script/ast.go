@@ -10,9 +10,8 @@ type Pos struct{ Line, Col int }
 
 // Scenario is one parsed file.
 type Scenario struct {
-	// File is the name used in messages; ID is the path under scenarios/
-	// without extension, or for a file of the user's own its name as
-	// [Printable] shows it.
+	// File is the name used in messages. ID is the path under scenarios/ without the extension or, for any
+	// other file, its name as [Printable] returns it.
 	File, ID string
 
 	Title     string
@@ -98,9 +97,8 @@ type Setting struct {
 	Value Value
 }
 
-// Resource is a protected thing that clients read and write: NAME=INITIAL, an
-// integer, with an optional lower bound (min=N) that the check no-oversell
-// watches.
+// Resource is an integer that clients read and write, written NAME=INITIAL. The invariant no-oversell
+// checks its optional lower bound, min=N.
 type Resource struct {
 	Name    Word
 	Initial Value
@@ -117,13 +115,11 @@ type Variant struct {
 	Violates []Word
 }
 
-// Client is one client, or a group of them, and what it does, one step after the
-// other.
+// Client is a client or a group of clients, with the steps that each performs in order.
 type Client struct {
 	Name Word
-	// Count is the number of clients of a group, which are called NAME1, NAME2
-	// and so on; nil for a single client. Each begins Every later than the one
-	// before: its times are counted from then.
+	// Count is the size of a group, whose members are NAME1, NAME2 and so on; nil for a single client.
+	// Each member starts Every after the previous one, and its times count from then.
 	Count, Every *Value
 
 	When  []Word // variants it takes part in with these steps; empty means all
@@ -151,7 +147,7 @@ func (st Step) Option(name string) (Value, bool) {
 	return Value{}, false
 }
 
-// Fault is something that goes wrong at a place.
+// Fault is a fault line. Its kind decides which fields are set; see [Faults].
 type Fault struct {
 	Pos    Pos
 	Kind   Word // crash, pause, drop, partition, kill, …: the first word of its form
@@ -188,7 +184,7 @@ type Mark struct {
 	When     []Word
 }
 
-// Expect is one hand-written expectation: SUBJECT OP VALUE.
+// Expect is an expectation: SUBJECT OP VALUE.
 type Expect struct {
 	Pos     Pos
 	Text    string // as formatted, without "expect" and without the condition
@@ -198,8 +194,8 @@ type Expect struct {
 	When    []Word
 }
 
-// Measure is a number of every run that is worth comparing between variants: a
-// column of a table. It is SUBJECT or SUBJECT - SUBJECT or SUBJECT - INSTANT.
+// Measure is a column of the table that compares variants: SUBJECT, SUBJECT - SUBJECT or SUBJECT -
+// INSTANT.
 type Measure struct {
 	Name    Word
 	Subject Subject
@@ -209,7 +205,7 @@ type Measure struct {
 	When []Word
 }
 
-// Subject is what an expectation looks at.
+// Subject is the left side of an expectation.
 type Subject struct {
 	Pos Pos
 	// Name is the kind of subject (see the table of subjects), such as
@@ -226,12 +222,8 @@ type Subject struct {
 	From, At *Value
 }
 
-// Golden is the recorded trace of one variant, as it stands in the file.
+// Golden is the recorded trace of one variant.
 type Golden struct {
 	Variant Word
 	Lines   []string
 }
-
-// ParseDuration reads a duration or virtual time: Go's syntax (400ms, 1.5s,
-// 2m), from 0 to 10,000 hours.
-func ParseDuration(s string) (time.Duration, error) { return parseDuration(s) }

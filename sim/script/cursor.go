@@ -8,13 +8,12 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
-// cursor reads the tokens of one directive, or of one step of a client. Its
-// first complaint ends the reading: from then on every method returns a zero
-// value and says nothing, so the code that reads a line needs no checks between.
+// cursor reads the tokens of one directive or one step. After its first error every method returns a
+// zero value and reports nothing, so callers need no checks between reads.
 type cursor struct {
 	p      *parser
 	toks   []token
-	end    Pos // behind the last token, for what is missing there
+	end    Pos // after the last token, where a missing one is reported
 	failed bool
 }
 
@@ -34,7 +33,7 @@ func (c *cursor) fail(pos Pos, format string, args ...any) {
 	c.failed = true
 }
 
-// unknown complains about a word that is not among the known ones.
+// unknown reports a word that is not among the known ones.
 func (c *cursor) unknown(pos Pos, what, word string, known []string) {
 	if !c.failed {
 		c.p.unknown(pos, what, word, known)
@@ -45,7 +44,7 @@ func (c *cursor) unknown(pos Pos, what, word string, known []string) {
 // more reports whether there is a token left to read.
 func (c *cursor) more() bool { return !c.failed && len(c.toks) > 0 }
 
-// peek is the next token; its text is empty at the end.
+// peek returns the next token, whose text is empty at the end.
 func (c *cursor) peek() token {
 	if !c.more() {
 		return token{pos: c.end}
@@ -61,7 +60,7 @@ func (c *cursor) next() token {
 	return t
 }
 
-// is reports whether the next token is text, a word or a mark.
+// is reports whether the next token is text.
 func (c *cursor) is(text string) bool { return c.more() && c.toks[0].text == text }
 
 // accept skips the next token if it is text.
@@ -73,7 +72,7 @@ func (c *cursor) accept(text string) bool {
 	return true
 }
 
-// expected complains about the next token.
+// expected reports that the next token is not the expected one.
 func (c *cursor) expected(what string) {
 	t := c.peek()
 	c.fail(t.pos, "expected %s, found %s", what, t.describe())
@@ -86,7 +85,7 @@ func (c *cursor) need(text string) {
 	}
 }
 
-// word reads a word; what says in the complaint what it would have been.
+// word reads a word. what describes it for the error message.
 func (c *cursor) word(what string) Word {
 	if t := c.peek(); t.text == "" || t.punct {
 		c.expected(what)
@@ -105,7 +104,7 @@ func (c *cursor) oneOf(what string, known []string) Word {
 	return w
 }
 
-// name reads a name that the line gives to something.
+// name reads a name that the line defines.
 func (c *cursor) name(what string) Word {
 	w := c.word(what)
 	if c.failed {
@@ -122,7 +121,7 @@ func (c *cursor) value(t Type, what string) Value {
 	return c.literal(c.word(what), t, what)
 }
 
-// literal takes a word as a value of type t.
+// literal checks a word as a value of type t.
 func (c *cursor) literal(w Word, t Type, what string) Value {
 	v := Value(w)
 	if c.failed {
@@ -149,7 +148,7 @@ func (c *cursor) use(kind useKind) Word {
 	return w
 }
 
-// uses notes that w has to be the name of something.
+// uses records a reference, which validate checks once all lines are read.
 func (c *cursor) uses(kind useKind, w Word) {
 	if !c.failed {
 		c.p.uses = append(c.p.uses, use{kind: kind, name: w})
@@ -172,11 +171,11 @@ func (c *cursor) when() []Word {
 	var out []Word
 	c.oneOf("condition", []string{"variant"})
 	c.need("=")
-	c.list(func() { out = append(out, c.fresh(out, c.use(useVariant))) })
+	c.list(func() { out = append(out, c.distinct(out, c.use(useVariant))) })
 	return out
 }
 
-// finish complains about what nothing has read.
+// finish reports tokens that are left over.
 func (c *cursor) finish() {
 	if c.more() {
 		t := c.peek()
@@ -192,7 +191,7 @@ func article(word string) string {
 	return "a " + word
 }
 
-// either words a choice for a message: "a, b or c".
+// either joins alternatives for a message: "a, b or c".
 func either(words []string) string {
 	if len(words) < 2 {
 		return strings.Join(words, "")

@@ -8,7 +8,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// What a file gets for the lines that it leaves out.
+// The defaults for missing lines.
 const (
 	defaultStore   = "redis"
 	defaultLock    = "lock"
@@ -37,9 +37,7 @@ func (p *parser) fillDefaults() {
 // comes first if a variant names no kind, because the first store decides then.
 func (s *Scenario) impliedStores() []Word {
 	var out []Word
-	defaults := s.defaults()
-	for i := range s.Variants {
-		params := s.paramsIn(&s.Variants[i], defaults)
+	for _, params := range s.variantParams(nil) {
 		w := Word{Text: params["store"], Pos: firstPos}
 		if !slices.Contains(storeNames(), w.Text) {
 			w.Text = defaultStore

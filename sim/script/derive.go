@@ -46,7 +46,7 @@ func (s *Scenario) ParseFault(v *Variant, name, text string) (Fault, error) {
 	if len(p.errs) == 0 {
 		p.references()
 		p.known()
-		p.faultConditions(p.roster.cast(alone.Variants))
+		p.faultConditions(p.roster.participants(alone.Variants))
 	}
 	if len(p.errs) > 0 {
 		return Fault{}, p.errs.sorted()

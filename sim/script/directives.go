@@ -2,24 +2,22 @@ package script
 
 import "slices"
 
-// directive is a row of the table of directives: what one can write at the
-// start of a line.
+// directive defines one kind of line, named by its first word.
 type directive struct {
 	Entry
 	once     bool // at most one line in a file
-	required bool // at least one line in a file
 	joined   bool // all items of the scenario fit on one line
 	verbatim bool // the rest of the line is not cut into tokens
 
-	// parse reads the line into the scenario. Mistakes go to the parser.
+	// parse adds the line to the scenario, and reports errors to the parser.
 	parse func(*parser, source)
-	// print gives the items of a line as text, one string for each row.
+	// print formats the items of a line, one string for each row.
 	print func(*Scenario, line) []string
-	// count is the number of items that the scenario has of this directive.
+	// count returns how many items of this directive the scenario has.
 	count func(*Scenario) int
 }
 
-// directives is the language, in the canonical order of a file.
+// directives lists all directives in the canonical order of a file.
 var directives = []directive{
 	{Entry: Entry{"title", "TEXT", "what the scenario shows, at most 60 columns wide; the first directive", "title DEL deletes another's lock"},
 		once: true, verbatim: true,
@@ -55,8 +53,7 @@ var directives = []directive{
 		count: func(s *Scenario) int { return len(s.Variants) }},
 	{Entry: Entry{"client", "NAME [when variant=V,…]: STEP; STEP; …", "a client and its steps, run in order; `NAME[N] every D` defines a group, NAME1 to NAMEN, whose members start D apart",
 		"client A: acquire; work $work; release"},
-		required: true,
-		parse:    (*parser).client, print: printClient,
+		parse: (*parser).client, print: printClient,
 		count: func(s *Scenario) int { return len(s.Clients) }},
 	{Entry: Entry{"fault", "FAULT [when variant=V,…]", "something that goes wrong at a place", "fault pause A after GET for 400ms"},
 		parse: (*parser).fault, print: printFault,
@@ -83,14 +80,8 @@ var directives = []directive{
 		count: func(s *Scenario) int { return len(s.Goldens) }},
 }
 
-// Directives are the words that a line can begin with.
-func Directives() []Entry {
-	out := make([]Entry, len(directives))
-	for i, d := range directives {
-		out[i] = d.Entry
-	}
-	return out
-}
+// Directives returns the words that a line can begin with.
+func Directives() []Entry { return column(directives, func(d directive) Entry { return d.Entry }) }
 
 func directiveNames() []string { return names(Directives()) }
 

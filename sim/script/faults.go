@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// faultForm is one way to write a fault. The pattern is the grammar: lower case
-// is written as it stands, upper case is filled in.
+// faultForm is one way to write a fault; sim/runner/faults.go gives it its meaning. In the
+// pattern, lower-case words are literal and upper-case words are slots:
 //
 //	CLIENT, NODE, ACTOR    a name; ACTOR is either of the two
 //	GROUP                  names of clients and nodes, separated by commas
@@ -67,18 +67,16 @@ var faultForms = []faultForm{
 		"no message passes from the first side to the second; the other direction works", "block redis A from 1s to 5s"},
 }
 
-// Faults are the things that can go wrong. The first word of Args follows the
-// kind of the fault; a kind can have several forms.
+// Faults returns the forms of fault lines. Name is the kind, which can have several forms, and
+// Args is the rest of the pattern.
 func Faults() []Entry {
-	out := make([]Entry, len(faultForms))
-	for i, f := range faultForms {
+	return column(faultForms, func(f faultForm) Entry {
 		kind, args, _ := strings.Cut(f.pattern, " ")
-		out[i] = Entry{Name: kind, Args: args, Summary: f.summary, Example: f.example}
-	}
-	return out
+		return Entry{Name: kind, Args: args, Summary: f.summary, Example: f.example}
+	})
 }
 
-// words are the parts of the pattern behind the kind.
+// words returns the words of the pattern after the kind.
 func (f faultForm) words() []string { return strings.Fields(f.pattern)[1:] }
 
 func (f faultForm) kind() string {
@@ -86,41 +84,26 @@ func (f faultForm) kind() string {
 	return kind
 }
 
-func faultKinds() []string {
-	var out []string
-	for _, f := range faultForms {
-		out = append(out, f.kind())
-	}
-	return slices.Compact(out)
+func faultKinds() []string { return slices.Compact(column(faultForms, faultForm.kind)) }
+
+// choices lists the words of the slots that have a fixed choice.
+var choices = map[string][]string{
+	"SIDE":  {"before", "after"},
+	"DIR":   {"request", "reply"},
+	"STATE": {"empty", "snapshot", "log"},
 }
 
-// The words that the slots with a fixed choice accept.
-var (
-	sides      = []string{"before", "after"}
-	directions = []string{"request", "reply"}
-	states     = []string{"empty", "snapshot", "log"}
-)
-
-// alternatives lists the words that can stand for a word of a pattern; none
-// means any.
+// alternatives returns the tokens that match a word of a pattern, or nil if any does.
 func alternatives(word string) []string {
-	switch word {
-	case "SIDE":
-		return sides
-	case "DIR":
-		return directions
-	case "STATE":
-		return states
-	}
 	if isSlot(word) {
-		return nil
+		return choices[word]
 	}
 	return []string{word}
 }
 
 func isSlot(word string) bool { return strings.ToUpper(word) == word }
 
-// slotHelp says in a message what was expected.
+// slotHelp describes each slot for error messages.
 var slotHelp = map[string]string{
 	"CLIENT":  "a client",
 	"NODE":    "a node of the store",
@@ -132,7 +115,7 @@ var slotHelp = map[string]string{
 	"D":       "a duration such as 5s",
 }
 
-// timeField is the field of f for the T or D behind a word of a pattern.
+// timeField returns the field for the T or D that follows a word of a pattern.
 func (f *Fault) timeField(before string) **Value {
 	switch before {
 	case "at":
@@ -149,7 +132,7 @@ func (f *Fault) timeField(before string) **Value {
 	return &f.By
 }
 
-// Actors are the clients and nodes that f names.
+// Actors returns the clients and nodes that f names.
 func (f *Fault) Actors() []Word {
 	if f.Target.Text == "" {
 		return slices.Concat(f.Sides[0], f.Sides[1])
@@ -157,17 +140,15 @@ func (f *Fault) Actors() []Word {
 	return []Word{f.Target}
 }
 
-// form is the one way in which f is written.
+// form returns the form in which f is written.
 func (f *Fault) form() faultForm {
 	i := slices.IndexFunc(faultForms, func(form faultForm) bool {
-		placed := strings.Contains(form.pattern, "COMMAND")
-		return form.kind() == f.Kind.Text && placed == (f.Place != nil)
+		return form.kind() == f.Kind.Text && strings.Contains(form.pattern, "COMMAND") == (f.Place != nil)
 	})
 	return faultForms[max(i, 0)]
 }
 
-// String is the fault as it is written, without "fault" and without the
-// condition.
+// String returns the fault as written, without "fault" and the condition.
 func (f *Fault) String() string {
 	form := f.form()
 	out := []string{f.Kind.Text}

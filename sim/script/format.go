@@ -4,7 +4,7 @@ import (
 	"bytes"
 )
 
-// indent starts the rows with which a client goes on.
+// indent begins a client's continuation rows.
 const indent = "    "
 
 // Format writes the scenario in its canonical form: single spaces, indented
@@ -12,8 +12,7 @@ const indent = "    "
 // and the places where the author broke a long client stay as they are. Parsing
 // the result gives an equal scenario, and formatting that changes nothing.
 //
-// A scenario without a file is written in the order of the language reference;
-// what it contains must be valid.
+// A scenario that was not parsed must be valid, and is written in the order of the reference.
 func Format(s *Scenario) []byte {
 	var f formatter
 	above := directiveLine
@@ -37,8 +36,7 @@ type formatter struct {
 	blank bool // a blank line comes before the next text
 }
 
-// write writes a line, and before it the blank one that is due. There is none
-// at the start or at the end of a file.
+// write writes a line, after a pending blank line unless the file is still empty.
 func (f *formatter) write(text string) {
 	if f.blank && f.out.Len() > 0 {
 		f.out.WriteByte('\n')
@@ -84,5 +82,53 @@ func (f *formatter) body(lines []string) {
 	f.blank = true
 }
 
-// isTrace tells the traces from the lines before them.
 func isTrace(l line) bool { return l.kind == directiveLine && l.directive == "trace" }
+
+// line is one entry of a file's layout, which Format follows. A directive with its continuation rows
+// or its body counts as one line.
+type line struct {
+	kind lineKind
+	// directive is the line's first word. from and to delimit its items in the matching list of the
+	// Scenario, excluding to.
+	directive string
+	from, to  int
+	rows      []row
+}
+
+type lineKind int
+
+const (
+	blankLine lineKind = iota
+	commentLine
+	directiveLine
+)
+
+// row is one physical row of a line.
+type row struct {
+	steps   int    // how many steps of a client it has
+	comment string // with its "#", or empty
+}
+
+// layout returns the lines of the file or, if the scenario was not parsed, the canonical order.
+func (s *Scenario) layout() []line {
+	if s.lines != nil {
+		return s.lines
+	}
+	var out []line
+	for i := range directives {
+		d := &directives[i]
+		n := d.count(s)
+		step := 1
+		if d.joined {
+			step = max(n, 1)
+		}
+		for from := 0; from < n; from += step {
+			var r row
+			if d.Name == "client" {
+				r.steps = len(s.Clients[from].Steps)
+			}
+			out = append(out, line{kind: directiveLine, directive: d.Name, from: from, to: from + step, rows: []row{r}})
+		}
+	}
+	return out
+}

@@ -28,9 +28,15 @@ func (s *Scenario) WithGoldens(traces map[string][]string) ([]byte, error) {
 	out := *s
 	out.Goldens, out.lines = nil, head
 	for _, v := range order {
-		l, lines, ok := s.section(sections, v, traces)
-		if !ok {
+		lines, recorded := traces[v]
+		l, present := sections[v]
+		switch {
+		case !present && !recorded:
 			continue
+		case !present:
+			l = []line{{kind: directiveLine, directive: "trace", rows: []row{{}}}}
+		case !recorded:
+			lines = s.Golden(v).Lines
 		}
 		n := len(out.Goldens)
 		out.Goldens = append(out.Goldens, Golden{Variant: Word{Text: v}, Lines: lines})
@@ -41,9 +47,8 @@ func (s *Scenario) WithGoldens(traces map[string][]string) ([]byte, error) {
 	return Format(&out), nil
 }
 
-// sections splits the layout: the lines before the first trace, and for each
-// variant its trace with the comments above it. What comes behind the last
-// trace is found under the empty name.
+// sections splits the layout into the lines before the first trace, and each variant's trace with the
+// comments above it. The lines after the last trace have the empty name.
 func (s *Scenario) sections() (head []line, sections map[string][]line) {
 	all := s.layout()
 	first := slices.IndexFunc(all, isTrace)
@@ -63,22 +68,6 @@ func (s *Scenario) sections() (head []line, sections map[string][]line) {
 	return slices.Clone(all[:first]), sections
 }
 
-// section gives the layout and the lines of the trace of one variant: the new
-// ones, or those of the file.
-func (s *Scenario) section(sections map[string][]line, variant string, traces map[string][]string) ([]line, []string, bool) {
-	lines, recorded := traces[variant]
-	l, present := sections[variant]
-	switch {
-	case !present && !recorded:
-		return nil, nil, false
-	case !present:
-		l = []line{{kind: directiveLine, directive: "trace", rows: []row{{}}}}
-	case !recorded:
-		lines = s.Goldens[l[len(l)-1].from].Lines
-	}
-	return slices.Clone(l), lines, true
-}
-
 func checkTrace(lines []string) error {
 	for i, l := range lines {
 		switch _, why := badText(l); {
@@ -89,4 +78,34 @@ func checkTrace(lines []string) error {
 		}
 	}
 	return nil
+}
+
+// fence is the line before and after a recorded trace.
+const fence = "----"
+
+func isFence(text string) bool { return strings.TrimRight(text, " \t") == fence }
+
+func (p *parser) trace(src source) {
+	c := src.cursor(p)
+	variant := c.use(useVariant)
+	c.finish()
+	p.scn.Goldens = append(p.scn.Goldens, Golden{Variant: variant, Lines: src.body})
+}
+
+// readBody reads the lines between the fences, even after an error in the trace line, so that they are
+// not taken for directives.
+func (p *parser) readBody(src *source) {
+	if p.n == len(p.input) || !isFence(p.input[p.n]) {
+		p.fail(Pos{Line: p.n + 1, Col: 1}, "a line %s has to follow the trace line", fence)
+		return
+	}
+	start := p.n + 1
+	length := slices.IndexFunc(p.input[start:], isFence)
+	if length < 0 {
+		p.fail(src.name.Pos, "the trace is not closed by a line %s", fence)
+		p.n = len(p.input)
+		return
+	}
+	src.body = slices.Clone(p.input[start : start+length])
+	p.n = start + length + 1
 }

@@ -16,8 +16,7 @@ type Kind struct {
 	Stores []string
 }
 
-// Kinds holds the lock implementations by name. A runner that can build more adds
-// them here.
+// Kinds holds the lock implementations by name.
 var Kinds = builtInKinds()
 
 func builtInKinds() map[string]Kind {

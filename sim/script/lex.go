@@ -12,8 +12,8 @@ type token struct {
 	punct bool
 }
 
-// splitComment cuts a line at the "#" that starts a comment: one at the start
-// of the line or behind white space. The "#" of SET#2 starts none.
+// splitComment splits a line at a "#" that begins the line or follows white space. The "#" of SET#2
+// starts no comment.
 func splitComment(text string) (code, comment string) {
 	for i := range len(text) {
 		if text[i] == '#' && (i == 0 || isSpace(text[i-1])) {
@@ -25,9 +25,8 @@ func splitComment(text string) (code, comment string) {
 
 func isSpace(c byte) bool { return c == ' ' || c == '\t' }
 
-// lex cuts text, which starts at pos, into tokens. Marks are = != < <= > >= , ;
-// and a colon before white space or at the end, so that words can have colons
-// within.
+// lex splits text, which starts at pos, into tokens. Punctuation is = != < <= > >= , ; and a colon
+// before white space or at the end, so words can contain colons.
 func lex(text string, pos Pos) []token {
 	var out []token
 	for i := 0; i < len(text); {
@@ -35,9 +34,9 @@ func lex(text string, pos Pos) []token {
 			i++
 			continue
 		}
-		n := markLen(text[i:])
+		n := punctLen(text[i:])
 		punct := n > 0
-		for !punct && i+n < len(text) && !isSpace(text[i+n]) && markLen(text[i+n:]) == 0 {
+		for !punct && i+n < len(text) && !isSpace(text[i+n]) && punctLen(text[i+n:]) == 0 {
 			n++
 		}
 		out = append(out, token{text: text[i : i+n], pos: pos.shift(i), punct: punct})
@@ -46,19 +45,17 @@ func lex(text string, pos Pos) []token {
 	return out
 }
 
-// markLen is the length of the punctuation mark that s begins with, or 0.
-func markLen(s string) int {
+// punctLen returns the length of the punctuation at the start of s, or 0.
+func punctLen(s string) int {
 	switch s[0] {
 	case '=', ',', ';':
 		return 1
-	case '<', '>':
+	case '<', '>', '!':
 		if strings.HasPrefix(s[1:], "=") {
 			return 2
 		}
-		return 1
-	case '!':
-		if strings.HasPrefix(s[1:], "=") {
-			return 2
+		if s[0] != '!' {
+			return 1
 		}
 	case ':':
 		if len(s) == 1 || isSpace(s[1]) {
@@ -68,7 +65,7 @@ func markLen(s string) int {
 	return 0
 }
 
-// describe names what stands at a place where something else was expected.
+// describe names the token for an error message.
 func (t token) describe() string {
 	if t.text == "" {
 		return "nothing"

@@ -9,11 +9,9 @@ func (p *parser) measure(src source) {
 	m.Subject = c.subject()
 	if c.accept("-") {
 		if t := c.peek(); strings.Contains(t.text, ".") && TypeDuration.check(t.text) != nil {
-			s := c.subject()
-			m.Less = &s
+			m.Less = new(c.subject())
 		} else {
-			v := c.value(TypeDuration, "an instant such as 5s")
-			m.From = &v
+			m.From = new(c.value(TypeDuration, "an instant such as 5s"))
 		}
 	}
 	m.When = c.when()
@@ -21,8 +19,7 @@ func (p *parser) measure(src source) {
 	p.scn.Measures = append(p.scn.Measures, m)
 }
 
-// String is the measure as it is written, without "measure" and without the
-// condition.
+// String returns the measure as written, without "measure" and the condition.
 func (m Measure) String() string {
 	out := m.Name.Text + " = " + m.Subject.String()
 	switch {
@@ -39,7 +36,6 @@ func printMeasure(s *Scenario, l line) []string {
 	return []string{m.String() + condition(m.When)}
 }
 
-// subjects are those of a measure.
 func (m Measure) subjects() []Subject {
 	if m.Less != nil {
 		return []Subject{m.Subject, *m.Less}

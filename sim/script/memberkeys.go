@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -44,7 +45,7 @@ func hasMemberEntry(st Step) bool {
 // hasMemberKey reports whether a step's key contains $i. A key on the lock line is literal.
 func (s *Scenario) hasMemberKey(st Step) bool {
 	key, ok := lockOption(st)
-	return ok && memberNumber.MatchString(key.Text) && !slices.Contains(texts(s.Locks), key.Text)
+	return ok && memberNumber.MatchString(key.Text) && !hasWord(s.Locks, key.Text)
 }
 
 // StepsOf returns a member's steps with its number in place of $i. They must not be changed.
@@ -105,8 +106,5 @@ func (s *Scenario) impliedLock() string {
 			}
 		}
 	}
-	if first == "" {
-		return defaultLock
-	}
-	return first
+	return cmp.Or(first, defaultLock)
 }

@@ -9,16 +9,15 @@ import (
 // MaxGroup bounds the clients of one group.
 const MaxGroup = 1_000
 
-// Member is a client that takes part in a variant: a client of its own or one of
-// a group.
+// Member is one client of a variant, alone or from a group.
 type Member struct {
 	*Client
 	Name string
-	// Index is its place in the group, from 0.
+	// Index is its position in the group, from 0.
 	Index int
 }
 
-// Members are the clients of a variant with these parameters, in order.
+// Members returns the clients of a variant with these parameter values, in order.
 func (s *Scenario) Members(variant string, params map[string]string) []Member {
 	var out []Member
 	for i := range s.Clients {
@@ -38,8 +37,7 @@ func (s *Scenario) Members(variant string, params map[string]string) []Member {
 	return out
 }
 
-// CheckGroups says whether a group of the variant is too large or too small with
-// these parameters.
+// CheckGroups returns an error unless each group of the variant has 1 to [MaxGroup] clients.
 func (s *Scenario) CheckGroups(variant string, params map[string]string) error {
 	for i := range s.Clients {
 		c := &s.Clients[i]
@@ -53,12 +51,9 @@ func (s *Scenario) CheckGroups(variant string, params map[string]string) error {
 	return nil
 }
 
-// size is the number of clients in a group, 0 where it is no possible one.
+// size returns the number of clients in a group, or 0 and an error.
 func (c *Client) size(params map[string]string) (int, error) {
-	text := c.Count.Text
-	if name, ok := isRef(text); ok {
-		text = params[name]
-	}
+	text := resolved(*c.Count, params)
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 1 || n > MaxGroup {
 		return 0, fmt.Errorf("group %s of %q clients: from 1 to 1,000 are possible", c.Name.Text, text)
@@ -66,7 +61,7 @@ func (c *Client) size(params map[string]string) (int, error) {
 	return n, nil
 }
 
-// group reads NAME or NAME[COUNT], and behind it "every D".
+// group reads NAME, or NAME[COUNT] with an optional "every D".
 func (c *cursor) group(cl *Client) {
 	w := c.word("the name of a client")
 	name, count, isGroup := strings.Cut(w.Text, "[")
@@ -87,27 +82,21 @@ func (c *cursor) group(cl *Client) {
 		c.fail(pos.shift(len(count)), "a \"]\" is missing")
 		return
 	}
-	v := c.literal(Word{Text: count, Pos: pos}, TypeInteger, "a number of clients")
-	cl.Count = &v
+	cl.Count = new(c.literal(Word{Text: count, Pos: pos}, TypeInteger, "a number of clients"))
 	if c.accept("every") {
-		d := c.value(TypeDuration, "a duration such as 1ms")
-		cl.Every = &d
+		cl.Every = new(c.value(TypeDuration, "a duration such as 1ms"))
 	}
 }
 
-// checkGroups complains about groups that are too large or too small.
+// checkGroups reports groups that are too large or too small.
 func (p *parser) checkGroups() {
 	for i := range p.scn.Clients {
 		c := &p.scn.Clients[i]
-		if c.Count == nil || !p.whole("param", "variant") {
+		if c.Count == nil || !p.parsed("param", "variant") {
 			continue
 		}
-		for j := range p.scn.Variants {
-			v := &p.scn.Variants[j]
-			if !applies(c.When, v.Name.Text) {
-				continue
-			}
-			if _, err := c.size(p.scn.ParamsOf(v)); err != nil {
+		for v, params := range p.scn.variantParams(c.When) {
+			if _, err := c.size(params); err != nil {
 				p.fail(c.Count.Pos, "%v (variant %s)", err, v.Name.Text)
 				p.broken["client"] = true
 				break

@@ -52,10 +52,10 @@ func (s *Scenario) AsksOf(variant string) []Ask {
 
 // Expected returns the value in a variant's line "expect SUBJECT = VALUE" as written, or "".
 func (s *Scenario) Expected(subject Subject, variant string) string {
-	prefix := subject.String() + " = "
+	name := subject.String()
 	for _, e := range s.Expects {
-		if value, ok := strings.CutPrefix(e.Text, prefix); ok && applies(e.When, variant) {
-			return value
+		if e.Op == "=" && applies(e.When, variant) && e.Subject.String() == name {
+			return e.wanted()
 		}
 	}
 	return ""
@@ -115,7 +115,7 @@ func afterColon(text string) string {
 // narration checks that texts and questions have a mark, and that no mark has two of a kind.
 func (p *parser) narration() {
 	s := p.scn
-	if len(s.Tells)+len(s.Asks) == 0 || !p.whole("mark", "client", "variant") {
+	if len(s.Tells)+len(s.Asks) == 0 || !p.parsed("mark", "client", "variant") {
 		return
 	}
 	setIn := map[string][]Word{} // the variants of each mark
@@ -126,7 +126,7 @@ func (p *parser) narration() {
 			setIn[m.Name.Text] = append(setIn[m.Name.Text], Word{Text: v})
 		}
 	}
-	told, asked, asks := taken{}, taken{}, map[string]int{}
+	told, asked, asks := definitions{}, definitions{}, map[string]int{}
 	for _, t := range s.Tells {
 		switch {
 		case t.Mark.Text != StartMark && setIn[t.Mark.Text] == nil:
@@ -139,7 +139,7 @@ func (p *parser) narration() {
 			told.addIn(p, "narration", t.Mark, texts(t.When))
 		}
 	}
-	cast := p.roster.cast(s.Variants)
+	participants := p.roster.participants(s.Variants)
 	for _, a := range s.Asks {
 		if setIn[a.Mark.Text] == nil {
 			p.unknown(a.Mark.Pos, "mark", a.Mark.Text, marks)
@@ -150,8 +150,8 @@ func (p *parser) narration() {
 			when = setIn[a.Mark.Text]
 		}
 		asked.addIn(p, "question", a.Mark, texts(when))
-		p.subjectTakesPart(cast, a.Subject, when)
-		p.lasts(emptySpan, a.Subject.From, a.Subject.At, when)
+		p.subjectTakesPart(participants, a.Subject, when)
+		p.checkInterval(emptySpan, a.Subject.From, a.Subject.At, when)
 		for _, v := range when {
 			if !applies(setIn[a.Mark.Text], v.Text) && s.Variant(v.Text) != nil {
 				p.fail(v.Pos, "variant %s has no mark %q", v.Text, a.Mark.Text)

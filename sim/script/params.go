@@ -70,7 +70,7 @@ func (p Param) Check(value string) error {
 	switch {
 	case err != nil:
 	case p.Type == TypeDuration:
-		err = checkLeast(value, p.Least)
+		err = checkAtLeast(value, p.Least)
 	case p.Type == TypeInteger:
 		err = p.Range.check(value)
 	}
@@ -129,7 +129,7 @@ func (s *Scenario) CheckSetting(name, value string) error {
 			declared = append(declared, p.Name)
 		}
 	}
-	if slices.ContainsFunc(Params(), func(p Param) bool { return p.Name == name }) {
+	if slices.ContainsFunc(Params(), isNamed(name)) {
 		if len(declared) == 0 {
 			return fmt.Errorf(`parameter %q is not declared by this scenario: add a "param" line for it`, name)
 		}
@@ -143,4 +143,38 @@ func (s *Scenario) CheckSetting(name, value string) error {
 func (s *Scenario) RefersTo(param string) bool {
 	_, ok := s.least[param]
 	return ok
+}
+
+// minUntil is the length of the shortest run.
+const minUntil = time.Millisecond
+
+// checkAtLeast returns an error if s is not a duration or is shorter than least.
+func checkAtLeast(s string, least time.Duration) error {
+	if d, err := ParseDuration(s); err != nil || d >= least {
+		return err
+	}
+	return fmt.Errorf("duration %q is too short: at least %v", s, least)
+}
+
+// checkMinimum checks the duration just read for the named option or directive. A
+// parameter's value is checked where it is set.
+func (c *cursor) checkMinimum(name string, least time.Duration, v Value) {
+	if c.failed {
+		return
+	}
+	if _, ok := isRef(v.Text); ok {
+		c.p.refs[len(c.p.refs)-1].least = least
+		return
+	}
+	if err := checkAtLeast(v.Text, least); err != nil {
+		c.fail(v.Pos, "%s: %v", name, err)
+	}
+}
+
+// limits derives each parameter's minimum from the references to it.
+func (p *parser) limits() {
+	p.scn.least = map[string]time.Duration{}
+	for _, r := range p.refs {
+		p.scn.least[r.name] = max(p.scn.least[r.name], r.least)
+	}
 }

@@ -40,8 +40,7 @@ func readLines(file string, src []byte) (*parser, error) {
 	return p, nil
 }
 
-// parser turns lines into a Scenario. It goes on after a mistake, so that one
-// reading reports all of them.
+// parser turns lines into a Scenario. It continues after an error, to report all of them.
 type parser struct {
 	scn   *Scenario
 	input []string
@@ -101,9 +100,9 @@ func (p *parser) unknown(pos Pos, what, word string, known []string) {
 	p.fail(pos, "%s", unknown(what, word, known))
 }
 
-// line reads the next line and what belongs to it.
+// line reads the next line with its continuation rows or its body.
 func (p *parser) line() {
-	text := asMeant(p.input[p.n])
+	text := normalize(p.input[p.n])
 	trimmed := strings.Trim(text, " \t")
 	switch {
 	case trimmed == "":
@@ -127,7 +126,6 @@ func beginsDirective(text string) bool {
 	return ok
 }
 
-// directive reads a directive by its row of the table.
 func (p *parser) directive() {
 	mistakes := len(p.errs)
 	src := p.firstRow()
@@ -151,7 +149,7 @@ func (p *parser) directive() {
 	}
 	if len(p.errs) > mistakes {
 		p.broken[d.Name] = true
-		*p.scn = before // half a line would only give rise to more complaints
+		*p.scn = before // half a line would only cause more errors
 		return
 	}
 	p.scn.lines = append(p.scn.lines, line{
@@ -170,7 +168,9 @@ func (p *parser) misspelt(src *source) {
 	if p.n < len(p.input) && isFence(p.input[p.n]) {
 		p.readBody(src)
 	}
-	p.skipIndented()
+	for p.n < len(p.input) && p.indented() {
+		p.n++
+	}
 }
 
 // order checks that the directive is allowed at this position.

@@ -10,7 +10,7 @@ import (
 func (p *parser) client(src source) {
 	c := src.cursor(p)
 	var cl Client
-	c.apart()
+	c.spaceAfterColon()
 	c.group(&cl)
 	cl.When = c.when()
 	colon := c.peek().pos
@@ -22,9 +22,9 @@ func (p *parser) client(src source) {
 	p.scn.Clients = append(p.scn.Clients, cl)
 }
 
-// apart reports a missing blank after the client's colon. The lexer cannot split
+// spaceAfterColon reports a missing blank after the client's colon. The lexer cannot split
 // there, because lock keys contain colons too.
-func (c *cursor) apart() {
+func (c *cursor) spaceAfterColon() {
 	for n, t := range c.toks {
 		if t.punct && t.text == ":" {
 			return
@@ -86,11 +86,9 @@ func (p *parser) step(toks []token, pos Pos, before []Step) Step {
 func (c *cursor) delay(st *Step) {
 	switch {
 	case c.accept("at"):
-		at := c.value(TypeDuration, "an instant such as 100ms")
-		st.At = &at
+		st.At = new(c.value(TypeDuration, "an instant such as 100ms"))
 	case c.accept("after"):
-		after := c.value(TypeDuration, "a duration such as 100ms")
-		st.After = &after
+		st.After = new(c.value(TypeDuration, "a duration such as 100ms"))
 	}
 	if (st.At != nil || st.After != nil) && (c.is("at") || c.is("after")) {
 		c.fail(c.peek().pos, "a step has \"at\" or \"after\" only once")
@@ -160,7 +158,7 @@ func (c *cursor) option(o stage.Arg) Value {
 		return Value(c.word("a lock")) // see useLocks
 	case TypeDuration:
 		d := c.value(t, "a duration")
-		c.longEnough(o.Name, o.Least, d)
+		c.checkMinimum(o.Name, o.Least, d)
 		return d
 	default:
 		return c.value(t, article(string(t)))
@@ -177,7 +175,7 @@ func (c *cursor) flag(v *stage.Verb, st *Step, w Word) {
 	case slices.ContainsFunc(st.Flags, func(f Word) bool { return f.Text != w.Text && onRefusal(f) && onRefusal(w) }):
 		c.fail(w.Pos, `"or-stop" and "or-continue" exclude each other`)
 	default:
-		st.Flags = append(st.Flags, c.fresh(st.Flags, w))
+		st.Flags = append(st.Flags, c.distinct(st.Flags, w))
 	}
 }
 

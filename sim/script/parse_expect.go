@@ -19,7 +19,6 @@ func (p *parser) expect(src source) {
 	p.scn.Expects = append(p.scn.Expects, e)
 }
 
-// operators compare what was found with what is wanted.
 var operators = []string{"=", "!=", "<", "<=", ">", ">="}
 
 func (c *cursor) operator() string {
@@ -69,8 +68,7 @@ func (c *cursor) want(w want) Value {
 	return c.value(w.typ, article(string(w.typ)))
 }
 
-// text reads an answer as it stands: all words up to the condition. White space
-// between them counts as one space.
+// text reads all words up to the condition, joined by single spaces.
 func (c *cursor) text() Value {
 	v := Value(c.word("an answer"))
 	for c.more() && !c.is("when") && !c.peek().punct {
@@ -92,13 +90,16 @@ func (c *cursor) subject() Subject {
 	case w.Text == "value":
 		s.Name = "value"
 		s.Arg = c.use(useResource).Text
-		c.instant(&s)
+		s.At = c.at()
 	case slices.Contains([]string{"owner", "believers", "ttl", "waiting"}, w.Text):
 		s.Name = w.Text
-		c.instant(&s)
+		s.At = c.at()
 	case w.Text == "wakeups" || w.Text == "requests":
 		s.Name = w.Text
-		c.count(&s)
+		if c.accept("of") {
+			s.Actor = c.use(useClient).Text
+		}
+		c.span(&s)
 	case w.Text == "hand-off":
 		s.Name = w.Text
 		c.span(&s)
@@ -110,36 +111,26 @@ func (c *cursor) subject() Subject {
 	return s
 }
 
-// instant reads "at T", where T can be the end.
-func (c *cursor) instant(s *Subject) {
+// at reads "at T" or "at end".
+func (c *cursor) at() *Value {
 	c.need("at")
-	s.At = c.instantOrEnd()
-}
-
-// count reads "[of CLIENT] from T to T".
-func (c *cursor) count(s *Subject) {
-	if c.accept("of") {
-		s.Actor = c.use(useClient).Text
-	}
-	c.span(s)
+	return c.instantOrEnd()
 }
 
 // span reads "from T to T".
 func (c *cursor) span(s *Subject) {
 	c.need("from")
-	from := c.value(TypeDuration, "an instant such as 350ms")
-	s.From = &from
+	s.From = new(c.value(TypeDuration, "an instant such as 350ms"))
 	c.need("to")
 	s.At = c.instantOrEnd()
 }
 
-// instantOrEnd is nil for the end.
+// instantOrEnd reads an instant, and returns nil for "end".
 func (c *cursor) instantOrEnd() *Value {
 	if c.accept("end") {
 		return nil
 	}
-	at := c.value(TypeDuration, "an instant such as 350ms, or \"end\"")
-	return &at
+	return new(c.value(TypeDuration, "an instant such as 350ms, or \"end\""))
 }
 
 // clientSubject takes CLIENT.WHAT apart.
@@ -197,8 +188,7 @@ func (c *cursor) bracket(s *Subject, w Word) {
 	s.Arg = arg
 }
 
-// field reads what stands behind the last dot of w. The dots of a bracket, as in
-// sends[release.lua].at, are not meant.
+// field reads the field after a dot. It skips the dots in brackets, as in sends[release.lua].at.
 func (c *cursor) field(s *Subject, w Word) {
 	tail := w.Text[strings.Index(w.Text, "]")+1:]
 	_, field, has := strings.Cut(tail, ".")

@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
-// fault walks along the forms of the kind of fault until one is left.
+// fault reads a fault line, narrowing down the forms of its kind word by word.
 func (p *parser) fault(src source) {
 	c := src.cursor(p)
 	f := Fault{Pos: src.name.Pos, Kind: c.oneOf("fault", faultKinds())}
@@ -45,7 +45,7 @@ func (p *parser) fault(src source) {
 // targets maps the placeholders for a fault's target to the names that they accept.
 var targets = map[string]useKind{"CLIENT": useClient, "ACTOR": useActor, "NODE": useStore}
 
-// wordsAt lists what the forms have at place i of their patterns.
+// wordsAt returns the distinct words at index i of the forms' patterns.
 func wordsAt(forms []faultForm, i int) []string {
 	var out []string
 	for _, f := range forms {
@@ -56,7 +56,7 @@ func wordsAt(forms []faultForm, i int) []string {
 	return out
 }
 
-// match picks the word of a pattern that the next token answers to.
+// match returns the pattern word that accepts the next token.
 func (c *cursor) match(words []string) (string, bool) {
 	t := c.peek()
 	var known, help []string
@@ -82,8 +82,7 @@ func (c *cursor) match(words []string) (string, bool) {
 	return "", false
 }
 
-// fill reads the next token into the field for a word of the pattern; before is
-// the word in front of it.
+// fill reads the next token into the field for pattern word w, which follows the word before.
 func (c *cursor) fill(f *Fault, w, before string) {
 	switch w {
 	case "CLIENT", "ACTOR", "NODE":
@@ -104,8 +103,7 @@ func (c *cursor) fill(f *Fault, w, before string) {
 		}
 		f.Place.Command, f.Place.Nth = c.command()
 	case "T", "D":
-		v := c.value(TypeDuration, slotHelp[w])
-		*f.timeField(before) = &v
+		*f.timeField(before) = new(c.value(TypeDuration, slotHelp[w]))
 	default:
 		c.next()
 	}
@@ -119,7 +117,7 @@ func (c *cursor) side(f *Fault) {
 	}
 	c.list(func() {
 		w := c.use(useActor)
-		f.Sides[i] = append(f.Sides[i], c.fresh(slices.Concat(f.Sides[0], f.Sides[1]), w))
+		f.Sides[i] = append(f.Sides[i], c.distinct(slices.Concat(f.Sides[0], f.Sides[1]), w))
 	})
 }
 
@@ -138,7 +136,7 @@ func (c *cursor) command() (Word, int) {
 // maxNth bounds the number in NAME#N.
 const maxNth = 9_999
 
-// splitOrdinal cuts NAME#N; without a number, N is 1.
+// splitOrdinal splits NAME#N. Without a number, N is 1.
 func splitOrdinal(s string) (name string, nth int, err error) {
 	name, number, ok := strings.Cut(s, "#")
 	if !ok {

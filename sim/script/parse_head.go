@@ -1,7 +1,6 @@
 package script
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -9,8 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
-// maxTitle is the width in cells that every view has for a title; a Chinese
-// character takes two.
+// maxTitle is the most terminal cells that a title may take. A Chinese character takes two.
 const maxTitle = 60
 
 func (p *parser) title(src source) {
@@ -27,7 +25,7 @@ func (p *parser) title(src source) {
 func (p *parser) store(src source) {
 	c := src.cursor(p)
 	for first := true; first || c.more(); first = false {
-		p.scn.Stores = append(p.scn.Stores, c.fresh(p.scn.Stores, c.oneOf("store", storeNames())))
+		p.scn.Stores = append(p.scn.Stores, c.distinct(p.scn.Stores, c.oneOf("store", storeNames())))
 	}
 }
 
@@ -49,7 +47,7 @@ func (p *parser) lock(src source) {
 }
 
 func (p *parser) addLock(key Word) {
-	if slices.ContainsFunc(p.scn.Locks, func(o Word) bool { return o.Text == key.Text }) {
+	if hasWord(p.scn.Locks, key.Text) {
 		p.fail(key.Pos, "lock %q is listed twice", key.Text)
 		return
 	}
@@ -86,8 +84,7 @@ func (p *parser) resource(src source) {
 	if c.more() {
 		c.oneOf("setting of a resource", []string{"min"})
 		c.need("=")
-		least := c.value(TypeInteger, "the least value")
-		r.Min = &least
+		r.Min = new(c.value(TypeInteger, "the least value"))
 	}
 	c.finish()
 	p.scn.Resources = append(p.scn.Resources, r)
@@ -97,13 +94,13 @@ func (p *parser) checks(src source) {
 	c := src.cursor(p)
 	for first := true; first || c.more(); first = false {
 		w := c.oneOf("invariant", names(Invariants()))
-		p.scn.Checks = append(p.scn.Checks, c.fresh(p.scn.Checks, w))
+		p.scn.Checks = append(p.scn.Checks, c.distinct(p.scn.Checks, w))
 	}
 }
 
-// fresh reports a word that is already in the list.
-func (c *cursor) fresh(list []Word, w Word) Word {
-	if !c.failed && slices.ContainsFunc(list, func(o Word) bool { return o.Text == w.Text }) {
+// distinct reports a word that is already in the list.
+func (c *cursor) distinct(list []Word, w Word) Word {
+	if !c.failed && hasWord(list, w.Text) {
 		c.fail(w.Pos, "%q is listed twice", w.Text)
 	}
 	return w
@@ -112,7 +109,7 @@ func (c *cursor) fresh(list []Word, w Word) Word {
 func (p *parser) until(src source) {
 	c := src.cursor(p)
 	end := c.value(TypeDuration, "an instant such as 60s")
-	c.longEnough("until", leastUntil, end)
+	c.checkMinimum("until", minUntil, end)
 	c.finish()
 	p.scn.Until = &end
 }
@@ -128,7 +125,7 @@ func (p *parser) variant(src source) {
 	}
 	if v.Verdict != StaysRight && v.Verdict != NoVerdict {
 		c.list(func() {
-			v.Violates = append(v.Violates, c.fresh(v.Violates, c.oneOf("invariant", names(Invariants()))))
+			v.Violates = append(v.Violates, c.distinct(v.Violates, c.oneOf("invariant", names(Invariants()))))
 		})
 	}
 	c.finish()
@@ -146,9 +143,7 @@ func (c *cursor) changed() Word {
 
 func (p *parser) mark(src source) {
 	c := src.cursor(p)
-	m := Mark{Name: c.name("the name of a mark")}
-	c.need("at")
-	m.At = c.instantOrEnd()
+	m := Mark{Name: c.name("the name of a mark"), At: c.at()}
 	if c.accept("on") {
 		m.On = c.use(useLane)
 		if c.more() && !c.is("when") {

@@ -53,12 +53,8 @@ func printClient(s *Scenario, l line) []string {
 	out := make([]string, len(l.rows))
 	steps := c.Steps
 	for i, r := range l.rows {
-		var parts []string
-		for _, st := range steps[:r.steps] {
-			parts = append(parts, st.String())
-		}
+		out[i] = strings.Join(column(steps[:r.steps], Step.String), "; ")
 		steps = steps[r.steps:]
-		out[i] = strings.Join(parts, "; ")
 		if r.steps > 0 && len(steps) > 0 {
 			out[i] += ";"
 		}
@@ -67,7 +63,7 @@ func printClient(s *Scenario, l line) []string {
 	return out
 }
 
-// heading is the name of a client, or a group as it is written.
+// heading returns the name of a client, with the size and interval of a group.
 func (c *Client) heading() string {
 	out := c.Name.Text
 	if c.Count != nil {
@@ -103,7 +99,7 @@ func printExpect(s *Scenario, l line) []string {
 
 func printTrace(s *Scenario, l line) []string { return []string{s.Goldens[l.from].Variant.Text} }
 
-// String is the step as it is written.
+// String returns the step as written.
 func (st Step) String() string {
 	var parts []string
 	switch {
@@ -122,33 +118,20 @@ func (st Step) String() string {
 	return strings.Join(append(parts, texts(st.Flags)...), " ")
 }
 
-// String is the expectation as it is written, without "expect" and without the
-// condition.
+// String returns the expectation as written, without "expect" and the condition.
 func (e Expect) String() string {
-	want := make([]string, len(e.Want))
-	for i, w := range e.Want {
-		want[i] = w.Text
-	}
-	return e.Subject.String() + " " + e.Op + " " + strings.Join(want, ", ")
+	return e.Subject.String() + " " + e.Op + " " + e.wanted()
+}
+
+func (e Expect) wanted() string {
+	return strings.Join(column(e.Want, func(v Value) string { return v.Text }), ", ")
 }
 
 func settings(list []Setting) string {
-	out := make([]string, len(list))
-	for i, s := range list {
-		out[i] = s.Name.Text + "=" + s.Value.Text
-	}
-	return strings.Join(out, " ")
+	return strings.Join(column(list, func(s Setting) string { return s.Name.Text + "=" + s.Value.Text }), " ")
 }
 
-func texts(list []Word) []string {
-	out := make([]string, len(list))
-	for i, w := range list {
-		out[i] = w.Text
-	}
-	return out
-}
-
-// condition is the end of a line that does not apply to every variant.
+// condition returns " when variant=…", or "" for a line that applies to all variants.
 func condition(when []Word) string {
 	if len(when) == 0 {
 		return ""

@@ -32,7 +32,7 @@ expect A.release = ok
 func Reference() []byte {
 	_, mistakes := Parse("order.scn", []byte(mistaken))
 	t := template.Must(template.New("reference").Funcs(template.FuncMap{
-		"table": entryTable, "rows": summaryTable, "subjects": subjectTable, "kinds": kindTable, "invariants": invariantTable,
+		"table": entryTable, "rows": summaryTable, "subjects": subjectTable, "argRows": argsTable,
 		"codes": codes, "verbs": verbTable, "params": paramTable, "defaultKind": defaultKind,
 	}).Parse(referenceText))
 	var out bytes.Buffer
@@ -44,17 +44,15 @@ func Reference() []byte {
 		"DefaultInvariants": defaultInvariants(),
 		"Params":            Params(), "Kinds": kindEntries(), "Stores": Stores(),
 		"ResourceCommands": resourceCommands, "Operators": operators,
-		"MaxName": maxName, "MaxShown": maxShown, "MaxNumber": stage.MaxInteger, "Least": leastDurations(),
+		"MaxName": maxName, "MaxShown": maxShown, "MaxNumber": stage.MaxInteger, "Least": minDurations(),
 	})
 	return out.Bytes()
 }
 
 func kindEntries() []Entry {
-	var out []Entry
-	for _, k := range kindNames() {
-		out = append(out, Entry{Name: k, Args: strings.Join(kindOf(k).Stores, ", "), Summary: kindOf(k).Summary})
-	}
-	return out
+	return column(kindNames(), func(k string) Entry {
+		return Entry{Name: k, Args: strings.Join(kindOf(k).Stores, ", "), Summary: kindOf(k).Summary}
+	})
 }
 
 // entryTable shows the syntax, meaning and example of each row.
@@ -89,16 +87,9 @@ func subjectTable(rows []Entry) string {
 	})
 }
 
-// kindTable shows the stores in a column of their own.
-func kindTable(rows []Entry) string {
-	return markdownTable([]string{"kind", "store", "what it is"}, rows, func(e Entry) []string {
-		return []string{code(e.Name), e.Args, e.Summary}
-	})
-}
-
-// invariantTable shows the topics in a column of their own.
-func invariantTable(rows []Entry) string {
-	return markdownTable([]string{"invariant", "about", "it holds while"}, rows, func(e Entry) []string {
+// argsTable shows Args in a column of its own.
+func argsTable(name, args, summary string, rows []Entry) string {
+	return markdownTable([]string{name, args, summary}, rows, func(e Entry) []string {
 		return []string{code(e.Name), e.Args, e.Summary}
 	})
 }
@@ -131,15 +122,15 @@ func paramType(p Param) string {
 	return string(p.Type)
 }
 
-// leastDurations lists the directives, parameters and options that have a minimum.
-func leastDurations() string {
+// minDurations lists the directives, parameters and options that have a minimum.
+func minDurations() string {
 	var out []string
 	add := func(name string, least time.Duration) {
 		if least > 0 {
 			out = append(out, fmt.Sprintf("%s %v", code(name), least))
 		}
 	}
-	add("until", leastUntil)
+	add("until", minUntil)
 	for _, p := range stage.Params {
 		add(p.Name, p.Least)
 	}
@@ -154,10 +145,4 @@ func leastDurations() string {
 
 func code(s string) string { return "`" + s + "`" }
 
-func codes(words []string) string {
-	out := make([]string, len(words))
-	for i, w := range words {
-		out[i] = code(w)
-	}
-	return strings.Join(out, " ")
-}
+func codes(words []string) string { return strings.Join(column(words, code), " ") }

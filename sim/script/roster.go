@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
-// roster lists the actors of every variant. All checks share it, because a herd has a
-// thousand clients.
+// roster lists the actors of every variant. It is built once, because a group can have a thousand
+// clients.
 type roster struct {
 	members [][]Member // of each variant, in the order of the file
 	clients []string   // of all variants, each once
@@ -19,11 +19,8 @@ type roster struct {
 
 func newRoster(s *Scenario) *roster {
 	r := &roster{}
-	defaults := s.defaults()
 	clients, locks, nodes := nameSet{}, nameSet{}, nameSet{}
-	for i := range s.Variants {
-		v := &s.Variants[i]
-		params := s.paramsIn(v, defaults)
+	for v, params := range s.variantParams(nil) {
 		members := s.Members(v.Name.Text, params)
 		r.members = append(r.members, members)
 		for _, m := range members {
@@ -56,11 +53,11 @@ func (s nameSet) add(list []string, name string) []string {
 // hasNode reports whether any store has a node of that name.
 func (r *roster) hasNode(name string) bool { return slices.Contains(r.nodes, name) }
 
-// cast records which clients take part in which variants.
-type cast map[string]map[string]*Client // by client, then by variant
+// participants records which clients take part in which variants.
+type participants map[string]map[string]*Client // by client, then by variant
 
-func (r *roster) cast(variants []Variant) cast {
-	out := cast{}
+func (r *roster) participants(variants []Variant) participants {
+	out := participants{}
 	for i, members := range r.members {
 		for _, m := range members {
 			if out[m.Name] == nil {

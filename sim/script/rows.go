@@ -8,24 +8,20 @@ import (
 // source is the text of one directive.
 type source struct {
 	name Word
-	// rest is the first row behind the name, without its comment, and pos is
-	// where it starts.
+	// rest is the first row after the name, without its comment. It starts at pos.
 	rest string
 	pos  Pos
 	// rows are the tokens of every row; only clients can have more than one.
 	rows     [][]token
 	comments []string
-	// body is what stands between the fences below a trace line.
+	// body holds the lines between the fences of a trace.
 	body []string
 }
 
-// tokens are those of all rows.
-func (src source) tokens() []token { return slices.Concat(src.rows...) }
-
 // cursor reads the tokens of all rows.
-func (src source) cursor(p *parser) *cursor { return p.cursor(src.tokens(), src.pos) }
+func (src source) cursor(p *parser) *cursor { return p.cursor(slices.Concat(src.rows...), src.pos) }
 
-// layout tells which comments and, for a client, which steps stand on which row.
+// layout returns the comment and, for a client, the number of steps of each row.
 func (src source) layout(s *Scenario) []row {
 	out := make([]row, len(src.comments))
 	for i, c := range src.comments {
@@ -44,10 +40,7 @@ func (p *parser) firstRow() source {
 	indented, comment, start := p.takeRow()
 	code := strings.TrimLeft(indented, " \t")
 	start = start.shift(len(indented) - len(code))
-	n := strings.IndexAny(code, " \t")
-	if n < 0 {
-		n = len(code)
-	}
+	n := strings.IndexAny(code+" ", " \t")
 	return source{
 		name: Word{Text: code[:n], Pos: start},
 		rest: code[n:], pos: start.shift(n),
@@ -55,10 +48,8 @@ func (p *parser) firstRow() source {
 	}
 }
 
-// readRows cuts the first row into tokens and, if the directive can be
-// continued, reads the rows that go on with it: after one that ends in ";" or
-// ":", all rows that start with white space. Steps therefore never straddle
-// rows.
+// readRows splits the first row into tokens. If the directive can be continued, it also reads each
+// indented row that follows a row ending in ";" or ":". So no step spans two rows.
 func (p *parser) readRows(src *source, continued bool) {
 	src.addRow(src.rest, src.pos)
 	open := continued && src.open()
@@ -70,9 +61,9 @@ func (p *parser) readRows(src *source, continued bool) {
 	}
 }
 
-// takeRow takes the next line of the input apart.
+// takeRow consumes the next line and splits off its comment.
 func (p *parser) takeRow() (code, comment string, pos Pos) {
-	code, comment = splitComment(asMeant(p.input[p.n]))
+	code, comment = splitComment(normalize(p.input[p.n]))
 	p.n++
 	pos = Pos{Line: p.n, Col: 1}
 	if len(code) > MaxLine {
@@ -86,7 +77,7 @@ func (src *source) addRow(code string, pos Pos) {
 	src.rows = append(src.rows, lex(code, pos))
 }
 
-// open reports whether the last token asks for more.
+// open reports whether the last token is ";" or ":".
 func (src source) open() bool {
 	for _, toks := range slices.Backward(src.rows) {
 		if n := len(toks); n > 0 {
@@ -100,14 +91,6 @@ func (src source) open() bool {
 // indented reports whether the next line starts with white space and is not
 // blank.
 func (p *parser) indented() bool {
-	text := asMeant(p.input[p.n])
+	text := normalize(p.input[p.n])
 	return text != "" && isSpace(text[0]) && strings.Trim(text, " \t") != ""
-}
-
-// skipIndented passes over the rows that belong to a directive that was not
-// understood.
-func (p *parser) skipIndented() {
-	for p.n < len(p.input) && p.indented() {
-		p.n++
-	}
 }

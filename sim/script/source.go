@@ -1,26 +1,28 @@
 package script
 
 import (
+	"bytes"
+	"encoding/binary"
 	"fmt"
 	"strings"
 	"unicode"
+	"unicode/utf16"
 	"unicode/utf8"
 )
 
-// What a scenario file may be at most. Real ones have about 120 lines; the
-// limits keep a file that was passed by mistake from costing time and memory.
+// The limits of a scenario file. Lessons have about 120 lines; the limits keep a file that was passed
+// by mistake from costing time and memory.
 const (
 	MaxBytes    = 1 << 20 // 1 MiB
 	MaxLines    = 5_000
-	MaxLine     = 1_000 // bytes of one line, without its comment; traces are free
+	MaxLine     = 1_000 // bytes of one line, without its comment; traces have no limit
 	MaxParams   = 64
 	MaxVariants = 64
 )
 
 var firstPos = Pos{Line: 1, Col: 1}
 
-// splitSource checks that src is a text of acceptable size and cuts it into
-// lines without their ends; CR LF counts as a line end like LF.
+// splitSource checks that src is text of an acceptable size, and splits it at LF or CR LF.
 func splitSource(file string, src []byte) ([]string, error) {
 	fail := func(pos Pos, msg string) ([]string, error) {
 		return nil, Errors{{File: file, Pos: pos, Msg: msg}}
@@ -45,11 +47,9 @@ func splitSource(file string, src []byte) ([]string, error) {
 	return lines, nil
 }
 
-// badText finds what no text contains: bytes that are not UTF-8, and control
-// characters, which could also do things to the terminal that shows the file.
-// Characters that are not seen themselves but change what is, by turning the
-// direction of writing or by ending the line for some programs only, count too:
-// a reader has to see what lockstep reads.
+// badText finds the first invalid UTF-8, control character or invisible character. Those could control
+// the terminal, reverse the direction of writing or end the line in some programs only, so that a
+// reader would not see what lockstep reads. why is empty if there is none.
 func badText(line string) (at int, why string) {
 	for i, r := range line {
 		if r == utf8.RuneError {
@@ -74,4 +74,34 @@ func joinsEmoji(line string, i int) bool {
 	after, _ := utf8.DecodeRuneInString(rest)
 	return joiner && i > 0 && rest != "" && before > unicode.MaxASCII &&
 		unicode.In(before, unicode.So, unicode.Sk, unicode.Variation_Selector) && unicode.Is(unicode.So, after)
+}
+
+// Text returns [Scenario.Source] as UTF-8 without a byte order mark. Lines end in LF or CR LF.
+func (s *Scenario) Text() string { return decode(s.source) }
+
+func decode(src []byte) string {
+	text := asUTF8(src)
+	if !strings.Contains(text, "\n") { // old Macs end lines with CR alone
+		return strings.ReplaceAll(text, "\r", "\n")
+	}
+	return text
+}
+
+// asUTF8 drops a byte order mark, and converts UTF-16, which the redirections of Windows
+// PowerShell write.
+func asUTF8(src []byte) string {
+	var order binary.ByteOrder
+	switch {
+	case len(src)%2 == 0 && bytes.HasPrefix(src, []byte{0xff, 0xfe}):
+		order = binary.LittleEndian
+	case len(src)%2 == 0 && bytes.HasPrefix(src, []byte{0xfe, 0xff}):
+		order = binary.BigEndian
+	default:
+		return string(bytes.TrimPrefix(src, []byte("\ufeff")))
+	}
+	units := make([]uint16, len(src)/2-1)
+	for i := range units {
+		units[i] = order.Uint16(src[2+2*i:])
+	}
+	return string(utf16.Decode(units))
 }

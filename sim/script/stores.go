@@ -8,14 +8,14 @@ import (
 // Store is a kind of backend that a scenario can run on.
 type Store struct {
 	Entry
-	// Commands are the requests whose places faults and expectations can name.
+	// Commands lists the requests that faults and expectations can name.
 	Commands []string
-	// nodes names the lanes of the store; count gives the value of a parameter
-	// that is an integer.
+	// nodes returns the names of the nodes; count supplies integer parameters. Nil means one node with the
+	// store's name.
 	nodes func(count func(param string) int) []string
 }
 
-// Stores are the backends that scenarios can run on.
+// Stores returns the backends that scenarios can run on.
 func Stores() []Store {
 	return []Store{
 		{
@@ -41,37 +41,31 @@ func Stores() []Store {
 			Entry: Entry{Name: "etcd", Example: "store etcd",
 				Summary: "one etcd member, a model that is checked against the real one"},
 			Commands: []string{"DELETE", "EVENT", "GET", "GRANT", "KEEPALIVE", "NEWEST", "PUT", "REVOKE", "TXN", "WATCH"},
-			nodes:    oneNode("etcd"),
 		},
 		{
 			Entry: Entry{Name: "consul", Example: "store consul",
 				Summary: "one embedded Consul server that the real Consul client talks to; a GET with an index is a blocking query"},
 			Commands: []string{"ACQUIRE", "CHECK", "CREATE", "DELETE", "DESTROY", "GET", "PUT", "RELEASE", "RENEW", "TXN"},
-			nodes:    oneNode("consul"),
 		},
 		{
 			Entry: Entry{Name: "mysql", Example: "store mysql",
 				Summary: "a model of the transactions and row locks of InnoDB, at REPEATABLE READ, that is checked against the real one"},
 			Commands: rowCommands,
-			nodes:    oneNode("mysql"),
 		},
 		{
 			Entry: Entry{Name: "postgres", Example: "store postgres",
 				Summary: "a model of PostgreSQL that is checked against the real one. The rowlock and sessionlock kinds get row and session locks at READ COMMITTED; other kinds get snapshots at the chosen isolation"},
 			Commands: rowCommands,
-			nodes:    oneNode("postgres"),
 		},
 		{
 			Entry: Entry{Name: "sqlite", Example: "store sqlite",
 				Summary: "the real SQLite, in memory, that clients talk to through database/sql, with locks in a table"},
 			Commands: []string{"BEGIN", "COMMIT", "DELETE", "INSERT", "ROLLBACK", "SELECT", "UPDATE"},
-			nodes:    oneNode("sqlite"),
 		},
 	}
 }
 
-// redisNodes are independent servers, or a primary with its replicas and
-// sentinels.
+// redisNodes names independent servers, or a primary with its replicas and sentinels.
 func redisNodes(count func(string) int) []string {
 	if n := count("nodes"); n > 1 {
 		return series("n", n)
@@ -88,12 +82,7 @@ func redisNodes(count func(string) int) []string {
 	return append(out, series("s", count("sentinels"))...)
 }
 
-// oneNode is a store that has a single lane.
-func oneNode(name string) func(func(string) int) []string {
-	return func(func(string) int) []string { return []string{name} }
-}
-
-// series is name1, name2, … up to n.
+// series returns name1, name2, … up to n.
 func series(name string, n int) []string {
 	out := make([]string, n)
 	for i := range out {
@@ -108,16 +97,10 @@ var rowCommands = []string{"BEGIN", "COMMIT", "DELETE", "INSERT", "RELEASE", "RO
 // resourceCommands are the requests that clients send to a resource.
 var resourceCommands = []string{"ADD", "CHECK", "READ", "WRITE"}
 
-func storeNames() []string {
-	var out []string
-	for _, s := range Stores() {
-		out = append(out, s.Name)
-	}
-	return out
-}
+func storeNames() []string { return column(Stores(), func(s Store) string { return s.Name }) }
 
-// commands lists what clients of the named stores may send; where one is not
-// known, which is reported elsewhere, that is what clients of all may.
+// commands returns the commands of the named stores, or of all stores if a name is unknown, which is
+// reported elsewhere.
 func commands(stores []string) []string {
 	out := slices.Clone(resourceCommands)
 	unknown := slices.ContainsFunc(stores, func(s string) bool { return !slices.Contains(storeNames(), s) })
@@ -129,7 +112,7 @@ func commands(stores []string) []string {
 	return out
 }
 
-// zkNodes are the servers of an ensemble.
+// zkNodes names the servers of an ensemble.
 func zkNodes(count func(string) int) []string {
 	if n := count("servers"); n > 1 {
 		return series("zk", n)

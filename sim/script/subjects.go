@@ -5,21 +5,21 @@ import (
 	"strconv"
 )
 
-// subject is one kind of thing that an expectation can look at.
+// subject defines one kind of value that an expectation can check.
 type subject struct {
 	Entry
 	name, field string // Subject.Name and Subject.Field
 	want        want
 }
 
-// want is what can stand on the right side of an expectation.
+// want describes the values allowed on the right side of an expectation.
 type want struct {
-	typ   Type     // "" where only words can stand
-	words []string // what can stand there besides
+	typ   Type     // "" if only words are allowed
+	words []string // allowed besides values of typ
 	list  bool     // several values, separated by commas
 }
 
-// none is what an expectation finds where there is nothing or nobody.
+// none is the value of a subject that does not occur.
 const none = "none"
 
 var subjects = []subject{
@@ -61,14 +61,8 @@ var subjects = []subject{
 		"violation", "at", want{typ: TypeDuration, words: []string{none}}},
 }
 
-// Subjects are what expectations look at; Args says what the value can be.
-func Subjects() []Entry {
-	out := make([]Entry, len(subjects))
-	for i, s := range subjects {
-		out[i] = s.Entry
-	}
-	return out
-}
+// Subjects returns the subjects of expectations. Args lists the values that each can have.
+func Subjects() []Entry { return column(subjects, func(s subject) Entry { return s.Entry }) }
 
 func findSubject(name, field string) (subject, bool) {
 	i := slices.IndexFunc(subjects, func(s subject) bool { return s.name == name && s.field == field })
@@ -78,7 +72,7 @@ func findSubject(name, field string) (subject, bool) {
 	return subjects[i], true
 }
 
-// fields lists what can stand behind a subject after the dot.
+// fields returns the fields that can follow a subject after a dot.
 func fields(name string) []string {
 	var out []string
 	for _, s := range subjects {
@@ -92,7 +86,7 @@ func fields(name string) []string {
 // subjectWords are the first words of subjects that do not begin with a client.
 var subjectWords = []string{"owner", "believers", "ttl", "value", "waiting", "wakeups", "requests", "hand-off", "violation"}
 
-// String is the subject as it is written.
+// String returns the subject as written.
 func (s Subject) String() string {
 	at := orEnd(s.At)
 	out := ""
@@ -122,7 +116,7 @@ func (s Subject) String() string {
 	return out
 }
 
-// orEnd is an instant as it is written.
+// orEnd formats an instant; nil means the end.
 func orEnd(at *Value) string {
 	if at == nil {
 		return "end"
@@ -130,7 +124,7 @@ func orEnd(at *Value) string {
 	return at.Text
 }
 
-// ordinal is how the number of an occurrence is written; the first needs none.
+// ordinal returns "#N", or "" for the first.
 func ordinal(n int) string {
 	if n <= 1 {
 		return ""

@@ -17,7 +17,9 @@ func (p *parser) validate() {
 		}
 		return
 	}
-	p.complete()
+	if !p.seen["client"] {
+		p.fail(firstPos, `the file has no "client" line`)
+	}
 	p.fillDefaults()
 	p.checkGroups()
 	p.unique()
@@ -34,17 +36,9 @@ func (p *parser) validate() {
 	p.unused()
 }
 
-// whole reports whether every line of the directives has been read.
-func (p *parser) whole(directives ...string) bool {
+// parsed reports whether all lines of these directives were read without errors.
+func (p *parser) parsed(directives ...string) bool {
 	return !slices.ContainsFunc(directives, func(d string) bool { return p.broken[d] })
-}
-
-func (p *parser) complete() {
-	for _, d := range directives {
-		if d.required && !p.seen[d.Name] {
-			p.fail(firstPos, "the file has no %q line", d.Name)
-		}
-	}
 }
 
 // settings checks the values that parameters are given.
@@ -59,12 +53,12 @@ func (p *parser) settings() {
 		}
 	}
 	for _, v := range p.scn.Variants {
-		used := taken{}
+		used := definitions{}
 		for _, set := range v.Set {
 			used.add(p, "parameter", set.Name, v.Name.Text)
 			if i := slices.IndexFunc(all, isNamed(set.Name.Text)); i >= 0 {
 				p.setting(all[i], set)
-			} else if p.whole("param") {
+			} else if p.parsed("param") {
 				p.unknown(set.Name.Pos, "parameter", set.Name.Text, paramNames(all))
 			}
 		}
@@ -73,13 +67,11 @@ func (p *parser) settings() {
 
 // stores checks that the lock of each variant can live where the variant runs.
 func (p *parser) stores() {
-	if len(p.scn.Stores) == 0 || !p.whole("store", "param", "variant") {
+	if len(p.scn.Stores) == 0 || !p.parsed("store", "param", "variant") {
 		return
 	}
-	defaults := p.scn.defaults()
-	for i := range p.scn.Variants {
-		v := &p.scn.Variants[i]
-		if err := p.scn.CheckStore(p.scn.paramsIn(v, defaults)); err != nil {
+	for v, params := range p.scn.variantParams(nil) {
+		if err := p.scn.CheckStore(params); err != nil {
 			p.fail(v.Name.Pos, "variant %q: %v", v.Name.Text, err)
 		}
 	}
@@ -87,12 +79,11 @@ func (p *parser) stores() {
 
 // end checks that a run can last as long as the scenario wants.
 func (p *parser) end() {
-	if !p.whole("until", "param", "variant") {
+	if !p.parsed("until", "param", "variant") {
 		return
 	}
-	defaults := p.scn.defaults()
-	for i := range p.scn.Variants {
-		if err := p.scn.CheckEnd(p.scn.paramsIn(&p.scn.Variants[i], defaults)); err != nil {
+	for _, params := range p.scn.variantParams(nil) {
+		if err := p.scn.CheckEnd(params); err != nil {
 			p.fail(p.scn.Until.Pos, "%v", err)
 			return
 		}
@@ -109,13 +100,7 @@ func isNamed(name string) func(Param) bool {
 	return func(p Param) bool { return p.Name == name }
 }
 
-func paramNames(list []Param) []string {
-	out := make([]string, len(list))
-	for i, p := range list {
-		out[i] = p.Name
-	}
-	return out
-}
+func paramNames(list []Param) []string { return column(list, func(p Param) string { return p.Name }) }
 
 // references checks every $name.
 func (p *parser) references() {
@@ -123,12 +108,12 @@ func (p *parser) references() {
 	for _, r := range p.refs {
 		i := slices.IndexFunc(all, isNamed(r.name))
 		switch {
-		case i < 0 && p.whole("param"):
+		case i < 0 && p.parsed("param"):
 			p.unknown(r.pos, "parameter", r.name, paramNames(all))
 		case i >= 0 && !fits(all[i].Type, r.typ):
 			p.fail(r.pos, "$%s is of type %s: expected %s", r.name, all[i].Type, r.what)
 		case i >= 0 && r.least > 0 && !all[i].Declared:
-			if err := checkLeast(all[i].Default, r.least); err != nil {
+			if err := checkAtLeast(all[i].Default, r.least); err != nil {
 				p.fail(r.pos, "%s: %v", r.name, err)
 			}
 		}
@@ -155,8 +140,8 @@ func (p *parser) unused() {
 	}
 }
 
-// fits reports whether a parameter of type t can stand where a value of type
-// want is needed. Names of clients and outcomes are words.
+// fits reports whether a parameter of type t can be used as a value of type want. Names of clients and
+// outcomes are words.
 func fits(t, want Type) bool {
 	switch want {
 	case typeText:
@@ -180,7 +165,7 @@ func (s *Scenario) variantsOf(when []Word) []string {
 
 // applies reports whether a line with this condition holds in a variant.
 func applies(when []Word, variant string) bool {
-	return len(when) == 0 || slices.ContainsFunc(when, func(w Word) bool { return w.Text == variant })
+	return len(when) == 0 || hasWord(when, variant)
 }
 
 // verdicts checks that the invariants named by verdicts and expectations are judged.
@@ -203,22 +188,17 @@ func (p *parser) verdicts() {
 
 // checked reports an invariant that the file does not check.
 func (p *parser) checked(invariant Word) {
-	if !p.whole("check") {
+	if !p.parsed("check") {
 		return
 	}
-	judged := p.judged()
+	judged := texts(p.scn.Checks)
+	if len(judged) == 0 {
+		judged = defaultInvariants()
+	}
 	if !slices.Contains(judged, invariant.Text) {
 		p.fail(invariant.Pos, "invariant %q is not checked in this file; checked are: %s",
 			invariant.Text, strings.Join(judged, ", "))
 	}
-}
-
-// judged lists the invariants that the runs are judged by.
-func (p *parser) judged() []string {
-	if len(p.scn.Checks) == 0 {
-		return defaultInvariants()
-	}
-	return texts(p.scn.Checks)
 }
 
 // goldens checks that the traces come once each and in the order of the

@@ -8,9 +8,8 @@ import (
 // unique checks that no two things share a name.
 func (p *parser) unique() {
 	s := p.scn
-	params, resources, variants := taken{}, taken{}, taken{}
-	// What is there twice or beyond the limit goes, so that the checks behind
-	// this one have little to look through.
+	params, resources, variants := definitions{}, definitions{}, definitions{}
+	// Remove duplicates and what exceeds the limits, to keep the later checks cheap.
 	s.Params = slices.DeleteFunc(s.Params, func(set Setting) bool {
 		return !params.add(p, "parameter", set.Name, "") || p.tooMany("param", len(params), MaxParams, set.Name.Pos)
 	})
@@ -20,39 +19,39 @@ func (p *parser) unique() {
 	p.roster = newRoster(s)
 	for _, r := range s.Resources {
 		resources.add(p, "resource", r.Name, "")
-		p.laneFree("resource", r.Name)
+		p.checkLaneName("resource", r.Name)
 	}
-	marks := taken{}
+	marks := definitions{}
 	p.uniqueClients(resources)
 	for _, m := range s.Marks {
 		marks.addIn(p, "mark", m.Name, s.variantsOf(m.When))
 	}
 }
 
-// uniqueClients checks the names of clients, each complaint once.
-func (p *parser) uniqueClients(resources taken) {
-	clients, complained := taken{}, map[*Client]bool{}
+// uniqueClients checks the names of clients, and reports each client line at most once.
+func (p *parser) uniqueClients(resources definitions) {
+	clients, reported := definitions{}, map[*Client]bool{}
 	for i, members := range p.roster.members {
 		for _, m := range members {
-			if complained[m.Client] {
+			if reported[m.Client] {
 				continue
 			}
 			before := len(p.errs)
 			w := Word{Text: m.Name, Pos: m.Client.Name.Pos}
 			clients.add(p, "client", w, p.scn.Variants[i].Name.Text)
 			if i == 0 || !applies(m.When, p.scn.Variants[0].Name.Text) {
-				p.laneFree("client", w)
+				p.checkLaneName("client", w)
 				if resources.has(m.Name) {
 					p.fail(w.Pos, "client %q is called as a resource is", m.Name)
 				}
 			}
-			complained[m.Client] = len(p.errs) > before
+			reported[m.Client] = len(p.errs) > before
 		}
 	}
 }
 
-// tooMany reports whether the nth line of a directive is beyond the limit, and
-// complains about the first that is.
+// tooMany reports whether the nth item of a directive exceeds the limit. Only the first such item is
+// an error.
 func (p *parser) tooMany(directive string, n, limit int, pos Pos) bool {
 	if n == limit+1 {
 		p.fail(pos, "more than %d of %q", limit, directive)
@@ -61,11 +60,11 @@ func (p *parser) tooMany(directive string, n, limit int, pos Pos) bool {
 	return n > limit
 }
 
-// taken are the names that are in use, each with the variant that it is taken in.
-type taken map[[2]string]Pos
+// definitions maps a name and a variant to the position of the definition.
+type definitions map[[2]string]Pos
 
-// add takes a name and complains if it is taken already.
-func (n taken) add(p *parser, what string, w Word, variant string) bool {
+// add defines a name, and reports an error if it is already defined.
+func (n definitions) add(p *parser, what string, w Word, variant string) bool {
 	key := [2]string{w.Text, variant}
 	first, used := n[key]
 	if !used {
@@ -80,14 +79,14 @@ func (n taken) add(p *parser, what string, w Word, variant string) bool {
 	return false
 }
 
-// has reports whether a name is taken in all variants.
-func (n taken) has(name string) bool {
+// has reports whether a name is defined for all variants.
+func (n definitions) has(name string) bool {
 	_, used := n[[2]string{name, ""}]
 	return used
 }
 
-// addIn takes a name in several variants and complains at most once.
-func (n taken) addIn(p *parser, what string, w Word, variants []string) {
+// addIn defines a name in several variants, and reports at most one error.
+func (n definitions) addIn(p *parser, what string, w Word, variants []string) {
 	for _, v := range variants {
 		if !n.add(p, what, w, v) {
 			return
@@ -95,8 +94,8 @@ func (n taken) addIn(p *parser, what string, w Word, variants []string) {
 	}
 }
 
-// laneFree checks that a lane of the timeline is called as nothing else is.
-func (p *parser) laneFree(what string, w Word) {
+// checkLaneName checks that a client or a resource is not named like a node or "none".
+func (p *parser) checkLaneName(what string, w Word) {
 	switch {
 	case w.Text == none:
 		p.fail(w.Pos, "a %s cannot be called %q: expectations use the word", what, none)
@@ -105,22 +104,23 @@ func (p *parser) laneFree(what string, w Word) {
 	}
 }
 
-// known checks the names of things that are defined on other lines.
+// known checks the references to names that other lines define.
 func (p *parser) known() {
 	clients, nodes := p.roster.clients, p.roster.nodes
+	resources := column(p.scn.Resources, func(r Resource) string { return r.Name.Text })
 	kinds := map[useKind]vocabulary{
 		useClient:   newVocabulary(clients, "client", "variant", "param"),
 		useStore:    newVocabulary(nodes, "store", "variant", "param"),
 		useActor:    newVocabulary(slices.Concat(clients, nodes), "client", "store", "variant", "param"),
-		useLane:     newVocabulary(slices.Concat(clients, nodes, p.scn.resourceNames()), "client", "store", "resource", "variant", "param"),
-		useResource: newVocabulary(p.scn.resourceNames(), "resource"),
+		useLane:     newVocabulary(slices.Concat(clients, nodes, resources), "client", "store", "resource", "variant", "param"),
+		useResource: newVocabulary(resources, "resource"),
 		useLock:     newVocabulary(p.roster.locks, "lock", "client", "variant", "param"),
 		useVariant:  newVocabulary(p.scn.variantsOf(nil), "variant"),
 		useCommand:  newVocabulary(commands(texts(p.scn.Stores)), "store"),
 	}
 	for _, u := range p.uses {
 		k := kinds[u.kind]
-		if !p.whole(k.directives...) || k.has[u.name.Text] || u.kind == useCommand && p.scn.ownCommand(u.name.Text) {
+		if !p.parsed(k.directives...) || k.has[u.name.Text] || u.kind == useCommand && p.scn.ownCommand(u.name.Text) {
 			continue
 		}
 		if hint := p.misplaced(u); hint != "" {
@@ -131,7 +131,7 @@ func (p *parser) known() {
 	}
 }
 
-// vocabulary is what can be referred to, and the directives that define it.
+// vocabulary holds the names of one kind, and the directives that define them.
 type vocabulary struct {
 	names      []string
 	has        map[string]bool
@@ -144,12 +144,4 @@ func newVocabulary(names []string, directives ...string) vocabulary {
 		has[n] = true
 	}
 	return vocabulary{names: names, has: has, directives: directives}
-}
-
-func (s *Scenario) resourceNames() []string {
-	var out []string
-	for _, r := range s.Resources {
-		out = append(out, r.Name.Text)
-	}
-	return out
 }

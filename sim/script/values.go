@@ -45,7 +45,9 @@ func (t Type) placeholder() string {
 // maxDuration keeps sums of times far from the end of int64 nanoseconds.
 const maxDuration = 10_000 * time.Hour
 
-func parseDuration(s string) (time.Duration, error) {
+// ParseDuration reads a duration or a virtual time in Go's syntax (400ms, 1.5s, 2m), from 0 to
+// 10,000 hours.
+func ParseDuration(s string) (time.Duration, error) {
 	d, err := time.ParseDuration(s)
 	switch {
 	case err != nil || strings.HasPrefix(s, "+"):
@@ -75,7 +77,7 @@ func (t Type) check(s string) error {
 	var err error
 	switch t {
 	case TypeDuration:
-		_, err = parseDuration(s)
+		_, err = ParseDuration(s)
 	case TypeInteger:
 		_, err = parseInteger(s)
 	case TypeWord, TypeChoice:

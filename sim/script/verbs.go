@@ -38,11 +38,7 @@ func usage(v *stage.Verb) string {
 }
 
 func argNames(args []stage.Arg) []string {
-	var out []string
-	for _, a := range args {
-		out = append(out, a.Name)
-	}
-	return out
+	return column(args, func(a stage.Arg) string { return a.Name })
 }
 
 // Outcomes returns the words for the results of a step.

@@ -6,22 +6,22 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/check"
 )
 
-// Verdict is what a variant is there to show, as it is written behind expect.
+// Verdict is the expected result of a variant, as written after "expect".
 type Verdict string
 
 // The verdicts.
 const (
-	// NoVerdict: the file does not say. The variant can be run, but not verified.
+	// NoVerdict means that the file gives none. The variant can be run, but not verified.
 	NoVerdict Verdict = ""
-	// StaysRight: no invariant breaks.
+	// StaysRight means that no invariant breaks.
 	StaysRight Verdict = "no-violation"
-	// DataRight: clients believe what is not so, and the data stay right.
+	// DataRight means that clients hold false beliefs, but the data stays correct.
 	DataRight Verdict = "harmless-violation"
-	// GoesWrong: something breaks that ought not to.
+	// GoesWrong means that the listed invariants break.
 	GoesWrong Verdict = "violation"
 )
 
-// Verdicts are the words that can end the line of a variant.
+// Verdicts returns the verdicts that a variant line can end with.
 func Verdicts() []Entry {
 	return []Entry{
 		{string(StaysRight), "", "no invariant breaks", "expect no-violation"},
@@ -32,10 +32,29 @@ func Verdicts() []Entry {
 
 // harmless checks that the invariants of a variant can break without harm.
 func (p *parser) harmless(v *Variant) {
-	beliefs := about(check.Beliefs, names(Invariants()))
+	beliefs := invariantNames(func(i check.Info) bool { return i.Topic == check.Beliefs })
 	for _, w := range v.Violates {
 		if !slices.Contains(beliefs, w.Text) {
 			p.fail(w.Pos, "a violation of %q is not harmless: only one of %s can be", w.Text, either(beliefs))
 		}
 	}
+}
+
+// Invariants returns the invariants of package check. Args holds the topic of each.
+func Invariants() []Entry {
+	return column(check.All(), func(i check.Info) Entry { return Entry{Name: i.Name, Args: string(i.Topic), Summary: i.Summary} })
+}
+
+// defaultInvariants returns the invariants that apply without a check line.
+func defaultInvariants() []string {
+	return invariantNames(func(i check.Info) bool { return i.Default })
+}
+
+func invariantNames(matches func(check.Info) bool) (out []string) {
+	for _, i := range check.All() {
+		if matches(i) {
+			out = append(out, i.Name)
+		}
+	}
+	return out
 }

@@ -25,7 +25,7 @@ var (
 
 const shortHash = 7
 
-// learn names the script and the ids that a request is the first to send.
+// learn gives aliases to the script and the ids that appear for the first time in a request.
 func (a *Adapter) learn(e *trace.Event) {
 	c := e.Sent()
 	if strings.HasPrefix(c.Name, "EVAL") && len(c.Args) > 0 && a.text(c.Args[0]) == c.Args[0] {
@@ -54,7 +54,7 @@ func (a *Adapter) learn(e *trace.Event) {
 	}
 }
 
-// name calls a new id base, or base.2 and so on if that is taken.
+// name gives a new id the alias base, or base.2 and so on if that is taken.
 func (a *Adapter) name(id, base string) {
 	n := 1
 	for _, known := range a.aliases {

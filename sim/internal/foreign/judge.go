@@ -9,10 +9,10 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// entry is a key by which a client holds a lock, or queues for it.
+// entry is a key with which a client holds a lock or waits for it.
 type entry struct {
 	trace.KeyChange
-	claim trace.Truth
+	owner trace.Truth
 }
 
 // judge replaces the store's verdict on who owns each lock. On one server the owner is
@@ -31,8 +31,8 @@ func (a *Adapter) judge(e *trace.Event) {
 	}
 	for _, l := range a.locks {
 		for _, server := range w.Actors {
-			if told := a.holdings[server.Name]; told != nil {
-				told.Settle(e, ledger.HoldingOf(server.Name, a.owner(server.Name, l.Name)))
+			if holdings := a.holdings[server.Name]; holdings != nil {
+				holdings.Settle(e, ledger.HoldingOf(server.Name, a.owner(server.Name, l.Name)))
 			}
 		}
 		a.truths.Settle(e, a.majority(trusted, l.Name))
@@ -52,8 +52,8 @@ func (a *Adapter) majority(servers []string, lock string) trace.Truth {
 
 func (a *Adapter) owner(server, lock string) trace.Truth {
 	for _, n := range a.entries {
-		if n.Store == server && n.claim.Lock == lock && !a.over(n) {
-			return n.claim
+		if n.Store == server && n.owner.Lock == lock && !a.expired(n) {
+			return n.owner
 		}
 	}
 	return trace.Truth{Lock: lock}
@@ -90,7 +90,7 @@ func (a *Adapter) apply(e *trace.Event, c *trace.KeyChange) {
 	switch i := slices.IndexFunc(a.entries, same); {
 	case i < 0:
 		a.entries = append(a.entries, a.attribute(e, *c, l.Name))
-	case a.entries[i].Value != c.Value || a.entries[i].Session != c.Session || a.over(a.entries[i]):
+	case a.entries[i].Value != c.Value || a.entries[i].Session != c.Session || a.expired(a.entries[i]):
 		a.entries[i] = a.attribute(e, *c, l.Name)
 	default:
 		a.entries[i].KeyChange = *c
@@ -106,16 +106,16 @@ func (a *Adapter) attribute(e *trace.Event, c trace.KeyChange, lock string) entr
 	if client == "" && e.Kind == trace.KindExec && a.attempts[e.Peer] > 0 {
 		client = e.Peer
 	}
-	n := entry{c, a.written[id].claim}
+	n := entry{c, a.written[id].owner}
 	if client != "" {
-		n.claim = trace.Truth{Lock: lock, Owner: client, Grant: a.attempt(client)}
+		n.owner = trace.Truth{Lock: lock, Owner: client, Grant: a.attempt(client)}
 		a.written[id] = n
 	}
 	return n
 }
 
-// over reports whether n is an expired row. The other stores delete what expires.
-func (a *Adapter) over(n entry) bool {
+// expired reports whether n is a row whose lease has ended. The other stores delete what expires.
+func (a *Adapter) expired(n entry) bool {
 	return a.store == "sqlite" && n.Expires != 0 && n.Expires <= int64(a.k.Now())
 }
 

@@ -71,7 +71,8 @@ func (l *locker) failure(err error, wanted string) error {
 	return err
 }
 
-// lease gives the importer's lease the names of the record, and announces its end.
+// lease wraps the importer's lease. It reports the key and owner id that the record uses, and
+// announces its end.
 type lease struct {
 	lock.Lease
 	proc     *kernel.Process

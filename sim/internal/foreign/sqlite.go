@@ -46,7 +46,7 @@ const (
 	timeCall = `(?i)\b((?:date|time|datetime|julianday|unixepoch)\s*\(|strftime\s*\(\s*'[^']*'\s*,)\s*`
 )
 
-var readsOfTheClock = []struct {
+var clockReads = []struct {
 	pattern *regexp.Regexp
 	with    string
 }{
@@ -59,7 +59,7 @@ var readsOfTheClock = []struct {
 
 // virtualTime rewrites the calls in a statement that would read the machine's clock.
 func virtualTime(statement string) string {
-	for _, r := range readsOfTheClock {
+	for _, r := range clockReads {
 		statement = r.pattern.ReplaceAllString(statement, r.with)
 	}
 	return statement

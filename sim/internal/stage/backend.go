@@ -7,14 +7,12 @@ import (
 
 // backend is the simulated store of one run.
 type backend interface {
-	// node returns the named node, or nil.
-	node(name string) Node
+	nodes() []Node
 	// close frees the backend's servers and connections. It is called once.
 	close()
 }
 
-// Node is one server of a store. The runner finds out which faults it can suffer
-// from its other methods.
+// Node is one server of a store. Its other methods tell the runner which faults it supports.
 type Node interface{ Name() string }
 
 // Backends is a set of simulated stores. PostgreSQL and MySQL have two each: one
@@ -44,7 +42,7 @@ type model struct {
 	id    Backends
 	store string // as in scenario files
 	part  string // distinguishes the models of one store
-	start func(*Stage, duty) (backend, error)
+	start func(*Stage, assignment) (backend, error)
 }
 
 var models = []model{
@@ -57,7 +55,7 @@ var models = []model{
 	{inMySQLTables, "mysql", "lock table", newMySQL},
 	{inMySQLRows, "mysql", "row locks", newRowStore},
 	{inSQLite, "sqlite", "", newSQLite},
-	{inProcess, "", "", func(*Stage, duty) (backend, error) { return noStore{}, nil }},
+	{inProcess, "", "", func(*Stage, assignment) (backend, error) { return noStore{}, nil }},
 }
 
 // modelOf returns the model of a store among some backends.
@@ -107,6 +105,6 @@ func (b Backends) String() string {
 // noStore is the backend of locks that need no store.
 type noStore struct{}
 
-func (noStore) node(string) Node { return nil }
+func (noStore) nodes() []Node { return nil }
 
 func (noStore) close() {}

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -16,12 +17,12 @@ type Client struct {
 	Ended   bool          // it has performed its last step
 	Results []*StepResult // of the steps begun so far
 
-	x      *Stage
-	clk    clock.Clock
-	locker lock.Locker
-	links  map[string]register
-	reads  map[string]int64  // the last value read from each resource
-	known  map[string]string // the last value read from or written to each resource
+	x         *Stage
+	clk       clock.Clock
+	locker    lock.Locker
+	resources map[string]register
+	reads     map[string]int64  // the last value read from each resource
+	known     map[string]string // the last value read from or written to each resource
 
 	grants  []*grant // open attempts, oldest first
 	history []*grant // all successful attempts, oldest first
@@ -31,7 +32,7 @@ type Client struct {
 func (x *Stage) newClient(r Role) (*Client, error) {
 	c := &Client{
 		Role: r, Proc: x.k.NewProcess(r.Name), x: x,
-		links: map[string]register{}, reads: map[string]int64{}, known: map[string]string{},
+		resources: map[string]register{}, reads: map[string]int64{}, known: map[string]string{},
 	}
 	c.clk = c.Proc.Clock()
 	if err := c.connect(); err != nil {
@@ -144,3 +145,29 @@ func (c *Client) finish(a *trace.Action, result trace.Fact, err error, state tra
 func (c *Client) call(a *trace.Action, text string) trace.Event {
 	return trace.Event{Actor: c.Name, Kind: trace.KindCall, Action: a, Text: text, Doing: &text}
 }
+
+// owners hands out owner ids and remembers their clients. The ids are readable, A#1
+// for A's first attempt; a real client picks random ones.
+type owners struct {
+	clients map[string]string
+	counts  map[string]int
+}
+
+// newOwners registers the clients' names too, which are the owner ids under re-entry.
+func newOwners(roles []Role) *owners {
+	o := &owners{clients: map[string]string{}, counts: map[string]int{}}
+	for _, r := range roles {
+		o.clients[r.Name] = r.Name
+	}
+	return o
+}
+
+func (o *owners) next(client string) string {
+	o.counts[client]++
+	id := fmt.Sprintf("%s#%d", client, o.counts[client])
+	o.clients[id] = client
+	return id
+}
+
+// client returns the client that has an owner id, or "" for other values, such as a counter's.
+func (o *owners) client(grant string) string { return o.clients[grant] }

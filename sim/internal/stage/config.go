@@ -43,7 +43,7 @@ type config struct {
 	idleTimeout   time.Duration
 }
 
-// configure applies the parameters that count for the backend.
+// configure applies the parameters that the run's backends use.
 func (x *Stage) configure() error {
 	for i := range Params {
 		p := &Params[i]

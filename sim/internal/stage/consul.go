@@ -27,17 +27,12 @@ type consulBackend struct {
 	store *consulstore.Node
 }
 
-func newConsul(x *Stage, _ duty) (backend, error) {
+func newConsul(x *Stage, _ assignment) (backend, error) {
 	return &consulBackend{x, consulstore.New(x.newServer(x.Nodes[0]), x.net, x.rec, consulstore.Config{
 		Locks: x.Locks, Owner: x.owners.client, MinTTL: x.cfg.consul.MinTTL,
 	})}, nil
 }
 
-func (b *consulBackend) node(name string) Node {
-	if name == b.store.Name() {
-		return b.store
-	}
-	return nil
-}
+func (b *consulBackend) nodes() []Node { return []Node{b.store} }
 
 func (b *consulBackend) close() {}

@@ -6,38 +6,38 @@ import (
 	"strings"
 )
 
-// resourceHomes lists where a value of the parameter resource keeps its data. Separate
-// services are absent, and so are the values that need the lock's own store.
-var resourceHomes = map[string]Backends{
+// resourceBackends maps values of the parameter resource to the backends that can keep the data. It omits
+// separate services, and values that need the lock's own store.
+var resourceBackends = map[string]Backends{
 	"etcd": inEtcd, "stock": inRows,
 	"versioned": inTables, "unversioned": inTables, "version-elsewhere": inTables, "upsert": inTables,
 }
 
-// dataHomes returns the backends that can keep all data of the run.
-func (s Setup) dataHomes() Backends {
-	homes := everywhere
+// dataBackends returns the backends that can keep all data of the run.
+func (s Setup) dataBackends() Backends {
+	backends := everywhere
 	if len(s.Resources) > 0 && !s.OwnResources() {
-		homes = resourceHomes[s.Params["resource"]]
+		backends = resourceBackends[s.Params["resource"]]
 	}
 	for _, r := range s.Roles {
 		for _, step := range r.Steps {
 			if step.Verb.Service {
-				homes &= step.Verb.On
+				backends &= step.Verb.On
 			}
 		}
 	}
-	return homes
+	return backends
 }
 
 // dataModel returns the model that keeps the data: that of the lock if it can, otherwise the
 // first of another store that can. If none can, it returns that of the lock.
 func (s Setup) dataModel(lock model) model {
-	homes := s.dataHomes()
-	if homes.has(lock.id) {
+	backends := s.dataBackends()
+	if backends.has(lock.id) {
 		return lock
 	}
 	for _, store := range s.Stores {
-		if m, ok := modelOf(store, homes); ok && store != s.Store {
+		if m, ok := modelOf(store, backends); ok && store != s.Store {
 			return m
 		}
 	}
@@ -58,7 +58,7 @@ func (s Setup) DataStore() string {
 // parameter resource, without the help of another store.
 func Supports(kind, store, resource string, verbs []string) bool {
 	m, ok := modelOf(store, Setup{Params: map[string]string{"kind": kind}}.lockKind().On)
-	if homes, kept := resourceHomes[resource]; !ok || kept && !homes.has(m.id) {
+	if backends, kept := resourceBackends[resource]; !ok || kept && !backends.has(m.id) {
 		return false
 	}
 	return !slices.ContainsFunc(verbs, func(name string) bool {
@@ -67,8 +67,8 @@ func Supports(kind, store, resource string, verbs []string) bool {
 	})
 }
 
-// duty is the job of one backend in a run.
-type duty struct {
+// assignment says what one backend keeps in a run.
+type assignment struct {
 	model
 	locks []string // the keys that it keeps; nil if it keeps only data
 	data  bool     // whether it keeps the resources and the tables of the services
@@ -76,37 +76,37 @@ type duty struct {
 
 // startBackends starts the store of the locks and, if it is another one, that of the data.
 func (x *Stage) startBackends() (err error) {
-	if x.backend, err = x.model.start(x, duty{x.model, x.Locks, !x.dataApart()}); err != nil {
+	if x.backend, err = x.model.start(x, assignment{x.model, x.Locks, !x.dataApart()}); err != nil {
 		return err
 	}
 	x.data = x.backend
 	if x.dataApart() {
-		x.data, err = x.dataModel.start(x, duty{x.dataModel, nil, true})
+		x.data, err = x.dataModel.start(x, assignment{x.dataModel, nil, true})
 	}
 	return err
 }
 
 func (x *Stage) dataApart() bool { return x.dataModel.id != x.model.id }
 
-// wayToKeep says how a scenario gets one of the backends for its data.
-func (x *Stage) wayToKeep(homes Backends) string {
-	if x.dataHomes() == 0 {
+// storeHint returns a hint on how to keep the data in one of the backends.
+func (x *Stage) storeHint(backends Backends) string {
+	if x.dataBackends() == 0 {
 		return "one store keeps all data of a variant, and none suits both its steps and its resources"
 	}
 	for _, k := range Kinds { // only reference locks, whose names have no slash
-		if _, ok := modelOf(x.Store, k.On&homes); ok && !strings.Contains(k.Name, "/") {
+		if _, ok := modelOf(x.Store, k.On&backends); ok && !strings.Contains(k.Name, "/") {
 			return fmt.Sprintf("use kind=%s, or add another database to the store line", k.Name)
 		}
 	}
-	other := slices.DeleteFunc(homes.Stores(), func(s string) bool { return s == x.Store })[0]
+	other := slices.DeleteFunc(backends.Stores(), func(s string) bool { return s == x.Store })[0]
 	return fmt.Sprintf("add a store for the data, as in %q", strings.Join(strings.Fields("store "+x.Store+" "+other), " "))
 }
 
 // misplacedResource reports a resource that etcd takes for a plain key of its own.
 func misplacedResource(x *Stage) string {
-	homes, kept := resourceHomes[x.cfg.resource]
-	if kept && len(x.Resources) > 0 && x.dataModel.id == inEtcd && !homes.has(inEtcd) {
-		return "is a plain key in etcd: " + x.wayToKeep(homes)
+	backends, kept := resourceBackends[x.cfg.resource]
+	if kept && len(x.Resources) > 0 && x.dataModel.id == inEtcd && !backends.has(inEtcd) {
+		return "is a plain key in etcd: " + x.storeHint(backends)
 	}
 	return ""
 }

@@ -1,13 +1,15 @@
 package stage
 
 import (
+	"context"
 	"strconv"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore"
+	"github.com/lockstep-sim/lockstep/sim/store/resource"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // onEtcd adapts a lock's constructor for [Kinds].
@@ -23,7 +25,7 @@ func (b *etcdBackend) config(c *Client) etcdlock.Config {
 
 // newSessionKey gives the clients of one service, such as A1 and A2, the same session.
 func newSessionKey(b *etcdBackend, c *Client) (lock.Locker, error) {
-	service := strings.TrimRight(c.Name, "0123456789")
+	service := instance(c.Name)
 	if b.sessions[service] == nil {
 		b.sessions[service] = new(antipattern.SharedSession)
 	}
@@ -39,7 +41,7 @@ type etcdBackend struct {
 	sessions map[string]*antipattern.SharedSession // by service
 }
 
-func newEtcd(x *Stage, d duty) (backend, error) {
+func newEtcd(x *Stage, d assignment) (backend, error) {
 	b := &etcdBackend{x: x, sessions: map[string]*antipattern.SharedSession{}}
 	b.store = etcdstore.New(x.newServer(d.store), x.net, x.rec, etcdstore.Config{
 		Locks: d.locks, Owner: x.owners.client, Registers: x.resourceNames(),
@@ -64,12 +66,7 @@ func (b *etcdBackend) preload() error {
 	return nil
 }
 
-func (b *etcdBackend) node(name string) Node {
-	if name == b.store.Name() {
-		return b.store
-	}
-	return nil
-}
+func (b *etcdBackend) nodes() []Node { return []Node{b.store} }
 
 // nextLease numbers the leases; a real client picks random ids.
 func (b *etcdBackend) nextLease() etcdlock.LeaseID {
@@ -85,4 +82,41 @@ func (x *Stage) resourceNames() []string {
 		names = append(names, r.Name)
 	}
 	return names
+}
+
+// etcdRegister is a resource that is a key of the etcd that the locks live in.
+type etcdRegister struct {
+	store   *etcdstore.Client
+	name    string
+	guarded bool // writes go through etcdlock.GuardedPut
+}
+
+func (b *etcdBackend) register(c *Client, name string) (register, error) {
+	return &etcdRegister{b.store.Client(c.Proc), name, b.x.cfg.resource == "etcd-guarded"}, nil
+}
+
+func (r *etcdRegister) Read(ctx context.Context, _ resource.Writer) (int64, error) {
+	res, err := r.store.Txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Get(r.name)}})
+	if err != nil || len(res.Read[0]) == 0 {
+		return 0, err
+	}
+	return strconv.ParseInt(res.Read[0][0].Value, 10, 64)
+}
+
+func (r *etcdRegister) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
+	note := trace.Write{From: u.From}
+	if w != nil {
+		note.Grant = w.Owner()
+	}
+	ctx = etcdstore.Writing(ctx, note)
+	text := strconv.FormatInt(u.Value, 10)
+	if lease, ok := w.(lock.Lease); ok && r.guarded {
+		return etcdlock.GuardedPut(ctx, lease, r.name, text)
+	}
+	return antipattern.PlainPut(ctx, r.store, r.name, text)
+}
+
+// Add has no counterpart in etcd: a client would have to read, compare and write.
+func (*etcdRegister) Add(context.Context, int64, resource.Writer) (int64, error) {
+	return 0, cannot("etcd does not add to a key: read and write it")
 }

@@ -28,32 +28,32 @@ func (c *Client) holds(key string) bool {
 	return slices.ContainsFunc(c.grants, func(g *grant) bool { return g.key == key && g.lease != nil && !g.over })
 }
 
-// lease returns the lease that the client acts under, or nil after a refusal that it
-// heeds. The lease may have ended without the client knowing.
+// lease returns the lease that the client acts under, or nil after a refusal without
+// or-continue. The lease may have ended without the client knowing.
 func (c *Client) lease() lock.Lease {
 	if len(c.grants) == 0 {
 		return nil
 	}
-	open := slices.Clone(c.grants)
-	open = slices.DeleteFunc(open, func(g *grant) bool { return g.over && g.lease != nil || g.ignored })
-	if len(open) > 0 {
-		return open[len(open)-1].lease
+	for _, g := range slices.Backward(c.grants) {
+		if released := g.over && g.lease != nil; !released && !g.ignored {
+			return g.lease
+		}
 	}
 	return c.grants[len(c.grants)-1].lease
 }
 
-// attempt forgets refusals and released grants before a new attempt.
-func (c *Client) attempt() {
+// pruneGrants forgets refusals and released grants before a new attempt.
+func (c *Client) pruneGrants() {
 	for c.refused() {
 		c.grants = c.grants[:len(c.grants)-1]
 	}
 	c.grants = slices.DeleteFunc(c.grants, func(g *grant) bool { return g.over })
 }
 
-// hold records the result of an attempt and returns err.
-func (c *Client) hold(key, mode string, lease lock.Lease, err error) error {
+// recordAttempt records the result of an attempt and returns err.
+func (c *Client) recordAttempt(key, mode string, lease lock.Lease, err error) error {
 	c.x.rec.Ask(c.Name, "")
-	c.attempt()
+	c.pruneGrants()
 	if err != nil {
 		c.grants = append(c.grants, &grant{key: key, mode: mode})
 		return err
@@ -80,7 +80,7 @@ func (c *Client) open(key, mode string) *grant {
 // clients run unless the client has stopped. After or-continue, only steps that need the
 // missing lease are left out.
 func (c *Client) skips(s *Step) bool {
-	if s.Verb.tries || s.Verb.Name == "inspect" || c.giver(s) != nil {
+	if s.Verb.tries || s.Verb.Name == "inspect" || c.originalHolder(s) != nil {
 		return c.stopped
 	}
 	if !c.refused() {

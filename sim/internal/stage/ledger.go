@@ -53,7 +53,7 @@ func insertEntry(ctx context.Context, conn sqlfencing.Conn, entry string) error 
 
 // prepareLedger creates the tables of the ledger.
 func (b *tableBackend) prepareLedger() error {
-	return b.beforehand(func(db *sql.DB) error {
+	return b.setUp(func(db *sql.DB) error {
 		rows, err := b.rows(db, nil)
 		if err == nil {
 			_, err = rows.Exec(background, "CREATE TABLE "+ledgerTable+" (id INTEGER PRIMARY KEY, entry TEXT NOT NULL)")

@@ -52,8 +52,8 @@ func (c *Client) lockAndLike(s *Step) error {
 	if err != nil {
 		return err
 	}
-	c.attempt()
-	return c.x.cfg.order(background, service, holding{c}, c.key(s), press)
+	c.pruneGrants()
+	return c.x.cfg.order(background, service, recordingLocker{c}, c.key(s), press)
 }
 
 func (c *Client) likes() (*likes.Service, error) {
@@ -71,7 +71,7 @@ func (b *tableBackend) service(db *sql.DB, c *Client) (*likes.Service, error) {
 
 // prepareLikes creates the service's tables, as its installation would.
 func (b *tableBackend) prepareLikes() error {
-	return b.beforehand(func(db *sql.DB) error {
+	return b.setUp(func(db *sql.DB) error {
 		s, err := b.service(db, nil)
 		if err == nil {
 			err = s.CreateSchema(background)

@@ -2,6 +2,7 @@ package stage
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
@@ -16,52 +17,41 @@ import (
 // errSoldOut ends a take that found nothing to take.
 var errSoldOut = errors.New("the value that was read is not above zero")
 
-// outcome returns the word that expectations use for a step's result.
-func outcome(err error) string {
-	switch {
-	case err == nil:
-		return "ok"
-	case errors.Is(err, lock.ErrNotHeld):
-		return "not-held"
-	case errors.Is(err, fencing.ErrStale), errors.Is(err, fencing.ErrBegunSince), errors.Is(err, fencing.ErrNotBegun):
-		return "rejected"
-	case errors.Is(err, errWorkFailed):
-		return "failed"
-	case errors.Is(err, errSoldOut):
-		return "sold-out"
-	case errors.Is(err, likes.ErrAlready), errors.Is(err, errEntered):
-		return "already"
-	case errors.Is(err, sqllock.ErrConflict):
-		return "conflict"
-	case errors.Is(err, lock.ErrLost), errors.Is(err, lock.ErrSessionExpired):
-		return "lost"
-	case errors.Is(err, lock.ErrUnknownOutcome):
-		return "unknown"
-	case errors.Is(err, lock.ErrNotAcquired):
-		return "not-acquired"
-	}
-	if word := sqlOutcome(err); word != "" {
-		return word
-	}
-	return "error"
+// outcomes maps errors to the words that expectations use. The first match wins.
+var outcomes = []struct {
+	word string
+	errs []error
+}{
+	{"not-held", []error{lock.ErrNotHeld}},
+	{"rejected", []error{fencing.ErrStale, fencing.ErrBegunSince, fencing.ErrNotBegun}},
+	{"failed", []error{errWorkFailed}},
+	{"sold-out", []error{errSoldOut}},
+	{"already", []error{likes.ErrAlready, errEntered}},
+	{"conflict", []error{sqllock.ErrConflict}},
+	{"lost", []error{lock.ErrLost, lock.ErrSessionExpired}},
+	{"unknown", []error{lock.ErrUnknownOutcome}},
+	{"not-acquired", []error{lock.ErrNotAcquired}},
+	{"sold-out", []error{rowlock.ErrSoldOut}},
+	{"busy", []error{rowlock.ErrBusy}},
+	{"timeout", []error{rowlock.ErrWaitTimeout}},
+	{"refused", []error{errRefused}},
+	{"aborted", []error{rowlock.ErrAborted}},
 }
 
-// sqlOutcome returns the word for a transaction's error, or "". It asks both dialects,
-// since each knows only its own errors.
-func sqlOutcome(err error) string {
-	switch {
-	case errors.Is(err, rowlock.ErrSoldOut):
-		return "sold-out"
-	case errors.Is(err, rowlock.ErrBusy):
-		return "busy"
-	case errors.Is(err, rowlock.ErrWaitTimeout):
-		return "timeout"
-	case errors.Is(err, errRefused):
-		return "refused"
-	case errors.Is(err, rowlock.ErrAborted), isAborted(err):
+// outcome returns the word that expectations use for a step's result.
+func outcome(err error) string {
+	if err == nil {
+		return "ok"
+	}
+	for _, o := range outcomes {
+		if slices.ContainsFunc(o.errs, func(target error) bool { return errors.Is(err, target) }) {
+			return o.word
+		}
+	}
+	if isAborted(err) {
 		return "aborted"
 	}
-	for _, d := range []dialect.Dialect{dialect.Postgres(), dialect.MySQL()} {
+	for _, d := range []dialect.Dialect{dialect.Postgres(), dialect.MySQL()} { // each knows only its own errors
 		switch d.Class(err) {
 		case dialect.Retry:
 			return "deadlock"
@@ -69,7 +59,7 @@ func sqlOutcome(err error) string {
 			return "duplicate"
 		}
 	}
-	return ""
+	return "error"
 }
 
 // isAborted reports whether err is PostgreSQL's in_failed_sql_transaction.

@@ -17,7 +17,7 @@ import (
 // Param is a parameter of the language.
 type Param struct {
 	Name, Default, Summary string
-	// On is where the parameter counts. Other backends never see its value.
+	// On lists the backends that use the parameter. The others never see its value.
 	On Backends
 	Value
 

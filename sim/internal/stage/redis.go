@@ -20,13 +20,13 @@ func onRedis[L lock.Locker](build func(redislock.Client, redislock.Config) (L, e
 // redisBackend is one Redis server, several independent ones, or a primary with
 // replicas and sentinels.
 type redisBackend struct {
-	x     *Stage
-	nodes []*redisstore.Node
-	group *redisstore.Group // nil where there are no replicas
-	rdbs  []*redis.Client
+	x       *Stage
+	servers []*redisstore.Node
+	group   *redisstore.Group // nil where there are no replicas
+	rdbs    []*redis.Client
 }
 
-func newRedis(x *Stage, _ duty) (backend, error) {
+func newRedis(x *Stage, _ assignment) (backend, error) {
 	b := &redisBackend{x: x}
 	if err := b.build(); err != nil {
 		b.close()
@@ -39,20 +39,20 @@ func (b *redisBackend) build() error {
 	judge := redisstore.NewJudge(b.x.owners.client, b.x.Locks...)
 	for _, name := range b.x.servers() {
 		n, err := redisstore.New(b.x.newServer(name), b.x.net, b.x.rec, redisstore.Config{
-			Lock: b.x.Locks[0], Owner: b.x.owners.client, Scripts: known(),
+			Lock: b.x.Locks[0], Owner: b.x.owners.client, Scripts: luaScripts(),
 			Judge: judge, Fsync: b.x.cfg.fsync,
 		})
 		if err != nil {
 			return err
 		}
-		b.nodes = append(b.nodes, n)
+		b.servers = append(b.servers, n)
 	}
-	for _, n := range b.nodes { // before some of them become replicas, which take no writes
+	for _, n := range b.servers { // before some of them become replicas, which take no writes
 		if err := b.preload(n); err != nil {
 			return err
 		}
 	}
-	return b.arrange(judge)
+	return b.setUpTopology(judge)
 }
 
 // preload sets the token counter, as earlier clients would have.
@@ -69,19 +69,14 @@ func (b *redisBackend) preload(n *redisstore.Node) error {
 	return nil
 }
 
-func (b *redisBackend) node(name string) Node {
-	for _, n := range b.nodes {
-		if n.Name() == name {
-			return n
-		}
+func (b *redisBackend) nodes() (out []Node) {
+	for _, n := range b.servers {
+		out = append(out, n)
 	}
-	if b.group == nil {
-		return nil
+	for _, name := range b.x.sentinels() {
+		out = append(out, b.group.Sentinel(name))
 	}
-	if s := b.group.Sentinel(name); s != nil {
-		return s
-	}
-	return nil
+	return out
 }
 
 // config returns the configuration of a client's lock.
@@ -96,13 +91,13 @@ func (b *redisBackend) close() {
 	for _, rdb := range b.rdbs {
 		_ = rdb.Close() // an in-memory connection: nothing can fail
 	}
-	for _, n := range b.nodes {
+	for _, n := range b.servers {
 		n.Close()
 	}
 }
 
-// known returns the scripts of impl/ by SHA. Runs share the map and only read it.
-var known = sync.OnceValue(func() map[string]redisstore.Script {
+// luaScripts returns the scripts of impl/ by SHA. Runs share the map and only read it.
+var luaScripts = sync.OnceValue(func() map[string]redisstore.Script {
 	out := map[string]redisstore.Script{}
 	add := func(folder string, scripts []redislock.Script) {
 		for _, s := range scripts {

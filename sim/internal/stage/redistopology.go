@@ -11,7 +11,7 @@ import (
 // newRedlock connects the client to every server.
 func newRedlock(b *redisBackend, c *Client) (lock.Locker, error) {
 	var servers []redislock.Client
-	for _, n := range b.nodes {
+	for _, n := range b.servers {
 		servers = append(servers, b.keep(n.Client(c.Proc)))
 	}
 	return redislock.NewRedlock(servers, b.config(c))
@@ -26,7 +26,7 @@ func (b *redisBackend) client(c *Client) *redis.Client {
 	if b.group != nil {
 		return b.keep(b.group.Client(c.Proc))
 	}
-	return b.keep(b.nodes[0].Client(c.Proc))
+	return b.keep(b.servers[0].Client(c.Proc))
 }
 
 // keep registers rdb to be closed with the backend.
@@ -51,15 +51,15 @@ func (x *Stage) sentinels() []string {
 	return x.Nodes[len(x.Nodes)-x.cfg.sentinels:]
 }
 
-// arrange sets up replication, or a majority vote among independent servers.
-func (b *redisBackend) arrange(judge *redisstore.Judge) error {
+// setUpTopology sets up replication, or a majority vote among independent servers.
+func (b *redisBackend) setUpTopology(judge *redisstore.Judge) error {
 	if !b.x.replicated() {
-		judge.Trust(b.nodes...)
+		judge.Trust(b.servers...)
 		return nil
 	}
 	cfg := b.x.cfg.group
 	cfg.Sentinels = b.x.sentinels()
 	var err error
-	b.group, err = redisstore.NewGroup(b.nodes, judge, cfg)
+	b.group, err = redisstore.NewGroup(b.servers, judge, cfg)
 	return err
 }

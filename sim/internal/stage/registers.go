@@ -17,30 +17,29 @@ type register interface {
 	Add(ctx context.Context, delta int64, w resource.Writer) (int64, error)
 }
 
-// registerKeeper is a store that can keep the resources among its own data.
-type registerKeeper interface {
+// resourceStore is a store that can keep the resources among its own data.
+type resourceStore interface {
 	register(c *Client, name string) (register, error)
 }
 
 // registers builds the resources that are separate services, by the value of the
 // parameter resource.
 var registers = map[string]func(initial map[string]int64) resource.Registers{
-	"plain":  unfenced,
-	"fenced": func(initial map[string]int64) resource.Registers { return fencing.NewResource(initial) },
-	"fenced-by-grant": func(initial map[string]int64) resource.Registers {
-		return fencing.NewByGrant(initial)
-	},
-	"fenced-by-mark": func(initial map[string]int64) resource.Registers {
-		return fencing.NewByMark(initial)
-	},
-	"check-then-write": func(initial map[string]int64) resource.Registers {
-		return fencinganti.NewCheckThenWrite(initial)
-	},
+	"plain":            unfenced,
+	"fenced":           separate(fencing.NewResource),
+	"fenced-by-grant":  separate(fencing.NewByGrant),
+	"fenced-by-mark":   separate(fencing.NewByMark),
+	"check-then-write": separate(fencinganti.NewCheckThenWrite),
 	// The storage of a log checks no tokens; its writers do.
 	"log": unfenced, "log-overwriting": unfenced, "log-retrying": unfenced,
 }
 
-func unfenced(initial map[string]int64) resource.Registers { return fencinganti.NewUnfenced(initial) }
+var unfenced = separate(fencinganti.NewUnfenced)
+
+// separate adapts a resource's constructor for the table registers.
+func separate[R resource.Registers](build func(map[string]int64) R) func(map[string]int64) resource.Registers {
+	return func(initial map[string]int64) resource.Registers { return build(initial) }
+}
 
 // OwnResources reports whether the resources are separate services rather than data in
 // the store.
@@ -63,15 +62,15 @@ func (c *Client) connect() error {
 	for _, r := range c.x.Resources {
 		name := r.Name
 		if c.x.OwnResources() {
-			c.links[name] = c.service(name, r.Initial)
+			c.resources[name] = c.service(name, r.Initial)
 			continue
 		}
-		keeper, ok := c.x.data.(registerKeeper)
+		keeper, ok := c.x.data.(resourceStore)
 		if !ok {
 			return c.x.keepsNoResources()
 		}
 		var err error
-		if c.links[name], err = keeper.register(c, name); err != nil {
+		if c.resources[name], err = keeper.register(c, name); err != nil {
 			return err
 		}
 	}
@@ -80,8 +79,8 @@ func (c *Client) connect() error {
 
 func (x *Stage) keepsNoResources() error {
 	way := "it needs the lock and the data in one store"
-	if homes, ok := resourceHomes[x.cfg.resource]; ok {
-		way = x.wayToKeep(homes)
+	if backends, ok := resourceBackends[x.cfg.resource]; ok {
+		way = x.storeHint(backends)
 	}
 	return fmt.Errorf("resource=%s: the store %s keeps no resources; %s", x.cfg.resource, x.Store, way)
 }

@@ -2,11 +2,14 @@ package stage
 
 import (
 	"database/sql"
+	"database/sql/driver"
 	"fmt"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/impl/sessionlock"
+	"github.com/lockstep-sim/lockstep/impl/sessionlock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/rowstore"
@@ -26,16 +29,16 @@ var dialects = map[string]dialect.Dialect{"postgres": dialect.Postgres(), "mysql
 
 // rowBackend is a database whose transactions lock rows.
 type rowBackend struct {
-	x      *Stage
-	duty   duty
-	engine *rowstore.DB
-	store  *sqlstore.Node
-	pool   *sqlstore.Pool // nil where every client has connections of its own
-	dbs    map[*Client]*sql.DB
+	x          *Stage
+	assignment assignment
+	engine     *rowstore.DB
+	store      *sqlstore.Node
+	pool       *sqlstore.Pool // nil where every client has connections of its own
+	dbs        map[*Client]*sql.DB
 }
 
-func newRowStore(x *Stage, d duty) (backend, error) {
-	b := &rowBackend{x: x, duty: d, dbs: map[*Client]*sql.DB{}}
+func newRowStore(x *Stage, d assignment) (backend, error) {
+	b := &rowBackend{x: x, assignment: d, dbs: map[*Client]*sql.DB{}}
 	proc := x.newServer(d.store)
 	b.engine = rowstore.New(rowstore.Config{
 		Kind: dialects[d.store].Kind(), Idle: x.cfg.idleTimeout, IdleSession: x.cfg.idleTimeout, Pooler: x.cfg.pooler,
@@ -61,12 +64,12 @@ func newRowStore(x *Stage, d duty) (backend, error) {
 
 // locks reports whether clients of the run take locks that are rows.
 func (b *rowBackend) locks() bool {
-	return b.duty.locks != nil && !b.x.kind.sessionLocks && (b.x.uses("acquire") || b.x.uses("try") || b.x.uses("do"))
+	return b.assignment.locks != nil && !b.x.kind.sessionLocks && b.x.uses("acquire", "try", "do")
 }
 
 // views returns the queries that show the tables in use.
 func (b *rowBackend) views() (out []string) {
-	if b.duty.data {
+	if b.assignment.data {
 		out = b.dataViews()
 	}
 	if b.locks() {
@@ -91,38 +94,29 @@ func (b *rowBackend) dataViews() (out []string) {
 
 // db returns the client's database handle.
 func (b *rowBackend) db(c *Client) *sql.DB {
-	if b.dbs[c] == nil {
-		b.dbs[c] = b.open(c.Proc, b.pool)
+	switch {
+	case b.dbs[c] != nil:
+	case b.pool == nil:
+		b.dbs[c] = b.store.DB(c.Proc)
+	default:
+		b.dbs[c] = b.store.Pooled(c.Proc, b.pool)
 	}
 	return b.dbs[c]
 }
 
-func (b *rowBackend) open(proc *kernel.Process, pool *sqlstore.Pool) *sql.DB {
-	if pool == nil {
-		return b.store.DB(proc)
-	}
-	return b.store.Pooled(proc, pool)
-}
-
 // rows returns a client's handle for transactions. Zero tries means rowlock's default.
 func (b *rowBackend) rows(c *Client, tries int) (*rowlock.DB, error) {
-	return rowlock.New(b.db(c), rowlock.Config{Dialect: dialects[b.duty.store], Clock: c.clk, Tries: tries, Rand: unspread})
+	return rowlock.New(b.db(c), rowlock.Config{Dialect: dialects[b.assignment.store], Clock: c.clk, Tries: tries, Rand: noJitter})
 }
 
-func (b *rowBackend) node(name string) Node {
-	if name == b.store.Name() {
-		return b.store
-	}
-	return nil
-}
+func (b *rowBackend) nodes() []Node { return []Node{b.store} }
 
 func newRowMutex(b *rowBackend, c *Client) (lock.Locker, error) { return b.mutex(b.db(c), c) }
 
 func (b *rowBackend) mutex(db *sql.DB, c *Client) (*rowlock.Mutex, error) {
-	cfg := rowlock.MutexConfig{Dialect: dialects[b.duty.store], Table: rowTable}
+	cfg := rowlock.MutexConfig{Dialect: dialects[b.assignment.store], Table: rowTable}
 	if c != nil {
-		cfg.Clock = c.clk
-		cfg.NewOwner = c.newOwner
+		cfg.Clock, cfg.NewOwner = c.clk, c.newOwner
 	}
 	return rowlock.NewMutex(db, cfg)
 }
@@ -132,4 +126,31 @@ func (b *rowBackend) close() {
 		_ = db.Close() // its connections are in memory: nothing can fail
 	}
 	b.store.Close()
+}
+
+// onDBSession adapts a session lock's constructor for [Kinds].
+func onDBSession[L lock.Locker](build func(*sql.DB, sessionlock.Config) (L, error)) builder {
+	out := on(inRows, func(b *rowBackend, c *Client) (lock.Locker, error) {
+		return build(b.db(c), sessionlock.Config{Dialect: dialects[b.x.Store], Clock: c.clk, NewOwner: c.newOwner})
+	})
+	out.sessionLocks = true
+	return out
+}
+
+func newPooledLocker(db *sql.DB, cfg sessionlock.Config) (lock.Locker, error) {
+	return antipattern.NewPooledLocker(db, cfg), nil
+}
+
+// sessionKeys returns the server's key for each lock, or nil if the locks are rows.
+func (b *rowBackend) sessionKeys() map[string]driver.Value {
+	if !b.x.kind.sessionLocks || b.assignment.locks == nil {
+		return nil
+	}
+	keys := map[string]driver.Value{}
+	for _, name := range b.x.Locks {
+		if keys[name] = sessionlock.AdvisoryKey(name); b.x.Store == "mysql" {
+			keys[name] = sessionlock.LockName(name)
+		}
+	}
+	return keys
 }

@@ -12,13 +12,13 @@ import (
 
 // prepare creates the tables that the run uses and their initial rows.
 func (b *rowBackend) prepare() error {
-	db := b.open(b.x.k.NewProcess("setup"), nil)
+	db := b.store.DB(b.x.k.NewProcess("setup"))
 	defer db.Close() //nolint:errcheck // an in-memory connection: nothing can fail
-	rows, err := rowlock.New(db, rowlock.Config{Dialect: dialects[b.duty.store]})
+	rows, err := rowlock.New(db, rowlock.Config{Dialect: dialects[b.assignment.store]})
 	if err != nil {
 		return err
 	}
-	if err := b.prepareLocks(db); err != nil || !b.duty.data {
+	if err := b.prepareLocks(db); err != nil || !b.assignment.data {
 		return err
 	}
 	return errors.Join(b.prepareStock(rows), b.prepareCoupons(rows), b.prepareClaims())

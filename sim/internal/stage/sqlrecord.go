@@ -59,7 +59,7 @@ func (b *tableBackend) rows(db *sql.DB, c *Client) (*rowlock.DB, error) {
 
 // prepareRecords creates the record tables and a free row for each lock.
 func (b *tableBackend) prepareRecords() error {
-	return b.beforehand(func(db *sql.DB) error {
+	return b.setUp(func(db *sql.DB) error {
 		record, err := b.record(db, nil)
 		if err != nil {
 			return err
@@ -77,9 +77,9 @@ func (b *tableBackend) prepareRecords() error {
 	})
 }
 
-// beforehand runs setup statements, which take no time and do not appear in the
+// setUp runs setup statements, which take no time and do not appear in the
 // timeline.
-func (b *tableBackend) beforehand(do func(*sql.DB) error) error {
+func (b *tableBackend) setUp(do func(*sql.DB) error) error {
 	db := b.store.DB(b.x.k.NewProcess("setup"))
 	defer db.Close() //nolint:errcheck // an in-memory connection: nothing can fail
 	return do(db)
@@ -88,8 +88,8 @@ func (b *tableBackend) beforehand(do func(*sql.DB) error) error {
 // instance returns the service that a client belongs to: its name without the number.
 func instance(client string) string { return strings.TrimRight(client, "0123456789") }
 
-// recorded returns the client behind a row's owner, or behind its first grant if there
-// are several.
+// recorded returns the client that owns a row of a lock view. If the row has several grants, it
+// returns the client of the first.
 func (o *owners) recorded(value string) string {
 	if _, grants, several := strings.Cut(value, " ("); several {
 		value, _, _ = strings.Cut(strings.TrimSuffix(grants, ")"), ", ")

@@ -17,9 +17,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// The tables of an application that keeps the resources beside the locks. Rows
-// are written with the token or the version that their guard needs. The guards
-// are rows of their own with a version.
+// The tables of an application that keeps its resources in the database. A data row has the token or
+// the version that protects it. A guard row holds the version for version-elsewhere.
 const (
 	dataTable  = "data"
 	guardTable = "guards"
@@ -48,12 +47,12 @@ func quoted(name string) string { return "'" + strings.ReplaceAll(name, "'", "''
 // usesRows reports whether clients of the run work on resources that the database
 // keeps.
 func (x *Stage) usesRows() bool {
-	return !x.OwnResources() && (x.uses("read") || x.uses("write") || x.uses("change") || x.uses("take"))
+	return !x.OwnResources() && x.uses("read", "write", "change", "take")
 }
 
 // sqlViews returns the queries that show the application's rows.
 func (x *Stage) sqlViews() (views []string) {
-	if x.uses("like") || x.uses("lock-and-like") {
+	if x.uses("like", "lock-and-like") {
 		views = append(views, likeView)
 		if x.cfg.defence == likes.Idempotency {
 			views = append(views, requestView)
@@ -80,8 +79,6 @@ type sqlData interface {
 	// write stores a value that was computed from the last read.
 	write(ctx context.Context, value int64) error
 	read(ctx context.Context) (int64, error)
-	// change reads, computes and writes.
-	change(ctx context.Context, compute func(int64) (int64, error)) error
 }
 
 // sqlRegister is a resource that is a row of the database.
@@ -97,20 +94,17 @@ func (b *tableBackend) register(c *Client, name string) (register, error) {
 
 func (b *tableBackend) data(c *Client, name string) (sqlData, error) {
 	db := b.db(c)
-	versions := versions{name: name, right: versioned[int64](b, c, db, dataTable, "value")}
+	versions := versions{name: name, correct: versioned[int64](b, c, db, dataTable, "value")}
 	switch b.x.cfg.resource {
 	case "versioned":
 		return &versions, nil
 	case "unversioned":
-		return &unversioned{versions, sqlanti.Unversioned[int64]{Versioned: versions.right}}, nil
+		return &unversioned{versions, sqlanti.Unversioned[int64]{Versioned: versions.correct}}, nil
 	case "version-elsewhere":
-		return &versionElsewhere{
-			versions: versions, guard: versioned[string](b, c, db, guardTable, "note"),
-			wrong: sqlanti.VersionElsewhere[int64]{
-				Data: sqlanti.Unversioned[int64]{Versioned: versions.right},
-				Lock: versioned[string](b, c, db, guardTable, "note"),
-			},
-		}, nil
+		return &versionElsewhere{versions, sqlanti.VersionElsewhere[int64]{
+			Data: sqlanti.Unversioned[int64]{Versioned: versions.correct},
+			Lock: versioned[string](b, c, db, guardTable, "note"),
+		}}, nil
 	case "upsert":
 		rows, err := b.rows(db, c)
 		return &upsert{name, sqlfencing.NewResource(rows, dataTable), fencinganti.PlainUpsert{Conn: rows, Table: dataTable}}, err
@@ -120,7 +114,7 @@ func (b *tableBackend) data(c *Client, name string) (sqlData, error) {
 
 func versioned[T any](b *tableBackend, c *Client, db *sql.DB, table, value string) sqllock.Versioned[T] {
 	return sqllock.Versioned[T]{
-		DB: db, Dialect: b.engine.Dialect(), Clock: c.clk, Rand: unspread,
+		DB: db, Dialect: b.engine.Dialect(), Clock: c.clk, Rand: noJitter,
 		Table: table, Key: "name", Value: value, Version: "version",
 	}
 }
@@ -138,12 +132,21 @@ func (r *sqlRegister) Write(ctx context.Context, u resource.Update, w resource.W
 // Add reads, computes and writes in separate steps, so that updates can get lost.
 func (r *sqlRegister) Add(ctx context.Context, delta int64, w resource.Writer) (value int64, err error) {
 	ctx, note := r.writing(ctx, w)
-	err = r.data.change(ctx, func(old int64) (int64, error) {
+	compute := func(old int64) (int64, error) {
 		value = old + delta
 		note.From, note.Value = strconv.FormatInt(old, 10), strconv.FormatInt(value, 10)
 		return value, nil
-	})
-	return value, err
+	}
+	if v, ok := r.data.(*versions); ok { // it retries after a conflict
+		err = v.correct.Change(ctx, v.name, compute)
+		return value, err
+	}
+	old, err := r.data.read(ctx)
+	if err != nil {
+		return 0, err
+	}
+	value, _ = compute(old)
+	return value, r.data.write(ctx, value)
 }
 
 func (r *sqlRegister) writing(ctx context.Context, w resource.Writer) (context.Context, *trace.Write) {
@@ -157,84 +160,56 @@ func (r *sqlRegister) writing(ctx context.Context, w resource.Writer) (context.C
 // versions writes only if the row still has the version that was read.
 type versions struct {
 	name    string
-	right   sqllock.Versioned[int64]
+	correct sqllock.Versioned[int64]
 	version int64 // of the value that was read last
 }
 
 func (v *versions) read(ctx context.Context) (value int64, err error) {
-	value, v.version, err = v.right.Read(ctx, v.name)
+	value, v.version, err = v.correct.Read(ctx, v.name)
 	return value, err
 }
 
 func (v *versions) write(ctx context.Context, value int64) error {
-	return v.right.Write(ctx, v.name, value, v.version)
-}
-
-func (v *versions) change(ctx context.Context, compute func(int64) (int64, error)) error {
-	return v.right.Change(ctx, v.name, compute)
+	return v.correct.Write(ctx, v.name, value, v.version)
 }
 
 // unversioned ignores the version.
 type unversioned struct {
 	versions
-	wrong sqlanti.Unversioned[int64]
+	faulty sqlanti.Unversioned[int64]
 }
 
 func (u *unversioned) write(ctx context.Context, value int64) error {
-	return u.wrong.Write(ctx, u.name, value, u.version)
-}
-
-func (u *unversioned) change(ctx context.Context, compute func(int64) (int64, error)) error {
-	return readAndWrite(ctx, u, compute)
+	return u.faulty.Write(ctx, u.name, value, u.version)
 }
 
 // versionElsewhere checks the version of another row.
 type versionElsewhere struct {
 	versions
-	guard sqllock.Versioned[string]
-	wrong sqlanti.VersionElsewhere[int64]
+	faulty sqlanti.VersionElsewhere[int64]
 }
 
 func (v *versionElsewhere) read(ctx context.Context) (value int64, err error) {
-	if _, v.version, err = v.guard.Read(ctx, v.name); err != nil {
+	if _, v.version, err = v.faulty.Lock.Read(ctx, v.name); err != nil {
 		return 0, err
 	}
-	value, _, err = v.right.Read(ctx, v.name)
+	value, _, err = v.correct.Read(ctx, v.name)
 	return value, err
 }
 
 func (v *versionElsewhere) write(ctx context.Context, value int64) error {
-	return v.wrong.Write(ctx, v.name, v.name, value, v.version)
-}
-
-func (v *versionElsewhere) change(ctx context.Context, compute func(int64) (int64, error)) error {
-	return readAndWrite(ctx, v, compute)
-}
-
-func readAndWrite(ctx context.Context, d sqlData, compute func(int64) (int64, error)) error {
-	value, err := d.read(ctx)
-	if err == nil {
-		value, err = compute(value)
-	}
-	if err != nil {
-		return err
-	}
-	return d.write(ctx, value)
+	return v.faulty.Write(ctx, v.name, v.name, value, v.version)
 }
 
 // upsert inserts the row or overwrites it.
 type upsert struct {
-	name  string
-	right *sqlfencing.Resource
-	wrong fencinganti.PlainUpsert
+	name    string
+	correct *sqlfencing.Resource
+	faulty  fencinganti.PlainUpsert
 }
 
-func (u *upsert) read(ctx context.Context) (int64, error) { return u.right.Read(ctx, u.name) }
+func (u *upsert) read(ctx context.Context) (int64, error) { return u.correct.Read(ctx, u.name) }
 
 func (u *upsert) write(ctx context.Context, value int64) error {
-	return u.wrong.Write(ctx, u.name, value, 0)
-}
-
-func (u *upsert) change(ctx context.Context, compute func(int64) (int64, error)) error {
-	return readAndWrite(ctx, u, compute)
+	return u.faulty.Write(ctx, u.name, value, 0)
 }

@@ -57,14 +57,14 @@ type database interface {
 
 // tableBackend is one database with a table of locks, the data of the run, or both.
 type tableBackend struct {
-	x      *Stage
-	duty   duty
-	engine database
-	store  *sqlstore.Node
-	dbs    map[*Client]*sql.DB
+	x          *Stage
+	assignment assignment
+	engine     database
+	store      *sqlstore.Node
+	dbs        map[*Client]*sql.DB
 }
 
-func newSQLite(x *Stage, d duty) (backend, error) {
+func newSQLite(x *Stage, d assignment) (backend, error) {
 	proc := x.newServer(d.store)
 	engine, err := sqlstore.NewSQLite(proc.Clock())
 	if err != nil {
@@ -76,7 +76,7 @@ func newSQLite(x *Stage, d duty) (backend, error) {
 	return newTable(x, d, proc, engine)
 }
 
-func newPostgres(x *Stage, d duty) (backend, error) {
+func newPostgres(x *Stage, d assignment) (backend, error) {
 	proc := x.newServer(d.store)
 	engine, err := sqlstore.NewSnapshots(proc.Clock(), x.cfg.isolation)
 	if err != nil {
@@ -85,7 +85,7 @@ func newPostgres(x *Stage, d duty) (backend, error) {
 	return newTable(x, d, proc, engine)
 }
 
-func newMySQL(x *Stage, d duty) (backend, error) {
+func newMySQL(x *Stage, d assignment) (backend, error) {
 	proc := x.newServer(d.store)
 	engine, err := sqlstore.NewLeftToRight(proc.Clock())
 	if err != nil {
@@ -94,8 +94,8 @@ func newMySQL(x *Stage, d duty) (backend, error) {
 	return newTable(x, d, proc, engine)
 }
 
-func newTable(x *Stage, d duty, proc *kernel.Process, engine database) (backend, error) {
-	b := &tableBackend{x: x, duty: d, engine: engine, dbs: map[*Client]*sql.DB{}}
+func newTable(x *Stage, d assignment, proc *kernel.Process, engine database) (backend, error) {
+	b := &tableBackend{x: x, assignment: d, engine: engine, dbs: map[*Client]*sql.DB{}}
 	cfg := sqlstore.Config{Locks: d.locks, Owner: x.owners.recorded}
 	if d.data {
 		cfg.Views, cfg.Rows = x.sqlViews(), x.sqlViews()
@@ -114,7 +114,7 @@ func newTable(x *Stage, d duty, proc *kernel.Process, engine database) (backend,
 
 // prepareLocks creates the tables of the locks.
 func (b *tableBackend) prepareLocks() error {
-	if b.duty.locks == nil {
+	if b.assignment.locks == nil {
 		return nil
 	}
 	schema, err := sqllock.Schema(b.config(nil))
@@ -132,11 +132,11 @@ func (b *tableBackend) prepareLocks() error {
 
 // prepareData creates the application's tables and their initial rows.
 func (b *tableBackend) prepareData() error {
-	if !b.duty.data {
+	if !b.assignment.data {
 		return nil
 	}
 	err := b.engine.Run(b.x.sqlSchema()...)
-	if err == nil && (b.x.uses("like") || b.x.uses("lock-and-like")) {
+	if err == nil && b.x.uses("like", "lock-and-like") {
 		err = b.prepareLikes()
 	}
 	if err == nil && b.x.uses("enter") {
@@ -155,21 +155,20 @@ func (b *tableBackend) lockView() string {
 	return lockView
 }
 
-// unspread turns off the jitter of retries, so that lessons have round times.
-func unspread() float64 { return 0 }
+// noJitter turns off the jitter of retries, so that lessons have round times.
+func noJitter() float64 { return 0 }
 
 // config returns the configuration of a client's lock, or of the setup if c is nil.
 func (b *tableBackend) config(c *Client) sqllock.Config {
 	cfg := sqllock.Config{
 		Dialect: dialect.SQLite(), Table: lockTable,
 		TTL: b.x.cfg.ttl, NoRenew: b.x.cfg.noRenew,
-		Rand: unspread,
+		Rand: noJitter,
 	}
 	if c == nil {
 		cfg.Clock = b.x.k.NewProcess("setup").Clock()
 	} else {
-		cfg.Dialect, cfg.Clock = b.engine.Dialect(), c.clk
-		cfg.NewOwner = c.newOwner
+		cfg.Dialect, cfg.Clock, cfg.NewOwner = b.engine.Dialect(), c.clk, c.newOwner
 	}
 	return cfg
 }
@@ -191,20 +190,17 @@ type tableNode struct {
 // Remove deletes the row of a lock.
 func (n tableNode) Remove(lock string) { n.DeleteRow(n.table, lock) }
 
-func (b *tableBackend) node(name string) Node {
-	if name != b.store.Name() {
-		return nil
+func (b *tableBackend) nodes() []Node {
+	switch server := (sqlstore.Killable{Node: b.store}); {
+	case b.assignment.locks == nil:
+		return []Node{server}
+	case b.x.kind.records:
+		return []Node{tableNode{server, recordTable}}
+	case b.x.Own != nil:
+		return []Node{tableNode{server, foreign.View}}
+	default:
+		return []Node{tableNode{server, lockTable}}
 	}
-	if b.duty.locks == nil {
-		return sqlstore.Killable{Node: b.store}
-	}
-	n := tableNode{sqlstore.Killable{Node: b.store}, lockTable}
-	if b.x.kind.records {
-		n.table = recordTable
-	} else if b.x.Own != nil {
-		n.table = foreign.View
-	}
-	return n
 }
 
 func (b *tableBackend) close() {

@@ -1,5 +1,6 @@
-// Package stage defines the verbs, kinds of lock and parameters of the scenario
-// language, and builds the stores, resources and clients that act them out.
+// Package stage defines the verbs, kinds of lock and parameters of the scenario language, one row each
+// in [Verbs], [Kinds] and [Params]. From a [Setup] it builds the stores, resources and clients of a
+// run.
 //
 // Each of the three has one row, in [Verbs], [Kinds] or [Params], with its syntax,
 // summary, stores and meaning. sim/script parses and documents files by these rows;
@@ -128,10 +129,12 @@ func (x *Stage) Close() {
 
 // Node returns the named node of either store, or nil.
 func (x *Stage) Node(name string) Node {
-	if n := x.backend.node(name); n != nil {
-		return n
+	for _, n := range append(x.backend.nodes(), x.data.nodes()...) {
+		if n.Name() == name {
+			return n
+		}
 	}
-	return x.data.node(name)
+	return nil
 }
 
 func (x *Stage) newServer(name string) *kernel.Process {
@@ -192,9 +195,9 @@ func (x *Stage) Actors() []trace.Actor {
 	return slices.Concat(clients[:half], nodes, clients[half:], resources)
 }
 
-// uses reports whether any client has a step with the verb.
-func (x *Stage) uses(verb string) bool {
+// uses reports whether any client has a step with one of the verbs.
+func (x *Stage) uses(verbs ...string) bool {
 	return slices.ContainsFunc(x.Roles, func(r Role) bool {
-		return slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Verb.Name == verb })
+		return slices.ContainsFunc(r.Steps, func(s Step) bool { return slices.Contains(verbs, s.Verb.Name) })
 	})
 }

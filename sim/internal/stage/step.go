@@ -26,7 +26,7 @@ type Step struct {
 
 func (s *Step) flag(name string) bool { return slices.Contains(s.Flags, name) }
 
-// action returns the step as the record has it.
+// action returns the step in the form of a trace.
 func (s *Step) action() *trace.Action {
 	a := &trace.Action{Verb: s.Verb.Name, Args: s.Args, Flags: s.Flags}
 	switch {
@@ -56,7 +56,7 @@ func (c *Client) act(s *Step) error {
 	var err error
 	switch v := s.Verb; {
 	case v.Service && !v.On.has(c.x.dataModel.id):
-		err = v.refusal + cannot("; "+c.x.wayToKeep(v.On))
+		err = v.refusal + cannot("; "+c.x.storeHint(v.On))
 	case !v.Service && !v.On.has(c.x.model.id):
 		err = v.refusal
 	default:

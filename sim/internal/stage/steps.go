@@ -13,26 +13,24 @@ import (
 var background = context.Background()
 
 func (c *Client) acquire(s *Step) error {
-	ctx, cancel := c.limited(s)
+	ctx, cancel := c.withTimeout(s)
 	defer cancel()
-	locker, err := c.lockerFor(s)
-	if err != nil {
-		return c.hold(c.key(s), s.mode(), nil, err)
-	}
-	lease, err := locker.Acquire(ctx, c.key(s), c.lockOptions(s)...)
-	return c.hold(c.key(s), s.mode(), lease, err)
+	return c.ask(ctx, s, lock.Locker.Acquire)
 }
 
-func (c *Client) try(s *Step) error {
+func (c *Client) try(s *Step) error { return c.ask(background, s, lock.Locker.TryAcquire) }
+
+// ask makes the step's attempt with one of the two methods of its lock, and records the result.
+func (c *Client) ask(ctx context.Context, s *Step, method func(lock.Locker, context.Context, string, ...lock.Option) (lock.Lease, error)) error {
+	var lease lock.Lease
 	locker, err := c.lockerFor(s)
-	if err != nil {
-		return c.hold(c.key(s), s.mode(), nil, err)
+	if err == nil {
+		lease, err = method(locker, ctx, c.key(s), c.lockOptions(s)...)
 	}
-	lease, err := locker.TryAcquire(background, c.key(s), c.lockOptions(s)...)
-	return c.hold(c.key(s), s.mode(), lease, err)
+	return c.recordAttempt(c.key(s), s.mode(), lease, err)
 }
 
-func (c *Client) limited(s *Step) (context.Context, context.CancelFunc) {
+func (c *Client) withTimeout(s *Step) (context.Context, context.CancelFunc) {
 	if v, ok := s.Options["timeout"]; ok {
 		return c.clk.WithTimeout(background, mustDuration(v))
 	}
@@ -56,7 +54,7 @@ func (c *Client) lockOptions(s *Step) []lock.Option {
 // release releases the latest grant of the lock. If none is open, it releases the last
 // one again, like code that has lost count.
 func (c *Client) release(s *Step) error {
-	if c.giver(s) != nil {
+	if c.originalHolder(s) != nil {
 		return c.releaseFor(s)
 	}
 	g := c.open(c.key(s), s.mode())
@@ -112,25 +110,25 @@ var errWorkFailed = errors.New("the work failed")
 
 // do works inside lock.Do, which also releases.
 func (c *Client) do(s *Step) error {
-	c.attempt()
-	return lock.Do(background, holding{c}, c.key(s), func(ctx context.Context) error {
+	c.pruneGrants()
+	return lock.Do(background, recordingLocker{c}, c.key(s), func(ctx context.Context) error {
 		return c.innerWork(mustDuration(s.Args[0]), func() error { return c.workUntil(ctx, s) })
 	})
 }
 
-// holding wraps the client's locker to record attempts made by code that hides its
-// lease, such as lock.Do.
-type holding struct{ *Client }
+// recordingLocker wraps the client's locker to record attempts made by code that hides its lease, such as
+// lock.Do.
+type recordingLocker struct{ *Client }
 
-func (h holding) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+func (h recordingLocker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	h.x.rec.Ask(h.Name, key)
 	lease, err := h.locker.Acquire(ctx, key, opts...)
-	return lease, h.hold(key, "", lease, err)
+	return lease, h.recordAttempt(key, "", lease, err)
 }
 
-func (h holding) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+func (h recordingLocker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	lease, err := h.locker.TryAcquire(ctx, key, opts...)
-	return lease, h.hold(key, "", lease, err)
+	return lease, h.recordAttempt(key, "", lease, err)
 }
 
 // innerWork records work of length d that happens inside another step.

@@ -20,12 +20,12 @@ func (c *Client) press(s *Step) error {
 		d := mustDuration(s.Args[1])
 		return struct{}{}, c.innerWork(d, func() error { return c.clk.Sleep(ctx, d) })
 	}
-	c.attempt()
+	c.pruneGrants()
 	template := c.x.cfg.keyTemplate
 	if template == "" {
 		return c.joined(like, insert)
 	}
-	guarded, err := lock.Guard(holding{c}, template, insert)
+	guarded, err := lock.Guard(recordingLocker{c}, template, insert)
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (c *Client) press(s *Step) error {
 // joined guards fn with a key whose parts are not escaped.
 func (c *Client) joined(like postLike, fn func(context.Context, postLike) (struct{}, error)) error {
 	key := lockanti.JoinKey("post:like", like.Post, like.User)
-	return lock.Do(background, holding{c}, key, func(ctx context.Context) error {
+	return lock.Do(background, recordingLocker{c}, key, func(ctx context.Context) error {
 		_, err := fn(ctx, like)
 		return err
 	})

@@ -7,8 +7,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// giver returns the other client whose grant a step releases, or nil.
-func (c *Client) giver(s *Step) *Client {
+// originalHolder returns the other client whose grant a step releases, or nil.
+func (c *Client) originalHolder(s *Step) *Client {
 	of, ok := s.Options["of"]
 	if !ok || s.Verb.Name != "release" || of == c.Name {
 		return nil
@@ -19,8 +19,8 @@ func (c *Client) giver(s *Step) *Client {
 // handedOver returns the other client's grant that a step releases: its latest one
 // of the lock, even if that has ended. It is nil if there is none.
 func (c *Client) handedOver(s *Step) *grant {
-	if giver := c.giver(s); giver != nil {
-		for _, g := range slices.Backward(giver.history) {
+	if originalHolder := c.originalHolder(s); originalHolder != nil {
+		for _, g := range slices.Backward(originalHolder.history) {
 			if g.key == c.key(s) && (s.mode() == "" || g.mode == s.mode()) {
 				return g
 			}
@@ -45,7 +45,7 @@ func (c *Client) releaseFor(s *Step) error {
 	case c.x.cfg.reentry:
 		return cannot("with reentry=on an owner id names a client, not one of its grants")
 	case g == nil:
-		return fmt.Errorf("%w: %s has not been granted %s", lock.ErrNotHeld, c.giver(s).Name, c.key(s))
+		return fmt.Errorf("%w: %s has not been granted %s", lock.ErrNotHeld, c.originalHolder(s).Name, c.key(s))
 	}
 	return releaser.ReleaseAs(background, g.key, g.lease.Owner())
 }

@@ -9,9 +9,9 @@ import (
 
 func (c *Client) read(s *Step) error {
 	name := s.Args[0]
-	v, err := c.links[name].Read(background, c.lease())
+	v, err := c.resources[name].Read(background, c.lease())
 	c.reads[name] = v
-	return c.learns(name, v, err)
+	return c.remember(name, v, err)
 }
 
 func (c *Client) write(s *Step) error {
@@ -20,30 +20,35 @@ func (c *Client) write(s *Step) error {
 		return err
 	}
 	name, value := s.Args[0], mustInteger(s.Args[1])
-	err = c.links[name].Write(background, resource.Update{Value: value, From: c.known[name]}, w)
-	return c.learns(name, value, err)
+	err = c.resources[name].Write(background, resource.Update{Value: value, From: c.known[name]}, w)
+	return c.remember(name, value, err)
 }
 
-// learns remembers a resource's value after a successful request, as the basis of the
-// next write.
-func (c *Client) learns(name string, value int64, err error) error {
+// remember keeps a resource's value after a successful request, as the basis of the next write.
+func (c *Client) remember(name string, value int64, err error) error {
 	if err == nil {
 		c.known[name] = strconv.FormatInt(value, 10)
 	}
 	return err
 }
 
+// take removes one unit, unless the value that the client read last is not above zero.
 func (c *Client) take(s *Step) error {
-	name := s.Args[0]
-	if c.reads[name] <= 0 {
+	if c.reads[s.Args[0]] <= 0 {
 		return errSoldOut
 	}
+	return c.add(s.Args[0], -1)
+}
+
+func (c *Client) change(s *Step) error { return c.add(s.Args[0], mustInteger(s.Args[1])) }
+
+func (c *Client) add(name string, delta int64) error {
 	w, err := c.writer()
 	if err != nil {
 		return err
 	}
-	v, err := c.links[name].Add(background, -1, w)
-	return c.learns(name, v, err)
+	v, err := c.resources[name].Add(background, delta, w)
+	return c.remember(name, v, err)
 }
 
 // writer returns the lease to write under, even if it has ended: the client may not
@@ -57,14 +62,4 @@ func (c *Client) writer() (resource.Writer, error) {
 		return lease, late.ReadToken(background)
 	}
 	return lease, nil
-}
-
-// change adds a number to a resource.
-func (c *Client) change(s *Step) error {
-	w, err := c.writer()
-	if err != nil {
-		return err
-	}
-	v, err := c.links[s.Args[0]].Add(background, mustInteger(s.Args[1]), w)
-	return c.learns(s.Args[0], v, err)
 }

@@ -28,6 +28,16 @@ func (c *Client) stockRows(tries int) (*rowlock.DB, error) {
 	return rows, err
 }
 
+// stock returns the client's handle on the stock table, and the one for transactions beneath it.
+func (c *Client) stock() (*rowlock.Stock, *rowlock.DB, error) {
+	rows, err := c.stockRows(0)
+	if err != nil {
+		return nil, nil, err
+	}
+	stock, err := rowlock.NewStock(rows, stockTable)
+	return stock, rows, err
+}
+
 // waits returns how the step waits for a locked row.
 func (c *Client) waits(s *Step) rowlock.Wait {
 	if s.flag("nowait") {
@@ -55,11 +65,7 @@ func (c *Client) buy(s *Step) error {
 }
 
 func (c *Client) buyOnce(s *Step) error {
-	rows, err := c.stockRows(0)
-	if err != nil {
-		return err
-	}
-	stock, err := rowlock.NewStock(rows, stockTable)
+	stock, rows, err := c.stock()
 	if err != nil {
 		return err
 	}
@@ -102,16 +108,12 @@ func buySlowly(c *Client, rows *rowlock.DB, item string, work time.Duration, w r
 // buyEither takes the first of two items that is available at once.
 func (c *Client) buyEither(s *Step) error {
 	items := []string{s.Args[0], s.Args[1]}
-	rows, err := c.stockRows(0)
+	stock, rows, err := c.stock()
 	if err != nil {
 		return err
 	}
 	if s.flag("no-savepoint") {
 		_, err := rowanti.NoSavepoint{DB: c.x.data.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}.DeductEither(background, items)
-		return err
-	}
-	stock, err := rowlock.NewStock(rows, stockTable)
-	if err != nil {
 		return err
 	}
 	_, err = stock.DeductEither(background, items, 1)
@@ -128,11 +130,7 @@ func (c *Client) move(s *Step) error {
 		}
 		return rowanti.CallOrder{DB: rows, Table: stockTable}.Move(background, from, to, 1)
 	}
-	rows, err := c.stockRows(0)
-	if err != nil {
-		return err
-	}
-	stock, err := rowlock.NewStock(rows, stockTable)
+	stock, _, err := c.stock()
 	if err != nil {
 		return err
 	}

@@ -17,9 +17,7 @@ func onZooKeeper[L lock.Locker](build func(zkconn.Conn, zklock.Config) (L, error
 		if err != nil {
 			return nil, err
 		}
-		l, err := build(conn, zklock.Config{
-			Clock: c.clk, Base: zkBase, NewOwner: c.newOwner,
-		})
+		l, err := build(conn, zklock.Config{Clock: c.clk, Base: zkBase, NewOwner: c.newOwner})
 		if rw, ok := any(l).(readWriter); ok {
 			return sessionWithModes{session{l, conn}, rw}, err
 		}
@@ -36,7 +34,7 @@ type zkBackend struct {
 	store *zkstore.Store
 }
 
-func newZooKeeper(x *Stage, _ duty) (backend, error) {
+func newZooKeeper(x *Stage, _ assignment) (backend, error) {
 	b := &zkBackend{x: x}
 	var procs []*kernel.Process
 	for _, name := range x.Nodes {
@@ -50,11 +48,11 @@ func newZooKeeper(x *Stage, _ duty) (backend, error) {
 	return b, b.store.Prepare(queues, x.cfg.sequence)
 }
 
-func (b *zkBackend) node(name string) Node {
-	if n := b.store.Node(name); n != nil {
-		return n
+func (b *zkBackend) nodes() (out []Node) {
+	for _, name := range b.x.Nodes {
+		out = append(out, b.store.Node(name))
 	}
-	return nil
+	return out
 }
 
 func (b *zkBackend) close() {}
@@ -72,12 +70,4 @@ func (s session) Close() error { return s.conn.Close(background) }
 type sessionWithModes struct {
 	session
 	readWriter
-}
-
-func newZKReadWrite(conn zkconn.Conn, cfg zklock.Config) (lock.Locker, error) {
-	rw, err := zklock.NewReadWrite(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	return modes{rw, rw.Writer()}, nil
 }

@@ -2,10 +2,10 @@ package script
 
 import "strings"
 
-// asMeant returns a line with the full-width characters of a Chinese keyboard and the
+// normalize returns a line with the full-width characters of a Chinese keyboard and the
 // no-break spaces of web pages replaced by ASCII. Titles, keys on the lock line, narration
 // and comments keep their characters.
-func asMeant(line string) string {
+func normalize(line string) string {
 	if narrow(line) == line {
 		return line
 	}

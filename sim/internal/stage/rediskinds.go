@@ -3,17 +3,10 @@ package stage
 import (
 	"context"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 )
-
-func newReadWrite(rdb redislock.Client, cfg redislock.Config) (lock.Locker, error) {
-	rw, err := redislock.NewReadWrite(rdb, cfg)
-	if err != nil {
-		return nil, err
-	}
-	return modes{rw, rw.Writer()}, nil
-}
 
 func newLatch(rdb redislock.Client, cfg redislock.Config) (lock.Locker, error) {
 	l, err := redislock.NewLatch(rdb, cfg)
@@ -25,6 +18,17 @@ func withPermits[L lock.Locker](build func(redislock.Client, int, redislock.Conf
 	return on(inRedis, func(b *redisBackend, c *Client) (lock.Locker, error) {
 		return build(b.client(c), b.x.cfg.permits, b.config(c))
 	})
+}
+
+// withModes adapts the constructor of a read-write lock.
+func withModes[Conn, Config any, L readWriter](build func(Conn, Config) (L, error)) func(Conn, Config) (lock.Locker, error) {
+	return func(conn Conn, cfg Config) (lock.Locker, error) {
+		rw, err := build(conn, cfg)
+		if err != nil {
+			return nil, err
+		}
+		return modes{rw, rw.Writer()}, nil
+	}
 }
 
 // modes is a read-write lock; a step that names no mode writes.
@@ -71,8 +75,48 @@ func (c *Client) await(s *Step) error {
 	if !ok {
 		return s.Verb.refusal
 	}
-	ctx, cancel := c.limited(s)
+	ctx, cancel := c.withTimeout(s)
 	defer cancel()
 	defer c.x.rec.Ask(c.Name, "") // the wait is over, whatever its result
 	return l.Wait(ctx, c.key(s))
+}
+
+// multi adapts a multi-lock's constructor for [Kinds]. The multi-lock spans all locks
+// of the scenario.
+func multi[L lock.Locker](build func(clock.Clock, ...lock.Member) (L, error)) builder {
+	return on(inRedis, func(b *redisBackend, c *Client) (lock.Locker, error) {
+		one, err := redislock.New(b.client(c), b.config(c))
+		if err != nil {
+			return nil, err
+		}
+		var members []lock.Member
+		for _, key := range b.x.Locks {
+			members = append(members, lock.Member{Locker: one, Name: func(string) string { return key }})
+		}
+		all, err := build(c.clk, members...)
+		return byKey{first: b.x.Locks[0], all: all, one: one}, err
+	})
+}
+
+// byKey takes all locks when asked for the first key, and a single lock otherwise.
+type byKey struct {
+	first    string
+	all, one lock.Locker
+}
+
+// Acquire implements lock.Locker.
+func (l byKey) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.of(key).Acquire(ctx, key, opts...)
+}
+
+// TryAcquire implements lock.Locker.
+func (l byKey) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.of(key).TryAcquire(ctx, key, opts...)
+}
+
+func (l byKey) of(key string) lock.Locker {
+	if key == l.first {
+		return l.all
+	}
+	return l.one
 }

@@ -2,6 +2,7 @@ package script
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -34,7 +35,7 @@ func (s *Scenario) CheckEnd(params map[string]string) error {
 		return nil
 	}
 	text := resolved(*s.Until, params)
-	if d, err := parseDuration(text); err == nil && d > MaxTime {
+	if d, err := ParseDuration(text); err == nil && d > MaxTime {
 		return fmt.Errorf("until: %s is too late: a run lasts 24h at most", text)
 	}
 	return nil
@@ -57,31 +58,29 @@ func (s *Scenario) CheckStore(params map[string]string) error {
 		return nil
 	case named != "" && named != stage.AnyStore:
 		if !slices.Contains(lives, named) {
-			return fmt.Errorf("a lock of kind=%s lives in %s, not in store=%s", params["kind"], orList(lives), named)
+			return fmt.Errorf("a lock of kind=%s lives in %s, not in store=%s", params["kind"], strings.Join(lives, " or "), named)
 		}
-		if !slices.Contains(texts(s.Stores), named) {
+		if !hasWord(s.Stores, named) {
 			return fmt.Errorf("store=%s is not on the store line, which has: %s", named, strings.Join(texts(s.Stores), ", "))
 		}
 	case s.StoreOf(params) == "":
 		return fmt.Errorf("a lock of kind=%s lives in %s; the store line has: %s",
-			params["kind"], orList(lives), strings.Join(texts(s.Stores), ", "))
+			params["kind"], strings.Join(lives, " or "), strings.Join(texts(s.Stores), ", "))
 	}
 	return nil
 }
-
-func orList(names []string) string { return strings.Join(names, " or ") }
 
 // NodesOf returns the names of a store's nodes, in order. count supplies integer
 // parameters.
 func NodesOf(store string, count func(param string) int) []string {
 	for _, s := range Stores() {
-		if s.Name != store {
-			continue
-		}
-		if s.nodes == nil {
+		switch {
+		case s.Name != store:
+		case s.nodes == nil:
 			return []string{store}
+		default:
+			return s.nodes(count)
 		}
-		return s.nodes(count)
 	}
 	return nil
 }
@@ -100,5 +99,17 @@ func counts(params map[string]string) func(string) int {
 			return 0
 		}
 		return int(max(0, min(n, stage.MaxNodes)))
+	}
+}
+
+// variantParams yields the variants that a condition admits, each with its parameter values.
+func (s *Scenario) variantParams(when []Word) iter.Seq2[*Variant, map[string]string] {
+	return func(yield func(*Variant, map[string]string) bool) {
+		defaults := s.defaults()
+		for i := range s.Variants {
+			if v := &s.Variants[i]; applies(when, v.Name.Text) && !yield(v, s.paramsIn(v, defaults)) {
+				return
+			}
+		}
 	}
 }
