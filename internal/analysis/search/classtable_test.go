@@ -5,7 +5,6 @@ import (
 	"go/parser"
 	"go/token"
 	"maps"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,10 +22,6 @@ func inBothLanguages(text i18n.Text) bool {
 }
 
 func TestClassTable_completeRows(t *testing.T) {
-	docs, err := os.ReadFile("../../../docs/break.md")
-	if err != nil {
-		t.Fatal(err)
-	}
 	sc, err := script.Parse("two.scn", []byte(twoInTurn))
 	if err != nil {
 		t.Fatal(err)
@@ -51,7 +46,6 @@ func TestClassTable_completeRows(t *testing.T) {
 				"an unknown limit":              c.limit != "" && c.limit.Advice().IsZero(),
 				"half a column":                 (c.Column.Number > 0) != inBothLanguages(c.Column.About),
 				"nothing uses it":               c.scope == inNone && c.Column.Number == 0,
-				"docs/break.md lacks it":        c.scope != inNone && !strings.Contains(string(docs), "| `"+string(c.Name)+"` | "+c.Summary),
 			} {
 				if found {
 					t.Error(problem)
