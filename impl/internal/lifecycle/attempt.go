@@ -9,14 +9,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Claim asks for a lock that one request grants for a TTL, under an identity that
-// no other grant has. Its methods limit their own requests and are safe to repeat.
+// Claim is a request for a lock that the backend grants for a TTL, under a unique owner id.
+// Its methods set their own timeouts and are safe to retry.
 type Claim interface {
 	// Grant asks for the lock once.
 	Grant(ctx context.Context) (Answer, error)
-	// Renew asks for a full TTL from now. It reports false if the lock is not the claim's.
+	// Renew asks for a full TTL from now. It reports false if the claim does not hold the lock.
 	Renew(ctx context.Context) (bool, error)
-	// Release gives the lock back. It reports false if the lock is not the claim's.
+	// Release frees the lock. It reports false if the claim does not hold the lock.
 	Release(ctx context.Context) (bool, error)
 	// ChangedNothing reports whether err proves that a request had no effect.
 	ChangedNothing(err error) bool
@@ -32,7 +32,7 @@ type Answer struct {
 // Terms describe the lease that a claim asks for.
 type Terms struct {
 	Owner string
-	// TTL is the lease time on the server. The holder counts on Drift less.
+	// TTL is the lease time on the server. The local lease is shorter by Drift.
 	TTL, Drift time.Duration
 	// RenewEvery is the time between renewals; zero means none.
 	RenewEvery time.Duration
@@ -47,17 +47,17 @@ type Terms struct {
 // sent, because the server counts from some later instant.
 func (t Terms) deadline(sent time.Time) time.Time { return sent.Add(t.TTL - t.Drift) }
 
-// ErrTooLate means that a grant was given back because its answer took longer than
-// the lease. A waiter tries again.
+// ErrTooLate means that a grant was released because its answer took longer than
+// the lease. A waiter retries.
 var ErrTooLate = errors.New("the answer came after the lease had ended: no validity time was left")
 
-// Attempt asks for the lock once, and takes back a grant that it cannot use. The
+// Attempt asks for the lock once, and releases a grant that it cannot use. The
 // error is lock.ErrHeld, [ErrTooLate], or the failure of a request or of ctx.
 //
 // After a failure that is not [Claim.ChangedNothing] the claim must not be used
 // again: its clean-up may still be on its way and would release the next grant.
 func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error) {
-	if err := c.resume(ctx); err != nil {
+	if err := c.retryWithdrawal(ctx); err != nil {
 		return nil, Also(ctx.Err(), err)
 	}
 	sent := c.keeper.clk.Now()
@@ -83,19 +83,19 @@ func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error
 		}
 		return nil, ErrTooLate
 	}
-	return c.startTimed(claim, t, a, sent), nil
+	return c.startWithTTL(claim, t, a, sent), nil
 }
 
 // abandon cleans up after a request without an answer. The clean-up travels on
 // another connection: if it finds nothing, it may have overtaken the request.
 func (c *Call) abandon(ctx context.Context, claim Claim, t Terms) {
 	if released, err := c.Withdraw(ctx, claim, t); err == nil && !released {
-		c.doubt = fmt.Errorf("%w, it may last for %v: the request may still arrive", lock.ErrUnknownOutcome, t.TTL)
+		c.unknown = fmt.Errorf("%w, it may last for %v: the request may still arrive", lock.ErrUnknownOutcome, t.TTL)
 	}
 }
 
 // Withdraw releases a claim that has no lease, even if ctx has ended, and reports
-// whether it had the lock. If that fails, the next attempt repeats it first, and
+// whether it had the lock. If that fails, the next attempt retries it first, and
 // the call's error is also lock.ErrUnknownOutcome.
 func (c *Call) Withdraw(ctx context.Context, claim Claim, t Terms) (released bool, err error) {
 	err = c.keeper.Finish(ctx, func(ctx context.Context) error {
@@ -109,23 +109,23 @@ func (c *Call) Withdraw(ctx context.Context, claim Claim, t Terms) (released boo
 		c.keeper.Reached()
 		return err == nil, nil
 	}
-	c.undone, c.olderDoubt = claim, c.doubt
-	c.doubt = fmt.Errorf("%w, it may last for %v: clean-up failed: %w", lock.ErrUnknownOutcome, t.TTL, err)
+	c.unreleased, c.olderUnknown = claim, c.unknown
+	c.unknown = fmt.Errorf("%w, it may last for %v: clean-up failed: %w", lock.ErrUnknownOutcome, t.TTL, err)
 	return false, err
 }
 
-// resume repeats a failed clean-up, so that the call does not wait for its own
+// retryWithdrawal retries a failed clean-up, so that the call does not wait for its own
 // abandoned grant to expire.
-func (c *Call) resume(ctx context.Context) error {
-	if err := ctx.Err(); err != nil || c.undone == nil {
+func (c *Call) retryWithdrawal(ctx context.Context) error {
+	if err := ctx.Err(); err != nil || c.unreleased == nil {
 		return err
 	}
-	released, err := c.undone.Release(ctx)
+	released, err := c.unreleased.Release(ctx)
 	if err == nil {
-		c.undone = nil
+		c.unreleased = nil
 	}
 	if released {
-		c.doubt = c.olderDoubt
+		c.unknown = c.olderUnknown
 	}
 	return err
 }

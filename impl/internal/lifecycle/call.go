@@ -11,31 +11,31 @@ import (
 
 // Call is one Acquire or TryAcquire. It belongs to the caller's goroutine.
 type Call struct {
-	keeper   *Keeper
-	key      string
-	ctx      context.Context
-	observer lock.Observer
-	reentry  bool      // the caller has named an owner
-	began    time.Time // set only for an observer
+	keeper    *Keeper
+	key       string
+	ctx       context.Context
+	observer  lock.Observer
+	reentrant bool      // the caller has named an owner
+	began     time.Time // set only for an observer
 
-	waiting     context.Context // nil until the call has to wait
-	stopWaiting func()
-	held        bool  // the backend's latest answer was that somebody else has the lock
-	outage      error // the latest failure, until the backend answers again
-	doubt       error // set if an abandoned request may still take the lock
-	undone      Claim // an abandoned claim whose clean-up failed
-	olderDoubt  error // the doubt that remains if undone can be released
+	waiting      context.Context // nil until the call has to wait
+	stopWaiting  func()
+	held         bool  // the backend's latest answer was that somebody else has the lock
+	outage       error // the latest failure, until the backend answers again
+	unknown      error // lock.ErrUnknownOutcome, if an abandoned request may still take the lock
+	unreleased   Claim // an abandoned claim whose clean-up failed
+	olderUnknown error // the value of unknown before that failure
 }
 
 // Acquire runs get as one call for a key and a request that have been validated.
 // get returns a lease from [Call.Start] or [Call.Attempt], or the cause of its
 // failure. Every error of Acquire is lock.ErrNotAcquired and names the key.
 func (k *Keeper) Acquire(ctx context.Context, key string, req lock.Request, get func(*Call) (*Lease, error)) (*Lease, error) {
-	c := &Call{keeper: k, key: key, ctx: ctx, observer: req.Observer, reentry: req.Owner != ""}
+	c := &Call{keeper: k, key: key, ctx: ctx, observer: req.Observer, reentrant: req.Owner != ""}
 	c.began = c.now()
 	l, err := c.run(get)
 	if err != nil {
-		err = k.Describe("acquire", key, c.explain(err))
+		err = k.Describe("acquire", key, c.annotate(err))
 		c.report(lock.EventNotAcquired, "", c.began, err)
 		return nil, err
 	}
@@ -63,8 +63,8 @@ func (c *Call) run(get func(*Call) (*Lease, error)) (*Lease, error) {
 	return l, l.register()
 }
 
-// getChecked runs get on a server that the check does not refuse. If the check gets no
-// answer, get deals with the outage, and the check is repeated once there is a grant.
+// getChecked runs get unless the server check refuses. If the check gets no answer, get
+// deals with the outage, and the check runs again after the grant.
 func (c *Call) getChecked(get func(*Call) (*Lease, error)) (*Lease, error) {
 	checkErr := c.checkServer()
 	switch {
@@ -83,8 +83,8 @@ func (c *Call) getChecked(get func(*Call) (*Lease, error)) (*Lease, error) {
 	return l, nil
 }
 
-// explain adds what the call has learned to the cause of its failure.
-func (c *Call) explain(err error) error {
+// annotate adds what the call has learned to the cause of its failure.
+func (c *Call) annotate(err error) error {
 	if c.endedOnBusyLock(err) && !errors.Is(err, lock.ErrHeld) {
 		err = fmt.Errorf("%w: %w", err, lock.ErrHeld)
 	}
@@ -92,8 +92,8 @@ func (c *Call) explain(err error) error {
 	if c.outage != nil && !errors.Is(err, c.outage) {
 		err = fmt.Errorf("%w; last failure: %w", err, c.outage)
 	}
-	if c.doubt != nil {
-		err = fmt.Errorf("%w; %w", err, c.doubt)
+	if c.unknown != nil {
+		err = fmt.Errorf("%w; %w", err, c.unknown)
 	}
 	return err
 }
@@ -101,7 +101,7 @@ func (c *Call) explain(err error) error {
 // endedOnBusyLock reports whether the wait ran out while somebody else had the lock. A
 // server that hangs shows only when the waiter's clean-up gets no answer.
 func (c *Call) endedOnBusyLock(err error) bool {
-	cleanUpFailed := c.undone != nil || errors.Is(err, lock.ErrUnknownOutcome)
+	cleanUpFailed := c.unreleased != nil || errors.Is(err, lock.ErrUnknownOutcome)
 	return c.held && !cleanUpFailed && c.ctx.Err() != nil && errors.Is(err, c.ctx.Err())
 }
 
@@ -113,8 +113,19 @@ func Also(kind, err error) error {
 	return fmt.Errorf("%w: %w", kind, err)
 }
 
-// Waiting reports, once, that the call has to wait. It returns the context to wait
-// with: the caller's, which now also ends with [Keeper.Close] and with the call.
+// CheckKey returns lock.ErrInvalid if key is empty or longer than limit bytes.
+func CheckKey(key string, limit int) error {
+	switch {
+	case key == "":
+		return fmt.Errorf("%w: the key is empty", lock.ErrInvalid)
+	case len(key) > limit:
+		return fmt.Errorf("%w: the key has %d bytes, the limit is %d", lock.ErrInvalid, len(key), limit)
+	}
+	return nil
+}
+
+// Waiting reports lock.EventWaiting, once. It returns the context to wait with, which
+// ends with the caller's, with [Keeper.Close] and with the call.
 func (c *Call) Waiting() context.Context {
 	if c.waiting != nil {
 		return c.waiting
@@ -134,10 +145,10 @@ func (c *Call) Waiting() context.Context {
 	return ctx
 }
 
-// Warn reports a problem that the call lives with.
+// Warn reports a problem that does not end the call.
 func (c *Call) Warn(err error) { c.report(lock.EventWarning, "", c.began, err) }
 
-// now reads the clock only if somebody wants durations.
+// now reads the clock only if there is an observer.
 func (c *Call) now() time.Time {
 	if c.observer == nil {
 		return time.Time{}

@@ -1,10 +1,9 @@
-// Package lifecycle is the life of a lease on every backend: attempt, abandon,
-// renew, release, with their errors and events.
+// Package lifecycle implements the part of a lease that is the same on every backend:
+// attempt, abandon, renew and release, with their errors and events.
 //
 // A locker has one [Keeper], which runs each Acquire as a [Call]. A lock that one
-// request grants for a TTL implements [Claim] and uses [Call.Attempt]. A lock that
-// lives with a session gets its grant in its own way, implements [Hold] and uses
-// [Call.Start].
+// request grants for a TTL implements [Claim] and uses [Call.Attempt]. A lock that is
+// bound to a session acquires in its own way, implements [Hold] and uses [Call.Start].
 package lifecycle
 
 import (
@@ -67,7 +66,7 @@ func (k *Keeper) Go(f func()) {
 
 // Finish runs cleanUp to its end, whatever happens to ctx, and returns its error.
 // If ctx ends first, Finish returns lock.ErrUnknownOutcome and cleanUp goes on in
-// the background; see also [Grace]. cleanUp must limit its own requests.
+// the background; see also [Grace]. cleanUp must set its own timeouts.
 func (k *Keeper) Finish(ctx context.Context, cleanUp func(context.Context) error) error {
 	k.enter()
 	if ctx.Done() == nil {
@@ -77,9 +76,9 @@ func (k *Keeper) Finish(ctx context.Context, cleanUp func(context.Context) error
 	var err error
 	done := k.clk.NewEvent()
 	detached := context.WithoutCancel(ctx)
-	patience, limit := ctx, clock.NoLimit
+	waitCtx, limit := ctx, clock.NoLimit
 	if ctx.Err() != nil {
-		patience, limit = detached, Grace
+		waitCtx, limit = detached, Grace
 	}
 	k.clk.Go(func() {
 		defer k.exit()
@@ -87,7 +86,7 @@ func (k *Keeper) Finish(ctx context.Context, cleanUp func(context.Context) error
 		growStack(0)
 		err = cleanUp(detached)
 	})
-	if done.Wait(patience, limit) != nil {
+	if done.Wait(waitCtx, limit) != nil {
 		return inBackground(ctx)
 	}
 	return err
@@ -103,7 +102,7 @@ func growStack(i int) byte {
 	return room[i]
 }
 
-// inBackground returns the error for a clean-up that has outlasted ctx.
+// inBackground returns the error for a clean-up that is still running when ctx ends.
 func inBackground(ctx context.Context) error {
 	return fmt.Errorf("%w, it goes on in the background: %w", lock.ErrUnknownOutcome, ctx.Err())
 }
@@ -111,18 +110,18 @@ func inBackground(ctx context.Context) error {
 // Close refuses further calls, ends all waits, releases all leases that have not
 // ended, and waits for calls and clean-ups. It returns the releases that failed.
 func (k *Keeper) Close() error {
-	leases := k.shut()
+	leases := k.markClosed()
 	errs := make([]error, len(leases))
-	for i, l := range leases { // all at once, so that a mute server costs one timeout
+	for i, l := range leases { // all at once, so that an unresponsive server costs one timeout
 		k.Go(func() { errs[i] = l.revoke() })
 	}
 	k.exit()
-	_ = k.idle.Wait(context.Background(), clock.NoLimit) // every request has a limit
+	_ = k.idle.Wait(context.Background(), clock.NoLimit) // every request has a timeout
 	return errors.Join(errs...)
 }
 
-// shut cancels the waits and returns the leases to release. The caller must call exit.
-func (k *Keeper) shut() (leases []*Lease) {
+// markClosed cancels the waits and returns the leases to release. The caller must call exit.
+func (k *Keeper) markClosed() (leases []*Lease) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.running++

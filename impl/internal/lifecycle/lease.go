@@ -10,17 +10,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Hold is the backend's half of a lease. Its methods limit their own requests.
+// Hold is the backend's half of a lease. Its methods set their own timeouts.
 //
-// A Hold that lives with a session may also have a method Deadline() time.Time,
-// which then is the lease's deadline.
+// A Hold that is bound to a session may also have a method Deadline() time.Time,
+// which replaces the lease's own deadline.
 type Hold interface {
-	// Renew prolongs the hold and returns the new local deadline, or zero if the
+	// Renew extends the hold and returns the new local deadline, or zero if the
 	// lease has none of its own. An error that is lock.ErrNotHeld or
 	// lock.ErrSessionExpired ends the lease. It is also called for a lost lease.
 	Renew(ctx context.Context) (time.Time, error)
 
-	// Release gives the lock back, after the lease has ended and its watchdog has
+	// Release frees the lock, after the lease has ended and its watchdog has
 	// stopped. It is called once, unless the lease is [Interruptible]. lost is true if
 	// the lease had ended by itself. The error is lock.ErrNotHeld if the backend no
 	// longer had the grant.
@@ -34,10 +34,10 @@ type Lease struct {
 	hold      Hold
 	watchdog  *lock.Watchdog
 	granted   time.Time   // set only for an observer
-	announced atomic.Bool // the observer knows of the grant
+	reported  atomic.Bool // the observer has had lock.EventAcquired
 	releasing atomic.Bool
-	// repeatable lets every Release reach the hold, so that a caller can try again.
-	repeatable bool
+	// retryable lets every Release reach the hold, so that the caller can retry.
+	retryable bool
 	// interruptible means that the hold's Release returns as soon as its context ends.
 	interruptible bool
 }
@@ -47,18 +47,11 @@ func (c *Call) Start(info lock.GrantInfo, hold Hold) *Lease {
 	return &Lease{Grant: lock.NewGrant(c.keeper.clk, info), call: c, hold: hold, granted: c.now()}
 }
 
-// Watch renews l in the background through its hold; r.Renew is ignored. It must be
-// called before the call returns l.
-func Watch(l *Lease, r lock.Renewal) {
-	r.Renew = l.prolong
-	l.watchdog = lock.StartWatchdog(l.call.keeper.clk, l.Grant, r)
-}
-
-// Renewed reports a renewal, sent at the given time, that did not go through l's
-// hold: that of a shared session. It reports nothing once l has ended.
+// Renewed reports the renewal of l's shared session to l's observer. It reports nothing
+// once l has ended.
 func Renewed(l *Lease, sent time.Time, err error) {
 	switch {
-	case l.Err() != nil, !l.announced.Load():
+	case l.Err() != nil, !l.reported.Load():
 	case err == nil:
 		l.call.report(lock.EventRenewed, l.Owner(), sent, nil)
 	default:
@@ -66,7 +59,7 @@ func Renewed(l *Lease, sent time.Time, err error) {
 	}
 }
 
-// register adds a new lease to the Keeper, or gives it back after Close.
+// register adds a new lease to the Keeper, or releases it if the Keeper is closed.
 func (l *Lease) register() error {
 	k := l.call.keeper
 	entry := k.add(&k.leases, l)
@@ -74,7 +67,7 @@ func (l *Lease) register() error {
 		return l.discard(lock.ErrClosed)
 	}
 	l.call.report(lock.EventAcquired, l.Owner(), l.call.began, nil)
-	l.announced.Store(true)
+	l.reported.Store(true)
 	l.OnEnd(func() {
 		k.remove(&k.leases, entry)
 		if err := l.Err(); l.call.observer != nil && !errors.Is(err, lock.ErrReleased) {
@@ -93,9 +86,9 @@ func (l *Lease) Deadline() time.Time {
 	return l.Grant.Deadline()
 }
 
-// inTime reports whether the deadline lies ahead. A process that was paused can
+// beforeDeadline reads the clock, because a process that was paused can
 // run before its timers do.
-func (l *Lease) inTime() bool {
+func (l *Lease) beforeDeadline() bool {
 	deadline := l.Deadline()
 	return deadline.IsZero() || l.call.keeper.clk.Now().Before(deadline)
 }
@@ -105,7 +98,7 @@ func (l *Lease) Renew(ctx context.Context) error {
 	if l.releasing.Load() || errors.Is(l.Err(), lock.ErrClosed) {
 		return l.describe("renew", l.notHeld())
 	}
-	deadline, err := l.prolong(ctx)
+	deadline, err := l.renewHold(ctx)
 	switch {
 	case errors.Is(err, lock.ErrSessionExpired):
 		l.End(lock.ErrSessionExpired)
@@ -120,7 +113,7 @@ func (l *Lease) Renew(ctx context.Context) error {
 	return l.describe("renew", err)
 }
 
-func (l *Lease) prolong(ctx context.Context) (time.Time, error) {
+func (l *Lease) renewHold(ctx context.Context) (time.Time, error) {
 	l.call.keeper.enter() // Close waits for the renewal of a lost lease too
 	defer l.call.keeper.exit()
 	sent := l.call.now()

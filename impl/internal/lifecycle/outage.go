@@ -17,7 +17,7 @@ func (k *Keeper) Reached() { k.reached.Store(true) }
 func (k *Keeper) HasReached() bool { return k.reached.Load() }
 
 // Disconnected reports whether err is a lost connection or a request without an
-// answer, which a waiter sits out. A failure to connect counts only after
+// answer, after which a waiter retries. A failure to connect counts only after
 // [Keeper.Reached]; before that the address is probably wrong. A TLS error never counts.
 func (k *Keeper) Disconnected(err error) bool {
 	if DialFailed(err) {
@@ -41,13 +41,23 @@ func DialFailed(err error) bool {
 	return lookup || ok && op.Op == "dial"
 }
 
-// Outage records a failure that the call sits out. The first of a series is
+// Outage records a failure after which the call retries. The first of a series is
 // reported as a warning, and the last becomes part of the error if the call gives up.
 func (c *Call) Outage(err error) {
 	if c.outage == nil {
 		c.Warn(err)
 	}
 	c.outage, c.held = err, false
+}
+
+var errStillQueued = errors.New("the server did not confirm that the waiter has left the queue")
+
+// LeaveFailed records that a waiter that gave up could not leave the server's queue. A
+// watch stays silent during an outage, so this overrides an earlier [Call.Held].
+func (c *Call) LeaveFailed() {
+	if c.held {
+		c.Outage(errStillQueued)
+	}
 }
 
 // Answered ends an outage. [Call.Attempt] calls it by itself.

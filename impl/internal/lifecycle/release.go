@@ -24,10 +24,10 @@ func (l *Lease) Release(ctx context.Context) error {
 	if l.Err() == errHandedOver {
 		return nil
 	}
-	if l.releasing.Swap(true) && !(l.repeatable && open) {
+	if l.releasing.Swap(true) && !(l.retryable && open) {
 		return l.describe("release", l.notHeld())
 	}
-	if !l.inTime() {
+	if !l.beforeDeadline() {
 		l.End(lock.ErrLost)
 	}
 	r := release{Lease: l, first: l.End(lock.ErrReleased)}
@@ -67,15 +67,15 @@ func (r release) inline(ctx context.Context) error {
 	}
 	r.call.keeper.Go(func() {
 		err := r.hold.Release(context.WithoutCancel(ctx), r.lost)
-		if errors.Is(err, lock.ErrNotHeld) && r.inTime() {
-			err = nil // the interrupted request has done it
+		if errors.Is(err, lock.ErrNotHeld) && r.beforeDeadline() {
+			err = nil // the interrupted request has released it
 		}
 		_ = r.report(err)
 	})
 	return inBackground(ctx)
 }
 
-// report tells the observer the outcome, and returns it.
+// report passes the outcome to the observer, and returns it.
 func (r release) report(err error) error {
 	if r.first {
 		r.call.report(lock.EventReleased, r.Owner(), r.granted, err)
@@ -86,12 +86,12 @@ func (r release) report(err error) error {
 // errHandedOver is the reason with which HandOver ends a lease.
 var errHandedOver = fmt.Errorf("%w: handed over to another process", lock.ErrReleased)
 
-// HandOver serves lock.HandOver.
+// HandOver implements lock.HandOver: it ends the lease without releasing the lock.
 func (l *Lease) HandOver() error {
-	if _, ok := l.hold.(*timed); !ok || l.call.reentry {
+	if _, ok := l.hold.(*ttlHold); !ok || l.call.reentrant {
 		return l.describe("hand over", fmt.Errorf("%w: only this process can release it", lock.ErrInvalid))
 	}
-	if !l.inTime() {
+	if !l.beforeDeadline() {
 		l.End(lock.ErrLost)
 	}
 	if l.Err() != nil || l.releasing.Swap(true) || !l.End(errHandedOver) {
@@ -115,7 +115,7 @@ func (l *Lease) revoke() error {
 	return nil
 }
 
-// discard gives back a grant that the caller will not get, and returns the call's error.
+// discard releases a grant that the caller will not get, and returns the call's error.
 func (l *Lease) discard(reason error) error {
 	if err := l.revoke(); err != nil {
 		return Also(reason, Also(lock.ErrUnknownOutcome, err))

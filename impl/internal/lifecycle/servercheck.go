@@ -8,16 +8,16 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Check asks a server for the settings and roles that break a lock. It limits its own
-// requests. An error means that the server did not answer; a server that will not
-// tell, for lack of a right or of the command, gives an empty Verdict.
+// Check asks a server for the settings and roles that break a lock, with its own timeout.
+// An error means that the server did not answer. If a permission or the command is missing,
+// the Verdict is empty.
 type Check func(ctx context.Context) (Verdict, error)
 
 // Verdict is the result of a [Check].
 type Verdict struct {
-	// Refusal names a setting that gives two holders.
+	// Refusal names a setting that lets two clients hold the lock.
 	Refusal error
-	// Warnings name the settings that may.
+	// Warnings name the settings that may do so.
 	Warnings []error
 }
 
@@ -48,7 +48,7 @@ func (k *Keeper) CheckServer(ctx context.Context) error {
 		defer done.Set()
 		defer s.running.Store(nil)
 	} else if other := s.running.Load(); other != nil {
-		// If the other caller fails, all who waited ask at once, not one timeout after another.
+		// If the other caller fails, the waiting ones ask concurrently, which costs one timeout in all.
 		if err := (*other).Wait(ctx, clock.NoLimit); err != nil {
 			return err
 		}

@@ -7,7 +7,7 @@ import (
 )
 
 // Together calls f(0) to f(n-1) concurrently and waits for all of them. The wait has no
-// limit, so f must limit its own requests.
+// limit, so f must set its own timeouts.
 func Together(clk clock.Clock, n int, f func(i int)) {
 	done := make([]clock.Event, n)
 	for i := range done {

@@ -65,7 +65,7 @@ func (s Settings) Dial(ctx context.Context) (*zkconn.Client, error) {
 		}
 	}
 	client, err := zkconn.Dial(ctx, s.Conn)
-	// When a server hangs up, the client tries again and keeps no cause.
+	// When a server hangs up, the client retries and drops the cause.
 	if accepted.Load() && (errors.Is(err, zkconn.ErrDisconnected) || errors.Is(err, context.DeadlineExceeded)) {
 		return nil, urlopt.MayExpectTLS(err, "add tls=true")
 	}
@@ -81,7 +81,7 @@ func dialTLS(cfg *tls.Config, servers []string) func(network, address string, ti
 	}
 	urlopt.AcceptNames(cfg, names...)
 	return func(network, address string, timeout time.Duration) (net.Conn, error) {
-		const roundTrips = 3 // timeout is meant for that of TCP alone
+		const roundTrips = 3 // timeout covers only the TCP handshake
 		conn, err := tls.DialWithDialer(&net.Dialer{Timeout: roundTrips * timeout}, network, address, cfg)
 		if err != nil {
 			return nil, err

@@ -8,27 +8,29 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// timed is the [Hold] of a granted [Claim].
-type timed struct {
+// ttlHold is the [Hold] of a granted [Claim].
+type ttlHold struct {
 	claim Claim
 	terms Terms
 	lease *Lease
 }
 
-func (c *Call) startTimed(claim Claim, t Terms, a Answer, sent time.Time) *Lease {
-	h := &timed{claim: claim, terms: t}
+func (c *Call) startWithTTL(claim Claim, t Terms, a Answer, sent time.Time) *Lease {
+	h := &ttlHold{claim: claim, terms: t}
 	h.lease = c.Start(lock.GrantInfo{
 		Key: c.key, Owner: t.Owner, Token: a.Token, HasToken: a.HasToken, Deadline: t.deadline(sent),
 	}, h)
-	h.lease.repeatable = !t.Resend
+	h.lease.retryable = !t.Resend
 	if t.RenewEvery > 0 {
-		Watch(h.lease, lock.Renewal{From: sent, Every: t.RenewEvery, Timeout: t.Timeout})
+		h.lease.watchdog = lock.StartWatchdog(c.keeper.clk, h.lease.Grant, lock.Renewal{
+			From: sent, Every: t.RenewEvery, Timeout: t.Timeout, Renew: h.lease.renewHold,
+		})
 	}
 	return h.lease
 }
 
 // Renew implements Hold.
-func (h *timed) Renew(ctx context.Context) (time.Time, error) {
+func (h *ttlHold) Renew(ctx context.Context) (time.Time, error) {
 	deadline := h.terms.deadline(h.lease.call.keeper.clk.Now())
 	held, err := h.claim.Renew(ctx)
 	switch {
@@ -42,9 +44,9 @@ func (h *timed) Renew(ctx context.Context) (time.Time, error) {
 	return deadline, nil
 }
 
-// undo frees a lock that the server has prolonged for a lease that has ended on
+// undo frees a lock that the server has extended for a lease that has ended on
 // this side. It would otherwise stay taken for another TTL.
-func (h *timed) undo(ctx context.Context) error {
+func (h *ttlHold) undo(ctx context.Context) error {
 	if _, err := h.claim.Release(context.WithoutCancel(ctx)); err != nil {
 		return fmt.Errorf("%w: clean-up failed: %w", lock.ErrNotHeld, err)
 	}
@@ -53,7 +55,7 @@ func (h *timed) undo(ctx context.Context) error {
 
 // Release implements Hold. The request is sent for a lost lease too, since the
 // server may still have it. It names the owner, so it cannot harm a successor.
-func (h *timed) Release(ctx context.Context, lost bool) error {
+func (h *ttlHold) Release(ctx context.Context, lost bool) error {
 	released, err := h.claim.Release(ctx)
 	if err != nil && h.terms.Resend && !h.claim.ChangedNothing(err) {
 		released, err = h.resend(ctx, err)
@@ -67,15 +69,15 @@ func (h *timed) Release(ctx context.Context, lost bool) error {
 	return releaseError(h.claim, released, err)
 }
 
-// resend repeats an unanswered release. If it finds nothing although the lease
+// resend retries an unanswered release. If it finds nothing although the lease
 // cannot have run out, only the first answer was lost. If it fails, the first error
 // counts: that the second request was never sent says nothing about the first.
-func (h *timed) resend(ctx context.Context, first error) (bool, error) {
+func (h *ttlHold) resend(ctx context.Context, first error) (bool, error) {
 	released, err := h.claim.Release(ctx)
 	if err != nil {
 		return false, fmt.Errorf("%w; tried again: %v", first, err)
 	}
-	return released || h.lease.inTime(), nil
+	return released || h.lease.beforeDeadline(), nil
 }
 
 // ReleaseAs releases a grant of another process, with the errors of lock.Releaser.
