@@ -1,23 +1,17 @@
 // Package zklock is a set of fair locks on ZooKeeper: a mutex, which can be
 // re-entered, a read-write lock and a semaphore.
 //
-// What belongs here: locks whose queue is a ZooKeeper node. What does not: the
-// ZooKeeper client (package zkconn) and the wrong ways to do it (package
-// antipattern).
-//
 // # How it works
 //
-// Each key has a node, and its queue consists of the ephemeral sequential
-// nodes below. The one that was made first holds the lock; every other waits for
-// the node right before its own to go, and then looks at the queue again. So the
-// grants follow the order in which the requests reached ZooKeeper, and a release
-// wakes one waiter. This is ZooKeeper's own recipe
+// Each key has a node, whose ephemeral sequential children are the queue. The oldest
+// child holds the lock. Every other watches its predecessor, and lists the queue again
+// when that is deleted. So grants follow the order in which the requests reached
+// ZooKeeper, and a release wakes one waiter. This is ZooKeeper's own recipe
 // (https://zookeeper.apache.org/doc/current/recipes.html#sc_recipes_Locks). On the
 // same base path and key, [Mutex] and the Lock of go-zookeeper exclude each other.
 //
-// The name of a node carries a random id. When the connection breaks and the
-// answer to a create is lost, the node is found again by it; without it, it would
-// be an orphan that blocks everybody for as long as the session lives.
+// The name of a node contains a random id, by which the client finds the node if the
+// answer to its create is lost. An orphan would block the lock until the session ends.
 //
 // An uncontended lock and unlock takes three requests, as in the recipe: create, list
 // and delete.
@@ -35,14 +29,12 @@
 //
 // # Sessions
 //
-// A node lives as long as the session that made it. The server ends a session
-// from which it has heard nothing for the session timeout (from 2 to 20 ticks of
-// the server, whatever the client asks for), at the next tick after it. To
-// disconnect is not to lose the lock. A holder that cannot reach the server does
-// not know when the server gives it up, so it counts for itself: its lease ends
-// one session timeout after the last request that was answered had been sent.
-// While it holds, it makes such a request every third of the timeout, a sync,
-// which only the leader of an ensemble can answer. (It asks no majority: a leader
+// A node lives as long as its session. The server expires a session at the first tick
+// after it has been silent for the session timeout, which is 2 to 20 ticks whatever the
+// client asks for. A disconnection alone does not lose the lock, but a disconnected
+// holder cannot see the expiry. So it keeps a local deadline: one session timeout after
+// it sent the last answered request. It renews every third of the timeout with a sync,
+// which only the leader of an ensemble can answer. (A sync needs no majority: a leader
 // that has just been cut off answers until it notices.)
 //
 // On an ensemble the leader hears of a request up to half a tick late, or never if
@@ -58,13 +50,22 @@
 //
 // # The token
 //
-// The token is the transaction that made the node (its czxid). It grows from
-// node to node over the whole ensemble, so it is also larger than that of every
-// earlier grant of the same lock.
+// The token is the node's czxid, the id of the transaction that created it. It grows
+// across the whole ensemble, so it exceeds the token of every earlier grant of the lock.
 //
 // # What it does not do
 //
-// A process that is paused for longer than its session goes on until it looks at
-// Done. Where a stale write would do harm, let the resource refuse old tokens;
-// see package fencing.
+// A process that was paused for longer than its session keeps working until it checks
+// Done. If a stale write would do harm, let the resource refuse old tokens; see
+// package fencing.
+//
+// # Read in this order
+//
+// The code is in internal/engine:
+//
+//  1. recipe.go: create, list, watch
+//  2. create.go, entry.go, wait.go: those three steps
+//  3. turn.go: what a mutex, a reader, a writer and a permit wait for
+//  4. hold.go, release.go: renewal, loss and release
+//  5. request.go, cleanup.go: retries, and deleting the node of a failed call
 package zklock

@@ -70,13 +70,13 @@ func open(ctx context.Context, a lock.Address) (*Owned, error) {
 	return &Owned{Mutex: m, client: client, warning: &urlopt.Warning{Err: s.Warning}}, nil
 }
 
-// Acquire is [Mutex.Acquire].
+// Acquire works like [Mutex.Acquire].
 func (o Owned) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	o.warning.Deliver(ctx, key, opts)
 	return o.Mutex.Acquire(ctx, key, opts...)
 }
 
-// TryAcquire is [Mutex.TryAcquire].
+// TryAcquire works like [Mutex.TryAcquire].
 func (o Owned) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	o.warning.Deliver(ctx, key, opts)
 	return o.Mutex.TryAcquire(ctx, key, opts...)

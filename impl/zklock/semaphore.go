@@ -17,11 +17,11 @@ import (
 // is lock.ErrInvalid.
 type Semaphore struct {
 	engine *engine.Engine
-	ask    engine.Ask
+	spec   *engine.Spec
 }
 
-// NewSemaphore makes a semaphore; see [New]. Everybody who uses a key must name
-// the same number of permits, at least 1: the number is not kept in ZooKeeper.
+// NewSemaphore returns a semaphore; see [New]. All users of a key must pass the same
+// number of permits, at least 1, because ZooKeeper does not store it.
 func NewSemaphore(conn zkconn.Conn, permits int, cfg Config) (*Semaphore, error) {
 	if permits < 1 {
 		return nil, fmt.Errorf("zklock: %w: a semaphore of %d permits", lock.ErrInvalid, permits)
@@ -30,36 +30,35 @@ func NewSemaphore(conn zkconn.Conn, permits int, cfg Config) (*Semaphore, error)
 	if err != nil {
 		return nil, err
 	}
-	return &Semaphore{engine: e, ask: engine.Ask{Kind: engine.Permit, Turn: engine.Permits(permits)}}, nil
+	return &Semaphore{engine: e, spec: engine.NewSpec(engine.Permit, engine.Permits(permits))}, nil
 }
 
-// Acquire implements lock.Locker. It sends one request if no permit is in use. See
-// [Mutex.Acquire] for its errors.
+// Acquire implements lock.Locker. It sends two requests if a permit is free and nobody waits.
+// See [Mutex.Acquire] for its errors.
 func (s *Semaphore) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return s.engine.Acquire(ctx, s.ask, key, opts)
+	return s.engine.Acquire(ctx, s.spec, key, true, opts)
 }
 
 // TryAcquire implements lock.Locker. It fails when no permit is free or somebody
 // waits for one.
 func (s *Semaphore) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return s.engine.TryAcquire(ctx, s.ask, key, opts)
+	return s.engine.Acquire(ctx, s.spec, key, false, opts)
 }
 
 // Inspect implements lock.Inspector; see [Mutex.Inspect].
 func (s *Semaphore) Inspect(ctx context.Context, key string) (lock.State, error) {
-	return s.engine.Inspect(ctx, s.ask.Turn, key)
+	return s.engine.Inspect(ctx, s.spec, key)
 }
 
 // Free implements lock.Inspector. It deletes the holder's node.
 func (s *Semaphore) Free(ctx context.Context, key string, h lock.Holder) error {
-	return s.engine.Free(ctx, s.ask.Turn, key, h)
+	return s.engine.Free(ctx, s.spec, key, h)
 }
 
-// Forget is that of [Mutex].
-func (s *Semaphore) Forget(ctx context.Context, key string) error { return s.engine.Forget(ctx, key) }
-
-// Close is that of [Mutex].
-func (s *Semaphore) Close() error {
-	s.engine.Close()
-	return nil
+// Forget works like [Mutex.Forget].
+func (s *Semaphore) Forget(ctx context.Context, key string) error {
+	return s.engine.Forget(ctx, s.spec, key)
 }
+
+// Close works like [Mutex.Close].
+func (s *Semaphore) Close() error { return s.engine.Close() }

@@ -1,6 +1,7 @@
 package antipattern
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/lockstep-sim/lockstep/impl/zklock"
@@ -13,17 +14,22 @@ import (
 // Instead: delete the node after every failure, and retry until it is gone.
 //
 // It implements lock.Locker.
-type AbandonedNode struct{ queue }
+type AbandonedNode struct{ mutex }
 
 // NewAbandonedNode takes the arguments of zklock.New.
 func NewAbandonedNode(conn zkconn.Conn, cfg zklock.Config) (*AbandonedNode, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	q.engine.Abandon = walkAway
-	return &AbandonedNode{q}, nil
+	m.spec.Recipe = lockWithoutCleanUp
+	return &AbandonedNode{m}, nil
 }
 
-// walkAway makes the mistake.
-func walkAway(_ context.Context, _ *engine.Ticket, cause error) error { return cause }
+func lockWithoutCleanUp(ctx context.Context, t *engine.Ticket) error {
+	err := cmp.Or(engine.Lock(ctx, t), ctx.Err())
+	if err != nil {
+		t.ForgetNode() // the mistake: nothing deletes the node
+	}
+	return err
+}

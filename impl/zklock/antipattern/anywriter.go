@@ -12,25 +12,25 @@ import (
 // (python-zk/kazoo issue 649). Instead: wait only for nodes with a lower number.
 //
 // As a lock.Locker it grants leases for writing.
-type AnyWriter struct{ queue }
+type AnyWriter struct{ mutex }
 
 // NewAnyWriter takes the arguments of zklock.NewReadWrite.
 func NewAnyWriter(conn zkconn.Conn, cfg zklock.Config) (*AnyWriter, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	q.kind, q.turn = engine.Write, engine.Writer{}
-	return &AnyWriter{q}, nil
+	m.spec = engine.NewSpec(engine.Write, engine.Writer{})
+	return &AnyWriter{m}, nil
 }
 
 // Reader grants leases for reading.
 func (l *AnyWriter) Reader() lock.Locker {
-	return queue{engine: l.engine, kind: engine.Read, turn: wholeQueue{}}
+	return mutex{l.engine, engine.NewSpec(engine.Read, wholeQueue{})}
 }
 
 // Writer grants leases for writing.
-func (l *AnyWriter) Writer() lock.Locker { return l.queue }
+func (l *AnyWriter) Writer() lock.Locker { return l.mutex }
 
 type wholeQueue struct{ engine.Reader }
 

@@ -8,20 +8,19 @@ import (
 
 // HerdWatch is WRONG: every waiter watches the node of the holder. A release
 // wakes all of them, all of them list the queue, and one gets the lock: with N
-// waiters, N wake-ups and N requests for a grant. Instead: each watches the node
-// right before its own.
+// waiters, N wake-ups and N requests for a grant. Instead: watch the predecessor.
 //
 // It implements lock.Locker.
-type HerdWatch struct{ queue }
+type HerdWatch struct{ mutex }
 
-// NewHerdWatch makes one; the arguments are those of zklock.New.
+// NewHerdWatch takes the arguments of zklock.New.
 func NewHerdWatch(conn zkconn.Conn, cfg zklock.Config) (*HerdWatch, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	q.turn = watchTheFirst{}
-	return &HerdWatch{q}, nil
+	m.spec.Turn = watchTheFirst{}
+	return &HerdWatch{m}, nil
 }
 
 type watchTheFirst struct{ engine.Mutex }

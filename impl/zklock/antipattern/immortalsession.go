@@ -4,55 +4,53 @@ import (
 	"context"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
-	"github.com/lockstep-sim/lockstep/impl/zklock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// ImmortalSession is WRONG: it takes the session to live for ever. It neither
-// counts for itself how long the server may have heard nothing of it, nor listens
-// when the client learns that the session has expired. A holder that was cut off
-// or paused for longer than the session timeout believes in a lock that another
-// one has. Instead: end the lease one timeout after the last request that was
-// answered, and when the session ends.
+// ImmortalSession is WRONG: it assumes that the session never expires. It keeps no local
+// deadline and ignores the client's expiry event. A holder that was cut off or paused for
+// longer than the session timeout believes in a lock that another client holds. Instead:
+// end the lease one timeout after the last answered request, and when the session ends.
 //
 // It implements lock.Locker.
-type ImmortalSession struct{ queue }
+type ImmortalSession struct{ mutex }
 
-// NewImmortalSession makes one; the arguments are those of zklock.New.
+// NewImmortalSession takes the arguments of zklock.New.
 func NewImmortalSession(conn zkconn.Conn, cfg zklock.Config) (*ImmortalSession, error) {
 	if conn != nil {
 		conn = immortal{conn}
 	}
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	return &ImmortalSession{q}, nil
+	return &ImmortalSession{m}, nil
 }
 
 // Acquire implements lock.Locker.
 func (l *ImmortalSession) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return unending(l.queue.Acquire(ctx, key, opts...))
+	return withoutDeadline(l.mutex.Acquire(ctx, key, opts...))
 }
 
 // TryAcquire implements lock.Locker.
 func (l *ImmortalSession) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return unending(l.queue.TryAcquire(ctx, key, opts...))
+	return withoutDeadline(l.mutex.TryAcquire(ctx, key, opts...))
 }
 
-// endless is a lease that its holder takes to last until it is released.
-type endless struct{ *engine.Lease }
+// endless is a lease without a deadline.
+type endless struct{ *lifecycle.Lease }
 
 // Deadline implements lock.Lease.
 func (endless) Deadline() time.Time { return time.Time{} }
 
-func unending(l lock.Lease, err error) (lock.Lease, error) {
+func withoutDeadline(l lock.Lease, err error) (lock.Lease, error) {
 	if err != nil {
 		return nil, err
 	}
-	return endless{l.(*engine.Lease)}, nil
+	return endless{l.(*lifecycle.Lease)}, nil
 }
 
 // forEver is longer than anything runs.

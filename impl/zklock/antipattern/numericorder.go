@@ -10,38 +10,56 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// NumericOrder is WRONG: it orders the queue by the sequence numbers as numbers,
-// past the end of their range. After 2147483647 comes -2147483648, which stands
-// first: the newcomer is let in beside the holder. Where the server repeats
-// 2147483647 instead, nobody has a smaller number than anybody, and all are let
-// in. It happens: https://github.com/python-zk/kazoo/issues/730. Instead: at the end of the range
-// order the nodes by the transactions that made them.
+// NumericOrder is WRONG: it sorts by sequence number even after the counter overflows.
+// After 2147483647 comes -2147483648, which sorts first, so the newcomer gets in beside
+// the holder. If the server repeats 2147483647 instead, no node has a smaller number and
+// all get in (https://github.com/python-zk/kazoo/issues/730). Instead: after an overflow,
+// sort by czxid.
 //
 // It implements lock.Locker.
-type NumericOrder struct{ queue }
+type NumericOrder struct{ mutex }
 
-// NewNumericOrder makes one; the arguments are those of zklock.New.
+// NewNumericOrder takes the arguments of zklock.New.
 func NewNumericOrder(conn zkconn.Conn, cfg zklock.Config) (*NumericOrder, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	q.engine.InOrder = byNumber
-	return &NumericOrder{q}, nil
+	m.spec.Recipe = lockByNumber
+	return &NumericOrder{m}, nil
 }
 
-// byNumber makes the mistake.
-func byNumber(_ context.Context, t *engine.Ticket, q []engine.Entry) ([]engine.Entry, error) {
+func lockByNumber(ctx context.Context, t *engine.Ticket) error {
+	if err := t.Create(ctx); err != nil || t.Alone() {
+		return err
+	}
+	for {
+		q, err := t.Children(ctx)
+		if err != nil {
+			return err
+		}
+		sortByNumber(q, t.Name()) // the mistake
+		step, err := t.Next(q)
+		if err != nil || step.Granted() && t.SessionAlive() {
+			return err
+		}
+		if err := t.Wait(ctx, q, step); err != nil {
+			return err
+		}
+	}
+}
+
+// sortByNumber puts the own node first among those with the same number.
+func sortByNumber(q []engine.Entry, own string) {
 	slices.SortFunc(q, func(a, b engine.Entry) int {
 		switch {
 		case a.Seq != b.Seq:
 			return cmp.Compare(a.Seq, b.Seq)
-		case t.Owns(a.Name): // no other one is smaller
+		case a.Name == own:
 			return -1
-		case t.Owns(b.Name):
+		case b.Name == own:
 			return 1
 		}
 		return cmp.Compare(a.Name, b.Name)
 	})
-	return q, nil
 }

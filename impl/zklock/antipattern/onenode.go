@@ -10,43 +10,41 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// OneNode is WRONG for more than a few waiters: all contend for one ephemeral
-// node, whose maker has the lock. It is freed as a place in a queue is, when its
-// session ends, but its end wakes everybody who waits, one of them makes it anew,
-// whoever is quickest, and there is no order. Instead: let each have a node of its
-// own, in a queue.
+// OneNode is WRONG for more than a few waiters: all try to create one ephemeral node, and
+// its creator holds the lock. The node ends with its session, as it should. But its
+// deletion wakes every waiter, and the quickest wins, so there is no order. Instead: give
+// each waiter its own node in a queue.
 //
-// The node tells the session and not the attempt: a client makes one attempt at a
+// The node identifies the session, not the attempt, so a client must make one attempt at a
 // time for a key.
 //
 // It implements lock.Locker.
-type OneNode struct{ queue }
+type OneNode struct{ mutex }
 
-// NewOneNode makes one; the arguments are those of zklock.New.
+// NewOneNode takes the arguments of zklock.New.
 func NewOneNode(conn zkconn.Conn, cfg zklock.Config) (*OneNode, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	n := oneNode{q.engine, conn}
-	q.engine.Node, q.engine.Own, q.engine.Queue = n.node, n.own, n.contend
-	return &OneNode{q}, nil
+	m.spec.Naming, m.spec.Recipe = oneName{conn: conn}, contend
+	return &OneNode{m}, nil
 }
 
-// theNode is the name of the node for which all contend, below that of the key.
+// theNode is the name of the only child of a key's node.
 const theNode = "lock"
 
-type oneNode struct {
-	engine *engine.Engine
-	conn   zkconn.Conn
+type oneName struct {
+	engine.Protected
+	conn zkconn.Conn
 }
 
-func (oneNode) node(t *engine.Ticket) (path string, mode zkconn.Mode) {
+func (oneName) Node(t *engine.Ticket) (path string, mode zkconn.Mode) {
 	return t.Sibling(theNode), zkconn.Ephemeral
 }
 
-// own needs no id in the name: the node says whose session made it.
-func (n oneNode) own(ctx context.Context, t *engine.Ticket) (string, error) {
+// Find needs no id in the name, because the node records its session.
+func (n oneName) Find(ctx context.Context, t *engine.Ticket) (string, error) {
 	node, err := n.conn.Get(ctx, t.Sibling(theNode))
 	if err != nil || node.Owner != n.conn.Session().ID {
 		return "", err
@@ -54,17 +52,17 @@ func (n oneNode) own(ctx context.Context, t *engine.Ticket) (string, error) {
 	return theNode, nil
 }
 
-// contend makes the node, or waits until it is gone and tries again.
-func (n oneNode) contend(ctx context.Context, t *engine.Ticket, patient bool) error {
+// contend creates the node, or waits until it is deleted and retries.
+func contend(ctx context.Context, t *engine.Ticket) error {
 	for {
-		err := n.engine.Enqueue(ctx, t)
+		err := t.Create(ctx)
 		switch {
 		case !errors.Is(err, zkconn.ErrNodeExists):
 			return err
-		case !patient:
+		case !t.Waits():
 			return lock.ErrHeld
 		}
-		if err := n.engine.WaitFor(ctx, t, engine.Step{WaitFor: theNode}, nil); err != nil {
+		if err := t.WatchNode(ctx, engine.Step{WaitFor: theNode}); err != nil {
 			return err
 		}
 	}

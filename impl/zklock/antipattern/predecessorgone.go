@@ -9,47 +9,44 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// PredecessorGone is WRONG: when the node before its own goes, it takes the lock
-// without looking at the queue again. The node may have belonged to a waiter that
-// gave up, and the holder is still there: two holders. Instead: list again, and
-// watch whoever is before now.
+// PredecessorGone is WRONG: when its predecessor is deleted, it takes the lock without
+// listing the queue again. If the predecessor was a waiter that gave up, there are two
+// holders. Instead: list again, and watch the new predecessor.
 //
 // It implements lock.Locker.
-type PredecessorGone struct{ queue }
+type PredecessorGone struct{ mutex }
 
-// NewPredecessorGone makes one; the arguments are those of zklock.New.
+// NewPredecessorGone takes the arguments of zklock.New.
 func NewPredecessorGone(conn zkconn.Conn, cfg zklock.Config) (*PredecessorGone, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	p := &PredecessorGone{q}
-	correct, clk := q.engine.Await, clock.Or(cfg.Clock)
-	q.engine.Await = func(ctx context.Context, t *engine.Ticket, patient bool) error {
-		if !patient {
-			return correct(ctx, t, patient)
-		}
-		return p.await(ctx, clk, t)
-	}
-	return p, nil
+	m.spec.Recipe = func(ctx context.Context, t *engine.Ticket) error { return lockListingOnce(ctx, t, clock.Or(cfg.Clock)) }
+	return &PredecessorGone{m}, nil
 }
 
-// await makes the mistake.
-func (p *PredecessorGone) await(ctx context.Context, clk clock.Clock, t *engine.Ticket) error {
-	q, own, err := p.engine.Look(ctx, t)
+func lockListingOnce(ctx context.Context, t *engine.Ticket, clk clock.Clock) error {
+	if !t.Waits() {
+		return engine.Lock(ctx, t)
+	}
+	if err := t.Create(ctx); err != nil || t.Alone() {
+		return err
+	}
+	q, err := t.List(ctx)
 	if err != nil {
 		return err
 	}
-	step, granted := t.Next(q, own)
-	if granted {
-		return nil
+	step, err := t.Next(q)
+	if err != nil || step.Granted() {
+		return err
 	}
 	for {
 		began := clk.Now()
-		err = p.engine.WaitFor(ctx, t, step, nil)
-		t.Heard(clk.Now())
-		if gone := clk.Now().Sub(began) < t.LongestSleep(); gone || err != nil {
-			return err
+		err = t.WatchNode(ctx, step)
+		t.SetContact(clk.Now())
+		if deleted := clk.Now().Sub(began) < t.SessionTimeout(); deleted || err != nil {
+			return err // the mistake: it does not list again
 		}
 	}
 }

@@ -8,25 +8,30 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// UnprotectedCreate is WRONG: when the answer to a create is lost, it creates
-// again and does not look for what the first one made. If that was carried out,
-// its node stands in the queue for as long as the session lives, nobody knows
-// that it is theirs, and everybody waits behind it, its maker first
-// (https://issues.apache.org/jira/browse/ZOOKEEPER-1262). Instead: put a random
-// id into the name, and look for it.
+// UnprotectedCreate is WRONG: when the answer to a create is lost, it creates another node
+// without looking for the first. If the first create was applied, its node is an orphan
+// that blocks every later waiter, including its creator, until the session ends
+// (https://issues.apache.org/jira/browse/ZOOKEEPER-1262). Instead: put a random id into
+// the name, and look for it.
 //
 // It implements lock.Locker.
-type UnprotectedCreate struct{ queue }
+type UnprotectedCreate struct{ mutex }
 
-// NewUnprotectedCreate makes one; the arguments are those of zklock.New.
+// NewUnprotectedCreate takes the arguments of zklock.New.
 func NewUnprotectedCreate(conn zkconn.Conn, cfg zklock.Config) (*UnprotectedCreate, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	q.engine.Find = findNothing
-	return &UnprotectedCreate{q}, nil
+	m.spec.Recipe = lockUnprotected
+	return &UnprotectedCreate{m}, nil
 }
 
-// findNothing makes the mistake.
-func findNothing(context.Context, *engine.Ticket) (bool, error) { return false, nil }
+func lockUnprotected(ctx context.Context, t *engine.Ticket) error {
+	for t.Name() == "" { // the mistake: an unanswered create may have made a node
+		if err := t.TryCreate(ctx); err != nil {
+			return err
+		}
+	}
+	return engine.Lock(ctx, t) // the node exists, so it goes on to list and watch
+}

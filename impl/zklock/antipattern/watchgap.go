@@ -10,44 +10,43 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// WatchGap is WRONG: when the node to watch is not there any more, it waits for
-// its end all the same. Between the list and the watch the predecessor may have
-// gone; its end is past, and nothing will ever wake the waiter, behind which
-// everybody else waits too. Instead: list again.
+// WatchGap is WRONG: it waits for the deletion of a node that is already gone. If the
+// predecessor is deleted between the list and the watch, nothing ever wakes the waiter,
+// and its node blocks all later ones. Instead: list again.
 //
 // It implements lock.Locker.
 type WatchGap struct {
-	queue
+	mutex
 	conn zkconn.Conn
 	clk  clock.Clock
 }
 
-// NewWatchGap makes one; the arguments are those of zklock.New.
+// NewWatchGap takes the arguments of zklock.New.
 func NewWatchGap(conn zkconn.Conn, cfg zklock.Config) (*WatchGap, error) {
-	q, err := newQueue(conn, cfg)
+	m, err := newMutex(conn, cfg)
 	if err != nil {
 		return nil, err
 	}
-	g := &WatchGap{queue: q, conn: conn, clk: clock.Or(cfg.Clock)}
-	correct := q.engine.Await
-	q.engine.Await = func(ctx context.Context, t *engine.Ticket, patient bool) error {
-		if !patient {
-			return correct(ctx, t, patient)
-		}
-		return g.await(ctx, t)
-	}
+	g := &WatchGap{m, conn, clock.Or(cfg.Clock)}
+	m.spec.Recipe = g.lock
 	return g, nil
 }
 
-func (g *WatchGap) await(ctx context.Context, t *engine.Ticket) error {
+func (g *WatchGap) lock(ctx context.Context, t *engine.Ticket) error {
+	if !t.Waits() {
+		return engine.Lock(ctx, t)
+	}
+	if err := t.Create(ctx); err != nil || t.Alone() {
+		return err
+	}
 	for {
-		q, own, err := g.engine.Look(ctx, t)
+		q, err := t.List(ctx)
 		if err != nil {
 			return err
 		}
-		step, granted := t.Next(q, own)
-		if granted {
-			return nil
+		step, err := t.Next(q)
+		if err != nil || step.Granted() {
+			return err
 		}
 		if err := g.waitFor(t.Waiting(), t.Sibling(step.WaitFor)); err != nil {
 			return err
@@ -55,7 +54,7 @@ func (g *WatchGap) await(ctx context.Context, t *engine.Ticket) error {
 	}
 }
 
-// waitFor makes the mistake.
+// waitFor makes the mistake: it waits after zkconn.ErrNoNode too.
 func (g *WatchGap) waitFor(ctx context.Context, path string) error {
 	gone := g.clk.NewSignal()
 	_, stop, err := g.conn.Watch(ctx, path, gone.Notify)

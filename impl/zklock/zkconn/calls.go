@@ -14,19 +14,18 @@ func (c *Client) Delete(ctx context.Context, p string) error {
 
 // Get implements [Conn].
 func (c *Client) Get(ctx context.Context, p string) (Node, error) {
-	n, err := call(ctx, c, func() (Node, error) {
-		data, stat, err := c.zk.Get(p)
-		return node(p, data, stat), err
-	})
+	n, err := call(ctx, c, func() (Node, error) { return c.get(p) })
 	return n, c.translate("get", p, err)
+}
+
+func (c *Client) get(p string) (Node, error) {
+	data, stat, err := c.zk.Get(p)
+	return node(p, data, stat), err
 }
 
 // Set implements [Conn].
 func (c *Client) Set(ctx context.Context, p string, data []byte) error {
-	_, err := call(ctx, c, func() (none, error) {
-		_, err := c.zk.Set(p, data, -1)
-		return none{}, err
-	})
+	_, err := call(ctx, c, func() (*zk.Stat, error) { return c.zk.Set(p, data, -1) })
 	return c.translate("set", p, err)
 }
 
@@ -41,20 +40,14 @@ func (c *Client) Children(ctx context.Context, p string) ([]string, error) {
 
 // Sync implements [Conn].
 func (c *Client) Sync(ctx context.Context, p string) error {
-	_, err := call(ctx, c, func() (none, error) {
-		_, err := c.zk.Sync(p)
-		return none{}, err
-	})
+	_, err := call(ctx, c, func() (string, error) { return c.zk.Sync(p) })
 	return c.translate("sync", p, err)
 }
 
 // Watch implements [Conn].
 func (c *Client) Watch(ctx context.Context, p string, notify func()) (Node, func(), error) {
 	n, leave, err := watch(ctx, c, watchKey{dataWatch, p}, notify,
-		func() (Node, error) {
-			data, stat, err := c.zk.Get(p)
-			return node(p, data, stat), err
-		},
+		func() (Node, error) { return c.get(p) },
 		func() (Node, error) {
 			data, stat, _, err := c.zk.GetW(p)
 			return node(p, data, stat), err
@@ -76,19 +69,18 @@ func (c *Client) WatchChildren(ctx context.Context, p string, notify func()) ([]
 	return names, leave, c.translate("watch the children of", p, err)
 }
 
-// watch reads, and sets a watch only where the server has none yet. Events and
-// answers come in the order in which the server sent them: an event that is due
-// after this read is not seen before it.
+// watch reads a node, and sets a watch unless the server already has one. Events and answers
+// arrive in the server's order, so an event that follows this read is not missed.
 func watch[T any](
 	ctx context.Context, c *Client, k watchKey, notify func(),
-	look, lookAndWatch func() (T, error),
+	read, readAndWatch func() (T, error),
 ) (T, func(), error) {
 	entry, set, leave := c.watches.join(k, notify)
 	v, err := call(ctx, c, func() (T, error) {
 		if set {
-			return look()
+			return read()
 		}
-		v, err := lookAndWatch()
+		v, err := readAndWatch()
 		if err == nil {
 			c.watches.confirm(k, entry)
 		}
@@ -111,9 +103,8 @@ func node(p string, data []byte, stat *zk.Stat) Node {
 // none is the result of a request that has none.
 type none = struct{}
 
-// call makes a request that ends early when ctx does. The client knows no
-// contexts, so the request is left to itself then; its goroutine ends with the
-// answer, with the connection, or with Close at the latest.
+// call sends a request and returns early when ctx ends. go-zookeeper has no contexts, so the
+// request's goroutine then runs on until the answer, the end of the connection, or Close.
 func call[T any](ctx context.Context, c *Client, request func() (T, error)) (T, error) {
 	var zero T
 	if err := ctx.Err(); err != nil {

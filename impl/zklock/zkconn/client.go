@@ -17,7 +17,7 @@ type Client struct {
 	sessions *sessions
 	watches  *watches
 	creates  *creates
-	over     <-chan zk.Event // closed when the client has ended
+	events   <-chan zk.Event // closed when the client has ended
 
 	clk clock.Clock
 
@@ -39,24 +39,23 @@ func (c *Client) Session() Session { return c.sessions.get() }
 // OnSessionEnd implements [Conn].
 func (c *Client) OnSessionEnd(f func(id int64)) (stop func()) { return c.sessions.listen(f) }
 
-// Close ends the session, so that its ephemeral nodes go at once, and waits
-// until nothing of the client is left running. Without a connection it gives up
-// after a second, and the session ends with its timeout. Closing again does
-// nothing.
+// Close ends the session, which deletes its ephemeral nodes at once, and waits for the
+// client's goroutines. Without a connection it gives up after a second, and the session
+// expires. Closing again does nothing.
 func (c *Client) Close() {
-	if !c.shut() {
+	if !c.markClosed() {
 		return
 	}
 	c.zk.Close()
-	c.sessions.opened(Session{})                         // for those who listen for its end
+	c.sessions.opened(Session{})                         // notifies OnSessionEnd
 	_ = c.idle.Wait(context.Background(), clock.NoLimit) // the calls have ended with the client
 	for running := true; running; {
-		_, running = <-c.over //lockstep:bare-wait the client closes it at its end, which has come
+		_, running = <-c.events //lockstep:bare-wait the closed client closes the channel
 	}
 }
 
-// shut lets no new call begin. It reports false when that was so already.
-func (c *Client) shut() bool {
+// markClosed refuses new calls. It reports false if the client was already closed.
+func (c *Client) markClosed() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closed {
@@ -75,7 +74,7 @@ func (c *Client) isClosed() bool {
 	return c.closed
 }
 
-// begin and end count the calls for shut.
+// begin and end count the calls that Close waits for.
 func (c *Client) begin() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -1,10 +1,6 @@
-// Package zkconn is what the locks of package zklock need from ZooKeeper, as an
-// interface, and that interface on the client github.com/go-zookeeper/zk.
-//
-// What belongs here: sessions, connections, single requests and their errors.
-// What does not: anything about locks. The client waits on channels and knows no
-// contexts; both end here, so that the code of the locks blocks in these methods
-// and in a clock.Clock only.
+// Package zkconn defines the ZooKeeper client that package zklock needs, and implements it
+// on github.com/go-zookeeper/zk. It replaces that client's channels with contexts and
+// callbacks, so that the locks block only in a [Conn] or a clock.Clock.
 package zkconn
 
 import (
@@ -16,12 +12,12 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// The errors of requests. They come wrapped with what the client said.
+// The errors of requests. Each also wraps the error of go-zookeeper.
 var (
 	// ErrNoNode: there is no node of this path, or for a create no parent.
 	ErrNoNode = errors.New("zookeeper: no such node")
 
-	// ErrNodeExists: a node of this path is there already.
+	// ErrNodeExists: the node already exists.
 	ErrNodeExists = errors.New("zookeeper: node exists")
 
 	// ErrNotEmpty: the node has children and cannot be deleted.
@@ -35,15 +31,15 @@ var (
 	ErrBusy = fmt.Errorf("%w for the time being", ErrRefused)
 
 	// ErrServerFailure: the server answered with an internal or unknown error. The
-	// request may have been carried out.
+	// request may have been applied.
 	ErrServerFailure = errors.New("zookeeper: server failure")
 
-	// ErrSessionExpired: the session ended before the request was carried out.
+	// ErrSessionExpired: the session ended before the request was applied.
 	// It is also lock.ErrSessionExpired.
 	ErrSessionExpired = fmt.Errorf("zookeeper: %w", lock.ErrSessionExpired)
 
-	// ErrDisconnected: no answer came. Whether the request was carried out is
-	// not known; it is not going to be carried out later.
+	// ErrDisconnected: no answer came. The request may have been applied, but will not
+	// be applied later.
 	ErrDisconnected = errors.New("zookeeper: connection lost")
 
 	// ErrNoServer: no server could be reached, so the request was not sent. It is
@@ -67,13 +63,12 @@ const (
 	Ephemeral
 )
 
-// Session is the time for which a server knows a client. It outlives
-// connections; it never comes back once it has expired.
+// Session is a client's session on the server. It survives reconnections, but never
+// comes back once it has expired.
 type Session struct {
 	// ID is 0 while there is no session.
 	ID int64
-	// Timeout is what client and server agreed on: a session that the server
-	// has not heard of for so long expires.
+	// Timeout is the negotiated timeout: the session expires after that much silence.
 	Timeout time.Duration
 
 	traffic *traffic // nil on a standalone server
@@ -93,15 +88,15 @@ type Node struct {
 	Alone bool
 }
 
-// Conn is a client of ZooKeeper: one session after another, each kept alive by
-// pings and moved to a new connection when the old one breaks.
+// Conn is a ZooKeeper client. It keeps its session alive with pings, moves it to a new
+// connection when the old one breaks, and opens a new session after an expiry.
 //
 // Every method that takes a context blocks until the server has answered, the
 // connection is lost or the context ends. A request whose context ended may
-// still be carried out, and later than requests that were made after it. Methods
+// still be applied, and later than requests that were made after it. Methods
 // are safe for concurrent use.
 type Conn interface {
-	// Session is the current session.
+	// Session returns the current session.
 	Session() Session
 
 	// OnSessionEnd calls f with the id of every session that has expired, as
@@ -110,7 +105,7 @@ type Conn interface {
 	// f must not block. The returned function ends the calls.
 	OnSessionEnd(f func(id int64)) (stop func())
 
-	// Create makes a node. The result has its full name and, at least for an
+	// Create creates a node. The result has its full name and, at least for an
 	// ephemeral node, its Czxid.
 	Create(ctx context.Context, path string, mode Mode) (Node, error)
 

@@ -85,8 +85,8 @@ func (c *creates) sending(id xid) {
 	c.pending[id] = true
 }
 
-// answered takes any answer. That to a successful create continues after its header
-// with the length of the path (4 bytes) and the path.
+// answered takes any answer. For a successful create, the header is followed
+// by the length of the path (4 bytes) and the path.
 func (c *creates) answered(id xid, answer []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -102,7 +102,7 @@ func (c *creates) take(path string) (int64, error) {
 	defer c.mu.Unlock()
 	czxid, ok := c.czxids[path]
 	if !ok {
-		return 0, errors.New("the answer has no zxid") // as good as a lost answer
+		return 0, errors.New("the answer has no zxid") // treated like a lost answer
 	}
 	delete(c.czxids, path)
 	return czxid, nil

@@ -1,6 +1,7 @@
 package zkconn
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,11 +20,10 @@ const (
 	defaultSessionTimeout = 10 * time.Second
 	defaultDialTimeout    = 5 * time.Second
 
-	// minSessionTimeout is far below what any server grants; shorter ones are
-	// taken for a mistake in the unit.
+	// minSessionTimeout is far below what any server grants. It catches a wrong unit.
 	minSessionTimeout = 100 * time.Millisecond
 
-	// maxSessionTimeout is the longest that the protocol has a number for.
+	// maxSessionTimeout is the limit of the protocol.
 	maxSessionTimeout = math.MaxInt32 * time.Millisecond
 )
 
@@ -34,7 +34,7 @@ type Config struct {
 	// whenever no known address works.
 	Servers []string
 
-	// SessionTimeout is the wish of the client; the server raises or lowers it
+	// SessionTimeout is the requested timeout; the server raises or lowers it
 	// to its own bounds, by default 4 s to 40 s. At least 100 ms, at most
 	// 2^31-1 ms, which are nearly 25 days; zero means 10 s. The client
 	// reconnects if a request goes unanswered for a third of the granted timeout, or
@@ -52,16 +52,16 @@ type Config struct {
 	Dialer func(network, address string, timeout time.Duration) (net.Conn, error)
 
 	// Clock is used while waiting for the first session. Nil means the real
-	// one. The client itself always lives in real time.
+	// one. The client itself always runs in real time.
 	Clock clock.Clock
 
-	// Logf receives what the client has to say. Nil means nobody.
+	// Logf receives the client's log. Nil discards it.
 	Logf func(format string, args ...any)
 }
 
 // Dial connects and waits for a session. It fails when every server has refused
-// the connection once, after the dial timeout, or with ctx. A setting that
-// cannot work is lock.ErrInvalid.
+// the connection once, after the dial timeout, or when ctx ends. An invalid
+// setting is lock.ErrInvalid.
 func Dial(ctx context.Context, cfg Config) (*Client, error) {
 	return dial(ctx, cfg, net.DefaultResolver.LookupHost)
 }
@@ -88,12 +88,8 @@ func dial(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, error) {
 
 func (cfg Config) withDefaults() (Config, error) {
 	cfg.Clock = clock.Or(cfg.Clock)
-	if cfg.SessionTimeout == 0 {
-		cfg.SessionTimeout = defaultSessionTimeout
-	}
-	if cfg.DialTimeout == 0 {
-		cfg.DialTimeout = defaultDialTimeout
-	}
+	cfg.SessionTimeout = cmp.Or(cfg.SessionTimeout, defaultSessionTimeout)
+	cfg.DialTimeout = cmp.Or(cfg.DialTimeout, defaultDialTimeout)
 	if cfg.Dialer == nil {
 		cfg.Dialer = net.DialTimeout
 	}
@@ -117,8 +113,8 @@ func (cfg Config) withDefaults() (Config, error) {
 	return cfg, nil
 }
 
-// connect starts the client, which goes on trying until it is closed.
-func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *firstContact, error) {
+// connect starts the client, which retries until it is closed.
+func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *dialer, error) {
 	servers, err := newHosts(ctx, cfg, lookup)
 	if err != nil {
 		return nil, nil, err
@@ -131,7 +127,7 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *firs
 	if cfg.Auth != "" {
 		c.acl = zk.AuthACL(zk.PermAll)
 	}
-	first := &firstContact{cfg: cfg, hosts: servers, sessions: c.sessions, creates: c.creates}
+	first := &dialer{cfg: cfg, hosts: servers, sessions: c.sessions, creates: c.creates}
 	conn, events, err := zk.Connect(cfg.Servers, cfg.SessionTimeout,
 		zk.WithHostProvider(first.hosts),
 		zk.WithDialer(first.dial),
@@ -141,12 +137,12 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *firs
 	if err != nil {
 		return nil, nil, err
 	}
-	c.zk, c.over = conn, events
+	c.zk, c.events = conn, events
 	return c, first, nil
 }
 
 // open waits for the first session, authenticates and learns the kind of server.
-func (c *Client) open(ctx context.Context, cfg Config, first *firstContact) error {
+func (c *Client) open(ctx context.Context, cfg Config, first *dialer) error {
 	err := c.sessions.ready.Wait(ctx, cfg.DialTimeout)
 	if errors.Is(err, clock.ErrTimeout) {
 		err = fmt.Errorf("%w: no session within %v", ErrDisconnected, cfg.DialTimeout)
@@ -188,7 +184,7 @@ func (c *Client) detectServer(ctx context.Context) error {
 	return c.translate("look at", configNode, err)
 }
 
-// logger lets a function be the client's logger.
+// logger adapts a function to zk.Logger.
 type logger func(format string, args ...any)
 
 // Printf implements zk.Logger.

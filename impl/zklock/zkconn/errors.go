@@ -30,7 +30,7 @@ var answers = map[error]error{
 const unknownAnswer = "unknown error: "
 
 // codes maps such codes (KeeperException.Code in ZooKeeper's source). Any other one is
-// ErrServerFailure: FinalRequestProcessor, for one, can send -5 after applying a write.
+// ErrServerFailure: FinalRequestProcessor, for example, can send -5 after applying a write.
 var codes = map[string]error{
 	"-4":   ErrDisconnected, // ConnectionLoss
 	"-7":   ErrDisconnected, // OperationTimeout
@@ -48,8 +48,7 @@ func (c *Client) translate(op, path string, err error) error {
 	switch err {
 	case nil:
 		return nil
-	case context.Canceled, context.DeadlineExceeded:
-		// of call, which has left the request to itself
+	case context.Canceled, context.DeadlineExceeded: // call has returned early
 		return fmt.Errorf("%s %s: %w", op, path, err)
 	}
 	return fmt.Errorf("%s %s: %w: %w", op, path, c.kind(err), err)

@@ -2,15 +2,13 @@ package zkconn
 
 import (
 	"net"
-	"slices"
 	"sync"
 	"time"
 )
 
-// opening watches the connections of a client until it has its first session.
-// The client waits for several session timeouts on a server that accepts a
-// connection and says nothing, and its Close waits for that; cutting the
-// connection ends both.
+// opening tracks a client's connections until it has its first session. If a server accepts
+// a connection and stays silent, go-zookeeper and its Close block for several session
+// timeouts. Closing the connection ends both.
 type opening struct {
 	dial func(network, address string, timeout time.Duration) (net.Conn, error)
 
@@ -38,19 +36,19 @@ func (o *opening) connect(network, address string, timeout time.Duration) (net.C
 	case underWay:
 		o.conns = append(o.conns, conn)
 	case givenUp:
-		_ = conn.Close() // nobody is left to whom its failure could matter
+		_ = conn.Close()
 		return nil, net.ErrClosed
 	}
 	return conn, nil
 }
 
-// succeed lets the connections live.
+// succeed stops tracking the connections.
 func (o *opening) succeed() { o.end(succeeded) }
 
-// giveUp cuts the connections and refuses new ones.
+// giveUp closes the connections and refuses new ones.
 func (o *opening) giveUp() {
 	for _, conn := range o.end(givenUp) {
-		_ = conn.Close() // see connect
+		_ = conn.Close()
 	}
 }
 
@@ -58,7 +56,7 @@ func (o *opening) end(s openingState) []net.Conn {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.state = s
-	conns := slices.Clone(o.conns)
+	conns := o.conns
 	o.conns = nil
 	return conns
 }

@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// ServerWarnings names what the client has learned about its server that may give a
+// ServerWarnings returns the known server settings that may give a
 // lock two holders. It sends no request. The locks report each as a lock.EventWarning.
 //
 // Other settings of the Administrator's Guide need no check, or allow none
 // (https://zookeeper.apache.org/doc/current/zookeeperAdmin.html):
 //
-//   - readonlymode.enabled: a read-only server turns away this client, which never asks
+//   - readonlymode.enabled: a read-only server refuses this client, which never asks
 //     for that mode (ZooKeeperServer.processConnectRequest).
 //   - localSessionsEnabled: the first lock makes the session global. Without
 //     localSessionsUpgradingEnabled the server refuses every lock, and the error says so.

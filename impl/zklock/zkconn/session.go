@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// sessions follows the client from session to session.
+// sessions tracks the client's current session.
 type sessions struct {
 	ready    clock.Event // set by the first session
 	traffic  traffic
@@ -42,15 +42,15 @@ func (s *sessions) opened(next Session) {
 		ended = 0
 	}
 	s.current = next
-	var tell []func(int64)
+	var notify []func(int64)
 	if ended != 0 {
 		for f := range s.listeners {
-			tell = append(tell, *f)
+			notify = append(notify, *f)
 		}
 	}
 	s.mu.Unlock()
 
-	for _, f := range tell {
+	for _, f := range notify {
 		f(ended)
 	}
 	if next.ID != 0 {

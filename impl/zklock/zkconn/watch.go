@@ -6,7 +6,7 @@ import (
 	"github.com/go-zookeeper/zk"
 )
 
-// watchKind is what a watch looks at: a node, or the names below it.
+// watchKind distinguishes a watch on a node from one on its children.
 type watchKind int
 
 const (
@@ -19,18 +19,17 @@ type watchKey struct {
 	path string
 }
 
-// watches hands on the events of the client to whoever waits for them. The
-// client has a channel for each watch besides, which nobody reads.
+// watches dispatches the client's events to their waiters. go-zookeeper also has a channel
+// for each watch, which nobody reads.
 type watches struct {
 	mu   sync.Mutex
 	keys map[watchKey]*watched
 }
 
-// watched is a node of interest until its next event.
+// watched is a node with its waiters, until its next event.
 type watched struct {
-	// set means that the server has a watch that has not fired. Another one
-	// would do no good, and the client would keep a channel for it until the
-	// node goes, however long ago its waiter has left.
+	// set means that the server has a watch that has not fired. A second watch would
+	// leak a channel in go-zookeeper until the node is deleted.
 	set     bool
 	fired   bool
 	waiters map[*func()]struct{}
@@ -61,9 +60,8 @@ func (w *watches) leave(k watchKey, entry *watched, waiter *func()) {
 	}
 }
 
-// confirm notes that the server has a watch. Its waiter may have left by now.
-// When an event has come since it joined, nothing is noted, for it may have been
-// the one of this watch.
+// confirm records that the server has a watch, even if its waiter has left. After an event
+// it records nothing, because that event may have used up the watch.
 func (w *watches) confirm(k watchKey, entry *watched) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

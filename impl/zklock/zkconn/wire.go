@@ -11,20 +11,20 @@ import (
 )
 
 // wire is one connection of the go-zookeeper client. It reads the frames that pass, to
-// learn what the client keeps to itself: the granted session timeout, the traffic for
+// learn what the client does not expose: the granted session timeout, the traffic for
 // [Session.Lag], and the zxids for [Client.Create].
 //
-// It also keeps the last zxid in the client's place. After reconnecting, the client sets
+// It also tracks the last zxid for the client. After reconnecting, the client sets
 // its watches again and names the last zxid that it has seen, but reads that number without
 // a lock while new answers change it (samuel/go-zookeeper#260). A zxid that is too new loses
-// the events of the time away. So the client gets answers without a zxid, and the wire fills
+// the events of the disconnection. So the client gets answers without a zxid, and the wire fills
 // it in where a request needs it.
 type wire struct {
 	net.Conn
 	reader   *bufio.Reader // saves the second system call for each frame
 	sessions *sessions
 	creates  *creates
-	silence  *silence
+	stall    *stallDetector
 
 	dialled     time.Time
 	dialZxid    int64        // the last zxid seen before this connection; 0 for a new session
@@ -36,7 +36,7 @@ func newWire(nc net.Conn, cfg Config, s *sessions, c *creates) *wire {
 	c.restart()
 	return &wire{
 		Conn: nc, reader: bufio.NewReader(nc), sessions: s, creates: c,
-		silence: newSilence(cfg.SessionTimeout, func() { _ = nc.Close() }),
+		stall:   newStallDetector(cfg.SessionTimeout, func() { _ = nc.Close() }),
 		dialled: cfg.Clock.Now(), dialZxid: s.lastZxid.Load(),
 	}
 }
@@ -67,7 +67,7 @@ func (w *wire) received(content []byte) {
 	if id == pingXid {
 		return
 	}
-	w.silence.answered()
+	w.stall.answered()
 	w.creates.answered(id, content)
 	if zxid := zxidOf(content); zxid > 0 {
 		w.sessions.lastZxid.Store(zxid)
@@ -93,7 +93,7 @@ func (w *wire) handshake(content []byte) {
 		w.sessions.traffic.restart(w.dialled, s.Timeout)
 	}
 	w.sessions.opened(s)
-	w.silence.established(func() time.Duration { return w.sessions.get().answerLimit() })
+	w.stall.established(func() time.Duration { return w.sessions.get().answerLimit() })
 }
 
 // Write implements net.Conn. The client writes each frame in one call.
@@ -108,7 +108,7 @@ func (w *wire) Write(frame []byte) (int, error) {
 	}
 	id, kind := xidOf(frame[4:]), binary.BigEndian.Uint32(frame[8:])
 	if id != pingXid {
-		w.silence.sending()
+		w.stall.sending()
 	}
 	switch kind {
 	case create:
@@ -125,6 +125,6 @@ func (w *wire) Write(frame []byte) (int, error) {
 
 // Close implements net.Conn.
 func (w *wire) Close() error {
-	w.silence.stop()
+	w.stall.stop()
 	return w.Conn.Close()
 }

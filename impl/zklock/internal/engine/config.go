@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/hex"
 	"fmt"
@@ -15,20 +16,11 @@ const (
 	defaultBase           = "/lockstep"
 	defaultRequestTimeout = 3 * time.Second
 
-	// retryPause is the time between a request that was not answered and the
-	// next one. The client waits for its connection within each.
-	retryPause = 50 * time.Millisecond
-
-	// busyPause replaces retryPause after zkconn.ErrBusy, to take load off the server.
-	busyPause = 500 * time.Millisecond
-
-	// maxKey is far above any sensible name and, escaped, far below what a
-	// server takes for a path.
+	// maxKey is in bytes. Even escaped, it is far below a server's limit for a path.
 	maxKey = 1024
 )
 
-// Config has the fields of zklock.Config, which is converted to it and has the
-// documentation.
+// Config is zklock.Config, which documents the fields.
 type Config struct {
 	Clock          clock.Clock
 	Base           string
@@ -36,15 +28,11 @@ type Config struct {
 	NewOwner       func() string
 }
 
-// WithDefaults fills in what is zero and refuses what cannot work.
+// WithDefaults fills in the zero fields and checks the rest. The error is lock.ErrInvalid.
 func (c Config) WithDefaults() (Config, error) {
 	c.Clock = clock.Or(c.Clock)
-	if c.Base == "" {
-		c.Base = defaultBase
-	}
-	if c.RequestTimeout == 0 {
-		c.RequestTimeout = defaultRequestTimeout
-	}
+	c.Base = cmp.Or(c.Base, defaultBase)
+	c.RequestTimeout = cmp.Or(c.RequestTimeout, defaultRequestTimeout)
 	if c.NewOwner == nil {
 		c.NewOwner = newOwner
 	}
@@ -54,7 +42,7 @@ func (c Config) WithDefaults() (Config, error) {
 	return c, checkBase(c.Base)
 }
 
-// checkBase allows what every server takes: plain elements, none of them empty.
+// checkBase allows only paths that every server accepts.
 func checkBase(base string) error {
 	if !strings.HasPrefix(base, "/") {
 		return fmt.Errorf("%w: base path %q does not begin with a slash", lock.ErrInvalid, base)
@@ -68,8 +56,7 @@ func checkBase(base string) error {
 	return nil
 }
 
-// newOwner makes 128 random bits, in the form in which go-zookeeper has them in
-// the names of its protected nodes.
+// newOwner returns 128 random bits, formatted like the ids of go-zookeeper's protected nodes.
 func newOwner() string {
 	var b [16]byte
 	_, _ = rand.Read(b[:]) // never fails

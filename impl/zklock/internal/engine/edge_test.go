@@ -11,6 +11,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
@@ -27,19 +28,19 @@ func withFake(t *testing.T, f func(t *testing.T, e *Engine, conn *fake)) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(e.Close)
+		t.Cleanup(func() { _ = e.Close() })
 		f(t, e, conn)
 	})
 }
 
-var exclusive = Ask{Kind: Exclusive, Turn: Mutex{}, Reentrant: true}
+var exclusive = NewSpec(Exclusive, Mutex{})
 
-func acquire(ctx context.Context, e *Engine) (*Lease, error) {
-	l, err := e.Acquire(ctx, exclusive, "k", nil)
+func acquire(ctx context.Context, e *Engine) (*lifecycle.Lease, error) {
+	l, err := e.Acquire(ctx, exclusive, "k", true, nil)
 	if err != nil {
 		return nil, err
 	}
-	return l.(*Lease), nil
+	return l.(*lifecycle.Lease), nil
 }
 
 func nodes(m *state.Machine) (out []state.Node) {
@@ -75,14 +76,8 @@ func TestNodeOfAFormerSessionIsRemovedAndNotUsed(t *testing.T) {
 			t.Fatal(err)
 		}
 		conn.lose(state.OpCreate, 1, true, nil)
-		var former int64
-		e.Find = func(ctx context.Context, tk *Ticket) (bool, error) {
-			if former == 0 {
-				former = conn.Session().ID
-				conn.newSession(t)
-			}
-			return e.find(ctx, tk)
-		}
+		former := conn.Session().ID
+		time.AfterFunc(retryPause/2, func() { conn.newSession(t) }) // before the search for the node
 		l = must(acquire(t.Context(), e))
 		got := nodes(conn.m)
 		if len(got) != 1 || got[0].Stat.EphemeralOwner != conn.Session().ID || former == conn.Session().ID {

@@ -9,11 +9,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// Kind is what a node in a queue asks for. It stands in the name of the node, in
-// front of the sequence number.
+// Kind is what a node in a queue asks for. It precedes the sequence number in the node's name.
 type Kind string
 
 // The kinds of nodes. "lock-" is what go-zookeeper and Curator call theirs.
@@ -28,18 +28,16 @@ const (
 type Entry struct {
 	Name string
 	Kind Kind
-	// Seq is the sequence number. The server counts in a signed 32-bit number.
-	Seq int32
-	// Czxid is the transaction that made the node; 0 where it was not asked
-	// for.
-	Czxid int64
+
+	Seq   int32 // the server's counter is a signed 32-bit number
+	Czxid int64 // the transaction that created the node; 0 unless it was needed
 }
 
 // sequenceDigits is the least number of digits of a sequence number.
 const sequenceDigits = 10
 
-// parse finds the nodes of the given kinds among the names below a key. Others
-// are none of ours and block nobody.
+// parse returns the nodes of the given kinds among the children of a key's node. Other
+// children block nobody.
 func parse(names []string, kinds []Kind) []Entry {
 	var q []Entry
 	for _, name := range names {
@@ -63,41 +61,42 @@ func sequence(name string, k Kind) (int32, bool) {
 	return int32(seq), err == nil && len(digits) >= sequenceDigits
 }
 
-// protected begins the name of a node that carries an id, as in go-zookeeper and
-// Curator.
-const protected = "_c_"
-
-// idOf returns the id in the name of a node of kind k, if it has one.
-func idOf(name string, k Kind) (string, bool) {
-	rest, hasID := strings.CutPrefix(name, protected)
-	end := strings.LastIndex(rest, "-"+string(k))
-	if _, ok := sequence(name, k); !ok || !hasID || end < 0 {
-		return "", false
+// Children returns the ticket's queue, unsorted.
+func (t *Ticket) Children(ctx context.Context) ([]Entry, error) {
+	if t.closed.Load() {
+		return nil, lock.ErrClosed
 	}
-	return rest[:end], true
+	var names []string
+	err := t.retry(ctx, func(ctx context.Context) (err error) {
+		names, err = t.conn.Children(ctx, t.parent)
+		return err
+	})
+	return parse(names, t.spec.Turn.Kinds()), ignoreNoNode(err)
 }
 
-// inOrder sorts a queue by the order in which its nodes were made.
+// List returns the ticket's queue, oldest node first.
 //
-// The sequence numbers tell that order until they run out. After 2147483647
-// some servers go on below zero, as ZooKeeper's guide says, and newer ones give
-// the same number again and again, with negative ones in between. So as soon as
-// one number is at the end of its range or below zero, the transactions that
-// made the nodes decide instead, at one request for each node in the queue.
-func (e *Engine) inOrder(ctx context.Context, t *Ticket, q []Entry) ([]Entry, error) {
-	if slices.ContainsFunc(q, Entry.ranOut) {
-		return e.byTransaction(ctx, t, q)
+// The sequence numbers give that order until they overflow. After 2147483647 some servers
+// continue below zero, as ZooKeeper's guide says, and newer ones repeat that number, with
+// negative ones in between. From then on List sorts by czxid, at one request for each node.
+func (t *Ticket) List(ctx context.Context) ([]Entry, error) {
+	q, err := t.Children(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(q, func(x Entry) bool { return overflowed(x.Seq) }) {
+		return t.sortByCzxid(ctx, q)
 	}
 	slices.SortFunc(q, func(a, b Entry) int { return cmp.Compare(a.Seq, b.Seq) })
 	return q, nil
 }
 
-func (x Entry) ranOut() bool { return x.Seq < 0 || x.Seq == math.MaxInt32 }
+func overflowed(seq int32) bool { return seq < 0 || seq == math.MaxInt32 }
 
-func (e *Engine) byTransaction(ctx context.Context, t *Ticket, q []Entry) ([]Entry, error) {
+func (t *Ticket) sortByCzxid(ctx context.Context, q []Entry) ([]Entry, error) {
 	out := make([]Entry, 0, len(q))
 	for _, x := range q {
-		czxid, err := e.czxid(ctx, t, x.Name)
+		czxid, err := t.czxidOf(ctx, x.Name)
 		if errors.Is(err, zkconn.ErrNoNode) {
 			continue // gone since the names were listed
 		}
@@ -111,16 +110,16 @@ func (e *Engine) byTransaction(ctx context.Context, t *Ticket, q []Entry) ([]Ent
 	return out, nil
 }
 
-// czxid asks once for each name. A client that queues again can get the same name, and
-// then seems further ahead than it is until [Engine.WaitFor] corrects the entry.
-func (e *Engine) czxid(ctx context.Context, t *Ticket, name string) (int64, error) {
+// czxidOf reads each node once. A client that queues again can get the same name, and
+// then seems further ahead than it is until [Ticket.WatchNode] corrects the entry.
+func (t *Ticket) czxidOf(ctx context.Context, name string) (int64, error) {
 	if name == t.name {
 		return t.czxid, nil
 	}
 	if known, ok := t.czxids[name]; ok {
 		return known, nil
 	}
-	n, err := e.get(ctx, t, t.Sibling(name))
+	n, err := t.get(ctx, name)
 	if err != nil {
 		return 0, err
 	}

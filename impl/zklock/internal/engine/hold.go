@@ -18,64 +18,80 @@ import (
 // errShortened ends a hold whose deadline counts on a timeout that no longer applies.
 var errShortened = fmt.Errorf("%w: a server has shortened the session timeout", lock.ErrLost)
 
-// hold is a node whose turn has come, with one share for each lease of its owner.
-// It ends with the last share or with the node.
+// hold is a granted node, with one share for each lease of its owner. It ends with the
+// last share or with the node.
 type hold struct {
 	*lock.Grant
 	e        *Engine
 	t        *Ticket
+	began    time.Time
 	watchdog *lock.Watchdog
 	decided  clock.Event // the owner's first call has an outcome; nil without an owner
 
 	// Guarded by the engine's mutex.
-	shares []*share
-	shared bool // its node lets readers pass
+	shares   []*share
+	readOnly bool // no share is a writer's, so the node lets readers pass
 }
 
-// begin starts the hold and returns its first lease.
-func (h *hold) begin() (*Lease, error) {
-	e, t := h.e, h.t
-	t.began = e.clk.Now()
-	info := t.grantInfo()
-	info.Deadline = e.deadline(t, t.contact)
-	h.Grant, h.shared = lock.NewGrant(e.clk, info), t.kind == Read
-	l := h.add(t)
-	t.call, t.patient = nil, false // later requests are not the call's
-	h.keep()
-	open := h.enlist()
+// start starts the renewal of the hold and returns its first lease.
+func (h *hold) start() (*lifecycle.Lease, error) {
+	t := h.t
+	h.began = t.clk.Now()
+	info := h.grantInfo()
+	info.Deadline = h.deadline(t.contact)
+	h.Grant, h.readOnly = lock.NewGrant(t.clk, info), t.spec.Kind == Read
+	l := h.addShare(t)
+	t.call, t.waits = nil, false // later requests are not the call's
+	h.startWatchdog()
+	open := h.register()
 	h.OnEnd(h.ended)
 	switch {
 	case !open:
 		h.close()
 		return nil, lock.ErrClosed
-	case e.conn.Session().ID != t.session.ID:
-		h.End(lock.ErrSessionExpired) // the news came before the engine knew the hold
-	case e.conn.Session().Timeout < t.session.Timeout:
+	case t.sessionChanged():
+		h.End(lock.ErrSessionExpired) // it expired before the hold was registered
+	case t.conn.Session().Timeout < t.session.Timeout:
 		h.End(errShortened)
 	}
 	return l, nil
 }
 
-// enlist makes the hold known to the engine, and reports whether that is open.
-func (h *hold) enlist() bool {
+// grantInfo describes a lease on the node, without a deadline.
+func (h *hold) grantInfo() lock.GrantInfo {
+	return lock.GrantInfo{Key: h.t.key, Owner: cmp.Or(h.t.owner, h.t.id), Token: lock.Token(h.t.czxid), HasToken: true}
+}
+
+// deadline returns the earliest end of the session, given an answered request, or the
+// end of a fixed lease if that comes first.
+func (h *hold) deadline(sent time.Time) time.Time {
+	end := h.t.sessionEnd(sent)
+	if fixed := h.began.Add(h.t.fixedTTL); h.t.fixedTTL > 0 && fixed.Before(end) {
+		return fixed
+	}
+	return end
+}
+
+// register adds the hold to the engine, and reports whether the engine is open.
+func (h *hold) register() bool {
 	h.e.mu.Lock()
 	defer h.e.mu.Unlock()
 	h.e.live[h] = struct{}{}
 	return !h.e.closed.Load()
 }
 
-// add returns a new lease for t's call. Once the hold has begun, the caller must
+// addShare returns a new lease for t's call. Once the hold has started, the caller must
 // hold the engine's mutex.
-func (h *hold) add(t *Ticket) *Lease {
-	s := &share{hold: h, kind: t.kind}
-	s.lease = t.call.Start(h.t.grantInfo(), s)
+func (h *hold) addShare(t *Ticket) *lifecycle.Lease {
+	s := &share{hold: h, kind: t.spec.Kind}
+	s.lease = t.call.Start(h.grantInfo(), s)
 	h.shares = append(h.shares, s)
 	return s.lease
 }
 
-// keep renews the hold every third of the session timeout, and twice as often on
+// startWatchdog renews the hold every third of the session timeout, and twice as often on
 // an ensemble, where each renewal gains less time.
-func (h *hold) keep() {
+func (h *hold) startWatchdog() {
 	every := h.t.session.Timeout / 3
 	if h.t.session.Ensemble() {
 		every /= 2
@@ -101,39 +117,48 @@ func (h *hold) renewAndReport(ctx context.Context) (time.Time, error) {
 // prove nothing, because a server that is cut off from the others still answers
 // pings and reads. A sync goes to the leader.
 func (h *hold) renew(ctx context.Context) (time.Time, error) {
-	e, t := h.e, h.t
-	sent := e.clk.Now()
-	if e.conn.Session().ID != t.session.ID {
+	t := h.t
+	sent := t.clk.Now()
+	if t.sessionChanged() {
 		return sent, lock.ErrSessionExpired
 	}
-	if err := e.conn.Sync(ctx, t.path()); err != nil {
+	if err := t.conn.Sync(ctx, t.path()); err != nil {
 		return sent, err
 	}
-	n, err := e.conn.Get(ctx, t.path())
+	n, err := t.conn.Get(ctx, t.path())
 	if errors.Is(err, zkconn.ErrNoNode) || err == nil && n.Owner != t.session.ID {
 		return sent, fmt.Errorf("%w: its node is gone", lock.ErrNotHeld)
 	}
-	return e.deadline(t, sent), err
+	return h.deadline(sent), err
 }
 
 // ended ends the leases with the hold. The node of a lost hold may still exist, and
 // would keep everybody waiting for as long as the session lives.
 func (h *hold) ended() {
 	reason := h.Err()
-	for _, s := range h.forget() {
+	for _, s := range h.unregister() {
 		s.lease.End(reason)
 	}
 	if errors.Is(reason, lock.ErrLost) {
-		h.e.discard(h.t)
+		h.t.retryInBackground(h.t.deleteNode)
 	}
 }
 
-// forget takes the hold out of the engine and returns its shares.
-func (h *hold) forget() (shares []*share) {
+// close ends all leases of the hold at once, and deletes the node in the background.
+func (h *hold) close() {
+	first := h.End(lock.ErrClosed)
+	h.watchdog.Stop()
+	if first {
+		h.t.retryInBackground(h.t.deleteNode)
+	}
+}
+
+// unregister removes the hold from the engine and returns its shares.
+func (h *hold) unregister() (shares []*share) {
 	h.e.mu.Lock()
 	defer h.e.mu.Unlock()
 	delete(h.e.live, h)
-	h.disown()
+	h.endReentry()
 	shares, h.shares = h.shares, nil
 	return shares
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
@@ -22,50 +23,47 @@ type (
 	}
 )
 
-// ensure makes the node p and those above it.
-func (e *Engine) ensure(ctx context.Context, t *Ticket, p string) error {
-	err := e.createParent(ctx, t, p)
+// createParents creates the node p and its missing ancestors.
+func (t *Ticket) createParents(ctx context.Context, p string) error {
+	err := t.createParent(ctx, p)
 	if errors.Is(err, zkconn.ErrNoNode) && path.Dir(p) != "/" {
-		if err := e.ensure(ctx, t, path.Dir(p)); err != nil {
+		if err := t.createParents(ctx, path.Dir(p)); err != nil {
 			return err
 		}
-		err = e.createParent(ctx, t, p)
+		err = t.createParent(ctx, p)
 	}
 	if errors.Is(err, zkconn.ErrNodeExists) || errors.Is(err, zkconn.ErrNoNode) {
-		return nil // somebody else made it, or has removed one above it: the caller tries again
+		return nil // somebody else created it, or deleted an ancestor: the caller retries
 	}
 	return err
 }
 
-// createParent makes the key's node as a container, so that unused keys do not pile
+// createParent creates the key's node as a container, so that unused keys do not pile
 // up. The base path is persistent.
-func (e *Engine) createParent(ctx context.Context, t *Ticket, p string) error {
-	_, err := request(ctx, e, t, func(ctx context.Context) (zkconn.Node, error) {
-		if c, ok := e.conn.(containerMaker); ok && p == t.parent {
-			return zkconn.Node{}, c.CreateContainer(ctx, p)
+func (t *Ticket) createParent(ctx context.Context, p string) error {
+	return t.retry(ctx, func(ctx context.Context) error {
+		if c, ok := t.conn.(containerMaker); ok && p == t.parent {
+			return c.CreateContainer(ctx, p)
 		}
-		return e.conn.Create(ctx, p, zkconn.Persistent)
+		_, err := t.conn.Create(ctx, p, zkconn.Persistent)
+		return err
 	})
-	return err
 }
 
 // Forget deletes the node of a key, unless it has children or data.
-func (e *Engine) Forget(ctx context.Context, key string) error {
-	if err := checkKey(key); err != nil {
-		return e.keeper.Describe("forget", key, err)
+func (e *Engine) Forget(ctx context.Context, spec *Spec, key string) error {
+	err := lifecycle.CheckKey(key, maxKey)
+	if err == nil {
+		err = e.once(ctx, func(ctx context.Context) error { return e.prune(ctx, e.queuePath(spec, key)) })
 	}
-	_, err := once(ctx, e, func(ctx context.Context) (none, error) { return none{}, e.prune(ctx, e.queuePath(key)) })
-	if errors.Is(err, zkconn.ErrNoNode) {
-		return nil
-	}
-	return e.keeper.Describe("forget", key, err)
+	return e.keeper.Describe("forget", key, ignoreNoNode(err))
 }
 
-// renewCounter tries to delete the parent of a queue whose sequence numbers have run
-// out, so that the next queue begins at 0. A failure does no harm.
-func (e *Engine) renewCounter(ctx context.Context, t *Ticket) {
-	if seq, ok := sequence(t.name, t.kind); ok && (Entry{Seq: seq}).ranOut() {
-		_ = e.prune(ctx, t.parent)
+// resetCounter tries to delete the parent of a queue whose sequence numbers have
+// overflowed, so that the next queue begins at 0. A failure does no harm.
+func (t *Ticket) resetCounter(ctx context.Context) {
+	if seq, ok := sequence(t.name, t.spec.Kind); ok && overflowed(seq) {
+		_ = t.prune(ctx, t.parent)
 	}
 }
 

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -13,117 +12,92 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// Ticket is one attempt to get a lock, and its node. It belongs to the call, and
-// afterwards to the hold or the clean-up.
+// Ticket is one attempt to get a lock, with its node in the queue. It belongs to the
+// call, and afterwards to the hold or the clean-up.
 type Ticket struct {
-	key    string
-	parent string // the path of the queue
-	kind   Kind
-	turn   Turn
-	owner  string        // asked for by the caller; empty for a grant without one
-	limit  time.Duration // of a fixed lease, else 0
+	*Engine
+	spec     *Spec
+	key      string
+	parent   string        // the path of the queue
+	owner    string        // from lock.WithOwner
+	fixedTTL time.Duration // from lock.WithFixedLease
+	asked    time.Time     // when the call began to queue
 
-	call    *lifecycle.Call // nil after the grant
-	patient bool            // the call waits for its turn and through outages
-	blocked bool            // the latest news is that another node is ahead
-	behind  atomic.Bool     // it waits for another node; the owner's other calls read this
+	call     *lifecycle.Call // nil after the grant
+	waits    bool            // the call waits for its turn and through outages
+	watching atomic.Bool     // the call waits for another node; the owner's other calls read this
 
-	// id stands in the name of the node. By it the node is found again when
-	// the answer to its creation was lost.
-	id       string
+	id       string    // in the node's name, to find the node after a lost answer
 	creating *creation // the create under way, or nil
-	doubt    bool      // a node may have been made
+	mayExist bool      // the server may have a node for this ticket
 	name     string    // of the node, empty until it is known
 	czxid    int64
-	alone    bool // the queue was empty when the node was made
-	session  zkconn.Session
-	// contact is when the last request was sent that was answered.
-	contact time.Time
-	alive   time.Time // the session cannot time out before this
-	began   time.Time // the grant
-	crowded bool      // others were in the queue behind it
-	czxids  map[string]int64
+	alone    bool // the queue was empty when the node was created
+
+	session    zkconn.Session
+	contact    time.Time // when the last answered request was sent
+	aliveUntil time.Time // the session cannot time out before this
+
+	passed map[string]bool  // the nodes ahead whose data is passMark
+	czxids map[string]int64 // of other nodes; see [Ticket.czxidOf]
 }
 
-func (e *Engine) newTicket(a Ask, key string, r lock.Request) (*Ticket, error) {
-	if err := checkKey(key); err != nil {
+func (e *Engine) newTicket(spec *Spec, key string, r lock.Request) (*Ticket, error) {
+	if err := lifecycle.CheckKey(key, maxKey); err != nil {
 		return nil, err
 	}
-	t := &Ticket{
-		key: key, parent: e.queuePath(key), kind: a.Kind, turn: a.Turn,
-		owner: r.Owner,
-	}
 	switch {
-	case r.Owner != "" && !a.Reentrant:
+	case r.Owner != "" && spec.Kind == Permit:
 		return nil, fmt.Errorf("%w: this lock is not reentrant, so it takes no owner", lock.ErrInvalid)
 	case r.TTL < 0 || r.Fixed && r.TTL == 0:
 		return nil, fmt.Errorf("%w: a lease of %v", lock.ErrInvalid, r.TTL)
 	case r.TTL > 0 && !r.Fixed:
 		return nil, fmt.Errorf("%w: a lock on ZooKeeper has no TTL of its own, it lives with its session; set the session timeout, or ask for a fixed lease", lock.ErrInvalid)
 	}
-	t.limit = r.TTL
-	return t, e.identify(t)
+	t := &Ticket{Engine: e, spec: spec, key: key, parent: e.queuePath(spec, key), owner: r.Owner, fixedTTL: r.TTL}
+	return t, t.newID()
 }
 
-// identify gives the ticket a new id.
-func (e *Engine) identify(t *Ticket) error {
-	if t.id = e.cfg.NewOwner(); strings.Contains(t.id, "/") {
+func (t *Ticket) newID() error {
+	if t.id = t.cfg.NewOwner(); strings.Contains(t.id, "/") {
 		return fmt.Errorf("%w: the id %q from NewOwner contains a slash", lock.ErrInvalid, t.id)
 	}
 	return nil
 }
 
-// prefix is the path of the node without its sequence number.
-func (t *Ticket) prefix() string { return t.parent + "/" + protected + t.id + "-" + string(t.kind) }
+// Name returns the name of the ticket's node, or "" while it is not known.
+func (t *Ticket) Name() string { return t.name }
 
-// Sibling is the path of another node in the same queue.
+// ForgetNode drops the ticket's node without deleting it.
+func (t *Ticket) ForgetNode() { t.name, t.mayExist, t.passed = "", false, nil }
+
+// Sibling returns the path of a node in the ticket's queue.
 func (t *Ticket) Sibling(name string) string { return t.parent + "/" + name }
 
-// Owns reports whether a node is the ticket's own.
-func (t *Ticket) Owns(name string) bool { return name == t.name }
+func (t *Ticket) path() string { return t.Sibling(t.name) }
 
-// Next is that of the ticket's Turn, for a node that nobody has passed.
-func (t *Ticket) Next(q []Entry, own int) (step Step, granted bool) {
-	step = t.turn.Next(q, own, nil)
-	return step, step.granted()
-}
+// Alone reports whether the ticket holds the lock without listing the queue.
+func (t *Ticket) Alone() bool { return t.alone && t.SessionAlive() }
 
-// Heard notes that the server was heard of at a time.
-func (t *Ticket) Heard(at time.Time) { t.contact = at }
-
-func (t *Ticket) path() string { return t.parent + "/" + t.name }
-
-// sessionEnd returns until when the ticket's session is sure to live, given an
-// answered request that was sent at that time.
-func (e *Engine) sessionEnd(t *Ticket, sent time.Time) time.Time {
-	return sent.Add(t.session.Timeout - t.session.Lag(e.clk.Now().Sub(sent)))
-}
-
-// deadline returns sessionEnd, or the end of a fixed lease if that comes first.
-func (e *Engine) deadline(t *Ticket, sent time.Time) time.Time {
-	d := e.sessionEnd(t, sent)
-	if t.limit > 0 && t.began.Add(t.limit).Before(d) {
-		return t.began.Add(t.limit)
-	}
-	return d
-}
+// Waits reports whether the call is an Acquire rather than a TryAcquire.
+func (t *Ticket) Waits() bool { return t.waits }
 
 // Waiting reports that the call has to wait, and returns the context to wait with.
 func (t *Ticket) Waiting() context.Context { return t.call.Waiting() }
 
-// held records the answer that another node is ahead.
-func (t *Ticket) held() {
-	t.blocked = true
-	t.call.Held()
-}
+// SessionAlive reports whether the ticket's session cannot have timed out yet.
+func (t *Ticket) SessionAlive() bool { return t.clk.Now().Before(t.aliveUntil) }
 
-// outage records a failure that the call sits out.
-func (t *Ticket) outage(err error) {
-	t.blocked = false
-	t.call.Outage(err)
-}
+// SessionTimeout returns the timeout of the ticket's session.
+func (t *Ticket) SessionTimeout() time.Duration { return t.session.Timeout }
 
-// grantInfo describes a lease on the ticket's node, without a deadline.
-func (t *Ticket) grantInfo() lock.GrantInfo {
-	return lock.GrantInfo{Key: t.key, Owner: cmp.Or(t.owner, t.id), Token: lock.Token(t.czxid), HasToken: true}
+// SetContact sets the time from which the lease will count.
+func (t *Ticket) SetContact(at time.Time) { t.contact = at }
+
+// sessionChanged reports whether the client has lost the ticket's session.
+func (t *Ticket) sessionChanged() bool { return t.conn.Session().ID != t.session.ID }
+
+// sessionEnd returns the earliest end of the session, given an answered request.
+func (t *Ticket) sessionEnd(sent time.Time) time.Time {
+	return sent.Add(t.session.Timeout - t.session.Lag(t.clk.Now().Sub(sent)))
 }

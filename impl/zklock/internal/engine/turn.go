@@ -2,30 +2,23 @@ package engine
 
 // Turn decides whose turn it is in a queue.
 type Turn interface {
-	// Kinds are the nodes that stand in the queue.
+	// Kinds returns the kinds of node that belong to the queue.
 	Kinds() []Kind
-	// Next says what a node waits for. passed has the names of nodes that are
-	// still there and let others pass, as their data said.
+	// Next returns what q[own] has to wait for. passed contains the nodes with the pass mark.
 	Next(q []Entry, own int, passed map[string]bool) Step
 }
 
-// Step is what to do after a look at the queue. The zero value means that it is
-// the node's turn.
+// Step is what a node has to wait for. The zero value means that it holds the lock.
 type Step struct {
-	// WaitFor is the name of the node whose end is waited for.
-	WaitFor string
-	// MayPass means that this node can come to let others pass, which its data
-	// then says.
-	MayPass bool
-	// AnyChange means to wait for any change of the queue instead.
-	AnyChange bool
+	WaitFor   string // the name of the node to watch
+	MayPass   bool   // that node may get the pass mark instead of being deleted
+	AnyChange bool   // watch the whole queue instead
 }
 
-func (s Step) granted() bool { return s.WaitFor == "" && !s.AnyChange }
+// Granted reports whether there is nothing to wait for.
+func (s Step) Granted() bool { return s.WaitFor == "" && !s.AnyChange }
 
-// Mutex serves nodes one at a time, in order. Each waits for the one right
-// before it, so that a release wakes one waiter, and none needlessly. (The
-// recipe is ZooKeeper's own: https://zookeeper.apache.org/doc/current/recipes.html#sc_recipes_Locks.)
+// Mutex serves one node at a time. Each watches its predecessor, so a release wakes one waiter.
 type Mutex struct{}
 
 // Kinds implements [Turn].
@@ -39,7 +32,7 @@ func (Mutex) Next(q []Entry, own int, _ map[string]bool) Step {
 	return Step{WaitFor: q[own-1].Name}
 }
 
-// Writer waits for everybody before it.
+// Writer waits for all earlier nodes.
 type Writer struct{}
 
 // Kinds implements [Turn].
@@ -67,10 +60,9 @@ func (Reader) Next(q []Entry, own int, passed map[string]bool) Step {
 	return Step{}
 }
 
-// Permits serves as many nodes at a time as there are permits, in order. The
-// first of the waiters looks at every change of the queue; the others wait until
-// the one before them leaves or is served, which it notes in its data. So a
-// permit that becomes free wakes one waiter.
+// Permits serves that many nodes at a time, in order. The first waiter watches the whole
+// queue. The others watch their predecessor, which sets the pass mark when it is served.
+// So a free permit wakes one waiter.
 type Permits int
 
 // Kinds implements [Turn].

@@ -20,11 +20,11 @@ func (s Session) answerLimit() time.Duration {
 	return s.Timeout / 3
 }
 
-// silence cuts a connection on which the server has stopped answering. go-zookeeper
+// stallDetector closes a connection on which the server has stopped answering. go-zookeeper
 // would wait for almost seven session timeouts for a handshake, and later for two
 // thirds of one after the last ping, by when a lease has run out.
-type silence struct {
-	cut func()
+type stallDetector struct {
+	hangUp func()
 
 	mu      sync.Mutex
 	timer   clock.Timer
@@ -34,13 +34,13 @@ type silence struct {
 	stopped bool
 }
 
-// newSilence begins to wait for the handshake of a session with the requested timeout.
-func newSilence(timeout time.Duration, cut func()) *silence {
-	return &silence{cut: cut, timer: clock.Real().AfterFunc(max(timeout/3, minHandshake), cut)}
+// newStallDetector begins to wait for the handshake of a session with the requested timeout.
+func newStallDetector(timeout time.Duration, hangUp func()) *stallDetector {
+	return &stallDetector{hangUp: hangUp, timer: clock.Real().AfterFunc(max(timeout/3, minHandshake), hangUp)}
 }
 
 // established ends the wait for the handshake, and begins to watch requests.
-func (s *silence) established(limit func() time.Duration) {
+func (s *stallDetector) established(limit func() time.Duration) {
 	s.mu.Lock()
 	s.timer.Stop()
 	s.limit = limit
@@ -48,7 +48,7 @@ func (s *silence) established(limit func() time.Duration) {
 	s.check()
 }
 
-func (s *silence) sending() {
+func (s *stallDetector) sending() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.pending++; s.pending == 1 {
@@ -56,7 +56,7 @@ func (s *silence) sending() {
 	}
 }
 
-func (s *silence) answered() {
+func (s *stallDetector) answered() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.pending = max(0, s.pending-1); s.pending > 0 {
@@ -65,7 +65,7 @@ func (s *silence) answered() {
 }
 
 // check reschedules itself, so that a request need not set a timer.
-func (s *silence) check() {
+func (s *stallDetector) check() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.stopped {
@@ -78,11 +78,11 @@ func (s *silence) check() {
 	if left > 0 {
 		s.timer = clock.Real().AfterFunc(left, s.check)
 	} else {
-		s.timer = clock.Real().AfterFunc(0, s.cut) // without the mutex
+		s.timer = clock.Real().AfterFunc(0, s.hangUp) // without the mutex
 	}
 }
 
-func (s *silence) stop() {
+func (s *stallDetector) stop() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.stopped = true

@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// firstContact opens the client's connections, and notices when no server can
-// be reached at the start. Later the client tries for as long as it lives.
-type firstContact struct {
+// dialer opens the client's connections, and makes Dial fail once every server has refused
+// one. After Dial the client retries until it is closed.
+type dialer struct {
 	cfg      Config
 	hosts    *hosts
 	sessions *sessions
@@ -20,7 +20,7 @@ type firstContact struct {
 	last     error
 }
 
-func (f *firstContact) dial(network, address string, timeout time.Duration) (net.Conn, error) {
+func (f *dialer) dial(network, address string, timeout time.Duration) (net.Conn, error) {
 	nc, err := f.cfg.Dialer(network, address, timeout)
 	if err != nil {
 		f.failed(err)
@@ -29,7 +29,7 @@ func (f *firstContact) dial(network, address string, timeout time.Duration) (net
 	return newWire(nc, f.cfg, f.sessions, f.creates), nil
 }
 
-func (f *firstContact) failed(err error) {
+func (f *dialer) failed(err error) {
 	f.mu.Lock()
 	f.failures++
 	f.last = err
@@ -41,7 +41,7 @@ func (f *firstContact) failed(err error) {
 }
 
 // explain adds why the last connection failed, if one did.
-func (f *firstContact) explain(err error) error {
+func (f *dialer) explain(err error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.last == nil {

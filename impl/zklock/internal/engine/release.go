@@ -12,14 +12,11 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// Lease is the type of the engine's leases.
-type Lease = lifecycle.Lease
-
 // share is one lease's part in a hold. It implements lifecycle.Hold.
 type share struct {
 	hold  *hold
 	kind  Kind
-	lease *Lease
+	lease *lifecycle.Lease
 }
 
 // Deadline returns the deadline of the hold.
@@ -31,7 +28,9 @@ func (s *share) Renew(ctx context.Context) (time.Time, error) {
 	if h.Err() != nil {
 		return time.Time{}, lock.ErrNotHeld
 	}
-	deadline, err := once(ctx, h.e, h.renew)
+	ctx, cancel := h.e.clk.WithTimeout(ctx, h.e.requestTimeout())
+	defer cancel()
+	deadline, err := h.renew(ctx)
 	switch {
 	case errors.Is(err, lock.ErrSessionExpired):
 		h.End(lock.ErrSessionExpired)
@@ -49,21 +48,21 @@ func (s *share) Release(ctx context.Context, lost bool) error {
 	if lost {
 		h.End(lock.ErrLost) // after a pause the release can come before the hold's timer
 	}
-	last, downgrade, ok := h.leave(s)
+	last, downgrade, ok := h.removeShare(s)
 	switch {
 	case !ok:
 		return lock.ErrNotHeld
 	case last:
 		return h.release(ctx)
 	case downgrade:
-		return h.e.letPass(ctx, h.t)
+		return h.t.downgrade(ctx)
 	}
 	return nil
 }
 
-// leave takes a share out of its hold. It reports whether that was the last share,
+// removeShare reports whether s was the last share of the hold,
 // or the last one for writing. ok is false if the hold has ended.
-func (h *hold) leave(s *share) (last, downgrade, ok bool) {
+func (h *hold) removeShare(s *share) (last, downgrade, ok bool) {
 	h.e.mu.Lock()
 	defer h.e.mu.Unlock()
 	i := slices.Index(h.shares, s)
@@ -71,11 +70,11 @@ func (h *hold) leave(s *share) (last, downgrade, ok bool) {
 		return false, false, false
 	}
 	if h.shares = slices.Delete(h.shares, i, i+1); len(h.shares) == 0 {
-		h.disown()
+		h.endReentry()
 		return true, false, true
 	}
-	downgrade = !h.shared && !slices.ContainsFunc(h.shares, func(s *share) bool { return s.kind != Read })
-	h.shared = h.shared || downgrade
+	downgrade = !h.readOnly && !slices.ContainsFunc(h.shares, func(s *share) bool { return s.kind != Read })
+	h.readOnly = h.readOnly || downgrade
 	return false, downgrade, true
 }
 
@@ -85,23 +84,22 @@ func (h *hold) release(ctx context.Context) error {
 	if !h.End(lock.ErrReleased) {
 		return lock.ErrNotHeld
 	}
-	return h.e.remove(ctx, h.t)
+	return h.t.unlock(ctx)
 }
 
-// remove deletes the node of a hold that was valid until now. That it is not
-// there means that the hold was lost unnoticed, unless an earlier request of the
-// same release has deleted it and its answer was lost.
-func (e *Engine) remove(ctx context.Context, t *Ticket) error {
-	ctx, cancel := e.clk.WithTimeout(ctx, e.requestTimeout())
+// unlock deletes the node of a valid hold. If the first request finds no node, the hold was
+// lost unnoticed. If a retry finds none, the first answer was lost.
+func (t *Ticket) unlock(ctx context.Context) error {
+	ctx, cancel := t.clk.WithTimeout(ctx, t.requestTimeout())
 	defer cancel()
 	for first := true; ; first = false {
-		if e.conn.Session().ID != t.session.ID {
+		if t.sessionChanged() {
 			return lock.ErrNotHeld
 		}
-		err := e.conn.Delete(ctx, t.path())
+		err := t.conn.Delete(ctx, t.path())
 		switch {
 		case err == nil:
-			e.renewCounter(ctx, t)
+			t.resetCounter(ctx)
 			return nil
 		case errors.Is(err, zkconn.ErrNoNode) && first, errors.Is(err, zkconn.ErrSessionExpired):
 			return lock.ErrNotHeld
@@ -110,8 +108,8 @@ func (e *Engine) remove(ctx context.Context, t *Ticket) error {
 		case answered(err):
 			return err
 		}
-		if ctx.Err() != nil || over(err) || e.clk.Sleep(ctx, retryPause) != nil {
-			e.discard(t)
+		if ctx.Err() != nil || sessionOver(err) || t.clk.Sleep(ctx, retryPause) != nil {
+			t.retryInBackground(t.deleteNode)
 			return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
 		}
 	}

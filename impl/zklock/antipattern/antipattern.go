@@ -1,0 +1,37 @@
+// Package antipattern contains ZooKeeper locks that are WRONG, each in one respect, for
+// lessons, scenarios and tests. Apart from its one mistake, each runs the code of
+// zklock.Mutex. Do not import or copy them.
+package antipattern
+
+import (
+	"context"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/zklock"
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/engine"
+	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
+)
+
+// mutex is a zklock.Mutex whose spec the caller can change.
+type mutex struct {
+	engine *engine.Engine
+	spec   *engine.Spec
+}
+
+func newMutex(conn zkconn.Conn, cfg zklock.Config) (mutex, error) {
+	e, err := engine.New(conn, engine.Config(cfg))
+	return mutex{e, engine.NewSpec(engine.Exclusive, engine.Mutex{})}, err
+}
+
+// Acquire implements lock.Locker.
+func (m mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return m.engine.Acquire(ctx, m.spec, key, true, opts)
+}
+
+// TryAcquire implements lock.Locker.
+func (m mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return m.engine.Acquire(ctx, m.spec, key, false, opts)
+}
+
+// Close works like zklock.Mutex.Close.
+func (m mutex) Close() error { return m.engine.Close() }
