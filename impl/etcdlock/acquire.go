@@ -10,94 +10,101 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// call is one Acquire or TryAcquire. It makes a new claim after each outage.
+// call is one Acquire or TryAcquire. It takes a new ticket after each outage.
 type call struct {
 	*lifecycle.Call
-	locker *Locker
-	name   string
-	req    lock.Request
-	waits  bool
-	left   *claim // an earlier claim whose key may still be in the queue
-	doubt  error  // lock.ErrUnknownOutcome, if the call may leave a key behind
+	locker   *Locker
+	name     string
+	req      lock.Request
+	waits    bool
+	leftover *ticket // an earlier ticket whose key may still be in the queue
+	unknown  error   // lock.ErrUnknownOutcome, if the call may leave a key behind
 }
 
 func (l *Locker) acquire(ctx context.Context, key string, req lock.Request, waits bool) (lock.Lease, error) {
 	if err := checkRequest(key, req); err != nil {
 		return nil, fmt.Errorf("etcdlock: acquire: %w", err)
 	}
-	var c *claim
-	held, err := l.keeper.Acquire(ctx, key, req, func(life *lifecycle.Call) (_ *lifecycle.Lease, err error) {
-		x := &call{Call: life, locker: l, name: key, req: req, waits: waits}
-		switch c, err = x.run(ctx); {
+	var t *ticket
+	held, err := l.keeper.Acquire(ctx, key, req, func(base *lifecycle.Call) (_ *lifecycle.Lease, err error) {
+		c := &call{Call: base, locker: l, name: key, req: req, waits: waits}
+		switch t, err = c.run(ctx); {
 		case err == nil:
-			return c.lease, nil
-		case x.doubt != nil:
-			return nil, fmt.Errorf("%w: %w", err, x.doubt)
+			return t.lease, nil
+		case c.unknown != nil:
+			return nil, fmt.Errorf("%w: %w", err, c.unknown)
 		}
 		return nil, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return &Lease{Grant: held.Grant, c: c}, nil
+	return &Lease{Grant: held.Grant, t: t}, nil
 }
 
-// run makes claims until one is granted or fails for good.
-func (x *call) run(parent context.Context) (*claim, error) {
+// run retries until the lock is granted or an error is final.
+func (c *call) run(parent context.Context) (*ticket, error) {
 	for ctx := parent; ; {
-		c, err := x.attempt(ctx)
+		t, err := c.attempt(ctx)
 		if errors.Is(err, errStale) {
-			c, err = x.attempt(ctx)
+			t, err = c.attempt(ctx)
 		}
 		if err != nil && parent.Err() != nil {
 			return nil, parent.Err()
 		}
-		if !x.waits || !isOutage(err) || !x.locker.keeper.HasReached() {
-			return c, err
+		if !c.waits || !isOutage(err) || !c.locker.keeper.HasReached() {
+			return t, err
 		}
-		ctx = x.Waiting()
-		x.Outage(err)
-		if err := x.locker.clk.Sleep(ctx, retryPause); err != nil {
+		ctx = c.Waiting()
+		c.Outage(err)
+		if err := c.locker.clk.Sleep(ctx, retryPause); err != nil {
 			return nil, cmp.Or(parent.Err(), err)
 		}
 	}
 }
 
-// attempt makes one claim, and withdraws it unless it is granted.
-func (x *call) attempt(ctx context.Context) (*claim, error) {
-	if err := x.resume(ctx); err != nil {
+// attempt queues one ticket, and withdraws it unless it is granted.
+func (c *call) attempt(ctx context.Context) (*ticket, error) {
+	if err := c.retryWithdrawal(ctx); err != nil {
 		return nil, err
 	}
 	waiting, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	c := &claim{caller: x.locker.caller, call: x, owner: x.locker.cfg.NewOwner(), stop: stop}
-	if err := x.locker.join(ctx, c); err != nil {
+	t := &ticket{caller: c.locker.caller, call: c, owner: c.locker.cfg.NewOwner(), stop: stop}
+	if err := c.locker.join(ctx, t); err != nil {
 		return nil, err
 	}
-	err := c.proceed(waiting)
+	err := t.acquire(waiting)
 	if err == nil {
-		return c, nil
+		return t, nil
 	}
 	if waiting.Err() != nil && !errors.Is(err, errStale) {
 		err = context.Cause(waiting)
 	}
-	if doubt := c.keeper.Finish(ctx, c.withdraw); doubt != nil {
-		x.left, x.doubt = c, doubt
-		if c.queued && ctx.Err() != nil && !c.removed.Load() {
-			x.Outage(errOutage) // a watch stays quiet when etcd goes away
+	if unknown := t.keeper.Finish(ctx, t.withdraw); unknown != nil {
+		c.leftover, c.unknown = t, unknown
+		if t.waited && ctx.Err() != nil && !t.removed.Load() {
+			c.LeaveFailed()
 		}
 	}
 	return nil, err
 }
 
-// resume repeats a failed withdrawal, so that the call does not queue behind its own key.
-func (x *call) resume(ctx context.Context) error {
-	if err := ctx.Err(); err != nil || x.left == nil {
+// sender returns the caller for the requests that open a session and put the key.
+func (c *call) sender() caller {
+	sender := c.locker.caller
+	sender.failFast = !c.waits
+	return sender
+}
+
+// retryWithdrawal retries a failed withdrawal, so that the call does not wait for its own key.
+func (c *call) retryWithdrawal(ctx context.Context) error {
+	if err := ctx.Err(); err != nil || c.leftover == nil {
 		return err
 	}
-	err := x.left.remove(ctx)
+	err := c.leftover.remove(ctx)
 	if err == nil {
-		x.left = nil
+		c.leftover = nil
 	}
 	return err
 }

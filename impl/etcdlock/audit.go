@@ -9,8 +9,8 @@ import (
 // txnLimit keeps a transaction below the 128 operations that etcd allows.
 const txnLimit = 100
 
-// sweep deletes orphaned keys.
-func (s *session) sweep(ctx context.Context) error {
+// deleteOrphans deletes the keys that [session.orphan] has recorded.
+func (s *session) deleteOrphans(ctx context.Context) error {
 	s.mu.Lock()
 	var deletes []Op
 	for _, key := range s.orphans {
@@ -25,28 +25,28 @@ func (s *session) sweep(ctx context.Context) error {
 	return nil
 }
 
-// verify ends the claims whose keys are gone although the lease lives.
-func (s *session) verify(ctx context.Context) error {
-	inQueue := s.claimsWhere(func(c *claim) bool { return c.revision != 0 })
+// checkKeys ends the tickets whose keys are gone although the lease lives.
+func (s *session) checkKeys(ctx context.Context) error {
+	inQueue := s.ticketsWhere(func(t *ticket) bool { return t.revision != 0 })
 	for some := range slices.Chunk(inQueue, txnLimit) {
 		var txn Txn
-		for _, c := range some {
-			txn.Then = append(txn.Then, Get(c.key))
+		for _, t := range some {
+			txn.Then = append(txn.Then, Get(t.key))
 		}
 		res, err := s.store.Txn(ctx, txn)
 		if err != nil {
 			return err
 		}
-		for i, c := range some {
-			if len(res.Read[i]) == 0 || res.Read[i][0].CreateRevision != c.revision {
-				s.lose(c)
+		for i, t := range some {
+			if len(res.Read[i]) == 0 || res.Read[i][0].CreateRevision != t.revision {
+				s.drop(t)
 			}
 		}
 	}
 	return nil
 }
 
-// dropRevived deletes the session's queue entries that have no claim, as after a
+// dropRevived deletes the session's queue entries that have no ticket, as after a
 // restored snapshot. It needs a store that can list the keys of a lease.
 func (s *session) dropRevived(ctx context.Context) error {
 	leases, ok := s.store.(leaseReader)
@@ -54,11 +54,11 @@ func (s *session) dropRevived(ctx context.Context) error {
 		return nil
 	}
 	keys, err := leases.attached(ctx, s.id)
-	for _, key := range s.unclaimed(keys...) {
+	for _, key := range s.withoutTicket(keys...) {
 		res, err := s.store.Txn(ctx, Txn{Then: []Op{Get(key)}})
-		// A claim that has reused the key either shows here or has a later revision.
-		if err == nil && len(res.Read[0]) > 0 && len(s.unclaimed(key)) > 0 {
-			_, err = s.store.Txn(ctx, removal(res.Read[0][0]))
+		// A ticket that has reused the key either shows here or has a later revision.
+		if err == nil && len(res.Read[0]) > 0 && len(s.withoutTicket(key)) > 0 {
+			_, err = s.store.Txn(ctx, compareAndDelete(res.Read[0][0]))
 		}
 		if err != nil {
 			return err
@@ -67,26 +67,26 @@ func (s *session) dropRevived(ctx context.Context) error {
 	return err
 }
 
-// unclaimed keeps those keys that are named like the session's entries and have no claim.
-func (s *session) unclaimed(keys ...string) []string {
+// withoutTicket returns those keys that are named like the session's entries and have no ticket.
+func (s *session) withoutTicket(keys ...string) []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	claimed, suffixes := map[string]bool{}, map[string]bool{}
-	for _, c := range s.claims {
-		claimed[c.key], suffixes[c.suffix] = true, true
+	inUse, suffixes := map[string]bool{}, map[string]bool{}
+	for _, t := range s.tickets {
+		inUse[t.key], suffixes[t.suffix] = true, true
 	}
 	for _, suffix := range s.spare {
 		suffixes[suffix] = true
 	}
 	return slices.DeleteFunc(keys, func(key string) bool {
 		_, suffix, _ := strings.Cut(key, entryKey("", s.id, ""))
-		return claimed[key] || !suffixes[suffix]
+		return inUse[key] || !suffixes[suffix]
 	})
 }
 
-// claimsWhere returns the claims that match, which is called under s.mu.
-func (s *session) claimsWhere(match func(*claim) bool) []*claim {
+// ticketsWhere returns the tickets that match. It calls match under s.mu.
+func (s *session) ticketsWhere(match func(*ticket) bool) []*ticket {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.DeleteFunc(slices.Clone(s.claims), func(c *claim) bool { return !match(c) })
+	return slices.DeleteFunc(slices.Clone(s.tickets), func(t *ticket) bool { return !match(t) })
 }

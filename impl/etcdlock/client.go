@@ -14,17 +14,16 @@ import (
 	"google.golang.org/grpc/connectivity"
 )
 
-// NewStore makes a [Store] of an etcd client, which stays the caller's to close.
+// NewStore returns a [Store] on c. The caller must close c.
 func NewStore(c *clientv3.Client) Store {
 	conn := c.ActiveConnection()
 	return &client{etcd: c, conn: conn, kv: c.KV, watcher: c.Watcher, leases: c.Lease, lease: pb.NewLeaseClient(conn)}
 }
 
-// client speaks to the lease service directly, for two reasons. clientv3's
-// Grant does not let the caller choose the id, without which a grant whose
-// answer was lost can be neither repeated nor revoked. And its KeepAliveOnce
-// repeats a failed request at once and without end, which keeps a processor busy
-// for as long as the server is away.
+// client implements Store. It calls the lease service directly, for two reasons. clientv3's
+// Grant does not let the caller choose the id, so a grant with a lost answer could be
+// neither retried nor revoked. And its KeepAliveOnce retries without pause or limit, which
+// keeps a processor busy during an outage.
 type client struct {
 	etcd    *clientv3.Client
 	kv      clientv3.KV
@@ -36,7 +35,7 @@ type client struct {
 
 // send runs a request and classifies its error. A member without a leader would
 // hold the request until its time is up, so it is told to decline instead. gRPC
-// takes the members in turn, so repeating the request reaches another one.
+// takes the members in turn, so a retry reaches another one.
 func (c *client) send(ctx context.Context, request func(context.Context) error) error {
 	ctx = clientv3.WithRequireLeader(ctx)
 	for tries := 1; ; tries++ {
@@ -131,7 +130,7 @@ func (c *client) timeToLive(ctx context.Context, id LeaseID, opts ...clientv3.Le
 }
 
 // connected waits while a connection is being made, and fails if there is none. The
-// etcd client would hold a request back until its time is up, and not tell that it
+// etcd client would hold a request back until its time is up, and not report that it
 // was never sent.
 func (c *client) connected(ctx context.Context) error {
 	for {
@@ -201,7 +200,7 @@ func ops(in []Op) []clientv3.Op {
 	return out
 }
 
-// newest reads whole keys: since etcd 3.7 a read without the values leaves out
+// newest reads whole keys: since etcd 3.7 a keys-only read omits
 // the leases too.
 func newest(o Op) clientv3.Op {
 	return clientv3.OpGet(o.Key,

@@ -1,12 +1,14 @@
 package etcdlock
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/binary"
 	"fmt"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -22,49 +24,43 @@ const (
 
 	defaultTTL = 10 * time.Second
 
-	// retryPause lies between two attempts of a request that got no answer.
+	// retryPause is the time before the retry of an unanswered request.
 	retryPause = 100 * time.Millisecond
 )
 
 // Config sets up a [Locker]. The zero value is ready for use.
 type Config struct {
-	// TTL is the lease time of the session in whole seconds, from [MinTTL] up.
-	// A crashed holder blocks the lock for so long, plus the half second or so
-	// within which etcd notices that a lease has run out. It is renewed every
-	// third of it. Zero means 10 s. lock.WithTTL and lock.WithFixedLease give
-	// one grant a session of its own.
+	// TTL is the lease time of the session in whole seconds, from [MinTTL] up. Zero means
+	// 10 s. The session is renewed every third of it. A crashed holder blocks the lock for
+	// that long, plus about half a second until etcd notices the expiry. lock.WithTTL and
+	// lock.WithFixedLease give one grant its own session.
 	TTL time.Duration
 
-	// RequestTimeout bounds every attempt of a request; one without an answer
-	// is repeated for as long again. Zero means a quarter of TTL, and 3 s at
-	// most.
+	// RequestTimeout limits each attempt of a request. An unanswered request is retried for
+	// the same time again. Zero means a quarter of TTL, and 3 s at most.
 	RequestTimeout time.Duration
 
 	// Clock is the source of time. Nil means the real one.
 	Clock clock.Clock
 
-	// NewOwner makes the identity of a grant. It must never return the same
+	// NewOwner returns the id of a grant. It must never return the same
 	// string twice, in any process. Nil means 26 characters with 128 random
 	// bits from crypto/rand.
 	NewOwner func() string
 
-	// NewLeaseID makes the name of a session, which is not 0 and no other's in
-	// this etcd. Nil means 62 random bits from crypto/rand.
+	// NewLeaseID returns the id of a session, which must be non-zero and unique in the
+	// cluster. Nil means 62 random bits from crypto/rand.
 	NewLeaseID func() LeaseID
 }
 
-// WithDefaults fills in what is zero and checks the rest. The error is
+// WithDefaults fills in the zero fields and checks the rest. The error is
 // [lock.ErrInvalid].
 func (c Config) WithDefaults() (Config, error) {
-	if c.TTL == 0 {
-		c.TTL = defaultTTL
-	}
+	c.TTL = cmp.Or(c.TTL, defaultTTL)
 	if err := checkTTL(c.TTL); err != nil {
 		return c, err
 	}
-	if c.RequestTimeout == 0 {
-		c.RequestTimeout = min(c.TTL/4, 3*time.Second)
-	}
+	c.RequestTimeout = cmp.Or(c.RequestTimeout, min(c.TTL/4, 3*time.Second))
 	if c.RequestTimeout < 0 || c.RequestTimeout >= c.TTL {
 		return c, fmt.Errorf("%w: request timeout %v is not between 0 and the TTL of %v", lock.ErrInvalid, c.RequestTimeout, c.TTL)
 	}
@@ -85,13 +81,11 @@ func checkTTL(ttl time.Duration) error {
 	return nil
 }
 
-// checkRequest refuses, before etcd is asked, what cannot be granted.
+// checkRequest returns lock.ErrInvalid for a key or an option that this lock cannot serve.
 func checkRequest(key string, req lock.Request) error {
-	switch {
-	case key == "":
-		return fmt.Errorf("%w: the key is empty", lock.ErrInvalid)
-	case len(key) > MaxKey:
-		return fmt.Errorf("%w: the key has %d bytes, at most %d are allowed", lock.ErrInvalid, len(key), MaxKey)
+	switch err := lifecycle.CheckKey(key, MaxKey); {
+	case err != nil:
+		return err
 	case req.Owner != "":
 		return fmt.Errorf("%w: etcdlock is not reentrant, an owner cannot be chosen", lock.ErrInvalid)
 	case req.Fixed && req.TTL <= 0:
@@ -102,9 +96,7 @@ func checkRequest(key string, req lock.Request) error {
 	return nil
 }
 
-// randomLeaseID makes the name of a lease: positive, as etcd's own are, so that
-// it is written without a sign, and odd, so that it is never the 0 that means no
-// lease.
+// randomLeaseID returns an id that is positive like etcd's own, and odd, because 0 means no lease.
 func randomLeaseID() LeaseID {
 	var b [8]byte
 	_, _ = rand.Read(b[:]) // never fails

@@ -1,23 +1,25 @@
 // Package etcdlock is a fair lock on etcd: a queue of keys, ordered by create
 // revision, each bound to a lease.
 //
-// Every acquisition puts one key of its own under the lock's name, in one
-// transaction that also reads who is ahead. The oldest key holds the lock; every
-// other waits for the key just before its own to go, so a release wakes one
-// waiter. The create revision of the key is the fencing token.
+// Every acquisition puts its own key under the lock's name, in one transaction that also
+// reads its predecessor. The oldest key holds the lock. Every other watches its
+// predecessor, so a release wakes one waiter. The key's create revision is the fencing token.
 //
-// A [Locker] keeps one etcd lease (its session) for all its grants and renews it
-// in the background, so that an uncontended lock costs one request and an unlock
-// one more. A grant ends when it is released, when etcd says that its key or the
-// session is gone, or when the local deadline of the session passes without a
-// renewal, whichever comes first.
+// A [Locker] keeps one etcd lease (its session) for all its grants and renews it in the
+// background, so an uncontended lock and unlock cost one request each. A grant ends when
+// it is released, when etcd reports that its key or session is gone, or when the
+// session's local deadline passes without a renewal.
 //
-// The queue is that of etcd's own concurrency.Mutex and of "etcdctl lock": on
-// the same name they exclude each other. What differs is the price of waiting
-// (see [Store.Watch]), that two goroutines of one Locker exclude each other too,
-// and that a waiter whose lease has ended is never told that it holds the lock.
+// The queue is compatible with etcd's concurrency.Mutex and "etcdctl lock": on the same
+// name they exclude each other. Unlike those, it never watches from a past revision (see
+// [Store.Watch]), two goroutines of one Locker exclude each other, and a waiter whose
+// lease has ended is never granted the lock.
 //
-// What belongs here: the lock, and the adapter to the etcd client. What does
-// not: a server (package embedded/etcd) and the broken variants (package
-// antipattern).
+// # Read in this order
+//
+//  1. queue.go: put the key, read the predecessor, watch it
+//  2. lease.go: release and renew one grant
+//  3. acquire.go, ticket.go: retries, and leaving the queue after a failure
+//  4. session.go, renewal.go: the shared lease and its watchdog
+//  5. store.go, client.go: the requests to etcd
 package etcdlock

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// queuePrefix is what the keys of one lock's queue begin with.
+// queuePrefix returns the prefix of the keys in a lock's queue.
 func queuePrefix(name string) string { return name + "/" }
 
 // entryKey returns the key of etcd's concurrency.Mutex with a suffix, so that one
@@ -14,10 +14,9 @@ func entryKey(name string, id LeaseID, suffix string) string {
 	return queuePrefix(name) + leaseName(id) + "-" + suffix
 }
 
-// isEntry reports whether kv is a place in the queue under prefix: its name
-// begins with the lease that it is bound to, as ours do and those of etcd's own
-// concurrency.Mutex. A key that somebody put there for another purpose, or one
-// that belongs to a lock whose name begins with prefix, is not.
+// isEntry reports whether kv belongs to the queue under prefix. The name of an entry begins
+// with the id of its lease, here and in etcd's concurrency.Mutex. That excludes other data
+// and the entries of locks whose names begin with prefix.
 func isEntry(prefix string, kv KV) bool {
 	if kv.Lease == 0 {
 		return false
@@ -26,10 +25,10 @@ func isEntry(prefix string, kv KV) bool {
 	return ok && (rest == "" || rest[0] == '-')
 }
 
-// leaseName writes a lease as etcd's tools do.
+// leaseName formats a lease id as etcd's tools do.
 func leaseName(id LeaseID) string { return strconv.FormatInt(int64(id), 16) }
 
-// removal deletes an entry, unless a later claim has reused its key.
-func removal(kv KV) Txn {
+// compareAndDelete deletes an entry, unless a later ticket has reused its key.
+func compareAndDelete(kv KV) Txn {
 	return Txn{If: []Compare{{Key: kv.Key, CreateRevision: kv.CreateRevision}}, Then: []Op{Delete(kv.Key)}}
 }

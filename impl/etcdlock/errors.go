@@ -8,14 +8,14 @@ import (
 )
 
 var (
-	// errOutage marks a request that got no usable answer, however often it was sent.
+	// errOutage marks a request that got no usable answer, even after retries.
 	errOutage = errors.New("no answer from etcd")
 	// errNotSent marks a request that never left the process.
 	errNotSent = errors.New("not connected")
 	// errDeclined marks a request that changed nothing and may succeed later.
 	errDeclined = errors.New("declined for the moment")
 
-	// errFull leaves the outcome open: etcd carries out the write that crosses its quota
+	// errFull leaves the outcome open: etcd applies the write that crosses its quota
 	// and then reports this error (quotaApplierV3 in server/etcdserver/apply).
 	errFull    = rpctypes.ErrNoSpace
 	errLearner = rpctypes.Error(rpctypes.ErrGRPCNotSupportedForLearner)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -28,7 +29,7 @@ func (l *Locker) Inspect(ctx context.Context, key string) (lock.State, error) {
 	return state, nil
 }
 
-// Free implements [lock.Inspector]. It deletes the holder's key and spares its
+// Free implements [lock.Inspector]. It deletes the holder's key and keeps its
 // session, which may carry other locks.
 func (l *Locker) Free(ctx context.Context, key string, h lock.Holder) error {
 	return l.keeper.Describe("free", key, l.free(ctx, key, h))
@@ -39,11 +40,11 @@ func (l *Locker) free(ctx context.Context, key string, h lock.Holder) error {
 	if len(queue) == 0 || holderID(queue[0]) != h.ID {
 		return cmp.Or(err, lock.ErrNotHeld)
 	}
-	res, sure, err := l.txn(ctx, removal(queue[0]))
+	res, certain, err := l.txn(ctx, compareAndDelete(queue[0]))
 	switch {
-	case err != nil && !sure:
+	case err != nil && !certain:
 		return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
-	case err == nil && sure && !res.Succeeded:
+	case err == nil && certain && !res.Succeeded:
 		return lock.ErrNotHeld
 	}
 	return err
@@ -51,7 +52,7 @@ func (l *Locker) free(ctx context.Context, key string, h lock.Holder) error {
 
 // entries returns the queue of a lock, the holder first.
 func (l *Locker) entries(ctx context.Context, key string) ([]KV, error) {
-	if err := checkRequest(key, lock.Request{}); err != nil {
+	if err := lifecycle.CheckKey(key, MaxKey); err != nil {
 		return nil, err
 	}
 	prefix := queuePrefix(key)

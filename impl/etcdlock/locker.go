@@ -18,22 +18,21 @@ import (
 // They are not reentrant.
 type Locker struct {
 	caller
-	cfg Config
+	cfg    Config
+	shared lifecycle.SharedSession[session]
 
 	mu       sync.Mutex
-	shared   *session   // nil until it is first needed
 	sessions []*session // all that Close has to end
-	opening  *sessionOpening
 	closed   bool
 }
 
 var _ lock.Locker = (*Locker)(nil)
 
-// New makes a Locker on an etcd client, which stays the caller's to close, after
-// the Locker. It sends no request. The error is [lock.ErrInvalid].
+// New returns a Locker on client, without sending a request. The caller must close the
+// client after the Locker. The error is [lock.ErrInvalid].
 //
-// Make the client with [NewClient], or one connection that goes silent can cost the
-// Locker its leases.
+// Create the client with [NewClient]. Otherwise one connection that goes silent can cost
+// the Locker its leases.
 func New(client *clientv3.Client, cfg Config) (*Locker, error) {
 	if client == nil {
 		return nil, fmt.Errorf("etcdlock: %w: the client is nil", lock.ErrInvalid)
@@ -41,7 +40,7 @@ func New(client *clientv3.Client, cfg Config) (*Locker, error) {
 	return NewOnStore(NewStore(client), cfg)
 }
 
-// NewOnStore makes a Locker on anything that behaves as etcd does.
+// NewOnStore returns a Locker on any [Store]. The error is [lock.ErrInvalid].
 func NewOnStore(store Store, cfg Config) (*Locker, error) {
 	cfg, err := cfg.WithDefaults()
 	if err != nil {
@@ -67,7 +66,7 @@ func NewOnStore(store Store, cfg Config) (*Locker, error) {
 // lock on when its own lease of whole seconds has run out.
 //
 // Once etcd has answered this Locker, Acquire waits through outages and a full
-// database until ctx ends. After an outage that outlasts the session it queues again
+// database until ctx ends. After an outage longer than the session it queues again
 // at the end. A waiter whose session is revoked, or runs out during a pause, gets
 // [lock.ErrSessionExpired].
 func (l *Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
@@ -99,17 +98,16 @@ func (l *Locker) Ping(ctx context.Context) error {
 	return nil
 }
 
-// Close ends all leases and waits of this Locker with [lock.ErrClosed] and gives
-// its sessions back to etcd. An error means that a session ends later, by its
-// TTL. Closing again does nothing.
+// Close ends all leases and waits of this Locker with [lock.ErrClosed] and revokes its
+// sessions. After an error a session lasts until its TTL ends. Closing again does nothing.
 func (l *Locker) Close() error {
 	l.mu.Lock()
 	l.closed = true
 	sessions := l.sessions
-	l.sessions, l.shared = nil, nil
+	l.sessions = nil
 	l.mu.Unlock()
 	for _, s := range sessions {
-		s.life.End(errClosed)
+		s.grant.End(errClosed)
 	}
 	if err := errors.Join(l.keeper.Close(), l.closeAll(sessions)); err != nil {
 		return fmt.Errorf("etcdlock: close: revoke the session: %w", err)
@@ -117,12 +115,12 @@ func (l *Locker) Close() error {
 	return nil
 }
 
-// closeAll revokes the sessions together, so that a mute server delays Close only once.
+// closeAll revokes the sessions concurrently, so that an unresponsive server delays Close only once.
 func (l *Locker) closeAll(sessions []*session) error {
 	errs := make([]error, len(sessions))
 	lifecycle.Together(l.clk, len(sessions), func(i int) { errs[i] = sessions[i].close(context.Background(), errClosed) })
 	return cmp.Or(errs...)
 }
 
-// errClosed is what a lease ends with when its Locker is closed.
+// errClosed is the reason with which Close ends a lease.
 var errClosed = fmt.Errorf("%w: %w", lock.ErrSessionExpired, lock.ErrClosed)

@@ -11,91 +11,90 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// errKeyGone ends a grant whose key was deleted under it.
+// errKeyGone ends a grant whose key was deleted by somebody else.
 var errKeyGone = fmt.Errorf("%w: its key was deleted", lock.ErrLost)
 
-// renew is one turn of the watchdog: it prolongs the lease, and then compares its keys
-// with its claims. If the comparison fails, the next turn repeats it.
+// renew is one round of the watchdog: it sends a keep-alive, and then compares the
+// session's keys with its tickets. If that fails, the next round retries it.
 func (s *session) renew(ctx context.Context) (time.Time, error) {
 	sent := s.clk.Now()
-	troubled := sent.Before(s.life.Deadline()) && s.cutOff.Swap(true)
+	afterFailure := sent.Before(s.grant.Deadline()) && s.unanswered.Swap(true)
 	ttl, err := s.store.KeepAlive(ctx, s.id)
 	if errors.Is(err, ErrLeaseNotFound) {
 		s.expire()
 	}
 	if err != nil {
-		// One more renewal fits into the lease. It must not go the same silent way.
+		// One more renewal fits into the lease. It must not use the same silent connection.
 		if r, ok := s.store.(reconnecter); ok && errors.Is(err, context.DeadlineExceeded) {
 			r.Reconnect()
 		}
 		s.report(sent, err)
 		return time.Time{}, err
 	}
-	s.life.Extend(sent.Add(ttl))
-	if troubled {
+	s.grant.Extend(sent.Add(ttl))
+	if afterFailure {
 		s.rewatch()
 	}
-	err = cmp.Or(s.sweep(ctx), s.verify(ctx), s.dropRevived(ctx))
-	s.cutOff.Store(!answered(err))
+	err = cmp.Or(s.deleteOrphans(ctx), s.checkKeys(ctx), s.dropRevived(ctx))
+	s.unanswered.Store(!answered(err))
 	s.report(sent, err)
-	if s.finished() {
-		_ = s.store.Revoke(ctx, s.id) // or else it runs out
+	if s.endIfIdle() {
+		_ = s.store.Revoke(ctx, s.id) // if this fails, the lease expires
 	}
 	return sent.Add(ttl), nil
 }
 
-// report tells the observers of all leases about a renewal.
+// report passes the outcome of a renewal to the observers of all leases.
 func (s *session) report(sent time.Time, err error) {
-	for _, c := range s.claimsWhere(func(c *claim) bool { return c.lease != nil }) {
-		lifecycle.Renewed(c.lease, sent, err)
+	for _, t := range s.ticketsWhere(func(t *ticket) bool { return t.lease != nil }) {
+		lifecycle.Renewed(t.lease, sent, err)
 	}
 }
 
-// rewatch makes all waiters look again. Requests go to the members in turn, so an
+// rewatch makes all waiters read the queue and watch again. Requests go to the members in turn, so an
 // unanswered one may mean that the member with the watches has gone silent.
 func (s *session) rewatch() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, c := range s.claims {
-		if c.unwatch != nil {
-			c.unwatch()
+	for _, t := range s.tickets {
+		if t.unwatch != nil {
+			t.unwatch()
 		}
 	}
 }
 
-// finished ends a retired session that has lost its last claim to verify.
-func (s *session) finished() bool {
+// endIfIdle ends a retired session whose last ticket checkKeys has dropped.
+func (s *session) endIfIdle() bool {
 	s.mu.Lock()
 	idle := s.idle()
 	s.mu.Unlock()
-	return idle && s.life.End(lock.ErrReleased)
+	return idle && s.grant.End(lock.ErrReleased)
 }
 
-// lose ends one claim.
-func (s *session) lose(c *claim) {
+// drop ends a ticket whose key is gone.
+func (s *session) drop(t *ticket) {
 	s.mu.Lock()
-	s.remove(c)
+	s.remove(t)
 	s.mu.Unlock()
-	c.end(errKeyGone)
+	t.end(errKeyGone)
 }
 
-// quiesce stops the renewal of a session that serves one grant only, before that
-// is released. The others are renewed for the sake of their other grants.
-func (s *session) quiesce() {
+// stopRenewalIfLast stops the watchdog before the last grant of a retired session is
+// released, so that the key expires even if the release fails.
+func (s *session) stopRenewalIfLast() {
 	s.mu.Lock()
-	last := s.retired && len(s.claims) == 1
+	last := s.retired && len(s.tickets) == 1
 	s.mu.Unlock()
 	if last {
-		s.dog.Stop()
+		s.watchdog.Stop()
 	}
 }
 
-// prolong renews the lease once, by hand, and returns the time from which its
-// new life counts.
-func (s *session) prolong(ctx context.Context) (start time.Time, err error) {
+// keepAlive renews the lease outside the watchdog, and returns the start of the new TTL.
+func (s *session) keepAlive(ctx context.Context) (start time.Time, err error) {
 	start = s.clk.Now()
 	var ttl time.Duration
-	_, err = s.insist(ctx, func(ctx context.Context) (err error) {
+	_, err = s.retry(ctx, func(ctx context.Context) (err error) {
 		ttl, err = s.store.KeepAlive(ctx, s.id)
 		return err
 	})
@@ -105,8 +104,8 @@ func (s *session) prolong(ctx context.Context) (start time.Time, err error) {
 		return start, fmt.Errorf("%w: %w", lock.ErrNotHeld, lock.ErrSessionExpired)
 	case err != nil:
 		return start, err
-	case !s.life.Extend(start.Add(ttl)):
-		return start, fmt.Errorf("%w: %w", lock.ErrNotHeld, s.life.Err())
+	case !s.grant.Extend(start.Add(ttl)):
+		return start, fmt.Errorf("%w: %w", lock.ErrNotHeld, s.grant.Err())
 	}
 	return start, nil
 }

@@ -30,7 +30,7 @@ type member struct {
 	err      error
 }
 
-// judge returns the verdict on the members that have told their status.
+// judge returns the verdict on the members that have reported their status.
 //
 // Roles need no rule. Every grant is a Raft write, so a learner or a member without a
 // majority cannot give one; see [client.send]. No request reveals --unsafe-no-fsync or

@@ -11,40 +11,38 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// session is an etcd lease that is renewed in the background, and the claims
-// that live on it.
+// session is an etcd lease that is renewed in the background, with the tickets whose keys
+// are bound to it.
 //
-// A retired session takes no new claims and ends with its last one. One is
-// retired from the start if it serves a single grant with a TTL of its own, and
-// later if a request that writes a key got no answer: such a request may arrive
-// late, and writes nothing once its lease is revoked.
+// A retired session takes no new tickets and is revoked after its last one. A session is
+// retired if it serves a single grant with its own TTL, or if a write got no answer: that
+// write may arrive late, and fails once the lease is revoked.
 type session struct {
 	caller
-	id   LeaseID
-	born time.Time   // before the grant was asked for
-	life *lock.Grant // the local half of the lease
-	dog  *lock.Watchdog
-	// cutOff is set from sending a renewal in time until etcd has answered all of it.
-	cutOff atomic.Bool
+	id        LeaseID
+	requested time.Time   // before the lease was requested
+	grant     *lock.Grant // the local half of the lease
+	watchdog  *lock.Watchdog
+	// unanswered is set from the start of a timely renewal until etcd has answered all its requests.
+	unanswered atomic.Bool
 
 	mu      sync.Mutex
-	claims  []*claim // in the order of their coming
-	orphans []string // keys that could not be deleted, or may be written late
-	spare   []string // key suffixes that no claim uses
+	tickets []*ticket // oldest first
+	orphans []string  // keys that could not be deleted, or may be written late
+	spare   []string  // key suffixes that no ticket uses
 	retired bool
 	ended   bool
 }
 
-// startSession begins to renew the lease named id, which was asked for at born
-// and granted for ttl.
-func startSession(c caller, id LeaseID, born time.Time, ttl time.Duration) *session {
-	s := &session{caller: c, id: id, born: born}
-	s.life = lock.NewGrant(c.clk, lock.GrantInfo{
-		Key: "session", Owner: leaseName(id), Deadline: born.Add(ttl),
+// startSession starts renewing the lease id, which etcd has granted for ttl.
+func startSession(c caller, id LeaseID, requested time.Time, ttl time.Duration) *session {
+	s := &session{caller: c, id: id, requested: requested}
+	s.grant = lock.NewGrant(c.clk, lock.GrantInfo{
+		Key: "session", Owner: leaseName(id), Deadline: requested.Add(ttl),
 	})
-	s.life.OnEnd(s.endClaims)
-	s.dog = lock.StartWatchdog(c.clk, s.life, lock.Renewal{
-		From: born, Every: ttl / 3, Timeout: c.timeout, Renew: s.renew,
+	s.grant.OnEnd(s.endTickets)
+	s.watchdog = lock.StartWatchdog(c.clk, s.grant, lock.Renewal{
+		From: requested, Every: ttl / 3, Timeout: c.timeout, Renew: s.renew,
 	})
 	return s
 }
@@ -53,26 +51,26 @@ func startSession(c caller, id LeaseID, born time.Time, ttl time.Duration) *sess
 // It does not rely on the deadline's timer, which may come late in a process
 // that was stopped for a while.
 func (s *session) alive() bool {
-	if !s.clk.Now().Before(s.life.Deadline()) {
-		s.life.End(lock.ErrLost)
+	if !s.clk.Now().Before(s.grant.Deadline()) {
+		s.grant.End(lock.ErrLost)
 	}
-	return s.life.Err() == nil
+	return s.grant.Err() == nil
 }
 
-// usable reports whether the session takes new claims. It ends nothing, so it
-// may be asked with a mutex held.
+// usable reports whether the session takes new tickets. It ends nothing, so it
+// may be called with a mutex held.
 func (s *session) usable() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.open()
+	return s.usableLocked()
 }
 
-// open is usable for a caller that holds s.mu.
-func (s *session) open() bool {
-	return !s.ended && !s.retired && s.clk.Now().Before(s.life.Deadline())
+// usableLocked is usable for a caller that holds s.mu.
+func (s *session) usableLocked() bool {
+	return !s.ended && !s.retired && s.clk.Now().Before(s.grant.Deadline())
 }
 
-// retire makes the session end with its last claim.
+// retire makes the session end with its last ticket.
 func (s *session) retire() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -80,40 +78,39 @@ func (s *session) retire() {
 }
 
 // expire notes that etcd no longer knows the lease.
-func (s *session) expire() { s.life.End(lock.ErrSessionExpired) }
+func (s *session) expire() { s.grant.End(lock.ErrSessionExpired) }
 
-// endClaims tells all claims why the session has ended.
-func (s *session) endClaims() {
+// endTickets ends all leases and waits with the session.
+func (s *session) endTickets() {
 	s.mu.Lock()
 	s.ended = true
-	claims := s.claims
-	s.claims = nil
+	tickets := s.tickets
+	s.tickets = nil
 	s.mu.Unlock()
-	for _, c := range claims {
-		c.end(s.life.Err())
+	for _, t := range tickets {
+		t.end(s.grant.Err())
 	}
 }
 
-// expired returns the error for a waiter that has lost its key or its session.
-func (s *session) expired(reason error) error {
+// waiterError returns the error for a waiter that has lost its key or its session.
+func (s *session) waiterError(reason error) error {
 	switch {
 	case errors.Is(reason, lock.ErrSessionExpired):
 		return reason
-	case s.cutOff.Load() && !errors.Is(reason, errKeyGone):
+	case s.unanswered.Load() && !errors.Is(reason, errKeyGone):
 		return fmt.Errorf("%w until the session ran out", errOutage)
 	}
 	return fmt.Errorf("%w: %w", lock.ErrSessionExpired, reason)
 }
 
-// close ends the session and gives its lease back to etcd. Those who hold a
-// lock by it learn so before etcd does.
+// close ends the session and its leases locally, and then revokes it in etcd.
 func (s *session) close(ctx context.Context, reason error) error {
-	ended := !s.life.End(reason)
-	s.dog.Stop()
-	if ended && errors.Is(s.life.Err(), lock.ErrReleased) {
+	ended := !s.grant.End(reason)
+	s.watchdog.Stop()
+	if ended && errors.Is(s.grant.Err(), lock.ErrReleased) {
 		return nil // it has been closed before
 	}
-	_, err := s.insist(context.WithoutCancel(ctx), func(ctx context.Context) error {
+	_, err := s.retry(context.WithoutCancel(ctx), func(ctx context.Context) error {
 		return s.store.Revoke(ctx, s.id)
 	})
 	if errors.Is(err, ErrLeaseNotFound) {

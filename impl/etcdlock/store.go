@@ -6,19 +6,18 @@ import (
 	"time"
 )
 
-// Errors by which a [Store] tells what is certain. Any other error, a context's
-// included, leaves open whether the request was carried out.
+// Errors of a [Store] with a known outcome. After any other error, including a context's,
+// the request may have been applied.
 var (
 	// ErrLeaseNotFound: the lease has expired or was revoked. The request
 	// changed nothing.
 	ErrLeaseNotFound = errors.New("etcd lease not found")
 
-	// ErrRefused: etcd answered that it will not carry out the request, which
-	// changed nothing. It is wrapped around etcd's reason.
+	// ErrRefused: etcd refused the request, which changed nothing. It wraps etcd's reason.
 	ErrRefused = errors.New("etcd refused the request")
 
-	// ErrWatchLost: the watch ended before it saw what it was for, because its
-	// revision was compacted, the member lost its leader or the stream broke.
+	// ErrWatchLost: the watch ended before the deletion, because its revision was
+	// compacted, the member lost its leader or the stream broke.
 	ErrWatchLost = errors.New("etcd watch lost")
 )
 
@@ -33,15 +32,15 @@ type KV struct {
 	Lease          LeaseID // 0 for a key without a lease
 }
 
-// Store is the part of etcd that the lock uses. [NewStore] makes one of an etcd
+// Store is the part of etcd that the lock uses. [NewStore] adapts an etcd
 // client. Every method blocks for the answer until its context ends.
 //
 // A Store may also have a method Reconnect(), which replaces its connections and does
 // not block. The lock calls it when a renewal has timed out.
 type Store interface {
-	// Grant makes a lease named id for ttl, rounded up to whole seconds. It
+	// Grant creates the lease id for ttl, rounded up to whole seconds. It
 	// returns the time granted, which the server may have raised. Granting an
-	// id that exists already succeeds, so a Grant can be repeated.
+	// id that exists already succeeds, so a Grant can be retried.
 	Grant(ctx context.Context, id LeaseID, ttl time.Duration) (time.Duration, error)
 
 	// KeepAlive renews a lease for its full time, which it returns, or fails
@@ -51,16 +50,16 @@ type Store interface {
 	// Revoke ends a lease and deletes its keys.
 	Revoke(ctx context.Context, id LeaseID) error
 
-	// Txn carries out a transaction. A Put under a lease that does not exist
+	// Txn runs a transaction. A Put under a lease that does not exist
 	// fails with [ErrLeaseNotFound].
 	Txn(ctx context.Context, txn Txn) (Result, error)
 
 	// Watch opens a watch for the deletion of key and returns once the server
-	// has confirmed it. It sees what happens from now on: a caller that knows
-	// of the key from before has to look again after Watch has returned.
+	// has confirmed it. It misses earlier deletions, so the caller must read the
+	// key again after Watch has returned.
 	//
 	// It does not start at a past revision, although that would save the
-	// second look, because etcd serves such a watch from a loop that runs every
+	// second read, because etcd serves such a watch from a loop that runs every
 	// 100 ms (syncWatchersLoop in etcd's server/storage/mvcc).
 	//
 	// The watch ends with ctx or by Close.
@@ -70,7 +69,7 @@ type Store interface {
 // reconnecter is a Store that can replace its connections.
 type reconnecter interface{ Reconnect() }
 
-// leaseReader is a Store that can look at leases, as that of [NewStore] can.
+// leaseReader is a Store that can read leases, like the one from [NewStore].
 type leaseReader interface {
 	// remaining returns the lease's time in whole seconds; it is negative once the lease has ended.
 	remaining(ctx context.Context, id LeaseID) (time.Duration, error)
@@ -96,7 +95,7 @@ type Txn struct {
 }
 
 // Compare holds when Key was created at CreateRevision; 0 means that there is no
-// such key. With Prefix it speaks of all keys that begin with Key.
+// such key. With Prefix it applies to all keys that begin with Key.
 type Compare struct {
 	Key            string
 	Prefix         bool
@@ -148,7 +147,6 @@ type Result struct {
 	Succeeded bool
 	// Revision is that of the store after the transaction.
 	Revision int64
-	// Read holds for every operation carried out, in order, the keys that it
-	// read.
+	// Read contains the keys that each operation has read, in the order of the operations.
 	Read [][]KV
 }

@@ -17,8 +17,8 @@ func (c *client) Watch(ctx context.Context, key string) (Watch, error) {
 	return c.WatchFrom(ctx, key, 0)
 }
 
-// WatchFrom is Watch for what has happened from a revision on; 0 means from now
-// on. No lock here uses it: see [Store.Watch] for the price.
+// WatchFrom is like Watch but starts at a revision; 0 means now. Only package antipattern
+// uses a past revision: see [Store.Watch] for the cost.
 func (c *client) WatchFrom(ctx context.Context, key string, revision int64) (Watch, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	// A member without a leader must say so: its watch would stay silent.

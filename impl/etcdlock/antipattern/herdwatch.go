@@ -7,28 +7,26 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// HerdWatch is WRONG: all waiters watch the one key that is the lock, so every
-// release wakes all of them for the one place that is free. With n waiters that
-// is n requests a hand-off, n² for all of them to have had their turn, and who
-// is next is up to chance. Instead: a queue of keys in which each waiter watches
-// its predecessor.
+// HerdWatch is WRONG: all waiters watch the one key that is the lock, so every release
+// wakes them all. With n waiters a hand-off costs n requests, serving all of them costs n²,
+// and the order is random. Instead: use a queue of keys, in which each waiter watches its
+// predecessor.
 //
-// It implements lock.Locker. Exclusion it does grant.
+// It implements lock.Locker, and does give mutual exclusion.
 type HerdWatch struct {
 	base
-	// What the other mistakes replace: how a caller waits that was refused at a
-	// revision, and how a grant is made of the key that the session has created.
+	// The other locks on a single key embed HerdWatch and replace one of these steps.
 	wait  func(s *session, ctx context.Context, key string, refused int64) error
 	grant func(s *session, key string, revision int64) lock.Lease
 }
 
-// NewHerdWatch makes one; the arguments are those of etcdlock.NewOnStore.
+// NewHerdWatch takes the arguments of etcdlock.NewOnStore.
 func NewHerdWatch(store etcdlock.Store, cfg etcdlock.Config) (*HerdWatch, error) {
 	b, err := newBase(store, cfg)
 	if err != nil {
 		return nil, err
 	}
-	return &HerdWatch{base: b, wait: (*session).waitFree, grant: (*session).grant}, nil
+	return &HerdWatch{base: b, wait: (*session).waitForDelete, grant: (*session).grant}, nil
 }
 
 // Acquire implements lock.Locker. It makes the mistake.
@@ -73,15 +71,14 @@ func (s *session) create(ctx context.Context, key string) (revision int64, creat
 		If:   []etcdlock.Compare{{Key: key, CreateRevision: 0}},
 		Then: []etcdlock.Op{etcdlock.Put(key, s.owner, s.id)},
 	})
-	if err == nil && res.Succeeded && !s.clk.Now().Before(s.life.Deadline()) {
-		err = lock.ErrSessionExpired // the answer is older than the lease
+	if err == nil && res.Succeeded && !s.clk.Now().Before(s.local.Deadline()) {
+		err = lock.ErrSessionExpired // the answer came after the lease had ended
 	}
 	return res.Revision, res.Succeeded, err
 }
 
-// waitFree waits until the key is gone: it opens a watch and looks again, so a
-// key that went before the watch is not waited for.
-func (s *session) waitFree(ctx context.Context, key string, _ int64) error {
+// waitForDelete sets the watch and then reads again, so that no deletion is missed.
+func (s *session) waitForDelete(ctx context.Context, key string, _ int64) error {
 	watch, err := s.store.Watch(ctx, key)
 	if err != nil {
 		return err
@@ -94,8 +91,8 @@ func (s *session) waitFree(ctx context.Context, key string, _ int64) error {
 	return watch.WaitDeleted(ctx)
 }
 
-// grant makes a lease that ends with the session and is released by comparing.
+// grant returns a lease that ends with the session, and is released by compare-and-delete.
 func (s *session) grant(key string, revision int64) lock.Lease {
-	grant := s.bound(key, revision)
-	return &lease{Grant: grant, life: s.life, release: s.compareAndDelete(grant, key, revision)}
+	grant := s.sessionGrant(key, revision)
+	return &lease{Grant: grant, local: s.local, release: s.compareAndDelete(grant, key, revision)}
 }

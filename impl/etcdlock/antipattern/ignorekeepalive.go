@@ -8,37 +8,36 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// IgnoreKeepAlive is WRONG: it sends keep-alives and does not care what becomes
-// of them, as code does that throws away the channel of clientv3's KeepAlive.
-// When they no longer arrive, or etcd answers that the lease is gone, the holder
-// goes on working beside its successor. Instead: count a deadline from the last
-// keep-alive that was answered, and stop by then.
+// IgnoreKeepAlive is WRONG: it sends keep-alives and ignores the answers, like code that
+// discards the channel of clientv3's KeepAlive. When they stop arriving, or etcd reports
+// that the lease is gone, the holder keeps working beside its successor. Instead: count a
+// deadline from the last answered keep-alive, and stop by then.
 //
-// It implements lock.Locker. Its leases end by their release only.
+// It implements lock.Locker. Its leases end only when they are released.
 type IgnoreKeepAlive struct{ *HerdWatch }
 
-// NewIgnoreKeepAlive makes one; the arguments are those of etcdlock.NewOnStore.
+// NewIgnoreKeepAlive takes the arguments of etcdlock.NewOnStore.
 func NewIgnoreKeepAlive(store etcdlock.Store, cfg etcdlock.Config) (*IgnoreKeepAlive, error) {
 	l, err := NewHerdWatch(store, cfg)
 	if err != nil {
 		return nil, err
 	}
-	l.grant = (*session).grantUnheard
+	l.grant = (*session).grantWithoutDeadline
 	return &IgnoreKeepAlive{l}, nil
 }
 
-// grantUnheard replaces the watchdog by one that listens to nothing.
-func (s *session) grantUnheard(key string, revision int64) lock.Lease {
-	s.dog.Stop()
+// grantWithoutDeadline replaces the watchdog with one that ignores the answers.
+func (s *session) grantWithoutDeadline(key string, revision int64) lock.Lease {
+	s.watchdog.Stop()
 	grant := lock.NewGrant(s.clk, s.info(key, revision))
-	s.dog = lock.StartWatchdog(s.clk, grant, lock.Renewal{
-		Every: s.cfg.TTL / 3, Timeout: s.cfg.RequestTimeout, Renew: s.keepAliveUnheard,
+	s.watchdog = lock.StartWatchdog(s.clk, grant, lock.Renewal{
+		Every: s.cfg.TTL / 3, Timeout: s.cfg.RequestTimeout, Renew: s.keepAliveUnchecked,
 	})
-	return &lease{Grant: grant, life: grant, release: s.compareAndDelete(grant, key, revision)}
+	return &lease{Grant: grant, local: grant, release: s.compareAndDelete(grant, key, revision)}
 }
 
-// keepAliveUnheard makes the mistake.
-func (s *session) keepAliveUnheard(ctx context.Context) (time.Time, error) {
+// keepAliveUnchecked makes the mistake.
+func (s *session) keepAliveUnchecked(ctx context.Context) (time.Time, error) {
 	_, _ = s.store.KeepAlive(ctx, s.id)
 	return time.Time{}, nil
 }

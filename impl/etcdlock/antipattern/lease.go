@@ -1,6 +1,7 @@
 package antipattern
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,16 +11,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// lease is one grant: its local half, what its deadline is that of, and how to
-// give it back.
+// lease is one grant.
 type lease struct {
 	*lock.Grant
-	life    *lock.Grant // the session's, or the grant itself if it does not count
+	local   *lock.Grant // has the deadline: the session's grant, or the lease's own
 	release func(ctx context.Context) error
 }
 
 // Deadline implements lock.Lease.
-func (l *lease) Deadline() time.Time { return l.life.Deadline() }
+func (l *lease) Deadline() time.Time { return l.local.Deadline() }
 
 // Release implements lock.Lease.
 func (l *lease) Release(ctx context.Context) error {
@@ -34,30 +34,28 @@ func (s *session) info(key string, revision int64) lock.GrantInfo {
 	return lock.GrantInfo{Key: key, Owner: s.owner, Token: lock.Token(revision), HasToken: true}
 }
 
-// bound makes a lease that ends with the session.
-func (s *session) bound(key string, revision int64) *lock.Grant {
+// sessionGrant returns a grant that ends with the session.
+func (s *session) sessionGrant(key string, revision int64) *lock.Grant {
 	grant := lock.NewGrant(s.clk, s.info(key, revision))
-	s.life.OnEnd(func() { grant.End(s.life.Err()) })
+	s.local.OnEnd(func() { grant.End(s.local.Err()) })
 	return grant
 }
 
-// compareAndDelete is the correct release: it ends the lease, and deletes the
-// key if it is still the one that was granted. It asks etcd even if the lease was
-// over by the holder's own count: the key may be in everybody's way for a while.
+// compareAndDelete returns the correct release: it ends the lease, and deletes the key if
+// its create revision is unchanged. It does so even after the local deadline, because the
+// key may still block the lock.
 func (s *session) compareAndDelete(grant *lock.Grant, key string, revision int64) func(context.Context) error {
 	return func(ctx context.Context) error {
 		held := grant.End(lock.ErrReleased)
 		if !held && errors.Is(grant.Err(), lock.ErrReleased) {
 			return lock.ErrNotHeld // by an earlier call
 		}
-		s.dog.Stop()
+		s.watchdog.Stop()
 		res, err := s.txn(ctx, etcdlock.Txn{
 			If:   []etcdlock.Compare{{Key: key, CreateRevision: revision}},
 			Then: []etcdlock.Op{etcdlock.Delete(key)},
 		})
-		if closed := s.close(ctx); err == nil {
-			err = closed
-		}
+		err = cmp.Or(err, s.close(ctx))
 		if err == nil && !(held && res.Succeeded) {
 			return lock.ErrNotHeld
 		}

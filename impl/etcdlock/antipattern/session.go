@@ -1,6 +1,7 @@
 package antipattern
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,7 +22,7 @@ type base struct {
 	cfg   etcdlock.Config
 }
 
-// newBase takes over the settings of a correct lock, so that the two can be
+// newBase takes the settings of a correct lock, so that the two can be
 // exchanged.
 func newBase(store etcdlock.Store, cfg etcdlock.Config) (base, error) {
 	cfg, err := cfg.WithDefaults()
@@ -34,10 +35,10 @@ func newBase(store etcdlock.Store, cfg etcdlock.Config) (base, error) {
 // session is one etcd lease, for one grant.
 type session struct {
 	base
-	id    etcdlock.LeaseID
-	owner string
-	life  *lock.Grant
-	dog   *lock.Watchdog
+	id       etcdlock.LeaseID
+	owner    string
+	local    *lock.Grant
+	watchdog *lock.Watchdog
 }
 
 // open asks for a lease and renews it in the background.
@@ -46,43 +47,37 @@ func (b base) open(ctx context.Context, key string, opts []lock.Option) (*sessio
 	if key == "" || req.Owner != "" || req.Fixed {
 		return nil, fmt.Errorf("antipattern: acquire %q: %w: no key, or an option other than WithTTL", key, lock.ErrInvalid)
 	}
-	if req.TTL == 0 {
-		req.TTL = b.cfg.TTL
-	}
 	s := &session{base: b, id: b.cfg.NewLeaseID(), owner: b.cfg.NewOwner()}
 	sent := b.clk.Now()
 	var ttl time.Duration
 	err := b.ask(ctx, func(ctx context.Context) (err error) {
-		ttl, err = b.store.Grant(ctx, s.id, req.TTL)
+		ttl, err = b.store.Grant(ctx, s.id, cmp.Or(req.TTL, b.cfg.TTL))
 		return err
 	})
 	if err != nil {
-		return nil, refusal(key, err)
+		return nil, notAcquired(key, err)
 	}
-	s.life = lock.NewGrant(b.clk, lock.GrantInfo{Key: "session", Owner: s.owner, Deadline: sent.Add(ttl)})
-	s.dog = s.watchdog(s.life, sent, ttl)
+	s.local = lock.NewGrant(b.clk, lock.GrantInfo{Key: "session", Owner: s.owner, Deadline: sent.Add(ttl)})
+	s.watchdog = lock.StartWatchdog(s.clk, s.local, lock.Renewal{
+		From: sent, Every: ttl / 3, Timeout: s.cfg.RequestTimeout, Renew: s.keepAlive,
+	})
 	return s, nil
 }
 
-// watchdog renews the lease and prolongs grant with it.
-func (s *session) watchdog(grant *lock.Grant, sent time.Time, ttl time.Duration) *lock.Watchdog {
-	return lock.StartWatchdog(s.clk, grant, lock.Renewal{
-		From: sent, Every: ttl / 3, Timeout: s.cfg.RequestTimeout,
-		Renew: func(ctx context.Context) (time.Time, error) {
-			before := s.clk.Now()
-			ttl, err := s.store.KeepAlive(ctx, s.id)
-			if errors.Is(err, etcdlock.ErrLeaseNotFound) {
-				err = lock.ErrSessionExpired
-			}
-			return before.Add(ttl), err
-		},
-	})
+// keepAlive renews the lease and returns the new local deadline.
+func (s *session) keepAlive(ctx context.Context) (time.Time, error) {
+	sent := s.clk.Now()
+	ttl, err := s.store.KeepAlive(ctx, s.id)
+	if errors.Is(err, etcdlock.ErrLeaseNotFound) {
+		err = lock.ErrSessionExpired
+	}
+	return sent.Add(ttl), err
 }
 
 // close ends the renewal and revokes the lease, and its keys with it.
 func (s *session) close(ctx context.Context) error {
-	s.dog.Stop()
-	s.life.End(lock.ErrReleased)
+	s.watchdog.Stop()
+	s.local.End(lock.ErrReleased)
 	err := s.ask(context.WithoutCancel(ctx), func(ctx context.Context) error {
 		return s.store.Revoke(ctx, s.id)
 	})
@@ -97,14 +92,14 @@ func (s *session) giveUp(ctx context.Context, key string, reason error) error {
 	if err := s.close(ctx); err != nil {
 		reason = fmt.Errorf("%w; and the session could not be closed: %w", reason, err)
 	}
-	return refusal(key, reason)
+	return notAcquired(key, reason)
 }
 
-func refusal(key string, reason error) error {
+func notAcquired(key string, reason error) error {
 	return fmt.Errorf("antipattern: acquire %q: %w: %w", key, lock.ErrNotAcquired, reason)
 }
 
-// ask sends one request with a limit on its time.
+// ask sends one request with a timeout.
 func (b base) ask(ctx context.Context, request func(context.Context) error) error {
 	ctx, cancel := b.clk.WithTimeout(ctx, b.cfg.RequestTimeout)
 	defer cancel()

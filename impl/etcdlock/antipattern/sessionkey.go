@@ -40,63 +40,63 @@ func (l *SessionKey) TryAcquire(ctx context.Context, key string, opts ...lock.Op
 	return l.acquire(ctx, key, opts, false)
 }
 
-func (l *SessionKey) acquire(ctx context.Context, key string, opts []lock.Option, patient bool) (lock.Lease, error) {
+func (l *SessionKey) acquire(ctx context.Context, key string, opts []lock.Option, waits bool) (lock.Lease, error) {
 	s, err := l.shared.join(ctx, l.base, key, opts)
 	if err != nil {
 		return nil, err
 	}
-	p := &place{session: s, prefix: key + "/", key: fmt.Sprintf("%s/%x", key, s.id)}
-	if err = p.createOrAdopt(ctx); err == nil {
-		err = p.awaitTurn(ctx, patient)
+	e := &entry{session: s, prefix: key + "/", key: fmt.Sprintf("%s/%x", key, s.id)}
+	if err = e.createOrAdopt(ctx); err == nil {
+		err = e.awaitTurn(ctx, waits)
 	}
 	if err != nil {
-		return nil, refusal(key, errors.Join(err, l.leave(ctx, p)))
+		return nil, notAcquired(key, errors.Join(err, l.leave(ctx, e)))
 	}
-	grant := s.bound(key, p.revision)
-	return &lease{Grant: grant, life: s.life, release: func(ctx context.Context) error {
+	grant := s.sessionGrant(key, e.revision)
+	return &lease{Grant: grant, local: s.local, release: func(ctx context.Context) error {
 		if !grant.End(lock.ErrReleased) {
 			return lock.ErrNotHeld
 		}
-		return l.leave(ctx, p)
+		return l.leave(ctx, e)
 	}}, nil
 }
 
 // leave deletes the session's key, even if ctx has ended.
-func (l *SessionKey) leave(ctx context.Context, p *place) error {
+func (l *SessionKey) leave(ctx context.Context, e *entry) error {
 	ctx = context.WithoutCancel(ctx)
-	_, err := p.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Delete(p.key)}})
-	return errors.Join(err, l.shared.leave(ctx, p.session))
+	_, err := e.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Delete(e.key)}})
+	return errors.Join(err, l.shared.leave(ctx, e.session))
 }
 
-func (p *place) createOrAdopt(ctx context.Context) error {
-	res, err := p.txn(ctx, etcdlock.Txn{
-		If:   []etcdlock.Compare{{Key: p.key, CreateRevision: 0}},
-		Then: []etcdlock.Op{etcdlock.Put(p.key, p.owner, p.id)},
-		Else: []etcdlock.Op{etcdlock.Get(p.key)},
+func (e *entry) createOrAdopt(ctx context.Context) error {
+	res, err := e.txn(ctx, etcdlock.Txn{
+		If:   []etcdlock.Compare{{Key: e.key, CreateRevision: 0}},
+		Then: []etcdlock.Op{etcdlock.Put(e.key, e.owner, e.id)},
+		Else: []etcdlock.Op{etcdlock.Get(e.key)},
 	})
-	if p.revision = res.Revision; err == nil && !res.Succeeded {
-		p.revision = res.Read[0][0].CreateRevision // the mistake: this may be another goroutine's key
+	if e.revision = res.Revision; err == nil && !res.Succeeded {
+		e.revision = res.Read[0][0].CreateRevision // the mistake: this may be another goroutine's key
 	}
 	return err
 }
 
-// awaitTurn returns nil once the place's key is the oldest in the queue.
-func (p *place) awaitTurn(ctx context.Context, patient bool) error {
+// awaitTurn returns nil once the entry's key is the oldest in the queue.
+func (e *entry) awaitTurn(ctx context.Context, waits bool) error {
 	for {
-		res, err := p.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Newest(p.prefix, 2, p.revision)}})
+		res, err := e.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Newest(e.prefix, 2, e.revision)}})
 		if err != nil {
 			return err
 		}
 		keys := res.Read[0]
 		switch {
-		case len(keys) == 0 || keys[0].Key != p.key:
+		case len(keys) == 0 || keys[0].Key != e.key:
 			return lock.ErrSessionExpired
 		case len(keys) == 1:
-			return p.life.Err()
-		case !patient:
+			return e.local.Err()
+		case !waits:
 			return errBusy
 		}
-		if err := p.waitFree(ctx, keys[1].Key, p.revision); err != nil {
+		if err := e.waitForDelete(ctx, keys[1].Key, e.revision); err != nil {
 			return err
 		}
 	}

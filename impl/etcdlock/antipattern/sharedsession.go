@@ -31,11 +31,11 @@ func (sh *SharedSession) join(ctx context.Context, b base, key string, opts []lo
 	return s, nil
 }
 
-// use joins the current session if it lives. Otherwise fresh, which may be nil, replaces it.
+// use joins the current session if it is alive. Otherwise fresh, which may be nil, replaces it.
 func (sh *SharedSession) use(b base, fresh *session) *session {
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
-	if sh.current == nil || sh.current.life.Err() != nil {
+	if sh.current == nil || sh.current.local.Err() != nil {
 		sh.current, sh.users = fresh, 1
 		return fresh
 	}

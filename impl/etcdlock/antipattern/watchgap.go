@@ -6,26 +6,25 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 )
 
-// WatchGap is WRONG: refused, it opens a watch from now on and waits, without
-// looking again. If the key goes between the refusal and the watch, the event
-// that it waits for has already been, and it waits for ever for a lock that is
-// free. Instead: open the watch, then look again, then wait.
+// WatchGap is WRONG: after a refusal it sets a watch and waits without reading again. If
+// the key is deleted between the refusal and the watch, it waits for ever for a free lock.
+// Instead: set the watch, read again, then wait.
 //
 // It implements lock.Locker.
 type WatchGap struct{ *HerdWatch }
 
-// NewWatchGap makes one; the arguments are those of etcdlock.NewOnStore.
+// NewWatchGap takes the arguments of etcdlock.NewOnStore.
 func NewWatchGap(store etcdlock.Store, cfg etcdlock.Config) (*WatchGap, error) {
 	l, err := NewHerdWatch(store, cfg)
 	if err != nil {
 		return nil, err
 	}
-	l.wait = (*session).waitUnseen
+	l.wait = (*session).waitWithoutRead
 	return &WatchGap{l}, nil
 }
 
-// waitUnseen makes the mistake.
-func (s *session) waitUnseen(ctx context.Context, key string, _ int64) error {
+// waitWithoutRead makes the mistake.
+func (s *session) waitWithoutRead(ctx context.Context, key string, _ int64) error {
 	watch, err := s.store.Watch(ctx, key)
 	if err != nil {
 		return err

@@ -8,24 +8,22 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// WatchPast is WRONG in what it costs, not in what it grants: refused, it opens a
-// watch from the revision after the refusal. No event escapes that, so it need
-// not look again; but where the event has already been, etcd serves it from a
-// loop that runs every 100 ms. Instead: open the watch from now, then look again.
+// WatchPast is safe but WRONG in its cost: it watches from the revision after its refusal.
+// That misses no event and saves the second read, but etcd serves past events from a loop
+// that runs every 100 ms. Instead: watch from now, then read again.
 //
 // It implements lock.Locker.
 type WatchPast struct{ *HerdWatch }
 
-// PastStore is a store whose watches can begin in the past. The one that
-// etcdlock.NewStore makes is one.
+// PastStore is a store whose watches can begin in the past, like the one from etcdlock.NewStore.
 type PastStore interface {
 	etcdlock.Store
-	// WatchFrom is Watch for what has happened from a revision on.
+	// WatchFrom is like Watch but starts at a revision.
 	WatchFrom(ctx context.Context, key string, revision int64) (etcdlock.Watch, error)
 }
 
-// NewWatchPast makes one; the arguments are those of etcdlock.NewOnStore. A store
-// that is no [PastStore] is lock.ErrInvalid.
+// NewWatchPast takes the arguments of etcdlock.NewOnStore. A store
+// that is not a [PastStore] is lock.ErrInvalid.
 func NewWatchPast(store etcdlock.Store, cfg etcdlock.Config) (*WatchPast, error) {
 	past, ok := store.(PastStore)
 	if !ok {
@@ -36,13 +34,13 @@ func NewWatchPast(store etcdlock.Store, cfg etcdlock.Config) (*WatchPast, error)
 		return nil, err
 	}
 	l.wait = func(_ *session, ctx context.Context, key string, refused int64) error {
-		return outlastFrom(ctx, past, key, refused+1)
+		return waitFrom(ctx, past, key, refused+1)
 	}
 	return &WatchPast{l}, nil
 }
 
-// outlastFrom waits until the key has been deleted at revision or later.
-func outlastFrom(ctx context.Context, store PastStore, key string, revision int64) error {
+// waitFrom waits until the key has been deleted at revision or later.
+func waitFrom(ctx context.Context, store PastStore, key string, revision int64) error {
 	watch, err := store.WatchFrom(ctx, key, revision)
 	if err != nil {
 		return err
