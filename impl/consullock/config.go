@@ -9,8 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/consullock/internal/engine"
 )
 
-// What becomes of a key when the session that holds it ends other than by a
-// release, for Config.Behavior.
+// Values of Config.Behavior: what happens to a held key when its session is invalidated.
 const (
 	// BehaviorRelease leaves the key without a holder.
 	BehaviorRelease = api.SessionBehaviorRelease
@@ -21,7 +20,7 @@ const (
 // NoLockDelay asks for sessions without a lock-delay.
 const NoLockDelay = engine.NoLockDelay
 
-// Config says how a lock behaves. The zero value is ready for use.
+// Config sets up a lock. The zero value is ready for use.
 type Config struct {
 	// Clock is the source of time. Nil means the real one.
 	Clock clock.Clock
@@ -33,27 +32,25 @@ type Config struct {
 	// of its own.
 	TTL time.Duration
 
-	// MinTTL is the shortest TTL that the server takes, its session_ttl_min.
+	// MinTTL is the shortest TTL that the server accepts, its session_ttl_min.
 	// Zero means 10 s.
 	MinTTL time.Duration
 
-	// LockDelay is how long the server keeps a key from everybody after its
-	// session ended other than by a release. It gives a holder that has not
-	// noticed the time to notice. From 1 ms to 60 s; zero means 15 s, and
+	// LockDelay is how long the server refuses a key after its session was invalidated,
+	// which gives the holder time to notice. From 1 ms to 60 s; zero means 15 s, and
 	// NoLockDelay none.
 	LockDelay time.Duration
 
-	// Behavior is what becomes of the keys when the session ends. Empty means
+	// Behavior says what happens to the keys when the session ends. Empty means
 	// BehaviorRelease.
 	Behavior string
 
-	// DelayPoll is the time between two attempts on a key that lies in a
-	// lock-delay, the end of which Consul does not announce. Zero means 1 s.
+	// DelayPoll is the time between attempts on a key in its lock-delay, whose end Consul
+	// does not announce. Zero means 1 s.
 	DelayPoll time.Duration
 
-	// Wait bounds one blocking query, and with it the time until a waiter
-	// looks again should a notification be lost. At most 10 min. Zero means
-	// 1 min.
+	// Wait limits one blocking query, and so the delay after a lost notification. At most
+	// 10 min. Zero means 1 min.
 	Wait time.Duration
 
 	// RequestTimeout bounds every request; for a blocking query it comes on
@@ -61,11 +58,11 @@ type Config struct {
 	// shorter.
 	RequestTimeout time.Duration
 
-	// Name is the name of the sessions, for whoever lists them. Empty means
+	// Name is the name of the sessions, as Consul lists them. Empty means
 	// "consullock".
 	Name string
 
-	// NewOwner makes the identity of a grant. It must never return the same
+	// NewOwner returns the id of a grant. It must never return the same
 	// string twice, in any process. Nil means 26 characters with 128 random
 	// bits from crypto/rand.
 	NewOwner func() string

@@ -1,9 +1,5 @@
-// Package consullock is a lock on Consul: a session, and keys that it holds.
-//
-// What belongs here: [Mutex] and [Semaphore] on the official client of
-// github.com/hashicorp/consul/api. What does not: a Consul server (package
-// embedded/consul), and the mistakes that the lessons show (package
-// antipattern).
+// Package consullock implements a [Mutex] and a [Semaphore] with Consul's sessions and
+// keys, on the official client github.com/hashicorp/consul/api.
 //
 // # How it works
 //
@@ -19,8 +15,8 @@
 // the session that holds it: two goroutines would both get the lock. And a
 // release that arrives late, or is repeated because its answer was lost, would
 // free whatever the session holds by then. The conditions of the transactions
-// name the grant instead, and each grant writes a random owner as the value, by
-// which it finds out what became of a request without an answer.
+// name the grant instead. Each grant writes a random owner as the value, which
+// shows whether an unanswered request was applied.
 //
 // The waiters of one Locker queue for each key, and only the first watches it with
 // a blocking query. There is no order between Lockers. A Locker watches up to 32
@@ -31,7 +27,7 @@
 // # When a holder dies
 //
 // The server ends the session about two TTLs, and at least one, after its last renewal,
-// and then keeps its keys from everybody for the lock-delay, 15 s by default.
+// and then refuses its keys for the lock-delay, 15 s by default.
 // The holder itself counts its leases as lost one TTL after the last renewal
 // that succeeded was sent. A holder that is only paused comes back to a lease
 // that has ended, and if the pause was shorter than TTL and lock-delay together,
@@ -49,8 +45,8 @@
 //
 // # The token
 //
-// The token is the ModifyIndex of the key at the grant: the place of the grant
-// in the replicated log of the cluster, which only grows. LockIndex does not do:
+// The token is the ModifyIndex of the key at the grant, which is its position in
+// the Raft log and only grows. LockIndex is not enough:
 // it counts the acquisitions in one life of the key, and starts again when the
 // key is deleted (as a session with BehaviorDelete does) or written plainly. The
 // log goes back only when the cluster is built anew from an old snapshot, and
@@ -61,4 +57,14 @@
 // Besides the requests for the grants: every third of the TTL one renewal and one
 // read for each 64 keys, and one request in Config.Wait for each key with waiters.
 // Writes go through Raft, so a lock costs two commits by a majority.
+//
+// # Read in this order
+//
+// The code is in internal/engine:
+//
+//  1. adapter.go: the transactions that lock and unlock
+//  2. acquire.go, wait.go: try a key, wait until it is free, retry
+//  3. target.go: the keys of a mutex and of a semaphore
+//  4. lock.go, hold.go: unanswered requests, and the release
+//  5. session.go, renewal.go: the shared session and its watchdog
 package consullock

@@ -18,11 +18,9 @@ import (
 // The key of "consul lock NAME" is NAME/.lock.
 type Mutex struct{ engine *engine.Engine }
 
-// New makes a mutex. It sends nothing. A setting that cannot work is
-// lock.ErrInvalid.
+// New returns a mutex, without sending a request. An invalid setting is lock.ErrInvalid.
 //
-// The client must not limit its requests to less than Config.Wait, for waiters
-// send requests that take that long.
+// The client's own timeout, if any, must exceed Config.Wait, the length of a waiter's requests.
 func New(client *api.Client, cfg Config) (*Mutex, error) {
 	e, err := newEngine(client, cfg)
 	if err != nil {
@@ -39,8 +37,8 @@ func newEngine(client *api.Client, cfg Config) (*engine.Engine, error) {
 }
 
 // Acquire implements lock.Locker. Without contention it sends one request, the
-// first time another one for the session. When it has to wait, it looks at the
-// key with blocking queries and tries again when the key is free.
+// first time another one for the session. When it has to wait, it watches the
+// key with blocking queries and retries when the key is free.
 //
 // A key must be a clean path of 1 to 512 bytes of printable UTF-8. Any other key, a
 // key that holds other data and a TTL out of bounds are lock.ErrInvalid.
@@ -54,7 +52,7 @@ func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 }
 
 // TryAcquire implements lock.Locker. It sends one request and, when that does
-// not succeed, looks and perhaps tries once more. A lock-delay counts as
+// not succeed, reads the key and perhaps tries once more. A lock-delay counts as
 // lock.ErrHeld. An outage is an error at once.
 func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return m.engine.Acquire(ctx, key, engine.OneKey(key), false, opts)
@@ -75,8 +73,7 @@ func (m *Mutex) Free(ctx context.Context, key string, h lock.Holder) error {
 	return m.engine.Free(ctx, key, engine.OneKey(key), h)
 }
 
-// Close ends every attempt under way with lock.ErrClosed, gives back every
-// lease and destroys the session. What cannot be given back because the server
-// does not answer is free when its session has expired. Closing again does
-// nothing.
+// Close ends every attempt under way with lock.ErrClosed, releases every lease and destroys
+// the session. If the server does not answer, the keys stay until the session expires.
+// Closing again does nothing.
 func (m *Mutex) Close() error { return m.engine.Close() }

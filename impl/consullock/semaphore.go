@@ -9,22 +9,21 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// maxLimit keeps the answer to one look small.
+// maxLimit keeps the answer to one query small.
 const maxLimit = 10_000
 
 // Semaphore grants every key to a limited number of owners at a time. It
 // implements lock.Locker, and its leases implement lock.Renewer.
 //
-// Every permit is a key of its own, "key/0" to "key/limit-1", taken and freed
-// as that of a Mutex; so the permit of a dead holder comes back with its
-// session, without anybody tidying up. Tokens grow from grant to grant over all
-// permits, but that of a holder says nothing against its fellow holders.
+// Each permit is a key, "key/0" to "key/limit-1", taken and freed like that of a Mutex,
+// so a dead holder's permit returns when its session expires. Tokens grow across all
+// permits, but a larger token does not mean that another holder has lost its permit.
 type Semaphore struct {
 	engine *engine.Engine
 	limit  int
 }
 
-// NewSemaphore makes a semaphore with limit permits for every key, from 1 to
+// NewSemaphore returns a semaphore with limit permits for every key, from 1 to
 // 10,000. All its users must agree on the limit: one that finds a permit taken
 // under another limit gets lock.ErrInvalid. It sends nothing.
 func NewSemaphore(client *api.Client, limit int, cfg Config) (*Semaphore, error) {
@@ -38,8 +37,8 @@ func NewSemaphore(client *api.Client, limit int, cfg Config) (*Semaphore, error)
 	return &Semaphore{engine: e, limit: limit}, nil
 }
 
-// Acquire implements lock.Locker. It is that of a Mutex, except that it always
-// looks before it tries: two requests without contention.
+// Acquire implements lock.Locker. It works like [Mutex.Acquire], except that it always
+// reads before it tries: two requests without contention.
 func (s *Semaphore) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return s.engine.Acquire(ctx, key, s.slots(key), true, opts)
 }
@@ -66,5 +65,5 @@ func (s *Semaphore) slots(key string) engine.Slots {
 	return engine.Slots{Prefix: key + "/", Limit: s.limit}
 }
 
-// Close is that of a Mutex.
+// Close works like [Mutex.Close].
 func (s *Semaphore) Close() error { return s.engine.Close() }

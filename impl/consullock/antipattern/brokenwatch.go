@@ -17,9 +17,9 @@ import (
 // watchWait is Consul's default limit for a blocking query.
 const watchWait = 5 * time.Minute
 
-// BrokenWatch is WRONG: the holder watches its key, and takes a failed query for the
+// BrokenWatch is WRONG: the holder watches its key, and mistakes a failed query for the
 // loss of the lock. It stops working and sees nothing to release, while its session
-// is still renewed and keeps the key. Instead: after an error, ask again while the
+// is still renewed and keeps the key. Instead: after an error, retry while the
 // lease lasts, and always release.
 //
 // It implements lock.Locker.
@@ -31,8 +31,8 @@ type BrokenWatch struct {
 
 // NewBrokenWatch takes the arguments of consullock.New.
 func NewBrokenWatch(client *api.Client, cfg consullock.Config) (*BrokenWatch, error) {
-	b := rightBackend(client)
-	l, err := newLocker(b, cfg, rightTarget)
+	b := engine.API{Client: client}
+	l, err := newLocker(b, cfg, oneKey)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (b *BrokenWatch) watched(lease lock.Lease, err error) (lock.Lease, error) {
 
 type watchedLease struct {
 	*lifecycle.Lease
-	writtenOff atomic.Bool
+	gaveUp atomic.Bool
 }
 
 func (l *watchedLease) monitor(ctx context.Context, b engine.Backend) {
@@ -72,7 +72,7 @@ func (l *watchedLease) monitor(ctx context.Context, b engine.Backend) {
 			return
 		}
 		if err != nil || e.Session == "" || e.Owner != l.Owner() { // the mistake: an error says nothing about the key
-			l.writtenOff.Store(true)
+			l.gaveUp.Store(true)
 			l.End(lock.ErrLost)
 			return
 		}
@@ -82,7 +82,7 @@ func (l *watchedLease) monitor(ctx context.Context, b engine.Backend) {
 
 // Release implements lock.Lease.
 func (l *watchedLease) Release(ctx context.Context) error {
-	if l.writtenOff.Load() {
+	if l.gaveUp.Load() {
 		return lock.ErrNotHeld
 	}
 	return l.Lease.Release(ctx)

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/consullock/internal/engine"
 )
 
-// SessionOwner is WRONG: it takes the session for the owner of the lock, with
+// SessionOwner is WRONG: it treats the session as the owner of the lock, with
 // PUT ?acquire=session and PUT ?release=session, though all grants of the
 // process share the session. Consul grants a key again to the session that holds
 // it, so two goroutines get the lock at once; and whichever of them releases
@@ -23,9 +23,9 @@ import (
 // It implements lock.Locker.
 type SessionOwner struct{ locker }
 
-// NewSessionOwner makes one; the arguments are those of consullock.New.
+// NewSessionOwner takes the arguments of consullock.New.
 func NewSessionOwner(client *api.Client, cfg consullock.Config) (*SessionOwner, error) {
-	l, err := newLocker(sessionOwner{rightBackend(client)}, cfg, rightTarget)
+	l, err := newLocker(sessionOwner{engine.API{Client: client}}, cfg, oneKey)
 	if err != nil {
 		return nil, err
 	}
@@ -34,15 +34,15 @@ func NewSessionOwner(client *api.Client, cfg consullock.Config) (*SessionOwner, 
 
 type sessionOwner struct{ engine.API }
 
-func (b sessionOwner) Lock(ctx context.Context, p engine.Place, c engine.Claim) (uint64, engine.Verdict, error) {
-	ok, _, err := b.Client.KV().Acquire(pairOf(p, c), new(api.WriteOptions).WithContext(ctx))
+func (b sessionOwner) Lock(ctx context.Context, v engine.KeyVersion, c engine.Contender) (uint64, engine.Outcome, error) {
+	ok, _, err := b.Client.KV().Acquire(pairOf(v, c), new(api.WriteOptions).WithContext(ctx))
 	if err != nil && strings.Contains(err.Error(), "invalid session") {
 		return 0, engine.SessionGone, nil
 	}
 	if err != nil {
 		return 0, engine.Refused, engine.Classify(err)
 	}
-	e, err := b.Get(ctx, p.Key)
+	e, err := b.Get(ctx, v.Key)
 	switch {
 	case err != nil:
 		return 0, engine.Refused, err
@@ -54,14 +54,14 @@ func (b sessionOwner) Lock(ctx context.Context, p engine.Place, c engine.Claim) 
 	return 0, engine.Refused, nil
 }
 
-func (b sessionOwner) Unlock(ctx context.Context, p engine.Place, c engine.Claim) (bool, error) {
-	ok, _, err := b.Client.KV().Release(pairOf(p, c), new(api.WriteOptions).WithContext(ctx))
+func (b sessionOwner) Unlock(ctx context.Context, v engine.KeyVersion, c engine.Contender) (bool, error) {
+	ok, _, err := b.Client.KV().Release(pairOf(v, c), new(api.WriteOptions).WithContext(ctx))
 	return ok, engine.Classify(err)
 }
 
-// Read checks no key: a living session is all that this lock asks for.
+// Read checks no key: a live session is all that this lock asks for.
 func (sessionOwner) Read(context.Context, []string) ([]engine.Entry, error) { return nil, nil }
 
-func pairOf(p engine.Place, c engine.Claim) *api.KVPair {
-	return &api.KVPair{Key: p.Key, Session: c.Session, Value: []byte(c.Owner), Flags: c.Flags}
+func pairOf(v engine.KeyVersion, c engine.Contender) *api.KVPair {
+	return &api.KVPair{Key: v.Key, Session: c.Session, Value: []byte(c.Owner), Flags: c.Flags}
 }

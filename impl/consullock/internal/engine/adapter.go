@@ -50,16 +50,16 @@ func (a API) DestroySession(ctx context.Context, id string) error {
 }
 
 // Lock implements [Backend].
-func (a API) Lock(ctx context.Context, p Place, c Claim) (uint64, Verdict, error) {
-	results, failed, err := a.txn(ctx, asSeen(p), &api.KVTxnOp{
-		Verb: api.KVLock, Key: p.Key, Session: c.Session, Value: []byte(c.Owner), Flags: c.Flags,
+func (a API) Lock(ctx context.Context, v KeyVersion, c Contender) (uint64, Outcome, error) {
+	results, failed, err := a.txn(ctx, unchanged(v), &api.KVTxnOp{
+		Verb: api.KVLock, Key: v.Key, Session: c.Session, Value: []byte(c.Owner), Flags: c.Flags,
 	})
 	switch {
 	case err != nil:
 		return 0, Refused, err
 	case len(failed) > 0:
-		v, err := judge(failed)
-		return 0, v, err
+		outcome, err := rollbackReason(failed)
+		return 0, outcome, err
 	case len(results) == 0 || results[len(results)-1].KV == nil:
 		return 0, Refused, errors.New("the answer to the transaction lacks the key")
 	}
@@ -67,31 +67,31 @@ func (a API) Lock(ctx context.Context, p Place, c Claim) (uint64, Verdict, error
 }
 
 // Unlock implements [Backend].
-func (a API) Unlock(ctx context.Context, p Place, c Claim) (bool, error) {
-	ops := []*api.KVTxnOp{asSeen(p)}
+func (a API) Unlock(ctx context.Context, v KeyVersion, c Contender) (bool, error) {
+	ops := []*api.KVTxnOp{unchanged(v)}
 	if c.Session != "" { // a cluster that has lost its data hands out the same indexes again
-		ops = append(ops, &api.KVTxnOp{Verb: api.KVCheckSession, Key: p.Key, Session: c.Session})
+		ops = append(ops, &api.KVTxnOp{Verb: api.KVCheckSession, Key: v.Key, Session: c.Session})
 	}
-	_, failed, err := a.txn(ctx, append(ops, &api.KVTxnOp{Verb: api.KVDelete, Key: p.Key})...)
+	_, failed, err := a.txn(ctx, append(ops, &api.KVTxnOp{Verb: api.KVDelete, Key: v.Key})...)
 	if i := slices.IndexFunc(failed, denied); i >= 0 {
 		return false, fmt.Errorf("%w: %s", ErrRejected, failed[i].What)
 	}
 	return err == nil && len(failed) == 0, err
 }
 
-// denied reports whether an operation failed for lack of a right.
+// denied reports whether an ACL has refused an operation.
 func denied(f *api.TxnError) bool { return strings.Contains(f.What, "ermission denied") }
 
-// asSeen is the condition that p still is what it was.
-func asSeen(p Place) *api.KVTxnOp {
-	if p.Index == 0 {
-		return &api.KVTxnOp{Verb: api.KVCheckNotExists, Key: p.Key}
+// unchanged returns the condition that the key still has version v.
+func unchanged(v KeyVersion) *api.KVTxnOp {
+	if v.Index == 0 {
+		return &api.KVTxnOp{Verb: api.KVCheckNotExists, Key: v.Key}
 	}
-	return &api.KVTxnOp{Verb: api.KVCheckIndex, Key: p.Key, Index: p.Index}
+	return &api.KVTxnOp{Verb: api.KVCheckIndex, Key: v.Key, Index: v.Index}
 }
 
-// judge tells why a lock transaction was rolled back. Consul says it in words.
-func judge(failed api.TxnErrors) (Verdict, error) {
+// rollbackReason returns why a lock transaction was rolled back, which Consul reports only as text.
+func rollbackReason(failed api.TxnErrors) (Outcome, error) {
 	condition := false
 	for _, f := range failed {
 		switch {
@@ -111,7 +111,7 @@ func judge(failed api.TxnErrors) (Verdict, error) {
 }
 
 // txn runs a transaction. It does not use the client's own, which hides the
-// status of a failure: whether the server said no or did not get to it.
+// status of a failure: whether the server refused it or failed.
 func (a API) txn(ctx context.Context, ops ...*api.KVTxnOp) (api.TxnResults, api.TxnErrors, error) {
 	body := make(api.TxnOps, len(ops))
 	for i, op := range ops {
@@ -147,7 +147,7 @@ func (a API) Read(ctx context.Context, keys []string) ([]Entry, error) {
 	}
 	entries := make([]Entry, len(keys))
 	for i, key := range keys {
-		// Old servers refuse the verb, and ACLs drop results without a word. A plain
+		// Old servers refuse the verb, and ACLs drop results silently. A plain
 		// read works on the former and reports the latter.
 		if ok && len(answer.Results) == len(keys) {
 			entries[i] = entryOf(key, answer.Results[i].KV)

@@ -9,12 +9,12 @@ import (
 
 // The reasons are those of Consul 1.21, agent/consul/txn_endpoint.go and
 // agent/consul/state.
-func TestJudgeTellsWhyATransactionWasRolledBack(t *testing.T) {
+func TestRollbackReason(t *testing.T) {
 	condition := &api.TxnError{OpIndex: 0, What: `key "k" exists`}
 	for _, tc := range []struct {
 		name   string
 		failed api.TxnErrors
-		want   Verdict
+		want   Outcome
 		err    error
 	}{
 		{"condition", api.TxnErrors{condition}, Refused, nil},
@@ -25,7 +25,7 @@ func TestJudgeTellsWhyATransactionWasRolledBack(t *testing.T) {
 		{"denied", api.TxnErrors{{OpIndex: 0, What: "Permission denied"}}, Refused, ErrRejected},
 		{"something else", api.TxnErrors{{OpIndex: 1, What: "out of luck"}}, Refused, ErrRejected},
 	} {
-		got, err := judge(tc.failed)
+		got, err := rollbackReason(tc.failed)
 		if got != tc.want || !errors.Is(err, tc.err) {
 			t.Errorf("%s: %v, %v, want %v, %v", tc.name, got, err, tc.want, tc.err)
 		}

@@ -8,10 +8,9 @@ import (
 // maxRead is the number of operations that every Consul allows in a transaction.
 const maxRead = 64
 
-// Backend is what a lock needs of Consul. Its methods block only in a request.
-// An error that is [ErrRejected] was answered by the server and changed nothing;
-// one that is [ErrNotSent] never left; after any other one it is unknown whether
-// the server carried the request out.
+// Backend is the part of Consul that a lock uses. Its methods block only in a request.
+// After [ErrRejected] or [ErrNotSent] nothing has changed. After any other error the
+// request may have been applied.
 type Backend interface {
 	// CreateSession creates a session without health checks.
 	CreateSession(ctx context.Context, spec SessionSpec) (id string, err error)
@@ -24,13 +23,13 @@ type Backend interface {
 	// starts the lock-delay. An unknown session is no error.
 	DestroySession(ctx context.Context, id string) error
 
-	// Lock takes p for c in one transaction, provided that p still is as it was
-	// seen. It returns the index of the grant.
-	Lock(ctx context.Context, p Place, c Claim) (index uint64, v Verdict, err error)
+	// Lock takes the key for c in one transaction, if it still has version v. It returns the
+	// index of the grant.
+	Lock(ctx context.Context, v KeyVersion, c Contender) (index uint64, o Outcome, err error)
 
-	// Unlock deletes the key of a grant for c, provided that the key still has
-	// the given index and, if c names one, that session. It reports whether it did.
-	Unlock(ctx context.Context, p Place, c Claim) (bool, error)
+	// Unlock deletes the key if it still has version v and, unless that is empty, c's
+	// session. It reports whether it did.
+	Unlock(ctx context.Context, v KeyVersion, c Contender) (bool, error)
 
 	// Get returns the key as the current leader has it. It never waits.
 	Get(ctx context.Context, key string) (Entry, error)
@@ -44,8 +43,8 @@ type Backend interface {
 	// Agent returns the settings of the agent that the client talks to.
 	Agent(ctx context.Context) (Agent, error)
 
-	// WatchKey returns the key once its index exceeds since, which 0 always
-	// does, or when wait has passed, with the index to go on from.
+	// WatchKey returns the key and the answer's index, once that exceeds since or wait has
+	// passed. If since is 0 it does not block.
 	WatchKey(ctx context.Context, key string, since uint64, wait time.Duration) (Entry, uint64, error)
 
 	// WatchTree is WatchKey for all keys that start with prefix.
@@ -70,30 +69,29 @@ type Entry struct {
 	Plain   bool // the latest write was no lock operation, so LockIndex is 0
 }
 
-// Place is a key in the state in which it was seen: absent where the index is 0.
-type Place struct {
+// KeyVersion is a key at one ModifyIndex. Index 0 means that the key does not exist.
+type KeyVersion struct {
 	Key   string
 	Index uint64
 }
 
-// Claim is who wants a place. The session identifies a process and the owner
-// one grant within it.
-type Claim struct {
+// Contender identifies an attempt: Session the process, and Owner one grant within it.
+type Contender struct {
 	Session string
 	Owner   string
 	Flags   uint64 // marks the key as part of a lock of this kind
 }
 
-// holds reports whether e belongs to the grant for which c was made.
-func (c Claim) holds(e Entry) bool { return e.Session == c.Session && e.Owner == c.Owner }
+// holds reports whether e is locked for c.
+func (c Contender) holds(e Entry) bool { return e.Session == c.Session && e.Owner == c.Owner }
 
-// Verdict is the answer to an attempt to take a place.
-type Verdict int
+// Outcome is the answer to [Backend.Lock].
+type Outcome int
 
-// The verdicts.
+// The outcomes.
 const (
-	Refused     Verdict = iota // the place is not free as it was seen
-	Granted                    // the claim holds the place
+	Refused     Outcome = iota // the key has changed
+	Granted                    // the contender holds the key
 	Delayed                    // a lock-delay keeps everybody out
-	SessionGone                // the session of the claim does not exist
+	SessionGone                // the contender's session does not exist
 )

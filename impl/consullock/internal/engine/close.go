@@ -31,11 +31,11 @@ func (en *Engine) Close() error {
 	for _, s := range en.sessions() {
 		s.grant.End(lock.ErrReleased)
 	}
-	en.bury(context.Background())
+	en.destroyEnded(context.Background())
 	return errors.Join(errs...)
 }
 
-// startRelease ends l with lock.ErrReleased, where the Keeper would call it lost. The
+// startRelease ends l with lock.ErrReleased, before the Keeper can end it as lost. The
 // returned function waits for the server's answer.
 func (en *Engine) startRelease(l *lifecycle.Lease) func() error {
 	ctx, done := context.Background(), en.clk.NewEvent()
@@ -46,7 +46,7 @@ func (en *Engine) startRelease(l *lifecycle.Lease) func() error {
 	})
 	_ = l.Ended().Wait(ctx, clock.NoLimit) // Release ends it before it sends anything
 	return func() error {
-		_ = done.Wait(ctx, clock.NoLimit) // every request has a limit
+		_ = done.Wait(ctx, clock.NoLimit) // every request has a timeout
 		return err
 	}
 }

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"crypto/rand"
 	"fmt"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -33,8 +35,7 @@ const (
 	maxKey = 512
 )
 
-// Config has the fields of consullock.Config, which is converted to it and has
-// the documentation.
+// Config is consullock.Config, which documents the fields.
 type Config struct {
 	Clock          clock.Clock
 	TTL            time.Duration
@@ -48,17 +49,17 @@ type Config struct {
 	NewOwner       func() string
 }
 
-// withDefaults fills in what is zero and refuses what cannot work.
+// withDefaults fills in the zero fields and checks the rest.
 func (c Config) withDefaults() (Config, error) {
 	c.Clock = clock.Or(c.Clock)
-	c.TTL = orDefault(c.TTL, defaultTTL)
-	c.MinTTL = orDefault(c.MinTTL, defaultMinTTL)
-	c.LockDelay = orDefault(c.LockDelay, defaultLockDelay)
-	c.Behavior = orDefault(c.Behavior, api.SessionBehaviorRelease)
-	c.DelayPoll = orDefault(c.DelayPoll, defaultDelayPoll)
-	c.Wait = orDefault(c.Wait, defaultWait)
-	c.RequestTimeout = orDefault(c.RequestTimeout, defaultRequestTimeout)
-	c.Name = orDefault(c.Name, defaultName)
+	c.TTL = cmp.Or(c.TTL, defaultTTL)
+	c.MinTTL = cmp.Or(c.MinTTL, defaultMinTTL)
+	c.LockDelay = cmp.Or(c.LockDelay, defaultLockDelay)
+	c.Behavior = cmp.Or(c.Behavior, api.SessionBehaviorRelease)
+	c.DelayPoll = cmp.Or(c.DelayPoll, defaultDelayPoll)
+	c.Wait = cmp.Or(c.Wait, defaultWait)
+	c.RequestTimeout = cmp.Or(c.RequestTimeout, defaultRequestTimeout)
+	c.Name = cmp.Or(c.Name, defaultName)
 	if c.NewOwner == nil {
 		c.NewOwner = rand.Text
 	}
@@ -86,19 +87,17 @@ func (c Config) checkTTL(ttl time.Duration) error {
 	return nil
 }
 
-// requestTimeout bounds one request on behalf of a session with the given TTL.
-// Never more than a third of it, so that a lost request leaves time for another.
+// requestTimeout returns the timeout for one request of a session with the given TTL. It is
+// at most a third of the TTL, so that a lost request leaves time for a retry.
 func (c Config) requestTimeout(ttl time.Duration) time.Duration {
 	return min(c.RequestTimeout, ttl/3)
 }
 
 // checkKey refuses the keys that Consul rejects or that change on the way to it.
 func checkKey(key string) error {
-	switch {
-	case key == "":
-		return Invalid("the key is empty")
-	case len(key) > maxKey:
-		return Invalid("the key has %d bytes, at most %d are allowed", len(key), maxKey)
+	switch err := lifecycle.CheckKey(key, maxKey); {
+	case err != nil:
+		return fmt.Errorf("consullock: %w", err)
 	case strings.TrimSpace(key) != key:
 		return Invalid("key %q starts or ends with a space", key)
 	case !utf8.ValidString(key): // JSON would turn different keys into one
@@ -114,15 +113,7 @@ func checkKey(key string) error {
 	return nil
 }
 
-// Invalid makes a lock.ErrInvalid.
+// Invalid returns a lock.ErrInvalid with a message.
 func Invalid(format string, args ...any) error {
 	return fmt.Errorf("consullock: %w: %w", lock.ErrInvalid, fmt.Errorf(format, args...))
-}
-
-func orDefault[T comparable](v, otherwise T) T {
-	var zero T
-	if v == zero {
-		return otherwise
-	}
-	return v
 }

@@ -1,3 +1,5 @@
+// Package engine implements the locks of package consullock: sessions, attempts, waiting and
+// leases. A [Target] says which keys a lock takes, and a [Backend] sends the requests.
 package engine
 
 import (
@@ -20,31 +22,30 @@ type Engine struct {
 	reached atomic.Bool // the server has answered, so its address is right
 	closed  atomic.Bool
 
-	mu      sync.Mutex
-	shared  *session // carries every grant without a TTL of its own
-	opening *opening // of the next shared session
-	live    []*session
-	dead    []*session       // ended here, but perhaps not on the server
-	lines   map[string]*line // the Acquire calls under way, by key
+	shared lifecycle.SharedSession[session] // for every grant without its own TTL; locked before mu
+
+	mu     sync.Mutex
+	live   []*session
+	dead   []*session        // ended here, but perhaps not on the server
+	queues map[string]*queue // the Acquire calls under way, by key
 }
 
-// New makes an engine. It sends nothing. A setting that cannot work is
-// lock.ErrInvalid.
+// New returns an engine, without sending a request. An invalid setting is lock.ErrInvalid.
 func New(b Backend, cfg Config) (*Engine, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {
 		return nil, err
 	}
 	en := &Engine{
-		clk: cfg.Clock, cfg: cfg, backend: newRationed(b, cfg.Clock),
-		keeper: lifecycle.NewKeeper("consullock", cfg.Clock), lines: map[string]*line{},
+		clk: cfg.Clock, cfg: cfg, backend: newThrottled(b, cfg.Clock),
+		keeper: lifecycle.NewKeeper("consullock", cfg.Clock), queues: map[string]*queue{},
 	}
 	en.keeper.SetCheck(en.checkServer)
 	return en, nil
 }
 
-// limited returns the context for one request on behalf of a session with the given TTL.
-func (en *Engine) limited(ctx context.Context, ttl time.Duration) (context.Context, context.CancelFunc) {
+// withTimeout returns the context for one request of a session with the given TTL.
+func (en *Engine) withTimeout(ctx context.Context, ttl time.Duration) (context.Context, context.CancelFunc) {
 	return en.clk.WithTimeout(ctx, en.cfg.requestTimeout(ttl))
 }
 

@@ -39,19 +39,23 @@ func TestEngineForgetsWhatHasEnded(t *testing.T) {
 	if err := acquire().Release(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if len(en.shared.holds) != 0 || len(en.lines) != 0 {
-		t.Errorf("%d leases and %d calls are kept after the release", len(en.shared.holds), len(en.lines))
+	shared := func() *session {
+		s, _, _ := en.shared.Get(en.clk, func(*session) bool { return true })
+		return s
+	}
+	if len(shared().holds) != 0 || len(en.queues) != 0 {
+		t.Errorf("%d leases and %d calls are kept after the release", len(shared().holds), len(en.queues))
 	}
 
 	lost := acquire()
-	if err := store.DestroySession(en.shared.id); err != nil {
+	if err := store.DestroySession(shared().id); err != nil {
 		t.Fatal(err)
 	}
 	if err := lost.(lock.Renewer).Renew(ctx); !errors.Is(err, lock.ErrNotHeld) {
 		t.Fatalf("renew: %v, want ErrNotHeld", err)
 	}
-	if len(en.live) != 0 || en.shared != nil {
-		t.Errorf("%d sessions and the shared one %v are kept after the loss", len(en.live), en.shared)
+	if len(en.live) != 0 || shared() != nil {
+		t.Errorf("%d sessions and the shared one %v are kept after the loss", len(en.live), shared())
 	}
 	if err := en.Close(); err != nil {
 		t.Error(err)

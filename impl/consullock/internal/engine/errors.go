@@ -16,7 +16,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// The errors after which the outcome of a request is known: nothing happened.
+// After these errors a request has changed nothing.
 var (
 	ErrRejected = errors.New("rejected by the server")
 	ErrNotSent  = errors.New("not sent")
@@ -32,7 +32,7 @@ const statusClientGone = 499
 //
 // Consul gives a status from 400 to 499 only before it writes (handleErr in its
 // agent/http.go). Every other failure has status 500 or 503, whether it comes before
-// or after the write and whether it can pass or not, so the permanent ones are known
+// or after the write and whether it is temporary or not, so the permanent ones are known
 // by their text.
 func Classify(err error) error {
 	status, _ := errors.AsType[api.StatusError](err)
@@ -63,12 +63,12 @@ func handshakeFailed(err error) bool {
 	return untrusted || ok && op.Op == "remote error" || errors.Is(err, http.ErrSchemeMismatch)
 }
 
-// isOpen reports whether err leaves open whether its request was carried out.
-func isOpen(err error) bool {
+// isAmbiguous reports whether a request may have been applied despite err.
+func isAmbiguous(err error) bool {
 	return err != nil && !isAny(err, ErrRejected, ErrNotSent, errBusy, errTLS)
 }
 
-// isFinal reports whether trying again after err is no use.
+// isFinal reports whether no retry can help after err.
 func isFinal(err error) bool {
 	return isAny(err, ErrRejected, errTLS, lock.ErrInvalid, lock.ErrClosed, lock.ErrSessionExpired)
 }
@@ -79,10 +79,10 @@ func isAny(err error, kinds ...error) bool {
 
 // unknown adds lock.ErrUnknownOutcome to err. Nil stays nil.
 func unknown(err error) error {
-	if err == nil || errors.Is(err, lock.ErrUnknownOutcome) {
-		return err
+	if err == nil {
+		return nil
 	}
-	return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
+	return lifecycle.Also(lock.ErrUnknownOutcome, err)
 }
 
 // both joins two errors in one line. Either may be nil.

@@ -13,28 +13,28 @@ import (
 // hold is one use of a session for one key, from the request to the release. It
 // implements lifecycle.Hold.
 type hold struct {
-	en      *Engine
-	session *session
-	claim   Claim
-	place   Place            // the key as it was seen, then as it was granted
-	lease   *lifecycle.Lease // nil before the grant; written under Engine.mu
+	en        *Engine
+	session   *session
+	contender Contender
+	version   KeyVersion       // as it was read, then as it was granted
+	lease     *lifecycle.Lease // nil before the grant; written under Engine.mu
 }
 
 // newHold takes over one use of s.
-func (en *Engine) newHold(s *session, p Place, cl Claim) *hold {
-	h := &hold{en: en, session: s, claim: cl, place: p}
+func (en *Engine) newHold(s *session, v KeyVersion, c Contender) *hold {
+	h := &hold{en: en, session: s, contender: c, version: v}
 	en.mu.Lock()
 	defer en.mu.Unlock()
 	s.holds = append(s.holds, h)
 	return h
 }
 
-// remember adds the key to those that renewals check.
-func (h *hold) remember() {
+// trackKey adds the key to those that renewals check.
+func (h *hold) trackKey() {
 	h.en.mu.Lock()
 	defer h.en.mu.Unlock()
 	s := h.session
-	s.keys[h.place.Key] = h.claim.Flags
+	s.keys[h.version.Key] = h.contender.Flags
 	s.retired = s.retired || len(s.keys) >= maxKeys
 }
 
@@ -75,35 +75,35 @@ func (h *hold) Deadline() time.Time { return h.session.grant.Deadline() }
 func (h *hold) Release(ctx context.Context, lost bool) error {
 	defer h.leave(ctx)
 	if lost {
-		h.en.bury(ctx)
-		return h.ended()
+		h.en.destroyEnded(ctx)
+		return h.notHeld()
 	}
-	if h.en.endsWith(h.session, 1) {
-		// Whatever becomes of the request, nothing may keep the session alive.
-		h.session.dog.Stop()
+	if h.en.retiredWith(h.session, 1) {
+		// Even if the release fails, the session must expire.
+		h.session.watchdog.Stop()
 	}
-	return h.giveBack(ctx)
+	return h.free(ctx)
 }
 
 // Renew implements lifecycle.Hold. It renews the session, and with it all its
 // leases, and checks that the key still belongs to this one.
 func (h *hold) Renew(ctx context.Context) (time.Time, error) {
 	if h.lease.Err() != nil {
-		return time.Time{}, h.ended()
+		return time.Time{}, h.notHeld()
 	}
-	ctx, cancel := h.en.limited(ctx, h.session.ttl)
+	ctx, cancel := h.en.withTimeout(ctx, h.session.ttl)
 	defer cancel()
 	if err := h.en.renew(ctx, h.session); err != nil {
 		return time.Time{}, err
 	}
 	e, err := h.read(ctx)
-	if err != nil || h.claim.holds(e) {
+	if err != nil || h.contender.holds(e) {
 		return time.Time{}, err
 	}
 	if h.lease.End(errKeyGone) {
 		h.leave(ctx)
 	}
-	return time.Time{}, h.ended()
+	return time.Time{}, h.notHeld()
 }
 
-func (h *hold) ended() error { return fmt.Errorf("%w: %w", lock.ErrNotHeld, h.lease.Err()) }
+func (h *hold) notHeld() error { return fmt.Errorf("%w: %w", lock.ErrNotHeld, h.lease.Err()) }

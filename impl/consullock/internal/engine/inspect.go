@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Inspect implements lock.Inspector for the lock named key, which is at t.
+// Inspect implements lock.Inspector for the lock named key.
 func (en *Engine) Inspect(ctx context.Context, key string, t Target) (lock.State, error) {
 	entries, err := en.held(ctx, key, t)
 	var state lock.State
@@ -21,7 +21,7 @@ func (en *Engine) Inspect(ctx context.Context, key string, t Target) (lock.State
 	return state, en.keeper.Describe("inspect", key, err)
 }
 
-// Free implements lock.Inspector. It deletes the holder's key and spares its session,
+// Free implements lock.Inspector. It deletes the holder's key and keeps its session,
 // which may carry other locks.
 func (en *Engine) Free(ctx context.Context, key string, t Target, h lock.Holder) error {
 	entries, err := en.held(ctx, key, t)
@@ -32,11 +32,11 @@ func (en *Engine) Free(ctx context.Context, key string, t Target, h lock.Holder)
 }
 
 func (en *Engine) remove(ctx context.Context, e Entry) error {
-	ctx, cancel := en.limited(ctx, en.cfg.TTL)
+	ctx, cancel := en.withTimeout(ctx, en.cfg.TTL)
 	defer cancel()
-	freed, err := en.backend.Unlock(ctx, Place{e.Key, e.Index}, Claim{})
+	freed, err := en.backend.Unlock(ctx, KeyVersion{e.Key, e.Index}, Contender{})
 	switch {
-	case isOpen(err):
+	case isAmbiguous(err):
 		return unknown(err)
 	case err == nil && !freed:
 		return lock.ErrNotHeld
@@ -49,7 +49,7 @@ func (en *Engine) held(ctx context.Context, key string, t Target) ([]Entry, erro
 	if err := checkKey(key); err != nil {
 		return nil, err
 	}
-	ctx, cancel := en.limited(ctx, en.cfg.TTL)
+	ctx, cancel := en.withTimeout(ctx, en.cfg.TTL)
 	defer cancel()
 	entries, err := t.Entries(ctx, en.backend)
 	if err != nil {

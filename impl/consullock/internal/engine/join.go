@@ -8,12 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// opening is the creation of the shared session, for which several calls may wait.
-type opening struct {
-	done clock.Event
-	err  error // read only once done is set
-}
-
 // join returns the session for one more grant; the caller must leave it. A grant
 // with a TTL of its own gets a session of its own, since the TTL is the session's.
 func (en *Engine) join(ctx context.Context, req lock.Request) (*session, error) {
@@ -26,18 +20,18 @@ func (en *Engine) join(ctx context.Context, req lock.Request) (*session, error) 
 		case req.TTL != 0:
 			return en.openOwn(ctx, req)
 		}
-		s, o, first := en.sharedOrOpening()
+		s, opening, first := en.shared.Get(en.clk, en.use)
 		if s != nil {
 			return s, nil
 		}
 		if first {
-			en.finish(ctx, func(ctx context.Context) { en.openShared(ctx, o) })
+			en.finish(ctx, en.openShared)
 		}
-		if err := o.done.Wait(ctx, clock.NoLimit); err != nil {
+		if err := opening.Done.Wait(ctx, clock.NoLimit); err != nil {
 			return nil, err
 		}
-		if o.err != nil {
-			return nil, o.err
+		if opening.Err != nil {
+			return nil, opening.Err
 		}
 	}
 }
@@ -50,30 +44,22 @@ func (en *Engine) finish(ctx context.Context, work func(context.Context)) {
 	})
 }
 
-// sharedOrOpening joins the shared session, or returns its opening and whether the
-// caller has to carry that out.
-func (en *Engine) sharedOrOpening() (*session, *opening, bool) {
+// use counts one more user of s, and reports false if s takes none.
+func (en *Engine) use(s *session) bool {
 	en.mu.Lock()
 	defer en.mu.Unlock()
-	if s := en.shared; s != nil && !s.retired && s.alive(en.clk.Now()) {
-		s.users++
-		return s, nil, false
+	if s.retired || !s.alive(en.clk.Now()) {
+		return false
 	}
-	if en.opening != nil {
-		return nil, en.opening, false
-	}
-	en.opening = &opening{done: en.clk.NewEvent()}
-	return nil, en.opening, true
+	s.users++
+	return true
 }
 
-func (en *Engine) openShared(ctx context.Context, o *opening) {
+func (en *Engine) openShared(ctx context.Context) {
 	s, err := en.open(ctx, lock.Request{})
-	en.mu.Lock()
-	en.shared, en.opening, o.err = s, nil, err
-	en.mu.Unlock()
-	o.done.Set()
+	en.shared.Opened(s, err)
 	if err == nil {
-		en.bury(ctx)
+		en.destroyEnded(ctx)
 	}
 }
 
@@ -97,7 +83,7 @@ func (en *Engine) openOwn(ctx context.Context, req lock.Request) (*session, erro
 }
 
 // retire keeps a session from getting more grants, so that it ends with its last
-// user. A request that arrives after that takes nothing. The caller uses s.
+// user. A request that arrives after that takes nothing. The caller must be a user of s.
 func (en *Engine) retire(s *session) {
 	en.mu.Lock()
 	defer en.mu.Unlock()
@@ -113,14 +99,14 @@ func (en *Engine) leave(ctx context.Context, s *session) {
 }
 
 func (en *Engine) endIfUnused(ctx context.Context, s *session) {
-	if en.endsWith(s, 0) {
+	if en.retiredWith(s, 0) {
 		s.grant.End(lock.ErrReleased)
-		en.finish(ctx, en.bury)
+		en.finish(ctx, en.destroyEnded)
 	}
 }
 
-// endsWith reports whether s is retired and has exactly that many users left.
-func (en *Engine) endsWith(s *session, users int) bool {
+// retiredWith reports whether s is retired and has exactly that many users left.
+func (en *Engine) retiredWith(s *session, users int) bool {
 	en.mu.Lock()
 	defer en.mu.Unlock()
 	return s.retired && s.users == users

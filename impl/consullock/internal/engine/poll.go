@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// Waiters that find no room for a blocking query poll at these intervals. One query
+// When all blocking queries are in use, further waiters poll at these intervals. One query
 // for a common prefix would need wider rights, and would fetch unrelated data.
 const (
 	keyPoll  = 250 * time.Millisecond
@@ -18,46 +18,46 @@ const (
 type poll struct {
 	keys    []string
 	done    clock.Event
-	entries []Entry // read only once done is set; empty after a failure
+	entries []Entry // valid once done is set; empty after a failure
 }
 
-func (r *rationed) WatchKey(ctx context.Context, key string, since uint64, wait time.Duration) (e Entry, index uint64, err error) {
+func (r *throttled) WatchKey(ctx context.Context, key string, since uint64, wait time.Duration) (Entry, uint64, error) {
 	if since > 0 {
-		if r.watches.tryEnter() {
-			defer r.watches.exit()
+		if r.watches.tryAcquire() {
+			defer r.watches.release()
 			return r.Backend.WatchKey(ctx, key, since, wait)
 		}
 		if e, ok := r.pollKey(ctx, key); ok && e.Session != "" {
 			return e, since, nil
 		}
 	}
-	err = through(ctx, &r.attempts, func() error {
-		e, index, err = r.Backend.WatchKey(ctx, key, 0, wait)
-		return err
-	})
-	return e, index, err
+	if err := r.attempts.admit(ctx); err != nil {
+		return Entry{}, 0, err
+	}
+	defer r.attempts.release()
+	return r.Backend.WatchKey(ctx, key, 0, wait)
 }
 
-func (r *rationed) WatchTree(ctx context.Context, prefix string, since uint64, wait time.Duration) (entries []Entry, index uint64, err error) {
+func (r *throttled) WatchTree(ctx context.Context, prefix string, since uint64, wait time.Duration) ([]Entry, uint64, error) {
 	if since > 0 {
-		if r.watches.tryEnter() {
-			defer r.watches.exit()
+		if r.watches.tryAcquire() {
+			defer r.watches.release()
 			return r.Backend.WatchTree(ctx, prefix, since, wait)
 		}
 		if err := r.clk.Sleep(ctx, min(wait, treePoll)); err != nil {
 			return nil, 0, err
 		}
 	}
-	err = through(ctx, &r.attempts, func() error {
-		entries, index, err = r.Backend.WatchTree(ctx, prefix, 0, wait)
-		return err
-	})
-	return entries, index, err
+	if err := r.attempts.admit(ctx); err != nil {
+		return nil, 0, err
+	}
+	defer r.attempts.release()
+	return r.Backend.WatchTree(ctx, prefix, 0, wait)
 }
 
 // pollKey reads key with the next poll. It reports false if that failed or was
 // given up; each waiter then reads its own key and gets its own error.
-func (r *rationed) pollKey(ctx context.Context, key string) (Entry, bool) {
+func (r *throttled) pollKey(ctx context.Context, key string) (Entry, bool) {
 	p, i := r.joinPoll(key)
 	if i == 0 {
 		r.send(ctx, p)
@@ -69,7 +69,7 @@ func (r *rationed) pollKey(ctx context.Context, key string) (Entry, bool) {
 }
 
 // joinPoll adds key to the next poll and returns its position there.
-func (r *rationed) joinPoll(key string) (*poll, int) {
+func (r *throttled) joinPoll(key string) (*poll, int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.next == nil || len(r.next.keys) == maxRead {
@@ -79,7 +79,7 @@ func (r *rationed) joinPoll(key string) (*poll, int) {
 	return r.next, len(r.next.keys) - 1
 }
 
-func (r *rationed) send(ctx context.Context, p *poll) {
+func (r *throttled) send(ctx context.Context, p *poll) {
 	defer p.done.Set()
 	err := r.clk.Sleep(ctx, keyPoll)
 	r.mu.Lock()
@@ -87,8 +87,8 @@ func (r *rationed) send(ctx context.Context, p *poll) {
 		r.next = nil
 	}
 	r.mu.Unlock()
-	if err == nil && r.attempts.enter(ctx) == nil {
-		defer r.attempts.exit()
+	if err == nil && r.attempts.acquire(ctx) == nil {
+		defer r.attempts.release()
 		p.entries, _ = r.Backend.Read(ctx, p.keys) // see pollKey
 	}
 }

@@ -18,19 +18,19 @@ const maxKeys = 4 * maxRead
 // errKeyGone ends a lease whose session lives on.
 var errKeyGone = fmt.Errorf("%w: its key was deleted or overwritten", lock.ErrLost)
 
-// maintain is one turn of a session's watchdog. It returns the new local deadline.
+// maintain is one round of a session's watchdog. It returns the new local deadline.
 func (en *Engine) maintain(ctx context.Context, s *session) (time.Time, error) {
 	sent := en.clk.Now()
 	err := en.renew(ctx, s)
 	failure := err
 	if err == nil {
-		failure = en.audit(ctx, s) // the next turn repeats it
+		failure = en.checkKeys(ctx, s) // the next round retries it
 	}
 	for _, h := range en.granted(s) {
 		lifecycle.Renewed(h.lease, sent, failure)
 	}
-	if en.endsWith(s, 0) && s.grant.End(lock.ErrReleased) {
-		en.destroy(ctx, s) // bury would wait for this watchdog
+	if en.retiredWith(s, 0) && s.grant.End(lock.ErrReleased) {
+		en.destroy(ctx, s) // destroyEnded would wait for this watchdog
 	}
 	return s.grant.Deadline(), err
 }
@@ -43,7 +43,7 @@ func (en *Engine) renew(ctx context.Context, s *session) error {
 		return err
 	}
 	if !found {
-		en.lost(s)
+		en.expire(s)
 	}
 	if !s.grant.Extend(sent.Add(s.ttl)) {
 		return lock.ErrSessionExpired
@@ -51,10 +51,10 @@ func (en *Engine) renew(ctx context.Context, s *session) error {
 	return nil
 }
 
-// audit compares the session's keys with its leases. It ends leases without a key,
+// checkKeys compares the session's keys with its leases. It ends leases without a key,
 // and frees keys without a lease.
-func (en *Engine) audit(ctx context.Context, s *session) error {
-	held := en.granted(s) // before the read, which a later grant may be missing from
+func (en *Engine) checkKeys(ctx context.Context, s *session) error {
+	held := en.granted(s) // before the read, which may miss a later grant
 	en.mu.Lock()
 	keys := slices.Sorted(maps.Keys(s.keys))
 	en.mu.Unlock()
@@ -65,25 +65,25 @@ func (en *Engine) audit(ctx context.Context, s *session) error {
 		}
 		for _, e := range entries {
 			for _, h := range held {
-				if h.place.Key == e.Key && !h.claim.holds(e) && h.lease.End(errKeyGone) {
+				if h.version.Key == e.Key && !h.contender.holds(e) && h.lease.End(errKeyGone) {
 					h.detach()
 				}
 			}
 			if en.isStray(s, e) {
-				_, _ = en.backend.Unlock(ctx, Place{e.Key, e.Index}, Claim{}) // the next turn repeats it
+				_, _ = en.backend.Unlock(ctx, KeyVersion{e.Key, e.Index}, Contender{}) // the next round retries it
 			}
 		}
 	}
 	return nil
 }
 
-// isStray reports whether s holds e for nobody: after a restored snapshot, a failed
+// isStray reports whether s holds e without a lease: after a restored snapshot, a failed
 // release or a late request. A key that was overwritten with other data must not be
 // deleted, so its session is retired instead.
 func (en *Engine) isStray(s *session, e Entry) bool {
 	en.mu.Lock()
 	defer en.mu.Unlock()
-	if e.Session != s.id || slices.ContainsFunc(s.holds, func(h *hold) bool { return h.claim.holds(e) }) {
+	if e.Session != s.id || slices.ContainsFunc(s.holds, func(h *hold) bool { return h.contender.holds(e) }) {
 		return false
 	}
 	if e.Plain || e.Flags != s.keys[e.Key] {

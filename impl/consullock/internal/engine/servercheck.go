@@ -30,9 +30,9 @@ func (a Agent) verdict() (v lifecycle.Verdict) {
 	return v
 }
 
-// checkServer is the lifecycle.Check. It needs the right agent:read, or it finds nothing.
+// checkServer is the lifecycle.Check. It needs the permission agent:read, or it finds nothing.
 func (en *Engine) checkServer(ctx context.Context) (lifecycle.Verdict, error) {
-	ctx, cancel := en.limited(ctx, en.cfg.TTL)
+	ctx, cancel := en.withTimeout(ctx, en.cfg.TTL)
 	defer cancel()
 	agent, err := en.backend.Agent(ctx)
 	if _, unanswered := errors.AsType[*url.Error](err); unanswered || err != nil && ctx.Err() != nil {

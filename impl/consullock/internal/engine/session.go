@@ -11,17 +11,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// errSession is why a lease ends with its session.
+// errSession is the reason with which a lease ends with its session.
 var errSession = fmt.Errorf("%w: %w", lock.ErrLost, lock.ErrSessionExpired)
 
-// session is a session in Consul. Locally its life is a lock.Grant: renewed by
-// a watchdog, and over when the deadline passes.
+// session is a Consul session. Its local half is a lock.Grant, which a watchdog renews and
+// which ends at its deadline.
 type session struct {
-	id    string
-	ttl   time.Duration
-	grant *lock.Grant
-	dog   *lock.Watchdog // nil where nothing renews the session
-	gone  atomic.Bool    // the server said that it does not exist
+	id       string
+	ttl      time.Duration
+	grant    *lock.Grant
+	watchdog *lock.Watchdog // nil for a fixed lease
+	gone     atomic.Bool    // the server no longer has the session
 
 	// Guarded by Engine.mu.
 	retired bool              // takes no more grants, and ends with its last user
@@ -30,17 +30,17 @@ type session struct {
 	keys    map[string]uint64 // every key that it may ever have held, with the flags of the request
 }
 
-// alive reports whether the session can carry grants at the given time. After
-// a pause the time may be over before the grant has been told.
+// alive reports whether the session can carry grants. It checks the deadline, because a
+// process that was paused can run before its timers do.
 func (s *session) alive(now time.Time) bool {
 	return s.grant.Err() == nil && now.Before(s.grant.Deadline())
 }
 
-// open creates a session and starts its life. If req has a TTL, the caller is the
+// open creates a session and starts its renewal. If req has a TTL, the caller is the
 // session's only user.
 func (en *Engine) open(ctx context.Context, req lock.Request) (*session, error) {
 	ttl := cmp.Or(req.TTL, en.cfg.TTL)
-	ctx, cancel := en.limited(ctx, ttl)
+	ctx, cancel := en.withTimeout(ctx, ttl)
 	defer cancel()
 	spec := SessionSpec{Name: en.cfg.Name, TTL: ttl, LockDelay: max(0, en.cfg.LockDelay), Behavior: en.cfg.Behavior}
 	sent := en.clk.Now()
@@ -55,7 +55,7 @@ func (en *Engine) open(ctx context.Context, req lock.Request) (*session, error) 
 	}
 	s.grant = lock.NewGrant(en.clk, lock.GrantInfo{Key: id, Deadline: sent.Add(ttl)})
 	if !req.Fixed {
-		s.dog = lock.StartWatchdog(en.clk, s.grant, lock.Renewal{
+		s.watchdog = lock.StartWatchdog(en.clk, s.grant, lock.Renewal{
 			From: sent, Every: ttl / 3, Retry: min(time.Second, ttl/10),
 			Timeout: en.cfg.requestTimeout(ttl),
 			Renew:   func(ctx context.Context) (time.Time, error) { return en.maintain(ctx, s) },
@@ -68,20 +68,18 @@ func (en *Engine) open(ctx context.Context, req lock.Request) (*session, error) 
 	return s, nil
 }
 
-// lost ends a session that the server said does not exist.
-func (en *Engine) lost(s *session) {
+// expire ends a session that the server no longer has.
+func (en *Engine) expire(s *session) {
 	s.gone.Store(true)
 	s.grant.End(errSession)
 }
 
-// ended ends the leases of a session that ended. On the server the session may
-// live on, for about twice its TTL, when it was only out of reach.
+// ended ends the leases of a session. If the server was only unreachable, it may keep the
+// session for about twice its TTL.
 func (en *Engine) ended(s *session) {
+	en.shared.Forget(s)
 	en.mu.Lock()
 	en.live = slices.DeleteFunc(en.live, func(other *session) bool { return other == s })
-	if en.shared == s {
-		en.shared = nil
-	}
 	en.dead = append(en.dead, s)
 	en.mu.Unlock()
 	for _, h := range en.granted(s) {
@@ -89,23 +87,22 @@ func (en *Engine) ended(s *session) {
 	}
 }
 
-// bury joins the watchdogs of the sessions that ended, and destroys those that
-// may live on on the server, so that their keys become free before their time.
-// One attempt is enough: what does not reach the server ends by itself.
-func (en *Engine) bury(ctx context.Context) {
+// destroyEnded stops the watchdogs of the sessions that have ended locally, and destroys
+// them on the server, which frees their keys early. It does not retry: they expire anyway.
+func (en *Engine) destroyEnded(ctx context.Context) {
 	en.mu.Lock()
 	dead := en.dead
 	en.dead = nil
 	en.mu.Unlock()
 	for _, s := range dead {
-		s.dog.Stop()
+		s.watchdog.Stop()
 		en.destroy(ctx, s)
 	}
 }
 
 // destroy removes s from the server, and sets s.gone if that succeeds.
 func (en *Engine) destroy(ctx context.Context, s *session) {
-	ctx, cancel := en.limited(ctx, s.ttl)
+	ctx, cancel := en.withTimeout(ctx, s.ttl)
 	defer cancel()
 	if !s.gone.Load() && en.backend.DestroySession(ctx, s.id) == nil {
 		s.gone.Store(true)

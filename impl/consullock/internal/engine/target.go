@@ -12,41 +12,33 @@ import (
 	"github.com/hashicorp/consul/api"
 )
 
-// Target is what an attempt is after: one key, or one of several.
+// Target is the set of keys of one lock. An attempt takes one of them.
 type Target interface {
 	// Flags mark the keys of this kind of lock.
 	Flags() uint64
 
-	// Guess is where to try without having looked; nil means look first.
-	Guess() []Place
+	// Guess returns the keys to try before the first read, if any.
+	Guess() []KeyVersion
 
-	// Look returns the places that are free, as soon as the index of the
-	// answer exceeds that of q or the wait of q has passed, with the index to
-	// go on from.
-	Look(ctx context.Context, b Backend, q Lookup) ([]Place, uint64, error)
+	// Free returns the free keys, and the Since of the next query.
+	Free(ctx context.Context, b Backend, q Query) (free []KeyVersion, next uint64, err error)
 
 	// Entries returns the lock's keys as they are now.
 	Entries(ctx context.Context, b Backend) ([]Entry, error)
-
-	// Follow returns the index to wait on after an answer with the index got
-	// to a look with the index since; 0 means to look without waiting.
-	Follow(since, got uint64) uint64
 }
 
-// Lookup says how to look.
-type Lookup struct {
-	Owner string // on whose behalf, to spread the attempts over several places
-	Since uint64
-	Wait  time.Duration
+// Query is a blocking query.
+type Query struct {
+	Owner string        // spreads the attempts of different owners over the keys
+	Since uint64        // block until the index exceeds this; 0 does not block
+	Wait  time.Duration // block for this long at most
 }
 
-// Follow is the rule of the blocking queries. An index that goes backwards, as
-// it does when the servers are restored from a backup, means to begin again:
-// waiting on the old one would miss every change until the new ones have caught
-// up. An index of 0, which servers have returned by mistake, would not wait.
-//
-// See "Blocking Queries" in Consul's API documentation.
-func Follow(since, got uint64) uint64 {
+// nextIndex follows "Blocking Queries" in Consul's API documentation. If the index goes
+// backwards, as after a restore, it starts again at 0: waiting on the old index would miss
+// every change until the new ones catch up. It replaces an index of 0, which servers have
+// returned by mistake and which would never block.
+func nextIndex(since, got uint64) uint64 {
 	if got < since {
 		return 0
 	}
@@ -56,24 +48,23 @@ func Follow(since, got uint64) uint64 {
 // OneKey is the target of a mutex.
 type OneKey string
 
-// Flags implements [Target]. They are those of the client's own Lock, which
-// takes others for a conflict.
+// Flags implements [Target]. It returns the flags of the official client's Lock, which
+// treats any others as a conflict.
 func (OneKey) Flags() uint64 { return api.LockFlagValue }
 
-// Guess implements [Target]. It hopes that nobody has the key, since a release
-// deletes it.
-func (k OneKey) Guess() []Place { return []Place{{Key: string(k)}} }
+// Guess implements [Target]. A release deletes the key, so it assumes that the key is absent.
+func (k OneKey) Guess() []KeyVersion { return []KeyVersion{{Key: string(k)}} }
 
-// Look implements [Target].
-func (k OneKey) Look(ctx context.Context, b Backend, q Lookup) ([]Place, uint64, error) {
+// Free implements [Target].
+func (k OneKey) Free(ctx context.Context, b Backend, q Query) ([]KeyVersion, uint64, error) {
 	e, index, err := b.WatchKey(ctx, string(k), q.Since, q.Wait)
 	switch err = cmp.Or(err, k.check(e)); {
 	case err != nil:
 		return nil, 0, err
 	case e.Session != "":
-		return nil, index, nil
+		return nil, nextIndex(q.Since, index), nil
 	}
-	return []Place{{e.Key, e.Index}}, index, nil
+	return []KeyVersion{{e.Key, e.Index}}, nextIndex(q.Since, index), nil
 }
 
 // Entries implements [Target].
@@ -89,9 +80,6 @@ func (k OneKey) check(e Entry) error {
 	return nil
 }
 
-// Follow implements [Target].
-func (OneKey) Follow(since, got uint64) uint64 { return Follow(since, got) }
-
 // Slots is the target of a semaphore: the keys "Prefix0", "Prefix1" and so on,
 // below Limit.
 type Slots struct {
@@ -103,29 +91,29 @@ type Slots struct {
 func (t Slots) Flags() uint64 { return uint64(t.Limit) }
 
 // Guess implements [Target].
-func (Slots) Guess() []Place { return nil }
+func (Slots) Guess() []KeyVersion { return nil }
 
-// Look implements [Target].
-func (t Slots) Look(ctx context.Context, b Backend, q Lookup) ([]Place, uint64, error) {
+// Free implements [Target].
+func (t Slots) Free(ctx context.Context, b Backend, q Query) ([]KeyVersion, uint64, error) {
 	entries, index, err := b.WatchTree(ctx, t.Prefix, q.Since, q.Wait)
 	if err != nil {
 		return nil, 0, err
 	}
-	places, err := t.free(entries)
-	return rotate(places, q.Owner), index, err
+	free, err := t.freeSlots(entries)
+	return rotate(free, q.Owner), nextIndex(q.Since, index), err
 }
 
 // Entries implements [Target].
 func (t Slots) Entries(ctx context.Context, b Backend) ([]Entry, error) {
 	entries, _, err := b.WatchTree(ctx, t.Prefix, 0, 0)
-	_, conflict := t.free(entries)
+	_, conflict := t.freeSlots(entries)
 	return slices.DeleteFunc(entries, func(e Entry) bool {
 		_, isSlot := t.number(e)
 		return !isSlot
 	}), cmp.Or(err, conflict)
 }
 
-// number returns the number of the slot that e is. "07" is not slot 7.
+// number returns the number of the slot e. "07" is not slot 7.
 func (t Slots) number(e Entry) (n int, isSlot bool) {
 	n, err := strconv.Atoi(strings.TrimPrefix(e.Key, t.Prefix))
 	return n, err == nil && e.Key == t.key(n)
@@ -133,8 +121,8 @@ func (t Slots) number(e Entry) (n int, isSlot bool) {
 
 func (t Slots) key(n int) string { return t.Prefix + strconv.Itoa(n) }
 
-// free returns the slots that nobody holds, in the order of their numbers.
-func (t Slots) free(entries []Entry) ([]Place, error) {
+// freeSlots returns the slots that nobody holds, in the order of their numbers.
+func (t Slots) freeSlots(entries []Entry) ([]KeyVersion, error) {
 	seen := make(map[int]Entry, len(entries))
 	for _, e := range entries {
 		n, isSlot := t.number(e)
@@ -148,26 +136,22 @@ func (t Slots) free(entries []Entry) ([]Place, error) {
 		}
 		seen[n] = e
 	}
-	var places []Place
+	var free []KeyVersion
 	for n := range t.Limit {
 		if e := seen[n]; e.Session == "" {
-			places = append(places, Place{t.key(n), e.Index})
+			free = append(free, KeyVersion{t.key(n), e.Index})
 		}
 	}
-	return places, nil
+	return free, nil
 }
 
-// rotate lets every owner begin with another place, so that those who look at
-// the same moment do not all try the same one.
-func rotate(places []Place, owner string) []Place {
-	if len(places) < 2 {
-		return places
+// rotate starts each owner at another key, so that concurrent attempts spread out.
+func rotate(free []KeyVersion, owner string) []KeyVersion {
+	if len(free) < 2 {
+		return free
 	}
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(owner)) // never fails
-	n := int(h.Sum32() % uint32(len(places)))
-	return append(places[n:len(places):len(places)], places[:n]...)
+	n := int(h.Sum32() % uint32(len(free)))
+	return append(free[n:len(free):len(free)], free[:n]...)
 }
-
-// Follow implements [Target].
-func (Slots) Follow(since, got uint64) uint64 { return Follow(since, got) }

@@ -17,21 +17,21 @@ func TestFollowNeverWaitsOnAnIndexFromTheFutureOrOnNone(t *testing.T) {
 		{"zero at first", 0, 0, 1},
 		{"zero later", 17, 0, 0},
 	} {
-		if got := Follow(tc.since, tc.got); got != tc.want {
+		if got := nextIndex(tc.since, tc.got); got != tc.want {
 			t.Errorf("%s: Follow(%d, %d) = %d, want %d", tc.name, tc.since, tc.got, got, tc.want)
 		}
 	}
 }
 
 func TestRotateKeepsEveryPlace(t *testing.T) {
-	places := []Place{{Key: "a"}, {Key: "b"}, {Key: "c"}}
+	free := []KeyVersion{{Key: "a"}, {Key: "b"}, {Key: "c"}}
 	starts := make(map[string]bool)
 	for _, owner := range []string{"1", "2", "3", "4", "5", "6", "7", "8"} {
-		got := rotate(slices.Clone(places), owner)
+		got := rotate(slices.Clone(free), owner)
 		starts[got[0].Key] = true
-		slices.SortFunc(got, func(a, b Place) int { return int(a.Key[0]) - int(b.Key[0]) })
-		if !slices.Equal(got, places) {
-			t.Errorf("owner %s: places %v, want %v", owner, got, places)
+		slices.SortFunc(got, func(a, b KeyVersion) int { return int(a.Key[0]) - int(b.Key[0]) })
+		if !slices.Equal(got, free) {
+			t.Errorf("owner %s: places %v, want %v", owner, got, free)
 		}
 	}
 	if len(starts) != 3 {

@@ -9,43 +9,43 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// giveBackTries is how often a key is freed that turns out to be still taken.
-const giveBackTries = 2
+// freeTries limits the attempts to free a key that stays taken.
+const freeTries = 2
 
 var errChanging = errors.New("the key changes all the time")
 
 // lock asks for the key once.
-func (h *hold) lock(ctx context.Context) (Verdict, error) {
+func (h *hold) lock(ctx context.Context) (Outcome, error) {
 	if err := ctx.Err(); err != nil {
 		return Refused, fmt.Errorf("%w: %w", ErrNotSent, err)
 	}
-	ctx, cancel := h.en.limited(ctx, h.session.ttl)
+	ctx, cancel := h.en.withTimeout(ctx, h.session.ttl)
 	defer cancel()
-	index, v, err := h.en.backend.Lock(ctx, h.place, h.claim)
-	if v == Granted || isOpen(err) {
-		h.place.Index = index
-		h.remember()
+	index, outcome, err := h.en.backend.Lock(ctx, h.version, h.contender)
+	if outcome == Granted || isAmbiguous(err) {
+		h.version.Index = index
+		h.trackKey()
 	}
-	return v, err
+	return outcome, err
 }
 
-// settle reports whether an unanswered request took the key. The owner decides,
+// tookKey reports whether an unanswered request took the key. It compares the owner,
 // because all grants of a locker have the same session. A request that the key does
 // not show may still be on its way, so its session is retired.
-func (h *hold) settle(ctx context.Context) (bool, error) {
+func (h *hold) tookKey(ctx context.Context) (bool, error) {
 	e, err := h.read(ctx)
-	if err == nil && h.claim.holds(e) {
-		h.place.Index = e.Index
+	if err == nil && h.contender.holds(e) {
+		h.version.Index = e.Index
 		return true, nil
 	}
 	h.en.retire(h.session)
 	return false, unknown(err)
 }
 
-// abandon takes back an unanswered request. The error is lock.ErrUnknownOutcome
+// abandon cleans up after an unanswered request. The error is lock.ErrUnknownOutcome
 // if the request may have the key, or may still get it.
 func (h *hold) abandon(ctx context.Context) error {
-	taken, err := h.settle(ctx)
+	taken, err := h.tookKey(ctx)
 	if taken {
 		defer h.leave(ctx)
 		return h.undo(ctx)
@@ -54,9 +54,9 @@ func (h *hold) abandon(ctx context.Context) error {
 	return cmp.Or(err, h.mayArrive())
 }
 
-// undo frees a key that no lease was handed out for.
+// undo frees a key that was granted but has no lease.
 func (h *hold) undo(ctx context.Context) error {
-	if err := h.giveBack(ctx); !errors.Is(err, lock.ErrNotHeld) {
+	if err := h.free(ctx); !errors.Is(err, lock.ErrNotHeld) {
 		return unknown(err)
 	}
 	return nil
@@ -72,25 +72,25 @@ func (h *hold) mayArrive() error {
 }
 
 func (h *hold) read(ctx context.Context) (Entry, error) {
-	ctx, cancel := h.en.limited(ctx, h.session.ttl)
+	ctx, cancel := h.en.withTimeout(ctx, h.session.ttl)
 	defer cancel()
-	return h.en.backend.Get(ctx, h.place.Key)
+	return h.en.backend.Get(ctx, h.version.Key)
 }
 
-// giveBack frees the key of a grant. No other grant has the same index and session, so a
+// free frees the key of a grant. No other grant has the same index and session, so a
 // request that arrives late, or twice, frees nobody else's. Without an answer it reads the key.
 //
 // It returns lock.ErrNotHeld if the key no longer belonged to the grant, and
 // lock.ErrUnknownOutcome if that could not be found out. A session whose key may
 // still be taken is retired, so that the key becomes free with it.
-func (h *hold) giveBack(ctx context.Context) error {
-	p, cause := h.place, error(nil)
-	for range giveBackTries {
-		freed, err := h.unlock(ctx, p)
+func (h *hold) free(ctx context.Context) error {
+	v, cause := h.version, error(nil)
+	for range freeTries {
+		freed, err := h.unlock(ctx, v)
 		if freed {
 			return nil
 		}
-		if err != nil && !isOpen(err) {
+		if err != nil && !isAmbiguous(err) {
 			h.en.retire(h.session)
 			return err
 		}
@@ -99,18 +99,18 @@ func (h *hold) giveBack(ctx context.Context) error {
 			cause = both(err, failed)
 			break
 		}
-		if !h.claim.holds(e) {
-			return h.notHeld(e, err)
+		if !h.contender.holds(e) {
+			return h.afterUnlock(e, err)
 		}
-		p.Index, cause = e.Index, cmp.Or(err, errChanging)
+		v.Index, cause = e.Index, cmp.Or(err, errChanging)
 	}
 	h.en.retire(h.session)
 	return unknown(cause)
 }
 
-// notHeld returns the result of a release that was refused or failed with err, after
-// which the key, in the state e, is not the grant's.
-func (h *hold) notHeld(e Entry, err error) error {
+// afterUnlock returns the result of an unlock that was refused or failed with err, given
+// that the key e no longer belongs to the grant.
+func (h *hold) afterUnlock(e Entry, err error) error {
 	if e.Session == h.session.id {
 		// Another grant of this locker has it, or somebody overwrote the owner. In
 		// that case it becomes free with the session.
@@ -119,15 +119,15 @@ func (h *hold) notHeld(e Entry, err error) error {
 	if err == nil {
 		return lock.ErrNotHeld
 	}
-	return nil // the request was carried out, only its answer was lost
+	return nil // the request was applied, only its answer was lost
 }
 
-// unlock sends a release, and repeats it within its time limit while the server is busy.
-func (h *hold) unlock(ctx context.Context, p Place) (bool, error) {
-	ctx, cancel := h.en.limited(ctx, h.session.ttl)
+// unlock sends a release, and retries it within its timeout while the server is busy.
+func (h *hold) unlock(ctx context.Context, v KeyVersion) (bool, error) {
+	ctx, cancel := h.en.withTimeout(ctx, h.session.ttl)
 	defer cancel()
 	for {
-		freed, err := h.en.backend.Unlock(ctx, p, h.claim)
+		freed, err := h.en.backend.Unlock(ctx, v, h.contender)
 		if !errors.Is(err, errBusy) || h.en.clk.Sleep(ctx, retryPause) != nil {
 			return freed, err
 		}
