@@ -1,6 +1,7 @@
 package consullock
 
 import (
+	"context"
 	"errors"
 	"net"
 	"net/http"
@@ -116,16 +117,16 @@ func TestUnreachableServerIsToldAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer m.Close()
-	start := time.Now()
-	_, err = m.Acquire(background, "k")
+	_, err = m.Acquire(background, "k", lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
+		if e.Kind == lock.EventWaiting {
+			t.Error("it waits for a server that has never answered")
+		}
+	})))
 	if !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrUnknownOutcome) {
 		t.Errorf("error = %v, want ErrNotAcquired", err)
 	}
 	if !strings.Contains(err.Error(), addr) || strings.Contains(err.Error(), "\n") {
 		t.Errorf("error = %q, want one line that names %s", err, addr)
-	}
-	if d := time.Since(start); d > requestTimeout {
-		t.Errorf("told after %v", d)
 	}
 }
 

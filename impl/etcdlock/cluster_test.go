@@ -100,7 +100,7 @@ func testFollowerCutOff(w *world, cluster *etcd.Cluster) {
 		t.Error("the member that is cut off has declined no request")
 	}
 	w.release(held)
-	if got := within(t, time.Minute, "the waiter's grant", waiter); got.err != nil {
+	if got := await(t, "the waiter's grant", waiter); got.err != nil {
 		t.Error(got.err)
 	}
 }

@@ -75,14 +75,14 @@ func testFullDatabase(w *world) {
 		done <- err
 	}()
 	for full := false; !full; {
-		e := within(t, time.Minute, "a warning", seen)
+		e := await(t, "a warning", seen)
 		if e.Kind != lock.EventWarning {
 			t.Fatalf("Acquire gave up: %v", e.Err)
 		}
 		full = errors.Is(e.Err, rpctypes.ErrNoSpace)
 	}
 	w.alarm(pb.AlarmRequest_DEACTIVATE)
-	if err := within(t, time.Minute, "the grant", done); err != nil {
+	if err := await(t, "the grant", done); err != nil {
 		t.Error(err)
 	}
 }
@@ -116,10 +116,10 @@ func TestAcquire_givesUp(t *testing.T) {
 		defer cancel()
 		waits, observer := observe(lock.EventWaiting)
 		waiter := w.enqueue(ctx, l, "k", observer)
-		within(t, time.Minute, "the wait", waits)
+		await(t, "the wait", waits)
 		meanwhile()
 		cancel()
-		return within(t, time.Minute, "the end of the wait", waiter).err
+		return await(t, "the end of the wait", waiter).err
 	}
 	// On a stalled machine the withdrawal takes so long that it counts as an outage.
 	w.eventually("a wait for a busy lock ends with ErrHeld", func() bool {

@@ -37,6 +37,7 @@ func (w *wire) onNth(n int32, f func(ctx context.Context, send func(context.Cont
 }
 
 func TestAnAcquireWhoseAnswerIsLostStillGetsItsLock(t *testing.T) {
+	t.Parallel()
 	for name, take := range map[string]func(lock.Locker, context.Context) (lock.Lease, error){
 		"Acquire":    func(l lock.Locker, ctx context.Context) (lock.Lease, error) { return l.Acquire(ctx, "k") },
 		"TryAcquire": func(l lock.Locker, ctx context.Context) (lock.Lease, error) { return l.TryAcquire(ctx, "k") },
@@ -70,6 +71,7 @@ func TestAnAcquireWhoseAnswerIsLostStillGetsItsLock(t *testing.T) {
 }
 
 func TestAnAcquireCancelledBeforeItsAnswerLeavesNoKey(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
@@ -91,6 +93,7 @@ func TestAnAcquireCancelledBeforeItsAnswerLeavesNoKey(t *testing.T) {
 }
 
 func TestACancelledWaitThatCannotBeClearedSaysSo(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{TTL: time.Second}, wire.options()...)
@@ -101,18 +104,19 @@ func TestACancelledWaitThatCannotBeClearedSaysSo(t *testing.T) {
 		return errCut
 	})
 	cancel()
-	got := within(t, 10*time.Second, "the end of the wait", b)
+	got := await(t, "the end of the wait", b)
 	for _, want := range []error{lock.ErrNotAcquired, lock.ErrUnknownOutcome, context.Canceled} {
 		if !errors.Is(got.err, want) {
 			t.Errorf("Acquire = %v, want %v in it", got.err, want)
 		}
 	}
-	// Nothing renews the session of a claim that was given up.
+	// Nothing renews the session of a wait that was given up.
 	w.eventually("the key goes with its lease", func() bool { return len(w.keys("k/")) == 1 })
 	w.release(a)
 }
 
 func TestAKeyThatIsWrittenLateDoesNotBlockTheLock(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	store := &lateStore{Store: etcdlock.NewStore(w.client)}
 	l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
@@ -153,6 +157,7 @@ func (s *lateStore) arrive(ctx context.Context) error {
 }
 
 func TestAReleaseRepeatedAfterALostAnswerSparesTheNewerLock(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
@@ -180,6 +185,7 @@ func TestAReleaseRepeatedAfterALostAnswerSparesTheNewerLock(t *testing.T) {
 }
 
 func TestAKeyThatCouldNotBeDeletedGoesWithTheNextRenewal(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{TTL: time.Second}, wire.options()...)
@@ -199,7 +205,7 @@ func TestAKeyThatCouldNotBeDeletedGoesWithTheNextRenewal(t *testing.T) {
 	}
 	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
 	wire.onSend(nil)
-	if got := within(t, 5*time.Second, "the grant after the clean-up", b); got.err != nil {
+	if got := await(t, "the grant after the clean-up", b); got.err != nil {
 		t.Error(got.err)
 	}
 	if other.Err() != nil {
@@ -210,12 +216,13 @@ func TestAKeyThatCouldNotBeDeletedGoesWithTheNextRenewal(t *testing.T) {
 // A context of another clock ends those derived from it as cancelled; the caller
 // is to see its own reason.
 func TestTheCallersOwnReasonIsReported(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	parent, cancel := context.WithCancel(t.Context())
 	b := w.enqueue(reasonedContext{parent}, w.locker(etcdlock.Config{}), "k")
 	cancel()
-	got := within(t, 5*time.Second, "the end of the wait", b)
+	got := await(t, "the end of the wait", b)
 	if !errors.Is(got.err, context.DeadlineExceeded) || !errors.Is(got.err, lock.ErrNotAcquired) {
 		t.Errorf("Acquire = %v, want ErrNotAcquired and DeadlineExceeded", got.err)
 	}

@@ -25,6 +25,7 @@ func (w *world) value(key string) string {
 }
 
 func TestAGuardedWriteNeedsTheLock(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	a := w.acquire(l, "k")
@@ -48,6 +49,7 @@ func TestAGuardedWriteNeedsTheLock(t *testing.T) {
 }
 
 func TestGuardedTxnIsAllOrNothing(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	a := w.acquire(l, "k")
@@ -72,6 +74,7 @@ func TestGuardedTxnIsAllOrNothing(t *testing.T) {
 }
 
 func TestAGuardedWriteWithoutAnswerSaysSo(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	a := w.acquire(w.locker(etcdlock.Config{}, wire.options()...), "k")
@@ -85,6 +88,7 @@ func TestAGuardedWriteWithoutAnswerSaysSo(t *testing.T) {
 }
 
 func TestAGuardedWriteThatEtcdRefusesChangesNothing(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	var tooMany []etcdlock.Op
@@ -101,6 +105,7 @@ func TestAGuardedWriteThatEtcdRefusesChangesNothing(t *testing.T) {
 }
 
 func TestTheGuardFitsTheClientsTransactions(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	for i, want := range []bool{true, false} {

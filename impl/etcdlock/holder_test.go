@@ -37,7 +37,7 @@ func holdForParent(endpoint string) {
 	select {
 	case <-lease.Done():
 		ended = true
-	case <-time.After(5 * time.Second):
+	case <-time.After(hang):
 	}
 	release := lease.Release(ctx)
 	fmt.Printf("write-refused=%v done=%v release-not-held=%v\n",

@@ -29,10 +29,10 @@ func TestFree_holder(t *testing.T) {
 			t.Fatalf("Free = %v, want %v", err, want)
 		}
 	}
-	got := within(t, time.Minute, "the grant", waiter)
+	got := await(t, "the grant", waiter)
 	if got.err != nil || got.lease.Owner() != state.Waiters[0] {
 		t.Fatalf("Acquire = %+v, want owner %s", got, state.Waiters[0])
 	}
-	within(t, time.Minute, "the holder notices", lease.Done())
+	await(t, "the holder notices", lease.Done())
 	w.release(got.lease)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"testing"
-	"time"
 
 	"go.etcd.io/etcd/client/v3/concurrency"
 
@@ -23,6 +22,7 @@ func (w *world) mutex(key string) *concurrency.Mutex {
 }
 
 func TestExcludesEtcdsOwnMutex(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	lease := w.acquire(w.locker(etcdlock.Config{}), "k")
 	mutex := w.mutex("k")
@@ -33,12 +33,13 @@ func TestExcludesEtcdsOwnMutex(t *testing.T) {
 	go func() { locked <- mutex.Lock(context.Background()) }()
 	w.eventually("the mutex is in the queue", func() bool { return len(w.keys("k/")) == 2 })
 	w.release(lease)
-	if err := within(t, 5*time.Second, "the hand-off to etcd's mutex", locked); err != nil {
+	if err := await(t, "the hand-off to etcd's mutex", locked); err != nil {
 		t.Fatal(err)
 	}
 }
 
 func TestIsExcludedByEtcdsOwnMutex(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	mutex := w.mutex("k")
 	if err := mutex.Lock(t.Context()); err != nil {
@@ -52,7 +53,7 @@ func TestIsExcludedByEtcdsOwnMutex(t *testing.T) {
 	if err := mutex.Unlock(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if got := within(t, 5*time.Second, "the hand-off from etcd's mutex", waiting); got.err != nil {
+	if got := await(t, "the hand-off from etcd's mutex", waiting); got.err != nil {
 		t.Error(got.err)
 	}
 }

@@ -20,6 +20,7 @@ func checkDeadline(t *testing.T, lease lock.Lease, begun time.Time, ttl time.Dur
 }
 
 func TestALeaseIsRenewedBeyondItsTTL(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	lease := w.acquire(w.locker(etcdlock.Config{TTL: time.Second}), "k")
 	first := lease.Deadline()
@@ -31,6 +32,7 @@ func TestALeaseIsRenewedBeyondItsTTL(t *testing.T) {
 }
 
 func TestDoneClosesByTheLocalDeadlineWhenRenewalsAreLost(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{TTL: time.Second}, wire.options()...)
@@ -42,14 +44,14 @@ func TestDoneClosesByTheLocalDeadlineWhenRenewalsAreLost(t *testing.T) {
 		return nil
 	})
 	next := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
-	got := within(t, 10*time.Second, "the next grant, by the expiry of the lease", next)
+	got := await(t, "the next grant, by the expiry of the lease", next)
 	if got.err != nil {
 		t.Fatal(got.err)
 	}
 	if early := time.Until(lease.Deadline()); early > 0 {
 		t.Errorf("the lock was passed on %v before the holder's deadline", early)
 	}
-	within(t, 5*time.Second, "Done", lease.Done())
+	await(t, "Done", lease.Done())
 	if !errors.Is(lease.Err(), lock.ErrLost) {
 		t.Errorf("the lease says %v, want ErrLost", lease.Err())
 	}
@@ -59,6 +61,7 @@ func TestDoneClosesByTheLocalDeadlineWhenRenewalsAreLost(t *testing.T) {
 }
 
 func TestAPassingRenewalErrorIsRetried(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{TTL: 2 * time.Second}, wire.options()...)
@@ -81,6 +84,7 @@ func TestAPassingRenewalErrorIsRetried(t *testing.T) {
 }
 
 func TestAnExpiredHolderCannotReleaseItsSuccessor(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	w.revoke(w.leaseOf(a.EntryKey()))
@@ -95,12 +99,13 @@ func TestAnExpiredHolderCannotReleaseItsSuccessor(t *testing.T) {
 }
 
 func TestALostSessionEndsItsLeasesAtTheNextRenewal(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{TTL: time.Second})
 	a, b := w.acquire(l, "a"), w.acquire(l, "b")
 	w.revoke(w.leaseOf(a.EntryKey()))
 	for _, lease := range []lock.Lease{a, b} {
-		within(t, 5*time.Second, "Done", lease.Done())
+		await(t, "Done", lease.Done())
 		if !errors.Is(lease.Err(), lock.ErrSessionExpired) {
 			t.Errorf("the lease on %s says %v, want ErrSessionExpired", lease.Key(), lease.Err())
 		}
@@ -108,13 +113,14 @@ func TestALostSessionEndsItsLeasesAtTheNextRenewal(t *testing.T) {
 }
 
 func TestADeletedKeyEndsItsLeaseOnly(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{TTL: time.Second})
 	a, b := w.acquire(l, "a"), w.acquire(l, "b")
 	if _, err := w.client.Delete(t.Context(), a.EntryKey()); err != nil {
 		t.Fatal(err)
 	}
-	within(t, 5*time.Second, "Done", a.Done())
+	await(t, "Done", a.Done())
 	if !errors.Is(a.Err(), lock.ErrLost) {
 		t.Errorf("the lease says %v, want ErrLost", a.Err())
 	}
@@ -125,6 +131,7 @@ func TestADeletedKeyEndsItsLeaseOnly(t *testing.T) {
 }
 
 func TestReleaseTwice(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	lease := w.acquire(w.locker(etcdlock.Config{}), "k")
 	w.release(lease)
@@ -134,25 +141,27 @@ func TestReleaseTwice(t *testing.T) {
 }
 
 func TestAFixedLeaseIsNotRenewedAndPassesOn(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	begun := time.Now()
 	a := w.acquire(l, "k", lock.WithFixedLease(300*time.Millisecond))
 	checkDeadline(t, a, begun, 300*time.Millisecond)
 	b := w.enqueue(t.Context(), l, "k")
-	within(t, 2*time.Second, "Done", a.Done())
+	await(t, "Done", a.Done())
 	if !errors.Is(a.Err(), lock.ErrLost) {
 		t.Errorf("the lease says %v, want ErrLost", a.Err())
 	}
 	if err := a.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
 		t.Errorf("Release = %v, want ErrNotHeld", err)
 	}
-	if got := within(t, 5*time.Second, "the next grant", b); got.err != nil {
+	if got := await(t, "the next grant", b); got.err != nil {
 		t.Error(got.err)
 	}
 }
 
 func TestAFixedLeaseCountsFromItsGrant(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	a := w.acquire(l, "k")
@@ -162,15 +171,16 @@ func TestAFixedLeaseCountsFromItsGrant(t *testing.T) {
 	w.eventually("a wait of 1.5s", func() bool { return time.Since(asked) > 1500*time.Millisecond })
 	granted := time.Now()
 	w.release(a)
-	got := within(t, 5*time.Second, "the grant", b)
+	got := await(t, "the grant", b)
 	if got.err != nil {
 		t.Fatal(got.err)
 	}
 	checkDeadline(t, got.lease, granted, time.Second)
-	within(t, 3*time.Second, "Done", got.lease.Done())
+	await(t, "Done", got.lease.Done())
 }
 
 func TestAnOwnTTLTakesALeaseOfItsOwnAndGivesItBack(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	w.release(w.acquire(l, "opens the session"))
@@ -191,6 +201,7 @@ func TestAnOwnTTLTakesALeaseOfItsOwnAndGivesItBack(t *testing.T) {
 }
 
 func TestRenewByHand(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	lease := w.acquire(l, "k", lock.WithFixedLease(2*time.Second))
@@ -218,6 +229,7 @@ func TestRenewByHand(t *testing.T) {
 }
 
 func TestCloseEndsEverything(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	other := w.acquire(w.locker(etcdlock.Config{}), "held by another")
 	before := len(w.leases())
@@ -233,7 +245,7 @@ func TestCloseEndsEverything(t *testing.T) {
 			t.Errorf("the lease on %s says %v, want ErrSessionExpired and ErrClosed", lease.Key(), err)
 		}
 	}
-	if got := within(t, 5*time.Second, "the end of the wait", waiting); !errors.Is(got.err, lock.ErrClosed) {
+	if got := await(t, "the end of the wait", waiting); !errors.Is(got.err, lock.ErrClosed) {
 		t.Errorf("the waiting Acquire = %v, want ErrClosed", got.err)
 	}
 	if _, err := l.Acquire(t.Context(), "a"); !errors.Is(err, lock.ErrClosed) {
@@ -251,11 +263,12 @@ func TestCloseEndsEverything(t *testing.T) {
 }
 
 func TestDoStopsTheWorkWhenTheLeaseEnds(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{TTL: time.Second})
 	err := lock.Do(t.Context(), l, "k", func(ctx context.Context) error {
 		w.revoke(w.leaseOf(w.keys("k/")[0]))
-		within(t, 5*time.Second, "the end of the work", ctx.Done())
+		await(t, "the end of the work", ctx.Done())
 		return context.Cause(ctx)
 	})
 	if !errors.Is(err, lock.ErrSessionExpired) || !errors.Is(err, lock.ErrNotHeld) {

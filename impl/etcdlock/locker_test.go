@@ -4,19 +4,24 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+	"google.golang.org/grpc"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 func TestSecondGrantFollowsTheRelease(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	waiting := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
@@ -26,7 +31,7 @@ func TestSecondGrantFollowsTheRelease(t *testing.T) {
 	default:
 	}
 	w.release(a)
-	got := within(t, 5*time.Second, "the grant of the waiter", waiting)
+	got := await(t, "the grant of the waiter", waiting)
 	if got.err != nil {
 		t.Fatal(got.err)
 	}
@@ -41,6 +46,7 @@ func TestSecondGrantFollowsTheRelease(t *testing.T) {
 }
 
 func TestTokensGrowOverFullReleases(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	var last lock.Token
@@ -56,11 +62,13 @@ func TestTokensGrowOverFullReleases(t *testing.T) {
 }
 
 func TestGoroutinesOfOneLockerExcludeEachOther(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	exclude(t, []*etcdlock.Locker{w.locker(etcdlock.Config{})}, 8, 20)
 }
 
 func TestLockersExcludeEachOther(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	exclude(t, []*etcdlock.Locker{
 		w.locker(etcdlock.Config{}), w.locker(etcdlock.Config{}), w.locker(etcdlock.Config{}),
@@ -107,6 +115,7 @@ func exclude(t *testing.T, lockers []*etcdlock.Locker, workersEach, rounds int) 
 }
 
 func TestRequestsPerLockAndUnlock(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{TTL: time.Minute}, wire.options()...)
@@ -140,6 +149,7 @@ func TestRequestsPerLockAndUnlock(t *testing.T) {
 // After the release the waiter asks once whether it is its turn: with the event
 // of the watch, the hand-off takes two round trips.
 func TestAHandOffTakesOneRequestOnEitherSide(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	holding, waiting := newWire(), newWire()
 	a := w.acquire(w.locker(etcdlock.Config{TTL: time.Minute}, holding.options()...), "k")
@@ -148,7 +158,7 @@ func TestAHandOffTakesOneRequestOnEitherSide(t *testing.T) {
 	holding.reset()
 	waiting.reset()
 	w.release(a)
-	if got := within(t, 5*time.Second, "the grant", b); got.err != nil {
+	if got := await(t, "the grant", b); got.err != nil {
 		t.Fatal(got.err)
 	}
 	if h, n := holding.total(), waiting.total(); h != 1 || n != 1 {
@@ -158,6 +168,7 @@ func TestAHandOffTakesOneRequestOnEitherSide(t *testing.T) {
 }
 
 func TestGoroutinesThatComeAtOnceShareOneSession(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	var wg sync.WaitGroup
@@ -175,6 +186,7 @@ func TestGoroutinesThatComeAtOnceShareOneSession(t *testing.T) {
 }
 
 func TestTryAcquireLeavesNoTraceWhenRefused(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	_, err := w.locker(etcdlock.Config{}).TryAcquire(t.Context(), "k")
@@ -187,6 +199,7 @@ func TestTryAcquireLeavesNoTraceWhenRefused(t *testing.T) {
 }
 
 func TestWaitersAreServedInTheirOrder(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	a := w.acquire(l, "k")
@@ -196,7 +209,7 @@ func TestWaitersAreServedInTheirOrder(t *testing.T) {
 	}
 	w.release(a)
 	for i, c := range waiting {
-		got := within(t, 5*time.Second, "the next in the queue", c)
+		got := await(t, "the next in the queue", c)
 		if got.err != nil {
 			t.Fatal(got.err)
 		}
@@ -210,6 +223,7 @@ func TestWaitersAreServedInTheirOrder(t *testing.T) {
 }
 
 func TestAWaiterThatGivesUpLetsTheNextProceed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	a := w.acquire(l, "k")
@@ -217,7 +231,7 @@ func TestAWaiterThatGivesUpLetsTheNextProceed(t *testing.T) {
 	b := w.enqueue(ctx, l, "k")
 	c := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
 	cancel()
-	got := within(t, 5*time.Second, "the end of the cancelled wait", b)
+	got := await(t, "the end of the cancelled wait", b)
 	if !errors.Is(got.err, lock.ErrNotAcquired) || !errors.Is(got.err, context.Canceled) {
 		t.Errorf("cancelled Acquire = %v, want ErrNotAcquired and context.Canceled", got.err)
 	}
@@ -225,12 +239,13 @@ func TestAWaiterThatGivesUpLetsTheNextProceed(t *testing.T) {
 		t.Errorf("queue after one gave up: %v, want two keys", keys)
 	}
 	w.release(a)
-	if got := within(t, 5*time.Second, "the grant of the last waiter", c); got.err != nil {
+	if got := await(t, "the grant of the last waiter", c); got.err != nil {
 		t.Error(got.err)
 	}
 }
 
 func TestAcquireUnderAnEndedContextAsksNothing(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
@@ -246,6 +261,7 @@ func TestAcquireUnderAnEndedContextAsksNothing(t *testing.T) {
 }
 
 func TestStrayKeysBlockNobody(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	grant, err := w.client.Grant(t.Context(), 60)
 	if err != nil {
@@ -273,7 +289,7 @@ func TestStrayKeysBlockNobody(t *testing.T) {
 	}
 	c := w.enqueue(t.Context(), l, "k")
 	w.release(b)
-	got := within(t, 5*time.Second, "the grant among stray keys", c)
+	got := await(t, "the grant among stray keys", c)
 	if got.err != nil {
 		t.Fatal(got.err)
 	}
@@ -285,6 +301,7 @@ func TestStrayKeysBlockNobody(t *testing.T) {
 }
 
 func TestRefusesBadRequestsAtOnce(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
@@ -316,12 +333,19 @@ func TestRefusesBadRequestsAtOnce(t *testing.T) {
 	}
 }
 
-func TestRefusesABadConfiguration(t *testing.T) {
-	client, err := clientv3.New(clientv3.Config{Endpoints: []string{"127.0.0.1:1"}, Logger: zap.NewNop()})
+// refusedClient returns a client whose every connection is refused, without a network.
+func refusedClient(t *testing.T) *clientv3.Client {
+	refuse := grpc.WithContextDialer(func(context.Context, string) (net.Conn, error) { return nil, syscall.ECONNREFUSED })
+	client, err := clientv3.New(clientv3.Config{Endpoints: []string{"127.0.0.1:1"}, DialOptions: []grpc.DialOption{refuse}, Logger: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer client.Close()
+	t.Cleanup(func() { client.Close() })
+	return client
+}
+
+func TestRefusesABadConfiguration(t *testing.T) {
+	client := refusedClient(t)
 	for _, cfg := range []etcdlock.Config{
 		{TTL: -time.Second}, {TTL: time.Millisecond}, {TTL: 2500 * time.Millisecond}, {RequestTimeout: -1},
 		{TTL: time.Second, RequestTimeout: time.Second},
@@ -335,20 +359,18 @@ func TestRefusesABadConfiguration(t *testing.T) {
 	}
 }
 
-func TestAnUnreachableServerIsReportedInTime(t *testing.T) {
-	client, err := clientv3.New(clientv3.Config{Endpoints: []string{"127.0.0.1:1"}, Logger: zap.NewNop()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer client.Close()
-	l, err := etcdlock.New(client, etcdlock.Config{RequestTimeout: 200 * time.Millisecond})
+func TestAcquire_unreachableServer(t *testing.T) { synctest.Test(t, testUnreachableServer) }
+
+func testUnreachableServer(t *testing.T) {
+	const timeout = 200 * time.Millisecond
+	l, err := etcdlock.New(refusedClient(t), etcdlock.Config{RequestTimeout: timeout})
 	if err != nil {
 		t.Fatal(err)
 	}
 	begun := time.Now()
 	_, err = l.Acquire(t.Context(), "k")
-	if took := time.Since(begun); took > 3*time.Second {
-		t.Errorf("it took %v", took)
+	if took := time.Since(begun); took != 2*timeout {
+		t.Errorf("it took %v, want two request timeouts", took)
 	}
 	if !errors.Is(err, lock.ErrNotAcquired) || !strings.Contains(err.Error(), "refused") {
 		t.Errorf("Acquire = %v, want ErrNotAcquired with the reason", err)

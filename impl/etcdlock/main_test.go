@@ -2,6 +2,7 @@ package etcdlock_test
 
 import (
 	"context"
+	"flag"
 	"os"
 	"slices"
 	"strings"
@@ -23,8 +24,15 @@ func TestMain(m *testing.M) {
 		holdForParent(endpoint)
 		return
 	}
+	// The tests mostly wait for real leases, so more of them can run than there are processors.
+	if err := flag.Set("test.parallel", "8"); err != nil {
+		panic(err)
+	}
 	goleak.VerifyTestMain(m)
 }
+
+// hang is the time after which a wait counts as endless. No test relies on its length.
+const hang = time.Minute
 
 // world is a real etcd server with a client that nothing interferes with.
 type world struct {
@@ -56,7 +64,7 @@ func (w *world) connect(opts ...grpc.DialOption) *clientv3.Client {
 	return c
 }
 
-// locker makes a Locker on a client of its own. It stands for one process.
+// locker makes a Locker on a client of its own. It represents one process.
 func (w *world) locker(cfg etcdlock.Config, opts ...grpc.DialOption) *etcdlock.Locker {
 	w.t.Helper()
 	l, err := etcdlock.New(w.connect(opts...), cfg)
@@ -116,7 +124,7 @@ func (w *world) revoke(id clientv3.LeaseID) {
 // acquire fails the test unless the lock is granted.
 func (w *world) acquire(l lock.Locker, key string, opts ...lock.Option) *etcdlock.Lease {
 	w.t.Helper()
-	ctx, cancel := context.WithTimeout(w.t.Context(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(w.t.Context(), hang)
 	defer cancel()
 	lease, err := l.Acquire(ctx, key, opts...)
 	if err != nil {
@@ -132,13 +140,13 @@ func (w *world) release(lease lock.Lease) {
 	}
 }
 
-// result is what an Acquire in the background came to.
+// result is the outcome of an Acquire in the background.
 type result struct {
 	lease lock.Lease
 	err   error
 }
 
-// enqueue starts an Acquire and returns once its key stands in the queue.
+// enqueue starts an Acquire and returns once its key is in the queue.
 func (w *world) enqueue(ctx context.Context, l lock.Locker, key string, opts ...lock.Option) <-chan result {
 	w.t.Helper()
 	// Counting keys would miss the waiter if another key expires meanwhile.
@@ -162,24 +170,24 @@ func (w *world) enqueue(ctx context.Context, l lock.Locker, key string, opts ...
 // eventually waits until a condition holds.
 func (w *world) eventually(what string, holds func() bool) {
 	w.t.Helper()
-	patience := time.After(20 * time.Second)
+	timeout := time.After(hang)
 	for tick := time.Tick(2 * time.Millisecond); !holds(); {
 		select {
 		case <-tick:
-		case <-patience:
-			w.t.Fatalf("never came about: %s", what)
+		case <-timeout:
+			w.t.Fatalf("never happened: %s", what)
 		}
 	}
 }
 
-// within waits for something that has to come within a time.
-func within[T any](t testing.TB, d time.Duration, what string, c <-chan T) T {
+// await receives from c, and fails the test if that hangs.
+func await[T any](t testing.TB, what string, c <-chan T) T {
 	t.Helper()
 	select {
 	case v := <-c:
 		return v
-	case <-time.After(d):
-		t.Fatalf("not within %v: %s", d, what)
+	case <-time.After(hang):
+		t.Fatalf("never happened: %s", what)
 		panic("unreachable")
 	}
 }

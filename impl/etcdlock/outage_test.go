@@ -33,11 +33,11 @@ func TestAcquire_outageOutlastsTheSession(t *testing.T) {
 	})
 	wire.onSend(func(context.Context, string, func(context.Context) error) error { return errCut })
 	w.eventually("the waiter's session runs out", func() bool { return len(w.keys("k/")) == 1 })
-	_ = within(t, time.Minute, "a warning", warned)
+	_ = await(t, "a warning", warned)
 	wire.onOpen(nil)
 	wire.onSend(nil)
 	w.release(holder)
-	if got := within(t, time.Minute, "the grant", waiter); got.err != nil {
+	if got := await(t, "the grant", waiter); got.err != nil {
 		t.Error(got.err)
 	}
 }
@@ -79,7 +79,7 @@ func TestAcquire_silentMember(t *testing.T) {
 	w.eventually("the waiter relies on its watch", store.waiting.Load)
 	w.release(holder)
 	store.fail.Store(true)
-	if got := within(t, time.Minute, "the grant", waiter); got.err != nil {
+	if got := await(t, "the grant", waiter); got.err != nil {
 		t.Error(got.err)
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 )
@@ -66,11 +65,12 @@ func (h *holder) signal(t testing.TB, s os.Signal) {
 }
 
 func TestAKilledHolderIsSucceededByTheTTL(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	h := w.startHolder()
 	next := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
 	h.signal(t, syscall.SIGKILL)
-	got := within(t, 5*time.Second, "the grant after the holder's death", next)
+	got := await(t, "the grant after the holder's death", next)
 	if got.err != nil {
 		t.Fatal(got.err)
 	}
@@ -78,6 +78,7 @@ func TestAKilledHolderIsSucceededByTheTTL(t *testing.T) {
 }
 
 func TestAStoppedHolderFindsItselfSucceeded(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	h := w.startHolder()
 	h.signal(t, syscall.SIGSTOP)

@@ -63,10 +63,10 @@ func TestNewClient_silentConnection(t *testing.T) {
 
 	latest.Load().muted.Store(true)
 	w.release(rival)
-	if e := within(t, time.Minute, "a renewal", seen); e.Kind != lock.EventRenewed {
+	if e := await(t, "a renewal", seen); e.Kind != lock.EventRenewed {
 		t.Fatalf("the lease ended: %v", e.Err)
 	}
-	if got := within(t, time.Minute, "the waiter's grant", waiter); got.err != nil {
+	if got := await(t, "the waiter's grant", waiter); got.err != nil {
 		t.Error(got.err)
 	}
 	w.release(lease)

@@ -12,6 +12,7 @@ import (
 )
 
 func TestASessionWhoseGrantIsNotAnsweredIsUsedAllTheSame(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
@@ -29,6 +30,7 @@ func TestASessionWhoseGrantIsNotAnsweredIsUsedAllTheSame(t *testing.T) {
 }
 
 func TestASessionThatWasGivenUpIsRevoked(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
@@ -49,6 +51,7 @@ func TestASessionThatWasGivenUpIsRevoked(t *testing.T) {
 }
 
 func TestAWaiterWhoseLeaseEndedIsNotGrantedTheLock(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	holder := w.acquire(w.locker(etcdlock.Config{}), "k")
 	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
@@ -58,13 +61,14 @@ func TestAWaiterWhoseLeaseEndedIsNotGrantedTheLock(t *testing.T) {
 		}
 	}
 	w.release(holder)
-	got := within(t, 5*time.Second, "the end of the wait", b)
+	got := await(t, "the end of the wait", b)
 	if got.lease != nil || !errors.Is(got.err, lock.ErrSessionExpired) || !errors.Is(got.err, lock.ErrNotAcquired) {
 		t.Errorf("Acquire = %v, %v, want ErrNotAcquired and ErrSessionExpired", got.lease, got.err)
 	}
 }
 
 func TestAWaiterLearnsOfTheEndOfItsSession(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	holder := w.acquire(w.locker(etcdlock.Config{}), "k")
 	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{TTL: time.Second}), "k")
@@ -73,7 +77,7 @@ func TestAWaiterLearnsOfTheEndOfItsSession(t *testing.T) {
 			w.revoke(w.leaseOf(key))
 		}
 	}
-	got := within(t, 5*time.Second, "the end of the wait, with the lock still held", b)
+	got := await(t, "the end of the wait, with the lock still held", b)
 	if !errors.Is(got.err, lock.ErrSessionExpired) {
 		t.Errorf("Acquire = %v, want ErrSessionExpired", got.err)
 	}
@@ -83,6 +87,7 @@ func TestAWaiterLearnsOfTheEndOfItsSession(t *testing.T) {
 }
 
 func TestAnEndedSessionIsReplacedUnnoticed(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l := w.locker(etcdlock.Config{})
 	a := w.acquire(l, "k")
@@ -98,6 +103,7 @@ func TestAnEndedSessionIsReplacedUnnoticed(t *testing.T) {
 }
 
 func TestARestartOfTheServerCostsNoLock(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
@@ -108,7 +114,7 @@ func TestARestartOfTheServerCostsNoLock(t *testing.T) {
 		t.Fatalf("the holder lost its lease: %v", a.Err())
 	}
 	w.release(a)
-	got := within(t, 15*time.Second, "the grant after a restart", b)
+	got := await(t, "the grant after a restart", b)
 	if got.err != nil {
 		t.Fatal(got.err)
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
@@ -14,6 +13,7 @@ import (
 )
 
 func TestALostWatchIsOpenedAnew(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	store := &deafStore{Store: etcdlock.NewStore(w.connect())}
 	store.deaf.Store(2)
@@ -26,12 +26,13 @@ func TestALostWatchIsOpenedAnew(t *testing.T) {
 	b := w.enqueue(t.Context(), l, "k")
 	w.eventually("both watches are lost", func() bool { return store.deaf.Load() <= 0 })
 	w.release(a)
-	if got := within(t, 5*time.Second, "the grant after two lost watches", b); got.err != nil {
+	if got := await(t, "the grant after two lost watches", b); got.err != nil {
 		t.Error(got.err)
 	}
 }
 
 func TestWithoutWatchesAWaiterLooksNowAndThen(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l, err := etcdlock.NewOnStore(&blindStore{etcdlock.NewStore(w.connect())}, etcdlock.Config{})
 	if err != nil {
@@ -41,7 +42,7 @@ func TestWithoutWatchesAWaiterLooksNowAndThen(t *testing.T) {
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	b := w.enqueue(t.Context(), l, "k")
 	w.release(a)
-	if got := within(t, 5*time.Second, "the grant without a watch", b); got.err != nil {
+	if got := await(t, "the grant without a watch", b); got.err != nil {
 		t.Error(got.err)
 	}
 }
@@ -72,6 +73,7 @@ type deafWatch struct{ etcdlock.Watch }
 func (deafWatch) WaitDeleted(context.Context) error { return etcdlock.ErrWatchLost }
 
 func TestAKeyThatGoesBeforeTheWatchIsNotWaitedFor(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	store := &slowWatchStore{Store: etcdlock.NewStore(w.connect()), before: func() { w.release(a) }}
@@ -97,10 +99,11 @@ func (s *slowWatchStore) Watch(ctx context.Context, key string) (etcdlock.Watch,
 // The client resumes a broken watch where it was. If that revision has been
 // compacted away in the meantime, the watch is lost, not the waiter.
 func TestAWatchThatIsCompactedAwayLosesNoWaiter(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
-	line := newBrokenLine()
+	breaker := newWatchBreaker()
 	store := &watchedStore{
-		Store:  etcdlock.NewStore(w.connect(grpc.WithChainStreamInterceptor(line.intercept))),
+		Store:  etcdlock.NewStore(w.connect(grpc.WithChainStreamInterceptor(breaker.intercept))),
 		opened: make(chan struct{}, 10), lost: make(chan error, 10),
 	}
 	l, err := etcdlock.NewOnStore(store, etcdlock.Config{})
@@ -110,9 +113,9 @@ func TestAWatchThatIsCompactedAwayLosesNoWaiter(t *testing.T) {
 	defer l.Close()
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	b := w.enqueue(t.Context(), l, "k")
-	within(t, 5*time.Second, "the opening of the watch", store.opened)
+	await(t, "the opening of the watch", store.opened)
 
-	line.cut()
+	breaker.cut()
 	var revision int64
 	for range 10 {
 		res, err := w.client.Put(t.Context(), "unrelated", "")
@@ -124,18 +127,18 @@ func TestAWatchThatIsCompactedAwayLosesNoWaiter(t *testing.T) {
 	if _, err := w.client.Compact(t.Context(), revision); err != nil {
 		t.Fatal(err)
 	}
-	line.mend()
-	err = within(t, 10*time.Second, "the loss of the watch", store.lost)
+	breaker.mend()
+	err = await(t, "the loss of the watch", store.lost)
 	if !errors.Is(err, etcdlock.ErrWatchLost) || !errors.Is(err, rpctypes.ErrCompacted) {
 		t.Fatalf("the watch ended with %v, want ErrWatchLost by compaction", err)
 	}
 	w.release(a)
-	if got := within(t, 10*time.Second, "the grant after the compaction", b); got.err != nil {
+	if got := await(t, "the grant after the compaction", b); got.err != nil {
 		t.Error(got.err)
 	}
 }
 
-// watchedStore tells when a watch is open and how one was lost.
+// watchedStore reports when a watch is open and how one was lost.
 type watchedStore struct {
 	etcdlock.Store
 	opened chan struct{}
@@ -161,22 +164,22 @@ func (w watchedWatch) WaitDeleted(ctx context.Context) error {
 	return err
 }
 
-// brokenLine cuts the watch streams of a client and keeps new ones waiting.
-type brokenLine struct {
+// watchBreaker cuts the watch streams of a client and keeps new ones waiting.
+type watchBreaker struct {
 	ctx    context.Context
 	cut    context.CancelFunc
 	mended context.Context
 	mend   context.CancelFunc
 }
 
-func newBrokenLine() *brokenLine {
-	l := &brokenLine{}
+func newWatchBreaker() *watchBreaker {
+	l := &watchBreaker{}
 	l.ctx, l.cut = context.WithCancel(context.Background())
 	l.mended, l.mend = context.WithCancel(context.Background())
 	return l
 }
 
-func (l *brokenLine) intercept(ctx context.Context, desc *grpc.StreamDesc, cc *grpc.ClientConn, method string, open grpc.Streamer, opts ...grpc.CallOption) (grpc.ClientStream, error) {
+func (l *watchBreaker) intercept(ctx context.Context, desc *grpc.StreamDesc, cc *grpc.ClientConn, method string, open grpc.Streamer, opts ...grpc.CallOption) (grpc.ClientStream, error) {
 	if short(method) != "Watch" {
 		return open(ctx, desc, cc, method, opts...)
 	}
@@ -195,12 +198,12 @@ func (l *brokenLine) intercept(ctx context.Context, desc *grpc.StreamDesc, cc *g
 
 type brittleStream struct {
 	grpc.ClientStream
-	line *brokenLine
+	breaker *watchBreaker
 }
 
 func (s brittleStream) RecvMsg(m any) error {
 	err := s.ClientStream.RecvMsg(m)
-	if err != nil && s.line.ctx.Err() != nil {
+	if err != nil && s.breaker.ctx.Err() != nil {
 		return errCut
 	}
 	return err

@@ -61,10 +61,9 @@ func TestOpenRefusesABadURL(t *testing.T) {
 }
 
 func TestOpenOfAServerThatIsNotThere(t *testing.T) {
-	before := time.Now()
-	_, err := zklock.Open(t.Context(), "zk://"+deadAddr(t))
-	if !errors.Is(err, zkconn.ErrDisconnected) || time.Since(before) > 4*time.Second {
-		t.Errorf("after %v: %v, want ErrDisconnected at once", time.Since(before), err)
+	_, err := zklock.Open(t.Context(), "zk://"+deadAddr(t)+"?dial=1m")
+	if !errors.Is(err, zkconn.ErrDisconnected) || strings.Contains(err.Error(), "no session within") {
+		t.Errorf("%v, want ErrDisconnected before the dial timeout", err)
 	}
 }
 

@@ -141,8 +141,8 @@ func cutOffHolder(t *testing.T, b backend) {
 	network.partition()
 	cut := time.Now()
 	waitDone(t, lease)
-	if after := time.Since(cut); after > brief+brief/2 {
-		t.Errorf("the holder noticed after %v", after)
+	if after := lease.Deadline().Sub(cut); after > brief {
+		t.Errorf("the holder counted on its lease until %v after the cut", after)
 	}
 	if _, err := next.result(); err != nil {
 		t.Error(err)

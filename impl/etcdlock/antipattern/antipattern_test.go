@@ -149,11 +149,11 @@ func (w *world) wait(ctx context.Context, l lock.Locker, s *spy, looks int32) <-
 
 func (w *world) eventually(what string, holds func() bool) {
 	w.t.Helper()
-	patience := time.After(20 * time.Second)
+	timeout := time.After(20 * time.Second)
 	for tick := time.Tick(2 * time.Millisecond); !holds(); {
 		select {
 		case <-tick:
-		case <-patience:
+		case <-timeout:
 			w.t.Fatalf("never came about: %s", what)
 		}
 	}
@@ -202,6 +202,7 @@ func (w *world) expire(except map[string]clientv3.LeaseID) {
 
 // Each is a working lock as long as nothing goes wrong, and cleans up.
 func TestWithoutFaultsEachIsALock(t *testing.T) {
+	t.Parallel()
 	for name, construct := range all {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -253,6 +254,7 @@ func looks(name string) int32 {
 }
 
 func TestEachRefusesWhatItDoesNotSupport(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	for name, construct := range all {
 		l, _ := w.lock(construct, etcdlock.Config{})

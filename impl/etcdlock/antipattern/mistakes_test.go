@@ -12,6 +12,7 @@ import (
 )
 
 func TestHerdWatchWakesEveryWaiterAtARelease(t *testing.T) {
+	t.Parallel()
 	const waiters = 5
 	for _, tc := range []struct {
 		name  string
@@ -59,7 +60,7 @@ func TestHerdWatchWakesEveryWaiterAtARelease(t *testing.T) {
 // firstOf returns the first lease that any of the waiters is granted.
 func firstOf(t *testing.T, waiting []<-chan result) lock.Lease {
 	t.Helper()
-	patience := time.After(20 * time.Second)
+	timeout := time.After(20 * time.Second)
 	for tick := time.Tick(time.Millisecond); ; {
 		for _, c := range waiting {
 			select {
@@ -73,13 +74,14 @@ func firstOf(t *testing.T, waiting []<-chan result) lock.Lease {
 		}
 		select {
 		case <-tick:
-		case <-patience:
+		case <-timeout:
 			t.Fatal("no waiter was granted the lock")
 		}
 	}
 }
 
 func TestWatchGapWaitsForALockThatIsFree(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		name  string
 		kind  maker
@@ -114,6 +116,7 @@ func TestWatchGapWaitsForALockThatIsFree(t *testing.T) {
 }
 
 func TestGrantedWithoutKeyLetsTwoIn(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		name   string
 		kind   maker
@@ -159,6 +162,7 @@ func TestGrantedWithoutKeyLetsTwoIn(t *testing.T) {
 }
 
 func TestUnconditionalDeleteFreesTheSuccessorsLock(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		name   string
 		kind   maker
@@ -196,6 +200,7 @@ func TestUnconditionalDeleteFreesTheSuccessorsLock(t *testing.T) {
 }
 
 func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
+	t.Parallel()
 	for _, tc := range []struct {
 		name   string
 		kind   maker
@@ -230,6 +235,7 @@ func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
 }
 
 func TestPlainPutWritesWithoutTheLock(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	l, s := w.lock(correct, etcdlock.Config{})
 	a := w.acquire(l)
@@ -243,6 +249,7 @@ func TestPlainPutWritesWithoutTheLock(t *testing.T) {
 }
 
 func TestWatchPastNeedsWatchesFromThePast(t *testing.T) {
+	t.Parallel()
 	w := newWorld(t)
 	var onlyNow struct{ etcdlock.Store }
 	onlyNow.Store = etcdlock.NewStore(w.client)

@@ -13,6 +13,7 @@ import (
 
 // Both mutexes let two callers of one session in, and the first release frees the lock.
 func TestSessionKey_likeEtcdsOwnMutex(t *testing.T) {
+	t.Parallel()
 	w, ctx := newWorld(t), t.Context()
 	want := func(got, want error) {
 		t.Helper()

@@ -67,7 +67,7 @@ type opener func(ctx context.Context, hosts string, p pace) (client, error)
 func byURL(url string) opener {
 	return func(ctx context.Context, hosts string, p pace) (client, error) {
 		url := strings.NewReplacer("HOSTS", hosts, "TTL", p.ttl.String()).Replace(url)
-		c, err := lock.Open(ctx, fmt.Sprintf("%s&timeout=%v&dial=%v", url, p.timeout, 2*patience))
+		c, err := lock.Open(ctx, fmt.Sprintf("%s&timeout=%v&dial=%v", url, p.timeout, 2*hangLimit))
 		if err != nil {
 			return nil, err
 		}
@@ -87,7 +87,7 @@ func startRedis(t *testing.T) []backend {
 func redisBackend(t *testing.T, name, url string, servers []string) backend {
 	var admins []*redis.Client
 	for _, addr := range servers {
-		admins = append(admins, closeLater(t, redis.NewClient(&redis.Options{Addr: addr, ReadTimeout: patience})))
+		admins = append(admins, closeLater(t, redis.NewClient(&redis.Options{Addr: addr, ReadTimeout: hangLimit})))
 	}
 	return backend{
 		name: name, servers: servers, open: byURL(url),

@@ -72,11 +72,11 @@ func (c *call) seen(kinds ...lock.EventKind) []event {
 // nth waits for the n-th event of the given kinds, counted from 0.
 func (c *call) nth(n int, kinds ...lock.EventKind) event {
 	c.t.Helper()
-	for end := time.After(patience); len(c.seen(kinds...)) <= n; {
+	for end := time.After(hangLimit); len(c.seen(kinds...)) <= n; {
 		select {
 		case <-c.changed:
 		case <-end:
-			c.t.Fatalf("no event of %q after %v", kinds, patience)
+			c.t.Fatalf("no event of %q after %v", kinds, hangLimit)
 		}
 	}
 	return c.seen(kinds...)[n]
@@ -125,8 +125,8 @@ func (c *call) release() error {
 	return await(c.t, "Release", begin(func() error { return c.lease.Release(c.t.Context()) }))
 }
 
-// toldBy checks that the holder learns of its loss by the given time.
-func (c *call) toldBy(limit time.Time) {
+// noticesLossBy checks that the holder learns of its loss by the given time.
+func (c *call) noticesLossBy(limit time.Time) {
 	c.t.Helper()
 	if late := c.nth(0, lock.EventLost).at.Sub(limit); late > slack {
 		c.t.Errorf("the holder learned of its loss %v later than documented", late)

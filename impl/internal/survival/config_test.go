@@ -21,7 +21,7 @@ func offline(t *testing.T, open opener) opener {
 }
 
 // refusesMistakes checks that Open, or else the first Acquire, names a mistake instead
-// of sitting it out like an outage.
+// of retrying as in an outage.
 func (b backend) refusesMistakes(t *testing.T) {
 	g := group{t: t}
 	defer g.Wait()

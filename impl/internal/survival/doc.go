@@ -1,5 +1,5 @@
 // Package survival tests every backend on its real server, behind a TCP proxy that
-// goes away, hangs and loses replies. Nobody may wait for ever, a holder must learn
+// disconnects, hangs and loses replies. Nobody may wait for ever, a holder must learn
 // of a loss in the documented time, and nothing may be left behind.
 //
 // The package has only tests. They spend their time waiting for real leases, so all

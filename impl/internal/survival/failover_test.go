@@ -65,7 +65,7 @@ func (b backend) failsOver(t *testing.T, primary, standby string, failover func(
 	holder, waiter := w.queue()
 	failover()
 	if b.pinned {
-		holder.toldBy(time.Now().Add(checkEvery - outage))
+		holder.noticesLossBy(time.Now().Add(checkEvery - outage))
 		w.spares(holder, waiter.granted())
 	} else {
 		eventually(t, func() error { return holder.lease.(lock.Renewer).Renew(t.Context()) })

@@ -35,7 +35,7 @@ func operatorFrees(w *world) {
 func (w *world) replaces(holder, next *call) {
 	w.Helper()
 	before := len(holder.seen(lock.EventRenewed))
-	holder.toldBy(time.Now().Add(w.renewsEvery(brisk)))
+	holder.noticesLossBy(time.Now().Add(w.renewsEvery(brisk)))
 	if n := len(holder.seen(lock.EventRenewed)) - before; n > 1 { // one may have been under way
 		w.Errorf("%d renewals succeeded without the lock", n)
 	}

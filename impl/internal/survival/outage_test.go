@@ -26,8 +26,8 @@ func (w *world) queue() (holder, waiter *call) {
 	return holder, waiter
 }
 
-// waiterOutlasts releases the lock while the waiter cannot hear of it.
-func waiterOutlasts(w *world, fail func()) {
+// waiterRetries releases the lock while the waiter cannot hear of it.
+func waiterRetries(w *world, fail func()) {
 	holder, waiter := w.queue()
 	fail()
 	released := begin(func() error { return holder.lease.Release(w.Context()) })
@@ -38,8 +38,8 @@ func waiterOutlasts(w *world, fail func()) {
 	w.uses(waiter)
 }
 
-// newcomerOutlasts makes a client's first call during the outage.
-func newcomerOutlasts(w *world, fail func()) {
+// newcomerRetries makes a client's first call during the outage.
+func newcomerRetries(w *world, fail func()) {
 	fail()
 	c := w.acquire()
 	c.keepsWaiting(outage)
@@ -48,12 +48,12 @@ func newcomerOutlasts(w *world, fail func()) {
 	w.uses(c.granted())
 }
 
-// holderIsTold cuts a holder off until it has lost the lock to the rival.
-func holderIsTold(w *world, fail func()) {
+// holderNoticesLoss cuts a holder off until it has lost the lock to the rival.
+func holderNoticesLoss(w *world, fail func()) {
 	holder := w.acquire().granted()
 	next := w.rival().waiting()
 	fail()
-	holder.toldBy(time.Now().Add(w.noticesSilence(brisk)))
+	holder.noticesLossBy(time.Now().Add(w.noticesSilence(brisk)))
 	if w.pinned {
 		w.proxy.heal() // the server keeps the lock until it sees the connection end
 	}
@@ -83,7 +83,7 @@ func waiterGivesUp(w *world, fail func()) {
 	must(w.T, holder.release())
 }
 
-// busyIsHeld checks that a caller can tell a wait on a busy lock from an outage.
+// busyIsHeld checks that a caller can distinguish a wait on a busy lock from an outage.
 func busyIsHeld(w *world) {
 	holder, waiter := w.queue()
 	waiter.cancel()

@@ -21,12 +21,12 @@ var cases = map[string]struct {
 	pace pace
 	play func(*world)
 }{
-	"away_waiting":    {calm, under((*proxy).away, waiterOutlasts)},
-	"hang_waiting":    {brisk, under((*proxy).hang, waiterOutlasts)},
-	"away_arriving":   {brisk, under((*proxy).away, newcomerOutlasts)},
-	"hang_arriving":   {brisk, under((*proxy).hang, newcomerOutlasts)},
-	"away_holding":    {brisk, under((*proxy).away, holderIsTold)},
-	"hang_holding":    {brisk, under((*proxy).hang, holderIsTold)},
+	"away_waiting":    {calm, under((*proxy).away, waiterRetries)},
+	"hang_waiting":    {brisk, under((*proxy).hang, waiterRetries)},
+	"away_arriving":   {brisk, under((*proxy).away, newcomerRetries)},
+	"hang_arriving":   {brisk, under((*proxy).hang, newcomerRetries)},
+	"away_holding":    {brisk, under((*proxy).away, holderNoticesLoss)},
+	"hang_holding":    {brisk, under((*proxy).hang, holderNoticesLoss)},
 	"away_giving_up":  {brisk, under((*proxy).away, waiterGivesUp)},
 	"hang_giving_up":  {brisk, under((*proxy).hang, waiterGivesUp)},
 	"away_timing_out": {brisk, under((*proxy).away, outageIsNotHeld)},

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// patience stands for "for ever". It is shorter than calm.ttl.
-	patience = 55 * time.Second
+	// hangLimit is the time after which a wait counts as endless. It is shorter than calm.ttl.
+	hangLimit = 55 * time.Second
 	// slack is added to documented times, for a busy machine. The exact checks
 	// compare deadlines and count renewals.
 	slack = 8 * time.Second
@@ -45,13 +45,13 @@ func begin(f func() error) <-chan error {
 	return result
 }
 
-// await receives from c, or ends the test if patience runs out.
+// await receives from c, or ends the test after hangLimit.
 func await[T any](t *testing.T, what string, c <-chan T) (v T) {
 	t.Helper()
 	select {
 	case v = <-c:
-	case <-time.After(patience):
-		t.Fatalf("still waiting for %s after %v", what, patience)
+	case <-time.After(hangLimit):
+		t.Fatalf("still waiting for %s after %v", what, hangLimit)
 	}
 	return v
 }
@@ -59,14 +59,14 @@ func await[T any](t *testing.T, what string, c <-chan T) (v T) {
 // eventually polls a state that nobody announces, until check returns nil.
 func eventually(t *testing.T, check func() error) {
 	t.Helper()
-	end := time.Now().Add(patience)
+	end := time.Now().Add(hangLimit)
 	for pause := 10 * time.Millisecond; ; pause = min(2*pause, time.Second) {
 		err := check()
 		if err == nil {
 			return
 		}
 		if time.Now().After(end) {
-			t.Fatalf("after %v: %v", patience, err)
+			t.Fatalf("after %v: %v", hangLimit, err)
 		}
 		time.Sleep(pause)
 	}
