@@ -12,13 +12,13 @@ import (
 // Client is the part of go-redis that a lock needs. *redis.Client,
 // *redis.ClusterClient and redis.UniversalClient satisfy it.
 type Client interface {
-	// Process sends one command and waits for the answer, which cmd then has.
+	// Process sends one command and waits for the reply, which it stores in cmd.
 	Process(ctx context.Context, cmd redis.Cmder) error
-	// Subscribe opens a connection of its own for the given channels.
+	// Subscribe opens a dedicated connection for the given channels.
 	Subscribe(ctx context.Context, channels ...string) *redis.PubSub
 }
 
-// Config says how a lock behaves. The zero value is ready for use.
+// Config configures a lock. The zero value is ready for use.
 type Config struct {
 	// Clock is the source of time. Nil means the real one.
 	Clock clock.Clock
@@ -38,27 +38,25 @@ type Config struct {
 
 	// Fencing gives every lease a token. It costs a second key for each lock
 	// ever used, which never expires: evicting or deleting it makes the tokens
-	// start again from 1; see [RaiseToken]. Kinds of lock that can have none refuse it.
+	// start again from 1; see [RaiseToken]. Kinds of lock without tokens reject it.
 	Fencing bool
 
 	// PreferWriters makes new readers of a [ReadWrite] wait behind a waiting
 	// writer. Other kinds of lock ignore it.
 	PreferWriters bool
 
-	// Poll bounds the time between two looks at a lock that is waited for,
-	// should neither a notification nor the end of the holder's lease come
-	// first. Zero means 15 s. Fair, Redlock and preferred writers have a meaning
-	// and a default of their own for it.
+	// Poll is the longest time between two attempts of a waiter, if neither a notification
+	// nor the end of the holder's lease comes first. Zero means 15 s. Fair, Redlock and
+	// preferred writers have their own meaning and default for it.
 	Poll time.Duration
 
 	// RequestTimeout bounds every request. Zero means 3 s, but see NewRedlock.
 	// A third of the TTL applies where that is shorter.
 	RequestTimeout time.Duration
 
-	// NewOwner makes the identity of a grant, or, where the caller names the
-	// owner, of one hold. It must never return the same
-	// string twice, in any process. Nil means 26 characters with 128 random
-	// bits from crypto/rand.
+	// NewOwner returns the id of a grant, or of one hold if the caller names the owner. It
+	// must never return the same string twice, in any process. Nil means 26 characters with
+	// 128 random bits from crypto/rand.
 	NewOwner func() string
 
 	// TokenKey names the key that counts the grants of the lock named key. On

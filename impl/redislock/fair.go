@@ -1,6 +1,7 @@
 package redislock
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -9,10 +10,11 @@ import (
 )
 
 const (
-	// fairPoll is the default of Config.Poll for a waiter that keeps others waiting.
-	fairPoll = time.Second
-	// signsOfLife is how many of them a waiter may fail to give.
-	signsOfLife = 3
+	// heartbeatEvery is the default of Config.Poll for a waiter that blocks others. Each of
+	// its attempts is a heartbeat.
+	heartbeatEvery = time.Second
+	// heartbeatLimit is the number of intervals without one after which it counts as dead.
+	heartbeatLimit = 3
 )
 
 // Fair grants every key to one owner at a time, in the order in which Acquire
@@ -20,15 +22,13 @@ const (
 // refused while others wait. It implements lock.Locker, and its leases implement
 // lock.Renewer.
 //
-// The queue is a list. Beside it stands, for each waiter, the time until which it
-// counts as alive; it shows that it is every Config.Poll, here 1 s by default,
-// and counts as alive for three times that. A waiter that has died at the head
-// of the queue is passed over then; until then nobody gets the lock. The time
-// of one waiter does not depend on the others, so the turns do not drift. A
-// waiter that is late for longer than that goes to the end of the queue.
+// The queue is a list, and a sorted set has a deadline for each waiter. A waiter sends a
+// heartbeat every Config.Poll, here 1 s by default, which sets its deadline three
+// intervals ahead. A dead waiter at the head of the queue blocks the lock until its
+// deadline and is then skipped. Deadlines are independent of each other, so they do not
+// drift. A live waiter that has been skipped goes to the end of the queue.
 //
-// Only the first of the queue is woken by a release. The owner of the lock is
-// its value, as with Mutex.
+// A release wakes only the first waiter. The lock's value is its owner, as with Mutex.
 //
 // The order has a price. A grant after a wait costs five requests, and one more for
 // each Config.Poll of waiting. A dead waiter delays the next by up to 3 s by default,
@@ -36,56 +36,50 @@ const (
 // keep its turn. A shorter Poll trades the one cost for the other.
 type Fair struct{ locker }
 
-// NewFair makes a fair lock. It sends nothing. All users of a key must have the
-// same Config.Poll, or the most patient among them are passed over too early. A
-// setting that cannot work is lock.ErrInvalid.
+// NewFair returns a fair lock. It sends nothing. All users of a key must have the same
+// Config.Poll, or those with a longer one are skipped too early. An invalid setting is
+// lock.ErrInvalid.
 func NewFair(rdb Client, cfg Config) (*Fair, error) {
-	if cfg.Poll == 0 {
-		cfg.Poll = fairPoll
+	cfg.Poll = cmp.Or(cfg.Poll, heartbeatEvery)
+	conn := engine.NewConn(rdb, cfg.Clock)
+	kind := engine.Kind{
+		Protocol:      fair{conn, cfg.Fencing, heartbeatLimit * cfg.Poll},
+		Waiting:       engine.OwnChannel,
+		GrantEnqueues: true,
 	}
-	p := fair{engine.NewConn(rdb, cfg.Clock), cfg.Fencing, signsOfLife * cfg.Poll}
-	l, err := newLocker(rdb, p, cfg)
+	l, err := newLocker(kind, cfg, conn)
 	if err != nil {
 		return nil, err
 	}
-	l.engine.Queued, l.engine.OwnChannels, l.engine.Line = true, true, nil
 	return &Fair{l}, nil
 }
 
 // fair implements engine.Protocol, with a queue.
 type fair struct {
-	conn    engine.Conn
-	fencing bool
-	// alive is how long a waiter counts as alive after each attempt.
-	alive time.Duration
+	conn      engine.Conn
+	fencing   bool
+	waiterTTL time.Duration // how long a waiter counts as alive after each attempt
 }
 
-func queue(c engine.Claim) []string {
-	return []string{c.Key, c.Beside("queue"), c.Beside("deadlines")}
+func fairKeys(s engine.Spec) []string {
+	return []string{s.Key, engine.Subkey(s.Key, "queue"), engine.Subkey(s.Key, "deadlines")}
 }
 
-// Grant takes the lock if it is free and nobody comes before the claim.
-func (p fair) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	alive := p.alive.Milliseconds()
-	if !c.Queued {
-		return lua.FairAcquire.RunGrant(ctx, p.conn, c, p.fencing, queue(c), c.Owner, c.Millis(), 0, alive)
+// Grant takes the lock if it is free and no other waiter is ahead.
+func (p fair) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
+	waiterTTL := p.waiterTTL.Milliseconds()
+	if !s.Queued {
+		return p.conn.RunGrant(ctx, s, lua.FairAcquire, p.fencing, fairKeys(s), s.Owner, s.Millis(), 0, waiterTTL)
 	}
-	return lua.FairAcquire.RunGrant(ctx, p.conn, c, p.fencing, queue(c), c.Owner, c.Millis(), alive)
+	return p.conn.RunGrant(ctx, s, lua.FairAcquire, p.fencing, fairKeys(s), s.Owner, s.Millis(), waiterTTL)
 }
 
-// Renew lengthens the lease if the key still has the claim's owner.
-func (p fair) Renew(ctx context.Context, c engine.Claim) (bool, error) {
-	return lua.Renew.Run(ctx, p.conn, c, []string{c.Key}, c.Owner, c.Millis()).Bool()
+// Renew resets the TTL if the key still contains the owner.
+func (p fair) Renew(ctx context.Context, s engine.Spec) (bool, error) {
+	return p.conn.Run(ctx, s, lua.Renew, []string{s.Key}, s.Owner, s.Millis()).Bool()
 }
 
-// Release deletes the lock if it is the claim's, and takes the claim out of the
-// queue if it is there.
-func (p fair) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	return lua.FairRelease.Run(ctx, p.conn, c, queue(c), c.Owner, c.Channel).Bool()
-}
-
-// Remaining is what is left of the holder's lease or, if the lock is free, of
-// the time that the first of the queue has to come for it.
-func (p fair) Remaining(_ context.Context, _ engine.Claim, refused engine.Outcome) (time.Duration, error) {
-	return engine.UntilExpired(refused.PTTL), nil
+// Release deletes the lock if the owner holds it, and removes the owner from the queue.
+func (p fair) Release(ctx context.Context, s engine.Spec) (bool, error) {
+	return p.conn.Run(ctx, s, lua.FairRelease, fairKeys(s), s.Owner, s.Channel).Bool()
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/inspect"
 )
 
 // Inspect implements lock.Inspector for every kind of lock of this package, whichever
@@ -19,12 +18,12 @@ import (
 // lists every owner that some server has: Detail says on how many, and Minority that
 // they are too few.
 func (l locker) Inspect(ctx context.Context, key string) (lock.State, error) {
-	states := make([]lock.State, len(*l.servers))
-	var silent atomic.Int32
-	err := l.visit(key, func(i int, target inspect.Lock) error {
-		s, err := target.State(ctx)
+	states := make([]lock.State, l.engine.Servers())
+	var failed atomic.Int32
+	err := l.visit(key, func(i int, target storedLock) error {
+		s, err := target.state(ctx)
 		if err != nil {
-			silent.Add(1)
+			failed.Add(1)
 			return err
 		}
 		states[i] = s
@@ -34,7 +33,7 @@ func (l locker) Inspect(ctx context.Context, key string) (lock.State, error) {
 	case err != nil:
 		return lock.State{}, fmt.Errorf("redislock: inspect %q: %w", key, err)
 	case len(states) > 1:
-		return tally(states, int(silent.Load())), nil
+		return mergeStates(states, int(failed.Load())), nil
 	}
 	return states[0], nil
 }
@@ -45,9 +44,9 @@ func (l locker) Free(ctx context.Context, key string, h lock.Holder) error {
 	if _, err := strconv.ParseUint(h.ID, 10, 64); err == nil && !h.HasRemaining && strings.HasSuffix(key, ":token") {
 		return fmt.Errorf("redislock: free %q: %w: this is a lock's token counter, and without it the tokens would start again", key, lock.ErrInvalid)
 	}
-	freed := make([]bool, len(*l.servers))
-	err := l.visit(key, func(i int, target inspect.Lock) (err error) {
-		freed[i], err = target.Free(ctx, h)
+	freed := make([]bool, l.engine.Servers())
+	err := l.visit(key, func(i int, target storedLock) (err error) {
+		freed[i], err = target.free(ctx, h)
 		return err
 	})
 	switch {
@@ -56,22 +55,23 @@ func (l locker) Free(ctx context.Context, key string, h lock.Holder) error {
 	case err == nil:
 		err = lock.ErrNotHeld
 	default:
-		err = withDoubt(err)
+		err = markUnknown(err)
 	}
 	return fmt.Errorf("redislock: free %q: %w", key, err)
 }
 
-func (l locker) visit(key string, f func(i int, target inspect.Lock) error) error {
-	c, err := l.engine.Claim(key)
+// visit calls f for the lock on each server.
+func (l locker) visit(key string, f func(i int, target storedLock) error) error {
+	s, err := l.engine.NewSpec(key, lock.Request{})
 	if err != nil {
 		return err
 	}
-	return l.onMajority(func(i int, conn engine.Conn) error { return f(i, inspect.Lock{Conn: conn, Claim: c}) })
+	return l.engine.OnMajority(func(i int, conn engine.Conn) error { return f(i, storedLock{conn, s}) })
 }
 
-// tally merges the states of independent servers, of which so many were silent. A grant
-// is a minority only if the silent servers could not make it a majority.
-func tally(states []lock.State, silent int) (merged lock.State) {
+// mergeStates merges the states of independent servers, of which failed did not reply. A
+// grant is a minority only if those could not make it a majority.
+func mergeStates(states []lock.State, failed int) (merged lock.State) {
 	copies := map[string][]lock.Holder{}
 	for _, s := range states {
 		for _, h := range s.Holders {
@@ -86,10 +86,10 @@ func tally(states []lock.State, silent int) (merged lock.State) {
 		// The grant lasts as long as a majority of its copies.
 		slices.SortStableFunc(all, func(a, b lock.Holder) int { return cmp.Compare(b.Remaining, a.Remaining) })
 		h := all[min(quorum, len(all))-1]
-		h.Minority = len(all)+silent < quorum
+		h.Minority = len(all)+failed < quorum
 		h.Detail = fmt.Sprintf("on %d of %d servers", len(all), len(states))
 		if len(all) < quorum && !h.Minority {
-			h.Detail += fmt.Sprintf(", and perhaps on %d without an answer", silent)
+			h.Detail += fmt.Sprintf(", and perhaps on %d without an answer", failed)
 		}
 		merged.Holders[i] = h
 	}

@@ -1,9 +1,6 @@
 package redislock
 
-import (
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
-)
+import "github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 
 // Mutex grants every key to one owner at a time. It implements lock.Locker, and
 // its leases implement lock.Renewer.
@@ -12,10 +9,11 @@ import (
 // lock.WithOwner is lock.ErrInvalid.
 type Mutex struct{ locker }
 
-// New makes a mutex. It sends nothing. A setting that cannot work is
-// lock.ErrInvalid.
+// New returns a mutex. It sends nothing. An invalid setting is lock.ErrInvalid.
 func New(rdb Client, cfg Config) (*Mutex, error) {
-	l, err := newLocker(rdb, mutex.Protocol{Conn: engine.NewConn(rdb, cfg.Clock), Fencing: cfg.Fencing}, cfg)
+	conn := engine.NewConn(rdb, cfg.Clock)
+	kind := engine.Kind{Protocol: engine.Mutex{Conn: conn, Fencing: cfg.Fencing}, Waiting: engine.InQueue}
+	l, err := newLocker(kind, cfg, conn)
 	if err != nil {
 		return nil, err
 	}

@@ -10,12 +10,11 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
 )
 
 // redlock implements engine.Protocol over several servers.
 type redlock struct {
-	nodes   []mutex.Protocol
+	nodes   []engine.Conn
 	clk     clock.Clock
 	poll    time.Duration
 	timeout time.Duration
@@ -23,10 +22,10 @@ type redlock struct {
 
 func (p *redlock) quorum() int { return len(p.nodes)/2 + 1 }
 
-// Grant asks all servers. What it got from a minority it gives back at once.
-func (p *redlock) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	v := p.ask(c, func(n mutex.Protocol, c engine.Claim) (bool, error) {
-		out, err := n.Grant(ctx, c)
+// Grant asks all servers. Without a majority it releases the lock on all of them at once.
+func (p *redlock) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
+	v := p.ask(ctx, s, func(n engine.Mutex, ctx context.Context, s engine.Spec) (bool, error) {
+		out, err := n.Grant(ctx, s)
 		return out.Granted, err
 	})
 	switch {
@@ -37,33 +36,33 @@ func (p *redlock) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, er
 	case v.yes+v.no < p.quorum() && v.yes+v.unanswered() >= p.quorum():
 		return engine.Outcome{}, v.failure(ctx, p.quorum()) // it may have the lock: the caller cleans up
 	}
-	// What a server keeps that cannot be reached ends with its TTL. It is in
-	// nobody's way as long as a majority can be reached.
-	detached := context.WithoutCancel(ctx)
-	undone := p.ask(c, func(n mutex.Protocol, c engine.Claim) (bool, error) { return n.Release(detached, c) })
-	out := engine.Outcome{Spent: undone.unanswered() > 0}
+	// A key on an unreachable server expires with its TTL. It blocks nobody while a
+	// majority is reachable.
+	undone := p.ask(context.WithoutCancel(ctx), s, engine.Mutex.Release)
+	out := engine.Outcome{NeedsNewID: undone.unanswered() > 0}
 	if v.yes+v.no < p.quorum() {
 		return out, &quorumError{votes: v, quorum: p.quorum(), undone: true}
 	}
 	return out, nil
 }
 
-// Renew needs the majority of those that granted it to do it again.
-func (p *redlock) Renew(ctx context.Context, c engine.Claim) (bool, error) {
-	return p.byQuorum(ctx, c, func(n mutex.Protocol, c engine.Claim) (bool, error) { return n.Renew(ctx, c) })
+// Renew needs a majority.
+func (p *redlock) Renew(ctx context.Context, s engine.Spec) (bool, error) {
+	return p.byQuorum(ctx, s, engine.Mutex.Renew)
 }
 
 // Release is sent to all servers.
-func (p *redlock) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	return p.byQuorum(ctx, c, func(n mutex.Protocol, c engine.Claim) (bool, error) { return n.Release(ctx, c) })
+func (p *redlock) Release(ctx context.Context, s engine.Spec) (bool, error) {
+	return p.byQuorum(ctx, s, engine.Mutex.Release)
 }
 
-// byQuorum reports true if a majority did it, false if none can have done it,
-// and an error if that depends on those that did not answer.
-func (p *redlock) byQuorum(
-	ctx context.Context, c engine.Claim, f func(mutex.Protocol, engine.Claim) (bool, error),
-) (bool, error) {
-	v := p.ask(c, f)
+// nodeRequest sends one request to one server, and returns its vote.
+type nodeRequest func(engine.Mutex, context.Context, engine.Spec) (bool, error)
+
+// byQuorum reports whether a majority voted yes. It returns an error if that depends on
+// the servers that did not reply.
+func (p *redlock) byQuorum(ctx context.Context, s engine.Spec, send nodeRequest) (bool, error) {
+	v := p.ask(ctx, s, send)
 	switch {
 	case v.yes >= p.quorum():
 		return true, nil
@@ -73,13 +72,13 @@ func (p *redlock) byQuorum(
 	return false, nil
 }
 
-// votes are the answers of all servers to one question.
+// votes are the replies of all servers to one request.
 type votes struct {
 	yes, no int
 	errs    []error
 }
 
-// unanswered counts the servers that may have carried out the request in silence.
+// unanswered counts the servers that may have executed the request without replying.
 func (v votes) unanswered() int { return len(v.errs) - v.failed(engine.ChangedNothing) }
 
 func (v votes) failed(with func(error) bool) (n int) {
@@ -91,14 +90,13 @@ func (v votes) failed(with func(error) bool) (n int) {
 	return n
 }
 
-// ask puts one question to all servers at the same time, and waits until each of
-// them has answered or its time is over: a request that is still under way could
-// be carried out after the one that undoes it.
-func (p *redlock) ask(c engine.Claim, f func(mutex.Protocol, engine.Claim) (bool, error)) votes {
-	c.Timeout = p.nodeTimeout(c.TTL)
+// ask sends a request to all servers concurrently. It waits for every reply or timeout,
+// because a request in flight could be executed after the one that undoes it.
+func (p *redlock) ask(ctx context.Context, s engine.Spec, send nodeRequest) votes {
+	s.Timeout = p.nodeTimeout(s.TTL)
 	yes := make([]bool, len(p.nodes))
 	errs := make([]error, len(p.nodes))
-	lifecycle.Together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = f(p.nodes[i], c) })
+	lifecycle.Together(p.clk, len(p.nodes), func(i int) { yes[i], errs[i] = send(engine.Mutex{Conn: p.nodes[i]}, ctx, s) })
 	var v votes
 	for i := range p.nodes {
 		switch {
@@ -118,35 +116,34 @@ func (p *redlock) nodeTimeout(ttl time.Duration) time.Duration {
 	if p.timeout > 0 {
 		return min(p.timeout, ttl/3)
 	}
-	return min(max(ttl/nodeShare, minNodeTimeout), maxNodeTimeout, ttl/3)
+	return min(max(ttl/nodeTimeoutDivisor, minNodeTimeout), maxNodeTimeout, ttl/3)
 }
 
-// Remaining is a random time around the poll interval. The randomness is that of
-// the owner and of the clock, so that it needs no source of its own.
-func (p *redlock) Remaining(_ context.Context, c engine.Claim, _ engine.Outcome) (time.Duration, error) {
+// RetryAfter returns the poll interval with jitter. It hashes the owner and the time, so
+// that it needs no random source.
+func (p *redlock) RetryAfter(_ context.Context, s engine.Spec, _ engine.Outcome) (time.Duration, error) {
 	h := fnv.New64a()
-	fmt.Fprint(h, c.Owner, p.clk.Now().UnixNano())
+	fmt.Fprint(h, s.Owner, p.clk.Now().UnixNano())
 	return p.poll/2 + time.Duration(h.Sum64()%uint64(p.poll)), nil
 }
 
-// quorumError says that too few servers answered. It does not unwrap to their
-// errors: what one of them proves about its own server, such as that a request
-// was never sent, would be taken to hold for all.
+// quorumError means that too few servers replied. It does not wrap their errors, because
+// a fact about one server, such as engine.ErrNotSent, would seem to apply to all.
 type quorumError struct {
 	votes
 	quorum int
 	// ctx is the error of the caller's context, if it has ended.
 	ctx error
-	// undone means that the grant cannot have reached a majority, and was taken back.
+	// undone means that the grant cannot have reached a majority, and was released.
 	undone bool
 }
 
-// Clean implements engine.PartialError.
-func (e *quorumError) Clean() bool { return e.undone || e.yes+e.unanswered() == 0 }
+// ChangedNothing implements engine.PartialError.
+func (e *quorumError) ChangedNothing() bool { return e.undone || e.yes+e.unanswered() == 0 }
 
-// Curable implements engine.PartialError.
-func (e *quorumError) Curable(passes func(error) bool) bool {
-	return e.yes+e.no+e.failed(passes) >= e.quorum
+// Retryable implements engine.PartialError.
+func (e *quorumError) Retryable(transient func(error) bool) bool {
+	return e.yes+e.no+e.failed(transient) >= e.quorum
 }
 
 func (v votes) failure(ctx context.Context, quorum int) error {

@@ -2,7 +2,6 @@ package redislock
 
 import (
 	"context"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
@@ -13,24 +12,22 @@ import (
 // on its own; the lock is free after the last one. It implements lock.Locker,
 // and its leases implement lock.Renewer.
 //
-// Re-entry keeps the token and never shortens the time that the lock has. A
-// request without an owner is one by an owner of its own. Whoever knows the name
-// of an owner can enter, so names should not be guessed by accident: one for
-// each process and piece of work, not one for each kind of work.
+// Re-entry keeps the token and never shortens the lock's TTL. A call without an owner
+// gets a random one. Anyone who uses an owner's name can enter, so make names unique: one
+// for each process and task, not one for each type of task.
 //
-// The key is a hash. The owner's field counts its holds, and each hold has a
-// field of its own, by which a request that is repeated after a lost answer is
-// recognised and not counted again.
+// The key is a hash. The owner's field counts its holds. Each hold also has its own
+// field, so that a request that is retried after a lost reply is not counted twice.
 type Reentrant struct{ locker }
 
-// NewReentrant makes a reentrant lock. It sends nothing. A setting that cannot
-// work is lock.ErrInvalid.
+// NewReentrant returns a reentrant lock. It sends nothing. An invalid setting is lock.ErrInvalid.
 func NewReentrant(rdb Client, cfg Config) (*Reentrant, error) {
-	l, err := newLocker(rdb, reentrant{engine.NewConn(rdb, cfg.Clock), cfg.Fencing}, cfg)
+	conn := engine.NewConn(rdb, cfg.Clock)
+	kind := engine.Kind{Protocol: reentrant{conn, cfg.Fencing}, Waiting: engine.InQueue, Reentrant: true}
+	l, err := newLocker(kind, cfg, conn)
 	if err != nil {
 		return nil, err
 	}
-	l.engine.Reentrant = true
 	return &Reentrant{l}, nil
 }
 
@@ -41,21 +38,16 @@ type reentrant struct {
 }
 
 // Grant adds a hold if the lock is free or the owner's.
-func (p reentrant) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	return lua.ReentrantAcquire.RunGrant(ctx, p.conn, c, p.fencing, []string{c.Key}, c.Owner, c.Hold, c.Millis())
+func (p reentrant) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
+	return p.conn.RunGrant(ctx, s, lua.ReentrantAcquire, p.fencing, []string{s.Key}, s.Owner, s.Hold, s.Millis())
 }
 
-// Renew lengthens the lock if the hold is in it.
-func (p reentrant) Renew(ctx context.Context, c engine.Claim) (bool, error) {
-	return lua.ReentrantRenew.Run(ctx, p.conn, c, []string{c.Key}, c.Owner, c.Hold, c.Millis()).Bool()
+// Renew extends the lock if the hold is in it.
+func (p reentrant) Renew(ctx context.Context, s engine.Spec) (bool, error) {
+	return p.conn.Run(ctx, s, lua.ReentrantRenew, []string{s.Key}, s.Owner, s.Hold, s.Millis()).Bool()
 }
 
 // Release ends the hold, and the lock with the last one.
-func (p reentrant) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	return lua.ReentrantRelease.RunRelease(ctx, p.conn, c, c.Key, c.Owner, c.Hold, c.Channel)
-}
-
-// Remaining is what is left of the holder's lease.
-func (p reentrant) Remaining(_ context.Context, _ engine.Claim, refused engine.Outcome) (time.Duration, error) {
-	return engine.UntilExpired(refused.PTTL), nil
+func (p reentrant) Release(ctx context.Context, s engine.Spec) (bool, error) {
+	return p.conn.RunRelease(ctx, s, lua.ReentrantRelease, s.Key, s.Owner, s.Hold, s.Channel)
 }

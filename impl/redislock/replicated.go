@@ -11,11 +11,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
 )
 
-// ErrReplicas: a grant did not reach as many replicas as were asked for, and was
-// taken back.
+// ErrReplicas means that a grant reached too few replicas and was undone.
 var ErrReplicas = errors.New("too few replicas have the grant")
 
 // PipelineClient is a [Client] that can send commands one after the other on one
@@ -38,41 +36,37 @@ type PipelineClient interface {
 // nothing about renewals (https://redis.io/docs/latest/commands/wait/).
 type Replicated struct{ locker }
 
-// NewReplicated makes a mutex whose grants must reach the given number of
-// replicas, at least one, within half of Config.RequestTimeout; otherwise they
-// are taken back, and the error is [ErrReplicas]. With Config.Fencing an attempt
-// that another holder refuses can have this error as well. It sends nothing. A
-// setting that cannot work is lock.ErrInvalid.
+// NewReplicated returns a mutex whose grants must reach the given number of replicas, at
+// least one, within half of Config.RequestTimeout. Otherwise the grant is undone, and the
+// error is [ErrReplicas]. With Config.Fencing, an attempt on a held lock can also return
+// that error. It sends nothing. An invalid setting is lock.ErrInvalid.
 func NewReplicated(rdb PipelineClient, replicas int, cfg Config) (*Replicated, error) {
 	if replicas < 1 {
 		return nil, fmt.Errorf("redislock: %w: %d replicas, there must be at least one", lock.ErrInvalid, replicas)
 	}
-	if rdb == nil {
-		return nil, fmt.Errorf("redislock: %w: no Redis client", lock.ErrInvalid)
-	}
+	conn := engine.NewConn(rdb, cfg.Clock)
 	p := replicated{
-		Protocol: mutex.Protocol{Conn: engine.NewConn(rdb, cfg.Clock), Fencing: cfg.Fencing},
-		waiting:  waitClient{PipelineClient: rdb, replicas: replicas, clk: clock.Or(cfg.Clock)},
+		Mutex:   engine.Mutex{Conn: conn, Fencing: cfg.Fencing},
+		waiting: waitClient{PipelineClient: rdb, replicas: replicas, clk: clock.Or(cfg.Clock)},
 	}
-	l, err := newLocker(rdb, p, cfg)
+	l, err := newLocker(engine.Kind{Protocol: p, Waiting: engine.InQueue, Needs: engine.Needs{Wait: true}}, cfg, conn)
 	if err != nil {
 		return nil, err
 	}
-	l.engine.SetCheck(engine.Needs{Tokens: cfg.Fencing, Wait: true}, *l.servers...)
 	return &Replicated{l}, nil
 }
 
 // replicated implements engine.Protocol. Only its grants wait for replicas.
 type replicated struct {
-	mutex.Protocol
+	engine.Mutex
 	waiting waitClient
 }
 
 // Grant implements engine.Protocol.
-func (p replicated) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	p.waiting.key = c.Key
+func (p replicated) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
+	p.waiting.key = s.Key
 	p.Conn = p.Conn.Through(p.waiting)
-	return p.Protocol.Grant(ctx, c)
+	return p.Mutex.Grant(ctx, s)
 }
 
 // waitClient sends WAIT after every command for one key.
@@ -97,11 +91,11 @@ func (w waitClient) Process(ctx context.Context, cmd redis.Cmder) error {
 	var reached *redis.Cmd
 	_, err := server.Pipelined(ctx, func(p redis.Pipeliner) error {
 		_ = p.Process(ctx, cmd)
-		reached = p.Do(ctx, "WAIT", w.replicas, w.patience(ctx).Milliseconds())
+		reached = p.Do(ctx, "WAIT", w.replicas, w.waitTimeout(ctx).Milliseconds())
 		return nil
 	})
 	if err != nil && cmd.Err() == nil && reached.Err() == nil {
-		cmd.SetErr(err) // a refused login is the error of no command
+		cmd.SetErr(err) // go-redis sets a login error on no command
 	}
 	if err := cmd.Err(); err != nil {
 		return err
@@ -111,7 +105,7 @@ func (w waitClient) Process(ctx context.Context, cmd redis.Cmder) error {
 	case redis.HasErrorPrefix(err, "UNBLOCKED"):
 		cmd.SetErr(fmt.Errorf("%w: WAIT: %w", ErrReplicas, err)) // a failover, which Acquire waits through
 	case err != nil:
-		// Not wrapped: a refusal of WAIT would pass for one of the grant, which has to be taken back.
+		// Not wrapped: a refusal of WAIT would look like a refused grant, which is not undone.
 		cmd.SetErr(fmt.Errorf("%w: WAIT: %v", ErrReplicas, err))
 	case n < int64(w.replicas):
 		cmd.SetErr(fmt.Errorf("%w: %d of %d", ErrReplicas, n, w.replicas))
@@ -119,8 +113,8 @@ func (w waitClient) Process(ctx context.Context, cmd redis.Cmder) error {
 	return cmd.Err()
 }
 
-// patience is half of the time that the request has.
-func (w waitClient) patience(ctx context.Context) time.Duration {
+// waitTimeout returns the timeout of WAIT: half of the time that the request has left.
+func (w waitClient) waitTimeout(ctx context.Context) time.Duration {
 	deadline, ok := ctx.Deadline()
 	if !ok {
 		return time.Second

@@ -19,8 +19,8 @@ type Script struct {
 	Source string
 }
 
-// Scripts returns all scripts of this package, sorted by name. It serves those
-// who read what a server was sent, where a script shows as its digest.
+// Scripts returns all scripts of this package, sorted by name. Use it to identify
+// the digests in a log of commands, such as the output of MONITOR.
 func Scripts() []Script {
 	all := lua.All()
 	list := make([]Script, len(all))

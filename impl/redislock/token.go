@@ -15,7 +15,7 @@ const maxFloor = 1 << 52
 
 // RaiseToken makes every later holder of the lock named key get a token above floor,
 // and returns the counter. It never lowers the counter, so it is safe to repeat and to
-// call while the lock is in use. A present holder keeps its token.
+// call while the lock is in use. The current holder keeps its token.
 //
 // Call it after Redis has lost data: tokens then start again, and a fenced resource
 // refuses them. floor is the highest token that the resource has seen, plus a margin for
@@ -23,17 +23,18 @@ const maxFloor = 1 << 52
 // above 2⁵² is lock.ErrInvalid.
 func RaiseToken(ctx context.Context, rdb Client, cfg Config, key string, floor lock.Token) (lock.Token, error) {
 	cfg.Fencing = true
-	e, err := engine.New(rdb, nil, engine.Config(cfg)) // no Protocol: nothing is granted
+	conn := engine.NewConn(rdb, cfg.Clock)
+	e, err := engine.New(engine.Kind{}, engine.Config(cfg), conn)
 	if err != nil {
 		return 0, err
 	}
-	c, err := e.Claim(key)
+	s, err := e.NewSpec(key, lock.Request{})
 	if err == nil && floor > maxFloor {
 		err = fmt.Errorf("%w: the floor %d is above %d", lock.ErrInvalid, floor, uint64(maxFloor))
 	}
 	var counter uint64
 	if err == nil {
-		counter, err = lua.RaiseToken.Run(ctx, engine.NewConn(rdb, cfg.Clock), c, []string{key, c.TokenKey}, uint64(floor)).Uint64()
+		counter, err = conn.Run(ctx, s, lua.RaiseToken, []string{key, s.TokenKey}, uint64(floor)).Uint64()
 	}
 	if err != nil {
 		return 0, fmt.Errorf("redislock: raise the token of %q: %w", key, err)

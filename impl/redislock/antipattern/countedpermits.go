@@ -9,17 +9,16 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 )
 
-// CountedPermits is WRONG: it counts the permits that are taken, and nobody can
-// tell by a number whose they are. The permit of a holder that dies never comes
-// back, so the semaphore shrinks with every crash until nobody gets in. Instead:
-// keep an entry for each holder with the time at which it ends.
+// CountedPermits is WRONG: it only counts the permits in use, and a count does not say
+// who holds them. A dead holder's permit never returns, so the semaphore shrinks with every
+// crash until nobody gets in. Instead: keep an entry with an expiry for each holder.
 //
 // It implements lock.Locker.
 type CountedPermits struct{ *engine.Engine }
 
-// NewCountedPermits makes one; the arguments are those of redislock.NewSemaphore.
+// NewCountedPermits takes the arguments of redislock.NewSemaphore.
 func NewCountedPermits(rdb redislock.Client, permits int, cfg redislock.Config) (*CountedPermits, error) {
-	e, err := newEngine(rdb, countedPermits{engine.NewConn(rdb, cfg.Clock), int64(permits)}, cfg)
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: countedPermits{engine.NewConn(rdb, cfg.Clock), int64(permits)}})
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +42,7 @@ func withoutEnd(lease lock.Lease, err error) (lock.Lease, error) {
 	return lease, err
 }
 
-// endless is a permit: Redis ends none by time.
+// endless is a permit, which never expires.
 type endless struct{ *engine.Lease }
 
 // Deadline implements lock.Lease.
@@ -55,26 +54,26 @@ type countedPermits struct {
 }
 
 // Grant counts up, and down again if that was too many.
-func (p countedPermits) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	taken, err := p.conn.Do(ctx, c, "INCR", c.Key).Int64()
+func (p countedPermits) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
+	taken, err := p.conn.Do(ctx, s, "INCR", s.Key).Int64()
 	if err != nil || taken <= p.permits {
 		return engine.Outcome{Granted: err == nil}, err
 	}
-	return engine.Outcome{}, p.conn.Do(ctx, c, "DECR", c.Key).Err()
+	return engine.Outcome{}, p.conn.Do(ctx, s, "DECR", s.Key).Err()
 }
 
-// Renew makes the mistake: there is nothing that a dead holder would not renew.
-func (p countedPermits) Renew(context.Context, engine.Claim) (bool, error) { return true, nil }
+// Renew makes the mistake: a permit lasts without renewal, so it outlives its holder.
+func (p countedPermits) Renew(context.Context, engine.Spec) (bool, error) { return true, nil }
 
-// Release counts down and tells those who wait.
-func (p countedPermits) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	if err := p.conn.Do(ctx, c, "DECR", c.Key).Err(); err != nil {
+// Release counts down and wakes the waiters.
+func (p countedPermits) Release(ctx context.Context, s engine.Spec) (bool, error) {
+	if err := p.conn.Do(ctx, s, "DECR", s.Key).Err(); err != nil {
 		return false, err
 	}
-	return true, p.conn.Do(ctx, c, "PUBLISH", c.Channel, "released").Err()
+	return true, p.conn.Do(ctx, s, "PUBLISH", s.Channel, "released").Err()
 }
 
-// Remaining knows nothing: a number does not end.
-func (p countedPermits) Remaining(context.Context, engine.Claim, engine.Outcome) (time.Duration, error) {
+// RetryAfter returns unknown, because a counter never expires.
+func (p countedPermits) RetryAfter(context.Context, engine.Spec, engine.Outcome) (time.Duration, error) {
 	return -1, nil
 }

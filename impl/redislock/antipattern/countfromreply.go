@@ -10,7 +10,7 @@ import (
 )
 
 // CountFromReply is WRONG: it starts counting a new lease when the reply arrives.
-// Redis started when it executed the request, so the holder outstays its key by the
+// Redis started when it executed the request, so the holder outlives its key by the
 // time that the reply took. Instead: read the clock before sending the request.
 //
 // It implements lock.Locker.
@@ -21,7 +21,7 @@ type CountFromReply struct {
 
 // NewCountFromReply takes the arguments of redislock.New.
 func NewCountFromReply(rdb redislock.Client, cfg redislock.Config) (*CountFromReply, error) {
-	e, err := newMutex(rdb, correct(rdb, cfg), cfg)
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: correct(rdb, cfg), Waiting: engine.InQueue})
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (c *CountFromReply) TryAcquire(ctx context.Context, key string, opts ...loc
 
 func (c *CountFromReply) fromNow(lease lock.Lease, err error) (lock.Lease, error) {
 	if l, ok := lease.(*engine.Lease); ok {
-		l.Extend(c.clk.Now().Add(l.Claim().TTL)) // the mistake
+		l.Extend(c.clk.Now().Add(engine.SpecOf(l).TTL)) // the mistake
 	}
 	return lease, err
 }

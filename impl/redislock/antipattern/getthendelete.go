@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
 )
 
 // GetThenDelete is WRONG: it compares the owner in the client, between a GET and
@@ -18,25 +17,25 @@ import (
 // It implements lock.Locker.
 type GetThenDelete struct{ *engine.Engine }
 
-// NewGetThenDelete makes one; the arguments are those of redislock.New.
+// NewGetThenDelete takes the arguments of redislock.New.
 func NewGetThenDelete(rdb redislock.Client, cfg redislock.Config) (*GetThenDelete, error) {
-	e, err := newEngine(rdb, getThenDelete{correct(rdb, cfg)}, cfg)
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: getThenDelete{correct(rdb, cfg)}})
 	if err != nil {
 		return nil, err
 	}
 	return &GetThenDelete{e}, nil
 }
 
-type getThenDelete struct{ mutex.Protocol }
+type getThenDelete struct{ engine.Mutex }
 
 // Release makes the mistake.
-func (p getThenDelete) Release(ctx context.Context, c engine.Claim) (bool, error) {
-	owner, err := p.Conn.Do(ctx, c, "GET", c.Key).Text()
+func (p getThenDelete) Release(ctx context.Context, s engine.Spec) (bool, error) {
+	owner, err := p.Conn.Do(ctx, s, "GET", s.Key).Text()
 	if errors.Is(err, redis.Nil) {
 		return false, nil
 	}
-	if err != nil || owner != c.Owner {
+	if err != nil || owner != s.Owner {
 		return false, err
 	}
-	return deleteAndAnnounce(ctx, p.Conn, c)
+	return deleteAndAnnounce(ctx, p.Conn, s)
 }

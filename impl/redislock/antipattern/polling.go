@@ -6,33 +6,31 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
 )
 
-// Polling is WRONG: a waiter asks again after every Config.Poll, whatever
-// happens. A lock that was released lies idle for half of that on average, and
-// every waiter costs requests as long as it waits; a shorter interval makes the
-// one better and the other worse. Instead: subscribe to the release, and look
-// again only then and when the holder's lease should have ended.
+// Polling is WRONG: a waiter retries every Config.Poll, whatever happens. A released lock
+// stays idle for half an interval on average, and every waiter keeps sending requests; a
+// shorter interval trades the first cost for the second. Instead: subscribe to the release,
+// and retry only then, or when the holder's lease should have expired.
 //
 // It implements lock.Locker.
 type Polling struct{ *engine.Engine }
 
-// NewPolling makes one; the arguments are those of redislock.New.
+// NewPolling takes the arguments of redislock.New.
 func NewPolling(rdb redislock.Client, cfg redislock.Config) (*Polling, error) {
 	if _, err := redislock.New(rdb, cfg); err != nil {
 		return nil, err
 	}
-	e, err := engine.NewSilent(polling{correct(rdb, cfg)}, engine.Config(cfg))
+	e, err := engine.NewEngine(engine.Kind{Protocol: polling{correct(rdb, cfg)}, Waiting: engine.Polling}, engine.Config(cfg))
 	if err != nil {
 		return nil, err
 	}
 	return &Polling{e}, nil
 }
 
-type polling struct{ mutex.Protocol }
+type polling struct{ engine.Mutex }
 
-// Remaining makes the mistake: it does not ask, so that Poll applies.
-func (polling) Remaining(context.Context, engine.Claim, engine.Outcome) (time.Duration, error) {
+// RetryAfter makes the mistake: it does not read the PTTL, so Config.Poll applies.
+func (polling) RetryAfter(context.Context, engine.Spec, engine.Outcome) (time.Duration, error) {
 	return -1, nil
 }

@@ -22,27 +22,27 @@ type QuittingWatchdog struct {
 
 // NewQuittingWatchdog takes the arguments of redislock.New.
 func NewQuittingWatchdog(rdb redislock.Client, cfg redislock.Config) (*QuittingWatchdog, error) {
-	e, err := newMutex(rdb, correct(rdb, cfg), cfg)
+	q := &QuittingWatchdog{clk: clock.Or(cfg.Clock)}
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: correct(rdb, cfg), Waiting: engine.InQueue, Watchdog: q.watch})
 	if err != nil {
 		return nil, err
 	}
-	q := &QuittingWatchdog{e, clock.Or(cfg.Clock)}
-	e.Watch = q.watch
+	q.Engine = e
 	return q, nil
 }
 
 // Acquire implements lock.Locker.
 func (q *QuittingWatchdog) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return trust(q.Engine.Acquire(ctx, key, opts...))
+	return hideDeadline(q.Engine.Acquire(ctx, key, opts...))
 }
 
 // TryAcquire implements lock.Locker.
 func (q *QuittingWatchdog) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return trust(q.Engine.TryAcquire(ctx, key, opts...))
+	return hideDeadline(q.Engine.TryAcquire(ctx, key, opts...))
 }
 
 func (q *QuittingWatchdog) watch(l *engine.Lease, r lock.Renewal) (stop func()) {
-	due := l.Deadline().Add(r.Every - l.Claim().TTL)
+	due := l.Deadline().Add(r.Every - engine.SpecOf(l).TTL)
 	l.Extend(due.AddDate(100, 0, 0)) // from now on only the watchdog ends the lease
 	ctx, cancel := context.WithCancel(context.Background())
 	q.clk.Go(func() {
@@ -56,14 +56,14 @@ func (q *QuittingWatchdog) watch(l *engine.Lease, r lock.Renewal) (stop func()) 
 	return cancel
 }
 
-// trusting is a lease that reports no deadline.
-type trusting struct{ *engine.Lease }
+// noDeadline is a lease that hides its deadline.
+type noDeadline struct{ *engine.Lease }
 
-func (trusting) Deadline() time.Time { return time.Time{} }
+func (noDeadline) Deadline() time.Time { return time.Time{} }
 
-func trust(lease lock.Lease, err error) (lock.Lease, error) {
-	if l, ok := lease.(*engine.Lease); ok && !l.Claim().Fixed {
-		return trusting{l}, nil
+func hideDeadline(lease lock.Lease, err error) (lock.Lease, error) {
+	if l, ok := lease.(*engine.Lease); ok && !engine.SpecOf(l).Fixed {
+		return noDeadline{l}, nil
 	}
 	return lease, err
 }

@@ -5,28 +5,27 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
 )
 
 // RenewWithoutOwner is WRONG: it renews with PEXPIRE, whoever the lock belongs
-// to. A holder whose lease has ended lengthens that of its successor and takes
-// the answer for its own. Instead: renew in a script that compares the owner.
+// to. A holder whose lease has ended extends its successor's, and believes that it
+// still holds the lock. Instead: renew in a script that compares the owner.
 //
 // It implements lock.Locker.
 type RenewWithoutOwner struct{ *engine.Engine }
 
-// NewRenewWithoutOwner makes one; the arguments are those of redislock.New.
+// NewRenewWithoutOwner takes the arguments of redislock.New.
 func NewRenewWithoutOwner(rdb redislock.Client, cfg redislock.Config) (*RenewWithoutOwner, error) {
-	e, err := newMutex(rdb, renewWithoutOwner{correct(rdb, cfg)}, cfg)
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: renewWithoutOwner{correct(rdb, cfg)}, Waiting: engine.InQueue})
 	if err != nil {
 		return nil, err
 	}
 	return &RenewWithoutOwner{e}, nil
 }
 
-type renewWithoutOwner struct{ mutex.Protocol }
+type renewWithoutOwner struct{ engine.Mutex }
 
 // Renew makes the mistake.
-func (p renewWithoutOwner) Renew(ctx context.Context, c engine.Claim) (bool, error) {
-	return p.Conn.Do(ctx, c, "PEXPIRE", c.Key, c.Millis()).Bool()
+func (p renewWithoutOwner) Renew(ctx context.Context, s engine.Spec) (bool, error) {
+	return p.Conn.Do(ctx, s, "PEXPIRE", s.Key, s.Millis()).Bool()
 }

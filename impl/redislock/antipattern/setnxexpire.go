@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/mutex"
 )
 
 // SetnxExpire is WRONG: it takes the lock with SETNX and sets its TTL with a
@@ -16,32 +15,32 @@ import (
 // It implements lock.Locker. It gives no tokens, whatever Config.Fencing says.
 type SetnxExpire struct{ *engine.Engine }
 
-// NewSetnxExpire makes one; the arguments are those of redislock.New.
+// NewSetnxExpire takes the arguments of redislock.New.
 func NewSetnxExpire(rdb redislock.Client, cfg redislock.Config) (*SetnxExpire, error) {
 	cfg.Fencing = false
-	e, err := newMutex(rdb, setnxExpire{correct(rdb, cfg)}, cfg)
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: setnxExpire{correct(rdb, cfg)}, Waiting: engine.InQueue})
 	if err != nil {
 		return nil, err
 	}
 	return &SetnxExpire{e}, nil
 }
 
-type setnxExpire struct{ mutex.Protocol }
+type setnxExpire struct{ engine.Mutex }
 
 // Grant makes the mistake.
-func (p setnxExpire) Grant(ctx context.Context, c engine.Claim) (engine.Outcome, error) {
-	granted, err := p.Conn.Do(ctx, c, "SETNX", c.Key, c.Owner).Bool()
+func (p setnxExpire) Grant(ctx context.Context, s engine.Spec) (engine.Outcome, error) {
+	granted, err := p.Conn.Do(ctx, s, "SETNX", s.Key, s.Owner).Bool()
 	if err != nil || !granted {
 		return engine.Outcome{}, err
 	}
-	err = expire(ctx, p.Conn, c)
+	err = expire(ctx, p.Conn, s)
 	return engine.Outcome{Granted: err == nil}, err
 }
 
-// expire sets the TTL as one would by hand: in seconds if there are any.
-func expire(ctx context.Context, conn engine.Conn, c engine.Claim) error {
-	if c.TTL%time.Second == 0 {
-		return conn.Do(ctx, c, "EXPIRE", c.Key, int64(c.TTL/time.Second)).Err()
+// expire sets the TTL as one would by hand: with EXPIRE if it is whole seconds.
+func expire(ctx context.Context, conn engine.Conn, s engine.Spec) error {
+	if s.TTL%time.Second == 0 {
+		return conn.Do(ctx, s, "EXPIRE", s.Key, int64(s.TTL/time.Second)).Err()
 	}
-	return conn.Do(ctx, c, "PEXPIRE", c.Key, c.Millis()).Err()
+	return conn.Do(ctx, s, "PEXPIRE", s.Key, s.Millis()).Err()
 }

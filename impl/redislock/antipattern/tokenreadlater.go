@@ -9,11 +9,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 )
 
-// TokenReadLater is WRONG: every grant is counted, but a holder looks at the
-// counter when it needs a token, and not when it is granted the lock. One that
-// was paused for longer than its lease reads the number of its successor, and
-// its stale write passes for the successor's. Instead: take the token from the
-// answer that grants.
+// TokenReadLater is WRONG: a holder reads the token counter when it needs a token, not
+// when it gets the lock. After a pause longer than its lease it reads its successor's token,
+// and its stale write is accepted. Instead: take the token from the reply that grants the lock.
 //
 // It implements lock.Locker. Its leases are [LateLease]s.
 type TokenReadLater struct {
@@ -21,12 +19,12 @@ type TokenReadLater struct {
 	conn engine.Conn
 }
 
-// NewTokenReadLater makes one; the arguments are those of redislock.New. It counts
+// NewTokenReadLater takes the arguments of redislock.New. It counts
 // grants whatever Config.Fencing says.
 func NewTokenReadLater(rdb redislock.Client, cfg redislock.Config) (*TokenReadLater, error) {
 	cfg.Fencing = true
 	p := correct(rdb, cfg)
-	e, err := newMutex(rdb, p, cfg)
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: p, Waiting: engine.InQueue})
 	if err != nil {
 		return nil, err
 	}
@@ -60,12 +58,12 @@ type LateLease struct {
 // Token implements lock.Lease.
 func (l *LateLease) Token() (lock.Token, bool) { return l.token, l.token != 0 }
 
-// ReadToken makes the mistake: it reads the counter as it stands now.
+// ReadToken makes the mistake: it reads the counter's current value.
 func (l *LateLease) ReadToken(ctx context.Context) error {
-	c := l.Claim()
-	n, err := l.conn.Do(ctx, c, "GET", c.TokenKey).Uint64()
+	s := engine.SpecOf(l.Lease)
+	n, err := l.conn.Do(ctx, s, "GET", s.TokenKey).Uint64()
 	if err != nil {
-		return fmt.Errorf("antipattern: read the token of %q: %w", c.Key, err)
+		return fmt.Errorf("antipattern: read the token of %q: %w", s.Key, err)
 	}
 	l.token = lock.Token(n)
 	return nil

@@ -12,26 +12,25 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 )
 
-// UnstoppedWatchdog is WRONG: its renewal belongs to nobody, so nothing stops
-// it. It goes on after the release, and since it renews by key alone it keeps
-// alive the lock of whoever comes next, even of one that has died. It ends with
-// the process, or here when the client is closed. Instead: one watchdog for one
-// lease, which compares the owner and is stopped and joined before the release.
+// UnstoppedWatchdog is WRONG: nothing stops its watchdog. It continues after the release,
+// and since it renews by key alone it keeps the next holder's lock alive, even if that
+// holder has died. It ends with the process, or here when the client is closed. Instead: one
+// watchdog for each lease, which compares the owner and is stopped and joined before the release.
 //
 // It implements lock.Locker.
 type UnstoppedWatchdog struct{ *engine.Engine }
 
-// NewUnstoppedWatchdog makes one; the arguments are those of redislock.New.
+// NewUnstoppedWatchdog takes the arguments of redislock.New.
 func NewUnstoppedWatchdog(rdb redislock.Client, cfg redislock.Config) (*UnstoppedWatchdog, error) {
 	p := renewWithoutOwner{correct(rdb, cfg)}
-	e, err := newMutex(rdb, p, cfg)
-	if err != nil {
-		return nil, err
-	}
 	clk := clock.Or(cfg.Clock)
-	e.Watch = func(l *engine.Lease, r lock.Renewal) (stop func()) {
+	watchdog := func(l *engine.Lease, r lock.Renewal) (stop func()) {
 		clk.Go(func() { renewForEver(clk, p, l, r) })
 		return func() {} // the mistake
+	}
+	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: p, Waiting: engine.InQueue, Watchdog: watchdog})
+	if err != nil {
+		return nil, err
 	}
 	return &UnstoppedWatchdog{e}, nil
 }
@@ -41,12 +40,12 @@ func renewForEver(clk clock.Clock, p engine.Protocol, l *engine.Lease, r lock.Re
 	ctx := context.Background()
 	for clk.Sleep(ctx, r.Every) == nil {
 		sent := clk.Now()
-		held, err := p.Renew(ctx, l.Claim())
+		held, err := p.Renew(ctx, engine.SpecOf(l))
 		if errors.Is(err, redis.ErrClosed) {
 			return
 		}
 		if held {
-			l.Extend(sent.Add(l.Claim().TTL))
+			l.Extend(sent.Add(engine.SpecOf(l).TTL))
 		}
 	}
 }

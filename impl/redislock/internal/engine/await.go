@@ -7,20 +7,20 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 )
 
-// The pause between attempts during an outage doubles from the one to the other.
+// The bounds of the exponential backoff during an outage.
 const (
-	minOutagePause = 50 * time.Millisecond
-	maxOutagePause = time.Second
+	minBackoff = 50 * time.Millisecond
+	maxBackoff = time.Second
 )
 
-// goal is something to wait for: a lock, or an open latch.
-type goal interface {
-	// claim returns the claim of the latest look.
-	claim() Claim
-	// look asks the server once.
-	look(ctx context.Context) (done bool, err error)
-	// patience returns when to look again unprompted; negative if that is not known.
-	patience(ctx context.Context) (time.Duration, error)
+// target is something to wait for: a lock, or an open latch.
+type target interface {
+	// spec returns the Spec of the latest try.
+	spec() Spec
+	// try asks the server once.
+	try(ctx context.Context) (done bool, err error)
+	// retryAfter returns when to try again if no message arrives; negative if unknown.
+	retryAfter(ctx context.Context) (time.Duration, error)
 
 	// These are the methods of lifecycle.Call.
 	Waiting() context.Context
@@ -28,60 +28,60 @@ type goal interface {
 	Outage(error)
 }
 
-// await looks until g is reached, through outages. The error is that of g or of ctx.
-func (e *Engine) await(ctx context.Context, g goal) error {
-	done, err := g.look(ctx)
-	if done || err != nil && !e.outage(err) {
+// await retries until t is done, also through outages. The error is that of t or of ctx.
+func (l *Locker) await(ctx context.Context, t target) error {
+	done, err := t.try(ctx)
+	if done || err != nil && !l.isOutage(err) {
 		return err
 	}
-	ctx = g.Waiting()
-	w := e.newWaiter(g)
+	ctx = t.Waiting()
+	w := l.newWaiter(t)
 	defer w.close()
-	for pause := minOutagePause; !done; {
+	for backoff := minBackoff; !done; {
 		switch {
 		case err == nil:
 			if err = w.sleep(ctx); err == nil {
-				pause = minOutagePause
+				backoff = minBackoff
 			}
-		case ctx.Err() == nil && e.outage(err):
-			g.Outage(err)
-			err = e.clk.Sleep(ctx, pause)
-			pause = min(2*pause, maxOutagePause)
+		case ctx.Err() == nil && l.isOutage(err):
+			t.Outage(err)
+			err = l.clk.Sleep(ctx, backoff)
+			backoff = min(2*backoff, maxBackoff)
 		default:
 			w.giveUp(ctx)
 			return lifecycle.Also(ctx.Err(), err)
 		}
 		if err == nil {
-			done, err = g.look(ctx)
+			done, err = t.try(ctx)
 		}
 	}
-	if g.claim().Owner != w.on.Owner {
-		w.leave(ctx) // the release removes only the new name from the line
+	if t.spec().Owner != w.spec.Owner {
+		w.leaveQueue(ctx) // the release will remove only the new id from the queue
 	}
 	w.missedMessage()
 	return nil
 }
 
-// Await waits, as Acquire does, until look reports that it is done. patience returns
-// when to look again without a message: zero means at once, and a negative duration
-// that the time is not known. The error is that of look, of patience or of ctx.
-func (e *Engine) Await(
-	ctx context.Context, c Claim,
-	look func() (done bool, err error), patience func() (time.Duration, error),
+// Await waits, as Acquire does, until try reports that it is done. retryAfter returns when
+// to try again if no message arrives: zero means at once, and a negative duration unknown.
+// The error is that of try, of retryAfter or of ctx.
+func (l *Locker) Await(
+	ctx context.Context, s Spec,
+	try func() (done bool, err error), retryAfter func() (time.Duration, error),
 ) error {
-	return e.await(ctx, condition{ctx, e.keeper, c, look, patience})
+	return l.await(ctx, condition{ctx, l.keeper, s, try, retryAfter})
 }
 
-// condition is a goal without a lease and without an observer.
+// condition is a target without a lease and without an observer.
 type condition struct {
 	ctx    context.Context
 	keeper *lifecycle.Keeper
-	on     Claim
+	s      Spec
 	met    func() (bool, error)
-	again  func() (time.Duration, error)
+	delay  func() (time.Duration, error)
 }
 
-func (c condition) look(context.Context) (bool, error) {
+func (c condition) try(context.Context) (bool, error) {
 	done, err := c.met()
 	if err == nil {
 		c.keeper.Reached()
@@ -89,8 +89,26 @@ func (c condition) look(context.Context) (bool, error) {
 	return done, err
 }
 
-func (c condition) claim() Claim                                    { return c.on }
-func (c condition) patience(context.Context) (time.Duration, error) { return c.again() }
-func (c condition) Waiting() context.Context                        { return c.ctx }
-func (condition) Warn(error)                                        {}
-func (condition) Outage(error)                                      {}
+func (c condition) spec() Spec                                        { return c.s }
+func (c condition) retryAfter(context.Context) (time.Duration, error) { return c.delay() }
+func (c condition) Waiting() context.Context                          { return c.ctx }
+func (condition) Warn(error)                                          {}
+func (condition) Outage(error)                                        {}
+
+// Special replies of PTTL.
+const (
+	pttlNoKey    = -2
+	pttlNoExpiry = -1
+)
+
+// UntilExpired converts a reply of PTTL into a time to wait, which is negative if the key
+// never expires. It adds a millisecond, because Redis keeps a key to the end of its last one.
+func UntilExpired(pttl int64) time.Duration {
+	switch pttl {
+	case pttlNoKey:
+		return 0
+	case pttlNoExpiry:
+		return -1
+	}
+	return time.Duration(pttl+1) * time.Millisecond
+}

@@ -1,10 +1,10 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -20,11 +20,9 @@ const (
 	defaultPoll           = 15 * time.Second
 	defaultRequestTimeout = 3 * time.Second
 
-	// minTTL keeps a third of the TTL, the bound on a request, well above the
+	// minTTL keeps the request timeout, at most a third of the TTL, well above the
 	// round trip of a local network.
 	minTTL = 10 * time.Millisecond
-	// maxKey is far above any sensible name and far below what Redis takes.
-	maxKey = 1024
 )
 
 // Client is the part of go-redis that the engine needs. See redislock.Client.
@@ -33,8 +31,7 @@ type Client interface {
 	Subscribe(ctx context.Context, channels ...string) *redis.PubSub
 }
 
-// Config has the fields of redislock.Config, which is converted to it and has
-// the documentation.
+// Config mirrors redislock.Config, which documents the fields.
 type Config struct {
 	Clock          clock.Clock
 	TTL            time.Duration
@@ -49,20 +46,20 @@ type Config struct {
 	Channel        func(key string) string
 }
 
-// withDefaults fills in what is zero and refuses what cannot work.
+// withDefaults applies the defaults and validates the result.
 func (c Config) withDefaults() (Config, error) {
 	c.Clock = clock.Or(c.Clock)
-	c.TTL = orDefault(c.TTL, DefaultTTL)
-	c.Poll = orDefault(c.Poll, defaultPoll)
-	c.RequestTimeout = orDefault(c.RequestTimeout, defaultRequestTimeout)
+	c.TTL = cmp.Or(c.TTL, DefaultTTL)
+	c.Poll = cmp.Or(c.Poll, defaultPoll)
+	c.RequestTimeout = cmp.Or(c.RequestTimeout, defaultRequestTimeout)
 	if c.NewOwner == nil {
 		c.NewOwner = rand.Text
 	}
 	if c.TokenKey == nil {
-		c.TokenKey = func(key string) string { return beside(key, "token") }
+		c.TokenKey = func(key string) string { return Subkey(key, "token") }
 	}
 	if c.Channel == nil {
-		c.Channel = func(key string) string { return beside(key, "released") }
+		c.Channel = func(key string) string { return Subkey(key, "released") }
 	}
 	if c.Poll < 0 || c.RequestTimeout < 0 || c.RenewEvery < 0 {
 		return c, fmt.Errorf("%w: Poll %v, RequestTimeout %v and RenewEvery %v must not be negative",
@@ -81,37 +78,13 @@ func (c Config) checkTTL(ttl time.Duration) error {
 	return nil
 }
 
-// renewEvery is the time between two renewals of a lease of length ttl.
+// renewEvery returns the time between two renewals of a lease of length ttl.
 func (c Config) renewEvery(ttl time.Duration) time.Duration {
-	return orDefault(c.RenewEvery, ttl/3)
+	return cmp.Or(c.RenewEvery, ttl/3)
 }
 
-// requestTimeout bounds one request on behalf of a lease of length ttl. Never
-// more than a third, so that a lost request leaves time for another.
+// requestTimeout limits one request to at most a third of ttl, so that a lost request
+// leaves time for a retry.
 func (c Config) requestTimeout(ttl time.Duration) time.Duration {
 	return min(c.RequestTimeout, ttl/3)
 }
-
-func orDefault(d, otherwise time.Duration) time.Duration {
-	if d == 0 {
-		return otherwise
-	}
-	return d
-}
-
-// beside returns a name in the same slot of a cluster as key. A hash tag in key is
-// kept; otherwise key becomes one.
-func beside(key, suffix string) string {
-	if hasTag(key) {
-		return key + ":" + suffix
-	}
-	return "{" + key + "}:" + suffix
-}
-
-func hasTag(key string) bool {
-	_, rest, found := strings.Cut(key, "{")
-	return found && strings.Index(rest, "}") > 0
-}
-
-// solitary reports whether [beside] fails for key: its closing brace would cut the tag short.
-func solitary(key string) bool { return strings.Contains(key, "}") && !hasTag(key) }

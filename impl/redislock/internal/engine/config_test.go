@@ -4,7 +4,7 @@ import "testing"
 
 // https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/
 // says what the hash tag of a key is.
-func TestDerivedNamesShareTheSlotOfTheKey(t *testing.T) {
+func TestSubkey_sharesSlot(t *testing.T) {
 	for key, want := range map[string]string{
 		"order:1":        "{order:1}",
 		"{user}:order":   "{user}:order", // its tag is user, with any suffix
@@ -12,8 +12,8 @@ func TestDerivedNamesShareTheSlotOfTheKey(t *testing.T) {
 		"order{":         "{order{}",
 		"one:{two}three": "one:{two}three",
 	} {
-		if got := beside(key, "x"); got != want+":x" {
-			t.Errorf("beside(%q) = %q, want %s:x", key, got, want)
+		if got := Subkey(key, "x"); got != want+":x" {
+			t.Errorf("Subkey(%q) = %q, want %s:x", key, got, want)
 		}
 	}
 }

@@ -2,19 +2,43 @@ package engine
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"strings"
 
 	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
 )
 
-// Ping checks that conn's server answers and can store locks.
-func (e *Engine) Ping(ctx context.Context, conn Conn) error {
+var errReplica = errors.New("the server is a replica, and locks need the primary")
+
+// Ping checks that a majority of the servers answers and can store locks.
+func (l *Locker) Ping(ctx context.Context) error {
+	err := l.OnMajority(func(_ int, conn Conn) error {
+		err := l.ping(ctx, conn)
+		if err == nil {
+			conn.preload(ctx, lua.Release.Source, lua.FairRelease.Source, lua.ReentrantRelease.Source)
+		}
+		return err
+	})
+	if err == nil || errors.Is(err, errReplica) {
+		// If the check gets no answer, the first Acquire repeats it.
+		if refusal := l.keeper.CheckServer(ctx); errors.Is(refusal, lock.ErrUnsafeServer) {
+			return refusal
+		}
+	}
+	return err
+}
+
+func (l *Locker) ping(ctx context.Context, conn Conn) error {
 	if _, limited := ctx.Deadline(); !limited {
 		var cancel context.CancelFunc
-		ctx, cancel = e.clk.WithTimeout(ctx, e.cfg.RequestTimeout)
+		ctx, cancel = l.clk.WithTimeout(ctx, l.cfg.RequestTimeout)
 		defer cancel()
 	}
-	conn.punctual = false // no client observes a cancellation
+	conn = conn.cancelable()
 	// A lock does not need the right to ping.
 	err := conn.send(ctx, []any{"PING"}).Err()
 	if err != nil && !(hasCode(err, "NOPERM") && strings.Contains(err.Error(), "'ping'")) {
@@ -25,19 +49,35 @@ func (e *Engine) Ping(ctx context.Context, conn Conn) error {
 			return err
 		}
 	}
-	e.keeper.Reached()
+	l.keeper.Reached()
 	return nil
 }
 
-// Preload puts scripts into the cache of a single server, as far as it allows. A release
-// whose NOSCRIPT reply is lost has released nothing.
-func (c Conn) Preload(ctx context.Context, sources ...string) {
+// checkRole refuses a server that would reject locks. Before Redis 6.2, HELLO without
+// arguments is an error, and the server passes.
+func (c Conn) checkRole(ctx context.Context) error {
+	hello, err := c.send(ctx, []any{"HELLO"}).Result()
+	switch {
+	case err != nil && !isReply(err):
+		return err
+	case field(hello, "mode") == "sentinel":
+		return fmt.Errorf("%w: the server is a sentinel: use redis+sentinel:// or a failover client", lock.ErrInvalid)
+	case field(hello, "mode") == "cluster" && !c.onlyShard(ctx):
+		return fmt.Errorf("%w: the server is a node of a cluster: use redis+cluster:// or a cluster client", lock.ErrInvalid)
+	case field(hello, "role") == "replica":
+		return errReplica
+	}
+	return nil
+}
+
+// preload loads scripts into a single server, and stops at the first error. Without it a
+// release whose NOSCRIPT reply is lost would release nothing.
+func (c Conn) preload(ctx context.Context, sources ...string) {
 	if _, direct := c.rdb.(*redis.Client); !direct {
 		return
 	}
-	c.punctual = false // as in Ping
 	for _, source := range sources {
-		if c.Do(ctx, Claim{Timeout: defaultRequestTimeout}, "SCRIPT", "LOAD", source).Err() != nil {
+		if c.cancelable().Do(ctx, Spec{Timeout: defaultRequestTimeout}, "SCRIPT", "LOAD", source).Err() != nil {
 			return
 		}
 	}

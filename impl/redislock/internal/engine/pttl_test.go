@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-func TestUntilExpiredFollowsTheAnswersOfPTTL(t *testing.T) {
+func TestUntilExpired(t *testing.T) {
 	for pttl, want := range map[int64]time.Duration{
 		-2:   0,  // no such key: look again at once
 		-1:   -1, // no TTL: nobody knows

@@ -8,7 +8,7 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// The error replies of Redis and Valkey, by their beginnings. The server sends those of
+// The error replies of Redis and Valkey, by prefix. The server sends those of
 // these lists before it executes a command (processCommand in server.c). Any other
 // reply may follow a write, such as a proxy's report of a timeout.
 var (
@@ -26,44 +26,43 @@ var (
 		"NOAUTH", "WRONGPASS", "DENIED", "AUTH ", "Client sent AUTH", "invalid password",
 		"DB index is out of range", "SELECT is not allowed", "This instance has cluster support disabled",
 	}
-	// requestRefused is a request that the server will not take in this form.
+	// requestRefused is a request that the server rejects in this form.
 	requestRefused = []string{"NOPERM", "NOSCRIPT", "CROSSSLOT", "unknown command", "invalid expire time"}
 
-	// passing are the replies that waiting can cure.
-	passing = slices.Concat(writesRefused, demoted, unready)
+	// transientCodes are the replies after which a retry may succeed.
+	transientCodes = slices.Concat(writesRefused, demoted, unready)
 	// beforeFirstWrite leave the data unchanged even inside a script. WRONGTYPE does
 	// because every script reads a key, or fails to write it, before it grants.
-	beforeFirstWrite = slices.Concat(passing, []string{"WRONGTYPE"})
+	beforeFirstWrite = slices.Concat(transientCodes, []string{"WRONGTYPE"})
 	notExecuted      = slices.Concat(beforeFirstWrite, redirects, loginRefused, requestRefused)
 )
 
-// reply is an error reply that the client makes up in the server's place.
-type reply string
+// clientReply is an error reply that the client creates itself.
+type clientReply string
 
 // Error implements error.
-func (r reply) Error() string { return string(r) }
+func (r clientReply) Error() string { return string(r) }
 
 // RedisError implements redis.Error.
-func (reply) RedisError() {}
+func (clientReply) RedisError() {}
 
 func isReply(err error) bool {
 	_, ok := errors.AsType[redis.Error](err)
 	return ok
 }
 
-// Aborted reports whether a script failed midway, for example for lack of a right.
+// Aborted reports whether a script failed midway, for example for lack of a permission.
 // Redis does not roll back the writes before the failure.
 func Aborted(err error) bool { return inScript(err) && !hasCode(err, beforeFirstWrite...) }
 
-// Refused reports whether err is an error reply that waiting does not cure, such as
-// a missing right.
-func Refused(err error) bool { return isReply(err) && !passes(err) }
+// Refused reports whether err is a permanent error reply, such as a missing permission.
+func Refused(err error) bool { return isReply(err) && !transient(err) }
 
-// passes reports whether err is an error reply that waiting can cure. Some of them follow
-// a write: a primary that is demoted ends WAIT with UNBLOCKED, and a cluster checks its
+// transient reports whether err is an error reply after which a retry may succeed. Some
+// follow a write: a demoted primary ends WAIT with UNBLOCKED, and a cluster checks its
 // state at each command of a script.
-func passes(err error) bool {
-	return hasCode(err, passing...) || hasCode(err, "UNBLOCKED") ||
+func transient(err error) bool {
+	return hasCode(err, transientCodes...) || hasCode(err, "UNBLOCKED") ||
 		inScript(err) && (strings.Contains(err.Error(), "non local key") || strings.Contains(err.Error(), "cluster is down"))
 }
 

@@ -10,11 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
-	"github.com/lockstep-sim/lockstep/impl/lock"
 )
-
-// ErrReplica is the answer of [Engine.Ping] to a client that leads to a replica.
-var ErrReplica = errors.New("the server is a replica, and locks need the primary")
 
 // The findings of the check. The paths are below https://redis.io/docs/latest/.
 var (
@@ -36,36 +32,21 @@ var (
 	errRing = errors.New("a Ring moves keys to other servers when it misses a shard, and a held lock is free there")
 )
 
-// Needs is what a kind of lock relies on beyond the server's keeping of its keys.
+// Needs lists what a kind of lock requires of the check of its servers.
 type Needs struct {
-	// Tokens means that counters must outlast a restart.
-	Tokens bool
 	// Wait means that WAIT must reach the server of the grant.
 	Wait bool
-	// Timeout limits the check. Zero means the limit of a request.
+	// Timeout limits the check. Zero means the timeout of a request.
 	Timeout time.Duration
 }
 
-// SetCheck makes the first call check the settings behind conns: those of the lock's
-// one client, or of a Redlock's several.
-func (e *Engine) SetCheck(needs Needs, conns ...Conn) {
-	limit := cmp.Or(needs.Timeout, e.cfg.requestTimeout(e.cfg.TTL))
-	e.keeper.SetCheck(func(ctx context.Context) (lifecycle.Verdict, error) {
-		ctx, cancel := e.clk.WithTimeout(ctx, limit)
-		defer cancel()
-		found := make([]findings, len(conns))
-		lifecycle.Together(e.clk, len(conns), func(i int) { found[i] = conns[i].check(ctx, needs) })
-		return judge(found)
-	})
-}
-
-// CheckServer runs the check now, and returns its refusal. If the server does not
-// answer, the next call asks again.
-func (e *Engine) CheckServer(ctx context.Context) error {
-	if err := e.keeper.CheckServer(ctx); errors.Is(err, lock.ErrUnsafeServer) {
-		return err
-	}
-	return nil
+// checkServers is the lifecycle.Check of a Locker.
+func (l *Locker) checkServers(ctx context.Context) (lifecycle.Verdict, error) {
+	ctx, cancel := l.clk.WithTimeout(ctx, cmp.Or(l.kind.Needs.Timeout, l.cfg.requestTimeout(l.cfg.TTL)))
+	defer cancel()
+	found := make([]findings, len(l.servers))
+	lifecycle.Together(l.clk, len(found), func(i int) { found[i] = l.servers[i].check(ctx, l.kind.Needs, l.cfg.Fencing) })
+	return mergeFindings(found)
 }
 
 // findings is the result of the check for one client.
@@ -75,9 +56,9 @@ type findings struct {
 	err    error    // none of its servers has answered
 }
 
-// judge merges the findings for independent servers. It takes a majority to answer or
-// to refuse, since a minority can neither grant a lock nor prevent a grant.
-func judge(found []findings) (v lifecycle.Verdict, err error) {
+// mergeFindings combines the findings for independent servers. Only a majority can answer
+// or refuse, since a minority can neither grant a lock nor prevent a grant.
+func mergeFindings(found []findings) (v lifecycle.Verdict, err error) {
 	var answered, refused int
 	var refusal error
 	var runIDs []string
@@ -107,9 +88,9 @@ func judge(found []findings) (v lifecycle.Verdict, err error) {
 	return v, nil
 }
 
-// check asks all servers of c's client. It goes by those that answer, so that one dead
-// shard does not delay every call.
-func (c Conn) check(ctx context.Context, needs Needs) findings {
+// check asks all servers of c's client. It ignores those that do not answer, so that one
+// dead shard does not delay every call.
+func (c Conn) check(ctx context.Context, needs Needs, fencing bool) findings {
 	shards, err := c.shards(ctx)
 	if err != nil {
 		return findings{err: err}
@@ -122,7 +103,7 @@ func (c Conn) check(ctx context.Context, needs Needs) findings {
 	var f findings
 	for i, in := range infos {
 		_, direct := shards[i].rdb.(single)
-		f.add(in, needs, direct)
+		f.add(in, fencing, direct)
 	}
 	_, isRing := c.rdb.(ring)
 	_, direct := c.rdb.(single)
@@ -136,8 +117,8 @@ func (c Conn) check(ctx context.Context, needs Needs) findings {
 }
 
 // add applies the rules for one server. Unless direct is set, the client may have sent
-// the question to another server than it sends locks to.
-func (f *findings) add(in info, needs Needs, direct bool) {
+// INFO to a server other than the one that stores its locks.
+func (f *findings) add(in info, fencing, direct bool) {
 	if id := in["run_id"]; id != "" {
 		f.runIDs = append(f.runIDs, id)
 	}
@@ -153,7 +134,7 @@ func (f *findings) add(in info, needs Needs, direct bool) {
 	if policy := in["maxmemory_policy"]; policy != "" && policy != "noeviction" && in["maxmemory"] != "0" {
 		f.Warnings = append(f.Warnings, fmt.Errorf("%w, and it is %s", errEviction, policy))
 	}
-	if needs.Tokens && in["aof_enabled"] == "0" && in["role"] == "master" && in["connected_slaves"] == "0" {
+	if fencing && in["aof_enabled"] == "0" && in["role"] == "master" && in["connected_slaves"] == "0" {
 		f.Warnings = append(f.Warnings, errTokensUnsaved)
 	}
 }
@@ -162,9 +143,9 @@ func (f *findings) add(in info, needs Needs, direct bool) {
 type info map[string]string
 
 // info asks with INFO, since hosted servers often disable CONFIG. For a user without
-// that right it falls back on HELLO, which needs none and names only role and mode.
+// that permission it falls back on HELLO, which needs none but reports only role and mode.
 func (c Conn) info(ctx context.Context) (info, error) {
-	c.punctual = false // as in Ping
+	c = c.cancelable()
 	in := info{}
 	answer, err := c.send(ctx, []any{"INFO"}).Result()
 	if text, ok := answer.(string); ok {
@@ -189,25 +170,8 @@ func (c Conn) info(ctx context.Context) (info, error) {
 	return in, nil
 }
 
-// withheld reports whether the server will not answer this user's question.
+// withheld reports whether the server denies the command to this user.
 func withheld(err error) bool { return Refused(err) && !hasCode(err, loginRefused...) }
-
-// checkRole refuses, for Ping, a server that would turn locks away. A server before
-// Redis 6.2 refuses HELLO in this form, and passes.
-func (c Conn) checkRole(ctx context.Context) error {
-	answer, err := c.send(ctx, []any{"HELLO"}).Result()
-	switch {
-	case err != nil && !isReply(err):
-		return err
-	case field(answer, "mode") == "sentinel":
-		return fmt.Errorf("%w: the server is a sentinel: use redis+sentinel:// or a failover client", lock.ErrInvalid)
-	case field(answer, "mode") == "cluster" && !c.onlyShard(ctx):
-		return fmt.Errorf("%w: the server is a node of a cluster: use redis+cluster:// or a cluster client", lock.ErrInvalid)
-	case field(answer, "role") == "replica":
-		return ErrReplica
-	}
-	return nil
-}
 
 // onlyShard reports whether one primary has all slots, so that a plain client works.
 func (c Conn) onlyShard(ctx context.Context) bool {

@@ -2,13 +2,11 @@ package engine
 
 import (
 	"context"
-	"fmt"
 	"sync"
 
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // cluster is a *redis.ClusterClient, or a type that embeds one.
@@ -37,15 +35,6 @@ func Shard(ctx context.Context, rdb Client, key string) (*redis.Client, error) {
 		return r.GetShardClientForKey(key)
 	}
 	return nil, nil
-}
-
-// CheckBeside refuses a claim whose further keys a Ring would look for on another server.
-// A cluster refuses them by itself.
-func (c Conn) CheckBeside(claim Claim) error {
-	if _, ok := c.rdb.(ring); ok && solitary(claim.Key) {
-		return fmt.Errorf("%w: on a Ring, a key with a closing brace needs a hash tag", lock.ErrInvalid)
-	}
-	return nil
 }
 
 // shards returns a Conn for each primary of a cluster or server of a Ring, or else c.

@@ -5,159 +5,154 @@ import (
 	"errors"
 	"fmt"
 	"time"
-
-	"github.com/lockstep-sim/lockstep/impl/redislock/internal/feed"
 )
 
-// deafPoll is the longest pause of a waiter without a working subscription.
-const deafPoll = time.Second
+// fallbackPoll is the longest sleep of a waiter without a working subscription.
+const fallbackPoll = time.Second
 
-// waiter passes the time between two looks at a goal.
+// waiter sleeps between two tries. It manages the subscription and the entry in the queue.
 type waiter struct {
-	*Engine
-	goal     goal
-	listener *feed.Listener // nil before the first sleep, and in a silent engine
-	on       Claim          // the claim that listens
-	cue      feed.Cue       // what ended the last sleep
-	stood    bool           // the claim has been put into the line
-	heard    time.Time      // when the server last confirmed its place there
-	warned   bool
-	// busy means that the previous wait of the engine has only just ended, so that
-	// another is likely to follow.
-	busy bool
+	*Locker
+	target      target
+	listener    *listener // nil before the first sleep, and with Polling
+	spec        Spec      // for which the listener was made
+	woken       wakeup    // what ended the last sleep
+	queued      bool      // the queue may contain the waiter
+	confirmedAt time.Time // when the server last confirmed that
+	warned      bool
+	contended   bool // the locker's previous wait has just ended, so another is likely to follow
 }
 
-func (e *Engine) newWaiter(g goal) *waiter {
-	last := e.lastWait.Load()
-	return &waiter{Engine: e, goal: g, busy: last != nil && e.clk.Now().Sub(*last) < feed.Linger}
+func (l *Locker) newWaiter(t target) *waiter {
+	last := l.lastWait.Load()
+	return &waiter{Locker: l, target: t, contended: last != nil && l.clk.Now().Sub(*last) < linger}
 }
 
-// sleep returns when it is time to look again. It subscribes first, and has the
-// server asked once more after that: a release in between is either seen or heard.
+// sleep returns when it is time to try again. The waiter subscribes first and then asks the
+// server once more, so that it cannot miss a release in between.
 func (w *waiter) sleep(ctx context.Context) error {
-	if w.rdb == nil {
-		again, err := w.goal.patience(ctx)
+	if w.kind.Waiting == Polling {
+		delay, err := w.target.retryAfter(ctx)
 		if err != nil {
 			return err
 		}
-		return w.clk.Sleep(ctx, w.atMostPoll(again))
+		return w.clk.Sleep(ctx, w.atMostPoll(delay))
 	}
-	if c := w.goal.claim(); w.listener == nil || c.Owner != w.on.Owner {
-		if look, err := w.listen(ctx, c); look || err != nil {
+	if s := w.target.spec(); w.listener == nil || s.Owner != w.spec.Owner {
+		if retry, err := w.subscribe(ctx, s); retry || err != nil {
 			return err
 		}
 	}
 	for {
-		limit, err := w.limit(ctx)
+		timeout, err := w.prepare(ctx)
 		if err == nil {
-			w.cue, err = w.listener.Wait(ctx, limit)
+			w.woken, err = w.listener.wait(ctx, timeout)
 		}
-		if limit == 0 {
-			w.cue = max(w.cue, feed.Try)
+		if timeout == 0 {
+			w.woken = max(w.woken, wakeRetry)
 		}
-		if err != nil || w.cue != feed.Check && w.cue != feed.Deputy {
+		if err != nil || !w.woken.onlyChecks() {
 			return err
 		}
 	}
 }
 
-// listen subscribes for c, and reports whether a look must follow. Joining the line
-// counts as one.
-func (w *waiter) listen(ctx context.Context, c Claim) (look bool, err error) {
+// subscribe makes the listener for s, and reports whether the caller must try again first.
+// It need not if it joins the queue next, because wait.lua checks the lock.
+func (w *waiter) subscribe(ctx context.Context, s Spec) (retry bool, err error) {
 	if w.listener != nil {
-		w.leave(ctx)
-		w.listener.Close(true)
+		w.leaveQueue(ctx)
+		w.listener.close(true)
 	}
-	w.listener, w.on, w.cue = w.source.Listen(c.Listen, c.Owner, c.Timeout), c, feed.Try
-	if !w.listener.Early() {
-		return w.Line == nil, nil
+	w.listener, w.spec, w.woken = w.pubsub.listen(s.Listen, s.Owner, s.Timeout), s, wakeRetry
+	if !w.listener.unconfirmed {
+		return w.kind.Waiting != InQueue, nil
 	}
-	w.cue, err = w.listener.Wait(ctx, c.Timeout)
+	w.woken, err = w.listener.wait(ctx, s.Timeout)
 	return true, err
 }
 
-// limit returns the longest time to wait for a message.
-func (w *waiter) limit(ctx context.Context) (again time.Duration, err error) {
-	live, refusal := w.listener.Live()
+// prepare joins the queue, if the lock has one, and returns how long to wait for a message.
+func (w *waiter) prepare(ctx context.Context) (timeout time.Duration, err error) {
+	live, refusal := w.listener.live()
 	if refusal != nil {
-		w.warn(fmt.Errorf("cannot subscribe to %q, so the waiter polls every %v: %w", w.on.Listen, w.atMostPoll(deafPoll), refusal))
+		w.warn(fmt.Errorf("cannot subscribe to %q, so the waiter polls every %v: %w", w.spec.Listen, w.atMostPoll(fallbackPoll), refusal))
 	} else if !live {
 		w.missedMessage()
 	}
-	if w.Line != nil {
-		again, err = w.stand(ctx, live)
+	if w.kind.Waiting == InQueue {
+		timeout, err = w.joinQueue(ctx, live)
 	} else {
-		again, err = w.goal.patience(ctx)
+		timeout, err = w.target.retryAfter(ctx)
 	}
-	if again = w.atMostPoll(again); !live {
-		again = min(again, deafPoll)
+	if timeout = w.atMostPoll(timeout); !live {
+		timeout = min(timeout, fallbackPoll)
 	}
-	return again, err
+	return timeout, err
 }
 
-// stand joins the line, if the waiter can hear its call, and returns what is left of
-// the holder's lease.
-func (w *waiter) stand(ctx context.Context, live bool) (time.Duration, error) {
-	c := w.on
+// joinQueue returns the rest of the holder's lease. Without a live subscription the waiter
+// stays out of the queue, because it would miss its turn.
+func (w *waiter) joinQueue(ctx context.Context, live bool) (time.Duration, error) {
+	s := w.spec
 	if !live {
-		c.Line = ""
+		s.queueKey = ""
 	}
-	joining := live && c.bar.reason() == nil
-	if joining && !w.stood {
-		w.stood, w.heard = true, w.clk.Now() // a look has just been answered
+	joining := live && s.breaker.err() == nil
+	if joining && !w.queued {
+		w.queued, w.confirmedAt = true, w.clk.Now() // the server has just answered a try
 	}
-	w.listener.SetInLine(joining)
-	pttl, err := w.Line.Stand(ctx, c, w.cue, w.cfg.Poll)
+	w.listener.setQueued(joining)
+	pttl, err := w.queue().join(ctx, s, w.woken, w.cfg.Poll)
 	if err == nil {
-		w.heard = w.clk.Now()
+		w.confirmedAt = w.clk.Now()
 	}
-	if reason := c.bar.reason(); reason != nil {
-		w.warn(reason)
-		w.listener.SetInLine(false)
+	if refusal := s.breaker.err(); refusal != nil {
+		w.warn(refusal)
+		w.listener.setQueued(false)
 	}
-	if pttl == MissedCall {
+	if pttl == missedTurn {
 		w.missedMessage()
 		return 0, nil
 	}
 	return UntilExpired(pttl), err
 }
 
-// missedMessage is called when something has happened that the server should have
-// announced. If the last sleep ran out instead, the connection may hang.
+// leaveQueue does not wait for the reply. If the request fails, the deputy takes the turn.
+func (w *waiter) leaveQueue(ctx context.Context) {
+	if s := w.spec; w.queued {
+		w.queued = false
+		w.keeper.Go(func() { _ = w.queue().Leave(context.WithoutCancel(ctx), s) })
+	}
+}
+
+var errUnconfirmed = errors.New("the server did not confirm that the waiter has left the queue")
+
+// giveUp leaves the queue. A subscription does not notice a server that hangs, so after a
+// long silence giveUp waits for the reply, to distinguish a busy lock from an outage.
+func (w *waiter) giveUp(ctx context.Context) {
+	if !w.queued || w.clk.Now().Sub(w.confirmedAt) <= w.cfg.RequestTimeout {
+		w.leaveQueue(ctx)
+		return
+	}
+	err := w.keeper.Finish(ctx, func(ctx context.Context) error { return w.queue().Leave(ctx, w.spec) })
+	if err != nil && !isReply(err) {
+		w.target.Outage(errUnconfirmed)
+	}
+}
+
+// missedMessage is called after a change that the server should have announced. If the last
+// sleep timed out instead, the subscriber connection may hang.
 func (w *waiter) missedMessage() {
-	if w.listener != nil && w.cue == feed.Timeout {
-		w.listener.Distrust()
+	if w.listener != nil && w.woken == wakeTimeout {
+		w.listener.checkConnection()
 	}
 }
 
 func (w *waiter) warn(err error) {
 	if !w.warned {
 		w.warned = true
-		w.goal.Warn(err)
-	}
-}
-
-// leave takes the claim out of the line. The caller need not wait for that: if it
-// fails, the next waiter steps in.
-func (w *waiter) leave(ctx context.Context) {
-	if c := w.on; w.stood {
-		w.stood = false
-		w.keeper.Go(func() { _ = w.Line.Leave(context.WithoutCancel(ctx), c) })
-	}
-}
-
-var errSilent = errors.New("the server did not confirm that the waiter has left the line")
-
-// giveUp leaves the line. A subscription stays quiet when the server hangs, so after a
-// long silence it waits for the answer, which tells a busy lock from an outage.
-func (w *waiter) giveUp(ctx context.Context) {
-	if !w.stood || w.clk.Now().Sub(w.heard) <= w.cfg.RequestTimeout {
-		w.leave(ctx)
-		return
-	}
-	err := w.keeper.Finish(ctx, func(ctx context.Context) error { return w.Line.Leave(ctx, w.on) })
-	if err != nil && !isReply(err) {
-		w.goal.Outage(errSilent)
+		w.target.Warn(err)
 	}
 }
 
@@ -165,14 +160,14 @@ func (w *waiter) close() {
 	if w.listener != nil {
 		now := w.clk.Now()
 		w.lastWait.Store(&now)
-		w.listener.Close(w.busy)
+		w.listener.close(w.contended)
 	}
 }
 
-// atMostPoll bounds a time to wait, which is negative when it is not known.
-func (e *Engine) atMostPoll(again time.Duration) time.Duration {
-	if again < 0 {
-		return e.cfg.Poll
+// atMostPoll limits delay to Config.Poll. A negative delay means unknown.
+func (w *waiter) atMostPoll(delay time.Duration) time.Duration {
+	if delay < 0 {
+		return w.cfg.Poll
 	}
-	return min(again, e.cfg.Poll)
+	return min(delay, w.cfg.Poll)
 }

@@ -1,11 +1,11 @@
--- Grants the lock if it is free, and numbers the grant.
+-- Grants the lock if it is free, and increments the token counter.
 -- KEYS: the lock, its token counter. ARGV: owner, TTL in milliseconds.
--- Answers {1, token} when granted, {0, PTTL of the holder} when not.
+-- Returns {1, token} if granted, or {0, PTTL of the lock}.
 if redis.call("EXISTS", KEYS[1]) == 1 then
   return {0, redis.call("PTTL", KEYS[1])}
 end
--- The counter comes first: should it fail, nothing has been granted yet.
--- It has no TTL, so that tokens go on growing when the lock was free for long.
+-- The counter comes first, so that nothing is granted if it fails.
+-- It has no TTL, so that tokens keep growing however long the lock is free.
 local token = redis.call("INCR", KEYS[2])
 redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2])
 return {1, token}

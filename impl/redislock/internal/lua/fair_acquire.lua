@@ -1,18 +1,18 @@
--- Grants the lock if it is free and nobody stands in the queue before the owner.
--- KEYS: the lock, the queue (a list), the deadlines of those in it (a sorted
--- set, in milliseconds of this server's clock), optionally its token counter.
--- ARGV: owner, TTL, how long a waiter counts as alive after each attempt, both
--- in milliseconds; an owner that does not wait sends 0, and that time after it.
--- Answers {1, token} when granted; when not {0, PTTL of the holder}, or, if the
--- lock is free, {0, what is left to the first of the queue to come for it}.
+-- Grants the lock if it is free and no other waiter is ahead of the owner.
+-- KEYS: the lock, the queue (a list), the waiters' deadlines (a sorted set, in
+-- milliseconds of this server's clock), optionally the token counter.
+-- ARGV: owner, TTL, how long a waiter counts as alive after each attempt, both in
+-- milliseconds. TryAcquire sends 0 for the latter, and its real value as a fourth argument.
+-- Returns {1, token} if granted, or {0, PTTL of the lock}. If the lock is free but it is
+-- another waiter's turn, it returns {0, time to that waiter's deadline}.
 local lock, queue, deadlines, owner = KEYS[1], KEYS[2], KEYS[3], ARGV[1]
 if redis.call("EXISTS", lock, queue) == 0 then
-  -- The counter comes first: should it fail, nothing has been granted yet.
+  -- The counter comes first, so that nothing is granted if it fails.
   local token = KEYS[4] and redis.call("INCR", KEYS[4]) or 0
   redis.call("SET", lock, owner, "PX", ARGV[2])
   return {1, token}
 end
-local alive = tonumber(ARGV[3])
+local waiter_ttl = tonumber(ARGV[3])
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 
@@ -21,16 +21,16 @@ if holder == owner then
   return {1, KEYS[4] and tonumber(redis.call("GET", KEYS[4]) or 0) or 0}
 end
 -- A later deadline than any waiter could have means that the clock was set back.
-local latest = now + tonumber(ARGV[4] or alive)
+local latest = now + tonumber(ARGV[4] or waiter_ttl)
 if latest > now then
   for _, waiter in ipairs(redis.call("ZRANGEBYSCORE", deadlines, "(" .. latest, "+inf")) do
     redis.call("ZADD", deadlines, latest, waiter)
   end
 end
--- The sign of life comes before the dead are skipped: a waiter that comes late
--- keeps its place if nobody has noticed.
-if alive > 0 then
-  redis.call("ZADD", deadlines, "XX", now + alive, owner)
+-- The heartbeat comes before dead waiters are removed, so a late waiter keeps its
+-- position if nobody has noticed.
+if waiter_ttl > 0 then
+  redis.call("ZADD", deadlines, "XX", now + waiter_ttl, owner)
 end
 local head = redis.call("LINDEX", queue, 0)
 while head and tonumber(redis.call("ZSCORE", deadlines, head) or 0) < now do
@@ -49,13 +49,13 @@ if not holder and (not head or head == owner) then
   return {1, token}
 end
 
-if alive > 0 then
-  if redis.call("ZADD", deadlines, now + alive, owner) == 1 then
+if waiter_ttl > 0 then
+  if redis.call("ZADD", deadlines, now + waiter_ttl, owner) == 1 then
     redis.call("RPUSH", queue, owner)
   end
-  -- The last sign of life is the last deadline, after which all of it goes.
-  redis.call("PEXPIRE", queue, alive + 1)
-  redis.call("PEXPIRE", deadlines, alive + 1)
+  -- The latest heartbeat has the latest deadline, after which both keys expire.
+  redis.call("PEXPIRE", queue, waiter_ttl + 1)
+  redis.call("PEXPIRE", deadlines, waiter_ttl + 1)
 end
 if holder then
   return {0, redis.call("PTTL", lock)}

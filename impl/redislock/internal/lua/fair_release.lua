@@ -1,7 +1,7 @@
--- Deletes the lock if it belongs to the owner, takes the owner out of the queue,
--- and wakes the first of the queue if the lock is free.
+-- Deletes the lock if it belongs to the owner, removes the owner from the queue,
+-- and wakes the first live waiter if the lock is free.
 -- KEYS: the lock, the queue, its deadlines. ARGV: owner, channel, to which
--- ":" and an owner are added. Answers 1, or 0 if the lock is not the owner's.
+-- ":" and an owner are added. Returns 1, or 0 if the lock is not the owner's.
 local lock, queue, deadlines, owner = KEYS[1], KEYS[2], KEYS[3], ARGV[1]
 local holder = redis.call("GET", lock)
 local held = holder == owner

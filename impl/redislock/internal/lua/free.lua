@@ -1,6 +1,6 @@
 -- Takes any kind of lock away from one holder, and wakes all waiters.
 -- KEYS: the lock. ARGV: the holder's value, field or member; channel.
--- Answers 1, or 0 if that holder is gone.
+-- Returns 1, or 0 if that holder is gone.
 local key, id = KEYS[1], ARGV[1]
 local kind, freed = redis.call("TYPE", key).ok, 0
 if kind == "zset" then

@@ -1,5 +1,5 @@
 -- Reads one key of any kind of lock. A script is always sent to the primary.
--- KEYS: the key. Answers {type, PTTL, time in milliseconds, content...}, all as text.
+-- KEYS: the key. Returns {type, PTTL, time in milliseconds, content...}, all as text.
 local key = KEYS[1]
 local kind = redis.call("TYPE", key).ok
 local content, now = {}, 0

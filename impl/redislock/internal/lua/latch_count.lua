@@ -1,8 +1,7 @@
--- Counts down by one, and tells those who wait when nothing is left. An open
--- latch stays for a full time, so that those who look late see that it is open.
--- KEYS: the latch. ARGV: the name of this count, which is counted once however
--- often it is sent; channel; how long the latch lasts in milliseconds.
--- Answers what is left, or -1 if there is no latch.
+-- Decrements the latch, and wakes the waiters at zero. An open latch gets a full TTL, so
+-- that late waiters see it open.
+-- KEYS: the latch. ARGV: an id that makes the request idempotent; channel; TTL in milliseconds.
+-- Returns the remaining count, or -1 if there is no latch.
 if redis.call("PTTL", KEYS[1]) == -1 then -- a latch always expires
   return -1
 end

@@ -1,7 +1,7 @@
--- Makes a latch unless there is one.
--- KEYS: the latch, a hash: "count", and one field for each count that was made.
--- ARGV: the count, how long the latch lasts in milliseconds. Answers 1, 0 if there is one,
--- or -2 if the key is no latch.
+-- Creates a latch unless there is one.
+-- KEYS: the latch, a hash: "count", and one field for the id of each count-down.
+-- ARGV: the count, TTL in milliseconds. Returns 1, 0 if there is one,
+-- or -2 if the key is not a latch.
 local pttl = redis.call("PTTL", KEYS[1])
 if pttl ~= -2 then
   return pttl >= 0 and redis.call("HGET", KEYS[1], "count") and 0 or -2

@@ -1,5 +1,5 @@
--- Gives the lock a full TTL from now, unless it has more, if the hold is in it.
--- KEYS: the lock. ARGV: owner, hold, TTL in milliseconds. Answers 1, or 0 if there is no such hold.
+-- Resets the TTL of the lock if it contains the hold, but never shortens it.
+-- KEYS: the lock. ARGV: owner, hold, TTL in milliseconds. Returns 1, or 0 if there is no such hold.
 local lock = KEYS[1]
 if redis.call("HEXISTS", lock, ARGV[1] .. ":" .. ARGV[2]) == 0 then
   return 0

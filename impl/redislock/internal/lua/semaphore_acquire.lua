@@ -1,8 +1,8 @@
--- Grants a permit if fewer than all are out.
--- KEYS: the permits that are out, a sorted set by the end of each in
--- milliseconds of this server's clock. ARGV: owner, TTL in milliseconds, number of permits.
--- Answers {1, 0} when granted, {0, milliseconds to the end of the first permit} when not,
--- {-2, 0} if the key is no lock.
+-- Grants a permit if one is free.
+-- KEYS: the permits in use, a sorted set scored by expiry in milliseconds of this server's clock.
+-- ARGV: owner, TTL in milliseconds, number of permits.
+-- Returns {1, 0} if granted, {0, milliseconds until the first permit expires} if none is free,
+-- {-2, 0} if the key is not a lock.
 if redis.call("PTTL", KEYS[1]) == -1 then -- a set of permits always expires
   return {-2, 0}
 end

@@ -1,6 +1,6 @@
--- Takes a permit back and wakes the next waiter.
--- KEYS: the permits that are out, optionally the line. ARGV: owner, channel. Answers 1, or 0 if the owner has none.
-if not redis.call("ZSCORE", KEYS[1], ARGV[1]) then -- the key may be no lock, so it is not trimmed
+-- Frees a permit and wakes the next waiter.
+-- KEYS: the permits in use, optionally the queue. ARGV: owner, channel. Returns 1, or 0 if the owner has none.
+if not redis.call("ZSCORE", KEYS[1], ARGV[1]) then -- checked first: foreign data must not be trimmed
   return 0
 end
 local t = redis.call("TIME")
@@ -9,11 +9,11 @@ redis.call("ZREMRANGEBYSCORE", KEYS[1], "-inf", "(" .. now)
 if redis.call("ZREM", KEYS[1], ARGV[1]) == 0 then
   return 0
 end
--- A waiter that got its permit without a call is still in the line. It must not use up this call.
+-- A waiter that got its permit out of turn is still in the queue. It must not use up this wakeup.
 while KEYS[2] do
   local first = (redis.pcall("ZRANGE", KEYS[2], 0, 0) or {})[1]
   if not (first and (first == ARGV[1] or redis.call("ZSCORE", KEYS[1], first)) and redis.pcall("ZREM", KEYS[2], first) == 1) then
     break
   end
 end
-local owner, channel, line = ARGV[1], ARGV[2], KEYS[2] -- for wake.lua, which follows
+local owner, channel, queue = ARGV[1], ARGV[2], KEYS[2] -- for wake.lua, which follows

@@ -1,16 +1,16 @@
--- The end of every script that frees a lock: tells the waiters whose turn it is.
--- The script has set owner, channel and line, which may be nil. The lock is free
--- already, so a missing right must not become an error: hence pcall.
+-- The end of every script that frees a lock: publishes whose turn it is.
+-- The script has set owner, channel and queue, which may be nil. The lock is free
+-- already, so a missing permission must not become an error: hence pcall.
 local message = "released" -- wakes all waiters
-if line and redis.pcall("EXISTS", line) == 1 then
-  if redis.pcall("ZREM", line, "") == 1 then
-    -- wait.lua has marked the line as full of dead waiters. The living line up again.
-    redis.pcall("DEL", line)
+if queue and redis.pcall("EXISTS", queue) == 1 then
+  if redis.pcall("ZREM", queue, "") == 1 then
+    -- wait.lua has marked the queue as stale: it is full of dead waiters. The live ones join again.
+    redis.pcall("DEL", queue)
   else
-    redis.pcall("ZREM", line, owner)
-    local first = redis.pcall("ZRANGE", line, 0, 1)
+    redis.pcall("ZREM", queue, owner)
+    local first = redis.pcall("ZRANGE", queue, 0, 1)
     if first and first[1] then
-      redis.pcall("ZREM", line, first[1])
+      redis.pcall("ZREM", queue, first[1])
       message = "next " .. table.concat(first, " then ")
     end
   end

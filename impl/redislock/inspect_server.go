@@ -1,6 +1,4 @@
-// Package inspect reads and frees a lock on one Redis. It recognises the kind of
-// lock by the type of its key.
-package inspect
+package redislock
 
 import (
 	"context"
@@ -15,17 +13,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
 )
 
-// Lock is one lock on one server.
-type Lock struct {
-	Conn  engine.Conn
-	Claim engine.Claim
+// storedLock is one lock on one server. The type of its key shows the kind of lock.
+type storedLock struct {
+	conn engine.Conn
+	spec engine.Spec
 }
 
-// State returns the holders and the waiters that the server has on record. A user
-// who may not read the keys beside the lock gets the rest.
-func (l Lock) State(ctx context.Context) (s lock.State, err error) {
+// state returns the holders and the waiters that the server has on record. It skips
+// auxiliary keys that the user may not read.
+func (l storedLock) state(ctx context.Context) (s lock.State, err error) {
 	before := l.token(ctx)
-	main, err := l.read(ctx, l.Claim.Key)
+	main, err := l.read(ctx, l.spec.Key)
 	if err != nil {
 		return s, err
 	}
@@ -36,18 +34,18 @@ func (l Lock) State(ctx context.Context) (s lock.State, err error) {
 	if len(s.Holders) == 1 && before > 0 && before == l.token(ctx) {
 		s.Holders[0].Token, s.Holders[0].HasToken = before, true
 	}
-	var beside [3]content
+	var subkeys [3]content
 	for i, suffix := range []string{"readers", "queue", "waiters"} {
-		if beside[i], err = l.read(ctx, l.Claim.Beside(suffix)); err != nil && !engine.Refused(err) {
+		if subkeys[i], err = l.read(ctx, engine.Subkey(l.spec.Key, suffix)); err != nil && !engine.Refused(err) {
 			return s, err
 		}
 	}
-	readers, queue, line := beside[0], beside[1], beside[2]
-	s.Holders = append(s.Holders, readers.holds(reader)...)
-	// Only a fair lock lists everybody: readers and older versions wait unseen.
-	s.Waiters, s.WaitersKnown = queue.items, queue.kind == "list"
-	for pair := range slices.Chunk(line.items, 2) {
-		// The empty name is a mark of wait.lua.
+	readers, fairQueue, waiters := subkeys[0], subkeys[1], subkeys[2]
+	s.Holders = append(s.Holders, readers.holds(readerDetail)...)
+	// Only a fair lock lists all waiters: readers and older versions join no queue.
+	s.Waiters, s.WaitersKnown = fairQueue.items, fairQueue.kind == "list"
+	for pair := range slices.Chunk(waiters.items, 2) {
+		// The empty name is the stale marker of wait.lua.
 		if pair[0] != "" && !slices.ContainsFunc(s.Holders, func(h lock.Holder) bool { return h.Owner == pair[0] }) {
 			s.Waiters = append(s.Waiters, pair[0])
 		}
@@ -55,24 +53,24 @@ func (l Lock) State(ctx context.Context) (s lock.State, err error) {
 	return s, nil
 }
 
-// reader is the Detail of a hold to read.
-const reader = "reader"
+// readerDetail is the Detail of a read hold.
+const readerDetail = "reader"
 
-// Free removes a holder and reports whether it was there.
-func (l Lock) Free(ctx context.Context, h lock.Holder) (bool, error) {
-	c, key := l.Claim, l.Claim.Key
-	if h.Detail == reader {
-		key = c.Beside("readers")
+// free removes a holder and reports whether it was there.
+func (l storedLock) free(ctx context.Context, h lock.Holder) (bool, error) {
+	key := l.spec.Key
+	if h.Detail == readerDetail {
+		key = engine.Subkey(key, "readers")
 	}
-	return lua.Free.Run(ctx, l.Conn, c, []string{key}, h.ID, c.Channel).Bool()
+	return l.conn.Run(ctx, l.spec, lua.Free, []string{key}, h.ID, l.spec.Channel).Bool()
 }
 
 // token returns the lock's counter, or 0 if it cannot be read.
-func (l Lock) token(ctx context.Context) lock.Token {
-	if l.Claim.TokenKey == "" {
+func (l storedLock) token(ctx context.Context) lock.Token {
+	if l.spec.TokenKey == "" {
 		return 0
 	}
-	counter, err := l.read(ctx, l.Claim.TokenKey)
+	counter, err := l.read(ctx, l.spec.TokenKey)
 	if err != nil || counter.kind != "string" {
 		return 0
 	}
@@ -80,15 +78,15 @@ func (l Lock) token(ctx context.Context) lock.Token {
 	return lock.Token(n)
 }
 
-// content is the answer of inspect.lua.
+// content is the reply of inspect.lua.
 type content struct {
 	kind      string
 	pttl, now time.Duration
 	items     []string
 }
 
-func (l Lock) read(ctx context.Context, key string) (content, error) {
-	answer, err := lua.Inspect.Run(ctx, l.Conn, l.Claim, []string{key}).StringSlice()
+func (l storedLock) read(ctx context.Context, key string) (content, error) {
+	answer, err := l.conn.Run(ctx, l.spec, lua.Inspect, []string{key}).StringSlice()
 	if err != nil {
 		return content{}, err
 	}
@@ -126,21 +124,21 @@ func (c content) holders() ([]lock.Holder, error) {
 	return nil, fmt.Errorf("%w: the key holds a %s that is not a lock", lock.ErrInvalid, c.kind)
 }
 
-// holds returns the members of a sorted set that have not ended.
+// holds returns the members of a sorted set that have not expired.
 func (c content) holds(detail string) (holders []lock.Holder) {
 	if c.kind != "zset" {
 		return nil
 	}
 	for pair := range slices.Chunk(c.items, 2) {
 		if left := millis(pair[1]) - c.now; left >= 0 {
-			holders = append(holders, lock.Holder{ID: pair[0], Owner: owner(pair[0]), Remaining: left, HasRemaining: true, Detail: detail})
+			holders = append(holders, lock.Holder{ID: pair[0], Owner: ownerOf(pair[0]), Remaining: left, HasRemaining: true, Detail: detail})
 		}
 	}
 	return holders
 }
 
-// owner returns the owner of a permit, or of a hold of the form LENGTH:OWNER:ID.
-func owner(member string) string {
+// ownerOf returns the owner of a permit, or of a hold of the form LENGTH:OWNER:ID.
+func ownerOf(member string) string {
 	length, rest, _ := strings.Cut(member, ":")
 	if n, err := strconv.Atoi(length); err == nil && n > 0 && n < len(rest) && rest[n] == ':' {
 		return rest[:n]

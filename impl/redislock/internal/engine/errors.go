@@ -18,18 +18,17 @@ var errUnknownPrimary = errors.New("the sentinels know no primary of that name")
 // PartialError is the failure of a request to several servers.
 type PartialError interface {
 	error
-	// Clean reports whether the request has certainly left no lock behind.
-	Clean() bool
-	// Curable reports whether enough servers would answer if the failures for which
-	// passes is true went away.
-	Curable(passes func(error) bool) bool
+	// ChangedNothing reports whether the request has certainly left no lock behind.
+	ChangedNothing() bool
+	// Retryable reports whether a quorum would answer once the transient failures are over.
+	Retryable(transient func(error) bool) bool
 }
 
 // ChangedNothing reports whether err proves that a request had no effect: the server
 // or the protocol refused it, or it was never sent.
 func ChangedNothing(err error) bool {
 	if partial, ok := errors.AsType[PartialError](err); ok {
-		return partial.Clean()
+		return partial.ChangedNothing()
 	}
 	if _, ok := errors.AsType[undone](err); ok {
 		return true
@@ -38,22 +37,22 @@ func ChangedNothing(err error) bool {
 		errors.Is(err, ErrNotSent) || errors.Is(err, redis.ErrClosed) || errors.Is(err, lock.ErrInvalid)
 }
 
-// undone is the error of an [Aborted] grant whose writes have been taken back.
+// undone is the error of an [Aborted] grant whose writes have been reverted.
 type undone struct{ error }
 
 // Unwrap returns the error of the script.
 func (u undone) Unwrap() error { return u.error }
 
-// outage reports whether a waiter should sit err out.
-func (e *Engine) outage(err error) bool {
+// isOutage reports whether a waiter should retry after err.
+func (l *Locker) isOutage(err error) bool {
 	if partial, ok := errors.AsType[PartialError](err); ok {
-		return partial.Curable(e.outage)
+		return partial.Retryable(l.isOutage)
 	}
-	if noServer(err) || hasCode(err, demoted...) || e.keeper.Disconnected(err) {
+	if noServer(err) || hasCode(err, demoted...) || l.keeper.Disconnected(err) {
 		// Before the first answer these mean a wrong address, or a server that wants TLS.
-		return e.keeper.HasReached()
+		return l.keeper.HasReached()
 	}
-	return passes(err) || poolBusy(err)
+	return transient(err) || poolBusy(err)
 }
 
 func poolBusy(err error) bool {
