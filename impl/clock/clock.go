@@ -1,13 +1,5 @@
-// Package clock is the only source of time, of waiting and of new goroutines
-// for the lock implementations under impl.
-//
-// Production code uses [Real]. A simulator hands in a clock of its own, and the
-// unchanged lock code then runs in virtual time, because it blocks nowhere
-// except in a backend call or in one of the primitives of this package.
-//
-// What belongs here: the [Clock] interface, its real-time implementation and
-// helpers written purely in terms of the interface. What does not: anything
-// that knows about locks, backends or simulation.
+// Package clock gives the locks in impl their time, timers and goroutines. Production code
+// uses [Real]; a simulator passes its own [Clock], and the same code runs in virtual time.
 package clock
 
 import (
@@ -16,36 +8,34 @@ import (
 	"time"
 )
 
-// ErrTimeout is returned by the Wait methods when the limit passed before the
-// event happened. It says nothing about the context of the caller.
+// ErrTimeout is returned by the Wait methods when their limit passes. It is unrelated to
+// the caller's context.
 var ErrTimeout = errors.New("clock: wait limit reached")
 
-// NoLimit is the limit to pass to a Wait method that shall wait until the event
-// happens or the context ends, however long that takes.
+// NoLimit returns a Wait method wait until the event happens or the context ends.
 const NoLimit time.Duration = -1
 
 // Clock tells the time, waits and starts goroutines. All methods are safe for
 // concurrent use. Durations of zero or less do not wait.
 type Clock interface {
-	// Now is the current time. Only differences between two readings of one
-	// clock mean anything: two processes never agree on the time.
+	// Now returns the current time. Compare only readings of the same clock, because
+	// the clocks of two processes differ.
 	Now() time.Time
 
 	// Sleep waits for d. It returns early, with the context's error, when ctx
 	// ends first.
 	Sleep(ctx context.Context, d time.Duration) error
 
-	// AfterFunc calls f once, in a goroutine of its own, after d.
+	// AfterFunc calls f once, in its own goroutine, after d.
 	AfterFunc(d time.Duration, f func()) Timer
 
-	// Go runs f in a goroutine of its own. The caller is responsible for
-	// joining it, normally through an [Event] that f sets at its end.
+	// Go runs f in its own goroutine. To wait for it, let f set an [Event].
 	Go(f func())
 
-	// NewSignal makes a [Signal] without a pending notification.
+	// NewSignal returns a [Signal] without a pending notification.
 	NewSignal() Signal
 
-	// NewEvent makes an [Event] that has not happened yet.
+	// NewEvent returns an [Event] that has not happened yet.
 	NewEvent() Event
 
 	// WithTimeout is [context.WithTimeout] measured on this clock. The returned
@@ -60,9 +50,8 @@ type Timer interface {
 	Stop() bool
 }
 
-// Signal is a wake-up that is remembered: a notification without a waiter is
-// kept (one, not a count) and ends the next Wait at once, so the order "notify,
-// then wait" loses nothing.
+// Signal wakes a waiter, like a channel with a buffer of one: a notification without a
+// waiter is kept, and ends the next Wait at once.
 type Signal interface {
 	// Notify wakes one waiter or, without a waiter, leaves one notification.
 	Notify()
@@ -72,7 +61,7 @@ type Signal interface {
 	Wait(ctx context.Context, limit time.Duration) error
 }
 
-// Event is something that happens once and stays true.
+// Event is a flag that is set once and can be waited for.
 type Event interface {
 	// Set makes the event happen. Setting it again does nothing.
 	Set()
@@ -100,7 +89,7 @@ func Wall(clk Clock) time.Time {
 }
 
 // Simulated reports whether clk belongs to a simulator, which says so with a method
-// Simulated() bool. The servers behind such a clock are stand-ins without settings.
+// Simulated() bool. The servers behind such a clock have no settings to check.
 func Simulated(clk Clock) bool {
 	c, ok := clk.(interface{ Simulated() bool })
 	return ok && c.Simulated()

@@ -10,8 +10,7 @@ import (
 // It works unchanged inside a testing/synctest bubble.
 func Real() Clock { return realClock{} }
 
-// Or returns c, or the real clock when c is nil. Constructors use it to give
-// their optional clock its default.
+// Or returns c, or the real clock if c is nil.
 func Or(c Clock) Clock {
 	if c == nil {
 		return Real()
@@ -80,9 +79,8 @@ func (e *realEvent) Wait(ctx context.Context, limit time.Duration) error {
 	return waitFor(ctx, e.c, limit)
 }
 
-// waitFor waits for c, the limit and the context together. What has already
-// happened wins over a limit or a context that has also run out, so that a
-// notification is never dropped in favour of an error.
+// waitFor waits for c, the limit or the context. If c is ready on entry it wins, so that an
+// expired limit or context does not hide a pending notification.
 func waitFor(ctx context.Context, c <-chan struct{}, limit time.Duration) error {
 	select {
 	case <-c:

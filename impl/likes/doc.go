@@ -1,10 +1,4 @@
-// Package likes is the service of the examples: a person likes a post, and that
-// is to count once, however often the button is pressed and however many
-// instances of the service are told.
-//
-// It shows what keeps such data right when the lock around it has failed: a
-// unique index, a conditional update, or the key of the request.
-//
-// What belongs here: the service and its defences. What does not: locks, which
-// its callers take, and the defences as building blocks (package sqlfencing).
+// Package likes is the example service: a person's like of a post must count once, however
+// often it is sent and whichever instances receive it. It shows three defences that keep the
+// data correct when the lock fails: a unique index, a conditional update, an idempotency key.
 package likes

@@ -10,32 +10,30 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )
 
-// ErrAlready: the person has liked the post before. Nothing was changed.
+// ErrAlready means that the person has liked the post before. Nothing was changed.
 var ErrAlready = errors.New("already liked")
 
 // Like is one press of the button.
 type Like struct {
 	Post   int64
 	Person string
-	// Request is the key of the request, the same for every repetition of it. At
+	// Request is the idempotency key, the same for every retry. It has at
 	// most 255 bytes; only [Idempotency] needs it.
 	Request string
 }
 
-// Defence is what the service relies on beside the lock.
+// Defence is what the service relies on in addition to the lock.
 type Defence string
 
-// The defences. Each of them alone keeps the likes right, apart from None.
+// The defences. Except for None, each is sufficient without the lock.
 const (
-	// None: the service looks and then inserts. That is right only as long as
-	// nobody comes in between, which is what the lock is for.
+	// None: the service checks and then inserts, which is correct only under the lock.
 	None Defence = "none"
 	// Unique: a unique index on (post, person) refuses the second row.
 	Unique Defence = "unique"
-	// Conditional: the row exists beforehand, and the update that counts it asks
-	// in the same statement whether it has been counted.
+	// Conditional: the row already exists, and the UPDATE matches it only while its count is 0.
 	Conditional Defence = "conditional"
-	// Idempotency: the key of the request and the row are committed together.
+	// Idempotency: the idempotency key and the row are committed together.
 	Idempotency Defence = "idempotency"
 )
 
@@ -46,7 +44,7 @@ type Service struct {
 	requests *sqlfencing.Idempotency
 }
 
-// New makes a service. It sends nothing: [Service.CreateSchema] creates the
+// New returns a service. It sends nothing: [Service.CreateSchema] creates the
 // tables. An unknown defence is lock.ErrInvalid.
 func New(db *rowlock.DB, defence Defence) (*Service, error) {
 	switch defence {
@@ -56,15 +54,15 @@ func New(db *rowlock.DB, defence Defence) (*Service, error) {
 	return nil, fmt.Errorf("likes: %w: unknown defence %q", lock.ErrInvalid, defence)
 }
 
-// Like counts a like, or returns [ErrAlready]. Callers hold the lock of the post
-// and the person, so that a second press waits for the first: with a defence that
-// saves work, without one everything depends on it.
+// Like counts a like, or returns [ErrAlready]. The caller holds the lock for the post and
+// the person. With a defence the lock only saves work; with [None] correctness depends on it.
 func (s *Service) Like(ctx context.Context, l Like) error { return s.LikeIn(ctx, s.db, l) }
 
-// LikeIn is Like in a transaction of the caller's, which takes effect with its
-// commit. Not so with [Idempotency], which brings a transaction of its own.
+// LikeIn is Like within the caller's transaction, and takes effect with its commit. With
+// [Idempotency] it writes in its own transaction instead.
 func (s *Service) LikeIn(ctx context.Context, c sqlfencing.Conn, l Like) error {
-	liked, err := liked(ctx, c, l)
+	n, err := times(ctx, c, l.Post, l.Person)
+	liked := n > 0
 	if err == nil && !liked {
 		liked, err = s.count(ctx, c, l)
 	}
@@ -77,20 +75,15 @@ func (s *Service) LikeIn(ctx context.Context, c sqlfencing.Conn, l Like) error {
 	return nil
 }
 
-// Times is how often a like has been counted: once at most, if all is well.
+// Times returns how often a like has been counted: once at most, if all is well.
 func (s *Service) Times(ctx context.Context, post int64, person string) (int64, error) {
 	return times(ctx, s.db, post, person)
 }
 
-// Total is how many likes a post has, as seen through c.
+// Total returns the number of likes of a post, as seen through c.
 func (s *Service) Total(ctx context.Context, c sqlfencing.Conn, post int64) (total int64, err error) {
 	err = c.One(ctx, "SELECT COUNT(*) AS total FROM likes WHERE post = ? AND times > 0", []any{post}, &total)
 	return total, err
-}
-
-func liked(ctx context.Context, c sqlfencing.Conn, l Like) (bool, error) {
-	n, err := times(ctx, c, l.Post, l.Person)
-	return n > 0, err
 }
 
 func times(ctx context.Context, c sqlfencing.Conn, post int64, person string) (times int64, err error) {
@@ -99,8 +92,7 @@ func times(ctx context.Context, c sqlfencing.Conn, post int64, person string) (t
 	return times, err
 }
 
-// count does what the defence says, and reports whether the like had been
-// counted before.
+// count records the like under the defence, and reports whether it was already counted.
 func (s *Service) count(ctx context.Context, c sqlfencing.Conn, l Like) (already bool, err error) {
 	switch s.defence {
 	case Unique:

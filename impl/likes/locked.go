@@ -7,9 +7,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )
 
-// LikeLocked takes the lock named key and counts the like in a transaction inside
-// it: the lock is outside, and given back only after the commit. Whoever is
-// granted it next begins a transaction that sees this one. The errors are those of
+// LikeLocked counts the like in a transaction while holding the lock named key. It releases
+// the lock after the commit, so the next holder sees the like. The errors are those of
 // lock.Do, [Service.Like] and rowlock.DB.InTx.
 func (s *Service) LikeLocked(ctx context.Context, locker lock.Locker, key string, l Like) error {
 	return lock.Do(ctx, locker, key, func(ctx context.Context) error {

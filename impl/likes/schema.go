@@ -7,20 +7,20 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// requestTable has the keys of requests, where they are the defence.
+// requestTable stores the idempotency keys.
 const requestTable = "like_requests"
 
-// tables are the statement that creates the likes, before the unique index.
-var tables = map[dialect.Kind]string{
+// likesColumns defines the table of likes, without the unique index.
+var likesColumns = map[dialect.Kind]string{
 	dialect.KindSQLite:   "id INTEGER PRIMARY KEY, post INTEGER NOT NULL, person TEXT NOT NULL, times INTEGER NOT NULL",
 	dialect.KindPostgres: "id BIGSERIAL PRIMARY KEY, post BIGINT NOT NULL, person TEXT NOT NULL, times BIGINT NOT NULL",
 	dialect.KindMySQL: "id BIGINT AUTO_INCREMENT PRIMARY KEY, post BIGINT NOT NULL, " +
 		"person VARBINARY(255) NOT NULL, times BIGINT NOT NULL",
 }
 
-// CreateSchema creates the tables where they are missing.
+// CreateSchema creates the tables if they are missing.
 func (s *Service) CreateSchema(ctx context.Context) error {
-	columns := tables[s.db.Dialect().Kind()]
+	columns := likesColumns[s.db.Dialect().Kind()]
 	if s.defence == Unique {
 		columns += ", UNIQUE (post, person)"
 	}
@@ -33,8 +33,8 @@ func (s *Service) CreateSchema(ctx context.Context) error {
 	return nil
 }
 
-// Prepare makes the row that [Conditional] needs, as happens in practice when
-// the person becomes one of the service's. The others need none.
+// Prepare inserts the row that [Conditional] needs, as a real service would at sign-up.
+// With other defences it does nothing.
 func (s *Service) Prepare(ctx context.Context, post int64, person string) error {
 	if s.defence != Conditional {
 		return nil

@@ -14,9 +14,9 @@ import (
 type Address struct {
 	// Scheme is in lower case.
 	Scheme string
-	// User is nil where the URL has none.
+	// User is nil if the URL has none.
 	User *url.Userinfo
-	// Hosts are those between "//" and the path, with or without a port.
+	// Hosts are the hosts between "//" and the path, with or without a port.
 	Hosts []string
 	// Path is the path, with its leading slash.
 	Path string
@@ -61,7 +61,7 @@ func ParseAddress(rawURL string) (Address, error) {
 }
 
 // cutHosts replaces the hosts in the text after the scheme with a placeholder,
-// since net/url has room for one only.
+// since net/url accepts only one.
 func cutHosts(rest string) (without, hosts string) {
 	after, found := strings.CutPrefix(rest, "//")
 	if !found {

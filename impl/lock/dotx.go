@@ -7,22 +7,19 @@ import (
 	"fmt"
 )
 
-// Tx is a transaction that can be ended: *sql.Tx is one.
+// Tx is a transaction, such as *sql.Tx.
 type Tx interface {
 	Commit() error
 	Rollback() error
 }
 
-// DoTx runs fn in a transaction while holding the lock named key, with the lock
-// outside: it begins the transaction after the lock is granted and releases the
-// lock after the commit. The next holder then sees what was committed, and the
-// transaction saw what the last one had; the other way round both can see the
-// same old state and act on it twice. For that fn must read within the
-// transaction, and not act on what was read before.
+// DoTx runs fn in a transaction while holding the lock named key. It begins after the lock
+// is granted and releases after the commit, so each holder sees its predecessor's writes. In
+// the opposite order two holders can act on the same old state. fn must therefore read within
+// the transaction, and not rely on earlier reads.
 //
-// The transaction is committed if fn returns nil and the lease still lasts, and
-// rolled back otherwise, also if fn panics. begin makes it, with the context that
-// ends with the lease:
+// The transaction is committed if fn returns nil and the lease has not ended. Otherwise it is
+// rolled back, also if fn panics. begin starts it, with a context that ends with the lease:
 //
 //	func(ctx context.Context) (*sql.Tx, error) { return db.BeginTx(ctx, nil) }
 //
@@ -68,8 +65,8 @@ func inTx[T Tx](ctx context.Context, tx T, fn func(context.Context, T) error) (e
 	return nil
 }
 
-// rollBack adds to err, which may be nil in a panic, that the rollback failed. A
-// transaction that ended with its context was rolled back by it.
+// rollBack rolls tx back and adds a failure to err, which is nil in a panic. It ignores
+// sql.ErrTxDone: the end of its context has already rolled tx back.
 func rollBack(tx Tx, err error) error {
 	failed := tx.Rollback()
 	if failed == nil || err == nil || errors.Is(err, failed) || errors.Is(failed, sql.ErrTxDone) {

@@ -15,8 +15,7 @@ var (
 	// before you skip a job or answer "busy", or you also do so through an outage.
 	ErrHeld = errors.New("another owner holds it")
 
-	// ErrNotHeld: the lease had ended before the call, by time, by loss or by
-	// an earlier release.
+	// ErrNotHeld: the lease had ended before the call, by expiry, loss or an earlier release.
 	ErrNotHeld = errors.New("lock not held")
 
 	// ErrReleased: the lease ended because its holder released it.
@@ -25,14 +24,14 @@ var (
 	// ErrLost: the lease ended without a release.
 	ErrLost = errors.New("lock lost")
 
-	// ErrSessionExpired: the session that carried the lease ended.
+	// ErrSessionExpired: the lease's session ended.
 	ErrSessionExpired = errors.New("lock session expired")
 
 	// ErrClosed: the Locker was closed.
 	ErrClosed = errors.New("locker closed")
 
-	// ErrUnknownOutcome: a request was sent, no answer came, and whether the
-	// backend carried it out could not be found out.
+	// ErrUnknownOutcome: a request got no reply, and the backend may or may not have
+	// executed it.
 	ErrUnknownOutcome = errors.New("lock outcome unknown")
 
 	// ErrCommitted: [DoTx] has committed its transaction, and only the release failed.
@@ -43,6 +42,6 @@ var (
 	// one lock. The error names it. No lock was taken.
 	ErrUnsafeServer = errors.New("server unsafe for locks")
 
-	// ErrInvalid: a key, option or setting that no backend was asked about.
+	// ErrInvalid: a key, an option or a setting is invalid.
 	ErrInvalid = errors.New("invalid lock request")
 )

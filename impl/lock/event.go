@@ -27,7 +27,7 @@ const (
 	// did not confirm that. Time it was held. A lease ends with this event or with
 	// EventLost.
 	EventReleased EventKind = "released"
-	// EventWarning: the lock goes on despite Err, such as a missing right or an
+	// EventWarning: the lock continues despite Err, such as a missing permission or an
 	// outage during a wait. Time since the call.
 	EventWarning EventKind = "warning"
 )
@@ -69,16 +69,16 @@ func WithObserver(o Observer) Option {
 		case r.Observer == nil:
 			r.Observer = o
 		default:
-			r.Observer = both{r.Observer, o}
+			r.Observer = observerPair{r.Observer, o}
 		}
 	}
 }
 
-type both [2]Observer
+type observerPair [2]Observer
 
-func (b both) Observe(ctx context.Context, e Event) {
-	b[0].Observe(ctx, e)
-	b[1].Observe(ctx, e)
+func (p observerPair) Observe(ctx context.Context, e Event) {
+	p[0].Observe(ctx, e)
+	p[1].Observe(ctx, e)
 }
 
 // Observe returns a Locker that adds [WithObserver] to every call of l. It is an

@@ -10,8 +10,8 @@ import (
 // Grant is the local half of a lease: what the holder knows without asking the
 // backend. Implementations embed it and add Release.
 //
-// It ends by itself when the clock passes the deadline, so a holder that cannot
-// reach its backend still learns in time that it may not go on.
+// It ends when the clock passes the deadline, so a holder that cannot reach its backend
+// still stops in time.
 type Grant struct {
 	clk      clock.Clock
 	key      string
@@ -23,12 +23,11 @@ type Grant struct {
 	deadline time.Time
 	timer    clock.Timer
 	err      error
-	ended    clock.Event // made on demand: most holders never ask for it
+	ended    clock.Event // created on demand: most holders never use it
 	onEnd    []func()
 }
 
-// GrantInfo is what a successful acquisition tells. A zero Deadline makes a
-// grant that does not end by time.
+// GrantInfo describes a successful acquisition. With a zero Deadline the grant never expires.
 type GrantInfo struct {
 	Key      string
 	Owner    string
@@ -40,8 +39,7 @@ type GrantInfo struct {
 // usualCallbacks is room for those of a watchdog, a locker and [WithLease].
 const usualCallbacks = 3
 
-// NewGrant starts the life of a lease. A deadline in the past gives a grant
-// that ends at once.
+// NewGrant returns a running Grant. With a deadline in the past it ends at once.
 func NewGrant(clk clock.Clock, info GrantInfo) *Grant {
 	g := &Grant{
 		clk: clk, key: info.Key, owner: info.Owner,
@@ -110,8 +108,7 @@ func (g *Grant) Extend(deadline time.Time) bool {
 	return true
 }
 
-// End ends the grant for the given reason. Only the first call counts; it
-// reports whether this was the one.
+// End ends the grant for the given reason. It reports false if the grant had already ended.
 func (g *Grant) End(reason error) bool {
 	g.mu.Lock()
 	if g.err != nil {

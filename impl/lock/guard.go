@@ -5,17 +5,16 @@ import (
 	"reflect"
 )
 
-// Guard turns fn into a function that runs it under a lock, whose key is made of
-// the argument by a template (see [KeyTemplate]):
+// Guard returns a function that runs fn under a lock. A [KeyTemplate] derives the key from
+// the argument:
 //
 //	like, err := lock.Guard(locker, "post:like:{post}:{user}", insertLike)
 //
-// The guarded function waits for the lock as [Do] does, hands fn a context that
-// ends with the lease, and returns what fn returned together with the errors of
-// Do. Where the waiting is to be bounded, pass a Locker made by [Within].
+// The function calls fn as [Do] does, and returns its result with the errors of Do. To limit
+// the wait, pass a Locker from [Within].
 //
-// A template that cannot work for T is [ErrInvalid] here; one that lacks a field
-// of one argument is so when the function is called, before anything is locked.
+// Guard returns [ErrInvalid] if the template does not fit T. The function returns it, before
+// it locks anything, if an argument lacks a field.
 func Guard[T, R any](
 	l Locker, template string, fn func(context.Context, T) (R, error), opts ...Option,
 ) (func(context.Context, T) (R, error), error) {

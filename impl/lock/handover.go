@@ -15,7 +15,7 @@ type Releaser interface {
 	// without an answer is [ErrUnknownOutcome].
 	//
 	// The original Lease is not told. Take it with [WithFixedLease], and pass it to
-	// [HandOver] once its owner id is on its way.
+	// [HandOver] once its owner id has been sent.
 	ReleaseAs(ctx context.Context, key, owner string) error
 }
 

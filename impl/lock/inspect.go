@@ -14,10 +14,10 @@ type Inspector interface {
 
 	// Free takes the lock away from a holder that Inspect returned, and lets the
 	// next waiter in. If that grant has ended meanwhile it changes nothing and
-	// returns [ErrNotHeld]. Fencing tokens go on growing.
+	// returns [ErrNotHeld]. Fencing tokens keep growing.
 	//
-	// A living holder notices at its next renewal. Until then it works on beside
-	// its successor.
+	// A live holder notices at its next renewal. Until then its work overlaps with
+	// its successor's.
 	Free(ctx context.Context, key string, h Holder) error
 }
 
@@ -41,10 +41,10 @@ type Holder struct {
 	// Owner is [Lease.Owner], or empty if the backend does not store it.
 	Owner string
 	// Remaining is the time until the grant ends unless it is renewed, by the
-	// backend's clock. It counts only if HasRemaining is true.
+	// backend's clock. It is valid only if HasRemaining is true.
 	Remaining    time.Duration
 	HasRemaining bool
-	// Token is the fencing token. It counts only if HasToken is true.
+	// Token is the fencing token. It is valid only if HasToken is true.
 	Token    Token
 	HasToken bool
 	// Minority means that too few of several independent servers have the grant. It does

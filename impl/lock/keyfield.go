@@ -8,13 +8,13 @@ import (
 	"strings"
 )
 
-// What is wrong with a field of a [KeyTemplate].
+// The errors for a field of a [KeyTemplate].
 var (
 	errMissing = errors.New("is missing")
 	errEmpty   = errors.New("is empty")
 )
 
-// fieldText is the text of a field of a struct or of a map.
+// fieldText returns the text of a field of a struct or of a map.
 func fieldText(v reflect.Value, name string) (string, error) {
 	field, err := fieldOf(v, name)
 	if err != nil {
@@ -46,10 +46,9 @@ func fieldOf(v reflect.Value, name string) (reflect.Value, error) {
 	return field, nil
 }
 
-// structField prefers a tag, then the name as it is, then the name in another
-// case.
+// structField finds a field by tag, else by exact name, else by name in any case.
 func structField(typ reflect.Type, name string) (reflect.StructField, bool) {
-	var like reflect.StructField
+	var match reflect.StructField
 	found := false
 	for _, f := range reflect.VisibleFields(typ) {
 		tag := f.Tag.Get("key")
@@ -59,14 +58,14 @@ func structField(typ reflect.Type, name string) (reflect.StructField, bool) {
 			return f, true
 		case tag != "":
 		case f.Name == name, !found && strings.EqualFold(f.Name, name):
-			like, found = f, true
+			match, found = f, true
 		}
 	}
-	return like, found
+	return match, found
 }
 
-// textOf writes what identifies something: text, whole numbers and booleans.
-// Fractions are not among them, since equal ones need not look the same.
+// textOf formats text, integers and booleans. It rejects floats, because equal values can
+// print differently.
 func textOf(v reflect.Value) (string, error) {
 	for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
 		if v.IsNil() {

@@ -9,24 +9,20 @@ import (
 // KeyTemplate makes keys such as post:like:7:42 from a pattern such as
 // post:like:{post}:{user} and the fields of a value. It is immutable.
 //
-// Different fields give different keys: whatever stands in a field is escaped,
-// so that 1:2 and 3 do not make the key that 1 and 2:3 make.
+// Field values are escaped, so different values give different keys: 1:2 and 3 do not
+// collide with 1 and 2:3.
 type KeyTemplate struct {
-	pattern string
-	// literals are what stands before, between and after the fields: there is
-	// one more of them.
-	literals []string
+	pattern  string
+	literals []string // the text around the fields: len(fields)+1 entries
 	fields   []string
 }
 
-// separators are the characters that keep two fields apart. They are escaped
-// within a field.
+// separators may separate two fields. They are escaped within a value.
 const separators = ":/|,;#@!&=+*$ "
 
-// ParseKeyTemplate reads a pattern. The error is [ErrInvalid]: a brace without
-// its partner, a field without a name, no field at all, or two fields with none
-// of the characters :/|,;#@!&=+*$ and space between them, of which keys could
-// then be mistaken for each other.
+// ParseKeyTemplate parses a pattern. It returns [ErrInvalid] for an unmatched brace, a field
+// without a name, or no field at all. Two fields must be separated by a space or one of
+// :/|,;#@!&=+*$ so that keys are unambiguous.
 func ParseKeyTemplate(pattern string) (*KeyTemplate, error) {
 	t := &KeyTemplate{pattern: pattern}
 	rest := pattern
@@ -68,14 +64,13 @@ func (t *KeyTemplate) invalid(what string) error {
 	return fmt.Errorf("%w: key template %q: %s", ErrInvalid, t.pattern, what)
 }
 
-// String is the pattern.
+// String returns the pattern.
 func (t *KeyTemplate) String() string { return t.pattern }
 
-// Key makes the key for a struct, for a map with string keys, or for a pointer
-// to one. A field of a struct is the one with that name in its tag `key:"…"`, or
-// else the exported one with that name, whatever its case.
+// Key returns the key for a struct, a map with string keys, or a pointer to one. A struct
+// field matches by its tag `key:"…"`, or else by its exported name, ignoring case.
 //
-// A field that is missing, empty or nil, or of a kind that has no text, is
+// A field that is missing, empty or nil, or of an unsupported type, is
 // [ErrInvalid]: a key that lacks a part would lock more than was meant.
 func (t *KeyTemplate) Key(from any) (string, error) {
 	v := reflect.ValueOf(from)
@@ -95,8 +90,7 @@ func (t *KeyTemplate) Key(from any) (string, error) {
 	return b.String(), nil
 }
 
-// checkType finds out before there is a value whether values of a type can have
-// the fields. Of a map and of an interface only the value can tell.
+// checkType checks that typ has the fields. Maps and interfaces pass: only a value can tell.
 func (t *KeyTemplate) checkType(typ reflect.Type) error {
 	for typ.Kind() == reflect.Pointer {
 		typ = typ.Elem()
@@ -116,8 +110,7 @@ func (t *KeyTemplate) checkType(typ reflect.Type) error {
 	return nil
 }
 
-// escape writes % and two hexadecimal digits for each byte that means something
-// in a pattern, in an escape, or to a backend.
+// escape percent-encodes each byte that is special in a pattern, an escape or a backend.
 func escape(text string) string {
 	var b strings.Builder
 	for i := range len(text) {

@@ -1,15 +1,3 @@
-// Package lock is the contract that every lock of this module implements, and
-// the few pieces that all of them share.
-//
-// What belongs here: [Locker] and [Lease], the errors, the options, the local
-// half of a lease ([Grant]) with its renewal ([Watchdog]), and helpers that work
-// on any Locker ([Do]). What does not: any backend, and anything that only one
-// implementation needs.
-//
-// A lock of this kind reduces conflicts; it does not make a write safe. A holder
-// that is paused for longer than its lease goes on believing in it until it
-// looks. Where a stale write would do harm, pass [Lease.Token] to the resource
-// and let the resource refuse old tokens (package fencing).
 package lock
 
 import (
@@ -21,11 +9,11 @@ import (
 // use by any number of goroutines.
 type Locker interface {
 	// Acquire waits until it is granted the lock named key, or ctx ends. The
-	// context governs the waiting only: once granted, the lease lives until
-	// its release or its loss, whatever happens to ctx.
+	// context limits only the wait: the lease lasts until it is released or lost,
+	// whatever happens to ctx.
 	//
 	// Once the backend has been reached, Acquire waits through lost connections.
-	// Refused credentials and missing rights are errors at once.
+	// Refused credentials and missing permissions are errors at once.
 	//
 	// A failed Acquire leaves no key, queue entry or session of its own behind,
 	// unless the error is also [ErrUnknownOutcome]. A context error is joined to
@@ -41,18 +29,18 @@ type Locker interface {
 // Lease is one grant of a lock to one owner. It is never reused: a second grant
 // is a second Lease with another owner. All methods are safe for concurrent use.
 type Lease interface {
-	// Key is the name of the lock as it was given to Acquire.
+	// Key returns the name of the lock as it was given to Acquire.
 	Key() string
 
-	// Owner is the random identity of this grant, as it stands in the backend.
+	// Owner returns the random id of this grant, as stored in the backend.
 	Owner() string
 
-	// Token is the fencing token captured at the grant. It is larger than that
+	// Token returns the fencing token captured at the grant. It is larger than that
 	// of every earlier grant of the same lock. ok is false where the backend
 	// cannot give one.
 	Token() (token Token, ok bool)
 
-	// Deadline is the local time at which the lease ends unless it is renewed,
+	// Deadline returns the local time at which the lease ends unless it is renewed,
 	// counted from before the last successful request was sent, so that it is
 	// never later than the backend's own. It is zero where the backend does
 	// not end leases by time.
@@ -62,14 +50,14 @@ type Lease interface {
 	// loss, or because Deadline has passed without a renewal.
 	Done() <-chan struct{}
 
-	// Err is nil while the lease lasts, and then says why it ended:
+	// Err returns nil while the lease lasts, and then why it ended:
 	// [ErrReleased], [ErrLost] or [ErrSessionExpired].
 	//
 	// Like a context, Done and Err follow a timer. A process that resumes after a
 	// pause can run a moment before that timer does; Deadline does not lag.
 	Err() error
 
-	// Release gives the lock back and ends the lease. It returns [ErrNotHeld]
+	// Release frees the lock and ends the lease. It returns [ErrNotHeld]
 	// when the lease had ended before: the work may have overlapped with that
 	// of another holder and must be treated so. Any other error means that the
 	// backend may still hold the lock until its time runs out.
@@ -80,7 +68,7 @@ type Lease interface {
 	Release(ctx context.Context) error
 }
 
-// Renewer is implemented by leases whose life can be prolonged by hand.
+// Renewer is implemented by leases that can be renewed manually.
 type Renewer interface {
 	// Renew asks the backend for a full TTL from now. It returns [ErrNotHeld]
 	// when the lock no longer belongs to this lease.

@@ -12,24 +12,21 @@ import (
 // Member is one of the locks of a [Multi].
 type Member struct {
 	Locker Locker
-	// Name gives the key of this member for the key of the whole. Nil means
-	// the same one.
+	// Name maps the key of the Multi to this member's key. Nil means the same key.
 	Name func(key string) string
 }
 
-// Multi makes one lock of several, on one backend or on many: it is granted all
-// of them or none. It implements [Locker].
+// Multi combines several locks, on one backend or many, and acquires all or none of them.
+// It implements [Locker].
 //
-// The members are asked in their order, so two Multis that share members must
-// have those in the same order, or each of them can wait for what the other has.
-// What has been granted is renewed while the next one is waited for.
+// It acquires the members in order, and renews earlier ones while it waits for the next.
+// Multis that share members must list them in the same order, or they can deadlock.
 type Multi struct {
 	clk     clock.Clock
 	members []Member
 }
 
-// NewMulti makes a Multi of at least one member, or the error is [ErrInvalid].
-// A nil clock means the real one.
+// NewMulti returns a Multi, or [ErrInvalid] without members. A nil clock means the real one.
 func NewMulti(clk clock.Clock, members ...Member) (*Multi, error) {
 	if len(members) == 0 {
 		return nil, fmt.Errorf("multi lock: %w: it has no members", ErrInvalid)
@@ -44,26 +41,26 @@ func NewMulti(clk clock.Clock, members ...Member) (*Multi, error) {
 
 // Acquire implements [Locker]. The options go to every member.
 func (m *Multi) Acquire(ctx context.Context, key string, opts ...Option) (Lease, error) {
-	return m.all(ctx, key, func(l Locker, key string) (Lease, error) { return l.Acquire(ctx, key, opts...) })
+	return m.acquireAll(ctx, key, func(l Locker, key string) (Lease, error) { return l.Acquire(ctx, key, opts...) })
 }
 
-// TryAcquire implements [Locker]. Every member is asked once.
+// TryAcquire implements [Locker]. Every member is tried once.
 func (m *Multi) TryAcquire(ctx context.Context, key string, opts ...Option) (Lease, error) {
-	return m.all(ctx, key, func(l Locker, key string) (Lease, error) { return l.TryAcquire(ctx, key, opts...) })
+	return m.acquireAll(ctx, key, func(l Locker, key string) (Lease, error) { return l.TryAcquire(ctx, key, opts...) })
 }
 
-func (m *Multi) all(ctx context.Context, key string, ask func(Locker, string) (Lease, error)) (Lease, error) {
+func (m *Multi) acquireAll(ctx context.Context, key string, acquire func(Locker, string) (Lease, error)) (Lease, error) {
 	var got []Lease
 	for i, member := range m.members {
-		lease, err := ask(member.Locker, member.key(key))
+		lease, err := acquire(member.Locker, member.key(key))
 		if err != nil {
-			return nil, m.giveBack(ctx, key, got, fmt.Errorf("member %d: %w", i+1, err))
+			return nil, m.abort(ctx, key, got, fmt.Errorf("member %d: %w", i+1, err))
 		}
 		got = append(got, lease)
 	}
 	l := newMultiLease(m.clk, key, got)
 	if err := l.Err(); err != nil {
-		return nil, m.giveBack(ctx, key, got, fmt.Errorf("%w: a member ended before the last was granted: %w", ErrNotAcquired, err))
+		return nil, m.abort(ctx, key, got, fmt.Errorf("%w: a member ended before the last was granted: %w", ErrNotAcquired, err))
 	}
 	return l, nil
 }
@@ -75,9 +72,8 @@ func (m Member) key(whole string) string {
 	return m.Name(whole)
 }
 
-// giveBack releases what an attempt has got. That a lease had ended by itself
-// is no failure to do so.
-func (m *Multi) giveBack(ctx context.Context, key string, got []Lease, cause error) error {
+// abort releases the members acquired so far. A lease that has already ended is no error.
+func (m *Multi) abort(ctx context.Context, key string, got []Lease, cause error) error {
 	err := releaseAll(context.WithoutCancel(ctx), got, ErrNotHeld)
 	if err != nil {
 		cause = fmt.Errorf("%w; clean-up failed: %w", cause, err)
@@ -85,13 +81,13 @@ func (m *Multi) giveBack(ctx context.Context, key string, got []Lease, cause err
 	return fmt.Errorf("multi lock: acquire %q: %w", key, cause)
 }
 
-// releaseAll releases every lease, whatever becomes of the others, the last one
-// first. It returns all errors but the given kind in one line.
-func releaseAll(ctx context.Context, leases []Lease, but error) (err error) {
+// releaseAll releases all leases in reverse order. It joins their errors, except ignore, in
+// one line.
+func releaseAll(ctx context.Context, leases []Lease, ignore error) (err error) {
 	for i := len(leases) - 1; i >= 0; i-- {
 		e := leases[i].Release(ctx)
 		switch {
-		case e == nil || but != nil && errors.Is(e, but):
+		case e == nil || ignore != nil && errors.Is(e, ignore):
 		case err == nil:
 			err = e
 		default:
@@ -109,7 +105,7 @@ type multiLease struct {
 
 func newMultiLease(clk clock.Clock, key string, members []Lease) *multiLease {
 	l := &multiLease{
-		// The members have the deadlines; what they end with ends the whole.
+		// It has no deadline of its own: it ends with the first member that ends.
 		Grant:   NewGrant(clk, GrantInfo{Key: key, Owner: members[0].Owner()}),
 		members: members,
 	}
@@ -121,7 +117,7 @@ func newMultiLease(clk clock.Clock, key string, members []Lease) *multiLease {
 	return l
 }
 
-// Deadline implements [Lease]: it is that of the member that ends first.
+// Deadline implements [Lease]: it returns the members' earliest deadline.
 func (l *multiLease) Deadline() (first time.Time) {
 	for _, m := range l.members {
 		if d := m.Deadline(); !d.IsZero() && (first.IsZero() || d.Before(first)) {
@@ -131,8 +127,7 @@ func (l *multiLease) Deadline() (first time.Time) {
 	return first
 }
 
-// Release implements [Lease]. Every member is released, whatever becomes of the
-// others.
+// Release implements [Lease]. It releases every member, even if some fail.
 func (l *multiLease) Release(ctx context.Context) error {
 	lost := !l.End(ErrReleased)
 	err := releaseAll(ctx, l.members, nil)

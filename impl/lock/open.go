@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
-// defaultDial bounds Open unless the URL says otherwise.
+// defaultDial is the default of the URL parameter dial.
 const defaultDial = 5 * time.Second
 
 // Client is a [Locker] together with its own connection to a backend. The
@@ -28,8 +28,7 @@ type Client interface {
 	io.Closer
 }
 
-// Opener connects to the backend at an address. It must have made sure that the
-// backend answers when it returns, and ctx, which has a deadline, bounds that.
+// Opener connects to the backend at an address and checks that it answers. ctx has a deadline.
 type Opener func(ctx context.Context, a Address) (Client, error)
 
 var (
@@ -37,10 +36,9 @@ var (
 	drivers   = map[string]Opener{}
 )
 
-// Register makes a backend available to [Open] under the scheme of its URLs,
-// such as "redis", or under "embedded:" and a name. Packages call it when they
-// are initialised; a second registration of one scheme, and a nil Opener, is a
-// mistake of the program and panics, as it does with database/sql.
+// Register makes a backend available to [Open] under a URL scheme, such as "redis", or under
+// "embedded:" and a name. Drivers call it from init. Like database/sql, it panics if the
+// scheme is taken or open is nil.
 func Register(scheme string, open Opener) {
 	driversMu.Lock()
 	defer driversMu.Unlock()
@@ -53,26 +51,23 @@ func Register(scheme string, open Opener) {
 	drivers[scheme] = open
 }
 
-// Schemes are the registered schemes in alphabetical order.
+// Schemes returns the registered schemes, sorted.
 func Schemes() []string {
 	driversMu.RLock()
 	defer driversMu.RUnlock()
 	return slices.Sorted(maps.Keys(drivers))
 }
 
-// Open connects to the backend that a URL names, so that one value of a
-// configuration chooses it:
+// Open connects to the backend that a URL names, so one setting selects it:
 //
 //	redis://[user:password@]host[:port][/db]?ttl=30s&fencing=true
 //	embedded:redis
 //
-// The packages below impl/drivers say which parameters their schemes have. As
-// with database/sql a program imports, for its effect alone, those that it wants
-// to be able to use. The parameter dial, a duration that is 5 s by default,
-// bounds Open, as ctx does; neither bounds the life of the result, which the
-// caller must Close.
+// The packages below impl/drivers document the parameters of their schemes. As with
+// database/sql, import the drivers that you need for their side effect. ctx and the parameter
+// dial (default 5 s) limit Open, but not the life of the client. The caller must Close it.
 //
-// A URL or a parameter that cannot work is [ErrInvalid]. The text of an error never
+// An invalid URL or parameter is [ErrInvalid]. The text of an error never
 // contains the user, the password or a secret parameter; see [Address.Redact]. Write
 // the characters @ / ? & # % in them as %40 %2F %3F %26 %23 %25.
 func Open(ctx context.Context, rawURL string) (Client, error) {
@@ -97,7 +92,7 @@ func oneLine(text string) string {
 }
 
 func open(ctx context.Context, a Address) (Client, error) {
-	opener, err := find(a.Driver())
+	opener, err := findDriver(a.Driver())
 	if err != nil {
 		return nil, err
 	}
@@ -111,17 +106,17 @@ func open(ctx context.Context, a Address) (Client, error) {
 	return c, err
 }
 
-func find(scheme string) (Opener, error) {
+func findDriver(scheme string) (Opener, error) {
 	driversMu.RLock()
 	opener, ok := drivers[scheme]
 	driversMu.RUnlock()
 	if ok {
 		return opener, nil
 	}
-	if home, ok := homes[scheme]; ok {
-		return nil, fmt.Errorf("%w: no driver for %q: add import _ %q", ErrInvalid, scheme, home)
+	if pkg, ok := driverPackages[scheme]; ok {
+		return nil, fmt.Errorf("%w: no driver for %q: add import _ %q", ErrInvalid, scheme, driverPath+pkg)
 	}
-	known := slices.Concat(Schemes(), slices.Sorted(maps.Keys(homes)))
+	known := slices.Concat(Schemes(), slices.Sorted(maps.Keys(driverPackages)))
 	if hint := suggest.DidYouMean(scheme, known); hint != "" {
 		return nil, fmt.Errorf("%w: unknown scheme %q%s", ErrInvalid, scheme, hint)
 	}
@@ -130,7 +125,7 @@ func find(scheme string) (Opener, error) {
 
 // isScheme reports whether a driver is registered for scheme, or this module has one.
 func isScheme(scheme string) bool {
-	return scheme == "embedded" || homes[scheme] != "" || slices.Contains(Schemes(), scheme)
+	return scheme == "embedded" || driverPackages[scheme] != "" || slices.Contains(Schemes(), scheme)
 }
 
 func listed(names []string) string {
@@ -140,31 +135,31 @@ func listed(names []string) string {
 	return strings.Join(names, ", ")
 }
 
-// homes are the packages of this module that register a scheme, for the error
-// of a program that has not imported them.
-var homes = map[string]string{
-	"redis":              driverPath + "redis",
-	"rediss":             driverPath + "redis",
-	"redlock":            driverPath + "redis",
-	"redis+sentinel":     driverPath + "redis",
-	"rediss+sentinel":    driverPath + "redis",
-	"redis+cluster":      driverPath + "redis",
-	"rediss+cluster":     driverPath + "redis",
-	"postgres+session":   driverPath + "postgres",
-	"postgresql":         driverPath + "postgres",
-	"postgresql+session": driverPath + "postgres",
-	"mysql+session":      driverPath + "mysql",
-	"zk":                 driverPath + "zk",
-	"etcd":               driverPath + "etcd",
-	"consul":             driverPath + "consul",
-	"sqlite":             driverPath + "sqlite",
-	"postgres":           driverPath + "postgres",
-	"mysql":              driverPath + "mysql",
-	"embedded:redis":     driverPath + "embedded/redis",
-	"embedded:zk":        driverPath + "embedded/zk",
-	"embedded:etcd":      driverPath + "embedded/etcd",
-	"embedded:consul":    driverPath + "embedded/consul",
-	"embedded:sqlite":    driverPath + "embedded/sqlite",
+// driverPackages maps each scheme to its package below driverPath, for the error in a
+// program that has not imported it.
+var driverPackages = map[string]string{
+	"redis":              "redis",
+	"rediss":             "redis",
+	"redlock":            "redis",
+	"redis+sentinel":     "redis",
+	"rediss+sentinel":    "redis",
+	"redis+cluster":      "redis",
+	"rediss+cluster":     "redis",
+	"postgres+session":   "postgres",
+	"postgresql":         "postgres",
+	"postgresql+session": "postgres",
+	"mysql+session":      "mysql",
+	"zk":                 "zk",
+	"etcd":               "etcd",
+	"consul":             "consul",
+	"sqlite":             "sqlite",
+	"postgres":           "postgres",
+	"mysql":              "mysql",
+	"embedded:redis":     "embedded/redis",
+	"embedded:zk":        "embedded/zk",
+	"embedded:etcd":      "embedded/etcd",
+	"embedded:consul":    "embedded/consul",
+	"embedded:sqlite":    "embedded/sqlite",
 }
 
 const driverPath = "github.com/lockstep-sim/lockstep/impl/drivers/"

@@ -5,7 +5,7 @@ import "time"
 // Option changes one Acquire or TryAcquire.
 type Option func(*Request)
 
-// Request is what the options of one call add up to. Implementations read it;
+// Request holds the options of one call. Implementations read it;
 // callers use the option functions.
 type Request struct {
 	// TTL is the lease time for this grant; 0 means the Locker's own.
@@ -18,7 +18,7 @@ type Request struct {
 	Observer Observer
 }
 
-// WithTTL sets the lease time of this grant. Renewal goes on as configured.
+// WithTTL sets the lease time of this grant. Renewal continues as configured.
 func WithTTL(d time.Duration) Option {
 	return func(r *Request) { r.TTL = d }
 }
@@ -37,7 +37,7 @@ func WithOwner(owner string) Option {
 	return func(r *Request) { r.Owner = owner }
 }
 
-// NewRequest adds up opts.
+// NewRequest applies opts.
 func NewRequest(opts ...Option) Request {
 	if len(opts) == 0 {
 		return Request{} // r below escapes to the heap

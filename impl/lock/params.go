@@ -16,8 +16,8 @@ import (
 type Params struct {
 	given    []param // in the order of the URL
 	known    []string
-	unlisted []string            // accepted, but not offered by Err
-	aliases  map[string][]string // by the name that they stand for
+	unlisted []string            // accepted, but not listed in errors
+	aliases  map[string][]string // by canonical name
 	errs     []error
 }
 
@@ -62,9 +62,9 @@ func (p *Params) read(name string) (found param, given bool) {
 	case len(all) == 0:
 		return param{}, false
 	case len(all) > 1 && all[0].name == all[1].name:
-		p.refuse("parameter %s is given %d times", all[0].name, len(all))
+		p.addError("parameter %s is given %d times", all[0].name, len(all))
 	case len(all) > 1:
-		p.refuse("parameters %s and %s mean the same; give one", all[0].name, all[1].name)
+		p.addError("parameters %s and %s mean the same; give one", all[0].name, all[1].name)
 	}
 	return all[0], true
 }
@@ -73,55 +73,55 @@ func (p *Params) knows(name string) bool {
 	return slices.Contains(p.known, name) || slices.Contains(p.unlisted, name)
 }
 
-func (p *Params) refuse(format string, args ...any) {
+func (p *Params) addError(format string, args ...any) {
 	p.errs = append(p.errs, fmt.Errorf("%w: "+format, append([]any{ErrInvalid}, args...)...))
 }
 
 // String returns a parameter that may be any text.
-func (p *Params) String(name, otherwise string) string {
+func (p *Params) String(name, fallback string) string {
 	if g, given := p.read(name); given {
 		return g.value
 	}
-	return otherwise
+	return fallback
 }
 
 // Duration returns a parameter such as 300ms, which must be above zero.
-func (p *Params) Duration(name string, otherwise time.Duration) time.Duration {
+func (p *Params) Duration(name string, fallback time.Duration) time.Duration {
 	g, given := p.read(name)
 	if !given {
-		return otherwise
+		return fallback
 	}
 	d, err := time.ParseDuration(g.value)
 	if err != nil || d <= 0 {
-		p.refuse("%s=%s is not a duration above zero, such as 10s", g.name, g.value)
-		return otherwise
+		p.addError("%s=%s is not a duration above zero, such as 10s", g.name, g.value)
+		return fallback
 	}
 	return d
 }
 
 // Int returns a parameter that is a whole number above zero.
-func (p *Params) Int(name string, otherwise int) int {
+func (p *Params) Int(name string, fallback int) int {
 	g, given := p.read(name)
 	if !given {
-		return otherwise
+		return fallback
 	}
 	n, err := strconv.ParseInt(g.value, 10, 32)
 	if err != nil || n <= 0 {
-		p.refuse("%s=%s is not a whole number above zero", g.name, g.value)
-		return otherwise
+		p.addError("%s=%s is not a whole number above zero", g.name, g.value)
+		return fallback
 	}
 	return int(n)
 }
 
 // Bool returns a parameter that is true or false.
-func (p *Params) Bool(name string, otherwise bool) bool {
+func (p *Params) Bool(name string, fallback bool) bool {
 	g, given := p.read(name)
 	if !given {
-		return otherwise
+		return fallback
 	}
 	b, err := strconv.ParseBool(g.value)
 	if err != nil {
-		p.refuse("%s=%s is neither true nor false", g.name, g.value)
+		p.addError("%s=%s is neither true nor false", g.name, g.value)
 	}
 	return b
 }
@@ -136,9 +136,9 @@ func (p *Params) Err() error {
 	for _, g := range p.given {
 		switch {
 		case !p.knows(g.name) && secret != "":
-			return fmt.Errorf("%w: unknown parameter after %s (write an & in its value as %%26)%s", ErrInvalid, secret, p.instead(g.name))
+			return fmt.Errorf("%w: unknown parameter after %s (write an & in its value as %%26)%s", ErrInvalid, secret, p.hint(g.name))
 		case !p.knows(g.name):
-			return fmt.Errorf("%w: unknown parameter %q%s", ErrInvalid, g.name, p.instead(g.name))
+			return fmt.Errorf("%w: unknown parameter %q%s", ErrInvalid, g.name, p.hint(g.name))
 		case secret == "" && isSecret(g.name):
 			secret = g.name
 		}
@@ -146,7 +146,8 @@ func (p *Params) Err() error {
 	return nil
 }
 
-func (p *Params) instead(name string) string {
+// hint suggests a known parameter for an unknown one.
+func (p *Params) hint(name string) string {
 	candidates := slices.Concat(p.known, p.unlisted)
 	if p.knows("ttl") { // it wins a tie with tls
 		candidates = slices.Insert(candidates, 0, "ttl")

@@ -119,8 +119,8 @@ func isSecret(name string) bool { return passwordName.MatchString(name) || userN
 
 // misplaced reports whether credentials may have ended up in the hosts, path or
 // parameters of a, which was parsed from rest. An unescaped / or ? in a password
-// does that: redis://me:12/ab@db has the host me and the port 12. Such a URL can also
-// be meant as it is written, so it is opened, but no message shows any part of it.
+// does that: redis://me:12/ab@db has the host me and the port 12. Such a URL may also
+// be intended, so it is opened, but no message shows any part of it.
 func (a Address) misplaced(rest string) bool {
 	authority, tail := "", rest
 	if after, ok := strings.CutPrefix(rest, "//"); ok {

@@ -9,17 +9,15 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// Renewal is how a [Watchdog] prolongs a lease.
+// Renewal configures a [Watchdog].
 type Renewal struct {
-	// From is when the request that was granted was sent; zero means now. The
+	// From is when the successful acquire request was sent; zero means now. The
 	// first renewal is due at From + Every.
 	From time.Time
-	// Every is the time from sending one successful request to sending the
-	// next, by convention a third of the TTL, so that one that fails can be tried
-	// again while the lease lasts.
+	// Every is the time between sending a successful renewal and sending the next. A third
+	// of the TTL is usual, which leaves time to retry a failure.
 	Every time.Duration
-	// Retry is the pause after a renewal that failed for a passing reason; zero
-	// or less means a quarter of Every.
+	// Retry is the pause after a transient failure; zero or less means a quarter of Every.
 	Retry time.Duration
 	// Timeout bounds one renewal request.
 	Timeout time.Duration
@@ -46,7 +44,7 @@ type Watchdog struct {
 }
 
 // StartWatchdog starts to renew grant. Stop must be called before the release
-// request is sent: a renewal that arrives after it would be an orphan.
+// request is sent: otherwise a renewal could arrive after the release.
 func StartWatchdog(clk clock.Clock, grant *Grant, cfg Renewal) *Watchdog {
 	if cfg.Retry <= 0 {
 		cfg.Retry = max(cfg.Every/4, time.Millisecond)
@@ -60,7 +58,7 @@ func StartWatchdog(clk clock.Clock, grant *Grant, cfg Renewal) *Watchdog {
 	return w
 }
 
-// Stop ends the renewal and waits until no request of it is under way. It may
+// Stop ends the renewal and waits until no request is in flight. It may
 // be called more than once, and on nil.
 func (w *Watchdog) Stop() {
 	if w == nil {
@@ -92,7 +90,7 @@ func (w *Watchdog) schedule(due time.Time, renew func()) {
 }
 
 // first sends the first renewal. Only a virtual clock is exactly on time; there a
-// release that is due at the same instant goes ahead and saves the request.
+// release that is due at the same instant runs first and saves the request.
 func (w *Watchdog) first() {
 	if w.clk.Now().Equal(w.cfg.From.Add(w.cfg.Every)) {
 		w.clk.Go(w.renew)
@@ -112,7 +110,7 @@ func (w *Watchdog) renew() {
 	}
 	sent := w.clk.Now()
 	deadline, err := w.cfg.Renew(ctx)
-	if reason := final(err); reason != nil {
+	if reason := endReason(err); reason != nil {
 		w.grant.End(reason)
 	} else if err != nil {
 		w.schedule(w.clk.Now().Add(w.cfg.Retry), w.renew)
@@ -131,8 +129,8 @@ func (w *Watchdog) begin(cancel context.CancelFunc, answered clock.Event) bool {
 	return !w.stopped
 }
 
-// final returns why the lease ends after a renewal, or nil if it goes on.
-func final(err error) error {
+// endReason returns why the lease ends after a renewal, or nil if it continues.
+func endReason(err error) error {
 	switch {
 	case errors.Is(err, ErrSessionExpired):
 		return ErrSessionExpired

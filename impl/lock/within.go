@@ -11,8 +11,8 @@ import (
 // [ErrNotAcquired] with context.DeadlineExceeded. With d of zero or less Acquire
 // does not wait: it is TryAcquire. A nil clock means the real one.
 //
-// It bounds the waiting for [Do], [DoTx] and [Guard]: a context with a deadline
-// would bound the work as well. The result is an io.Closer, an [Inspector] or a
+// It limits the wait of [Do], [DoTx] and [Guard]: a context with a deadline
+// would limit the work as well. The result is an io.Closer, an [Inspector] or a
 // [Releaser] if l is.
 func Within(clk clock.Clock, l Locker, d time.Duration) Locker {
 	return wrap(within{Locker: l, clk: clock.Or(clk), d: d}, l)

@@ -17,8 +17,8 @@ func (e *env) try(ctx context.Context, l lock.Locker) error {
 	return err
 }
 
-// available expects the lock to be free before a leftover grant could expire.
-func (e *env) available(l lock.Locker, when string) error {
+// wantFree expects the lock to be free before a leftover grant could expire.
+func (e *env) wantFree(l lock.Locker, when string) error {
 	var lease lock.Lease
 	err := e.eventually("the lock is free "+when, e.caps.TTL/2, func() bool {
 		var err error
@@ -28,16 +28,16 @@ func (e *env) available(l lock.Locker, when string) error {
 	if err != nil {
 		return err
 	}
-	return e.released(lease)
+	return e.release(lease)
 }
 
-// succeeded expects a new client to get the lock by waiting.
-func (e *env) succeeded(when string) error {
+// wantAcquirable expects a new client to get the lock by waiting.
+func (e *env) wantAcquirable(when string) error {
 	lease, err := e.acquire(e.client(), key)
 	if err != nil {
 		return fmt.Errorf("%s: %w", when, err)
 	}
-	return e.released(lease)
+	return e.release(lease)
 }
 
 func heldError(e *env) error {
@@ -51,12 +51,12 @@ func heldError(e *env) error {
 	return errors.Join(
 		wantErr("TryAcquire of a lock that the same client holds", e.try(ctx, a), lock.ErrHeld),
 		wantErr("TryAcquire of a lock that another client holds", e.try(ctx, b), lock.ErrHeld),
-		e.released(lease),
+		e.release(lease),
 	)
 }
 
 func outageError(e *env) error {
-	l, crash := e.mortal()
+	l, crash := e.crashableClient()
 	crash()
 	ctx, cancel := context.WithTimeout(e.t.Context(), e.caps.TTL)
 	defer cancel()

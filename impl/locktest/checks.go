@@ -1,6 +1,6 @@
 package locktest
 
-// checks are all rules, in the order of their difficulty.
+// checks lists all rules, the basic ones first.
 var checks = []check{
 	{"a lease from grant to release", nil, oneLease},
 	{"every grant has an owner of its own", nil, owners},
@@ -8,7 +8,7 @@ var checks = []check{
 	{"one of two releases of a lease succeeds", nil, releaseTwice},
 	{"a lock.Releaser releases the named grant and no other", nil, releaseAs},
 	{"requests that cannot be are invalid", nil, invalidRequests},
-	{"a release lets a waiter in", nil, handOver},
+	{"a release lets a waiter in", nil, releaseWakesWaiter},
 	{"the context bounds the waiting and not the hold", nil, contextOfAcquire},
 	{"a wait that is cancelled leaves nothing", nil, cancelledWait},
 	{"a context that has ended acquires nothing", nil, endedContext},

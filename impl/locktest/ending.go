@@ -8,14 +8,11 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// endsByItself waits for the end of a lease that nobody renews any more, which
-// must come by the deadline that it had.
-func (e *env) endsByItself(lease lock.Lease, limit time.Duration) error {
-	timeout := time.NewTimer(limit)
-	defer timeout.Stop()
+// awaitLoss waits for a lease to end without a release.
+func (e *env) awaitLoss(lease lock.Lease, limit time.Duration) error {
 	select {
 	case <-lease.Done():
-	case <-timeout.C:
+	case <-time.After(limit):
 		return fmt.Errorf("Done was not closed within %v", limit)
 	}
 	if errors.Is(lease.Err(), lock.ErrLost) || errors.Is(lease.Err(), lock.ErrSessionExpired) {
@@ -24,9 +21,12 @@ func (e *env) endsByItself(lease lock.Lease, limit time.Duration) error {
 	return fmt.Errorf("Err = %v, want %q or %q", lease.Err(), lock.ErrLost, lock.ErrSessionExpired)
 }
 
-// late is how much later than its deadline a lease may notice, since timers of a
-// busy machine are late.
-func (e *env) late() time.Duration { return e.caps.TTL + e.caps.TTL/2 + time.Second }
+// lossLimit is how long a lease may take to notice its loss. It allows for the late timers
+// of a busy machine.
+func (e *env) lossLimit() time.Duration { return e.caps.TTL + e.caps.TTL/2 + time.Second }
+
+// takeoverLimit is how long a waiter may take to get past a dead holder or waiter.
+func (e *env) takeoverLimit() time.Duration { return e.caps.TTL + e.caps.grace() + e.lossLimit() }
 
 func expiry(e *env) error {
 	a, b := e.client(), e.client()
@@ -41,16 +41,16 @@ func expiry(e *env) error {
 	ctx, cancel := e.ctx()
 	defer cancel()
 	next := e.start(ctx, b, key)
-	if err := e.endsByItself(lease, e.late()); err != nil {
+	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
 		return err
 	}
-	if err := next.granted(e.caps.TTL + e.caps.grace() + e.late()); err != nil {
+	if err := next.granted(e.takeoverLimit()); err != nil {
 		return fmt.Errorf("after a lease without renewal: %w", err)
 	}
 	if next.at.Before(lease.Deadline()) {
 		return fmt.Errorf("the lock was passed on %v before the deadline of its holder", lease.Deadline().Sub(next.at))
 	}
-	return e.released(next.lease)
+	return e.release(next.lease)
 }
 
 func lateRelease(e *env) error {
@@ -59,7 +59,7 @@ func lateRelease(e *env) error {
 	if err != nil {
 		return err
 	}
-	if err := e.endsByItself(lease, e.late()); err != nil {
+	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
 		return err
 	}
 	next, err := e.acquire(b, key)
@@ -69,10 +69,10 @@ func lateRelease(e *env) error {
 	if err := wantErr("Release of a lease that has ended", lease.Release(e.t.Context()), lock.ErrNotHeld); err != nil {
 		return err
 	}
-	if err := e.refused(a, key); err != nil {
+	if err := e.wantRefused(a, key); err != nil {
 		return fmt.Errorf("after the late release of the one before: %w", err)
 	}
-	return e.released(next)
+	return e.release(next)
 }
 
 func renewal(e *env) error {
@@ -80,25 +80,23 @@ func renewal(e *env) error {
 	if err != nil {
 		return err
 	}
-	held := time.NewTimer(3*e.caps.TTL + e.caps.TTL/2)
-	defer held.Stop()
 	first := lease.Deadline()
 	select {
-	case <-held.C:
+	case <-time.After(3*e.caps.TTL + e.caps.TTL/2):
 	case <-lease.Done():
 		return fmt.Errorf("a lease that should be renewed ended: %w", lease.Err())
 	}
 	if !e.caps.Unbounded && !lease.Deadline().After(first) {
 		return errors.New("renewal did not move the deadline")
 	}
-	if err := e.refused(e.client(), key); err != nil {
+	if err := e.wantRefused(e.client(), key); err != nil {
 		return fmt.Errorf("after more than three TTLs of renewal: %w", err)
 	}
-	return e.released(lease)
+	return e.release(lease)
 }
 
 func crashedHolder(e *env) error {
-	a, crash := e.mortal()
+	a, crash := e.crashableClient()
 	b := e.client()
 	lease, err := e.acquire(a, key)
 	if err != nil {
@@ -108,25 +106,25 @@ func crashedHolder(e *env) error {
 	ctx, cancel := e.ctx()
 	defer cancel()
 	next := e.start(ctx, b, key)
-	if err := next.granted(e.caps.TTL + e.caps.grace() + e.late()); err != nil {
+	if err := next.granted(e.takeoverLimit()); err != nil {
 		return fmt.Errorf("after its holder crashed: %w", err)
 	}
 	if d := lease.Deadline(); !d.IsZero() && next.at.Before(d) {
 		return fmt.Errorf("the lock was passed on %v before the crashed holder's deadline", d.Sub(next.at))
 	}
-	// A crashed client may be alive on its side, so its lease must end there.
-	if err := e.endsByItself(lease, e.late()); err != nil {
+	// A crashed client may only be cut off, so its lease must end locally.
+	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
 		return fmt.Errorf("on the side of the crashed holder: %w", err)
 	}
 	if err := lease.Release(e.t.Context()); !errors.Is(err, lock.ErrNotHeld) {
 		return fmt.Errorf("Release of the crashed holder = %v, want %q", err, lock.ErrNotHeld)
 	}
-	return e.released(next.lease)
+	return e.release(next.lease)
 }
 
 func crashedWaiter(e *env) error {
 	a, c := e.client(), e.client()
-	b, crash := e.mortal()
+	b, crash := e.crashableClient()
 	lease, err := e.acquire(a, key)
 	if err != nil {
 		return err
@@ -134,15 +132,15 @@ func crashedWaiter(e *env) error {
 	ctx, cancel := e.ctx()
 	defer cancel()
 	dead := e.start(ctx, b, key)
-	if err := e.waits(1); err != nil {
+	if err := e.awaitWaiters(1); err != nil {
 		return err
 	}
 	crash()
 	next := e.start(ctx, c, key)
-	if err := e.released(lease); err != nil {
+	if err := e.release(lease); err != nil {
 		return err
 	}
-	if err := next.granted(e.caps.TTL + e.caps.grace() + e.late()); err != nil {
+	if err := next.granted(e.takeoverLimit()); err != nil {
 		return fmt.Errorf("behind a waiter that crashed: %w", err)
 	}
 	cancel()
@@ -150,7 +148,7 @@ func crashedWaiter(e *env) error {
 	if dead.err == nil {
 		return errors.New("a crashed waiter was granted the lock")
 	}
-	return e.released(next.lease)
+	return e.release(next.lease)
 }
 
 func tokens(e *env) error {
@@ -169,7 +167,7 @@ func tokens(e *env) error {
 			return fmt.Errorf("token %d came after %d", token, last)
 		}
 		last = token
-		if err := e.released(lease); err != nil {
+		if err := e.release(lease); err != nil {
 			return err
 		}
 	}
@@ -184,5 +182,5 @@ func noTokens(e *env) error {
 	if token, ok := lease.Token(); ok {
 		return fmt.Errorf("a lease has token %d, but Fencing is not declared", token)
 	}
-	return e.released(lease)
+	return e.release(lease)
 }

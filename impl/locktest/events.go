@@ -31,19 +31,19 @@ func (r *recorder) only(kinds ...lock.EventKind) []lock.Event {
 	return slices.DeleteFunc(slices.Clone(r.events), func(e lock.Event) bool { return !slices.Contains(kinds, e.Kind) })
 }
 
-// observed waits for an event of the given kind.
-func (e *env) observed(r *recorder, kind lock.EventKind) error {
-	return e.eventually(fmt.Sprintf("the event %q", kind), patience+e.caps.TTL, func() bool { return len(r.only(kind)) > 0 })
+// awaitEvent waits for an event of the given kind.
+func (e *env) awaitEvent(r *recorder, kind lock.EventKind) error {
+	return e.eventually(fmt.Sprintf("the event %q", kind), waitLimit+e.caps.TTL, func() bool { return len(r.only(kind)) > 0 })
 }
 
 // slowRequest is the time after which a first request may have timed out. Acquire then
 // retries, and reports that it waits even though the lock is free.
 const slowRequest = 50 * time.Millisecond
 
-// reported expects exactly the given events, apart from renewals and warnings.
+// wantEvents expects exactly the given events, apart from renewals and warnings.
 // Each Err must match with errors.Is; Key and Duration of want are ignored.
-func (e *env) reported(r *recorder, want ...lock.Event) error {
-	if err := e.observed(r, want[len(want)-1].Kind); err != nil {
+func (e *env) wantEvents(r *recorder, want ...lock.Event) error {
+	if err := e.awaitEvent(r, want[len(want)-1].Kind); err != nil {
 		return err
 	}
 	got := r.only(lock.EventWaiting, lock.EventAcquired, lock.EventNotAcquired, lock.EventLost, lock.EventReleased)
@@ -66,43 +66,43 @@ func callEvents(e *env) error {
 	if err != nil {
 		return err
 	}
-	if err := e.refused(b, key, lock.WithObserver(&refused)); err != nil {
+	if err := e.wantRefused(b, key, lock.WithObserver(&refused)); err != nil {
 		return err
 	}
 	next := e.start(e.t.Context(), lock.Observe(b, &waiter), key)
-	if err := errors.Join(e.observed(&waiter, lock.EventWaiting), e.released(lease), next.granted(patience)); err != nil {
+	if err := errors.Join(e.awaitEvent(&waiter, lock.EventWaiting), e.release(lease), next.granted(waitLimit)); err != nil {
 		return err
 	}
 	first, second := lease.Owner(), next.lease.Owner()
 	return errors.Join(
-		e.released(next.lease),
-		e.reported(&holder, lock.Event{Kind: lock.EventAcquired, Owner: first}, lock.Event{Kind: lock.EventReleased, Owner: first}),
-		e.reported(&refused, lock.Event{Kind: lock.EventNotAcquired, Err: lock.ErrNotAcquired}),
-		e.reported(&waiter, lock.Event{Kind: lock.EventWaiting},
+		e.release(next.lease),
+		e.wantEvents(&holder, lock.Event{Kind: lock.EventAcquired, Owner: first}, lock.Event{Kind: lock.EventReleased, Owner: first}),
+		e.wantEvents(&refused, lock.Event{Kind: lock.EventNotAcquired, Err: lock.ErrNotAcquired}),
+		e.wantEvents(&waiter, lock.Event{Kind: lock.EventWaiting},
 			lock.Event{Kind: lock.EventAcquired, Owner: second}, lock.Event{Kind: lock.EventReleased, Owner: second}),
 	)
 }
 
 func leaseEvents(e *env) error {
 	var r recorder
-	l, crash := e.mortal()
+	l, crash := e.crashableClient()
 	lease, err := e.acquire(l, key, lock.WithObserver(&r))
 	if err != nil {
 		return err
 	}
 	if !e.caps.NoRenew && !e.caps.Unbounded {
-		if err := e.observed(&r, lock.EventRenewed); err != nil {
+		if err := e.awaitEvent(&r, lock.EventRenewed); err != nil {
 			return err
 		}
 	}
 	crash()
-	if err := e.endsByItself(lease, patience+e.caps.TTL); err != nil {
+	if err := e.awaitLoss(lease, waitLimit+e.caps.TTL); err != nil {
 		return err
 	}
 	_ = lease.Release(e.t.Context()) // it fails, and must not report a second end
 	return errors.Join(
-		e.reported(&r, lock.Event{Kind: lock.EventAcquired, Owner: lease.Owner()},
+		e.wantEvents(&r, lock.Event{Kind: lock.EventAcquired, Owner: lease.Owner()},
 			lock.Event{Kind: lock.EventLost, Owner: lease.Owner(), Err: lease.Err()}),
-		e.succeeded("after its holder crashed"),
+		e.wantAcquirable("after its holder crashed"),
 	)
 }

@@ -18,9 +18,8 @@ const (
 	rounds  = 12
 )
 
-// contention lets workers take the lock again and again, and asks whether what
-// they saw can be explained by a lock that one of them holds at a time. The
-// history shows a double grant even where the two did not meet inside.
+// contention lets workers compete for the lock, and checks that their history is
+// linearizable. That finds a double grant even if the critical sections did not overlap.
 func contention(e *env) error {
 	h := &history{}
 	errs := make(chan error, workers)
@@ -38,16 +37,16 @@ func contention(e *env) error {
 	if failed != nil {
 		return failed
 	}
-	switch porcupine.CheckOperationsTimeout(mutexModel, h.ops, patience) {
+	switch porcupine.CheckOperationsTimeout(mutexModel, h.ops, waitLimit) {
 	case porcupine.Ok:
 		return nil
 	case porcupine.Unknown:
-		return fmt.Errorf("the history of %d operations could not be judged within %v", len(h.ops), patience)
+		return fmt.Errorf("the history of %d operations could not be judged within %v", len(h.ops), waitLimit)
 	}
 	return errors.New("the grants and releases that the workers saw are not those of a lock with one holder")
 }
 
-// history is what the workers did, in the order of a counter, since two readings
+// history records the operations. It uses a counter as time, since two readings
 // of a clock can be equal.
 type history struct {
 	now atomic.Int64
@@ -61,7 +60,7 @@ type op struct {
 	worker  int
 }
 
-// record runs f as one operation, whose output is whether it was carried out.
+// record runs f as one operation, whose output is whether it succeeded.
 func (h *history) record(in op, f func() (bool, error)) error {
 	call := h.now.Add(1)
 	done, err := f()
@@ -89,23 +88,22 @@ func (h *history) work(ctx context.Context, id int, l lock.Locker, inside *atomi
 		if err != nil {
 			return fmt.Errorf("worker %d: %w", id, err)
 		}
-		if lease == nil || err != nil {
+		if lease == nil {
 			continue
 		}
-		if err := h.leave(ctx, id, lease, inside); err != nil {
+		if err := h.hold(ctx, id, lease, inside); err != nil {
 			return fmt.Errorf("worker %d: %w", id, err)
 		}
 	}
 	return nil
 }
 
-// leave does a little work and releases.
-func (h *history) leave(ctx context.Context, id int, lease lock.Lease, inside *atomic.Int32) error {
+// hold works for a moment and releases.
+func (h *history) hold(ctx context.Context, id int, lease lock.Lease, inside *atomic.Int32) error {
 	if n := inside.Add(1); n != 1 {
 		return fmt.Errorf("%d hold the lock at the same time", n)
 	}
-	work := time.NewTimer(time.Millisecond)
-	<-work.C
+	<-time.After(time.Millisecond)
 	inside.Add(-1)
 	return h.record(op{release: true, worker: id}, func() (bool, error) {
 		err := lease.Release(ctx)
@@ -117,7 +115,7 @@ func (h *history) leave(ctx context.Context, id int, lease lock.Lease, inside *a
 const free = -1
 
 // mutexModel is a lock: its state is the worker that holds it. A refusal proves
-// nothing, since who had the lock then may have been about to release it.
+// nothing, since the holder may have been about to release.
 var mutexModel = porcupine.Model{
 	Init: func() any { return free },
 	Step: func(state, input, output any) (bool, any) {

@@ -50,7 +50,7 @@ func inspectHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Hol
 	case h.HasRemaining && (h.Remaining < 0 || h.Remaining > e.caps.TTL+e.caps.grace()):
 		return fmt.Errorf("Inspect shows %v left of a lease of %v", h.Remaining, e.caps.TTL)
 	}
-	if err := e.released(lease); err != nil {
+	if err := e.release(lease); err != nil {
 		return err
 	}
 	_, afterRelease := e.state(operator, 0)
@@ -60,7 +60,7 @@ func inspectHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Hol
 
 func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
 	next := e.start(e.t.Context(), e.client(), key)
-	err := e.eventually("Inspect lists the waiter, or reports that it cannot", patience, func() bool {
+	err := e.eventually("Inspect lists the waiter, or reports that it cannot", waitLimit, func() bool {
 		s, err := e.state(operator, 1)
 		return err == nil && (!s.WaitersKnown || len(s.Waiters) == 1)
 	})
@@ -72,14 +72,14 @@ func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder
 	if err := operator.Free(ctx, key, h); err != nil {
 		return fmt.Errorf("Free = %w, want nil", err)
 	}
-	if err := next.granted(patience); err != nil {
+	if err := next.granted(waitLimit); err != nil {
 		return fmt.Errorf("after Free: %w", err)
 	}
 	before, _ := lease.Token()
 	if after, _ := next.lease.Token(); e.caps.Fencing && after <= before {
 		return fmt.Errorf("after Free: token %d came after %d", after, before)
 	}
-	if err := errors.Join(e.released(next.lease), e.endsByItself(lease, e.late())); err != nil {
+	if err := errors.Join(e.release(next.lease), e.awaitLoss(lease, e.lossLimit())); err != nil {
 		return fmt.Errorf("after Free: %w", err)
 	}
 	return wantErr("Release after Free", lease.Release(ctx), lock.ErrNotHeld)
@@ -90,7 +90,7 @@ func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder
 func staleFree(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
 	ctx, cancel := e.ctx()
 	defer cancel()
-	err := errors.Join(e.released(lease), wantErr("Free of a free lock", operator.Free(ctx, key, h), lock.ErrNotHeld))
+	err := errors.Join(e.release(lease), wantErr("Free of a free lock", operator.Free(ctx, key, h), lock.ErrNotHeld))
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func staleFree(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder)
 		}
 		refusal := wantErr("Free of an earlier grant", operator.Free(ctx, key, h), lock.ErrNotHeld)
 		s, err := e.state(operator, 1)
-		if err := errors.Join(refusal, err, e.released(next)); err != nil {
+		if err := errors.Join(refusal, err, e.release(next)); err != nil {
 			return err
 		}
 		h = s.Holders[0]

@@ -10,7 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// wantErr expects an error of a kind.
+// wantErr expects err to match want.
 func wantErr(what string, err, want error) error {
 	if !errors.Is(err, want) {
 		return fmt.Errorf("%s = %v, want %q", what, err, want)
@@ -18,9 +18,8 @@ func wantErr(what string, err, want error) error {
 	return nil
 }
 
-// refused expects that the lock is not to be had now. A lease that is granted
-// all the same is given back.
-func (e *env) refused(l lock.Locker, key string, opts ...lock.Option) error {
+// wantRefused expects TryAcquire to fail. It releases an unexpected lease.
+func (e *env) wantRefused(l lock.Locker, key string, opts ...lock.Option) error {
 	ctx, cancel := e.ctx()
 	defer cancel()
 	lease, err := l.TryAcquire(ctx, key, opts...)
@@ -31,7 +30,7 @@ func (e *env) refused(l lock.Locker, key string, opts ...lock.Option) error {
 	return wantErr("TryAcquire of a lock that another holds", err, lock.ErrNotAcquired)
 }
 
-// ended says whether Done is closed.
+// ended reports whether Done is closed.
 func ended(lease lock.Lease) bool {
 	select {
 	case <-lease.Done():
@@ -57,7 +56,7 @@ func oneLease(e *env) error {
 	case !deadline.IsZero() && time.Until(deadline) > e.caps.TTL:
 		return fmt.Errorf("Deadline is %v ahead, more than the TTL of %v", time.Until(deadline), e.caps.TTL)
 	}
-	if err := e.released(lease); err != nil {
+	if err := e.release(lease); err != nil {
 		return err
 	}
 	if !ended(lease) {
@@ -81,7 +80,7 @@ func owners(e *env) error {
 			return fmt.Errorf("owner %q is empty or that of an earlier grant", lease.Owner())
 		}
 		seen[lease.Owner()] = true
-		if err := e.released(lease); err != nil {
+		if err := e.release(lease); err != nil {
 			return err
 		}
 	}
@@ -95,7 +94,7 @@ func exclusion(e *env) error {
 		return err
 	}
 	for _, l := range []lock.Locker{a, b} {
-		if err := e.refused(l, key); err != nil {
+		if err := e.wantRefused(l, key); err != nil {
 			return err
 		}
 	}
@@ -103,7 +102,7 @@ func exclusion(e *env) error {
 	if err != nil {
 		return fmt.Errorf("while another key is held: %w", err)
 	}
-	return e.released(lease, other)
+	return e.release(lease, other)
 }
 
 func releaseTwice(e *env) error {
@@ -160,10 +159,10 @@ func reentry(e *env) error {
 		return fmt.Errorf("re-entry changed the token from %d to %d", x, y)
 	}
 	for _, lease := range []lock.Lease{inner, outer} {
-		if err := e.refused(b, key, you); err != nil {
+		if err := e.wantRefused(b, key, you); err != nil {
 			return err
 		}
-		if err := e.released(lease); err != nil {
+		if err := e.release(lease); err != nil {
 			return err
 		}
 	}
@@ -171,7 +170,7 @@ func reentry(e *env) error {
 	if err != nil {
 		return fmt.Errorf("after the last release: %w", err)
 	}
-	return e.released(lease)
+	return e.release(lease)
 }
 
 // goroutines fails if their number grows with every batch of leases and waits. Growth
@@ -189,7 +188,7 @@ func goroutines(e *env) error {
 			return err
 		}
 		steady := func() bool { now = runtime.NumGoroutine(); return now < before+slack }
-		if e.eventually("", patience/batches, steady) == nil {
+		if e.eventually("", waitLimit/batches, steady) == nil {
 			return nil
 		}
 	}
@@ -205,12 +204,12 @@ func leasesAndWaits(e *env, holder, waiter lock.Locker, rounds int) error {
 		}
 		ctx, cancel := context.WithCancel(e.t.Context())
 		waiting := e.start(ctx, waiter, key)
-		runtime.Gosched() // so that some of them get as far as to wait
+		runtime.Gosched() // so that some of them start waiting
 		cancel()
 		if err := waiting.cancelled(); err != nil {
 			return err
 		}
-		if err := e.released(lease); err != nil {
+		if err := e.release(lease); err != nil {
 			return err
 		}
 		holder, waiter = waiter, holder

@@ -1,6 +1,5 @@
-// Package locktest is a conformance suite for implementations of lock.Locker, in
-// the way of testing/fstest: a test of the implementation hands it over, and the
-// suite finds out whether it keeps the contract.
+// Package locktest is a conformance suite for implementations of lock.Locker, in the style
+// of testing/fstest.
 //
 //	func TestConformance(t *testing.T) {
 //		locktest.Run(t, locktest.Suite{
@@ -15,18 +14,14 @@
 //		})
 //	}
 //
-// A lock of another module is run through it in the same way; where its methods
-// have another form, an adapter of some twenty lines makes a lock.Locker of it.
-// The suite waits for what must happen and for leases of the given TTL to end,
-// never for a fixed time in the hope that something has happened. Where the
-// backend lives in the process, Suite.In can be synctest.Test: the suite then
-// takes no real time, and its bounds are exact.
-//
-// What belongs here: what the contract says of every lock, and of every lock with
-// a capability. What does not: faults of one backend, which its own tests make.
+// A lock with other methods needs an adapter of about twenty lines. The suite waits for
+// conditions and for leases to expire; it does not sleep and hope. With an in-process backend,
+// Suite.In can be synctest.Test: the suite then takes no real time, and its bounds are exact.
+// Faults that are specific to one backend are left to its own tests.
 package locktest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"testing"
@@ -39,43 +34,37 @@ import (
 type Suite struct {
 	Capabilities Capabilities
 
-	// Start makes a fresh backend, which ends with t.
+	// Start returns a fresh backend, which ends with t.
 	Start func(t *testing.T) Backend
 
-	// In runs each test in an environment such as synctest.Test. Nil runs it
-	// as it is.
+	// In runs each test in an environment such as synctest.Test. Nil runs it directly.
 	In func(t *testing.T, test func(t *testing.T))
 }
 
 // Backend is what clients connect to.
 type Backend struct {
-	// Client makes a Locker with a connection of its own, as another process
-	// would have, which ends with t. Its leases last for Capabilities.TTL
-	// and are renewed, unless NoRenew is set. The function makes the client
-	// crash: nothing that it sends from then on reaches the backend,
-	// renewals included. If it is nil, nothing is shown about crashes.
+	// Client returns a Locker with its own connection, like another process, which ends
+	// with t. Its leases last for Capabilities.TTL and are renewed, unless NoRenew is set.
+	// After crash, nothing that it sends reaches the backend, not even renewals. If crash
+	// is nil, the checks that need it are skipped.
 	Client func(t *testing.T) (l lock.Locker, crash func())
 
-	// Left names what the backend holds beside token counters and the like:
-	// locks, queues, sessions of waiters. It is asked when nobody holds
-	// anything or waits. Nil leaves that unchecked.
+	// Left lists the locks, queues and sessions of waiters in the backend, but not token
+	// counters and the like. It is called when nobody holds or waits. Nil skips that check.
 	Left func(t *testing.T) []string
 
-	// Waiting is how many wait for a key. Without it the order of waiters is
-	// not checked.
+	// Waiting returns the number of waiters for key. If nil, their order is not checked.
 	Waiting func(t *testing.T, key string) int
 }
 
 // Capabilities are what an implementation promises beyond the contract.
 type Capabilities struct {
-	// TTL is how long a lease lasts without renewal. The suite waits for
-	// several of them in real time, so it should be short, but long enough
-	// for a renewal that is a third of it late.
+	// TTL is how long a lease lasts without renewal. The suite waits several TTLs, so keep
+	// it short, but long enough to survive a renewal that is a third of it late.
 	TTL time.Duration
 
-	// Grace is how much longer than the TTL the backend may take to pass on
-	// the lock of a holder, or the turn of a waiter, that has crashed. Zero
-	// means as long as the TTL again.
+	// Grace is how much longer than the TTL the backend may take to get past a crashed
+	// holder or waiter. Zero means another TTL.
 	Grace time.Duration
 
 	// Fencing: every lease has a token, larger than those before.
@@ -87,12 +76,10 @@ type Capabilities struct {
 	// Reentrant: lock.WithOwner enters again.
 	Reentrant bool
 
-	// SessionBound: leases last as long as a session that they share, so that
-	// options about the time of one lease are not supported.
+	// SessionBound: leases last as long as their shared session, and take no TTL options.
 	SessionBound bool
 
-	// Unbounded: leases do not end by time, but with the connection, and
-	// have no deadline.
+	// Unbounded: leases have no deadline, and end with their connection.
 	Unbounded bool
 
 	// NoRenew: leases are not renewed in the background, and end after the TTL.
@@ -117,18 +104,12 @@ type Capabilities struct {
 	Closes bool
 }
 
-func (c Capabilities) grace() time.Duration {
-	if c.Grace == 0 {
-		return c.TTL
-	}
-	return c.Grace
-}
+func (c Capabilities) grace() time.Duration { return cmp.Or(c.Grace, c.TTL) }
 
-// patience is how long the suite waits for what must happen soon.
-const patience = 30 * time.Second
+// waitLimit limits the wait for something that should happen at once.
+const waitLimit = 30 * time.Second
 
-// Run runs every test that the capabilities call for, each on a backend of its
-// own and under its own name.
+// Run runs each check that applies to the capabilities as a subtest, on a fresh backend.
 func Run(t *testing.T, s Suite) {
 	t.Helper()
 	in := s.In
@@ -157,14 +138,14 @@ type check struct {
 	run  func(e *env) error
 }
 
-// on runs the check on a new backend and looks for what it left there.
+// on runs the check on a new backend and looks for leftovers.
 func (c check) on(t *testing.T, s Suite) error {
 	e := &env{t: t, caps: s.Capabilities, backend: s.Start(t)}
-	defer e.abandon()
+	defer e.cleanUp()
 	if err := c.run(e); err != nil {
 		return err
 	}
-	return e.nothingLeft()
+	return e.awaitClean()
 }
 
 // env is the backend of one check.
@@ -176,9 +157,8 @@ type env struct {
 	waiting []*attempt
 }
 
-// abandon ends what a check that failed has left, so that nothing goes on behind
-// the next one.
-func (e *env) abandon() {
+// cleanUp ends the leases and waits of a failed check, so that they cannot disturb the next.
+func (e *env) cleanUp() {
 	ctx := context.WithoutCancel(e.t.Context())
 	for _, lease := range e.leases {
 		_ = lease.Release(ctx) // most have been released before
@@ -194,8 +174,8 @@ func (e *env) abandon() {
 // key is the lock of most checks.
 const key = "locktest:order:1"
 
-// mortal is a client that can crash.
-func (e *env) mortal() (l lock.Locker, crash func()) {
+// crashableClient skips the check if clients cannot crash.
+func (e *env) crashableClient() (l lock.Locker, crash func()) {
 	l, crash = e.backend.Client(e.t)
 	if crash == nil {
 		e.t.Skip("Backend.Client gives no way to crash")
@@ -208,9 +188,9 @@ func (e *env) client() lock.Locker {
 	return l
 }
 
-// ctx bounds what must end long before.
+// ctx returns a context that ends after waitLimit.
 func (e *env) ctx() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(context.WithoutCancel(e.t.Context()), patience)
+	return context.WithTimeout(context.WithoutCancel(e.t.Context()), waitLimit)
 }
 
 // acquire waits for the lock.
@@ -225,9 +205,8 @@ func (e *env) acquire(l lock.Locker, key string, opts ...lock.Option) (lock.Leas
 	return lease, nil
 }
 
-// nothingLeft waits until the backend is clean: it may free things late, but not
-// later than the leases that could be in the way.
-func (e *env) nothingLeft() error {
+// awaitClean waits until the backend has no leftovers, at most until a lease would expire.
+func (e *env) awaitClean() error {
 	if e.backend.Left == nil {
 		return nil
 	}
@@ -242,24 +221,21 @@ func (e *env) nothingLeft() error {
 	return nil
 }
 
-// eventually looks again and again until a condition holds.
+// eventually polls until the condition holds.
 func (e *env) eventually(what string, limit time.Duration, condition func() bool) error {
-	timeout := time.NewTimer(limit)
-	defer timeout.Stop()
-	look := time.NewTicker(max(limit/1000, time.Millisecond))
-	defer look.Stop()
+	timeout, poll := time.After(limit), time.Tick(max(limit/1000, time.Millisecond))
 	for !condition() {
 		select {
-		case <-look.C:
-		case <-timeout.C:
+		case <-poll:
+		case <-timeout:
 			return fmt.Errorf("not within %v: %s", limit, what)
 		}
 	}
 	return nil
 }
 
-// released expects a release to succeed.
-func (e *env) released(leases ...lock.Lease) error {
+// release releases the leases and expects no error.
+func (e *env) release(leases ...lock.Lease) error {
 	for _, lease := range leases {
 		ctx, cancel := e.ctx()
 		err := lease.Release(ctx)

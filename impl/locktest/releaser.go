@@ -34,7 +34,7 @@ func releaseAs(e *env) error {
 	}
 	return errors.Join(
 		wantErr("ReleaseAs with an old owner id", r.ReleaseAs(ctx, key, first.Owner()), lock.ErrNotHeld),
-		e.released(second),
+		e.release(second),
 	)
 }
 
@@ -51,7 +51,7 @@ func handedOver(e *env) error {
 		return err
 	}
 	if err := lock.HandOver(lease); errors.Is(err, lock.ErrInvalid) {
-		return e.released(lease)
+		return e.release(lease)
 	} else if err != nil {
 		return fmt.Errorf("HandOver: %w", err)
 	}

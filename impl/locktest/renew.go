@@ -15,14 +15,14 @@ func renewReleased(e *env) error {
 	}
 	r, ok := lease.(lock.Renewer)
 	if !ok {
-		return e.released(lease)
+		return e.release(lease)
 	}
 	ctx, cancel := e.ctx()
 	defer cancel()
 	if err := r.Renew(ctx); err != nil {
 		return fmt.Errorf("Renew of a held lease = %w, want nil", err)
 	}
-	if err := e.released(lease); err != nil {
+	if err := e.release(lease); err != nil {
 		return err
 	}
 	return e.staysEnded(lease, r)
@@ -36,9 +36,9 @@ func renewLost(e *env) error {
 	}
 	r, ok := lease.(lock.Renewer)
 	if !ok {
-		return e.released(lease)
+		return e.release(lease)
 	}
-	if err := e.endsByItself(lease, e.late()); err != nil {
+	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
 		return err
 	}
 	return e.staysEnded(lease, r)
@@ -65,9 +65,9 @@ func (e *env) staysEnded(lease lock.Lease, r lock.Renewer) error {
 	}
 	return errors.Join(
 		renew("while its successor holds the lock"),
-		e.released(next),
+		e.release(next),
 		renew("after its successor's release"),
-		e.available(other, "after Renew of an ended lease"),
+		e.wantFree(other, "after Renew of an ended lease"),
 	)
 }
 
@@ -76,8 +76,8 @@ func noRenewal(e *env) error {
 	if err != nil {
 		return err
 	}
-	if err := e.endsByItself(lease, e.late()); err != nil {
+	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
 		return fmt.Errorf("NoRenew is declared: %w", err)
 	}
-	return e.succeeded("after a lease without renewal")
+	return e.wantAcquirable("after a lease without renewal")
 }

@@ -10,8 +10,8 @@ import (
 
 func releaseWithEndedContext(e *env) error {
 	var opts []lock.Option
-	if timed(e.caps) { // expiry must not pass for a release
-		opts = append(opts, lock.WithFixedLease(2*patience))
+	if timed(e.caps) { // expiry must not look like a release
+		opts = append(opts, lock.WithFixedLease(2*waitLimit))
 	}
 	lease, err := e.acquire(e.client(), key, opts...)
 	if err != nil {
@@ -24,7 +24,7 @@ func releaseWithEndedContext(e *env) error {
 	}
 	return errors.Join(
 		wantErr("Err after the release", lease.Err(), lock.ErrReleased),
-		e.succeeded("after Release with an ended context"),
+		e.wantAcquirable("after Release with an ended context"),
 	)
 }
 
@@ -52,7 +52,7 @@ func closeHolder(e *env, l lock.Client) error {
 		return errors.New("Done is open after Close")
 	}
 	return errors.Join(
-		e.available(other, "after Close"),
+		e.wantFree(other, "after Close"),
 		wantErr("Release after Close", lease.Release(e.t.Context()), lock.ErrNotHeld),
 		e.start(e.t.Context(), l, key).failed("an Acquire after Close", lock.ErrClosed),
 	)
@@ -66,14 +66,14 @@ func closeWaiter(e *env, l lock.Client) error {
 	}
 	var r recorder
 	waiting := e.start(e.t.Context(), lock.Observe(l, &r), key)
-	if err = e.waits(1); err == nil && e.caps.Events {
-		err = e.observed(&r, lock.EventWaiting)
+	if err = e.awaitWaiters(1); err == nil && e.caps.Events {
+		err = e.awaitEvent(&r, lock.EventWaiting)
 	}
 	return errors.Join(
 		err,
 		l.Close(),
 		waiting.failed("an Acquire whose locker was closed", lock.ErrClosed),
-		e.released(lease),
-		e.available(other, "after a waiter was closed"),
+		e.release(lease),
+		e.wantFree(other, "after a waiter was closed"),
 	)
 }

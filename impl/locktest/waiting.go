@@ -9,15 +9,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// attempt is an Acquire in a goroutine of its own.
+// attempt is an Acquire in its own goroutine.
 type attempt struct {
-	lease lock.Lease
-	err   error
-	done  chan struct{}
-	// cancel ends the waiting.
+	lease  lock.Lease
+	err    error
+	done   chan struct{}
 	cancel context.CancelFunc
-	// at is when it was granted.
-	at time.Time
+	at     time.Time // when Acquire returned
 }
 
 func (e *env) start(ctx context.Context, l lock.Locker, key string) *attempt {
@@ -34,11 +32,9 @@ func (e *env) start(ctx context.Context, l lock.Locker, key string) *attempt {
 
 // granted waits for the grant, up to a limit.
 func (a *attempt) granted(limit time.Duration) error {
-	timeout := time.NewTimer(limit)
-	defer timeout.Stop()
 	select {
 	case <-a.done:
-	case <-timeout.C:
+	case <-time.After(limit):
 		return fmt.Errorf("a waiting Acquire was not granted within %v", limit)
 	}
 	if a.err != nil {
@@ -54,12 +50,10 @@ func (a *attempt) cancelled() error {
 
 // failed waits until the Acquire returns lock.ErrNotAcquired with the given cause.
 func (a *attempt) failed(what string, cause error) error {
-	timeout := time.NewTimer(patience)
-	defer timeout.Stop()
 	select {
 	case <-a.done:
-	case <-timeout.C:
-		return fmt.Errorf("%s did not return within %v", what, patience)
+	case <-time.After(waitLimit):
+		return fmt.Errorf("%s did not return within %v", what, waitLimit)
 	}
 	if a.err == nil {
 		_ = a.lease.Release(context.Background())
@@ -68,15 +62,15 @@ func (a *attempt) failed(what string, cause error) error {
 	return errors.Join(wantErr(what, a.err, lock.ErrNotAcquired), wantErr(what, a.err, cause))
 }
 
-// waits sees that a waiter really waits, as far as the backend can tell.
-func (e *env) waits(n int) error {
+// awaitWaiters waits until the backend has n waiters, if it can tell.
+func (e *env) awaitWaiters(n int) error {
 	if e.backend.Waiting == nil {
 		return nil
 	}
-	return e.eventually(fmt.Sprintf("%d waiters", n), patience, func() bool { return e.backend.Waiting(e.t, key) == n })
+	return e.eventually(fmt.Sprintf("%d waiters", n), waitLimit, func() bool { return e.backend.Waiting(e.t, key) == n })
 }
 
-func handOver(e *env) error {
+func releaseWakesWaiter(e *env) error {
 	a, b := e.client(), e.client()
 	lease, err := e.acquire(a, key)
 	if err != nil {
@@ -85,7 +79,7 @@ func handOver(e *env) error {
 	ctx, cancel := e.ctx()
 	defer cancel()
 	waiting := e.start(ctx, b, key)
-	if err := e.waits(1); err != nil {
+	if err := e.awaitWaiters(1); err != nil {
 		return err
 	}
 	select {
@@ -93,13 +87,13 @@ func handOver(e *env) error {
 		return fmt.Errorf("Acquire of a lock that another holds returned %v", waiting.err)
 	default:
 	}
-	if err := e.released(lease); err != nil {
+	if err := e.release(lease); err != nil {
 		return err
 	}
-	if err := waiting.granted(patience); err != nil {
+	if err := waiting.granted(waitLimit); err != nil {
 		return err
 	}
-	return e.released(waiting.lease)
+	return e.release(waiting.lease)
 }
 
 func contextOfAcquire(e *env) error {
@@ -111,7 +105,7 @@ func contextOfAcquire(e *env) error {
 		return err
 	}
 	e.leases = append(e.leases, lease)
-	if err := e.refused(e.client(), key); err != nil {
+	if err := e.wantRefused(e.client(), key); err != nil {
 		return fmt.Errorf("after the context of Acquire ended: %w", err)
 	}
 	select { // a lock that makes this mistake may make it in a goroutine
@@ -119,7 +113,7 @@ func contextOfAcquire(e *env) error {
 		return fmt.Errorf("the lease ended with the context of Acquire: %w", lease.Err())
 	case <-time.After(contextGrace):
 	}
-	return e.released(lease)
+	return e.release(lease)
 }
 
 // contextGrace is how long a lease is watched after the context of its Acquire
@@ -134,7 +128,7 @@ func cancelledWait(e *env) error {
 	}
 	ctx, cancel := context.WithCancel(e.t.Context())
 	waiting := e.start(ctx, b, key)
-	err = e.waits(1)
+	err = e.awaitWaiters(1)
 	cancel()
 	if err := errors.Join(err, waiting.cancelled()); err != nil {
 		return err
@@ -142,11 +136,11 @@ func cancelledWait(e *env) error {
 	if lease.Err() != nil {
 		return fmt.Errorf("the holder lost its lease to a waiter that gave up: %w", lease.Err())
 	}
-	// Whoever comes next must not have to wait for the one that has gone.
-	if err := e.released(lease); err != nil {
+	// The cancelled waiter must not delay the next client.
+	if err := e.release(lease); err != nil {
 		return err
 	}
-	return e.available(c, "after a waiter has gone")
+	return e.wantFree(c, "after a waiter has gone")
 }
 
 func endedContext(e *env) error {
@@ -177,21 +171,21 @@ func order(e *env) error {
 	}
 	ctx, cancel := e.ctx()
 	defer cancel()
-	var line []*attempt
+	var queue []*attempt
 	for i := range 4 {
-		line = append(line, e.start(ctx, e.client(), key))
-		if err := e.waits(i + 1); err != nil {
+		queue = append(queue, e.start(ctx, e.client(), key))
+		if err := e.awaitWaiters(i + 1); err != nil {
 			return err
 		}
 	}
-	for i, next := range line {
-		if err := e.released(lease); err != nil {
+	for i, next := range queue {
+		if err := e.release(lease); err != nil {
 			return err
 		}
-		if err := next.granted(patience); err != nil {
+		if err := next.granted(waitLimit); err != nil {
 			return fmt.Errorf("waiter %d, whose turn it was: %w", i+1, err)
 		}
 		lease = next.lease
 	}
-	return e.released(lease)
+	return e.release(lease)
 }

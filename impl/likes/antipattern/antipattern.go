@@ -1,8 +1,5 @@
-// Package antipattern puts a lock and a transaction together wrongly, one way
-// each, to be shown and tested: do not use it.
-//
-// What belongs here: a mistake that a lesson shows, with the sentence that names
-// it. What does not: anything that a program could want.
+// Package antipattern has WRONG ways to combine a lock and a transaction. They are for
+// lessons and tests only.
 package antipattern
 
 import (
@@ -14,9 +11,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )
 
-// ReleaseInside takes the lock and gives it back inside the transaction. Between
-// the release and the commit the next holder looks, and sees nothing of what is
-// about to be committed.
+// ReleaseInside acquires and releases the lock inside the transaction. The next holder can
+// read between the release and the commit, and misses the uncommitted like.
 func ReleaseInside(ctx context.Context, s *likes.Service, locker lock.Locker, key string, l likes.Like) error {
 	return s.InTx(ctx, func(ctx context.Context, tx *rowlock.Tx) error {
 		return lock.Do(ctx, locker, key, func(ctx context.Context) error {
@@ -25,9 +21,8 @@ func ReleaseInside(ctx context.Context, s *likes.Service, locker lock.Locker, ke
 	})
 }
 
-// Declarative is the same mistake where it cannot be seen: the method locks and
-// unlocks as it should, and an annotation on it, here [Transactional], wraps the
-// transaction around the whole of it.
+// Declarative hides the same mistake: the method locks and unlocks correctly, but an
+// annotation, here [Transactional], wraps a transaction around it.
 func Declarative(ctx context.Context, s *likes.Service, locker lock.Locker, key string, l likes.Like) error {
 	method := func(ctx context.Context) (err error) {
 		lease, err := locker.Acquire(ctx, key)
@@ -40,8 +35,8 @@ func Declarative(ctx context.Context, s *likes.Service, locker lock.Locker, key 
 	return Transactional(s, method)(ctx)
 }
 
-// Transactional wraps a method into a transaction, as the annotation of that name
-// does: it begins before the method does, and commits after it has returned.
+// Transactional runs a method in a transaction, like the annotation of that name: it begins
+// before the method starts and commits after it returns.
 func Transactional(s *likes.Service, method func(context.Context) error) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return s.InTx(ctx, func(ctx context.Context, tx *rowlock.Tx) error {
@@ -52,13 +47,12 @@ func Transactional(s *likes.Service, method func(context.Context) error) func(co
 
 type txKey struct{}
 
-// current is the transaction that Transactional has begun.
+// current returns the transaction that Transactional has begun.
 func current(ctx context.Context) *rowlock.Tx { return ctx.Value(txKey{}).(*rowlock.Tx) }
 
-// EarlySnapshot gives the lock back after the commit, as it should, but has begun
-// the transaction and read in it before it was granted the lock. At repeatable
-// read that fixes what it sees: whatever the holder before it commits, it does not
-// see.
+// EarlySnapshot releases the lock after the commit, as it should, but reads in the
+// transaction before it has the lock. At repeatable read that fixes its snapshot, so it
+// misses what the previous holder commits.
 func EarlySnapshot(ctx context.Context, s *likes.Service, locker lock.Locker, key string, l likes.Like) error {
 	var lease lock.Lease
 	err := s.InTx(ctx, func(ctx context.Context, tx *rowlock.Tx) (err error) {

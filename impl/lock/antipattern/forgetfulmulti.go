@@ -8,11 +8,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// ForgetfulMulti is WRONG: when a member is refused, or ctx ends while it is
-// waited for, the error is returned and the members that were granted before are
-// forgotten. Nobody has a lease with which to release them, and their watchdogs
-// keep them for as long as the process lives. Instead: give back what was got,
-// on a context that has not ended, as lock.Multi does.
+// ForgetfulMulti is WRONG: when a member is refused, or ctx ends during the wait, it returns
+// the error without releasing the earlier members. Nobody has their leases, and their
+// watchdogs keep them locked for as long as the process lives. Instead: release them, with a
+// context that has not ended, as lock.Multi does.
 //
 // It implements lock.Locker.
 type ForgetfulMulti struct {
@@ -20,7 +19,7 @@ type ForgetfulMulti struct {
 	members []lock.Member
 }
 
-// NewForgetfulMulti makes one; the arguments are those of lock.NewMulti.
+// NewForgetfulMulti takes the arguments of lock.NewMulti.
 func NewForgetfulMulti(clk clock.Clock, members ...lock.Member) (*ForgetfulMulti, error) {
 	if _, err := lock.NewMulti(clk, members...); err != nil {
 		return nil, err
@@ -30,16 +29,16 @@ func NewForgetfulMulti(clk clock.Clock, members ...lock.Member) (*ForgetfulMulti
 
 // Acquire implements lock.Locker.
 func (m *ForgetfulMulti) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return m.all(ctx, key, func(l lock.Locker, key string) (lock.Lease, error) { return l.Acquire(ctx, key, opts...) })
+	return m.acquireAll(ctx, key, func(l lock.Locker, key string) (lock.Lease, error) { return l.Acquire(ctx, key, opts...) })
 }
 
 // TryAcquire implements lock.Locker.
 func (m *ForgetfulMulti) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return m.all(ctx, key, func(l lock.Locker, key string) (lock.Lease, error) { return l.TryAcquire(ctx, key, opts...) })
+	return m.acquireAll(ctx, key, func(l lock.Locker, key string) (lock.Lease, error) { return l.TryAcquire(ctx, key, opts...) })
 }
 
-func (m *ForgetfulMulti) all(
-	ctx context.Context, key string, ask func(lock.Locker, string) (lock.Lease, error),
+func (m *ForgetfulMulti) acquireAll(
+	ctx context.Context, key string, acquire func(lock.Locker, string) (lock.Lease, error),
 ) (lock.Lease, error) {
 	var got []lock.Member
 	for i, member := range m.members {
@@ -47,7 +46,7 @@ func (m *ForgetfulMulti) all(
 		if member.Name != nil {
 			name = member.Name(key)
 		}
-		lease, err := ask(member.Locker, name)
+		lease, err := acquire(member.Locker, name)
 		if err != nil {
 			return nil, fmt.Errorf("multi lock: acquire %q: member %d: %w", key, i+1, err) // the mistake
 		}
@@ -60,7 +59,7 @@ func (m *ForgetfulMulti) all(
 	return whole.Acquire(ctx, key)
 }
 
-// granted is a lock that has been granted already.
+// granted is a Locker that returns an existing lease.
 type granted struct{ lease lock.Lease }
 
 // Acquire implements lock.Locker.

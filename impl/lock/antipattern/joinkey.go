@@ -2,8 +2,7 @@ package antipattern
 
 import "strings"
 
-// JoinKey is WRONG: it puts the parts of a key together with colons and lets
-// colons within a part pass. The parts 1:2 and 3 then make the key that 1 and
-// 2:3 make, and who locks the one keeps out who wants the other. Instead: a
-// template that escapes what it is filled with, lock.KeyTemplate.
+// JoinKey is WRONG: it joins the parts with colons and does not escape them. The parts 1:2
+// and 3 give the same key as 1 and 2:3, so unrelated callers block each other. Instead:
+// lock.KeyTemplate, which escapes its values.
 func JoinKey(parts ...string) string { return strings.Join(parts, ":") }

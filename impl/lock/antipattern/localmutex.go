@@ -1,13 +1,11 @@
-// Package antipattern holds locks that are WRONG: one for more than one process,
-// and one for more than one key.
-//
-// What belongs here: mistakes that need no backend. They exist for lessons,
-// scenarios and tests; nothing else may import them.
+// Package antipattern has WRONG locks and keys that need no backend. They are for lessons,
+// scenarios and tests only.
 package antipattern
 
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -17,10 +15,10 @@ import (
 // LocalMutex is WRONG as soon as there are two instances of a service: it lives
 // in the memory of one process, so each instance has its own and all of them
 // hold "the" lock at once. Within one process it is a correct mutex. Instead: a
-// lock that all instances ask.
+// lock that all instances share.
 //
-// It implements lock.Locker. Its leases end only by release; options that speak
-// of time do nothing, and lock.WithOwner is lock.ErrInvalid.
+// It implements lock.Locker. Its leases end only by release; options for
+// the TTL do nothing, and lock.WithOwner is lock.ErrInvalid.
 type LocalMutex struct {
 	clk clock.Clock
 
@@ -29,10 +27,10 @@ type LocalMutex struct {
 	locks  map[string]*queue
 }
 
-// queue is a lock that is held, and those who wait for it.
+// queue is a held lock with its waiters.
 type queue struct{ waiting []clock.Event }
 
-// NewLocalMutex makes one. A nil clock means the real one.
+// NewLocalMutex returns a LocalMutex. A nil clock means the real one.
 func NewLocalMutex(clk clock.Clock) *LocalMutex {
 	return &LocalMutex{clk: clock.Or(clk), locks: make(map[string]*queue)}
 }
@@ -42,7 +40,7 @@ func (m *LocalMutex) Acquire(ctx context.Context, key string, opts ...lock.Optio
 	if err := check(ctx, key, opts); err != nil {
 		return nil, err
 	}
-	turn := m.take(key)
+	turn := m.enqueue(key)
 	if err := turn.Wait(ctx, clock.NoLimit); err != nil {
 		m.leave(key, turn)
 		return nil, notAcquired(key, err)
@@ -77,7 +75,7 @@ func notAcquired(key string, cause error) error {
 	return fmt.Errorf("local mutex: acquire %q: %w: %w", key, lock.ErrNotAcquired, cause)
 }
 
-// takeIfFree takes the lock now or not at all.
+// takeIfFree reports whether it has taken the lock.
 func (m *LocalMutex) takeIfFree(key string) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -88,9 +86,8 @@ func (m *LocalMutex) takeIfFree(key string) bool {
 	return true
 }
 
-// take returns an event that happens when the lock is the caller's, at once if
-// it is free.
-func (m *LocalMutex) take(key string) clock.Event {
+// enqueue returns an event that is set when the caller has the lock.
+func (m *LocalMutex) enqueue(key string) clock.Event {
 	turn := m.clk.NewEvent()
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -104,26 +101,20 @@ func (m *LocalMutex) take(key string) clock.Event {
 	return turn
 }
 
-// leave takes a waiter out of the queue. One that got its turn meanwhile passes
-// it on.
+// leave removes a waiter from the queue. If it has got the lock meanwhile, it unlocks.
 func (m *LocalMutex) leave(key string, turn clock.Event) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if turn.IsSet() {
-		m.passOn(key)
+		m.unlock(key)
 		return
 	}
 	q := m.locks[key]
-	for i, w := range q.waiting {
-		if w == turn {
-			q.waiting = append(q.waiting[:i], q.waiting[i+1:]...)
-			return
-		}
-	}
+	q.waiting = slices.DeleteFunc(q.waiting, func(w clock.Event) bool { return w == turn })
 }
 
-// passOn gives the lock to the first waiter or frees it. The caller holds m.mu.
-func (m *LocalMutex) passOn(key string) {
+// unlock gives the lock to the first waiter or frees it. The caller holds m.mu.
+func (m *LocalMutex) unlock(key string) {
 	q := m.locks[key]
 	if len(q.waiting) == 0 {
 		delete(m.locks, key)
@@ -155,6 +146,6 @@ func (l *localLease) Release(context.Context) error {
 	}
 	l.mutex.mu.Lock()
 	defer l.mutex.mu.Unlock()
-	l.mutex.passOn(l.Key())
+	l.mutex.unlock(l.Key())
 	return nil
 }
