@@ -43,13 +43,13 @@ type Finding struct {
 	setting i18n.Text
 }
 
-// Summary returns [Finding.Sentence] in both languages.
-func (f *Finding) Summary() i18n.Text { return f.sentence(f.threshold()) }
+// Text returns [Finding.Sentence] in both languages.
+func (f *Finding) Text() i18n.Text { return f.sentence(f.threshold()) }
 
 // Narrated returns File with an opening narration: the sentence and, for a known limit, the
 // caveat. It returns File alone if that text does not fit on a line.
 func (f *Finding) Narrated(lang i18n.Lang) []byte {
-	text := f.Summary()
+	text := f.Text()
 	if f.Verdict == KnownLimit {
 		text = i18n.Sprintf("%v %v", "%v%v", text, f.caveat())
 	}

@@ -59,7 +59,7 @@ func (p *page) further(r *Report) {
 			if belongs && len(r.Findings) > 0 {
 				p.item(f.label(), f.sentence(i18n.Text{}))
 			} else if belongs {
-				p.item(f.label(), f.Summary())
+				p.item(f.label(), f.Text())
 			}
 			return belongs
 		})
@@ -129,7 +129,7 @@ func (f *Finding) caveat() i18n.Text {
 }
 
 func (p *page) finding(r *Report, f *Finding) {
-	p.line(0, i18n.Sprintf("%v: %v", "%v：%v", r.Subject, f.Summary()))
+	p.line(0, i18n.Sprintf("%v: %v", "%v：%v", r.Subject, f.Text()))
 	p.gap()
 	if f.Err != nil {
 		message, _, _ := strings.Cut(f.Err.Error(), "\ngoroutine ") // a stack differs from run to run

@@ -27,7 +27,7 @@ func TestSearch_findsEachWayOnce(t *testing.T) {
 			t.Errorf("%v at step %d gives %+v", r.Change, r.Step, trial)
 		}
 	}
-	want := []string{"Broken by a pause of 4 ms", "Broken by a restart", "Broken by a clock jump of 200 ms"}
+	want := []string{"Broken by a pause of 4 ms", "Broken by a data loss", "Broken by a clock jump of 200 ms"}
 	if !slices.Equal(titles[:3], want) || titles[len(titles)-1] != "No other way found" {
 		t.Errorf("results: %q", titles)
 	}

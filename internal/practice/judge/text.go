@@ -37,7 +37,7 @@ func (j judge) broken(f *search.Finding) practice.Verdict {
 	if f.Err != nil {
 		return practice.Verdict{Text: f.Sentence(j.lang) + "\n" + withoutStack(f.Err) + "\n"}
 	}
-	return j.failed(f.Summary(), string(f.File), f.Trace, f.Violation.Step)
+	return j.failed(f.Text(), string(f.File), f.Trace, f.Violation.Step)
 }
 
 // failed describes a run up to the step at which it has gone wrong.

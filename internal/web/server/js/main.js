@@ -1,7 +1,8 @@
 // What `lockstep web` adds to the page of a run.
-import { breakIt } from "./hunt.js";
+
 import { whatIf } from "./offers.js";
 import { closePanel } from "./panel.js";
+import { breakIt } from "./search.js";
 import { own, undo, withRuns } from "./variants.js";
 import { words } from "./words.js";
 

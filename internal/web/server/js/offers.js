@@ -1,8 +1,8 @@
 // The menu of what can happen at the cursor.
 import { ask } from "./api.js";
+import { commandAction, downloadAction } from "./export.js";
 import { button, byId, clock, el, fill, say, set } from "./helpers.js";
-import { commandAction, downloadAction } from "./keep.js";
-import { addActions, showPanel, tell, work } from "./panel.js";
+import { addActions, notify, showPanel, work } from "./panel.js";
 import { change } from "./trial.js";
 import { undone } from "./variants.js";
 import { words } from "./words.js";
@@ -62,7 +62,7 @@ export function whatIf() {
   const { variant, event, at } = lockstep.now();
   const list = el("ul");
   showPanel(say(words.whatIfAt, clock(at)), list, faultField(variant));
-  tell(say(words.looking));
+  notify(say(words.looking));
   addActions({ label: words.breakIt, key: "b", run: () => byId("breakIt").click() }, downloadAction, commandAction);
   work(async (signal) => {
     const offers = await ask("offers", { run: variant, event }, signal);
@@ -70,7 +70,7 @@ export function whatIf() {
     if (last?.matters && !lockstep.title(last.data.name))
       offers.unshift({ subject: words.again, options: [{ text: last.title, note: "", run: last.data.name }], chosen: 0 });
     fill(list, ...offers.map((offer, i) => offerRow(offer, offers[i - 1])));
-    tell(offers.length ? "" : say(words.noOffers));
+    notify(offers.length ? "" : say(words.noOffers));
     if (document.activeElement === byId("lab")) list.querySelector("button")?.focus();
   });
 }

@@ -38,7 +38,7 @@ export function showPanel(title, ...content) {
 }
 
 /**
- * Adds buttons. A primary one takes the focus, and a screen reader tells the panel's text with it.
+ * Adds buttons. A primary one takes the focus, and a screen reader reads the panel's text with it.
  * @param {(Action | false)[]} added
  */
 export function addActions(...added) {
@@ -54,7 +54,7 @@ export function addActions(...added) {
 export const panelText = (text, wrong = false) => set(el(wrong ? "p.wrong" : "p", wrong && "✗ ", say(text)), { id: "labText" });
 
 /** @param {string} text */
-export const tell = (text) => fill(notice, text);
+export const notify = (text) => fill(notice, text);
 
 /**
  * Runs requests for the panel, and shows their error.

@@ -1,8 +1,8 @@
-// Runs a change, and tells what came of it.
+// Runs a change, and shows its effect.
 import { ask } from "./api.js";
+import { downloadAction } from "./export.js";
 import { button, byId, el, fill, say, set } from "./helpers.js";
-import { downloadAction } from "./keep.js";
-import { addActions, closePanel, panelText, showPanel, tell, work } from "./panel.js";
+import { addActions, closePanel, notify, panelText, showPanel, work } from "./panel.js";
 import { load, own, undo } from "./variants.js";
 import { words } from "./words.js";
 
@@ -11,7 +11,7 @@ import { words } from "./words.js";
  * @param {string} run
  */
 export function change(run) {
-  tell(say(words.running));
+  notify(say(words.running));
   work(async (signal) => {
     await load(run, signal, lockstep.now().variant);
     lockstep.go(run);

@@ -1,7 +1,7 @@
 // The reader's own variants. A run's name spells out its change, so the server can always make it again.
 import { ask } from "./api.js";
 import { byId, fill, say } from "./helpers.js";
-import { closePanel, showPanel, tell, work } from "./panel.js";
+import { closePanel, notify, showPanel, work } from "./panel.js";
 import { words } from "./words.js";
 
 /** @type {Map<string, Trial>} by name */
@@ -44,7 +44,7 @@ export function withRuns(runs, then) {
     return then();
   }
   showPanel(say(words.whatIf));
-  tell(say(words.running));
+  notify(say(words.running));
   work(async (signal) => {
     for (const run of runs) await load(run, signal);
     closePanel();

@@ -1,14 +1,14 @@
 // Ways to take the current run out of the page.
 import { ask } from "./api.js";
 import { el, say, set } from "./helpers.js";
-import { tell, work } from "./panel.js";
+import { notify, work } from "./panel.js";
 import { words } from "./words.js";
 
 /** @param {AbortSignal} signal */
 async function download(signal) {
   const { name, text } = await ask("scenario", { run: lockstep.now().variant }, signal);
   set(el("a"), { href: `data:application/octet-stream,${encodeURIComponent(text)}`, download: name }).click();
-  tell(say(words.downloaded, name));
+  notify(say(words.downloaded, name));
 }
 
 /** @param {AbortSignal} signal */
@@ -16,8 +16,8 @@ async function copyCommand(signal) {
   const { variant, event } = lockstep.now();
   const command = await ask("command", { run: variant, event }, signal);
   await navigator.clipboard.writeText(command).then(
-    () => tell(say(words.copied, command)),
-    () => tell(command),
+    () => notify(say(words.copied, command)),
+    () => notify(command),
   );
 }
 
