@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -16,11 +15,11 @@ import (
 // MaxSteps is the longest run that gets automatic questions; nobody steps through more.
 const MaxSteps = 2000
 
-// A probe looks at the instant of an event, in the event's own run or in another one.
+// A probe is a kind of automatic question about the instant of an event.
 type probe struct {
 	fits    func(*trace.Event) bool
 	subject func(*trace.Event) script.Subject
-	look    func(*timeline.Timeline, *trace.Event) string // empty if that run has no answer
+	answer  func(*timeline.Timeline, *trace.Event) string // in any variant; empty if it has none
 }
 
 var probes = []probe{
@@ -44,15 +43,15 @@ func automatic(r *runner.Result, all []*runner.Result) []question {
 	if len(all) < 2 || r.Trace.Len() > MaxSteps {
 		return nil
 	}
-	lines := map[string]*timeline.Timeline{r.Variant: timeline.New(r.Trace)}
+	timelines := map[string]*timeline.Timeline{r.Variant: timeline.New(r.Trace)}
 	for _, other := range all {
 		if other.Variant != r.Variant && other.Trace.Len() <= MaxSteps {
-			lines[other.Variant] = timeline.New(other.Trace)
+			timelines[other.Variant] = timeline.New(other.Trace)
 		}
 	}
 	var out []question
 	for _, p := range probes {
-		if q, ok := p.firstDifference(lines[r.Variant], lines); ok {
+		if q, ok := p.firstDifference(timelines[r.Variant], timelines); ok {
 			out = append(out, q)
 		}
 	}
@@ -65,10 +64,10 @@ func (p probe) firstDifference(own *timeline.Timeline, all map[string]*timeline.
 		if !p.fits(e) {
 			continue
 		}
-		q := question{ask: script.Ask{Subject: p.subject(e)}, step: step, answer: p.look(own, e), answers: map[string]string{}}
+		q := question{ask: script.Ask{Subject: p.subject(e)}, step: step, answer: p.answer(own, e), answers: map[string]string{}}
 		differs := false
 		for variant, t := range all {
-			answer := p.look(t, e)
+			answer := p.answer(t, e)
 			q.answers[variant] = answer
 			differs = differs || answer != "" && answer != q.answer
 		}
@@ -89,30 +88,18 @@ func replySubject(e *trace.Event) script.Subject {
 	return script.Subject{Name: "sends", Actor: e.Peer, Arg: e.Sent().Name, Field: "reply"}
 }
 
-// lastStep returns the last step of t up to the instant of e.
-func lastStep(t *timeline.Timeline, e *trace.Event) int {
-	return sort.Search(t.Len(), func(i int) bool { return t.At(i+1) > e.At })
-}
-
 func owners(t *timeline.Timeline, e *trace.Event) string {
-	return list(t.Tally(lastStep(t, e)).Owners)
+	return list(t.Tally(t.Trace.StepBefore(e.At)).Owners)
 }
 
 func believers(t *timeline.Timeline, e *trace.Event) string {
-	var names []string
-	step := lastStep(t, e)
-	for i, a := range t.Header.Actors {
-		if c := t.State(step, i).Claim; c == timeline.ClaimHolds || c == timeline.ClaimDenied {
-			names = append(names, a.Name)
-		}
-	}
-	return list(names)
+	return list(t.Holders(t.Trace.StepBefore(e.At), timeline.HolderValid, timeline.HolderMistaken))
 }
 
 // reply returns the answer to the same command of the same client, if there is just one.
 func reply(t *timeline.Timeline, e *trace.Event) string {
 	var replies []string
-	for step := lastStep(t, e); step > 0 && t.At(step) == e.At; step-- {
+	for step := t.Trace.StepBefore(e.At); step > 0 && t.At(step) == e.At; step-- {
 		if o := t.Trace.Event(step); o.Kind == e.Kind && o.Actor == e.Actor && o.Peer == e.Peer && o.Sent().Name == e.Sent().Name {
 			replies = append(replies, o.Reply)
 		}

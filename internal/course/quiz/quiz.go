@@ -50,9 +50,9 @@ func ForOwn(r *runner.Result, all []*runner.Result, lang i18n.Lang) []catalog.Pr
 	}
 	var out []catalog.Prediction
 	for _, q := range questions {
-		words := lessons.Ask{Text: cmp.Or(q.ask.Text, wording(q.ask.Subject, lang))}
+		words := lessons.Ask{Text: cmp.Or(q.ask.Text, wording(q.ask.Subject).In(lang))}
 		for _, v := range q.values(r.Trace) {
-			words.Choices = append(words.Choices, lessons.Choice{Value: v, Text: choiceText(q.ask.Subject, v, lang)})
+			words.Choices = append(words.Choices, lessons.Choice{Value: v, Text: choiceText(q.ask.Subject, v).In(lang)})
 		}
 		out = q.appendTo(out, r, words)
 	}

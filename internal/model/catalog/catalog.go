@@ -101,6 +101,14 @@ type Recording struct {
 	Texts map[i18n.Lang]Text
 }
 
+// TextIn returns the explanations of a run in lang, or in English if it has none in lang.
+func TextIn(r *Recording, lang i18n.Lang) Text {
+	if t, ok := r.Texts[lang]; ok {
+		return t
+	}
+	return r.Texts[i18n.English]
+}
+
 // Text holds the explanations of a run in one language.
 type Text struct {
 	Lesson     string               // the whole lesson, Markdown

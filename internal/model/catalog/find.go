@@ -33,6 +33,14 @@ func (all Contents) Resolve(text string) string {
 	return ""
 }
 
+// FindVariant returns the variant of a lesson that has the name, if there is one.
+func FindVariant(l Lesson, name string) (Variant, bool) {
+	if i := slices.IndexFunc(l.Variants, func(v Variant) bool { return v.Name == name }); i >= 0 {
+		return l.Variants[i], true
+	}
+	return Variant{}, false
+}
+
 // VariantAfter returns the variant after (by = 1) or before (by = -1) the named one,
 // wrapping around. The lesson must have at least two variants.
 func VariantAfter(l Lesson, name string, by int) Variant {

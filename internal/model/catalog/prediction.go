@@ -12,6 +12,9 @@ type Prediction struct {
 	Explained int
 }
 
+// AnswerStep returns the step at which every view reveals the answer to p.
+func AnswerStep(p *Prediction) int { return max(p.Event, p.Explained) }
+
 // Choice is a possible answer to a [Prediction].
 type Choice struct {
 	Value    string // as the scenario language writes it; the same in every language

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -19,13 +20,13 @@ var ErrTooLarge = errors.New("too large for a page")
 // builder holds the state that is needed only while a trace is replayed.
 type builder struct {
 	*Run
-	line  *timeline.Timeline
-	world trace.World
-	step  int // the one being added
+	timeline *timeline.Timeline
+	world    trace.World
+	step     int // the one being added
 
 	lanes     map[string]int // by actor, without the crowd
 	crowd     int            // its lane, or None
-	keeping   keeping
+	storage   storage
 	strands   map[string][]strand   // by lock or row
 	spare     map[string]Track[int] // by lock: the lanes of a strand without an owner
 	exclusive map[string]bool       // by client
@@ -38,40 +39,42 @@ type builder struct {
 	write   *overwrite        // in this instant
 }
 
-// New returns the picture of a run. Its stops and the trace steps in keep stay steps of
-// their own even in a crowd. The error wraps [ErrTooLarge] beyond [MaxSteps].
-func New(line *timeline.Timeline, keep ...int) (*Run, error) {
+// New returns the picture of a run. Its stops, its violations and the trace steps in keep
+// are never folded into a crowd. The error wraps [ErrTooLarge] beyond [MaxSteps].
+func New(tl *timeline.Timeline, keep ...int) (*Run, error) {
 	b := &builder{
-		Run: &Run{}, line: line, world: line.Header.Start(), keeping: keepingOf(line), changed: true,
+		Run: &Run{}, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
 		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{},
 	}
 	b.addLanes()
-	told := map[int]bool{}
-	for _, list := range [][]int{keep, line.Stops} {
-		for _, event := range list {
-			told[event] = true
-		}
+	required := map[int]bool{}
+	for _, event := range slices.Concat(keep, tl.Stops) {
+		required[event] = true
 	}
-	kept := b.kept(told)
+	for _, v := range tl.Trace.Violations() {
+		required[v.Step] = true
+	}
+	kept := b.kept(required)
 	if len(kept) > MaxSteps {
 		return nil, fmt.Errorf("%w: %d steps, and the limit is %d", ErrTooLarge, len(kept), MaxSteps)
 	}
 	b.addStep(&trace.Event{})
-	for event := 1; event <= line.Len(); event++ {
-		e := line.Trace.Event(event)
+	for event := 1; event <= tl.Len(); event++ {
+		e := tl.Trace.Event(event)
 		b.apply(e)
 		if kept[event] {
 			b.addStep(e)
 		}
 	}
 	b.addFlights()
-	if last := line.Len(); told[last] || last == 0 {
+	if last := tl.Len(); required[last] || last == 0 {
 		over := trace.NewFact("run-over")
-		b.addStep(&trace.Event{Step: last, At: line.At(last), Kind: KindEnd, Fact: over, Text: over.String()})
+		b.addStep(&trace.Event{Step: last, At: tl.At(last), Kind: KindEnd, Fact: over, Text: over.String()})
 	}
+	b.addStops()
 	b.nameLines()
-	b.Requests = int(line.Counts(line.Len()).Requests)
+	b.Requests = int(tl.Counts(tl.Len()).Requests)
 	return b.Run, nil
 }
 
@@ -79,7 +82,7 @@ func New(line *timeline.Timeline, keep ...int) (*Run, error) {
 func (b *builder) apply(e *trace.Event) {
 	if e.At != b.world.At {
 		b.woken, b.write = 0, nil
-		if b.line.PartedAt(b.world.Step) > 0 && len(b.claimants(timeline.ClaimDenied)) > 0 {
+		if b.timeline.ContradictedSince(b.world.Step) > 0 && len(b.timeline.Holders(b.world.Step, timeline.HolderMistaken)) > 0 {
 			b.Mistaken += millis(e.At - b.world.At)
 		}
 	}
@@ -98,6 +101,10 @@ func (b *builder) addStep(e *trace.Event) {
 		Event: e.Step, At: millis(e.At), Kind: e.Kind, Lane: b.laneOf(e.Actor), Peer: b.laneOf(e.Peer),
 		Text: phrase(e.Fact, e.Text), Short: b.short(e),
 	}
+	if e.Step > 0 && e.Kind != KindEnd {
+		id := b.timeline.StepID(e.Step)
+		s.ID = clip(fmt.Sprintf("%d%s %s", id.Earlier, id.Kind, id.Actor))
+	}
 	if e.Kind != trace.KindReturn {
 		s.Reply = Plain(e.Reply)
 	}
@@ -109,6 +116,7 @@ func (b *builder) addStep(e *trace.Event) {
 	for _, v := range e.Violations {
 		b.Violations = append(b.Violations, Violation{b.step, v.Invariant, phrase(v.Fact, v.Reason)})
 	}
+	b.followBroken()
 	b.followLanes()
 	b.followLines()
 	b.followWaits()
@@ -118,25 +126,50 @@ func (b *builder) addStep(e *trace.Event) {
 	b.Steps = append(b.Steps, s)
 }
 
+func (b *builder) followBroken() {
+	var shown []int
+	for _, broken := range slices.Backward(b.timeline.BrokenAt(b.world.Step)) {
+		for i, v := range slices.Backward(b.Violations) {
+			if v.Invariant == broken.Invariant {
+				shown = append(shown, i)
+				break
+			}
+		}
+	}
+	b.Broken.Set(b.step, shown)
+}
+
+func (b *builder) addStops() {
+	for _, event := range b.timeline.Stops {
+		stop := Stop{Step: b.StepOf(event)}
+		for _, m := range b.timeline.MarksOn(event) {
+			stop.Marks = append(stop.Marks, m.Name)
+		}
+		if event > 0 {
+			b.Stops = append(b.Stops, stop)
+		}
+	}
+}
+
 // short returns the label that an event leaves in the figure, if any.
-func (b *builder) short(e *trace.Event) Text {
+func (b *builder) short(e *trace.Event) i18n.Text {
 	lane := b.laneOf(e.Actor)
 	switch {
 	case e.Write != nil && !e.Write.Accepted:
-		return say("%s: rejected", "%s：被拒绝", e.Peer)
+		return clipf("%s: rejected", "%s：被拒绝", e.Peer)
 	case e.Write != nil:
-		return say("%s: %s", "%s: %s", e.Peer, e.Write.Value)
+		return clipf("%s: %s", "%s: %s", e.Peer, e.Write.Value)
 	case e.Kind == trace.KindExec:
 		return Plain(e.Sent().Name)
 	case e.Kind == trace.KindExpire && onlyBookkeeping(e):
-		return Text{}
+		return i18n.Text{}
 	case e.Kind == trace.KindExpire:
-		return Text{"expires", "到期"}
+		return i18n.New("expires", "到期")
 	case e.Kind != trace.KindFault && (lane == None || b.Lanes[lane].Role != trace.RoleMonitor):
-		return Text{}
+		return i18n.Text{}
 	}
 	if en, zh := e.Fact.Short("en"), e.Fact.Short("zh"); len(en) > 0 && len(zh) > 0 {
-		return Text{clip(en[0]), clip(zh[0])}
+		return i18n.New(clip(en[0]), clip(zh[0]))
 	}
 	return phrase(e.Fact, e.Text)
 }

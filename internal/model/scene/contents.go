@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -17,8 +18,8 @@ func (b *builder) noteChanges(e *trace.Event) {
 	}
 }
 
-// inOffice returns the first trusted server that is up, else the first trusted one, or "".
-func (b *builder) inOffice() string {
+// trustedStore returns the first trusted server that is up, else the first trusted one, or "".
+func (b *builder) trustedStore() string {
 	trusted := b.world.Trusted
 	if len(trusted) == 0 {
 		return ""
@@ -36,14 +37,14 @@ func (b *builder) followContents() {
 		trace.KeyChange
 		rank int
 	}
-	store, owners := b.inOffice(), b.line.Tally(b.world.Step).Owners
+	store, owners := b.trustedStore(), b.timeline.Tally(b.world.Step).Owners
 	var keys []candidate
 	add := func(k trace.KeyChange) {
-		if k.Store != store && slices.Contains(b.line.Stores, k.Store) {
+		if k.Store != store && slices.Contains(b.timeline.Stores, k.Store) {
 			return
 		}
-		rank := b.line.ChangedAt(b.world.Step, trace.KeyID{Store: k.Store, Key: k.Key})
-		if k.Key == b.line.Header.Lock || slices.Contains(owners, k.Session) {
+		rank := b.timeline.ChangedAt(b.world.Step, trace.KeyID{Store: k.Store, Key: k.Key})
+		if k.Key == b.timeline.Header.Lock || slices.Contains(owners, k.Session) {
 			rank = b.world.Step + 1
 		}
 		keys = append(keys, candidate{k, rank})
@@ -73,16 +74,16 @@ func (b *builder) key(c *trace.KeyChange, store string) Key {
 	k := Key{Name: Plain(c.Key), Value: phrase(c.Fact, c.Value), Expires: millis(c.Expires), TTL: millis(c.TTL)}
 	switch {
 	case c.Deleted:
-		return Key{Name: k.Name, Deleted: true, Note: Text{"deleted", "已删除"}}
+		return Key{Name: k.Name, Deleted: true, Note: i18n.New("deleted", "已删除")}
 	case c.Seen > 0:
-		k.Note = say("highest token: %d", "最大令牌：%d", c.Seen)
+		k.Note = clipf("highest token: %d", "最大令牌：%d", c.Seen)
 	case c.Store != store:
-		k.Note = Text{"kept by the resource", "保存在资源一侧"}
+		k.Note = i18n.New("kept by the resource", "保存在资源一侧")
 	case c.Expires > 0:
 	case c.Session != "":
-		k.Note = say("%s's session", "%s 的会话", c.Session)
-	case slices.Contains(b.line.Locks, c.Key):
-		k.Note = Text{"no expiry", "永不过期"}
+		k.Note = clipf("%s's session", "%s 的会话", c.Session)
+	case slices.Contains(b.timeline.Locks, c.Key):
+		k.Note = i18n.New("no expiry", "永不过期")
 	}
 	return k
 }

@@ -13,8 +13,8 @@ func (b *builder) addFlights() {
 	type route struct{ client, store string }
 	next := map[int]int{}   // by exchange
 	held := map[route]int{} // the next event that holds a request back
-	for event := b.line.Len(); event > 0; event-- {
-		e := b.line.Trace.Event(event)
+	for event := b.timeline.Len(); event > 0; event-- {
+		e := b.timeline.Trace.Event(event)
 		if client := heldBack(e); client != "" {
 			held[route{client, e.Actor}] = event
 		}

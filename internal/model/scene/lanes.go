@@ -1,6 +1,9 @@
 package scene
 
 import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -8,36 +11,33 @@ import (
 func (b *builder) addLanes() {
 	b.lanes, b.crowd, b.Home = map[string]int{}, None, None
 	byRole := map[trace.Role][]string{}
-	for _, a := range b.line.Header.Actors {
+	for _, a := range b.timeline.Header.Actors {
 		byRole[a.Role] = append(byRole[a.Role], a.Name)
 	}
-	add := func(name Text, role trace.Role) int {
+	add := func(name i18n.Text, role trace.Role) int {
 		b.Lanes = append(b.Lanes, Lane{Name: name, Role: role})
 		return len(b.Lanes) - 1
 	}
-	var crowd []string
-	soloists := b.soloists(byRole[trace.RoleClient])
-	for _, name := range byRole[trace.RoleClient] {
-		if soloists[name] {
-			b.lanes[name] = add(Plain(name), trace.RoleClient)
-		} else {
-			crowd = append(crowd, name)
+	actors, crowd := b.timeline.Header.Actors, folded(b.timeline)
+	for i, a := range actors {
+		if _, shares := slices.BinarySearch(crowd, i); a.Role == trace.RoleClient && !shares {
+			b.lanes[a.Name] = add(Plain(a.Name), trace.RoleClient)
 		}
 	}
 	if len(crowd) > 0 {
-		b.crowd = add(Plain(crowd[0]+" … "+crowd[len(crowd)-1]), RoleCrowd)
+		b.crowd = add(Plain(actors[crowd[0]].Name+" … "+actors[crowd[len(crowd)-1]].Name), RoleCrowd)
 	}
-	if len(b.line.Stores) > 0 {
+	if len(b.timeline.Stores) > 0 {
 		b.Home = len(b.Lanes)
 	}
-	if len(b.line.Stores) > 1 {
-		add(Text{"free", "空闲"}, RoleFree)
+	if len(b.timeline.Stores) > 1 {
+		add(i18n.New("free", "空闲"), RoleFree)
 	}
 	for _, role := range []trace.Role{trace.RoleStore, trace.RoleMonitor, trace.RoleResource} {
 		for i, name := range byRole[role] {
 			if role == trace.RoleMonitor && i > 0 { // they rarely speak, so they share a lane
 				b.lanes[name] = len(b.Lanes) - 1
-				b.Lanes[b.lanes[name]].Name = Text{"sentinels", "哨兵"}
+				b.Lanes[b.lanes[name]].Name = i18n.New("sentinels", "哨兵")
 				continue
 			}
 			b.lanes[name] = add(Plain(name), role)
@@ -50,7 +50,7 @@ func (b *builder) laneOf(name string) int {
 	if lane, ok := b.lanes[name]; ok {
 		return lane
 	}
-	if _, ok := b.line.Actor(name); ok {
+	if _, ok := b.timeline.Actor(name); ok {
 		return b.crowd
 	}
 	return None
@@ -62,8 +62,8 @@ func (b *builder) sharesLane(name string) bool {
 	return lane != None && (lane == b.crowd || b.Lanes[lane].Role == trace.RoleMonitor)
 }
 
-var bars = map[timeline.Claim]Bar{
-	timeline.ClaimHolds: BarHolds, timeline.ClaimDenied: BarWrong, timeline.ClaimWorks: BarWorks,
+var statuses = map[timeline.Holder]Status{
+	timeline.HolderValid: StatusHolds, timeline.HolderMistaken: StatusWrong, timeline.HolderUnleased: StatusWorks,
 }
 
 func (b *builder) followLanes() {
@@ -75,27 +75,41 @@ func (b *builder) followLanes() {
 		if b.sharesLane(name) {
 			continue
 		}
-		actor, _ := b.line.Actor(name)
-		lane, a, state := &b.Lanes[i], &b.world.Actors[actor], b.line.State(b.world.Step, actor)
-		bar, doing, process := bars[b.claim(actor)], a.Doing, a.State
-		if a.Gone() {
-			doing = ""
-		} else if bar == "" && (a.Asks != "" || blocked[name] || a.Performs("await")) {
-			bar = BarWaits
+		actor, _ := b.timeline.Actor(name)
+		lane, a, state := &b.Lanes[i], &b.world.Actors[actor], b.timeline.State(b.world.Step, actor)
+		status, process := statuses[state.Holder], a.State
+		if waits := a.Asks != "" || blocked[name] || a.Performs("await"); waits && status == "" && !a.Gone() {
+			status = StatusWaits
 		}
 		if process != trace.StatePaused && process != trace.StateCrashed {
 			process = ""
 		}
-		lane.Bar.Set(b.step, bar)
+		lane.Status.Set(b.step, status)
+		verb, doing := action(a)
+		lane.Verb.Set(b.step, Plain(verb))
 		lane.Doing.Set(b.step, Plain(doing))
 		lane.State.Set(b.step, process)
 		lane.Until.Set(b.step, millis(deadline(a)))
 		lane.Has.Set(b.step, b.has(state.Holding))
 	}
 	if b.crowd != None {
-		b.Waiting.Set(b.step, int(b.line.Counts(b.world.Step).Waiting))
+		b.Waiting.Set(b.step, int(b.timeline.Counts(b.world.Step).Waiting))
 		b.Woken.Set(b.step, b.woken)
 	}
+}
+
+// action returns the verb of a client's action, and its text. The text is empty for taking
+// or releasing an ordinary lock, which the status and the lock line show.
+func action(a *trace.ActorView) (verb, text string) {
+	if a.Gone() || a.Action == nil {
+		return "", ""
+	}
+	verb, words := a.Action.Verb, slices.Concat(a.Action.Flags, a.Action.Args)
+	hasMode := slices.Contains(words, "read") || slices.Contains(words, "write")
+	if (verb == "acquire" || verb == "try" || verb == "release") && !hasMode {
+		return verb, ""
+	}
+	return verb, a.Doing
 }
 
 // deadline returns the earliest end of a client's leases, or 0.
@@ -109,14 +123,14 @@ func deadline(a *trace.ActorView) (until int64) {
 }
 
 // has words a server's holding unless the lock line shows it already.
-func (b *builder) has(h *timeline.Holding) Text {
+func (b *builder) has(h *timeline.Holding) i18n.Text {
 	switch {
 	case h == nil:
-		return Text{}
+		return i18n.Text{}
 	case len(h.Owners) == 0:
 		return number(h.Count)
-	case len(b.line.Stores) > 1:
+	case len(b.timeline.Stores) > 1:
 		return who(h.Owners)
 	}
-	return Text{}
+	return i18n.Text{}
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -11,20 +12,20 @@ import (
 // maxLines limits the lines of a figure. The headline still counts every owner.
 const maxLines = 12
 
-// keeping says where a run's locks are kept.
-type keeping uint8
+// storage says where a run's locks are kept.
+type storage uint8
 
 const (
-	byOwner   keeping = iota // a store names the owners
+	byOwner   storage = iota // a store names the owners
 	byCount                  // a store only counts them
 	inClients                // each client has a mutex of its own
 	unseen                   // the record does not say
 )
 
-func keepingOf(line *timeline.Timeline) keeping {
+func storageOf(tl *timeline.Timeline) storage {
 	var counted, believed bool
-	for event := 1; event <= line.Len(); event++ {
-		e := line.Trace.Event(event)
+	for event := 1; event <= tl.Len(); event++ {
+		e := tl.Trace.Event(event)
 		for _, h := range e.Holdings {
 			if len(h.Owners) > 0 {
 				return byOwner
@@ -38,7 +39,7 @@ func keepingOf(line *timeline.Timeline) keeping {
 		return byCount
 	case !believed:
 		return byOwner
-	case line.Counts(line.Len()).Requests == 0:
+	case tl.Counts(tl.Len()).Requests == 0:
 		return inClients
 	}
 	return unseen
@@ -52,20 +53,20 @@ type strand struct {
 
 func (b *builder) followLines() {
 	switch {
-	case b.line.Subject == timeline.SubjectRows:
+	case b.timeline.Subject == timeline.SubjectRows:
 		b.followRows()
-	case b.line.Subject != timeline.SubjectLock:
-	case b.keeping == inClients:
+	case b.timeline.Subject != timeline.SubjectLock:
+	case b.storage == inClients:
 		for i := range b.world.Actors {
 			a := &b.world.Actors[i]
 			var owners []string
 			if len(a.Beliefs) > 0 {
 				owners = []string{a.Name}
 			}
-			b.place(a.Name, say("%s's own mutex", "%s 自己的互斥锁", a.Name), owners, None)
+			b.place(a.Name, clipf("%s's own mutex", "%s 自己的互斥锁", a.Name), owners, None)
 		}
-	case b.keeping == byOwner:
-		for _, lock := range b.line.Locks {
+	case b.storage == byOwner:
+		for _, lock := range b.timeline.Locks {
 			tally, home := b.world.Tally(lock), b.Home
 			if len(tally.Owners) == 0 && undecided(&tally) {
 				home = None
@@ -82,7 +83,7 @@ func undecided(t *trace.Tally) bool {
 
 // place gives each owner a strand of the lock, and returns the other strands to home. An
 // owner keeps its strand, and an exclusive owner takes all of them.
-func (b *builder) place(lock string, name Text, owners []string, home int) {
+func (b *builder) place(lock string, name i18n.Text, owners []string, home int) {
 	strands := b.strands[lock]
 	find := func(owner string) int {
 		return slices.IndexFunc(strands, func(s strand) bool { return s.owner == owner })
@@ -98,7 +99,7 @@ func (b *builder) place(lock string, name Text, owners []string, home int) {
 		case free >= 0:
 			strands[free].owner = owner
 		case len(b.Lines) < maxLines:
-			line := Line{Own: b.keeping == inClients, Lane: Track[int]{{0, home}}}
+			line := Line{Own: b.storage == inClients, Lane: Track[int]{{0, home}}}
 			if len(strands) == 0 {
 				line.Name = name
 			} else {
@@ -138,8 +139,8 @@ func (b *builder) noteExclusive(e *trace.Event) {
 			b.exclusive[owner] = !a.Beliefs[0].Shared
 			continue
 		}
-		for event := e.Step; event <= b.line.Len(); event++ {
-			if next := b.line.Trace.Event(event); timeline.Granted(next, owner) {
+		for event := e.Step; event <= b.timeline.Len(); event++ {
+			if next := b.timeline.Trace.Event(event); timeline.Granted(next, owner) {
 				b.exclusive[owner] = !slices.ContainsFunc(next.Beliefs, func(o trace.Belief) bool { return o.Shared })
 				break
 			}
@@ -148,7 +149,7 @@ func (b *builder) noteExclusive(e *trace.Event) {
 }
 
 func (b *builder) followRows() {
-	owners, names := map[string][]string{}, map[string]Text{}
+	owners, names := map[string][]string{}, map[string]i18n.Text{}
 	for row := range b.strands {
 		owners[row] = nil
 	}
@@ -164,14 +165,14 @@ func (b *builder) followRows() {
 
 // nameLines calls a run's only lock "the lock", and draws it even if it is never granted.
 func (b *builder) nameLines() {
-	if b.line.Subject != timeline.SubjectLock || b.keeping != byOwner || len(b.line.Locks) > 1 {
+	if b.timeline.Subject != timeline.SubjectLock || b.storage != byOwner || len(b.timeline.Locks) > 1 {
 		return
 	}
 	if len(b.Lines) == 0 {
 		b.Lines = []Line{{Lane: Track[int]{{0, b.Home}}}}
 	}
-	b.Lines[0].Name = Text{"the lock", "锁"}
+	b.Lines[0].Name = i18n.New("the lock", "锁")
 	if len(b.Lines) > 1 {
-		b.Lines[0].Name = Text{"the lock: a strand for each holder", "锁：每个持有者一股"}
+		b.Lines[0].Name = i18n.New("the lock: a strand for each holder", "锁：每个持有者一股")
 	}
 }

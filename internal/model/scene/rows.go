@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -18,8 +19,8 @@ func (b *builder) sessions() (list []trace.SessionChange) {
 		}
 	}
 	slices.SortFunc(list, func(x, y trace.SessionChange) int {
-		i, _ := b.line.Actor(x.Actor)
-		j, _ := b.line.Actor(y.Actor)
+		i, _ := b.timeline.Actor(x.Actor)
+		j, _ := b.timeline.Actor(y.Actor)
 		return cmp.Or(i-j, cmp.Compare(x.Name, y.Name), cmp.Compare(x.Store, y.Store))
 	})
 	return list
@@ -33,15 +34,15 @@ func heldFact(s *trace.SessionChange, i int) trace.Fact {
 }
 
 // rowName shortens "row mug" to "mug". A number keeps its noun.
-func rowName(f trace.Fact, text string) Text {
+func rowName(f trace.Fact, text string) i18n.Text {
 	if args := f.Args(); f.ID() == "row" && len(args) == 1 && args[0].String() >= "A" {
 		return Plain(args[0].String())
 	}
 	return phrase(f, text)
 }
 
-func waitText(s *trace.SessionChange) Text {
-	return say("waits for %s", "等待 %s", rowName(s.WaitFact, s.Waits))
+func waitText(s *trace.SessionChange) i18n.Text {
+	return clipf("waits for %s", "等待 %s", rowName(s.WaitFact, s.Waits))
 }
 
 // inCircle reports whether a session waits, through others, for itself.
@@ -75,14 +76,14 @@ func (b *builder) followWaits() {
 // rowsHeadline gives each holder a column, and one to all who only wait. In a deadlock it
 // shows just the circle.
 func (b *builder) rowsHeadline() Headline {
-	h := Headline{Ask: Text{"Who has which row?", "谁持有哪一行？"}}
+	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
 	sessions := b.sessions()
 	circle := slices.DeleteFunc(slices.Clone(sessions), func(s trace.SessionChange) bool { return !b.inCircle(&s) })
 	if len(circle) > 0 {
-		sessions, h.Sign = circle, "⇄"
+		sessions, h.Sign = circle, SignDeadlock
 	}
 	var holders, waiters []string
-	var wanted []Text
+	var wanted []i18n.Text
 	for _, s := range sessions {
 		if len(s.Holds) == 0 {
 			waiters = append(waiters, s.Name)
@@ -94,13 +95,13 @@ func (b *builder) rowsHeadline() Headline {
 		holders, h.Sides = append(holders, s.Name), append(h.Sides, holderSide(&s, len(sessions) > 2))
 	}
 	if room := maxSides - min(len(waiters), 1); len(holders) > room {
-		h.Sides = append(h.Sides[:room-1], Side{Tone: "truth", Label: Text{"more holders", "其他持有者"}, Value: who(holders[room-1:])})
+		h.Sides = append(h.Sides[:room-1], Side{Tone: "truth", Label: i18n.New("more holders", "其他持有者"), Value: who(holders[room-1:])})
 	}
 	if len(holders) == 0 {
-		h.Sides = []Side{{Tone: "truth", Label: b.speaker(), Value: who(nil), Note: Text{"no row is locked", "没有行被锁住"}}}
+		h.Sides = []Side{{Tone: "truth", Label: b.storeLabel(), Value: who(nil), Note: i18n.New("no row is locked", "没有行被锁住")}}
 	}
 	if len(waiters) > 0 {
-		h.Sides = append(h.Sides, Side{"belief", Text{"waiting", "等待中"}, who(waiters), say("for %s", "等待 %s", some(wanted))})
+		h.Sides = append(h.Sides, Side{"belief", i18n.New("waiting", "等待中"), who(waiters), clipf("for %s", "等待 %s", some(wanted))})
 	}
 	return h
 }
@@ -108,16 +109,16 @@ func (b *builder) rowsHeadline() Headline {
 // holderSide lists what a session holds. If brief, it names the latest row and counts the rest.
 func holderSide(s *trace.SessionChange, brief bool) Side {
 	latest := 0
-	rows := make([]Text, len(s.Holds))
+	rows := make([]i18n.Text, len(s.Holds))
 	for i, text := range s.Holds {
 		rows[i] = rowName(heldFact(s, i), text)
 		if heldFact(s, i).ID() == "row" {
 			latest = i
 		}
 	}
-	side := Side{Tone: "truth", Label: say("%s has", "%s 持有", s.Name), Value: some(rows)}
+	side := Side{Tone: "truth", Label: clipf("%s has", "%s 持有", s.Name), Value: some(rows)}
 	if brief && len(rows) > 1 {
-		side.Value = say("%s +%d", "%s +%d", rows[latest], len(rows)-1)
+		side.Value = clipf("%s +%d", "%s +%d", rows[latest], len(rows)-1)
 	}
 	if s.Waits != "" {
 		side.Note = waitText(s)

@@ -1,5 +1,5 @@
-// Package scene turns a timeline into the parts of its picture: lanes with bars, lock
-// lines, messages and headlines. The web page and the SVG still both draw from it.
+// Package scene turns a timeline into the parts of its picture: lanes, lock lines, messages,
+// headlines, stops and questions. The web page and the SVG draw it and decide nothing more.
 //
 // Times are milliseconds of virtual time. A step is an index into [Run.Steps], and a lane
 // is an index into [Run.Lanes].
@@ -8,24 +8,29 @@ package scene
 import (
 	"sort"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Run is the picture of one run at every step.
 type Run struct {
-	Lanes      []Lane        `json:"lanes"` // top to bottom
-	Home       int           `json:"home"`  // the lane of a free lock, or None
-	Steps      Steps         `json:"steps"`
-	Lines      []Line        `json:"lines"`
-	Headlines  []Headline    `json:"headlines"`
-	Violations []Violation   `json:"violations"`
-	Waits      Track[[]Wait] `json:"waits"`   // clients blocked inside a database
-	Waiting    Track[int]    `json:"waiting"` // all waiting clients; only with a crowd
-	Woken      Track[int]    `json:"woken"`   // all clients woken in the instant; only with a crowd
-	Keys       []Key         `json:"keys"`
-	Contents   Track[Stored] `json:"contents"`
-	Mistaken   float64       `json:"mistaken"` // how long any client believed in a lock that it did not have
-	Requests   int           `json:"requests"` // sent to stores
+	Lanes      []Lane               `json:"lanes"` // top to bottom
+	Home       int                  `json:"home"`  // the lane of a free lock, or None
+	Steps      Steps                `json:"steps"`
+	Lines      []Line               `json:"lines"`
+	Headlines  []Headline           `json:"headlines"`
+	Violations []Violation          `json:"violations"`
+	Broken     Track[[]int]         `json:"broken"`    // indexes into Violations: those to show at a step, the latest first
+	Rules      map[string]i18n.Text `json:"rules"`     // the titles of the broken invariants; only from [OfRecording]
+	Questions  []Question           `json:"questions"` // only from [OfRecording]
+	Stops      []Stop               `json:"-"`
+	Waits      Track[[]Wait]        `json:"waits"`   // clients blocked inside a database
+	Waiting    Track[int]           `json:"waiting"` // all waiting clients; only with a crowd
+	Woken      Track[int]           `json:"woken"`   // all clients woken in the instant; only with a crowd
+	Keys       []Key                `json:"keys"`
+	Contents   Track[Stored]        `json:"contents"`
+	Mistaken   float64              `json:"mistaken"` // how long any client believed in a lock that it did not have
+	Requests   int                  `json:"requests"` // sent to stores
 }
 
 // None stands for a missing lane.
@@ -39,29 +44,30 @@ const (
 
 // Lane is one row of the figure.
 type Lane struct {
-	Name  Text                    `json:"name"`
-	Role  trace.Role              `json:"role"`
-	Bar   Track[Bar]              `json:"bar,omitempty"`
-	Until Track[float64]          `json:"until,omitempty"` // the client's own deadline; 0 means none
-	Doing Track[Text]             `json:"doing,omitempty"` // its action, such as "work 2s"
-	State Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
-	Has   Track[Text]             `json:"has,omitempty"`   // the owners on one of several servers, or a count
+	Name   i18n.Text               `json:"name"`
+	Role   trace.Role              `json:"role"`
+	Status Track[Status]           `json:"status,omitempty"`
+	Until  Track[float64]          `json:"until,omitempty"` // the client's own deadline; 0 means none
+	Doing  Track[i18n.Text]        `json:"doing,omitempty"` // its action, such as "work 2s", unless Status and the lines show it
+	Verb   Track[i18n.Text]        `json:"verb,omitempty"`  // the verb of any action
+	State  Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
+	Has    Track[i18n.Text]        `json:"has,omitempty"`   // the owners on one of several servers, or a count
 }
 
-// Bar is a client's relation to the lock. The empty Bar means none.
-type Bar string
+// Status is a client's relation to the lock; see [timeline.Holder]. Empty means none.
+type Status string
 
-// The bars.
+// The statuses.
 const (
-	BarWaits Bar = "waits"
-	BarHolds Bar = "holds"
-	BarWrong Bar = "wrong" // believes it holds the lock, but does not
-	BarWorks Bar = "works" // keeps working after its lease has ended
+	StatusWaits Status = "waits"
+	StatusHolds Status = "holds"
+	StatusWrong Status = "wrong" // believes it holds the lock, but does not
+	StatusWorks Status = "works" // works or writes after its lease has ended
 )
 
 // Line is a lock, a row, or one strand of a lock that several clients can share.
 type Line struct {
-	Name Text       `json:"name"`          // empty for all strands but the first
+	Name i18n.Text  `json:"name"`          // empty for all strands but the first
 	Own  bool       `json:"own,omitempty"` // a mutex inside one client, which never leaves its lane
 	Lane Track[int] `json:"lane"`          // begins at step 0; None while no server can answer
 }
@@ -78,65 +84,80 @@ const KindEnd trace.Kind = "end"
 type Step struct {
 	Event    int        `json:"event"` // the step of the trace
 	At       float64    `json:"at"`
+	ID       string     `json:"id"` // equal for corresponding steps of two variants at the same time; see [timeline.StepID]
 	Kind     trace.Kind `json:"kind"`
 	Lane     int        `json:"lane"`
 	Peer     int        `json:"peer"`
-	Member   Text       `json:"member"` // the actor or peer, if it shares its lane
-	Text     Text       `json:"text"`
-	Reply    Text       `json:"reply"`
-	Short    Text       `json:"short"`    // an executed command's name, or a fault or a write in brief
+	Member   i18n.Text  `json:"member"` // the actor or peer, if it shares its lane
+	Text     i18n.Text  `json:"text"`
+	Reply    i18n.Text  `json:"reply"`
+	Short    i18n.Text  `json:"short"`    // an executed command's name, or a fault or a write in brief
 	Flight   int        `json:"flight"`   // steps until the message to Peer arrives or is lost; 0: none leaves; -1: never
 	Headline int        `json:"headline"` // an index into Run.Headlines
 }
 
 // Headline sets belief against truth.
 type Headline struct {
-	Ask   Text   `json:"ask"`
-	Sides []Side `json:"sides"`          // one to four
-	Sign  string `json:"sign,omitempty"` // between the sides: = ≠ … ⇄
+	Ask   i18n.Text `json:"ask"`
+	Sides []Side    `json:"sides"`          // one to four
+	Sign  string    `json:"sign,omitempty"` // between the sides; may be empty
 }
+
+// The signs of a headline.
+const (
+	SignAgree     = "="
+	SignDiffer    = "≠"
+	SignUnsettled = "…"
+	SignDeadlock  = "⇄"
+)
 
 // Side is one column of a headline.
 type Side struct {
-	Tone  string `json:"tone"` // belief, truth or quiet
-	Label Text   `json:"label"`
-	Value Text   `json:"value"`
-	Note  Text   `json:"note,omitzero"`
+	Tone  string    `json:"tone"` // belief, truth or quiet
+	Label i18n.Text `json:"label"`
+	Value i18n.Text `json:"value"`
+	Note  i18n.Text `json:"note,omitzero"`
+}
+
+// Stop is a step at which a reader stops; see [timeline.Timeline.Stops].
+type Stop struct {
+	Step  int      `json:"step"`
+	Marks []string `json:"marks,omitempty"` // the same name means the same moment in another variant
 }
 
 // Violation is a broken invariant.
 type Violation struct {
-	Step      int    `json:"step"`
-	Invariant string `json:"invariant"`
-	Reason    Text   `json:"reason"`
+	Step      int       `json:"step"`
+	Invariant string    `json:"invariant"`
+	Reason    i18n.Text `json:"reason"`
 }
 
 // Wait is a client that is blocked inside a database.
 type Wait struct {
-	Lane   int  `json:"lane"`
-	For    int  `json:"for"` // the blocker's lane, or None
-	Text   Text `json:"text"`
-	Circle bool `json:"circle,omitempty"` // part of a deadlock
+	Lane   int       `json:"lane"`
+	For    int       `json:"for"` // the blocker's lane, or None
+	Text   i18n.Text `json:"text"`
+	Circle bool      `json:"circle,omitempty"` // part of a deadlock
 }
 
-// Stored lists the most relevant keys of the server in office and of the resources.
+// Stored lists the most relevant keys of the trusted server and of the resources.
 type Stored struct {
-	Store Text  `json:"store"`
-	Down  bool  `json:"down,omitempty"`
-	Keys  []int `json:"keys,omitempty"` // indexes into Run.Keys
-	More  int   `json:"more,omitempty"` // keys left out
+	Store i18n.Text `json:"store"`
+	Down  bool      `json:"down,omitempty"`
+	Keys  []int     `json:"keys,omitempty"` // indexes into Run.Keys
+	More  int       `json:"more,omitempty"` // keys left out
 	// Resource means that some of the keys are not in the store but in the resource.
 	Resource bool `json:"resource,omitempty"`
 }
 
 // Key is one state of a key.
 type Key struct {
-	Name    Text    `json:"name"`
-	Value   Text    `json:"value,omitzero"`
-	Note    Text    `json:"note,omitzero"`
-	Deleted bool    `json:"deleted,omitempty"`
-	Expires float64 `json:"expires,omitempty"`
-	TTL     float64 `json:"ttl,omitempty"`
+	Name    i18n.Text `json:"name"`
+	Value   i18n.Text `json:"value,omitzero"`
+	Note    i18n.Text `json:"note,omitzero"`
+	Deleted bool      `json:"deleted,omitempty"`
+	Expires float64   `json:"expires,omitempty"`
+	TTL     float64   `json:"ttl,omitempty"`
 }
 
 // StepOf returns the first step that includes the given step of the trace, or the last step.

@@ -94,7 +94,7 @@ client B: at 1s acquire; work 2s; write report=2; release`))
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for step := r.StepOf(result.Trace.StepBefore(11e9)); step <= r.Violations[0].Step; step++ {
-		if bar := r.Lanes[0].Bar.At(step); bar != scene.BarWorks {
+		if bar := r.Lanes[0].Status.At(step); bar != scene.StatusWorks {
 			t.Errorf("A's bar is %q at step %d, between the end of its lease and its write", bar, step)
 		}
 	}

@@ -12,7 +12,7 @@ type builder struct {
 	*Timeline
 	judged        map[string]bool      // locks for which the trace records a true owner
 	reported      map[string]ownership // the latest OwnerChange of each lock
-	contradicting int                  // claims that currently contradict the stores
+	contradicting int                  // clients that currently contradict the stores
 }
 
 // New replays tr once and returns its timeline.
@@ -28,7 +28,11 @@ func New(tr *trace.Trace) *Timeline {
 		w.Apply(e)
 		b.add(&w, e)
 	}
-	b.addStops()
+	if len(tr.Marks()) == 0 {
+		b.Stops = b.findStops(1)
+	} else {
+		b.Stops = b.findStops(tr.Len() + 1)
+	}
 	return b.Timeline
 }
 
@@ -36,15 +40,15 @@ func newBuilder(tr *trace.Trace) *builder {
 	h := tr.Header()
 	t := &Timeline{
 		Trace: tr, Header: h, Subject: subjectOf(tr),
-		actors:       map[string]int{},
-		states:       make([]history[State], len(h.Actors)),
-		leases:       make([]history[Lease], len(h.Actors)),
-		partings:     map[int][]int{},
-		ownerChanges: map[int][]OwnerChange{},
-		changed:      map[trace.KeyID][]int{},
-		legs:         legs(tr),
-		source:       make([]int32, tr.Len()+1),
-		counts:       make([]Counts, tr.Len()+1),
+		actors:         map[string]int{},
+		states:         make([]history[State], len(h.Actors)),
+		leases:         make([]history[Lease], len(h.Actors)),
+		contradictions: map[int][]int{},
+		ownerChanges:   map[int][]OwnerChange{},
+		changed:        map[trace.KeyID][]int{},
+		legs:           legs(tr),
+		source:         make([]int32, tr.Len()+1),
+		counts:         make([]Counts, tr.Len()+1),
 	}
 	for i, a := range h.Actors {
 		t.actors[a.Name] = i
@@ -79,7 +83,7 @@ func (b *builder) add(w *trace.World, e *trace.Event) {
 	for _, i := range b.touched(w, e) {
 		b.addState(w, i)
 	}
-	b.addParted(e.Step)
+	b.addContradicted(e.Step)
 	b.addCounts(w, e)
 	b.addLeases(e)
 	b.source[e.Step] = b.source[e.Step-1]

@@ -7,30 +7,77 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// SameInstant returns the step of t that corresponds to a step of another run. Among
-// the steps at the same time it prefers the mark in force in the other run, then the
-// last mark. Without a mark it returns the last step that has happened by then.
-func (t *Timeline) SameInstant(other *Timeline, step int) int {
-	at := other.At(step)
-	if marked := t.markedAt(at, other.MarksAt(step)); marked > 0 {
+// SameMoment returns the step of t that corresponds to a step of another variant: the step
+// with the same mark, even at another time, or else that of [Timeline.SameInstant]. Authors
+// give a mark the same name where the variants should be compared.
+func (t *Timeline) SameMoment(other *Timeline, step int) int {
+	if marked := t.sameMark(other, step); marked > 0 {
 		return marked
 	}
-	return t.Trace.StepBefore(at)
+	return t.SameInstant(other, step)
 }
 
-// markedAt returns the step of a preferred mark at an instant, else of the last, or 0.
-func (t *Timeline) markedAt(at int64, preferred []trace.Mark) int {
-	step := 0
-	for _, m := range t.Trace.Marks() {
-		if t.At(m.Step) != at {
-			continue
-		}
-		step = m.Step
-		if slices.ContainsFunc(preferred, func(o trace.Mark) bool { return o.Name == m.Name }) {
-			break
+// SameInstant is like [Timeline.SameMoment], but never passes the time of the other run's
+// step. Of the steps at that time, a marked step leads to the one with the same mark, else
+// to the last marked one. Otherwise it returns the step with the same [Timeline.StepID], else
+// the last step up to that time. Step 0 corresponds to step 0.
+func (t *Timeline) SameInstant(other *Timeline, step int) int {
+	if step == 0 {
+		return 0
+	}
+	at := other.At(step)
+	if marked := t.sameMark(other, step); marked > 0 && t.At(marked) == at {
+		return marked
+	}
+	if len(other.MarksOn(step)) > 0 {
+		for _, m := range slices.Backward(t.Trace.Marks()) {
+			if t.At(m.Step) == at {
+				return m.Step
+			}
 		}
 	}
-	return step
+	id, last := other.StepID(step), t.Trace.StepBefore(at)
+	for i := t.Trace.StepBefore(at-1) + 1; i <= last; i++ {
+		if id.matches(t.Trace.Event(i)) {
+			if id.Earlier == 0 {
+				return i
+			}
+			id.Earlier--
+		}
+	}
+	return last
+}
+
+// sameMark returns the first step of t that shares a mark with the other run's step, or 0.
+func (t *Timeline) sameMark(other *Timeline, step int) int {
+	wanted := other.MarksOn(step)
+	for _, m := range t.Trace.Marks() {
+		if slices.ContainsFunc(wanted, func(o trace.Mark) bool { return o.Name == m.Name }) {
+			return m.Step
+		}
+	}
+	return 0
+}
+
+// StepID identifies a step within its instant, in a way that holds across variants.
+type StepID struct {
+	Actor   string
+	Kind    trace.Kind
+	Earlier int // steps of the instant with the same actor and kind before this one
+}
+
+func (id StepID) matches(e *trace.Event) bool { return e.Actor == id.Actor && e.Kind == id.Kind }
+
+// StepID returns the id of a step from 1 to Len().
+func (t *Timeline) StepID(step int) StepID {
+	e := t.Trace.Event(step)
+	id := StepID{Actor: e.Actor, Kind: e.Kind}
+	for i := step - 1; i > 0 && t.At(i) == e.At; i-- {
+		if id.matches(t.Trace.Event(i)) {
+			id.Earlier++
+		}
+	}
+	return id
 }
 
 // FirstDifference returns the first step of each run at which the two differ. If one

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
@@ -32,6 +33,25 @@ func TestFirstDifference_events(t *testing.T) {
 		stepA, stepB, differ := FirstDifference(New(c.a), New(c.b))
 		if stepA != c.stepA || stepB != c.stepB || differ != (c.stepA > 0) {
 			t.Errorf("%s: got %d, %d, %v, want %d, %d", c.name, stepA, stepB, differ, c.stepA, c.stepB)
+		}
+	}
+}
+
+func TestSameMoment_markThenEventThenTime(t *testing.T) {
+	run := func(actors map[int64]string, marks ...trace.Mark) *Timeline {
+		r := &tracetest.Tape{}
+		for at, names := range actors {
+			for name := range strings.FieldsSeq(names) {
+				r.Add(at, trace.Event{Actor: name, Kind: trace.KindNote})
+			}
+		}
+		return New(r.Trace(trace.Header{}, marks...))
+	}
+	from := run(map[int64]string{0: "A A C", 4: "A", 6: "A"}, trace.Mark{Name: "told", At: 4 * tracetest.Milli})
+	to := run(map[int64]string{0: "B A B A B", 4: "A", 9: "A"}, trace.Mark{Name: "told", At: 9 * tracetest.Milli})
+	for step, want := range [][2]int{{0, 0}, {2, 2}, {4, 4}, {5, 5}, {7, 6}, {6, 6}} {
+		if got := [2]int{to.SameMoment(from, step), to.SameInstant(from, step)}; got != want {
+			t.Errorf("step %d: the same moment and instant are %v, want %v", step, got, want)
 		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 )
 
 func TestLeg_kinds(t *testing.T) {
-	line := New(tracetest.LongPause())
+	tl := New(tracetest.LongPause())
 	for _, c := range []struct {
 		name string
 		step int
@@ -21,27 +21,27 @@ func TestLeg_kinds(t *testing.T) {
 		{"a request is still under way at the end", 27, Leg{}},
 		{"no message", 5, Leg{}},
 	} {
-		if got := line.Leg(c.step); got != c.want {
+		if got := tl.Leg(c.step); got != c.want {
 			t.Errorf("%s (step %d): got %+v, want %+v", c.name, c.step, got, c.want)
 		}
 	}
 }
 
 func TestUnderWay_lateReply(t *testing.T) {
-	line := New(tracetest.Late())
+	tl := New(tracetest.Late())
 	for step, want := range map[int]int64{1: 0, 2: tracetest.Milli, 3: 3000 * tracetest.Milli} {
-		if got := line.UnderWay(step); got != want {
+		if got := tl.UnderWay(step); got != want {
 			t.Errorf("step %d: under way for %d ns, want %d", step, got, want)
 		}
 	}
 }
 
 func TestInFlight_untilArrivalOrLoss(t *testing.T) {
-	line := New(tracetest.LongPause())
+	tl := New(tracetest.LongPause())
 	for step, want := range map[int][]int{1: nil, 2: {2}, 3: {3}, 4: nil, 18: {18}, 19: nil, 27: {27}} {
 		var got []int
-		for sent := range line.Len() + 1 {
-			if line.InFlight(sent, step) {
+		for sent := range tl.Len() + 1 {
+			if tl.InFlight(sent, step) {
 				got = append(got, sent)
 			}
 		}

@@ -8,7 +8,8 @@ import (
 
 // State describes one actor after a step.
 type State struct {
-	Claim   Claim
+	Holder  Holder
+	Claim   Holder // former name
 	Process trace.ActorState
 	// Holding is set only for a store that is up and has locks.
 	Holding *Holding
@@ -30,29 +31,26 @@ func (s State) Alive() bool { return s.Process != trace.StateCrashed && s.Proces
 // State returns an actor's state after a step.
 func (t *Timeline) State(step, actor int) State { return t.states[actor].at(step) }
 
-// Partings returns the actors whose claims begin to contradict the stores at a step.
-func (t *Timeline) Partings(step int) []int { return t.partings[step] }
+// Contradictions returns the actors that begin to contradict the stores at a step.
+func (t *Timeline) Contradictions(step int) []int { return t.contradictions[step] }
 
-// PartedAt returns the step since which belief and truth have disagreed, or 0 if they
-// agree after step.
-func (t *Timeline) PartedAt(step int) int { return t.parted.at(step) }
+// ContradictedSince returns the step since which some client has contradicted the stores
+// without interruption, or 0 if none does after step.
+func (t *Timeline) ContradictedSince(step int) int { return t.contradicted.at(step) }
 
 func (b *builder) addState(w *trace.World, actor int) {
 	a, before := &w.Actors[actor], b.State(w.Step, actor)
-	now := State{Claim: b.claim(w, a), Process: a.State, Holding: b.holding(w, a)}
-	contradicted := before.Claim.Contradicts()
-	if contradicted && now.Claim == ClaimHolds && !confirmed(w, a) {
-		now.Claim = ClaimDenied // a denial stands when the store goes down
-	}
-	if now.Claim == before.Claim && now.Process == before.Process && now.Holding.equal(before.Holding) {
+	now := State{Holder: b.holder(w, actor, before.Holder), Process: a.State, Holding: b.holding(w, a)}
+	if now.Holder == before.Holder && now.Process == before.Process && now.Holding.equal(before.Holding) {
 		return
 	}
+	now.Claim = now.Holder // former name
 	b.states[actor].set(w.Step, now)
-	switch {
-	case now.Claim.Contradicts() && !contradicted:
+	switch was, is := before.Holder.Contradicts(), now.Holder.Contradicts(); {
+	case is && !was:
 		b.contradicting++
-		b.partings[w.Step] = append(b.partings[w.Step], actor)
-	case contradicted && !now.Claim.Contradicts():
+		b.contradictions[w.Step] = append(b.contradictions[w.Step], actor)
+	case was && !is:
 		b.contradicting--
 	}
 }
@@ -73,11 +71,11 @@ func (b *builder) holding(w *trace.World, a *trace.ActorView) *Holding {
 	return &Holding{b.inOrder(owners), count}
 }
 
-func (b *builder) addParted(step int) {
+func (b *builder) addContradicted(step int) {
 	switch {
-	case b.contradicting == 0 && b.PartedAt(step) != 0:
-		b.parted.set(step, 0)
-	case b.contradicting > 0 && b.contradicting == len(b.partings[step]):
-		b.parted.set(step, step)
+	case b.contradicting == 0 && b.ContradictedSince(step) != 0:
+		b.contradicted.set(step, 0)
+	case b.contradicting > 0 && b.contradicting == len(b.contradictions[step]):
+		b.contradicted.set(step, step)
 	}
 }

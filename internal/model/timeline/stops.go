@@ -7,21 +7,26 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// MarksAt returns the marks of the latest marked step up to step.
-func (t *Timeline) MarksAt(step int) []trace.Mark {
+// MarksOn returns the marks that fall on a step.
+func (t *Timeline) MarksOn(step int) []trace.Mark {
 	marks := t.Trace.Marks()
-	end := sort.Search(len(marks), func(i int) bool { return marks[i].Step > step })
-	begin := end
-	for begin > 0 && marks[begin-1].Step == marks[end-1].Step {
-		begin--
+	from := func(step int) int {
+		return sort.Search(len(marks), func(i int) bool { return marks[i].Step >= step })
 	}
-	return marks[begin:end]
+	return marks[from(step):from(step+1)]
 }
 
-// Marked reports whether a mark falls on the step.
-func (t *Timeline) Marked(step int) bool {
-	marks := t.MarksAt(step)
-	return len(marks) > 0 && marks[len(marks)-1].Step == step
+// BrokenAt returns the latest violation of each rule in a step's instant, up to that step,
+// in the order of their steps.
+func (t *Timeline) BrokenAt(step int) []trace.StepViolation {
+	var broken []trace.StepViolation
+	for i := t.Trace.StepBefore(t.At(step)-1) + 1; i <= step; i++ {
+		for _, v := range t.Trace.Event(i).Violations {
+			broken = slices.DeleteFunc(broken, func(o trace.StepViolation) bool { return o.Invariant == v.Invariant })
+			broken = append(broken, trace.StepViolation{Violation: v, Step: i, At: t.At(i)})
+		}
+	}
+	return broken
 }
 
 // NextStop returns the first stop after step if direction is positive, and otherwise the
@@ -39,21 +44,57 @@ func (t *Timeline) NextStop(step, direction int) int {
 	return -1
 }
 
-// StopsWithUntold returns the stops, and also the first few faults and grants from a step
-// on. Without those, a reader would leap over a stretch that no author has marked.
-func (t *Timeline) StopsWithUntold(from int) []int {
-	const most = 4 // of each
-	stops, faults, grants := slices.Clone(t.Stops), 0, 0
-	for step := from; step <= t.Len(); step++ {
-		switch e := t.Trace.Event(step); {
-		case e.Kind == trace.KindFault && faults < most:
-			stops, faults = append(stops, step), faults+1
-		case grants < most && t.beginsToHold(e):
-			stops, grants = append(stops, step), grants+1
+// AsChanged returns the timeline of a run that a reader has changed. Its marks end at the
+// change, so the steps after them get the stops of a run without marks.
+func (t *Timeline) AsChanged() *Timeline {
+	last := 0
+	for _, m := range t.Trace.Marks() {
+		last = max(last, m.Step)
+	}
+	changed := *t
+	changed.Stops = t.findStops(last + 1)
+	return &changed
+}
+
+// findStops returns every mark, the first violation of each rule unless a later mark of the
+// same instant shows it, and the notable steps from unmarked on.
+func (t *Timeline) findStops(unmarked int) []int {
+	stops := t.notableSteps(unmarked)
+	lastMark := map[int64]int{} // by instant
+	for _, m := range t.Trace.Marks() {
+		stops, lastMark[t.At(m.Step)] = append(stops, m.Step), m.Step
+	}
+	broken := map[string]bool{}
+	for _, v := range t.Trace.Violations() {
+		if !broken[v.Invariant] && lastMark[v.At] < v.Step {
+			stops = append(stops, v.Step)
 		}
+		broken[v.Invariant] = true
 	}
 	slices.Sort(stops)
 	return slices.Compact(stops)
+}
+
+// notableSteps stands in for an author's marks. From a step on, it returns every violation,
+// the first few faults and grants, and the first contradiction between two violations; a
+// crowd may have hundreds of contradictions.
+func (t *Timeline) notableSteps(from int) (steps []int) {
+	const most = 4 // faults, and as many grants
+	faults, grants, contradicted := 0, 0, false
+	for step := from; step <= t.Len(); step++ {
+		e := t.Trace.Event(step)
+		if len(e.Violations) > 0 {
+			steps, contradicted = append(steps, step), false
+		} else if !contradicted && t.ContradictedSince(step) == step {
+			steps, contradicted = append(steps, step), true
+		}
+		if e.Kind == trace.KindFault && faults < most {
+			steps, faults = append(steps, step), faults+1
+		} else if grants < most && t.beginsToHold(e) {
+			steps, grants = append(steps, step), grants+1
+		}
+	}
+	return steps
 }
 
 // beginsToHold reports whether e is a grant rather than a renewal.
@@ -62,30 +103,6 @@ func (t *Timeline) beginsToHold(e *trace.Event) bool {
 	if !known || !Granted(e, e.Actor) {
 		return false
 	}
-	before := t.State(e.Step-1, actor).Claim
-	return before == ClaimNone || before == ClaimWorks
-}
-
-// addStops makes a stop of every mark and violation, and of the first parting of belief
-// and truth between two of those. A crowd may have hundreds of partings. A run without
-// marks is untold from its first step.
-func (t *Timeline) addStops() {
-	told := map[int]bool{}
-	for _, m := range t.Trace.Marks() {
-		told[m.Step] = true
-	}
-	for _, v := range t.Trace.Violations() {
-		told[v.Step] = true
-	}
-	parted := false // since the last mark or violation
-	for step := range t.Len() + 1 {
-		parts := step > 0 && t.PartedAt(step) == step
-		if told[step] || parts && !parted {
-			t.Stops = append(t.Stops, step)
-			parted = !told[step]
-		}
-	}
-	if len(t.Trace.Marks()) == 0 {
-		t.Stops = t.StopsWithUntold(1)
-	}
+	before := t.State(e.Step-1, actor).Holder
+	return before == HolderNone || before == HolderUnleased
 }

@@ -1,6 +1,6 @@
-// Package timeline works out what a recorded run means: who believes, owns and waits,
-// what is in flight, which steps matter and where two runs differ. The player and the
-// transcript are views of it; it has no wording or drawing of its own.
+// Package timeline works out what a recorded run means: who acts as holder, who owns and
+// waits, where a reader stops, who is in a crowd, and how two runs correspond. The terminal,
+// the page and the pictures take these answers from here and only lay them out.
 //
 // Steps count from 1, and step 0 is the state before the first event. An actor is an
 // index into Header.Actors. Times are nanoseconds of virtual time.
@@ -21,13 +21,13 @@ type Timeline struct {
 	Stores  []string // in header order
 	Locks   []string // the scenario's lock and every lock a server ever has, sorted
 	Subject Subject
-	Stops   []int // the steps worth stopping at, ascending
+	Stops   []int // the steps at which a reader stops, ascending; see [Timeline.AsChanged]
 
-	actors   map[string]int   // index by name
-	states   []history[State] // by actor
-	leases   []history[Lease] // by actor
-	parted   history[int]
-	partings map[int][]int // actors, by step
+	actors         map[string]int   // index by name
+	states         []history[State] // by actor
+	leases         []history[Lease] // by actor
+	contradicted   history[int]
+	contradictions map[int][]int // actors, by step
 
 	tallies      history[Tally]
 	ownerChanges map[int][]OwnerChange // by step

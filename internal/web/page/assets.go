@@ -6,7 +6,6 @@ import (
 	"encoding/base64"
 	"io/fs"
 	"path"
-	"regexp"
 	"strings"
 	"sync"
 )
@@ -24,23 +23,28 @@ func readAsset(files fs.FS, name string) string {
 	return strings.ReplaceAll(string(content), "\r\n", "\n")
 }
 
-var (
-	imports  = regexp.MustCompile(`(?m)^import [^;]*"\./([\w.]+)";$`)
-	exports  = regexp.MustCompile(`(?m)^export `)
-	comments = regexp.MustCompile(`(?ms)/\*.*?\*/|^\s*//.*?$`)
-	indents  = regexp.MustCompile(`\n\s+`)
-)
-
-// compact drops comments and indents. Strings in the assets contain neither "/*" nor line breaks.
+// compact drops indents, empty lines, and the comments that begin a line. It never looks
+// inside a line, so a string may contain anything but a line break.
 func compact(code string) string {
-	return indents.ReplaceAllString(comments.ReplaceAllString(code, ""), "\n")
+	var b strings.Builder
+	for code = strings.TrimSpace(code); code != ""; code = strings.TrimSpace(code) {
+		if strings.HasPrefix(code, "/*") {
+			_, code, _ = strings.Cut(code[2:], "*/")
+			continue
+		}
+		var line string
+		if line, code, _ = strings.Cut(code, "\n"); !strings.HasPrefix(line, "//") {
+			b.WriteString(line + "\n")
+		}
+	}
+	return b.String()
 }
 
 var playerScript = sync.OnceValue(func() string { return Bundle(assets, "js/main.js") })
 
 // Bundle joins the modules of a folder into one, each after its imports, because a file on disk
-// cannot import. Top-level names must be unique; the browser rejects duplicates. It panics
-// if the entry or an import is missing.
+// cannot import. Imports must come first in a module, template literals must stay on one
+// line, and top-level names must be unique. It panics if the entry or an import is missing.
 func Bundle(files fs.FS, entry string) string {
 	var b strings.Builder
 	seen := map[string]bool{}
@@ -50,14 +54,19 @@ func Bundle(files fs.FS, entry string) string {
 			return
 		}
 		seen[name] = true
-		code := readAsset(files, path.Join(path.Dir(entry), name))
-		for _, m := range imports.FindAllStringSubmatch(code, -1) {
-			add(m[1])
+		code := compact(readAsset(files, name))
+		for strings.HasPrefix(code, "import ") {
+			var statement string
+			statement, code, _ = strings.Cut(code, "\";\n")
+			_, imported, _ := strings.Cut(statement, `"`)
+			add(path.Join(path.Dir(name), imported))
 		}
-		b.WriteString(exports.ReplaceAllString(imports.ReplaceAllString(code, ""), ""))
+		for line := range strings.Lines(code) {
+			b.WriteString(strings.TrimPrefix(line, "export "))
+		}
 	}
-	add(path.Base(entry))
-	return compact(b.String())
+	add(entry)
+	return b.String()
 }
 
 var playerStyle = sync.OnceValue(func() string {
@@ -68,7 +77,7 @@ var playerStyle = sync.OnceValue(func() string {
 	return style
 })
 
-// Styles joins style sheets without their comments. It panics if one is missing.
+// Styles joins style sheets without their indents and leading comments. It panics if one is missing.
 func Styles(files fs.FS, names ...string) (style string) {
 	for _, name := range names {
 		style += compact(readAsset(files, name))
@@ -80,10 +89,12 @@ func Styles(files fs.FS, names ...string) (style string) {
 // dialogs, and class "prose" for the result of [Markdown].
 func BaseStyle() string { return compact(asset("css/base.css")) }
 
+const basePolicy = "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:"
+
 // Policy returns a Content-Security-Policy that allows only the given inline scripts and
 // styles. It forbids all requests except, if connect is set, those of scripts to the page's origin.
 func Policy(scripts, styles []string, connect bool) string {
-	policy := "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; script-src" + hashes(scripts) + "; style-src" + hashes(styles)
+	policy := basePolicy + "; script-src" + hashes(scripts) + "; style-src" + hashes(styles)
 	if connect {
 		policy += "; connect-src 'self'"
 	}

@@ -41,10 +41,10 @@ func (s Source) Try(ctx context.Context, setup catalog.Setup) (Variant, error) {
 
 // change is what only a changed run has. Its texts replace the lesson's, whose numbers may no longer hold.
 type change struct {
-	Base     string `json:"base,omitempty"`    // the unchanged variant
-	Question Text   `json:"question,omitzero"` // HTML
-	Intro    Text   `json:"intro,omitzero"`    // HTML
-	Command  string `json:"command,omitempty"`
+	Base     string    `json:"base,omitempty"`    // the unchanged variant
+	Question i18n.Text `json:"question,omitzero"` // HTML
+	Intro    i18n.Text `json:"intro,omitzero"`    // HTML
+	Command  string    `json:"command,omitempty"`
 }
 
 var punctuation = regexp.MustCompile(`[[:punct:]]`)

@@ -3,6 +3,7 @@ package page
 import (
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -10,21 +11,21 @@ import (
 
 // excerpt is a running line of source with the line before it and the two after it.
 type excerpt struct {
-	File  Text   `json:"file"`
-	Line  int    `json:"line"`
-	Lines []Text `json:"lines"` // from max(Line-1, 1); none if the file cannot be read
+	File  i18n.Text   `json:"file"`
+	Line  int         `json:"line"`
+	Lines []i18n.Text `json:"lines"` // from max(Line-1, 1); none if the file cannot be read
 }
 
 func (d *variantData) addExcerpts(lib catalog.Library) {
 	known := map[trace.Source]int{}
 	for i, s := range d.Steps {
-		event := d.line.SourceStep(s.Event)
+		event := d.timeline.SourceStep(s.Event)
 		if event == 0 {
 			continue
 		}
-		at := d.line.Trace.Event(event).Source
-		if left := int(d.line.Leg(event).Left); left > 0 && strings.HasSuffix(d.line.Trace.Event(left).Source.File, ".lua") {
-			at = d.line.Trace.Event(left).Source // the script explains a reply better than the line that sent it
+		at := d.timeline.Trace.Event(event).Source
+		if left := int(d.timeline.Leg(event).Left); left > 0 && strings.HasSuffix(d.timeline.Trace.Event(left).Source.File, ".lua") {
+			at = d.timeline.Trace.Event(left).Source // the script explains a reply better than the line that sent it
 		}
 		if known[at] == 0 {
 			e := excerpt{File: scene.Plain(at.File), Line: at.Line}
@@ -34,7 +35,7 @@ func (d *variantData) addExcerpts(lib catalog.Library) {
 			d.Excerpts = append(d.Excerpts, e)
 			known[at] = len(d.Excerpts)
 		}
-		if d.line.At(event) == d.line.At(s.Event) {
+		if d.timeline.At(event) == d.timeline.At(s.Event) {
 			d.Running.Set(i, known[at])
 		} else {
 			d.Running.Set(i, -known[at])
@@ -43,7 +44,7 @@ func (d *variantData) addExcerpts(lib catalog.Library) {
 }
 
 // around returns the lines of an excerpt without their common indent.
-func around(text string, line int) (out []Text) {
+func around(text string, line int) (out []i18n.Text) {
 	lines := strings.Split(strings.ReplaceAll(text, "\t", "  "), "\n")
 	if line < 1 || line > len(lines) {
 		return nil

@@ -14,9 +14,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// Text is a text in both languages.
-type Text = scene.Text
-
 // maxBytes limits the data of all variants of a page.
 const maxBytes = 16 << 20
 
@@ -29,8 +26,8 @@ const advice = "end the run earlier with `until`, use fewer clients or variants,
 // Variant is a run to show.
 type Variant struct {
 	Name      string
-	Text      Text // Markdown: how it differs from the others
-	Spoiler   bool // Text tells the outcome, so it waits until the run's questions are answered
+	Text      i18n.Text // Markdown: how it differs from the others
+	Spoiler   bool      // Text tells the outcome, so it waits until the run's questions are answered
 	Verdict   catalog.Verdict
 	Recording *catalog.Recording
 	Scenario  *script.Scenario // supplies the clients' plans; may be nil
@@ -49,10 +46,10 @@ type Page struct {
 
 // lessonData is the part of the data that no option changes; see js/types.d.ts.
 type lessonData struct {
-	Title    Text              `json:"title"`
-	Chapter  Text              `json:"chapter"`
-	Question Text              `json:"question"` // HTML
-	Intro    Text              `json:"intro"`    // HTML
+	Title    i18n.Text         `json:"title"`
+	Chapter  i18n.Text         `json:"chapter"`
+	Question i18n.Text         `json:"question"` // HTML
+	Intro    i18n.Text         `json:"intro"`    // HTML
 	Variants []json.RawMessage `json:"variants"`
 }
 
@@ -70,7 +67,7 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 	p := &Page{source: src}
 	p.lesson = lessonData{
 		Title:    convert(scene.Clean, en.Title, zh.Title),
-		Chapter:  Text{En: chapterEn, Zh: chapterZh},
+		Chapter:  i18n.New(chapterEn, chapterZh),
 		Question: convert(src.question, en.Question, zh.Question),
 		Intro:    convert(p.markdown, en.Summary, zh.Summary),
 	}
@@ -79,7 +76,7 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 		if err != nil {
 			return nil, err
 		}
-		text := Text{En: v.Text, Zh: zh.Variants[i].Text}
+		text := i18n.New(v.Text, zh.Variants[i].Text)
 		if err := p.Add(Variant{Name: v.Name, Text: text, Spoiler: v.Spoiler, Verdict: v.Verdict, Recording: rec, Scenario: src.Scenario}); err != nil {
 			return nil, err
 		}
@@ -132,4 +129,4 @@ func (p *Page) variant(name string) *variantData {
 func (p *Page) markdown(text string) string { return string(Markdown(text, p.source.Link)) }
 
 // convert applies f to both languages.
-func convert(f func(string) string, en, zh string) Text { return Text{En: f(en), Zh: f(zh)} }
+func convert(f func(string) string, en, zh string) i18n.Text { return i18n.New(f(en), f(zh)) }

@@ -116,9 +116,9 @@ func TestWrite_sameBytes(t *testing.T) {
 func TestWrite_withoutScript(t *testing.T) {
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		html := regexp.MustCompile(`(?s)<script.*</script>`).ReplaceAllString(string(lessonPage(t, misDelete, Options{Lang: lang})), "")
-		p, l := built[misDelete], string(lang)
+		p, l := built[misDelete], lang
 		for _, want := range []string{
-			Generator, `<html lang="` + l, p.lesson.Question.In(l), "DELEX", "DEL lock:order:1 = 1<em>✗ " + p.variants[0].Violations[0].Reason.In(l),
+			Generator, `<html lang="` + string(l), p.lesson.Question.In(l), "DELEX", "DEL lock:order:1 = 1<em>✗ " + p.variants[0].Violations[0].Reason.In(l),
 		} {
 			if !strings.Contains(html, want) {
 				t.Errorf("%s: no %q", lang, want)
@@ -127,13 +127,13 @@ func TestWrite_withoutScript(t *testing.T) {
 	}
 }
 
-func TestBuild_momentsWithoutMarks(t *testing.T) {
+func TestBuild_stopsWithoutMarks(t *testing.T) {
 	p, err := Build(t.Context(), ownSource(t, "client A: acquire; work 1s; release\nfault pause A at 100ms for 1ms\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if v := p.variants[0]; len(v.Moments) != 2 || v.Steps[v.Moments[0].Step].At != 2 || v.Steps[v.Moments[1].Step].At != 100 {
-		t.Errorf("got %v, want the grant at 2 ms and the pause at 100 ms", v.Moments)
+	if v := p.variants[0]; len(v.Stops) != 2 || v.Steps[v.Stops[0].Step].At != 2 || v.Steps[v.Stops[1].Step].At != 100 {
+		t.Errorf("got %v, want the grant at 2 ms and the pause at 100 ms", v.Stops)
 	}
 }
 
@@ -152,11 +152,19 @@ func TestMarkdown_safeHTML(t *testing.T) {
 		"![a picture](x.png)":          "a picture",
 		"[a](javascript:x)":            `<a href="">a</a>`,
 		"a\u202eb":                     "a\ufffdb",
+		`\*\*a\*\* [redis/04](x)`:      `**a** <a href="x">redis/04</a>`,
 		"**不行。**因为":                    "<strong>不行。</strong>因为",
 		"redis/04 `redis/04` redis/99": `<a data-site href="04.html">redis/04</a> <code>redis/04</code> redis/99`,
 	} {
 		if got := string(Markdown(text, link)); got != "<p>"+want+"</p>" {
 			t.Errorf("Markdown(%q) = %q, want %q", text, got, want)
 		}
+	}
+}
+
+func TestPlainText(t *testing.T) {
+	got := PlainText("**不行。**因为 `a\\*b` &amp;\n\\<u\\> [link](x)\n\n- one\n- two\n\n| a |\n|---|\n| b |")
+	if want := "不行。因为 a\\*b &\n<u> link\none\ntwo"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -45,6 +45,7 @@ func TestPlayer_inBrowser(t *testing.T) {
 		"darkButton": darkButton, "play": play, "keys": keys, "presentAndPrint": presentAndPrint,
 		"hook": hook, "userText": userText, "noRequest": noRequest, "sample": sample,
 		"changedRun": changedRun, "laterAnswer": laterAnswer, "tour": tour, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
+		"durations": durations,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -112,7 +113,7 @@ func compare(r reader) {
 	r.Press("c")
 	r.isAt("del&at=452ms&compare=compare-and-delete")
 	r.sees(".compared .sides", "the clients believe B, C ≠ redis says C the clients believe B = redis says B")
-	r.sees(".parting", "first difference · 402 ms")
+	r.sees(".difference-tag", "first difference · 402 ms")
 	r.sees(".running", `"DEL"`)
 	r.sees(".running", "redis.call")
 	r.finds(`new Set([...document.querySelectorAll(".band")].map(b => b.getAttribute("x"))).size`, 1)
@@ -125,7 +126,7 @@ func links(r reader) {
 	r.open("variant=del&at=0.403s&lang=zh-CN")
 	r.sees("#headline", "客户端认为 B ≠ redis 中 无人")
 	r.finds(copied, "#variant=del&at=403ms&lang=zh")
-	r.open("at=" + built[misDelete].variants[0].Moments[3].Marks[0])
+	r.open("at=" + built[misDelete].variants[0].Stops[3].Marks[0])
 	r.sees("#narration", "moment 4 of")
 	r.open("variant=nope&at=soon&step=-1&compare=del&lang=xx&%")
 	r.sees("#position", "step 0 of")

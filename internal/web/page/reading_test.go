@@ -1,8 +1,11 @@
 package page
 
 import (
+	"fmt"
 	"testing"
+	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
@@ -80,5 +83,17 @@ func TestBuild_planOfCrowd(t *testing.T) {
 	lessonPage(t, id, Options{})
 	if plans := built[id].variants[0].Plans; plans[3] != plans[0] || plans[2] == plans[0] {
 		t.Errorf("the plans of W1, W2, Q and the other buyers are %v", plans[:4])
+	}
+}
+
+// durations pins the script's formatter to Go's.
+func durations(r reader) {
+	r.open("")
+	for _, text := range []string{
+		"0s", "500ns", "250us", "1.0005ms", "402ms", "999.9994ms", "999.9999ms", "1.0005s", "4999ms", "24.00099998s",
+		"599.9994s", "599.9996s", "12m3.5s", "1h", "10800.006s", "3h5m0.006s", "1000h0.001s",
+	} {
+		d, _ := time.ParseDuration(text)
+		r.finds(fmt.Sprintf("lockstep.helpers.duration(%d / 1e6)", d), i18n.Duration(d))
 	}
 }

@@ -3,7 +3,6 @@ package page
 import (
 	"crypto/sha256"
 	"fmt"
-	"strings"
 	"sync"
 )
 
@@ -25,7 +24,4 @@ var sharedVersion = sync.OnceValue(func() string {
 })
 
 // sharedPolicy also names file:, because browsers differ in whether 'self' covers files on disk.
-func sharedPolicy() string {
-	return strings.NewReplacer("script-src 'none'", "script-src 'self' file:", "style-src 'none'", "style-src 'self' file:").
-		Replace(Policy(nil, nil, false))
-}
+const sharedPolicy = basePolicy + "; script-src 'self' file:; style-src 'self' file:"

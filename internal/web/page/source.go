@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"html"
 	"path/filepath"
-	"regexp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -33,28 +32,26 @@ func (s Source) Name() string {
 	return s.ID
 }
 
-var escaped = regexp.MustCompile(`\\([[:punct:]])`)
-
 // question converts the entry's question to HTML. That of a scenario file can be its title,
 // which the library has escaped as Markdown.
 func (s Source) question(text string) string {
 	if s.File != "" && s.Scenario != nil {
-		return plainHTML(escaped.ReplaceAllString(text, "$1"))
+		return plainHTML(PlainText(text))
 	}
 	return Inline(text)
 }
 
 func plainHTML(text string) string { return html.EscapeString(scene.Clean(text)) }
 
-// unlister is a library with runs that no chapter lists.
-type unlister interface {
+// withUnlisted is a library with runs that no chapter lists.
+type withUnlisted interface {
 	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
 }
 
 // Lesson returns the source's entry and the title of its chapter, if it has one. The entry
 // of an unknown ID has no variants.
 func (s Source) Lesson(lang i18n.Lang) (lesson catalog.Lesson, chapter string) {
-	if lib, ok := s.Library.(unlister); ok && s.File == "" {
+	if lib, ok := s.Library.(withUnlisted); ok && s.File == "" {
 		if lesson, ok = lib.Unlisted(s.ID, lang); ok {
 			return lesson, ""
 		}

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -49,10 +50,29 @@ func (r reader) readsLesson(id string) {
 	html := lessonPage(r.t, id, Options{})
 	r.OpenHTML(html, "lang=en")
 	r.finds(readAll, "[]")
+	r.OpenHTML(html, "")
+	r.flipsLikeTimeline(built[id])
 	r.Size(390, 844)
 	r.OpenHTML(html, "lang=zh")
 	r.sees("#next", "开始")
 	r.finds(readAll, "[]")
+}
+
+// flipsLikeTimeline presses v at each variant's stops and before them. TestPlayer_agreesWithPage
+// holds the terminal to the same steps.
+func (r reader) flipsLikeTimeline(p *Page) {
+	const flip = `lockstep.go(%q, %d); dispatchEvent(new KeyboardEvent("keydown", {key: "v"})); lockstep.now().event`
+	for i, from := range p.variants {
+		to := p.variants[(i+1)%len(p.variants)]
+		for _, stop := range from.Stops {
+			for _, s := range from.Steps[stop.Step-1 : stop.Step+1] {
+				want := to.timeline.SameMoment(from.timeline, s.Event)
+				if folded := to.Steps[to.StepOf(want)].Event != want; !folded {
+					r.finds(fmt.Sprintf(flip, from.Name, s.Event), want)
+				}
+			}
+		}
+	}
 }
 
 func TestPlayer_accessible(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	moments "github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -44,13 +44,14 @@ type Link struct {
 // pageData is everything that the script reads; see js/types.d.ts.
 type pageData struct {
 	lessonData
-	Lang    i18n.Lang `json:"lang"`
-	Variant string    `json:"variant"`
-	Step    int       `json:"step"`
-	Tour    []string  `json:"tour,omitempty"`
-	Links   []Link    `json:"links"`
-	Next    *Link     `json:"next,omitempty"`
-	Command Text      `json:"command"`
+	Lang         i18n.Lang `json:"lang"`
+	Variant      string    `json:"variant"`
+	Step         int       `json:"step"`
+	Tour         []string  `json:"tour,omitempty"`
+	Links        []Link    `json:"links"`
+	Next         *Link     `json:"next,omitempty"`
+	Counterparts []string  `json:"counterparts"` // by variant, the one to set beside it; may be empty
+	Command      i18n.Text `json:"command"`
 }
 
 var pageTemplate = sync.OnceValue(func() *template.Template {
@@ -66,9 +67,9 @@ func (p *Page) Write(w io.Writer, o Options) error {
 	}
 	data := pageData{
 		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, Tour: o.Tour, Links: o.Links, Next: o.Next,
-		Command: scene.Plain("lockstep " + whatif.Quote(p.source.Name())),
+		Command: scene.Plain("lockstep " + whatif.Quote(p.source.Name())), Counterparts: p.counterparts(),
 	}
-	event, _, err := moments.Find(v.line.Trace, o.Moment)
+	event, _, err := moment.Find(v.timeline.Trace, o.Moment)
 	if err != nil {
 		return err
 	}
@@ -81,11 +82,11 @@ func (p *Page) Write(w io.Writer, o Options) error {
 	if o.Script != "" {
 		scripts = append(scripts, o.Script)
 	}
-	policy, shared := sharedPolicy(), o.Shared
+	policy, shared := sharedPolicy, o.Shared
 	if shared == "" || o.Script != "" {
 		policy, shared = Policy(scripts, []string{style}, o.Script != ""), ""
 	}
-	lang := string(cmp.Or(o.Lang, i18n.English))
+	lang := cmp.Or(o.Lang, i18n.English)
 	return pageTemplate().Execute(w, map[string]any{
 		"Generator": template.HTML(Generator), "Policy": policy, "Shared": shared, "Version": sharedVersion(),
 		"Style": template.CSS(style), "Script": template.JS(scripts[0]), "Extra": template.JS(o.Script), "Data": template.JS(encoded),
@@ -97,6 +98,23 @@ func (p *Page) Write(w io.Writer, o Options) error {
 	})
 }
 
+// counterparts covers the lesson's own variants, which precede the changed runs.
+func (p *Page) counterparts() []string {
+	var variants []scene.Variant
+	for _, v := range p.variants {
+		if v.Base == "" {
+			variants = append(variants, scene.Variant{Run: v.Run, Verdict: v.Verdict})
+		}
+	}
+	names := make([]string, len(variants))
+	for i := range names {
+		if other := scene.Counterpart(variants, i); other != scene.None {
+			names[i] = p.variants[other].Name
+		}
+	}
+	return names
+}
+
 // listedStep is a row of the list of steps for readers without a script.
 type listedStep struct {
 	Time, Actor, Text string
@@ -105,7 +123,7 @@ type listedStep struct {
 
 var arrows = map[trace.Kind]string{trace.KindSend: "→ ", trace.KindPush: "→ ", trace.KindReceive: "← "}
 
-func listSteps(r *scene.Run, lang string) []listedStep {
+func listSteps(r *scene.Run, lang i18n.Lang) []listedStep {
 	rows := make([]listedStep, len(r.Steps))
 	for i, s := range r.Steps {
 		name := func(lane int) string {
@@ -117,7 +135,7 @@ func listSteps(r *scene.Run, lang string) []listedStep {
 			}
 			return r.Lanes[lane].Name.In(lang)
 		}
-		rows[i] = listedStep{Time: scene.Clock(s.At), Actor: name(s.Lane), Text: s.Text.In(lang)}
+		rows[i] = listedStep{Time: i18n.Duration(scene.Duration(s.At)), Actor: name(s.Lane), Text: s.Text.In(lang)}
 		if arrow := arrows[s.Kind]; arrow != "" {
 			rows[i].Text = arrow + name(s.Peer) + " " + rows[i].Text
 		}

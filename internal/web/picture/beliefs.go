@@ -7,15 +7,15 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
-func drawBar(l *layer, bar scene.Bar, b box, more string) {
-	switch bar {
-	case scene.BarWaits:
+func drawBar(l *layer, status scene.Status, b box, more string) {
+	switch status {
+	case scene.StatusWaits:
 		l.path(format("M%v %vH%v", b.x1, (b.y1+b.y2)/2, b.x2), none, stroke(belief, 3)+dashes("1 6")+` stroke-linecap="round"`)
-	case scene.BarHolds:
+	case scene.StatusHolds:
 		l.rect(b, beliefTint, stroke(belief, 1.5)+more)
-	case scene.BarWrong:
+	case scene.StatusWrong:
 		l.rect(b, hatching, stroke(wrong, 1.5)+more)
-	case scene.BarWorks:
+	case scene.StatusWorks:
 		l.rect(b, none, stroke(wrong, 1.5)+dashes("4 4"))
 	}
 }
@@ -24,23 +24,23 @@ func drawBar(l *layer, bar scene.Bar, b box, more string) {
 func (f *figure) drawBeliefs() {
 	for i, lane := range f.Lanes {
 		y := f.ys[i]
-		for _, s := range stretches(f, lane.Bar) {
-			if s.Value == scene.BarWaits && s.x1 == s.x2 {
+		for _, s := range stretches(f, lane.Status) {
+			if s.Value == scene.StatusWaits && s.x1 == s.x2 {
 				continue
 			}
 			f.used[s.Value] = true
-			drawBar(&f.bars, s.Value, f.inLane(i, s.x1, s.x2, f.bar), "")
-			if s.Value == scene.BarWrong && s.Step >= f.first {
+			drawBar(&f.bars, s.Value, f.inLane(i, s.x1, s.x2, f.barHeight), "")
+			if s.Value == scene.StatusWrong && s.Step >= f.first {
 				f.marks.dot(s.x1, y, 11, wrong)
 				f.marks.path(format("M%v %vh10m-10 5h10m-2.5-8.5l-5 12", s.x1-5, y-2.5), none, stroke(paper, 1.8))
 			}
 			text, look := f.in(wordLeaseOver), bold(12, wrong).on(paper)
 			switch {
-			case s.Value == scene.BarWorks && s.x2-s.x1 > look.width(text)+16:
+			case s.Value == scene.StatusWorks && s.x2-s.x1 > look.width(text)+16:
 				f.labels.put(text, look, spot{s.x2 - 4, y, atEnd})
-			case s.Value == scene.BarWorks && s.open:
+			case s.Value == scene.StatusWorks && s.open:
 				f.labels.put(text, look, spot{s.x2 + 16, y, atStart})
-			case s.open && (s.Value == scene.BarHolds || s.Value == scene.BarWrong):
+			case s.open && (s.Value == scene.StatusHolds || s.Value == scene.StatusWrong):
 				f.drawPromise(i, s.Value)
 			}
 		}
@@ -49,17 +49,17 @@ func (f *figure) drawBeliefs() {
 
 // drawPromise continues a bar to the client's own deadline. The longest lease fills the
 // room right of now, unless it has less than a second left.
-func (f *figure) drawPromise(lane int, bar scene.Bar) {
+func (f *figure) drawPromise(lane int, status scene.Status) {
 	promised := ` fill-opacity=".45"` + dashes("2 4")
 	name, until := f.in(f.Lanes[lane].Name), f.Lanes[lane].Until.At(f.step)
 	at, look, words := spot{f.nowX + 18, f.ys[lane], atStart}, plain(12.5, ink).on(paper), wordLease
-	if bar == scene.BarWrong {
+	if status == scene.StatusWrong {
 		look, words = bold(12.5, wrong).on(paper), wordCountsOnUntil
 	}
 	if until <= f.now.At { // a stub, so that a belief that begins now is visible
-		drawBar(&f.bars, bar, f.inLane(lane, f.nowX, f.nowX+14, f.bar), promised)
-		if bar == scene.BarWrong {
-			f.labels.put(f.say(wordCountsOn, name), look, at)
+		drawBar(&f.bars, status, f.inLane(lane, f.nowX, f.nowX+14, f.barHeight), promised)
+		if status == scene.StatusWrong {
+			f.labels.put(f.sprintf(wordCountsOn, name), look, at)
 		}
 		return
 	}
@@ -67,11 +67,11 @@ func (f *figure) drawPromise(lane int, bar scene.Bar) {
 	for _, other := range f.Lanes {
 		longest = max(longest, other.Until.At(f.step)-f.now.At)
 	}
-	b := f.inLane(lane, f.nowX, f.nowX+(right-f.nowX)*units(until-f.now.At)/units(longest), f.bar)
-	drawBar(&f.bars, bar, b, promised)
-	text := f.say(words, name, scene.Clock(until))
+	b := f.inLane(lane, f.nowX, f.nowX+(right-f.nowX)*units(until-f.now.At)/units(longest), f.barHeight)
+	drawBar(&f.bars, status, b, promised)
+	text := f.sprintf(words, name, timeText(until))
 	if at.x+look.width(text)+10 > b.x2 {
-		text = f.say(wordUntil, scene.Clock(until))
+		text = f.sprintf(wordUntil, timeText(until))
 	}
 	f.labels.put(text, look, at)
 	f.avoid(b)
@@ -129,10 +129,10 @@ func (f *figure) drawCrowd() {
 	}
 	ahead := spot{f.nowX + 20, f.ys[lane], atStart}
 	if n := f.Woken.At(f.step); n > 0 {
-		f.labels.put(f.say(wordWoken, n), bold(22, ink).on(paper), ahead)
+		f.labels.put(f.sprintf(wordWoken, n), bold(22, ink).on(paper), ahead)
 	}
 	if n := f.Waiting.At(f.step); n > 0 {
-		f.labels.put(f.say(wordWaiting, n), bold(14, ink), spot{f.nowX - f.unit - 12, b.y2 - 13, atEnd}, ahead)
+		f.labels.put(f.sprintf(wordWaiting, n), bold(14, ink), spot{f.nowX - f.unit - 12, b.y2 - 13, atEnd}, ahead)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
@@ -12,12 +13,12 @@ import (
 // A later mark in the same instant takes its place.
 func (v *view) decisiveEvent() int {
 	var crucial, broken, asked, mistaken, granted int
-	for event := v.line.Len(); event > 0; event-- {
-		e := v.line.Trace.Event(event)
+	for event := v.timeline.Len(); event > 0; event-- {
+		e := v.timeline.Trace.Event(event)
 		if len(e.Violations) > 0 {
 			broken = event
 		}
-		if len(v.line.Partings(event)) > 0 {
+		if len(v.timeline.Contradictions(event)) > 0 {
 			mistaken = event
 		}
 		if granted == 0 && timeline.Granted(e, e.Actor) {
@@ -26,13 +27,13 @@ func (v *view) decisiveEvent() int {
 	}
 	for _, question := range slices.Backward(v.texts.Predictions) {
 		asked = question.Event
-		if e := v.line.Trace.Event(asked); len(e.Violations) > 0 || e.Write != nil && !e.Write.Accepted {
+		if e := v.timeline.Trace.Event(asked); len(e.Violations) > 0 || e.Write != nil && !e.Write.Accepted {
 			crucial = asked
 		}
 	}
-	event := cmp.Or(crucial, broken, asked, mistaken, granted, v.line.Len())
-	for _, mark := range v.line.Trace.Marks() {
-		if mark.Step >= event && v.line.At(mark.Step) == v.line.At(event) {
+	event := cmp.Or(crucial, broken, asked, mistaken, granted, v.timeline.Len())
+	for _, mark := range v.timeline.Trace.Marks() {
+		if mark.Step >= event && v.timeline.At(mark.Step) == v.timeline.At(event) {
 			return mark.Step
 		}
 	}
@@ -43,7 +44,7 @@ func (v *view) decisiveEvent() int {
 // reports it, the database has already broken the circle.
 func (v *view) rewindToDeadlock() {
 	for i, s := range v.Steps[:v.step] {
-		if v.Headlines[s.Headline].Sign == "⇄" {
+		if v.Headlines[s.Headline].Sign == scene.SignDeadlock {
 			v.step, v.now = i, s
 			return
 		}

@@ -18,19 +18,19 @@ type figure struct {
 	first             int  // the first step on the scale
 	busy              bool // many lanes, so each is thin
 	left, top, bottom float64
-	nowX, bar         float64 // bar is a height
+	nowX, barHeight   float64
 	ys, heights       []float64
 
 	ground, bars, messages, locks, marks layer // from back to front
 	labels                               labels
-	used                                 map[scene.Bar]bool
+	used                                 map[scene.Status]bool
 }
 
 func newFigure(v *view, y float64) *figure {
-	f := &figure{view: v, top: float64(int(y)) + 36.5, left: margin + 60, bar: 26, used: map[scene.Bar]bool{}}
+	f := &figure{view: v, top: float64(int(y)) + 36.5, left: margin + 60, barHeight: 26, used: map[scene.Status]bool{}}
 	heights := map[trace.Role]float64{trace.RoleClient: 58, scene.RoleCrowd: 80}
 	if f.busy = len(v.Lanes) > 6 && v.isClient(6); f.busy {
-		heights[trace.RoleClient], f.bar = 30, 18
+		heights[trace.RoleClient], f.barHeight = 30, 18
 	}
 	f.bottom = f.top + 12
 	for i, lane := range v.Lanes {
@@ -107,14 +107,14 @@ func stretches[T any](f *figure, track scene.Track[T]) (list []stretch[T]) {
 func (f *figure) drawAxis() {
 	f.ground.path(format("M%v %vH%v", f.left, f.top, right), none, stroke(rule, 1))
 	f.ground.rect(box{f.nowX - 14, f.top, f.nowX + 14, f.bottom}, ink, ` opacity=".06"`)
-	f.labels.put(scene.Clock(f.now.At), bold(14, ink), spot{f.nowX, f.top - 16, atMiddle})
+	f.labels.put(timeText(f.now.At), bold(14, ink), spot{f.nowX, f.top - 16, atMiddle})
 	if f.first > 0 {
-		f.labels.put("… "+scene.Clock(f.times[0]), plain(12, quiet), spot{f.xs[0], f.top - 14, atMiddle})
+		f.labels.put("… "+timeText(f.times[0]), plain(12, quiet), spot{f.xs[0], f.top - 14, atMiddle})
 	}
 	notable, ticks := f.notableTimes(), ""
 	for _, wanted := range []bool{true, false} {
 		for i, at := range f.times {
-			if notable[at] == wanted && f.labels.put(scene.Clock(at), plain(12, quiet), spot{f.xs[i], f.top - 14, atMiddle}) {
+			if notable[at] == wanted && f.labels.put(timeText(at), plain(12, quiet), spot{f.xs[i], f.top - 14, atMiddle}) {
 				ticks += format("M%v %vv-4", f.xs[i], f.top)
 			}
 		}

@@ -1,7 +1,6 @@
 package picture
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -36,7 +35,7 @@ func (f *figure) drawLanes() {
 		for _, s := range stretches(f, lane.State) {
 			switch s.Value {
 			case trace.StatePaused:
-				f.bars.rect(f.inLane(i, s.x1, s.x2, f.bar+9), quiet, ` opacity=".25"`)
+				f.bars.rect(f.inLane(i, s.x1, s.x2, f.barHeight+9), quiet, ` opacity=".25"`)
 			case trace.StateCrashed:
 				f.bars.rect(f.inLane(i, s.x1, s.x2, 3), paper, "")
 			}
@@ -68,7 +67,7 @@ func (f *figure) drawIncidents() {
 		case s.Kind == trace.KindFault:
 			y := f.ys[s.Lane]
 			if f.isClient(s.Lane) || s.Lane == f.Home {
-				y -= f.bar/2 + 10
+				y -= f.barHeight/2 + 10
 			}
 			f.marks.path(format("M%v %vl-8 10h4l-2 8l8-10h-4z", x+3, y-9), ink, "")
 			f.labels.put(text, look.on(paper), spot{x + 6, y, atStart}, spot{x - 6, y, atEnd}, spot{x + 6, 2*f.ys[s.Lane] - y, atStart})
@@ -85,11 +84,6 @@ func (f *figure) drawIncidents() {
 	}
 }
 
-var (
-	lockAction = regexp.MustCompile(`^(acquire|try|release)\b`)
-	lockMode   = regexp.MustCompile(` (read|write)\b`)
-)
-
 // drawActions names the actions that the bars and the lock line do not already show.
 func (f *figure) drawActions() {
 	if f.busy {
@@ -98,12 +92,12 @@ func (f *figure) drawActions() {
 	look := plain(12, quiet)
 	for i, lane := range f.Lanes {
 		for _, s := range stretches(f, lane.Doing) {
-			if text := f.in(s.Value); s.x2 > s.x1 && (!lockAction.MatchString(text) || lockMode.MatchString(text)) {
-				f.labels.put(look.cut(text, 200), look, along(s.x1+2, (s.x1+s.x2)/2, f.ys[i]-f.bar/2-9)...)
+			if s.x2 > s.x1 {
+				f.labels.put(look.cut(f.in(s.Value), 200), look, along(s.x1+2, (s.x1+s.x2)/2, f.ys[i]-f.barHeight/2-9)...)
 			}
 		}
 		if lane.State.At(f.step) == trace.StatePaused {
-			f.labels.put(f.in(wordPaused), look, spot{f.nowX + 18, f.ys[i] - f.bar/2 - 9, atStart})
+			f.labels.put(f.in(wordPaused), look, spot{f.nowX + 18, f.ys[i] - f.barHeight/2 - 9, atStart})
 		}
 	}
 }

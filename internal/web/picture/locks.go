@@ -23,7 +23,7 @@ func (f *figure) strands() (count, pitch float64) {
 	if count == 0 || count > maxStrands || f.Lines[0].Own {
 		count = 1
 	}
-	return count, min(8, f.bar*0.9/count)
+	return count, min(8, f.barHeight*0.9/count)
 }
 
 func (f *figure) levels(line int) (levels []level) {
@@ -110,7 +110,7 @@ func (f *figure) nameLocks() {
 			if l.lane == scene.None || several && l.lane == f.Home {
 				continue
 			}
-			y, away := f.ys[l.lane], f.bar/2+9
+			y, away := f.ys[l.lane], f.barHeight/2+9
 			if l.lane == f.Home {
 				away = count*pitch/2 + 9
 			}

@@ -34,7 +34,7 @@ func Mermaid(w io.Writer, r Run) error {
 	if tooLong(text) {
 		fits := sort.Search(v.step, func(step int) bool { return tooLong(sequence(*v, step+1)) })
 		return fmt.Errorf("the diagram exceeds the %d characters that Mermaid draws; end it earlier with --at %s",
-			maxMermaid, cmp.Or(moment.Name(v.line.Trace, v.Steps[fits].Event), "0ms#1"))
+			maxMermaid, cmp.Or(moment.Name(v.timeline.Trace, v.Steps[fits].Event), "0ms#1"))
 	}
 	_, err = io.WriteString(w, text)
 	return err
@@ -76,7 +76,7 @@ func sequence(v view, last int) string {
 		d.message(sent, 0)
 	}
 	for i, lane := range v.Lanes {
-		if believes(lane.Bar.At(last)) {
+		if believes(lane.Status.At(last)) {
 			d.out.add("  deactivate p%d", i)
 		}
 	}
@@ -94,9 +94,9 @@ func (d *diagram) message(sent scene.Step, arrival int) {
 	text = mermaidFont.cut(text, 700)
 	switch {
 	case arrival == 0:
-		text = d.say(wordUnderWay, text)
+		text = d.sprintf(wordUnderWay, text)
 	case d.Steps[arrival].Kind == trace.KindLost:
-		head, text = "x", d.timed(arrival, d.say(wordLost, text))
+		head, text = "x", d.timed(arrival, d.sprintf(wordLost, text))
 	default:
 		text = d.timed(arrival, text)
 	}
@@ -120,16 +120,18 @@ func (d *diagram) happenings(step int) {
 		d.note(s.Lane, d.timed(step, d.in(s.Text)))
 	}
 	if n := d.Woken.At(step); n > 1 && (step == d.step || d.Steps[step+1].At > s.At) {
-		d.note(d.crowd(), d.timed(step, d.say(wordWoken, n)))
+		d.note(d.crowd(), d.timed(step, d.sprintf(wordWoken, n)))
 	}
 }
 
-func believes(bar scene.Bar) bool { return bar == scene.BarHolds || bar == scene.BarWrong }
+func believes(status scene.Status) bool {
+	return status == scene.StatusHolds || status == scene.StatusWrong
+}
 
 // beliefs keeps a client activated while it believes that it has the lock.
 func (d *diagram) beliefs(step int) {
 	for i, lane := range d.Lanes {
-		before, after := lane.Bar.At(step-1), lane.Bar.At(step)
+		before, after := lane.Status.At(step-1), lane.Status.At(step)
 		switch {
 		case believes(after) && !believes(before):
 			d.out.add("  activate p%d", i)
@@ -137,7 +139,7 @@ func (d *diagram) beliefs(step int) {
 		case believes(before) && !believes(after):
 			d.out.add("  deactivate p%d", i)
 		}
-		if after == scene.BarWrong && before != after {
+		if after == scene.StatusWrong && before != after {
 			d.note(i, d.in(wordMistaken))
 		}
 	}

@@ -57,7 +57,7 @@ func (f *figure) drawMessages() {
 func (f *figure) arrow(sent int, head float64) string {
 	edge := func(lane int) float64 {
 		if f.isClient(lane) {
-			return f.ys[lane] + f.bar/2
+			return f.ys[lane] + f.barHeight/2
 		}
 		return f.ys[lane]
 	}
@@ -87,7 +87,7 @@ func (f *figure) drawCaption() {
 		y = (y + f.ys[f.now.Peer]) / 2
 	}
 	room := right - x - 2*padding - 1
-	lines, reply := look.wrap(f.deed(), room, 2), look.cut(f.reply(), room)
+	lines, reply := look.wrap(f.stepText(), room, 2), look.cut(f.reply(), room)
 	if len(lines) == 0 || look.width(lines[len(lines)-1]+reply) > room {
 		lines = append(lines, "")
 	}

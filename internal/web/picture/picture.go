@@ -58,25 +58,21 @@ func (r Run) event(otherwise int) (int, error) {
 // view is a run up to one step, in one language.
 type view struct {
 	*scene.Run
-	source Run
-	line   *timeline.Timeline
-	texts  catalog.Text
-	step   int
-	now    scene.Step
+	source   Run
+	timeline *timeline.Timeline
+	texts    catalog.Text
+	step     int
+	now      scene.Step
 }
 
 // open prepares a run. If it names no moment, usual picks a step of the trace.
 func open(r Run, usual func(*view) int) (*view, error) {
-	texts, translated := r.Recording.Texts[r.Lang]
-	if !translated {
-		texts = r.Recording.Texts[i18n.English]
-	}
-	v := &view{source: r, line: timeline.New(r.Recording.Trace), texts: texts}
+	v := &view{source: r, timeline: timeline.New(r.Recording.Trace), texts: catalog.TextIn(r.Recording, r.Lang)}
 	event, err := r.event(usual(v))
 	if err != nil {
 		return nil, err
 	}
-	if v.Run, err = scene.New(v.line, event); err != nil {
+	if v.Run, err = scene.New(v.timeline, event); err != nil {
 		return nil, fmt.Errorf("the run is %w; end it earlier with `until`, or use fewer clients", err)
 	}
 	v.step = v.StepOf(event)
@@ -84,4 +80,4 @@ func open(r Run, usual func(*view) int) (*view, error) {
 	return v, nil
 }
 
-func (v *view) lastEvent() int { return v.line.Len() }
+func (v *view) lastEvent() int { return v.timeline.Len() }

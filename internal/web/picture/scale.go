@@ -75,9 +75,9 @@ func (v *view) notableTimes() map[float64]bool {
 		steps = appendSteps(steps, line.Lane)
 	}
 	for _, lane := range v.Lanes {
-		steps = appendSteps(appendSteps(steps, lane.Bar), lane.State)
+		steps = appendSteps(appendSteps(steps, lane.Status), lane.State)
 	}
-	for _, mark := range v.line.Trace.Marks() {
+	for _, mark := range v.timeline.Trace.Marks() {
 		steps = append(steps, v.StepOf(mark.Step))
 	}
 	times := map[float64]bool{}

@@ -42,7 +42,7 @@ func SVG(w io.Writer, r Run) error {
 	out.add(`%[1]s width="%[2]v" height="%[3]v" viewBox="0 0 %[2]v %[3]v" role="img" xml:lang="%[4]s" font-family="%[5]s" stroke-linejoin="round">`,
 		svgSignature, width, height, escapeXML(string(cmp.Or(r.Lang, i18n.English))), sansFonts)
 	out.add(`<title>%s</title>`, escapeXML(r.title()))
-	out.add(`<desc>%s</desc>`, escapeXML(strings.Join(append([]string{scene.Clock(v.now.At), v.headline()}, v.brokenNow()...), ". ")))
+	out.add(`<desc>%s</desc>`, escapeXML(strings.Join(append([]string{timeText(v.now.At), v.headline()}, v.brokenNow()...), ". ")))
 	out.add(`<style>%s</style>`, darkStyle())
 	out.add(`<defs><pattern id="lockstep-hatching" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">`)
 	out.rect(box{0, 0, 7, 7}, wrongTint, "")
@@ -98,7 +98,7 @@ func (v *view) drawHeadline(l *layer, y float64) float64 {
 	l.text(ask.cut(v.in(h.Ask), headlineRoom), ask, spot{margin, y + 10, atStart})
 	value, widths, gap := v.headlineColumns(h, label)
 	sign := bold(value.size*0.85, quiet)
-	if h.Sign == "≠" || h.Sign == "⇄" {
+	if h.Sign == scene.SignDiffer || h.Sign == scene.SignDeadlock {
 		sign.colour = wrong
 	}
 	x, middle, below := margin, y+50+value.size/2, y+64+value.size
@@ -120,7 +120,7 @@ func (v *view) drawHeadline(l *layer, y float64) float64 {
 }
 
 func (v *view) drawNarration(l *layer, y float64) float64 {
-	l.text(scene.Clock(v.now.At), bold(15, ink), spot{narrationX, y + 10, atStart})
+	l.text(timeText(v.now.At), bold(15, ink), spot{narrationX, y + 10, atStart})
 	return drawParagraph(l, v.narration(), plain(15.5, ink), narrationX, y+25, 10) + 8
 }
 
@@ -137,7 +137,7 @@ func (f *figure) drawLegend(l *layer, y float64) float64 {
 	l.path(format("M%v %vH%v", margin, y+0.5, right), none, stroke(rule, 1))
 	y += 21
 	x, small := margin, plain(12, quiet)
-	entry := func(text scene.Text) box {
+	entry := func(text i18n.Text) box {
 		sample := box{x, y - 6, x + 24, y + 6}
 		l.text(f.in(text), small, spot{x + 31, y, atStart})
 		x += small.width(f.in(text)) + 48
@@ -146,10 +146,10 @@ func (f *figure) drawLegend(l *layer, y float64) float64 {
 	if len(f.Lines) > 0 {
 		l.path(format("M%v %vh24", entry(wordLock).x1, y), none, stroke(truth, 5))
 	}
-	meanings := map[scene.Bar]scene.Text{scene.BarHolds: wordHolds, scene.BarWrong: wordWrong, scene.BarWaits: wordWaits}
-	for _, bar := range []scene.Bar{scene.BarHolds, scene.BarWrong, scene.BarWaits} {
-		if f.used[bar] {
-			drawBar(l, bar, entry(meanings[bar]), "")
+	meanings := map[scene.Status]i18n.Text{scene.StatusHolds: wordHolds, scene.StatusWrong: wordWrong, scene.StatusWaits: wordWaits}
+	for _, status := range []scene.Status{scene.StatusHolds, scene.StatusWrong, scene.StatusWaits} {
+		if f.used[status] {
+			drawBar(l, status, entry(meanings[status]), "")
 		}
 	}
 	l.text("lockstep", bold(12, ink), spot{right, y, atEnd})

@@ -2,35 +2,34 @@ package picture
 
 import (
 	"cmp"
-	"fmt"
-	"html"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 var (
-	wordBroken        = scene.Text{En: "✗ broken: %s — %s", Zh: "✗ 违反：%s — %s"}
-	wordLease         = scene.Text{En: "%s's lease, until %s", Zh: "%s 的租约，至 %s"}
-	wordCountsOn      = scene.Text{En: "%s still counts on it", Zh: "%s 仍以为持有"}
-	wordCountsOnUntil = scene.Text{En: "%s still counts on it, until %s", Zh: "%s 仍以为持有，至 %s"}
-	wordUntil         = scene.Text{En: "until %s", Zh: "至 %s"}
-	wordLeaseOver     = scene.Text{En: "lease over", Zh: "租约已结束"}
-	wordPaused        = scene.Text{En: "paused", Zh: "暂停中"}
-	wordWaiting       = scene.Text{En: "%d waiting", Zh: "%d 个在等待"}
-	wordWoken         = scene.Text{En: "%d woken", Zh: "%d 个被唤醒"}
-	wordLock          = scene.Text{En: "the lock, in its owner's row", Zh: "锁，画在持有者那一行"}
-	wordHolds         = scene.Text{En: "believes it has the lock", Zh: "认为自己持有锁"}
-	wordWrong         = scene.Text{En: "believes so, and is wrong", Zh: "这样认为，但错了"}
-	wordWaits         = scene.Text{En: "waits", Zh: "等待"}
-	wordMistaken      = scene.Text{En: "≠ still believes it has the lock", Zh: "≠ 仍以为自己持有锁"}
-	wordLost          = scene.Text{En: "%s (lost)", Zh: "%s（丢失）"}
-	wordUnderWay      = scene.Text{En: "%s (on its way)", Zh: "%s（在途中）"}
-	wordCrowd         = scene.Text{En: "their messages are left out", Zh: "这些客户端的消息从略"}
+	wordBroken        = i18n.New("✗ broken: %s — %s", "✗ 违反：%s — %s")
+	wordLease         = i18n.New("%s's lease, until %s", "%s 的租约，至 %s")
+	wordCountsOn      = i18n.New("%s still counts on it", "%s 仍以为持有")
+	wordCountsOnUntil = i18n.New("%s still counts on it, until %s", "%s 仍以为持有，至 %s")
+	wordUntil         = i18n.New("until %s", "至 %s")
+	wordLeaseOver     = i18n.New("lease over", "租约已结束")
+	wordPaused        = i18n.New("paused", "暂停中")
+	wordWaiting       = i18n.New("%d waiting", "%d 个在等待")
+	wordWoken         = i18n.New("%d woken", "%d 个被唤醒")
+	wordLock          = i18n.New("the lock, in its owner's row", "锁，画在持有者那一行")
+	wordHolds         = i18n.New("believes it has the lock", "认为自己持有锁")
+	wordWrong         = i18n.New("believes so, and is wrong", "这样认为，但错了")
+	wordWaits         = i18n.New("waits", "等待")
+	wordMistaken      = i18n.New("≠ still believes it has the lock", "≠ 仍以为自己持有锁")
+	wordLost          = i18n.New("%s (lost)", "%s（丢失）")
+	wordUnderWay      = i18n.New("%s (on its way)", "%s（在途中）")
+	wordCrowd         = i18n.New("their messages are left out", "这些客户端的消息从略")
 )
 
 // oneLine returns text without line breaks and control characters, cut to 300 characters.
@@ -39,13 +38,16 @@ func oneLine(text string) string { return flatten(scene.Plain(text).En) }
 func flatten(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // in returns a text in the picture's language, as one line.
-func (v *view) in(t scene.Text) string { return flatten(t.In(string(v.source.Lang))) }
+func (v *view) in(t i18n.Text) string { return flatten(t.In(v.source.Lang)) }
 
-// say fills in one of the words above.
-func (v *view) say(format scene.Text, args ...any) string { return fmt.Sprintf(v.in(format), args...) }
+func (v *view) sprintf(format i18n.Text, args ...any) string {
+	return format.Format(v.source.Lang, args...)
+}
+
+func timeText(ms float64) string { return i18n.Duration(scene.Duration(ms)) }
 
 func (v *view) timed(step int, text string) string {
-	return scene.Clock(v.Steps[step].At) + " · " + text
+	return timeText(v.Steps[step].At) + " · " + text
 }
 
 // role returns a lane's role, or "" for [scene.None].
@@ -57,27 +59,23 @@ func (v *view) role(lane int) trace.Role {
 }
 
 func (v *view) violation(broken scene.Violation) string {
-	return v.say(wordBroken, oneLine(cmp.Or(v.texts.Invariants[broken.Invariant], broken.Invariant)), v.in(broken.Reason))
+	return v.sprintf(wordBroken, oneLine(cmp.Or(v.texts.Invariants[broken.Invariant], broken.Invariant)), v.in(broken.Reason))
 }
 
 // brokenNow words the latest violation of each invariant in this instant.
 func (v *view) brokenNow() (lines []string) {
-	seen := map[string]bool{}
-	for _, broken := range slices.Backward(v.Violations) {
-		if broken.Step <= v.step && v.Steps[broken.Step].At == v.now.At && !seen[broken.Invariant] {
-			seen[broken.Invariant] = true
-			lines = append(lines, v.violation(broken))
-		}
+	for _, i := range v.Broken.At(v.step) {
+		lines = append(lines, v.violation(v.Violations[i]))
 	}
 	return lines
 }
 
-// deed words the current step without its reply. A command is attributed to its sender.
-func (v *view) deed() string {
+// stepText words the current step without its reply. A command is attributed to its sender.
+func (v *view) stepText() string {
 	if v.step == 0 {
 		return ""
 	}
-	e := v.line.Trace.Event(v.now.Event)
+	e := v.timeline.Trace.Event(v.now.Event)
 	actor, text := e.Actor, v.in(v.now.Text)
 	if e.Kind == trace.KindExec {
 		actor = cmp.Or(e.Peer, actor)
@@ -88,7 +86,7 @@ func (v *view) deed() string {
 	return oneLine(actor) + ": " + text
 }
 
-// reply words the current step's reply, to follow its deed.
+// reply words the current step's reply, to follow its text.
 func (v *view) reply() string {
 	if reply := v.in(v.now.Reply); reply != "" {
 		return " → " + reply
@@ -96,21 +94,18 @@ func (v *view) reply() string {
 	return ""
 }
 
-var (
-	htmlTag     = regexp.MustCompile(`(?s)<table.*?</table>|<[^>]*>`)
-	beforeUnits = regexp.MustCompile(`(\d) (m?s)\b`)
-)
+// beforeUnits finds the spaces at which a line must not break.
+var beforeUnits = regexp.MustCompile(`(\d) (m?s)\b`)
 
 // narration returns the plain text of this instant's latest mark, or else words the step.
 func (v *view) narration() string {
-	for _, mark := range slices.Backward(v.line.Trace.Marks()) {
+	for _, mark := range slices.Backward(v.timeline.Trace.Marks()) {
 		body := v.texts.Narration[mark.Name].Body
-		if body != "" && mark.Step <= v.now.Event && v.line.At(mark.Step) == v.line.At(v.now.Event) {
-			plain := html.UnescapeString(htmlTag.ReplaceAllString(string(page.Markdown(body, nil)), ""))
-			return beforeUnits.ReplaceAllString(flatten(scene.Clean(plain)), "$1\u00a0$2")
+		if body != "" && mark.Step <= v.now.Event && v.timeline.At(mark.Step) == v.timeline.At(v.now.Event) {
+			return beforeUnits.ReplaceAllString(flatten(page.PlainText(body)), "$1\u00a0$2")
 		}
 	}
-	return v.deed() + v.reply()
+	return v.stepText() + v.reply()
 }
 
 // headline returns the current headline as one line.

@@ -19,15 +19,12 @@ var (
 	textWatch      = i18n.New("Go on to see the answer", "往下看，答案稍后揭晓")
 )
 
-// answerStep returns the step at which a question's answer is told.
-func answerStep(q *catalog.Prediction) int { return max(q.Event, q.Explained) }
-
 // answer takes the user's choice and shows the decisive step. The right answer waits for
 // the step that explains it.
 func (p *Player) answer(step, choice int) {
-	p.note(step, choice)
-	if id := p.questionID(step); !slices.Contains(p.quiz.untold, id) {
-		p.quiz.untold = append(p.quiz.untold, id)
+	p.recordAnswer(step, choice)
+	if id := p.questionID(step); !slices.Contains(p.quiz.unrevealed, id) {
+		p.quiz.unrevealed = append(p.quiz.unrevealed, id)
 	}
 	if p.MoveTo(step); p.dialog != nil {
 		return
@@ -37,21 +34,21 @@ func (p *Player) answer(step, choice int) {
 		if choice != skipped {
 			b.Remark(p.tr(textYourAnswer, p.predictionOf(step).Choices[choice].Text), looks.Yours)
 		}
-		b.Add(p.runView().Told(b.Measure())...)
+		b.Add(p.runView().Narration(b.Measure())...)
 		return b
 	}})
 }
 
-// tellAnswer opens an answer that is due at the cursor, and reports whether there was one.
-func (p *Player) tellAnswer() bool {
+// revealAnswer opens an answer that is due at the cursor, and reports whether there was one.
+func (p *Player) revealAnswer() bool {
 	for _, q := range p.predictions() {
 		id := p.questionID(q.Event)
 		choice, answered := p.quiz.answers[id]
-		i := slices.Index(p.quiz.untold, id)
-		if i < 0 || !answered || answerStep(&q) != p.step || p.dialog != nil || p.comparing || !p.asks() {
+		i := slices.Index(p.quiz.unrevealed, id)
+		if i < 0 || !answered || catalog.AnswerStep(&q) != p.step || p.dialog != nil || p.comparing || !p.asks() {
 			continue
 		}
-		p.quiz.untold = slices.Delete(p.quiz.untold, i, i+1)
+		p.quiz.unrevealed = slices.Delete(p.quiz.unrevealed, i, i+1)
 		keys := p.onwardKeys()
 		if other := p.rightIn(&q, choice); other != "" {
 			see := func() { p.seeAnswer(p.predictionOf(q.Event), other) }
@@ -71,7 +68,7 @@ func (p *Player) tellAnswer() bool {
 func (p *Player) onwardKeys() []screen.Key {
 	onward := func(move func()) func() {
 		return func() {
-			if p.closeDialog(); !p.tellAnswer() && p.question() == nil {
+			if p.closeDialog(); !p.revealAnswer() && p.question() == nil {
 				move()
 			}
 		}
@@ -89,7 +86,7 @@ func (p *Player) rightIn(q *catalog.Prediction, choice int) string {
 		return ""
 	}
 	for _, name := range q.Choices[choice].Variants {
-		if _, ok := p.entry(name); ok && name != p.variant {
+		if _, ok := catalog.FindVariant(p.lesson, name); ok && name != p.variant {
 			return name
 		}
 	}
@@ -103,8 +100,8 @@ func (p *Player) seeAnswer(q *catalog.Prediction, variant string) {
 		return
 	}
 	p.switchTo(variant, func() {
-		if twin := p.twin(q, p.run); twin != nil {
-			p.place(answerStep(twin), p.part())
+		if same := p.sameQuestion(q, p.run); same != nil {
+			p.place(catalog.AnswerStep(same), p.part())
 		}
 	})
 }
@@ -112,12 +109,12 @@ func (p *Player) seeAnswer(q *catalog.Prediction, variant string) {
 func (p *Player) answerPanel(q *catalog.Prediction, choice int) *panel.Panel {
 	b := p.newPanel(p.tr(textAnswer, q.Choices[q.Answer].Text), looks.Title)
 	if choice != skipped {
-		p.judge(b, choice == q.Answer, q.Choices[choice].Text)
+		p.addVerdict(b, choice == q.Answer, q.Choices[choice].Text)
 	}
-	if answerStep(q) > q.Event {
+	if catalog.AnswerStep(q) > q.Event {
 		b.Say(q.Text, looks.Dim)
 	}
-	b.Add(p.runView().Told(b.Measure())...)
+	b.Add(p.runView().Narration(b.Measure())...)
 	if other := p.rightIn(q, choice); other != "" {
 		b.Gap()
 		b.Say(p.tr(textRightIn, other), looks.Yours)
@@ -125,8 +122,8 @@ func (p *Player) answerPanel(q *catalog.Prediction, choice int) *panel.Panel {
 	return b
 }
 
-// judge says whether the user's answer was right.
-func (p *Player) judge(b *panel.Panel, right bool, answer string) {
+// addVerdict says whether the user's answer was right.
+func (p *Player) addVerdict(b *panel.Panel, right bool, answer string) {
 	if right {
 		b.Remark(p.app.Theme.Sign.Yes+" "+p.tr(textRight), looks.Good|cells.Bold)
 	} else {

@@ -22,12 +22,12 @@ func (p *Player) ask(q *catalog.Prediction) *dialog {
 	d := p.choice(len(q.Choices), func(choice int) { p.answer(q.Event, choice) })
 	d.keys = append(d.keys,
 		action(i18n.New("stop asking", "不再提问"), p.toggleQuestions, "a"),
-		unhinted(action(i18n.New("close the question", "关闭问题"), func() { p.note(q.Event, skipped) }, "esc")))
+		unhinted(action(i18n.New("close the question", "关闭问题"), func() { p.recordAnswer(q.Event, skipped) }, "esc")))
 	d.panel = func() *panel.Panel {
 		var b *panel.Panel
-		if slices.Contains(p.line().Stops, p.step) && p.app.Height >= roomForStop {
+		if slices.Contains(p.timeline().Stops, p.step) && p.app.Height >= roomForStop {
 			b = p.newPanel("", looks.Yours)
-			b.Add(p.runView().Told(b.Measure())...)
+			b.Add(p.runView().Narration(b.Measure())...)
 			b.Gap()
 			b.Say(q.Text, looks.Yours|cells.Bold)
 		} else {

@@ -30,8 +30,8 @@ var (
 	textNoSearch   = i18n.New("The search failed", "搜索失败")
 )
 
-// hunt is a search for faults that break one run.
-type hunt struct {
+// breakSearch is a search for faults that break one run.
+type breakSearch struct {
 	search catalog.Search
 	state  atomic.Pointer[catalog.SearchProgress]
 	result *catalog.SearchResult // of the latest call; nil while one runs
@@ -41,22 +41,22 @@ type hunt struct {
 func (p *Player) breakIt() {
 	p.closeDialog()
 	id := idOf(p.run.setup)
-	h := p.hunts[id]
+	h := p.breakSearches[id]
 	if h == nil {
-		h = &hunt{search: p.loader.lab.Search(p.run.setup)}
+		h = &breakSearch{search: p.loader.lab.Search(p.run.setup)}
 		h.state.Store(&catalog.SearchProgress{Faults: 1})
-		p.hunts[id] = h
+		p.breakSearches[id] = h
 	}
 	if r := h.result; r != nil && (r.Found || !r.More) {
 		p.showFinding(h)
 		return
 	}
-	p.searchOn(h)
+	p.continueSearch(h)
 }
 
-// searchOn searches until there is a result. Stopping gives one too; abandoning the dialog
+// continueSearch searches until there is a result. Stopping gives one too; abandoning the dialog
 // forgets the search, which might otherwise skip a finding that nobody saw.
-func (p *Player) searchOn(h *hunt) {
+func (p *Player) continueSearch(h *breakSearch) {
 	ctx, stop := context.WithCancel(p.loader.ctx)
 	id := idOf(p.run.setup)
 	p.open(&dialog{
@@ -64,7 +64,7 @@ func (p *Player) searchOn(h *hunt) {
 		keys: []screen.Key{action(i18n.New("stop for now", "暂停搜索"), stop, "esc", "q", "b")},
 		closed: func() {
 			if stop(); h.result == nil {
-				delete(p.hunts, id)
+				delete(p.breakSearches, id)
 			}
 		},
 	})
@@ -119,7 +119,7 @@ func (p *Player) faults(n int) string {
 	}
 }
 
-func (p *Player) showFinding(h *hunt) {
+func (p *Player) showFinding(h *breakSearch) {
 	r, look, more := h.result, looks.Title, i18n.New("search on", "继续搜索")
 	keys := []screen.Key{action(i18n.New("try something yourself", "自己试试"), p.whatIf, "w")}
 	if r.Found {
@@ -127,7 +127,7 @@ func (p *Player) showFinding(h *hunt) {
 		keys[0] = action(i18n.New("watch it happen", "看它怎样发生"), func() { p.watchFinding(r) }, "enter")
 	}
 	if r.More {
-		keys = append(keys, action(more, func() { p.searchOn(h) }, "b"))
+		keys = append(keys, action(more, func() { p.continueSearch(h) }, "b"))
 	}
 	p.open(&dialog{keys: append(keys, p.closeKey(txt.HintBack)), panel: func() *panel.Panel {
 		b := p.newPanel(p.words(r.Title), look)

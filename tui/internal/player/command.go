@@ -1,13 +1,11 @@
 package player
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
-	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/panel"
+	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -30,29 +28,11 @@ func (p *Player) copyCommand() {
 	p.app.Copy(command)
 	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, panel: func() *panel.Panel {
 		b := p.newPanel(p.tr(textCommand), looks.Yours)
-		for _, line := range continued(command, b.Measure()) {
+		for _, line := range runview.WrapCommand(command, b.Measure()) {
 			b.Say(line, looks.Title)
 		}
 		b.Gap()
 		b.Say(p.tr(textCopied), looks.Dim)
 		return b
 	}})
-}
-
-// continued breaks a command before its flags, so that it still runs when it is selected on
-// the screen and pasted.
-func continued(command string, width int) []string {
-	const flag, more = " --", ` \`
-	parts := strings.Split(command, flag)
-	lines := []string{parts[0]}
-	for _, part := range parts[1:] {
-		last := &lines[len(lines)-1]
-		if quoted := strings.Count(*last, "'")%2 == 1; quoted || cells.Width(*last+flag+part+more) <= width {
-			*last += flag + part
-			continue
-		}
-		*last += more
-		lines = append(lines, " "+flag+part)
-	}
-	return lines
 }

@@ -1,6 +1,9 @@
 package player
 
 import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -12,27 +15,27 @@ func (p *Player) MoveTo(step int) {
 	p.left = nil
 	p.place(step, p.part())
 	p.widenSearch()
-	p.tellAnswer()
+	p.revealAnswer()
 }
 
 // place sets the cursor, which was in the given part before.
 func (p *Player) place(step int, before part) {
-	p.step = max(0, min(step, p.line().Len()+1))
+	p.step = max(0, min(step, p.timeline().Len()+1))
 	p.settings.Scroll, p.quiz.pointer = 0, 0
-	p.comeFrom(before)
+	p.adjustFocus(before)
 	p.remember()
 }
 
 // shownStep returns the cursor's step, which is the last one at the summary.
-func (p *Player) shownStep() int { return min(p.step, p.line().Len()) }
+func (p *Player) shownStep() int { return min(p.step, p.timeline().Len()) }
 
 // now returns the time at the cursor.
-func (p *Player) now() string { return runview.Clock(p.line().At(p.shownStep())) }
+func (p *Player) now() string { return i18n.Duration(time.Duration(p.timeline().At(p.shownStep()))) }
 
 // forward moves to the next step or, while presenting, to the next stop.
 func (p *Player) forward() {
 	if p.presenting {
-		p.moveToMark(p.times(), 1)
+		p.moveToStop(p.times(), 1)
 	} else {
 		p.advance(p.times())
 	}
@@ -41,7 +44,7 @@ func (p *Player) forward() {
 // advance moves by n steps. It stops at the last step first; the next call moves to the
 // summary.
 func (p *Player) advance(n int) {
-	step, last := p.step+n, p.line().Len()
+	step, last := p.step+n, p.timeline().Len()
 	if p.step < last {
 		step = min(step, last)
 	}
@@ -50,17 +53,17 @@ func (p *Player) advance(n int) {
 
 func (p *Player) moveToCountOrEnd() {
 	if p.app.Count == 0 {
-		p.advance(p.line().Len() + 1)
+		p.advance(p.timeline().Len() + 1)
 		return
 	}
-	p.MoveTo(min(p.app.Count, p.line().Len()))
+	p.MoveTo(min(p.app.Count, p.timeline().Len()))
 }
 
-func (p *Player) toNextStop() { p.moveToMark(p.times(), 1) }
+func (p *Player) toNextStop() { p.moveToStop(p.times(), 1) }
 
-// moveToMark moves by up to n stops. After the last stop it goes to the summary; before
+// moveToStop moves by up to n stops. After the last stop it goes to the summary; before
 // the first it stays put and shows a notice.
-func (p *Player) moveToMark(n, direction int) {
+func (p *Player) moveToStop(n, direction int) {
 	step := p.step
 	for range n {
 		next := p.nextStop(step, direction)
@@ -73,16 +76,16 @@ func (p *Player) moveToMark(n, direction int) {
 	case step != p.step:
 		p.MoveTo(step)
 	case direction > 0:
-		p.MoveTo(p.line().Len() + 1)
+		p.MoveTo(p.timeline().Len() + 1)
 	default:
 		p.app.Notice = txt.FirstMark.In(p.app.Lang)
 	}
 }
 
-func (p *Player) atLastStep() bool { return p.step == p.line().Len() }
+func (p *Player) atLastStep() bool { return p.step == p.timeline().Len() }
 
 // atEnd reports whether the cursor is at the summary.
-func (p *Player) atEnd() bool { return p.step > p.line().Len() }
+func (p *Player) atEnd() bool { return p.step > p.timeline().Len() }
 
 // part is one of the three phases of a lesson.
 type part int
@@ -104,9 +107,9 @@ func (p *Player) part() part {
 	}
 }
 
-// comeFrom adjusts the focus when the cursor enters another part. No pane may cover the
+// adjustFocus adjusts the focus when the cursor enters another part. No pane may cover the
 // summary, and the lanes regain the focus after the user has read the question or summary.
-func (p *Player) comeFrom(before part) {
+func (p *Player) adjustFocus(before part) {
 	now := p.part()
 	switch {
 	case now == before:

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -59,21 +60,26 @@ func TestCursor_keys(t *testing.T) {
 func TestCursor_alwaysVisible(t *testing.T) {
 	for _, size := range [][2]int{{40, 12}, {80, 24}, {120, 40}} {
 		a := start(t, size[0], size[1], options{Lesson: tracetest.MisDeleteID})
-		for range playerOf(a).line().Len() {
+		for range playerOf(a).timeline().Len() {
 			screentest.Press(a, "l")
 			screentest.WantSeen(t, a, "▸")
 		}
 	}
 }
 
-func TestMoveToMark_unmarkedParting(t *testing.T) {
-	a := openTrace(t, i18n.English, tracetest.LongPause())
-	screentest.Press(a, "g", "m", "m")
+func TestMoveToStop_contradictionInRunWithoutMarks(t *testing.T) {
+	marked := tracetest.LongPause()
+	var events []trace.Event
+	for step := 1; step <= marked.Len(); step++ {
+		events = append(events, *marked.Event(step))
+	}
+	a := openTrace(t, i18n.English, trace.New(marked.Header(), events, nil))
+	screentest.Press(a, "g", "m", "m", "m") // the grant, the pause, the expiry
 	wantStep(t, a, 8)
 	screentest.WantSeen(t, a, "A still thinks it has the lock")
 }
 
-func TestMoveToMark_beforeFirst(t *testing.T) {
+func TestMoveToStop_beforeFirst(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "M")
 	screentest.WantSeen(t, a, "no mark comes before")

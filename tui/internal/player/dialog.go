@@ -94,11 +94,11 @@ func (p *Player) showError(title i18n.Text, err error) {
 		p.fail(err)
 		return
 	}
-	p.tell(title, looks.Bad, err.Error())
+	p.showText(title, looks.Bad, err.Error())
 }
 
-// tell opens a dialog that only shows a text.
-func (p *Player) tell(title i18n.Text, look cells.Look, text string) {
+// showText opens a dialog that only shows a text.
+func (p *Player) showText(title i18n.Text, look cells.Look, text string) {
 	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, panel: func() *panel.Panel {
 		b := p.newPanel(p.tr(title), look)
 		b.Say(text, looks.Plain)

@@ -53,12 +53,12 @@ func (p *Player) stepKeys() []screen.Key {
 		},
 		{
 			Names: []string{"m"}, Help: i18n.New("next stop; it stops before an answer", "下一处；在答案揭晓前停下"),
-			Do: func() { p.moveToMark(p.times(), 1) }, Off: p.needsRun,
+			Do: p.toNextStop, Off: p.needsRun,
 			Hints: []screen.Hint{{Rank: 45, Text: hintNextStop, When: p.beforeLastStep}},
 		},
 		{
 			Names: []string{"M"}, Help: helpPreviousStop,
-			Do: func() { p.moveToMark(p.times(), -1) }, Off: p.needsRun,
+			Do: func() { p.moveToStop(p.times(), -1) }, Off: p.needsRun,
 		},
 	}
 }
@@ -165,7 +165,7 @@ func (p *Player) otherKeys() []screen.Key {
 	}
 }
 
-func (p *Player) beforeLastStep() bool { return p.step < p.line().Len() }
+func (p *Player) beforeLastStep() bool { return p.step < p.timeline().Len() }
 
 // times returns how often to repeat the current key.
 func (p *Player) times() int { return max(p.app.Count, 1) }

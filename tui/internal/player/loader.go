@@ -36,6 +36,18 @@ type loaded struct {
 	trial *catalog.Trial // nil for an unchanged run
 }
 
+// changeNear returns the first changed step if it has the same time as step, since only its
+// narration explains the change. Otherwise it returns step.
+func (r *loaded) changeNear(step int) int {
+	if r.trial == nil || step == 0 {
+		return step
+	}
+	if first := min(r.trial.Step, r.Trace.Len()); first > 0 && r.Timeline.At(first) == r.Timeline.At(step) {
+		return first
+	}
+	return step
+}
+
 // Loader loads and caches the runs of all players, and holds the jobs of the active one.
 // It loads one run at a time, however fast the user switches variants.
 type Loader struct {
@@ -71,7 +83,11 @@ func (l *Loader) load(ctx context.Context, s catalog.Setup) (*loaded, error) {
 	if rec == nil || rec.Trace == nil {
 		return nil, errNoRun
 	}
-	return &loaded{runview.NewRun(rec, l.lib.Source), s, trial}, nil
+	run := runview.NewRun(rec, l.lib.Source)
+	if trial != nil {
+		run.Timeline = run.Timeline.AsChanged()
+	}
+	return &loaded{run, s, trial}, nil
 }
 
 func (l *Loader) record(ctx context.Context, s catalog.Setup) (*catalog.Recording, *catalog.Trial, error) {

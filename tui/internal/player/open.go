@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 )
 
@@ -23,7 +22,7 @@ func (p *Player) Activate() {
 	p.takeReloaded()
 	switch {
 	case p.link != nil:
-		p.fetch(slotRun, p.linked(), p.arrive)
+		p.fetch(slotRun, p.linked(), p.showLinked)
 	case p.err == nil:
 		p.want = p.variant
 		p.loadBeside()
@@ -43,7 +42,7 @@ func (p *Player) Load(ctx context.Context) error {
 		if err == nil {
 			p.loader.known[idOf(run.setup)] = run
 		}
-		p.arrive(run, err)
+		p.showLinked(run, err)
 	}
 	return p.err
 }
@@ -56,8 +55,8 @@ func (p *Player) linked() catalog.Setup {
 	return s
 }
 
-// arrive shows the first run at the link's instant.
-func (p *Player) arrive(run *loaded, err error) {
+// showLinked shows the first run at the link's instant.
+func (p *Player) showLinked(run *loaded, err error) {
 	link := p.link
 	p.link = nil
 	if err != nil {
@@ -71,7 +70,7 @@ func (p *Player) arrive(run *loaded, err error) {
 	case !exact:
 		p.notify(textNoSuchInstant, link.At)
 	case link.At == "":
-		step = min(link.Step, run.Line.Len())
+		step = min(link.Step, run.Timeline.Len())
 	}
 	if run.trial != nil && run.trial.Step == 0 {
 		p.app.Notice = p.words(run.trial.Effect)
@@ -105,15 +104,4 @@ func (p *Player) fail(err error) {
 	p.closeDialog()
 	p.cancel(slotBeside)
 	p.app.CloseOverlays()
-}
-
-// sameStep returns the cursor's step in a changed form of the run on the screen: the same
-// step while the two runs agree, and otherwise the same instant or the last one before.
-func (p *Player) sameStep(run *loaded) int {
-	step := p.shownStep()
-	if here, there, differ := timeline.FirstDifference(p.line(), run.Line); step == 0 ||
-		(!differ || step < min(here, there)) && step <= run.Line.Len() && run.Line.At(step) == p.line().At(step) {
-		return step
-	}
-	return run.Line.SameInstant(p.line(), step)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 )
 
 func TestNew_links(t *testing.T) {
@@ -68,7 +69,7 @@ func TestCopyCommand_withChanges(t *testing.T) {
 }
 
 func TestContinued_outsideQuotes(t *testing.T) {
-	got := continued("play 'a --b.scn' --at 1s --set a=b", 23)
+	got := runview.WrapCommand("play 'a --b.scn' --at 1s --set a=b", 23)
 	if want := []string{`play 'a --b.scn' \`, "  --at 1s --set a=b"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

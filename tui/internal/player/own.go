@@ -34,8 +34,8 @@ type edits struct {
 // ownVariants returns the user's variants of the lesson, without those whose origin is gone.
 func (p *Player) ownVariants() []progress.Own {
 	return slices.DeleteFunc(slices.Clone(p.app.Progress.Lesson(p.lesson.ID).Own), func(o progress.Own) bool {
-		_, based := p.entry(o.Base)
-		_, shadowed := p.entry(o.Name)
+		_, based := catalog.FindVariant(p.lesson, o.Base)
+		_, shadowed := catalog.FindVariant(p.lesson, o.Name)
 		return !based || shadowed || len(o.If)+len(o.Set) == 0
 	})
 }
@@ -185,6 +185,6 @@ func (p *Player) save() {
 		if err != nil {
 			return func() { p.showError(textNotSaved, err) }
 		}
-		return func() { p.tell(textSaved, looks.Good, path) }
+		return func() { p.showText(textSaved, looks.Good, path) }
 	})
 }

@@ -41,7 +41,7 @@ func (p *Player) speedText() string {
 // tick schedules the next step of the playback.
 func (p *Player) tick() {
 	msg := tickMsg{p, p.playRun}
-	wait := pause(p.line().GapBefore(p.step+1), speeds[p.speed])
+	wait := pause(p.timeline().GapBefore(p.step+1), speeds[p.speed])
 	p.app.Start(tea.Tick(wait, func(time.Time) tea.Msg { return msg }))
 }
 

@@ -29,22 +29,22 @@ type Player struct {
 	run     *loaded       // nil until loaded
 	err     error         // why loading failed
 
-	step     int             // the cursor; see [Player.MoveTo]
-	left     map[string]int  // the step at which each variant was left; moving clears it
-	branched progress.Resume // the last position in an unchanged variant, to return to after a what-if
-	settings runview.Settings
-	overflow runview.Overflow // of the frame drawn last, for the hints below it
-	search   screen.Search
-	naming   screen.Prompt // the new name of an own variant
+	step          int             // the cursor; see [Player.MoveTo]
+	left          map[string]int  // the step at which each variant was left; moving clears it
+	lastUnchanged progress.Resume // the last position in an unchanged variant, to return to after a what-if
+	settings      runview.Settings
+	overflow      runview.Overflow // of the frame drawn last, for the hints below it
+	search        screen.Search
+	naming        screen.Prompt // the new name of an own variant
 
 	playing bool
 	playRun int // counts the starts of playback
 	speed   int // index into speeds
 
-	dialog *dialog // see [Player.shownDialog]
-	quiz   quiz
-	edits  edits
-	hunts  map[runID]*hunt
+	dialog        *dialog // see [Player.shownDialog]
+	quiz          quiz
+	edits         edits
+	breakSearches map[runID]*breakSearch
 
 	comparing         bool
 	beside            *runview.Other // nil while it loads
@@ -59,9 +59,9 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 	}
 	p := &Player{
 		app: app, loader: loader, lesson: l, link: &link, variant: link.Variant, want: link.Variant, speed: normalSpeed,
-		quiz:  quiz{answers: map[questionID]int{}},
-		edits: edits{parents: map[runID]catalog.Setup{}},
-		hunts: map[runID]*hunt{},
+		quiz:          quiz{answers: map[questionID]int{}},
+		edits:         edits{parents: map[runID]catalog.Setup{}},
+		breakSearches: map[runID]*breakSearch{},
 	}
 	p.keys = p.declareKeys()
 	return p
@@ -98,7 +98,7 @@ var helpCount = i18n.New(
 // CountHelp implements [screen.Counter].
 func (p *Player) CountHelp() i18n.Text { return helpCount }
 
-func (p *Player) line() *timeline.Timeline { return p.run.Line }
+func (p *Player) timeline() *timeline.Timeline { return p.run.Timeline }
 
 // tr returns an interface text in the user's language.
 func (p *Player) tr(t i18n.Text, args ...any) string { return t.Format(p.app.Lang, args...) }

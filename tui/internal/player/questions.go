@@ -27,9 +27,9 @@ type questionID struct {
 
 // quiz holds the user's answers in one lesson.
 type quiz struct {
-	answers map[questionID]int // the index of a choice, or skipped
-	untold  []questionID       // answered, but the cursor has yet to reach the explanation
-	pointer int                // the choice that the arrows are on, from 1; 0 for none
+	answers    map[questionID]int // the index of a choice, or skipped
+	unrevealed []questionID       // answered, but the cursor has yet to reach the explanation
+	pointer    int                // the choice that the arrows are on, from 1; 0 for none
 }
 
 // skips counts the questions skipped in a row, across lessons.
@@ -63,9 +63,9 @@ func (p *Player) predictionOf(step int) *catalog.Prediction {
 	return nil
 }
 
-// twin returns the same question in another run. It returns nil if there is none, or if q
+// sameQuestion returns the same question in another run. It returns nil if there is none, or if q
 // is nil.
-func (p *Player) twin(q *catalog.Prediction, run *loaded) *catalog.Prediction {
+func (p *Player) sameQuestion(q *catalog.Prediction, run *loaded) *catalog.Prediction {
 	for _, other := range run.Text(p.app.Lang).Predictions {
 		if q != nil && other.Mark == q.Mark && other.Text == q.Text {
 			return &other
@@ -94,7 +94,7 @@ func (p *Player) question() *catalog.Prediction {
 // nextStop returns the stop after or before a step, or -1. Pending questions and their
 // answers are stops too, but on the way back only for a presenter.
 func (p *Player) nextStop(step, direction int) int {
-	next := p.line().NextStop(step, direction)
+	next := p.timeline().NextStop(step, direction)
 	for _, q := range p.predictions() {
 		if !p.pending(q.Event) || direction < 0 && !p.presenting {
 			continue
@@ -108,8 +108,8 @@ func (p *Player) nextStop(step, direction int) int {
 	return next
 }
 
-// note records what the user made of the question about a step.
-func (p *Player) note(step, choice int) {
+// recordAnswer records what the user made of the question about a step.
+func (p *Player) recordAnswer(step, choice int) {
 	p.quiz.answers[p.questionID(step)] = choice
 	s := &p.loader.skips
 	if choice != skipped {

@@ -16,7 +16,7 @@ const watchEvery = 300 * time.Millisecond
 var (
 	textReloaded    = i18n.New("The file was saved; this is the new run.", "文件已保存，这是新的运行。")
 	textVariantGone = i18n.New("The saved file no longer has %s; this is its first variant.", "刚保存的文件里已没有 %s，这是它的第一个变体。")
-	textMisfit      = i18n.New("Your change does not fit the saved file", "你的改动不适用于刚保存的文件")
+	textChangeFails = i18n.New("Your change does not fit the saved file", "你的改动不适用于刚保存的文件")
 	textWrongFile   = i18n.New("The file has an error; the old run stays", "文件有错误，仍显示之前的运行")
 )
 
@@ -67,7 +67,7 @@ func (p *Player) takeReloaded() {
 func (p *Player) runAgain() {
 	p.closeDialog()
 	p.cancel(slotBeside)
-	clear(p.hunts)
+	clear(p.breakSearches)
 	clear(p.quiz.answers)
 	p.link, p.left = nil, nil
 	if all, gone := p.variants(), p.variant; len(all) > 0 && !slices.Contains(all, gone) {
@@ -83,7 +83,7 @@ func (p *Player) rerun(variant string, then func()) {
 	setup := p.setupOf(variant)
 	p.fetch(slotRun, setup, func(run *loaded, err error) {
 		if err != nil && !setup.Change.IsZero() {
-			p.rerun(setup.Variant, func() { p.showError(textMisfit, err) })
+			p.rerun(setup.Variant, func() { p.showError(textChangeFails, err) })
 			return
 		}
 		if err != nil {
@@ -93,9 +93,9 @@ func (p *Player) rerun(variant string, then func()) {
 		step := 0
 		switch p.part() {
 		case partSummary:
-			step = run.Line.Len() + 1
+			step = run.Timeline.Len() + 1
 		case partSteps:
-			step = p.sameStep(run)
+			step = run.Timeline.SameInstant(p.timeline(), p.shownStep())
 		}
 		p.show(variant, run, step)
 		then()

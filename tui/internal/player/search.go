@@ -39,7 +39,7 @@ func (p *Player) Type(msg tea.KeyMsg) {
 	if at >= 0 {
 		p.MoveTo(at)
 	}
-	if notice != "" && p.hidesFuture() && p.step < p.line().Len() {
+	if notice != "" && p.hidesFuture() && p.step < p.timeline().Len() {
 		notice = p.tr(textNotSoFar, p.search.Value())
 	}
 	p.app.Notice = notice

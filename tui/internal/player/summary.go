@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	textForesaw    = i18n.New("You foresaw %d of %d.", "你猜对了 %d 题，共答 %d 题。")
+	textScore      = i18n.New("You foresaw %d of %d.", "你猜对了 %d 题，共答 %d 题。")
 	textFinish     = i18n.New("go on with %s", "接着看 %s")
 	textNextLesson = i18n.New("next lesson: %s", "下一课：%s")
 	textPathDone   = i18n.New("You have finished the path. Press q for all lessons and interview practice.", "入门路线学完了。按 q 查看全部课程和面试练习。")
@@ -20,7 +20,7 @@ var (
 func (p *Player) remember() {
 	var resume progress.Resume
 	switch {
-	case p.step >= p.line().Len():
+	case p.step >= p.timeline().Len():
 		if p.run.trial == nil {
 			p.app.Progress.Finish(p.lesson, p.variant)
 		}
@@ -28,7 +28,7 @@ func (p *Player) remember() {
 		resume = progress.Resume{Variant: p.variant, Step: p.step, Time: p.now()}
 	}
 	if p.run.trial == nil {
-		p.branched = resume
+		p.lastUnchanged = resume
 	}
 	p.app.Progress.SetResume(p.lesson.ID, resume)
 }
@@ -47,8 +47,8 @@ func (p *Player) hidesPoints() bool {
 func (p *Player) summaryKeys() []screen.Key {
 	if variant := p.missing(); variant != "" {
 		step := 0
-		if p.branched.Variant == variant {
-			step = p.branched.Step
+		if p.lastUnchanged.Variant == variant {
+			step = p.lastUnchanged.Step
 		}
 		return []screen.Key{action(i18n.New("go on", "继续"), func() { p.switchTo(variant, func() { p.MoveTo(step) }) }, "enter")}
 	}
@@ -61,7 +61,7 @@ func (p *Player) summaryKeys() []screen.Key {
 // scoreText says how many of the user's answers were right, if there were any.
 func (p *Player) scoreText() string {
 	if right, answered := p.score(); answered > 0 {
-		return p.tr(textForesaw, right, answered)
+		return p.tr(textScore, right, answered)
 	}
 	return ""
 }
@@ -96,7 +96,7 @@ func (p *Player) suggestion() (next catalog.Variant, hidden bool) {
 		return catalog.Variant{Name: p.variant}, false
 	}
 	name := p.variantAfter(1)
-	next, listed := p.entry(name)
+	next, listed := catalog.FindVariant(p.lesson, name)
 	next.Name = name
 	return next, !listed || p.hidesVerdict(name)
 }

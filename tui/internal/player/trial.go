@@ -52,12 +52,12 @@ func (p *Player) try(setup catalog.Setup, then func()) {
 		}
 		step := 0
 		if p.run != nil {
-			if step = p.sameStep(run); run.Line.At(step) != p.line().At(p.shownStep()) {
+			if step = run.Timeline.SameInstant(p.timeline(), p.shownStep()); run.Timeline.At(step) != p.timeline().At(p.shownStep()) {
 				p.notify(textInstantGone, p.now())
 			}
 		}
 		p.left = map[string]int{p.variant: p.step}
-		p.show(p.keep(run), run, step)
+		p.show(p.keep(run), run, run.changeNear(step))
 		then()
 	})
 }
@@ -144,7 +144,7 @@ func (p *Player) showResult(guess int, isNew bool) {
 
 // thresholdKey returns the key that tries the length from which a fault matters.
 func (p *Player) thresholdKey(t *catalog.Threshold, replace bool) screen.Key {
-	text := i18n.New(hintTry.Format(i18n.English, t.Length), hintTry.Format(i18n.Chinese, t.Length))
+	text := hintTry.With(t.Length)
 	run := func() { p.change(t.Change, false) }
 	if replace {
 		return action(text, func() { p.discard(run) }, "enter")
@@ -156,7 +156,7 @@ func (p *Player) resultKeys() []screen.Key {
 	first := p.run.trial.Step
 	onward := action(i18n.New("first difference", "第一处不同"), func() { p.MoveTo(first) }, "m")
 	if first == 0 || first == p.step {
-		onward = action(hintNextStop, func() { p.moveToMark(p.times(), 1) }, "m")
+		onward = action(hintNextStop, p.toNextStop, "m")
 	}
 	return []screen.Key{
 		onward,
@@ -178,7 +178,7 @@ func (p *Player) resultPanel(guess int, threshold catalog.Words) *panel.Panel {
 	}
 	b := p.newPanel(p.tr(title, p.variant), looks.Yours)
 	if guess != skipped {
-		p.judge(b, guess == outcome(t), p.tr(guesses[guess]))
+		p.addVerdict(b, guess == outcome(t), p.tr(guesses[guess]))
 	}
 	if t.Breaks {
 		b.Say(p.app.Theme.Sign.Broken+" "+p.words(t.Effect), looks.Bad)

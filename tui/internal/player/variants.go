@@ -26,16 +26,6 @@ func (p *Player) variants() []string {
 	return names
 }
 
-// entry returns one of the lesson's variants.
-func (p *Player) entry(name string) (catalog.Variant, bool) {
-	for _, v := range p.lesson.Variants {
-		if v.Name == name {
-			return v, true
-		}
-	}
-	return catalog.Variant{}, false
-}
-
 // variantAfter returns the variant after (by = 1) or before (by = -1) the wanted one.
 func (p *Player) variantAfter(by int) string {
 	all := p.variants()
@@ -60,7 +50,7 @@ func (p *Player) flip(variant string) {
 	p.listVariants() // also while it loads, so that the list does not flicker
 }
 
-// switchTo shows a variant at the same instant, and then calls then, which may be nil.
+// switchTo shows a variant at the same moment, and then calls then, which may be nil.
 func (p *Player) switchTo(variant string, then func()) {
 	p.want, p.link = variant, nil
 	p.fetch(slotRun, p.setupOf(variant), func(run *loaded, err error) {
@@ -72,42 +62,39 @@ func (p *Player) switchTo(variant string, then func()) {
 			p.fail(err)
 			return
 		}
-		p.show(variant, run, p.sameInstant(run))
+		p.show(variant, run, p.sameMoment(run))
 		if then != nil {
 			then()
 		}
 	})
 }
 
-// sameInstant returns the cursor's step in another variant. Returning without having moved
+// sameMoment returns the cursor's step in another variant. Returning without having moved
 // restores the exact step. After finishing one variant, the user starts the next from the
 // beginning. An open question stays open, so that flipping does not give its answer away.
-func (p *Player) sameInstant(run *loaded) int {
+func (p *Player) sameMoment(run *loaded) int {
 	if step, ok := p.left[p.want]; ok {
 		return step
 	}
-	if p.run == nil || p.step == 0 || p.step >= p.line().Len() {
+	if p.run == nil || p.step == 0 || p.step >= p.timeline().Len() {
 		return 0
 	}
-	if q := p.twin(p.question(), run); q != nil && run.Line.At(q.Event-1) == p.line().At(p.step) {
+	if q := p.sameQuestion(p.question(), run); q != nil && run.Timeline.At(q.Event-1) == p.timeline().At(p.step) {
 		return q.Event - 1
 	}
-	if run.setup.Variant == p.run.setup.Variant {
-		return p.sameStep(run)
-	}
-	return run.Line.SameInstant(p.line(), p.step)
+	return run.Timeline.SameMoment(p.timeline(), p.step)
 }
 
 // hidesVerdict reports whether a variant's sign would give the answers away.
 func (p *Player) hidesVerdict(variant string) bool {
-	v, ok := p.entry(variant)
+	v, ok := catalog.FindVariant(p.lesson, variant)
 	return ok && v.Verdict != catalog.Unexpected && v.Verdict != catalog.Unjudged &&
 		p.asks() && !p.app.Progress.Seen(p.lesson.ID, variant)
 }
 
 // sign returns the sign of a variant, which is empty while it is hidden.
 func (p *Player) sign(variant string) (string, cells.Look) {
-	v, ok := p.entry(variant)
+	v, ok := catalog.FindVariant(p.lesson, variant)
 	switch {
 	case !ok:
 		return p.app.Theme.Sign.Own, looks.Yours

@@ -12,9 +12,9 @@ func TestSwitchVariant_sameInstant(t *testing.T) {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "2", "1", "l") // A sends its DEL at 402 ms, the second event of that time
 	before := a.View()
-	at := playerOf(a).line().At(21)
+	at := playerOf(a).timeline().At(21)
 	screentest.Press(a, "v")
-	if got := playerOf(a).line().At(playerOf(a).step); playerOf(a).variant != "compare-and-delete" || got != at {
+	if got := playerOf(a).timeline().At(playerOf(a).step); playerOf(a).variant != "compare-and-delete" || got != at {
 		t.Errorf("variant %s at %d ns, want compare-and-delete at %d ns", playerOf(a).variant, got, at)
 	}
 	screentest.Press(a, "v")
@@ -59,9 +59,12 @@ func TestSwitchVariant_prefersMarks(t *testing.T) {
 		want   int
 		before []trace.Mark
 	}{
-		{"no mark", nil, 1, 3, nil},
-		{"a mark", []trace.Mark{first}, 2, 1, nil},
-		{"the mark that is told", []trace.Mark{first, second}, 1, 1, []trace.Mark{first, second}},
+		{"no mark", nil, 1, 1, nil},
+		{"from a step without a mark", []trace.Mark{first}, 2, 2, nil},
+		{"another mark", []trace.Mark{first}, 2, 1, []trace.Mark{second}},
+		{"the same mark", []trace.Mark{first, second}, 1, 1, []trace.Mark{first, second}},
+		{"the same mark on another step", []trace.Mark{{Name: "first", Says: "third"}}, 1, 3, []trace.Mark{first}},
+		{"the same mark at another time", []trace.Mark{{Name: "first", At: 5 * tracetest.Milli}}, 1, 4, []trace.Mark{first}},
 		{"a mark of another instant", []trace.Mark{first}, 4, 4, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {

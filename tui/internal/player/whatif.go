@@ -28,7 +28,7 @@ type menu struct {
 	typed   []func() // keys pressed before the offers arrived
 }
 
-// entry is an offer of the library, or an action dressed as one.
+// entry is an offer of the library, or an action that is listed like one.
 type entry struct {
 	catalog.Offer        // Default follows the user's choice
 	do            func() // nil for an offer
@@ -37,10 +37,7 @@ type entry struct {
 func (e *entry) option() catalog.OfferOption { return e.Options[e.Default] }
 
 func actionEntry(subject, text i18n.Text, do func()) *entry {
-	both := func(t i18n.Text) catalog.Words {
-		return catalog.Words{i18n.English: t.In(i18n.English), i18n.Chinese: t.In(i18n.Chinese)}
-	}
-	return &entry{catalog.Offer{Subject: both(subject), Options: []catalog.OfferOption{{Text: both(text)}}}, do}
+	return &entry{catalog.Offer{Subject: catalog.WordsOf(subject), Options: []catalog.OfferOption{{Text: catalog.WordsOf(text)}}}, do}
 }
 
 // with applies a key to the chosen entry, as soon as there is one.
@@ -117,7 +114,7 @@ func (p *Player) menuKeys(m *menu) []screen.Key {
 func (p *Player) entries(offers []catalog.Offer) []*entry {
 	var all []*entry
 	if own := p.edits.undone; own != nil && idOf(p.parent(p.ownSetup(*own))) == idOf(p.run.setup) {
-		all = append(all, actionEntry(i18n.New("again", "重做"), i18n.New(own.Name, own.Name), func() { p.redo(*own) }))
+		all = append(all, actionEntry(i18n.New("again", "重做"), i18n.Same(own.Name), func() { p.redo(*own) }))
 	}
 	for _, o := range offers {
 		all = append(all, &entry{Offer: o})

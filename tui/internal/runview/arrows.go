@@ -1,7 +1,7 @@
 package runview
 
 import (
-	"strings"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -17,13 +17,13 @@ type message struct {
 }
 
 // message returns the message of a row, if it shows one.
-func (s *scene) message(r row) (m message, ok bool) {
-	e := s.line.Trace.Event(r.step)
+func (s *stepView) message(r row) (m message, ok bool) {
+	e := s.timeline.Trace.Event(r.step)
 	if e.Peer == "" {
 		return m, false
 	}
 	m.from, m.to = e.Peer, e.Actor
-	left := int(s.line.Leg(r.step).Left)
+	left := int(s.timeline.Leg(r.step).Left)
 	switch {
 	case e.Kind == trace.KindSend, e.Kind == trace.KindPush:
 		m = message{from: e.Actor, to: e.Peer, labels: s.commandForms(e), flying: true}
@@ -39,7 +39,7 @@ func (s *scene) message(r row) (m message, ok bool) {
 			m.replies = s.forms(isWoken)
 		}
 	case e.Kind == trace.KindLost && left > 0:
-		sent := s.line.Trace.Event(left)
+		sent := s.timeline.Trace.Event(left)
 		m = message{from: sent.Actor, to: sent.Peer, labels: s.replyForms(sent), lost: true}
 		if m.labels == nil {
 			m.labels = s.commandForms(sent)
@@ -50,45 +50,52 @@ func (s *scene) message(r row) (m message, ok bool) {
 		return message{}, false
 	}
 	if r.apart { // one client's key would seem to be everybody's
-		verb, _, _ := strings.Cut(e.Text, " ")
-		if m.labels = s.forms(variousKeys, verb); strings.HasSuffix(e.Text, " watch") {
+		if m.labels = s.forms(variousKeys, e.Sent().Name); s.setsWatch(e) {
 			m.labels = s.forms(variousWatches)
 		}
 	}
 	return m, true
 }
 
+// setsWatch reports whether the request that e sends or executes begins to watch a key.
+func (s *stepView) setsWatch(e *trace.Event) bool {
+	if arrives := int(s.timeline.Leg(e.Step).Arrives); e.Kind == trace.KindSend && arrives > 0 {
+		e = s.timeline.Trace.Event(arrives)
+	}
+	return slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return !w.Gone })
+}
+
 // drawArrow draws a message between two lanes, with the reply at its head.
 func (p *strip) drawArrow(m message, from, to int) {
 	left, right := min(from, to), max(from, to)
-	low, high := p.edge(left), p.cast.lanes[right].x-1
+	low, high := p.edge(left), p.plan.lanes[right].x-1
 	beside := []string(nil) // the text right of the arrow
 	switch {
 	case from < to:
 		beside = m.replies
 	case m.replies == nil:
-	case p.cast.packed(to):
+	case p.plan.packed(to):
 		m.labels = combine(m.labels, " = ", m.replies)
 	default:
 		low = p.drawReply(m, from, to)
 	}
-	if p.cast.lanes[right].crowd != nil {
+	if p.plan.lanes[right].crowd != nil {
 		who := []string{p.subject(p.row)}
 		beside = append(combine(who, " ", beside), who...)
 	}
-	if last := p.cast.lastPacked(right); beside != nil {
-		p.put(last, p.cast.end(last)-p.edge(last)-1, beside, p.storeLook())
+	if last := p.plan.lastPacked(right); beside != nil {
+		p.put(last, p.plan.end(last)-p.edge(last)-1, beside, p.storeLook())
 	}
 
 	shaft, head, look := p.arrowSigns(m, from < to)
 	p.area.Fill(low, 0, high-low+1, shaft, look)
-	start, end := p.cast.lanes[from].x, high
+	start, end := p.plan.lanes[from].x, high
 	switch {
-	case from > to && p.bars[from].solid:
+	case from > to && p.signs[from].solid:
 		start, end, high = high, low, high-1
 	case from > to:
 		end = low
-	case p.bars[from].solid:
+	case p.signs[from].solid:
 		start, low = low, low+1
 	}
 	if from < to {
@@ -104,7 +111,7 @@ func (p *strip) drawArrow(m message, from, to int) {
 // drawReply writes the reply to a request that comes from the right, leaving room for the
 // request's label. It returns the column of the arrowhead.
 func (p *strip) drawReply(m message, from, to int) int {
-	room := p.cast.end(to) - p.edge(to) - 2
+	room := p.plan.end(to) - p.edge(to) - 2
 	if from == to+1 {
 		least := cells.Width(m.replies[len(m.replies)-1])
 		if least > room/2 { // it will be cut anyway
@@ -131,18 +138,18 @@ func (p *strip) arrowSigns(m message, rightwards bool) (shaft, head string, look
 	return p.Sign.Line, closed, looks.Plain
 }
 
-// drawLabel restores the solid bars that a shaft crosses between the columns low and high,
+// drawLabel restores the solid signs that a shaft crosses between the columns low and high,
 // and centres the label on the longest stretch between them.
 func (p *strip) drawLabel(labels []string, left, right, low, high int) {
 	at, room := low, 0
 	for i := left + 1; i <= right; i++ {
 		end := high + 1
 		if i < right {
-			if !p.bars[i].solid && !p.cast.lanes[i].voter {
+			if !p.signs[i].solid && !p.plan.lanes[i].voter {
 				continue
 			}
-			if end = p.cast.lanes[i].x; p.bars[i].solid {
-				p.area.Put(end, 0, p.bars[i].Text, p.bars[i].Look)
+			if end = p.plan.lanes[i].x; p.signs[i].solid {
+				p.area.Put(end, 0, p.signs[i].Text, p.signs[i].Look)
 			}
 		}
 		if end-low > room {

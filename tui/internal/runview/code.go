@@ -5,6 +5,7 @@ import (
 	"path"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -12,18 +13,18 @@ import (
 
 // code returns the source around the executing line. For a step of the network or of a
 // store it shows the line that executed last.
-func (s *scene) code(width, height int) content {
+func (s *stepView) code(width, height int) content {
 	c := content{title: s.tr(txt.PaneCode)}
-	step := s.line.SourceStep(s.step)
+	step := s.timeline.SourceStep(s.step)
 	if step == 0 {
 		none := txt.NoCodeYet
-		if s.line.SourceStep(s.line.Len()) == 0 {
+		if s.timeline.SourceStep(s.timeline.Len()) == 0 {
 			none = txt.NoCode
 		}
 		c.lines = cells.Wrap(cells.Line{{Text: s.tr(none), Look: looks.Dim}}, width)
 		return c
 	}
-	src := s.line.Trace.Event(step).Source
+	src := s.timeline.Trace.Event(step).Source
 	c.title = s.codeTitle(step, width-10)
 	file := s.Run.sources[src.File]
 	if file.err != nil {
@@ -38,32 +39,33 @@ func (s *scene) code(width, height int) content {
 
 // codeMark returns the sign and look of the latest line of code. It is bright only in the step
 // that executes it.
-func (s *scene) codeMark() (string, cells.Look) {
-	if s.line.SourceStep(s.step) == s.step && !s.atEnd {
+func (s *stepView) codeMark() (string, cells.Look) {
+	if s.timeline.SourceStep(s.step) == s.step && !s.atEnd {
 		return s.Sign.Executing, looks.Accent
 	}
 	return s.Sign.Note, looks.Dim
 }
 
 // drawCodeLine draws the latest line of code with its position.
-func (s *scene) drawCodeLine(a cells.Area) {
-	step := s.line.SourceStep(s.step)
+func (s *stepView) drawCodeLine(a cells.Area) {
+	step := s.timeline.SourceStep(s.step)
 	if step == 0 {
 		return
 	}
-	src := s.line.Trace.Event(step).Source
-	x := a.Put(0, 0, path.Base(src.String()), looks.Dim) + 1
+	src := s.timeline.Trace.Event(step).Source
+	x := a.Put(0, 0, baseName(src), looks.Dim) + 1
 	if file := s.Run.sources[src.File]; file.err == nil && src.Line >= 1 && src.Line <= len(file.lines) {
 		mark, look := s.codeMark()
 		a.Put(x, 0, s.choose(a.Width()-x, []string{mark + " " + strings.TrimSpace(file.lines[src.Line-1])}), look)
 	}
 }
 
+func baseName(src trace.Source) string { return fmt.Sprintf("%s:%d", path.Base(src.File), src.Line) }
+
 // codeTitle returns the longest form of a step's file and line that fits.
-func (s *scene) codeTitle(step, width int) string {
-	src := s.line.Trace.Event(step).Source
-	position := fmt.Sprintf("%s:%d", src.File, src.Line)
-	base := position[strings.LastIndexByte(position, '/')+1:]
+func (s *stepView) codeTitle(step, width int) string {
+	src := s.timeline.Trace.Event(step).Source
+	position, base := src.String(), baseName(src)
 	titles := []string{s.tr(txt.PaneCode) + " " + position, position, base}
 	if step != s.step {
 		for i, text := range titles {
@@ -77,7 +79,7 @@ func (s *scene) codeTitle(step, width int) string {
 // sourceLines renders a file without the visible lines' common indent, and returns the
 // first row and row count of the executing line. That line always wraps, because its end
 // often matters most; the others wrap only in an enlarged pane.
-func (s *scene) sourceLines(file sourceFile, executing, width, height int) (lines []cells.Line, at, rows int) {
+func (s *stepView) sourceLines(file sourceFile, executing, width, height int) (lines []cells.Line, at, rows int) {
 	indent := file.indent(executing, height/2)
 	for i, text := range file.lines {
 		text = strings.TrimPrefix(text, indent)
@@ -104,7 +106,7 @@ func (s *scene) sourceLines(file sourceFile, executing, width, height int) (line
 
 // wrapCode wraps a line of code after a mark. An enlarged pane gives it a hanging indent;
 // a narrow pane drops the indent of a line that does not fit.
-func (s *scene) wrapCode(text string, width int, mark string, look cells.Look) []cells.Line {
+func (s *stepView) wrapCode(text string, width int, mark string, look cells.Look) []cells.Line {
 	more := 0
 	if s.whole {
 		more = 2

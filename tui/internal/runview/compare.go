@@ -17,45 +17,31 @@ const (
 
 // comparison is two variants at the same instant.
 type comparison struct {
-	sides [2]*scene
-	forks [2]int // each run's first step that the other does not have
+	sides     [2]*stepView
+	firstDiff [2]int // each run's first step that the other does not have
 }
 
-// fork caches where a run first differs from another.
-type fork struct {
+// difference caches where a run first differs from another.
+type difference struct {
 	other *timeline.Timeline
 	steps [2]int
 }
 
-func (s *scene) compare() comparison {
+func (s *stepView) compare() comparison {
 	o := s.Beside
-	if s.Run.fork.other != o.Run.Line {
-		a, b, differ := timeline.FirstDifference(o.Run.Line, s.line)
+	if s.Run.difference.other != o.Run.Timeline {
+		a, b, differ := timeline.FirstDifference(o.Run.Timeline, s.timeline)
 		if !differ {
-			a, b = o.Run.Line.Len()+1, s.line.Len()+1
+			a, b = o.Run.Timeline.Len()+1, s.timeline.Len()+1
 		}
-		s.Run.fork = fork{o.Run.Line, [2]int{a, b}}
+		s.Run.difference = difference{o.Run.Timeline, [2]int{a, b}}
 	}
 	v := s.View
 	v.Variant, v.Run, v.Own, v.HideVerdict, v.Hits = o.Variant, o.Run, o.Own, o.HideVerdict, nil
-	v.Cursor = s.counterpart(o.Run.Line)
-	return comparison{[2]*scene{newScene(v), s}, s.Run.fork.steps}
-}
-
-// counterpart returns the step of another run that is as far into the current instant as the
-// cursor. The summary compares the ends of the runs.
-func (s *scene) counterpart(other *timeline.Timeline) int {
-	now := s.world.At
-	last := other.Trace.StepBefore(now)
-	switch {
-	case s.atEnd:
-		return other.Len()
-	case s.step == 0:
-		return 0
-	case s.step == s.line.Trace.StepBefore(now):
-		return last
+	if v.Cursor = o.Run.Timeline.SameInstant(s.timeline, s.step); s.atEnd { // the summary compares the ends
+		v.Cursor = o.Run.Timeline.Len()
 	}
-	return min(last, other.Trace.StepBefore(now-1)+s.step-s.line.Trace.StepBefore(now-1))
+	return comparison{[2]*stepView{newStepView(v), s}, s.Run.difference.steps}
 }
 
 // pair is a row of a comparison. A side with nothing at that time has no forms.
@@ -69,13 +55,13 @@ func (p *pair) same() bool { return sameText(p.forms[theirs], p.forms[ours]) }
 
 func sameText(a, b []string) bool { return slices.Equal(a[:min(1, len(a))], b[:min(1, len(b))]) }
 
-// since returns up to n rows of one side after the fork, latest first.
+// since returns up to n rows of one side after the first difference, latest first.
 func (c comparison) since(side, n int) (out []pair) {
 	s := c.sides[side]
 	for _, r := range s.collect(s.step, -1, n) {
-		stale := !s.Run.steps[r.first].lasting && !s.line.InFlight(r.step, s.step) && s.world.At < c.sides[ours].world.At
-		if r.step >= c.forks[side] && !stale {
-			p := pair{at: s.line.At(r.step)}
+		stale := !s.Run.steps[r.first].lasting && !s.timeline.InFlight(r.step, s.step) && s.world.At < c.sides[ours].world.At
+		if r.step >= c.firstDiff[side] && !stale {
+			p := pair{at: s.timeline.At(r.step)}
 			p.rows[side], p.forms[side] = r, s.brief(r)
 			out = append(out, p)
 		}
@@ -83,7 +69,7 @@ func (c comparison) since(side, n int) (out []pair) {
 	return out
 }
 
-// pairs returns the last n rows after the fork. Equal steps of one instant share a row.
+// pairs returns the last n rows after the first difference. Equal steps of one instant share a row.
 func (c comparison) pairs(n int) (out []pair) {
 	a, b := c.since(theirs, n), c.since(ours, n)
 	twins := func(x, y pair) bool { return x.at == y.at && sameText(x.forms[theirs], y.forms[ours]) }
@@ -127,7 +113,7 @@ func (c comparison) conclusion(width int) []cells.Line {
 	switch {
 	case len(only)+len(both) > 0:
 		return append(only, both...)
-	case s.step < c.forks[ours] && c.sides[theirs].step < c.forks[theirs]:
+	case s.step < c.firstDiff[ours] && c.sides[theirs].step < c.firstDiff[theirs]:
 		text = sameSoFar
 	}
 	return cells.Wrap(cells.Line{{Text: s.tr(text)}}, width)
@@ -138,7 +124,7 @@ func (c comparison) conclusion(width int) []cells.Line {
 func (c comparison) counterparts(col column) (actors []int, renamed bool) {
 	s, other := c.sides[ours], c.sides[theirs]
 	for _, name := range s.Run.names(col.actors) {
-		if a, known := other.line.Actor(name); known {
+		if a, known := other.timeline.Actor(name); known {
 			actors = append(actors, a)
 		}
 	}

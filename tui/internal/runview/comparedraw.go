@@ -47,7 +47,7 @@ func (c comparison) drawSteps(a cells.Area) {
 	s, y := c.sides[ours], 0
 	pairs := c.pairs(a.Height())
 	if room := a.Height() - len(pairs); room > 0 {
-		shared := s.collect(min(s.step, c.forks[ours]-1), -1, room-min(len(pairs), 1))
+		shared := s.collect(min(s.step, c.firstDiff[ours]-1), -1, room-min(len(pairs), 1))
 		for _, r := range slices.Backward(shared) {
 			s.drawGutter(a.Row(y), r, r.step == s.step)
 			a.Put(gutter, y, s.choose(a.Width()-gutter, s.brief(r)), looks.Plain)

@@ -19,7 +19,7 @@ const (
 const maxInstants = 24
 
 // counts returns the counter table: the totals, then each instant's share, latest first.
-func (s *scene) counts(width int) content {
+func (s *stepView) counts(width int) content {
 	c := content{title: s.tr(txt.PaneCounters)}
 	column := min(countColumn, max(2, (width-countTime)/3))
 	row := func(look cells.Look, name string, columns ...string) cells.Line {
@@ -33,13 +33,13 @@ func (s *scene) counts(width int) content {
 		}
 		return cells.Line{{Text: text, Look: look}}
 	}
-	total := s.line.Counts(s.step)
+	total := s.timeline.Counts(s.step)
 	c.lines = []cells.Line{
 		row(looks.Dim, "", s.tr(txt.CountRequests), s.tr(txt.CountWoken), s.tr(txt.CountWaiting)),
 		row(cells.Bold, s.tr(txt.CountTotal), number(total.Requests), number(total.Woken), number(total.Waiting)),
 	}
 	limit := len(c.lines) + maxInstants
-	for at, n := range s.line.Instants(s.step) {
+	for at, n := range s.timeline.Instants(s.step) {
 		if len(c.lines) == limit {
 			break
 		}
@@ -47,7 +47,7 @@ func (s *scene) counts(width int) content {
 		if at == s.world.At {
 			look = looks.Accent
 		}
-		c.lines = append(c.lines, row(look, Clock(at), added(n.Requests), added(n.Woken), number(n.Waiting)))
+		c.lines = append(c.lines, row(look, timeText(at), added(n.Requests), added(n.Woken), number(n.Waiting)))
 	}
 	return c
 }

@@ -10,14 +10,14 @@ import (
 )
 
 // drawDetail writes the current step in full, as far as the area allows.
-func (s *scene) drawDetail(a cells.Area) {
+func (s *stepView) drawDetail(a cells.Area) {
 	for y, line := range cells.WrapRows(s.detail(), a.Width()-2, a.Height()) {
 		a.PutLine(1, y, line.Fit(a.Width()-2, s.Sign.Ellipsis))
 	}
 }
 
 // detail returns the current step as the trace records it.
-func (s *scene) detail() cells.Line {
+func (s *stepView) detail() cells.Line {
 	e := s.event()
 	if e == nil {
 		return cells.Line{{Text: s.tr(txt.BeforeFirst), Look: looks.Dim}}
@@ -30,7 +30,7 @@ func (s *scene) detail() cells.Line {
 }
 
 // who names an event's actor and, for a message, its direction and peer.
-func (s *scene) who(e *trace.Event) cells.Span {
+func (s *stepView) who(e *trace.Event) cells.Span {
 	text := e.Actor
 	switch e.Kind {
 	case trace.KindSend, trace.KindPush, trace.KindLost, trace.KindResend:
@@ -49,7 +49,7 @@ func (s *scene) who(e *trace.Event) cells.Span {
 }
 
 // what returns an event's text and reply.
-func (s *scene) what(e *trace.Event) string {
+func (s *stepView) what(e *trace.Event) string {
 	text := s.phrase(e.Fact, e.Text)
 	if e.Reply != "" {
 		if text == "" {

@@ -10,7 +10,7 @@ const paneMargin = 2
 
 // Draw draws the frame on an area of the view's size.
 func (f *Frame) Draw(area cells.Area) {
-	s, l := f.scene, &f.layout
+	s, l := f.view, &f.layout
 	s.drawHeader(l.header.Of(area))
 	if s.Beside != nil {
 		s.compare().draw(l.panes[PaneLanes].Of(area))
@@ -43,14 +43,14 @@ func (f *Frame) Draw(area cells.Area) {
 
 // rows returns the rows of the lanes.
 func (f *Frame) rows() []row {
-	s, height := f.scene, f.Rect(PaneLanes).H
-	return s.rows(height, s.Height >= tallScreen && !f.Enlarged() || s.Presenting && height >= stageRows)
+	s, height := f.view, f.Rect(PaneLanes).H
+	return s.rows(height, s.Height >= tallScreen && !f.Enlarged() || s.Presenting && height >= presentedRows)
 }
 
 // drawPane draws a pane with its title above it. Below the run, the narration has no title,
 // and a bar in its margin shows that it has the focus.
 func (f *Frame) drawPane(area cells.Area, p Pane) {
-	s, r := f.scene, f.Rect(p)
+	s, r := f.view, f.Rect(p)
 	c := s.pane(p, r.W-paneMargin, r.H)
 	by, look := 0, looks.Dim
 	if p == s.Focus {

@@ -119,7 +119,7 @@ func TestDraw_leavesPanelAndFooterBlank(t *testing.T) {
 		for i := range 700 { // the periods share no factor, so the settings meet in many ways
 			v.Width, v.Height = []int{40, 79, 80, 120, 160}[i%5], 12+i%29
 			v.Panel, v.Enlarged, v.FirstLane = []int{0, 0, 0, 0, 3, 12, 99}[i%7], i%11 < 2, i%13
-			v.Focus, v.Cursor = runview.Pane(i)%runview.NumPanes, i%47%(v.Run.Line.Len()+2)
+			v.Focus, v.Cursor = runview.Pane(i)%runview.NumPanes, i%47%(v.Run.Timeline.Len()+2)
 			if name == "crowd" && i%17 > 0 {
 				continue
 			}

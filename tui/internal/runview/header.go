@@ -8,7 +8,7 @@ import (
 
 // drawHeader draws the lesson, the variant and the cursor's position. On a narrow screen
 // the title gives way first.
-func (s *scene) drawHeader(a cells.Area) {
+func (s *stepView) drawHeader(a cells.Area) {
 	right := s.position()
 	room := a.Width() - right.Width() - 1
 	a.PutLine(room, 0, right)
@@ -22,8 +22,8 @@ func (s *scene) drawHeader(a cells.Area) {
 
 // variantTitle returns the variant's sign and name. It spells out an unexpected or unknown
 // verdict if enough of the name still fits.
-func (s *scene) variantTitle(room int) cells.Line {
-	v, ok := s.variantInfo()
+func (s *stepView) variantTitle(room int) cells.Line {
+	v, ok := catalog.FindVariant(s.Lesson, s.Variant)
 	switch {
 	case s.Own:
 		return cells.Line{{Text: s.choose(room, []string{s.Sign.Own + " " + s.Variant}), Look: looks.Yours}}
@@ -43,43 +43,33 @@ func (s *scene) variantTitle(room int) cells.Line {
 }
 
 // position returns the virtual time and the step, and the speed during playback.
-func (s *scene) position() cells.Line {
-	forms := s.forms(stepOf, s.step, s.line.Len())
+func (s *stepView) position() cells.Line {
+	forms := s.forms(stepOf, s.step, s.timeline.Len())
 	step := forms[1]
 	if s.Width >= 120 {
 		step = forms[0]
 	} else if s.Width < laneScreen {
 		step = forms[2]
 	}
-	l := cells.Line{{Text: Clock(s.world.At)}, {Text: s.Sign.Separator + step, Look: looks.Dim}}
+	l := cells.Line{{Text: timeText(s.world.At)}, {Text: s.Sign.Separator + step, Look: looks.Dim}}
 	if s.Playing != "" {
 		l = append(cells.Line{{Text: s.Sign.Play + " " + s.Playing + " ", Look: looks.Accent}}, l...)
 	}
 	return l
 }
 
-// variantInfo returns the variant's catalogue entry, if it has one.
-func (s *scene) variantInfo() (catalog.Variant, bool) {
-	for _, v := range s.Lesson.Variants {
-		if v.Name == s.Variant {
-			return v, true
-		}
-	}
-	return catalog.Variant{}, false
-}
-
 // drawRuler draws the whole run as a line with its stops. Those to come all look alike.
-func (s *scene) drawRuler(a cells.Area) {
-	column := func(step int) int { return step * (a.Width() - 1) / max(s.line.Len(), 1) }
+func (s *stepView) drawRuler(a cells.Area) {
+	column := func(step int) int { return step * (a.Width() - 1) / max(s.timeline.Len(), 1) }
 	now, broken := column(s.step), -1
 	a.Fill(0, 0, now, s.Sign.Past, looks.Dim)
 	a.Fill(now, 0, a.Width()-now, s.Sign.Ahead, looks.Dim)
-	for _, stop := range s.line.Stops {
+	for _, stop := range s.timeline.Stops {
 		switch x := column(stop); {
 		case x == broken:
 		case stop > s.step:
 			a.Put(x, 0, s.Sign.Note, looks.Plain)
-		case stop > 0 && len(s.line.Trace.Event(stop).Violations) > 0:
+		case stop > 0 && len(s.timeline.Trace.Event(stop).Violations) > 0:
 			a.Put(x, 0, s.Sign.Broken, looks.Bad)
 			broken = x
 		default:

@@ -11,7 +11,7 @@ import (
 
 // invariants lists the run's invariants as of the step, without revealing later
 // violations.
-func (s *scene) invariants(width int) content {
+func (s *stepView) invariants(width int) content {
 	c := content{title: s.tr(rulesTitle)}
 	for _, name := range s.checked() {
 		c.lines = append(c.lines, s.verdictLines(name, width)...)
@@ -23,7 +23,7 @@ func (s *scene) invariants(width int) content {
 }
 
 // brokenRules returns the names of the invariants broken so far, the most recent first.
-func (s *scene) brokenRules() (names []string) {
+func (s *stepView) brokenRules() (names []string) {
 	for i := range s.world.Violations {
 		if name := s.world.Violations[i].Invariant; !slices.Contains(names, name) {
 			names = append(names, name)
@@ -35,9 +35,9 @@ func (s *scene) brokenRules() (names []string) {
 
 // checked returns the invariants' names, the broken ones first, so that a short pane shows
 // the one that matters.
-func (s *scene) checked() []string {
+func (s *stepView) checked() []string {
 	names := s.brokenRules()
-	for _, name := range s.line.Header.Checks {
+	for _, name := range s.timeline.Header.Checks {
 		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
@@ -46,14 +46,14 @@ func (s *scene) checked() []string {
 }
 
 // verdictLines renders an invariant with the time and reason of its first violation.
-func (s *scene) verdictLines(name string, width int) []cells.Line {
+func (s *stepView) verdictLines(name string, width int) []cells.Line {
 	i := slices.IndexFunc(s.world.Violations, func(v trace.StepViolation) bool { return v.Invariant == name })
 	if i < 0 {
 		return cells.Hang(cells.Line{{Text: s.Sign.Yes + " ", Look: looks.Good}, {Text: s.invariant(name), Look: looks.Dim}}, width, 2)
 	}
 	v := s.world.Violations[i]
 	lines := cells.Hang(cells.Line{{Text: s.Sign.No + " ", Look: looks.Bad}, {Text: s.trf(ruleBroken, s.invariant(name))}}, width, 2)
-	why := s.trf(txt.BrokenAt, Clock(v.At), v.Step) + s.phrase(v.Fact, v.Reason)
+	why := s.trf(txt.BrokenAt, timeText(v.At), v.Step) + s.phrase(v.Fact, v.Reason)
 	for _, l := range cells.Wrap(cells.Line{{Text: why, Look: looks.Dim}}, width-2) {
 		lines = append(lines, append(cells.Line{{Text: "  "}}, l...))
 	}

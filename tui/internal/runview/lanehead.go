@@ -17,13 +17,13 @@ type column struct {
 }
 
 // columns returns the headings at the cursor, from left to right.
-func (s *scene) columns() []column {
+func (s *stepView) columns() []column {
 	var out []column
-	for i := 0; i < len(s.cast.lanes); i++ {
-		l, last := &s.cast.lanes[i], s.cast.lastPacked(i)
-		c := column{actors: l.crowd, x: l.x, width: s.cast.end(last) - l.x}
+	for i := 0; i < len(s.plan.lanes); i++ {
+		l, last := &s.plan.lanes[i], s.plan.lastPacked(i)
+		c := column{actors: l.crowd, x: l.x, width: s.plan.end(last) - l.x}
 		if l.crowd == nil {
-			for _, member := range s.cast.lanes[i : last+1] {
+			for _, member := range s.plan.lanes[i : last+1] {
 				c.actors = append(c.actors, member.at(s.step).actor)
 			}
 		}
@@ -36,7 +36,7 @@ func (s *scene) columns() []column {
 }
 
 // statusOf returns the status of one actor, of a crowd or of a quorum.
-func (s *scene) statusOf(actors []int) status {
+func (s *stepView) statusOf(actors []int) status {
 	switch {
 	case len(actors) == 0:
 		return status{}
@@ -50,19 +50,19 @@ func (s *scene) statusOf(actors []int) status {
 
 // drawHead draws the names of the lanes, their status and, in a third row, what is left of
 // the lease as each side counts it, or a resource's largest token.
-func (s *scene) drawHead(a cells.Area) {
-	if s.cast.hidden {
+func (s *stepView) drawHead(a cells.Area) {
+	if s.plan.hidden {
 		s.drawStatusList(a)
 		return
 	}
-	for _, l := range s.cast.lanes {
+	for _, l := range s.plan.lanes {
 		a.Put(gutter+l.x, 0, l.at(s.step).label, looks.Title)
 	}
 	for _, c := range s.columns() {
 		st := s.statusOf(c.actors)
 		a.Put(gutter+c.x, 1, s.choose(c.width, st.forms), st.look)
 		if left, total := s.leaseOf(c.actors[0]); len(c.actors) == 1 && left > 0 && !s.Presenting {
-			forms := s.forms(timeLeft, Clock(left))
+			forms := s.forms(timeLeft, timeText(left))
 			forms = slices.Insert(forms, 0, s.Bar(5, left, total)+" "+forms[0])
 			a.Put(gutter+c.x, 2, s.choose(c.width, forms), looks.Dim)
 		} else if keys := s.resourceKeys(c.actors[0]); len(keys) == 1 && keys[0].Seen > 0 && !s.Presenting {
@@ -72,7 +72,7 @@ func (s *scene) drawHead(a cells.Area) {
 }
 
 // resourceKeys returns the keys of a resource, or nil for another actor.
-func (s *scene) resourceKeys(actor int) []trace.KeyChange {
+func (s *stepView) resourceKeys(actor int) []trace.KeyChange {
 	if s.Run.role(actor) != trace.RoleResource {
 		return nil
 	}
@@ -81,7 +81,7 @@ func (s *scene) resourceKeys(actor int) []trace.KeyChange {
 
 // drawStatusList replaces the head on a narrow screen. Wrong beliefs come first, then the
 // truth.
-func (s *scene) drawStatusList(a cells.Area) {
+func (s *stepView) drawStatusList(a cells.Area) {
 	var items []cells.Line
 	for _, c := range s.columns() {
 		if st := s.statusOf(c.actors); st.forms != nil {
@@ -90,7 +90,9 @@ func (s *scene) drawStatusList(a cells.Area) {
 			items = append(items, cells.Line{{Text: name, Look: looks.Title}, {Text: text, Look: st.look}})
 		}
 	}
-	rank := func(l cells.Line) int { return slices.Index([]cells.Look{looks.Good, looks.Store, loud}, l[1].Look) }
+	rank := func(l cells.Line) int {
+		return slices.Index([]cells.Look{looks.Good, looks.Store, wrongBelief}, l[1].Look)
+	}
 	slices.SortStableFunc(items, func(a, b cells.Line) int { return rank(b) - rank(a) })
 	x, y := 1, 0
 	for _, item := range items {
@@ -102,25 +104,25 @@ func (s *scene) drawStatusList(a cells.Area) {
 }
 
 // leaseOf returns the remaining and total time of a client's lease or of a store's key.
-func (s *scene) leaseOf(actor int) (left, total int64) {
-	if l, expires := s.line.Lease(s.step, actor); expires {
+func (s *stepView) leaseOf(actor int) (left, total int64) {
+	if l, expires := s.timeline.Lease(s.step, actor); expires {
 		return l.Until - s.world.At, l.Until - l.From
 	}
-	k := s.world.Keys[trace.KeyID{Store: s.Run.name(actor), Key: s.line.Header.Lock}]
+	k := s.world.Keys[trace.KeyID{Store: s.Run.name(actor), Key: s.timeline.Header.Lock}]
 	return k.Expires - s.world.At, k.TTL
 }
 
 // drawIdle lists the living actors that have no lane at the cursor. Servers that have the
 // lock's key come first, since nothing else shows that.
-func (s *scene) drawIdle(a cells.Area) {
+func (s *stepView) drawIdle(a cells.Area) {
 	var names, owners []string
 	servers := map[string][]string{} // by owner
 	for i := range s.world.Actors {
 		actor := &s.world.Actors[i]
-		if s.cast.laneAt(i, s.step) >= 0 || actor.Gone() {
+		if s.plan.laneAt(i, s.step) >= 0 || actor.Gone() {
 			continue
 		}
-		if h := s.line.State(s.step, i).Holding; h != nil && len(h.Owners) > 0 {
+		if h := s.timeline.State(s.step, i).Holding; h != nil && len(h.Owners) > 0 {
 			owner := some(h.Owners)
 			if servers[owner] == nil {
 				owners = append(owners, owner)

@@ -17,12 +17,12 @@ const (
 )
 
 // drawRows draws the rows, the current one bold and the others faint.
-func (s *scene) drawRows(a cells.Area, rows []row) {
+func (s *stepView) drawRows(a cells.Area, rows []row) {
 	for y, r := range rows {
 		line := a.Row(y)
 		body := line.Sub(gutter, 0, a.Width()-gutter, 1)
 		switch {
-		case !s.cast.hidden:
+		case !s.plan.hidden:
 			s.newStrip(body, r).draw()
 		case r.kind == rowStep:
 			body.Put(0, 0, s.choose(body.Width(), s.brief(r)), s.rowLook(r))
@@ -47,8 +47,8 @@ func (s *scene) drawRows(a cells.Area, rows []row) {
 
 // drawGutter draws a row's margin. Later times are in brackets, since the past is faint too
 // and some terminals have no faint text.
-func (s *scene) drawGutter(a cells.Area, r row, now bool) {
-	text, end := columnText(s.line.At(r.step), timeEnd-1), timeEnd
+func (s *stepView) drawGutter(a cells.Area, r row, now bool) {
+	text, end := columnText(s.timeline.At(r.step), timeEnd-1), timeEnd
 	if r.step > s.step {
 		text, end = "("+text+")", end+1
 	}
@@ -62,66 +62,66 @@ func (s *scene) drawGutter(a cells.Area, r row, now bool) {
 
 // asksAbout reports whether an open question is about the row: the message that arrives
 // next, or else the current step.
-func (s *scene) asksAbout(r row) bool {
+func (s *stepView) asksAbout(r row) bool {
 	if !s.Asking || r.kind != rowStep {
 		return false
 	}
-	if s.step < s.line.Len() && s.line.Trace.Event(s.step+1).Kind == trace.KindExec {
-		return r.step == cmp.Or(int(s.line.Leg(s.step+1).Left), s.step)
+	if s.step < s.timeline.Len() && s.timeline.Trace.Event(s.step+1).Kind == trace.KindExec {
+		return r.step == cmp.Or(int(s.timeline.Leg(s.step+1).Left), s.step)
 	}
 	return r.step == s.step
 }
 
 // flag returns the sign for the most important thing about a row.
-func (s *scene) flag(r row) (string, cells.Look) {
-	e := s.line.Trace.Event(r.step)
+func (s *stepView) flag(r row) (string, cells.Look) {
+	e := s.timeline.Trace.Event(r.step)
 	switch {
 	case s.asksAbout(r):
 		return s.Sign.Unknown, looks.Yours
-	case len(e.Violations)+len(s.line.Trace.Event(r.first).Violations) > 0:
+	case len(e.Violations)+len(s.timeline.Trace.Event(r.first).Violations) > 0:
 		return s.Sign.Broken, looks.Bad
 	case s.Run.alarming(r.step) || s.Run.alarming(r.first):
 		return s.Sign.Parted, looks.Bad
 	case s.Hits.Has(r.step) || s.Hits.Has(r.first):
 		return s.Sign.Hit, looks.Accent
-	case harms(e):
+	case isFault(e):
 		return s.Sign.Fault, looks.Bad
-	case heals(e):
+	case endsFault(e):
 		return s.Sign.Resume, looks.Good
 	}
 	return "", looks.Plain
 }
 
 // rowLook underlines the rows that the search found.
-func (s *scene) rowLook(r row) cells.Look {
+func (s *stepView) rowLook(r row) cells.Look {
 	if s.Hits.Has(r.step) || s.Hits.Has(r.first) {
 		return cells.Underline
 	}
 	return looks.Plain
 }
 
-// bar is the piece of a lane in one row.
-type bar struct {
+// laneSign is the piece of a lane in one row.
+type laneSign struct {
 	cells.Span
 	solid bool // it shows a belief, an owner or a pause, so nothing may cover it
 }
 
-// barOf returns a lane's bar after a step. A shared lane shows its strongest claim.
-func (s *scene) barOf(l *lane, step int) bar {
-	state := s.line.State(step, l.at(step).actor)
+// laneSignAt returns a lane's sign after a step. A shared lane shows its most alarming holder.
+func (s *stepView) laneSignAt(l *lane, step int) laneSign {
+	state := s.timeline.State(step, l.at(step).actor)
 	for _, a := range l.crowd {
-		state = timeline.State{Claim: max(state.Claim, s.line.State(step, a).Claim)}
+		state = timeline.State{Holder: max(state.Holder, s.timeline.State(step, a).Holder)}
 	}
-	b := bar{cells.Span{Text: s.Sign.Lane, Look: looks.Dim}, true}
+	b := laneSign{cells.Span{Text: s.Sign.Lane, Look: looks.Dim}, true}
 	switch {
-	case state.Claim == timeline.ClaimHolds:
+	case state.Holder == timeline.HolderValid:
 		b.Text, b.Look = s.Sign.Holds, looks.Good
-	case state.Claim == timeline.ClaimDenied:
+	case state.Holder == timeline.HolderMistaken:
 		b.Text, b.Look = s.Sign.Doubts, looks.Bad
-	case state.Claim == timeline.ClaimWorks:
+	case state.Holder == timeline.HolderUnleased:
 		b.Text, b.Look = s.Sign.Works, looks.Bad
 	case state.Holding != nil:
-		b.Text, b.Look = s.Sign.Store+s.cast.tag(state.Holding), looks.Store
+		b.Text, b.Look = s.Sign.Store+s.plan.tag(state.Holding), looks.Store
 	case state.Process == trace.StatePaused:
 		b.Text = s.Sign.Paused
 	case !state.Alive():

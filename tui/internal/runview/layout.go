@@ -49,7 +49,7 @@ func (v *View) mainWidth() int {
 }
 
 // layOut divides the screen above the footer.
-func (s *scene) layOut() layout {
+func (s *stepView) layOut() layout {
 	l := layout{header: cells.NewRect(0, 0, s.Width, 1)}
 	width, bottom := s.mainWidth(), s.Height-1
 	if s.Panel > 0 {
@@ -66,7 +66,7 @@ func (s *scene) layOut() layout {
 		return l
 	case s.Panel > 0:
 	case s.Presenting:
-		return s.layOutStage()
+		return s.layOutPresentation()
 	case s.Enlarged || s.Focus > PaneNarration && s.Height < usualScreen:
 		rows := min(len(cells.Wrap(s.detail(), width-paneMargin)), s.Height/3)
 		bottom -= max(rows, 2)
@@ -78,7 +78,7 @@ func (s *scene) layOut() layout {
 	default:
 		bottom = s.layOutText(&l, width, bottom)
 	}
-	l.run(width, bottom, s.Height >= usualScreen, s.cast.hidden)
+	l.run(width, bottom, s.Height >= usualScreen, s.plan.hidden)
 	return l
 }
 
@@ -103,7 +103,7 @@ func (l *layout) run(width, bottom int, airy, narrow bool) {
 
 // layOutText positions the ruler and all below it, and returns the ruler's row. That row is
 // the same at every step: a long text takes the empty rows and then the line of code.
-func (s *scene) layOutText(l *layout, width, bottom int) int {
+func (s *stepView) layOutText(l *layout, width, bottom int) int {
 	need := len(s.narration(width - paneMargin).lines)
 	rows := 7
 	if s.Height < usualScreen {

@@ -15,7 +15,7 @@ var lessons = library.New(nil)
 // stepOf returns the first step of a kind whose text contains text.
 func stepOf(t testing.TB, v runview.View, kind trace.Kind, text string) int {
 	t.Helper()
-	for step := 1; step <= v.Run.Line.Len(); step++ {
+	for step := 1; step <= v.Run.Timeline.Len(); step++ {
 		if e := v.Run.Trace.Event(step); e.Kind == kind && strings.Contains(e.Text, text) {
 			return step
 		}
@@ -30,7 +30,7 @@ func TestDraw_lessons(t *testing.T) {
 		kind  trace.Kind
 		text  string
 		focus runview.Pane
-		want  string // texts that bars separate
+		want  string // texts that signs separate
 	}{
 		{"redis/02", trace.KindExec, "DEL", 0, "others: C|▶│ 1: deleted|✗ Rule broken: only the owner may release a lock."},
 		{"redis/02", trace.KindBelief, "over", 0, "≠ works without a lease|A owns the lock|A should stop now"},
@@ -66,7 +66,7 @@ func TestDraw_everyLesson(t *testing.T) {
 	for _, c := range lessons.Chapters(i18n.English) {
 		for _, l := range c.Lessons {
 			v := openLesson(t, lessons, l, "")
-			for v.Cursor = 1; v.Cursor <= min(v.Run.Line.Len(), 60); v.Cursor++ {
+			for v.Cursor = 1; v.Cursor <= min(v.Run.Timeline.Len(), 60); v.Cursor++ {
 				for _, v.Lang = range []i18n.Lang{i18n.English, i18n.Chinese} {
 					frame := draw(v)
 					rows := strings.Split(frame, "\n")
@@ -84,13 +84,13 @@ func TestDraw_everyLesson(t *testing.T) {
 func TestShiftLanes_reachesEveryActor(t *testing.T) {
 	for _, id := range []string{"redis/09", "zookeeper/02"} {
 		v, heads := open(t, lessons, id, ""), ""
-		for range v.Run.Line.Header.Actors {
-			for _, v.Cursor = range []int{1, v.Run.Line.Len()} {
+		for range v.Run.Timeline.Header.Actors {
+			for _, v.Cursor = range []int{1, v.Run.Timeline.Len()} {
 				heads += strings.Split(draw(v), "\n")[2] + " \n"
 			}
 			v.FirstLane, _, _ = v.Frame().ShiftLanes(1, 0)
 		}
-		for _, a := range v.Run.Line.Header.Actors {
+		for _, a := range v.Run.Timeline.Header.Actors {
 			if !strings.Contains(heads, " "+a.Name+" ") {
 				t.Errorf("%s never has a lane:\n%s", a.Name, heads)
 			}

@@ -18,9 +18,6 @@ func (r *Run) names(actors []int) []string {
 	return out
 }
 
-// series returns a name without its number.
-func series(name string) string { return strings.TrimRight(name, "0123456789") }
-
 // ranges joins names and writes three or more with consecutive numbers as W2–W9.
 func ranges(names []string) string {
 	var parts []string
@@ -40,10 +37,10 @@ func ranges(names []string) string {
 }
 
 func follows(a, b string) bool {
-	stem := series(a)
+	stem := timeline.Group(a)
 	m, errA := strconv.Atoi(a[len(stem):])
-	n, errB := strconv.Atoi(b[len(series(b)):])
-	return errA == nil && errB == nil && stem == series(b) && n == m+1
+	n, errB := strconv.Atoi(b[len(timeline.Group(b)):])
+	return errA == nil && errB == nil && stem == timeline.Group(b) && n == m+1
 }
 
 // shorten maps distinct names to distinct forms of at most width cells, which it cuts in
@@ -86,7 +83,7 @@ func commonPrefix(a, b string) int {
 
 // tag abbreviates a server's owners as A, A,C or A+2. It gives a number if the server
 // knows no names.
-func (c *cast) tag(h *timeline.Holding) string {
+func (c *lanePlan) tag(h *timeline.Holding) string {
 	switch {
 	case h == nil:
 		return ""

@@ -1,8 +1,6 @@
 package runview
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -12,8 +10,8 @@ import (
 
 // narration returns the one text of the cursor's position: the question before the first
 // step, the summary after the last, the lesson's own words at a mark, and a generated
-// sentence elsewhere. The rules that a step breaks follow it.
-func (s *scene) narration(width int) content {
+// sentence elsewhere. The rules that the step breaks follow it; at a mark, all those broken in its instant.
+func (s *stepView) narration(width int) content {
 	width = min(width, looks.MaxMeasure)
 	switch {
 	case s.atEnd:
@@ -22,36 +20,47 @@ func (s *scene) narration(width int) content {
 		return s.question(width)
 	}
 	e := s.event()
-	c := content{title: Clock(e.At), lines: s.narrated(width)}
+	c := content{title: timeText(e.At), lines: s.narrated(width)}
 	generated := c.lines == nil
 	if generated {
 		c.lines = cells.Wrap(cells.Line{{Text: s.sentence(e)}}, width)
 	}
-	for _, v := range e.Violations {
+	for _, v := range s.timeline.BrokenAt(s.step) {
+		if v.Step < s.step && len(s.timeline.MarksOn(s.step)) == 0 {
+			continue
+		}
 		line := cells.Line{{Text: s.broken(v.Invariant), Look: looks.Bad}}
 		if generated {
-			line = append(line, cells.Span{Text: s.sentenceGap() + s.reason(e, v) + s.tr(fullStop)})
+			line = append(line, cells.Span{Text: s.sentenceGap() + s.reason(e, v.Violation) + s.tr(fullStop)})
 		}
 		c.lines = append(c.lines, cells.Hang(line, width, 2)...)
 	}
 	return c
 }
 
-// reason says how a step breaks a rule. It names the request by its first word, since the
-// sentence above it has the whole request.
-func (s *scene) reason(e *trace.Event, v trace.Violation) string {
-	text := s.phrase(v.Fact, v.Reason)
-	if verb, _, long := strings.Cut(e.Text, " "); long && e.Kind == trace.KindExec {
-		return strings.Replace(text, e.Text, verb, 1)
+// reason says how a step breaks a rule. It names the request by its command alone, since
+// the sentence above it has the whole request. A library's own translation needs the text as it is.
+func (s *stepView) reason(e *trace.Event, v trace.Violation) string {
+	fact := v.Fact.Or(v.Reason)
+	if e.Kind != trace.KindExec || fact.ID() == "" || s.Run.Text(s.Lang).Phrase != nil {
+		return s.phrase(v.Fact, v.Reason)
 	}
-	return text
+	var args []any
+	for _, arg := range fact.Args() {
+		if arg == trace.Literal(e.Text) {
+			arg = trace.Literal(e.Sent().Name)
+		}
+		args = append(args, arg)
+	}
+	fact = trace.NewFact(fact.ID(), args...)
+	return s.phrase(fact, fact.String())
 }
 
 // narrated returns the lesson's texts for the marks at the cursor, or nil.
-func (s *scene) narrated(width int) (lines []cells.Line) {
-	for _, m := range s.line.MarksAt(s.step) {
+func (s *stepView) narrated(width int) (lines []cells.Line) {
+	for _, m := range s.timeline.MarksOn(s.step) {
 		n, ok := s.Run.Text(s.Lang).Narration[m.Name]
-		if !ok || m.Step != s.step {
+		if !ok {
 			continue
 		}
 		if n.Title != "" {
@@ -63,12 +72,12 @@ func (s *scene) narrated(width int) (lines []cells.Line) {
 }
 
 // broken says that a rule is broken.
-func (s *scene) broken(invariant string) string {
+func (s *stepView) broken(invariant string) string {
 	return s.Sign.Broken + " " + s.trf(ruleBroken, s.invariant(invariant))
 }
 
 // question returns the lesson's question and the background needed to answer it.
-func (s *scene) question(width int) content {
+func (s *stepView) question(width int) content {
 	c := content{title: s.tr(txt.Question), lines: s.Markdown(s.Lesson.Question, width)}
 	for _, l := range c.lines {
 		for i := range l {
@@ -76,14 +85,14 @@ func (s *scene) question(width int) content {
 		}
 	}
 	c.lines = paragraphs(c.lines, s.Markdown(s.Lesson.Summary, width), s.narrated(width))
-	if v, ok := s.variantInfo(); ok && v.Text != "" && !(v.Spoiler && s.HideVerdict) {
+	if v, ok := catalog.FindVariant(s.Lesson, s.Variant); ok && v.Text != "" && !(v.Spoiler && s.HideVerdict) {
 		c.lines = paragraphs(c.lines, s.variantLines(v, s.HideVerdict, width))
 	}
 	return c
 }
 
 // variantLines describes a variant, with its verdict unless that is hidden.
-func (s *scene) variantLines(v catalog.Variant, hide bool, width int) []cells.Line {
+func (s *stepView) variantLines(v catalog.Variant, hide bool, width int) []cells.Line {
 	switch {
 	case !hide:
 		return s.VariantLines(v, s.Lang, width)

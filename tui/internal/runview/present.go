@@ -7,14 +7,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// stageRows is the height of three steps with space between them.
-const stageRows = 5
+// presentedRows is the height of three steps with space between them.
+const presentedRows = 5
 
-// layOutStage returns the layout for presenting: three steps, one text, the ruler and the
+// layOutPresentation returns the layout for presenting: three steps, one text, the ruler and the
 // command. On a tall screen it stands in the middle.
-func (s *scene) layOutStage() (l layout) {
+func (s *stepView) layOutPresentation() (l layout) {
 	margin, air := gutter, 1
-	if s.cast.hidden {
+	if s.plan.hidden {
 		margin = 1
 	}
 	if s.Height < usualScreen {
@@ -32,18 +32,18 @@ func (s *scene) layOutStage() (l layout) {
 	y := top + air
 	if s.step > 0 && !s.atEnd {
 		l.head = cells.NewRect(0, y, s.Width, 2)
-		steps := cells.NewRect(0, y+2+air, s.Width, min(stageRows, s.Height/4))
+		steps := cells.NewRect(0, y+2+air, s.Width, min(presentedRows, s.Height/4))
 		l.panes[PaneLanes], y = steps, steps.Y+steps.H+air
 	}
-	if free := l.ruler.Y - y - len(s.spoken(width).lines); free > 1 {
+	if free := l.ruler.Y - y - len(s.mainText(width).lines); free > 1 {
 		y++
 	}
 	l.panes[PaneNarration] = cells.NewRect(margin-1, y, width+paneMargin, l.ruler.Y-y)
 	return l
 }
 
-// spoken returns the prompt while one is presented, and otherwise the narration.
-func (s *scene) spoken(width int) (c content) {
+// mainText returns the prompt while one is presented, and otherwise the narration.
+func (s *stepView) mainText(width int) (c content) {
 	if !s.Presenting || len(s.Prompt) == 0 {
 		return s.narration(width)
 	}
@@ -57,22 +57,27 @@ func (s *scene) spoken(width int) (c content) {
 	return c
 }
 
-// commandLines breaks the command before its flags, so that each can be typed as it is read.
-func (s *scene) commandLines(width int) (lines []cells.Line) {
-	var texts []string
-	for i, part := range strings.Split(s.Command, " --") {
-		switch last := len(texts) - 1; {
-		case i == 0:
-			texts = append(texts, part)
-		case cells.Width(texts[last]+part)+len(` -- \`) <= width:
-			texts[last] += " --" + part
-		default:
-			texts[last] += ` \`
-			texts = append(texts, "  --"+part)
-		}
-	}
-	for _, text := range texts {
+func (s *stepView) commandLines(width int) (lines []cells.Line) {
+	for _, text := range WrapCommand(s.Command, width) {
 		lines = append(lines, cells.Wrap(cells.Line{{Text: text}}, width)...)
+	}
+	return lines
+}
+
+// WrapCommand breaks a shell command before its flags, so that it still runs when it is selected on
+// the screen and pasted.
+func WrapCommand(command string, width int) []string {
+	const flag, more = " --", ` \`
+	parts := strings.Split(command, flag)
+	lines := []string{parts[0]}
+	for _, part := range parts[1:] {
+		last := &lines[len(lines)-1]
+		if quoted := strings.Count(*last, "'")%2 == 1; quoted || cells.Width(*last+flag+part+more) <= width {
+			*last += flag + part
+			continue
+		}
+		*last += more
+		lines = append(lines, " "+flag+part)
 	}
 	return lines
 }

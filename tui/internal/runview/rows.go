@@ -2,7 +2,6 @@ package runview
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -11,7 +10,7 @@ import (
 type row struct {
 	kind  rowKind
 	step  int  // the latest step that it shows
-	first int  // the earliest one; for rowNames, the step whose tenants it is compared with
+	first int  // the earliest one; for rowNames, the step whose occupants it is compared with
 	count int  // like steps of a crowd that it stands for
 	mixed bool // their replies differ
 	apart bool // their requests name different keys
@@ -27,7 +26,7 @@ const (
 
 // rows returns at most height rows that end at the cursor or, if later steps are shown,
 // surround it. If spaced is set, a silence gets an empty row.
-func (s *scene) rows(height int, spaced bool) []row {
+func (s *stepView) rows(height int, spaced bool) []row {
 	if height <= 0 {
 		return nil
 	}
@@ -42,13 +41,13 @@ func (s *scene) rows(height int, spaced bool) []row {
 	end := min(len(rows), max(height, now+1+height/3))
 	top := max(0, end-height)
 	rows = rows[top:end]
-	if len(rows) == 0 || !s.cast.changes(rows[0].step, s.step) || now-top < 2 {
+	if len(rows) == 0 || !s.plan.changes(rows[0].step, s.step) || now-top < 2 {
 		return rows
 	}
 	if len(rows) == height {
 		rows = rows[1:]
 	}
-	// The head names today's tenants, so the older rows need their own heading.
+	// The head names the current occupants, so the older rows need their own heading.
 	return slices.Insert(rows, 0, row{kind: rowNames, step: rows[0].step, first: s.step})
 }
 
@@ -56,14 +55,14 @@ func (s *scene) rows(height int, spaced bool) []row {
 const maxScanned = 50_000
 
 // collect returns up to n rows from a step on, in the given direction.
-func (s *scene) collect(from, direction, n int) []row {
+func (s *stepView) collect(from, direction, n int) []row {
 	var rows []row
 	for i := range maxScanned {
 		step := from + i*direction
-		if step < 1 || step > s.line.Len() {
+		if step < 1 || step > s.timeline.Len() {
 			break
 		}
-		flying := step < s.step && int(s.line.Leg(step).Arrives) > s.step
+		flying := step < s.step && int(s.timeline.Leg(step).Arrives) > s.step
 		if !s.Run.steps[step].lasting && step != s.step && !flying || s.merge(rows, step) {
 			continue
 		}
@@ -76,7 +75,7 @@ func (s *scene) collect(from, direction, n int) []row {
 }
 
 // merge adds a step to one of the latest rows, if it can share one.
-func (s *scene) merge(rows []row, step int) bool {
+func (s *stepView) merge(rows []row, step int) bool {
 	if len(rows) == 0 {
 		return false
 	}
@@ -89,13 +88,13 @@ func (s *scene) merge(rows []row, step int) bool {
 	}
 	for i := len(rows) - 1; i >= 0; i-- {
 		r := &rows[i]
-		gap := max(s.line.At(r.first)-s.line.At(step), s.line.At(step)-s.line.At(r.step))
+		gap := max(s.timeline.At(r.first)-s.timeline.At(step), s.timeline.At(step)-s.timeline.At(r.step))
 		if gap > longGap || s.Run.steps[r.step].like == 0 {
 			break
 		}
 		if s.inCrowd(r.step) && s.Run.steps[r.step].like == s.Run.steps[step].like && (r.count > 1 || r.first == r.step) {
-			r.mixed = r.mixed || s.line.Trace.Event(step).Reply != s.line.Trace.Event(r.step).Reply
-			r.apart = r.apart || target(s.line.Trace.Event(step)) != target(s.line.Trace.Event(r.step))
+			r.mixed = r.mixed || s.timeline.Trace.Event(step).Reply != s.timeline.Trace.Event(r.step).Reply
+			r.apart = r.apart || target(s.timeline.Trace.Event(step)) != target(s.timeline.Trace.Event(r.step))
 			r.first, r.count = min(step, r.first), r.count+1
 			return true
 		}
@@ -105,37 +104,35 @@ func (s *scene) merge(rows []row, step int) bool {
 
 // target returns the first argument of a request, which is usually its key.
 func target(e *trace.Event) string {
-	if e.Kind != trace.KindSend && e.Kind != trace.KindExec {
-		return ""
+	if args := e.Sent().Args; len(args) > 0 && (e.Kind == trace.KindSend || e.Kind == trace.KindExec) {
+		return args[0]
 	}
-	_, args, _ := strings.Cut(e.Text, " ")
-	key, _, _ := strings.Cut(args, " ")
-	return key
+	return ""
 }
 
 // continues reports whether a client ends an action in one step and at once begins the
 // next in the other.
-func (s *scene) continues(ends, begins int) bool {
-	a, b := s.line.Trace.Event(ends), s.line.Trace.Event(begins)
+func (s *stepView) continues(ends, begins int) bool {
+	a, b := s.timeline.Trace.Event(ends), s.timeline.Trace.Event(begins)
 	return a.Kind == trace.KindReturn && b.Kind == trace.KindCall && a.Actor == b.Actor && a.At == b.At && b.State != trace.StateCrashed
 }
 
 // inCrowd reports whether a step is a routine one of a client in the shared lane.
-func (s *scene) inCrowd(step int) bool {
+func (s *stepView) inCrowd(step int) bool {
 	info := s.Run.steps[step]
-	return info.like > 0 && info.subject >= 0 && s.cast.shares(int(info.subject))
+	return info.like > 0 && info.subject >= 0 && s.plan.shares(int(info.subject))
 }
 
 // interleave inserts the rows that show no step.
-func (s *scene) interleave(steps []row, spaced bool) []row {
+func (s *stepView) interleave(steps []row, spaced bool) []row {
 	var rows []row
 	for i, r := range steps {
 		switch {
 		case i == 0:
-		case s.cast.changes(steps[i-1].step, r.step):
+		case s.plan.changes(steps[i-1].step, r.step):
 			rows = append(rows, row{kind: rowNames, step: r.step, first: steps[i-1].step})
-		case spaced && (s.Presenting || s.line.At(r.step)-s.line.At(steps[i-1].step) >= longGap):
-			rows = append(rows, row{kind: rowSpace, step: max(steps[i-1].step, s.line.Trace.StepAt(s.line.At(r.step))-1)})
+		case spaced && (s.Presenting || s.timeline.At(r.step)-s.timeline.At(steps[i-1].step) >= longGap):
+			rows = append(rows, row{kind: rowSpace, step: max(steps[i-1].step, s.timeline.Trace.StepAt(s.timeline.At(r.step))-1)})
 		}
 		rows = append(rows, r)
 	}

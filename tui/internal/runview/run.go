@@ -10,22 +10,24 @@ import (
 // goroutine may use it at a time.
 type Run struct {
 	*catalog.Recording
-	Line *timeline.Timeline
+	Timeline *timeline.Timeline
+	Line     *timeline.Timeline // former name
 
 	steps   []stepInfo // by step
-	acts    [][]int    // each actor's steps, ascending
+	stepsOf [][]int    // each actor's steps, ascending
 	sources map[string]sourceFile
 
-	cast       *cast    // cache of castFor
-	fork       fork     // cache of compare
-	searched   []string // cache of stepTexts
+	plan       *lanePlan  // cache of planFor
+	difference difference // cache of compare
+	searched   []string   // cache of stepTexts
 	searchedIn i18n.Lang
 }
 
 // NewRun prepares a recording and reads the files that its steps point to. The code
 // pane shows an error of readSource instead of the file.
 func NewRun(rec *catalog.Recording, readSource func(file string) (string, error)) *Run {
-	r := &Run{Recording: rec, Line: timeline.New(rec.Trace), sources: map[string]sourceFile{}}
+	r := &Run{Recording: rec, Timeline: timeline.New(rec.Trace), sources: map[string]sourceFile{}}
+	r.Line = r.Timeline // former name
 	r.index()
 	rec.Trace.At(0) // builds the checkpoints while loading; the first frame would block the keys
 	for step := 1; step <= rec.Trace.Len(); step++ {
@@ -39,9 +41,4 @@ func NewRun(rec *catalog.Recording, readSource func(file string) (string, error)
 }
 
 // Text returns the run's explanations in lang, falling back to English.
-func (r *Run) Text(lang i18n.Lang) catalog.Text {
-	if t, ok := r.Texts[lang]; ok {
-		return t
-	}
-	return r.Texts[i18n.English]
-}
+func (r *Run) Text(lang i18n.Lang) catalog.Text { return catalog.TextIn(r.Recording, lang) }

@@ -14,8 +14,8 @@ func runOf(tr *trace.Trace) *Run {
 	return NewRun(&catalog.Recording{Trace: tr}, (&screentest.Fixtures{}).Source)
 }
 
-func sceneAt(tr *trace.Trace, step int) *scene {
-	return newScene(View{Theme: looks.NewTheme(false, false, looks.BackgroundUnknown), Run: runOf(tr), Cursor: step})
+func sceneAt(tr *trace.Trace, step int) *stepView {
+	return newStepView(View{Theme: looks.NewTheme(false, false, looks.BackgroundUnknown), Run: runOf(tr), Cursor: step})
 }
 
 // BenchmarkOpen prepares a run of 10,000 events.

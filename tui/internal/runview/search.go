@@ -41,31 +41,31 @@ func (v View) stepTexts() []string {
 	if run.searched != nil && run.searchedIn == v.Lang {
 		return run.searched
 	}
-	s := scene{View: v, line: run.Line}
-	run.searched, run.searchedIn = make([]string, run.Line.Len()), v.Lang
+	s := stepView{View: v, timeline: run.Timeline, line: run.Timeline}
+	run.searched, run.searchedIn = make([]string, run.Timeline.Len()), v.Lang
 	for i := range run.searched {
 		s.step = i + 1
-		said := s.saidOfStep()
-		for i := range said {
-			said[i] = match.Normalize(said[i])
+		texts := s.textsOfStep()
+		for i := range texts {
+			texts[i] = match.Normalize(texts[i])
 		}
-		run.searched[i] = strings.Join(said, "\n") // so that no phrase spans two texts
+		run.searched[i] = strings.Join(texts, "\n") // so that no phrase spans two texts
 	}
 	return run.searched
 }
 
-// saidOfStep returns the texts that the lanes and the sentence may show for the step.
-func (s *scene) saidOfStep() []string {
+// textsOfStep returns the texts that the lanes and the sentence may show for the step.
+func (s *stepView) textsOfStep() []string {
 	e := s.event()
-	said := []string{s.detail()[1:].Text(), s.sentence(e)} // the detail without its number
+	texts := []string{s.detail()[1:].Text(), s.sentence(e)} // the detail without its number
 	if e.Peer == "" {
 		forms, _ := s.deed(e)
-		said = append(said, forms...)
+		texts = append(texts, forms...)
 	} else if e.Kind == trace.KindExec {
-		said = append(said, s.replyForms(e)...)
+		texts = append(texts, s.replyForms(e)...)
 	}
 	for _, v := range e.Violations {
-		said = append(said, s.broken(v.Invariant), s.phrase(v.Fact, v.Reason))
+		texts = append(texts, s.broken(v.Invariant), s.phrase(v.Fact, v.Reason))
 	}
-	return said
+	return texts
 }

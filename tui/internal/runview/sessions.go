@@ -12,7 +12,7 @@ import (
 
 // sessionLines describes what each session of a store does, holds, sees and waits for. It stops
 // soon after limit lines.
-func (s *scene) sessionLines(store string, width, limit int) []cells.Line {
+func (s *stepView) sessionLines(store string, width, limit int) []cells.Line {
 	var lines []cells.Line
 	for _, c := range s.world.SessionsAt(store) {
 		if len(lines) > limit {
@@ -28,7 +28,7 @@ func (s *scene) sessionLines(store string, width, limit int) []cells.Line {
 	return lines
 }
 
-func (s *scene) sessionLine(c trace.SessionChange) cells.Line {
+func (s *stepView) sessionLine(c trace.SessionChange) cells.Line {
 	l, between := cells.Line{{Text: c.Name, Look: looks.Title}}, " "
 	add := func(text string, look cells.Look) {
 		l, between = append(l, cells.Span{Text: between}, cells.Span{Text: text, Look: look}), s.Sign.Separator
@@ -51,8 +51,8 @@ func (s *scene) sessionLine(c trace.SessionChange) cells.Line {
 	return l
 }
 
-// held returns the locks of a session in the scene's language.
-func (s *scene) held(c trace.SessionChange) []string {
+// held returns the locks of a session in the view's language.
+func (s *stepView) held(c trace.SessionChange) []string {
 	facts := make([]trace.Fact, len(c.Holds))
 	copy(facts, c.HoldFacts) // a record may lack them
 	out := make([]string, len(c.Holds))
@@ -63,7 +63,7 @@ func (s *scene) held(c trace.SessionChange) []string {
 }
 
 // watchers returns the clients that watch each key, computed once per frame.
-func (s *scene) watchers() map[trace.KeyID][]string {
+func (s *stepView) watchers() map[trace.KeyID][]string {
 	if s.watched == nil {
 		s.watched = s.world.WatchersByKey()
 	}

@@ -17,18 +17,18 @@ type status struct {
 	look  cells.Look
 }
 
-// loud is the look of a wrong belief, and of nothing else.
-const loud = looks.Bad | cells.Reverse
+// wrongBelief is the look of a wrong belief, and of nothing else.
+const wrongBelief = looks.Bad | cells.Reverse
 
-func (s *scene) says(look cells.Look, text i18n.Text, args ...any) status {
-	if look == loud {
+func (s *stepView) says(look cells.Look, text i18n.Text, args ...any) status {
+	if look == wrongBelief {
 		return status{prefixed(s.Sign.Parted+" ", s.forms(text, args...)), look}
 	}
 	return status{s.forms(text, args...), look}
 }
 
 // status returns the line under an actor's name. It has no forms if there is nothing to say.
-func (s *scene) status(actor int) status {
+func (s *stepView) status(actor int) status {
 	switch a := &s.world.Actors[actor]; {
 	case a.State == trace.StateCrashed:
 		return status{prefixed(s.Sign.Crashed+" ", s.forms(isCrashed)), looks.Plain}
@@ -44,21 +44,21 @@ func (s *scene) status(actor int) status {
 }
 
 // belief returns what a client thinks of the lock, or else what it does.
-func (s *scene) belief(actor int) status {
-	a, claim := &s.world.Actors[actor], s.line.State(s.step, actor).Claim
+func (s *stepView) belief(actor int) status {
+	a, holder := &s.world.Actors[actor], s.timeline.State(s.step, actor).Holder
 	switch {
-	case s.line.Superseded(s.step, actor):
-		lease, _ := s.line.Lease(s.step, actor)
-		return s.says(loud, reliesOn, lease.Grant)
-	case claim == timeline.ClaimDenied:
-		return s.says(loud, thinksItHas)
-	case claim == timeline.ClaimWorks:
-		return s.says(loud, worksUnleased)
-	case claim == timeline.ClaimHolds && a.State == trace.StatePaused:
+	case s.timeline.Superseded(s.step, actor):
+		lease, _ := s.timeline.Lease(s.step, actor)
+		return s.says(wrongBelief, reliesOn, lease.Grant)
+	case holder == timeline.HolderMistaken:
+		return s.says(wrongBelief, thinksItHas)
+	case holder == timeline.HolderUnleased:
+		return s.says(wrongBelief, worksUnleased)
+	case holder == timeline.HolderValid && a.State == trace.StatePaused:
 		return s.says(looks.Good, pausedWithLock)
-	case claim == timeline.ClaimHolds && a.Asks != "":
+	case holder == timeline.HolderValid && a.Asks != "":
 		return s.says(looks.Good, hasAndAsks)
-	case claim == timeline.ClaimHolds:
+	case holder == timeline.HolderValid:
 		return s.says(looks.Good, has, s.tr(theLock))
 	case a.State == trace.StatePaused:
 		return s.says(looks.Plain, isPaused)
@@ -66,10 +66,10 @@ func (s *scene) belief(actor int) status {
 	return s.activity(actor)
 }
 
-func (s *scene) activity(actor int) status {
+func (s *stepView) activity(actor int) status {
 	a, last := &s.world.Actors[actor], s.Run.latest(actor, s.step)
 	holds, waits := s.rowLocks(a.Name)
-	owners := s.line.Tally(s.step).Owners
+	owners := s.timeline.Tally(s.step).Owners
 	switch {
 	case last == nil:
 		return status{}
@@ -98,11 +98,11 @@ func (s *scene) activity(actor int) status {
 }
 
 // rowLocks returns what a client's sessions hold and wait for inside the stores.
-func (s *scene) rowLocks(client string) (holds []string, waits string) {
+func (s *stepView) rowLocks(client string) (holds []string, waits string) {
 	for _, c := range s.world.Sessions {
 		if c.Actor == client {
 			waits = max(waits, s.phrase(c.WaitFact, c.Waits))
-			if s.line.Subject == timeline.SubjectRows {
+			if s.timeline.Subject == timeline.SubjectRows {
 				holds = append(holds, s.held(c)...)
 			}
 		}
@@ -112,33 +112,33 @@ func (s *scene) rowLocks(client string) (holds []string, waits string) {
 }
 
 // truth returns who owns the lock on a server. Without a lock it returns the data.
-func (s *scene) truth(store int) status {
-	h, v := s.line.State(s.step, store).Holding, s.line.Tally(s.step)
+func (s *stepView) truth(store int) status {
+	h, v := s.timeline.State(s.step, store).Holding, s.timeline.Tally(s.step)
 	switch {
-	case s.line.Subject == timeline.SubjectRows, s.line.Subject == timeline.SubjectNone:
+	case s.timeline.Subject == timeline.SubjectRows, s.timeline.Subject == timeline.SubjectNone:
 		return s.values(s.Run.name(store))
-	case h == nil && s.line.Subject == timeline.SubjectCount:
+	case h == nil && s.timeline.Subject == timeline.SubjectCount:
 		return s.says(looks.Store, countIs, 0)
 	case h == nil:
 		return s.says(looks.Store, lockFree)
 	case len(h.Owners) == 0:
 		return s.says(looks.Store, countIs, h.Count)
 	case v.Speaker != "" && v.Speaker != s.Run.name(store):
-		return s.says(looks.Dim, onlyHere, s.cast.tag(h))
-	case len(s.line.Locks) > 1:
-		return s.says(looks.Store, locksOf, some(h.Owners), s.cast.tag(h))
+		return s.says(looks.Dim, onlyHere, s.plan.tag(h))
+	case len(s.timeline.Locks) > 1:
+		return s.says(looks.Store, locksOf, some(h.Owners), s.plan.tag(h))
 	case len(h.Owners) > 1:
-		return s.says(looks.Store, shareLock, some(h.Owners), s.cast.tag(h))
+		return s.says(looks.Store, shareLock, some(h.Owners), s.plan.tag(h))
 	}
-	if owner, known := s.line.Actor(h.Owners[0]); known && s.line.Superseded(s.step, owner) {
+	if owner, known := s.timeline.Actor(h.Owners[0]); known && s.timeline.Superseded(s.step, owner) {
 		return s.says(looks.Store, ownsLock, v.Grant, v.Grant)
 	}
-	return s.says(looks.Store, ownsLock, h.Owners[0], s.cast.tag(h))
+	return s.says(looks.Store, ownsLock, h.Owners[0], s.plan.tag(h))
 }
 
 // quorum returns the joint answer of servers of which a majority must agree.
-func (s *scene) quorum() status {
-	switch v := s.line.Tally(s.step); {
+func (s *stepView) quorum() status {
+	switch v := s.timeline.Tally(s.step); {
 	case len(v.Owners) > 0:
 		return s.says(looks.Store, ownsMajority, some(v.Owners), v.Agree, v.Of)
 	case len(v.Votes) > 0 || v.Of-v.Down < v.Quorum():
@@ -148,12 +148,16 @@ func (s *scene) quorum() status {
 }
 
 // values returns the first values that a resource or store keeps.
-func (s *scene) values(keeper string) status {
+func (s *stepView) values(keeper string) status {
 	keys := s.world.KeysOf(keeper)
 	var pairs []string
 	st := status{look: looks.Store}
 	for i, k := range keys[:min(len(keys), maxNamed)] {
-		pairs = append(pairs, strings.TrimPrefix(k.Key+" = ", keeper+" ")+s.phrase(k.Fact, k.Value))
+		name := k.Key + " = "
+		if k.Key == keeper { // the heading above has the name
+			name = "= "
+		}
+		pairs = append(pairs, name+s.phrase(k.Fact, k.Value))
 		form := strings.Join(pairs, ", ")
 		if i+1 < len(keys) {
 			form += ", " + s.Sign.Ellipsis
@@ -163,12 +167,12 @@ func (s *scene) values(keeper string) status {
 	return st
 }
 
-// crowdStatus returns the strongest claim in a shared lane, or else counts its clients.
-func (s *scene) crowdStatus(crowd []int) status {
-	best, claim, busy, done := 0, timeline.ClaimNone, 0, 0
+// crowdStatus returns the most alarming holder in a shared lane, or else counts its clients.
+func (s *stepView) crowdStatus(crowd []int) status {
+	best, holder, busy, done := 0, timeline.HolderNone, 0, 0
 	for _, actor := range crowd {
-		if c := s.line.State(s.step, actor).Claim; c > claim {
-			best, claim = actor, c
+		if c := s.timeline.State(s.step, actor).Holder; c > holder {
+			best, holder = actor, c
 		}
 		switch a := &s.world.Actors[actor]; {
 		case !a.Unfinished():
@@ -178,7 +182,7 @@ func (s *scene) crowdStatus(crowd []int) status {
 		}
 	}
 	switch waiting := s.waitingIn(crowd); {
-	case claim != timeline.ClaimNone:
+	case holder != timeline.HolderNone:
 		st := s.belief(best)
 		return status{prefixed(s.Run.name(best)+" ", st.forms), st.look}
 	case waiting > 0:
@@ -191,9 +195,9 @@ func (s *scene) crowdStatus(crowd []int) status {
 	return status{}
 }
 
-func (s *scene) waitingIn(crowd []int) (n int) {
+func (s *stepView) waitingIn(crowd []int) (n int) {
 	for _, name := range s.world.Waiters() {
-		actor, _ := s.line.Actor(name)
+		actor, _ := s.timeline.Actor(name)
 		if _, in := slices.BinarySearch(crowd, actor); in {
 			n++
 		}

@@ -28,17 +28,17 @@ type likeness struct {
 
 // index classifies the steps and notes which ones concern each actor.
 func (r *Run) index() {
-	r.steps = make([]stepInfo, r.Line.Len()+1)
-	r.acts = make([][]int, len(r.Line.Header.Actors))
+	r.steps = make([]stepInfo, r.Timeline.Len()+1)
+	r.stepsOf = make([][]int, len(r.Timeline.Header.Actors))
 	likes := map[likeness]int32{}
 	for step := 1; step < len(r.steps); step++ {
 		e := r.Trace.Event(step)
 		info := stepInfo{subject: -1, lasting: r.alarming(step) || r.lasts(e)}
-		if i, ok := r.Line.Actor(e.Actor); ok {
-			info.subject, r.acts[i] = int32(i), append(r.acts[i], step)
+		if i, ok := r.Timeline.Actor(e.Actor); ok {
+			info.subject, r.stepsOf[i] = int32(i), append(r.stepsOf[i], step)
 		}
 		peer := e.Peer
-		if i, ok := r.Line.Actor(e.Peer); ok && r.role(i) == trace.RoleClient {
+		if i, ok := r.Timeline.Actor(e.Peer); ok && r.role(i) == trace.RoleClient {
 			info.subject, peer = int32(i), e.Actor
 		}
 		if !r.alarming(step) && len(e.Beliefs)+len(e.Holdings) == 0 && e.Write == nil {
@@ -52,32 +52,32 @@ func (r *Run) index() {
 	}
 }
 
-func (r *Run) role(actor int) trace.Role { return r.Line.Header.Actors[actor].Role }
+func (r *Run) role(actor int) trace.Role { return r.Timeline.Header.Actors[actor].Role }
 
-func (r *Run) name(actor int) string { return r.Line.Header.Actors[actor].Name }
+func (r *Run) name(actor int) string { return r.Timeline.Header.Actors[actor].Name }
 
 // alarming reports whether a step breaks a rule or makes a belief wrong.
 func (r *Run) alarming(step int) bool {
-	return len(r.Trace.Event(step).Violations)+len(r.Line.Partings(step)) > 0
+	return len(r.Trace.Event(step).Violations)+len(r.Timeline.Contradictions(step)) > 0
 }
 
-// toldByRequests lists the actions whose start and success their arrows already show.
-var toldByRequests = []string{"acquire", "try", "release", "renew", "read", "write", "take", "change"}
+// shownByRequests lists the actions whose start and success their arrows already show.
+var shownByRequests = []string{"acquire", "try", "release", "renew", "read", "write", "take", "change"}
 
 // lasts reports whether a step says something that no later row repeats.
 func (r *Run) lasts(e *trace.Event) bool {
 	switch e.Kind {
 	case trace.KindSend, trace.KindPush:
-		arrives := int(r.Line.Leg(e.Step).Arrives)
-		return arrives == 0 || r.heldUp(arrives)
+		arrives := int(r.Timeline.Leg(e.Step).Arrives)
+		return arrives == 0 || r.delayed(arrives)
 	case trace.KindReceive:
-		return e.Wake || r.heldUp(e.Step)
+		return e.Wake || r.delayed(e.Step)
 	case trace.KindCall:
 		verb := e.Act().Verb
-		return !slices.Contains(toldByRequests, verb) || verb == "release" && len(r.Line.Stores) == 0
+		return !slices.Contains(shownByRequests, verb) || verb == "release" && len(r.Timeline.Stores) == 0
 	case trace.KindReturn:
 		id := e.Fact.ID()
-		routine := id == "ok" && slices.Contains(toldByRequests, e.Act().Verb) || strings.HasPrefix(id, "skipped")
+		routine := id == "ok" && slices.Contains(shownByRequests, e.Act().Verb) || strings.HasPrefix(id, "skipped")
 		return !routine || timeline.Granted(e, e.Actor)
 	case trace.KindBelief:
 		return e.Fact.ID() != "lease-released"
@@ -85,10 +85,10 @@ func (r *Run) lasts(e *trace.Event) bool {
 	return e.Kind != trace.KindMoment
 }
 
-// heldUp reports whether the message that arrives in a step was slow or had to wait in the
+// delayed reports whether the message that arrives in a step was slow or had to wait in the
 // store. Its departure and its arrival then have a row each.
-func (r *Run) heldUp(step int) bool {
-	if r.Line.UnderWay(step) >= longGap {
+func (r *Run) delayed(step int) bool {
+	if r.Timeline.UnderWay(step) >= longGap {
 		return true
 	}
 	e := r.Trace.Event(step)
@@ -96,7 +96,7 @@ func (r *Run) heldUp(step int) bool {
 		return false
 	}
 	waits := func(c trace.SessionChange) bool { return c.Actor == e.Peer && c.Waits != "" }
-	for between := int(r.Line.Leg(step).Left); between > 0 && between < step; between++ {
+	for between := int(r.Timeline.Leg(step).Left); between > 0 && between < step; between++ {
 		if slices.ContainsFunc(r.Trace.Event(between).Sessions, waits) {
 			return true
 		}
@@ -106,19 +106,19 @@ func (r *Run) heldUp(step int) bool {
 
 // latest returns an actor's last event up to a step, or nil.
 func (r *Run) latest(actor, step int) *trace.Event {
-	if i := sort.SearchInts(r.acts[actor], step+1); i > 0 {
-		return r.Trace.Event(r.acts[actor][i-1])
+	if i := sort.SearchInts(r.stepsOf[actor], step+1); i > 0 {
+		return r.Trace.Event(r.stepsOf[actor][i-1])
 	}
 	return nil
 }
 
-// heals reports whether an event ends a fault. The trace records both as faults.
-func heals(e *trace.Event) bool {
+// endsFault reports whether an event ends a fault. The trace records both as faults.
+func endsFault(e *trace.Event) bool {
 	id := e.Fact.ID()
 	return e.Kind == trace.KindResume || id == "heal" || id == "group-heal" || strings.HasPrefix(id, "restart")
 }
 
-// harms reports whether an event is a fault or the loss of a message.
-func harms(e *trace.Event) bool {
-	return e.Kind == trace.KindLost || e.Kind == trace.KindFault && !heals(e) && !strings.HasPrefix(e.Fact.ID(), "save")
+// isFault reports whether an event is a fault or the loss of a message.
+func isFault(e *trace.Event) bool {
+	return e.Kind == trace.KindLost || e.Kind == trace.KindFault && !endsFault(e) && !strings.HasPrefix(e.Fact.ID(), "save")
 }

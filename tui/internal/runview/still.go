@@ -10,7 +10,7 @@ import (
 func (v View) Still() (string, error) {
 	const head = 3 // rows
 	v.HideFuture = true
-	s := newScene(v)
+	s := newStepView(v)
 	if s.step > maxScanned {
 		return "", fmt.Errorf("%d steps are too many to draw; the limit is %d", s.step, maxScanned)
 	}

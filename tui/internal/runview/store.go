@@ -38,7 +38,7 @@ type keyRow struct {
 
 // stores lists the keys of resources, then of stores, and marks the step's changes. If
 // they do not fit, the latest changes come first and "no expiry" notes are dropped.
-func (s *scene) stores(width, height int) content {
+func (s *stepView) stores(width, height int) content {
 	keepers := s.keepers()
 	c := s.storeContent(keepers, width, height, false)
 	if len(c.lines) <= height {
@@ -60,7 +60,7 @@ func (s *scene) stores(width, height int) content {
 
 // storeContent lists the keepers. If only one needs a name, it goes into the title. It
 // stops soon after limit lines, so that a long queue costs little.
-func (s *scene) storeContent(keepers []keeper, width, limit int, short bool) content {
+func (s *stepView) storeContent(keepers []keeper, width, limit int, short bool) content {
 	c := content{title: s.tr(txt.PaneStore)}
 	named := slices.DeleteFunc(slices.Clone(keepers), func(k keeper) bool { return !k.isNamed() })
 	if len(named) == 1 {
@@ -87,7 +87,7 @@ func (s *scene) storeContent(keepers []keeper, width, limit int, short bool) con
 }
 
 // empty says that a store is down or has no keys.
-func (s *scene) empty(name string, keepers int) string {
+func (s *stepView) empty(name string, keepers int) string {
 	if a, ok := s.world.Actor(name); ok && a.Gone() {
 		return s.trf(txt.IsDown, name)
 	}
@@ -114,7 +114,7 @@ func (k *keeper) isNamed() bool {
 }
 
 // keepers returns the non-empty resources and then the stores, each in header order.
-func (s *scene) keepers() []keeper {
+func (s *stepView) keepers() []keeper {
 	var resources, stores []keeper
 	for i := range s.world.Actors {
 		k := keeper{name: s.world.Actors[i].Name, role: s.world.Actors[i].Role}
@@ -135,11 +135,11 @@ func (s *scene) keepers() []keeper {
 	return append(resources, stores...)
 }
 
-func (s *scene) keyRows(store string) []*keyRow {
+func (s *stepView) keyRows(store string) []*keyRow {
 	var rows []*keyRow
 	for id, k := range s.world.Keys {
 		if id.Store == store {
-			rows = append(rows, &keyRow{KeyChange: k, changedAt: s.line.ChangedAt(s.step, id)})
+			rows = append(rows, &keyRow{KeyChange: k, changedAt: s.timeline.ChangedAt(s.step, id)})
 		}
 	}
 	slices.SortFunc(rows, func(a, b *keyRow) int { return cmp.Compare(a.Key, b.Key) })
@@ -152,7 +152,7 @@ func (s *scene) keyRows(store string) []*keyRow {
 }
 
 // keyLines renders a key with its value, lifetime and watchers.
-func (s *scene) keyLines(k keyRow, sayEndless bool, width int) []cells.Line {
+func (s *stepView) keyLines(k keyRow, sayEndless bool, width int) []cells.Line {
 	if k.Deleted {
 		return []cells.Line{{{Text: s.deleted(k, width), Look: looks.Dim}}}
 	}
@@ -171,7 +171,7 @@ func (s *scene) keyLines(k keyRow, sayEndless bool, width int) []cells.Line {
 		lines = append(lines, s.timeLeft(k.KeyChange, width))
 	case k.Session != "" && sayEndless:
 		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.trf(txt.WithSession, k.Session), width), Look: looks.Dim}})
-	case sayEndless && slices.Contains(s.line.Locks, k.Key): // only locks are expected to expire
+	case sayEndless && slices.Contains(s.timeline.Locks, k.Key): // only locks are expected to expire
 		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.tr(txt.NoExpiry), width), Look: looks.Dim}})
 	}
 	if k.Seen > 0 {
@@ -185,10 +185,10 @@ func (s *scene) keyLines(k keyRow, sayEndless bool, width int) []cells.Line {
 
 // pair fits "key = value" into width. It shortens the key first, starting with the lock's
 // name in keys such as {lock}:queue.
-func (s *scene) pair(key, value string, width int) string {
+func (s *stepView) pair(key, value string, width int) string {
 	tail := " = " + value
 	room := max(width-cells.Width(tail), keyWidth)
-	if lock := s.line.Header.Lock; cells.Width(key) > room && lock != "" && key != lock {
+	if lock := s.timeline.Header.Lock; cells.Width(key) > room && lock != "" && key != lock {
 		key = strings.NewReplacer("{"+lock+"}", s.Sign.Ellipsis, lock, s.Sign.Ellipsis).Replace(key)
 		room = max(room, partWidth)
 	}
@@ -196,7 +196,7 @@ func (s *scene) pair(key, value string, width int) string {
 }
 
 // deleted says that a key was deleted, has expired or is out of reach.
-func (s *scene) deleted(k keyRow, width int) string {
+func (s *stepView) deleted(k keyRow, width int) string {
 	text := txt.KeyDeleted
 	if k.unreachable {
 		text = txt.KeyOutOfReach
@@ -209,15 +209,15 @@ func (s *scene) deleted(k keyRow, width int) string {
 }
 
 // timeLeft renders the remaining TTL of a key as a bar and a number.
-func (s *scene) timeLeft(k trace.KeyChange, width int) cells.Line {
+func (s *stepView) timeLeft(k trace.KeyChange, width int) cells.Line {
 	left := max(k.Expires-s.world.At, 0)
 	text := s.Choose(width-barWidth-3,
-		s.trf(txt.TimeLeftOf, Clock(left), Clock(k.TTL)), Clock(left))
+		s.trf(txt.TimeLeftOf, timeText(left), timeText(k.TTL)), timeText(left))
 	return cells.Line{{Text: "  "}, {Text: s.Bar(barWidth, left, k.TTL), Look: looks.Store}, {Text: " " + text}}
 }
 
 // changes returns the keys that the current step changed.
-func (s *scene) changes() []trace.KeyChange {
+func (s *stepView) changes() []trace.KeyChange {
 	if e := s.event(); e != nil {
 		return e.Changes
 	}

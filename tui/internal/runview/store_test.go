@@ -11,9 +11,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
-// keysScene returns a scene of a run with one key change per step. Its actors are the
+// keysScene returns a stepView of a run with one key change per step. Its actors are the
 // stores and the resource "report".
-func keysScene(step int, stores []string, changes ...trace.KeyChange) *scene {
+func keysScene(step int, stores []string, changes ...trace.KeyChange) *stepView {
 	h := trace.Header{Lock: "lock:report"}
 	for _, name := range stores {
 		h.Actors = append(h.Actors, trace.Actor{Name: name, Role: trace.RoleStore})

@@ -10,27 +10,27 @@ import (
 
 // strip draws one row across the lanes.
 type strip struct {
-	*scene
-	area cells.Area
-	row  row
-	bars []bar // by lane
+	*stepView
+	area  cells.Area
+	row   row
+	signs []laneSign // by lane
 }
 
-func (s *scene) newStrip(a cells.Area, r row) *strip {
-	p := &strip{scene: s, area: a, row: r}
+func (s *stepView) newStrip(a cells.Area, r row) *strip {
+	p := &strip{stepView: s, area: a, row: r}
 	step := r.step
 	if r.kind == rowNames {
 		step = max(step-1, 0)
 	}
-	for i := range s.cast.lanes {
-		p.bars = append(p.bars, s.barOf(&s.cast.lanes[i], step))
+	for i := range s.plan.lanes {
+		p.signs = append(p.signs, s.laneSignAt(&s.plan.lanes[i], step))
 	}
 	return p
 }
 
 func (p *strip) draw() {
-	for i, l := range p.cast.lanes {
-		span := p.bars[i].Span
+	for i, l := range p.plan.lanes {
+		span := p.signs[i].Span
 		if t := l.at(p.row.step); p.row.kind == rowNames && t != l.at(p.row.first) {
 			span = cells.Span{Text: p.handOver(t.label, l.width), Look: looks.Title}
 		}
@@ -39,7 +39,7 @@ func (p *strip) draw() {
 	if p.row.kind != rowStep {
 		return
 	}
-	e := p.line.Trace.Event(p.row.step)
+	e := p.timeline.Trace.Event(p.row.step)
 	m, isMessage := p.message(p.row)
 	switch from, to, own := p.lane(m.from), p.lane(m.to), p.lane(e.Actor); {
 	case isMessage && from >= 0 && to >= 0 && from != to:
@@ -58,27 +58,27 @@ func (p *strip) draw() {
 // row has to name it.
 func (p *strip) displaced() bool {
 	actor := int(p.Run.steps[p.row.step].subject)
-	return actor >= 0 && p.cast.laneAt(actor, p.step) < 0
+	return actor >= 0 && p.plan.laneAt(actor, p.step) < 0
 }
 
 // lane returns the named actor's lane in this row, or -1.
 func (p *strip) lane(name string) int {
-	if actor, known := p.line.Actor(name); known {
-		return p.cast.laneAt(actor, p.row.step)
+	if actor, known := p.timeline.Actor(name); known {
+		return p.plan.laneAt(actor, p.row.step)
 	}
 	return -1
 }
 
-// edge returns the first column right of a lane's bar.
-func (p *strip) edge(lane int) int { return p.cast.lanes[lane].x + cells.Width(p.bars[lane].Text) }
+// edge returns the first column right of a lane's sign.
+func (p *strip) edge(lane int) int { return p.plan.lanes[lane].x + cells.Width(p.signs[lane].Text) }
 
-// reach returns the room right of a lane for a text that may cover plain bars.
+// reach returns the room right of a lane for a text that may cover plain signs.
 func (p *strip) reach(lane int) int {
 	last := lane
-	for last+1 < len(p.bars) && !p.bars[last+1].solid {
+	for last+1 < len(p.signs) && !p.signs[last+1].solid {
 		last++
 	}
-	return p.cast.end(last) - p.edge(lane) - 1
+	return p.plan.end(last) - p.edge(lane) - 1
 }
 
 // storeLook returns the look of what a server says or does. Only the current row has it in
@@ -100,23 +100,23 @@ func (p *strip) put(lane, room int, forms []string, look cells.Look) {
 // drawNote writes what an actor does beside its lane: on the right, unless there is room
 // only on the left.
 func (p *strip) drawNote(e *trace.Event, lane int) {
-	l, forms, look := &p.cast.lanes[lane], p.notes(p.row), looks.Plain
+	l, forms, look := &p.plan.lanes[lane], p.notes(p.row), looks.Plain
 	if e.State == trace.StateCrashed && l.crowd == nil {
 		p.area.Put(l.x, 0, p.Sign.Crashed, looks.Bad)
 	}
 	if l.crowd != nil || l.voter || p.displaced() {
-		forms, lane = p.brief(p.row), p.cast.lastPacked(lane)
+		forms, lane = p.brief(p.row), p.plan.lastPacked(lane)
 	}
 	if l.role != trace.RoleClient {
 		look = p.storeLook()
 	}
 	room := p.reach(lane)
-	if own := p.cast.end(lane) - p.edge(lane) - 1; l.role == trace.RoleClient && len(forms) > 2 && fits(own, forms[:2]) {
+	if own := p.plan.end(lane) - p.edge(lane) - 1; l.role == trace.RoleClient && len(forms) > 2 && fits(own, forms[:2]) {
 		room = own
 	}
 	if lane > 0 && !fits(room, forms) {
 		from := lane - 1
-		for from > 0 && !p.bars[from].solid {
+		for from > 0 && !p.signs[from].solid {
 			from--
 		}
 		if left := l.x - p.edge(from) - 2; left > room {
@@ -131,19 +131,19 @@ func (p *strip) drawNote(e *trace.Event, lane int) {
 // drawAcross writes a sentence about actors without a lane where there is most room. It
 // covers beliefs and owners only if it would be cut otherwise.
 func (p *strip) drawAcross(forms []string) {
-	if len(p.bars) == 0 {
+	if len(p.signs) == 0 {
 		p.area.Put(0, 0, p.choose(p.area.Width(), forms), looks.Plain)
 		return
 	}
 	best := 0
-	for i := range p.bars {
+	for i := range p.signs {
 		if p.reach(i) > p.reach(best) {
 			best = i
 		}
 	}
 	room := p.reach(best)
 	if !fits(room, forms[:min(2, len(forms))]) {
-		best, room = 0, p.cast.width-p.edge(0)-1
+		best, room = 0, p.plan.width-p.edge(0)-1
 	}
 	p.put(best, room, forms, looks.Plain)
 }
@@ -153,7 +153,7 @@ var (
 	lanePasses = i18n.New("%[1]s's column from here|%[1]s from here|%[1]s", "以下是 %[1]s 的列|以下是 %[1]s|%[1]s")
 )
 
-// handOver returns the heading, within a lane, of the rows that belong to a tenant.
+// handOver returns the heading, within a lane, of the rows that belong to an occupant.
 func (p *strip) handOver(label string, width int) string {
 	text := lanePasses
 	if p.row.step < p.row.first {

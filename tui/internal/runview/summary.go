@@ -13,14 +13,14 @@ import (
 )
 
 // summary returns the points to remember and suggests what to do next.
-func (s *scene) summary(width int) content {
+func (s *stepView) summary(width int) content {
 	text := s.Run.Text(s.Lang)
 	c := content{title: s.tr(txt.Summary), lines: s.Markdown(text.Summary, width)}
 	if s.HidePoints {
-		c.lines = s.interim(width)
+		c.lines = s.runSummary(width)
 	}
 	var next []cells.Line
-	if v, ok := s.variantInfo(); ok && v.Verdict == catalog.DataRight {
+	if v, ok := catalog.FindVariant(s.Lesson, s.Variant); ok && v.Verdict == catalog.DataRight {
 		sign, look := s.Verdict(v.Verdict)
 		next = cells.Hang(cells.Line{{Text: sign + " ", Look: look}, {Text: s.tr(dataSafe), Look: looks.Good}}, width, 2)
 	}
@@ -59,8 +59,8 @@ func (s *scene) summary(width int) content {
 	return c
 }
 
-// interim sums up this run alone.
-func (s *scene) interim(width int) (lines []cells.Line) {
+// runSummary sums up this run alone.
+func (s *stepView) runSummary(width int) (lines []cells.Line) {
 	for _, name := range s.Run.Trace.Broken() {
 		lines = append(lines, cells.Hang(cells.Line{{Text: s.broken(name), Look: looks.Bad}}, width, 2)...)
 	}
@@ -71,8 +71,8 @@ func (s *scene) interim(width int) (lines []cells.Line) {
 }
 
 // unfinished names the clients that still have steps to do, and says what a few of them do.
-func (s *scene) unfinished(width int) []cells.Line {
-	actors := slices.DeleteFunc(s.Run.playing(trace.RoleClient), func(a int) bool { return !s.world.Actors[a].Unfinished() })
+func (s *stepView) unfinished(width int) []cells.Line {
+	actors := slices.DeleteFunc(s.Run.withRole(trace.RoleClient), func(a int) bool { return !s.world.Actors[a].Unfinished() })
 	if len(actors) == 0 {
 		return nil
 	}

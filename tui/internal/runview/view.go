@@ -2,7 +2,7 @@
 // function of a [View], and its cost does not depend on the length of the run.
 //
 // From the top, a frame has the header, the lanes with each actor's belief, a ruled line
-// for the whole run, one text about the step, and the code. A cast fixes the lanes for the
+// for the whole run, one text about the step, and the code. A lanePlan fixes the lanes for the
 // whole run. A step keeps its row only if no later row repeats it, so a request and its
 // reply end up in one row.
 package runview
@@ -56,8 +56,8 @@ type Other struct {
 	Own, HideVerdict bool
 }
 
-// Told returns the current step's text and the rules that it breaks, wrapped to width.
-func (v View) Told(width int) []cells.Line { return newScene(v).narration(width).lines }
+// Narration returns the current step's text and the rules that it breaks, wrapped to width.
+func (v View) Narration(width int) []cells.Line { return newStepView(v).narration(width).lines }
 
 // Panel returns the blank rectangle that View.Panel asks for. On a small screen it may
 // have fewer rows.
@@ -74,13 +74,13 @@ type Settings struct {
 
 // Frame is a view that has been laid out.
 type Frame struct {
-	scene  *scene
+	view   *stepView
 	layout layout
 }
 
 // Frame lays the view out.
 func (v View) Frame() *Frame {
-	s := newScene(v)
+	s := newStepView(v)
 	l := s.layOut()
 	s.whole = l.enlarged
 	return &Frame{s, l}
@@ -109,7 +109,7 @@ func (f *Frame) PaneAt(x, y int) (Pane, bool) {
 // StepAt returns the step in screen row y of the lanes, or -1.
 func (f *Frame) StepAt(y int) int {
 	rows, i := f.rows(), y-f.Rect(PaneLanes).Y
-	if f.scene.Beside != nil || i < 0 || i >= len(rows) || rows[i].kind != rowStep {
+	if f.view.Beside != nil || i < 0 || i >= len(rows) || rows[i].kind != rowStep {
 		return -1
 	}
 	return rows[i].step
@@ -118,7 +118,7 @@ func (f *Frame) StepAt(y int) int {
 // Scrolled returns the value of Scroll after moving the focused pane by some lines,
 // but not beyond its content.
 func (f *Frame) Scrolled(by int) int {
-	s := f.scene
+	s := f.view
 	r := f.Rect(s.Focus)
 	if r.H <= 0 {
 		return 0
@@ -138,13 +138,13 @@ type Overflow struct {
 
 // Overflow returns what does not fit.
 func (f *Frame) Overflow() (o Overflow) {
-	s, r := f.scene, f.Rect(PaneNarration)
-	for actor := range s.cast.of {
-		o.Lanes = o.Lanes || !s.cast.seated(actor) && !s.cast.hidden
+	s, r := f.view, f.Rect(PaneNarration)
+	for actor := range s.plan.of {
+		o.Lanes = o.Lanes || !s.plan.hasOwnLane(actor) && !s.plan.hidden
 	}
 	if r.H > 0 {
-		o.Narration = max(0, len(s.spoken(r.W-paneMargin).lines)-r.H)
-		o.Step = o.Narration > 0 && s.step > 0 && !s.atEnd && !s.line.Marked(s.step)
+		o.Narration = max(0, len(s.mainText(r.W-paneMargin).lines)-r.H)
+		o.Step = o.Narration > 0 && s.step > 0 && !s.atEnd && len(s.timeline.MarksOn(s.step)) == 0
 	}
 	return o
 }
@@ -154,24 +154,24 @@ func (f *Frame) Overflow() (o Overflow) {
 // the usual lanes follow the last. A positive nth goes to that client instead. ok is false
 // if every actor has a lane.
 func (f *Frame) ShiftLanes(direction, nth int) (first int, name string, ok bool) {
-	s := f.scene
-	roll := s.Run.roll()
-	if len(roll) == 0 || s.FirstLane == 0 && !f.Overflow().Lanes {
+	s := f.view
+	order := s.Run.actorsByRole()
+	if len(order) == 0 || s.FirstLane == 0 && !f.Overflow().Lanes {
 		return 0, "", false
 	}
 	by := -1
 	if direction > 0 {
 		by = 1
 	}
-	first = min(s.FirstLane, len(roll)) + by
-	for first > 0 && first < len(roll) && s.cast.seated(roll[first]) {
+	first = min(s.FirstLane, len(order)) + by
+	for first > 0 && first < len(order) && s.plan.hasOwnLane(order[first]) {
 		first += by
 	}
 	if nth > 0 {
-		first = min(nth, len(s.Run.playing(trace.RoleClient))) - 1
+		first = min(nth, len(s.Run.withRole(trace.RoleClient))) - 1
 	}
-	if first < 0 || first >= len(roll) {
+	if first < 0 || first >= len(order) {
 		first = 0
 	}
-	return first, s.Run.name(roll[first]), true
+	return first, s.Run.name(order[first]), true
 }

@@ -38,13 +38,14 @@ func Find(t *trace.Trace, text string) (step int, exact bool, err error) {
 	return last, nth == 0 && last > before, nil
 }
 
-var printedTime = regexp.MustCompile(`\b\d+(,\d{3})*(\.\d+)? ?(ms|s)\b`)
+// readerTime matches a time as i18n.Duration prints it, also with thousands separators.
+var readerTime = regexp.MustCompile(`\b\d+(,\d{3})*(\.\d+)? ?(ms|s|h( \d+ min)?( [\d.]+ s)?|min( [\d.]+ s)?)\b`)
 
-// Compact rewrites the times in a text from the form in which they are printed, such as
-// "15,003 ms", to the form in which they are read, "15003ms".
-func Compact(text string) string {
-	return printedTime.ReplaceAllStringFunc(text, strings.NewReplacer(",", "", " ", "").Replace)
-}
+var compactor = strings.NewReplacer(",", "", " ", "", "min", "m")
+
+// Compact rewrites the times in a text from the form that readers see and copy, such as
+// "3 h 5 min 0.006 s" or "15,003 ms", to that of flags and scenario files: "3h5m0.006s".
+func Compact(text string) string { return readerTime.ReplaceAllStringFunc(text, compactor.Replace) }
 
 // parse returns the time in nanoseconds and the number, which is 0 if absent.
 func parse(text string) (at int64, nth int, ok bool) {

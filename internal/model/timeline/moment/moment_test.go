@@ -2,7 +2,9 @@ package moment
 
 import (
 	"testing"
+	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -37,5 +39,25 @@ func TestName_roundTrip(t *testing.T) {
 		if step, exact, _ := Find(run, Name(run, want)); step != want || !exact {
 			t.Errorf("step %d is named %q, which gives %d", want, Name(run, want), step)
 		}
+	}
+}
+
+func TestFind_readsDuration(t *testing.T) {
+	for _, text := range []string{"0s", "250us", "402ms", "4999ms", "599s", "10m", "12m3.5s", "1h", "3h0.006s", "3h5m", "3h5m0.006s"} {
+		d, _ := time.ParseDuration(text)
+		run := trace.New(trace.Header{}, []trace.Event{{Step: 1, At: int64(d)}}, nil)
+		if step, exact, err := Find(run, i18n.Duration(d)); step != 1 || !exact || err != nil {
+			t.Errorf("%q: step %d, exact %v, error %v", i18n.Duration(d), step, exact, err)
+		}
+		if got, err := time.ParseDuration(Compact(i18n.Duration(d))); got != d || err != nil {
+			t.Errorf("%q is compacted to %v, %v", i18n.Duration(d), got, err)
+		}
+	}
+}
+
+func TestCompact_keepsOtherWords(t *testing.T) {
+	got := Compact("pause W1 at 15,003 ms for 3 h 5 min 0.006 s; crash 2 hosts at 1m30s")
+	if want := "pause W1 at 15003ms for 3h5m0.006s; crash 2 hosts at 1m30s"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

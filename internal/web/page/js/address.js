@@ -3,11 +3,11 @@ import { byId, fill } from "./dom.js";
 import { go } from "./moves.js";
 import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
 import { state } from "./state.js";
-import { clock, say } from "./text.js";
+import { say } from "./text.js";
 import { words } from "./words.js";
 
 /** @type {Record<string, number>} */
-const millisPer = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 36e5 };
+const millisPer = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, m: 6e4, min: 6e4, h: 36e5 };
 
 /**
  * Returns the step of a mark, the last step up to a time such as 1m30s, or undefined for any other text.
@@ -15,15 +15,18 @@ const millisPer = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 36e
  * @param {string} text
  */
 function stepNamed(run, text) {
-  const parts = [...text.matchAll(/(\d*\.?\d+) ?([nuµm]?s|m|h)/gy)];
+  const parts = [...text.matchAll(/(\d*\.?\d+) ?([nuµm]?s|min|m|h) ?/gy)];
   const time = parts.reduce((sum, [, number, unit]) => sum + +number * millisPer[unit], 0);
-  return run.moments.find((m) => m.marks?.includes(text))?.step ?? (parts.length ? stepAt(run, time) : undefined);
+  return run.stops.find((stop) => stop.marks?.includes(text))?.step ?? (parts.length ? stepAt(run, time) : undefined);
 }
+
+/** @param {number} ms */
+const exactTime = (ms) => (ms < 1000 ? `${ms}ms` : `${+(ms / 1000).toFixed(9)}s`);
 
 function fragment() {
   const { run, step, compared } = state;
   const params = new URLSearchParams({ variant: run.name });
-  const at = clock(run.steps[step].at).replace(" ", "");
+  const at = exactTime(run.steps[step].at);
   if (step && stepNamed(run, at) === step) params.set("at", at);
   else if (step) params.set("step", `${step}`);
   if (compared) params.set("compare", compared.name);

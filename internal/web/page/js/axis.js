@@ -1,9 +1,9 @@
 /** @import { Frame } from "./frame.js" */
 import { shape } from "./dom.js";
-import { clock } from "./text.js";
+import { duration } from "./text.js";
 
 /**
- * Draws times, folds, moments and now. Of the future it shows only where the moments lie.
+ * Draws times, folds, stops and now. Of the future it shows only where the stops lie.
  * @param {Frame} f
  */
 export function drawAxis(f) {
@@ -17,28 +17,30 @@ export function drawAxis(f) {
       shape(f.bars, "path.fold", { d: `M${x - 4} ${top + 3}l3-6m2 6l3-6` });
   }
   if (view.difference !== undefined) shape(f.marks, "path.difference", { d: `M${f.x(view.difference)} ${top}V${f.bottom}` });
-  if (view.printed) return numberMoments(f);
+  if (view.printed) return numberStops(f);
 
   const band = Math.min(Math.max(f.unit, rem), 2.4 * rem);
   shape(f.ground, "rect.band", { x: nowX - band / 2, y: top, width: band, height: f.bottom - top });
-  f.labels.put(clock(view.now), [[nowX, top - 1.1 * rem, 0.5]], { size: 0.98, weight: 700, tone: "ink", force: true });
+  f.labels.put(duration(view.now), [[nowX, top - 1.1 * rem, 0.5]], { size: 0.98, weight: 700, tone: "ink", force: true });
   const broken = new Set(run.violations.filter((v) => v.step <= f.step).map((v) => f.stepX(v.step)));
   for (const x of broken) shape(f.marks, "path.cross.wrong", { d: `M${x - 4} ${top - 4}l8 8m0-8l-8 8` });
-  for (const { step } of run.moments) {
+  for (const { step } of run.stops) {
     const cx = f.stepX(step);
     if (!broken.has(cx)) shape(f.marks, step <= f.step ? "circle.ink" : "circle.ahead", { cx, cy: top, r: 0.26 * rem });
   }
   shape(f.marks, "path.solid.ink", { d: `M${nowX - 6} ${top - 5}h12v8l-6 5l-6-5z` });
-  for (const time of new Set([...run.moments.map((m) => run.steps[m.step]), ...run.steps.slice(0, f.step)].map((s) => s.at))) {
+  for (const time of new Set(
+    [...run.stops.map((stop) => run.steps[stop.step]), ...run.steps.slice(0, f.step)].map((s) => s.at),
+  )) {
     const x = f.x(time);
-    if (x > f.left && x < f.right) f.labels.put(`\u2009${clock(time)}\u2009`, [[x, top - 0.85 * rem, time ? 0.5 : 0.25]]);
+    if (x > f.left && x < f.right) f.labels.put(`\u2009${duration(time)}\u2009`, [[x, top - 0.85 * rem, time ? 0.5 : 0.25]]);
   }
 }
 
 /** @param {Frame} f */
-function numberMoments(f) {
+function numberStops(f) {
   let cx = 0;
-  for (const [i, { step }] of f.run.moments.entries()) {
+  for (const [i, { step }] of f.run.stops.entries()) {
     cx = Math.max(f.stepX(step), cx + 1.3 * f.rem);
     shape(f.marks, "circle.ink", { cx, cy: f.top - 4, r: 0.62 * f.rem });
     f.labels.put(`${i + 1}`, [[cx, f.top - 4, 0.5]], { tone: "inverse", weight: 700, force: true });

@@ -2,7 +2,7 @@
 /** @import { Frame } from "./frame.js" */
 import { set, shape } from "./dom.js";
 import { valueAt } from "./runs.js";
-import { clock, say } from "./text.js";
+import { duration, say } from "./text.js";
 import { words } from "./words.js";
 
 let patterns = 0; // ids must differ between the figures of a page
@@ -22,7 +22,7 @@ export function drawBeliefs(f) {
   const hatching = { fill: `url(#${id})` };
   for (const [i, lane] of f.run.lanes.entries()) {
     const y = f.ys[i];
-    for (const { value, from, to, x1, x2 } of f.stretches(lane.bar)) {
+    for (const { value, from, to, x1, x2 } of f.stretches(lane.status)) {
       if (value === "waits") {
         shape(f.bars, "path.waits", { d: `M${x1} ${y}H${x2}` });
         continue;
@@ -33,7 +33,7 @@ export function drawBeliefs(f) {
       if (value === "wrong") {
         set(bar, hatching);
         if (promise) set(promise, hatching);
-        const size = Math.max(f.bar * 0.42, 7) / 12;
+        const size = Math.max(f.barHeight * 0.42, 7) / 12;
         const badge = shape(f.marks, `g.badge${fresh}`, { transform: `translate(${x1} ${y})scale(${size})` });
         shape(badge, "circle.wrong", { r: 12 });
         shape(badge, "path", { d: "M-6-3H6M-6 3H6M3-7-3 7" });
@@ -60,7 +60,7 @@ function drawPromise(f, i, belief, fresh) {
   const wrong = belief === "wrong";
   const look = { size: 0.82, plate: "plate", ...(wrong && { tone: "wrong", weight: 700 }) };
   const text = wrong ? (ahead ? words.countsOnUntil : words.countsOn) : ahead ? words.lease : "";
-  for (const form of [say(text, say(lane.name), clock(until)), ahead ? say(words.until, clock(until)) : ""]) {
+  for (const form of [say(text, say(lane.name), duration(until)), ahead ? say(words.until, duration(until)) : ""]) {
     if (f.labels.put(form, [[f.nowX + f.rem, f.ys[i]]], look)) break;
   }
   return ahead && f.box(`promise.${belief}${fresh}`, i, f.nowX, Math.min(f.x(until), f.right + 2));

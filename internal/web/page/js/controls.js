@@ -22,7 +22,7 @@ export function reveal(id) {
 export function nextAction() {
   if (!atEnd()) {
     const ahead = nextStop() === lastStep(state.run) ? words.toEnd : words.nextMoment;
-    const skip = state.asking?.told === state.asking?.step ? words.showAnswer : words.skip;
+    const skip = state.asking?.answerStep === state.asking?.step ? words.showAnswer : words.skip;
     return {
       text: say(state.asking ? skip : state.step ? ahead : words.start),
       key: "m",

@@ -1,7 +1,7 @@
 // The geometry and the layers of one figure.
 import { set, shape } from "./dom.js";
 import { Labels } from "./labels.js";
-import { castOf, lastStep, runs, spans } from "./runs.js";
+import { laneNames, lastStep, runs, spans } from "./runs.js";
 import { scaleOf, unitsAt } from "./scale.js";
 import { say } from "./text.js";
 
@@ -66,7 +66,7 @@ export class Frame {
       y += h;
       return y - h / 2;
     });
-    this.bar = Math.min(this.laneHeight / 2, 1.9 * rem);
+    this.barHeight = Math.min(this.laneHeight / 2, 1.9 * rem);
 
     // Columns. A run that needs a window is shown whole at its end.
     const names = view.runs.flatMap((r) => r.lanes).map((lane) => this.names.width(say(lane.name), { size: 0.9, weight: 700 }));
@@ -75,7 +75,7 @@ export class Frame {
     set(clip, { x: this.left, width: width - this.left, height, viewBox: `${this.left} 0 ${width - this.left} ${height}` });
     const room = width - this.left - 3.4 * rem;
     const least = this.narrow ? 40 : 23;
-    const shared = scaleOf(runs.filter((r) => view.runs.some((shown) => castOf(shown) === castOf(r))));
+    const shared = scaleOf(runs.filter((r) => view.runs.some((shown) => laneNames(shown) === laneNames(r))));
     const fits = (shared.units.at(-1) ?? 0) * least <= room;
     const whole = view.runs.every((r) => r.steps[lastStep(r)].at <= view.now) && this.ended;
     this.scale = !fits && whole ? scaleOf(view.runs) : shared;
@@ -115,7 +115,7 @@ export class Frame {
    * @param {number} x1
    * @param {number} x2
    */
-  box(classes, lane, x1, x2, height = this.bar) {
+  box(classes, lane, x1, x2, height = this.barHeight) {
     return shape(this.bars, `rect.${classes}`, { x: x1, y: this.ys[lane] - height / 2, width: Math.max(x2 - x1, 0), height });
   }
 }

@@ -1,22 +1,22 @@
-// The printed page: two variants in full, with their moments numbered in figure and text.
+// The printed page: two variants in full, with their stops numbered in figure and text.
 import { byId, el, fill, shrinkToFit } from "./dom.js";
 import { drawFigure, legend } from "./figure.js";
 import { violationText } from "./headline.js";
 import { summary } from "./narration.js";
 import { counterpart, data, firstDifference, lastStep, runs } from "./runs.js";
 import { state } from "./state.js";
-import { clock, markup, say, stepText, variantName } from "./text.js";
+import { duration, markup, say, stepText, variantName } from "./text.js";
 import { words } from "./words.js";
 
 /**
  * @param {Run} run
- * @param {Run} [earlier] moments that it tells under the same number are left out
+ * @param {Run} [earlier] stops that it narrates under the same number are left out
  */
-function toldMoments(run, earlier) {
-  const rows = run.moments.map(({ step, text }, i) => {
-    if (text && say(text) === say(earlier?.moments[i]?.text)) return false;
+function narratedStops(run, earlier) {
+  const rows = run.stops.map(({ step, text }, i) => {
+    if (text && say(text) === say(earlier?.stops[i]?.text)) return false;
     const body = text ? markup(text) : violationText({ run, step }) || stepText(run, run.steps[step]);
-    return el("div.told", el("i", `${i + 1}`), el("b", `${clock(run.steps[step].at)} `), body);
+    return el("div.narrated", el("i", `${i + 1}`), el("b", `${duration(run.steps[step].at)} `), body);
   });
   return [el("h3", variantName(run)), ...rows];
 }
@@ -33,7 +33,7 @@ export function prepareHandout() {
     return box;
   });
   const key = legend();
-  if (difference !== undefined) key.append(el("span", `┊ ${say(words.difference, clock(difference))}`));
+  if (difference !== undefined) key.append(el("span", `┊ ${say(words.difference, duration(difference))}`));
   const sheet = fill(
     byId("handout"),
     el("p.quiet", el("b.ink", "lockstep "), say(data.chapter)),
@@ -41,7 +41,7 @@ export function prepareHandout() {
     markup(data.question, "p.lead"),
     ...figures,
     key,
-    el("div.columns", ...pair.flatMap((run, i) => toldMoments(run, pair[i - 1])), el("h3", say(words.remember)), summary()),
+    el("div.columns", ...pair.flatMap((run, i) => narratedStops(run, pair[i - 1])), el("h3", say(words.remember)), summary()),
     el("code.quiet", state.run.command ?? data.command),
   );
   sheet.className = "measuring";

@@ -2,7 +2,7 @@
 import { el, set } from "./dom.js";
 import { brokenAt, counterpart, data } from "./runs.js";
 import { atEnd, state } from "./state.js";
-import { clock, markup, say, titleOf } from "./text.js";
+import { duration, markup, say, titleOf } from "./text.js";
 import { signWords, verdicts, words } from "./words.js";
 
 /** @param {Place} place */
@@ -19,7 +19,7 @@ function outcome(run) {
   let ask = words.howManyRules;
   let values = rules.map((broken) => `${broken.length}`);
   if (pair.some((r) => r.mistaken) && pair.every((r) => !r.mistaken === !r.verdict)) {
-    const times = pair.map((r) => (r.mistaken ? clock(+r.mistaken.toPrecision(3)) : "0 s"));
+    const times = pair.map((r) => (r.mistaken ? duration(+r.mistaken.toPrecision(3)) : "0 s"));
     if (times[0] !== times[1]) [ask, values] = [words.howLong, times];
   } else if (!rules.flat().length && pair.some((r) => r.requests !== run.requests)) {
     [ask, values] = [words.howManyRequests, pair.map((r) => `${r.requests}`)];

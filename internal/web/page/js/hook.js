@@ -4,12 +4,12 @@ import { showVariants } from "./controls.js";
 import { button, byId, el, fill, set } from "./dom.js";
 import { bindings } from "./keys.js";
 import { go } from "./moves.js";
-import { decode, runNamed, runs, sameMoment, stepOfEvent } from "./runs.js";
+import { decode, runNamed, runs, sameInstant, stepOfEvent } from "./runs.js";
 import { changed, state } from "./state.js";
-import { actorOf, clock, say, titleOf } from "./text.js";
+import { actorOf, duration, say, titleOf } from "./text.js";
 
 export const hook = {
-  helpers: { button, byId, clock, el, fill, say, set },
+  helpers: { button, byId, clock: duration, duration, el, fill, say, set },
   readAddress,
   /** Returns the position; `event` is a step of the trace, and `at` is in milliseconds. */
   now() {
@@ -39,14 +39,14 @@ export const hook = {
     changed();
   },
   /**
-   * Shows a variant alone, at a step of its trace or else at the current moment.
+   * Shows a variant alone, at a step of its trace or else at the current instant.
    * @param {string} variant
    * @param {number} [event]
    */
   go(variant, event) {
     const run = runNamed(variant);
     if (!run) return;
-    const step = event === undefined ? sameMoment(state, run) : stepOfEvent(run, event);
+    const step = event === undefined ? sameInstant(state, run) : stepOfEvent(run, event);
     go(step, { run, compared: undefined });
   },
   /**

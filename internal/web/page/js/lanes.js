@@ -17,7 +17,7 @@ export function drawLanes(f) {
   for (const [i, lane] of f.run.lanes.entries()) {
     shape(f.ground, "path.rule", { d: `M${f.left} ${f.ys[i]}H${f.right}` });
     drawName(f, lane, i);
-    for (const { value, x1, x2 } of f.stretches(lane.state)) f.box(value, i, x1, x2, value === "paused" ? f.bar * 1.35 : 3);
+    for (const { value, x1, x2 } of f.stretches(lane.state)) f.box(value, i, x1, x2, value === "paused" ? f.barHeight * 1.35 : 3);
     for (const { value, x1, x2 } of f.stretches(lane.has)) {
       f.box("has", i, x1, Math.max(x2, x1 + 3), Math.min(f.heights[i] * 0.72, 1.3 * f.rem));
       const x = Math.max(x1, f.left);
@@ -49,7 +49,7 @@ function drawName(f, lane, i) {
   const name = f.names.cut(text, room, look);
   f.names.put(name, [[x, f.ys[i]]], look);
   const used = f.names.width(name, look) + size * f.rem * 0.5 + 1;
-  const doing = process === "paused" ? say(words.paused) : say(valueAt(lane.doing, f.step)).split(" ")[0];
+  const doing = process === "paused" ? say(words.paused) : say(valueAt(lane.verb, f.step));
   if (room - used > 3 * f.rem && !f.ended) f.names.put(f.names.cut(doing, room - used, {}), [[x + used, f.ys[i]]]);
 }
 
@@ -65,7 +65,7 @@ export function drawIncidents(f) {
     if (!role || !(kind === "fault" || role === "monitor" || (kind === "exec" && role === "resource"))) continue;
     const [x, y] = [f.stepX(i), f.ys[lane]];
     const tone = f.run.violations.some((v) => v.step === i) ? "wrong" : "ink";
-    const lift = role === "client" ? f.bar / 2 + 0.55 * f.rem : lane === f.run.home ? -f.rem : 0;
+    const lift = role === "client" ? f.barHeight / 2 + 0.55 * f.rem : lane === f.run.home ? -f.rem : 0;
     if (kind === "fault") shape(f.marks, "path.solid.bolt.ink", { d: `M${x + 3} ${y - lift - 9}l-8 10h4l-2 8l8-10h-4z` });
     else shape(f.marks, `circle.${tone}`, { cx: x, cy: y, r: 0.28 * f.rem });
     const spots = /** @type {[number, number, number][]} */ ([
@@ -86,10 +86,10 @@ export function drawActions(f) {
   if (f.laneHeight < 1.9 * f.rem) return;
   for (const [i, lane] of f.run.lanes.entries()) {
     for (const { value, x1, x2 } of f.stretches(lane.doing)) {
-      if (/^(acquire|try|release)\b(?!.* (read|write)\b)/.test(say(value)) || (x1 === x2 && x2 < f.nowX)) continue;
+      if (x1 === x2 && x2 < f.nowX) continue;
       f.labels.put(
         f.labels.cut(say(value), 14 * f.rem, {}),
-        spotsAlong(Math.max(x1, f.left), x2, [f.ys[i] - f.bar / 2 - 0.55 * f.rem]),
+        spotsAlong(Math.max(x1, f.left), x2, [f.ys[i] - f.barHeight / 2 - 0.55 * f.rem]),
       );
     }
   }

@@ -11,9 +11,9 @@ import { words } from "./words.js";
 /** @param {Frame} f */
 function strandsOf(f) {
   const lines = f.run.lines.filter((line) => !line.own).length;
-  const count = lines && lines <= Math.max(3, f.bar / 6) ? lines : 1; // more would be hairlines, so they overlap
-  const full = Math.min(Math.max(0.24 * f.bar, 3), 0.36 * f.rem);
-  const pitch = Math.min(full + 2.5, Math.max(f.bar * 0.9, 12) / count);
+  const count = lines && lines <= Math.max(3, f.barHeight / 6) ? lines : 1; // more would be hairlines, so they overlap
+  const full = Math.min(Math.max(0.24 * f.barHeight, 3), 0.36 * f.rem);
+  const pitch = Math.min(full + 2.5, Math.max(f.barHeight * 0.9, 12) / count);
   return { count, pitch, thickness: count > 1 ? pitch * 0.66 : full };
 }
 
@@ -105,7 +105,7 @@ function drawGhost(f, ghost) {
       say(words.ghost, titleOf(ghost.run)),
       [
         [f.nowX + f.rem, y],
-        [f.nowX + f.rem, y + f.bar],
+        [f.nowX + f.rem, y + f.barHeight],
       ],
       { tone: "truth", weight: 600, size: 0.85 },
     );
@@ -125,7 +125,7 @@ export function nameLocks(f) {
     const levels = levelsOf(f, f, i).filter(({ lane, x2 }) => lane >= 0 && x2 > f.left);
     const text = f.labels.cut(say(line.name), 16 * f.rem, look);
     for (const { x1, x2, lane } of several ? levels.filter((level) => level.lane !== f.run.home) : levels.slice(0, 1)) {
-      const away = (lane === f.run.home ? count * pitch : f.bar) / 2 + 0.55 * f.rem;
+      const away = (lane === f.run.home ? count * pitch : f.barHeight) / 2 + 0.55 * f.rem;
       const x = Math.max(x1 + 4, f.left + 0.4 * f.rem);
       const y = f.ys[lane];
       const spots = spotsAlong(

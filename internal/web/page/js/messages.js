@@ -20,7 +20,7 @@ export function drawMessages(f) {
   const { steps, lanes } = f.run;
   const current = steps[f.step];
   /** @param {number} lane */
-  const edge = (lane) => f.ys[lane] + (isClient(lanes[lane]) ? f.bar / 2 : 0);
+  const edge = (lane) => f.ys[lane] + (isClient(lanes[lane]) ? f.barHeight / 2 : 0);
   const past = { clear: "", faint: "" };
   for (let i = 1; i <= f.step; i++) {
     const { flight, lane, peer, at, kind } = steps[i];
@@ -73,16 +73,16 @@ export function drawCaption(f) {
 
 /**
  * Lists commands and replies below the lanes. Where they collide, this step wins, then
- * moments, then commands that move a lock.
+ * stops, then commands that move a lock.
  * @param {Frame} f
  */
 export function drawCommands(f) {
   if (!f.listsCommands) return;
-  const { steps, moments, lines, home } = f.run;
-  const told = new Set(moments.map((moment) => moment.step));
+  const { steps, stops, lines, home } = f.run;
+  const stopping = new Set(stops.map((stop) => stop.step));
   const moving = new Set(lines.flatMap((line) => line.lane?.map(([step]) => step)));
   /** @param {number} i */
-  const rank = (i) => (i === f.step ? 4 : 2 * +told.has(i) + +moving.has(i));
+  const rank = (i) => (i === f.step ? 4 : 2 * +stopping.has(i) + +moving.has(i));
   const shown = [];
   for (let i = f.step; i > 0 && f.stepX(i) > f.left; i--) {
     const { lane, short, kind, member } = steps[i];

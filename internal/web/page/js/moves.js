@@ -1,5 +1,16 @@
 // Every way of moving through the runs.
-import { castOf, counterpart, firstDifference, lastStep, momentAt, runs, runsAfter, sameMoment, stepAt } from "./runs.js";
+import {
+  counterpart,
+  firstDifference,
+  laneNames,
+  lastStep,
+  runs,
+  runsAfter,
+  sameInstant,
+  sameMoment,
+  stepAt,
+  stopAt,
+} from "./runs.js";
 import { atEnd, changed, state } from "./state.js";
 
 /**
@@ -8,9 +19,9 @@ import { atEnd, changed, state } from "./state.js";
  * @param {Partial<typeof state>} also further changes
  */
 export function go(step, also = {}) {
-  // A guess is kept up to the step that tells its answer.
+  // A guess is kept up to the step that reveals its answer.
   const open = !also.run && state.answered?.question;
-  const answered = open && open.step <= step && step <= open.told ? state.answered : undefined;
+  const answered = open && open.step <= step && step <= open.answerStep ? state.answered : undefined;
   Object.assign(state, { ghost: undefined, asking: undefined, answered, playing: false }, also);
   state.step = Math.max(0, Math.min(step, lastStep(state.run)));
   if (state.compared === state.run) state.compared = undefined;
@@ -23,14 +34,14 @@ export function go(step, also = {}) {
 }
 
 /**
- * Moves forwards, but stops at the first open question. A moment is told before a
- * question takes its place.
+ * Moves forwards, but stops at the first open question. A stop's narration is shown before
+ * a question takes its place.
  * @param {number} step
  */
 export function advance(step, playing = false) {
   if (state.asking) return answer();
   const { run } = state;
-  const reach = momentAt({ run, step }) ? step : step + 1;
+  const reach = stopAt({ run, step }) ? step : step + 1;
   const asking = state.compared ? undefined : run.questions.find((q) => q.step <= reach && !state.passed.has(q));
   go(asking ? asking.step - 1 : step, { asking, playing });
 }
@@ -41,10 +52,10 @@ export function answer(choice) {
   if (question && (choice ?? 0) < question.choices.length) go(question.step, { answered: { question, choice }, playing });
 }
 
-export const nextStop = () => state.run.moments.find((m) => m.step > state.step)?.step ?? lastStep(state.run);
+export const nextStop = () => state.run.stops.find((stop) => stop.step > state.step)?.step ?? lastStep(state.run);
 
 /** @param {Place} place */
-export const stopBefore = ({ run, step }) => run.moments.findLast((m) => m.step < step)?.step ?? 0;
+export const stopBefore = ({ run, step }) => run.stops.findLast((stop) => stop.step < step)?.step ?? 0;
 
 /**
  * Shows the same moment in another variant; from the end, the moment before they differ.
@@ -59,7 +70,7 @@ export function flipTo(run) {
   const step = sameMoment(state, run);
   const { at } = run.steps[step];
   const ghost = { run: left, step: at === left.steps[state.step].at ? state.step : stepAt(left, at) };
-  go(step, { run, ghost: step && castOf(run) === castOf(left) ? ghost : undefined });
+  go(step, { run, ghost: step && laneNames(run) === laneNames(left) ? ghost : undefined });
 }
 
 /** @param {boolean} backwards */
@@ -72,12 +83,7 @@ export function flip(backwards) {
  * Returns the step that a compared run has reached by now.
  * @param {Run} run
  */
-export function shownBeside(run) {
-  if (atEnd()) return lastStep(run);
-  const { at } = state.run.steps[state.step];
-  const step = sameMoment(state, run);
-  return run.steps[step].at === at ? step : stepAt(run, at);
-}
+export const shownBeside = (run) => (atEnd() ? lastStep(run) : sameInstant(state, run));
 
 export const toggleCompare = () => go(state.step, { compared: state.compared ? undefined : counterpart(state.run) });
 

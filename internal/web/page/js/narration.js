@@ -2,9 +2,9 @@
 import { button, el } from "./dom.js";
 import { brokenText, currentHeadline } from "./headline.js";
 import { answer } from "./moves.js";
-import { data, momentAt, runs } from "./runs.js";
+import { data, runs, stopAt } from "./runs.js";
 import { aboutOf, atEnd, state } from "./state.js";
-import { actorOf, clock, markup, say, stepText, titleOf } from "./text.js";
+import { actorOf, duration, markup, say, stepText, titleOf } from "./text.js";
 import { signWords, words } from "./words.js";
 
 /** @param {Question} question */
@@ -18,7 +18,7 @@ function answerText() {
   const { question, choice } = state.answered;
   const right = say(question.choices[question.answer]);
   const guess = choice === undefined ? "" : say(words.guessed, say(question.choices[choice]));
-  if (state.step < question.told) return guess && guess + say(words.answerLater);
+  if (state.step < question.answerStep) return guess && guess + say(words.answerLater);
   if (choice === question.answer) return say(words.guessedRight, right);
   return guess + say(words.answer, right);
 }
@@ -31,18 +31,17 @@ export function narrationParts() {
   if (step === 0) return [markup(run.intro || data.intro || aboutOf(run))];
   const now = run.steps[step];
   /** @param {string} text */
-  const heading = (text) => el("p.when", el("b", clock(now.at)), text && ` · ${text}`);
-  const told = answerText() && el("p.answer", answerText());
-  if (atEnd()) return [heading(say(words.remember)), told, summary()];
-  const index = run.moments.findLastIndex((m) => m.step <= step);
-  const moment = run.moments[index];
-  const current = moment && run.steps[moment.step].at === now.at;
+  const heading = (text) => el("p.when", el("b", duration(now.at)), text && ` · ${text}`);
+  const answered = answerText() && el("p.answer", answerText());
+  if (atEnd()) return [heading(say(words.remember)), answered, summary()];
+  const index = run.stops.findLastIndex((s) => s.step <= step);
+  const stop = run.stops[index];
+  const current = stop && run.steps[stop.step].at === now.at;
   return [
-    heading(current ? say(words.moment, index + 1, run.moments.length) : ""),
-    told,
-    !(current && moment.text) && el("p.event", el("b", actorOf(run, now)), " ", stepText(run, now)),
-    moment?.text &&
-      (current ? markup(moment.text) : el("div.earlier", `${clock(run.steps[moment.step].at)} · `, markup(moment.text))),
+    heading(current ? say(words.moment, index + 1, run.stops.length) : ""),
+    answered,
+    !(current && stop.text) && el("p.event", el("b", actorOf(run, now)), " ", stepText(run, now)),
+    stop?.text && (current ? markup(stop.text) : el("div.earlier", `${duration(run.steps[stop.step].at)} · `, markup(stop.text))),
   ];
 }
 
@@ -55,12 +54,12 @@ export function spokenText() {
   const { ask, sides, sign = "" } = currentHeadline();
   const sentences = [
     answerText(),
-    clock(now.at),
+    duration(now.at),
     atEnd() ? say(ask) : `${actorOf(run, now)}: ${say(now.text)}${now.reply && say(words.reply, say(now.reply))}`,
     sides.map((side) => `${say(side.label)} ${say(side.value)}${side.note ? ` (${say(side.note)})` : ""}`).join(", "),
     say(signWords[sign]),
     brokenText().replaceAll("✗ ", ""),
-    (atEnd() ? summary() : markup(momentAt(state)?.text)).textContent,
+    (atEnd() ? summary() : markup(stopAt(state)?.text)).textContent,
   ];
   return sentences.filter(Boolean).join(". ");
 }

@@ -2,7 +2,7 @@
 import { el } from "./dom.js";
 import { firstDifference, valueAt } from "./runs.js";
 import { aboutOf } from "./state.js";
-import { clock, markup, say, stepText, variantName } from "./text.js";
+import { duration, markup, say, stepText, variantName } from "./text.js";
 import { words } from "./words.js";
 
 /** @param {Place} place */
@@ -36,7 +36,7 @@ function keyRow({ name, value, note, deleted, expires, ttl }, now) {
   const left = Math.max(expires - now, 0);
   const gauge = el("span.gauge");
   gauge.style.setProperty("--left", `${(100 * left) / ttl}%`);
-  return el("div.key", pair, gauge, el("small", say(words.left, clock(left), clock(ttl))));
+  return el("div.key", pair, gauge, el("small", say(words.left, duration(left), duration(ttl))));
 }
 
 /** @param {Place} place */
@@ -61,12 +61,12 @@ export function panesOf(places) {
   if (!second) return [codePane(first, say(title)), first.step > 0 && storePane(first)];
   const steps = firstDifference(first.run, second.run)?.steps ?? [0, 0];
   // A request is shown where it is executed, which for a script is inside the script.
-  const parted = places.map(({ run }, i) => {
+  const diverged = places.map(({ run }, i) => {
     const { kind, flight } = run.steps[steps[i]];
     return { run, step: steps[i] + (kind === "send" && flight > 0 ? flight : 0) };
   });
-  const [a, b] = parted.map(excerptAt);
-  if (a?.file !== b?.file || a?.line !== b?.line) return parted.map((place) => codePane(place, variantName(place.run)));
+  const [a, b] = diverged.map(excerptAt);
+  if (a?.file !== b?.file || a?.line !== b?.line) return diverged.map((place) => codePane(place, variantName(place.run)));
   // The same code ran in both, so a setting or a fault makes the difference.
-  return parted.map(({ run, step }) => el("div", aboutPane(run), el("div.code.running", stepText(run, run.steps[step]))));
+  return diverged.map(({ run, step }) => el("div", aboutPane(run), el("div.code.running", stepText(run, run.steps[step]))));
 }

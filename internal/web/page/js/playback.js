@@ -1,5 +1,5 @@
 import { advance, go, nextStop } from "./moves.js";
-import { momentAt, stepAt } from "./runs.js";
+import { stepAt, stopAt } from "./runs.js";
 import { atEnd, changed, state } from "./state.js";
 import { markup } from "./text.js";
 
@@ -17,11 +17,11 @@ export function togglePlay() {
   else changed();
 }
 
-/** An instant lasts 0.7 s, a moment as long as its text takes to read, and a question until it is answered. */
+/** An instant lasts 0.7 s, a stop as long as its text takes to read, and a question until it is answered. */
 export function schedulePlay() {
   clearTimeout(playTimer);
   if (!state.playing || state.asking) return;
-  const moment = momentAt(state);
-  const reading = markup(moment?.text).textContent.length * (state.lang === "zh" ? 130 : 55);
-  playTimer = setTimeout(playInstant, moment || state.answered?.question.told === state.step ? Math.max(2500, reading) : 700);
+  const stop = stopAt(state);
+  const reading = markup(stop?.text).textContent.length * (state.lang === "zh" ? 130 : 55);
+  playTimer = setTimeout(playInstant, stop || state.answered?.question.answerStep === state.step ? Math.max(2500, reading) : 700);
 }

@@ -1,4 +1,4 @@
-// The page's data, and questions about a run.
+// The page's data, and look-ups in it. Go's packages timeline and scene make the decisions.
 import { byId } from "./dom.js";
 
 /** @type {PageData} */
@@ -28,7 +28,7 @@ export const runNamed = (name) => runs.find((run) => run.name === name);
 export const lastStep = (run) => run.steps.length - 1;
 
 /** @param {Run} run */
-export const castOf = (run) => run.lanes.map((lane) => lane.name).join();
+export const laneNames = (run) => run.lanes.map((lane) => lane.name).join();
 
 /**
  * @template T
@@ -65,22 +65,39 @@ export const stepAt = (run, time) =>
 export const stepOfEvent = (run, event) => run.steps.filter((s) => s.event < event).length;
 
 /** @param {Place} place */
-export const momentAt = ({ run, step }) => run.moments.find((moment) => moment.step === step);
+export const stopAt = ({ run, step }) => run.stops.find((stop) => stop.step === step);
 
 /**
- * Returns the step of another run with the same mark, else the same event, else the same time.
+ * Returns the step of another run that has one of this step's marks.
  * @param {Place} place
  * @param {Run} other
  */
-export function sameMoment({ run, step }, other) {
-  const marks = momentAt({ run, step })?.marks;
-  const { at, kind, lane } = run.steps[step];
-  /** @param {Step} [s] */
-  const alike = (s) => s?.at === at && s.kind === kind && s.lane === lane;
-  const marked = other.moments.find((moment) => moment.marks?.some((mark) => marks?.includes(mark)));
-  const found = marked?.step ?? (alike(other.steps[step]) ? step : other.steps.findLastIndex(alike));
+function sameMark(place, other) {
+  const marks = stopAt(place)?.marks;
+  return other.stops.find((stop) => stop.marks?.some((mark) => marks?.includes(mark)))?.step;
+}
+
+/**
+ * Looks up timeline.SameInstant by the marks and ids that Go has given the steps. A table for
+ * each pair of runs would be large, and could not cover runs that are loaded later.
+ * @param {Place} place
+ * @param {Run} other
+ */
+export function sameInstant(place, other) {
+  const { at, id } = place.run.steps[place.step];
+  const marked = sameMark(place, other);
+  if (marked && other.steps[marked].at === at) return marked;
+  const otherMark = stopAt(place)?.marks && other.stops.findLast((stop) => stop.marks && other.steps[stop.step].at === at);
+  const found = otherMark?.step ?? other.steps.findIndex((s) => s.at === at && s.id === id);
   return found < 0 ? stepAt(other, at) : found;
 }
+
+/**
+ * Looks up timeline.SameMoment.
+ * @param {Place} place
+ * @param {Run} other
+ */
+export const sameMoment = (place, other) => sameMark(place, other) ?? sameInstant(place, other);
 
 /**
  * Returns the first step at which each run differs from the other, and the earlier time.
@@ -102,24 +119,10 @@ export function firstDifference(a, b) {
 export const runsAfter = (run) => [...runs.slice(runs.indexOf(run) + 1), ...runs.slice(0, runs.indexOf(run))];
 
 /**
- * Returns the most telling variant to set beside a run: the same cast, and another verdict.
- * A changed run is set beside its base.
+ * Returns the variant to set beside a run. A lesson's only variant gets a changed run, if there is one.
  * @param {Run} run
  */
-export function counterpart(run) {
-  if (run.base) return runNamed(run.base);
-  /** @param {Run} other */
-  const merit = (other) => 2 * +(other.verdict !== run.verdict) + +(castOf(other) === castOf(run)) - (other.base ? 4 : 0);
-  // Lessons list a mistake before its fix, so a right variant looks back.
-  const others = run.verdict ? runsAfter(run) : runsAfter(run).reverse();
-  return others.sort((a, b) => merit(b) - merit(a)).at(0);
-}
+export const counterpart = (run) => runNamed(run.base ?? data.counterparts[runs.indexOf(run)]) ?? runsAfter(run).at(0);
 
-/**
- * Returns the latest violation of each invariant in the instant so far.
- * @param {Place} place
- */
-export function brokenAt({ run, step }) {
-  const found = run.violations.filter((v) => v.step <= step && run.steps[v.step].at === run.steps[step].at);
-  return [...new Map(found.map((v) => [v.invariant, v])).values()].reverse();
-}
+/** @param {Place} place */
+export const brokenAt = ({ run, step }) => (valueAt(run.broken, step) ?? []).map((i) => run.violations[i]);

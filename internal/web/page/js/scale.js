@@ -2,8 +2,8 @@
 
 /** @param {Run} run */
 function notableTimes(run) {
-  const tracks = [...run.lines.map((line) => line.lane), ...run.lanes.flatMap((lane) => [lane.bar, lane.state])];
-  const steps = [...tracks.flatMap((track) => track?.map(([step]) => step) ?? []), ...run.moments.map((m) => m.step)];
+  const tracks = [...run.lines.map((line) => line.lane), ...run.lanes.flatMap((lane) => [lane.status, lane.state])];
+  const steps = [...tracks.flatMap((track) => track?.map(([step]) => step) ?? []), ...run.stops.map((stop) => stop.step)];
   return steps.map((step) => run.steps[step].at);
 }
 

@@ -7,7 +7,7 @@ import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
 import { brokenAt, firstDifference, stepAt } from "./runs.js";
 import { state } from "./state.js";
-import { clock, say, variantName } from "./text.js";
+import { duration, say, variantName } from "./text.js";
 import { words } from "./words.js";
 
 const stage = byId("figures");
@@ -55,20 +55,20 @@ export function drawStage(places) {
     return frame;
   });
   if (difference === undefined) return;
-  const tag = el("b.parting", say(words.difference, clock(difference)));
+  const tag = el("b.difference-tag", say(words.difference, duration(difference)));
   tag.style.left = `clamp(7rem, ${shownFrames[0].x(difference) * zoom}px, 100% - 7rem)`;
   boxes[0].append(tag);
 }
 
 /**
- * Goes to the instant nearest to x, and there to its moment if it has one.
+ * Goes to the instant nearest to x, and there to its stop if it has one.
  * @param {Frame} frame
  * @param {number} x
  */
 function snapTo(frame, x) {
   const { run } = state;
   const { at } = run.steps.reduce((best, s) => (Math.abs(frame.x(s.at) - x) < Math.abs(frame.x(best.at) - x) ? s : best));
-  const step = run.moments.findLast((m) => run.steps[m.step].at === at)?.step ?? stepAt(run, at);
+  const step = run.stops.findLast((stop) => run.steps[stop.step].at === at)?.step ?? stepAt(run, at);
   if (step !== state.step) go(step);
 }
 

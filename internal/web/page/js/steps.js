@@ -2,7 +2,7 @@
 import { byId, el, fill, set } from "./dom.js";
 import { go } from "./moves.js";
 import { state } from "./state.js";
-import { actorOf, clock, say, stepText, titleOf } from "./text.js";
+import { actorOf, duration, say, stepText, titleOf } from "./text.js";
 import { words } from "./words.js";
 
 /** @param {Run} run */
@@ -12,7 +12,7 @@ export function listSteps(run) {
     const text = stepText(run, step);
     if (step.event - event > 1) text.append(el("span.quiet", say(words.folded, step.event - event - 1)));
     for (const v of run.violations) if (v.step === before + 1) text.append(el("em", `✗ ${say(v.reason)}`));
-    const link = el("a", el(before && at === step.at ? "i.same" : "i", clock(step.at)), el("b", actorOf(run, step)), text);
+    const link = el("a", el(before && at === step.at ? "i.same" : "i", duration(step.at)), el("b", actorOf(run, step)), text);
     link.onclick = (click) => {
       if (click.ctrlKey || click.metaKey) return;
       click.preventDefault();

@@ -19,8 +19,21 @@ export function say(text = "", ...args) {
 export const markup = (html, name = "div") =>
   Object.assign(el(name), { innerHTML: say(html).replace(/(\d) (m?s)\b/g, "$1\u00a0$2") });
 
-/** @param {number} ms */
-export const clock = (ms) => (ms < 1000 ? `${+ms.toFixed(3)} ms` : `${+(ms / 1000).toFixed(4)} s`);
+/**
+ * Formats a time as Go's i18n.Duration does; a test compares the two.
+ * @param {number} ms not negative
+ */
+export function duration(ms) {
+  const nanos = Math.round(ms * 1e6);
+  const fine = Math.round(nanos / 1e3) / 1e3;
+  if (fine < 1e3) return `${fine} ms`;
+  const whole = Math.round(nanos / 1e6);
+  if (whole < 6e5) return `${whole / 1e3} s`;
+  const parts = { h: Math.floor(whole / 36e5), min: Math.floor((whole % 36e5) / 6e4), s: (whole % 6e4) / 1e3 };
+  return Object.entries(parts)
+    .flatMap(([unit, number]) => (number ? `${number} ${unit}` : []))
+    .join(" ");
+}
 
 /**
  * Names a step's actor, or its peer if given that lane.

@@ -10,6 +10,7 @@ type Track<T> = [step: number, value: T][] | null | undefined;
 interface Step {
   event: number;
   at: number;
+  id: string;
   kind: string;
   lane: number;
   peer: number;
@@ -23,16 +24,17 @@ interface Step {
 interface Lane {
   name: Words;
   role: "client" | "crowd" | "free" | "store" | "monitor" | "resource";
-  bar: Track<string>;
+  status: Track<string>;
   until: Track<number>;
   doing: Track<Words>;
+  verb: Track<Words>;
   state: Track<string>;
   has: Track<Words>;
 }
 type Side = { tone: string; label: Words; value: Words; note?: Words };
 type Headline = { ask: Words; sides: Side[]; sign?: string };
-type Moment = { step: number; marks?: string[]; text: Markup };
-type Question = { step: number; told: number; text: Words; choices: Words[]; answer: number };
+type Stop = { step: number; marks?: string[]; text: Markup };
+type Question = { step: number; answerStep: number; text: Words; choices: Words[]; answer: number };
 type StoredKey = { name: Words; value?: Words; note?: Words; deleted?: boolean; expires?: number; ttl?: number };
 type SiteLink = { text: Words; href: string };
 
@@ -56,6 +58,7 @@ interface Run {
   lines: { name: Words; own?: boolean; lane: Track<number> }[];
   headlines: Headline[];
   violations: { step: number; invariant: string; reason: Words }[];
+  broken: Track<number[]>;
   rules: Record<string, Words>;
   waits: Track<{ lane: number; for: number; text: Words; circle?: boolean }[]>;
   waiting: Track<number>;
@@ -64,7 +67,7 @@ interface Run {
   contents: Track<{ store: Words; down?: boolean; keys?: number[]; more?: number; resource?: boolean }>;
   excerpts: { file: string; line: number; lines: string[] }[];
   running: Track<number>;
-  moments: Moment[];
+  stops: Stop[];
   questions: Question[];
   differs: Record<string, number[]>;
   mistaken: number;
@@ -83,6 +86,7 @@ interface PageData {
   variant: string;
   step: number;
   tour?: string[];
+  counterparts: string[];
   links: SiteLink[] | null;
   next?: SiteLink;
   command: string;

@@ -8,36 +8,37 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// scene is a view with the facts at its cursor. It lives for one frame.
-type scene struct {
+// stepView is a view with the facts at its cursor. It lives for one frame.
+type stepView struct {
 	View
-	line  *timeline.Timeline
-	cast  *cast
-	step  int               // the step shown; the last one at the summary
-	atEnd bool              // the cursor is at the summary
-	world timeline.Snapshot // after step
+	timeline *timeline.Timeline
+	line     *timeline.Timeline // former name
+	plan     *lanePlan
+	step     int               // the step shown; the last one at the summary
+	atEnd    bool              // the cursor is at the summary
+	world    timeline.Snapshot // after step
 
 	whole   bool                     // one pane fills the screen, so long lines wrap
 	watched map[trace.KeyID][]string // cache of watchers
 }
 
-func newScene(v View) *scene {
-	line := v.Run.Line
-	step := min(v.Cursor, line.Len())
+func newStepView(v View) *stepView {
+	tl := v.Run.Timeline
+	step := min(v.Cursor, tl.Len())
 	v.HideFuture = v.HideFuture || v.Asking || v.Presenting
 	v.HideVerdict = v.HideVerdict || v.Asking
-	c := v.Run.castFor(castKey{max(v.mainWidth(), laneScreen) - gutter, v.FirstLane, v.Sign.Ellipsis, v.Width < laneScreen})
-	return &scene{View: v, line: line, cast: c, step: step, atEnd: v.Cursor > step, world: line.Snapshot(step)}
+	c := v.Run.planFor(planKey{max(v.mainWidth(), laneScreen) - gutter, v.FirstLane, v.Sign.Ellipsis, v.Width < laneScreen})
+	return &stepView{View: v, timeline: tl, line: tl, plan: c, step: step, atEnd: v.Cursor > step, world: tl.Snapshot(step)}
 }
 
-// tr returns an interface text in the scene's language.
-func (s *scene) tr(id i18n.Text) string { return id.In(s.Lang) }
+// tr returns an interface text in the view's language.
+func (s *stepView) tr(id i18n.Text) string { return id.In(s.Lang) }
 
 // trf is tr with arguments filled in.
-func (s *scene) trf(id i18n.Text, args ...any) string { return id.Format(s.Lang, args...) }
+func (s *stepView) trf(id i18n.Text, args ...any) string { return id.Format(s.Lang, args...) }
 
 // invariant returns the rule that an invariant checks.
-func (s *scene) invariant(name string) string {
+func (s *stepView) invariant(name string) string {
 	if title := s.Run.Text(s.Lang).Invariants[name]; title != "" {
 		return title
 	}
@@ -45,11 +46,11 @@ func (s *scene) invariant(name string) string {
 }
 
 // event returns the event under the cursor, or nil before the first step.
-func (s *scene) event() *trace.Event {
+func (s *stepView) event() *trace.Event {
 	if s.step == 0 {
 		return nil
 	}
-	return s.line.Trace.Event(s.step)
+	return s.timeline.Trace.Event(s.step)
 }
 
 // content fills a pane. Unless the user scrolls, line top is the first one shown.
@@ -60,10 +61,10 @@ type content struct {
 }
 
 // pane returns a pane's content for the given size.
-func (s *scene) pane(p Pane, width, height int) content {
+func (s *stepView) pane(p Pane, width, height int) content {
 	switch p {
 	case PaneNarration:
-		return s.spoken(width)
+		return s.mainText(width)
 	case PaneStore:
 		return s.stores(width, height)
 	case PaneInvariants:

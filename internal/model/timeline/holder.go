@@ -1,0 +1,153 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Holder says whether a client acts as the holder of a lock, and whether it is right to.
+type Holder uint8
+
+// The values of Holder, from the least to the most alarming.
+const (
+	HolderNone     Holder = iota
+	HolderValid           // believes it holds the lock, and no store denies it
+	HolderMistaken        // believes it holds the lock, but does not
+	HolderUnleased        // works or writes after its lease has ended
+)
+
+// Contradicts reports whether the client is at odds with the stores.
+func (h Holder) Contradicts() bool { return h == HolderMistaken || h == HolderUnleased }
+
+// Holders returns the clients whose Holder after a step is one of kinds, in header order.
+func (t *Timeline) Holders(step int, kinds ...Holder) (names []string) {
+	for i, a := range t.Header.Actors {
+		if slices.Contains(kinds, t.State(step, i).Holder) {
+			names = append(names, a.Name)
+		}
+	}
+	return names
+}
+
+// holder classifies an actor in the world w, given its Holder before the step.
+func (b *builder) holder(w *trace.World, actor int, before Holder) Holder {
+	a := &w.Actors[actor]
+	for _, belief := range a.Beliefs {
+		if b.judged[belief.Lock] && !belief.Shared && denied(w, belief) {
+			return HolderMistaken
+		}
+	}
+	if len(a.Beliefs) > 0 {
+		if before.Contradicts() && !confirmed(w, a) {
+			return HolderMistaken // a denial stands when the store goes down
+		}
+		return HolderValid
+	}
+	if hasHeld := len(b.leases[actor]) > 0; !hasHeld {
+		return HolderNone
+	}
+	busy := slices.ContainsFunc(guardedVerbs, a.Performs)
+	if before == HolderUnleased && (busy || b.goesOn(w, a.Name)) || busy && !b.stopsAtOnce(w, a.Name) {
+		return HolderUnleased
+	}
+	return HolderNone
+}
+
+// guardedVerbs are the actions that a lock is meant to protect.
+var guardedVerbs = []string{"work", "write", "take", "change"}
+
+func beginsGuarded(e *trace.Event) bool {
+	return e.Kind == trace.KindCall && slices.Contains(guardedVerbs, e.Act().Verb)
+}
+
+// goesOn reports whether the client begins a guarded action in the next step, at the same
+// time. It then counts as busy between the two actions.
+func (b *builder) goesOn(w *trace.World, client string) bool {
+	if w.Step == b.Len() {
+		return false
+	}
+	next := b.Trace.Event(w.Step + 1)
+	return next.At == w.At && next.Actor == client && beginsGuarded(next)
+}
+
+// stopsAtOnce reports whether a busy client stops within this instant, without having
+// written. That is the correct reaction to the end of a lease.
+func (b *builder) stopsAtOnce(w *trace.World, client string) bool {
+	stopped := false
+	for step := w.Step + 1; step <= b.Len() && b.At(step) == w.At; step++ {
+		switch e := b.Trace.Event(step); {
+		case e.Peer == client && e.Write != nil:
+			return false
+		case e.Actor != client:
+		case beginsGuarded(e):
+			stopped = false
+		case e.Kind == trace.KindCall, e.State == trace.StateCrashed, e.State == trace.StateExited:
+			return true
+		case e.Kind == trace.KindReturn:
+			stopped = true
+		}
+	}
+	return stopped
+}
+
+// denied reports whether the stores rule a belief out. It may still be right while the
+// servers that are down could complete its quorum.
+func denied(w *trace.World, b trace.Belief) bool {
+	if agrees(b, w.Truth[b.Lock]) {
+		return false
+	}
+	v := w.Tally(b.Lock)
+	possible := v.Down
+	for _, o := range v.Votes {
+		if agrees(b, o.Truth) {
+			possible += o.Servers
+		}
+	}
+	return possible < v.Quorum()
+}
+
+// confirmed reports whether the stores confirm any of the actor's beliefs.
+func confirmed(w *trace.World, a *trace.ActorView) bool {
+	return slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool { return b.Shared || agrees(b, w.Truth[b.Lock]) })
+}
+
+// agrees reports whether a belief matches the truth. The grants must match too, except for
+// a reentrant client, which holds all its grants under its own name.
+func agrees(b trace.Belief, t trace.Truth) bool {
+	anyGrant := b.Owner == "" || b.Owner == b.Actor || t.Grant == ""
+	return b.Actor == t.Owner && (anyGrant || b.Owner == t.Grant)
+}
+
+// Superseded reports whether the actor believes in one grant while the stores have
+// another grant of the same actor.
+func (t *Timeline) Superseded(step, actor int) bool {
+	v := t.Tally(step)
+	return t.State(step, actor).Holder == HolderMistaken && v.Grant != "" &&
+		len(v.Owners) == 1 && v.Owners[0] == t.Header.Actors[actor].Name
+}
+
+// Granted reports whether e makes the named actor believe it holds a lock.
+func Granted(e *trace.Event, actor string) bool {
+	return slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == actor && b.Holds })
+}
+
+// Lease is a lease as its client knows it.
+type Lease struct {
+	From, Until int64 // when the client learnt of it, and its deadline or 0
+	Grant       string
+}
+
+// Lease returns an actor's latest lease after a step and whether it has a deadline.
+func (t *Timeline) Lease(step, actor int) (l Lease, expires bool) {
+	l = t.leases[actor].at(step)
+	return l, l.Until != 0
+}
+
+func (b *builder) addLeases(e *trace.Event) {
+	for _, belief := range e.Beliefs {
+		if i, ok := b.actors[belief.Actor]; ok {
+			b.leases[i].set(e.Step, Lease{e.At, belief.Until, belief.Owner})
+		}
+	}
+}
