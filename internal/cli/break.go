@@ -108,7 +108,7 @@ func breakSubject(name, variant string) (search.Subject, error) {
 
 // searchWithProgress keeps a count of the runs on standard error, if that is a terminal.
 func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, flags *breakFlags) (*search.Report, error) {
-	opts := flags.opts
+	opts := flags.options()
 	if isTerminal(a.errOut) && os.Getenv("TERM") != "dumb" {
 		const clearLine = "\r\x1b[K"
 		defer fmt.Fprint(a.errOut, clearLine)

@@ -47,6 +47,15 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	return f
 }
 
+// options returns the options of the search, which gets 20 s unless a flag bounds it.
+func (f *breakFlags) options() search.Options {
+	opts := f.opts
+	if opts.Runs == 0 && opts.Budget == 0 {
+		opts.Budget = 20 * time.Second
+	}
+	return opts
+}
+
 func countUpTo(most int, n *int) func(string) error {
 	return func(text string) (err error) {
 		if *n, err = strconv.Atoi(text); err != nil || *n < 1 || *n > most {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestBreak_text(t *testing.T) {
@@ -69,6 +70,15 @@ func TestBreak_nothingFound(t *testing.T) {
 	got := lockstep("break", "etcd", "--runs", "20", "--shard", "2/3", "--lang", "en")
 	if got.status != statusOK || got.stderr != "" || !strings.Contains(got.stdout, "Tried: ") {
 		t.Errorf("got %+v", got)
+	}
+}
+
+func TestBreak_defaultBudget(t *testing.T) {
+	for runs, want := range map[int]time.Duration{0: 20 * time.Second, 100: 0} {
+		var f breakFlags
+		if f.opts.Runs = runs; f.options().Budget != want {
+			t.Errorf("with %d runs: a budget of %v, want %v", runs, f.options().Budget, want)
+		}
 	}
 }
 

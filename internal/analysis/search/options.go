@@ -13,7 +13,6 @@ import (
 
 // Defaults and ranges of [Options].
 const (
-	DefaultBudget = 20 * time.Second
 	DefaultFaults = 2
 	MaxFaults     = 5
 	maxWorkers    = 16 // each holds one run in memory
@@ -26,8 +25,7 @@ type Options struct {
 	// Runs is the most stories to try; 0 means no limit. Runs that compare, shrink and
 	// replay a finding are extra.
 	Runs int
-	// Budget is the real time for trying stories. 0 means no limit if Runs is set, and
-	// DefaultBudget otherwise.
+	// Budget is the real time for trying stories. 0 means no limit.
 	Budget time.Duration
 	// Seed chooses the samples and combinations. The runs themselves do not use it.
 	Seed uint64
@@ -62,8 +60,6 @@ func (o Options) resolved() (Options, error) {
 		return o, fmt.Errorf("there is no shard %d of %d", o.Shard, o.Shards)
 	case !slices.ContainsFunc(AllClasses, o.wants):
 		return o, errors.New("no class of fault is left to try")
-	case o.Runs == 0 && o.Budget == 0:
-		o.Budget = DefaultBudget
 	}
 	o.Faults = cmp.Or(o.Faults, DefaultFaults)
 	o.Workers = cmp.Or(o.Workers, min(runtime.GOMAXPROCS(0), maxWorkers))

@@ -81,6 +81,13 @@ func TestNext_sameResultsHoweverItRuns(t *testing.T) {
 	}
 }
 
+// The player's search passes no limits, and must complete its rounds however long they take.
+func TestNew_noLimitByDefault(t *testing.T) {
+	if s, err := New(Plan{}, Options{}); err != nil || s.opts.Budget != 0 || s.opts.Runs != 0 {
+		t.Errorf("got %+v, %v", s, err)
+	}
+}
+
 func TestCollectRarely(t *testing.T) {
 	t.Setenv("GOGC", "")
 	t.Setenv("GOMEMLIMIT", "")
