@@ -28,18 +28,28 @@ func WrapRows(l Line, width, rows int) []Line {
 	return out
 }
 
-// Hang breaks a line as Wrap does, and indents what follows its first part.
+// Hang is like [Wrap], but indents all lines after the first.
 func Hang(l Line, width, indent int) []Line {
 	var out []Line
-	for i, r := range breaks(l.Text(), max(width, 2), max(width-indent, 2)) {
-		part := l.slice(r.from, r.to)
-		if i > 0 && indent > 0 {
-			part = append(Line{{Text: strings.Repeat(" ", indent)}}, part...)
-		}
-		out = append(out, part)
+	for _, r := range breaks(l.Text(), max(width, 2), max(width-indent, 2)) {
+		out = append(out, l.slice(r.from, r.to))
 	}
-	return out
+	return Indent(out, Span{}, Blank(indent))
 }
+
+// Indent puts first before the first line and rest before the others. It changes and returns lines.
+func Indent(lines []Line, first, rest Span) []Line {
+	for i := range lines {
+		if first.Text != "" {
+			lines[i] = append(Line{first}, lines[i]...)
+		}
+		first = rest
+	}
+	return lines
+}
+
+// Blank returns n spaces, or none if n is negative.
+func Blank(n int) Span { return Span{Text: strings.Repeat(" ", max(n, 0))} }
 
 // span is a range of bytes.
 type span struct{ from, to int }
@@ -53,7 +63,14 @@ type breaker struct {
 	used  int  // its cells, including the blanks at its end
 }
 
+// mandatoryBreaks are the characters after which UAX #14 starts a new line.
+const mandatoryBreaks = "\n\v\f\r\u0085\u2028\u2029"
+
+// breaks returns the lines of a text, given the widths of the first line and of the rest.
 func breaks(text string, first, rest int) []span {
+	if len(text) <= 2*first && Width(text) <= first && !strings.ContainsAny(text, mandatoryBreaks) {
+		return []span{{0, len(strings.TrimRight(text, " "))}} // finding the breaks is slow
+	}
 	b := breaker{width: first, rest: rest}
 	state, at := -1, 0
 	for left := text; left != ""; {
@@ -97,7 +114,7 @@ func (b *breaker) add(piece string, at int) {
 		w = Width(trimmed)
 	}
 	b.line.to = at + len(trimmed)
-	b.used += Width(strings.TrimRight(piece, "\n"))
+	b.used += w + len(strings.TrimRight(piece[len(trimmed):], "\n"))
 }
 
 // flush ends the current line; the next one begins at byte at.

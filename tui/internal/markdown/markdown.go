@@ -1,19 +1,17 @@
-// Package markdown lays out lesson texts for the terminal.
-//
-// It knows what the texts use: paragraphs, headings, lists, quotes, fenced code, tables,
-// **strong**, *emphasis*, `code` and links. What belongs here: turning that into
-// lines of a given width. What does not: colours and scrolling.
-//
-// It is a renderer of its own for two measured reasons. Glamour v1.0.0 does not
-// break Chinese text in list items (a 62-cell line where 40 were asked for), and
-// CommonMark's rules for delimiters leave the asterisks standing in Chinese text
-// such as "**锁没了。**于是", because no blank follows the full stop.
+// Package markdown lays out the syntax tree of package prose as lines for the terminal.
+// It replaces Glamour, which in v1.0.0 does not wrap Chinese text in list items.
 package markdown
 
 import (
+	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
+	"github.com/yuin/goldmark/ast"
+	east "github.com/yuin/goldmark/extension/ast"
+
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
@@ -21,96 +19,121 @@ import (
 type Style struct {
 	Heading, Strong, Emphasis, Code, Quote cells.Look
 
-	Bullet string // stands before a list item
-	Bar    string // stands before the lines of a quote and of code
+	Bullet string // precedes a list item
+	Bar    string // precedes the lines of a quote and of code
 }
 
-// Render lays src out in lines of at most width cells, with an empty line
-// between blocks and none at the ends.
+// minWidth is the room, in cells, that indentation leaves for text.
+const minWidth = 6
+
+// Render lays src out in lines of at most width cells, with an empty line between blocks.
 func Render(src string, width int, style Style) []cells.Line {
 	return slices.Concat(Sections(src, width, style)...)
 }
 
-// HasTable reports whether there is a table in a text.
-func HasTable(src string) bool {
-	return slices.ContainsFunc(parse(src), func(b block) bool { return b.kind == table })
-}
-
-// Sections are the lines of Render, cut before every heading; the empty line above
-// it is the first one of its section.
+// Sections returns the lines of [Render], split before the empty line above each heading.
 func Sections(src string, width int, style Style) [][]cells.Line {
-	r := renderer{style: style, width: max(width, 4)}
-	var out [][]cells.Line
-	for _, b := range parse(src) {
-		if b.kind == heading && len(r.lines) > r.cut {
-			out, r.cut = append(out, r.lines[r.cut:]), len(r.lines)
+	l := layout{style: style, src: []byte(src), width: max(width, 4)}
+	out := [][]cells.Line{nil}
+	for n := range children(prose.Parse(l.src)) {
+		if n.Kind() == ast.KindHeading && n.PreviousSibling() != nil {
+			out = append(out, nil)
 		}
-		r.block(b)
+		out[len(out)-1] = l.appendBlock(out[len(out)-1], n)
 	}
-	return append(out, r.lines[r.cut:])
+	return out
 }
 
-type renderer struct {
+// HasTable reports whether a text contains a table.
+func HasTable(src string) bool {
+	if !strings.Contains(src, "|") {
+		return false
+	}
+	return slices.ContainsFunc(slices.Collect(children(prose.Parse([]byte(src)))), func(n ast.Node) bool { return n.Kind() == east.KindTable })
+}
+
+func children(n ast.Node) iter.Seq[ast.Node] {
+	return func(yield func(ast.Node) bool) {
+		for child := n.FirstChild(); child != nil && yield(child); {
+			child = child.NextSibling()
+		}
+	}
+}
+
+// layout is the context of a node. Nested nodes get a changed copy.
+type layout struct {
 	style Style
+	src   []byte
 	width int
-	lines []cells.Line
-	cut   int // where the last section begins
-	last  kind
+	look  cells.Look
 }
 
-func (r *renderer) block(b block) {
-	if len(r.lines) > 0 && (b.kind != item || r.last != item) {
-		r.lines = append(r.lines, nil)
-	}
-	r.last = b.kind
-	switch b.kind {
-	case heading:
-		r.wrap(r.inline(b.text, r.style.Heading), "", "", 0)
-	case item:
-		r.item(b)
-	case quote:
-		bar := r.style.Bar + " "
-		r.wrap(r.inline(b.text, r.style.Quote), bar, bar, r.style.Quote)
-	case code:
-		for line := range strings.SplitSeq(b.text, "\n") {
-			r.code(strings.ReplaceAll(line, "\t", "    "))
+func (l layout) with(look cells.Look) layout {
+	l.look |= look
+	return l
+}
+
+// appendBlock appends a block, after an empty line unless it is the first or continues a list.
+func (l layout) appendBlock(lines []cells.Line, n ast.Node) []cells.Line {
+	if before := n.PreviousSibling(); before != nil {
+		inList := before.Kind() == ast.KindList || n.Parent().Kind() == ast.KindListItem
+		if n.Kind() != ast.KindList || !inList {
+			lines = append(lines, nil)
 		}
-	case table:
-		r.table(b.text)
+	}
+	return append(lines, l.block(n)...)
+}
+
+func (l layout) block(n ast.Node) (lines []cells.Line) {
+	switch n := n.(type) {
+	case *ast.Heading:
+		return cells.Wrap(l.with(l.style.Heading).inline(nil, n), l.width)
+	case *ast.List:
+		number := n.Start
+		for item := range children(n) {
+			mark := l.style.Bullet + " "
+			if n.IsOrdered() {
+				mark, number = fmt.Sprintf("%d%c ", number, n.Marker), number+1
+			}
+			lines = append(lines, l.nested(item, cells.Span{Text: mark}, cells.Blank(cells.Width(mark)))...)
+		}
+	case *ast.Blockquote:
+		bar := cells.Span{Text: l.style.Bar + " ", Look: l.style.Quote}
+		return l.with(l.style.Quote).nested(n, bar, bar)
+	case *ast.FencedCodeBlock, *ast.CodeBlock:
+		for line := range strings.Lines(string(n.Lines().Value(l.src))) {
+			lines = append(lines, l.code(line)...)
+		}
+	case *ast.ThematicBreak:
+		return []cells.Line{{{Text: "---"}}}
+	case *east.Table:
+		return l.table(n)
 	default:
-		r.wrap(r.inline(b.text, 0), "", "", 0)
+		return cells.Wrap(l.inline(nil, n), l.width)
 	}
+	return lines
 }
 
-// code sets a line of code. One that is too long goes on in the next row, a little
-// further in.
-func (r *renderer) code(line string) {
+// nested lays out the blocks in a list item or quote, after a prefix for the first line
+// and one for the rest. Where that leaves too little room, it drops the prefixes.
+func (l layout) nested(n ast.Node, first, rest cells.Span) (lines []cells.Line) {
+	if l.width-cells.Width(first.Text) < minWidth {
+		first, rest = cells.Span{}, cells.Span{}
+	}
+	l.width -= cells.Width(first.Text)
+	for child := range children(n) {
+		lines = l.appendBlock(lines, child)
+	}
+	if lines == nil { // keep the mark of an empty item
+		lines = []cells.Line{nil}
+	}
+	return cells.Indent(lines, first, rest)
+}
+
+// code lays out a line of code. A long one continues with a further indent.
+func (l layout) code(line string) []cells.Line {
+	line = strings.TrimRight(strings.ReplaceAll(line, "\t", "    "), " \r\n")
 	text := strings.TrimLeft(line, " ")
-	indent := line[:len(line)-len(text)]
-	bar := cells.Span{Text: r.style.Bar + " " + indent}
-	for _, part := range cells.Hang(cells.Line{{Text: text, Look: r.style.Code}}, r.width-cells.Width(bar.Text), 2) {
-		r.lines = append(r.lines, append(cells.Line{bar}, part...))
-	}
-}
-
-func (r *renderer) item(b block) {
-	mark := r.style.Bullet + " "
-	if b.number != "" {
-		mark = b.number + " "
-	}
-	indent := strings.Repeat("  ", b.level)
-	r.wrap(r.inline(b.text, 0), indent+mark, indent+strings.Repeat(" ", cells.Width(mark)), 0)
-}
-
-// wrap appends a line, broken to the width; first and rest stand before its
-// first and its further lines.
-func (r *renderer) wrap(l cells.Line, first, rest string, look cells.Look) {
-	before := first
-	for _, part := range cells.Wrap(l, r.width-cells.Width(first)) {
-		if before != "" {
-			part = append(cells.Line{{Text: before, Look: look}}, part...)
-		}
-		r.lines = append(r.lines, part)
-		before = rest
-	}
+	bar := cells.Span{Text: l.style.Bar + " " + cells.Blank(min(len(line)-len(text), l.width-minWidth)).Text}
+	return cells.Indent(cells.Hang(cells.Line{{Text: text, Look: l.style.Code}}, l.width-cells.Width(bar.Text), 2), bar, bar)
 }

@@ -6,6 +6,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
@@ -20,6 +22,18 @@ func text(lines []cells.Line) string {
 		out = append(out, l.Text())
 	}
 	return strings.Join(out, "\n")
+}
+
+// merged joins neighbouring spans of one look.
+func merged(l cells.Line) (out cells.Line) {
+	for _, s := range l {
+		if last := len(out) - 1; last >= 0 && out[last].Look == s.Look {
+			out[last].Text += s.Text
+		} else {
+			out = append(out, s)
+		}
+	}
+	return out
 }
 
 func TestRenderLaysOutBlocks(t *testing.T) {
@@ -47,7 +61,12 @@ func TestRenderLaysOutBlocks(t *testing.T) {
 			"redis\n• requests:\n  3\n\nrow\n• requests:\n  2"},
 		{"quote", "> a quoted\n> text", 9, "| a\n| quoted\n| text"},
 		{"code keeps its lines", "```lua\nif x then\n\n  return 1\n```\nend", 20, "| if x then\n| \n|   return 1\n\nend"},
-		{"code goes on in the next row", "```\nabcdefgh\n\tx\n```", 6, "| abcd\n|   ef\n|   gh\n|     x"},
+		{"code goes on in the next row", "```\nabcdefgh\n```", 6, "| abcd\n|   ef\n|   gh"},
+		{"a tab in code", "```\n\tx\n```", 12, "|     x"},
+		{"a hard line break", "one\\\ntwo", 20, "one\ntwo"},
+		{"a list in a quote", "> - one two", 10, "| • one\n|   two"},
+		{"HTML and entities stay text", "<b>a</b> &amp; &#27;[2J <http://x.org>", 60, "<b>a</b> &amp; &#27;[2J <http://x.org>"},
+		{"a table in Chinese", "| 锁 | `a\\|b` |\n|---|---|\n| **行。**甲 |", 20, "锁      a|b\n行。甲"},
 		{"nothing", "\n\n", 20, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -69,10 +88,10 @@ func TestRenderGivesLooks(t *testing.T) {
 		{"a product is no emphasis", "2*TTL and 3*TTL", cells.Line{{Text: "2*TTL and 3*TTL"}}},
 		{"code keeps asterisks", "`**x**`", cells.Line{{Text: "**x**", Look: 2}}},
 		{"code in strong", "**a `b`**", cells.Line{{Text: "a ", Look: cells.Bold}, {Text: "b", Look: cells.Bold | 2}}},
-		{"escaped", `\*a\*`, cells.Line{{Text: "*"}, {Text: "a"}, {Text: "*"}}},
+		{"escaped", `\*a\*`, cells.Line{{Text: "*a*"}}},
 		{"unclosed", "a ** b `c", cells.Line{{Text: "a ** b `c"}}},
-		{"link", "see [the essay](https://example.org/x).", cells.Line{{Text: "see "}, {Text: "the essay <https://example.org/x>"}, {Text: "."}}},
-		{"local link", "see [docs](docs/a.md)", cells.Line{{Text: "see "}, {Text: "docs"}}},
+		{"link", "see [the essay](https://example.org/x).", cells.Line{{Text: "see the essay <https://example.org/x>."}}},
+		{"local link", "see [docs](docs/a.md)", cells.Line{{Text: "see docs"}}},
 		{"heading", "# A", cells.Line{{Text: "A", Look: 1}}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -80,13 +99,8 @@ func TestRenderGivesLooks(t *testing.T) {
 			if len(lines) != 1 {
 				t.Fatalf("got %d lines", len(lines))
 			}
-			if len(lines[0]) != len(c.want) {
-				t.Fatalf("got %v, want %v", lines[0], c.want)
-			}
-			for i, s := range lines[0] {
-				if s != c.want[i] {
-					t.Errorf("span %d: got %v, want %v", i, s, c.want[i])
-				}
+			if got := merged(lines[0]); !slices.Equal(got, c.want) {
+				t.Errorf("got %v, want %v", got, c.want)
 			}
 		})
 	}

@@ -3,79 +3,56 @@ package markdown
 import (
 	"strings"
 
+	"slices"
+
+	"github.com/yuin/goldmark/ast"
+
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
 // tableGap is the space between two columns.
 const tableGap = 2
 
-// widestWord bounds what a text without blanks, such as a Chinese one, asks of a
-// column: it can be broken anywhere.
+// widestWord caps the width that a run of Chinese characters needs, since it can break anywhere.
 const widestWord = 8
 
-// tableRows are the cells of a table, without the line below its head.
-func tableRows(text string) [][]string {
-	var rows [][]string
-	for line := range strings.SplitSeq(text, "\n") {
-		if strings.Trim(line, "|-: ") == "" {
-			continue
-		}
-		var row []string
-		for cell := range strings.SplitSeq(strings.Trim(line, "|"), "|") {
-			row = append(row, strings.TrimSpace(cell))
-		}
-		rows = append(rows, row)
+// table lays out a table. One that is too wide is transposed or, failing that, becomes a list.
+func (l layout) table(n ast.Node) (lines []cells.Line) {
+	var rows [][]ast.Node // goldmark gives all rows the length of the first
+	for row := range children(n) {
+		rows = append(rows, slices.Collect(children(row)))
 	}
-	return rows
-}
-
-// table lays a table out as it is or, where it is too wide for that, with its
-// columns as rows or, where that is too wide as well, as a list.
-func (r *renderer) table(text string) {
-	rows := tableRows(text)
-	if len(rows) == 0 {
-		return
-	}
-	for _, t := range [][][]string{rows, transposed(rows)} {
-		if widths, ok := r.columns(t); ok {
-			for i, row := range t {
-				r.tableRow(row, widths, i == 0)
+	for _, t := range [][][]ast.Node{rows, transposed(rows)} {
+		if widths, ok := l.columnWidths(t); ok {
+			lines = l.with(l.style.Strong).tableRow(t[0], widths)
+			for _, row := range t[1:] {
+				lines = append(lines, l.tableRow(row, widths)...)
 			}
-			return
+			return lines
 		}
 	}
-	r.tableList(rows)
+	return l.tableList(rows)
 }
 
-func transposed(rows [][]string) [][]string {
-	var out [][]string
-	for j := range rows[0] {
-		var row []string
-		for i := range rows {
-			row = append(row, cellAt(rows[i], j))
+func transposed(rows [][]ast.Node) [][]ast.Node {
+	out := make([][]ast.Node, len(rows[0]))
+	for _, row := range rows {
+		for j := range out {
+			out[j] = append(out[j], row[j])
 		}
-		out = append(out, row)
 	}
 	return out
 }
 
-// cellAt is a cell, empty where a row is too short.
-func cellAt(row []string, j int) string {
-	if j < len(row) {
-		return row[j]
-	}
-	return ""
-}
-
-// columns are the widths at which no word is broken; ok is false if there are none.
-// What room is left goes to the columns that want it most.
-func (r *renderer) columns(rows [][]string) (widths []int, ok bool) {
-	left := r.width - tableGap*(len(rows[0])-1)
+// columnWidths returns widths at which no word breaks, if there are any. Spare room goes
+// to the columns that lack the most.
+func (l layout) columnWidths(rows [][]ast.Node) (widths []int, ok bool) {
+	left := l.width - tableGap*(len(rows[0])-1)
 	wanted := make([]int, len(rows[0]))
 	for j := range rows[0] {
 		least := 1
 		for _, row := range rows {
-			text := r.inline(cellAt(row, j), 0)
+			text := l.inline(nil, row[j])
 			wanted[j] = max(wanted[j], text.Width())
 			least = max(least, wordWidth(text.Text()))
 		}
@@ -100,7 +77,7 @@ func (r *renderer) columns(rows [][]string) (widths []int, ok bool) {
 	return widths, true
 }
 
-// wordWidth is the width of the longest word.
+// wordWidth returns the width of the longest word.
 func wordWidth(text string) int {
 	longest := 0
 	for _, word := range strings.Fields(text) {
@@ -113,16 +90,12 @@ func wordWidth(text string) int {
 	return longest
 }
 
-// tableRow appends a row, over as many lines as its highest cell needs.
-func (r *renderer) tableRow(row []string, widths []int, head bool) {
-	look := cells.Look(0)
-	if head {
-		look = r.style.Strong
-	}
+// tableRow lays out a row, over as many lines as its tallest cell needs.
+func (l layout) tableRow(row []ast.Node, widths []int) (lines []cells.Line) {
 	var columns [][]cells.Line
 	height := 0
 	for j, width := range widths {
-		columns = append(columns, cells.Wrap(r.inline(cellAt(row, j), look), width))
+		columns = append(columns, cells.Wrap(l.inline(nil, row[j]), width))
 		height = max(height, len(columns[j]))
 	}
 	for y := range height {
@@ -130,25 +103,29 @@ func (r *renderer) tableRow(row []string, widths []int, head bool) {
 		at := 0
 		for j, column := range columns {
 			if y < len(column) && len(column[y]) > 0 {
-				line = append(line, cells.Span{Text: strings.Repeat(" ", max(at-line.Width(), 0))})
+				line = append(line, cells.Blank(at-line.Width()))
 				line = append(line, column[y]...)
 			}
 			at += widths[j] + tableGap
 		}
-		r.lines = append(r.lines, line)
+		lines = append(lines, line)
 	}
+	return lines
 }
 
-// tableList appends a table as a list for each row, named by its first cell.
-func (r *renderer) tableList(rows [][]string) {
+// tableList lays out each row as a list under its first cell.
+func (l layout) tableList(rows [][]ast.Node) (lines []cells.Line) {
+	bullet := cells.Span{Text: l.style.Bullet + " "}
+	indent := cells.Width(bullet.Text)
 	for i, row := range rows[1:] {
 		if i > 0 {
-			r.lines = append(r.lines, nil)
+			lines = append(lines, nil)
 		}
-		r.wrap(r.inline(row[0], r.style.Strong), "", "", 0)
-		for j := 1; j < len(rows[0]); j++ {
-			text := rows[0][j] + ": " + cellAt(row, j)
-			r.item(block{kind: item, text: text})
+		lines = append(lines, cells.Wrap(l.with(l.style.Strong).inline(nil, row[0]), l.width)...)
+		for j := 1; j < len(row); j++ {
+			item := l.inline(l.add(l.inline(nil, rows[0][j]), ": "), row[j])
+			lines = append(lines, cells.Indent(cells.Wrap(item, l.width-indent), bullet, cells.Blank(indent))...)
 		}
 	}
+	return lines
 }

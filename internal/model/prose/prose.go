@@ -1,0 +1,88 @@
+// Package prose parses the Markdown of lessons, so that all views read a text alike. The
+// dialect is CommonMark with tables and without raw HTML, adapted to Chinese text.
+package prose
+
+import (
+	"bytes"
+	"sync"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
+)
+
+// Parse returns the syntax tree of src, whose nodes refer to src. Every text is valid
+// Markdown. Parse is safe for concurrent use.
+func Parse(src []byte) ast.Node {
+	tree := dialect().Parse(text.NewReader(src))
+	joinChineseLines(tree, src)
+	return tree
+}
+
+// dialect has goldmark's default parsers, except those for HTML, which therefore stays text.
+var dialect = sync.OnceValue(func() parser.Parser {
+	return parser.NewParser(
+		parser.WithBlockParsers(inOrder(
+			parser.NewSetextHeadingParser(), parser.NewThematicBreakParser(), parser.NewListParser(), parser.NewListItemParser(),
+			parser.NewCodeBlockParser(), parser.NewATXHeadingParser(), parser.NewFencedCodeBlockParser(),
+			parser.NewBlockquoteParser(), parser.NewParagraphParser())...),
+		parser.WithInlineParsers(inOrder(
+			parser.NewCodeSpanParser(), parser.NewLinkParser(), parser.NewAutoLinkParser(), emphasis{parser.NewEmphasisParser()})...),
+		parser.WithParagraphTransformers(inOrder(extension.NewTableParagraphTransformer())...),
+		parser.WithASTTransformers(inOrder(extension.NewTableASTTransformer())...),
+	)
+})
+
+func inOrder(parsers ...any) (out []util.PrioritizedValue) {
+	for i, p := range parsers {
+		out = append(out, util.Prioritized(p, i))
+	}
+	return out
+}
+
+// emphasis departs from CommonMark in two rules for asterisks. Beside Chinese text they
+// need no space, as in "**锁没了。**于是", and within "2*TTL" they are no markup.
+type emphasis struct{ parser.InlineParser }
+
+func (e emphasis) Parse(parent ast.Node, block text.Reader, pc parser.Context) ast.Node {
+	before := block.PrecendingCharacter()
+	line, _ := block.PeekLine()
+	node := e.InlineParser.Parse(parent, block, pc)
+	d, ok := node.(*parser.Delimiter)
+	if !ok || d.Char != '*' || d.Length == len(line) {
+		return node
+	}
+	switch after, _ := utf8.DecodeRune(line[d.Length:]); {
+	case chinese(before) || chinese(after):
+		d.CanOpen, d.CanClose = !unicode.IsSpace(after), !unicode.IsSpace(before)
+	case d.Length == 1 && alphanumeric(before) && alphanumeric(after):
+		d.CanOpen = false
+	}
+	return d
+}
+
+// joinChineseLines removes the line breaks that do not stand for a space: those between
+// Chinese characters, and beside Chinese punctuation.
+func joinChineseLines(n ast.Node, src []byte) {
+	if t, ok := n.(*ast.Text); ok && t.SoftLineBreak() {
+		last, _ := utf8.DecodeLastRune(bytes.TrimRight(src[:t.Segment.Stop], "*"))
+		first, _ := utf8.DecodeRune(bytes.TrimLeft(src[t.Segment.Stop:], " \t\r\n>*"))
+		joined := chinese(last) && chinese(first) || chinesePunctuation(last) || chinesePunctuation(first)
+		t.SetSoftLineBreak(!joined)
+	}
+	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
+		joinChineseLines(child, src)
+	}
+}
+
+func chinese(r rune) bool { return unicode.Is(unicode.Han, r) || chinesePunctuation(r) }
+
+func chinesePunctuation(r rune) bool {
+	return unicode.IsPunct(r) && ('\u3000' <= r && r <= '\u303f' || '\uff00' <= r && r <= '\uff60')
+}
+
+func alphanumeric(r rune) bool { return r < utf8.RuneSelf && util.IsAlphaNumeric(byte(r)) }
