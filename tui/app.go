@@ -8,14 +8,11 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/list"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/noquery"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/terminal"
 )
-
-func init() { noquery.Over() }
 
 // app ties the screens together and connects them to the shell's job control.
 type app struct {
@@ -38,7 +35,7 @@ func newApp(ctx context.Context, lib Library, opts Options, color bool) *app {
 	a := &app{App: s, signals: &terminal.Signals{}}
 	loader := player.NewLoader(ctx, lib)
 	s.Global = a.globalKeys()
-	s.Open = func(link catalog.Link) { openPlayer(s, loader, link) }
+	s.Open = func(link catalog.Link) { s.Push(player.New(s, loader, link)) }
 	s.Push(list.New(s, opts.Lesson))
 	if opts.Lesson != "" {
 		s.Open(catalog.Link{Lesson: opts.Lesson, Variant: opts.Variant, At: opts.At}.With(opts.Changes))

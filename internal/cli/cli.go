@@ -1,79 +1,72 @@
-// Package cli is the command line: its commands, flags, exit statuses and error
-// messages.
-//
-// What belongs here: one file for each command, which turns arguments into calls
-// of other packages. What does not: finding and replaying scenarios (scenarios),
-// running them (sim/runner), and how a run is written (internal/cli/transcript) or
-// shown (tui).
+// Package cli is the command line: its commands, flags, exit statuses and error messages.
+// Each command has one file, which turns arguments into calls of other packages.
 package cli
 
 import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"os/signal"
 	"syscall"
 
-	"github.com/charmbracelet/x/term"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/cli/noquery"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
-	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // The exit statuses.
 const (
 	statusOK          = 0   // all is as expected
-	statusDiffers     = 1   // an expectation fails, or an invariant is broken by surprise
+	statusDiffers     = 1   // an expectation fails, or an invariant breaks unexpectedly
 	statusUsage       = 2   // wrong usage, or a file that cannot be read or is invalid
-	statusInterrupted = 130 // ended by a signal before that was known
+	statusInterrupted = 130 // a signal ended the command before it had a result
 )
 
-// app is what the commands need of the world.
+// noquery has done its work, since Bubble Tea is initialised before this package.
+func init() { noquery.Restore() }
+
+// app holds the streams and the environment that all commands share.
 type app struct {
-	in     io.Reader
-	out    *quiet
-	errOut io.Writer
-	lang   i18n.Lang // that the environment asks for
-	args   []string  // the command line, whose credentials no message may quote
+	in      io.Reader
+	out     *pipeWriter
+	errOut  io.Writer
+	lang    i18n.Lang // of the locale
+	args    []string  // the command line, whose credentials no message may quote
+	helpErr error     // from writing a help text, which cobra does not return
 
 	// show opens the terminal interface. Tests replace it.
-	show func(context.Context, tui.Library, tui.Options) error
-	// unhelpful is why a help text could not be written.
-	unhelpful error
-	// terminal tells whether the interface can be shown. Tests replace it.
+	show func(context.Context, catalog.Library, tui.Options) error
+	// terminal reports whether the interface can be shown. Tests replace it.
 	terminal func() bool
 }
 
-// Execute runs one command line, given without the name of the program, and
-// returns the exit status: 0 if all is as expected, 1 if an expectation fails or
-// an invariant is broken by surprise, 2 for wrong usage or an unreadable or
-// invalid file, 130 if a signal ended it.
-func Execute(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	a := &app{in: stdin, out: &quiet{w: stdout}, errOut: stderr, lang: lessons.FromEnvironment(os.Getenv), show: tui.Run}
-	a.terminal = func() bool { return isTerminal(stdin) && isTerminal(stdout) && os.Getenv("TERM") != "dumb" }
+// Execute runs one command line, given without the name of the program, and returns one
+// of the exit statuses in docs/commands.md.
+func Execute(args []string, in io.Reader, out, errOut io.Writer) int {
+	a := &app{in: in, out: &pipeWriter{w: out}, errOut: errOut, lang: lessons.FromEnvironment(os.Getenv), show: tui.Run}
+	a.terminal = func() bool { return isTerminal(in) && canRedraw(out) }
 	return a.execute(args)
 }
 
 func (a *app) execute(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	// The first signal asks what runs to end; a second one ends the process.
+	// The first signal asks the command to end; a second one ends the process.
 	context.AfterFunc(ctx, stop)
 	a.args = args
 	root := a.root()
 	if err := refuseCredentials(root, args); err != nil {
 		return a.status(ctx, err)
 	}
-	root.SetArgs(append([]string{}, args...)) // without any, nil would mean those of the process
+	root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
 	root.SetIn(a.in)
 	root.SetOut(a.out)
 	root.SetErr(a.errOut)
-	return a.status(ctx, cmp.Or(root.ExecuteContext(ctx), a.unhelpful))
+	return a.status(ctx, cmp.Or(root.ExecuteContext(ctx), a.helpErr))
 }
 
 // status reports an error and turns it into an exit status.
@@ -95,47 +88,4 @@ func (a *app) status(ctx context.Context, err error) int {
 		return statusDiffers
 	}
 	return statusUsage
-}
-
-// isTerminal reports whether a stream is a terminal.
-func isTerminal(stream any) bool {
-	f, ok := stream.(*os.File)
-	return ok && term.IsTerminal(f.Fd())
-}
-
-// quiet is an output whose reader may have enough before the end: what comes
-// after that is dropped without an error.
-type quiet struct {
-	w      io.Writer
-	closed bool
-	unread func() // told when the reader has gone, unless it is nil
-	ascii  bool   // signs are written in ASCII; no write ends within a character
-}
-
-func (q *quiet) Write(p []byte) (int, error) {
-	if q.closed {
-		return len(p), nil
-	}
-	text := p
-	if q.ascii {
-		text = []byte(tui.ASCII(string(p)))
-	}
-	n, err := q.w.Write(text)
-	switch {
-	case err == nil:
-		return len(p), nil
-	case errors.Is(err, syscall.EPIPE) || errors.Is(err, io.ErrClosedPipe):
-		q.closed = true
-		if q.unread != nil {
-			q.unread()
-		}
-		return len(p), nil
-	}
-	return min(n, len(p)), script.FileError("standard output", err)
-}
-
-// printf writes to the output.
-func (a *app) printf(format string, args ...any) error {
-	_, err := fmt.Fprintf(a.out, format, args...)
-	return err
 }

@@ -10,6 +10,9 @@ import (
 	"syscall"
 	"testing"
 
+	"fmt"
+	"os/exec"
+
 	"go.uber.org/goleak"
 )
 
@@ -22,6 +25,10 @@ const childEnv = "LOCKSTEP_CLI_CHILD"
 func TestMain(m *testing.M) {
 	for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
 		os.Unsetenv(name)
+	}
+	if os.Getenv(childEnv) == "environment" {
+		fmt.Print(os.LookupEnv("CI"))
+		return
 	}
 	if os.Getenv(childEnv) != "" {
 		os.Exit(Execute(os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
@@ -80,7 +87,13 @@ func read(t *testing.T, name string) string {
 }
 
 func TestHelp(t *testing.T) {
-	for _, command := range []string{"", "lessons", "glossary", "guide", "play", "practice", "run", "export", "web", "new", "show", "search", "verify", "break", "vet", "demo", "locks", "completion", "version"} {
+	commands := []string{""}
+	for _, c := range new(app).root().Commands() {
+		if c.IsAvailableCommand() {
+			commands = append(commands, c.Name())
+		}
+	}
+	for _, command := range commands {
 		t.Run("lockstep "+command, func(t *testing.T) {
 			args := append(strings.Fields(command), "--help")
 			got := lockstep(args...)
@@ -191,6 +204,16 @@ func TestWithoutATerminalItSaysHowToGoOn(t *testing.T) {
 	}
 }
 
+func TestInit_restoresCI(t *testing.T) {
+	for variable, want := range map[string]string{"OTHER=1": "false", "CI=": "true", "CI=yes": "yestrue"} {
+		child := exec.Command(os.Args[0])
+		child.Env = []string{childEnv + "=environment", variable}
+		if got, err := child.Output(); err != nil || !strings.HasPrefix(string(got), want) {
+			t.Errorf("with %s, os.LookupEnv gives %q (error: %v), want %q", variable, got, err, want)
+		}
+	}
+}
+
 func TestVersion(t *testing.T) {
 	got := lockstep("version")
 	if got.status != statusOK || !strings.HasPrefix(got.stdout, "lockstep ") || strings.Count(got.stdout, "\n") != 1 {
@@ -215,7 +238,7 @@ func (f *failing) Write(p []byte) (int, error) {
 }
 
 func TestClosedPipeIsNoError(t *testing.T) {
-	for _, args := range []string{"verify", "run redis/02", "--plain redis/02"} {
+	for _, args := range []string{"verify redis/01 redis/02", "run redis/02", "--plain redis/02"} {
 		var stderr bytes.Buffer
 		stdout := &failing{err: &os.PathError{Op: "write", Path: "/dev/stdout", Err: syscall.EPIPE}}
 		if status := Execute(strings.Fields(args), strings.NewReader(""), stdout, &stderr); status != statusOK || stderr.Len() > 0 {

@@ -9,21 +9,16 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// completeScenario offers the IDs of the embedded scenarios and, where none
-// begins with the word, files.
-func completeScenario(_ *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+// completeScenario offers the IDs that begin with the word, or else files.
+func completeScenario(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return scenarioNames(word), cobra.ShellCompDirectiveDefault
+	return completeScenarios(cmd, args, word)
 }
 
 // completeScenarios is completeScenario for any number of arguments.
 func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	return scenarioNames(word), cobra.ShellCompDirectiveDefault
-}
-
-func scenarioNames(word string) []cobra.Completion {
 	var out []cobra.Completion
 	for _, id := range scenarios.List() {
 		if !strings.HasPrefix(id, word) {
@@ -33,7 +28,7 @@ func scenarioNames(word string) []cobra.Completion {
 			out = append(out, cobra.CompletionWithDesc(id, sc.Title))
 		}
 	}
-	return out
+	return out, cobra.ShellCompDirectiveDefault
 }
 
 // completeVariant offers the variants of the scenario that is the argument.
@@ -69,6 +64,7 @@ func completeSetting(_ *cobra.Command, args []string, word string) ([]cobra.Comp
 	return out, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveNoSpace
 }
 
+// argument opens the scenario that the first argument names.
 func argument(args []string) (*script.Scenario, bool) {
 	if len(args) == 0 {
 		return nil, false

@@ -15,7 +15,7 @@ import (
 )
 
 const demoLong = `Let workers compete for a real lock to increment a counter. Each worker reads
-the counter, waits briefly and writes it back. If two overlap, an update is lost.
+the counter, waits briefly and writes it back. An overlap loses an update.
 
 NAME starts an embedded server: consul, etcd, redis, sqlite or zk. To use your
 own, give a URL with a scheme such as consul, etcd, mysql, postgres, redis,
@@ -72,42 +72,27 @@ func (a *app) demoCommand() *cobra.Command {
 		}
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()
-		a.out.unread = cancel // nobody would see how it goes on
-		return judge(ctx, o, demo.Run)
+		a.out.onClose = cancel
+		return runDemo(ctx, o, demo.Run)
 	}
 	return cmd
 }
 
-// oneBackend wants the name or URL of one backend.
-func oneBackend(_ *cobra.Command, args []string) error {
-	switch len(args) {
-	case 0:
+func oneBackend(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
 		return errors.New("demo needs the name of a backend, such as redis, or a URL")
-	case 1:
-		return nil
 	}
-	return fmt.Errorf("demo takes one backend: %q is too much", args[1])
+	return atMostOne(cmd, args, "backend")
 }
 
-// judge runs a demo and is an error if updates were lost.
-func judge(ctx context.Context, o demo.Options, run func(context.Context, demo.Options) (contest.Snapshot, error)) error {
+// runDemo runs a demo and turns lost updates into an error.
+func runDemo(ctx context.Context, o demo.Options, run func(context.Context, demo.Options) (contest.Snapshot, error)) error {
 	result, err := run(ctx, o)
-	if err != nil {
-		return err
+	if text := demo.Loss(o, result); err == nil && text != "" {
+		return negativeResult(text)
 	}
-	if text := demo.Loss(o, result); text != "" {
-		return lossError(text)
-	}
-	return nil
+	return err
 }
-
-// lossError says that updates were lost. It means exit status 1.
-type lossError string
-
-func (e lossError) Error() string { return string(e) }
-
-// Is makes it an errDiffers without the words of that.
-func (e lossError) Is(target error) bool { return target == errDiffers }
 
 // workersFlag is a number of workers. It implements pflag.Value.
 type workersFlag int

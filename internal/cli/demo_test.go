@@ -7,7 +7,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/cli/demo"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
@@ -45,7 +44,7 @@ func TestALostUpdateUnderTheLockGivesStatus1(t *testing.T) {
 		}
 		var stderr strings.Builder
 		a := &app{errOut: &stderr}
-		if got := a.status(t.Context(), judge(t.Context(), demo.Options{}, run)); got != tt.want {
+		if got := a.status(t.Context(), runDemo(t.Context(), demo.Options{}, run)); got != tt.want {
 			t.Errorf("%+v: status %d, stderr %q", tt, got, &stderr)
 		}
 	}
@@ -55,10 +54,9 @@ func TestADemoEndsWithItsReader(t *testing.T) {
 	stdout := &failing{err: syscall.EPIPE}
 	stdout.WriteString("the reader has gone")
 	var stderr strings.Builder
-	begin := time.Now()
-	status := Execute([]string{"demo", "redis", "--duration", "20s"}, strings.NewReader(""), stdout, &stderr)
-	if took := time.Since(begin); status != statusOK || took > 10*time.Second {
-		t.Errorf("status %d after %v, stderr %q", status, took, &stderr)
+	status := Execute([]string{"demo", "redis", "--duration", "1000h"}, strings.NewReader(""), stdout, &stderr)
+	if status != statusOK {
+		t.Errorf("status %d, stderr %q", status, &stderr)
 	}
 }
 

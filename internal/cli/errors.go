@@ -9,19 +9,27 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"cmp"
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 var (
-	// errDiffers is part of errors that mean exit status 1.
+	// errDiffers is wrapped by the errors that mean exit status 1.
 	errDiffers = errors.New("not as expected")
-	// errReported stands for errors that have been told already.
+	// errReported ends a command that has printed its errors itself.
 	errReported = errors.New("reported")
 )
 
-// complain writes an error: one line, or for a file with several mistakes a
-// line that says so and then one for each.
+// negativeResult is an error with exit status 1 and a message of its own.
+type negativeResult string
+
+func (e negativeResult) Error() string { return string(e) }
+func (negativeResult) Unwrap() error   { return errDiffers }
+
+// complain prints an error on one line. A file with several mistakes gets a line for each.
 func (a *app) complain(err error) {
 	if mistakes, ok := errors.AsType[script.Errors](err); ok && len(mistakes) > 1 {
 		fmt.Fprintf(a.errOut, "lockstep: %s: %d mistakes\n%v\n", script.Printable(mistakes[0].File), len(mistakes), mistakes)
@@ -33,8 +41,12 @@ func (a *app) complain(err error) {
 // warn reports a problem that does not change the exit status.
 func (a *app) warn(err error) { a.complain(fmt.Errorf("warning: %w", err)) }
 
-// oneLine is a message on one line, and without anything that a terminal could
-// take for a command. Errors that were joined stand on lines of their own.
+// notice prints a remark that is no error on standard error.
+func (a *app) notice(remark any) {
+	fmt.Fprintf(a.errOut, "lockstep: notice: %s\n", oneLine(fmt.Sprint(remark)))
+}
+
+// oneLine joins the lines of a message and escapes the characters that could control a terminal.
 func oneLine(msg string) string {
 	var b strings.Builder
 	for _, r := range strings.ReplaceAll(strings.TrimSpace(msg), "\n", "; ") {
@@ -47,7 +59,7 @@ func oneLine(msg string) string {
 	return b.String()
 }
 
-// flagError says what is wrong with a flag.
+// flagError rewords the errors of pflag.
 func flagError(cmd *cobra.Command, err error) error {
 	if e, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		return unknownFlag(cmd, e)
@@ -98,10 +110,10 @@ func commandsWith(root *cobra.Command, flag string) []string {
 			out = append(out, c.CommandPath())
 		}
 	}
+	slices.Sort(out)
 	return out
 }
 
-// unknownCommand says that there is no command of that name.
 func unknownCommand(cmd *cobra.Command, name string) error {
 	var known []string
 	for _, c := range cmd.Commands() {
@@ -109,13 +121,15 @@ func unknownCommand(cmd *cobra.Command, name string) error {
 			known = append(known, c.Name())
 		}
 	}
-	if near := suggest.DidYouMean(name, known); near != "" {
-		return fmt.Errorf("unknown command %q%s", name, near)
-	}
-	return fmt.Errorf("unknown command %q: there are %s", name, strings.Join(known, ", "))
+	slices.Sort(known)
+	return unknown("command", name, known)
 }
 
-// noArgs refuses arguments.
+// unknown suggests the nearest of the known names, or else lists them.
+func unknown(what, name string, known []string) error {
+	return fmt.Errorf("unknown %s %q%s", what, name, cmp.Or(suggest.DidYouMean(name, known), ": there are "+strings.Join(known, ", ")))
+}
+
 func noArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
 		return fmt.Errorf("%s takes no argument: %q", cmd.Name(), args[0])
@@ -123,16 +137,21 @@ func noArgs(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// oneScenario wants the name of one scenario.
+// atMostOne refuses a second argument, such as a second "scenario".
+func atMostOne(cmd *cobra.Command, args []string, what string) error {
+	if len(args) > 1 {
+		return fmt.Errorf("%s takes one %s: %q is too much", cmd.Name(), what, args[1])
+	}
+	return nil
+}
+
+func optionalScenario(cmd *cobra.Command, args []string) error {
+	return cmp.Or(refuseAddresses(cmd, args), atMostOne(cmd, args, "scenario"))
+}
+
 func oneScenario(cmd *cobra.Command, args []string) error {
-	if err := refuseAddresses(cmd, args); err != nil {
-		return err
-	}
-	switch len(args) {
-	case 0:
+	if len(args) == 0 {
 		return fmt.Errorf("%s needs the ID of a scenario, such as redis/02, or a file", cmd.Name())
-	case 1:
-		return nil
 	}
-	return fmt.Errorf("%s takes one scenario: %q is too much", cmd.Name(), args[1])
+	return optionalScenario(cmd, args)
 }

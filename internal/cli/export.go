@@ -22,7 +22,8 @@ The page is one file with all variants and both languages, and needs no network.
 --variant, --at and --lang say how it opens. --if and --set add a changed run.
 
 --format svg draws one moment of one variant, mermaid writes its messages as a
-sequence diagram, and text writes it as plain text.
+sequence diagram, and text writes it as plain text. The default is the format
+that matches the extension of -o, or else html.
 
 --site DIR writes all lessons, the guide, the glossary and the matrix of faults,
 with an index and a search. Name files or folders of your own to add them.
@@ -36,11 +37,6 @@ const exportExample = `  lockstep export redis/02
   lockstep export redis/02 --format svg
   lockstep export --site public mine.scn`
 
-var exportWords = map[i18n.Lang]struct{ wrote, progress, wroteSite string }{
-	i18n.English: {"Wrote %s (%d KB).\n", "Building the site: %d of %d files", "Wrote %d files. Open %s in a browser.\n"},
-	i18n.Chinese: {"已写入 %s（%d KB）。\n", "正在生成站点：%d/%d 个文件", "已写入 %d 个文件。请用浏览器打开 %s。\n"},
-}
-
 type exportFlags struct {
 	momentFlags
 	output, format, site string
@@ -48,28 +44,20 @@ type exportFlags struct {
 	writer               outfile.Writer
 }
 
-// pageLang returns the language that pages open in, or "" to leave that to the browser.
-func (f *exportFlags) pageLang() i18n.Lang {
-	if f.lang.given {
-		return i18n.Lang(f.lang.lang)
-	}
-	return ""
-}
-
 func (a *app) exportCommand() *cobra.Command {
 	f := &exportFlags{writer: outfile.Writer{Ours: isExport}}
 	cmd := &cobra.Command{
 		Use:               "export ID|FILE",
-		Short:             "Write a run as a web page or a picture, or all lessons as a site",
+		Short:             "Write a run as a web page or picture, or all lessons as a site",
 		Long:              exportLong,
 		Example:           exportExample,
 		Args:              refuseAddresses,
 		ValidArgsFunction: completeScenario,
 	}
 	f.add(cmd)
-	f.lang = a.addLang(cmd, "`LANG`, en or zh (default: the reader's for pages, the environment's for pictures)")
+	f.lang = a.addLang(cmd, "`LANG`: en or zh (default: the browser's, or your locale)")
 	cmd.Flags().VarP(outputPath{&f.output}, "output", "o", "`FILE` or folder to write to; - is standard output")
-	cmd.Flags().StringVar(&f.format, "format", "", "`FORMAT`: "+strings.Join(exportFormatNames(), ", ")+" (default: by the extension of -o, or html)")
+	cmd.Flags().StringVar(&f.format, "format", "", "`FORMAT`: "+strings.Join(exportFormatNames(), ", ")+" (default: by -o)")
 	cmd.Flags().BoolVar(&f.writer.Force, "force", false, "also replace files that lockstep did not write")
 	cmd.Flags().Var(outputPath{&f.site}, "site", "write the whole site into the folder `DIR`")
 	completeFunc(cmd, "site", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
@@ -110,7 +98,7 @@ func (a *app) export(ctx context.Context, name string, f *exportFlags) error {
 	if err := f.writer.Write(path, content.Bytes()); err != nil {
 		return err
 	}
-	return a.printf(exportWords[f.lang.lang].wrote, script.Printable(path), (content.Len()+999)/1000)
+	return a.printf(i18n.New("Wrote %s (%d KB).\n", "已写入 %s（%d KB）。\n").In(f.lang.lang), script.Printable(path), (content.Len()+999)/1000)
 }
 
 // exportPath returns the file to write, given the value of -o. It is never the subject's own.

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -70,7 +69,7 @@ func renderPage(ctx context.Context, w io.Writer, s *subject, f *exportFlags) er
 	if err != nil {
 		return err
 	}
-	opts.Lang = f.pageLang()
+	opts.Lang = f.lang.ifGiven()
 	return p.Write(w, opts)
 }
 
@@ -86,7 +85,7 @@ func renderPicture(draw func(io.Writer, picture.Run) error) renderer {
 		if err != nil {
 			return err
 		}
-		lang := i18n.Lang(f.lang.lang)
+		lang := f.lang.lang
 		lesson, _ := s.Lesson(lang)
 		return draw(w, picture.Run{ID: s.Name(), Title: lesson.Title, Variant: v.Name, Recording: v.Recording, Lang: lang, At: f.at})
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -35,18 +36,18 @@ func (a *app) exportSite(cmd *cobra.Command, names []string, f *exportFlags) err
 	if err != nil {
 		return err
 	}
-	s, err := site.New(site.Config{Own: own, Lang: f.pageLang()})
+	s, err := site.New(site.Config{Own: own, Lang: f.lang.ifGiven()})
 	if err != nil {
 		return err
 	}
-	words := exportWords[f.lang.lang]
-	progress, finish := a.progressLine(words.progress)
+	progress, finish := a.progressLine(i18n.New("Building the site: %d of %d files", "正在生成站点：%d/%d 个文件").In(f.lang.lang))
 	err = s.Write(cmd.Context(), f.site, f.writer, progress)
 	finish()
 	if err != nil {
 		return err
 	}
-	return a.printf(words.wroteSite, len(s.Paths()), script.Printable(filepath.Join(f.site, site.Index)))
+	wrote := i18n.New("Wrote %d files. Open %s in a browser.\n", "已写入 %d 个文件。请用浏览器打开 %s。\n")
+	return a.printf(wrote.In(f.lang.lang), len(s.Paths()), script.Printable(filepath.Join(f.site, site.Index)))
 }
 
 // openFiles opens each file once. A folder stands for the scenario files below it.
@@ -77,8 +78,8 @@ func (a *app) openFiles(ctx context.Context, names []string) (own []page.Source,
 
 // progressLine counts on standard error: in place on a terminal, and otherwise once for each fifth.
 func (a *app) progressLine(format string) (progress func(done, total int), finish func()) {
-	if isTerminal(a.errOut) && os.Getenv("TERM") != "dumb" {
-		return func(done, total int) { fmt.Fprintf(a.errOut, "\r"+format, done, total) }, func() { fmt.Fprint(a.errOut, "\r\x1b[K") }
+	if canRedraw(a.errOut) {
+		return func(done, total int) { fmt.Fprintf(a.errOut, "\r"+format, done, total) }, func() { fmt.Fprint(a.errOut, eraseLine) }
 	}
 	return func(done, total int) {
 		if done == 1 || 5*done/total > 5*(done-1)/total {

@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -29,6 +28,16 @@ func (f *langFlag) Set(s string) (err error) {
 	f.given = true
 	return err
 }
+
+// ifGiven returns the language, or "" without the flag, so that a browser can choose.
+func (f *langFlag) ifGiven() i18n.Lang {
+	if f.given {
+		return f.lang
+	}
+	return ""
+}
+
+const langUsage = "show text in `LANG`: en or zh (default: your locale)"
 
 // addLang adds --lang to a command.
 func (a *app) addLang(cmd *cobra.Command, usage string) *langFlag {
@@ -54,14 +63,11 @@ func (f *formatFlag) Type() string { return "format" }
 
 func (f *formatFlag) Set(s string) error {
 	known := []string{string(formatText), string(formatJSON)}
-	if slices.Contains(known, s) {
-		*f = formatFlag(s)
-		return nil
+	if !slices.Contains(known, s) {
+		return unknown("format", s, known)
 	}
-	if near := suggest.DidYouMean(s, known); near != "" {
-		return fmt.Errorf("unknown format %q%s", s, near)
-	}
-	return fmt.Errorf("unknown format %q: there are %s", s, strings.Join(known, ", "))
+	*f = formatFlag(s)
+	return nil
 }
 
 func addFormat(cmd *cobra.Command) *formatFlag {
@@ -93,14 +99,13 @@ func (s settings) Set(arg string) error {
 	return nil
 }
 
-// complete gives the values of a flag to the shell. A description stands behind
-// a tab.
+// complete offers fixed values for a flag. A description may follow each after a tab.
 func complete(cmd *cobra.Command, flag string, values ...cobra.Completion) {
 	completeFunc(cmd, flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 }
 
 func completeFunc(cmd *cobra.Command, flag string, f cobra.CompletionFunc) {
 	if err := cmd.RegisterFlagCompletionFunc(flag, f); err != nil {
-		panic(fmt.Sprintf("completion of --%s: %v", flag, err)) // there is no such flag, or it has one
+		panic(fmt.Sprintf("completion of --%s: %v", flag, err)) // the flag is missing or registered twice
 	}
 }

@@ -7,15 +7,14 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// setHelp makes a help text that cannot be written an error of the app: cobra
-// only prints it.
+// setHelp keeps the error from writing a help text, which cobra would only print.
 func (a *app) setHelp(root *cobra.Command) {
 	write := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
 		var text bytes.Buffer
 		cmd.SetOut(&text)
 		write(cmd, args)
-		a.unhelpful = a.printf("%s", text.String())
+		a.helpErr = a.printf("%s", text.String())
 	})
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 func (a *app) lessonsCommand() *cobra.Command {
@@ -21,7 +21,7 @@ func (a *app) lessonsCommand() *cobra.Command {
 		Args:    noArgs,
 	}
 	format := addFormat(cmd)
-	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
+	lang := a.addLang(cmd, langUsage)
 	cmd.RunE = func(*cobra.Command, []string) error {
 		if *format == formatJSON {
 			return a.encodeLessons(lang.lang)
@@ -32,7 +32,7 @@ func (a *app) lessonsCommand() *cobra.Command {
 }
 
 func (a *app) listLessons(lang i18n.Lang) error {
-	chapters := library.New(nil).Chapters(i18n.Lang(lang))
+	chapters := library.New(nil).Chapters(lang)
 	width := 0
 	for _, c := range chapters {
 		for _, l := range c.Lessons {
@@ -77,19 +77,19 @@ type (
 	}
 	variantInfo struct {
 		Name   string `json:"name"`
-		Broken bool   `json:"broken"` // it is there to break an invariant
-		Text   string `json:"text"`   // what it does otherwise than the others
+		Broken bool   `json:"broken"` // it is meant to break an invariant
+		Text   string `json:"text"`   // how it differs from the others
 	}
 )
 
 func (a *app) encodeLessons(lang i18n.Lang) error {
 	list := lessonList{Version: lessonsVersion, Lang: lang, Chapters: []chapterInfo{}}
-	for _, c := range library.New(nil).Chapters(i18n.Lang(lang)) {
+	for _, c := range library.New(nil).Chapters(lang) {
 		chapter := chapterInfo{Title: c.Title, Lessons: []lessonInfo{}}
 		for _, l := range c.Lessons {
 			info := lessonInfo{ID: l.ID, Title: l.Title, Question: l.Question, Variants: []variantInfo{}}
 			for _, v := range l.Variants {
-				info.Variants = append(info.Variants, variantInfo{v.Name, v.Verdict != tui.StaysRight, v.Text})
+				info.Variants = append(info.Variants, variantInfo{v.Name, v.Verdict != catalog.StaysRight, v.Text})
 			}
 			chapter.Lessons = append(chapter.Lessons, info)
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -21,7 +22,7 @@ and who waits. Details that the backend cannot provide appear as "unknown".
 
 Pass the URL and key that your service uses, including parameters such as kind
 and table. Showing a lock never creates a table or a database file.
-A Redlock counts as held only if a majority of its servers may have the same value.
+A Redlock counts as held only if one value may be on a majority of its servers.
 
 --free shows the lock, then asks about each holder. It frees only the grant that
 it showed, never a successor. A running holder notices at its next renewal and
@@ -38,12 +39,23 @@ const locksExample = `  lockstep locks redis://localhost:6379 order:1
   lockstep locks zk://localhost order:1 --format json
   lockstep locks sqlite:locks.db order:1 --free --yes --holder VALUE`
 
+var freeQuestion = i18n.New(
+	"\nA running holder works on until its next renewal, beside its successor.\nFree %s? [y/N] ",
+	"\n仍在运行的持有者要到下次续期才会发现，此前会与新持有者同时工作。\n强制释放 %s？[y/N] ")
+
+var resultTexts = map[freeResult]i18n.Text{
+	resultFreed: i18n.New("Freed %s.\n", "已释放 %s。\n"),
+	resultKept:  i18n.New("Kept %s.\n", "已保留 %s。\n"),
+	resultChanged: i18n.New("Not freed: %s no longer holds the lock. Run the command again to see who does.\n",
+		"未释放：%s 已不再持有这把锁。请重新运行命令，查看当前持有者。\n"),
+}
+
 // inspection is one run of the locks command.
 type inspection struct {
 	*app
 	inspector lock.Inspector
 	report    lockReport
-	words     lockWords
+	lang      i18n.Lang
 	format    formatFlag
 	free, yes bool
 	only      []string      // values of the holders to free; empty means all
@@ -63,12 +75,12 @@ func (a *app) locksCommand() *cobra.Command {
 	}
 	cmd.Flags().BoolVar(&in.free, "free", false, "take the lock from its holder, after asking")
 	cmd.Flags().BoolVar(&in.yes, "yes", false, "with --free: do not ask")
-	cmd.Flags().StringArrayVar(&in.only, "holder", nil, "with --free: only the holder with this `VALUE` (repeatable)")
+	cmd.Flags().StringArrayVar(&in.only, "holder", nil, "with --free: only the holder with `VALUE` (repeatable)")
 	completeFunc(cmd, "holder", cobra.NoFileCompletions)
 	format := addFormat(cmd)
-	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
+	lang := a.addLang(cmd, langUsage)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		in.format, in.words = *format, locksWords[lang.lang]
+		in.format, in.lang = *format, lang.lang
 		if isTerminal(a.in) {
 			in.answers = bufio.NewReader(a.in)
 		}
@@ -99,7 +111,7 @@ func (in *inspection) run(ctx context.Context, server, key string) error {
 		return err
 	}
 	in.report = newLockReport(server, key, state, time.Now())
-	if err = in.say(in.report.text(in.words)); err == nil && in.free && len(in.report.Holders) > 0 {
+	if err = in.say(in.report.text(in.lang)); err == nil && in.free && len(in.report.Holders) > 0 {
 		err = in.freeHolders(ctx)
 	}
 	if in.format == formatJSON {
@@ -108,7 +120,7 @@ func (in *inspection) run(ctx context.Context, server, key string) error {
 	return err
 }
 
-// say writes text for people. Beside JSON it appears only if they have to decide.
+// say prints text for people. With JSON, it does so only if they will be asked.
 func (in *inspection) say(text string) (err error) {
 	switch {
 	case in.format == formatText:
@@ -129,7 +141,7 @@ func (in *inspection) freeHolders(ctx context.Context) error {
 		if h.Result, err = in.freeHolder(ctx, h.holder); err != nil {
 			return err
 		}
-		if err := in.say(fmt.Sprintf(in.words.results[h.Result]+"\n", script.Printable(h.Value))); err != nil {
+		if err := in.say(fmt.Sprintf(resultTexts[h.Result].In(in.lang), script.Printable(h.Value))); err != nil {
 			return err
 		}
 		if h.Result != resultFreed {
@@ -137,7 +149,7 @@ func (in *inspection) freeHolders(ctx context.Context) error {
 		}
 	}
 	if left > 0 {
-		return notFreedError(count(left, "holder") + " not freed")
+		return negativeResult(count(left, "holder") + " not freed")
 	}
 	return nil
 }
@@ -156,7 +168,7 @@ func (in *inspection) chosen() (holders []*holderReport, err error) {
 	for _, value := range in.only {
 		i := slices.IndexFunc(all, func(h *holderReport) bool { return h.Value == value || script.Printable(h.Value) == value })
 		if i < 0 {
-			return nil, notFreedError(fmt.Sprintf("nothing freed: no holder has the value %q", value))
+			return nil, negativeResult(fmt.Sprintf("nothing freed: no holder has the value %q", value))
 		}
 		if !slices.Contains(holders, all[i]) {
 			holders = append(holders, all[i])
@@ -167,7 +179,7 @@ func (in *inspection) chosen() (holders []*holderReport, err error) {
 
 func (in *inspection) freeHolder(ctx context.Context, h lock.Holder) (freeResult, error) {
 	if !in.yes {
-		if agreed, err := in.ask(ctx, fmt.Sprintf(in.words.question, script.Printable(h.ID))); err != nil || !agreed {
+		if agreed, err := in.ask(ctx, fmt.Sprintf(freeQuestion.In(in.lang), script.Printable(h.ID))); err != nil || !agreed {
 			return resultKept, err
 		}
 	}
@@ -202,11 +214,3 @@ func (in *inspection) ask(ctx context.Context, question string) (bool, error) {
 	}
 	return slices.Contains([]string{"y", "yes", "是"}, strings.ToLower(strings.TrimSpace(line))), ctx.Err()
 }
-
-// notFreedError reports that --free left a holder alone.
-type notFreedError string
-
-func (e notFreedError) Error() string { return string(e) }
-
-// Is gives the error exit status 1.
-func (e notFreedError) Is(target error) bool { return target == errDiffers }

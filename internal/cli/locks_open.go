@@ -19,7 +19,7 @@ import (
 // withInspector connects to a server for the duration of use, which also gets the
 // server's name without credentials.
 func (a *app) withInspector(ctx context.Context, rawURL string, use func(server string, i lock.Inspector) error) error {
-	rawURL, err := lookingURL(rawURL)
+	rawURL, err := readOnlyURL(rawURL)
 	if err != nil {
 		return err
 	}
@@ -42,8 +42,8 @@ func (a *app) withInspector(ctx context.Context, rawURL string, use func(server 
 	return use(b.Name, inspector)
 }
 
-// lookingURL checks a URL and changes it so that opening it creates nothing.
-func lookingURL(rawURL string) (string, error) {
+// readOnlyURL checks a URL and changes it so that opening it creates nothing.
+func readOnlyURL(rawURL string) (string, error) {
 	a, err := lock.ParseAddress(rawURL)
 	base, query, _ := strings.Cut(strings.TrimSuffix(rawURL, "#"), "?")
 	switch {

@@ -11,6 +11,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -52,42 +54,6 @@ const (
 	resultFailed  freeResult = "failed"  // the request may still have taken effect
 )
 
-// lockWords are the texts of the locks command in one language.
-type lockWords struct {
-	key, server, state, value, owner, until, token, detail, waiters               string
-	free, held, shared, minority, unknown, none, perhapsMore, remaining, question string
-	results                                                                       map[freeResult]string
-}
-
-var locksWords = map[i18n.Lang]lockWords{
-	i18n.English: {
-		key: "key", server: "server", state: "state", value: "value", owner: "owner",
-		until: "until", token: "token", detail: "detail", waiters: "waiters",
-		free: "free", held: "held", shared: "held by %d", unknown: "unknown", none: "none",
-		minority:    "not held: no value is on a majority of the servers",
-		perhapsMore: "(others unknown)", remaining: "%s (in %v, unless renewed)",
-		question: "\nA running holder works on until its next renewal, beside its successor.\nFree %s? [y/N] ",
-		results: map[freeResult]string{
-			resultFreed:   "Freed %s.",
-			resultKept:    "Kept %s.",
-			resultChanged: "Not freed: %s no longer holds the lock. Run the command again to see who does.",
-		},
-	},
-	i18n.Chinese: {
-		key: "键", server: "服务器", state: "状态", value: "值", owner: "持有者",
-		until: "到期", token: "令牌", detail: "详情", waiters: "等待者",
-		free: "空闲", held: "已被持有", shared: "有 %d 个持有者", unknown: "未知", none: "无",
-		minority:    "无人持有：没有哪个值存在于多数服务器上",
-		perhapsMore: "（其余未知）", remaining: "%s（若不续期，还剩 %v）",
-		question: "\n仍在运行的持有者要到下次续期才会发现，此前会与新持有者同时工作。\n强制释放 %s？[y/N] ",
-		results: map[freeResult]string{
-			resultFreed:   "已释放 %s。",
-			resultKept:    "已保留 %s。",
-			resultChanged: "未释放：%s 已不再持有这把锁。请重新运行命令，查看当前持有者。",
-		},
-	},
-}
-
 func newLockReport(server, key string, s lock.State, now time.Time) lockReport {
 	r := lockReport{
 		Version: locksVersion, Server: server, Key: key,
@@ -113,7 +79,7 @@ func ifKnown[T any](known bool, v T) *T {
 	return &v
 }
 
-func (r lockReport) state(w lockWords) string {
+func (r lockReport) state() i18n.Text {
 	n := 0
 	for _, h := range r.Holders {
 		if !h.Minority {
@@ -122,63 +88,79 @@ func (r lockReport) state(w lockWords) string {
 	}
 	switch {
 	case n > 1:
-		return fmt.Sprintf(w.shared, n)
+		return i18n.Sprintf("held by %d", "有 %d 个持有者", n)
 	case n == 1:
-		return w.held
+		return i18n.New("held", "已被持有")
 	case len(r.Holders) > 0:
-		return w.minority
+		return i18n.New("not held: no value is on a majority of the servers", "无人持有：没有哪个值存在于多数服务器上")
 	}
-	return w.free
+	return i18n.New("free", "空闲")
 }
 
-func (r lockReport) text(w lockWords) string {
-	blocks := []string{labelled(w.key, r.Key) + labelled(w.server, r.Server) + labelled(w.state, r.state(w)) + r.waitersText(w)}
+var unknownValue = i18n.New("unknown", "未知")
+
+func (r lockReport) text(lang i18n.Lang) string {
+	t := &reportTable{lang: lang}
+	t.row(i18n.New("key", "键"), r.Key)
+	t.row(i18n.New("server", "服务器"), r.Server)
+	t.row(i18n.New("state", "状态"), r.state().In(lang))
+	t.row(i18n.New("waiters", "等待者"), r.waiters(lang)...)
 	for _, h := range r.Holders {
-		blocks = append(blocks, h.text(w))
+		t.WriteString("\n")
+		t.holder(h)
 	}
-	return strings.Join(blocks, "\n")
+	return t.String()
 }
 
-func (r lockReport) waitersText(w lockWords) string {
+func (r lockReport) waiters(lang i18n.Lang) []string {
 	switch {
 	case len(r.Waiters) == 0 && r.WaitersKnown:
-		return labelled(w.waiters, w.none)
+		return []string{i18n.New("none", "无").In(lang)}
 	case len(r.Waiters) == 0:
-		return labelled(w.waiters, w.unknown)
+		return []string{unknownValue.In(lang)}
 	case r.WaitersKnown:
-		return labelled(w.waiters, r.Waiters...)
+		return r.Waiters
 	}
-	return labelled(w.waiters, r.Waiters...) + labelled("", w.perhapsMore)
+	return append(slices.Clip(r.Waiters), i18n.New("(others unknown)", "（其余未知）").In(lang))
 }
 
-func (h *holderReport) text(w lockWords) string {
-	owner, until, token := w.unknown, w.unknown, w.unknown
+// reportTable collects labelled lines in one language.
+type reportTable struct {
+	strings.Builder
+	lang i18n.Lang
+}
+
+func (t *reportTable) holder(h *holderReport) {
+	unknown := unknownValue.In(t.lang)
+	owner, until, token := unknown, unknown, unknown
 	if h.Owner != nil {
 		owner = *h.Owner
 	}
 	if h.Until != nil {
-		until = fmt.Sprintf(w.remaining, h.Until.Format(time.DateTime+" MST"), h.Remaining.Round(time.Millisecond))
+		until = i18n.New("%s (in %v, unless renewed)", "%s（若不续期，还剩 %v）").
+			Format(t.lang, h.Until.Format(time.DateTime+" MST"), h.Remaining.Round(time.Millisecond))
 	}
 	if h.Token != nil {
 		token = fmt.Sprint(*h.Token)
 	}
-	text := labelled(w.value, h.Value) + labelled(w.owner, owner) + labelled(w.until, until) + labelled(w.token, token)
+	t.row(i18n.New("value", "值"), h.Value)
+	t.row(i18n.New("owner", "持有者"), owner)
+	t.row(i18n.New("until", "到期"), until)
+	t.row(i18n.New("token", "令牌"), token)
 	if h.Detail != "" {
-		text += labelled(w.detail, h.Detail)
+		t.row(i18n.New("detail", "详情"), h.Detail)
 	}
-	return text
 }
 
-// labelled returns a line for each value, with the label on the first. It quotes
-// values that could act as terminal codes.
-func labelled(label string, values ...string) string {
+// row adds a line for each value, with the label on the first. It quotes values that
+// could act as terminal codes.
+func (t *reportTable) row(label i18n.Text, values ...string) {
 	const column = 9
-	var b strings.Builder
+	head := label.In(t.lang)
 	for _, v := range values {
-		fmt.Fprintf(&b, "%s%*s%s\n", label, column-ansi.StringWidth(label), "", script.Printable(v))
-		label = ""
+		fmt.Fprintf(t, "%s%*s%s\n", head, column-ansi.StringWidth(head), "", script.Printable(v))
+		head = ""
 	}
-	return b.String()
 }
 
 // encode writes JSON. It also escapes the unprintable characters that package json

@@ -26,7 +26,7 @@ func TestLockReport_output(t *testing.T) {
 		}},
 	} {
 		r := newLockReport("zk://localhost", "order:1", state, time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC))
-		out.WriteString(r.text(locksWords[i18n.English]) + r.text(locksWords[i18n.Chinese]))
+		out.WriteString(r.text(i18n.English) + r.text(i18n.Chinese))
 		if err := r.encode(&out); err != nil {
 			t.Fatal(err)
 		}
@@ -72,8 +72,8 @@ func TestLocks_free(t *testing.T) {
 			var stdout, stderr strings.Builder
 			server := &listedHolders{ids: strings.Fields(tt.holders)}
 			in := &inspection{
-				app: &app{out: &quiet{w: &stdout}, errOut: &stderr}, inspector: server,
-				words: locksWords[i18n.English], format: formatJSON, free: true, yes: tt.yes, only: strings.Fields(tt.only),
+				app: &app{out: &pipeWriter{w: &stdout}, errOut: &stderr}, inspector: server,
+				lang: i18n.English, format: formatJSON, free: true, yes: tt.yes, only: strings.Fields(tt.only),
 			}
 			if tt.typed != "" {
 				in.answers = bufio.NewReader(strings.NewReader(tt.typed))

@@ -10,11 +10,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // momentFlags name a variant, a change to it, and a moment of the resulting run.
@@ -37,8 +37,8 @@ func (m *momentFlags) add(cmd *cobra.Command) {
 	completeFunc(cmd, "set", completeSetting)
 }
 
-func (m *momentFlags) change() tui.Change {
-	c := tui.Change{If: m.faults}
+func (m *momentFlags) change() catalog.Change {
+	c := catalog.Change{If: m.faults}
 	for _, name := range slices.Sorted(maps.Keys(m.set)) {
 		c.Set = append(c.Set, name+"="+m.set[name])
 	}
@@ -47,8 +47,8 @@ func (m *momentFlags) change() tui.Change {
 
 // setup checks the flags against a scenario, without running it. A change can take away a
 // mark's step, so m.at then becomes the mark's time.
-func (m *momentFlags) setup(sc *script.Scenario) (tui.Setup, error) {
-	s := tui.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
+func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
+	s := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
 	variant := cmp.Or(m.variant, sc.Variants[0].Name.Text)
 	if _, err := m.experiment(sc, variant); err != nil {
 		return s, err

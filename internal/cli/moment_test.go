@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // No test, nor any process that a test starts, may touch the user's progress.
@@ -25,7 +25,7 @@ func TestPlay_progress(t *testing.T) {
 }
 
 func TestPlay_moment(t *testing.T) {
-	want := tui.Change{If: []string{"partition A,B redis from 1s to 2s", "crash C at 1s"}, Set: []string{"ttl=1s"}}
+	want := catalog.Change{If: []string{"partition A,B redis from 1s to 2s", "crash C at 1s"}, Set: []string{"ttl=1s"}}
 	s, out := onTerminal(t, nil, "play", "redis/02", "--at", "a-releases", "--if", want.If[0], "--if", want.If[1], "--set", "ttl=1s")
 	if s.opts.At != "403ms" || s.opts.Changes == nil || !s.opts.Changes.Equal(want) {
 		t.Errorf("options %+v, output %+v", s.opts, out)

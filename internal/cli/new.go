@@ -13,9 +13,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 //go:embed starter/*.scn
@@ -26,10 +26,9 @@ const newLong = `Write a small scenario with comments, ready to play and to edit
 An existing file is never overwritten. Without a FILE, the name is mine.scn,
 with a number added if that exists. A missing .scn is added to FILE.`
 
-var newWritten = map[i18n.Lang]string{
-	i18n.English: "Wrote %s. Open it, then edit and save it to see the new run:\n\n  %s\n",
-	i18n.Chinese: "已创建 %s。用下面的命令打开；之后每次修改并保存，都会重新运行：\n\n  %s\n",
-}
+var newWritten = i18n.New(
+	"Wrote %s. Open it, then edit and save it to see the new run:\n\n  %s\n",
+	"已创建 %s。用下面的命令打开；之后每次修改并保存，都会重新运行：\n\n  %s\n")
 
 func (a *app) newCommand() *cobra.Command {
 	cmd := &cobra.Command{
@@ -37,12 +36,7 @@ func (a *app) newCommand() *cobra.Command {
 		Short:   "Start a scenario of your own",
 		Long:    newLong,
 		Example: "  lockstep new\n  lockstep new checkout.scn --lang zh",
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				return nil
-			}
-			return oneScenario(cmd, args)
-		},
+		Args:    optionalScenario,
 	}
 	lang := a.addLang(cmd, "write comments in `LANG`: en or zh (default: your locale)")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
@@ -50,7 +44,7 @@ func (a *app) newCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return a.printf(newWritten[lang.lang], script.Printable(path), whatif.Command(tui.Setup{Lesson: path}, ""))
+		return a.printf(newWritten.In(lang.lang), script.Printable(path), whatif.Command(catalog.Setup{Lesson: path}, ""))
 	}
 	return cmd
 }

@@ -2,9 +2,7 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io/fs"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -12,7 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -26,7 +23,7 @@ those saved by package breaktest.
 that the scenario declares. --at opens the last step up to a time; 102ms#2 means
 the second step at 102ms. In the player, y copies the command for what you see.
 
---plain prints the explanation and then every step, for screen readers and pipes.`
+--plain prints the explanation and every step, for screen readers and pipes.`
 
 const playExample = `  lockstep play redis/02
   lockstep play redis/02 --variant compare-and-delete --at 102ms \
@@ -51,7 +48,7 @@ func (a *app) playCommand() *cobra.Command {
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		opts := a.screenOptions(screen)
 		if plain {
-			return a.tell(cmd.Context(), args[0], &m, screen.lang.lang)
+			return a.printLesson(cmd.Context(), args[0], &m, screen.lang.lang)
 		}
 		return a.play(cmd.Context(), args[0], &m, opts)
 	}
@@ -66,7 +63,7 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 		return err
 	}
 	if !a.terminal() {
-		return noTerminal(name)
+		return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", name)
 	}
 	a.prepare(ctx, s, m)
 	opts.Lesson, opts.Variant, opts.At = s.ID, s.setup.Variant, m.at
@@ -76,12 +73,8 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 	return a.show(ctx, s.Library, opts)
 }
 
-func noTerminal(name string) error {
-	return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", name)
-}
-
-// tell writes a lesson as text, with one variant or all of them.
-func (a *app) tell(ctx context.Context, name string, m *momentFlags, lang i18n.Lang) error {
+// printLesson prints a lesson as text, with one variant or all of them.
+func (a *app) printLesson(ctx context.Context, name string, m *momentFlags, lang i18n.Lang) error {
 	return promptly(ctx, func() error { return a.writeLesson(ctx, name, m, lang) })
 }
 
@@ -103,8 +96,8 @@ func (a *app) writeLesson(ctx context.Context, name string, m *momentFlags, lang
 			return err
 		}
 	}
-	lesson, err := lessons.Load(sc.ID, lang)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) { // a scenario of the user's own has none
+	lesson, err := lessonOf(sc, lang)
+	if err != nil {
 		return err
 	}
 	if err := transcript.WriteLesson(a.out, results, transcript.Options{Lang: lang, Lesson: lesson, At: m.at}); err != nil {

@@ -8,13 +8,14 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
 // shown is how the terminal interface was opened.
 type shown struct {
 	times int
-	lib   tui.Library
+	lib   catalog.Library
 	opts  tui.Options
 }
 
@@ -24,9 +25,9 @@ func onTerminal(t *testing.T, result error, args ...string) (shown, output) {
 	var s shown
 	var stdout, stderr bytes.Buffer
 	a := &app{
-		in: strings.NewReader(""), out: &quiet{w: &stdout}, errOut: &stderr, lang: i18n.English,
+		in: strings.NewReader(""), out: &pipeWriter{w: &stdout}, errOut: &stderr, lang: i18n.English,
 		terminal: func() bool { return true },
-		show: func(ctx context.Context, lib tui.Library, opts tui.Options) error {
+		show: func(ctx context.Context, lib catalog.Library, opts tui.Options) error {
 			s = shown{s.times + 1, lib, opts}
 			return result
 		},

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -29,7 +28,7 @@ func (a *app) practiceCommand() *cobra.Command {
 		Use: "practice", Short: "Fix broken locks in Go, and have them checked", Long: practiceLong,
 		Example: "  lockstep practice start 1\n  lockstep practice check practice-01\n  lockstep practice hint practice-01",
 	}
-	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
+	lang := a.addLang(cmd, langUsage)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			return unknownCommand(cmd, args[0])
@@ -38,8 +37,9 @@ func (a *app) practiceCommand() *cobra.Command {
 	}
 	check := a.exerciseCommand("check [DIR]", "Search for what breaks your lock", 0, a.checkExercise)
 	check.Long = practiceCheckLong
-	cmd.AddCommand(check,
+	cmd.AddCommand(
 		a.exerciseCommand("start N [DIR]", "Write exercise N into a new folder, by default practice-NN", 1, a.startExercise),
+		check,
 		a.exerciseCommand("hint [DIR]", "Open the next hint", 0, a.hintExercise))
 	return cmd
 }
@@ -50,7 +50,7 @@ type exerciseAction func(ctx context.Context, f practice.Folder, args []string) 
 // exerciseCommand returns a command whose argument number dirAt, from 0, is an optional folder.
 func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short, Args: refuseAddresses}
-	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
+	lang := a.addLang(cmd, langUsage)
 	cmd.ValidArgsFunction = func(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) == dirAt {
 			return nil, cobra.ShellCompDirectiveFilterDirs
@@ -59,7 +59,7 @@ func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) 
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) < dirAt || len(args) > dirAt+1 {
-			return errors.New(practice.Say(lang.lang, "usage: lockstep practice %s", "用法：lockstep practice %s", use))
+			return fmt.Errorf(i18n.New("usage: lockstep practice %s", "用法：lockstep practice %s").In(lang.lang), use)
 		}
 		f := practice.Folder{Dir: ".", Lang: lang.lang, Progress: a.exerciseProgress(lang.lang)}
 		if len(args) > dirAt {
@@ -78,13 +78,13 @@ func (a *app) exerciseCommand(use, short string, dirAt int, act exerciseAction) 
 // exerciseProgress keeps one line up to date on a terminal, where an empty phase clears
 // it. Elsewhere it prints each phase once.
 func (a *app) exerciseProgress(lang i18n.Lang) func(string, int) {
-	live, last := isTerminal(a.errOut) && os.Getenv("TERM") != "dumb", ""
+	live, last := canRedraw(a.errOut), ""
 	return func(phase string, packages int) {
 		switch {
 		case live && packages > 0:
-			fmt.Fprint(a.errOut, "\r\x1b[K", phase, practice.Say(lang, " (package %d)", "（第 %d 个包）", packages))
+			fmt.Fprint(a.errOut, eraseLine, phase, i18n.New(" (package %d)", "（第 %d 个包）").Format(lang, packages))
 		case live:
-			fmt.Fprint(a.errOut, "\r\x1b[K", phase)
+			fmt.Fprint(a.errOut, eraseLine, phase)
 		case phase != last && phase != "":
 			fmt.Fprintln(a.errOut, phase)
 		}
@@ -97,15 +97,15 @@ func (a *app) listExercises(lang i18n.Lang) error {
 	for _, e := range practice.Exercises(lang) {
 		fmt.Fprintf(&list, "%4d  %-10s %s\n", e.Number, e.Store, e.Title)
 	}
-	return a.printf("%s", practice.Say(lang, "Each of these locks has one defect. The easiest come first.\n\n%s\nBegin with: lockstep practice start 1\n",
-		"下面每把锁都有一个缺陷，由易到难排列。\n\n%s\n从这里开始：lockstep practice start 1\n", &list))
+	return a.printf(i18n.New("Each of these locks has one defect. The easiest come first.\n\n%s\nBegin with: lockstep practice start 1\n",
+		"下面每把锁都有一个缺陷，由易到难排列。\n\n%s\n从这里开始：lockstep practice start 1\n").In(lang), &list)
 }
 
 func (a *app) startExercise(ctx context.Context, f practice.Folder, args []string) (string, error) {
 	all := practice.Exercises(f.Lang)
 	n, err := strconv.Atoi(args[0])
 	if err != nil || n < 1 || n > len(all) {
-		return "", errors.New(practice.Say(f.Lang, "no exercise %q: choose from 1 to %d", "没有练习 %q：请在 1 到 %d 之间选择", args[0], len(all)))
+		return "", fmt.Errorf(i18n.New("no exercise %q: choose from 1 to %d", "没有练习 %q：请在 1 到 %d 之间选择").In(f.Lang), args[0], len(all))
 	}
 	if len(args) == 1 {
 		f.Dir = practice.DefaultDir(n)
@@ -116,17 +116,17 @@ func (a *app) startExercise(ctx context.Context, f practice.Folder, args []strin
 	if err := f.NeedGo(); err != nil {
 		a.complain(err)
 	}
-	return practice.Say(f.Lang, "Exercise %d: %s\n\nREADME.md has the task, and lock.go the code to fix. First see it break:\n\n  cd %s\n  lockstep practice check\n",
-		"练习 %d：%s\n\n题目在 README.md，要修改的代码在 lock.go。先看看它怎么出错：\n\n  cd %s\n  lockstep practice check\n", n, all[n-1].Title, shellWord(f.Dir)), nil
+	return fmt.Sprintf(i18n.New("Exercise %d: %s\n\nREADME.md has the task, and lock.go the code to fix. First see it break:\n\n  cd %s\n  lockstep practice check\n",
+		"练习 %d：%s\n\n题目在 README.md，要修改的代码在 lock.go。先看看它怎么出错：\n\n  cd %s\n  lockstep practice check\n").In(f.Lang), n, all[n-1].Title, shellWord(f.Dir)), nil
 }
 
 func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {
 	e, open, err := f.Hint()
 	for i, hint := range e.Hints[:open] {
-		text += practice.Say(f.Lang, "Hint %d of %d: %s\n", "提示 %d/%d：%s\n", i+1, len(e.Hints), hint)
+		text += fmt.Sprintf(i18n.New("Hint %d of %d: %s\n", "提示 %d/%d：%s\n").In(f.Lang), i+1, len(e.Hints), hint)
 	}
 	if open == len(e.Hints)-1 {
-		text += practice.Say(f.Lang, "The next hint gives the fix.\n", "下一条提示会给出改法。\n")
+		text += i18n.New("The next hint gives the fix.\n", "下一条提示会给出改法。\n").In(f.Lang)
 	}
 	return text, err
 }
@@ -141,19 +141,13 @@ func (a *app) checkExercise(ctx context.Context, f practice.Folder, _ []string) 
 	case err != nil:
 		return "", err
 	case v.Passed && next > len(practice.Exercises(f.Lang)):
-		return v.Text + practice.Say(f.Lang, "\nThat was the last exercise.\n", "\n这是最后一道练习。\n"), nil
+		return v.Text + i18n.New("\nThat was the last exercise.\n", "\n这是最后一道练习。\n").In(f.Lang), nil
 	case v.Passed:
-		return v.Text + practice.Say(f.Lang, "\nNext: lockstep practice start %d %s\n", "\n下一题：lockstep practice start %d %s\n",
+		return v.Text + fmt.Sprintf(i18n.New("\nNext: lockstep practice start %d %s\n", "\n下一题：lockstep practice start %d %s\n").In(f.Lang),
 			next, shellWord(filepath.Join(f.Dir, "..", practice.DefaultDir(next)))), nil
 	case v.Recording != nil:
-		v.Text += practice.Say(f.Lang, "\nStep through it: lockstep play %s\nFor a hint:      lockstep practice hint %s\n",
-			"\n逐步查看：lockstep play %s\n查看提示：lockstep practice hint %s\n", shellWord(f.Story()), shellWord(f.Dir))
+		v.Text += fmt.Sprintf(i18n.New("\nStep through it: lockstep play %s\nFor a hint:      lockstep practice hint %s\n",
+			"\n逐步查看：lockstep play %s\n查看提示：lockstep practice hint %s\n").In(f.Lang), shellWord(f.Story()), shellWord(f.Dir))
 	}
-	return v.Text, unsolved(practice.Say(f.Lang, "exercise %d is not solved yet", "练习 %d 尚未通过", e.Number))
+	return v.Text, negativeResult(i18n.New("exercise %d is not solved yet", "练习 %d 尚未通过").Format(f.Lang, e.Number))
 }
-
-// unsolved is an error with exit status 1.
-type unsolved string
-
-func (u unsolved) Error() string { return string(u) }
-func (unsolved) Unwrap() error   { return errDiffers }

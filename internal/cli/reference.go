@@ -6,6 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"cmp"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
@@ -18,9 +20,9 @@ func (a *app) glossaryCommand() *cobra.Command {
 		Short:   "Explain the terms used in the lessons",
 		Long:    "Print the glossary, or only the entry for TERM.",
 		Example: "  lockstep glossary\n  lockstep glossary fencing-token\n  lockstep glossary --lang zh",
-		Args:    oneTerm,
+		Args:    func(cmd *cobra.Command, args []string) error { return atMostOne(cmd, args, "term") },
 	}
-	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
+	lang := a.addLang(cmd, langUsage)
 	cmd.ValidArgsFunction = func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		return termIDs(i18n.English), cobra.ShellCompDirectiveNoFileComp
 	}
@@ -37,14 +39,6 @@ func (a *app) glossaryCommand() *cobra.Command {
 	return cmd
 }
 
-// oneTerm takes one term, or none for all of them.
-func oneTerm(_ *cobra.Command, args []string) error {
-	if len(args) > 1 {
-		return fmt.Errorf("glossary takes one term: %q is too much", args[1])
-	}
-	return nil
-}
-
 // explain prints one term, by its ID or its name in the language.
 func (a *app) explain(term string, lang i18n.Lang) error {
 	terms, err := lessons.Glossary(lang)
@@ -57,18 +51,12 @@ func (a *app) explain(term string, lang i18n.Lang) error {
 		}
 	}
 	ids := termIDs(lang)
-	help := suggest.DidYouMean(term, ids)
-	if help == "" {
-		help = "; known: " + strings.Join(ids, ", ")
-	}
+	help := cmp.Or(suggest.DidYouMean(term, ids), "; known: "+strings.Join(ids, ", "))
 	return fmt.Errorf("no term %q in the glossary%s", term, help)
 }
 
 func termIDs(lang i18n.Lang) []string {
-	terms, err := lessons.Glossary(lang)
-	if err != nil {
-		return nil // the command itself says why
-	}
+	terms, _ := lessons.Glossary(lang) // the command itself reports an error
 	ids := make([]string, len(terms))
 	for i, t := range terms {
 		ids[i] = t.ID
@@ -84,7 +72,7 @@ func (a *app) guideCommand() *cobra.Command {
 		Example: "  lockstep guide\n  lockstep guide --lang zh\n  lockstep guide --matrix",
 		Args:    noArgs,
 	}
-	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
+	lang := a.addLang(cmd, langUsage)
 	wantMatrix := cmd.Flags().Bool("matrix", false, "print only the table of which fault breaks which lock")
 	cmd.RunE = func(*cobra.Command, []string) error {
 		if *wantMatrix {

@@ -11,44 +11,55 @@ import (
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
-const rootLong = `Lockstep teaches distributed locks by running them.
-
-Without a command, it opens the lessons in the terminal. Give a lesson's ID, or
-its beginning, to open that lesson. Every timeline comes from running the real
-locks of impl/ in virtual time.
+const rootLong = `Lockstep teaches distributed locks by running real lock code in virtual time.
+Without a command, it opens the lessons in the terminal.
 
 Exit status: 0 if all is as expected, 1 if an expectation fails or an invariant
-breaks unexpectedly, 2 for wrong usage or an unreadable or invalid file.`
+breaks unexpectedly, 2 for wrong usage or a bad file, 130 if interrupted.`
 
-const rootExample = `  lockstep                      open the lessons
-  lockstep redis/02             step through one
-  lockstep web                  open them in the browser
-  lockstep --plain              list them as text
-  lockstep --plain redis/02     read one as text
-  lockstep search redlock       find a subject
-  lockstep new                  start a scenario of your own
-  lockstep run redis/02 --set work=100ms`
+const rootExample = `  lockstep                    open the lessons
+  lockstep redis/02           step through one; the start of its ID is enough
+  lockstep --plain redis/02   read it as text`
 
-// withoutTerminal says how to go on.
-var withoutTerminal = map[i18n.Lang]string{
-	i18n.English: `The lessons need a terminal. Without one:
+var withoutTerminal = i18n.New(`The lessons need a terminal. Without one:
 
   lockstep lessons             lists the lessons
   lockstep --plain redis/02    tells a lesson as text
   lockstep run redis/02        prints what happens, step by step
   lockstep --help              shows everything else
-`,
-	i18n.Chinese: `交互课程需要终端。没有终端时可以用：
+`, `交互课程需要终端。没有终端时可以用：
 
   lockstep lessons             列出课程
   lockstep --plain redis/02    以纯文本讲解一课
   lockstep run redis/02        逐步打印执行过程
   lockstep --help              查看其他用法
-`,
+`)
+
+func init() {
+	cobra.EnableCommandSorting = false // the help keeps the order of addCommands
+	cobra.MousetrapHelpText = ""       // on Windows, a double click opens the lessons
+}
+
+// addCommands adds all commands, grouped by what people come for.
+func (a *app) addCommands(root *cobra.Command) {
+	group := func(title string, commands ...*cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+		for _, c := range commands {
+			c.GroupID = title
+			root.AddCommand(c)
+		}
+	}
+	help := helpCommand()
+	group("Learn", a.lessonsCommand(), a.playCommand(), a.webCommand(), a.practiceCommand(),
+		a.guideCommand(), a.glossaryCommand(), a.searchCommand())
+	group("Write scenarios", a.newCommand(), a.showCommand(), a.runCommand(), a.verifyCommand(), a.exportCommand())
+	group("Test a lock", a.breakCommand(), a.vetCommand())
+	group("Real servers", a.demoCommand(), a.locksCommand())
+	group("Other", a.versionCommand(), a.completionCommand(), help)
+	root.SetHelpCommand(help)
 }
 
 func (a *app) root() *cobra.Command {
-	cobra.MousetrapHelpText = "" // on Windows, a double click opens the lessons
 	var plain bool
 	cmd := &cobra.Command{
 		Use:           "lockstep [ID|FILE]",
@@ -66,35 +77,31 @@ func (a *app) root() *cobra.Command {
 		opts, lang := a.screenOptions(screen), screen.lang
 		switch {
 		case plain && len(args) == 1:
-			return a.tell(cmd.Context(), args[0], &momentFlags{}, lang.lang)
+			return a.printLesson(cmd.Context(), args[0], &momentFlags{}, lang.lang)
 		case plain:
 			return a.listLessons(lang.lang)
 		case len(args) == 1:
 			return a.play(cmd.Context(), args[0], &momentFlags{}, opts)
 		case !a.terminal():
-			return a.printf("%s", withoutTerminal[lang.lang])
+			return a.printf("%s", withoutTerminal.In(lang.lang))
 		}
 		return a.show(cmd.Context(), library.New(nil), opts)
 	}
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if !plain && word == "" {
-			return nil, cobra.ShellCompDirectiveNoFileComp // the commands, which are added to this, are enough
+			return nil, cobra.ShellCompDirectiveNoFileComp // cobra adds the commands
 		}
 		return completeScenario(cmd, args, word)
 	}
 	cmd.SetFlagErrorFunc(flagError)
 	cmd.SetVersionTemplate("{{.Version}}\n")
-	cmd.SetHelpCommand(helpCommand())
 	a.setHelp(cmd)
 	cmd.CompletionOptions.DisableDefaultCmd = true // it takes any word for a shell
-	cmd.AddCommand(a.lessonsCommand(), a.glossaryCommand(), a.guideCommand(), a.playCommand(), a.runCommand(), a.verifyCommand(), a.vetCommand(), a.demoCommand(),
-		a.breakCommand(), a.locksCommand(), a.completionCommand(), a.versionCommand())
-	cmd.AddCommand(a.newCommand(), a.showCommand(), a.searchCommand(), a.practiceCommand(), a.exportCommand(), a.webCommand())
+	a.addCommands(cmd)
 	return cmd
 }
 
-// rootArgs takes the name of a scenario: anything else is a command that does not
-// exist.
+// rootArgs accepts the name of a scenario, and reports any other word as an unknown command.
 func rootArgs(cmd *cobra.Command, args []string, plain bool) error {
 	switch {
 	case len(args) == 0:
@@ -105,8 +112,8 @@ func rootArgs(cmd *cobra.Command, args []string, plain bool) error {
 	return unknownCommand(cmd, args[0])
 }
 
-// namesScenario reports whether a word is meant to name a scenario, if perhaps one
-// that does not exist. No command has a slash or the beginning of an ID as its name.
+// namesScenario reports whether a word is meant as a scenario, even a missing one. No
+// command's name contains a slash or begins an ID.
 func namesScenario(word string) bool {
 	return scenarios.IsFile(word) || strings.Contains(word, "/") ||
 		slices.ContainsFunc(scenarios.List(), func(id string) bool { return strings.HasPrefix(id, word) })

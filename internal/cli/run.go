@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -46,7 +47,7 @@ func (a *app) runCommand() *cobra.Command {
 	}
 	m.add(cmd)
 	cmd.Flags().Lookup("variant").Usage = "`NAME` of the variant to run (default: all)"
-	cmd.Flags().BoolVar(&brief, "brief", false, "print only owners, beliefs, faults, writes and violations")
+	cmd.Flags().BoolVar(&brief, "brief", false, "only owners, beliefs, faults, writes and violations")
 	cmd.Flags().Uint64Var(&seed, "seed", 0, "seed the run's random choices with `NUMBER`")
 	format := addFormat(cmd)
 	lang := a.addLang(cmd, "narrate in `LANG`: en or zh")
@@ -77,15 +78,22 @@ func (a *app) runCommand() *cobra.Command {
 }
 
 // writeRun writes runs as text, with narration where a language was asked for.
-func (a *app) writeRun(sc *script.Scenario, results []*runner.Result, lang *langFlag, opts transcript.Options) error {
+func (a *app) writeRun(sc *script.Scenario, results []*runner.Result, lang *langFlag, opts transcript.Options) (err error) {
 	if lang.given {
-		lesson, err := lessons.Load(sc.ID, lang.lang)
-		if err != nil && !errors.Is(err, fs.ErrNotExist) { // a scenario of the user's own has none
+		if opts.Lesson, err = lessonOf(sc, lang.lang); err != nil {
 			return err
 		}
-		opts.Lesson = lesson
 	}
 	return transcript.WriteAll(a.out, results, opts)
+}
+
+// lessonOf returns a scenario's lesson, or nil for a user's file, which has none.
+func lessonOf(sc *script.Scenario, lang i18n.Lang) (*lessons.Lesson, error) {
+	lesson, err := lessons.Load(sc.ID, lang)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return lesson, err
 }
 
 // runVariants prints the notices of the chosen variant, or of all, and runs them.
@@ -106,7 +114,7 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 		if err := m.checkAt(r.Trace); err != nil {
 			return nil, fmt.Errorf("variant %s: %w", r.Variant, err)
 		}
-		a.notice(r.Missed)
+		a.notices(r.Missed)
 		results = append(results, r)
 	}
 	return results, nil
@@ -123,17 +131,16 @@ func (m *momentFlags) run(ctx context.Context, sc *script.Scenario, variant stri
 	return x.WithSeed(seed).Run(ctx)
 }
 
-// notice prints remarks that are no errors on standard error.
-func (a *app) notice(remarks script.Errors) {
+func (a *app) notices(remarks script.Errors) {
 	for _, r := range remarks {
-		fmt.Fprintf(a.errOut, "lockstep: notice: %s\n", oneLine(r.Error()))
+		a.notice(r)
 	}
 }
 
-// noteParams prints the doubts about a file, and each notice about a variant's parameters
+// noteParams prints the likely mistakes in a file, and each notice about a variant's parameters
 // once. An empty name means all variants.
 func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]string) {
-	a.notice(sc.Doubts())
+	a.notices(sc.Doubts())
 	seen := map[runner.Notice]bool{}
 	for _, v := range sc.Variants {
 		if variant != "" && variant != v.Name.Text {
@@ -142,7 +149,7 @@ func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]str
 		for _, n := range (runner.Settings{Scenario: sc, Variant: v.Name.Text, Params: set}).Notices() {
 			if !seen[n] {
 				seen[n] = true
-				fmt.Fprintf(a.errOut, "lockstep: notice: %v\n", n)
+				a.notice(n)
 			}
 		}
 	}

@@ -1,11 +1,8 @@
 package cli
 
 import (
-	"fmt"
-
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -19,7 +16,7 @@ type screenFlags struct {
 }
 
 func (a *app) addScreenFlags(cmd *cobra.Command) *screenFlags {
-	f := &screenFlags{lang: a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")}
+	f := &screenFlags{lang: a.addLang(cmd, langUsage)}
 	cmd.Flags().BoolVar(&f.ascii, "ascii", false, "use only ASCII in drawings and English text")
 	cmd.Flags().BoolVar(&f.fresh, "fresh", false, "do not load or save progress, settings or your variants")
 	return f
@@ -28,13 +25,13 @@ func (a *app) addScreenFlags(cmd *cobra.Command) *screenFlags {
 // screenOptions applies the flags to the output and returns them for the player.
 func (a *app) screenOptions(f *screenFlags) tui.Options {
 	a.out.ascii = f.ascii
-	opts := tui.Options{Lang: i18n.Lang(f.lang.lang), ASCII: f.ascii}
+	opts := tui.Options{Lang: f.lang.lang, ASCII: f.ascii}
 	if f.fresh || !a.terminal() {
 		return opts
 	}
 	file, err := progressFile()
 	if err != nil {
-		fmt.Fprintf(a.errOut, "lockstep: notice: %s\n", oneLine(err.Error()))
+		a.notice(err)
 	}
 	opts.ProgressFile, opts.LangIsDefault = file, file != "" && !f.lang.given
 	return opts

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 const searchLong = `Find words in the lessons, the glossary, the guide and the interview questions.
@@ -25,18 +25,12 @@ Chinese texts, and need no spaces between them.`
 // bestMatches is how many matches of each kind are shown without --all.
 const bestMatches = 5
 
-var searchWords = map[i18n.Lang]struct {
-	headings   []string // by lookup.Kind
-	more, none string
-}{
-	i18n.English: {
-		[]string{"Lessons (lockstep play ID)", "Glossary (lockstep glossary TERM)", "Guide (lockstep guide)", "Interview questions (lockstep guide)"},
-		"  and %d more; --all shows them\n", "Nothing found. Try fewer or shorter words.\n",
-	},
-	i18n.Chinese: {
-		[]string{"课程（lockstep play ID）", "术语（lockstep glossary TERM）", "选锁指南（lockstep guide）", "面试题（lockstep guide）"},
-		"  还有 %d 条，加上 --all 可全部显示\n", "没有找到。请减少关键词，或换个说法。\n",
-	},
+// searchHeadings are indexed by lookup.Kind.
+var searchHeadings = []i18n.Text{
+	lookup.Lesson: i18n.New("Lessons (lockstep play ID)", "课程（lockstep play ID）"),
+	lookup.Term:   i18n.New("Glossary (lockstep glossary TERM)", "术语（lockstep glossary TERM）"),
+	lookup.Guide:  i18n.New("Guide (lockstep guide)", "选锁指南（lockstep guide）"),
+	lookup.Card:   i18n.New("Interview questions (lockstep guide)", "面试题（lockstep guide）"),
 }
 
 func (a *app) searchCommand() *cobra.Command {
@@ -49,7 +43,7 @@ func (a *app) searchCommand() *cobra.Command {
 		ValidArgsFunction: cobra.NoFileCompletions,
 	}
 	cmd.Flags().BoolVar(&all, "all", false, "show every match, not only the best five of each kind")
-	lang := a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")
+	lang := a.addLang(cmd, langUsage)
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		query := strings.Join(args, " ")
 		if !lang.given && lookup.IsChinese(query) {
@@ -75,13 +69,13 @@ func (a *app) searchTexts(words []string, lang i18n.Lang, all bool) error {
 			return a.printf("%s", listMatches(matches, lang, all))
 		}
 	}
-	return a.printf("%s", searchWords[lang].none)
+	return a.printf("%s", i18n.New("Nothing found. Try fewer or shorter words.\n", "没有找到。请减少关键词，或换个说法。\n").In(lang))
 }
 
 func listMatches(matches []lookup.Match, lang i18n.Lang, all bool) string {
 	var sections []string
-	for kind, heading := range searchWords[lang].headings {
-		section, n := heading+"\n", 0
+	for kind, heading := range searchHeadings {
+		section, n := heading.In(lang)+"\n", 0
 		for _, m := range matches {
 			if m.Kind != lookup.Kind(kind) {
 				continue
@@ -91,7 +85,7 @@ func listMatches(matches []lookup.Match, lang i18n.Lang, all bool) string {
 			}
 		}
 		if !all && n > bestMatches {
-			section += fmt.Sprintf(searchWords[lang].more, n-bestMatches)
+			section += i18n.New("  and %d more; --all shows them\n", "  还有 %d 条，加上 --all 可全部显示\n").Format(lang, n-bestMatches)
 		}
 		if n > 0 {
 			sections = append(sections, section)
@@ -106,7 +100,7 @@ func matchLines(m lookup.Match) string {
 	case lookup.Lesson, lookup.Term:
 		return "  " + library.ShortID(m.ID) + text
 	case lookup.Card:
-		return text + "    " + whatif.Command(tui.Setup{Lesson: library.ShortID(m.See.Lesson), Variant: m.See.Variant}, m.See.Mark) + "\n"
+		return text + "    " + whatif.Command(catalog.Setup{Lesson: library.ShortID(m.See.Lesson), Variant: m.See.Variant}, m.See.Mark) + "\n"
 	}
 	return text
 }

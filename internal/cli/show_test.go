@@ -13,15 +13,16 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
 func TestASignalBeforeTheInterfaceListensReachesIt(t *testing.T) {
 	for _, args := range [][]string{{"play", "redis/02"}, {}} {
 		var stderr bytes.Buffer
-		a := &app{in: strings.NewReader(""), out: &quiet{w: &bytes.Buffer{}}, errOut: &stderr, lang: i18n.English}
+		a := &app{in: strings.NewReader(""), out: &pipeWriter{w: &bytes.Buffer{}}, errOut: &stderr, lang: i18n.English}
 		a.terminal = func() bool { return true }
-		a.show = func(ctx context.Context, _ tui.Library, _ tui.Options) error {
+		a.show = func(ctx context.Context, _ catalog.Library, _ tui.Options) error {
 			if err := syscall.Kill(os.Getpid(), syscall.SIGTERM); err != nil {
 				return err
 			}

@@ -4,17 +4,23 @@ import (
 	"cmp"
 	"context"
 
+	"errors"
+	"fmt"
+	"strings"
+
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // subject is what a command shows: a lesson, a run of the matrix, a scenario file or a
 // recorded run, with the variant and change that the flags ask for.
 type subject struct {
 	page.Source
-	setup tui.Setup
+	setup catalog.Setup
 }
 
 // findSubject reads what name stands for and checks the flags against it.
@@ -25,7 +31,7 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 			return nil, err
 		}
 		src := page.Source{Library: library.WithRecording(name, r), ID: library.RecordedID, File: name}
-		return &subject{src, tui.Setup{Lesson: src.ID}}, nil
+		return &subject{src, catalog.Setup{Lesson: src.ID}}, nil
 	}
 	sc, err := openScenario(name)
 	if err != nil {
@@ -49,7 +55,7 @@ func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) {
 		a.noteParams(s.Scenario, "", m.set)
 		if len(m.faults) > 0 {
 			if r, err := m.run(ctx, s.Scenario, s.setup.Variant, 0); err == nil { // the command reports an error
-				a.notice(r.Missed)
+				a.notices(r.Missed)
 			}
 		}
 		lib.Prepare(ctx)
@@ -63,4 +69,16 @@ func (a *app) openSubject(ctx context.Context, name string, m *momentFlags) (*su
 		a.prepare(ctx, s, m)
 	}
 	return s, err
+}
+
+// openScenario opens a lesson, a file, or a run of the matrix.
+func openScenario(name string) (*script.Scenario, error) {
+	if strings.HasPrefix(name, matrix.Prefix) && !scenarios.IsFile(name) {
+		return matrix.Load(name)
+	}
+	sc, err := scenarios.Open(name)
+	if _, invalid := errors.AsType[script.Errors](err); invalid && isRecording(name) {
+		err = fmt.Errorf("%s is JSON, not a scenario: play, export and web open a recorded run", script.Printable(name))
+	}
+	return sc, err
 }

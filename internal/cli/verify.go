@@ -139,36 +139,34 @@ func (v *verification) notices(report *scenarios.Report, t target) error {
 	if v.update || len(report.Notices) == 0 {
 		return nil
 	}
+	var details []any
 	for _, n := range report.Notices {
-		if err := v.printf("         notice: %v\n", n); err != nil {
-			return err
-		}
+		details = append(details, "notice: "+n.String())
 	}
-	return v.offerUpdate(report, t)
+	return v.details(details, report, t)
 }
 
-// offerUpdate prints the command that records a file again, if that is possible.
-func (v *verification) offerUpdate(report *scenarios.Report, t target) error {
-	if !t.file || !report.Expected() {
-		return nil
+// details prints lines below a result, and the command that records the file again if that is possible.
+func (v *verification) details(lines []any, report *scenarios.Report, t target) error {
+	if t.file && report.Expected() {
+		lines = append(lines, "to record it again: lockstep verify --update "+shellWord(t.name))
 	}
-	return v.printf("         to record it again: lockstep verify --update %s\n", shellWord(t.name))
+	return v.printf(strings.Repeat("         %v\n", len(lines)), lines...)
 }
 
 // failures prints and counts the failures of a scenario.
 func (v *verification) failures(report *scenarios.Report, t target) error {
 	v.failed++
+	var details []any
 	before := ""
 	for _, f := range report.Failures { // in the order of the variants
 		if f.Variant != before {
 			v.failedVariants++
 			before = f.Variant
 		}
-		if err := v.printf("         %v\n", f); err != nil {
-			return err
-		}
+		details = append(details, f)
 	}
-	return v.offerUpdate(report, t)
+	return v.details(details, report, t)
 }
 
 func (v *verification) replay(ctx context.Context, t target) (*scenarios.Report, error) {

@@ -17,8 +17,7 @@ func (a *app) versionCommand() *cobra.Command {
 	}
 }
 
-// version is the version of the module that the program was built from, or
-// "(devel)" for one that was built from a working tree.
+// version returns the version of the module, or "(devel)" for a build from a working tree.
 func version() string {
 	v := "(devel)"
 	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" {

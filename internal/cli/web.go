@@ -10,9 +10,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/server"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
 const webLong = `Open the lessons in the browser, where you can also change and break a run.
@@ -30,8 +30,8 @@ const webExample = `  lockstep web
   lockstep web mine.scn --port 8080 --no-open`
 
 var (
-	webServing   = page.Text{En: "Serving until you press ctrl+c.", Zh: "服务已启动，按 ctrl+c 结束。"}
-	webNoBrowser = page.Text{En: "No browser could be opened; open the address above yourself.", Zh: "未能打开浏览器，请手动打开上面的地址。"}
+	webServing   = i18n.New("Serving until you press ctrl+c.", "服务已启动，按 ctrl+c 结束。")
+	webNoBrowser = i18n.New("No browser could be opened; open the address above yourself.", "未能打开浏览器，请手动打开上面的地址。")
 )
 
 type webFlags struct {
@@ -65,7 +65,7 @@ func (a *app) webCommand() *cobra.Command {
 		},
 	}
 	f.add(cmd)
-	f.lang = a.addLang(cmd, "`LANG` of the pages, en or zh (default: that of the browser)")
+	f.lang = a.addLang(cmd, "`LANG` of the pages: en or zh (default: the browser's)")
 	cmd.Flags().IntVar(&f.port, "port", 0, "`NUMBER` of the port (default: a free one)")
 	cmd.Flags().BoolVar(&f.noOpen, "no-open", false, "print the address without opening a browser")
 	completeFunc(cmd, "port", cobra.NoFileCompletions)
@@ -73,17 +73,14 @@ func (a *app) webCommand() *cobra.Command {
 }
 
 func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
-	config := server.Config{Port: f.port, Log: a.errOut}
-	if f.lang.given {
-		config.Lang = i18n.Lang(f.lang.lang)
-	}
-	var setup tui.Setup
+	config := server.Config{Port: f.port, Log: a.errOut, Lang: f.lang.ifGiven()}
+	var setup catalog.Setup
 	if len(args) == 1 {
 		s, err := a.openSubject(ctx, args[0], &f.momentFlags)
 		if err != nil {
 			return err
 		}
-		if setup = (tui.Setup{Lesson: s.ID, Variant: f.variant, Change: f.change()}); s.File != "" {
+		if setup = (catalog.Setup{Lesson: s.ID, Variant: f.variant, Change: f.change()}); s.File != "" {
 			config.Own, config.Reopen = &s.Source, reopener(s.File)
 		}
 	}
@@ -92,7 +89,7 @@ func (a *app) web(ctx context.Context, args []string, f *webFlags) error {
 		return err
 	}
 	defer srv.Close()
-	address, lang := srv.URL(), string(f.lang.lang)
+	address, lang := srv.URL(), f.lang.lang
 	if len(args) == 1 {
 		if address, err = srv.URLOf(ctx, setup, f.at); err != nil {
 			return err

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -30,7 +31,7 @@ func (f Folder) Check(ctx context.Context) (Verdict, error) {
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return Verdict{}, err
 	}
-	if v.Text = harmless(v.Text); v.Recording != nil {
+	if v.Text = replaceControls(v.Text); v.Recording != nil {
 		if err := os.WriteFile(f.Story(), v.Recording, 0o666); err != nil {
 			return Verdict{}, script.FileError(f.Story(), err)
 		}
@@ -62,15 +63,15 @@ func (f Folder) vet() (complaint string, err error) {
 	if len(r.Breaches) == 0 {
 		return "", err
 	}
-	complaint = Say(f.Lang, "Your code cannot run in virtual time:\n", "你的代码无法在虚拟时间里运行：\n")
+	complaint = i18n.New("Your code cannot run in virtual time:\n", "你的代码无法在虚拟时间里运行：\n").In(f.Lang)
 	for _, b := range r.Breaches {
 		complaint += fmt.Sprintf("%s:%d: %s: %s\n", b.File, b.Line, b.What, b.Remedy)
 	}
-	return complaint + "\n" + rules(f.Lang), nil
+	return complaint + "\n" + rules.In(f.Lang), nil
 }
 
 func (f Folder) doesNotCompile(log string) string {
-	return Say(f.Lang, "Your code does not compile:\n%s\n", "你的代码无法编译：\n%s\n", log)
+	return fmt.Sprintf(i18n.New("Your code does not compile:\n%s\n", "你的代码无法编译：\n%s\n").In(f.Lang), log)
 }
 
 // Complaints of the go command about the learner's files, and about the call of New.
@@ -95,7 +96,7 @@ func (f Folder) build(ctx context.Context, program string) (complaint string, er
 	case inCode.MatchString(log):
 		return f.doesNotCompile(log), nil
 	case inCheck.MatchString(log):
-		return f.doesNotCompile(log) + Say(f.Lang, "Keep the names and signatures of New, TryLock and Unlock.\n", "请不要改动 New、TryLock 和 Unlock 的名字和签名。\n"), nil
+		return f.doesNotCompile(log) + i18n.New("Keep the names and signatures of New, TryLock and Unlock.\n", "请不要改动 New、TryLock 和 Unlock 的名字和签名。\n").In(f.Lang), nil
 	default:
 		return "", f.setupError(cmp.Or(log, err.Error()))
 	}
@@ -103,7 +104,7 @@ func (f Folder) build(ctx context.Context, program string) (complaint string, er
 
 // run takes the verdict from a file, because the learner's code may print or exit.
 func (f Folder) run(ctx context.Context, program string) (v Verdict, err error) {
-	f.report(Say(f.Lang, "Searching for what breaks your lock", "正在搜索能让这把锁出错的场景"), 0)
+	f.report(i18n.New("Searching for what breaks your lock", "正在搜索能让这把锁出错的场景"), 0)
 	ctx, cancel := context.WithTimeout(ctx, runLimit)
 	defer cancel()
 	file := program + ".json"
@@ -115,12 +116,12 @@ func (f Folder) run(ctx context.Context, program string) (v Verdict, err error) 
 	}
 	switch data, _ := os.ReadFile(file); {
 	case ctx.Err() != nil:
-		v.Text = Say(f.Lang, "Your code was stopped after %v: does it loop or wait in real time?\n", "你的代码运行 %v 后被终止：是否有死循环，或在真实时间里等待？\n", runLimit)
+		v.Text = i18n.New("Your code was stopped after %v: does it loop or wait in real time?\n", "你的代码运行 %v 后被终止：是否有死循环，或在真实时间里等待？\n").Format(f.Lang, runLimit)
 	case json.Unmarshal(data, &v) != nil:
-		v = Verdict{Text: Say(f.Lang, "Your code ended the check before its verdict (%v).\n", "还没得出结论，你的代码就让检查退出了（%v）。\n", cmd.ProcessState)}
+		v = Verdict{Text: i18n.New("Your code ended the check before its verdict (%v).\n", "还没得出结论，你的代码就让检查退出了（%v）。\n").Format(f.Lang, cmd.ProcessState)}
 	}
 	if text := printed.String(); text != "" {
-		v.Text = Say(f.Lang, "Output from all runs:\n%s\n\n", "各次运行的输出：\n%s\n\n", text) + v.Text
+		v.Text = fmt.Sprintf(i18n.New("Output from all runs:\n%s\n\n", "各次运行的输出：\n%s\n\n").In(f.Lang), text) + v.Text
 	}
 	return v, nil
 }

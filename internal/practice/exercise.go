@@ -44,15 +44,13 @@ func Exercises(lang i18n.Lang) []Exercise {
 func (e Exercise) page(lang i18n.Lang) (string, error) {
 	var page strings.Builder
 	err := template.Must(template.New("").Parse(embedded("text/page."+string(lang)+".md"))).Execute(&page, e)
-	return page.String() + rules(lang), err
+	return page.String() + rules.In(lang), err
 }
 
-func rules(lang i18n.Lang) string {
-	return Say(lang, `1. Take time from m.Clock: Now, Sleep, WithTimeout.
+var rules = i18n.New(`1. Take time from m.Clock: Now, Sleep, WithTimeout.
 2. Wait only for the store or on m.Clock. Start goroutines with m.Clock.Go.
 3. Hold no sync.Mutex across a call to the store.
 `, `1. 时间一律取自 m.Clock：Now、Sleep、WithTimeout。
 2. 只在调用存储或 m.Clock 时等待。用 m.Clock.Go 启动 goroutine。
 3. 调用存储期间不要持有 sync.Mutex。
 `)
-}

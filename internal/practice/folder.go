@@ -20,8 +20,8 @@ import (
 type Folder struct {
 	Dir  string
 	Lang i18n.Lang // of texts and errors
-	// Progress, unless nil, is told each slow phase, and then repeatedly how many packages
-	// that phase has finished. Calls do not overlap.
+	// Progress, unless nil, is called at the start of each slow phase, and then with the
+	// number of packages that the phase has finished. Calls do not overlap.
 	Progress func(phase string, packages int)
 }
 
@@ -52,8 +52,8 @@ func main() { judge.Main(%d, judge.Adapt(mylock.New)) }
 func (f Folder) Start(ctx context.Context, e Exercise, from Origin) error {
 	switch entries, err := os.ReadDir(f.Dir); {
 	case len(entries) > 0:
-		return f.errorf("%s is not empty, so nothing was written: to start afresh, name a new folder",
-			"%s 不是空目录，没有写入任何文件：想重新开始，请指定一个新目录", f.Dir)
+		return f.errorf(i18n.New("%s is not empty, so nothing was written: to start afresh, name a new folder",
+			"%s 不是空目录，没有写入任何文件：想重新开始，请指定一个新目录"), f.Dir)
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return script.FileError(f.Dir, err)
 	}
@@ -97,8 +97,8 @@ func create(path, content string) error {
 func (f Folder) Exercise() (e Exercise, hints int, err error) {
 	data, err := os.ReadFile(f.path(stateFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return e, 0, f.errorf("no exercise in %q (%s is missing): name an exercise's folder, or run: lockstep practice start 1",
-			"%q 里没有练习（缺少 %s）：请指定练习所在的目录，或运行 lockstep practice start 1", f.Dir, stateFile)
+		return e, 0, f.errorf(i18n.New("no exercise in %q (%s is missing): name an exercise's folder, or run: lockstep practice start 1",
+			"%q 里没有练习（缺少 %s）：请指定练习所在的目录，或运行 lockstep practice start 1"), f.Dir, stateFile)
 	}
 	if err != nil {
 		return e, 0, script.FileError(f.path(stateFile), err)
@@ -106,7 +106,7 @@ func (f Folder) Exercise() (e Exercise, hints int, err error) {
 	var s state
 	all := Exercises(f.Lang)
 	if json.Unmarshal(bytes.TrimPrefix(data, []byte("\uFEFF")), &s) != nil || s.Exercise < 1 || s.Exercise > len(all) {
-		return e, 0, f.errorf("%s is damaged: it should look like %s", "%s 已损坏：内容应形如 %s", f.path(stateFile), state{Exercise: 1})
+		return e, 0, f.errorf(i18n.New("%s is damaged: it should look like %s", "%s 已损坏：内容应形如 %s"), f.path(stateFile), state{Exercise: 1})
 	}
 	e = all[s.Exercise-1]
 	return e, min(max(s.Hints, 0), len(e.Hints)), nil
@@ -122,12 +122,12 @@ func (f Folder) Hint() (e Exercise, hints int, err error) {
 
 func (f Folder) path(name string) string { return filepath.Join(f.Dir, name) }
 
-func (f Folder) errorf(en, zh string, args ...any) error {
-	return errors.New(Say(f.Lang, en, zh, args...))
+func (f Folder) errorf(format i18n.Text, args ...any) error {
+	return fmt.Errorf(format.In(f.Lang), args...)
 }
 
-func (f Folder) report(phase string, packages int) {
+func (f Folder) report(phase i18n.Text, packages int) {
 	if f.Progress != nil {
-		f.Progress(phase, packages)
+		f.Progress(phase.In(f.Lang), packages)
 	}
 }

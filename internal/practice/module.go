@@ -11,6 +11,8 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 const (
@@ -70,8 +72,8 @@ func (f Folder) moduleFiles(ctx context.Context, from Origin) (mod, sum string, 
 	case from.Version != "":
 		dir, sum, err = f.download(ctx, from.Version)
 	default:
-		err = f.errorf("this lockstep has no published version and cannot find its source: run the command inside a checkout, or run: go install %s@latest",
-			"这个 lockstep 不是已发布的版本，也找不到自己的源码：请在源码目录里运行本命令，或运行 go install %s@latest", module)
+		err = f.errorf(i18n.New("this lockstep has no published version and cannot find its source: run the command inside a checkout, or run: go install %s@latest",
+			"这个 lockstep 不是已发布的版本，也找不到自己的源码：请在源码目录里运行本命令，或运行 go install %s@latest"), module)
 	}
 	if err != nil {
 		return "", "", err
@@ -95,7 +97,7 @@ func (f Folder) download(ctx context.Context, version string) (dir, sum string, 
 	if err != nil {
 		return "", "", err
 	}
-	f.report(Say(f.Lang, "Fetching lockstep %s", "正在获取 lockstep %s", version), 0)
+	f.report(i18n.Sprintf("Fetching lockstep %s", "正在获取 lockstep %s", version), 0)
 	var stderr output
 	cmd.Dir, cmd.Stderr = scratch, &stderr
 	out, err := cmd.Output()

@@ -8,6 +8,8 @@ import (
 	"runtime"
 	"strings"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // command returns a child process that ends with ctx.
@@ -21,8 +23,8 @@ func command(ctx context.Context, name string, args ...string) *exec.Cmd {
 // NeedGo returns an error that says what to install if there is no go command.
 func (f Folder) NeedGo() error {
 	if _, err := exec.LookPath("go"); err != nil {
-		return f.errorf("the exercises need the Go toolchain, and PATH has no go command: install it from https://go.dev/dl/",
-			"练习需要 Go 工具链，但 PATH 里没有 go 命令：请从 https://go.dev/dl/ 安装")
+		return f.errorf(i18n.New("the exercises need the Go toolchain, and PATH has no go command: install it from https://go.dev/dl/",
+			"练习需要 Go 工具链，但 PATH 里没有 go 命令：请从 https://go.dev/dl/ 安装"))
 	}
 	return nil
 }
@@ -36,27 +38,30 @@ func (f Folder) goCommand(ctx context.Context, scratch string, args ...string) (
 }
 
 // setupProblems are the go command's complaints that are not about the learner's code.
-var setupProblems = []struct{ pattern, en, zh string }{
+var setupProblems = []struct {
+	pattern string
+	advice  i18n.Text
+}{
 	{`requires go >?=|invalid go version|toolchain not available`,
-		"the Go toolchain is too old: install the current one from https://go.dev/dl/", "Go 工具链版本太旧：请从 https://go.dev/dl/ 安装新版"},
+		i18n.New("the Go toolchain is too old: install the current one from https://go.dev/dl/", "Go 工具链版本太旧：请从 https://go.dev/dl/ 安装新版")},
 	{`replacement directory|replaced by`,
-		"lockstep's checkout has moved: correct the replace line in go.mod", "lockstep 的源码目录已不在原处：请修改 go.mod 里的 replace 行"},
+		i18n.New("lockstep's checkout has moved: correct the replace line in go.mod", "lockstep 的源码目录已不在原处：请修改 go.mod 里的 replace 行")},
 	{`module cache|build cache|GOMODCACHE|GOCACHE`,
-		"Go has no usable cache: set GOMODCACHE and GOCACHE to writable folders", "Go 没有可用的缓存：请把 GOMODCACHE 和 GOCACHE 设为可写的目录"},
+		i18n.New("Go has no usable cache: set GOMODCACHE and GOCACHE to writable folders", "Go 没有可用的缓存：请把 GOMODCACHE 和 GOCACHE 设为可写的目录")},
 	{`GOPROXY|(Get "|reading )(https?|file)://|unknown revision|git ls-remote`,
-		"a module is not in Go's module cache and cannot be downloaded: check the network and GOPROXY", "Go 的模块缓存里缺少模块，而且无法下载：请检查网络和 GOPROXY"},
+		i18n.New("a module is not in Go's module cache and cannot be downloaded: check the network and GOPROXY", "Go 的模块缓存里缺少模块，而且无法下载：请检查网络和 GOPROXY")},
 	{`missing go.sum entry|updates to go.mod needed`,
-		"go.mod or go.sum is out of date: run go mod tidy in the exercise's folder", "go.mod 或 go.sum 需要更新：请在练习目录里运行 go mod tidy"},
+		i18n.New("go.mod or go.sum is out of date: run go mod tidy in the exercise's folder", "go.mod 或 go.sum 需要更新：请在练习目录里运行 go mod tidy")},
 }
 
 // setupError explains why the go command failed.
 func (f Folder) setupError(log string) error {
 	for _, p := range setupProblems {
 		if line := regexp.MustCompile(`.*(` + p.pattern + `).*`).FindString(log); line != "" {
-			return f.errorf("%s (%s)", "%s（%s）", Say(f.Lang, p.en, p.zh), line)
+			return f.errorf(i18n.New("%s (%s)", "%s（%s）"), p.advice.In(f.Lang), line)
 		}
 	}
-	return f.errorf("the go command failed: %s", "go 命令执行失败：%s", log)
+	return f.errorf(i18n.New("the go command failed: %s", "go 命令执行失败：%s"), log)
 }
 
 const maxOutput = 4096 // bytes
@@ -89,7 +94,7 @@ type buildLog struct {
 }
 
 func (b *buildLog) compiling() {
-	b.folder.report(Say(b.folder.Lang, "Compiling; the first time can take minutes", "正在编译，第一次可能需要几分钟"), b.packages)
+	b.folder.report(i18n.New("Compiling; the first time can take minutes", "正在编译，第一次可能需要几分钟"), b.packages)
 }
 
 func (b *buildLog) Write(p []byte) (int, error) {
@@ -98,7 +103,7 @@ func (b *buildLog) Write(p []byte) (int, error) {
 	for _, line := range lines[:len(lines)-1] {
 		switch {
 		case strings.HasPrefix(line, "go: downloading "):
-			b.folder.report(Say(b.folder.Lang, "Downloading modules", "正在下载模块"), 0)
+			b.folder.report(i18n.New("Downloading modules", "正在下载模块"), 0)
 		case !strings.ContainsAny(line, " \t"): // an import path
 			b.packages++
 			b.compiling()

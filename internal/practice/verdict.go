@@ -20,16 +20,12 @@ type Verdict struct {
 
 // Say formats the English or the Chinese pattern.
 func Say(lang i18n.Lang, en, zh string, args ...any) string {
-	pattern := en
-	if lang == i18n.Chinese {
-		pattern = zh
-	}
-	return fmt.Sprintf(pattern, args...)
+	return fmt.Sprintf(i18n.New(en, zh).In(lang), args...)
 }
 
 var control = regexp.MustCompile(`[^\PC\n\t]`)
 
-// harmless replaces the characters that a terminal could take for a command.
-func harmless(text string) string {
+// replaceControls replaces the characters that a terminal could take for a command.
+func replaceControls(text string) string {
 	return control.ReplaceAllString(strings.ToValidUTF8(strings.ReplaceAll(text, "\r\n", "\n"), "\uFFFD"), "\uFFFD")
 }
