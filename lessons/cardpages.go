@@ -3,15 +3,14 @@ package lessons
 import (
 	"fmt"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 var (
-	levelFormat   = map[Lang]string{English: "%s (%s)", Chinese: "%s（%s）"}
-	subjectPrefix = map[Lang]string{English: "Interview questions: ", Chinese: "面试题："}
-	subjectAdvice = map[Lang]string{
-		English: "Say your answer aloud, then open the question to compare.",
-		Chinese: "先把答案说出来，再打开题目对照。",
-	}
+	levelFormat   = i18n.New("%s (%s)", "%s（%s）")
+	subjectPrefix = i18n.New("Interview questions: ", "面试题：")
+	subjectAdvice = i18n.New("Say your answer aloud, then open the question to compare.", "先把答案说出来，再打开题目对照。")
 )
 
 // CardsPage returns all interview questions with their answers as one Markdown text.
@@ -24,7 +23,7 @@ func CardsPage(lang Lang) (string, error) {
 	for i := range cards {
 		c := &cards[i]
 		if i == 0 || c.Subject != cards[i-1].Subject {
-			fmt.Fprintf(&b, "## %s%s\n\n", subjectPrefix[lang], c.Subject)
+			fmt.Fprintf(&b, "## %s%s\n\n", subjectPrefix.In(lang), c.Subject)
 		}
 		fmt.Fprintf(&b, "### %s\n\n%s\n\n", c.title(lang), c.pointList())
 		for _, f := range c.FollowUps {
@@ -43,7 +42,7 @@ func withCards(guide []Question, cards []Card, lang Lang) []Question {
 		if i == 0 || c.Subject != cards[i-1].Subject {
 			subject = GuideInterview + "-" + c.ID
 			guide = addGuidePage(guide, Question{ID: GuideInterview, Answers: []Answer{{Text: c.Subject, Next: subject}}})
-			guide = append(guide, Question{ID: subject, Title: subjectPrefix[lang] + c.Subject, Text: subjectAdvice[lang]})
+			guide = append(guide, Question{ID: subject, Title: subjectPrefix.In(lang) + c.Subject, Text: subjectAdvice.In(lang)})
 		}
 		page := Question{ID: "q-" + c.ID, Title: c.Question, Text: c.pointList(), Answers: []Answer{c.See.answer()}}
 		for _, f := range c.FollowUps {
@@ -57,7 +56,7 @@ func withCards(guide []Question, cards []Card, lang Lang) []Question {
 }
 
 func (c *Card) title(lang Lang) string {
-	return fmt.Sprintf(levelFormat[lang], c.Question, c.Level.Title(lang))
+	return fmt.Sprintf(levelFormat.In(lang), c.Question, c.Level.Title(lang))
 }
 
 func (c *Card) pointList() string { return "- " + strings.Join(c.Points, "\n- ") }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // Card is an interview question. In interview.md, a heading without text names a subject,
@@ -41,15 +43,12 @@ type Sight struct{ Text, Lesson, Variant, Mark string }
 // Level is the difficulty of a card, from 1 (basic) to 3 (advanced).
 type Level int
 
-var levelTitles = map[Lang][]string{
-	English: {"basic", "intermediate", "advanced"},
-	Chinese: {"基础", "进阶", "深入"},
-}
+var levelTitles = []i18n.Text{i18n.New("basic", "基础"), i18n.New("intermediate", "进阶"), i18n.New("advanced", "深入")}
 
 // Title returns the level's name, or "" for an unknown level or language.
 func (l Level) Title(lang Lang) string {
-	if titles := levelTitles[lang]; l >= 1 && int(l) <= len(titles) {
-		return titles[l-1]
+	if l >= 1 && int(l) <= len(levelTitles) {
+		return ifKnown(lang, levelTitles[l-1])
 	}
 	return ""
 }
@@ -81,10 +80,11 @@ func Cards(lang Lang) ([]Card, error) {
 
 func parseCard(heading, text string) (Card, error) {
 	words := strings.SplitN(heading, " ", 3)
-	if len(words) < 3 || !slices.Contains(levelTitles[English], words[1]) {
+	level := slices.IndexFunc(levelTitles, func(t i18n.Text) bool { return len(words) == 3 && t.En == words[1] })
+	if level < 0 {
 		return Card{}, errors.New("want an ID, a level (basic, intermediate or advanced) and a question")
 	}
-	c := Card{ID: words[0], Level: Level(1 + slices.Index(levelTitles[English], words[1])), Question: words[2]}
+	c := Card{ID: words[0], Level: Level(1 + level), Question: words[2]}
 	asked := ""
 	for line := range strings.Lines(text) {
 		key, rest, _ := strings.Cut(strings.TrimSpace(line), " ")

@@ -7,6 +7,9 @@ import (
 	"path"
 	"strings"
 
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -16,39 +19,33 @@ var texts embed.FS
 // ext is the extension of lesson files.
 const ext = ".md"
 
-// Chapter is a group of lessons: those whose IDs begin with its own.
+// Chapter groups the lessons whose IDs begin with its own.
 type Chapter struct {
-	ID     string
-	titles map[Lang]string
+	ID    string
+	title i18n.Text
 }
 
 // chapters are in the order of the curriculum.
 var chapters = []Chapter{
-	{"why", map[Lang]string{English: "Why a distributed lock", Chinese: "为什么需要分布式锁"}},
-	{"redis", map[Lang]string{English: "Redis: a key with a time to live", Chinese: "Redis：带过期时间的键"}},
-	{"fencing", map[Lang]string{English: "Fencing: when a lock is not enough", Chinese: "栅栏令牌：光有锁还不够"}},
-	{"zookeeper", map[Lang]string{English: "ZooKeeper: sessions and queues", Chinese: "ZooKeeper：会话与节点队列"}},
-	{"etcd", map[Lang]string{English: "etcd: leases and revisions", Chinese: "etcd：租约、事务与修订版本"}},
-	{"consul", map[Lang]string{English: "Consul: sessions and lock-delay", Chinese: "Consul：会话、阻塞查询与锁延迟"}},
-	{"database", map[Lang]string{English: "Databases: rows and transactions", Chinese: "数据库：行、事务与版本号"}},
-	{"choose", map[Lang]string{English: "Which lock for what", Chinese: "该选哪一种锁"}},
+	{"why", i18n.New("Why a distributed lock", "为什么需要分布式锁")},
+	{"redis", i18n.New("Redis: a key with a time to live", "Redis：带过期时间的键")},
+	{"fencing", i18n.New("Fencing: when a lock is not enough", "栅栏令牌：光有锁还不够")},
+	{"zookeeper", i18n.New("ZooKeeper: sessions and queues", "ZooKeeper：会话与节点队列")},
+	{"etcd", i18n.New("etcd: leases and revisions", "etcd：租约、事务与修订版本")},
+	{"consul", i18n.New("Consul: sessions and lock-delay", "Consul：会话、阻塞查询与锁延迟")},
+	{"database", i18n.New("Databases: rows and transactions", "数据库：行、事务与版本号")},
+	{"choose", i18n.New("Which lock for what", "该选哪一种锁")},
 }
 
 // Chapters lists the chapters in the order of the curriculum.
 func Chapters() []Chapter { return chapters }
 
-// Title is the title of the chapter.
-func (c *Chapter) Title(lang Lang) string { return c.titles[lang] }
+// Title returns the chapter's title, or "" for an unknown language.
+func (c *Chapter) Title(lang Lang) string { return ifKnown(lang, c.title) }
 
-// Lessons are the IDs of the lessons of the chapter in their order.
+// Lessons returns the IDs of the chapter's lessons, in order.
 func (c *Chapter) Lessons() []string {
-	var out []string
-	for _, id := range scenarios.List() {
-		if strings.HasPrefix(id, c.ID+"/") {
-			out = append(out, id)
-		}
-	}
-	return out
+	return slices.DeleteFunc(scenarios.List(), func(id string) bool { return !strings.HasPrefix(id, c.ID+"/") })
 }
 
 // Load reads the text of a lesson by the ID of its scenario. The error wraps

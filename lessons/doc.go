@@ -1,10 +1,5 @@
-// Package lessons is the catalogue of the lessons and their texts in every
-// language.
-//
-// What belongs here: the order of the chapters, the texts (one Markdown file a
-// lesson and language, under the ID of its scenario) and the reader of their
-// format. What does not: the scenarios that the lessons tell about, running
-// them, and showing either.
+// Package lessons holds the chapters, lesson texts, glossary, guide and interview questions
+// in every language. A lesson is one Markdown file for each language, named by its scenario's ID.
 //
 // # The format of a lesson
 //
@@ -35,19 +30,19 @@
 //
 //	## variant del
 //
-//	What this variant of the scenario does otherwise than the others, in a sentence.
+//	How this variant differs from the others, in a sentence.
 //
 //	## mark start
 //
-//	What is told before the first step.
+//	The narration before the first step.
 //
 //	## mark a-expires
 //
-//	What is told from this mark of the scenario on.
+//	The narration from this mark of the scenario on.
 //
 //	## mark a-expires variant=del,script
 //
-//	The same for some variants; it takes the place of the general text.
+//	The same for some variants; it replaces the general text.
 //
 //	## ask a-releases
 //

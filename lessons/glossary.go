@@ -14,8 +14,8 @@ type Term struct {
 	Text string // Markdown
 }
 
-// Glossary are the terms of the lessons: in English by the alphabet, in Chinese,
-// which has none, as they build on one another.
+// Glossary returns the terms of the lessons: in English alphabetically, and in Chinese in
+// the order in which they build on each other. It fails for an unknown language.
 func Glossary(lang Lang) ([]Term, error) {
 	blocks, err := sectionsOf(lang, "glossary")
 	if err != nil {
@@ -32,7 +32,7 @@ func Glossary(lang Lang) ([]Term, error) {
 	return out, nil
 }
 
-// GlossaryPage is the whole glossary as one Markdown text.
+// GlossaryPage returns the whole glossary as one Markdown text.
 func GlossaryPage(lang Lang) (string, error) {
 	terms, err := Glossary(lang)
 	if err != nil {
@@ -45,7 +45,7 @@ func GlossaryPage(lang Lang) (string, error) {
 	return strings.TrimSpace(b.String()), nil
 }
 
-// sectionsOf are the sections of a file beside the lessons.
+// sectionsOf returns the sections of a file such as glossary.md.
 func sectionsOf(lang Lang, name string) ([]block, error) {
 	src, err := texts.ReadFile(path.Join(string(lang), name+ext))
 	if err != nil {

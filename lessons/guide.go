@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// Question is a step of the guide to "which lock when": a question with its
-// answers or, where there are none to choose from, a recommendation.
+// Question is a page of the guide to choosing a lock: a question with its answers, or
+// a recommendation.
 type Question struct {
 	ID      string // the same in every language
 	Title   string

@@ -1,39 +1,71 @@
 package lessons
 
-// invariants are short titles of the invariants of sim/check, which fit into a pane
-// and say what is right, so that they can be read behind "broken:" as well. A test
-// compares the two lists, and looks for an explanation in the glossary.
-var invariants = map[string]map[Lang]string{
-	"mutual-exclusion":    {English: "mutual exclusion", Chinese: "互斥"},
-	"one-at-work":         {English: "one at work", Chinese: "同时只有一个在工作"},
-	"only-owner-releases": {English: "owner releases", Chinese: "只有所有者能释放"},
-	"only-owner-renews":   {English: "owner renews", Chinese: "只有所有者能续期"},
-	"eventual-release":    {English: "free again in time", Chinese: "锁会按时释放"},
-	"no-stale-write":      {English: "writes in order", Chinese: "写入按授予的顺序"},
-	"no-lost-update":      {English: "every update counts", Chinese: "每次更新都算数"},
-	"no-duplicates":       {English: "each row once", Chinese: "每行只有一份"},
-	"no-oversell":         {English: "stock covers sales", Chinese: "库存够卖"},
-	"tokens-grow":         {English: "tokens grow", Chinese: "令牌只增不减"},
-	"no-forgotten-waiter": {English: "waiters are told", Chinese: "等待者会得到通知"},
-	"no-long-wait":        {English: "waits are short", Chinese: "等待不久"},
-	"no-conflict-error":   {English: "survives conflicts", Chinese: "冲突不致失败"},
-	"no-lost-sale":        {English: "sells what is left", Chinese: "有货就能卖出"},
-	"no-orphan":           {English: "holders know of it", Chinese: "持有者自己知情"},
-	"no-false-renewal":    {English: "notices a lost lock", Chinese: "能察觉锁已丢失"},
-	"no-lost-lease":       {English: "keeps its lease", Chinese: "工作期间不丢租约"},
-	"no-herd":             {English: "wakes only one", Chinese: "一次只唤醒一个"},
-	"no-deadlock":         {English: "deadlock-free", Chinese: "不会死锁"},
-	"fifo":                {English: "in order of asking", Chinese: "先到先得"},
-	"at-most-permits":     {English: "within the permits", Chinese: "持有者不超出许可"},
-	"no-skipped-job":      {English: "the job runs", Chinese: "任务有人执行"},
-	"no-lost-permit":      {English: "permits come back", Chinese: "许可都会归还"},
-	"nothing-left-behind": {English: "cleaned up", Chinese: "清理干净"},
+import (
+	"cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+// invariants words each invariant of sim/check twice: as a title that fits a pane, and as
+// a full demand. Both say what is right, so that they can follow "Rule broken:".
+var invariants = map[string]struct{ title, rule i18n.Text }{
+	"mutual-exclusion": {i18n.New("mutual exclusion", "互斥"),
+		i18n.New("only one client at a time may think it has the lock", "同一时刻只能有一个客户端认为自己持有锁")},
+	"one-at-work": {i18n.New("one at work", "同时只有一个在工作"),
+		i18n.New("only one client at a time may do the protected work", "同一时刻只能有一个客户端做受保护的工作")},
+	"only-owner-releases": {i18n.New("owner releases", "只有所有者能释放"),
+		i18n.New("only the owner may release a lock", "只有所有者才能释放锁")},
+	"only-owner-renews": {i18n.New("owner renews", "只有所有者能续期"),
+		i18n.New("only the owner may renew a lock", "只有所有者才能为锁续期")},
+	"eventual-release": {i18n.New("free again in time", "锁会按时释放"),
+		i18n.New("a lock must become free soon after its holder is gone", "持有者消失后，锁必须按时释放")},
+	"no-stale-write": {i18n.New("writes in order", "写入按授予的顺序"),
+		i18n.New("an earlier holder must not write after a later one", "后来的持有者写入后，先前的持有者不得再写")},
+	"no-lost-update": {i18n.New("every update counts", "每次更新都算数"),
+		i18n.New("a write must not overwrite an update it has not seen", "写入不得覆盖自己没见过的更新")},
+	"no-duplicates": {i18n.New("each row once", "每行只有一份"),
+		i18n.New("the same row must not be stored twice", "同一条记录不得写入两次")},
+	"no-oversell": {i18n.New("stock covers sales", "库存够卖"),
+		i18n.New("a stock or balance must not fall below its minimum", "库存或余额不得低于下限")},
+	"tokens-grow": {i18n.New("tokens grow", "令牌只增不减"),
+		i18n.New("each token must be larger than all before it", "每个令牌都必须大于之前的令牌")},
+	"no-forgotten-waiter": {i18n.New("waiters are told", "等待者会得到通知"),
+		i18n.New("nobody may be left waiting for a free lock", "锁空闲后，不得让客户端一直等下去")},
+	"no-long-wait": {i18n.New("waits are short", "等待不久"),
+		i18n.New("no wait may reach the time limit", "等待必须在时限内结束")},
+	"no-conflict-error": {i18n.New("survives conflicts", "冲突不致失败"),
+		i18n.New("an action must not fail because others use the same rows", "操作不得因为别人也在用同样的行而失败")},
+	"no-lost-sale": {i18n.New("sells what is left", "有货就能卖出"),
+		i18n.New("no buyer may be turned away while stock is left", "还有库存时不得拒绝购买")},
+	"no-orphan": {i18n.New("holders know of it", "持有者自己知情"),
+		i18n.New("a client must not own a lock for long without knowing it", "客户端不得长时间占着锁而不自知")},
+	"no-false-renewal": {i18n.New("notices a lost lock", "能察觉锁已丢失"),
+		i18n.New("a client must not keep extending a lease that it has lost", "客户端不得继续延长已经失去的租约")},
+	"no-lost-lease": {i18n.New("keeps its lease", "工作期间不丢租约"),
+		i18n.New("a client must keep its lease until its work is done", "工作完成之前，客户端不得失去租约")},
+	"no-herd": {i18n.New("wakes only one", "一次只唤醒一个"),
+		i18n.New("a release may wake only one waiting client", "一次释放只能唤醒一个等待者")},
+	"no-deadlock": {i18n.New("deadlock-free", "不会死锁"),
+		i18n.New("clients must not wait for themselves or for each other", "客户端不得等待自己，也不得互相等待")},
+	"fifo": {i18n.New("in order of asking", "先到先得"),
+		i18n.New("clients must get the lock in the order they asked", "客户端必须按请求的顺序获得锁")},
+	"at-most-permits": {i18n.New("within the permits", "持有者不超出许可"),
+		i18n.New("there must not be more holders than permits", "持有者不得多于许可数")},
+	"no-skipped-job": {i18n.New("the job runs", "任务有人执行"),
+		i18n.New("a job may be skipped only if somebody runs it", "任务有人执行时才可以跳过")},
+	"no-lost-permit": {i18n.New("permits come back", "许可都会归还"),
+		i18n.New("nobody may be left waiting while a permit is unused", "有许可无人持有时，不得让客户端一直等下去")},
+	"nothing-left-behind": {i18n.New("cleaned up", "清理干净"),
+		i18n.New("the lock must be free at the end", "运行结束时锁必须空闲")},
 }
 
-// Invariant is a short title of an invariant, or its name if it has none.
+// Invariant returns the short title of an invariant, or its name if it has none.
 func Invariant(name string, lang Lang) string {
-	if title := invariants[name][lang]; title != "" {
-		return title
-	}
-	return name
+	return cmp.Or(ifKnown(lang, invariants[name].title), name)
+}
+
+// Rule returns what an invariant demands, as a clause without a full stop. For an unknown
+// invariant it returns the name.
+func Rule(name string, lang Lang) string {
+	return cmp.Or(ifKnown(lang, invariants[name].rule), name)
 }

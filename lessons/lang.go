@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"strings"
 
+	"cmp"
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
@@ -20,8 +23,15 @@ const (
 // Langs are all languages.
 var Langs = []Lang{English, Chinese}
 
-// ParseLang reads the name of a language. The names of locales that begin with
-// it are taken, too: zh_CN.UTF-8, en-GB.
+// ifKnown returns t in a language, or "" if lang is not one of [Langs].
+func ifKnown(lang Lang, t i18n.Text) string {
+	if !slices.Contains(Langs, lang) {
+		return ""
+	}
+	return t.In(lang)
+}
+
+// ParseLang parses the name of a language or of a locale, such as zh, zh_CN.UTF-8 or en-GB.
 func ParseLang(s string) (Lang, error) {
 	name := strings.ToLower(s)
 	if i := strings.IndexAny(name, "_-.@"); i >= 0 {
@@ -34,25 +44,12 @@ func ParseLang(s string) (Lang, error) {
 		}
 		known[i] = string(l)
 	}
-	if near := suggest.DidYouMean(s, known); near != "" {
-		return "", fmt.Errorf("unknown language %q%s", s, near)
-	}
-	return "", fmt.Errorf("unknown language %q: there are %s", s, strings.Join(known, ", "))
+	return "", fmt.Errorf("unknown language %q%s", s, cmp.Or(suggest.DidYouMean(s, known), ": there are "+strings.Join(known, ", ")))
 }
 
-// FromEnvironment is the language that the environment asks for: that of the
-// first of LC_ALL, LC_MESSAGES and LANG that is set. Any other than those known
-// means English.
+// FromEnvironment returns the language of the first of LC_ALL, LC_MESSAGES and LANG that
+// is set. An unknown language gives English.
 func FromEnvironment(getenv func(string) string) Lang {
-	for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
-		v := getenv(name)
-		if v == "" {
-			continue
-		}
-		if l, err := ParseLang(v); err == nil {
-			return l
-		}
-		return English
-	}
-	return English
+	lang, _ := ParseLang(cmp.Or(getenv("LC_ALL"), getenv("LC_MESSAGES"), getenv("LANG")))
+	return cmp.Or(lang, English)
 }

@@ -3,16 +3,17 @@ package lessons
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// Start is the mark that every lesson has besides those of its scenario: the
-// beginning, before the first step.
+// Start names the mark before the first step, which every lesson has.
 const Start = "start"
 
 // Lesson is the text of one lesson in one language. All texts are Markdown
 // without headings.
 type Lesson struct {
-	ID       string // that of the scenario
+	ID       string // the same as its scenario's
 	Lang     Lang
 	Title    string
 	Question string // what the lesson answers
@@ -30,22 +31,22 @@ type mark struct {
 	text     string
 }
 
-// section is a part of a lesson: its key in the file and what the reader sees.
+// section is a part of a lesson: its key in the file, and its heading.
 type section struct {
 	key     string
-	heading map[Lang]string
+	heading i18n.Text
 }
 
 // sections are the parts of every lesson in their order.
 var sections = []section{
-	{"what", map[Lang]string{English: "What happens", Chinese: "发生了什么"}},
-	{"why", map[Lang]string{English: "Why", Chinese: "为什么"}},
-	{"instead", map[Lang]string{English: "What to do instead", Chinese: "应该怎么做"}},
-	{"remember", map[Lang]string{English: "Remember", Chinese: "记住"}},
-	{"source", map[Lang]string{English: "Where it comes from", Chinese: "出处"}},
+	{"what", i18n.New("What happens", "发生了什么")},
+	{"why", i18n.New("Why", "为什么")},
+	{"instead", i18n.New("What to do instead", "应该怎么做")},
+	{"remember", i18n.New("Remember", "记住")},
+	{"source", i18n.New("Where it comes from", "出处")},
 }
 
-// Sections are the keys of the parts of every lesson, in their order.
+// Sections returns the keys of a lesson's parts, in order.
 func Sections() []string {
 	out := make([]string, len(sections))
 	for i, s := range sections {
@@ -54,20 +55,20 @@ func Sections() []string {
 	return out
 }
 
-// Section is the text of one part by its key.
+// Section returns the text of a part, or "" for an unknown key.
 func (l *Lesson) Section(key string) string { return l.sections[key] }
 
-// Intro is the narration of the beginning.
+// Intro returns the narration at [Start].
 func (l *Lesson) Intro() string {
 	text, _ := l.Narration(Start, "")
 	return text
 }
 
-// Variant says what a variant does otherwise than the others, in a sentence.
+// Variant returns a sentence on how a variant differs from the others.
 func (l *Lesson) Variant(name string) string { return l.variants[name] }
 
-// Narration is what is told at a mark in a variant. A text for the variant wins
-// over the one for all. It reports false where there is none.
+// Narration returns the text at a mark, and whether there is one. A text for the variant
+// takes precedence over the general one.
 func (l *Lesson) Narration(name, variant string) (string, bool) {
 	general, found := "", false
 	for _, m := range l.marks {
@@ -82,7 +83,7 @@ func (l *Lesson) Narration(name, variant string) (string, bool) {
 	return general, found
 }
 
-// Marks are the marks that have a narration, in the order of the file.
+// Marks returns the marks that have a narration, in the order of the file.
 func (l *Lesson) Marks() []string {
 	var out []string
 	for _, m := range l.marks {
@@ -93,14 +94,14 @@ func (l *Lesson) Marks() []string {
 	return out
 }
 
-// Body is the sections as one Markdown text with headings.
+// Body returns the sections as one Markdown text with headings.
 func (l *Lesson) Body() string {
 	var b strings.Builder
 	for i, s := range sections {
 		if i > 0 {
 			b.WriteString("\n\n")
 		}
-		b.WriteString("## " + s.heading[l.Lang] + "\n\n" + l.sections[s.key])
+		b.WriteString("## " + s.heading.In(l.Lang) + "\n\n" + l.sections[s.key])
 	}
 	return b.String()
 }

@@ -219,8 +219,8 @@ func TestInvariantsHaveTitles(t *testing.T) {
 	for _, i := range check.All() {
 		known[i.Name] = true
 		for _, lang := range Langs {
-			if invariants[i.Name][lang] == "" {
-				t.Errorf("invariant %s has no title in %s", i.Name, lang)
+			if row := invariants[i.Name]; row.title.In(lang) == "" || row.rule.In(lang) == "" || row.rule.In(lang) == row.title.In(lang) {
+				t.Errorf("invariant %s needs a title and a different rule in %s", i.Name, lang)
 			}
 		}
 	}

@@ -22,9 +22,8 @@ const (
 	measuresClose = "}}"
 )
 
-// WithMeasures puts the table of the measures of results, the runs of all
-// variants, into the text of a lesson. A text without a line for it stays as it
-// is.
+// WithMeasures replaces each {{measures …}} line of a text with a table. results are the
+// runs of all variants. It fails if the line names a measure that they lack.
 func WithMeasures(text string, results []*runner.Result) (string, error) {
 	lines := strings.Split(text, "\n")
 	for i, l := range lines {

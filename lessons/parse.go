@@ -9,8 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
-// maxPoints is the number of points to remember that a reader can be expected
-// to.
+// maxPoints limits the points in the section "remember".
 const maxPoints = 3
 
 // Error is a mistake in the file of a lesson.
@@ -20,7 +19,7 @@ type Error struct {
 	Msg  string
 }
 
-// Error is "file:line: message".
+// Error returns "file:line: message".
 func (e Error) Error() string { return fmt.Sprintf("%s:%d: %s", e.File, e.Line, e.Msg) }
 
 // Parse reads the text of a lesson. The file name is only used in messages. The
@@ -132,21 +131,18 @@ func (p *parser) variant(b block, words []string) {
 
 // mark reads "mark NAME [variant=V,…]".
 func (p *parser) mark(b block, words []string) {
-	m := mark{text: b.text}
-	switch len(words) {
-	case 2:
-		list, ok := strings.CutPrefix(words[1], "variant=")
-		if !ok || list == "" {
-			p.fail(b.line, "expected \"mark NAME\" or \"mark NAME variant=V,…\"")
-			return
-		}
-		m.variants = strings.Split(list, ",")
-	case 1:
-	default:
+	list, limited := "", false
+	if len(words) == 2 {
+		list, limited = strings.CutPrefix(words[1], "variant=")
+	}
+	if len(words) != 1 && (!limited || list == "") {
 		p.fail(b.line, "expected \"mark NAME\" or \"mark NAME variant=V,…\"")
 		return
 	}
-	m.name = words[0]
+	m := mark{name: words[0], text: b.text}
+	if limited {
+		m.variants = strings.Split(list, ",")
+	}
 	if m.name == Start && len(m.variants) > 0 {
 		p.fail(b.line, "the start is told the same way for all variants")
 	}
@@ -157,8 +153,7 @@ func (p *parser) mark(b block, words []string) {
 	p.lesson.marks = append(p.lesson.marks, m)
 }
 
-// taken reports whether a mark has a text already for all, or for one of the
-// variants, that m is for.
+// taken reports whether an earlier text has the same mark and applies to the same variants.
 func (p *parser) taken(m mark) bool {
 	return slices.ContainsFunc(p.lesson.marks, func(o mark) bool {
 		if o.name != m.name {

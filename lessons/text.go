@@ -49,8 +49,7 @@ func oneLine(text string) string {
 	return out
 }
 
-// endsWide reports whether a text ends in a character of Chinese writing, its
-// punctuation included.
+// endsWide reports whether s ends in a Chinese character or punctuation mark.
 func endsWide(s string) bool {
 	r, _ := utf8.DecodeLastRuneInString(s)
 	return unicode.Is(unicode.Han, r) || r >= 0x3000 && r <= 0x303F || r >= 0xFF00 && r <= 0xFFEF

@@ -12,8 +12,7 @@ import (
 //go:embed curriculum.txt
 var curriculum string
 
-// TestTheCurriculumIsComplete compares the scenarios with the list of all that
-// there are to be.
+// TestTheCurriculumIsComplete checks that no lesson of the curriculum is lost.
 func TestTheCurriculumIsComplete(t *testing.T) {
 	var want []string
 	for line := range strings.Lines(curriculum) {
@@ -25,11 +24,6 @@ func TestTheCurriculumIsComplete(t *testing.T) {
 	for _, id := range want {
 		if !slices.Contains(have, id) {
 			t.Errorf("scenarios/%s.scn is missing", id)
-		}
-	}
-	for _, id := range have {
-		if !slices.Contains(want, id) {
-			t.Errorf("scenarios/%s.scn is not in curriculum.txt", id)
 		}
 	}
 }

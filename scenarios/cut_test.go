@@ -5,7 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/scenarios"
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -23,11 +24,7 @@ const (
 // with locks of their own, unwinds. What does not makes this test hang.
 func TestARunCanEndAtAnyInstant(t *testing.T) {
 	each(t, func(t *testing.T, sc *script.Scenario) {
-		report, err := scenarios.Replay(t.Context(), sc)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, r := range report.Results {
+		for _, r := range runAll(t, sc) {
 			for _, at := range cuts(r.Trace) {
 				_, err := runner.Run(t.Context(), sc, r.Variant, runner.Options{Limits: kernel.Limits{Time: at}})
 				if limit := (*kernel.LimitError)(nil); err != nil && !errors.As(err, &limit) {
@@ -46,5 +43,5 @@ func cuts(tr *trace.Trace) (out []time.Duration) {
 	for step := 1; step <= tr.Len(); step += cutEvery {
 		out = append(out, time.Duration(tr.Event(step).At)+1)
 	}
-	return out
+	return slices.Compact(out) // many events share an instant
 }

@@ -11,8 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// Open loads the scenario that a user names: an embedded one, as [Load] does,
-// or a file of the user's own, as [IsFile] decides.
+// Open loads a user's file if [IsFile] reports one, and otherwise an embedded scenario.
 func Open(name string) (*script.Scenario, error) {
 	if !IsFile(name) {
 		return Load(name)
@@ -23,9 +22,8 @@ func Open(name string) (*script.Scenario, error) {
 	return LoadFile(name)
 }
 
-// IsFile tells whether a name stands for a file or folder of the user's own: it
-// exists, ends in .scn, or is a path that no ID looks like; and it is not the
-// whole ID of an embedded scenario.
+// IsFile reports whether a name means a file or folder: it exists, ends in .scn, begins
+// with a dot or is absolute. The full ID of an embedded scenario never does.
 func IsFile(name string) bool {
 	if slices.Contains(ids(), name) {
 		return false
@@ -37,16 +35,12 @@ func IsFile(name string) bool {
 // HasExt reports whether a name ends in [Ext], in upper or lower case.
 func HasExt(name string) bool { return strings.EqualFold(filepath.Ext(name), Ext) }
 
-// LoadFile parses a file of the user's own. A file that can be read but is no
-// scenario gives a script.Errors with all that is wrong.
+// LoadFile parses a user's file. For an invalid one it returns a [script.Errors] with all mistakes.
 func LoadFile(name string) (*script.Scenario, error) { return script.ParseFile(name) }
 
-// Files lists the scenario files that a path stands for: itself if it is a
-// file, or else everything below it that ends in .scn and is no folder, in the
-// order of their paths, but for ._NAME and .#NAME. Links to folders are followed,
-// and a folder that several paths lead to is looked into once. What cannot be
-// looked into, and a folder without any such file, is a problem; there is always
-// a file or a problem, or both.
+// Files returns name if it is a file, or else the .scn files below it, sorted by path and
+// without ._NAME and .#NAME. It follows links and visits each folder once. Unreadable
+// folders, and finding no file, are problems; at least one of the results is not empty.
 func Files(name string) (files []string, problems []error) {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -63,17 +57,17 @@ func Files(name string) (files []string, problems []error) {
 	return f.files, f.problems
 }
 
-// finder collects what a walk through a folder comes across.
+// finder collects the scenario files below a folder.
 type finder struct {
 	list     func(folder string) ([]fs.DirEntry, error)
 	seen     map[string]bool // folders, by their paths without links
-	links    []string        // to folders that have not been looked into yet
+	links    []string        // to folders not visited yet
 	files    []string
 	problems []error
 }
 
-// find walks through a folder. Links wait until the rest is done: what lies in the
-// folder itself is named by its own path, also where a link leads to it.
+// find visits a folder. It follows links last, so that a file keeps its direct path even
+// if a link also leads to it.
 func (f *finder) find(folder string) {
 	f.links = []string{folder}
 	for len(f.links) > 0 {
@@ -88,8 +82,7 @@ func (f *finder) find(folder string) {
 
 const separator = string(filepath.Separator)
 
-// walk looks into a folder and those below it. One that cannot be read hides no
-// other one.
+// walk visits a folder and those below it, and continues after unreadable ones.
 func (f *finder) walk(folder string) {
 	if own, err := filepath.EvalSymlinks(folder); err == nil {
 		if f.seen[own] {

@@ -6,30 +6,31 @@ import (
 	"errors"
 	"fmt"
 
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// maxRecorded is the number of steps up to which a run is recorded in its file:
-// nobody reads the trace of a herd. What longer runs show is in their
-// expectations.
+// maxRecorded is the length, in steps, of the longest run that gets a recorded trace.
+// Nobody would read a longer one, so it is checked by its expectations alone.
 const maxRecorded = 500
 
-// ErrFailing is why [Report.Update] does not record a run: expectations are
-// written by hand, and a trace that contradicts them is not worth keeping.
-var ErrFailing = errors.New("not updated: an expectation fails")
+// The errors of [Report.Update].
+var (
+	// ErrFailing prevents recording a trace that contradicts the file's expectations.
+	ErrFailing = errors.New("not updated: an expectation fails")
+	// ErrUnreadable prevents recording traces that would make the file too long to parse.
+	ErrUnreadable = errors.New("not updated: with its traces the file would be refused")
+)
 
-// Report is what a replay of all variants of a scenario gave.
+// Report is the result of replaying all variants of a scenario.
 type Report struct {
 	Scenario *script.Scenario
 	Results  []*runner.Result // in the order of the variants
 	Failures []Failure        // in the order of the variants
 	Notices  []Notice         // in the order of the variants
 }
-
-// ErrUnreadable is why [Report.Update] does not record a run whose trace would
-// make the file one that is refused, because it is too long.
-var ErrUnreadable = errors.New("not updated: with its traces the file would be refused")
 
 // Failure is a difference between a scenario and its replay.
 type Failure struct {
@@ -39,15 +40,14 @@ type Failure struct {
 	Got     string // what the replay gave
 }
 
-// String is "VARIANT, line N: expected TEXT, got GOT".
+// String returns "VARIANT, line N: expected TEXT, got GOT".
 func (f Failure) String() string {
 	return fmt.Sprintf("%s, line %d: expected %s, got %s", f.Variant, f.Line, f.Text, f.Got)
 }
 
-// Replay runs every variant with the parameters of the file and compares each
-// with its expectations and with its recorded trace, if the file has one. An
-// error means that the scenario cannot be run: it is invalid, a fault is never
-// reached, or it hits a limit; or that a variant has no expectations.
+// Replay runs every variant and compares it with its expectations and recorded trace, if
+// any. It fails if a variant has no expectations, or if the scenario cannot be run: it is
+// invalid, never reaches a fault, or hits a limit.
 func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	if err := sc.CheckExpectations(); err != nil {
 		return nil, err
@@ -58,7 +58,11 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 	}
 	r := &Report{Scenario: sc, Results: results}
 	for _, res := range results {
-		r.Failures = append(r.Failures, failedExpects(res)...)
+		for _, o := range res.Expects {
+			if o.Status == runner.Failed {
+				r.Failures = append(r.Failures, Failure{Variant: res.Variant, Line: o.Line, Text: o.Text, Got: o.Found()})
+			}
+		}
 		r.compareTrace(res)
 	}
 	return r, nil
@@ -70,15 +74,10 @@ func (r *Report) OK() bool { return len(r.Failures) == 0 }
 // Expected reports whether all expectations are met, whatever the recorded
 // traces say.
 func (r *Report) Expected() bool {
-	for _, res := range r.Results {
-		if !res.OK() {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(r.Results, func(res *runner.Result) bool { return !res.OK() })
 }
 
-// Updated is the scenario file with the traces of this replay in it, formatted.
+// Updated returns the formatted scenario file with the traces of this replay.
 // The error is [ErrFailing] while an expectation fails, and [ErrUnreadable] if
 // the result could not be read again. Marks that must be moved first give a
 // script.Errors.
@@ -105,8 +104,7 @@ func (r *Report) Updated() ([]byte, error) {
 	return content, nil
 }
 
-// firstMistake is the first line of what is wrong with a file, without its name
-// and the position: the reader does not have that file.
+// firstMistake omits the position, because it refers to a file that was never written.
 func firstMistake(err error) string {
 	if e, ok := errors.AsType[script.Error](err); ok {
 		return e.Msg
@@ -114,10 +112,9 @@ func firstMistake(err error) string {
 	return err.Error()
 }
 
-// Update rewrites the scenario file at name, from which the scenario was read,
-// with what [Report.Updated] gives, and reports whether that changed it. If it
-// fails, the file is what it was before; so it is with [script.ErrChanged] if
-// somebody has saved it since the scenario was read.
+// Update replaces the scenario's file, at name, with [Report.Updated], and reports whether
+// that changed it. An error leaves the file intact. It is [script.ErrChanged] if the file
+// was saved since the scenario was read.
 func (r *Report) Update(name string) (changed bool, err error) {
 	content, err := r.Updated()
 	if err != nil {
@@ -125,14 +122,4 @@ func (r *Report) Update(name string) (changed bool, err error) {
 	}
 	old := r.Scenario.Source()
 	return !bytes.Equal(old, content), script.Rewrite(name, old, content)
-}
-
-func failedExpects(res *runner.Result) []Failure {
-	var out []Failure
-	for _, o := range res.Expects {
-		if o.Status == runner.Failed {
-			out = append(out, Failure{Variant: res.Variant, Line: o.Line, Text: o.Text, Got: o.Found()})
-		}
-	}
-	return out
 }

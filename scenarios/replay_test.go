@@ -49,10 +49,7 @@ func path(sc *script.Scenario) string { return strings.TrimPrefix(sc.File, "scen
 
 func TestScenariosReplayAsTheyExpect(t *testing.T) {
 	each(t, func(t *testing.T, sc *script.Scenario) {
-		report, err := scenarios.Replay(t.Context(), sc)
-		if err != nil {
-			t.Fatal(err)
-		}
+		report := sharedReplay(t, sc)
 		if *update {
 			if _, err := report.Update(path(sc)); err != nil {
 				t.Error(err)
@@ -190,13 +187,10 @@ func TestFilesAreFormatted(t *testing.T) {
 // present ones: recording them once more gives the same file.
 func TestRewriteChangesNothing(t *testing.T) {
 	each(t, func(t *testing.T, sc *script.Scenario) {
-		report, err := scenarios.Replay(t.Context(), sc)
-		if err != nil {
-			t.Fatal(err)
-		}
 		if *update {
 			t.Skip("the files are being rewritten")
 		}
+		report := sharedReplay(t, sc)
 		rewritten, err := report.Updated()
 		if err != nil {
 			t.Fatal(err)
@@ -220,20 +214,24 @@ func TestFilesAreShort(t *testing.T) {
 	})
 }
 
-// runs are the runs that the tests share: a run does not change, and that of a
-// herd takes its time.
-var runs sync.Map // by ID: func() ([]*runner.Result, error)
+// replays are shared by the tests, because a herd's run is slow and no run changes.
+var replays sync.Map // by ID: func() (*scenarios.Report, error)
 
-func runAll(t *testing.T, sc *script.Scenario) []*runner.Result {
+func sharedReplay(t *testing.T, sc *script.Scenario) *scenarios.Report {
 	t.Helper()
-	once, _ := runs.LoadOrStore(sc.ID, sync.OnceValues(func() ([]*runner.Result, error) {
-		return runner.RunAll(context.Background(), sc, runner.Options{})
+	once, _ := replays.LoadOrStore(sc.ID, sync.OnceValues(func() (*scenarios.Report, error) {
+		return scenarios.Replay(context.Background(), sc)
 	}))
-	results, err := once.(func() ([]*runner.Result, error))()
+	report, err := once.(func() (*scenarios.Report, error))()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return results
+	return report
+}
+
+func runAll(t *testing.T, sc *script.Scenario) []*runner.Result {
+	t.Helper()
+	return sharedReplay(t, sc).Results
 }
 
 // runAgain runs every variant once more.

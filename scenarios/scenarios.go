@@ -1,9 +1,5 @@
-// Package scenarios holds the scenario files of the lessons, finds them by name
-// and replays them, a user's own files included.
-//
-// What belongs here: the files by topic, their names, and the comparison of a
-// replay with what a file expects and has recorded. What does not: the language
-// (sim/script), the meaning of it (sim/runner) and the texts of the lessons.
+// Package scenarios holds the scenario files of the lessons and finds them by name. It
+// replays them, and users' files, against their expectations and recorded traces.
 package scenarios
 
 import (
@@ -37,15 +33,15 @@ var ids = sync.OnceValue(func() []string {
 	return names
 })
 
-// List gives the IDs of the embedded scenarios in alphabetical order. An ID is
+// List returns the IDs of the embedded scenarios in alphabetical order. An ID is
 // the path below this folder without the extension: redis/02-del-mis-delete.
 func List() []string { return slices.Clone(ids()) }
 
-// releasedNames are beginnings that were unique in a released version and no longer are.
+// releasedNames are ambiguous prefixes that were unique in a released version.
 var releasedNames = map[string]string{"redis/2": "redis/20-wake-up"}
 
-// Resolve completes a name to an ID: the ID itself, or a beginning of it that
-// no other one has, such as redis/02.
+// Resolve expands a unique prefix, such as redis/02, to an ID. It fails for an unknown or
+// ambiguous name.
 func Resolve(name string) (string, error) {
 	if slices.Contains(ids(), name) {
 		return name, nil
@@ -68,7 +64,7 @@ func Resolve(name string) (string, error) {
 	return matches[0], nil
 }
 
-// Load parses an embedded scenario. It takes what [Resolve] takes.
+// Load parses an embedded scenario. The name is resolved by [Resolve].
 func Load(name string) (*script.Scenario, error) {
 	id, err := Resolve(name)
 	if err != nil {
@@ -86,12 +82,12 @@ func Load(name string) (*script.Scenario, error) {
 	return sc, nil
 }
 
-// unknown complains about a name that is no scenario's. What was meant may be
-// near to a whole ID or to a short form like redis/02.
+// unknown returns the error for a name. It suggests the nearest full or short ID.
 func unknown(name string) error {
 	known := List()
 	for _, id := range ids() {
-		known = append(known, short(id))
+		short, _, _ := strings.Cut(id, "-")
+		known = append(known, short)
 	}
 	near, ok := suggest.Nearest(name, known)
 	if !ok {
@@ -101,12 +97,6 @@ func unknown(name string) error {
 		near = id
 	}
 	return fmt.Errorf("no scenario %q: did you mean %q?", name, near)
-}
-
-// short is the topic and the number of an ID: redis/02.
-func short(id string) string {
-	s, _, _ := strings.Cut(id, "-")
-	return s
 }
 
 // maxListed is how many scenarios a message names.

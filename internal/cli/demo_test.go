@@ -17,7 +17,7 @@ func TestDemoTellsItsVerdict(t *testing.T) {
 	if got.status != statusOK || got.stderr != "" {
 		t.Errorf("status %d, stderr %q", got.status, got.stderr)
 	}
-	if !strings.HasPrefix(got.stdout, "embedded redis, 3 workers, one lock, 200ms\n") ||
+	if !strings.HasPrefix(got.stdout, "embedded redis, 3 workers, one lock, 200 ms\n") ||
 		!regexp.MustCompile(`(?m)^lost updates +0$`).MatchString(got.stdout) {
 		t.Errorf("stdout:\n%s", got.stdout)
 	}

@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	whyTime  = "time must come from the injected clock, or the code cannot run in virtual time"
-	whyWait  = "code may wait only in a backend call or in a primitive of the clock"
-	whyMutex = "another goroutine that wants the mutex would block the simulator"
-	whyMark  = "an exemption must say why and stand beside what it exempts"
+	whyTime   = "time must come from the injected clock, or the code cannot run in virtual time"
+	whyWait   = "code may wait only in a backend call or in a primitive of the clock"
+	whyMutex  = "another goroutine that wants the mutex would block the simulator"
+	whyExempt = "an exemption must say why and stand beside what it exempts"
 )
 
 // banned are the names that break rule 1 or 2 by themselves, by import path.
@@ -48,13 +48,13 @@ var banned = map[string]map[string]Breach{
 // checker collects the breaches in one file.
 type checker struct {
 	source
-	imports  map[string]string // local name → import path, of the banned ones
-	marks    map[int]*mark     // by line
-	breaches []Breach
+	imports    map[string]string  // local name → import path, of the banned ones
+	exemptions map[int]*exemption // by line
+	breaches   []Breach
 }
 
-// mark is a comment that exempts its line from rule 2.
-type mark struct {
+// exemption is a comment that exempts its line from rule 2.
+type exemption struct {
 	reason string
 	used   bool
 }
@@ -63,7 +63,7 @@ const marker = "//lockstep:bare-wait"
 
 // check returns the breaches in f. It misses a range over a channel, which only types reveal.
 func check(f source) []Breach {
-	c := &checker{source: f, imports: make(map[string]string), marks: make(map[int]*mark)}
+	c := &checker{source: f, imports: make(map[string]string), exemptions: make(map[int]*exemption)}
 	for p := range banned {
 		if name := importName(f.syntax, p); name != "" {
 			c.imports[name] = p
@@ -72,13 +72,13 @@ func check(f source) []Breach {
 	for _, group := range f.syntax.Comments {
 		for _, comment := range group.List {
 			if reason, found := strings.CutPrefix(comment.Text, marker); found {
-				c.marks[c.line(comment.Pos())] = &mark{reason: strings.TrimSpace(reason)}
+				c.exemptions[c.line(comment.Pos())] = &exemption{reason: strings.TrimSpace(reason)}
 			}
 		}
 	}
 	ast.Inspect(f.syntax, c.node)
 	c.mutexes()
-	c.checkMarks()
+	c.checkExemptions()
 	return c.breaches
 }
 
@@ -98,22 +98,22 @@ func importName(f *ast.File, importPath string) string {
 
 func (c *checker) line(pos token.Pos) int { return c.fset.Position(pos).Line }
 
-func (c *checker) report(pos token.Pos, what, why, instead string) {
-	c.breaches = append(c.breaches, Breach{File: c.path, Line: c.line(pos), What: what, Why: why, Remedy: instead})
+func (c *checker) report(pos token.Pos, what, why, remedy string) {
+	c.breaches = append(c.breaches, Breach{File: c.path, Line: c.line(pos), What: what, Why: why, Remedy: remedy})
 }
 
-// wait reports a breach of rule 2 unless its line is marked.
-func (c *checker) wait(pos token.Pos, what, instead string) {
-	if m := c.marks[c.line(pos)]; m != nil {
+// wait reports a breach of rule 2 unless its line is exempt.
+func (c *checker) wait(pos token.Pos, what, remedy string) {
+	if m := c.exemptions[c.line(pos)]; m != nil {
 		m.used = true
 		return
 	}
-	c.report(pos, what, whyWait, instead)
+	c.report(pos, what, whyWait, remedy)
 }
 
-func (c *checker) checkMarks() {
-	for line, m := range c.marks {
-		b := Breach{File: c.path, Line: line, Why: whyMark}
+func (c *checker) checkExemptions() {
+	for line, m := range c.exemptions {
+		b := Breach{File: c.path, Line: line, Why: whyExempt}
 		switch {
 		case m.reason == "":
 			b.What, b.Remedy = "mark without a reason", "write "+marker+" and the reason"

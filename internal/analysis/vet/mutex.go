@@ -7,12 +7,11 @@ import (
 	"strings"
 )
 
-// held are the mutexes that are locked at some point of a function, as they are
-// written there.
+// held is the set of locked mutexes, by their expression in the source.
 type held map[string]bool
 
-// mutexes checks rule 3 in every function of the file. A function literal is a
-// function of its own: it runs at another time.
+// mutexes checks rule 3 in every function of the file. A function literal is
+// checked separately, because it runs at another time.
 func (c *checker) mutexes() {
 	ast.Inspect(c.syntax, func(n ast.Node) bool {
 		switch n := n.(type) {
@@ -27,18 +26,18 @@ func (c *checker) mutexes() {
 	})
 }
 
-// block follows the statements in order and returns what is locked after them,
-// and whether control gets there at all.
-func (c *checker) block(stmts []ast.Stmt, h held) (after held, goesOn bool) {
+// block follows the statements in order and returns the mutexes held after them,
+// and whether control reaches their end.
+func (c *checker) block(stmts []ast.Stmt, h held) (after held, continues bool) {
 	for _, s := range stmts {
-		if h, goesOn = c.stmt(s, h); !goesOn {
+		if h, continues = c.stmt(s, h); !continues {
 			return h, false
 		}
 	}
 	return h, true
 }
 
-func (c *checker) stmt(s ast.Stmt, h held) (after held, goesOn bool) {
+func (c *checker) stmt(s ast.Stmt, h held) (after held, continues bool) {
 	switch s := s.(type) {
 	case *ast.ExprStmt:
 		return c.exprStmt(s, h), true
@@ -54,10 +53,10 @@ func (c *checker) stmt(s ast.Stmt, h held) (after held, goesOn bool) {
 		return c.branches(h, s.Body.List, elseOf(s))
 	case *ast.ForStmt:
 		c.calls(h, s.Init, s.Cond, s.Post)
-		return c.branches(h, s.Body.List, nothing)
+		return c.branches(h, s.Body.List, noBranch)
 	case *ast.RangeStmt:
 		c.calls(h, s.X)
-		return c.branches(h, s.Body.List, nothing)
+		return c.branches(h, s.Body.List, noBranch)
 	case *ast.SwitchStmt:
 		c.calls(h, s.Init, s.Tag)
 		return c.branches(h, clausesOf(s.Body)...)
@@ -77,7 +76,7 @@ func (c *checker) stmt(s ast.Stmt, h held) (after held, goesOn bool) {
 	}
 }
 
-// exprStmt is where mutexes are locked and unlocked.
+// exprStmt applies a call of Lock or Unlock.
 func (c *checker) exprStmt(s *ast.ExprStmt, h held) held {
 	c.calls(h, s)
 	call, ok := s.X.(*ast.CallExpr)
@@ -99,25 +98,25 @@ func (c *checker) exprStmt(s *ast.ExprStmt, h held) held {
 	return h
 }
 
-// nothing is the alternative of taking no branch at all.
-var nothing []ast.Stmt
+// noBranch is the path that skips a conditional body.
+var noBranch []ast.Stmt
 
 // branches follows alternatives. A mutex counts as locked afterwards if any branch
 // that falls through leaves it locked.
-func (c *checker) branches(h held, bodies ...[]ast.Stmt) (after held, goesOn bool) {
+func (c *checker) branches(h held, bodies ...[]ast.Stmt) (after held, continues bool) {
 	after = held{}
 	for _, body := range bodies {
 		if out, on := c.block(body, h); on {
 			maps.Copy(after, out)
-			goesOn = true
+			continues = true
 		}
 	}
-	return after, goesOn
+	return after, continues
 }
 
 func elseOf(s *ast.IfStmt) []ast.Stmt {
 	if s.Else == nil {
-		return nothing
+		return noBranch
 	}
 	return []ast.Stmt{s.Else}
 }
@@ -137,7 +136,7 @@ func clausesOf(body *ast.BlockStmt) (bodies [][]ast.Stmt) {
 		}
 	}
 	if !all {
-		bodies = append(bodies, nothing)
+		bodies = append(bodies, noBranch)
 	}
 	return bodies
 }
@@ -175,8 +174,7 @@ func (c *checker) args(call *ast.CallExpr, h held) {
 	}
 }
 
-// isContext goes by names: ctx, anything that ends in ctx or Ctx, and what
-// package context makes.
+// isContext recognises names that end in ctx or Ctx, and calls into package context.
 func (c *checker) isContext(arg ast.Expr) bool {
 	switch arg := arg.(type) {
 	case *ast.Ident:

@@ -32,7 +32,7 @@ func TestNothingIsLostOnARealLock(t *testing.T) {
 				t.Errorf("%+v, %v", r, err)
 			}
 			for _, want := range []string{
-				`(?m)^embedded ` + target + `, 4 workers, one lock, 600ms$`, `(?m)^requests +2 alone, \d+\.\d contended$`,
+				`(?m)^embedded ` + target + `, 4 workers, one lock, 600 ms$`, `(?m)^requests +2 alone, \d+\.\d contended$`,
 				`(?m)^lost updates +0$`,
 				`(?m)^server +embedded: do not compare systems`, `(?m)^The lock kept the workers apart: no update was lost\.\n\z`,
 			} {
@@ -184,7 +184,7 @@ func TestTheVerdictAgreesWithItsFigures(t *testing.T) {
 		{false, 0, 9, 0, "Nothing was incremented: 9 leases ended before the work did; a longer --ttl makes that rare, fencing makes it harmless."},
 	} {
 		var out bytes.Buffer
-		s := stage{Options: Options{Duration: time.Second, NoLock: tt.noLock, Out: &out}}
+		s := session{Options: Options{Duration: time.Second, NoLock: tt.noLock, Out: &out}}
 		r := contest.Snapshot{Elapsed: time.Second, Increments: tt.done, Value: tt.done, PerWorker: []int64{tt.done}, Losses: tt.losses, Overlaps: tt.overlaps}
 		if err := s.writeVerdict(r); err != nil || !strings.HasSuffix(out.String(), tt.want+"\n") {
 			t.Errorf("%v:\n%s", err, &out)

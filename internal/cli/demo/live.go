@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	frame   = 100 * time.Millisecond // between two pictures
-	history = 10                     // pictures that the present rate is taken over
+	frame   = 100 * time.Millisecond // between two frames
+	history = 10                     // frames over which the current rate is averaged
 )
 
-// showLive shows the contest on the terminal until it is over. A key ends the
-// contest by stop, and with it the view; so does a signal to end.
-func (s *stage) showLive(over <-chan struct{}, stop context.CancelFunc) error {
+// showLive shows the contest on the terminal until it is over. A key or a
+// terminating signal calls stop, which ends the contest and thus the view.
+func (s *session) showLive(over <-chan struct{}, stop context.CancelFunc) error {
 	caught := terminal.Catch()
 	defer caught.Stop()
 	model := newLive(s, stop)
@@ -45,13 +45,13 @@ func (s *stage) showLive(over <-chan struct{}, stop context.CancelFunc) error {
 }
 
 type (
-	frameMsg struct{} // it is time for a picture
+	frameMsg struct{} // the next frame is due
 	overMsg  struct{} // the contest is over
 )
 
 // live is the model of the live view.
 type live struct {
-	stage         *stage
+	session       *session
 	stop          context.CancelFunc
 	signals       *terminal.Signals
 	style         styles
@@ -59,9 +59,9 @@ type live struct {
 	past          []contest.Snapshot // the latest is the last; never empty
 }
 
-func newLive(s *stage, stop context.CancelFunc) *live {
+func newLive(s *session, stop context.CancelFunc) *live {
 	return &live{
-		stage: s, stop: stop, style: newStyles(lipgloss.DefaultRenderer()),
+		session: s, stop: stop, style: newStyles(lipgloss.DefaultRenderer()),
 		past: []contest.Snapshot{s.contest.Snapshot()},
 	}
 }
@@ -88,7 +88,7 @@ func (l *live) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case terminal.SuspendMsg:
 		return l, l.suspend()
 	case frameMsg:
-		l.look(l.stage.contest.Snapshot())
+		l.remember(l.session.contest.Snapshot())
 		return l, nextFrame()
 	case overMsg:
 		return l, tea.Quit
@@ -105,8 +105,8 @@ func (l *live) suspend() tea.Cmd {
 	return l.signals.Suspend()
 }
 
-// look remembers a snapshot and forgets those that are too old.
-func (l *live) look(now contest.Snapshot) {
+// remember adds a snapshot and drops the oldest beyond the history.
+func (l *live) remember(now contest.Snapshot) {
 	l.past = append(l.past, now)
 	if drop := len(l.past) - history - 1; drop > 0 {
 		l.past = l.past[drop:]

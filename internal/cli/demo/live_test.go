@@ -26,7 +26,7 @@ var busy = contest.Snapshot{
 
 func view(width, height int, o Options, now contest.Snapshot) []string {
 	o.Duration, o.Workers = 5*time.Second, 3
-	s := &stage{Options: o, name: "embedded redis", contest: contest.New(contest.Config{}, nil)}
+	s := &session{Options: o, name: "embedded redis", contest: contest.New(contest.Config{}, nil)}
 	l := newLive(s, func() {})
 	l.Update(tea.WindowSizeMsg{Width: width, Height: height})
 	l.past = []contest.Snapshot{{Elapsed: 2200 * time.Millisecond, Grants: 122457}, now}
@@ -47,8 +47,8 @@ func TestThePictureFitsAndSaysEverything(t *testing.T) {
 		text := strings.Join(lines, "\n")
 		for _, want := range []string{
 			"lockstep demo · embedded redis", " 3.2 of 5s", "held by       worker 2", "lost updates  0",
-			"increments    123456, 1000 a second", "each worker   20000 to 40000", "wait          p50 1.23ms, p99 98.8ms",
-			"hand-off      p50 412µs, p99 2.35ms", "to itself     1 % of the grants", "requests      2 alone, 13.8 contended",
+			"increments    123456, 1000 a second", "each worker   20000 to 40000", "wait          p50 1.23 ms, p99 98.8 ms",
+			"hand-off      p50 0.412 ms, p99 2.35 ms", "to itself     1 % of the grants", "requests      2 alone, 13.8 contended",
 			"renewals      12", "q ends it",
 		} {
 			if !strings.Contains(text, want) {
@@ -88,9 +88,9 @@ func TestATerminalThatIsTooSmallIsTold(t *testing.T) {
 }
 
 func TestThePresentRateIsThatOfTheLastSecond(t *testing.T) {
-	l := newLive(&stage{contest: contest.New(contest.Config{}, nil)}, func() {})
+	l := newLive(&session{contest: contest.New(contest.Config{}, nil)}, func() {})
 	for i := range 30 {
-		l.look(contest.Snapshot{Grants: int64(i)})
+		l.remember(contest.Snapshot{Grants: int64(i)})
 	}
 	if len(l.past) != history+1 || l.past[0].Grants != 19 || l.past[history].Grants != 29 {
 		t.Errorf("%d snapshots from %d on", len(l.past), l.past[0].Grants)

@@ -100,7 +100,7 @@ func TestWriteVerdict_outageWaitedThrough(t *testing.T) {
 	c := contest.New(contest.Config{Duration: time.Hour}, []lock.Locker{unreachable{stop: stop}})
 	c.Run(ctx)
 	var out bytes.Buffer
-	s := stage{Options: brief("", &out)}
+	s := session{Options: brief("", &out)}
 	if err := s.writeVerdict(c.Snapshot()); err != nil || !strings.Contains(out.String(), "warnings      1, the latest: connection refused") {
 		t.Errorf("error %v, verdict:\n%s", err, &out)
 	}

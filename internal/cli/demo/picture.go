@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
@@ -17,14 +18,12 @@ const (
 	minHeight = 12
 )
 
-// styles are the colours of the live view: those of the lessons. Everything that
-// they say stands in words as well.
+// styles are the colours of the live view. The words convey the same without them.
 type styles struct {
 	title, dim, good, bad, bar lipgloss.Style
 }
 
 func newStyles(r *lipgloss.Renderer) styles {
-	r.HasDarkBackground() // asks the terminal, which is too late once keys are read from it
 	color := func(light, dark string) lipgloss.Style {
 		return r.NewStyle().Foreground(lipgloss.AdaptiveColor{Light: light, Dark: dark})
 	}
@@ -37,15 +36,15 @@ func newStyles(r *lipgloss.Renderer) styles {
 	}
 }
 
-// picture is the view at one moment; the present rate is that since earlier.
+// picture renders one frame. Its rate covers the time since earlier.
 func (l *live) picture(now, earlier contest.Snapshot) string {
 	lines := []string{
-		l.style.title.Render(ansi.Truncate("lockstep demo · "+l.stage.headline(), l.width, "…")),
+		l.style.title.Render(ansi.Truncate("lockstep demo · "+l.session.headline(), l.width, "…")),
 		l.progress(now),
-		l.line("held by", l.stage.holder(now)),
+		l.line("held by", l.session.holder(now)),
 		l.lost(now),
 	}
-	for _, f := range l.stage.facts(now, now.RateSince(earlier)) {
+	for _, f := range l.session.facts(now, now.RateSince(earlier)) {
 		lines = append(lines, l.line(f.name, f.value))
 	}
 	keys := l.style.dim.Render("q ends it")
@@ -57,20 +56,19 @@ func (l *live) picture(now, earlier contest.Snapshot) string {
 	return strings.Join(append(lines, keys), "\n")
 }
 
-// line is a fact, cut to the width.
+// line renders a figure, cut to the width.
 func (l *live) line(name, value string) string {
 	return ansi.Truncate(fmt.Sprintf("%-13s %s", name, value), l.width, "…")
 }
 
-// progress is a bar for the time that has passed.
+// progress renders a bar for the elapsed time.
 func (l *live) progress(now contest.Snapshot) string {
-	text := fmt.Sprintf(" %.1f of %v", now.Elapsed.Seconds(), l.stage.Duration)
+	text := fmt.Sprintf(" %s of %s", i18n.Duration(now.Elapsed.Round(frame)), i18n.Duration(l.session.Duration))
 	width := max(l.width-ansi.StringWidth(text), 1)
-	full := int(min(int64(width), int64(width)*int64(now.Elapsed)/int64(l.stage.Duration)))
+	full := int(min(int64(width), int64(width)*int64(now.Elapsed)/int64(l.session.Duration)))
 	return l.style.bar.Render(strings.Repeat("█", full)) + strings.Repeat("░", width-full) + text
 }
 
-// lost is the line about lost updates.
 func (l *live) lost(now contest.Snapshot) string {
 	text := l.line("lost updates", fmt.Sprint(now.Lost()))
 	if now.Lost() > 0 {

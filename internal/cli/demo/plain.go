@@ -5,18 +5,16 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
-// every is the time between two plain lines.
-const every = time.Second
-
-// writeProgress writes a line now and then until the contest is over.
-func (s *stage) writeProgress(over <-chan struct{}) error {
+// writeProgress writes a line every second until the contest is over.
+func (s *session) writeProgress(over <-chan struct{}) error {
 	if _, err := fmt.Fprintln(s.Out, s.headline()); err != nil {
 		return err
 	}
-	t := time.NewTicker(every)
+	t := time.NewTicker(time.Second)
 	defer t.Stop()
 	last := s.contest.Snapshot()
 	for {
@@ -33,24 +31,20 @@ func (s *stage) writeProgress(over <-chan struct{}) error {
 	}
 }
 
-// headline says what is going on.
-func (s *stage) headline() string {
-	workers := fmt.Sprintf("%d workers", s.Workers)
-	if s.Workers == 1 {
-		workers = "1 worker"
-	}
+// headline describes the settings.
+func (s *session) headline() string {
 	how := "one lock"
 	if s.NoLock {
 		how = "no lock"
 	}
-	return fmt.Sprintf("%s, %s, %s, %v", s.name, workers, how, s.Duration)
+	return fmt.Sprintf("%s, %s, %s, %s", s.name, count(int64(s.Workers), "worker"), how, i18n.Duration(s.Duration))
 }
 
-// progress is one plain line, about the time since an earlier snapshot and, for
-// what is a distribution, about all of the time.
-func (s *stage) progress(now, earlier contest.Snapshot) string {
+// progress returns one plain line. Its rate covers the time since earlier, and its
+// quantiles the whole contest.
+func (s *session) progress(now, earlier contest.Snapshot) string {
 	parts := []string{
-		fmt.Sprintf("%.1f s", now.Elapsed.Seconds()),
+		i18n.Duration(now.Elapsed.Round(100 * time.Millisecond)),
 		fmt.Sprintf("%.0f grants/s", now.RateSince(earlier)),
 		"held by " + s.holder(now),
 	}

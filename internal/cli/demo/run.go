@@ -1,3 +1,5 @@
+// Package demo implements "lockstep demo". It lets workers compete for a lock on a real
+// server, shows their progress, and reports whether the lock kept them apart.
 package demo
 
 import (
@@ -14,44 +16,35 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
-// setUp bounds everything before the workers begin: starting a server,
+// setupLimit bounds everything before the workers begin: starting a server,
 // connecting, and the first grant.
-const setUp = 10 * time.Second
+const setupLimit = 10 * time.Second
 
-// lastCheck bounds the request that shows whether the server is still there at the end.
-const lastCheck = 5 * time.Second
+// pingLimit bounds the request that shows whether the server is still there at the end.
+const pingLimit = 5 * time.Second
 
 // Options describe a demo.
 type Options struct {
-	// Target is the name of an embedded backend or the URL of another one.
-	Target string
-	// Workers is how many contend, at least one.
-	Workers int
-	// Duration is how long they do.
-	Duration time.Duration
-	// TTL is the time of a lease; 0 means the default of the lock.
-	TTL time.Duration
-	// NoLock lets the workers in without asking for the lock.
-	NoLock bool
+	Target   string        // the name of an embedded backend, or a URL
+	Workers  int           // at least 1
+	Duration time.Duration // positive
+	TTL      time.Duration // of a lease; 0 means the lock's default
+	NoLock   bool          // the workers do not take the lock
 
-	// Out takes the verdict and the plain lines.
-	Out io.Writer
-	// Warn receives a warning about the URL. It may be nil.
-	Warn func(error)
-	// Live shows what happens on the terminal instead of writing plain lines.
-	Live bool
+	Out  io.Writer   // receives the plain lines and the verdict
+	Warn func(error) // receives a warning about the URL; may be nil
+	Live bool        // show a live view on the terminal instead of plain lines
 }
 
-// Run shows a demo until its time is over or ctx ends, and then writes its
-// verdict. The end of ctx is no error, unless it comes before the workers begin.
-// An error means that there was no contest to speak of, that the server was gone
-// at the end, or that writing failed.
+// Run runs a demo until its time is over or ctx ends, and then writes the verdict. The end
+// of ctx is an error only before the workers begin. Run also fails if no worker got the
+// lock, if the server is gone at the end, or if writing fails.
 func Run(ctx context.Context, o Options) (contest.Snapshot, error) {
 	return run(ctx, o, tea.WithAltScreen())
 }
 
 func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result contest.Snapshot, err error) {
-	ready, cancel := context.WithTimeout(ctx, setUp)
+	ready, cancel := context.WithTimeout(ctx, setupLimit)
 	defer cancel()
 	b, err := backend.Open(ready, o.Target, o.TTL)
 	if err != nil {
@@ -66,8 +59,8 @@ func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result c
 	if err != nil {
 		return result, err
 	}
-	s := stage{Options: o, name: b.Name, embedded: b.Embedded, contest: c, program: program}
-	if err := s.perform(ctx); err != nil {
+	s := session{Options: o, name: b.Name, embedded: b.Embedded, contest: c, program: program}
+	if err := s.runAndShow(ctx); err != nil {
 		return result, err
 	}
 	result = c.Snapshot()
@@ -82,14 +75,14 @@ func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result c
 
 // outage returns an error if the server is gone, even if the user has ended the demo. The
 // workers cannot tell, since Acquire waits through an outage. Lost updates take precedence.
-func (s *stage) outage(ctx context.Context, r contest.Snapshot) error {
+func (s *session) outage(ctx context.Context, r contest.Snapshot) error {
 	if s.embedded || s.NoLock || r.Lost() > 0 {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastCheck)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pingLimit)
 	defer cancel()
 	if err := s.contest.Ping(ctx); err != nil {
-		return fmt.Errorf("%s: the server stopped granting the lock after %v: %w", s.name, (r.Elapsed - r.Idle).Round(time.Millisecond), err)
+		return fmt.Errorf("%s: the server stopped granting the lock after %s: %w", s.name, roughly(r.Elapsed-r.Idle), err)
 	}
 	return nil
 }
@@ -116,7 +109,7 @@ func prepare(ctx context.Context, b *backend.Backend, o Options) (*contest.Conte
 		return c, nil
 	}
 	err := c.Probe(ctx)
-	if taken(ctx, err) {
+	if heldByOther(ctx, err) {
 		return nil, fmt.Errorf("%s: somebody else holds the lock %q, or uses its name for something else: %w", b.Name, contest.Key, err)
 	}
 	if err != nil {
@@ -125,16 +118,15 @@ func prepare(ctx context.Context, b *backend.Backend, o Options) (*contest.Conte
 	return c, nil
 }
 
-// taken reports whether an attempt has failed because the lock did not come free
-// before the deadline of ctx. A request that got no answer is another matter: it
-// may have its own, shorter time, and then leaves the outcome unknown.
-func taken(ctx context.Context, err error) bool {
+// heldByOther reports whether the lock stayed held until the deadline of ctx. A request
+// without a reply does not count: its outcome is unknown.
+func heldByOther(ctx context.Context, err error) bool {
 	return errors.Is(err, lock.ErrNotAcquired) && !errors.Is(err, lock.ErrUnknownOutcome) &&
 		errors.Is(ctx.Err(), context.DeadlineExceeded)
 }
 
-// stage is a contest and how it is shown.
-type stage struct {
+// session is a contest with its view.
+type session struct {
 	Options
 	name     string
 	embedded bool // the server is inside this process
@@ -142,15 +134,15 @@ type stage struct {
 	program  []tea.ProgramOption // of the live view
 }
 
-// perform runs the contest and shows it.
-func (s *stage) perform(ctx context.Context) error {
+// runAndShow runs the contest and shows it.
+func (s *session) runAndShow(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	over := make(chan struct{})
 	go func() {
 		defer close(over)
 		s.contest.Run(ctx)
 	}()
-	// Whatever ends the show, the workers release what they hold.
+	// However the view ends, the workers release what they hold.
 	defer func() { cancel(); <-over }()
 	if !s.Live {
 		return s.writeProgress(over)

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
-// writeVerdict writes what came out.
-func (s *stage) writeVerdict(r contest.Snapshot) error {
+func (s *session) writeVerdict(r contest.Snapshot) error {
 	list := append(s.facts(r, r.Rate()),
 		fact{"counter", fmt.Sprint(r.Value)},
 		fact{"lost updates", fmt.Sprint(r.Lost())},
@@ -21,52 +21,45 @@ func (s *stage) writeVerdict(r contest.Snapshot) error {
 		b.WriteString(s.headline() + "\n") // the live view has gone
 	}
 	if took := r.Elapsed.Round(s.Duration / 100); took < s.Duration {
-		fmt.Fprintf(&b, "%-13s after %v\n", "ended early", took)
+		fmt.Fprintf(&b, "%-13s after %s\n", "ended early", i18n.Duration(took))
 	}
 	for _, f := range list {
 		fmt.Fprintf(&b, "%-13s %s\n", f.name, f.value)
 	}
 	if r.Lost() == 0 {
-		b.WriteString(s.kept(r) + "\n")
+		b.WriteString(s.conclusion(r) + "\n")
 	}
 	_, err := fmt.Fprint(s.Out, b.String())
 	return err
 }
 
-// kept is the sentence for the case that nothing was lost.
-func (s *stage) kept(r contest.Snapshot) string {
+// conclusion returns the last sentence of a demo without lost updates.
+func (s *session) conclusion(r contest.Snapshot) string {
 	switch {
 	case s.NoLock:
 		return "No update was lost, by luck: there was no lock."
 	case r.Increments == 0 && r.Losses > 0:
-		return "Nothing was incremented: " + together(r) + "."
+		return "Nothing was incremented: " + whyOverlap(r) + "."
 	case r.Increments == 0:
 		return "Nothing was incremented in that time."
-	case together(r) != "":
-		return "No update was lost, by luck: " + together(r) + "."
+	case whyOverlap(r) != "":
+		return "No update was lost, by luck: " + whyOverlap(r) + "."
 	}
 	return "The lock kept the workers apart: no update was lost."
 }
 
-// together says why the lock did not keep the workers apart, or is empty if it did.
-func together(r contest.Snapshot) string {
+// whyOverlap says why the lock did not keep the workers apart, or is empty if it did.
+func whyOverlap(r contest.Snapshot) string {
 	switch {
 	case r.Losses > 0:
-		return leases(r.Losses) + " ended before the work did; a longer --ttl makes that rare, fencing makes it harmless"
+		return count(r.Losses, "lease") + " ended before the work did; a longer --ttl makes that rare, fencing makes it harmless"
 	case r.Overlaps > 0:
 		return "two workers were inside at the same time, " + times(r.Overlaps)
 	}
 	return ""
 }
 
-func leases(n int64) string {
-	if n == 1 {
-		return "1 lease"
-	}
-	return fmt.Sprintf("%d leases", n)
-}
-
-// Loss says in one line that updates were lost, or is empty.
+// Loss returns a line about the lost updates, or "" if there are none.
 func Loss(o Options, r contest.Snapshot) string {
 	switch {
 	case r.Lost() == 0:
@@ -74,8 +67,8 @@ func Loss(o Options, r contest.Snapshot) string {
 	case o.NoLock:
 		return fmt.Sprintf("%d of %d updates were lost: without the lock (--no-lock) nothing keeps the workers apart",
 			r.Lost(), r.Increments)
-	case together(r) != "":
-		return fmt.Sprintf("%d of %d updates were lost: %s", r.Lost(), r.Increments, together(r))
+	case whyOverlap(r) != "":
+		return fmt.Sprintf("%d of %d updates were lost: %s", r.Lost(), r.Increments, whyOverlap(r))
 	}
 	return fmt.Sprintf("%d of %d updates were lost although every worker held the lock", r.Lost(), r.Increments)
 }

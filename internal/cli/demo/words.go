@@ -5,15 +5,15 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
-// fact is one thing that is measured, in words.
+// fact is a measured figure with its label.
 type fact struct{ name, value string }
 
-// facts are all of them that are known, the most important ones first. The rate
-// is that of the increments.
-func (s *stage) facts(now contest.Snapshot, rate float64) []fact {
+// facts returns the known figures, most important first. rate is in increments per second.
+func (s *session) facts(now contest.Snapshot, rate float64) []fact {
 	list := []fact{{"increments", fmt.Sprintf("%d, %.0f a second", now.Increments, rate)}}
 	list = append(list, exceptions(now)...)
 	list = append(list, fact{"each worker", spread(now.PerWorker)})
@@ -34,7 +34,7 @@ func (s *stage) facts(now contest.Snapshot, rate float64) []fact {
 	)
 }
 
-// exceptions are facts that are worth a line only if they occur.
+// exceptions returns the figures that are shown only if they are not zero.
 func exceptions(now contest.Snapshot) (list []fact) {
 	if now.Overlaps > 0 {
 		list = append(list, fact{"two at once", times(now.Overlaps)})
@@ -49,6 +49,13 @@ func exceptions(now contest.Snapshot) (list []fact) {
 		list = append(list, fact{"warnings", fmt.Sprintf("%d, the latest: %v", now.Warnings, now.LastWarning)})
 	}
 	return list
+}
+
+func count(n int64, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 func times(n int64) string {
@@ -70,16 +77,16 @@ func quantiles(p50, p99 time.Duration) string {
 	if p99 == 0 {
 		return "none"
 	}
-	return "p50 " + short(p50) + ", p99 " + short(p99)
+	return "p50 " + roughly(p50) + ", p99 " + roughly(p99)
 }
 
-// short is a duration with three digits or so, which is all that it is good for.
-func short(d time.Duration) string {
+// roughly formats a measured duration with at most three significant digits.
+func roughly(d time.Duration) string {
 	unit := time.Nanosecond
 	for d/unit >= 1000 {
 		unit *= 10
 	}
-	return d.Round(unit).String()
+	return i18n.Duration(d.Round(unit))
 }
 
 func percent(n, of int64) string {
@@ -90,7 +97,7 @@ func percent(n, of int64) string {
 }
 
 // holder says who believes that it holds the lock.
-func (s *stage) holder(now contest.Snapshot) string {
+func (s *session) holder(now contest.Snapshot) string {
 	switch {
 	case now.Holder < 0:
 		return "nobody"

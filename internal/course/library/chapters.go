@@ -16,12 +16,12 @@ import (
 func (l *Library) Chapters(lang i18n.Lang) []catalog.Chapter {
 	var out []catalog.Chapter
 	if own := l.own.Load(); own != nil {
-		out = append(out, catalog.Chapter{Title: wordsFor(lang).title, Lessons: []catalog.Lesson{own.describe(lang)}})
+		out = append(out, catalog.Chapter{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{own.describe(lang)}})
 	}
 	for _, c := range lessons.Chapters() {
-		chapter := catalog.Chapter{Title: c.Title(i18n.Lang(lang))}
+		chapter := catalog.Chapter{Title: c.Title(lang)}
 		for _, id := range c.Lessons() {
-			chapter.Lessons = append(chapter.Lessons, lesson(id, i18n.Lang(lang)))
+			chapter.Lessons = append(chapter.Lessons, lesson(id, lang))
 		}
 		out = append(out, chapter)
 	}

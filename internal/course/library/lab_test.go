@@ -94,8 +94,8 @@ func BenchmarkTry(b *testing.B) {
 func TestReload_fileStaysAway(t *testing.T) {
 	t.Chdir(t.TempDir())
 	l := New(parse(t, fine))
-	for look := range savingLooks + 3 {
-		if _, err := l.Reload(t.Context()); (err != nil) != (look == savingLooks) {
+	for look := range savingPolls + 3 {
+		if _, err := l.Reload(t.Context()); (err != nil) != (look == savingPolls) {
 			t.Errorf("look %d: error %v", look, err)
 		}
 	}

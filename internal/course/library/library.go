@@ -56,7 +56,7 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 		if text.Lesson, err = l.withMeasures(ctx, sc, text.Lesson); err != nil {
 			return nil, err
 		}
-		rec.Texts[i18n.Lang(lang)] = text
+		rec.Texts[lang] = text
 	}
 	return rec, nil
 }

@@ -9,8 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-var matrixQuestion = map[i18n.Lang]string{i18n.English: "What happens in this run?", i18n.Chinese: "这次运行会发生什么？"}
-
 // Unlisted returns the entry of a run of the matrix, which no chapter lists.
 func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
 	run, ok := matrix.Find(id)
@@ -22,12 +20,12 @@ func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
 		return catalog.Lesson{}, false // opening the run reports the error
 	}
 	out := describe(sc)
-	out.Title, out.Question = run.Title(i18n.Lang(lang)), matrixQuestion[lang]
-	out.Summary = asMarkdown(run.Sentence[i18n.Lang(lang)])
+	out.Title, out.Question = run.Title(lang), i18n.New("What happens in this run?", "这次运行会发生什么？").In(lang)
+	out.Summary = asMarkdown(run.Sentence[lang])
 	return out, true
 }
 
-// matrixText tells a run of the matrix as Markdown.
+// matrixText describes a run of the matrix as Markdown.
 func matrixText(run matrix.Run, lang i18n.Lang) string {
 	return strings.TrimSpace(asMarkdown(run.Sentence[lang]) + "\n\n" + run.Remark(lang))
 }

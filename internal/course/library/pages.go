@@ -6,9 +6,9 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// Glossary implements [catalog.Library]. What cannot be read is left out.
+// Glossary implements [catalog.Library]. It returns nil for an unknown language.
 func (*Library) Glossary(lang i18n.Lang) []catalog.Term {
-	terms, err := lessons.Glossary(i18n.Lang(lang))
+	terms, err := lessons.Glossary(lang)
 	if err != nil {
 		return nil
 	}
@@ -19,13 +19,13 @@ func (*Library) Glossary(lang i18n.Lang) []catalog.Term {
 	return out
 }
 
-// Guide implements [catalog.Library]. What cannot be read is left out.
+// Guide implements [catalog.Library]. It returns nil for an unknown language.
 func (*Library) Guide(lang i18n.Lang) []catalog.Question {
-	questions, err := lessons.Guide(i18n.Lang(lang))
+	questions, err := lessons.Guide(lang)
 	if err != nil {
 		return nil
 	}
-	questions = withMatrix(questions, i18n.Lang(lang))
+	questions = withMatrix(questions, lang)
 	out := make([]catalog.Question, len(questions))
 	for i, q := range questions {
 		out[i] = catalog.Question{ID: q.ID, Title: q.Title, Text: q.Text}
@@ -37,3 +37,27 @@ func (*Library) Guide(lang i18n.Lang) []catalog.Question {
 	}
 	return out
 }
+
+// Path implements [catalog.Course].
+func (*Library) Path() []string { return lessons.Path() }
+
+// Cards implements [catalog.Course]. It returns nil for an unknown language.
+func (*Library) Cards(lang i18n.Lang) []catalog.Card {
+	cards, err := lessons.Cards(lang)
+	if err != nil {
+		return nil
+	}
+	out := make([]catalog.Card, len(cards))
+	for i, c := range cards {
+		out[i] = catalog.Card{
+			ID: c.ID, Subject: c.Subject, Level: c.Level.Title(lang),
+			Question: c.Question, Points: c.Points, See: catalog.Sight(c.See),
+		}
+		for _, f := range c.FollowUps {
+			out[i].FollowUps = append(out[i].FollowUps, catalog.FollowUp(f))
+		}
+	}
+	return out
+}
+
+var _ catalog.Course = (*Library)(nil)

@@ -13,8 +13,8 @@ import (
 
 var _ catalog.Reloader = (*Library)(nil)
 
-// savingLooks is how many times in a row a file can be missing or empty while an editor saves it.
-const savingLooks = 5
+// savingPolls is how many times in a row a file can be missing or empty while an editor saves it.
+const savingPolls = 5
 
 // Watches implements [catalog.Reloader].
 func (l *Library) Watches(id string) bool {
@@ -46,7 +46,7 @@ func (l *Library) Reload(context.Context) (string, error) {
 	} else {
 		l.absent = 0
 	}
-	if state == l.lastRead || l.absent > 0 && l.absent <= savingLooks {
+	if state == l.lastRead || l.absent > 0 && l.absent <= savingPolls {
 		return "", nil
 	}
 	first := l.lastRead == ""

@@ -1,5 +1,5 @@
-// Package outfile writes exported files whole or not at all, and tells them from the
-// user's own files.
+// Package outfile writes exported files whole or not at all, and refuses to replace
+// files that lockstep did not write.
 package outfile
 
 import (

@@ -70,7 +70,7 @@ func (d document) Say(key string) (string, error) {
 	if !ok {
 		return "", fmt.Errorf("no words for %q", key)
 	}
-	return text.In(string(d.Lang)), nil
+	return text.In(d.Lang), nil
 }
 
 // Translation returns the document in the other language.

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -50,7 +49,7 @@ func (e entry) About() template.HTML { return document{}.Line(e.Text) }
 func (d document) front(ctx context.Context) (*front, error) {
 	f := &front{document: d, Path: make([]entry, len(lessons.Path()))}
 	for _, r := range d.site.own {
-		l, _ := r.source.Lesson(i18n.Lang(d.Lang))
+		l, _ := r.source.Lesson(d.Lang)
 		var variants []string
 		for _, v := range l.Variants {
 			variants = append(variants, v.Name)
@@ -60,7 +59,7 @@ func (d document) front(ctx context.Context) (*front, error) {
 			Title: scene.Plain(l.Title).En, Text: scene.Plain(strings.Join(variants, " · ")).En,
 		})
 	}
-	for _, c := range d.site.lib.Chapters(i18n.Lang(d.Lang)) {
+	for _, c := range d.site.lib.Chapters(d.Lang) {
 		f.addChapter(c)
 	}
 	if err := f.addTexts(); err != nil {
@@ -85,8 +84,8 @@ func (f *front) addChapter(c catalog.Chapter) {
 	f.Chapters = append(f.Chapters, chapter{c.Title, entries})
 }
 
-// homes name the document of each kind of text, and the prefix of its anchors.
-var homes = map[lookup.Kind]struct{ document, anchor string }{
+// referencePages name the document of each kind of text, and the prefix of its anchors.
+var referencePages = map[lookup.Kind]struct{ document, anchor string }{
 	lookup.Term: {"glossary", "#"}, lookup.Guide: {"guide", "#"}, lookup.Card: {"interview", "#q-"},
 }
 
@@ -95,8 +94,8 @@ func (f *front) addTexts() error {
 	texts, err := lookup.Entries(f.Lang)
 	for _, t := range texts {
 		e := entry{Title: lookup.Plain(t.Title), Text: lookup.Plain(t.Text), Keys: t.ID}
-		if home, ok := homes[t.Kind]; ok {
-			e.Href, e.Label = documentPath(home.document, f.Lang)+home.anchor+t.ID, words[home.document].In(string(f.Lang))
+		if home, ok := referencePages[t.Kind]; ok {
+			e.Href, e.Label = documentPath(home.document, f.Lang)+home.anchor+t.ID, words[home.document].In(f.Lang)
 		} else {
 			e.Href, e.Label = f.Run(t.ID, "", ""), library.ShortID(t.ID)
 		}
@@ -111,7 +110,7 @@ func (f *front) addPicture(ctx context.Context) error {
 		return err
 	}
 	var svg bytes.Buffer
-	err = picture.SVG(&svg, picture.Run{ID: showcase, Title: f.Showcase.Title, Recording: rec, Lang: i18n.Lang(f.Lang)})
+	err = picture.SVG(&svg, picture.Run{ID: showcase, Title: f.Showcase.Title, Recording: rec, Lang: f.Lang})
 	f.Picture = template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes()))
 	return err
 }

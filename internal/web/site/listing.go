@@ -8,20 +8,20 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// listed is the embedded library with its chapters kept. Listing them parses every
+// cachedLibrary is the embedded library with a cache of its chapters. Listing them parses every
 // lesson, which takes longer than building a page.
-type listed struct {
+type cachedLibrary struct {
 	*library.Library
 	mu       sync.Mutex
 	chapters map[i18n.Lang][]catalog.Chapter
 }
 
-func newListed() *listed {
-	return &listed{Library: library.New(nil), chapters: map[i18n.Lang][]catalog.Chapter{}}
+func newCachedLibrary() *cachedLibrary {
+	return &cachedLibrary{Library: library.New(nil), chapters: map[i18n.Lang][]catalog.Chapter{}}
 }
 
 // Chapters implements [catalog.Library]. Callers must not modify the result.
-func (l *listed) Chapters(lang i18n.Lang) []catalog.Chapter {
+func (l *cachedLibrary) Chapters(lang i18n.Lang) []catalog.Chapter {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.chapters[lang] == nil {

@@ -70,6 +70,6 @@ func (d document) Matrix() template.HTML {
 		}
 	}
 	text := strings.NewReplacer(edits...).Replace(string(d.Prose(matrix.Page(d.Lang, href))))
-	hint := fmt.Sprintf(`<p class="hint">%s<span>%s</span></p>`, words["cells"].In(string(d.Lang)), words["swipe"].In(string(d.Lang)))
+	hint := fmt.Sprintf(`<p class="hint">%s<span>%s</span></p>`, words["cells"].In(d.Lang), words["swipe"].In(d.Lang))
 	return template.HTML(strings.Replace(text, "<table", hint+"<table", 1))
 }

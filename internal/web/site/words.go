@@ -3,51 +3,46 @@ package site
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
-	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
 
 // words include, for each of the documents, its label under NAME and its title under NAMETitle.
-var words = map[string]page.Text{
-	"tag":      {En: "en", Zh: "zh-Hans"},
-	"language": {En: "English", Zh: "中文"},
-	"site":     {En: "Site", Zh: "站点导航"},
-	"contents": {En: "Contents", Zh: "目录"},
-	"all":      {En: "All lessons", Zh: "全部课程"},
-	"next":     {En: "Next lesson", Zh: "下一课"},
-	"onPath":   {En: "Path: %d of %d", Zh: "入门路线 %d/%d"},
-	"footer": {
-		En: "Every timeline is a run of real lock code in virtual time. Nothing is scripted.",
-		Zh: "每条时间线都是真实的锁代码在虚拟时间里跑出来的，没有一步是预先编排的。",
-	},
+var words = map[string]i18n.Text{
+	"tag":      i18n.New("en", "zh-Hans"),
+	"language": i18n.New("English", "中文"),
+	"site":     i18n.New("Site", "站点导航"),
+	"contents": i18n.New("Contents", "目录"),
+	"all":      i18n.New("All lessons", "全部课程"),
+	"next":     i18n.New("Next lesson", "下一课"),
+	"onPath":   i18n.New("Path: %d of %d", "入门路线 %d/%d"),
+	"footer": i18n.New("Every timeline is a run of real lock code in virtual time. Nothing is scripted.",
+		"每条时间线都是真实的锁代码在虚拟时间里跑出来的，没有一步是预先编排的。"),
 
-	"index":      {En: "Lessons", Zh: "课程"},
-	"indexTitle": {En: "Distributed\u00a0locks, taught by running them", Zh: "把分布式锁跑给你看"},
-	"lead": {
-		En: "Step through a run and see who **believes** it holds the lock, who *really* does, and the instant when that stops being the same client.",
-		Zh: "一步步看清：谁**自以为**持有锁，谁*真正*持有锁，两者又在哪一刻出现分歧。",
-	},
-	"start":     {En: "Start the first lesson", Zh: "从第一课开始"},
-	"path":      {En: "New here? Follow this path", Zh: "初学者从这条路线开始"},
-	"own":       {En: "Your scenarios", Zh: "你的场景"},
-	"search":    {En: "Search lessons, terms and questions", Zh: "搜索课程、术语和面试题"},
-	"found":     {En: "Results: ", Zh: "搜索结果："},
-	"nothing":   {En: "Nothing found. Try fewer or shorter words.", Zh: "没有找到。请减少关键词，或换个说法。"},
-	"elsewhere": {En: "Search the Chinese texts", Zh: "搜索英文内容"},
+	"index":      i18n.New("Lessons", "课程"),
+	"indexTitle": i18n.New("Distributed\u00a0locks, taught by running them", "把分布式锁跑给你看"),
+	"lead": i18n.New("Step through a run and see who **believes** it holds the lock, who *really* does, and the instant when that stops being the same client.",
+		"一步步看清：谁**自以为**持有锁，谁*真正*持有锁，两者又在哪一刻出现分歧。"),
+	"start":     i18n.New("Start the first lesson", "从第一课开始"),
+	"path":      i18n.New("New here? Follow this path", "初学者从这条路线开始"),
+	"own":       i18n.New("Your scenarios", "你的场景"),
+	"search":    i18n.New("Search lessons, terms and questions", "搜索课程、术语和面试题"),
+	"found":     i18n.New("Results: ", "搜索结果："),
+	"nothing":   i18n.New("Nothing found. Try fewer or shorter words.", "没有找到。请减少关键词，或换个说法。"),
+	"elsewhere": i18n.New("Search the Chinese texts", "搜索英文内容"),
 
-	"guide":      {En: "Guide", Zh: "选型指南"},
-	"guideTitle": {En: "Which lock when", Zh: "什么时候用哪种锁"},
-	"restart":    {En: "Back to the first question", Zh: "回到第一个问题"},
+	"guide":      i18n.New("Guide", "选型指南"),
+	"guideTitle": i18n.New("Which lock when", "什么时候用哪种锁"),
+	"restart":    i18n.New("Back to the first question", "回到第一个问题"),
 
-	"matrix":      {En: "Faults", Zh: "故障矩阵"},
-	"cells":       {En: "Each cell opens its run. ", Zh: "点击任意一格，即可查看对应的运行。"},
-	"swipe":       {En: "Scroll sideways for more faults.", Zh: "左右滑动可以看到更多故障。"},
-	"matrixTitle": {En: matrix.Title[i18n.English], Zh: matrix.Title[i18n.Chinese]},
+	"matrix":      i18n.New("Faults", "故障矩阵"),
+	"cells":       i18n.New("Each cell opens its run. ", "点击任意一格，即可查看对应的运行。"),
+	"swipe":       i18n.New("Scroll sideways for more faults.", "左右滑动可以看到更多故障。"),
+	"matrixTitle": i18n.Of(func(lang i18n.Lang) string { return matrix.Title[lang] }),
 
-	"interview":      {En: "Interview", Zh: "面试题"},
-	"interviewTitle": {En: "Interview questions", Zh: "面试题"},
-	"advice":         {En: "Say your answer aloud, then open the question to compare.", Zh: "先把答案说出来，再展开题目对照。"},
-	"followUps":      {En: "They may ask next", Zh: "可能的追问"},
+	"interview":      i18n.New("Interview", "面试题"),
+	"interviewTitle": i18n.New("Interview questions", "面试题"),
+	"advice":         i18n.New("Say your answer aloud, then open the question to compare.", "先把答案说出来，再展开题目对照。"),
+	"followUps":      i18n.New("They may ask next", "可能的追问"),
 
-	"glossary":      {En: "Glossary", Zh: "术语表"},
-	"glossaryTitle": {En: "Glossary", Zh: "术语表"},
+	"glossary":      i18n.New("Glossary", "术语表"),
+	"glossaryTitle": i18n.New("Glossary", "术语表"),
 }

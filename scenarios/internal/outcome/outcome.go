@@ -1,4 +1,4 @@
-// Package outcome reads what a run came to from the lines of its recorded trace,
+// Package outcome reads the outcome of a run from the lines of its recorded trace,
 // and compares two such outcomes. Requests, times and explanations are no part of
 // an outcome.
 //

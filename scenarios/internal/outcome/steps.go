@@ -22,7 +22,7 @@ var (
 	refusals    = []string{"not-acquired", "unknown", "skipped", "error"}
 )
 
-// steps collects what the clients' steps came to.
+// steps collects the results of the clients' steps.
 type steps struct {
 	mainLock string
 	scripts  map[string][]script.Step // by client

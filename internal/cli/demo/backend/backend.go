@@ -1,8 +1,5 @@
-// Package backend opens what a lock of the demo runs on: a server inside the
-// process, by its name, or a given one, by its URL.
-//
-// What belongs here: servers, a client for each worker, and counting what these
-// clients send. What does not: what the workers do (package contest).
+// Package backend starts an embedded server by its name, or connects to one by its URL.
+// It gives each worker a client of its own, and counts their requests.
 package backend
 
 import (
@@ -22,28 +19,21 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
-// prefix may stand before the name of an embedded backend, as in the URLs of
-// lock.Open.
+// prefix may precede the name of an embedded backend, as in the URLs of lock.Open.
 const prefix = "embedded:"
 
 // Backend is an open backend.
 type Backend struct {
-	// Name says in words what it is, without user and password.
-	Name string
-	// Embedded is whether the server is inside this process. Only then does
-	// Traffic know anything.
-	Embedded bool
-	// Warning is set by Connect if the URL probably does not mean what its author meant.
-	Warning error
+	Name     string // for messages; without user and password
+	Embedded bool   // the server runs in this process; only then does Traffic count
+	Warning  error  // set by Connect if the URL looks mistaken
 
 	connect func(context.Context) (lock.Locker, error)
 	meter   meter
 	close   closers
 }
 
-// embedded are the backends inside the process. Each function starts a server
-// and puts into b how a worker connects to it. A TTL of 0 means the default of
-// the lock.
+// embedded starts each in-process server and sets b.connect. A ttl of 0 means the lock's default.
 var embedded = map[string]func(ctx context.Context, b *Backend, ttl time.Duration) error{
 	"consul": startConsul,
 	"etcd":   startEtcd,
@@ -52,23 +42,20 @@ var embedded = map[string]func(ctx context.Context, b *Backend, ttl time.Duratio
 	"zk":     startZK,
 }
 
-// Names are the names of the embedded backends in alphabetical order.
+// Names returns the names of the embedded backends in alphabetical order.
 func Names() []string { return slices.Sorted(maps.Keys(embedded)) }
 
-var quietOnce sync.Once
-
-// quiet silences the clients that write to standard error by themselves: what
-// matters they also return as errors, and the rest would spoil the screen.
-func quiet() {
+// silenceClients stops their logging, which would spoil the screen. They return the same
+// problems as errors.
+var silenceClients = sync.OnceFunc(func() {
 	logging.Disable()
 	_ = mysql.SetLogger(&mysql.NopLogger{}) // fails for nil only
-}
+})
 
-// Open opens the backend that target names, an embedded one or the URL of
-// another, with leases of the given time; 0 means the default of the lock. A
-// target that cannot be is lock.ErrInvalid. The caller must Close the result.
+// Open opens the backend with a name or URL. A ttl of 0 means the lock's default. An
+// invalid target gives lock.ErrInvalid. The caller must close the backend.
 func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, error) {
-	quietOnce.Do(quiet)
+	silenceClients()
 	name := strings.TrimPrefix(target, prefix)
 	if start, ok := embedded[name]; ok {
 		b := &Backend{Name: "embedded " + name, Embedded: true}
@@ -92,11 +79,11 @@ func unknown(name string) error {
 		lock.ErrInvalid, name, strings.Join(Names(), ", "))
 }
 
-// Connect makes a locker with a client of its own, as another process would
+// Connect returns a locker with a client of its own, as another process would
 // have. Close closes it. It is not safe for concurrent use.
 func (b *Backend) Connect(ctx context.Context) (lock.Locker, error) { return b.connect(ctx) }
 
-// Traffic is what all the clients have sent so far.
+// Traffic returns the requests of all clients so far.
 func (b *Backend) Traffic() contest.Traffic {
 	return contest.Traffic{Requests: b.meter.requests.Load(), Renewals: b.meter.renewals.Load()}
 }

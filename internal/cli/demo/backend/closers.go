@@ -10,9 +10,8 @@ type closers []func() error
 
 func (c *closers) add(f func() error) { *c = append(*c, f) }
 
-// run calls all of them, whatever they return, and forgets them. Of the errors
-// it returns the first: the others have the same cause as a rule, a server that
-// has gone.
+// run calls and forgets all closers. It returns only the first error, because the others
+// usually have the same cause.
 func (c *closers) run() error {
 	var first error
 	for _, f := range slices.Backward(*c) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// renewal occurs in the statement that prolongs a lease and in no other one.
+// renewal occurs in the statement that renews a lease and in no other one.
 const renewal = "SET expires_ms = CASE WHEN"
 
 // countedConnector makes connections to SQLite whose statements are counted.
@@ -24,7 +24,7 @@ func (c countedConnector) Connect(ctx context.Context) (driver.Conn, error) {
 	return countedConn{conn.(sqliteConn), c.meter}, nil
 }
 
-// sqliteConn is what database/sql looks for in a connection of that driver.
+// sqliteConn lists the optional interfaces that the driver's connections implement.
 type sqliteConn interface {
 	driver.Conn
 	driver.ExecerContext

@@ -29,7 +29,7 @@ func startRedis(_ context.Context, b *Backend, ttl time.Duration) error {
 	return nil
 }
 
-// renewScript is the digest of the script that prolongs a lease.
+// renewScript returns the digest of the script that renews a lease.
 func renewScript() string {
 	for _, s := range redislock.Scripts() {
 		if s.Name == "renew.lua" {

@@ -17,7 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// openURL makes a backend of which every client is a lock.Open of the URL.
+// openURL returns a backend that connects each client with lock.Open.
 func openURL(rawURL string, ttl time.Duration) (*Backend, error) {
 	if ttl > 0 {
 		rawURL = withTTL(rawURL, ttl)

@@ -39,9 +39,8 @@ func startZK(_ context.Context, b *Backend, ttl time.Duration) error {
 	return nil
 }
 
-// countedZK is a client whose requests are counted. A mutex proves with a sync
-// that its session lives, so these are its renewals; the pings of the client
-// itself are not seen here.
+// countedZK is a client whose requests are counted. The lock confirms its session
+// with Sync, so those count as renewals. The client's own pings are not counted.
 type countedZK struct {
 	zkconn.Conn
 	meter *meter

@@ -1,3 +1,5 @@
+// Package contest lets workers compete for a lock that protects a counter. Each reads the
+// counter, waits briefly and writes it back, so two overlapping workers lose an update.
 package contest
 
 import (
@@ -14,28 +16,21 @@ import (
 const Key = "lockstep-demo"
 
 const (
-	// yield is the time between the read and the write of the counter. It
-	// gives the other workers their chance to come between.
-	yield = 100 * time.Microsecond
-	// pause is the time until a worker whose request failed tries again.
-	pause = 50 * time.Millisecond
+	workTime   = 100 * time.Microsecond // between reading and writing the counter
+	retryDelay = 50 * time.Millisecond  // after a failed request
 )
 
 // Config describes a contest.
 type Config struct {
-	// Duration is how long the workers go on.
 	Duration time.Duration
-	// NoLock lets the workers in without asking for the lock.
-	NoLock bool
-	// Traffic counts the requests to the backend so far. Nil means that they
-	// cannot be counted.
-	Traffic func() Traffic
+	NoLock   bool           // the workers do not take the lock
+	Traffic  func() Traffic // returns the requests so far; nil if they cannot be counted
 }
 
 // Traffic is a number of requests to a backend.
 type Traffic struct {
 	Requests int64 // all of them
-	Renewals int64 // those that prolong a lease or a session
+	Renewals int64 // those that renew a lease or a session
 }
 
 // Contest is one run of the workers. Its methods are safe for concurrent use.
@@ -43,24 +38,22 @@ type Contest struct {
 	cfg     Config
 	lockers []lock.Locker
 	counter counter
-	board   board
+	stats   stats
 }
 
-// New makes a contest with one worker for each of the lockers, which stay the
-// caller's to close.
+// New returns a contest with one worker for each locker. The caller closes the lockers.
 func New(cfg Config, lockers []lock.Locker) *Contest {
 	c := &Contest{cfg: cfg, lockers: lockers}
-	c.board.start(len(lockers), time.Time{}, 0)
+	c.stats.start(len(lockers), time.Time{}, 0)
 	return c
 }
 
-// Probe takes and releases the lock alone, twice: once to set up what is made
-// with the first grant, and once to count. It shows that the lock works at all;
-// the error says why it does not.
+// Probe takes and releases the lock twice without contention: once to create what the
+// first grant creates, and once to count the requests. It fails if the lock does not work.
 func (c *Contest) Probe(ctx context.Context) error {
 	for range 2 {
 		before := c.traffic().Requests
-		lease, err := c.lockers[0].TryAcquire(ctx, Key) // Acquire would sit out a broken server
+		lease, err := c.lockers[0].TryAcquire(ctx, Key) // Acquire would keep retrying on a broken server
 		if errors.Is(err, lock.ErrHeld) {
 			lease, err = c.lockers[0].Acquire(ctx, Key)
 		}
@@ -70,7 +63,7 @@ func (c *Contest) Probe(ctx context.Context) error {
 		if err := lease.Release(context.WithoutCancel(ctx)); err != nil {
 			return err
 		}
-		c.board.probed(c.traffic().Requests - before)
+		c.stats.probed(c.traffic().Requests - before)
 	}
 	return nil
 }
@@ -90,22 +83,21 @@ func (c *Contest) Ping(ctx context.Context) error {
 // Run lets the workers contend until the time is over or ctx ends, and returns
 // when all of them have stopped and released what they held. It is called once.
 func (c *Contest) Run(ctx context.Context) {
-	// Both from one reading of the clock: a contest that goes on to its end must
-	// not seem shorter.
+	// The deadline and the start share one reading of the clock, so a full run never seems shorter.
 	start := time.Now()
 	ctx, cancel := context.WithDeadline(ctx, start.Add(c.cfg.Duration))
 	defer cancel()
-	c.board.start(len(c.lockers), start, c.traffic().Requests)
+	c.stats.start(len(c.lockers), start, c.traffic().Requests)
 	var workers sync.WaitGroup
 	for i, l := range c.lockers {
 		workers.Go(func() {
 			for !over(ctx) {
-				c.turn(ctx, i, l)
+				c.attempt(ctx, i, l)
 			}
 		})
 	}
 	workers.Wait()
-	c.board.finish(time.Now())
+	c.stats.finish(time.Now())
 }
 
 // over reports whether the workers are to stop. It asks the clock as well: a
@@ -115,39 +107,38 @@ func over(ctx context.Context) bool {
 	return ctx.Err() != nil || limited && !time.Now().Before(deadline)
 }
 
-// turn is one attempt of a worker to increment the counter.
-func (c *Contest) turn(ctx context.Context, worker int, l lock.Locker) {
+// attempt lets a worker try once to increment the counter.
+func (c *Contest) attempt(ctx context.Context, worker int, l lock.Locker) {
 	if c.cfg.NoLock {
-		c.board.enter(worker, 0)
+		c.stats.enter(worker, 0)
 		c.increment(nil)
-		c.board.leave(worker)
+		c.stats.leave(worker)
 		return
 	}
 	asked := time.Now()
-	lease, err := l.Acquire(ctx, Key, lock.WithObserver(&c.board))
+	lease, err := l.Acquire(ctx, Key, lock.WithObserver(&c.stats))
 	if err != nil {
 		if !over(ctx) {
 			c.failed(ctx, err)
 		}
 		return
 	}
-	c.board.enter(worker, time.Since(asked))
+	c.stats.enter(worker, time.Since(asked))
 	c.increment(lease)
-	c.board.leave(worker)
-	// The time may be over by now; what is held is released all the same.
+	c.stats.leave(worker)
+	// Release even if the time is over.
 	switch err := lease.Release(context.WithoutCancel(ctx)); {
 	case errors.Is(err, lock.ErrNotHeld):
-		c.board.lost()
+		c.stats.lost()
 	case err != nil:
 		c.failed(ctx, err)
 	}
 }
 
-// increment reads, waits for a moment and writes, as a program would that has
-// its counter in a file. A lease that is over by then is respected.
+// increment reads the counter, waits, and writes it unless the lease has ended.
 func (c *Contest) increment(lease lock.Lease) {
 	seen := c.counter.read()
-	time.Sleep(yield)
+	time.Sleep(workTime)
 	if lease == nil || lease.Err() == nil {
 		c.counter.write(seen + 1)
 	}
@@ -155,8 +146,8 @@ func (c *Contest) increment(lease lock.Lease) {
 
 // failed notes an error and gives the backend some time to recover.
 func (c *Contest) failed(ctx context.Context, err error) {
-	c.board.failed(err)
-	t := time.NewTimer(pause)
+	c.stats.failed(err)
+	t := time.NewTimer(retryDelay)
 	defer t.Stop()
 	select {
 	case <-t.C:

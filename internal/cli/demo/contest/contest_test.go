@@ -119,8 +119,8 @@ func broken(f *fake) { f.broken = true }
 
 func TestNoUpdateIsLostUnderALock(t *testing.T) {
 	_, s := run(t, Config{}, intact)
-	// A turn takes the yield and the request of the release.
-	if turn := yield + roundTrip; s.Increments < int64(time.Second/turn)*9/10 {
+	// A turn takes the workTime and the request of the release.
+	if turn := workTime + roundTrip; s.Increments < int64(time.Second/turn)*9/10 {
 		t.Errorf("only %d increments", s.Increments)
 	}
 	if s.Lost() != 0 || s.Value != s.Increments || s.Overlaps != 0 {
@@ -162,7 +162,7 @@ func TestTheEndOfTheContextEndsTheWorkersAndReleases(t *testing.T) {
 }
 
 func TestALeaseThatIsOverIsRespected(t *testing.T) {
-	_, s := run(t, Config{}, func(f *fake) { f.ttl = yield / 2 })
+	_, s := run(t, Config{}, func(f *fake) { f.ttl = workTime / 2 })
 	if s.Increments != 0 || s.Grants == 0 || s.Losses != s.Grants {
 		t.Errorf("%d increments, %d of %d leases lost", s.Increments, s.Losses, s.Grants)
 	}
@@ -185,7 +185,7 @@ func TestErrorsAreCountedAndTheWorkersGoOn(t *testing.T) {
 			t.Errorf("last error %v, %d increments", s.LastErr, s.Increments)
 		}
 		// One attempt takes a round trip and a pause.
-		if want := int64(500 * time.Millisecond / (roundTrip + pause)); s.Failures < want || s.Failures > want+1 {
+		if want := int64(500 * time.Millisecond / (roundTrip + retryDelay)); s.Failures < want || s.Failures > want+1 {
 			t.Errorf("%d failures, want about %d", s.Failures, want)
 		}
 	})
@@ -238,7 +238,7 @@ func TestHandOffAndWaitAreMeasured(t *testing.T) {
 		t.Errorf("hand-off p50 %v, want %v", s.HandOffP50, roundTrip)
 	}
 	// Three others come before.
-	if turn := yield + roundTrip; s.WaitP50 < 2*turn || s.WaitP50 > 5*turn || s.WaitP99 < s.WaitP50 {
+	if turn := workTime + roundTrip; s.WaitP50 < 2*turn || s.WaitP50 > 5*turn || s.WaitP99 < s.WaitP50 {
 		t.Errorf("wait p50 %v, p99 %v", s.WaitP50, s.WaitP99)
 	}
 }

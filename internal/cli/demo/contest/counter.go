@@ -2,8 +2,8 @@ package contest
 
 import "sync"
 
-// counter is what the lock protects. Reading and writing it are safe by
-// themselves; the two together are not, and that is the point.
+// counter is the resource that the lock protects. Each read and write is atomic, but an
+// increment is not.
 type counter struct {
 	mu     sync.Mutex
 	value  int64
@@ -22,7 +22,7 @@ func (c *counter) write(v int64) {
 	c.writes++
 }
 
-// state is the value and the number of writes that led to it.
+// state returns the value and the number of writes that led to it.
 func (c *counter) state() (value, writes int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -13,9 +13,8 @@ const (
 	buckets = (63-subBits-1)*sub + 2*sub
 )
 
-// histogram counts durations in buckets whose width grows with them, so that it
-// takes the same little room however long a contest lasts. The zero value is
-// empty.
+// histogram counts durations in buckets whose width grows with them, so its size is
+// constant. The zero value is empty.
 type histogram struct {
 	counts [buckets]int64
 	total  int64
@@ -30,9 +29,8 @@ func (h *histogram) add(d time.Duration) {
 	h.max = max(h.max, d)
 }
 
-// quantile is the duration that a share q (0 to 1) of the counted ones does not
-// exceed. It is the end of a bucket, so it is right or too long by at most a
-// sixteenth. It is 0 if nothing was counted.
+// quantile returns the q-quantile, for q from 0 to 1, rounded up by at most a sixteenth.
+// It returns 0 for an empty histogram.
 func (h *histogram) quantile(q float64) time.Duration {
 	rank := max(int64(q*float64(h.total)+0.5), 1)
 	for i, n := range h.counts {
@@ -43,7 +41,7 @@ func (h *histogram) quantile(q float64) time.Duration {
 	return h.max
 }
 
-// bucket is the number of the bucket for d. Those below 2*sub are one nanosecond
+// bucket returns the number of the bucket for d. Those below 2*sub are one nanosecond
 // wide; the following ones come in groups of sub for each power of two.
 func bucket(d time.Duration) int {
 	v := uint64(d)
@@ -51,7 +49,7 @@ func bucket(d time.Duration) int {
 	return shift*sub + int(v>>shift)
 }
 
-// end is the longest duration in a bucket.
+// end returns the longest duration in a bucket.
 func end(bucket int) time.Duration {
 	shift := max(bucket/sub-1, 0)
 	first := uint64(bucket-shift*sub) << shift

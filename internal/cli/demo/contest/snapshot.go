@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Snapshot is what is known of a contest at one moment.
+// Snapshot is the state of a contest at one moment.
 type Snapshot struct {
 	Elapsed, Duration time.Duration
 	Idle              time.Duration // since the latest release, or since the start
@@ -35,13 +35,13 @@ type Snapshot struct {
 	LastWarning error
 }
 
-// Lost is the number of lost updates: increments that do not show in the counter.
+// Lost returns the number of lost updates: increments that do not show in the counter.
 func (s Snapshot) Lost() int64 { return s.Increments - s.Value }
 
-// Rate is the number of grants a second since the beginning.
+// Rate returns the number of grants a second since the beginning.
 func (s Snapshot) Rate() float64 { return perSecond(s.Grants, s.Elapsed) }
 
-// RateSince is the number of grants a second since an earlier snapshot.
+// RateSince returns the number of grants a second since an earlier snapshot.
 func (s Snapshot) RateSince(earlier Snapshot) float64 {
 	return perSecond(s.Grants-earlier.Grants, s.Elapsed-earlier.Elapsed)
 }
@@ -53,10 +53,10 @@ func perSecond(n int64, d time.Duration) float64 {
 	return float64(n) / d.Seconds()
 }
 
-// Snapshot tells how the contest stands. While the workers run, a grant may be
+// Snapshot returns the current state. While the workers run, a grant may be
 // counted whose increment is still under way.
 func (c *Contest) Snapshot() Snapshot {
-	s := c.board.snapshot()
+	s := c.stats.snapshot()
 	s.Duration = c.cfg.Duration
 	s.Value, s.Increments = c.counter.state()
 	if c.cfg.Traffic == nil {
@@ -71,30 +71,30 @@ func (c *Contest) Snapshot() Snapshot {
 	return s
 }
 
-func (b *board) snapshot() Snapshot {
-	b.mu.Lock()
-	defer b.mu.Unlock()
+func (st *stats) snapshot() Snapshot {
+	st.mu.Lock()
+	defer st.mu.Unlock()
 	s := Snapshot{
-		Elapsed: b.elapsed(), Alone: b.alone, base: b.base, PerWorker: slices.Clone(b.perWorker), Holder: b.holder,
-		Overlaps: b.overlaps, Kept: b.kept, Losses: b.losses,
-		WaitP50: b.waits.quantile(0.5), WaitP99: b.waits.quantile(0.99),
-		HandOffP50: b.handOffs.quantile(0.5), HandOffP99: b.handOffs.quantile(0.99),
-		Failures: b.failures, LastErr: b.lastErr, Warnings: b.warnings, LastWarning: b.lastWarning,
+		Elapsed: st.elapsed(), Alone: st.alone, base: st.base, PerWorker: slices.Clone(st.perWorker), Holder: st.holder,
+		Overlaps: st.overlaps, Kept: st.kept, Losses: st.losses,
+		WaitP50: st.waits.quantile(0.5), WaitP99: st.waits.quantile(0.99),
+		HandOffP50: st.handOffs.quantile(0.5), HandOffP99: st.handOffs.quantile(0.99),
+		Failures: st.failures, LastErr: st.lastErr, Warnings: st.warnings, LastWarning: st.lastWarning,
 	}
-	s.Idle = s.Elapsed - max(b.leftAt.Sub(b.began), 0)
+	s.Idle = s.Elapsed - max(st.releasedAt.Sub(st.began), 0)
 	for _, n := range s.PerWorker {
 		s.Grants += n
 	}
 	return s
 }
 
-// elapsed is the time from the start to now or to the end. The caller holds b.mu.
-func (b *board) elapsed() time.Duration {
+// elapsed returns the time from the start to now or to the end. The caller holds st.mu.
+func (st *stats) elapsed() time.Duration {
 	switch {
-	case b.began.IsZero():
+	case st.began.IsZero():
 		return 0
-	case b.ended.IsZero():
-		return time.Since(b.began)
+	case st.ended.IsZero():
+		return time.Since(st.began)
 	}
-	return b.ended.Sub(b.began)
+	return st.ended.Sub(st.began)
 }

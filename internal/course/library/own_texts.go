@@ -1,0 +1,99 @@
+package library
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// The texts of this file are Markdown. They are formatted with fmt, because
+// [i18n.Text.Format] would remove spaces from the Chinese words of a user's file.
+
+var ownTitle = i18n.New("Your scenario", "你的场景")
+
+// asExpected words a verdict that the file claims and the run confirms.
+var asExpected = map[catalog.Verdict]i18n.Text{
+	catalog.StaysRight: i18n.New("stays right, as the file expects", "正确，与文件中的预期一致"),
+	catalog.DataRight: i18n.New("two believe that they hold the lock, the data stay right, as the file expects",
+		"两个客户端都自认持有锁，数据仍然正确，与文件中的预期一致"),
+	catalog.GoesWrong: i18n.New("goes wrong, as the file expects", "会出错，与文件中的预期一致"),
+}
+
+// countVariants says how many variants a file has, and how many of them fail.
+func countVariants(lang i18n.Lang, all, bad int) string {
+	count := i18n.New("1 variant", "1 个变体").In(lang)
+	if all > 1 {
+		count = i18n.New("%d variants", "%d 个变体").Format(lang, all)
+	}
+	if bad > 0 {
+		return count + i18n.New(": %d not ok", "：%d 个有问题").Format(lang, bad)
+	}
+	return count + i18n.New(": ok", "：符合预期").In(lang)
+}
+
+// brief describes the outcome in a clause, for the list of variants.
+func (o *outcome) brief(lang i18n.Lang, v catalog.Verdict) string {
+	switch {
+	case o.ok() && o.open:
+		return o.invariants(lang)
+	case o.ok():
+		return asExpected[v].In(lang)
+	case errors.Is(o.err, errSlow):
+		return i18n.New("takes too long to tell how it comes out; `lockstep run` waits for it", "运行太久，还不知道结果；`lockstep run` 会等它结束").In(lang)
+	case o.err != nil:
+		return fmt.Sprintf(i18n.New("cannot be run: `%s`", "无法运行：`%s`").In(lang), inCode(o.err.Error()))
+	}
+	return strings.Join(o.failures(lang), i18n.New("; ", "；").In(lang))
+}
+
+// report describes the outcome of a completed run, in place of a lesson's text.
+func (o *outcome) report(lang i18n.Lang) string {
+	switch {
+	case !o.ok():
+		head := i18n.New("- Variant `%s` does **not** meet what the file expects:", "- 变体 `%s` **不**符合文件中的预期：")
+		return fmt.Sprintf(head.In(lang), o.variant) + "\n  - " + strings.Join(o.failures(lang), "\n  - ")
+	case o.open:
+		return fmt.Sprintf(i18n.New("Variant `%s` %s.", "变体 `%s` %s。").In(lang), o.variant, o.invariants(lang))
+	}
+	return fmt.Sprintf(i18n.New("Variant `%s` meets every expectation.", "变体 `%s` 符合全部预期。").In(lang), o.variant)
+}
+
+// invariants names the broken invariants.
+func (o *outcome) invariants(lang i18n.Lang) string {
+	if len(o.broken) == 0 {
+		return i18n.New("breaks no invariant", "没有违反任何不变量").In(lang)
+	}
+	return fmt.Sprintf(i18n.New("breaks `%s`", "违反了 `%s`").In(lang), strings.Join(o.broken, "`, `"))
+}
+
+// failures returns a line for each unmet expectation.
+func (o *outcome) failures(lang i18n.Lang) (lines []string) {
+	format := i18n.New("line %d: expected `%s`, got `%s`", "第 %d 行：预期 `%s`，实际 `%s`").In(lang)
+	for _, f := range o.failed {
+		line := fmt.Sprintf(format, f.Line, inCode(f.Text), inCode(f.Got))
+		if f.Why != "" {
+			line += i18n.New(", and "+f.Why, "，而且"+trace.Term(f.Why).Or(f.Why).In(string(i18n.Chinese))).In(lang)
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// inCode makes a text safe to put between backquotes.
+func inCode(text string) string {
+	return strings.NewReplacer("`", "'", "\n", "; ").Replace(text)
+}
+
+// wording binds these texts to a language.
+type wording struct {
+	lang  i18n.Lang
+	title string
+}
+
+func wordsFor(lang i18n.Lang) wording          { return wording{lang, ownTitle.In(lang)} }
+func (w wording) tell(o outcome) string        { return o.report(w.lang) }
+func (w wording) invariants(o *outcome) string { return o.invariants(w.lang) }
