@@ -19,18 +19,13 @@ import (
 // not watch files, which never ends.
 type quickLab struct {
 	*library.Library
-	chapters map[tui.Lang][]tui.Chapter // listing them parses every lesson
-	dir      string
-	runs     int // after which a search is stopped
+	dir  string
+	runs int // after which a search is stopped
 }
 
 func newQuickLab(t *testing.T, sc *script.Scenario, runs int) quickLab {
-	lib := library.New(sc)
-	chapters := map[tui.Lang][]tui.Chapter{tui.English: lib.Chapters(tui.English), tui.Chinese: lib.Chapters(tui.Chinese)}
-	return quickLab{lib, chapters, t.TempDir(), runs}
+	return quickLab{library.New(sc), t.TempDir(), runs}
 }
-
-func (l quickLab) Chapters(lang tui.Lang) []tui.Chapter { return l.chapters[lang] }
 
 func (quickLab) Watches(string) bool { return false }
 

@@ -8,6 +8,8 @@ import (
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"fmt"
+
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/list"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -45,28 +47,31 @@ func TestActing_randomInput(t *testing.T) {
 	lib, id := orders(t)
 	lib.runs = 10
 	for seed := range uint64(8) {
-		rng := rand.New(rand.NewPCG(seed, 5))
-		a, _ := open(t, lib, tui.Options{Lesson: id, At: "402ms"})
-		size := [][2]int{{80, 24}, {40, 12}, {200, 50}, {61, 18}}[seed%4]
-		screentest.Resize(a, size[0], size[1])
-		var late []tea.Cmd // results often arrive after further keys
-		for n := range 300 {
-			if _, ok := a.Top().(*list.List); ok {
-				a.OpenLesson(id)
-				late = append(late, a.Init())
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			rng := rand.New(rand.NewPCG(seed, 5))
+			a, _ := open(t, lib, tui.Options{Lesson: id, At: "402ms"})
+			size := [][2]int{{80, 24}, {40, 12}, {200, 50}, {61, 18}}[seed%4]
+			screentest.Resize(a, size[0], size[1])
+			var late []tea.Cmd // results often arrive after further keys
+			for n := range 300 {
+				if _, ok := a.Top().(*list.List); ok {
+					a.OpenLesson(id)
+					late = append(late, a.Init())
+				}
+				key := keys[rng.IntN(len(keys))]
+				if _, cmd := a.Update(screentest.KeyMsg(key)); key != " " {
+					late = append(late, cmd)
+				}
+				for len(late) > 0 && rng.IntN(4) > 0 {
+					screentest.Finish(a, late[0])
+					late = late[1:]
+				}
+				fits(t, n, size, a.View())
 			}
-			key := keys[rng.IntN(len(keys))]
-			if _, cmd := a.Update(screentest.KeyMsg(key)); key != " " {
-				late = append(late, cmd)
-			}
-			for len(late) > 0 && rng.IntN(4) > 0 {
-				screentest.Finish(a, late[0])
-				late = late[1:]
-			}
-			fits(t, n, size, a.View())
-		}
-		screentest.Finish(a, tea.Batch(late...))
-		escapeToList(t, a)
+			screentest.Finish(a, tea.Batch(late...))
+			escapeToList(t, a)
+		})
 	}
 }
 

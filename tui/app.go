@@ -21,7 +21,7 @@ type app struct {
 }
 
 // newApp returns the list of lessons, with a player on top if opts name a lesson.
-func newApp(ctx context.Context, lib Library, opts Options, color bool) *app {
+func newApp(ctx context.Context, lib catalog.Library, opts Options, color bool) *app {
 	store, problem := progress.Open(opts.ProgressFile)
 	if last := store.Settings().Lang; opts.LangIsDefault && last != "" {
 		opts.Lang = Lang(last)

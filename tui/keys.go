@@ -5,7 +5,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/guide"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // globalKeys returns the keys that work on every screen.
@@ -16,7 +15,7 @@ func (a *app) globalKeys() []screen.Key {
 		a.languageKey(),
 		page.HelpKey(a.App),
 		a.suspendKey(),
-		{Names: []string{"ctrl+c"}, Help: txt.HelpQuit, Do: a.Quit, Always: true},
+		{Names: []string{"ctrl+c"}, Help: i18n.New("quit", "退出"), Do: a.Quit, Always: true},
 	}
 }
 
@@ -31,13 +30,8 @@ func (a *app) languageKey() screen.Key {
 func (a *app) suspendKey() screen.Key {
 	return screen.Key{
 		Names: []string{"ctrl+z"}, Help: i18n.New("suspend; the shell's fg resumes", "挂起，在 shell 中用 fg 恢复"),
-		Do: func() { a.Start(a.signals.Suspend()) }, Off: a.needsShell, Always: true,
+		Do:     func() { a.Start(a.signals.Suspend()) },
+		Off:    screen.OffIf(func() bool { return a.signals.NoShell }, i18n.New("no shell could resume it here", "此处没有可恢复它的 shell")),
+		Always: true,
 	}
-}
-
-func (a *app) needsShell() i18n.Text {
-	if a.signals.NoShell {
-		return txt.NoShell
-	}
-	return i18n.Text{}
 }

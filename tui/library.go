@@ -56,3 +56,9 @@ type Text = catalog.Text
 
 // Narration is the explanation shown from one mark until the next.
 type Narration = catalog.Narration
+
+// Prediction is a question that the reader answers before a decisive step.
+type Prediction = catalog.Prediction
+
+// Choice is a possible answer to a [Prediction].
+type Choice = catalog.Choice

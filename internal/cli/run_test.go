@@ -197,29 +197,32 @@ var sourceForm = regexp.MustCompile(`^impl/[a-z_/]+\.(go|lua):[1-9][0-9]*$`)
 
 func TestRunJSON(t *testing.T) {
 	for _, id := range scenarios.List() {
-		got := lockstep("run", id, "--format", "json")
-		if got.status != statusOK || got.stderr != "" {
-			t.Errorf("%s: status %d, stderr %q", id, got.status, got.stderr)
-		}
-		doc := decodeRun(t, got.stdout)
-		if doc.Version != 1 || doc.Scenario != id || len(doc.Variants) == 0 {
-			t.Errorf("version %d, scenario %q, %d variants", doc.Version, doc.Scenario, len(doc.Variants))
-		}
-		for _, v := range doc.Variants {
-			if !v.OK || len(v.Expects) == 0 {
-				t.Errorf("%s, %s: ok %v, %d expectations", id, v.Name, v.OK, len(v.Expects))
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			got := lockstep("run", id, "--format", "json")
+			if got.status != statusOK || got.stderr != "" {
+				t.Errorf("%s: status %d, stderr %q", id, got.status, got.stderr)
 			}
-			for i, s := range v.Steps {
-				if s.Step != i+1 || s.Kind == "" || s.Source != "" && !sourceForm.MatchString(s.Source) {
-					t.Errorf("%s, %s: step %+v", id, v.Name, s)
+			doc := decodeRun(t, got.stdout)
+			if doc.Version != 1 || doc.Scenario != id || len(doc.Variants) == 0 {
+				t.Errorf("version %d, scenario %q, %d variants", doc.Version, doc.Scenario, len(doc.Variants))
+			}
+			for _, v := range doc.Variants {
+				if !v.OK || len(v.Expects) == 0 {
+					t.Errorf("%s, %s: ok %v, %d expectations", id, v.Name, v.OK, len(v.Expects))
+				}
+				for i, s := range v.Steps {
+					if s.Step != i+1 || s.Kind == "" || s.Source != "" && !sourceForm.MatchString(s.Source) {
+						t.Errorf("%s, %s: step %+v", id, v.Name, s)
+					}
+				}
+				for _, b := range v.Violations {
+					if s := v.Steps[b.Step-1]; s.At != b.At || b.Reason == "" {
+						t.Errorf("%s, %s: violation %+v at step %+v", id, v.Name, b, s)
+					}
 				}
 			}
-			for _, b := range v.Violations {
-				if s := v.Steps[b.Step-1]; s.At != b.At || b.Reason == "" {
-					t.Errorf("%s, %s: violation %+v at step %+v", id, v.Name, b, s)
-				}
-			}
-		}
+		})
 	}
 }
 

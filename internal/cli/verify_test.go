@@ -11,6 +11,7 @@ import (
 )
 
 func TestVerifyReplaysTheEmbeddedScenarios(t *testing.T) {
+	t.Parallel()
 	got := lockstep("verify")
 	if got.status != statusOK || got.stderr != "" {
 		t.Errorf("status %d, stderr %q", got.status, got.stderr)

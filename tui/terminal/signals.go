@@ -10,26 +10,24 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// Signals are the signals that a program on the terminal gets. They are handled
-// here and not by Bubble Tea, which drops those to end that come while the process
-// is stopped, and knows neither SIGHUP nor those that stop a process.
+// Signals handles the signals of a terminal program. Bubble Tea's own handler drops
+// terminating signals while the process is stopped, and knows neither SIGHUP nor SIGTSTP.
 type Signals struct {
-	// NoShell is whether nobody would continue the process if it stopped.
+	// NoShell reports that no shell could resume the process after a stop.
 	NoShell bool
 
-	ends chan os.Signal // those that ask a program to end
-	jobs chan os.Signal // those of job control, on systems that have it
+	ends chan os.Signal // terminating signals
+	jobs chan os.Signal // SIGTSTP and SIGQUIT, on Unix
 
-	over     chan struct{} // closed when nothing is to be handled any more
+	over     chan struct{} // closed by Stop
 	handlers sync.WaitGroup
 }
 
-// Catch catches the signals until Stop. They wait for Handle.
+// Catch catches signals until [Signals.Stop], and keeps them for [Signals.Handle].
 func Catch() *Signals {
 	s := &Signals{
 		NoShell: !haveShell(), // catching SIGTSTP would hide that it is ignored
-		// One place is enough: the first signal to end decides, and a program that is
-		// about to stop need not be told twice.
+		// A buffer of one suffices, since a repeated signal changes nothing.
 		ends: make(chan os.Signal, 1),
 		jobs: make(chan os.Signal, 1),
 		over: make(chan struct{}),
@@ -43,9 +41,8 @@ func (s *Signals) catch() {
 	s.catchJobs()
 }
 
-// Handle ends a context with the signals to end, and passes the others on to a
-// program. Each kind has a goroutine of its own, so that a program that does not
-// listen can still be ended.
+// Handle calls cancel on a terminating signal, and passes job control on to program. Each
+// kind has its own goroutine, so that a program that hangs can still be ended.
 func (s *Signals) Handle(program *tea.Program, cancel context.CancelCauseFunc) {
 	s.handlers.Go(func() {
 		select {
@@ -74,11 +71,11 @@ func (s *Signals) Stop() {
 	s.handlers.Wait()
 }
 
-// endedBy is why a program ended that got a signal to end.
+// endedBy is the cause of a cancellation by a signal.
 type endedBy struct{ sig os.Signal }
 
-// Error says it as package os/signal does.
+// Error uses the wording of package os/signal.
 func (e endedBy) Error() string { return e.sig.String() + " signal received" }
 
-// Is makes it a cancellation.
+// Is matches [context.Canceled].
 func (e endedBy) Is(target error) bool { return target == context.Canceled }

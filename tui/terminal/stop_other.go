@@ -9,7 +9,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// There is no job control here: nothing of this is ever called.
+// These systems have no job control.
 
 func (s *Signals) catchJobs() {}
 
@@ -17,5 +17,5 @@ func handleJob(*tea.Program, os.Signal) {}
 
 func haveShell() bool { return false }
 
-// Run stops nothing.
+// Run fails.
 func (stopper) Run() error { return errors.ErrUnsupported }

@@ -14,8 +14,7 @@ import (
 
 func (s *Signals) catchJobs() { signal.Notify(s.jobs, syscall.SIGTSTP, syscall.SIGQUIT) }
 
-// release gives the signals back to the runtime: those to end end the process at
-// once.
+// release restores the default handling, so terminating signals end the process at once.
 func (s *Signals) release() {
 	signal.Reset(os.Interrupt, syscall.SIGTERM, syscall.SIGHUP, syscall.SIGTSTP, syscall.SIGQUIT)
 }
@@ -26,27 +25,24 @@ func handleJob(program *tea.Program, sig os.Signal) {
 		program.Send(SuspendMsg{})
 		return
 	}
-	// The stacks are wanted as they are, perhaps because the program hangs: so the
-	// terminal is restored from here, and then the runtime dumps and exits.
+	// The program may hang, so restore the terminal from here, then let the runtime dump the stacks.
 	_ = program.ReleaseTerminal() // there is nobody to tell
 	signal.Reset(syscall.SIGQUIT)
 	_ = syscall.Kill(os.Getpid(), syscall.SIGQUIT)
 }
 
-// haveShell reports whether a shell could continue the process. Above the group
-// of the session's leader, as in a container or a terminal window that runs the
-// program directly, there is none, and the system would ignore a SIGTSTP.
+// haveShell reports whether a shell could continue the process. There is none if the
+// process is in the session leader's group, as in a container; the system then ignores SIGTSTP.
 func haveShell() bool {
 	session, err := unix.Getsid(0)
 	return err == nil && session != ownGroup() && !signal.Ignored(syscall.SIGTSTP)
 }
 
 // Run stops the process group, as the terminal does at ctrl+z, until the process
-// is continued in the foreground. It takes SIGSTOP for that: once Go has caught
-// SIGTSTP, the runtime keeps its handler, and the signal never stops again.
+// is continued in the foreground. It sends SIGSTOP, because the runtime keeps its
+// handler for SIGTSTP once that has been caught.
 //
-// Meanwhile no signal is caught: the terminal is not ours, so one that ends a
-// stopped program must not make it touch the terminal on its way out.
+// No signal is caught meanwhile: a stopped program must exit without touching the terminal.
 func (s stopper) Run() error {
 	s.signals.release()
 	defer s.signals.catch()

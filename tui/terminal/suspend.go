@@ -6,20 +6,19 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 )
 
-// SuspendMsg asks the program to stop: SIGTSTP came. The answer is Suspend.
+// SuspendMsg reports SIGTSTP. The program should return [Signals.Suspend].
 type SuspendMsg struct{}
 
-// ResumedMsg says that the program goes on after it was stopped, or could not be.
+// ResumedMsg reports that the program has resumed or, with Err, could not be stopped.
 type ResumedMsg struct{ Err error }
 
-// Suspend gives the terminal back and stops the process until somebody, mostly a
-// shell with fg, continues it. It is not for a process with NoShell.
+// Suspend restores the terminal and stops the process until a shell's fg resumes it.
+// Do not call it if NoShell is set.
 func (s *Signals) Suspend() tea.Cmd {
 	return tea.Exec(stopper{s}, func(err error) tea.Msg { return ResumedMsg{err} })
 }
 
-// stopper is to Bubble Tea a command that has the terminal to itself while it
-// runs. What runs meanwhile is the shell.
+// stopper is a tea.ExecCommand that leaves the terminal to the shell.
 type stopper struct{ signals *Signals }
 
 func (stopper) SetStdin(io.Reader)  {}

@@ -46,7 +46,7 @@ func TestThePictureFitsAndSaysEverything(t *testing.T) {
 		}
 		text := strings.Join(lines, "\n")
 		for _, want := range []string{
-			"lockstep demo · embedded redis", " 3.2 of 5s", "held by       worker 2", "lost updates  0",
+			"lockstep demo · embedded redis", " 3.2 s of 5 s", "held by       worker 2", "lost updates  0",
 			"increments    123456, 1000 a second", "each worker   20000 to 40000", "wait          p50 1.23 ms, p99 98.8 ms",
 			"hand-off      p50 0.412 ms, p99 2.35 ms", "to itself     1 % of the grants", "requests      2 alone, 13.8 contended",
 			"renewals      12", "q ends it",

@@ -21,11 +21,26 @@ func (l *Library) Chapters(lang i18n.Lang) []catalog.Chapter {
 	for _, c := range lessons.Chapters() {
 		chapter := catalog.Chapter{Title: c.Title(lang)}
 		for _, id := range c.Lessons() {
-			chapter.Lessons = append(chapter.Lessons, lesson(id, lang))
+			chapter.Lessons = append(chapter.Lessons, cachedLesson(id, lang))
 		}
 		out = append(out, chapter)
 	}
 	return out
+}
+
+// entries caches the embedded lessons. Parsing all texts takes longer than building a page.
+var entries sync.Map // "LANG ID" → catalog.Lesson
+
+// cachedLesson returns a copy of [lesson] that the caller may change.
+func cachedLesson(id string, lang i18n.Lang) catalog.Lesson {
+	key := string(lang) + " " + id
+	cached, ok := entries.Load(key)
+	if !ok {
+		cached, _ = entries.LoadOrStore(key, lesson(id, lang))
+	}
+	entry := cached.(catalog.Lesson)
+	entry.Variants, entry.Tour = slices.Clone(entry.Variants), slices.Clone(entry.Tour)
+	return entry
 }
 
 // lesson returns the entry of an embedded lesson. Unreadable parts are left out;

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -29,7 +30,7 @@ type Config struct {
 // Site is a set of files. It keeps no rendered ones, and is safe for concurrent use.
 type Site struct {
 	lang  i18n.Lang
-	lib   *cachedLibrary
+	lib   *library.Library
 	paths []string
 	files map[string]renderer // by path
 	runs  map[string]*run     // by path
@@ -40,7 +41,7 @@ type renderer func(context.Context) ([]byte, error)
 
 // New lists the files of a site without running anything. It fails if an embedded text is malformed.
 func New(c Config) (*Site, error) {
-	s := &Site{lang: c.Lang, lib: newCachedLibrary(), files: map[string]renderer{}, runs: map[string]*run{}}
+	s := &Site{lang: c.Lang, lib: library.New(nil), files: map[string]renderer{}, runs: map[string]*run{}}
 	s.addOwn(c.Own)
 	s.addLessons()
 	s.addMatrix()

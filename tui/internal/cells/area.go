@@ -7,25 +7,25 @@ type Area struct {
 	x, y, w, h int
 }
 
-// Width is the number of columns.
+// Width returns the number of columns.
 func (a Area) Width() int { return a.w }
 
-// Height is the number of rows.
+// Height returns the number of rows.
 func (a Area) Height() int { return a.h }
 
-// Sub is the part of a that begins at x, y and has at most the given size.
+// Sub returns the part of a that begins at x, y and has at most the given size.
 func (a Area) Sub(x, y, w, h int) Area {
 	left, top := clamp(x, 0, a.w), clamp(y, 0, a.h)
 	right, bottom := clamp(x+w, left, a.w), clamp(y+h, top, a.h)
 	return Area{canvas: a.canvas, x: a.x + left, y: a.y + top, w: right - left, h: bottom - top}
 }
 
-// Row is row y of a.
+// Row returns row y of a.
 func (a Area) Row(y int) Area { return a.Sub(0, y, a.w, 1) }
 
-// Put writes s at x, y and returns the column behind it. A wide character that
+// Put writes s at x, y and returns the column after it. A wide character that
 // lies on an edge of the area is left out; control characters become "?", so
-// that no text can steer the terminal.
+// that no text can control the terminal.
 func (a Area) Put(x, y int, s string, look Look) int {
 	for s != "" {
 		text, w := next(s)
@@ -41,7 +41,7 @@ func (a Area) Put(x, y int, s string, look Look) int {
 	return x
 }
 
-// PutLine writes a line at x, y and returns the column behind it.
+// PutLine writes a line at x, y and returns the column after it.
 func (a Area) PutLine(x, y int, l Line) int {
 	for _, s := range l {
 		x = a.Put(x, y, s.Text, s.Look)
@@ -85,3 +85,15 @@ func (a Area) set(x, y, w int, text string, look Look) {
 }
 
 func clamp(v, low, high int) int { return max(low, min(v, high)) }
+
+// Rect is a rectangle on the screen, in cells.
+type Rect struct{ X, Y, W, H int }
+
+// NewRect returns the rectangle whose top left cell is (x, y).
+func NewRect(x, y, w, h int) Rect { return Rect{x, y, w, h} }
+
+// Of returns the part of a that r covers.
+func (r Rect) Of(a Area) Area { return a.Sub(r.X, r.Y, r.W, r.H) }
+
+// Contains reports whether the cell (x, y) lies in r.
+func (r Rect) Contains(x, y int) bool { return x >= r.X && x < r.X+r.W && y >= r.Y && y < r.Y+r.H }

@@ -20,7 +20,7 @@ type cell struct {
 	look Look
 }
 
-// NewCanvas makes a blank canvas. Every character that is not plain ASCII is
+// NewCanvas returns a blank canvas. Every character that is not plain ASCII is
 // passed through replace, unless that is nil; replace must keep the width.
 func NewCanvas(width, height int, replace func(string) string) *Canvas {
 	c := &Canvas{width: width, height: height, cells: make([]cell, width*height), replace: replace}
@@ -30,10 +30,10 @@ func NewCanvas(width, height int, replace func(string) string) *Canvas {
 	return c
 }
 
-// Area is the whole canvas.
+// Area returns the whole canvas.
 func (c *Canvas) Area() Area { return Area{canvas: c, w: c.width, h: c.height} }
 
-// set writes one character of width w at a place that is known to be inside.
+// set writes one character of width w at a position inside the canvas.
 func (c *Canvas) set(x, y, w int, text string, look Look) {
 	row := c.cells[y*c.width : (y+1)*c.width]
 	c.clear(row, x)
@@ -55,9 +55,8 @@ func (c *Canvas) clear(row []cell, x int) {
 	}
 }
 
-// String is the canvas as lines without trailing blanks. sgr gives the sequence
-// that switches a look on; it is not called for the look 0, which is what the
-// terminal shows by itself.
+// String returns the canvas as lines without trailing spaces. sgr returns the sequence
+// that turns on a look; it is not called for 0, the terminal's default.
 func (c *Canvas) String(sgr func(Look) string) string {
 	var b strings.Builder
 	b.Grow(2 * len(c.cells))
@@ -93,4 +92,27 @@ func (c *Canvas) writeRow(b *strings.Builder, row []cell, sgr func(Look) string)
 	if on != "" {
 		b.WriteString(ansi.ResetStyle)
 	}
+}
+
+// Phrase is a piece of text on one row of a canvas.
+type Phrase struct {
+	Rect
+	Text string
+}
+
+// Underlined returns the underlined phrases in reading order.
+func (c *Canvas) Underlined() []Phrase {
+	var out []Phrase
+	for i, cell := range c.cells {
+		if cell.look&Underline == 0 {
+			continue
+		}
+		if x := i % c.width; x == 0 || c.cells[i-1].look&Underline == 0 {
+			out = append(out, Phrase{Rect: NewRect(x, i/c.width, 0, 1)})
+		}
+		last := &out[len(out)-1]
+		last.W++
+		last.Text += cell.text
+	}
+	return out
 }

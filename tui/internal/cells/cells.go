@@ -1,9 +1,5 @@
-// Package cells draws text on a grid of terminal cells and breaks it into lines.
-//
-// All widths are counted in cells: a Chinese character takes two, a combining
-// mark none, and no function here ever splits a character. What belongs here:
-// the grid, clipping, cutting and wrapping. What does not: colours (a [Look] is
-// a number that the caller gives a meaning to) and anything about locks.
+// Package cells draws text on a grid of terminal cells and breaks it into lines. Widths are
+// in cells: a Chinese character takes two, a combining mark none, and no character is split.
 package cells
 
 import "strings"
@@ -20,10 +16,10 @@ const (
 	Faint
 )
 
-// Role is the look without its attributes.
+// Role returns the look without its attributes.
 func (l Look) Role() Look { return l & 0xff }
 
-// Width is the number of cells that s takes when it is drawn. Ambiguous
+// Width returns the number of cells that s takes when it is drawn. Ambiguous
 // characters count as one cell, as modern terminals draw them.
 func Width(s string) int {
 	n := 0
@@ -38,8 +34,7 @@ func Width(s string) int {
 // Wide reports whether a character takes two cells, as those of Chinese texts do.
 func Wide(r rune) bool { return Width(string(r)) == 2 }
 
-// Fit is s if it takes at most width cells, and otherwise its beginning with
-// tail at the end. A beginning that ends with tail itself gets no second one.
+// Fit truncates s to width cells and marks the cut with tail, which it never doubles.
 func Fit(s string, width int, tail string) string {
 	if width <= 0 {
 		return ""
@@ -54,8 +49,7 @@ func Fit(s string, width int, tail string) string {
 	return strings.TrimSuffix(strings.TrimRight(prefix(s, room), " "), tail) + tail
 }
 
-// FitMiddle is s if it takes at most width cells, and otherwise its beginning and
-// its end with mark between them.
+// FitMiddle shortens s to width cells by replacing its middle with mark.
 func FitMiddle(s string, width int, mark string) string {
 	room := width - Width(mark)
 	if Width(s) <= width || room < 2 {
@@ -70,8 +64,7 @@ func FitMiddle(s string, width int, mark string) string {
 	return head + mark + tail
 }
 
-// Choose is the first of the texts, the longest first, that fits into width
-// cells; if none does, the last one is cut.
+// Choose returns the first text that fits in width cells, or the last one truncated.
 func Choose(width int, tail string, texts ...string) string {
 	for _, s := range texts {
 		if Width(s) <= width {
@@ -90,7 +83,7 @@ type Span struct {
 // Line is one line of text with its looks.
 type Line []Span
 
-// Text is the line without its looks.
+// Text returns the line without its looks.
 func (l Line) Text() string {
 	var b strings.Builder
 	for _, s := range l {
@@ -99,7 +92,7 @@ func (l Line) Text() string {
 	return b.String()
 }
 
-// Width is the number of cells that the line takes.
+// Width returns the number of cells that the line takes.
 func (l Line) Width() int {
 	w := 0
 	for _, s := range l {
@@ -108,8 +101,7 @@ func (l Line) Width() int {
 	return w
 }
 
-// Fit is l if it takes at most width cells, and otherwise its beginning with tail
-// at the end, in the look of what is cut.
+// Fit truncates l to width cells and marks the cut with tail, in the look of the removed text.
 func (l Line) Fit(width int, tail string) Line {
 	text := l.Text()
 	fitted := Fit(text, width, tail)
@@ -120,7 +112,7 @@ func (l Line) Fit(width int, tail string) Line {
 	return append(l.slice(0, kept), Span{fitted[kept:], l.slice(kept, kept+1)[0].Look})
 }
 
-// prefix is the longest beginning of s that takes at most width cells.
+// prefix returns the longest beginning of s that takes at most width cells.
 func prefix(s string, width int) string {
 	at := 0
 	for at < len(s) {

@@ -30,7 +30,7 @@ func ideograph(s string) bool {
 }
 
 // control reports whether text is a C0 or C1 control character or no UTF-8. Such
-// a character is drawn as a question mark, so that no text can steer the
+// a character is drawn as a question mark, so that no text can control the
 // terminal.
 func control(text string) bool {
 	if len(text) == 1 {

@@ -7,13 +7,12 @@ import (
 	"github.com/rivo/uniseg"
 )
 
-// Wrap breaks a line into lines of at most width cells. It breaks where Unicode
-// allows it (UAX #14): at blanks, between Chinese characters, but not before
-// their closing punctuation or within "5 s". A piece without such a place is cut.
+// Wrap breaks a line into lines of at most width cells. It follows UAX #14: it breaks at
+// spaces and between Chinese characters, but not before closing punctuation or within "5 s".
+// Longer words are cut.
 func Wrap(l Line, width int) []Line { return Hang(l, width, 0) }
 
-// WrapRows breaks a line as Wrap does into at most so many lines. The last one has all
-// the rest, which may be too long.
+// WrapRows is like [Wrap], but returns at most rows lines. The last holds the rest, and may be too long.
 func WrapRows(l Line, width, rows int) []Line {
 	text := l.Text()
 	parts := breaks(text, max(width, 2), max(width, 2))
@@ -123,7 +122,7 @@ func (b *breaker) flush(at int) {
 	b.line, b.used, b.width = span{at, at}, 0, b.rest
 }
 
-// slice is the part of the line between two byte offsets of its text.
+// slice returns the part of the line between two byte offsets of its text.
 func (l Line) slice(from, to int) Line {
 	var out Line
 	at := 0

@@ -65,24 +65,17 @@ func (g *guide) Mouse(_, _, wheel int) { g.moveAnswer(wheel) }
 
 func (g *guide) Draw(area cells.Area) {
 	lines, _, _ := g.lines(g.app.TextWidth())
-	g.app.DrawText(area, txt.GuideTitle.In(g.app.Lang), lines, g.top())
+	g.app.DrawText(area, i18n.New("which lock when", "怎么选锁").In(g.app.Lang), lines, g.top())
 }
 
 // question returns the current question, if there is one.
 func (g *guide) question() (q catalog.Question, ok bool) {
-	questions := g.questions
-	if len(questions) == 0 {
-		return catalog.Question{}, false
+	for _, q := range g.questions {
+		if len(g.trail) == 0 || q.ID == g.trail[len(g.trail)-1] {
+			return q, true
+		}
 	}
-	trail := g.trail
-	if len(trail) == 0 {
-		return questions[0], true
-	}
-	i := slices.IndexFunc(questions, func(q catalog.Question) bool { return q.ID == trail[len(trail)-1] })
-	if i < 0 {
-		return catalog.Question{}, false
-	}
-	return questions[i], true
+	return catalog.Question{}, false
 }
 
 // back returns to the previous question with the given answer chosen, or closes the
@@ -150,7 +143,7 @@ func (g *guide) answer() {
 func (g *guide) lines(width int) (lines []cells.Line, first, end int) {
 	q, ok := g.question()
 	if !ok {
-		return []cells.Line{{{Text: txt.NoGuide.In(g.app.Lang), Look: looks.Dim}}}, 0, 1
+		return []cells.Line{{{Text: i18n.New("there is no guide here", "此处没有选锁指南").In(g.app.Lang), Look: looks.Dim}}}, 0, 1
 	}
 	lines = cells.Wrap(cells.Line{{Text: q.Title, Look: looks.Title}}, width)
 	lines = append(append(lines, nil), g.app.Theme.Markdown(q.Text, width)...)
@@ -175,10 +168,5 @@ func (g *guide) answerLines(answer catalog.Answer, chosen bool, width int) []cel
 	if answer.Lesson != "" {
 		text = append(text, cells.Span{Text: " " + g.app.Theme.Sign.To + " " + answer.Lesson, Look: looks.Accent})
 	}
-	var lines []cells.Line
-	for _, part := range cells.Wrap(text, width-2) {
-		lines = append(lines, append(cells.Line{{Text: sign, Look: looks.Accent}}, part...))
-		sign = "  "
-	}
-	return lines
+	return cells.Indent(cells.Wrap(text, width-2), cells.Span{Text: sign, Look: looks.Accent}, cells.Span{Text: "  ", Look: looks.Accent})
 }

@@ -40,7 +40,8 @@ func (r *round) declareKeys() []screen.Key {
 			},
 			{
 				Names: []string{"shift+tab", "left", "h"}, Help: i18n.New("previous question", "上一题"),
-				Do: func() { r.at-- }, Off: r.needsPrevious,
+				Do:  func() { r.at-- },
+				Off: screen.OffIf(func() bool { return r.at == 0 }, firstCard),
 			},
 			{
 				Names: []string{"a"}, Help: i18n.New("ask this again after five others, and next time", "隔五题再问一次，下次练习也问"),
@@ -70,13 +71,6 @@ func (r *round) needsPoint() i18n.Text {
 		return notAPoint
 	}
 	return r.needsPoints()
-}
-
-func (r *round) needsPrevious() i18n.Text {
-	if r.at == 0 {
-		return firstCard
-	}
-	return i18n.Text{}
 }
 
 // Mouse treats a click on an item like choosing it and pressing enter.

@@ -26,7 +26,7 @@ type menu struct {
 
 // deck is a selection of cards.
 type deck struct {
-	group i18n.Text // its heading in the menu; may be nil
+	group i18n.Text // its heading in the menu; may be empty
 	name  string
 	cards []int // indexes into menu.cards
 }

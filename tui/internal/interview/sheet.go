@@ -64,7 +64,7 @@ func (s *sheet) detail(text string) {
 func (s *sheet) indented(lead cells.Line, text string) {
 	for _, line := range s.app.Theme.Markdown(text, s.width-lead.Width()) {
 		s.lines = append(s.lines, slices.Concat(lead, line))
-		lead = cells.Line{{Text: strings.Repeat(" ", lead.Width())}}
+		lead = cells.Line{cells.Blank(lead.Width())}
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
@@ -101,8 +100,10 @@ func (l *List) drawHeader(area cells.Area) {
 
 func (l *List) drawEntries(area cells.Area) {
 	if len(l.entries) == 0 {
-		area.Put(1, 0, l.app.Theme.Fit(txt.NoMatch.Format(l.app.Lang, l.filter.Value()), area.Width()-2), looks.Dim)
-		area.Put(1, 1, l.app.Theme.Fit(txt.NoMatchHint.In(l.app.Lang), area.Width()-2), looks.Dim)
+		noMatch := i18n.New("no lesson matches %q", "没有匹配 %q 的课").Format(l.app.Lang, l.filter.Value())
+		advice := i18n.New("esc, then W: guide, K: glossary", "按 esc，再按 W：选锁，K：术语").In(l.app.Lang)
+		area.Put(1, 0, l.app.Theme.Fit(noMatch, area.Width()-2), looks.Dim)
+		area.Put(1, 1, l.app.Theme.Fit(advice, area.Width()-2), looks.Dim)
 		return
 	}
 	first := l.firstEntry(area.Height())

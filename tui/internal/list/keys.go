@@ -18,7 +18,8 @@ func (l *List) declareKeys() []screen.Key {
 		[]screen.Key{
 			{
 				Names: []string{"enter", "right", "l"}, Help: txt.HelpOpen,
-				Do: l.open, Off: l.needsLesson,
+				Do:    l.open,
+				Off:   screen.OffIf(func() bool { return l.index() < 0 }, i18n.New("no lesson is chosen", "没有选中的课")),
 				Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
 			},
 			{
@@ -28,7 +29,8 @@ func (l *List) declareKeys() []screen.Key {
 			},
 			{
 				Names: []string{"esc"}, Help: i18n.New("show all lessons again", "重新显示全部课程"),
-				Do: l.clearFilter, Off: l.needsFilter,
+				Do:  l.clearFilter,
+				Off: screen.OffIf(func() bool { return l.filter.Value() == "" }, i18n.New("no filter is set", "未设筛选")),
 			},
 			{
 				Names: []string{"tab", "]"}, Help: i18n.New("next chapter", "下一章"),
@@ -44,27 +46,13 @@ func (l *List) declareKeys() []screen.Key {
 		screen.PageKeys(l.pageRows, l.move),
 		[]screen.Key{
 			{
-				Names: []string{"q"}, Help: txt.HelpQuit,
+				Names: []string{"q"}, Help: i18n.New("quit", "退出"),
 				Do:    l.app.Quit,
 				Hints: []screen.Hint{{Rank: 70, Text: i18n.New("quit", "退出")}},
 			},
 		},
 		l.app.GlobalKeys(map[string]int{"W": 90, "K": 100}),
 	)
-}
-
-func (l *List) needsLesson() i18n.Text {
-	if l.index() < 0 {
-		return txt.NoLesson
-	}
-	return i18n.Text{}
-}
-
-func (l *List) needsFilter() i18n.Text {
-	if l.filter.Value() == "" {
-		return txt.NoFilter
-	}
-	return i18n.Text{}
 }
 
 func (l *List) clearFilter() {
@@ -76,7 +64,9 @@ func (l *List) clearFilter() {
 func (l *List) Prompt() *screen.Prompt { return &l.filter }
 
 // Remark implements [screen.Editor].
-func (l *List) Remark() string { return txt.LessonCount.Format(l.app.Lang, l.count()) }
+func (l *List) Remark() string {
+	return i18n.New("lessons: %d", "课程：%d").Format(l.app.Lang, l.count())
+}
 
 // Type edits the filter and chooses the best match. The arrows still move the choice.
 func (l *List) Type(msg tea.KeyMsg) {

@@ -56,21 +56,21 @@ func (l *List) apply() {
 	if len(words) == 0 {
 		l.addStart()
 	}
-	var telling []catalog.Lesson
+	var inText []catalog.Lesson
 	for _, c := range l.app.Contents {
-		var titled []catalog.Lesson
+		var inTitle []catalog.Lesson
 		for _, lesson := range c.Lessons {
 			name := lesson.ID + " " + lesson.Title + " " + c.Title
 			switch {
 			case len(words) == 0, match.All(match.Normalize(name), words):
-				titled = append(titled, lesson)
+				inTitle = append(inTitle, lesson)
 			case match.All(match.Normalize(name+" "+lesson.Question+" "+lesson.Summary+" "+fullText(lesson)), words):
-				telling = append(telling, lesson)
+				inText = append(inText, lesson)
 			}
 		}
-		l.add(entry{heading: c.Title}, titled)
+		l.add(entry{heading: c.Title}, inTitle)
 	}
-	l.add(entry{heading: txt.InTexts.In(l.app.Lang)}, telling)
+	l.add(entry{heading: txt.InTexts.In(l.app.Lang)}, inText)
 	if l.index() < 0 {
 		l.move(0)
 	}

@@ -4,6 +4,8 @@ import (
 	"math/bits"
 	"strings"
 
+	"cmp"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/markdown"
@@ -74,33 +76,17 @@ func (t *Theme) Prose() markdown.Style {
 	}
 }
 
+var (
+	keyLabels = map[string]string{" ": "space", "pgdown": "pgdn", "shift+tab": "S-tab", "ctrl+c": "^C", "ctrl+z": "^Z"}
+	keyArrows = map[string]string{"left": "←", "right": "→", "up": "↑", "down": "↓"}
+)
+
 // KeyName returns the label of a key, given its Bubble Tea name.
 func (t *Theme) KeyName(key string) string {
-	switch key {
-	case " ":
-		return "space"
-	case "pgdown":
-		return "pgdn"
-	case "shift+tab":
-		return "S-tab"
-	case "ctrl+c":
-		return "^C"
-	case "ctrl+z":
-		return "^Z"
+	if t.ASCII {
+		return cmp.Or(keyLabels[key], key)
 	}
-	if !t.ASCII {
-		switch key {
-		case "left":
-			return "←"
-		case "right":
-			return "→"
-		case "up":
-			return "↑"
-		case "down":
-			return "↓"
-		}
-	}
-	return key
+	return cmp.Or(keyLabels[key], keyArrows[key], key)
 }
 
 // Meaning explains a sign in a legend.

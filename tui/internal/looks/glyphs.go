@@ -15,7 +15,7 @@ type Glyphs struct {
 	// Lanes.
 	Lane, Paused, PausedMark, Ended string
 	Crashed                         string
-	Holds, Doubts, Works            string // see timeline.Claim
+	Holds, Doubts, Works            string // what a client believes and does
 	Store                           string // a store's lane while the lock is held
 
 	// Arrows.

@@ -39,7 +39,7 @@ type Theme struct {
 const attributes = 16 // combinations of bold, reverse, underline and faint
 
 // NewTheme returns a theme. Without colour it uses only bold, reverse and underline.
-func NewTheme(ascii, color bool, behind Background) *Theme {
+func NewTheme(ascii, color bool, background Background) *Theme {
 	t := &Theme{Sign: unicodeGlyphs, ASCII: ascii}
 	if ascii {
 		t.Sign = asciiGlyphs
@@ -48,7 +48,7 @@ func NewTheme(ascii, color bool, behind Background) *Theme {
 	r.SetColorProfile(termenv.ANSI)
 	styles := plainStyles(r)
 	if color {
-		styles = colorStyles(r, behind)
+		styles = colorStyles(r, background)
 	}
 	for role, style := range styles {
 		for attr := range attributes {
@@ -61,11 +61,11 @@ func NewTheme(ascii, color bool, behind Background) *Theme {
 // colorStyles uses the terminal's own sixteen colours. For legibility it avoids blue on a
 // dark background, and yellow and the bright colours on a light one. On an unknown one, red
 // and magenta are bright: those can be read on both, while the normal ones sink into black.
-func colorStyles(r *lipgloss.Renderer, behind Background) [numRoles]lipgloss.Style {
+func colorStyles(r *lipgloss.Renderer, background Background) [numRoles]lipgloss.Style {
 	color := func(unknown, dark, light lipgloss.ANSIColor) lipgloss.Style {
 		return r.NewStyle().Foreground([...]lipgloss.ANSIColor{
 			BackgroundUnknown: unknown, BackgroundDark: dark, BackgroundLight: light,
-		}[behind])
+		}[background])
 	}
 	return [numRoles]lipgloss.Style{
 		Plain:    r.NewStyle(),

@@ -1,8 +1,6 @@
 package looks
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -11,11 +9,11 @@ import (
 
 // VerdictTexts spell out the verdicts. Each takes the variant's name.
 var VerdictTexts = map[catalog.Verdict]i18n.Text{
-	catalog.StaysRight: txt.VariantRight,
-	catalog.DataRight:  txt.VariantData,
-	catalog.GoesWrong:  txt.VariantWrong,
-	catalog.Unexpected: txt.VariantUnexpected,
-	catalog.Unjudged:   txt.VariantUnjudged,
+	catalog.StaysRight: i18n.New("%s (stays right)", "%s（正确）"),
+	catalog.DataRight:  i18n.New("%s (two believe that they hold it, the data stay right)", "%s（两个客户端都自认持有锁，数据仍然正确）"),
+	catalog.GoesWrong:  i18n.New("%s (goes wrong)", "%s（会出错）"),
+	catalog.Unexpected: i18n.New("%s (not as expected)", "%s（与预期不符）"),
+	catalog.Unjudged:   i18n.New("%s (result unknown)", "%s（结果未知）"),
 }
 
 // Verdict returns the sign and look of a verdict.
@@ -43,13 +41,5 @@ func (t *Theme) VariantLines(v catalog.Variant, lang i18n.Lang, width int) []cel
 		text = VerdictTexts[v.Verdict].Format(lang, v.Name)
 	}
 	indent := cells.Width(sign) + 1
-	lines := t.Markdown(text, width-indent)
-	for i := range lines {
-		first := cells.Span{Text: strings.Repeat(" ", indent)}
-		if i == 0 {
-			first = cells.Span{Text: sign + " ", Look: look}
-		}
-		lines[i] = append(cells.Line{first}, lines[i]...)
-	}
-	return lines
+	return cells.Indent(t.Markdown(text, width-indent), cells.Span{Text: sign + " ", Look: look}, cells.Blank(indent))
 }

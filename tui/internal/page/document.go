@@ -68,7 +68,7 @@ func (d *document) put(line, x int, l cells.Line) {
 		d.lines = append(d.lines, nil)
 	}
 	if space := x - d.lines[line].Width(); space > 0 {
-		d.lines[line] = append(d.lines[line], cells.Span{Text: strings.Repeat(" ", space)})
+		d.lines[line] = append(d.lines[line], cells.Blank(space))
 	}
 	d.lines[line] = append(d.lines[line], l...)
 }
@@ -95,19 +95,19 @@ func (d *document) startOf(line int) int {
 	return len(d.text)
 }
 
-// stretch is a range of offsets. It may span lines.
-type stretch struct{ from, to int }
+// span is a range of offsets. It may span lines.
+type span struct{ from, to int }
 
-func (d *document) find(what *regexp.Regexp) []stretch {
-	var out []stretch
+func (d *document) find(what *regexp.Regexp) []span {
+	var out []span
 	for _, m := range what.FindAllStringIndex(d.text, -1) {
-		out = append(out, stretch{m[0], m[1]})
+		out = append(out, span{m[0], m[1]})
 	}
 	return out
 }
 
-// startsOf returns the offsets at which stretches begin.
-func startsOf(list []stretch) match.Hits {
+// startsOf returns the offsets at which spans begin.
+func startsOf(list []span) match.Hits {
 	var out match.Hits
 	for _, s := range list {
 		out = append(out, s.from)
@@ -115,8 +115,8 @@ func startsOf(list []stretch) match.Hits {
 	return out
 }
 
-// restyle changes the look of a stretch on an area whose first row is line top.
-func (d *document) restyle(a cells.Area, top int, s stretch, change func(cells.Look) cells.Look) {
+// restyle changes the look of a span on an area whose first row is line top.
+func (d *document) restyle(a cells.Area, top int, s span, change func(cells.Look) cells.Look) {
 	for i := d.startBefore(s.from); i < len(d.starts) && d.starts[i].at < s.to; i++ {
 		l := d.starts[i]
 		text, _, _ := strings.Cut(d.text[l.at:s.to], "\n")

@@ -5,7 +5,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 const glossaryName = "glossary"
@@ -34,7 +33,7 @@ func (g *glossary) toggle() {
 	}
 }
 
-func (g *glossary) heading() string { return txt.GlossaryTitle.In(g.app.Lang) }
+func (g *glossary) heading() string { return i18n.New("glossary", "术语表").In(g.app.Lang) }
 
 func (g *glossary) document() document {
 	return g.cache.get(string(g.app.Lang), g.app.TextWidth(), g.sections)

@@ -1,8 +1,6 @@
 package page
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -36,7 +34,7 @@ type help struct {
 	about screen.Screen
 }
 
-func (h help) heading() string { return txt.HelpTitle.In(h.app.Lang) }
+func (h help) heading() string { return i18n.New("help", "帮助").In(h.app.Lang) }
 
 func (h help) document() document {
 	width := h.app.Width - 2
@@ -57,7 +55,7 @@ func (h help) document() document {
 // keys lists the screen's keys, with the reason for each unavailable one.
 func (h help) keys(width int) []section {
 	lang := h.app.Lang
-	out := []section{h.subheading(txt.HelpKeys)}
+	out := []section{h.subheading(i18n.New("Keys", "按键"))}
 	for _, k := range h.about.Keys() {
 		name := h.app.Theme.Fit(h.app.KeyLabels(k.Names, " "), keyColumn-1)
 		text := cells.Line{{Text: k.Help.In(lang)}}
@@ -70,12 +68,12 @@ func (h help) keys(width int) []section {
 	if c, ok := h.about.(screen.Counter); ok {
 		out = append(out, h.note(c.CountHelp(), width))
 	}
-	return append(out, h.note(txt.HelpMouse, width))
+	return append(out, h.note(i18n.New("mouse: the wheel moves, a click chooses", "鼠标：滚轮移动，点击选择"), width))
 }
 
 func (h help) legend(s LegendScreen, width int) []section {
 	signs, footnote := s.Legend()
-	out := []section{h.subheading(txt.HelpSigns)}
+	out := []section{h.subheading(i18n.New("Signs", "符号"))}
 	for _, m := range signs {
 		text := cells.Line{{Text: m.Text.In(h.app.Lang)}}
 		out = append(out, explained(cells.Span{Text: m.Sign, Look: m.Look}, signColumn, text, width))
@@ -93,11 +91,6 @@ func (h help) note(text i18n.Text, width int) section {
 
 // explained renders a key or sign, and its meaning from column at on.
 func explained(what cells.Span, at int, text cells.Line, width int) section {
-	line := cells.Line{what, {Text: strings.Repeat(" ", max(at-cells.Width(what.Text), 0))}}
-	var s section
-	for _, part := range cells.Wrap(text, width-at) {
-		s.lines = append(s.lines, append(line, part...))
-		line = cells.Line{{Text: strings.Repeat(" ", at)}}
-	}
-	return s
+	lines := cells.Indent(cells.Wrap(text, width-at), cells.Blank(at-cells.Width(what.Text)), cells.Blank(at))
+	return section{lines: cells.Indent(lines, what, cells.Span{})}
 }

@@ -44,7 +44,7 @@ func (l *lesson) needsText() i18n.Text {
 	case !ok:
 		return txt.NothingOpen
 	case text == "":
-		return txt.NoText
+		return i18n.New("this lesson has no text", "本课没有课文")
 	}
 	return i18n.Text{}
 }

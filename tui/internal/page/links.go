@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // lessonPattern matches a full or short lesson ID, such as redis/04.
@@ -13,14 +12,14 @@ var lessonPattern = regexp.MustCompile(`\b[a-z]+/` + lineBreak + `\d\d(?:-` + li
 
 var lineBreaks = regexp.MustCompile(lineBreak)
 
-// unfolded returns the text of a stretch without line breaks.
-func (d *document) unfolded(s stretch) string {
+// unfolded returns the text of a span without line breaks.
+func (d *document) unfolded(s span) string {
 	return lineBreaks.ReplaceAllString(d.text[s.from:s.to], "")
 }
 
-// lessonsIn returns the page's links: the stretches that name a known lesson.
-func (p *page) lessonsIn(d *document) []stretch {
-	return slices.DeleteFunc(d.find(lessonPattern), func(s stretch) bool { return p.app.Contents.Resolve(d.unfolded(s)) == "" })
+// lessonsIn returns the page's links: the spans that name a known lesson.
+func (p *page) lessonsIn(d *document) []span {
+	return slices.DeleteFunc(d.find(lessonPattern), func(s span) bool { return p.app.Contents.Resolve(d.unfolded(s)) == "" })
 }
 
 // chosenLesson returns the ID of the lesson whose link is chosen, or "".
@@ -43,14 +42,7 @@ func (p *page) moveToLesson(direction int) {
 
 func (p *page) needsLinks() i18n.Text {
 	if d := p.document(); len(p.lessonsIn(&d)) == 0 {
-		return txt.NoneNamed
-	}
-	return i18n.Text{}
-}
-
-func (p *page) needsChoice() i18n.Text {
-	if p.chosenLesson(p.document()) == "" {
-		return txt.NoneChosen
+		return i18n.New("no lesson is named here", "此处没有提到别的课")
 	}
 	return i18n.Text{}
 }

@@ -25,9 +25,9 @@ type page struct {
 	at     int // the offset of the current hit or link; before the top line if none
 	search screen.Search
 
-	laid    setting  // the setting that scroll and at refer to
-	laidOut document // the document in that setting
-	mark    bookmark
+	viewport viewport // the one that scroll and at refer to
+	laidOut  document // the document in that viewport
+	mark     bookmark
 }
 
 // toggle opens or closes the named page.
@@ -75,7 +75,9 @@ func (p *page) declareKeys() []screen.Key {
 			},
 			{
 				Names: []string{"enter"}, Help: txt.HelpOpen,
-				Do: func() { p.app.OpenLesson(p.chosenLesson(p.document())) }, Off: p.needsChoice,
+				Do: func() { p.app.OpenLesson(p.chosenLesson(p.document())) },
+				Off: screen.OffIf(func() bool { return p.chosenLesson(p.document()) == "" },
+					i18n.New("tab chooses a lesson that is named here", "先用 tab 选择课文提到的一课")),
 				Hints: []screen.Hint{{Rank: 40, Text: txt.HintOpen}},
 			},
 		},
@@ -117,7 +119,7 @@ func (p *page) Draw(area cells.Area) {
 
 // highlight underlines links and hits, and reverses the current one.
 func (p *page) highlight(body cells.Area, d *document, top int) {
-	mark := func(list []stretch, look cells.Look) {
+	mark := func(list []span, look cells.Look) {
 		for _, s := range list {
 			own := look
 			if s.from == p.at {

@@ -8,13 +8,13 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// setting holds the inputs of a text's layout.
-type setting struct {
+// viewport is the size and language on which a layout depends.
+type viewport struct {
 	width, height int
 	lang          i18n.Lang
 }
 
-// bookmark is a reading position that can be found again in any setting.
+// bookmark is a reading position that can be found again in any viewport.
 type bookmark struct {
 	passage  string
 	read, of int    // the passage's letters before the position, and in total
@@ -28,14 +28,14 @@ type bookmark struct {
 // Refit keeps the reading position when the size or language changes. It reuses the
 // bookmark until the user moves, so switching back and forth does not drift.
 func (p *page) Refit() {
-	now := setting{p.app.Width, p.app.Height, p.app.Lang}
-	if p.laid != (setting{}) && p.laid != now {
+	now := viewport{p.app.Width, p.app.Height, p.app.Lang}
+	if p.viewport != (viewport{}) && p.viewport != now {
 		if p.scroll != p.mark.scroll || p.at != p.mark.at {
 			p.takeMark(p.laidOut)
 		}
 		p.goToMark()
 	}
-	p.laid, p.laidOut = now, p.document()
+	p.viewport, p.laidOut = now, p.document()
 }
 
 // takeMark bookmarks the reading position in d.
@@ -67,12 +67,12 @@ func (p *page) goToMark() {
 
 // nearestNamed returns the offset of the nearest link to a lesson, or at if there is none.
 func (p *page) nearestNamed(d *document, id string, at int) int {
-	named := slices.DeleteFunc(p.lessonsIn(d), func(s stretch) bool { return p.app.Contents.Resolve(d.unfolded(s)) != id })
+	named := slices.DeleteFunc(p.lessonsIn(d), func(s span) bool { return p.app.Contents.Resolve(d.unfolded(s)) != id })
 	if len(named) == 0 {
 		return at
 	}
-	away := func(s stretch) int { return max(s.from-at, at-s.from) }
-	return slices.MinFunc(named, func(s, t stretch) int { return cmp.Compare(away(s), away(t)) }).from
+	away := func(s span) int { return max(s.from-at, at-s.from) }
+	return slices.MinFunc(named, func(s, t span) int { return cmp.Compare(away(s), away(t)) }).from
 }
 
 // passageAt returns the ID of the passage that contains an offset.

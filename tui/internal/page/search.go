@@ -48,8 +48,8 @@ func (p *page) moveToHit(direction int) {
 	}
 }
 
-// found returns the stretches that match a query.
-func (d *document) found(query string) []stretch {
+// found returns the spans that match a query.
+func (d *document) found(query string) []span {
 	if query == "" {
 		return nil
 	}

@@ -70,10 +70,10 @@ func (s *Store) attempt() *Problem {
 }
 
 func (s *Store) failed(err error) *Problem {
-	if s.told {
+	if s.reported {
 		return nil
 	}
-	s.told = true
+	s.reported = true
 	return &Problem{path: s.path, cause: err}
 }
 

@@ -8,13 +8,13 @@ import "slices"
 // Store holds the progress as this session knows it. Changes reach the file with
 // [Store.Save]. A Store is not safe for concurrent use.
 type Store struct {
-	path    string // empty if nothing is stored
-	known   record
-	unsaved []func(*record)
-	moved   map[string]Resume // unsaved positions by lesson
-	files   map[string]string // the absolute paths of lessons that are files, by ID
-	due     bool              // unsaved has grown since the last attempt to save
-	told    bool              // a failure to save has been reported
+	path     string // empty if nothing is stored
+	known    record
+	unsaved  []func(*record)
+	moved    map[string]Resume // unsaved positions by lesson
+	files    map[string]string // the absolute paths of lessons that are files, by ID
+	due      bool              // unsaved has grown since the last attempt to save
+	reported bool              // a failure to save has been reported
 }
 
 // Settings are the choices that apply to all lessons.

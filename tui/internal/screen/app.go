@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // The smallest terminal that can show a lesson.
@@ -84,7 +83,7 @@ func (a *App) SwitchLang() {
 	a.ReadContents()
 }
 
-// ReadContents asks the library for its lessons again, and has every screen take them up.
+// ReadContents asks the library for its lessons again, and has every screen translate itself.
 func (a *App) ReadContents() {
 	a.Contents = a.Library.Chapters(a.Lang)
 	for _, l := range a.layers {
@@ -143,7 +142,8 @@ func (a *App) tooSmall() bool { return a.Width < minWidth || a.Height < minHeigh
 
 // drawTooSmall asks for a larger terminal.
 func (a *App) drawTooSmall(area cells.Area) {
-	text := txt.TooSmall.Format(a.Lang, minWidth, minHeight, a.Width, a.Height)
+	text := i18n.New("lockstep needs a terminal of %d×%d or more; this one has %d×%d.", "lockstep 需要至少 %d×%d 的终端，当前为 %d×%d。").
+		Format(a.Lang, minWidth, minHeight, a.Width, a.Height)
 	for y, l := range cells.Wrap(cells.Line{{Text: text}}, area.Width()) {
 		area.PutLine(0, y, l)
 	}

@@ -3,6 +3,7 @@ package screen
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -54,4 +55,19 @@ func (a *App) OpenNext(id string) {
 		a.keep(max(a.baseIndex(), 1))
 		a.OpenLesson(next.ID)
 	}
+}
+
+// unlister is a library that can open more than its chapters list.
+type unlister interface {
+	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
+}
+
+// Entry returns the entry of anything that the library can open, in the current language.
+func (a *App) Entry(id string) catalog.Lesson {
+	if lib, ok := a.Library.(unlister); ok {
+		if entry, ok := lib.Unlisted(id, a.Lang); ok {
+			return entry
+		}
+	}
+	return a.Contents.Find(id)
 }

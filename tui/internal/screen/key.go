@@ -13,7 +13,7 @@ type Key struct {
 	Names []string // as Bubble Tea names them; hints show the first
 	Help  i18n.Text
 	Do    func()
-	// Off returns why the key is unavailable, or nil if it works. It is optional.
+	// Off returns why the key is unavailable, or no text if it works. It is optional.
 	Off   func() i18n.Text
 	Hints []Hint
 	// Always makes a control key work in a prompt and in a terminal that is too small.
@@ -36,12 +36,22 @@ type Hint struct {
 // Pinned is the rank of the hint that always stays at the right end of the footer.
 const Pinned = -1
 
-// WhyOff returns why the key is unavailable, or nil if it works.
+// WhyOff returns why the key is unavailable, or no text if it works.
 func (k *Key) WhyOff() i18n.Text {
 	if k.Off == nil {
 		return i18n.Text{}
 	}
 	return k.Off()
+}
+
+// OffIf returns a function for [Key.Off] that gives reason while off reports true.
+func OffIf(off func() bool, reason i18n.Text) func() i18n.Text {
+	return func() i18n.Text {
+		if off() {
+			return reason
+		}
+		return i18n.Text{}
+	}
 }
 
 // Ranked returns a copy of a shared key whose hints have the given rank.

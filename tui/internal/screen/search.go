@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // Search is an incremental search through the steps of a run or the text of a page.
@@ -32,7 +31,7 @@ func (s *Search) Take(msg tea.KeyMsg, lang i18n.Lang, find func(query string) ma
 	case tea.KeyEnter:
 		s.Active = false
 		if s.Value() != "" && len(s.Hits) == 0 {
-			notice = txt.FoundNothing.Format(lang, s.Value())
+			notice = i18n.New("nothing found for %q", "没有找到 %q").Format(lang, s.Value())
 		}
 		return -1, notice
 	case tea.KeyEsc:
@@ -56,13 +55,13 @@ func (s *Search) Remark(at int) string {
 	return fmt.Sprintf("%d/%d", i, len(s.Hits))
 }
 
-// WhyNoHits returns why there is no hit to move to, or nil if there is one.
+// WhyNoHits returns why there is no hit to move to, or no text if there is one.
 func (s *Search) WhyNoHits() i18n.Text {
 	switch {
 	case s.Value() == "":
-		return txt.NoSearch
+		return i18n.New("nothing has been searched for", "尚未搜索")
 	case len(s.Hits) == 0:
-		return txt.NoHits
+		return i18n.New("the search found nothing", "搜索无结果")
 	default:
 		return i18n.Text{}
 	}

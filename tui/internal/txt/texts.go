@@ -3,25 +3,12 @@ package txt
 
 import "github.com/lockstep-sim/lockstep/internal/base/i18n"
 
-// Punctuation.
+// Start-up and variants.
 var (
-	Colon = i18n.New(": ", "：")
-)
-
-// Start-up, the list and variants.
-var (
-	TooSmall          = i18n.New("lockstep needs a terminal of %d×%d or more; this one has %d×%d.", "lockstep 需要至少 %d×%d 的终端，当前为 %d×%d。")
-	Opening           = i18n.New("running the lesson…", "正在运行本课…")
-	LessonCount       = i18n.New("lessons: %d", "课程：%d")
-	NoMatchHint       = i18n.New("esc, then W: guide, K: glossary", "按 esc，再按 W：选锁，K：术语")
-	NoMatch           = i18n.New("no lesson matches %q", "没有匹配 %q 的课")
-	InTexts           = i18n.New("In the texts", "课文中提到")
-	VariantText       = i18n.New("**%s**: %s", "**%s**：%s")
-	VariantWrong      = i18n.New("%s (goes wrong)", "%s（会出错）")
-	VariantRight      = i18n.New("%s (stays right)", "%s（正确）")
-	VariantData       = i18n.New("%s (two believe that they hold it, the data stay right)", "%s（两个客户端都自认持有锁，数据仍然正确）")
-	VariantUnexpected = i18n.New("%s (not as expected)", "%s（与预期不符）")
-	VariantUnjudged   = i18n.New("%s (result unknown)", "%s（结果未知）")
+	Colon       = i18n.New(": ", "：")
+	Opening     = i18n.New("running the lesson…", "正在运行本课…")
+	InTexts     = i18n.New("In the texts", "课文中提到")
+	VariantText = i18n.New("**%s**: %s", "**%s**：%s")
 )
 
 // Pane titles and the narration.
@@ -53,7 +40,6 @@ var (
 	FirstClient   = i18n.New("lanes from %s on", "泳道从 %s 开始")
 	AllShown      = i18n.New("every lane is shown", "所有泳道都已显示")
 	FirstMark     = i18n.New("no mark comes before", "前面没有标记了")
-	FoundNothing  = i18n.New("nothing found for %q", "没有找到 %q")
 )
 
 // The content of panes.
@@ -88,35 +74,19 @@ var (
 	HintNow     = i18n.New("now see", "再看")
 )
 
-// Pages, and help shared by several keys.
+// Help shared by several keys.
 var (
-	HelpTitle     = i18n.New("help", "帮助")
-	HelpKeys      = i18n.New("Keys", "按键")
-	HelpSigns     = i18n.New("Signs", "符号")
-	HelpMouse     = i18n.New("mouse: the wheel moves, a click chooses", "鼠标：滚轮移动，点击选择")
-	WithReason    = i18n.New(" (%s)", "（%s）")
-	HelpPageUp    = i18n.New("a page up", "上翻一页")
-	HelpPageDown  = i18n.New("a page down", "下翻一页")
-	HelpNextHit   = i18n.New("next hit", "下一个匹配")
-	HelpPrevHit   = i18n.New("previous hit", "上一个匹配")
-	GlossaryTitle = i18n.New("glossary", "术语表")
-	GuideTitle    = i18n.New("which lock when", "怎么选锁")
-	NoGuide       = i18n.New("there is no guide here", "此处没有选锁指南")
-	HelpBack      = i18n.New("back", "返回")
-	HelpOpen      = i18n.New("open the lesson", "打开本课")
-	HelpQuit      = i18n.New("quit", "退出")
+	WithReason   = i18n.New(" (%s)", "（%s）")
+	HelpPageUp   = i18n.New("a page up", "上翻一页")
+	HelpPageDown = i18n.New("a page down", "下翻一页")
+	HelpNextHit  = i18n.New("next hit", "下一个匹配")
+	HelpPrevHit  = i18n.New("previous hit", "上一个匹配")
+	HelpBack     = i18n.New("back", "返回")
+	HelpOpen     = i18n.New("open the lesson", "打开本课")
 )
 
 // Reasons why a key is unavailable.
 var (
 	OneVariant  = i18n.New("this lesson has one variant only", "本课只有一个变体")
 	NothingOpen = i18n.New("no run is open", "没有已打开的运行")
-	NoSearch    = i18n.New("nothing has been searched for", "尚未搜索")
-	NoHits      = i18n.New("the search found nothing", "搜索无结果")
-	NoText      = i18n.New("this lesson has no text", "本课没有课文")
-	NoLesson    = i18n.New("no lesson is chosen", "没有选中的课")
-	NoShell     = i18n.New("no shell could resume it here", "此处没有可恢复它的 shell")
-	NoneNamed   = i18n.New("no lesson is named here", "此处没有提到别的课")
-	NoneChosen  = i18n.New("tab chooses a lesson that is named here", "先用 tab 选择课文提到的一课")
-	NoFilter    = i18n.New("no filter is set", "未设筛选")
 )

@@ -119,7 +119,7 @@ func broken(f *fake) { f.broken = true }
 
 func TestNoUpdateIsLostUnderALock(t *testing.T) {
 	_, s := run(t, Config{}, intact)
-	// A turn takes the workTime and the request of the release.
+	// A turn takes the work and the request of the release.
 	if turn := workTime + roundTrip; s.Increments < int64(time.Second/turn)*9/10 {
 		t.Errorf("only %d increments", s.Increments)
 	}
