@@ -11,11 +11,11 @@ import (
 
 // belief is one client's view of one lock.
 type belief struct {
-	proc   *kernel.Process
-	key    string
-	leases []held // more than one where the client has entered again
-	told   trace.Belief
-	dead   bool // its process is gone: nobody is left to ask
+	proc     *kernel.Process
+	key      string
+	leases   []held // several after reentry
+	recorded trace.Belief
+	dead     bool // its process has ended
 }
 
 // held is one grant.
@@ -29,13 +29,13 @@ type held struct {
 func (r *Recorder) Hold(proc *kernel.Process, lease lock.Lease, shared bool) {
 	b := r.belief(proc, lease.Key())
 	b.leases = append(slices.DeleteFunc(b.leases, func(l held) bool { return l.Err() != nil }), held{lease, shared})
-	r.await(b)
+	r.enqueue(b)
 	if g, ok := lease.(interface{ OnEnd(func()) }); ok {
-		g.OnEnd(func() { r.await(b) })
+		g.OnEnd(func() { r.enqueue(b) })
 	}
 }
 
-// belief is that of the client of proc in one lock.
+// belief returns a client's view of a lock, creating it if necessary.
 func (r *Recorder) belief(proc *kernel.Process, key string) *belief {
 	list := r.beliefs[proc.Name()]
 	if i := slices.IndexFunc(list, func(b *belief) bool { return b.key == key }); i >= 0 {
@@ -46,8 +46,8 @@ func (r *Recorder) belief(proc *kernel.Process, key string) *belief {
 	return b
 }
 
-// await queues b until an event carries its change.
-func (r *Recorder) await(b *belief) {
+// enqueue queues b until an event carries its change.
+func (r *Recorder) enqueue(b *belief) {
 	if !slices.Contains(r.pending, b) {
 		r.pending = append(r.pending, b)
 	}
@@ -58,10 +58,10 @@ func (r *Recorder) takeBeliefs(actor string) []trace.Belief {
 	var out []trace.Belief
 	for _, b := range r.beliefs[actor] {
 		now := b.now()
-		if now != b.told {
+		if now != b.recorded {
 			out = append(out, now)
 		}
-		b.told = now
+		b.recorded = now
 	}
 	r.pending = slices.DeleteFunc(r.pending, func(b *belief) bool { return b.proc.Name() == actor })
 	return out
@@ -89,7 +89,7 @@ func (b *belief) now() trace.Belief {
 	return t
 }
 
-// shared reports whether nothing that the client holds keeps others out.
+// shared reports whether all of the client's live leases are shared.
 func (b *belief) shared() bool {
 	return !slices.ContainsFunc(b.leases, func(l held) bool { return l.Err() == nil && !l.shared })
 }
@@ -119,15 +119,15 @@ func (r *Recorder) flush() {
 			}
 		}
 	}
-	r.amend()
+	r.addRenewal()
 }
 
-// lane returns the place of a client among the lanes.
+// lane returns the index of a client's lane.
 func (r *Recorder) lane(b *belief) int {
 	return slices.IndexFunc(r.header.Actors, func(a trace.Actor) bool { return a.Name == b.proc.Name() })
 }
 
-// ending says how the last lease has ended. A release is no expiry.
+// ending returns the reason why the last lease ended.
 func (b *belief) ending() trace.Fact {
 	switch err := b.leases[len(b.leases)-1].Err(); {
 	case err == nil:
@@ -139,14 +139,14 @@ func (b *belief) ending() trace.Fact {
 	}
 }
 
-// amend adds a renewed deadline to the last event. The client moves its deadline just after
+// addRenewal adds a renewed deadline to the last event. The client moves its deadline just after
 // the network has recorded the answer.
-func (r *Recorder) amend() {
+func (r *Recorder) addRenewal() {
 	if r.sealed || len(r.events) == 0 {
 		return
 	}
 	e := &r.events[len(r.events)-1]
-	if e.At != int64(r.k.Now()) || !r.prolonged(e.Actor) {
+	if e.At != int64(r.k.Now()) || !r.mayHaveRenewed(e.Actor) {
 		return
 	}
 	for _, changed := range r.takeBeliefs(e.Actor) {
@@ -155,10 +155,9 @@ func (r *Recorder) amend() {
 	}
 }
 
-// prolonged reports whether actor has a lease that may have changed while
-// nothing of it has to be recorded on its own.
-func (r *Recorder) prolonged(actor string) bool {
+// mayHaveRenewed reports whether actor holds a lease and has no pending change of belief.
+func (r *Recorder) mayHaveRenewed(actor string) bool {
 	list := r.beliefs[actor]
-	return slices.ContainsFunc(list, func(b *belief) bool { return b.told.Holds }) &&
+	return slices.ContainsFunc(list, func(b *belief) bool { return b.recorded.Holds }) &&
 		!slices.ContainsFunc(list, func(b *belief) bool { return slices.Contains(r.pending, b) })
 }

@@ -1,5 +1,5 @@
 // Package record builds the trace of a run. It stamps each event with virtual time, the
-// executing line of impl/ and changes of belief, and then asks the invariants.
+// executing line of impl/ and changes of belief, and then checks the invariants.
 package record
 
 import (
@@ -16,32 +16,32 @@ import (
 // (about 1.5 kB an event, see docs/performance.md).
 const MaxEvents = 100_000
 
-// Recorder takes down one run.
+// Recorder records one run.
 type Recorder struct {
-	k        *kernel.Kernel
-	header   trace.Header
-	world    trace.World
-	events   []trace.Event
-	marks    []trace.Mark // in order of time
-	passed   int          // how many of them lie behind
-	checks   []check.Invariant
-	timed    []timedCheck
-	beliefs  map[string][]*belief // by actor
-	pending  []*belief            // that no event has carried yet
-	asks     map[string]string    // by actor: the lock that it asks for, where no event has told it yet
-	trusted  []string             // the servers whose word counts, where no event has told it yet
-	requests map[int]request      // by exchange, until the answer arrives
-	lastMsg  int
-	adapter  Adapter // nil for the built-in locks
-	noSource bool
-	sealed   bool
+	k         *kernel.Kernel
+	header    trace.Header
+	world     trace.World
+	events    []trace.Event
+	marks     []trace.Mark // in order of time
+	passed    int          // the number of marks in the past
+	checks    []check.Invariant
+	timed     []timedCheck
+	beliefs   map[string][]*belief // by actor
+	pending   []*belief            // not yet recorded
+	asks      map[string]string    // Event.Asks by actor, not yet recorded
+	trusted   []string             // Event.Trusted, not yet recorded
+	exchanges map[int]exchange     // by message id, until the answer arrives
+	lastMsg   int
+	adapter   Adapter // nil for the built-in locks
+	noSource  bool
+	sealed    bool
 }
 
 // New makes a recorder for k. The header's End is filled in by Finish.
 func New(k *kernel.Kernel, h trace.Header, checks []check.Invariant) *Recorder {
 	r := &Recorder{
 		k: k, header: h, checks: checks, events: *buffers.Get().(*[]trace.Event),
-		beliefs: map[string][]*belief{}, requests: map[int]request{}, asks: map[string]string{},
+		beliefs: map[string][]*belief{}, exchanges: map[int]exchange{}, asks: map[string]string{},
 	}
 	for _, c := range checks {
 		r.header.Checks = append(r.header.Checks, c.Name())
@@ -60,18 +60,29 @@ func (r *Recorder) World() *trace.World { return &r.world }
 // Len returns the number of events so far.
 func (r *Recorder) Len() int { return len(r.events) }
 
-// NewMessage returns the id of a new exchange.
-func (r *Recorder) NewMessage() int {
-	r.lastMsg++
-	return r.lastMsg
-}
-
 // Trust sets the servers that decide who owns a lock. The next event carries the change.
 func (r *Recorder) Trust(servers []string) {
 	r.trusted = nil
 	if !slices.Equal(r.world.Trusted, servers) {
 		r.trusted = servers
 	}
+}
+
+// Ask notes that a client has started to acquire a lock or, if lock is empty, that the
+// attempt has ended. The client's next event carries the change.
+func (r *Recorder) Ask(client, lock string) { r.asks[client] = lock }
+
+// takeAsks returns Event.Asks for the actor's next event.
+func (r *Recorder) takeAsks(actor string) *string {
+	lock, changed := r.asks[actor]
+	if !changed {
+		return nil
+	}
+	delete(r.asks, actor)
+	if a, ok := r.world.Actor(actor); !ok || a.Asks == lock {
+		return nil
+	}
+	return new(lock)
 }
 
 // Add appends an event and fills in its step and time. Unless they are set, it also fills
@@ -86,8 +97,8 @@ func (r *Recorder) Add(e trace.Event) {
 		return
 	}
 	e.At = int64(r.k.Now())
-	r.pass(e.At)
-	r.locate(&e)
+	r.passMarks(e.At)
+	r.complete(&e)
 	if e.State == trace.StateCrashed || e.State == trace.StateExited {
 		r.forget(e.Actor)
 	}
@@ -96,11 +107,11 @@ func (r *Recorder) Add(e trace.Event) {
 	e.Trusted, r.trusted = r.trusted, nil
 	r.append(e)
 	if e.State != "" || e.Doing != nil || e.Asks != nil || len(e.Sessions) > 0 {
-		r.askLater()
+		r.scheduleTimed()
 	}
 }
 
-// append numbers an event, applies it to the world and asks the invariants.
+// append numbers an event, applies it to the world and checks the invariants.
 func (r *Recorder) append(event trace.Event) {
 	r.events = append(r.events, event)
 	e := &r.events[len(r.events)-1]
@@ -121,9 +132,9 @@ func (r *Recorder) append(event trace.Event) {
 	}
 }
 
-// askLater makes sure that the timed invariants are asked when the bound that
-// may have begun now is over, even if nothing else happens then.
-func (r *Recorder) askLater() {
+// scheduleTimed checks each timed invariant when a bound that begins now would end, even if
+// nothing else happens then.
+func (r *Recorder) scheduleTimed() {
 	for _, t := range r.timed {
 		r.k.After(t.Bound(), t.ask)
 	}
@@ -143,7 +154,7 @@ func (r *Recorder) addTimed(c check.Timed) {
 	}})
 }
 
-// note records an invariant that is broken without an event of anybody's.
+// note records an invariant that is broken without an actor's event.
 func (r *Recorder) note(occasion trace.Fact, c check.Invariant, reason string) {
 	r.Add(trace.Event{Kind: trace.KindNote, Fact: occasion, Violations: []trace.Violation{check.Violation(c, reason)}})
 }
@@ -162,7 +173,7 @@ func (r *Recorder) Finish(orderly bool) *trace.Trace {
 		}
 	}
 	r.header.End = int64(r.k.Now())
-	r.pass(r.header.End + 1)
+	r.passMarks(r.header.End + 1)
 	if !r.sealed { // otherwise the events belong to a trace
 		r.recycle()
 	}

@@ -3,6 +3,8 @@ package record
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -146,5 +148,36 @@ func TestViolationsCarryTheirStep(t *testing.T) {
 	}
 	if got := tr.Header().Checks; len(got) != 1 || got[0] != "no-oversell" {
 		t.Errorf("checks: %v", got)
+	}
+}
+
+func TestAbbreviate_reachesLaterEvents(t *testing.T) {
+	_, r := start(t)
+	msg, forms, first := r.NewMessage(), []string{"SET NX"}, trace.NewFact("reply-error")
+	r.Add(trace.Event{Kind: trace.KindSend, Text: "SET k v NX", Msg: msg})
+	r.Abbreviate(msg, forms)
+	r.Add(trace.Event{Kind: trace.KindExec, Msg: msg, ShortReply: first})
+	r.Add(trace.Event{Kind: trace.KindExec, Msg: msg}) // a duplicate, whose answer is dropped
+	r.Add(trace.Event{Kind: trace.KindReceive, Msg: msg})
+	tr := r.Finish(true)
+	if !slices.Equal(tr.Event(1).Short, forms) || !slices.Equal(tr.Event(3).Short, forms) || tr.Event(4).ShortReply != first {
+		t.Errorf("got %q, %q and %q", tr.Event(1).Short, tr.Event(3).Short, tr.Event(4).ShortReply)
+	}
+}
+
+// renaming is an adapter that replaces a random id.
+type renaming struct{}
+
+func (renaming) Poll()                {}
+func (renaming) Amend(e *trace.Event) { e.Text = strings.ReplaceAll(e.Text, "3f9a", "A#1") }
+
+func TestAbbreviate_omitsRenamedIDs(t *testing.T) {
+	_, r := start(t)
+	r.Adapt(renaming{})
+	msg := r.NewMessage()
+	r.Add(trace.Event{Kind: trace.KindSend, Text: "UPDATE t SET owner = '3f9a' WHERE name = 'k'", Msg: msg})
+	r.Abbreviate(msg, []string{"SET owner = '3f9a'", "k: UPDATE …"})
+	if got := r.Finish(true).Event(1).Short; !slices.Equal(got, []string{"k: UPDATE …"}) {
+		t.Errorf("got %q", got)
 	}
 }

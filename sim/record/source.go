@@ -1,7 +1,6 @@
 package record
 
 import (
-	"cmp"
 	"runtime"
 	"slices"
 	"strings"
@@ -20,35 +19,6 @@ var module = func() string {
 
 // OmitSource stops the recorder from walking the stack for the source position of events.
 func (r *Recorder) OmitSource() { r.noSource = true }
-
-// request holds the fields that the later events of an exchange take from its first.
-type request struct {
-	source  trace.Source
-	command *trace.Command
-}
-
-// locate sets the source position of e to the innermost frame of impl/. The later events
-// of an exchange get the position and the command of its request.
-func (r *Recorder) locate(e *trace.Event) {
-	req := r.requests[e.Msg]
-	switch {
-	case e.Msg != 0 && (e.Kind == trace.KindLost || e.Kind == trace.KindResend || e.Kind == trace.KindReceive):
-		e.Source = req.source
-	case e.Source.File == "" && r.k.InTask() && !r.noSource:
-		e.Source = r.position()
-	}
-	e.Source = cmp.Or(e.Source, req.source)
-	switch {
-	case e.Msg == 0:
-	case e.Kind == trace.KindSend:
-		r.requests[e.Msg] = request{e.Source, e.Command}
-	case e.Kind == trace.KindExec:
-		e.Command = cmp.Or(e.Command, req.command)
-	case e.Kind == trace.KindReceive:
-		e.Command = cmp.Or(e.Command, req.command)
-		delete(r.requests, e.Msg)
-	}
-}
 
 // caller returns the innermost frame of lock code. If the stage called an SQL helper
 // directly, it returns the helper.

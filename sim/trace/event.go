@@ -1,14 +1,9 @@
-// Package trace is the immutable record of one run of the simulator: what
-// happened, in order, and what the world looked like after every step.
-//
-// Events say what happened as a [Fact], an [Action] or a [Command], and facts render
-// themselves in English and Chinese. The package imports nothing of this project.
+// Package trace is the immutable record of one run of the simulator: its events in order,
+// and the state of the world after every step. Events describe what happened as a [Fact], an
+// [Action] or a [Command], and facts render themselves in English and Chinese.
 package trace
 
-import (
-	"strconv"
-	"strings"
-)
+import "strings"
 
 // Kind says what sort of thing happened in one step.
 type Kind string
@@ -66,29 +61,11 @@ type Actor struct {
 	Role Role   `json:"role"`
 }
 
-// Unreachable reports whether c, a change of e, says only that its store can no
-// longer be asked: the store has gone down, and nobody has deleted the key.
+// Unreachable reports whether c, a change of e, removes a key only because its store has
+// gone down.
 func (e *Event) Unreachable(c KeyChange) bool {
 	return c.Deleted && e.State == StateCrashed && e.Actor == c.Store
 }
-
-// Source is a position in a file of this module, such as
-// impl/redislock/release.go:42. The zero value means that none is known.
-type Source struct {
-	File string
-	Line int
-}
-
-// String is FILE:LINE, or empty where no position is known.
-func (s Source) String() string {
-	if s.File == "" {
-		return ""
-	}
-	return s.File + ":" + strconv.Itoa(s.Line)
-}
-
-// MarshalText gives the form of String to JSON.
-func (s Source) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
 // Event is one step of a run. Steps are numbered from 1; step 0 is the world
 // before anything has happened.
@@ -106,10 +83,15 @@ type Event struct {
 	// Command is set when a message is sent, executed or received; [Event.Sent] also
 	// works without it.
 	Command *Command `json:"command,omitempty"`
+	// Short holds the store's abbreviations of a request's Text, longest first (KindSend
+	// and KindExec). It is nil where cutting the text at its end will do.
+	Short []string `json:"short,omitempty"`
 	// Reply is the answer (KindExec and KindReceive), "OK", "(nil)", "1", or the
 	// error that an action returned (KindReturn).
 	Reply string `json:"reply,omitempty"`
-	// Outcome is how an action has ended (KindReturn), in one word: ok,
+	// ShortReply sums up a long answer in one word, such as "deadlock".
+	ShortReply Fact `json:"short_reply,omitzero"`
+	// Outcome is the result of an action (KindReturn) in one word: ok,
 	// not-acquired, sold-out, deadlock.
 	Outcome string `json:"outcome,omitempty"`
 	// ActsFor is the owner id of another client's grant that this action releases
@@ -126,14 +108,14 @@ type Event struct {
 	// Doing is the action that Actor is in the middle of, if that changed; the
 	// empty string means none.
 	Doing *string `json:"doing,omitempty"`
-	// Asks is the lock that Actor has begun to ask for, waiting until it is granted,
-	// if that changed; the empty string means that the asking has ended.
+	// Asks is the lock that Actor is trying to acquire, if that changed; the empty
+	// string means that the attempt has ended.
 	Asks       *string     `json:"asks,omitempty"`
 	Write      *Write      `json:"write,omitempty"`      // a write that reached a resource
 	Changes    []KeyChange `json:"changes,omitempty"`    // store keys that changed
 	Beliefs    []Belief    `json:"beliefs,omitempty"`    // clients whose belief changed
 	Truths     []Truth     `json:"truths,omitempty"`     // locks whose real owner changed
-	Holdings   []Holding   `json:"holdings,omitempty"`   // what single servers have of locks, where that changed
+	Holdings   []Holding   `json:"holdings,omitempty"`   // single servers' views of locks that changed
 	Violations []Violation `json:"violations,omitempty"` // invariants broken by this step
 
 	// Trusted lists the servers that decide ownership, if they changed. Of several, a majority
@@ -143,7 +125,7 @@ type Event struct {
 	// Wake means that this message wakes a waiting client: a notification, or the answer to a
 	// blocked query.
 	Wake     bool            `json:"wake,omitempty"`
-	Watches  []WatchChange   `json:"watches,omitempty"`  // who watches what, where that changed
+	Watches  []WatchChange   `json:"watches,omitempty"`  // watches that began or ended
 	Sessions []SessionChange `json:"sessions,omitempty"` // sessions of a store that changed
 }
 
@@ -173,15 +155,14 @@ type KeyChange struct {
 	// TTL is the full time to live that was set last; 0 means none. The bar of
 	// a lease drains from TTL to nothing at Expires.
 	TTL int64 `json:"ttl_ns,omitempty"`
-	// Session is the client with whose session or lease the key ends, if it ends
-	// with one.
+	// Session names the client whose session or lease the key is tied to, if any.
 	Session string `json:"session,omitempty"`
 	// Seen is the largest fencing token that a resource has accepted for the key;
-	// 0 where it has accepted none, or looks at none.
+	// 0 if it has accepted none or does not check tokens.
 	Seen uint64 `json:"seen_token,omitempty"`
 }
 
-// WatchChange is a client that has begun, or ceased, to watch a key of a store.
+// WatchChange is the start or end of a client's watch on a key.
 type WatchChange struct {
 	Store string `json:"store"`
 	Actor string `json:"actor"` // the client that watches
@@ -189,7 +170,7 @@ type WatchChange struct {
 	Gone  bool   `json:"gone,omitempty"`
 }
 
-// AndMore is the end of a list of names that goes on.
+// AndMore ends a truncated list of names.
 const AndMore = "…"
 
 // SessionChange is the new state of one session of a store, or its end: a
@@ -260,7 +241,7 @@ type Holding struct {
 	// Owners are the clients that have the lock there: several if they share it.
 	Owners []string `json:"owners,omitempty"`
 	Grant  string   `json:"grant,omitempty"` // the identity of the grant, if it is a single one
-	// Count is how often the lock is taken where the server counts and names nobody.
+	// Count is the number of holds, if the server keeps only a counter.
 	Count int `json:"count,omitempty"`
 }
 
@@ -284,7 +265,8 @@ type Mark struct {
 	Step int `json:"step"`
 }
 
-// Meets reports whether an event matches the mark.
+// Meets reports whether an event matches the mark. Says may also be the name by which faults
+// find the event's command.
 func (m Mark) Meets(e *Event) bool {
 	return e.At == m.At && (m.Actor == "" || e.Actor == m.Actor) &&
 		(strings.Contains(e.Text, m.Says) || e.Command != nil && e.Command.Name == m.Says)

@@ -23,7 +23,7 @@ type cell struct {
 	next any // a cell or nil
 }
 
-// NewFact returns the fact with the given id. An argument that is no Fact becomes a
+// NewFact returns the fact with the given id. An argument that is not a Fact becomes a
 // literal: a time.Duration as [Instant] formats it, anything else as fmt.Sprint does.
 func NewFact(id string, args ...any) Fact { return link(id, args) }
 
@@ -59,7 +59,7 @@ func Literal(text string) Fact {
 // the session state "in transaction". It returns the zero Fact for any other text.
 func Term(text string) Fact {
 	for i := range termWords {
-		if termWords[i].english.full == text {
+		if termWords[i].text.En == text {
 			return Fact{id: termWords[i].id}
 		}
 	}

@@ -37,6 +37,34 @@ func TestFact_renderAndRoundTrip(t *testing.T) {
 	}
 }
 
+func TestFactForReaders(t *testing.T) {
+	for f, want := range map[Fact]string{
+		NewFact("pause", 1500*time.Millisecond):                   "is paused for 1.5 s",
+		NewFact("orphan", "10s", "A", "24.00099998s"):             "10s belongs to A, which does not know of it, for 24.001 s",
+		Clauses([]Fact{ClockJump(time.Hour), Literal("and 1ms")}): "its clock jumps by 1 h; and 1ms",
+		NewFact("pause", "a while"):                               "is paused for a while",
+		NewFact("pause"):                                          "is paused for {1}",
+	} {
+		if got := f.ForReaders().String(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestFactSentence(t *testing.T) {
+	for f, want := range map[Fact][2]string{
+		NewFact("crash"):            {"A crashes.", "A 崩溃。"},
+		NewFact("skipped", "write"): {"A skips “write”: the lock was not granted.", "A 跳过 write，因为没有获得锁。"},
+		NewFact("busy", "buy"):      {"A's “buy” ends with the result: busy.", "A 执行 buy 的结果：行已被锁住（busy）。"},
+		NewFact("key-expires", "k"): {},
+		Literal("text"):             {},
+	} {
+		if got := [2]string{f.Sentence("en", "A"), f.Sentence("zh", "A")}; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestFactOr_fallsBackToText(t *testing.T) {
 	for _, f := range []Fact{{}, NewFact("of-a-later-version"), NewFact("key-expires", "\x1b[2J")} {
 		if got := f.Or("k expires").In("zh"); got != "k expires" {

@@ -2,34 +2,33 @@ package trace
 
 import "slices"
 
-// Tally is what the servers whose word counts say of a lock, taken together.
+// Tally combines the trusted servers' views of a lock.
 type Tally struct {
-	// Owners are the clients that have the lock: several if they share it, none if
-	// it is free or no majority has the same.
+	// Owners are the clients that own the lock: several if they share it, none if
+	// it is free or no majority agrees.
 	Owners []string
 	Grant  string // the identity of the grant, if it is a single one
-	Count  int    // how often it is taken, where that is all the store knows
-	// Votes are the servers that have the lock for somebody, by grant, where a
-	// majority must agree.
+	Count  int    // the number of holds, if the store keeps only a counter
+	// Votes counts the servers for each grant, if a majority must agree.
 	Votes []Vote
-	Agree int // how many have it for the owner
-	Of    int // how many servers count
-	Down  int // how many of them cannot be asked
+	Agree int // servers that have the owner's grant
+	Of    int // trusted servers
+	Down  int // trusted servers that are down
 }
 
-// Vote is how many servers have a lock for one grant.
+// Vote counts the servers that have one grant.
 type Vote struct {
 	Truth
 	Servers int
 }
 
-// Silent reports whether none of the servers that count can be asked.
+// Silent reports whether all trusted servers are down.
 func (v *Tally) Silent() bool { return v.Of > 0 && v.Down == v.Of }
 
-// Quorum is how many servers must agree.
+// Quorum returns the number of servers that must agree.
 func (v *Tally) Quorum() int { return v.Of/2 + 1 }
 
-// Tally is what the trusted servers say of a lock.
+// Tally returns the trusted servers' combined view of a lock.
 func (w *World) Tally(lock string) Tally {
 	v := Tally{Of: len(w.Trusted)}
 	for _, store := range w.Trusted {
@@ -60,7 +59,7 @@ func (v *Tally) vote(t Truth) {
 	v.Votes[i].Servers++
 }
 
-// hold makes w know what a server has of a lock.
+// hold sets one server's view of a lock.
 func (w *World) hold(h Holding) {
 	id := HoldingID{h.Store, h.Lock}
 	if len(h.Owners) == 0 && h.Count == 0 {

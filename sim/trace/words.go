@@ -4,118 +4,175 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// chinese is the only language besides English.
-const chinese = "zh"
-
-// wording puts one kind of fact into words.
+// wording puts one kind of fact into words. Its texts contain {1} for the fact's first
+// argument, and so on.
 type wording struct {
-	id               string
-	english, chinese templates
+	id        string
+	text      i18n.Text
+	short     i18n.Text // abbreviations, longest first, separated by bars
+	sentence  i18n.Text // {0} is the actor
+	predicate bool      // text follows the actor's name
+	duration  int       // the number of the argument that is a duration, or 0
 }
 
-// templates contain {1} for a fact's first argument, and so on.
-type templates struct {
-	full  string
-	short []string // longest first
-}
+func fact(id, en, zh string) wording { return wording{id: id, text: i18n.New(en, zh)} }
 
-func say(id, en, zh string) wording { return wording{id, templates{full: en}, templates{full: zh}} }
-
-// orShort adds abbreviations, separated by bars.
-func (w wording) orShort(en, zh string) wording {
-	w.english.short, w.chinese.short = strings.Split(en, "|"), strings.Split(zh, "|")
+// predicate words something that the event's actor does or undergoes.
+func predicate(id, en, zh string) wording {
+	w := fact(id, en, zh).orSentence("{0} "+en+".", "{0} "+zh+"。")
+	w.predicate = true
 	return w
 }
 
-var wordings = func() map[string]wording {
-	byID := map[string]wording{}
-	for _, w := range slices.Concat(eventWords, reasonWords, partWords, termWords) {
-		byID[w.id] = w
+// outcome words the end of an action whose verb is {1}.
+func outcome(id, en, zh string) wording {
+	return fact(id, "{1}: "+en, "{1}："+zh).orSentence("{0}'s “{1}” ends with the result: "+en+".", "{0} 执行 {1} 的结果："+zh+"。")
+}
+
+// skipped words the reason for skipping an action whose verb is {1}.
+func skipped(id, en, zh string) wording {
+	return fact(id, "{1}: skipped, "+en, "{1}：跳过，"+zh).
+		orShort("{1}: skipped|skipped|skip", "{1}：跳过|跳过").
+		orSentence("{0} skips “{1}”: "+en+".", "{0} 跳过 {1}，"+zh+"。")
+}
+
+func (w wording) orShort(en, zh string) wording {
+	w.short = i18n.New(en, zh)
+	return w
+}
+
+func (w wording) orSentence(en, zh string) wording {
+	w.sentence = i18n.New(en, zh)
+	return w
+}
+
+func (w wording) withDuration(argument int) wording {
+	w.duration = argument
+	return w
+}
+
+var wordings = func() map[string]*wording {
+	byID := map[string]*wording{}
+	for _, w := range slices.Concat(eventWords, reasonWords, partWords, replyWords, termWords) {
+		byID[w.id] = &w
 	}
 	return byID
 }()
 
-// separators join the items of a series.
-var separators = map[string]struct{ english, chinese, chinesePair string }{
-	"list":    {", ", ", ", ", "},
-	"and":     {" and ", "、", " 和 "},
-	"clauses": {"; ", "；", "；"},
+var unknown = fact("", "?", "?")
+
+func (f Fact) wording() *wording {
+	if w, known := wordings[f.id]; known {
+		return w
+	}
+	return &unknown
+}
+
+// separators join the items of a series: two of them, and more.
+var separators = map[string]struct{ pair, more i18n.Text }{
+	"list":    {i18n.Same(", "), i18n.Same(", ")},
+	"and":     {i18n.New(" and ", " 和 "), i18n.New(" and ", "、")},
+	"clauses": {i18n.New("; ", "；"), i18n.New("; ", "；")},
 }
 
 // String returns the fact in English.
-func (f Fact) String() string { return f.In("en") }
+func (f Fact) String() string { return f.in(i18n.English) }
 
 // In returns the fact in Chinese if lang is "zh", and otherwise in English. An unknown
 // fact is rendered as "?".
-func (f Fact) In(lang string) string {
+func (f Fact) In(lang string) string { return f.in(i18n.Lang(lang)) }
+
+func (f Fact) in(lang i18n.Lang) string {
 	if f.id == "" {
 		text, _ := f.body.(string)
 		return text
 	}
-	args := f.argsIn(lang)
+	args := f.appendArgs(make([]string, 0, 8), lang)
 	switch sep, isSeries := separators[f.id]; {
 	case !isSeries:
-		return fill(f.templates(lang).full, args, lang)
-	case lang != chinese:
-		return strings.Join(args, sep.english)
+		return fill(f.wording().text, lang, "", args)
 	case len(args) == 2:
-		return typeset(strings.Join(args, sep.chinesePair))
+		return typeset(strings.Join(args, sep.pair.In(lang)), lang)
 	default:
-		return typeset(strings.Join(args, sep.chinese))
+		return typeset(strings.Join(args, sep.more.In(lang)), lang)
 	}
 }
 
 // Short returns the abbreviations of [Fact.In], longest first, or nil if there are none.
 func (f Fact) Short(lang string) (forms []string) {
-	args := f.argsIn(lang)
-	for _, template := range f.templates(lang).short {
-		forms = append(forms, fill(template, args, lang))
+	l, short := i18n.Lang(lang), f.wording().short
+	if short.IsZero() {
+		return nil
+	}
+	args := f.appendArgs(nil, l)
+	for form := range strings.SplitSeq(short.In(l), "|") {
+		forms = append(forms, fill(i18n.Same(form), l, "", args))
 	}
 	return forms
 }
 
-func (f Fact) templates(lang string) templates {
-	switch w, known := wordings[f.id]; {
-	case !known:
-		return templates{full: "?"}
-	case lang == chinese:
-		return w.chinese
-	default:
-		return w.english
-	}
+// Sentence returns a whole sentence for an event of actor, or "" if this kind of fact has
+// none.
+func (f Fact) Sentence(lang, actor string) string {
+	return fill(f.wording().sentence, i18n.Lang(lang), actor, f.appendArgs(nil, i18n.Lang(lang)))
 }
 
-func (f Fact) argsIn(lang string) (args []string) {
+// Predicate reports whether the fact's words can follow its actor's name, as "is paused
+// for 1s" can.
+func (f Fact) Predicate() bool { return f.wording().predicate }
+
+// ForReaders returns f with its durations rounded and spaced for display: "1.5 s" instead of
+// the exact "1.5s" that records store.
+func (f Fact) ForReaders() Fact {
+	args := f.Args()
+	if args == nil {
+		return f
+	}
+	for i, arg := range args {
+		args[i] = arg.ForReaders()
+	}
+	if n := f.wording().duration; 0 < n && n <= len(args) {
+		if d, err := time.ParseDuration(args[n-1].String()); err == nil {
+			args[n-1] = Literal(i18n.Duration(d))
+		}
+	}
+	return link(f.id, args)
+}
+
+func (f Fact) appendArgs(args []string, lang i18n.Lang) []string {
 	for c, ok := f.body.(cell); ok; c, ok = c.next.(cell) {
-		args = append(args, c.arg.In(lang))
+		args = append(args, c.arg.in(lang))
 	}
 	return args
 }
 
 // fill replaces the slots of a template. A slot without an argument stays as it is.
-func fill(template string, args []string, lang string) string {
+func fill(template i18n.Text, lang i18n.Lang, actor string, args []string) string {
 	out := make([]byte, 0, 128)
-	for rest := template; rest != ""; {
-		if len(rest) >= 3 && rest[0] == '{' && rest[2] == '}' && int(rest[1]-'1') < len(args) {
+	for rest := template.In(lang); rest != ""; {
+		switch isSlot := len(rest) >= 3 && rest[0] == '{' && rest[2] == '}'; {
+		case isSlot && rest[1] == '0':
+			out, rest = append(out, actor...), rest[3:]
+		case isSlot && int(rest[1]-'1') < len(args):
 			out, rest = append(out, args[rest[1]-'1']...), rest[3:]
-		} else {
+		default:
 			out, rest = append(out, rest[0]), rest[1:]
 		}
 	}
-	if lang == chinese {
-		return typeset(string(out))
-	}
-	return string(out)
+	return typeset(string(out), lang)
 }
 
-var (
-	hanSpace = regexp.MustCompile(`(\p{Han}) (\p{Han})`)
-	hanComma = regexp.MustCompile(`(\p{Han}), `)
-)
+var commaAfterHan = regexp.MustCompile(`(\p{Han}), `)
 
 // typeset corrects the spaces and commas next to arguments that are Chinese themselves.
-func typeset(text string) string {
-	return hanComma.ReplaceAllString(hanSpace.ReplaceAllString(text, "$1$2"), "$1，")
+func typeset(text string, lang i18n.Lang) string {
+	if lang != i18n.Chinese {
+		return text
+	}
+	return i18n.Same("%s").Format(lang, commaAfterHan.ReplaceAllString(text, "$1，"))
 }

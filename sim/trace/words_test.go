@@ -16,7 +16,7 @@ import (
 )
 
 var (
-	slot = regexp.MustCompile(`\{\d\}`)
+	slot = regexp.MustCompile(`\{[1-9]\}`)
 	word = regexp.MustCompile(`[a-z]{2}`)
 	han  = regexp.MustCompile(`\p{Han}`)
 )
@@ -26,16 +26,27 @@ func slots(templates ...string) []string {
 }
 
 func TestWordings_translated(t *testing.T) {
-	for _, w := range slices.Concat(eventWords, reasonWords, partWords, termWords) {
-		en, zh := w.english, w.chinese
-		all := slots(slices.Concat([]string{en.full}, en.short, zh.short)...)
+	for _, w := range slices.Concat(eventWords, reasonWords, partWords, replyWords, termWords) {
+		en, zh := w.text.En, w.text.Zh
+		all := slots(en, w.short.En, w.short.Zh, w.sentence.En, w.sentence.Zh)
 		switch {
-		case wordings[w.id].english.full != en.full:
+		case *wordings[w.id] != w:
 			t.Errorf("%s has two rows", w.id)
-		case word.MatchString(en.full) && !han.MatchString(zh.full):
+		case word.MatchString(en) && !han.MatchString(zh):
 			t.Errorf("%s has no Chinese", w.id)
-		case !slices.Equal(all, slots(en.full)) || !slices.Equal(all, slots(zh.full)):
+		case !slices.Equal(all, slots(en)) || !slices.Equal(all, slots(zh)):
 			t.Errorf("%s: the templates use different arguments", w.id)
+		case !slices.Equal(slots(w.sentence.En), slots(w.sentence.Zh)), w.duration > len(all):
+			t.Errorf("%s: the sentence or the duration does not fit the arguments", w.id)
+		}
+	}
+}
+
+func TestWordings_predicateBeginsWithVerb(t *testing.T) {
+	verb := regexp.MustCompile(`^(no longer )?[a-z]+s\b`)
+	for _, w := range eventWords {
+		if want := verb.MatchString(w.text.En) && !strings.HasPrefix(w.text.En, "its "); w.predicate != want {
+			t.Errorf("%s: %q is declared with predicate = %v", w.id, w.text.En, w.predicate)
 		}
 	}
 }
@@ -55,7 +66,7 @@ func TestNewFact_callsMatchWordings(t *testing.T) {
 		for n := range ast.Preorder(file) {
 			if id, args, ok := factCall(n); ok {
 				calls++
-				if w, known := wordings[id]; !known || len(slots(w.english.full)) != args {
+				if w, known := wordings[id]; !known || len(slots(w.text.En)) != args {
 					t.Errorf("%s: no wording for %q with %d arguments", path, id, args)
 				}
 			}

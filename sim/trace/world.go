@@ -14,7 +14,7 @@ type World struct {
 	Keys       map[KeyID]KeyChange
 	Truth      map[string]Truth // by lock
 	Holdings   map[HoldingID]Holding
-	Trusted    []string // the servers whose word counts for who owns a lock
+	Trusted    []string // the servers that decide who owns a lock
 	Watches    map[WatchID]WatchChange
 	Sessions   map[SessionID]SessionChange
 	InFlight   []Message       // requests and answers on their way, oldest first
@@ -39,7 +39,7 @@ type ActorView struct {
 	State   ActorState
 	Doing   string
 	Action  *Action  // Doing as data; nil between actions
-	Asks    string   // the lock that it asks for and waits for, or empty
+	Asks    string   // the lock that it is trying to acquire, or empty
 	Beliefs []Belief // the locks that it believes it holds, by name
 }
 
@@ -73,8 +73,8 @@ func (w *World) Believers(lock string) []string {
 	return out
 }
 
-// Waiters names the clients that live and wait, in lane order: for a lock that
-// they have asked for or, in a session of a store, for a row or a connection.
+// Waiters returns the living clients that wait for a lock, a row or a connection, in lane
+// order.
 func (w *World) Waiters() []string {
 	inStore := map[string]bool{}
 	for _, s := range w.Sessions {
@@ -176,15 +176,14 @@ func (w *World) Apply(e *Event) {
 	if e.Trusted != nil {
 		w.Trusted = e.Trusted
 	}
-	w.follow(e)
+	w.applyWatchesAndSessions(e)
 	for _, v := range e.Violations {
 		w.Violations = append(w.Violations, StepViolation{Violation: v, Step: e.Step, At: e.At})
 	}
-	w.move(e)
+	w.applyMessage(e)
 }
 
-// follow keeps the watches and the sessions.
-func (w *World) follow(e *Event) {
+func (w *World) applyWatchesAndSessions(e *Event) {
 	for _, c := range e.Watches {
 		id := WatchID{c.Store, c.Actor, c.Key}
 		if c.Gone {
@@ -226,7 +225,7 @@ func (w *World) SessionsOf(store string) []SessionChange {
 	return out
 }
 
-// Ask makes w know which lock an actor asks for; none if it is empty.
+// Ask sets the lock that an actor is trying to acquire; "" means none.
 func (w *World) Ask(actor, lock string) {
 	if a, ok := w.Actor(actor); ok {
 		a.Asks = lock
@@ -246,8 +245,8 @@ func (w *World) Believe(b Belief) {
 	}
 }
 
-// move keeps the list of messages under way.
-func (w *World) move(e *Event) {
+// applyMessage updates InFlight.
+func (w *World) applyMessage(e *Event) {
 	if e.Msg == 0 {
 		return
 	}

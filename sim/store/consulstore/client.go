@@ -79,10 +79,12 @@ func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 		client: t.proc.Name(), link: t.connection(), http: withoutEnvironment(r), body: body,
 		hangUp: func() {}, done: t.proc.Clock().NewEvent(),
 	}
-	x.message = describe(x.http, body)
+	var short []string
+	x.message, short = describe(x.http, body)
 	x.link.OnBreak(func() { x.end(nil, errBroken) })
 	x.link.OnClose(func() { x.hangUp() })
 	x.link.Send(x.message, func() { t.node.arrive(x) })
+	t.node.rec.Abbreviate(x.message.ID, short)
 	if err := x.done.Wait(r.Context(), clock.NoLimit); err != nil {
 		x.link.Close()
 		return nil, err

@@ -16,56 +16,49 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// describe is a request in one line. Its first word is the name by which faults
-// and counters find it.
-func describe(r *http.Request, body []byte) *network.Request {
-	text := r.Method + " " + r.URL.Path
-	path := strings.TrimPrefix(r.URL.Path, "/v1/")
+// describe returns the message that carries a request, and its abbreviations.
+func describe(r *http.Request, body []byte) (message *network.Request, short []string) {
+	command, text := r.Method, r.URL.Path
 	var keys []string
-	switch {
-	case path == "session/create":
-		text = "CREATE session " + sessionText(body)
-	case strings.HasPrefix(path, "session/renew/"):
-		text = "RENEW " + strings.TrimPrefix(path, "session/renew/")
-	case strings.HasPrefix(path, "session/destroy/"):
-		text = "DESTROY " + strings.TrimPrefix(path, "session/destroy/")
-	case path == "txn":
-		text, keys = txnText(body)
-	case strings.HasPrefix(path, "kv/"):
-		text, keys = keyText(r, body), []string{key(r)}
+	switch endpoint := strings.TrimPrefix(r.URL.Path, "/v1/"); {
+	case endpoint == "session/create":
+		command, text = "CREATE", "session "+sessionText(body)
+	case strings.HasPrefix(endpoint, "session/renew/"):
+		command, text = "RENEW", strings.TrimPrefix(endpoint, "session/renew/")
+	case strings.HasPrefix(endpoint, "session/destroy/"):
+		command, text = "DESTROY", strings.TrimPrefix(endpoint, "session/destroy/")
+	case endpoint == "txn":
+		command, text, keys = txnText(body)
+	case strings.HasPrefix(endpoint, "kv/"):
+		text, keys = key(r), []string{key(r)}
+		switch params := r.URL.Query(); {
+		case params.Get("index") != "":
+			after := "after " + params.Get("index")
+			text, short = text+" "+after+", wait "+trace.Instant(int64(waitOf(r))), []string{command + " … " + after, after}
+		case params.Get("acquire") != "":
+			command, text = "ACQUIRE", text+" "+string(body)+" by "+params.Get("acquire")
+		case params.Get("release") != "":
+			command, text = "RELEASE", text+" by "+params.Get("release")
+		}
 	}
-	command, _, _ := strings.Cut(text, " ")
-	return network.NewRequest(command, text, slices.Compact(keys)...)
+	return network.NewRequest(command, command+" "+text, slices.Compact(keys)...), short
 }
 
-// key returns the key that a request for one is about.
+// key returns the key of a KV request.
 func key(r *http.Request) string { return strings.TrimPrefix(r.URL.Path, "/v1/kv/") }
-
-func keyText(r *http.Request, body []byte) string {
-	params, text := r.URL.Query(), r.Method+" "+key(r)
-	switch {
-	case params.Get("index") != "":
-		return fmt.Sprintf("%s after %s, wait %s", text, params.Get("index"), trace.Instant(int64(waitOf(r))))
-	case params.Get("acquire") != "":
-		return fmt.Sprintf("ACQUIRE %s %s by %s", key(r), body, params.Get("acquire"))
-	case params.Get("release") != "":
-		return fmt.Sprintf("RELEASE %s by %s", key(r), params.Get("release"))
-	}
-	return text
-}
 
 func sessionText(body []byte) string {
 	var s struct{ TTL, LockDelay, Behavior string }
 	_ = json.Unmarshal(body, &s) // the client wrote it
-	text := short(s.TTL) + ", lock-delay " + short(s.LockDelay)
+	text := instant(s.TTL) + ", lock-delay " + instant(s.LockDelay)
 	if s.Behavior == api.SessionBehaviorDelete {
 		text += ", delete"
 	}
 	return text
 }
 
-// short is a duration as all others are shown.
-func short(duration string) string {
+// instant converts one of Consul's durations to the form of trace.Instant.
+func instant(duration string) string {
 	d, err := time.ParseDuration(duration)
 	if err != nil {
 		return duration
@@ -73,10 +66,10 @@ func short(duration string) string {
 	return trace.Instant(int64(d))
 }
 
-// txnText is a transaction: its conditions, and what it does; KEY@N is a key in
-// the state of index N. A transaction that only reads is called CHECK, so that a
+// txnText describes a transaction's conditions and operations; KEY@N is a key with
+// modify index N. A transaction that only reads is called CHECK, so that a
 // fault on the nth TXN counts only locks and releases.
-func txnText(body []byte) (text string, keys []string) {
+func txnText(body []byte) (command, text string, keys []string) {
 	ops := decodeOps(string(body))
 	var parts []string
 	for _, op := range ops {
@@ -86,9 +79,9 @@ func txnText(body []byte) (text string, keys []string) {
 		parts, keys = append(parts, operation(op.KV)), append(keys, op.KV.Key)
 	}
 	if len(ops) > 0 && ops[0].KV.Verb == api.KVGetOrEmpty {
-		return "CHECK " + strings.Join(parts, " "), keys
+		return "CHECK", strings.Join(parts, " "), keys
 	}
-	return "TXN " + strings.Join(parts, " "), keys
+	return "TXN", strings.Join(parts, " "), keys
 }
 
 func operation(op api.KVTxnOp) string {
@@ -105,9 +98,11 @@ func operation(op api.KVTxnOp) string {
 	return strings.ToUpper(string(op.Verb))
 }
 
+type txnOp struct{ KV api.KVTxnOp }
+
 // Decoders of bodies. Their results are shared and must not be changed.
 var (
-	decodeOps       = memo.Of(decode[[]struct{ KV api.KVTxnOp }])
+	decodeOps       = memo.Of(decode[[]txnOp])
 	decodeTxnAnswer = memo.Of(decode[api.TxnResponse])
 	decodeSessions  = memo.Of(decode[[]api.SessionEntry])
 	decodePairs     = memo.Of(decode[api.KVPairs])
@@ -118,11 +113,11 @@ func decode[T any](body string) (v T) {
 	return v
 }
 
-// outcome is an answer in a few words.
-func outcome(r *network.Request, resp *http.Response, body []byte) string {
-	switch command := r.Command; {
+// outcome returns the answer to x in a few words.
+func outcome(x *exchange, resp *http.Response, body []byte) string {
+	switch command := x.message.Command; {
 	case command == "TXN":
-		return txnOutcome(r.Text, resp, body)
+		return txnOutcome(decodeOps(string(x.body)), resp, body)
 	case command == "GET":
 		return entryText(resp, body)
 	case command == "RENEW" && resp.StatusCode == http.StatusNotFound:
@@ -137,15 +132,15 @@ func outcome(r *network.Request, resp *http.Response, body []byte) string {
 		_ = json.Unmarshal(body, &created) // the server wrote it
 		return created.ID
 	case command == "RENEW":
-		return short(decodeSessions(string(body))[0].TTL)
+		return instant(decodeSessions(string(body))[0].TTL)
 	}
 	return string(body)
 }
 
-func txnOutcome(text string, resp *http.Response, body []byte) string {
+func txnOutcome(ops []txnOp, resp *http.Response, body []byte) string {
 	answer := decodeTxnAnswer(string(body))
 	if resp.StatusCode == http.StatusOK {
-		if strings.Contains(text, ": LOCK ") { // the last operation, with the key as its result
+		if len(ops) > 1 && ops[len(ops)-1].KV.Verb == api.KVLock { // its result is the key
 			return fmt.Sprintf("done at %d", answer.Results[len(answer.Results)-1].KV.ModifyIndex)
 		}
 		return "done"

@@ -96,7 +96,10 @@ func (n *Node) answer(x *exchange, resp *http.Response, watches ...trace.WatchCh
 	if resp != nil {
 		body, _ := contents(resp.Body) // it is in memory
 		resp.Body = io.NopCloser(bytes.NewReader(body))
-		e.Reply = outcome(x.message, resp, body)
+		e.Reply = outcome(x, resp, body)
+		if x.message.Command == "TXN" && resp.StatusCode != http.StatusOK {
+			e.ShortReply = trace.NewFact("reply-refused")
+		}
 	}
 	n.settle(&e)
 	n.rec.Add(e)

@@ -194,6 +194,9 @@ func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result
 		before := c.node.machine.Revision()
 		if res, err = c.node.machine.Txn(txn); err == nil {
 			e.Reply = outcome(txn, res, before)
+			if len(txn.If) > 0 && !res.Succeeded {
+				e.ShortReply = trace.NewFact("reply-refused")
+			}
 			e.Write = c.node.write(txn, res, writing(ctx))
 		}
 		return err

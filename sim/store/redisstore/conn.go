@@ -139,8 +139,9 @@ func (c *conn) send(args []string) {
 	case c.refused:
 		c.refuse()
 	default:
-		req := c.node.request(args)
+		req, short := c.node.request(args)
 		c.link.Send(req, func() { c.node.execute(c, args, req) })
+		c.node.rec.Abbreviate(req.ID, short)
 	}
 }
 

@@ -1,6 +1,7 @@
 package redisstore
 
 import (
+	"bytes"
 	"crypto/sha1" //nolint:gosec // the identity of a Redis script is its SHA-1
 	"encoding/hex"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"github.com/alicebob/miniredis/v2/proto"
 
 	"github.com/lockstep-sim/lockstep/sim/network"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // keywords are the argument words that are shown in capitals, as in the Redis
@@ -27,9 +29,9 @@ func (n *Node) command(args []string) string {
 	return strings.ToUpper(args[0])
 }
 
-// request returns the message that carries a command.
-func (n *Node) request(args []string) *network.Request {
-	words := []string{n.command(args)}
+// request returns the message that carries a command, and its abbreviations.
+func (n *Node) request(args []string) (r *network.Request, short []string) {
+	words := append(make([]string, 0, len(args)), n.command(args))
 	rest := args[1:]
 	if _, ok := n.script(args); ok && len(rest) >= 2 {
 		rest = rest[2:] // the script and the number of keys
@@ -41,11 +43,44 @@ func (n *Node) request(args []string) *network.Request {
 		}
 		words = append(words, a)
 	}
-	return network.NewRequest(words[0], strings.Join(words, " "), words[1:]...)
+	return network.NewRequest(words[0], strings.Join(words, " "), words[1:]...), abbreviate(words[0], words[1:])
+}
+
+// abbreviate returns the short forms of the commands whose later arguments matter most.
+func abbreviate(name string, args []string) []string {
+	switch {
+	case name == "SET" && len(args) > 2:
+		return setForms(strings.Join(args[2:], " "))
+	case name == "rw_acquire.lua" && slices.Contains(args, "read"):
+		return readForms
+	case name == "rw_acquire.lua":
+		return writeForms
+	}
+	return nil
+}
+
+var (
+	setForms = memo.Of(func(options string) []string {
+		first, _, _ := strings.Cut(options, " ")
+		return []string{"SET … " + options, "SET " + options, "SET " + first}
+	})
+	readForms  = []string{"rw_acquire.lua … read", "read"}
+	writeForms = []string{"rw_acquire.lua … write", "write"}
+)
+
+// shortReply returns Event.ShortReply for a command's reply in RESP.
+func shortReply(command string, reply []byte) trace.Fact {
+	switch {
+	case bytes.HasPrefix(reply, []byte("-")):
+		return trace.NewFact("reply-error")
+	case command == "SUBSCRIBE":
+		return trace.NewFact("reply-subscribed")
+	}
+	return trace.Fact{}
 }
 
 // essentials leaves out the arguments of a script that would crowd out its lock and
-// owner: the key of the line of waiters, and the settings of wait.lua.
+// owner: the key of the queue of waiters, and the settings of wait.lua.
 func essentials(script string, args []string) []string {
 	if script == "wait.lua" {
 		args = args[:max(0, len(args)-3)]

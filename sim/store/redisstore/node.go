@@ -151,7 +151,7 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	}
 	reply := n.dispatch(c, args)
 	e := trace.Event{
-		Actor: n.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(string(reply)),
+		Actor: n.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(string(reply)), ShortReply: shortReply(req.Command, reply),
 		Peer: c.link.Client().Name(), Msg: req.ID, Source: n.scriptSource(args),
 	}
 	n.changes(&e)

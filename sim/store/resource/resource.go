@@ -6,11 +6,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -27,13 +25,13 @@ type Registers interface {
 }
 
 // TwoSteps are registers that are written in two requests: Check refuses an old
-// token, and Put writes without another look.
+// token, and Put writes without checking again.
 type TwoSteps interface {
 	Check(name string, token lock.Token) error
 	Put(name string, value int64)
 }
 
-// ByGrant are registers that want to know whose grant a write is made under.
+// ByGrant are registers that are given the owner id of each write.
 type ByGrant interface {
 	WriteAs(owner, name string, value int64, token lock.Token) error
 	AddAs(owner, name string, delta int64, token lock.Token) (int64, error)
@@ -88,34 +86,31 @@ type Update struct {
 	From  string
 }
 
-// Read asks for the value, and leaves the reader's mark where the resource takes
-// one.
+// Read returns the value. On [ByMark] registers it also leaves the reader's mark.
 func (c *Client) Read(ctx context.Context, w Writer) (int64, error) {
 	if regs, ok := c.r.regs.(ByMark); ok && w != nil {
 		return c.begin(ctx, regs, w.Owner())
 	}
-	return c.call(ctx, "READ", "READ "+c.r.name, func(*trace.Event) (int64, error) {
+	return c.call(ctx, c.r.request("READ", "", ""), func(*trace.Event) (int64, error) {
 		return c.r.regs.Read(c.r.name), nil
 	})
 }
 
 func (c *Client) begin(ctx context.Context, regs ByMark, owner string) (int64, error) {
-	text := fmt.Sprintf("READ %s mark %s", c.r.name, owner)
-	return c.call(ctx, "READ", text, func(e *trace.Event) (int64, error) {
+	return c.call(ctx, c.r.request("READ", "", "mark "+owner), func(e *trace.Event) (int64, error) {
 		e.Changes = append(e.Changes, trace.KeyChange{Store: c.r.name, Key: "mark", Value: owner})
 		return regs.Begin(owner, c.r.name), nil
 	})
 }
 
 // Write sets the value. The error is fencing.ErrStale when the resource knows a
-// larger token than the writer's, fencing.ErrBegunSince when the writer's mark does
-// not stand any more, and fencing.ErrNotBegun when it has left none.
+// larger token than the writer's, fencing.ErrBegunSince when the writer's mark has
+// been replaced, and fencing.ErrNotBegun when it has left none.
 func (c *Client) Write(ctx context.Context, u Update, w Writer) error {
 	if regs, ok := c.r.regs.(TwoSteps); ok {
 		return c.checkAndPut(ctx, regs, u, w)
 	}
-	text := fmt.Sprintf("WRITE %s = %d%s", c.r.name, u.Value, c.r.shown(w))
-	_, err := c.call(ctx, "WRITE", text, func(e *trace.Event) (int64, error) {
+	_, err := c.call(ctx, c.r.request("WRITE", strconv.FormatInt(u.Value, 10), c.r.guard(w)), func(e *trace.Event) (int64, error) {
 		err := c.r.write(u.Value, w)
 		c.note(e, u.From, w, err)
 		return u.Value, err
@@ -125,7 +120,7 @@ func (c *Client) Write(ctx context.Context, u Update, w Writer) error {
 
 // checkAndPut is Write in two requests.
 func (c *Client) checkAndPut(ctx context.Context, regs TwoSteps, u Update, w Writer) error {
-	_, err := c.call(ctx, "CHECK", "CHECK "+c.r.name+c.r.shown(w), func(e *trace.Event) (int64, error) {
+	_, err := c.call(ctx, c.r.request("CHECK", "", c.r.guard(w)), func(e *trace.Event) (int64, error) {
 		e.Reply = "fine"
 		err := regs.Check(c.r.name, token(w))
 		if err == nil {
@@ -136,7 +131,7 @@ func (c *Client) checkAndPut(ctx context.Context, regs TwoSteps, u Update, w Wri
 	if err != nil {
 		return err
 	}
-	_, err = c.call(ctx, "WRITE", fmt.Sprintf("WRITE %s = %d", c.r.name, u.Value), func(e *trace.Event) (int64, error) {
+	_, err = c.call(ctx, c.r.request("WRITE", strconv.FormatInt(u.Value, 10), ""), func(e *trace.Event) (int64, error) {
 		regs.Put(c.r.name, u.Value)
 		c.note(e, u.From, w, nil)
 		return u.Value, nil
@@ -146,8 +141,7 @@ func (c *Client) checkAndPut(ctx context.Context, regs TwoSteps, u Update, w Wri
 
 // Add changes the value by delta in one step and returns the result.
 func (c *Client) Add(ctx context.Context, delta int64, w Writer) (int64, error) {
-	text := fmt.Sprintf("ADD %s %+d%s", c.r.name, delta, c.r.shown(w))
-	return c.call(ctx, "ADD", text, func(e *trace.Event) (int64, error) {
+	return c.call(ctx, c.r.request("ADD", fmt.Sprintf("%+d", delta), c.r.guard(w)), func(e *trace.Event) (int64, error) {
 		v, err := c.r.add(delta, w)
 		c.note(e, "", w, err)
 		return v, err
@@ -185,23 +179,21 @@ var errBroken = errors.New("the connection to the resource is broken")
 
 // call sends a request and waits for the answer, on a new connection if the last
 // one has broken. execute may set the event's reply; the default is the number.
-func (c *Client) call(
-	ctx context.Context, command, text string, execute func(*trace.Event) (int64, error),
-) (value int64, err error) {
+func (c *Client) call(ctx context.Context, r request, execute func(*trace.Event) (int64, error)) (value int64, err error) {
 	if c.link.Broken() {
 		c.link = c.r.net.Dial(c.link.Client(), c.r.name)
 	}
 	link, answered := c.link, c.clock.NewEvent()
 	link.OnBreak(answered.Set)
 	err = errBroken // unless the answer arrives
-	req := network.NewRequest(command, text, c.r.name)
+	req := network.NewRequest(r.command, r.text, c.r.name)
 	link.Send(req, func() {
-		e := trace.Event{Actor: c.r.name, Kind: trace.KindExec, Text: text, Peer: c.link.Client().Name(), Msg: req.ID}
-		var result int64
-		var failure error
-		result, failure = execute(&e)
-		if failure != nil || e.Reply == "" {
-			e.Reply = answer(result, failure)
+		e := trace.Event{Actor: c.r.name, Kind: trace.KindExec, Text: req.Text, Peer: c.link.Client().Name(), Msg: req.ID}
+		result, failure := execute(&e)
+		if failure != nil {
+			e.Reply, e.ShortReply = refusal(failure)
+		} else if e.Reply == "" {
+			e.Reply = strconv.FormatInt(result, 10)
 		}
 		c.r.rec.Add(e)
 		link.Answer(req, e.Reply, func() {
@@ -209,38 +201,17 @@ func (c *Client) call(
 			answered.Set()
 		})
 	})
+	c.r.rec.Abbreviate(req.ID, r.short)
 	if werr := answered.Wait(ctx, clock.NoLimit); werr != nil {
 		return 0, werr
 	}
 	return value, err
 }
 
-func answer(value int64, err error) string {
-	var stale *fencing.StaleError
-	switch {
-	case errors.As(err, &stale) && stale.By != "":
-		return fmt.Sprintf("rejected: token %d was used by %s", stale.Token, stale.By)
-	case errors.Is(err, fencing.ErrStale):
-		return "rejected: stale token"
-	case errors.Is(err, fencing.ErrBegunSince):
-		return "rejected: " + fencing.ErrBegunSince.Error()
-	case errors.Is(err, fencing.ErrNotBegun):
-		return "rejected: " + fencing.ErrNotBegun.Error()
-	case errors.Is(err, fs.ErrExist):
-		return "rejected: exists"
-	case err != nil:
-		return "error: " + err.Error()
-	}
-	return strconv.FormatInt(value, 10)
-}
-
 // State returns the event that shows the register before anything has happened.
 func (r *Resource) State() trace.Event {
 	fact := trace.NewFact("key-is", r.name, r.regs.Read(r.name))
-	return trace.Event{
-		Actor: r.name, Kind: trace.KindNote,
-		Text: fact.String(), Fact: fact, Changes: []trace.KeyChange{r.state()},
-	}
+	return trace.Event{Actor: r.name, Kind: trace.KindNote, Text: fact.String(), Fact: fact, Changes: []trace.KeyChange{r.state()}}
 }
 
 func (r *Resource) state() trace.KeyChange {
@@ -257,15 +228,4 @@ func token(w Writer) lock.Token {
 	}
 	t, _ := w.Token()
 	return t
-}
-
-// shown describes the lease of a request.
-func (r *Resource) shown(w Writer) string {
-	if _, ok := r.regs.(ByMark); ok && w != nil {
-		return " if mark " + w.Owner()
-	}
-	if t := token(w); t != 0 {
-		return fmt.Sprintf(" token %d", t)
-	}
-	return ""
 }

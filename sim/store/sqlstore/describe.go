@@ -32,13 +32,14 @@ func command(statement string) string {
 	return "SELECT"
 }
 
-// request returns the message that carries a statement.
-func request(s Statement) *network.Request {
-	var args []string
-	for _, a := range s.Args {
-		args = append(args, fmt.Sprint(a))
+// request returns the message that carries a statement, and its description.
+func request(s Statement) (*network.Request, *description) {
+	args := make([]string, len(s.Args))
+	for i, a := range s.Args {
+		args[i] = fmt.Sprint(a)
 	}
-	return network.NewRequest(command(s.Text), describe(s), args...)
+	d := describe(fill(s.Text, s.Args))
+	return network.NewRequest(command(s.Text), d.text, args...), d
 }
 
 // mentions reports whether a statement is about a table.
@@ -75,17 +76,12 @@ var leftOut = []struct {
 	{regexp.MustCompile(`SET quantity = quantity - \d+ (WHERE .* AND )`), "SET … $1"},
 }
 
-// describe is a statement in one line, with its arguments filled in, the parts
-// that say little left out, and instants counted from the start of the run.
-func describe(s Statement) string {
-	return abridge(fill(s.Text, s.Args))
-}
-
+// abridge removes the parts of SQL that say little, and counts instants from the start of
+// the run.
 var abridge = memo.Of(func(text string) string {
 	for _, l := range leftOut {
 		text = l.pattern.ReplaceAllString(text, l.with)
 	}
-	text = hexText.ReplaceAllStringFunc(text, decoded)
 	text = number.ReplaceAllStringFunc(text, instant)
 	if utf8.RuneCountInString(text) > longest {
 		text = string([]rune(text)[:longest-1]) + "…"

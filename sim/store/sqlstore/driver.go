@@ -171,13 +171,14 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 		c.rechecks = false
 		return c.setup(s)
 	}
-	r := request(c.node.readable(s))
+	r, texts := request(c.node.readable(s))
 	var answer *Answer
 	done := c.clk.NewEvent()
 	c.done = done
 	c.link.Send(r, func() {
 		c.node.execute(c, r, s, writer(ctx), func(a Answer) { answer = &a; done.Set() })
 	})
+	c.node.rec.Abbreviate(r.ID, c.node.abbreviations(texts))
 	if err := done.Wait(ctx, clock.NoLimit); err != nil {
 		c.broken = true
 		return Answer{}, err
@@ -186,7 +187,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 		return Answer{}, errBroken
 	}
 	c.broken = c.broken || answer.Last
-	c.rechecks = grantedAfterWait(r.Text, *answer)
+	c.rechecks = grantedAfterWait(s, *answer)
 	return *answer, answer.Err
 }
 

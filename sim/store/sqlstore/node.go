@@ -94,7 +94,8 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 	c.session.Do(s, func(a Answer) {
 		c.pending = nil
 		e := trace.Event{
-			Actor: n.Name(), Kind: trace.KindExec, Text: r.Text, Reply: a.String(), Peer: c.link.Client().Name(), Msg: r.ID,
+			Actor: n.Name(), Kind: trace.KindExec, Text: r.Text, Reply: a.String(), ShortReply: shortReply(s, a.Err),
+			Peer: c.link.Client().Name(), Msg: r.ID,
 		}
 		n.settle(&e)
 		w.note(&e, s, a)

@@ -2,8 +2,8 @@ package sqlstore
 
 import (
 	"database/sql/driver"
-	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -38,14 +38,14 @@ func (n *Node) showSessionLocks(keys ledger.Keys) {
 	}
 }
 
-// waitingGetLock matches the short form of impl/sessionlock's GET_LOCK with a timeout.
-var waitingGetLock = regexp.MustCompile(`^SELECT GET_LOCK\(.*, [1-9]\d*\) …$`)
-
-// grantedAfterWait reports whether a statement, as shown, has waited for a session lock
-// of MySQL and got it. The lock then asks for the server's role again. That query gets no
-// round trip, because released scenario files expect the grant when this answer arrives.
-func grantedAfterWait(shown string, a Answer) bool {
-	return len(a.Rows) == 1 && a.Rows[0][0] == "granted" && waitingGetLock.MatchString(shown)
+// grantedAfterWait reports whether a statement was allowed to wait for a session lock of
+// MySQL and got it. The lock then asks for the server's role again. That query gets no round
+// trip, because released scenario files expect the grant when this answer arrives.
+func grantedAfterWait(s Statement, a Answer) bool {
+	granted := len(a.Rows) == 1 && a.Rows[0][0] == "granted"
+	before, _, waits := strings.Cut(s.Text, "GET_LOCK(?, ?)")
+	timeout := strings.Count(before, "?") + 1
+	return granted && waits && timeout < len(s.Args) && s.Args[timeout] != int64(0)
 }
 
 // hashOf stands for the hash of a lock's name, which would tell readers nothing.

@@ -20,7 +20,7 @@ var ephemeral = map[zkconn.Mode]struct {
 func (c *Client) Create(ctx context.Context, p string, mode zkconn.Mode) (zkconn.Node, error) {
 	kind := ephemeral[mode]
 	req := state.Request{Op: state.OpCreate, Path: p, ACL: state.WorldACL(), Flags: kind.flags}
-	r, err := c.do(ctx, "CREATE", "CREATE "+c.name(p)+kind.text, req)
+	r, err := c.do(ctx, "CREATE", kind.text, req)
 	return zkconn.Node{Path: r.Path, Czxid: r.Stat.Czxid, Alone: r.alone}, err
 }
 
@@ -30,31 +30,31 @@ func (c *Client) Prune(ctx context.Context, p string) error { return c.Delete(ct
 
 // Delete implements zkconn.Conn.
 func (c *Client) Delete(ctx context.Context, p string) error {
-	_, err := c.do(ctx, "DELETE", "DELETE "+c.name(p), state.Request{Op: state.OpDelete, Path: p, Version: state.AnyVersion})
+	_, err := c.do(ctx, "DELETE", "", state.Request{Op: state.OpDelete, Path: p, Version: state.AnyVersion})
 	return err
 }
 
 // Get implements zkconn.Conn.
 func (c *Client) Get(ctx context.Context, p string) (zkconn.Node, error) {
-	r, err := c.do(ctx, "GET", "GET "+c.name(p), state.Request{Op: state.OpGetData, Path: p})
+	r, err := c.do(ctx, "GET", "", state.Request{Op: state.OpGetData, Path: p})
 	return node(p, r), err
 }
 
 // Set implements zkconn.Conn.
 func (c *Client) Set(ctx context.Context, p string, data []byte) error {
-	_, err := c.do(ctx, "SET", "SET "+c.name(p), state.Request{Op: state.OpSetData, Path: p, Data: data, Version: state.AnyVersion})
+	_, err := c.do(ctx, "SET", "", state.Request{Op: state.OpSetData, Path: p, Data: data, Version: state.AnyVersion})
 	return err
 }
 
 // Children implements zkconn.Conn.
 func (c *Client) Children(ctx context.Context, p string) ([]string, error) {
-	r, err := c.do(ctx, "LIST", "LIST "+c.name(p), state.Request{Op: state.OpGetChildren2, Path: p})
+	r, err := c.do(ctx, "LIST", "", state.Request{Op: state.OpGetChildren2, Path: p})
 	return r.Children, err
 }
 
 // Sync implements zkconn.Conn.
 func (c *Client) Sync(ctx context.Context, p string) error {
-	_, err := c.do(ctx, "SYNC", "SYNC "+c.name(p), state.Request{Op: state.OpSync, Path: p})
+	_, err := c.do(ctx, "SYNC", "", state.Request{Op: state.OpSync, Path: p})
 	return err
 }
 
@@ -62,8 +62,8 @@ func node(p string, r answer) zkconn.Node {
 	return zkconn.Node{Path: p, Czxid: r.Stat.Czxid, Owner: r.Stat.EphemeralOwner, Data: r.Data}
 }
 
-// name is a path as it is shown.
-func (c *Client) name(p string) string {
-	_, key := c.store.shown(p)
+// key returns a path as the record shows it.
+func (s *Store) key(p string) string {
+	_, key := s.shown(p)
 	return key
 }

@@ -146,15 +146,16 @@ func (c *Client) Close(ctx context.Context) error {
 	return nil
 }
 
-// do makes a request. Without a connection it waits for one, and fails once no
-// server can be reached.
-func (c *Client) do(ctx context.Context, command, text string, req state.Request) (answer, error) {
+// do sends a request; suffix follows the path in its text. Without a connection it waits for
+// one, and fails once no server can be reached.
+func (c *Client) do(ctx context.Context, command, suffix string, req state.Request) (answer, error) {
 	if err := c.await(ctx); err != nil {
 		return answer{}, err
 	}
 	p := &call{done: c.clk.NewEvent()}
 	c.pending = append(c.pending, p)
-	a, r := c.at, network.NewRequest(command, text, c.name(req.Path))
+	key := c.store.key(req.Path)
+	a, r := c.at, network.NewRequest(command, command+" "+key+suffix, key)
 	if a.unanswered++; a.unanswered == 1 {
 		a.since = c.clk.Now()
 	}
@@ -166,6 +167,9 @@ func (c *Client) do(ctx context.Context, command, text string, req state.Request
 			p.done.Set()
 		})
 	})
+	if req.Watch {
+		c.store.rec.Abbreviate(r.ID, []string{command + suffix})
+	}
 	err := p.done.Wait(ctx, clock.NoLimit)
 	c.pending = slices.DeleteFunc(c.pending, func(o *call) bool { return o == p })
 	switch {

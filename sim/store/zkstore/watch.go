@@ -20,7 +20,7 @@ type watcher struct{ notify func() }
 // Watch implements zkconn.Conn.
 func (c *Client) Watch(ctx context.Context, p string, notify func()) (zkconn.Node, func(), error) {
 	leave := c.join(watched{path: p}, notify)
-	r, err := c.do(ctx, "GET", "GET "+c.name(p)+" watch", state.Request{Op: state.OpGetData, Path: p, Watch: true})
+	r, err := c.do(ctx, "GET", " watch", state.Request{Op: state.OpGetData, Path: p, Watch: true})
 	if err != nil {
 		leave()
 		return zkconn.Node{}, func() {}, err
@@ -31,7 +31,7 @@ func (c *Client) Watch(ctx context.Context, p string, notify func()) (zkconn.Nod
 // WatchChildren implements zkconn.Conn.
 func (c *Client) WatchChildren(ctx context.Context, p string, notify func()) ([]string, func(), error) {
 	leave := c.join(watched{path: p, children: true}, notify)
-	r, err := c.do(ctx, "LIST", "LIST "+c.name(p)+" watch", state.Request{Op: state.OpGetChildren2, Path: p, Watch: true})
+	r, err := c.do(ctx, "LIST", " watch", state.Request{Op: state.OpGetChildren2, Path: p, Watch: true})
 	if err != nil {
 		leave()
 		return nil, func() {}, err

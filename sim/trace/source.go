@@ -6,6 +6,24 @@ import (
 	"strings"
 )
 
+// Source is a position in a file of this module, such as
+// impl/redislock/release.go:42. The zero value means that none is known.
+type Source struct {
+	File string
+	Line int
+}
+
+// String returns FILE:LINE, or "" for an unknown position.
+func (s Source) String() string {
+	if s.File == "" {
+		return ""
+	}
+	return s.File + ":" + strconv.Itoa(s.Line)
+}
+
+// MarshalText writes the form of [Source.String].
+func (s Source) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
+
 // UnmarshalText reads the form of [Source.String]. It fails without a line number.
 func (s *Source) UnmarshalText(text []byte) error {
 	*s = Source{}

@@ -13,9 +13,9 @@ func (r *Recorder) Mark(m trace.Mark) {
 	r.marks = slices.Insert(r.marks, i, m)
 }
 
-// pass adds a step for each mark before now whose instant has none. Otherwise its narration
+// passMarks adds a step for each mark before now whose instant has none. Otherwise its narration
 // would appear at the next event.
-func (r *Recorder) pass(now int64) {
+func (r *Recorder) passMarks(now int64) {
 	for ; r.passed < len(r.marks) && r.marks[r.passed].At < now; r.passed++ {
 		at := r.marks[r.passed].At
 		if n := len(r.events); n == 0 || r.events[n-1].At < at {

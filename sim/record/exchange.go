@@ -1,0 +1,69 @@
+package record
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// exchange holds the fields that the later events of a message take from its earlier ones.
+type exchange struct {
+	sent    int // the step of the request
+	source  trace.Source
+	command *trace.Command
+	// answer is the step of the first execution. A duplicated request has two.
+	answer int
+}
+
+// NewMessage returns the id of a new exchange.
+func (r *Recorder) NewMessage() int {
+	r.lastMsg++
+	return r.lastMsg
+}
+
+// Abbreviate sets Event.Short for the request of exchange msg, which must have been sent and
+// not yet executed. The record shares forms, so they must not be changed afterwards.
+func (r *Recorder) Abbreviate(msg int, forms []string) {
+	if forms == nil || r.sealed || r.exchanges[msg].sent == 0 {
+		return
+	}
+	e := &r.events[r.exchanges[msg].sent-1]
+	if r.adapter != nil { // it may have replaced random ids, which must stay out of the record
+		forms = slices.DeleteFunc(slices.Clone(forms), func(form string) bool { return !abbreviates(form, e.Text) })
+	}
+	e.Short = forms
+}
+
+// abbreviates reports whether text contains every word of form.
+func abbreviates(form, text string) bool {
+	return !slices.ContainsFunc(strings.Fields(form), func(word string) bool { return !strings.Contains(text, strings.Trim(word, "…:")) })
+}
+
+// complete sets the source position of the next event, and the fields that it shares with the
+// earlier events of its exchange.
+func (r *Recorder) complete(e *trace.Event) {
+	x, step := r.exchanges[e.Msg], len(r.events)+1
+	switch {
+	case e.Msg != 0 && (e.Kind == trace.KindLost || e.Kind == trace.KindResend || e.Kind == trace.KindReceive):
+		e.Source = x.source
+	case e.Source.File == "" && r.k.InTask() && !r.noSource:
+		e.Source = r.position()
+	}
+	e.Source = cmp.Or(e.Source, x.source)
+	switch {
+	case e.Msg != 0 && e.Kind == trace.KindSend:
+		r.exchanges[e.Msg] = exchange{sent: step, source: e.Source, command: e.Command}
+	case x.sent == 0:
+	case e.Kind == trace.KindExec:
+		e.Command, e.Short = cmp.Or(e.Command, x.command), r.events[x.sent-1].Short
+		x.answer = cmp.Or(x.answer, step)
+		r.exchanges[e.Msg] = x
+	case e.Kind == trace.KindReceive:
+		if e.Command = cmp.Or(e.Command, x.command); x.answer > 0 {
+			e.ShortReply = r.events[x.answer-1].ShortReply
+		}
+		delete(r.exchanges, e.Msg)
+	}
+}
