@@ -33,7 +33,7 @@ func (t *transcript) briefStep(e *trace.Event) {
 func (t *transcript) state(step int) {
 	world := t.tr.At(step)
 	t.gap()
-	t.line(t.words.state, step, t.tr.Len(), trace.Instant(world.At))
+	t.print(afterStep, step, t.tr.Len(), trace.Instant(world.At))
 	locks := []string{t.tr.Header().Lock}
 	for id := range world.Holdings {
 		locks = append(locks, id.Lock)
@@ -41,7 +41,7 @@ func (t *transcript) state(step int) {
 	slices.Sort(locks)
 	for _, lock := range slices.Compact(locks) {
 		if tally := world.Tally(lock); len(world.Trusted) > 0 {
-			t.line("  %s", t.tally(strings.Join(world.Trusted, t.words.comma), lock, &tally))
+			t.line("  %s", t.tally(strings.Join(world.Trusted, t.format(comma)), lock, &tally))
 		}
 	}
 	for _, a := range world.Actors {

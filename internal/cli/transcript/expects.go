@@ -1,9 +1,9 @@
 package transcript
 
 import (
-	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -22,7 +22,7 @@ func (t *transcript) expects() {
 	if unlisted || len(t.r.Expects) == 0 {
 		return
 	}
-	t.line("%s", t.words.expectations)
+	t.print(expectationsTitle)
 	failed, applicable := 0, 0
 	for _, o := range t.r.Expects {
 		t.line("  %s", t.expectation(o))
@@ -36,23 +36,21 @@ func (t *transcript) expects() {
 	}
 	switch {
 	case failed > 0:
-		t.line(t.words.someFailed, failed, applicable)
+		t.print(someFailed, failed, applicable)
 	case applicable < len(t.r.Expects):
-		t.line(t.words.someApply, applicable, len(t.r.Expects))
+		t.print(someApply, applicable, len(t.r.Expects))
 	default:
-		t.line(t.words.allMet, applicable)
+		t.print(allMet, applicable)
 	}
 }
 
 func (t *transcript) expectation(o runner.Outcome) string {
-	status := map[runner.Status]string{
-		runner.Met: t.words.met, runner.Failed: t.words.failed, runner.NotApplicable: t.words.notApplicable,
-	}[o.Status]
-	text := fmt.Sprintf(t.words.expectation, o.Line, status, o.Text)
+	status := map[runner.Status]i18n.Text{runner.Met: statusMet, runner.Failed: statusFailed, runner.NotApplicable: statusNotApplicable}[o.Status]
+	text := t.format(expectationLine, o.Line, status, o.Text)
 	if o.Status != runner.Met {
-		text += fmt.Sprintf(t.words.got, o.Got)
+		text += t.format(actual, o.Got)
 		if o.Why != "" {
-			text += t.words.and + t.said(trace.Term(o.Why), o.Why)
+			text += t.format(because) + t.fact(trace.Term(o.Why), o.Why)
 		}
 	}
 	return text
@@ -61,10 +59,10 @@ func (t *transcript) expectation(o runner.Outcome) string {
 // invariants sums up a run for which the file gives no verdict.
 func (t *transcript) invariants() {
 	if broken := t.tr.Broken(); len(broken) > 0 {
-		t.line(t.words.broke, strings.Join(broken, t.words.comma))
+		t.print(someBroken, strings.Join(broken, t.format(comma)))
 		return
 	}
-	t.line("%s", t.words.held)
+	t.print(noneBroken)
 }
 
 // unfinished names the living clients that still have steps to do at the end.
@@ -75,11 +73,11 @@ func (t *transcript) unfinished() {
 			continue
 		}
 		if a.Doing != "" {
-			a.Name += fmt.Sprintf(t.words.err, a.Doing)
+			a.Name += t.format(inParentheses, a.Doing)
 		}
 		names = append(names, a.Name)
 	}
 	if len(names) > 0 {
-		t.line(t.words.unfinished, trace.Instant(t.tr.Header().End), strings.Join(names, t.words.comma))
+		t.print(notFinished, trace.Instant(t.tr.Header().End), strings.Join(names, t.format(comma)))
 	}
 }

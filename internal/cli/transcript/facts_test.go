@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -66,6 +67,9 @@ func checkText(t *testing.T, e *trace.Event) {
 		if e.Command == nil || !strings.HasPrefix(text+" ", e.Command.Name+" ") {
 			t.Errorf("%q has the command %+v", e.Text, e.Command)
 		}
+		if strings.HasPrefix(e.Reply, "error: ") && e.ShortReply.ID() == "" {
+			t.Errorf("the reply %q has no short form", e.Reply)
+		}
 	default:
 		checkTranslated(t, e.Fact, e.Text)
 	}
@@ -92,5 +96,10 @@ func checkDetails(t *testing.T, e *trace.Event) {
 func checkTranslated(t *testing.T, f trace.Fact, text string) {
 	if text != "" && f.Or(text).In("zh") == text {
 		t.Errorf("no Chinese for %q", text)
+	}
+	for _, arg := range f.ForReaders().Args() {
+		if d, _ := time.ParseDuration(arg.String()); d != 0 {
+			t.Errorf("%q keeps its exact duration for readers: add withDuration to %s", text, f.ID())
+		}
 	}
 }

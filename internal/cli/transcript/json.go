@@ -2,7 +2,6 @@ package transcript
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -94,7 +93,7 @@ func encode(r *runner.Result) variant {
 
 // encodeStep leaves what a step changed to the full record of package trace.
 func encodeStep(e *trace.Event) step {
-	s := step{Step: e.Step, At: e.At, Actor: e.Actor, Kind: string(e.Kind), Text: e.Text}
+	s := step{Step: e.Step, At: e.At, Actor: e.Actor, Kind: string(e.Kind), Text: e.Text, Source: e.Source.String()}
 	s.Fact, s.Action, s.Command = e.Fact, e.Action, e.Command
 	switch {
 	case e.Reply == "":
@@ -102,9 +101,6 @@ func encodeStep(e *trace.Event) step {
 		s.Text += " (" + e.Reply + ")"
 	default:
 		s.Text += " = " + e.Reply
-	}
-	if e.Source.File != "" {
-		s.Source = fmt.Sprintf("%s:%d", e.Source.File, e.Source.Line)
 	}
 	return s
 }

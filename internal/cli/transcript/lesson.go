@@ -63,7 +63,7 @@ func WriteLesson(w io.Writer, results []*runner.Result, opts Options) error {
 	if err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n%s\n\n## %s\n\n", l.Title, l.Question, body, words[opts.Lang].runs); err != nil {
+	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n%s\n\n## %s\n\n", l.Title, l.Question, body, stepByStep.In(opts.Lang)); err != nil {
 		return err
 	}
 	if lessons.HasMeasures(l.Body()) { // the lesson has a table of its own

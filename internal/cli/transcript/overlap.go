@@ -17,7 +17,7 @@ func (t *transcript) overlap() {
 	}
 	if first, second, step := firstOverlap(t.tr); step > 0 {
 		from, to := t.tr.Event(step).At, endOfWork(t.tr, step, first, second)
-		t.line(t.words.overlap, first, second, trace.Instant(from), trace.Instant(to))
+		t.print(overlapNotice, first, second, trace.Instant(from), trace.Instant(to))
 	}
 }
 

@@ -1,6 +1,6 @@
 // Package transcript writes a run as plain text, step by step, for pipes, logs and
-// screen readers. It puts the events and the findings of package timeline into words,
-// in English or Chinese.
+// screen readers, in English or Chinese. Times keep the exact form of trace.Instant, because
+// users copy them into --at, --if and scenario files.
 package transcript
 
 import (
@@ -33,7 +33,7 @@ type Options struct {
 // Write writes one variant: its heading, every step and the results of its
 // expectations. It fails if w does, or if the run has no moment opts.At.
 func Write(w io.Writer, r *runner.Result, opts Options) error {
-	t := &transcript{r: r, tr: r.Trace, opts: opts, words: words[opts.Lang], timeline: timeline.New(r.Trace)}
+	t := &transcript{r: r, tr: r.Trace, opts: opts, timeline: timeline.New(r.Trace)}
 	t.believes = map[[2]string]bool{}
 	last, _, err := moment.Find(r.Trace, opts.At)
 	if err != nil {
@@ -55,7 +55,6 @@ type transcript struct {
 	r        *runner.Result
 	tr       *trace.Trace
 	opts     Options
-	words    *vocabulary
 	out      strings.Builder
 	timeline *timeline.Timeline
 	believes map[[2]string]bool // by client and lock, as last written in brief
@@ -66,8 +65,16 @@ func (t *transcript) line(format string, args ...any) {
 	fmt.Fprintf(&t.out, format+"\n", args...)
 }
 
-// said renders a fact in the transcript's language, or returns text if there is none.
-func (t *transcript) said(f trace.Fact, text string) string {
+// format returns a text in the transcript's language.
+func (t *transcript) format(text i18n.Text, args ...any) string {
+	return text.Format(t.opts.Lang, args...)
+}
+
+// print writes a text as a line of its own.
+func (t *transcript) print(text i18n.Text, args ...any) { t.line("%s", t.format(text, args...)) }
+
+// fact renders a fact in the transcript's language, or returns text if there is none.
+func (t *transcript) fact(f trace.Fact, text string) string {
 	return f.Or(text).In(string(t.opts.Lang))
 }
 
@@ -86,17 +93,17 @@ func (t *transcript) head() {
 	if id := t.r.Scenario.ID; title == id || title == filepath.Base(id) { // the file has no title
 		t.line("%s", id)
 	} else {
-		t.line(t.words.title, id, title)
+		t.print(labelled, id, title)
 	}
 	t.verdict()
 	if l := t.opts.Lesson; l != nil && l.Variant(t.r.Variant) != "" {
 		t.line("%s", l.Variant(t.r.Variant))
 	}
 	if len(t.r.Changed) > 0 {
-		t.line(t.words.changed, strings.Join(t.r.Changed, ", "))
+		t.print(changedParams, strings.Join(t.r.Changed, ", "))
 	}
 	for _, fault := range t.r.Settings.Faults {
-		t.line(t.words.added, fault)
+		t.print(addedFaults, fault)
 	}
 	t.gap()
 }
@@ -115,13 +122,13 @@ func (t *transcript) verdict() {
 	}
 	switch claim {
 	case script.NoVerdict:
-		t.line(t.words.open, t.r.Variant)
+		t.print(noVerdict, t.r.Variant)
 	case script.StaysRight:
-		t.line(t.words.fixed, t.r.Variant)
+		t.print(mustHold, t.r.Variant)
 	case script.DataRight:
-		t.line(t.words.harmless, t.r.Variant, violates)
+		t.print(mustKeepData, t.r.Variant, violates)
 	case script.GoesWrong:
-		t.line(t.words.broken, t.r.Variant, violates)
+		t.print(mustBreak, t.r.Variant, violates)
 	}
 }
 

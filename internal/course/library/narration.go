@@ -22,7 +22,7 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 	if run, ok := matrix.Find(r.Scenario.ID); ok {
 		t.Lesson = matrixText(run, lang)
 	} else {
-		t.Lesson, t.Narration = wordsFor(i18n.Lang(lang)).tell(outcomeOf(r)), ownNarration(r)
+		t.Lesson, t.Narration = wordsFor(lang).tell(outcomeOf(r)), ownNarration(r)
 	}
 	t.Summary, t.Predictions = t.Lesson, l.ownPredictions(ctx, r, lang)
 	return t
@@ -52,7 +52,7 @@ func (l *Library) ownPredictions(ctx context.Context, r *runner.Result, lang i18
 	return quiz.ForOwn(r, all, lang)
 }
 
-// ownNarration returns what a user's file tells at the marks of a run.
+// ownNarration returns the narration of a user's file for the marks of a run.
 func ownNarration(r *runner.Result) map[string]catalog.Narration {
 	out := map[string]catalog.Narration{}
 	for _, m := range r.Trace.Marks() {

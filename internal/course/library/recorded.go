@@ -51,12 +51,12 @@ func (r *recorded) Open(ctx context.Context, id, variant string) (*catalog.Recor
 	rec := &catalog.Recording{Trace: r.run.Trace, Texts: map[i18n.Lang]catalog.Text{}}
 	for _, lang := range lessons.Langs {
 		t := commonTexts(lang)
-		t.Lesson = wordsFor(i18n.Lang(lang)).tell(r.outcome())
+		t.Lesson = wordsFor(lang).tell(r.outcome())
 		if r.run.Summary != "" { // as code, so that it cannot become a link
 			t.Lesson += "\n\n`" + inCode(r.run.Summary) + "`"
 		}
 		t.Summary = t.Lesson
-		rec.Texts[i18n.Lang(lang)] = t
+		rec.Texts[lang] = t
 	}
 	return rec, nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -15,7 +16,7 @@ import (
 func (s *scene) sentence(e *trace.Event) string {
 	parts := []string{s.happening(e)}
 	if took := s.line.UnderWay(e.Step); took >= longGap && e.Kind != trace.KindLost {
-		parts = append(parts, s.trf(sentAgo, Clock(took)))
+		parts = append(parts, s.trf(sentAgo, time.Duration(took)))
 	}
 	parts = append(parts, s.ownerNews(e)...)
 	partings := s.line.Partings(e.Step)
@@ -25,7 +26,7 @@ func (s *scene) sentence(e *trace.Event) string {
 	return strings.Join(parts, s.sentenceGap())
 }
 
-// sentenceGap returns what stands between two sentences.
+// sentenceGap returns the space between two sentences.
 func (s *scene) sentenceGap() string {
 	if s.Lang == i18n.Chinese {
 		return ""
@@ -50,50 +51,26 @@ func (s *scene) happening(e *trace.Event) string {
 	case e.Kind == trace.KindLost, e.Kind == trace.KindResend:
 		return s.trf(between, e.Actor, e.Peer, text)
 	}
-	return s.deedSentence(e, text)
+	return s.incidentSentence(e, text)
 }
 
-// factSentences word the facts whose own words make no good sentence. Each takes the actor and
-// the fact's arguments.
-var factSentences = map[string]i18n.Text{
-	"lease-released": givesUp, "initial-rows": startsWith, "session-ended": endsSession, "jump": clockAhead, "set-back": clockBack,
-}
-
-// deedSentence words a step without a message, given the event's translated text.
-func (s *scene) deedSentence(e *trace.Event, text string) string {
-	id, args := e.Fact.ID(), []any{e.Actor}
-	for _, arg := range e.Fact.Args() {
-		args = append(args, arg.In(string(s.Lang)))
+// incidentSentence words a step without a message, given the event's translated text.
+func (s *scene) incidentSentence(e *trace.Event, text string) string {
+	if forms, separator := s.incident(e); e.Actor != "" && separator != s.tr(txt.Colon) {
+		return e.Actor + separator + forms[0] + s.grantDetails(e) + s.tr(fullStop)
 	}
-	switch forms, joint := s.deed(e); {
-	case !factSentences[id].IsZero() && strings.Count(s.tr(factSentences[id]), "%") == len(args):
-		return s.trf(factSentences[id], args...)
-	case strings.HasPrefix(id, "skipped"):
-		_, why, _ := strings.Cut(text, s.tr(clause))
-		return s.trf(skips, e.Actor, e.Act().Verb, why)
+	switch sentence := e.Fact.Or(e.Text).ForReaders().Sentence(string(s.Lang), e.Actor); {
+	case sentence != "" && s.Run.Text(s.Lang).Phrase == nil:
+		return sentence
 	case e.Actor == "", namesItself(e):
-		return capitalize(text) + s.tr(fullStop)
-	case joint != s.tr(txt.Colon):
-		return e.Actor + joint + forms[0] + s.terms(e) + s.tr(fullStop)
-	case e.Kind == trace.KindReturn && e.Fact.ID() != "":
-		_, outcome, _ := strings.Cut(text, s.tr(txt.Colon))
-		return s.trf(endsWith, e.Actor, e.Act().Verb, cmp.Or(outcome, text))
+		return text + s.tr(fullStop)
 	default:
 		return s.trf(atActor, e.Actor, s.what(e))
 	}
 }
 
-func capitalize(text string) string {
-	for _, start := range []string{"the ", "a ", "time "} { // a name keeps its case
-		if strings.HasPrefix(text, start) {
-			return strings.ToUpper(text[:1]) + text[1:]
-		}
-	}
-	return text
-}
-
-// terms returns the token and the deadline of the grant that an action ends with, if any.
-func (s *scene) terms(e *trace.Event) (text string) {
+// grantDetails returns the token and the deadline of the grant that an action ends with, if any.
+func (s *scene) grantDetails(e *trace.Event) (text string) {
 	actor, known := s.line.Actor(e.Actor)
 	if !known || !strings.HasPrefix(e.Fact.ID(), "granted") {
 		return ""
@@ -102,7 +79,7 @@ func (s *scene) terms(e *trace.Event) (text string) {
 		text = s.trf(withToken, args[2].String())
 	}
 	if l, expires := s.line.Lease(e.Step, actor); expires {
-		text += s.trf(goodUntil, Clock(l.Until))
+		text += s.trf(goodUntil, time.Duration(l.Until))
 	}
 	return text
 }

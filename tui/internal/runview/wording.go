@@ -16,15 +16,8 @@ func (s *scene) phrase(f trace.Fact, text string) string {
 	if translate := s.Run.Text(s.Lang).Phrase; translate != nil {
 		return translate(text)
 	}
-	text = f.Or(text).In(string(s.Lang))
-	if f.ID() == "" { // a command stays as it was sent
-		return text
-	}
-	return duration.ReplaceAllString(text, "$1 $2")
+	return f.Or(text).ForReaders().In(string(s.Lang))
 }
-
-// duration matches a length such as 300ms, which the player writes as 300 ms.
-var duration = regexp.MustCompile(`( \d[\d.]*)(m?s)\b`)
 
 // short returns the library's abbreviations of text.
 func (s *scene) short(text string) []string {
@@ -36,7 +29,7 @@ func (s *scene) short(text string) []string {
 
 // factForms returns the forms of an event's own text.
 func (s *scene) factForms(e *trace.Event) []string {
-	return slices.Concat(s.elided(s.phrase(e.Fact, e.Text)), e.Fact.Or(e.Text).Short(string(s.Lang)), s.short(e.Text))
+	return slices.Concat(s.elided(s.phrase(e.Fact, e.Text)), e.Fact.Or(e.Text).ForReaders().Short(string(s.Lang)), s.short(e.Text))
 }
 
 // padding matches the leading zeros of a sequence number.
@@ -53,51 +46,40 @@ func (s *scene) elided(text string) []string {
 	return slices.Compact([]string{text, short})
 }
 
-// rowNamed matches the condition by which an SQL statement picks its row.
-var rowNamed = regexp.MustCompile(` WHERE \w+ (?:= '([^']+)'|IN (\([^)]+\)))`)
-
-// commandForms returns the forms of a request or a notification. They drop whole words,
-// and keep longest the row, or the lock if there are several.
+// commandForms returns the forms of a request or a notification: those of its store, or else
+// the text cut after fewer and fewer words. Among several locks, the lock's name stays longest.
 func (s *scene) commandForms(e *trace.Event) []string {
-	forms, words := s.factForms(e), strings.Fields(e.Text)
-	if e.Fact.ID() != "" || len(words) < 2 {
+	forms := s.factForms(e)
+	if e.Fact.ID() != "" {
 		return forms
 	}
-	verb, dots := words[0], " "+s.Sign.Ellipsis
-	switch m := rowNamed.FindStringSubmatch(e.Text); {
-	case m != nil && m[1] != s.line.Header.Lock:
-		name := m[1] + m[2]
-		parts := slices.DeleteFunc(slices.Clone(s.short(e.Text)), func(f string) bool { return f == verb })
-		forms = append(append(forms[:1], prefixed(name+": ", parts)...), verb+dots+m[0])
-		if verb == "UPDATE" {
-			forms = append(forms, verb+" "+words[1]+": "+name)
+	first, _, _ := strings.Cut(e.Text, " ")
+	name, args := strings.TrimSuffix(first, ".lua"), e.Sent().Args
+	switch {
+	case len(s.line.Locks) > 1 && len(args) > 0 && slices.Contains(s.line.Locks, args[0]) && !slices.Contains(e.Short, args[0]):
+		lock := args[0]
+		tail := lock[strings.IndexByte(lock, ':')+1:]
+		return []string{forms[0], name + " " + lock, name + " " + tail, tail}
+	case e.Short != nil:
+		for _, form := range e.Short {
+			forms = append(forms, strings.ReplaceAll(form, "…", s.Sign.Ellipsis))
 		}
-		return append(forms, verb+" "+name, name)
-	case len(words) > 2 && (words[1] == e.Actor || words[1] == e.Peer): // the arrow names the resource
-		rest := slices.DeleteFunc(words[2:], func(w string) bool { return w == "=" })
-		for n := len(rest); n > 0; n-- {
-			forms = append(forms, verb+" "+strings.TrimSuffix(strings.TrimSuffix(strings.Join(rest[:n], " "), " token"), ","))
-			if n == 3 && rest[1] == "token" { // the token says more than the verb
-				forms = append(forms, rest[0]+", token "+rest[2], "token "+rest[2])
-			}
-		}
-	case len(s.line.Locks) > 1 && slices.Contains(s.line.Locks, words[1]):
-		verb = strings.TrimSuffix(verb, ".lua")
-		tail := words[1][strings.IndexByte(words[1], ':')+1:]
-		return []string{forms[0], verb + " " + words[1], verb + " " + tail, tail}
-	case verb == "SET" && len(words) > 3:
-		options := strings.Join(words[3:], " ")
-		forms = append(forms, verb+dots+" "+options, verb+" "+options, verb+" "+words[3])
+	case name == "SET" && len(args) > 2: // recorded without short forms
+		options := strings.Join(args[2:], " ")
+		forms = append(forms, "SET "+s.Sign.Ellipsis+" "+options, "SET "+options, "SET "+args[2])
 	case len(s.short(e.Text)) == 0:
-		words = strings.Fields(forms[len(forms)-1])
-		if len(words) > 2 && words[len(words)-1] == "watch" {
-			forms = append(forms, verb+" watch")
-		}
-		for n := min(len(words)-1, 8); n > 1; n-- {
-			forms = append(forms, strings.TrimSuffix(strings.Join(words[:n], " "), dots)+dots)
-		}
+		forms = append(forms, s.cutAtWords(forms[len(forms)-1])...)
 	}
-	return append(forms, verb, strings.TrimSuffix(verb, ".lua"))
+	return append(forms, first, name)
+}
+
+// cutAtWords returns the beginnings of text, from eight words down to two.
+func (s *scene) cutAtWords(text string) (forms []string) {
+	words, dots := strings.Fields(text), " "+s.Sign.Ellipsis
+	for n := min(len(words)-1, 8); n > 1; n-- {
+		forms = append(forms, strings.TrimSuffix(strings.Join(words[:n], " "), dots)+dots)
+	}
+	return forms
 }
 
 // replyForms returns the forms of a reply, or nil if the event has none.
@@ -109,7 +91,9 @@ func (s *scene) replyForms(e *trace.Event) []string {
 		return s.forms(listeners, e.Reply)
 	}
 	forms := append(s.elided(e.Reply), s.short(e.Reply)...)
-	if head, _, more := strings.Cut(forms[len(forms)-1], ", "); more {
+	if e.ShortReply.ID() != "" {
+		forms = append(append(forms, e.ShortReply.In(string(s.Lang))), e.ShortReply.Short(string(s.Lang))...)
+	} else if head, _, more := strings.Cut(forms[len(forms)-1], ", "); more {
 		forms = append(forms, head+","+s.Sign.Ellipsis)
 	}
 	if e.Reply == "1" && len(e.Changes) == 1 && e.Changes[0].Deleted {

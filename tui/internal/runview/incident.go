@@ -13,16 +13,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// predicates lists the facts whose words continue a sentence that begins with their actor.
-var predicates = strings.Fields(`crash vanish pause resume disconnect partition block heal kill die power-cut
-	remove-nothing save restart restart-empty restart-log restart-snapshot copies copies-all becomes-primary
-	becomes-replica suspects hears-again promotes disconnected reconnected new-session closes-session holds-query
-	invalidates invalidates-delay save-index restart-index restart-empty-index restore-index pool-wait pool-served
-	pool-given-up`)
-
-// deed returns the forms of what happens in a step without an arrow, and the text that
+// incident returns the forms of what happens in a step without an arrow, and the text that
 // joins them to the actor's name.
-func (s *scene) deed(e *trace.Event) (forms []string, joint string) {
+func (s *scene) incident(e *trace.Event) (forms []string, separator string) {
 	switch id := e.Fact.ID(); {
 	case e.Kind == trace.KindCall:
 		return s.begins(e), " "
@@ -34,13 +27,15 @@ func (s *scene) deed(e *trace.Event) (forms []string, joint string) {
 		return s.forms(s.leaseEnd(e)), s.tr(possessive)
 	case id == "key-expires" && len(s.line.Locks) == 1 && len(e.Changes) == 1 && e.Changes[0].Key == s.line.Header.Lock:
 		return s.forms(keyExpires), s.tr(txt.Colon)
-	case slices.Contains(predicates, id):
+	case e.Fact.Predicate():
 		return s.factForms(e), " "
 	}
 	return s.factForms(e), s.tr(txt.Colon)
 }
 
-// leaseEnd tells a lease that ran out from one that was lost before its deadline.
+func (s *scene) deed(e *trace.Event) ([]string, string) { return s.incident(e) }
+
+// leaseEnd distinguishes a lease that ran out from one that was lost before its deadline.
 func (s *scene) leaseEnd(e *trace.Event) i18n.Text {
 	if actor, known := s.line.Actor(e.Actor); known {
 		if l, expires := s.line.Lease(e.Step-1, actor); expires && l.Until <= e.At {
@@ -63,7 +58,7 @@ func (s *scene) begins(e *trace.Event) []string {
 		}
 	case "work":
 		if d, err := time.ParseDuration(object); err == nil {
-			object = Clock(int64(d))
+			object = i18n.Duration(d)
 		}
 	}
 	if text := actionTexts[a.Verb]; !text.IsZero() {
@@ -107,11 +102,11 @@ func (s *scene) ends(e *trace.Event) []string {
 // notes returns the forms of a row without an arrow. If an action ends in it and the next
 // begins, the end matters more, except while the cursor is on the beginning.
 func (s *scene) notes(r row) []string {
-	forms, _ := s.deed(s.line.Trace.Event(r.step))
+	forms, _ := s.incident(s.line.Trace.Event(r.step))
 	if r.count > 1 || r.first == r.step {
 		return forms
 	}
-	before, _ := s.deed(s.line.Trace.Event(r.first))
+	before, _ := s.incident(s.line.Trace.Event(r.first))
 	both := combine(before[:1], s.tr(clause), forms[:min(2, len(forms))])
 	if r.step == s.step {
 		return append(both, forms...)
@@ -132,7 +127,7 @@ func (s *scene) subject(r row) string {
 
 // namesItself reports whether an event gives the value of a resource by the resource's name.
 func namesItself(e *trace.Event) bool {
-	return e.Fact.ID() == "key-is" && strings.HasPrefix(e.Text, e.Actor+" ")
+	return e.Fact.ID() == "key-is" && slices.Index(e.Fact.Args(), trace.Literal(e.Actor)) == 0
 }
 
 // brief returns the forms of a row that name its actors, for use without lanes.
@@ -140,12 +135,12 @@ func (s *scene) brief(r row) []string {
 	m, ok := s.message(r)
 	if !ok {
 		who := s.subject(r)
-		if _, joint := s.deed(s.line.Trace.Event(r.first)); r.count > 1 {
+		if _, separator := s.incident(s.line.Trace.Event(r.first)); r.count > 1 {
 			who += " "
 		} else if namesItself(s.line.Trace.Event(r.first)) {
 			who = ""
 		} else if who != "" {
-			who += joint
+			who += separator
 		}
 		return prefixed(who, s.notes(r))
 	}
@@ -156,21 +151,21 @@ func (s *scene) brief(r row) []string {
 			m.to = s.subject(r)
 		}
 	}
-	arrow, joint := s.Sign.To, s.tr(clause)
+	arrow, separator := s.Sign.To, s.tr(clause)
 	if m.flying {
 		arrow = s.Sign.Dash + s.Sign.OpenRight
 	}
 	switch e := s.line.Trace.Event(r.step); {
 	case e.Kind != trace.KindExec:
-	case e.Write != nil && e.Write.Accepted && strings.HasPrefix(e.Text, "WRITE "): // the reply only repeats the value
+	case e.Write != nil && e.Write.Accepted && e.Sent().Name == "WRITE": // the reply only repeats the value
 		m.replies = nil
-	case strings.Contains(e.Text, " = "):
-		joint = s.tr(withReply)
+	case strings.Contains(e.Text, " = "): // a second equals sign would be misread
+		separator = s.tr(withReply)
 	default:
-		joint = " = "
+		separator = " = "
 	}
 	if m.replies != nil {
-		m.labels = combine(m.labels, joint, m.replies)
+		m.labels = combine(m.labels, separator, m.replies)
 	}
 	return combine([]string{m.from + " " + arrow + " " + m.to, m.from}, s.tr(txt.Colon), m.labels)
 }
