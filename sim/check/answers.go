@@ -25,8 +25,7 @@ func (n *noConflictError) Check(_ *trace.World, e *trace.Event) string {
 	return n.because(trace.NewFact("conflict-error", e.Actor, e.Outcome))
 }
 
-// noLostSale watches for clients that go away for good, believing that a resource
-// is at its lower bound, while it is not.
+// noLostSale reports a client that is turned away while a resource is above its lower bound.
 type noLostSale struct {
 	base
 	explained

@@ -1,9 +1,5 @@
-// Package check holds the invariants that a run is judged by.
-//
-// An invariant looks at the world after every step and says, in one line, why
-// it is broken. What belongs here: one type for each invariant and the table of
-// all of them. What does not: how the world came to be, and whether a scenario
-// expects the violation.
+// Package check holds the invariants of a run. An invariant inspects the world after every step
+// and, when it breaks, gives the reason in one line.
 package check
 
 import (
@@ -17,25 +13,24 @@ import (
 type Invariant interface {
 	// Name is the name used in scenario files.
 	Name() string
-	// Check looks at the world after event e. It returns the reason if e broke
-	// the invariant, and "" if it did not; what was broken before is not
-	// reported again.
+	// Check inspects the world after event e. It returns the reason if e broke the invariant, and
+	// otherwise "". It does not repeat an earlier violation.
 	Check(w *trace.World, e *trace.Event) string
-	// Finish looks at the world at the end. orderly says that the run came to
-	// rest by itself, as opposed to being ended by the scenario.
+	// Finish inspects the final world. orderly means that the run came to rest by itself, before
+	// the scenario's time limit.
 	Finish(w *trace.World, orderly bool) string
 }
 
-// Timed is an invariant that can be broken by nothing happening.
+// Timed is an invariant that can break merely because time passes.
 type Timed interface {
 	Invariant
-	// Bound is how long after an actor has gone it must be asked.
+	// Bound returns the delay after a change of state at which Overdue must be called.
 	Bound() time.Duration
 	// Overdue is Check for an instant without an event.
 	Overdue(w *trace.World, now int64) string
 }
 
-// Setup is what invariants need to know about a run.
+// Setup describes a run to its invariants.
 type Setup struct {
 	Lock    string         // the key of the lock
 	More    []string       // the keys of further locks
@@ -49,12 +44,11 @@ type Topic string
 
 // The topics.
 const (
-	// Beliefs of clients harm nothing by themselves: they can be wrong while the
-	// data stay right.
+	// Beliefs: what clients believe. It can be wrong while the data stay right.
 	Beliefs Topic = "beliefs"
-	// Data are what clients write to resources and tables.
+	// Data: the contents of resources and tables.
 	Data Topic = "data"
-	// Lock is the lock itself: whose it is, and how those who ask are served.
+	// Lock: who owns the lock, and how waiters are served.
 	Lock Topic = "lock"
 )
 
@@ -63,7 +57,7 @@ type Info struct {
 	Name    string
 	Topic   Topic
 	Summary string
-	// Default says that it is checked where a scenario names none.
+	// Default means that it is checked if a scenario names no invariants.
 	Default bool
 	New     func(Setup) Invariant
 }
@@ -98,7 +92,7 @@ func All() []Info {
 	}
 }
 
-// Find is the invariant of that name.
+// Find returns the invariant with that name.
 func Find(name string) (Info, bool) {
 	for _, i := range All() {
 		if i.Name == name {

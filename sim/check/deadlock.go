@@ -42,8 +42,8 @@ func (n *noDeadlock) Overdue(_ *trace.World, now int64) string {
 	return n.because(trace.NewFact("wait-cycle", trace.And(n.circle)))
 }
 
-// find is a circle of clients each of which waits for a lock that the next one
-// believes to hold, in lane order, or nil.
+// find returns a cycle of clients, each waiting for a lock that the next believes it holds, in
+// lane order, or nil.
 func (n *noDeadlock) find(w *trace.World) []string {
 	for i := range w.Actors {
 		if len(w.Actors[i].Beliefs) == 0 { // nobody waits for it
@@ -66,7 +66,7 @@ func (n *noDeadlock) reach(w *trace.World, from, target string, way []string) []
 		return nil
 	}
 	way = append(slices.Clone(way), from)
-	holders := inTheWay(w, from, key)
+	holders := blockers(w, from, key)
 	if slices.Contains(holders, target) {
 		return way
 	}
@@ -78,9 +78,9 @@ func (n *noDeadlock) reach(w *trace.World, from, target string, way []string) []
 	return nil
 }
 
-// inTheWay returns the holders of a lock that keep a client out of it. A part that
-// it shares with others is not in its own way.
-func inTheWay(w *trace.World, client, key string) []string {
+// blockers returns the holders that keep a client from a lock. Its own shared hold does not block
+// it.
+func blockers(w *trace.World, client, key string) []string {
 	a, _ := w.Actor(client)
 	if own, ok := a.Belief(key); ok && own.Shared {
 		return slices.DeleteFunc(w.Believers(key), func(h string) bool { return h == client })

@@ -2,8 +2,7 @@ package check
 
 import "time"
 
-// grace tells when something bad has lasted for longer than a bound, and that
-// once.
+// grace reports, once, that a condition has lasted for the bound.
 type grace struct {
 	bound    time.Duration
 	since    int64
@@ -11,10 +10,10 @@ type grace struct {
 	reported bool
 }
 
-// begin starts the time again: something else has gone bad.
+// begin restarts the timer for a new condition.
 func (g *grace) begin(now int64) { g.since, g.lasts, g.reported = now, true, false }
 
-// keep begins if it is bad for the first time, and ends if it is not bad now.
+// keep starts the timer when the condition begins, and stops it when the condition ends.
 func (g *grace) keep(bad bool, now int64) {
 	switch {
 	case !bad:
@@ -24,8 +23,7 @@ func (g *grace) keep(bad bool, now int64) {
 	}
 }
 
-// overdue is for how long it has lasted, in nanoseconds, when that is reported: at
-// or after the bound, for the first time.
+// overdue returns the condition's length in nanoseconds, the first time that it reaches the bound.
 func (g *grace) overdue(now int64) (lasted int64, report bool) {
 	if !g.lasts || g.reported || now-g.since < int64(g.bound) {
 		return 0, false

@@ -18,9 +18,8 @@ type grant struct {
 	nested bool
 }
 
-// grantLog tells new grants from renewals, and ranks them. Owner ids alone can do
-// neither: a client may be granted twice under the same id. The zero value is
-// ready to use.
+// grantLog distinguishes new grants from renewals, and ranks them. Owner ids alone can do neither:
+// a client may be granted twice under the same id. The zero value is ready to use.
 type grantLog struct {
 	count int
 	given map[trace.Truth]int // the latest rank under each name that a store used

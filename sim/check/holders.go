@@ -97,7 +97,7 @@ func (t *tokensGrow) Check(_ *trace.World, e *trace.Event) string {
 	return ""
 }
 
-// gone reports whether an actor in this state does nothing more of its own.
+// gone reports whether an actor in this state takes no more steps.
 func gone(s trace.ActorState) bool {
 	return s == trace.StateCrashed || s == trace.StateExited || s == trace.StateDone
 }

@@ -15,7 +15,7 @@ type noLongWait struct {
 	waits map[string]*wait // by client
 }
 
-// wait is one client's.
+// wait is one client's current wait.
 type wait struct {
 	grace
 	what trace.Fact
@@ -29,7 +29,7 @@ func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {
 	if e.Asks == nil && e.State == "" && len(e.Sessions) == 0 {
 		return ""
 	}
-	reason := n.Overdue(w, e.At) // before what e ends is forgotten
+	reason := n.Overdue(w, e.At) // before e ends any wait
 	now := waits(w)
 	for client, what := range now {
 		if old := n.waits[client]; old == nil || old.what != what {
@@ -73,7 +73,7 @@ func (n *noLongWait) Overdue(w *trace.World, now int64) string {
 			continue
 		}
 		names := []string{w.Actors[i].Name}
-		for _, a := range w.Actors[i+1:] { // who has waited as long for the same is told of together
+		for _, a := range w.Actors[i+1:] { // equal waits share one report
 			if other, ok := n.waits[a.Name]; ok && other.what == first.what && other.since == first.since {
 				other.overdue(now)
 				names = append(names, a.Name)
@@ -84,7 +84,7 @@ func (n *noLongWait) Overdue(w *trace.World, now int64) string {
 	return n.because(trace.Clauses(reasons))
 }
 
-// several is a list of names, of which only the first are said if it is long.
+// several lists names, and abbreviates a long list.
 func several(names []string) trace.Fact {
 	if len(names) > 3 {
 		return trace.NewFact("and-others", names[0], names[1], len(names)-2)

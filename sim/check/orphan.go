@@ -6,9 +6,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noOrphan watches for locks that belong in the store to a client which lives and
-// does not know of it, for longer than the bound. Nobody is going to release
-// them.
+// noOrphan reports a living client that owns a lock unknowingly for longer than the bound. Nobody
+// will release such a lock.
 type noOrphan struct {
 	base
 	explained

@@ -6,9 +6,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// onlyOwnerReleases watches the owner in the store. An owner may go because a
-// client's request took the lock away or because its time ran out; the request
-// must have come from the owner, or from a client that was handed its grant.
+// onlyOwnerReleases reports a request that removes a lock, unless it came from the owner or from a
+// client that was handed its grant.
 type onlyOwnerReleases struct {
 	base
 	explained

@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// perLock makes an invariant of one lock one of all locks of the run.
+// perLock applies an invariant of one lock to every lock of the run.
 func perLock(f func(Setup) Invariant) func(Setup) Invariant {
 	return func(s Setup) Invariant {
 		if len(s.More) == 0 {
@@ -35,15 +35,15 @@ type group struct {
 func (g *group) Name() string { return g.members[0].Name() }
 
 func (g *group) Check(w *trace.World, e *trace.Event) string {
-	return g.ask(func(i Invariant) string { return i.Check(w, e) })
+	return g.combine(func(i Invariant) string { return i.Check(w, e) })
 }
 
 func (g *group) Finish(w *trace.World, orderly bool) string {
-	return g.ask(func(i Invariant) string { return i.Finish(w, orderly) })
+	return g.combine(func(i Invariant) string { return i.Finish(w, orderly) })
 }
 
-// ask puts the reasons of all together.
-func (g *group) ask(f func(Invariant) string) string {
+// combine joins the reasons of all members.
+func (g *group) combine(f func(Invariant) string) string {
 	var reasons []trace.Fact
 	for _, i := range g.members {
 		if reason := f(i); reason != "" {
@@ -53,11 +53,11 @@ func (g *group) ask(f func(Invariant) string) string {
 	return g.because(trace.Clauses(reasons))
 }
 
-// timedGroup is a group that can be broken by nothing happening.
+// timedGroup is a group of timed invariants.
 type timedGroup struct{ *group }
 
 func (g timedGroup) Bound() time.Duration { return g.members[0].(Timed).Bound() }
 
 func (g timedGroup) Overdue(w *trace.World, now int64) string {
-	return g.ask(func(i Invariant) string { return i.(Timed).Overdue(w, now) })
+	return g.combine(func(i Invariant) string { return i.(Timed).Overdue(w, now) })
 }

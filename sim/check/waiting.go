@@ -4,14 +4,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// noForgottenWaiter watches for clients that wait for a lock which is free: the
-// event that should have woken them has passed them by.
+// noForgottenWaiter reports clients that wait for a free lock, because they missed the event that
+// should have woken them.
 type noForgottenWaiter struct {
 	base
 	explained
-	grace   // since the lock was free first while somebody waited
+	grace   // runs while the lock is free and has waiters
 	lock    string
-	waiting []string // who does
+	waiting []string // the waiters
 }
 
 func newNoForgottenWaiter(s Setup) Invariant {

@@ -8,6 +8,9 @@ type formerCommand struct{ kind, command string }
 // successors maps a command that a lock no longer sends to the one that does its
 // job, so that faults, marks and expectations in users' files keep their place. The tests
 // of internal/dev/compat fail when a row is missing.
+//
+// A row cannot merge two commands that a lock still sends, because "SELECT#3" counts both.
+// sqlstore.command does that for SHOW and SELECT.
 var successors = map[formerCommand]string{
 	{"redis", "PTTL"}:                     "wait.lua",
 	{"redis/multi", "PTTL"}:               "wait.lua",

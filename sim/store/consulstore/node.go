@@ -20,8 +20,7 @@ import (
 
 // Config sets up a node and its part of the record.
 type Config struct {
-	// Locks are the keys of the locks. The owner of one is in its value, while a
-	// session holds it.
+	// Locks are the keys of the locks. While a session holds a key, its value names the owner.
 	Locks []string
 	// Owner maps the identity of a grant to the client that made it.
 	Owner func(grant string) (client string)
@@ -44,7 +43,7 @@ type Node struct {
 	saved   consul.Snapshot // by save
 	logged  consul.Snapshot // at the kill
 	created map[string]int  // sessions by client, for their names
-	asking  string          // the client whose request is being carried out
+	caller  string          // the client whose request is being carried out
 
 	clients  map[string]string              // by session
 	keys     ledger.Keys                    // as last recorded
@@ -87,11 +86,11 @@ func (c serverClock) AfterFunc(d time.Duration, f func()) clock.Timer {
 	})
 }
 
-// nextSession names sessions by their client, where a real server takes a UUID.
+// nextSession names a session after its client; a real server uses a UUID.
 func (n *Node) nextSession() string {
-	n.created[n.asking]++
-	id := fmt.Sprintf("%s-s%d", n.asking, n.created[n.asking])
-	n.clients[id] = n.asking
+	n.created[n.caller]++
+	id := fmt.Sprintf("%s-s%d", n.caller, n.created[n.caller])
+	n.clients[id] = n.caller
 	return id
 }
 
@@ -103,7 +102,7 @@ func (n *Node) afterTimer() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire}
 	n.settle(&e)
 	if len(e.Sessions) > 0 {
-		e.Fact = n.over(e.Sessions)
+		e.Fact = n.invalidation(e.Sessions)
 		n.rec.Add(e)
 	}
 }
@@ -149,7 +148,7 @@ func (n *Node) Kill() {
 	n.net.BreakAll(n.Name())
 }
 
-// StartsFrom refuses nothing.
+// StartsFrom accepts every state.
 func (*Node) StartsFrom(string) error { return nil }
 
 // Restart starts the server from its log, from the last snapshot, or empty. Sessions get

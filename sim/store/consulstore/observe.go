@@ -1,6 +1,7 @@
 package consulstore
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -14,7 +15,7 @@ import (
 
 // settle adds the unrecorded changes to e.
 func (n *Node) settle(e *trace.Event) {
-	entries, _, _ := n.store.List(background, "", consul.Query{}) // fails only where the server is closed
+	entries, _, _ := n.store.List(context.Background(), "", consul.Query{}) // fails only where the server is closed
 	n.settleKeys(e, entries)
 	n.settleSessions(e, entries)
 	n.judge(e, entries)
@@ -28,8 +29,7 @@ func (n *Node) settleKeys(e *trace.Event, entries api.KVPairs) {
 	n.keys.Settle(e, n.Name(), now)
 }
 
-// describeKey returns the state of one key. Whoever holds it does so until its
-// session ends.
+// describeKey returns the state of one key. A held key expires with its session.
 func (n *Node) describeKey(p *api.KVPair) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: p.Key, Value: string(p.Value)}
 	if p.Session == "" {
@@ -45,7 +45,7 @@ func (n *Node) describeKey(p *api.KVPair) trace.KeyChange {
 }
 
 func (n *Node) settleSessions(e *trace.Event, entries api.KVPairs) {
-	list, _, _ := n.store.Sessions(background, consul.Query{}) // fails only where the server is closed
+	list, _, _ := n.store.Sessions(context.Background(), consul.Query{}) // fails only where the server is closed
 	for _, s := range list {
 		c := trace.SessionChange{Store: n.Name(), Name: s.ID, Actor: n.clients[s.ID], State: "alive"}
 		for _, p := range entries {
@@ -84,9 +84,8 @@ func (n *Node) judge(e *trace.Event, entries api.KVPairs) {
 	}
 }
 
-// over says which sessions have ended, and whether that keeps a lock from
-// everybody for a while.
-func (n *Node) over(changes []trace.SessionChange) trace.Fact {
+// invalidation describes the sessions that have ended, and any lock-delay that results.
+func (n *Node) invalidation(changes []trace.SessionChange) trace.Fact {
 	var ended []string
 	var delay time.Duration
 	for _, c := range changes {

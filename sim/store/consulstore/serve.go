@@ -12,12 +12,12 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// indexHeader is where Consul says how young an answer is.
+// indexHeader carries the Raft index of an answer.
 const indexHeader = "X-Consul-Index"
 
-// arrive is a request that reaches the server.
+// arrive handles a request that has reached the server.
 func (n *Node) arrive(x *exchange) {
-	n.asking = x.client
+	n.caller = x.client
 	switch {
 	case n.killed:
 		x.end(nil, errRefused)
@@ -25,14 +25,11 @@ func (n *Node) arrive(x *exchange) {
 	case n.blocks(x):
 		n.hold(x)
 	default:
-		n.answer(x, n.serve(background, x.http, x.body))
+		n.answer(x, n.serve(context.Background(), x.http, x.body))
 	}
 }
 
-var background = context.Background()
-
-// serve lets the server answer. It waits where the request is a blocking query
-// that has to.
+// serve returns the server's response. A blocking query may wait.
 func (n *Node) serve(ctx context.Context, r *http.Request, body []byte) *http.Response {
 	r = r.WithContext(ctx)
 	r.Body = io.NopCloser(bytes.NewReader(body))
@@ -50,10 +47,10 @@ func (n *Node) blocks(x *exchange) bool {
 	if index == 0 {
 		return false
 	}
-	now := x.http.Clone(background)
+	now := x.http.Clone(context.Background())
 	params.Del("index")
 	now.URL.RawQuery = params.Encode()
-	resp := n.serve(background, now, nil)
+	resp := n.serve(context.Background(), now, nil)
 	got, _ := strconv.ParseUint(resp.Header.Get(indexHeader), 10, 64)
 	return got <= index
 }
@@ -61,7 +58,7 @@ func (n *Node) blocks(x *exchange) bool {
 // hold lets a blocking query wait in a task of the server.
 func (n *Node) hold(x *exchange) {
 	watch := trace.WatchChange{Store: n.Name(), Actor: x.client, Key: key(x.http)}
-	ctx, cancel := context.WithCancel(background)
+	ctx, cancel := context.WithCancel(context.Background())
 	// The server's process ends the query, so that it looks at its context.
 	x.hangUp = func() { n.proc.After(0, cancel) }
 	n.rec.Add(trace.Event{
@@ -81,7 +78,7 @@ func (n *Node) hold(x *exchange) {
 	})
 }
 
-// waitOf is how long a blocking query waits at most.
+// waitOf returns the longest wait of a blocking query.
 func waitOf(r *http.Request) time.Duration {
 	d, _ := time.ParseDuration(r.URL.Query().Get("wait")) // the client writes it
 	return d

@@ -27,8 +27,7 @@ const (
 	pingTimeout = 3 * time.Second
 )
 
-// Client is one process's client of a node. It makes its connection again when
-// that has broken.
+// Client is one process's client of a node. It reconnects after a broken connection.
 type Client struct {
 	node  *Node
 	proc  *kernel.Process
@@ -57,26 +56,26 @@ func (c *call) end(err error) {
 	}
 }
 
-// connection returns the connection, made anew if it has broken.
+// connection returns the connection, and redials if it has broken.
 func (c *Client) connection() *network.Link {
 	if c.link == nil || c.link.Broken() {
 		link := c.node.net.Dial(c.proc, c.node.Name())
 		link.OnBreak(func() { c.broken(link) })
 		link.OnClose(func() { c.node.hangUp(link) })
 		c.link = link
-		c.hear(link)
+		c.resetPing(link)
 	}
 	return c.link
 }
 
-// hear starts the wait for the next ping anew.
-func (c *Client) hear(link *network.Link) {
+// resetPing restarts the ping timer.
+func (c *Client) resetPing(link *network.Link) {
 	c.heard = c.proc.Now()
 	link.GiveUpAfter(pingAfter + pingTimeout)
 }
 
-// patience returns how long the connection lasts if it gets stuck at this instant.
-func (c *Client) patience() time.Duration {
+// timeUntilGiveUp returns how long the connection lasts if it gets stuck at this instant.
+func (c *Client) timeUntilGiveUp() time.Duration {
 	return max(pingAfter-c.proc.Now().Sub(c.heard), 0) + pingTimeout
 }
 
@@ -113,7 +112,7 @@ func (c *Client) send(ctx context.Context, r *network.Request, execute func(*tra
 		return err
 	}
 	link := c.connection()
-	link.GiveUpAfter(c.patience())
+	link.GiveUpAfter(c.timeUntilGiveUp())
 	pending := &call{link: link, done: c.proc.Clock().NewEvent()}
 	c.calls = append(c.calls, pending)
 	link.Send(r, func() { c.arrive(link, r, pending, execute) })
@@ -125,7 +124,7 @@ func (c *Client) send(ctx context.Context, r *network.Request, execute func(*tra
 	return pending.err
 }
 
-// arrive is the execution of a request at the node.
+// arrive executes a request at the node.
 func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, execute func(*trace.Event) error) {
 	n := c.node
 	if n.killed {
@@ -138,23 +137,18 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 		n.ending = append(n.ending, func() { c.arrive(link, r, pending, execute) })
 		return
 	}
-	if err != nil {
-		e.Reply = reason(err)
+	if errors.Is(err, etcdlock.ErrLeaseNotFound) {
+		e.Reply = "lease not found"
+	} else if err != nil {
+		e.Reply = err.Error()
 	}
 	n.settle(&e)
 	n.rec.Add(e)
 	link.Answer(r, e.Reply, func() {
-		c.hear(link)
+		c.resetPing(link)
 		pending.end(err)
 	})
 	n.push()
-}
-
-func reason(err error) string {
-	if errors.Is(err, etcdlock.ErrLeaseNotFound) {
-		return "lease not found"
-	}
-	return err.Error()
 }
 
 // Grant implements etcdlock.Store.
@@ -189,6 +183,7 @@ func (c *Client) Revoke(ctx context.Context, id etcdlock.LeaseID) error {
 
 // Txn implements etcdlock.Store.
 func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result, err error) {
+	write, _ := ctx.Value(writerKey{}).(trace.Write)
 	r := network.NewRequest(command(txn), describe(txn), keysOf(txn)...)
 	err = c.send(ctx, r, func(e *trace.Event) (err error) {
 		before := c.node.machine.Revision()
@@ -197,23 +192,18 @@ func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result
 			if len(txn.If) > 0 && !res.Succeeded {
 				e.ShortReply = trace.NewFact("reply-refused")
 			}
-			e.Write = c.node.write(txn, res, writing(ctx))
+			e.Write = c.node.write(txn, res, write)
 		}
 		return err
 	})
 	return res, err
 }
 
-// writerKey is that of a write in a context.
+// writerKey is the context key of [Writing].
 type writerKey struct{}
 
 // Writing returns a context whose writes are recorded with the grant and the previously
 // read value in w. etcd sees neither.
 func Writing(ctx context.Context, w trace.Write) context.Context {
 	return context.WithValue(ctx, writerKey{}, w)
-}
-
-func writing(ctx context.Context) trace.Write {
-	w, _ := ctx.Value(writerKey{}).(trace.Write)
-	return w
 }

@@ -7,11 +7,10 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// command returns the name by which faults and counters find a transaction: that of
-// its operation, where it is one without a condition.
+// command returns the name by which faults and counters find a transaction: TXN, or the verb of
+// its only operation if it has no condition.
 func command(txn etcdlock.Txn) string {
 	if len(txn.If) == 0 && len(txn.Then) == 1 {
 		return verbs[txn.Then[0].Kind]
@@ -90,11 +89,16 @@ func outcome(txn etcdlock.Txn, res etcdlock.Result, before int64) string {
 	case res.Revision > before:
 		parts = append(parts, fmt.Sprintf("done at %d", res.Revision))
 	}
-	read := false
+	read, ops := false, txn.Else
+	if res.Succeeded {
+		ops = txn.Then
+	}
 	for i, kvs := range res.Read {
-		if ops := chosen(txn, res); ops[i].Kind == etcdlock.OpGet || ops[i].Kind == etcdlock.OpNewest {
+		if ops[i].Kind == etcdlock.OpGet || ops[i].Kind == etcdlock.OpNewest {
 			read = true
-			parts = append(parts, entries(kvs)...)
+			for _, kv := range kvs {
+				parts = append(parts, fmt.Sprintf("%s@%d", kv.Value, kv.CreateRevision))
+			}
 		}
 	}
 	if read && len(parts) == 0 {
@@ -103,26 +107,7 @@ func outcome(txn etcdlock.Txn, res etcdlock.Result, before int64) string {
 	return strings.Join(parts, ", ")
 }
 
-func chosen(txn etcdlock.Txn, res etcdlock.Result) []etcdlock.Op {
-	if res.Succeeded {
-		return txn.Then
-	}
-	return txn.Else
-}
-
-func entries(kvs []etcdlock.KV) []string {
-	var out []string
-	for _, kv := range kvs {
-		out = append(out, fmt.Sprintf("%s@%d", kv.Value, kv.CreateRevision))
-	}
-	return out
-}
-
 func leaseName(id etcdlock.LeaseID) string { return "lease " + strconv.FormatInt(int64(id), 16) }
-
-func lease(id etcdlock.LeaseID) trace.Fact {
-	return trace.NewFact("lease", strconv.FormatInt(int64(id), 16))
-}
 
 // keysOf returns the keys and prefixes that a transaction names, sorted.
 func keysOf(txn etcdlock.Txn) (keys []string) {

@@ -16,13 +16,12 @@ import (
 
 // Config sets up a node and its part of the record.
 type Config struct {
-	// Locks are the names of the locks. The owner of one is in the value of the
-	// oldest key that is called so, or begins so and with a slash.
+	// Locks names the locks. A lock's owner is the value of the oldest key NAME or NAME/….
 	Locks []string
 	// Owner maps the identity of a grant to the client that made it.
 	Owner func(grant string) (client string)
-	// Registers are keys that clients work on under a lock. A put to one is
-	// recorded as a write, accepted if its transaction held.
+	// Registers are the keys that clients change under a lock. A put to one is recorded as a
+	// write, which is accepted if its transaction succeeds.
 	Registers []string
 }
 
@@ -64,15 +63,12 @@ func (n *Node) Put(key, value string) error {
 	return err
 }
 
-// SetOffset sets by how much the clock of the node is ahead. etcd measures leases
-// on the monotonic clock, so nothing comes of it.
+// SetOffset does nothing, because etcd measures leases on the monotonic clock.
 func (n *Node) SetOffset(time.Duration) {}
 
-// Jump moves the clock of the node, which changes nothing that is measured.
+// Jump records a jump of the clock, which does not affect leases.
 func (n *Node) Jump(d time.Duration) {
-	n.rec.Add(trace.Event{
-		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d),
-	})
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d)})
 }
 
 // SetDrift makes the node's clock gain rate seconds in one, its leases included.
@@ -86,7 +82,7 @@ func (n *Node) Kill() {
 	n.ended(trace.Fact{}, nil) // loses the pending keep-alives
 }
 
-// StartsFrom refuses everything but the log: etcd writes to it before it answers.
+// StartsFrom accepts only "log", because etcd logs every write before it answers.
 func (*Node) StartsFrom(state string) error {
 	if state != "log" {
 		return fmt.Errorf("etcd starts from its log, not from %q", state)
@@ -139,7 +135,7 @@ func (n *Node) Remove(lock string) {
 // now returns the time on the node's clock since the start of the run.
 func (n *Node) now() time.Duration { return n.proc.Now().Sub(kernel.Epoch) }
 
-// schedule makes sure that the loops of the member run when they are needed.
+// schedule sets the timers for expiry and for watches from the past.
 func (n *Node) schedule() {
 	n.cancel(&n.expiry)
 	n.cancel(&n.resync)
@@ -161,13 +157,13 @@ func (n *Node) cancel(e **kernel.Event) {
 	}
 }
 
-// at calls do at the first turn of a loop at t or later, by the node's clock.
+// at calls do at the first multiple of every that is not before t on the node's clock.
 func (n *Node) at(t, every time.Duration, do func(turn time.Duration)) *kernel.Event {
 	turn := (t + every - 1).Truncate(every)
 	return n.proc.At(n.proc.Virtual(kernel.Epoch.Add(turn)), func() { do(turn) })
 }
 
-// expire is a turn of the loop that ends leases.
+// expire revokes the expired leases.
 func (n *Node) expire(turn time.Duration) {
 	n.expiry = nil
 	ids := n.machine.Expire(turn)
@@ -190,7 +186,7 @@ func (n *Node) ended(how trace.Fact, ids []etcdlock.LeaseID) {
 	n.schedule()
 }
 
-// catchUp is a turn of the loop that serves watches from the past.
+// catchUp serves the watches that began in the past.
 func (n *Node) catchUp(time.Duration) {
 	n.resync = nil
 	n.machine.Resync()

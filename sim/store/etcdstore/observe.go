@@ -2,6 +2,7 @@ package etcdstore
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
@@ -15,11 +16,10 @@ import (
 func (n *Node) Begin() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
 	n.settle(&e)
-	if len(e.Changes) == 0 {
-		return
+	if len(e.Changes) > 0 {
+		e.Fact = ledger.Initial(e.Changes...)
+		n.rec.Add(e)
 	}
-	e.Fact = ledger.Initial(e.Changes...)
-	n.rec.Add(e)
 }
 
 // settle adds the unrecorded changes to e and schedules the node's loops.
@@ -30,7 +30,10 @@ func (n *Node) settle(e *trace.Event) {
 	}
 	n.keys.Settle(e, n.Name(), now)
 	n.judge(e, keys)
-	n.forget(e)
+	for _, w := range n.closed {
+		e.Watches = append(e.Watches, w.change(true))
+	}
+	n.closed = nil
 	n.schedule()
 }
 
@@ -69,14 +72,6 @@ func oldest(keys []model.Entry, lock string) (model.Entry, bool) {
 	return first, first.Key != ""
 }
 
-// forget adds to e the watches that have been closed.
-func (n *Node) forget(e *trace.Event) {
-	for _, w := range n.closed {
-		e.Watches = append(e.Watches, w.change(true))
-	}
-	n.closed = nil
-}
-
 // write returns a transaction's write to a register, or nil.
 func (n *Node) write(txn etcdlock.Txn, res etcdlock.Result, w trace.Write) *trace.Write {
 	for _, o := range txn.Then {
@@ -92,7 +87,7 @@ func (n *Node) write(txn etcdlock.Txn, res etcdlock.Result, w trace.Write) *trac
 func leases(ids []etcdlock.LeaseID) trace.Fact {
 	var names []trace.Fact
 	for _, id := range ids {
-		names = append(names, lease(id))
+		names = append(names, trace.NewFact("lease", strconv.FormatInt(int64(id), 16)))
 	}
 	return trace.List(names)
 }

@@ -14,13 +14,13 @@ import (
 
 // watch is an open watch of a client.
 type watch struct {
-	c    *Client
-	link *network.Link
-	key  string
-	at   *model.Watch
-	seen clock.Event
-	lost bool
-	shut bool
+	c      *Client
+	link   *network.Link
+	key    string
+	at     *model.Watch
+	seen   clock.Event
+	lost   bool
+	closed bool
 }
 
 var _ etcdlock.Watch = (*watch)(nil)
@@ -40,7 +40,7 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 	w := &watch{c: c, link: c.connection(), key: key, seen: c.proc.Clock().NewEvent()}
 	err := c.send(ctx, network.NewRequest("WATCH", text, key), func(e *trace.Event) error {
 		e.Reply = "watching"
-		if !w.shut && w.at == nil { // neither given up by the client nor a duplicate
+		if !w.closed && w.at == nil { // neither given up by the client nor a duplicate
 			c.node.watch(w, revision)
 			e.Watches = append(e.Watches, w.change(false))
 		}
@@ -67,10 +67,10 @@ func (w *watch) WaitDeleted(ctx context.Context) error {
 
 // Close implements etcdlock.Watch.
 func (w *watch) Close() {
-	if w.shut {
+	if w.closed {
 		return
 	}
-	w.shut = true
+	w.closed = true
 	w.c.open = slices.DeleteFunc(w.c.open, func(o *watch) bool { return o == w })
 	w.c.node.unwatch(w)
 }
@@ -110,13 +110,13 @@ func (n *Node) hangUp(link *network.Link) {
 	}
 }
 
-// push sends the events that the last change has brought about.
+// push sends the watch events of the last change.
 func (n *Node) push() {
 	for _, notice := range n.machine.Notices() {
 		i := slices.IndexFunc(n.watches, func(w *watch) bool { return w.at == notice.Watch })
 		w := n.watches[i]
 		w.link.Notify("EVENT", trace.NewFact("deleted-at", notice.Key, notice.Revision), func() {
-			w.c.hear(w.link)
+			w.c.resetPing(w.link)
 			w.seen.Set()
 		})
 	}

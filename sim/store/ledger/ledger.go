@@ -13,16 +13,16 @@ import (
 // Keys holds the recorded state of one store's keys, by name.
 type Keys map[string]trace.KeyChange
 
-// Settle adds the new, changed and deleted keys to e, sorted by name. are holds the current
+// Settle adds the new, changed and deleted keys to e, sorted by name. current holds all the
 // keys of store.
-func (k *Keys) Settle(e *trace.Event, store string, are Keys) {
+func (k *Keys) Settle(e *trace.Event, store string, current Keys) {
 	first := len(e.Changes)
 	for key := range *k {
-		if _, exists := are[key]; !exists {
+		if _, exists := current[key]; !exists {
 			e.Changes = append(e.Changes, trace.KeyChange{Store: store, Key: key, Deleted: true})
 		}
 	}
-	for key, now := range are {
+	for key, now := range current {
 		if old, known := (*k)[key]; !known || old != now {
 			e.Changes = append(e.Changes, now)
 		}
@@ -33,7 +33,7 @@ func (k *Keys) Settle(e *trace.Event, store string, are Keys) {
 	}
 	if len(e.Changes) > first { // copying lets the caller keep its map on the stack
 		clear(*k)
-		maps.Copy(*k, are)
+		maps.Copy(*k, current)
 	}
 }
 
@@ -41,27 +41,27 @@ func (k *Keys) Settle(e *trace.Event, store string, are Keys) {
 type Truths map[string]trace.Truth
 
 // Settle adds a lock's owner to e if it has changed. A lock starts out free.
-func (t Truths) Settle(e *trace.Event, is trace.Truth) {
-	if told := t[is.Lock]; is != told && (is.Owner != "" || told.Owner != "") {
-		t[is.Lock] = is
-		e.Truths = append(e.Truths, is)
+func (t Truths) Settle(e *trace.Event, now trace.Truth) {
+	if old := t[now.Lock]; now != old && (now.Owner != "" || old.Owner != "") {
+		t[now.Lock] = now
+		e.Truths = append(e.Truths, now)
 	}
 }
 
 // SettleAlone is like [Truths.Settle] and also adds the holding of the store's only server.
-func (t Truths) SettleAlone(e *trace.Event, store string, is trace.Truth) {
+func (t Truths) SettleAlone(e *trace.Event, store string, now trace.Truth) {
 	before := len(e.Truths)
-	t.Settle(e, is)
+	t.Settle(e, now)
 	if len(e.Truths) > before {
-		e.Holdings = append(e.Holdings, HoldingOf(store, is))
+		e.Holdings = append(e.Holdings, HoldingOf(store, now))
 	}
 }
 
 // HoldingOf returns the holding of a server that agrees with the truth.
-func HoldingOf(store string, is trace.Truth) trace.Holding {
-	h := trace.Holding{Store: store, Lock: is.Lock, Grant: is.Grant}
-	if is.Owner != "" {
-		h.Owners = []string{is.Owner}
+func HoldingOf(store string, now trace.Truth) trace.Holding {
+	h := trace.Holding{Store: store, Lock: now.Lock, Grant: now.Grant}
+	if now.Owner != "" {
+		h.Owners = []string{now.Owner}
 	}
 	return h
 }
@@ -70,13 +70,13 @@ func HoldingOf(store string, is trace.Truth) trace.Holding {
 type Holdings map[string]trace.Holding
 
 // Settle adds a holding to e if it has changed.
-func (h Holdings) Settle(e *trace.Event, is trace.Holding) {
-	told := h[is.Lock]
-	if slices.Equal(told.Owners, is.Owners) && told.Grant == is.Grant && told.Count == is.Count {
+func (h Holdings) Settle(e *trace.Event, now trace.Holding) {
+	old := h[now.Lock]
+	if slices.Equal(old.Owners, now.Owners) && old.Grant == now.Grant && old.Count == now.Count {
 		return
 	}
-	h[is.Lock] = is
-	e.Holdings = append(e.Holdings, is)
+	h[now.Lock] = now
+	e.Holdings = append(e.Holdings, now)
 }
 
 // Removal returns the event for a lock that is deleted from a server behind its

@@ -67,8 +67,8 @@ type conn struct {
 	arrived  clock.Signal
 	deadline time.Time
 	closed   bool
-	refused  bool  // nobody listens at the other end
-	refusal  error // what the other end's machine has said to that
+	refused  bool  // the port is closed
+	refusal  error // the resulting error, once it has arrived
 	written  int   // the last write of a primary that the client has seen
 }
 

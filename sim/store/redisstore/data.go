@@ -8,18 +8,18 @@ import (
 	"github.com/alicebob/miniredis/v2"
 )
 
-// entry is a key with its value, as a replica, a snapshot or a log has it.
+// entry is a key and its value in a replica, a snapshot or a log.
 type entry struct {
 	put func(m *miniredis.Miniredis) // nil where the key is deleted
-	// end is when the key expires, on the clock of whoever has it: Redis copies
-	// and stores expiries as points in time. Zero means never.
+	// end is the expiry on the clock of the node that loads the entry, because Redis copies and
+	// stores expiries as points in time. Zero means never.
 	end time.Time
 }
 
 // data is all keys of a node.
 type data map[string]entry
 
-// entry is the present state of one key.
+// entry returns the present state of one key.
 func (n *Node) entry(key string) entry {
 	n.mini.SetTime(n.proc.Now())
 	if !n.mini.Exists(key) {
@@ -32,7 +32,7 @@ func (n *Node) entry(key string) entry {
 	return e
 }
 
-// copier returns what writes the present value of the key to another server.
+// copier returns a function that writes the key's present value to another server.
 func (n *Node) copier(key string) func(*miniredis.Miniredis) {
 	switch n.mini.Type(key) {
 	case "hash":
@@ -58,7 +58,7 @@ func (n *Node) copier(key string) func(*miniredis.Miniredis) {
 	}
 }
 
-// data is the present state of all keys.
+// data returns the present state of all keys.
 func (n *Node) data() data {
 	out := data{}
 	for _, key := range n.mini.Keys() {
@@ -67,20 +67,19 @@ func (n *Node) data() data {
 	return out
 }
 
-// load replaces everything by d. What has expired meanwhile is left out.
+// load replaces all keys by the unexpired keys of d.
 func (n *Node) load(d data) {
 	n.mini.FlushAll()
 	n.apply(d)
 }
 
-// apply gives the keys of d their state and leaves the others alone.
+// apply sets the keys of d and leaves the others alone.
 func (n *Node) apply(d data) {
 	for _, key := range slices.Sorted(maps.Keys(d)) {
 		n.put(key, d[key])
 	}
 }
 
-// put gives one key the state e.
 func (n *Node) put(key string, e entry) {
 	n.mini.Del(key)
 	left := e.end.Sub(n.proc.Now())

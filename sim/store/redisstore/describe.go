@@ -2,8 +2,6 @@ package redisstore
 
 import (
 	"bytes"
-	"crypto/sha1" //nolint:gosec // the identity of a Redis script is its SHA-1
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,7 +33,7 @@ func (n *Node) request(args []string) (r *network.Request, short []string) {
 	rest := args[1:]
 	if _, ok := n.script(args); ok && len(rest) >= 2 {
 		rest = rest[2:] // the script and the number of keys
-		rest = essentials(words[0], rest)
+		rest = shownArgs(words[0], rest)
 	}
 	for _, a := range rest {
 		if slices.Contains(keywords, a) {
@@ -79,9 +77,9 @@ func shortReply(command string, reply []byte) trace.Fact {
 	return trace.Fact{}
 }
 
-// essentials leaves out the arguments of a script that would crowd out its lock and
+// shownArgs leaves out the arguments of a script that would crowd out its lock and
 // owner: the key of the queue of waiters, and the settings of wait.lua.
-func essentials(script string, args []string) []string {
+func shownArgs(script string, args []string) []string {
 	if script == "wait.lua" {
 		args = args[:max(0, len(args)-3)]
 	}
@@ -116,9 +114,4 @@ func describeValue(v any) string {
 	default:
 		return fmt.Sprint(v)
 	}
-}
-
-func sha1Hex(s string) string {
-	sum := sha1.Sum([]byte(s)) //nolint:gosec // see the import
-	return hex.EncodeToString(sum[:])
 }

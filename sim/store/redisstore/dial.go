@@ -21,19 +21,18 @@ func (g *Group) dial(proc *kernel.Process) *conn {
 		return g.members[0].dial(proc)
 	}
 	for _, s := range g.sentinels {
-		if s.passes(proc.Name()) {
-			return s.knows.dial(proc)
+		if s.connectedTo(proc.Name()) {
+			return s.primary.dial(proc)
 		}
 	}
 	c := g.members[0].dial(proc)
-	c.refused = true // nobody tells where the primary is
+	c.refused = true // no sentinel is reachable
 	return c
 }
 
-// refuse is the end of a connection at which nobody listens: the machine says so
-// after a round trip, to whoever waits for an answer. The write does not wait for
-// it, since go-redis has a subscription locked while it writes. A machine that is
-// gone says nothing, and the request is sent in vain.
+// refuse fails a connection to a closed port after one round trip. The write does not wait for
+// that, because go-redis holds a subscription's mutex while it writes. A machine that is gone
+// sends no refusal.
 func (c *conn) refuse() {
 	c.link.Client().Clock().AfterFunc(2*c.node.net.Latency(), func() {
 		c.refusal = &net.OpError{Op: "dial", Net: "simulated", Addr: c.RemoteAddr(), Err: syscall.ECONNREFUSED}
@@ -41,18 +40,17 @@ func (c *conn) refuse() {
 	})
 }
 
-// SyscallConn is how go-redis finds out, before it uses an idle connection, that
-// the other end has closed it.
+// SyscallConn lets go-redis detect that the server has closed an idle connection.
 func (c *conn) SyscallConn() (syscall.RawConn, error) {
 	if c.closed {
 		return nil, net.ErrClosed
 	}
-	return quiet{}, nil
+	return idleSocket{}, nil
 }
 
-// quiet is a socket that has nothing to read.
-type quiet struct{}
+// idleSocket is a socket that has nothing to read.
+type idleSocket struct{}
 
-func (quiet) Control(func(uintptr)) error    { return nil }
-func (quiet) Read(func(uintptr) bool) error  { return nil }
-func (quiet) Write(func(uintptr) bool) error { return nil }
+func (idleSocket) Control(func(uintptr)) error    { return nil }
+func (idleSocket) Read(func(uintptr) bool) error  { return nil }
+func (idleSocket) Write(func(uintptr) bool) error { return nil }

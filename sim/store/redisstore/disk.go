@@ -29,14 +29,14 @@ type disk struct {
 	kept     data // what is left of the log once the node is down
 }
 
-// logged is the data as the log gives it from an instant on.
+// logged is the content of the log from an instant on.
 type logged struct {
 	at   kernel.Time
 	data data
 }
 
-// append logs the data after a change.
-func (n *Node) append() {
+// appendLog logs the data after a change.
+func (n *Node) appendLog() {
 	if n.cfg.Fsync == EverySecond || n.cfg.Fsync == Always {
 		n.disk.log = append(n.disk.log, logged{n.net.Kernel().Now(), n.data()})
 	}
@@ -91,7 +91,7 @@ func (n *Node) die(how trace.Fact, log kernel.Time) {
 	n.disk.kept = n.disk.logUntil(log)
 	n.pushes, n.subs = nil, map[string][]*conn{}
 	n.mini.FlushAll()
-	n.reborn(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
+	n.record(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
 	if n.member != nil {
 		n.member.loseWaits()
 	}
@@ -105,9 +105,8 @@ func (n *Node) StartsFrom(state string) error {
 	return nil
 }
 
-// Restart starts a node that is down: with nothing ("empty"), with its last
-// "snapshot", or with its append-only "log". The scripts are known to it again at
-// once, which with a real server takes one more request each.
+// Restart starts a node that is down, from "empty", its last "snapshot" or its append-only "log".
+// Its scripts are cached again at once; a real server needs one more request for each.
 func (n *Node) Restart(from string) error {
 	if err := n.StartsFrom(from); err != nil {
 		return err
@@ -127,16 +126,16 @@ func (n *Node) Restart(from string) error {
 	n.mini.SetTime(n.proc.Now())
 	n.load(d)
 	n.disk.log = nil
-	n.append()
-	n.reborn(trace.Event{Actor: n.Name(), Kind: trace.KindResume, Fact: how, State: trace.StateRunning})
+	n.appendLog()
+	n.record(trace.Event{Actor: n.Name(), Kind: trace.KindResume, Fact: how, State: trace.StateRunning})
 	if n.member != nil {
 		n.member.resync()
 	}
 	return nil
 }
 
-// reborn records e with all that is now different.
-func (n *Node) reborn(e trace.Event) {
-	n.changes(&e)
+// record adds the unrecorded changes to e and records it.
+func (n *Node) record(e trace.Event) {
+	n.settle(&e)
 	n.rec.Add(e)
 }

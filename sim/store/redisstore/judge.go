@@ -7,25 +7,23 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Judge says who owns a lock: the grant that stands under its key on enough of
-// the nodes that count. For one server that is its own word, for a primary with
-// replicas that of the primary in office, for independent servers that of a
-// majority of them.
+// Judge decides who owns a lock: the grant that a majority of the trusted nodes have under its
+// key. The trusted nodes are a single server, the current primary, or all independent servers.
 type Judge struct {
 	locks  []string
 	owner  func(grant string) (client string)
 	nodes  []*Node
 	quorum int
-	told   ledger.Truths
+	truths ledger.Truths
 }
 
 // NewJudge makes a judge over the keys named locks. It knows no nodes yet, see
 // [Judge.Trust]. owner maps the identity of a grant to the client that made it.
 func NewJudge(owner func(grant string) (client string), locks ...string) *Judge {
-	return &Judge{locks: locks, owner: owner, told: ledger.Truths{}}
+	return &Judge{locks: locks, owner: owner, truths: ledger.Truths{}}
 }
 
-// Trust makes nodes the ones that count, of which a majority must agree.
+// Trust sets the nodes of which a majority must agree.
 func (j *Judge) Trust(nodes ...*Node) {
 	j.nodes, j.quorum = nodes, len(nodes)/2+1
 	var names []string
@@ -35,19 +33,19 @@ func (j *Judge) Trust(nodes ...*Node) {
 	nodes[0].rec.Trust(names)
 }
 
-// look adds to e what n has of the locks and who owns them, where that changed.
-func (j *Judge) look(e *trace.Event, n *Node) {
+// settle adds to e the changes in n's holdings and in the locks' owners.
+func (j *Judge) settle(e *trace.Event, n *Node) {
 	for _, lock := range j.locks {
 		n.holdings.Settle(e, j.holding(n, lock))
 		t := trace.Truth{Lock: lock, Grant: j.grant(lock)}
 		if t.Grant != "" {
 			t.Owner = j.owner(t.Grant)
 		}
-		j.told.Settle(e, t)
+		j.truths.Settle(e, t)
 	}
 }
 
-// grant is the one that enough nodes have, empty where there is none.
+// grant returns the grant that a quorum of nodes have, or "".
 func (j *Judge) grant(lock string) string {
 	votes := map[string]int{}
 	for _, n := range j.nodes {
@@ -55,7 +53,7 @@ func (j *Judge) grant(lock string) string {
 		if !ok {
 			continue
 		}
-		g := grantsOf(k.Value)[0]
+		g := n.grantsOf(k)[0]
 		if votes[g]++; votes[g] >= j.quorum {
 			return g
 		}
@@ -63,8 +61,7 @@ func (j *Judge) grant(lock string) string {
 	return ""
 }
 
-// holding is what a node has of a lock: the grants that stand under its key and,
-// of a read-write lock, those of the readers beside it.
+// holding returns a node's view of a lock, including the readers of a read-write lock.
 func (j *Judge) holding(n *Node, lock string) trace.Holding {
 	h := trace.Holding{Store: n.Name(), Lock: lock}
 	grants := 0
@@ -73,14 +70,14 @@ func (j *Judge) holding(n *Node, lock string) trace.Holding {
 		if !ok {
 			continue
 		}
-		for _, g := range grantsOf(k.Value) {
+		for _, g := range n.grantsOf(k) {
 			if client := j.owner(g); client != "" {
 				h.Owners, h.Grant = append(h.Owners, client), g
 				grants++
 			}
 		}
 		if key == lock && grants == 0 {
-			h.Count = countOf(k.Value)
+			h.Count = n.count(k)
 		}
 	}
 	if grants > 1 {

@@ -1,6 +1,7 @@
 package redisstore
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -12,12 +13,11 @@ import (
 // Begin records the initial contents, if there are any.
 func (n *Node) Begin() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
-	n.changes(&e)
-	if len(e.Changes) == 0 {
-		return
+	n.settle(&e)
+	if len(e.Changes) > 0 {
+		e.Fact = ledger.Initial(e.Changes...)
+		n.rec.Add(e)
 	}
-	e.Fact = ledger.Initial(e.Changes...)
-	n.rec.Add(e)
 }
 
 // tick updates the server's clock and records the keys that expired or whose expiry a jump
@@ -25,7 +25,7 @@ func (n *Node) Begin() {
 func (n *Node) tick() {
 	n.mini.SetTime(n.proc.Now())
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire}
-	n.changes(&e)
+	n.settle(&e)
 	if len(e.Changes) == 0 {
 		return
 	}
@@ -45,10 +45,11 @@ func (n *Node) tick() {
 	n.rec.Add(e)
 }
 
-// changes adds the unrecorded changes to e and schedules the next expiry.
-func (n *Node) changes(e *trace.Event) {
+// settle adds the unrecorded changes to e and schedules the next expiry.
+func (n *Node) settle(e *trace.Event) {
 	now := ledger.Keys{}
 	var next int64
+	clear(n.grants)
 	for _, key := range n.mini.Keys() {
 		c := n.describe(key)
 		now[key] = c
@@ -57,12 +58,12 @@ func (n *Node) changes(e *trace.Event) {
 		}
 	}
 	n.keys.Settle(e, n.Name(), now)
-	n.cfg.Judge.look(e, n)
+	n.cfg.Judge.settle(e, n)
 	n.schedule(next)
 }
 
-// describe returns the state of one key. The full TTL is kept from the moment when
-// the expiry was set, because only the rest of it can be asked for.
+// describe returns the state of one key. Redis reports only the remaining TTL, so the full TTL is
+// kept from when the expiry was set.
 func (n *Node) describe(key string) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: key, Value: n.value(key)}
 	left := n.mini.TTL(key)
@@ -76,14 +77,19 @@ func (n *Node) describe(key string) trace.KeyChange {
 	return c
 }
 
+// value returns the text of a key's value. For a hash or a sorted set it also notes the grants.
 func (n *Node) value(key string) string {
-	switch n.mini.Type(key) {
+	switch kind := n.mini.Type(key); kind {
 	case "string":
 		v, _ := n.mini.Get(key) // the type was just looked up
 		return v
 	case "hash":
 		fields, _ := n.mini.HKeys(key)
 		for i, f := range fields {
+			if i == 0 {
+				grant, _, _ := strings.Cut(f, ":")
+				n.grants[key] = []string{grant}
+			}
 			fields[i] = f + ": " + n.mini.HGet(key, f)
 		}
 		return "{" + strings.Join(fields, ", ") + "}"
@@ -91,39 +97,32 @@ func (n *Node) value(key string) string {
 		items, _ := n.mini.List(key)
 		return "[" + strings.Join(items, ", ") + "]"
 	case "zset":
-		members, _ := n.mini.ZMembers(key)
-		return "(" + strings.Join(members, ", ") + ")"
-	default:
-		return "(" + n.mini.Type(key) + ")"
-	}
-}
-
-// grantsOf returns the grant ids in a lock's value: the value itself, the first field of a
-// hash, or all holds of a set in order of expiry. A hold is named LENGTH:OWNER:GRANT or
-// GRANT.
-func grantsOf(value string) []string {
-	if inner, isHash := strings.CutPrefix(value, "{"); isHash {
-		field, _, _ := strings.Cut(inner, ":")
-		return []string{field}
-	}
-	if inner, isSet := strings.CutPrefix(value, "("); isSet {
-		holds := strings.Split(strings.TrimSuffix(inner, ")"), ", ")
-		for i, h := range holds {
+		holds, _ := n.mini.ZMembers(key)
+		text := "(" + strings.Join(holds, ", ") + ")"
+		for i, h := range holds { // LENGTH:OWNER:GRANT or GRANT
 			holds[i] = h[strings.LastIndex(h, ":")+1:]
 		}
-		return holds
+		n.grants[key] = holds
+		return text
+	default:
+		return "(" + kind + ")"
 	}
-	return []string{value}
 }
 
-// countOf returns the number in a value without owners: the permits given out, or a latch's
-// remaining count.
-func countOf(value string) int {
-	if _, count, isLatch := strings.Cut(strings.TrimSuffix(value, "}"), "count: "); isLatch {
-		value, _, _ = strings.Cut(count, ",") // further fields record who has counted down
+// grantsOf returns the grant ids that a key had when it was last recorded: the first field of
+// a hash, the members of a sorted set in order of expiry, or else the value itself.
+func (n *Node) grantsOf(k trace.KeyChange) []string {
+	if grants := n.grants[k.Key]; len(grants) > 0 {
+		return grants
 	}
-	n, _ := strconv.Atoi(value) // 0 where it is no number
-	return n
+	return []string{k.Value}
+}
+
+// count returns the number in a lock without owners: the permits given out, or a latch's
+// remaining count. It is 0 for other values.
+func (n *Node) count(k trace.KeyChange) int {
+	count, _ := strconv.Atoi(cmp.Or(n.mini.HGet(k.Key, "count"), k.Value))
+	return count
 }
 
 // schedule wakes the node when the next key ends.
@@ -133,7 +132,7 @@ func (n *Node) schedule(next int64) {
 		n.expiry = nil
 	}
 	if next != 0 {
-		// The clock of a node that drifts may be a rounding short of it then.
+		// A drifting clock may be a rounding error short of the expiry by then.
 		at := max(kernel.Time(next), n.net.Kernel().Now()+1)
 		n.expiry = n.net.Kernel().At(at, n.tick)
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/redis/go-redis/v9"
+
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -13,7 +15,7 @@ import (
 
 // rawReplies sends commands to a node that has a script, either preloaded or in miniredis.
 func rawReplies(t *testing.T, source string, preloaded bool, commands string) (replies []string) {
-	k, sha := kernel.New(0, kernel.Limits{}), sha1Hex(source)
+	k, sha := kernel.New(0, kernel.Limits{}), redis.NewScript(source).Hash()
 	rec := record.New(k, trace.Header{}, nil)
 	n, err := New(k.NewProcess("redis"), network.New(k, rec, 0, &network.Faults{}), rec, Config{})
 	if err != nil {

@@ -1,18 +1,20 @@
-// Package redisstore puts miniredis behind the simulated network and on the virtual clock,
-// for unmodified go-redis clients. It implements publish and subscribe itself, because
-// miniredis delivers messages from its own goroutines, and runs preloaded scripts itself
-// for speed.
+// Package redisstore runs miniredis behind the simulated network and on the virtual clock, for
+// unmodified go-redis clients. It implements publish and subscribe itself, because miniredis
+// delivers messages from its own goroutines, and runs preloaded scripts itself for speed.
 package redisstore
 
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/alicebob/miniredis/v2/server"
+
+	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -28,8 +30,9 @@ type Node struct {
 	net      *network.Network
 	mini     *miniredis.Miniredis
 	cfg      Config
-	keys     ledger.Keys     // as last recorded
-	holdings ledger.Holdings // as last recorded
+	keys     ledger.Keys         // as last recorded
+	holdings ledger.Holdings     // as last recorded
+	grants   map[string][]string // of hashes and sorted sets, as last recorded
 	expiry   *kernel.Event
 	subs     map[string][]*conn // by channel, in order of subscription
 	pushes   []push             // published by the command that is executing
@@ -40,7 +43,7 @@ type Node struct {
 	lost      bool // down together with its machine
 	disk      disk
 	member    *member // of a group with replicas, if it is in one
-	refused   string  // why a part of the executing command was not carried out
+	refused   string  // the error that stopped a part of the executing command
 
 	handedOver bool // see handOver
 }
@@ -53,10 +56,9 @@ type Config struct {
 	Owner func(grant string) (client string)
 	// Scripts are the Lua scripts by SHA, for readable commands.
 	Scripts map[string]Script
-	// Judge decides who owns the lock, over all nodes that share it. Nil means
-	// that this node alone does.
+	// Judge decides who owns the lock across all nodes. Nil means that this node decides alone.
 	Judge *Judge
-	// Fsync is that of the append-only log. Empty means [NoLog].
+	// Fsync is the sync policy of the append-only log. Empty means [NoLog].
 	Fsync Fsync
 }
 
@@ -76,28 +78,30 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, cfg C
 	n := &Node{
 		proc: proc, net: net, rec: rec, cfg: cfg,
 		mini: miniredis.NewMiniRedis(),
-		keys: ledger.Keys{}, holdings: ledger.Holdings{}, subs: map[string][]*conn{},
+		keys: ledger.Keys{}, holdings: ledger.Holdings{}, grants: map[string][]string{}, subs: map[string][]*conn{},
 	}
 	if n.cfg.Judge == nil {
 		n.cfg.Judge = NewJudge(cfg.Owner, cfg.Lock)
 		n.cfg.Judge.Trust(n)
 	}
-	if n.cfg.Fsync == "" {
-		n.cfg.Fsync = NoLog
-	}
-	// Dialling is how miniredis starts without a listener; the connection
-	// itself is not needed.
+	n.cfg.Fsync = cmp.Or(cfg.Fsync, NoLog)
+	// Dialling starts miniredis without a listener; the connection is not needed.
 	c, err := n.mini.Dial()
+	if err == nil {
+		err = c.Close()
+	}
 	if err != nil {
 		return nil, fmt.Errorf("starting %s: %w", proc.Name(), err)
 	}
-	if err := c.Close(); err != nil {
-		return nil, fmt.Errorf("starting %s: %w", proc.Name(), err)
-	}
 	n.mini.Server().SetPreHook(n.intercept)
-	n.mini.SetTime(proc.Now())
-	n.mini.ClockTTL(true)
+	n.resetClock()
 	return n, nil
+}
+
+// resetClock makes miniredis count TTLs from the node's present time.
+func (n *Node) resetClock() {
+	n.mini.SetTime(n.proc.Now())
+	n.mini.ClockTTL(true)
 }
 
 // Close stops the server.
@@ -113,11 +117,10 @@ func (n *Node) TTL() (left time.Duration, ok bool) {
 	return n.mini.TTL(n.cfg.Lock), n.mini.Exists(n.cfg.Lock)
 }
 
-// SetOffset sets by how much the clock of the node is ahead from the start.
+// SetOffset puts the node's clock ahead by d from the start.
 func (n *Node) SetOffset(d time.Duration) {
 	n.proc.SetOffset(d)
-	n.mini.SetTime(n.proc.Now())
-	n.mini.ClockTTL(true) // counts from the new time on
+	n.resetClock()
 }
 
 // SetDrift makes the clock of the node gain rate seconds per second from the
@@ -129,12 +132,9 @@ func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 func (n *Node) Jump(d time.Duration) {
 	before := n.data() // miniredis stores the time that is left instead
 	n.proc.Jump(d)
-	n.mini.SetTime(n.proc.Now())
-	n.mini.ClockTTL(true) // counts from the new time on
+	n.resetClock()
 	n.load(before)
-	n.rec.Add(trace.Event{
-		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d),
-	})
+	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d)})
 	n.tick()
 }
 
@@ -150,13 +150,14 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 		return
 	}
 	reply := n.dispatch(c, args)
+	script, _ := n.script(args)
 	e := trace.Event{
 		Actor: n.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(string(reply)), ShortReply: shortReply(req.Command, reply),
-		Peer: c.link.Client().Name(), Msg: req.ID, Source: n.scriptSource(args),
+		Peer: c.link.Client().Name(), Msg: req.ID, Source: trace.Source{File: script.File, Line: script.Line},
 	}
-	n.changes(&e)
+	n.settle(&e)
 	n.rec.Add(e)
-	n.passOn(e.Changes)
+	n.propagate(e.Changes)
 	if n.member != nil {
 		c.written = n.member.written
 	}
@@ -164,12 +165,12 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	n.flushPushes()
 }
 
-// passOn writes changes to the log and sends them to the replicas.
-func (n *Node) passOn(changes []trace.KeyChange) {
+// propagate writes changes to the log and sends them to the replicas.
+func (n *Node) propagate(changes []trace.KeyChange) {
 	if len(changes) == 0 {
 		return
 	}
-	n.append()
+	n.appendLog()
 	if n.member != nil {
 		n.member.wrote(changes)
 	}
@@ -190,13 +191,6 @@ func (n *Node) dispatch(c *conn, args []string) []byte {
 	return bytes.Clone(c.reply.Bytes())
 }
 
-func (n *Node) scriptSource(args []string) trace.Source {
-	if s, ok := n.script(args); ok {
-		return trace.Source{File: s.File, Line: s.Line}
-	}
-	return trace.Source{}
-}
-
 func (n *Node) script(args []string) (Script, bool) {
 	if len(args) < 2 {
 		return Script{}, false
@@ -206,13 +200,13 @@ func (n *Node) script(args []string) (Script, bool) {
 		s, ok := n.cfg.Scripts[args[1]]
 		return s, ok
 	case "EVAL":
-		s, ok := n.cfg.Scripts[sha1Hex(args[1])]
+		s, ok := n.cfg.Scripts[redis.NewScript(args[1]).Hash()]
 		return s, ok
 	}
 	return Script{}, false
 }
 
-// newPeer is miniredis' side of a connection.
+// newPeer returns miniredis' side of a connection.
 func newPeer(reply *bytes.Buffer) *server.Peer {
 	return server.NewPeer(bufio.NewWriterSize(reply, 256))
 }

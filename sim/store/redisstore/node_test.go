@@ -1,6 +1,7 @@
 package redisstore
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"reflect"
@@ -172,7 +173,7 @@ func TestAContextDeadlineEndsARequestInVirtualTime(t *testing.T) {
 	w.run()
 }
 
-func TestWhoHasTheLockIsReadFromWhatStandsUnderIt(t *testing.T) {
+func TestJudge_holding(t *testing.T) {
 	client := func(grant string) string {
 		name, _, ok := strings.Cut(grant, "#")
 		if !ok {
@@ -181,24 +182,20 @@ func TestWhoHasTheLockIsReadFromWhatStandsUnderIt(t *testing.T) {
 		return name
 	}
 	for _, c := range []struct {
-		name         string
-		key, readers string
-		want         trace.Holding
+		name, command string
+		want          trace.Holding
 	}{
-		{"nobody", "", "", trace.Holding{}},
-		{"one grant", "A#1", "", trace.Holding{Owners: []string{"A"}, Grant: "A#1"}},
-		{"permits", "(B#1, A#1, A#2)", "", trace.Holding{Owners: []string{"A", "B"}}},
-		{"a writer", "(3:A#1:A#1)", "", trace.Holding{Owners: []string{"A"}, Grant: "A#1"}},
-		{"readers", "", "(1:B:B#1, 1:A:A#1)", trace.Holding{Owners: []string{"A", "B"}}},
-		{"a counter", "3", "", trace.Holding{Count: 3}},
-		{"a latch", "{by:A#2: 1, count: 1}", "", trace.Holding{Count: 1}},
+		{"nobody", "PING", trace.Holding{}},
+		{"one grant", "SET lock A#1", trace.Holding{Owners: []string{"A"}, Grant: "A#1"}},
+		{"permits", "ZADD lock 1 B#1 2 A#1 3 A#2", trace.Holding{Owners: []string{"A", "B"}}},
+		{"a writer", "ZADD lock 1 3:A#1:A#1", trace.Holding{Owners: []string{"A"}, Grant: "A#1"}},
+		{"readers", "ZADD {lock}:readers 1 1:B:B#1 2 1:A:A#1", trace.Holding{Owners: []string{"A", "B"}}},
+		{"a counter", "SET lock 3", trace.Holding{Count: 3}},
+		{"a latch", "HSET lock by:A#2 1 count 1", trace.Holding{Count: 1}},
 	} {
 		n := newWorld(t).node
-		for key, value := range map[string]string{"lock": c.key, "{lock}:readers": c.readers} {
-			if value != "" {
-				n.keys[key] = trace.KeyChange{Key: key, Value: value}
-			}
-		}
+		n.mini.Server().Dispatch(newPeer(new(bytes.Buffer)), strings.Fields(c.command))
+		n.settle(new(trace.Event))
 		c.want.Store, c.want.Lock = "redis", "lock"
 		if got := NewJudge(client, "lock").holding(n, "lock"); !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: got %+v, want %+v", c.name, got, c.want)

@@ -7,20 +7,19 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
-// notWriting are the commands that a server still executes while it refuses
+// readCommands are the commands that a server still executes while it refuses
 // writes. Any other command counts as a write, so none can slip through halfway
 // into a script.
-var notWriting = strings.Fields(`AUTH CLIENT ECHO EVAL EVALSHA HELLO INFO PING SCRIPT SELECT TIME WAIT
+var readCommands = strings.Fields(`AUTH CLIENT ECHO EVAL EVALSHA HELLO INFO PING SCRIPT SELECT TIME WAIT
 	PUBLISH SUBSCRIBE UNSUBSCRIBE EXISTS KEYS PTTL SCAN TTL TYPE GET MGET
 	HEXISTS HGET HGETALL HKEYS HLEN HMGET LINDEX LLEN LRANGE ZCARD ZCOUNT ZRANGE ZRANGEBYSCORE ZRANK ZREVRANGE ZSCORE`)
 
-// refusal is why a command, on its own or in a script, is not carried out; empty
-// where it is.
+// refusal returns the error for a write that the member must refuse, or "".
 func (m *member) refusal(command string) string {
 	switch {
-	case slices.Contains(notWriting, command):
+	case slices.Contains(readCommands, command):
 		return ""
-	case m.follows != nil:
+	case m.primary != nil:
 		return "READONLY You can't write against a read only replica."
 	case m.group.cfg.MinReplicas > m.healthy():
 		return "NOREPLICAS Not enough good replicas to write."
@@ -28,8 +27,8 @@ func (m *member) refusal(command string) string {
 	return ""
 }
 
-// healthy counts the replicas that have been heard of recently. A primary that is
-// cut off does not know that one of them has a new primary by now.
+// healthy counts the replicas that have reported recently. A primary that is cut off does not know
+// that they may follow another primary.
 func (m *member) healthy() int {
 	count := 0
 	for _, heard := range m.heard {
@@ -40,8 +39,7 @@ func (m *member) healthy() int {
 	return count
 }
 
-// hangUp tells the others that the process of m is gone: its connections are
-// closed, and a primary counts it no more.
+// hangUp removes a dead member from its primary's count of healthy replicas.
 func (m *member) hangUp() {
 	for _, o := range m.group.members {
 		delete(o.heard, m)

@@ -11,9 +11,9 @@ func (n *Node) Remove(lock string) {
 	n.tick()
 	n.mini.Del(lock)
 	n.mini.Del(readersKey(lock))
-	e := ledger.Removal(n.Name(), lock, n.changes)
+	e := ledger.Removal(n.Name(), lock, n.settle)
 	n.rec.Add(e)
-	n.passOn(e.Changes)
+	n.propagate(e.Changes)
 }
 
 // Flush deletes all keys, as FLUSHALL does.
@@ -21,7 +21,7 @@ func (n *Node) Flush() {
 	n.tick()
 	n.mini.FlushAll()
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("flush")}
-	n.changes(&e)
+	n.settle(&e)
 	n.rec.Add(e)
-	n.passOn(e.Changes)
+	n.propagate(e.Changes)
 }

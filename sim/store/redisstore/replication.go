@@ -14,17 +14,17 @@ import (
 
 // GroupConfig says how a primary and its replicas work together.
 type GroupConfig struct {
-	// Lag is how much later than the primary a replica carries out a write.
+	// Lag is the replication delay.
 	Lag time.Duration
-	// MinReplicas and MaxLag are Redis' min-replicas-to-write and
-	// min-replicas-max-lag: the primary refuses writes unless so many replicas
-	// have been heard of within MaxLag. With MinReplicas 0 it never does.
+	// MinReplicas and MaxLag are Redis' min-replicas-to-write and min-replicas-max-lag: the
+	// primary refuses writes unless that many replicas have reported within MaxLag. Zero
+	// MinReplicas turns this off.
 	MinReplicas int
 	MaxLag      time.Duration
 	// Sentinels names the monitors of the primary.
 	Sentinels []string
-	// DownAfter is how long a sentinel waits for an answer before it takes the
-	// primary for down, Redis' down-after-milliseconds.
+	// DownAfter is Redis' down-after-milliseconds: how long a sentinel waits for an answer before
+	// it considers the primary down.
 	DownAfter time.Duration
 }
 
@@ -34,12 +34,10 @@ const heartbeat = time.Second
 // Group is a primary with replicas that copy it asynchronously, and the
 // sentinels that choose another primary.
 //
-// It is a model of what decides over locks, not of the replication protocol: a
-// replica carries out a write after the lag, unless by then the primary is down
-// or cut off from it, in which case the write has never left the primary. A
-// replica that has missed something copies everything at the next heartbeat.
-// What replicas and sentinels say to one another obeys partitions and appears in
-// the timeline by its effects, not by its messages.
+// It models the effects on locks, not the protocol. A replica applies a write after the lag,
+// unless the primary is down or cut off by then. A replica that has missed a write copies
+// everything at the next heartbeat. Traffic between servers obeys partitions, and the timeline
+// shows only its effects.
 type Group struct {
 	cfg       GroupConfig
 	k         *kernel.Kernel
@@ -54,15 +52,15 @@ type Group struct {
 type member struct {
 	*Node
 	group   *Group
-	follows *member // nil for a primary
+	primary *member // nil for a primary
 
-	written int  // by a primary: how many writes it has carried out
-	copied  int  // by a replica: how many of its primary's
-	acked   int  // how many its primary knows of
-	behind  bool // it has missed something
+	written int  // on a primary: writes executed
+	copied  int  // on a replica: writes applied
+	acked   int  // on a replica: writes acknowledged
+	behind  bool // it has missed a write
 
 	heard map[*member]kernel.Time // by a primary: when it last heard of each replica
-	waits []*waiting
+	waits []*pendingWait
 }
 
 // NewGroup makes the first of the nodes the primary of the others.
@@ -75,8 +73,8 @@ func NewGroup(nodes []*Node, judge *Judge, cfg GroupConfig) (*Group, error) {
 	for _, n := range nodes {
 		m := &member{Node: n, group: g, heard: map[*member]kernel.Time{}}
 		if len(g.members) > 0 {
-			m.follows = g.members[0]
-			m.follows.heard[m] = g.k.Now()
+			m.primary = g.members[0]
+			m.primary.heard[m] = g.k.Now()
 		}
 		n.member = m
 		g.members = append(g.members, m)
@@ -89,7 +87,7 @@ func NewGroup(nodes []*Node, judge *Judge, cfg GroupConfig) (*Group, error) {
 	return g, nil
 }
 
-// every calls f again and again.
+// every calls f at intervals of d.
 func (g *Group) every(d time.Duration, f func()) {
 	g.k.After(d, func() {
 		f()
@@ -108,10 +106,10 @@ func (m *member) running() bool { return !m.down && !m.proc.Paused() }
 // beat makes the replicas report and catch up.
 func (g *Group) beat() {
 	for _, r := range g.members {
-		if r.follows == nil || !g.connected(r, r.follows) {
+		if r.primary == nil || !g.connected(r, r.primary) {
 			continue
 		}
-		r.follows.heard[r] = g.k.Now()
+		r.primary.heard[r] = g.k.Now()
 		if r.behind {
 			r.copyAll()
 		}
@@ -120,7 +118,7 @@ func (g *Group) beat() {
 
 // replicas returns the members that follow m.
 func (m *member) replicas() []*member {
-	return slices.DeleteFunc(slices.Clone(m.group.members), func(r *member) bool { return r.follows != m })
+	return slices.DeleteFunc(slices.Clone(m.group.members), func(r *member) bool { return r.primary != m })
 }
 
 // wrote sends a command's changes to the replicas.
@@ -135,9 +133,9 @@ func (m *member) wrote(changes []trace.KeyChange) {
 	}
 }
 
-// copy carries out a write of the primary p, unless it has got lost.
+// copy applies a write of the primary p, unless it is lost.
 func (r *member) copy(p *member, write int, effect data) {
-	if r.follows != p || r.behind || r.down {
+	if r.primary != p || r.behind || r.down {
 		return
 	}
 	if !r.group.connected(p, r) {
@@ -153,7 +151,7 @@ func (r *member) copy(p *member, write int, effect data) {
 
 // copyAll makes the replica equal to its primary.
 func (r *member) copyAll() {
-	p := r.follows
+	p := r.primary
 	r.behind = false
 	r.mini.SetTime(r.proc.Now())
 	r.load(p.data())
@@ -164,9 +162,9 @@ func (r *member) copyAll() {
 
 // acknowledge tells the primary how far the replica has come.
 func (r *member) acknowledge() {
-	p, copied := r.follows, r.copied
+	p, copied := r.primary, r.copied
 	r.group.k.After(r.net.Latency(), func() {
-		if r.follows == p && r.group.connected(p, r) {
+		if r.primary == p && r.group.connected(p, r) {
 			r.acked, p.heard[r] = copied, r.group.k.Now()
 			p.answerWaits()
 		}
@@ -176,16 +174,16 @@ func (r *member) acknowledge() {
 // note records a change that no client asked for, unless no key changed.
 func (m *member) note(fact trace.Fact) {
 	e := trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: fact}
-	m.changes(&e)
+	m.settle(&e)
 	if len(e.Changes) > 0 {
 		m.rec.Add(e)
 	}
-	m.append()
+	m.appendLog()
 }
 
 // resync marks a restarted member and its replicas for a full copy.
 func (m *member) resync() {
-	m.behind = m.follows != nil
+	m.behind = m.primary != nil
 	for _, r := range m.replicas() {
 		r.behind = true
 	}
@@ -193,19 +191,17 @@ func (m *member) resync() {
 
 // promote makes a replica a primary.
 func (m *member) promote() {
-	m.follows = nil
+	m.primary = nil
 	m.written = m.copied
 	m.group.judge.Trust(m.Node)
-	e := trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: trace.NewFact("becomes-primary")}
-	m.changes(&e)
-	m.rec.Add(e)
+	m.record(trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: trace.NewFact("becomes-primary")})
 }
 
 // follow makes m a replica of p and discards its own data. Like Redis, it disconnects its
 // clients so that they look for the primary.
 func (m *member) follow(p *member) {
-	was := m.follows
-	m.follows = p
+	was := m.primary
+	m.primary = p
 	p.heard[m] = m.group.k.Now()
 	if was == nil {
 		m.rec.Add(trace.Event{Actor: m.Name(), Kind: trace.KindNote, Fact: trace.NewFact("becomes-replica", p.Name())})
@@ -215,7 +211,7 @@ func (m *member) follow(p *member) {
 	m.copyAll()
 }
 
-// furthest returns the one of the members that has copied most, the first of equals.
-func furthest(members []*member) *member {
+// mostUpToDate returns the first member that has applied the most writes.
+func mostUpToDate(members []*member) *member {
 	return slices.MaxFunc(members, func(a, b *member) int { return cmp.Compare(a.copied, b.copied) })
 }

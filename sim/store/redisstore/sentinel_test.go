@@ -22,7 +22,7 @@ func TestOnlyAMajorityOfSentinelsPromotes(t *testing.T) {
 			c := newGroup(t, &network.Faults{Partitions: []network.Partition{tc.partition}},
 				GroupConfig{Lag: ms, Sentinels: []string{"s1", "s2", "s3"}, DownAfter: 2 * sec})
 			c.k.At(kernel.Time(4*sec), func() {
-				if got := c.group.members[1].follows != nil; got != tc.follows {
+				if got := c.group.members[1].primary != nil; got != tc.follows {
 					t.Errorf("replica1 is a replica: %v", got)
 				}
 			})
@@ -44,10 +44,10 @@ func TestAfterASplitTheOldPrimaryLosesWhatItHadAlone(t *testing.T) {
 		t.Error("the first primary does not decide at the beginning")
 	}
 	c.run(8 * sec)
-	if c.judge.nodes[0] != c.nodes[1] || c.judge.told["lock"].Owner != "B" {
-		t.Errorf("%s decides, and says %q", c.judge.nodes[0].Name(), c.judge.told["lock"].Owner)
+	if c.judge.nodes[0] != c.nodes[1] || c.judge.truths["lock"].Owner != "B" {
+		t.Errorf("%s decides, and says %q", c.judge.nodes[0].Name(), c.judge.truths["lock"].Owner)
 	}
-	if c.group.members[0].follows != c.group.members[1] {
+	if c.group.members[0].primary != c.group.members[1] {
 		t.Error("the old primary is no replica of the new one")
 	}
 }

@@ -12,11 +12,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// waiting is a client's WAIT that has not been answered.
-type waiting struct {
+// pendingWait is an unanswered WAIT.
+type pendingWait struct {
 	conn     *conn
 	req      *network.Request
-	write    int // of the primary, that the client has seen
+	write    int // the client's last write
 	replicas int
 }
 
@@ -26,7 +26,7 @@ func (n *Node) isWait(args []string) bool {
 	return n.member != nil && len(args) == 3 && strings.EqualFold(args[0], "WAIT")
 }
 
-// wait takes WAIT replicas timeout, in milliseconds, where 0 is no limit.
+// wait handles "WAIT replicas timeout". The timeout is in milliseconds, and 0 means no limit.
 func (m *member) wait(c *conn, args []string, req *network.Request) {
 	replicas, err := strconv.Atoi(args[1])
 	millis, err2 := strconv.Atoi(args[2])
@@ -34,7 +34,7 @@ func (m *member) wait(c *conn, args []string, req *network.Request) {
 		m.answer(c, req, "-ERR value is not an integer or out of range\r\n")
 		return
 	}
-	w := &waiting{conn: c, req: req, write: c.written, replicas: replicas}
+	w := &pendingWait{conn: c, req: req, write: c.written, replicas: replicas}
 	m.waits = append(m.waits, w)
 	m.answerWaits()
 	if millis > 0 {
@@ -63,7 +63,7 @@ func (m *member) answerWaits() {
 }
 
 // end answers an open WAIT with the acknowledgements so far.
-func (m *member) end(w *waiting) {
+func (m *member) end(w *pendingWait) {
 	i := slices.Index(m.waits, w)
 	if i < 0 {
 		return

@@ -9,12 +9,12 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
-// Config says which database is modelled and how it is set.
+// Config selects the database and its settings.
 type Config struct {
 	// Kind is dialect.KindPostgres or dialect.KindMySQL, which means InnoDB.
 	Kind dialect.Kind
-	// After calls do once d of the database's time has passed, unless it is
-	// cancelled before. It must not call it at once.
+	// After calls do when d of the database's time has passed, unless it is cancelled first. It
+	// must not call do before it returns.
 	After func(d time.Duration, do func()) (cancel func())
 	// LockWait bounds the wait for a lock unless a session sets it:
 	// innodb_lock_wait_timeout, lock_timeout. Zero means 50 s on InnoDB and no
@@ -103,8 +103,7 @@ func (db *DB) view(query string, tx *transaction, snapshot int64) ([][]driver.Va
 	return t.read(st, tx, snapshot).Rows, nil
 }
 
-// Run carries out statements beside all sessions, such as a schema. One that
-// would have to wait is an error.
+// Run executes statements outside any session, for example a schema. It fails if one would wait.
 func (db *DB) Run(statements ...string) error {
 	s := &session{db: db}
 	for _, text := range statements {
@@ -117,7 +116,7 @@ func (db *DB) Run(statements ...string) error {
 	return nil
 }
 
-// Close implements sqlstore.Engine. What is under way is forgotten.
+// Close implements sqlstore.Engine. It abandons running statements.
 func (db *DB) Close() {
 	for _, s := range db.sessions {
 		s.closed = true

@@ -7,14 +7,13 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// fault is one of the errors of the databases, each of which has its own words;
-// only PostgreSQL knows aborted transactions.
-// The sources are appendix A of the PostgreSQL manual and the error reference of
+// errorKind is an error that each database words in its own way; only PostgreSQL has aborted
+// transactions. The sources are appendix A of the PostgreSQL manual and the error reference of
 // MySQL 8.0.
-type fault int
+type errorKind int
 
 const (
-	deadlock fault = iota
+	deadlock errorKind = iota
 	lockTimeout
 	lockedNow
 	duplicate
@@ -27,7 +26,7 @@ const (
 	inTransaction // MySQL only
 )
 
-var postgresFaults = map[fault]pgconn.PgError{
+var postgresErrors = map[errorKind]pgconn.PgError{
 	deadlock:    {Severity: "ERROR", Code: "40P01", Message: "deadlock detected"},
 	lockTimeout: {Severity: "ERROR", Code: "55P03", Message: "canceling statement due to lock timeout"},
 	lockedNow:   {Severity: "ERROR", Code: "55P03", Message: "could not obtain lock on row"},
@@ -40,7 +39,7 @@ var postgresFaults = map[fault]pgconn.PgError{
 	syntax:      {Severity: "ERROR", Code: "42601", Message: "syntax error"},
 }
 
-var mysqlFaults = map[fault]mysql.MySQLError{
+var mysqlErrors = map[errorKind]mysql.MySQLError{
 	deadlock:    {Number: 1213, SQLState: [5]byte([]byte("40001")), Message: "Deadlock found when trying to get lock; try restarting transaction"},
 	lockTimeout: {Number: 1205, SQLState: [5]byte([]byte("HY000")), Message: "Lock wait timeout exceeded; try restarting transaction"},
 	lockedNow:   {Number: 3572, SQLState: [5]byte([]byte("HY000")), Message: "Statement aborted because lock(s) could not be acquired immediately and NOWAIT is set."},
@@ -54,15 +53,17 @@ var mysqlFaults = map[fault]mysql.MySQLError{
 	inTransaction: {Number: 1568, SQLState: [5]byte([]byte("25001")), Message: "Transaction characteristics can't be changed while a transaction is in progress"},
 }
 
-// fail is the database's own error for f.
-func (db *DB) fail(f fault) error {
+// fail returns the database's own error for f.
+func (db *DB) fail(f errorKind) error {
 	if db.innodb() {
-		e := mysqlFaults[f]
+		e := mysqlErrors[f]
 		return &e
 	}
-	e := postgresFaults[f]
+	e := postgresErrors[f]
 	return &e
 }
 
-// explain adds what is wrong to a fault that needs to be told more about.
-func (db *DB) explain(f fault, detail string) error { return fmt.Errorf("%w: %s", db.fail(f), detail) }
+// explain is fail with a detail.
+func (db *DB) explain(f errorKind, detail string) error {
+	return fmt.Errorf("%w: %s", db.fail(f), detail)
+}

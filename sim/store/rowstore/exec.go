@@ -11,7 +11,7 @@ import (
 type running struct {
 	session  *session
 	st       *statement
-	err      error // of reading it
+	err      error // from parsing
 	tx       *transaction
 	mark     int   // how many changes the transaction had before
 	snapshot int64 // PostgreSQL: of the statement
@@ -41,7 +41,7 @@ func (db *DB) attempt(r *running) {
 	}
 	if a, isControl := s.control(r.st); isControl {
 		if a.Err != nil {
-			db.fell(r, a.Err)
+			db.undoFailed(r, a.Err)
 		}
 		db.answer(r, a)
 		return
@@ -63,17 +63,16 @@ func (db *DB) attempt(r *running) {
 func (db *DB) finish(r *running, a sqlstore.Answer) {
 	switch {
 	case a.Err != nil:
-		db.fell(r, a.Err)
+		db.undoFailed(r, a.Err)
 	case r.tx != nil && !r.tx.explicit:
 		db.commit(r.tx)
 	}
 	db.answer(r, a)
 }
 
-// fell undoes what an error undoes: everything outside a transaction and for the
-// victim of a deadlock on InnoDB; else the statement, and PostgreSQL aborts the
-// transaction.
-func (db *DB) fell(r *running, err error) {
+// undoFailed handles an error. Outside a transaction, and for InnoDB's deadlock victim, it rolls
+// back everything. Otherwise it undoes the statement, and PostgreSQL aborts the transaction.
+func (db *DB) undoFailed(r *running, err error) {
 	switch {
 	case r.tx == nil:
 	case !r.tx.explicit || db.innodb() && isDeadlock(err):
@@ -84,7 +83,7 @@ func (db *DB) fell(r *running, err error) {
 		// What came after the last savepoint is gone at once, its locks included;
 		// the client still has to say ROLLBACK.
 		if n := len(r.tx.saved); n > 0 {
-			r.tx.backTo(n - 1)
+			r.tx.rollbackTo(n - 1)
 		} else {
 			r.tx.back(0)
 			r.tx.unlock(0)
@@ -94,7 +93,7 @@ func (db *DB) fell(r *running, err error) {
 	}
 }
 
-// answer tells the client, and then lets others go on.
+// answer replies to the client and then wakes the waiters.
 func (db *DB) answer(r *running, a sqlstore.Answer) {
 	r.session.startIdling()
 	r.session.giveBack()
@@ -141,7 +140,7 @@ func (db *DB) execute(r *running) (sqlstore.Answer, *wait) {
 	return db.modify(r, t, found)
 }
 
-// snapshot is what a plain SELECT sees.
+// snapshot returns the snapshot of a plain SELECT.
 func (db *DB) snapshot(r *running) int64 {
 	if !db.innodb() {
 		return r.snapshot
@@ -172,7 +171,7 @@ func (db *DB) modify(r *running, t *table, found []hit) (sqlstore.Answer, *wait)
 	return sqlstore.Answer{Affected: affected}, nil
 }
 
-// assign are the values after SET.
+// assign returns the values after SET.
 func (t *table) assign(set []assignment, old []driver.Value) ([]driver.Value, error) {
 	values := slices.Clone(old)
 	for _, a := range set {

@@ -55,7 +55,7 @@ func (t *table) fill(db *DB, columns []string, exprs []expr) ([]driver.Value, er
 	return values, nil
 }
 
-// insertRow adds one row, once nobody is in its way.
+// insertRow adds one row when nothing blocks it.
 func (db *DB) insertRow(r *running, t *table, values []driver.Value) (int64, *wait, error) {
 	same, w := db.sameRow(r, t, values)
 	switch {

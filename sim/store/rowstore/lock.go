@@ -9,8 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// gap is an open interval of an index into which nobody else may insert. Ends
-// that are nil are open for ever.
+// gap is an open interval of an index that blocks others' inserts. A nil end is unbounded.
 type gap struct {
 	table  *table
 	index  int
@@ -35,7 +34,7 @@ func (g gap) name() trace.Fact {
 	}
 }
 
-// shown is a value as it is shown: an empty text needs its quotes.
+// shown formats a value, with quotes for an empty string.
 func shown(v driver.Value) string {
 	if v == "" {
 		return "''"
@@ -43,8 +42,7 @@ func shown(v driver.Value) string {
 	return fmt.Sprint(v)
 }
 
-// name is how a row is shown: by its first column, which every table here is
-// looked up by.
+// name describes a row by its first column, which is the lookup key of every table here.
 func (r *row) name() trace.Fact {
 	if values := r.newest(r.locker); len(values) > 0 {
 		return trace.NewFact("row", values[0])
@@ -67,7 +65,7 @@ func (db *DB) free(r *row, tx *transaction) bool {
 type wait struct {
 	running *running
 	row     *row
-	inserts bool // it does not want the row, but to know what becomes of it
+	inserts bool // an INSERT that waits to see whether the row is a duplicate
 	gap     *gap // that it keeps inserts out of while it waits, or nil
 	table   *table
 	entries [][]driver.Value // by index: where the new row belongs
@@ -84,10 +82,9 @@ func (w *wait) name() trace.Fact {
 	return trace.NewFact("gap-before", shown(w.entries[0][0]))
 }
 
-// blockers returns the transactions in the way of w, each once, the ones before it in
-// the queue included, and not more of them than most.
+// blockers returns up to most distinct transactions that block w, including earlier waiters.
 func (db *DB) blockers(w *wait, most int) (out []*transaction) {
-	for tx := range db.inTheWay(w) {
+	for tx := range db.eachBlocker(w) {
 		if len(out) == most {
 			break
 		}
@@ -100,19 +97,19 @@ func (db *DB) blockers(w *wait, most int) (out []*transaction) {
 
 // blocked reports whether a transaction blocks w.
 func (db *DB) blocked(w *wait) bool {
-	for range db.inTheWay(w) {
+	for range db.eachBlocker(w) {
 		return true
 	}
 	return false
 }
 
-// inTheWay yields the blockers of w, some of them more than once.
-func (db *DB) inTheWay(w *wait) iter.Seq[*transaction] {
+// eachBlocker yields the blockers of w, some of them more than once.
+func (db *DB) eachBlocker(w *wait) iter.Seq[*transaction] {
 	if wants := w.running.wants; wants != nil {
 		return db.takers(wants.key)
 	}
 	if w.row == nil {
-		return db.inTheGap(w)
+		return db.gapBlockers(w)
 	}
 	return func(yield func(*transaction) bool) {
 		others := func(tx *transaction) bool { return tx == nil || tx == w.running.tx || yield(tx) }
@@ -134,17 +131,17 @@ func (db *DB) inTheWay(w *wait) iter.Seq[*transaction] {
 	}
 }
 
-// inTheGap yields the transactions whose gap locks block the new row of w.
-func (db *DB) inTheGap(w *wait) iter.Seq[*transaction] {
+// gapBlockers yields the transactions whose gap locks block the new row of w.
+func (db *DB) gapBlockers(w *wait) iter.Seq[*transaction] {
 	return func(yield func(*transaction) bool) {
 		for _, tx := range db.transactions() {
-			if tx != w.running.tx && slices.ContainsFunc(tx.gaps, w.wantsInto) && !yield(tx) {
+			if tx != w.running.tx && slices.ContainsFunc(tx.gaps, w.insertsInto) && !yield(tx) {
 				return
 			}
 		}
 		for _, earlier := range db.before(w) {
 			tx := earlier.running.tx
-			if tx != w.running.tx && earlier.gap != nil && w.wantsInto(*earlier.gap) && !yield(tx) {
+			if tx != w.running.tx && earlier.gap != nil && w.insertsInto(*earlier.gap) && !yield(tx) {
 				return
 			}
 		}
@@ -159,8 +156,8 @@ func (db *DB) before(w *wait) []*wait {
 	return db.waits
 }
 
-// wantsInto reports whether the new row that w is about belongs into a gap.
-func (w *wait) wantsInto(g gap) bool { return g.table == w.table && g.contains(w.entries[g.index]) }
+// insertsInto reports whether the row that w inserts falls into a gap.
+func (w *wait) insertsInto(g gap) bool { return g.table == w.table && g.contains(w.entries[g.index]) }
 
 // transactions returns the open transactions in session order.
 func (db *DB) transactions() (out []*transaction) {
@@ -172,7 +169,7 @@ func (db *DB) transactions() (out []*transaction) {
 	return out
 }
 
-// enqueue lets a statement wait: for a time, and not in a circle.
+// enqueue makes a statement wait, subject to the timeout and to deadlock detection.
 func (db *DB) enqueue(w *wait) {
 	s := w.running.session
 	s.waiting = w
@@ -185,13 +182,13 @@ func (db *DB) enqueue(w *wait) {
 		w.cancel = append(w.cancel, db.cfg.After(limit, func() { db.giveUp(w, lockTimeout) }))
 	}
 	if db.innodb() {
-		if victim := db.lightest(db.circle(w)); victim != nil {
+		if victim := db.victim(db.cycle(w)); victim != nil {
 			db.giveUp(victim, deadlock)
 		}
 		return
 	}
 	w.cancel = append(w.cancel, db.cfg.After(deadlockTimeout, func() {
-		if len(db.circle(w)) > 0 {
+		if len(db.cycle(w)) > 0 {
 			db.giveUp(w, deadlock)
 		}
 	}))
@@ -207,7 +204,7 @@ func (db *DB) forget(w *wait) {
 }
 
 // giveUp ends a wait with an error.
-func (db *DB) giveUp(w *wait, why fault) {
+func (db *DB) giveUp(w *wait, why errorKind) {
 	db.forget(w)
 	db.finish(w.running, failed(db.fail(why)))
 }
@@ -222,8 +219,7 @@ func (db *DB) wake() {
 	}
 }
 
-// granted takes the waits out of the queues whose way is free, and locks the rows
-// for them.
+// granted dequeues the unblocked waits and locks their rows.
 func (db *DB) granted() (ready []*wait) {
 	for {
 		i := slices.IndexFunc(db.waits, func(w *wait) bool { return !db.blocked(w) })
@@ -243,15 +239,15 @@ func (db *DB) granted() (ready []*wait) {
 	}
 }
 
-// circle returns the waits of a deadlock that w is part of, w first; none if there is
+// cycle returns the waits of a deadlock that w is part of, w first; none if there is
 // no deadlock.
-func (db *DB) circle(w *wait) []*wait {
+func (db *DB) cycle(w *wait) []*wait {
 	var path []*wait
 	seen := map[*wait]bool{}
 	var visit func(*wait) bool
 	visit = func(at *wait) bool {
 		seen[at], path = true, append(path, at)
-		for tx := range db.inTheWay(at) {
+		for tx := range db.eachBlocker(at) {
 			next := tx.session.waiting
 			if next == w || next != nil && !seen[next] && visit(next) {
 				return true
@@ -266,9 +262,9 @@ func (db *DB) circle(w *wait) []*wait {
 	return nil
 }
 
-// lightest returns the victim that InnoDB chooses: the transaction with the fewest
+// victim returns the victim that InnoDB chooses: the transaction with the fewest
 // locks and changes, and the last one to wait among equals.
-func (db *DB) lightest(circle []*wait) (victim *wait) {
+func (db *DB) victim(circle []*wait) (victim *wait) {
 	least := 0
 	for _, w := range circle {
 		tx := w.running.tx

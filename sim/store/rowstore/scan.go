@@ -11,7 +11,7 @@ import (
 // isDeadlock recognizes the error that undoes a whole transaction on InnoDB.
 func isDeadlock(err error) bool {
 	var e *mysql.MySQLError
-	return errors.As(err, &e) && e.Number == mysqlFaults[deadlock].Number
+	return errors.As(err, &e) && e.Number == mysqlErrors[deadlock].Number
 }
 
 // lockRows finds the rows of a statement and locks them. It ends early with a
@@ -23,8 +23,8 @@ func (db *DB) lockRows(r *running, t *table) ([]hit, *wait, error) {
 	return db.lockMatching(r, t)
 }
 
-// lockMatching is PostgreSQL's way: the rows that match in the statement's
-// snapshot, looked at again once they are locked.
+// lockMatching locks as PostgreSQL does: the rows that match in the statement's snapshot, each
+// rechecked once it is locked.
 func (db *DB) lockMatching(r *running, t *table) (found []hit, w *wait, err error) {
 	var candidates []hit
 	for _, row := range t.rows {
@@ -86,8 +86,7 @@ func (db *DB) lockRow(r *running, row *row) (skip bool, w *wait, err error) {
 	return false, &wait{running: r, row: row}, nil
 }
 
-// scan is InnoDB's way: it walks along an index and locks every row that it
-// looks at, and the gaps that it passes.
+// scan locks as InnoDB does: every row and gap that it passes in an index.
 func (db *DB) scan(r *running, t *table) (found []hit, w *wait, err error) {
 	path := t.path(r.st.where)
 	entries := t.entries(path.index)
@@ -182,7 +181,7 @@ func (tx *transaction) addGap(g gap) {
 	}
 }
 
-// path is the way along an index.
+// path is an access path.
 type path struct {
 	index  int
 	points [][]driver.Value // look-ups by a unique key
@@ -221,8 +220,7 @@ func (t *table) path(where []condition) path {
 	return path{}
 }
 
-// equality is the condition that gives a column values that do not depend on the
-// row.
+// equality returns the condition that compares a column with constants.
 func (t *table) equality(where []condition, column int) *condition {
 	for i, c := range where {
 		constant := !slices.ContainsFunc(c.values, func(e expr) bool { return e.column != "" || e.op != "" })
@@ -239,8 +237,7 @@ type entry struct {
 	row *row
 }
 
-// entries are the rows that exist or may come to exist, in the order of an
-// index.
+// entries returns the committed and pending rows in the order of an index.
 func (t *table) entries(i int) []entry {
 	var out []entry
 	for _, r := range t.rows {

@@ -56,7 +56,7 @@ func (p *parser) definition(t *table) {
 	}
 }
 
-// option reads one of the words behind a column.
+// option reads one option of a column.
 func (p *parser) option(t *table, c *column) bool {
 	switch {
 	case p.take("NOT", "NULL"):
@@ -96,7 +96,7 @@ func (t *table) addIndex(p *parser, name string, names []string) {
 	}
 }
 
-// column is the place of a column, or -1.
+// column returns the position of a column, or -1.
 func (t *table) column(name string) int {
 	return slices.IndexFunc(t.columns, func(c column) bool { return strings.EqualFold(c.name, name) })
 }

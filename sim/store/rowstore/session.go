@@ -93,8 +93,7 @@ func (s *session) stopIdling() {
 	}
 }
 
-// control carries out a statement about the transaction. It reports false for
-// any other statement.
+// control executes a transaction control statement, and reports false for any other.
 func (s *session) control(st *statement) (sqlstore.Answer, bool) {
 	ok := sqlstore.Answer{Affected: -1}
 	switch st.verb {
@@ -172,7 +171,7 @@ func (s *session) savepoint(st *statement) error {
 	case st.verb == "RELEASE":
 		s.tx.saved = s.tx.saved[:i]
 	default:
-		s.tx.backTo(i)
+		s.tx.rollbackTo(i)
 	}
 	return nil
 }

@@ -30,9 +30,9 @@ type index struct {
 type row struct {
 	key       []driver.Value // primary
 	committed []version      // oldest first
-	pending   *version       // what the locker has made of it and not committed
+	pending   *version       // the locker's uncommitted version
 	locker    *transaction
-	sharers   []*transaction // InnoDB: who has found it in the way of an INSERT
+	sharers   []*transaction // InnoDB: transactions whose INSERT found it as a duplicate
 }
 
 // version is the content of a row from a commit on; nil values mean that it does
@@ -50,7 +50,7 @@ func (db *DB) table(name string) (*table, error) {
 	return t, nil
 }
 
-// at is the row as tx sees it with a snapshot; nil if it does not exist.
+// at returns the row as tx sees it in a snapshot, or nil.
 func (r *row) at(tx *transaction, snapshot int64) []driver.Value {
 	if r.pending != nil && tx != nil && r.locker == tx {
 		return r.pending.values
@@ -63,15 +63,15 @@ func (r *row) at(tx *transaction, snapshot int64) []driver.Value {
 	return nil
 }
 
-// newest is the row as it was committed last or as tx itself has made it.
+// newest returns the row's latest committed version, or tx's own.
 func (r *row) newest(tx *transaction) []driver.Value { return r.at(tx, 1<<62) }
 
-// find is where the row with a primary key is, or belongs.
+// find returns the position at which the row with a primary key is or belongs.
 func (t *table) find(key []driver.Value) (int, bool) {
 	return slices.BinarySearchFunc(t.rows, key, func(r *row, key []driver.Value) int { return compareAll(r.key, key) })
 }
 
-// key is the primary key of values, a new number if the table has none.
+// key returns the primary key of values, or a new row number if the table has none.
 func (t *table) key(values []driver.Value) []driver.Value {
 	if len(t.indexes[0].columns) == 0 {
 		t.last++
@@ -80,7 +80,7 @@ func (t *table) key(values []driver.Value) []driver.Value {
 	return t.indexes[0].of(values)
 }
 
-// of are the values of the columns of the index.
+// of returns the values of the index's columns.
 func (ix index) of(values []driver.Value) []driver.Value {
 	out := make([]driver.Value, len(ix.columns))
 	for i, c := range ix.columns {
@@ -89,7 +89,7 @@ func (ix index) of(values []driver.Value) []driver.Value {
 	return out
 }
 
-// entry is where a row stands in an index: its columns, then the primary key.
+// entry returns a row's key in an index: its columns, then the primary key.
 func (ix index) entry(r *row, values []driver.Value) []driver.Value {
 	if ix.primary {
 		return r.key
@@ -122,8 +122,7 @@ func rank(v driver.Value) int {
 	return 2
 }
 
-// compareAll orders tuples; a tuple comes before one that it is the beginning
-// of.
+// compareAll orders tuples; a prefix comes first.
 func compareAll(a, b []driver.Value) int { return slices.CompareFunc(a, b, compare) }
 
 // expr is a value in a statement: a literal, a column, or a sum.
@@ -203,7 +202,7 @@ func holds(order int, op string) bool {
 	return order == 0
 }
 
-// read carries out a SELECT that locks nothing.
+// read executes a SELECT that locks nothing.
 func (t *table) read(st *statement, tx *transaction, snapshot int64) sqlstore.Answer {
 	var found []hit
 	for _, r := range t.rows {
@@ -240,7 +239,7 @@ func (t *table) sort(found []hit, order string) {
 	}
 }
 
-// project is what the SELECT wants of the rows.
+// project returns the selected columns of the rows.
 func (t *table) project(st *statement, found []hit) sqlstore.Answer {
 	a := sqlstore.Answer{Columns: st.columns, Query: true}
 	for _, h := range found {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// transaction is one that a session has begun, or that lasts for one statement.
+// transaction is an explicit transaction, or the implicit one of a single statement.
 type transaction struct {
 	session  *session
 	explicit bool  // begun by BEGIN
@@ -19,7 +19,7 @@ type transaction struct {
 	configs  []config
 }
 
-// undo is how to take back one change of a row.
+// undo reverts one change of a row.
 type undo struct {
 	table  *table
 	row    *row
@@ -35,7 +35,7 @@ func newTransaction(s *session, explicit bool) *transaction {
 	return &transaction{session: s, explicit: explicit, snapshot: -1}
 }
 
-// change makes new values of a row that the transaction has locked.
+// change sets the values of a row that the transaction has locked.
 func (tx *transaction) change(t *table, r *row, values []driver.Value) {
 	tx.undo = append(tx.undo, undo{t, r, r.pending})
 	r.pending = &version{values: values}
@@ -49,8 +49,7 @@ func (tx *transaction) lock(r *row) {
 	}
 }
 
-// share keeps a row as it is until the transaction ends. InnoDB does that with a
-// row that a unique index has found in the way of an INSERT.
+// share takes a shared lock on a row, as InnoDB does when an INSERT finds a duplicate.
 func (tx *transaction) share(r *row) {
 	if !slices.Contains(tx.shares, r) {
 		r.sharers = append(r.sharers, tx)
@@ -58,7 +57,7 @@ func (tx *transaction) share(r *row) {
 	}
 }
 
-// back takes back all changes but the first n.
+// back undoes all changes but the first n.
 func (tx *transaction) back(n int) {
 	for _, u := range slices.Backward(tx.undo[n:]) {
 		u.row.pending = u.before
@@ -85,7 +84,7 @@ func (tx *transaction) unlock(n int) {
 	tx.locks = tx.locks[:n]
 }
 
-// commit makes the changes those of everybody. Rows are free afterwards.
+// commit publishes the changes and unlocks the rows.
 func (db *DB) commit(tx *transaction) {
 	db.commits++
 	tx.keepConfigs()
@@ -117,8 +116,8 @@ func (db *DB) end(tx *transaction) {
 	}
 }
 
-// save notes where the transaction stands. A newer savepoint hides an older one
-// of the same name on PostgreSQL, and replaces it on InnoDB.
+// save sets a savepoint. It hides an older one of the same name on PostgreSQL, and replaces it on
+// InnoDB.
 func (tx *transaction) save(name string) {
 	if i := tx.savepoint(name); i >= 0 && tx.session.db.innodb() {
 		tx.saved = slices.Delete(tx.saved, i, i+1)
@@ -126,7 +125,7 @@ func (tx *transaction) save(name string) {
 	tx.saved = append(tx.saved, savepoint{name, len(tx.undo), len(tx.locks)})
 }
 
-// savepoint is the place of the newest savepoint with that name, or -1.
+// savepoint returns the index of the newest savepoint with that name, or -1.
 func (tx *transaction) savepoint(name string) int {
 	for i, s := range slices.Backward(tx.saved) {
 		if s.name == name {
@@ -136,9 +135,9 @@ func (tx *transaction) savepoint(name string) int {
 	return -1
 }
 
-// backTo takes back what came after a savepoint, which stays. PostgreSQL frees
-// the rows that were locked since, InnoDB keeps them.
-func (tx *transaction) backTo(i int) {
+// rollbackTo undoes the changes after a savepoint, which stays. PostgreSQL also unlocks the rows
+// locked since; InnoDB keeps them.
+func (tx *transaction) rollbackTo(i int) {
 	s := tx.saved[i]
 	tx.back(s.undo)
 	if !tx.session.db.innodb() {

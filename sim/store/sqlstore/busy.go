@@ -9,15 +9,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// SQLite waits for a lock by sleeping between attempts, on the clock of the
-// machine. Here the session does that, on the clock of the simulation, and SQLite
-// itself never waits: busy_timeout stays 0 there.
+// SQLite waits for a lock by sleeping in real time between attempts. Here the session sleeps in
+// virtual time instead, and SQLite's own busy_timeout stays 0.
 
-// busyTimeout is the pragma, as a question or with the number of milliseconds.
+// busyTimeout matches the pragma that reads or sets the timeout in milliseconds.
 var busyTimeout = regexp.MustCompile(`^PRAGMA busy_timeout(?: = (\d+))?$`)
 
-// busyPauses are the times between the attempts, in milliseconds, the last one
-// again and again: those of sqliteDefaultBusyCallback in SQLite's main.c.
+// busyPauses are the milliseconds between attempts; the last one repeats. They come from
+// sqliteDefaultBusyCallback in SQLite's main.c.
 var busyPauses = []int{1, 2, 5, 10, 15, 20, 25, 25, 25, 50, 50, 100}
 
 // Do implements Session.
@@ -40,9 +39,8 @@ func (s *sqliteSession) setBusy(millis string) Answer {
 	return Answer{Affected: noCount, Err: err}
 }
 
-// attempt executes a statement, or tries again later while the database is busy
-// and the session is there. There were count attempts before, and waited is the
-// time that they took.
+// attempt executes a statement, and retries while the database is busy and the session is open.
+// count and waited describe the earlier attempts.
 func (s *sqliteSession) attempt(st Statement, done func(Answer), count int, waited time.Duration) {
 	a := s.run(st)
 	pause := min(time.Duration(busyPauses[min(count, len(busyPauses)-1)])*time.Millisecond, s.busy-waited)

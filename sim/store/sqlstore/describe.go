@@ -17,8 +17,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// longest is how many characters of a statement are shown.
-const longest = 200
+// maxShown is how many characters of a statement are shown.
+const maxShown = 200
 
 // command returns the first word of a statement, by which faults and counters find
 // it. SHOW counts as SELECT, so a place in a scenario means the same query whichever of
@@ -49,9 +49,9 @@ func mentions(statement, table string) bool {
 
 var wordPattern = memo.Of(func(word string) *regexp.Regexp { return regexp.MustCompile(`\b` + word + `\b`) })
 
-// leftOut lists the parts of statements that readers can do without, and their
+// omissions lists the parts of statements that readers can do without, and their
 // replacements.
-var leftOut = []struct {
+var omissions = []struct {
 	pattern *regexp.Regexp
 	with    string
 }{
@@ -79,12 +79,12 @@ var leftOut = []struct {
 // abridge removes the parts of SQL that say little, and counts instants from the start of
 // the run.
 var abridge = memo.Of(func(text string) string {
-	for _, l := range leftOut {
+	for _, l := range omissions {
 		text = l.pattern.ReplaceAllString(text, l.with)
 	}
 	text = number.ReplaceAllStringFunc(text, instant)
-	if utf8.RuneCountInString(text) > longest {
-		text = string([]rune(text)[:longest-1]) + "…"
+	if utf8.RuneCountInString(text) > maxShown {
+		text = string([]rune(text)[:maxShown-1]) + "…"
 	}
 	return text
 })

@@ -22,7 +22,7 @@ var (
 	// errOver refuses the requests of unwinding tasks.
 	errOver        = errors.New("the run is over")
 	errNotPrepared = errors.New("prepared statements are not supported")
-	// errWaits: before the run there is nobody to wait for.
+	// errWaits fails a statement that would block outside a run.
 	errWaits = errors.New("the statement waits, and nothing runs that could end that")
 )
 
@@ -34,13 +34,13 @@ func (e *netError) Error() string { return e.text }
 
 func (e *netError) Unwrap() error { return &net.OpError{Op: e.op, Net: "tcp", Err: errors.New(e.text)} }
 
-// idle is how many connections a client keeps for later use: all of them.
-const idle = 1 << 10
+// maxIdle is large enough for a client to keep all its connections.
+const maxIdle = 1 << 10
 
 // DB makes the handle of one process. It must be closed after the run.
 func (n *Node) DB(proc *kernel.Process) *sql.DB {
 	db := sql.OpenDB(connector{n, proc})
-	db.SetMaxIdleConns(idle)
+	db.SetMaxIdleConns(maxIdle)
 	return db
 }
 
@@ -78,7 +78,7 @@ func (c connector) Connect(context.Context) (driver.Conn, error) {
 	return cn, nil
 }
 
-// sessionName is that of a client's next connection: A, A/2, A/3.
+// sessionName returns the name of a client's next connection: A, A/2, A/3.
 func (n *Node) sessionName(client string) string {
 	n.conns[client]++
 	if count := n.conns[client]; count > 1 {
@@ -87,19 +87,18 @@ func (n *Node) sessionName(client string) string {
 	return client
 }
 
-// conn is the client's end of a connection. One statement is under way at a
-// time: database/sql sees to that.
+// conn is the client's end of a connection. database/sql sends one statement at a time on it.
 type conn struct {
-	node    *Node
-	name    string // of its session
-	link    *network.Link
-	session Session
-	clk     clock.Clock
-	done    clock.Event // of the statement under way
-	broken  bool
-	pending *network.Request    // waits at the server
-	told    trace.SessionChange // as last recorded
-	onEnd   func()              // called when the server ends the session; may be called twice
+	node     *Node
+	name     string // of its session
+	link     *network.Link
+	session  Session
+	clk      clock.Clock
+	done     clock.Event // of the statement under way
+	broken   bool
+	pending  *network.Request    // waits at the server
+	recorded trace.SessionChange // as last recorded
+	onEnd    func()              // called when the server ends the session; may be called twice
 
 	rechecks bool // the next statement takes no time; see grantedAfterWait
 }
@@ -154,9 +153,8 @@ func (c *conn) BeginTx(ctx context.Context, _ driver.TxOptions) (driver.Tx, erro
 	return tx{c}, err
 }
 
-// do sends a statement and waits for the answer. A client that does not wait
-// for it any longer gives up the connection, as the real drivers do: the answer
-// may still come.
+// do sends a statement and waits for the answer. If ctx ends first, it gives up the connection as
+// real drivers do, because the answer may still arrive.
 func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	defer failWhenOver(&err)
 	switch {
@@ -257,7 +255,7 @@ func (r *rows) Next(dest []driver.Value) error {
 	return nil
 }
 
-// writerKey is that of a write in a context.
+// writerKey is the context key of [Writing].
 type writerKey struct{}
 
 // Writing returns a context whose next change of the table is recorded as w, with its

@@ -18,8 +18,8 @@ type Engine interface {
 
 // Session is one connection at the server.
 type Session interface {
-	// Do executes a statement and calls done with the answer: before it returns
-	// or, where the statement has to wait for another session, later.
+	// Do executes a statement and calls done with the answer, later if the statement has to wait
+	// for another session.
 	Do(s Statement, done func(Answer))
 	// Close ends the session. A transaction that is open is rolled back.
 	Close()
@@ -33,8 +33,7 @@ const noCount = -1
 type Statement struct {
 	Text string
 	Args []driver.Value
-	// Query tells that the client wants the rows, and otherwise how many of them
-	// have changed.
+	// Query asks for the rows instead of the number of changed rows.
 	Query bool
 }
 
@@ -49,7 +48,7 @@ type Answer struct {
 	Last     bool  // the server has closed the connection
 }
 
-// String is the answer in a few words.
+// String returns the answer in a few words.
 func (a Answer) String() string {
 	switch {
 	case a.Err != nil:
@@ -73,7 +72,7 @@ func (a Answer) String() string {
 	return fmt.Sprintf("%d rows", a.Affected)
 }
 
-// row is one row with the names of its columns.
+// row formats one row with the names of its columns.
 func (a Answer) row(values []driver.Value) string {
 	parts := make([]string, len(values))
 	for i, v := range values {

@@ -23,8 +23,7 @@ func (n Killable) Kill() {
 	n.net.BreakAll(n.Name())
 }
 
-// StartsFrom refuses everything but the log: a database writes to it before it
-// answers.
+// StartsFrom accepts only "log", because a database logs every write before it answers.
 func (Killable) StartsFrom(state string) error {
 	if state != "log" {
 		return fmt.Errorf("a database starts from its log, not from %q", state)

@@ -24,7 +24,7 @@ func NewLeftToRight(clk clock.Clock) (*LeftToRight, error) {
 	return &LeftToRight{db}, err
 }
 
-// Dialect is how clients speak to the database.
+// Dialect returns the dialect that clients must use.
 func (db *LeftToRight) Dialect() dialect.Dialect {
 	return dialect.MySQL().WithNow(db.SQLite.Dialect().Now())
 }
@@ -79,7 +79,7 @@ func parseUpsert(st Statement) (upsert, bool) {
 	return u, true
 }
 
-// splitList splits at the commas that stand outside parentheses.
+// splitList splits at the commas outside parentheses.
 func splitList(text string) (parts []string) {
 	depth, start := 0, 0
 	for i, r := range text {

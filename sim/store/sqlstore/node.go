@@ -61,7 +61,7 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, engin
 		conns: map[string]int{}, connOf: map[Session]*conn{}, keys: ledger.Keys{}, ends: map[string]int64{}, truths: ledger.Truths{},
 	}
 	if s, ok := engine.(Spontaneous); ok {
-		s.OnChange(n.happened)
+		s.OnChange(n.sessionEnded)
 	}
 	return n
 }
@@ -72,7 +72,7 @@ func (n *Node) Close() { n.engine.Close() }
 // Name returns the name of the node's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
 
-// SetOffset sets by how much the clock of the node is ahead from the start.
+// SetOffset puts the node's clock ahead by d from the start.
 func (n *Node) SetOffset(d time.Duration) { n.proc.SetOffset(d) }
 
 // SetDrift makes the node's clock gain rate seconds in one.
@@ -103,7 +103,7 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		c.link.Answer(r, e.Reply, func() { receive(a) })
 	})
 	if c.pending != nil {
-		n.pending(c)
+		n.recordWait(c)
 	}
 }
 
@@ -127,11 +127,11 @@ func (n *Node) hangUp(c *conn) {
 	}
 	delete(n.connOf, c.session)
 	n.open = slices.DeleteFunc(n.open, func(o *conn) bool { return o == c })
-	if c.told.State == "" {
+	if c.recorded.State == "" {
 		return
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("rollback-disconnected")}
-	e.Sessions = []trace.SessionChange{{Store: n.Name(), Name: c.name, Actor: c.told.Actor, Gone: true}}
+	e.Sessions = []trace.SessionChange{{Store: n.Name(), Name: c.name, Actor: c.recorded.Actor, Gone: true}}
 	n.settle(&e)
 	n.rec.Add(e)
 }

@@ -52,8 +52,8 @@ func (n *Node) settle(e *trace.Event) {
 // into a run.
 var never = kernel.Epoch.AddDate(10, 0, 0).UnixMilli()
 
-// shown is a row as a key of the store. The full TTL is kept from the moment at
-// which the end was written.
+// shown converts a row to a key of the store. It keeps the full TTL from when the expiry was
+// written.
 func (n *Node) shown(row []driver.Value) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: fmt.Sprint(row[0]), Value: fmt.Sprint(row[1])}
 	c.Fact = valueFact(c.Value, row[3:])
@@ -103,7 +103,7 @@ func (n *Node) judge(e *trace.Event) {
 			t.Owner = client
 		}
 		if client := n.lockedBy(lock); client != "" {
-			t.Owner, t.Grant = client, "" // the transaction is the lock, not what stands in the row
+			t.Owner, t.Grant = client, "" // the row lock counts, not the row's content
 		}
 		if client, _ := n.sessionLock(lock); client != "" {
 			t.Owner, t.Grant = client, ""
@@ -135,7 +135,7 @@ func (n *Node) schedule() {
 func (n *Node) expire() {
 	n.expiry = nil
 	if n.down {
-		return // the restart will tell
+		return // the restart records it
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire}
 	n.settle(&e)

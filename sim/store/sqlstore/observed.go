@@ -23,7 +23,7 @@ type SessionState struct {
 	State string    // in transaction, waiting or aborted; empty when it is idle
 	Holds []string  // what it has locked, in the order of locking
 	Waits string    // what it waits for
-	For   []Session // and who is in its way; of more than MaxFor only one more
+	For   []Session // the blocking sessions, at most MaxFor+1
 
 	holdFacts []trace.Fact
 	waitFact  trace.Fact
@@ -43,7 +43,7 @@ func (s *SessionState) Wait(what trace.Fact) {
 // later ones.
 const MaxFor = 20
 
-// Spontaneous is an engine in which things happen without a statement.
+// Spontaneous is an engine that can end a session without a statement.
 type Spontaneous interface {
 	// OnChange calls f when a session ends and that frees something; text says why.
 	OnChange(f func(text string, s Session))
@@ -54,13 +54,12 @@ const IdleSession = "locks freed: the session was idle for too long"
 
 // RowLocker is an engine whose sessions lock rows.
 type RowLocker interface {
-	// LockedBy is the session that has locked the row with the given primary
-	// key, or nil.
+	// LockedBy returns the session that has locked the row with that primary key, or nil.
 	LockedBy(table, key string) Session
 }
 
-// happened records the end of a session.
-func (n *Node) happened(text string, s Session) {
+// sessionEnded records the end of a session.
+func (n *Node) sessionEnded(text string, s Session) {
 	c := n.connOf[s]
 	if c == nil {
 		return
@@ -69,7 +68,7 @@ func (n *Node) happened(text string, s Session) {
 	switch {
 	case text == IdleSession:
 		e.Fact = trace.NewFact("session-idle", c.name)
-	case c.told.State == "" && n.cfg.SessionKeys != nil: // there was no transaction to roll back
+	case c.recorded.State == "" && n.cfg.SessionKeys != nil: // there was no transaction to roll back
 		e.Fact = trace.NewFact("session-locks-freed", c.name)
 	}
 	n.settle(&e)
@@ -77,8 +76,8 @@ func (n *Node) happened(text string, s Session) {
 	c.onEnd()
 }
 
-// pending records that a statement waits, if it does.
-func (n *Node) pending(c *conn) {
+// recordWait records that a statement waits, if it does.
+func (n *Node) recordWait(c *conn) {
 	o, ok := c.session.(Observed)
 	if !ok {
 		return
@@ -93,7 +92,7 @@ func (n *Node) pending(c *conn) {
 	n.rec.Add(e)
 }
 
-// namesOf returns the names of sessions, as far as they are named.
+// namesOf returns the names of up to MaxFor sessions.
 func (n *Node) namesOf(list []Session) (out []string) {
 	for i, s := range list {
 		if i == MaxFor {
@@ -108,8 +107,7 @@ func (n *Node) namesOf(list []Session) (out []string) {
 	return out
 }
 
-// lockedBy returns the client whose session has locked the row of a lock, where locks
-// are rows that are locked.
+// lockedBy returns the client that has locked a lock's row in Config.LockTable, or "".
 func (n *Node) lockedBy(lock string) string {
 	engine, ok := n.engine.(RowLocker)
 	if !ok || n.cfg.LockTable == "" {
@@ -138,18 +136,18 @@ func (n *Node) observe(e *trace.Event) {
 		if !now.Gone {
 			now.Sees = n.sees(o, committed())
 		}
-		if c.told.State == "" && now.Gone || same(c.told, now) {
+		if c.recorded.State == "" && now.Gone || same(c.recorded, now) {
 			continue
 		}
-		c.told = now
+		c.recorded = now
 		e.Sessions = append(e.Sessions, now)
 	}
 }
 
 // same reports whether a session still has its recorded state.
-func same(told, now trace.SessionChange) bool {
-	return told.Gone == now.Gone && told.State == now.State && told.Sees == now.Sees && told.Waits == now.Waits &&
-		slices.Equal(told.Holds, now.Holds) && slices.Equal(told.For, now.For)
+func same(recorded, now trace.SessionChange) bool {
+	return recorded.Gone == now.Gone && recorded.State == now.State && recorded.Sees == now.Sees && recorded.Waits == now.Waits &&
+		slices.Equal(recorded.Holds, now.Holds) && slices.Equal(recorded.For, now.For)
 }
 
 // rows returns the committed rows of each readable view.

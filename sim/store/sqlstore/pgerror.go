@@ -12,7 +12,7 @@ type pgError struct {
 	state string
 }
 
-// SQLState is the five characters, as of the errors of pgx.
+// SQLState returns the five-character code, as pgx's errors do.
 func (e pgError) SQLState() string { return e.state }
 
 // The codes are from appendix A of the PostgreSQL manual.

@@ -92,19 +92,19 @@ func (c pooled) take(ctx context.Context, t *ticket) (err error) {
 		users = append(users, u.client.Name())
 	}
 	what := trace.NewFact("connection")
-	c.tell(trace.NewFact("pool-wait", len(p.queue)), trace.SessionChange{
+	c.record(trace.NewFact("pool-wait", len(p.queue)), trace.SessionChange{
 		State: "waiting", Waits: what.String(), WaitFact: what, For: users,
 	})
 	if err := t.turn.Wait(ctx, clock.NoLimit); err != nil {
-		c.tell(trace.NewFact("pool-given-up"), trace.SessionChange{Gone: true})
+		c.record(trace.NewFact("pool-given-up"), trace.SessionChange{Gone: true})
 		return err
 	}
-	c.tell(trace.NewFact("pool-served"), trace.SessionChange{Gone: true})
+	c.record(trace.NewFact("pool-served"), trace.SessionChange{Gone: true})
 	return nil
 }
 
-// tell records the start or end of a client's wait, as a session of the database.
-func (c pooled) tell(fact trace.Fact, s trace.SessionChange) {
+// record records the start or end of a client's wait, as a session of the database.
+func (c pooled) record(fact trace.Fact, s trace.SessionChange) {
 	client := c.proc.Name()
 	s.Store, s.Name, s.Actor = c.node.Name(), client+"/pool", client
 	c.node.rec.Add(trace.Event{Actor: client, Kind: trace.KindNote, Fact: fact, Sessions: []trace.SessionChange{s}})

@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Isolation is how much of others' work a transaction sees.
+// Isolation is the isolation level of transactions.
 type Isolation string
 
 // The default levels of PostgreSQL and InnoDB.
@@ -25,10 +25,8 @@ const (
 	RepeatableRead Isolation = "repeatable-read"
 )
 
-// Snapshots is a model of what the transactions of PostgreSQL see of each other.
-// Its statements are carried out by SQLite: each transaction has a copy of what
-// is committed, with its own changes in it, and a commit makes the changes again
-// where everybody sees them.
+// Snapshots models PostgreSQL's snapshots on SQLite. Each transaction works on a copy of the
+// committed data, and a commit replays its changes on the original.
 //
 // A statement waits if it changes a row, or inserts a unique key, that another
 // open transaction has written. Only changes take locks: FOR UPDATE SKIP LOCKED is
@@ -53,12 +51,12 @@ func NewSnapshots(clk clock.Clock, level Isolation) (*Snapshots, error) {
 	return &Snapshots{committed: committed, clk: clk, level: level, sequences: map[string]int{}}, nil
 }
 
-// Dialect is how clients speak to the database.
+// Dialect returns the dialect that clients must use.
 func (db *Snapshots) Dialect() dialect.Dialect {
 	return dialect.Postgres().WithNow(db.committed.Dialect().Now())
 }
 
-// Run carries out statements beside all sessions, in the words of SQLite.
+// Run executes statements in SQLite's dialect outside any session.
 func (db *Snapshots) Run(statements ...string) error { return db.committed.Run(statements...) }
 
 // View implements Engine.
@@ -80,7 +78,7 @@ func (db *Snapshots) Close() {
 	db.committed.Close()
 }
 
-// copy is a database of its own with everything that is committed.
+// copy returns a new database with the committed data.
 func (db *Snapshots) copy() (*SQLite, error) {
 	content, err := db.committed.keep.conn.(interface{ Serialize() ([]byte, error) }).Serialize()
 	if err != nil {
@@ -137,9 +135,8 @@ var numbered = regexp.MustCompile(`\$(\d+)`)
 // insertion is the beginning of a statement that inserts a row.
 var insertion = regexp.MustCompile(`^INSERT INTO (\w+) \((.*?)\) VALUES \(`)
 
-// draw numbers the row that a statement inserts, where the rows of the table have
-// numbers. PostgreSQL draws them from a sequence that belongs to no transaction: two
-// that insert at a time get different ones, whoever commits first.
+// draw assigns the id of an inserted row, if its table has ids. PostgreSQL's sequences ignore
+// transactions, so concurrent inserts get different ids.
 func (db *Snapshots) draw(text string) string {
 	m := insertion.FindStringSubmatch(text)
 	if m == nil || !db.numbers(m[1]) {

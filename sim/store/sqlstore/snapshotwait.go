@@ -18,7 +18,7 @@ type blockedStatement struct {
 	timeout   clock.Timer // nil without a lock_timeout
 }
 
-// block lets a statement wait, unless that would close a circle.
+// block makes a statement wait, unless that would deadlock.
 func (s *snapshotSession) block(st Statement, done func(Answer), in *conflict) {
 	for b := in.holder.waiting(); b != nil && b.holder.holds(b.key); b = b.holder.waiting() {
 		if b.holder == s {

@@ -15,9 +15,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-// SQLite is the real SQLite, in memory, with a clock handed in. As a server it
-// has no other locks than SQLite's: one transaction writes, and a second one is
-// told that the database is busy, at once or after its busy_timeout.
+// SQLite is the real SQLite, in memory and on a given clock. One transaction writes at a time;
+// others get a busy error, at once or after their busy_timeout.
 type SQLite struct {
 	clk       clock.Clock
 	connector *clockedConnector // nil once closed
@@ -41,7 +40,7 @@ func NewSQLite(clk clock.Clock) (*SQLite, error) {
 	return db, err
 }
 
-// Run carries out statements beside all sessions, such as a schema.
+// Run executes statements outside any session, for example a schema.
 func (db *SQLite) Run(statements ...string) error {
 	for _, s := range statements {
 		if a := db.keep.run(Statement{Text: s}); a.Err != nil {
@@ -51,7 +50,7 @@ func (db *SQLite) Run(statements ...string) error {
 	return nil
 }
 
-// Dialect is how the database is spoken to.
+// Dialect returns the dialect that clients must use.
 func (db *SQLite) Dialect() dialect.Dialect { return db.dialect }
 
 // Open implements Engine.
@@ -192,7 +191,7 @@ type sqliteError struct {
 	code int
 }
 
-// Code is SQLite's result code, as of the driver's own error.
+// Code returns SQLite's result code, as the driver's errors do.
 func (e sqliteError) Code() int { return e.code }
 
 var decoration = regexp.MustCompile(`^(?:[a-z ]+: )?(.*) \(\d+\)(?: \(SQLITE_\w+\))?$`)

@@ -19,14 +19,14 @@ type Client struct {
 	store    *Store
 	proc     *kernel.Process
 	clk      clock.Clock
-	timeout  time.Duration // asked for
+	timeout  time.Duration // requested
 	session  zkconn.Session
 	password []byte
 	zxid     int64 // the last that it has seen
 
-	server    int         // the one that it is or was connected to
-	at        *attachment // nil while disconnected
-	heard     time.Time   // when the server was last heard of
+	server    int         // the index of the current or last server
+	conn      *connection // nil while disconnected
+	heard     time.Time   // when the last message arrived
 	connected clock.Event // set while connected; another one after every loss
 	failed    bool        // no server could be reached in the last round
 	closed    bool
@@ -54,18 +54,17 @@ func (s *Store) Client(proc *kernel.Process, timeout time.Duration) (*Client, er
 	}
 	s.clients = append(s.clients, c)
 	c.connected = c.clk.NewEvent()
-	if err := c.attach(); err != nil {
+	if err := c.connect(); err != nil {
 		return nil, err
 	}
 	proc.Go("zookeeper", c.keepAlive)
 	return c, nil
 }
 
-// attach connects to the current server, with the session of before if there is
-// one.
-func (c *Client) attach() error {
+// connect connects to the current server, and resumes the session if it still exists.
+func (c *Client) connect() error {
 	n := c.store.nodes[c.server]
-	a := &attachment{client: c, node: n, link: c.store.net.Dial(c.proc, n.Name())}
+	a := &connection{client: c, node: n, link: c.store.net.Dial(c.proc, n.Name())}
 	r, err := c.store.machine.Connect(state.ConnectRequest{
 		Timeout: c.timeout, Session: c.session.ID, Password: c.password,
 	}, a)
@@ -78,14 +77,14 @@ func (c *Client) attach() error {
 	}
 	c.session, c.password = zkconn.Session{ID: r.Session, Timeout: r.Timeout}, r.Password
 	c.store.owners[r.Session] = c.proc.Name()
-	c.at, c.heard, c.failed = a, c.clk.Now(), false
+	c.conn, c.heard, c.failed = a, c.clk.Now(), false
 	a.link.OnClose(func() { c.store.machine.Disconnect(r.Session, a) })
 	a.link.OnBreak(func() { c.lose(a) })
 	c.connected.Set()
 	return nil
 }
 
-// sessionEnded tells everybody that the session is over.
+// sessionEnded notifies the session's listeners and watchers.
 func (c *Client) sessionEnded() {
 	id := c.session.ID
 	c.session, c.password = zkconn.Session{}, nil
@@ -96,11 +95,11 @@ func (c *Client) sessionEnded() {
 }
 
 // lose handles a broken connection: pending requests get no answer.
-func (c *Client) lose(a *attachment) {
-	if c.at != a {
+func (c *Client) lose(a *connection) {
+	if c.conn != a {
 		return
 	}
-	c.at, c.connected = nil, c.clk.NewEvent()
+	c.conn, c.connected = nil, c.clk.NewEvent()
 	c.failPending()
 	if !c.closed {
 		c.note(trace.NewFact("disconnected", a.node.Name()))
@@ -128,14 +127,13 @@ func (c *Client) OnSessionEnd(f func(id int64)) (stop func()) {
 	}
 }
 
-// Close ends the session in order: its ephemeral nodes go with it. It returns
-// once the news is on its way.
+// Close ends the session and so deletes its ephemeral nodes. It returns once the request is sent.
 func (c *Client) Close(ctx context.Context) error {
 	if err := c.await(ctx); err != nil {
 		return err
 	}
 	c.note(trace.NewFact("closes-session"))
-	a, id := c.at, c.session.ID
+	a, id := c.conn, c.session.ID
 	c.closed = true
 	c.sessionEnded()
 	a.link.SendQuietly(func() {
@@ -155,7 +153,7 @@ func (c *Client) do(ctx context.Context, command, suffix string, req state.Reque
 	p := &call{done: c.clk.NewEvent()}
 	c.pending = append(c.pending, p)
 	key := c.store.key(req.Path)
-	a, r := c.at, network.NewRequest(command, command+" "+key+suffix, key)
+	a, r := c.conn, network.NewRequest(command, command+" "+key+suffix, key)
 	if a.unanswered++; a.unanswered == 1 {
 		a.since = c.clk.Now()
 	}
@@ -183,7 +181,7 @@ func (c *Client) do(ctx context.Context, command, suffix string, req state.Reque
 
 // await waits for a connection.
 func (c *Client) await(ctx context.Context) error {
-	for c.at == nil {
+	for c.conn == nil {
 		if c.closed {
 			return zkconn.ErrClosed
 		}
@@ -197,8 +195,8 @@ func (c *Client) await(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// answers are the codes that the locks tell apart.
-var answers = map[state.Code]error{
+// codeErrors maps the codes that the locks distinguish.
+var codeErrors = map[state.Code]error{
 	state.NoNode: zkconn.ErrNoNode, state.NodeExists: zkconn.ErrNodeExists,
 	state.NotEmpty: zkconn.ErrNotEmpty, state.SessionExpired: zkconn.ErrSessionExpired,
 	state.SessionMoved: zkconn.ErrDisconnected,
@@ -209,7 +207,7 @@ func failure(code state.Code) error {
 	if code == state.OK {
 		return nil
 	}
-	if err := answers[code]; err != nil {
+	if err := codeErrors[code]; err != nil {
 		return err
 	}
 	return fmt.Errorf("%w: %w", zkconn.ErrRefused, code)

@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// attachment is a connection of a client as the server has it.
-type attachment struct {
+// connection is the server's end of a client's connection.
+type connection struct {
 	client *Client
 	node   *Node
 	link   *network.Link
@@ -22,16 +22,16 @@ type attachment struct {
 	since      time.Time // on the client's clock, when the oldest was sent or the latest answer came
 }
 
-var _ state.Link = (*attachment)(nil)
+var _ state.Link = (*connection)(nil)
 
 // Event implements state.Link. It is sent when the machine is done.
-func (a *attachment) Event(e state.Event) {
+func (a *connection) Event(e state.Event) {
 	s := a.node.store
 	s.pushes = append(s.pushes, push{to: a, event: e})
 }
 
 // HangUp implements state.Link.
-func (a *attachment) HangUp() {
+func (a *connection) HangUp() {
 	s := a.node.store
 	s.pushes = append(s.pushes, push{to: a, hangUp: true})
 }
@@ -48,9 +48,8 @@ func eventFact(t state.EventType, key string) trace.Fact {
 	return trace.NewFact("node-changed", key)
 }
 
-func (a *attachment) push(e state.Event) {
-	_, key := a.node.store.shown(e.Path)
-	a.link.Notify("EVENT", eventFact(e.Type, key), func() { a.client.fire(e) })
+func (a *connection) push(e state.Event) {
+	a.link.Notify("EVENT", eventFact(e.Type, a.node.store.key(e.Path)), func() { a.client.fire(e) })
 }
 
 // answer is what a request returns to the client.
@@ -60,7 +59,7 @@ type answer struct {
 }
 
 // alone reports whether req has just made the only child of a node.
-func (a *attachment) alone(req state.Request, resp state.Response) (alone bool) {
+func (a *connection) alone(req state.Request, resp state.Response) (alone bool) {
 	s := a.node.store
 	if s.cfg.ReportAlone && req.Flags&state.Ephemeral != 0 && resp.Code == state.OK {
 		parent := state.Request{Op: state.OpExists, Path: path.Dir(req.Path)}
@@ -72,7 +71,7 @@ func (a *attachment) alone(req state.Request, resp state.Response) (alone bool) 
 }
 
 // execute runs a request that has arrived at the server.
-func (a *attachment) execute(r *network.Request, req state.Request, done func(answer)) {
+func (a *connection) execute(r *network.Request, req state.Request, done func(answer)) {
 	s := a.node.store
 	if !a.node.serving() {
 		a.link.Refuse(r)
@@ -99,7 +98,7 @@ func (a *attachment) execute(r *network.Request, req state.Request, done func(an
 }
 
 // close ends the session that the client has closed.
-func (a *attachment) close(session int64) {
+func (a *connection) close(session int64) {
 	s := a.node.store
 	s.machine.Do(session, a, state.Request{Op: state.OpCloseSession}, func(state.Response) {})
 	delete(s.owners, session)
@@ -118,30 +117,27 @@ func (a *attachment) close(session int64) {
 func (s *Store) fired(e *trace.Event) {
 	for _, p := range s.pushes {
 		if !p.hangUp {
-			_, key := s.shown(p.event.Path)
-			e.Watches = append(e.Watches, trace.WatchChange{Store: p.to.node.Name(), Actor: p.to.client.proc.Name(), Key: key, Gone: true})
+			e.Watches = append(e.Watches, trace.WatchChange{Store: p.to.node.Name(), Actor: p.to.client.proc.Name(), Key: s.key(p.event.Path), Gone: true})
 		}
 	}
 }
 
 // watched adds to e the watches that a request has fired or set.
-func (a *attachment) watched(e *trace.Event, req state.Request, resp state.Response) {
+func (a *connection) watched(e *trace.Event, req state.Request, resp state.Response) {
 	s := a.node.store
 	s.fired(e)
 	if req.Watch && resp.Code == state.OK {
-		_, key := s.shown(req.Path)
-		e.Watches = append(e.Watches, trace.WatchChange{Store: a.node.Name(), Actor: a.client.proc.Name(), Key: key})
+		e.Watches = append(e.Watches, trace.WatchChange{Store: a.node.Name(), Actor: a.client.proc.Name(), Key: s.key(req.Path)})
 	}
 }
 
-// describe is an answer in a few words.
+// describe returns an answer in a few words.
 func (s *Store) describe(r state.Response) string {
 	switch {
 	case r.Code != state.OK:
-		return reason(r.Code)
+		return strings.TrimPrefix(r.Code.Error(), "zookeeper: ")
 	case r.Path != "" && r.Op != state.OpSync:
-		_, key := s.shown(r.Path)
-		return key
+		return s.key(r.Path)
 	case len(r.Children) > 0:
 		names := make([]string, 0, 3)
 		for i, c := range r.Children {
@@ -149,13 +145,9 @@ func (s *Store) describe(r state.Response) string {
 				names = append(names, fmt.Sprintf("… %d in all", len(r.Children)))
 				break
 			}
-			_, key := s.shown(s.cfg.Base + "/" + c)
-			names = append(names, key)
+			names = append(names, s.key(s.cfg.Base+"/"+c))
 		}
 		return strings.Join(names, ", ")
 	}
 	return "ok"
 }
-
-// reason is an error code without the name of the system.
-func reason(c state.Code) string { return strings.TrimPrefix(c.Error(), "zookeeper: ") }

@@ -12,9 +12,9 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// push is an event of a watch that is to be sent, or the end of a connection.
+// push is a pending watch event, or the end of a connection.
 type push struct {
-	to     *attachment
+	to     *connection
 	event  state.Event
 	hangUp bool
 }
@@ -41,13 +41,13 @@ func (s *Store) ended() []string {
 	if s.machine.Zxid() == s.seen {
 		return nil // the end of a session is a transaction
 	}
-	going := map[int64]bool{}
+	alive := map[int64]bool{}
 	for _, session := range s.machine.Sessions() {
-		going[session.ID] = true
+		alive[session.ID] = true
 	}
 	var names []string
 	for _, id := range slices.Sorted(maps.Keys(s.owners)) {
-		if !going[id] {
+		if !alive[id] {
 			names = append(names, s.owners[id])
 			delete(s.owners, id)
 		}
@@ -66,7 +66,7 @@ func (s *Store) changes(e *trace.Event) {
 		if s.seen != zxid {
 			s.seen = zxid
 			s.entries = s.ephemerals()
-			s.first = holders(s.entries)
+			s.holders = holders(s.entries)
 			s.judge(e)
 		}
 		n.seen = zxid
@@ -77,10 +77,10 @@ func (s *Store) changes(e *trace.Event) {
 // catchUp adds the server's unrecorded changes to e.
 func (n *Node) catchUp(e *trace.Event) {
 	before, now := n.entries, n.store.entries
-	var new, gone []string
+	var added, gone []string
 	for p, c := range now {
 		if old, known := before[p]; !known || old.change != c.change {
-			new = append(new, p)
+			added = append(added, p)
 		}
 	}
 	for p := range before {
@@ -88,41 +88,38 @@ func (n *Node) catchUp(e *trace.Event) {
 			gone = append(gone, p)
 		}
 	}
-	for _, p := range sorted(new) {
+	slices.Sort(added)
+	slices.Sort(gone)
+	for _, p := range added {
 		c := now[p].change
 		c.Store = n.Name()
 		e.Changes = append(e.Changes, c)
 	}
-	for _, p := range sorted(gone) {
+	for _, p := range gone {
 		c := before[p].change
 		c.Store, c.Deleted, c.Value = n.Name(), true, ""
 		e.Changes = append(e.Changes, c)
 	}
 	n.entries = now
-	n.hold(e)
+	n.settleHoldings(e)
 }
 
-// hold adds the server's changed holdings to e.
-func (n *Node) hold(e *trace.Event) {
+// settleHoldings adds the server's changed holdings to e.
+func (n *Node) settleHoldings(e *trace.Event) {
 	for _, lock := range slices.Sorted(maps.Keys(n.holdings)) {
-		if _, taken := n.store.first[lock]; !taken {
+		if _, taken := n.store.holders[lock]; !taken {
 			n.holdings.Settle(e, trace.Holding{Store: n.Name(), Lock: lock})
 		}
 	}
-	for _, lock := range slices.Sorted(maps.Keys(n.store.first)) {
+	for _, lock := range slices.Sorted(maps.Keys(n.store.holders)) {
 		n.holdings.Settle(e, n.holding(lock))
 	}
-}
-
-func sorted(list []string) []string {
-	slices.Sort(list)
-	return list
 }
 
 // entry is an ephemeral node as it is shown.
 type entry struct {
 	change trace.KeyChange
-	lock   string // in whose queue it stands
+	lock   string // the lock whose queue contains it
 	czxid  int64
 }
 
@@ -146,14 +143,14 @@ func (s *Store) ephemerals() map[string]entry {
 	return out
 }
 
-// newEntry makes the entry of a new node. Numbers can be given out twice, names
-// must not change: it is called as a node on its path was before, if there was
-// one, and not as any other that is or has just been there.
+// newEntry returns the entry of a new node. A sequence number can be issued twice, so the key
+// keeps the name that its path had before, and otherwise avoids the names of current and just
+// deleted nodes.
 func (s *Store) newEntry(n state.SessionNode, name string, others map[string]entry) entry {
 	grant, key := s.shown(n.Path)
 	if name != "" {
 		key = name
-	} else if called(s.entries, key) || called(others, key) {
+	} else if hasKey(s.entries, key) || hasKey(others, key) {
 		key += " of " + grant
 	}
 	owner := s.owners[n.Owner]
@@ -163,7 +160,7 @@ func (s *Store) newEntry(n state.SessionNode, name string, others map[string]ent
 	}
 }
 
-func called(entries map[string]entry, name string) bool {
+func hasKey(entries map[string]entry, name string) bool {
 	for _, e := range entries {
 		if e.change.Key == name {
 			return true
@@ -204,12 +201,12 @@ func (s *Store) shown(p string) (grant, key string) {
 // judge adds changes of lock ownership to e.
 func (s *Store) judge(e *trace.Event) {
 	for _, lock := range slices.Sorted(maps.Keys(s.truths)) {
-		if _, taken := s.first[lock]; !taken {
+		if _, taken := s.holders[lock]; !taken {
 			s.truths.Settle(e, trace.Truth{Lock: lock})
 		}
 	}
-	for _, lock := range slices.Sorted(maps.Keys(s.first)) {
-		s.truths.Settle(e, s.first[lock])
+	for _, lock := range slices.Sorted(maps.Keys(s.holders)) {
+		s.truths.Settle(e, s.holders[lock])
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 
 // asOperator runs work in a session of its own, which takes no time.
 func (s *Store) asOperator(work func(do func(state.Request) state.Code) error) error {
-	link := &attachment{client: &Client{store: s}, node: s.nodes[0]}
+	link := &connection{client: &Client{store: s}, node: s.nodes[0]}
 	r, err := s.machine.Connect(state.ConnectRequest{}, link)
 	if err != nil {
 		return err

@@ -13,7 +13,7 @@ import (
 // holding returns the owners of a taken lock: the first in its queue, or all the readers
 // at its front.
 func (n *Node) holding(lock string) trace.Holding {
-	h := ledger.HoldingOf(n.Name(), n.store.first[lock])
+	h := ledger.HoldingOf(n.Name(), n.store.holders[lock])
 	if readers := n.store.leadingReaders(lock); len(readers) > 1 {
 		h.Owners, h.Grant = readers, ""
 	}
@@ -33,7 +33,8 @@ func (s *Store) leadingReaders(lock string) (clients []string) {
 			clients = append(clients, e.change.Session)
 		}
 	}
-	return slices.Compact(sorted(clients))
+	slices.Sort(clients)
+	return slices.Compact(clients)
 }
 
 func (e entry) reads() bool { return strings.HasPrefix(path.Base(e.change.Key), "read-") }

@@ -20,20 +20,20 @@ func (c *Client) keepAlive() {
 	nextPing := c.clk.Now().Add(third())
 	for !c.closed {
 		now := c.clk.Now()
-		patience := c.heard.Add(2 * third()).Sub(now)
-		if c.at != nil && c.at.unanswered > 0 {
-			patience = min(patience, c.at.since.Add(third()).Sub(now))
+		left := c.heard.Add(2 * third()).Sub(now)
+		if c.conn != nil && c.conn.unanswered > 0 {
+			left = min(left, c.conn.since.Add(third()).Sub(now))
 		}
-		if c.at != nil && patience <= 0 {
-			c.at.link.Break()
+		if c.conn != nil && left <= 0 {
+			c.conn.link.Break()
 		}
 		if !now.Before(nextPing) {
 			nextPing = now.Add(third())
 			c.ping()
 		}
 		wait := nextPing.Sub(now)
-		if patience > 0 {
-			wait = min(wait, patience)
+		if left > 0 {
+			wait = min(wait, left)
 		}
 		if c.clk.Sleep(context.Background(), wait) != nil {
 			return
@@ -41,10 +41,9 @@ func (c *Client) keepAlive() {
 	}
 }
 
-// ping travels there and back on the connection, if there is one. A late or lost
-// message holds it back like any other.
+// ping sends a ping, if connected. A late or lost message holds it back like any other.
 func (c *Client) ping() {
-	a := c.at
+	a := c.conn
 	if a == nil {
 		return
 	}
@@ -58,10 +57,9 @@ func (c *Client) ping() {
 	})
 }
 
-// reconnect looks for a server until one takes the session, or says that it is
-// over.
+// reconnect tries the servers until one resumes the session or reports its expiry.
 func (c *Client) reconnect() {
-	for tried := 0; c.at == nil && !c.closed; tried++ {
+	for tried := 0; c.conn == nil && !c.closed; tried++ {
 		if tried > 0 {
 			c.server = (c.server + 1) % len(c.store.nodes)
 		}
@@ -79,7 +77,7 @@ func (c *Client) reconnect() {
 	}
 }
 
-// tryServer goes on at the current server, if it can be reached and serves.
+// tryServer connects to the current server, if it is reachable and has a majority.
 func (c *Client) tryServer() {
 	n := c.store.nodes[c.server]
 	net := c.store.net
@@ -87,7 +85,7 @@ func (c *Client) tryServer() {
 		return
 	}
 	before := c.session.ID
-	if c.attach() != nil {
+	if c.connect() != nil {
 		return // a client that has seen more than the server looks for another
 	}
 	if c.session.ID == before {

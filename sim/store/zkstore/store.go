@@ -25,9 +25,9 @@ type Store struct {
 	pushes  []push                 // of the request or the expiry that is under way
 	entries map[string]entry       // ephemeral nodes as last recorded, by path
 	truths  ledger.Truths          // by lock
-	first   map[string]trace.Truth // the present ones, of the locks that are taken
-	seen    int64                  // the transaction that entries and first are of
-	owners  map[int64]string       // clients by session, of those that go on
+	holders map[string]trace.Truth // of the locks that are taken
+	seen    int64                  // the zxid of entries and holders
+	owners  map[int64]string       // clients by live session
 }
 
 // Config sets up a store.
@@ -49,9 +49,9 @@ type Node struct {
 	proc   *kernel.Process
 	killed bool
 
-	entries  map[string]entry // as the server has last shown them
-	seen     int64            // the transaction after which it did
-	holdings ledger.Holdings  // as it has last shown them
+	entries  map[string]entry // as last recorded
+	seen     int64            // the zxid of entries
+	holdings ledger.Holdings  // as last recorded
 }
 
 // New starts a store with a server for each process.
@@ -64,7 +64,7 @@ func New(procs []*kernel.Process, net *network.Network, rec *record.Recorder, cf
 		s.nodes = append(s.nodes, &Node{store: s, proc: p, holdings: ledger.Holdings{}})
 	}
 	s.machine = state.New(state.Options{
-		Clock: watching{procs[0].Clock(), s}, Wrap: cfg.Wrap, Secret: 1,
+		Clock: settlingClock{procs[0].Clock(), s}, Wrap: cfg.Wrap, Secret: 1,
 	})
 	return s
 }
@@ -85,15 +85,12 @@ func (s *Store) Node(name string) *Node {
 // Name returns the name of the server's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
 
-// SetOffset sets by how much the clock of the server is ahead. ZooKeeper measures
-// sessions and does not read the time of day, so nothing comes of it.
+// SetOffset does nothing, because ZooKeeper's sessions do not depend on the time of day.
 func (n *Node) SetOffset(time.Duration) {}
 
-// Jump moves the clock of the server, which changes nothing that is measured.
+// Jump records a jump of the clock, which does not affect sessions.
 func (n *Node) Jump(d time.Duration) {
-	n.store.rec.Add(trace.Event{
-		Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d),
-	})
+	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d)})
 }
 
 // Kill ends the server's process. Its clients look for another one.
@@ -106,8 +103,7 @@ func (n *Node) Kill() {
 	}
 }
 
-// StartsFrom refuses everything but the log: ZooKeeper writes to it before it
-// answers.
+// StartsFrom accepts only "log", because ZooKeeper logs every write before it answers.
 func (*Node) StartsFrom(state string) error {
 	if state != "log" {
 		return fmt.Errorf("a ZooKeeper server starts from its log, not from %q", state)
@@ -170,14 +166,14 @@ func (s *Store) majority() *Node {
 	return nil
 }
 
-// watching is the state machine's clock. It records the sessions that a timer has ended.
-type watching struct {
+// settlingClock is the state machine's clock. It records the sessions that a timer has ended.
+type settlingClock struct {
 	clock.Clock
 	s *Store
 }
 
 // AfterFunc implements clock.Clock.
-func (w watching) AfterFunc(d time.Duration, f func()) clock.Timer {
+func (w settlingClock) AfterFunc(d time.Duration, f func()) clock.Timer {
 	return w.Clock.AfterFunc(d, func() {
 		f()
 		w.s.settle()

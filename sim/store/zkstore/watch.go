@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
-// watched is what a watch is about: a node, or the names below it.
+// watched is the target of a watch: a node or its children.
 type watched struct {
 	path     string
 	children bool
@@ -19,29 +19,28 @@ type watcher struct{ notify func() }
 
 // Watch implements zkconn.Conn.
 func (c *Client) Watch(ctx context.Context, p string, notify func()) (zkconn.Node, func(), error) {
-	leave := c.join(watched{path: p}, notify)
+	remove := c.addWatcher(watched{path: p}, notify)
 	r, err := c.do(ctx, "GET", " watch", state.Request{Op: state.OpGetData, Path: p, Watch: true})
 	if err != nil {
-		leave()
+		remove()
 		return zkconn.Node{}, func() {}, err
 	}
-	return node(p, r), leave, nil
+	return node(p, r), remove, nil
 }
 
 // WatchChildren implements zkconn.Conn.
 func (c *Client) WatchChildren(ctx context.Context, p string, notify func()) ([]string, func(), error) {
-	leave := c.join(watched{path: p, children: true}, notify)
+	remove := c.addWatcher(watched{path: p, children: true}, notify)
 	r, err := c.do(ctx, "LIST", " watch", state.Request{Op: state.OpGetChildren2, Path: p, Watch: true})
 	if err != nil {
-		leave()
+		remove()
 		return nil, func() {}, err
 	}
-	return r.Children, leave, nil
+	return r.Children, remove, nil
 }
 
-// join waits for the next change from before the request is made, so that none
-// after it is missed.
-func (c *Client) join(k watched, notify func()) (leave func()) {
+// addWatcher must be called before the request is sent, so that no later change is missed.
+func (c *Client) addWatcher(k watched, notify func()) (remove func()) {
 	w := &watcher{notify}
 	c.watchers[k] = append(c.watchers[k], w)
 	return func() {
@@ -49,7 +48,7 @@ func (c *Client) join(k watched, notify func()) (leave func()) {
 	}
 }
 
-// fire tells those who wait for what has happened.
+// fire notifies the watchers of an event.
 func (c *Client) fire(e state.Event) {
 	if e.Type != state.NodeChildrenChanged {
 		c.notify(watched{path: e.Path})
@@ -67,15 +66,14 @@ func (c *Client) notify(k watched) {
 	}
 }
 
-// fireAll tells everybody who waits, because their watches are lost with the
-// session.
+// fireAll notifies all watchers, because watches are lost with the session.
 func (c *Client) fireAll() {
 	for _, k := range c.open() {
 		c.notify(k)
 	}
 }
 
-// open lists what is waited for, in the order of the paths.
+// open returns the targets that have watchers, sorted by path.
 func (c *Client) open() []watched {
 	var out []watched
 	for k, waiting := range c.watchers {
@@ -95,8 +93,7 @@ func (c *Client) open() []watched {
 	return out
 }
 
-// rewatch sets the watches anew after a reconnection. What happened meanwhile is
-// told at once.
+// rewatch restores the watches after a reconnection. Missed events fire at once.
 func (c *Client) rewatch() {
 	w := &state.OldWatches{Since: c.zxid}
 	for _, k := range c.open() {
@@ -106,6 +103,6 @@ func (c *Client) rewatch() {
 			w.Data = append(w.Data, k.path)
 		}
 	}
-	c.store.machine.Do(c.session.ID, c.at, state.Request{Op: state.OpSetWatches, Watches: w}, func(state.Response) {})
+	c.store.machine.Do(c.session.ID, c.conn, state.Request{Op: state.OpSetWatches, Watches: w}, func(state.Response) {})
 	c.store.flush()
 }

@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
@@ -10,18 +11,16 @@ import (
 )
 
 const (
-	// MinTTL is what a member raises shorter leases to: one and a half election
-	// timeouts, which are 1 s by default, in whole seconds.
+	// MinTTL is the shortest lease: 1.5 default election timeouts, rounded up to seconds.
 	MinTTL = 2 * time.Second
 
-	// ExpiryEvery is how often a member looks for leases that have run out: a
-	// lease ends by so much later than its time at most (runLoop in etcd's
-	// server/lease/lessor.go).
+	// ExpiryEvery is how often a member revokes expired leases, and so the most that a lease can
+	// outlast its TTL (runLoop in etcd's server/lease/lessor.go).
 	ExpiryEvery = 500 * time.Millisecond
 )
 
-// ErrEnding: the lease has run out but is not revoked yet. A member answers the
-// request once it is.
+// ErrEnding means that the lease has expired but is not revoked yet. A member answers the request
+// after the revocation.
 var ErrEnding = errors.New("the lease is about to be revoked")
 
 // lease is one lease. Times are those of the member's clock.
@@ -31,8 +30,8 @@ type lease struct {
 	end time.Duration
 }
 
-// Grant makes a lease at the time now, for ttl in whole seconds or [MinTTL]. An
-// id that exists already stays as it is, and the answer is ttl.
+// Grant creates a lease and returns its TTL: ttl rounded up to seconds, at least [MinTTL]. An
+// existing id stays unchanged, and Grant returns the rounded ttl.
 func (s *Store) Grant(now time.Duration, id etcdlock.LeaseID, ttl time.Duration) time.Duration {
 	ttl = (ttl + time.Second - 1).Truncate(time.Second)
 	if _, exists := s.leases[id]; exists {
@@ -89,7 +88,7 @@ func (s *Store) Expire(now time.Duration) []etcdlock.LeaseID {
 	return out
 }
 
-// NextEnd is when the next lease runs out, if nobody renews it.
+// NextEnd returns the earliest expiry, if there are leases.
 func (s *Store) NextEnd() (end time.Duration, ok bool) {
 	for _, l := range s.leases {
 		if !ok || l.end < end {
@@ -99,7 +98,7 @@ func (s *Store) NextEnd() (end time.Duration, ok bool) {
 	return end, ok
 }
 
-// Lease is the end and the full time of a lease.
+// Lease returns the expiry and the full TTL of a lease.
 func (s *Store) Lease(id etcdlock.LeaseID) (end, ttl time.Duration, ok bool) {
 	l, ok := s.leases[id]
 	if !ok {
@@ -108,9 +107,8 @@ func (s *Store) Lease(id etcdlock.LeaseID) (end, ttl time.Duration, ok bool) {
 	return l.end, l.ttl, true
 }
 
-// Restart is what happens when the member's process starts again: watches are
-// gone, and all leases begin anew, because their ends were not stored (Promote in
-// etcd's server/lease/lessor.go).
+// Restart drops all watches and restarts every lease's TTL, because etcd does not store expiries
+// (Promote in its server/lease/lessor.go).
 func (s *Store) Restart(now time.Duration) {
 	s.watches, s.notices = nil, nil
 	for _, l := range s.leases {
@@ -119,10 +117,5 @@ func (s *Store) Restart(now time.Duration) {
 }
 
 func (s *Store) byEnd() []*lease {
-	var out []*lease
-	for _, l := range s.leases {
-		out = append(out, l)
-	}
-	slices.SortFunc(out, func(a, b *lease) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.id, b.id)) })
-	return out
+	return slices.SortedFunc(maps.Values(s.leases), func(a, b *lease) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.id, b.id)) })
 }

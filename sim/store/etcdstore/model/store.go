@@ -1,9 +1,5 @@
-// Package model is what one etcd member answers, as a pure state machine: keys
-// with revisions, transactions, leases and watches for deletions.
-//
-// What belongs here: answers, in the terms of etcdlock.Store. What does not: the
-// network, the clock (whoever calls says what time it is) and what the record of
-// a run shows of it.
+// Package model is a pure state machine of one etcd member: keys with revisions, transactions,
+// leases and watches for deletions. Callers pass in the time.
 //
 // A test runs random sequences of operations against this package and against a
 // real etcd, and compares. Not modelled, because no lock uses them: reads at a
@@ -14,17 +10,17 @@ package model
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 )
 
-// Entry is a key with everything that etcd keeps of it.
+// Entry is a key with its metadata.
 type Entry struct {
 	etcdlock.KV
-	// ModRevision is that of the last put, Version how many there have been since
-	// the key was created.
+	// ModRevision is the revision of the last put. Version counts the puts since creation.
 	ModRevision, Version int64
 }
 
@@ -38,20 +34,17 @@ type Store struct {
 	notices   []Notice
 }
 
-// New is a member without keys. Its revision is 1, as that of a new etcd.
+// New returns a member without keys, at revision 1 like a new etcd.
 func New() *Store {
 	return &Store{revision: 1, keys: map[string]Entry{}, leases: map[etcdlock.LeaseID]*lease{}}
 }
 
-// Revision is that of the last change.
+// Revision returns the revision of the last change.
 func (s *Store) Revision() int64 { return s.revision }
 
 // Keys lists all keys by name.
 func (s *Store) Keys() []Entry {
-	out := slices.Grow([]Entry(nil), len(s.keys))
-	for _, e := range s.keys {
-		out = append(out, e)
-	}
+	out := slices.AppendSeq(slices.Grow([]Entry(nil), len(s.keys)), maps.Values(s.keys))
 	slices.SortFunc(out, func(a, b Entry) int { return cmp.Compare(a.Key, b.Key) })
 	return out
 }
@@ -77,7 +70,7 @@ func (s *Store) remove(key string, revision int64) bool {
 	s.deletions = append(s.deletions, d)
 	for _, w := range s.watches {
 		if !w.behind {
-			s.tell(w, d)
+			s.notify(w, d)
 		}
 	}
 	return true

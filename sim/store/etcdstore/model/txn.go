@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 )
 
-// Txn carries out a transaction: all of its changes have one revision. It fails,
-// and changes nothing, with etcdlock.ErrLeaseNotFound or etcdlock.ErrRefused.
+// Txn executes a transaction, whose changes share one revision. It fails without a change with
+// etcdlock.ErrLeaseNotFound or etcdlock.ErrRefused.
 func (s *Store) Txn(txn etcdlock.Txn) (etcdlock.Result, error) {
 	if err := checkOverlap(txn.Then); err != nil {
 		return etcdlock.Result{}, err
@@ -27,7 +27,7 @@ func (s *Store) Txn(txn etcdlock.Txn) (etcdlock.Result, error) {
 	}
 	revision, changed := s.revision+1, false
 	for _, o := range ops {
-		read, change := s.carryOut(o, revision)
+		read, change := s.apply(o, revision)
 		res.Read = append(res.Read, read)
 		changed = changed || change
 	}
@@ -38,9 +38,8 @@ func (s *Store) Txn(txn etcdlock.Txn) (etcdlock.Result, error) {
 	return res, nil
 }
 
-// carryOut does one operation. It returns what was read and whether something
-// was changed.
-func (s *Store) carryOut(o etcdlock.Op, revision int64) (read []etcdlock.KV, changed bool) {
+// apply executes one operation. It returns the keys read and whether anything changed.
+func (s *Store) apply(o etcdlock.Op, revision int64) (read []etcdlock.KV, changed bool) {
 	switch o.Kind {
 	case etcdlock.OpPut:
 		s.put(o, revision)

@@ -10,7 +10,7 @@ import (
 // began with the present are told of a change at once.
 const ResyncEvery = 100 * time.Millisecond
 
-// Deletion is that of a key, at the revision of its transaction.
+// Deletion is a deleted key and the revision of its transaction.
 type Deletion struct {
 	Key      string
 	Revision int64
@@ -23,7 +23,7 @@ type Watch struct {
 	behind bool // it began in the past and has not been served yet
 }
 
-// Notice is what a watch has to be told.
+// Notice is an event to deliver to a watch.
 type Notice struct {
 	Watch *Watch
 	Deletion
@@ -52,7 +52,7 @@ func (s *Store) Resync() {
 		}
 		w.behind = false
 		for _, d := range s.deletions {
-			s.tell(w, d)
+			s.notify(w, d)
 		}
 	}
 }
@@ -62,14 +62,14 @@ func (s *Store) Behind() bool {
 	return slices.ContainsFunc(s.watches, func(w *Watch) bool { return w.behind })
 }
 
-// Notices takes what the watches have to be told since the last call.
+// Notices removes and returns the undelivered events.
 func (s *Store) Notices() []Notice {
 	out := s.notices
 	s.notices = nil
 	return out
 }
 
-func (s *Store) tell(w *Watch, d Deletion) {
+func (s *Store) notify(w *Watch, d Deletion) {
 	if w.key == d.Key && d.Revision >= w.from {
 		s.notices = append(s.notices, Notice{w, d})
 	}
