@@ -13,7 +13,7 @@
 // The plain way, PUT ?acquire=session and PUT ?release=session, is not used,
 // because a Locker's grants share one session. Consul grants a key again to
 // the session that holds it: two goroutines would both get the lock. And a
-// release that arrives late, or is repeated because its answer was lost, would
+// release that arrives late, or is retried because its answer was lost, would
 // free whatever the session holds by then. The conditions of the transactions
 // name the grant instead. Each grant writes a random owner as the value, which
 // shows whether an unanswered request was applied.

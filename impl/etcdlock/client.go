@@ -102,31 +102,19 @@ func (c *client) Revoke(ctx context.Context, id LeaseID) error {
 	})
 }
 
-func (c *client) remaining(ctx context.Context, id LeaseID) (time.Duration, error) {
-	reply, err := c.timeToLive(ctx, id)
-	if err != nil {
-		return 0, err
-	}
-	return time.Duration(reply.TTL) * time.Second, nil
-}
-
-func (c *client) attached(ctx context.Context, id LeaseID) (keys []string, err error) {
-	reply, err := c.timeToLive(ctx, id, clientv3.WithAttachedKeys())
-	if err != nil {
-		return nil, err
-	}
-	for _, key := range reply.Keys {
-		keys = append(keys, string(key))
-	}
-	return keys, nil
-}
-
-func (c *client) timeToLive(ctx context.Context, id LeaseID, opts ...clientv3.LeaseOption) (reply *clientv3.LeaseTimeToLiveResponse, err error) {
+func (c *client) timeToLive(ctx context.Context, id LeaseID, opts ...clientv3.LeaseOption) (ttl time.Duration, keys []string, err error) {
+	var reply *clientv3.LeaseTimeToLiveResponse
 	err = c.send(ctx, func(ctx context.Context) (err error) {
 		reply, err = c.leases.TimeToLive(ctx, clientv3.LeaseID(id), opts...)
 		return err
 	})
-	return reply, err
+	if err != nil {
+		return 0, nil, err
+	}
+	for _, key := range reply.Keys {
+		keys = append(keys, string(key))
+	}
+	return time.Duration(reply.TTL) * time.Second, keys, nil
 }
 
 // connected waits while a connection is being made, and fails if there is none. The

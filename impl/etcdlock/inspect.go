@@ -71,7 +71,7 @@ func (l *Locker) holder(ctx context.Context, kv KV) lock.Holder {
 	}
 	if leases, ok := l.store.(leaseReader); ok {
 		err := l.once(ctx, func(ctx context.Context) (err error) {
-			h.Remaining, err = leases.remaining(ctx, kv.Lease)
+			h.Remaining, _, err = leases.timeToLive(ctx, kv.Lease)
 			return err
 		})
 		h.HasRemaining = err == nil && h.Remaining >= 0

@@ -20,7 +20,7 @@ import (
 //
 // Set TLS in cfg.TLS: transport credentials in cfg.DialOptions turn this off.
 func NewClient(cfg clientv3.Config) (*clientv3.Client, error) {
-	open := &connections{conns: map[*trackedConn]bool{}}
+	open := new(sync.Map)
 	cfg.Context = context.WithValue(cmp.Or(cfg.Context, context.Background()), connectionsKey{}, open)
 	// Unlike a dialer, credentials leave gRPC's proxy support and socket options intact.
 	tracking := grpc.WithTransportCredentials(trackingCredentials{credentialsFor(cfg), open})
@@ -47,44 +47,21 @@ func credentialsFor(cfg clientv3.Config) credentials.TransportCredentials {
 
 // Reconnect closes the connections of a client from [NewClient]. gRPC makes new ones at once.
 func (c *client) Reconnect() {
-	if open, ok := c.etcd.Ctx().Value(connectionsKey{}).(*connections); ok {
-		open.closeAll()
+	if open, ok := c.etcd.Ctx().Value(connectionsKey{}).(*sync.Map); ok {
+		for conn := range open.Range {
+			_ = conn.(*trackedConn).socket.Close() // gRPC may have closed it too
+		}
 	}
 }
 
-// connectionsKey finds a client's connections in the client's context.
+// connectionsKey finds the set of a client's open *trackedConn in the client's context. That
+// is the only field of a clientv3.Client through which NewClient can pass it to NewStore.
 type connectionsKey struct{}
-
-// connections are the open connections of one client.
-type connections struct {
-	mu    sync.Mutex
-	conns map[*trackedConn]bool
-}
-
-func (c *connections) add(conn *trackedConn) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.conns[conn] = true
-}
-
-func (c *connections) remove(conn *trackedConn) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	delete(c.conns, conn)
-}
-
-func (c *connections) closeAll() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for conn := range c.conns {
-		_ = conn.socket.Close() // gRPC may have closed it too
-	}
-}
 
 // trackingCredentials add each connection to open once its handshake has succeeded.
 type trackingCredentials struct {
 	credentials.TransportCredentials
-	open *connections
+	open *sync.Map
 }
 
 func (t trackingCredentials) ClientHandshake(ctx context.Context, authority string, socket net.Conn) (net.Conn, credentials.AuthInfo, error) {
@@ -93,7 +70,7 @@ func (t trackingCredentials) ClientHandshake(ctx context.Context, authority stri
 		return nil, nil, err
 	}
 	tracked := &trackedConn{conn, socket, t.open}
-	t.open.add(tracked)
+	t.open.Store(tracked, nil)
 	return tracked, info, nil
 }
 
@@ -105,10 +82,10 @@ func (t trackingCredentials) Clone() credentials.TransportCredentials {
 type trackedConn struct {
 	net.Conn
 	socket net.Conn // below TLS, whose Close may block
-	open   *connections
+	open   *sync.Map
 }
 
 func (c *trackedConn) Close() error {
-	c.open.remove(c)
+	c.open.Delete(c)
 	return c.Conn.Close()
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
 // Errors of a [Store] with a known outcome. After any other error, including a context's,
@@ -71,10 +73,9 @@ type reconnecter interface{ Reconnect() }
 
 // leaseReader is a Store that can read leases, like the one from [NewStore].
 type leaseReader interface {
-	// remaining returns the lease's time in whole seconds; it is negative once the lease has ended.
-	remaining(ctx context.Context, id LeaseID) (time.Duration, error)
-	// attached returns the keys that are bound to the lease.
-	attached(ctx context.Context, id LeaseID) ([]string, error)
+	// timeToLive returns the lease's time in whole seconds, which is negative once it has
+	// ended. With clientv3.WithAttachedKeys it also returns the lease's keys.
+	timeToLive(ctx context.Context, id LeaseID, opts ...clientv3.LeaseOption) (time.Duration, []string, error)
 }
 
 // Watch is an open watch on one key.
@@ -145,7 +146,7 @@ func Newest(prefix string, limit int, maxCreate int64) Op {
 type Result struct {
 	// Succeeded reports whether the comparisons held.
 	Succeeded bool
-	// Revision is that of the store after the transaction.
+	// Revision is the store's revision after the transaction.
 	Revision int64
 	// Read contains the keys that each operation has read, in the order of the operations.
 	Read [][]KV

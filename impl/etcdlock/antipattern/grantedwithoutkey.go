@@ -1,6 +1,7 @@
 package antipattern
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
@@ -34,72 +35,44 @@ type entry struct {
 
 // Acquire implements lock.Locker.
 func (l *GrantedWithoutKey) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	e, err := l.enqueue(ctx, key, opts)
-	if err != nil {
-		return nil, err
-	}
-	for {
-		ahead, err := e.ahead(ctx)
-		if err == nil && ahead == "" {
-			return e.grantIgnoringSession(key), nil
-		}
-		if err == nil {
-			err = e.waitForDelete(ctx, ahead, e.revision)
-		}
-		if err != nil {
-			return nil, e.giveUp(ctx, key, err)
-		}
-	}
+	return l.acquire(ctx, key, opts, true)
 }
 
 // TryAcquire implements lock.Locker.
 func (l *GrantedWithoutKey) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	e, err := l.enqueue(ctx, key, opts)
-	if err != nil {
-		return nil, err
-	}
-	ahead, err := e.ahead(ctx)
-	switch {
-	case err != nil:
-		return nil, e.giveUp(ctx, key, err)
-	case ahead != "":
-		return nil, e.giveUp(ctx, key, errBusy)
-	}
-	return e.grantIgnoringSession(key), nil
+	return l.acquire(ctx, key, opts, false)
 }
 
-// enqueue puts a key at the end of the queue.
-func (l *GrantedWithoutKey) enqueue(ctx context.Context, key string, opts []lock.Option) (*entry, error) {
+func (l *GrantedWithoutKey) acquire(ctx context.Context, key string, opts []lock.Option, waits bool) (lock.Lease, error) {
 	s, err := l.open(ctx, key, opts)
 	if err != nil {
 		return nil, err
 	}
 	e := &entry{session: s, prefix: key + "/", key: key + "/" + s.owner}
-	created := false
-	e.revision, created, err = s.create(ctx, e.key)
-	if err == nil && !created {
-		err = errBusy // an owner name was used twice
-	}
-	if err != nil {
+	if err := e.lockWithoutOwnKey(ctx, waits); err != nil {
 		return nil, s.giveUp(ctx, key, err)
 	}
-	return e, nil
+	grant := lock.NewGrant(e.clk, e.info(key, e.revision)) // it does not end with the session
+	return &lease{Grant: grant, local: grant, release: e.compareAndDelete(grant, e.key, e.revision)}, nil
 }
 
-// ahead makes the mistake: it reads the keys that were created before its own,
-// and not its own.
-func (e *entry) ahead(ctx context.Context) (key string, err error) {
-	res, err := e.txn(ctx, etcdlock.Txn{
-		Then: []etcdlock.Op{etcdlock.Newest(e.prefix, 1, e.revision-1)},
-	})
-	if err != nil || len(res.Read[0]) == 0 {
-		return "", err
+func (e *entry) lockWithoutOwnKey(ctx context.Context, waits bool) error {
+	revision, created, err := e.create(ctx, e.key)
+	if err != nil || !created { // the key exists only if an owner id was used twice
+		return cmp.Or(err, errBusy)
 	}
-	return res.Read[0][0].Key, nil
-}
-
-// grantIgnoringSession returns a lease that does not end with the session.
-func (e *entry) grantIgnoringSession(key string) lock.Lease {
-	grant := lock.NewGrant(e.clk, e.info(key, e.revision))
-	return &lease{Grant: grant, local: grant, release: e.compareAndDelete(grant, e.key, e.revision)}
+	e.revision = revision
+	for {
+		// The mistake: it reads the keys that are older than its own, and not its own.
+		res, err := e.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Newest(e.prefix, 1, revision-1)}})
+		switch {
+		case err != nil, len(res.Read[0]) == 0:
+			return err
+		case !waits:
+			return errBusy
+		}
+		if err := e.waitForDelete(ctx, res.Read[0][0].Key, revision); err != nil {
+			return err
+		}
+	}
 }

@@ -29,40 +29,35 @@ func NewHerdWatch(store etcdlock.Store, cfg etcdlock.Config) (*HerdWatch, error)
 	return &HerdWatch{base: b, wait: (*session).waitForDelete, grant: (*session).grant}, nil
 }
 
-// Acquire implements lock.Locker. It makes the mistake.
+// Acquire implements lock.Locker.
 func (l *HerdWatch) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, true)
+}
+
+// TryAcquire implements lock.Locker.
+func (l *HerdWatch) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, false)
+}
+
+func (l *HerdWatch) acquire(ctx context.Context, key string, opts []lock.Option, waits bool) (lock.Lease, error) {
 	s, err := l.open(ctx, key, opts)
 	if err != nil {
 		return nil, err
 	}
 	for {
 		revision, created, err := s.create(ctx, key)
-		if err == nil && created {
+		switch {
+		case err != nil:
+			return nil, s.giveUp(ctx, key, err)
+		case created:
 			return l.grant(s, key, revision), nil
+		case !waits:
+			return nil, s.giveUp(ctx, key, errBusy)
 		}
-		if err == nil {
-			err = l.wait(s, ctx, key, revision)
-		}
-		if err != nil {
+		if err := l.wait(s, ctx, key, revision); err != nil { // the mistake: every waiter watches this key
 			return nil, s.giveUp(ctx, key, err)
 		}
 	}
-}
-
-// TryAcquire implements lock.Locker.
-func (l *HerdWatch) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	s, err := l.open(ctx, key, opts)
-	if err != nil {
-		return nil, err
-	}
-	revision, created, err := s.create(ctx, key)
-	if err == nil && created {
-		return l.grant(s, key, revision), nil
-	}
-	if err == nil {
-		err = errBusy
-	}
-	return nil, s.giveUp(ctx, key, err)
 }
 
 // create takes the lock if there is no such key.

@@ -29,14 +29,9 @@ func NewUnconditionalDelete(store etcdlock.Store, cfg etcdlock.Config) (*Uncondi
 func (s *session) grantWithPlainDelete(key string, revision int64) lock.Lease {
 	grant := s.sessionGrant(key, revision)
 	return &lease{Grant: grant, local: s.local, release: func(ctx context.Context) error {
-		return s.plainDelete(ctx, grant, key)
+		s.watchdog.Stop()
+		_, err := s.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Delete(key)}}) // the mistake: no comparison
+		grant.End(lock.ErrReleased)
+		return cmp.Or(err, s.close(ctx))
 	}}
-}
-
-// plainDelete makes the mistake.
-func (s *session) plainDelete(ctx context.Context, grant *lock.Grant, key string) error {
-	s.watchdog.Stop()
-	_, err := s.txn(ctx, etcdlock.Txn{Then: []etcdlock.Op{etcdlock.Delete(key)}})
-	grant.End(lock.ErrReleased)
-	return cmp.Or(err, s.close(ctx))
 }

@@ -34,17 +34,12 @@ func NewWatchPast(store etcdlock.Store, cfg etcdlock.Config) (*WatchPast, error)
 		return nil, err
 	}
 	l.wait = func(_ *session, ctx context.Context, key string, refused int64) error {
-		return waitFrom(ctx, past, key, refused+1)
+		watch, err := past.WatchFrom(ctx, key, refused+1) // the mistake
+		if err != nil {
+			return err
+		}
+		defer watch.Close()
+		return watch.WaitDeleted(ctx)
 	}
 	return &WatchPast{l}, nil
-}
-
-// waitFrom waits until the key has been deleted at revision or later.
-func waitFrom(ctx context.Context, store PastStore, key string, revision int64) error {
-	watch, err := store.WatchFrom(ctx, key, revision)
-	if err != nil {
-		return err
-	}
-	defer watch.Close()
-	return watch.WaitDeleted(ctx)
 }

@@ -89,6 +89,25 @@ func TestOutage_oneWarningForEachSeries(t *testing.T) {
 	})
 }
 
+func TestLeaveFailed(t *testing.T) {
+	giveUp := func(w *world, before func(*lifecycle.Call)) error {
+		_, err := w.call(w.timeout(time.Second), func(c *lifecycle.Call) (*lifecycle.Lease, error) {
+			before(c)
+			<-c.Waiting().Done()
+			c.LeaveFailed()
+			return nil, c.Waiting().Err()
+		})
+		return err
+	}
+	run(t, nil, func(w *world) { // the lock was busy, but the server may have been down since
+		w.wantErr(giveUp(w, (*lifecycle.Call).Held), context.DeadlineExceeded)
+		w.wantLog(&w.events, "waiting 0s, warning 1s, not acquired 1s")
+	})
+	run(t, nil, func(w *world) { // a known outage keeps its cause
+		w.wantErr(giveUp(w, func(c *lifecycle.Call) { c.Outage(io.EOF) }), context.DeadlineExceeded, io.EOF)
+	})
+}
+
 func TestDisconnected(t *testing.T) {
 	fresh, reached := lifecycle.NewKeeper("fresh", clock.Real()), lifecycle.NewKeeper("reached", clock.Real())
 	reached.Reached()

@@ -61,7 +61,7 @@ func (c *Client) Prune(ctx context.Context, p string) error {
 
 // creates recovers the czxid of new nodes, which go-zookeeper's Create drops. The
 // server answers a write right after applying it, so the zxid in the header of the
-// answer is that of the write (FinalRequestProcessor in ZooKeeper's source).
+// answer is the write's (FinalRequestProcessor in ZooKeeper's source).
 type creates struct {
 	mu      sync.Mutex
 	pending map[xid]bool     // the creates that await an answer on this connection

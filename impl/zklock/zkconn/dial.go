@@ -71,18 +71,10 @@ func dial(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("zookeeper: %w", err)
 	}
-	o := &opening{dial: cfg.Dialer}
-	cfg.Dialer = o.connect
-	c, first, err := connect(ctx, cfg, lookup)
+	c, err := connect(ctx, cfg, lookup)
 	if err != nil {
 		return nil, fmt.Errorf("zookeeper: connect to %s: %w", strings.Join(cfg.Servers, ","), err)
 	}
-	if err := c.open(ctx, cfg, first); err != nil {
-		o.giveUp()
-		c.Close()
-		return nil, fmt.Errorf("zookeeper: connect to %s: %w", strings.Join(cfg.Servers, ","), err)
-	}
-	o.succeed()
 	return c, nil
 }
 
@@ -113,11 +105,11 @@ func (cfg Config) withDefaults() (Config, error) {
 	return cfg, nil
 }
 
-// connect starts the client, which retries until it is closed.
-func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *dialer, error) {
+// connect starts the client and waits for its first session.
+func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, error) {
 	servers, err := newHosts(ctx, cfg, lookup)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	c := &Client{
 		acl: zk.WorldACL(zk.PermAll), sessions: newSessions(cfg.Clock), watches: newWatches(), creates: newCreates(),
@@ -127,22 +119,26 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, *dial
 	if cfg.Auth != "" {
 		c.acl = zk.AuthACL(zk.PermAll)
 	}
-	first := &dialer{cfg: cfg, hosts: servers, sessions: c.sessions, creates: c.creates}
-	conn, events, err := zk.Connect(cfg.Servers, cfg.SessionTimeout,
-		zk.WithHostProvider(first.hosts),
-		zk.WithDialer(first.dial),
+	d := &dialer{cfg: cfg, hosts: servers, sessions: c.sessions, creates: c.creates}
+	c.zk, c.events, err = zk.Connect(cfg.Servers, cfg.SessionTimeout,
+		zk.WithHostProvider(servers),
+		zk.WithDialer(d.dial),
 		zk.WithEventCallback(c.watches.event),
 		zk.WithLogger(logger(cfg.Logf)),
 		zk.WithLogInfo(false))
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	c.zk, c.events = conn, events
-	return c, first, nil
+	if err := c.open(ctx, cfg, d); err != nil {
+		d.abort()
+		c.Close()
+		return nil, err
+	}
+	return c, nil
 }
 
 // open waits for the first session, authenticates and learns the kind of server.
-func (c *Client) open(ctx context.Context, cfg Config, first *dialer) error {
+func (c *Client) open(ctx context.Context, cfg Config, d *dialer) error {
 	err := c.sessions.ready.Wait(ctx, cfg.DialTimeout)
 	if errors.Is(err, clock.ErrTimeout) {
 		err = fmt.Errorf("%w: no session within %v", ErrDisconnected, cfg.DialTimeout)
@@ -150,7 +146,7 @@ func (c *Client) open(ctx context.Context, cfg Config, first *dialer) error {
 		err = ErrDisconnected
 	}
 	if err != nil {
-		return first.explain(err)
+		return d.explain(err)
 	}
 	ctx, cancel := cfg.Clock.WithTimeout(ctx, cfg.DialTimeout)
 	defer cancel()

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// dialer opens the client's connections, and makes Dial fail once every server has refused
-// one. After Dial the client retries until it is closed.
+// dialer opens the client's connections. It makes Dial fail once every server has refused
+// one; after Dial the client retries until it is closed.
 type dialer struct {
 	cfg      Config
 	hosts    *hosts
@@ -17,35 +17,47 @@ type dialer struct {
 
 	mu       sync.Mutex
 	failures int
-	last     error
+	lastErr  error
+	conn     net.Conn // the latest; the client has one at a time
+	aborted  bool
 }
 
-func (f *dialer) dial(network, address string, timeout time.Duration) (net.Conn, error) {
-	nc, err := f.cfg.Dialer(network, address, timeout)
-	if err != nil {
-		f.failed(err)
+func (d *dialer) dial(network, address string, timeout time.Duration) (net.Conn, error) {
+	conn, err := d.cfg.Dialer(network, address, timeout)
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	switch {
+	case err != nil:
+		d.lastErr = err
+		if d.failures++; d.failures >= d.hosts.Len() {
+			d.sessions.ready.Set()
+		}
 		return nil, err
+	case d.aborted:
+		_ = conn.Close()
+		return nil, net.ErrClosed
 	}
-	return newWire(nc, f.cfg, f.sessions, f.creates), nil
+	d.conn = conn
+	return newWire(conn, d.cfg, d.sessions, d.creates), nil
 }
 
-func (f *dialer) failed(err error) {
-	f.mu.Lock()
-	f.failures++
-	f.last = err
-	all := f.failures >= f.hosts.Len()
-	f.mu.Unlock()
-	if all {
-		f.sessions.ready.Set()
+// abort closes the connection and refuses new ones. If a server accepts a connection and
+// stays silent, go-zookeeper's Close would otherwise block for several session timeouts.
+func (d *dialer) abort() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.aborted = true
+	if d.conn != nil {
+		_ = d.conn.Close()
 	}
 }
 
 // explain adds why the last connection failed, if one did.
-func (f *dialer) explain(err error) error {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.last == nil {
+func (d *dialer) explain(err error) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.lastErr == nil {
 		return err
 	}
-	return fmt.Errorf("%w: %w", err, f.last)
+	return fmt.Errorf("%w: %w", err, d.lastErr)
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// Ensemble reports whether the session is that of a [Client] whose server may be
+// Ensemble reports whether the session belongs to a [Client] whose server may be
 // a follower.
 func (s Session) Ensemble() bool { return s.traffic != nil }
 

@@ -1,6 +1,7 @@
 package zkconn
 
 import (
+	"maps"
 	"sync"
 	"sync/atomic"
 
@@ -42,16 +43,13 @@ func (s *sessions) opened(next Session) {
 		ended = 0
 	}
 	s.current = next
-	var notify []func(int64)
-	if ended != 0 {
-		for f := range s.listeners {
-			notify = append(notify, *f)
-		}
-	}
+	listeners := maps.Clone(s.listeners)
 	s.mu.Unlock()
 
-	for _, f := range notify {
-		f(ended)
+	if ended != 0 {
+		for f := range listeners {
+			(*f)(ended)
+		}
 	}
 	if next.ID != 0 {
 		s.ready.Set()

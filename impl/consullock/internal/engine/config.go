@@ -20,16 +20,9 @@ import (
 const NoLockDelay time.Duration = -1
 
 const (
-	defaultTTL            = 15 * time.Second
-	defaultMinTTL         = 10 * time.Second
-	maxTTL                = 24 * time.Hour
-	defaultLockDelay      = 15 * time.Second
-	maxLockDelay          = 60 * time.Second
-	defaultDelayPoll      = time.Second
-	defaultWait           = time.Minute
-	maxWait               = 10 * time.Minute
-	defaultRequestTimeout = 3 * time.Second
-	defaultName           = "consullock"
+	maxTTL       = 24 * time.Hour
+	maxLockDelay = 60 * time.Second
+	maxWait      = 10 * time.Minute
 
 	// maxKey keeps a key well within what the URL of a request can hold.
 	maxKey = 512
@@ -52,14 +45,14 @@ type Config struct {
 // withDefaults fills in the zero fields and checks the rest.
 func (c Config) withDefaults() (Config, error) {
 	c.Clock = clock.Or(c.Clock)
-	c.TTL = cmp.Or(c.TTL, defaultTTL)
-	c.MinTTL = cmp.Or(c.MinTTL, defaultMinTTL)
-	c.LockDelay = cmp.Or(c.LockDelay, defaultLockDelay)
+	c.TTL = cmp.Or(c.TTL, 15*time.Second)
+	c.MinTTL = cmp.Or(c.MinTTL, 10*time.Second)
+	c.LockDelay = cmp.Or(c.LockDelay, 15*time.Second)
 	c.Behavior = cmp.Or(c.Behavior, api.SessionBehaviorRelease)
-	c.DelayPoll = cmp.Or(c.DelayPoll, defaultDelayPoll)
-	c.Wait = cmp.Or(c.Wait, defaultWait)
-	c.RequestTimeout = cmp.Or(c.RequestTimeout, defaultRequestTimeout)
-	c.Name = cmp.Or(c.Name, defaultName)
+	c.DelayPoll = cmp.Or(c.DelayPoll, time.Second)
+	c.Wait = cmp.Or(c.Wait, time.Minute)
+	c.RequestTimeout = cmp.Or(c.RequestTimeout, 3*time.Second)
+	c.Name = cmp.Or(c.Name, "consullock")
 	if c.NewOwner == nil {
 		c.NewOwner = rand.Text
 	}

@@ -12,13 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-const (
-	defaultBase           = "/lockstep"
-	defaultRequestTimeout = 3 * time.Second
-
-	// maxKey is in bytes. Even escaped, it is far below a server's limit for a path.
-	maxKey = 1024
-)
+// maxKey is in bytes. Even escaped, it is far below a server's limit for a path.
+const maxKey = 1024
 
 // Config is zklock.Config, which documents the fields.
 type Config struct {
@@ -31,8 +26,8 @@ type Config struct {
 // WithDefaults fills in the zero fields and checks the rest. The error is lock.ErrInvalid.
 func (c Config) WithDefaults() (Config, error) {
 	c.Clock = clock.Or(c.Clock)
-	c.Base = cmp.Or(c.Base, defaultBase)
-	c.RequestTimeout = cmp.Or(c.RequestTimeout, defaultRequestTimeout)
+	c.Base = cmp.Or(c.Base, "/lockstep")
+	c.RequestTimeout = cmp.Or(c.RequestTimeout, 3*time.Second)
 	if c.NewOwner == nil {
 		c.NewOwner = newOwner
 	}

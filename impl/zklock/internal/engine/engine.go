@@ -1,4 +1,4 @@
-// Package engine implements the queue behind all locks of package zklock. [Lock] is the
+// Package engine implements the queue of all locks of package zklock. [Lock] is the
 // recipe, a [Ticket] has its steps, and a [Spec] says how one kind of lock differs.
 package engine
 
@@ -79,7 +79,7 @@ func (e *Engine) Acquire(ctx context.Context, spec *Spec, key string, waits bool
 		if t.owner != "" {
 			return t.reenter(ctx)
 		}
-		return (&hold{e: e, t: t}).acquire(ctx)
+		return (&hold{t: t}).acquire(ctx)
 	})
 	switch {
 	case errors.Is(err, errUpgrade): // a mistake of the caller, not a failed attempt

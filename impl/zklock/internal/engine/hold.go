@@ -22,7 +22,6 @@ var errShortened = fmt.Errorf("%w: a server has shortened the session timeout", 
 // last share or with the node.
 type hold struct {
 	*lock.Grant
-	e        *Engine
 	t        *Ticket
 	began    time.Time
 	watchdog *lock.Watchdog
@@ -74,10 +73,10 @@ func (h *hold) deadline(sent time.Time) time.Time {
 
 // register adds the hold to the engine, and reports whether the engine is open.
 func (h *hold) register() bool {
-	h.e.mu.Lock()
-	defer h.e.mu.Unlock()
-	h.e.live[h] = struct{}{}
-	return !h.e.closed.Load()
+	h.t.mu.Lock()
+	defer h.t.mu.Unlock()
+	h.t.live[h] = struct{}{}
+	return !h.t.closed.Load()
 }
 
 // addShare returns a new lease for t's call. Once the hold has started, the caller must
@@ -96,17 +95,17 @@ func (h *hold) startWatchdog() {
 	if h.t.session.Ensemble() {
 		every /= 2
 	}
-	h.watchdog = lock.StartWatchdog(h.e.clk, h.Grant, lock.Renewal{
-		From: h.t.contact, Every: every, Timeout: h.e.requestTimeout(), Renew: h.renewAndReport,
+	h.watchdog = lock.StartWatchdog(h.t.clk, h.Grant, lock.Renewal{
+		From: h.t.contact, Every: every, Timeout: h.t.requestTimeout(), Renew: h.renewAndReport,
 	})
 }
 
 func (h *hold) renewAndReport(ctx context.Context) (time.Time, error) {
-	sent := h.e.clk.Now()
+	sent := h.t.clk.Now()
 	deadline, err := h.renew(ctx)
-	h.e.mu.Lock()
+	h.t.mu.Lock()
 	shares := slices.Clone(h.shares)
-	h.e.mu.Unlock()
+	h.t.mu.Unlock()
 	for _, s := range shares {
 		lifecycle.Renewed(s.lease, sent, err)
 	}
@@ -155,9 +154,9 @@ func (h *hold) close() {
 
 // unregister removes the hold from the engine and returns its shares.
 func (h *hold) unregister() (shares []*share) {
-	h.e.mu.Lock()
-	defer h.e.mu.Unlock()
-	delete(h.e.live, h)
+	h.t.mu.Lock()
+	defer h.t.mu.Unlock()
+	delete(h.t.live, h)
 	h.endReentry()
 	shares, h.shares = h.shares, nil
 	return shares

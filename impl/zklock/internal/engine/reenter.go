@@ -50,13 +50,13 @@ func (t *Ticket) reenter(ctx context.Context) (*lifecycle.Lease, error) {
 // join returns a lease on the owner's hold if that is granted. Otherwise it returns
 // the hold to wait for, or a new one for t.
 func (t *Ticket) join() (*hold, *lifecycle.Lease, error) {
-	t.Engine.mu.Lock()
-	defer t.Engine.mu.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	k := ownerKey{t.key, t.owner}
 	h := t.owned[k]
 	switch {
 	case h == nil:
-		h = &hold{e: t.Engine, t: t, decided: t.clk.NewEvent()}
+		h = &hold{t: t, decided: t.clk.NewEvent()}
 		t.owned[k] = h
 		return h, nil, nil
 	case !h.decided.IsSet():
@@ -69,7 +69,7 @@ func (t *Ticket) join() (*hold, *lifecycle.Lease, error) {
 
 // endReentry keeps further calls from joining the hold. The caller holds the engine's mutex.
 func (h *hold) endReentry() {
-	if k := (ownerKey{h.t.key, h.t.owner}); h.e.owned[k] == h {
-		delete(h.e.owned, k)
+	if k := (ownerKey{h.t.key, h.t.owner}); h.t.owned[k] == h {
+		delete(h.t.owned, k)
 	}
 }

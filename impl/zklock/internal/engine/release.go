@@ -28,7 +28,7 @@ func (s *share) Renew(ctx context.Context) (time.Time, error) {
 	if h.Err() != nil {
 		return time.Time{}, lock.ErrNotHeld
 	}
-	ctx, cancel := h.e.clk.WithTimeout(ctx, h.e.requestTimeout())
+	ctx, cancel := h.t.clk.WithTimeout(ctx, h.t.requestTimeout())
 	defer cancel()
 	deadline, err := h.renew(ctx)
 	switch {
@@ -63,8 +63,8 @@ func (s *share) Release(ctx context.Context, lost bool) error {
 // removeShare reports whether s was the last share of the hold,
 // or the last one for writing. ok is false if the hold has ended.
 func (h *hold) removeShare(s *share) (last, downgrade, ok bool) {
-	h.e.mu.Lock()
-	defer h.e.mu.Unlock()
+	h.t.mu.Lock()
+	defer h.t.mu.Unlock()
 	i := slices.Index(h.shares, s)
 	if i < 0 {
 		return false, false, false

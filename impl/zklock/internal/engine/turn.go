@@ -32,16 +32,11 @@ func (Mutex) Next(q []Entry, own int, _ map[string]bool) Step {
 	return Step{WaitFor: q[own-1].Name}
 }
 
-// Writer waits for all earlier nodes.
-type Writer struct{}
+// Writer waits for all earlier nodes, like a Mutex whose queue also contains readers.
+type Writer struct{ Mutex }
 
 // Kinds implements [Turn].
 func (Writer) Kinds() []Kind { return []Kind{Write, Read} }
-
-// Next implements [Turn].
-func (Writer) Next(q []Entry, own int, _ map[string]bool) Step {
-	return Mutex{}.Next(q, own, nil)
-}
 
 // Reader waits for the last writer before it, unless that writer has become a
 // reader. It passes other readers.

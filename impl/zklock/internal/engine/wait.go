@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,7 +28,7 @@ func (t *Ticket) Next(q []Entry) (Step, error) {
 }
 
 // Wait returns when it is time to list the queue again. A TryAcquire gets lock.ErrHeld
-// instead of waiting.
+// instead of waiting. Wait may reorder q.
 func (t *Ticket) Wait(ctx context.Context, q []Entry, step Step) error {
 	if step.Granted() {
 		return nil
@@ -84,22 +85,13 @@ func (t *Ticket) watchQueue(ctx context.Context, q []Entry) error {
 		return ignoreNoNode(err) // the next list finds the ticket's node gone
 	}
 	defer stop()
-	if !sameNodes(parse(names, t.spec.Turn.Kinds()), q) {
+	now, byName := parse(names, t.spec.Turn.Kinds()), func(a, b Entry) int { return cmp.Compare(a.Name, b.Name) }
+	slices.SortFunc(now, byName)
+	slices.SortFunc(q, byName)
+	if slices.CompareFunc(now, q, byName) != 0 {
 		return nil // changed between the list and the watch
 	}
 	return t.awaitEvent(changed)
-}
-
-// sameNodes reports whether two queues have the same nodes, in any order.
-func sameNodes(a, b []Entry) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	names := make(map[string]bool, len(a))
-	for _, x := range a {
-		names[x.Name] = true
-	}
-	return !slices.ContainsFunc(b, func(x Entry) bool { return !names[x.Name] })
 }
 
 // awaitEvent waits until a watch fires, which it also does when the session ends. It
