@@ -18,8 +18,7 @@ import (
 )
 
 func TestCluster(t *testing.T) {
-	realserver.Slow(t)
-	t.Parallel()
+	realserver.Slow(t) // not parallel: three members would starve the tests with short leases
 	cluster, err := etcd.StartCluster(t.Context())
 	if err != nil {
 		t.Fatal(err)

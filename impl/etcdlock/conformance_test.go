@@ -15,6 +15,7 @@ import (
 )
 
 func TestConformance(t *testing.T) {
+	t.Parallel()
 	server, err := etcd.Start(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -24,8 +25,7 @@ func TestConformance(t *testing.T) {
 }
 
 func TestConformance_cluster(t *testing.T) {
-	realserver.Slow(t)
-	t.Parallel()
+	realserver.Slow(t) // not parallel: three members would starve the tests with short leases
 	cluster, err := etcd.StartCluster(t.Context())
 	if err != nil {
 		t.Fatal(err)

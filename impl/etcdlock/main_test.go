@@ -2,7 +2,6 @@ package etcdlock_test
 
 import (
 	"context"
-	"flag"
 	"os"
 	"slices"
 	"strings"
@@ -23,10 +22,6 @@ func TestMain(m *testing.M) {
 	if endpoint := os.Getenv(holderEnv); endpoint != "" {
 		holdForParent(endpoint)
 		return
-	}
-	// The tests mostly wait for real leases, so more of them can run than there are processors.
-	if err := flag.Set("test.parallel", "8"); err != nil {
-		panic(err)
 	}
 	goleak.VerifyTestMain(m)
 }
