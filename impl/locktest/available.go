@@ -40,28 +40,24 @@ func (e *env) wantAcquirable(when string) error {
 	return e.release(lease)
 }
 
-func heldError(e *env) error {
+func heldError(e *env) {
 	a, b := e.client(), e.client()
-	lease, err := e.acquire(a, key)
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(a, key)
 	ctx, cancel := e.ctx()
 	defer cancel()
-	return errors.Join(
+	must(
 		wantErr("TryAcquire of a lock that the same client holds", e.try(ctx, a), lock.ErrHeld),
 		wantErr("TryAcquire of a lock that another client holds", e.try(ctx, b), lock.ErrHeld),
 		e.release(lease),
 	)
 }
 
-func outageError(e *env) error {
+func outageError(e *env) {
 	l, crash := e.crashableClient()
 	crash()
 	ctx, cancel := context.WithTimeout(e.t.Context(), e.caps.TTL)
 	defer cancel()
 	if err := e.try(ctx, l); !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrHeld) {
-		return fmt.Errorf("TryAcquire in an outage = %v, want %q without %q", err, lock.ErrNotAcquired, lock.ErrHeld)
+		fatalf("TryAcquire in an outage = %v, want %q without %q", err, lock.ErrNotAcquired, lock.ErrHeld)
 	}
-	return nil
 }

@@ -28,159 +28,110 @@ func (e *env) lossLimit() time.Duration { return e.caps.TTL + e.caps.TTL/2 + tim
 // takeoverLimit is how long a waiter may take to get past a dead holder or waiter.
 func (e *env) takeoverLimit() time.Duration { return e.caps.TTL + e.caps.grace() + e.lossLimit() }
 
-func expiry(e *env) error {
+func expiry(e *env) {
 	a, b := e.client(), e.client()
 	begin := time.Now()
-	lease, err := e.acquire(a, key, lock.WithFixedLease(e.caps.TTL))
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(a, key, lock.WithFixedLease(e.caps.TTL))
 	if d := lease.Deadline(); d.IsZero() || d.After(time.Now().Add(e.caps.TTL)) {
-		return fmt.Errorf("the deadline of a lease of %v is %v after the request", e.caps.TTL, d.Sub(begin))
+		fatalf("the deadline of a lease of %v is %v after the request", e.caps.TTL, d.Sub(begin))
 	}
 	ctx, cancel := e.ctx()
 	defer cancel()
 	next := e.start(ctx, b, key)
-	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
-		return err
-	}
-	if err := next.granted(e.takeoverLimit()); err != nil {
-		return fmt.Errorf("after a lease without renewal: %w", err)
-	}
+	must(e.awaitLoss(lease, e.lossLimit()))
+	mustIn("after a lease without renewal", next.granted(e.takeoverLimit()))
 	if next.at.Before(lease.Deadline()) {
-		return fmt.Errorf("the lock was passed on %v before the deadline of its holder", lease.Deadline().Sub(next.at))
+		fatalf("the lock was passed on %v before the deadline of its holder", lease.Deadline().Sub(next.at))
 	}
-	return e.release(next.lease)
+	must(e.release(next.lease))
 }
 
-func lateRelease(e *env) error {
+func lateRelease(e *env) {
 	a, b := e.client(), e.client()
-	lease, err := e.acquire(a, key, lock.WithFixedLease(e.caps.TTL))
-	if err != nil {
-		return err
-	}
-	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
-		return err
-	}
-	next, err := e.acquire(b, key)
-	if err != nil {
-		return err
-	}
-	if err := wantErr("Release of a lease that has ended", lease.Release(e.t.Context()), lock.ErrNotHeld); err != nil {
-		return err
-	}
-	if err := e.wantRefused(a, key); err != nil {
-		return fmt.Errorf("after the late release of the one before: %w", err)
-	}
-	return e.release(next)
+	lease := e.mustAcquire(a, key, lock.WithFixedLease(e.caps.TTL))
+	must(e.awaitLoss(lease, e.lossLimit()))
+	next := e.mustAcquire(b, key)
+	must(wantErr("Release of a lease that has ended", lease.Release(e.t.Context()), lock.ErrNotHeld))
+	mustIn("after the late release of the one before", e.wantRefused(a, key))
+	must(e.release(next))
 }
 
-func renewal(e *env) error {
-	lease, err := e.acquire(e.client(), key)
-	if err != nil {
-		return err
-	}
+func renewal(e *env) {
+	lease := e.mustAcquire(e.client(), key)
 	first := lease.Deadline()
 	select {
 	case <-time.After(3*e.caps.TTL + e.caps.TTL/2):
 	case <-lease.Done():
-		return fmt.Errorf("a lease that should be renewed ended: %w", lease.Err())
+		fatalf("a lease that should be renewed ended: %w", lease.Err())
 	}
 	if !e.caps.Unbounded && !lease.Deadline().After(first) {
-		return errors.New("renewal did not move the deadline")
+		fatalf("renewal did not move the deadline")
 	}
-	if err := e.wantRefused(e.client(), key); err != nil {
-		return fmt.Errorf("after more than three TTLs of renewal: %w", err)
-	}
-	return e.release(lease)
+	mustIn("after more than three TTLs of renewal", e.wantRefused(e.client(), key))
+	must(e.release(lease))
 }
 
-func crashedHolder(e *env) error {
+func crashedHolder(e *env) {
 	a, crash := e.crashableClient()
 	b := e.client()
-	lease, err := e.acquire(a, key)
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(a, key)
 	crash()
 	ctx, cancel := e.ctx()
 	defer cancel()
 	next := e.start(ctx, b, key)
-	if err := next.granted(e.takeoverLimit()); err != nil {
-		return fmt.Errorf("after its holder crashed: %w", err)
-	}
+	mustIn("after its holder crashed", next.granted(e.takeoverLimit()))
 	if d := lease.Deadline(); !d.IsZero() && next.at.Before(d) {
-		return fmt.Errorf("the lock was passed on %v before the crashed holder's deadline", d.Sub(next.at))
+		fatalf("the lock was passed on %v before the crashed holder's deadline", d.Sub(next.at))
 	}
 	// A crashed client may only be cut off, so its lease must end locally.
-	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
-		return fmt.Errorf("on the side of the crashed holder: %w", err)
-	}
+	mustIn("on the side of the crashed holder", e.awaitLoss(lease, e.lossLimit()))
 	if err := lease.Release(e.t.Context()); !errors.Is(err, lock.ErrNotHeld) {
-		return fmt.Errorf("Release of the crashed holder = %v, want %q", err, lock.ErrNotHeld)
+		fatalf("Release of the crashed holder = %v, want %q", err, lock.ErrNotHeld)
 	}
-	return e.release(next.lease)
+	must(e.release(next.lease))
 }
 
-func crashedWaiter(e *env) error {
+func crashedWaiter(e *env) {
 	a, c := e.client(), e.client()
 	b, crash := e.crashableClient()
-	lease, err := e.acquire(a, key)
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(a, key)
 	ctx, cancel := e.ctx()
 	defer cancel()
 	dead := e.start(ctx, b, key)
-	if err := e.awaitWaiters(1); err != nil {
-		return err
-	}
+	must(e.awaitWaiters(1))
 	crash()
 	next := e.start(ctx, c, key)
-	if err := e.release(lease); err != nil {
-		return err
-	}
-	if err := next.granted(e.takeoverLimit()); err != nil {
-		return fmt.Errorf("behind a waiter that crashed: %w", err)
-	}
+	must(e.release(lease))
+	mustIn("behind a waiter that crashed", next.granted(e.takeoverLimit()))
 	cancel()
 	<-dead.done
 	if dead.err == nil {
-		return errors.New("a crashed waiter was granted the lock")
+		fatalf("a crashed waiter was granted the lock")
 	}
-	return e.release(next.lease)
+	must(e.release(next.lease))
 }
 
-func tokens(e *env) error {
+func tokens(e *env) {
 	clients := []lock.Locker{e.client(), e.client()}
 	var last lock.Token
 	for i := range 6 {
-		lease, err := e.acquire(clients[i%2], key)
-		if err != nil {
-			return err
-		}
+		lease := e.mustAcquire(clients[i%2], key)
 		token, ok := lease.Token()
 		if !ok {
-			return errors.New("a lease has no token")
+			fatalf("a lease has no token")
 		}
 		if token <= last {
-			return fmt.Errorf("token %d came after %d", token, last)
+			fatalf("token %d came after %d", token, last)
 		}
 		last = token
-		if err := e.release(lease); err != nil {
-			return err
-		}
+		must(e.release(lease))
 	}
-	return nil
 }
 
-func noTokens(e *env) error {
-	lease, err := e.acquire(e.client(), key)
-	if err != nil {
-		return err
-	}
+func noTokens(e *env) {
+	lease := e.mustAcquire(e.client(), key)
 	if token, ok := lease.Token(); ok {
-		return fmt.Errorf("a lease has token %d, but Fencing is not declared", token)
+		fatalf("a lease has token %d, but Fencing is not declared", token)
 	}
-	return e.release(lease)
+	must(e.release(lease))
 }

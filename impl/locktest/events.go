@@ -59,22 +59,15 @@ func (e *env) wantEvents(r *recorder, want ...lock.Event) error {
 	return nil
 }
 
-func callEvents(e *env) error {
+func callEvents(e *env) {
 	var holder, refused, waiter recorder
 	a, b := e.client(), e.client()
-	lease, err := e.acquire(a, key, lock.WithObserver(&holder))
-	if err != nil {
-		return err
-	}
-	if err := e.wantRefused(b, key, lock.WithObserver(&refused)); err != nil {
-		return err
-	}
+	lease := e.mustAcquire(a, key, lock.WithObserver(&holder))
+	must(e.wantRefused(b, key, lock.WithObserver(&refused)))
 	next := e.start(e.t.Context(), lock.Observe(b, &waiter), key)
-	if err := errors.Join(e.awaitEvent(&waiter, lock.EventWaiting), e.release(lease), next.granted(waitLimit)); err != nil {
-		return err
-	}
+	must(e.awaitEvent(&waiter, lock.EventWaiting), e.release(lease), next.granted(waitLimit))
 	first, second := lease.Owner(), next.lease.Owner()
-	return errors.Join(
+	must(
 		e.release(next.lease),
 		e.wantEvents(&holder, lock.Event{Kind: lock.EventAcquired, Owner: first}, lock.Event{Kind: lock.EventReleased, Owner: first}),
 		e.wantEvents(&refused, lock.Event{Kind: lock.EventNotAcquired, Err: lock.ErrNotAcquired}),
@@ -83,24 +76,17 @@ func callEvents(e *env) error {
 	)
 }
 
-func leaseEvents(e *env) error {
+func leaseEvents(e *env) {
 	var r recorder
 	l, crash := e.crashableClient()
-	lease, err := e.acquire(l, key, lock.WithObserver(&r))
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(l, key, lock.WithObserver(&r))
 	if !e.caps.NoRenew && !e.caps.Unbounded {
-		if err := e.awaitEvent(&r, lock.EventRenewed); err != nil {
-			return err
-		}
+		must(e.awaitEvent(&r, lock.EventRenewed))
 	}
 	crash()
-	if err := e.awaitLoss(lease, waitLimit+e.caps.TTL); err != nil {
-		return err
-	}
+	must(e.awaitLoss(lease, waitLimit+e.caps.TTL))
 	_ = lease.Release(e.t.Context()) // it fails, and must not report a second end
-	return errors.Join(
+	must(
 		e.wantEvents(&r, lock.Event{Kind: lock.EventAcquired, Owner: lease.Owner()},
 			lock.Event{Kind: lock.EventLost, Owner: lease.Owner(), Err: lease.Err()}),
 		e.wantAcquirable("after its holder crashed"),

@@ -20,7 +20,7 @@ const (
 
 // contention lets workers compete for the lock, and checks that their history is
 // linearizable. That finds a double grant even if the critical sections did not overlap.
-func contention(e *env) error {
+func contention(e *env) {
 	h := &history{}
 	errs := make(chan error, workers)
 	ctx, cancel := e.ctx()
@@ -34,16 +34,14 @@ func contention(e *env) error {
 	for range workers {
 		failed = errors.Join(failed, <-errs)
 	}
-	if failed != nil {
-		return failed
-	}
+	must(failed)
 	switch porcupine.CheckOperationsTimeout(mutexModel, h.ops, waitLimit) {
 	case porcupine.Ok:
-		return nil
+		return
 	case porcupine.Unknown:
-		return fmt.Errorf("the history of %d operations could not be judged within %v", len(h.ops), waitLimit)
+		fatalf("the history of %d operations could not be judged within %v", len(h.ops), waitLimit)
 	}
-	return errors.New("the grants and releases that the workers saw are not those of a lock with one holder")
+	fatalf("the grants and releases that the workers saw are not those of a lock with one holder")
 }
 
 // history records the operations. It uses a counter as time, since two readings

@@ -8,24 +8,18 @@ import (
 )
 
 // inspecting runs a check with an operator's client and a lease of another client.
-func inspecting(run func(*env, lock.Inspector, lock.Lease, lock.Holder) error) func(*env) error {
-	return func(e *env) error {
+func inspecting(run func(*env, lock.Inspector, lock.Lease, lock.Holder)) func(*env) {
+	return func(e *env) {
 		operator, ok := e.client().(lock.Inspector)
 		if !ok {
-			return errors.New("Inspects is declared, but the locker is not a lock.Inspector")
+			fatalf("Inspects is declared, but the locker is not a lock.Inspector")
 		}
-		if _, err := e.state(operator, 0); err != nil {
-			return err
-		}
-		lease, err := e.acquire(e.client(), key)
-		if err != nil {
-			return err
-		}
+		_, err := e.state(operator, 0)
+		must(err)
+		lease := e.mustAcquire(e.client(), key)
 		s, err := e.state(operator, 1)
-		if err != nil {
-			return err
-		}
-		return run(e, operator, lease, s.Holders[0])
+		must(err)
+		run(e, operator, lease, s.Holders[0])
 	}
 }
 
@@ -40,72 +34,55 @@ func (e *env) state(operator lock.Inspector, holders int) (lock.State, error) {
 	return s, nil
 }
 
-func inspectHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
+func inspectHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) {
 	token, hasToken := lease.Token()
 	switch {
 	case h.ID == "", h.Owner != "" && h.Owner != lease.Owner():
-		return fmt.Errorf("Inspect shows %+v, want an ID, and owner %q or none", h, lease.Owner())
+		fatalf("Inspect shows %+v, want an ID, and owner %q or none", h, lease.Owner())
 	case h.HasToken && hasToken && h.Token != token:
-		return fmt.Errorf("Inspect shows token %d, want %d", h.Token, token)
+		fatalf("Inspect shows token %d, want %d", h.Token, token)
 	case h.HasRemaining && (h.Remaining < 0 || h.Remaining > e.caps.TTL+e.caps.grace()):
-		return fmt.Errorf("Inspect shows %v left of a lease of %v", h.Remaining, e.caps.TTL)
+		fatalf("Inspect shows %v left of a lease of %v", h.Remaining, e.caps.TTL)
 	}
-	if err := e.release(lease); err != nil {
-		return err
-	}
+	must(e.release(lease))
 	_, afterRelease := e.state(operator, 0)
 	_, emptyKey := operator.Inspect(e.t.Context(), "")
-	return errors.Join(afterRelease, wantErr("Inspect with an empty key", emptyKey, lock.ErrInvalid))
+	must(afterRelease, wantErr("Inspect with an empty key", emptyKey, lock.ErrInvalid))
 }
 
-func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
+func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) {
 	next := e.start(e.t.Context(), e.client(), key)
 	err := e.eventually("Inspect lists the waiter, or reports that it cannot", waitLimit, func() bool {
 		s, err := e.state(operator, 1)
 		return err == nil && (!s.WaitersKnown || len(s.Waiters) == 1)
 	})
-	if err != nil {
-		return err
-	}
+	must(err)
 	ctx, cancel := e.ctx()
 	defer cancel()
 	if err := operator.Free(ctx, key, h); err != nil {
-		return fmt.Errorf("Free = %w, want nil", err)
+		fatalf("Free = %w, want nil", err)
 	}
-	if err := next.granted(waitLimit); err != nil {
-		return fmt.Errorf("after Free: %w", err)
-	}
+	mustIn("after Free", next.granted(waitLimit))
 	before, _ := lease.Token()
 	if after, _ := next.lease.Token(); e.caps.Fencing && after <= before {
-		return fmt.Errorf("after Free: token %d came after %d", after, before)
+		fatalf("after Free: token %d came after %d", after, before)
 	}
-	if err := errors.Join(e.release(next.lease), e.awaitLoss(lease, e.lossLimit())); err != nil {
-		return fmt.Errorf("after Free: %w", err)
-	}
-	return wantErr("Release after Free", lease.Release(ctx), lock.ErrNotHeld)
+	mustIn("after Free", errors.Join(e.release(next.lease), e.awaitLoss(lease, e.lossLimit())))
+	must(wantErr("Release after Free", lease.Release(ctx), lock.ErrNotHeld))
 }
 
 // staleFree takes the last two grants with one client. They may then share a
 // session or a connection, which must not be all that identifies them.
-func staleFree(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) error {
+func staleFree(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) {
 	ctx, cancel := e.ctx()
 	defer cancel()
-	err := errors.Join(e.release(lease), wantErr("Free of a free lock", operator.Free(ctx, key, h), lock.ErrNotHeld))
-	if err != nil {
-		return err
-	}
+	must(e.release(lease), wantErr("Free of a free lock", operator.Free(ctx, key, h), lock.ErrNotHeld))
 	l := e.client()
 	for range 2 {
-		next, err := e.acquire(l, key)
-		if err != nil {
-			return err
-		}
+		next := e.mustAcquire(l, key)
 		refusal := wantErr("Free of an earlier grant", operator.Free(ctx, key, h), lock.ErrNotHeld)
 		s, err := e.state(operator, 1)
-		if err := errors.Join(refusal, err, e.release(next)); err != nil {
-			return err
-		}
+		must(refusal, err, e.release(next))
 		h = s.Holders[0]
 	}
-	return nil
 }

@@ -23,6 +23,7 @@ package locktest
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -135,17 +136,46 @@ type check struct {
 	name string
 	// when says for which capabilities it applies. Nil means always.
 	when func(Capabilities) bool
-	run  func(e *env) error
+	// run calls must or fatalf if the rule is broken.
+	run func(e *env)
 }
 
 // on runs the check on a new backend and looks for leftovers.
-func (c check) on(t *testing.T, s Suite) error {
+func (c check) on(t *testing.T, s Suite) (err error) {
 	e := &env{t: t, caps: s.Capabilities, backend: s.Start(t)}
 	defer e.cleanUp()
-	if err := c.run(e); err != nil {
-		return err
-	}
+	defer func() {
+		if r := recover(); r != nil {
+			f, ok := r.(failure)
+			if !ok {
+				panic(r)
+			}
+			err = f.err
+		}
+	}()
+	c.run(e)
 	return e.awaitClean()
+}
+
+// failure is the panic that ends a check. The checks do not use t.Fatal, so that this
+// package's tests can expect a failure from a wrong lock.
+type failure struct{ err error }
+
+// fatalf ends the check. Only the check's goroutine may call it, or must and mustIn.
+func fatalf(format string, args ...any) { must(fmt.Errorf(format, args...)) }
+
+// must ends the check unless all errs are nil.
+func must(errs ...error) {
+	if err := errors.Join(errs...); err != nil {
+		panic(failure{err})
+	}
+}
+
+// mustIn is must with a description of the situation.
+func mustIn(situation string, err error) {
+	if err != nil {
+		fatalf("%s: %w", situation, err)
+	}
 }
 
 // env is the backend of one check.
@@ -203,6 +233,12 @@ func (e *env) acquire(l lock.Locker, key string, opts ...lock.Option) (lock.Leas
 	}
 	e.leases = append(e.leases, lease)
 	return lease, nil
+}
+
+func (e *env) mustAcquire(l lock.Locker, key string, opts ...lock.Option) lock.Lease {
+	lease, err := e.acquire(l, key, opts...)
+	must(err)
+	return lease
 }
 
 // awaitClean waits until the backend has no leftovers, at most until a lease would expire.

@@ -2,66 +2,49 @@ package locktest
 
 import (
 	"errors"
-	"fmt"
 	"io"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // releaseAs checks lockers that implement lock.Releaser; others pass.
-func releaseAs(e *env) error {
+func releaseAs(e *env) {
 	worker := e.client()
 	r, ok := worker.(lock.Releaser)
 	if !ok {
-		return nil
+		return
 	}
 	ctx, cancel := e.ctx()
 	defer cancel()
-	first, err := e.acquire(e.client(), key)
-	if err != nil {
-		return err
-	}
+	first := e.mustAcquire(e.client(), key)
 	defer first.Release(ctx) //nolint:errcheck // only stops its renewal
-	if err := wantErr("ReleaseAs without an owner", r.ReleaseAs(ctx, key, ""), lock.ErrInvalid); err != nil {
-		return err
-	}
-	if err := r.ReleaseAs(ctx, key, first.Owner()); err != nil {
-		return fmt.Errorf("ReleaseAs with the holder's owner id: %w", err)
-	}
+	must(wantErr("ReleaseAs without an owner", r.ReleaseAs(ctx, key, ""), lock.ErrInvalid))
+	mustIn("ReleaseAs with the holder's owner id", r.ReleaseAs(ctx, key, first.Owner()))
 	second, err := worker.TryAcquire(ctx, key)
-	if err != nil {
-		return fmt.Errorf("TryAcquire after ReleaseAs: %w", err)
-	}
-	return errors.Join(
+	mustIn("TryAcquire after ReleaseAs", err)
+	must(
 		wantErr("ReleaseAs with an old owner id", r.ReleaseAs(ctx, key, first.Owner()), lock.ErrNotHeld),
 		e.release(second),
 	)
 }
 
 // handedOver checks leases that support lock.HandOver; others pass.
-func handedOver(e *env) error {
+func handedOver(e *env) {
 	producer, worker := e.client(), e.client()
 	closer, canClose := producer.(io.Closer)
 	releaser, canRelease := worker.(lock.Releaser)
 	if !canClose || !canRelease {
-		return nil
+		return
 	}
-	lease, err := e.acquire(producer, key)
-	if err != nil {
-		return err
+	lease := e.mustAcquire(producer, key)
+	err := lock.HandOver(lease)
+	if errors.Is(err, lock.ErrInvalid) {
+		must(e.release(lease))
+		return
 	}
-	if err := lock.HandOver(lease); errors.Is(err, lock.ErrInvalid) {
-		return e.release(lease)
-	} else if err != nil {
-		return fmt.Errorf("HandOver: %w", err)
-	}
-	if err := closer.Close(); err != nil {
-		return fmt.Errorf("Close: %w", err)
-	}
+	mustIn("HandOver", err)
+	mustIn("Close", closer.Close())
 	ctx, cancel := e.ctx()
 	defer cancel()
-	if err := releaser.ReleaseAs(ctx, key, lease.Owner()); err != nil {
-		return fmt.Errorf("ReleaseAs after HandOver and Close: %w", err)
-	}
-	return nil
+	mustIn("ReleaseAs after HandOver and Close", releaser.ReleaseAs(ctx, key, lease.Owner()))
 }

@@ -1,51 +1,42 @@
 package locktest
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // renewReleased checks leases that implement lock.Renewer; others pass.
-func renewReleased(e *env) error {
-	lease, err := e.acquire(e.client(), key)
-	if err != nil {
-		return err
-	}
+func renewReleased(e *env) {
+	lease := e.mustAcquire(e.client(), key)
 	r, ok := lease.(lock.Renewer)
 	if !ok {
-		return e.release(lease)
+		must(e.release(lease))
+		return
 	}
 	ctx, cancel := e.ctx()
 	defer cancel()
 	if err := r.Renew(ctx); err != nil {
-		return fmt.Errorf("Renew of a held lease = %w, want nil", err)
+		fatalf("Renew of a held lease = %w, want nil", err)
 	}
-	if err := e.release(lease); err != nil {
-		return err
-	}
-	return e.staysEnded(lease, r)
+	must(e.release(lease))
+	e.staysEnded(lease, r)
 }
 
 // renewLost checks leases that implement lock.Renewer; others pass.
-func renewLost(e *env) error {
-	lease, err := e.acquire(e.client(), key, lock.WithFixedLease(e.caps.TTL))
-	if err != nil {
-		return err
-	}
+func renewLost(e *env) {
+	lease := e.mustAcquire(e.client(), key, lock.WithFixedLease(e.caps.TTL))
 	r, ok := lease.(lock.Renewer)
 	if !ok {
-		return e.release(lease)
+		must(e.release(lease))
+		return
 	}
-	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
-		return err
-	}
-	return e.staysEnded(lease, r)
+	must(e.awaitLoss(lease, e.lossLimit()))
+	e.staysEnded(lease, r)
 }
 
 // staysEnded renews an ended lease before, during and after a successor's hold.
-func (e *env) staysEnded(lease lock.Lease, r lock.Renewer) error {
+func (e *env) staysEnded(lease lock.Lease, r lock.Renewer) {
 	renew := func(when string) error {
 		ctx, cancel := e.ctx()
 		defer cancel()
@@ -55,15 +46,10 @@ func (e *env) staysEnded(lease lock.Lease, r lock.Renewer) error {
 		}
 		return wantErr("Renew of an ended lease "+when, err, lock.ErrNotHeld)
 	}
-	if err := renew("without a successor"); err != nil {
-		return err
-	}
+	must(renew("without a successor"))
 	other := e.client()
-	next, err := e.acquire(other, key)
-	if err != nil {
-		return err
-	}
-	return errors.Join(
+	next := e.mustAcquire(other, key)
+	must(
 		renew("while its successor holds the lock"),
 		e.release(next),
 		renew("after its successor's release"),
@@ -71,13 +57,8 @@ func (e *env) staysEnded(lease lock.Lease, r lock.Renewer) error {
 	)
 }
 
-func noRenewal(e *env) error {
-	lease, err := e.acquire(e.client(), key)
-	if err != nil {
-		return err
-	}
-	if err := e.awaitLoss(lease, e.lossLimit()); err != nil {
-		return fmt.Errorf("NoRenew is declared: %w", err)
-	}
-	return e.wantAcquirable("after a lease without renewal")
+func noRenewal(e *env) {
+	lease := e.mustAcquire(e.client(), key)
+	mustIn("NoRenew is declared", e.awaitLoss(lease, e.lossLimit()))
+	must(e.wantAcquirable("after a lease without renewal"))
 }

@@ -70,80 +70,60 @@ func (e *env) awaitWaiters(n int) error {
 	return e.eventually(fmt.Sprintf("%d waiters", n), waitLimit, func() bool { return e.backend.Waiting(e.t, key) == n })
 }
 
-func releaseWakesWaiter(e *env) error {
+func releaseWakesWaiter(e *env) {
 	a, b := e.client(), e.client()
-	lease, err := e.acquire(a, key)
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(a, key)
 	ctx, cancel := e.ctx()
 	defer cancel()
 	waiting := e.start(ctx, b, key)
-	if err := e.awaitWaiters(1); err != nil {
-		return err
-	}
+	must(e.awaitWaiters(1))
 	select {
 	case <-waiting.done:
-		return fmt.Errorf("Acquire of a lock that another holds returned %v", waiting.err)
+		fatalf("Acquire of a lock that another holds returned %v", waiting.err)
 	default:
 	}
-	if err := e.release(lease); err != nil {
-		return err
-	}
-	if err := waiting.granted(waitLimit); err != nil {
-		return err
-	}
-	return e.release(waiting.lease)
+	must(e.release(lease))
+	must(waiting.granted(waitLimit))
+	must(e.release(waiting.lease))
 }
 
-func contextOfAcquire(e *env) error {
+func contextOfAcquire(e *env) {
 	l := e.client()
 	ctx, cancel := context.WithCancel(e.t.Context())
 	lease, err := l.Acquire(ctx, key)
 	cancel()
-	if err != nil {
-		return err
-	}
+	must(err)
 	e.leases = append(e.leases, lease)
-	if err := e.wantRefused(e.client(), key); err != nil {
-		return fmt.Errorf("after the context of Acquire ended: %w", err)
-	}
+	mustIn("after the context of Acquire ended", e.wantRefused(e.client(), key))
 	select { // a lock that makes this mistake may make it in a goroutine
 	case <-lease.Done():
-		return fmt.Errorf("the lease ended with the context of Acquire: %w", lease.Err())
+		fatalf("the lease ended with the context of Acquire: %w", lease.Err())
 	case <-time.After(contextGrace):
 	}
-	return e.release(lease)
+	must(e.release(lease))
 }
 
 // contextGrace is how long a lease is watched after the context of its Acquire
 // has ended.
 const contextGrace = 10 * time.Millisecond
 
-func cancelledWait(e *env) error {
+func cancelledWait(e *env) {
 	a, b, c := e.client(), e.client(), e.client()
-	lease, err := e.acquire(a, key)
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(a, key)
 	ctx, cancel := context.WithCancel(e.t.Context())
 	waiting := e.start(ctx, b, key)
-	err = e.awaitWaiters(1)
+	err := e.awaitWaiters(1)
 	cancel()
-	if err := errors.Join(err, waiting.cancelled()); err != nil {
-		return err
-	}
+	must(err, waiting.cancelled())
 	if lease.Err() != nil {
-		return fmt.Errorf("the holder lost its lease to a waiter that gave up: %w", lease.Err())
+		fatalf("the holder lost its lease to a waiter that gave up: %w", lease.Err())
 	}
 	// The cancelled waiter must not delay the next client.
-	if err := e.release(lease); err != nil {
-		return err
-	}
-	return e.wantFree(c, "after a waiter has gone")
+	must(e.release(lease))
+	must(e.wantFree(c, "after a waiter has gone"))
 }
 
-func endedContext(e *env) error {
+func endedContext(e *env) {
 	l := e.client()
 	ctx, cancel := context.WithCancel(e.t.Context())
 	cancel()
@@ -154,38 +134,28 @@ func endedContext(e *env) error {
 		if err == nil {
 			_ = lease.Release(context.WithoutCancel(ctx))
 		}
-		if err := wantErr(name+" with a context that has ended", err, context.Canceled); err != nil {
-			return err
-		}
+		must(wantErr(name+" with a context that has ended", err, context.Canceled))
 	}
-	return nil
 }
 
-func order(e *env) error {
+func order(e *env) {
 	if e.backend.Waiting == nil {
 		e.t.Skip("Backend.Waiting is not given")
 	}
-	lease, err := e.acquire(e.client(), key)
-	if err != nil {
-		return err
-	}
+	lease := e.mustAcquire(e.client(), key)
 	ctx, cancel := e.ctx()
 	defer cancel()
 	var queue []*attempt
 	for i := range 4 {
 		queue = append(queue, e.start(ctx, e.client(), key))
-		if err := e.awaitWaiters(i + 1); err != nil {
-			return err
-		}
+		must(e.awaitWaiters(i + 1))
 	}
 	for i, next := range queue {
-		if err := e.release(lease); err != nil {
-			return err
-		}
+		must(e.release(lease))
 		if err := next.granted(waitLimit); err != nil {
-			return fmt.Errorf("waiter %d, whose turn it was: %w", i+1, err)
+			fatalf("waiter %d, whose turn it was: %w", i+1, err)
 		}
 		lease = next.lease
 	}
-	return e.release(lease)
+	must(e.release(lease))
 }

@@ -47,11 +47,7 @@ func NewFair(rdb Client, cfg Config) (*Fair, error) {
 		Waiting:       engine.OwnChannel,
 		GrantEnqueues: true,
 	}
-	l, err := newLocker(kind, cfg, conn)
-	if err != nil {
-		return nil, err
-	}
-	return &Fair{l}, nil
+	return newLock[Fair](kind, cfg, conn)
 }
 
 // fair implements engine.Protocol, with a queue.

@@ -11,9 +11,13 @@ import (
 // locker has the methods that all kinds of lock share.
 type locker struct{ engine *engine.Locker }
 
-func newLocker(kind engine.Kind, cfg Config, servers ...engine.Conn) (locker, error) {
+// newLock returns a lock of one of the exported types.
+func newLock[T ~struct{ locker }](kind engine.Kind, cfg Config, servers ...engine.Conn) (*T, error) {
 	e, err := engine.New(kind, engine.Config(cfg), servers...)
-	return locker{e}, err
+	if err != nil {
+		return nil, err
+	}
+	return &T{locker{e}}, nil
 }
 
 // Acquire implements lock.Locker. Without contention it sends one request.

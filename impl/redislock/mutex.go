@@ -13,9 +13,5 @@ type Mutex struct{ locker }
 func New(rdb Client, cfg Config) (*Mutex, error) {
 	conn := engine.NewConn(rdb, cfg.Clock)
 	kind := engine.Kind{Protocol: engine.Mutex{Conn: conn, Fencing: cfg.Fencing}, Waiting: engine.InQueue}
-	l, err := newLocker(kind, cfg, conn)
-	if err != nil {
-		return nil, err
-	}
-	return &Mutex{l}, nil
+	return newLock[Mutex](kind, cfg, conn)
 }

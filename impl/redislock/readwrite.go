@@ -40,25 +40,25 @@ func NewReadWrite(rdb Client, cfg Config) (*ReadWrite, error) {
 		writeCfg.Poll = cmp.Or(cfg.Poll, heartbeatEvery)
 		writerTTL = max(heartbeatLimit*writeCfg.Poll, time.Millisecond)
 	}
-	read, err := newLocker(engine.Kind{
+	read, err := engine.New(engine.Kind{
 		Protocol:  engine.ReadWrite{Conn: conn, Mode: engine.Reading, WriterTTL: writerTTL},
 		Waiting:   engine.WakesWriters,
 		Reentrant: true,
-	}, cfg, conn)
+	}, engine.Config(cfg), conn)
 	if err != nil {
 		return nil, err
 	}
-	write, err := newLocker(engine.Kind{
+	write, err := engine.New(engine.Kind{
 		Protocol:      engine.ReadWrite{Conn: conn, Mode: engine.Writing, Fencing: cfg.Fencing, WriterTTL: writerTTL},
 		Waiting:       engine.InQueue,
 		Capacity:      engine.Capacity{Permits: 1, Sets: engine.HoldSets},
 		Reentrant:     true,
 		GrantEnqueues: cfg.PreferWriters,
-	}, writeCfg, conn)
+	}, engine.Config(writeCfg), conn)
 	if err != nil {
 		return nil, err
 	}
-	return &ReadWrite{read: read, write: write}, nil
+	return &ReadWrite{read: locker{read}, write: locker{write}}, nil
 }
 
 // Reader returns the read lock. Its leases implement lock.Renewer.

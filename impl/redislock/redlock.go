@@ -72,14 +72,10 @@ func NewRedlock(servers []Client, cfg Config) (*Redlock, error) {
 		p.nodes = append(p.nodes, engine.NewConn(rdb, cfg.Clock))
 	}
 	cfg.Poll *= 2 // the engine's limit on a sleep must not cut off the jitter
-	l, err := newLocker(engine.Kind{
+	return newLock[Redlock](engine.Kind{
 		Protocol: p,
 		Waiting:  engine.Polling,
 		Needs:    engine.Needs{Timeout: p.nodeTimeout(cmp.Or(cfg.TTL, engine.DefaultTTL))},
 		Drift:    func(ttl time.Duration) time.Duration { return ttl/100 + 2*time.Millisecond },
 	}, cfg, p.nodes...)
-	if err != nil {
-		return nil, err
-	}
-	return &Redlock{l}, nil
 }

@@ -24,11 +24,7 @@ type Reentrant struct{ locker }
 func NewReentrant(rdb Client, cfg Config) (*Reentrant, error) {
 	conn := engine.NewConn(rdb, cfg.Clock)
 	kind := engine.Kind{Protocol: reentrant{conn, cfg.Fencing}, Waiting: engine.InQueue, Reentrant: true}
-	l, err := newLocker(kind, cfg, conn)
-	if err != nil {
-		return nil, err
-	}
-	return &Reentrant{l}, nil
+	return newLock[Reentrant](kind, cfg, conn)
 }
 
 // reentrant implements engine.Protocol.

@@ -49,11 +49,7 @@ func NewReplicated(rdb PipelineClient, replicas int, cfg Config) (*Replicated, e
 		Mutex:   engine.Mutex{Conn: conn, Fencing: cfg.Fencing},
 		waiting: waitClient{PipelineClient: rdb, replicas: replicas, clk: clock.Or(cfg.Clock)},
 	}
-	l, err := newLocker(engine.Kind{Protocol: p, Waiting: engine.InQueue, Needs: engine.Needs{Wait: true}}, cfg, conn)
-	if err != nil {
-		return nil, err
-	}
-	return &Replicated{l}, nil
+	return newLock[Replicated](engine.Kind{Protocol: p, Waiting: engine.InQueue, Needs: engine.Needs{Wait: true}}, cfg, conn)
 }
 
 // replicated implements engine.Protocol. Only its grants wait for replicas.

@@ -29,11 +29,7 @@ func NewSemaphore(rdb Client, permits int, cfg Config) (*Semaphore, error) {
 	}
 	conn := engine.NewConn(rdb, cfg.Clock)
 	kind := engine.Kind{Protocol: semaphore{conn, permits}, Waiting: engine.InQueue, Capacity: engine.Capacity{Permits: permits}}
-	l, err := newLocker(kind, cfg, conn)
-	if err != nil {
-		return nil, err
-	}
-	return &Semaphore{l}, nil
+	return newLock[Semaphore](kind, cfg, conn)
 }
 
 // semaphore implements engine.Protocol.

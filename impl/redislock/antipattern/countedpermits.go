@@ -18,11 +18,7 @@ type CountedPermits struct{ *engine.Engine }
 
 // NewCountedPermits takes the arguments of redislock.NewSemaphore.
 func NewCountedPermits(rdb redislock.Client, permits int, cfg redislock.Config) (*CountedPermits, error) {
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: countedPermits{engine.NewConn(rdb, cfg.Clock), int64(permits)}})
-	if err != nil {
-		return nil, err
-	}
-	return &CountedPermits{e}, nil
+	return newLock[CountedPermits](rdb, cfg, engine.Kind{Protocol: countedPermits{engine.NewConn(rdb, cfg.Clock), int64(permits)}})
 }
 
 // Acquire implements lock.Locker.

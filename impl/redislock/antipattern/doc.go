@@ -20,3 +20,12 @@ func correct(rdb redislock.Client, cfg redislock.Config) engine.Mutex {
 func newEngine(rdb redislock.Client, cfg redislock.Config, kind engine.Kind) (*engine.Engine, error) {
 	return engine.NewEngine(kind, engine.Config(cfg), engine.NewConn(rdb, cfg.Clock))
 }
+
+// newLock returns a lock whose type has no other field than its engine.
+func newLock[T ~struct{ *engine.Engine }](rdb redislock.Client, cfg redislock.Config, kind engine.Kind) (*T, error) {
+	e, err := newEngine(rdb, cfg, kind)
+	if err != nil {
+		return nil, err
+	}
+	return &T{e}, nil
+}

@@ -19,11 +19,7 @@ type GetThenDelete struct{ *engine.Engine }
 
 // NewGetThenDelete takes the arguments of redislock.New.
 func NewGetThenDelete(rdb redislock.Client, cfg redislock.Config) (*GetThenDelete, error) {
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: getThenDelete{correct(rdb, cfg)}})
-	if err != nil {
-		return nil, err
-	}
-	return &GetThenDelete{e}, nil
+	return newLock[GetThenDelete](rdb, cfg, engine.Kind{Protocol: getThenDelete{correct(rdb, cfg)}})
 }
 
 type getThenDelete struct{ engine.Mutex }

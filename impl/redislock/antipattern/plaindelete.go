@@ -16,11 +16,7 @@ type PlainDelete struct{ *engine.Engine }
 
 // NewPlainDelete takes the arguments of redislock.New.
 func NewPlainDelete(rdb redislock.Client, cfg redislock.Config) (*PlainDelete, error) {
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: plainDelete{correct(rdb, cfg)}})
-	if err != nil {
-		return nil, err
-	}
-	return &PlainDelete{e}, nil
+	return newLock[PlainDelete](rdb, cfg, engine.Kind{Protocol: plainDelete{correct(rdb, cfg)}})
 }
 
 type plainDelete struct{ engine.Mutex }

@@ -16,11 +16,7 @@ type RenewWithoutOwner struct{ *engine.Engine }
 
 // NewRenewWithoutOwner takes the arguments of redislock.New.
 func NewRenewWithoutOwner(rdb redislock.Client, cfg redislock.Config) (*RenewWithoutOwner, error) {
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: renewWithoutOwner{correct(rdb, cfg)}, Waiting: engine.InQueue})
-	if err != nil {
-		return nil, err
-	}
-	return &RenewWithoutOwner{e}, nil
+	return newLock[RenewWithoutOwner](rdb, cfg, engine.Kind{Protocol: renewWithoutOwner{correct(rdb, cfg)}, Waiting: engine.InQueue})
 }
 
 type renewWithoutOwner struct{ engine.Mutex }

@@ -18,11 +18,7 @@ type SetnxExpire struct{ *engine.Engine }
 // NewSetnxExpire takes the arguments of redislock.New.
 func NewSetnxExpire(rdb redislock.Client, cfg redislock.Config) (*SetnxExpire, error) {
 	cfg.Fencing = false
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: setnxExpire{correct(rdb, cfg)}, Waiting: engine.InQueue})
-	if err != nil {
-		return nil, err
-	}
-	return &SetnxExpire{e}, nil
+	return newLock[SetnxExpire](rdb, cfg, engine.Kind{Protocol: setnxExpire{correct(rdb, cfg)}, Waiting: engine.InQueue})
 }
 
 type setnxExpire struct{ engine.Mutex }

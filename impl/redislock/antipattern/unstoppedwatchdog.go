@@ -28,11 +28,7 @@ func NewUnstoppedWatchdog(rdb redislock.Client, cfg redislock.Config) (*Unstoppe
 		clk.Go(func() { renewForEver(clk, p, l, r) })
 		return func() {} // the mistake
 	}
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: p, Waiting: engine.InQueue, Watchdog: watchdog})
-	if err != nil {
-		return nil, err
-	}
-	return &UnstoppedWatchdog{e}, nil
+	return newLock[UnstoppedWatchdog](rdb, cfg, engine.Kind{Protocol: p, Waiting: engine.InQueue, Watchdog: watchdog})
 }
 
 // renewForEver keeps the key of the lease alive, and the lease while it lasts.
