@@ -62,7 +62,7 @@ func (q *Queue) CreateSchema(ctx context.Context) error {
 
 // Put adds a coupon. A code over 255 bytes is lock.ErrInvalid on MySQL.
 func (q *Queue) Put(ctx context.Context, code string) error {
-	err := q.db.checkLength("code", code)
+	err := sqlengine.CheckLength(q.db.Dialect(), "code", code)
 	if err == nil {
 		_, err = q.db.Exec(ctx, inTable(q.table, "INSERT INTO {table} (code) VALUES (?)"), code)
 	}
@@ -77,7 +77,7 @@ func (q *Queue) Put(ctx context.Context, code string) error {
 // transaction may return some. Unless w is [SkipLocked], all workers wait for the same
 // first row.
 func (q *Queue) Take(ctx context.Context, worker string, n int, w Wait) (taken []Coupon, err error) {
-	if err := q.db.checkLength("worker", worker); err != nil {
+	if err := sqlengine.CheckLength(q.db.Dialect(), "worker", worker); err != nil {
 		return nil, fmt.Errorf("rowlock: take coupons: %w", err)
 	}
 	err = q.db.InTx(ctx, w, func(ctx context.Context, tx *Tx) error {

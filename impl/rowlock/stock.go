@@ -40,7 +40,7 @@ quantity BIGINT NOT NULL CHECK (quantity >= 0)
 
 // Put sets how many of the item there are. A name over 255 bytes is lock.ErrInvalid on MySQL.
 func (s *Stock) Put(ctx context.Context, item string, quantity int64) error {
-	if err := s.db.checkLength("item", item); err != nil {
+	if err := sqlengine.CheckLength(s.db.Dialect(), "item", item); err != nil {
 		return s.describe("put", item, err)
 	}
 	upsert := "INSERT INTO {table} (item, quantity) VALUES (?, ?) ON CONFLICT (item) DO UPDATE SET quantity = ?"
@@ -144,17 +144,12 @@ func (s *Stock) Move(ctx context.Context, from, to string, n int64, w Wait) erro
 		if left[from] < n {
 			return ErrSoldOut
 		}
-		return s.transfer(ctx, tx, from, to, n)
-	})
-	return s.describe("move", fmt.Sprintf("%s → %s", from, to), err)
-}
-
-// transfer changes both rows, which the caller has locked.
-func (s *Stock) transfer(ctx context.Context, tx *Tx, from, to string, n int64) error {
-	add := s.sql("UPDATE {table} SET quantity = quantity + ? WHERE item = ?")
-	if _, err := tx.Exec(ctx, add, -n, from); err != nil {
+		add := s.sql("UPDATE {table} SET quantity = quantity + ? WHERE item = ?")
+		if _, err := tx.Exec(ctx, add, -n, from); err != nil {
+			return err
+		}
+		_, err := tx.Exec(ctx, add, n, to)
 		return err
-	}
-	_, err := tx.Exec(ctx, add, n, to)
-	return err
+	})
+	return s.describe("move", from+" → "+to, err)
 }

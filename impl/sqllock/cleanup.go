@@ -19,7 +19,7 @@ const MinIdle = time.Minute
 // times idle.
 //
 // It works in batches of 500 rows, each within RequestTimeout, and skips rows that
-// are locked, so renewals go on meanwhile. Only ctx limits the whole run. After an
+// are locked, so renewals continue meanwhile. Only ctx limits the whole run. After an
 // error, deleted counts the batches that were done.
 //
 // Tokens must never restart, but a row stores its key's token. So a run first raises the

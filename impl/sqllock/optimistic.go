@@ -59,7 +59,7 @@ func (v Versioned[T]) Write(ctx context.Context, key any, value T, version int64
 		"UPDATE {table} SET {value} = ?, {version} = {version} + 1 WHERE {key} = ? AND {version} = ?"),
 		value, key, version)
 	if err == nil {
-		err = oneRow(r)
+		err = conflictUnlessChanged(r)
 	}
 	return v.describe("write", key, err)
 }
@@ -105,7 +105,7 @@ func (v Versioned[T]) describe(verb string, key any, err error) error {
 	return fmt.Errorf("sqllock: %s %s %v: %w", verb, v.Table, key, err)
 }
 
-func oneRow(r sql.Result) error {
+func conflictUnlessChanged(r sql.Result) error {
 	n, err := r.RowsAffected()
 	if err == nil && n == 0 {
 		return ErrConflict

@@ -53,13 +53,11 @@ func refuses(t *testing.T, url, because string) {
 
 // start begins an Acquire. The function that it returns waits for the lease.
 func start(t *testing.T, l lock.Locker, key string, opts ...lock.Option) func() lock.Lease {
-	ctx, cancel := context.WithTimeout(t.Context(), 40*time.Second)
 	var lease lock.Lease
 	done := make(chan error, 1)
 	go func() {
-		defer cancel()
 		var err error
-		lease, err = l.Acquire(ctx, key, opts...)
+		lease, err = l.Acquire(t.Context(), key, opts...)
 		done <- err
 	}()
 	return func() lock.Lease {
@@ -72,8 +70,8 @@ func start(t *testing.T, l lock.Locker, key string, opts ...lock.Option) func() 
 // renewed waits until a lease has been renewed, on whichever server.
 func renewed(t *testing.T, lease lock.Lease) {
 	t.Helper()
-	for end, tick := time.Now().Add(30*time.Second), time.Tick(20*time.Millisecond); ; <-tick {
-		if err := lease.(lock.Renewer).Renew(t.Context()); err == nil || lease.Err() != nil || time.Now().After(end) {
+	for tick := time.Tick(20 * time.Millisecond); ; <-tick {
+		if err := lease.(lock.Renewer).Renew(t.Context()); err == nil || lease.Err() != nil {
 			must(t, err)
 			return
 		}

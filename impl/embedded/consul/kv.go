@@ -24,20 +24,10 @@ func (s *Store) Get(ctx context.Context, key string, q Query) (entry *api.KVPair
 // entries.
 func (s *Store) List(ctx context.Context, prefix string, q Query) (list api.KVPairs, index uint64, err error) {
 	index, err = s.read(ctx, q, interest{key: prefix, tree: true}, func() uint64 {
-		list = s.listKV(prefix)
+		list = (&tx{s: s}).list(prefix)
 		return s.listIndex(prefix, list)
 	})
 	return list, index, err
-}
-
-func (s *Store) listKV(prefix string) api.KVPairs {
-	found := make(map[string]*api.KVPair)
-	for key, e := range s.kv {
-		if strings.HasPrefix(key, prefix) {
-			found[key] = e
-		}
-	}
-	return sorted(found)
 }
 
 func (s *Store) listIndex(prefix string, list api.KVPairs) uint64 {

@@ -43,7 +43,13 @@ func (t *tx) list(prefix string) api.KVPairs {
 			}
 		}
 	}
-	return sorted(merged)
+	list := make(api.KVPairs, 0, len(merged))
+	for _, key := range slices.Sorted(maps.Keys(merged)) {
+		if e := merged[key]; e != nil {
+			list = append(list, e)
+		}
+	}
+	return list
 }
 
 // put stores e with new indexes. A write that changes nothing keeps its ModifyIndex.
@@ -106,15 +112,4 @@ func (t *tx) commit() {
 
 func same(a, b *api.KVPair) bool {
 	return a.LockIndex == b.LockIndex && a.Flags == b.Flags && a.Session == b.Session && bytes.Equal(a.Value, b.Value)
-}
-
-// sorted returns the entries in the order of their keys, without the nil ones.
-func sorted(entries map[string]*api.KVPair) api.KVPairs {
-	list := make(api.KVPairs, 0, len(entries))
-	for _, key := range slices.Sorted(maps.Keys(entries)) {
-		if e := entries[key]; e != nil {
-			list = append(list, e)
-		}
-	}
-	return list
 }

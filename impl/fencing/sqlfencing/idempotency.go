@@ -26,7 +26,7 @@ func NewIdempotency(db *rowlock.DB, table string) *Idempotency {
 // CreateSchema creates the table if it is missing. On MySQL an existing table that
 // is not InnoDB is lock.ErrInvalid.
 func (i *Idempotency) CreateSchema(ctx context.Context) error {
-	text := textType(i.db)
+	text := sqlengine.NameType(i.db.Dialect())
 	return createTable(ctx, i.db, i.table, "request "+text+" NOT NULL PRIMARY KEY, result "+text+" NOT NULL")
 }
 
@@ -42,7 +42,7 @@ func (i *Idempotency) CreateSchema(ctx context.Context) error {
 func (i *Idempotency) Do(
 	ctx context.Context, key string, work func(ctx context.Context, tx *rowlock.Tx) (result string, err error),
 ) (result string, replayed bool, err error) {
-	if err := checkLength(i.db, "key", key); err != nil {
+	if err := sqlengine.CheckLength(i.db.Dialect(), "key", key); err != nil {
 		return "", false, fmt.Errorf("sqlfencing: request %.40q…: %w", key, err)
 	}
 	for {
@@ -70,7 +70,7 @@ func (i *Idempotency) Do(
 }
 
 func (i *Idempotency) store(ctx context.Context, tx *rowlock.Tx, key, result string) error {
-	if err := checkLength(tx, "result", result); err != nil {
+	if err := sqlengine.CheckLength(tx.Dialect(), "result", result); err != nil {
 		return err
 	}
 	_, err := tx.Exec(ctx, "UPDATE "+i.table+" SET result = ? WHERE request = ?", result, key)

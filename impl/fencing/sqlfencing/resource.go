@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -23,13 +24,13 @@ func NewResource(conn Conn, table string) *Resource {
 // is not InnoDB is lock.ErrInvalid.
 func (r *Resource) CreateSchema(ctx context.Context) error {
 	return createTable(ctx, r.conn, r.fence.Table,
-		"name "+textType(r.conn)+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
+		"name "+sqlengine.NameType(r.conn.Dialect())+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
 }
 
 // Create inserts the named number, unless it exists. On MySQL a name of more
 // than 255 bytes is lock.ErrInvalid.
 func (r *Resource) Create(ctx context.Context, name string, value int64) error {
-	if err := checkLength(r.conn, "name", name); err != nil {
+	if err := sqlengine.CheckLength(r.conn.Dialect(), "name", name); err != nil {
 		return fmt.Errorf("sqlfencing: create %.40q…: %w", name, err)
 	}
 	_, err := InsertOnce(ctx, r.conn, "INSERT INTO "+r.fence.Table+" (name, value, token) VALUES (?, ?, 0)", name, value)

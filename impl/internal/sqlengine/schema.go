@@ -36,6 +36,24 @@ func explainSyntax(table string, err error) error {
 		lock.ErrInvalid, table, err)
 }
 
+// NameType returns a column type that compares byte by byte. On MySQL a text column would
+// treat "a" and "A" as equal.
+func NameType(d dialect.Dialect) string {
+	if d.Kind() == dialect.KindMySQL {
+		return "VARBINARY(255)"
+	}
+	return "TEXT"
+}
+
+// CheckLength returns lock.ErrInvalid for a value that does not fit a column of [NameType].
+// Without a strict sql_mode, MySQL would truncate it and report success.
+func CheckLength(d dialect.Dialect, what, value string) error {
+	if d.Kind() != dialect.KindMySQL || len(value) <= MaxKey {
+		return nil
+	}
+	return CheckName(what, value)
+}
+
 // TableOptions returns the text that follows the closing bracket of a CREATE TABLE.
 func TableOptions(d dialect.Dialect) string {
 	if d.Kind() == dialect.KindMySQL {

@@ -6,11 +6,8 @@ import (
 	"context"
 	"database/sql"
 	"database/sql/driver"
+	"net"
 	"testing"
-
-	"github.com/go-sql-driver/mysql"
-	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
@@ -93,14 +90,10 @@ func SQLite(t testing.TB, clk clock.Clock) Backend {
 	t.Helper()
 	cfg := sqlite.Config{Clock: clk}
 	connector, err := sqlite.NewConnector(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	Must(t, err)
 	b := tapped(t, "sqlite", connector, sqlite.DialectFor(cfg))
 	keep, err := b.DB.Conn(context.Background())
-	if err != nil {
-		t.Fatal(err)
-	}
+	Must(t, err)
 	t.Cleanup(func() { _ = keep.Close() })
 	return b
 }
@@ -108,41 +101,27 @@ func SQLite(t testing.TB, clk clock.Clock) Backend {
 // Postgres starts a PostgreSQL for the length of the test.
 func Postgres(t testing.TB) Backend {
 	t.Helper()
-	server := realserver.Postgres(t)
-	cfg, err := pgx.ParseConfig(server.DSN())
-	if err != nil {
-		t.Fatal(err)
-	}
-	b := tapped(t, "postgres", stdlib.GetConnector(*cfg), dialect.Postgres())
-	b.Server = server
-	return b
+	return onServer(t, "postgres", realserver.Postgres(t))
 }
 
 // MariaDB starts a MariaDB for the length of the test.
 func MariaDB(t testing.TB) Backend {
 	t.Helper()
-	return mysqlBackend(t, "mariadb", realserver.MariaDB(t))
+	return onServer(t, "mariadb", realserver.MariaDB(t))
 }
 
 // MySQL starts a MySQL for the length of the test. Settings such as
 // "autocommit=0" override the server's defaults.
 func MySQL(t testing.TB, settings ...string) Backend {
 	t.Helper()
-	return mysqlBackend(t, "mysql", realserver.MySQL(t, settings...))
+	return onServer(t, "mysql", realserver.MySQL(t, settings...))
 }
 
-func mysqlBackend(t testing.TB, name string, server Server) Backend {
+func onServer(t testing.TB, name string, server Server) Backend {
 	t.Helper()
-	cfg, err := mysql.ParseDSN(server.DSN())
-	if err != nil {
-		t.Fatal(err)
-	}
-	cfg.Logger = &mysql.NopLogger{}
-	connector, err := mysql.NewConnector(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	b := tapped(t, name, connector, dialect.MySQL())
+	connector, d, err := Connector(name, server.DSN(), new(net.Dialer).DialContext)
+	Must(t, err)
+	b := tapped(t, name, connector, d)
 	b.Server = server
 	return b
 }

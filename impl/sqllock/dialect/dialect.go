@@ -70,11 +70,6 @@ func (d Dialect) Rewrite(statement string, names map[string]string) string {
 	if d.kind != KindPostgres {
 		return statement
 	}
-	return numbered(statement)
-}
-
-// numbered writes $1, $2, … for the question marks.
-func numbered(statement string) string {
 	parts := strings.Split(statement, "?")
 	var b strings.Builder
 	b.WriteString(parts[0])

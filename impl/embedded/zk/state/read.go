@@ -17,14 +17,8 @@ func (m *Machine) read(who *session, r Request) Response {
 
 func (m *Machine) dispatchRead(who *session, r Request) Response {
 	switch r.Op {
-	case OpExists:
-		return m.exists(who, r)
-	case OpGetData:
-		return m.getData(who, r)
-	case OpGetChildren, OpGetChildren2:
-		return m.getChildren(who, r)
-	case OpGetACL:
-		return m.getACL(r)
+	case OpExists, OpGetData, OpGetChildren, OpGetChildren2, OpGetACL:
+		return m.readNode(who, r)
 	case OpSync:
 		return Response{Path: r.Path}
 	case OpPing:
@@ -44,46 +38,30 @@ func (m *Machine) dispatchRead(who *session, r Request) Response {
 	return Response{Code: Unimplemented}
 }
 
-// exists sets its watch even if there is no node: it fires when the node
-// is created.
-func (m *Machine) exists(who *session, r Request) Response {
-	if r.Watch {
+// readNode answers a read of one node. Only Exists sets a watch on a missing node; it
+// fires when the node is created.
+func (m *Machine) readNode(who *session, r Request) Response {
+	if r.Op == OpExists && r.Watch {
 		m.watch(who, dataWatch, r.Path, oneShot)
 	}
 	n := m.nodes[r.Path]
 	if n == nil {
 		return Response{Code: NoNode}
 	}
-	return Response{Stat: n.fullStat()}
-}
-
-// getData sets no watch if there is no node.
-func (m *Machine) getData(who *session, r Request) Response {
-	n := m.nodes[r.Path]
-	if n == nil {
-		return Response{Code: NoNode}
+	resp := Response{Stat: n.fullStat()}
+	switch r.Op {
+	case OpGetData:
+		resp.Data = bytes.Clone(n.data)
+		if r.Watch {
+			m.watch(who, dataWatch, r.Path, oneShot)
+		}
+	case OpGetChildren, OpGetChildren2:
+		resp.Children = n.childNames()
+		if r.Watch {
+			m.watch(who, childWatch, r.Path, oneShot)
+		}
+	case OpGetACL:
+		resp.ACL = slices.Clone(n.acl)
 	}
-	if r.Watch {
-		m.watch(who, dataWatch, r.Path, oneShot)
-	}
-	return Response{Data: bytes.Clone(n.data), Stat: n.fullStat()}
-}
-
-func (m *Machine) getChildren(who *session, r Request) Response {
-	n := m.nodes[r.Path]
-	if n == nil {
-		return Response{Code: NoNode}
-	}
-	if r.Watch {
-		m.watch(who, childWatch, r.Path, oneShot)
-	}
-	return Response{Children: n.childNames(), Stat: n.fullStat()}
-}
-
-func (m *Machine) getACL(r Request) Response {
-	n := m.nodes[r.Path]
-	if n == nil {
-		return Response{Code: NoNode}
-	}
-	return Response{ACL: slices.Clone(n.acl), Stat: n.fullStat()}
+	return resp
 }

@@ -73,13 +73,11 @@ func (t *txn) delete(r Request) Response {
 	if !ok || builtIn(r.Path) {
 		return Response{Code: BadArguments}
 	}
+	if resp := t.check(r); resp.Code != OK {
+		return resp
+	}
 	n := t.m.nodes[r.Path]
-	switch {
-	case n == nil:
-		return Response{Code: NoNode}
-	case !matches(r.Version, n.stat.Version):
-		return Response{Code: BadVersion}
-	case len(n.children) > 0:
+	if len(n.children) > 0 {
 		return Response{Code: NotEmpty}
 	}
 	t.unlink(parentPath, name, r.Path, n)
@@ -104,13 +102,10 @@ func (t *txn) unlink(parentPath, name, path string, n *node) {
 }
 
 func (t *txn) setData(r Request) Response {
+	if resp := t.check(r); resp.Code != OK {
+		return resp
+	}
 	n := t.m.nodes[r.Path]
-	if n == nil {
-		return Response{Code: NoNode}
-	}
-	if !matches(r.Version, n.stat.Version) {
-		return Response{Code: BadVersion}
-	}
 	data, stat := n.data, n.stat
 	t.onUndo(func() { n.data, n.stat = data, stat })
 	n.data = bytes.Clone(r.Data)
@@ -137,6 +132,7 @@ func (t *txn) setACL(r Request) Response {
 	return Response{Stat: n.fullStat()}
 }
 
+// check requires the node to exist with the expected version.
 func (t *txn) check(r Request) Response {
 	n := t.m.nodes[r.Path]
 	if n == nil {

@@ -8,12 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/go-sql-driver/mysql"
-	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/stdlib"
-
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
-	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 // Wires are the network connections of one client.
@@ -28,23 +23,8 @@ var errDown = errors.New("the client has crashed")
 // Open returns a pool that connects to b through w.
 func (w *Wires) Open(t *testing.T, b sqltest.Backend) *sql.DB {
 	t.Helper()
-	if b.Kind() == dialect.KindPostgres {
-		cfg, err := pgx.ParseConfig(b.Server.DSN())
-		if err != nil {
-			t.Fatal(err)
-		}
-		cfg.DialFunc = w.dial
-		return stdlib.OpenDB(*cfg)
-	}
-	cfg, err := mysql.ParseDSN(b.Server.DSN())
-	if err != nil {
-		t.Fatal(err)
-	}
-	cfg.DialFunc, cfg.Logger = w.dial, &mysql.NopLogger{}
-	connector, err := mysql.NewConnector(cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
+	connector, _, err := sqltest.Connector(b.Name, b.Server.DSN(), w.dial)
+	sqltest.Must(t, err)
 	return sql.OpenDB(connector)
 }
 
