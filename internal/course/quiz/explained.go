@@ -32,8 +32,8 @@ func (q question) explainedAt(t *trace.Trace) int {
 	return best
 }
 
-// answerInTurn moves each answer that would follow the next question to the last mark before it.
-func answerInTurn(list []catalog.Prediction, t *trace.Trace) {
+// answerBeforeNext moves each answer that would follow the next question to the last mark before it.
+func answerBeforeNext(list []catalog.Prediction, t *trace.Trace) {
 	for i := 1; i < len(list); i++ {
 		p, next := &list[i-1], list[i].Event
 		if p.Explained < next {

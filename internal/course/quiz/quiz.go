@@ -95,7 +95,7 @@ func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words le
 		}
 	}
 	list = slices.Insert(list, at, p)
-	answerInTurn(list, r.Trace)
+	answerBeforeNext(list, r.Trace)
 	return list
 }
 

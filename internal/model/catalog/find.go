@@ -40,11 +40,3 @@ func FindVariant(l Lesson, name string) (Variant, bool) {
 	}
 	return Variant{}, false
 }
-
-// VariantAfter returns the variant after (by = 1) or before (by = -1) the named one,
-// wrapping around. The lesson must have at least two variants.
-func VariantAfter(l Lesson, name string, by int) Variant {
-	n := len(l.Variants)
-	i := slices.IndexFunc(l.Variants, func(v Variant) bool { return v.Name == name })
-	return l.Variants[(i+by+n)%n]
-}

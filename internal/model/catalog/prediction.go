@@ -8,7 +8,7 @@ type Prediction struct {
 	Text    string
 	Choices []Choice // two to four
 	Answer  int      // the index of the choice that this run gives
-	// Explained is the step at which to tell the answer, if that is later than Event.
+	// Explained is the step at which to reveal the answer, if that is later than Event.
 	Explained int
 }
 

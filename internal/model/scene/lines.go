@@ -99,7 +99,7 @@ func (b *builder) place(lock string, name i18n.Text, owners []string, home int) 
 		case free >= 0:
 			strands[free].owner = owner
 		case len(b.Lines) < maxLines:
-			line := Line{Own: b.storage == inClients, Lane: Track[int]{{0, home}}}
+			line := Line{Own: b.storage == inClients, Lane: Track[int]{{Value: home}}}
 			if len(strands) == 0 {
 				line.Name = name
 			} else {
@@ -111,7 +111,7 @@ func (b *builder) place(lock string, name i18n.Text, owners []string, home int) 
 	b.strands[lock] = strands
 	spare := b.spare[lock]
 	if spare == nil {
-		spare = Track[int]{{0, home}}
+		spare = Track[int]{{Value: home}}
 	}
 	if len(owners) == 1 && b.exclusive[owners[0]] {
 		home = b.laneOf(owners[0])
@@ -169,7 +169,7 @@ func (b *builder) nameLines() {
 		return
 	}
 	if len(b.Lines) == 0 {
-		b.Lines = []Line{{Lane: Track[int]{{0, b.Home}}}}
+		b.Lines = []Line{{Lane: Track[int]{{Value: b.Home}}}}
 	}
 	b.Lines[0].Name = i18n.New("the lock", "锁")
 	if len(b.Lines) > 1 {

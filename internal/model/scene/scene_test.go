@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -105,7 +106,7 @@ client B: at 1s acquire; work 2s; write report=2; release`))
 		}
 	}
 	if want := []string{"expires", ""}; !slices.Equal(expiries, want) {
-		t.Errorf("labels %q, want one for the lock and none for its line of waiters", expiries)
+		t.Errorf("labels %q, want one for the lock and none for its queue of waiters", expiries)
 	}
 }
 
@@ -133,5 +134,22 @@ func TestNew_blockedRequestHasArrived(t *testing.T) {
 	i := slices.IndexFunc(r.Steps, func(s scene.Step) bool { return s.At == 4 && s.Flight != 0 })
 	if got := r.Steps[i+r.Steps[i].Flight].At; got != 5 {
 		t.Errorf("the request of 4 ms arrives at %v ms, want 5", got)
+	}
+}
+
+func TestCounterpart_prefersAnotherVerdict(t *testing.T) {
+	two := &scene.Run{Lanes: []scene.Lane{{Name: scene.Plain("A")}, {Name: scene.Plain("B")}}}
+	one := &scene.Run{Lanes: two.Lanes[:1]}
+	all := []scene.Variant{
+		{Run: two, Verdict: catalog.GoesWrong}, {Run: two, Verdict: catalog.GoesWrong},
+		{Run: one, Verdict: catalog.StaysRight}, {Run: two, Verdict: catalog.StaysRight},
+	}
+	for i, want := range []int{3, 3, 1, 1} {
+		if got := scene.Counterpart(all, i); got != want {
+			t.Errorf("variant %d is set beside %d, want %d", i, got, want)
+		}
+	}
+	if got := scene.Counterpart(all[:1], 0); got != scene.None {
+		t.Errorf("the only variant is set beside %d", got)
 	}
 }

@@ -10,7 +10,7 @@ import (
 // builder holds the state that is needed only while a trace is replayed.
 type builder struct {
 	*Timeline
-	judged        map[string]bool      // locks for which the trace records a true owner
+	ownerKnown    map[string]bool      // locks for which the trace records a true owner
 	reported      map[string]ownership // the latest OwnerChange of each lock
 	contradicting int                  // clients that currently contradict the stores
 }
@@ -41,8 +41,8 @@ func newBuilder(tr *trace.Trace) *builder {
 	t := &Timeline{
 		Trace: tr, Header: h, Subject: subjectOf(tr),
 		actors:         map[string]int{},
-		states:         make([]history[State], len(h.Actors)),
-		leases:         make([]history[Lease], len(h.Actors)),
+		states:         make([]Track[State], len(h.Actors)),
+		leases:         make([]Track[Lease], len(h.Actors)),
 		contradictions: map[int][]int{},
 		ownerChanges:   map[int][]OwnerChange{},
 		changed:        map[trace.KeyID][]int{},
@@ -56,7 +56,7 @@ func newBuilder(tr *trace.Trace) *builder {
 			t.Stores = append(t.Stores, a.Name)
 		}
 	}
-	b := &builder{Timeline: t, judged: map[string]bool{}, reported: map[string]ownership{}}
+	b := &builder{Timeline: t, ownerKnown: map[string]bool{}, reported: map[string]ownership{}}
 	b.findLocks()
 	return b
 }
@@ -66,7 +66,7 @@ func (b *builder) findLocks() {
 	for step := 1; step <= b.Len(); step++ {
 		e := b.Trace.Event(step)
 		for _, truth := range e.Truths {
-			b.judged[truth.Lock] = true
+			b.ownerKnown[truth.Lock] = true
 		}
 		for _, holding := range e.Holdings {
 			locks[holding.Lock] = true

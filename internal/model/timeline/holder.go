@@ -34,7 +34,7 @@ func (t *Timeline) Holders(step int, kinds ...Holder) (names []string) {
 func (b *builder) holder(w *trace.World, actor int, before Holder) Holder {
 	a := &w.Actors[actor]
 	for _, belief := range a.Beliefs {
-		if b.judged[belief.Lock] && !belief.Shared && denied(w, belief) {
+		if b.ownerKnown[belief.Lock] && !belief.Shared && denied(w, belief) {
 			return HolderMistaken
 		}
 	}
@@ -140,14 +140,14 @@ type Lease struct {
 
 // Lease returns an actor's latest lease after a step and whether it has a deadline.
 func (t *Timeline) Lease(step, actor int) (l Lease, expires bool) {
-	l = t.leases[actor].at(step)
+	l = t.leases[actor].At(step)
 	return l, l.Until != 0
 }
 
 func (b *builder) addLeases(e *trace.Event) {
 	for _, belief := range e.Beliefs {
 		if i, ok := b.actors[belief.Actor]; ok {
-			b.leases[i].set(e.Step, Lease{e.At, belief.Until, belief.Owner})
+			b.leases[i].add(e.Step, Lease{e.At, belief.Until, belief.Owner})
 		}
 	}
 }

@@ -16,9 +16,6 @@ type Snapshot struct {
 // Snapshot rebuilds the world after a step.
 func (t *Timeline) Snapshot(step int) Snapshot { return Snapshot{t.Trace.At(step), t} }
 
-// Releasing reports whether an actor is in the middle of a release.
-func (s *Snapshot) Releasing(actor int) bool { return s.Actors[actor].Performs("release") }
-
 // SessionsAt returns a store's sessions in the header order of their clients.
 func (s *Snapshot) SessionsAt(store string) []trace.SessionChange {
 	list := s.SessionsOf(store)

@@ -29,14 +29,14 @@ func (h *Holding) equal(o *Holding) bool {
 func (s State) Alive() bool { return s.Process != trace.StateCrashed && s.Process != trace.StateExited }
 
 // State returns an actor's state after a step.
-func (t *Timeline) State(step, actor int) State { return t.states[actor].at(step) }
+func (t *Timeline) State(step, actor int) State { return t.states[actor].At(step) }
 
 // Contradictions returns the actors that begin to contradict the stores at a step.
 func (t *Timeline) Contradictions(step int) []int { return t.contradictions[step] }
 
 // ContradictedSince returns the step since which some client has contradicted the stores
 // without interruption, or 0 if none does after step.
-func (t *Timeline) ContradictedSince(step int) int { return t.contradicted.at(step) }
+func (t *Timeline) ContradictedSince(step int) int { return t.contradicted.At(step) }
 
 func (b *builder) addState(w *trace.World, actor int) {
 	a, before := &w.Actors[actor], b.State(w.Step, actor)
@@ -45,7 +45,7 @@ func (b *builder) addState(w *trace.World, actor int) {
 		return
 	}
 	now.Claim = now.Holder // former name
-	b.states[actor].set(w.Step, now)
+	b.states[actor].add(w.Step, now)
 	switch was, is := before.Holder.Contradicts(), now.Holder.Contradicts(); {
 	case is && !was:
 		b.contradicting++
@@ -74,8 +74,8 @@ func (b *builder) holding(w *trace.World, a *trace.ActorView) *Holding {
 func (b *builder) addContradicted(step int) {
 	switch {
 	case b.contradicting == 0 && b.ContradictedSince(step) != 0:
-		b.contradicted.set(step, 0)
+		b.contradicted.add(step, 0)
 	case b.contradicting > 0 && b.contradicting == len(b.contradictions[step]):
-		b.contradicted.set(step, step)
+		b.contradicted.add(step, step)
 	}
 }

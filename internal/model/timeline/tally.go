@@ -11,11 +11,11 @@ import (
 type Tally struct {
 	trace.Tally
 	Shared  bool   // several clients own one lock together
-	Speaker string // the only store that counts, if there are others that do not
+	Primary string // the only store that counts, if there are others that do not
 }
 
 // Tally returns the stores' joint answer after a step.
-func (t *Timeline) Tally(step int) Tally { return t.tallies.at(step) }
+func (t *Timeline) Tally(step int) Tally { return t.tallies.At(step) }
 
 // OwnerChange says that a lock has a new owner or grant, is free, or has an unknown
 // owner because all stores are down.
@@ -52,9 +52,9 @@ func (b *builder) addTally(w *trace.World) {
 	}
 	v.Owners = b.inOrder(names)
 	if len(w.Trusted) == 1 && len(b.Stores) > 1 {
-		v.Speaker = w.Trusted[0]
+		v.Primary = w.Trusted[0]
 	}
-	b.tallies.set(w.Step, v)
+	b.tallies.add(w.Step, v)
 }
 
 func (b *builder) addOwnerChange(step int, lock string, v trace.Tally) {

@@ -23,13 +23,13 @@ type Timeline struct {
 	Subject Subject
 	Stops   []int // the steps at which a reader stops, ascending; see [Timeline.AsChanged]
 
-	actors         map[string]int   // index by name
-	states         []history[State] // by actor
-	leases         []history[Lease] // by actor
-	contradicted   history[int]
+	actors         map[string]int // index by name
+	states         []Track[State] // by actor
+	leases         []Track[Lease] // by actor
+	contradicted   Track[int]
 	contradictions map[int][]int // actors, by step
 
-	tallies      history[Tally]
+	tallies      Track[Tally]
 	ownerChanges map[int][]OwnerChange // by step
 	changed      map[trace.KeyID][]int // steps, ascending
 

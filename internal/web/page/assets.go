@@ -13,8 +13,6 @@ import (
 //go:embed page.html css/*.css js/*.js
 var assets embed.FS
 
-func asset(name string) string { return readAsset(assets, name) }
-
 func readAsset(files fs.FS, name string) string {
 	content, err := fs.ReadFile(files, name)
 	if err != nil {
@@ -70,11 +68,8 @@ func Bundle(files fs.FS, entry string) string {
 }
 
 var playerStyle = sync.OnceValue(func() string {
-	style := BaseStyle()
-	for _, name := range []string{"player", "story", "figure", "panes", "modes", "small", "print"} {
-		style += compact(asset("css/" + name + ".css"))
-	}
-	return style
+	return BaseStyle() + Styles(assets,
+		"css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/modes.css", "css/small.css", "css/print.css")
 })
 
 // Styles joins style sheets without their indents and leading comments. It panics if one is missing.
@@ -87,7 +82,7 @@ func Styles(files fs.FS, names ...string) (style string) {
 
 // BaseStyle returns the CSS that all pages share: colours of both schemes, type, buttons,
 // dialogs, and class "prose" for the result of [Markdown].
-func BaseStyle() string { return compact(asset("css/base.css")) }
+func BaseStyle() string { return Styles(assets, "css/base.css") }
 
 const basePolicy = "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:"
 

@@ -55,7 +55,7 @@ type pageData struct {
 }
 
 var pageTemplate = sync.OnceValue(func() *template.Template {
-	return template.Must(template.New("page").Parse(compact(asset("page.html"))))
+	return template.Must(template.New("page").Parse(compact(readAsset(assets, "page.html"))))
 })
 
 // Write writes the page. The same page and options give the same bytes. It fails without

@@ -41,15 +41,15 @@ func (f *figure) drawBeliefs() {
 			case s.Value == scene.StatusWorks && s.open:
 				f.labels.put(text, look, spot{s.x2 + 16, y, atStart})
 			case s.open && (s.Value == scene.StatusHolds || s.Value == scene.StatusWrong):
-				f.drawPromise(i, s.Value)
+				f.drawRestOfLease(i, s.Value)
 			}
 		}
 	}
 }
 
-// drawPromise continues a bar to the client's own deadline. The longest lease fills the
+// drawRestOfLease continues a bar to the client's own deadline. The longest lease fills the
 // room right of now, unless it has less than a second left.
-func (f *figure) drawPromise(lane int, status scene.Status) {
+func (f *figure) drawRestOfLease(lane int, status scene.Status) {
 	promised := ` fill-opacity=".45"` + dashes("2 4")
 	name, until := f.in(f.Lanes[lane].Name), f.Lanes[lane].Until.At(f.step)
 	at, look, words := spot{f.nowX + 18, f.ys[lane], atStart}, plain(12.5, ink).on(paper), wordLease

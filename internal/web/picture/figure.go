@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -84,7 +85,7 @@ func (f *figure) avoid(b box) { f.labels.taken = append(f.labels.taken, b) }
 
 // stretch is a visible part of a track with one value.
 type stretch[T any] struct {
-	scene.Change[T]
+	timeline.Change[T]
 	x1, x2 float64
 	open   bool // it has not ended yet
 }

@@ -60,7 +60,7 @@ func (p *Player) continueSearch(h *breakSearch) {
 	ctx, stop := context.WithCancel(p.loader.ctx)
 	id := idOf(p.run.setup)
 	p.open(&dialog{
-		panel: func() *panel.Panel { return p.progressPanel(h.state.Load()) }, lasts: true,
+		panel: func() *panel.Panel { return p.progressPanel(h.state.Load()) }, persistent: true,
 		keys: []screen.Key{action(i18n.New("stop for now", "暂停搜索"), stop, "esc", "q", "b")},
 		closed: func() {
 			if stop(); h.result == nil {

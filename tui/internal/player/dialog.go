@@ -12,21 +12,21 @@ import (
 // dialog is what the lower part of the screen says and which keys it takes. It never
 // blocks: any other key of the player closes it and then acts as usual.
 type dialog struct {
-	panel  func() *panel.Panel
-	keys   []screen.Key
-	move   func(by int) // moves the choice of a menu; without it, the arrows scroll
-	closed func()       // optional
-	asks   bool         // the screen must not give the outcome away
-	lasts  bool         // it stays open while the user steps
-	passes bool         // it opened unasked, so it leaves the arrows to the player
-	scroll int
+	panel       func() *panel.Panel
+	keys        []screen.Key
+	move        func(by int) // moves the choice of a menu; without it, the arrows scroll
+	closed      func()       // optional
+	asks        bool         // the screen must not give the outcome away
+	persistent  bool         // it stays open while the user steps
+	unrequested bool         // it opened unasked, so it leaves the arrows to the player
+	scroll      int
 }
 
 // open replaces the dialog.
 func (p *Player) open(d *dialog) {
 	p.closeDialog()
 	p.dialog, p.playing = d, false
-	if !d.passes {
+	if !d.unrequested {
 		p.settings.Enlarged = false
 	}
 }
@@ -42,7 +42,7 @@ func (p *Player) closeDialog() {
 
 // dismiss closes a dialog that does not last.
 func (p *Player) dismiss() {
-	if p.dialog != nil && !p.dialog.lasts {
+	if p.dialog != nil && !p.dialog.persistent {
 		p.closeDialog()
 	}
 }
@@ -71,7 +71,7 @@ func (p *Player) dialogKeys(d *dialog) []screen.Key {
 			arrows[0].Hints = nil // digits are quicker
 		}
 		return append(arrows, d.keys...)
-	case !d.passes && p.hiddenRows(d) > 0:
+	case !d.unrequested && p.hiddenRows(d) > 0:
 		return append(screen.LineKeys(hintReadOn, func(by int) { p.scrollDialog(d, by) }), d.keys...)
 	default:
 		return d.keys

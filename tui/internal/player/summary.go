@@ -89,11 +89,11 @@ func (p *Player) suggestsVariant() bool {
 	return len(p.lesson.Tour) == 0 && (missing == "" || missing == p.variantAfter(1))
 }
 
-// suggestion returns the variant that comes next and whether its sign is hidden. The current
-// variant stands for none.
+// suggestion returns the variant that comes next and whether its sign is hidden. It has no
+// name if there is none.
 func (p *Player) suggestion() (next catalog.Variant, hidden bool) {
 	if !p.needsVariants().IsZero() || !p.suggestsVariant() {
-		return catalog.Variant{Name: p.variant}, false
+		return catalog.Variant{}, false
 	}
 	name := p.variantAfter(1)
 	next, listed := catalog.FindVariant(p.lesson, name)

@@ -74,7 +74,7 @@ func (p *Player) derive(c catalog.Change) (setup catalog.Setup, isNew bool) {
 	return setup, !known
 }
 
-// change runs a change and tells its result, after asking for a guess if guess is set.
+// change runs a change and shows its result, after asking for a guess if guess is set.
 func (p *Player) change(c catalog.Change, guess bool) {
 	setup, isNew := p.derive(c)
 	p.try(setup, func() {
@@ -111,7 +111,7 @@ func (p *Player) askGuess() {
 	p.open(d)
 }
 
-// showResult tells what the change did and, once that is known, from which length on it
+// showResult says what the change did and, once that is known, from which length on it
 // matters. A new variant without an effect is not kept unless the user goes on to watch it.
 func (p *Player) showResult(guess int, isNew bool) {
 	p.quiz.pointer = 0

@@ -24,7 +24,7 @@ func (p *Player) listVariants() {
 	if len(p.variants()) <= fewVariants || p.presenting || p.comparing || p.settings.Enlarged {
 		return
 	}
-	p.open(&dialog{panel: p.variantPanel, passes: true, keys: []screen.Key{
+	p.open(&dialog{panel: p.variantPanel, unrequested: true, keys: []screen.Key{
 		action(i18n.New("next; 3v the third", "下一个；3v 第三个"), p.nextOrNthVariant, variantKey),
 		action(i18n.New("previous", "上一个"), func() { p.flip(p.variantAfter(-1)) }, "V"),
 		action(i18n.New("close the list", "关闭列表"), p.closeDialog, "esc", "enter"),

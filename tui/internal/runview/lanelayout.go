@@ -10,49 +10,49 @@ import (
 
 // arrange orders the lanes, with the servers between the clients to keep arrows short, and
 // gives them their columns and labels.
-func (c *lanePlan) arrange(r *Run) {
+func (plan *lanePlan) arrange(r *Run) {
 	of := func(role trace.Role) []lane {
-		return slices.DeleteFunc(slices.Clone(c.lanes), func(l lane) bool { return l.role != role })
+		return slices.DeleteFunc(slices.Clone(plan.lanes), func(l lane) bool { return l.role != role })
 	}
 	clients := of(trace.RoleClient)
 	left := min(len(clients), max(1, len(clients)/2))
-	c.lanes = slices.Concat(clients[:left], of(trace.RoleStore), of(trace.RoleMonitor), of(trace.RoleResource), clients[left:])
+	plan.lanes = slices.Concat(clients[:left], of(trace.RoleStore), of(trace.RoleMonitor), of(trace.RoleResource), clients[left:])
 
-	c.tags = shorten(r.names(r.withRole(trace.RoleClient)), max(4, min(c.width/max(len(c.lanes), 1)/4, 10)), c.ellipsis)
-	c.spread(r)
-	c.of = slices.Repeat([]int{-1}, len(r.stepsOf))
+	plan.tags = shorten(r.names(r.withRole(trace.RoleClient)), max(4, min(plan.width/max(len(plan.lanes), 1)/4, 10)), plan.ellipsis)
+	plan.spread(r)
+	plan.of = slices.Repeat([]int{-1}, len(r.stepsOf))
 	names := r.names(r.actorsByRole())
-	for i, l := range c.lanes {
-		labels := shorten(names, l.width-1, c.ellipsis)
+	for i, l := range plan.lanes {
+		labels := shorten(names, l.width-1, plan.ellipsis)
 		for j, t := range l.occupants {
-			c.of[t.actor], l.occupants[j].label = i, labels[r.name(t.actor)]
+			plan.of[t.actor], l.occupants[j].label = i, labels[r.name(t.actor)]
 		}
 		for _, a := range l.crowd {
-			c.of[a] = i
+			plan.of[a] = i
 		}
 		if l.crowd != nil {
-			l.occupants[0].label = cells.Choose(l.width-1, c.ellipsis, ranges(r.names(l.crowd)), "+"+strconv.Itoa(len(l.crowd)))
+			l.occupants[0].label = cells.Choose(l.width-1, plan.ellipsis, ranges(r.names(l.crowd)), "+"+strconv.Itoa(len(l.crowd)))
 		}
 	}
 }
 
 // spread divides the width. The gaps between clients and servers get most, because they
 // carry the labels of the arrows.
-func (c *lanePlan) spread(r *Run) {
+func (plan *lanePlan) spread(r *Run) {
 	tag := 1
-	for _, t := range c.tags {
+	for _, t := range plan.tags {
 		tag = max(tag, cells.Width(t))
 	}
-	weights := make([]int, len(c.lanes))
-	room, total := c.width, 0
-	crowded := len(c.lanes)*tightLane > c.width && !slices.ContainsFunc(c.lanes, func(l lane) bool { return l.voter })
-	for i := range c.lanes {
-		l := &c.lanes[i]
+	weights := make([]int, len(plan.lanes))
+	room, total := plan.width, 0
+	crowded := len(plan.lanes)*tightLane > plan.width && !slices.ContainsFunc(plan.lanes, func(l lane) bool { return l.voter })
+	for i := range plan.lanes {
+		l := &plan.lanes[i]
 		switch {
-		case c.packed(i):
-			l.width = max(tag+2, min(cells.Width(r.name(l.occupants[0].actor))+1, 6), c.width/17)
+		case plan.packed(i):
+			l.width = max(tag+2, min(cells.Width(r.name(l.occupants[0].actor))+1, 6), plan.width/17)
 			room -= l.width
-		case i+1 == len(c.lanes) || (l.role == trace.RoleClient) == (c.lanes[i+1].role == trace.RoleClient):
+		case i+1 == len(plan.lanes) || (l.role == trace.RoleClient) == (plan.lanes[i+1].role == trace.RoleClient):
 			weights[i] = 5
 		case !crowded:
 			weights[i] = 7
@@ -65,7 +65,7 @@ func (c *lanePlan) spread(r *Run) {
 	}
 	x := 0
 	for i, weight := range weights {
-		l := &c.lanes[i]
+		l := &plan.lanes[i]
 		if weight > 0 {
 			l.width = min(room*weight/total, widestLane)
 			room, total = room-l.width, total-weight
@@ -75,22 +75,22 @@ func (c *lanePlan) spread(r *Run) {
 }
 
 // packed reports whether the next lane is so close that no text fits beside this one.
-func (c *lanePlan) packed(i int) bool {
-	return i+1 < len(c.lanes) && c.lanes[i].voter && c.lanes[i+1].voter
+func (plan *lanePlan) packed(i int) bool {
+	return i+1 < len(plan.lanes) && plan.lanes[i].voter && plan.lanes[i+1].voter
 }
 
 // lastPacked returns the first lane from i on that has room beside it.
-func (c *lanePlan) lastPacked(i int) int {
-	for c.packed(i) {
+func (plan *lanePlan) lastPacked(i int) int {
+	for plan.packed(i) {
 		i++
 	}
 	return i
 }
 
 // end returns the column after the space right of a lane.
-func (c *lanePlan) end(i int) int {
-	if i+1 < len(c.lanes) {
-		return c.lanes[i+1].x - 1
+func (plan *lanePlan) end(i int) int {
+	if i+1 < len(plan.lanes) {
+		return plan.lanes[i+1].x - 1
 	}
-	return c.width
+	return plan.width
 }

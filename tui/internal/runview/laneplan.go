@@ -1,6 +1,7 @@
 package runview
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
@@ -54,23 +55,23 @@ func (l *lane) at(step int) occupant {
 }
 
 // laneAt returns an actor's lane at a step, or -1.
-func (c *lanePlan) laneAt(actor, step int) int {
-	if i := c.of[actor]; i >= 0 && (c.shares(actor) || c.lanes[i].at(step).actor == actor) {
+func (plan *lanePlan) laneAt(actor, step int) int {
+	if i := plan.of[actor]; i >= 0 && (plan.shares(actor) || plan.lanes[i].at(step).actor == actor) {
 		return i
 	}
 	return -1
 }
 
-func (c *lanePlan) shares(actor int) bool {
-	return c.of[actor] >= 0 && c.lanes[c.of[actor]].crowd != nil
+func (plan *lanePlan) shares(actor int) bool {
+	return plan.of[actor] >= 0 && plan.lanes[plan.of[actor]].crowd != nil
 }
 
 // hasOwnLane reports whether an actor has a lane to itself for some time.
-func (c *lanePlan) hasOwnLane(actor int) bool { return c.of[actor] >= 0 && !c.shares(actor) }
+func (plan *lanePlan) hasOwnLane(actor int) bool { return plan.of[actor] >= 0 && !plan.shares(actor) }
 
 // changes reports whether a visible lane has different occupants at two steps.
-func (c *lanePlan) changes(a, b int) bool {
-	return !c.hidden && slices.ContainsFunc(c.lanes, func(l lane) bool { return l.at(a) != l.at(b) })
+func (plan *lanePlan) changes(a, b int) bool {
+	return !plan.hidden && slices.ContainsFunc(plan.lanes, func(l lane) bool { return l.at(a) != l.at(b) })
 }
 
 // planFor returns the run's plan. The latest one is cached.
@@ -78,44 +79,44 @@ func (r *Run) planFor(key planKey) *lanePlan {
 	if r.plan != nil && r.plan.planKey == key {
 		return r.plan
 	}
-	c := &lanePlan{planKey: key}
-	b := r.rank(key.first)
+	plan := &lanePlan{planKey: key}
+	ranks := r.rank(key.first)
 	roomy, most := key.width/roomyLane, key.width/tightLane
-	for _, a := range b.voters {
-		c.lanes = append(c.lanes, lane{role: trace.RoleStore, occupants: []occupant{{actor: a, to: r.Timeline.Len()}}, voter: true})
+	for _, a := range ranks.voters {
+		plan.lanes = append(plan.lanes, lane{role: trace.RoleStore, occupants: []occupant{{actor: a, to: r.Timeline.Len()}}, voter: true})
 	}
-	if n := len(b.voters); n > 0 { // together they take the room of two lanes
+	if n := len(ranks.voters); n > 0 { // together they take the room of two lanes
 		roomy, most = roomy+n-2, most+n-2
 	}
-	for _, a := range b.main {
+	for _, a := range ranks.main {
 		limit := most
-		if len(b.crowd) > 0 && timeline.Group(r.name(a)) == timeline.Group(r.name(b.crowd[0])) {
+		if len(ranks.crowd) > 0 && timeline.Group(r.name(a)) == timeline.Group(r.name(ranks.crowd[0])) {
 			limit-- // leaves room for the rest of its group
 		}
-		if !c.assign(r.role(a), r.occupancy(a), roomy, limit) && r.role(a) == trace.RoleClient {
-			b.crowd = append(b.crowd, a)
+		if !plan.assign(r.role(a), r.occupancy(a), roomy, limit) && r.role(a) == trace.RoleClient {
+			ranks.crowd = append(ranks.crowd, a)
 		}
 	}
-	c.addSharedLane(b.crowd)
-	for _, a := range b.idle {
-		if len(c.lanes) < roomy {
-			c.lanes = append(c.lanes, lane{role: r.role(a), occupants: []occupant{{actor: a}}})
+	plan.addSharedLane(ranks.crowd)
+	for _, a := range ranks.idle {
+		if len(plan.lanes) < roomy {
+			plan.lanes = append(plan.lanes, lane{role: r.role(a), occupants: []occupant{{actor: a}}})
 		}
 	}
-	c.arrange(r)
-	r.plan = c
-	return c
+	plan.arrange(r)
+	r.plan = plan
+	return plan
 }
 
 // assign gives an occupant a new lane while there are fewer than roomy, else a vacant one, else
 // a new one while there are fewer than most. A server always succeeds a dead one.
-func (c *lanePlan) assign(role trace.Role, t occupant, roomy, most int) bool {
-	vacant := slices.IndexFunc(c.lanes, func(l lane) bool { return l.role == role && l.occupants[len(l.occupants)-1].to < t.from })
+func (plan *lanePlan) assign(role trace.Role, o occupant, roomy, most int) bool {
+	vacant := slices.IndexFunc(plan.lanes, func(l lane) bool { return l.role == role && l.occupants[len(l.occupants)-1].to < o.from })
 	switch {
-	case vacant >= 0 && (len(c.lanes) >= roomy || role == trace.RoleStore):
-		c.lanes[vacant].occupants = append(c.lanes[vacant].occupants, t)
-	case len(c.lanes) < most:
-		c.lanes = append(c.lanes, lane{role: role, occupants: []occupant{t}})
+	case vacant >= 0 && (len(plan.lanes) >= roomy || role == trace.RoleStore):
+		plan.lanes[vacant].occupants = append(plan.lanes[vacant].occupants, o)
+	case len(plan.lanes) < most:
+		plan.lanes = append(plan.lanes, lane{role: role, occupants: []occupant{o}})
 	default:
 		return false
 	}
@@ -123,7 +124,7 @@ func (c *lanePlan) assign(role trace.Role, t occupant, roomy, most int) bool {
 }
 
 // addSharedLane adds one lane for all clients that have none.
-func (c *lanePlan) addSharedLane(clients []int) {
+func (plan *lanePlan) addSharedLane(clients []int) {
 	if len(clients) == 0 {
 		return
 	}
@@ -132,27 +133,24 @@ func (c *lanePlan) addSharedLane(clients []int) {
 	if len(clients) > 1 {
 		l.crowd = clients
 	}
-	c.lanes = append(c.lanes, l)
+	plan.lanes = append(plan.lanes, l)
 }
 
 // occupancy returns the steps during which an actor needs a lane. A client gives it up when
 // it has finished and believes nothing, a server when it has died for good.
 func (r *Run) occupancy(actor int) occupant {
-	t, stepsOf := occupant{actor: actor, to: r.Timeline.Len()}, r.stepsOf[actor]
-	if len(stepsOf) == 0 {
-		return t
+	o, steps := occupant{actor: actor, to: r.Timeline.Len()}, r.stepsOf[actor]
+	if len(steps) == 0 {
+		return o
 	}
-	t.from = stepsOf[0]
-	if i := slices.IndexFunc(stepsOf, func(step int) bool { return serves(r.Trace.Event(step)) }); i >= 0 {
-		t.from = stepsOf[i] // until then it was a replica
-	}
-	end := r.Timeline.State(t.to, actor)
+	o.from = cmp.Or(r.firstServed(actor), steps[0]) // a replica needs no lane
+	end := r.Timeline.State(o.to, actor)
 	leaves := !end.Alive()
 	if r.role(actor) == trace.RoleClient {
 		leaves = end.Holder == timeline.HolderNone && (end.Process == trace.StateDone || end.Process == trace.StateExited)
 	}
 	if leaves {
-		t.to = stepsOf[len(stepsOf)-1]
+		o.to = steps[len(steps)-1]
 	}
-	return t
+	return o
 }

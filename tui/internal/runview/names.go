@@ -83,14 +83,14 @@ func commonPrefix(a, b string) int {
 
 // tag abbreviates a server's owners as A, A,C or A+2. It gives a number if the server
 // knows no names.
-func (c *lanePlan) tag(h *timeline.Holding) string {
+func (plan *lanePlan) tag(h *timeline.Holding) string {
 	switch {
 	case h == nil:
 		return ""
 	case len(h.Owners) == 0:
 		return strconv.Itoa(h.Count)
 	}
-	first := cmp.Or(c.tags[h.Owners[0]], cells.FitMiddle(h.Owners[0], 4, c.ellipsis))
+	first := cmp.Or(plan.tags[h.Owners[0]], cells.FitMiddle(h.Owners[0], 4, plan.ellipsis))
 	switch n := len(h.Owners); {
 	case n == 1:
 		return first

@@ -35,32 +35,34 @@ func (r *Run) withRole(role trace.Role) []int {
 // rank sorts the actors. A positive first promotes that actor of actorsByRole and, if it is a
 // client, the clients after it.
 func (r *Run) rank(first int) ranking {
-	var b ranking
+	var ranks ranking
 	var stores []int
+	end := r.Timeline.Tally(r.Timeline.Len())
 	for i, a := range r.withRole(trace.RoleStore) {
 		switch {
-		case r.Timeline.Tally(r.Timeline.Len()).Of > 2 && i < maxVoters:
-			b.voters = append(b.voters, a)
-		case i == 0 || r.does(a, serves) || r.Timeline.Tally(r.Timeline.Len()).Speaker == r.name(a):
+		case end.Of > 2 && i < maxVoters:
+			ranks.voters = append(ranks.voters, a)
+		case i == 0 || r.firstServed(a) > 0 || end.Primary == r.name(a):
 			stores = append(stores, a)
 		default:
-			b.idle = append(b.idle, a)
+			ranks.idle = append(ranks.idle, a)
 		}
 	}
 	clients := r.withRole(trace.RoleClient)
 	if first > 0 && first < len(clients) {
-		clients, b.crowd = clients[first:], slices.Clone(clients[:first])
+		clients, ranks.crowd = clients[first:], slices.Clone(clients[:first])
 	}
 	clients, crowd := r.splitCrowd(clients)
-	b.crowd = append(b.crowd, crowd...)
+	ranks.crowd = append(ranks.crowd, crowd...)
 	one, two := min(1, len(stores)), min(2, len(clients))
-	b.main = slices.Concat(stores[:one], clients[:two], stores[one:], r.withRole(trace.RoleResource), clients[two:])
-	if order := r.actorsByRole(); first > 0 && first < len(order) && r.role(order[first]) != trace.RoleClient && !slices.Contains(b.voters, order[first]) {
+	ranks.main = slices.Concat(stores[:one], clients[:two], stores[one:], r.withRole(trace.RoleResource), clients[two:])
+	order := r.actorsByRole()
+	if first > 0 && first < len(order) && r.role(order[first]) != trace.RoleClient && !slices.Contains(ranks.voters, order[first]) {
 		chosen := func(a int) bool { return a == order[first] }
-		b.main = slices.Insert(slices.DeleteFunc(b.main, chosen), 0, order[first])
-		b.idle = slices.DeleteFunc(b.idle, chosen)
+		ranks.main = slices.Insert(slices.DeleteFunc(ranks.main, chosen), 0, order[first])
+		ranks.idle = slices.DeleteFunc(ranks.idle, chosen)
 	}
-	return b
+	return ranks
 }
 
 // splitCrowd separates the members of the timeline's crowd from the other clients. There is
@@ -77,12 +79,13 @@ func (r *Run) splitCrowd(clients []int) (own, crowd []int) {
 	return own, crowd
 }
 
-// serves reports whether a server answers a client or becomes the primary.
-func serves(e *trace.Event) bool {
-	return e.Kind == trace.KindExec && e.Peer != "" || e.Fact.ID() == "becomes-primary"
-}
-
-// does reports whether any event of the actor passes a test.
-func (r *Run) does(actor int, test func(*trace.Event) bool) bool {
-	return slices.ContainsFunc(r.stepsOf[actor], func(step int) bool { return test(r.Trace.Event(step)) })
+// firstServed returns the first step in which a server answers a client or becomes the
+// primary, or 0.
+func (r *Run) firstServed(actor int) int {
+	for _, step := range r.stepsOf[actor] {
+		if e := r.Trace.Event(step); e.Kind == trace.KindExec && e.Peer != "" || e.Fact.ID() == "becomes-primary" {
+			return step
+		}
+	}
+	return 0
 }

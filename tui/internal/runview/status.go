@@ -73,7 +73,7 @@ func (s *stepView) activity(actor int) status {
 	switch {
 	case last == nil:
 		return status{}
-	case s.world.Releasing(actor):
+	case a.Performs("release"):
 		return s.says(looks.Plain, isReleasing)
 	case waits != "":
 		return s.says(looks.Plain, waitsFor, waits)
@@ -123,7 +123,7 @@ func (s *stepView) truth(store int) status {
 		return s.says(looks.Store, lockFree)
 	case len(h.Owners) == 0:
 		return s.says(looks.Store, countIs, h.Count)
-	case v.Speaker != "" && v.Speaker != s.Run.name(store):
+	case v.Primary != "" && v.Primary != s.Run.name(store):
 		return s.says(looks.Dim, onlyHere, s.plan.tag(h))
 	case len(s.timeline.Locks) > 1:
 		return s.says(looks.Store, locksOf, some(h.Owners), s.plan.tag(h))
@@ -148,13 +148,13 @@ func (s *stepView) quorum() status {
 }
 
 // values returns the first values that a resource or store keeps.
-func (s *stepView) values(keeper string) status {
-	keys := s.world.KeysOf(keeper)
+func (s *stepView) values(storage string) status {
+	keys := s.world.KeysOf(storage)
 	var pairs []string
 	st := status{look: looks.Store}
 	for i, k := range keys[:min(len(keys), maxNamed)] {
 		name := k.Key + " = "
-		if k.Key == keeper { // the heading above has the name
+		if k.Key == storage { // the heading above has the name
 			name = "= "
 		}
 		pairs = append(pairs, name+s.phrase(k.Fact, k.Value))

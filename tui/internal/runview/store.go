@@ -21,8 +21,8 @@ const keyWidth = 7
 // partWidth is that minimum for a lock's auxiliary keys, such as …:readers.
 const partWidth = 9
 
-// keeper is a store or resource with the keys that the pane shows.
-type keeper struct {
+// storage is a store or resource with the keys that the pane shows.
+type storage struct {
 	name   string
 	role   trace.Role
 	keys   []*keyRow
@@ -39,36 +39,36 @@ type keyRow struct {
 // stores lists the keys of resources, then of stores, and marks the step's changes. If
 // they do not fit, the latest changes come first and "no expiry" notes are dropped.
 func (s *stepView) stores(width, height int) content {
-	keepers := s.keepers()
-	c := s.storeContent(keepers, width, height, false)
+	storages := s.storages()
+	c := s.storeContent(storages, width, height, false)
 	if len(c.lines) <= height {
 		return c
 	}
-	for _, k := range keepers {
+	for _, k := range storages {
 		slices.SortFunc(k.keys, func(a, b *keyRow) int {
 			return cmp.Or(cmp.Compare(b.changedAt, a.changedAt), cmp.Compare(a.Key, b.Key))
 		})
 	}
-	slices.SortStableFunc(keepers, func(a, b keeper) int {
+	slices.SortStableFunc(storages, func(a, b storage) int {
 		return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(b.latest, a.latest))
 	})
 	if s.Focus == PaneStore { // it can be scrolled
 		height = math.MaxInt
 	}
-	return s.storeContent(keepers, width, height, true)
+	return s.storeContent(storages, width, height, true)
 }
 
-// storeContent lists the keepers. If only one needs a name, it goes into the title. It
+// storeContent lists the storages. If only one needs a name, it goes into the title. It
 // stops soon after limit lines, so that a long queue costs little.
-func (s *stepView) storeContent(keepers []keeper, width, limit int, short bool) content {
+func (s *stepView) storeContent(storages []storage, width, limit int, short bool) content {
 	c := content{title: s.tr(txt.PaneStore)}
-	named := slices.DeleteFunc(slices.Clone(keepers), func(k keeper) bool { return !k.isNamed() })
+	named := slices.DeleteFunc(slices.Clone(storages), func(k storage) bool { return !k.isNamed() })
 	if len(named) == 1 {
 		c.title += s.Sign.Separator + named[0].name
 	}
-	for _, k := range keepers {
+	for _, k := range storages {
 		if len(k.keys) == 0 {
-			c.lines = append(c.lines, cells.Line{{Text: s.Fit(s.empty(k.name, len(keepers)), width), Look: looks.Dim}})
+			c.lines = append(c.lines, cells.Line{{Text: s.Fit(s.empty(k.name, len(storages)), width), Look: looks.Dim}})
 			c.lines = append(c.lines, s.sessionLines(k.name, width, limit)...)
 			continue
 		}
@@ -87,37 +87,37 @@ func (s *stepView) storeContent(keepers []keeper, width, limit int, short bool) 
 }
 
 // empty says that a store is down or has no keys.
-func (s *stepView) empty(name string, keepers int) string {
+func (s *stepView) empty(name string, storages int) string {
 	if a, ok := s.world.Actor(name); ok && a.Gone() {
 		return s.trf(txt.IsDown, name)
 	}
-	if keepers == 1 {
+	if storages == 1 {
 		return s.tr(txt.Empty)
 	}
 	return s.trf(txt.IsEmpty, name)
 }
 
-func (k *keeper) isStore() bool { return k.role == trace.RoleStore }
+func (k *storage) isStore() bool { return k.role == trace.RoleStore }
 
 // rank sorts resources before stores.
-func (k *keeper) rank() int {
+func (k *storage) rank() int {
 	if k.isStore() {
 		return 1
 	}
 	return 0
 }
 
-// isNamed reports whether the keeper needs a heading. A resource whose only key is its own
+// isNamed reports whether the storage needs a heading. A resource whose only key is its own
 // name does not.
-func (k *keeper) isNamed() bool {
+func (k *storage) isNamed() bool {
 	return k.isStore() || slices.ContainsFunc(k.keys, func(r *keyRow) bool { return r.Key != k.name })
 }
 
-// keepers returns the non-empty resources and then the stores, each in header order.
-func (s *stepView) keepers() []keeper {
-	var resources, stores []keeper
+// storages returns the non-empty resources and then the stores, each in header order.
+func (s *stepView) storages() []storage {
+	var resources, stores []storage
 	for i := range s.world.Actors {
-		k := keeper{name: s.world.Actors[i].Name, role: s.world.Actors[i].Role}
+		k := storage{name: s.world.Actors[i].Name, role: s.world.Actors[i].Role}
 		if k.role == trace.RoleClient {
 			continue
 		}

@@ -27,13 +27,9 @@ func (s *stepView) summary(width int) content {
 	if s.Score != "" {
 		next = append(next, cells.Wrap(cells.Line{{Text: s.Score, Look: looks.Yours}}, width)...)
 	}
-	v, hide := s.After, s.HideAfter
-	if v.Name == "" && len(s.Lesson.Variants) > 1 {
-		v, hide = catalog.VariantAfter(s.Lesson, s.Variant, 1), true
-	}
-	if v.Name != "" && v.Name != s.Variant {
+	if s.After.Name != "" {
 		next = append(next, afterKey(s.VariantKey, width, func(room int) []cells.Line {
-			return s.variantLines(v, hide, room)
+			return s.variantLines(s.After, s.HideAfter, room)
 		})...)
 	}
 	if text.Lesson != "" {

@@ -31,7 +31,7 @@ type View struct {
 	Playing string // the speed during playback, else empty
 
 	VariantKey, TextKey string          // labels of the keys that the summary suggests
-	After               catalog.Variant // the variant that the summary suggests; without a name, the lesson's next
+	After               catalog.Variant // the variant that the summary suggests, if it has a name
 	HideAfter           bool            // After has no sign
 	HidePoints          bool            // the summary omits the points to remember, which would give later answers away
 	Score               string          // how the user's guesses came out, for the summary

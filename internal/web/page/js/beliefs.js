@@ -1,4 +1,4 @@
-// What each client believes: bars up to now, and the promised rest of its lease.
+// What each client believes: bars up to now, and the rest of its lease.
 /** @import { Frame } from "./frame.js" */
 import { set, shape } from "./dom.js";
 import { valueAt } from "./runs.js";
@@ -29,7 +29,7 @@ export function drawBeliefs(f) {
       }
       const fresh = from === f.step ? ".fresh" : "";
       const bar = f.box(value, i, x1, Math.max(x2, x1 + 2));
-      const promise = to === undefined && value !== "works" && drawPromise(f, i, value, fresh);
+      const promise = to === undefined && value !== "works" && drawRestOfLease(f, i, value, fresh);
       if (value === "wrong") {
         set(bar, hatching);
         if (promise) set(promise, hatching);
@@ -53,7 +53,7 @@ export function drawBeliefs(f) {
  * @param {string} belief holds or wrong
  * @param {string} fresh a class if the belief begins with this step
  */
-function drawPromise(f, i, belief, fresh) {
+function drawRestOfLease(f, i, belief, fresh) {
   const lane = f.run.lanes[i];
   const until = valueAt(lane.until, f.step) ?? 0;
   const ahead = until > f.view.now;

@@ -76,7 +76,7 @@ export const signWords = {
   "⇄": ["each waits for the other", "互相等待"],
 };
 
-/** Indexed by tui.Verdict. */
+/** Indexed by catalog.Verdict. */
 export const verdicts = [
   { sign: "✓", tone: "right", text: ["stays right", "正确"] },
   { sign: "≠", tone: "wrong", text: ["two holders, but the data stay right", "两个持有者，数据仍然正确"] },
