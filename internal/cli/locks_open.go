@@ -60,7 +60,8 @@ func readOnlyURL(rawURL string) (string, error) {
 }
 
 // withoutSchema sets schema=false. It leaves the rest of the query as it is written,
-// because lock.Open recognises a badly escaped password by its form.
+// because lock.Open recognises a badly escaped password by its form. A value other than
+// true or false is a schema's name, as in the drivers' sqlurl.SchemaName.
 func withoutSchema(base, query string) string {
 	var params []string
 	for param := range strings.SplitSeq(query, "&") {

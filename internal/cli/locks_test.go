@@ -123,3 +123,15 @@ func TestLocks_wrongUsageHidesPasswords(t *testing.T) {
 		}
 	}
 }
+
+func TestWithoutSchema(t *testing.T) {
+	for query, want := range map[string]string{
+		"":                   "schema=false",
+		"schema=true&ttl=5s": "ttl=5s&schema=false",
+		"schema=shop":        "currentSchema=%22shop%22&schema=false",
+	} {
+		if got := withoutSchema("postgres://db", query); got != "postgres://db?"+want {
+			t.Errorf("%q gives %q, want the query %q", query, got, want)
+		}
+	}
+}

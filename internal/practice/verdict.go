@@ -1,11 +1,8 @@
 package practice
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // Verdict is the result of a check. It passes as JSON from the learner's program to
@@ -16,11 +13,6 @@ type Verdict struct {
 	Text string `json:"text"`
 	// Recording is the failed run for the player, or nil.
 	Recording []byte `json:"recording,omitempty"`
-}
-
-// Say formats the English or the Chinese pattern.
-func Say(lang i18n.Lang, en, zh string, args ...any) string {
-	return fmt.Sprintf(i18n.New(en, zh).In(lang), args...)
 }
 
 var control = regexp.MustCompile(`[^\PC\n\t]`)
