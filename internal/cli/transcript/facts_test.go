@@ -39,7 +39,7 @@ func TestFacts_everyLesson(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			results, err := runner.RunAll(t.Context(), sc, runner.Options{})
+			results, err := runner.RunAll(t.Context(), sc, runner.Options{NoSource: true})
 			if err != nil {
 				t.Fatal(err)
 			}

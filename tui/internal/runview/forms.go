@@ -9,7 +9,7 @@ import (
 )
 
 // forms returns the forms of a text, which bars separate, with args filled in.
-func (s *scene) forms(text i18n.Text, args ...any) []string {
+func (s *stepView) forms(text i18n.Text, args ...any) []string {
 	out := strings.Split(s.tr(text), "|")
 	for i, form := range out {
 		if strings.Contains(form, "%") {
@@ -25,7 +25,7 @@ func fits(width int, forms []string) bool {
 
 // choose returns the first form that fits, or else the last one cut. It never cuts within a
 // number, since the rest would read as another number.
-func (s *scene) choose(width int, forms []string) string {
+func (s *stepView) choose(width int, forms []string) string {
 	last := ""
 	for _, last = range forms {
 		if cells.Width(last) <= width {

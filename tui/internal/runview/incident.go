@@ -15,7 +15,7 @@ import (
 
 // incident returns the forms of what happens in a step without an arrow, and the text that
 // joins them to the actor's name.
-func (s *scene) incident(e *trace.Event) (forms []string, separator string) {
+func (s *stepView) incident(e *trace.Event) (forms []string, separator string) {
 	switch id := e.Fact.ID(); {
 	case e.Kind == trace.KindCall:
 		return s.begins(e), " "
@@ -25,7 +25,7 @@ func (s *scene) incident(e *trace.Event) (forms []string, separator string) {
 		}
 	case id == "lease-over":
 		return s.forms(s.leaseEnd(e)), s.tr(possessive)
-	case id == "key-expires" && len(s.line.Locks) == 1 && len(e.Changes) == 1 && e.Changes[0].Key == s.line.Header.Lock:
+	case id == "key-expires" && len(s.timeline.Locks) == 1 && len(e.Changes) == 1 && e.Changes[0].Key == s.timeline.Header.Lock:
 		return s.forms(keyExpires), s.tr(txt.Colon)
 	case e.Fact.Predicate():
 		return s.factForms(e), " "
@@ -33,12 +33,12 @@ func (s *scene) incident(e *trace.Event) (forms []string, separator string) {
 	return s.factForms(e), s.tr(txt.Colon)
 }
 
-func (s *scene) deed(e *trace.Event) ([]string, string) { return s.incident(e) }
+func (s *stepView) deed(e *trace.Event) ([]string, string) { return s.incident(e) }
 
 // leaseEnd distinguishes a lease that ran out from one that was lost before its deadline.
-func (s *scene) leaseEnd(e *trace.Event) i18n.Text {
-	if actor, known := s.line.Actor(e.Actor); known {
-		if l, expires := s.line.Lease(e.Step-1, actor); expires && l.Until <= e.At {
+func (s *stepView) leaseEnd(e *trace.Event) i18n.Text {
+	if actor, known := s.timeline.Actor(e.Actor); known {
+		if l, expires := s.timeline.Lease(e.Step-1, actor); expires && l.Until <= e.At {
 			return leaseExpired
 		}
 	}
@@ -46,7 +46,7 @@ func (s *scene) leaseEnd(e *trace.Event) i18n.Text {
 }
 
 // begins words the start of an action.
-func (s *scene) begins(e *trace.Event) []string {
+func (s *stepView) begins(e *trace.Event) []string {
 	a := e.Act()
 	object := strings.Join(a.Args, " ")
 	switch a.Verb {
@@ -69,7 +69,7 @@ func (s *scene) begins(e *trace.Event) []string {
 }
 
 // lockOf names the lock of an action.
-func (s *scene) lockOf(a trace.Action) string {
+func (s *stepView) lockOf(a trace.Action) string {
 	switch {
 	case slices.Contains(a.Flags, "read"):
 		return s.tr(readLock)
@@ -80,7 +80,7 @@ func (s *scene) lockOf(a trace.Action) string {
 }
 
 // ends words the usual ends of an action, and returns nil for the others.
-func (s *scene) ends(e *trace.Event) []string {
+func (s *stepView) ends(e *trace.Event) []string {
 	switch a, id := e.Act(), e.Fact.ID(); {
 	case strings.HasPrefix(id, "granted") || timeline.Granted(e, e.Actor) && a.Verb != "renew":
 		return s.forms(has, s.lockOf(a))
@@ -101,12 +101,12 @@ func (s *scene) ends(e *trace.Event) []string {
 
 // notes returns the forms of a row without an arrow. If an action ends in it and the next
 // begins, the end matters more, except while the cursor is on the beginning.
-func (s *scene) notes(r row) []string {
-	forms, _ := s.incident(s.line.Trace.Event(r.step))
+func (s *stepView) notes(r row) []string {
+	forms, _ := s.incident(s.timeline.Trace.Event(r.step))
 	if r.count > 1 || r.first == r.step {
 		return forms
 	}
-	before, _ := s.incident(s.line.Trace.Event(r.first))
+	before, _ := s.incident(s.timeline.Trace.Event(r.first))
 	both := combine(before[:1], s.tr(clause), forms[:min(2, len(forms))])
 	if r.step == s.step {
 		return append(both, forms...)
@@ -115,7 +115,7 @@ func (s *scene) notes(r row) []string {
 }
 
 // subject names the client of a row, or counts the steps of a crowd.
-func (s *scene) subject(r row) string {
+func (s *stepView) subject(r row) string {
 	if r.count > 1 {
 		return strconv.Itoa(r.count) + "×"
 	}
@@ -131,13 +131,13 @@ func namesItself(e *trace.Event) bool {
 }
 
 // brief returns the forms of a row that name its actors, for use without lanes.
-func (s *scene) brief(r row) []string {
+func (s *stepView) brief(r row) []string {
 	m, ok := s.message(r)
 	if !ok {
 		who := s.subject(r)
-		if _, separator := s.incident(s.line.Trace.Event(r.first)); r.count > 1 {
+		if _, separator := s.incident(s.timeline.Trace.Event(r.first)); r.count > 1 {
 			who += " "
-		} else if namesItself(s.line.Trace.Event(r.first)) {
+		} else if namesItself(s.timeline.Trace.Event(r.first)) {
 			who = ""
 		} else if who != "" {
 			who += separator
@@ -155,7 +155,7 @@ func (s *scene) brief(r row) []string {
 	if m.flying {
 		arrow = s.Sign.Dash + s.Sign.OpenRight
 	}
-	switch e := s.line.Trace.Event(r.step); {
+	switch e := s.timeline.Trace.Event(r.step); {
 	case e.Kind != trace.KindExec:
 	case e.Write != nil && e.Write.Accepted && e.Sent().Name == "WRITE": // the reply only repeats the value
 		m.replies = nil

@@ -13,28 +13,28 @@ import (
 )
 
 // sentence says what happens in a step and what follows from it, with nothing abbreviated.
-func (s *scene) sentence(e *trace.Event) string {
+func (s *stepView) sentence(e *trace.Event) string {
 	parts := []string{s.happening(e)}
-	if took := s.line.UnderWay(e.Step); took >= longGap && e.Kind != trace.KindLost {
+	if took := s.timeline.UnderWay(e.Step); took >= longGap && e.Kind != trace.KindLost {
 		parts = append(parts, s.trf(sentAgo, time.Duration(took)))
 	}
-	parts = append(parts, s.ownerNews(e)...)
-	partings := s.line.Partings(e.Step)
-	for _, actor := range partings[:min(len(partings), maxNamed)] {
-		parts = append(parts, s.parting(e, actor))
+	parts = append(parts, s.ownerSentences(e)...)
+	mistaken := s.timeline.Contradictions(e.Step)
+	for _, actor := range mistaken[:min(len(mistaken), maxNamed)] {
+		parts = append(parts, s.contradiction(e, actor))
 	}
 	return strings.Join(parts, s.sentenceGap())
 }
 
 // sentenceGap returns the space between two sentences.
-func (s *scene) sentenceGap() string {
+func (s *stepView) sentenceGap() string {
 	if s.Lang == i18n.Chinese {
 		return ""
 	}
 	return " "
 }
 
-func (s *scene) happening(e *trace.Event) string {
+func (s *stepView) happening(e *trace.Event) string {
 	text := s.phrase(e.Fact, e.Text)
 	switch {
 	case e.Peer == "":
@@ -55,7 +55,7 @@ func (s *scene) happening(e *trace.Event) string {
 }
 
 // incidentSentence words a step without a message, given the event's translated text.
-func (s *scene) incidentSentence(e *trace.Event, text string) string {
+func (s *stepView) incidentSentence(e *trace.Event, text string) string {
 	if forms, separator := s.incident(e); e.Actor != "" && separator != s.tr(txt.Colon) {
 		return e.Actor + separator + forms[0] + s.grantDetails(e) + s.tr(fullStop)
 	}
@@ -70,57 +70,57 @@ func (s *scene) incidentSentence(e *trace.Event, text string) string {
 }
 
 // grantDetails returns the token and the deadline of the grant that an action ends with, if any.
-func (s *scene) grantDetails(e *trace.Event) (text string) {
-	actor, known := s.line.Actor(e.Actor)
+func (s *stepView) grantDetails(e *trace.Event) (text string) {
+	actor, known := s.timeline.Actor(e.Actor)
 	if !known || !strings.HasPrefix(e.Fact.ID(), "granted") {
 		return ""
 	}
 	if args := e.Fact.Args(); strings.HasPrefix(e.Fact.ID(), "granted-token") && len(args) > 2 {
 		text = s.trf(withToken, args[2].String())
 	}
-	if l, expires := s.line.Lease(e.Step, actor); expires {
+	if l, expires := s.timeline.Lease(e.Step, actor); expires {
 		text += s.trf(goodUntil, time.Duration(l.Until))
 	}
 	return text
 }
 
-// ownerNews says who owns a lock after a step that changes it, or fails to.
-func (s *scene) ownerNews(e *trace.Event) (news []string) {
-	for _, c := range s.line.OwnerChanges(e.Step) {
+// ownerSentences says who owns a lock after a step that changes it, or fails to.
+func (s *stepView) ownerSentences(e *trace.Event) (sentences []string) {
+	for _, c := range s.timeline.OwnerChanges(e.Step) {
 		lock := s.tr(theLock)
-		if len(s.line.Locks) > 1 {
+		if len(s.timeline.Locks) > 1 {
 			lock = c.Lock
 		}
 		switch v := c.Tally; {
 		case v.Silent():
 		case len(v.Owners) > 0:
-			news = append(news, s.trf(nowOwned, lock, some(v.Owners)))
+			sentences = append(sentences, s.trf(nowOwned, lock, some(v.Owners)))
 		case len(v.Votes) > 0:
-			news = append(news, s.tr(nowNoMajority))
+			sentences = append(sentences, s.tr(nowNoMajority))
 		default:
-			news = append(news, s.trf(nowFree, lock))
+			sentences = append(sentences, s.trf(nowFree, lock))
 		}
 	}
-	owners := s.line.Tally(e.Step).Owners
-	if news == nil && e.Kind == trace.KindExec && len(s.line.Locks) == 1 && len(owners) > 0 &&
-		!slices.Contains(owners, e.Peer) && slices.Contains(s.line.Stores, e.Actor) {
-		news = append(news, s.trf(stillOwned, some(owners)))
+	owners := s.timeline.Tally(e.Step).Owners
+	if sentences == nil && e.Kind == trace.KindExec && len(s.timeline.Locks) == 1 && len(owners) > 0 &&
+		!slices.Contains(owners, e.Peer) && slices.Contains(s.timeline.Stores, e.Actor) {
+		sentences = append(sentences, s.trf(stillOwned, some(owners)))
 	}
-	return news
+	return sentences
 }
 
-// parting explains how a client's claim begins to contradict the stores.
-func (s *scene) parting(e *trace.Event, actor int) string {
+// contradiction explains how a client's belief begins to contradict the stores.
+func (s *stepView) contradiction(e *trace.Event, actor int) string {
 	name := s.Run.name(actor)
-	works := s.line.State(e.Step, actor).Claim == timeline.ClaimWorks
+	works := s.timeline.State(e.Step, actor).Holder == timeline.HolderUnleased
 	switch {
-	case works && slices.Contains(s.line.Tally(e.Step).Owners, name):
+	case works && slices.Contains(s.timeline.Tally(e.Step).Owners, name):
 		return s.trf(worksOnEarly, name)
 	case works:
 		return s.trf(worksOn, name)
-	case s.line.Superseded(e.Step, actor):
-		lease, _ := s.line.Lease(e.Step, actor)
-		return s.trf(reliesOnOld, name, lease.Grant, s.line.Tally(e.Step).Grant)
+	case s.timeline.Superseded(e.Step, actor):
+		lease, _ := s.timeline.Lease(e.Step, actor)
+		return s.trf(reliesOnOld, name, lease.Grant, s.timeline.Tally(e.Step).Grant)
 	case timeline.Granted(e, name):
 		return s.trf(wrongAtOnce, name)
 	}

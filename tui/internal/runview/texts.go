@@ -4,7 +4,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// A text with bars has several forms, longest first; see scene.forms.
+// A text with bars has several forms, longest first; see stepView.forms.
 
 // Punctuation and names.
 var (

@@ -10,9 +10,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// phrase returns a text of the run in the scene's language: as the library translates it,
+// phrase returns a text of the run in the view's language: as the library translates it,
 // or else rendered from its fact.
-func (s *scene) phrase(f trace.Fact, text string) string {
+func (s *stepView) phrase(f trace.Fact, text string) string {
 	if translate := s.Run.Text(s.Lang).Phrase; translate != nil {
 		return translate(text)
 	}
@@ -20,7 +20,7 @@ func (s *scene) phrase(f trace.Fact, text string) string {
 }
 
 // short returns the library's abbreviations of text.
-func (s *scene) short(text string) []string {
+func (s *stepView) short(text string) []string {
 	if f := s.Run.Text(s.Lang).Short; f != nil {
 		return f(text)
 	}
@@ -28,7 +28,7 @@ func (s *scene) short(text string) []string {
 }
 
 // factForms returns the forms of an event's own text.
-func (s *scene) factForms(e *trace.Event) []string {
+func (s *stepView) factForms(e *trace.Event) []string {
 	return slices.Concat(s.elided(s.phrase(e.Fact, e.Text)), e.Fact.Or(e.Text).ForReaders().Short(string(s.Lang)), s.short(e.Text))
 }
 
@@ -37,9 +37,9 @@ var padding = regexp.MustCompile(`-0{4,}(\d)`)
 
 // elided returns text and, if that is shorter, a form without the lock's name and without
 // the padding of sequence numbers.
-func (s *scene) elided(text string) []string {
+func (s *stepView) elided(text string) []string {
 	short := padding.ReplaceAllString(text, "-$1")
-	if key := s.line.Header.Lock; len(key) > 2 {
+	if key := s.timeline.Header.Lock; len(key) > 2 {
 		short = strings.ReplaceAll(short, key+"/", "")
 		short = strings.ReplaceAll(strings.ReplaceAll(short, "{"+key+"}", key), key, s.Sign.Ellipsis)
 	}
@@ -48,7 +48,7 @@ func (s *scene) elided(text string) []string {
 
 // commandForms returns the forms of a request or a notification: those of its store, or else
 // the text cut after fewer and fewer words. Among several locks, the lock's name stays longest.
-func (s *scene) commandForms(e *trace.Event) []string {
+func (s *stepView) commandForms(e *trace.Event) []string {
 	forms := s.factForms(e)
 	if e.Fact.ID() != "" {
 		return forms
@@ -56,7 +56,7 @@ func (s *scene) commandForms(e *trace.Event) []string {
 	first, _, _ := strings.Cut(e.Text, " ")
 	name, args := strings.TrimSuffix(first, ".lua"), e.Sent().Args
 	switch {
-	case len(s.line.Locks) > 1 && len(args) > 0 && slices.Contains(s.line.Locks, args[0]) && !slices.Contains(e.Short, args[0]):
+	case len(s.timeline.Locks) > 1 && len(args) > 0 && slices.Contains(s.timeline.Locks, args[0]) && !slices.Contains(e.Short, args[0]):
 		lock := args[0]
 		tail := lock[strings.IndexByte(lock, ':')+1:]
 		return []string{forms[0], name + " " + lock, name + " " + tail, tail}
@@ -74,7 +74,7 @@ func (s *scene) commandForms(e *trace.Event) []string {
 }
 
 // cutAtWords returns the beginnings of text, from eight words down to two.
-func (s *scene) cutAtWords(text string) (forms []string) {
+func (s *stepView) cutAtWords(text string) (forms []string) {
 	words, dots := strings.Fields(text), " "+s.Sign.Ellipsis
 	for n := min(len(words)-1, 8); n > 1; n-- {
 		forms = append(forms, strings.TrimSuffix(strings.Join(words[:n], " "), dots)+dots)
@@ -83,7 +83,7 @@ func (s *scene) cutAtWords(text string) (forms []string) {
 }
 
 // replyForms returns the forms of a reply, or nil if the event has none.
-func (s *scene) replyForms(e *trace.Event) []string {
+func (s *stepView) replyForms(e *trace.Event) []string {
 	if e.Reply == "" {
 		return nil
 	}
@@ -103,7 +103,7 @@ func (s *scene) replyForms(e *trace.Event) []string {
 }
 
 // reply returns an event's reply for use in a sentence.
-func (s *scene) reply(e *trace.Event) string {
+func (s *stepView) reply(e *trace.Event) string {
 	if forms := s.replyForms(e); forms != nil && len(e.Changes) == 0 {
 		return forms[0]
 	}

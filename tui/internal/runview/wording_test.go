@@ -1,0 +1,56 @@
+package runview_test
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Released versions recorded no short forms.
+func TestDraw_releasedRuns(t *testing.T) {
+	files, _ := filepath.Glob("../../../internal/dev/compat/testdata/*/runs/*.json")
+	if len(files) == 0 {
+		t.Fatal("no recorded runs")
+	}
+	for _, file := range files {
+		r, err := recording.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		v := open(t, library.WithRecording(file, r), library.RecordedID, "")
+		for v.Cursor = 1; v.Cursor <= r.Trace.Len(); v.Cursor++ {
+			frame, e := strings.Join(strings.Fields(draw(v)), " "), r.Trace.Event(v.Cursor)
+			if e.Kind == trace.KindSend && !strings.Contains(frame, e.Text) || strings.Contains(frame, "%!") {
+				t.Fatalf("%s, step %d (%s):\n%s", file, v.Cursor, e.Text, draw(v))
+			}
+		}
+	}
+}
+
+func TestDraw_shortForms(t *testing.T) {
+	long := "FETCH one two " + strings.Repeat("long", 30)
+	for _, c := range []struct {
+		name, want string
+		store      []string
+		library    func(string) []string
+	}{
+		{name: "cut", want: "FETCH one two …"},
+		{name: "store", want: "FETCH … end", store: []string{"FETCH … end"}},
+		{name: "library", want: "fetch it", store: []string{"FETCH … end"}, library: func(string) []string { return []string{"fetch it"} }},
+	} {
+		v := sample(t)
+		show(&v, trace.New(
+			trace.Header{Actors: []trace.Actor{{Name: "A", Role: trace.RoleClient}, {Name: "db", Role: trace.RoleStore}}},
+			[]trace.Event{{Step: 1, Kind: trace.KindSend, Actor: "A", Peer: "db", Msg: 1, Text: long, Short: c.store}}, nil))
+		v.Run.Texts = map[i18n.Lang]catalog.Text{i18n.English: {Short: c.library}}
+		if frame := draw(v); !strings.Contains(frame, " "+c.want+" ") {
+			t.Errorf("%s: no label %q in\n%s", c.name, c.want, frame)
+		}
+	}
+}
