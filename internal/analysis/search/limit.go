@@ -62,8 +62,7 @@ var limitsByHarm = func() (out []Limit) {
 }()
 
 // LimitNames returns the names of the known limits.
-func LimitNames() []string {
-	var out []string
+func LimitNames() (out []string) {
 	for _, l := range limitsByHarm {
 		out = append(out, string(l))
 	}

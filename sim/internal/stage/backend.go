@@ -50,11 +50,11 @@ var models = []model{
 	{inRedis, "redis", "", newRedis},
 	{inEtcd, "etcd", "", newEtcd},
 	{inConsul, "consul", "", newConsul},
-	{inPostgresTables, "postgres", "lock table", newPostgres},
+	{inPostgresTables, "postgres", "lock table", newTableStore},
 	{inPostgresRows, "postgres", "row locks", newRowStore},
-	{inMySQLTables, "mysql", "lock table", newMySQL},
+	{inMySQLTables, "mysql", "lock table", newTableStore},
 	{inMySQLRows, "mysql", "row locks", newRowStore},
-	{inSQLite, "sqlite", "", newSQLite},
+	{inSQLite, "sqlite", "", newTableStore},
 	{inProcess, "", "", func(*Stage, assignment) (backend, error) { return noStore{}, nil }},
 }
 

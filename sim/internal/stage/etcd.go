@@ -104,11 +104,7 @@ func (r *etcdRegister) Read(ctx context.Context, _ resource.Writer) (int64, erro
 }
 
 func (r *etcdRegister) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
-	note := trace.Write{From: u.From}
-	if w != nil {
-		note.Grant = w.Owner()
-	}
-	ctx = etcdstore.Writing(ctx, note)
+	ctx = etcdstore.Writing(ctx, trace.Write{From: u.From, Grant: grantOf(w)})
 	text := strconv.FormatInt(u.Value, 10)
 	if lease, ok := w.(lock.Lease); ok && r.guarded {
 		return etcdlock.GuardedPut(ctx, lease, r.name, text)

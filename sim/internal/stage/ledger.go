@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
-	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
 // The ledger and its idempotency keys. The names begin differently because the screen
@@ -33,7 +32,7 @@ func (c *Client) enter(s *Step) error {
 	if err != nil {
 		return err
 	}
-	ctx, entry := sqlstore.Writing(background, ledgerTable, c.writeTo(ledgerTable)), s.Args[0]
+	ctx, entry := c.writing(ledgerTable), s.Args[0]
 	if !s.flag("once") {
 		return insertEntry(ctx, rows, entry)
 	}

@@ -27,16 +27,12 @@ func (c *Client) like(*Step) error {
 	if err != nil {
 		return err
 	}
-	return s.Like(sqlstore.Writing(background, "likes", c.writeTo("likes")), press)
+	return s.Like(c.writing("likes"), press)
 }
 
-// writeTo describes a write to a table under the client's current grant.
-func (c *Client) writeTo(table string) *trace.Write {
-	w := &trace.Write{Name: table}
-	if lease := c.lease(); lease != nil {
-		w.Grant = lease.Owner()
-	}
-	return w
+// writing marks the statements of a context as a write to a table under the client's grant.
+func (c *Client) writing(table string) context.Context {
+	return sqlstore.Writing(background, table, &trace.Write{Name: table, Grant: grantOf(c.lease())})
 }
 
 // likeOrder is one way to nest the lock and the transaction of a like.

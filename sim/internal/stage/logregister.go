@@ -52,10 +52,9 @@ func (l logRegister) Read(ctx context.Context, _ resource.Writer) (int64, error)
 
 func (l logRegister) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
 	entry := fencing.Entry{Data: strconv.AppendInt(nil, u.Value, 10)}
-	l.bucket.Grant = ""
+	l.bucket.Grant = grantOf(w)
 	if w != nil {
 		entry.Token, _ = w.Token()
-		l.bucket.Grant = w.Owner()
 	}
 	return l.log.Append(ctx, entry)
 }

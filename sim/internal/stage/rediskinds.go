@@ -37,7 +37,7 @@ type modes struct {
 	lock.Locker
 }
 
-// latch lets a count-down latch stand in for a client's lock.
+// latch wraps a count-down latch as a client's lock.
 type latch struct{ *redislock.Latch }
 
 const errLatch = cannot("a latch is set, counted down and waited for, not acquired")
@@ -52,29 +52,17 @@ func (latch) TryAcquire(context.Context, string, ...lock.Option) (lock.Lease, er
 	return nil, errLatch
 }
 
-func (c *Client) setLatch(s *Step) error {
-	l, ok := c.locker.(latch)
-	if !ok {
-		return s.Verb.refusal
-	}
+func (c *Client) setLatch(s *Step, l latch) error {
 	_, err := l.Set(background, c.key(s), int(mustInteger(s.Args[0])))
 	return err
 }
 
-func (c *Client) countDown(s *Step) error {
-	l, ok := c.locker.(latch)
-	if !ok {
-		return s.Verb.refusal
-	}
+func (c *Client) countDown(s *Step, l latch) error {
 	_, err := l.CountDown(background, c.key(s))
 	return err
 }
 
-func (c *Client) await(s *Step) error {
-	l, ok := c.locker.(latch)
-	if !ok {
-		return s.Verb.refusal
-	}
+func (c *Client) await(s *Step, l latch) error {
 	ctx, cancel := c.withTimeout(s)
 	defer cancel()
 	defer c.x.rec.Ask(c.Name, "") // the wait is over, whatever its result

@@ -17,6 +17,14 @@ type register interface {
 	Add(ctx context.Context, delta int64, w resource.Writer) (int64, error)
 }
 
+// grantOf returns the owner id of a writer, or "" if it has no lease.
+func grantOf(w resource.Writer) string {
+	if w == nil {
+		return ""
+	}
+	return w.Owner()
+}
+
 // resourceStore is a store that can keep the resources among its own data.
 type resourceStore interface {
 	register(c *Client, name string) (register, error)

@@ -5,9 +5,13 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"strconv"
 
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // prepare creates the tables that the run uses and their initial rows.
@@ -30,18 +34,22 @@ func (b *rowBackend) prepareLocks(db *sql.DB) error {
 		return nil
 	}
 	m, err := b.mutex(db, nil)
-	if err != nil {
-		return err
+	if err == nil {
+		err = m.CreateSchema(background)
 	}
-	if err := m.CreateSchema(background); err != nil {
-		return err
+	if err == nil {
+		err = b.x.insertLocks(b.engine, "INSERT INTO "+rowTable+" (name) VALUES (%s)")
 	}
-	for _, key := range b.x.Locks {
-		if err := b.engine.Run(fmt.Sprintf("INSERT INTO %s (name) VALUES (%s)", rowTable, quoted(key))); err != nil {
-			return err
-		}
+	return err
+}
+
+// insertLocks runs a statement once for each lock, with the quoted key in the place of %s.
+func (x *Stage) insertLocks(engine interface{ Run(...string) error }, insert string) error {
+	var statements []string
+	for _, key := range x.Locks {
+		statements = append(statements, fmt.Sprintf(insert, quoted(key)))
 	}
-	return nil
+	return engine.Run(statements...)
 }
 
 // prepareStock creates the stock table, with a primary key or without any index.
@@ -124,4 +132,50 @@ func (r *stockRow) Write(ctx context.Context, u resource.Update, _ resource.Writ
 func (r *stockRow) Add(ctx context.Context, delta int64, _ resource.Writer) (int64, error) {
 	_, err := r.rows.Exec(ctx, "UPDATE "+stockTable+" SET quantity = quantity + ? WHERE item = ?", delta, r.item)
 	return 0, err
+}
+
+// stockRowInLock is a resource that is written in the transaction that holds the
+// lock.
+type stockRowInLock struct{ stockRow }
+
+func (r *stockRowInLock) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
+	return r.inLock(ctx, w, func(ctx context.Context, tx *rowlock.Tx, note *trace.Write) error {
+		note.From = u.From
+		return r.set(ctx, tx, note, u.Value)
+	})
+}
+
+// Add reads, computes and writes.
+func (r *stockRowInLock) Add(ctx context.Context, delta int64, w resource.Writer) (value int64, err error) {
+	err = r.inLock(ctx, w, func(ctx context.Context, tx *rowlock.Tx, note *trace.Write) error {
+		err := tx.One(ctx, "SELECT quantity FROM "+stockTable+" WHERE item = ?", []any{r.item}, &value)
+		if err != nil {
+			return err
+		}
+		note.From = strconv.FormatInt(value, 10)
+		value += delta
+		return r.set(ctx, tx, note, value)
+	})
+	return value, err
+}
+
+func (r *stockRowInLock) set(ctx context.Context, tx *rowlock.Tx, note *trace.Write, value int64) error {
+	note.Value = strconv.FormatInt(value, 10)
+	_, err := tx.Exec(ctx, "UPDATE "+stockTable+" SET quantity = ? WHERE item = ?", value, r.item)
+	return err
+}
+
+// inLock runs work in the lease's transaction. work fills in the note that records its
+// write.
+func (r *stockRowInLock) inLock(
+	ctx context.Context, w resource.Writer, work func(context.Context, *rowlock.Tx, *trace.Write) error,
+) error {
+	lease, ok := w.(lock.Lease)
+	if !ok {
+		return fmt.Errorf("%w: %s is written in the transaction that holds it", lock.ErrNotHeld, r.item)
+	}
+	note := &trace.Write{Name: r.item, Grant: lease.Owner()}
+	return rowlock.InLease(ctx, lease, func(ctx context.Context, tx *rowlock.Tx) error {
+		return work(sqlstore.Writing(ctx, stockTable, note), tx, note)
+	})
 }

@@ -2,7 +2,6 @@ package stage
 
 import (
 	"database/sql"
-	"fmt"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -61,19 +60,13 @@ func (b *tableBackend) rows(db *sql.DB, c *Client) (*rowlock.DB, error) {
 func (b *tableBackend) prepareRecords() error {
 	return b.setUp(func(db *sql.DB) error {
 		record, err := b.record(db, nil)
-		if err != nil {
-			return err
+		if err == nil {
+			err = record.CreateSchema(background)
 		}
-		if err := record.CreateSchema(background); err != nil {
-			return err
+		if err == nil {
+			err = b.x.insertLocks(b.engine, "INSERT INTO "+recordTable+" (name, owner, token, expires_ms) VALUES (%s, '', 0, 0)")
 		}
-		for _, key := range b.x.Locks {
-			row := fmt.Sprintf("INSERT INTO %s (name, owner, token, expires_ms) VALUES (%s, '', 0, 0)", recordTable, quoted(key))
-			if err := b.engine.Run(row); err != nil {
-				return err
-			}
-		}
-		return nil
+		return err
 	})
 }
 

@@ -74,7 +74,7 @@ func (x *Stage) sqlViews() (views []string) {
 	return views
 }
 
-// sqlData is a way to write a resource in the database.
+// sqlData reads and writes a resource in the database, in one of the ways of the parameter resource.
 type sqlData interface {
 	// write stores a value that was computed from the last read.
 	write(ctx context.Context, value int64) error
@@ -150,10 +150,7 @@ func (r *sqlRegister) Add(ctx context.Context, delta int64, w resource.Writer) (
 }
 
 func (r *sqlRegister) writing(ctx context.Context, w resource.Writer) (context.Context, *trace.Write) {
-	note := &trace.Write{Name: r.name}
-	if w != nil {
-		note.Grant = w.Owner()
-	}
+	note := &trace.Write{Name: r.name, Grant: grantOf(w)}
 	return sqlstore.Writing(ctx, dataTable, note), note
 }
 

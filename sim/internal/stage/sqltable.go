@@ -6,12 +6,12 @@ import (
 	"errors"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
-	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -64,37 +64,27 @@ type tableBackend struct {
 	dbs        map[*Client]*sql.DB
 }
 
-func newSQLite(x *Stage, d assignment) (backend, error) {
-	proc := x.newServer(d.store)
-	engine, err := sqlstore.NewSQLite(proc.Clock())
-	if err != nil {
-		return nil, err
+// openDatabase returns the engine of a store with lock tables.
+func (x *Stage) openDatabase(d assignment, clk clock.Clock) (database, error) {
+	switch d.id {
+	case inPostgresTables:
+		return sqlstore.NewSnapshots(clk, x.cfg.isolation)
+	case inMySQLTables:
+		return sqlstore.NewLeftToRight(clk)
 	}
+	engine, err := sqlstore.NewSQLite(clk)
 	if x.Own != nil && d.locks != nil {
-		return newTable(x, d, proc, foreign.SQLite{SQLite: engine})
+		return foreign.SQLite{SQLite: engine}, err
 	}
-	return newTable(x, d, proc, engine)
+	return engine, err
 }
 
-func newPostgres(x *Stage, d assignment) (backend, error) {
+func newTableStore(x *Stage, d assignment) (backend, error) {
 	proc := x.newServer(d.store)
-	engine, err := sqlstore.NewSnapshots(proc.Clock(), x.cfg.isolation)
+	engine, err := x.openDatabase(d, proc.Clock())
 	if err != nil {
 		return nil, err
 	}
-	return newTable(x, d, proc, engine)
-}
-
-func newMySQL(x *Stage, d assignment) (backend, error) {
-	proc := x.newServer(d.store)
-	engine, err := sqlstore.NewLeftToRight(proc.Clock())
-	if err != nil {
-		return nil, err
-	}
-	return newTable(x, d, proc, engine)
-}
-
-func newTable(x *Stage, d assignment, proc *kernel.Process, engine database) (backend, error) {
 	b := &tableBackend{x: x, assignment: d, engine: engine, dbs: map[*Client]*sql.DB{}}
 	cfg := sqlstore.Config{Locks: d.locks, Owner: x.owners.recorded}
 	if d.data {

@@ -42,14 +42,14 @@ type Resource struct {
 	Initial int64
 }
 
-// Role is the script of one client.
+// Role holds the name and the steps of one client.
 type Role struct {
 	Name  string
 	Start time.Duration // since the start of the run
 	Steps []Step        // members of a group may share the slice
 }
 
-// Stage holds the actors of one run.
+// Stage holds the stores, resources and clients of one run.
 type Stage struct {
 	Setup
 	// Clients has one entry for each role once Start has succeeded.
@@ -72,8 +72,8 @@ type Stage struct {
 	resources map[string]*resource.Resource
 }
 
-// New applies the parameters and starts nothing. It fails if the kind of lock does
-// not exist in the store, or if the store refuses a parameter.
+// New applies the parameters, and starts nothing. It fails if the kind of lock does not exist in the
+// store, or if the store refuses a parameter.
 func New(s Setup) (*Stage, error) {
 	kind := s.lockKind()
 	m, ok := modelOf(s.Store, kind.On)

@@ -39,8 +39,8 @@ func (s *Step) action() *trace.Action {
 	return a
 }
 
-// Impossible is a step that fails whatever else happens in the run, which makes it a
-// mistake in the scenario.
+// Impossible is a step that the lock or the store does not support, which is a mistake in the
+// scenario.
 type Impossible struct {
 	Step *Step
 	Why  string
@@ -51,7 +51,7 @@ type cannot string
 
 func (c cannot) Error() string { return string(c) }
 
-// act carries out the step's verb and notes if that is impossible.
+// act performs the step's verb, and adds the step to Impossible if it is not supported.
 func (c *Client) act(s *Step) error {
 	var err error
 	switch v := s.Verb; {
@@ -69,4 +69,14 @@ func (c *Client) act(s *Step) error {
 		}
 	}
 	return err
+}
+
+// withLock adapts a verb that needs a lock of type L. Any other lock refuses the step.
+func withLock[L any](run func(*Client, *Step, L) error) func(*Client, *Step) error {
+	return func(c *Client, s *Step) error {
+		if l, ok := c.locker.(L); ok {
+			return run(c, s, l)
+		}
+		return s.Verb.refusal
+	}
 }

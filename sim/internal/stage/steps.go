@@ -76,11 +76,7 @@ func (c *Client) renew(s *Step) error {
 	return r.Renew(background)
 }
 
-func (c *Client) inspect(s *Step) error {
-	i, ok := c.locker.(lock.Inspector)
-	if !ok {
-		return s.Verb.refusal
-	}
+func (c *Client) inspect(s *Step, i lock.Inspector) error {
 	_, err := i.Inspect(background, c.key(s))
 	return err
 }
@@ -140,19 +136,10 @@ func (c *Client) innerWork(d time.Duration, work func() error) error {
 	return err
 }
 
-func (c *Client) closeSession(s *Step) error {
-	if l, ok := c.locker.(io.Closer); ok {
-		return l.Close()
-	}
-	return s.Verb.refusal
-}
+func (*Client) closeSession(_ *Step, l io.Closer) error { return l.Close() }
 
 // cleanUp runs the job that deletes unused rows from the lock table.
-func (c *Client) cleanUp(s *Step) error {
-	job, ok := c.locker.(cleaner)
-	if !ok {
-		return s.Verb.refusal
-	}
+func (c *Client) cleanUp(s *Step, job cleaner) error {
 	_, err := job.CleanUp(background, mustDuration(s.Args[0]))
 	return err
 }

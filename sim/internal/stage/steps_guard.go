@@ -22,8 +22,12 @@ func (c *Client) press(s *Step) error {
 	}
 	c.pruneGrants()
 	template := c.x.cfg.keyTemplate
-	if template == "" {
-		return c.joined(like, insert)
+	if template == "" { // the faulty way: the parts of the key are not escaped
+		key := lockanti.JoinKey("post:like", like.Post, like.User)
+		return lock.Do(background, recordingLocker{c}, key, func(ctx context.Context) error {
+			_, err := insert(ctx, like)
+			return err
+		})
 	}
 	guarded, err := lock.Guard(recordingLocker{c}, template, insert)
 	if err != nil {
@@ -31,13 +35,4 @@ func (c *Client) press(s *Step) error {
 	}
 	_, err = guarded(background, like)
 	return err
-}
-
-// joined guards fn with a key whose parts are not escaped.
-func (c *Client) joined(like postLike, fn func(context.Context, postLike) (struct{}, error)) error {
-	key := lockanti.JoinKey("post:like", like.Post, like.User)
-	return lock.Do(background, recordingLocker{c}, key, func(ctx context.Context) error {
-		_, err := fn(ctx, like)
-		return err
-	})
 }
