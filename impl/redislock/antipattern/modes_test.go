@@ -20,6 +20,7 @@ type readWrite interface {
 var alice, bob = lock.WithOwner("alice"), lock.WithOwner("bob")
 
 func TestTwoUpgradesWaitForEachOther(t *testing.T) {
+	const limit = 5 * time.Minute // ten TTLs, so that no expiry can end the deadlock
 	for name, c := range map[string]struct {
 		construct func(redislock.Client) (readWrite, error)
 		waits     bool // instead of being refused at once, with redislock.ErrUpgrade
@@ -41,14 +42,14 @@ func TestTwoUpgradesWaitForEachOther(t *testing.T) {
 				start := time.Now()
 				done := make(chan error)
 				for _, me := range []lock.Option{alice, bob} {
-					go func() { done <- upgrade(t, rw, me, time.Hour) }()
+					go func() { done <- upgrade(t, rw, me, limit) }()
 				}
 				for range 2 {
 					if err := <-done; !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, redislock.ErrUpgrade) == c.waits {
 						t.Errorf("upgrade: %v", err)
 					}
 				}
-				if waited := time.Since(start); (waited == time.Hour) != c.waits {
+				if waited := time.Since(start); (waited == limit) != c.waits {
 					t.Errorf("waited for %v", waited)
 				}
 				release(t, first)
