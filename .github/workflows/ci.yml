@@ -1,4 +1,4 @@
-# Checks every change, publishes the site from main, and releases tags. See docs/install.md.
+# Checks every change, publishes the site from main, and releases tags. See CONTRIBUTING.md.
 name: CI
 
 on:
