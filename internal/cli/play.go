@@ -91,7 +91,7 @@ func (a *app) writeLesson(ctx context.Context, name string, m *momentFlags, lang
 		return err
 	}
 	if run, ok := matrix.Find(sc.ID); ok {
-		text := strings.TrimSpace(run.Sentence[lang] + "\n\n" + run.Remark(lang))
+		text := strings.TrimSpace(run.Sentence.In(lang) + "\n\n" + run.Remark(lang))
 		if _, err := fmt.Fprintf(a.out, "# %s\n\n%s\n\n", run.Title(lang), text); err != nil {
 			return err
 		}

@@ -82,7 +82,7 @@ func (a *app) guideCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return a.printf("%s\n\n## %s\n\n- %s → lockstep guide --matrix\n", page, matrix.Title[lang.lang], matrix.Invitation[lang.lang])
+		return a.printf("%s\n\n## %s\n\n- %s → lockstep guide --matrix\n", page, matrix.Title.In(lang.lang), matrix.Invitation.In(lang.lang))
 	}
 	return cmd
 }

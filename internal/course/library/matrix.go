@@ -21,17 +21,17 @@ func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
 	}
 	out := describe(sc)
 	out.Title, out.Question = run.Title(lang), i18n.New("What happens in this run?", "这次运行会发生什么？").In(lang)
-	out.Summary = asMarkdown(run.Sentence[lang])
+	out.Summary = asMarkdown(run.Sentence.In(lang))
 	return out, true
 }
 
 // matrixText describes a run of the matrix as Markdown.
 func matrixText(run matrix.Run, lang i18n.Lang) string {
-	return strings.TrimSpace(asMarkdown(run.Sentence[lang]) + "\n\n" + run.Remark(lang))
+	return strings.TrimSpace(asMarkdown(run.Sentence.In(lang)) + "\n\n" + run.Remark(lang))
 }
 
 // withMatrix adds the pages of the matrix to the guide, and an answer that leads to them.
 func withMatrix(guide []lessons.Question, lang i18n.Lang) []lessons.Question {
-	guide[0].Answers = append(guide[0].Answers, lessons.Answer{Text: matrix.Invitation[lang], Next: matrix.GuideID})
+	guide[0].Answers = append(guide[0].Answers, lessons.Answer{Text: matrix.Invitation.In(lang), Next: matrix.GuideID})
 	return append(guide, matrix.Guide(lang)...)
 }

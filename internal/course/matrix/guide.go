@@ -15,7 +15,7 @@ const GuideID = "matrix"
 func Guide(lang i18n.Lang) []lessons.Question {
 	p := page{lang: lang, plain: true}
 	out := []lessons.Question{{
-		ID: GuideID, Title: Title[lang],
+		ID: GuideID, Title: Title.In(lang),
 		Text: fmt.Sprintf("%s\n\n```\n%s\n```\n\n%s\n\n%s", intro.In(lang), p.overview(), legend.In(lang), p.columnKey()),
 	}}
 	add := func(q lessons.Question) {
@@ -41,7 +41,7 @@ func Guide(lang i18n.Lang) []lessons.Question {
 }
 
 func (r Run) answer(label string, lang i18n.Lang) lessons.Answer {
-	return lessons.Answer{Text: label + colon.In(lang) + r.Sentence[lang], Lesson: r.Name}
+	return lessons.Answer{Text: label + colon.In(lang) + r.Sentence.In(lang), Lesson: r.Name}
 }
 
 // columnKey names the overview's numbered columns in one paragraph.

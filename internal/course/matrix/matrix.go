@@ -12,16 +12,10 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
 // columns lists the classes of fault from left to right.
 var columns = search.Columns()
-
-// byLang converts a text for the packages that index it by language.
-func byLang(t i18n.Text) map[i18n.Lang]string {
-	return map[i18n.Lang]string{i18n.English: t.En, i18n.Chinese: t.Zh}
-}
 
 // Lock is the row of a reference lock.
 type Lock struct {

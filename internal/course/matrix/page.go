@@ -43,7 +43,7 @@ type page struct {
 }
 
 func (p page) String() string {
-	parts := []string{"# " + Title[p.lang], intro.In(p.lang), legend.In(p.lang), p.overview(), p.faults(), figures.In(p.lang), whyData.In(p.lang)}
+	parts := []string{"# " + Title.In(p.lang), intro.In(p.lang), legend.In(p.lang), p.overview(), p.faults(), figures.In(p.lang), whyData.In(p.lang)}
 	if p.link == nil {
 		parts = append(parts, howToPlay.In(p.lang))
 	}
@@ -152,8 +152,8 @@ func (p page) wrong() string {
 	rows := [][]string{{lockHead.In(p.lang), brokenHead.In(p.lang), storyHead.In(p.lang)}}
 	var list []string
 	for _, r := range WrongKinds() {
-		rows = append(rows, []string{p.linked(r.Kind, r, false), r.Invariant, r.Sentence[p.lang]})
-		list = append(list, fmt.Sprintf("%s (%s)\n  %s", r.Kind, r.Invariant, r.Sentence[p.lang]))
+		rows = append(rows, []string{p.linked(r.Kind, r, false), r.Invariant, r.Sentence.In(p.lang)})
+		list = append(list, fmt.Sprintf("%s (%s)\n  %s", r.Kind, r.Invariant, r.Sentence.In(p.lang)))
 	}
 	if p.plain {
 		return strings.Join(list, "\n")

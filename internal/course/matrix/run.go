@@ -31,8 +31,8 @@ type Run struct {
 	Invariant string       `json:"invariant,omitempty"`
 	Limit     search.Limit `json:"limit,omitempty"`
 	// Threshold is the length of a deviation that keeps the invariant if it is 1 ms shorter, or 0.
-	Threshold time.Duration        `json:"threshold_ns,omitempty"`
-	Sentence  map[i18n.Lang]string `json:"sentence"`
+	Threshold time.Duration `json:"threshold_ns,omitempty"`
+	Sentence  i18n.Text     `json:"sentence"`
 	// Base is the scenario file to which Deviations apply.
 	Base       string            `json:"base"`
 	Deviations []story.Deviation `json:"deviations,omitempty"`

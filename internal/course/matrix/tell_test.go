@@ -23,15 +23,15 @@ func told(t *testing.T, r Run, st story.Story) Run {
 		f := must(search.Explain(t.Context(), st, invariant))(t)
 		if r = withFinding(t, r, f); r.Property == Fenced {
 			more := i18n.New(" The resource checks tokens, but B's is no higher than A's.", "资源虽然检查令牌，但 B 的令牌并不比 A 的大。")
-			r.Sentence = byLang(i18n.Of(func(lang i18n.Lang) string {
+			r.Sentence = i18n.Of(func(lang i18n.Lang) string {
 				return strings.NewReplacer(", using B's token", "", "拿着 B 的令牌，", "").Replace(f.Sentence(lang)) + more.In(lang)
-			}))
+			})
 		}
 		return r
 	}
 	pattern, figure := coping(t, r, o)
 	r = withStory(t, r, st)
-	r.Sentence = byLang(pattern.With(o.Causes(), figure))
+	r.Sentence = pattern.With(o.Causes(), figure)
 	return r
 }
 
@@ -63,7 +63,7 @@ func withFinding(t *testing.T, r Run, f *search.Finding) Run {
 	if f.Threshold >= 0 {
 		r.Threshold = f.Story.Deviations[f.Threshold].Length
 	}
-	r.Sentence = byLang(i18n.Of(f.Sentence))
+	r.Sentence = i18n.Of(f.Sentence)
 	return r
 }
 

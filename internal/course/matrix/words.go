@@ -3,10 +3,10 @@ package matrix
 import "github.com/lockstep-sim/lockstep/internal/base/i18n"
 
 // Title is the heading of the matrix.
-var Title = byLang(i18n.New("What breaks which lock", "哪种故障会破坏哪种锁"))
+var Title = i18n.New("What breaks which lock", "哪种故障会破坏哪种锁")
 
 // Invitation is the answer of the guide that leads to the matrix.
-var Invitation = byLang(i18n.New("See what breaks which lock", "看看哪种故障会破坏哪种锁"))
+var Invitation = i18n.New("See what breaks which lock", "看看哪种故障会破坏哪种锁")
 
 var (
 	colon = i18n.New(": ", "：")

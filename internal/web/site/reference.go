@@ -64,7 +64,7 @@ func (d document) Matrix() template.HTML {
 			"<h2>"+l.Kind+"</h2>", fmt.Sprintf(`<h2 id="%s">%[1]s</h2>`, l.Kind))
 		for _, c := range l.Cells {
 			for _, r := range c.Runs {
-				link, title := `<a href="`+href(r)+`"`, ` title="`+html.EscapeString(r.Sentence[d.Lang])+`"`
+				link, title := `<a href="`+href(r)+`"`, ` title="`+html.EscapeString(r.Sentence.In(d.Lang))+`"`
 				edits = append(edits, link+"><strong>", link+title+` class="breaks"><strong>`, link, link+title+` class="holds"`)
 			}
 		}
