@@ -56,7 +56,7 @@ func withCards(guide []Question, cards []Card, lang Lang) []Question {
 }
 
 func (c *Card) title(lang Lang) string {
-	return fmt.Sprintf(levelFormat.In(lang), c.Question, c.Level.Title(lang))
+	return levelFormat.Format(lang, c.Question, c.Level.Title(lang))
 }
 
 func (c *Card) pointList() string { return "- " + strings.Join(c.Points, "\n- ") }

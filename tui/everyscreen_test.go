@@ -51,7 +51,7 @@ func everyScreen(t *testing.T, a *screen.App, p *player.Player) {
 	t.Helper()
 	const most = 120
 	sizes := [][2]int{{80, 24}, {120, 40}, {40, 12}, {100, 30}, {61, 18}}
-	steps := p.View().Run.Line.Len()
+	steps := p.View().Run.Timeline.Len()
 	stride := max(1, steps/most)
 	for step := 0; step <= steps; step += stride {
 		size := sizes[step/stride%len(sizes)]
@@ -80,7 +80,7 @@ func everyQuestion(t *testing.T, a *screen.App, p *player.Player) {
 func everyNarration(t *testing.T, a *screen.App, p *player.Player) {
 	t.Helper()
 	screentest.Resize(a, 80, 24)
-	line := p.View().Run.Line
+	line := p.View().Run.Timeline
 	for _, step := range slices.Concat([]int{0}, line.Stops, []int{line.Len() + 1}) {
 		p.MoveTo(step)
 		if n := p.View().Frame().Overflow().Narration; n > 0 {

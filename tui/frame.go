@@ -25,7 +25,7 @@ func Frame(ctx context.Context, lib Library, opts Options, width, height, step i
 		return "", fmt.Errorf("tui: lesson %q: %w", opts.Lesson, err)
 	}
 	if step < 0 {
-		step = p.View().Run.Line.Len()
+		step = p.View().Run.Timeline.Len()
 	}
 	p.MoveTo(step)
 	return a.View(), nil

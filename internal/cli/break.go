@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -75,19 +74,12 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 	}
 	switch {
 	case len(report.Findings) > 0:
-		return brokenError(report.Subject)
+		return negativeResult("a story breaks " + report.Subject)
 	case report.Ending == search.Interrupted:
 		return ctx.Err()
 	}
 	return nil
 }
-
-// brokenError names a lock that a story breaks. It means exit status 1, although the search
-// has succeeded.
-type brokenError string
-
-func (e brokenError) Error() string      { return "a story breaks " + string(e) }
-func (brokenError) Is(target error) bool { return target == errDiffers }
 
 // breakSubject resolves a name: an exact kind first, then a lesson, then a file.
 func breakSubject(name, variant string) (search.Subject, error) {
@@ -109,14 +101,13 @@ func breakSubject(name, variant string) (search.Subject, error) {
 // searchWithProgress keeps a count of the runs on standard error, if that is a terminal.
 func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, flags *breakFlags) (*search.Report, error) {
 	opts := flags.options()
-	if isTerminal(a.errOut) && os.Getenv("TERM") != "dumb" {
-		const clearLine = "\r\x1b[K"
-		defer fmt.Fprint(a.errOut, clearLine)
+	if canRedraw(a.errOut) {
+		defer fmt.Fprint(a.errOut, eraseLine)
 		var shown time.Time
 		opts.Progress = func(t search.Tried) {
 			if time.Since(shown) >= 100*time.Millisecond {
 				shown = time.Now()
-				fmt.Fprint(a.errOut, clearLine, i18n.Sprintf("Searching: %d stories", "正在搜索：已试 %d 个场景", t.Runs()).In(flags.lang.lang))
+				fmt.Fprint(a.errOut, eraseLine, i18n.Sprintf("Searching: %d stories", "正在搜索：已试 %d 个场景", t.Runs()).In(flags.lang.lang))
 			}
 		}
 	}

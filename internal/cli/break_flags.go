@@ -88,7 +88,7 @@ func addClasses(classes *[]story.Class) func(string) error {
 func classList() string {
 	var lines []string
 	for _, c := range search.AllClasses {
-		lines = append(lines, fmt.Sprintf("  %-14s%s", c, search.Summary(c)))
+		lines = append(lines, fmt.Sprintf("  %-14s%s", c, search.ClassOf(c).Summary))
 	}
 	return strings.Join(lines, "\n")
 }
@@ -99,7 +99,7 @@ func completeClasses(_ *cobra.Command, _ []string, word string) ([]cobra.Complet
 	var out []cobra.Completion
 	for _, c := range search.AllClasses {
 		if list := before + string(c); strings.HasPrefix(list, word) && !slices.Contains(strings.Split(before, ","), string(c)) {
-			out = append(out, cobra.CompletionWithDesc(list, search.Summary(c)))
+			out = append(out, cobra.CompletionWithDesc(list, search.ClassOf(c).Summary))
 		}
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp

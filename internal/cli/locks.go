@@ -141,7 +141,7 @@ func (in *inspection) freeHolders(ctx context.Context) error {
 		if h.Result, err = in.freeHolder(ctx, h.holder); err != nil {
 			return err
 		}
-		if err := in.say(fmt.Sprintf(resultTexts[h.Result].In(in.lang), script.Printable(h.Value))); err != nil {
+		if err := in.say(resultTexts[h.Result].Format(in.lang, script.Printable(h.Value))); err != nil {
 			return err
 		}
 		if h.Result != resultFreed {
@@ -179,7 +179,7 @@ func (in *inspection) chosen() (holders []*holderReport, err error) {
 
 func (in *inspection) freeHolder(ctx context.Context, h lock.Holder) (freeResult, error) {
 	if !in.yes {
-		if agreed, err := in.ask(ctx, fmt.Sprintf(freeQuestion.In(in.lang), script.Printable(h.ID))); err != nil || !agreed {
+		if agreed, err := in.ask(ctx, freeQuestion.Format(in.lang, script.Printable(h.ID))); err != nil || !agreed {
 			return resultKept, err
 		}
 	}

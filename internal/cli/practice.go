@@ -123,7 +123,7 @@ func (a *app) startExercise(ctx context.Context, f practice.Folder, args []strin
 func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {
 	e, open, err := f.Hint()
 	for i, hint := range e.Hints[:open] {
-		text += fmt.Sprintf(i18n.New("Hint %d of %d: %s\n", "提示 %d/%d：%s\n").In(f.Lang), i+1, len(e.Hints), hint)
+		text += i18n.New("Hint %d of %d: %s\n", "提示 %d/%d：%s\n").Format(f.Lang, i+1, len(e.Hints), hint)
 	}
 	if open == len(e.Hints)-1 {
 		text += i18n.New("The next hint gives the fix.\n", "下一条提示会给出改法。\n").In(f.Lang)
@@ -143,7 +143,7 @@ func (a *app) checkExercise(ctx context.Context, f practice.Folder, _ []string) 
 	case v.Passed && next > len(practice.Exercises(f.Lang)):
 		return v.Text + i18n.New("\nThat was the last exercise.\n", "\n这是最后一道练习。\n").In(f.Lang), nil
 	case v.Passed:
-		return v.Text + fmt.Sprintf(i18n.New("\nNext: lockstep practice start %d %s\n", "\n下一题：lockstep practice start %d %s\n").In(f.Lang),
+		return v.Text + i18n.New("\nNext: lockstep practice start %d %s\n", "\n下一题：lockstep practice start %d %s\n").Format(f.Lang,
 			next, shellWord(filepath.Join(f.Dir, "..", practice.DefaultDir(next)))), nil
 	case v.Recording != nil:
 		v.Text += fmt.Sprintf(i18n.New("\nStep through it: lockstep play %s\nFor a hint:      lockstep practice hint %s\n",

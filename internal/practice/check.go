@@ -71,7 +71,7 @@ func (f Folder) vet() (complaint string, err error) {
 }
 
 func (f Folder) doesNotCompile(log string) string {
-	return fmt.Sprintf(i18n.New("Your code does not compile:\n%s\n", "你的代码无法编译：\n%s\n").In(f.Lang), log)
+	return i18n.New("Your code does not compile:\n%s\n", "你的代码无法编译：\n%s\n").Format(f.Lang, log)
 }
 
 // Complaints of the go command about the learner's files, and about the call of New.
@@ -121,7 +121,7 @@ func (f Folder) run(ctx context.Context, program string) (v Verdict, err error) 
 		v = Verdict{Text: i18n.New("Your code ended the check before its verdict (%v).\n", "还没得出结论，你的代码就让检查退出了（%v）。\n").Format(f.Lang, cmd.ProcessState)}
 	}
 	if text := printed.String(); text != "" {
-		v.Text = fmt.Sprintf(i18n.New("Output from all runs:\n%s\n\n", "各次运行的输出：\n%s\n\n").In(f.Lang), text) + v.Text
+		v.Text = i18n.New("Output from all runs:\n%s\n\n", "各次运行的输出：\n%s\n\n").Format(f.Lang, text) + v.Text
 	}
 	return v, nil
 }

@@ -75,7 +75,7 @@ var (
 		"consullock/internal/engine.API.txn",
 		"etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn",
 		"internal/sqlengine.Retry", "internal/sqlengine.(*Engine).Do",
-		"redislock/internal/engine.Conn.", "redislock/internal/lua.",
+		"redislock/internal/engine.Conn.",
 		"sessionlock.(*session).",
 		"sqllock/internal/table.Protocol.changed",
 	}

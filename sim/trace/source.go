@@ -7,7 +7,7 @@ import (
 )
 
 // Source is a position in a file of this module, such as
-// impl/redislock/release.go:42. The zero value means that none is known.
+// impl/redislock/mutex.go:42. The zero value means that none is known.
 type Source struct {
 	File string
 	Line int

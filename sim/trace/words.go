@@ -174,5 +174,6 @@ func typeset(text string, lang i18n.Lang) string {
 	if lang != i18n.Chinese {
 		return text
 	}
-	return i18n.Same("%s").Format(lang, commaAfterHan.ReplaceAllString(text, "$1，"))
+	format := strings.ReplaceAll(commaAfterHan.ReplaceAllString(text, "$1，"), "%", "%%")
+	return i18n.Same(format).Format(lang)
 }

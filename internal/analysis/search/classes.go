@@ -291,9 +291,6 @@ func Columns() []Class {
 	return out
 }
 
-// Summary returns [Class.Summary].
-func Summary(c story.Class) string { return ClassOf(c).Summary }
-
 // classesOf returns the classes of a story's deviations, each once, in the order of [AllClasses].
 func classesOf(st story.Story) []story.Class {
 	return slices.DeleteFunc(slices.Clone(AllClasses), func(c story.Class) bool {

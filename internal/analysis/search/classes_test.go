@@ -106,7 +106,7 @@ func TestSearch_onlyAndSkip(t *testing.T) {
 }
 
 func TestSummary_everyClass(t *testing.T) {
-	if i := slices.IndexFunc(AllClasses, func(c story.Class) bool { return Summary(c) == "" }); i >= 0 {
+	if i := slices.IndexFunc(AllClasses, func(c story.Class) bool { return ClassOf(c).Summary == "" }); i >= 0 {
 		t.Errorf("%s has no summary", AllClasses[i])
 	}
 }

@@ -72,7 +72,7 @@ func (s *Shrinker) Finding(ctx context.Context, invariant string) *Finding {
 		f.Verdict = KnownLimit
 	}
 	for i, d := range slices.Backward(o.Story.Deviations) {
-		if !HasThreshold(d.Class) {
+		if !ClassOf(d.Class).Threshold {
 			continue
 		}
 		if near := s.Run(ctx, withLength(o.Story, i, d.Length-time.Millisecond)); near.Err == nil && !near.Breaks(invariant) {

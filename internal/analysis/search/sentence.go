@@ -63,7 +63,7 @@ func startOf(t *trace.Trace, client string) time.Duration {
 
 // recorded returns a sentence of a run in both languages.
 func recorded(f trace.Fact, text string) i18n.Text {
-	return i18n.New(text, f.Or(text).In(string(i18n.Chinese)))
+	return i18n.Sprintf("%v", "%v", f.Or(text).ForReaders())
 }
 
 func names(list []string) i18n.Text {

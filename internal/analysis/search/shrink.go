@@ -111,13 +111,10 @@ func removable(steps []script.Step) int {
 	return len(steps)
 }
 
-// HasThreshold reports whether deviations of a class get worse with their length.
-func HasThreshold(c story.Class) bool { return ClassOf(c).Threshold }
-
 // Shorten makes each deviation that has a threshold end as early as it can.
 func (s *Shrinker) Shorten(ctx context.Context) {
 	for i, d := range s.Best.Story.Deviations {
-		if HasThreshold(d.Class) {
+		if ClassOf(d.Class).Threshold {
 			s.bisect(ctx, i, false)
 		}
 	}

@@ -16,6 +16,7 @@ func TestText_formats(t *testing.T) {
 		{Sprintf("%s waits %v", "%s 等待 %v", "A", 1500*time.Millisecond), New("A waits 1.5 s", "A 等待 1.5 s")},
 		{Sprintf("takes %s again", "再拿 %s 一次", lock), New("takes the lock again", "再拿锁一次")},
 		{Sprintf("breaks %s now", "违反 %s 了", New(`"x"`, "“x”")), New(`breaks "x" now`, "违反“x”了")},
+		{Sprintf("in %s", "在 %s 里", "我的 练习"), New("in 我的 练习", "在我的 练习里")},
 		{Sprintf("%v", "%v", fact{}), New("fact in en", "fact in zh")},
 		{Join(New(" and ", " 和 "), Same("A"), Text{}, lock), New("A and the lock", "A 和锁")},
 		{Of(func(l Lang) string { return string(l) }), New("en", "zh")},

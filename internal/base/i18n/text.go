@@ -44,7 +44,7 @@ func Join(sep Text, parts ...Text) Text {
 			en, zh = append(en, part.En), append(zh, part.Zh)
 		}
 	}
-	return Text{strings.Join(en, sep.En), closeGaps(strings.Join(zh, sep.Zh))}
+	return Text{strings.Join(en, sep.En), closeGaps(strings.Join(zh, markGaps(sep.Zh)))}
 }
 
 // IsZero reports whether t is empty in both languages.
@@ -77,30 +77,34 @@ func (t Text) Format(lang Lang, args ...any) string {
 			args[i] = Duration(arg)
 		}
 	}
-	s := fmt.Sprintf(t.In(lang), args...)
 	if lang == Chinese {
-		return closeGaps(s)
+		return closeGaps(fmt.Sprintf(markGaps(t.Zh), args...))
 	}
-	return s
+	return fmt.Sprintf(t.En, args...)
 }
 
-// closeGaps removes single spaces between Chinese characters. Formats put spaces around
-// their arguments, which is wrong when the argument is Chinese too.
+// gap stands for a space of a Chinese format, as opposed to one within an argument. It is a
+// noncharacter, which Unicode reserves for such internal use.
+const gap = "\ufdd0"
+
+func markGaps(format string) string { return strings.ReplaceAll(format, " ", gap) }
+
+// closeGaps turns each gap into a space, except between Chinese characters. Formats put
+// spaces around their arguments, which is wrong when the argument is Chinese too.
 func closeGaps(s string) string {
-	var out strings.Builder
-	copied := 0
-	for i := range len(s) {
-		if s[i] != ' ' {
-			continue
-		}
-		before, _ := utf8.DecodeLastRuneInString(s[:i])
-		after, _ := utf8.DecodeRuneInString(s[i+1:])
-		if (before == '”' || unicode.Is(unicode.Han, before)) && (after == '“' || unicode.Is(unicode.Han, after)) {
-			out.WriteString(s[copied:i])
-			copied = i + 1
+	out := make([]byte, 0, len(s))
+	for part := range strings.SplitAfterSeq(s, gap) {
+		s = s[len(part):]
+		part, found := strings.CutSuffix(part, gap)
+		out = append(out, part...)
+		before, _ := utf8.DecodeLastRuneInString(part)
+		after, _ := utf8.DecodeRuneInString(s)
+		chinese := (before == '”' || unicode.Is(unicode.Han, before)) && (after == '“' || unicode.Is(unicode.Han, after))
+		if found && !chinese {
+			out = append(out, ' ')
 		}
 	}
-	return out.String() + s[copied:]
+	return string(out)
 }
 
 // MarshalJSON writes [English, Chinese], or one string if the two are equal.

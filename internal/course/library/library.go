@@ -12,7 +12,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/phrase"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/check"
@@ -101,7 +100,6 @@ func commonTexts(lang i18n.Lang) catalog.Text {
 	for _, i := range check.All() {
 		t.Invariants[i.Name] = lessons.Rule(i.Name, lang)
 	}
-	t.Short = func(s string) []string { return phrase.Short(s, lang == i18n.Chinese) }
 	return t
 }
 

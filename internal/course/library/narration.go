@@ -3,6 +3,8 @@ package library
 import (
 	"context"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
@@ -22,7 +24,8 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 	if run, ok := matrix.Find(r.Scenario.ID); ok {
 		t.Lesson = matrixText(run, lang)
 	} else {
-		t.Lesson, t.Narration = wordsFor(lang).tell(outcomeOf(r)), ownNarration(r)
+		o := outcomeOf(r)
+		t.Lesson, t.Narration = o.report(lang), ownNarration(r)
 	}
 	t.Summary, t.Predictions = t.Lesson, l.ownPredictions(ctx, r, lang)
 	return t
@@ -67,7 +70,7 @@ func ownNarration(r *runner.Result) map[string]catalog.Narration {
 func asMarkdown(text string) string {
 	var b strings.Builder
 	for _, r := range text {
-		if strings.ContainsRune("\\*`[]_#", r) {
+		if r < utf8.RuneSelf && (unicode.IsPunct(r) || unicode.IsSymbol(r)) {
 			b.WriteByte('\\')
 		}
 		b.WriteRune(r)

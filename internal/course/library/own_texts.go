@@ -45,7 +45,7 @@ func (o *outcome) brief(lang i18n.Lang, v catalog.Verdict) string {
 	case errors.Is(o.err, errSlow):
 		return i18n.New("takes too long to tell how it comes out; `lockstep run` waits for it", "运行太久，还不知道结果；`lockstep run` 会等它结束").In(lang)
 	case o.err != nil:
-		return fmt.Sprintf(i18n.New("cannot be run: `%s`", "无法运行：`%s`").In(lang), inCode(o.err.Error()))
+		return i18n.New("cannot be run: `%s`", "无法运行：`%s`").Format(lang, inCode(o.err.Error()))
 	}
 	return strings.Join(o.failures(lang), i18n.New("; ", "；").In(lang))
 }
@@ -55,11 +55,11 @@ func (o *outcome) report(lang i18n.Lang) string {
 	switch {
 	case !o.ok():
 		head := i18n.New("- Variant `%s` does **not** meet what the file expects:", "- 变体 `%s` **不**符合文件中的预期：")
-		return fmt.Sprintf(head.In(lang), o.variant) + "\n  - " + strings.Join(o.failures(lang), "\n  - ")
+		return head.Format(lang, o.variant) + "\n  - " + strings.Join(o.failures(lang), "\n  - ")
 	case o.open:
-		return fmt.Sprintf(i18n.New("Variant `%s` %s.", "变体 `%s` %s。").In(lang), o.variant, o.invariants(lang))
+		return i18n.New("Variant `%s` %s.", "变体 `%s` %s。").Format(lang, o.variant, o.invariants(lang))
 	}
-	return fmt.Sprintf(i18n.New("Variant `%s` meets every expectation.", "变体 `%s` 符合全部预期。").In(lang), o.variant)
+	return i18n.New("Variant `%s` meets every expectation.", "变体 `%s` 符合全部预期。").Format(lang, o.variant)
 }
 
 // invariants names the broken invariants.
@@ -67,7 +67,7 @@ func (o *outcome) invariants(lang i18n.Lang) string {
 	if len(o.broken) == 0 {
 		return i18n.New("breaks no invariant", "没有违反任何不变量").In(lang)
 	}
-	return fmt.Sprintf(i18n.New("breaks `%s`", "违反了 `%s`").In(lang), strings.Join(o.broken, "`, `"))
+	return i18n.New("breaks `%s`", "违反了 `%s`").Format(lang, strings.Join(o.broken, "`, `"))
 }
 
 // failures returns a line for each unmet expectation.
@@ -87,13 +87,3 @@ func (o *outcome) failures(lang i18n.Lang) (lines []string) {
 func inCode(text string) string {
 	return strings.NewReplacer("`", "'", "\n", "; ").Replace(text)
 }
-
-// wording binds these texts to a language.
-type wording struct {
-	lang  i18n.Lang
-	title string
-}
-
-func wordsFor(lang i18n.Lang) wording          { return wording{lang, ownTitle.In(lang)} }
-func (w wording) tell(o outcome) string        { return o.report(w.lang) }
-func (w wording) invariants(o *outcome) string { return o.invariants(w.lang) }

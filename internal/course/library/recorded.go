@@ -37,11 +37,11 @@ func (r *recorded) outcome() outcome {
 }
 
 func (r *recorded) Chapters(lang i18n.Lang) []catalog.Chapter {
-	w, o := wordsFor(lang), r.outcome()
+	o := r.outcome()
 	entry := catalog.Lesson{ID: RecordedID, Title: script.Printable(filepath.Base(r.path)), Question: r.run.Summary, Variants: []catalog.Variant{
-		{Name: o.variant, Text: w.invariants(&o), Verdict: o.verdict(catalog.Unjudged)},
+		{Name: o.variant, Text: o.invariants(lang), Verdict: o.verdict(catalog.Unjudged)},
 	}}
-	return append([]catalog.Chapter{{Title: w.title, Lessons: []catalog.Lesson{entry}}}, r.Library.Chapters(lang)...)
+	return append([]catalog.Chapter{{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{entry}}}, r.Library.Chapters(lang)...)
 }
 
 func (r *recorded) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
@@ -49,9 +49,10 @@ func (r *recorded) Open(ctx context.Context, id, variant string) (*catalog.Recor
 		return r.Library.Open(ctx, id, variant)
 	}
 	rec := &catalog.Recording{Trace: r.run.Trace, Texts: map[i18n.Lang]catalog.Text{}}
+	o := r.outcome()
 	for _, lang := range lessons.Langs {
 		t := commonTexts(lang)
-		t.Lesson = wordsFor(lang).tell(r.outcome())
+		t.Lesson = o.report(lang)
 		if r.run.Summary != "" { // as code, so that it cannot become a link
 			t.Lesson += "\n\n`" + inCode(r.run.Summary) + "`"
 		}

@@ -117,7 +117,7 @@ func (r row) shortest(all []search.Outcome, p Property) (best story.Story, found
 			continue
 		}
 		st := o.Story.With()
-		if !search.HasThreshold(st.Deviations[0].Class) {
+		if !search.ClassOf(st.Deviations[0].Class).Threshold {
 			return st, true
 		}
 		if found {

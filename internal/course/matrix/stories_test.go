@@ -65,7 +65,7 @@ func (r row) stories(class story.Class) []story.Story {
 	seen := map[string]bool{}
 	add := func(d story.Deviation) {
 		lengths := []time.Duration{d.Length}
-		if search.HasThreshold(class) {
+		if search.ClassOf(class).Threshold {
 			lengths = []time.Duration{longest, 7 * time.Second}
 		}
 		for _, d.Length = range lengths {

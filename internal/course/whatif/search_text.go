@@ -57,10 +57,10 @@ func overlap(t *timeline.Timeline) (late, holder string) {
 	for step := 1; step <= t.Len() && len(t.Locks) == 1; step++ {
 		late, holder = "", ""
 		for i, a := range t.Header.Actors {
-			switch t.State(step, i).Claim {
-			case timeline.ClaimWorks:
+			switch t.State(step, i).Holder {
+			case timeline.HolderUnleased:
 				late = a.Name
-			case timeline.ClaimHolds:
+			case timeline.HolderValid:
 				holder = a.Name
 			}
 		}

@@ -25,7 +25,7 @@ type Library interface {
 	Guide(lang i18n.Lang) []Question
 
 	// Source returns the text of a file as trace.Source names it, such as
-	// impl/redislock/release.go.
+	// impl/redislock/mutex.go.
 	Source(file string) (string, error)
 }
 

@@ -168,7 +168,8 @@ func (b *builder) short(e *trace.Event) i18n.Text {
 	case e.Kind != trace.KindFault && (lane == None || b.Lanes[lane].Role != trace.RoleMonitor):
 		return i18n.Text{}
 	}
-	if en, zh := e.Fact.Short("en"), e.Fact.Short("zh"); len(en) > 0 && len(zh) > 0 {
+	f := e.Fact.ForReaders()
+	if en, zh := f.Short("en"), f.Short("zh"); len(en) > 0 && len(zh) > 0 {
 		return i18n.New(clip(en[0]), clip(zh[0]))
 	}
 	return phrase(e.Fact, e.Text)

@@ -43,7 +43,8 @@ func Duration(ms float64) time.Duration { return time.Duration(math.Round(ms * 1
 
 // phrase translates a text of the run by its fact.
 func phrase(f trace.Fact, text string) i18n.Text {
-	return i18n.New(clip(text), clip(f.Or(text).In("zh")))
+	f = f.Or(text).ForReaders()
+	return i18n.Of(func(lang i18n.Lang) string { return clip(f.In(string(lang))) })
 }
 
 // clipf is [i18n.Sprintf] for arguments that may come from a user's file: it cleans and cuts

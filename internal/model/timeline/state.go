@@ -9,7 +9,6 @@ import (
 // State describes one actor after a step.
 type State struct {
 	Holder  Holder
-	Claim   Holder // former name
 	Process trace.ActorState
 	// Holding is set only for a store that is up and has locks.
 	Holding *Holding
@@ -44,7 +43,6 @@ func (b *builder) addState(w *trace.World, actor int) {
 	if now.Holder == before.Holder && now.Process == before.Process && now.Holding.equal(before.Holding) {
 		return
 	}
-	now.Claim = now.Holder // former name
 	b.states[actor].add(w.Step, now)
 	switch was, is := before.Holder.Contradicts(), now.Holder.Contradicts(); {
 	case is && !was:

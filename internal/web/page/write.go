@@ -37,8 +37,8 @@ type Options struct {
 
 // Link leads to another page. The script appends #lang=en or #lang=zh.
 type Link struct {
-	Text Text   `json:"text"`
-	Href string `json:"href"`
+	Text i18n.Text `json:"text"`
+	Href string    `json:"href"`
 }
 
 // pageData is everything that the script reads; see js/types.d.ts.

@@ -52,7 +52,7 @@ func (r *run) build(ctx context.Context) (p *Player, err error) {
 	o.Tour = r.tour
 	o.Home, o.Links = root+Index, []page.Link{{Text: r.back.Text, Href: root + r.back.Href}}
 	if r.next != "" {
-		o.Next = &page.Link{Text: page.Text(words["next"]), Href: root + r.next}
+		o.Next = &page.Link{Text: words["next"], Href: root + r.next}
 		o.Links = append(o.Links, *o.Next)
 	}
 	if !r.standalone {
@@ -84,7 +84,7 @@ func lessonLinks(root, fragment string) func(string) string {
 
 func (s *Site) embedded(id string) page.Source { return page.Source{Library: s.lib, ID: id} }
 
-var toIndex = page.Link{Text: page.Text(words["all"]), Href: Index}
+var toIndex = page.Link{Text: words["all"], Href: Index}
 
 // addSeries adds runs of which each leads to the next.
 func (s *Site) addSeries(series []*run) {
@@ -108,7 +108,7 @@ func (s *Site) addLessons() {
 	}
 	ids := lessons.Path()
 	for i, id := range ids {
-		position := page.Text(words["onPath"].With(i+1, len(ids)))
+		position := words["onPath"].With(i+1, len(ids))
 		course = append(course, &run{path: coursePath(id), source: s.embedded(id), tour: lessons.Tour(id), back: page.Link{Text: position, Href: Index}})
 	}
 	s.addSeries(all)
@@ -117,7 +117,7 @@ func (s *Site) addLessons() {
 
 func (s *Site) addMatrix() {
 	for _, r := range matrix.Runs() {
-		s.addRun(&run{path: r.Name + ".html", source: s.embedded(r.Name), back: page.Link{Text: page.Text(words["matrixTitle"]), Href: "matrix.html"}})
+		s.addRun(&run{path: r.Name + ".html", source: s.embedded(r.Name), back: page.Link{Text: words["matrixTitle"], Href: "matrix.html"}})
 	}
 }
 
@@ -133,7 +133,7 @@ func (s *Site) addChanged(guide []lessons.Question) {
 				s.addRun(&run{
 					path: changedPath(a), source: s.embedded(a.Lesson), at: a.At,
 					setup: catalog.Setup{Variant: a.Variant, Change: catalog.Change(*a.Changes)},
-					back:  page.Link{Text: page.Text(words["guide"]), Href: "guide.html"},
+					back:  page.Link{Text: words["guide"], Href: "guide.html"},
 				})
 			}
 		}

@@ -36,7 +36,7 @@ var words = map[string]i18n.Text{
 	"matrix":      i18n.New("Faults", "故障矩阵"),
 	"cells":       i18n.New("Each cell opens its run. ", "点击任意一格，即可查看对应的运行。"),
 	"swipe":       i18n.New("Scroll sideways for more faults.", "左右滑动可以看到更多故障。"),
-	"matrixTitle": i18n.Of(func(lang i18n.Lang) string { return matrix.Title.In(lang) }),
+	"matrixTitle": matrix.Title,
 
 	"interview":      i18n.New("Interview", "面试题"),
 	"interviewTitle": i18n.New("Interview questions", "面试题"),

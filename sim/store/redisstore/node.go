@@ -65,7 +65,7 @@ type Config struct {
 // Script is a Lua script of impl/.
 type Script struct {
 	Name string // release.lua
-	File string // impl/redislock/release.lua
+	File string // impl/redislock/internal/lua/release.lua
 	Line int    // the first line of code in it
 	// Source, if set, puts the script into the cache from the start and runs it in a shared
 	// Lua state. It may use redis.call, redis.pcall and the base, table, string and math

@@ -33,8 +33,6 @@ func (s *stepView) incident(e *trace.Event) (forms []string, separator string) {
 	return s.factForms(e), s.tr(txt.Colon)
 }
 
-func (s *stepView) deed(e *trace.Event) ([]string, string) { return s.incident(e) }
-
 // leaseEnd distinguishes a lease that ran out from one that was lost before its deadline.
 func (s *stepView) leaseEnd(e *trace.Event) i18n.Text {
 	if actor, known := s.timeline.Actor(e.Actor); known {

@@ -11,7 +11,6 @@ import (
 type Run struct {
 	*catalog.Recording
 	Timeline *timeline.Timeline
-	Line     *timeline.Timeline // former name
 
 	steps   []stepInfo // by step
 	stepsOf [][]int    // each actor's steps, ascending
@@ -27,7 +26,6 @@ type Run struct {
 // pane shows an error of readSource instead of the file.
 func NewRun(rec *catalog.Recording, readSource func(file string) (string, error)) *Run {
 	r := &Run{Recording: rec, Timeline: timeline.New(rec.Trace), sources: map[string]sourceFile{}}
-	r.Line = r.Timeline // former name
 	r.index()
 	rec.Trace.At(0) // builds the checkpoints while loading; the first frame would block the keys
 	for step := 1; step <= rec.Trace.Len(); step++ {

@@ -41,7 +41,7 @@ func (v View) stepTexts() []string {
 	if run.searched != nil && run.searchedIn == v.Lang {
 		return run.searched
 	}
-	s := stepView{View: v, timeline: run.Timeline, line: run.Timeline}
+	s := stepView{View: v, timeline: run.Timeline}
 	run.searched, run.searchedIn = make([]string, run.Timeline.Len()), v.Lang
 	for i := range run.searched {
 		s.step = i + 1
@@ -59,7 +59,7 @@ func (s *stepView) textsOfStep() []string {
 	e := s.event()
 	texts := []string{s.detail()[1:].Text(), s.sentence(e)} // the detail without its number
 	if e.Peer == "" {
-		forms, _ := s.deed(e)
+		forms, _ := s.incident(e)
 		texts = append(texts, forms...)
 	} else if e.Kind == trace.KindExec {
 		texts = append(texts, s.replyForms(e)...)

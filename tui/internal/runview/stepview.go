@@ -12,7 +12,6 @@ import (
 type stepView struct {
 	View
 	timeline *timeline.Timeline
-	line     *timeline.Timeline // former name
 	plan     *lanePlan
 	step     int               // the step shown; the last one at the summary
 	atEnd    bool              // the cursor is at the summary
@@ -28,7 +27,7 @@ func newStepView(v View) *stepView {
 	v.HideFuture = v.HideFuture || v.Asking || v.Presenting
 	v.HideVerdict = v.HideVerdict || v.Asking
 	c := v.Run.planFor(planKey{max(v.mainWidth(), laneScreen) - gutter, v.FirstLane, v.Sign.Ellipsis, v.Width < laneScreen})
-	return &stepView{View: v, timeline: tl, line: tl, plan: c, step: step, atEnd: v.Cursor > step, world: tl.Snapshot(step)}
+	return &stepView{View: v, timeline: tl, plan: c, step: step, atEnd: v.Cursor > step, world: tl.Snapshot(step)}
 }
 
 // tr returns an interface text in the view's language.

@@ -11,8 +11,8 @@ const MisDeleteID = "redis/02-del-mis-delete"
 
 // The source files that the sample runs point to.
 const (
-	AcquireGo  = "impl/redislock/acquire.go"
-	ReleaseLua = "impl/redislock/release.lua"
+	AcquireGo  = "impl/redislock/mutex.go"
+	ReleaseLua = "impl/redislock/internal/lua/release.lua"
 	PlainGo    = "impl/redislock/antipattern/plaindelete.go"
 )
 

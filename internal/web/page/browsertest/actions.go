@@ -115,7 +115,7 @@ func (b *Browser) Wait(condition string) {
 		for (const waitEnds = performance.now() + %d; !(%s); await new Promise(requestAnimationFrame))
 			if (performance.now() > waitEnds) return location.href + " " + (document.querySelector("dialog[open]") ?? document.body).innerText;
 		return "";
-	})()`, (patience/2).Milliseconds(), condition), &shown)
+	})()`, (actionTimeout/2).Milliseconds(), condition), &shown)
 	if shown != "" {
 		b.t.Fatalf("%s stays false at %.700q", condition, shown)
 	}

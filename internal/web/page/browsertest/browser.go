@@ -19,8 +19,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// patience bounds each action, so that a hanging page fails its own test.
-const patience = 2 * time.Minute
+// actionTimeout bounds each action, so that a hanging page fails its own test.
+const actionTimeout = 2 * time.Minute
 
 // Required reports whether LOCKSTEP_BROWSER=require turns skips into failures and enables
 // the slow browser tests.
@@ -48,7 +48,7 @@ func Start(t testing.TB) *Browser {
 		missing(t, "Chromium is not installed (on Debian: apt-get install chromium)")
 	}
 	allocator, stopBrowser := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(names[found]), chromedp.DisableGPU, chromedp.StartTimeout(patience),
+		chromedp.ExecPath(names[found]), chromedp.DisableGPU, chromedp.StartTimeout(actionTimeout),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("no-proxy-server", true), chromedp.Flag("accept-lang", "en"),
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"),
@@ -126,7 +126,7 @@ func (b *Browser) take(list *[]string) (taken []string) {
 
 func run[T any](b *Browser, what string, action chromedp.Action[T]) T {
 	b.t.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, patience)
+	ctx, cancel := context.WithTimeout(b.ctx, actionTimeout)
 	defer cancel()
 	result, err := chromedp.Run(ctx, action)
 	if err != nil {

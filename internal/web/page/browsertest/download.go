@@ -17,7 +17,7 @@ func (b *Browser) Download(glob string, start func()) string {
 	_, err := chromedp.Call(b.ctx, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir})
 	b.check(err)
 	start()
-	for began := time.Now(); time.Since(began) < patience; b.Eval("new Promise(requestAnimationFrame)", nil) {
+	for began := time.Now(); time.Since(began) < actionTimeout; b.Eval("new Promise(requestAnimationFrame)", nil) {
 		paths, err := filepath.Glob(filepath.Join(dir, glob))
 		b.check(err)
 		for _, path := range paths {

@@ -9,7 +9,7 @@ import { changed, state } from "./state.js";
 import { actorOf, duration, say, titleOf } from "./text.js";
 
 export const hook = {
-  helpers: { button, byId, clock: duration, duration, el, fill, say, set },
+  helpers: { button, byId, duration, el, fill, say, set },
   readAddress,
   /** Returns the position; `event` is a step of the trace, and `at` is in milliseconds. */
   now() {

@@ -1,1 +1,1 @@
-export const { button, byId, clock, el, fill, say, set } = lockstep.helpers;
+export const { button, byId, duration, el, fill, say, set } = lockstep.helpers;

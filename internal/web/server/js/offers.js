@@ -1,7 +1,7 @@
 // The menu of what can happen at the cursor.
 import { ask } from "./api.js";
 import { commandAction, downloadAction } from "./export.js";
-import { button, byId, clock, el, fill, say, set } from "./helpers.js";
+import { button, byId, duration, el, fill, say, set } from "./helpers.js";
 import { addActions, notify, showPanel, work } from "./panel.js";
 import { change } from "./trial.js";
 import { undone } from "./variants.js";
@@ -61,7 +61,7 @@ function faultField(run) {
 export function whatIf() {
   const { variant, event, at } = lockstep.now();
   const list = el("ul");
-  showPanel(say(words.whatIfAt, clock(at)), list, faultField(variant));
+  showPanel(say(words.whatIfAt, duration(at)), list, faultField(variant));
   notify(say(words.looking));
   addActions({ label: words.breakIt, key: "b", run: () => byId("breakIt").click() }, downloadAction, commandAction);
   work(async (signal) => {
