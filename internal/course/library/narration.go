@@ -2,9 +2,7 @@ package library
 
 import (
 	"context"
-	"strings"
-	"unicode"
-	"unicode/utf8"
+	"regexp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
@@ -66,14 +64,8 @@ func ownNarration(r *runner.Result) map[string]catalog.Narration {
 	return out
 }
 
+// markup matches the signs that Markdown reads anywhere, and the number that starts a list.
+var markup = regexp.MustCompile(`^(\d+)([.)])|([\\*\x60\[\]_#<>&|~+-])`)
+
 // asMarkdown returns Markdown that shows a line of plain text as it is.
-func asMarkdown(text string) string {
-	var b strings.Builder
-	for _, r := range text {
-		if r < utf8.RuneSelf && (unicode.IsPunct(r) || unicode.IsSymbol(r)) {
-			b.WriteByte('\\')
-		}
-		b.WriteRune(r)
-	}
-	return b.String()
-}
+func asMarkdown(text string) string { return markup.ReplaceAllString(text, `$1\$2$3`) }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -23,5 +24,13 @@ func TestOpen_ownNarrationAndQuestion(t *testing.T) {
 	}
 	if p := text.Predictions; len(p) != 1 || p[0].Choices[p[0].Answer].Text != "A" {
 		t.Errorf("asked %+v", p)
+	}
+}
+
+func TestAsMarkdown_staysText(t *testing.T) {
+	for _, text := range []string{"1) first", "2. second", "+ a - b", "~~~", "> <http://x> &amp;", "*a* `b` [c](d) \\ #", "---"} {
+		if got := page.PlainText(asMarkdown(text)); got != text {
+			t.Errorf("%q reads as %q", text, got)
+		}
 	}
 }

@@ -65,11 +65,11 @@ func PlainText(markdown string) string {
 		}
 		switch n := n.(type) {
 		case *ast.Text:
-			value := n.Value(source)
-			if !n.IsRaw() {
-				value = util.UnescapePunctuations(util.ResolveEntityNames(util.ResolveNumericReferences(value)))
+			value := string(n.Value(source))
+			if !n.IsRaw() { // an escaped & starts no entity
+				value = html.UnescapeString(string(util.UnescapePunctuations([]byte(strings.ReplaceAll(value, `\&`, "&amp;")))))
 			}
-			b.Write(value)
+			b.WriteString(value)
 			if n.SoftLineBreak() || n.HardLineBreak() {
 				b.WriteByte('\n')
 			}

@@ -13,12 +13,12 @@ import (
 func TestPanes_focusOrder(t *testing.T) {
 	a := start(t, 40, 12, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "4", "l")
-	for _, want := range []string{"│A gets the reply", "store · redis", "rules so far", "acquire.go:12", "counters so far", "redis → A: OK"} {
+	for _, want := range []string{"│A gets the reply", "store · redis", "rules so far", "mutex.go:12", "counters so far", "redis → A: OK"} {
 		screentest.Press(a, "tab")
 		screentest.WantSeen(t, a, want)
 	}
 	screentest.Press(a, "shift+tab", "shift+tab")
-	screentest.WantSeen(t, a, "acquire.go:12")
+	screentest.WantSeen(t, a, "mutex.go:12")
 }
 
 func TestPanes_scrollLimits(t *testing.T) {

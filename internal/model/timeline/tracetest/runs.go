@@ -88,6 +88,7 @@ func LongPause() *trace.Trace {
 	t.acquire(11000, "B", "acquire", "B#1", 10000)
 	t.Call(11002, "B", "write stock=7")
 	exec, _ := t.exchange(11002, "B", "stock", "WRITE stock = 7 token 34", "7", "impl/fencing/resource.go", 6)
+	t.abbreviate("WRITE 7 token 34", "7, token 34")
 	exec.Changes = []trace.KeyChange{{Store: "stock", Key: "stock", Value: "7"}}
 	renew := trace.Event{Actor: "B", Peer: "redis", Text: "PEXPIRE " + LockKey + " 10000"}
 	t.one(12000, trace.KindSend, renew)
@@ -98,6 +99,7 @@ func LongPause() *trace.Trace {
 	t.Add(15500, trace.Event{Actor: "A", Kind: trace.KindBelief, Text: "its lease is over: lock lost", Beliefs: noBelief("A")})
 	t.Call(15501, "A", "write stock=3")
 	t.exchange(15501, "A", "stock", "WRITE stock = 3 token 33", "rejected", "impl/fencing/resource.go", 4)
+	t.abbreviate("WRITE 3 token 33", "3, token 33")
 	t.Add(16000, trace.Event{Actor: "B", Kind: trace.KindFault, Text: "crashes", State: trace.StateCrashed, Beliefs: noBelief("B")})
 	t.one(16500, trace.KindSend, trace.Event{Actor: "A", Peer: "redis", Text: "GET " + LockKey})
 	return t.Trace(trace.Header{

@@ -52,6 +52,12 @@ func (t *Tape) exchange(at int64, client, store, command, reply, source string, 
 	return &t.events[n], &t.events[n+1]
 }
 
+// abbreviate gives short forms to the request of the latest exchange.
+func (t *Tape) abbreviate(forms ...string) {
+	send := len(t.events) - 3
+	t.events[send].Short, t.events[send+1].Short = forms, forms
+}
+
 // one adds a single event of a new message.
 func (t *Tape) one(at int64, kind trace.Kind, e trace.Event) {
 	t.msg++
