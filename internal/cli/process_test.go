@@ -99,7 +99,7 @@ func TestVerifyReadsTheOtherFoldersIfOneIsClosed(t *testing.T) {
 }
 
 // BenchmarkLessons is "lockstep lessons" as a whole process, from its start to
-// its end.
+// its end. The limit is 150 ms.
 func BenchmarkLessons(b *testing.B) {
 	for b.Loop() {
 		if err := child(b, "lessons").Run(); err != nil {

@@ -362,6 +362,7 @@ func TestFinishedTasksAreForgotten(t *testing.T) {
 	}
 }
 
+// BenchmarkTaskSwitch should reach 2 million switches a second.
 func BenchmarkTaskSwitch(b *testing.B) {
 	k := New(1, Limits{Steps: 1 << 62, Time: 1 << 62})
 	defer k.Close()

@@ -13,7 +13,7 @@ import (
 )
 
 // MaxEvents bounds the length of a record, and with it the memory of a run
-// (about 1.5 kB an event, see docs/performance.md).
+// (about 1.5 kB an event).
 const MaxEvents = 100_000
 
 // Recorder records one run.

@@ -413,6 +413,7 @@ expect A.release = ok
 	}
 }
 
+// BenchmarkDelMisDelete records and judges both variants of redis/02. The limit is 5 ms.
 func BenchmarkDelMisDelete(b *testing.B) {
 	text, err := os.ReadFile("../../scenarios/redis/02-del-mis-delete.scn")
 	if err != nil {

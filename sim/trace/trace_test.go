@@ -199,6 +199,7 @@ func long() *Trace {
 	return generate(10_000, func(max int) int { n = (n*1103515245 + 12345) & 0x7fffffff; return (n >> 8) % max })
 }
 
+// BenchmarkStateAtAnyStep rebuilds a state in a trace of 10,000 events. The limit is 1 ms.
 func BenchmarkStateAtAnyStep(b *testing.B) {
 	tr := long()
 	step := 0
@@ -208,7 +209,7 @@ func BenchmarkStateAtAnyStep(b *testing.B) {
 	}
 }
 
-// BenchmarkMemory reports the size of a trace of 10,000 events.
+// BenchmarkMemory reports the size of a trace of 10,000 events. The limit is 20 MB.
 func BenchmarkMemory(b *testing.B) {
 	var before, after runtime.MemStats
 	for b.Loop() {

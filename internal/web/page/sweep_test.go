@@ -91,7 +91,7 @@ func TestPlayer_accessible(t *testing.T) {
 }
 
 // BenchmarkPlayer_stepOf1000Clients measures a step at the mass wake-up, from the key to the
-// painted frame. script-ms/op leaves out painting and the wait for the frame.
+// painted frame. script-ms/op leaves out painting and the wait for the frame. The limit is 50 ms.
 func BenchmarkPlayer_stepOf1000Clients(b *testing.B) {
 	browser := browsertest.Start(b)
 	browser.OpenHTML(lessonPage(b, herd, Options{}), "variant=herd-1000&at=3.006s")

@@ -127,6 +127,7 @@ func TestSearch_limitedAndEndedByServe(t *testing.T) {
 }
 
 // BenchmarkTry_changedRun measures from the request to the end of the answer, on an open page.
+// The limit is 100 ms.
 func BenchmarkTry_changedRun(b *testing.B) {
 	for _, id := range []string{"redis/02", "fencing/01", "database/01", "zookeeper/01", "etcd/01", "consul/01"} {
 		b.Run(id, func(b *testing.B) {
