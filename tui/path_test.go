@@ -84,7 +84,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 		{"zookeeper/02-herd", "herd", "H releases the lock", "GET lock-0 watch"},
 		{"zookeeper/02-herd", "herd", "\n t ", "Rule broken|come at the end of the lesson"},
 		{"zookeeper/05-session-expiry", "crash", "Answer: at about 14 s", "At the next tick"},
-		{"choose/02-holder-pause", "row", "Answer: only A", "14.5 s"},
+		{"choose/02-holder-pause", "row", "Answer: only A", "14.500 s"},
 		{"choose/02-holder-pause", "etcd", "last renewal", "The reply A#1@2 says"},
 		{"redis/02-del-mis-delete", "del", "452 ms", "A: DEL"},
 		{"redis/09-failover", "wait-not-closed", "╳ dies", "A's key is on replica1"},

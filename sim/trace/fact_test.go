@@ -41,7 +41,7 @@ func TestFactForReaders(t *testing.T) {
 	for f, want := range map[Fact]string{
 		NewFact("pause", 1500*time.Millisecond):                   "is paused for 1.5 s",
 		NewFact("orphan", "10s", "A", "24.00099998s"):             "10s belongs to A, which does not know of it, for 24.001 s",
-		Clauses([]Fact{ClockJump(time.Hour), Literal("and 1ms")}): "its clock jumps by 1 h; and 1ms",
+		Clauses([]Fact{ClockJump(time.Hour), Literal("and 1ms")}): "its clock jumps by 3600 s; and 1ms",
 		NewFact("pause", "a while"):                               "is paused for a while",
 		NewFact("pause"):                                          "is paused for {1}",
 	} {

@@ -118,13 +118,13 @@ func TestCollectRarely(t *testing.T) {
 }
 
 func TestPage_keepsUnitsWithNumbers(t *testing.T) {
-	text := i18n.New("A pauses for 4.999 s (not 402 ms), or for 3 h 5 min.", "A 暂停 4.999 s，换成 402 ms 则一切正常。")
+	text := i18n.New("A pauses for 4.999 s (not 402 ms), or for 30 s.", "A 暂停 4.999 s，换成 402 ms 则一切正常。")
 	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
 		for width := 1; width < 50; width++ {
 			p := &page{lang: lang, width: width}
 			p.line(0, text)
 			for line := range strings.Lines(p.String()) {
-				if first := strings.Trim(strings.Fields(line)[0], "),.，。"); slices.Contains([]string{"", "s", "ms", "min", "h"}, first) {
+				if first := strings.Trim(strings.Fields(line)[0], "),.，。"); slices.Contains([]string{"", "s", "ms"}, first) {
 					t.Errorf("width %d:\n%s", width, p.String())
 				}
 			}

@@ -46,8 +46,7 @@ func TestText_json(t *testing.T) {
 func TestDuration(t *testing.T) {
 	for text, want := range map[string]string{
 		"0s": "0 ms", "250us": "0.25 ms", "402ms": "402 ms", "999.9999ms": "1 s", "4999ms": "4.999 s",
-		"24.00099998s": "24.001 s", "599s": "599 s", "600s": "10 min", "10800.006s": "3 h 0.006 s",
-		"1h5m3s": "1 h 5 min 3 s", "-40s": "-40 s",
+		"24.00099998s": "24.001 s", "3h0.006s": "10800.006 s", "-40s": "-40 s",
 	} {
 		d, err := time.ParseDuration(text)
 		if got := Duration(d); err != nil || got != want {

@@ -39,12 +39,12 @@ func Find(t *trace.Trace, text string) (step int, exact bool, err error) {
 }
 
 // readerTime matches a time as i18n.Duration prints it, also with thousands separators.
-var readerTime = regexp.MustCompile(`\b\d+(,\d{3})*(\.\d+)? ?(ms|s|h( \d+ min)?( [\d.]+ s)?|min( [\d.]+ s)?)\b`)
+var readerTime = regexp.MustCompile(`\b\d+(,\d{3})*(\.\d+)? ?(ms|s)\b`)
 
-var compactor = strings.NewReplacer(",", "", " ", "", "min", "m")
+var compactor = strings.NewReplacer(",", "", " ", "")
 
 // Compact rewrites the times in a text from the form that readers see and copy, such as
-// "3 h 5 min 0.006 s" or "15,003 ms", to that of flags and scenario files: "3h5m0.006s".
+// "15.003 s" or "15,003 ms", to that of flags and scenario files: "15.003s".
 func Compact(text string) string { return readerTime.ReplaceAllStringFunc(text, compactor.Replace) }
 
 // parse returns the time in nanoseconds and the number, which is 0 if absent.

@@ -56,8 +56,8 @@ func TestFind_readsDuration(t *testing.T) {
 }
 
 func TestCompact_keepsOtherWords(t *testing.T) {
-	got := Compact("pause W1 at 15,003 ms for 3 h 5 min 0.006 s; crash 2 hosts at 1m30s")
-	if want := "pause W1 at 15003ms for 3h5m0.006s; crash 2 hosts at 1m30s"; got != want {
+	got := Compact("pause W1 at 15,003 ms for 11100.006 s; crash 2 hosts at 1m30s")
+	if want := "pause W1 at 15003ms for 11100.006s; crash 2 hosts at 1m30s"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

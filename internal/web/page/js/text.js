@@ -26,13 +26,7 @@ export const markup = (html, name = "div") =>
 export function duration(ms) {
   const nanos = Math.round(ms * 1e6);
   const fine = Math.round(nanos / 1e3) / 1e3;
-  if (fine < 1e3) return `${fine} ms`;
-  const whole = Math.round(nanos / 1e6);
-  if (whole < 6e5) return `${whole / 1e3} s`;
-  const parts = { h: Math.floor(whole / 36e5), min: Math.floor((whole % 36e5) / 6e4), s: (whole % 6e4) / 1e3 };
-  return Object.entries(parts)
-    .flatMap(([unit, number]) => (number ? `${number} ${unit}` : []))
-    .join(" ");
+  return fine < 1e3 ? `${fine} ms` : `${Math.round(nanos / 1e6) / 1e3} s`;
 }
 
 /**
