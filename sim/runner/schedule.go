@@ -36,7 +36,7 @@ func point(f *fault) network.Point {
 	switch {
 	case f.Dir == "reply":
 		return network.OnReply
-	case f.Dir == "request" || f.Kind.Text == "duplicate":
+	case f.OnMessage():
 		return network.OnRequest
 	case f.Place.Before:
 		return network.BeforeSend

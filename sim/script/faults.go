@@ -140,6 +140,9 @@ func (f *Fault) Actors() []Word {
 	return []Word{f.Target}
 }
 
+// OnMessage reports whether f strikes a request or a reply, rather than an actor.
+func (f *Fault) OnMessage() bool { return strings.Contains(f.form().pattern, "of CLIENT COMMAND") }
+
 // form returns the form in which f is written.
 func (f *Fault) form() faultForm {
 	i := slices.IndexFunc(faultForms, func(form faultForm) bool {

@@ -71,8 +71,6 @@ func command(p *script.Place) string {
 	return p.Command.Text
 }
 
-func onMessage(f script.Fault) bool { return f.Dir != "" || f.Kind.Text == "duplicate" }
-
 func side(names []script.Word) i18n.Text {
 	var parts []i18n.Text
 	for _, name := range names {
@@ -84,7 +82,7 @@ func side(names []script.Word) i18n.Text {
 // subject names the actor or the message that a fault strikes.
 func subject(f script.Fault) i18n.Text {
 	switch {
-	case onMessage(f):
+	case f.OnMessage():
 		return i18n.Sprintf("%v's %v", "%v 的 %v", f.Target.Text, command(f.Place))
 	case len(f.Sides[0]) > 0:
 		return side(f.Sides[0])
@@ -95,7 +93,7 @@ func subject(f script.Fault) i18n.Text {
 // predicate says what happens to a fault's subject.
 func (x *Experiment) predicate(f script.Fault) i18n.Text {
 	form := f.Kind.Text + " " + f.Dir + f.State
-	if search.ClassOfFault(form).Predicates[form].IsZero() || onMessage(f) && isNotification(f.Place.Command.Text) {
+	if search.ClassOfFault(form).Predicates[form].IsZero() || f.OnMessage() && isNotification(f.Place.Command.Text) {
 		form = f.Kind.Text
 	}
 	details := search.Details{Peers: side(f.Sides[1]), Until: x.value(f.Until), Length: x.length(f), Every: x.value(f.Every)}
@@ -129,7 +127,7 @@ func (x *Experiment) when(f script.Fault) i18n.Text {
 		return i18n.Sprintf(" at %v", "在 %v 时", x.value(f.At))
 	case f.From != nil:
 		return i18n.Sprintf(" from %v on", "从 %v 起", x.value(f.From))
-	case f.Place == nil || onMessage(f):
+	case f.Place == nil || f.OnMessage():
 		return i18n.Text{}
 	case f.Place.Before:
 		return i18n.Sprintf(" before its %v", "在发出 %v 前", command(f.Place))

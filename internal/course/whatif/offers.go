@@ -144,7 +144,7 @@ func (m *menu) faults() []script.Fault {
 // untouched reports whether no fault strikes a client's request or its reply yet.
 func (m *menu) untouched(client string, p *script.Place) bool {
 	return !slices.ContainsFunc(m.faults(), func(f script.Fault) bool {
-		return f.Place != nil && f.Target.Text == client && command(f.Place) == command(p) && (onMessage(f) || f.Place.Before)
+		return f.Place != nil && f.Target.Text == client && command(f.Place) == command(p) && (f.OnMessage() || f.Place.Before)
 	})
 }
 
