@@ -11,13 +11,13 @@ import (
 
 // sources are the folders with lock code. The servers in embedded are never shown.
 //
-//go:embed *lock fencing internal likes
+//go:embed *lock fencing internal likes textbook
 var sources embed.FS
 
 // root is the folder of sources within the module.
 const root = "impl/"
 
-// Source returns a Go or Lua file by its path in the module, such as
+// Source returns a Go, Lua or .diff file by its path in the module, such as
 // "impl/redislock/mutex.go". For tests and unknown files the error wraps [fs.ErrNotExist].
 func Source(file string) (string, error) {
 	name, inImpl := strings.CutPrefix(file, root)
@@ -42,6 +42,6 @@ func Files() []string {
 }
 
 func shown(name string) bool {
-	return strings.HasSuffix(name, ".lua") ||
+	return strings.HasSuffix(name, ".lua") || strings.HasSuffix(name, ".diff") ||
 		strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")
 }

@@ -25,8 +25,8 @@ type Config struct {
 	// Path is the database file. Empty or [Memory] means a database in memory, which ends
 	// with Close.
 	Path string
-	// Clock supplies the time to statements, for tests and simulators. Nil means SQLite's
-	// own clock.
+	// Clock supplies the time to statements, for tests and simulators. They can read it with
+	// now_ms(), in milliseconds since 1970. Nil means SQLite's own clock, and no such function.
 	Clock clock.Clock
 	// BusyTimeout is how long a statement waits for another connection's
 	// write before it fails with SQLITE_BUSY. The default is 2 s; a negative
@@ -84,8 +84,10 @@ func NewConnector(cfg Config) (driver.Connector, error) {
 		now := func(*modernc.FunctionContext, []driver.Value) (driver.Value, error) {
 			return cfg.Clock.Now().UnixMilli(), nil
 		}
-		if err := drv.RegisterScalarFunction(nowFunction, 0, now); err != nil {
-			return nil, fmt.Errorf("embedded sqlite: register %s: %w", nowFunction, err)
+		for _, name := range []string{nowFunction, "now_ms"} {
+			if err := drv.RegisterScalarFunction(name, 0, now); err != nil {
+				return nil, fmt.Errorf("embedded sqlite: register %s: %w", name, err)
+			}
 		}
 	}
 	return connector{driver: drv, dsn: dsn(cfg)}, nil

@@ -146,9 +146,9 @@ func usualParams(reference string) string {
 }
 
 // handOverBound returns how long a hand-over may take without faults. Waiters for a lock table or
-// for Redlock have to poll, and a lock of the caller's may choose to.
+// for Redlock have to poll, and a textbook lock or the caller's may choose to.
 func (s Subject) handOverBound() string {
-	if s.Own != "" || slices.Contains([]string{"sqlite", "sqlite/record", "postgres", "redis/redlock"}, ReferenceOf(s.Kind)) {
+	if s.Own != "" || s.omissions().polls || slices.Contains([]string{"sqlite", "sqlite/record", "postgres", "redis/redlock"}, ReferenceOf(s.Kind)) {
 		return "2s"
 	}
 	return "50ms"
@@ -175,6 +175,9 @@ func (t template) scenario(s Subject) (*script.Scenario, error) {
 		name, _, _ := strings.Cut(param, "=")
 		return (name == "work" || name == "long") && !strings.Contains(t.body, "$"+name)
 	})
+	if s.omissions().polls && ref != "consul" { // which polls at delay-poll
+		params = append(params, "poll=1s")
+	}
 	text := fmt.Sprintf("title What breaks this lock\nstore %s\nparam %s\ncheck %s\nvariant %s kind=%s %s\n%s\n",
 		strings.Join(stores, " "), strings.Join(params, " "), checks, t.name, s.Kind,
 		strings.NewReplacer("HANDOVER", s.handOverBound(), "TOKENS", tokens).Replace(t.params), t.body)

@@ -58,11 +58,11 @@ func ReferenceOf(kind string) string {
 }
 
 // Kinds returns the names of the built-in locks in alphabetical order: the correct ones and
-// those that are wrong on purpose.
+// those that are wrong on purpose. It leaves out the textbook locks and their copies.
 func Kinds() (references, wrong []string) {
 	for _, kind := range slices.Sorted(maps.Keys(script.Kinds)) {
 		switch {
-		case kind == ownlock.Kind:
+		case kind == ownlock.Kind, fromTextbook(kind):
 		case ReferenceOf(kind) == kind:
 			references = append(references, kind)
 		default:
@@ -101,9 +101,9 @@ func (s Subject) reference() string {
 	return ""
 }
 
-// declares reports whether the caller's lock declares a known limit.
+// declares reports whether a textbook lock, or the caller's, declares a known limit.
 func (s Subject) declares(l Limit) bool {
-	return s.Settings.Lock != nil && slices.Contains(s.Settings.Lock.Limits, string(l))
+	return slices.Contains(s.omissions().limits, l) || s.Settings.Lock != nil && slices.Contains(s.Settings.Lock.Limits, string(l))
 }
 
 // checkLimits returns an error if the caller's lock declares an unknown limit.

@@ -40,7 +40,7 @@ func (s Subject) Workloads(ctx context.Context) ([]*Workload, error) {
 	}
 	var out []*Workload
 	for _, t := range catalogue {
-		if !t.suits(ReferenceOf(s.Kind)) {
+		if !t.suits(ReferenceOf(s.Kind)) || t.name == s.omissions().without {
 			continue
 		}
 		base := s.Settings

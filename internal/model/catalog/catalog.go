@@ -99,7 +99,22 @@ type Answer struct {
 type Recording struct {
 	Trace *trace.Trace
 	Texts map[i18n.Lang]Text
+	// Mistake is nil unless the run's lock is a textbook lock with a mistake.
+	Mistake *Mistake
 }
+
+// Mistake is the difference between a wrong lock and the right one. Outside the edits, the two
+// files differ only in their headers and in the names of their types.
+type Mistake struct {
+	Right, Wrong string // as [Library.Source] takes them
+	Edits        []Edit // from top to bottom
+}
+
+// Edit says which lines of the wrong file replace which lines of the right one.
+type Edit struct{ Right, Wrong Lines }
+
+// Lines is a part of a file. First counts from 1. If Count is 0, the part is the gap before First.
+type Lines struct{ First, Count int }
 
 // TextIn returns the explanations of a run in lang, or in English if it has none in lang.
 func TextIn(r *Recording, lang i18n.Lang) Text {

@@ -59,16 +59,20 @@ func (x *Stage) configure() error {
 	return nil
 }
 
-// Ignores reports whether the run's stores ignore the parameter.
-func (x *Stage) Ignores(p *Param) bool { return !p.On.has(x.model.id | x.dataModel.id) }
+// Ignores reports whether the run's stores, or its kind of lock, ignore the parameter.
+func (x *Stage) Ignores(p *Param) bool {
+	return !p.On.has(x.model.id|x.dataModel.id) || p.ignored != nil && p.ignored(x)
+}
 
 // Caveat returns a sentence that explains why the run does not use the parameter's value
 // as written, or "" if it does.
 func (x *Stage) Caveat(p *Param) string {
 	why := ""
 	switch {
-	case x.Ignores(p):
+	case !p.On.has(x.model.id | x.dataModel.id):
 		why = fmt.Sprintf("is ignored by %v: it counts only for %v", x.model.id, p.On)
+	case x.Ignores(p):
+		why = "is ignored by kind=" + x.kind.Name
 	case p.caveat != nil:
 		why = p.caveat(x)
 	}

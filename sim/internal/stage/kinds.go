@@ -14,6 +14,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sessionlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
+	"github.com/lockstep-sim/lockstep/impl/textbook/intable"
+	"github.com/lockstep-sim/lockstep/impl/textbook/onredis"
+	"github.com/lockstep-sim/lockstep/impl/textbook/onzookeeper"
+	"github.com/lockstep-sim/lockstep/impl/textbook/wrong"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	zkanti "github.com/lockstep-sim/lockstep/impl/zklock/antipattern"
 )
@@ -33,7 +37,8 @@ type builder struct {
 	build   func(*Client) (lock.Locker, error)
 	records bool // the database needs the tables of lock records
 
-	sessionLocks bool // the locks belong to database sessions and need no table
+	sessionLocks bool   // the locks belong to database sessions and need no table
+	luaIn        string // the Go file that contains the lock's scripts, if they have no files of their own
 }
 
 // Kinds lists the kinds of lock. The first one that lives in a store is that store's
@@ -75,6 +80,16 @@ var Kinds = []Kind{
 		"as many holders as there are permits, each with its own expiry"},
 	{"redis/setnx-expire", onRedis(redisanti.NewSetnxExpire),
 		"SETNX, and the time to live in a second command"},
+	{"redis/textbook", textbookRedis("onredis/lock.go", unchanged),
+		"the textbook lock, impl/textbook/onredis: like redis, but waiters poll and nothing is retried"},
+	{"redis/textbook-count-from-reply", textbookRedis("wrong/count_from_reply.go", func(l onredis.Locker) lock.Locker { return wrong.CountFromReply(l) }),
+		"the textbook lock with the mistake of redis/count-from-reply"},
+	{"redis/textbook-get-then-delete", textbookRedis("wrong/get_then_delete.go", func(l onredis.Locker) lock.Locker { return wrong.GetThenDelete(l) }),
+		"the textbook lock with the mistake of redis/get-then-delete"},
+	{"redis/textbook-plain-delete", textbookRedis("wrong/plain_delete.go", func(l onredis.Locker) lock.Locker { return wrong.PlainDelete(l) }),
+		"the textbook lock with the mistake of redis/plain-delete"},
+	{"redis/textbook-setnx-expire", textbookRedis("wrong/setnx_expire.go", func(l onredis.Locker) lock.Locker { return wrong.SetnxExpire(l) }),
+		"the textbook lock with the mistake of redis/setnx-expire"},
 	{"redis/token-read-later", onRedis(redisanti.NewTokenReadLater),
 		"a write takes its token from the shared counter, not from the grant"},
 	{"redis/unstopped-watchdog", onRedis(redisanti.NewUnstoppedWatchdog),
@@ -102,6 +117,20 @@ var Kinds = []Kind{
 		"readers and writers in one queue; a reader waits only for earlier writers"},
 	{"zookeeper/replaced-key", onZooKeeper(zkanti.NewReplacedKey),
 		"characters of the key that do not suit a path are replaced"},
+	{"zookeeper/textbook", textbookZooKeeper(unchanged),
+		"the textbook lock, impl/textbook/onzookeeper: like zookeeper, but a broken connection ends the attempt"},
+	{"zookeeper/textbook-abandoned-node", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.AbandonedNode(l) }),
+		"the textbook lock with the mistake of zookeeper/abandoned-node"},
+	{"zookeeper/textbook-herd", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.Herd(l) }),
+		"the textbook lock with the mistake of zookeeper/herd"},
+	{"zookeeper/textbook-immortal-session", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.ImmortalSession(l) }),
+		"the textbook lock with the mistake of zookeeper/immortal-session"},
+	{"zookeeper/textbook-predecessor-gone", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.PredecessorGone(l) }),
+		"the textbook lock with the mistake of zookeeper/predecessor-gone"},
+	{"zookeeper/textbook-replaced-key", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.ReplacedKey(l) }),
+		"the textbook lock with the mistake of zookeeper/replaced-key"},
+	{"zookeeper/textbook-watch-gap", textbookZooKeeper(func(l onzookeeper.Locker) lock.Locker { return wrong.WatchGap(l) }),
+		"the textbook lock with the mistake of zookeeper/watch-gap"},
 	{"zookeeper/unprotected-create", onZooKeeper(zkanti.NewUnprotectedCreate),
 		"the client repeats a CREATE whose reply was lost"},
 	{"zookeeper/watch-gap", onZooKeeper(zkanti.NewWatchGap),
@@ -117,6 +146,8 @@ var Kinds = []Kind{
 		"the holder sends keep-alives but ignores their results"},
 	{"etcd/session-key", on(inEtcd, newSessionKey),
 		"one key for each session, as in etcd's own mutex; clients such as A1 and A2 share a session"},
+	{"etcd/textbook", on(inEtcd, textbookEtcd),
+		"the textbook lock, impl/textbook/onetcd: like etcd, but with a lease for each attempt"},
 	{"etcd/unconditional-delete", onEtcd(etcdanti.NewUnconditionalDelete),
 		"the release is a deletion, whoever created the key"},
 	{"etcd/watch-gap", onEtcd(etcdanti.NewWatchGap),
@@ -132,6 +163,8 @@ var Kinds = []Kind{
 		"the session is the owner: PUT ?acquire and PUT ?release, with one session for the whole process"},
 	{"consul/stuck-index", onConsul(consulanti.NewStuckIndex),
 		"a waiter keeps the largest index that it has seen"},
+	{"consul/textbook", on(inConsul, textbookConsul),
+		"the textbook lock, impl/textbook/onconsul: PUT ?acquire and PUT ?release, with a session for each attempt"},
 
 	{"sqlite", onTable(inSQLite, sqllock.New),
 		"the reference: a row with an owner and an expiry, taken, renewed and freed by one statement each"},
@@ -147,14 +180,24 @@ var Kinds = []Kind{
 		"the release matches the lock's name but not its owner"},
 	{"sqlite/shared-owner", onRecords(newSharedOwner),
 		"the lock record, with one owner for all clients of a service: A for A1 and A2"},
+	{"sqlite/textbook", textbookTable(inSQLite, unchanged),
+		"the textbook lock, impl/textbook/intable: like sqlite, but waiters poll at a fixed interval and nothing is retried"},
+	{"sqlite/textbook-application-clock", textbookTable(inSQLite, func(l intable.Locker) lock.Locker { return wrong.ApplicationClock(l) }),
+		"the textbook lock with the mistake of sqlite/application-clock"},
+	{"sqlite/textbook-insert-only", textbookTable(inSQLite, func(l intable.Locker) lock.Locker { return wrong.InsertOnly(l) }),
+		"the textbook lock with the mistake of sqlite/insert-only"},
 	{"sqlite/two-step-clean-up", onTable(inSQLite, newTwoStepCleanUp),
 		"the clean-up looks for expired rows and then deletes them by name"},
 
 	{"postgres", onTable(inPostgresTables, sqllock.New),
 		"the reference: a row with an owner and an expiry, as on sqlite"},
+	{"postgres/textbook", textbookTable(inPostgresTables, unchanged),
+		"the textbook lock, impl/textbook/intable, as on sqlite"},
 
 	{"rowlock", on(inRows, newRowMutex),
 		"the reference: a row that a transaction keeps locked for as long as it lasts"},
+	{"rowlock/textbook", on(inPostgresRows, textbookRow),
+		"the textbook lock, impl/textbook/inrow: like rowlock, but the holder never checks its connection"},
 
 	{"sessionlock", onDBSession(sessionlock.New),
 		"the reference: pg_advisory_lock or GET_LOCK on a connection that the holder keeps"},

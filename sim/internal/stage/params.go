@@ -21,8 +21,9 @@ type Param struct {
 	On Backends
 	Value
 
-	refuse func(in Backends, value string) error // optional: rejects a value that must not be ignored
-	caveat func(*Stage) string                   // optional: explains why the value is not used as written
+	ignored func(*Stage) bool                     // optional: reports that the run's kind of lock has no use for it
+	refuse  func(in Backends, value string) error // optional: rejects a value that must not be ignored
+	caveat  func(*Stage) string                   // optional: explains why the value is not used as written
 }
 
 // Params lists the parameters in the order of the reference. Three of them act through
@@ -67,7 +68,8 @@ var Params = []Param{
 		Value:   integer(math.MinInt32, math.MaxInt32, func(c *config, n int64) { c.sequence = int32(n) })},
 	{Name: "skip-list", Default: "off", On: inZooKeeper,
 		Summary: "whether the answer to CREATE says that the queue was empty, so that the lock need not LIST it; a real server does not say so",
-		Value:   onOff(func(c *config, on bool) { c.skipList = on })},
+		Value:   onOff(func(c *config, on bool) { c.skipList = on }),
+		ignored: (*Stage).textbook},
 	{Name: "wrap", Default: "sticks", On: inZooKeeper,
 		Summary: "what sequence numbers do after 2147483647: stay there, as version 3.8 does, or go on below zero",
 		Value: oneOf(func(c *config, w state.Wrap) { c.wrap = w },
@@ -102,6 +104,7 @@ var Params = []Param{
 	{Name: "request-timeout", Default: "0s", On: inRedis,
 		Summary: "how long a lock waits for the reply to one request, but at most a third of the lease's time to live; 0s: the default of the kind of lock",
 		Value:   duration(0, func(c *config, d time.Duration) { c.redis.RequestTimeout = d }),
+		ignored: (*Stage).textbook,
 		caveat:  cappedTimeout},
 	{Name: "resource", Default: "plain", On: everywhere,
 		Summary: "how resources treat a write; see the table of resources",
@@ -140,9 +143,10 @@ var Params = []Param{
 		Summary: "how long a transaction, or a session with a session lock, may be idle before the server ends it: idle_in_transaction_session_timeout, idle_session_timeout, wait_timeout; 0s: for ever",
 		Value:   duration(0, func(c *config, d time.Duration) { c.idleTimeout = d }),
 		caveat:  idleBehindPooler},
-	{Name: "poll", Default: "15s", On: inRedis | inConsul,
-		Summary: "how long a waiter goes without a notification before it checks the lock again",
-		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.poll = d })},
+	{Name: "poll", Default: "15s", On: inRedis | inConsul | inTables,
+		Summary: "how long a waiter goes without a notification before it checks the lock again; the textbook locks on Redis and in tables never get one, and other locks in tables choose their own pauses",
+		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.poll = d }),
+		ignored: ignoresPoll},
 	{Name: "lock-delay", Default: "15s", On: inConsul,
 		Summary: "how long nobody can take a key after its holder's session is invalidated; 0s: no delay",
 		Value:   duration(0, func(c *config, d time.Duration) { c.consul.LockDelay = cmp.Or(d, consullock.NoLockDelay) })},
@@ -151,7 +155,8 @@ var Params = []Param{
 		Value:   duration(time.Millisecond, func(c *config, d time.Duration) { c.consul.DelayPoll = d })},
 	{Name: "behavior", Default: "release", On: inConsul,
 		Summary: "what becomes of the keys of a session that is invalidated",
-		Value:   word(func(c *config, w string) { c.consul.Behavior = w }, "release", "delete")},
+		Value:   word(func(c *config, w string) { c.consul.Behavior = w }, "release", "delete"),
+		ignored: (*Stage).textbook},
 	{Name: "min-ttl", Default: "10s", On: inConsul,
 		Summary: "session_ttl_min: the shortest session TTL that the server accepts",
 		Value:   duration(minTTL, func(c *config, d time.Duration) { c.consul.MinTTL = d })},
@@ -170,6 +175,13 @@ func alwaysRenewed(in Backends, value string) error {
 		inEtcd:      "etcd always renew their leases",
 		inConsul:    "Consul always renew their sessions",
 	}[in])
+}
+
+func ignoresPoll(x *Stage) bool {
+	if x.textbook() {
+		return !(inRedis | inTables).has(x.model.id)
+	}
+	return !(inRedis | inConsul).has(x.model.id)
 }
 
 // cappedTimeout reports the first lease that is too short for the request timeout; see

@@ -37,9 +37,13 @@ func newRedis(x *Stage, _ assignment) (backend, error) {
 
 func (b *redisBackend) build() error {
 	judge := redisstore.NewJudge(b.x.owners.client, b.x.Locks...)
+	scripts := luaScripts()
+	if file := b.x.kind.luaIn; file != "" {
+		scripts = inlineScripts(file)
+	}
 	for _, name := range b.x.servers() {
 		n, err := redisstore.New(b.x.newServer(name), b.x.net, b.x.rec, redisstore.Config{
-			Lock: b.x.Locks[0], Owner: b.x.owners.client, Scripts: luaScripts(),
+			Lock: b.x.Locks[0], Owner: b.x.owners.client, Scripts: scripts,
 			Judge: judge, Fsync: b.x.cfg.fsync,
 		})
 		if err != nil {

@@ -110,6 +110,8 @@ func (b *tableBackend) prepareLocks() error {
 	schema, err := sqllock.Schema(b.config(nil))
 	if b.x.Own != nil {
 		schema = foreign.Schema(b.x.Own.Table)
+	} else if b.x.textbook() {
+		schema = []string{textbookSchema}
 	}
 	if err == nil {
 		err = b.engine.Run(schema...)

@@ -1,0 +1,102 @@
+// Package inrow is a lock on a row of PostgreSQL: the holder keeps a transaction open that has
+// selected the row FOR UPDATE. Nothing is written to the row, and nothing expires. Waiters
+// queue in the database, and the lock ends with the transaction.
+//
+//	CREATE TABLE lockstep_rows (name text PRIMARY KEY);
+//
+// If the holder's process dies, its connection closes and the database frees the row at once.
+// If its whole host vanishes, the row stays locked until the database gives up on the
+// connection. That can take hours without idle_in_transaction_session_timeout (lesson database/04).
+//
+// It leaves out what package rowlock adds:
+//   - Checks of the connection: a holder that has lost the lock finds out only in Release (database/04).
+//   - Time limits and retries: only ctx limits a wait (database/08), and an error ends Acquire.
+//   - Work inside the lock's transaction, which is undone if the lock is lost (choose/02).
+//   - MySQL (database/12), events and Close.
+//
+// Neither package has fencing tokens (choose/02). Every holder and every waiter occupies a
+// connection (database/05).
+package inrow
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Locker implements lock.Locker. Only DB is required, and the methods take no options.
+type Locker struct {
+	DB     *sql.DB
+	Clock  clock.Clock // default: real time
+	Owners lock.Owners // only for Lease.Owner; the database knows the holder by its transaction
+}
+
+// Acquire waits in the database's queue for the row.
+func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, true)
+}
+
+// TryAcquire does not wait.
+func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, false)
+}
+
+func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
+	if key == "" || len(opts) > 0 {
+		return nil, lock.ErrInvalid
+	}
+	tx, err := l.lockRow(ctx, key, wait)
+	if errors.Is(err, sql.ErrNoRows) { // SKIP LOCKED has skipped the row
+		err = lock.ErrHeld
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
+	}
+	return &holder{tx, lock.NewGrant(clock.Or(l.Clock), lock.GrantInfo{Key: key, Owner: l.Owners.New()})}, nil
+}
+
+// lockRow returns an open transaction that has locked the row.
+func (l Locker) lockRow(ctx context.Context, key string, wait bool) (*sql.Tx, error) {
+	// The row must exist: FOR UPDATE on a missing row locks nothing (database/12).
+	_, err := l.DB.ExecContext(ctx, "INSERT INTO lockstep_rows (name) VALUES ($1) ON CONFLICT (name) DO NOTHING", key)
+	if err != nil {
+		return nil, err
+	}
+	tx, err := l.DB.BeginTx(context.WithoutCancel(ctx), nil) // ctx limits the wait, not the holding
+	if err != nil {
+		return nil, err
+	}
+	var row *sql.Row
+	if wait {
+		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE", key)
+	} else {
+		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE SKIP LOCKED", key)
+	}
+	if err := row.Scan(new(string)); err != nil {
+		_ = tx.Rollback()
+		return nil, err
+	}
+	return tx, nil
+}
+
+// holder is a lock.Lease without a deadline.
+type holder struct {
+	tx *sql.Tx
+	*lock.Grant
+}
+
+// Release commits, which frees the row. If that fails, the connection has broken, perhaps long
+// ago, and another client may have held the lock since. The error is then lock.ErrNotHeld.
+func (h *holder) Release(context.Context) error {
+	if !h.End(lock.ErrReleased) {
+		return lock.ErrNotHeld
+	}
+	if err := h.tx.Commit(); err != nil {
+		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
+	}
+	return nil
+}

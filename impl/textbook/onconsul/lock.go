@@ -1,0 +1,138 @@
+// Package onconsul is a lock on Consul: a key that one session at a time can acquire. The client
+// keeps renewing its session. If it dies, Consul ends the session after one to two TTLs, and
+// then keeps the key closed for the lock-delay, so that a slow holder has time to stop.
+//
+// It leaves out what package consullock adds:
+//   - Retries: an error ends Acquire (lesson consul/05).
+//   - A prompt hand-over: a waiter that was refused just before a release sleeps for Poll (consul/02).
+//   - Shared sessions: each attempt creates and destroys its own (consul/01).
+//   - Checks of the key: a holder does not notice if somebody deletes it (consul/05).
+//   - Inspect (why/06), events and Close. Released keys are never deleted (consul/01).
+//
+// With either package, a release wakes all waiters, in no order (choose/03). A paused holder
+// can outlive both session and lock-delay: protect data with the token (consul/04).
+package onconsul
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/hashicorp/consul/api"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// Locker implements lock.Locker. Only Client is required, and the methods take no options.
+type Locker struct {
+	Client    *api.Client
+	TTL       time.Duration // of the session; default 15 s, and Consul refuses less than 10 s
+	LockDelay time.Duration // default 15 s
+	Poll      time.Duration // the pause between attempts during a lock-delay; default 1 s
+	Clock     clock.Clock   // default: real time
+	Owners    lock.Owners   // default: random ids
+}
+
+// Acquire waits until the key is free.
+func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, true)
+}
+
+// TryAcquire tries once.
+func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, false)
+}
+
+func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
+	if key == "" || len(opts) > 0 {
+		return nil, lock.ErrInvalid
+	}
+	l.TTL, l.Clock = cmp.Or(l.TTL, 15*time.Second), clock.Or(l.Clock)
+	sent, settings := l.Clock.Now(), &api.SessionEntry{TTL: l.TTL.String(), LockDelay: l.LockDelay}
+	session, _, err := l.Client.Session().CreateNoChecks(settings, with(ctx)) // a session that only its TTL ends
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
+	}
+	h := &holder{Locker: l, session: session}
+	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{Key: key, Owner: l.Owners.New(), Deadline: sent.Add(l.TTL)})
+	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.TTL / 3, Timeout: l.TTL / 3, Renew: h.renew})
+	if err := h.take(ctx, wait); err != nil {
+		_ = h.Release(ctx) // after a lost reply, the key may be ours
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
+	}
+	return h, nil
+}
+
+// holder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+type holder struct {
+	Locker
+	session string
+	index   uint64 // at which we acquired the key
+	*lock.Grant
+}
+
+// Token returns the fencing token. Consul's index grows with every write.
+func (h *holder) Token() (lock.Token, bool) { return lock.Token(h.index), true }
+
+// take returns once our session has acquired the key.
+func (h *holder) take(ctx context.Context, wait bool) error {
+	ctx, stop := lock.WithLease(ctx, h)
+	defer stop()
+	kv, read := h.Client.KV(), (&api.QueryOptions{RequireConsistent: true}).WithContext(ctx)
+	for {
+		_, _, err := kv.Acquire(&api.KVPair{Key: h.Key(), Session: h.session, Value: []byte(h.Owner())}, with(ctx))
+		if err != nil {
+			return err
+		}
+		pair, meta, err := kv.Get(h.Key(), read) // who has the key now, and since which index?
+		switch {
+		case err != nil:
+		case !h.Clock.Now().Before(h.Deadline()):
+			err = lock.ErrSessionExpired // we were paused, and the reply may be stale
+		case pair != nil && pair.Session == h.session:
+			h.index = pair.ModifyIndex
+			return nil
+		case !wait:
+			err = lock.ErrHeld
+		case pair == nil || pair.Session == "": // free but refused: nothing announces the end of a lock-delay
+			err = h.Clock.Sleep(ctx, cmp.Or(h.Poll, time.Second))
+		default:
+			changed := &api.QueryOptions{WaitIndex: meta.LastIndex, WaitTime: h.TTL}
+			_, _, err = kv.Get(h.Key(), changed.WithContext(ctx)) // a blocking query: it returns when the key changes
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// renew runs every third of the TTL. It renews the session and returns our new deadline.
+func (h *holder) renew(ctx context.Context) (time.Time, error) {
+	deadline := h.Clock.Now().Add(h.TTL)
+	found, _, err := h.Client.Session().Renew(h.session, with(ctx))
+	if err == nil && found == nil {
+		err = lock.ErrSessionExpired
+	}
+	return deadline, err
+}
+
+// Release frees the key before it destroys the session, which would otherwise start the
+// lock-delay. lock.ErrNotHeld means that the lease had ended.
+func (h *holder) Release(ctx context.Context) error {
+	if !h.End(lock.ErrReleased) {
+		return lock.ErrNotHeld
+	}
+	ctx, cancel := h.Clock.WithTimeout(context.WithoutCancel(ctx), h.TTL/3)
+	defer cancel()
+	ours, _, err := h.Client.KV().Release(&api.KVPair{Key: h.Key(), Session: h.session}, with(ctx))
+	_, _ = h.Client.Session().Destroy(h.session, with(ctx)) // if this fails, the session expires
+	if err == nil && !ours {
+		return lock.ErrNotHeld
+	}
+	return err
+}
+
+// with passes ctx to a write of the Consul client.
+func with(ctx context.Context) *api.WriteOptions { return new(api.WriteOptions).WithContext(ctx) }

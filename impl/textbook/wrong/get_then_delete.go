@@ -1,0 +1,131 @@
+// Code generated from impl/textbook/onredis/lock.go and get_then_delete.diff. DO NOT EDIT.
+
+// WRONG ON PURPOSE. The release compares the owner and deletes the key in two commands (lesson redis/03).
+
+package wrong
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+)
+
+// GetThenDelete implements lock.Locker. Only Client is required.
+type GetThenDelete struct {
+	Client  *redis.Client // set its ContextTimeoutEnabled, or it ignores our time limits
+	TTL     time.Duration // how long the key lives without a renewal; default 30 s
+	Poll    time.Duration // the pause between a waiter's attempts; default 100 ms
+	Fencing bool          // give each holder a larger token than the one before
+	Clock   clock.Clock   // default: real time
+	Owners  lock.Owners   // default: random ids
+}
+
+// Acquire tries again and again while another client holds the lock.
+func (l GetThenDelete) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	for {
+		h, err := l.TryAcquire(ctx, key, opts...)
+		if !errors.Is(err, lock.ErrHeld) {
+			return h, err
+		}
+		if clock.Or(l.Clock).Sleep(ctx, cmp.Or(l.Poll, 100*time.Millisecond)) != nil {
+			return nil, fmt.Errorf("%w: %w", err, ctx.Err())
+		}
+	}
+}
+
+// TryAcquire tries once. With lock.WithFixedLease, nothing renews the key.
+func (l GetThenDelete) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	req := lock.NewRequest(opts...)
+	if key == "" || req.Owner != "" {
+		return nil, lock.ErrInvalid
+	}
+	l.TTL, l.Clock = cmp.Or(req.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
+	owner, sent := l.Owners.New(), l.Clock.Now()
+	token, err := l.take(ctx, key, owner)
+	deadline := sent.Add(l.TTL) // counted from the request, so we give up before Redis does
+	if errors.Is(err, redis.Nil) {
+		err = lock.ErrHeld
+	} else if err == nil && !l.Clock.Now().Before(deadline) {
+		err = lock.ErrLost // we were paused, and the key may have expired already
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
+	}
+	h := &getThenDeleteHolder{l, lock.NewGrant(l.Clock, lock.GrantInfo{
+		Key: key, Owner: owner, Deadline: deadline, Token: lock.Token(token), HasToken: l.Fencing})}
+	if !req.Fixed {
+		l.Clock.Go(func() { h.watchdog(sent) })
+	}
+	return h, nil
+}
+
+// take sets the key and its expiry in one step. If the key exists, the error is redis.Nil.
+func (l GetThenDelete) take(ctx context.Context, key, owner string) (token uint64, err error) {
+	ctx, cancel := l.Clock.WithTimeout(ctx, l.TTL/3)
+	defer cancel()
+	if !l.Fencing {
+		return 0, l.Client.Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds()).Err()
+	}
+	return l.Client.Eval(ctx, `-- acquire.lua: SET NX PX, then INCR for the next token
+		if not redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then return false end
+		return redis.call("INCR", KEYS[2])`,
+		[]string{key, key + ":token"}, owner, l.TTL.Milliseconds()).Uint64()
+}
+
+// getThenDeleteHolder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+type getThenDeleteHolder struct {
+	GetThenDelete
+	*lock.Grant
+}
+
+// watchdog renews the key every third of its TTL until the lease ends.
+func (h *getThenDeleteHolder) watchdog(sent time.Time) {
+	ctx, stop := lock.WithLease(context.Background(), h)
+	defer stop()
+	for h.Clock.Sleep(ctx, h.TTL/3-h.Clock.Now().Sub(sent)) == nil {
+		sent = h.Clock.Now()
+		if ours, err := h.renew(ctx); ours {
+			h.Extend(sent.Add(h.TTL))
+		} else if err == nil { // an error, in contrast, leaves time for another try
+			h.End(lock.ErrLost)
+		}
+	}
+}
+
+func (h *getThenDeleteHolder) renew(ctx context.Context) (ours bool, err error) {
+	ctx, cancel := h.Clock.WithTimeout(ctx, h.TTL/3)
+	defer cancel()
+	return h.Client.Eval(ctx, `-- renew.lua: PEXPIRE, but only if the key is still ours
+		if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("PEXPIRE", KEYS[1], ARGV[2]) end
+		return 0`, []string{h.Key()}, h.Owner(), h.TTL.Milliseconds()).Bool()
+}
+
+// Release stops the watchdog and frees the lock. lock.ErrNotHeld means that the lease had ended.
+func (h *getThenDeleteHolder) Release(ctx context.Context) error {
+	inTime := h.End(lock.ErrReleased)
+	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+		return lock.ErrNotHeld
+	}
+	ours, err := h.free(context.WithoutCancel(ctx))
+	if !inTime || err == nil && !ours {
+		return lock.ErrNotHeld
+	}
+	return err
+}
+
+func (h *getThenDeleteHolder) free(ctx context.Context) (ours bool, err error) {
+	owner, err := h.Client.Do(ctx, "GET", h.Key()).Text()
+	if errors.Is(err, redis.Nil) || err == nil && owner != h.Owner() {
+		return false, nil
+	} else if err != nil {
+		return false, err
+	}
+	return h.Client.Do(ctx, "DEL", h.Key()).Bool()
+}

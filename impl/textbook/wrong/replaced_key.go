@@ -1,0 +1,158 @@
+// Code generated from impl/textbook/onzookeeper/lock.go and replaced_key.diff. DO NOT EDIT.
+
+// WRONG ON PURPOSE. Characters of the key that do not suit a path are replaced, so two keys can share a queue (lesson zookeeper/11).
+
+package wrong
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
+)
+
+// ReplacedKey implements lock.Locker. Only Conn is required, and the methods take no options.
+type ReplacedKey struct {
+	Conn   zkconn.Conn // keeps the session alive with pings
+	Clock  clock.Clock // default: real time
+	Owners lock.Owners // default: random ids
+}
+
+// Acquire joins the queue and waits for its turn.
+func (l ReplacedKey) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, true)
+}
+
+// TryAcquire joins the queue, and leaves it again unless it is first.
+func (l ReplacedKey) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, false)
+}
+
+func (l ReplacedKey) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
+	if key == "" || len(opts) > 0 {
+		return nil, lock.ErrInvalid
+	}
+	l.Clock = clock.Or(l.Clock)
+	owner := l.Owners.New()
+	name := strings.NewReplacer("/", "-", ":", "-").Replace(key)
+	h := &replacedKeyHolder{ReplacedKey: l, queue: "/lockstep/" + name, prefix: "_c_" + owner + "-lock-"}
+	sent, err := time.Time{}, h.join(context.WithoutCancel(ctx)) // a cancelled request could arrive after leave
+	if err == nil {
+		sent, err = h.awaitTurn(ctx, wait)
+	}
+	if err != nil {
+		_ = h.leave()
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
+	}
+	timeout := l.Conn.Session().Timeout
+	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{ // Czxid, the id of the creating transaction, only grows
+		Key: key, Owner: owner, Deadline: sent.Add(timeout), Token: lock.Token(h.node.Czxid), HasToken: true})
+	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: timeout / 3, Timeout: timeout / 3, Renew: h.check})
+	h.OnEnd(l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })) // listen until the lease ends
+	return h, nil
+}
+
+// replacedKeyHolder becomes a lock.Lease when it gets its Grant, which ends by itself at the deadline.
+type replacedKeyHolder struct {
+	ReplacedKey
+	queue, prefix string // our node is queue/prefix0000000042
+	node          zkconn.Node
+	*lock.Grant
+}
+
+// join creates our node. ZooKeeper appends the next number to its name.
+func (h *replacedKeyHolder) join(ctx context.Context) (err error) {
+	h.node, err = h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential)
+	if errors.Is(err, zkconn.ErrNoNode) { // the first use of this lock; others may create the parents too
+		_, _ = h.Conn.Create(ctx, path.Dir(h.queue), zkconn.Persistent)
+		if _, err = h.Conn.Create(ctx, h.queue, zkconn.Persistent); err == nil || errors.Is(err, zkconn.ErrNodeExists) {
+			return h.join(ctx)
+		}
+	}
+	return err
+}
+
+// awaitTurn returns once our node is the first, with the time of the request that showed it.
+func (h *replacedKeyHolder) awaitTurn(ctx context.Context, wait bool) (sent time.Time, err error) {
+	number := func(name string) string { return name[strings.LastIndex(name, "-")+1:] }
+	for err == nil {
+		sent = h.Clock.Now()
+		var nodes []string
+		if nodes, err = h.Conn.Children(ctx, h.queue); err != nil { // list the queue
+			break
+		}
+		slices.SortFunc(nodes, func(a, b string) int { return strings.Compare(number(a), number(b)) })
+		switch i := slices.Index(nodes, path.Base(h.node.Path)); {
+		case i < 0 || h.Clock.Now().Sub(sent) >= h.Conn.Session().Timeout: // after a pause, the list is stale
+			err = lock.ErrSessionExpired
+		case i == 0:
+			return sent, nil
+		case !wait:
+			err = lock.ErrHeld
+		default: // then list again: that node may have been a waiter that gave up
+			err = h.awaitDeletion(ctx, h.queue+"/"+nodes[i-1])
+		}
+	}
+	return sent, err
+}
+
+func (h *replacedKeyHolder) awaitDeletion(ctx context.Context, other string) error {
+	deleted := h.Clock.NewEvent()
+	_, unwatch, err := h.Conn.Watch(ctx, other, deleted.Set) // ask to be told when that node is deleted
+	if errors.Is(err, zkconn.ErrNoNode) {
+		return nil // it has gone since we listed the queue
+	} else if err != nil {
+		return err
+	}
+	defer unwatch()
+	return deleted.Wait(ctx, clock.NoLimit)
+}
+
+// check runs every third of the session timeout. If our node exists, it returns a new deadline.
+func (h *replacedKeyHolder) check(ctx context.Context) (time.Time, error) {
+	deadline := h.Clock.Now().Add(h.Conn.Session().Timeout)
+	err := h.Conn.Sync(ctx, h.node.Path) // fails if our server is cut off from its leader
+	if err == nil {
+		_, err = h.Conn.Get(ctx, h.node.Path) // is our node still there?
+	}
+	if errors.Is(err, zkconn.ErrNoNode) {
+		err = lock.ErrNotHeld
+	}
+	return deadline, err
+}
+
+// Release deletes our node, which wakes the next waiter. lock.ErrNotHeld means that the lease had ended.
+func (h *replacedKeyHolder) Release(context.Context) error {
+	inTime := h.End(lock.ErrReleased)
+	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+		return lock.ErrNotHeld
+	}
+	if err := h.leave(); inTime && !errors.Is(err, zkconn.ErrNoNode) {
+		return err
+	}
+	return lock.ErrNotHeld
+}
+
+// leave deletes our node, and keeps trying: left behind, it would block the queue while the session lives.
+func (h *replacedKeyHolder) leave() (err error) {
+	nodes := []string{path.Base(h.node.Path)}
+	if h.node.Path == "" { // we got no reply to Create, but the node may exist
+		nodes, err = h.Conn.Children(context.Background(), h.queue) // look for our prefix
+	}
+	for _, name := range nodes {
+		if strings.HasPrefix(name, h.prefix) {
+			err = h.Conn.Delete(context.Background(), h.queue+"/"+name) // delete our own node
+		}
+	}
+	if errors.Is(err, zkconn.ErrDisconnected) {
+		h.Clock.AfterFunc(time.Second, func() { _ = h.leave() })
+	}
+	return err
+}
