@@ -1,0 +1,165 @@
+package lessons
+
+import (
+	"io/fs"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// implPath matches a path in impl/, unless it is part of a longer path or of an address.
+var implPath = regexp.MustCompile(`(?:^|[^\w/])(impl/[\w./-]*\w)`)
+
+// implPaths returns the files and packages of impl/ that a text names, sorted.
+func implPaths(text string) []string {
+	var paths []string
+	for _, m := range implPath.FindAllStringSubmatch(text, -1) {
+		paths = append(paths, m[1])
+	}
+	slices.Sort(paths)
+	return slices.Compact(paths)
+}
+
+// eachText runs a test for every file of a language, including the guide, the glossary and
+// the cards. The name omits the language.
+func eachText(t *testing.T, lang Lang, test func(t *testing.T, name, text string)) {
+	t.Helper()
+	err := fs.WalkDir(texts, string(lang), func(file string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			t.Run(file, func(t *testing.T) {
+				test(t, strings.TrimPrefix(file, string(lang)+"/"), readText(t, texts, file))
+			})
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func readText(t *testing.T, folder fs.FS, name string) string {
+	t.Helper()
+	text, err := fs.ReadFile(folder, name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// repository is the root of the module.
+var repository = os.DirFS("..")
+
+func TestImplPaths_exist(t *testing.T) {
+	for _, lang := range Langs {
+		eachText(t, lang, func(t *testing.T, _, text string) {
+			for _, path := range implPaths(text) {
+				if _, err := fs.Stat(repository, path); err != nil {
+					t.Error(err)
+				}
+			}
+		})
+	}
+}
+
+func TestImplPaths_sameInBothLanguages(t *testing.T) {
+	eachText(t, English, func(t *testing.T, name, text string) {
+		en, zh := implPaths(text), implPaths(readText(t, texts, string(Chinese)+"/"+name))
+		if !slices.Equal(en, zh) {
+			t.Errorf("the paths differ:\nen %q\nzh %q", en, zh)
+		}
+	})
+}
+
+// TestImplPaths_containTheNames checks phrases such as "`take` and `free` in `impl/x/lock.go`".
+func TestImplPaths_containTheNames(t *testing.T) {
+	phrase := regexp.MustCompile("((?:`\\w+`(?:, | and )?)+) in `(impl/[\\w/]+\\.go)`")
+	comment := regexp.MustCompile(`(?m)(^|\s)//.*`)
+	quoted := regexp.MustCompile("`(\\w+)`")
+	eachText(t, English, func(t *testing.T, _, text string) {
+		for _, m := range phrase.FindAllStringSubmatch(text, -1) {
+			code := comment.ReplaceAllString(readText(t, repository, m[2]), "")
+			for _, name := range quoted.FindAllStringSubmatch(m[1], -1) {
+				if !regexp.MustCompile(`\b` + name[1] + `\b`).MatchString(code) {
+					t.Errorf("the code of %s does not contain %s", m[2], name[1])
+				}
+			}
+		}
+	})
+}
+
+func TestTextbook_lessonsNameTheFileThatRuns(t *testing.T) {
+	each(t, English, func(t *testing.T, l *Lesson) {
+		sc, err := scenarios.Load(l.ID)
+		if err != nil {
+			t.Fatal(err)
+		}
+		named := implPaths(strings.Join(allTexts(l), "\n"))
+		var ran []string
+		for _, v := range sc.Variants {
+			if textbook.File(sc.ParamsOf(&v)["kind"]) == "" {
+				continue
+			}
+			ran = append(ran, textbookFiles(t, sc, v.Name.Text)...)
+			if slices.ContainsFunc(ran, func(file string) bool { return slices.Contains(named, file) }) {
+				return
+			}
+		}
+		if ran != nil {
+			slices.Sort(ran)
+			t.Errorf("names %q, want one of %q", named, slices.Compact(ran))
+		}
+	})
+}
+
+// textbookFiles returns the files of impl/textbook that a variant executes, and the .diff of
+// each wrong copy among them.
+func textbookFiles(t *testing.T, sc *script.Scenario, variant string) []string {
+	t.Helper()
+	r, err := runner.Settings{Scenario: sc, Variant: variant}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var files []string
+	for step := 1; step <= r.Trace.Len(); step++ {
+		file := r.Trace.Event(step).Source.File
+		if !strings.HasPrefix(file, "impl/textbook/") || slices.Contains(files, file) {
+			continue
+		}
+		files = append(files, file)
+		if strings.HasPrefix(file, "impl/textbook/wrong/") {
+			files = append(files, strings.TrimSuffix(file, ".go")+".diff")
+		}
+	}
+	if files == nil {
+		t.Fatalf("variant %s executes no line of impl/textbook", variant)
+	}
+	return files
+}
+
+func TestTextbook_namesExistingLessons(t *testing.T) {
+	for _, pattern := range []string{"impl/textbook/*/lock.go", "impl/textbook/wrong/*.diff"} {
+		files, err := fs.Glob(repository, pattern)
+		if err != nil || len(files) == 0 {
+			t.Fatalf("nothing matches %s: %v", pattern, err)
+		}
+		for _, file := range files {
+			ids := neighbour.FindAllString(readText(t, repository, file), -1)
+			if len(ids) == 0 {
+				t.Errorf("%s names no lesson", file)
+			}
+			for _, id := range ids {
+				means := func(known string) bool { return known == id || strings.HasPrefix(known, id+"-") }
+				if !slices.ContainsFunc(scenarios.List(), means) {
+					t.Errorf("%s names %s, which is no lesson", file, id)
+				}
+			}
+		}
+	}
+}
