@@ -1,21 +1,21 @@
 // Package inrow is a lock on a row of PostgreSQL: the holder keeps a transaction open that has
-// selected the row FOR UPDATE. Nothing is written to the row, and nothing expires. Waiters
+// selected the row FOR UPDATE. The row is never updated, and nothing expires. Waiters
 // queue in the database, and the lock ends with the transaction.
 //
 //	CREATE TABLE lockstep_rows (name text PRIMARY KEY);
 //
 // If the holder's process dies, its connection closes and the database frees the row at once.
-// If its whole host vanishes, the row stays locked until the database gives up on the
-// connection. That can take hours without idle_in_transaction_session_timeout (lesson database/04).
+// If its whole host vanishes, the row can stay locked for hours (database/04). The setting
+// idle_in_transaction_session_timeout shortens that, but it ends the locks of live holders too.
 //
-// It leaves out what package rowlock adds:
+// The production package rowlock adds what is missing here ("lockstep database/04" opens a lesson):
 //   - Checks of the connection: a holder that has lost the lock finds out only in Release (database/04).
 //   - Time limits and retries: only ctx limits a wait (database/08), and an error ends Acquire.
-//   - Work inside the lock's transaction, which is undone if the lock is lost (choose/02).
+//   - Your own SQL in the lock's transaction, so that it is undone if the lock is lost (choose/02).
 //   - MySQL (database/12), events and Close.
 //
-// Neither package has fencing tokens (choose/02). Every holder and every waiter occupies a
-// connection (database/05).
+// Neither package has fencing tokens to stop a former holder's writes (choose/02). Every holder
+// and every waiter occupies a connection (database/05).
 package inrow
 
 import (
@@ -50,7 +50,7 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 		return nil, lock.ErrInvalid
 	}
 	tx, err := l.lockRow(ctx, key, wait)
-	if errors.Is(err, sql.ErrNoRows) { // SKIP LOCKED has skipped the row
+	if errors.Is(err, sql.ErrNoRows) { // the row exists, so SKIP LOCKED has skipped it
 		err = lock.ErrHeld
 	}
 	if err != nil {
@@ -66,15 +66,15 @@ func (l Locker) lockRow(ctx context.Context, key string, wait bool) (*sql.Tx, er
 	if err != nil {
 		return nil, err
 	}
-	tx, err := l.DB.BeginTx(context.WithoutCancel(ctx), nil) // ctx limits the wait, not the holding
+	tx, err := l.DB.BeginTx(context.WithoutCancel(ctx), nil) // or the end of ctx would roll it back
 	if err != nil {
 		return nil, err
 	}
 	var row *sql.Row
 	if wait {
-		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE", key)
+		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE", key) // waits its turn
 	} else {
-		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE SKIP LOCKED", key)
+		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE SKIP LOCKED", key) // no row if held
 	}
 	if err := row.Scan(new(string)); err != nil {
 		_ = tx.Rollback()
@@ -83,7 +83,7 @@ func (l Locker) lockRow(ctx context.Context, key string, wait bool) (*sql.Tx, er
 	return tx, nil
 }
 
-// holder is a lock.Lease without a deadline.
+// holder is a lock.Lease without a deadline. Its Grant is our local belief, which End ends.
 type holder struct {
 	tx *sql.Tx
 	*lock.Grant
@@ -92,10 +92,10 @@ type holder struct {
 // Release commits, which frees the row. If that fails, the connection has broken, perhaps long
 // ago, and another client may have held the lock since. The error is then lock.ErrNotHeld.
 func (h *holder) Release(context.Context) error {
-	if !h.End(lock.ErrReleased) {
+	if !h.End(lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.tx.Commit(); err != nil {
+	if err := h.tx.Commit(); err != nil { // the end of the transaction unlocks the row
 		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
 	}
 	return nil

@@ -5,14 +5,14 @@
 //	CREATE TABLE locks (name text PRIMARY KEY, owner text, token bigint, expires_ms bigint);
 //	CREATE FUNCTION now_ms() RETURNS bigint RETURN floor(extract(epoch FROM clock_timestamp()) * 1000);
 //
-// It leaves out what package sqllock adds:
-//   - Wake-ups: waiters poll, in no order (lesson choose/03).
-//   - Retries: an error ends Acquire, and after a lost reply the row stays taken for one TTL (database/01).
+// The production package sqllock adds what is missing here ("lockstep redis/20" opens a lesson):
+//   - Wake-ups: waiters poll, in no order (redis/20).
+//   - Recovery: an error ends Acquire, and a lost reply leaves the row held for one TTL (zookeeper/06).
 //   - Clean-up: rows are never deleted (database/02).
 //   - MySQL (database/01), Inspect (why/06), events and Close.
 //
-// With either package, a paused holder can outlive its lease: protect data with the token
-// (fencing/01). Setting the database's clock ends leases early or late (database/03).
+// With either package, a paused holder can outlive its lease, so the storage must check fencing
+// tokens (fencing/01). A jump of the database's clock ends leases early or late (database/03).
 package intable
 
 import (
@@ -30,7 +30,7 @@ import (
 // Locker implements lock.Locker. Only DB is required.
 type Locker struct {
 	DB     *sql.DB
-	TTL    time.Duration // how long the row stays taken without a renewal; default 30 s
+	TTL    time.Duration // how long the row stays held without a renewal; default 30 s
 	Poll   time.Duration // the pause between a waiter's attempts; default 100 ms
 	Clock  clock.Clock   // default: real time
 	Owners lock.Owners   // default: random ids
@@ -51,14 +51,14 @@ func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 
 // TryAcquire tries once. With lock.WithFixedLease, nothing renews the row.
 func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	req := lock.NewRequest(opts...)
-	if key == "" || req.Owner != "" {
+	opt := lock.NewRequest(opts...)
+	if key == "" || opt.Owner != "" { // naming an owner asks for re-entry
 		return nil, lock.ErrInvalid
 	}
-	l.TTL, l.Clock = cmp.Or(req.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
+	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
 	owner, sent := l.Owners.New(), l.Clock.Now()
 	token, err := l.take(ctx, key, owner)
-	deadline := sent.Add(l.TTL) // counted from the request, so we give up before the database does
+	deadline := sent.Add(l.TTL) // counted from before the request, so we give up before the database does
 	if errors.Is(err, sql.ErrNoRows) {
 		err = lock.ErrHeld
 	} else if err == nil && !l.Clock.Now().Before(deadline) {
@@ -69,25 +69,26 @@ func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 	}
 	h := &holder{l, lock.NewGrant(l.Clock, lock.GrantInfo{
 		Key: key, Owner: owner, Deadline: deadline, Token: token, HasToken: true})}
-	if !req.Fixed { // call renew every third of the TTL until the lease ends
+	if !opt.Fixed { // call renew every third of the TTL, and sooner after an error
 		lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.TTL / 3, Timeout: l.TTL / 3, Renew: h.renew})
 	}
 	return h, nil
 }
 
 // take inserts the row, or takes over an expired one and increments its token. If the row is
-// taken, the statement changes nothing and the error is sql.ErrNoRows.
+// held, the statement changes nothing and the error is sql.ErrNoRows.
 func (l Locker) take(ctx context.Context, key, owner string) (token lock.Token, err error) {
 	ctx, cancel := l.Clock.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
-	err = l.DB.QueryRowContext(ctx, `INSERT INTO locks (name, owner, token, expires_ms) VALUES ($1, $2, 1, now_ms() + $3)
+	err = l.DB.QueryRowContext(ctx, `INSERT INTO locks (name, owner, token, expires_ms) -- or take over an expired row
+		VALUES ($1, $2, 1, now_ms() + $3)
 		ON CONFLICT (name) DO UPDATE SET owner = $2, token = locks.token + 1, expires_ms = now_ms() + $3
 		WHERE locks.expires_ms < now_ms()
 		RETURNING token`, key, owner, l.TTL.Milliseconds()).Scan(&token)
 	return token, err
 }
 
-// holder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+// holder is a lock.Lease. Its Grant is our local belief: End ends it, and so does the deadline.
 type holder struct {
 	Locker
 	*lock.Grant
@@ -96,34 +97,35 @@ type holder struct {
 // renew gives the row a full TTL if it is still ours, and returns our new deadline.
 func (h *holder) renew(ctx context.Context) (time.Time, error) {
 	deadline := h.Clock.Now().Add(h.TTL)
-	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET expires_ms = now_ms() + $3 WHERE name = $1 AND owner = $2
-		AND expires_ms >= now_ms()`, h.Key(), h.Owner(), h.TTL.Milliseconds())
-	return deadline, h.stillOurs(result, err)
+	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET expires_ms = now_ms() + $3 -- if the row is still ours
+		WHERE name = $1 AND owner = $2 AND expires_ms >= now_ms()`, h.Key(), h.Owner(), h.TTL.Milliseconds())
+	return deadline, h.needRow(result, err)
 }
 
 // Release stops the watchdog and frees the lock. lock.ErrNotHeld means that the lease had ended.
 func (h *holder) Release(ctx context.Context) error {
-	inTime := h.End(lock.ErrReleased)
-	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.free(context.WithoutCancel(ctx)); inTime {
-		return err
+	err := h.free(context.WithoutCancel(ctx))
+	if !wasHeld {
+		return lock.ErrNotHeld
 	}
-	return lock.ErrNotHeld
+	return err
 }
 
 // free clears the row if it is still ours. The row stays, because the next token builds on it.
 func (h *holder) free(ctx context.Context) error {
 	ctx, cancel := h.Clock.WithTimeout(ctx, h.TTL/3)
 	defer cancel()
-	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET owner = '', expires_ms = 0 WHERE name = $1 AND owner = $2
-		AND expires_ms >= now_ms()`, h.Key(), h.Owner())
-	return h.stillOurs(result, err)
+	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET owner = '', expires_ms = 0 -- if the row is still ours
+		WHERE name = $1 AND owner = $2 AND expires_ms >= now_ms()`, h.Key(), h.Owner())
+	return h.needRow(result, err)
 }
 
-// stillOurs returns lock.ErrNotHeld for a statement that matched no row.
-func (*holder) stillOurs(result sql.Result, err error) error {
+// needRow returns lock.ErrNotHeld for a statement that matched no row.
+func (*holder) needRow(result sql.Result, err error) error {
 	if err != nil {
 		return err
 	}

@@ -2,15 +2,15 @@
 // keeps renewing its session. If it dies, Consul ends the session after one to two TTLs, and
 // then keeps the key closed for the lock-delay, so that a slow holder has time to stop.
 //
-// It leaves out what package consullock adds:
-//   - Retries: an error ends Acquire (lesson consul/05).
-//   - A prompt hand-over: a waiter that was refused just before a release sleeps for Poll (consul/02).
+// The production package consullock adds what is missing here ("lockstep consul/01" opens a lesson):
+//   - Recovery: an error ends Acquire (consul/03).
+//   - A prompt hand-over: a waiter that was refused just before a release sleeps for Poll (choose/03).
 //   - Shared sessions: each attempt creates and destroys its own (consul/01).
 //   - Checks of the key: a holder does not notice if somebody deletes it (consul/05).
-//   - Inspect (why/06), events and Close. Released keys are never deleted (consul/01).
+//   - Deletion of released keys (consul/01), Inspect (why/06), events and Close.
 //
 // With either package, a release wakes all waiters, in no order (choose/03). A paused holder
-// can outlive both session and lock-delay: protect data with the token (consul/04).
+// can outlive both session and lock-delay, so the storage must check tokens (consul/04).
 package onconsul
 
 import (
@@ -51,7 +51,7 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 	}
 	l.TTL, l.Clock = cmp.Or(l.TTL, 15*time.Second), clock.Or(l.Clock)
 	sent, settings := l.Clock.Now(), &api.SessionEntry{TTL: l.TTL.String(), LockDelay: l.LockDelay}
-	session, _, err := l.Client.Session().CreateNoChecks(settings, with(ctx)) // a session that only its TTL ends
+	session, _, err := l.Client.Session().CreateNoChecks(settings, with(ctx)) // a TTL, but no health checks
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
@@ -65,7 +65,7 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 	return h, nil
 }
 
-// holder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+// holder waits, and is then a lock.Lease. Its Grant is our local belief, which End or the deadline ends.
 type holder struct {
 	Locker
 	session string
@@ -78,15 +78,16 @@ func (h *holder) Token() (lock.Token, bool) { return lock.Token(h.index), true }
 
 // take returns once our session has acquired the key.
 func (h *holder) take(ctx context.Context, wait bool) error {
-	ctx, stop := lock.WithLease(ctx, h)
+	ctx, stop := lock.WithLease(ctx, h) // stop waiting if our session ends
 	defer stop()
-	kv, read := h.Client.KV(), (&api.QueryOptions{RequireConsistent: true}).WithContext(ctx)
+	kv, fresh := h.Client.KV(), (&api.QueryOptions{RequireConsistent: true}).WithContext(ctx)
+	claim := &api.KVPair{Key: h.Key(), Session: h.session, Value: []byte(h.Owner())}
 	for {
-		_, _, err := kv.Acquire(&api.KVPair{Key: h.Key(), Session: h.session, Value: []byte(h.Owner())}, with(ctx))
+		_, _, err := kv.Acquire(claim, with(ctx)) // bind the key to our session if it is free; a refusal is no error
 		if err != nil {
 			return err
 		}
-		pair, meta, err := kv.Get(h.Key(), read) // who has the key now, and since which index?
+		pair, meta, err := kv.Get(h.Key(), fresh) // who has the key now, and since which index?
 		switch {
 		case err != nil:
 		case !h.Clock.Now().Before(h.Deadline()):
@@ -96,7 +97,7 @@ func (h *holder) take(ctx context.Context, wait bool) error {
 			return nil
 		case !wait:
 			err = lock.ErrHeld
-		case pair == nil || pair.Session == "": // free but refused: nothing announces the end of a lock-delay
+		case pair == nil || pair.Session == "": // in its lock-delay, or just released: no wake-up will come
 			err = h.Clock.Sleep(ctx, cmp.Or(h.Poll, time.Second))
 		default:
 			changed := &api.QueryOptions{WaitIndex: meta.LastIndex, WaitTime: h.TTL}
@@ -118,8 +119,8 @@ func (h *holder) renew(ctx context.Context) (time.Time, error) {
 	return deadline, err
 }
 
-// Release frees the key before it destroys the session, which would otherwise start the
-// lock-delay. lock.ErrNotHeld means that the lease had ended.
+// Release frees the key first, because destroying its session would start the lock-delay.
+// lock.ErrNotHeld means that we had lost the lock.
 func (h *holder) Release(ctx context.Context) error {
 	if !h.End(lock.ErrReleased) {
 		return lock.ErrNotHeld

@@ -1,14 +1,14 @@
-// Package onetcd is a lock on etcd: a queue of keys, in the order of the revisions that created
-// them. The oldest key holds the lock, and each waiter watches the key just before its own.
-// Every key is tied to an etcd lease, so etcd deletes a dead client's key after one TTL.
+// Package onetcd is a lock on etcd: a queue of keys, ordered by revision, which is etcd's count of
+// all writes. The oldest key holds the lock, and each waiter watches the key just before its own.
+// Every key is tied to a session, which etcd calls a lease. One TTL after a client dies, both go.
 //
-// It leaves out what package etcdlock adds:
-//   - Retries: an error ends Acquire, and a stuck connection costs the holder its lease (lesson etcd/02).
-//   - Shared leases: each attempt costs a Grant and a Revoke (etcd/01).
-//   - Checks of the key: a holder does not notice if somebody deletes it (etcd/07).
-//   - Guarded writes (etcd/05), Inspect (why/06), events and Close.
+// The production package etcdlock adds what is missing here ("lockstep etcd/01" opens a lesson):
+//   - Recovery: an error ends Acquire (zookeeper/06), and a stuck connection costs the lock (redis/23).
+//   - Shared sessions: each attempt creates and revokes its own (etcd/01).
+//   - Checks of the key: a holder does not notice if somebody deletes it (etcd/04).
+//   - Writes that etcd itself fences (etcd/05), Inspect (why/06), events and Close.
 //
-// With either package, a paused holder can outlive its lease: protect data with the token (etcd/05).
+// With either package, a paused holder can outlive its session, so the storage must check tokens (etcd/05).
 package onetcd
 
 import (
@@ -28,10 +28,10 @@ import (
 // Locker implements lock.Locker. Only Store is required, and the methods take no options.
 type Locker struct {
 	Store    etcd.Store          // from etcdlock.NewStore, a thin adapter of the etcd client
-	TTL      time.Duration       // how long the etcd lease lives without a keep-alive; default 30 s
+	TTL      time.Duration       // how long a session lives without a keep-alive; default 30 s
 	Clock    clock.Clock         // default: real time
 	Owners   lock.Owners         // default: random ids
-	LeaseIDs func() etcd.LeaseID // default: random ids
+	LeaseIDs func() etcd.LeaseID // for the sessions; default: random ids
 }
 
 // Acquire joins the queue and waits for its turn.
@@ -49,41 +49,41 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 		return nil, lock.ErrInvalid
 	}
 	l.TTL, l.Clock = cmp.Or(l.TTL, 30*time.Second), clock.Or(l.Clock)
-	h := &holder{Locker: l, lease: etcd.LeaseID(rand.Int64())}
+	h := &holder{Locker: l, session: etcd.LeaseID(rand.Int64())}
 	if l.LeaseIDs != nil {
-		h.lease = l.LeaseIDs()
+		h.session = l.LeaseIDs()
 	}
 	queue, owner, sent := url.PathEscape(key)+"/", l.Owners.New(), l.Clock.Now()
-	if _, err := l.Store.Grant(ctx, h.lease, l.TTL); err != nil {
+	if _, err := l.Store.Grant(ctx, h.session, l.TTL); err != nil { // create the session
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
-	put, err := l.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Put(queue+owner, owner, h.lease)}})
-	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{ // revisions only grow, so ours is the fencing token
+	put, err := l.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Put(queue+owner, owner, h.session)}}) // join the queue
+	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{                                                 // revisions only grow, so ours is the fencing token
 		Key: key, Owner: owner, Deadline: sent.Add(l.TTL), Token: lock.Token(put.Revision), HasToken: true})
 	if err == nil { // a waiter needs keep-alives too, or it would drop out of the queue
 		lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.TTL / 3, Timeout: l.TTL / 3, Renew: h.renew})
 		err = h.awaitTurn(ctx, queue, put.Revision, wait)
 	}
 	if err != nil {
-		_ = h.Release(ctx) // if this fails too, our key expires with its etcd lease
+		_ = h.Release(ctx) // if this fails too, our key expires with its session
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
 	return h, nil
 }
 
-// holder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+// holder waits, and is then a lock.Lease. Its Grant is our local belief, which End or the deadline ends.
 type holder struct {
 	Locker
-	lease etcd.LeaseID
+	session etcd.LeaseID
 	*lock.Grant
 }
 
 // awaitTurn returns once no key in the queue is older than ours, which has the given revision.
 func (h *holder) awaitTurn(ctx context.Context, queue string, ours int64, wait bool) error {
-	ctx, stop := lock.WithLease(ctx, h)
+	ctx, stop := lock.WithLease(ctx, h) // stop waiting if our session ends
 	defer stop()
 	for {
-		got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Newest(queue, 2, ours)}}) // our key and the one before
+		got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Newest(queue, 2, ours)}}) // read our key and the next older one
 		if err != nil {
 			return err
 		}
@@ -94,7 +94,7 @@ func (h *holder) awaitTurn(ctx context.Context, queue string, ours int64, wait b
 			return nil
 		case !wait:
 			return lock.ErrHeld
-		default: // then read again: that key may have been a waiter that gave up
+		default: // wait, then read again: that key may be a waiter that gives up
 			if err := h.awaitDeletion(ctx, keys[1].Key); err != nil {
 				return err
 			}
@@ -115,25 +115,26 @@ func (h *holder) awaitDeletion(ctx context.Context, other string) error {
 	return watch.WaitDeleted(ctx)
 }
 
-// renew runs every third of the TTL. It renews the etcd lease and returns our new deadline.
+// renew runs every third of the TTL. It renews the session and returns our new deadline.
 func (h *holder) renew(ctx context.Context) (time.Time, error) {
 	deadline := h.Clock.Now().Add(h.TTL)
-	_, err := h.Store.KeepAlive(ctx, h.lease)
+	_, err := h.Store.KeepAlive(ctx, h.session)
 	if errors.Is(err, etcd.ErrLeaseNotFound) {
 		err = lock.ErrSessionExpired
 	}
 	return deadline, err
 }
 
-// Release revokes the etcd lease, which deletes our key. lock.ErrNotHeld means that it had ended.
+// Release revokes the session, which deletes our key. lock.ErrNotHeld means that we had lost the lock.
 func (h *holder) Release(ctx context.Context) error {
 	if !h.End(lock.ErrReleased) {
 		return lock.ErrNotHeld
 	}
 	ctx, cancel := h.Clock.WithTimeout(context.WithoutCancel(ctx), h.TTL/3)
 	defer cancel()
-	if err := h.Store.Revoke(ctx, h.lease); !errors.Is(err, etcd.ErrLeaseNotFound) {
-		return err
+	err := h.Store.Revoke(ctx, h.session)
+	if errors.Is(err, etcd.ErrLeaseNotFound) {
+		return lock.ErrNotHeld
 	}
-	return lock.ErrNotHeld
+	return err
 }

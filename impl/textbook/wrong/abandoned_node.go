@@ -43,7 +43,7 @@ func (l AbandonedNode) acquire(ctx context.Context, key string, opts []lock.Opti
 	l.Clock = clock.Or(l.Clock)
 	owner := l.Owners.New()
 	h := &abandonedNodeHolder{AbandonedNode: l, queue: "/lockstep/" + url.PathEscape(key), prefix: "_c_" + owner + "-lock-"}
-	sent, err := time.Time{}, h.join(context.WithoutCancel(ctx)) // a cancelled request could arrive after leave
+	sent, err := time.Time{}, h.join(context.WithoutCancel(ctx)) // if cancelled, Create might arrive after leave
 	if err == nil {
 		sent, err = h.awaitTurn(ctx, wait)
 	}
@@ -53,24 +53,24 @@ func (l AbandonedNode) acquire(ctx context.Context, key string, opts []lock.Opti
 	timeout := l.Conn.Session().Timeout
 	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{ // Czxid, the id of the creating transaction, only grows
 		Key: key, Owner: owner, Deadline: sent.Add(timeout), Token: lock.Token(h.node.Czxid), HasToken: true})
-	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: timeout / 3, Timeout: timeout / 3, Renew: h.check})
-	h.OnEnd(l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })) // listen until the lease ends
+	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: timeout / 3, Timeout: timeout / 3, Renew: h.renew})
+	h.OnEnd(l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })) // OnEnd removes the listener again
 	return h, nil
 }
 
-// abandonedNodeHolder becomes a lock.Lease when it gets its Grant, which ends by itself at the deadline.
+// abandonedNodeHolder waits, and becomes a lock.Lease with its Grant: our local belief, which End or the deadline ends.
 type abandonedNodeHolder struct {
 	AbandonedNode
-	queue, prefix string // our node is queue/prefix0000000042
+	queue, prefix string // our node is queue/prefix0000000042; the prefix is unique, in Curator's format
 	node          zkconn.Node
 	*lock.Grant
 }
 
 // join creates our node. ZooKeeper appends the next number to its name.
 func (h *abandonedNodeHolder) join(ctx context.Context) (err error) {
-	h.node, err = h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential)
-	if errors.Is(err, zkconn.ErrNoNode) { // the first use of this lock; others may create the parents too
-		_, _ = h.Conn.Create(ctx, path.Dir(h.queue), zkconn.Persistent)
+	h.node, err = h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential) // take a number in the queue
+	if errors.Is(err, zkconn.ErrNoNode) {                                              // the first use of this lock: create the parents
+		_, _ = h.Conn.Create(ctx, "/lockstep", zkconn.Persistent) // it usually exists
 		if _, err = h.Conn.Create(ctx, h.queue, zkconn.Persistent); err == nil || errors.Is(err, zkconn.ErrNodeExists) {
 			return h.join(ctx)
 		}
@@ -89,13 +89,13 @@ func (h *abandonedNodeHolder) awaitTurn(ctx context.Context, wait bool) (sent ti
 		}
 		slices.SortFunc(nodes, func(a, b string) int { return strings.Compare(number(a), number(b)) })
 		switch i := slices.Index(nodes, path.Base(h.node.Path)); {
-		case i < 0 || h.Clock.Now().Sub(sent) >= h.Conn.Session().Timeout: // after a pause, the list is stale
+		case i < 0 || h.Clock.Now().Sub(sent) >= h.Conn.Session().Timeout: // our node is gone, or the list too old
 			err = lock.ErrSessionExpired
 		case i == 0:
 			return sent, nil
 		case !wait:
 			err = lock.ErrHeld
-		default: // then list again: that node may have been a waiter that gave up
+		default: // wait, then list again: that node may be a waiter that gives up
 			err = h.awaitDeletion(ctx, h.queue+"/"+nodes[i-1])
 		}
 	}
@@ -114,10 +114,10 @@ func (h *abandonedNodeHolder) awaitDeletion(ctx context.Context, other string) e
 	return deleted.Wait(ctx, clock.NoLimit)
 }
 
-// check runs every third of the session timeout. If our node exists, it returns a new deadline.
-func (h *abandonedNodeHolder) check(ctx context.Context) (time.Time, error) {
+// renew runs every third of the session timeout. If our node exists, it returns a new deadline.
+func (h *abandonedNodeHolder) renew(ctx context.Context) (time.Time, error) {
 	deadline := h.Clock.Now().Add(h.Conn.Session().Timeout)
-	err := h.Conn.Sync(ctx, h.node.Path) // fails if our server is cut off from its leader
+	err := h.Conn.Sync(ctx, h.node.Path) // make our server catch up with its leader
 	if err == nil {
 		_, err = h.Conn.Get(ctx, h.node.Path) // is our node still there?
 	}
@@ -129,11 +129,11 @@ func (h *abandonedNodeHolder) check(ctx context.Context) (time.Time, error) {
 
 // Release deletes our node, which wakes the next waiter. lock.ErrNotHeld means that the lease had ended.
 func (h *abandonedNodeHolder) Release(context.Context) error {
-	inTime := h.End(lock.ErrReleased)
-	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.leave(); inTime && !errors.Is(err, zkconn.ErrNoNode) {
+	if err := h.leave(); wasHeld && !errors.Is(err, zkconn.ErrNoNode) {
 		return err
 	}
 	return lock.ErrNotHeld
@@ -143,7 +143,7 @@ func (h *abandonedNodeHolder) Release(context.Context) error {
 func (h *abandonedNodeHolder) leave() (err error) {
 	nodes := []string{path.Base(h.node.Path)}
 	if h.node.Path == "" { // we got no reply to Create, but the node may exist
-		nodes, err = h.Conn.Children(context.Background(), h.queue) // look for our prefix
+		nodes, err = h.Conn.Children(context.Background(), h.queue) // list the queue to find our node
 	}
 	for _, name := range nodes {
 		if strings.HasPrefix(name, h.prefix) {

@@ -19,7 +19,7 @@ import (
 // ApplicationClock implements lock.Locker. Only DB is required.
 type ApplicationClock struct {
 	DB     *sql.DB
-	TTL    time.Duration // how long the row stays taken without a renewal; default 30 s
+	TTL    time.Duration // how long the row stays held without a renewal; default 30 s
 	Poll   time.Duration // the pause between a waiter's attempts; default 100 ms
 	Clock  clock.Clock   // default: real time
 	Owners lock.Owners   // default: random ids
@@ -40,14 +40,14 @@ func (l ApplicationClock) Acquire(ctx context.Context, key string, opts ...lock.
 
 // TryAcquire tries once. With lock.WithFixedLease, nothing renews the row.
 func (l ApplicationClock) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	req := lock.NewRequest(opts...)
-	if key == "" || req.Owner != "" {
+	opt := lock.NewRequest(opts...)
+	if key == "" || opt.Owner != "" { // naming an owner asks for re-entry
 		return nil, lock.ErrInvalid
 	}
-	l.TTL, l.Clock = cmp.Or(req.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
+	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
 	owner, sent := l.Owners.New(), l.Clock.Now()
 	token, err := l.take(ctx, key, owner)
-	deadline := sent.Add(l.TTL) // counted from the request, so we give up before the database does
+	deadline := sent.Add(l.TTL) // counted from before the request, so we give up before the database does
 	if errors.Is(err, sql.ErrNoRows) {
 		err = lock.ErrHeld
 	} else if err == nil && !l.Clock.Now().Before(deadline) {
@@ -58,26 +58,26 @@ func (l ApplicationClock) TryAcquire(ctx context.Context, key string, opts ...lo
 	}
 	h := &applicationClockHolder{l, lock.NewGrant(l.Clock, lock.GrantInfo{
 		Key: key, Owner: owner, Deadline: deadline, Token: token, HasToken: true})}
-	if !req.Fixed { // call renew every third of the TTL until the lease ends
+	if !opt.Fixed { // call renew every third of the TTL, and sooner after an error
 		lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.TTL / 3, Timeout: l.TTL / 3, Renew: h.renew})
 	}
 	return h, nil
 }
 
 // take inserts the row, or takes over an expired one and increments its token. If the row is
-// taken, the statement changes nothing and the error is sql.ErrNoRows.
+// held, the statement changes nothing and the error is sql.ErrNoRows.
 func (l ApplicationClock) take(ctx context.Context, key, owner string) (token lock.Token, err error) {
 	ctx, cancel := l.Clock.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
-	now := clock.Wall(l.Clock).UnixMilli() // this machine's time of day
-	err = l.DB.QueryRowContext(ctx, `INSERT INTO locks (name, owner, token, expires_ms) VALUES ($1, $2, 1, $4 + $3)
+	err = l.DB.QueryRowContext(ctx, `INSERT INTO locks (name, owner, token, expires_ms) -- or take over an expired row
+		VALUES ($1, $2, 1, $4 + $3)
 		ON CONFLICT (name) DO UPDATE SET owner = $2, token = locks.token + 1, expires_ms = $4 + $3
 		WHERE locks.expires_ms < $4
-		RETURNING token`, key, owner, l.TTL.Milliseconds(), now).Scan(&token)
+		RETURNING token`, key, owner, l.TTL.Milliseconds(), clock.Wall(l.Clock).UnixMilli()).Scan(&token)
 	return token, err
 }
 
-// applicationClockHolder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+// applicationClockHolder is a lock.Lease. Its Grant is our local belief: End ends it, and so does the deadline.
 type applicationClockHolder struct {
 	ApplicationClock
 	*lock.Grant
@@ -86,34 +86,35 @@ type applicationClockHolder struct {
 // renew gives the row a full TTL if it is still ours, and returns our new deadline.
 func (h *applicationClockHolder) renew(ctx context.Context) (time.Time, error) {
 	deadline := h.Clock.Now().Add(h.TTL)
-	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET expires_ms = $4 + $3 WHERE name = $1 AND owner = $2
-		AND expires_ms >= $4`, h.Key(), h.Owner(), h.TTL.Milliseconds(), clock.Wall(h.Clock).UnixMilli())
-	return deadline, h.stillOurs(result, err)
+	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET expires_ms = $4 + $3 -- if the row is still ours
+		WHERE name = $1 AND owner = $2 AND expires_ms >= $4`, h.Key(), h.Owner(), h.TTL.Milliseconds(), clock.Wall(h.Clock).UnixMilli())
+	return deadline, h.needRow(result, err)
 }
 
 // Release stops the watchdog and frees the lock. lock.ErrNotHeld means that the lease had ended.
 func (h *applicationClockHolder) Release(ctx context.Context) error {
-	inTime := h.End(lock.ErrReleased)
-	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.free(context.WithoutCancel(ctx)); inTime {
-		return err
+	err := h.free(context.WithoutCancel(ctx))
+	if !wasHeld {
+		return lock.ErrNotHeld
 	}
-	return lock.ErrNotHeld
+	return err
 }
 
 // free clears the row if it is still ours. The row stays, because the next token builds on it.
 func (h *applicationClockHolder) free(ctx context.Context) error {
 	ctx, cancel := h.Clock.WithTimeout(ctx, h.TTL/3)
 	defer cancel()
-	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET owner = '', expires_ms = 0 WHERE name = $1 AND owner = $2
-		AND expires_ms >= $3`, h.Key(), h.Owner(), clock.Wall(h.Clock).UnixMilli())
-	return h.stillOurs(result, err)
+	result, err := h.DB.ExecContext(ctx, `UPDATE locks SET owner = '', expires_ms = 0 -- if the row is still ours
+		WHERE name = $1 AND owner = $2 AND expires_ms >= $3`, h.Key(), h.Owner(), clock.Wall(h.Clock).UnixMilli())
+	return h.needRow(result, err)
 }
 
-// stillOurs returns lock.ErrNotHeld for a statement that matched no row.
-func (*applicationClockHolder) stillOurs(result sql.Result, err error) error {
+// needRow returns lock.ErrNotHeld for a statement that matched no row.
+func (*applicationClockHolder) needRow(result sql.Result, err error) error {
 	if err != nil {
 		return err
 	}

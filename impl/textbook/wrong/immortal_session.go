@@ -43,7 +43,7 @@ func (l ImmortalSession) acquire(ctx context.Context, key string, opts []lock.Op
 	l.Clock = clock.Or(l.Clock)
 	owner := l.Owners.New()
 	h := &immortalSessionHolder{ImmortalSession: l, queue: "/lockstep/" + url.PathEscape(key), prefix: "_c_" + owner + "-lock-"}
-	err := h.join(context.WithoutCancel(ctx)) // a cancelled request could arrive after leave
+	err := h.join(context.WithoutCancel(ctx)) // if cancelled, Create might arrive after leave
 	if err == nil {
 		_, err = h.awaitTurn(ctx, wait)
 	}
@@ -56,19 +56,19 @@ func (l ImmortalSession) acquire(ctx context.Context, key string, opts []lock.Op
 	return h, nil
 }
 
-// immortalSessionHolder becomes a lock.Lease when it gets its Grant, which ends by itself at the deadline.
+// immortalSessionHolder waits, and becomes a lock.Lease with its Grant: our local belief, which End or the deadline ends.
 type immortalSessionHolder struct {
 	ImmortalSession
-	queue, prefix string // our node is queue/prefix0000000042
+	queue, prefix string // our node is queue/prefix0000000042; the prefix is unique, in Curator's format
 	node          zkconn.Node
 	*lock.Grant
 }
 
 // join creates our node. ZooKeeper appends the next number to its name.
 func (h *immortalSessionHolder) join(ctx context.Context) (err error) {
-	h.node, err = h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential)
-	if errors.Is(err, zkconn.ErrNoNode) { // the first use of this lock; others may create the parents too
-		_, _ = h.Conn.Create(ctx, path.Dir(h.queue), zkconn.Persistent)
+	h.node, err = h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential) // take a number in the queue
+	if errors.Is(err, zkconn.ErrNoNode) {                                              // the first use of this lock: create the parents
+		_, _ = h.Conn.Create(ctx, "/lockstep", zkconn.Persistent) // it usually exists
 		if _, err = h.Conn.Create(ctx, h.queue, zkconn.Persistent); err == nil || errors.Is(err, zkconn.ErrNodeExists) {
 			return h.join(ctx)
 		}
@@ -87,13 +87,13 @@ func (h *immortalSessionHolder) awaitTurn(ctx context.Context, wait bool) (sent 
 		}
 		slices.SortFunc(nodes, func(a, b string) int { return strings.Compare(number(a), number(b)) })
 		switch i := slices.Index(nodes, path.Base(h.node.Path)); {
-		case i < 0 || h.Clock.Now().Sub(sent) >= h.Conn.Session().Timeout: // after a pause, the list is stale
+		case i < 0 || h.Clock.Now().Sub(sent) >= h.Conn.Session().Timeout: // our node is gone, or the list too old
 			err = lock.ErrSessionExpired
 		case i == 0:
 			return sent, nil
 		case !wait:
 			err = lock.ErrHeld
-		default: // then list again: that node may have been a waiter that gave up
+		default: // wait, then list again: that node may be a waiter that gives up
 			err = h.awaitDeletion(ctx, h.queue+"/"+nodes[i-1])
 		}
 	}
@@ -114,11 +114,11 @@ func (h *immortalSessionHolder) awaitDeletion(ctx context.Context, other string)
 
 // Release deletes our node, which wakes the next waiter. lock.ErrNotHeld means that the lease had ended.
 func (h *immortalSessionHolder) Release(context.Context) error {
-	inTime := h.End(lock.ErrReleased)
-	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.leave(); inTime && !errors.Is(err, zkconn.ErrNoNode) {
+	if err := h.leave(); wasHeld && !errors.Is(err, zkconn.ErrNoNode) {
 		return err
 	}
 	return lock.ErrNotHeld
@@ -128,7 +128,7 @@ func (h *immortalSessionHolder) Release(context.Context) error {
 func (h *immortalSessionHolder) leave() (err error) {
 	nodes := []string{path.Base(h.node.Path)}
 	if h.node.Path == "" { // we got no reply to Create, but the node may exist
-		nodes, err = h.Conn.Children(context.Background(), h.queue) // look for our prefix
+		nodes, err = h.Conn.Children(context.Background(), h.queue) // list the queue to find our node
 	}
 	for _, name := range nodes {
 		if strings.HasPrefix(name, h.prefix) {

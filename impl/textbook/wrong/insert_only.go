@@ -19,7 +19,7 @@ import (
 // InsertOnly implements lock.Locker. Only DB is required.
 type InsertOnly struct {
 	DB     *sql.DB
-	TTL    time.Duration // how long the row stays taken without a renewal; default 30 s
+	TTL    time.Duration // how long the row stays held without a renewal; default 30 s
 	Poll   time.Duration // the pause between a waiter's attempts; default 100 ms
 	Clock  clock.Clock   // default: real time
 	Owners lock.Owners   // default: random ids
@@ -40,14 +40,14 @@ func (l InsertOnly) Acquire(ctx context.Context, key string, opts ...lock.Option
 
 // TryAcquire tries once. With lock.WithFixedLease, nothing renews the row.
 func (l InsertOnly) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	req := lock.NewRequest(opts...)
-	if key == "" || req.Owner != "" {
+	opt := lock.NewRequest(opts...)
+	if key == "" || opt.Owner != "" { // naming an owner asks for re-entry
 		return nil, lock.ErrInvalid
 	}
-	l.TTL, l.Clock = cmp.Or(req.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
+	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
 	owner, sent := l.Owners.New(), l.Clock.Now()
 	token, err := l.take(ctx, key, owner)
-	deadline := sent.Add(l.TTL) // counted from the request, so we give up before the database does
+	deadline := sent.Add(l.TTL) // counted from before the request, so we give up before the database does
 	if errors.Is(err, sql.ErrNoRows) {
 		err = lock.ErrHeld
 	} else if err == nil && !l.Clock.Now().Before(deadline) {
@@ -65,12 +65,12 @@ func (l InsertOnly) TryAcquire(ctx context.Context, key string, opts ...lock.Opt
 func (l InsertOnly) take(ctx context.Context, key, owner string) (token lock.Token, err error) {
 	ctx, cancel := l.Clock.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
-	err = l.DB.QueryRowContext(ctx, `INSERT INTO locks (name, owner, token) VALUES ($1, $2, 1) ON CONFLICT (name) DO NOTHING
-		RETURNING token`, key, owner).Scan(&token)
+	err = l.DB.QueryRowContext(ctx, `INSERT INTO locks (name, owner, token) VALUES ($1, $2, 1) -- unless the row exists
+		ON CONFLICT (name) DO NOTHING RETURNING token`, key, owner).Scan(&token)
 	return token, err
 }
 
-// insertOnlyHolder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+// insertOnlyHolder is a lock.Lease. Its Grant is our local belief: End ends it, and so does the deadline.
 type insertOnlyHolder struct {
 	InsertOnly
 	*lock.Grant
@@ -78,14 +78,15 @@ type insertOnlyHolder struct {
 
 // Release frees the lock.
 func (h *insertOnlyHolder) Release(ctx context.Context) error {
-	inTime := h.End(lock.ErrReleased)
-	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.free(context.WithoutCancel(ctx)); inTime {
-		return err
+	err := h.free(context.WithoutCancel(ctx))
+	if !wasHeld {
+		return lock.ErrNotHeld
 	}
-	return lock.ErrNotHeld
+	return err
 }
 
 // free deletes the row if it is ours.
@@ -93,11 +94,11 @@ func (h *insertOnlyHolder) free(ctx context.Context) error {
 	ctx, cancel := h.Clock.WithTimeout(ctx, h.TTL/3)
 	defer cancel()
 	result, err := h.DB.ExecContext(ctx, "DELETE FROM locks WHERE name = $1 AND owner = $2", h.Key(), h.Owner())
-	return h.stillOurs(result, err)
+	return h.needRow(result, err)
 }
 
-// stillOurs returns lock.ErrNotHeld for a statement that matched no row.
-func (*insertOnlyHolder) stillOurs(result sql.Result, err error) error {
+// needRow returns lock.ErrNotHeld for a statement that matched no row.
+func (*insertOnlyHolder) needRow(result sql.Result, err error) error {
 	if err != nil {
 		return err
 	}

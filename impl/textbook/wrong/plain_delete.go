@@ -42,14 +42,14 @@ func (l PlainDelete) Acquire(ctx context.Context, key string, opts ...lock.Optio
 
 // TryAcquire tries once. With lock.WithFixedLease, nothing renews the key.
 func (l PlainDelete) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	req := lock.NewRequest(opts...)
-	if key == "" || req.Owner != "" {
+	opt := lock.NewRequest(opts...)
+	if key == "" || opt.Owner != "" { // naming an owner asks for re-entry
 		return nil, lock.ErrInvalid
 	}
-	l.TTL, l.Clock = cmp.Or(req.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
+	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
 	owner, sent := l.Owners.New(), l.Clock.Now()
 	token, err := l.take(ctx, key, owner)
-	deadline := sent.Add(l.TTL) // counted from the request, so we give up before Redis does
+	deadline := sent.Add(l.TTL) // counted from before the request, so we give up before Redis does
 	if errors.Is(err, redis.Nil) {
 		err = lock.ErrHeld
 	} else if err == nil && !l.Clock.Now().Before(deadline) {
@@ -60,26 +60,26 @@ func (l PlainDelete) TryAcquire(ctx context.Context, key string, opts ...lock.Op
 	}
 	h := &plainDeleteHolder{l, lock.NewGrant(l.Clock, lock.GrantInfo{
 		Key: key, Owner: owner, Deadline: deadline, Token: lock.Token(token), HasToken: l.Fencing})}
-	if !req.Fixed {
+	if !opt.Fixed {
 		l.Clock.Go(func() { h.watchdog(sent) })
 	}
 	return h, nil
 }
 
-// take sets the key and its expiry in one step. If the key exists, the error is redis.Nil.
+// take sets the key and its expiry in one step. If the key exists, Redis answers nil: redis.Nil.
 func (l PlainDelete) take(ctx context.Context, key, owner string) (token uint64, err error) {
 	ctx, cancel := l.Clock.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
 	if !l.Fencing {
 		return 0, l.Client.Do(ctx, "SET", key, owner, "NX", "PX", l.TTL.Milliseconds()).Err()
 	}
-	return l.Client.Eval(ctx, `-- acquire.lua: SET NX PX, then INCR for the next token
+	return l.Client.Eval(ctx, `-- acquire.lua: SET if absent, then INCR for the next token
 		if not redis.call("SET", KEYS[1], ARGV[1], "NX", "PX", ARGV[2]) then return false end
 		return redis.call("INCR", KEYS[2])`,
 		[]string{key, key + ":token"}, owner, l.TTL.Milliseconds()).Uint64()
 }
 
-// plainDeleteHolder is a lock.Lease. Its Grant ends by itself when the deadline passes.
+// plainDeleteHolder is a lock.Lease. Its Grant is our local belief: End ends it, and so does the deadline.
 type plainDeleteHolder struct {
 	PlainDelete
 	*lock.Grant
@@ -87,13 +87,15 @@ type plainDeleteHolder struct {
 
 // watchdog renews the key every third of its TTL until the lease ends.
 func (h *plainDeleteHolder) watchdog(sent time.Time) {
-	ctx, stop := lock.WithLease(context.Background(), h)
+	ctx, stop := lock.WithLease(context.Background(), h) // ctx ends when the lease does
 	defer stop()
 	for h.Clock.Sleep(ctx, h.TTL/3-h.Clock.Now().Sub(sent)) == nil {
 		sent = h.Clock.Now()
-		if ours, err := h.renew(ctx); ours {
+		switch ours, err := h.renew(ctx); {
+		case err != nil: // the next turn may still be in time
+		case ours:
 			h.Extend(sent.Add(h.TTL))
-		} else if err == nil { // an error, in contrast, leaves time for another try
+		default:
 			h.End(lock.ErrLost)
 		}
 	}
@@ -102,19 +104,19 @@ func (h *plainDeleteHolder) watchdog(sent time.Time) {
 func (h *plainDeleteHolder) renew(ctx context.Context) (ours bool, err error) {
 	ctx, cancel := h.Clock.WithTimeout(ctx, h.TTL/3)
 	defer cancel()
-	return h.Client.Eval(ctx, `-- renew.lua: PEXPIRE, but only if the key is still ours
+	return h.Client.Eval(ctx, `-- renew.lua: reset the expiry, but only if the key is still ours
 		if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("PEXPIRE", KEYS[1], ARGV[2]) end
 		return 0`, []string{h.Key()}, h.Owner(), h.TTL.Milliseconds()).Bool()
 }
 
 // Release stops the watchdog and frees the lock. lock.ErrNotHeld means that the lease had ended.
 func (h *plainDeleteHolder) Release(ctx context.Context) error {
-	inTime := h.End(lock.ErrReleased)
-	if !inTime && errors.Is(h.Err(), lock.ErrReleased) { // a second call
+	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
 	ours, err := h.free(context.WithoutCancel(ctx))
-	if !inTime || err == nil && !ours {
+	if !wasHeld || err == nil && !ours {
 		return lock.ErrNotHeld
 	}
 	return err

@@ -89,13 +89,16 @@ var abridge = memo.Of(func(text string) string {
 	return text
 })
 
-var placeholder = regexp.MustCompile(`\?|\$\d+`)
+var (
+	placeholder = regexp.MustCompile(`\?|\$\d+`)
+	comment     = regexp.MustCompile(` -- [^'\n]*\n`) // with a quote, it could be part of a literal
+)
 
-// template is a statement in one line, split at its placeholders.
+// template is a statement in one line and without comments, split at its placeholders.
 type template struct{ texts, placeholders []string }
 
 var templateOf = memo.Of(func(statement string) template {
-	line := strings.Join(strings.Fields(statement), " ")
+	line := strings.Join(strings.Fields(comment.ReplaceAllString(statement, "\n")), " ")
 	return template{placeholder.Split(line, -1), placeholder.FindAllString(line, -1)}
 })
 

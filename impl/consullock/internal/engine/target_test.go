@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestFollowNeverWaitsOnAnIndexFromTheFutureOrOnNone(t *testing.T) {
+func TestNextIndex_futureOrNone(t *testing.T) {
 	for _, tc := range []struct {
 		name             string
 		since, got, want uint64
@@ -18,7 +18,7 @@ func TestFollowNeverWaitsOnAnIndexFromTheFutureOrOnNone(t *testing.T) {
 		{"zero later", 17, 0, 0},
 	} {
 		if got := nextIndex(tc.since, tc.got); got != tc.want {
-			t.Errorf("%s: Follow(%d, %d) = %d, want %d", tc.name, tc.since, tc.got, got, tc.want)
+			t.Errorf("%s: nextIndex(%d, %d) = %d, want %d", tc.name, tc.since, tc.got, got, tc.want)
 		}
 	}
 }
