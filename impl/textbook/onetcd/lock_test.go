@@ -1,0 +1,115 @@
+package onetcd_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/namespace"
+	"go.uber.org/goleak"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
+	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/locktest"
+	"github.com/lockstep-sim/lockstep/impl/textbook/onetcd"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+const key = "order:1"
+
+// The embedded server is a real etcd, so its leases expire in real time. The checks therefore
+// run in parallel, each in a namespace of its own.
+func TestConformance(t *testing.T) {
+	const ttl = etcd.MinTTL
+	server := start(t)
+	locktest.Run(t, locktest.Suite{
+		Capabilities: locktest.Capabilities{
+			TTL: ttl, Grace: 2 * ttl, SessionBound: true, Fencing: true, Fair: true, ReportsHeld: true, FinishesRelease: true,
+		},
+		In: func(t *testing.T, check func(*testing.T)) { t.Parallel(); check(t) },
+		Start: func(t *testing.T) locktest.Backend {
+			admin := connect(t, server)
+			return locktest.Backend{
+				Client: func(t *testing.T) (lock.Locker, func()) {
+					client := connect(t, server)
+					return onetcd.Locker{Store: etcdlock.NewStore(client), TTL: ttl}, func() { _ = client.Close() }
+				},
+				Left:    func(t *testing.T) []string { return keys(t, admin, "") },
+				Waiting: func(t *testing.T, key string) int { return len(keys(t, admin, key+"/")) - 1 },
+			}
+		},
+	})
+}
+
+func TestLocker_defaults(t *testing.T) {
+	client := connect(t, start(t))
+	l := onetcd.Locker{Store: etcdlock.NewStore(client)}
+	before := time.Now()
+	lease, err := l.Acquire(t.Context(), key)
+	must(t, err)
+	if from := lease.Deadline().Add(-30 * time.Second); from.Before(before) || from.After(time.Now()) {
+		t.Errorf("the deadline is %v after the call, want 30 s", lease.Deadline().Sub(before))
+	}
+	if _, err := l.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrHeld) {
+		t.Errorf("TryAcquire = %v, want ErrHeld", err)
+	}
+
+	leases, err := client.Leases(t.Context())
+	must(t, err)
+	if len(leases.Leases) != 1 {
+		t.Fatalf("etcd has %d leases, want only the holder's", len(leases.Leases))
+	}
+	held, err := client.TimeToLive(t.Context(), leases.Leases[0].ID, clientv3.WithAttachedKeys())
+	must(t, err)
+	if held.GrantedTTL != 30 || len(held.Keys) != 1 || !strings.HasSuffix(string(held.Keys[0]), lease.Owner()) || len(lease.Owner()) != 26 {
+		t.Errorf("the etcd lease lasts %d s and has the keys %q, want 30 s and the random owner %q", held.GrantedTTL, held.Keys, lease.Owner())
+	}
+	must(t, lease.Release(t.Context()))
+}
+
+// A request with an option is refused before anything is sent, so the Locker needs no Store.
+func TestAcquire_options(t *testing.T) {
+	for name, option := range map[string]lock.Option{
+		"WithTTL": lock.WithTTL(time.Minute), "WithFixedLease": lock.WithFixedLease(time.Minute), "WithOwner": lock.WithOwner("me"),
+	} {
+		if _, err := (onetcd.Locker{}).Acquire(t.Context(), key, option); !errors.Is(err, lock.ErrInvalid) {
+			t.Errorf("Acquire %s = %v, want ErrInvalid", name, err)
+		}
+	}
+}
+
+func start(t *testing.T) *etcd.Server {
+	server, err := etcd.Start(t.Context())
+	must(t, err)
+	t.Cleanup(func() { _ = server.Close() })
+	return server
+}
+
+// connect returns a client that sees only the keys of this test.
+func connect(t *testing.T, server *etcd.Server) *clientv3.Client {
+	client, err := server.NewClient()
+	must(t, err)
+	t.Cleanup(func() { _ = client.Close() }) // a crash has closed it already
+	client.KV, client.Watcher = namespace.NewKV(client.KV, t.Name()+"/"), namespace.NewWatcher(client.Watcher, t.Name()+"/")
+	return client
+}
+
+func keys(t *testing.T, client *clientv3.Client, prefix string) (names []string) {
+	got, err := client.Get(t.Context(), prefix, clientv3.WithPrefix())
+	must(t, err)
+	for _, kv := range got.Kvs {
+		names = append(names, string(kv.Key))
+	}
+	return names
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
