@@ -50,7 +50,7 @@ func (m *momentFlags) change() catalog.Change {
 func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	s := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
 	variant := cmp.Or(m.variant, sc.Variants[0].Name.Text)
-	if _, err := m.experiment(sc, variant); err != nil {
+	if err := m.check(sc, variant); err != nil {
 		return s, err
 	}
 	marks := m.marks(sc, variant)
@@ -60,12 +60,13 @@ func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	return s, m.checkAt(trace.New(trace.Header{}, nil, marks))
 }
 
-// experiment applies the change to a variant. Only declared parameters can be set.
-func (m *momentFlags) experiment(sc *script.Scenario, variant string) (*whatif.Experiment, error) {
+// check returns an error if the change does not suit a variant. Only declared parameters can be set.
+func (m *momentFlags) check(sc *script.Scenario, variant string) error {
 	if err := runner.Check(sc, variant, runner.Options{Set: m.set}); err != nil {
-		return nil, err
+		return err
 	}
-	return whatif.New(sc, variant, m.change())
+	_, err := whatif.New(sc, variant, m.change())
+	return err
 }
 
 func (m *momentFlags) checkAt(run *trace.Trace) error {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -107,7 +109,7 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 		if m.variant != "" && m.variant != v.Name.Text {
 			continue
 		}
-		r, err := m.run(ctx, sc, v.Name.Text, seed)
+		r, err := a.runVariant(ctx, sc, m, v.Name.Text, seed)
 		if err != nil {
 			return nil, err
 		}
@@ -120,13 +122,19 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 	return results, nil
 }
 
-func (m *momentFlags) run(ctx context.Context, sc *script.Scenario, variant string, seed uint64) (*runner.Result, error) {
+func (a *app) runVariant(ctx context.Context, sc *script.Scenario, m *momentFlags, variant string, seed uint64) (*runner.Result, error) {
 	if len(m.faults) == 0 { // then every fault of the file has to reach its place
 		return runner.Run(ctx, sc, variant, runner.Options{Set: m.set, Seed: seed})
 	}
-	x, err := m.experiment(sc, variant)
+	if err := m.check(sc, variant); err != nil {
+		return nil, err
+	}
+	x, err := whatif.Open(ctx, sc, variant, m.change())
 	if err != nil {
 		return nil, err
+	}
+	if notice := x.Notice(); !notice.IsZero() {
+		a.notice("variant " + cmp.Or(variant, sc.Variants[0].Name.Text) + ": " + notice.En)
 	}
 	return x.WithSeed(seed).Run(ctx)
 }

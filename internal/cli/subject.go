@@ -54,7 +54,7 @@ func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) {
 	if lib, ok := s.Library.(*library.Library); ok {
 		a.noteParams(s.Scenario, "", m.set)
 		if len(m.faults) > 0 {
-			if r, err := m.run(ctx, s.Scenario, s.setup.Variant, 0); err == nil { // the command reports an error
+			if r, err := a.runVariant(ctx, s.Scenario, m, s.setup.Variant, 0); err == nil { // the command reports an error
 				a.notices(r.Missed)
 			}
 		}

@@ -12,7 +12,7 @@ import (
 
 var _ catalog.Lab = (*Library)(nil)
 
-func (l *Library) experiment(s catalog.Setup) (*whatif.Experiment, error) {
+func (l *Library) experiment(ctx context.Context, s catalog.Setup) (*whatif.Experiment, error) {
 	sc, err := l.scenario(s.Lesson)
 	if err != nil && s.Lesson == RecordedID {
 		err = ErrRecorded
@@ -20,7 +20,7 @@ func (l *Library) experiment(s catalog.Setup) (*whatif.Experiment, error) {
 	if err != nil {
 		return nil, err
 	}
-	return whatif.New(sc, s.Variant, s.Change)
+	return whatif.Open(ctx, sc, s.Variant, s.Change)
 }
 
 // ErrRecorded is the answer to any attempt to change a recorded run.
@@ -28,7 +28,7 @@ var ErrRecorded = errors.New("a recorded run cannot be changed, because the file
 
 // Offers implements [catalog.Lab].
 func (l *Library) Offers(ctx context.Context, s catalog.Setup, step int) ([]catalog.Offer, error) {
-	x, err := l.experiment(s)
+	x, err := l.experiment(ctx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +37,7 @@ func (l *Library) Offers(ctx context.Context, s catalog.Setup, step int) ([]cata
 
 // Try implements [catalog.Lab].
 func (l *Library) Try(ctx context.Context, s catalog.Setup) (*catalog.Trial, error) {
-	x, err := l.experiment(s)
+	x, err := l.experiment(ctx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func (l *Library) Try(ctx context.Context, s catalog.Setup) (*catalog.Trial, err
 
 // Threshold implements [catalog.Lab].
 func (l *Library) Threshold(ctx context.Context, s catalog.Setup) (*catalog.Threshold, error) {
-	x, err := l.experiment(s)
+	x, err := l.experiment(ctx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (l *Library) Threshold(ctx context.Context, s catalog.Setup) (*catalog.Thre
 
 // Search implements [catalog.Lab]. The search reports a wrong setup when it is first used.
 func (l *Library) Search(s catalog.Setup) catalog.Search {
-	x, err := l.experiment(s)
+	x, err := l.experiment(context.Background(), s)
 	if err != nil {
 		return failedSearch{err}
 	}
@@ -74,7 +74,7 @@ func (f failedSearch) Next(context.Context, func(catalog.SearchProgress)) (*cata
 
 // Save implements [catalog.Lab].
 func (l *Library) Save(ctx context.Context, s catalog.Setup, dir, name string) (string, error) {
-	x, err := l.experiment(s)
+	x, err := l.experiment(ctx, s)
 	if err != nil {
 		return "", err
 	}

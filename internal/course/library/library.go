@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -49,7 +50,8 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	if err != nil {
 		return nil, err
 	}
-	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}}
+	kind := sc.ParamsOf(sc.Variant(r.Variant))["kind"]
+	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(kind)}
 	for _, lang := range lessons.Langs {
 		text := l.texts(ctx, r, lang)
 		if text.Lesson, err = l.withMeasures(ctx, sc, text.Lesson); err != nil {

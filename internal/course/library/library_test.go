@@ -157,3 +157,22 @@ func TestChapters_languagesShareNothing(t *testing.T) {
 		t.Errorf("both languages say %q", text)
 	}
 }
+
+func TestOpen_mistake(t *testing.T) {
+	l := library.New(nil)
+	right, err := l.Open(t.Context(), "redis/02-del-mis-delete", "compare-and-delete")
+	if err != nil || right.Mistake != nil {
+		t.Fatalf("the right variant: %+v, error %v", right, err)
+	}
+	wrong, err := l.Open(t.Context(), "redis/02-del-mis-delete", "del")
+	if err != nil || wrong.Mistake == nil {
+		t.Fatalf("the wrong variant: %+v, error %v", wrong, err)
+	}
+	step := wrong.Trace.Violations()[0].Step
+	for !strings.HasPrefix(wrong.Trace.Event(step).Text, "DEL") || wrong.Trace.Event(step).Source.File == "" {
+		step--
+	}
+	if got, m := wrong.Trace.Event(step).Source, wrong.Mistake; got.File != m.Wrong || got.Line != m.Edits[0].Wrong.First {
+		t.Errorf("the harmful DEL comes from %v, but the mistake is %+v", got, m)
+	}
+}

@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/check"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -18,6 +20,14 @@ const changeMark = "the-change"
 // Try makes the changed run and compares it with base, the recording of the unchanged
 // variant. The errors are those of [Experiment.Run].
 func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog.Trial, error) {
+	if x.lacking != "" { // the effect of the change must not include that of the other lock
+		unchanged := runner.Settings{Scenario: x.settings.Scenario, Variant: x.settings.Variant, Params: productionParams(x.settings.Params["kind"])}
+		r, err := unchanged.Run(ctx)
+		if err != nil {
+			return nil, err
+		}
+		base = &catalog.Recording{Trace: r.Trace, Texts: base.Texts}
+	}
 	if len(x.change.Set) == 0 {
 		x.baseEnd.Store(base.Trace.Header().End)
 	}
@@ -34,11 +44,14 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		return t, nil
 	}
 	if !t.Breaks {
-		t.Effect = catalog.WordsOf(join(" ", "", summary, cutShort(base.Trace, r.Trace)))
+		summary = join(" ", "", summary, cutShort(base.Trace, r.Trace))
 	}
-	t.Recording = &catalog.Recording{Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}}
+	t.Effect = catalog.WordsOf(join(" ", "", x.Notice(), summary))
+	t.Recording = &catalog.Recording{
+		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(x.params()["kind"]),
+	}
 	for lang, text := range base.Texts {
-		t.Recording.Texts[lang] = changedText(text, t, lang)
+		t.Recording.Texts[lang] = x.changedText(text, t, lang)
 	}
 	return t, nil
 }
@@ -58,7 +71,7 @@ func verdict(t *trace.Trace) catalog.Verdict {
 // change of parameters all of them, because they quote the values.
 func (x *Experiment) withChangeMark(t *trace.Trace, step int) *trace.Trace {
 	marks := slices.DeleteFunc(slices.Clone(t.Marks()), func(m trace.Mark) bool {
-		return len(x.change.Set) > 0 || m.Name == lessons.Start || step > 0 && !precedes(t, m, step)
+		return len(x.settings.Params) > 0 || m.Name == lessons.Start || step > 0 && !precedes(t, m, step)
 	})
 	if step > 0 {
 		e := t.Event(step)
@@ -86,7 +99,7 @@ func precedes(t *trace.Trace, m trace.Mark, step int) bool {
 var noMarkup = strings.NewReplacer(`\`, `\\`, "`", "\\`", "[", `\[`, "]", `\]`, "*", `\*`)
 
 // changedText returns the texts of the unchanged run as far as they hold for the changed one.
-func changedText(text catalog.Text, t *catalog.Trial, lang i18n.Lang) catalog.Text {
+func (x *Experiment) changedText(text catalog.Text, t *catalog.Trial, lang i18n.Lang) catalog.Text {
 	narration := map[string]catalog.Narration{}
 	for _, m := range t.Recording.Trace.Marks() {
 		if n, ok := text.Narration[m.Name]; ok {
@@ -94,7 +107,7 @@ func changedText(text catalog.Text, t *catalog.Trial, lang i18n.Lang) catalog.Te
 		}
 	}
 	change := noMarkup.Replace(i18n.New("Your change: %v.", "你的改动：%v。").Format(lang, t.Name[lang]))
-	narration[changeMark] = catalog.Narration{Body: change}
+	narration[changeMark] = catalog.Narration{Body: strings.TrimSpace(change + " " + noMarkup.Replace(x.Notice().In(lang)))}
 	text.Narration, text.Predictions = narration, nil // even an early question can be about the end
 	text.Summary = change + "\n\n" + noMarkup.Replace(t.Effect[lang])
 	text.Lesson = i18n.New("**This text describes the run without your change.**", "**下文讲的是改动之前的运行。**").In(lang) + "\n\n" + text.Lesson

@@ -22,7 +22,7 @@ func TestTry_effect(t *testing.T) {
 		{safeRelease("pause A at 102ms for 300ms"), "At 303 ms, A and B", catalog.GoesWrong, true},
 		{safeRelease("pause A at 102ms for 50ms"), "Every step ends as before.", catalog.StaysRight, false},
 		{safeRelease("crash A at 1h"), "never reaches", catalog.StaysRight, false},
-		{safeRelease("ttl=600ms"), `"ok" instead of "not-held". B gets the lock at 406 ms instead of 303 ms`, catalog.StaysRight, true},
+		{safeRelease("ttl=600ms"), `"ok" instead of "not-held". B gets the lock at 405 ms instead of 303 ms`, catalog.StaysRight, true},
 		{experiment("redis/02", "del", "work=200ms"), "No rule breaks now.", catalog.StaysRight, true},
 		{experiment("zookeeper/02", "herd", "drop request of H DELETE"), "before H is done", catalog.StaysRight, true},
 		{experiment("fencing/01", "", "resource=fenced"), "still breaks", catalog.DataRight, true},

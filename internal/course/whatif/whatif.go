@@ -25,6 +25,7 @@ type Experiment struct {
 	change   catalog.Change
 	settings runner.Settings
 	baseEnd  *atomic.Int64 // the end of the run without added faults; 0 until it is known
+	lacking  string        // the request for which the production lock replaces the textbook's; see [Open]
 }
 
 // New checks a change against a variant; an empty name means the first. One text of
@@ -51,7 +52,7 @@ func New(sc *script.Scenario, variant string, change catalog.Change) (*Experimen
 	if err := s.Check(); err != nil {
 		return nil, err
 	}
-	return &Experiment{catalog.Change{If: slices.Clone(change.If), Set: slices.Clone(change.Set)}, s, new(atomic.Int64)}, nil
+	return &Experiment{change: catalog.Change{If: slices.Clone(change.If), Set: slices.Clone(change.Set)}, settings: s, baseEnd: new(atomic.Int64)}, nil
 }
 
 // split returns the faults of one text, at least one. It accepts lines copied from a file,

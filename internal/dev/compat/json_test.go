@@ -132,3 +132,39 @@ func TestProgress_releasedNames(t *testing.T) {
 		}
 	})
 }
+
+// TestProgress_productionRequests opens variants that were saved when their lessons ran the
+// production lock. Each fault must still strike, and the run must say which lock it uses.
+func TestProgress_productionRequests(t *testing.T) {
+	each(t, "progress-requests.json", func(t *testing.T, file string) {
+		var progress struct {
+			Lessons map[string]struct {
+				Own []struct {
+					Name, Base string
+					catalog.Change
+				}
+			}
+		}
+		decodeFile(t, file, &progress)
+		lib, opened := library.New(nil), 0
+		for id, lesson := range progress.Lessons {
+			for _, own := range lesson.Own {
+				trial, err := lib.Try(t.Context(), catalog.Setup{Lesson: id, Variant: own.Base, Change: own.Change})
+				must(t, err)
+				opened++
+				production := false
+				for step := 1; step <= trial.Recording.Trace.Len(); step++ {
+					production = production || strings.HasPrefix(trial.Recording.Trace.Event(step).Source.File, "impl/redislock/")
+				}
+				says := strings.Contains(trial.Effect[i18n.English], "production lock") && strings.Contains(trial.Effect[i18n.Chinese], "生产版")
+				want := !strings.Contains(own.If[0], "release.lua") // the textbook lock sends that too
+				if trial.Step == 0 || production != want || says != want {
+					t.Errorf("%s, %q: differs at step %d, on the production lock: %v, effect %q", id, own.Name, trial.Step, production, trial.Effect)
+				}
+			}
+		}
+		if opened != 6 {
+			t.Errorf("opened %d saved variants, want 6", opened)
+		}
+	})
+}

@@ -88,7 +88,7 @@ type download struct {
 
 func (p *player) scenario(ctx context.Context, q request) (any, error) {
 	setup := p.setupOf(q.Run)
-	x, err := whatif.New(p.Source.Scenario, setup.Variant, setup.Change)
+	x, err := whatif.Open(ctx, p.Source.Scenario, setup.Variant, setup.Change)
 	if err != nil {
 		return nil, err
 	}

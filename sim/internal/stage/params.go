@@ -104,7 +104,6 @@ var Params = []Param{
 	{Name: "request-timeout", Default: "0s", On: inRedis,
 		Summary: "how long a lock waits for the reply to one request, but at most a third of the lease's time to live; 0s: the default of the kind of lock",
 		Value:   duration(0, func(c *config, d time.Duration) { c.redis.RequestTimeout = d }),
-		ignored: (*Stage).textbook,
 		caveat:  cappedTimeout},
 	{Name: "resource", Default: "plain", On: everywhere,
 		Summary: "how resources treat a write; see the table of resources",

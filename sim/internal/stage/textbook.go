@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/consullock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/textbook/inrow"
@@ -26,13 +27,39 @@ import (
 
 func textbookRedis(file string, as func(onredis.Locker) lock.Locker) builder {
 	out := on(inRedis, func(b *redisBackend, c *Client) (lock.Locker, error) {
-		cfg := b.x.cfg
+		cfg, client := b.x.cfg, b.client(c)
+		if limit := cfg.redis.RequestTimeout; limit > 0 {
+			client.AddHook(requestTimeout{c.clk, limit})
+		}
 		return cfg.renewal(as(onredis.Locker{
-			Client: b.client(c), TTL: cfg.ttl, Poll: cfg.poll, Fencing: cfg.redis.Fencing, Clock: c.clk, Owners: c.newOwner,
+			Client: client, TTL: cfg.ttl, Poll: cfg.poll, Fencing: cfg.redis.Fencing, Clock: c.clk, Owners: c.newOwner,
 		})), nil
 	})
 	out.luaIn = "impl/textbook/" + file
 	return out
+}
+
+// requestTimeout is a Redis client's ReadTimeout in virtual time.
+type requestTimeout struct {
+	clk   clock.Clock
+	limit time.Duration
+}
+
+// ProcessHook implements redis.Hook.
+func (h requestTimeout) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
+	return func(ctx context.Context, cmd redis.Cmder) error {
+		ctx, cancel := h.clk.WithTimeout(ctx, h.limit)
+		defer cancel()
+		return next(ctx, cmd)
+	}
+}
+
+// DialHook implements redis.Hook.
+func (requestTimeout) DialHook(next redis.DialHook) redis.DialHook { return next }
+
+// ProcessPipelineHook implements redis.Hook.
+func (requestTimeout) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.ProcessPipelineHook {
+	return next
 }
 
 // inlineScript matches a script in Go code whose first line is a comment with its name.

@@ -1,0 +1,78 @@
+package whatif
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"sync/atomic"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// Open is like [New], and also chooses the lock. If the variant has a textbook lock, and the change
+// names a request that only the production lock sends, such as wait.lua, the production lock takes its
+// place. Finding that out takes one or two runs. A change that sets the kind is left alone.
+func Open(ctx context.Context, sc *script.Scenario, variant string, change catalog.Change) (*Experiment, error) {
+	x, err := New(sc, variant, change)
+	if err != nil {
+		return nil, err
+	}
+	kind := textbook.Production(x.params()["kind"])
+	if kind == "" || x.settings.Params["kind"] != "" {
+		return x, nil
+	}
+	missed, _ := x.missedPlaces(ctx)
+	if len(missed) == 0 {
+		return x, nil // if the run has failed, it fails again for the caller
+	}
+	y := x.onProduction(kind)
+	still, ok := y.missedPlaces(ctx)
+	if i := slices.IndexFunc(missed, func(text string) bool { return !slices.Contains(still, text) }); ok && len(still) < len(missed) {
+		y.lacking = command(x.parse(missed[i])[0].Place)
+		return y, nil
+	}
+	return x, ctx.Err()
+}
+
+// missedPlaces returns the added faults whose request the run never sends. It reports false if
+// the run fails.
+func (x *Experiment) missedPlaces(ctx context.Context) (missed []string, ok bool) {
+	placed := slices.DeleteFunc(slices.Clone(x.settings.Faults), func(text string) bool { return x.parse(text)[0].Place == nil })
+	if len(placed) == 0 {
+		return nil, true
+	}
+	r, err := x.plus().Run(ctx)
+	if err != nil {
+		return nil, false
+	}
+	return slices.DeleteFunc(placed, func(text string) bool {
+		return !slices.ContainsFunc(r.Missed, func(e script.Error) bool { return strings.HasSuffix(e.File, strconv.Quote(text)) })
+	}), true
+}
+
+// productionParams returns the parameters that put a production lock into a variant. A lesson's
+// poll is the pace of a textbook waiter; the production lock's is only a safety net.
+func productionParams(kind string) map[string]string {
+	return map[string]string{"kind": kind, "poll": new(script.Scenario).ParamsOf(new(script.Variant))["poll"]}
+}
+
+func (x *Experiment) onProduction(kind string) *Experiment {
+	y := *x
+	y.settings.Params, y.baseEnd = productionParams(kind), new(atomic.Int64)
+	maps.Copy(y.settings.Params, x.settings.Params)
+	return &y
+}
+
+// Notice says that the production lock has taken the textbook lock's place, or is empty.
+func (x *Experiment) Notice() i18n.Text {
+	if x.lacking == "" {
+		return i18n.Text{}
+	}
+	return i18n.Sprintf("The textbook lock has no %v here, so this run uses the production lock (kind=%v).",
+		"教科书版的锁在这里没有 %v，所以这次运行改用生产版的锁（kind=%v）。", x.lacking, x.settings.Params["kind"])
+}

@@ -1,0 +1,52 @@
+package whatif
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/scenarios"
+)
+
+func TestOpen_choosesTheLock(t *testing.T) {
+	for _, tc := range []struct {
+		name, id, variant string
+		change            catalog.Change
+		kind, poll        string
+	}{
+		{"no change", "redis/05", "watchdog", catalog.Change{}, "redis/textbook", "10s"},
+		{"a request of both", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after renew.lua"}}, "redis/textbook", "10s"},
+		{"a request of neither", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after wait.lua"}}, "redis/textbook", "10s"},
+		{"a time after the end", "redis/01", "set-nx-px", catalog.Change{If: []string{"crash B at 1h"}}, "redis/textbook", "10s"},
+		{"a request of production", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}}, "redis", "15s"},
+		{"beside a fault that misses", "redis/05", "watchdog", catalog.Change{If: []string{"crash A after GET; crash B after wait.lua"}}, "redis", "15s"},
+		{"the user's poll", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}, Set: []string{"poll=7s"}}, "redis", "7s"},
+		{"the user's kind", "redis/05", "watchdog", catalog.Change{If: []string{"crash B after wait.lua"}, Set: []string{"kind=redis/textbook"}}, "redis/textbook", "10s"},
+		{"a wrong lock", "redis/02", "del", catalog.Change{If: []string{"drop request of A PUBLISH"}}, "redis/plain-delete", "15s"},
+	} {
+		x := must(Open(t.Context(), must(scenarios.Load(tc.id)), tc.variant, tc.change))
+		if got := x.params(); got["kind"] != tc.kind || got["poll"] != tc.poll || x.Notice().IsZero() != strings.Contains(tc.kind, "textbook") {
+			t.Errorf("%s: kind=%s poll=%s, notice %q; want kind=%s poll=%s", tc.name, got["kind"], got["poll"], x.Notice().En, tc.kind, tc.poll)
+		}
+	}
+}
+
+// The effect compares two runs of the production lock, and a saved file keeps that lock.
+func TestTry_onProduction(t *testing.T) {
+	change := catalog.Change{If: []string{"delay request of A PUBLISH by 1ms"}}
+	x := must(Open(t.Context(), must(scenarios.Load("redis/02")), "del", change))
+	trial := try(t, x)
+	if at := trial.Recording.Trace.Event(trial.Step).At; at != 406e6 || trial.Matters || trial.Recording.Mistake != nil {
+		t.Errorf("the runs part at %d ns, want 406 ms; trial %+v", at, trial)
+	}
+	notice := x.Notice().In(i18n.English)
+	if !strings.Contains(notice, "PUBLISH") || !strings.HasPrefix(trial.Effect[i18n.English], notice) ||
+		!strings.Contains(trial.Recording.Texts[i18n.English].Narration[changeMark].Body, notice) {
+		t.Errorf("notice %q, effect %q", notice, trial.Effect[i18n.English])
+	}
+	checkWords(t, trial.Effect)
+	if _, file, err := x.File(t.Context(), ""); err != nil || !strings.Contains(string(file), "kind=redis/plain-delete") {
+		t.Errorf("error %v, file:\n%s", err, file)
+	}
+}
