@@ -33,7 +33,7 @@ func (d dice) workload(kind string) string {
 		params = pick(d, "", "renew=off", "fencing=on resource=fenced", "replicas=1 sentinels=1 down-after=2s")
 	case store == "zookeeper":
 		params = pick(d, "", "servers=3")
-	case kind == "rowlock":
+	case strings.HasPrefix(kind, "rowlock"):
 		params = "resource=stock " + pick(d, "", "pool=4", "idle-timeout=5s")
 		work = append(work, "buy n work=1s")
 	case strings.HasPrefix(kind, "sessionlock"):
@@ -43,7 +43,7 @@ func (d dice) workload(kind string) string {
 		params = pick(d, "defence=unique", "defence=idempotency", "resource=versioned", "defence=unique isolation=repeatable-read")
 		work = append(work, "like", "enter x once")
 	}
-	if kind == "redis/latch" || kind == "redis/setnx-expire" {
+	if kind == "redis/latch" || strings.HasSuffix(kind, "setnx-expire") {
 		params = ""
 	}
 	if slices.Contains([]string{"redis", "zookeeper", "etcd", "consul"}, store) {

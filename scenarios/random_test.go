@@ -26,6 +26,7 @@ var (
 var correctKinds = []string{
 	"consul", "etcd", "postgres", "rowlock", "sqlite", "sqlite/record", "zookeeper", "redis",
 	"redis/fair", "redis/multi", "redis/read-write", "redis/redlock", "redis/reentrant", "redis/replicated", "redis/semaphore",
+	"consul/textbook", "etcd/textbook", "postgres/textbook", "redis/textbook", "rowlock/textbook", "sqlite/textbook", "zookeeper/textbook",
 }
 
 // TestRun_randomFaults adds one random fault after another to random scenarios.
@@ -80,7 +81,7 @@ func runRandom(t *testing.T, kind, text string) *trace.Trace {
 			t.Errorf("false alarm of %s: %s", v.Invariant, v.Reason)
 		}
 	}
-	if kind != "rowlock" { // its trace does not show a grant that the client never learns of
+	if !strings.HasPrefix(kind, "rowlock") { // its trace does not show a grant that the client never learns of
 		checkLastOwners(t, r)
 	}
 	if t.Failed() {

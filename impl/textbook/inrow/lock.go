@@ -19,6 +19,7 @@
 package inrow
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -78,7 +79,7 @@ func (l Locker) lockRow(ctx context.Context, key string, wait bool) (*sql.Tx, er
 	}
 	if err := row.Scan(new(string)); err != nil {
 		_ = tx.Rollback()
-		return nil, err
+		return nil, cmp.Or(ctx.Err(), err)
 	}
 	return tx, nil
 }

@@ -52,7 +52,7 @@ func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 // TryAcquire tries once. With lock.WithFixedLease, nothing renews the row.
 func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	opt := lock.NewRequest(opts...)
-	if key == "" || opt.Owner != "" { // naming an owner asks for re-entry
+	if key == "" || opt.TTL < 0 || opt.Owner != "" { // naming an owner asks for re-entry
 		return nil, lock.ErrInvalid
 	}
 	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)

@@ -59,6 +59,7 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{Key: key, Owner: l.Owners.New(), Deadline: sent.Add(l.TTL)})
 	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.TTL / 3, Timeout: l.TTL / 3, Renew: h.renew})
 	if err := h.take(ctx, wait); err != nil {
+		err = cmp.Or(h.Err(), err)
 		_ = h.Release(ctx) // after a lost reply, the key may be ours
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}

@@ -4,9 +4,8 @@
 //
 // The production package etcdlock adds what is missing here ("lockstep etcd/01" opens a lesson):
 //   - Recovery: an error ends Acquire (zookeeper/06), and a stuck connection costs the lock (redis/23).
-//   - Shared sessions: each attempt creates and revokes its own (etcd/01).
 //   - Checks of the key: a holder does not notice if somebody deletes it (etcd/04).
-//   - Writes that etcd itself fences (etcd/05), Inspect (why/06), events and Close.
+//   - One session for all locks (etcd/01), writes that etcd itself fences (etcd/05), Inspect (why/06), events and Close.
 //
 // With either package, a paused holder can outlive its session, so the storage must check tokens (etcd/05).
 package onetcd
@@ -65,6 +64,7 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 		err = h.awaitTurn(ctx, queue, put.Revision, wait)
 	}
 	if err != nil {
+		err = cmp.Or(h.Err(), err)
 		_ = h.Release(ctx) // if this fails too, our key expires with its session
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}

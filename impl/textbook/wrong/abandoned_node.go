@@ -150,7 +150,7 @@ func (h *abandonedNodeHolder) leave() (err error) {
 			err = h.Conn.Delete(context.Background(), h.queue+"/"+name) // delete our own node
 		}
 	}
-	if errors.Is(err, zkconn.ErrDisconnected) {
+	if errors.Is(err, zkconn.ErrDisconnected) || errors.Is(err, zkconn.ErrBusy) || errors.Is(err, zkconn.ErrServerFailure) {
 		h.Clock.AfterFunc(time.Second, func() { _ = h.leave() })
 	}
 	return err

@@ -19,7 +19,7 @@ import (
 
 // SetnxExpire implements lock.Locker. Only Client is required.
 type SetnxExpire struct {
-	Client  *redis.Client // set its ContextTimeoutEnabled, or it ignores our time limits
+	Client  *redis.Client // best with ContextTimeoutEnabled, for our time limits, and MaxRetries -1
 	TTL     time.Duration // how long the key lives without a renewal; default 30 s
 	Poll    time.Duration // the pause between a waiter's attempts; default 100 ms
 	Fencing bool          // give each holder a larger token than the one before
@@ -43,7 +43,7 @@ func (l SetnxExpire) Acquire(ctx context.Context, key string, opts ...lock.Optio
 // TryAcquire tries once. With lock.WithFixedLease, nothing renews the key.
 func (l SetnxExpire) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	opt := lock.NewRequest(opts...)
-	if key == "" || opt.Owner != "" { // naming an owner asks for re-entry
+	if key == "" || opt.TTL < 0 || opt.Owner != "" { // naming an owner asks for re-entry
 		return nil, lock.ErrInvalid
 	}
 	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)

@@ -10,13 +10,14 @@ type omissions struct {
 	without string  // a workload that the lock is known to fail
 }
 
-// textbooks lists the omissions by production lock. They hold for the wrong copies too.
+// textbooks lists the omissions by production lock. They hold for the wrong copies too. Without
+// recovery from errors, an outage lasts longer.
 var textbooks = map[string]omissions{
-	"redis":     {polls: true},
-	"sqlite":    {polls: true},
-	"postgres":  {polls: true},
+	"redis":     {polls: true, limits: []Limit{Outage}},
+	"sqlite":    {polls: true, limits: []Limit{Outage}},
+	"postgres":  {polls: true, limits: []Limit{Outage}},
 	"rowlock":   {limits: []Limit{Revoked, Outage}},
-	"zookeeper": {without: "old-queue"},
+	"zookeeper": {without: "old-queue", limits: []Limit{Outage}},
 	"etcd":      {limits: []Limit{LostLease}},
 	"consul":    {polls: true},
 }

@@ -83,13 +83,14 @@ func TestMistake_editsAreTheWholeDifference(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		right, wrong := linesOf(t, c.Right), linesOf(t, c.Wrong)
+		right := strings.Split(renameTypes(strings.Join(linesOf(t, c.Right), "\n"), typeName(file)), "\n")
+		wrong := linesOf(t, c.Wrong)
 		for _, e := range slices.Backward(c.Edits) {
 			right = slices.Delete(right, e.Right.First-1, e.Right.First-1+e.Right.Count)
 			wrong = slices.Delete(wrong, e.Wrong.First-1, e.Wrong.First-1+e.Wrong.Count)
 		}
 		body := func(lines []string) string { return strings.Join(lines[slices.Index(lines, ")")+1:], "\n") }
-		if diff := cmp.Diff(strings.Fields(renameTypes(body(right), typeName(file))), strings.Fields(body(wrong))); diff != "" {
+		if diff := cmp.Diff(strings.Fields(body(right)), strings.Fields(body(wrong))); diff != "" {
 			t.Errorf("%s differs outside its edits:\n%s", file, diff)
 		}
 	}

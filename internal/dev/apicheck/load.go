@@ -20,7 +20,7 @@ type Module struct {
 }
 
 // Load reads the module in dir from the compiler's export data, leaving out
-// commands and internal packages. It fails if a package does not compile.
+// commands, internal packages and the wrong textbook locks, which promise nothing. It fails if a package does not compile.
 func Load(ctx context.Context, dir string) (Module, error) {
 	module, err := goList(ctx, dir, "-m")
 	if err != nil {
@@ -30,7 +30,9 @@ func Load(ctx context.Context, dir string) (Module, error) {
 	if err != nil {
 		return Module{}, err
 	}
-	paths = slices.DeleteFunc(paths, func(path string) bool { return strings.Contains(path+"/", "/internal/") })
+	paths = slices.DeleteFunc(paths, func(path string) bool {
+		return strings.Contains(path+"/", "/internal/") || strings.HasSuffix(path, "/impl/textbook/wrong")
+	})
 	files, err := goList(ctx, dir, append([]string{"-export", "-f", "{{.Export}}"}, paths...)...)
 	if err != nil {
 		return Module{}, err
