@@ -90,7 +90,7 @@ func (l *Log) Append(ctx context.Context, e Entry) error {
 			return l.stale(e)
 		}
 		n := l.last + 1
-		err := l.store.Create(ctx, n, e)
+		err := l.store.Create(ctx, n, e) // write entry n, unless it exists
 		if err == nil {
 			l.last, l.seen = n, e.Token
 			return nil
@@ -112,7 +112,7 @@ func (l *Log) Append(ctx context.Context, e Entry) error {
 
 // catchUp finds the end of the log and returns the last entry.
 func (l *Log) catchUp(ctx context.Context) (Entry, error) {
-	n, last, err := l.store.Last(ctx)
+	n, last, err := l.store.Last(ctx) // read the last entry and its number
 	if err == nil {
 		l.last, l.seen = n, last.Token
 	}

@@ -108,7 +108,7 @@ func (s *Service) count(ctx context.Context, c sqlfencing.Conn, l Like) (already
 const insertLike = "INSERT INTO likes (post, person, times) VALUES (?, ?, 1)"
 
 func insert(ctx context.Context, c sqlfencing.Conn, l Like) error {
-	_, err := c.Exec(ctx, insertLike, l.Post, l.Person)
+	_, err := c.Exec(ctx, insertLike, l.Post, l.Person) // a plain INSERT
 	return err
 }
 
@@ -118,8 +118,7 @@ func insertOnce(ctx context.Context, c sqlfencing.Conn, l Like) (already bool, e
 }
 
 func updateOnce(ctx context.Context, c sqlfencing.Conn, l Like) (already bool, err error) {
-	changed, err := c.Exec(ctx,
-		"UPDATE likes SET times = times + 1 WHERE post = ? AND person = ? AND times = 0", l.Post, l.Person)
+	changed, err := c.Exec(ctx, "UPDATE likes SET times = times + 1 WHERE post = ? AND person = ? AND times = 0", l.Post, l.Person)
 	return changed == 0, err
 }
 

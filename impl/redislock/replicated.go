@@ -85,7 +85,7 @@ func (w waitClient) Process(ctx context.Context, cmd redis.Cmder) error {
 		server = shard
 	}
 	var reached *redis.Cmd
-	_, err := server.Pipelined(ctx, func(p redis.Pipeliner) error {
+	_, err := server.Pipelined(ctx, func(p redis.Pipeliner) error { // the write and WAIT, on one connection
 		_ = p.Process(ctx, cmd)
 		reached = p.Do(ctx, "WAIT", w.replicas, w.waitTimeout(ctx).Milliseconds())
 		return nil

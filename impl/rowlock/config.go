@@ -101,7 +101,7 @@ func (d *DB) Exec(ctx context.Context, statement string, args ...any) (changed i
 	if err := d.requireAutocommit(ctx); err != nil {
 		return 0, err
 	}
-	r, err := d.db.ExecContext(ctx, d.cfg.Dialect.Rewrite(statement, nil), args...)
+	r, err := d.db.ExecContext(ctx, d.cfg.Dialect.Rewrite(statement, nil), args...) // the caller's statement, in no transaction
 	if err != nil {
 		return 0, err
 	}

@@ -97,7 +97,7 @@ func (d *DB) beginOnce(ctx context.Context, w Wait) (_ *Tx, lost bool, _ error) 
 		err = tx.setBusyTimeout(ctx)
 	}
 	if err == nil {
-		err = tx.send(ctx, slices.Concat(tx.script.setUp, tx.script.begin)...)
+		err = tx.send(ctx, slices.Concat(tx.script.setUp, tx.script.begin)...) // begin the transaction
 	}
 	if err != nil {
 		return nil, !tx.rollback(ctx), tx.explain(err)

@@ -30,7 +30,7 @@ func (t *Tx) Dialect() dialect.Dialect { return t.db.cfg.Dialect }
 // that already had the new values.
 func (t *Tx) Exec(ctx context.Context, statement string, args ...any) (changed int64, err error) {
 	err = t.guard(ctx, func() error {
-		r, err := t.conn.ExecContext(ctx, t.rewrite(statement), args...)
+		r, err := t.conn.ExecContext(ctx, t.rewrite(statement), args...) // the caller's statement, in the transaction
 		if err != nil {
 			return err
 		}

@@ -25,11 +25,11 @@ type OverwritingLog struct {
 // Append stores e after the last entry that this writer knows. It returns the store's errors.
 func (l *OverwritingLog) Append(ctx context.Context, e fencing.Entry) (err error) {
 	if l.last == 0 {
-		if l.last, _, err = l.Store.Last(ctx); err != nil {
+		if l.last, _, err = l.Store.Last(ctx); err != nil { // read the number of the last entry
 			return err
 		}
 	}
-	if err = l.Store.Put(ctx, l.last+1, e); err == nil {
+	if err = l.Store.Put(ctx, l.last+1, e); err == nil { // write the next entry, even if it exists
 		l.last++
 	}
 	return err
@@ -45,12 +45,12 @@ type RetryingLog struct {
 // Append stores e under the first free number. It returns the store's other errors.
 func (l *RetryingLog) Append(ctx context.Context, e fencing.Entry) (err error) {
 	if l.last == 0 {
-		if l.last, _, err = l.Store.Last(ctx); err != nil {
+		if l.last, _, err = l.Store.Last(ctx); err != nil { // read the number of the last entry
 			return err
 		}
 	}
 	for ; ; l.last++ {
-		if err = l.Store.Create(ctx, l.last+1, e); err == nil {
+		if err = l.Store.Create(ctx, l.last+1, e); err == nil { // write the next entry, unless it exists
 			l.last++
 		}
 		if !errors.Is(err, fs.ErrExist) {

@@ -18,7 +18,7 @@ func InsertOnce(ctx context.Context, c Conn, insert string, args ...any) (insert
 	if !mysql {
 		insert += " ON CONFLICT DO NOTHING"
 	}
-	changed, err := c.Exec(ctx, insert, args...)
+	changed, err := c.Exec(ctx, insert, args...) // INSERT, unless a unique index refuses the row
 	// MySQL's INSERT IGNORE would swallow other errors as well, and its
 	// transaction survives the error of a duplicate.
 	if mysql && c.Dialect().Class(err) == dialect.Duplicate {

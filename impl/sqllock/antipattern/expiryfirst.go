@@ -43,7 +43,7 @@ owner = IF(expires_ms < {now}, ?, owner)`
 
 // Grant implements sqlengine.Protocol.
 func (p expiryFirst) Grant(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Token, bool, error) {
-	changed, err := p.Exec(p.Rewrite(acquireExpiryFirst),
-		spec.Key, spec.Owner, spec.Millis(), spec.Millis(), spec.Owner)(ctx)
+	upsert := p.Exec(p.Rewrite(acquireExpiryFirst), spec.Key, spec.Owner, spec.Millis(), spec.Millis(), spec.Owner)
+	changed, err := upsert(ctx) // INSERT, or UPDATE the expiry and then the owner
 	return 0, changed > 0, err
 }

@@ -52,7 +52,7 @@ func (p PlainUpsert) Write(ctx context.Context, name string, value int64, _ lock
 	} else {
 		upsert += "ON CONFLICT (name) DO UPDATE SET value = ?"
 	}
-	_, err := p.Conn.Exec(ctx, upsert, name, value, value)
+	_, err := p.Conn.Exec(ctx, upsert, name, value, value) // INSERT or overwrite, without a token check
 	if err != nil {
 		return fmt.Errorf("antipattern: write %q: %w", name, err)
 	}

@@ -36,7 +36,7 @@ func (p Mutex) Renew(ctx context.Context, s Spec) (bool, error) {
 
 // Release deletes the key if it still contains the owner.
 func (p Mutex) Release(ctx context.Context, s Spec) (bool, error) {
-	return p.Conn.RunRelease(ctx, s, lua.Release, s.Key, s.Owner, s.Channel)
+	return p.Conn.RunRelease(ctx, s, lua.Release, s.Key, s.Owner, s.Channel) // DEL if still ours, and wake a waiter
 }
 
 // RetryAfter returns the rest of the holder's lease. Unlike acquire.lua, SET does not report it.

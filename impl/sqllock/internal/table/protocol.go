@@ -43,7 +43,7 @@ func (p Protocol) Renew(ctx context.Context, spec sqlengine.LeaseSpec) (bool, er
 
 // Release implements sqlengine.Protocol.
 func (p Protocol) Release(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
-	return p.changed(ctx, p.Statements.Release, spec.Key, spec.Owner)
+	return p.changed(ctx, p.Statements.Release, spec.Key, spec.Owner) // UPDATE the row if it is still ours
 }
 
 // changed reports whether the statement found its row. With Notify, PostgreSQL's release
