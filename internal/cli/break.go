@@ -50,7 +50,7 @@ func (a *app) breakCommand() *cobra.Command {
 		Long:              breakLong + classList(),
 		Example:           breakExample,
 		Args:              oneSubject,
-		ValidArgsFunction: completeSubject,
+		ValidArgsFunction: completeKinds(func(string) bool { return true }),
 	}
 	flags := a.addBreakFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return a.breakLock(cmd.Context(), args[0], flags) }
@@ -147,12 +147,15 @@ func oneSubject(cmd *cobra.Command, args []string) error {
 	return oneScenario(cmd, args)
 }
 
-func completeSubject(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	out, directive := completeScenario(cmd, args, word)
-	for _, name := range slices.Sorted(maps.Keys(script.Kinds)) {
-		if len(args) == 0 && strings.HasPrefix(name, word) {
-			out = append(out, cobra.CompletionWithDesc(name, script.Kinds[name].Summary))
+// completeKinds offers the scenarios, and the kinds of lock that suit a command.
+func completeKinds(suits func(kind string) bool) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		out, directive := completeScenario(cmd, args, word)
+		for _, name := range slices.Sorted(maps.Keys(script.Kinds)) {
+			if len(args) == 0 && strings.HasPrefix(name, word) && suits(name) {
+				out = append(out, cobra.CompletionWithDesc(name, script.Kinds[name].Summary))
+			}
 		}
+		return out, directive
 	}
-	return out, directive
 }

@@ -155,7 +155,7 @@ func TestWrongUsage(t *testing.T) {
 		{"run redis/02 --set ttl", `--set: "ttl" is not of the form name=value`},
 		{"run redis/02 --set ttl=1s --set ttl=2s", "--set: ttl is set twice"},
 		{"run redis/02 --set tll=1s", `--set tll=1s: unknown parameter "tll": did you mean "ttl"?`},
-		{"run redis/02 --set poll=1s", `--set poll=1s: parameter "poll" is not declared by this scenario, which declares: latency, ttl, renew, work`},
+		{"run redis/02 --set lag=1s", `--set lag=1s: parameter "lag" is not declared by this scenario, which declares: latency, ttl, renew, kind, poll, work`},
 		{"run redis/02 --set ttl=soon", `--set ttl=soon: ttl: bad duration "soon": write it like 400ms, 1.5s or 2m`},
 		{"run redis/02 --set ttl=0", `--set ttl=0: ttl: duration "0" is too short: at least 10ms`},
 		{"run redis/02 --plain", "unknown flag --plain: lockstep run writes plain text anyway; lockstep play --plain tells a whole lesson"},

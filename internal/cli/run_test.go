@@ -244,7 +244,7 @@ func TestRunJSONTellsAnswers(t *testing.T) {
 		"send SET lock:order:1 A#1 NX PX 300",
 		"exec SET lock:order:1 A#1 NX PX 300 = OK",
 		"exec DEL lock:order:1 = 1",
-		`return release: not-held (redislock: release "lock:order:1": lock not held)`,
+		"return release: not-held (lock not held)",
 	} {
 		if !slices.Contains(texts, want) {
 			t.Errorf("no step %q", want)

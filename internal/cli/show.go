@@ -1,34 +1,52 @@
 package cli
 
 import (
+	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-const showLong = `Print a lesson's scenario, to read it or to start your own from it.
+const showLong = `Print a lesson's scenario, to read it or to start your own from it, or print the
+source of a lock.
 
-The recorded traces are left out, and so are the marks and questions that tie
-the lesson's text to exact times. --full prints the file as it is.`
+A scenario comes without its recorded traces, and without the marks and
+questions that tie the lesson's text to exact times. --full prints it as it is.
+
+For source, give any file below impl/ that a lesson names, or the KIND of a
+textbook lock: redis/textbook, zookeeper/textbook, etcd/textbook,
+consul/textbook, postgres/textbook (a lock table) or rowlock/textbook.`
+
+const showExample = `  lockstep show redis/02 > mine.scn
+  lockstep show redis/textbook
+  lockstep show impl/textbook/wrong/plain_delete.diff`
 
 func (a *app) showCommand() *cobra.Command {
 	var full bool
 	cmd := &cobra.Command{
-		Use:               "show ID|FILE",
-		Short:             "Print a lesson's scenario file",
+		Use:               "show ID|KIND|FILE",
+		Short:             "Print a lesson's scenario file, or a lock's source",
 		Long:              showLong,
-		Example:           "  lockstep show redis/02\n  lockstep show redis/02 > mine.scn",
+		Example:           showExample,
 		Args:              oneScenario,
-		ValidArgsFunction: completeScenario,
+		ValidArgsFunction: completeKinds(func(kind string) bool { return textbook.File(kind) != "" }),
 	}
 	cmd.Flags().BoolVar(&full, "full", false, "include marks, questions and recorded traces")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		if source, err := impl.Source(sourceFile(args[0])); err == nil {
+			return a.printf("%s", source)
+		}
 		sc, err := openScenario(args[0])
 		if err != nil {
-			return err
+			return explainShow(args[0], err)
 		}
 		if full {
 			return a.printf("%s", sc.Text())
@@ -36,6 +54,34 @@ func (a *app) showCommand() *cobra.Command {
 		return a.printf("%s\n", editable(sc))
 	}
 	return interruptible(cmd)
+}
+
+// sourceFile returns the file of a textbook kind, or else the name as a path within the module.
+func sourceFile(name string) string {
+	if _, isKind := script.Kinds[name]; isKind {
+		return textbook.File(name)
+	}
+	return strings.TrimPrefix(name, "./")
+}
+
+// explainShow returns a better error than err if the user seems to have meant source code.
+func explainShow(name string, err error) error {
+	store, _, _ := strings.Cut(name, "/")
+	_, isKind := script.Kinds[name]
+	switch path := strings.TrimSuffix(sourceFile(name), "/"); {
+	case strings.HasPrefix(path, "impl/") && !strings.HasSuffix(path, scenarios.Ext):
+		if inside := slices.DeleteFunc(impl.Files(), func(f string) bool { return !strings.HasPrefix(f, path+"/") }); len(inside) > 0 {
+			nearest := slices.MinFunc(inside, func(a, b string) int { return strings.Count(a, "/") - strings.Count(b, "/") })
+			return fmt.Errorf("%s is a folder: name a file in it, such as %s", path, nearest)
+		}
+		return fmt.Errorf("there is no source file %q%s", name, suggest.DidYouMean(path, impl.Files()))
+	case scenarios.IsFile(name):
+	case isKind && textbook.File(store+"/textbook") != "":
+		return fmt.Errorf("%s is not a lock of one file. For one to read, try: lockstep show %s/textbook", name, store)
+	case strings.Contains(name, "textbook"):
+		return fmt.Errorf("there is no textbook lock %q: use one of %s", name, strings.Join(textbook.Kinds(), ", "))
+	}
+	return err
 }
 
 var (

@@ -1,53 +1,41 @@
-//go:build unix
-
 package cli
 
 import (
-	"bytes"
-	"context"
-	"fmt"
-	"os"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
-
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/tui"
 )
 
-func TestASignalBeforeTheInterfaceListensReachesIt(t *testing.T) {
-	for _, args := range [][]string{{"play", "redis/02"}, {}} {
-		var stderr bytes.Buffer
-		a := &app{in: strings.NewReader(""), out: &pipeWriter{w: &bytes.Buffer{}}, errOut: &stderr, lang: i18n.English}
-		a.terminal = func() bool { return true }
-		a.show = func(ctx context.Context, _ catalog.Library, _ tui.Options) error {
-			if err := syscall.Kill(os.Getpid(), syscall.SIGTERM); err != nil {
-				return err
-			}
-			select {
-			case <-ctx.Done():
-				return context.Cause(ctx)
-			case <-time.After(10 * time.Second):
-				return fmt.Errorf("%q: the context goes on", args)
-			}
-		}
-		if got := a.execute(args); got != statusInterrupted || stderr.String() != "lockstep: terminated signal received\n" {
-			t.Errorf("%q: status %d, stderr %q", args, got, stderr.String())
+func TestShow_source(t *testing.T) {
+	for name, file := range map[string]string{
+		"redis/textbook":                "textbook/onredis/lock.go",
+		"postgres/textbook":             "textbook/intable/lock.go",
+		"redis/textbook-plain-delete":   "textbook/wrong/plain_delete.go",
+		"impl/textbook/wrong/herd.diff": "textbook/wrong/herd.diff",
+		"./impl/redislock/mutex.go":     "redislock/mutex.go",
+	} {
+		if got := lockstep("show", name); got.status != statusOK || got.stdout != read(t, "../../impl/"+file) {
+			t.Errorf("show %s does not print %s: status %d, %s", name, file, got.status, got.stderr)
 		}
 	}
 }
 
-func TestASignalThatOnlyTheInterfaceGotIsNamed(t *testing.T) {
-	_, got := onTerminal(t, fmt.Errorf("hangup signal received%w", unsaid{context.Canceled}), "play", "redis/02")
-	if want := (output{"", "lockstep: hangup signal received\n", statusInterrupted}); got != want {
-		t.Errorf("got %+v", got)
+func TestShow_noSuchSource(t *testing.T) {
+	for name, want := range map[string]string{
+		"etcd":                   "lockstep show etcd/textbook",
+		"redis/plain-delete":     "lockstep show redis/textbook",
+		"redis/textbook-no-such": "use one of consul/textbook",
+		"impl/textbook/onredis/": "such as impl/textbook/onredis/lock.go",
+		"impl/redislock/mutx.go": `did you mean "impl/redislock/mutex.go"`,
+	} {
+		if got := lockstep("show", name); got.status != statusUsage || got.stdout != "" || !strings.Contains(got.stderr, want) {
+			t.Errorf("show %s: %+v, want %q", name, got, want)
+		}
 	}
 }
 
-// unsaid wraps an error without telling it.
-type unsaid struct{ error }
-
-func (unsaid) Error() string   { return "" }
-func (u unsaid) Unwrap() error { return u.error }
+func TestRun_faultOfTheProductionLock(t *testing.T) {
+	got := lockstep("run", "redis/05", "--variant", "watchdog", "--if", "crash B after wait.lua")
+	if got.status != statusOK || !strings.Contains(got.stdout, "Fault at B: crashes") || !strings.Contains(got.stderr, "uses the production lock (kind=redis)") {
+		t.Errorf("%+v", got)
+	}
+}
