@@ -67,7 +67,7 @@ func TestPath_renewalIsAskedOnce(t *testing.T) {
 	a := newcomer(t, tui.English)
 	a.Open(catalog.Link{Lesson: "redis/05-watchdog", Variant: "watchdog-crash"})
 	walkUntil(t, a, "just show me")
-	screentest.WantSeen(t, a, "When does B get")
+	screentest.WantSeen(t, a, "When does it get the lock")
 }
 
 func TestPath_screensExplainThemselves(t *testing.T) {
@@ -77,7 +77,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 		{"choose/02-holder-pause", "row-timeout", "Answer: both", "B gets it"},
 		{"choose/02-holder-pause", "etcd-fenced", "Answer: B's 2", "rejects the write"},
 		{"redis/01-setnx-expire-crash", "setnx-expire", "Answer: never", "no expiry"},
-		{"redis/05-watchdog", "no-renewal", "Answer: at 30 s", "B now holds"},
+		{"redis/05-watchdog", "no-renewal", "Answer: at 31 s", "B now holds"},
 		{"redis/15-long-pause", "watchdog-early", "Answer: yes", "resumes with 14.9 s"},
 		{"zookeeper/02-herd", "predecessor", "Answer: only", "Only W1 wakes"},
 		{"zookeeper/02-herd", "predecessor", "H releases the lock", "watch different nodes"},

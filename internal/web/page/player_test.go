@@ -103,7 +103,7 @@ func flip(r reader) {
 	r.sees(".ghost", "with del")
 	r.finds(band, before)
 	r.Press("mV")
-	r.sees("#narration", "406 ms · moment 6") // at 404 ms in the other variant
+	r.sees("#narration", "404 ms · moment 6")
 	r.Press(browsertest.End, "v")
 	r.sees("#narration", "303 ms · moment 4")
 }

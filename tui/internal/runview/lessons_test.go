@@ -34,7 +34,7 @@ func TestDraw_lessons(t *testing.T) {
 	}{
 		{"redis/02", trace.KindExec, "DEL", 0, "others: C|▶│ 1: deleted|✗ Rule broken: only the owner may release a lock."},
 		{"redis/02", trace.KindBelief, "over", 0, "≠ works without a lease|A owns the lock|A should stop now"},
-		{"redis/02", trace.KindExec, "PUBLISH", 0, "▶│ 0 listening|replies: 0 listening."},
+		{"redis/17", trace.KindExec, "PUBLISH", 0, "3 listening|replies: 3 listening."},
 		{"choose/02", trace.KindExec, "SHOW", 0, "replies: 'read committed'."},
 		{"choose/02", trace.KindReceive, "SHOW", 0, "postgres: 'read committed'."},
 		{"redis/02", trace.KindExpire, "", runview.PaneStore, "lock:order:1 expired"},
