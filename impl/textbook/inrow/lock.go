@@ -48,55 +48,57 @@ func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 
 func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
 	if key == "" || len(opts) > 0 {
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
 	}
-	tx, err := l.lockRow(ctx, key, wait)
-	if errors.Is(err, sql.ErrNoRows) { // the row exists, so SKIP LOCKED has skipped it
-		err = lock.ErrHeld
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
-	}
-	return &holder{tx, lock.NewGrant(clock.Or(l.Clock), lock.GrantInfo{Key: key, Owner: l.Owners.New()})}, nil
-}
-
-// lockRow returns an open transaction that has locked the row.
-func (l Locker) lockRow(ctx context.Context, key string, wait bool) (*sql.Tx, error) {
 	// The row must exist: FOR UPDATE on a missing row locks nothing (database/12).
 	_, err := l.DB.ExecContext(ctx, "INSERT INTO lockstep_rows (name) VALUES ($1) ON CONFLICT (name) DO NOTHING", key)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
-	tx, err := l.DB.BeginTx(context.WithoutCancel(ctx), nil) // or the end of ctx would roll it back
+	conn, err := l.DB.Conn(ctx) // the transaction keeps this connection until Release
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
+	}
+	if err := lockRow(ctx, conn, key, wait); err != nil {
+		_, _ = conn.ExecContext(context.WithoutCancel(ctx), "ROLLBACK")
+		_ = conn.Close()
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, cmp.Or(ctx.Err(), err))
+	}
+	return &holder{conn, lock.NewGrant(clock.Or(l.Clock), lock.GrantInfo{Key: key, Owner: l.Owners.New()})}, nil
+}
+
+// lockRow begins a transaction and locks the row in it.
+func lockRow(ctx context.Context, conn *sql.Conn, key string, wait bool) error {
+	if _, err := conn.ExecContext(ctx, "BEGIN"); err != nil {
+		return err
 	}
 	var row *sql.Row
 	if wait {
-		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE", key) // waits its turn
+		row = conn.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE", key) // waits its turn
 	} else {
-		row = tx.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE SKIP LOCKED", key) // no row if held
+		row = conn.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE SKIP LOCKED", key) // no row if held
 	}
-	if err := row.Scan(new(string)); err != nil {
-		_ = tx.Rollback()
-		return nil, cmp.Or(ctx.Err(), err)
+	err := row.Scan(new(string))
+	if errors.Is(err, sql.ErrNoRows) { // the row exists, so SKIP LOCKED has skipped it
+		return lock.ErrHeld
 	}
-	return tx, nil
+	return err
 }
 
 // holder is a lock.Lease without a deadline. Its Grant is our local belief, which End ends.
 type holder struct {
-	tx *sql.Tx
+	conn *sql.Conn
 	*lock.Grant
 }
 
 // Release commits, which frees the row. If that fails, the connection has broken, perhaps long
 // ago, and another client may have held the lock since. The error is then lock.ErrNotHeld.
-func (h *holder) Release(context.Context) error {
+func (h *holder) Release(ctx context.Context) error {
 	if !h.End(lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.tx.Commit(); err != nil { // the end of the transaction unlocks the row
+	defer h.conn.Close()
+	if _, err := h.conn.ExecContext(context.WithoutCancel(ctx), "COMMIT"); err != nil { // unlocks the row
 		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
 	}
 	return nil

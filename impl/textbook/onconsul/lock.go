@@ -47,7 +47,7 @@ func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 
 func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
 	if key == "" || len(opts) > 0 {
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
 	}
 	l.TTL, l.Clock = cmp.Or(l.TTL, 15*time.Second), clock.Or(l.Clock)
 	sent, settings := l.Clock.Now(), &api.SessionEntry{TTL: l.TTL.String(), LockDelay: l.LockDelay}

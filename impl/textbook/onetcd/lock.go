@@ -5,7 +5,7 @@
 // The production package etcdlock adds what is missing here ("lockstep etcd/01" opens a lesson):
 //   - Recovery: an error ends Acquire (zookeeper/06), and a stuck connection costs the lock (redis/23).
 //   - Checks of the key: a holder does not notice if somebody deletes it (etcd/04).
-//   - One session for all locks (etcd/01), writes that etcd itself fences (etcd/05), Inspect (why/06), events and Close.
+//   - One session for all locks (etcd/01), fenced writes (etcd/05), Inspect (why/06), events and Close.
 //
 // With either package, a paused holder can outlive its session, so the storage must check tokens (etcd/05).
 package onetcd
@@ -45,7 +45,7 @@ func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 
 func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
 	if key == "" || len(opts) > 0 {
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
 	}
 	l.TTL, l.Clock = cmp.Or(l.TTL, 30*time.Second), clock.Or(l.Clock)
 	h := &holder{Locker: l, session: etcd.LeaseID(rand.Int64())}
@@ -57,8 +57,8 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
 	put, err := l.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Put(queue+owner, owner, h.session)}}) // join the queue
-	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{                                                 // revisions only grow, so ours is the fencing token
-		Key: key, Owner: owner, Deadline: sent.Add(l.TTL), Token: lock.Token(put.Revision), HasToken: true})
+	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{Key: key, Owner: owner, Deadline: sent.Add(l.TTL),
+		Token: lock.Token(put.Revision), HasToken: true}) // revisions only grow, so ours is the fencing token
 	if err == nil { // a waiter needs keep-alives too, or it would drop out of the queue
 		lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.TTL / 3, Timeout: l.TTL / 3, Renew: h.renew})
 		err = h.awaitTurn(ctx, queue, put.Revision, wait)

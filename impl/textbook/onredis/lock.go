@@ -4,6 +4,7 @@
 // The production package redislock adds what is missing here ("lockstep redis/20" opens a lesson):
 //   - Wake-ups: waiters poll, in no order (redis/20).
 //   - Recovery: an error ends Acquire, and a lost reply leaves the key for one TTL (zookeeper/06).
+//   - Prompt retries: after a failed renewal, the watchdog waits for its next turn (redis/23).
 //   - Re-entry (redis/08), Inspect (why/06), events and Close.
 //
 // With either package, a paused holder can outlive its lease (redis/15), so the storage must check
@@ -28,7 +29,7 @@ type Locker struct {
 	Client  *redis.Client // best with ContextTimeoutEnabled, for our time limits, and MaxRetries -1
 	TTL     time.Duration // how long the key lives without a renewal; default 30 s
 	Poll    time.Duration // the pause between a waiter's attempts; default 100 ms
-	Fencing bool          // give each holder a larger token than the one before
+	Fencing bool          // count the holders in key+":token", and give each its number
 	Clock   clock.Clock   // default: real time
 	Owners  lock.Owners   // default: random ids
 }
@@ -50,7 +51,7 @@ func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (l
 func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	opt := lock.NewRequest(opts...)
 	if key == "" || opt.TTL < 0 || opt.Owner != "" { // naming an owner asks for re-entry
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: an empty key, a negative TTL, or re-entry", lock.ErrInvalid)
 	}
 	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
 	owner, sent := l.Owners.New(), l.Clock.Now()

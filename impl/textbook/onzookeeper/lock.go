@@ -45,7 +45,7 @@ func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 
 func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
 	if key == "" || len(opts) > 0 {
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
 	}
 	l.Clock = clock.Or(l.Clock)
 	owner := l.Owners.New()
@@ -74,11 +74,11 @@ type holder struct {
 	*lock.Grant
 }
 
-// join creates our node. ZooKeeper appends the next number to its name.
+// join creates our node, and on first use its parents. ZooKeeper appends the next number to the name.
 func (h *holder) join(ctx context.Context) (err error) {
 	h.node, err = h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential) // take a number in the queue
-	if errors.Is(err, zkconn.ErrNoNode) {                                              // the first use of this lock: create the parents
-		_, _ = h.Conn.Create(ctx, "/lockstep", zkconn.Persistent) // it usually exists
+	if errors.Is(err, zkconn.ErrNoNode) {
+		_, _ = h.Conn.Create(ctx, "/lockstep", zkconn.Persistent) // the parent of all queues; it usually exists
 		if _, err = h.Conn.Create(ctx, h.queue, zkconn.Persistent); err == nil || errors.Is(err, zkconn.ErrNodeExists) {
 			return h.join(ctx)
 		}

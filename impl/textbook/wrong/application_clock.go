@@ -42,7 +42,7 @@ func (l ApplicationClock) Acquire(ctx context.Context, key string, opts ...lock.
 func (l ApplicationClock) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	opt := lock.NewRequest(opts...)
 	if key == "" || opt.TTL < 0 || opt.Owner != "" { // naming an owner asks for re-entry
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: an empty key, a negative TTL, or re-entry", lock.ErrInvalid)
 	}
 	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
 	owner, sent := l.Owners.New(), l.Clock.Now()

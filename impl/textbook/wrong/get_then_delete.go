@@ -22,7 +22,7 @@ type GetThenDelete struct {
 	Client  *redis.Client // best with ContextTimeoutEnabled, for our time limits, and MaxRetries -1
 	TTL     time.Duration // how long the key lives without a renewal; default 30 s
 	Poll    time.Duration // the pause between a waiter's attempts; default 100 ms
-	Fencing bool          // give each holder a larger token than the one before
+	Fencing bool          // count the holders in key+":token", and give each its number
 	Clock   clock.Clock   // default: real time
 	Owners  lock.Owners   // default: random ids
 }
@@ -44,7 +44,7 @@ func (l GetThenDelete) Acquire(ctx context.Context, key string, opts ...lock.Opt
 func (l GetThenDelete) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	opt := lock.NewRequest(opts...)
 	if key == "" || opt.TTL < 0 || opt.Owner != "" { // naming an owner asks for re-entry
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: an empty key, a negative TTL, or re-entry", lock.ErrInvalid)
 	}
 	l.TTL, l.Clock = cmp.Or(opt.TTL, l.TTL, 30*time.Second), clock.Or(l.Clock)
 	owner, sent := l.Owners.New(), l.Clock.Now()

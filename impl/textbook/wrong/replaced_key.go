@@ -37,7 +37,7 @@ func (l ReplacedKey) TryAcquire(ctx context.Context, key string, opts ...lock.Op
 
 func (l ReplacedKey) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
 	if key == "" || len(opts) > 0 {
-		return nil, lock.ErrInvalid
+		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
 	}
 	l.Clock = clock.Or(l.Clock)
 	owner := l.Owners.New()
@@ -67,11 +67,11 @@ type replacedKeyHolder struct {
 	*lock.Grant
 }
 
-// join creates our node. ZooKeeper appends the next number to its name.
+// join creates our node, and on first use its parents. ZooKeeper appends the next number to the name.
 func (h *replacedKeyHolder) join(ctx context.Context) (err error) {
 	h.node, err = h.Conn.Create(ctx, h.queue+"/"+h.prefix, zkconn.EphemeralSequential) // take a number in the queue
-	if errors.Is(err, zkconn.ErrNoNode) {                                              // the first use of this lock: create the parents
-		_, _ = h.Conn.Create(ctx, "/lockstep", zkconn.Persistent) // it usually exists
+	if errors.Is(err, zkconn.ErrNoNode) {
+		_, _ = h.Conn.Create(ctx, "/lockstep", zkconn.Persistent) // the parent of all queues; it usually exists
 		if _, err = h.Conn.Create(ctx, h.queue, zkconn.Persistent); err == nil || errors.Is(err, zkconn.ErrNodeExists) {
 			return h.join(ctx)
 		}

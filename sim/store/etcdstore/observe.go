@@ -1,6 +1,7 @@
 package etcdstore
 
 import (
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -61,8 +62,9 @@ func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 // oldest returns the oldest key of a lock that has a lease.
 func oldest(keys []model.Entry, lock string) (model.Entry, bool) {
 	var first model.Entry
+	escaped := url.PathEscape(lock) // as the textbook lock writes it
 	for _, k := range keys {
-		if k.Lease == 0 || k.Key != lock && !strings.HasPrefix(k.Key, lock+"/") {
+		if k.Lease == 0 || k.Key != lock && !strings.HasPrefix(k.Key, lock+"/") && !strings.HasPrefix(k.Key, escaped+"/") {
 			continue
 		}
 		if first.Key == "" || k.CreateRevision < first.CreateRevision {
