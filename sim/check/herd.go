@@ -12,23 +12,31 @@ type noHerd struct {
 	base
 	explained
 	lock  string
-	woken []string // since the lock last became free
+	woken map[string][]string // since the lock last became free, by the notification that woke them
 }
 
-func newNoHerd(s Setup) Invariant { return &noHerd{base: base{"no-herd"}, lock: s.Lock} }
+func newNoHerd(s Setup) Invariant {
+	return &noHerd{base: base{"no-herd"}, lock: s.Lock, woken: map[string][]string{}}
+}
 
-func (n *noHerd) Check(_ *trace.World, e *trace.Event) string {
+func (n *noHerd) Check(w *trace.World, e *trace.Event) string {
 	for _, t := range e.Truths {
 		if t.Lock == n.lock {
-			n.woken = nil
+			clear(n.woken)
 		}
 	}
-	if e.Kind != trace.KindReceive || !e.Wake || slices.Contains(n.woken, e.Actor) {
+	if e.Kind != trace.KindReceive || !e.Wake || waitsFor(w, e.Actor) != n.lock { // a watch can outlive its wait
 		return ""
 	}
-	n.woken = append(n.woken, e.Actor)
-	if len(n.woken) != 2 {
+	// Two waiters that leave a queue wake their successors with different notifications. Replies
+	// to blocking queries have no fact, so they all count together.
+	cause := e.Fact.In("en")
+	if slices.Contains(n.woken[cause], e.Actor) {
 		return ""
 	}
-	return n.because(trace.NewFact("herd", trace.And(n.woken), n.lock))
+	n.woken[cause] = append(n.woken[cause], e.Actor)
+	if len(n.woken[cause]) != 2 {
+		return ""
+	}
+	return n.because(trace.NewFact("herd", trace.And(n.woken[cause]), n.lock))
 }
