@@ -112,7 +112,7 @@ func TestChangedParametersMakeExpectationsNotApplicable(t *testing.T) {
 		t.Errorf("status %d, stderr %q", got.status, got.stderr)
 	}
 	for _, want := range []string{
-		"Changed with --set: work\n",
+		"Changed parameters: work\n",
 		"  line 9, not applicable to the changed parameters: A.release = not-held; got: ok\n",
 		"the others do not apply to the changed parameters.\n",
 	} {

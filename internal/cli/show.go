@@ -78,10 +78,22 @@ func explainShow(name string, err error) error {
 	case scenarios.IsFile(name):
 	case isKind && textbook.File(store+"/textbook") != "":
 		return fmt.Errorf("%s is not a lock of one file. For one to read, try: lockstep show %s/textbook", name, store)
-	case strings.Contains(name, "textbook"):
+	case textbookFile(name) != "":
+		return fmt.Errorf("source code needs its whole path: lockstep show %s", textbookFile(name))
+	case strings.Contains(strings.ToLower(name), "textbook"), suggest.DidYouMean(name, textbook.Kinds()) != "" && strings.Contains(name, "/t"):
 		return fmt.Errorf("there is no textbook lock %q: use one of %s", name, strings.Join(textbook.Kinds(), ", "))
 	}
 	return err
+}
+
+// textbookFile returns the file of a textbook package or mistake that is named without its path, or "".
+func textbookFile(name string) string {
+	for _, file := range []string{"impl/textbook/" + name + "/lock.go", "impl/textbook/wrong/" + name} {
+		if _, err := impl.Source(file); err == nil {
+			return file
+		}
+	}
+	return ""
 }
 
 var (

@@ -21,6 +21,10 @@ func TestShow_source(t *testing.T) {
 
 func TestShow_noSuchSource(t *testing.T) {
 	for name, want := range map[string]string{
+		"redis/texbook":          "use one of consul/textbook",
+		"Redis/Textbook":         "use one of consul/textbook",
+		"inrow":                  "lockstep show impl/textbook/inrow/lock.go",
+		"herd.diff":              "lockstep show impl/textbook/wrong/herd.diff",
 		"etcd":                   "lockstep show etcd/textbook",
 		"redis/plain-delete":     "lockstep show redis/textbook",
 		"redis/textbook-no-such": "use one of consul/textbook",

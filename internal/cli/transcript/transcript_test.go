@@ -252,7 +252,7 @@ func TestHeadNamesChangedParameters(t *testing.T) {
 	r := result(met)
 	r.Variant, r.Changed = "w", []string{"ttl", "work"}
 	got := text(t, r, transcript.Options{Lang: i18n.English})
-	want := "x/01-every-kind: Every kind\nVariant w, which must break nothing\nChanged with --set: ttl, work\n\n"
+	want := "x/01-every-kind: Every kind\nVariant w, which must break nothing\nChanged parameters: ttl, work\n\n"
 	if !strings.HasPrefix(got, want) {
 		t.Errorf("got the head\n%s\nwant\n%s", got[:len(want)], want)
 	}

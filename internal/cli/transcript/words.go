@@ -9,7 +9,7 @@ var (
 	mustHold      = i18n.New("Variant %s, which must break nothing", "变体 %s，不得违反任何不变量")
 	mustKeepData  = i18n.New("Variant %s, which has to keep the data right and to break: %s", "变体 %s，数据必须保持正确，但必须违反：%s")
 	noVerdict     = i18n.New("Variant %s", "变体 %s")
-	changedParams = i18n.New("Changed with --set: %s", "用 --set 改动：%s")
+	changedParams = i18n.New("Changed parameters: %s", "改动的参数：%s")
 	addedFaults   = i18n.New("Added with --if: %s", "用 --if 添加：%s")
 	stepByStep    = i18n.New("Step by step", "逐步过程")
 	afterStep     = i18n.New("After step %d of %d, at %s:", "第 %d 步（共 %d 步，%s）之后：")

@@ -45,6 +45,9 @@ func TestTry_onProduction(t *testing.T) {
 		!strings.Contains(trial.Recording.Texts[i18n.English].Narration[changeMark].Body, notice) {
 		t.Errorf("notice %q, effect %q", notice, trial.Effect[i18n.English])
 	}
+	if first := trial.Recording.Trace.Marks()[0]; first.At != 0 || trial.Recording.Texts[i18n.English].Narration[first.Name].Body != notice {
+		t.Errorf("the run does not begin with the notice, but with %+v", first)
+	}
 	checkWords(t, trial.Effect)
 	if _, file, err := x.File(t.Context(), ""); err != nil || !strings.Contains(string(file), "kind=redis/plain-delete") {
 		t.Errorf("error %v, file:\n%s", err, file)

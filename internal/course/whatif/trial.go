@@ -14,8 +14,10 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// changeMark is the mark at the first step that a change affects.
-const changeMark = "the-change"
+const (
+	changeMark = "the-change" // at the first step that a change affects
+	lockMark   = "other-lock" // at the first instant of a run on the production lock; see [Open]
+)
 
 // Try makes the changed run and compares it with base, the recording of the unchanged
 // variant. The errors are those of [Experiment.Run].
@@ -73,6 +75,9 @@ func (x *Experiment) withChangeMark(t *trace.Trace, step int) *trace.Trace {
 	marks := slices.DeleteFunc(slices.Clone(t.Marks()), func(m trace.Mark) bool {
 		return len(x.settings.Params) > 0 || m.Name == lessons.Start || step > 0 && !precedes(t, m, step)
 	})
+	if x.lacking != "" {
+		marks = append(marks, trace.Mark{Name: lockMark})
+	}
 	if step > 0 {
 		e := t.Event(step)
 		marks = append(marks, trace.Mark{Name: changeMark, At: e.At, Actor: e.Actor, Says: e.Text})
@@ -106,8 +111,12 @@ func (x *Experiment) changedText(text catalog.Text, t *catalog.Trial, lang i18n.
 			narration[m.Name] = n
 		}
 	}
-	change := noMarkup.Replace(i18n.New("Your change: %v.", "你的改动：%v。").Format(lang, t.Name[lang]))
-	narration[changeMark] = catalog.Narration{Body: strings.TrimSpace(change + " " + noMarkup.Replace(x.Notice().In(lang)))}
+	yours := i18n.Sprintf("Your change: %v.", "你的改动：%v。", x.Name())
+	change := noMarkup.Replace(yours.In(lang))
+	narration[changeMark] = catalog.Narration{Body: noMarkup.Replace(join(" ", "", yours, x.Notice()).In(lang))}
+	if x.lacking != "" {
+		narration[lockMark] = catalog.Narration{Body: noMarkup.Replace(x.Notice().In(lang))}
+	}
 	text.Narration, text.Predictions = narration, nil // even an early question can be about the end
 	text.Summary = change + "\n\n" + noMarkup.Replace(t.Effect[lang])
 	text.Lesson = i18n.New("**This text describes the run without your change.**", "**下文讲的是改动之前的运行。**").In(lang) + "\n\n" + text.Lesson
