@@ -33,14 +33,14 @@ type wrongCopy struct {
 // newCopy builds a file of package wrong from the .diff file of the same name.
 func newCopy(file string) (*wrongCopy, error) {
 	diff := strings.TrimSuffix(file, ".go") + ".diff"
-	text, err := impl.Source(diff)
+	text, err := source(diff)
 	if err != nil {
 		return nil, err
 	}
 	summary, text, _ := strings.Cut(text, "\n\n--- ")
 	hunks := strings.Split(strings.TrimSuffix(text, "\n"), "\n@@\n")
 	c := &wrongCopy{Mistake: catalog.Mistake{Right: folder + hunks[0], Wrong: file}}
-	right, err := impl.Source(c.Right)
+	right, err := source(c.Right)
 	if err != nil {
 		return nil, err
 	}
@@ -51,13 +51,19 @@ func newCopy(file string) (*wrongCopy, error) {
 	header := fmt.Sprintf("// Code generated from %s and %s. DO NOT EDIT.\n\n// WRONG ON PURPOSE. %s\n\npackage wrong\n",
 		c.Right, path.Base(diff), summary)
 	_, body, _ := strings.Cut(strings.Join(wrong, "\n"), "\npackage "+path.Base(path.Dir(c.Right))+"\n")
-	source, err := format.Source([]byte(header + renameTypes(withoutUnusedImports(body), typeName(file))))
-	c.source = string(source)
+	formatted, err := format.Source([]byte(header + renameTypes(withoutUnusedImports(body), typeName(file))))
+	c.source = string(formatted)
 	moved := strings.Count(c.source, "\n") + 1 - len(wrong) // only lines above the first change come or go
 	for i := range c.Edits {
 		c.Edits[i].Wrong.First += moved
 	}
 	return c, err
+}
+
+// source returns a file of impl/ without the carriage returns of a checkout on Windows.
+func source(file string) (string, error) {
+	text, err := impl.Source(file)
+	return strings.ReplaceAll(text, "\r", ""), err
 }
 
 // apply returns the lines with the hunks applied, and records the edits. A hunk has no line
