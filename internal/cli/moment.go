@@ -50,7 +50,10 @@ func (m *momentFlags) change() catalog.Change {
 func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	s := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
 	variant := cmp.Or(m.variant, sc.Variants[0].Name.Text)
-	if err := m.check(sc, variant); err != nil {
+	if err := runner.Check(sc, variant, runner.Options{Set: m.set}); err != nil { // only declared parameters
+		return s, err
+	}
+	if _, err := whatif.New(sc, variant, s.Change); err != nil {
 		return s, err
 	}
 	marks := m.marks(sc, variant)
@@ -58,15 +61,6 @@ func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 		m.at = trace.Instant(marks[i].At)
 	}
 	return s, m.checkAt(trace.New(trace.Header{}, nil, marks))
-}
-
-// check returns an error if the change does not suit a variant. Only declared parameters can be set.
-func (m *momentFlags) check(sc *script.Scenario, variant string) error {
-	if err := runner.Check(sc, variant, runner.Options{Set: m.set}); err != nil {
-		return err
-	}
-	_, err := whatif.New(sc, variant, m.change())
-	return err
 }
 
 func (m *momentFlags) checkAt(run *trace.Trace) error {

@@ -126,7 +126,7 @@ func (a *app) runVariant(ctx context.Context, sc *script.Scenario, m *momentFlag
 	if len(m.faults) == 0 { // then every fault of the file has to reach its place
 		return runner.Run(ctx, sc, variant, runner.Options{Set: m.set, Seed: seed})
 	}
-	if err := m.check(sc, variant); err != nil {
+	if err := runner.Check(sc, variant, runner.Options{Set: m.set}); err != nil { // only declared parameters
 		return nil, err
 	}
 	x, err := whatif.Open(ctx, sc, variant, m.change())

@@ -32,11 +32,12 @@ func Open(ctx context.Context, sc *script.Scenario, variant string, change catal
 	}
 	y := x.onProduction(kind)
 	still, ok := y.missedPlaces(ctx)
-	if i := slices.IndexFunc(missed, func(text string) bool { return !slices.Contains(still, text) }); ok && len(still) < len(missed) {
-		y.lacking = command(x.parse(missed[i])[0].Place)
-		return y, nil
+	if !ok || len(still) >= len(missed) {
+		return x, ctx.Err()
 	}
-	return x, ctx.Err()
+	reached := slices.IndexFunc(missed, func(text string) bool { return !slices.Contains(still, text) })
+	y.lacking = command(x.parse(missed[reached])[0].Place)
+	return y, nil
 }
 
 // missedPlaces returns the added faults whose request the run never sends. It reports false if
@@ -58,7 +59,9 @@ func (x *Experiment) missedPlaces(ctx context.Context) (missed []string, ok bool
 // productionParams returns the parameters that put a production lock into a variant. A lesson's
 // poll is the pace of a textbook waiter; the production lock's is only a safety net.
 func productionParams(kind string) map[string]string {
-	return map[string]string{"kind": kind, "poll": new(script.Scenario).ParamsOf(new(script.Variant))["poll"]}
+	params := script.Params()
+	poll := params[slices.IndexFunc(params, func(p script.Param) bool { return p.Name == "poll" })]
+	return map[string]string{"kind": kind, "poll": poll.Default}
 }
 
 func (x *Experiment) onProduction(kind string) *Experiment {
