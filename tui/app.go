@@ -21,12 +21,12 @@ type app struct {
 }
 
 // newApp returns the list of lessons, with a player on top if opts name a lesson.
-func newApp(ctx context.Context, lib catalog.Library, opts Options, color bool) *app {
+func newApp(ctx context.Context, lib catalog.Library, opts Options, colors looks.Colors) *app {
 	store, problem := progress.Open(opts.ProgressFile)
 	if last := store.Settings().Lang; opts.LangIsDefault && last != "" {
 		opts.Lang = Lang(last)
 	}
-	s := screen.NewApp(lib, looks.NewTheme(opts.ASCII, color, opts.background), opts.Lang)
+	s := screen.NewApp(lib, looks.NewTheme(opts.ASCII, colors, opts.background), opts.Lang)
 	s.Progress = store
 	if files, ok := lib.(catalog.Files); ok && files.File(opts.Lesson) != "" {
 		store.AddFile(opts.Lesson, files.File(opts.Lesson))

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	tea "github.com/charmbracelet/bubbletea"
+	"github.com/muesli/termenv"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -13,7 +14,7 @@ import (
 // start returns the whole program at a size, with its lesson loaded.
 func start(t testing.TB, width, height int, opts Options) *app {
 	t.Helper()
-	a := newApp(t.Context(), &screentest.Fixtures{}, opts, !opts.NoColor)
+	a := newApp(t.Context(), &screentest.Fixtures{}, opts, opts.colors(termenv.ANSI256))
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, width, height)
 	return a

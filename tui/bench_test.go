@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -22,7 +23,7 @@ func (l *oneRun) Open(context.Context, string, string) (*Recording, error) {
 
 // showCrowd opens a run of a crowd at 200×50.
 func showCrowd(tb testing.TB, clients, events int) (*app, *player.Player) {
-	a := newApp(tb.Context(), &oneRun{run: tracetest.Crowd(clients, events/4)}, Options{Lesson: "why/02-granularity"}, true)
+	a := newApp(tb.Context(), &oneRun{run: tracetest.Crowd(clients, events/4)}, Options{Lesson: "why/02-granularity"}, looks.Colors256)
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, 200, 50)
 	return a, a.Top().(*player.Player)

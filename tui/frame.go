@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	tea "github.com/charmbracelet/bubbletea"
+	"github.com/muesli/termenv"
 
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
@@ -15,7 +16,7 @@ import (
 // and -1 the last step. Lines are separated by line feeds, and coloured unless
 // opts.NoColor is set. Frame fails if the library cannot open the lesson.
 func Frame(ctx context.Context, lib Library, opts Options, width, height, step int) (string, error) {
-	a := newApp(ctx, lib, opts, !opts.NoColor)
+	a := newApp(ctx, lib, opts, opts.colors(termenv.ANSI256))
 	a.Update(tea.WindowSizeMsg{Width: width, Height: height})
 	p, ok := a.Top().(*player.Player)
 	if !ok {

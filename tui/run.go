@@ -52,6 +52,17 @@ func Run(ctx context.Context, lib Library, opts Options) error {
 	return run(ctx, lib, opts, tea.WithAltScreen(), tea.WithMouseCellMotion())
 }
 
+// colors returns the colours to use on a terminal with the given profile.
+func (o Options) colors(profile termenv.Profile) looks.Colors {
+	switch {
+	case o.NoColor || profile == termenv.Ascii:
+		return looks.NoColor
+	case profile == termenv.ANSI:
+		return looks.Colors16
+	}
+	return looks.Colors256
+}
+
 func run(ctx context.Context, lib Library, opts Options, more ...tea.ProgramOption) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -61,8 +72,7 @@ func run(ctx context.Context, lib Library, opts Options, more ...tea.ProgramOpti
 		return context.Cause(ctx)
 	}
 	opts.background = looks.BackgroundFrom(os.Getenv("COLORFGBG"))
-	color := !opts.NoColor && lipgloss.ColorProfile() != termenv.Ascii
-	model := newApp(ctx, lib, opts, color)
+	model := newApp(ctx, lib, opts, opts.colors(lipgloss.ColorProfile()))
 	model.signals, model.Terminal = caught, opts.terminal
 	program := tea.NewProgram(model, append(more, tea.WithContext(ctx), tea.WithoutSignalHandler())...)
 	caught.Handle(program, cancel)

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/textbook"
+	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -50,8 +51,9 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	if err != nil {
 		return nil, err
 	}
-	kind := sc.ParamsOf(sc.Variant(r.Variant))["kind"]
-	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(kind)}
+	params := sc.ParamsOf(sc.Variant(r.Variant))
+	kind := params["kind"]
+	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(kind), Plans: whatif.Plans(sc, r.Variant, params)}
 	for _, lang := range lessons.Langs {
 		text := l.texts(ctx, r, lang)
 		if text.Lesson, err = l.withMeasures(ctx, sc, text.Lesson); err != nil {

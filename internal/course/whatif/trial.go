@@ -51,6 +51,7 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 	t.Effect = catalog.WordsOf(join(" ", "", x.Notice(), summary))
 	t.Recording = &catalog.Recording{
 		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(x.params()["kind"]),
+		Plans: Plans(x.settings.Scenario, r.Variant, x.params()),
 	}
 	for lang, text := range base.Texts {
 		t.Recording.Texts[lang] = x.changedText(text, t, lang)

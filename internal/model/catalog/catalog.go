@@ -42,9 +42,11 @@ type Lesson struct {
 	Question string // what the learner should ask, in one line
 	Summary  string // Markdown
 	Variants []Variant
-	// Tour names the variants to see, in order, before the lesson is done. If it is empty,
-	// one that goes wrong and one that does not will do.
+	// Tour is the lesson's route: the variants that make its point, in order. If it is empty,
+	// the route leads through all variants.
 	Tour []string
+	// Messages opens the lesson as a message diagram, because the order of commands is its point.
+	Messages bool
 	// Text returns the lesson's full text in all languages, for the list's filter.
 	// It is not called until the user filters, and may be nil.
 	Text func() string
@@ -101,6 +103,8 @@ type Recording struct {
 	Texts map[i18n.Lang]Text
 	// Mistake is nil unless the run's lock is a textbook lock with a mistake.
 	Mistake *Mistake
+	// Plans holds each client's script as one line, by the client's name. It may be nil.
+	Plans map[string]string
 }
 
 // Mistake is the difference between a wrong lock and the right one. Outside the edits, the two

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -14,18 +16,20 @@ import (
 // MaxSteps limits the steps of a run after its crowd has been folded.
 const MaxSteps = 10_000
 
-// ErrTooLarge reports a run that a browser could not show fluently.
+// ErrTooLarge reports a run that a view could not show fluently.
 var ErrTooLarge = errors.New("too large for a page")
 
 // builder holds the state that is needed only while a trace is replayed.
 type builder struct {
 	*Run
-	timeline *timeline.Timeline
-	world    trace.World
-	step     int // the one being added
+	recording *catalog.Recording
+	timeline  *timeline.Timeline
+	world     trace.World
+	step      int // the one being added
 
 	lanes     map[string]int // by actor, without the crowd
 	crowd     int            // its lane, or None
+	members   []int          // the actors in the crowd
 	storage   storage
 	strands   map[string][]strand   // by lock or row
 	spare     map[string]Track[int] // by lock: the lanes of a strand without an owner
@@ -33,21 +37,29 @@ type builder struct {
 	headlines map[string]int
 	keys      map[Key]int
 
+	headliner headliner
+	requests  requests
+	tracker   tracker
+
 	changed bool              // the stores' contents may have changed since the last step
 	deleted []trace.KeyChange // in the latest event that changed a key
 	woken   int               // in this instant
-	write   *overwrite        // in this instant
 }
 
 // New returns the picture of a run. Its stops, its violations and the trace steps in keep
 // are never folded into a crowd. The error wraps [ErrTooLarge] beyond [MaxSteps].
 func New(tl *timeline.Timeline, keep ...int) (*Run, error) {
+	return build(&catalog.Recording{Trace: tl.Trace}, tl, keep)
+}
+
+func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, error) {
 	b := &builder{
-		Run: &Run{}, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
+		recording: rec, Run: &Run{Subject: tl.Subject}, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
 		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{},
 	}
 	b.addLanes()
+	b.startHeadlines()
 	required := map[int]bool{}
 	for _, event := range slices.Concat(keep, tl.Stops) {
 		required[event] = true
@@ -81,7 +93,7 @@ func New(tl *timeline.Timeline, keep ...int) (*Run, error) {
 // apply advances the world by one event, whether or not it becomes a step.
 func (b *builder) apply(e *trace.Event) {
 	if e.At != b.world.At {
-		b.woken, b.write = 0, nil
+		b.woken = 0
 		if b.timeline.ContradictedSince(b.world.Step) > 0 && len(b.timeline.Holders(b.world.Step, timeline.HolderMistaken)) > 0 {
 			b.Mistaken += millis(e.At - b.world.At)
 		}
@@ -90,7 +102,9 @@ func (b *builder) apply(e *trace.Event) {
 		b.woken++
 	}
 	b.noteExclusive(e)
-	b.noteWrite(e)
+	b.noteForHeadline(e)
+	b.noteRequest(e)
+	b.track(e)
 	b.noteChanges(e)
 	b.world.Apply(e)
 }
@@ -99,9 +113,10 @@ func (b *builder) addStep(e *trace.Event) {
 	b.step = len(b.Steps)
 	s := Step{
 		Event: e.Step, At: millis(e.At), Kind: e.Kind, Lane: b.laneOf(e.Actor), Peer: b.laneOf(e.Peer),
-		Text: phrase(e.Fact, e.Text), Short: b.short(e),
+		Text: phrase(e.Fact, e.Text), Short: b.short(e), Request: b.request(e),
 	}
 	if e.Step > 0 && e.Kind != KindEnd {
+		s.Sentence = i18n.Of(func(lang i18n.Lang) string { return Clean(sentence.Of(b.timeline, e.Step, lang, nil)) })
 		id := b.timeline.StepID(e.Step)
 		s.ID = clip(fmt.Sprintf("%d%s %s", id.Earlier, id.Kind, id.Actor))
 	}
@@ -121,6 +136,8 @@ func (b *builder) addStep(e *trace.Event) {
 	b.followLines()
 	b.followWaits()
 	b.followContents()
+	b.followWords()
+	b.addIncidents(e)
 	h := b.headline()
 	s.Headline = intern(&b.Headlines, b.headlines, fmt.Sprint(h), h)
 	b.Steps = append(b.Steps, s)

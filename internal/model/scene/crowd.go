@@ -14,6 +14,28 @@ const (
 	crowdSamples   = 50 // steps that a crowd gets over a whole run, besides those that matter
 )
 
+// Crowd counts the clients that share a lane. Those with a lane of their own are left out.
+type Crowd struct {
+	Size    int        `json:"size"`
+	Waiting Track[int] `json:"waiting"`
+	Woken   Track[int] `json:"woken"` // in the instant
+}
+
+func (b *builder) followCrowd() {
+	waiting, woken := 0, 0
+	for _, actor := range b.members {
+		a := &b.world.Actors[actor]
+		if !a.Gone() && (a.Asks != "" || a.Performs("await") || b.tracker.blocked[a.Name]) {
+			waiting++
+		}
+		if b.tracker.woken[a.Name] {
+			woken++
+		}
+	}
+	b.Crowd.Waiting.Set(b.step, waiting)
+	b.Crowd.Woken.Set(b.step, woken)
+}
+
 // folded returns the clients that share one lane, in header order.
 func folded(tl *timeline.Timeline) []int {
 	individuals, crowd := tl.Crowd()

@@ -8,6 +8,61 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
+// Headline answers the lesson's question at one step.
+type Headline struct {
+	Ask   i18n.Text `json:"ask"`
+	Sides []Side    `json:"sides"` // one to four
+	// Sign stands between the first two sides, and SignDeadlock between all. It may be empty.
+	Sign string `json:"sign,omitempty"`
+	// Tone is that of the sign: ToneGood if all is well, ToneWrong if not, else ToneQuiet or empty.
+	Tone string `json:"tone,omitempty"`
+}
+
+// The signs of a headline.
+const (
+	SignAgree     = "="
+	SignDiffer    = "≠"
+	SignLess      = "<"
+	SignGreater   = ">"
+	SignUnsettled = "…"
+	SignDeadlock  = "⇄"
+)
+
+// The tones, which views show as colours.
+const (
+	ToneBelief = "belief" // what a client believes
+	ToneTruth  = "truth"  // what a server says
+	ToneGood   = "good"
+	ToneWrong  = "wrong"
+	ToneFault  = "fault"
+	ToneQuiet  = "quiet"
+)
+
+// Side is one column of a headline.
+type Side struct {
+	Tone  string    `json:"tone"`
+	Label i18n.Text `json:"label"`
+	Brief i18n.Text `json:"brief,omitzero"` // a shorter label, if there is one
+	Value i18n.Text `json:"value"`
+	Note  i18n.Text `json:"note,omitzero"`
+	// Chips, if any, show Value piece by piece, such as one for each permit.
+	Chips []Chip `json:"chips,omitempty"`
+}
+
+// Chip is one piece of a side's value.
+type Chip struct {
+	Tone string    `json:"tone"`
+	Text i18n.Text `json:"text"`
+}
+
+// headliner holds what the headlines must remember of earlier events.
+type headliner struct {
+	write *overwrite // in this instant
+}
+
+// startHeadlines is called before the first event.
+func (b *builder) startHeadlines() { b.headliner = headliner{} }
+
 func (b *builder) headline() Headline {
 	switch {
 	case b.woken > 0 && slices.Contains(b.timeline.Header.Checks, "no-herd"):
@@ -79,7 +134,7 @@ func (b *builder) lockHeadline() Headline {
 func (b *builder) compare(believers []string, tally *timeline.Tally, truth *Side) string {
 	switch {
 	case b.storage == inClients:
-		*truth = Side{"truth", i18n.New("a lock allows", "锁只允许"), i18n.New("one", "一个"), i18n.New("no server is asked", "没有询问任何服务器")}
+		*truth = Side{Tone: "truth", Label: i18n.New("a lock allows", "锁只允许"), Value: i18n.New("one", "一个"), Note: i18n.New("no server is asked", "没有询问任何服务器")}
 		if len(believers) > 1 {
 			return SignDiffer
 		}
@@ -149,19 +204,22 @@ func (b *builder) countHeadline() Headline {
 // overwrite is a write that was computed from an earlier read.
 type overwrite struct{ writer, key, read, found string }
 
-// noteWrite must see the world before e.
-func (b *builder) noteWrite(e *trace.Event) {
+// noteForHeadline sees every event, and the world before it.
+func (b *builder) noteForHeadline(e *trace.Event) {
+	if e.At != b.world.At {
+		b.headliner.write = nil
+	}
 	if e.Write == nil || e.Write.From == "" {
 		return
 	}
 	if k, ok := b.world.Keys[trace.KeyID{Store: e.Actor, Key: e.Write.Name}]; ok {
-		b.write = &overwrite{e.Peer, k.Key, e.Write.From, k.Value}
+		b.headliner.write = &overwrite{e.Peer, k.Key, e.Write.From, k.Value}
 	}
 }
 
 // dataHeadline serves runs without a lock, where a client's belief is the value it has read.
 func (b *builder) dataHeadline() Headline {
-	if w := b.write; w != nil {
+	if w := b.headliner.write; w != nil {
 		return Headline{Ask: clipf("What was %s before this write?", "这次写入前，%s 是多少？", w.key), Sign: sign(w.read == w.found), Sides: []Side{
 			{Tone: "belief", Label: clipf("%s believes", "%s 认为", w.writer), Value: Plain(w.read)},
 			{Tone: "truth", Label: i18n.New("it really was", "实际是"), Value: Plain(w.found)},

@@ -15,7 +15,7 @@ func (b *builder) addLanes() {
 		byRole[a.Role] = append(byRole[a.Role], a.Name)
 	}
 	add := func(name i18n.Text, role trace.Role) int {
-		b.Lanes = append(b.Lanes, Lane{Name: name, Role: role})
+		b.Lanes = append(b.Lanes, Lane{Name: name, Role: role, Plan: Plain(b.recording.Plans[name.En])})
 		return len(b.Lanes) - 1
 	}
 	actors, crowd := b.timeline.Header.Actors, folded(b.timeline)
@@ -25,7 +25,9 @@ func (b *builder) addLanes() {
 		}
 	}
 	if len(crowd) > 0 {
-		b.crowd = add(Plain(actors[crowd[0]].Name+" … "+actors[crowd[len(crowd)-1]].Name), RoleCrowd)
+		last := actors[crowd[len(crowd)-1]].Name
+		b.crowd = add(Plain(actors[crowd[0]].Name+"–"+last), RoleCrowd)
+		b.Lanes[b.crowd].Plan, b.Crowd, b.members = Plain(b.recording.Plans[last]), &Crowd{Size: len(crowd)}, crowd
 	}
 	if len(b.timeline.Stores) > 0 {
 		b.Home = len(b.Lanes)
@@ -68,6 +70,7 @@ var statuses = map[timeline.Holder]Status{
 
 func (b *builder) followLanes() {
 	blocked := map[string]bool{}
+	b.tracker.blocked = blocked
 	for _, s := range b.world.Sessions {
 		blocked[s.Actor] = blocked[s.Actor] || s.Waits != ""
 	}
@@ -91,10 +94,13 @@ func (b *builder) followLanes() {
 		lane.State.Set(b.step, process)
 		lane.Until.Set(b.step, millis(deadline(a)))
 		lane.Has.Set(b.step, b.has(state.Holding))
+		lane.Side.Set(b.step, b.tracker.sides[name])
+		lane.Mode.Set(b.step, b.mode(a))
 	}
 	if b.crowd != None {
 		b.Waiting.Set(b.step, int(b.timeline.Counts(b.world.Step).Waiting))
 		b.Woken.Set(b.step, b.woken)
+		b.followCrowd()
 	}
 }
 

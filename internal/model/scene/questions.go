@@ -25,7 +25,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline) (*Run, error) {
 	for _, p := range en.Predictions {
 		keep = append(keep, p.Event-1, p.Event)
 	}
-	r, err := New(tl, keep...)
+	r, err := build(rec, tl, keep)
 	if err != nil {
 		return nil, err
 	}

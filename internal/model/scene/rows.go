@@ -101,7 +101,7 @@ func (b *builder) rowsHeadline() Headline {
 		h.Sides = []Side{{Tone: "truth", Label: b.storeLabel(), Value: who(nil), Note: i18n.New("no row is locked", "没有行被锁住")}}
 	}
 	if len(waiters) > 0 {
-		h.Sides = append(h.Sides, Side{"belief", i18n.New("waiting", "等待中"), who(waiters), clipf("for %s", "等待 %s", some(wanted))})
+		h.Sides = append(h.Sides, Side{Tone: "belief", Label: i18n.New("waiting", "等待中"), Value: who(waiters), Note: clipf("for %s", "等待 %s", some(wanted))})
 	}
 	return h
 }

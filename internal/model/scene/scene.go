@@ -1,5 +1,5 @@
 // Package scene turns a timeline into the parts of its picture: lanes, lock lines, messages,
-// headlines, stops and questions. The web page and the SVG draw it and decide nothing more.
+// headlines, stops and questions. The terminal, the web page and the SVG draw it and decide nothing more.
 //
 // Times are milliseconds of virtual time. A step is an index into [Run.Steps], and a lane
 // is an index into [Run.Lanes].
@@ -9,6 +9,7 @@ import (
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -31,6 +32,9 @@ type Run struct {
 	Contents   Track[Stored]        `json:"contents"`
 	Mistaken   float64              `json:"mistaken"` // how long any client believed in a lock that it did not have
 	Requests   int                  `json:"requests"` // sent to stores
+	Crowd      *Crowd               `json:"crowd,omitempty"`
+	Incidents  []Incident           `json:"-"` // in the order of their steps
+	Subject    timeline.Subject     `json:"-"`
 }
 
 // None stands for a missing lane.
@@ -52,6 +56,11 @@ type Lane struct {
 	Verb   Track[i18n.Text]        `json:"verb,omitempty"`  // the verb of any action
 	State  Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
 	Has    Track[i18n.Text]        `json:"has,omitempty"`   // the owners on one of several servers, or a count
+	Mode   Track[i18n.Text]        `json:"mode,omitempty"`  // "read" or "write", while it holds a lock that has modes
+	Side   Track[int]              `json:"side,omitempty"`  // 1 or 2 while the network is split into two groups, else 0
+	Plan   i18n.Text               `json:"plan,omitzero"`   // a client's script; only from [OfRecording]
+	Value  Track[Value]            `json:"-"`               // of a resource
+	Words  Track[Words]            `json:"-"`
 }
 
 // Status is a client's relation to the lock; see [timeline.Holder]. Empty means none.
@@ -94,29 +103,8 @@ type Step struct {
 	Short    i18n.Text  `json:"short"`    // an executed command's name, or a fault or a write in brief
 	Flight   int        `json:"flight"`   // steps until the message to Peer arrives or is lost; 0: none leaves; -1: never
 	Headline int        `json:"headline"` // an index into Run.Headlines
-}
-
-// Headline sets belief against truth.
-type Headline struct {
-	Ask   i18n.Text `json:"ask"`
-	Sides []Side    `json:"sides"`          // one to four
-	Sign  string    `json:"sign,omitempty"` // between the sides; may be empty
-}
-
-// The signs of a headline.
-const (
-	SignAgree     = "="
-	SignDiffer    = "≠"
-	SignUnsettled = "…"
-	SignDeadlock  = "⇄"
-)
-
-// Side is one column of a headline.
-type Side struct {
-	Tone  string    `json:"tone"` // belief, truth or quiet
-	Label i18n.Text `json:"label"`
-	Value i18n.Text `json:"value"`
-	Note  i18n.Text `json:"note,omitzero"`
+	Sentence i18n.Text  `json:"sentence"` // what happens and what follows from it, for a step without narration
+	Request  *Request   `json:"-"`        // nil if the step belongs to none
 }
 
 // Stop is a step at which a reader stops; see [timeline.Timeline.Stops].
@@ -163,6 +151,16 @@ type Key struct {
 // StepOf returns the first step that includes the given step of the trace, or the last step.
 func (r *Run) StepOf(event int) int {
 	return sort.Search(len(r.Steps)-1, func(i int) bool { return r.Steps[i].Event >= event })
+}
+
+// StepUpTo returns the last step that is not after the given step of the trace. It differs
+// from [Run.StepOf] only among a crowd's folded events.
+func (r *Run) StepUpTo(event int) int {
+	step := r.StepOf(event)
+	if r.Steps[step].Event > event {
+		step--
+	}
+	return max(step, 0)
 }
 
 func millis(ns int64) float64 { return float64(ns) / 1e6 }

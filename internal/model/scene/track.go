@@ -18,8 +18,9 @@ func (s Steps) MarshalJSON() ([]byte, error) {
 	for _, step := range s {
 		step.Event, event = step.Event-event, step.Event
 		for field, value := range reflect.ValueOf(step).Fields() {
-			name := field.Tag.Get("json")
-			columns[name] = append(columns[name], value.Interface())
+			if name := field.Tag.Get("json"); name != "-" {
+				columns[name] = append(columns[name], value.Interface())
+			}
 		}
 	}
 	return json.Marshal(columns)

@@ -56,6 +56,16 @@ func (a Area) Fill(x, y, n int, s string, look Look) {
 	}
 }
 
+// At returns the character and the look of a cell. The second half of a wide character, and
+// a cell outside the area, have no text.
+func (a Area) At(x, y int) (string, Look) {
+	if x < 0 || x >= a.w || y < 0 || y >= a.h {
+		return "", 0
+	}
+	c := a.canvas.cells[(a.y+y)*a.canvas.width+a.x+x]
+	return c.text, c.look
+}
+
 // Restyle changes the look of every cell.
 func (a Area) Restyle(change func(Look) Look) {
 	for y := range a.h {

@@ -71,7 +71,7 @@ func (c *Canvas) String(sgr func(Look) string) string {
 
 func (c *Canvas) writeRow(b *strings.Builder, row []cell, sgr func(Look) string) {
 	end := len(row)
-	for end > 0 && row[end-1].text == " " && row[end-1].look&(Reverse|Underline) == 0 {
+	for end > 0 && row[end-1].text == " " && row[end-1].look&(Reverse|Underline) == 0 && row[end-1].look.Band() == 0 {
 		end--
 	}
 	on := ""

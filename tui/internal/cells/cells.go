@@ -5,7 +5,7 @@ package cells
 import "strings"
 
 // Look says how a cell looks. The low byte is a colour role that the caller
-// chooses; the attributes are bits above it.
+// chooses; the attributes and the background are bits above it.
 type Look uint16
 
 // The attributes of a look.
@@ -16,8 +16,15 @@ const (
 	Faint
 )
 
-// Role returns the look without its attributes.
+// FirstBand is the first of 15 backgrounds, which are its multiples. Their colours are the
+// caller's choice.
+const FirstBand Look = 1 << 12
+
+// Role returns the look without its attributes and its background.
 func (l Look) Role() Look { return l & 0xff }
+
+// Band returns the look's background, or 0.
+func (l Look) Band() Look { return l &^ (FirstBand - 1) }
 
 // Width returns the number of cells that s takes when it is drawn. Ambiguous
 // characters count as one cell, as modern terminals draw them.

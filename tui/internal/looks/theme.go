@@ -3,12 +3,10 @@
 package looks
 
 import (
-	"io"
+	"strconv"
 	"strings"
 
-	"github.com/charmbracelet/lipgloss"
-	"github.com/muesli/termenv"
-
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
@@ -22,95 +20,98 @@ const (
 	Good
 	Doubtful
 	Bad
-	Store
+	Store  // brass: what a server says
+	Belief // blue: what a client believes
 	Mark
 	Code
-	Yours // a question, or a change that the user made
+	Yours      // violet: a fault, a question, or a change that the user made
+	Ghost      // a guide line, fainter than Dim
+	BeliefEdge // the colour of BeliefBand, for half blocks
+	WrongEdge  // the colour of WrongBand, for half blocks
 	numRoles
+)
+
+// The backgrounds, to be combined with a role by |. They show only if [Theme.Banded].
+const (
+	BeliefBand cells.Look = cells.FirstBand * (1 + iota)
+	WrongBand
+	ServerBand   // has no colour on an unknown background
+	SelectedBand // the chosen tab or row
+	numBands     = iota + 1
+)
+
+// Colors is the number of colours that a terminal has.
+type Colors int
+
+// The kinds of terminals.
+const (
+	NoColor Colors = iota // only bold, reverse and underline
+	Colors16
+	Colors256
 )
 
 // Theme holds the signs and colours. It is immutable.
 type Theme struct {
-	Sign  Glyphs
-	ASCII bool
-	sgr   [numRoles * attributes]string
+	Sign       Glyphs
+	ASCII      bool
+	Colors     Colors
+	Background Background
+	sgr        [numBands][numRoles][attributes]string
 }
 
 const attributes = 16 // combinations of bold, reverse, underline and faint
 
-// NewTheme returns a theme. Without colour it uses only bold, reverse and underline.
-func NewTheme(ascii, color bool, background Background) *Theme {
-	t := &Theme{Sign: unicodeGlyphs, ASCII: ascii}
+// NewTheme returns a theme.
+func NewTheme(ascii bool, colors Colors, background Background) *Theme {
+	t := &Theme{Sign: unicodeGlyphs, ASCII: ascii, Colors: colors, Background: background}
 	if ascii {
 		t.Sign = asciiGlyphs
 	}
-	r := lipgloss.NewRenderer(io.Discard)
-	r.SetColorProfile(termenv.ANSI)
-	styles := plainStyles(r)
-	if color {
-		styles = colorStyles(r, background)
-	}
-	for role, style := range styles {
-		for attr := range attributes {
-			t.sgr[role*attributes+attr] = sequence(style, cells.Look(attr)<<8, color)
+	for band := range t.sgr {
+		for role := range numRoles {
+			style := t.style(role, band)
+			for attr := range attributes {
+				t.sgr[band][role][attr] = style.sequence(cells.Look(attr)<<8, colors != NoColor)
+			}
 		}
 	}
 	return t
 }
 
-// colorStyles uses the terminal's own sixteen colours. For legibility it avoids blue on a
-// dark background, and yellow and the bright colours on a light one. On an unknown one, red
-// and magenta are bright: those can be read on both, while the normal ones sink into black.
-func colorStyles(r *lipgloss.Renderer, background Background) [numRoles]lipgloss.Style {
-	color := func(unknown, dark, light lipgloss.ANSIColor) lipgloss.Style {
-		return r.NewStyle().Foreground([...]lipgloss.ANSIColor{
-			BackgroundUnknown: unknown, BackgroundDark: dark, BackgroundLight: light,
-		}[background])
-	}
-	return [numRoles]lipgloss.Style{
-		Plain:    r.NewStyle(),
-		Dim:      r.NewStyle().Faint(true),
-		Title:    r.NewStyle().Bold(true),
-		Accent:   color(6, 14, 4),
-		Good:     color(2, 10, 2),
-		Doubtful: color(13, 11, 5).Bold(true),
-		Bad:      color(9, 9, 1).Bold(true),
-		Store:    color(6, 14, 4),
-		Mark:     color(6, 13, 4),
-		Yours:    color(13, 11, 5),
-		Code:     color(6, 6, 6),
-	}
-}
+// Banded reports whether backgrounds show. If not, signs must take their place.
+func (t *Theme) Banded() bool { return t.Colors == Colors256 && !t.ASCII }
 
-func plainStyles(r *lipgloss.Renderer) [numRoles]lipgloss.Style {
-	bold, none := r.NewStyle().Bold(true), r.NewStyle()
-	return [numRoles]lipgloss.Style{
-		Plain: none, Dim: none, Title: bold, Accent: bold, Good: none, Doubtful: bold,
-		Bad: bold, Store: none, Mark: none, Yours: bold, Code: r.NewStyle().Underline(true),
-	}
+// style is a role on a background. The colours are SGR parameters, or empty.
+type style struct {
+	text, behind string
+	attr         cells.Look
 }
 
 // sequence returns the escape sequence that turns on a style with extra attributes.
-func sequence(style lipgloss.Style, attr cells.Look, color bool) string {
-	if attr&cells.Bold != 0 {
-		style = style.Bold(true)
+func (s style) sequence(attr cells.Look, faint bool) string {
+	var parameters []string
+	for _, a := range []struct {
+		look cells.Look
+		code int
+	}{{cells.Bold, 1}, {cells.Faint, 2}, {cells.Underline, 4}, {cells.Reverse, 7}} {
+		if (attr|s.attr)&a.look != 0 && (faint || a.look != cells.Faint) {
+			parameters = append(parameters, strconv.Itoa(a.code))
+		}
 	}
-	if attr&cells.Reverse != 0 {
-		style = style.Reverse(true)
+	for _, color := range []string{s.text, s.behind} {
+		if color != "" {
+			parameters = append(parameters, color)
+		}
 	}
-	if attr&cells.Underline != 0 {
-		style = style.Underline(true)
+	if parameters == nil {
+		return ""
 	}
-	if attr&cells.Faint != 0 && color {
-		style = style.Faint(true)
-	}
-	on, _, _ := strings.Cut(style.Render("x"), "x")
-	return on
+	return "\x1b[" + strings.Join(parameters, ";") + "m"
 }
 
 // On returns the escape sequence that turns on a look.
 func (t *Theme) On(l cells.Look) string {
-	return t.sgr[int(l.Role())*attributes+int(l>>8)]
+	return t.sgr[l/cells.FirstBand][l.Role()][l>>8%attributes]
 }
 
 // Canvas returns an empty canvas, which replaces non-ASCII signs if the theme asks for it.
@@ -120,3 +121,11 @@ func (t *Theme) Canvas(width, height int) *cells.Canvas {
 	}
 	return cells.NewCanvas(width, height, nil)
 }
+
+var tones = map[string]cells.Look{
+	scene.ToneBelief: Belief, scene.ToneTruth: Store, scene.ToneGood: Good,
+	scene.ToneWrong: Bad, scene.ToneFault: Yours, scene.ToneQuiet: Dim,
+}
+
+// Tone returns the role of one of a scene's tones, and Plain for any other text.
+func Tone(tone string) cells.Look { return tones[tone] }

@@ -38,13 +38,14 @@ func TestNewTheme_readableColours(t *testing.T) {
 		"light":   {BackgroundLight, []string{"33", "37", "9"}},
 		"dark":    {BackgroundDark, []string{"30", "34", "90"}},
 	} {
-		for i, sequence := range NewTheme(false, true, tt.behind).sgr {
+		for role := range numRoles {
+			sequence := NewTheme(false, Colors16, tt.behind).On(role)
 			parameters := strings.Split(strings.TrimSuffix(strings.TrimPrefix(sequence, "\x1b["), "m"), ";")
 			for _, a := range tt.avoided {
 				if slices.ContainsFunc(parameters, func(p string) bool {
 					return p == a || len(a) == 1 && len(p) == 2 && strings.HasPrefix(p, a)
 				}) {
-					t.Errorf("%s: role %d uses %q", name, i/attributes, sequence)
+					t.Errorf("%s: role %d uses %q", name, role, sequence)
 				}
 			}
 		}

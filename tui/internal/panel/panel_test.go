@@ -11,7 +11,7 @@ import (
 )
 
 func TestPanel_tooLow(t *testing.T) {
-	theme, clicked := looks.NewTheme(true, false, looks.BackgroundUnknown), ""
+	theme, clicked := looks.NewTheme(true, looks.NoColor, looks.BackgroundUnknown), ""
 	for _, c := range []struct {
 		height, scroll int
 		chosen, want   string

@@ -19,7 +19,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-var theme = looks.NewTheme(false, false, looks.BackgroundUnknown)
+var theme = looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown)
 
 // open returns a view at 80×24 of the first lesson whose id begins with id.
 func open(t testing.TB, lib catalog.Library, id, variant string) runview.View {
@@ -73,7 +73,7 @@ var screens = map[string]func(*runview.View){
 	"chinese": func(v *runview.View) { v.Lang, v.Cursor, v.Focus = i18n.Chinese, 12, runview.PaneStore },
 	"asking":  func(v *runview.View) { v.Asking, v.HideFuture, v.Panel, v.Cursor = true, false, 9, 21 },
 	"ascii-future": func(v *runview.View) {
-		v.Theme, v.HideFuture, v.Own, v.Cursor = looks.NewTheme(true, false, looks.BackgroundUnknown), false, true, 9
+		v.Theme, v.HideFuture, v.Own, v.Cursor = looks.NewTheme(true, looks.NoColor, looks.BackgroundUnknown), false, true, 9
 	},
 	"beside": func(v *runview.View) {
 		o := *v

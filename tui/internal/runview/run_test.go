@@ -15,7 +15,7 @@ func runOf(tr *trace.Trace) *Run {
 }
 
 func sceneAt(tr *trace.Trace, step int) *stepView {
-	return newStepView(View{Theme: looks.NewTheme(false, false, looks.BackgroundUnknown), Run: runOf(tr), Cursor: step})
+	return newStepView(View{Theme: looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown), Run: runOf(tr), Cursor: step})
 }
 
 // BenchmarkOpen prepares a run of 10,000 events.

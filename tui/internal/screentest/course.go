@@ -60,7 +60,7 @@ func Gallery(t *testing.T, a *screen.App, name string, update bool) {
 	show(120, 40)
 	show(80, 24)
 	usual := a.Theme
-	a.Theme = looks.NewTheme(true, false, looks.BackgroundUnknown)
+	a.Theme = looks.NewTheme(true, looks.NoColor, looks.BackgroundUnknown)
 	show(80, 24)
 	a.Theme = usual
 	a.SwitchLang()

@@ -1,0 +1,99 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Request is the message that a step belongs to, as far as it has come. A request that goes
+// to several servers at once counts as one.
+type Request struct {
+	From, To i18n.Text // such as "B" and "n1–n5"
+	Text     i18n.Text // in full
+	Reply    i18n.Text // of several servers, the replies in their order; empty while OnItsWay
+	Tone     string    // of the reply: ToneTruth, ToneGood, ToneWrong or ToneFault
+	OnItsWay bool
+}
+
+// requests follows the exchanges of a run.
+type requests struct {
+	byMessage map[int]*exchange
+	latest    map[string]*exchange // by client, since its action began
+}
+
+// exchange is a request and its copies to other servers.
+type exchange struct {
+	first   *trace.Event
+	servers []string
+	replies map[string]i18n.Text // by server
+	tone    string
+}
+
+// noteRequest adds an event to its exchange.
+func (b *builder) noteRequest(e *trace.Event) {
+	r := &b.requests
+	if r.byMessage == nil {
+		*r = requests{map[int]*exchange{}, map[string]*exchange{}}
+	}
+	switch x := r.byMessage[e.Msg]; {
+	case e.Kind == trace.KindCall:
+		delete(r.latest, e.Actor)
+	case e.Msg == 0:
+	case e.Kind == trace.KindSend, e.Kind == trace.KindPush:
+		x = r.latest[e.Actor]
+		if x == nil || x.first.At != e.At || x.first.Text != e.Text || slices.Contains(x.servers, e.Peer) || e.Kind == trace.KindPush {
+			x = &exchange{first: e, replies: map[string]i18n.Text{}, tone: ToneTruth}
+		}
+		x.servers = append(x.servers, e.Peer)
+		r.byMessage[e.Msg], r.latest[e.Actor] = x, x
+	case x == nil:
+	case e.Kind == trace.KindExec:
+		x.replies[e.Actor] = Plain(e.Reply)
+		if e.Write != nil && !e.Write.Accepted && e.Write.Token > 0 {
+			x.tone = ToneGood
+		}
+		if len(e.Violations) > 0 {
+			x.tone = ToneWrong
+		}
+	case e.Kind == trace.KindLost && len(x.servers) > 1:
+		server := e.Peer
+		if !slices.Contains(x.servers, server) {
+			server = e.Actor
+		}
+		x.replies[server] = Plain("×")
+	case e.Kind == trace.KindLost:
+		x.replies[x.servers[0]], x.tone = i18n.New("lost", "丢失"), ToneFault
+	}
+}
+
+// request returns the request of a message's step. The end of an action gets the action's
+// last request, unless that was only a renewal in the background.
+func (b *builder) request(e *trace.Event) *Request {
+	x := b.requests.byMessage[e.Msg]
+	if verb := e.Act().Verb; e.Kind == trace.KindReturn && verb != "work" && verb != "sleep" {
+		x = b.requests.latest[e.Actor]
+	}
+	if x == nil {
+		return nil
+	}
+	r := &Request{From: Plain(x.first.Actor), To: Plain(strings.Join(x.servers, ", ")), Text: phrase(x.first.Fact, x.first.Text), Tone: x.tone}
+	if n := len(x.servers); n > 2 {
+		r.To = Plain(x.servers[0] + "–" + x.servers[n-1])
+	}
+	if len(x.replies) == 0 {
+		r.OnItsWay = e.Kind == trace.KindSend || e.Kind == trace.KindPush || e.Kind == trace.KindResend
+		return r
+	}
+	for _, server := range x.servers {
+		reply := cmp.Or(x.replies[server], Plain("…"))
+		if !r.Reply.IsZero() {
+			reply = clipf("%s %s", "%s %s", r.Reply, reply)
+		}
+		r.Reply = reply
+	}
+	return r
+}
