@@ -12,6 +12,8 @@ import (
 type Key struct {
 	Names []string // as Bubble Tea names them; hints show the first
 	Help  i18n.Text
+	// First is the key's wording on the first page of the help. Most keys have none.
+	First i18n.Text
 	Do    func()
 	// Off returns why the key is unavailable, or no text if it works. It is optional.
 	Off   func() i18n.Text
