@@ -2,6 +2,7 @@ package runview
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -31,29 +32,17 @@ func (s *stepView) narration(width int) content {
 		}
 		line := cells.Line{{Text: s.broken(v.Invariant), Look: looks.Bad}}
 		if generated {
-			line = append(line, cells.Span{Text: s.sentenceGap() + s.reason(e, v.Violation) + s.tr(fullStop)})
+			reason := sentence.Reason(s.timeline, v.Step, v.Violation, s.Lang, s.Run.Text(s.Lang).Phrase)
+			line = append(line, cells.Span{Text: sentence.Gap(s.Lang) + reason})
 		}
 		c.lines = append(c.lines, cells.Hang(line, width, 2)...)
 	}
 	return c
 }
 
-// reason says how a step breaks a rule. It names the request by its command alone, since
-// the sentence above it has the whole request. A library's own translation needs the text as it is.
-func (s *stepView) reason(e *trace.Event, v trace.Violation) string {
-	fact := v.Fact.Or(v.Reason)
-	if e.Kind != trace.KindExec || fact.ID() == "" || s.Run.Text(s.Lang).Phrase != nil {
-		return s.phrase(v.Fact, v.Reason)
-	}
-	var args []any
-	for _, arg := range fact.Args() {
-		if arg == trace.Literal(e.Text) {
-			arg = trace.Literal(e.Sent().Name)
-		}
-		args = append(args, arg)
-	}
-	fact = trace.NewFact(fact.ID(), args...)
-	return s.phrase(fact, fact.String())
+// sentence says what happens in a step and what follows from it.
+func (s *stepView) sentence(e *trace.Event) string {
+	return sentence.Of(s.timeline, e.Step, s.Lang, s.Run.Text(s.Lang).Phrase)
 }
 
 // narrated returns the lesson's texts for the marks at the cursor, or nil.
