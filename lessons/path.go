@@ -1,37 +1,29 @@
 package lessons
 
-import "strings"
+import "slices"
 
-// firstLessons lists the path: each lesson with the variants that make its point.
-var firstLessons = []struct{ id, variants string }{
-	{"why/01-local-mutex", "local-mutex shared-lock"},
-	{"redis/01-setnx-expire-crash", "setnx-expire set-nx-px"},
-	{"redis/02-del-mis-delete", "del compare-and-delete"},
-	{"redis/05-watchdog", "no-renewal watchdog watchdog-crash"},
-	{"redis/15-long-pause", "lease-10s watchdog-early watchdog-late-25s"},
-	{"fencing/01-stale-write", "plain-resource fenced-resource"},
-	{"why/04-second-defence", "no-defence unique-index plain-upsert"},
-	{"redis/09-failover", "async lost-token wait wait-not-closed"},
-	{"zookeeper/02-herd", "herd predecessor"},
-	{"choose/02-holder-pause", "row row-timeout etcd etcd-fenced"},
+// firstLessons lists the path.
+var firstLessons = []string{
+	"why/01-local-mutex",
+	"redis/01-setnx-expire-crash",
+	"redis/02-del-mis-delete",
+	"redis/05-watchdog",
+	"redis/15-long-pause",
+	"fencing/01-stale-write",
+	"why/04-second-defence",
+	"redis/09-failover",
+	"zookeeper/02-herd",
+	"choose/02-holder-pause",
 }
 
 // Path returns the IDs of the ten lessons that a newcomer should take first, in order.
-func Path() []string {
-	ids := make([]string, len(firstLessons))
-	for i, l := range firstLessons {
-		ids[i] = l.id
-	}
-	return ids
-}
+func Path() []string { return slices.Clone(firstLessons) }
 
 // Tour returns the variants of a lesson that a newcomer should see, in order. It returns
-// nil for a lesson that is not on the [Path].
+// nil for a lesson that is not on the [Path]; [RouteOf] knows all lessons.
 func Tour(id string) []string {
-	for _, l := range firstLessons {
-		if l.id == id {
-			return strings.Fields(l.variants)
-		}
+	if !slices.Contains(firstLessons, id) {
+		return nil
 	}
-	return nil
+	return RouteOf(id).Variants
 }

@@ -46,7 +46,8 @@ func cachedLesson(id string, lang i18n.Lang) catalog.Lesson {
 // lesson returns the entry of an embedded lesson. Unreadable parts are left out;
 // opening the lesson reports the error.
 func lesson(id string, lang i18n.Lang) catalog.Lesson {
-	out := catalog.Lesson{ID: id, Title: id, Tour: lessons.Tour(id)}
+	route := lessons.RouteOf(id)
+	out := catalog.Lesson{ID: id, Title: id, Tour: route.Variants, Messages: route.Messages}
 	if outline := outlines()[id]; outline != nil {
 		out.Title, out.Variants = outline.Title, slices.Clone(outline.Variants)
 	}

@@ -105,6 +105,7 @@ type Recording struct {
 	Mistake *Mistake
 	// Plans holds each client's script as one line, by the client's name. It may be nil.
 	Plans map[string]string
+	Focus Focus
 }
 
 // Mistake is the difference between a wrong lock and the right one. Outside the edits, the two

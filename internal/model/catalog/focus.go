@@ -1,0 +1,27 @@
+package catalog
+
+import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+
+// Focus says which question the headlines and the ending of a run answer. With the zero
+// value they follow from the rules that the run checks.
+type Focus struct {
+	// Headline and Ending name a kind, optionally with a client or a resource: "wait:B".
+	// An empty Ending asks the headline's question.
+	Headline, Ending string
+	Pair             []string // the two variants that the ending compares; may be nil
+	Table            *Table   // the ending of a lesson that compares all its variants; else nil
+	Permits          int      // of a semaphore; 0 if there is none, or the number is unknown
+}
+
+// Table holds measures of a lesson's variants.
+type Table struct {
+	Ask     i18n.Text
+	Columns []i18n.Text // the first is that of the rows' names
+	Rows    [][]Cell
+}
+
+// Cell is an entry of a [Table].
+type Cell struct {
+	Text    i18n.Text
+	Verdict Verdict // Unjudged for a plain value
+}
