@@ -1,0 +1,134 @@
+// Package listing decides which code a view shows for a run: the lock's file with its running
+// line, and the lines in which two variants differ. Its data is ready to be drawn or written as JSON.
+//
+// Steps are those of the trace. Lines count from 1.
+package listing
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// Listing holds the code of one run. It is safe for concurrent use.
+type Listing struct {
+	tl      *timeline.Timeline
+	mistake *catalog.Mistake
+	files   map[string]*File       // by path; nil for a file that cannot be read
+	near    map[trace.Source]*File // a copy of its file for each line that runs
+	first   trace.Source           // the first line that runs
+}
+
+// New reads the files that a run executes. It leaves out those for which source fails.
+func New(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Listing {
+	l := &Listing{tl: tl, mistake: rec.Mistake, files: map[string]*File{}, near: map[trace.Source]*File{}}
+	seen := map[trace.Source]bool{{}: true}
+	var lines []trace.Source
+	for step := 1; step <= tl.Len(); step++ {
+		at := tl.Trace.Event(step).Source
+		if at.File == "" || seen[at] {
+			continue
+		}
+		seen[at] = true
+		if f := l.read(at.File, source); f.has(at.Line) {
+			f.use(at.Line)
+			lines = append(lines, at)
+		}
+	}
+	if m := l.mistake; m != nil && l.files[m.Wrong] != nil {
+		l.files[m.Wrong].CopyOf = shortName(m.Right)
+		for _, e := range m.Edits {
+			if e.Wrong.Count > 0 {
+				l.files[m.Wrong].use(e.Wrong.First)
+			}
+		}
+	}
+	for i, at := range lines {
+		if i == 0 {
+			l.first = at
+		}
+		f := *l.files[at.File]
+		f.Near = at.Line
+		l.near[at] = &f
+	}
+	return l
+}
+
+func (l *Listing) read(path string, source func(string) (string, error)) *File {
+	f, known := l.files[path]
+	if !known {
+		if text, err := source(path); err == nil {
+			f = Parse(path, text)
+		}
+		l.files[path] = f
+	}
+	return f
+}
+
+// At returns the file to show at a step, and its running line, or 0 if none runs in this step.
+// A line runs when its request is sent, executed or answered, and in the return that follows the
+// answer. A script in a file of its own is shown from its execution to that return.
+//
+// The file is nil if the run has no readable code. Results for the same file differ in
+// [File.Near], so identify a file by its Path and not by the pointer.
+func (l *Listing) At(step int) (file *File, line int) {
+	step = min(max(step, 0), l.tl.Len())
+	if f := l.near[l.running(step)]; f != nil {
+		return f, f.Near
+	}
+	latest := l.tl.SourceStep(step)
+	if latest > 0 && isScript(l.tl.Trace.Event(latest).Source.File) && l.tl.Leg(latest).Left > 0 {
+		latest = int(l.tl.Leg(latest).Left)
+	}
+	if latest > 0 {
+		if f := l.near[l.tl.Trace.Event(latest).Source]; f != nil {
+			return f, 0
+		}
+	}
+	return l.near[l.first], 0
+}
+
+// running returns the line that runs in a step, or the zero value.
+func (l *Listing) running(step int) trace.Source {
+	if step < 1 || step > l.tl.Len() {
+		return trace.Source{}
+	}
+	switch e := l.tl.Trace.Event(step); e.Kind {
+	case trace.KindSend, trace.KindExec:
+		return e.Source
+	case trace.KindReceive:
+		if left := int(l.tl.Leg(step).Left); left > 0 {
+			if executed := l.tl.Trace.Event(left); executed.Kind == trace.KindExec && l.near[executed.Source] != nil {
+				return executed.Source // a script explains its reply better than the line that sent it
+			}
+		}
+		return e.Source
+	case trace.KindReturn:
+		return l.running(l.replyBefore(step))
+	default:
+		return trace.Source{}
+	}
+}
+
+// idleVerbs are the actions that send no request, although a watchdog may do so meanwhile.
+var idleVerbs = []string{"work", "sleep"}
+
+// replyBefore returns the step of the reply that ends the action returning in step, or 0.
+func (l *Listing) replyBefore(step int) int {
+	returned := l.tl.Trace.Event(step)
+	if slices.Contains(idleVerbs, returned.Act().Verb) {
+		return 0
+	}
+	for step--; step > 0 && l.tl.At(step) == returned.At; step-- {
+		switch e := l.tl.Trace.Event(step); {
+		case e.Actor != returned.Actor, e.Kind == trace.KindBelief, e.Kind == trace.KindNote:
+		case e.Kind == trace.KindReceive:
+			return step
+		default:
+			return 0
+		}
+	}
+	return 0
+}
