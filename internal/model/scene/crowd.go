@@ -16,9 +16,10 @@ const (
 
 // Crowd counts the clients that share a lane. Those with a lane of their own are left out.
 type Crowd struct {
-	Size    int        `json:"size"`
-	Waiting Track[int] `json:"waiting"`
-	Woken   Track[int] `json:"woken"` // in the instant
+	Size    int         `json:"size"`
+	Waiting Track[int]  `json:"waiting"`
+	Woken   Track[int]  `json:"woken"` // in the instant
+	Herd    Track[bool] `json:"herd"`  // the instant's wake-ups break a rule
 }
 
 func (b *builder) followCrowd() {
@@ -34,6 +35,7 @@ func (b *builder) followCrowd() {
 	}
 	b.Crowd.Waiting.Set(b.step, waiting)
 	b.Crowd.Woken.Set(b.step, woken)
+	b.Crowd.Herd.Set(b.step, woken > 0 && b.wakeTone() == ToneWrong)
 }
 
 // folded returns the clients that share one lane, in header order.

@@ -99,7 +99,7 @@ func plainASCII(char string) string {
 
 // spelled holds clearer, wider replacements for text that needs no alignment.
 var spelled = map[string]string{
-	"…": "...", "→": "->", "←": "<-", "⇒": "=>", "≤": "<=", "≥": ">=", "≠": "!=", "✓": "ok", "½": "1/2",
+	"…": "...", "→": "->", "←": "<-", "⇒": "=>", "≤": "<=", "≥": ">=", "≠": "!=", "✓": "ok", "½": "1/2", "⇄": "<->",
 }
 
 var toASCII = sync.OnceValue(func() *strings.Replacer {
@@ -114,3 +114,11 @@ var toASCII = sync.OnceValue(func() *strings.Replacer {
 
 // ASCII replaces typographic signs with ASCII. Letters, such as Chinese ones, are kept.
 func ASCII(text string) string { return toASCII().Replace(text) }
+
+// Text returns a text as the theme shows it: in ASCII, if the theme asks for that.
+func (t *Theme) Text(text string) string {
+	if t.ASCII {
+		return ASCII(strings.ReplaceAll(text, " · ", ", "))
+	}
+	return text
+}

@@ -1,0 +1,73 @@
+package figure
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// crowdTop returns the crowd's first row.
+func (p *painter) crowdTop() int {
+	return p.rows.y[slices.IndexFunc(p.run.Lanes, func(l scene.Lane) bool { return l.Role == scene.RoleCrowd })]
+}
+
+// drawCrowdHistory draws a heap as high as the crowd's waiters, and a column for each herd.
+func (p *painter) drawCrowdHistory() {
+	crowd := p.run.Crowd
+	if crowd == nil {
+		return
+	}
+	bottom := p.crowdTop() + p.rows.crowd - 1
+	pile := func(x, clients int, text string, look cells.Look, u use) {
+		for i := range ceilDiv(clients*p.rows.crowd, crowd.Size) {
+			p.put(x, bottom-i, text, look, u)
+		}
+	}
+	for x := p.left; x < p.now; x++ {
+		pile(x, crowd.Waiting.At(p.steps[x]), p.signs.waits, looks.Belief, blank)
+	}
+	for _, c := range crowd.Woken {
+		if c.Step <= p.step && crowd.Herd.At(c.Step) {
+			pile(p.x(c.Step), c.Value, p.signs.holds, looks.Bad, sign)
+		}
+	}
+}
+
+// drawCrowdPresent draws the waiting clients as a field of dots, which swell when woken.
+func (p *painter) drawCrowdPresent(a cells.Area) {
+	crowd := p.run.Crowd
+	waiting, woken := crowd.Waiting.At(p.step), crowd.Woken.At(p.step)
+	if waiting+woken == 0 {
+		return
+	}
+	width, rows := min(wordsWidth(p.options.Width)+margin, a.Width()), p.rows.crowd-1
+	unit := 1
+	for i := 0; ceilDiv(crowd.Size, unit) > width*rows; i++ {
+		unit = unit * []int{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10, 20 …
+	}
+	look := looks.Belief | cells.Bold
+	if crowd.Herd.At(p.step) {
+		look = looks.Bad
+	}
+	for i := range ceilDiv(max(waiting, woken), unit) {
+		if i < ceilDiv(woken, unit) {
+			a.Put(i%width, i/width, p.signs.request, look)
+		} else {
+			a.Put(i%width, i/width, p.signs.waits, looks.Belief)
+		}
+	}
+	count := i18n.Sprintf("%d waiting", "%d 个在等待", waiting)
+	if woken > 0 {
+		count = i18n.Sprintf("%d woken", "%d 个被唤醒", woken)
+	}
+	y := min(ceilDiv(ceilDiv(crowd.Size, unit), width), rows)
+	x := a.Put(0, y, p.text(count), look) + 2
+	if unit > 1 {
+		a.Put(x, y, p.choose(a.Width()-x, i18n.Sprintf("a dot is %d clients", "一个点是 %d 个客户端", unit), i18n.Sprintf("a dot is %d", "一点 %d 个", unit)), looks.Dim)
+	}
+}
+
+func ceilDiv(a, b int) int { return (a + b - 1) / b }

@@ -1,0 +1,119 @@
+package figure
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// drawLabels labels the incidents in order of importance, and then the lines. A label is whole
+// or absent.
+func (p *painter) drawLabels(incidents []scene.Incident) {
+	for _, in := range incidents {
+		if in.Kind != scene.IncidentRenewal {
+			p.drawLabel(in)
+		}
+	}
+	p.nameLines()
+	for i, in := range incidents {
+		sameLane := func(o scene.Incident) bool { return o.Kind == in.Kind && o.Lane == in.Lane }
+		if in.Kind == scene.IncidentRenewal && slices.IndexFunc(incidents, sameLane) == i {
+			in.Labels = []i18n.Text{i18n.New("renews", "续约")}
+			if n := p.renewals(in.Lane); n > 1 {
+				in.Labels = slices.Insert(in.Labels, 0, i18n.Sprintf("renews ×%d", "续约 ×%d", n))
+			}
+			p.drawLabel(in)
+		}
+	}
+}
+
+// renewals counts a lane's renewals so far.
+func (p *painter) renewals(lane int) (n int) {
+	for _, in := range p.run.Incidents {
+		if in.Kind == scene.IncidentRenewal && in.Lane == lane && in.Step <= p.step {
+			n++
+		}
+	}
+	return n
+}
+
+// spot is a row, and the columns in which a label of a given width may start, best first.
+type spot struct {
+	y      int
+	starts func(width int) []int
+}
+
+func (p *painter) drawLabel(in scene.Incident) {
+	forms, look := make([]string, len(in.Labels)), looks.Tone(in.Tone)
+	for i, l := range in.Labels {
+		forms[i] = p.text(l)
+	}
+	if in.Kind == scene.IncidentDecisive {
+		look |= cells.Bold
+	}
+	if in.Kind == scene.IncidentGrant && p.putOnBar(stretch{in.Lane, p.x(in.Step), p.lasts(in)}, forms, looks.Title) {
+		return
+	}
+	for _, form := range forms {
+		for _, s := range p.spots(in) {
+			for _, x := range s.starts(cells.Width(form)) {
+				if p.fits(x, s.y, cells.Width(form)) {
+					p.putLabel(x, s.y, form, look)
+					return
+				}
+			}
+		}
+	}
+}
+
+// spots returns the places for an incident's label: above a client's row, and in a server's.
+func (p *painter) spots(in scene.Incident) []spot {
+	x := p.x(in.Step)
+	above := spot{p.rows.label[in.Lane], func(width int) (starts []int) {
+		if in.Kind == scene.IncidentPause {
+			starts = []int{x + 3, x + 2}
+		}
+		starts = append(starts, x-(width-1)/2)
+		if in.Kind == scene.IncidentOverdue || in.Kind == scene.IncidentGrant || in.Kind == scene.IncidentRenewal {
+			starts = []int{x, x + 1, x + 2}
+		}
+		for by := range width {
+			starts = append(starts, x-by)
+		}
+		return append(starts, x+1, x+2, x-width, x-width-1)
+	}}
+	within := spot{p.rows.y[in.Lane], func(width int) []int {
+		if in.Kind == scene.IncidentExpiry {
+			return []int{x - width - 1, x - width, x + 2}
+		}
+		return []int{x + 2, x - width - 1}
+	}}
+	if in.Kind == scene.IncidentRefusal || p.run.Lanes[in.Lane].Role != trace.RoleClient {
+		return []spot{within, above}
+	}
+	return []spot{above, within}
+}
+
+// fits reports whether a label has room, two cells away from other labels.
+func (p *painter) fits(x, y, width int) bool {
+	for at := x - 2; at < x+width+2; at++ {
+		if u := p.use(at, y); u == label || u != blank && at >= x && at < x+width {
+			return false
+		}
+	}
+	return true
+}
+
+// putLabel writes a label, and clears the dots or the thin line next to it.
+func (p *painter) putLabel(x, y int, text string, look cells.Look) {
+	for _, beside := range []int{x - 1, x + cells.Width(text)} {
+		if old, _ := p.area.At(beside, y); p.use(beside, y) == blank && old != p.signs.pauseFrom {
+			p.put(beside, y, " ", looks.Plain, blank)
+		}
+	}
+	p.put(x, y, text, look, label)
+}

@@ -1,0 +1,167 @@
+package figure
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// use says what a cell of the history holds, and so what may be drawn over it.
+type use uint8
+
+const (
+	blank   use = iota // nothing, or a sign that may give way, such as a dot
+	bar                // a belief, or a level piece of a line
+	upright            // a corner or an upright piece of a line
+	sign               // a sign or an arrow
+	label
+)
+
+// painter draws one frame. Its x and y are those of the area.
+type painter struct {
+	*Figure
+	area   cells.Area
+	step   int
+	first  int   // the first column of the history that is in view
+	now    int   // the x of the now line
+	steps  []int // by x: the last step up to that column, for the columns of the history
+	uses   []use // by y*now + x
+	banded bool
+}
+
+func (f *Figure) newPainter(a cells.Area, step, first int) *painter {
+	p := &painter{Figure: f, area: a, step: step, first: first, banded: f.options.Theme.Banded()}
+	p.now = min(p.x(step)+1, max(a.Width(), f.left+1))
+	p.steps, p.uses = make([]int, p.now), make([]use, p.now*f.rows.height)
+	for x := f.left - 1; x < p.now; x++ {
+		p.steps[x] = min(f.lastStepIn(x-f.left+first), step)
+	}
+	if first == 0 {
+		p.steps[f.left-1] = 0
+	}
+	return p
+}
+
+// x returns the column of a step, which is less than left if the step is out of view.
+func (p *painter) x(step int) int { return p.left + p.columns[step] - p.first }
+
+// use returns what a cell holds. Outside the history, all is taken.
+func (p *painter) use(x, y int) use {
+	if x < p.left || x >= p.now || y < p.rows.top || y >= p.rows.height {
+		return sign
+	}
+	return p.uses[y*p.now+x]
+}
+
+// put writes a text into the history, on the backgrounds that are there.
+func (p *painter) put(x, y int, text string, look cells.Look, u use) {
+	if x < p.left || x >= p.now || y < 0 || y >= p.rows.height {
+		return
+	}
+	_, old := p.area.At(x, y)
+	if look.Band() == 0 {
+		look |= old.Band()
+	}
+	for end := min(p.area.Put(x, y, text, look), p.now); x < end; x++ {
+		p.uses[y*p.now+x] = u
+	}
+}
+
+// drawNames draws the names, and the band behind the servers.
+func (p *painter) drawNames() {
+	for i, lane := range p.run.Lanes {
+		y, look := p.rows.y[i], looks.Title
+		switch lane.Role {
+		case scene.RoleCrowd:
+			y += p.rows.crowd / 2
+		case scene.RoleFree:
+			look = looks.Dim
+		case trace.RoleStore:
+			look = looks.Store | cells.Bold | p.serverBand()
+		case trace.RoleMonitor:
+			look = looks.Dim | p.serverBand()
+		}
+		if edge := p.margin() / 2; look.Band() != 0 {
+			p.area.Sub(edge, y, p.options.Width-2*edge, 1).Restyle(func(l cells.Look) cells.Look { return l | look.Band() })
+		}
+		p.area.Put(p.margin(), y, p.names[i], look)
+		if p.first > 0 {
+			p.area.Put(p.left-1, y, p.signs.more, looks.Dim|look.Band())
+		}
+	}
+}
+
+func (p *painter) serverBand() cells.Look {
+	if p.banded && p.options.Theme.Background != looks.BackgroundUnknown {
+		return looks.ServerBand
+	}
+	return 0
+}
+
+func (p *painter) drawHistory() {
+	p.drawBeliefs()
+	p.drawCrowdHistory()
+	p.drawLines()
+	p.drawValues()
+	incidents := p.visibleIncidents()
+	p.drawIncidents(incidents)
+	p.drawWaits()
+	p.drawCurrentRequest()
+	p.drawLabels(incidents)
+}
+
+// drawFuture draws the steps to come, right of the now line.
+func (p *painter) drawFuture() {
+	ahead := p.area.Sub(0, 0, p.options.Width-margin, p.rows.height)
+	future := p.newPainter(ahead, len(p.run.Steps)-1, p.first)
+	future.banded = false
+	future.drawHistory()
+	ahead.Restyle(func(cells.Look) cells.Look { return looks.Dim })
+	p.area.Sub(0, 0, p.now+1, p.rows.height).Clear()
+}
+
+// drawBeliefs draws what each client believes and does.
+func (p *painter) drawBeliefs() {
+	for i, lane := range p.run.Lanes {
+		for x, y := p.left, p.rows.y[i]; x < p.now && lane.Role == trace.RoleClient; x++ {
+			switch lane.Status.At(p.steps[x]) {
+			case scene.StatusHolds:
+				if !p.drawBand(x, y, looks.BeliefBand) {
+					p.put(x, y, p.signs.holds, looks.Belief, bar)
+				}
+			case scene.StatusWrong:
+				p.drawBand(x, y, looks.WrongBand)
+				p.put(x, y, p.signs.wrong, looks.Bad, bar)
+			case scene.StatusWorks:
+				p.put(x, y, p.signs.works, looks.Bad, bar)
+			case scene.StatusWaits:
+				p.put(x, y, p.signs.waits, looks.Belief, blank)
+			default:
+				if p.banded && p.rows.thick && p.step > 0 && lane.State.At(p.steps[x]) != trace.StateCrashed {
+					p.put(x, y, p.signs.thin, looks.Ghost, blank)
+				}
+			}
+		}
+	}
+}
+
+// drawBand draws one column of a band, anywhere in the area, and reports whether the terminal
+// shows bands.
+func (p *painter) drawBand(x, y int, band cells.Look) bool {
+	if !p.banded {
+		return false
+	}
+	p.area.Put(x, y, " ", band)
+	if x < p.now {
+		p.uses[y*p.now+x] = bar
+	}
+	if edge := looks.BeliefEdge; p.rows.thick {
+		if band == looks.WrongBand {
+			edge = looks.WrongEdge
+		}
+		p.area.Put(x, y-1, "▄", edge)
+		p.area.Put(x, y+1, "▀", edge)
+	}
+	return true
+}

@@ -1,0 +1,139 @@
+// Package headline renders a scene's headline as one sentence with its values as chips, and
+// the answers and tables of a lesson's ending.
+package headline
+
+import (
+	"cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// form is one way of wording a headline.
+type form struct {
+	notes, brief, narrow bool
+	labels               int // of so many sides
+}
+
+// forms are tried in order.
+var forms = []form{
+	{notes: true, labels: 4}, {notes: true, brief: true, labels: 4}, {labels: 4}, {brief: true, labels: 4},
+	{brief: true, narrow: true, labels: 4}, {brief: true, narrow: true, labels: 2}, {brief: true, narrow: true, labels: 1},
+	{narrow: true},
+}
+
+// Lines returns the longest form of a headline that fits in width cells: one line, or three if
+// thick. The chips then reach into the lines above and below, if the terminal has the signs.
+func Lines(t *looks.Theme, lang i18n.Lang, h scene.Headline, width int, thick bool) []cells.Line {
+	var line cells.Line
+	for _, f := range forms {
+		if line = (writer{t, lang, f, thick}).sentence(h); line.Width() <= width {
+			break
+		}
+	}
+	line = line.Fit(width, t.Sign.Ellipsis)
+	if !thick {
+		return []cells.Line{line}
+	}
+	return []cells.Line{edge(t, line, "▄"), line, edge(t, line, "▀")}
+}
+
+// Answer returns a variant's answer to the question of an ending.
+func Answer(t *looks.Theme, lang i18n.Lang, s scene.Side, width int) cells.Line {
+	return Lines(t, lang, scene.Headline{Sides: []scene.Side{s}}, width, false)[0]
+}
+
+// edge returns a line with half blocks above or below the chips of another.
+func edge(t *looks.Theme, line cells.Line, block string) (out cells.Line) {
+	if !t.Banded() {
+		return nil
+	}
+	for _, s := range line {
+		span := cells.Blank(cells.Width(s.Text))
+		if s.Look&cells.Reverse != 0 {
+			span = cells.Span{Look: s.Look.Role()}
+			for range cells.Width(s.Text) {
+				span.Text += block
+			}
+		}
+		out = append(out, span)
+	}
+	return out
+}
+
+type writer struct {
+	theme *looks.Theme
+	lang  i18n.Lang
+	form
+	thick bool
+}
+
+func (w writer) text(t i18n.Text) string { return w.theme.Text(t.In(w.lang)) }
+
+func (w writer) gap() cells.Span {
+	if w.narrow {
+		return cells.Blank(1)
+	}
+	return cells.Blank(2)
+}
+
+func (w writer) sentence(h scene.Headline) (line cells.Line) {
+	var note cells.Span
+	for i, side := range h.Sides {
+		if i > 0 {
+			line = append(line, w.gap())
+		}
+		if i == 1 && h.Sign != "" || i > 1 && h.Sign == scene.SignDeadlock {
+			line = append(line, w.sign(h), w.gap())
+		}
+		label := side.Label
+		if w.brief {
+			label = cmp.Or(side.Brief, label)
+		}
+		if !label.IsZero() && i < w.labels {
+			line = append(line, cells.Span{Text: w.text(label) + " ", Look: looks.Tone(side.Tone)})
+		}
+		line = append(line, w.chips(side)...)
+		if !side.Note.IsZero() && (note.Text == "" || side.Tone == scene.ToneWrong) {
+			note = cells.Span{Text: "  " + w.text(side.Note), Look: looks.Dim}
+		}
+	}
+	if w.notes && note.Text != "" && h.Sign != scene.SignDeadlock {
+		line = append(line, note)
+	}
+	return line
+}
+
+func (w writer) sign(h scene.Headline) cells.Span {
+	sign := w.theme.Text(h.Sign)
+	if h.Sign == scene.SignDeadlock && len(h.Sides) == 2 && w.notes {
+		sign += " " + w.text(i18n.New("each waits for the other", "互相等待")) + " " + sign
+	}
+	return cells.Span{Text: sign, Look: looks.Tone(h.Tone) | cells.Bold}
+}
+
+// chips returns a side's value.
+func (w writer) chips(side scene.Side) (line cells.Line) {
+	chips := side.Chips
+	if len(chips) == 0 {
+		chips = []scene.Chip{{Tone: side.Tone, Text: side.Value}}
+	}
+	for i, c := range chips {
+		if i > 0 {
+			line = append(line, cells.Blank(1))
+		}
+		text, look := w.text(c.Text), looks.Tone(c.Tone)|cells.Bold
+		switch {
+		case w.theme.ASCII:
+			text = "[" + text + "]"
+		case w.thick && !w.narrow && w.theme.Banded():
+			text, look = "  "+text+"  ", look|cells.Reverse
+		default:
+			text, look = " "+text+" ", look|cells.Reverse
+		}
+		line = append(line, cells.Span{Text: text, Look: look})
+	}
+	return line
+}
