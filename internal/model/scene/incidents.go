@@ -11,11 +11,12 @@ import (
 
 // Incident is something that leaves a sign or a label in a lane's history.
 type Incident struct {
-	Step, Lane int
-	Kind       IncidentKind
-	Tone       string      // empty for plain
-	Labels     []i18n.Text // longest first; may be empty
-	To         int         // the lane that a request goes to, or None
+	Step   int          `json:"step"`
+	Lane   int          `json:"-"`
+	Kind   IncidentKind `json:"-"`
+	Tone   string       `json:"tone,omitempty"` // empty for plain
+	Labels []i18n.Text  `json:"-"`              // longest first; may be empty
+	To     int          `json:"-"`              // the lane that a request goes to, or None
 }
 
 // IncidentKind says what happened. The kinds are ordered by how much their labels matter.
@@ -23,7 +24,7 @@ type IncidentKind uint8
 
 // The kinds of incidents.
 const (
-	IncidentDecisive IncidentKind = iota // a request that breaks a rule, is rejected, or is asked about
+	IncidentDecisive IncidentKind = iota // a request that breaks a rule, or is harmless although it comes late
 	IncidentCrash
 	IncidentPause // it lasts while the lane's state is paused
 	IncidentFault
@@ -35,7 +36,7 @@ const (
 	IncidentWrite
 	IncidentRenewal
 	IncidentLoss // of a message
-	IncidentWake
+	IncidentWake // only in a run that is about waking
 	IncidentElection
 )
 
@@ -62,7 +63,9 @@ func (b *builder) addIncidents(e *trace.Event) {
 	case e.Kind == trace.KindLost:
 		b.addIncident(lane, IncidentLoss, ToneFault, i18n.New("message lost", "消息丢失"), i18n.New("lost", "丢失"))
 	case e.Kind == trace.KindReceive && e.Wake:
-		b.addIncident(lane, IncidentWake, b.wakeTone())
+		if checks := b.timeline.Header.Checks; slices.Contains(checks, "no-herd") || slices.Contains(checks, "no-forgotten-waiter") {
+			b.addIncident(lane, IncidentWake, b.wakeTone())
+		}
 	case b.refuses(e):
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("refused", "被拒"), i18n.New("no", "被拒"))
 	case e.Kind == trace.KindReturn && (e.Outcome == "deadlock" || e.Outcome == "timeout" || e.Outcome == "busy" || e.Outcome == "conflict"):
@@ -76,7 +79,7 @@ func (b *builder) addIncidents(e *trace.Event) {
 	b.addBeliefIncidents(e)
 }
 
-// addRequestIncident keeps the requests that break a rule, write, or are asked about.
+// addRequestIncident keeps the requests that break a rule or write, and a late release that is asked about.
 func (b *builder) addRequestIncident(e *trace.Event) {
 	name := Plain(e.Sent().Name)
 	in := Incident{Step: b.step, Lane: b.laneOf(e.Peer), To: b.laneOf(e.Actor), Labels: []i18n.Text{name}}
@@ -90,11 +93,8 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 		if e.Sent().Name == "WRITE" {
 			in.Labels = []i18n.Text{clipf("writes %s", "写入 %s", w.Value), i18n.New("writes", "写入")}
 		}
-	case len(e.Violations) == 0 && b.askedAbout(e):
-		in.Labels = []i18n.Text{clipf("%s → %s", "%s → %s", name, e.Reply), name}
-		if a, _ := b.world.Actor(e.Peer); a.Performs("release") && len(b.timeline.OwnerChanges(e.Step)) == 0 {
-			in.Tone = ToneGood
-		}
+	case len(e.Violations) == 0 && b.askedAbout(e) && b.sparesOwner(e):
+		in.Tone, in.Labels = ToneGood, []i18n.Text{clipf("%s → %s", "%s → %s", name, e.Reply), name}
 	case len(e.Violations) == 0:
 		return
 	}
@@ -102,6 +102,13 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 		in.Kind, in.Tone = IncidentDecisive, ToneWrong
 	}
 	b.Incidents = append(b.Incidents, in)
+}
+
+// sparesOwner reports whether e executes a release that leaves another client its lock.
+func (b *builder) sparesOwner(e *trace.Event) bool {
+	a, _ := b.world.Actor(e.Peer)
+	owners := b.timeline.Tally(e.Step).Owners
+	return a.Performs("release") && len(b.timeline.OwnerChanges(e.Step)) == 0 && len(owners) > 0 && !slices.Contains(owners, e.Peer)
 }
 
 // askedAbout reports whether a question is about the request that e executes.

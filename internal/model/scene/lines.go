@@ -3,6 +3,7 @@ package scene
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -63,7 +64,7 @@ func (b *builder) followLines() {
 			if len(a.Beliefs) > 0 {
 				owners = []string{a.Name}
 			}
-			b.place(a.Name, clipf("%s's own mutex", "%s 自己的互斥锁", a.Name), owners, None)
+			b.place(a.Name, Line{Name: clipf("%s's own mutex", "%s 自己的互斥锁", a.Name)}, owners, None)
 		}
 	case b.storage == byOwner:
 		for _, lock := range b.timeline.Locks {
@@ -71,7 +72,7 @@ func (b *builder) followLines() {
 			if len(tally.Owners) == 0 && undecided(&tally) {
 				home = None
 			}
-			b.place(lock, Plain(lock), tally.Owners, home)
+			b.place(lock, Line{Name: Plain(lock), Brief: Plain(strings.TrimPrefix(lock, "lock:"))}, tally.Owners, home)
 		}
 	}
 }
@@ -83,7 +84,7 @@ func undecided(t *trace.Tally) bool {
 
 // place gives each owner a strand of the lock, and returns the other strands to home. An
 // owner keeps its strand, and an exclusive owner takes all of them.
-func (b *builder) place(lock string, name i18n.Text, owners []string, home int) {
+func (b *builder) place(lock string, named Line, owners []string, home int) {
 	strands := b.strands[lock]
 	find := func(owner string) int {
 		return slices.IndexFunc(strands, func(s strand) bool { return s.owner == owner })
@@ -101,7 +102,7 @@ func (b *builder) place(lock string, name i18n.Text, owners []string, home int) 
 		case len(b.Lines) < maxLines:
 			line := Line{Own: b.storage == inClients, Lane: Track[int]{{Value: home}}}
 			if len(strands) == 0 {
-				line.Name = name
+				line.Name, line.Brief = named.Name, named.Brief
 			} else {
 				line.Lane = slices.Clone(b.spare[lock])
 			}
@@ -149,13 +150,14 @@ func (b *builder) noteExclusive(e *trace.Event) {
 }
 
 func (b *builder) followRows() {
-	owners, names := map[string][]string{}, map[string]i18n.Text{}
+	owners, names := map[string][]string{}, map[string]Line{}
 	for row := range b.strands {
 		owners[row] = nil
 	}
 	for _, s := range b.sessions() {
 		for i, row := range s.Holds {
-			owners[row], names[row] = append(owners[row], s.Actor), phrase(heldFact(&s, i), row)
+			owners[row] = append(owners[row], s.Actor)
+			names[row] = Line{Name: phrase(heldFact(&s, i), row), Brief: rowName(heldFact(&s, i), row)}
 		}
 	}
 	for _, row := range slices.Sorted(maps.Keys(owners)) {
@@ -171,7 +173,7 @@ func (b *builder) nameLines() {
 	if len(b.Lines) == 0 {
 		b.Lines = []Line{{Lane: Track[int]{{Value: b.Home}}}}
 	}
-	b.Lines[0].Name = i18n.New("the lock", "锁")
+	b.Lines[0].Name, b.Lines[0].Brief = i18n.New("the lock", "锁"), i18n.Text{}
 	if len(b.Lines) > 1 {
 		b.Lines[0].Name = i18n.New("the lock: a strand for each holder", "锁：每个持有者一股")
 	}

@@ -25,15 +25,13 @@ type Run struct {
 	Rules      map[string]i18n.Text `json:"rules"`     // the titles of the broken invariants; only from [OfRecording]
 	Questions  []Question           `json:"questions"` // only from [OfRecording]
 	Stops      []Stop               `json:"-"`
-	Waits      Track[[]Wait]        `json:"waits"`   // clients blocked inside a database
-	Waiting    Track[int]           `json:"waiting"` // all waiting clients; only with a crowd
-	Woken      Track[int]           `json:"woken"`   // all clients woken in the instant; only with a crowd
+	Waits      Track[[]Wait]        `json:"waits"` // clients blocked inside a database
 	Keys       []Key                `json:"keys"`
 	Contents   Track[Stored]        `json:"contents"`
 	Mistaken   float64              `json:"mistaken"` // how long any client believed in a lock that it did not have
 	Requests   int                  `json:"requests"` // sent to stores
 	Crowd      *Crowd               `json:"crowd,omitempty"`
-	Incidents  []Incident           `json:"-"` // in the order of their steps
+	Incidents  []Incident           `json:"incidents"` // in the order of their steps
 	Subject    timeline.Subject     `json:"-"`
 }
 
@@ -49,6 +47,7 @@ const (
 // Lane is one row of the figure.
 type Lane struct {
 	Name   i18n.Text               `json:"name"`
+	Short  []i18n.Text             `json:"short,omitempty"` // forms of a long name, longest first, that fit no other lane
 	Role   trace.Role              `json:"role"`
 	Status Track[Status]           `json:"status,omitempty"`
 	Until  Track[float64]          `json:"until,omitempty"` // the client's own deadline; 0 means none
@@ -57,6 +56,8 @@ type Lane struct {
 	State  Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
 	Has    Track[i18n.Text]        `json:"has,omitempty"`   // the owners on one of several servers, or a count
 	Mode   Track[i18n.Text]        `json:"mode,omitempty"`  // "read" or "write", while it holds a lock that has modes
+	Holds  Track[i18n.Text]        `json:"holds,omitempty"` // the names of its locks or rows, if the run has several
+	Woken  Track[bool]             `json:"woken,omitempty"` // in the instant
 	Side   Track[int]              `json:"side,omitempty"`  // 1 or 2 while the network is split into two groups, else 0
 	Plan   i18n.Text               `json:"plan,omitzero"`   // a client's script; only from [OfRecording]
 	Value  Track[Value]            `json:"-"`               // of a resource
@@ -76,9 +77,10 @@ const (
 
 // Line is a lock, a row, or one strand of a lock that several clients can share.
 type Line struct {
-	Name i18n.Text  `json:"name"`          // empty for all strands but the first
-	Own  bool       `json:"own,omitempty"` // a mutex inside one client, which never leaves its lane
-	Lane Track[int] `json:"lane"`          // begins at step 0; None while no server can answer
+	Name  i18n.Text  `json:"name"`          // empty for all strands but the first
+	Brief i18n.Text  `json:"-"`             // a shorter name, if there is one
+	Own   bool       `json:"own,omitempty"` // a mutex inside one client, which never leaves its lane
+	Lane  Track[int] `json:"lane"`          // begins at step 0; None while no server can answer
 }
 
 // Steps begins with the state before the first event. Each further step is one event,

@@ -201,7 +201,13 @@ func (b *builder) sessionWords(client string, lane int) Words {
 // doings word the actions that need no details.
 var doings = map[string]i18n.Text{
 	"work": i18n.New("works", "工作中"), "release": i18n.New("releases", "正在释放"), "sleep": i18n.New("sleeps", "休眠中"),
-	"write": i18n.New("writes", "正在写入"), "read": i18n.New("reads", "正在读取"),
+	"write": i18n.New("writes", "正在写入"), "read": i18n.New("reads", "正在读取"), "renew": i18n.New("renews", "正在续约"),
+	"buy": i18n.New("buys", "正在购买"), "buy-either": i18n.New("buys", "正在购买"), "take": i18n.New("sells", "正在售卖"),
+	"move": i18n.New("moves stock", "正在调拨库存"), "change": i18n.New("changes the row", "正在修改行"),
+	"claim": i18n.New("claims a job", "正在领取任务"), "enter": i18n.New("makes its entry", "正在记账"),
+	"like": i18n.New("adds a like", "正在点赞"), "lock-and-like": i18n.New("adds a like", "正在点赞"), "press": i18n.New("adds a like", "正在点赞"),
+	"try": i18n.New("asks for the lock", "请求加锁"), "acquire": i18n.New("asks for the lock", "请求加锁"),
+	"clean-up": i18n.New("cleans up", "正在清理"), "inspect": i18n.New("checks", "正在检查"), "count-down": i18n.New("counts down", "正在倒数"),
 }
 
 // actionWords describe a client that neither holds nor waits.
@@ -209,7 +215,7 @@ func (b *builder) actionWords(a *trace.ActorView) Words {
 	result := b.tracker.results[a.Name]
 	switch {
 	case a.Action != nil && !a.Gone() && !doings[a.Action.Verb].IsZero():
-		return Words{Forms: []i18n.Text{doings[a.Action.Verb]}}
+		return Words{Forms: []i18n.Text{doings[a.Action.Verb], Plain(a.Action.Verb)}}
 	case a.Action != nil && !a.Gone():
 		return Words{Forms: []i18n.Text{Plain(a.Doing), Plain(a.Action.Verb)}}
 	case result != nil && result.Outcome != "ok" && result.Outcome != "" && (result.At == b.world.At || !a.Unfinished()):
@@ -223,7 +229,7 @@ func (b *builder) actionWords(a *trace.ActorView) Words {
 // outcomes word the ends of actions that did not succeed, longest form first.
 var outcomes = map[string]Words{
 	"not-acquired": say("", "did not get the lock", "没有拿到锁", "refused", "被拒"),
-	"not-held":     say("", "hears that it had lost the lock", "得知自己早已失去锁", "had lost the lock", "早已失去锁", "too late", "太迟"),
+	"not-held":     say("", "had lost the lock", "早已失去锁", "too late", "太迟"),
 	"lost":         say("", "has lost the lock, and stops", "已失去锁，停止工作", "stopped", "已停止"),
 	"rejected":     say("", "its write was rejected", "写入被拒绝", "rejected", "被拒绝"),
 	"sold-out":     say("", "finds it sold out", "发现已售罄", "sold out", "已售罄"),

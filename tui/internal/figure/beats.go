@@ -13,8 +13,12 @@ const (
 	major
 )
 
-// Incidents of these kinds are beats only if a run has no more of them than this.
-var mostBeats = map[scene.IncidentKind]int{scene.IncidentRenewal: 15, scene.IncidentRefusal: 8, scene.IncidentWake: 30, scene.IncidentLoss: 12}
+// Incidents of these kinds are beats only if a run has no more of them than this. A grant
+// and overdue work are minor beats in any case, as changes of a status.
+var mostBeats = map[scene.IncidentKind]int{
+	scene.IncidentRenewal: 15, scene.IncidentRefusal: 8, scene.IncidentWake: 30, scene.IncidentLoss: 12,
+	scene.IncidentGrant: 0, scene.IncidentOverdue: 0,
+}
 
 // beat is an instant, or a part of one, that gets a column.
 type beat struct {
@@ -45,7 +49,7 @@ func (f *Figure) notes() []beat {
 		count[in.Kind]++
 	}
 	for _, in := range run.Incidents {
-		if most, limited := mostBeats[in.Kind]; !limited && in.Kind != scene.IncidentGrant {
+		if most, limited := mostBeats[in.Kind]; !limited {
 			raise(in.Step, major)
 		} else if count[in.Kind] <= most {
 			raise(in.Step, minor)

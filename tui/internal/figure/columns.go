@@ -110,14 +110,17 @@ func (f *Figure) interpolate(columns []int, b beat, x int) []int {
 func (f *Figure) weigh(beats []beat) (weights []float64, total float64) {
 	run, end := f.run, f.storyEnd()
 	rows := run.Subject == timeline.SubjectRows
-	brief := run.Steps[end].At < 50 || rows // milliseconds matter
+	brief := run.Steps[end].At < 50 // milliseconds matter
 	wide := rows || run.Home != scene.None && run.Lanes[run.Home].Role == scene.RoleFree
 	firstFailure, point := f.turningPoints()
 	weights = make([]float64, len(beats))
 	for i := 1; i < len(beats); i++ {
 		b, gap := beats[i], beats[i].at-beats[i-1].at
 		w := math.Log10(1 + min(gap, 60_000)/4)
-		if gap <= 2 && !brief {
+		switch {
+		case rows:
+			w = min(w, 0.6) // a long wait must leave room for the statements that lead to it
+		case gap <= 2 && !brief:
 			w /= 20
 		}
 		if b.stop || beats[i-1].stop {
@@ -127,7 +130,7 @@ func (f *Figure) weigh(beats []beat) (weights []float64, total float64) {
 		case b.first > end:
 			w *= 0.05
 		case b.first > point:
-			w *= 0.3
+			w *= 0.2
 		case wide && b.first <= firstFailure:
 			w *= 2.2
 		}

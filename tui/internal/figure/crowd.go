@@ -43,10 +43,10 @@ func (p *painter) drawCrowdPresent(a cells.Area) {
 	if waiting+woken == 0 {
 		return
 	}
-	width, rows := min(wordsWidth(p.options.Width)+margin, a.Width()), p.rows.crowd-1
-	unit := 1
-	for i := 0; ceilDiv(crowd.Size, unit) > width*rows; i++ {
-		unit = unit * []int{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10, 20 …
+	width, rows := min(wordsWidth(p.options.Width)+1, a.Width()), p.rows.crowd-1
+	unit := ceilDiv(crowd.Size, max(width*rows, 1))
+	if unit > 10 {
+		unit = ceilDiv(unit, 5) * 5
 	}
 	look := looks.Belief | cells.Bold
 	if crowd.Herd.At(p.step) {

@@ -137,11 +137,8 @@ func (f *Figure) firstColumn(step int) int {
 	return max(over, 0)
 }
 
-// StepAt returns the last step in or before a column of the screen, as drawn at step 0.
-func (f *Figure) StepAt(column int) int { return f.StepSeenAt(column, 0) }
-
-// StepSeenAt is like [Figure.StepAt] for the figure as it is drawn at step now.
-func (f *Figure) StepSeenAt(column, now int) int {
+// StepAt returns the last step in or before a column of the figure as it is drawn at step now.
+func (f *Figure) StepAt(column, now int) int {
 	return f.lastStepIn(column - f.left + f.firstColumn(now))
 }
 

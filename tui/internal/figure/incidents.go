@@ -95,7 +95,7 @@ func (p *painter) drawArrow(x, from, to int, look cells.Look, open bool) {
 		if y+by == to {
 			text = head
 		}
-		if old, _ := p.area.At(x, y); p.use(x, y) == blank || old == p.signs.shaft || old == head {
+		if old, _ := p.area.At(x, y); p.use(x, y) == blank || p.use(x, y) == sign && (old == p.signs.shaft || old == head) {
 			p.put(x, y, text, look, sign)
 		}
 	}
@@ -135,7 +135,7 @@ func (p *painter) drawWaits() {
 		if w.Circle {
 			look = looks.Bad
 		}
-		p.drawArrow(p.now-2-2*slices.Index(blockers, w.For), p.rows.y[w.Lane], p.rows.y[w.For], look, false)
+		p.drawArrow(p.now-1-2*slices.Index(blockers, w.For), p.rows.y[w.Lane], p.rows.y[w.For], look, false)
 	}
 }
 
@@ -162,15 +162,15 @@ func (p *painter) drawPause(in scene.Incident) {
 		return
 	}
 	for x := from; x <= to; x++ {
-		text := p.signs.thin
+		text, u := p.signs.thin, blank
 		switch x {
 		case from:
-			text = p.signs.pauseFrom
+			text, u = p.signs.pauseFrom, sign
 		case to:
 			text = p.signs.pauseTo
 		}
 		if p.use(x, y) == blank {
-			p.put(x, y, text, looks.Yours, blank)
+			p.put(x, y, text, looks.Yours, u)
 		}
 	}
 }

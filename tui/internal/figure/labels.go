@@ -13,15 +13,17 @@ import (
 // drawLabels labels the incidents in order of importance, and then the lines. A label is whole
 // or absent.
 func (p *painter) drawLabels(incidents []scene.Incident) {
-	for _, in := range incidents {
-		if in.Kind != scene.IncidentRenewal {
+	firstInLane := func(i int) bool {
+		return i == slices.IndexFunc(incidents, func(o scene.Incident) bool { return o.Kind == incidents[i].Kind && o.Lane == incidents[i].Lane })
+	}
+	for i, in := range incidents {
+		if in.Kind != scene.IncidentRenewal && (in.Kind != scene.IncidentRefusal || firstInLane(i)) {
 			p.drawLabel(in)
 		}
 	}
 	p.nameLines()
 	for i, in := range incidents {
-		sameLane := func(o scene.Incident) bool { return o.Kind == in.Kind && o.Lane == in.Lane }
-		if in.Kind == scene.IncidentRenewal && slices.IndexFunc(incidents, sameLane) == i {
+		if in.Kind == scene.IncidentRenewal && firstInLane(i) {
 			in.Labels = []i18n.Text{i18n.New("renews", "续约")}
 			if n := p.renewals(in.Lane); n > 1 {
 				in.Labels = slices.Insert(in.Labels, 0, i18n.Sprintf("renews ×%d", "续约 ×%d", n))
@@ -55,10 +57,10 @@ func (p *painter) drawLabel(in scene.Incident) {
 	if in.Kind == scene.IncidentDecisive {
 		look |= cells.Bold
 	}
-	if in.Kind == scene.IncidentGrant && p.putOnBar(stretch{in.Lane, p.x(in.Step), p.lasts(in)}, forms, looks.Title) {
-		return
-	}
 	for _, form := range forms {
+		if in.Kind == scene.IncidentGrant && p.putOnBar(stretch{in.Lane, p.x(in.Step), p.lasts(in)}, []string{form}, looks.Title) {
+			return
+		}
 		for _, s := range p.spots(in) {
 			for _, x := range s.starts(cells.Width(form)) {
 				if p.fits(x, s.y, cells.Width(form)) {
@@ -92,26 +94,29 @@ func (p *painter) spots(in scene.Incident) []spot {
 		}
 		return []int{x + 2, x - width - 1}
 	}}
-	if in.Kind == scene.IncidentRefusal || p.run.Lanes[in.Lane].Role != trace.RoleClient {
+	switch {
+	case in.Kind == scene.IncidentRefusal:
+		return []spot{within}
+	case p.run.Lanes[in.Lane].Role != trace.RoleClient:
 		return []spot{within, above}
 	}
 	return []spot{above, within}
 }
 
-// fits reports whether a label has room, two cells away from other labels.
+// fits reports whether a label has room, two cells away from other labels and one before a sign.
 func (p *painter) fits(x, y, width int) bool {
 	for at := x - 2; at < x+width+2; at++ {
 		if u := p.use(at, y); u == label || u != blank && at >= x && at < x+width {
 			return false
 		}
 	}
-	return true
+	return x+width == p.now || p.use(x+width, y) != sign
 }
 
 // putLabel writes a label, and clears the dots or the thin line next to it.
 func (p *painter) putLabel(x, y int, text string, look cells.Look) {
 	for _, beside := range []int{x - 1, x + cells.Width(text)} {
-		if old, _ := p.area.At(beside, y); p.use(beside, y) == blank && old != p.signs.pauseFrom {
+		if p.use(beside, y) == blank {
 			p.put(beside, y, " ", looks.Plain, blank)
 		}
 	}

@@ -1,0 +1,176 @@
+package figure
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var update = flag.Bool("update", false, "rewrite testdata/gallery.golden")
+
+var (
+	plain  = looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown)
+	ascii  = looks.NewTheme(true, looks.NoColor, looks.BackgroundUnknown)
+	banded = looks.NewTheme(false, looks.Colors256, looks.BackgroundDark)
+)
+
+// open returns a lesson's scene and the step of a moment in it.
+func open(t *testing.T, id, variant, at string) (*scene.Run, int) {
+	t.Helper()
+	lib := library.New(nil)
+	rec, err := lib.Open(t.Context(), catalog.Contents(lib.Chapters(i18n.English)).Resolve(id), variant)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := scene.OfRecording(rec, timeline.New(rec.Trace))
+	if err != nil {
+		t.Fatal(err)
+	}
+	event, _, err := moment.Find(rec.Trace, at)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return run, run.StepOf(event)
+}
+
+// draw draws a figure on a canvas with a free row and free columns beyond its size.
+func draw(f *Figure, m Moment) (c *cells.Canvas, now int) {
+	c = f.options.Theme.Canvas(f.options.Width+5, f.Height()+1)
+	return c, f.Draw(c.Area(), m)
+}
+
+func text(c *cells.Canvas) string { return c.String(func(cells.Look) string { return "" }) }
+
+func TestDraw_gallery(t *testing.T) {
+	var got strings.Builder
+	usual := Options{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced}
+	with := func(change func(*Options)) Options { o := usual; change(&o); return o }
+	for _, c := range []struct {
+		id, variant, at string
+		Options
+	}{
+		{"redis/02", "del", "", usual},
+		{"redis/02", "del", "402ms", usual},
+		{"redis/02", "del", "452ms", usual},
+		{"redis/02", "del", "452ms", with(func(o *Options) { o.Theme = ascii })},
+		{"redis/02", "del", "452ms", with(func(o *Options) { o.Width, o.Lang = 60, i18n.Chinese })},
+		{"redis/02", "compare-and-delete", "452ms", with(func(o *Options) { o.Width, o.Bare = 36, true })},
+		{"redis/01", "setnx-expire", "46s", usual},
+		{"redis/05", "watchdog", "82s", usual},
+		{"redis/09", "async", "5002ms", usual},
+		{"redis/10", "both-grant", "12002ms", usual},
+		{"redis/13", "jump", "3002ms", usual},
+		{"redis/17", "downgrade", "60ms", usual},
+		{"redis/18", "permits-that-end", "3109ms", usual},
+		{"fencing/01", "fenced-resource", "1601ms", with(func(o *Options) { o.Width, o.Density = 100, Ruled })},
+		{"why/01", "local-mutex", "10ms", usual},
+		{"database/06", "call-order-postgres", "5ms", usual},
+		{"zookeeper/02", "herd", "3006ms", with(func(o *Options) { o.Density = Tight })},
+		{"zookeeper/02", "herd-1000", "3006ms", with(func(o *Options) { o.Density, o.Spare = Tight, 5 })},
+	} {
+		run, step := open(t, c.id, c.variant, c.at)
+		c.Until = step
+		canvas, _ := draw(New(run, c.Options), Moment{Step: step})
+		fmt.Fprintf(&got, "== %s %s %s\n%s\n", c.id, c.variant, c.at, text(canvas))
+	}
+	const path = "testdata/gallery.golden"
+	if *update {
+		if err := os.WriteFile(path, []byte(got.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if want, err := os.ReadFile(path); err != nil || got.String() != string(want) {
+		t.Errorf("%s differs (error: %v); if it should, run go test -update\n%s", path, err, &got)
+	}
+}
+
+func TestDraw_goingOnMovesNoLine(t *testing.T) {
+	for _, id := range []string{"redis/02", "redis/09", "redis/18", "database/06", "etcd/04"} {
+		run, _ := open(t, id, "", "")
+		f := New(run, Options{Theme: banded, Width: 120, Density: Thick})
+		before, edge := draw(f, Moment{})
+		for step := range run.Steps {
+			after, now := draw(f, Moment{Step: step})
+			for y := range f.Height() {
+				for x := range edge - 1 {
+					was, _ := before.Area().At(x, y)
+					if is, _ := after.Area().At(x, y); strings.Contains("┃┏┓┗┛", was) && is != was && !strings.Contains("●╳!○", is) {
+						t.Fatalf("%s, step %d: %s at (%d, %d) becomes %s\n%s", id, step, was, x, y, is, text(after))
+					}
+				}
+			}
+			if now < edge {
+				t.Fatalf("%s, step %d: the present moves back from %d to %d", id, step, edge, now)
+			}
+			before, edge = after, now
+		}
+	}
+}
+
+func TestNew_sharesColumnsUpToTheDifference(t *testing.T) {
+	first, _ := open(t, "redis/02", "del", "")
+	second, step := open(t, "redis/02", "compare-and-delete", "401ms")
+	o := Options{Theme: plain, Width: 80, Density: Spaced}
+	o.Alike = New(first, o)
+	got, _ := draw(New(second, o), Moment{Step: step})
+	if want, _ := draw(o.Alike, Moment{Step: step}); text(got) != text(want) {
+		t.Errorf("got\n%s\nwant\n%s", text(got), text(want))
+	}
+}
+
+func TestDraw_staysInside(t *testing.T) {
+	crowd, err := scene.New(timeline.New(tracetest.Crowd(30, 400)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	failover, _ := open(t, "redis/09", "", "")
+	scrolled := false
+	for _, run := range []*scene.Run{crowd, failover} {
+		for _, o := range []Options{
+			{Theme: plain, Width: MinWidth}, {Theme: banded, Width: 80, Density: Thick, Spare: 9}, {Theme: ascii, Width: 70, Density: Ruled},
+			{Theme: banded, Width: MinBareWidth, Density: Spaced, Bare: true, Until: len(run.Steps)},
+		} {
+			f := New(run, o)
+			if most := Height(run, o.Density) + o.Spare; f.Height() > most {
+				t.Errorf("%+v: %d rows, want at most %d", o, f.Height(), most)
+			}
+			for step := 0; step < len(run.Steps); step += 1 + len(run.Steps)/60 {
+				c, now := draw(f, Moment{Step: step, Future: step%2 == 1})
+				lines := strings.Split(text(c), "\n")
+				if lines[f.Height()] != "" || slices.ContainsFunc(lines, func(l string) bool { return cells.Width(l) > o.Width }) {
+					t.Fatalf("%+v, step %d: it leaves its area\n%s", o, step, text(c))
+				}
+				if got := f.StepAt(now-1, step); f.columns[got] != f.columns[step] {
+					t.Errorf("%+v: a click on the present of step %d leads to %d", o, step, got)
+				}
+				scrolled = scrolled || f.firstColumn(step) > 0
+			}
+		}
+	}
+	if !scrolled {
+		t.Error("no run was long enough to scroll")
+	}
+}
+
+func TestDraw_future(t *testing.T) {
+	run, step := open(t, "redis/02", "del", "102ms")
+	f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})
+	for m, want := range map[Moment]bool{{step, false, false}: false, {step, false, true}: true, {step, true, true}: false} {
+		if c, _ := draw(f, m); strings.Contains(text(c), "DEL") != want {
+			t.Errorf("%+v: want the later DEL shown: %t\n%s", m, want, text(c))
+		}
+	}
+}
