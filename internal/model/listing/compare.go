@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Difference holds the lines in which two variants differ. Both sides have the same number of
@@ -33,7 +32,7 @@ type Row struct {
 
 // Compare returns the lines in which two variants differ, or nil if their code does not. For a
 // wrong copy and its textbook lock these are the edits of the mistake. For other locks they are
-// the statements or scripts that run at the first difference of the runs.
+// the statements or scripts that run at the first difference of the runs, if one replaces the other.
 func Compare(a, b *Listing) *Difference {
 	if a == nil || b == nil {
 		return nil
@@ -50,30 +49,6 @@ func Compare(a, b *Listing) *Difference {
 		return compareRequests(a, b, stepA, stepB)
 	}
 	return nil
-}
-
-// compareRequests returns the code of the requests at which two runs part, or nil.
-func compareRequests(a, b *Listing, stepA, stepB int) *Difference {
-	fa, fb := a.request(stepA), b.request(stepB)
-	if fa == nil || fb == nil || a.tl.Trace.Event(stepA).Actor != b.tl.Trace.Event(stepB).Actor {
-		return nil
-	}
-	ra, rb := fa.Statement(fa.Near), fb.Statement(fb.Near)
-	if slices.Equal(fa.code(ra), fb.code(rb)) {
-		return nil
-	}
-	return &Difference{Side{fa.Name, []Hunk{fa.hunk(ra, ra)}}, Side{fb.Name, []Hunk{fb.hunk(rb, rb)}}}
-}
-
-// request returns the file near the code of the request that a step sends or executes, or nil.
-func (l *Listing) request(step int) *File {
-	if step > l.tl.Len() {
-		return nil
-	}
-	if arrives := int(l.tl.Leg(step).Arrives); arrives > 0 && l.tl.Trace.Event(arrives).Kind == trace.KindExec {
-		step = arrives
-	}
-	return l.near[l.running(step)]
 }
 
 // code returns the code of a range, without comments, indents and empty lines.

@@ -5,8 +5,6 @@
 package listing
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -112,13 +110,10 @@ func (l *Listing) running(step int) trace.Source {
 	}
 }
 
-// idleVerbs are the actions that send no request, although a watchdog may do so meanwhile.
-var idleVerbs = []string{"work", "sleep"}
-
 // replyBefore returns the step of the reply that ends the action returning in step, or 0.
 func (l *Listing) replyBefore(step int) int {
 	returned := l.tl.Trace.Event(step)
-	if slices.Contains(idleVerbs, returned.Act().Verb) {
+	if returned.Act().Verb == "work" { // a reply in this instant is the watchdog's
 		return 0
 	}
 	for step--; step > 0 && l.tl.At(step) == returned.At; step-- {

@@ -28,7 +28,7 @@ func compareEdits(wrong, right *Listing, partsWrong, partsRight trace.Source) *D
 	fw, fr := wrong.files[wrong.mistake.Wrong], right.files[wrong.mistake.Right]
 	var edits []edit
 	for _, e := range wrong.mistake.Edits {
-		w, r := rangeOf(e.Wrong), rangeOf(e.Right)
+		w, r := fw.withoutSetUp(rangeOf(e.Wrong)), fr.withoutSetUp(rangeOf(e.Right))
 		size := len(strings.Join(append(fw.code(w), fr.code(r)...), ""))
 		if size == 0 || fr.dropsDeclaration(r) {
 			continue
@@ -68,6 +68,21 @@ func trueFirst(a, b bool) int {
 
 func rangeOf(l catalog.Lines) Range { return Range{l.First, l.First + l.Count - 1} }
 
+// withoutSetUp drops a first line that the second undoes with defer, such as a time limit.
+func (f *File) withoutSetUp(r Range) Range {
+	if r.Last-r.First >= 2 && f.firstWord(r.First+1) == "defer" {
+		r.First += 2
+	}
+	return r
+}
+
+func (f *File) firstWord(line int) (word string) {
+	if f.has(line) {
+		word, _, _ = strings.Cut(f.Lines[line-1].code(), " ")
+	}
+	return word
+}
+
 // dropsDeclaration reports whether r contains a whole declaration.
 func (f *File) dropsDeclaration(r Range) bool {
 	return slices.ContainsFunc(f.Folds, func(fold Fold) bool { return r.Has(fold.First) && r.Has(fold.Last) })
@@ -89,11 +104,11 @@ func (l *Listing) executes(f *File, r Range) bool {
 }
 
 // context widens an edit to whole statements, and by a line at each end within its function.
-// It leaves out the function's signature, whose receiver a wrong copy renames.
+// It leaves out a deferred call, and the signature, whose receiver a wrong copy renames.
 func (f *File) context(r Range) Range {
 	shown := Range{f.Statement(r.First - 1).First, f.Statement(r.Last + 1).Last}
-	if f.has(shown.First) && strings.HasPrefix(f.Lines[shown.First-1].Text(), "func ") {
-		shown.First++
+	if word := f.firstWord(r.First - 1); word == "func" || word == "defer" {
+		shown.First = r.First
 	}
 	if f.has(shown.Last) && f.Lines[shown.Last-1].Text() == "}" {
 		shown.Last--

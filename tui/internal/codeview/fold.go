@@ -2,6 +2,7 @@ package codeview
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 )
@@ -42,9 +43,9 @@ func arrange(f *listing.File, focus listing.Range, height int, rows func(number 
 }
 
 // openingOrder returns the indexes of the folds: the used ones by their distance from the focus,
-// and then the others by their distance from a used one.
+// then the other functions by their distance from a used one, and then the rest.
 func openingOrder(folds []listing.Fold, focus int) []int {
-	const unused = 1 << 30
+	const later = 1 << 24 // more than any distance
 	order, rank := make([]int, len(folds)), make([]int, len(folds))
 	for i, fold := range folds {
 		order[i], rank[i] = i, distance(fold.Range, listing.Range{First: focus, Last: focus})
@@ -57,7 +58,9 @@ func openingOrder(folds []listing.Fold, focus int) []int {
 				nearest, rank[i] = d, d
 			}
 		}
-		rank[i] += unused
+		if rank[i] += later; !strings.HasPrefix(fold.Title, "func ") {
+			rank[i] += later
+		}
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return rank[a] - rank[b] })
 	return order

@@ -1,0 +1,70 @@
+package listing_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
+)
+
+func changed(h listing.Hunk) (text string) {
+	for _, row := range h {
+		if row.Changed {
+			text += row.Line.Text() + "\n"
+		}
+	}
+	return text
+}
+
+func TestCompare(t *testing.T) {
+	for _, c := range []struct {
+		id, a, b         string
+		hunks            int
+		beginsA, beginsB string // the changed lines of the first hunk
+	}{
+		{"redis/02", "del", "compare-and-delete", 1, `return h.Client.Do(ctx, "DEL"`, "return h.Client.Eval("},
+		{"redis/02", "compare-and-delete", "del", 1, "return h.Client.Eval(", `return h.Client.Do(ctx, "DEL"`},
+		{"redis/03", "get-then-del", "script", 1, "owner, err :=", "return h.Client.Eval("},
+		{"zookeeper/09", "still-believes", "minority", 1, "Key: key, Owner: owner, Token", "Key: key, Owner: owner, Deadline"},
+		{"zookeeper/12", "node-stays", "node-deleted", 1, "", "_ = h.leave()"},
+		{"database/01", "insert-only", "take-over", 2, "err = l.DB.QueryRowContext(ctx, `INSERT", "err = l.DB.QueryRowContext(ctx, `INSERT"},
+		{"redis/06", "pexpire", "script", 1, `return p.Conn.Do(ctx, s, "PEXPIRE"`, `if redis.call("GET"`},
+	} {
+		d := listing.Compare(list(record(t, c.id, c.a)), list(record(t, c.id, c.b)))
+		if d == nil || len(d.A.Hunks) != c.hunks || len(d.B.Hunks) != c.hunks {
+			t.Errorf("%s: got %v, want %d hunks on each side", c.id, d, c.hunks)
+			continue
+		}
+		a, b := strings.TrimSpace(changed(d.A.Hunks[0])), strings.TrimSpace(changed(d.B.Hunks[0]))
+		if !strings.HasPrefix(a, c.beginsA) || (a == "") != (c.beginsA == "") || !strings.HasPrefix(b, c.beginsB) {
+			t.Errorf("%s: got\n%s\nagainst\n%s", c.id, a, b)
+		}
+	}
+}
+
+func TestCompare_twoWrongCopies(t *testing.T) {
+	d := listing.Compare(list(record(t, "redis/03", "get-then-del")), list(record(t, "redis/03", "get-then-del")))
+	if d != nil {
+		t.Errorf("a copy differs from itself: %v", d)
+	}
+	d = listing.Compare(list(record(t, "redis/01", "setnx-expire")), list(record(t, "redis/02", "del")))
+	if d == nil || !strings.Contains(changed(d.A.Hunks[0]), `"EXPIRE"`) || !strings.Contains(changed(d.B.Hunks[0]), `"NX", "PX"`) {
+		t.Errorf("got %v, want SETNX with its EXPIRE against SET", d)
+	}
+}
+
+func TestCompare_nothingToShow(t *testing.T) {
+	for why, c := range map[string][3]string{
+		"a parameter":              {"redis/04", "short", "long"},
+		"a fault":                  {"redis/05", "watchdog", "watchdog-crash"},
+		"an added request":         {"redis/20", "poll", "subscribe"},
+		"a moved request":          {"why/03", "early-snapshot", "lock-outside"},
+		"a return and a request":   {"redis/19", "refused-kept", "refused"},
+		"long scripts":             {"redis/17", "upgrade-waits", "upgrade-refused"},
+		"separate implementations": {"etcd/02", "ignored", "deadline"},
+	} {
+		if d := listing.Compare(list(record(t, c[0], c[1])), list(record(t, c[0], c[2]))); d != nil {
+			t.Errorf("%s: got %v", why, d)
+		}
+	}
+}

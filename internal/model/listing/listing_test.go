@@ -1,0 +1,124 @@
+package listing_test
+
+import (
+	"encoding/json"
+	"io/fs"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+var lib = library.New(nil)
+
+func record(t *testing.T, id, variant string) *catalog.Recording {
+	t.Helper()
+	for _, c := range lib.Chapters("en") {
+		for _, l := range c.Lessons {
+			if strings.HasPrefix(l.ID, id) {
+				id = l.ID
+			}
+		}
+	}
+	rec, err := lib.Open(t.Context(), id, variant)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return rec
+}
+
+func list(rec *catalog.Recording) *listing.Listing {
+	return listing.New(rec, timeline.New(rec.Trace), lib.Source)
+}
+
+// find returns the first step of a kind whose text begins with prefix.
+func find(t *testing.T, rec *catalog.Recording, kind trace.Kind, prefix string) int {
+	t.Helper()
+	for step := 1; step <= rec.Trace.Len(); step++ {
+		if e := rec.Trace.Event(step); e.Kind == kind && strings.HasPrefix(e.Text, prefix) {
+			return step
+		}
+	}
+	t.Fatalf("no %s %q", kind, prefix)
+	return 0
+}
+
+func TestAt(t *testing.T) {
+	const wrong, right, mutex = "wrong/plain_delete.go", "onredis/lock.go", "redislock/engine/mutex.go"
+	for _, c := range []struct {
+		id, variant      string
+		kind             trace.Kind
+		step, file, code string // no code: no line runs
+	}{
+		{"redis/02", "del", trace.KindCall, "acquire", wrong, ""},
+		{"redis/02", "del", trace.KindSend, "DEL", wrong, `"DEL"`},
+		{"redis/02", "del", trace.KindExec, "DEL", wrong, `"DEL"`},
+		{"redis/02", "del", trace.KindReceive, "DEL", wrong, `"DEL"`},
+		{"redis/02", "del", trace.KindReturn, "release", wrong, `"DEL"`},
+		{"redis/02", "del", trace.KindCall, "work", wrong, ""},
+		{"redis/02", "del", trace.KindExpire, "", wrong, ""},
+		{"redis/02", "del", trace.KindBelief, "", wrong, ""},
+		{"redis/02", "compare-and-delete", trace.KindReturn, "release: skipped", right, ""},
+		{"redis/02", "compare-and-delete", trace.KindReceive, "release.lua", right, `redis.call("GET"`},
+		{"redis/03", "script", trace.KindFault, "", right, ""},
+		{"redis/20", "poll", trace.KindSend, "release.lua", mutex, "lua.Release"},
+		{"redis/20", "poll", trace.KindReturn, "release", "redislock/lua/release.lua", `redis.call("GET"`},
+		{"etcd/02", "ignored", trace.KindLost, "", "etcdlock/antipattern/ignorekeepalive.go", ""},
+		{"why/01", "shared-lock", trace.KindReturn, "read", right, ""},
+	} {
+		rec := record(t, c.id, c.variant)
+		f, line := list(rec).At(find(t, rec, c.kind, c.step))
+		if f.Name != c.file || (line > 0) != (c.code != "") || line > 0 && !strings.Contains(f.Lines[line-1].Text(), c.code) {
+			t.Errorf("%s %s, %s %q: got %s:%d, want %s with %q", c.id, c.variant, c.kind, c.step, f.Name, line, c.file, c.code)
+		}
+		if (f.CopyOf == right) != (c.file == wrong) {
+			t.Errorf("%s is called a copy of %q", f.Name, f.CopyOf)
+		}
+	}
+}
+
+func TestAt_staysNearTheLatestLine(t *testing.T) {
+	rec := record(t, "redis/02", "del")
+	l := list(rec)
+	_, del := l.At(find(t, rec, trace.KindSend, "DEL"))
+	if f, line := l.At(find(t, rec, trace.KindReturn, "release") + 1); line != 0 || f.Near != del {
+		t.Errorf("after the release, line %d runs near %d; want none near %d", line, f.Near, del)
+	}
+}
+
+func TestAt_missingSource(t *testing.T) {
+	rec := record(t, "redis/02", "del")
+	tl, set, del := timeline.New(rec.Trace), find(t, rec, trace.KindSend, "SET"), find(t, rec, trace.KindSend, "DEL")
+	none := listing.New(rec, tl, func(string) (string, error) { return "", fs.ErrNotExist })
+	if f, line := none.At(del); f != nil || line != 0 {
+		t.Errorf("without sources: got %v, %d", f, line)
+	}
+	if d := listing.Compare(none, list(record(t, "redis/02", "compare-and-delete"))); d != nil {
+		t.Errorf("without sources: got the difference %v", d)
+	}
+	carried := rec.Trace.Event(set).Source.Line
+	partial := listing.New(rec, tl, func(string) (string, error) { return strings.Repeat("\n", carried-1) + "} else { `open\n", nil })
+	if _, line := partial.At(set); line != carried {
+		t.Errorf("the carried line is %d, want %d", line, carried)
+	}
+	if f, line := partial.At(del); f == nil || line != 0 {
+		t.Errorf("beyond the carried lines: got %v, %d", f, line)
+	}
+}
+
+func TestParse(t *testing.T) {
+	f := listing.Parse("p.go", strings.ReplaceAll("// Doc.\npackage p\n\nimport \"db\"\n\n// F asks.\nfunc (l L) F() {\n"+
+		"\tdb.Do(`SELECT a -- why\n\t\tFROM t`, \"x\")\n\tgo func() {\n\t}()\n}\n", "\n", "\r\n"))
+	got, err := json.Marshal(f)
+	want := `{"path":"p.go","name":"p.go","lines":[["c// Doc."],["kpackage","p p"],[],["kimport","p ","s\"db\""],[],["c// F asks."],` +
+		`["kfunc","p (l L) F() {"],["p  db.Do(","s'","kSELECT","p a ","c-- why"],["p    ","kFROM","p t","s'","p, ","s\"x\"","p)"],` +
+		`["p  ","kgo","p ","kfunc","p() {"],["p  }()"],["p}"]],` +
+		`"folds":[{"first":1,"last":4,"title":"package p"},{"first":6,"last":12,"title":"func (l L) F"}],"statements":[{"first":8,"last":9}]}`
+	if err != nil || string(got) != strings.ReplaceAll(want, "'", "`") {
+		t.Errorf("got %s (%v)\nwant %s", got, err, want)
+	}
+}
