@@ -54,6 +54,9 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	params := sc.ParamsOf(sc.Variant(r.Variant))
 	kind := params["kind"]
 	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(kind), Plans: whatif.Plans(sc, r.Variant, params)}
+	if rec.Focus, err = l.focus(ctx, sc, params); err != nil {
+		return nil, err
+	}
 	for _, lang := range lessons.Langs {
 		text := l.texts(ctx, r, lang)
 		if text.Lesson, err = l.withMeasures(ctx, sc, text.Lesson); err != nil {
@@ -65,18 +68,27 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 }
 
 // withMeasures puts the table that compares all variants into a text that asks
-// for it. The runs are made once.
+// for it.
 func (l *Library) withMeasures(ctx context.Context, sc *script.Scenario, text string) (string, error) {
 	if len(sc.Measures) == 0 || !lessons.HasMeasures(text) {
 		return text, nil
 	}
+	results, err := l.measures(ctx, sc)
+	if err != nil {
+		return "", err
+	}
+	return lessons.WithMeasures(text, results)
+}
+
+// measures returns the measures of all variants. The runs are made once.
+func (l *Library) measures(ctx context.Context, sc *script.Scenario) ([]*runner.Result, error) {
 	l.mu.Lock()
 	results := l.measured[sc.ID]
 	l.mu.Unlock()
 	if results == nil {
 		var err error
 		if results, err = runner.RunAll(ctx, sc, runner.Options{}); err != nil {
-			return "", err
+			return nil, err
 		}
 		for i, r := range results {
 			results[i] = &runner.Result{Variant: r.Variant, Measures: r.Measures}
@@ -85,7 +97,7 @@ func (l *Library) withMeasures(ctx context.Context, sc *script.Scenario, text st
 		l.measured[sc.ID] = results
 		l.mu.Unlock()
 	}
-	return lessons.WithMeasures(text, results)
+	return results, nil
 }
 
 func (l *Library) scenario(id string) (*script.Scenario, error) {

@@ -1,8 +1,10 @@
 package whatif
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -28,7 +30,7 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		if err != nil {
 			return nil, err
 		}
-		base = &catalog.Recording{Trace: r.Trace, Texts: base.Texts}
+		base = &catalog.Recording{Trace: r.Trace, Texts: base.Texts, Focus: base.Focus}
 	}
 	if len(x.change.Set) == 0 {
 		x.baseEnd.Store(base.Trace.Header().End)
@@ -51,12 +53,19 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 	t.Effect = catalog.WordsOf(join(" ", "", x.Notice(), summary))
 	t.Recording = &catalog.Recording{
 		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(x.params()["kind"]),
-		Plans: Plans(x.settings.Scenario, r.Variant, x.params()),
+		Plans: Plans(x.settings.Scenario, r.Variant, x.params()), Focus: x.focus(base.Focus),
 	}
 	for lang, text := range base.Texts {
 		t.Recording.Texts[lang] = x.changedText(text, t, lang)
 	}
 	return t, nil
+}
+
+// focus keeps the lesson's questions, but not its table, which lists unchanged runs.
+func (x *Experiment) focus(f catalog.Focus) catalog.Focus {
+	f.Table = nil
+	f.Permits, _ = strconv.Atoi(cmp.Or(x.settings.Params["permits"], x.params()["permits"]))
+	return f
 }
 
 func verdict(t *trace.Trace) catalog.Verdict {
@@ -119,6 +128,7 @@ func (x *Experiment) changedText(text catalog.Text, t *catalog.Trial, lang i18n.
 		narration[lockMark] = catalog.Narration{Body: noMarkup.Replace(x.Notice().In(lang))}
 	}
 	text.Narration, text.Predictions = narration, nil // even an early question can be about the end
+	text.Notice = x.Notice().In(lang)
 	text.Summary = change + "\n\n" + noMarkup.Replace(t.Effect[lang])
 	text.Lesson = i18n.New("**This text describes the run without your change.**", "**下文讲的是改动之前的运行。**").In(lang) + "\n\n" + text.Lesson
 	return text

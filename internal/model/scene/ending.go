@@ -1,7 +1,9 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -37,18 +39,142 @@ type Table struct {
 	Rows    [][]Chip    `json:"rows"`    // a cell for each column
 }
 
+// played is a variant whose ending is being worked out.
+type played struct {
+	Played
+	*history
+	about string
+	wrong *played // the variant that goes wrong, if that is another one
+}
+
+// verdict is a variant's answer to a closing question.
+type verdict struct {
+	ask, value, note i18n.Text // all empty if the question does not apply to the run
+	wrong            bool
+	step             int // of the trace
+}
+
+// endingKinds are the closing questions that lessons/routes.txt can name, besides "table".
+var endingKinds = map[string]func(*played) verdict{
+	"holders": (*played).holders, // Who thinks they have the lock?
+	"workers": (*played).workers, // Who is at work?
+	"lock":    (*played).victim,  // What happens to B's lock?
+	"grant":   (*played).granted, // When does B get the lock?
+	"wait":    (*played).waited,  // How long does B wait?
+	"result":  (*played).attempt, // How does B's attempt end?
+	"votes":   (*played).attempt,
+	"data":    (*played).data, // What is in the report?
+	"tokens":  (*played).data,
+	"stock":   (*played).stock,     // How many items were sold?
+	"sales":   (*played).lostSales, // Who is sent away while items are left?
+	"sum":     (*played).sum,       // What is the balance?
+	"likes":   (*played).likes,     // How often is the like stored?
+	"runs":    (*played).runs,      // How often is the job done?
+	"permits": (*played).permit,    // Does A's permit come back?
+	"woken":   (*played).woken,     // How many does a release wake?
+	"circle":  (*played).deadlock,  // Is there a deadlock?
+	"order":   (*played).order,     // In which order is the lock granted?
+}
+
+// endingsByRule give a run without a lesson its closing question. Damaged data come first.
+var endingsByRule = []struct{ rule, kind string }{
+	{"no-oversell", "stock"}, {"no-lost-update", "sum"}, {"no-stale-write", "data"}, {"mutual-exclusion", "holders"}, {"one-at-work", "workers"},
+}
+
 // EndingOf returns the ending of a route, given its variants in order, at least one.
 func EndingOf(route []Played) Ending {
-	wrong := max(slices.IndexFunc(route, func(p Played) bool { return p.Verdict == catalog.GoesWrong }), 0)
-	e := Ending{}
-	for _, i := range slices.Compact([]int{wrong, len(route) - 1}) {
-		run := route[i].Run
-		step := len(run.Steps) - 1
-		if n := len(run.Questions); n > 0 {
-			step = run.Questions[n-1].AnswerStep
+	pair := pairOf(route)
+	focus := pair[0].Recording.Focus
+	kinds := []string{cmp.Or(focus.Ending, focus.Headline)}
+	for _, by := range endingsByRule {
+		if slices.ContainsFunc(pair, func(p *played) bool { return len(p.broken(0, p.Len(), by.rule)) > 0 }) {
+			kinds = append(kinds, by.kind)
 		}
-		h := run.Headlines[run.Steps[step].Headline]
-		e.Ask, e.Outcomes = h.Ask, append(e.Outcomes, Outcome{route[i].Name, step, h.Sides[0]})
+	}
+	if focus.Headline == "" {
+		kinds = slices.Insert(kinds, 0, strings.TrimPrefix(headlineKind(focus, pair[0].history), "holders"))
+	}
+	e, ok := Ending{}, false
+	for _, kind := range kinds {
+		name, about, _ := strings.Cut(kind, ":")
+		if e, ok = answers(pair, endingKinds[name], about); ok {
+			break
+		}
+	}
+	if !ok {
+		e, _ = answers(pair, (*played).damage, "")
+	}
+	if !slices.ContainsFunc(route, func(p Played) bool { return p.Recording.Focus.Table == nil }) {
+		e.Ask, e.Table = focus.Table.Ask, comparison(focus.Table)
 	}
 	return e
+}
+
+// pairOf returns the two variants that the lesson names, or else the first wrong one and the
+// last one with another verdict.
+func pairOf(route []Played) (pair []*played) {
+	goesWrong := func(p Played) bool { return p.Verdict == catalog.GoesWrong }
+	first, last := max(slices.IndexFunc(route, goesWrong), 0), len(route)-1
+	for i, p := range route {
+		if goesWrong(route[first]) && !goesWrong(p) {
+			last = i
+		}
+	}
+	if first == last {
+		first = 0
+	}
+	chosen := slices.Compact([]int{first, last})
+	var named []int
+	for _, name := range route[0].Recording.Focus.Pair {
+		named = append(named, slices.IndexFunc(route, func(p Played) bool { return p.Name == name }))
+	}
+	if len(named) == 2 && !slices.Contains(named, -1) {
+		chosen = named
+	}
+	for _, i := range chosen {
+		pair = append(pair, &played{Played: route[i], history: newHistory(route[i].Recording.Trace)})
+	}
+	for i, p := range pair {
+		if other := pair[len(pair)-1-i]; other != p && goesWrong(other.Played) {
+			p.wrong = other
+		}
+	}
+	return pair
+}
+
+// answers asks each variant one question. It reports false if that does not apply to all of
+// them, or misses what goes wrong in one.
+func answers(pair []*played, question func(*played) verdict, about string) (e Ending, ok bool) {
+	if question == nil {
+		return e, false
+	}
+	ok = true
+	for _, p := range pair {
+		p.about = about
+		v := question(p)
+		e.Ask = cmp.Or(e.Ask, v.ask)
+		ok = ok && !v.ask.IsZero() && v.ask == e.Ask && (v.wrong || p.Verdict != catalog.GoesWrong)
+		answer := Side{Tone: ToneGood, Value: v.value, Note: v.note}
+		if v.wrong {
+			answer.Tone = ToneWrong
+		} else if len(pair) > 1 && p.wrong == nil {
+			answer.Tone = ToneQuiet
+		}
+		e.Outcomes = append(e.Outcomes, Outcome{p.Name, p.Run.StepOf(v.step), answer})
+	}
+	return e, ok
+}
+
+var verdictTones = map[catalog.Verdict]string{catalog.StaysRight: ToneGood, catalog.DataRight: ToneGood, catalog.GoesWrong: ToneWrong}
+
+func comparison(table *catalog.Table) *Table {
+	t := &Table{Columns: table.Columns}
+	for _, row := range table.Rows {
+		cells := make([]Chip, len(row))
+		for i, c := range row {
+			cells[i] = Chip{verdictTones[c.Verdict], c.Text}
+		}
+		t.Rows = append(t.Rows, cells)
+	}
+	return t
 }

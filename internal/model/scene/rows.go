@@ -8,14 +8,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// maxSides is the number of columns that a headline has room for.
-const maxSides = 4
-
 // sessions returns the sessions that hold or wait for something, in the order of their clients.
 func (b *builder) sessions() (list []trace.SessionChange) {
+	if b.headliner.refused != nil {
+		return b.headliner.refused
+	}
 	for _, s := range b.world.Sessions {
 		if len(s.Holds) > 0 || s.Waits != "" {
-			list = append(list, s)
+			list = append(list, b.withoutIdleGaps(s))
 		}
 	}
 	slices.SortFunc(list, func(x, y trace.SessionChange) int {
@@ -24,6 +24,29 @@ func (b *builder) sessions() (list []trace.SessionChange) {
 		return cmp.Or(i-j, cmp.Compare(x.Name, y.Name), cmp.Compare(x.Store, y.Store))
 	})
 	return list
+}
+
+func isGap(f trace.Fact) bool {
+	return slices.Contains([]string{"gap", "gap-before", "gap-after", "all-gaps"}, f.ID())
+}
+
+// withoutIdleGaps leaves out the gaps that come with a session's rows, unless a gap ever keeps
+// somebody waiting. Several sessions share a gap, so its name would seem to be one of their rows.
+func (b *builder) withoutIdleGaps(s trace.SessionChange) trace.SessionChange {
+	if b.headliner.gapWaits || !slices.ContainsFunc(s.HoldFacts, isGap) {
+		return s
+	}
+	rows := s
+	rows.Holds, rows.HoldFacts = nil, nil
+	for i, held := range s.Holds {
+		if f := heldFact(&s, i); !isGap(f) {
+			rows.Holds, rows.HoldFacts = append(rows.Holds, held), append(rows.HoldFacts, f)
+		}
+	}
+	if len(rows.Holds) == 0 {
+		return s
+	}
+	return rows
 }
 
 func heldFact(s *trace.SessionChange, i int) trace.Fact {
@@ -45,83 +68,19 @@ func waitText(s *trace.SessionChange) i18n.Text {
 	return clipf("waits for %s", "等待 %s", rowName(s.WaitFact, s.Waits))
 }
 
-// inCircle reports whether a session waits, through others, for itself.
-func (b *builder) inCircle(s *trace.SessionChange) bool {
-	seen := map[string]bool{}
-	for todo := slices.Clone(s.For); len(todo) > 0; todo = todo[1:] {
-		if name := todo[0]; !seen[name] {
-			seen[name] = true
-			todo = append(todo, b.world.Sessions[trace.SessionID{Store: s.Store, Name: name}].For...)
-		}
-	}
-	return seen[s.Name]
-}
-
 func (b *builder) followWaits() {
 	var waits []Wait
-	for _, s := range b.sessions() {
+	sessions := b.sessions()
+	for _, s := range sessions {
 		lane, named := b.lanes[s.Actor]
 		if s.Waits == "" || !named {
 			continue
 		}
-		w := Wait{Lane: lane, For: None, Text: waitText(&s), Circle: b.inCircle(&s)}
+		w := Wait{Lane: lane, For: None, Text: waitText(&s), Circle: waitsFor(sessions, &s, s.Name)}
 		if len(s.For) > 0 {
-			w.For = b.laneOf(b.world.Sessions[trace.SessionID{Store: s.Store, Name: s.For[0]}].Actor)
+			w.For = b.laneOf(findSession(sessions, s.Store, s.For[0]).Actor)
 		}
 		waits = append(waits, w)
 	}
 	b.Waits.Set(b.step, waits)
-}
-
-// rowsHeadline gives each holder a column, and one to all who only wait. In a deadlock it
-// shows just the circle.
-func (b *builder) rowsHeadline() Headline {
-	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
-	sessions := b.sessions()
-	circle := slices.DeleteFunc(slices.Clone(sessions), func(s trace.SessionChange) bool { return !b.inCircle(&s) })
-	if len(circle) > 0 {
-		sessions, h.Sign = circle, SignDeadlock
-	}
-	var holders, waiters []string
-	var wanted []i18n.Text
-	for _, s := range sessions {
-		if len(s.Holds) == 0 {
-			waiters = append(waiters, s.Name)
-			if row := rowName(s.WaitFact, s.Waits); !slices.Contains(wanted, row) {
-				wanted = append(wanted, row)
-			}
-			continue
-		}
-		holders, h.Sides = append(holders, s.Name), append(h.Sides, holderSide(&s, len(sessions) > 2))
-	}
-	if room := maxSides - min(len(waiters), 1); len(holders) > room {
-		h.Sides = append(h.Sides[:room-1], Side{Tone: "truth", Label: i18n.New("more holders", "其他持有者"), Value: who(holders[room-1:])})
-	}
-	if len(holders) == 0 {
-		h.Sides = []Side{{Tone: "truth", Label: b.storeLabel(), Value: who(nil), Note: i18n.New("no row is locked", "没有行被锁住")}}
-	}
-	if len(waiters) > 0 {
-		h.Sides = append(h.Sides, Side{Tone: "belief", Label: i18n.New("waiting", "等待中"), Value: who(waiters), Note: clipf("for %s", "等待 %s", some(wanted))})
-	}
-	return h
-}
-
-// holderSide lists what a session holds. If brief, it names the latest row and counts the rest.
-func holderSide(s *trace.SessionChange, brief bool) Side {
-	latest := 0
-	rows := make([]i18n.Text, len(s.Holds))
-	for i, text := range s.Holds {
-		rows[i] = rowName(heldFact(s, i), text)
-		if heldFact(s, i).ID() == "row" {
-			latest = i
-		}
-	}
-	side := Side{Tone: "truth", Label: clipf("%s has", "%s 持有", s.Name), Value: some(rows)}
-	if brief && len(rows) > 1 {
-		side.Value = clipf("%s +%d", "%s +%d", rows[latest], len(rows)-1)
-	}
-	if s.Waits != "" {
-		side.Note = waitText(s)
-	}
-	return side
 }

@@ -1,0 +1,146 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// firstBroken returns the first violation of some rules, and whether there is one.
+func (p *played) firstBroken(rules ...string) (v trace.StepViolation, ok bool) {
+	if found := p.broken(0, p.Len(), rules...); len(found) > 0 {
+		return found[0], true
+	}
+	return v, false
+}
+
+// lastAnswer returns the step that answers the run's last question, or else its last stop.
+func (p *played) lastAnswer() int {
+	if n := len(p.Run.Questions); n > 0 {
+		return p.Run.Steps[p.Run.Questions[n-1].AnswerStep].Event
+	}
+	if n := len(p.Run.Stops); n > 0 {
+		return p.Run.Steps[p.Run.Stops[n-1].Step].Event
+	}
+	return p.Len()
+}
+
+// counterMoment returns the step that shows a rule being kept: the time at which the wrong
+// variant breaks it, or else the last answer.
+func (p *played) counterMoment(rules ...string) int {
+	if p.wrong != nil {
+		if v, ok := p.wrong.firstBroken(rules...); ok {
+			return p.StepBefore(v.At)
+		}
+	}
+	return p.lastAnswer()
+}
+
+// damage is the question that applies to every run.
+func (p *played) damage() verdict {
+	v := verdict{ask: i18n.New("What goes wrong?", "出了什么问题？"), value: i18n.New("nothing", "没有问题"), step: p.lastAnswer()}
+	if len(p.violations) > 0 {
+		v.value, v.wrong, v.step = damage(p.violations[0].Invariant), true, p.violations[0].Step
+	}
+	return v
+}
+
+func (p *played) holders() verdict {
+	v := verdict{ask: i18n.New("Who thinks they have the lock?", "谁认为自己持有锁？")}
+	if broken, ok := p.firstBroken("mutual-exclusion"); ok {
+		v.value, v.wrong, v.step = clipf("%s at once", "%s 同时持有", both(argument(broken, 0))), true, broken.Step
+		return v
+	}
+	v.step = p.counterMoment("mutual-exclusion")
+	var believers []string
+	for _, a := range p.Trace.At(v.step).Actors {
+		if len(a.Beliefs) > 0 {
+			believers = append(believers, a.Name)
+		}
+	}
+	if v.value = both(believers); len(believers) == 1 {
+		v.value = clipf("only %s", "只有 %s", believers[0])
+	}
+	return v
+}
+
+func (p *played) workers() verdict {
+	v := verdict{ask: i18n.New("Who is at work?", "谁在工作？"), value: i18n.New("one at a time", "一次只有一个")}
+	v.step = max(p.counterMoment("one-at-work"), p.lastAnswer())
+	if broken, ok := p.firstBroken("one-at-work"); ok {
+		v.value, v.wrong, v.step = clipf("%s at once", "%s 同时工作", both(argument(broken, 0))), true, max(broken.Step, p.lastAnswer())
+	}
+	return v
+}
+
+// victim tells whether another client has changed the lock of the one in question.
+func (p *played) victim() verdict {
+	rules := []string{"only-owner-releases", "only-owner-renews"}
+	v := verdict{ask: clipf("What happens to %s's lock?", "%s 的锁怎么样了？", p.about), value: i18n.New("it stays untouched", "原封不动"), step: p.counterMoment(rules...)}
+	for _, broken := range p.broken(0, p.Len(), rules...) {
+		owner, value := argument(broken, 2), clipf("%s deletes it", "被 %s 删除", who(argument(broken, 0)))
+		if broken.Invariant == "only-owner-renews" {
+			owner, value = argument(broken, 1), clipf("%s extends it", "被 %s 续期", who(argument(broken, 0)))
+		}
+		if slices.Contains(owner, p.about) {
+			v.value, v.wrong, v.step = value, true, broken.Step
+			break
+		}
+	}
+	if answer := p.lastAnswer(); answer > v.step && p.at(answer) < p.at(v.step)*3/2 { // the consequence, if it follows soon
+		v.step = answer
+	}
+	if !slices.ContainsFunc(p.grants, func(g grant) bool { return g.Actor == p.about }) {
+		return verdict{}
+	}
+	return v
+}
+
+func (p *played) permit() verdict {
+	for step := 1; step <= p.Len(); step++ {
+		crash := p.Event(step)
+		if crash.State != trace.StateCrashed || !slices.ContainsFunc(p.grantsUpTo(step), func(g grant) bool { return g.Actor == crash.Actor }) {
+			continue
+		}
+		v := verdict{ask: clipf("Does %s's permit come back?", "%s 的许可会回来吗？", crash.Actor)}
+		if broken, ok := p.firstBroken("no-lost-permit"); ok {
+			v.value, v.wrong, v.step = i18n.New("no, it is lost", "不会，它丢了"), true, broken.Step
+			return v
+		}
+		for v.step = step; v.step <= p.Len(); v.step++ {
+			if e := p.Event(v.step); len(e.Holdings) > 0 && e.Holdings[0].Count == 0 && !slices.Contains(e.Holdings[0].Owners, crash.Actor) {
+				v.value, v.step = clipf("yes, %s after the crash", "会，在崩溃后 %s", span(e.At-crash.At)), max(v.step, p.lastAnswer())
+				return v
+			}
+		}
+	}
+	return verdict{}
+}
+
+func (p *played) deadlock() verdict {
+	v := verdict{ask: i18n.New("Is there a deadlock?", "会死锁吗？"), value: i18n.New("no", "不会"), step: p.Len()}
+	if n := len(p.grants); n > 0 {
+		v.step = p.grants[n-1].step
+	}
+	i := slices.IndexFunc(p.Run.Steps, func(s Step) bool { return p.Run.Headlines[s.Headline].Sign == SignDeadlock })
+	if i < 0 {
+		return v
+	}
+	var circle []string
+	for _, w := range p.Run.Waits.At(i) {
+		if w.Circle {
+			circle = append(circle, p.Run.Lanes[w.Lane].Name.En)
+		}
+	}
+	v.wrong, v.step = true, p.Run.Steps[i].Event
+	if broken, ok := p.firstBroken("no-deadlock", "no-orphan"); ok && len(circle) == 0 {
+		if circle, v.step = argument(broken, 0), broken.Step; broken.Invariant == "no-orphan" {
+			circle = argument(broken, 1)
+		}
+	}
+	if v.value = clipf("%s wait for each other", "%s 互相等待", both(circle)); len(circle) == 1 {
+		v.value = clipf("%s waits for itself", "%s 在等自己", circle[0])
+	}
+	return v
+}

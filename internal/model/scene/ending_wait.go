@@ -1,0 +1,83 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+func (p *played) granted() verdict {
+	v := verdict{ask: clipf("When does %s get the lock?", "%s 什么时候拿到锁？", p.about), value: i18n.New("never", "一直拿不到"), step: p.Len()}
+	if i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.about }); i >= 0 {
+		v.step = p.grants[i].step
+		v.value = clipf("at %s", "在 %s", span(p.at(v.step)))
+	}
+	v.wrong = len(p.broken(0, v.step, waitRules...)) > 0
+	return v
+}
+
+func (p *played) waited() verdict {
+	d := p.longestWait(p.about, p.Len())
+	if d == nil {
+		return verdict{}
+	}
+	v := verdict{ask: waitAsk(p.about), value: span(p.length(d, p.Len())), wrong: p.keptWaiting(d, p.Len()), step: cmp.Or(d.to, p.Len())}
+	switch d.outcome {
+	case "":
+		v.value = i18n.New("until the run ends", "一直等到运行结束")
+	case "not-acquired", "timeout":
+		v.value = clipf("%s, then it gives up", "%s，然后放弃", v.value)
+	}
+	return v
+}
+
+// attempt tells how the first action of a client ends.
+func (p *played) attempt() verdict {
+	own := p.byClient[p.about]
+	if len(own) == 0 || p.actions[own[0]].to == 0 {
+		return verdict{}
+	}
+	d := &p.actions[own[0]]
+	value, tone := d.result()
+	if servers := len(p.Trace.At(d.to).Trusted); servers > 1 {
+		value = clipf("%s, with %d of %d servers", "%s，拿到 %d/%d 台", value, min(len(d.votes), servers), servers)
+	}
+	return verdict{ask: clipf("How does %s's attempt end?", "%s 的尝试结果如何？", p.about), value: value, wrong: tone == ToneWrong, step: d.to}
+}
+
+func (p *played) woken() verdict {
+	var largest []int
+	for step := p.Len(); ; {
+		burst := p.burst(step)
+		if len(burst) == 0 {
+			break
+		}
+		if step = burst[0] - 1; len(burst) >= len(largest) {
+			largest = burst
+		}
+	}
+	if largest == nil {
+		return verdict{}
+	}
+	v := verdict{ask: wokenAsk, step: largest[len(largest)-1]}
+	waiting := 0
+	for _, d := range p.actions {
+		if d.asksForLock() && d.from < v.step && !d.endedBy(largest[0]) {
+			waiting++
+		}
+	}
+	if v.value = clipf("%d of %d waiters", "%d 个（共 %d 个在等）", len(largest), max(waiting, len(largest))); len(p.wakes) > len(largest) {
+		v.note = clipf("%d in all", "累计 %d 次", len(p.wakes))
+	}
+	_, v.wrong = p.firstBroken("no-herd")
+	return v
+}
+
+func (p *played) order() verdict {
+	if len(p.grants) == 0 {
+		return verdict{}
+	}
+	_, wrong := p.firstBroken("fifo")
+	return verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(p.grants), wrong: wrong, step: p.grants[len(p.grants)-1].step}
+}

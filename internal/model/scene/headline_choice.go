@@ -1,0 +1,44 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
+
+// fewChecks is the number of rules up to which each one tells what a run is about.
+const fewChecks = 6
+
+// headlineKind returns the lesson's kind of headline, or else the one that fits what the run checks.
+func headlineKind(focus catalog.Focus, h *history) string {
+	checks := h.Header().Checks
+	checked := func(rule string) bool { return slices.Contains(checks, rule) }
+	about := func(rule string) bool {
+		return checked(rule) && (len(checks) <= fewChecks || len(h.broken(0, h.Len(), rule)) > 0)
+	}
+	switch {
+	case focus.Headline != "":
+		return focus.Headline
+	case focus.Permits > 1:
+		return "permits"
+	case (checked("no-oversell") || checked("no-lost-sale")) && h.first("take", "buy") != nil && !about("no-long-wait"):
+		return "stock"
+	case checked("no-lost-update") && h.first("change") != nil:
+		return "sum"
+	case checked("no-duplicates") && h.first("like", "lock-and-like") != nil:
+		return "likes"
+	case checked("no-duplicates") && h.first("enter") != nil, about("no-skipped-job"):
+		return "runs"
+	case about("no-herd"):
+		return "woken"
+	case about("no-deadlock"):
+		return "circle"
+	case about("fifo"):
+		return "order"
+	case about("no-long-wait"), about("no-forgotten-waiter"):
+		return "wait"
+	case checked("no-stale-write") && slices.ContainsFunc(h.writes, func(w write) bool { return w.checked }):
+		return "tokens"
+	}
+	return "holders"
+}

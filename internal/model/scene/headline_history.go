@@ -1,0 +1,186 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// history lists what happens in a whole run, for headlines and endings. All lists are in the
+// order of their steps, which are those of the trace.
+type history struct {
+	*trace.Trace
+	violations []trace.StepViolation
+	grants     []grant
+	writes     []write
+	actions    []deed
+	byClient   map[string][]int // indexes into actions
+	wakes      []int            // steps
+	deadlocks  []int            // the steps at which a database reports one
+	idle       []idleness
+	initial    map[string]string   // the first value of each key
+	changes    map[string][]change // by key; the rows of a table by its name
+	gapWaits   bool                // a session waits for a gap between rows
+}
+
+// grant is a lock as its client learns of it.
+type grant struct {
+	trace.Belief
+	step int
+}
+
+// change is a new value of a key.
+type change struct {
+	*trace.KeyChange
+	step int
+}
+
+// deed is one action of a client's script.
+type deed struct {
+	trace.Action
+	client, lock string // lock is the one that it asks for, if any
+	from, to     int    // to is 0 if it never returns
+	answered     int    // the step of the first reply, or 0
+	votes        []int  // the steps at which a server names the client as owner
+	outcome      string
+}
+
+// endedBy reports whether the action has returned after a step.
+func (d *deed) endedBy(step int) bool { return d.to > 0 && d.to <= step }
+
+// waits reports whether the action's length depends on other clients.
+func (d *deed) waits() bool {
+	return d.outcome != "skipped" && !slices.Contains([]string{"work", "release", "renew", "close", "exit", "crash"}, d.Verb)
+}
+
+func newHistory(tr *trace.Trace) *history {
+	h := &history{Trace: tr, violations: tr.Violations(), byClient: map[string][]int{}, initial: map[string]string{}, changes: map[string][]change{}}
+	held := map[[2]string]string{} // grants by client and lock
+	for step := 1; step <= tr.Len(); step++ {
+		e := tr.Event(step)
+		for _, b := range e.Beliefs {
+			key := [2]string{b.Actor, b.Lock}
+			if owner, holds := held[key]; !b.Holds {
+				delete(held, key)
+			} else if !holds || owner != b.Owner {
+				held[key], h.grants = b.Owner, append(h.grants, grant{b, step})
+			}
+		}
+		for i, c := range e.Changes {
+			if _, known := h.initial[c.Key]; !known {
+				h.initial[c.Key] = c.Value
+			}
+			h.changes[tableOf(c.Key)] = append(h.changes[tableOf(c.Key)], change{&e.Changes[i], step})
+		}
+		for _, s := range e.Sessions {
+			h.gapWaits = h.gapWaits || isGap(s.WaitFact)
+		}
+		if e.Kind == trace.KindReceive && e.Wake {
+			h.wakes = append(h.wakes, step)
+		}
+		if e.Kind == trace.KindExec && e.ShortReply.ID() == "reply-deadlock" {
+			h.deadlocks = append(h.deadlocks, step)
+		}
+		h.addAction(e)
+		h.addWrite(e)
+		h.addIdleness(e)
+	}
+	return h
+}
+
+func (h *history) addAction(e *trace.Event) {
+	if e.Kind == trace.KindCall {
+		h.byClient[e.Actor] = append(h.byClient[e.Actor], len(h.actions))
+		h.actions = append(h.actions, deed{Action: e.Act(), client: e.Actor, from: e.Step})
+	}
+	for _, holding := range e.Holdings {
+		if len(holding.Owners) != 1 {
+			continue
+		}
+		if d := h.running(holding.Owners[0]); d != nil {
+			d.votes = append(d.votes, e.Step)
+		}
+	}
+	d := h.running(e.Actor)
+	if d == nil {
+		return
+	}
+	if e.Asks != nil {
+		d.lock = cmp.Or(*e.Asks, d.lock)
+	}
+	if e.Kind == trace.KindReceive {
+		d.answered = cmp.Or(d.answered, e.Step)
+	}
+	if e.Kind == trace.KindReturn {
+		d.to, d.outcome = e.Step, cmp.Or(e.Outcome, "skipped")
+	}
+}
+
+// running returns the client's unfinished action while the history is being made, or nil.
+func (h *history) running(client string) *deed {
+	if own := h.byClient[client]; len(own) > 0 && h.actions[own[len(own)-1]].to == 0 {
+		return &h.actions[own[len(own)-1]]
+	}
+	return nil
+}
+
+// latest returns the last action of a client that has begun by a step and matches, or nil.
+func (h *history) latest(client string, step int, matches func(*deed) bool) *deed {
+	for _, i := range slices.Backward(h.byClient[client]) {
+		if d := &h.actions[i]; d.from <= step && matches(d) {
+			return d
+		}
+	}
+	return nil
+}
+
+// first returns the run's first action with one of the verbs, or nil.
+func (h *history) first(verbs ...string) *deed {
+	if i := slices.IndexFunc(h.actions, func(d deed) bool { return slices.Contains(verbs, d.Verb) }); i >= 0 {
+		return &h.actions[i]
+	}
+	return nil
+}
+
+// broken returns the violations of some rules from one step to another, both included.
+func (h *history) broken(from, to int, rules ...string) (found []trace.StepViolation) {
+	for _, v := range upTo(h.violations, to, func(v trace.StepViolation) int { return v.Step }) {
+		if v.Step >= from && slices.Contains(rules, v.Invariant) {
+			found = append(found, v)
+		}
+	}
+	return found
+}
+
+func (h *history) grantsUpTo(step int) []grant {
+	return upTo(h.grants, step, func(g grant) int { return g.step })
+}
+
+func (h *history) changesUpTo(key string, step int) []change {
+	return upTo(h.changes[key], step, func(c change) int { return c.step })
+}
+
+// at returns the time of a step.
+func (h *history) at(step int) int64 {
+	if step == 0 {
+		return 0
+	}
+	return h.Event(step).At
+}
+
+// upTo returns the items that are not after a step.
+func upTo[T any](items []T, step int, stepOf func(T) int) []T {
+	return items[:sort.Search(len(items), func(i int) bool { return stepOf(items[i]) > step })]
+}
+
+func itself(step int) int { return step }
+
+// argument returns the names in an argument of a violation, counted from 0.
+func argument(v trace.StepViolation, i int) []string {
+	if args := v.Fact.Args(); i < len(args) {
+		return names(args[i])
+	}
+	return nil
+}

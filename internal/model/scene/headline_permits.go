@@ -1,0 +1,73 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// maxChips is the number of permits that a headline shows one by one.
+const maxChips = 6
+
+func (b *builder) permitsHeadline() Headline {
+	permits := b.recording.Focus.Permits
+	if permits < 2 || permits > maxChips || b.timeline.Subject != timeline.SubjectLock {
+		return Headline{}
+	}
+	alive, dead := b.permitHolders()
+	held := Side{Tone: ToneBelief, Label: i18n.New("permits", "许可")}
+	for _, name := range dead {
+		held.Chips = append(held.Chips, Chip{ToneWrong, clipf("%s: dead", "%s 已崩溃", name)})
+	}
+	for _, name := range alive {
+		held.Chips = append(held.Chips, Chip{ToneBelief, Plain(name)})
+	}
+	for len(held.Chips) < permits {
+		held.Chips = append(held.Chips, Chip{ToneQuiet, i18n.New("free", "空闲")})
+	}
+	var texts []i18n.Text
+	for _, c := range held.Chips {
+		texts = append(texts, c.Text)
+	}
+	if held.Value = some(texts); len(held.Chips) > maxChips {
+		held.Chips = nil
+	}
+	h := Headline{Ask: clipf("Who has the %d permits?", "%d 个许可在谁手里？", permits), Sides: []Side{held, waitingSide(b.world.Waiters())}}
+	switch {
+	case len(alive) > permits:
+		h.Tone, h.Sides[0].Tone, h.Sides[1].Note = ToneWrong, ToneWrong, damage("at-most-permits")
+	case len(dead) > 0:
+		h.Tone, h.Sides[1].Note = ToneWrong, clipf("a permit died with %s", "许可还被 %s 占着", both(dead))
+	}
+	return h
+}
+
+// permitHolders returns the living holders, and the dead ones whose permits are still taken.
+func (b *builder) permitHolders() (alive, dead []string) {
+	tally, alive := b.timeline.Tally(b.world.Step), b.acting()
+	for _, g := range b.headliner.grantsUpTo(b.world.Step) {
+		if !b.world.Gone(g.Actor) || slices.Contains(dead, g.Actor) {
+			continue
+		}
+		released := b.headliner.latest(g.Actor, b.world.Step, func(d *deed) bool { return d.Verb == "release" && d.from > g.step }) != nil
+		if slices.Contains(tally.Owners, g.Actor) || !released && tally.Count > len(alive)+len(dead) {
+			dead = append(dead, g.Actor)
+		}
+	}
+	return alive, dead
+}
+
+// countHeadline serves a latch.
+func (b *builder) countHeadline() Headline {
+	waiting := 0
+	for i := range b.world.Actors {
+		if a := &b.world.Actors[i]; a.Performs("await") || a.Asks != "" {
+			waiting++
+		}
+	}
+	return Headline{Ask: i18n.New("How many wait, and what is the count?", "几个在等待，计数是多少？"), Sides: []Side{
+		{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: number(waiting)},
+		{Tone: ToneTruth, Label: i18n.New("the count is", "计数"), Brief: i18n.New("count", "计数"), Value: number(b.timeline.Tally(b.world.Step).Count)},
+	}}
+}

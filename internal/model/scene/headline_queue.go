@@ -1,0 +1,114 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+var wokenAsk = i18n.New("How many does a release wake?", "一次释放唤醒几个？")
+
+// burst returns the steps of the latest wake-ups that share an instant.
+func (h *history) burst(step int) []int {
+	wakes := upTo(h.wakes, step, itself)
+	if len(wakes) == 0 {
+		return nil
+	}
+	earlier := upTo(wakes, h.StepBefore(h.at(wakes[len(wakes)-1])-1), itself)
+	return wakes[len(earlier):]
+}
+
+func (b *builder) wokenHeadline() Headline {
+	counts, woken := b.timeline.Counts(b.world.Step), len(b.headliner.burst(b.world.Step))
+	h := Headline{Ask: wokenAsk}
+	if woken == 0 {
+		h.Sides = []Side{
+			{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: number(int(counts.Waiting))},
+			{Tone: ToneQuiet, Label: i18n.New("woken so far", "已被唤醒"), Brief: i18n.New("woken", "被唤醒"), Value: number(0)},
+		}
+		return h
+	}
+	h.Sign, h.Tone = compared(woken, 1)
+	h.Sides = []Side{
+		{Tone: h.Tone, Label: i18n.New("woken", "被唤醒"), Value: number(woken)},
+		{Tone: ToneTruth, Label: i18n.New("can get the lock", "能拿到锁"), Brief: i18n.New("can get it", "能拿到"), Value: number(1)},
+	}
+	if int(counts.Woken) > woken {
+		h.Sides[1].Note = clipf("%d wake-ups so far", "累计唤醒 %d 次", counts.Woken)
+	}
+	return h
+}
+
+// served lists the clients of the last few grants in order.
+func served(grants []grant) i18n.Text {
+	const most = 6
+	var items []i18n.Text
+	if len(grants) > most {
+		items, grants = []i18n.Text{Plain("…")}, grants[len(grants)-most:]
+	}
+	for _, g := range grants {
+		items = append(items, Plain(g.Actor))
+	}
+	if len(items) == 0 {
+		return who(nil)
+	}
+	return i18n.Join(Plain(", "), items...)
+}
+
+func (b *builder) orderHeadline() Headline {
+	grants := b.headliner.grantsUpTo(b.world.Step)
+	h := Headline{Ask: i18n.New("Who is served, and in which order?", "按什么顺序拿到锁？"), Sides: []Side{
+		{Tone: ToneTruth, Label: i18n.New("served in turn", "依次拿到锁"), Brief: i18n.New("served", "顺序"), Value: served(grants)},
+		waitingSide(b.world.Waiters()),
+	}}
+	if len(grants) == 0 {
+		return h
+	}
+	for _, v := range b.headliner.broken(grants[len(grants)-1].step, b.world.Step, "fifo") {
+		h.Tone, h.Sides[0].Tone = ToneWrong, ToneWrong
+		h.Sides[1].Note = clipf("%s overtook %s", "%s 插到了 %s 前面", who(argument(v, 0)), who(argument(v, 2)))
+	}
+	return h
+}
+
+// idleness is a time in which the lock has no owner although a client is asking for it.
+type idleness struct{ from, to int } // to is 0 while it lasts
+
+func (h *history) addIdleness(e *trace.Event) {
+	for _, t := range e.Truths {
+		if t.Lock != h.Header().Lock {
+			continue
+		}
+		waited := slices.ContainsFunc(h.actions, func(d deed) bool { return d.to == 0 && d.Verb == "acquire" && d.client != t.Owner })
+		switch n := len(h.idle); {
+		case n > 0 && h.idle[n-1].to == 0:
+			if t.Owner != "" {
+				h.idle[n-1].to = e.Step
+			}
+		case t.Owner == "" && waited:
+			h.idle = append(h.idle, idleness{from: e.Step})
+		case t.Owner != "" && e.Peer != t.Owner: // it passes straight to the next in the queue
+			h.idle = append(h.idle, idleness{e.Step, e.Step})
+		}
+	}
+}
+
+func (b *builder) costHeadline() Headline {
+	past, step := b.headliner, b.world.Step
+	idle := Side{Tone: ToneQuiet, Label: i18n.New("the last hand-off took", "上次交接用时"), Brief: i18n.New("hand-off", "交接"), Value: Plain("—")}
+	if all := upTo(past.idle, step, func(i idleness) int { return i.from }); len(all) > 0 {
+		last := all[len(all)-1]
+		if last.to == 0 || last.to > step {
+			last.to, idle.Label = step, i18n.New("the lock has been idle for", "锁已空闲")
+		}
+		idle.Tone, idle.Value = ToneTruth, span(past.at(last.to)-past.at(last.from))
+		if len(past.broken(last.from, last.to, "no-forgotten-waiter")) > 0 {
+			idle.Tone = ToneWrong
+		}
+	}
+	return Headline{Ask: i18n.New("What does the lock cost?", "这把锁的开销有多大？"), Sides: []Side{
+		{Tone: ToneBelief, Label: i18n.New("requests so far", "累计请求"), Brief: i18n.New("requests", "请求"), Value: number(int(b.timeline.Counts(step).Requests))},
+		idle,
+	}}
+}

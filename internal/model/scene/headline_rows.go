@@ -1,0 +1,81 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// maxSides is the number of columns that a headline has room for.
+const maxSides = 4
+
+// rowsHeadline gives each holder a column, and one to all who only wait. In a deadlock it
+// shows just the circle.
+func (b *builder) rowsHeadline() Headline {
+	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
+	sessions := b.sessions()
+	circle := slices.DeleteFunc(slices.Clone(sessions), func(s trace.SessionChange) bool { return len(s.Holds) == 0 || !waitsFor(sessions, &s, s.Name) })
+	if len(circle) > 0 {
+		sessions, h.Ask, h.Sign, h.Tone = circle, circleAsk, SignDeadlock, ToneWrong
+	}
+	var holders, waiters []string
+	var wanted []i18n.Text
+	for _, s := range sessions {
+		if len(s.Holds) == 0 {
+			waiters = append(waiters, s.Name)
+			if row := rowName(s.WaitFact, s.Waits); !slices.Contains(wanted, row) {
+				wanted = append(wanted, row)
+			}
+			continue
+		}
+		holders, h.Sides = append(holders, s.Name), append(h.Sides, holderSide(&s, len(sessions) > 2))
+	}
+	if room := maxSides - min(len(waiters), 1); len(holders) > room {
+		h.Sides = append(h.Sides[:room-1], Side{Tone: ToneTruth, Label: i18n.New("more holders", "其他持有者"), Value: who(holders[room-1:])})
+	}
+	if len(holders) == 0 {
+		h.Sides = []Side{{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}}
+	}
+	if len(waiters) > 0 {
+		h.Sides = append(h.Sides, Side{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: who(waiters), Note: clipf("for %s", "等待 %s", some(wanted))})
+	}
+	if len(circle) == 0 {
+		b.showVictim(&h)
+	}
+	return h
+}
+
+// showVictim adds the client that the database has rolled back to end a deadlock.
+func (b *builder) showVictim(h *Headline) {
+	victims := upTo(b.headliner.deadlocks, b.world.Step, itself)
+	if len(victims) == 0 {
+		return
+	}
+	name := b.timeline.Trace.Event(victims[len(victims)-1]).Peer
+	if d := b.headliner.latest(name, b.world.Step, (*deed).waits); d != nil && d.outcome == "deadlock" {
+		h.Tone, h.Sides = ToneWrong, append(h.Sides[:min(len(h.Sides), 2)], Side{
+			Tone: ToneWrong, Label: i18n.New("the deadlock rolls back", "因死锁被回滚"), Brief: i18n.New("victim", "被回滚"), Value: Plain(name),
+		})
+	}
+}
+
+// holderSide lists what a session holds. If brief, it names the latest row and counts the rest.
+func holderSide(s *trace.SessionChange, brief bool) Side {
+	latest := 0
+	rows := make([]i18n.Text, len(s.Holds))
+	for i, text := range s.Holds {
+		rows[i] = rowName(heldFact(s, i), text)
+		if heldFact(s, i).ID() == "row" {
+			latest = i
+		}
+	}
+	side := Side{Tone: ToneTruth, Label: clipf("%s has", "%s 持有", s.Name), Brief: clipf("%s:", "%s:", s.Name), Value: some(rows)}
+	if brief && len(rows) > 1 {
+		side.Value = clipf("%s +%d", "%s +%d", rows[latest], len(rows)-1)
+	}
+	if s.Waits != "" {
+		side.Note = waitText(s)
+	}
+	return side
+}

@@ -1,0 +1,129 @@
+package scene
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+var soldAsk = i18n.New("How many items were sold?", "卖出了几件？")
+
+// sales are the figures of the item that the first customer asks for.
+type sales struct {
+	had, left, sold int
+	changed         int      // the step of the latest sale
+	sentAway        []string // while items were left
+}
+
+// sales reports false if the run sells nothing.
+func (h *history) sales(step int) (s sales, ok bool) {
+	first := h.first("take", "buy")
+	if first == nil || len(first.Args) == 0 {
+		return s, false
+	}
+	item, taken := first.Args[0], 0
+	had, err := strconv.Atoi(h.initial[item])
+	s.had, s.left = had, had
+	for _, c := range h.changesUpTo(item, step) {
+		if n, err := strconv.Atoi(c.Value); err == nil && n != s.left {
+			s.left, s.changed = n, c.step
+		}
+	}
+	for _, w := range h.writesUpTo(step) { // an overwritten sale does not show in the stock
+		if d := h.latest(w.client, w.step, (*deed).waits); w.Accepted && w.Name == item && d != nil && d.Verb == "take" {
+			taken++
+		}
+	}
+	s.sold = max(s.had-s.left, taken)
+	for _, v := range h.broken(0, step, "no-lost-sale") {
+		s.sentAway = slices.Compact(append(s.sentAway, argument(v, 0)...))
+	}
+	return s, err == nil
+}
+
+func (b *builder) stockHeadline() Headline {
+	s, ok := b.headliner.sales(b.world.Step)
+	if !ok {
+		return Headline{}
+	}
+	h := Headline{Ask: soldAsk, Sides: []Side{
+		{Tone: ToneBelief, Label: i18n.New("sold", "已卖出"), Value: number(s.sold)},
+		{Tone: ToneTruth, Label: i18n.New("were in stock", "原有库存"), Brief: i18n.New("had", "原有"), Value: number(s.had)},
+		{Tone: ToneTruth, Label: i18n.New("stock now", "现在库存"), Brief: i18n.New("left", "剩余"), Value: number(s.left)},
+	}}
+	switch h.Sign, h.Tone = compared(s.sold, s.had); {
+	case h.Tone == ToneWrong:
+		h.Sides[2].Tone = ToneWrong
+	case len(s.sentAway) > 0:
+		h.Sides[2] = Side{Tone: ToneWrong, Label: i18n.New("wrongly sent away", "有货却被拒"), Brief: i18n.New("lost", "被拒"), Value: who(s.sentAway)}
+		if h.Tone = ToneWrong; h.Sign == SignAgree {
+			h.Sign = ""
+		}
+	case h.Tone == ToneGood:
+		h.Sides[2].Tone = ToneGood
+	}
+	return h
+}
+
+// total is a value to which clients add.
+type total struct {
+	name       string
+	is, wanted int
+	last       *write // nil before the first
+}
+
+// total reports false unless the run adds to a number.
+func (h *history) total(step int) (t total, ok bool) {
+	if len(h.writes) == 0 {
+		return t, false
+	}
+	t.name = h.writes[0].Name
+	start, err := strconv.Atoi(h.initial[t.name])
+	t.is, t.wanted = start, start
+	for i, w := range h.writesUpTo(step) {
+		from, errFrom := strconv.Atoi(w.From)
+		to, errTo := strconv.Atoi(w.Value)
+		if w.Name != t.name || errTo != nil {
+			continue
+		}
+		if t.last = &h.writes[i]; w.Accepted && errFrom == nil {
+			t.is, t.wanted = to, t.wanted+to-from
+		} else if w.Accepted {
+			t.is, t.wanted = to, to
+		}
+	}
+	return t, err == nil
+}
+
+func (b *builder) sumHeadline() Headline {
+	t, ok := b.headliner.total(b.world.Step)
+	if !ok {
+		return Headline{}
+	}
+	h := Headline{Ask: clipf("Does the %s add up?", "%s 算对了吗？", t.name), Sides: []Side{
+		{Tone: ToneTruth, Label: clipf("the %s is", "%s 是", t.name), Brief: i18n.New("is", "实际"), Value: number(t.is)},
+		{Tone: ToneBelief, Label: i18n.New("it should be", "应该是"), Brief: i18n.New("should be", "应为"), Value: number(t.wanted)},
+	}}
+	switch h.Sign, h.Tone = equal(t.is == t.wanted); {
+	case h.Tone == ToneWrong:
+		h.Sides[0].Tone, h.Sides[1].Note = ToneWrong, damage("no-lost-update")
+	case t.last != nil && !t.last.Accepted:
+		h.Sides[0].Tone, h.Sides[1].Note = ToneGood, clipf("%s's outdated write is rejected", "%s 过时的写入被拒绝", t.last.client)
+	}
+	return h
+}
+
+// storedHeadline serves runs without a lock.
+func (b *builder) storedHeadline() Headline {
+	h := Headline{Ask: i18n.New("There is no lock. What is stored?", "这里没有锁。数据是什么？")}
+	for _, i := range b.Contents.At(b.step).Keys {
+		if k := b.Keys[i]; !k.Deleted && len(h.Sides) < 2 {
+			h.Sides = append(h.Sides, Side{Tone: ToneTruth, Label: k.Name, Value: k.Value})
+		}
+	}
+	if h.Sides == nil {
+		h.Sides = []Side{b.storeSide(i18n.New("nothing", "空"))}
+	}
+	return h
+}

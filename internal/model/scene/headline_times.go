@@ -1,0 +1,103 @@
+package scene
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+var likesAsk = i18n.New("How often is the like stored?", "这个赞存了几次？")
+
+var runsAsk = i18n.New("How often is the job done?", "任务执行了几次？")
+
+// copies returns how often the most frequent row of a table is stored, and the step at which
+// it got there. A row that counts its likes stands for that many.
+func (h *history) copies(table string, step int) (most, since int) {
+	rows := map[string]change{}
+	for _, c := range h.changesUpTo(table, step) {
+		rows[c.Key] = c
+		n := 0
+		for _, row := range rows {
+			if !row.Deleted && row.Value == c.Value {
+				n++
+			}
+		}
+		if args := c.Fact.Args(); c.Fact.ID() == "likes" && len(args) > 0 {
+			n, _ = strconv.Atoi(args[0].String())
+		}
+		if n > most {
+			most, since = n, c.step
+		}
+	}
+	return most, since
+}
+
+// jobRuns counts the entries that a job has made, or its starts if it makes none.
+func (h *history) jobRuns(step int) (n, since int) {
+	if h.first("enter") != nil {
+		return h.copies("ledger", step)
+	}
+	for _, d := range h.actions {
+		if d.Verb == "work" && d.outcome != "skipped" && d.from <= step {
+			n, since = n+1, d.from
+		}
+	}
+	return n, since
+}
+
+// tableOf returns the table of a key such as likes#2, and any other key as it is.
+func tableOf(key string) string {
+	table, _, _ := strings.Cut(key, "#")
+	return table
+}
+
+func (b *builder) likesHeadline() Headline {
+	n, _ := b.headliner.copies("likes", b.world.Step)
+	return b.onceHeadline(n, likesAsk, i18n.New("likes stored", "已存的赞"), i18n.New("likes", "赞"))
+}
+
+func (b *builder) runsHeadline() Headline {
+	n, _ := b.headliner.jobRuns(b.world.Step)
+	return b.onceHeadline(n, runsAsk, i18n.New("runs of the job", "任务执行次数"), i18n.New("runs", "次数"))
+}
+
+// onceHeadline counts something that should happen exactly once.
+func (b *builder) onceHeadline(n int, ask, label, brief i18n.Text) Headline {
+	h := Headline{Ask: ask, Sides: []Side{
+		{Tone: ToneTruth, Label: label, Brief: brief, Value: number(n)},
+		{Tone: ToneBelief, Label: i18n.New("wanted", "应为"), Value: number(1)},
+	}}
+	h.Sign, h.Tone = compared(n, 1)
+	if n == 0 && len(b.headliner.broken(0, b.world.Step, "no-skipped-job")) > 0 {
+		h.Tone, h.Sides[1].Note = ToneWrong, damage("no-skipped-job")
+	}
+	if h.Tone != ToneQuiet {
+		h.Sides[0].Tone = h.Tone
+	}
+	if h.Tone != ToneWrong {
+		h.Sides[1].Note = b.repetitionNote()
+	}
+	return h
+}
+
+// repetitionNote names the client whose repetition was stopped, or else the holders.
+func (b *builder) repetitionNote() i18n.Text {
+	if writes := b.headliner.writesUpTo(b.world.Step); len(writes) > 0 && !writes[len(writes)-1].Accepted {
+		return clipf("%s's write is rejected", "%s 的写入被拒绝", writes[len(writes)-1].client)
+	}
+	for _, d := range slices.Backward(b.headliner.actions) {
+		if d.outcome == "already" && d.endedBy(b.world.Step) {
+			return clipf("%s finds it done", "%s 发现已经做过", d.client)
+		}
+	}
+	switch holders := b.acting(); len(holders) {
+	case 0:
+		return i18n.Text{}
+	case 1:
+		return clipf("%s acts as holder", "%s 按持有者行事", holders[0])
+	default:
+		return clipf("%s act as holders", "%s 都按持有者行事", both(holders))
+	}
+}

@@ -1,0 +1,172 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// write is an attempt to change a resource.
+type write struct {
+	trace.Write
+	step    int
+	client  string
+	grant   int  // an index into history.grants, or None
+	before  int  // the resource's last accepted write, as an index into history.writes, or None
+	late    bool // a later holder has written before it
+	checked bool // the resource keeps the highest token
+}
+
+func (h *history) addWrite(e *trace.Event) {
+	if e.Write == nil {
+		return
+	}
+	w := write{Write: *e.Write, step: e.Step, client: e.Peer, grant: None, before: lastAccepted(h.writes, e.Write.Name)}
+	w.checked = slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Seen > 0 })
+	for i, g := range slices.Backward(h.grants) {
+		if w.Grant != "" && g.Owner == w.Grant {
+			w.grant = i
+			break
+		}
+	}
+	if w.before != None {
+		before := &h.writes[w.before]
+		w.late = w.grant != None && w.grant < before.grant && !h.grants[w.grant].Shared
+		if w.Accepted && slices.Contains(h.Header().Checks, "no-stale-write") {
+			w.late = slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == "no-stale-write" })
+		}
+	}
+	h.writes = append(h.writes, w)
+}
+
+// lastAccepted returns the index of the last write that changed a resource, or None.
+func lastAccepted(writes []write, name string) int {
+	for i, w := range slices.Backward(writes) {
+		if w.Accepted && w.Name == name {
+			return i
+		}
+	}
+	return None
+}
+
+func (h *history) writesUpTo(step int) []write {
+	return upTo(h.writes, step, func(w write) int { return w.step })
+}
+
+// content words what an accepted write leaves in its resource.
+func (w *write) content() (text i18n.Text, tone string) {
+	if w.late {
+		return clipf("%s's stale write", "%s 的过期写入", w.client), ToneWrong
+	}
+	return clipf("%s's result", "%s 的结果", w.client), ToneGood
+}
+
+// tokenOf returns the token that a write carries, or else that of its grant.
+func (h *history) tokenOf(w *write) uint64 {
+	if w.grant == None {
+		return w.Token
+	}
+	return cmp.Or(w.Token, h.grants[w.grant].Token)
+}
+
+func token(t uint64) i18n.Text { return Plain(strconv.FormatUint(t, 10)) }
+
+// lateWriteHeadline shows the fate of a write that came after a later holder's, or that had too
+// low a token. It stays until the next write or grant.
+func (b *builder) lateWriteHeadline() Headline {
+	past := b.headliner
+	writes, grants := past.writesUpTo(b.world.Step), past.grantsUpTo(b.world.Step)
+	if len(writes) == 0 {
+		return Headline{}
+	}
+	w := &writes[len(writes)-1]
+	if w.before == None || len(grants) > 0 && grants[len(grants)-1].step > w.step {
+		return Headline{}
+	}
+	before := &writes[w.before]
+	fate := Side{Tone: ToneGood, Label: i18n.New("the write is", "写入"), Brief: i18n.New("write", "写入"), Value: i18n.New("rejected", "被拒绝")}
+	switch {
+	case w.late && w.Accepted:
+		fate.Tone, fate.Value, fate.Note = ToneWrong, i18n.New("accepted", "被接受"), clipf("%s's result is lost", "%s 的结果丢了", before.client)
+		if w.Adds {
+			fate.Note = clipf("it lands after %s's", "排在了 %s 的后面", before.client)
+		}
+	case w.late && !before.late:
+		fate.Note = clipf("%s's result is safe", "%s 的结果保住了", before.client)
+	case !w.late && !w.Accepted && w.Token < before.Token:
+		fate.Tone, fate.Note = ToneWrong, clipf("yet %s is the newer holder", "可 %s 才是新的持有者", w.client)
+	default:
+		return Headline{}
+	}
+	h := Headline{Ask: clipf("Does the %s accept %s's write?", "%s 会接受 %s 的写入吗？", w.Name, w.client), Tone: fate.Tone}
+	own, seen := past.tokenOf(w), past.tokenOf(before)
+	if own == 0 || seen == 0 || past.kind != "tokens" && !before.checked {
+		fate.Label, fate.Brief = clipf("%s's late write is", "%s 迟到的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
+		h.Sides = []Side{fate}
+		return h
+	}
+	h.Sides = []Side{
+		{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", w.client), Brief: Plain(w.client), Value: token(own)},
+		{Tone: ToneTruth, Label: clipf("%s wrote with", "%s 写入时用的是", before.client), Brief: Plain(before.client), Value: token(seen)},
+		fate,
+	}
+	if before.checked {
+		h.Sides[1].Label, h.Sides[1].Brief = clipf("%s has seen", "%s 已见过", w.Name), i18n.New("seen", "已见")
+	}
+	if own < seen {
+		h.Sign = SignLess
+	}
+	return h
+}
+
+// tokensHeadline shows the tokens of the first and the last client that may still write, and
+// what the resource contains.
+func (b *builder) tokensHeadline() Headline {
+	past := b.headliner
+	if h := b.lateWriteHeadline(); len(h.Sides) > 0 || len(past.writes) == 0 {
+		return h
+	}
+	name := past.writes[0].Name
+	h := Headline{Ask: clipf("Who may write to the %s?", "谁可以写 %s？", name)}
+	writers := b.writers()
+	if len(writers) > 2 {
+		writers = []grant{writers[0], writers[len(writers)-1]}
+	}
+	for _, g := range writers {
+		s := Side{Tone: ToneBelief, Label: clipf("%s has token", "%s 的令牌", g.Actor), Brief: Plain(g.Actor), Value: token(g.Token)}
+		if g.Token == 0 {
+			s.Label, s.Value = clipf("%s has", "%s", g.Actor), i18n.New("no token", "没有令牌")
+		}
+		h.Sides = append(h.Sides, s)
+	}
+	if len(writers) == 0 {
+		h.Sides = []Side{{Tone: ToneBelief, Label: i18n.New("holder", "持有者"), Value: who(nil)}}
+	} else if len(writers) == 2 && writers[0].Token < writers[1].Token {
+		h.Sign, h.Tone = SignLess, ToneQuiet
+	}
+	stored := Side{Tone: ToneTruth, Label: clipf("the %s has", "%s 里是", name), Brief: Plain(name), Value: i18n.New("no result yet", "还没有结果")}
+	writes := past.writesUpTo(b.world.Step)
+	if i := lastAccepted(writes, name); i != None {
+		if stored.Value, stored.Tone = writes[i].content(); writes[i].checked {
+			stored.Note = clipf("token %d", "令牌 %d", writes[i].Token)
+		}
+	}
+	h.Sides = append(h.Sides, stored)
+	return h
+}
+
+// writers returns the latest grant of each client that acts as holder or is writing, oldest first.
+func (b *builder) writers() (list []grant) {
+	acting, seen := b.acting(), map[string]bool{}
+	for _, g := range slices.Backward(b.headliner.grantsUpTo(b.world.Step)) {
+		if a, ok := b.world.Actor(g.Actor); ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || a.Performs("write")) {
+			list = append(list, g)
+		}
+		seen[g.Actor] = true
+	}
+	slices.Reverse(list)
+	return list
+}

@@ -1,0 +1,138 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// waitRules are the rules that break when a client is kept waiting.
+var waitRules = []string{"no-long-wait", "no-forgotten-waiter", "eventual-release", "no-orphan"}
+
+// length returns how long an action has taken after a step.
+func (h *history) length(d *deed, step int) int64 {
+	if d.endedBy(step) {
+		step = d.to
+	}
+	return h.at(step) - h.at(d.from)
+}
+
+// keptWaiting reports whether a rule about waiting has broken during an action.
+func (h *history) keptWaiting(d *deed, step int) bool {
+	if d.endedBy(step) {
+		step = d.to
+	}
+	return len(h.broken(d.from, step, waitRules...)) > 0
+}
+
+// longestWait returns the longest action of a client that can wait, or nil. Without a client,
+// it looks at all but the first, which finds nobody to wait for.
+func (h *history) longestWait(client string, step int) (longest *deed) {
+	for i := range upTo(h.actions, step, func(d deed) int { return d.from }) {
+		d := &h.actions[i]
+		meant := d.client == client || client == "" && d.client != h.actions[0].client
+		if meant && d.waits() && (longest == nil || h.length(d, step) > h.length(longest, step)) {
+			longest = d
+		}
+	}
+	return longest
+}
+
+func waitAsk(client string) i18n.Text {
+	if client == "" {
+		return i18n.New("How long is the longest wait?", "最久要等多长时间？")
+	}
+	return clipf("How long does %s wait?", "%s 要等多久？", client)
+}
+
+func (b *builder) waitHeadline() Headline {
+	past, step, client := b.headliner, b.world.Step, b.headliner.about
+	waited := Side{Tone: ToneQuiet, Label: clipf("%s has waited", "%s 已等待", client), Brief: clipf("%s waits", "%s 等待", client), Value: span(0)}
+	d := past.longestWait(client, step)
+	if d != nil {
+		waited.Tone, waited.Value = ToneBelief, span(past.length(d, step))
+		if d.endedBy(step) {
+			waited.Label = clipf("%s waited", "%s 等了", client)
+			waited.Brief = waited.Label
+		}
+		if past.keptWaiting(d, step) {
+			waited.Tone = ToneWrong
+		}
+	}
+	if client == "" {
+		waited.Label, waited.Brief = i18n.New("the longest wait", "最长等待"), i18n.New("longest", "最长")
+	}
+	h := Headline{Ask: waitAsk(client), Sides: []Side{waited, b.obstacle(client, d)}}
+	if waited.Tone == ToneWrong {
+		h.Tone = ToneWrong
+	}
+	return h
+}
+
+// obstacle shows what a client waits for. d is its wait, or nil before it asks.
+func (b *builder) obstacle(client string, d *deed) Side {
+	if client != "" && b.timeline.Subject == timeline.SubjectLock && b.storage == byOwner {
+		lock := b.timeline.Header.Lock
+		if d != nil && d.lock != "" {
+			lock = d.lock
+		}
+		owners := b.world.Tally(lock).Owners
+		s := Side{Tone: ToneTruth, Label: i18n.New("the lock is with", "锁在"), Brief: i18n.New("owner", "锁在"), Value: who(owners)}
+		if len(owners) == 0 {
+			s.Label, s.Brief, s.Value = i18n.New("the lock is", "锁"), i18n.New("lock", "锁"), i18n.New("free", "空闲")
+		} else if a, ok := b.world.Actor(owners[0]); ok && a.Gone() {
+			s.Note = unaware(a)
+		}
+		return s
+	}
+	for _, s := range b.sessions() {
+		if s.Actor == client && s.Waits != "" {
+			return Side{Tone: ToneTruth, Label: i18n.New("for", "等的是"), Value: phrase(s.WaitFact, s.Waits)}
+		}
+	}
+	return Side{Tone: ToneBelief, Label: i18n.New("clients waiting", "等待中的客户端"), Brief: i18n.New("waiting", "等待中"), Value: number(int(b.timeline.Counts(b.world.Step).Waiting))}
+}
+
+func (d *deed) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }
+
+// votesHeadline shows the latest attempt to get a majority.
+func (b *builder) votesHeadline() Headline {
+	past, step, tally := b.headliner, b.world.Step, b.timeline.Tally(b.world.Step)
+	if tally.Of < 2 {
+		return Headline{}
+	}
+	h := Headline{Ask: i18n.New("Do enough servers agree?", "同意的服务器够多吗？"), Sides: []Side{
+		{Tone: ToneTruth, Label: i18n.New("servers up", "在线的服务器"), Brief: i18n.New("up", "在线"), Value: clipf("%d of %d", "%d/%d", tally.Of-tally.Down, tally.Of)},
+		{Tone: ToneTruth, Label: i18n.New("a majority is", "多数派需要"), Brief: i18n.New("needs", "需要"), Value: number(tally.Quorum())},
+	}}
+	for _, d := range slices.Backward(upTo(past.actions, step, func(d deed) int { return d.from })) {
+		if !d.asksForLock() {
+			continue
+		}
+		votes := min(len(upTo(d.votes, step, itself)), tally.Of)
+		h.Sides[0] = Side{Tone: ToneBelief, Label: clipf("%s won", "%s 拿到", d.client), Value: clipf("%d of %d", "%d/%d", votes, tally.Of)}
+		if h.Sign, h.Tone = compared(votes, tally.Quorum()); h.Sign == SignGreater {
+			h.Tone = ToneGood
+		}
+		if d.endedBy(step) {
+			value, tone := d.result()
+			h.Sides = append(h.Sides, Side{Tone: tone, Label: i18n.New("the lock is", "加锁"), Brief: i18n.New("lock", "加锁"), Value: value})
+		}
+		break
+	}
+	return h
+}
+
+// result words the outcome of an attempt. A refusal is no error.
+func (d *deed) result() (text i18n.Text, tone string) {
+	switch d.outcome {
+	case "ok":
+		return i18n.New("granted", "成功"), ToneGood
+	case "not-acquired", "unknown", "busy":
+		return i18n.New("refused", "被拒绝"), ToneFault
+	case "deadlock":
+		return i18n.New("a deadlock error", "死锁错误"), ToneWrong
+	}
+	return clipf("an error: %s", "出错：%s", d.outcome), ToneWrong
+}
