@@ -28,7 +28,7 @@ func TestLessons_randomInput(t *testing.T) {
 			size := [2]int{80, 24}
 			screentest.Resize(a, size[0], size[1])
 			for n := range actions {
-				if _, ok := a.Top().(*list.List); ok && n%10 == 0 {
+				if choosing(a) && n%10 == 0 {
 					a.OpenLesson(id)
 					screentest.Finish(a, a.Init())
 				}
@@ -55,7 +55,7 @@ func TestActing_randomInput(t *testing.T) {
 			screentest.Resize(a, size[0], size[1])
 			var late []tea.Cmd // results often arrive after further keys
 			for n := range 300 {
-				if _, ok := a.Top().(*list.List); ok {
+				if choosing(a) {
 					a.OpenLesson(id)
 					late = append(late, a.Init())
 				}
@@ -75,12 +75,18 @@ func TestActing_randomInput(t *testing.T) {
 	}
 }
 
+// choosing reports whether the start screen or the list of lessons is shown.
+func choosing(a *screen.App) bool {
+	_, listed := a.Top().(*list.List)
+	return listed || a.IsFirst(a.Top())
+}
+
 // escapeToList fails unless pressing esc often enough leads to the list.
 func escapeToList(t *testing.T, a *screen.App) {
 	t.Helper()
 	screentest.Resize(a, 80, 24)
 	for range 50 {
-		if _, ok := a.Top().(*list.List); ok {
+		if choosing(a) {
 			return
 		}
 		screentest.Press(a, "esc")

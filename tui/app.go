@@ -6,7 +6,8 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/door"
+	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
@@ -20,14 +21,14 @@ type app struct {
 	signals *terminal.Signals
 }
 
-// newApp returns the list of lessons, with a player on top if opts name a lesson.
+// newApp returns the start screen, with a player on top if opts name a lesson.
 func newApp(ctx context.Context, lib catalog.Library, opts Options, colors looks.Colors) *app {
 	store, problem := progress.Open(opts.ProgressFile)
 	if last := store.Settings().Lang; opts.LangIsDefault && last != "" {
 		opts.Lang = Lang(last)
 	}
 	s := screen.NewApp(lib, looks.NewTheme(opts.ASCII, colors, opts.background), opts.Lang)
-	s.Progress = store
+	s.Context, s.Progress = ctx, store
 	if files, ok := lib.(catalog.Files); ok && files.File(opts.Lesson) != "" {
 		store.AddFile(opts.Lesson, files.File(opts.Lesson))
 	}
@@ -36,7 +37,8 @@ func newApp(ctx context.Context, lib catalog.Library, opts Options, colors looks
 	loader := player.NewLoader(ctx, lib)
 	s.Global = a.globalKeys()
 	s.Open = func(link catalog.Link) { s.Push(player.New(s, loader, link)) }
-	s.Push(list.New(s, opts.Lesson))
+	s.OpenExercises = func(lessonID string) { door.OpenExercises(s, lessonID) }
+	home.Push(s, opts.Lesson)
 	if opts.Lesson != "" {
 		s.Open(catalog.Link{Lesson: opts.Lesson, Variant: opts.Variant, At: opts.At}.With(opts.Changes))
 	}

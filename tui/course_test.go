@@ -16,7 +16,7 @@ func TestCourse_fits80x24(t *testing.T) {
 	for _, opts := range []tui.Options{{Lang: tui.English}, {Lang: tui.Chinese}, {Lang: tui.English, ASCII: true, NoColor: true}} {
 		a := tui.NewApp(t.Context(), lib, opts)
 		screentest.Resize(a, 80, 24)
-		screentest.Press(a, "tab", "j", "enter", "enter")
+		screentest.Press(a, "i", "enter")
 		for _, c := range lib.Cards(opts.Lang) {
 			screentest.Press(a, "enter", "j", "j", "j", "j", "enter", "j", "enter", "j")
 			screentest.WantSeen(t, a, c.Level, c.Question, c.See.Text)
@@ -30,7 +30,7 @@ func TestCourse_remembersLanguage(t *testing.T) {
 	a := tui.NewApp(t.Context(), &screentest.Course{}, opts)
 	screentest.Resize(a, 80, 24)
 	screentest.Press(a, "L")
-	for isDefault, want := range map[bool]string{true: "从这里开始", false: "Start here"} {
+	for isDefault, want := range map[bool]string{true: "入门课程", false: "The course"} {
 		opts.LangIsDefault = isDefault
 		a = tui.NewApp(t.Context(), &screentest.Course{}, opts)
 		screentest.Resize(a, 80, 24)

@@ -7,17 +7,21 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/muesli/termenv"
 
+	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
 )
 
 // Frame renders one screen of width × height cells without a terminal: a step of the
-// lesson in opts, or the list if opts name none. Steps count from 1; 0 is the beginning
+// lesson in opts, or the start screen if opts name none. Steps count from 1; 0 is the beginning
 // and -1 the last step. Lines are separated by line feeds, and coloured unless
 // opts.NoColor is set. Frame fails if the library cannot open the lesson.
 func Frame(ctx context.Context, lib Library, opts Options, width, height, step int) (string, error) {
 	a := newApp(ctx, lib, opts, opts.colors(termenv.ANSI256))
 	a.Update(tea.WindowSizeMsg{Width: width, Height: height})
+	if first, ok := a.Top().(*home.Screen); ok {
+		first.Load(ctx)
+	}
 	p, ok := a.Top().(*player.Player)
 	if !ok {
 		return a.View(), nil
@@ -25,8 +29,12 @@ func Frame(ctx context.Context, lib Library, opts Options, width, height, step i
 	if err := p.Load(ctx); err != nil {
 		return "", fmt.Errorf("tui: lesson %q: %w", opts.Lesson, err)
 	}
+	last := p.View().Shown.Run.Timeline.Len()
 	if step < 0 {
-		step = p.View().Run.Timeline.Len()
+		step = last
+	}
+	if step > last || opts.Variant != "" { // the ending and the changed code need the other variants
+		p.LoadRoute(ctx)
 	}
 	p.MoveTo(step)
 	return a.View(), nil

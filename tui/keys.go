@@ -13,6 +13,7 @@ func (a *app) globalKeys() []screen.Key {
 		page.GlossaryKey(a.App),
 		guide.Key(a.App),
 		a.languageKey(),
+		a.ThemeKey(),
 		page.HelpKey(a.App),
 		a.suspendKey(),
 		{Names: []string{"ctrl+c"}, Help: i18n.New("quit", "退出"), Do: a.Quit, Always: true},

@@ -94,7 +94,7 @@ func TestHelp_unavailableKeys(t *testing.T) {
 		{"one variant", "why/02-granularity", nil, []string{"next variant, same instant; at the end: its start (this lesson has one variant only)"}},
 		{"no run", "redis/09-failover", nil, []string{"next step (no run is open)"}},
 		{"nothing searched on a page", "", []string{"K"}, []string{"next hit (nothing has been searched for)", "read the lesson (no run is open)"}},
-		{"no filter", "", nil, []string{"show all lessons again (no filter is set)"}},
+		{"no filter", "", nil, []string{"or else go back (no filter is set)"}},
 		{"no lesson", "", []string{"/", "x", "y", "enter"}, []string{"open the lesson (no lesson is chosen)"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -1,9 +1,8 @@
 package list
 
 import (
-	"fmt"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -93,7 +92,11 @@ func (l *List) drawHeader(area cells.Area) {
 	end := area.Width() - right.Width() - 1
 	area.PutLine(end, 0, right)
 	x := area.Put(1, 0, "lockstep", looks.Accent|cells.Bold) + 3
-	if text := tagline.In(l.app.Lang); x+cells.Width(text) < end {
+	text := i18n.New("all lessons", "全部课程").In(l.app.Lang)
+	if l.app.IsFirst(l) {
+		text = tagline.In(l.app.Lang)
+	}
+	if x+cells.Width(text) < end {
 		area.Put(x, 0, text, looks.Dim)
 	}
 }
@@ -108,43 +111,21 @@ func (l *List) drawEntries(area cells.Area) {
 	}
 	first := l.firstEntry(area.Height())
 	for i := first; i < min(first+area.Height(), len(l.entries)); i++ {
-		if e := &l.entries[i]; e.key == "" {
-			l.drawHeading(area.Row(i-first), e)
+		if e := &l.entries[i]; e.lesson.ID == "" {
+			area.Put(1, i-first, l.app.Theme.Fit(e.heading, area.Width()-2), looks.Title)
 		} else {
-			l.drawChoice(area.Row(i-first), e)
+			l.drawLesson(area.Row(i-first), &e.lesson)
 		}
 	}
 }
 
-func (l *List) drawHeading(row cells.Area, e *entry) {
-	x := row.Put(1, 0, l.app.Theme.Fit(e.heading, row.Width()-2), looks.Title)
-	done := 0
-	for _, id := range e.members {
-		if l.app.Progress.Lesson(id).Done {
-			done++
-		}
-	}
-	if text := doneCount.Format(l.app.Lang, done); done > 0 && x+cells.Width(text)+2 < row.Width() {
-		putRight(row, text)
-	}
-}
-
-func (l *List) drawChoice(row cells.Area, e *entry) {
-	theme, title, look := l.app.Theme, e.lesson.Title, looks.Plain
+func (l *List) drawLesson(row cells.Area, lesson *catalog.Lesson) {
+	theme, look := l.app.Theme, looks.Plain
 	switch {
-	case e.key == l.chosen:
-		look = cells.Reverse
-		row.Fill(1, 0, row.Width()-2, " ", look)
-		row.Put(1, 0, theme.Sign.Selected, look)
-	case e.offer == nil && l.app.Progress.Lesson(e.lesson.ID).Done:
+	case lesson.ID == l.chosen:
+		look = l.app.DrawChoice(row.Sub(0, 0, row.Width()-1, 1))(cells.Bold)
+	case l.app.Progress.Lesson(lesson.ID).Done:
 		row.Put(2-cells.Width(theme.Sign.Yes), 0, theme.Sign.Yes, looks.Good)
 	}
-	switch {
-	case e.offer != nil:
-		title = e.offer.title.In(l.app.Lang)
-		row.Put(row.Width()-2, 0, e.offer.key, look|looks.Accent)
-	case e.number > 0:
-		title = fmt.Sprintf("%2d %s", e.number, title)
-	}
-	row.Put(3, 0, theme.Fit(title, row.Width()-4), look)
+	row.Put(3, 0, theme.Fit(lesson.Title, row.Width()-4), look)
 }

@@ -6,6 +6,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -14,6 +15,7 @@ import (
 func (l *List) Keys() []screen.Key { return l.keys }
 
 func (l *List) declareKeys() []screen.Key {
+	first := func() bool { return l.app.IsFirst(l) }
 	return slices.Concat(
 		[]screen.Key{
 			{
@@ -28,9 +30,9 @@ func (l *List) declareKeys() []screen.Key {
 				Hints: []screen.Hint{{Rank: 30, Text: txt.HintSearch}},
 			},
 			{
-				Names: []string{"esc"}, Help: i18n.New("show all lessons again", "重新显示全部课程"),
-				Do:  l.clearFilter,
-				Off: screen.OffIf(func() bool { return l.filter.Value() == "" }, i18n.New("no filter is set", "未设筛选")),
+				Names: []string{"esc"}, Help: i18n.New("end the search, or else go back", "结束搜索；没有搜索时返回"),
+				Do:  l.escape,
+				Off: screen.OffIf(func() bool { return l.filter.Value() == "" && first() }, i18n.New("no filter is set", "未设筛选")),
 			},
 			{
 				Names: []string{"tab", "]"}, Help: i18n.New("next chapter", "下一章"),
@@ -46,16 +48,32 @@ func (l *List) declareKeys() []screen.Key {
 		screen.PageKeys(l.pageRows, l.move),
 		[]screen.Key{
 			{
-				Names: []string{"q"}, Help: i18n.New("quit", "退出"),
-				Do:    l.app.Quit,
-				Hints: []screen.Hint{{Rank: 70, Text: i18n.New("quit", "退出")}},
+				Names: []string{"q"}, Help: i18n.New("back; on the first screen, quit", "返回；在第一屏则退出"),
+				Do: l.leave,
+				Hints: []screen.Hint{
+					{Rank: 70, Text: i18n.New("quit", "退出"), When: first},
+					{Rank: 70, Text: txt.HintBack, When: func() bool { return !first() }},
+				},
 			},
 		},
+		door.BrowserKeys(l.app, func() string { return l.chosen }),
 		l.app.GlobalKeys(map[string]int{"W": 90, "K": 100}),
 	)
 }
 
-func (l *List) clearFilter() {
+func (l *List) leave() {
+	if l.app.IsFirst(l) {
+		l.app.Quit()
+		return
+	}
+	l.app.Pop()
+}
+
+// escape clears the filter. Without one, or if the list was opened to search, it goes back.
+func (l *List) escape() {
+	if l.searching || l.filter.Value() == "" && !l.filter.Active {
+		l.app.Pop()
+	}
 	l.filter = screen.Prompt{}
 	l.apply()
 }
@@ -75,7 +93,7 @@ func (l *List) Type(msg tea.KeyMsg) {
 	case tea.KeyEnter:
 		l.filter.Active = false
 	case tea.KeyEsc:
-		l.filter = screen.Prompt{}
+		l.escape()
 	case tea.KeyUp:
 		l.move(-1)
 	case tea.KeyDown:
@@ -99,12 +117,12 @@ func (l *List) Mouse(x, y, wheel int) {
 	}
 	r := l.layout().list
 	i := l.firstEntry(r.H) + y - r.Y
-	if !r.Contains(x, y) || i >= len(l.entries) || l.entries[i].key == "" {
+	if !r.Contains(x, y) || i >= len(l.entries) || l.entries[i].lesson.ID == "" {
 		return
 	}
-	if l.entries[i].key == l.chosen {
+	if l.entries[i].lesson.ID == l.chosen {
 		l.open()
 		return
 	}
-	l.chosen = l.entries[i].key
+	l.chosen = l.entries[i].lesson.ID
 }

@@ -10,39 +10,48 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// List shows the path and then all lessons by chapter, with a preview of the chosen one.
+// List shows all lessons by chapter, with a preview of the chosen one.
 type List struct {
-	app      *screen.App
-	keys     []screen.Key
-	entries  []entry // after filtering
-	chosen   string  // an entry's key, so the choice survives a new filter or language
-	scroll   int     // the first entry shown
-	filter   screen.Prompt
-	studying string // the unfinished lesson that is open above the list
+	app       *screen.App
+	keys      []screen.Key
+	entries   []entry // after filtering
+	chosen    string  // a lesson's ID, so the choice survives a new filter or language
+	scroll    int     // the first entry shown
+	filter    screen.Prompt
+	searching bool // the list was opened for a search, and closes with it
 }
 
-// entry is a line of the list: a lesson, an offer, a heading or a blank line.
+// entry is a line of the list: a lesson, a heading or a blank line.
 type entry struct {
-	key     string // empty if the line cannot be chosen; for a lesson in its chapter, the ID
-	lesson  catalog.Lesson
-	number  int // the lesson's position on the path, from 1
-	offer   *offer
+	lesson  catalog.Lesson // has no ID if the line cannot be chosen
 	heading string
-	members []string // the IDs of the lessons below a heading that counts them
 }
 
 // New returns the list with the given lesson chosen. An empty ID chooses the next lesson
 // to take, and an unknown one the first.
 func New(app *screen.App, id string) *List {
-	l := &List{app: app}
+	l := &List{app: app, chosen: id}
 	l.keys = l.declareKeys()
-	l.study(id)
 	if next, ok := app.NextLesson(""); id == "" && ok {
-		id = next.ID
+		l.chosen = next.ID
 	}
-	l.choose(id)
 	l.apply()
 	return l
+}
+
+// NewSearch returns the list with the prompt of its filter open.
+func NewSearch(app *screen.App) *List {
+	l := New(app, "")
+	l.filter.Active, l.searching = true, true
+	return l
+}
+
+// Refit implements [screen.Refitter].
+func (l *List) Refit() { l.scroll = l.firstEntry(l.layout().list.H) }
+
+func (l *List) open() {
+	link, _ := l.app.Resume(l.entries[l.index()].lesson)
+	l.app.Open(link)
 }
 
 // Translate implements [screen.Translator].
@@ -53,9 +62,6 @@ func (l *List) Translate() { l.apply() }
 func (l *List) apply() {
 	words := match.Words(l.filter.Value())
 	l.entries = nil
-	if len(words) == 0 {
-		l.addStart()
-	}
 	var inText []catalog.Lesson
 	for _, c := range l.app.Contents {
 		var inTitle []catalog.Lesson
@@ -93,20 +99,20 @@ func (l *List) add(heading entry, lessons []catalog.Lesson) {
 	}
 	l.entries = append(l.entries, heading)
 	for _, lesson := range lessons {
-		l.entries = append(l.entries, entry{key: lesson.ID, lesson: lesson})
+		l.entries = append(l.entries, entry{lesson: lesson})
 	}
 }
 
 // index returns the chosen lesson's entry, or -1.
 func (l *List) index() int {
-	return slices.IndexFunc(l.entries, func(e entry) bool { return e.key != "" && e.key == l.chosen })
+	return slices.IndexFunc(l.entries, func(e entry) bool { return e.lesson.ID != "" && e.lesson.ID == l.chosen })
 }
 
 // count returns the number of lessons that pass the filter.
 func (l *List) count() int {
 	n := 0
 	for i := range l.entries {
-		if e := &l.entries[i]; e.key != "" && e.key == e.lesson.ID {
+		if l.entries[i].lesson.ID != "" {
 			n++
 		}
 	}
@@ -118,11 +124,11 @@ func (l *List) move(by int) {
 	var ids []string
 	at := 0
 	for i := range l.entries {
-		if e := &l.entries[i]; e.key != "" {
-			if e.key == l.chosen {
+		if e := &l.entries[i]; e.lesson.ID != "" {
+			if e.lesson.ID == l.chosen {
 				at = len(ids)
 			}
-			ids = append(ids, e.key)
+			ids = append(ids, e.lesson.ID)
 		}
 	}
 	if len(ids) > 0 {
@@ -135,7 +141,7 @@ func (l *List) moveChapter(direction int) {
 	at := l.index()
 	for i := at + direction; i > 0 && i < len(l.entries); i += direction {
 		if l.entries[i-1].heading != "" {
-			l.chosen = l.entries[i].key
+			l.chosen = l.entries[i].lesson.ID
 			return
 		}
 	}

@@ -57,7 +57,7 @@ func TestFilter_titlesBeforeTexts(t *testing.T) {
 		var got []string
 		for _, e := range l.entries {
 			switch {
-			case e.key != "":
+			case e.lesson.ID != "":
 				got = append(got, e.lesson.ID)
 			case e.heading == txt.InTexts.In(a.Lang):
 				got = append(got, "+")

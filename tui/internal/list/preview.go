@@ -12,20 +12,14 @@ import (
 // roomy is the preview's width, in cells, from which it describes the variants.
 const roomy = 50
 
-// drawPreview describes the chosen entry, and then says what enter does.
+// drawPreview describes the chosen lesson, and then says what enter does.
 func (l *List) drawPreview(area cells.Area) {
 	if l.index() < 0 {
 		return
 	}
 	e, width, room := &l.entries[l.index()], min(area.Width()-2, looks.MaxMeasure), area.Height()-1
-	var lines []cells.Line
-	action := txt.HintOpen.In(l.app.Lang)
-	if e.offer != nil {
-		lines = l.app.Theme.Markdown(e.offer.about.In(l.app.Lang), width)
-	} else {
-		lines = l.previewLines(e.lesson, width, room-1)
-		_, action = l.opening(e.lesson)
-	}
+	lines := l.previewLines(e.lesson, width, room-1)
+	_, action := l.app.Resume(e.lesson)
 	for y, line := range lines[:min(len(lines), room)] {
 		area.PutLine(1, y, line)
 	}

@@ -1,6 +1,8 @@
 package page
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -13,19 +15,38 @@ type LegendScreen interface {
 	Legend() (signs []looks.Meaning, footnote i18n.Text)
 }
 
-// HelpKey returns the key that opens and closes the help for the top screen.
+const helpName = "help"
+
+// HelpKey returns the key that opens the help for the top screen: its first page if it has
+// one, then all of it. Once more, it closes the help.
 func HelpKey(app *screen.App) screen.Key {
+	onFirst := func() bool { _, ok := shownFirstHelp(app); return ok }
 	return screen.Key{
 		Names: []string{"?"}, Help: i18n.New("this help", "本帮助"),
-		Do:    func() { toggle(app, "help", help{app, app.Top()}) },
-		Hints: []screen.Hint{{Rank: screen.Pinned, Text: i18n.New("all keys", "全部按键")}},
+		Do: func() { turnHelp(app) },
+		Hints: []screen.Hint{
+			{Rank: screen.Pinned, Text: i18n.New("help", "帮助"), When: func() bool { return !onFirst() }},
+			{Rank: screen.Pinned, Text: i18n.New("all keys and signs", "全部按键和符号"), When: onFirst},
+		},
+	}
+}
+
+func turnHelp(app *screen.App) {
+	all := help{app, app.Top()}
+	switch first, shown := shownFirstHelp(app); {
+	case shown:
+		app.Pop()
+		toggle(app, helpName, first.help)
+	case len(all.firstKeys()) > 0:
+		toggle(app, helpName, firstHelp{all})
+	default:
+		toggle(app, helpName, all)
 	}
 }
 
 // Widths in the help, in cells.
 const (
 	keyColumn  = 11
-	signColumn = 6
 	twoColumns = 76 // from this width on, keys and signs are side by side
 )
 
@@ -68,17 +89,49 @@ func (h help) keys(width int) []section {
 	if c, ok := h.about.(screen.Counter); ok {
 		out = append(out, h.note(c.CountHelp(), width))
 	}
-	return append(out, h.note(i18n.New("mouse: the wheel moves, a click chooses", "鼠标：滚轮移动，点击选择"), width))
+	out = append(out, h.note(i18n.New("mouse: the wheel moves, a click chooses", "鼠标：滚轮移动，点击选择"), width))
+	if len(h.firstKeys()) > 0 {
+		out = append(out, h.changedKeys(width)...)
+	}
+	return out
+}
+
+// changedKeys names the keys of the run screen that earlier releases used differently.
+func (h help) changedKeys(width int) []section {
+	out := []section{{lines: []cells.Line{nil}}, h.subheading(i18n.New("Three keys have changed", "有三个按键变了"))}
+	for _, k := range []struct {
+		names []string
+		text  i18n.Text
+	}{
+		{[]string{"enter"}, i18n.New("goes on; z enlarges", "继续；放大改用 z")},
+		{[]string{" "}, i18n.New("goes on; P plays", "继续；播放改用 P")},
+		{[]string{"pgup", "pgdown"}, i18n.New("follow the lesson's route", "沿本课的路线后退、前进")},
+	} {
+		name := cells.Span{Text: h.app.KeyLabels(k.names, " "), Look: looks.Accent}
+		out = append(out, explained(name, keyColumn, cells.Line{{Text: k.text.In(h.app.Lang)}}, width))
+	}
+	return out
 }
 
 func (h help) legend(s LegendScreen, width int) []section {
 	signs, footnote := s.Legend()
-	out := []section{h.subheading(i18n.New("Signs", "符号"))}
+	return slices.Concat(
+		[]section{h.subheading(i18n.New("Signs", "符号"))},
+		h.signs(signs, 0, width),
+		[]section{h.note(footnote, width)},
+	)
+}
+
+// signs explains signs in a column that begins at least at cell at, and after the widest sign.
+func (h help) signs(signs []looks.Meaning, at, width int) (out []section) {
+	for _, m := range signs {
+		at = max(at, cells.Width(m.Sign)+1)
+	}
 	for _, m := range signs {
 		text := cells.Line{{Text: m.Text.In(h.app.Lang)}}
-		out = append(out, explained(cells.Span{Text: m.Sign, Look: m.Look}, signColumn, text, width))
+		out = append(out, explained(cells.Span{Text: m.Sign, Look: m.Look}, at, text, width))
 	}
-	return append(out, h.note(footnote, width))
+	return out
 }
 
 func (h help) subheading(text i18n.Text) section {

@@ -35,6 +35,9 @@ func toggle(app *screen.App, name string, src source) {
 	app.Toggle(name, func() screen.Screen {
 		p := &page{source: src, app: app}
 		p.keys = p.declareKeys()
+		if _, ok := src.(firstHelp); ok {
+			p.keys = p.fewKeys()
+		}
 		return p
 	})
 }

@@ -10,7 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// version must grow with every new field, because older programs drop unknown fields.
+// version must grow with every new field whose loss would hurt, because older programs drop
+// unknown fields. They do not save at all to a file of a higher version.
 const version = 1
 
 // maxSize limits the file, in bytes. It leaves room for some 20,000 own variants.

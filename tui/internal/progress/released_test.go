@@ -28,3 +28,20 @@ func TestOpen_releasedFile(t *testing.T) {
 	wantNone(t, s.Save())
 	wantFile(t, path, string(data))
 }
+
+// The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
+func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
+	path := fileWith(t, `{"version": 1}`)
+	s := open(t, path)
+	s.SetTheme("light")
+	wantNone(t, s.Save())
+	wantFile(t, path, `{
+  "version": 1,
+  "settings": {
+    "questions": true,
+    "later_steps": false,
+    "theme": "light"
+  }
+}
+`)
+}

@@ -22,6 +22,9 @@ type Settings struct {
 	Questions  bool   `json:"questions"`          // ask before decisive instants
 	LaterSteps bool   `json:"later_steps"`        // show the steps after the cursor
 	Lang       string `json:"language,omitempty"` // empty until the user switches
+	// Theme names the terminal's background, "dark" or "light"; it is empty if unknown.
+	// A program that predates it drops it when it saves.
+	Theme string `json:"theme,omitempty"`
 }
 
 // New returns an empty store without a file.
@@ -48,6 +51,9 @@ func (s *Store) SetLaterSteps(on bool) { s.change(func(r *record) { r.Settings.L
 
 // SetLang records the language that the user switched to.
 func (s *Store) SetLang(lang string) { s.change(func(r *record) { r.Settings.Lang = lang }) }
+
+// SetTheme records the terminal's background; see [Settings].
+func (s *Store) SetTheme(name string) { s.change(func(r *record) { r.Settings.Theme = name }) }
 
 // Card is what the learner did with an interview card. The zero value means not practised.
 type Card struct {

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"context"
 	"io"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -23,6 +24,7 @@ const (
 // screen has been pushed.
 type App struct {
 	Stack
+	Context       context.Context // ends the work of [App.Go]
 	Library       catalog.Library
 	Contents      catalog.Contents // in Lang
 	Progress      *progress.Store  // never nil; saved after every message
@@ -51,7 +53,10 @@ func NewApp(lib catalog.Library, theme *looks.Theme, lang i18n.Lang) *App {
 	if lang != i18n.Chinese {
 		lang = i18n.English
 	}
-	return &App{Library: lib, Contents: lib.Chapters(lang), Progress: progress.New(), Theme: theme, Lang: lang}
+	return &App{
+		Context: context.Background(), Library: lib, Contents: lib.Chapters(lang),
+		Progress: progress.New(), Theme: theme, Lang: lang,
+	}
 }
 
 // Start runs cmd in the background after the current message has been handled.
@@ -108,6 +113,8 @@ func (a *App) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		a.keys(msg)
 	case tea.MouseMsg:
 		a.mouse(msg)
+	case result:
+		msg.deliver()
 	default:
 		if w, ok := a.Base().(Worker); ok {
 			w.Receive(msg)

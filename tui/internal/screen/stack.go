@@ -18,6 +18,9 @@ func (s *Stack) Top() Screen { return s.layers[len(s.layers)-1].screen }
 // Base returns the topmost base screen.
 func (s *Stack) Base() Screen { return s.layers[s.baseIndex()].screen }
 
+// IsFirst reports whether a screen is the first one, from which there is no way back.
+func (s *Stack) IsFirst(screen Screen) bool { return s.layers[0].screen == screen }
+
 func (s *Stack) baseIndex() int {
 	i := len(s.layers) - 1
 	for s.layers[i].overlay != "" {

@@ -37,7 +37,7 @@ func TestDraw_golden(t *testing.T) {
 	a.Progress.Finish(a.Contents.Find(second), "del-unlock")
 	a.Progress.PutOwn(second, progress.Own{Name: "A pauses 300 ms"})
 	a.Progress.SetResume(second, progress.Resume{Variant: "compare-and-delete", Step: 22, Time: "403 ms"})
-	screentest.Gallery(t, a, "path", *update)
+	screentest.Gallery(t, a, "list", *update)
 }
 
 func TestOpen_goesOn(t *testing.T) {
@@ -57,17 +57,6 @@ func TestOpen_goesOn(t *testing.T) {
 	want("mine", 7)
 }
 
-func TestRefit_choosesNextLesson(t *testing.T) {
-	a, _ := returning()
-	a.Open = func(l catalog.Link) { finish(a, l.Lesson) }
-	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, "2 done", "✓  2 DEL", "▸  3 A long pause")
-	screentest.Press(a, "k", "enter") // repeating a lesson leaves the choice alone
-	screentest.WantSeen(t, a, "▸  2 DEL")
-	screentest.Press(a, "j", "enter")
-	screentest.WantSeen(t, a, "3 done", "▸ Failover")
-}
-
 func TestNextLesson_order(t *testing.T) {
 	a, _ := returning()
 	for id, want := range map[string]string{"": second, second: third, third: second, "redis/09-failover": third, "unlisted": ""} {
@@ -84,10 +73,4 @@ func TestPreview_keepsTheAnswer(t *testing.T) {
 	}
 	a.Progress.SetQuestions(false)
 	screentest.WantSeen(t, a, "✗ del-unlock", "300 ms")
-}
-
-func TestOpen_interview(t *testing.T) {
-	a, _ := returning()
-	screentest.Press(a, "tab", "j", "enter")
-	screentest.WantSeen(t, a, "▸ All questions")
 }

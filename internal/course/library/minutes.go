@@ -1,0 +1,51 @@
+package library
+
+import (
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+// The time that a reader needs.
+const (
+	perWord     = time.Minute / 150
+	perStop     = 4 * time.Second
+	perQuestion = 15 * time.Second
+	forTheEnd   = 20 * time.Second
+)
+
+// Minutes implements [catalog.Timed]. It reads the English text and runs nothing. A narration
+// that several variants share counts once, since a later one opens where it begins to differ.
+func (*Library) Minutes(id string) int {
+	text, err := lessons.Load(id, i18n.English)
+	if err != nil {
+		return 0
+	}
+	total := reading(text.Question) + reading(text.Section("remember")) + forTheEnd
+	told := map[string]bool{}
+	for i, variant := range route.Of(cachedLesson(id, i18n.English)) {
+		if i > 0 {
+			total += reading(text.Variant(variant)) + perStop
+		}
+		for _, mark := range text.Marks() {
+			narration, ok := text.Narration(mark, variant)
+			if !ok || told[narration] {
+				continue
+			}
+			told[narration] = true
+			total += reading(narration) + perStop
+			if ask, ok := text.Ask(mark); ok {
+				total += reading(ask.Text) + perQuestion
+			}
+		}
+	}
+	return max(1, int(total.Round(time.Minute)/time.Minute))
+}
+
+func reading(text string) time.Duration { return time.Duration(len(strings.Fields(text))) * perWord }
+
+var _ catalog.Timed = (*Library)(nil)

@@ -1,0 +1,71 @@
+package home
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// drawCard shows the chosen lesson's question and run, or what lies behind the chosen door.
+// Its bottom border says what enter does.
+func (s *Screen) drawCard(area cells.Area) {
+	theme, lang := s.app.Theme, s.app.Lang
+	inside := area.Sub(2, 1, area.Width()-4, area.Height()-2)
+	if inside.Height() > cardRows {
+		inside = area.Sub(3, 2, area.Width()-6, area.Height()-4)
+	}
+	if s.lessonID() == "" {
+		d := &s.doors[s.chosen-len(s.lessons)]
+		s.drawFrame(area, txt.HintOpen.In(lang))
+		if inside.Height() > 4 {
+			inside.Put(0, 0, d.name.In(lang), looks.Title)
+			inside = below(inside, 2)
+		}
+		s.drawLines(inside, cells.Wrap(cells.Line{{Text: d.about.In(lang)}}, inside.Width()))
+		return
+	}
+	lesson := s.lessons[s.chosen]
+	_, action := s.app.Resume(lesson)
+	s.drawFrame(area, action)
+	question := theme.Markdown("**"+cmp.Or(lesson.Question, lesson.Title)+"**", inside.Width())
+	s.drawLines(inside, question)
+	s.previews.draw(below(inside, len(question)), lesson.ID)
+}
+
+func below(area cells.Area, rows int) cells.Area {
+	return area.Sub(0, rows, area.Width(), max(area.Height()-rows, 0))
+}
+
+// drawLines draws as many lines as fit, and marks a cut.
+func (s *Screen) drawLines(area cells.Area, lines []cells.Line) {
+	for y, line := range lines {
+		area.PutLine(0, y, line)
+	}
+	if last := area.Height() - 1; len(lines) > last+1 && last >= 0 {
+		cut := s.app.Theme.Sign.Ellipsis
+		area.Put(min(lines[last].Width(), area.Width()-cells.Width(cut)), last, cut, looks.Plain)
+	}
+}
+
+func (s *Screen) drawFrame(area cells.Area, action string) {
+	theme, right, bottom := s.app.Theme, area.Width()-1, area.Height()-1
+	corners := []string{"╭", "╮", "╰", "╯"}
+	if theme.ASCII {
+		corners = []string{".", ".", "'", "'"}
+	}
+	rule := strings.Repeat(theme.Sign.Rule, right-1)
+	area.Put(0, 0, corners[0]+rule+corners[1], looks.Ghost)
+	area.Put(0, bottom, corners[2]+rule+corners[3], looks.Ghost)
+	for y := 1; y < bottom; y++ {
+		area.Put(0, y, theme.Sign.Column, looks.Ghost)
+		area.Put(right, y, theme.Sign.Column, looks.Ghost)
+	}
+	label := cells.Line{
+		{Text: " "}, {Text: " enter ", Look: cells.Reverse | cells.Bold},
+		{Text: " " + theme.Fit(action, right-13) + " ", Look: cells.Bold},
+	}
+	area.PutLine(right-1-label.Width(), bottom, label)
+}

@@ -1,0 +1,90 @@
+package home
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/door"
+	"github.com/lockstep-sim/lockstep/tui/internal/interview"
+	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+)
+
+// allKey opens the list of all lessons.
+const allKey = "A"
+
+// entrance is a door of the start screen.
+type entrance struct {
+	key         string
+	name        i18n.Text
+	short       i18n.Text // replaces the name in a narrow terminal; may be empty
+	note, about i18n.Text // beside the name, and on the card
+	help        i18n.Text
+	open        func() // nil if the key is declared elsewhere
+}
+
+// findDoors returns the doors that the library offers.
+func (s *Screen) findDoors() (doors []entrance) {
+	app := s.app
+	if n := len(app.Library.(catalog.Course).Cards(app.Lang)); n > 0 {
+		doors = append(doors, entrance{
+			key: "i", name: i18n.New("Interview", "面试"), note: i18n.Sprintf("%d questions", "%d 道题", n),
+			about: i18n.New("Answer a question aloud, tick the points you mentioned, then watch it happen in a run.",
+				"先把答案说出来，再勾出提到的要点，最后到运行中亲眼看一看。"),
+			help: i18n.New("practise for an interview", "面试练习"), open: func() { interview.Open(app) },
+		})
+	}
+	if n := len(door.Exercises(app)); n > 0 {
+		doors = append(doors, entrance{
+			key: "e", name: i18n.New("Exercises", "练习"), note: i18n.Sprintf("fix %d locks", "修好 %d 把锁", n),
+			about: i18n.New("Short locks in Go, each with one defect. You fix it, and lockstep tries to break your code.",
+				"几把用 Go 写的小锁，各有一个缺陷。你来修，lockstep 负责找你代码里的漏洞。"),
+			help: i18n.New("the exercises", "动手练习"), open: func() { door.OpenExercises(app, s.lessonID()) },
+		})
+	}
+	if _, ok := app.Library.(catalog.Browser); ok {
+		doors = append(doors, entrance{
+			key: "o", name: i18n.New("In the browser", "在浏览器中"), short: i18n.New("Browser", "浏览器"),
+			note: i18n.New("the same runs", "同样的运行"),
+			about: i18n.New("The same lessons as web pages, served to this computer alone. You can change and break runs there too.",
+				"同样的课程，换成网页来看，只对本机开放。在网页里也能改动运行、找锁的漏洞。"),
+		})
+	}
+	doors = append(doors, s.allLessons())
+	if app.GlobalKey("W") != nil && len(app.Library.Guide(app.Lang)) > 0 {
+		doors = append(doors, entrance{
+			key: "W", name: i18n.New("Which lock?", "怎么选锁"), note: i18n.New("for your case", "按你的场景"),
+			about: i18n.New("Answer a few questions about your case. The advice comes with the runs that justify it.",
+				"回答几个关于场景的问题，得到选型建议，每条建议都有运行记录为证。"),
+		})
+	}
+	return doors
+}
+
+func (s *Screen) allLessons() entrance {
+	n := 0
+	for _, c := range s.app.Contents {
+		n += len(c.Lessons)
+	}
+	return entrance{
+		key: allKey, name: i18n.New("All lessons", "全部课程"), note: i18n.Sprintf("%d, by chapter", "%d 课，按章排列", n),
+		about: i18n.Sprintf("All %d lessons by chapter, those of the course among them. Take them in any order.",
+			"全部 %d 课按章排列，入门课程也在其中。想学哪课就学哪课。", n),
+		help: i18n.New("all lessons", "全部课程"), open: func() { s.app.Push(list.New(s.app, s.lessonID())) },
+	}
+}
+
+func (s *Screen) doorKeys() (keys []screen.Key) {
+	for i := range s.doors {
+		if d := &s.doors[i]; d.open != nil {
+			keys = append(keys, screen.Key{Names: []string{d.key}, Help: d.help, Do: d.open})
+		}
+	}
+	return keys
+}
+
+// enter does what the key of a door does.
+func (s *Screen) enter(i int) {
+	s.app.Perform(&s.keys[slices.IndexFunc(s.keys, func(k screen.Key) bool { return k.Names[0] == s.doors[i].key })])
+}

@@ -1,0 +1,159 @@
+// Package home is the start screen: the course, a preview of the chosen lesson, and the doors
+// to everything else.
+package home
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/door"
+	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+)
+
+// Screen is the start screen.
+type Screen struct {
+	app      *screen.App
+	keys     []screen.Key
+	lessons  []catalog.Lesson // the course, in the current language
+	minutes  []int            // of each lesson; 0 if unknown
+	doors    []entrance
+	chosen   int    // an index into lessons, or beyond them into doors
+	studying string // the unfinished lesson that is open above this screen
+	previews previews
+}
+
+// Push opens the screens that lie below a lesson, or the first screen if id is empty. That is
+// the start screen, and the list of all lessons for a lesson outside the course. A library
+// without a course has only the list.
+func Push(app *screen.App, id string) {
+	path := app.Path()
+	if len(path) > 0 {
+		app.Push(newScreen(app, id))
+	}
+	if len(path) == 0 || id != "" && !slices.Contains(path, id) {
+		app.Push(list.New(app, id))
+	}
+}
+
+func newScreen(app *screen.App, id string) *Screen {
+	s := &Screen{app: app, previews: previews{app: app, known: map[string]*preview{}}}
+	s.Translate()
+	s.minutes = make([]int, len(s.lessons))
+	if lib, ok := app.Library.(catalog.Timed); ok {
+		for i := range s.lessons {
+			s.minutes[i] = lib.Minutes(s.lessons[i].ID)
+		}
+	}
+	s.keys = s.declareKeys()
+	if s.chosen = slices.Index(app.Path(), id); s.chosen >= 0 {
+		s.study(id)
+	} else {
+		s.chooseAfter("")
+	}
+	return s
+}
+
+// Translate implements [screen.Translator].
+func (s *Screen) Translate() {
+	s.lessons, s.doors = nil, s.findDoors()
+	for _, id := range s.app.Path() {
+		s.lessons = append(s.lessons, s.app.Contents.Find(id))
+	}
+}
+
+// Refit implements [screen.Refitter]. It chooses the next lesson when the user returns from
+// finishing one, and asks for the preview.
+func (s *Screen) Refit() {
+	if s.studying != "" && s.app.Progress.Lesson(s.studying).Done {
+		s.chooseAfter(s.studying)
+	}
+	s.studying = ""
+	s.previews.want(s.lessonID())
+}
+
+// chooseAfter chooses the course's next lesson, or all lessons once the course is done.
+func (s *Screen) chooseAfter(id string) {
+	next, _ := s.app.NextLesson(id)
+	if s.chosen = slices.Index(s.app.Path(), next.ID); s.chosen < 0 {
+		s.chosen = len(s.lessons) + slices.IndexFunc(s.doors, func(d entrance) bool { return d.key == allKey })
+	}
+}
+
+// study notes that a lesson is being opened.
+func (s *Screen) study(id string) {
+	if !s.app.Progress.Lesson(id).Done {
+		s.studying = id
+	}
+}
+
+// lessonID returns the chosen lesson, or "" if a door is chosen.
+func (s *Screen) lessonID() string {
+	if s.chosen < len(s.lessons) {
+		return s.lessons[s.chosen].ID
+	}
+	return ""
+}
+
+func (s *Screen) move(by int) { s.chosen = max(0, min(s.chosen+by, len(s.lessons)+len(s.doors)-1)) }
+
+func (s *Screen) open() {
+	if s.lessonID() == "" {
+		s.enter(s.chosen - len(s.lessons))
+		return
+	}
+	link, _ := s.app.Resume(s.lessons[s.chosen])
+	s.study(link.Lesson)
+	s.previews.want("") // the lesson must not wait for its own preview
+	s.app.Open(link)
+}
+
+// Keys implements [screen.Screen].
+func (s *Screen) Keys() []screen.Key { return s.keys }
+
+func (s *Screen) declareKeys() []screen.Key {
+	quit := i18n.New("quit", "退出")
+	return slices.Concat(
+		[]screen.Key{{
+			Names: []string{"enter", "right", "l"}, Help: i18n.New("open what is chosen", "打开选中的一项"),
+			Do:    s.open,
+			Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen, When: func() bool { return s.layout().card.H == 0 }}},
+		}},
+		screen.LineKeys(txt.HintChoose, s.move),
+		screen.PageKeys(func() int { return len(s.lessons) }, s.move),
+		[]screen.Key{
+			{Names: []string{"tab", "]"}, Help: i18n.New("to the entries below the course", "跳到课程下方的入口"), Do: func() { s.chosen = len(s.lessons) }},
+			{Names: []string{"shift+tab", "["}, Help: i18n.New("to the course", "跳到课程"), Do: func() { s.chosen = 0 }},
+			{
+				Names: []string{"/"}, Help: i18n.New("search all lessons", "搜索全部课程"),
+				Do:    func() { s.app.Push(list.NewSearch(s.app)) },
+				Hints: []screen.Hint{{Rank: 30, Text: txt.HintSearch}},
+			},
+		},
+		s.doorKeys(),
+		door.BrowserKeys(s.app, s.lessonID),
+		[]screen.Key{{Names: []string{"q"}, Help: quit, Do: s.app.Quit, Hints: []screen.Hint{{Rank: 50, Text: quit}}}},
+		s.app.GlobalKeys(map[string]int{"K": 40}),
+	)
+}
+
+// Mouse implements [screen.Screen]. A click opens a door, the card or the chosen lesson, and
+// chooses any other lesson.
+func (s *Screen) Mouse(x, y, wheel int) {
+	if wheel != 0 {
+		s.move(wheel)
+		return
+	}
+	lay := s.layout()
+	lesson := slices.IndexFunc(lay.lessons, containing(x, y))
+	switch i := slices.IndexFunc(lay.doors, containing(x, y)); {
+	case i >= 0:
+		s.enter(i)
+	case lesson == s.chosen || lay.card.Contains(x, y):
+		s.open()
+	case lesson >= 0:
+		s.chosen = lesson
+	}
+}

@@ -1,0 +1,129 @@
+package home
+
+import (
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+)
+
+// Sizes, in cells.
+const (
+	maxWidth     = 124 // of everything together; a wider terminal has margins
+	besideWidth  = 76  // from here on, the card is beside the course
+	minCard      = 30
+	minutesWidth = 44 // from here on, a lesson's row has its minutes
+	cardRows     = 16 // enough for a question and most figures
+	doorWidth    = 38 // with its note
+	besideTitle  = 13 // the sign, the number and the minutes of a lesson
+)
+
+// layout places the parts of the screen. A part that is not shown is empty.
+type layout struct {
+	header, heading, card cells.Rect
+	more                  cells.Rect // the heading of the doors, which then have their notes
+	lessons, doors        []cells.Rect
+}
+
+func containing(x, y int) func(cells.Rect) bool {
+	return func(r cells.Rect) bool { return r.Contains(x, y) }
+}
+
+func (s *Screen) layout() layout {
+	width, height := min(s.app.Width, maxWidth), s.app.Height-1
+	if width >= besideWidth && height >= len(s.lessons)+12 {
+		return s.roomy(cells.NewRect((s.app.Width-width)/2+1, 0, width-2, height))
+	}
+	return s.tight(cells.NewRect(0, 0, width, height))
+}
+
+// roomy puts the card beside the course, and the doors in columns below both.
+func (s *Screen) roomy(all cells.Rect) (lay layout) {
+	n, columns := len(s.lessons), all.W/doorWidth
+	columns = max(columns, 2)
+	doorRows := (len(s.doors) + columns - 1) / columns
+	around, step := 3+2+doorRows+1, 1 // the rows above and below the course
+	if all.H >= around+2*n+4 {
+		step = 2
+	}
+	body := min(all.H-around, max(n*step+2, cardRows))
+	top := (all.H - around - body) / 3
+	lay.header = cells.NewRect(all.X, top, all.W, 2)
+	s.placeBeside(&lay, cells.NewRect(all.X, top+3, all.W, body), 2, step)
+	lay.more = cells.NewRect(all.X, top+3+body+1, all.W, 1)
+	for i := range s.doors {
+		x := all.X + i/doorRows*(all.W/columns)
+		lay.doors = append(lay.doors, cells.NewRect(x, lay.more.Y+1+i%doorRows, min(doorWidth, all.W/columns), 1))
+	}
+	return lay
+}
+
+// tight runs the doors together at the bottom. The card gets what the course leaves.
+func (s *Screen) tight(all cells.Rect) (lay layout) {
+	lay.header = cells.NewRect(0, 0, all.W, 1)
+	if all.H >= 16 {
+		lay.header.H = 2
+	}
+	lay.doors = s.flowDoors(all.W)
+	doorRows := lay.doors[len(lay.doors)-1].Y + 1
+	body, n := cells.NewRect(0, lay.header.H, all.W, all.H-lay.header.H-doorRows), len(s.lessons)
+	if body.H >= n+10 { // rows to spare for a blank one above and below
+		body.Y, body.H = body.Y+1, min(body.H-2, n+1+cardRows)
+	}
+	switch rest := body.H - 1 - n; {
+	case all.W >= besideWidth:
+		s.placeBeside(&lay, body, 1, 1)
+	case rest >= 4:
+		s.placeCourse(&lay, body, 1, 1)
+		lay.card = cells.NewRect(0, body.Y+1+n, all.W, rest)
+	default:
+		s.placeCourse(&lay, cells.NewRect(0, body.Y, all.W, body.H-1), 1, 1)
+	}
+	for i := range lay.doors {
+		lay.doors[i].Y += body.Y + body.H
+	}
+	return lay
+}
+
+func (s *Screen) placeBeside(lay *layout, body cells.Rect, first, step int) {
+	width := minutesWidth
+	for i := range s.lessons {
+		width = max(width, cells.Width(s.lessons[i].Title)+besideTitle+1)
+	}
+	if body.W >= 100 {
+		width += 4
+	}
+	width = min(width, body.W-minCard-2)
+	s.placeCourse(lay, cells.NewRect(body.X, body.Y, width, body.H), first, step)
+	lay.card = cells.NewRect(body.X+width+1, body.Y, body.W-width-1, body.H)
+}
+
+// placeCourse puts the heading at the top of r, and from its row first on a lesson in every
+// step-th row. If they do not all fit, the chosen one stays near the middle.
+func (s *Screen) placeCourse(lay *layout, r cells.Rect, first, step int) {
+	lay.heading = cells.NewRect(r.X, r.Y, r.W, 1)
+	lay.lessons = make([]cells.Rect, len(s.lessons))
+	rows := min((r.H-first+step-1)/step, len(s.lessons))
+	top := max(0, min(s.chosen-rows/2, len(s.lessons)-rows))
+	for i := range rows {
+		lay.lessons[top+i] = cells.NewRect(r.X, r.Y+first+i*step, r.W, 1)
+	}
+}
+
+// flowDoors places the doors like words, from row 0 on.
+func (s *Screen) flowDoors(width int) (doors []cells.Rect) {
+	x, y := 0, 0
+	for i := range s.doors {
+		w := cells.Width(s.doorName(i)) + 4
+		if x > 0 && x+w > width {
+			x, y = 0, y+1
+		}
+		doors = append(doors, cells.NewRect(x, y, w, 1))
+		x += w
+	}
+	return doors
+}
+
+func (s *Screen) doorName(i int) string {
+	if d := &s.doors[i]; s.app.Width < 50 && !d.short.IsZero() {
+		return d.short.In(s.app.Lang)
+	}
+	return s.doors[i].name.In(s.app.Lang)
+}

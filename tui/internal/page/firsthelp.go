@@ -1,0 +1,93 @@
+package page
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/figure"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+)
+
+// firstHelp is the first page of the help: the keys and signs that a newcomer needs.
+type firstHelp struct{ help }
+
+// shownFirstHelp returns the first page of the help if it is the top screen.
+func shownFirstHelp(app *screen.App) (first firstHelp, ok bool) {
+	if p, isPage := app.Top().(*page); isPage {
+		first, ok = p.source.(firstHelp)
+	}
+	return first, ok
+}
+
+// firstKeys returns the keys of the first page.
+func (h help) firstKeys() []screen.Key {
+	return slices.DeleteFunc(slices.Clone(h.about.Keys()), func(k screen.Key) bool { return k.First.IsZero() })
+}
+
+func (h firstHelp) document() document {
+	width, keys, at := h.app.TextWidth(), h.firstKeys(), 0
+	var signs []looks.Meaning
+	if s, ok := h.about.(LegendScreen); ok {
+		signs, _ = s.Legend()
+		signs = signs[:min(len(signs), figure.FirstSigns)]
+	}
+	for _, m := range signs {
+		at = max(at, cells.Width(m.Sign)+2)
+	}
+	for _, k := range keys {
+		at = max(at, cells.Width(h.label(k))+2)
+	}
+	out := []section{h.rule(i18n.New("Keys to begin with", "常用按键"), width)}
+	for _, k := range keys {
+		name := cells.Span{Text: h.label(k), Look: looks.Accent | cells.Bold}
+		out = append(out, explained(name, at, cells.Line{{Text: k.First.In(h.app.Lang)}}, width))
+	}
+	if len(signs) == 0 {
+		return newDocument(column{sections: out})
+	}
+	out = append(out, h.rule(i18n.New("Signs to begin with", "常用符号"), width))
+	out = append(out, h.signs(signs, at, width)...)
+	// Bands in neighbouring rows would merge, so blank rows part them if the page has room.
+	if len(newDocument(column{sections: out}).lines)+len(signs)-1 <= h.app.TextRows() {
+		for i := len(out) - len(signs); i < len(out)-1; i++ {
+			out[i].lines = append(out[i].lines, nil)
+		}
+	}
+	return newDocument(column{sections: out})
+}
+
+// label names a key as its hint does, which may be a pair such as ← →.
+func (h firstHelp) label(k screen.Key) string {
+	for _, hint := range k.Hints {
+		if slices.Contains(hint.Keys, k.Names[0]) {
+			return h.app.KeyLabels(hint.Keys, " ")
+		}
+	}
+	return h.app.Theme.KeyName(k.Names[0])
+}
+
+// rule returns a blank line and a subheading that a rule continues.
+func (h firstHelp) rule(title i18n.Text, width int) section {
+	text := title.In(h.app.Lang) + " "
+	rule := strings.Repeat(h.app.Theme.Sign.Rule, max(width-cells.Width(text), 0))
+	return section{lines: []cells.Line{nil, {{Text: text, Look: looks.Title}, {Text: rule, Look: looks.Ghost}}}}
+}
+
+// fewKeys returns the keys of the help's first page, which is too short to be searched.
+func (p *page) fewKeys() []screen.Key {
+	scroll := screen.LineKeys(i18n.New("scroll", "滚动"), p.scrollBy)
+	scroll[0].Hints[0].When = func() bool { return len(p.document().lines) > p.app.TextRows() }
+	closeText := i18n.New("close", "关闭")
+	return slices.Concat(
+		[]screen.Key{{
+			Names: []string{"q", "esc", "enter"}, Help: closeText,
+			Do: p.app.Pop, Hints: []screen.Hint{{Rank: 5, Text: closeText}},
+		}},
+		scroll,
+		screen.PageKeys(func() int { return p.app.TextRows() - 1 }, p.scrollBy),
+		p.app.GlobalKeys(nil),
+	)
+}

@@ -1,0 +1,61 @@
+package screen
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// themeSetting is a value of the saved setting "theme".
+type themeSetting struct {
+	name       string
+	background looks.Background
+	notice     i18n.Text
+}
+
+var themeSettings = []themeSetting{
+	{"", looks.BackgroundUnknown, i18n.New("colours: automatic", "配色：自动")},
+	{"dark", looks.BackgroundDark, i18n.New("colours: for a dark background", "配色：适合深色背景")},
+	{"light", looks.BackgroundLight, i18n.New("colours: for a light background", "配色：适合浅色背景")},
+}
+
+// ThemeKey applies the saved theme, and returns the key that saves the next one. Without a
+// saved theme, the colours suit the background that the app was created with.
+func (a *App) ThemeKey() Key {
+	guessed, saved := a.Theme.Background, a.Progress.Settings().Theme
+	at := max(0, slices.IndexFunc(themeSettings, func(s themeSetting) bool { return s.name == saved }))
+	apply := func() {
+		background := themeSettings[at].background
+		if background == looks.BackgroundUnknown {
+			background = guessed
+		}
+		if background != a.Theme.Background {
+			a.Theme = looks.NewTheme(a.Theme.ASCII, a.Theme.Colors, background)
+		}
+	}
+	apply()
+	return Key{
+		Names: []string{"C"}, Help: i18n.New("theme: automatic, dark or light", "配色：自动、深色或浅色"),
+		Do: func() {
+			at = (at + 1) % len(themeSettings)
+			apply()
+			a.Progress.SetTheme(themeSettings[at].name)
+			a.Notice = themeSettings[at].notice.In(a.Lang)
+		},
+		Off: OffIf(func() bool { return a.Theme.Colors == looks.NoColor }, i18n.New("colours are off", "颜色已关闭")),
+	}
+}
+
+// DrawChoice marks a row as the chosen one, with a sign in its second cell. It returns a
+// function that fits the look of a text to that row.
+func (a *App) DrawChoice(row cells.Area) (on func(cells.Look) cells.Look) {
+	on = func(look cells.Look) cells.Look { return look&cells.Bold | cells.Reverse }
+	if a.Theme.Banded() {
+		on = func(look cells.Look) cells.Look { return look | looks.SelectedBand }
+	}
+	row.Fill(0, 0, row.Width(), " ", on(looks.Plain))
+	row.Put(1, 0, a.Theme.Sign.Selected, on(looks.Accent))
+	return on
+}
