@@ -104,11 +104,20 @@ func positions(text, w string) (out []int) {
 	}
 }
 
-var markup = regexp.MustCompile(`(?m)\[([^\]]*)\]\([^)]*\)|^#.*|^- `)
+var (
+	blockMarkup  = regexp.MustCompile("(?m)^(#|```).*|^- |^\\|[-:| ]+\\|$")
+	tableRow     = regexp.MustCompile(`(?m)^\|.*\|$`)
+	link         = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
+	inlineMarkup = regexp.MustCompile("`([^`]*)`|\\*")
+)
 
-// Plain removes headings, emphasis and the targets of links from Markdown.
+// Plain removes headings, emphasis and the targets of links from Markdown. A table's row
+// becomes a line with dots between its cells.
 func Plain(markdown string) string {
-	return strings.NewReplacer("*", "", "`", "").Replace(markup.ReplaceAllString(markdown, "$1"))
+	text := tableRow.ReplaceAllStringFunc(blockMarkup.ReplaceAllString(markdown, ""), func(row string) string {
+		return strings.ReplaceAll(strings.Trim(row, "| "), " | ", " · ")
+	})
+	return inlineMarkup.ReplaceAllString(link.ReplaceAllString(text, "$1"), "$1")
 }
 
 var sentenceEnds = strings.NewReplacer(". ", ".\n", "。", "。\n")

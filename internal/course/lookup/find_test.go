@@ -5,6 +5,13 @@ import (
 	"testing"
 )
 
+func TestPlain_tableAndCode(t *testing.T) {
+	got := Plain("| store | **guard** |\n|---|:-:|\n| S3 | `If-None-Match: *` |")
+	if want := "store · guard\n\nS3 · If-None-Match: *"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestFind(t *testing.T) {
 	entries := []Entry{
 		{ID: "a", Title: "Release", Text: "First. See [the **docs**](https://example.org/watchdog)."},

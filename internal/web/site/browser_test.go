@@ -53,6 +53,7 @@ func TestSite_fromDisk(t *testing.T) {
 	must(t, trim(newSite(t, own)).Write(t.Context(), dir, writer, noProgress))
 	for name, visit := range map[string]func(visitor){
 		"lessons": visitLessons, "search": visitSearch, "reference": visitReference, "accessible": visitAccessible,
+		"print": visitPrint, "language": visitLanguage,
 	} {
 		t.Run(name, func(t *testing.T) { visit(visitor{b.For(t), t, "file://" + filepath.ToSlash(dir) + "/"}) })
 	}
@@ -107,6 +108,34 @@ func visitReference(v visitor) {
 	v.follow(`.breaks[href^="matrix/redis/pause"]`)
 	v.Press("m")
 	v.finds(`lockstep.now().event > 0 && document.querySelector("script[src]") !== null`)
+}
+
+func visitPrint(v visitor) {
+	v.Paper()
+	for _, href := range []string{"matrix.html", "matrix.zh.html", "guide.html", "glossary.html", "interview.html"} {
+		v.visit(href)
+		v.finds(`[...document.querySelectorAll("th, td, pre")].every(e => e.getBoundingClientRect().left + e.scrollWidth <= innerWidth)`)
+	}
+	v.finds(`document.querySelector("details li").checkVisibility()`)
+}
+
+func visitLanguage(v visitor) {
+	v.Language("zh-CN")
+	shows := func(lang, hash string) {
+		v.t.Helper()
+		v.finds(fmt.Sprintf("document.documentElement.lang.startsWith(%q) && location.hash == %q", lang, hash))
+	}
+	for _, name := range documents {
+		v.visit(name + ".html")
+		shows("zh", "#lang=zh")
+	}
+	v.Eval("sessionStorage.clear()", nil)
+	v.visit("guide.html#case")
+	shows("zh", "#case")
+	v.follow(".translation")
+	shows("en", "#case")
+	v.follow("header nav a:last-child")
+	shows("en", "#lang=en")
 }
 
 func visitAccessible(v visitor) {

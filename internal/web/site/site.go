@@ -24,7 +24,7 @@ const Index = "index.html"
 // Config says what a site contains besides the embedded content.
 type Config struct {
 	Own  []page.Source // the user's files
-	Lang i18n.Lang     // of the front page and the runs; empty lets the browser decide
+	Lang i18n.Lang     // of addresses that name none; empty lets the browser decide
 }
 
 // Site is a set of files. It keeps no rendered ones, and is safe for concurrent use.

@@ -6,10 +6,26 @@ const translations = [...document.querySelectorAll("a")].filter((link) => link.m
 
 export const parameters = () => new URLSearchParams(location.hash.slice(1));
 
-/** Only a bare address of the front page leaves the language open. */
-function wantedLang() {
-  if (location.hash || lang !== "en" || !document.querySelector("main.index")) return parameters().get("lang");
-  return root.dataset.preferred || navigator.language.slice(0, 2);
+/** Reports whether this tab has shown no document before. Without storage it reports false. */
+function isFirstVisit() {
+  try {
+    const seen = sessionStorage.getItem("lockstep-site");
+    sessionStorage.setItem("lockstep-site", "seen");
+    return !seen;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * A bare English address leaves the language to the browser. So does an anchor, unless the
+ * reader comes from another document, whose links keep the language that the reader chose.
+ * @param {boolean} anchored
+ */
+function wantedLang(anchored) {
+  const arrives = isFirstVisit();
+  const undecided = lang === "en" && (!location.hash || (anchored && arrives));
+  return undecided ? root.dataset.preferred || navigator.language.slice(0, 2) : parameters().get("lang");
 }
 
 /** Shows what the address names, and points the links to the translation at the same place. */
@@ -18,7 +34,7 @@ export function followAddress() {
   const translated = parameters();
   translated.set("lang", otherLang);
   for (const link of translations) link.hash = target?.id ?? `${translated}`;
-  if (wantedLang() === otherLang) location.replace(translations[0].href);
+  if (wantedLang(!!target) === otherLang) location.replace(translations[0].href);
   if (target instanceof HTMLDetailsElement) target.open = true;
   for (const link of document.querySelectorAll("main nav a")) {
     link.ariaCurrent = link.getAttribute("href") === location.hash ? "location" : null;
