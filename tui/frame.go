@@ -13,8 +13,8 @@ import (
 )
 
 // Frame renders one screen of width × height cells without a terminal: a step of the
-// lesson in opts, or the start screen if opts name none. Steps count from 1; 0 is the beginning
-// and -1 the last step. Lines are separated by line feeds, and coloured unless
+// lesson in opts, or the start screen if opts name none. Steps count from 1; 0 is the
+// beginning and -1 the last step. Lines are separated by line feeds, and coloured unless
 // opts.NoColor is set. Frame fails if the library cannot open the lesson.
 func Frame(ctx context.Context, lib Library, opts Options, width, height, step int) (string, error) {
 	a := newApp(ctx, lib, opts, opts.colors(termenv.ANSI256))

@@ -1,15 +1,16 @@
 package tui
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
 
-// Lanes renders the player's lanes from the beginning of a run up to a step, as text without
+// Lanes renders the message diagram from the beginning of a run up to a step, as text without
 // escape sequences, 100 cells wide. The step is clamped to the run; beyond 50,000 it is an error.
 func Lanes(rec *Recording, lang Lang, step int) (string, error) {
-	return runview.View{
+	return traceview.View{
 		Theme: looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown), Lang: lang, Width: 100,
-		Run: runview.NewRun(rec, func(string) (string, error) { return "", nil }), Cursor: max(step, 0),
+		Run: traceview.NewRun(rec, timeline.New(rec.Trace)), Step: max(0, min(step, rec.Trace.Len())),
 	}.Still()
 }

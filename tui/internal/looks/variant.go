@@ -19,10 +19,8 @@ var VerdictTexts = map[catalog.Verdict]i18n.Text{
 // Verdict returns the sign and look of a verdict.
 func (t *Theme) Verdict(v catalog.Verdict) (string, cells.Look) {
 	switch v {
-	case catalog.StaysRight:
+	case catalog.StaysRight, catalog.DataRight:
 		return t.Sign.Yes, Good
-	case catalog.DataRight:
-		return t.Sign.Parted, Doubtful
 	case catalog.Unexpected:
 		return t.Sign.Surprise, Bad
 	case catalog.Unjudged:

@@ -7,19 +7,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-var hintVariant = i18n.New("variant", "变体")
-
-func (p *Player) flipKey() screen.Key {
-	return screen.Key{
-		Names: []string{variantKey}, Help: i18n.New("next variant, same instant; at the end: its start", "下一个变体，同一时刻；在结尾则从头开始"),
-		Do: p.nextOrNthVariant, Off: p.needsVariants,
-		Hints: []screen.Hint{{Rank: 50, Text: hintVariant, Urgent: p.endHint}},
-	}
-}
-
 func (p *Player) variantKeys() []screen.Key {
 	return []screen.Key{
-		p.flipKey(),
+		{
+			Names: []string{variantKey}, Help: i18n.New("next variant, same instant; at the end: its start", "下一个变体，同一时刻；在结尾则从头开始"),
+			First: i18n.New("the same instant in the next variant", "下一个变体的同一时刻"),
+			Do:    p.nextOrNthVariant, Off: p.needsVariants,
+			Hints: []screen.Hint{{Rank: 50, Text: i18n.New("variant", "变体")}},
+		},
 		{
 			Names: []string{"V"}, Help: i18n.New("previous variant", "上一个变体"),
 			Do: func() { p.flip(p.variantAfter(-1)) }, Off: p.needsVariants,
@@ -28,8 +23,7 @@ func (p *Player) variantKeys() []screen.Key {
 			Names: []string{"c"}, Help: i18n.New("two variants side by side, on or off", "并排对比两个变体，开或关"),
 			Do: p.toggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsRun(), p.needsVariants()) },
 			Hints: []screen.Hint{
-				{Rank: 55, Text: i18n.New("one variant", "结束对比"), When: func() bool { return p.comparing }},
-				{Rank: 80, Text: i18n.New("side by side", "并排对比"), When: func() bool { return !p.comparing }},
+				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: func() bool { return p.comparing }},
 			},
 		},
 	}
@@ -40,23 +34,25 @@ func (p *Player) actKeys() []screen.Key {
 	return []screen.Key{
 		{
 			Names: []string{"w"}, Help: i18n.New("what if: change the run here", "如果……：在这里改动运行"),
-			Do: p.whatIf, Off: p.needsLab,
-			Hints: []screen.Hint{{Rank: 60, Text: i18n.New("what if", "如果……")}},
+			First: i18n.New("what if: add a pause, a crash or a partition here", "如果……：在这里加一次暂停、崩溃或断网"),
+			Do:    p.whatIf, Off: p.needsLab,
+			Hints: []screen.Hint{{Rank: 60, Text: i18n.New("what if", "如果")}},
 		},
 		{
 			Names: []string{"b"}, Help: i18n.New("break this lock; while presenting: blank the screen", "让这把锁出错；演示时为黑屏"),
-			Do: p.breakIt, Off: p.needsLab,
-			Hints: []screen.Hint{{Rank: 75, Text: i18n.New("break it", "找漏洞")}},
+			First: i18n.New("break this lock: search for the shortest fault", "找漏洞：搜索让这把锁出错的最短故障"),
+			Do:    p.breakIt, Off: p.needsLab,
+			Hints: []screen.Hint{{Rank: 70, Text: i18n.New("break it", "找漏洞")}},
 		},
 		{
 			Names: []string{"backspace"}, Help: i18n.New("undo the last change", "撤销上一次改动"),
 			Do: p.undo, Off: p.needsOwn,
-			Hints: []screen.Hint{{Rank: 85, Text: i18n.New("undo", "撤销")}},
+			Hints: []screen.Hint{{Rank: 52, Text: i18n.New("undo", "撤销")}},
 		},
 		{
 			Names: []string{"a"}, Help: i18n.New("questions on or off", "开启或关闭提问"),
 			Do:    p.toggleQuestions,
-			Hints: []screen.Hint{{Rank: 70, Text: i18n.New("ask me", "考考我"), When: func() bool { return !p.asks() }}},
+			Hints: []screen.Hint{{Rank: 90, Text: i18n.New("ask me", "考考我"), When: func() bool { return !p.asks() }}},
 		},
 		{
 			Names: []string{"p"}, Help: i18n.New("present, on or off", "演示模式，开或关"),
@@ -64,7 +60,7 @@ func (p *Player) actKeys() []screen.Key {
 		},
 		{
 			Names: []string{"y"}, Help: i18n.New("copy the command that opens this moment", "复制打开此刻的命令"),
-			Do: p.copyCommand, Off: p.needsLab,
+			Do: p.copyCommand, Off: p.needsCommand,
 		},
 	}
 }

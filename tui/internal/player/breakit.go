@@ -7,9 +7,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -60,7 +60,7 @@ func (p *Player) continueSearch(h *breakSearch) {
 	ctx, stop := context.WithCancel(p.loader.ctx)
 	id := idOf(p.run.setup)
 	p.open(&dialog{
-		panel: func() *panel.Panel { return p.progressPanel(h.state.Load()) }, persistent: true,
+		card: func() *card.Card { return p.progressCard(h.state.Load()) }, persistent: true,
 		keys: []screen.Key{action(i18n.New("stop for now", "暂停搜索"), stop, "esc", "q", "b")},
 		closed: func() {
 			if stop(); h.result == nil {
@@ -86,8 +86,8 @@ func (p *Player) continueSearch(h *breakSearch) {
 // redrawProgress sends messages for as long as the search runs; each one draws a frame.
 func (p *Player) redrawProgress() { p.after(slotDialog, progressEvery, p.redrawProgress) }
 
-func (p *Player) progressPanel(s *catalog.SearchProgress) *panel.Panel {
-	b := p.newPanel(p.tr(textWhatBreaks, p.variant), looks.Yours)
+func (p *Player) progressCard(s *catalog.SearchProgress) *card.Card {
+	b := p.newCard(p.tr(textWhatBreaks, p.variant), looks.Yours)
 	for n := 1; n <= max(s.Faults, 2); n++ {
 		state := cells.Span{Text: p.tr(textAllTried), Look: looks.Dim}
 		switch {
@@ -99,7 +99,7 @@ func (p *Player) progressPanel(s *catalog.SearchProgress) *panel.Panel {
 			bar := p.app.Theme.Bar(barWidth, int64(s.Tried), int64(s.Of))
 			state = cells.Span{Text: bar + "  " + p.tr(textTried, s.Tried, s.Of)}
 		}
-		b.Item(cells.Line{{Text: panel.Pad(p.faults(n), 14)}}, cells.Line{state}, false, nil)
+		b.Item(cells.Line{{Text: card.Pad(p.faults(n), 14)}}, cells.Line{state}, false, nil)
 	}
 	if s.Note == nil {
 		b.Gap()
@@ -129,8 +129,8 @@ func (p *Player) showFinding(h *breakSearch) {
 	if r.More {
 		keys = append(keys, action(more, func() { p.continueSearch(h) }, "b"))
 	}
-	p.open(&dialog{keys: append(keys, p.closeKey(txt.HintBack)), panel: func() *panel.Panel {
-		b := p.newPanel(p.words(r.Title), look)
+	p.open(&dialog{keys: append(keys, p.closeKey(txt.HintBack)), card: func() *card.Card {
+		b := p.newCard(p.words(r.Title), look)
 		b.Say(p.words(r.Text), looks.Plain)
 		return b
 	}})

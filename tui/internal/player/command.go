@@ -1,38 +1,59 @@
 package player
 
 import (
+	"strings"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/panel"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 var (
-	textCommand = i18n.New("This command opens this moment", "这条命令可以打开此刻")
-	textCopied  = i18n.New("It is on the clipboard, if your terminal allows that.", "如果终端允许，它已复制到剪贴板。")
+	textCommand   = i18n.New("This command opens this moment", "这条命令可以打开此刻")
+	textNoCommand = i18n.New("no command opens this run", "没有命令可以打开这次运行")
+	textCopied    = i18n.New("It is on the clipboard, if your terminal allows that.", "如果终端允许，它已复制到剪贴板。")
 )
 
-// command returns the shell command that opens the cursor's step, or "" if there is none.
-func (p *Player) command() string {
+func (p *Player) needsCommand() i18n.Text {
 	if p.loader.lab == nil {
-		return ""
+		return textNoCommand
 	}
-	return p.loader.lab.Command(p.run.setup, moment.Name(p.run.Trace, p.shownStep()))
+	return p.needsRun()
 }
 
+// copyCommand copies and shows the shell command that opens the cursor's step.
 func (p *Player) copyCommand() {
-	command := p.command()
+	command := p.loader.lab.Command(p.run.setup, moment.Name(p.run.Trace, p.shownStep()))
 	p.app.Copy(command)
-	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, panel: func() *panel.Panel {
-		b := p.newPanel(p.tr(textCommand), looks.Yours)
-		for _, line := range runview.WrapCommand(command, b.Measure()) {
+	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, card: func() *card.Card {
+		b := p.newCard(p.tr(textCommand), looks.Yours)
+		for _, line := range wrapCommand(command, b.Measure()) {
 			b.Say(line, looks.Title)
 		}
 		b.Gap()
 		b.Say(p.tr(textCopied), looks.Dim)
 		return b
 	}})
+}
+
+// wrapCommand breaks a shell command before its flags, so that it still runs when it is selected on
+// the screen and pasted.
+func wrapCommand(command string, width int) []string {
+	const flag, more = " --", ` \`
+	parts := strings.Split(command, flag)
+	lines := []string{parts[0]}
+	for _, part := range parts[1:] {
+		last := &lines[len(lines)-1]
+		if quoted := strings.Count(*last, "'")%2 == 1; quoted || cells.Width(*last+flag+part+more) <= width {
+			*last += flag + part
+			continue
+		}
+		*last += more
+		lines = append(lines, " "+flag+part)
+	}
+	return lines
 }

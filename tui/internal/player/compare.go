@@ -1,14 +1,18 @@
 package player
 
-import (
-	"slices"
+import "slices"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
-)
+// beside is the other half of a comparison. Its run is nil while it loads.
+type beside struct {
+	variant string
+	run     *loaded
+}
 
 func (p *Player) toggleCompare() {
-	p.comparing, p.presenting = !p.comparing, false
-	p.showLanes()
+	on := !p.comparing
+	p.closePane()
+	p.showRun()
+	p.comparing, p.presenting = on, false
 	p.loadBeside()
 }
 
@@ -28,7 +32,7 @@ func (p *Player) counterpart() string {
 // loadBeside brings the other half of a comparison up to date.
 func (p *Player) loadBeside() {
 	p.cancel(slotBeside)
-	p.beside = nil
+	p.beside = beside{}
 	p.comparing = p.comparing && p.needsVariants().IsZero()
 	if !p.comparing {
 		return
@@ -40,6 +44,6 @@ func (p *Player) loadBeside() {
 			p.showError(textCannotRun, err)
 			return
 		}
-		p.beside = &runview.Other{Variant: other, Run: run.Run, Own: run.trial != nil, HideVerdict: p.hidesVerdict(other)}
+		p.beside = beside{other, run}
 	})
 }

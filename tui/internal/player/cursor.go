@@ -4,25 +4,33 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
-// MoveTo puts the cursor on a step of the loaded run. Step 0 shows the question, and any
+// MoveTo puts the cursor on a step of the loaded run. Step 0 shows the opening, and any
 // step after the last shows the summary.
 func (p *Player) MoveTo(step int) {
 	p.dismiss()
 	p.left = nil
-	p.place(step, p.part())
+	if step < p.opening {
+		p.opening = noOpening
+	}
+	p.place(step)
+	if p.step >= p.lastHalt().Step {
+		p.finish()
+	}
 	p.widenSearch()
-	p.revealAnswer()
 }
 
-// place sets the cursor, which was in the given part before.
-func (p *Player) place(step int, before part) {
+// place sets the cursor. A pending question opens at once, unless the step has its own card.
+func (p *Player) place(step int) {
 	p.step = max(0, min(step, p.timeline().Len()+1))
-	p.settings.Scroll, p.quiz.pointer = 0, 0
-	p.adjustFocus(before)
+	p.settings.Scroll, p.settings.CodeScroll, p.quiz.pointer = 0, 0, 0
+	p.asking = p.pending(p.step+1) && !p.restsAt(p.step)
+	if p.atEnd() {
+		p.closePane()
+		p.settings.Code = runscreen.NoCode
+	}
 	p.remember()
 }
 
@@ -32,12 +40,18 @@ func (p *Player) shownStep() int { return min(p.step, p.timeline().Len()) }
 // now returns the time at the cursor.
 func (p *Player) now() string { return i18n.Duration(time.Duration(p.timeline().At(p.shownStep()))) }
 
-// forward moves to the next step or, while presenting, to the next stop.
-func (p *Player) forward() {
-	if p.presenting {
-		p.moveToStop(p.times(), 1)
-	} else {
-		p.advance(p.times())
+// stepBy moves by n steps. A single step opens or skips a question on its way.
+func (p *Player) stepBy(n int) {
+	switch open := p.question() != nil; {
+	case n == 1 && open:
+		p.recordAnswer(runscreen.Skipped)
+		p.advance(1)
+	case n == 1 && p.pending(p.step+1) && !p.showsPane():
+		p.asking = true
+	case n == -1 && open && p.restsAt(p.step):
+		p.asking = false
+	default:
+		p.advance(n)
 	}
 }
 
@@ -59,63 +73,5 @@ func (p *Player) moveToCountOrEnd() {
 	p.MoveTo(min(p.app.Count, p.timeline().Len()))
 }
 
-func (p *Player) toNextStop() { p.moveToStop(p.times(), 1) }
-
-// moveToStop moves by up to n stops. After the last stop it goes to the summary; before
-// the first it stays put and shows a notice.
-func (p *Player) moveToStop(n, direction int) {
-	step := p.step
-	for range n {
-		next := p.nextStop(step, direction)
-		if next < 0 {
-			break
-		}
-		step = next
-	}
-	switch {
-	case step != p.step:
-		p.MoveTo(step)
-	case direction > 0:
-		p.MoveTo(p.timeline().Len() + 1)
-	default:
-		p.app.Notice = txt.FirstMark.In(p.app.Lang)
-	}
-}
-
-func (p *Player) atLastStep() bool { return p.step == p.timeline().Len() }
-
 // atEnd reports whether the cursor is at the summary.
-func (p *Player) atEnd() bool { return p.step > p.timeline().Len() }
-
-// part is one of the three phases of a lesson.
-type part int
-
-const (
-	partQuestion part = iota
-	partSteps
-	partSummary
-)
-
-func (p *Player) part() part {
-	switch {
-	case p.run == nil || p.step == 0:
-		return partQuestion
-	case p.atEnd():
-		return partSummary
-	default:
-		return partSteps
-	}
-}
-
-// adjustFocus adjusts the focus when the cursor enters another part. No pane may cover the
-// summary, and the lanes regain the focus after the user has read the question or summary.
-func (p *Player) adjustFocus(before part) {
-	now := p.part()
-	switch {
-	case now == before:
-	case now == partSummary && p.settings.Focus != runview.PaneNarration:
-		p.showLanes()
-	case now == partSteps && p.settings.Focus == runview.PaneNarration && !p.settings.Enlarged:
-		p.focusOn(runview.PaneLanes)
-	}
-}
+func (p *Player) atEnd() bool { return p.run != nil && p.step > p.timeline().Len() }

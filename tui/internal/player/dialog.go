@@ -2,17 +2,17 @@ package player
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// dialog is what the lower part of the screen says and which keys it takes. It never
+// dialog is a card in place of the story, with the keys that it takes. It never
 // blocks: any other key of the player closes it and then acts as usual.
 type dialog struct {
-	panel       func() *panel.Panel
+	card        func() *card.Card
 	keys        []screen.Key
 	move        func(by int) // moves the choice of a menu; without it, the arrows scroll
 	closed      func()       // optional
@@ -27,7 +27,7 @@ func (p *Player) open(d *dialog) {
 	p.closeDialog()
 	p.dialog, p.playing = d, false
 	if !d.unrequested {
-		p.settings.Enlarged = false
+		p.closePane()
 	}
 }
 
@@ -47,45 +47,39 @@ func (p *Player) dismiss() {
 	}
 }
 
-// shownDialog returns the open dialog, or else the question at the cursor, or else nil.
-func (p *Player) shownDialog() *dialog {
-	if p.run == nil {
-		return nil
-	}
-	if q := p.question(); q != nil && p.dialog == nil && !p.presenting && !p.search.Active && !p.settings.Enlarged {
-		return p.ask(q)
-	}
-	return p.dialog
+func (p *Player) newCard(title string, look cells.Look) *card.Card {
+	return card.New(p.app.Theme, p.runView().CardWidth(), look, title)
 }
 
-func (p *Player) newPanel(title string, look cells.Look) *panel.Panel {
-	return panel.New(p.app.Theme, p.app.Width, title, look)
-}
-
-// dialogKeys returns a dialog's keys, with the arrows if it has a use for them.
+// dialogKeys returns a dialog's keys, with the arrows if it has a use for them. The card's
+// border has the hint for enter.
 func (p *Player) dialogKeys(d *dialog) []screen.Key {
-	switch {
+	keys := mapKeys(d.keys, func(k screen.Key) screen.Key {
+		if k.Names[0] == "enter" {
+			return unhinted(k)
+		}
+		return k
+	})
+	switch page := p.frame().Page; {
 	case d.move != nil:
 		arrows := screen.LineKeys(txt.HintChoose, d.move)
 		if d.asks {
 			arrows[0].Hints = nil // digits are quicker
 		}
-		return append(arrows, d.keys...)
-	case !d.unrequested && p.hiddenRows(d) > 0:
-		return append(screen.LineKeys(hintReadOn, func(by int) { p.scrollDialog(d, by) }), d.keys...)
+		return append(arrows, keys...)
+	case !d.unrequested && page.Above+page.Below > 0:
+		return append(screen.LineKeys(hintReadOn, func(by int) { p.scrollDialog(d, by) }), keys...)
 	default:
-		return d.keys
+		return keys
 	}
 }
-
-func (p *Player) hiddenRows(d *dialog) int { return d.panel().Hidden(p.frame().Panel().H) }
 
 func (p *Player) scrollDialog(d *dialog, by int) {
 	if d.move != nil {
 		d.move(by)
 		return
 	}
-	d.scroll = max(0, min(d.scroll+by, p.hiddenRows(d)))
+	d.scroll = p.scrolledCard(by)
 }
 
 // showError reports a failure below the run, or instead of it if there is none.
@@ -99,8 +93,8 @@ func (p *Player) showError(title i18n.Text, err error) {
 
 // showText opens a dialog that only shows a text.
 func (p *Player) showText(title i18n.Text, look cells.Look, text string) {
-	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, panel: func() *panel.Panel {
-		b := p.newPanel(p.tr(title), look)
+	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, card: func() *card.Card {
+		b := p.newCard(p.tr(title), look)
 		b.Say(text, looks.Plain)
 		return b
 	}})

@@ -13,6 +13,7 @@ type slot int
 const (
 	slotRun    slot = iota // the run to show next
 	slotBeside             // the run to compare with
+	slotAhead              // a run of the route that is not needed yet
 	slotDialog             // whatever the open dialog waits for
 	slotSave
 	slotWatch // the user's file

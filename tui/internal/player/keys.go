@@ -6,12 +6,11 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// Keys that the summary and the end hint mention.
+// Keys that dialogs and modes take over.
 const (
 	forwardKey = "right"
 	variantKey = "v"
@@ -19,29 +18,44 @@ const (
 
 // Texts that dialogs and modes use too.
 var (
-	hintNext         = i18n.New("next", "下一步")
-	hintNextStop     = i18n.New("next stop", "下一处")
-	hintReadOn       = i18n.New("read on", "看下文")
-	helpPreviousStop = i18n.New("previous stop", "上一处")
+	hintNextStop = i18n.New("next stop", "下一处")
+	hintReadOn   = i18n.New("read on", "看下文")
+	textLookBack = i18n.New("look back", "往回看")
 )
 
 func (p *Player) declareKeys() []screen.Key {
-	return slices.Concat(p.stepKeys(), p.variantKeys(), p.actKeys(), p.playKeys(), p.paneKeys(), p.searchKeys(), p.otherKeys())
+	return slices.Concat(p.routeKeys(), p.stepKeys(), p.variantKeys(), p.viewKeys(), p.actKeys(), p.playKeys(), p.searchKeys(), p.otherKeys())
+}
+
+func (p *Player) routeKeys() []screen.Key {
+	return []screen.Key{
+		{
+			Names: []string{"enter", " "}, Help: i18n.New("go on: next stop, answer, variant, lesson", "继续：下一处、答案、下一个变体、下一课"),
+			First: i18n.New("go on: next stop, answer, next variant, next lesson. Also space", "继续：下一处、答案、下一个变体、下一课。空格键也可以"),
+			Do:    p.goOn,
+		},
+		{
+			Names: []string{"pgdown"}, Help: i18n.New("go on, like enter; it pages only a pane or the code", "继续，同 enter；只在窗格和代码里翻页"),
+			Do: func() { p.turnPage(1, p.goOn) }, Off: p.needsRun,
+		},
+		{
+			Names: []string{"pgup"}, Help: i18n.New("back the same way; it pages only a pane or the code", "原路返回；只在窗格和代码里翻页"),
+			Do: func() { p.turnPage(-1, p.goBack) }, Off: p.needsRun,
+		},
+	}
 }
 
 func (p *Player) stepKeys() []screen.Key {
 	return []screen.Key{
 		{
 			Names: []string{forwardKey, "l"}, Help: i18n.New("next step", "下一步"),
-			Do: p.forward, Off: p.needsRun,
-			Hints: []screen.Hint{
-				{Rank: 10, Text: txt.HintSummary, When: p.atLastStep},
-				{Rank: 20, Text: hintNext, When: p.beforeLastStep},
-			},
+			First: i18n.New("one step back, one step on", "后退一步，前进一步"),
+			Do:    func() { p.stepBy(p.times()) }, Off: p.needsRun,
+			Hints: []screen.Hint{{Rank: 10, Text: i18n.New("step", "单步"), Keys: []string{"left", forwardKey}}},
 		},
 		{
 			Names: []string{"left", "h"}, Help: i18n.New("previous step", "上一步"),
-			Do: func() { p.advance(-p.times()) }, Off: p.needsRun,
+			Do: func() { p.stepBy(-p.times()) }, Off: p.needsRun,
 		},
 		{
 			Names: []string{"g", "home"}, Help: i18n.New("to the beginning", "回到开始"),
@@ -54,11 +68,10 @@ func (p *Player) stepKeys() []screen.Key {
 		{
 			Names: []string{"m"}, Help: i18n.New("next stop; it stops before an answer", "下一处；在答案揭晓前停下"),
 			Do: p.toNextStop, Off: p.needsRun,
-			Hints: []screen.Hint{{Rank: 45, Text: hintNextStop, When: p.beforeLastStep}},
 		},
 		{
-			Names: []string{"M"}, Help: helpPreviousStop,
-			Do: func() { p.moveToStop(p.times(), -1) }, Off: p.needsRun,
+			Names: []string{"M"}, Help: i18n.New("previous stop", "上一处"),
+			Do: p.toPreviousStop, Off: p.needsRun,
 		},
 	}
 }
@@ -66,7 +79,7 @@ func (p *Player) stepKeys() []screen.Key {
 func (p *Player) playKeys() []screen.Key {
 	return []screen.Key{
 		{
-			Names: []string{" "}, Help: i18n.New("play or pause; it stops before an answer", "播放或暂停；在答案揭晓前停下"),
+			Names: []string{"P"}, Help: i18n.New("play or pause, in place of space; it stops before an answer", "播放或暂停（代替空格键）；在答案揭晓前停下"),
 			Do: p.togglePlay, Off: p.needsRun,
 			Hints: []screen.Hint{{Rank: 5, Text: i18n.New("pause", "暂停"), When: func() bool { return p.playing }}},
 		},
@@ -77,47 +90,6 @@ func (p *Player) playKeys() []screen.Key {
 		{
 			Names: []string{"-"}, Help: i18n.New("play slower", "减慢播放"),
 			Do: func() { p.changeSpeed(-1) }, Off: p.needsRun,
-		},
-	}
-}
-
-func (p *Player) paneKeys() []screen.Key {
-	textCut := func() bool { return p.overflow.Narration > 0 && p.settings.Focus == runview.PaneLanes }
-	stepCut := func() bool { return p.overflow.Step && !p.settings.Enlarged }
-	return []screen.Key{
-		{
-			Names: []string{"tab"}, Help: i18n.New("next pane", "下一个窗格"),
-			Do: func() { p.moveFocus(1) }, Off: p.needsRun,
-			Hints: []screen.Hint{
-				{Rank: 30, Text: hintReadOn, When: textCut},
-			},
-		},
-		{
-			Names: []string{"shift+tab"}, Help: i18n.New("previous pane", "上一个窗格"),
-			Do: func() { p.moveFocus(-1) }, Off: p.needsRun,
-		},
-		{
-			Names: []string{"z", "enter"}, Help: i18n.New("enlarge the pane, or shrink it", "放大或还原窗格"),
-			Do: func() { p.settings.Enlarged = !p.settings.Enlarged }, Off: p.needsRun,
-			Hints: []screen.Hint{
-				{Rank: 40, Text: i18n.New("whole step", "看全文"), When: stepCut},
-			},
-		},
-		{
-			Names: []string{"up", "k"}, Help: i18n.New("scroll the pane up, or step back", "窗格上滚，或上一步"),
-			Do: func() { p.scrollPane(-p.times()) }, Off: p.needsRun,
-		},
-		{
-			Names: []string{"down", "j"}, Help: i18n.New("scroll the pane down, or step on", "窗格下滚，或下一步"),
-			Do: func() { p.scrollPane(p.times()) }, Off: p.needsRun,
-		},
-		{
-			Names: []string{"pgup"}, Help: txt.HelpPageUp,
-			Do: func() { p.scrollPane(-p.times() * p.pageRows()) }, Off: p.needsRun,
-		},
-		{
-			Names: []string{"pgdown"}, Help: txt.HelpPageDown,
-			Do: func() { p.scrollPane(p.times() * p.pageRows()) }, Off: p.needsRun,
 		},
 	}
 }
@@ -140,32 +112,21 @@ func (p *Player) searchKeys() []screen.Key {
 }
 
 func (p *Player) otherKeys() []screen.Key {
-	crowded := func() bool { return p.overflow.Lanes }
 	read := page.LessonKey(p.app)
 	return []screen.Key{
+		unhinted(read),
 		{
-			Names: []string{"f"}, Help: i18n.New("show or hide later steps; hidden at first", "显示或隐藏后续步骤；默认隐藏"),
-			Do: p.toggleFuture, Off: p.needsRun,
+			Names: []string{"e"}, Help: i18n.New("the exercise on this lesson", "本课的练习"),
+			Do:  func() { p.app.Exercise(p.lesson.ID) },
+			Off: screen.OffIf(func() bool { return !p.hasExercise() }, i18n.New("this lesson has no exercise", "本课没有练习")),
 		},
 		{
-			Names: []string{"u"}, Help: i18n.New("lanes that have no room; 7u: from client 7 on", "显示屏幕外的泳道；7u 从第 7 个客户端起"),
-			Do: func() { p.shiftLanes(1) }, Off: p.needsRun,
-			Hints: []screen.Hint{{Rank: 90, Text: i18n.New("more lanes", "更多泳道"), When: crowded}},
-		},
-		{
-			Names: []string{"U"}, Help: i18n.New("lanes that were shown before", "回到前面的泳道"),
-			Do: func() { p.shiftLanes(-1) }, Off: p.needsRun,
-		},
-		read.Ranked(100),
-		{
-			Names: []string{"q", "esc"}, Help: txt.HelpBack,
+			Names: []string{"q", "esc"}, Help: txt.HelpBack, First: txt.HelpBack,
 			Do:    p.back,
-			Hints: []screen.Hint{{Rank: 160, Text: txt.HintBack}},
+			Hints: []screen.Hint{{Rank: 80, Text: txt.HintBack}},
 		},
 	}
 }
-
-func (p *Player) beforeLastStep() bool { return p.step < p.timeline().Len() }
 
 // times returns how often to repeat the current key.
 func (p *Player) times() int { return max(p.app.Count, 1) }

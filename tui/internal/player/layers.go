@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // Keys implements [screen.Screen]. The keys of a mode cover the player's, and those of a
@@ -17,23 +18,53 @@ func (p *Player) Keys() []screen.Key {
 		return p.blankKeys()
 	case p.presenting:
 		keys = cover(p.presentKeys(), mapKeys(keys, unhinted))
-	case p.atEnd():
-		keys = cover(p.summaryKeys(), keys)
+	case p.dialog != nil || p.showsPane():
+	case p.question() != nil:
+		keys = cover(p.questionKeys(p.question()), mapKeys(keys, unhinted))
+	case p.atEnd() && !p.comparing && p.end().Lesson:
+		keys = mapKeys(keys, atEnding)
+	default:
+		keys = cover(p.verdictKeys(), keys)
 	}
-	if d := p.shownDialog(); d != nil {
+	if d := p.dialog; d != nil && p.run != nil {
 		keys = cover(p.dialogKeys(d), mapKeys(keys, p.dismissing))
 	}
 	if p.run != nil && p.busy(slotRun) {
 		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: i18n.New("cancel the run", "取消运行"), Do: p.cancelRun}}, keys)
 	}
+	if p.presenting {
+		return slices.Concat(keys, mapKeys(p.app.GlobalKeys(nil), unhinted))
+	}
 	return slices.Concat(keys, p.app.GlobalKeys(nil))
 }
 
+// endingHints are the keys that the footer of a lesson's ending offers.
+var endingHints = map[string]screen.Hint{
+	"b":    {Rank: 10, Text: i18n.New("try to break it", "试着找漏洞")},
+	"t":    {Rank: 20, Text: i18n.New("read more", "读课文")},
+	"e":    {Rank: 30, Text: i18n.New("exercise", "做练习")},
+	"pgup": {Rank: 40, Text: textLookBack},
+	"q":    {Rank: 50, Text: txt.HintBack},
+}
+
+func atEnding(k screen.Key) screen.Key {
+	k.Hints = []screen.Hint{endingHints[k.Names[0]]}
+	return k
+}
+
+// keyNamed returns the key with a name, or nil.
+func keyNamed(keys []screen.Key, name string) *screen.Key {
+	if i := slices.IndexFunc(keys, func(k screen.Key) bool { return slices.Contains(k.Names, name) }); i >= 0 {
+		return &keys[i]
+	}
+	return nil
+}
+
+func (p *Player) enterKey() *screen.Key { return keyNamed(p.Keys(), "enter") }
+
 // cover returns the keys of top, and those of below under the names that top leaves free.
 func cover(top, below []screen.Key) []screen.Key {
-	taken := func(name string) bool {
-		return slices.ContainsFunc(top, func(k screen.Key) bool { return slices.Contains(k.Names, name) })
-	}
+	taken := func(name string) bool { return keyNamed(top, name) != nil }
 	keys := slices.Clone(top)
 	for _, k := range below {
 		if k.Names = slices.DeleteFunc(slices.Clone(k.Names), taken); len(k.Names) > 0 {

@@ -9,7 +9,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
 // slowRun is how long a run may take before the footer mentions it.
@@ -31,10 +33,12 @@ func idOf(s catalog.Setup) runID {
 
 // loaded is a run with its origin.
 type loaded struct {
-	*runview.Run
+	*runscreen.Run
 	setup catalog.Setup
 	trial *catalog.Trial // nil for an unchanged run
 }
+
+func (r *loaded) onRoute() route.Run { return route.Run{Recording: r.Recording, Timeline: r.Timeline} }
 
 // changeNear returns the first changed step if it has the same time as step, since only its
 // narration explains the change. Otherwise it returns step.
@@ -58,7 +62,10 @@ type Loader struct {
 	jobs     [numSlots]*job
 	turn     chan struct{}          // holds a token during a simulation
 	reloaded atomic.Pointer[string] // the lesson whose file is newer than its cached runs
-	skips    skips                  // here because it outlasts a player
+
+	// These outlast a player.
+	skips      skips
+	presenting bool // the next player goes on presenting
 }
 
 // NewLoader returns a loader whose background work ends with ctx.
@@ -67,7 +74,7 @@ func NewLoader(ctx context.Context, lib catalog.Library) *Loader {
 	return &Loader{ctx: ctx, lib: lib, lab: lab, known: map[runID]*loaded{}, turn: make(chan struct{}, 1)}
 }
 
-func (l *Loader) load(ctx context.Context, s catalog.Setup) (*loaded, error) {
+func (l *Loader) load(ctx context.Context, r *pendingRun) (*loaded, error) {
 	select {
 	case l.turn <- struct{}{}:
 		defer func() { <-l.turn }()
@@ -76,18 +83,23 @@ func (l *Loader) load(ctx context.Context, s catalog.Setup) (*loaded, error) {
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	rec, trial, err := l.record(ctx, s)
+	if run := r.run.Load(); run != nil {
+		return run, nil
+	}
+	rec, trial, err := l.record(ctx, r.setup)
 	if err != nil {
 		return nil, err
 	}
 	if rec == nil || rec.Trace == nil {
 		return nil, errNoRun
 	}
-	run := runview.NewRun(rec, l.lib.Source)
+	tl := timeline.New(rec.Trace)
 	if trial != nil {
-		run.Timeline = run.Timeline.AsChanged()
+		tl = tl.AsChanged()
 	}
-	return &loaded{run, s, trial}, nil
+	run := &loaded{runscreen.NewRun(rec, tl, l.lib.Source), r.setup, trial}
+	r.run.Store(run)
+	return run, nil
 }
 
 func (l *Loader) record(ctx context.Context, s catalog.Setup) (*catalog.Recording, *catalog.Trial, error) {
@@ -113,13 +125,19 @@ func (p *Player) fetch(s slot, setup catalog.Setup, then func(*loaded, error)) {
 		then(run, nil)
 		return
 	}
+	wanted := p.ahead
+	if !p.busy(slotAhead) || idOf(wanted.setup) != idOf(setup) {
+		p.cancel(slotAhead)
+		wanted = &pendingRun{setup: setup}
+	}
 	p.start(s, func(ctx context.Context) func() {
-		run, err := l.load(ctx, setup)
+		run, err := l.load(ctx, wanted)
 		return func() {
 			if err == nil {
 				l.known[idOf(setup)] = run
 			}
 			then(run, err)
+			p.loadAhead()
 		}
 	})
 	p.after(s, slowRun, func() {

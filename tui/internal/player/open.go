@@ -30,6 +30,7 @@ func (p *Player) Activate() {
 			p.runAgain()
 		}
 	}
+	p.loadAhead()
 	p.watch()
 }
 
@@ -38,7 +39,7 @@ func (p *Player) Activate() {
 func (p *Player) Load(ctx context.Context) error {
 	if p.link != nil {
 		p.cancel(slotRun)
-		run, err := p.loader.load(ctx, p.linked())
+		run, err := p.loader.load(ctx, &pendingRun{setup: p.linked()})
 		if err == nil {
 			p.loader.known[idOf(run.setup)] = run
 		}
@@ -83,7 +84,6 @@ func (p *Player) showLinked(run *loaded, err error) {
 
 // show replaces the run on the screen.
 func (p *Player) show(variant string, run *loaded, step int) {
-	part := p.part()
 	if variant != p.variant {
 		p.before = p.variant
 	}
@@ -91,7 +91,8 @@ func (p *Player) show(variant string, run *loaded, step int) {
 	p.playing, p.naming.Active = false, false
 	p.closeDialog()
 	p.translateName()
-	p.place(step, part)
+	p.opening = noOpening
+	p.place(step)
 	p.search.Origin = p.step
 	p.findAgain()
 	p.loadBeside()

@@ -1,48 +1,104 @@
 package player
 
 import (
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-func (p *Player) focusOn(f runview.Pane) { p.settings.Focus, p.settings.Scroll = f, 0 }
+var textNoFigure = i18n.New("the picture of this run needs more room", "这次运行的图需要更大的终端")
 
-func (p *Player) showLanes() {
-	p.settings.Enlarged = false
-	p.focusOn(runview.PaneLanes)
+func (p *Player) showsPane() bool { return p.settings.Pane != runscreen.NoPane || p.settings.Enlarged }
+
+func (p *Player) closePane() {
+	p.settings.Pane, p.settings.Enlarged, p.settings.Scroll = runscreen.NoPane, false, 0
 }
 
-// moveFocus goes to another pane. A question covers the panes, so there it enlarges them.
-func (p *Player) moveFocus(by runview.Pane) {
-	p.settings.Enlarged = p.settings.Enlarged || !p.presenting && p.question() != nil
-	p.focusOn((p.settings.Focus + runview.NumPanes + by) % runview.NumPanes)
+// nextPane goes to the next (by = 1) or previous (by = -1) pane. The story comes after the last.
+func (p *Player) nextPane(by runscreen.Pane) {
+	p.settings.Pane, p.settings.Scroll = (p.settings.Pane+runscreen.NumPanes+by)%runscreen.NumPanes, 0
 }
 
-// scrollPane scrolls the focused pane by rows. In the lanes it moves the cursor.
-func (p *Player) scrollPane(by int) {
-	if p.settings.Focus == runview.PaneLanes {
-		p.advance(by)
-		return
+func (p *Player) toggleEnlarged() { p.settings.Enlarged, p.settings.Scroll = !p.settings.Enlarged, 0 }
+
+// showRun removes whatever covers the figure or the diagram, and reports whether anything did.
+func (p *Player) showRun() bool {
+	covered := p.settings.Enlarged || p.settings.Code != runscreen.NoCode || p.comparing
+	p.settings.Enlarged, p.settings.Code, p.comparing = false, runscreen.NoCode, false
+	p.loadBeside()
+	return covered
+}
+
+func (p *Player) toggleMessages() {
+	if p.showRun(); p.runView().HasFigure() {
+		p.settings.Messages = !p.settings.Messages
+	} else {
+		p.notify(textNoFigure)
 	}
-	p.settings.Scroll = p.frame().Scrolled(by)
 }
 
-// pageRows returns the rows of a page. In the lanes, whose height varies, they are steps.
-func (p *Player) pageRows() int {
-	if p.settings.Focus == runview.PaneLanes {
-		return p.app.Height / 3
+// nextCode shows the difference from the previous variant, if there is one, then the lock's file,
+// and then the run again.
+func (p *Player) nextCode() {
+	s := &p.settings
+	switch differs := p.runView().HasDifference(); {
+	case s.Code == runscreen.NoCode && differs:
+		s.Code = runscreen.CodeDifference
+	case s.Code == runscreen.NoCode, s.Code == runscreen.CodeDifference && differs:
+		s.Code = runscreen.CodeFile
+	default:
+		s.Code = runscreen.NoCode
 	}
-	return max(p.frame().Rect(p.settings.Focus).H-1, 1)
+	s.Enlarged, s.CodeScroll = false, 0
 }
 
+// scrolls reports whether the user has chosen a pane or the code, which the page keys then scroll.
+func (p *Player) scrolls() bool { return p.showsPane() || p.settings.Code != runscreen.NoCode }
+
+// scroll scrolls the chosen pane or the code by rows. Without either it moves the cursor.
+func (p *Player) scroll(by int) {
+	switch {
+	case p.showsPane():
+		p.settings.Scroll = p.scrolledCard(by)
+	case p.scrolls():
+		p.settings.CodeScroll = p.frame().CodeScrolled(by)
+	default:
+		p.stepBy(by)
+	}
+}
+
+// scrolledCard returns the card's first row after scrolling by some rows.
+func (p *Player) scrolledCard(by int) int {
+	page := p.frame().Page
+	return page.Above + max(-page.Above, min(by, page.Below))
+}
+
+// turnPage scrolls by a page or, without a chosen pane, follows the route.
+func (p *Player) turnPage(direction int, along func()) {
+	switch {
+	case p.showsPane():
+		p.scroll(direction * p.times() * p.frame().Room())
+	case p.scrolls():
+		p.scroll(direction * p.times() * p.app.Height / 2)
+	default:
+		along()
+	}
+}
+
+// shiftLanes pages the message diagram, which it shows first.
 func (p *Player) shiftLanes(direction int) {
-	first, name, ok := p.frame().ShiftLanes(direction, p.app.Count)
+	if covered := p.showRun(); covered || !p.runView().ShowsMessages() {
+		if p.settings.Messages = true; p.app.Count == 0 {
+			return
+		}
+	}
+	first, name, ok := p.runView().Trace().ShiftLanes(direction, p.app.Count)
 	if !ok {
-		p.app.Notice = txt.AllShown.In(p.app.Lang)
+		p.notify(txt.AllShown)
 		return
 	}
 	p.settings.FirstLane = first
-	p.app.Notice = txt.FirstClient.Format(p.app.Lang, name)
+	p.notify(txt.FirstClient, name)
 }
 
 // cancelRun gives up the run that is loading and stays with the one shown.
@@ -52,51 +108,21 @@ func (p *Player) cancelRun() {
 	p.want = p.variant
 }
 
-// back undoes the first of these: a typed count, a comparison, an enlarged pane, the player.
+// back undoes the first of these: a typed count, a pane, the code or a comparison, the player.
 func (p *Player) back() {
 	switch {
 	case p.app.Count > 0:
-	case p.run != nil && p.comparing:
-		p.toggleCompare()
-	case p.run != nil && p.frame().Enlarged():
-		p.settings.Enlarged = false
-		if p.frame().Enlarged() { // the pane does not fit beside the lanes
-			p.focusOn(runview.PaneLanes)
-		}
-	default:
-		p.closeDialog()
-		p.cancelAll()
-		p.app.Pop()
+	case p.run == nil:
+		p.leave()
+	case p.showsPane():
+		p.closePane()
+	case !p.showRun():
+		p.leave()
 	}
 }
 
-// Mouse focuses or scrolls the pane under the pointer. In the lanes, the wheel steps
-// and a click goes to that row.
-func (p *Player) Mouse(x, y, wheel int) {
-	if p.run == nil || p.Prompt().Active || p.blank {
-		return
-	}
-	f := p.frame()
-	if d := p.shownDialog(); d != nil && f.Panel().Contains(x, y) {
-		if wheel != 0 {
-			p.scrollDialog(d, wheel)
-		} else {
-			d.panel().Click(f.Panel(), d.scroll, x, y)
-		}
-		return
-	}
-	switch at, ok := f.PaneAt(x, y); {
-	case wheel != 0 && ok && at != runview.PaneLanes:
-		if at != p.settings.Focus {
-			p.focusOn(at)
-		}
-		p.scrollPane(wheel)
-	case wheel != 0:
-		p.advance(wheel)
-	case ok:
-		p.focusOn(at)
-		if step := f.StepAt(y); at == runview.PaneLanes && step >= 0 && (step <= p.step || !p.hidesFuture()) {
-			p.MoveTo(step)
-		}
-	}
+func (p *Player) leave() {
+	p.closeDialog()
+	p.cancelAll()
+	p.app.Pop()
 }

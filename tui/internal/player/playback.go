@@ -64,7 +64,7 @@ func (p *Player) ticked(msg tickMsg) {
 	if !p.playing || msg != (tickMsg{p, p.playRun}) || p.run == nil {
 		return
 	}
-	p.advance(1)
+	p.stepBy(1)
 	if p.atEnd() || p.question() != nil {
 		p.playing = false
 		return

@@ -1,6 +1,6 @@
-// Package player is the screen that steps through a lesson's runs, asks questions about
-// them and changes them. It owns the cursor, the keys, the dialogs and the loading of runs;
-// packages runview and panel do the drawing.
+// Package player is the screen that walks a lesson's route, asks questions about
+// its runs and changes them. It owns the cursor, the keys, the dialogs and the loading of runs;
+// package runscreen does the drawing.
 package player
 
 import (
@@ -9,10 +9,12 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
 
 // Player is the user's position in one lesson.
@@ -29,11 +31,17 @@ type Player struct {
 	run     *loaded       // nil until loaded
 	err     error         // why loading failed
 
+	ahead      *pendingRun // see [Player.loadAhead]
+	unloadable []string    // variants that failed to load ahead
+	exercise   *bool       // cache of hasExercise
+
 	step          int             // the cursor; see [Player.MoveTo]
+	asking        bool            // the question about the next step is open
+	opening       int             // the step at which the route entered the variant, or noOpening
 	left          map[string]int  // the step at which each variant was left; moving clears it
 	lastUnchanged progress.Resume // the last position in an unchanged variant, to return to after a what-if
-	settings      runview.Settings
-	overflow      runview.Overflow // of the frame drawn last, for the hints below it
+	settings      runscreen.Settings
+	layouts       runscreen.Cache
 	search        screen.Search
 	naming        screen.Prompt // the new name of an own variant
 
@@ -41,13 +49,13 @@ type Player struct {
 	playRun int // counts the starts of playback
 	speed   int // index into speeds
 
-	dialog        *dialog // see [Player.shownDialog]
+	dialog        *dialog // nil if none is open
 	quiz          quiz
 	edits         edits
 	breakSearches map[runID]*breakSearch
 
 	comparing         bool
-	beside            *runview.Other // nil while it loads
+	beside            beside
 	presenting, blank bool
 }
 
@@ -59,10 +67,12 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 	}
 	p := &Player{
 		app: app, loader: loader, lesson: l, link: &link, variant: link.Variant, want: link.Variant, speed: normalSpeed,
+		opening: noOpening, settings: runscreen.Settings{Messages: l.Messages}, presenting: loader.presenting,
 		quiz:          quiz{answers: map[questionID]int{}},
 		edits:         edits{parents: map[runID]catalog.Setup{}},
 		breakSearches: map[runID]*breakSearch{},
 	}
+	loader.presenting = false
 	p.keys = p.declareKeys()
 	return p
 }
@@ -88,7 +98,10 @@ var helpVerdict = i18n.New(
 
 // Legend implements [page.LegendScreen].
 func (p *Player) Legend() ([]looks.Meaning, i18n.Text) {
-	return runview.Legend(p.app.Theme), helpVerdict
+	if p.run != nil && p.runView().ShowsMessages() {
+		return traceview.Legend(p.app.Theme), helpVerdict
+	}
+	return figure.Legend(p.app.Theme), helpVerdict
 }
 
 var helpCount = i18n.New(
@@ -107,3 +120,12 @@ func (p *Player) tr(t i18n.Text, args ...any) string { return t.Format(p.app.Lan
 func (p *Player) words(w catalog.Words) string { return cmp.Or(w[p.app.Lang], w[i18n.English]) }
 
 func (p *Player) notify(t i18n.Text, args ...any) { p.app.Notice = p.tr(t, args...) }
+
+// hasExercise asks the library once, because the footer needs the answer in every frame.
+func (p *Player) hasExercise() bool {
+	if p.exercise == nil {
+		has := p.app.HasExercise(p.lesson.ID)
+		p.exercise = &has
+	}
+	return *p.exercise
+}

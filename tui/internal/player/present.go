@@ -1,30 +1,33 @@
 package player
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 func (p *Player) togglePresenting() {
-	p.presenting, p.comparing, p.playing = !p.presenting, false, false
-	p.showLanes()
-	p.loadBeside()
+	p.presenting, p.playing = !p.presenting, false
+	p.closePane()
+	p.showRun()
 }
 
 // presentKeys include what clickers send: page keys, arrows, and b or a full stop to blank.
 func (p *Player) presentKeys() []screen.Key {
+	stop := action(i18n.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q")
+	stop.Hints[0].Rank = screen.Pinned
 	keys := []screen.Key{
-		action(i18n.New("next stop: first the question, then the answer", "下一处：先提问，再揭晓"), p.forward, forwardKey, "l", "pgdown", " ", "down", "j", "enter"),
-		action(helpPreviousStop, func() { p.MoveTo(p.nextStop(p.step, -1)) }, "left", "h", "pgup", "up", "k"),
-		action(i18n.New("blank the screen", "黑屏"), func() { p.blank = true }, "b", "."),
+		action(textGoOn, p.goOn, "pgdown", forwardKey, "l", " ", "down", "j", "enter"),
+		action(txt.HintBack, p.goBack, "pgup", "left", "h", "up", "k"),
+		unhinted(action(i18n.New("blank the screen", "黑屏"), func() { p.blank = true }, "b", ".")),
+		stop,
 	}
 	if q := p.question(); q != nil && p.dialog == nil {
-		keys = append(keys, answerKeys(len(q.Choices), func(choice int) { p.answer(q.Event, choice) })...)
+		keys = append(keys, answerKeys(len(q.Choices), p.answer)...)
 	}
-	return append(mapKeys(keys, unhinted), action(i18n.New("stop presenting", "结束演示"), p.togglePresenting, "p", "esc", "q"))
+	return keys
 }
 
 // blankKeys make every key bring the screen back, and leave the footer empty.
@@ -35,17 +38,4 @@ func (p *Player) blankKeys() []screen.Key {
 		}
 		return unhinted(k)
 	})
-}
-
-// prompt returns the question at the cursor for an audience, or nil.
-func (p *Player) prompt() []string {
-	q := p.question()
-	if q == nil {
-		return nil
-	}
-	lines := []string{q.Text}
-	for i, c := range q.Choices {
-		lines = append(lines, fmt.Sprintf("%d  %s", i+1, c.Text))
-	}
-	return lines
 }

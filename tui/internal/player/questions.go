@@ -2,17 +2,16 @@ package player
 
 import (
 	"maps"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
 // skipsBeforeHint is the number of questions skipped in a row before the player mentions
 // how to turn them off.
 const skipsBeforeHint = 3
-
-// skipped stands for the answer to a question that the user passed over.
-const skipped = -1
 
 var (
 	textQuestionsOn  = i18n.New("Questions are on, in all lessons.", "已开启提问，对所有课生效。")
@@ -27,9 +26,8 @@ type questionID struct {
 
 // quiz holds the user's answers in one lesson.
 type quiz struct {
-	answers    map[questionID]int // the index of a choice, or skipped
-	unrevealed []questionID       // answered, but the cursor has yet to reach the explanation
-	pointer    int                // the choice that the arrows are on, from 1; 0 for none
+	answers map[questionID]int // the index of a choice, or runscreen.Skipped
+	pointer int                // the choice that the arrows are on, from 1; 0 for none
 }
 
 // skips counts the questions skipped in a row, across lessons.
@@ -43,7 +41,8 @@ func (p *Player) asks() bool { return p.app.Progress.Settings().Questions }
 // toggleQuestions turns questions on or off. Skipped ones are then asked again.
 func (p *Player) toggleQuestions() {
 	p.app.Progress.SetQuestions(!p.asks())
-	maps.DeleteFunc(p.quiz.answers, func(_ questionID, choice int) bool { return choice == skipped })
+	maps.DeleteFunc(p.quiz.answers, func(_ questionID, choice int) bool { return choice == runscreen.Skipped })
+	p.asking = p.run != nil && p.pending(p.step+1) && !p.restsAt(p.step)
 	if p.asks() {
 		p.notify(textQuestionsOn)
 	} else {
@@ -76,60 +75,59 @@ func (p *Player) sameQuestion(q *catalog.Prediction, run *loaded) *catalog.Predi
 
 func (p *Player) questionID(step int) questionID { return questionID{idOf(p.run.setup), step} }
 
-// pending reports whether the question about a step is still to be asked. A presenter is
-// asked every time.
+// pending reports whether there is a question about a step that is still to be asked. A
+// presenter is asked every time.
 func (p *Player) pending(step int) bool {
 	_, done := p.quiz.answers[p.questionID(step)]
-	return p.asks() && !p.comparing && (!done || p.presenting)
+	return p.asks() && !p.comparing && (!done || p.presenting) && p.predictionOf(step) != nil
 }
 
-// question returns the question to ask at the cursor, or nil.
+// question returns the open question, or nil.
 func (p *Player) question() *catalog.Prediction {
-	if q := p.predictionOf(p.step + 1); q != nil && p.pending(q.Event) {
-		return q
+	if p.run == nil || !p.asking || !p.asks() || p.comparing || p.search.Active {
+		return nil
 	}
-	return nil
+	return p.predictionOf(p.step + 1)
 }
 
-// nextStop returns the stop after or before a step, or -1. Pending questions and their
-// answers are stops too, but on the way back only for a presenter.
-func (p *Player) nextStop(step, direction int) int {
-	next := p.timeline().NextStop(step, direction)
-	for _, q := range p.predictions() {
-		if !p.pending(q.Event) || direction < 0 && !p.presenting {
-			continue
-		}
-		for _, stop := range []int{q.Event - 1, q.Event} {
-			if (stop-step)*direction > 0 && (next < 0 || (next-stop)*direction > 0) {
-				next = stop
-			}
-		}
+// recordAnswer records what the user made of the open question. Skipping it on a second visit
+// keeps the earlier answer.
+func (p *Player) recordAnswer(choice int) {
+	id, s := p.questionID(p.step+1), &p.loader.skips
+	if _, done := p.quiz.answers[id]; done && choice == runscreen.Skipped {
+		return
 	}
-	return next
-}
-
-// recordAnswer records what the user made of the question about a step.
-func (p *Player) recordAnswer(step, choice int) {
-	p.quiz.answers[p.questionID(step)] = choice
-	s := &p.loader.skips
-	if choice != skipped {
+	if p.quiz.answers[id] = choice; choice != runscreen.Skipped {
 		s.inRow = 0
 		return
 	}
-	if s.inRow++; s.inRow == skipsBeforeHint && !s.hinted {
+	if s.inRow++; s.inRow == skipsBeforeHint && !s.hinted && !p.presenting {
 		s.hinted = true
 		p.notify(textSkipping)
 	}
 }
 
-// score counts the run's answered questions and the right answers among them.
+// guesses returns the answers in the shown run, by the step that they are about.
+func (p *Player) guesses() map[int]int {
+	guesses := map[int]int{}
+	for id, choice := range p.quiz.answers {
+		if id.run == idOf(p.run.setup) && p.asks() {
+			guesses[id.step] = choice
+		}
+	}
+	return guesses
+}
+
+// score counts the answered questions of all variants, and the right answers among them.
 func (p *Player) score() (right, answered int) {
-	for _, q := range p.predictions() {
-		if choice, ok := p.quiz.answers[p.questionID(q.Event)]; ok && choice != skipped {
-			answered++
-			if choice == q.Answer {
-				right++
-			}
+	for id, choice := range p.quiz.answers {
+		run := p.loader.known[id.run]
+		if run == nil || choice == runscreen.Skipped {
+			continue
+		}
+		answered++
+		if slices.ContainsFunc(run.Text(p.app.Lang).Predictions, func(q catalog.Prediction) bool { return q.Event == id.step && q.Answer == choice }) {
+			right++
 		}
 	}
 	return right, answered

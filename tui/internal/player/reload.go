@@ -69,7 +69,9 @@ func (p *Player) runAgain() {
 	p.cancel(slotBeside)
 	clear(p.breakSearches)
 	clear(p.quiz.answers)
-	p.link, p.left = nil, nil
+	p.cancel(slotAhead)
+	p.layouts.Forget()
+	p.link, p.left, p.unloadable = nil, nil, nil
 	if all, gone := p.variants(), p.variant; len(all) > 0 && !slices.Contains(all, gone) {
 		p.rerun(all[0], func() { p.notify(textVariantGone, gone) })
 		return
@@ -91,10 +93,10 @@ func (p *Player) rerun(variant string, then func()) {
 			return
 		}
 		step := 0
-		switch p.part() {
-		case partSummary:
+		switch {
+		case p.atEnd():
 			step = run.Timeline.Len() + 1
-		case partSteps:
+		case p.run != nil:
 			step = run.Timeline.SameInstant(p.timeline(), p.shownStep())
 		}
 		p.show(variant, run, step)

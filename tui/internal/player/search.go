@@ -6,6 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
 
 var textNotSoFar = i18n.New("nothing found for %q so far; f shows later steps", "到目前为止没有找到 %q；按 f 显示后续步骤")
@@ -47,8 +48,7 @@ func (p *Player) Type(msg tea.KeyMsg) {
 
 // find searches the steps that have been shown. Going back to a hit does not hide the others.
 func (p *Player) find(query string) match.Hits {
-	v := p.runView()
-	v.Cursor = max(p.step, p.search.Origin)
+	v := traceview.View{Theme: p.app.Theme, Lang: p.app.Lang, Run: p.run.Run.Run, Step: max(p.step, p.search.Origin), Future: !p.hidesFuture()}
 	return v.Find(query)
 }
 

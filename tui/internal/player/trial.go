@@ -6,9 +6,11 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -19,6 +21,8 @@ var (
 	textGuess        = i18n.New("%s. What comes of it?", "%s，结果会怎样？")
 	textNewVariant   = i18n.New("New variant: %s", "新变体：%s")
 	textNoDifference = i18n.New("No difference: %s", "没有区别：%s")
+	textRight        = i18n.New("Right.", "答对了。")
+	textYourAnswer   = i18n.New("Your answer: %s", "你的回答：%s")
 	hintTry          = i18n.New("try %s", "试试 %s")
 )
 
@@ -83,7 +87,7 @@ func (p *Player) change(c catalog.Change, guess bool) {
 		case guess && isNew:
 			p.askGuess()
 		default:
-			p.showResult(skipped, isNew)
+			p.showResult(runscreen.Skipped, isNew)
 		}
 	})
 }
@@ -98,17 +102,25 @@ func (p *Player) redo(own progress.Own) {
 	})
 }
 
+// askGuess asks what comes of the change, before its result shows.
 func (p *Player) askGuess() {
-	d := p.choice(len(guesses), func(guess int) { p.showResult(guess, true) })
-	d.keys = append(d.keys, unhinted(p.closeKey(txt.HintBack)))
-	d.panel = func() *panel.Panel {
-		b := p.newPanel(p.tr(textGuess, p.variant), looks.Yours)
-		for i, text := range guesses {
-			p.addChoice(b, i, p.tr(text), d.keys[i].Do)
+	answer := func(guess int) { p.showResult(guess, true) }
+	keys := append(answerKeys(len(guesses), answer),
+		action(textShowMe, func() { answer(p.quiz.pointer - 1) }, "enter", " ", "pgdown"),
+		unhinted(action(textShowMe, func() { answer(runscreen.Skipped) }, forwardKey, "l", "m")),
+		p.closeKey(txt.HintBack))
+	p.open(&dialog{keys: keys, asks: true, move: p.pointAt(len(guesses)), card: func() *card.Card {
+		b := p.newCard(p.tr(textGuess, p.variant), looks.Yours)
+		var texts []string
+		for _, text := range guesses {
+			texts = append(texts, p.tr(text))
+		}
+		b.Choices(texts, p.quiz.pointer, answer)
+		if p.quiz.pointer > 0 {
+			b.Enter = []string{p.tr(textAnswer)}
 		}
 		return b
-	}
-	p.open(d)
+	}})
 }
 
 // showResult says what the change did and, once that is known, from which length on it
@@ -116,7 +128,7 @@ func (p *Player) askGuess() {
 func (p *Player) showResult(guess int, isNew bool) {
 	p.quiz.pointer = 0
 	var threshold catalog.Words
-	d := &dialog{keys: p.resultKeys(), panel: func() *panel.Panel { return p.resultPanel(guess, threshold) }}
+	d := &dialog{keys: p.resultKeys(), card: func() *card.Card { return p.resultCard(guess, threshold) }}
 	useless := isNew && !p.run.trial.Matters
 	if useless {
 		d.keys = []screen.Key{
@@ -163,7 +175,7 @@ func (p *Player) resultKeys() []screen.Key {
 		action(i18n.New("without it", "原变体"), func() { p.switchTo(p.run.setup.Variant, nil) }, variantKey),
 		action(i18n.New("compare", "并排对比"), func() {
 			p.closeDialog()
-			p.comparing = false
+			p.showRun()
 			p.toggleCompare()
 		}, "c"),
 		action(i18n.New("undo", "撤销"), p.undo, "backspace"),
@@ -171,14 +183,16 @@ func (p *Player) resultKeys() []screen.Key {
 	}
 }
 
-func (p *Player) resultPanel(guess int, threshold catalog.Words) *panel.Panel {
+func (p *Player) resultCard(guess int, threshold catalog.Words) *card.Card {
 	t, title := p.run.trial, textNewVariant
 	if !t.Matters {
 		title = textNoDifference
 	}
-	b := p.newPanel(p.tr(title, p.variant), looks.Yours)
-	if guess != skipped {
-		p.addVerdict(b, guess == outcome(t), p.tr(guesses[guess]))
+	b := p.newCard(p.tr(title, p.variant), looks.Yours)
+	if guess == outcome(t) {
+		b.Remark(p.app.Theme.Sign.Yes+" "+p.tr(textRight), looks.Good|cells.Bold)
+	} else if guess != runscreen.Skipped {
+		b.Remark(p.tr(textYourAnswer, p.tr(guesses[guess])), looks.Yours)
 	}
 	if t.Breaks {
 		b.Say(p.app.Theme.Sign.Broken+" "+p.words(t.Effect), looks.Bad)
@@ -186,7 +200,7 @@ func (p *Player) resultPanel(guess int, threshold catalog.Words) *panel.Panel {
 		b.Say(p.words(t.Effect), looks.Plain)
 	}
 	if threshold == nil {
-		b.Gap() // keeps its row, so that the panel does not jump
+		b.Gap() // keeps its row, so that the card does not jump
 	}
 	b.Say(p.words(threshold), looks.Plain)
 	return b

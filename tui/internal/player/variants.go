@@ -62,7 +62,11 @@ func (p *Player) switchTo(variant string, then func()) {
 			p.fail(err)
 			return
 		}
+		open := p.question()
 		p.show(variant, run, p.sameMoment(run))
+		if q := p.sameQuestion(open, run); q != nil && q.Event == p.step+1 {
+			p.asking = p.pending(q.Event)
+		}
 		if then != nil {
 			then()
 		}

@@ -6,9 +6,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/panel"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -64,16 +64,22 @@ func (m *menu) lengthen(by int) {
 }
 
 func (p *Player) needsLab() i18n.Text {
-	if p.loader.lab == nil {
+	if p.loader.lab == nil || p.recorded() {
 		return textNoLab
 	}
 	return p.needsRun()
 }
 
+// recorded reports whether the lesson is a file with a finished run, which lacks the lock's code.
+func (p *Player) recorded() bool {
+	scenario, ok := p.loader.lib.(catalog.Reloader)
+	return p.standsAlone() && !(ok && scenario.Watches(p.lesson.ID))
+}
+
 // whatIf opens the menu of what can happen at the cursor.
 func (p *Player) whatIf() {
 	m := &menu{}
-	d := &dialog{panel: func() *panel.Panel { return p.menuPanel(m) }, move: m.move, keys: p.menuKeys(m)}
+	d := &dialog{card: func() *card.Card { return p.menuCard(m) }, move: m.move, keys: p.menuKeys(m)}
 	p.open(d)
 	lab, setup, step := p.loader.lab, p.run.setup, p.shownStep()
 	p.start(slotDialog, func(ctx context.Context) func() {
@@ -93,7 +99,7 @@ func (p *Player) whatIf() {
 }
 
 func (p *Player) menuKeys(m *menu) []screen.Key {
-	page := func() int { return p.frame().Panel().H - 1 }
+	page := func() int { return p.frame().Room() }
 	return append([]screen.Key{
 		{
 			Names: []string{"left", "h"}, Help: i18n.New("shorter", "缩短"), Do: func() { m.lengthen(-1) },
@@ -136,8 +142,8 @@ func (p *Player) choose(e *entry) {
 	p.change(e.option().Change, p.asks())
 }
 
-func (p *Player) menuPanel(m *menu) *panel.Panel {
-	b := p.newPanel(p.tr(textWhatIf, p.now()), looks.Yours)
+func (p *Player) menuCard(m *menu) *card.Card {
+	b := p.newCard(p.tr(textWhatIf, p.now()), looks.Yours)
 	width := 0
 	for _, e := range m.entries {
 		width = min(max(width, cells.Width(p.words(e.Subject))+2), p.app.Width/4)
@@ -148,7 +154,7 @@ func (p *Player) menuPanel(m *menu) *panel.Panel {
 			subject = ""
 		}
 		pointer, look := b.Pointer(i == m.at)
-		head := cells.Line{{Text: panel.Pad(subject, width), Look: look}, pointer}
+		head := cells.Line{{Text: card.Pad(subject, width), Look: look}, pointer}
 		b.Item(head, p.entryText(e, i == m.at), i == m.at, func(int) {
 			if m.at == i {
 				p.choose(e)
@@ -162,7 +168,7 @@ func (p *Player) menuPanel(m *menu) *panel.Panel {
 		b.Say(p.tr(textNoOffers), looks.Plain)
 	}
 	b.Gap()
-	key := cells.Line{{Text: panel.Pad("", width) + "b ", Look: looks.Accent | cells.Bold}}
+	key := cells.Line{{Text: card.Pad("", width) + "b ", Look: looks.Accent | cells.Bold}}
 	b.Item(key, cells.Line{{Text: p.tr(textFindBreak)}}, false, func(int) { p.breakIt() })
 	return b
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
 // Lesson is the progress in one lesson.
@@ -67,10 +68,10 @@ func (s *Store) changeLesson(id string, edit func(*Lesson)) {
 	})
 }
 
-// Finish records that a variant has been seen to its end. A lesson is done after its tour,
-// or else after one variant that goes wrong and one that does not, if it has both.
+// Finish records that a variant has been seen to its end. A lesson is done after its route,
+// and stays done if the route changes.
 func (s *Store) Finish(lesson catalog.Lesson, variant string) {
-	if s.Seen(lesson.ID, variant) {
+	if l := s.Lesson(lesson.ID); s.Seen(lesson.ID, variant) && (l.Done || l.Missing(lesson) != "") {
 		return
 	}
 	s.changeLesson(lesson.ID, func(l *Lesson) {
@@ -79,25 +80,11 @@ func (s *Store) Finish(lesson catalog.Lesson, variant string) {
 	})
 }
 
-// Missing returns the first variant that brings the lesson closer to being done, or "".
+// Missing returns the first variant of the lesson's route that has not been seen, or "".
 func (l Lesson) Missing(lesson catalog.Lesson) string {
-	for _, name := range lesson.Tour {
+	for _, name := range route.Of(lesson) {
 		if !slices.Contains(l.Seen, name) {
 			return name
-		}
-	}
-	if len(lesson.Tour) > 0 {
-		return ""
-	}
-	seenWrong := map[bool]bool{}
-	for _, v := range lesson.Variants {
-		if slices.Contains(l.Seen, v.Name) {
-			seenWrong[v.Verdict == catalog.GoesWrong] = true
-		}
-	}
-	for _, v := range lesson.Variants {
-		if !seenWrong[v.Verdict == catalog.GoesWrong] {
-			return v.Name
 		}
 	}
 	return ""

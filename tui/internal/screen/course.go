@@ -27,6 +27,7 @@ func (a *App) EndsPath(id string) bool {
 // NextLesson returns the lesson to take after id: the path's next unfinished lesson if
 // id is on the path, and otherwise the following one in the list. After the path comes
 // the list's first unfinished lesson. An empty id asks for the lesson to begin with.
+// No lesson follows a user's file.
 func (a *App) NextLesson(id string) (next catalog.Lesson, ok bool) {
 	var all []string
 	for _, c := range a.Contents {
@@ -34,7 +35,7 @@ func (a *App) NextLesson(id string) (next catalog.Lesson, ok bool) {
 			all = append(all, l.ID)
 		}
 	}
-	if id != "" && !slices.Contains(all, id) {
+	if id != "" && (!slices.Contains(all, id) || a.FromFile(id)) {
 		return catalog.Lesson{}, false
 	}
 	path, candidates := a.Path(), all[slices.Index(all, id)+1:]
@@ -47,6 +48,12 @@ func (a *App) NextLesson(id string) (next catalog.Lesson, ok bool) {
 		return catalog.Lesson{}, false
 	}
 	return a.Contents.Find(candidates[0]), true
+}
+
+// FromFile reports whether a lesson is a user's scenario or recorded run.
+func (a *App) FromFile(id string) bool {
+	files, ok := a.Library.(catalog.Files)
+	return ok && files.File(id) != ""
 }
 
 // OpenNext replaces the screen that plays lesson id with the next lesson, if there is one.

@@ -11,8 +11,11 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// HintGap is the number of cells after each hint.
-const HintGap = 3
+// Distances in the footer, in cells.
+const (
+	footerMargin = 2
+	hintGap      = 3
+)
 
 // drawFooter draws the active prompt, or else a notice, a status or the hints.
 func (a *App) drawFooter(area cells.Area) {
@@ -25,28 +28,31 @@ func (a *App) drawFooter(area cells.Area) {
 		message = w.Status()
 	}
 	if message != "" {
-		area.Put(1, 0, a.Theme.Fit(message, area.Width()-2), looks.Doubtful)
+		area.Put(footerMargin, 0, a.Theme.Fit(message, area.Width()-footerMargin), looks.Doubtful)
 		return
 	}
 	a.drawHints(area)
 }
 
+// drawHints draws the hints by rank, until one does not fit.
 func (a *App) drawHints(area cells.Area) {
 	hints := a.hints()
-	x, end := 1, area.Width()-1
+	x, end := footerMargin, area.Width()-footerMargin
 	if len(hints) > 0 && hints[0].Rank == Pinned {
 		line := a.HintLine(hints[0].Text, hints[0].Keys...)
 		end -= line.Width()
 		area.PutLine(end, 0, line)
-		hints = hints[1:]
+		hints, end = hints[1:], end-hintGap
 	}
 	if a.Count > 0 {
-		x = area.Put(x, 0, strconv.Itoa(a.Count), cells.Reverse) + HintGap
+		x = area.Put(x, 0, strconv.Itoa(a.Count), cells.Reverse) + hintGap
 	}
-	for _, line := range a.hintLines(hints, end-x) {
-		if x+line.Width()+HintGap <= end {
-			x = area.PutLine(x, 0, line) + HintGap
+	for _, h := range hints {
+		line := a.HintLine(h.Text, h.Keys...)
+		if x+line.Width() > end {
+			return
 		}
+		x = area.PutLine(x, 0, line) + hintGap
 	}
 }
 
@@ -68,24 +74,9 @@ func (a *App) hints() []Hint {
 	return hints
 }
 
-// hintLines renders hints, the urgent ones first.
-func (a *App) hintLines(hints []Hint, room int) []cells.Line {
-	lines := make([]cells.Line, 0, len(hints))
-	for _, h := range hints {
-		if h.Urgent != nil {
-			if line := h.Urgent(room); line != nil {
-				lines = slices.Insert(lines, 0, line)
-				continue
-			}
-		}
-		lines = append(lines, a.HintLine(h.Text, h.Keys...))
-	}
-	return lines
-}
-
 // HintLine renders a hint as the footer shows it.
 func (a *App) HintLine(text i18n.Text, keys ...string) cells.Line {
-	return cells.Line{{Text: a.KeyLabels(keys, "/"), Look: looks.Accent | cells.Bold}, {Text: " " + text.In(a.Lang)}}
+	return cells.Line{{Text: a.KeyLabels(keys, " "), Look: looks.Title}, {Text: " " + text.In(a.Lang), Look: looks.Dim}}
 }
 
 // KeyLabels joins the labels of keys with sep.

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
@@ -30,9 +29,6 @@ type Hint struct {
 	Text i18n.Text
 	Keys []string    // shown instead of the key's first name, for pairs such as ←/→
 	When func() bool // limits the hint to when it is useful; optional
-	// Urgent may return a line of at most room cells, which then replaces the hint
-	// and comes before all others. It is optional.
-	Urgent func(room int) cells.Line
 }
 
 // Pinned is the rank of the hint that always stays at the right end of the footer.

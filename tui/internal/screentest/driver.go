@@ -44,12 +44,12 @@ func Finish(a tea.Model, cmd tea.Cmd) (last tea.Msg) {
 }
 
 // Press types keys by their Bubble Tea names and returns the last command's message. It
-// drops the command of the space key, a playback tick that would take real time.
+// drops the command of P, a playback tick that would take real time.
 func Press(a tea.Model, keys ...string) tea.Msg {
 	var last tea.Msg
 	for _, k := range keys {
 		_, cmd := a.Update(KeyMsg(k))
-		if k != " " {
+		if k != "P" {
 			last = Finish(a, cmd)
 		}
 	}

@@ -1,0 +1,43 @@
+package card
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// choiceGap is the number of cells between two choices in a row.
+const choiceGap = 4
+
+// Choices adds numbered answers, in one row if they fit and otherwise one below the other.
+// pointer is the highlighted one, from 1, or 0. A click calls choose with an index.
+func (c *Card) Choices(texts []string, pointer int, choose func(int)) {
+	choice := func(i int) (head, text cells.Line) {
+		mark, look := cells.Blank(1), looks.Plain
+		if i+1 == pointer {
+			mark, look = cells.Span{Text: c.theme.Sign.Selected, Look: looks.Yours}, looks.Title
+		}
+		return cells.Line{Key(c.theme, strconv.Itoa(i+1), looks.Yours), mark}, cells.Line{{Text: texts[i], Look: look}}
+	}
+	var all cells.Line
+	var ends []int
+	for i := range texts {
+		head, text := choice(i)
+		all = slices.Concat(all, head, text, cells.Line{cells.Blank(choiceGap)})
+		ends = append(ends, all.Width())
+	}
+	if len(all) > 0 && all.Width()-choiceGap <= c.Width() {
+		c.Item(all[:len(all)-1], nil, pointer > 0, func(x int) {
+			if i, _ := slices.BinarySearch(ends, x+1); i < len(ends) {
+				choose(i)
+			}
+		})
+		return
+	}
+	for i := range texts {
+		head, text := choice(i)
+		c.Item(head, text, i+1 == pointer, func(int) { choose(i) })
+	}
+}

@@ -1,0 +1,108 @@
+package player
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+)
+
+var (
+	textScore      = i18n.New("You foresaw %d of %d", "答对 %d/%d 题")
+	textRemember   = i18n.New("Remember", "本课要点")
+	textDone       = i18n.New("Lesson done. Remember", "本课学完了。要点")
+	textNthDone    = i18n.New("Lesson %d done. Remember", "第 %d 课学完了。要点")
+	textSummary    = i18n.New("Summary", "小结")
+	textNextLesson = i18n.New("next lesson", "下一课")
+	textMinutes    = i18n.New("%d min", "%d 分钟")
+	textBackTo     = i18n.New("back to %s", "回到 %s")
+	textUnchanged  = i18n.New("back to the lesson", "回到本课")
+	textAgain      = i18n.New("once more", "再看一遍")
+	textLeave      = i18n.New("leave the lesson", "离开本课")
+	textPathDone   = i18n.New("You have finished the course. Press q for exercises and interview practice.", "入门课程学完了。按 q 去做练习或面试题。")
+)
+
+// remember records where to resume.
+func (p *Player) remember() {
+	var resume progress.Resume
+	if p.step > 0 && p.step < p.lastHalt().Step {
+		resume = progress.Resume{Variant: p.variant, Step: p.step, Time: p.now()}
+	}
+	if p.run.trial == nil {
+		p.lastUnchanged = progress.Resume{Variant: p.variant, Step: p.shownStep()}
+	}
+	p.app.Progress.SetResume(p.lesson.ID, resume)
+}
+
+// finish records that the user has seen the variant to its end.
+func (p *Player) finish() {
+	if p.run.trial == nil {
+		p.app.Progress.Finish(p.lesson, p.variant)
+	}
+}
+
+func (p *Player) toEnd() { p.MoveTo(p.timeline().Len() + 1) }
+
+// standsAlone reports whether the lesson is a user's file, which no other lesson follows.
+func (p *Player) standsAlone() bool { return p.app.FromFile(p.lesson.ID) }
+
+// end describes the summary, which is the lesson's ending unless the route goes on.
+func (p *Player) end() *runscreen.End {
+	e := &runscreen.End{Lesson: p.run.trial == nil && p.nextVariant() == "", Unchecked: p.run.trial != nil || p.standsAlone()}
+	if right, answered := p.score(); answered > 0 {
+		e.Score = p.tr(textScore, right, answered)
+	}
+	e.Done = p.app.Progress.Lesson(p.lesson.ID).Done && !p.standsAlone()
+	switch nth := slices.Index(p.app.Path(), p.lesson.ID) + 1; {
+	case p.standsAlone():
+		e.Title = p.tr(textSummary)
+	case !e.Done:
+		e.Title = p.tr(textRemember)
+	case nth > 0:
+		e.Title = p.tr(textNthDone, nth)
+	default:
+		e.Title = p.tr(textDone)
+	}
+	if e.Lesson && !p.presenting && p.app.EndsPath(p.lesson.ID) {
+		e.Remark = p.tr(textPathDone)
+	}
+	return e
+}
+
+// moveAfterEnd returns the way out of a summary.
+func (p *Player) moveAfterEnd() move {
+	if p.run.trial != nil {
+		origin, step := p.run.setup.Variant, 0
+		if p.lastUnchanged.Variant == origin {
+			step = p.lastUnchanged.Step
+		}
+		return move{[]string{p.tr(textBackTo, origin), p.tr(textUnchanged)}, func() { p.switchTo(origin, func() { p.MoveTo(step) }) }}
+	}
+	if m, ok := p.moveToNextVariant(); ok {
+		return m
+	}
+	if next, ok := p.app.NextLesson(p.lesson.ID); ok {
+		return move{p.lessonLabels(next), func() {
+			p.loader.presenting = p.presenting
+			p.app.OpenNext(p.lesson.ID)
+		}}
+	}
+	if all := route.Of(p.lesson); p.standsAlone() && len(all) > 0 {
+		return p.newMove(textAgain, func() { p.switchTo(all[0], func() { p.MoveTo(0) }) })
+	}
+	return p.newMove(textLeave, p.leave)
+}
+
+// lessonLabels announces the next lesson, with its minutes if the library knows them.
+func (p *Player) lessonLabels(next catalog.Lesson) []string {
+	labels := []string{p.tr(textNext, next.Title), p.tr(textNextLesson)}
+	if lib, ok := p.app.Library.(catalog.Timed); ok {
+		if n := lib.Minutes(next.ID); n > 0 {
+			labels = slices.Insert(labels, 0, labels[0]+p.app.Theme.Sign.Separator+p.tr(textMinutes, n))
+		}
+	}
+	return labels
+}

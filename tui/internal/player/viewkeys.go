@@ -1,0 +1,71 @@
+package player
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+)
+
+// viewKeys choose what the screen shows of the run.
+func (p *Player) viewKeys() []screen.Key {
+	showsCode := func() bool { return p.settings.Code != runscreen.NoCode }
+	return []screen.Key{
+		{
+			Names: []string{"d"}, Help: i18n.New("the messages one by one, or the picture", "逐条看消息，或回到图"),
+			First: i18n.New("the messages, one by one; again: the picture", "逐条看消息；再按回到图"),
+			Do:    p.toggleMessages, Off: p.needsRun,
+			Hints: []screen.Hint{
+				{Rank: 55, Text: i18n.New("messages", "消息图"), When: func() bool { return !p.runView().ShowsMessages() }},
+				{Rank: 55, Text: i18n.New("picture", "全景图"), When: func() bool { return p.settings.Messages && p.runView().HasFigure() }},
+			},
+		},
+		{
+			Names: []string{"s"}, Help: i18n.New("the changed lines, then the lock's source", "先看改动的代码，再看锁的源码"),
+			Do: p.nextCode, Off: p.needsRun,
+			Hints: []screen.Hint{
+				{Rank: 20, Text: i18n.New("code", "代码"), When: func() bool { return !showsCode() && p.runView().AtDifference() }},
+				{Rank: 20, Text: i18n.New("whole file", "整个文件"), When: func() bool { return p.settings.Code == runscreen.CodeDifference }},
+				{Rank: 20, Text: i18n.New("close", "关闭"), When: func() bool { return p.settings.Code == runscreen.CodeFile }},
+			},
+		},
+		{
+			Names: []string{"tab"}, Help: i18n.New("store, rules, counters, story", "依次查看存储、规则、计数、讲解"),
+			Do: func() { p.nextPane(1) }, Off: p.needsRun,
+			Hints: []screen.Hint{{Rank: 20, Text: i18n.New("next pane", "下一个窗格"), When: p.showsPane}},
+		},
+		{
+			Names: []string{"shift+tab"}, Help: i18n.New("previous pane", "上一个窗格"),
+			Do: func() { p.nextPane(-1) }, Off: p.needsRun,
+		},
+		{
+			Names: []string{"z"}, Help: i18n.New("enlarge the panes or shrink them, in place of enter", "放大或还原窗格（代替 enter）"),
+			Do: p.toggleEnlarged, Off: p.needsRun,
+			Hints: []screen.Hint{{Rank: 25, Text: i18n.New("size", "缩放"), When: p.showsPane}},
+		},
+		{
+			Names: []string{"up", "k"}, Help: i18n.New("scroll the pane up, or step back", "窗格上滚，或上一步"),
+			Do: func() { p.scroll(-p.times()) }, Off: p.needsRun,
+			Hints: []screen.Hint{{Rank: 15, Text: i18n.New("scroll", "滚动"), Keys: []string{"up", "down"}, When: p.scrolls}},
+		},
+		{
+			Names: []string{"down", "j"}, Help: i18n.New("scroll the pane down, or step on", "窗格下滚，或下一步"),
+			Do: func() { p.scroll(p.times()) }, Off: p.needsRun,
+		},
+		{
+			Names: []string{"f"}, Help: i18n.New("show or hide later steps; hidden at first", "显示或隐藏后续步骤；默认隐藏"),
+			Do: p.toggleFuture, Off: p.needsRun,
+		},
+		{
+			Names: []string{"u"}, Help: i18n.New("messages of actors without a lane; 7u: from client 7 on", "消息图中屏幕外的泳道；7u 从第 7 个客户端起"),
+			Do: func() { p.shiftLanes(1) }, Off: p.needsRun,
+			Hints: []screen.Hint{{Rank: 57, Text: i18n.New("more lanes", "更多泳道"), When: func() bool {
+				v := p.runView()
+				return v.ShowsMessages() && v.Trace().Crowded()
+			}}},
+		},
+		{
+			Names: []string{"U"}, Help: i18n.New("lanes that were shown before", "回到前面的泳道"),
+			Do: func() { p.shiftLanes(-1) }, Off: p.needsRun,
+		},
+	}
+}

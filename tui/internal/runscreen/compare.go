@@ -1,0 +1,88 @@
+package runscreen
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/headline"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var (
+	textSameSoFar    = i18n.New("So far the two runs are the same.", "到目前为止，两次运行完全相同。")
+	textNoneBroken   = i18n.New("So far neither run breaks a rule.", "到目前为止，两次运行都没有违反规则。")
+	textBrokenOnlyIn = i18n.New("Rule broken in “%s” alone: %s.", "只有“%s”违反规则：%s。")
+	textBrokenInBoth = i18n.New("Rule broken in both: %s.", "两边都违反规则：%s。")
+)
+
+// now returns the time of the view's step.
+func (v *View) now() string { return i18n.Duration(time.Duration(v.timeline().At(v.Step))) }
+
+// besideStep returns the other variant's step at the same instant. A summary compares the ends.
+func (v *View) besideStep() int {
+	other := v.Beside.Run.Timeline
+	if v.End != nil {
+		return other.Len()
+	}
+	return other.SameInstant(v.timeline(), v.Step)
+}
+
+// comparison returns the two variants at the same instant, each with its headline.
+func (v *View) comparison() pair {
+	return pair{halves: []half{v.halfAt(*v.Beside, v.besideStep()), v.halfAt(v.Shown, v.Step)}}
+}
+
+func (v *View) halfAt(variant Variant, step int) half {
+	h, run := half{Variant: variant, answer: func(int) cells.Line { return nil }}, variant.Run.Scene
+	if run != nil {
+		h.step, h.until = run.StepUpTo(step), len(run.Steps)-1
+		h.answer = func(width int) cells.Line {
+			return headline.Lines(v.Theme, v.Lang, run.Headlines[run.Steps[h.step].Headline], width, false)[0]
+		}
+	}
+	return h
+}
+
+// addComparison says which rules each side has broken so far, the differences first.
+func (v *View) addComparison(c *card.Card) {
+	c.Remark(v.now(), looks.Dim)
+	c.Gap()
+	theirs, ours := brokenUpTo(v.Beside.Run, v.besideStep()), brokenUpTo(v.Shown.Run, v.Step)
+	add := func(text string, look cells.Look) {
+		c.Add(cells.Hang(cells.Line{{Text: v.Sign.Broken + " " + text, Look: look}}, c.Measure(), 2)...)
+	}
+	only := func(name string, own, others []string) {
+		for _, rule := range own {
+			if !slices.Contains(others, rule) {
+				add(v.tr(textBrokenOnlyIn, name, v.rule(rule)), looks.Bad)
+			}
+		}
+	}
+	only(v.Beside.Name, theirs, ours)
+	only(v.Shown.Name, ours, theirs)
+	for _, rule := range ours {
+		if slices.Contains(theirs, rule) {
+			add(v.tr(textBrokenInBoth, v.rule(rule)), looks.Plain)
+		}
+	}
+	switch first := v.Shown.Run.changeFrom(v.Beside.Run).step; {
+	case len(theirs)+len(ours) > 0:
+	case first == 0 || v.Step < first && v.besideStep() < first:
+		c.Say(v.tr(textSameSoFar), looks.Dim)
+	default:
+		c.Say(v.tr(textNoneBroken), looks.Dim)
+	}
+}
+
+// brokenUpTo returns the invariants that a run has broken up to a step.
+func brokenUpTo(run *Run, step int) (names []string) {
+	for _, b := range run.Trace.Violations() {
+		if b.Step <= step && !slices.Contains(names, b.Invariant) {
+			names = append(names, b.Invariant)
+		}
+	}
+	return names
+}

@@ -1,0 +1,96 @@
+package runscreen
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/headline"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var (
+	textRunEnds      = i18n.New("The end of this run", "本次运行结束")
+	textNoRuleBroken = i18n.New("This run broke none of the rules that it checks.", "这次运行没有违反所检查的任何规则。")
+	textUnfinished   = i18n.New("Still busy when the run ends: %s.", "运行结束时尚未完成：%s。")
+)
+
+// End describes the summary after a run's last step.
+type End struct {
+	// Lesson means that the route ends here, with the lesson's point. Otherwise the summary is
+	// about the shown run alone.
+	Lesson bool
+	Title  string // of a lesson's ending
+	Done   bool   // the route has been walked
+	Remark string // follows the points to remember; may be empty
+	Score  string // may be empty
+	// Unchecked means that nobody chose where the run ends, so clients that it cuts short are worth naming.
+	Unchecked bool
+}
+
+func (v *View) endsLesson() bool { return v.End != nil && v.End.Lesson }
+
+// ending returns the point of the route, or nil while a variant has no scene.
+func (v *View) ending() *pair {
+	var played []scene.Played
+	for _, variant := range v.Route {
+		if variant.Run == nil || variant.Run.Scene == nil {
+			return nil
+		}
+		played = append(played, scene.Played{Variant: variant.Variant, Recording: variant.Run.Recording, Run: variant.Run.Scene})
+	}
+	if played == nil {
+		return nil
+	}
+	if v.cache().ending == nil {
+		e := scene.EndingOf(played)
+		v.Cache.ending = &e
+	}
+	e := v.Cache.ending
+	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table}
+	for _, o := range e.Outcomes {
+		p.halves = append(p.halves, half{v.Route[v.onRoute(o.Variant)], o.Step, o.Step, func(width int) cells.Line {
+			return headline.Answer(v.Theme, v.Lang, o.Answer, width)
+		}})
+	}
+	return p
+}
+
+func (v *View) endCard(width int) *card.Card {
+	e := v.End
+	c := card.New(v.Theme, width, looks.Title, v.tr(textRunEnds))
+	switch {
+	case e.Lesson && e.Done:
+		c = card.New(v.Theme, width, looks.Good, v.Sign.Yes+" "+e.Title)
+	case e.Lesson:
+		c = card.New(v.Theme, width, looks.Title, e.Title)
+	}
+	switch summary := v.text().Summary; {
+	case summary != "" && (e.Lesson || v.Shown.Own):
+		c.Add(v.Markdown(summary, c.Measure())...)
+	case v.Beside != nil:
+		v.addComparison(c)
+	default:
+		v.addBrokenRules(c)
+	}
+	if busy := v.Trace().Unfinished(2 * c.Measure()); e.Unchecked && busy != "" {
+		c.Gap()
+		c.Say(v.tr(textUnfinished, busy), looks.Plain)
+	}
+	if e.Remark != "" {
+		c.Gap()
+		c.Say(e.Remark, looks.Good|cells.Bold)
+	}
+	c.Foot = cells.Line{{Text: e.Score, Look: looks.Yours}}
+	return c
+}
+
+func (v *View) addBrokenRules(c *card.Card) {
+	broken := v.Shown.Run.Trace.Broken()
+	for _, name := range broken {
+		c.Add(cells.Hang(cells.Line{{Text: v.brokenText(name), Look: looks.Bad}}, c.Measure(), 2)...)
+	}
+	if len(broken) == 0 {
+		c.Say(v.tr(textNoRuleBroken), looks.Plain)
+	}
+}

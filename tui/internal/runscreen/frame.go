@@ -1,0 +1,161 @@
+package runscreen
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/figure"
+	"github.com/lockstep-sim/lockstep/tui/internal/headline"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// margin is the number of blank columns beside text. The card's frame takes the inner one.
+const margin = 2
+
+// dialogRows is the height up to which a dialog or a pane may cover the figure's last rows.
+const dialogRows = 10
+
+var textReadOn = i18n.New("read on", "看下文")
+
+// Frame is a view that has been laid out.
+type Frame struct {
+	// Page is the visible part of the card.
+	Page card.Page
+
+	view    *View
+	card    *card.Card
+	top     int              // the card's first row
+	body    func(cells.Area) // draws the rows between the title and the card
+	hook    int              // the column of the now line, or -1
+	targets []target
+}
+
+// Frame lays the view out.
+func (v *View) Frame() *Frame {
+	f := &Frame{view: v, card: v.currentCard(), hook: -1}
+	bottom := v.Height - 1
+	switch l := v.layoutOf(v.Shown); {
+	case v.Enlarged:
+		f.top, f.body = 1, func(cells.Area) {}
+	case v.Code != NoCode:
+		f.top, f.body = bottom-min(l.cards[card.Dense], max(v.Height/3, leastCard)), f.drawCode
+	case v.paired():
+		f.layOutPair()
+	case v.Messages || l.figure == nil:
+		rows := min(l.cards[card.Whole], max(v.Height*2/5, leastCard))
+		if v.Step == 0 { // there are no messages yet
+			rows = max(rows, min(f.card.Height(card.Whole), bottom-leastCard))
+		}
+		f.top, f.body = bottom-rows, f.drawMessages
+	default:
+		f.card.Padded = l.padded
+		f.top, f.body = l.top()+l.figure.Height()+l.gap(), func(a cells.Area) { f.drawFigure(a, l) }
+	}
+	if v.Dialog != nil || v.Pane != NoPane {
+		f.top = min(f.top, max(bottom-min(f.card.Height(card.Dense), dialogRows), 3))
+	}
+	if f.Page = f.card.Page(bottom-f.top, v.Scroll); f.ReadsOn() {
+		f.card.Enter = []string{v.tr(textReadOn)}
+	}
+	return f
+}
+
+// ReadsOn reports whether the story has a further page.
+func (f *Frame) ReadsOn() bool {
+	return f.Page.Below > 0 && f.view.Dialog == nil && !f.view.showsPane() && f.view.Pointer == 0
+}
+
+// Room returns the number of rows that a page of the card can have.
+func (f *Frame) Room() int { return max(f.view.Height-3-f.top, 1) }
+
+// HasFigure reports whether the run has a figure that fits the screen.
+func (v *View) HasFigure() bool { return v.layoutOf(v.Shown).figure != nil }
+
+// ShowsMessages reports whether the message diagram takes the figure's place.
+func (v *View) ShowsMessages() bool { return v.Messages || !v.HasFigure() }
+
+// CardWidth returns the width of the card with its frame.
+func (v *View) CardWidth() int {
+	if v.Enlarged || v.Code != NoCode || v.paired() {
+		return v.Width - 2
+	}
+	return v.mainWidth() - 2
+}
+
+func (v *View) currentCard() (c *card.Card) {
+	switch width := v.CardWidth(); {
+	case v.Dialog != nil:
+		if v.Dialog.Enter == nil {
+			v.Dialog.Enter = v.Enter
+		}
+		return v.Dialog
+	case v.showsPane():
+		c = v.paneCard(width)
+	case v.End != nil:
+		c = v.endCard(width)
+	default:
+		c = v.story(width)
+	}
+	if c.Enter = v.Enter; v.End == nil {
+		c.Foot = v.dots()
+	}
+	return c
+}
+
+// Draw draws the frame on an area of the view's size.
+func (f *Frame) Draw(a cells.Area) {
+	v := f.view
+	f.drawTitle(a.Row(0))
+	f.body(a.Sub(0, 0, v.Width, f.top))
+	f.Page.Draw(a.Sub(1, f.top, v.Width-1, v.Height-1-f.top), f.hook-1)
+	at := cells.NewRect(1, f.top, v.CardWidth(), f.Page.Height())
+	f.aim(at, func(x, y int) Target {
+		return Target{Card: true, X: x, Y: y, Enter: y == at.H-1 && x > at.W/2 && f.card.Enter != nil}
+	})
+	if !v.Enlarged && v.Code == NoCode && !v.paired() {
+		f.drawCodeAround(a, at.Y+at.H)
+	}
+}
+
+func (f *Frame) drawFigure(a cells.Area, l *layout) {
+	v, run := f.view, f.view.Shown.Run.Scene
+	step, y := run.StepUpTo(v.Step), 2
+	if l.cramped {
+		y = 1
+	}
+	f.drawHeadline(a, y, l.density == figure.Thick)
+	at := cells.NewRect(0, l.top(), v.mainWidth(), l.figure.Height())
+	asking := v.Question != nil
+	f.hook = l.figure.Draw(at.Of(a), figure.Moment{Step: step, Asking: asking, Future: v.Future && !asking})
+	now := "┊"
+	if v.ASCII {
+		now = ":"
+	}
+	for y := at.Y + at.H; y < f.top; y++ {
+		a.Put(f.hook, y, now, looks.Dim)
+	}
+	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
+}
+
+func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
+	v, run := f.view, f.view.Shown.Run.Scene
+	h := run.Headlines[run.Steps[run.StepUpTo(v.Step)].Headline]
+	putLines(a, margin, y, headline.Lines(v.Theme, v.Lang, h, v.mainWidth()-2*margin, thick))
+}
+
+func (f *Frame) drawMessages(a cells.Area) {
+	v, y := f.view, 1
+	if v.Height >= tallScreen && v.Shown.Run.Scene != nil {
+		f.drawHeadline(a, 2, false)
+		y = 3
+	}
+	at := cells.NewRect(0, y, v.mainWidth(), f.top-y)
+	steps := v.Trace().Draw(at.Of(a))
+	f.aim(at, func(_, y int) Target { return Target{Step: steps[y]} })
+}
+
+func putLines(a cells.Area, x, y int, lines []cells.Line) {
+	for i, l := range lines {
+		a.PutLine(x, y+i, l)
+	}
+}

@@ -1,0 +1,146 @@
+package runscreen
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/figure"
+	"github.com/lockstep-sim/lockstep/tui/internal/headline"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// pair is what stands above the card of an ending or a comparison.
+type pair struct {
+	ask    string
+	halves []half       // one or two
+	table  *scene.Table // replaces the halves, unless it is nil
+}
+
+// half is one variant of a pair.
+type half struct {
+	Variant
+	step, until int // of its scene: the one to draw, and the last one to leave room for
+	answer      func(width int) cells.Line
+}
+
+type bareKey struct {
+	run                 *Run
+	until, width, spare int
+	density             figure.Density
+	alike               *figure.Figure
+}
+
+// paired reports whether the screen shows variants side by side.
+func (v *View) paired() bool { return v.Beside != nil || v.endsLesson() && v.ending() != nil }
+
+// layOutPair puts the card below the pair. The figures give way before the card's last rows
+// do; what still does not fit goes into the card.
+func (f *Frame) layOutPair() {
+	v, p := f.view, pair{}
+	need := f.card.Height(card.Dense)
+	if v.Beside != nil {
+		p, need = v.comparison(), v.layoutOf(v.Shown).cards[card.Dense]+1
+	} else {
+		p = *v.ending()
+	}
+	room := v.Height - 2
+	if f.layOutFigures(p, room-need) || f.layOutFigures(p, room-min(need, leastCard+1)) {
+		return
+	}
+	lines := v.pairLines(p, v.Width-2*margin)
+	if len(lines)+2+need <= room {
+		lines = slices.Concat([]cells.Line{nil}, lines, []cells.Line{nil})
+	}
+	if len(lines)+min(need, leastCard) > room {
+		f.card.Prepend(v.pairLines(p, f.card.Width())...)
+		lines = nil
+	}
+	f.top, f.body = 1+len(lines), func(a cells.Area) { putLines(a, margin, 1, lines) }
+}
+
+// pairLines returns a pair without its figures.
+func (v *View) pairLines(p pair, width int) []cells.Line {
+	lines := v.askLines(p, width)
+	if p.table != nil {
+		return append(lines, headline.Table(v.Theme, v.Lang, p.table, width)...)
+	}
+	for _, h := range p.halves {
+		lines = append(lines, v.heading(h.Variant, width), h.answer(width))
+	}
+	return lines
+}
+
+func (v *View) askLines(p pair, width int) []cells.Line {
+	if p.ask == "" {
+		return nil
+	}
+	return cells.Wrap(cells.Line{{Text: p.ask, Look: looks.Title}}, width)
+}
+
+// heading returns a variant's sign and name on a rule.
+func (v *View) heading(variant Variant, width int) cells.Line {
+	sign, look := v.signOf(variant)
+	line := cells.Line{{Text: sign + v.nameOf(variant, width-cells.Width(sign)-1) + " ", Look: look | cells.Bold}}
+	for range width - line.Width() {
+		line = append(line, cells.Span{Text: v.Sign.Rule, Look: looks.Ghost})
+	}
+	return line
+}
+
+// layOutFigures sets the halves side by side with their figures, if those fit in room rows.
+func (f *Frame) layOutFigures(p pair, room int) bool {
+	v := f.view
+	width := (v.Width-1)/max(len(p.halves), 1) + 1 // neighbours share a blank column
+	if p.table != nil || width-2*margin < figure.MinBareWidth || slices.ContainsFunc(p.halves, func(h half) bool { return h.Run.Scene == nil }) {
+		return false
+	}
+	width = min(width, v.Width)
+	ask := v.askLines(p, v.Width-2*margin)
+	for _, density := range []figure.Density{figure.Thick, figure.Spaced, figure.Tight} {
+		if density == figure.Thick && v.Height < tallScreen {
+			continue
+		}
+		rows := 0
+		for _, h := range p.halves {
+			rows = max(rows, v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, 0, density, nil}).Height())
+		}
+		spare := room - len(ask) - 2 - rows
+		if spare < 0 {
+			continue
+		}
+		air := func() int { // an empty row, while there are any
+			n := min(spare, 1)
+			spare -= n
+			return n
+		}
+		first, last, afterAsk, afterAnswer := air(), air(), min(len(ask), 1)*air(), air()
+		y := 1 + first + len(ask) + afterAsk
+		figures := make([]*figure.Figure, len(p.halves))
+		for i, h := range p.halves {
+			figures[i] = v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, spare, density, figures[0]})
+			rows = max(rows, figures[i].Height())
+		}
+		f.top = y + 2 + afterAnswer + rows + last
+		f.body = func(a cells.Area) {
+			putLines(a, margin, 1+first, ask)
+			for i, h := range p.halves {
+				x := i * (v.Width - width)
+				putLines(a, x+margin, y, []cells.Line{v.heading(h.Variant, width-2*margin), h.answer(width - 2*margin)})
+				figures[i].Draw(a.Sub(x+margin, y+2+afterAnswer, width-2*margin, figures[i].Height()), figure.Moment{Step: h.step})
+			}
+		}
+		return true
+	}
+	return false
+}
+
+func (v *View) bareFigure(key bareKey) *figure.Figure {
+	if v.cache().bare[key] == nil {
+		v.Cache.bare[key] = figure.New(key.run.Scene, figure.Options{
+			Theme: v.Theme, Lang: v.Lang, Width: key.width, Density: key.density, Spare: key.spare, Bare: true, Until: key.until, Alike: key.alike,
+		})
+	}
+	return v.Cache.bare[key]
+}

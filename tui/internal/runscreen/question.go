@@ -1,0 +1,78 @@
+package runscreen
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var (
+	textWhatNext = i18n.New("What happens next?", "接下来会怎样？")
+	textGuess    = i18n.New("Your guess: %s", "你猜：%s")
+	textRight    = i18n.New("Right: %s.", "答对了：%s。")
+	textWrong    = i18n.New("You said “%s”. The answer: %s.", "你猜的是“%s”，答案是：%s。")
+	textAnswer   = i18n.New("The answer: %s.", "答案：%s。")
+)
+
+func (v *View) questionCard(width int) *card.Card {
+	c := card.New(v.Theme, width, looks.Yours, v.tr(textWhatNext))
+	v.addRequest(c)
+	c.Say(v.Question.Text, looks.Yours|cells.Bold)
+	c.Gap()
+	var texts []string
+	for _, choice := range v.Question.Choices {
+		texts = append(texts, choice.Text)
+	}
+	c.Choices(texts, v.Pointer, v.Choose)
+	return c
+}
+
+// addGuess keeps the user's guess in the border until the step that reveals the answer.
+func (v *View) addGuess(c *card.Card) {
+	for _, q := range v.text().Predictions {
+		if guess, ok := v.Guesses[q.Event]; ok && guess != Skipped && q.Event <= v.Step && v.Step < catalog.AnswerStep(&q) {
+			c.Remark(v.tr(textGuess, q.Choices[guess].Text), looks.Yours)
+		}
+	}
+}
+
+// verdicts returns the opening of a narration that reveals answers. It repeats in the card a
+// question that was asked some steps ago.
+func (v *View) verdicts(c *card.Card) (line cells.Line) {
+	for _, q := range v.text().Predictions {
+		guess, asked := v.Guesses[q.Event]
+		if !asked || catalog.AnswerStep(&q) != v.Step {
+			continue
+		}
+		if q.Event < v.Step {
+			c.Extra(cells.Wrap(cells.Line{{Text: q.Text, Look: looks.Dim}}, c.Measure())...)
+		}
+		line = append(line, v.verdict(&q, guess), cells.Span{Text: sentence.Gap(v.Lang)})
+	}
+	return line
+}
+
+func (v *View) verdict(q *catalog.Prediction, guess int) cells.Span {
+	switch answer := q.Choices[q.Answer].Text; guess {
+	case Skipped:
+		return cells.Span{Text: v.tr(textAnswer, answer), Look: looks.Yours | cells.Bold}
+	case q.Answer:
+		return cells.Span{Text: v.Sign.Yes + " " + v.tr(textRight, answer), Look: looks.Good | cells.Bold}
+	default:
+		return cells.Span{Text: v.tr(textWrong, q.Choices[guess].Text, answer), Look: looks.Yours | cells.Bold}
+	}
+}
+
+// longestWrongChoice returns the guess with the longest verdict.
+func longestWrongChoice(q *catalog.Prediction) int {
+	longest, width := Skipped, -1
+	for i, c := range q.Choices {
+		if w := cells.Width(c.Text); i != q.Answer && w > width {
+			longest, width = i, w
+		}
+	}
+	return longest
+}

@@ -1,0 +1,49 @@
+package runscreen
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
+)
+
+// Run is a recording prepared for drawing. Drawing fills its caches, so only one goroutine may
+// use it at a time.
+type Run struct {
+	*traceview.Run
+	Scene *scene.Run // nil if the run is too large for one
+
+	listing *listing.Listing
+	change  change // cache of changeFrom
+}
+
+// NewRun prepares a recording with its timeline. It is slow for a large run.
+func NewRun(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Run {
+	r := &Run{Run: traceview.NewRun(rec, tl), listing: listing.New(rec, tl, source)}
+	if s, err := scene.OfRecording(rec, tl); err == nil { // otherwise the message diagram shows the run
+		r.Scene = s
+	}
+	return r
+}
+
+// HasCode reports whether the run's lock has a file to show.
+func (r *Run) HasCode() bool {
+	file, _ := r.listing.At(r.Timeline.Len())
+	return file != nil
+}
+
+// change is how a run departs from another variant.
+type change struct {
+	from *Run
+	step int                 // the first that differs, or 0
+	code *listing.Difference // nil if the code is the same
+}
+
+func (r *Run) changeFrom(other *Run) change {
+	if r.change.from != other {
+		step, _, _ := timeline.FirstDifference(r.Timeline, other.Timeline)
+		r.change = change{other, step, listing.Compare(other.listing, r.listing)}
+	}
+	return r.change
+}

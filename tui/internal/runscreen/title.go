@@ -1,0 +1,111 @@
+package runscreen
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var textNth = i18n.New(" %d of %d", " %d/%d")
+
+// tab is a variant's name in the title.
+type tab struct {
+	variant string
+	line    cells.Line
+}
+
+// drawTitle draws the lesson's place and title, and its variants as tabs. If they do not all
+// fit, or would tell an audience what is to come, only the shown one has a tab.
+func (f *Frame) drawTitle(a cells.Area) {
+	v := f.view
+	var left cells.Line
+	if v.Place != "" {
+		left = cells.Line{{Text: v.Place + "  ", Look: looks.Dim}}
+	}
+	left = append(left, cells.Span{Text: v.Lesson.Title, Look: looks.Title})
+	room := v.Width - 2*margin
+	tabs := v.tabs()
+	if widthOf(tabs) > room-left.Width()-1 || v.Presenting && !v.endsLesson() {
+		tabs = v.onlyTab(max(room/2, room-left.Width()-2))
+	}
+	x := margin + room - widthOf(tabs)
+	a.PutLine(margin, 0, left.Fit(x-margin-1, v.Sign.Ellipsis))
+	for _, t := range tabs {
+		f.aim(cells.NewRect(x, 0, t.line.Width(), 1), func(int, int) Target { return Target{Variant: t.variant} })
+		x = a.PutLine(x, 0, t.line)
+	}
+}
+
+func widthOf(tabs []tab) (n int) {
+	for _, t := range tabs {
+		n += t.line.Width()
+	}
+	return n
+}
+
+// tabs returns a tab for each variant of the route, and for a shown one that is off it.
+func (v *View) tabs() (tabs []tab) {
+	all := v.Route
+	if v.onRoute(v.Shown.Name) < 0 {
+		all = append(slices.Clone(all), v.Shown)
+	}
+	for _, variant := range all {
+		if variant.Name != "" {
+			tabs = append(tabs, tab{variant.Name, append(cells.Line{cells.Blank(1)}, v.tabLine(variant, v.Width)...)})
+		}
+	}
+	return tabs
+}
+
+func (v *View) onlyTab(room int) []tab {
+	if v.Shown.Name == "" {
+		return nil
+	}
+	var nth cells.Line
+	if i := v.onRoute(v.Shown.Name); i >= 0 && len(v.Route) > 1 {
+		nth = cells.Line{{Text: v.tr(textNth, i+1, len(v.Route)), Look: looks.Dim}}
+	}
+	return []tab{{v.Shown.Name, slices.Concat(v.tabLine(v.Shown, room-nth.Width()), nth)}}
+}
+
+// tabLine returns a variant's sign and name. The shown one lies on a band, or else in brackets.
+func (v *View) tabLine(variant Variant, room int) cells.Line {
+	left, right, look, band := " ", " ", looks.Dim, cells.Look(0)
+	switch {
+	case variant.Name != v.Shown.Name || v.endsLesson():
+	case v.Banded():
+		look, band = looks.Title, looks.SelectedBand
+	default:
+		left, right, look = "[", "]", looks.Title
+	}
+	sign, signLook := v.signOf(variant)
+	return cells.Line{
+		{Text: left, Look: band}, {Text: sign, Look: signLook | band},
+		{Text: v.nameOf(variant, room-2-cells.Width(sign)), Look: look | band}, {Text: right, Look: band},
+	}
+}
+
+// signOf returns a variant's sign with a space after it, or nothing while its verdict is hidden.
+func (v *View) signOf(variant Variant) (string, cells.Look) {
+	switch {
+	case variant.Own:
+		return v.Sign.Own + " ", looks.Yours
+	case variant.Hidden || v.Question != nil && variant.Name == v.Shown.Name:
+		return "", looks.Title
+	}
+	sign, look := v.Verdict(variant.Verdict)
+	return sign + " ", look
+}
+
+// nameOf fits a variant's name. It spells out an unexpected or unknown verdict if there is room.
+func (v *View) nameOf(variant Variant, room int) string {
+	if !variant.Own && !variant.Hidden && (variant.Verdict == catalog.Unexpected || variant.Verdict == catalog.Unjudged) {
+		if text := v.tr(looks.VerdictTexts[variant.Verdict], variant.Name); cells.Width(text) <= room {
+			return text
+		}
+	}
+	return cells.FitMiddle(variant.Name, room, v.Sign.Ellipsis)
+}

@@ -1,0 +1,168 @@
+package traceview
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// message is what an arrow shows. Its texts come in several forms, longest first.
+type message struct {
+	from, to     string
+	labels       []string
+	replies      []string // shown at the arrowhead
+	flying, lost bool
+}
+
+// message returns the message of a row, if it shows one.
+func (s *stepView) message(r row) (m message, ok bool) {
+	e := s.timeline.Trace.Event(r.step)
+	if e.Peer == "" {
+		return m, false
+	}
+	m.from, m.to = e.Peer, e.Actor
+	left := int(s.timeline.Leg(r.step).Left)
+	switch {
+	case e.Kind == trace.KindSend, e.Kind == trace.KindPush:
+		m = message{from: e.Actor, to: e.Peer, labels: s.commandForms(e), flying: true}
+	case e.Kind == trace.KindExec:
+		if m.labels = s.commandForms(e); !r.mixed {
+			m.replies = s.replyForms(e)
+		}
+	case e.Kind == trace.KindReceive:
+		if m.labels = s.replyForms(e); m.labels == nil {
+			m.labels = s.commandForms(e)
+		}
+		if e.Wake {
+			m.replies = s.forms(isWoken)
+		}
+	case e.Kind == trace.KindLost && left > 0:
+		sent := s.timeline.Trace.Event(left)
+		m = message{from: sent.Actor, to: sent.Peer, labels: s.replyForms(sent), lost: true}
+		if m.labels == nil {
+			m.labels = s.commandForms(sent)
+		}
+		m.replies = s.factForms(e)
+		m.replies = m.replies[len(m.replies)-1:]
+	default:
+		return message{}, false
+	}
+	if r.apart { // one client's key would seem to be everybody's
+		if m.labels = s.forms(variousKeys, e.Sent().Name); s.setsWatch(e) {
+			m.labels = s.forms(variousWatches)
+		}
+	}
+	return m, true
+}
+
+// setsWatch reports whether the request that e sends or executes begins to watch a key.
+func (s *stepView) setsWatch(e *trace.Event) bool {
+	if arrives := int(s.timeline.Leg(e.Step).Arrives); e.Kind == trace.KindSend && arrives > 0 {
+		e = s.timeline.Trace.Event(arrives)
+	}
+	return slices.ContainsFunc(e.Watches, func(w trace.WatchChange) bool { return !w.Gone })
+}
+
+// drawArrow draws a message between two lanes, with the reply at its head.
+func (p *strip) drawArrow(m message, from, to int) {
+	left, right := min(from, to), max(from, to)
+	low, high := p.edge(left), p.plan.lanes[right].x-1
+	beside := []string(nil) // the text right of the arrow
+	switch {
+	case from < to:
+		beside = m.replies
+	case m.replies == nil:
+	case p.plan.packed(to):
+		m.labels = combine(m.labels, " = ", m.replies)
+	default:
+		low = p.drawReply(m, from, to)
+	}
+	if p.plan.lanes[right].crowd != nil {
+		who := []string{p.subject(p.row)}
+		beside = append(combine(who, " ", beside), who...)
+	}
+	if last := p.plan.lastPacked(right); beside != nil {
+		p.put(last, p.plan.end(last)-p.edge(last)-1, beside, p.storeLook())
+	}
+
+	shaft, head, look := p.arrowSigns(m, from < to)
+	p.area.Fill(low, 0, high-low+1, shaft, look)
+	start, end := p.plan.lanes[from].x, high
+	switch {
+	case from > to && p.signs[from].solid:
+		start, end, high = high, low, high-1
+	case from > to:
+		end = low
+	case p.signs[from].solid:
+		start, low = low, low+1
+	}
+	if from < to {
+		high--
+	} else {
+		low++
+	}
+	p.area.Put(start, 0, p.Sign.End, look)
+	p.area.Put(end, 0, head, look)
+	p.drawLabel(m.labels, left, right, low, high)
+}
+
+// drawReply writes the reply to a request that comes from the right, leaving room for the
+// request's label. It returns the column of the arrowhead.
+func (p *strip) drawReply(m message, from, to int) int {
+	room := p.plan.end(to) - p.edge(to) - 2
+	if from == to+1 {
+		least := cells.Width(m.replies[len(m.replies)-1])
+		if least > room/2 { // it will be cut anyway
+			least = room / 4
+		}
+		label := p.choose(room-3-least, m.labels)
+		room -= cells.Width(label) + 3
+	}
+	return p.area.Put(p.edge(to)+1, 0, p.choose(room, m.replies), p.storeLook()|p.rowLook(p.row)) + 1
+}
+
+// arrowSigns returns how a message looks: dashed in flight, and with a cross if lost.
+func (p *strip) arrowSigns(m message, rightwards bool) (shaft, head string, look cells.Look) {
+	closed, open := p.Sign.Left, p.Sign.OpenLeft
+	if rightwards {
+		closed, open = p.Sign.Right, p.Sign.OpenRight
+	}
+	switch {
+	case m.lost:
+		return p.Sign.Dash, p.Sign.Lost, looks.Bad
+	case m.flying:
+		return p.Sign.Dash, open, looks.Plain
+	}
+	return p.Sign.Line, closed, looks.Plain
+}
+
+// drawLabel restores the solid signs that a shaft crosses between the columns low and high,
+// and centres the label on the longest stretch between them.
+func (p *strip) drawLabel(labels []string, left, right, low, high int) {
+	at, room := low, 0
+	for i := left + 1; i <= right; i++ {
+		end := high + 1
+		if i < right {
+			if !p.signs[i].solid && !p.plan.lanes[i].voter {
+				continue
+			}
+			if end = p.plan.lanes[i].x; p.signs[i].solid {
+				p.area.Put(end, 0, p.signs[i].Text, p.signs[i].Look)
+			}
+		}
+		if end-low > room {
+			at, room = low, end-low
+		}
+		low = p.edge(i)
+	}
+	text := " " + p.choose(room-2, labels) + " "
+	if airy := p.choose(room-4, labels); cells.Width(airy) >= room-8 && fits(room-4, labels) && room >= roomyLane {
+		text = " " + airy + " " // says nearly as much, and leaves some of the shaft
+	}
+	if !fits(room-2, labels) {
+		text = p.choose(room, labels)
+	}
+	p.area.Put(at+(room-cells.Width(text))/2, 0, text, p.rowLook(p.row))
+}

@@ -1,0 +1,102 @@
+package traceview
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+)
+
+func (r *Run) names(actors []int) []string {
+	out := make([]string, len(actors))
+	for i, a := range actors {
+		out[i] = r.name(a)
+	}
+	return out
+}
+
+// ranges joins names and writes three or more with consecutive numbers as W2–W9.
+func ranges(names []string) string {
+	var parts []string
+	for i := 0; i < len(names); {
+		last := i
+		for last+1 < len(names) && follows(names[last], names[last+1]) {
+			last++
+		}
+		if last-i >= 2 {
+			parts = append(parts, names[i]+"–"+names[last])
+		} else {
+			parts = append(parts, names[i:last+1]...)
+		}
+		i = last + 1
+	}
+	return strings.Join(parts, ", ")
+}
+
+func follows(a, b string) bool {
+	stem := timeline.Group(a)
+	m, errA := strconv.Atoi(a[len(stem):])
+	n, errB := strconv.Atoi(b[len(timeline.Group(b)):])
+	return errA == nil && errB == nil && stem == timeline.Group(b) && n == m+1
+}
+
+// shorten maps distinct names to distinct forms of at most width cells, which it cuts in
+// the middle. Names that would look alike keep the part from where they differ instead,
+// and are numbered if even that does not help.
+func shorten(names []string, width int, ellipsis string) map[string]string {
+	alike := map[string][]string{}
+	for _, name := range names {
+		form := cells.FitMiddle(name, width, ellipsis)
+		alike[form] = append(alike[form], name)
+	}
+	out := make(map[string]string, len(names))
+	for form, group := range alike {
+		common := commonPrefix(slices.Min(group), slices.Max(group))
+		for _, name := range group {
+			if out[name] = form; len(group) > 1 {
+				out[name] = cells.Fit(ellipsis+name[common:], width, "")
+			}
+		}
+	}
+	taken := map[string]bool{}
+	for i, name := range names {
+		if taken[out[name]] {
+			out[name] = "#" + strconv.Itoa(i+1)
+		}
+		taken[out[name]] = true
+	}
+	return out
+}
+
+// commonPrefix returns the length in bytes of the characters with which both texts begin.
+func commonPrefix(a, b string) int {
+	for i, r := range a {
+		if i >= len(b) || !strings.HasPrefix(b[i:], string(r)) {
+			return i
+		}
+	}
+	return min(len(a), len(b))
+}
+
+// tag abbreviates a server's owners as A, A,C or A+2. It gives a number if the server
+// knows no names.
+func (plan *lanePlan) tag(h *timeline.Holding) string {
+	switch {
+	case h == nil:
+		return ""
+	case len(h.Owners) == 0:
+		return strconv.Itoa(h.Count)
+	}
+	first := cmp.Or(plan.tags[h.Owners[0]], cells.FitMiddle(h.Owners[0], 4, plan.ellipsis))
+	switch n := len(h.Owners); {
+	case n == 1:
+		return first
+	case n == 2 && len(first+h.Owners[1]) <= 4:
+		return first + "," + h.Owners[1]
+	default:
+		return first + "+" + strconv.Itoa(n-1)
+	}
+}

@@ -1,0 +1,104 @@
+// Package traceview draws the parts of the run screen that come straight from the trace: the
+// message diagram, and the lists of the store, the rules and the counters. It handles no input,
+// and its cost does not depend on the length of the run.
+//
+// The diagram has a lane for each actor, with time running down. A lanePlan fixes the lanes for
+// the whole run. A step keeps its row only if no later row repeats it, so a request and its
+// reply end up in one row.
+package traceview
+
+import (
+	"cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/match"
+)
+
+// laneScreen is the width from which the diagram has lanes instead of a list of sentences.
+const laneScreen = 80
+
+// Run is a recording prepared for drawing. Drawing fills its caches, so only one
+// goroutine may use it at a time.
+type Run struct {
+	*catalog.Recording
+	Timeline *timeline.Timeline
+
+	steps   []stepInfo // by step
+	stepsOf [][]int    // each actor's steps, ascending
+
+	plan       *lanePlan // cache of planFor
+	searched   []string  // cache of stepTexts
+	searchedIn i18n.Lang
+}
+
+// NewRun prepares a recording with its timeline.
+func NewRun(rec *catalog.Recording, tl *timeline.Timeline) *Run {
+	r := &Run{Recording: rec, Timeline: tl}
+	r.index()
+	rec.Trace.At(0) // builds the checkpoints while loading; the first frame would block the keys
+	return r
+}
+
+// Text returns the run's explanations in lang, falling back to English.
+func (r *Run) Text(lang i18n.Lang) catalog.Text { return catalog.TextIn(r.Recording, lang) }
+
+// View is a run at one step.
+type View struct {
+	*looks.Theme
+	Lang  i18n.Lang
+	Width int // of the diagram
+	Run   *Run
+	Step  int // from 0 to the last
+
+	Hits      match.Hits
+	Future    bool // later steps show faintly
+	Asking    bool // a question about the next step is open
+	FirstLane int  // selects the actors with their own lane; see [View.ShiftLanes]
+}
+
+// Pane is a list about the state at a step.
+type Pane struct {
+	Title string
+	Lines []cells.Line
+}
+
+// stepView is a view with the facts at its step. It lives for one frame.
+type stepView struct {
+	View
+	timeline *timeline.Timeline
+	plan     *lanePlan
+	world    timeline.Snapshot        // after the step
+	watched  map[trace.KeyID][]string // cache of watchers
+}
+
+func newStepView(v View) *stepView {
+	return &stepView{View: v, timeline: v.Run.Timeline, plan: v.lanePlan(), world: v.Run.Timeline.Snapshot(v.Step)}
+}
+
+func (v View) lanePlan() *lanePlan {
+	return v.Run.planFor(planKey{max(v.Width, laneScreen) - gutter, v.FirstLane, v.Sign.Ellipsis, v.Width < laneScreen})
+}
+
+// tr returns an interface text in the view's language.
+func (s *stepView) tr(id i18n.Text) string { return id.In(s.Lang) }
+
+// trf is tr with arguments filled in.
+func (s *stepView) trf(id i18n.Text, args ...any) string { return id.Format(s.Lang, args...) }
+
+// invariant returns the rule that an invariant checks.
+func (s *stepView) invariant(name string) string {
+	return cmp.Or(s.Run.Text(s.Lang).Invariants[name], name)
+}
+
+// event returns the event of the step, or nil before the first one.
+func (s *stepView) event() *trace.Event {
+	if s.Step == 0 {
+		return nil
+	}
+	return s.timeline.Trace.Event(s.Step)
+}
