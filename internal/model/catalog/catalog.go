@@ -135,6 +135,9 @@ type Text struct {
 	Summary    string               // the points to remember, Markdown
 	Narration  map[string]Narration // by the name of a mark
 	Invariants map[string]string    // by name, what each invariant demands; it follows "Rule broken:"
+	// Notice is plain text that every picture of the run must show, such as that a changed
+	// run uses the production lock. It is usually empty.
+	Notice string
 	// Phrase translates the run's own words: the texts of its events, the reasons
 	// of violations, the values of keys. Commands and other untranslatable
 	// texts come back unchanged. With nil the player renders the trace's facts.

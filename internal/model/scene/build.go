@@ -86,6 +86,8 @@ func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, err
 	}
 	b.addStops()
 	b.nameLines()
+	b.nameHolds()
+	b.shortenNames()
 	b.Requests = int(tl.Counts(tl.Len()).Requests)
 	return b.Run, nil
 }
@@ -116,7 +118,7 @@ func (b *builder) addStep(e *trace.Event) {
 		Text: phrase(e.Fact, e.Text), Short: b.short(e), Request: b.request(e),
 	}
 	if e.Step > 0 && e.Kind != KindEnd {
-		s.Sentence = i18n.Of(func(lang i18n.Lang) string { return Clean(sentence.Of(b.timeline, e.Step, lang, nil)) })
+		s.Sentence = i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Of(b.timeline, e.Step, lang, nil)) })
 		id := b.timeline.StepID(e.Step)
 		s.ID = clip(fmt.Sprintf("%d%s %s", id.Earlier, id.Kind, id.Actor))
 	}
@@ -129,7 +131,8 @@ func (b *builder) addStep(e *trace.Event) {
 		}
 	}
 	for _, v := range e.Violations {
-		b.Violations = append(b.Violations, Violation{b.step, v.Invariant, phrase(v.Fact, v.Reason)})
+		reason := i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Reason(b.timeline, e.Step, v, lang, nil)) })
+		b.Violations = append(b.Violations, Violation{b.step, v.Invariant, reason})
 	}
 	b.followBroken()
 	b.followLanes()

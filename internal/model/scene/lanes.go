@@ -95,11 +95,10 @@ func (b *builder) followLanes() {
 		lane.Until.Set(b.step, millis(deadline(a)))
 		lane.Has.Set(b.step, b.has(state.Holding))
 		lane.Side.Set(b.step, b.tracker.sides[name])
+		lane.Woken.Set(b.step, b.tracker.woken[name])
 		lane.Mode.Set(b.step, b.mode(a))
 	}
 	if b.crowd != None {
-		b.Waiting.Set(b.step, int(b.timeline.Counts(b.world.Step).Waiting))
-		b.Woken.Set(b.step, b.woken)
 		b.followCrowd()
 	}
 }

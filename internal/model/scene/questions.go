@@ -2,6 +2,7 @@ package scene
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -19,9 +20,9 @@ type Question struct {
 
 // OfRecording is like [New], and adds the recording's questions and the titles of its rules.
 // tl must be the timeline of the recording's trace.
-func OfRecording(rec *catalog.Recording, tl *timeline.Timeline) (*Run, error) {
+func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*Run, error) {
 	en, zh := catalog.TextIn(rec, i18n.English), catalog.TextIn(rec, i18n.Chinese)
-	var keep []int
+	keep = slices.Clone(keep)
 	for _, p := range en.Predictions {
 		keep = append(keep, p.Event-1, p.Event)
 	}

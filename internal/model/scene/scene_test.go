@@ -121,11 +121,11 @@ func TestNew_contentsOfTheResource(t *testing.T) {
 
 func TestNew_crowdAsCounts(t *testing.T) {
 	r, step := at(t, "zookeeper/02-herd", "herd-1000", 3006)
-	if len(r.Lanes) != 5 || r.Lanes[3].Name.En != "W3 … W999" || len(r.Steps) > 150 {
+	if len(r.Lanes) != 5 || r.Lanes[3].Name.En != "W3–W999" || len(r.Steps) > 150 {
 		t.Errorf("%d lanes and %d steps", len(r.Lanes), len(r.Steps))
 	}
-	if h := headline(r, step); h != "woken 999 [≠] can get it 1" || r.Woken.At(step) != 999 || r.Waiting.At(step) != 999 {
-		t.Errorf("headline %q, %d woken, %d waiting", h, r.Woken.At(step), r.Waiting.At(step))
+	if h := headline(r, step); h != "woken 999 [>] can get the lock 1" || r.Crowd.Woken.At(step) != 997 || r.Crowd.Waiting.At(step) != 997 {
+		t.Errorf("headline %q, %d woken, %d waiting", h, r.Crowd.Woken.At(step), r.Crowd.Waiting.At(step))
 	}
 }
 

@@ -1,0 +1,53 @@
+package scene
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+// shortNameLengths are the lengths of [Lane.Short], in characters without the ellipses.
+var shortNameLengths = []int{16, 12, 9, 6, 4}
+
+// shortenNames gives each long name its shorter forms.
+func (b *builder) shortenNames() {
+	var names []string
+	for _, lane := range b.Lanes {
+		names = append(names, lane.Name.En)
+	}
+	for i, lane := range b.Lanes {
+		if lane.Name.En != lane.Name.Zh {
+			continue // a word of ours, such as "sentinels"
+		}
+		name, others := []rune(names[i]), slices.Delete(slices.Clone(names), i, i+1)
+		for _, n := range shortNameLengths {
+			if len(name) > n+2 {
+				b.Lanes[i].Short = append(b.Lanes[i].Short, i18n.Same(abbreviate(name, n, others, i+1)))
+			}
+		}
+	}
+}
+
+// abbreviate returns n characters of a name that none of the others could stand for: its
+// beginning, both ends, its end, or a part of its middle. Failing that, it appends a number.
+func abbreviate(name []rune, n int, others []string, number int) string {
+	for _, first := range []int{n, n / 2, 0} {
+		head, tail := string(name[:first]), string(name[len(name)-n+first:])
+		if !slices.ContainsFunc(others, func(o string) bool { return strings.HasPrefix(o, head) && strings.HasSuffix(o, tail) }) {
+			return head + "…" + tail
+		}
+	}
+	var parts []string
+	for from := 1; from+n < len(name); from++ {
+		part := string(name[from : from+n])
+		if !slices.ContainsFunc(others, func(o string) bool { return strings.Contains(o, part) }) {
+			parts = append(parts, part)
+		}
+	}
+	if len(parts) > 0 {
+		return "…" + parts[len(parts)/2] + "…" // has the difference in its middle
+	}
+	return fmt.Sprintf("%s…#%d", string(name[:n-2]), number)
+}
