@@ -54,9 +54,9 @@ func TestFactForReaders(t *testing.T) {
 func TestFactSentence(t *testing.T) {
 	for f, want := range map[Fact][2]string{
 		NewFact("crash"):            {"A crashes.", "A 崩溃。"},
-		NewFact("skipped", "write"): {"A skips “write”: the lock was not granted.", "A 跳过 write，因为没有获得锁。"},
-		NewFact("busy", "buy"):      {"A's “buy” ends with the result: busy.", "A 执行 buy 的结果：行已被锁住（busy）。"},
-		NewFact("key-expires", "k"): {},
+		NewFact("skipped", "write"): {"A skips “write”, because the lock was not granted.", "A 跳过 write 这一步，因为没有获得锁。"},
+		NewFact("key-expires", "k"): {"The key k expires in A.", "A 上的键 k 过期了。"},
+		NewFact("row", "k"):         {},
 		Literal("text"):             {},
 	} {
 		if got := [2]string{f.Sentence("en", "A"), f.Sentence("zh", "A")}; got != want {

@@ -31,14 +31,14 @@ func predicate(id, en, zh string) wording {
 
 // outcome words the end of an action whose verb is {1}.
 func outcome(id, en, zh string) wording {
-	return fact(id, "{1}: "+en, "{1}："+zh).orSentence("{0}'s “{1}” ends with the result: "+en+".", "{0} 执行 {1} 的结果："+zh+"。")
+	return fact(id, "{1}: "+en, "{1}："+zh)
 }
 
 // skipped words the reason for skipping an action whose verb is {1}.
 func skipped(id, en, zh string) wording {
 	return fact(id, "{1}: skipped, "+en, "{1}：跳过，"+zh).
 		orShort("{1}: skipped|skipped|skip", "{1}：跳过|跳过").
-		orSentence("{0} skips “{1}”: "+en+".", "{0} 跳过 {1}，"+zh+"。")
+		orSentence("{0} skips “{1}”, because "+en+".", "{0} 跳过 {1} 这一步，"+zh+"。")
 }
 
 func (w wording) orShort(en, zh string) wording {

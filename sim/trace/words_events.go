@@ -32,7 +32,8 @@ var eventWords = []wording{
 	fact("lease-released", "its lease is released", "租约已释放").orShort("released", "已释放|释放").
 		orSentence("{0} no longer relies on the lock.", "{0} 不再认为自己持有锁。"),
 	fact("lease-over", "its lease is over: {1}", "租约已结束：{1}").orShort("lease over|over", "租约已结束|到期"),
-	fact("lease-partly-over", "its lease is over: a part of it", "部分租约已结束").orShort("lease over|over", "租约已结束|到期"),
+	fact("lease-partly-over", "its lease is over: a part of it", "部分租约已结束").orShort("lease over|over", "租约已结束|到期").
+		orSentence("{0} no longer relies on one of its leases.", "{0} 的一部分租约已经结束。"),
 	fact("bound-reached", "a rule's time limit is reached", "到了规则的时限").
 		orSentence("A rule's time limit is reached.", "到了规则的时限。"),
 	fact("run-over", "the run is over", "运行结束").
@@ -42,30 +43,41 @@ var eventWords = []wording{
 
 	// Faults.
 	predicate("crash", "crashes", "崩溃").orShort("crash", "崩溃"),
-	predicate("vanish", "is lost with its host", "连同主机一起消失").orShort("lost", "消失"),
+	predicate("vanish", "is lost with its host", "连同主机一起消失").orShort("lost", "消失").
+		orSentence("{0}'s machine goes down without closing its connections.", "{0} 所在的机器突然消失，连接都没来得及关闭。"),
 	predicate("pause", "is paused for {1}", "暂停 {1}").orShort("paused {1}|pause", "停 {1}|暂停").withDuration(1),
 	predicate("resume", "resumes", "恢复运行"),
 	predicate("disconnect", "loses its connections", "连接断开").orShort("cut off", "断开"),
 	predicate("partition", "is cut off from {1}", "与 {1} 失去联系").orShort("cut off", "失联"),
 	predicate("block", "no longer reaches {1}", "发出的消息到不了 {1}").orShort("cut off", "失联"),
 	predicate("heal", "reaches {1} again", "与 {1} 恢复联系").orShort("back", "恢复"),
-	fact("group-partition", "{1}: cut off from {2}", "{1}：与 {2} 失去联系"),
-	fact("group-heal", "{1}: reach {2} again", "{1}：与 {2} 恢复联系"),
+	fact("group-partition", "{1}: cut off from {2}", "{1}：与 {2} 失去联系").
+		orSentence("The network splits: {1} can no longer reach {2}.", "网络分成两侧：一侧是 {1}，另一侧是 {2}。"),
+	fact("group-heal", "{1}: reach {2} again", "{1}：与 {2} 恢复联系").
+		orSentence("The network heals, and both sides can reach each other again.", "网络恢复，两侧又能互相通信了。"),
 	fact("jump", "its clock jumps by {1}", "时钟跳变 {1}").orShort("clock +{1}|+{1}", "时钟 +{1}|+{1}").withDuration(1).
 		orSentence("{0}'s clock jumps ahead by {1}.", "{0} 的时钟向前跳了 {1}。"),
 	fact("set-back", "its clock jumps by -{1}", "时钟跳变 -{1}").orShort("clock -{1}|-{1}", "时钟 -{1}|-{1}").withDuration(1).
 		orSentence("{0}'s clock jumps back by {1}.", "{0} 的时钟回拨了 {1}。"),
-	predicate("kill", "is killed", "被杀死").orShort("killed", "被杀"),
-	predicate("die", "dies", "进程崩溃").orShort("dies", "崩溃"),
+	predicate("kill", "is killed", "被杀死").orShort("killed", "被杀").
+		orSentence("{0} is killed.", "{0} 的进程被强制终止。"),
+	predicate("die", "dies", "进程崩溃").orShort("dies", "崩溃").
+		orSentence("{0} crashes.", "{0} 的进程崩溃了。"),
 	predicate("power-cut", "loses power", "机器断电").orShort("no power", "断电"),
-	fact("remove", "{1} is removed", "{1} 被删除").orShort("removed", "被删除|被删"),
-	predicate("remove-nothing", "has no {1} to remove", "没有 {1} 可删").orShort("no key", "无此键"),
-	fact("flush", "FLUSHALL removes all keys", "FLUSHALL 清空了所有键").orShort("FLUSHALL|flush", "FLUSHALL|flush"),
+	fact("remove", "{1} is removed", "{1} 被删除").orShort("removed", "被删除|被删").
+		orSentence("Someone deletes {1} from {0}.", "有人从 {0} 删除了 {1}。"),
+	predicate("remove-nothing", "has no {1} to remove", "没有 {1} 可删").orShort("no key", "无此键").
+		orSentence("Someone tries to delete {1}, but {0} has no such key.", "有人想删除 {1}，但 {0} 上没有这个键。"),
+	fact("flush", "FLUSHALL removes all keys", "FLUSHALL 清空了所有键").orShort("FLUSHALL|flush", "FLUSHALL|flush").
+		orSentence("FLUSHALL deletes all keys in {0}.", "FLUSHALL 清空了 {0} 的所有键。"),
 	predicate("save", "takes a snapshot", "保存快照").orShort("snapshot", "快照"),
 	predicate("restart", "starts again", "重新启动").orShort("restart", "重启"),
-	predicate("restart-empty", "starts again with nothing", "重启，数据全部丢失").orShort("empty", "清空重启"),
-	predicate("restart-log", "starts again with its log", "重启并从日志恢复").orShort("restart", "重启"),
-	predicate("restart-snapshot", "starts again with its last snapshot", "重启并从最近的快照恢复").orShort("restart", "重启"),
+	predicate("restart-empty", "starts again with nothing", "重启，数据全部丢失").orShort("empty", "清空重启").
+		orSentence("{0} restarts and has lost all its data.", "{0} 重启，数据全部丢失。"),
+	predicate("restart-log", "starts again with its log", "重启并从日志恢复").orShort("restart", "重启").
+		orSentence("{0} restarts and recovers its data from its log.", "{0} 重启，并从日志恢复数据。"),
+	predicate("restart-snapshot", "starts again with its last snapshot", "重启并从最近的快照恢复").orShort("restart", "重启").
+		orSentence("{0} restarts from its last snapshot, without any later changes.", "{0} 从最近的快照重启，快照之后的改动都丢了。"),
 
 	// The network. {1} is the request, the answer or the message.
 	fact("message-lost", "{1} is lost", "{1}丢失").orShort("lost", "丢失"),
@@ -73,28 +85,40 @@ var eventWords = []wording{
 	fact("message-resent", "{1} is sent again by TCP", "TCP 重传{1}").orShort("TCP resends|resent", "TCP 重传|重传"),
 
 	// Keys.
-	fact("key-is", "{1} is {2}", "{1} 为 {2}"),
-	fact("key-expires", "{1} expires", "{1} 到期"),
-	fact("expiry-moved", "{1} ends at another time now", "{1} 的到期时间变了"),
+	fact("key-is", "{1} is {2}", "{1} 为 {2}").
+		orSentence("At the start, {1} is {2}.", "开始时，{1} 为 {2}。"),
+	fact("key-expires", "{1} expires", "{1} 到期").
+		orSentence("The key {1} expires in {0}.", "{0} 上的键 {1} 过期了。"),
+	fact("expiry-moved", "{1} ends at another time now", "{1} 的到期时间变了").
+		orSentence("The clock jump changes when {1} expires in {0}.", "时钟跳变改变了 {0} 上 {1} 的过期时间。"),
 
 	// Redis.
 	fact("published", "message on {1}", "频道 {1} 上的消息").orShort("message", "消息"),
 	fact("published-payload", "message on {1}: {2}", "频道 {1} 上的消息：{2}").orShort("{2}|message", "{2}|消息"),
-	predicate("copies", "copies {1}", "从 {1} 复制").orShort("copies", "复制"),
-	predicate("copies-all", "copies everything from {1}", "从 {1} 全量复制").orShort("copies all", "全量复制"),
+	predicate("copies", "copies {1}", "从 {1} 复制").orShort("copies", "复制").
+		orSentence("{0} copies the latest changes from {1}.", "{0} 从 {1} 复制最新的改动。"),
+	predicate("copies-all", "copies everything from {1}", "从 {1} 全量复制").orShort("copies all", "全量复制").
+		orSentence("{0} replaces its data with a copy from {1}.", "{0} 从 {1} 全量复制，覆盖自己原有的数据。"),
 	predicate("becomes-primary", "becomes the primary", "成为主节点").orShort("primary", "升主"),
 	predicate("becomes-replica", "becomes a replica of {1}", "成为 {1} 的副本").orShort("replica", "变副本"),
-	predicate("suspects", "takes {1} for down", "判定 {1} 已下线").orShort("{1} down|down", "{1} 下线|下线"),
-	predicate("hears-again", "hears of {1} again", "又收到 {1} 的应答"),
-	predicate("promotes", "promotes {1}, {2} of {3} agree", "把 {1} 提升为主节点，{3} 个哨兵中有 {2} 个同意").orShort("elects {1}|elects", "选 {1}|选主"),
+	predicate("suspects", "takes {1} for down", "判定 {1} 已下线").orShort("{1} down|down", "{1} 下线|下线").
+		orSentence("{0} gets no reply from {1} and considers it down.", "{0} 收不到 {1} 的应答，判定它已下线。"),
+	predicate("hears-again", "hears of {1} again", "又收到 {1} 的应答").
+		orSentence("{0} hears from {1} again.", "{0} 又收到了 {1} 的应答。"),
+	predicate("promotes", "promotes {1}, {2} of {3} agree", "把 {1} 提升为主节点，{3} 个哨兵中有 {2} 个同意").orShort("elects {1}|elects", "选 {1}|选主").
+		orSentence("With {2} of {3} sentinels in agreement, {0} promotes {1}.", "{3} 个哨兵中有 {2} 个同意，{0} 把 {1} 提升为主节点。"),
 
 	// ZooKeeper.
 	predicate("disconnected", "is disconnected from {1}", "与 {1} 的连接断开").orShort("cut off", "断开"),
-	predicate("reconnected", "is connected to {1}, its session goes on", "连上 {1}，会话继续").orShort("reconnected", "重连"),
-	predicate("new-session", "is connected to {1}: its session has expired, it has a new one", "连上 {1}：原会话已过期，已新建会话").orShort("new session", "新会话"),
+	predicate("reconnected", "is connected to {1}, its session goes on", "连上 {1}，会话继续").orShort("reconnected", "重连").
+		orSentence("{0} reconnects to {1} in time to keep its session.", "{0} 及时连回 {1}，会话保住了。"),
+	predicate("new-session", "is connected to {1}: its session has expired, it has a new one", "连上 {1}：原会话已过期，已新建会话").orShort("new session", "新会话").
+		orSentence("{0} reconnects to {1}, learns that its session has expired, and starts a new one.", "{0} 连回 {1}，得知原会话已过期，于是新建了一个。"),
 	predicate("closes-session", "closes its session", "关闭会话"),
-	fact("session-closed", "the session of {1} is closed", "{1} 的会话已关闭"),
-	fact("session-expires", "the session of {1} expires", "{1} 的会话过期").orShort("{1} expires", "{1} 过期"),
+	fact("session-closed", "the session of {1} is closed", "{1} 的会话已关闭").
+		orSentence("{0} closes {1}'s session.", "{0} 关闭了 {1} 的会话。"),
+	fact("session-expires", "the session of {1} expires", "{1} 的会话过期").orShort("{1} expires", "{1} 过期").
+		orSentence("{0} has not heard from {1} for too long, and ends its session.", "{0} 太久没有收到 {1} 的消息，判定它的会话过期。"),
 	fact("node-created", "event: {1} created", "事件：{1} 被创建"),
 	fact("node-deleted", "event: {1} deleted", "事件：{1} 被删除").orShort("deleted", "被删除"),
 	fact("node-changed", "event: {1} changed", "事件：{1} 已改变"),
@@ -102,28 +126,42 @@ var eventWords = []wording{
 
 	// etcd.
 	fact("deleted-at", "event: {1} deleted at {2}", "事件：{1} 于版本 {2} 被删除").orShort("deleted", "被删除"),
-	fact("leases-expire", "out of time and revoked: {1}", "{1} 到期，已被撤销").orShort("{1} over", "{1} 到期"),
-	fact("leases-revoked", "revoked before its time: {1}", "{1} 被提前撤销"),
+	fact("leases-expire", "out of time and revoked: {1}", "{1} 到期，已被撤销").orShort("{1} over", "{1} 到期").
+		orSentence("{0} revokes {1}, which was not renewed in time.", "{1} 没有及时续期，被 {0} 撤销。"),
+	fact("leases-revoked", "revoked before its time: {1}", "{1} 被提前撤销").
+		orSentence("{0} revokes {1} before its time is up.", "{0} 提前撤销了 {1}。"),
 
 	// Consul.
-	predicate("holds-query", "holds the query of {1} until {2} changes", "挂起 {1} 的查询，直到 {2} 有变化").orShort("{1} waits", "{1} 等待"),
-	predicate("invalidates", "invalidates {1}", "令 {1} 失效").orShort("{1} over", "{1} 失效"),
-	predicate("invalidates-delay", "invalidates {1}, lock-delay {2}", "令 {1} 失效，锁延迟 {2}").orShort("{1} over", "{1} 失效").withDuration(2),
+	predicate("holds-query", "holds the query of {1} until {2} changes", "挂起 {1} 的查询，直到 {2} 有变化").orShort("{1} waits", "{1} 等待").
+		orSentence("{0} will answer {1}'s query when {2} changes.", "{0} 挂起 {1} 的查询，等 {2} 有变化再应答。"),
+	predicate("invalidates", "invalidates {1}", "令 {1} 失效").orShort("{1} over", "{1} 失效").
+		orSentence("{0} ends the session {1}.", "{0} 令会话 {1} 失效。"),
+	predicate("invalidates-delay", "invalidates {1}, lock-delay {2}", "令 {1} 失效，锁延迟 {2}").orShort("{1} over", "{1} 失效").withDuration(2).
+		orSentence("{0} ends the session {1}, and a lock-delay of {2} begins.", "{0} 令会话 {1} 失效，{2} 的锁延迟开始计时。"),
 	predicate("save-index", "saves a snapshot at index {1}", "保存快照，索引 {1}").orShort("snapshot", "快照"),
-	predicate("restart-index", "starts again, index {1}", "重新启动，索引 {1}").orShort("restart", "重启"),
-	predicate("restart-empty-index", "starts again with nothing, index {1}", "重启，数据全部丢失，索引 {1}").orShort("empty", "清空重启"),
-	predicate("restore-index", "restores the snapshot, index {1}", "恢复快照，索引 {1}").orShort("restored", "恢复快照"),
+	predicate("restart-index", "starts again, index {1}", "重新启动，索引 {1}").orShort("restart", "重启").
+		orSentence("{0} restarts with its data, at index {1}.", "{0} 重启，数据还在，索引为 {1}。"),
+	predicate("restart-empty-index", "starts again with nothing, index {1}", "重启，数据全部丢失，索引 {1}").orShort("empty", "清空重启").
+		orSentence("{0} restarts and has lost all its data. Its index is back at {1}.", "{0} 重启，数据全部丢失，索引退回到 {1}。"),
+	predicate("restore-index", "restores the snapshot, index {1}", "恢复快照，索引 {1}").orShort("restored", "恢复快照").
+		orSentence("{0} is restored from a snapshot. Its index is back at {1}.", "{0} 从快照恢复，索引退回到 {1}。"),
 
 	// SQL databases.
 	fact("initial-rows", "at the beginning: {1}", "开始时：{1}").orShort("{1}", "{1}").
 		orSentence("At the start, {0} has {1}.", "开始时，{0} 中有 {1}。"),
-	fact("row-lease-over", "the lease on {1} is over, its row stays", "{1} 的租约已结束，但行还在").orShort("lease over", "租约到期"),
-	fact("session-waits", "{1} waits for {2}, behind {3}", "{1} 在等待{2}，排在 {3} 之后").orShort("{1} waits", "{1} 等待"),
-	fact("session-locks-freed", "the connection of {1} is gone, and its session locks with it", "{1} 的连接已断，会话锁随之释放").orShort("freed", "已释放"),
-	predicate("session-idle", "ends the idle session of {1}, and its session locks with it", "{1} 的会话空闲过久，被断开，会话锁随之释放").orShort("freed", "已释放"),
+	fact("row-lease-over", "the lease on {1} is over, its row stays", "{1} 的租约已结束，但行还在").orShort("lease over", "租约到期").
+		orSentence("The lease on {1} ends, although its row stays in {0}.", "{1} 的租约到期，不过那一行还留在 {0} 里。"),
+	fact("session-waits", "{1} waits for {2}, behind {3}", "{1} 在等待{2}，排在 {3} 之后").orShort("{1} waits", "{1} 等待").
+		orSentence("{1} has to wait for {2}, behind {3}.", "{1} 只能排在 {3} 之后，等待 {2}。"),
+	fact("session-locks-freed", "the connection of {1} is gone, and its session locks with it", "{1} 的连接已断，会话锁随之释放").orShort("freed", "已释放").
+		orSentence("{1}'s connection is gone, so {0} frees its session locks.", "{1} 的连接已断，{0} 随即释放了它的会话锁。"),
+	predicate("session-idle", "ends the idle session of {1}, and its session locks with it", "{1} 的会话空闲过久，被断开，会话锁随之释放").orShort("freed", "已释放").
+		orSentence("{0} ends {1}'s idle session and frees its session locks.", "{1} 的会话空闲过久，{0} 将它断开，并释放了它的会话锁。"),
 	fact("session-ended", "{1}: {2}", "{1}：{2}").orShort("rolled back", "被回滚|回滚").
 		orSentence("{0} ends {1}'s transaction ({2}).", "{0} 结束了 {1} 的事务（{2}）。"),
-	predicate("pool-wait", "waits for a connection of the pool, number {1} in line", "等待连接池中的连接，排在第 {1} 位").orShort("no. {1}", "排第 {1}"),
-	predicate("pool-served", "gets a connection of the pool", "从连接池得到一个连接").orShort("connected", "有连接"),
+	predicate("pool-wait", "waits for a connection of the pool, number {1} in line", "等待连接池中的连接，排在第 {1} 位").orShort("no. {1}", "排第 {1}").
+		orSentence("All connections of the pool are in use. {0} is number {1} in line.", "连接池里没有空闲连接，{0} 排在第 {1} 位。"),
+	predicate("pool-served", "gets a connection of the pool", "从连接池得到一个连接").orShort("connected", "有连接").
+		orSentence("{0} gets a connection from the pool.", "{0} 从连接池拿到一个连接。"),
 	predicate("pool-given-up", "gives up waiting for a connection", "不再等待连接"),
 }

@@ -45,8 +45,10 @@ var termWords = []wording{
 	fact("alive", "alive", "存活"),
 	fact("lock-lost", "lock lost", "锁已丢失"),
 	fact("lock-session-expired", "lock session expired", "锁的会话已过期"),
-	fact("rollback-disconnected", "rolled back: the connection is gone", "连接已断，事务被回滚"),
-	fact("rollback-idle", "rolled back: the transaction was idle for too long", "事务空闲过久，被回滚"),
+	fact("rollback-disconnected", "rolled back: the connection is gone", "连接已断，事务被回滚").
+		orSentence("{0} rolls a transaction back, because its connection is gone.", "连接已断，{0} 回滚了它的事务。"),
+	fact("rollback-idle", "rolled back: the transaction was idle for too long", "事务空闲过久，被回滚").
+		orSentence("{0} rolls a transaction back, because it was idle for too long.", "一个事务空闲过久，被 {0} 回滚。"),
 	fact("nothing-written", "nothing is written", "没有写入任何数据"),
 	fact("log-entry", "{1} token {2}", "{1}，令牌 {2}"),
 }

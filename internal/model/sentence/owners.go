@@ -1,60 +1,85 @@
 package sentence
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // owners says who owns a lock after a step that changes it, or fails to.
-func (t *teller) owners() (sentences []string) {
-	for _, c := range t.OwnerChanges(t.e.Step) {
-		lock := t.say(theLock)
-		if len(t.Locks) > 1 {
-			lock = c.Lock
-		}
-		switch v := c.Tally; {
-		case v.Silent():
-		case len(v.Owners) > 0:
-			sentences = append(sentences, t.say(nowOwned, lock, some(v.Owners)))
-		case len(v.Votes) > 0:
-			sentences = append(sentences, t.say(nowNoMajority))
-		default:
-			sentences = append(sentences, t.say(nowFree, lock))
-		}
+func (t *teller) owners() {
+	changes := t.OwnerChanges(t.e.Step)
+	for _, c := range changes[:min(len(changes), maxNamed)] {
+		t.ownerChange(c)
 	}
-	owners := t.Tally(t.e.Step).Owners
-	if sentences == nil && t.e.Kind == trace.KindExec && len(t.Locks) == 1 && len(owners) > 0 &&
-		!slices.Contains(owners, t.e.Peer) && slices.Contains(t.Stores, t.e.Actor) {
-		sentences = append(sentences, t.say(stillOwned, some(owners)))
+	if len(changes) == 0 && t.e.Kind == trace.KindExec && t.role(t.e.Actor) == trace.RoleStore {
+		t.sameOwner()
 	}
-	return sentences
 }
 
-// contradiction explains how a client's belief begins to contradict the stores.
-func (t *teller) contradiction(actor int) string {
-	name := t.Header.Actors[actor].Name
-	works := t.State(t.e.Step, actor).Holder == timeline.HolderUnleased
+func (t *teller) ownerChange(c timeline.OwnerChange) {
+	e, v, lock := t.e, c.Tally, t.lock(c.Lock)
+	before := t.Tally(e.Step - 1)
 	switch {
-	case works && slices.Contains(t.Tally(t.e.Step).Owners, name):
-		return t.say(worksOnEarly, name)
-	case works:
-		return t.say(worksOn, name)
-	case t.Superseded(t.e.Step, actor):
-		lease, _ := t.Lease(t.e.Step, actor)
-		return t.say(reliesOnOld, name, lease.Grant, t.Tally(t.e.Step).Grant)
-	case timeline.Granted(t.e, name):
-		return t.say(wrongAtOnce, name)
+	case v.Silent():
+		t.say("No server can say who owns %s.", "没有服务器能回答 %s 归谁。", lock)
+	case len(v.Owners) > 1:
+		t.say("Now %s share %s.", "现在 %s 共同持有 %s。", list(v.Owners), lock)
+	case len(v.Owners) == 1 && v.Of > 1:
+		t.say("With %d of %d servers, %s now owns %s.", "%[2]d 台服务器中有 %[1]d 台记着 %[3]s，现在 %[4]s 归它。", v.Agree, v.Of, v.Owners[0], lock)
+	case len(v.Owners) == 1:
+		t.say("Now %s belongs to %s.", "现在 %s 归 %s。", lock, v.Owners[0])
+	case len(v.Votes) > 0:
+		t.say("Now nobody has a majority of the servers.", "现在没有人占到过半数的服务器。")
+	case e.Kind == trace.KindExec && len(t.Locks) == 1 && len(before.Owners) == 1 && before.Owners[0] != e.Peer:
+		t.say("That frees the lock, which belonged to %s.", "原本属于 %s 的锁就这样没了。", before.Owners[0])
+	default:
+		t.say("Now %s is free.", "现在 %s 空闲了。", lock)
 	}
-	return t.say(stillThinks, name)
 }
 
-func some(names []string) string {
-	if len(names) <= maxNamed {
-		return strings.Join(names, ", ")
+// sameOwner follows a request that leaves the owner as it is.
+func (t *teller) sameOwner() {
+	e, v := t.e, t.Tally(t.e.Step)
+	for _, h := range e.Holdings {
+		switch {
+		case h.Count > 0 && len(h.Owners) == 0:
+			t.say("The count is now %d.", "现在计数为 %d。", h.Count)
+		case len(t.Stores) == 1:
+			continue
+		case len(h.Owners) > 0:
+			t.say("On this server, %s now belongs to %s.", "在这台服务器上，%s 现在归 %s。", t.lock(h.Lock), list(h.Owners))
+		default:
+			t.say("On this server, %s is now free.", "在这台服务器上，%s 现在空闲。", t.lock(h.Lock))
+		}
+		return
 	}
-	return fmt.Sprintf("%s +%d", strings.Join(names[:maxNamed], ", "), len(names)-maxNamed)
+	if len(t.Locks) == 1 && len(v.Owners) > 0 && !slices.Contains(v.Owners, e.Peer) && e.Write == nil {
+		t.say("The lock still belongs to %s.", "锁仍归 %s。", list(v.Owners))
+	}
+}
+
+// contradictions explains how the beliefs of clients begin to contradict the stores.
+func (t *teller) contradictions() {
+	step, actors := t.e.Step, t.Contradictions(t.e.Step)
+	for _, actor := range actors[:min(len(actors), maxNamed)] {
+		name := t.Header.Actors[actor].Name
+		switch state := t.State(step, actor); {
+		case state.Holder == timeline.HolderUnleased && slices.Contains(t.Tally(step).Owners, name):
+			t.say("%s should stop now, but keeps working. The store keeps the lock a little longer: for safety, the client's deadline comes first.",
+				"%s 本该停下，却仍在工作。存储会把锁多保留一会儿：为安全起见，客户端的期限算得更早。", name)
+		case state.Holder == timeline.HolderUnleased:
+			t.say("%s works on without a lease.", "%s 没有租约，却仍在工作。", name)
+		case t.Superseded(step, actor):
+			lease, _ := t.Lease(step, actor)
+			t.say("%s still relies on its grant %s, but the store has %s.", "%s 仍以为 %s 有效，存储里却已是 %s。", name, lease.Grant, t.Tally(step).Grant)
+		case timeline.Granted(t.e, name):
+			t.say("But in fact the lock does not belong to %s.", "可实际上，锁并不归 %s。", name)
+		case state.Process == trace.StatePaused:
+			t.say("%s is paused and still believes it holds the lock.", "%s 还在暂停，仍以为自己持有锁。", name)
+		default:
+			t.say("%s still believes it holds the lock.", "%s 仍以为自己持有锁。", name)
+		}
+	}
 }

@@ -1,55 +1,78 @@
 // Package sentence words the steps of a run for readers, where a lesson has no narration.
-// The terminal, the page, the pictures and the transcripts all show these sentences.
+// A sentence says what happens and what it means. It names at most the command of a request,
+// because views show the whole request beside it.
 package sentence
 
 import (
+	"cmp"
+	"slices"
 	"strings"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// slow is the shortest travel time of a message that a sentence mentions.
-const slow = 10 * time.Millisecond
-
-// maxNamed is the number of clients that a sentence names.
-const maxNamed = 3
-
-// Of says what happens in a step, from 1 to tl.Len(), and what follows from it. A phrase that
-// is not nil translates the run's own words; see [catalog.Text].
+// Of says what happens in a step, from 1 to tl.Len(), and what follows from it. It never
+// gives away a later step. A phrase that is not nil translates the run's own words; see
+// [catalog.Text].
 func Of(tl *timeline.Timeline, step int, lang i18n.Lang, phrase func(string) string) string {
-	t := teller{tl, tl.Trace.Event(step), lang, phrase}
-	parts := []string{t.happening()}
-	if took := time.Duration(tl.UnderWay(step)); took >= slow && t.e.Kind != trace.KindLost {
-		parts = append(parts, t.say(sentAgo, took))
-	}
-	parts = append(parts, t.owners()...)
-	mistaken := tl.Contradictions(step)
-	for _, actor := range mistaken[:min(len(mistaken), maxNamed)] {
-		parts = append(parts, t.contradiction(actor))
-	}
-	return strings.Join(parts, Gap(lang))
+	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
+	t.happening()
+	t.owners()
+	t.contradictions()
+	t.delay()
+	return strings.Join(t.told, Gap(lang))
 }
 
-// Reason says in a whole sentence how a step breaks a rule. It names a request by its command
-// alone. A phrase is used as in [Of].
+// Head returns only the first sentence of [Of]: what happens.
+func Head(tl *timeline.Timeline, step int, lang i18n.Lang) string {
+	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang}
+	t.happening()
+	return t.told[0]
+}
+
+func (t *teller) happening() {
+	switch t.e.Kind {
+	case trace.KindCall:
+		t.begin()
+	case trace.KindReturn:
+		t.end()
+	case trace.KindSend:
+		t.send()
+	case trace.KindExec:
+		t.execute()
+	case trace.KindPush:
+		t.notify()
+	case trace.KindReceive:
+		t.receive()
+	case trace.KindLost, trace.KindResend:
+		t.lose()
+	default:
+		t.incident()
+	}
+}
+
+// Reason says in whole sentences how a step breaks a rule. A phrase is used as in [Of].
 func Reason(tl *timeline.Timeline, step int, v trace.Violation, lang i18n.Lang, phrase func(string) string) string {
-	t := teller{tl, tl.Trace.Event(step), lang, phrase}
-	fact := v.Fact.Or(v.Reason)
-	if t.e.Kind != trace.KindExec || fact.ID() == "" || phrase != nil {
-		return t.words(v.Fact, v.Reason) + t.say(fullStop)
+	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
+	if phrase != nil {
+		return t.finish(phrase(v.Reason))
 	}
-	var args []any
-	for _, arg := range fact.Args() {
-		if arg == trace.Literal(t.e.Text) {
-			arg = trace.Literal(t.e.Sent().Name)
-		}
-		args = append(args, arg)
+	facts := []trace.Fact{v.Fact.Or(v.Reason).ForReaders()}
+	if facts[0].ID() == "clauses" {
+		facts = facts[0].Args()
 	}
-	fact = trace.NewFact(fact.ID(), args...)
-	return t.words(fact, fact.String()) + t.say(fullStop)
+	for _, f := range facts[:min(len(facts), maxNamed)] {
+		f = t.readable(f, func(arg string) string {
+			if t.e.Kind == trace.KindExec && arg == t.e.Text {
+				return t.e.Sent().Name
+			}
+			return arg
+		})
+		t.told = append(t.told, cmp.Or(f.Sentence(string(lang), t.e.Actor), t.finish(f.In(string(lang)))))
+	}
+	return strings.Join(t.told, Gap(lang))
 }
 
 // Gap returns the space between two sentences.
@@ -66,14 +89,43 @@ type teller struct {
 	e      *trace.Event
 	lang   i18n.Lang
 	phrase func(string) string
+	told   []string
 }
 
-func (t *teller) say(text i18n.Text, args ...any) string { return text.Format(t.lang, args...) }
+// say adds a sentence, given as a format in both languages.
+func (t *teller) say(en, zh string, args ...any) { t.tell(i18n.New(en, zh), args...) }
 
-// words returns a text of the run as the library translates it, or else rendered from its fact.
-func (t *teller) words(f trace.Fact, text string) string {
-	if t.phrase != nil {
-		return t.phrase(text)
+func (t *teller) tell(format i18n.Text, args ...any) {
+	t.told = append(t.told, format.Format(t.lang, args...))
+}
+
+// finish ends a text with a full stop.
+func (t *teller) finish(text string) string { return text + i18n.New(".", "。").In(t.lang) }
+
+// broke returns the arguments of the event's first violation with one of the given facts, or nil.
+func (t *teller) broke(ids ...string) []trace.Fact {
+	for _, v := range t.e.Violations {
+		if slices.Contains(ids, v.Fact.ID()) {
+			return v.Fact.Args()
+		}
 	}
-	return f.Or(text).ForReaders().In(string(t.lang))
+	return nil
+}
+
+// readable returns a fact with its literal arguments replaced, and its lists written as prose.
+func (t *teller) readable(f trace.Fact, replace func(string) string) trace.Fact {
+	if f.ID() == "" {
+		return f
+	}
+	var args []any
+	for _, arg := range f.Args() {
+		switch arg.ID() {
+		case "":
+			arg = trace.Literal(replace(arg.String()))
+		case "and", "list":
+			arg = trace.Literal(t.listOf(arg.Args()))
+		}
+		args = append(args, arg)
+	}
+	return trace.NewFact(f.ID(), args...)
 }

@@ -43,6 +43,7 @@ func newBuilder(tr *trace.Trace) *builder {
 		actors:         map[string]int{},
 		states:         make([]Track[State], len(h.Actors)),
 		leases:         make([]Track[Lease], len(h.Actors)),
+		calls:          make([]Track[int], len(h.Actors)),
 		contradictions: map[int][]int{},
 		ownerChanges:   map[int][]OwnerChange{},
 		changed:        map[trace.KeyID][]int{},
@@ -86,6 +87,7 @@ func (b *builder) add(w *trace.World, e *trace.Event) {
 	b.addContradicted(e.Step)
 	b.addCounts(w, e)
 	b.addLeases(e)
+	b.addCall(e)
 	b.source[e.Step] = b.source[e.Step-1]
 	if e.Source.File != "" {
 		b.source[e.Step] = int32(e.Step)

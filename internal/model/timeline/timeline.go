@@ -26,6 +26,7 @@ type Timeline struct {
 	actors         map[string]int // index by name
 	states         []Track[State] // by actor
 	leases         []Track[Lease] // by actor
+	calls          []Track[int]   // by actor: the step that began its action, or 0
 	contradicted   Track[int]
 	contradictions map[int][]int // actors, by step
 

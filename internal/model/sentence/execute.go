@@ -1,0 +1,101 @@
+package sentence
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// refusals word a request that fails, by its short reply. They take the server, the client
+// and the command.
+var refusals = map[string]i18n.Text{
+	"reply-refused":  i18n.New("%s refuses %s's %s.", "%s 拒绝了 %s 的 %s。"),
+	"reply-rejected": i18n.New("%s rejects %s's %s.", "%s 拒绝了 %s 的 %s。"),
+	"reply-deadlock": i18n.New("%s finds a deadlock and ends it by failing %s's %s.", "%s 发现死锁，让 %s 的 %s 失败，以此解开死锁。"),
+	"reply-timeout":  i18n.New("%s cancels %s's %s, which has waited too long for a lock.", "%[2]s 的 %[3]s 等锁超时，被 %[1]s 取消。"),
+	"reply-locked":   i18n.New("%s refuses %s's %s, because the row is locked.", "行已被锁住，%s 拒绝了 %s 的 %s。"),
+	"reply-aborted":  i18n.New("%s refuses %s's %s, because the transaction is aborted.", "事务已中止，%s 拒绝了 %s 的 %s。"),
+	"reply-exists":   i18n.New("%s refuses %s's %s, because the entry exists already.", "记录已经存在，%s 拒绝了 %s 的 %s。"),
+	"reply-error":    i18n.New("%s answers %s's %s with an error.", "%s 对 %s 的 %s 返回了错误。"),
+}
+
+// execute words what a server does with a request.
+func (t *teller) execute() {
+	e, server, command := t.e, t.subject(t.e.Actor), t.e.Sent().Name
+	switch refusal := refusals[e.ShortReply.ID()]; {
+	case e.Peer == "":
+		t.fact()
+	case e.Write != nil && e.Write.Accepted:
+		t.accept(e.Write)
+	case e.Write != nil:
+		t.reject(e.Write)
+	case !refusal.IsZero():
+		t.tell(refusal, server, e.Peer, command)
+	case t.role(e.Actor) == trace.RoleResource && command == "READ" && isNumber(e.Reply):
+		t.say("%s tells %s that its value is %s.", "%s 告诉 %s，当前的值是 %s。", server, e.Peer, e.Reply)
+	default:
+		t.say("%s runs %s's %s.", "%s 执行 %s 的 %s。", server, e.Peer, command)
+		t.sideEffect()
+	}
+}
+
+func isNumber(text string) bool { return text != "" && strings.Trim(text, "-0123456789") == "" }
+
+// accept words a write that takes effect, and says why it should not have.
+func (t *teller) accept(w *trace.Write) {
+	e, server := t.e, t.subject(t.e.Actor)
+	switch stale := t.broke("stale-write", "stale-insert"); {
+	case len(stale) > 2:
+		t.say("%s accepts %s's write, although %s has written since.", "%[3]s 已经写入，%[1]s 却仍接受了 %[2]s 迟到的写入。", server, e.Peer, stale[2])
+	case t.holder(e.Step-1, e.Peer).Contradicts():
+		t.say("%s accepts %s's write, although %[2]s's lease is over.", "%[2]s 的租约已经结束，%[1]s 却仍接受了它的写入。", server, e.Peer)
+	default:
+		t.say("%s accepts %s's write.", "%s 接受了 %s 的写入。", server, e.Peer)
+	}
+	switch {
+	case w.Adds:
+		t.say("That adds a row to %s.", "%s 中多了一行。", w.Name)
+	case w.Value == "":
+	case w.Name == e.Actor:
+		t.say("Its value is now %s.", "现在的值是 %s。", w.Value)
+	default:
+		t.say("The value of %s is now %s.", "现在 %s 的值是 %s。", w.Name, w.Value)
+	}
+}
+
+// reject words a write that has no effect.
+func (t *teller) reject(w *trace.Write) {
+	e, server := t.e, t.subject(t.e.Actor)
+	if w.Token > 0 && t.role(e.Actor) == trace.RoleResource {
+		t.say("%s rejects %s's write, because token %d is out of date.", "令牌 %[3]d 已经过时，%[1]s 拒绝了 %[2]s 的写入。", server, e.Peer, w.Token)
+	} else {
+		t.say("%s does not apply %s's write.", "%s 没有采纳 %s 的写入。", server, e.Peer)
+	}
+	t.say("The data stay as they are.", "数据保持不变。")
+}
+
+// sideEffect says what a request does that leaves the lock's owner as it is.
+func (t *teller) sideEffect() {
+	e := t.e
+	if len(t.OwnerChanges(e.Step)) > 0 || len(e.Holdings) > 0 {
+		return
+	}
+	for _, c := range e.Changes {
+		if c.Expires > 0 && !c.Deleted && (c.Key == t.Header.Lock || renews(e.Sent().Name) && t.holder(e.Step, e.Peer) == timeline.HolderValid) {
+			t.say("The lock now expires at %s.", "锁现在到 %s 才过期。", time.Duration(c.Expires))
+			return
+		}
+	}
+	if i := slices.IndexFunc(e.Watches, func(w trace.WatchChange) bool { return w.Actor == e.Peer && !w.Gone }); i >= 0 {
+		t.say("%s will be told when %s changes.", "%[2]s 一有变化，%[1]s 就会得到通知。", e.Peer, e.Watches[i].Key)
+	}
+	for _, s := range e.Sessions {
+		if s.Actor == e.Peer && t.Subject == timeline.SubjectRows && len(s.HoldFacts) > 0 && !s.Gone {
+			t.say("%s has locked %s.", "%s 已锁住 %s。", e.Peer, t.listOf(s.HoldFacts))
+		}
+	}
+}

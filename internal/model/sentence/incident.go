@@ -1,0 +1,79 @@
+package sentence
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// incident words a step that is neither a message nor part of an action: a fault, an
+// expiry, or a change of belief.
+func (t *teller) incident() {
+	e := t.e
+	switch id, args := e.Fact.ID(), e.Fact.Args(); {
+	case id == "lease-over":
+		t.leaseEnd()
+	case id == "key-expires" && len(t.Locks) == 1 && len(e.Changes) == 1 && e.Changes[0].Key == t.Header.Lock:
+		t.say("The lock's key expires in %s.", "锁的键在 %s 上过期了。", t.name(e.Actor))
+	case id == "session-ended" && len(args) == 2 && args[1].ID() == "rollback-idle":
+		t.say("%s rolls back %s's transaction, which was idle for too long.", "%[2]s 的事务空闲过久，被 %[1]s 回滚。", t.name(e.Actor), args[0])
+	case id == "session-ended" && len(args) == 2 && args[1].ID() == "rollback-disconnected":
+		t.say("%s rolls back %s's transaction, because its connection is gone.", "%[2]s 的连接已断，%[1]s 回滚了它的事务。", t.name(e.Actor), args[0])
+	default:
+		t.fact()
+	}
+	if e.Kind == trace.KindFault && e.Fact.ID() != "heal" && t.role(e.Actor) == trace.RoleClient {
+		t.struck()
+	}
+}
+
+// fact words an event by its own fact or text.
+func (t *teller) fact() {
+	e := t.e
+	replace := t.name
+	if e.Kind == trace.KindReturn {
+		replace = t.noun
+	}
+	f := t.readable(e.Fact.Or(e.Text).ForReaders(), replace)
+	text := f.In(string(t.lang))
+	if t.phrase != nil {
+		text = t.phrase(e.Text)
+	} else if whole := f.Sentence(string(t.lang), t.name(e.Actor)); whole != "" {
+		t.told = append(t.told, whole)
+		return
+	}
+	if e.Actor == "" {
+		t.told = append(t.told, t.finish(text))
+	} else {
+		t.say("%s: %s.", "%s：%s。", t.name(e.Actor), text)
+	}
+}
+
+// leaseEnd distinguishes a lease that ran out from one that was lost before its deadline.
+func (t *teller) leaseEnd() {
+	if actor, known := t.Actor(t.e.Actor); known {
+		if l, expires := t.Lease(t.e.Step-1, actor); expires && l.Until <= t.e.At {
+			t.say("By its own clock, %s's lease has run out.", "按 %s 自己的时钟，它的租约已经到期。", t.e.Actor)
+			return
+		}
+	}
+	t.say("%s learns that its lease is lost.", "%s 得知租约已经丢失。", t.e.Actor)
+}
+
+// struck says what a fault means for a client that owns the lock.
+func (t *teller) struck() {
+	e := t.e
+	if len(t.OwnerChanges(e.Step)) > 0 || !slices.Contains(t.Tally(e.Step).Owners, e.Actor) {
+		return
+	}
+	switch until, expires := t.deadline(e.Actor); {
+	case e.State == trace.StateCrashed:
+		t.say("The lock still belongs to %s, which can no longer release it.", "锁仍在 %s 名下，它却再也无法释放。", e.Actor)
+	case e.State == trace.StatePaused && expires && until > time.Duration(e.At) && t.holder(e.Step, e.Actor) == timeline.HolderValid:
+		t.say("Its lease does not pause, and ends at %s.", "租约不会跟着暂停，到 %s 就结束。", until)
+	default:
+		t.say("The lock still belongs to %s.", "锁仍归 %s。", e.Actor)
+	}
+}

@@ -1,0 +1,100 @@
+package sentence
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// slow is the shortest travel time of a message that a sentence mentions.
+const slow = 10 * time.Millisecond
+
+// renews reports whether a command extends a lease or a session.
+func renews(command string) bool {
+	return command == "KEEPALIVE" || command == "RENEW" || strings.HasSuffix(command, "renew.lua")
+}
+
+// send words a request that leaves, with its purpose.
+func (t *teller) send() {
+	e, command, to := t.e, t.e.Sent().Name, t.object(t.e.Peer)
+	switch a := t.action(e.Step, e.Actor); {
+	case t.role(e.Peer) == trace.RoleResource && command == "READ":
+		t.say("%s asks %s for its value.", "%s 向 %s 查询当前的值。", e.Actor, to)
+	case t.role(e.Peer) == trace.RoleResource && command != "CHECK":
+		t.say("%s sends its write to %s.", "%s 向 %s 发出写入。", e.Actor, to)
+	case renews(command) || a.Verb == "renew":
+		t.say("To renew its lease, %s sends %s to %s.", "为了续期，%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
+	case a.Verb == "acquire" || a.Verb == "try":
+		t.say("%s is trying to get %s and sends %s to %s.", "%[1]s 正在申请 %[2]s，向 %[4]s 发送 %[3]s。", e.Actor, t.lockOf(a), command, to)
+	case a.Verb == "release":
+		t.say("To release %[2]s, %[1]s sends %[3]s to %[4]s.", "为了释放 %[2]s，%[1]s 向 %[4]s 发送 %[3]s。", e.Actor, t.lockOf(a), command, to)
+	default:
+		t.say("%s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
+	}
+}
+
+// notify words a message that a store sends unasked.
+func (t *teller) notify() {
+	e, from := t.e, t.subject(t.e.Actor)
+	switch id, args := e.Fact.ID(), e.Fact.Args(); {
+	case strings.HasPrefix(id, "published"):
+		t.say("%s passes a published message on to %s.", "%s 把发布的消息转发给 %s。", from, e.Peer)
+	case (id == "node-deleted" || id == "deleted-at") && len(args) > 0:
+		t.say("%s notifies %s that %s is gone.", "%s 通知 %s：%s 已被删除。", from, e.Peer, args[0])
+	case id != "" && len(args) > 0:
+		t.say("%s notifies %s of a change to %s.", "%s 通知 %s：%s 有变化。", from, e.Peer, args[0])
+	default:
+		t.say("%s sends %s a notification.", "%s 向 %s 发出通知。", from, e.Peer)
+	}
+}
+
+// receive words the arrival of a reply or a notification.
+func (t *teller) receive() {
+	e, from := t.e, t.object(t.e.Peer)
+	switch {
+	case e.Wake:
+		t.say("A message from %[2]s wakes %[1]s.", "%[2]s 的消息唤醒了 %[1]s。", e.Actor, from)
+	case e.Command == nil && e.Reply == "":
+		t.say("%s gets a notification from %s.", "%s 收到 %s 的通知。", e.Actor, from)
+	case e.Command == nil:
+		t.say("%s gets the reply from %s.", "%s 收到 %s 的应答。", e.Actor, from)
+	default:
+		t.say("%s gets %s's reply to %s.", "%s 收到 %s 对 %s 的应答。", e.Actor, from, e.Command.Name)
+	}
+	if until, ok := t.deadline(e.Actor); ok && timeline.Granted(e, e.Actor) {
+		t.say("It now counts on its lease until %s.", "按它的计算，现在租约到 %s 为止。", until)
+	} else if slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == e.Actor && !b.Holds }) {
+		t.say("It no longer relies on the lock.", "它不再认为自己持有锁。")
+	}
+}
+
+// delay mentions the age of a message that was held up, on its way or at its destination.
+func (t *teller) delay() {
+	switch age := time.Duration(t.UnderWay(t.e.Step)); {
+	case age < slow:
+	case t.e.Kind == trace.KindExec:
+		t.say("The request was sent %s ago.", "这个请求是 %s 之前发出的。", age)
+	case t.e.Kind == trace.KindReceive:
+		t.say("The message was sent %s ago.", "这条消息是 %s 之前发出的。", age)
+	}
+}
+
+// lose words a message that does not arrive, or is sent again.
+func (t *teller) lose() {
+	e, from, to := t.e, t.object(t.e.Actor), t.object(t.e.Peer)
+	switch args := e.Fact.Args(); {
+	case e.Kind == trace.KindResend:
+		t.say("TCP sends the lost message from %s to %s again.", "TCP 重传了 %s 发给 %s 的消息。", from, to)
+	case e.Fact.ID() == "message-stuck":
+		t.say("A message from %s to %s is stuck behind an earlier one that was lost.", "%s 发给 %s 的消息被前面丢失的消息堵住了。", from, to)
+	case len(args) > 0 && args[0].ID() == "answer":
+		t.say("The reply from %s is lost, so %s cannot tell whether its request was executed.", "%s 的应答丢了，%s 无从知道请求是否已经执行。", from, to)
+	case len(args) > 0 && args[0].ID() == "request":
+		t.say("%s's request is lost on its way to %s.", "%s 的请求在发往 %s 的途中丢了。", from, to)
+	default:
+		t.say("A message from %s is lost on its way to %s.", "%s 的消息在发往 %s 的途中丢了。", from, to)
+	}
+}

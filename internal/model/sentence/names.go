@@ -1,0 +1,117 @@
+package sentence
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+const (
+	maxNamed  = 3 // clients or locks that get a sentence of their own
+	maxListed = 5 // items that a list names
+)
+
+// products spells the stores that are named after their product.
+var products = map[string]string{
+	"redis": "Redis", "postgres": "PostgreSQL", "mysql": "MySQL", "sqlite": "SQLite", "zookeeper": "ZooKeeper", "consul": "Consul",
+}
+
+var theLock = i18n.New("the lock", "锁")
+
+// name returns an actor's name as prose spells it.
+func (t *teller) name(actor string) string {
+	if t.role(actor) == trace.RoleStore {
+		return cmp.Or(products[actor], actor)
+	}
+	return actor
+}
+
+// subject is name for the start of a sentence: "The report".
+func (t *teller) subject(actor string) string {
+	if t.lang != i18n.Chinese && t.takesArticle(actor) {
+		return "The " + actor
+	}
+	return t.name(actor)
+}
+
+// object is name for the middle of a sentence: "the report".
+func (t *teller) object(actor string) string {
+	if t.lang != i18n.Chinese && t.takesArticle(actor) {
+		return "the " + actor
+	}
+	return t.name(actor)
+}
+
+// takesArticle reports whether an actor is named by a common noun in the singular.
+func (t *teller) takesArticle(actor string) bool {
+	return t.role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
+		strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
+}
+
+func (t *teller) role(actor string) trace.Role {
+	if i, known := t.Actor(actor); known {
+		return t.Header.Actors[i].Role
+	}
+	return ""
+}
+
+// action returns the action that a client is in after a step.
+func (t *teller) action(step int, client string) trace.Action {
+	if i, known := t.Actor(client); known {
+		return t.Action(step, i)
+	}
+	return trace.Action{}
+}
+
+// holder classifies a client after a step.
+func (t *teller) holder(step int, client string) timeline.Holder {
+	if i, known := t.Actor(client); known {
+		return t.State(step, i).Holder
+	}
+	return timeline.HolderNone
+}
+
+// lock names a lock, by its key if the run has several.
+func (t *teller) lock(key string) i18n.Text {
+	if len(t.Locks) > 1 && key != "" {
+		return i18n.Same(key)
+	}
+	return theLock
+}
+
+// lockOf names the lock of an action.
+func (t *teller) lockOf(a trace.Action) i18n.Text {
+	switch {
+	case slices.Contains(a.Flags, "read"):
+		return i18n.New("a read lock", "读锁")
+	case slices.Contains(a.Flags, "write"):
+		return i18n.New("the write lock", "写锁")
+	}
+	return t.lock(a.Options["on"])
+}
+
+// listOf is [list] for facts.
+func (t *teller) listOf(facts []trace.Fact) string {
+	items := make([]string, len(facts))
+	for i, f := range facts {
+		items[i] = t.name(f.In(string(t.lang)))
+	}
+	return list(items).In(t.lang)
+}
+
+// list joins names, and counts those of a crowd.
+func list(names []string) i18n.Text {
+	switch n := len(names); {
+	case n > maxListed:
+		return i18n.Sprintf("%s, %s and %s others", "%s、%s 和另外 %s 个", names[0], names[1], i18n.Count(n-2))
+	case n > 1 && names[n-1] == trace.AndMore:
+		return i18n.Sprintf("%s and others", "%s 等", names[0])
+	case n > 1:
+		return i18n.Sprintf("%s and %s", "%s 和 %s", i18n.New(strings.Join(names[:n-1], ", "), strings.Join(names[:n-1], "、")), names[n-1])
+	}
+	return i18n.Same(strings.Join(names, ""))
+}

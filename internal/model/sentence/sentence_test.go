@@ -1,0 +1,113 @@
+package sentence_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func load(t *testing.T, id string) *script.Scenario {
+	t.Helper()
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+func run(t *testing.T, sc *script.Scenario, variant string) *timeline.Timeline {
+	t.Helper()
+	r, err := runner.Settings{Scenario: sc, Variant: variant, NoSource: true}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return timeline.New(r.Trace)
+}
+
+// told returns the sentence of each step, followed by its reasons.
+func told(tl *timeline.Timeline, lang i18n.Lang) (texts []string) {
+	for step := 1; step <= tl.Len(); step++ {
+		texts = append(texts, sentence.Of(tl, step, lang, nil))
+		for _, v := range tl.Trace.Event(step).Violations {
+			texts = append(texts, sentence.Reason(tl, step, v, lang, nil))
+		}
+	}
+	return texts
+}
+
+func TestOf_decisiveSteps(t *testing.T) {
+	for _, c := range []struct{ id, variant, en, zh string }{
+		{"fencing/01", "plain-resource", "The report accepts A's write, although B has written since. Its value is now 1.", "B 已经写入，report 却仍接受了 A 迟到的写入。现在的值是 1。"},
+		{"fencing/01", "fenced-resource", "The report rejects A's write, because token 33 is out of date. The data stay as they are.", "令牌 33 已经过时，report 拒绝了 A 的写入。数据保持不变。"},
+		{"redis/02", "del", "Redis runs A's DEL. That frees the lock, which belonged to B. B still believes it holds the lock.", "Redis 执行 A 的 DEL。原本属于 B 的锁就这样没了。B 仍以为自己持有锁。"},
+		{"redis/02", "del", "A's DEL removes lock:order:1, which belonged to B.", "A 的 DEL 删掉了属于 B 的 lock:order:1。"},
+		{"redis/02", "compare-and-delete", "Redis runs A's release.lua. The lock still belongs to B.", "Redis 执行 A 的 release.lua。锁仍归 B。"},
+		{"redis/12", "three-of-five", "n3 runs A's SET. With 3 of 5 servers, A now owns the lock.", "n3 执行 A 的 SET。5 台服务器中有 3 台记着 A，现在锁归它。"},
+		{"why/01", "local-mutex", "A, B and C believe they hold lock:stock at the same time.", "A、B 和 C 同时认为自己持有 lock:stock。"},
+		{"zookeeper/02", "herd", "Several waiters are woken at once, but only one of them can get lock:order:1.", "多个等待者同时被唤醒，却只有一个能拿到 lock:order:1。"},
+	} {
+		tl := run(t, load(t, c.id), c.variant)
+		en, zh := told(tl, i18n.English), told(tl, i18n.Chinese)
+		if i := slices.Index(en, c.en); i < 0 {
+			t.Errorf("%s, %s: no %q in\n%s", c.id, c.variant, c.en, strings.Join(en, "\n"))
+		} else if zh[i] != c.zh {
+			t.Errorf("%s, %s: got %q, want %q", c.id, c.variant, zh[i], c.zh)
+		}
+	}
+}
+
+var (
+	logLine = regexp.MustCompile(`%!|\{\d\}|→|  |^\S+: |\?`)
+	han     = regexp.MustCompile(`\p{Han}`)
+	english = regexp.MustCompile(`(^| )(the|is|of|to|and|has|for|lease|granted|ok)( |$)`)
+)
+
+func TestOf_everyStepIsASentence(t *testing.T) {
+	for _, id := range scenarios.List() {
+		sc := load(t, id)
+		tl := run(t, sc, sc.Variants[0].Name.Text)
+		for _, text := range told(tl, i18n.English) {
+			if logLine.MatchString(text) || han.MatchString(text) || !strings.HasSuffix(text, ".") {
+				t.Errorf("%s: %q", id, text)
+			}
+		}
+		for _, text := range told(tl, i18n.Chinese) {
+			if logLine.MatchString(text) || english.MatchString(text) || !han.MatchString(text) || !strings.HasSuffix(text, "。") {
+				t.Errorf("%s: %q", id, text)
+			}
+		}
+		for step := 1; step <= tl.Len(); step++ {
+			e := tl.Trace.Event(step)
+			if text := sentence.Of(tl, step, i18n.English, nil); e.Command != nil && len(e.Command.Args) > 1 && strings.Contains(text, e.Text) {
+				t.Errorf("%s: %q repeats the request", id, text)
+			}
+		}
+	}
+}
+
+// A library of its own, or a recording of a released version, has texts but no facts.
+func TestOf_textAlone(t *testing.T) {
+	broken := trace.Violation{Invariant: "mine", Reason: "it rains"}
+	tl := timeline.New(trace.New(
+		trace.Header{Actors: []trace.Actor{{Name: "A", Role: trace.RoleClient}, {Name: "db", Role: trace.RoleStore}}},
+		[]trace.Event{
+			{Step: 1, Kind: trace.KindSend, Actor: "A", Peer: "db", Msg: 1, Text: "FETCH one two"},
+			{Step: 2, Kind: trace.KindNote, Actor: "db", Text: "100% full", Violations: []trace.Violation{broken}},
+		}, nil))
+	if got, want := told(tl, i18n.English), []string{"A sends FETCH to db.", "db: 100% full.", "it rains."}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	got := sentence.Of(tl, 2, i18n.English, strings.ToUpper) + sentence.Reason(tl, 2, broken, i18n.English, strings.ToUpper)
+	if want := "db: 100% FULL.IT RAINS."; got != want {
+		t.Errorf("with a phrase: got %q, want %q", got, want)
+	}
+}
