@@ -1,0 +1,56 @@
+package lessons_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/course/quiz"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// A reader halts at each stop and at the answer to each question.
+func TestNarration_atEveryHalt(t *testing.T) {
+	for _, id := range scenarios.List() {
+		sc, err := scenarios.Load(id)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, v := range sc.Variants {
+			r, err := runner.Settings{Scenario: sc, Variant: v.Name.Text, NoSource: true}.Run(t.Context())
+			if err != nil {
+				t.Fatal(err)
+			}
+			tl := timeline.New(r.Trace)
+			for _, lang := range lessons.Langs {
+				l, err := lessons.Load(id, lang)
+				if err != nil {
+					t.Fatal(err)
+				}
+				checkHalts(t, l, r, tl)
+			}
+		}
+	}
+}
+
+func checkHalts(t *testing.T, l *lessons.Lesson, r *runner.Result, tl *timeline.Timeline) {
+	t.Helper()
+	halts := slices.Clone(tl.Stops)
+	for _, p := range quiz.ForLesson(r, l) {
+		halts = append(halts, catalog.AnswerStep(&p))
+	}
+	narrated := func(m trace.Mark) bool {
+		text, _ := l.Narration(m.Name, r.Variant)
+		return text != ""
+	}
+	for _, step := range halts {
+		if step > 0 && !slices.ContainsFunc(tl.MarksOn(step), narrated) {
+			e := tl.Trace.Event(step)
+			t.Errorf("%s/%s, variant %s: no narration at %s on %s (%s)", l.Lang, l.ID, r.Variant, trace.Instant(e.At), e.Actor, e.Text)
+		}
+	}
+}
