@@ -13,6 +13,12 @@ import (
 
 // effect compares a changed run with the unchanged one, from which it departs at a step.
 func effect(base *trace.Trace, r *runner.Result, step int) (text i18n.Text, matters bool) {
+	text, matters = outcome(base, r, step)
+	return join(" ", "", text, avoided(base, r.Trace, len(r.Settings.Params) == 0)), matters
+}
+
+// outcome compares the rules, data and results of the two runs.
+func outcome(base *trace.Trace, r *runner.Result, step int) (text i18n.Text, matters bool) {
 	if step == 0 && len(r.Missed) > 0 {
 		return i18n.New("The run never reaches that point, so nothing changes.", "运行没有走到那一步，所以没有任何变化。"), false
 	} else if step == 0 {

@@ -29,7 +29,7 @@ func (s *Search) describe(f *search.Finding) *catalog.SearchResult {
 	near := nearMiss(f)
 	f.Threshold = -1 // near says it in more detail than the sentence would
 	demand := i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(f.Violation.Invariant, lang) })
-	text := lines(f.Text(), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand), f.Limit.Advice(), near, s.scope())
+	text := lines(f.Text(), avoided(s.base.Trace, f.Trace, true), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand), f.Limit.Advice(), near, s.scope())
 	return &catalog.SearchResult{
 		Title: catalog.WordsOf(title(f.Story)), Text: catalog.WordsOf(text), Found: true, More: true,
 		Change: s.with(f.Story).change, Step: firstDifference(s.base.Trace, f.Trace),
