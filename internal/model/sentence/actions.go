@@ -63,6 +63,20 @@ func (t *teller) grant(a trace.Action) {
 	if until, ok := t.deadline(e.Actor); ok {
 		t.say("It counts on its lease until %s.", "按它的计算，租约到 %s 为止。", until)
 	}
+	t.rivals()
+}
+
+// rivals names the clients that act as holders beside one that rightly gets the lock.
+func (t *teller) rivals() {
+	step := t.e.Step
+	if since := t.ContradictedSince(step); since == 0 || since == step || len(t.Locks) > 1 || t.holder(step, t.e.Actor) != timeline.HolderValid {
+		return
+	}
+	if names := t.Holders(step, timeline.HolderMistaken); len(names) > 0 {
+		t.say("But %s still believes it holds the lock too.", "可 %s 也还以为自己持有锁。", names[0])
+	} else if names := t.Holders(step, timeline.HolderUnleased); len(names) > 0 {
+		t.say("But %s is still at work, without a lease.", "可 %s 没有租约，却还在工作。", names[0])
+	}
 }
 
 // deadline returns the end of a client's lease by its own reckoning, if it has one.

@@ -72,7 +72,7 @@ func (t *teller) struck() {
 	case e.State == trace.StateCrashed:
 		t.say("The lock still belongs to %s, which can no longer release it.", "锁仍在 %s 名下，它却再也无法释放。", e.Actor)
 	case e.State == trace.StatePaused && expires && until > time.Duration(e.At) && t.holder(e.Step, e.Actor) == timeline.HolderValid:
-		t.say("Its lease does not pause, and ends at %s.", "租约不会跟着暂停，到 %s 就结束。", until)
+		t.say("Its lease does not pause: without a renewal, it ends at %s.", "租约不会跟着暂停，不续期的话，到 %s 就结束。", until)
 	default:
 		t.say("The lock still belongs to %s.", "锁仍归 %s。", e.Actor)
 	}

@@ -51,6 +51,7 @@ func TestOf_decisiveSteps(t *testing.T) {
 		{"redis/02", "del", "Redis runs A's DEL. That frees the lock, which belonged to B. B still believes it holds the lock.", "Redis 执行 A 的 DEL。原本属于 B 的锁就这样没了。B 仍以为自己持有锁。"},
 		{"redis/02", "del", "A's DEL removes lock:order:1, which belonged to B.", "A 的 DEL 删掉了属于 B 的 lock:order:1。"},
 		{"redis/02", "compare-and-delete", "Redis runs A's release.lua. The lock still belongs to B.", "Redis 执行 A 的 release.lua。锁仍归 B。"},
+		{"redis/02", "del", "B gets the lock. It counts on its lease until 5.301 s. But A is still at work, without a lease.", "B 拿到了锁。按它的计算，租约到 5.301 s 为止。可 A 没有租约，却还在工作。"},
 		{"redis/12", "three-of-five", "n3 runs A's SET. With 3 of 5 servers, A now owns the lock.", "n3 执行 A 的 SET。5 台服务器中有 3 台记着 A，现在锁归它。"},
 		{"why/01", "local-mutex", "A, B and C believe they hold lock:stock at the same time.", "A、B 和 C 同时认为自己持有 lock:stock。"},
 		{"zookeeper/02", "herd", "Several waiters are woken at once, but only one of them can get lock:order:1.", "多个等待者同时被唤醒，却只有一个能拿到 lock:order:1。"},
