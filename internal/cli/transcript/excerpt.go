@@ -4,17 +4,18 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// changed reports whether the run has other parameters or faults than its file.
-func (t *transcript) changed() bool { return len(t.r.Changed)+len(t.r.Settings.Faults) > 0 }
+// isChanged reports whether a run has other parameters or faults than its file.
+func isChanged(r *runner.Result) bool { return len(r.Changed)+len(r.Settings.Faults) > 0 }
 
 // briefStep writes the faults, writes, owners, beliefs and violations of a step, if any.
 func (t *transcript) briefStep(e *trace.Event) {
 	var lines []string
 	if e.Kind == trace.KindFault || e.Kind == trace.KindResume || e.Write != nil {
-		lines = append(lines, t.sentence(e))
+		lines = append(lines, t.logLine(e))
 	}
 	news := *e
 	news.Changes, news.Beliefs = nil, nil

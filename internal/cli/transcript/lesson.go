@@ -1,8 +1,10 @@
 package transcript
 
 import (
+	"context"
 	"fmt"
 	"io"
+	"slices"
 	"text/tabwriter"
 
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -52,22 +54,55 @@ func writeMeasures(w io.Writer, results []*runner.Result) error {
 	return table.Flush()
 }
 
-// WriteLesson writes a lesson from its question to its source, and then the runs
-// of the variants. Without a lesson in the options it is [WriteAll].
-func WriteLesson(w io.Writer, results []*runner.Result, opts Options) error {
+// WriteLesson writes a lesson from its question to its source, and then the runs. Given all
+// variants as they are, it writes those of the lesson's route and then its ending. Without a
+// lesson in the options it is [WriteAll].
+func WriteLesson(ctx context.Context, w io.Writer, results []*runner.Result, opts Options) error {
 	l := opts.Lesson
-	if l == nil {
+	if l == nil || len(results) == 0 {
 		return WriteAll(w, results, opts)
 	}
 	body, err := lessons.WithMeasures(l.Body(), results)
 	if err != nil {
 		return err
 	}
+	changed := slices.ContainsFunc(results, isChanged)
+	if changed {
+		body = withoutChange.In(opts.Lang) + "\n\n" + body
+	}
 	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n%s\n\n## %s\n\n", l.Title, l.Question, body, stepByStep.In(opts.Lang)); err != nil {
 		return err
 	}
-	if lessons.HasMeasures(l.Body()) { // the lesson has a table of its own
-		return writeVariants(w, results, opts)
+	opts.explain = true
+	shown, others := onRoute(l.ID, results)
+	whole := len(shown) > 0 && len(results) == len(results[0].Scenario.Variants) && !changed && opts.At == ""
+	if !whole {
+		shown = results
 	}
-	return WriteAll(w, results, opts)
+	if err := writeVariants(w, shown, opts); err != nil {
+		return err
+	}
+	if !lessons.HasMeasures(l.Body()) { // the lesson has no table of its own
+		if err := writeMeasures(w, results); err != nil {
+			return err
+		}
+	}
+	if !whole {
+		return nil
+	}
+	return writeEnding(ctx, w, l, others, opts.Lang)
+}
+
+// onRoute returns the results of a lesson's route in its order, and the names of the others.
+func onRoute(id string, results []*runner.Result) (route []*runner.Result, others []string) {
+	names := lessons.RouteOf(id).Variants
+	for _, r := range results {
+		if slices.Contains(names, r.Variant) {
+			route = append(route, r)
+		} else {
+			others = append(others, r.Variant)
+		}
+	}
+	slices.SortFunc(route, func(a, b *runner.Result) int { return slices.Index(names, a.Variant) - slices.Index(names, b.Variant) })
+	return route, others
 }

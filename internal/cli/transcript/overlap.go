@@ -11,7 +11,7 @@ import (
 // overlap reports the first two clients that work under one lock at once. A holder whose
 // lease ends during its work breaks no default invariant, so the run would pass in silence.
 func (t *transcript) overlap() {
-	narrated := t.opts.Lesson != nil && !t.changed()
+	narrated := t.opts.Lesson != nil && !isChanged(t.r)
 	if narrated || len(t.tr.Broken()) > 0 || slices.Contains(t.tr.Header().Checks, "one-at-work") {
 		return
 	}

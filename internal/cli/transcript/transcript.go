@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -28,6 +29,8 @@ type Options struct {
 	Brief bool
 	// At, unless empty, ends the text at a moment; see [moment.Find].
 	At string
+
+	explain bool // generated sentences replace the narration that a change has removed
 }
 
 // Write writes one variant: its heading, every step and the results of its
@@ -137,6 +140,7 @@ func (t *transcript) steps(last int) {
 	t.narrate(lessons.Start, 0)
 	marks := t.tr.Marks()
 	width := len(strconv.Itoa(t.tr.Len()))
+	stops := t.explainedStops()
 	for i := 1; i <= last; i++ {
 		for len(marks) > 0 && marks[0].Step <= i {
 			t.narrate(marks[0].Name, marks[0].At)
@@ -147,7 +151,10 @@ func (t *transcript) steps(last int) {
 			t.briefStep(e)
 			continue
 		}
-		t.line("%*d  %-9s  %s", width, i, trace.Instant(e.At), t.sentence(e))
+		if _, stop := slices.BinarySearch(stops, i); stop {
+			t.explain(e)
+		}
+		t.line("%*d  %-9s  %s", width, i, trace.Instant(e.At), t.logLine(e))
 		for _, d := range t.details(e) {
 			t.line("%*s%s", width+15, "", d)
 		}
@@ -160,7 +167,7 @@ func (t *transcript) narrate(mark string, at int64) {
 	if t.opts.Lesson != nil {
 		text, _ = t.opts.Lesson.Narration(mark, t.r.Variant)
 	}
-	if text == "" || t.opts.Brief || t.changed() {
+	if text == "" || t.opts.Brief || isChanged(t.r) {
 		return
 	}
 	t.gap()

@@ -4,8 +4,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// sentence describes a step.
-func (t *transcript) sentence(e *trace.Event) string {
+// logLine describes a step in the released form of lockstep run, with its whole request.
+func (t *transcript) logLine(e *trace.Event) string {
 	switch e.Kind {
 	case trace.KindCall:
 		return t.format(begins, e.Actor, e.Text)

@@ -1,0 +1,79 @@
+package transcript_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+)
+
+// plain returns a lesson as text, with the given variants or all of them.
+func plain(t *testing.T, id string, lang i18n.Lang, faults []string, variants ...string) string {
+	t.Helper()
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, err := lessons.Load(sc.ID, lang)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if variants == nil {
+		for _, v := range sc.Variants {
+			variants = append(variants, v.Name.Text)
+		}
+	}
+	var results []*runner.Result
+	for _, name := range variants {
+		r, err := runner.Settings{Scenario: sc, Variant: name, Faults: faults, NoSource: true}.Run(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		results = append(results, r)
+	}
+	var out strings.Builder
+	if err := transcript.WriteLesson(t.Context(), &out, results, transcript.Options{Lang: lang, Lesson: l}); err != nil {
+		t.Fatal(err)
+	}
+	return out.String()
+}
+
+func wantInOrder(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		_, rest, found := strings.Cut(text, part)
+		if !found {
+			t.Fatalf("no %q in\n%s", part, text)
+		}
+		text = rest
+	}
+}
+
+func TestWriteLesson_routeAndEnding(t *testing.T) {
+	text := plain(t, "redis/10", i18n.English, nil)
+	wantInOrder(t, text, "Variant both-grant,", "Variant min-replicas-late,", "Variant min-replicas-early,",
+		"--variant NAME: dead-replica\n", "\n## In the end\n", "\n- min-replicas-early (wrong): ")
+	if strings.Contains(text, "Variant dead-replica") {
+		t.Error("a variant beside the route is written")
+	}
+}
+
+func TestWriteLesson_tableAsLines(t *testing.T) {
+	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n## 结论\n", "\n- row", "\n- zookeeper", "\n- consul")
+}
+
+func TestWriteLesson_oneVariantHasNoEnding(t *testing.T) {
+	text := plain(t, "redis/10", i18n.English, nil, "dead-replica")
+	if !strings.Contains(text, "Variant dead-replica") || strings.Contains(text, "## In the end") {
+		t.Errorf("%s", text)
+	}
+}
+
+func TestWriteLesson_changedRunGetsSentences(t *testing.T) {
+	text := plain(t, "redis/02", i18n.English, []string{"pause A at 102ms for 300ms"}, "compare-and-delete")
+	wantInOrder(t, text, "This text describes the run without your change.", "[102ms]\nA is paused for 300 ms.", "A and B believe they hold lock:order:1 at the same time.")
+}
