@@ -69,7 +69,7 @@ func Bundle(files fs.FS, entry string) string {
 
 var playerStyle = sync.OnceValue(func() string {
 	return BaseStyle() + Styles(assets,
-		"css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/modes.css", "css/small.css", "css/print.css")
+		"css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/code.css", "css/ending.css", "css/modes.css", "css/small.css", "css/print.css")
 })
 
 // Styles joins style sheets without their indents and leading comments. It panics if one is missing.

@@ -57,7 +57,7 @@ func Changed(src Source, s catalog.Setup, t *catalog.Trial) Variant {
 	return Variant{
 		Name:    t.Recording.Trace.Header().Variant + "*",
 		Text:    convert(escape, en+" "+t.Effect[i18n.English], zh+t.Effect[i18n.Chinese]),
-		Verdict: t.Verdict, Recording: t.Recording, Scenario: src.Scenario, Set: s.Change.Set,
+		Verdict: t.Verdict, Recording: t.Recording,
 		change: change{
 			Base:     scene.Clean(t.Recording.Trace.Header().Variant),
 			Question: convert(plainHTML, en, zh),

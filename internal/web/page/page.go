@@ -9,9 +9,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // maxBytes limits the data of all variants of a page.
@@ -30,8 +29,6 @@ type Variant struct {
 	Spoiler   bool      // Text tells the outcome, so it waits until the run's questions are answered
 	Verdict   catalog.Verdict
 	Recording *catalog.Recording
-	Scenario  *script.Scenario // supplies the clients' plans; may be nil
-	Set       []string         // changed parameters for the plans, as NAME=VALUE
 
 	change change
 }
@@ -51,6 +48,8 @@ type lessonData struct {
 	Question i18n.Text         `json:"question"` // HTML
 	Intro    i18n.Text         `json:"intro"`    // HTML
 	Variants []json.RawMessage `json:"variants"`
+	Route    []string          `json:"route"`
+	Ending   ending            `json:"ending"`
 }
 
 // Build runs every variant of the source. It fails if the library lacks the ID, if a
@@ -60,9 +59,6 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 	zh, chapterZh := src.Lesson(i18n.Chinese)
 	if len(en.Variants) == 0 || len(zh.Variants) != len(en.Variants) {
 		return nil, fmt.Errorf("no lesson %q", src.ID)
-	}
-	if src.Scenario == nil {
-		src.Scenario, _ = scenarios.Load(src.ID) // a saved run has no plans
 	}
 	p := &Page{source: src}
 	p.lesson = lessonData{
@@ -77,44 +73,72 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 			return nil, err
 		}
 		text := i18n.New(v.Text, zh.Variants[i].Text)
-		if err := p.Add(Variant{Name: v.Name, Text: text, Spoiler: v.Spoiler, Verdict: v.Verdict, Recording: rec, Scenario: src.Scenario}); err != nil {
+		data, err := p.describe(Variant{Name: v.Name, Text: text, Spoiler: v.Spoiler, Verdict: v.Verdict, Recording: rec})
+		if err != nil {
+			return nil, err
+		}
+		p.variants = append(p.variants, data)
+	}
+	p.addRoute(route.Of(en))
+	for _, data := range p.variants {
+		if err := p.store(data); err != nil {
 			return nil, err
 		}
 	}
 	return p, nil
 }
 
-// Add appends a variant. It fails if the name is taken, or with [ErrTooLarge].
+// Add appends a variant that lies off the route. It fails if the name is taken, or with [ErrTooLarge].
 func (p *Page) Add(v Variant) error {
 	if p.variant(v.Name) != nil {
 		return fmt.Errorf("the page already has a variant %q", v.Name)
 	}
-	data, encoded, err := p.encode(v)
+	data, err := p.offRoute(v)
 	if err != nil {
 		return err
 	}
-	p.variants, p.lesson.Variants = append(p.variants, data), append(p.lesson.Variants, encoded)
-	p.size += len(encoded)
+	if err := p.store(data); err != nil {
+		return err
+	}
+	p.variants = append(p.variants, data)
 	return nil
 }
 
 // Encode returns a variant as the argument of the script's lockstep.add, without adding it
 // to p. It can fail with [ErrTooLarge].
 func (p *Page) Encode(v Variant) (json.RawMessage, error) {
-	_, encoded, err := p.encode(v)
-	return encoded, err
+	data, err := p.offRoute(v)
+	if err != nil {
+		return nil, err
+	}
+	return p.encode(data)
 }
 
-func (p *Page) encode(v Variant) (*variantData, json.RawMessage, error) {
+func (p *Page) offRoute(v Variant) (*variantData, error) {
 	data, err := p.describe(v)
-	if err != nil {
-		return nil, nil, fmt.Errorf("variant %.80q is %w; %s", v.Name, err, advice)
+	if err == nil {
+		data.addHalts(nil)
 	}
+	return data, err
+}
+
+func (p *Page) encode(data *variantData) (json.RawMessage, error) {
 	encoded, err := json.Marshal(data)
-	if p.size+len(encoded) > maxBytes {
-		return nil, nil, fmt.Errorf("the runs are %w: more than %d MB; %s", ErrTooLarge, maxBytes>>20, advice)
+	if err != nil {
+		return nil, err
 	}
-	return data, encoded, err
+	if encoded = pack(encoded); p.size+len(encoded) > maxBytes {
+		return nil, fmt.Errorf("the runs are %w: more than %d MB; %s", ErrTooLarge, maxBytes>>20, advice)
+	}
+	return encoded, nil
+}
+
+func (p *Page) store(data *variantData) error {
+	encoded, err := p.encode(data)
+	if err == nil {
+		p.lesson.Variants, p.size = append(p.lesson.Variants, encoded), p.size+len(encoded)
+	}
+	return err
 }
 
 func (p *Page) variant(name string) *variantData {

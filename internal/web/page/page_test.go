@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"errors"
+	"html/template"
 	"regexp"
 	"strings"
 	"testing"
@@ -15,8 +16,9 @@ import (
 )
 
 const (
-	misDelete = "redis/02-del-mis-delete"
-	herd      = "zookeeper/02-herd"
+	misDelete  = "redis/02-del-mis-delete"
+	sideBySide = "choose/02-holder-pause"
+	herd       = "zookeeper/02-herd"
 )
 
 var built = map[string]*Page{} // by lesson; the tests run one at a time
@@ -76,8 +78,8 @@ func gzipped(text string) int {
 func TestWrite_sizeOfCode(t *testing.T) {
 	code := playerScript() + playerStyle()
 	t.Logf("%d bytes, %d gzipped", len(code), gzipped(code))
-	if len(code) > 90_000 || gzipped(code) > 30_000 {
-		t.Error("the limits are 90 KB and 30 KB")
+	if len(code) > 110_000 || gzipped(code) > 36_000 {
+		t.Error("the limits are 110 KB and 36 KB")
 	}
 }
 
@@ -118,7 +120,7 @@ func TestWrite_withoutScript(t *testing.T) {
 		html := regexp.MustCompile(`(?s)<script.*</script>`).ReplaceAllString(string(lessonPage(t, misDelete, Options{Lang: lang})), "")
 		p, l := built[misDelete], lang
 		for _, want := range []string{
-			Generator, `<html lang="` + string(l), p.lesson.Question.In(l), "DELEX", "DEL lock:order:1 = 1<em>✗ " + p.variants[0].Violations[0].Reason.In(l),
+			Generator, `<html lang="` + string(l), p.lesson.Question.In(l), "DELEX", "DEL lock:order:1 → 1</code><em>✗ " + template.HTMLEscapeString(p.variants[0].Violations[0].Reason.In(l)),
 		} {
 			if !strings.Contains(html, want) {
 				t.Errorf("%s: no %q", lang, want)

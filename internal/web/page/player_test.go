@@ -42,9 +42,9 @@ func TestPlayer_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
 		"steps": steps, "questions": questions, "flip": flip, "compare": compare, "links": links,
-		"darkButton": darkButton, "play": play, "keys": keys, "presentAndPrint": presentAndPrint,
+		"enterAlone": enterAlone, "clicker": clicker, "offRoute": offRoute, "code": code, "play": play, "keys": keys, "presentAndPrint": presentAndPrint,
 		"hook": hook, "userText": userText, "noRequest": noRequest, "sample": sample,
-		"changedRun": changedRun, "laterAnswer": laterAnswer, "tour": tour, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
+		"changedRun": changedRun, "laterAnswer": laterAnswer, "missingRun": missingRun, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
 		"durations": durations,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
@@ -56,7 +56,8 @@ func steps(r reader) {
 	r.sees(".figure", "acquire · work 400ms · release")
 	r.Press(browsertest.Left, browsertest.Right, browsertest.Right, browsertest.Right)
 	r.isAt("del&at=1ms")
-	r.sees("#spoken", "1 ms. redis: SET lock:order:1 A#1 NX PX 300, answer OK. the clients believe nobody, redis says A")
+	r.sees("#spoken", built[misDelete].variants[0].Steps[3].Sentence.En)
+	r.sees("#request", "A → redis SET lock:order:1 A#1 NX PX 300 → OK")
 	r.Press(browsertest.Left, browsertest.Left)
 	r.isAt("del&step=1")
 	r.Press("mmM")
@@ -64,9 +65,9 @@ func steps(r reader) {
 	r.sees(".figure", "A's lease, until 300 ms")
 	r.finds(`document.querySelectorAll(".figure .wrong").length`, 0) // the future is hidden
 	r.Drag(300, 500, 1390, 500)
-	r.sees("#headline", "✗ del 1.9 s ✓ compare-and-delete 0 s")
+	r.sees("#next", "Now with compare-and-delete")
 	r.Click("#steps li:nth-child(23) a")
-	r.sees("[aria-current=step]", "403 ms redis DEL lock:order:1 → 1")
+	r.sees("[aria-current=step]", "A → redis DEL lock:order:1 → 1")
 }
 
 func questions(r reader) {
@@ -105,7 +106,7 @@ func flip(r reader) {
 	r.Press("mV")
 	r.sees("#narration", "404 ms · moment 6")
 	r.Press(browsertest.End, "v")
-	r.sees("#narration", "303 ms · moment 4")
+	r.isAt("compare-and-delete")
 }
 
 func compare(r reader) {
@@ -114,8 +115,7 @@ func compare(r reader) {
 	r.isAt("del&at=452ms&compare=compare-and-delete")
 	r.sees(".compared .sides", "the clients believe B, C ≠ redis says C the clients believe B = redis says B")
 	r.sees(".difference-tag", "first difference · 402 ms")
-	r.sees(".running", `"DEL"`)
-	r.sees(".running", "redis.call")
+	r.sees("[data-changed]", "redis.call")
 	r.finds(`new Set([...document.querySelectorAll(".band")].map(b => b.getAttribute("x"))).size`, 1)
 	r.Press("c")
 	r.sees(".compared", "")
@@ -130,6 +130,7 @@ func links(r reader) {
 	r.sees("#narration", "moment 4 of")
 	r.open("variant=nope&at=soon&step=-1&compare=del&lang=xx&%")
 	r.sees("#position", "step 0 of")
+	r.sees("#notice", "no variant “nope”")
 	r.OpenHTML(lessonPage(r.t, misDelete, Options{
 		Lang: i18n.Chinese, Variant: "compare-and-delete", Moment: "403ms",
 	}), "")
@@ -137,17 +138,11 @@ func links(r reader) {
 	r.finds(copied, "#variant=compare-and-delete&at=403ms")
 }
 
-func darkButton(r reader) {
-	r.open("")
-	r.Eval(`for (let i = 0, next = document.getElementById("next"); i < 25 && next.textContent != "Read the lesson"; i++) next.click()`, nil)
-	r.sees("#headline", "✓ compare-and-delete 0 s ✗ del 1.9 s")
-}
-
 func play(r reader) {
 	const tick = `(() => { tick(); return [lockstep.now().at, document.getAnimations().length > 0] })()`
 	r.open("")
 	r.Eval("window.setTimeout = f => { window.tick = f }; 0", nil)
-	r.Press(" ")
+	r.Press("P")
 	r.finds(tick, "[1 false]")
 	r.Eval("while (lockstep.now().at < 301) tick()", nil)
 	r.sees("#spoken", "")
@@ -164,10 +159,12 @@ func keys(r reader) {
 	r.Click("#close")
 	r.Press("mv", browsertest.Right)
 	r.isAt("del&step=1")
-	r.Click("#forward")
+	r.Eval(`document.getElementById("forward").focus()`, nil)
 	r.Press(" ") // presses the focused button
-	r.isAt("del&at=1ms")
-	r.finds(`document.getElementById("play").ariaLabel`, "Play")
+	r.isAt("del&at=0ms")
+	r.Click("#forward")
+	r.Press(browsertest.Enter) // goes on, because the mouse leaves no focus behind
+	r.sees("#narration", "moment 1 of")
 }
 
 func presentAndPrint(r reader) {

@@ -2,7 +2,6 @@ package page
 
 import (
 	"fmt"
-	"testing"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -24,7 +23,10 @@ func changedRun(r reader) {
 	r.finds(command, "lockstep play "+misDelete+" --variant del --set ttl=1s")
 	r.Press("mmm")
 	r.sees("#headline", "B = redis says B")
-	r.Press("v")
+	r.Press(browsertest.End)
+	r.sees("#narration", "No rule breaks now")
+	r.sees("#next", "Back to del")
+	r.Press(browsertest.Enter)
 	r.finds(command, "lockstep "+misDelete)
 }
 
@@ -33,7 +35,8 @@ func laterAnswer(r reader) {
 	r.Press("m")
 	r.sees("#next", "Skip the question")
 	r.Press("1")
-	r.sees(".answer", "Go on to see the answer")
+	r.sees(".answer", "You said")
+	r.finds(`document.querySelector(".answer").textContent.includes("The answer")`, false)
 	r.Press("mm")
 	r.sees(".answer", "“-2”")
 	r.Press("v")
@@ -50,10 +53,12 @@ func spoiler(r reader) {
 	r.finds(told, true)
 }
 
-func tour(r reader) {
-	r.OpenHTML(lessonPage(r.t, misDelete, Options{Tour: []string{"del"}, Next: &Link{Href: "next.html"}}), "")
-	r.Press(browsertest.End)
-	r.sees("#next", "Next lesson")
+func missingRun(r reader) {
+	r.open("variant=compare-and-delete|ttl=1s|crash A at 1s'&at=403ms")
+	r.sees("#notice", `lockstep web `+misDelete+` --variant compare-and-delete --set ttl=1s --if 'crash A at 1s'\'''`)
+	r.sees("#request", "→ 0")
+	r.Press("m")
+	r.sees("#notice", "")
 }
 
 func legible(r reader) {
@@ -76,14 +81,6 @@ func keyAfterDialog(r reader) {
 	r.Press("?")
 	r.Eval(`document.getElementById("keys").close(); dispatchEvent(new KeyboardEvent("keydown", {key: "v"}))`, nil)
 	r.isAt("compare-and-delete")
-}
-
-func TestBuild_planOfCrowd(t *testing.T) {
-	const id = "database/05-pool-exhaustion" // its last client is not in the crowd
-	lessonPage(t, id, Options{})
-	if plans := built[id].variants[0].Plans; plans[3] != plans[0] || plans[2] == plans[0] {
-		t.Errorf("the plans of W1, W2, Q and the other buyers are %v", plans[:4])
-	}
 }
 
 // durations pins the script's formatter to Go's.

@@ -18,7 +18,7 @@ type Source struct {
 	ID      string
 	// File is the path of the user's file, or empty for an embedded run.
 	File string
-	// Scenario supplies the clients' plans. Nil means the embedded lesson's, if ID names one.
+	// Scenario is what a changed run is made from. It is nil for a saved run.
 	Scenario *script.Scenario
 	// Link is passed to [Markdown]. It may be nil.
 	Link func(ref string) string

@@ -2,6 +2,7 @@ package page
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -14,7 +15,7 @@ func startSlow(t *testing.T) *browsertest.Browser {
 	return browsertest.Start(t)
 }
 
-// readAll presses the dark button through every variant, compares and prints. It returns the flaws.
+// readAll presses the dark button along the route, looks at the end of the other variants, compares and prints. It returns the flaws.
 const readAll = `(() => {
 	const $ = id => document.getElementById(id), flaws = {};
 	const check = () => {
@@ -22,12 +23,17 @@ const readAll = `(() => {
 		flaw("missing value", /undefined|NaN|Infinity|\[object|%!/.test($("player").innerHTML));
 		flaw("page too wide", document.documentElement.scrollWidth > innerWidth);
 		flaw("headline cut", $("headline").scrollWidth > $("headline").clientWidth + 1);
-		flaw("player too tall", $("player").offsetHeight > innerHeight);
+		const scrolls = innerWidth < 760 && location.hash.includes("ending"); // two figures, one below the other
+		flaw("player too tall", $("player").offsetHeight > innerHeight && !scrolls);
 	};
-	for (let presses = 0; document.activeElement != $("lesson"); presses++) {
+	for (let presses = 0; check(), !location.hash.includes("ending"); presses++) {
 		if (presses > 500) return ["no end"];
-		check();
 		$("next").click();
+	}
+	for (const pill of document.querySelectorAll("#variants .aside")) {
+		pill.click();
+		lockstep.go(lockstep.now().variant, Infinity);
+		check();
 	}
 	$("compare").click();
 	dispatchEvent(new Event("beforeprint"));
@@ -50,7 +56,6 @@ func (r reader) readsLesson(id string) {
 	html := lessonPage(r.t, id, Options{})
 	r.OpenHTML(html, "lang=en")
 	r.finds(readAll, "[]")
-	r.OpenHTML(html, "")
 	r.flipsLikeTimeline(built[id])
 	r.Size(390, 844)
 	r.OpenHTML(html, "lang=zh")
@@ -58,21 +63,30 @@ func (r reader) readsLesson(id string) {
 	r.finds(readAll, "[]")
 }
 
-// flipsLikeTimeline presses v at each variant's stops and before them. TestPlayer_agreesWithPage
-// holds the terminal to the same steps.
+// flipsLikeTimeline presses v at each variant's stops and before them. The terminal also
+// follows timeline.SameMoment.
 func (r reader) flipsLikeTimeline(p *Page) {
-	const flip = `lockstep.go(%q, %d); dispatchEvent(new KeyboardEvent("keydown", {key: "v"})); lockstep.now().event`
+	const flip = `[%s].flatMap(([variant, event, want]) => {
+		lockstep.go(variant, event);
+		dispatchEvent(new KeyboardEvent("keydown", {key: "v"}));
+		return lockstep.now().event == want ? [] : variant + ": " + event + " leads to " + lockstep.now().event + ", want " + want;
+	})`
+	var cases []string
 	for i, from := range p.variants {
 		to := p.variants[(i+1)%len(p.variants)]
 		for _, stop := range from.Stops {
 			for _, s := range from.Steps[stop.Step-1 : stop.Step+1] {
 				want := to.timeline.SameMoment(from.timeline, s.Event)
-				if folded := to.Steps[to.StepOf(want)].Event != want; !folded {
-					r.finds(fmt.Sprintf(flip, from.Name, s.Event), want)
+				if s.Event == from.timeline.Len() {
+					want = 0
+				}
+				if folded := to.Steps[to.StepOf(want)].Event != want; !folded && to != from {
+					cases = append(cases, fmt.Sprintf("[%q, %d, %d]", from.Name, s.Event, want))
 				}
 			}
 		}
 	}
+	r.finds(fmt.Sprintf(flip, strings.Join(cases, ",")), "[]")
 }
 
 func TestPlayer_accessible(t *testing.T) {
@@ -80,13 +94,15 @@ func TestPlayer_accessible(t *testing.T) {
 	for _, dark := range []bool{false, true} {
 		b.Dark(dark)
 		b.OpenHTML(lessonPage(t, misDelete, Options{Home: "index.html"}), "")
-		for _, keys := range []string{"", "mmmmm", "1", "c", "cL" + browsertest.End, "?"} {
+		for _, keys := range []string{"mmmmm", "1s", "c", "cL" + browsertest.End + strings.Repeat(browsertest.PageDown, 9), "?"} {
 			b.Press(keys)
 			b.Axe()
 		}
 	}
 	b.Size(390, 844)
 	b.OpenHTML(lessonPage(t, "database/06-deadlock-order", Options{}), "at=5ms")
+	b.Axe()
+	b.OpenHTML(lessonPage(t, sideBySide, Options{}), "ending=1")
 	b.Axe()
 }
 

@@ -25,8 +25,7 @@ type Options struct {
 	Moment  string    // where the page opens, written as for --at; empty means the start
 	Home    string    // the address behind the name "lockstep"
 	Links   []Link    // shown in the top bar
-	Next    *Link     // offered after the last variant
-	Tour    []string  // the variants that the dark button leads through; empty means all
+	Next    *Link     // offered after the ending
 	// Shared is the relative address of a folder with the [SharedFiles], such as "../". Unless it
 	// is empty or there is a Script, the page loads these instead of containing them.
 	Shared string
@@ -47,7 +46,7 @@ type pageData struct {
 	Lang         i18n.Lang `json:"lang"`
 	Variant      string    `json:"variant"`
 	Step         int       `json:"step"`
-	Tour         []string  `json:"tour,omitempty"`
+	Live         bool      `json:"live,omitempty"` // a script of the server makes the changed runs that an address names
 	Links        []Link    `json:"links"`
 	Next         *Link     `json:"next,omitempty"`
 	Counterparts []string  `json:"counterparts"` // by variant, the one to set beside it; may be empty
@@ -66,7 +65,7 @@ func (p *Page) Write(w io.Writer, o Options) error {
 		return fmt.Errorf("the page has no variant %q", o.Variant)
 	}
 	data := pageData{
-		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, Tour: o.Tour, Links: o.Links, Next: o.Next,
+		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, Live: o.Script != "", Links: o.Links, Next: o.Next,
 		Command: scene.Plain("lockstep " + whatif.Quote(p.source.Name())), Counterparts: p.counterparts(),
 	}
 	event, _, err := moment.Find(v.timeline.Trace, o.Moment)
@@ -117,30 +116,17 @@ func (p *Page) counterparts() []string {
 
 // listedStep is a row of the list of steps for readers without a script.
 type listedStep struct {
-	Time, Actor, Text string
-	Broken            []string
+	Time, Text string
+	Request    string // only where it is executed
+	Broken     []string
 }
-
-var arrows = map[trace.Kind]string{trace.KindSend: "→ ", trace.KindPush: "→ ", trace.KindReceive: "← "}
 
 func listSteps(r *scene.Run, lang i18n.Lang) []listedStep {
 	rows := make([]listedStep, len(r.Steps))
 	for i, s := range r.Steps {
-		name := func(lane int) string {
-			if lane == scene.None {
-				return ""
-			}
-			if role := r.Lanes[lane].Role; role == scene.RoleCrowd || role == trace.RoleMonitor {
-				return s.Member.In(lang)
-			}
-			return r.Lanes[lane].Name.In(lang)
-		}
-		rows[i] = listedStep{Time: i18n.Duration(scene.Duration(s.At)), Actor: name(s.Lane), Text: s.Text.In(lang)}
-		if arrow := arrows[s.Kind]; arrow != "" {
-			rows[i].Text = arrow + name(s.Peer) + " " + rows[i].Text
-		}
-		if reply := s.Reply.In(lang); reply != "" {
-			rows[i].Text += " = " + reply
+		rows[i] = listedStep{Time: i18n.Duration(scene.Duration(s.At)), Text: cmp.Or(s.Sentence, s.Text).In(lang)}
+		if s.Kind == trace.KindExec && s.Request != nil {
+			rows[i].Request = s.Request.Text.In(lang) + " → " + s.Request.Reply.In(lang)
 		}
 	}
 	for _, v := range r.Violations {

@@ -23,8 +23,7 @@ type run struct {
 	setup  catalog.Setup // of a changed run
 	at     string
 	back   page.Link
-	tour   []string // see [page.Options]
-	next   string   // may be empty
+	next   page.Link // after the ending; may be empty
 	// standalone pages contain the player's code, so that each can be sent by itself.
 	standalone bool
 }
@@ -49,11 +48,12 @@ func (r *run) build(ctx context.Context) (p *Player, err error) {
 		return nil, err
 	}
 	o := &p.Options
-	o.Tour = r.tour
 	o.Home, o.Links = root+Index, []page.Link{{Text: r.back.Text, Href: root + r.back.Href}}
-	if r.next != "" {
-		o.Next = &page.Link{Text: words["next"], Href: root + r.next}
-		o.Links = append(o.Links, *o.Next)
+	if r.next.Href != "" {
+		o.Next = &page.Link{Text: r.next.Text, Href: root + r.next.Href}
+		if r.next != toIndex {
+			o.Links = append(o.Links, *o.Next)
+		}
 	}
 	if !r.standalone {
 		o.Shared = root
@@ -86,11 +86,11 @@ func (s *Site) embedded(id string) page.Source { return page.Source{Library: s.l
 
 var toIndex = page.Link{Text: words["all"], Href: Index}
 
-// addSeries adds runs of which each leads to the next.
+// addSeries adds lessons of which each leads to the next, and the last one to the front page.
 func (s *Site) addSeries(series []*run) {
 	for i, r := range series {
-		if i > 0 {
-			series[i-1].next = r.path
+		if r.next = toIndex; i+1 < len(series) {
+			r.next = page.Link{Text: words["next"], Href: series[i+1].path}
 		}
 		s.addRun(r)
 	}
@@ -109,7 +109,7 @@ func (s *Site) addLessons() {
 	ids := lessons.Path()
 	for i, id := range ids {
 		position := words["onPath"].With(i+1, len(ids))
-		course = append(course, &run{path: coursePath(id), source: s.embedded(id), tour: lessons.Tour(id), back: page.Link{Text: position, Href: Index}})
+		course = append(course, &run{path: coursePath(id), source: s.embedded(id), back: page.Link{Text: position, Href: Index}})
 	}
 	s.addSeries(all)
 	s.addSeries(course)
@@ -153,7 +153,8 @@ func (s *Site) addOwn(files []page.Source) {
 			name = fmt.Sprintf("%s-%d", stem, n)
 		}
 		taken[name] = true
-		s.own = append(s.own, &run{path: name + ".html", source: src, back: toIndex, standalone: true})
+		r := &run{path: name + ".html", source: src, back: toIndex, standalone: true}
+		s.own = append(s.own, r)
+		s.addRun(r)
 	}
-	s.addSeries(s.own)
 }

@@ -14,12 +14,14 @@ import (
 
 // Keys for [Browser.Press].
 const (
-	Left   = kb.ArrowLeft
-	Right  = kb.ArrowRight
-	Home   = kb.Home
-	End    = kb.End
-	Enter  = kb.Enter
-	Escape = kb.Escape
+	Left     = kb.ArrowLeft
+	Right    = kb.ArrowRight
+	Home     = kb.Home
+	End      = kb.End
+	Enter    = kb.Enter
+	Escape   = kb.Escape
+	PageUp   = kb.PageUp
+	PageDown = kb.PageDown
 )
 
 func (b *Browser) check(err error) {

@@ -1,6 +1,7 @@
 // The address names the moment: #variant=del&at=403ms.
 import { byId, fill } from "./dom.js";
-import { go } from "./moves.js";
+import { go, showEnding } from "./moves.js";
+import { unchangedRun } from "./notice.js";
 import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
 import { state } from "./state.js";
 import { say } from "./text.js";
@@ -24,8 +25,9 @@ function stepNamed(run, text) {
 const exactTime = (ms) => (ms < 1000 ? `${ms}ms` : `${+(ms / 1000).toFixed(9)}s`);
 
 function fragment() {
-  const { run, step, compared } = state;
-  const params = new URLSearchParams({ variant: run.name });
+  const { run, compared, ending } = state;
+  const step = ending ? 0 : state.step;
+  const params = new URLSearchParams(ending ? { ending: "1" } : { variant: run.name });
   const at = exactTime(run.steps[step].at);
   if (step && stepNamed(run, at) === step) params.set("at", at);
   else if (step) params.set("step", `${step}`);
@@ -45,14 +47,19 @@ export function writeAddress() {
 
 export function readAddress() {
   const params = new URLSearchParams(location.hash.slice(1));
-  const named = runNamed(params.get("variant"));
+  const named = runNamed(params.get("variant")) ?? unchangedRun(params.get("variant"));
   const run = named ?? runNamed(data.variant) ?? runs[0];
   const event = params.get("event"); // `lockstep web --at` counts the steps of the trace
   const number = event ? `${stepOfEvent(run, +event)}` : (params.get("step") ?? "");
   const step = /^\d+$/.test(number) ? +number : (stepNamed(run, params.get("at") ?? "") ?? (named ? 0 : data.step));
   const lang = params.get("lang")?.toLowerCase().split(/[-_]/)[0];
   if (lang === "en" || lang === "zh") Object.assign(state, { lang, langChosen: true });
-  go(step, { run, compared: runNamed(params.get("compare")), presenting: params.get("present") === "1" });
+  const presenting = params.get("present") === "1";
+  // The server's script makes changed runs itself.
+  const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
+  const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
+  if (params.has("ending")) showEnding({ presenting });
+  else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing });
 }
 
 /** @param {string} href another page of the site */

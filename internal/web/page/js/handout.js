@@ -2,10 +2,9 @@
 import { byId, el, fill, shrinkToFit } from "./dom.js";
 import { drawFigure, legend } from "./figure.js";
 import { violationText } from "./headline.js";
-import { summary } from "./narration.js";
 import { counterpart, data, firstDifference, lastStep, runs } from "./runs.js";
 import { state } from "./state.js";
-import { duration, markup, say, stepText, variantName } from "./text.js";
+import { duration, markup, say, sentenceOf, variantName } from "./text.js";
 import { words } from "./words.js";
 
 /**
@@ -15,10 +14,10 @@ import { words } from "./words.js";
 function narratedStops(run, earlier) {
   const rows = run.stops.map(({ step, text }, i) => {
     if (text && say(text) === say(earlier?.stops[i]?.text)) return false;
-    const body = text ? markup(text) : violationText({ run, step }) || stepText(run, run.steps[step]);
+    const body = text ? markup(text) : violationText({ run, step }) || sentenceOf(run.steps[step]);
     return el("div.narrated", el("i", `${i + 1}`), el("b", `${duration(run.steps[step].at)} `), body);
   });
-  return [el("h3", variantName(run)), ...rows];
+  return [el("h3", variantName(run, true)), ...rows];
 }
 
 export function prepareHandout() {
@@ -27,13 +26,14 @@ export function prepareHandout() {
   const difference = other && firstDifference(state.run, other)?.at;
   const now = Math.max(...pair.map((run) => run.steps[lastStep(run)].at));
   const figures = pair.map((run) => {
-    const box = el("div", el("div.shown", el("b", variantName(run)), " ", markup(run.about, "div.quiet")));
+    const box = el("div", el("div.shown", el("b", variantName(run, true)), " ", markup(run.about, "div.quiet")));
     const height = Math.min(90 + 27 * run.lanes.length, 250);
     drawFigure(box, { run, step: lastStep(run), runs: pair, now, difference, width: 700, height, rem: 12, printed: true });
     return box;
   });
   const key = legend();
   if (difference !== undefined) key.append(el("span", `┊ ${say(words.difference, duration(difference))}`));
+  const summary = markup(state.run.summary ?? data.ending.summary);
   const sheet = fill(
     byId("handout"),
     el("p.quiet", el("b.ink", "lockstep "), say(data.chapter)),
@@ -41,7 +41,7 @@ export function prepareHandout() {
     markup(data.question, "p.lead"),
     ...figures,
     key,
-    el("div.columns", ...pair.flatMap((run, i) => narratedStops(run, pair[i - 1])), el("h3", say(words.remember)), summary()),
+    el("div.columns", ...pair.flatMap((run, i) => narratedStops(run, pair[i - 1])), el("h3", say(words.remember)), summary),
     el("code.quiet", state.run.command ?? data.command),
   );
   sheet.className = "measuring";

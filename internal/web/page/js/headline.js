@@ -1,63 +1,62 @@
-// Belief against truth, in the largest type of the page.
+// The answer to the lesson's question, in the largest type of the page.
 import { el, set } from "./dom.js";
-import { brokenAt, counterpart, data } from "./runs.js";
+import { endingHeadline } from "./ending.js";
+import { brokenAt, data } from "./runs.js";
 import { atEnd, state } from "./state.js";
-import { duration, markup, say, titleOf } from "./text.js";
-import { signWords, verdicts, words } from "./words.js";
+import { markup, say } from "./text.js";
+import { dataRight, signWords, words } from "./words.js";
 
 /** @param {Place} place */
 export const headlineAt = ({ run, step }) => run.headlines[run.steps[step].headline];
 
 /**
- * Sums up a run and its counterpart by the first measure that tells them apart.
- * @param {Run} run
+ * Leaves out all that hints at the answer to a question: the sign, the notes, the verdict and the second value.
+ * @param {Headline} headline
  * @returns {Headline}
  */
-function outcome(run) {
-  const pair = [run, counterpart(run) ?? []].flat();
-  const rules = pair.map((r) => Object.keys(r.rules));
-  let ask = words.howManyRules;
-  let values = rules.map((broken) => `${broken.length}`);
-  if (pair.some((r) => r.mistaken) && pair.every((r) => !r.mistaken === !r.verdict)) {
-    const times = pair.map((r) => (r.mistaken ? duration(+r.mistaken.toPrecision(3)) : "0 s"));
-    if (times[0] !== times[1]) [ask, values] = [words.howLong, times];
-  } else if (!rules.flat().length && pair.some((r) => r.requests !== run.requests)) {
-    [ask, values] = [words.howManyRequests, pair.map((r) => `${r.requests}`)];
-  }
-  const sides = pair.map((r, i) => {
-    const { tone, sign } = verdicts[r.verdict];
-    return { tone, label: `${sign} ${titleOf(r)}`, value: values[i] };
-  });
-  return { ask, sides };
+function withoutHints({ ask, sides: [first, second] }) {
+  const open = second && !["good", "wrong"].includes(second.tone) && { tone: second.tone, label: second.label, value: "?" };
+  return { ask, sides: [{ ...first, note: "" }, open || []].flat() };
 }
 
 /** @returns {Headline} */
 export function currentHeadline() {
-  if (atEnd()) return outcome(state.run);
-  const headline = headlineAt(state);
-  if (!state.asking || headline.sides[0].tone !== "belief") return headline;
-  return { ask: headline.ask, sides: [headline.sides[0], { ...headline.sides[1], value: "?", note: "" }] };
+  if (state.ending) return endingHeadline();
+  return state.asking ? withoutHints(headlineAt(state)) : headlineAt(state);
+}
+
+/**
+ * @param {Side} side
+ * @param {boolean} answers whether it is one of an ending's answers, whose label carries the verdict
+ */
+function sideOf({ tone, label, value, note, chips }, answers) {
+  const verdict = !answers && (tone === "good" || tone === "wrong");
+  const pieces = chips?.length && chips.map((chip) => el(`span.chip.${chip.tone || "quiet"}`, say(chip.text)));
+  return el(
+    pieces ? "div.side.chips" : "div.side",
+    el(`b.${tone || "ink"}`, say(label)),
+    el(verdict ? `bdi.value.${tone}` : "bdi.value", ...(pieces || [say(value)])),
+    el(verdict ? `small.${tone}` : "small.quiet", say(note)),
+  );
 }
 
 /** @param {Headline} headline */
-export function sidesOf({ sides, sign = "" }) {
-  const tone = sign === "≠" || sign === "⇄" ? "wrong" : "quiet";
+export function sidesOf({ sides, sign = "", tone }, answers = false) {
   const columns = sides.flatMap((side, i) => [
-    i > 0 && set(el(`span.sign.${tone}`, sign), sign ? { role: "img", "aria-label": say(signWords[sign]) } : {}),
-    el(
-      "div.side",
-      el(`b.${side.tone}`, say(side.label)),
-      el("bdi.value", say(side.value)),
-      el(sign === "⇄" ? "small.wrong" : "small.quiet", say(side.note)),
-    ),
+    i > 0 &&
+      (sign && (i === 1 || sign === "⇄")
+        ? set(el(`span.sign.${tone || "quiet"}`, sign), { role: "img", "aria-label": say(signWords[sign]) })
+        : el("span.gap")),
+    sideOf(side, answers),
   ]);
   return el(sides.length > 2 ? "div.sides.many" : "div.sides", ...columns);
 }
 
 export function headlineParts() {
-  if (state.step === 0) return [markup(state.run.question ?? data.question, "p.opening")];
+  if (state.step === 0 && !state.ending) return [markup(state.run.question ?? data.question, "p.opening")];
   const headline = currentHeadline();
-  return [el("p.ask", say(headline.ask)), sidesOf(headline)];
+  if (!headline.sides.length) return [el("p.opening", say(headline.ask))];
+  return [el("p.ask", say(headline.ask)), sidesOf(headline, state.ending)];
 }
 
 /** @param {Place} place */
@@ -66,9 +65,10 @@ export const violationText = (place) =>
     .map((v) => `✗ ${say(words.broken)}${say(place.run.rules[v.invariant])} — ${say(v.reason)}`)
     .join("\u2003");
 
-/** Returns what breaks in this instant or, at the end, every rule that the run has broken. */
+/** Returns what breaks in this instant or, at the end of a run that goes wrong, every rule that it has broken. */
 export function brokenText() {
-  if (!atEnd()) return violationText(state);
+  if (state.ending) return "";
+  if (!atEnd() || state.run.verdict === dataRight) return violationText(state);
   const rules = Object.values(state.run.rules).map((rule) => say(rule));
   return rules.length ? `✗ ${say(words.broken)}${rules.join(" · ")}` : "";
 }

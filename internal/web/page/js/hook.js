@@ -27,7 +27,8 @@ export const hook = {
    * @param {EncodedRun} encoded
    */
   add(encoded) {
-    if (!runNamed(encoded.name)) runs.push(decode(encoded));
+    const run = decode(encoded);
+    if (!runNamed(run.name)) runs.push(run);
     showVariants();
   },
   /** @param {string} variant any but the current one */

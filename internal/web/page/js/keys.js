@@ -1,21 +1,26 @@
 // One table gives the keys their actions and their list.
 import { byId, el, fill } from "./dom.js";
-import { advance, answer, flip, go, nextStop, stopBefore, toggleCompare, toggleLanguage, togglePresent } from "./moves.js";
+import { advance, flip, go, nextStop, stopBefore, toggleBlank, toggleCompare, toggleLanguage, togglePresent } from "./moves.js";
 import { togglePlay } from "./playback.js";
+import { answer, goBack, goOn } from "./route.js";
+import { toggleSource } from "./source.js";
 import { state } from "./state.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
 /** @type {{keys: string[], label: Words, run(index: number): void}[]} */
 export const bindings = [
+  { keys: ["enter", "space", "PgDn"], label: words.goOnKeys, run: goOn },
+  { keys: ["PgUp"], label: words.goBackKeys, run: goBack },
   { keys: ["→", "←"], label: words.stepKeys, run: (back) => (back ? go(state.step - 1) : advance(state.step + 1)) },
   { keys: ["m", "M"], label: words.momentKeys, run: (back) => (back ? go(stopBefore(state)) : advance(nextStop())) },
   { keys: ["v", "V"], label: words.variantKeys, run: (back) => flip(!!back) },
-  { keys: ["space"], label: words.play, run: togglePlay },
+  { keys: ["P"], label: words.play, run: togglePlay },
   { keys: ["Home", "End"], label: words.endKeys, run: (end) => go(end ? Infinity : 0) },
   { keys: ["1", "2", "3", "4"], label: words.answerKeys, run: answer },
   { keys: ["c"], label: words.compare, run: toggleCompare },
-  { keys: ["p"], label: words.present, run: togglePresent },
+  { keys: ["s"], label: words.source, run: toggleSource },
+  { keys: ["p"], label: words.presentKeys, run: togglePresent },
   { keys: ["L"], label: words.otherLanguage, run: toggleLanguage },
   { keys: ["?"], label: words.keys, run: showKeys },
 ];
@@ -40,15 +45,31 @@ export function press(key) {
   return !!binding;
 }
 
+/** @type {Record<string, string>} */
+const keyNames = { ArrowRight: "→", ArrowLeft: "←", " ": "space", Enter: "enter", PageDown: "PgDn", PageUp: "PgUp" };
+
+/** @type {Record<string, string>} what a clicker sends */
+const presenterKeys = { ArrowRight: "PgDn", ArrowDown: "PgDn", ArrowLeft: "PgUp", ArrowUp: "PgUp", Escape: "p" };
+
+/**
+ * Reports whether the browser needs a key: to type, to press the focused element, or to scroll.
+ * @param {string} key
+ */
+function belongsToBrowser(key) {
+  // A closed dialog keeps the focus until the next frame.
+  const focus = document.activeElement?.closest("dialog") ? null : document.activeElement;
+  if (focus?.matches("input, textarea, select, pre, table")) return true;
+  if ((key === " " || key === "Enter") && focus?.matches("button, a")) return true;
+  if (/^\S$/.test(key)) return !byId("letters").matches(":checked");
+  return /^( |Enter|Home|End|Page.*)$/.test(key) && scrollY > innerHeight / 2; // the reader is in the lesson's text
+}
+
 /** @param {KeyboardEvent} event */
 export function onKey(event) {
   const { key } = event;
-  // A closed dialog keeps the focus until the next frame.
-  const focus = document.activeElement?.closest("dialog") ? null : document.activeElement;
-  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
-  if (focus?.matches("input, textarea, select, pre, table") || (key === " " && focus?.matches("button"))) return;
-  if (/^\S$/.test(key) && !byId("letters").matches(":checked")) return;
-  if ([" ", "Home", "End"].includes(key) && scrollY > innerHeight / 2) return; // they scroll the lesson
-  const presenter = state.presenting && { PageDown: "m", PageUp: "M", Escape: "p" }[key];
-  if (press(presenter || { ArrowRight: "→", ArrowLeft: "←", " ": "space" }[key] || key)) event.preventDefault();
+  if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
+  if (!state.blank && belongsToBrowser(key)) return;
+  if (state.blank || (state.presenting && (key === "b" || key === "."))) toggleBlank();
+  else if (!press((state.presenting && presenterKeys[key]) || keyNames[key] || key)) return;
+  event.preventDefault();
 }

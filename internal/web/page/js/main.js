@@ -1,10 +1,11 @@
 // Connects the reader's input to the state, and the state to the page.
 import { copyLink, readAddress, writeAddress } from "./address.js";
-import { nextAction, reveal } from "./controls.js";
+import { reveal } from "./controls.js";
 import { byId, fill } from "./dom.js";
 import { prepareHandout } from "./handout.js";
 import { hook } from "./hook.js";
 import { keysDialog, onKey, press } from "./keys.js";
+import { toggleBlank } from "./moves.js";
 import { spokenText } from "./narration.js";
 import { schedulePlay } from "./playback.js";
 import { render } from "./render.js";
@@ -14,20 +15,26 @@ import { state } from "./state.js";
 const buttonKeys = {
   first: "Home",
   back: "←",
-  play: "space",
+  play: "P",
   forward: "→",
+  next: "enter",
+  code: "s",
   compare: "c",
   present: "p",
   language: "L",
   help: "?",
 };
 for (const [id, key] of Object.entries(buttonKeys)) byId(id).onclick = () => press(key);
-byId("next").onclick = () => nextAction().run();
 byId("read").onclick = () => reveal("lesson");
 byId("list").onclick = () => reveal("all");
 byId("copy").onclick = copyLink;
 byId("close").onclick = () => keysDialog.close();
 byId("figures").onpointerdown = startScrub;
+byId("blank").onclick = toggleBlank;
+// After a click with the mouse, Enter goes on instead of pressing that button again.
+addEventListener("click", ({ detail }) => {
+  if (detail && document.activeElement?.matches("main button")) byId("next").focus({ preventScroll: true });
+});
 
 // Opening the page neither speaks nor changes the address.
 readAddress();

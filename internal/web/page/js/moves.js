@@ -1,16 +1,5 @@
 // Every way of moving through the runs.
-import {
-  counterpart,
-  firstDifference,
-  laneNames,
-  lastStep,
-  runs,
-  runsAfter,
-  sameInstant,
-  sameMoment,
-  stepAt,
-  stopAt,
-} from "./runs.js";
+import { counterpart, laneNames, lastStep, route, runs, runsAfter, sameInstant, sameMoment, stepAt, stopAt } from "./runs.js";
 import { atEnd, changed, state } from "./state.js";
 
 /**
@@ -19,13 +8,11 @@ import { atEnd, changed, state } from "./state.js";
  * @param {Partial<typeof state>} also further changes
  */
 export function go(step, also = {}) {
-  // A guess is kept up to the step that reveals its answer.
-  const open = !also.run && state.answered?.question;
-  const answered = open && open.step <= step && step <= open.answerStep ? state.answered : undefined;
-  Object.assign(state, { ghost: undefined, asking: undefined, answered, playing: false }, also);
+  Object.assign(state, { ghost: undefined, asking: undefined, playing: false, ending: false, missing: "" }, also);
   state.step = Math.max(0, Math.min(step, lastStep(state.run)));
   if (state.compared === state.run) state.compared = undefined;
   for (const question of state.run.questions) if (question.step <= state.step) state.passed.add(question);
+  state.entered.add(state.run);
   if (atEnd()) {
     state.finished.add(state.run);
     state.playing = false;
@@ -39,17 +26,21 @@ export function go(step, also = {}) {
  * @param {number} step
  */
 export function advance(step, playing = false) {
-  if (state.asking) return answer();
+  if (state.ending) return;
+  if (state.asking) {
+    state.guesses.set(state.asking, undefined);
+    return go(state.asking.step, { playing: state.playing });
+  }
   const { run } = state;
   const reach = stopAt({ run, step }) ? step : step + 1;
   const asking = state.compared ? undefined : run.questions.find((q) => q.step <= reach && !state.passed.has(q));
   go(asking ? asking.step - 1 : step, { asking, playing });
 }
 
-/** @param {number} [choice] none shows the answer without a guess */
-export function answer(choice) {
-  const { asking: question, playing } = state;
-  if (question && (choice ?? 0) < question.choices.length) go(question.step, { answered: { question, choice }, playing });
+/** @param {Partial<typeof state>} also further changes */
+export function showEnding(also = {}) {
+  const run = route[route.length - 1];
+  go(run.halts[run.halts.length - 1].step, { run, compared: undefined, ending: true, ...also });
 }
 
 export const nextStop = () => state.run.stops.find((stop) => stop.step > state.step)?.step ?? lastStep(state.run);
@@ -58,15 +49,20 @@ export const nextStop = () => state.run.stops.find((stop) => stop.step > state.s
 export const stopBefore = ({ run, step }) => run.stops.findLast((stop) => stop.step < step)?.step ?? 0;
 
 /**
- * Shows the same moment in another variant; from the end, the moment before they differ.
+ * Shows the same moment in another variant, and from the end its beginning. An open question stays open.
  * @param {Run} run
  */
 export function flipTo(run) {
   const left = state.run;
+  if (state.ending) return go(0, { run });
   if (run === left) return;
   if (run === state.compared) return go(shownBeside(run), { run, compared: left });
   if (state.compared) return go(state.step, { compared: run });
-  if (atEnd()) return go(stopBefore({ run, step: firstDifference(run, left)?.steps[0] ?? 0 }), { run });
+  if (left.steps[state.step].event === left.steps[lastStep(left)].event) return go(0, { run });
+  const asking = run.questions.find(
+    (q) => `${q.text}` === `${state.asking?.text}` && run.steps[q.step - 1].at === left.steps[state.step].at,
+  );
+  if (asking) return go(asking.step - 1, { run, asking });
   const step = sameMoment(state, run);
   const { at } = run.steps[step];
   const ghost = { run: left, step: at === left.steps[state.step].at ? state.step : stepAt(left, at) };
@@ -89,6 +85,11 @@ export const toggleCompare = () => go(state.step, { compared: state.compared ? u
 
 export function togglePresent() {
   state.presenting = !state.presenting;
+  changed();
+}
+
+export function toggleBlank() {
+  state.blank = !state.blank;
   changed();
 }
 

@@ -1,10 +1,11 @@
 // The text beside the headline, and its spoken form.
 import { button, el } from "./dom.js";
+import { endingText } from "./ending.js";
 import { brokenText, currentHeadline } from "./headline.js";
-import { answer } from "./moves.js";
-import { data, runs, stopAt } from "./runs.js";
+import { answer } from "./route.js";
+import { data, route, stopAt } from "./runs.js";
 import { aboutOf, atEnd, state } from "./state.js";
-import { actorOf, duration, markup, say, stepText, titleOf } from "./text.js";
+import { duration, markup, say, sentenceOf, titleOf } from "./text.js";
 import { signWords, words } from "./words.js";
 
 /** @param {Question} question */
@@ -13,53 +14,64 @@ function questionCard({ text, choices }) {
   return el("div.card", el("b", say(text)), el("div.choices", ...buttons));
 }
 
+/** Returns the reader's guess until the step that reveals the answer, and there the answer too. */
 function answerText() {
-  if (!state.answered) return "";
-  const { question, choice } = state.answered;
+  const { run, step, guesses } = state;
+  const open = run.questions.filter((q) => guesses.has(q) && q.step <= step && step <= q.answerStep);
+  const question = open.find((q) => q.answerStep === step) ?? open.at(-1);
+  if (!question) return "";
+  const choice = guesses.get(question);
   const right = say(question.choices[question.answer]);
   const guess = choice === undefined ? "" : say(words.guessed, say(question.choices[choice]));
-  if (state.step < question.answerStep) return guess && guess + say(words.answerLater);
-  if (choice === question.answer) return say(words.guessedRight, right);
-  return guess + say(words.answer, right);
+  if (step < question.answerStep) return guess;
+  return choice === question.answer ? say(words.guessedRight, right) : guess + say(words.answer, right);
 }
 
-export const summary = () => markup(state.run.summary ?? runs[0].summary);
+/** Returns the text of the current step: the author's, the run's own summary, or else a sentence. */
+function story() {
+  const { run, step } = state;
+  const text = (atEnd() && run.summary) || stopAt(state)?.text;
+  if (text) return markup(text);
+  return el("p", sentenceOf(run.steps[step]));
+}
+
+/** Returns how a variant differs from the others, where the route enters it. */
+const introduction = () => state.step === state.run.opening && !stopAt(state)?.text && aboutOf(state.run);
 
 export function narrationParts() {
-  const { run, step, asking } = state;
+  const { run, step, asking, ending } = state;
+  if (ending) return endingText();
   if (asking) return [questionCard(asking)];
-  if (step === 0) return [markup(run.intro || data.intro || aboutOf(run))];
-  const now = run.steps[step];
-  /** @param {string} text */
-  const heading = (text) => el("p.when", el("b", duration(now.at)), text && ` · ${text}`);
-  const answered = answerText() && el("p.answer", answerText());
-  if (atEnd()) return [heading(say(words.remember)), answered, summary()];
+  if (step === 0) return [markup(run.intro || (run === route[0] && data.intro) || aboutOf(run) || data.intro)];
+  const { at } = run.steps[step];
   const index = run.stops.findLastIndex((s) => s.step <= step);
   const stop = run.stops[index];
-  const current = stop && run.steps[stop.step].at === now.at;
+  const about = introduction();
+  const place =
+    step === run.opening ? say(words.sameSoFar) : stop?.step === step && say(words.moment, index + 1, run.stops.length);
+  const earlier = !about && stop?.text && stop.step < step && !(atEnd() && run.summary);
+  const then = earlier ? run.steps[stop.step].at : at;
   return [
-    heading(current ? say(words.moment, index + 1, run.stops.length) : ""),
-    answered,
-    !(current && stop.text) && el("p.event", el("b", actorOf(run, now)), " ", stepText(run, now)),
-    stop?.text && (current ? markup(stop.text) : el("div.earlier", `${duration(run.steps[stop.step].at)} · `, markup(stop.text))),
+    el("p.when", el("b", duration(at)), place && ` · ${place}`),
+    answerText() && el("p.answer", answerText()),
+    about ? markup(about) : story(),
+    earlier && (then === at ? markup(stop.text) : el("div.earlier", `${duration(then)} · `, markup(stop.text))),
   ];
 }
 
 /** Returns what a screen reader says after the reader has moved. */
 export function spokenText() {
-  const { run, step, asking } = state;
+  const { run, step, asking, ending } = state;
   if (asking) return [say(asking.text), ...asking.choices.map((choice, i) => `${i + 1}: ${say(choice)}.`)].join(" ");
-  if (step === 0) return `${titleOf(run)}. ${markup(aboutOf(run)).textContent}`;
-  const now = run.steps[step];
+  const about = `${titleOf(run)}. ${markup(aboutOf(run)).textContent}`;
+  if (step === 0 && !ending) return about;
   const { ask, sides, sign = "" } = currentHeadline();
   const sentences = [
-    answerText(),
-    duration(now.at),
-    atEnd() ? say(ask) : `${actorOf(run, now)}: ${say(now.text)}${now.reply && say(words.reply, say(now.reply))}`,
+    ...(ending ? [say(ask)] : [step === run.opening && about, answerText(), duration(run.steps[step].at), story().textContent]),
     sides.map((side) => `${say(side.label)} ${say(side.value)}${side.note ? ` (${say(side.note)})` : ""}`).join(", "),
     say(signWords[sign]),
     brokenText().replaceAll("✗ ", ""),
-    (atEnd() ? summary() : markup(stopAt(state)?.text)).textContent,
+    ending && markup(data.ending.summary).textContent,
   ];
-  return sentences.filter(Boolean).join(". ");
+  return sentences.flatMap((text) => (text ? text.trim().replace(/[.。]$/, "") : [])).join(". ");
 }

@@ -1,28 +1,26 @@
-// The running code and the store's contents.
-import { el } from "./dom.js";
-import { firstDifference, valueAt } from "./runs.js";
-import { aboutOf } from "./state.js";
-import { duration, markup, say, stepText, variantName } from "./text.js";
-import { words } from "./words.js";
-
-/** @param {Place} place */
-const excerptAt = ({ run, step }) => run.excerpts[Math.abs(valueAt(run.running, step) ?? 0) - 1];
+// Below the figure: the variant and the store's contents, or what makes two variants differ.
+import { el, set } from "./dom.js";
+import { firstDifference, route, runs, valueAt } from "./runs.js";
+import { codeLine } from "./source.js";
+import { aboutOf, isOpen, state } from "./state.js";
+import { duration, markup, say, sentenceOf, variantName } from "./text.js";
+import { verdicts, words } from "./words.js";
 
 /** @param {Run} run */
 const aboutPane = (run) => el("div.about", el("p", variantName(run)), markup(aboutOf(run)));
 
 /**
- * @param {Place} place
- * @param {Node | string} title
+ * @param {Run} run
+ * @param {CodeSide} side
  */
-function codePane(place, title) {
-  const excerpt = excerptAt(place);
-  if (!excerpt) return aboutPane(place.run);
-  const lines = excerpt.lines.map((text, i) => {
-    const number = Math.max(excerpt.line - 1, 1) + i;
-    return el(number === excerpt.line ? "div.code.running" : "div.code", el("i", `${number}`), text);
-  });
-  return el("div", el("p", title, ` · ${excerpt.file}`), ...lines);
+function codePane(run, { name, hunks }) {
+  const tone = isOpen(run) ? "quiet" : verdicts[run.verdict].tone;
+  const rows = hunks.flatMap((hunk, i) => [
+    i > 0 && el("span.code", el("i", "⋮")),
+    ...hunk.map(({ n, changed, line }) => set(codeLine(n, line), changed ? { "data-changed": tone } : {})),
+  ]);
+  const lines = set(el("pre", ...rows), { tabindex: 0, role: "group", "aria-label": name });
+  return el("div.differing", el("p", variantName(run), ` · ${name}`), lines);
 }
 
 /**
@@ -52,21 +50,24 @@ function storePane({ run, step }) {
 }
 
 /**
- * Returns code and store for one run, or what makes the first difference between two.
- * @param {Place[]} places
+ * Returns the two variants whose difference to show: those of a comparison or, at a variant's
+ * opening and at its first difference, the one before it on the route and itself if their code differs.
+ * @returns {Run[] | undefined}
  */
-export function panesOf(places) {
-  const [first, second] = places;
-  const title = (valueAt(first.run.running, first.step) ?? 0) > 0 ? words.running : words.ranLast;
-  if (!second) return [codePane(first, say(title)), first.step > 0 && storePane(first)];
-  const steps = firstDifference(first.run, second.run)?.steps ?? [0, 0];
-  // A request is shown where it is executed, which for a script is inside the script.
-  const diverged = places.map(({ run }, i) => {
-    const { kind, flight } = run.steps[steps[i]];
-    return { run, step: steps[i] + (kind === "send" && flight > 0 ? flight : 0) };
-  });
-  const [a, b] = diverged.map(excerptAt);
-  if (a?.file !== b?.file || a?.line !== b?.line) return diverged.map((place) => codePane(place, variantName(place.run)));
+export function differingPair() {
+  const { run, step, compared, ending } = state;
+  if (compared) return runs.filter((r) => r === run || r === compared);
+  const before = route[route.indexOf(run) - 1];
+  const difference = before && !ending ? firstDifference(before, run) : undefined;
+  if (!difference?.code) return undefined;
+  return [run.opening, difference.steps[1] - 1, difference.steps[1]].includes(step) ? [before, run] : undefined;
+}
+
+/** @param {Run[]} [pair] */
+export function panesOf(pair) {
+  if (!pair) return [aboutPane(state.run), state.step > 0 && storePane(state)];
+  const { code, steps } = firstDifference(pair[0], pair[1]) ?? {};
+  if (code) return pair.map((run, i) => codePane(run, code[i]));
   // The same code ran in both, so a setting or a fault makes the difference.
-  return diverged.map(({ run, step }) => el("div", aboutPane(run), el("div.code.running", stepText(run, run.steps[step]))));
+  return pair.map((run, i) => el("div", aboutPane(run), steps && el("p.parting", sentenceOf(run.steps[steps[i]]))));
 }

@@ -11,7 +11,7 @@ function playInstant() {
 }
 
 export function togglePlay() {
-  if (atEnd()) return go(0, { playing: true });
+  if (atEnd() || state.ending) return go(0, { playing: true });
   state.playing = !state.playing;
   if (state.playing) playInstant();
   else changed();
@@ -23,5 +23,6 @@ export function schedulePlay() {
   if (!state.playing || state.asking) return;
   const stop = stopAt(state);
   const reading = markup(stop?.text).textContent.length * (state.lang === "zh" ? 130 : 55);
-  playTimer = setTimeout(playInstant, stop || state.answered?.question.answerStep === state.step ? Math.max(2500, reading) : 700);
+  const reveals = state.run.questions.some((q) => q.answerStep === state.step);
+  playTimer = setTimeout(playInstant, stop || reveals ? Math.max(2500, reading) : 700);
 }

@@ -2,17 +2,20 @@
 import { inLanguage } from "./address.js";
 import { showControls, showVariants } from "./controls.js";
 import { byId, el, fill, remSize, selectAll, set, shrinkToFit } from "./dom.js";
+import { endingPlaces } from "./ending.js";
 import { legend } from "./figure.js";
 import { leastHeight } from "./frame.js";
 import { brokenText, headlineParts } from "./headline.js";
 import { shownBeside } from "./moves.js";
 import { narrationParts } from "./narration.js";
-import { panesOf } from "./panes.js";
+import { missingNotice } from "./notice.js";
+import { differingPair, panesOf } from "./panes.js";
 import { data, runs } from "./runs.js";
+import { followSource, showSource } from "./source.js";
 import { drawStage } from "./stage.js";
-import { aboutOf, atEnd, state } from "./state.js";
+import { aboutOf, state } from "./state.js";
 import { listSteps, markStep } from "./steps.js";
-import { markup, say } from "./text.js";
+import { markup, requestOf, say } from "./text.js";
 import { words } from "./words.js";
 
 /** @type {Partial<typeof state>} */
@@ -33,50 +36,65 @@ function renderTexts() {
   fill(byId("links"), ...(data.links ?? []).map(({ text, href }) => set(el("a", say(text)), { href: inLanguage(href) })));
   fill(byId("lesson"), markup(state.run.lesson ?? runs[0].lesson));
   fill(byId("legend"), legend());
-  showVariants();
   listSteps(state.run);
 }
 
-/** Moves what a small window has no room for below the player, in the order of reading too. */
-function arrange() {
+/**
+ * Moves what a small window has no room for below the player, in the order of reading too.
+ * @param {boolean} paired whether the panes show the code of two variants, which takes height from the figure
+ */
+function arrange(paired) {
   const phone = innerWidth < 760;
   const [panes, tools, controls, spill] = ["panes", "tools", "controls", "spill"].map(byId);
   const toolsHome = phone && !state.presenting ? spill : controls;
   if (tools.parentNode !== toolsHome) toolsHome.append(tools);
   const tallest = Math.max(...runs.map(leastHeight));
   const room = phone ? 0 : innerHeight / remSize();
-  const needed = state.compared ? 18.4 + 2 * tallest : 25.4 + Math.max(tallest, 13); // in rem, without the panes
+  const least = state.compared ? 18.4 + 2 * tallest : 26.9 + tallest; // in rem, without the panes
+  const needed = state.compared ? least : Math.max(least, 39.9);
   if (room < needed) spill.prepend(byId("legend"));
   else byId("figures").after(byId("legend"));
-  if (room < needed + 8.5) spill.append(panes);
-  else controls.before(panes);
+  const withPanes = paired ? least + (state.presenting ? 4 : 12) : needed + 8.5;
+  if (room < withPanes) spill.append(panes);
+  else if (panes.parentNode === spill) byId("run").append(panes);
 }
 
 export function render() {
-  const { run, step, lang, compared } = state;
+  const { run, step, lang, compared, ending } = state;
+  const places = ending
+    ? endingPlaces()
+    : runs.flatMap((r) => (r === run ? { run, step } : r === compared ? { run: r, step: shownBeside(r) } : []));
+  const pair = differingPair();
   const { classList } = document.documentElement;
   classList.add("scripted");
   classList.toggle("presenting", state.presenting);
   classList.toggle("comparing", !!compared);
-  classList.toggle("ended", atEnd());
-  arrange();
+  classList.toggle("ending", ending);
+  classList.toggle("paired", !!pair);
+  byId("blank").hidden = !state.blank;
+  arrange(!!pair);
   if (run !== rendered.run || lang !== rendered.lang || compared !== rendered.compared) renderTexts();
   // A variant introduces itself at the step where the reader enters it.
-  if (run !== rendered.run) entered = rendered.run ? step : -1;
-  else if (step !== rendered.step) entered = -1;
+  if (run !== rendered.run) entered = rendered.run && !ending && step !== run.opening ? step : -1;
+  else if (ending || step !== rendered.step) entered = -1;
   rendered = { ...state };
 
-  const places = runs.flatMap((r) => (r === run ? { run, step } : r === compared ? { run: r, step: shownBeside(r) } : []));
   if (document.activeElement?.matches(".choices *")) byId("next").focus({ preventScroll: true });
+  fill(byId("notice"), ...(state.missing ? missingNotice(state.missing) : []));
   fill(byId("headline"), ...headlineParts());
   fill(byId("narration"), ...narrationParts());
   const line = fill(byId("violation"), brokenText() || (step === entered && markup(aboutOf(run), "span.quiet")));
   line.title = line.textContent;
-  fill(byId("panes"), ...panesOf(places));
+  const request = fill(byId("request"), !ending && requestOf(state));
+  request.title = request.textContent;
+  fill(byId("panes"), ...panesOf(pair));
   for (const link of selectAll("[data-site]")) set(link, { href: inLanguage(`${link.getAttribute("href")}`) });
+  showVariants();
   showControls();
   markStep();
   shrinkToFit(byId("headline"), 0.3);
   shrinkToFit(byId("narration"), 0.74);
+  showSource();
   drawStage(places);
+  followSource();
 }

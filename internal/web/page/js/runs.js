@@ -4,17 +4,26 @@ import { byId } from "./dom.js";
 /** @type {PageData} */
 export const data = JSON.parse(byId("data").textContent);
 
+/** @type {Map<string, SourceFile>} by path; each variant brings the parts that the page lacks so far */
+export const files = new Map();
+
 /**
+ * Reverses Go's pack and the columns of scene.Steps.
  * @param {EncodedRun} encoded
  * @returns {Run}
  */
-export function decode(encoded) {
-  const run = JSON.parse(JSON.stringify({ ...encoded, steps: [] }), (_, value) => value ?? []);
-  const columns = Object.entries(encoded.steps);
+export function decode({ texts, ...packed }) {
+  const run = JSON.parse(JSON.stringify(packed), (_, value) =>
+    typeof value === "string" && /^~\d+$/.test(value) ? texts[+value.slice(1)] : (value ?? []),
+  );
+  for (const [path, file] of Object.entries(run.files))
+    files.set(path, { ...file, parts: { ...files.get(path)?.parts, ...file.parts } });
+  /** @type {EncodedRun["steps"]} */
+  const columns = run.steps;
   let event = 0;
-  run.steps = encoded.steps.event.map((added, i) => {
+  run.steps = columns.event.map((added, i) => {
     event += added;
-    return { ...Object.fromEntries(columns.map(([field, values]) => [field, values[i]])), event };
+    return { ...Object.fromEntries(Object.entries(columns).map(([field, values]) => [field, values[i]])), event };
   });
   return run;
 }
@@ -23,6 +32,9 @@ export const runs = data.variants.map(decode);
 
 /** @param {string | null} name */
 export const runNamed = (name) => runs.find((run) => run.name === name);
+
+/** The variants that make the lesson's point, in order. */
+export const route = data.route.flatMap((name) => runNamed(name) ?? []);
 
 /** @param {Run} run */
 export const lastStep = (run) => run.steps.length - 1;
@@ -100,16 +112,17 @@ export function sameInstant(place, other) {
 export const sameMoment = (place, other) => sameMark(place, other) ?? sameInstant(place, other);
 
 /**
- * Returns the first step at which each run differs from the other, and the earlier time.
+ * Returns the first step at which each run differs from the other, the earlier time, and the lines that differ.
  * @param {Run} a
  * @param {Run} b
  */
 export function firstDifference(a, b) {
   const swapped = runs.indexOf(a) < runs.indexOf(b);
   const found = swapped ? b.differs[a.name] : a.differs[b.name];
-  if (!Array.isArray(found)) return undefined;
-  const steps = swapped ? found.toReversed() : found;
-  return { steps, at: Math.min(a.steps[steps[0]].at, b.steps[steps[1]].at) };
+  if (!found?.steps) return undefined;
+  const steps = swapped ? found.steps.toReversed() : found.steps;
+  const code = swapped ? found.code?.toReversed() : found.code;
+  return { steps, code, at: Math.min(a.steps[steps[0]].at, b.steps[steps[1]].at) };
 }
 
 /**

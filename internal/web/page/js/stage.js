@@ -1,6 +1,7 @@
-// The figures on the screen: one, or two in a comparison. Clicking or dragging them moves now.
+// The figures on the screen: one, or two in a comparison or an ending. Clicking or dragging them moves now.
 /** @import { Frame } from "./frame.js" */
 import { byId, el, fill, reducedMotion, remSize } from "./dom.js";
+import { endingTable } from "./ending.js";
 import { drawFigure } from "./figure.js";
 import { leastHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
@@ -21,8 +22,36 @@ const comparedHeading = (place) =>
     "div.compared",
     variantName(place.run),
     sidesOf(headlineAt(place)),
-    el("p.wrong", ...brokenAt(place).map((v) => `✗ ${say(v.reason)} `)),
+    !state.ending && el("p.wrong", ...brokenAt(place).map((v) => `✗ ${say(v.reason)} `)),
   );
+
+/** @param {Run} run */
+function canvasFor(run) {
+  const box = el("div.canvas");
+  box.style.minHeight = `${leastHeight(run)}rem`;
+  return box;
+}
+
+/** On a projector, lines grow with the text. */
+const zoomOfLines = () => Math.max(1, remSize() / 17);
+
+/** @param {HTMLElement} box */
+function sizeOf(box) {
+  const zoom = zoomOfLines();
+  return { width: Math.max(box.clientWidth, 200) / zoom, height: box.clientHeight / zoom, rem: remSize() / zoom };
+}
+
+/**
+ * Draws the ending's table, or the history of each outcome.
+ * @param {Place[]} places
+ */
+function drawEnding(places) {
+  const boxes = places.map(({ run }) => canvasFor(run));
+  fill(stage, endingTable(), ...places.map((place, i) => el("div.outcome", comparedHeading(place), boxes[i])));
+  for (const [i, { run, step }] of places.entries())
+    drawFigure(boxes[i], { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(boxes[i]) });
+  shownFrames = [];
+}
 
 /**
  * Call it last, when everything around the figures has its size.
@@ -30,24 +59,16 @@ const comparedHeading = (place) =>
  */
 export function drawStage(places) {
   if (!stage.clientWidth) return; // hidden, as while printing
+  if (state.ending) return drawEnding(places);
   const shown = places.map(({ run }) => run);
   const difference = shown[1] && firstDifference(shown[0], shown[1])?.at;
-  const boxes = shown.map((run) => {
-    const box = el("div.canvas");
-    box.style.minHeight = `${leastHeight(run)}rem`;
-    return box;
-  });
+  const boxes = shown.map(canvasFor);
   fill(stage, ...places.flatMap((place, i) => [shown[1] && comparedHeading(place), boxes[i]]));
-  const zoom = Math.max(1, remSize() / 17); // on a projector, lines grow with the text
   const now = Math.max(...places.map(({ run, step }) => run.steps[step].at));
   shownFrames = places.map(({ run, step }, i) => {
     const before = shownFrames[i];
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
-    const size = {
-      width: Math.max(boxes[i].clientWidth, 200) / zoom,
-      height: boxes[i].clientHeight / zoom,
-      rem: remSize() / zoom,
-    };
+    const size = sizeOf(boxes[i]);
     const frame = drawFigure(boxes[i], { run, step, runs: shown, now, difference, moving, ghost: state.ghost, ...size });
     const slide = moving ? frame.offset - before.offset : 0;
     if (slide > 0 && slide < size.width / 4)
@@ -56,7 +77,7 @@ export function drawStage(places) {
   });
   if (difference === undefined) return;
   const tag = el("b.difference-tag", say(words.difference, duration(difference)));
-  tag.style.left = `clamp(7rem, ${shownFrames[0].x(difference) * zoom}px, 100% - 7rem)`;
+  tag.style.left = `clamp(7rem, ${shownFrames[0].x(difference) * zoomOfLines()}px, 100% - 7rem)`;
   boxes[0].append(tag);
 }
 
@@ -77,7 +98,7 @@ function snapTo(frame, x) {
  * @param {PointerEvent} down
  */
 export function startScrub(down) {
-  if (down.button) return;
+  if (down.button || state.ending) return;
   const [frame] = shownFrames;
   const { left, width } = stage.getBoundingClientRect();
   const zoom = width / frame.right;

@@ -14,13 +14,22 @@ export const state = {
   ghost: undefined,
   /** @type {Question | undefined} */
   asking: undefined,
-  /** @type {{question: Question, choice?: number} | undefined} */
-  answered: undefined,
+  /** @type {Map<Question, number | undefined>} the choices; none for a skipped question */
+  guesses: new Map(),
   /** @type {Set<Question>} questions that are not asked any more */
   passed: new Set(),
   /** @type {Set<Run>} */
+  entered: new Set(),
+  /** @type {Set<Run>} */
   finished: new Set(),
+  /** Whether the lesson's ending takes the place of the run. */
+  ending: false,
+  /** @type {boolean | undefined} whether the source is shown; undefined leaves it to the window's width */
+  source: undefined,
+  /** A run that the address names and the page lacks. */
+  missing: "",
   presenting: false,
+  blank: false,
   playing: false,
 };
 
@@ -29,7 +38,10 @@ export const atEnd = () => state.step === lastStep(state.run);
 export const changed = () => document.dispatchEvent(new Event("lockstep"));
 
 /**
- * Returns a run's description, unless it would give away the answer to an open question.
+ * Reports whether a run's outcome would give away the answer to a question that is still to come.
  * @param {Run} run
  */
-export const aboutOf = (run) => (run.spoiler && run.questions.some((q) => !state.passed.has(q)) ? undefined : run.about);
+export const isOpen = (run) => !state.ending && !state.finished.has(run) && run.questions.some((q) => !state.passed.has(q));
+
+/** @param {Run} run */
+export const aboutOf = (run) => (run.spoiler && isOpen(run) ? undefined : run.about);

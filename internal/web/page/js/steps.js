@@ -2,17 +2,18 @@
 import { byId, el, fill, set } from "./dom.js";
 import { go } from "./moves.js";
 import { state } from "./state.js";
-import { actorOf, duration, say, stepText, titleOf } from "./text.js";
+import { duration, requestOf, say, sentenceOf, titleOf } from "./text.js";
 import { words } from "./words.js";
 
 /** @param {Run} run */
 export function listSteps(run) {
   const rows = run.steps.slice(1).map((step, before) => {
     const { at, event } = run.steps[before];
-    const text = stepText(run, step);
+    const text = el("span", sentenceOf(step));
     if (step.event - event > 1) text.append(el("span.quiet", say(words.folded, step.event - event - 1)));
+    if (step.kind === "exec") text.append(requestOf({ run, step: before + 1 }) ?? "");
     for (const v of run.violations) if (v.step === before + 1) text.append(el("em", `✗ ${say(v.reason)}`));
-    const link = el("a", el(before && at === step.at ? "i.same" : "i", duration(step.at)), el("b", actorOf(run, step)), text);
+    const link = el("a", el(before && at === step.at ? "i.same" : "i", duration(step.at)), text);
     link.onclick = (click) => {
       if (click.ctrlKey || click.metaKey) return;
       click.preventDefault();

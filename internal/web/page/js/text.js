@@ -1,6 +1,6 @@
 // Puts data into the reader's language.
 import { el, set } from "./dom.js";
-import { state } from "./state.js";
+import { isOpen, state } from "./state.js";
 import { verdicts } from "./words.js";
 
 /**
@@ -43,21 +43,26 @@ export function actorOf(run, step, lane = step.lane) {
 export const titleOf = (run) => say(run.title ?? run.name);
 
 /**
- * Returns a variant's sign and name.
+ * Returns a variant's name, and its sign unless that would give away an answer.
  * @param {Run} run
  */
-export function variantName(run) {
+export function variantName(run, withSign = !isOpen(run)) {
+  if (!withSign) return el("span.variant", el("bdi", titleOf(run)));
   const { sign, tone, text } = verdicts[run.verdict];
   return el("span.variant", set(el(`b.${tone}`, sign), { role: "img", "aria-label": say(text) }), " ", el("bdi", titleOf(run)));
 }
 
+/** @param {Step} step */
+export const sentenceOf = (step) => say(step.sentence || step.text);
+
 /**
- * Returns what happens in a step, without its actor.
- * @param {Run} run
- * @param {Step} step
+ * Returns the request that a step belongs to, with as much of the reply as has come.
+ * @param {Place} place
  */
-export function stepText(run, step) {
-  const arrow = { send: "→", push: "→", recv: "←" }[step.kind];
-  const peer = arrow && el("span.quiet", `${arrow} ${actorOf(run, step, step.peer)} `);
-  return el("span", peer, say(step.text), step.reply && el("b", ` → ${say(step.reply)}`));
+export function requestOf({ run, step }) {
+  const exchange = run.exchanges[run.exchange[step] - 1];
+  if (!exchange) return undefined;
+  const { from, to, text, reply, tone = "truth" } = exchange;
+  const answer = reply && el(`b.${tone}`, ` → ${say(reply)}`);
+  return el("code.request", el("span.quiet", `${say(from)} → ${say(to)} `), say(text), answer);
 }

@@ -1,4 +1,4 @@
-// The data that Go writes into the page. scene/scene.go, variant.go and write.go document the fields.
+// The data that Go writes into the page. Packages scene, listing and page document the fields.
 
 type Lang = "en" | "zh";
 /** One text for both languages, or [English, Chinese]. */
@@ -20,9 +20,11 @@ interface Step {
   short: Words;
   flight: number;
   headline: number;
+  sentence: Words;
 }
 interface Lane {
   name: Words;
+  plan?: Words;
   role: "client" | "crowd" | "free" | "store" | "monitor" | "resource";
   status: Track<string>;
   until: Track<number>;
@@ -31,8 +33,14 @@ interface Lane {
   state: Track<string>;
   has: Track<Words>;
 }
-type Side = { tone: string; label: Words; value: Words; note?: Words };
-type Headline = { ask: Words; sides: Side[]; sign?: string };
+type Chip = { tone: string; text: Words };
+type Side = { tone: string; label: Words; value: Words; note?: Words; chips?: Chip[] };
+type Headline = { ask: Words; sides: Side[]; sign?: string; tone?: string };
+type Halt = { step: number; asks?: number };
+/** Each token begins with the letter of its class. */
+type Line = string[];
+type SourceFile = { name: string; copyOf?: string; parts: Record<number, Line[]> };
+type CodeSide = { name: string; hunks: { n: number; changed?: boolean; line: Line }[][] };
 type Stop = { step: number; marks?: string[]; text: Markup };
 type Question = { step: number; answerStep: number; text: Words; choices: Words[]; answer: number };
 type StoredKey = { name: Words; value?: Words; note?: Words; deleted?: boolean; expires?: number; ttl?: number };
@@ -54,27 +62,27 @@ interface Run {
   lanes: Lane[];
   home: number;
   steps: Step[];
-  plans: Words[];
   lines: { name: Words; own?: boolean; lane: Track<number> }[];
   headlines: Headline[];
   violations: { step: number; invariant: string; reason: Words }[];
   broken: Track<number[]>;
   rules: Record<string, Words>;
   waits: Track<{ lane: number; for: number; text: Words; circle?: boolean }[]>;
-  waiting: Track<number>;
-  woken: Track<number>;
   keys: StoredKey[];
   contents: Track<{ store: Words; down?: boolean; keys?: number[]; more?: number; resource?: boolean }>;
-  excerpts: { file: string; line: number; lines: string[] }[];
-  running: Track<number>;
+  exchanges: { from: Words; to: Words; text: Words; reply?: Words; tone?: string }[];
+  exchange: number[];
+  files: Record<string, SourceFile>;
+  paths: string[];
+  source: Track<{ file: number; near: number; running?: number[] }>;
+  opening: number;
+  halts: Halt[];
   stops: Stop[];
   questions: Question[];
-  differs: Record<string, number[]>;
-  mistaken: number;
-  requests: number;
+  differs: Record<string, { steps: number[]; code?: CodeSide[] }>;
 }
 /** A run as Page.Encode writes it. Go writes an empty list as null. */
-type EncodedRun = Omit<Run, "steps"> & { steps: { [Field in keyof Step]: Step[Field][] } };
+type EncodedRun = Omit<Run, "steps"> & { texts: string[]; steps: { [Field in keyof Step]: Step[Field][] } };
 
 interface PageData {
   title: Words;
@@ -85,7 +93,14 @@ interface PageData {
   lang: Lang | "";
   variant: string;
   step: number;
-  tour?: string[];
+  route: string[];
+  ending: {
+    ask: Words;
+    outcomes: { variant: string; step: number; answer: Side }[] | null;
+    table?: { columns: Words[]; rows: Chip[][] };
+    summary: Markup;
+  };
+  live?: boolean;
   counterparts: string[];
   links: SiteLink[] | null;
   next?: SiteLink;
@@ -109,6 +124,8 @@ interface View extends Place {
   ghost?: Place;
   /** The time of the first difference from the other run. */
   difference?: number;
+  /** Only the history up to now, across the whole width. */
+  bare?: boolean;
   moving?: boolean;
   printed?: boolean;
 }

@@ -84,7 +84,7 @@ dialog.onkeydown = (event) => {
     event.preventDefault();
     event.stopPropagation();
     action.run();
-  } else if (/^([wbmMvVc]|ArrowLeft|ArrowRight)$/.test(event.key) && byId("labText")) {
+  } else if (/^([wbmMvVcs]|Arrow(Left|Right)|Page(Up|Down))$/.test(event.key) && byId("labText")) {
     closePanel(); // a result gives way to the page's keys
   }
 };

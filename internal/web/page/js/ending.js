@@ -1,0 +1,43 @@
+// The point of the lesson: wrong and right side by side, or a table of the variants.
+import { el, set } from "./dom.js";
+import { data, runNamed } from "./runs.js";
+import { state } from "./state.js";
+import { markup, say } from "./text.js";
+import { words } from "./words.js";
+
+/** @returns {Place[]} the moments to draw */
+export const endingPlaces = () =>
+  data.ending.table
+    ? []
+    : (data.ending.outcomes ?? []).flatMap(({ variant, step }) => [runNamed(variant) ?? []].flat().map((run) => ({ run, step })));
+
+/** @returns {Headline} */
+export function endingHeadline() {
+  const { ask, table, outcomes } = data.ending;
+  const sides = (outcomes ?? []).map(({ variant, answer }) => {
+    const sign = { good: "✓ ", wrong: "✗ " }[answer.tone] ?? "";
+    return { ...answer, label: sign + (say(answer.label) || variant) };
+  });
+  return { ask, sides: table ? [] : sides };
+}
+
+export function endingTable() {
+  const { table, ask } = data.ending;
+  if (!table) return undefined;
+  const heads = table.columns.map((column) => set(el(column ? "th" : "td", say(column)), column ? { scope: "col" } : {}));
+  const rows = table.rows.map((row) =>
+    el(
+      "tr",
+      ...row.map(({ tone, text }, i) => set(el(`${i ? "td" : "th"}.${tone || "ink"}`, say(text)), i ? {} : { scope: "row" })),
+    ),
+  );
+  const box = el("div.outcomes", el("table", el("thead", el("tr", ...heads)), el("tbody", ...rows)));
+  return set(box, { tabindex: 0, role: "group", "aria-label": say(ask) });
+}
+
+export function endingText() {
+  const guesses = [...state.guesses].filter(([, choice]) => choice !== undefined);
+  const foreseen = guesses.filter(([question, choice]) => choice === question.answer);
+  const score = guesses.length > 0 && ` · ${say(words.score, foreseen.length, guesses.length)}`;
+  return [el("p.when", el("b", say(words.remember)), score), markup(data.ending.summary)];
+}

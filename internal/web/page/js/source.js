@@ -1,0 +1,74 @@
+// The lock's file beside the figure, with the line that is running.
+import { byId, el, fill } from "./dom.js";
+import { files, valueAt } from "./runs.js";
+import { changed, state } from "./state.js";
+import { say } from "./text.js";
+import { words } from "./words.js";
+
+/** From this width in pixels, the source is shown unasked. */
+const wideWindow = 1700;
+
+/** @type {Record<string, string>} by the letter of a listing.Class */
+const tokenClasses = { k: "keyword", s: "string", c: "comment" };
+
+/** @type {SourceFile | undefined} */
+let listedFile;
+
+export const showsSource = () =>
+  !state.ending && !!state.run.source?.length && (state.source ?? (innerWidth >= wideWindow && !state.presenting));
+
+export function toggleSource() {
+  state.source = !showsSource();
+  changed();
+}
+
+/**
+ * @param {number} number
+ * @param {Line} line
+ */
+export function codeLine(number, line) {
+  const tokens = line.map((token) =>
+    tokenClasses[token[0]] ? el(`span.${tokenClasses[token[0]]}`, token.slice(1)) : token.slice(1),
+  );
+  const row = el("span.code", el("i", `${number}`), el("span", ...tokens));
+  row.dataset.line = `${number}`;
+  return row;
+}
+
+/** @param {SourceFile} file */
+function listFile({ parts }) {
+  let next = 0;
+  const rows = Object.entries(parts).flatMap(([first, lines]) => {
+    const skips = next > 0 && +first > next + 1;
+    const between = next > 0 && +first > next && el("span.code", el("i", skips ? "⋮" : `${next}`));
+    next = +first + lines.length;
+    return [between, ...lines.map((line, i) => codeLine(+first + i, line))];
+  });
+  fill(byId("lines"), ...rows);
+}
+
+export function showSource() {
+  const { run, step } = state;
+  const place = valueAt(run.source, step);
+  const file = showsSource() && place ? files.get(run.paths[place.file]) : undefined;
+  byId("source").hidden = !file;
+  if (!file || !place) return;
+  if (file !== listedFile) listFile(file);
+  listedFile = file;
+  fill(byId("file"), el("b", file.name), file.copyOf && ` · ${say(words.copyOf, file.copyOf)}`);
+  const [from, to] = place.running ?? [0, -1];
+  for (const row of /** @type {Iterable<HTMLElement>} */ (byId("lines").children)) {
+    const number = Number(row.dataset.line);
+    row.classList.toggle("running", from <= number && number <= to);
+  }
+}
+
+/** Scrolls to the latest line that ran. Call it when the source has its size. */
+export function followSource() {
+  const list = byId("lines");
+  const row =
+    list.querySelector(".running") ?? list.querySelector(`[data-line="${valueAt(state.run.source, state.step)?.near}"]`);
+  if (byId("source").hidden || !(row instanceof HTMLElement)) return;
+  const top = row.offsetTop - list.scrollTop;
+  if (top < 0 || top > list.clientHeight * 0.7) list.scrollTop = row.offsetTop - list.clientHeight / 3;
+}
