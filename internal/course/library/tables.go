@@ -35,12 +35,12 @@ var lockTitle = i18n.New("lock", "锁")
 
 var comparisons = map[string]comparison{
 	"redis/20-wake-up": {ask: i18n.New("Which is faster, and what does it cost?", "哪种更快，代价是什么？"), rows: i18n.New("variant", "变体"), columns: []column{
-		{measure: "hand-off", title: i18n.New("mean hand-off", "平均交接用时"), judged: true},
+		{measure: "hand-off", title: i18n.New("mean hand-off", "平均交接用时")},
 		{measure: "waiting", title: i18n.New("requests while waiting", "等待期间的请求")},
 		{measure: "all", title: i18n.New("in all", "请求总数")},
 	}},
 	"choose/01-holder-crash": {ask: i18n.New("How long does a crash block the lock?", "崩溃后锁会被占多久？"), rows: lockTitle, columns: []column{
-		{measure: "free", title: i18n.New("B has the lock after", "B 拿到锁要等")},
+		{measure: "free", title: i18n.New("from the crash until B has the lock", "从崩溃到 B 拿到锁")},
 	}},
 	"choose/02-holder-pause": {ask: i18n.New("Which lock stops A's late write?", "哪种锁能挡住 A 迟到的写入？"), rows: lockTitle, columns: []column{
 		{measure: "b-granted", title: i18n.New("B gets it after", "B 拿到锁要等")},
@@ -50,8 +50,8 @@ var comparisons = map[string]comparison{
 	"choose/03-cost": {ask: i18n.New("What does each lock cost?", "每种锁的开销有多大？"), rows: lockTitle, columns: []column{
 		{measure: "next", title: i18n.New("requests", "请求数")},
 		{measure: "took", title: i18n.New("acquire", "加锁用时")},
-		{measure: "hand-off", title: i18n.New("hand-off", "交接用时")},
-		{measure: "requests", title: i18n.New("requests of 10", "十个客户端的请求")},
+		{measure: "hand-off", title: i18n.New("A's unlock to B", "A 解锁到 B 拿到")},
+		{measure: "requests", title: i18n.New("requests for 10", "十次争抢的请求")},
 		{measure: "woken", title: i18n.New("wake-ups", "唤醒次数")},
 	}},
 }
@@ -122,7 +122,7 @@ func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 	case value == "rejected":
 		cell.Text = i18n.New("rejected", "被拒绝")
 	case value == "not-held":
-		cell.Text = i18n.New("rolled back", "被回滚")
+		cell.Text = i18n.New("same tx: rolled back", "同一事务：被回滚")
 	}
 	return cell
 }

@@ -8,9 +8,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Of returns the variants of a lesson's route, in order.
@@ -25,20 +25,44 @@ func Of(l catalog.Lesson) []string {
 	return names
 }
 
+// Run is a variant's recording with its timeline.
+type Run struct {
+	Recording *catalog.Recording
+	Timeline  *timeline.Timeline
+}
+
 // Opening returns the step at which a variant opens after the reader has seen another: the
-// last one before their first difference. It returns 0 if the runs do not differ, or do so
-// before any request has been executed.
-func Opening(tl, before *timeline.Timeline) int {
-	first, _, differ := timeline.FirstDifference(tl, before)
-	if !differ {
+// last one before their first difference, in what happens or in what the reader is told or
+// asked. It returns 0 if the runs have other actors, do not differ, or share no stop.
+func Opening(run, before Run) int {
+	tl := run.Timeline
+	first, _, differ := timeline.FirstDifference(tl, before.Timeline)
+	if !differ || !slices.Equal(tl.Header.Actors, before.Timeline.Header.Actors) {
 		return 0
 	}
-	for step := 1; step < first; step++ {
-		if tl.Trace.Event(step).Kind == trace.KindExec {
-			return first - 1
+	opening := min(first, firstNews(run.Recording, before.Recording)) - 1
+	if stop := tl.NextStop(0, 1); stop < 0 || stop > opening {
+		return 0
+	}
+	return opening
+}
+
+// firstNews returns the first step with a narration, a question or an answer that the other
+// recording lacks, or the step after the last.
+func firstNews(rec, before *catalog.Recording) int {
+	text, seen := catalog.TextIn(rec, i18n.English), catalog.TextIn(before, i18n.English)
+	first := rec.Trace.Len() + 1
+	for _, m := range rec.Trace.Marks() {
+		if n, ok := text.Narration[m.Name]; ok && n != seen.Narration[m.Name] {
+			first = min(first, m.Step)
 		}
 	}
-	return 0
+	for _, q := range text.Predictions {
+		if !slices.ContainsFunc(seen.Predictions, func(o catalog.Prediction) bool { return o.Text == q.Text && o.Answer == q.Answer }) {
+			first = min(first, q.Event)
+		}
+	}
+	return first
 }
 
 // Halt is a position at which the key rests.

@@ -73,6 +73,7 @@ var endingKinds = map[string]func(*played) verdict{
 	"permits": (*played).permit,    // Does A's permit come back?
 	"woken":   (*played).woken,     // How many does a release wake?
 	"circle":  (*played).deadlock,  // Is there a deadlock?
+	"cost":    (*played).requests,  // How many requests does the run take?
 	"order":   (*played).order,     // In which order is the lock granted?
 }
 
@@ -91,7 +92,9 @@ func EndingOf(route []Played) Ending {
 			kinds = append(kinds, by.kind)
 		}
 	}
-	if focus.Headline == "" {
+	if focus.Headline != "" {
+		kinds = append(kinds, focus.Headline)
+	} else {
 		kinds = slices.Insert(kinds, 0, strings.TrimPrefix(headlineKind(focus, pair[0].history), "holders"))
 	}
 	e, ok := Ending{}, false

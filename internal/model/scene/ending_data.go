@@ -22,6 +22,8 @@ func (p *played) data() verdict {
 	v := verdict{ask: clipf("What is in the %s?", "%s 里是什么？", w.Name), wrong: w.late, step: w.step}
 	if v.value, _ = w.content(); !w.late {
 		v.step = p.writes[len(p.writes)-1].step
+	} else if i != lastAccepted(p.writes, w.Name) {
+		v.value = clipf("%s, for a time", "一度是 %s", v.value)
 	}
 	return v
 }
@@ -32,7 +34,7 @@ func (p *played) stock() verdict {
 		return verdict{}
 	}
 	return verdict{
-		ask: soldAsk, value: clipf("%d, with %d in stock", "%d 件，库存原有 %d 件", s.sold, s.had),
+		ask: soldAsk, value: clipf("%d, from a stock of %d", "%d 件，库存原有 %d 件", s.sold, s.had),
 		wrong: s.sold > s.had, step: max(s.changed, p.lastAnswer()),
 	}
 }

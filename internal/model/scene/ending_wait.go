@@ -8,13 +8,23 @@ import (
 )
 
 func (p *played) granted() verdict {
-	v := verdict{ask: clipf("When does %s get the lock?", "%s 什么时候拿到锁？", p.about), value: i18n.New("never", "一直拿不到"), step: p.Len()}
+	v := verdict{ask: clipf("When does %s get the lock?", "%s 什么时候拿到锁？", p.about), value: i18n.New("never", "一直拿不到"), step: p.lastAlarm()}
 	if i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.about }); i >= 0 {
 		v.step = p.grants[i].step
 		v.value = clipf("at %s", "在 %s", span(p.at(v.step)))
 	}
 	v.wrong = len(p.broken(0, v.step, waitRules...)) > 0
 	return v
+}
+
+// lastAlarm returns the last step whose headline shows something wrong, or else the run's last.
+func (p *played) lastAlarm() int {
+	for _, s := range slices.Backward(p.Run.Steps) {
+		if p.Run.Headlines[s.Headline].alarms() {
+			return s.Event
+		}
+	}
+	return p.Len()
 }
 
 func (p *played) waited() verdict {
@@ -25,7 +35,7 @@ func (p *played) waited() verdict {
 	v := verdict{ask: waitAsk(p.about), value: span(p.length(d, p.Len())), wrong: p.keptWaiting(d, p.Len()), step: cmp.Or(d.to, p.Len())}
 	switch d.outcome {
 	case "":
-		v.value = i18n.New("until the run ends", "一直等到运行结束")
+		v.value = clipf("%s, and it still waits", "%s，仍在等待", v.value)
 	case "not-acquired", "timeout":
 		v.value = clipf("%s, then it gives up", "%s，然后放弃", v.value)
 	}
@@ -43,20 +53,20 @@ func (p *played) attempt() verdict {
 	if servers := len(p.Trace.At(d.to).Trusted); servers > 1 {
 		value = clipf("%s, with %d of %d servers", "%s，拿到 %d/%d 台", value, min(len(d.votes), servers), servers)
 	}
-	return verdict{ask: clipf("How does %s's attempt end?", "%s 的尝试结果如何？", p.about), value: value, wrong: tone == ToneWrong, step: d.to}
+	v := verdict{ask: clipf("How does %s's attempt end?", "%s 的尝试结果如何？", p.about), value: value, wrong: tone == ToneWrong, step: d.to}
+	if d.outcome == "deadlock" && len(p.deadlocks) > 0 {
+		v.step = p.deadlocks[0]
+	}
+	return v
+}
+
+func (p *played) requests() verdict {
+	_, wrong := p.firstBroken(waitRules...)
+	return verdict{ask: i18n.New("How many requests does the run take?", "一共发出多少请求？"), value: number(p.Run.Requests), wrong: wrong, step: p.Len()}
 }
 
 func (p *played) woken() verdict {
-	var largest []int
-	for step := p.Len(); ; {
-		burst := p.burst(step)
-		if len(burst) == 0 {
-			break
-		}
-		if step = burst[0] - 1; len(burst) >= len(largest) {
-			largest = burst
-		}
-	}
+	largest := p.largestBurst(p.Len())
 	if largest == nil {
 		return verdict{}
 	}
@@ -79,5 +89,6 @@ func (p *played) order() verdict {
 		return verdict{}
 	}
 	_, wrong := p.firstBroken("fifo")
-	return verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(p.grants), wrong: wrong, step: p.grants[len(p.grants)-1].step}
+	first := p.grants[:min(len(p.grants), maxServed)]
+	return verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(first), wrong: wrong, step: first[len(first)-1].step}
 }

@@ -80,14 +80,20 @@ var headlineKinds = map[string]func(*builder) Headline{
 // headliner holds what the headlines of a run need besides the world.
 type headliner struct {
 	*history
-	kind, about string
-	refused     []trace.SessionChange // see [builder.noteRefusedWait]
+	kind, about  string
+	ownerChanges []int                 // steps
+	refused      []trace.SessionChange // see [builder.noteRefusedWait]
 }
 
 // startHeadlines is called before the first event.
 func (b *builder) startHeadlines() {
 	h := headliner{history: newHistory(b.timeline.Trace)}
 	h.kind, h.about, _ = strings.Cut(headlineKind(b.recording.Focus, h.history), ":")
+	for step := 1; step <= h.Len(); step++ {
+		if len(b.timeline.OwnerChanges(step)) > 0 {
+			h.ownerChanges = append(h.ownerChanges, step)
+		}
+	}
 	b.headliner = h
 }
 

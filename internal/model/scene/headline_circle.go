@@ -19,8 +19,8 @@ func (b *builder) circleHeadline() Headline {
 	h := Headline{Ask: circleAsk, Sign: SignDeadlock, Tone: ToneWrong}
 	switch len(circle) {
 	case 0:
-		if h = b.lockHeadline(); h.Tone == ToneWrong {
-			return h
+		if b.timeline.ContradictedSince(b.world.Step) > 0 {
+			return Headline{}
 		}
 		return Headline{Ask: circleAsk, Sides: []Side{
 			{Tone: ToneTruth, Label: i18n.New("holding", "持有"), Value: who(b.acting())}, waitingSide(b.world.Waiters()),

@@ -22,6 +22,7 @@ type history struct {
 	idle       []idleness
 	initial    map[string]string   // the first value of each key
 	changes    map[string][]change // by key; the rows of a table by its name
+	trusted    []string            // the servers that decide at the start, unless all do
 	gapWaits   bool                // a session waits for a gap between rows
 }
 
@@ -83,6 +84,9 @@ func newHistory(tr *trace.Trace) *history {
 		if e.Kind == trace.KindExec && e.ShortReply.ID() == "reply-deadlock" {
 			h.deadlocks = append(h.deadlocks, step)
 		}
+		if e.At == 0 && e.Trusted != nil {
+			h.trusted = e.Trusted
+		}
 		h.addAction(e)
 		h.addWrite(e)
 		h.addIdleness(e)
@@ -118,10 +122,13 @@ func (h *history) addAction(e *trace.Event) {
 	}
 }
 
-// running returns the client's unfinished action while the history is being made, or nil.
+// running returns the client's innermost unfinished action while the history is being made, or nil.
 func (h *history) running(client string) *deed {
-	if own := h.byClient[client]; len(own) > 0 && h.actions[own[len(own)-1]].to == 0 {
-		return &h.actions[own[len(own)-1]]
+	own := h.byClient[client]
+	for _, i := range slices.Backward(own[max(len(own)-2, 0):]) { // an action contains at most one other
+		if h.actions[i].to == 0 {
+			return &h.actions[i]
+		}
 	}
 	return nil
 }

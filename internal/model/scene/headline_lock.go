@@ -11,11 +11,15 @@ import (
 // storeSide returns a side that quotes the trusted servers.
 func (b *builder) storeSide(value i18n.Text) Side {
 	s := Side{Tone: ToneTruth, Value: value}
-	switch len(b.world.Trusted) {
+	trusted := b.world.Trusted
+	if b.world.At == 0 && b.headliner.trusted != nil {
+		trusted = b.headliner.trusted
+	}
+	switch len(trusted) {
 	case 0:
 		s.Label, s.Brief = i18n.New("the store says", "存储中"), i18n.New("store", "存储")
 	case 1:
-		s.Label, s.Brief = clipf("%s says", "%s 中", b.world.Trusted[0]), Plain(b.world.Trusted[0])
+		s.Label, s.Brief = clipf("%s says", "%s 中", trusted[0]), Plain(trusted[0])
 	default:
 		s.Label, s.Brief = i18n.New("the majority says", "多数服务器中"), i18n.New("majority", "多数派")
 	}
@@ -44,8 +48,8 @@ func (b *builder) lockHeadline() Headline {
 		if len(workers) > 1 {
 			truth.Note = clipf("%s work without a lease", "%s 仍在工作，已无租约", both(workers))
 		}
-		if !slices.Equal(believers, tally.Owners) {
-			h.Sign = SignDiffer
+		if h.Sign = SignDiffer; slices.Equal(believers, tally.Owners) {
+			h.Sign = SignUnsettled
 		}
 	}
 	if mistaken := b.timeline.Holders(b.world.Step, timeline.HolderMistaken); len(mistaken) > 0 {
@@ -67,32 +71,33 @@ func (b *builder) showMisuse(h *Headline, believers, owners []string) {
 		if h.Sign = SignDiffer; slices.Equal(believers, owners) {
 			*belief = Side{Tone: ToneBelief, Label: i18n.New("using the lock", "在用锁的"), Brief: i18n.New("using it", "在用"), Value: who(nil)}
 			truth.Note = clipf("%s does not release it", "%s 一直不释放", who(owners))
+		} else if a, ok := b.world.Actor(owners[0]); ok && !a.Gone() && len(a.Beliefs) == 0 {
+			truth.Note = clipf("%s does not know it", "%s 自己并不知道", a.Name)
 		}
 	}
 	for _, v := range b.timeline.BrokenAt(b.world.Step) {
-		switch v.Fact.ID() {
-		case "taken-away":
+		var owner []string
+		switch id := v.Fact.ID(); {
+		case id == "taken-away" && h.Sign == SignDiffer:
 			truth.Note = clipf("%s deleted %s's lock", "%s 删除了 %s 的锁", who(argument(v, 0)), who(argument(v, 2)))
-		case "prolonged-by-other":
-			h.Ask, h.Sign = i18n.New("Whose lock is renewed?", "续的是谁的锁？"), SignDiffer
-			*belief = Side{Tone: ToneBelief, Label: i18n.New("renewed by", "续期的是"), Value: who(argument(v, 0))}
-			*truth = Side{Tone: ToneTruth, Label: i18n.New("owned by", "锁属于"), Value: who(argument(v, 1))}
+			continue
+		case id == "taken-away":
+			h.Ask, belief.Label, owner = i18n.New("Whose lock is deleted?", "删的是谁的锁？"), i18n.New("deleted by", "删除者"), argument(v, 2)
+		case id == "prolonged-by-other":
+			h.Ask, belief.Label, owner = i18n.New("Whose lock is renewed?", "续的是谁的锁？"), i18n.New("renewed by", "续期者"), argument(v, 1)
+		default:
+			continue
 		}
+		h.Sign, *belief = SignDiffer, Side{Tone: ToneBelief, Label: belief.Label, Value: who(argument(v, 0))}
+		*truth = Side{Tone: ToneTruth, Label: i18n.New("owned by", "持有者"), Value: who(owner)}
 	}
 }
 
 // stuck reports whether a rule has found the lock abandoned, and no owner has changed since.
 func (b *builder) stuck() bool {
 	found := b.headliner.broken(0, b.world.Step, "eventual-release", "no-orphan", "nothing-left-behind")
-	if len(found) == 0 {
-		return false
-	}
-	for step := b.world.Step; step > found[len(found)-1].Step; step-- {
-		if len(b.timeline.OwnerChanges(step)) > 0 {
-			return false
-		}
-	}
-	return true
+	changes := upTo(b.headliner.ownerChanges, b.world.Step, itself)
+	return len(found) > 0 && (len(changes) == 0 || changes[len(changes)-1] <= found[len(found)-1].Step)
 }
 
 // compare completes the store's side and returns the sign, assuming that no client is mistaken.

@@ -47,7 +47,7 @@ func (b *builder) permitsHeadline() Headline {
 func (b *builder) permitHolders() (alive, dead []string) {
 	tally, alive := b.timeline.Tally(b.world.Step), b.acting()
 	for _, g := range b.headliner.grantsUpTo(b.world.Step) {
-		if !b.world.Gone(g.Actor) || slices.Contains(dead, g.Actor) {
+		if actor, known := b.timeline.Actor(g.Actor); !known || !b.world.Actors[actor].Gone() || slices.Contains(dead, g.Actor) {
 			continue
 		}
 		released := b.headliner.latest(g.Actor, b.world.Step, func(d *deed) bool { return d.Verb == "release" && d.from > g.step }) != nil

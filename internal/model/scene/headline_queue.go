@@ -19,6 +19,16 @@ func (h *history) burst(step int) []int {
 	return wakes[len(earlier):]
 }
 
+// largestBurst returns the first of the largest bursts up to a step.
+func (h *history) largestBurst(step int) (largest []int) {
+	for burst := h.burst(step); len(burst) > 0; burst = h.burst(burst[0] - 1) {
+		if len(burst) >= len(largest) {
+			largest = burst
+		}
+	}
+	return largest
+}
+
 func (b *builder) wokenHeadline() Headline {
 	counts, woken := b.timeline.Counts(b.world.Step), len(b.headliner.burst(b.world.Step))
 	h := Headline{Ask: wokenAsk}
@@ -29,9 +39,13 @@ func (b *builder) wokenHeadline() Headline {
 		}
 		return h
 	}
+	label := i18n.New("woken", "被唤醒")
+	if most := len(b.headliner.largestBurst(b.world.Step)); woken == 1 && most > 1 { // the last of a herd is no proof of a queue
+		woken, label = most, i18n.New("woken at worst", "最多时唤醒")
+	}
 	h.Sign, h.Tone = compared(woken, 1)
 	h.Sides = []Side{
-		{Tone: h.Tone, Label: i18n.New("woken", "被唤醒"), Value: number(woken)},
+		{Tone: h.Tone, Label: label, Brief: i18n.New("woken", "被唤醒"), Value: number(woken)},
 		{Tone: ToneTruth, Label: i18n.New("can get the lock", "能拿到锁"), Brief: i18n.New("can get it", "能拿到"), Value: number(1)},
 	}
 	if int(counts.Woken) > woken {
@@ -40,12 +54,14 @@ func (b *builder) wokenHeadline() Headline {
 	return h
 }
 
+// maxServed is the number of grants that a headline or an ending lists.
+const maxServed = 6
+
 // served lists the clients of the last few grants in order.
 func served(grants []grant) i18n.Text {
-	const most = 6
 	var items []i18n.Text
-	if len(grants) > most {
-		items, grants = []i18n.Text{Plain("…")}, grants[len(grants)-most:]
+	if len(grants) > maxServed {
+		items, grants = []i18n.Text{Plain("…")}, grants[len(grants)-maxServed:]
 	}
 	for _, g := range grants {
 		items = append(items, Plain(g.Actor))

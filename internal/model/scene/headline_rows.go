@@ -19,6 +19,7 @@ func (b *builder) rowsHeadline() Headline {
 	if len(circle) > 0 {
 		sessions, h.Ask, h.Sign, h.Tone = circle, circleAsk, SignDeadlock, ToneWrong
 	}
+	crowded := len(slices.DeleteFunc(slices.Clone(sessions), func(s trace.SessionChange) bool { return len(s.Holds) == 0 })) > 2
 	var holders, waiters []string
 	var wanted []i18n.Text
 	for _, s := range sessions {
@@ -29,7 +30,7 @@ func (b *builder) rowsHeadline() Headline {
 			}
 			continue
 		}
-		holders, h.Sides = append(holders, s.Name), append(h.Sides, holderSide(&s, len(sessions) > 2))
+		holders, h.Sides = append(holders, s.Name), append(h.Sides, holderSide(&s, crowded))
 	}
 	if room := maxSides - min(len(waiters), 1); len(holders) > room {
 		h.Sides = append(h.Sides[:room-1], Side{Tone: ToneTruth, Label: i18n.New("more holders", "其他持有者"), Value: who(holders[room-1:])})

@@ -15,15 +15,14 @@ var runsAsk = i18n.New("How often is the job done?", "任务执行了几次？")
 // copies returns how often the most frequent row of a table is stored, and the step at which
 // it got there. A row that counts its likes stands for that many.
 func (h *history) copies(table string, step int) (most, since int) {
-	rows := map[string]change{}
+	values, counts := map[string]string{}, map[string]int{} // by key, and by value
 	for _, c := range h.changesUpTo(table, step) {
-		rows[c.Key] = c
-		n := 0
-		for _, row := range rows {
-			if !row.Deleted && row.Value == c.Value {
-				n++
-			}
+		counts[values[c.Key]]--
+		if values[c.Key] = c.Value; c.Deleted {
+			continue
 		}
+		counts[c.Value]++
+		n := counts[c.Value]
 		if args := c.Fact.Args(); c.Fact.ID() == "likes" && len(args) > 0 {
 			n, _ = strconv.Atoi(args[0].String())
 		}
@@ -40,7 +39,7 @@ func (h *history) jobRuns(step int) (n, since int) {
 		return h.copies("ledger", step)
 	}
 	for _, d := range h.actions {
-		if d.Verb == "work" && d.outcome != "skipped" && d.from <= step {
+		if d.Verb == "work" && d.outcome != "skipped" && d.from <= step+1 && h.at(d.from) <= h.at(step) { // it starts with the grant
 			n, since = n+1, d.from
 		}
 	}

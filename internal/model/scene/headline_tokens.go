@@ -162,7 +162,7 @@ func (b *builder) tokensHeadline() Headline {
 func (b *builder) writers() (list []grant) {
 	acting, seen := b.acting(), map[string]bool{}
 	for _, g := range slices.Backward(b.headliner.grantsUpTo(b.world.Step)) {
-		if a, ok := b.world.Actor(g.Actor); ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || a.Performs("write")) {
+		if i, ok := b.timeline.Actor(g.Actor); ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || b.world.Actors[i].Performs("write")) {
 			list = append(list, g)
 		}
 		seen[g.Actor] = true

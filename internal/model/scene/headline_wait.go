@@ -78,11 +78,13 @@ func (b *builder) obstacle(client string, d *deed) Side {
 			lock = d.lock
 		}
 		owners := b.world.Tally(lock).Owners
-		s := Side{Tone: ToneTruth, Label: i18n.New("the lock is with", "锁在"), Brief: i18n.New("owner", "锁在"), Value: who(owners)}
+		s := Side{Tone: ToneTruth, Label: i18n.New("the lock is with", "持有者"), Brief: i18n.New("owner", "持有者"), Value: who(owners)}
 		if len(owners) == 0 {
 			s.Label, s.Brief, s.Value = i18n.New("the lock is", "锁"), i18n.New("lock", "锁"), i18n.New("free", "空闲")
 		} else if a, ok := b.world.Actor(owners[0]); ok && a.Gone() {
 			s.Note = unaware(a)
+		} else if slices.Contains(owners, client) && d != nil && d.asksForLock() && !d.endedBy(b.world.Step) {
+			s.Note = clipf("%s does not know it", "%s 自己并不知道", client)
 		}
 		return s
 	}
@@ -104,7 +106,7 @@ func (b *builder) votesHeadline() Headline {
 	}
 	h := Headline{Ask: i18n.New("Do enough servers agree?", "同意的服务器够多吗？"), Sides: []Side{
 		{Tone: ToneTruth, Label: i18n.New("servers up", "在线的服务器"), Brief: i18n.New("up", "在线"), Value: clipf("%d of %d", "%d/%d", tally.Of-tally.Down, tally.Of)},
-		{Tone: ToneTruth, Label: i18n.New("a majority is", "多数派需要"), Brief: i18n.New("needs", "需要"), Value: number(tally.Quorum())},
+		{Tone: ToneTruth, Label: i18n.New("needed", "需要"), Value: number(tally.Quorum())},
 	}}
 	for _, d := range slices.Backward(upTo(past.actions, step, func(d deed) int { return d.from })) {
 		if !d.asksForLock() {

@@ -48,19 +48,19 @@ func TestNew_headlineAndLines(t *testing.T) {
 		lines, headline string
 	}{
 		{"redis/02-del-mis-delete", "del", 1, "A", "the clients believe nobody […] redis says A (A has not been told yet)"},
-		{"redis/02-del-mis-delete", "del", 303, "B", "acting as holder A, B (A: working without a lease) [≠] redis says B"},
-		{"redis/02-del-mis-delete", "del", 403, "redis", "the clients believe B [≠] redis says nobody"},
+		{"redis/02-del-mis-delete", "del", 303, "B", "acting as holder A, B [≠] redis says B (A works without a lease)"},
+		{"redis/02-del-mis-delete", "del", 403, "redis", "the clients believe B [≠] redis says nobody (A deleted B's lock)"},
 		{"redis/09-failover", "async", 50, "", "the clients believe A […] primary says — (it is down)"},
 		{"redis/09-failover", "async", 2000, "free", "the clients believe A [≠] replica1 says nobody"},
 		{"redis/09-failover", "redlock", 5002, "A", "the clients believe A [=] the majority says A (4 of 5 servers)"},
 		{"redis/18-semaphore-and-latch", "permits-that-end", 3100, "D B C", "the clients believe B, C, D [=] redis says B, C, D (they share it)"},
-		{"redis/18-semaphore-and-latch", "counter", 4000, "", "the clients believe B, C […] redis says 3 taken (a count without names)"},
-		{"redis/18-semaphore-and-latch", "latch", 200, "", "waiting 6 [] redis says 1"},
-		{"why/01-local-mutex", "local-mutex", 1, "A B", "the clients believe A, B [≠] a lock allows one (no server is asked)"},
-		{"why/01-local-mutex", "local-mutex", 10, "C", "the clients believe C [] a lock allows one (no server is asked)"},
+		{"redis/18-semaphore-and-latch", "counter", 4000, "", "the clients believe B, C [] redis says 3 taken [] but a permit is lost"},
+		{"redis/18-semaphore-and-latch", "latch", 200, "", "waiting 6 [] the count is 1"},
+		{"why/01-local-mutex", "local-mutex", 1, "A B", "sold 0 [<] were in stock 1 [<] but two holders at once"},
+		{"why/01-local-mutex", "local-mutex", 10, "C", "sold 3 [>] were in stock 1 [>] stock now -2"},
 		{"database/06-deadlock-order", "call-order-postgres", 5, "A B", "A has mug (waits for cup) [⇄] B has cup (waits for mug)"},
-		{"database/10-skip-locked", "wait", 15, "W1 postgres postgres postgres", "W1 has row 1 [] waiting W2, W3, W4 (for row 1)"},
-		{"database/11-optimistic-version", "unversioned", 23, "", "A believes 100 [≠] it really was 120"},
+		{"database/10-skip-locked", "wait", 15, "W1 postgres postgres postgres", "the longest wait 15 ms [] clients waiting 3"},
+		{"database/11-optimistic-version", "unversioned", 23, "", "the balance is 110 [≠] it should be 130 (an update is lost)"},
 	} {
 		r, step := at(t, c.id, c.variant, c.ms)
 		var lanes []string
@@ -91,7 +91,7 @@ client B: at 1s acquire; work 2s; write report=2; release`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := headline(r, r.Violations[0].Step), "acting as holder A (A: working without a lease) [≠] redis says nobody"; got != want {
+	if got, want := headline(r, r.Violations[0].Step), "A's late write is accepted (B's result is lost)"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for step := r.StepOf(result.Trace.StepBefore(11e9)); step <= r.Violations[0].Step; step++ {

@@ -1,0 +1,121 @@
+package route_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+var lib = library.New(nil)
+
+func open(t *testing.T, id, variant string) route.Run {
+	t.Helper()
+	rec, err := lib.Open(t.Context(), id, variant)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return route.Run{Recording: rec, Timeline: timeline.New(rec.Trace)}
+}
+
+func TestOf(t *testing.T) {
+	l := catalog.Lesson{Variants: []catalog.Variant{{Name: "a"}, {Name: "b"}}}
+	if got := route.Of(l); !slices.Equal(got, []string{"a", "b"}) {
+		t.Errorf("without a tour: %v", got)
+	}
+	l.Tour = []string{"b"}
+	if got := route.Of(l); !slices.Equal(got, l.Tour) {
+		t.Errorf("with a tour: %v", got)
+	}
+}
+
+func TestOpening(t *testing.T) {
+	for _, c := range []struct {
+		name, id, before, variant string
+		next                      string // the first mark after the opening; empty for an opening at step 0
+	}{
+		{"first difference", "redis/02-del-mis-delete", "del", "compare-and-delete", "a-releases"},
+		{"narration of its own", "redis/09-failover", "lost-token", "fenced", ""},
+		{"another answer", "why/05-job-runs-twice", "kept-for-a-while", "clock-differs-more", "a-keeps"},
+		{"same answers", "zookeeper/05-session-expiry", "paused", "paused-fenced", "b-writes"},
+		{"no shared stop", "etcd/02-keepalive-lost", "ignored", "deadline", ""},
+		{"other actors", "why/02-granularity", "per-post", "per-post-crowd", ""},
+		{"no difference", "redis/02-del-mis-delete", "del", "del", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			run := open(t, c.id, c.variant)
+			next := ""
+			if step := route.Opening(run, open(t, c.id, c.before)); step > 0 {
+				next = run.Timeline.MarksOn(run.Timeline.NextStop(step, 1))[0].Name
+			}
+			if next != c.next {
+				t.Errorf("opens before %q, want %q", next, c.next)
+			}
+		})
+	}
+}
+
+func TestHalts(t *testing.T) {
+	tl := open(t, "redis/02-del-mis-delete", "del").Timeline
+	tl.Stops = []int{3, 9, 12}
+	questions := []catalog.Prediction{{Event: 4}, {Event: 10, Explained: 11}}
+	for opening, want := range map[int]string{
+		0:  "0 3 3? 4 9 9? 11 12 ",
+		3:  "3 3? 4 9 9? 11 12 ",
+		4:  "4 9 9? 11 12 ",
+		12: fmt.Sprintf("12 %d ", tl.Len()),
+	} {
+		got := ""
+		for _, h := range route.Halts(tl, questions, opening) {
+			got += fmt.Sprint(h.Step, map[bool]string{true: "? ", false: " "}[h.Asks != nil])
+		}
+		if got != want {
+			t.Errorf("from %d: %q, want %q", opening, got, want)
+		}
+	}
+}
+
+// TestHalts_everyLesson checks that a reader meets every narration and every answer of a route.
+func TestHalts_everyLesson(t *testing.T) {
+	for _, chapter := range lib.Chapters(i18n.English) {
+		for _, lesson := range chapter.Lessons {
+			var before route.Run
+			met := map[string]bool{}
+			for i, variant := range route.Of(lesson) {
+				if strings.HasSuffix(variant, "-1000") {
+					continue // slow, and narrated like the small ones
+				}
+				run, opening := open(t, lesson.ID, variant), 0
+				if i > 0 {
+					opening = route.Opening(run, before)
+				}
+				before = run
+				text := run.Recording.Texts[i18n.English]
+				for _, h := range route.Halts(run.Timeline, text.Predictions, opening) {
+					if h.Asks != nil {
+						met[fmt.Sprint(h.Asks.Text, h.Asks.Answer)] = true
+					}
+					for _, m := range run.Timeline.MarksOn(h.Step) {
+						met[text.Narration[m.Name].Body] = true
+					}
+				}
+				for name, n := range text.Narration {
+					if !met[n.Body] {
+						t.Errorf("%s %s: the route skips the narration at %s", lesson.ID, variant, name)
+					}
+				}
+				for _, q := range text.Predictions {
+					if !met[fmt.Sprint(q.Text, q.Answer)] {
+						t.Errorf("%s %s: the route skips %q", lesson.ID, variant, q.Text)
+					}
+				}
+			}
+		}
+	}
+}

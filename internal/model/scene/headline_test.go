@@ -1,0 +1,110 @@
+package scene_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+func playVariant(t *testing.T, id, variant string) scene.Played {
+	t.Helper()
+	rec, err := library.New(nil).Open(t.Context(), id, variant)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return playRecording(t, catalog.Variant{Name: variant}, rec)
+}
+
+// headlineAt returns the headline of the last step up to a time in milliseconds.
+func headlineAt(p scene.Played, ms float64) scene.Headline {
+	return p.Run.Headlines[p.Run.Steps[p.Run.StepOf(p.Recording.Trace.StepBefore(int64(ms*1e6)))].Headline]
+}
+
+func TestHeadline_kinds(t *testing.T) {
+	for _, c := range []struct {
+		id, variant string
+		ms          float64
+		want        string
+	}{
+		{"fencing/01-stale-write", "fenced-resource", 1601, "✓ A has token [33] < report has seen [34] the write is [rejected]"},
+		{"fencing/03-where-tokens-come-from", "counter-lost", 56003, "✗ C has token [1] < report has seen [2] the write is [rejected]"},
+		{"redis/07-watchdog-leak", "forgotten", 70000, "✗ using the lock [nobody] ≠ redis says [A]"},
+		{"redis/17-read-write", "upgrade-waits", 500, "✗ A waits for [B] ⇄ B waits for [A]"},
+		{"redis/08-reentrant", "hash-of-counts", 103, "holding [A] waiting [A, B]"},
+		{"redis/18-semaphore-and-latch", "counter", 4000, "✗ permits [A: dead, B, C] waiting [D, E]"},
+		{"redis/20-wake-up", "poll", 1000, "requests so far [7] the last hand-off took [91 ms]"},
+		{"etcd/03-herd-and-queue", "herd", 2000, "✗ woken at worst [9] > can get the lock [1]"},
+		{"database/10-skip-locked", "skip-locked-mysql", 15, "W1 has [row 1] W2 has [row 2] W3 has [row 3] W4 has [row 4]"},
+	} {
+		h := headlineAt(playVariant(t, c.id, c.variant), c.ms)
+		if got := toneMarks[h.Tone] + inLine(h, i18n.English, false); got != c.want {
+			t.Errorf("%s %s at %v ms: %q, want %q", c.id, c.variant, c.ms, got, c.want)
+		}
+	}
+}
+
+func TestHeadline_deadlockRefusedAtOnce(t *testing.T) {
+	run := playVariant(t, "database/06-deadlock-order", "call-order").Run
+	step := slices.IndexFunc(run.Steps, func(s scene.Step) bool { return run.Headlines[s.Headline].Sign == scene.SignDeadlock })
+	if step < 0 {
+		t.Fatal("no step has the circle")
+	}
+	want := []scene.Wait{
+		{Lane: 0, For: 1, Text: i18n.New("waits for cup", "等待 cup"), Circle: true},
+		{Lane: 1, For: 0, Text: i18n.New("waits for mug", "等待 mug"), Circle: true},
+	}
+	if got := run.Waits.At(step); !slices.Equal(got, want) {
+		t.Errorf("waits %+v, want %+v", got, want)
+	}
+	if got := run.Waits.At(step + 1); len(got) > 0 {
+		t.Errorf("the next step has the waits %+v", got)
+	}
+}
+
+func TestEndingOf_ownScenario(t *testing.T) {
+	for _, c := range []struct{ src, headline, ending string }{
+		{"client A: acquire; release", "Who has the lock?", "What goes wrong? ✓ nothing"},
+		{"check eventual-release\nparam ttl=10m\nclient A: acquire; crash\nclient B: at 1s acquire; release", "Who has the lock?", "What goes wrong? ✗ the lock is stuck"},
+		{"resource seats=1 min=0\nclient C[2]: read seats; work 5ms; take seats", "How many items were sold?", "How many items were sold? ✗ 2, from a stock of 1"},
+		{"check fifo\nclient A: acquire; release\nclient B: at 1s acquire; release", "Who is served, and in which order?", "In which order is the lock granted? ✓ A, B"},
+		{"check at-most-permits\nparam kind=redis/semaphore permits=2\nclient C[3]: acquire; work 1s; release", "Who has the 2 permits?", "What goes wrong? ✓ nothing"},
+		{
+			"param ttl=1s renew=off\nresource page=0\nclient A: acquire; work 3s; write page=1\nclient B: at 2s acquire; write page=2",
+			"Who has the lock?", "What is in the page? ✗ A's stale write",
+		},
+	} {
+		sc, err := script.Parse("mine.scn", []byte(c.src))
+		if err != nil {
+			t.Fatal(err)
+		}
+		lib := library.New(sc)
+		lesson := lib.Chapters(i18n.English)[0].Lessons[0]
+		p := playAll(t, lib, lesson)[lesson.Variants[0].Name]
+		e := scene.EndingOf([]scene.Played{p})
+		ending := e.Ask.En + " " + toneMarks[e.Outcomes[0].Answer.Tone] + e.Outcomes[0].Answer.Value.En
+		if ask := headlineAt(p, 0).Ask.En; ask != c.headline || ending != c.ending {
+			t.Errorf("%s\nasks %q and ends with %q", c.src, ask, ending)
+		}
+	}
+}
+
+func TestHeadline_changedRun(t *testing.T) {
+	const id = "choose/01-holder-crash"
+	trial, err := library.New(nil).Try(t.Context(), catalog.Setup{Lesson: id, Variant: "redis", Change: catalog.Change{Set: []string{"ttl=6s"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	changed := playRecording(t, catalog.Variant{Name: "changed", Verdict: trial.Verdict}, trial.Recording)
+	if ask := headlineAt(changed, 0).Ask.En; !strings.HasPrefix(ask, "How long does B") {
+		t.Errorf("the changed run asks %q", ask)
+	}
+	if e := scene.EndingOf([]scene.Played{playVariant(t, id, "redis"), changed}); e.Table != nil || len(e.Outcomes) != 2 {
+		t.Errorf("ending %+v, want both runs and no table of unchanged ones", e)
+	}
+}
