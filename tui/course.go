@@ -8,8 +8,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// Course is an optional interface of a [Library]. It adds a path of first lessons and
-// interview practice to the list.
+// Course is an optional interface of a [Library]. It adds a start screen with a path of
+// first lessons, and interview practice.
 type Course = catalog.Course
 
 // Card is an interview question.

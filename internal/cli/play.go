@@ -23,7 +23,8 @@ those saved by package breaktest.
 that the scenario declares. --at opens the last step up to a time; 102ms#2 means
 the second step at 102ms. In the player, y copies the command for what you see.
 
---plain prints the explanation and every step, for screen readers and pipes.`
+--plain prints the explanation, every step of the lesson's route, and its
+ending, for screen readers and pipes.`
 
 const playExample = `  lockstep play redis/02
   lockstep play redis/02 --variant compare-and-delete --at 102ms \
@@ -70,7 +71,7 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 	if !s.setup.Change.IsZero() {
 		opts.Changes = &s.setup.Change
 	}
-	return a.show(ctx, s.Library, opts)
+	return a.showWithDoors(ctx, s.Source, opts)
 }
 
 // printLesson prints a lesson as text, with one variant or all of them.
@@ -100,7 +101,7 @@ func (a *app) writeLesson(ctx context.Context, name string, m *momentFlags, lang
 	if err != nil {
 		return err
 	}
-	if err := transcript.WriteLesson(a.out, results, transcript.Options{Lang: lang, Lesson: lesson, At: m.at}); err != nil {
+	if err := transcript.WriteLesson(ctx, a.out, results, transcript.Options{Lang: lang, Lesson: lesson, At: m.at}); err != nil {
 		return err
 	}
 	return verdict(sc, results)

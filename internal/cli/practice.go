@@ -116,8 +116,13 @@ func (a *app) startExercise(ctx context.Context, f practice.Folder, args []strin
 	if err := f.NeedGo(); err != nil {
 		a.complain(err)
 	}
+	return howToBegin(f, all[n-1]), nil
+}
+
+// howToBegin says what to do with an exercise that has just been written.
+func howToBegin(f practice.Folder, e practice.Exercise) string {
 	return fmt.Sprintf(i18n.New("Exercise %d: %s\n\nREADME.md has the task, and lock.go the code to fix. First see it break:\n\n  cd %s\n  lockstep practice check\n",
-		"练习 %d：%s\n\n题目在 README.md，要修改的代码在 lock.go。先看看它怎么出错：\n\n  cd %s\n  lockstep practice check\n").In(f.Lang), n, all[n-1].Title, shellWord(f.Dir)), nil
+		"练习 %d：%s\n\n题目在 README.md，要修改的代码在 lock.go。先看看它怎么出错：\n\n  cd %s\n  lockstep practice check\n").In(f.Lang), e.Number, e.Title, shellWord(f.Dir))
 }
 
 func (a *app) hintExercise(_ context.Context, f practice.Folder, _ []string) (text string, err error) {

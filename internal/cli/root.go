@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -85,7 +86,7 @@ func (a *app) root() *cobra.Command {
 		case !a.terminal():
 			return a.printf("%s", withoutTerminal.In(lang.lang))
 		}
-		return a.show(cmd.Context(), library.New(nil), opts)
+		return a.showWithDoors(cmd.Context(), page.Source{Library: library.New(nil)}, opts)
 	}
 	cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if !plain && word == "" {

@@ -10,21 +10,30 @@ import (
 )
 
 // openBrowser starts a browser without waiting for it, and calls failed, perhaps later, if
-// that does not work. The browser outlives lockstep, since it may have other tabs by then.
+// that does not work.
 func openBrowser(address string, failed func()) {
-	for _, words := range browserCommands(address) {
-		cmd := exec.Command(words[0], words[1:]...)
-		if detach(cmd); cmd.Start() != nil {
-			continue
-		}
-		go func() {
-			if cmd.Wait() != nil {
-				failed()
-			}
-		}()
+	cmd := startBrowser(address)
+	if cmd == nil {
+		failed()
 		return
 	}
-	failed()
+	go func() {
+		if cmd.Wait() != nil {
+			failed()
+		}
+	}()
+}
+
+// startBrowser returns the first browser that starts, or nil. The browser outlives lockstep,
+// since it may have other tabs by then.
+func startBrowser(address string) *exec.Cmd {
+	for _, words := range browserCommands(address) {
+		cmd := exec.Command(words[0], words[1:]...)
+		if detach(cmd); cmd.Start() == nil {
+			return cmd
+		}
+	}
+	return nil
 }
 
 // browserCommands returns the commands to try. BROWSER is a list like PATH; an entry is a

@@ -2,8 +2,8 @@ package home
 
 import (
 	"cmp"
-	"strings"
 
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -51,21 +51,8 @@ func (s *Screen) drawLines(area cells.Area, lines []cells.Line) {
 }
 
 func (s *Screen) drawFrame(area cells.Area, action string) {
-	theme, right, bottom := s.app.Theme, area.Width()-1, area.Height()-1
-	corners := []string{"╭", "╮", "╰", "╯"}
-	if theme.ASCII {
-		corners = []string{".", ".", "'", "'"}
-	}
-	rule := strings.Repeat(theme.Sign.Rule, right-1)
-	area.Put(0, 0, corners[0]+rule+corners[1], looks.Ghost)
-	area.Put(0, bottom, corners[2]+rule+corners[3], looks.Ghost)
-	for y := 1; y < bottom; y++ {
-		area.Put(0, y, theme.Sign.Column, looks.Ghost)
-		area.Put(right, y, theme.Sign.Column, looks.Ghost)
-	}
-	label := cells.Line{
-		{Text: " "}, {Text: " enter ", Look: cells.Reverse | cells.Bold},
-		{Text: " " + theme.Fit(action, right-13) + " ", Look: cells.Bold},
-	}
-	area.PutLine(right-1-label.Width(), bottom, label)
+	frame := card.New(s.app.Theme, area.Width(), looks.Dim)
+	frame.Enter = []string{action}
+	frame.Add(make([]cells.Line, area.Height()-2)...)
+	frame.Page(area.Height(), 0).Draw(area, -1)
 }

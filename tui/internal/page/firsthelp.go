@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // firstHelp is the first page of the help: the keys and signs that a newcomer needs.
@@ -22,9 +23,17 @@ func shownFirstHelp(app *screen.App) (first firstHelp, ok bool) {
 	return first, ok
 }
 
-// firstKeys returns the keys of the first page.
+// firstKeys returns the keys of the first page: those without a hint, then in the footer's order.
 func (h help) firstKeys() []screen.Key {
-	return slices.DeleteFunc(slices.Clone(h.about.Keys()), func(k screen.Key) bool { return k.First.IsZero() })
+	keys := slices.DeleteFunc(slices.Clone(h.about.Keys()), func(k screen.Key) bool { return k.First.IsZero() })
+	rank := func(k screen.Key) int {
+		if len(k.Hints) == 0 {
+			return 0
+		}
+		return k.Hints[0].Rank
+	}
+	slices.SortStableFunc(keys, func(a, b screen.Key) int { return rank(a) - rank(b) })
+	return keys
 }
 
 func (h firstHelp) document() document {
@@ -76,16 +85,22 @@ func (h firstHelp) rule(title i18n.Text, width int) section {
 	return section{lines: []cells.Line{nil, {{Text: text, Look: looks.Title}, {Text: rule, Look: looks.Ghost}}}}
 }
 
-// fewKeys returns the keys of the help's first page, which is too short to be searched.
+// fewKeys returns the keys of the help's first page. A search goes through the full help.
 func (p *page) fewKeys() []screen.Key {
 	scroll := screen.LineKeys(i18n.New("scroll", "滚动"), p.scrollBy)
 	scroll[0].Hints[0].When = func() bool { return len(p.document().lines) > p.app.TextRows() }
 	closeText := i18n.New("close", "关闭")
 	return slices.Concat(
-		[]screen.Key{{
-			Names: []string{"q", "esc", "enter"}, Help: closeText,
-			Do: p.app.Pop, Hints: []screen.Hint{{Rank: 5, Text: closeText}},
-		}},
+		[]screen.Key{
+			{
+				Names: []string{"q", "esc", "enter"}, Help: closeText,
+				Do: p.app.Pop, Hints: []screen.Hint{{Rank: 5, Text: closeText}},
+			},
+			{Names: []string{"/"}, Help: txt.HintSearch, Do: func() {
+				turnHelp(p.app)
+				p.app.Top().(*page).beginSearch()
+			}},
+		},
 		scroll,
 		screen.PageKeys(func() int { return p.app.TextRows() - 1 }, p.scrollBy),
 		p.app.GlobalKeys(nil),

@@ -46,7 +46,7 @@ func turnHelp(app *screen.App) {
 
 // Widths in the help, in cells.
 const (
-	keyColumn  = 11
+	keyColumn  = 12
 	twoColumns = 76 // from this width on, keys and signs are side by side
 )
 

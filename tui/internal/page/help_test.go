@@ -42,11 +42,19 @@ func TestHelp_firstPageThenAll(t *testing.T) {
 		}
 	}
 	screentest.Press(a, "?")
-	screentest.WantSeen(t, a, "all about enter", "a rare key", "━━━━━━ sign 6", "z enlarges", "P plays", "pgup pgdn  follow")
+	screentest.WantSeen(t, a, "all about enter", "a rare key", "━━━━━━ sign 6", "z enlarges", "P plays", "pgup pgdn   follow")
 	screentest.Press(a, "?")
 	if _, ok := a.Top().(crowded); !ok {
 		t.Errorf("a third ? leads to:\n%s", screentest.Seen(a))
 	}
+}
+
+func TestHelp_firstPageSearchesAll(t *testing.T) {
+	a := start(80, 24)
+	a.Global = append(a.Global, HelpKey(a))
+	a.Push(crowded{reader{app: a}})
+	screentest.Press(a, "?", "/rare")
+	screentest.WantSeen(t, a, "a rare key", "1/1")
 }
 
 func TestHelp_withoutFirstPage(t *testing.T) {

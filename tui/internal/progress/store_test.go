@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-var lesson = catalog.Lesson{ID: "redis/02", Variants: []catalog.Variant{
+var lesson = catalog.Lesson{ID: "redis/02", Tour: []string{"del", "fenced"}, Variants: []catalog.Variant{
 	{Name: "del", Verdict: catalog.GoesWrong}, {Name: "get-del", Verdict: catalog.GoesWrong}, {Name: "fenced", Verdict: catalog.DataRight},
 }}
 
@@ -39,14 +39,16 @@ func wantEqual(t *testing.T, got, want any) {
 	}
 }
 
-func TestFinish_wrongAndRight(t *testing.T) {
+func TestFinish_afterTheRoute(t *testing.T) {
 	s := New()
 	for _, variant := range []string{"del", "get-del", "my own", "fenced"} {
 		s.Finish(lesson, variant)
 		wantEqual(t, s.Lesson(lesson.ID).Done, variant == "fenced")
 	}
-	s.Finish(catalog.Lesson{ID: "all wrong", Variants: lesson.Variants[:2]}, "del")
-	wantEqual(t, s.Lesson("all wrong").Done, true)
+	for _, variant := range []string{"del", "fenced", "get-del"} {
+		s.Finish(catalog.Lesson{ID: "no tour", Variants: lesson.Variants}, variant)
+		wantEqual(t, s.Lesson("no tour").Done, variant == "get-del")
+	}
 }
 
 func TestSave_ownVariants(t *testing.T) {

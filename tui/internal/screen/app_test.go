@@ -47,7 +47,7 @@ func TestKey_oneDeclaration(t *testing.T) {
 	screentest.Press(a, "x")
 	screentest.WantSeen(t, a, "it is night")
 	screentest.Press(a, "?")
-	screentest.WantSeen(t, a, "x y        ring the bell (it is night)")
+	screentest.WantSeen(t, a, "x y         ring the bell (it is night)")
 	if pressed != 2 {
 		t.Errorf("the action ran %d times, want 2", pressed)
 	}

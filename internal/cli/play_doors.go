@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
+	"github.com/lockstep-sim/lockstep/tui"
+)
+
+// fullLibrary has every interface that the terminal looks for in the library of lessons.
+type fullLibrary interface {
+	catalog.Library
+	catalog.Course
+	catalog.Timed
+	catalog.Lab
+	catalog.Files
+	catalog.Reloader
+	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
+}
+
+// doors adds the browser and the exercises to a library, for one session in the terminal.
+type doors struct {
+	fullLibrary
+	*webDoor
+	*practiceDoor
+}
+
+var (
+	_ catalog.Browser  = doors{}
+	_ catalog.Practice = doors{}
+)
+
+// showWithDoors opens the terminal interface on a source's library. Afterwards it stops the
+// pages, and repeats how to begin a new exercise, since the screen that said so is gone.
+func (a *app) showWithDoors(ctx context.Context, src page.Source, opts tui.Options) error {
+	lib := src.Library.(fullLibrary)
+	d := doors{lib, &webDoor{source: src}, &practiceDoor{}}
+	d.list = sync.OnceValue(func() map[i18n.Lang][]catalog.Exercise { return listForDoor(lib) })
+	err := errors.Join(a.show(ctx, d, opts), d.stopServing())
+	if text := d.nextSteps(); text != "" && err == nil {
+		return a.printf("%s", text)
+	}
+	return err
+}

@@ -1,0 +1,113 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui"
+)
+
+// inSession executes a command line, with use in place of the terminal interface. It returns
+// what is printed afterwards.
+func inSession(t *testing.T, use func(doors), args ...string) string {
+	t.Helper()
+	var out bytes.Buffer
+	a := &app{
+		in: strings.NewReader(""), out: &pipeWriter{w: &out}, errOut: &out, lang: i18n.English,
+		terminal: func() bool { return true },
+		show: func(_ context.Context, lib catalog.Library, _ tui.Options) error {
+			use(lib.(doors))
+			return nil
+		},
+	}
+	if status := a.execute(args); status != statusOK {
+		t.Fatalf("status %d: %s", status, &out)
+	}
+	return out.String()
+}
+
+// The terminal finds a library's abilities by type assertions, which fail in silence.
+func TestDoors_keepTheLibrarysMethods(t *testing.T) {
+	for m := range reflect.TypeFor[*library.Library]().Methods() {
+		if _, ok := reflect.TypeFor[doors]().MethodByName(m.Name); !ok && m.Name != "Prepare" {
+			t.Errorf("fullLibrary lacks %s", m.Name)
+		}
+	}
+}
+
+func TestBrowse_servesUntilTheSessionEnds(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("BROWSER", "./missing")
+	write(t, "mine.scn", mine)
+	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+	var session doors
+	var address string
+	inSession(t, func(d doors) {
+		session = d
+		for id, want := range map[string]string{"": "redis/02", "redis/02-del-mis-delete": "<title>DEL", "mine.scn": "<title>One lock"} {
+			ctx, cancel := context.WithCancel(t.Context())
+			got, started, err := d.Browse(ctx, id, i18n.English)
+			if cancel(); err != nil || started || !strings.HasPrefix(got, "http://127.0.0.1:") {
+				t.Fatalf("%q: %q, started %t, %v", id, got, started, err)
+			}
+			answer, err := client.Get(got)
+			if err != nil {
+				t.Fatal(err)
+			}
+			body, _ := io.ReadAll(answer.Body)
+			if answer.Body.Close(); !strings.Contains(string(body), want) {
+				t.Errorf("%s lacks %q", got, want)
+			}
+		}
+		if address, _, _ = d.Browse(t.Context(), "", i18n.Chinese); address != d.server.URL()+"#lang=zh" {
+			t.Errorf("in the other language: %s", address)
+		}
+	}, "mine.scn")
+	if session.server.Close() == nil {
+		t.Error("the port is still open")
+	}
+	if _, _, err := session.Browse(t.Context(), "", i18n.English); err == nil {
+		t.Error("a late request starts a browser")
+	}
+}
+
+func TestStartExercise_neverOverwrites(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.Mkdir("practice-01", 0o777); err != nil {
+		t.Fatal(err)
+	}
+	write(t, "practice-01/lock.go", "mine")
+	printed := inSession(t, func(d doors) {
+		if _, err := d.StartExercise(t.Context(), 1, i18n.English); err == nil || !strings.Contains(err.Error(), "start 1 FOLDER") {
+			t.Errorf("into a folder that is in use: %v", err)
+		}
+		if _, err := d.StartExercise(t.Context(), 2, i18n.English); err != nil {
+			t.Fatal(err)
+		}
+		if d.Started(1) || !d.Started(2) || read(t, "practice-01/lock.go") != "mine" {
+			t.Error("want exercise 2 alone to be written")
+		}
+		all := d.Exercises(i18n.English)
+		if !filepath.IsAbs(all[1].Folder) || !strings.Contains(read(t, filepath.Join(all[1].Folder, "README.md")), all[1].Title) {
+			t.Errorf("the exercise is not in %s", all[1].Folder)
+		}
+		for _, e := range all {
+			if e.Lesson == "" {
+				t.Errorf("exercise %d has no lesson", e.Number)
+			}
+		}
+	})
+	if !strings.Contains(printed, "cd practice-02\n  lockstep practice check") {
+		t.Errorf("after the session: %q", printed)
+	}
+}

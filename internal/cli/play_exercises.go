@@ -1,0 +1,71 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/practice"
+	"github.com/lockstep-sim/lockstep/lessons"
+)
+
+// practiceDoor implements [catalog.Practice] with the folders of lockstep practice start.
+type practiceDoor struct {
+	list func() map[i18n.Lang][]catalog.Exercise
+
+	writing sync.Mutex
+	last    string // how to begin the exercise that was written last
+}
+
+func listForDoor(lib catalog.Library) map[i18n.Lang][]catalog.Exercise {
+	all, contents := map[i18n.Lang][]catalog.Exercise{}, catalog.Contents(lib.Chapters(i18n.English))
+	workDir, _ := os.Getwd() // without one, the folders stay relative
+	for _, lang := range lessons.Langs {
+		for _, e := range practice.Exercises(lang) {
+			dir := filepath.Join(workDir, practice.DefaultDir(e.Number))
+			all[lang] = append(all[lang], catalog.Exercise{
+				Number: e.Number, Title: e.Title, Store: e.Store, Symptom: e.Symptom, Lesson: contents.Resolve(e.Lesson),
+				Folder: dir, Commands: []string{"cd " + shellWord(dir), "lockstep practice check"},
+			})
+		}
+	}
+	return all
+}
+
+func (p *practiceDoor) Exercises(lang i18n.Lang) []catalog.Exercise { return p.list()[lang] }
+
+func (*practiceDoor) Started(number int) bool {
+	e, _, err := practice.Folder{Dir: practice.DefaultDir(number), Lang: i18n.English}.Exercise()
+	return err == nil && e.Number == number
+}
+
+func (p *practiceDoor) StartExercise(ctx context.Context, number int, lang i18n.Lang) (warning string, err error) {
+	p.writing.Lock()
+	defer p.writing.Unlock()
+	if err := ctx.Err(); err != nil {
+		return "", err
+	}
+	f, e := practice.Folder{Dir: practice.DefaultDir(number), Lang: lang}, practice.Exercises(lang)[number-1]
+	if err := f.Start(ctx, e, practice.Self()); err != nil {
+		if entries, _ := os.ReadDir(f.Dir); len(entries) > 0 {
+			err = fmt.Errorf(i18n.New("%w (lockstep practice start %d FOLDER)", "%w（lockstep practice start %d 目录）").In(lang), err, number)
+		}
+		return "", err
+	}
+	p.last = howToBegin(f, e)
+	if err := f.NeedGo(); err != nil {
+		warning = err.Error()
+	}
+	return warning, nil
+}
+
+// nextSteps waits for an exercise that is being written, and returns how to begin the last one.
+func (p *practiceDoor) nextSteps() string {
+	p.writing.Lock()
+	defer p.writing.Unlock()
+	return p.last
+}

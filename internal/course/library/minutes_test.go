@@ -1,0 +1,54 @@
+package library
+
+import (
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// TestMinutes_nearTheRoute compares the estimate from the texts with the halts of the real runs.
+func TestMinutes_nearTheRoute(t *testing.T) {
+	lib := New(nil)
+	for _, id := range lib.Path() {
+		if id == "zookeeper/02-herd" {
+			continue // its crowds take seconds to run
+		}
+		lesson := cachedLesson(id, i18n.English)
+		want := reading(lesson.Question) + forTheEnd
+		var before route.Run
+		for _, variant := range route.Of(lesson) {
+			rec, err := lib.Open(t.Context(), id, variant)
+			if err != nil {
+				t.Fatal(err)
+			}
+			tl, text, opening := timeline.New(rec.Trace), rec.Texts[i18n.English], 0
+			if before.Recording == nil {
+				want += reading(text.Summary) + reading(lesson.Summary)
+			} else {
+				opening = route.Opening(route.Run{Recording: rec, Timeline: tl}, before)
+			}
+			for _, halt := range route.Halts(tl, text.Predictions, opening) {
+				if halt.Asks != nil {
+					want += reading(halt.Asks.Text) + perQuestion
+				} else {
+					want += perStop
+				}
+			}
+			for _, mark := range rec.Trace.Marks() {
+				if mark.Step > opening {
+					want += reading(text.Narration[mark.Name].Body)
+				}
+			}
+			before = route.Run{Recording: rec, Timeline: tl}
+		}
+		if got := time.Duration(lib.Minutes(id)) * time.Minute; (got - want).Abs() > 30*time.Second+want/3 {
+			t.Errorf("%s: %v, but its route takes %v", id, got, want)
+		}
+	}
+	if got := lib.Minutes("mine.scn"); got != 0 {
+		t.Errorf("an unknown lesson takes %d minutes", got)
+	}
+}

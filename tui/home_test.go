@@ -1,0 +1,21 @@
+package tui_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/tui"
+)
+
+func TestFrame_startScreenHasItsRun(t *testing.T) {
+	frame, err := tui.Frame(t.Context(), library.New(nil), tui.Options{NoColor: true}, 80, 24, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"10 lessons", " min ", "│ stock ", "All lessons"} {
+		if !strings.Contains(frame, want) {
+			t.Errorf("%q is not on the screen:\n%s", want, frame)
+		}
+	}
+}
