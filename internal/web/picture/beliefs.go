@@ -30,6 +30,9 @@ func (f *figure) drawBeliefs() {
 			}
 			f.used[s.Value] = true
 			drawBar(&f.bars, s.Value, f.inLane(i, s.x1, s.x2, f.barHeight), "")
+			if s.Value == scene.StatusHolds {
+				f.drawModes(i, s.x1, s.x2)
+			}
 			if s.Value == scene.StatusWrong && s.Step >= f.first {
 				f.marks.dot(s.x1, y, 11, wrong)
 				f.marks.path(format("M%v %vh10m-10 5h10m-2.5-8.5l-5 12", s.x1-5, y-2.5), none, stroke(paper, 1.8))
@@ -42,7 +45,21 @@ func (f *figure) drawBeliefs() {
 				f.labels.put(text, look, spot{s.x2 + 16, y, atStart})
 			case s.open && (s.Value == scene.StatusHolds || s.Value == scene.StatusWrong):
 				f.drawRestOfLease(i, s.Value)
+			case s.open && s.Value == scene.StatusWaits && lane.Woken.At(f.step):
+				f.labels.put(f.in(wordIsWoken), bold(13, ink).on(paper), spot{f.nowX + 18, y, atStart})
 			}
+		}
+	}
+}
+
+// modeFills make a read lock hollow, and a write lock solid.
+var modeFills = map[string]paint{"read": paper, "write": belief}
+
+// drawModes repaints a bar from x1 to x2 in the modes of its lock.
+func (f *figure) drawModes(lane int, x1, x2 float64) {
+	for _, s := range stretches(f, f.Lanes[lane].Mode) {
+		if fill, ok := modeFills[s.Value.En]; ok && s.x1 <= x2 && s.x2 > x1 {
+			f.bars.rect(f.inLane(lane, max(s.x1, x1), min(s.x2, x2), f.barHeight), fill, stroke(belief, 1.5))
 		}
 	}
 }
@@ -51,7 +68,7 @@ func (f *figure) drawBeliefs() {
 // room right of now, unless it has less than a second left.
 func (f *figure) drawRestOfLease(lane int, status scene.Status) {
 	promised := ` fill-opacity=".45"` + dashes("2 4")
-	name, until := f.in(f.Lanes[lane].Name), f.Lanes[lane].Until.At(f.step)
+	name, until := f.laneName(lane, plain(12.5, ink), 80), f.Lanes[lane].Until.At(f.step)
 	at, look, words := spot{f.nowX + 18, f.ys[lane], atStart}, plain(12.5, ink).on(paper), wordLease
 	if status == scene.StatusWrong {
 		look, words = bold(12.5, wrong).on(paper), wordCountsOnUntil
@@ -60,6 +77,8 @@ func (f *figure) drawRestOfLease(lane int, status scene.Status) {
 		drawBar(&f.bars, status, f.inLane(lane, f.nowX, f.nowX+14, f.barHeight), promised)
 		if status == scene.StatusWrong {
 			f.labels.put(f.sprintf(wordCountsOn, name), look, at)
+		} else if mode := f.in(f.Lanes[lane].Mode.At(f.step)); mode != "" {
+			f.labels.put(f.sprintf(wordMode, mode), look, at)
 		}
 		return
 	}
@@ -68,8 +87,13 @@ func (f *figure) drawRestOfLease(lane int, status scene.Status) {
 		longest = max(longest, other.Until.At(f.step)-f.now.At)
 	}
 	b := f.inLane(lane, f.nowX, f.nowX+(right-f.nowX)*units(until-f.now.At)/units(longest), f.barHeight)
-	drawBar(&f.bars, status, b, promised)
 	text := f.sprintf(words, name, timeText(until))
+	if mode := f.Lanes[lane].Mode.At(f.step); !mode.IsZero() && status == scene.StatusHolds {
+		text = f.sprintf(wordModeUntil, f.in(mode), timeText(until))
+		f.bars.rect(b, modeFills[mode.En], stroke(belief, 1.5)+promised)
+	} else {
+		drawBar(&f.bars, status, b, promised)
+	}
 	if at.x+look.width(text)+10 > b.x2 {
 		text = f.sprintf(wordUntil, timeText(until))
 	}
@@ -112,26 +136,26 @@ func (f *figure) drawCrowd() {
 		return
 	}
 	most := 1
-	for _, change := range slices.Concat(f.Waiting, f.Woken) {
+	for _, change := range slices.Concat(f.Crowd.Waiting, f.Crowd.Woken) {
 		most = max(most, change.Value)
 	}
 	b := f.inLane(lane, f.xs[0], f.nowX, f.heights[lane]*0.76)
 	level := func(count int) float64 { return b.y2 - (b.y2-b.y1)*float64(count)/float64(most) }
 	outline := format("M%v %v", b.x1, b.y2)
-	for _, s := range stretches(f, f.Waiting) {
+	for _, s := range stretches(f, f.Crowd.Waiting) {
 		outline += format("H%vV%v", s.x1, level(s.Value))
 	}
 	f.bars.path(outline+format("H%vV%vz", b.x2, b.y2), beliefTint, stroke(belief, 1)+dashes("2 2"))
-	for _, s := range stretches(f, f.Woken) {
+	for _, s := range stretches(f, f.Crowd.Woken) {
 		if s.Value > 2 && f.Home != scene.None && (s.open || s.x2 > s.x1) {
 			f.messages.path(format("M%v %vL%v %vV%vz", s.x1-f.unit, f.ys[f.Home], s.x1, b.y2, level(s.Value)), ink, "")
 		}
 	}
 	ahead := spot{f.nowX + 20, f.ys[lane], atStart}
-	if n := f.Woken.At(f.step); n > 0 {
+	if n := f.Crowd.Woken.At(f.step); n > 0 {
 		f.labels.put(f.sprintf(wordWoken, n), bold(22, ink).on(paper), ahead)
 	}
-	if n := f.Waiting.At(f.step); n > 0 {
+	if n := f.Crowd.Waiting.At(f.step); n > f.Crowd.Woken.At(f.step) {
 		f.labels.put(f.sprintf(wordWaiting, n), bold(14, ink), spot{f.nowX - f.unit - 12, b.y2 - 13, atEnd}, ahead)
 	}
 }

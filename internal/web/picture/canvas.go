@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // paint is a fill or a stroke on a light background.
@@ -24,6 +26,9 @@ const (
 	truthInverse paint = "#f4c76a"
 	wrong        paint = "#be1e45"
 	wrongTint    paint = "#f9d9df"
+	good         paint = "#1b7048"
+	fault        paint = "#7a3bb5"
+	farSide      paint = "#0b6f7d"
 
 	none     paint = "none"
 	hatching paint = "url(#lockstep-hatching)"
@@ -33,6 +38,13 @@ var darkColours = [][2]paint{
 	{paper, "#0f1115"}, {ink, "#eceef1"}, {quiet, "#a3a8b2"}, {rule, "#2c3038"},
 	{belief, "#8db2ff"}, {beliefTint, "#22386b"}, {truth, "#f4b740"}, {truthTint, "#3b2d0e"},
 	{truthInverse, "#854e00"}, {wrong, "#ff7d95"}, {wrongTint, "#4a1a28"},
+	{good, "#63d19b"}, {fault, "#cfa8ff"}, {farSide, "#5fd0df"},
+}
+
+// tones are the colours of a scene's tones.
+var tones = map[string]paint{
+	"": ink, scene.ToneBelief: belief, scene.ToneTruth: truth, scene.ToneGood: good,
+	scene.ToneWrong: wrong, scene.ToneFault: fault, scene.ToneQuiet: quiet,
 }
 
 // darkStyle overrides the light colours. Those are attributes, so that a viewer without CSS shows them.

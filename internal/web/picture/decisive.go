@@ -10,13 +10,17 @@ import (
 
 // decisiveEvent returns the first violation or rejected write that the lesson asks about. Failing
 // that, it returns the first violation, answer or mistaken belief, the last grant, or the end.
+// Without a server, the last write that breaks a rule comes before all these: it shows the damage.
 // A later mark in the same instant takes its place.
 func (v *view) decisiveEvent() int {
-	var crucial, broken, asked, mistaken, granted int
+	var damage, crucial, broken, asked, mistaken, granted int
 	for event := v.timeline.Len(); event > 0; event-- {
 		e := v.timeline.Trace.Event(event)
 		if len(e.Violations) > 0 {
 			broken = event
+			if e.Write != nil && len(v.timeline.Stores) == 0 {
+				damage = max(damage, event)
+			}
 		}
 		if len(v.timeline.Contradictions(event)) > 0 {
 			mistaken = event
@@ -31,7 +35,7 @@ func (v *view) decisiveEvent() int {
 			crucial = asked
 		}
 	}
-	event := cmp.Or(crucial, broken, asked, mistaken, granted, v.timeline.Len())
+	event := cmp.Or(damage, crucial, broken, asked, mistaken, granted, v.timeline.Len())
 	for _, mark := range v.timeline.Trace.Marks() {
 		if mark.Step >= event && v.timeline.At(mark.Step) == v.timeline.At(event) {
 			return mark.Step

@@ -41,7 +41,7 @@ func newFigure(v *view, y float64) *figure {
 		}
 		f.ys, f.heights = append(f.ys, f.bottom+height/2), append(f.heights, height)
 		f.bottom += height
-		f.left = max(f.left, margin+min(bold(15, ink).width(f.laneName(i)), 120)+20)
+		f.left = max(f.left, margin+min(bold(15, ink).width(f.rowTitle(i)), nameRoom)+20)
 	}
 	f.scale = newScale(v, f.left+8, right-futureRoom)
 	f.first = slices.IndexFunc(v.Steps, func(s scene.Step) bool { return s.At >= f.times[0] })
@@ -58,10 +58,12 @@ func (f *figure) draw(l *layer) float64 {
 	f.drawBeliefs()
 	f.drawCrowd()
 	f.drawLocks()
+	f.drawSides()
+	f.nameHolds()
 	f.drawIncidents()
 	f.drawMessages()
 	f.drawCaption()
-	f.nameLocks()
+	f.nameLock()
 	f.drawActions()
 	below := f.drawCommands()
 	for _, part := range []*layer{&f.ground, &f.bars, &f.messages, &f.locks, &f.marks, &f.labels.layer} {

@@ -1,18 +1,33 @@
 package picture
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-func (f *figure) laneName(lane int) string {
-	if f.Lanes[lane].State.At(f.step) == trace.StateCrashed {
-		return f.in(f.Lanes[lane].Name) + " †"
+// laneName returns the longest form of a lane's name that fits, or else the shortest.
+func (v *view) laneName(lane int, f font, room float64) string {
+	name := v.in(v.Lanes[lane].Name)
+	for _, form := range v.Lanes[lane].Short {
+		if f.width(name) > room {
+			name = v.in(form)
+		}
 	}
-	return f.in(f.Lanes[lane].Name)
+	return name
+}
+
+// nameRoom is the greatest width of a lane's name, in pixels.
+const nameRoom = 130
+
+// rowTitle returns the text left of a lane.
+func (f *figure) rowTitle(lane int) string {
+	name := f.laneName(lane, bold(12, ink), nameRoom)
+	if f.Lanes[lane].State.At(f.step) == trace.StateCrashed {
+		return name + " †"
+	}
+	return name
 }
 
 // drawLanes draws the rows with their names, pauses, and what each of several servers has.
@@ -30,8 +45,7 @@ func (f *figure) drawLanes() {
 		case lane.Role == trace.RoleClient && !f.busy:
 			name.size = 21
 		}
-		name = name.fit(f.laneName(i), room, 12)
-		f.labels.text(name.cut(f.laneName(i), room), name, spot{margin + 10, y, atStart})
+		f.labels.text(f.rowTitle(i), name.fit(f.rowTitle(i), room, 10), spot{margin + 10, y, atStart})
 		for _, s := range stretches(f, lane.State) {
 			switch s.Value {
 			case trace.StatePaused:
@@ -49,6 +63,38 @@ func (f *figure) drawLanes() {
 			}
 		}
 	}
+}
+
+// drawSides tints the lanes on each side of a split network, and numbers the sides.
+func (f *figure) drawSides() {
+	for i, lane := range f.Lanes {
+		for _, s := range stretches(f, lane.Side) {
+			if s.Value == 0 {
+				continue
+			}
+			look, band := bold(12, map[int]paint{1: fault, 2: farSide}[s.Value]), f.inLane(i, s.x1, s.x2, f.heights[i]-2)
+			if s.open {
+				band.x2 = right
+			}
+			f.ground.rect(band, look.colour, ` opacity=".15"`)
+			text, y := f.sprintf(wordSide, s.Value), f.ys[i]
+			if s.x1-f.left > look.width(text)+12 {
+				f.labels.put(text, look.on(paper), spot{s.x1 - 4, y, atEnd})
+			} else {
+				f.labels.put(text, look.on(paper), spot{s.x1 + 5, y, atStart})
+			}
+		}
+	}
+}
+
+// toneAt returns the colour of what a step has left behind: good, wrong, or else ink.
+func (v *view) toneAt(step int) paint {
+	for _, in := range v.Incidents {
+		if in.Step == step && (in.Tone == scene.ToneGood || in.Tone == scene.ToneWrong) {
+			return tones[in.Tone]
+		}
+	}
+	return ink
 }
 
 // drawIncidents marks faults, writes and the sentinels' decisions, the latest first.
@@ -73,8 +119,8 @@ func (f *figure) drawIncidents() {
 			f.labels.put(text, look.on(paper), spot{x + 6, y, atStart}, spot{x - 6, y, atEnd}, spot{x + 6, 2*f.ys[s.Lane] - y, atStart})
 			f.avoid(box{x - 5, y - 7, x + 5, y + 7})
 		case role == trace.RoleMonitor || role == trace.RoleResource && s.Kind == trace.KindExec:
-			if slices.ContainsFunc(f.Violations, func(v scene.Violation) bool { return v.Step == i }) {
-				look.colour = wrong
+			if look.colour = f.toneAt(i); look.colour == good {
+				text = "✓ " + text
 			}
 			y := f.ys[s.Lane]
 			f.marks.dot(x, y, 5, look.colour)

@@ -100,23 +100,54 @@ func (f *figure) drawLocks() {
 	}
 }
 
-// nameLocks names the only lock where it begins, and each of several where a client has it.
-func (f *figure) nameLocks() {
-	several := len(f.Lines) > 1 && slices.ContainsFunc(f.Lines[1:], func(l scene.Line) bool { return l.Name.En != "" })
+// nameHolds says what each client holds: which of several locks, or in which mode. These
+// labels lie on the client's own row, because between two rows they could belong to either.
+func (f *figure) nameHolds() {
+	for i, lane := range f.Lanes {
+		y, look := f.ys[i], bold(12, truth).on(paper)
+		for _, s := range slices.Backward(stretches(f, lane.Holds)) {
+			text := look.cut(f.in(s.Value), futureRoom-30)
+			spots := along(s.x1+12, s.x2-look.width(text)-20, y)
+			if s.x2-s.x1 < look.width(text)+32 {
+				spots = nil
+			}
+			if s.open {
+				spots = append(spots, spot{f.nowX + 18, y, atStart})
+			}
+			if lane.Holds.At(s.Step - 1).IsZero() {
+				spots = append(spots, spot{s.x1 - 12, y, atEnd})
+			}
+			if s.open {
+				spots = append(spots, along(f.nowX+30, right, y)...)
+			}
+			f.labels.put(text, look, spots...)
+		}
+		look.colour = belief
+		for _, s := range stretches(f, lane.Mode) {
+			if text := f.sprintf(wordMode, f.in(s.Value)); !s.Value.IsZero() && s.x2-s.x1 > look.width(text)+20 {
+				f.labels.put(text, look, spot{s.x1 + 6, y, atStart})
+			}
+		}
+	}
+}
+
+// nameLock names a run's only lock where it begins.
+func (f *figure) nameLock() {
+	if len(f.Lines) == 0 || slices.ContainsFunc(f.Lines[1:], func(l scene.Line) bool { return l.Name.En != "" }) {
+		return
+	}
 	count, pitch := f.strands()
 	look := bold(12, truth)
-	for i, line := range f.Lines {
-		for _, l := range f.levels(i) {
-			if l.lane == scene.None || several && l.lane == f.Home {
-				continue
-			}
-			y, away := f.ys[l.lane], f.barHeight/2+9
-			if l.lane == f.Home {
-				away = count*pitch/2 + 9
-			}
-			if f.labels.put(look.cut(f.in(line.Name), 220), look, along(l.x1+6, l.x2, y+away, y-away)...) && !several {
-				return
-			}
+	for _, l := range f.levels(0) {
+		if l.lane == scene.None {
+			continue
+		}
+		y, away := f.ys[l.lane], f.barHeight/2+9
+		if l.lane == f.Home {
+			away = count*pitch/2 + 9
+		}
+		if f.labels.put(look.cut(f.in(f.Lines[0].Name), 220), look, along(l.x1+6, l.x2, y+away, y-away)...) {
+			return
 		}
 	}
 }

@@ -57,6 +57,9 @@ func sequence(v view, last int) string {
 			d.out.add("  participant p%d as %s", i, mermaidLabel(v.in(lane.Name), 200))
 		}
 	}
+	if notice := v.notice(); notice != "" {
+		d.note(scene.None, notice)
+	}
 	if crowd := v.crowd(); crowd != scene.None {
 		d.note(crowd, v.in(wordCrowd))
 	}
@@ -119,8 +122,8 @@ func (d *diagram) happenings(step int) {
 	if slices.Contains(noted, s.Kind) && !d.inCrowd(s) {
 		d.note(s.Lane, d.timed(step, d.in(s.Text)))
 	}
-	if n := d.Woken.At(step); n > 1 && (step == d.step || d.Steps[step+1].At > s.At) {
-		d.note(d.crowd(), d.timed(step, d.sprintf(wordWoken, n)))
+	if d.Crowd != nil && d.Crowd.Woken.At(step) > 1 && (step == d.step || d.Steps[step+1].At > s.At) {
+		d.note(d.crowd(), d.timed(step, d.sprintf(wordWoken, d.Crowd.Woken.At(step))))
 	}
 }
 

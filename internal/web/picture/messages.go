@@ -50,7 +50,11 @@ func (f *figure) drawMessages() {
 	}
 	f.messages.path(faint.String(), quiet, stroke(quiet, 1)+` opacity=".28"`)
 	f.messages.path(past.String(), quiet, stroke(quiet, 1)+` opacity=".6"`)
-	f.messages.path(current.String(), ink, stroke(ink, 2))
+	colour := ink
+	if f.toneAt(f.step) == good {
+		colour = good
+	}
+	f.messages.path(current.String(), colour, stroke(colour, 2))
 }
 
 // arrow returns the path of a message. It ends in a cross if lost, and in a dot while under way.
@@ -75,16 +79,17 @@ func (f *figure) arrow(sent int, head float64) string {
 	return format("M%v %vL%v %vM%[3]v %[4]v", x1, y1, x2, y2) + end
 }
 
-// drawCaption names this step on a dark plate right of now, near its lanes.
+// drawCaption quotes this step's message on a dark plate right of now, near its lanes.
 func (f *figure) drawCaption() {
-	if f.now.Lane == scene.None {
+	if f.now.Lane == scene.None || f.now.Peer == scene.None {
 		return
 	}
 	const padding, row = 9, 17
 	look := font{size: 12.5, colour: paper, bold: true, mono: true}
-	x, y := f.nowX+20, f.ys[f.now.Lane]
-	if f.now.Peer != scene.None {
-		y = (y + f.ys[f.now.Peer]) / 2
+	x, y := f.nowX+20, (f.ys[f.now.Lane]+f.ys[f.now.Peer])/2
+	plate, replyColour := ink, truthInverse
+	if f.toneAt(f.step) == good {
+		plate, replyColour = good, paper
 	}
 	room := right - x - 2*padding - 1
 	lines, reply := look.wrap(f.stepText(), room, 2), look.cut(f.reply(), room)
@@ -105,11 +110,11 @@ func (f *figure) drawCaption() {
 	if !ok {
 		return
 	}
-	f.labels.rect(box{b.x1, at.y - h/2, b.x2, at.y + h/2}, ink, ` rx="5"`)
+	f.labels.rect(box{b.x1, at.y - h/2, b.x2, at.y + h/2}, plate, ` rx="5"`)
 	for i, line := range lines {
 		line = escapeXML(line)
 		if i == last && reply != "" {
-			line += format(`<tspan fill="%s">%s</tspan>`, truthInverse, escapeXML(reply))
+			line += format(`<tspan fill="%s">%s</tspan>`, replyColour, escapeXML(reply))
 		}
 		f.labels.markup(line, look, spot{x + padding, at.y + (float64(i)-float64(last)/2)*row, atStart})
 	}

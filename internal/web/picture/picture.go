@@ -72,7 +72,7 @@ func open(r Run, usual func(*view) int) (*view, error) {
 	if err != nil {
 		return nil, err
 	}
-	if v.Run, err = scene.New(v.timeline, event); err != nil {
+	if v.Run, err = scene.OfRecording(r.Recording, v.timeline, event); err != nil {
 		return nil, fmt.Errorf("the run is %w; end it earlier with `until`, or use fewer clients", err)
 	}
 	v.step = v.StepOf(event)

@@ -137,7 +137,7 @@ func TestFormats_userText(t *testing.T) {
 
 func TestText_upToAMoment(t *testing.T) {
 	got := written(t, drawText, lesson(t, "redis/02", "del", "403ms", i18n.English))
-	contains(t, got, " · del\n", " 1 ms", "SET", "301 ms", "403 ms", "DEL", "✗ broken: ", "A took", "the clients believe: B ≠ redis says: nobody\n")
+	contains(t, got, " · del\n", " 1 ms", "SET", "301 ms", "403 ms", "DEL", "✗ broken: ", "A's DEL removes", "the clients believe: B ≠ redis says: nobody\n")
 	if strings.Contains(got, "452 ms") {
 		t.Errorf("the future shows:\n%s", got)
 	}

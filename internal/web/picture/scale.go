@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Limits of the elastic scale.
@@ -16,7 +17,7 @@ const (
 
 // scale is elastic time up to now: a millisecond stays visible beside half a minute.
 type scale struct {
-	times []float64 // ascending, in ms; a long run loses its beginning
+	times []float64 // ascending, in ms; a long run loses its beginning, but not its last fault
 	xs    []float64
 	unit  float64 // pixels
 }
@@ -41,10 +42,13 @@ func newScale(v *view, x1, x2 float64) scale {
 		gaps[i] = units(times[i+1] - times[i])
 		if notable[times[i+1]] {
 			if len(times) > foldFrom && i-start > 5 {
-				shrink(gaps[start+1 : i]) // the outer gaps hold the messages around a change
+				shrink(gaps[start+1:i], foldedUnits) // the outer gaps hold the messages around a change
 			}
 			start = i + 1
 		}
+	}
+	if cause, ok := slices.BinarySearch(times, v.lastFault()); ok {
+		shrink(gaps[max(cause-1, 0):], (x2-x1)/leastUnit-1)
 	}
 	first, total := len(gaps), 0.0
 	for first > 0 && (total+gaps[first-1])*leastUnit <= x2-x1 {
@@ -58,14 +62,25 @@ func newScale(v *view, x1, x2 float64) scale {
 	return s
 }
 
-func shrink(gaps []float64) {
+// shrink narrows gaps in proportion until they take no more than so many units.
+func shrink(gaps []float64, most float64) {
 	total := 0.0
 	for _, gap := range gaps {
 		total += gap
 	}
 	for i := range gaps {
-		gaps[i] *= foldedUnits / total
+		gaps[i] *= min(most/total, 1)
 	}
+}
+
+// lastFault returns the time of the latest fault, or -1.
+func (v *view) lastFault() float64 {
+	for _, s := range slices.Backward(v.Steps[:v.step+1]) {
+		if s.Kind == trace.KindFault {
+			return s.At
+		}
+	}
+	return -1
 }
 
 // notableTimes returns now, and the instants of marks and of changes of owner, belief or state.

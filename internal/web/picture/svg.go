@@ -30,7 +30,10 @@ func SVG(w io.Writer, r Run) error {
 	}
 	var body layer
 	y := v.drawTitle(&body)
-	y = max(v.drawHeadline(&body, y), v.drawNarration(&body, y))
+	if notice := v.notice(); notice != "" {
+		y = drawParagraph(&body, notice, bold(14, fault), margin, y-2, 3) + 6
+	}
+	y = v.drawStory(&body, y)
 	for _, text := range v.brokenNow() {
 		y = drawParagraph(&body, text, bold(14, wrong), margin, y, 2)
 	}
@@ -71,57 +74,19 @@ func (v *view) drawTitle(l *layer) float64 {
 	return 80
 }
 
-// headlineColumns returns the largest font for the values that fits, and the columns' widths.
-func (v *view) headlineColumns(h scene.Headline, label font) (value font, widths []float64, gap float64) {
-	widths = make([]float64, len(h.Sides))
-	for value = bold(54, ink); value.size > 20; value.size -= 2 {
-		gap = value.size + 10
-		total := -gap
-		for i, side := range h.Sides {
-			widths[i] = max(label.width(v.in(side.Label)), value.width(v.in(side.Value)), min(label.width(v.in(side.Note)), 130))
-			total += widths[i] + gap
-		}
-		if total <= headlineRoom {
-			widths[len(widths)-1] += headlineRoom - total
-			return value, widths, gap
-		}
+// drawStory draws the headline and the narration: side by side, or under each other if the
+// headline needs the whole width.
+func (v *view) drawStory(l *layer, y float64) float64 {
+	if h, fits := v.layOutHeadline(headlineRoom, 38); fits {
+		return max(h.draw(l, y), v.drawNarration(l, narrationX, y))
 	}
-	for i := range widths {
-		widths[i] = (headlineRoom+gap)/float64(len(widths)) - gap
-	}
-	return value, widths, gap
+	h, _ := v.layOutHeadline(right-margin, 20)
+	return v.drawNarration(l, margin, h.draw(l, y)-4)
 }
 
-func (v *view) drawHeadline(l *layer, y float64) float64 {
-	h := v.Headlines[v.now.Headline]
-	ask, label, note := plain(14, quiet), bold(14, ink), plain(13, quiet)
-	l.text(ask.cut(v.in(h.Ask), headlineRoom), ask, spot{margin, y + 10, atStart})
-	value, widths, gap := v.headlineColumns(h, label)
-	sign := bold(value.size*0.85, quiet)
-	if h.Sign == scene.SignDiffer || h.Sign == scene.SignDeadlock {
-		sign.colour = wrong
-	}
-	x, middle, below := margin, y+50+value.size/2, y+64+value.size
-	bottom := below
-	for i, side := range h.Sides {
-		if i > 0 {
-			l.text(h.Sign, sign, spot{x - gap/2, middle + 2, atMiddle})
-		}
-		label.colour = map[string]paint{"belief": belief, "truth": truth, "quiet": quiet}[side.Tone]
-		l.text(label.cut(v.in(side.Label), widths[i]), label, spot{x, y + 36, atStart})
-		l.text(value.cut(v.in(side.Value), widths[i]), value, spot{x, middle, atStart})
-		for row, line := range note.wrap(v.in(side.Note), widths[i]+gap/3, 2) {
-			l.text(line, note, spot{x, below + 17*float64(row), atStart})
-			bottom = max(bottom, below+17*float64(row+1))
-		}
-		x += widths[i] + gap
-	}
-	return bottom
-}
-
-func (v *view) drawNarration(l *layer, y float64) float64 {
-	l.text(timeText(v.now.At), bold(15, ink), spot{narrationX, y + 10, atStart})
-	return drawParagraph(l, v.narration(), plain(15.5, ink), narrationX, y+25, 10) + 8
+func (v *view) drawNarration(l *layer, x, y float64) float64 {
+	l.text(timeText(v.now.At), bold(15, ink), spot{x, y + 10, atStart})
+	return drawParagraph(l, v.narration(), plain(15.5, ink), x, y+25, 10) + 8
 }
 
 func drawParagraph(l *layer, text string, f font, x, y float64, mostLines int) float64 {

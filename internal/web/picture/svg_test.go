@@ -31,15 +31,15 @@ func TestSVG_moments(t *testing.T) {
 		hatched         bool
 		want            []string
 	}{
-		"decisive":   {"redis/02", "del", "", i18n.English, true, []string{"|B|≠|redis says|nobody|403 ms|", "A took lock:order:1 away from B", "lease over", "B still counts on it, until 5.301 s", "A: DEL lock:order:1"}},
+		"decisive":   {"redis/02", "del", "", i18n.English, true, []string{"|B|≠|redis says|nobody|", "403 ms|", "A's DEL removes lock:order:1", "lease over", "B still counts on it, until 5.301 s", "A: DEL lock:order:1"}},
 		"right":      {"redis/02", "compare-and-delete", "", i18n.English, false, []string{"|B|=|redis says|B|403 ms|", "B's lease, until 5.301 s"}},
 		"at a mark":  {"redis/02", "del", "a-granted", i18n.English, false, []string{"|A|=|redis says|A|2 ms|", "A's lease, until 300 ms"}},
 		"Chinese":    {"redis/02", "del", "", i18n.Chinese, true, []string{"客户端认为|B|≠|redis 中|无人", "B 仍以为持有，至 5.301 s"}},
-		"crowd":      {"zookeeper/02", "herd-1000", "", i18n.English, false, []string{"|999|≠|", "W3 … W999", "999 woken"}},
+		"crowd":      {"zookeeper/02", "herd-1000", "", i18n.English, false, []string{"|999|>|", "W3–W999", "997 woken"}},
 		"deadlock":   {"database/06", "call-order-postgres", "", i18n.English, false, []string{"|⇄|", "waits for"}},
-		"shared":     {"zookeeper/13", "earlier-writers", "4004ms", i18n.English, false, []string{"|B, C|=|", "B's lease", "C's lease"}},
+		"shared":     {"zookeeper/13", "earlier-writers", "4004ms", i18n.English, false, []string{"|B, C|", "read lock, until", "read lock, until"}},
 		"long reply": {"database/14", "same-session", "", i18n.English, true, []string{"|→ true (session 1)|"}},
-		"no server":  {"why/01", "", "", i18n.English, false, []string{"≠|a lock allows|one"}},
+		"no server":  {"why/01", "", "", i18n.English, false, []string{"|3|>|were in stock|1|", "|-2|"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			svg := written(t, SVG, lesson(t, c.id, c.variant, c.at, c.lang))

@@ -29,6 +29,9 @@ func Text(w io.Writer, r Run, render Lanes) error {
 		return fmt.Errorf("%w; end the picture earlier with --at", err)
 	}
 	var notes []string
+	if notice := v.notice(); notice != "" {
+		notes = append(notes, notice)
+	}
 	for _, broken := range v.Violations {
 		if broken.Step <= v.step {
 			notes = append(notes, v.timed(broken.Step, v.violation(broken)))

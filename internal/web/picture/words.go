@@ -22,6 +22,10 @@ var (
 	wordPaused        = i18n.New("paused", "暂停中")
 	wordWaiting       = i18n.New("%d waiting", "%d 个在等待")
 	wordWoken         = i18n.New("%d woken", "%d 个被唤醒")
+	wordIsWoken       = i18n.New("woken", "被唤醒")
+	wordMode          = i18n.New("%s lock", "%s锁")
+	wordModeUntil     = i18n.New("%s lock, until %s", "%s锁，至 %s")
+	wordSide          = i18n.New("side %d", "第 %d 侧")
 	wordLock          = i18n.New("the lock, in its owner's row", "锁，画在持有者那一行")
 	wordHolds         = i18n.New("believes it has the lock", "认为自己持有锁")
 	wordWrong         = i18n.New("believes so, and is wrong", "这样认为，但错了")
@@ -70,6 +74,9 @@ func (v *view) brokenNow() (lines []string) {
 	return lines
 }
 
+// notice returns what a reader must know about the whole run, or "".
+func (v *view) notice() string { return oneLine(v.texts.Notice) }
+
 // stepText words the current step without its reply. A command is attributed to its sender.
 func (v *view) stepText() string {
 	if v.step == 0 {
@@ -83,7 +90,7 @@ func (v *view) stepText() string {
 	if actor == "" {
 		return text
 	}
-	return oneLine(actor) + ": " + text
+	return v.fitNames(oneLine(actor), plain(12.5, ink), 90) + ": " + text
 }
 
 // reply words the current step's reply, to follow its text.
@@ -97,23 +104,33 @@ func (v *view) reply() string {
 // beforeUnits finds the spaces at which a line must not break.
 var beforeUnits = regexp.MustCompile(`(\d) (m?s)\b`)
 
-// narration returns the plain text of this instant's latest mark, or else words the step.
+// narration returns the plain text of this instant's latest mark, or else the step's sentence.
 func (v *view) narration() string {
+	text := v.in(v.now.Sentence)
 	for _, mark := range slices.Backward(v.timeline.Trace.Marks()) {
 		body := v.texts.Narration[mark.Name].Body
 		if body != "" && mark.Step <= v.now.Event && v.timeline.At(mark.Step) == v.timeline.At(v.now.Event) {
-			return beforeUnits.ReplaceAllString(flatten(page.PlainText(body)), "$1\u00a0$2")
+			text = flatten(page.PlainText(body))
+			break
 		}
 	}
-	return v.stepText() + v.reply()
+	if notice := v.notice(); notice != "" { // it has a line of its own
+		text = cmp.Or(flatten(strings.Replace(text, notice, "", 1)), v.in(v.now.Sentence))
+	}
+	return beforeUnits.ReplaceAllString(text, "$1\u00a0$2")
 }
 
 // headline returns the current headline as one line.
-func (v *view) headline() string {
+func (v *view) headline() (line string) {
 	h := v.Headlines[v.now.Headline]
-	var sides []string
-	for _, side := range h.Sides {
-		sides = append(sides, v.in(side.Label)+": "+v.in(side.Value))
+	for i, side := range h.Sides {
+		if i > 0 {
+			line += " " + cmp.Or(signBefore(h, i), "·") + " "
+		}
+		if label := v.in(side.Label); label != "" {
+			line += label + ": "
+		}
+		line += v.in(side.Value)
 	}
-	return strings.Join(sides, " "+cmp.Or(h.Sign, "·")+" ")
+	return line
 }

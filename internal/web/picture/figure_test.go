@@ -1,0 +1,110 @@
+package picture
+
+import (
+	"encoding/xml"
+	"math"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/sim/script"
+)
+
+// drawnText is a text element of an SVG.
+type drawnText struct {
+	X    float64 `xml:"x,attr"`
+	Y    float64 `xml:"y,attr"`
+	Fill paint   `xml:"fill,attr"`
+	Text string  `xml:",chardata"`
+}
+
+func drawnTexts(t *testing.T, svg string) []drawnText {
+	t.Helper()
+	var doc struct {
+		Texts []drawnText `xml:"text"`
+	}
+	if err := xml.Unmarshal([]byte(svg), &doc); err != nil {
+		t.Fatal(err)
+	}
+	return doc.Texts
+}
+
+// rows returns the labels that are level with each lane's name, by that name.
+func rows(t *testing.T, r Run) map[string]string {
+	t.Helper()
+	texts, found := drawnTexts(t, written(t, SVG, r)), map[string]string{}
+	for _, name := range texts {
+		for _, label := range texts {
+			if name.X == margin+10 && math.Abs(label.Y-name.Y) < 5 {
+				found[name.Text] += label.Text + "|"
+			}
+		}
+	}
+	return found
+}
+
+func ownRun(t *testing.T, text, at string) Run {
+	t.Helper()
+	sc, err := script.Parse("own.scn", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec, err := library.New(sc).Open(t.Context(), sc.ID, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Run{ID: sc.ID, Recording: rec, At: at}
+}
+
+func TestSVG_labelsLieInTheirRows(t *testing.T) {
+	for name, c := range map[string]struct {
+		id, variant, at string
+		want            map[string]string
+	}{
+		"rows":      {"database/10", "skip-locked-mysql", "15ms", map[string]string{"W1": "row 1", "W2": "row 2", "W3": "row 3", "W4": "row 4"}},
+		"deadlock":  {"database/06", "call-order-postgres", "", map[string]string{"A": "row mug", "B": "row cup"}},
+		"herd":      {"zookeeper/02", "herd-1000", "", map[string]string{"W1": "woken", "W2": "woken", "W3–W999": "997 woken"}},
+		"modes":     {"redis/17", "upgrade-waits", "b-writes", map[string]string{"A": "read lock", "B": "write lock"}},
+		"sides":     {"redis/10", "both-grant", "", map[string]string{"A": "side 1", "primary": "side 1", "B": "side 2", "replica1": "side 2"}},
+		"rejection": {"fencing/01", "fenced-resource", "", map[string]string{"report": "✓ A: rejected"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := rows(t, lesson(t, c.id, c.variant, c.at, i18n.English))
+			for lane, want := range c.want {
+				contains(t, got[lane], want)
+			}
+		})
+	}
+}
+
+func TestSVG_rejectedWriteIsGreen(t *testing.T) {
+	for variant, want := range map[string]paint{"fenced-resource": good, "plain-resource": wrong} {
+		var got paint
+		for _, text := range drawnTexts(t, written(t, SVG, lesson(t, "fencing/01", variant, "a-writes", i18n.English))) {
+			if text.Text == "✓ A: rejected" || text.Text == "A: 1" {
+				got = text.Fill
+			}
+		}
+		if got != want {
+			t.Errorf("%s: A's write is %q, want %q", variant, got, want)
+		}
+	}
+}
+
+func TestSVG_namesStayApart(t *testing.T) {
+	const run = "client pod-3: acquire; release\nclient order-service-in-production-1: work 1s\nclient order-service-in-production-2: work 1s"
+	if got := rows(t, ownRun(t, run, "")); len(got) != 4 || got["pod-3"] == "" {
+		t.Errorf("the rows are %q", got)
+	}
+}
+
+func TestNewScale_keepsLastFault(t *testing.T) {
+	const run = "param ttl=30ms\nclient A: work 1s\nfault crash A at 5ms\nclient B: acquire; work 1s; release\nclient C[6]: acquire; work 20ms; release"
+	v, err := open(ownRun(t, run, ""), (*view).lastEvent)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s := newScale(v, 0, 40); s.times[0] > 5 || s.xs[len(s.xs)-1] > 40.01 {
+		t.Errorf("the scale begins at %v ms and ends at x = %v", s.times[0], s.xs[len(s.xs)-1])
+	}
+}
