@@ -26,7 +26,8 @@ export function drawAxis(f) {
   for (const x of broken) shape(f.marks, "path.cross.wrong", { d: `M${x - 4} ${top - 4}l8 8m0-8l-8 8` });
   for (const { step } of run.stops) {
     const cx = f.stepX(step);
-    if (!broken.has(cx)) shape(f.marks, step <= f.step ? "circle.ink" : "circle.ahead", { cx, cy: top, r: 0.26 * rem });
+    if (!broken.has(cx) && !(view.bare && step > f.step))
+      shape(f.marks, step <= f.step ? "circle.ink" : "circle.ahead", { cx, cy: top, r: 0.26 * rem });
   }
   shape(f.marks, "path.solid.ink", { d: `M${nowX - 6} ${top - 5}h12v8l-6 5l-6-5z` });
   for (const time of new Set(

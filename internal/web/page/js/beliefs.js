@@ -25,12 +25,16 @@ export function drawBeliefs(f) {
     for (const { value, from, to, x1, x2 } of f.stretches(lane.status)) {
       if (value === "waits") {
         shape(f.bars, "path.waits", { d: `M${x1} ${y}H${x2}` });
+        if (to === undefined && valueAt(lane.woken, f.step))
+          f.labels.put(say(words.isWoken), [[f.nowX + f.rem, y]], { tone: "ink", weight: 700, size: 0.86 });
         continue;
       }
       const fresh = from === f.step ? ".fresh" : "";
       const bar = f.box(value, i, x1, Math.max(x2, x1 + 2));
       const promise = to === undefined && value !== "works" && drawRestOfLease(f, i, value, fresh);
-      if (value === "wrong") {
+      if (value === "holds") {
+        drawModes(f, i, x1, x2);
+      } else if (value === "wrong") {
         set(bar, hatching);
         if (promise) set(promise, hatching);
         const size = Math.max(f.barHeight * 0.42, 7) / 12;
@@ -48,6 +52,19 @@ export function drawBeliefs(f) {
 }
 
 /**
+ * Repaints a bar: hollow for a read lock, and solid for a write lock.
+ * @param {Frame} f
+ * @param {number} i the lane
+ * @param {number} left
+ * @param {number} right
+ */
+function drawModes(f, i, left, right) {
+  for (const { value, x1, x2 } of f.stretches(f.run.lanes[i].mode)) {
+    if (x1 <= right && x2 > left) f.box(`holds.${value[0]}`, i, Math.max(x1, left), Math.min(x2, right));
+  }
+}
+
+/**
  * @param {Frame} f
  * @param {number} i the lane
  * @param {string} belief holds or wrong
@@ -60,8 +77,12 @@ function drawRestOfLease(f, i, belief, fresh) {
   const wrong = belief === "wrong";
   const look = { size: 0.82, plate: "plate", ...(wrong && { tone: "wrong", weight: 700 }) };
   const text = wrong ? (ahead ? words.countsOnUntil : words.countsOn) : ahead ? words.lease : "";
-  for (const form of [say(text, say(lane.name), duration(until)), ahead ? say(words.until, duration(until)) : ""]) {
+  const mode = wrong ? "" : valueAt(lane.mode, f.step);
+  const forms = mode
+    ? [ahead ? say(words.modeUntil, say(mode), duration(until)) : "", say(words.mode, say(mode))]
+    : [say(text, f.nameOf(lane, 8 * f.rem, look), duration(until))];
+  for (const form of [...forms, ahead ? say(words.until, duration(until)) : ""]) {
     if (f.labels.put(form, [[f.nowX + f.rem, f.ys[i]]], look)) break;
   }
-  return ahead && f.box(`promise.${belief}${fresh}`, i, f.nowX, Math.min(f.x(until), f.right + 2));
+  return ahead && f.box(`promise.${belief}${mode ? `.${mode[0]}` : ""}${fresh}`, i, f.nowX, Math.min(f.x(until), f.right + 2));
 }

@@ -2,8 +2,8 @@ import { drawAxis } from "./axis.js";
 import { drawBeliefs } from "./beliefs.js";
 import { el } from "./dom.js";
 import { Frame } from "./frame.js";
-import { drawActions, drawIncidents, drawLanes } from "./lanes.js";
-import { drawLocks, nameLocks } from "./locks.js";
+import { drawActions, drawCopies, drawIncidents, drawLanes, drawSides } from "./lanes.js";
+import { drawLocks, nameHolds, nameLock } from "./locks.js";
 import { drawCaption, drawCommands, drawMessages } from "./messages.js";
 import { say } from "./text.js";
 import { drawCrowd, drawWaits } from "./waiting.js";
@@ -16,11 +16,14 @@ const figureParts = [
   drawWaits,
   drawBeliefs,
   drawCrowd,
+  drawSides,
   drawIncidents,
+  drawCopies,
   drawLocks,
+  nameHolds,
   drawMessages,
   drawCaption,
-  nameLocks,
+  nameLock,
   drawActions,
   drawCommands,
 ];

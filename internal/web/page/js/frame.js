@@ -1,8 +1,9 @@
 // The geometry and the layers of one figure.
+/** @import { Look } from "./labels.js" */
 import { set, shape } from "./dom.js";
 import { Labels } from "./labels.js";
 import { laneNames, lastStep, runs, spans } from "./runs.js";
-import { scaleOf, unitsAt } from "./scale.js";
+import { scaleOf, squeezed, unitsAt } from "./scale.js";
 import { say } from "./text.js";
 
 /** @param {Lane} lane */
@@ -24,6 +25,16 @@ function laneWeights(run) {
  */
 export const leastHeight = (run) => laneWeights(run).reduce((sum, weight) => sum + Math.max(weight * 1.1, 1.05), 3.1);
 
+/**
+ * Returns the time of a run's latest fault, or else of its latest expiry, or else now.
+ * @param {Run} run
+ * @param {number} now
+ */
+function lastCause({ steps }, now) {
+  const latest = (kind = "") => steps.findLast((s) => s.kind === kind && s.short && s.at <= now)?.at;
+  return latest("fault") ?? latest("expire") ?? now;
+}
+
 export class Frame {
   /**
    * @param {Element} parent
@@ -38,7 +49,7 @@ export class Frame {
     this.right = width;
     this.narrow = width < 44 * rem;
     this.busy = run.lanes.length > 8;
-    this.ended = step === lastStep(run);
+    this.ended = step === lastStep(run) || !!view.bare;
 
     this.svg = shape(parent, view.moving ? "svg.figure.moving" : "svg.figure", {
       viewBox: `0 0 ${width} ${height}`,
@@ -68,23 +79,39 @@ export class Frame {
     });
     this.barHeight = Math.min(this.laneHeight / 2, 1.9 * rem);
 
-    // Columns. A run that needs a window is shown whole at its end.
+    // Columns. A run that needs a window is shown whole at its end, and when it is bare.
     const names = view.runs.flatMap((r) => r.lanes).map((lane) => this.names.width(say(lane.name), { size: 0.9, weight: 700 }));
-    this.left = this.narrow || view.printed ? Math.min(Math.max(...names) + rem, 6 * rem) : 8.4 * rem;
+    const dies = view.runs.some((r) => r.lanes.some((lane) => lane.state?.some(([, state]) => state === "crashed")));
+    const widest = Math.max(...names) + (dies ? 1.8 : 1) * rem;
+    this.left = this.narrow || view.printed ? Math.min(widest, 6 * rem) : Math.min(Math.max(widest, 8.4 * rem), 12 * rem);
     this.labels.left = this.left;
     set(clip, { x: this.left, width: width - this.left, height, viewBox: `${this.left} 0 ${width - this.left} ${height}` });
-    const room = width - this.left - 3.4 * rem;
+    const room = width - this.left - (view.bare ? Math.min(11 * rem, width / 4) : 3.4 * rem);
     const least = this.narrow ? 40 : 23;
     const shared = scaleOf(runs.filter((r) => view.runs.some((shown) => laneNames(shown) === laneNames(r))));
-    const fits = (shared.units.at(-1) ?? 0) * least <= room;
-    const whole = view.runs.every((r) => r.steps[lastStep(r)].at <= view.now) && this.ended;
-    this.scale = !fits && whole ? scaleOf(view.runs) : shared;
+    const fits = !view.bare && (shared.units.at(-1) ?? 0) * least <= room;
+    const whole = view.bare || (view.runs.every((r) => r.steps[lastStep(r)].at <= view.now) && this.ended);
+    this.scale = !fits && whole ? scaleOf(view.runs, view.now) : shared;
     this.windowed = !fits && !whole;
     this.unit = this.windowed ? least : Math.min(room / (this.scale.units.at(-1) || 1), 7 * rem);
-    const centred = unitsAt(shared, view.now) * least - room * (this.narrow ? 0.3 : 0.6);
-    const furthest = (shared.units.at(-1) ?? 0) * least - room + 12 * rem; // leaves room for the last caption
-    this.offset = this.windowed ? Math.max(0, Math.min(centred, furthest)) : 0;
+    this.offset = 0;
+    if (this.windowed) this.placeWindow(room);
     this.nowX = this.x(view.now);
+  }
+
+  /**
+   * Scrolls to now, and squeezes the time since the last fault until that is in view too.
+   * @param {number} room the window's width
+   */
+  placeWindow(room) {
+    const { view, unit, rem } = this;
+    const cause = Math.min(...view.runs.map((run) => lastCause(run, view.now)));
+    const lead = (this.narrow ? 0.6 : 3) * rem; // shows what the fault interrupted
+    const needed = (unitsAt(this.scale, view.now) - unitsAt(this.scale, cause)) * unit + lead;
+    const behind = this.narrow ? Math.min(Math.max(needed, 0.3 * room), 0.55 * room) : 0.6 * room;
+    this.scale = squeezed(this.scale, cause, view.now, (behind - lead) / unit);
+    const furthest = (this.scale.units.at(-1) ?? 0) * unit - room + 12 * rem; // leaves room for the last caption
+    this.offset = Math.max(0, Math.min(unitsAt(this.scale, view.now) * unit - behind, furthest));
   }
 
   /** @param {number} time */
@@ -106,6 +133,25 @@ export class Frame {
     return spans(track, this.step)
       .map((span) => ({ ...span, x1: Math.max(this.stepX(span.from), -this.right), x2: this.stepX(span.to) }))
       .filter(({ value, x2 }) => value && x2 >= this.left);
+  }
+
+  /**
+   * Reports whether a step is a success, such as the rejection of a stale write.
+   * @param {number} step
+   */
+  succeeds(step) {
+    return this.run.incidents.some((incident) => incident.step === step && incident.tone === "good");
+  }
+
+  /**
+   * Returns the longest form of a lane's name that fits, or else the shortest.
+   * @param {Lane} lane
+   * @param {number} room in pixels
+   * @param {Look} look
+   */
+  nameOf(lane, room, look) {
+    const forms = [lane.name, ...(lane.short ?? [])].map((form) => say(form));
+    return forms.find((form) => this.names.width(form, look) <= room) ?? forms[forms.length - 1];
   }
 
   /**

@@ -18,15 +18,9 @@ export function drawLanes(f) {
     shape(f.ground, "path.rule", { d: `M${f.left} ${f.ys[i]}H${f.right}` });
     drawName(f, lane, i);
     for (const { value, x1, x2 } of f.stretches(lane.state)) f.box(value, i, x1, x2, value === "paused" ? f.barHeight * 1.35 : 3);
-    for (const { value, x1, x2 } of f.stretches(lane.has)) {
-      f.box("has", i, x1, Math.max(x2, x1 + 3), Math.min(f.heights[i] * 0.72, 1.3 * f.rem));
-      const x = Math.max(x1, f.left);
-      if (x2 - x > f.rem || x2 === f.nowX)
-        f.labels.put(say(value), [[x + 3, f.ys[i]]], { tone: "ink.bare", weight: 700, size: 0.76 });
-    }
     if (f.step === 0) {
       const look = { size: Math.min(f.narrow ? 0.85 : 1.05, f.laneHeight / f.rem / 1.4), plate: "plate" };
-      const plan = f.labels.cut(say(f.run.plans[i]), f.right - f.nowX - 3 * f.rem, look);
+      const plan = f.labels.cut(say(lane.plan), f.right - f.nowX - 3 * f.rem, look);
       f.labels.put(plan, [[f.nowX + 1.5 * f.rem, f.ys[i]]], look);
     }
   }
@@ -41,16 +35,55 @@ function drawName(f, lane, i) {
   const process = valueAt(lane.state, f.step);
   const x = f.narrow ? 0 : 0.35 * f.rem;
   const room = f.left - x - 0.6 * f.rem;
-  const text = say(lane.name) + (process === "crashed" ? " †" : "");
-  const fitting = (room - 1) / f.names.width(text, { size: 1, weight: 700 });
-  const size = Math.max(0.76, Math.min(lane.role === "client" ? 1.5 : 1, (0.58 * f.heights[i]) / f.rem, fitting));
+  const dagger = process === "crashed" ? " †" : "";
+  const name = f.nameOf(lane, room - (dagger ? 0.7 * f.rem : 0), { size: 0.76, weight: 700 }) + dagger;
+  const fitting = (room - 1) / f.names.width(name, { size: 1, weight: 700 });
+  const size = Math.min(lane.role === "client" ? 1.5 : 1, Math.max(0.76, (0.58 * f.heights[i]) / f.rem), fitting);
   const tone = { store: "truth", free: "truth", monitor: "quiet", client: "ink", crowd: "ink", resource: "ink" }[lane.role];
   const look = { size, weight: 700, tone, force: true };
-  const name = f.names.cut(text, room, look);
   f.names.put(name, [[x, f.ys[i]]], look);
   const used = f.names.width(name, look) + size * f.rem * 0.5 + 1;
   const doing = process === "paused" ? say(words.paused) : say(valueAt(lane.verb, f.step));
-  if (room - used > 3 * f.rem && !f.ended) f.names.put(f.names.cut(doing, room - used, {}), [[x + used, f.ys[i]]]);
+  if (f.names.width(doing, {}) <= room - used && !f.ended) f.names.put(doing, [[x + used, f.ys[i]]]);
+}
+
+/**
+ * Draws what each of several servers has, or a count.
+ * @param {Frame} f
+ */
+export function drawCopies(f) {
+  for (const [i, lane] of f.run.lanes.entries()) {
+    for (const { value, x1, x2 } of f.stretches(lane.has)) {
+      f.box("has", i, x1, Math.max(x2, x1 + 3), Math.min(f.heights[i] * 0.72, 1.3 * f.rem));
+      const x = Math.max(x1, f.left);
+      if (x2 - x > f.rem || x2 === f.nowX)
+        f.labels.put(say(value), spotsAlong(x + 3, x2 - f.rem, [f.ys[i]]), { tone: "ink.bare", weight: 700, size: 0.76 });
+    }
+  }
+}
+
+/**
+ * Tints the lanes on each side of a split network, and numbers the sides.
+ * @param {Frame} f
+ */
+export function drawSides(f) {
+  for (const [i, lane] of f.run.lanes.entries()) {
+    for (const { value, to, x1, x2 } of f.stretches(lane.side)) {
+      const look = { tone: `side${value}`, weight: 700, plate: "plate" };
+      const [x, y, height] = [Math.max(x1, f.left), f.ys[i], f.heights[i] - 2];
+      const width = (to === undefined ? f.right : x2) - x;
+      shape(f.ground, `rect.split.${look.tone}`, { x, y: y - height / 2, width, height });
+      f.labels.put(
+        say(words.side, value),
+        [
+          [x - 3, y, 1],
+          [to === undefined ? f.right - 3 : x2 - 3, y, 1],
+          [x + 3, y],
+        ],
+        { ...look, size: Math.min(0.78, height / f.rem / 1.3) },
+      );
+    }
+  }
 }
 
 /**
@@ -64,7 +97,8 @@ export function drawIncidents(f) {
     if (kind === "fault" && !role) drawNetworkFault(f, i);
     if (!role || !(kind === "fault" || role === "monitor" || (kind === "exec" && role === "resource"))) continue;
     const [x, y] = [f.stepX(i), f.ys[lane]];
-    const tone = f.run.violations.some((v) => v.step === i) ? "wrong" : "ink";
+    const safe = f.succeeds(i);
+    const tone = f.run.violations.some((v) => v.step === i) ? "wrong" : safe ? "good" : "ink";
     const lift = role === "client" ? f.barHeight / 2 + 0.55 * f.rem : lane === f.run.home ? -f.rem : 0;
     if (kind === "fault") shape(f.marks, "path.solid.bolt.ink", { d: `M${x + 3} ${y - lift - 9}l-8 10h4l-2 8l8-10h-4z` });
     else shape(f.marks, `circle.${tone}`, { cx: x, cy: y, r: 0.28 * f.rem });
@@ -73,7 +107,7 @@ export function drawIncidents(f) {
       [x - 5, y - lift, 1],
       [x + 5, y + lift, 0],
     ]);
-    f.labels.put(f.labels.cut(say(short), 18 * f.rem, {}), spots, { tone, weight: 600 });
+    f.labels.put(f.labels.cut((safe ? "✓ " : "") + say(short), 18 * f.rem, {}), spots, { tone, weight: 600 });
     f.labels.avoid(x - 4, y - lift - 4, x + 4, y - lift + 4);
   }
 }

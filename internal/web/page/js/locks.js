@@ -114,27 +114,47 @@ function drawGhost(f, ghost) {
 }
 
 /**
- * Names the only lock where it begins, and each of several where a client has it.
+ * Says what each client holds: which of several locks, or in which mode. These labels lie on
+ * the client's own row, because between two rows they could belong to either.
  * @param {Frame} f
  */
-export function nameLocks(f) {
-  const { count, pitch } = strandsOf(f);
-  const several = f.run.lines.filter((line) => line.name).length > 1;
-  const look = { tone: "truth", weight: 700 };
-  for (const [i, line] of f.run.lines.entries()) {
-    const levels = levelsOf(f, f, i).filter(({ lane, x2 }) => lane >= 0 && x2 > f.left);
-    const text = f.labels.cut(say(line.name), 16 * f.rem, look);
-    for (const { x1, x2, lane } of several ? levels.filter((level) => level.lane !== f.run.home) : levels.slice(0, 1)) {
-      const away = (lane === f.run.home ? count * pitch : f.barHeight) / 2 + 0.55 * f.rem;
-      const x = Math.max(x1 + 4, f.left + 0.4 * f.rem);
-      const y = f.ys[lane];
-      const spots = spotsAlong(
-        x,
-        x2,
-        [y + away, y - away].filter((row) => row + 0.4 * f.rem < f.view.height),
-      );
-      const free = !f.step && lane === f.run.home && f.run.lines.length === 1;
-      f.labels.put(free ? say(words.free, text) : text, f.step ? spots : [[f.nowX + 1.7 * f.rem, y]], look);
+export function nameHolds(f) {
+  for (const [i, lane] of f.run.lanes.entries()) {
+    const y = f.ys[i];
+    const size = Math.min(0.78, f.heights[i] / f.rem / 1.35);
+    const look = { size, tone: "truth", weight: 700, plate: "plate" };
+    for (const { value, from, to, x1, x2 } of f.stretches(lane.holds).toReversed()) {
+      const text = f.labels.cut(say(value), Math.min(22 * f.rem, (f.right - f.left) / 2), look);
+      const [first, last] = [Math.max(x1, f.left) + 0.6 * f.rem, x2 - f.labels.width(text, look) - 1.6 * f.rem];
+      const spots = first < last ? spotsAlong(first, last, [y]) : [];
+      if (to === undefined) spots.push([x2 + 0.8 * f.rem, y]);
+      if (!valueAt(lane.holds, from - 1)) spots.push([x1 - 0.5 * f.rem, y, 1]);
+      if (to === undefined) spots.push(...spotsAlong(x2 + 7 * f.rem, f.right, [y]), [x2 - 0.8 * f.rem, y, 1]);
+      f.labels.put(text, spots, look);
+    }
+    for (const { value, x1, x2 } of f.stretches(lane.mode)) {
+      const [text, x] = [say(words.mode, say(value)), Math.max(x1, f.left) + 0.4 * f.rem];
+      if (x + f.labels.width(text, look) + f.rem < x2) f.labels.put(text, [[x, y]], { ...look, tone: "belief" });
     }
   }
+}
+
+/**
+ * Names a run's only lock where it begins.
+ * @param {Frame} f
+ */
+export function nameLock(f) {
+  const { lines, home } = f.run;
+  if (lines.filter((line) => line.name).length !== 1) return;
+  const level = levelsOf(f, f, 0).find(({ lane, x2 }) => lane >= 0 && x2 > f.left);
+  if (!level) return;
+  const { count, pitch } = strandsOf(f);
+  const look = { tone: "truth", weight: 700 };
+  const text = f.labels.cut(say(lines[0].name), 16 * f.rem, look);
+  const away = (level.lane === home ? count * pitch : f.barHeight) / 2 + 0.55 * f.rem;
+  const y = f.ys[level.lane];
+  const rows = [y + away, y - away].filter((row) => row + 0.4 * f.rem < f.view.height);
+  const spots = spotsAlong(Math.max(level.x1 + 4, f.left + 0.4 * f.rem), level.x2, rows);
+  const free = !f.step && level.lane === home && lines.length === 1;
+  f.labels.put(free ? say(words.free, text) : text, f.step ? spots : [[f.nowX + 1.7 * f.rem, y]], look);
 }

@@ -40,8 +40,9 @@ export function drawMessages(f) {
     else if (!arrival) end = `M${x2} ${y2 - 3}a3 3 0 1 0 .1 0`;
     const d = `M${x1} ${y1}L${x2} ${y2}`;
     if (active) {
-      shape(f.messages, "path.message.active", { d, pathLength: 1 });
-      shape(f.messages, "path.message.active.tip", { d: end });
+      const look = `path.message.active.${f.succeeds(f.step) ? "good" : "ink"}`;
+      shape(f.messages, look, { d, pathLength: 1 });
+      shape(f.messages, `${look}.tip`, { d: end });
     } else if (x2 - x1 < 6 && !lost) past.faint += d;
     else past[f.busy ? "faint" : "clear"] += d + end;
   }
@@ -52,13 +53,15 @@ export function drawMessages(f) {
 export function drawCaption(f) {
   const step = f.run.steps[f.step];
   if (step.lane < 0 || f.ended || step.at !== f.view.now || f.view.runs.length > 1) return;
-  const look = { size: f.narrow ? 0.78 : 0.86, weight: 600, mono: true, plate: "caption", tone: "inverse", force: true };
+  const tone = f.succeeds(f.step) ? "inverse.safe" : "inverse";
+  const look = { size: f.narrow ? 0.78 : 0.86, weight: 600, mono: true, plate: "caption", tone, force: true };
   const gap = Math.min(f.unit * 0.75, 2 * f.rem) + 0.5 * f.rem;
   const ahead = f.right - f.nowX - gap - 1.2 * f.rem;
   const room = Math.min(ahead > 11 * f.rem || f.narrow ? ahead : Infinity, 32 * f.rem);
   const reply = step.reply && f.labels.cut(` → ${say(step.reply)}`, room * 0.45, look);
   const actor = actorOf(f.run, step, step.kind === "exec" && step.peer >= 0 ? step.peer : step.lane);
   const fitting = f.labels.cut(`${actor}  ${say(step.text)}`, room - f.labels.width(reply, look), look);
+  if (f.narrow && (fitting.endsWith("…") || reply.endsWith("…"))) return; // the request also stands above the figure
   const text = fitting.replace(/[，（][^，（]*…$/, ""); // half a Chinese clause says nothing
   const y = (f.ys[step.lane] + f.ys[step.peer < 0 ? step.lane : step.peer]) / 2;
   const rows = [0, 1, -1, 2, -2, 3, -3, 4, 6].map((n) => y + n * f.rem).filter((row) => row > f.top + f.rem && row < f.bottom);

@@ -36,9 +36,10 @@ export function drawWaits(f) {
  * @param {Frame} f
  */
 export function drawCrowd(f) {
-  const { lanes, waiting, woken, steps, home } = f.run;
+  const { lanes, crowd, steps, home } = f.run;
+  if (!crowd || !f.step) return;
+  const { waiting, woken } = crowd;
   const lane = lanes.findIndex(({ role }) => role === "crowd");
-  if (lane < 0 || !f.step) return;
   const y = f.ys[lane];
   const height = f.heights[lane] * 0.76;
   const floor = y + height / 2;
@@ -50,10 +51,10 @@ export function drawCrowd(f) {
     const d = `M${f.x(at) - f.unit} ${f.ys[home]}L${f.x(at)} ${floor}v${(-height * count) / most}z`;
     shape(f.messages, "path.solid.ink", { d, opacity: at === f.view.now ? 1 : 0.3 });
   }
-  const [wait, wake] = [waiting, woken].map((track) => valueAt(track, f.step));
+  const [wait, wake] = [waiting, woken].map((track) => valueAt(track, f.step) ?? 0);
   if (wake)
     f.labels.put(say(words.woken, wake), [[f.nowX + 0.6 * f.rem, y]], { size: 1.5, weight: 700, tone: "ink", force: true });
-  if (wait)
+  if (wait > wake)
     f.labels.put(
       say(words.waiting, wait),
       [

@@ -1,0 +1,100 @@
+package page
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+)
+
+func TestFigure_inBrowser(t *testing.T) {
+	b := browsertest.Start(t)
+	for name, test := range map[string]func(reader){
+		"cause": showsCause, "smallWindows": fitsSmallWindows, "rows": labelsOwnRows, "crowd": countsCrowd,
+		"names": keepsNamesApart, "modes": showsModes, "sides": showsSides, "rejection": showsRejection,
+	} {
+		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
+	}
+}
+
+// lookAt opens a lesson at a moment.
+func (r reader) lookAt(id, variant, at string) {
+	r.OpenHTML(lessonPage(r.t, id, Options{}), "variant="+variant+"&at="+at)
+}
+
+// readsInRow checks the labels that are level with a lane's name. The figure leaves out a
+// label that is not within its window.
+func (r reader) readsInRow(name, want string) {
+	r.t.Helper()
+	r.finds(fmt.Sprintf(`(() => {
+		const texts = [...document.querySelectorAll("#figures text")], middle = e => e.getBBox().y + e.getBBox().height / 2;
+		const name = texts.findLast(e => e.textContent == %q);
+		const row = texts.filter(e => Math.abs(middle(e) - middle(name)) < 4).map(e => e.textContent).join("|");
+		return row.includes(%q) || row;
+	})()`, name, want), true)
+}
+
+func showsCause(r reader) {
+	r.lookAt("redis/18-semaphore-and-latch", "counter", "4s")
+	r.sees("#figures text", "crash")
+	r.sees("#figures text", "4 s")
+	r.Size(390, 664)
+	r.lookAt("redis/13-redlock-clock-jump", "jump", "a-writes")
+	r.readsInRow("n3", "clock +20 s")
+	r.readsInRow("report", "A: 1")
+}
+
+func fitsSmallWindows(r reader) {
+	const box = `document.querySelector("#figures svg").getBoundingClientRect()`
+	for width, height := range map[int]int{844: 390, 390: 664} {
+		r.Size(width, height)
+		r.lookAt("redis/13-redlock-clock-jump", "jump", "a-writes")
+		r.finds(box+`.height >= 220 && `+box+`.bottom <= document.getElementById("controls").getBoundingClientRect().top`, true)
+		r.finds(`document.querySelector(".ask").checkVisibility() && document.documentElement.scrollWidth <= innerWidth`, true)
+	}
+}
+
+func labelsOwnRows(r reader) {
+	r.lookAt("database/10-skip-locked", "skip-locked-mysql", "15ms")
+	for i := 1; i <= 4; i++ {
+		r.readsInRow(fmt.Sprint("W", i), fmt.Sprint("row ", i))
+	}
+}
+
+func countsCrowd(r reader) {
+	r.lookAt(herd, "herd-1000", "woken")
+	r.readsInRow("W1", "woken")
+	r.readsInRow("W2", "woken")
+	r.readsInRow("W3–W999", "997 woken")
+}
+
+func keepsNamesApart(r reader) {
+	const run = "client pod-3: acquire; work 1s\nclient order-service-in-production-1: work 1s\n" +
+		"client order-service-in-production-2: work 1s\nfault crash pod-3 at 5ms"
+	r.Size(390, 664)
+	r.OpenHTML(written(r.t, build(r.t, ownSource(r.t, run)), Options{}), "at=5ms")
+	for _, want := range []string{"pod-3 †", "-1", "-2"} {
+		r.sees("#figures svg > g:last-child text", want)
+	}
+}
+
+func showsModes(r reader) {
+	r.lookAt("redis/17-read-write", "upgrade-waits", "b-writes")
+	r.readsInRow("A", "read lock")
+	r.readsInRow("B", "write lock")
+	r.finds(`new Set([".read", ".write"].map(s => getComputedStyle(document.querySelector("#figures " + s)).fill)).size`, 2)
+}
+
+func showsSides(r reader) {
+	r.lookAt("redis/10-split-brain", "both-grant", "b-granted")
+	for name, side := range map[string]string{"A": "side 1", "primary": "side 1", "B": "side 2", "replica1": "side 2"} {
+		r.readsInRow(name, side)
+	}
+}
+
+func showsRejection(r reader) {
+	r.lookAt("fencing/01-stale-write", "fenced-resource", "a-writes")
+	r.sees("#figures text.good", "✓ A: rejected")
+	r.lookAt("fencing/01-stale-write", "plain-resource", "a-writes")
+	r.sees("#figures text.good", "")
+}
