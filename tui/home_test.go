@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/tui"
 )
@@ -13,8 +15,8 @@ func TestFrame_startScreenHasItsRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"10 lessons", " min ", "│ stock ", "All lessons"} {
-		if !strings.Contains(frame, want) {
+	for _, want := range []string{"10 lessons", " min ", "│ A   ", "All lessons"} {
+		if !strings.Contains(ansi.Strip(frame), want) {
 			t.Errorf("%q is not on the screen:\n%s", want, frame)
 		}
 	}
