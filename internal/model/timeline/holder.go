@@ -55,7 +55,7 @@ func (b *builder) holder(w *trace.World, actor int, before Holder) Holder {
 }
 
 // guardedVerbs are the actions that a lock is meant to protect.
-var guardedVerbs = []string{"work", "write", "take", "change"}
+var guardedVerbs = []string{"work", "write", "take", "change", "like", "enter"}
 
 func beginsGuarded(e *trace.Event) bool {
 	return e.Kind == trace.KindCall && slices.Contains(guardedVerbs, e.Act().Verb)
