@@ -130,7 +130,7 @@ func (b *builder) tokensHeadline() Headline {
 		return h
 	}
 	name := past.writes[0].Name
-	h := Headline{Ask: clipf("Who may write to the %s?", "谁可以写 %s？", name)}
+	h := Headline{Ask: i18n.New("Who has which token?", "谁拿着哪个令牌？")}
 	writers := b.writers()
 	if len(writers) > 2 {
 		writers = []grant{writers[0], writers[len(writers)-1]}
