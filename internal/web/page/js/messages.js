@@ -61,8 +61,8 @@ export function drawCaption(f) {
   const reply = step.reply && f.labels.cut(` → ${say(step.reply)}`, room * 0.45, look);
   const actor = actorOf(f.run, step, step.kind === "exec" && step.peer >= 0 ? step.peer : step.lane);
   const fitting = f.labels.cut(`${actor}  ${say(step.text)}`, room - f.labels.width(reply, look), look);
-  if (f.narrow && (fitting.endsWith("…") || reply.endsWith("…"))) return; // the request also stands above the figure
   const text = fitting.replace(/[，（][^，（]*…$/, ""); // half a Chinese clause says nothing
+  if (f.narrow && (text.endsWith("…") || reply.endsWith("…"))) return; // a stub would only repeat the text above the figure
   const y = (f.ys[step.lane] + f.ys[step.peer < 0 ? step.lane : step.peer]) / 2;
   const rows = [0, 1, -1, 2, -2, 3, -3, 4, 6].map((n) => y + n * f.rem).filter((row) => row > f.top + f.rem && row < f.bottom);
   const spots = [0, 1].flatMap((side) =>
