@@ -73,7 +73,7 @@ func legible(r reader) {
 	r.open("")
 	r.sees(".figure", "the lock: free")
 	r.Press("mmmmL")
-	r.finds(`document.querySelector("rect.caption + text").textContent`, "B  acquire：已获得锁")
+	r.finds(`[...document.querySelectorAll("rect.caption + text")].some(e => e.textContent.endsWith("…"))`, false)
 }
 
 func keyAfterDialog(r reader) {
