@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -124,6 +125,22 @@ func TestActing_nextSession(t *testing.T) {
 	screentest.WantSeen(t, a, "Saved as a scenario file")
 	if _, err := script.ParseFile(filepath.Join(lib.dir, "gc.scn")); err != nil {
 		t.Error(err)
+	}
+}
+
+// BenchmarkLessonFrame draws 200×50 cells at the first broken rule. The limit is 5 ms.
+func BenchmarkLessonFrame(b *testing.B) {
+	for _, c := range [][2]string{{tracetest.MisDeleteID, "del"}, {"zookeeper/02-herd", "herd-1000"}} {
+		b.Run(c[1], func(b *testing.B) {
+			a, p := open(b, library.New(nil), tui.Options{Lesson: c[0], Variant: c[1]})
+			a.Theme = looks.NewTheme(false, looks.Colors256, looks.BackgroundUnknown)
+			screentest.Resize(a, 200, 50)
+			p.MoveTo(p.View().Shown.Run.Trace.Violations()[0].Step)
+			a.View() // lays the run out
+			for b.Loop() {
+				a.View()
+			}
+		})
 	}
 }
 

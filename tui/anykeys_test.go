@@ -60,7 +60,7 @@ func TestActing_randomInput(t *testing.T) {
 					late = append(late, a.Init())
 				}
 				key := keys[rng.IntN(len(keys))]
-				if _, cmd := a.Update(screentest.KeyMsg(key)); key != " " {
+				if _, cmd := a.Update(screentest.KeyMsg(key)); key != "P" {
 					late = append(late, cmd)
 				}
 				for len(late) > 0 && rng.IntN(4) > 0 {

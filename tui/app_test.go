@@ -26,7 +26,7 @@ func TestList_opensLesson(t *testing.T) {
 	screentest.Press(a, "down")
 	screentest.WantSeen(t, a, "▸ DEL deletes", "Whose lock does DEL delete", "del-unlock", "compare-and-delete")
 	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, "0 of 40")
+	screentest.WantSeen(t, a, "Whose lock does DEL", "go on")
 	screentest.Press(a, "q")
 	screentest.WantSeen(t, a, "▸ DEL deletes") // the place is remembered
 }
@@ -39,7 +39,7 @@ func TestList_filterSurvivesLesson(t *testing.T) {
 		t.Errorf("too much is left:\n%s", screentest.Seen(a))
 	}
 	screentest.Press(a, "enter", "enter")
-	screentest.WantSeen(t, a, "A long pause", "0 of 27")
+	screentest.WantSeen(t, a, "A long pause", "Does it still hold", "go on")
 	screentest.Press(a, "q", "esc")
 	screentest.WantSeen(t, a, "DEL deletes", "▸ A long pause")
 }
@@ -51,7 +51,7 @@ func TestList_noMatch(t *testing.T) {
 	screentest.Press(a, "enter", "enter")
 	screentest.WantSeen(t, a, "no lesson is chosen")
 	screentest.Press(a, "/", "ctrl+u", "d", "e", "l", "enter", "enter")
-	screentest.WantSeen(t, a, "0 of 40")
+	screentest.WantSeen(t, a, "Whose lock does DEL", "go on")
 }
 
 func TestStart_unlistedLesson(t *testing.T) {
@@ -76,7 +76,7 @@ func TestList_mouse(t *testing.T) {
 	screentest.Click(t, a, "A long pause")
 	screentest.WantSeen(t, a, "▸ A long pause")
 	screentest.Click(t, a, "A long pause")
-	screentest.WantSeen(t, a, "0 of 27")
+	screentest.WantSeen(t, a, "Does it still hold", "go on")
 }
 
 func TestGuide_leadsToRun(t *testing.T) {
@@ -88,7 +88,7 @@ func TestGuide_leadsToRun(t *testing.T) {
 	screentest.Press(a, "esc")
 	screentest.WantSeen(t, a, "What if it is done twice?")
 	screentest.Press(a, "l", "enter")
-	screentest.WantSeen(t, a, "0 of 40")
+	screentest.WantSeen(t, a, "Whose lock does DEL", "go on")
 	screentest.Press(a, "q")
 	screentest.WantSeen(t, a, "▸ Delete it with care") // other answers are a key away
 	screentest.Press(a, "q", "q")
@@ -118,7 +118,7 @@ func TestGuide_coveredByHelp(t *testing.T) {
 func TestGuide_afterFailedRun(t *testing.T) {
 	a := start(t, 80, 24, Options{Lesson: "redis/09-failover"})
 	screentest.Press(a, "W", "j", "enter")
-	screentest.WantSeen(t, a, "0 of 27")
+	screentest.WantSeen(t, a, "Does it still hold", "go on")
 }
 
 func TestGlossary_fromAnywhere(t *testing.T) {
@@ -136,13 +136,13 @@ func TestPage_opensLesson(t *testing.T) {
 	screentest.Press(a, "tab")
 	glossary := a.View()
 	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, "A long pause", "0 of 27")
+	screentest.WantSeen(t, a, "A long pause", "Does it still hold", "go on")
 	screentest.Press(a, "q")
 	if a.View() != glossary {
 		t.Errorf("another page than before:\n%s", screentest.Seen(a))
 	}
 	screentest.Press(a, "q") // what was open before the glossary
-	screentest.WantSeen(t, a, "DEL deletes another's lock", "7 of 40")
+	screentest.WantSeen(t, a, "DEL deletes another's lock", "100 ms")
 }
 
 func TestPage_keepsListChoice(t *testing.T) {

@@ -41,7 +41,7 @@ func benchmarkFrames(b *testing.B, clients, events, step int) {
 // BenchmarkFrame draws frames in the middle of 10,000 events. The limit is 5 ms.
 func BenchmarkFrame(b *testing.B) { benchmarkFrames(b, 6, 10_000, 5_000) }
 
-// BenchmarkHerd draws frames of 1,000 clients near the end of 100,000 events. The limit is 5 ms.
+// BenchmarkHerd draws the message diagram of 1,000 clients near the end of 100,000 events. The limit is 5 ms.
 func BenchmarkHerd(b *testing.B) { benchmarkFrames(b, 1000, 100_000, 99_800) }
 
 func TestView_allocationsIndependentOfStep(t *testing.T) {

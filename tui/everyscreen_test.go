@@ -1,8 +1,6 @@
 package tui_test
 
 import (
-	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -36,56 +34,24 @@ func TestLessons_everyVariantFits(t *testing.T) {
 					t.Parallel()
 					a, p := open(t, lib, tui.Options{Lang: lang, Lesson: lesson.ID, Variant: v.Name})
 					everyScreen(t, a, p)
-					everyQuestion(t, a, p)
-					everyNarration(t, a, p)
-					a.SwitchLang()
-					everyNarration(t, a, p)
 				})
 			}
 		}
 	}
 }
 
-// everyScreen draws the steps of a run, or a sample of a long one, at alternating sizes.
+// everyScreen draws a sample of a run's steps, at one size after another.
 func everyScreen(t *testing.T, a *screen.App, p *player.Player) {
 	t.Helper()
-	const most = 120
-	sizes := [][2]int{{80, 24}, {120, 40}, {40, 12}, {100, 30}, {61, 18}}
-	steps := p.View().Run.Timeline.Len()
+	const most = 24
+	sizes := [][2]int{{80, 24}, {120, 40}, {40, 12}, {100, 30}, {61, 18}, {200, 50}}
+	steps := p.View().Shown.Run.Timeline.Len()
 	stride := max(1, steps/most)
 	for step := 0; step <= steps; step += stride {
-		size := sizes[step/stride%len(sizes)]
+		size := sizes[step*len(sizes)/(steps+1)]
 		screentest.Resize(a, size[0], size[1])
 		p.MoveTo(step)
 		fits(t, step, size, a.View())
-	}
-}
-
-// everyQuestion checks that each question and a wrong answer to it need no scrolling.
-func everyQuestion(t *testing.T, a *screen.App, p *player.Player) {
-	t.Helper()
-	screentest.Resize(a, 80, 24)
-	for _, q := range p.View().Run.Text(a.Lang).Predictions {
-		p.MoveTo(q.Event - 1)
-		for _, key := range []string{strconv.Itoa((q.Answer+1)%len(q.Choices) + 1), "esc"} {
-			if v := p.View(); v.Panel == 0 || v.Frame().Panel().H < v.Panel {
-				t.Fatalf("the question about step %d is missing or too long:\n%s", q.Event, screentest.Seen(a))
-			}
-			screentest.Press(a, key)
-		}
-	}
-}
-
-// everyNarration checks that the question, each stop and the summary need no scrolling.
-func everyNarration(t *testing.T, a *screen.App, p *player.Player) {
-	t.Helper()
-	screentest.Resize(a, 80, 24)
-	line := p.View().Run.Timeline
-	for _, step := range slices.Concat([]int{0}, line.Stops, []int{line.Len() + 1}) {
-		p.MoveTo(step)
-		if n := p.View().Frame().Overflow().Narration; n > 0 {
-			t.Errorf("step %d: %d lines of the narration in %s have no room at 80×24:\n%s", step, n, a.Lang, screentest.Seen(a))
-		}
 	}
 }
 

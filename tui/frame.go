@@ -7,6 +7,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 	"github.com/muesli/termenv"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
@@ -17,6 +18,12 @@ import (
 // beginning and -1 the last step. Lines are separated by line feeds, and coloured unless
 // opts.NoColor is set. Frame fails if the library cannot open the lesson.
 func Frame(ctx context.Context, lib Library, opts Options, width, height, step int) (string, error) {
+	routed := opts.Variant != ""                              // it may have a variant before it, whose code differs
+	if opts.Lesson != "" && opts.Variant == "" && step != 0 { // a step is one of the first variant, wherever the route begins
+		if variants := catalog.Contents(lib.Chapters(English)).Find(opts.Lesson).Variants; len(variants) > 0 {
+			opts.Variant = variants[0].Name
+		}
+	}
 	a := newApp(ctx, lib, opts, opts.colors(termenv.ANSI256))
 	a.Update(tea.WindowSizeMsg{Width: width, Height: height})
 	if first, ok := a.Top().(*home.Screen); ok {
@@ -33,7 +40,7 @@ func Frame(ctx context.Context, lib Library, opts Options, width, height, step i
 	if step < 0 {
 		step = last
 	}
-	if step > last || opts.Variant != "" { // the ending and the changed code need the other variants
+	if step > last || routed {
 		p.LoadRoute(ctx)
 	}
 	p.MoveTo(step)

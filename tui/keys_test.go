@@ -8,13 +8,14 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 // eachScreen calls f with the program showing each kind of screen.
 func eachScreen(t *testing.T, f func(name string, a *app)) {
 	for name, key := range map[string]string{"list": "q", "player": "l", "page": "K", "guide": "W"} {
-		a := start(t, 200, 60, Options{Lesson: tracetest.MisDeleteID})
+		a := start(t, 200, 70, Options{Lesson: tracetest.MisDeleteID})
 		screentest.Press(a, key)
 		f(name, a)
 	}
@@ -56,11 +57,21 @@ func TestKeys_quit(t *testing.T) {
 	}
 }
 
+// allKeys opens the help, and turns past its first page if it has one.
+func allKeys(a *app) {
+	keys := a.Top().Keys()
+	screentest.Press(a, "?")
+	if slices.ContainsFunc(keys, func(k screen.Key) bool { return !k.First.IsZero() }) {
+		screentest.Press(a, "?")
+	}
+}
+
 func TestHelp_everyKey(t *testing.T) {
 	eachScreen(t, func(_ string, a *app) {
 		keys := a.Top().Keys()
-		for _, next := range []string{"?", "L"} {
-			screentest.Press(a, next)
+		allKeys(a)
+		for range 2 {
+			screentest.Press(a, "L")
 			for _, k := range keys {
 				screentest.WantSeen(t, a, k.Help.In(a.Lang), a.Theme.KeyName(k.Names[0]))
 			}
@@ -70,14 +81,14 @@ func TestHelp_everyKey(t *testing.T) {
 
 func TestHelp_namesExceptions(t *testing.T) {
 	a := start(t, 250, 60, Options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "?")
-	screentest.WantSeen(t, a, "next stop; it stops before an answer", "pause; it stops before an answer",
+	allKeys(a)
+	screentest.WantSeen(t, a, "next stop; it stops before an answer", "play or pause, in place of space", "in place of enter",
 		"1 to 4 answer", "5v to the fifth variant", "hidden at first")
 }
 
 func TestHelp_suspendNeedsNoRun(t *testing.T) {
 	a := start(t, 200, 60, Options{Lesson: "redis/09-failover"})
-	screentest.Press(a, "?")
+	allKeys(a)
 	screentest.WantSeen(t, a, "the shell's fg resumes\n")
 }
 
@@ -100,7 +111,7 @@ func TestHelp_unavailableKeys(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			a := start(t, 200, 60, Options{Lesson: c.lesson})
 			screentest.Press(a, c.keys...)
-			screentest.Press(a, "?")
+			allKeys(a)
 			screentest.WantSeen(t, a, c.want...)
 		})
 	}
@@ -110,7 +121,8 @@ func TestHelp_closes(t *testing.T) {
 	for _, key := range []string{"?", "esc", "q"} {
 		a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
 		before := a.View()
-		screentest.Press(a, "?", "j", key)
+		allKeys(a)
+		screentest.Press(a, "j", key)
 		if a.View() != before {
 			t.Errorf("%s does not close the help", key)
 		}
@@ -119,7 +131,8 @@ func TestHelp_closes(t *testing.T) {
 
 func TestHelp_scrolls(t *testing.T) {
 	a := start(t, 40, 12, Options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "?", "G")
+	allKeys(a)
+	screentest.Press(a, "G")
 	screentest.WantSeen(t, a, "With questions on", "▲")
 	screentest.Press(a, "j", "j", "g")
 	screentest.WantSeen(t, a, "Keys", "next step", "▼")
@@ -127,14 +140,14 @@ func TestHelp_scrolls(t *testing.T) {
 
 func TestHelp_wheel(t *testing.T) {
 	a := start(t, 40, 12, Options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "?")
+	allKeys(a)
 	screentest.MouseAt(a, 1, 1, tea.MouseButtonWheelDown)
 	screentest.WantSeen(t, a, "▲")
 }
 
 func TestHelp_searchWithinColumn(t *testing.T) {
 	a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "?")
+	allKeys(a)
 	for _, query := range []string{"up, or step back", "gets its sign once you have seen it"} { // one in each column
 		screentest.Press(a, "/", query)
 		screentest.WantSeen(t, a, "1/1")
@@ -144,7 +157,8 @@ func TestHelp_searchWithinColumn(t *testing.T) {
 
 func TestHelp_describesCoveredScreen(t *testing.T) {
 	a := start(t, 80, 24, Options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "?", "/", "search in the steps shown")
+	allKeys(a)
+	screentest.Press(a, "/", "search in the steps shown")
 	screentest.WantSeen(t, a, "1/1")
 	screentest.Press(a, "enter", "q", "t", "?")
 	screentest.WantSeen(t, a, "search in this text")

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -45,10 +46,12 @@ expect A.release = ok when variant=typo`))
 
 func TestOwn_inputMethodAndPaste(t *testing.T) {
 	lib, id := orders(t)
-	a, _ := open(t, lib, tui.Options{Lesson: id, Changes: &tui.Change{If: []string{"crash A at 50ms"}}})
+	a, p := open(t, lib, tui.Options{Lesson: id, Changes: &tui.Change{If: []string{"crash A at 50ms"}}})
 	screentest.Resize(a, 120, 24)
 	screentest.Press(a, "１２ｌ")
-	screentest.WantSeen(t, a, "12 of")
+	if got := p.View().Step; got != 12 {
+		t.Errorf("at step %d", got)
+	}
 	screentest.Press(a, "ｗ", "up", "up", "enter", "ctrl+u", "？")
 	a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("\x1b[31mred\x1b[0m\r\nname\n"), Paste: true})
 	screentest.WantSeen(t, a, "name: ？red name")
@@ -74,4 +77,38 @@ func TestOwn_progressFollowsTheFile(t *testing.T) {
 			t.Fatal(problem)
 		}
 	}
+}
+
+func TestOwn_endsWithoutNextLesson(t *testing.T) {
+	lib, id := orders(t)
+	a, _ := open(t, lib, tui.Options{Lesson: id})
+	screentest.Resize(a, 80, 24)
+	first := walkToEnd(t, a).variants[0]
+	screentest.WantSeen(t, a, "Summary", "once more")
+	screentest.Press(a, "enter")
+	if v := a.Top().(*player.Player).View(); v.Lesson.ID != id || v.Shown.Name != first || v.Step != 0 {
+		t.Errorf("enter does not start over:\n%s", screentest.Seen(a))
+	}
+}
+
+func TestOwn_namesStayTextAndApart(t *testing.T) {
+	const long = "payment-service-eu-west-"
+	sc, err := script.Parse("f.scn", []byte("variant del kind=redis/plain-delete\nvariant a-_script_\n"+
+		"client "+long+"1-worker: acquire; work 400ms; release\nclient "+long+"2-worker: at 10ms acquire; release"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, _ := open(t, newQuickLab(t, sc, 1), tui.Options{Lesson: sc.ID})
+	screentest.Resize(a, 80, 24)
+	var names []string
+	for _, row := range strings.Split(screentest.Seen(a), "\n") {
+		if name, _, _ := strings.Cut(strings.TrimSpace(row), " "); strings.Contains(row, "acquire") {
+			names = append(names, name)
+		}
+	}
+	if len(names) != 2 || names[0] == names[1] {
+		t.Errorf("the rows are named %q:\n%s", names, screentest.Seen(a))
+	}
+	enterUntil(t, a, "Once more")
+	screentest.WantSeen(t, a, "│ a-_script_")
 }

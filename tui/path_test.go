@@ -1,7 +1,6 @@
 package tui_test
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 
@@ -11,102 +10,116 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-func newcomer(t *testing.T, lang tui.Lang) *screen.App {
-	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{Lang: lang})
+func newcomer(t *testing.T) *screen.App {
+	a := tui.NewApp(t.Context(), library.New(nil), tui.Options{})
 	screentest.Resize(a, 80, 24)
 	return a
 }
 
-var offersEnter = regexp.MustCompile(`(\n |   )enter |just show me|直接看`)
-
-// walkUntil goes on until the screen shows a text, and returns that screen. It presses enter
-// at a question and where the screen offers it, and m elsewhere.
-func walkUntil(t *testing.T, a tea.Model, text string) string {
+// enterUntil presses enter until the screen shows a text.
+func enterUntil(t *testing.T, a tea.Model, text string) {
 	t.Helper()
-	for range 40 {
-		key := "m"
-		if offersEnter.MatchString(screentest.Seen(a)) {
-			key = "enter"
-		}
-		screentest.Press(a, key)
-		if seen := screentest.Seen(a); strings.Contains(seen, text) {
-			return seen
+	for range 80 {
+		if screentest.Press(a, "enter"); strings.Contains(screentest.Seen(a), text) {
+			return
 		}
 	}
-	t.Fatalf("the walk never leads to %q:\n%s", text, screentest.Seen(a))
-	return ""
+	t.Fatalf("enter never leads to %q:\n%s", text, screentest.Seen(a))
 }
 
-func TestPath_walksEveryTour(t *testing.T) {
-	for lang, end := range map[tui.Lang]string{tui.English: "finished the path", tui.Chinese: "入门路线学完了"} {
-		a, summary := newcomer(t, lang), ""
-		for _, id := range lessons.Path() {
-			for _, variant := range lessons.Tour(id) {
-				if strings.Contains(summary, end) {
-					t.Fatalf("the path ends before %s %s", id, variant)
-				}
-				summary = walkUntil(t, a, "\n t ")
-				header, _, _ := strings.Cut(summary, "\n")
-				if !strings.Contains(header, " "+variant+" ") || strings.Count(summary, "\n enter ") != 2 || strings.Contains(summary, "\n v ") {
-					t.Fatalf("want the whole summary of %s %s, with one way on:\n%s", id, variant, summary)
-				}
-				if tour := lessons.Tour(id); strings.Contains(summary, "\n • ") != (variant == tour[len(tour)-1]) {
-					t.Errorf("want the points after the last variant only:\n%s", summary)
-				}
-			}
+func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
+	a := newcomer(t)
+	for i, id := range lessons.Path() {
+		enterUntil(t, a, "done. Remember")
+		v := a.Top().(*player.Player).View()
+		if last := i+1 == len(lessons.Path()); v.Lesson.ID != id || (v.End.Remark != "") != last {
+			t.Fatalf("want the ending of %s:\n%s", id, screentest.Seen(a))
 		}
-		screentest.WantSeen(t, a, end)
+		for a.Top().(*player.Player).View().Frame().ReadsOn() {
+			screentest.Press(a, "enter")
+		}
 	}
-}
-
-func TestPath_renewalIsAskedOnce(t *testing.T) {
-	a := newcomer(t, tui.English)
-	a.Open(catalog.Link{Lesson: "redis/05-watchdog", Variant: "watchdog-crash"})
-	walkUntil(t, a, "just show me")
-	screentest.WantSeen(t, a, "When does it get the lock")
+	screentest.WantSeen(t, a, "finished the course")
 }
 
 func TestPath_screensExplainThemselves(t *testing.T) {
-	for _, c := range []struct{ lesson, variant, at, want string }{
-		{"why/01-local-mutex", "local-mutex", "drops to 0", "Go on to see the answer"},
-		{"why/01-local-mutex", "local-mutex", "Answer: -2", "Your answer: 0|Where does the stock|The stock is -2"},
-		{"choose/02-holder-pause", "row-timeout", "Answer: both", "B gets it"},
-		{"choose/02-holder-pause", "etcd-fenced", "Answer: B's 2", "rejects the write"},
-		{"redis/01-setnx-expire-crash", "setnx-expire", "Answer: never", "no expiry"},
-		{"redis/05-watchdog", "no-renewal", "Answer: at 31 s", "B now holds"},
-		{"redis/15-long-pause", "watchdog-early", "Answer: yes", "resumes with 14.9 s"},
-		{"zookeeper/02-herd", "predecessor", "Answer: only", "Only W1 wakes"},
-		{"zookeeper/02-herd", "predecessor", "H releases the lock", "watch different nodes"},
-		{"zookeeper/02-herd", "herd", "H releases the lock", "GET lock-0 watch"},
-		{"zookeeper/02-herd", "herd", "\n t ", "Rule broken|come at the end of the lesson"},
-		{"zookeeper/05-session-expiry", "crash", "Answer: at about 14 s", "At the next tick"},
-		{"choose/02-holder-pause", "row", "Answer: only A", "14.500 s"},
-		{"choose/02-holder-pause", "etcd", "last renewal", "The reply A#1@2 says"},
-		{"redis/02-del-mis-delete", "del", "452 ms", "A: DEL"},
-		{"redis/09-failover", "wait-not-closed", "╳ dies", "A's key is on replica1"},
-		{"redis/09-failover", "wait-not-closed", "10.014 s", "WRITE report = 1  "},
-		{"why/04-second-defence", "plain-upsert", "Which rating", "A has resumed|DO UPDATE"},
-		{"fencing/01-stale-write", "fenced-resource", "B writes 2", "largest token 34|token 34 ─"},
-		{"fencing/01-stale-write", "fenced-resource", "\n t ", "≠ The data stayed right"},
+	for _, c := range []struct{ lesson, at, want string }{
+		{"why/01-local-mutex", "The answer: -2", "Where does the stock"},
+		{"redis/01-setnx-expire-crash", "The answer: never", "no expiry"},
+		{"redis/02-del-mis-delete", "Once more, with one change", "Up to here, everything happened as in del.|402 ms|s code"},
+		{"redis/02-del-mis-delete", "done. Remember", "3/10|✗ del ─|✓ compare-and-delete ─|next: The watchdog renews"},
+		{"zookeeper/02-herd", "done. Remember", "✓ predecessor"},
+		{"fencing/01-stale-write", "done. Remember", "✓ fenced-resource ─"},
+		{"choose/02-holder-pause", "done. Remember", "zookeeper|consul"},
 	} {
-		a := newcomer(t, tui.English)
-		a.Open(catalog.Link{Lesson: c.lesson, Variant: c.variant})
-		walkUntil(t, a, c.at)
+		a := newcomer(t)
+		a.Open(catalog.Link{Lesson: c.lesson})
+		enterUntil(t, a, c.at)
 		screentest.WantSeen(t, a, strings.Split(c.want, "|")...)
+		if strings.Contains(screentest.Seen(a), "when the run ends") {
+			t.Errorf("a lesson's ending names unfinished clients:\n%s", screentest.Seen(a))
+		}
 	}
 }
 
 func TestPath_goesOnWhereAWhatIfBegan(t *testing.T) {
 	a, _ := open(t, library.New(nil), tui.Options{Lesson: "redis/02-del-mis-delete", Variant: "del", At: "102ms"})
 	screentest.Resize(a, 80, 24)
-	header, _, _ := strings.Cut(screentest.Seen(a), "\n")
+	before := screentest.Seen(a)
 	screentest.Press(a, "w", "enter")
-	walkUntil(t, a, "go on with del")
+	enterUntil(t, a, "back to del")
 	screentest.WantSeen(t, a, "✎")
 	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, header)
+	screentest.WantSeen(t, a, before)
+}
+
+func TestCode_whereItHelps(t *testing.T) {
+	const wrongLine, rightLine = `"DEL", h.Key()`, `redis.call("GET"`
+	a := newcomer(t)
+	a.OpenLesson("redis/02-del-mis-delete")
+	shows := func(want bool, texts ...string) {
+		t.Helper()
+		for _, text := range texts {
+			if seen := screentest.Seen(a); strings.Contains(seen, text) != want {
+				t.Errorf("want %q: %t\n%s", text, want, seen)
+			}
+		}
+	}
+	enterUntil(t, a, "The answer: nobody")
+	screentest.Resize(a, 159, 40)
+	shows(false, ".go")
+	screentest.Resize(a, 160, 40)
+	shows(true, wrongLine, "▶")
+	screentest.Press(a, "p")
+	shows(false, ".go")
+	screentest.Press(a, "p")
+	screentest.Resize(a, 120, 40)
+	enterUntil(t, a, "Once more")
+	shows(true, wrongLine, rightLine)
+	screentest.Resize(a, 80, 24)
+	shows(false, ".go")
+	screentest.Press(a, "s")
+	shows(true, "h.Key()", "redis.call")
+	screentest.Press(a, "q")
+	screentest.Resize(a, 120, 40)
+	enterUntil(t, a, "not-held")
+	shows(false, ".go")
+}
+
+func TestChanged_opensWithItsOwnText(t *testing.T) {
+	a, p := open(t, library.New(nil), tui.Options{
+		Lesson: "redis/05-watchdog", Variant: "watchdog", Changes: &tui.Change{If: []string{"crash B after wait.lua"}},
+	})
+	screentest.Resize(a, 120, 40)
+	notice := p.View().Shown.Run.Text(a.Lang).Notice
+	if seen := screentest.Seen(a); notice == "" || strings.Contains(seen, p.View().Lesson.Question[:20]) {
+		t.Fatalf("the notice is %q:\n%s", notice, seen)
+	}
+	screentest.WantSeen(t, a, "with your change", notice[:40])
+	walkToEnd(t, a)
 }

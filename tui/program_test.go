@@ -110,8 +110,8 @@ func (s *output) restored(t *testing.T) {
 func TestRun_wholeSession(t *testing.T) {
 	in, out, done := program(t, t.Context(), Options{})
 	for _, do := range []struct{ keys, want string }{
-		{"", "distributed locks"}, {"j\r", "0 of 40"}, {"22l", "22 of 40"}, {"v", "compare-and-delete"},
-		{"L", "锁归 B"}, {"?", "按键"}, {"qg", "租约结束之后"}, {"q", "用 Redis 做锁"},
+		{"", "distributed locks"}, {"j\r", "go on"}, {"22l", "Rule broken"}, {"v", "release.lua"},
+		{"L", "客户端认为"}, {"?", "按键"}, {"qg", "租约结束之后"}, {"q", "用 Redis 做锁"},
 	} {
 		if _, err := io.WriteString(in, do.keys); err != nil {
 			t.Fatal(err)
@@ -127,7 +127,7 @@ func TestRun_wholeSession(t *testing.T) {
 
 func TestRun_ctrlC(t *testing.T) {
 	in, out, done := program(t, t.Context(), Options{Lesson: tracetest.MisDeleteID})
-	out.wait(t, "0 of 40")
+	out.wait(t, "go on")
 	io.WriteString(in, "\x03")
 	if err := ended(t, done); err != nil {
 		t.Error(err)

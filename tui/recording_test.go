@@ -71,6 +71,24 @@ func TestProgress_recordingsApart(t *testing.T) {
 	}
 }
 
+func TestRecording_offersOnlyWhatWorks(t *testing.T) {
+	lesson, err := library.New(nil).Open(t.Context(), "redis/02", "del")
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, _ := open(t, library.WithRecording("run.json", &recording.Recording{Trace: lesson.Trace}), tui.Options{Lesson: library.RecordedID})
+	screentest.Resize(a, 120, 40)
+	first := screentest.Seen(a)
+	walkToEnd(t, a)
+	for _, offer := range []string{"what if", "break it", "next:"} {
+		if seen := first + screentest.Seen(a); strings.Contains(seen, offer) {
+			t.Errorf("it offers %q:\n%s", offer, seen)
+		}
+	}
+	screentest.Press(a, "enter", "w")
+	screentest.WantSeen(t, a, "0 ms", "this run cannot be changed")
+}
+
 var jsonValue = regexp.MustCompile(`":(\d+|"[^"]*")`)
 
 // damage replaces one value by another of its type.
@@ -87,7 +105,7 @@ func playRecording(t *testing.T, r *recording.Recording) {
 	a := tui.NewApp(t.Context(), library.WithRecording("run.json", r), tui.Options{Lesson: library.RecordedID})
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, 120, 40)
-	screentest.WantSeen(t, a, "run.json", "0 of ")
+	screentest.WantSeen(t, a, "run.json", "go on")
 	for range r.Trace.Len() + 1 {
 		if screentest.Press(a, "right"); strings.Contains(a.View(), "\x1b[2J") {
 			t.Fatal("a text of the file reached the terminal")

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -101,6 +102,7 @@ func TestView_noColour(t *testing.T) {
 func TestView_sixteenColours(t *testing.T) {
 	for _, s := range screens {
 		a := start(t, 100, 30, Options{Lesson: s.lesson})
+		a.Theme = looks.NewTheme(false, looks.Colors16, looks.BackgroundUnknown)
 		screentest.Press(a, s.keys...)
 		view := a.View()
 		if !strings.Contains(view, "\x1b[") {
@@ -126,9 +128,9 @@ func TestView_ascii(t *testing.T) {
 
 func TestView_verdictsWithoutColour(t *testing.T) {
 	broken := start(t, 100, 30, Options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(broken, "G", "z", "tab", "tab", "tab")
+	screentest.Press(broken, "G", "z")
 	fixed := start(t, 100, 30, Options{Lesson: tracetest.MisDeleteID, Variant: "compare-and-delete"})
-	screentest.Press(fixed, "G", "z", "tab", "tab", "tab")
+	screentest.Press(fixed, "G", "z")
 	screentest.WantSeen(t, broken, "✗ Rule broken: mutual exclusion", "✗ del-unlock")
 	screentest.WantSeen(t, fixed, "✓ mutual exclusion", "✓ compare-and-delete")
 }

@@ -17,6 +17,7 @@ func TestLessons_titlesFit(t *testing.T) {
 		for _, width := range []int{72, 80} {
 			a := tui.NewApp(t.Context(), lib, tui.Options{Lang: lang})
 			screentest.Resize(a, width, 3*len(lessonIDs(lib)))
+			screentest.Press(a, "A")
 			shown := titles(screentest.Seen(a))
 			for _, chapter := range lib.Chapters(lang) {
 				if !shown[chapter.Title] {

@@ -67,7 +67,7 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 		return fmt.Errorf("the player needs a terminal: lockstep play %s --plain tells the same as text", name)
 	}
 	a.prepare(ctx, s, m)
-	opts.Lesson, opts.Variant, opts.At = s.ID, s.setup.Variant, m.at
+	opts.Lesson, opts.Variant, opts.At = s.ID, m.variant, m.at // without a variant, the route decides
 	if !s.setup.Change.IsZero() {
 		opts.Changes = &s.setup.Change
 	}

@@ -18,6 +18,8 @@ type Card struct {
 	Enter []string
 	// Padded adds an empty row inside each border, if there is room.
 	Padded bool
+	// Sideless leaves out the sides of the frame, so that the rows can be selected and pasted.
+	Sideless bool
 
 	theme  *looks.Theme
 	width  int

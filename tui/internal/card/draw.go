@@ -28,8 +28,10 @@ func (p Page) Draw(a cells.Area, hook int) {
 		a.Put(hook, 0, joint, look)
 	}
 	for y, r := range p.rows {
-		a.Put(0, y+1, c.theme.Sign.Column, look)
-		a.Put(c.width-1, y+1, c.theme.Sign.Column, look)
+		if !c.Sideless {
+			a.Put(0, y+1, c.theme.Sign.Column, look)
+			a.Put(c.width-1, y+1, c.theme.Sign.Column, look)
+		}
 		a.Sub(Margin/2, y+1, c.Width(), 1).PutLine(0, 0, r.line)
 	}
 	if p.Above > 0 {

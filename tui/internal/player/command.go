@@ -31,6 +31,7 @@ func (p *Player) copyCommand() {
 	p.app.Copy(command)
 	p.open(&dialog{keys: []screen.Key{p.closeKey(txt.HintBack)}, card: func() *card.Card {
 		b := p.newCard(p.tr(textCommand), looks.Yours)
+		b.Sideless = true
 		for _, line := range wrapCommand(command, b.Measure()) {
 			b.Say(line, looks.Title)
 		}

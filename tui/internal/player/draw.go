@@ -44,7 +44,9 @@ func (p *Player) variantOf(name string, run *loaded) runscreen.Variant {
 	listed, ok := catalog.FindVariant(p.lesson, name)
 	v := runscreen.Variant{Variant: listed, Hidden: !ok || p.hidesVerdict(name)}
 	if v.Name = name; run != nil {
-		v.Run, v.Own = run.Run, run.trial != nil
+		if v.Run, v.Own = run.Run, run.trial != nil; v.Own {
+			v.Origin = run.setup.Variant
+		}
 	}
 	return v
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	tea "github.com/charmbracelet/bubbletea"
 
@@ -24,6 +25,8 @@ func TestLoader_caches(t *testing.T) {
 func TestLoader_heldKey(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	lib := a.Library.(*screentest.Fixtures)
+	forget(playerOf(a), right)
+	lib.Opened = lib.Opened[:1]
 	var runs []tea.Cmd
 	for range 41 {
 		_, cmd := a.Update(screentest.KeyMsg("v"))
@@ -54,6 +57,7 @@ func TestLoader_cancelsUnwantedRun(t *testing.T) {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		lib := &slowLibrary{begun: make(chan struct{})}
 		playerOf(a).loader.lib = lib
+		forget(playerOf(a), right)
 		_, run := a.Update(screentest.KeyMsg("v"))
 		ended := make(chan tea.Msg)
 		go func() { ended <- run().(tea.BatchMsg)[0]() }()
@@ -68,7 +72,7 @@ func TestLoader_cancelsUnwantedRun(t *testing.T) {
 func TestOpened_error(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: "redis/09-failover"})
 	screentest.WantSeen(t, a, "✗ scenarios/redis/09-failover.scn:3:1: unknown store")
-	screentest.Press(a, "l", "m", "tab", "/", "z", "G", " ", "t", "v") // none of these may panic
+	screentest.Press(a, "l", "m", "tab", "/", "z", "G", "P", "d", "s", "u", "pgup", "t", "v") // none of these may panic
 	screentest.WantSeen(t, a, "this lesson has one variant only")
 	screentest.Press(a, "q")
 	screentest.WantSeen(t, a, "Failover loses the lock")
@@ -81,7 +85,7 @@ func TestOpened_lateErrorClosesOverlays(t *testing.T) {
 		_, run := a.Update(screentest.KeyMsg("v")) // the other variant is wanted; its run is on the way
 		screentest.Press(a, strings.Fields(keys)...)
 		screentest.Finish(a, run)
-		screentest.Press(a, "x", "enter", "j")
+		screentest.Press(a, "x", "j")
 		screentest.WantSeen(t, a, "unknown store")
 	}
 }
@@ -95,4 +99,41 @@ func TestOpened_unwantedRun(t *testing.T) {
 	if playerOf(a).variant != "compare-and-delete" {
 		t.Errorf("shows %s", playerOf(a).variant)
 	}
+}
+
+// forget drops a variant that has been loaded ahead.
+func forget(p *Player, variant string) { delete(p.loader.known, idOf(p.setupOf(variant))) }
+
+// gatedLab opens the second variant only after its gate has been closed.
+type gatedLab struct {
+	fakeLab
+	gate chan struct{}
+}
+
+func (l *gatedLab) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
+	if variant == right {
+		select {
+		case <-l.gate:
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	return l.fakeLab.Open(ctx, id, variant)
+}
+
+func TestLoadAhead_slowVariant(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		lab := &gatedLab{gate: make(chan struct{})}
+		s := &session{overList(t, lab, 80, 24), t, make(chan tea.Msg, 100)}
+		s.open(catalog.Link{})
+		s.press("a 5 l w enter", "New variant: long") // it blocks neither the keys nor a changed run
+		s.press("backspace G enter enter")
+		s.wantAt(wrong, 40)
+		close(lab.gate)
+		s.settle(nil)
+		s.press("", "Once more")
+		if len(lab.Opened) != 2 {
+			t.Errorf("made the runs %q", lab.Opened)
+		}
+	})
 }

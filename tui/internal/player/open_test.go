@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 )
 
 func TestNew_links(t *testing.T) {
@@ -26,7 +25,7 @@ func TestNew_links(t *testing.T) {
 			{catalog.Link{At: "403ms", Before: true, Variant: right}, right, 21, "402 ms"},
 			{catalog.Link{At: "403.5ms"}, wrong, 22, "the last one before it"},
 			{catalog.Link{At: "gone"}, wrong, 0, "neither a time"},
-			{catalog.Link{Step: 99}, wrong, 40, "summary"},
+			{catalog.Link{Step: 99}, wrong, 40, "next: " + right},
 			{catalog.Link{At: "403ms", Change: catalog.Change{If: []string{"long"}}}, "long", 22, "✎ long"},
 			{catalog.Link{Variant: "long", Step: 3}, "long", 3, "✎ long"},
 		} {
@@ -44,10 +43,9 @@ func TestProgress_resumeDoneNext(t *testing.T) {
 		if got := s.Progress.Lesson(tracetest.MisDeleteID).Resume; got != (progress.Resume{Variant: wrong, Step: 12, Time: "300 ms"}) {
 			s.t.Errorf("resumes at %+v", got)
 		}
-		s.press("G G", "enter go on with "+right)
-		s.press("enter")
-		s.wantAt(right, 0)
-		s.press("G G", "next lesson: ")
+		s.press("G G", "next: "+right, "!Delete only")
+		s.press("enter", "Once more")
+		s.press("G G", "Lesson done", "Delete only", "next: Failover")
 		if got := s.Progress.Lesson(tracetest.MisDeleteID); !got.Done || got.Resume != (progress.Resume{}) {
 			s.t.Errorf("after both variants: %+v", got)
 		}
@@ -68,8 +66,8 @@ func TestCopyCommand_withChanges(t *testing.T) {
 	})
 }
 
-func TestContinued_outsideQuotes(t *testing.T) {
-	got := runview.WrapCommand("play 'a --b.scn' --at 1s --set a=b", 23)
+func TestWrapCommand_outsideQuotes(t *testing.T) {
+	got := wrapCommand("play 'a --b.scn' --at 1s --set a=b", 23)
 	if want := []string{`play 'a --b.scn' \`, "  --at 1s --set a=b"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -42,6 +41,7 @@ func TestDraw_lateWriteHasNoLease(t *testing.T) {
 	p := watching(t, a, catalog.Link{Lesson: "fencing/01-stale-write"})
 	violations := p.run.Trace.Violations()
 	p.MoveTo(violations[len(violations)-1].Step) // the stale write
+	screentest.Press(a, "d")
 	screentest.WantSeen(t, a, "≠ works without a lease")
 }
 
@@ -52,18 +52,18 @@ func TestPlayer_agreesWithPage(t *testing.T) {
 	for _, chapter := range realLessons.Chapters(i18n.English) {
 		for _, lesson := range chapter.Lessons {
 			p := watching(t, a, catalog.Link{Lesson: lesson.ID})
-			page := sceneOf(t, p.run)
-			next, err := p.loader.load(t.Context(), p.setupOf(p.variantAfter(1)))
+			page := p.run.Scene
+			next, err := p.loader.load(t.Context(), &pendingRun{setup: p.setupOf(p.variantAfter(1))})
 			if err != nil {
 				t.Fatal(err)
 			}
-			nextPage := sceneOf(t, next)
+			nextPage := next.Scene
 			for _, stop := range page.Stops {
 				if p.toNextStop(); p.step != page.Steps[stop.Step].Event {
 					t.Fatalf("%s: the terminal stops at step %d, the page at %d", lesson.ID, p.step, page.Steps[stop.Step].Event)
 				}
 				sameMark := func(s scene.Stop) bool { return len(stop.Marks) > 0 && slices.Contains(s.Marks, stop.Marks[0]) }
-				if i := slices.IndexFunc(nextPage.Stops, sameMark); i >= 0 && len(stop.Marks) == 1 && !p.atLastStep() {
+				if i := slices.IndexFunc(nextPage.Stops, sameMark); i >= 0 && len(stop.Marks) == 1 && p.step < p.timeline().Len() {
 					if got, want := p.sameMoment(next), nextPage.Steps[nextPage.Stops[i].Step].Event; got != want {
 						t.Errorf("%s: from %s, v leads to step %d in the terminal and %d on the page", lesson.ID, stop.Marks[0], got, want)
 					}
@@ -77,28 +77,19 @@ func TestPlayer_agreesWithPage(t *testing.T) {
 	}
 }
 
-func sceneOf(t *testing.T, run *loaded) *scene.Run {
-	t.Helper()
-	r, err := scene.OfRecording(run.Recording, timeline.New(run.Trace))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return r
-}
-
-// wantSameHolders checks the terminal's current row wherever a lane of the page turns red.
+// wantSameHolders checks the message diagram's current row wherever a lane of the page turns red.
 func wantSameHolders(t *testing.T, p *Player, page *scene.Run) {
 	t.Helper()
 	signs := map[scene.Status]string{scene.StatusWrong: p.app.Theme.Sign.Doubts, scene.StatusWorks: p.app.Theme.Sign.Works}
 	for _, lane := range page.Lanes {
 		for _, change := range lane.Status {
 			if sign := signs[change.Value]; sign != "" {
-				v := p.runView()
-				v.Width, v.Cursor = 150, page.Steps[change.Step].Event
+				v := p.runView().Trace()
+				v.Width, v.Step = 150, page.Steps[change.Step].Event
 				lanes, err := v.Still()
 				lanes = strings.TrimSpace(lanes)
 				if row := lanes[strings.LastIndexByte(lanes, '\n')+1:]; err != nil || !strings.Contains(row, sign) {
-					t.Errorf("%s: at step %d the page says that %s %s; the terminal shows %q, %v", p.lesson.ID, v.Cursor, lane.Name.En, change.Value, row, err)
+					t.Errorf("%s: at step %d the page says that %s %s; the terminal shows %q, %v", p.lesson.ID, v.Step, lane.Name.En, change.Value, row, err)
 				}
 			}
 		}

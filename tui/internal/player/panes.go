@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-var textNoFigure = i18n.New("the picture of this run needs more room", "这次运行的图需要更大的终端")
+var textNoFigure = i18n.New("no room for the picture of this run", "终端放不下这次运行的图")
 
 func (p *Player) showsPane() bool { return p.settings.Pane != runscreen.NoPane || p.settings.Enlarged }
 

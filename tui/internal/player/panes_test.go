@@ -6,114 +6,79 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-func TestPanes_focusOrder(t *testing.T) {
-	a := start(t, 40, 12, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "4", "l")
-	for _, want := range []string{"│A gets the reply", "store · redis", "rules so far", "mutex.go:12", "counters so far", "redis → A: OK"} {
-		screentest.Press(a, "tab")
-		screentest.WantSeen(t, a, want)
-	}
-	screentest.Press(a, "shift+tab", "shift+tab")
-	screentest.WantSeen(t, a, "mutex.go:12")
+func TestPanes_order(t *testing.T) {
+	inSession(t, &fakeLab{}, func(s *session) {
+		s.press("2 l tab", "store · redis", "!A gets the lock")
+		s.press("tab", "rules so far")
+		s.press("tab", "counters so far")
+		s.press("tab", "A gets the lock")
+		s.press("shift+tab", "counters so far", "back to the story")
+		s.press("enter z", "store · redis", "rules so far", "counters so far")
+		s.press("q", "A gets the lock")
+		s.wantAt(wrong, 2)
+	})
 }
 
 func TestPanes_scrollLimits(t *testing.T) {
-	a := start(t, 40, 12, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "2", "l", "shift+tab", "shift+tab", "9", "9", "j") // the code
-	screentest.WantSeen(t, a, "▲", "return m.lease")
-	bottom := a.View()
-	screentest.Press(a, "k")
-	if a.View() == bottom {
-		t.Error("one line up from the bottom changes nothing: the scroll went beyond the text")
-	}
-	screentest.Press(a, "9", "9", "k")
-	screentest.WantSeen(t, a, "package redislock", "▼")
-}
-
-func TestPanes_enlargeAndBack(t *testing.T) {
-	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "2", "l", "shift+tab", "shift+tab")
-	before := a.View()
-	screentest.Press(a, "z")
-	screentest.WantSeen(t, a, "// tryAcquire makes one attempt.")
-	screentest.Press(a, "esc")
-	if a.View() != before {
-		t.Error("escape does not bring the panes back")
-	}
-	screentest.Press(a, "q")
-	screentest.WantSeen(t, a, "Locks on Redis")
-}
-
-func TestBack_paneWithoutRoom(t *testing.T) {
-	for _, keys := range [][]string{{"tab", "tab"}, {"tab", "tab", "z"}} {
-		a := start(t, 60, 18, options{Lesson: tracetest.MisDeleteID})
-		screentest.Press(a, "7", "l")
-		screentest.Press(a, keys...)
-		screentest.Press(a, "q")
-		wantStep(t, a, 7)
-		if playerOf(a).settings.Focus != runview.PaneLanes {
-			t.Errorf("after %q and q the focus is on pane %d", keys, playerOf(a).settings.Focus)
+	for _, key := range []string{"z", "s"} {
+		a := start(t, 40, 12, options{Lesson: tracetest.MisDeleteID})
+		screentest.Press(a, "2", "2", "l", key)
+		top := a.View()
+		screentest.Press(a, "9", "9", "pgdown")
+		bottom := a.View()
+		if screentest.Press(a, "k"); a.View() == bottom {
+			t.Errorf("%s: one line up from the bottom changes nothing", key)
 		}
+		if screentest.Press(a, "9", "9", "pgup"); a.View() != top {
+			t.Errorf("%s: pgup does not lead back to the top", key)
+		}
+		wantStep(t, a, 22)
 	}
 }
 
-func TestEnlarge_wholeStep(t *testing.T) {
-	a := start(t, 40, 16, options{Lesson: "why/02-granularity"})
-	screentest.Press(a, "9", "0", "l")
-	screentest.Press(a, "z")
-	screentest.WantSeen(t, a, "SET lock:order:1 #22\n NX PX 3000")
+func TestMessages_toggle(t *testing.T) {
+	inSession(t, &fakeLab{}, func(s *session) {
+		s.press("1 2 l", "┊", "d messages")
+		s.press("d", "▸  300 ms", "d picture", "The lease runs out")
+		if signs, _ := playerOf(s.App).Legend(); signs[0].Sign != s.Theme.Sign.Holds {
+			s.t.Errorf("the legend of the messages begins with %q", signs[0].Sign)
+		}
+		s.press("d", "!▸")
+		screentest.Resize(s, 40, 12)
+		s.press("d", "▸  300 ms", "no room for the picture")
+	})
 }
 
-func TestEnlarge_wrapsCode(t *testing.T) {
-	a := start(t, 40, 12, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "2", "1", "l", "shift+tab", "shift+tab")
-	screentest.WantSeen(t, a, "   // The mistake: no look at the\n     owner.")
-}
-
-func TestMouse_clickOnRow(t *testing.T) {
+func TestMouse_clicks(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "1", "2", "l")
-	screentest.Click(t, a, "(nil)")
-	screentest.WantSeen(t, a, "101 ms · ")
-}
-
-func TestMouse_clickBelowRows(t *testing.T) {
-	a := start(t, 80, 60, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "f", "2", "l")
-	r := playerOf(a).frame().Rect(runview.PaneLanes)
-	screentest.MouseAt(a, 20, r.Y+r.H-1, tea.MouseButtonLeft)
+	screentest.Click(t, a, "go on")
 	wantStep(t, a, 2)
-}
-
-func TestMouse_clickOnPane(t *testing.T) {
-	a := start(t, 200, 50, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "right") // at the beginning the question has the room of the panes
-	for text, want := range map[string]runview.Pane{
-		"rules so far": runview.PaneInvariants, "mutual exclusion": runview.PaneInvariants,
-		"store · redis": runview.PaneStore, "no line has": runview.PaneCode,
-	} {
-		screentest.Click(t, a, text)
-		if playerOf(a).settings.Focus != want {
-			t.Errorf("a click on %q gives the focus to %d, want %d", text, playerOf(a).settings.Focus, want)
-		}
+	screentest.Press(a, "f", "2", "1", "G")
+	if screentest.Click(t, a, "░"); playerOf(a).now() != "301 ms" {
+		t.Errorf("a click just after the expiry leads to %s", playerOf(a).now())
+	}
+	screentest.Press(a, "1", "2", "G", "d")
+	if screentest.Click(t, a, "(nil)"); playerOf(a).now() != "101 ms" {
+		t.Errorf("a click on a row leads to %s", playerOf(a).now())
+	}
+	if screentest.Click(t, a, right); playerOf(a).variant != right {
+		t.Error("a click on a tab does not switch the variant")
 	}
 }
 
 func TestMouse_wheel(t *testing.T) {
-	a := start(t, 120, 40, options{Lesson: tracetest.MisDeleteID})
+	a := start(t, 80, 14, options{Lesson: tracetest.MisDeleteID})
 	for range 3 {
-		screentest.MouseAt(a, 20, 5, tea.MouseButtonWheelDown)
+		screentest.MouseAt(a, 20, 3, tea.MouseButtonWheelDown)
 	}
-	wantStep(t, a, 3)
-	screentest.MouseAt(a, 20, 5, tea.MouseButtonWheelUp)
+	screentest.MouseAt(a, 20, 3, tea.MouseButtonWheelUp)
 	wantStep(t, a, 2)
-	code := playerOf(a).frame().Rect(runview.PaneCode)
+	screentest.Press(a, "s")
 	before := screentest.Seen(a)
-	screentest.MouseAt(a, code.X+2, code.Y+1, tea.MouseButtonWheelDown)
+	screentest.MouseAt(a, 20, 3, tea.MouseButtonWheelDown)
 	wantStep(t, a, 2)
 	if screentest.Seen(a) == before {
 		t.Error("the wheel over the code does not scroll it")
@@ -122,7 +87,7 @@ func TestMouse_wheel(t *testing.T) {
 
 func TestShiftLanes_keys(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: "why/02-granularity"})
-	screentest.Press(a, "9", "0", "l")
+	screentest.Press(a, "9", "0", "l", "u")
 	screentest.WantSeen(t, a, "u more lanes")
 	screentest.Press(a, "7", "u")
 	screentest.WantSeen(t, a, "lanes from w7 on")
@@ -130,6 +95,6 @@ func TestShiftLanes_keys(t *testing.T) {
 	screentest.WantSeen(t, a, "lanes from w6 on")
 
 	a = start(t, 200, 50, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "u")
+	screentest.Press(a, "d", "u")
 	screentest.WantSeen(t, a, "every lane is shown")
 }

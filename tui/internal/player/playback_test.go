@@ -30,14 +30,14 @@ func TestPlayback_wholeRun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		began := time.Now()
-		steps := play(a, " ")
+		steps := play(a, "P")
 		if steps != 41 || !playerOf(a).atEnd() || playerOf(a).playing {
 			t.Errorf("played %d steps, playing: %v", steps, playerOf(a).playing)
 		}
 		if d := time.Since(began); d < 15*time.Second || d > 40*time.Second {
 			t.Errorf("40 steps took %v", d)
 		}
-		if steps = play(a, " "); steps != 41 {
+		if steps = play(a, "P"); steps != 41 {
 			t.Errorf("played %d steps from the beginning again", steps)
 		}
 	})
@@ -57,29 +57,29 @@ func play(a *screen.App, key string) int {
 
 func TestPlayback_staleTick(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, " ")
+	screentest.Press(a, "P")
 	old := tickMsg{playerOf(a), playerOf(a).playRun}
 	screentest.WantSeen(t, a, "▶ 1×")
-	screentest.Press(a, " ", " ") // paused and begun again while the old tick was under way
+	screentest.Press(a, "P", "P") // paused and begun again while the old tick was under way
 	a.Update(old)
 	wantStep(t, a, 0)
 	a.Update(tickMsg{playerOf(a), playerOf(a).playRun})
 	wantStep(t, a, 1)
-	screentest.Press(a, " ")
+	screentest.Press(a, "P")
 	a.Update(tickMsg{playerOf(a), playerOf(a).playRun})
 	wantStep(t, a, 1)
 }
 
 func TestPlayback_tickAfterLeaving(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, " ")
+	screentest.Press(a, "P")
 	tick := tickMsg{playerOf(a), playerOf(a).playRun}
 	screentest.Press(a, "q")
 	var cmd tea.Cmd
 	if _, cmd = a.Update(tick); cmd != nil {
 		t.Error("a tick is answered by another one though nothing plays")
 	}
-	screentest.Press(a, "enter", " ") // another player plays
+	screentest.Press(a, "enter", "P") // another player plays
 	screentest.WantSeen(t, a, "▶ 1×")
 	a.Update(tick)
 	wantStep(t, a, 0)
@@ -98,11 +98,11 @@ func TestChangeSpeed_bounds(t *testing.T) {
 func TestPlayback_pauseOnLastStep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-		screentest.Press(a, "3", "9", "G", " ")
+		screentest.Press(a, "3", "9", "G", "P")
 		a.Update(tickMsg{playerOf(a), playerOf(a).playRun})
-		screentest.Press(a, " ")
+		screentest.Press(a, "P")
 		wantStep(t, a, 40)
-		if steps := play(a, " "); steps != 1 || !playerOf(a).atEnd() {
+		if steps := play(a, "P"); steps != 1 || !playerOf(a).atEnd() {
 			t.Errorf("after %d steps the cursor is on %d, want the summary after 1", steps, playerOf(a).step)
 		}
 	})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -59,11 +60,14 @@ type Player struct {
 	presenting, blank bool
 }
 
-// New returns a player that opens a link when it is pushed.
+// New returns a player that opens a link when it is pushed. A link to just a lesson opens its route.
 func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 	l := app.Entry(link.Lesson)
 	if link.Variant == "" && len(l.Variants) > 0 {
 		link.Variant = l.Variants[0].Name
+		if link.At == "" && link.Step == 0 && link.IsZero() { // a moment or a change is about the first variant
+			link.Variant = route.Of(l)[0]
+		}
 	}
 	p := &Player{
 		app: app, loader: loader, lesson: l, link: &link, variant: link.Variant, want: link.Variant, speed: normalSpeed,

@@ -8,11 +8,12 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/list"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -60,7 +61,7 @@ func openTrace(t *testing.T, lang i18n.Lang, tr *trace.Trace) *screen.App {
 }
 
 func runOf(tr *trace.Trace) *loaded {
-	return &loaded{Run: runview.NewRun(&catalog.Recording{Trace: tr}, (&screentest.Fixtures{}).Source)}
+	return &loaded{Run: runscreen.NewRun(&catalog.Recording{Trace: tr}, timeline.New(tr), (&screentest.Fixtures{}).Source)}
 }
 
 func playerOf(a *screen.App) *Player {
@@ -89,7 +90,7 @@ func TestKeys_unavailable(t *testing.T) {
 func TestCount_shown(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "1", "7")
-	screentest.WantSeen(t, a, " 17   → next")
+	screentest.WantSeen(t, a, " 17   ← → step")
 }
 
 func TestKeys_typedAtOnce(t *testing.T) {
@@ -98,12 +99,6 @@ func TestKeys_typedAtOnce(t *testing.T) {
 	wantStep(t, a, 11)
 	a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune("Gq"), Paste: true})
 	wantStep(t, a, 11)
-}
-
-func TestHints_nextVariant(t *testing.T) {
-	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
-	screentest.Press(a, "G")
-	screentest.WantSeen(t, a, "v now see compare-and-delete ✓")
 }
 
 func TestTranslate_keepsPosition(t *testing.T) {

@@ -6,26 +6,45 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 func TestQuestions_answers(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("m m", "after step 8?", "3  nobody")
+		s.press("m m", "What happens next?", "after step 8?", "3  nobody", "1–3 answer")
 		s.wantAt(wrong, 7)
-		s.press("3", "─ Answer: nobody", "Right.")
+		s.press("3", "✓ Right: nobody.")
 		s.wantAt(wrong, 8)
-		s.press("m m 1", "Your answer: A", "!Press v")
+		s.press("m m", "A releases what it no longer has", "!after step 22?") // a stop comes before the question in its step
+		s.press("m 1", "You said “A”. The answer: nobody.", "!see your answer")
 		s.press("right", "after step 23?") // the next question is not passed over
-		s.press("down down down enter", "Right.")
-		s.press("G G", "You foresaw 2 of 3")
-		s.press("7 G", "!after step 8?")
+		s.press("down down down", "enter  answer")
+		s.press("enter", "Right: nobody.")
+		s.press("G enter 7 G 3 G G", "You foresaw 3 of 4")
+		s.press("1 v 7 G", "!after step 8?")
+	})
+}
+
+func TestQuestions_guessKeptUntilExplained(t *testing.T) {
+	inSession(t, &fakeLab{}, func(s *session) {
+		playerOf(s.App).predictions()[0].Explained = 21
+		s.press("7 G 2", "Your guess: B", "!The answer")
+		s.wantAt(wrong, 12)
+		s.press("enter", "!Your guess", "after step 8?", "You said “B”. The answer: nobody.")
+	})
+}
+
+func TestQuestions_hideTheFuture(t *testing.T) {
+	inSession(t, &fakeLab{}, func(s *session) {
+		s.press("f 2 1 G", "╱")
+		s.press("right", "after step 22?", "!╱")
 	})
 }
 
 func TestQuestions_rightInOtherVariant(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("2 1 G 2", "With compare-and-delete your answer is right")
+		s.press("2 1 G enter 2", "v see your answer happen")
 		s.press("v")
 		s.wantAt(right, 22)
 	})
@@ -33,13 +52,13 @@ func TestQuestions_rightInOtherVariant(t *testing.T) {
 
 func TestQuestions_flipKeepsQuestion(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("2 1 G v", "after step 22?", right)
+		s.press("2 1 G enter v", "after step 22?", right)
 	})
 }
 
 func TestQuestions_playbackStops(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("space")
+		s.press("P")
 		s.wait(time.Minute)
 		s.wantAt(wrong, 7)
 	})
@@ -47,7 +66,7 @@ func TestQuestions_playbackStops(t *testing.T) {
 
 func TestQuestions_skipping(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("7 G right 2 1 G right", "!turns the questions off")
+		s.press("7 G right 2 1 G right right", "!turns the questions off")
 		s.press("right esc", "Press a to turn the questions off", "!after step 23?")
 		s.press("G G", "!You foresaw")
 		s.press("a a 7 G", "after step 8?")
@@ -56,10 +75,10 @@ func TestQuestions_skipping(t *testing.T) {
 
 func TestQuestions_clickAndLeave(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("7 G tab tab", "store · redis")
+		s.press("7 G tab", "store · redis")
 		s.press("esc")
 		screentest.Click(s.t, s, "3  nobody")
-		s.press("", "Right.")
+		s.press("", "Right: nobody.")
 		if s.press("m m q"); playerOf(s.App) != nil {
 			s.t.Error("q does not leave a question")
 		}
@@ -68,15 +87,16 @@ func TestQuestions_clickAndLeave(t *testing.T) {
 
 func TestSettings_remembered(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
+		screentest.Resize(s, 120, 24)
 		s.press("2 l", "!a ask me")
-		if !playerOf(s.App).View().HideFuture {
+		if playerOf(s.App).View().Future {
 			s.t.Error("later steps are shown at first")
 		}
 		s.press("a f q")
 		s.open(catalog.Link{})
 		s.press("m m", "a ask me")
 		s.wantAt(wrong, 12)
-		if playerOf(s.App).View().HideFuture {
+		if !playerOf(s.App).View().Future {
 			s.t.Error("f is forgotten")
 		}
 	})
@@ -95,7 +115,7 @@ func TestVerdict_hiddenUntilSeen(t *testing.T) {
 
 func TestPresenting_questionThenAnswer(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("p pgdown pgdown", "after step 8?", "play "+wrong)
+		s.press("p pgdown pgdown", "after step 8?", wrong+"] 1 of 2", "!"+right)
 		s.press("space", "!after step 8?")
 		s.wait(time.Minute) // nothing moves by itself
 		s.wantAt(wrong, 8)
@@ -105,5 +125,16 @@ func TestPresenting_questionThenAnswer(t *testing.T) {
 		}
 		s.press("pgdown", "after step 8?")
 		s.press("esc", "just show me")
+	})
+}
+
+func TestPresenting_clickerWalksOn(t *testing.T) {
+	inSession(t, &fakeLab{}, func(s *session) {
+		s.press("p G", "next variant", "!"+right)
+		s.press("pgdown", "Once more", "2 of 2")
+		s.press("G down", "Delete only what is yours.")
+		if s.press("right"); !playerOf(s.App).presenting || playerOf(s.App).lesson.ID == tracetest.MisDeleteID {
+			s.t.Error("the next lesson is not presented")
+		}
 	})
 }

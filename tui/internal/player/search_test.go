@@ -31,7 +31,7 @@ func TestSearch_visibleText(t *testing.T) {
 		step  int // the first hit
 	}{
 		{i18n.English, "broken", 22}, {i18n.English, "deleted", 22}, {i18n.English, "has the lock", 5}, {i18n.English, "owner releases", 22},
-		{i18n.English, "still thinks", 22}, {i18n.English, "DEL", 21}, // not the expiry, whose row does not say "deleted"
+		{i18n.English, "still believes", 22}, {i18n.English, "DEL", 21}, // not the expiry, whose row does not say "deleted"
 		{i18n.Chinese, "互斥", 29}, {i18n.Chinese, "违反", 22}, {i18n.Chinese, "已删除", 22}, {i18n.Chinese, "以为", 22},
 	} {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID, Lang: c.lang})
@@ -51,7 +51,7 @@ func TestSearch_phraseBeforeWords(t *testing.T) {
 	for query, want := range map[string]match.Hits{
 		"a  Lock": {1, 3}, "lease lock": {1, 2}, "ends lock": {1}, "ends nothing": nil, "note": nil, " ": nil,
 	} {
-		if got := playerOf(a).View().Find(query); !slices.Equal(got, want) {
+		if got := playerOf(a).find(query); !slices.Equal(got, want) {
 			t.Errorf("%q is found in %v, want %v", query, got, want)
 		}
 	}

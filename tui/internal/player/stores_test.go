@@ -25,13 +25,13 @@ func queue() *trace.Trace {
 
 func TestDraw_transactions(t *testing.T) {
 	a := openTrace(t, i18n.English, tracetest.Transactions())
-	screentest.Press(a, "tab", "tab", "z")
+	screentest.Press(a, "tab")
 	screentest.WantSeen(t, a, "A in transaction · holds row 1 · sees stock=3", "B waits for row 1 (A)")
 }
 
 func TestDraw_watchers(t *testing.T) {
 	a := openTrace(t, i18n.English, queue())
-	screentest.Press(a, "tab", "tab", "z")
+	screentest.Press(a, "tab")
 	screentest.WantSeen(t, a, "lock-1 = A#1", "watched by B, C, D +2", "lock-2 = B#1", "watched by A", "with the session of B")
 	screentest.Press(a, "L")
 	screentest.WantSeen(t, a, "监听者：B, C, D +2")
@@ -61,7 +61,7 @@ func TestDraw_tallies(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			a := openTrace(t, i18n.English, tracetest.Servers(c.servers, nil, c.steps...))
-			playerOf(a).MoveTo(len(c.steps))
+			screentest.Press(a, "d")
 			screentest.WantSeen(t, a, c.en)
 			screentest.Press(a, "L")
 			screentest.WantSeen(t, a, c.zh)

@@ -27,7 +27,7 @@ func (p *Player) listVariants() {
 	p.open(&dialog{card: p.variantCard, unrequested: true, keys: []screen.Key{
 		action(i18n.New("next; 3v the third", "下一个；3v 第三个"), p.nextOrNthVariant, variantKey),
 		action(i18n.New("previous", "上一个"), func() { p.flip(p.variantAfter(-1)) }, "V"),
-		action(i18n.New("close the list", "关闭列表"), p.closeDialog, "esc", "enter"),
+		action(i18n.New("close the list", "关闭列表"), p.closeDialog, "enter", "esc", " ", "pgdown"),
 	}})
 }
 

@@ -63,17 +63,16 @@ func (m *menu) lengthen(by int) {
 	m.with(func(e *entry) { e.Default = max(0, min(e.Default+by, len(e.Options)-1)) })
 }
 
+// recordings is a library with runs that were recorded elsewhere, and so cannot be changed.
+type recordings interface {
+	Recorded(id string) bool
+}
+
 func (p *Player) needsLab() i18n.Text {
-	if p.loader.lab == nil || p.recorded() {
+	if lib, ok := p.loader.lib.(recordings); p.loader.lab == nil || ok && lib.Recorded(p.lesson.ID) {
 		return textNoLab
 	}
 	return p.needsRun()
-}
-
-// recorded reports whether the lesson is a file with a finished run, which lacks the lock's code.
-func (p *Player) recorded() bool {
-	scenario, ok := p.loader.lib.(catalog.Reloader)
-	return p.standsAlone() && !(ok && scenario.Watches(p.lesson.ID))
 }
 
 // whatIf opens the menu of what can happen at the cursor.

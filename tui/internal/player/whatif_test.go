@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
-	"github.com/lockstep-sim/lockstep/tui/internal/runview"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -30,7 +30,7 @@ func TestWhatIf_guessThenResult(t *testing.T) {
 
 func TestWhatIf_noDifference(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("a 5 l w right enter", "No difference: short", "enter try long")
+		s.press("a 5 l w right enter", "No difference: short", "enter  try long")
 		s.press("esc")
 		s.wantAt(wrong, 5)
 		s.wantOwn()
@@ -129,7 +129,7 @@ func TestCompare_counterpart(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		for _, c := range [][2]string{{"a c", right}, {"v", wrong}, {"w enter c", right}, {"esc", ""}} {
 			s.press(c[0])
-			if got := cmp.Or(playerOf(s.App).View().Beside, &runview.Other{}).Variant; got != c[1] {
+			if got := cmp.Or(playerOf(s.App).View().Beside, &runscreen.Variant{}).Name; got != c[1] {
 				s.t.Errorf("after %q the other variant is %q, want %q", c[0], got, c[1])
 			}
 		}

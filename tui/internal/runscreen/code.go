@@ -39,7 +39,7 @@ func (v *View) AtDifference() bool {
 // drawCodeAround draws the difference under the card, which ends above row y, and the source on the right.
 func (f *Frame) drawCodeAround(a cells.Area, y int) {
 	v := f.view
-	if rows := v.Height - 1 - y; rows >= leastChange && v.AtDifference() && v.Dialog == nil {
+	if rows := v.Height - 1 - y; rows >= leastChange && v.AtDifference() && v.Dialog == nil && !v.Presenting {
 		if rows > leastChange+1 {
 			y, rows = y+1, rows-2
 		}

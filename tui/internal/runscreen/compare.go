@@ -48,7 +48,6 @@ func (v *View) halfAt(variant Variant, step int) half {
 
 // addComparison says which rules each side has broken so far, the differences first.
 func (v *View) addComparison(c *card.Card) {
-	c.Remark(v.now(), looks.Dim)
 	c.Gap()
 	theirs, ours := brokenUpTo(v.Beside.Run, v.besideStep()), brokenUpTo(v.Shown.Run, v.Step)
 	add := func(text string, look cells.Look) {

@@ -15,6 +15,9 @@ const margin = 2
 // dialogRows is the height up to which a dialog or a pane may cover the figure's last rows.
 const dialogRows = 10
 
+// leastDiagram is the height of the title, the head of the diagram and one step.
+const leastDiagram = 4
+
 var textReadOn = i18n.New("read on", "看下文")
 
 // Frame is a view that has been laid out.
@@ -44,7 +47,9 @@ func (v *View) Frame() *Frame {
 	case v.Messages || l.figure == nil:
 		rows := min(l.cards[card.Whole], max(v.Height*2/5, leastCard))
 		if v.Step == 0 { // there are no messages yet
-			rows = max(rows, min(f.card.Height(card.Whole), bottom-leastCard))
+			rows = max(rows, min(f.card.Height(card.Whole), bottom-leastDiagram))
+		} else if v.Question != nil {
+			rows = max(rows, min(f.card.Height(card.Brief), bottom-leastDiagram))
 		}
 		f.top, f.body = bottom-rows, f.drawMessages
 	default:

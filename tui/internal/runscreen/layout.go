@@ -101,7 +101,7 @@ func (v *View) cache() *Cache {
 }
 
 // layoutOf returns a variant's layout. The route's loaded variants with as many rows share
-// their level, and their columns up to the first difference.
+// their level, and their columns up to the first difference. An own variant follows its origin.
 func (v *View) layoutOf(variant Variant) *layout {
 	key := layoutKey{variant.Run, v.mainWidth()}
 	if l := v.cache().layouts[key]; l != nil {
@@ -114,7 +114,11 @@ func (v *View) layoutOf(variant Variant) *layout {
 		return l
 	}
 	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}
-	if first := slices.IndexFunc(v.Route, variant.alike); first >= 0 && v.Route[first].Run != variant.Run {
+	first := slices.IndexFunc(v.Route, variant.alike)
+	if origin := v.onRoute(variant.Origin); origin >= 0 && variant.alike(v.Route[origin]) {
+		first = origin
+	}
+	if first >= 0 && v.Route[first].Run != variant.Run {
 		like := v.layoutOf(v.Route[first])
 		o.Alike = like.figure
 		l.cards.include(like.cards)

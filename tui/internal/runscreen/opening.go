@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -35,7 +36,7 @@ func (v *View) openingCard(width int) *card.Card {
 	}
 	if lines := v.variantLines(c.Measure()); v.describesVariant() {
 		c.Gap()
-		if v.onRoute(v.Shown.Name) == 0 {
+		if v.onRoute(v.Shown.Name) == 0 && v.Shown.Verdict != catalog.Unexpected {
 			c.Extra(lines...)
 		} else {
 			c.Add(lines...)

@@ -40,14 +40,14 @@ func (v *View) addGuess(c *card.Card) {
 }
 
 // verdicts returns the opening of a narration that reveals answers. It repeats in the card a
-// question that was asked some steps ago.
+// question that was asked before an earlier stop.
 func (v *View) verdicts(c *card.Card) (line cells.Line) {
 	for _, q := range v.text().Predictions {
 		guess, asked := v.Guesses[q.Event]
 		if !asked || catalog.AnswerStep(&q) != v.Step {
 			continue
 		}
-		if q.Event < v.Step {
+		if stop := v.timeline().NextStop(v.Step, -1); stop >= q.Event {
 			c.Extra(cells.Wrap(cells.Line{{Text: q.Text, Look: looks.Dim}}, c.Measure())...)
 		}
 		line = append(line, v.verdict(&q, guess), cells.Span{Text: sentence.Gap(v.Lang)})

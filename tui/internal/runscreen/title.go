@@ -28,7 +28,10 @@ func (f *Frame) drawTitle(a cells.Area) {
 	left = append(left, cells.Span{Text: v.Lesson.Title, Look: looks.Title})
 	room := v.Width - 2*margin
 	tabs := v.tabs()
-	if widthOf(tabs) > room-left.Width()-1 || v.Presenting && !v.endsLesson() {
+	switch fit := widthOf(tabs) < room-left.Width(); {
+	case !fit && v.endsLesson():
+		tabs = nil
+	case !fit, v.Presenting && !v.endsLesson():
 		tabs = v.onlyTab(max(room/2, room-left.Width()-2))
 	}
 	x := margin + room - widthOf(tabs)

@@ -52,9 +52,10 @@ const Skipped = -1
 // Variant is a variant with its run.
 type Variant struct {
 	catalog.Variant
-	Run    *Run // nil until it has loaded
-	Own    bool // the user made it
-	Hidden bool // its verdict would give answers away
+	Run    *Run   // nil until it has loaded
+	Own    bool   // the user made it
+	Origin string // of an own variant
+	Hidden bool   // its verdict would give answers away
 }
 
 // Settings are the user's choices about how to look at a run.

@@ -73,9 +73,5 @@ func (s *stepView) textsOfStep() []string {
 
 // recorded returns an event as the trace records it: its actors, its text and its reply.
 func (s *stepView) recorded(e *trace.Event) string {
-	parts := []string{e.Actor, s.phrase(e.Fact, e.Text)}
-	if e.Peer != "" {
-		parts = append(parts, e.Peer)
-	}
-	return strings.Join(append(parts, e.Reply), " ")
+	return e.Actor + ": " + s.phrase(e.Fact, e.Text) + " " + e.Peer + " " + e.Reply
 }

@@ -11,25 +11,6 @@ var (
 	VariantText = i18n.New("**%s**: %s", "**%s**：%s")
 )
 
-// Pane titles and the narration.
-var (
-	PaneLanes  = i18n.New("timeline", "时间线")
-	PaneStore  = i18n.New("store", "存储")
-	PaneCode   = i18n.New("code", "代码")
-	Question   = i18n.New("question", "问题")
-	Summary    = i18n.New("summary", "小结")
-	ReadLesson = i18n.New("read the whole text", "阅读整篇课文")
-	ReadTable  = i18n.New("read the whole text, with a table to compare", "阅读整篇课文，其中有对比表")
-)
-
-// Steps and lanes.
-var (
-	BeforeFirst   = i18n.New("before the first step", "第一步之前")
-	AfterLast     = i18n.New("after the last step", "最后一步之后")
-	KeyDeleted    = i18n.New("%s deleted", "%s 已删除")
-	KeyOutOfReach = i18n.New("%s not reachable", "%s 无法访问")
-)
-
 // Counters and notices.
 var (
 	PaneCounters  = i18n.New("counters so far", "计数（至此）")
@@ -44,6 +25,9 @@ var (
 
 // The content of panes.
 var (
+	PaneStore     = i18n.New("store", "存储")
+	KeyDeleted    = i18n.New("%s deleted", "%s 已删除")
+	KeyOutOfReach = i18n.New("%s not reachable", "%s 无法访问")
 	Empty         = i18n.New("no entries", "没有条目")
 	IsEmpty       = i18n.New("%s has no entries", "%s 没有条目")
 	IsDown        = i18n.New("%s is down", "%s 已停机")
@@ -56,9 +40,6 @@ var (
 	SessionBehind = i18n.New("waits for %s (%s)", "等待 %s（%s）")
 	SessionSees   = i18n.New("sees %s", "看到 %s")
 	TimeLeftOf    = i18n.New("%s of %s", "剩 %s / %s")
-	NoCodeYet     = i18n.New("no line has executed yet", "尚未执行任何代码")
-	NoCode        = i18n.New("no step shows code: the lock of this variant asks no store", "没有可显示的代码：这个变体的锁不访问任何存储")
-	SinceStep     = i18n.New("%s (step %d)", "%s（第 %d 步）")
 	NoInvariants  = i18n.New("none is checked", "未检查任何不变量")
 	BrokenAt      = i18n.New("%s, step %d: ", "%s，第 %d 步：")
 	Speed         = i18n.New("playing speed %s", "播放速度 %s")
@@ -66,12 +47,10 @@ var (
 
 // Hints shared by several keys or screens.
 var (
-	HintSummary = i18n.New("summary", "小结")
-	HintBack    = i18n.New("back", "返回")
-	HintSearch  = i18n.New("search", "搜索")
-	HintChoose  = i18n.New("choose", "选择")
-	HintOpen    = i18n.New("open", "打开")
-	HintNow     = i18n.New("now see", "再看")
+	HintBack   = i18n.New("back", "返回")
+	HintSearch = i18n.New("search", "搜索")
+	HintChoose = i18n.New("choose", "选择")
+	HintOpen   = i18n.New("open", "打开")
 )
 
 // Help shared by several keys.

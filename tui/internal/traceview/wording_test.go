@@ -1,4 +1,4 @@
-package runview_test
+package traceview_test
 
 import (
 	"path/filepath"
@@ -24,10 +24,10 @@ func TestDraw_releasedRuns(t *testing.T) {
 			t.Fatal(err)
 		}
 		v := open(t, library.WithRecording(file, r), library.RecordedID, "")
-		for v.Cursor = 1; v.Cursor <= r.Trace.Len(); v.Cursor++ {
-			frame, e := strings.Join(strings.Fields(draw(v)), " "), r.Trace.Event(v.Cursor)
-			if e.Kind == trace.KindSend && !strings.Contains(frame, e.Text) || strings.Contains(frame, "%!") {
-				t.Fatalf("%s, step %d (%s):\n%s", file, v.Cursor, e.Text, draw(v))
+		for v.Step = 1; v.Step <= r.Trace.Len(); v.Step++ {
+			frame, e := strings.Join(strings.Fields(draw(v)), " "), r.Trace.Event(v.Step)
+			if e.Kind == trace.KindSend && !strings.Contains(frame, strings.TrimSuffix(e.Sent().Name, ".lua")) || strings.Contains(frame, "%!") {
+				t.Fatalf("%s, step %d (%s):\n%s", file, v.Step, e.Text, draw(v))
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package runview
+package traceview
 
 import (
 	"strings"
@@ -34,14 +34,13 @@ func linesText(lines []cells.Line) string {
 	return strings.Join(texts, "\n")
 }
 
-func TestStores_importantKeysFirst(t *testing.T) {
+func TestStore_lines(t *testing.T) {
 	one := []string{"redis"}
 	written := []trace.KeyChange{
 		{Store: "redis", Key: "lock:report", Value: "A#1", Expires: 300 * tracetest.Milli, TTL: 300 * tracetest.Milli},
 		{Store: "redis", Key: "lock:report:token", Value: "34"},
 		{Store: "report", Key: "report", Value: "7"},
 	}
-	again := append(written[:2:2], trace.KeyChange{Store: "redis", Key: "lock:report", Value: "A#1", Expires: 302 * tracetest.Milli, TTL: 300 * tracetest.Milli})
 	for _, c := range []struct {
 		name    string
 		stores  []string
@@ -55,13 +54,6 @@ func TestStores_importantKeysFirst(t *testing.T) {
 			"report = 7 ◂\nlock:report = A#1\n  ■■■■■■■■ 298 ms of 300 ms\nlock:report:token = 34"},
 		{"a lock that never ends", one, []trace.KeyChange{{Store: "redis", Key: "lock:report", Value: "A#1"}}, 40, 5, "store · redis",
 			"lock:report = A#1 ◂\n  no expiry"},
-		{"few rows: the last change is first, nothing about what never ends", one, written, 40, 3, "store · redis",
-			"report = 7 ◂\nlock:report:token = 34\nlock:report = A#1\n  ■■■■■■■■ 298 ms of 300 ms"},
-		{"few rows: an older key that has changed again is first", one, again, 40, 3, "store · redis",
-			"lock:report = A#1 ◂\n  ■■■■■■■■ 300 ms of 300 ms\nlock:report:token = 34"},
-		{"few columns: the key gives way to the value", one, written, 20, 3, "store · redis",
-			"report = 7 ◂\n…:token = 34\nlock:report = A#1\n  ■■■■■■■■ 298 ms"},
-		{"few columns: no key vanishes", one, written[1:2], 13, 1, "store · redis", "…:token =… ◂"},
 		{"a resource that looks at tokens", one, []trace.KeyChange{{Store: "report", Key: "report", Value: "7", Seen: 34}}, 20, 4,
 			"store · redis", "report = 7 ◂\n  largest token 34\nredis has no entries"},
 		{"a resource alone", nil, written[2:], 20, 4, "store", "report = 7 ◂"},
@@ -72,34 +64,37 @@ func TestStores_importantKeysFirst(t *testing.T) {
 		{"two stores have their names", []string{"n1", "n2"}, []trace.KeyChange{
 			{Store: "n1", Key: "k", Value: "1"}, {Store: "n2", Key: "k", Value: "2"},
 		}, 20, 9, "store", "n1\nk = 1\nn2\nk = 2 ◂"},
-		{"two stores and few rows: the last change is first", []string{"n1", "n2"}, []trace.KeyChange{
-			{Store: "n1", Key: "k", Value: "1"}, {Store: "n2", Key: "k", Value: "2"},
-		}, 20, 3, "store", "n2\nk = 2 ◂\nn1\nk = 1"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := keysScene(len(c.changes), c.stores, c.changes...).stores(c.width, c.height)
-			if got.title != c.title || linesText(got.lines) != c.want {
-				t.Errorf("got  %q\n%s\nwant %q\n%s", got.title, linesText(got.lines), c.title, c.want)
+			got := keysScene(len(c.changes), c.stores, c.changes...).Store(c.width, c.height)
+			if got.Title != c.title || linesText(got.Lines) != c.want {
+				t.Errorf("got  %q\n%s\nwant %q\n%s", got.Title, linesText(got.Lines), c.title, c.want)
 			}
 		})
 	}
 }
 
-func TestStores_translatesValues(t *testing.T) {
+func TestStore_latestOfManyKeysFirst(t *testing.T) {
+	var changes []trace.KeyChange
+	for _, key := range strings.Fields("a b c d e f g") {
+		changes = append(changes, trace.KeyChange{Store: "redis", Key: key, Value: "1"})
+	}
+	if got := linesText(keysScene(len(changes), []string{"redis"}, changes...).Store(20, 1).Lines); got != "g = 1 ◂\nf = 1" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestStore_translatesValues(t *testing.T) {
 	s := keysScene(1, []string{"postgres"}, trace.KeyChange{Store: "postgres", Key: "k", Value: "a row"})
 	s.Run.Texts = map[i18n.Lang]catalog.Text{i18n.English: {Phrase: strings.ToUpper}}
-	if got := s.stores(40, 4).lines[0].Text(); !strings.HasPrefix(got, "k = A ROW") {
+	if got := s.Store(40, 4).Lines[0].Text(); !strings.HasPrefix(got, "k = A ROW") {
 		t.Errorf("the pane says %q", got)
 	}
 }
 
-func TestKeyLines_wrapsWhenEnlarged(t *testing.T) {
+func TestKeyLines_wraps(t *testing.T) {
 	s := keysScene(0, nil)
 	k := keyRow{KeyChange: trace.KeyChange{Key: "mood", Value: "post 1 by ann, counted once"}}
-	if got := s.keyLines(k, false, 20); len(got) != 1 {
-		t.Errorf("%d lines in a narrow pane", len(got))
-	}
-	s.whole = true
 	var text []string
 	for _, l := range s.keyLines(k, false, 20) {
 		text = append(text, strings.TrimSpace(l.Text()))

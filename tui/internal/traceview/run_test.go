@@ -1,21 +1,21 @@
-package runview
+package traceview
 
 import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 func runOf(tr *trace.Trace) *Run {
-	return NewRun(&catalog.Recording{Trace: tr}, (&screentest.Fixtures{}).Source)
+	return NewRun(&catalog.Recording{Trace: tr}, timeline.New(tr))
 }
 
 func sceneAt(tr *trace.Trace, step int) *stepView {
-	return newStepView(View{Theme: looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown), Run: runOf(tr), Cursor: step})
+	return newStepView(View{Theme: looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown), Run: runOf(tr), Step: step})
 }
 
 // BenchmarkOpen prepares a run of 10,000 events.
@@ -39,6 +39,7 @@ func BenchmarkOpenHerd(b *testing.B) {
 // BenchmarkSearchHerd searches 100,000 events for the first time.
 func BenchmarkSearchHerd(b *testing.B) {
 	s := sceneAt(tracetest.Crowd(1000, 25_000), 0)
+	s.Future = true
 	for b.Loop() {
 		s.Run.searched = nil
 		s.Find("deleted")

@@ -1,0 +1,206 @@
+package tui_test
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// The four walks of a lesson share one program, and so its runs.
+func TestRoute_enterAlone(t *testing.T) {
+	lib := newQuickLab(t, nil, 0)
+	for _, id := range lessonIDs(lib) {
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			a := tui.NewApp(t.Context(), lib, tui.Options{})
+			for range 2 {
+				for _, size := range [][2]int{{80, 24}, {120, 40}} {
+					a.Progress = progress.New()
+					screentest.Resize(a, size[0], size[1])
+					a.OpenLesson(id)
+					screentest.Finish(a, a.Init())
+					w := walkToEnd(t, a)
+					if want := route.Of(a.Entry(id)); !slices.Equal(w.variants, want) || !a.Progress.Lesson(id).Done {
+						t.Errorf("walked %q, want %q and a tick", w.variants, want)
+					}
+					a.Pop()
+				}
+				a.SwitchLang()
+			}
+		})
+	}
+}
+
+func TestRoute_changedRuns(t *testing.T) {
+	lib := newQuickLab(t, nil, 0)
+	for i, id := range lessonIDs(lib) {
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			rng := rand.New(rand.NewPCG(uint64(i), 6))
+			a, p := open(t, lib, tui.Options{Lesson: id, Lang: []tui.Lang{tui.English, tui.Chinese}[i%2]})
+			shown := p.View().Shown
+			offers, err := lib.Offers(t.Context(), tui.Setup{Lesson: id, Variant: shown.Name}, rng.IntN(shown.Run.Timeline.Len()))
+			if err != nil || len(offers) == 0 {
+				t.Fatalf("%d offers, %v", len(offers), err)
+			}
+			offer := offers[rng.IntN(len(offers))]
+			a, _ = open(t, lib, tui.Options{Lesson: id, Lang: a.Lang, Variant: shown.Name, Changes: &offer.Options[offer.Default].Change})
+			screentest.Resize(a, 80, 24)
+			walkToEnd(t, a)
+		})
+	}
+}
+
+// walk presses enter and checks every screen.
+type walk struct {
+	*testing.T
+	app      *screen.App
+	variants []string
+	owners   map[string]string // by variant: where the names of its rows or lanes are
+	pages    string            // the card so far, without white space
+	frame    string
+}
+
+// walkToEnd presses enter until the last page of a summary.
+func walkToEnd(t *testing.T, a *screen.App) *walk {
+	t.Helper()
+	w, p := &walk{T: t, app: a, owners: map[string]string{}}, a.Top().(*player.Player)
+	for n := range 400 {
+		v := p.View()
+		w.frame = screentest.Seen(a)
+		fits(t, n, [2]int{a.Width, a.Height}, w.frame)
+		w.variants = slices.Compact(append(w.variants, v.Shown.Name))
+		w.readCard()
+		if v.End == nil {
+			w.checkOwners(v)
+		}
+		if !v.Frame().ReadsOn() {
+			w.checkCard(v)
+			if w.pages = ""; v.End != nil {
+				return w
+			}
+		}
+		screentest.Press(a, "enter")
+	}
+	w.fail("enter does not reach the end")
+	return w
+}
+
+func (w *walk) fail(format string, args ...any) {
+	w.Helper()
+	w.Fatalf(format+":\n%s", append(args, w.frame)...)
+}
+
+var (
+	cardRow    = regexp.MustCompile(`(?m)^ │(.*)[│▲▼]$`)
+	cardBottom = regexp.MustCompile(`(?m)^ ╰─.* enter .*─╯$`)
+	laneNames  = regexp.MustCompile(`(?m)^ {12}\S.*$`)
+)
+
+func squeezed(text string) string { return strings.Join(strings.Fields(text), "") }
+
+func (w *walk) readCard() {
+	if !cardBottom.MatchString(w.frame) {
+		w.fail("the card does not say what enter does")
+	}
+	for _, row := range cardRow.FindAllStringSubmatch(w.frame, -1) {
+		w.pages += squeezed(row[1])
+	}
+}
+
+// checkOwners checks that every actor has its row or lane, and that neither they nor the card move.
+func (w *walk) checkOwners(v *runscreen.View) {
+	above, _, _ := strings.Cut(w.frame, "\n ╭")
+	var places []string
+	if v.ShowsMessages() {
+		lines := laneNames.FindAllString(above, -1)
+		places = lines[slices.IndexFunc(lines, func(l string) bool { return !strings.Contains(l, "key is on") && !strings.Contains(l, "的键") }):][:1]
+	} else {
+		headlineRows := v.Height / 12 // it may begin with a name
+		for _, row := range strings.Split(above, "\n")[1:] {
+			first, _, _ := strings.Cut(strings.TrimPrefix(row, "  "), " ")
+			if !slices.ContainsFunc(v.Shown.Run.Scene.Lanes, func(l scene.Lane) bool { return l.Name.In(v.Lang) == first }) || len(places) < headlineRows {
+				first = ""
+			}
+			places = append(places, first)
+		}
+		for _, lane := range v.Shown.Run.Scene.Lanes {
+			if name := lane.Name.In(v.Lang); cells.Width(name) <= 12 && !strings.Contains(name, " ") && !slices.Contains(places, name) {
+				w.fail("%s has no row", name)
+			}
+		}
+	}
+	got := strings.Join(places, "|")
+	if before, ok := w.owners[v.Shown.Name]; ok && got != before {
+		w.fail("the owners were %q, and are %q", before, got)
+	}
+	w.owners[v.Shown.Name] = got
+}
+
+// checkCard checks that the pages of a card had all of its text.
+func (w *walk) checkCard(v *runscreen.View) {
+	run, text := v.Shown.Run, v.Shown.Run.Text(v.Lang)
+	var plain, markdown []string
+	switch {
+	case v.End != nil:
+		markdown = append(markdown, text.Summary)
+	case v.Question != nil:
+		plain = append(plain, v.Question.Text)
+		for _, c := range v.Question.Choices {
+			plain = append(plain, c.Text)
+		}
+	case v.Follows || v.Shown.Own && v.Step == 0:
+		plain = append(plain, v.Shown.Name)
+	default:
+		for _, m := range run.Timeline.MarksOn(v.Step) {
+			if body := text.Narration[m.Name].Body; body != "" {
+				markdown = append(markdown, body)
+			}
+		}
+		if markdown == nil && v.Step > 0 {
+			plain = append(plain, w.checkedSentence(v))
+		}
+		w.checkHeadline(v)
+	}
+	for _, source := range markdown {
+		for _, line := range v.Markdown(source, 1000) {
+			plain = append(plain, line.Text())
+		}
+	}
+	for _, want := range plain {
+		if !strings.Contains(w.pages, squeezed(want)) {
+			w.fail("the card lacks %q", want)
+		}
+	}
+}
+
+// checkedSentence returns the text of a step without narration, which must not be a log line.
+func (w *walk) checkedSentence(v *runscreen.View) string {
+	text := sentence.Of(v.Shown.Run.Timeline, v.Step, v.Lang, nil)
+	ends := strings.HasSuffix(text, ".") || strings.HasSuffix(text, "。")
+	if !ends || strings.Contains(text, "→") || v.Lang == tui.Chinese && !strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }) {
+		w.fail("%q is no sentence", text)
+	}
+	return text
+}
+
+func (w *walk) checkHeadline(v *runscreen.View) {
+	s := v.Shown.Run.Scene
+	if h := s.Headlines[s.Steps[s.StepUpTo(v.Step)].Headline]; h.Tone == scene.ToneGood && strings.Contains(w.frame, " ╭─ ✗") {
+		w.fail("the headline says that all is well over a broken rule")
+	}
+}
