@@ -70,6 +70,9 @@ func (r *recorded) File(id string) string {
 	return ""
 }
 
+// Recorded tells the player not to offer changes.
+func (*recorded) Recorded(id string) bool { return id == RecordedID }
+
 // Command names the recording by its file.
 func (r *recorded) Command(s catalog.Setup, at string) string {
 	if s.Lesson == RecordedID {
