@@ -53,9 +53,12 @@ func TestRoute_changedRuns(t *testing.T) {
 			rng := rand.New(rand.NewPCG(uint64(i), 6))
 			a, p := open(t, lib, tui.Options{Lesson: id, Lang: []tui.Lang{tui.English, tui.Chinese}[i%2]})
 			shown := p.View().Shown
-			offers, err := lib.Offers(t.Context(), tui.Setup{Lesson: id, Variant: shown.Name}, rng.IntN(shown.Run.Timeline.Len()))
-			if err != nil || len(offers) == 0 {
-				t.Fatalf("%d offers, %v", len(offers), err)
+			var offers []tui.Offer
+			for step := rng.IntN(shown.Run.Timeline.Len()); len(offers) == 0; step-- { // a late step may have none
+				var err error
+				if offers, err = lib.Offers(t.Context(), tui.Setup{Lesson: id, Variant: shown.Name}, step); err != nil || step < 0 {
+					t.Fatalf("no offers at step %d: %v", step, err)
+				}
 			}
 			offer := offers[rng.IntN(len(offers))]
 			a, _ = open(t, lib, tui.Options{Lesson: id, Lang: a.Lang, Variant: shown.Name, Changes: &offer.Options[offer.Default].Change})

@@ -20,7 +20,7 @@ type Options struct {
 	ASCII   bool    // draw with ASCII characters only
 	NoColor bool    // no colours, whatever the terminal and NO_COLOR say
 	Lesson  string  // id of the lesson to open at once; empty for the list
-	Variant string  // its variant; empty for the first one
+	Variant string  // its variant; empty for the start of its route, or with At or Changes for the first one
 	At      string  // the moment to open: a time, such as "102ms", or a mark; empty for the beginning
 	Changes *Change // applied to the variant; may be nil
 

@@ -45,12 +45,12 @@ func TestTerminalInterfaceIsOpened(t *testing.T) {
 	}{
 		{"", tui.Options{Lang: i18n.English}},
 		{"--lang zh --ascii", tui.Options{Lang: i18n.Chinese, ASCII: true}},
-		{"redis/02", tui.Options{Lang: i18n.English, Lesson: "redis/02-del-mis-delete", Variant: "del"}},
-		{"--ascii mine.scn", tui.Options{Lang: i18n.English, ASCII: true, Lesson: "mine.scn", Variant: "del"}},
-		{"play redis/02", tui.Options{Lang: i18n.English, Lesson: "redis/02-del-mis-delete", Variant: "del"}},
+		{"redis/02", tui.Options{Lang: i18n.English, Lesson: "redis/02-del-mis-delete"}},
+		{"--ascii mine.scn", tui.Options{Lang: i18n.English, ASCII: true, Lesson: "mine.scn"}},
+		{"play redis/02", tui.Options{Lang: i18n.English, Lesson: "redis/02-del-mis-delete"}},
 		{"play redis/02 --variant compare-and-delete --ascii --lang zh", tui.Options{
 			Lang: i18n.Chinese, ASCII: true, Lesson: "redis/02-del-mis-delete", Variant: "compare-and-delete"}},
-		{"play mine.scn", tui.Options{Lang: i18n.English, Lesson: "mine.scn", Variant: "del"}},
+		{"play mine.scn", tui.Options{Lang: i18n.English, Lesson: "mine.scn"}},
 	} {
 		s, out := onTerminal(t, nil, strings.Fields(tt.args)...)
 		if s.times != 1 || s.opts != tt.want || out != (output{}) {

@@ -111,7 +111,4 @@ func action(text i18n.Text, do func(), names ...string) screen.Key {
 }
 
 // unhinted returns a key that the footer does not mention.
-func unhinted(k screen.Key) screen.Key {
-	k.Hints = nil
-	return k
-}
+func unhinted(k screen.Key) screen.Key { return k.Ranked(0) }

@@ -48,7 +48,7 @@ var endingHints = map[string]screen.Hint{
 }
 
 func atEnding(k screen.Key) screen.Key {
-	k.Hints = []screen.Hint{endingHints[k.Names[0]]}
+	k.Hints = append(unhinted(k).Hints, endingHints[k.Names[0]])
 	return k
 }
 

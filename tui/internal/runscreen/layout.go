@@ -3,12 +3,9 @@ package runscreen
 import (
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
-	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 // Sizes in cells.
@@ -69,35 +66,6 @@ type layout struct {
 	level
 	figure *figure.Figure // nil if the run has no scene, or its rows do not fit
 	cards  heights
-}
-
-// Cache keeps the layouts of one lesson. The zero value is ready to use.
-type Cache struct {
-	screen  screenKey
-	layouts map[layoutKey]*layout
-	bare    map[bareKey]*figure.Figure
-	ending  *scene.Ending
-}
-
-type screenKey struct {
-	theme         *looks.Theme
-	lang          i18n.Lang
-	width, height int
-}
-
-type layoutKey struct {
-	run   *Run
-	width int
-}
-
-// Forget drops all layouts, so that the next ones suit the variants that have loaded since.
-func (c *Cache) Forget() { *c = Cache{} }
-
-func (v *View) cache() *Cache {
-	if key := (screenKey{v.Theme, v.Lang, v.Width, v.Height}); v.Cache.screen != key {
-		*v.Cache = Cache{screen: key, layouts: map[layoutKey]*layout{}, bare: map[bareKey]*figure.Figure{}}
-	}
-	return v.Cache
 }
 
 // layoutOf returns a variant's layout. The route's loaded variants with as many rows share

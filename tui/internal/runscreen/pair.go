@@ -25,13 +25,6 @@ type half struct {
 	answer      func(width int) cells.Line
 }
 
-type bareKey struct {
-	run                 *Run
-	until, width, spare int
-	density             figure.Density
-	alike               *figure.Figure
-}
-
 // paired reports whether the screen shows variants side by side.
 func (v *View) paired() bool { return v.Beside != nil || v.endsLesson() && v.ending() != nil }
 
@@ -134,13 +127,4 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		return true
 	}
 	return false
-}
-
-func (v *View) bareFigure(key bareKey) *figure.Figure {
-	if v.cache().bare[key] == nil {
-		v.Cache.bare[key] = figure.New(key.run.Scene, figure.Options{
-			Theme: v.Theme, Lang: v.Lang, Width: key.width, Density: key.density, Spare: key.spare, Bare: true, Until: key.until, Alike: key.alike,
-		})
-	}
-	return v.Cache.bare[key]
 }

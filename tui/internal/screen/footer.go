@@ -76,7 +76,11 @@ func (a *App) hints() []Hint {
 
 // HintLine renders a hint as the footer shows it.
 func (a *App) HintLine(text i18n.Text, keys ...string) cells.Line {
-	return cells.Line{{Text: a.KeyLabels(keys, " "), Look: looks.Title}, {Text: " " + text.In(a.Lang), Look: looks.Dim}}
+	labels := a.KeyLabels(keys, " ")
+	if labels == "left right" { // their names in ASCII
+		labels = "<- ->"
+	}
+	return cells.Line{{Text: labels, Look: looks.Title}, {Text: " " + text.In(a.Lang), Look: looks.Dim}}
 }
 
 // KeyLabels joins the labels of keys with sep.
