@@ -102,14 +102,6 @@ func (s *stepView) replyForms(e *trace.Event) []string {
 	return forms
 }
 
-// reply returns an event's reply for use in a sentence.
-func (s *stepView) reply(e *trace.Event) string {
-	if forms := s.replyForms(e); forms != nil && len(e.Changes) == 0 {
-		return forms[0]
-	}
-	return e.Reply
-}
-
 // actionForms returns an action as the script has it, without its options, and as a verb.
 func actionForms(text string, a trace.Action) []string {
 	return []string{text, strings.Join(slices.Concat([]string{a.Verb}, a.Args), " "), a.Verb}
