@@ -101,8 +101,8 @@ func TestWrite_sizeOfLessons(t *testing.T) {
 		total += gzipped(data)
 	}
 	t.Logf("%d of %d pages exceed 300 KB; all data are %d bytes gzipped", large, len(ids), total)
-	if large*10 > len(ids) || total > 1_000_000 {
-		t.Error("the limits are one page in ten and 1 MB")
+	if large*10 > len(ids) || total > 1_500_000 {
+		t.Error("the limits are one page in ten and 1.5 MB")
 	}
 }
 

@@ -44,7 +44,7 @@ func TestPlayer_inBrowser(t *testing.T) {
 		"steps": steps, "questions": questions, "flip": flip, "compare": compare, "links": links,
 		"enterAlone": enterAlone, "clicker": clicker, "offRoute": offRoute, "code": code, "play": play, "keys": keys, "presentAndPrint": presentAndPrint,
 		"hook": hook, "userText": userText, "noRequest": noRequest, "sample": sample,
-		"changedRun": changedRun, "laterAnswer": laterAnswer, "missingRun": missingRun, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
+		"changedRun": changedRun, "laterAnswer": laterAnswer, "missingRun": missingRun, "safeData": safeData, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
 		"durations": durations,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })

@@ -61,6 +61,15 @@ func missingRun(r reader) {
 	r.sees("#notice", "")
 }
 
+func safeData(r reader) {
+	r.OpenHTML(lessonPage(r.t, "fencing/01-stale-write", Options{}), "variant=fenced-resource&at=1.601s")
+	r.sees("#headline .sign.good", "<")
+	r.sees("#headline .value.good", "rejected")
+	r.Press(browsertest.End)
+	r.sees("#violation", "")
+	r.sees("[aria-pressed=true] .good", "✓")
+}
+
 func legible(r reader) {
 	html := lessonPage(r.t, "database/14-session-lock", Options{})
 	r.OpenHTML(html, "at=402ms")

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -48,6 +49,9 @@ func userText(r reader) {
 			return !document.querySelector("u, a[href=b]") && document.documentElement.scrollWidth <= innerWidth
 				&& document.getElementById("player").offsetHeight == innerHeight;
 		})`, "[true true true]")
+		r.Press(browsertest.End, browsertest.PageDown)
+		r.sees("#next", "Start again")
+		r.finds(`!document.querySelector("u, a[href=b]") && document.documentElement.scrollWidth <= innerWidth`, true)
 	}
 	r.OpenHTML(written(r.t, build(r.t, ownSource(r.t, "title "+markup+"\nclient A: acquire; release\n")), Options{}), "")
 	r.sees("title", markup)

@@ -39,6 +39,6 @@ export function showControls() {
   set(byId("play"), { "aria-label": say(state.playing ? words.pause : words.play) });
   set(byId("playIcon"), { d: state.playing ? "M4 3h2v10H4zM10 3h2v10h-2z" : "M4 3l9 5-9 5z" });
   set(byId("compare"), { "aria-pressed": !!state.compared });
-  set(byId("code"), { "aria-pressed": showsSource() }).hidden = !state.run.source?.length;
+  set(byId("code"), { "aria-pressed": showsSource() }).hidden = state.ending || !state.run.source?.length;
   set(byId("present"), { "aria-pressed": state.presenting });
 }

@@ -10,13 +10,17 @@ import { dataRight, signWords, words } from "./words.js";
 export const headlineAt = ({ run, step }) => run.headlines[run.steps[step].headline];
 
 /**
- * Leaves out all that hints at the answer to a question: the sign, the notes, the verdict and the second value.
+ * Leaves out all that hints at the answer to a question: sign, notes, verdicts, and what the other side really has.
  * @param {Headline} headline
  * @returns {Headline}
  */
-function withoutHints({ ask, sides: [first, second] }) {
-  const open = second && !["good", "wrong"].includes(second.tone) && { tone: second.tone, label: second.label, value: "?" };
-  return { ask, sides: [{ ...first, note: "" }, open || []].flat() };
+function withoutHints({ ask, sides }) {
+  const open = sides.slice(0, 2).map((side, i) => {
+    const tone = side.tone === "good" || side.tone === "wrong" ? "quiet" : side.tone;
+    const hidden = i > 0 && (side.tone === "truth" || side.tone === "good");
+    return hidden ? { tone, label: side.label, value: "?" } : { ...side, tone, note: "" };
+  });
+  return { ask, sides: open };
 }
 
 /** @returns {Headline} */

@@ -38,7 +38,7 @@ function nextVariant() {
 }
 
 function startAgain() {
-  for (const seen of [state.passed, state.guesses, state.finished]) seen.clear();
+  for (const seen of [state.passed, state.guesses, state.entered, state.finished]) seen.clear();
   enter(route[0]);
 }
 

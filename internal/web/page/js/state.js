@@ -41,7 +41,10 @@ export const changed = () => document.dispatchEvent(new Event("lockstep"));
  * Reports whether a run's outcome would give away the answer to a question that is still to come.
  * @param {Run} run
  */
-export const isOpen = (run) => !state.ending && !state.finished.has(run) && run.questions.some((q) => !state.passed.has(q));
+export function isOpen(run) {
+  if (state.ending || state.finished.has(run)) return false;
+  return (state.entered.has(run) ? [run] : runs).some((r) => r.questions.some((q) => !state.passed.has(q)));
+}
 
 /** @param {Run} run */
 export const aboutOf = (run) => (run.spoiler && isOpen(run) ? undefined : run.about);

@@ -47,8 +47,8 @@ export const titleOf = (run) => say(run.title ?? run.name);
  * @param {Run} run
  */
 export function variantName(run, withSign = !isOpen(run)) {
-  if (!withSign) return el("span.variant", el("bdi", titleOf(run)));
-  const { sign, tone, text } = verdicts[run.verdict];
+  const { sign, tone, text, always } = verdicts[run.verdict];
+  if (!withSign && !always) return el("span.variant", el("bdi", titleOf(run)));
   return el("span.variant", set(el(`b.${tone}`, sign), { role: "img", "aria-label": say(text) }), " ", el("bdi", titleOf(run)));
 }
 

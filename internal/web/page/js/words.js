@@ -91,11 +91,11 @@ export const signWords = {
 /** The verdict catalog.DataRight. */
 export const dataRight = 1;
 
-/** Indexed by catalog.Verdict. */
+/** Indexed by catalog.Verdict. A sign that answers no question is always shown. */
 export const verdicts = [
   { sign: "✓", tone: "good", text: ["stays right", "正确"] },
   { sign: "✓", tone: "good", text: ["two holders, but the data stay right", "两个持有者，数据仍然正确"] },
   { sign: "✗", tone: "wrong", text: ["goes wrong", "会出错"] },
-  { sign: "!", tone: "wrong", text: ["not as its file expects", "不符合预期"] },
-  { sign: "?", tone: "quiet", text: ["not judged", "结果未知"] },
+  { sign: "!", tone: "wrong", text: ["not as its file expects", "不符合预期"], always: true },
+  { sign: "?", tone: "quiet", text: ["not judged", "结果未知"], always: true },
 ];
