@@ -93,7 +93,7 @@ func (p *painter) drawTimes() {
 			text = scene.Rounded(at)
 		}
 		end := x + cells.Width(text)
-		if step > p.step || x < p.left || end >= limit || text == present || strings.Contains(p.timesRow(), " "+text+" ") {
+		if step > p.step || x < p.left || end+2 > limit || text == present || strings.Contains(p.timesRow(), " "+text+" ") {
 			return
 		}
 		for _, t := range taken[x-2 : end+2] {

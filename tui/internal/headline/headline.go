@@ -19,7 +19,7 @@ type form struct {
 
 // forms are tried in order.
 var forms = []form{
-	{notes: true, labels: 4}, {notes: true, brief: true, labels: 4}, {labels: 4}, {brief: true, labels: 4},
+	{notes: true, labels: 4}, {labels: 4}, {narrow: true, labels: 4}, {brief: true, labels: 4},
 	{brief: true, narrow: true, labels: 4}, {brief: true, narrow: true, labels: 2}, {brief: true, narrow: true, labels: 1},
 	{narrow: true},
 }

@@ -24,7 +24,7 @@ var (
 func TestLines_givesWay(t *testing.T) {
 	for width, want := range map[int]string{
 		76: "the clients believe [B, C]  !=  redis says [C]  3 of 5",
-		46: "clients say [B, C]  !=  redis says [C]  3 of 5",
+		46: "the clients believe [B, C]  !=  redis says [C]",
 		36: "clients say [B, C] != redis says [C]",
 		14: "[B, C] != [C]",
 		8:  "[B, C]..",
