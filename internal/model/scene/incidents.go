@@ -66,6 +66,8 @@ func (b *builder) addIncidents(e *trace.Event) {
 		if checks := b.timeline.Header.Checks; slices.Contains(checks, "no-herd") || slices.Contains(checks, "no-forgotten-waiter") {
 			b.addIncident(lane, IncidentWake, b.wakeTone())
 		}
+	case e.Kind == trace.KindReturn && e.Outcome == "not-acquired" && e.Act().Verb == "acquire":
+		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("gives up", "放弃"))
 	case b.refuses(e):
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("refused", "被拒"), i18n.New("no", "被拒"))
 	case e.Kind == trace.KindReturn && (e.Outcome == "deadlock" || e.Outcome == "timeout" || e.Outcome == "busy" || e.Outcome == "conflict"):
@@ -145,7 +147,8 @@ func (b *builder) addFault(e *trace.Event, lane int) {
 // addExpiry labels an expiry, unless it only follows one that has freed the lock already.
 func (b *builder) addExpiry(e *trace.Event, lane int) {
 	if len(e.Holdings)+len(e.Sessions) > 0 || len(b.timeline.Stores) == 1 && len(e.Changes) > 0 {
-		b.addIncident(lane, IncidentExpiry, ToneTruth, i18n.New("expires", "到期"))
+		at := Rounded(millis(e.At))
+		b.addIncident(lane, IncidentExpiry, ToneTruth, clipf("expires at %s", "%s 时到期", at), i18n.New("expires", "到期"))
 	}
 }
 
@@ -178,7 +181,7 @@ func (b *builder) addBeliefIncidents(e *trace.Event) {
 	believed := before == StatusHolds || before == StatusWrong
 	switch mode := l.Mode.At(b.step); {
 	case l.Status.At(b.step) == StatusWorks && before != StatusWorks:
-		b.addIncident(lane, IncidentOverdue, ToneWrong, i18n.New("lease over", "租约已结束"), i18n.New("overdue", "已超期"), i18n.New("late", "超期"))
+		b.addIncident(lane, IncidentOverdue, ToneQuiet, i18n.New("lease over", "租约已结束"), i18n.New("overdue", "已超期"), i18n.New("late", "超期"))
 	case !mode.IsZero() && mode != l.Mode.At(b.step-1):
 		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
 	case !timeline.Granted(e, e.Actor):

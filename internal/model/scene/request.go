@@ -51,6 +51,8 @@ func (b *builder) noteRequest(e *trace.Event) {
 		x.servers = append(x.servers, e.Peer)
 		r.byMessage[e.Msg], r.latest[e.Actor] = x, x
 	case x == nil:
+	case e.Kind == trace.KindReceive && e.Wake:
+		r.latest[e.Actor] = x
 	case e.Kind == trace.KindExec:
 		x.replies[e.Actor] = Plain(e.Reply)
 		if e.Write != nil && !e.Write.Accepted && e.Write.Token > 0 {

@@ -64,7 +64,7 @@ func (b *builder) ownerWords(store, owner string) Words {
 		}
 	}
 	if queue > 1 {
-		return w.after(clipf("%s is first of %d in the queue", "%s 排在 %d 个的队首", owner, queue), clipf("%d in the queue", "%d 个在排队", queue))
+		return w.after(clipf("%s is first of %d in the queue", "%s 排第一，队列中共 %d 个", owner, queue), clipf("%d in the queue", "%d 个在排队", queue))
 	}
 	return w
 }

@@ -107,9 +107,11 @@ func (b *builder) clientWords(a *trace.ActorView, i int) Words {
 	case paused:
 		return say(ToneFault, "paused", "暂停中")
 	case status == StatusWorks:
-		return say(ToneWrong, "works on, its lease is over", "租约已结束，仍在工作", "works on, lease over", "租约已过，仍在工作", "overdue", "已超期")
+		return say(ToneWrong, "still working, its lease is over", "租约已结束，仍在工作", "working, lease over", "租约已过，仍在工作", "overdue", "已超期")
 	case b.timeline.Subject == timeline.SubjectRows && (b.tracker.blocked[a.Name] || len(b.rowsOf(a.Name)) > 0):
 		return b.sessionWords(a.Name, i)
+	case b.tracker.woken[a.Name] && status == StatusWaits && owns:
+		return say(ToneBelief, "woken, gets the lock", "被唤醒，将得到锁", "woken", "被唤醒")
 	case b.tracker.woken[a.Name] && status == StatusWaits:
 		return say(b.wakeTone(), "woken", "被唤醒")
 	case status == StatusWaits && b.justAsks(a):

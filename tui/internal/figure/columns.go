@@ -45,9 +45,9 @@ func (f *Figure) lastStep() int {
 	return len(f.run.Steps) - 1
 }
 
-// storyEnd returns the last step at which a reader stops.
+// storyEnd returns the last step at which a reader stops, or the last one of a bare figure.
 func (f *Figure) storyEnd() int {
-	if n := len(f.run.Stops); n > 0 {
+	if n := len(f.run.Stops); n > 0 && !f.options.Bare {
 		return min(f.run.Stops[n-1].Step, f.lastStep())
 	}
 	return f.lastStep()
@@ -66,7 +66,7 @@ func (f *Figure) columnsAfter(given []int) []int {
 	}
 	// What follows the story may run over the edge rather than squeeze it.
 	rest := room - story - min(needed(beats, last)-story, room/6)
-	if story > room {
+	if story > room && !f.options.Bare {
 		rest = story / 4
 	}
 	weights, total := f.weigh(beats)

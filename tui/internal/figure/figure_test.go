@@ -169,8 +169,8 @@ func TestDraw_future(t *testing.T) {
 	run, step := open(t, "redis/02", "del", "102ms")
 	f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})
 	for m, want := range map[Moment]bool{{step, false, false}: false, {step, false, true}: true, {step, true, true}: false} {
-		if c, _ := draw(f, m); strings.Contains(text(c), "DEL") != want {
-			t.Errorf("%+v: want the later DEL shown: %t\n%s", m, want, text(c))
+		if c, _ := draw(f, m); strings.Contains(text(c), "╱") != want {
+			t.Errorf("%+v: want B's later mistake shown: %t\n%s", m, want, text(c))
 		}
 	}
 }

@@ -57,10 +57,7 @@ func (p *painter) drawIncidents(incidents []scene.Incident) {
 		case scene.IncidentRefusal:
 			p.putBesideLine(x, y, p.signs.refusal, look)
 		case scene.IncidentRenewal:
-			if text, _ := p.area.At(x, y); text == p.signs.holds && !p.options.Theme.ASCII {
-				look = looks.Belief | cells.Reverse
-			}
-			p.putBesideLine(x, y, p.signs.renewal, look)
+			p.putBesideLine(x, y, p.signs.renewal, p.onBar(x, y, look))
 		case scene.IncidentLoss:
 			p.putBesideLine(x, y, p.signs.loss, look)
 		case scene.IncidentWake:

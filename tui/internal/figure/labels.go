@@ -61,6 +61,9 @@ func (p *painter) drawLabel(in scene.Incident) {
 		if in.Kind == scene.IncidentGrant && p.putOnBar(stretch{in.Lane, p.x(in.Step), p.lasts(in)}, []string{form}, looks.Title) {
 			return
 		}
+		if in.Kind == scene.IncidentExpiry && p.pointAt(p.x(in.Step), p.rows.y[in.Lane], form, look) {
+			return
+		}
 		for _, s := range p.spots(in) {
 			for _, x := range s.starts(cells.Width(form)) {
 				if p.fits(x, s.y, cells.Width(form)) {
@@ -70,6 +73,17 @@ func (p *painter) drawLabel(in scene.Incident) {
 			}
 		}
 	}
+}
+
+// pointAt writes a label with an arrow left of a column, and reports whether it had room.
+func (p *painter) pointAt(x, y int, text string, look cells.Look) bool {
+	text += " " + p.signs.right
+	width := cells.Width(text)
+	if !p.fits(x-width, y, width) {
+		return false
+	}
+	p.putLabel(x-width, y, text, look)
+	return true
 }
 
 // spots returns the places for an incident's label: above a client's row, and in a server's.
@@ -90,12 +104,12 @@ func (p *painter) spots(in scene.Incident) []spot {
 	}}
 	within := spot{p.rows.y[in.Lane], func(width int) []int {
 		if in.Kind == scene.IncidentExpiry {
-			return []int{x - width - 1, x - width, x + 2}
+			return []int{x + 2}
 		}
-		return []int{x + 2, x - width - 1}
+		return []int{x + 2, x - width - 1, x + 3}
 	}}
 	switch {
-	case in.Kind == scene.IncidentRefusal:
+	case in.Kind == scene.IncidentRefusal || in.Kind == scene.IncidentExpiry:
 		return []spot{within}
 	case p.run.Lanes[in.Lane].Role != trace.RoleClient:
 		return []spot{within, above}
@@ -103,14 +117,14 @@ func (p *painter) spots(in scene.Incident) []spot {
 	return []spot{above, within}
 }
 
-// fits reports whether a label has room, two cells away from other labels and one before a sign.
+// fits reports whether a label has room, two cells away from other labels and one from signs.
 func (p *painter) fits(x, y, width int) bool {
 	for at := x - 2; at < x+width+2; at++ {
 		if u := p.use(at, y); u == label || u != blank && at >= x && at < x+width {
 			return false
 		}
 	}
-	return x+width == p.now || p.use(x+width, y) != sign
+	return (x == p.left || p.use(x-1, y) != sign) && (x+width == p.now || p.use(x+width, y) != sign)
 }
 
 // putLabel writes a label, and clears the dots or the thin line next to it.

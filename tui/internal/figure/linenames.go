@@ -71,17 +71,25 @@ func (p *painter) putOnBar(s stretch, forms []string, look cells.Look) bool {
 	y := p.rows.y[s.lane]
 	for _, form := range forms {
 		width := cells.Width(form) + 2
-		for x := max(s.from+1, min(s.from+2, s.to-width-2)); x+width < s.to; x++ {
-			if p.evenBar(x-1, x+width+1, y) {
-				if text, _ := p.area.At(x, y); text == p.signs.holds && !p.options.Theme.ASCII {
-					look = looks.Belief | cells.Reverse
+		for _, lead := range []int{2, 0} { // away from a sign, which the label would seem to explain
+			for x := s.from + 1 + lead; x+width < s.to; x++ {
+				if p.evenBar(x-1-lead, x+width+1, y) {
+					p.put(x, y, " "+form+" ", p.onBar(x, y, look), label)
+					return true
 				}
-				p.put(x, y, " "+form+" ", look, label)
-				return true
 			}
 		}
 	}
 	return false
+}
+
+// onBar returns the look for a text in a cell. Where a bar is made of blocks, the text
+// continues it in reverse.
+func (p *painter) onBar(x, y int, look cells.Look) cells.Look {
+	if text, _ := p.area.At(x, y); text == p.signs.holds && !p.options.Theme.ASCII {
+		return looks.Belief | cells.Reverse
+	}
+	return look
 }
 
 // evenBar reports whether the cells from one column up to another hold the same piece of a bar.

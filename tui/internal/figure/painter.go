@@ -99,7 +99,10 @@ func (p *painter) serverBand() cells.Look {
 	return 0
 }
 
-func (p *painter) drawHistory() {
+func (p *painter) drawHistory() { p.drawLabels(p.drawSigns()) }
+
+// drawSigns draws the history without its labels, and returns the incidents in view.
+func (p *painter) drawSigns() []scene.Incident {
 	p.drawBeliefs()
 	p.drawCrowdHistory()
 	p.drawLines()
@@ -108,7 +111,7 @@ func (p *painter) drawHistory() {
 	p.drawIncidents(incidents)
 	p.drawWaits()
 	p.drawCurrentRequest()
-	p.drawLabels(incidents)
+	return incidents
 }
 
 // drawFuture draws the steps to come, right of the now line.
@@ -116,52 +119,7 @@ func (p *painter) drawFuture() {
 	ahead := p.area.Sub(0, 0, p.options.Width-margin, p.rows.height)
 	future := p.newPainter(ahead, len(p.run.Steps)-1, p.first)
 	future.banded = false
-	future.drawHistory()
+	future.drawSigns()
 	ahead.Restyle(func(cells.Look) cells.Look { return looks.Dim })
 	p.area.Sub(0, 0, p.now+1, p.rows.height).Clear()
-}
-
-// drawBeliefs draws what each client believes and does.
-func (p *painter) drawBeliefs() {
-	for i, lane := range p.run.Lanes {
-		for x, y := p.left, p.rows.y[i]; x < p.now && lane.Role == trace.RoleClient; x++ {
-			switch lane.Status.At(p.steps[x]) {
-			case scene.StatusHolds:
-				if !p.drawBand(x, y, looks.BeliefBand) {
-					p.put(x, y, p.signs.holds, looks.Belief, bar)
-				}
-			case scene.StatusWrong:
-				p.drawBand(x, y, looks.WrongBand)
-				p.put(x, y, p.signs.wrong, looks.Bad, bar)
-			case scene.StatusWorks:
-				p.put(x, y, p.signs.works, looks.Bad, bar)
-			case scene.StatusWaits:
-				p.put(x, y, p.signs.waits, looks.Belief, blank)
-			default:
-				if p.banded && p.rows.thick && p.step > 0 && lane.State.At(p.steps[x]) != trace.StateCrashed {
-					p.put(x, y, p.signs.thin, looks.Ghost, blank)
-				}
-			}
-		}
-	}
-}
-
-// drawBand draws one column of a band, anywhere in the area, and reports whether the terminal
-// shows bands.
-func (p *painter) drawBand(x, y int, band cells.Look) bool {
-	if !p.banded {
-		return false
-	}
-	p.area.Put(x, y, " ", band)
-	if x < p.now {
-		p.uses[y*p.now+x] = bar
-	}
-	if edge := looks.BeliefEdge; p.rows.thick {
-		if band == looks.WrongBand {
-			edge = looks.WrongEdge
-		}
-		p.area.Put(x, y-1, "▄", edge)
-		p.area.Put(x, y+1, "▀", edge)
-	}
-	return true
 }

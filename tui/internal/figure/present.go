@@ -83,6 +83,9 @@ func (p *painter) drawTimes() {
 	present := i18n.Duration(scene.Duration(p.run.Steps[p.step].At))
 	limit := max(p.now-cells.Width(present)/2, 0)
 	p.area.Put(limit, 0, present, looks.Title)
+	if x := limit + cells.Width(present) + 2; p.step == 0 {
+		p.area.Put(x, 0, p.choose(p.options.Width-margin-x, i18n.New("time runs to the right, not to scale", "时间向右，不按比例")), looks.Dim)
+	}
 	if p.rows.ruler >= 0 {
 		p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.signs.thin, looks.Ghost)
 	}

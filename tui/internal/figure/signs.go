@@ -10,15 +10,15 @@ import (
 
 // signs is a set of signs, each one cell wide.
 type signs struct {
-	line                           [16]string // by its arms
-	unknown                        string     // the line while no server can answer
-	holds, wrong, works, waits     string
-	request, shaft, down, up       string
-	openShaft, openDown, openUp    string
-	renewal, refusal, loss, crash  string
-	pauseFrom, pauseTo             string
-	fault, promotion, broken, tick string
-	thin, now, more                string
+	line                            [16]string // by its arms
+	unknown                         string     // the line while no server can answer
+	holds, wrong, works, waits      string
+	request, shaft, down, up, right string
+	openShaft, openDown, openUp     string
+	renewal, refusal, loss, crash   string
+	pauseFrom, pauseTo              string
+	fault, promotion, broken, tick  string
+	thin, now, more                 string
 }
 
 // The arms of a piece of a line.
@@ -32,7 +32,7 @@ const (
 var unicodeSigns = signs{
 	line:    [16]string{" ", "━", "━", "━", "┃", "┛", "┗", "┻", "┃", "┓", "┏", "┳", "┃", "┫", "┣", "╋"},
 	unknown: "╍", holds: "█", wrong: "╱", works: "░", waits: "·",
-	request: "●", shaft: "│", down: "▼", up: "▲", openShaft: "╎", openDown: "▽", openUp: "△",
+	request: "●", shaft: "│", down: "▼", up: "▲", right: "▸", openShaft: "╎", openDown: "▽", openUp: "△",
 	renewal: "◆", refusal: "○", loss: "×", crash: "╳", pauseFrom: "╭", pauseTo: "╮",
 	fault: "!", promotion: "▲", broken: "✗", tick: "┴", thin: "─", now: "┊", more: "…",
 }
@@ -40,7 +40,7 @@ var unicodeSigns = signs{
 var asciiSigns = signs{
 	line:    [16]string{" ", "=", "=", "=", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"},
 	unknown: "?", holds: "#", wrong: "/", works: "~", waits: ".",
-	request: "o", shaft: "|", down: "v", up: "^", openShaft: ":", openDown: "v", openUp: "^",
+	request: "o", shaft: "|", down: "v", up: "^", right: ">", openShaft: ":", openDown: "v", openUp: "^",
 	renewal: "*", refusal: "o", loss: "x", crash: "X", pauseFrom: ".", pauseTo: ".",
 	fault: "!", promotion: "^", broken: "x", tick: "+", thin: "-", now: ":", more: "<",
 }

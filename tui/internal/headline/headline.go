@@ -108,7 +108,7 @@ func (w writer) sentence(h scene.Headline) (line cells.Line) {
 
 func (w writer) sign(h scene.Headline) cells.Span {
 	sign := w.theme.Text(h.Sign)
-	if h.Sign == scene.SignDeadlock && len(h.Sides) == 2 && w.notes {
+	if h.Sign == scene.SignDeadlock && len(h.Sides) == 2 && w.notes && !h.Sides[0].Note.IsZero() { // it stands for both notes
 		sign += " " + w.text(i18n.New("each waits for the other", "互相等待")) + " " + sign
 	}
 	return cells.Span{Text: sign, Look: looks.Tone(h.Tone) | cells.Bold}

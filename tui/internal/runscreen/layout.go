@@ -33,6 +33,7 @@ var levels = []level{
 	{density: figure.Spaced, padded: true},
 	{density: figure.Spaced},
 	{density: figure.Spaced, form: card.Dense},
+	{density: figure.Spaced, form: card.Dense, cramped: true},
 	{density: figure.Tight, form: card.Dense},
 	{density: figure.Tight, form: card.Dense, cramped: true},
 	{density: figure.Tight, form: card.Brief, cramped: true},

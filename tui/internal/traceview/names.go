@@ -2,7 +2,6 @@ package traceview
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -43,42 +42,13 @@ func follows(a, b string) bool {
 	return errA == nil && errB == nil && stem == timeline.Group(b) && n == m+1
 }
 
-// shorten maps distinct names to distinct forms of at most width cells, which it cuts in
-// the middle. Names that would look alike keep the part from where they differ instead,
-// and are numbered if even that does not help.
+// shorten maps distinct names to distinct forms of at most width cells.
 func shorten(names []string, width int, ellipsis string) map[string]string {
-	alike := map[string][]string{}
-	for _, name := range names {
-		form := cells.FitMiddle(name, width, ellipsis)
-		alike[form] = append(alike[form], name)
-	}
 	out := make(map[string]string, len(names))
-	for form, group := range alike {
-		common := commonPrefix(slices.Min(group), slices.Max(group))
-		for _, name := range group {
-			if out[name] = form; len(group) > 1 {
-				out[name] = cells.Fit(ellipsis+name[common:], width, "")
-			}
-		}
-	}
-	taken := map[string]bool{}
-	for i, name := range names {
-		if taken[out[name]] {
-			out[name] = "#" + strconv.Itoa(i+1)
-		}
-		taken[out[name]] = true
+	for i, form := range cells.Distinct(names, width, ellipsis) {
+		out[names[i]] = form
 	}
 	return out
-}
-
-// commonPrefix returns the length in bytes of the characters with which both texts begin.
-func commonPrefix(a, b string) int {
-	for i, r := range a {
-		if i >= len(b) || !strings.HasPrefix(b[i:], string(r)) {
-			return i
-		}
-	}
-	return min(len(a), len(b))
 }
 
 // tag abbreviates a server's owners as A, A,C or A+2. It gives a number if the server
