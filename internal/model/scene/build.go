@@ -54,7 +54,7 @@ func New(tl *timeline.Timeline, keep ...int) (*Run, error) {
 
 func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, error) {
 	b := &builder{
-		recording: rec, Run: &Run{Subject: tl.Subject}, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
+		recording: rec, Run: &Run{Subject: tl.Subject, Changed: tl.Changed}, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
 		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{},
 	}

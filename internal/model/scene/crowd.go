@@ -4,7 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 const (
@@ -20,10 +22,12 @@ type Crowd struct {
 	Waiting Track[int]  `json:"waiting"`
 	Woken   Track[int]  `json:"woken"` // in the instant
 	Herd    Track[bool] `json:"herd"`  // the instant's wake-ups break a rule
+	Wrong   Track[int]  `json:"-"`     // act as holders, at odds with the store
+	Peak    int         `json:"-"`     // the most that ever wait or are woken
 }
 
 func (b *builder) followCrowd() {
-	waiting, woken := 0, 0
+	waiting, woken, wrong := 0, 0, 0
 	for _, actor := range b.members {
 		a := &b.world.Actors[actor]
 		if !a.Gone() && (a.Asks != "" || a.Performs("await") || b.tracker.blocked[a.Name]) {
@@ -32,10 +36,30 @@ func (b *builder) followCrowd() {
 		if b.tracker.woken[a.Name] {
 			woken++
 		}
+		if b.timeline.State(b.world.Step, actor).Holder.Contradicts() {
+			wrong++
+		}
 	}
 	b.Crowd.Waiting.Set(b.step, waiting)
 	b.Crowd.Woken.Set(b.step, woken)
+	b.Crowd.Wrong.Set(b.step, wrong)
+	b.Crowd.Peak = max(b.Crowd.Peak, waiting, woken)
 	b.Crowd.Herd.Set(b.step, woken > 0 && b.wakeTone() == ToneWrong)
+}
+
+// crowdName names a crowd by its first and last member, unless other clients lie between them.
+func crowdName(actors []trace.Actor, crowd []int) i18n.Text {
+	first, last := actors[crowd[0]].Name, actors[crowd[len(crowd)-1]].Name
+	clients := 0
+	for _, a := range actors[crowd[0] : crowd[len(crowd)-1]+1] {
+		if a.Role == trace.RoleClient {
+			clients++
+		}
+	}
+	if clients > len(crowd) || timeline.Group(first) != timeline.Group(last) {
+		return i18n.Sprintf("%d others", "其他 %d 个", len(crowd))
+	}
+	return Plain(first + "–" + last)
 }
 
 // folded returns the clients that share one lane, in header order.

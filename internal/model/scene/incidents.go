@@ -137,6 +137,8 @@ func (b *builder) addFault(e *trace.Event, lane int) {
 		}
 	case id == "group-heal":
 		b.addIncident(b.Home, IncidentFault, ToneFault, i18n.New("network is whole", "网络恢复"), i18n.New("healed", "恢复"))
+	case id == "heal":
+		b.addIncident(lane, IncidentFault, ToneFault, i18n.New("link is back", "连接恢复"), i18n.New("link", "连通"))
 	case lane == None:
 		b.addIncident(b.Home, IncidentFault, ToneFault, labels...)
 	default:
@@ -188,7 +190,7 @@ func (b *builder) addBeliefIncidents(e *trace.Event) {
 	case believed && e.Kind != trace.KindReturn && l.Until.At(b.step) > l.Until.At(b.step-1):
 		b.addIncident(lane, IncidentRenewal, ToneTruth)
 	case !believed && e.Beliefs[0].Token > 0 && b.usesTokens():
-		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("token %d", "令牌 %d", e.Beliefs[0].Token), clipf("#%d", "#%d", e.Beliefs[0].Token))
+		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("token %d", "令牌 %d", e.Beliefs[0].Token), clipf("%d", "%d", e.Beliefs[0].Token))
 	}
 }
 

@@ -26,7 +26,7 @@ func (b *builder) addLanes() {
 	}
 	if len(crowd) > 0 {
 		last := actors[crowd[len(crowd)-1]].Name
-		b.crowd = add(Plain(actors[crowd[0]].Name+"–"+last), RoleCrowd)
+		b.crowd = add(crowdName(actors, crowd), RoleCrowd)
 		b.Lanes[b.crowd].Plan, b.Crowd, b.members = Plain(b.recording.Plans[last]), &Crowd{Size: len(crowd)}, crowd
 	}
 	if len(b.timeline.Stores) > 0 {

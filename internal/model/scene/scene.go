@@ -33,6 +33,7 @@ type Run struct {
 	Crowd      *Crowd               `json:"crowd,omitempty"`
 	Incidents  []Incident           `json:"incidents"` // in the order of their steps
 	Subject    timeline.Subject     `json:"-"`
+	Changed    bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
 }
 
 // None stands for a missing lane.

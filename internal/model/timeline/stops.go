@@ -52,7 +52,7 @@ func (t *Timeline) AsChanged() *Timeline {
 		last = max(last, m.Step)
 	}
 	changed := *t
-	changed.Stops = t.findStops(last + 1)
+	changed.Stops, changed.Changed = t.findStops(last+1), true
 	return &changed
 }
 

@@ -22,6 +22,7 @@ type Timeline struct {
 	Locks   []string // the scenario's lock and every lock a server ever has, sorted
 	Subject Subject
 	Stops   []int // the steps at which a reader stops, ascending; see [Timeline.AsChanged]
+	Changed bool  // it comes from AsChanged
 
 	actors         map[string]int // index by name
 	states         []Track[State] // by actor

@@ -6,19 +6,28 @@ import (
 	"strings"
 )
 
-// Distinct returns the names in at most width cells each, cut in the middle. Names that would
-// then look alike keep the part from where they differ instead, and are numbered if even that
-// does not help.
+// Distinct returns the names in at most width cells each, cut in the middle. If two would then
+// look alike, all long names with their beginning lose what they have in common instead. A name
+// is numbered if even that does not help.
 func Distinct(names []string, width int, ellipsis string) []string {
-	out, alike := make([]string, len(names)), map[string][]string{}
+	out, count, relatives := make([]string, len(names)), map[string]int{}, map[string][]string{}
+	head := func(name string) string { return prefix(name, (width-Width(ellipsis))/2) }
 	for i, name := range names {
-		out[i] = FitMiddle(name, width, ellipsis)
-		alike[out[i]] = append(alike[out[i]], name)
+		if out[i] = FitMiddle(name, width, ellipsis); out[i] != name {
+			relatives[head(name)] = append(relatives[head(name)], name)
+		}
+		count[out[i]]++
+	}
+	common := map[string]int{} // by head: the bytes to drop
+	for i, name := range names {
+		if group := relatives[head(name)]; count[out[i]] > 1 && len(group) > 1 && common[head(name)] == 0 {
+			common[head(name)] = commonPrefix(slices.Min(group), slices.Max(group))
+		}
 	}
 	taken := map[string]bool{}
 	for i, name := range names {
-		if group := alike[out[i]]; len(group) > 1 && out[i] != name {
-			out[i] = Fit(ellipsis+name[commonPrefix(slices.Min(group), slices.Max(group)):], width, "")
+		if n := common[head(name)]; n > 0 && out[i] != name {
+			out[i] = ellipsis + FitMiddle(name[n:], width-Width(ellipsis), ellipsis)
 		}
 		if taken[out[i]] {
 			out[i] = "#" + strconv.Itoa(i+1)

@@ -45,10 +45,16 @@ func (f *Figure) lastStep() int {
 	return len(f.run.Steps) - 1
 }
 
-// storyEnd returns the last step at which a reader stops, or the last one of a bare figure.
+// narrated reports whether an author has marked where the run's story ends.
+func (f *Figure) narrated() bool {
+	n := len(f.run.Stops)
+	return n > 0 && len(f.run.Stops[n-1].Marks) > 0 && !f.options.Bare && !f.run.Changed
+}
+
+// storyEnd returns the last stop of a narrated run, and else the last step.
 func (f *Figure) storyEnd() int {
-	if n := len(f.run.Stops); n > 0 && !f.options.Bare {
-		return min(f.run.Stops[n-1].Step, f.lastStep())
+	if f.narrated() {
+		return f.run.Stops[len(f.run.Stops)-1].Step
 	}
 	return f.lastStep()
 }
@@ -154,7 +160,7 @@ func (f *Figure) turningPoints() (firstFailure, point int) {
 	for _, q := range f.run.Questions {
 		point = max(point, q.AnswerStep)
 	}
-	if point == 0 || f.options.Bare {
+	if point == 0 || !f.narrated() {
 		point = f.lastStep()
 	}
 	return firstFailure, point

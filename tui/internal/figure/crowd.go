@@ -14,20 +14,25 @@ func (p *painter) crowdTop() int {
 	return p.rows.y[slices.IndexFunc(p.run.Lanes, func(l scene.Lane) bool { return l.Role == scene.RoleCrowd })]
 }
 
-// drawCrowdHistory draws a heap as high as the crowd's waiters, and a column for each herd.
+// drawCrowdHistory draws a heap as high as the crowd's waiters, a column for each herd, and
+// hatching while one of them is wrong.
 func (p *painter) drawCrowdHistory() {
 	crowd := p.run.Crowd
 	if crowd == nil {
 		return
 	}
-	bottom := p.crowdTop() + p.rows.crowd - 1
+	top := p.crowdTop()
+	bottom := top + p.rows.crowd - 1
 	pile := func(x, clients int, text string, look cells.Look, u use) {
-		for i := range ceilDiv(clients*p.rows.crowd, crowd.Size) {
+		for i := range ceilDiv(clients*p.rows.crowd, max(crowd.Peak, p.rows.crowd)) {
 			p.put(x, bottom-i, text, look, u)
 		}
 	}
 	for x := p.left; x < p.now; x++ {
 		pile(x, crowd.Waiting.At(p.steps[x]), p.signs.waits, looks.Belief, blank)
+		if crowd.Wrong.At(p.steps[x]) > 0 {
+			p.put(x, top, p.signs.wrong, looks.Bad|looks.WrongBand, bar)
+		}
 	}
 	for _, c := range crowd.Woken {
 		if c.Step <= p.step && crowd.Herd.At(c.Step) {
@@ -40,11 +45,15 @@ func (p *painter) drawCrowdHistory() {
 func (p *painter) drawCrowdPresent(a cells.Area) {
 	crowd := p.run.Crowd
 	waiting, woken := crowd.Waiting.At(p.step), crowd.Woken.At(p.step)
+	if wrong := crowd.Wrong.At(p.step); wrong > 0 {
+		a.Put(0, 0, p.choose(a.Width(), i18n.Sprintf("%d acting without the lock", "%d 个没有锁却在行事", wrong), i18n.Sprintf("%d wrong", "%d 个有误", wrong)), looks.Bad)
+		a = a.Sub(0, 1, a.Width(), a.Height()-1)
+	}
 	if waiting+woken == 0 {
 		return
 	}
-	width, rows := min(wordsWidth(p.options.Width)+1, a.Width()), p.rows.crowd-1
-	unit := ceilDiv(crowd.Size, max(width*rows, 1))
+	width, rows := min(wordsWidth(p.options.Width)+1, a.Width()), a.Height()-1
+	unit := ceilDiv(crowd.Peak, max(width*rows, 1))
 	if unit > 10 {
 		unit = ceilDiv(unit, 5) * 5
 	}
@@ -63,7 +72,7 @@ func (p *painter) drawCrowdPresent(a cells.Area) {
 	if woken > 0 {
 		count = i18n.Sprintf("%d woken", "%d 个被唤醒", woken)
 	}
-	y := min(ceilDiv(ceilDiv(crowd.Size, unit), width), rows)
+	y := min(ceilDiv(ceilDiv(crowd.Peak, unit), width), rows)
 	x := a.Put(0, y, p.text(count), look) + 2
 	if unit > 1 {
 		a.Put(x, y, p.choose(a.Width()-x, i18n.Sprintf("a dot is %d clients", "一个点是 %d 个客户端", unit), i18n.Sprintf("a dot is %d", "一点 %d 个", unit)), looks.Dim)

@@ -165,6 +165,26 @@ func TestDraw_staysInside(t *testing.T) {
 	}
 }
 
+func TestDraw_wrongClientInACrowd(t *testing.T) {
+	run, err := scene.New(timeline.New(tracetest.Crowd(30, 100)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	i := slices.IndexFunc(run.Crowd.Wrong, func(c timeline.Change[int]) bool { return c.Value > 0 })
+	c, _ := draw(New(run, Options{Theme: plain, Width: 100}), Moment{Step: run.Crowd.Wrong[i].Step})
+	if got := text(c); !strings.Contains(got, "1 acting without the lock") {
+		t.Errorf("the crowd hides it:\n%s", got)
+	}
+}
+
+func TestNew_unmarkedRunHasRoomToItsEnd(t *testing.T) {
+	run, step := open(t, "redis/02", "del", "102ms")
+	run.Stops, run.Questions, run.Violations = []scene.Stop{{Step: step}}, nil, nil
+	if f := New(run, Options{Theme: plain, Width: 80}); f.columns[step] > f.width/3 || f.columns[len(run.Steps)-1] >= f.width {
+		t.Errorf("columns %v in a width of %d", f.columns, f.width)
+	}
+}
+
 func TestDraw_future(t *testing.T) {
 	run, step := open(t, "redis/02", "del", "102ms")
 	f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})

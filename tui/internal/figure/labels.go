@@ -103,13 +103,12 @@ func (p *painter) spots(in scene.Incident) []spot {
 		return append(starts, x+1, x+2, x-width, x-width-1)
 	}}
 	within := spot{p.rows.y[in.Lane], func(width int) []int {
-		if in.Kind == scene.IncidentExpiry {
-			return []int{x + 2}
-		}
-		return []int{x + 2, x - width - 1, x + 3}
+		return []int{x + 2, x - width - 1, x + 3, x + 4}
 	}}
 	switch {
-	case in.Kind == scene.IncidentRefusal || in.Kind == scene.IncidentExpiry:
+	case in.Kind == scene.IncidentExpiry: // right of it, the label would seem to be about the next owner
+		return nil
+	case in.Kind == scene.IncidentRefusal:
 		return []spot{within}
 	case p.run.Lanes[in.Lane].Role != trace.RoleClient:
 		return []spot{within, above}
@@ -124,7 +123,7 @@ func (p *painter) fits(x, y, width int) bool {
 			return false
 		}
 	}
-	return (x == p.left || p.use(x-1, y) != sign) && (x+width == p.now || p.use(x+width, y) != sign)
+	return (x == p.left || p.use(x-1, y) < upright) && (x+width == p.now || p.use(x+width, y) != sign)
 }
 
 // putLabel writes a label, and clears the dots or the thin line next to it.

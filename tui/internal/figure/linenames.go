@@ -46,8 +46,10 @@ func (p *painter) nameLines() {
 	slices.SortStableFunc(named, func(a, b int) int { return len(p.run.Lines[a].Name.En) - len(p.run.Lines[b].Name.En) })
 	several := len(named) > 1
 	for _, i := range named {
-		for _, s := range p.stretches(p.lines[i]) {
-			if several && s.lane == p.run.Home || p.putOnBar(s, p.lineNames(p.run.Lines[i]), looks.Store) && !several {
+		stretches := p.stretches(p.lines[i])
+		for _, s := range stretches {
+			if s.lane == p.run.Home && (several || stretches[0].lane != s.lane && p.run.Lanes[s.lane].Role == trace.RoleStore) ||
+				p.putOnBar(s, p.lineNames(p.run.Lines[i]), looks.Store) && !several {
 				break
 			}
 		}

@@ -40,7 +40,7 @@ func Height(run *scene.Run, d Density) int { return layOutRows(run, d, 0, false)
 func layOutRows(run *scene.Run, d Density, spare int, bare bool) rows {
 	r := stack(run, d, bare, minCrowdRows, false)
 	if run.Crowd != nil {
-		return stack(run, d, bare, min(minCrowdRows+spare, maxCrowdRows), false)
+		return stack(run, d, bare, min(minCrowdRows+spare, maxCrowdRows, minCrowdRows+run.Crowd.Peak/4), false)
 	}
 	if airy := stack(run, d, bare, 0, true); d > Tight && airy.height <= r.height+spare {
 		return airy

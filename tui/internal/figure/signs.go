@@ -76,6 +76,7 @@ func Legend(t *looks.Theme) []looks.Meaning {
 		mean(bar(s.unknown), looks.Store, "no server can say who owns the lock", "没有服务器能回答锁归谁"),
 		mean(s.request+s.shaft+s.down, looks.Plain, "a request that was executed", "已执行的请求"),
 		mean(s.request+s.openShaft+s.openDown, looks.Plain, "a request on its way", "在途的请求"),
+		mean(s.shaft+s.up, looks.Belief, "a wait for a row; it points at the row's holder", "等待某一行，箭头指向它的持有者"),
 		mean(s.renewal, looks.Store, "the lease is renewed", "续约"),
 		mean(s.refusal, looks.Dim, "the client is refused", "客户端被拒绝"),
 		mean(s.pauseFrom+strings.Repeat(s.thin, 4)+s.pauseTo, looks.Yours, "a pause", "暂停"),

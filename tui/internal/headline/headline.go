@@ -14,14 +14,15 @@ import (
 // form is one way of wording a headline.
 type form struct {
 	notes, brief, narrow bool
-	labels               int // of so many sides
+	cut                  bool // long values lose their middle
+	labels               int  // of so many sides
 }
 
 // forms are tried in order.
 var forms = []form{
 	{notes: true, labels: 4}, {labels: 4}, {narrow: true, labels: 4}, {brief: true, labels: 4},
 	{brief: true, narrow: true, labels: 4}, {brief: true, narrow: true, labels: 2}, {brief: true, narrow: true, labels: 1},
-	{narrow: true},
+	{brief: true, narrow: true, cut: true, labels: 2}, {narrow: true, cut: true},
 }
 
 // Lines returns the longest form of a headline that fits in width cells: one line, or three if
@@ -29,7 +30,11 @@ var forms = []form{
 func Lines(t *looks.Theme, lang i18n.Lang, h scene.Headline, width int, thick bool) []cells.Line {
 	var line cells.Line
 	for _, f := range forms {
-		if line = (writer{t, lang, f, thick}).sentence(h); line.Width() <= width {
+		w := writer{t, lang, f, thick, width}
+		if f.cut {
+			w.longest = max(width/max(len(h.Sides), 1)-6-min(f.labels, 1)*12, 5)
+		}
+		if line = w.sentence(h); line.Width() <= width {
 			break
 		}
 	}
@@ -67,7 +72,8 @@ type writer struct {
 	theme *looks.Theme
 	lang  i18n.Lang
 	form
-	thick bool
+	thick   bool
+	longest int // cells of a value
 }
 
 func (w writer) text(t i18n.Text) string { return w.theme.Text(t.In(w.lang)) }
@@ -124,7 +130,7 @@ func (w writer) chips(side scene.Side) (line cells.Line) {
 		if i > 0 {
 			line = append(line, cells.Blank(1))
 		}
-		text, look := w.text(c.Text), looks.Tone(c.Tone)|cells.Bold
+		text, look := cells.FitMiddle(w.text(c.Text), w.longest, w.theme.Sign.Ellipsis), looks.Tone(c.Tone)|cells.Bold
 		switch {
 		case w.theme.ASCII:
 			text = "[" + text + "]"

@@ -35,6 +35,14 @@ func TestLines_givesWay(t *testing.T) {
 	}
 }
 
+func TestLines_longNamesKeepBothSides(t *testing.T) {
+	long := same(strings.Repeat("payment-", 10) + "01")
+	h := scene.Headline{Sign: scene.SignDiffer, Sides: []scene.Side{{Label: same("clients say"), Value: long}, {Label: same("redis says"), Value: long}}}
+	if got := Lines(ascii, i18n.English, h, 76, false)[0].Text(); !strings.Contains(got, "01] != redis says [") || !strings.HasSuffix(got, "01]") {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestLines_thick(t *testing.T) {
 	lines := Lines(looks.NewTheme(false, looks.Colors256, looks.BackgroundDark), i18n.English, parted, 100, true)
 	above, middle := lines[0].Text(), lines[1].Text()
