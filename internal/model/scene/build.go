@@ -54,7 +54,8 @@ func New(tl *timeline.Timeline, keep ...int) (*Run, error) {
 
 func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, error) {
 	b := &builder{
-		recording: rec, Run: &Run{Subject: tl.Subject, Changed: tl.Changed}, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
+		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed},
+		recording: rec, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
 		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{},
 	}
@@ -96,9 +97,6 @@ func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, err
 func (b *builder) apply(e *trace.Event) {
 	if e.At != b.world.At {
 		b.woken = 0
-		if b.timeline.ContradictedSince(b.world.Step) > 0 && len(b.timeline.Holders(b.world.Step, timeline.HolderMistaken)) > 0 {
-			b.Mistaken += millis(e.At - b.world.At)
-		}
 	}
 	if e.Kind == trace.KindReceive && e.Wake {
 		b.woken++

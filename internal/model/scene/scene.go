@@ -28,11 +28,10 @@ type Run struct {
 	Waits      Track[[]Wait]        `json:"waits"` // clients blocked inside a database
 	Keys       []Key                `json:"keys"`
 	Contents   Track[Stored]        `json:"contents"`
-	Mistaken   float64              `json:"mistaken"` // how long any client believed in a lock that it did not have
-	Requests   int                  `json:"requests"` // sent to stores
 	Crowd      *Crowd               `json:"crowd,omitempty"`
 	Incidents  []Incident           `json:"incidents"` // in the order of their steps
 	Subject    timeline.Subject     `json:"-"`
+	Requests   int                  `json:"-"` // sent to stores
 	Changed    bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
 }
 
