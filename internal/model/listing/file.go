@@ -18,7 +18,7 @@ type File struct {
 	Lines      []Line  `json:"lines"`
 	Folds      []Fold  `json:"folds,omitempty"`      // from top to bottom
 	Statements []Range `json:"statements,omitempty"` // those of several lines; see [File.Statement]
-	// Near is the line to keep in view while none runs: the latest that ran, or the first that will.
+	// Near is the line to keep in view while none runs; see [Listing.At].
 	Near int `json:"-"`
 }
 

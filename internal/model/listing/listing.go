@@ -17,6 +17,7 @@ type Listing struct {
 	files   map[string]*File       // by path; nil for a file that cannot be read
 	near    map[trace.Source]*File // a copy of its file for each line that runs
 	first   trace.Source           // the first line that runs
+	changed *File                  // a wrong copy, near its first changed line; otherwise nil
 }
 
 // New reads the files that a run executes. It leaves out those for which source fails.
@@ -42,6 +43,7 @@ func New(rec *catalog.Recording, tl *timeline.Timeline, source func(file string)
 				l.files[m.Wrong].use(e.Wrong.First)
 			}
 		}
+		l.changed = l.files[m.Wrong].nearFirst(m.Edits)
 	}
 	for i, at := range lines {
 		if i == 0 {
@@ -67,7 +69,8 @@ func (l *Listing) read(path string, source func(string) (string, error)) *File {
 
 // At returns the file to show at a step, and its running line, or 0 if none runs in this step.
 // A line runs when its request is sent, executed or answered, and in the return that follows the
-// answer. A script in a file of its own is shown from its execution to that return.
+// answer. A script in a file of its own is shown from its execution to that return. While no line
+// runs, a wrong copy rests on its changed lines, and any other lock on the line that ran last.
 //
 // The file is nil if the run has no readable code. Results for the same file differ in
 // [File.Near], so identify a file by its Path and not by the pointer.
@@ -75,6 +78,9 @@ func (l *Listing) At(step int) (file *File, line int) {
 	step = min(max(step, 0), l.tl.Len())
 	if f := l.near[l.running(step)]; f != nil {
 		return f, f.Near
+	}
+	if l.changed != nil {
+		return l.changed, 0
 	}
 	latest := l.tl.SourceStep(step)
 	if latest > 0 && isScript(l.tl.Trace.Event(latest).Source.File) && l.tl.Leg(latest).Left > 0 {

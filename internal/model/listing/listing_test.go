@@ -81,12 +81,18 @@ func TestAt(t *testing.T) {
 	}
 }
 
-func TestAt_staysNearTheLatestLine(t *testing.T) {
-	rec := record(t, "redis/02", "del")
-	l := list(rec)
-	_, del := l.At(find(t, rec, trace.KindSend, "DEL"))
-	if f, line := l.At(find(t, rec, trace.KindReturn, "release") + 1); line != 0 || f.Near != del {
-		t.Errorf("after the release, line %d runs near %d; want none near %d", line, f.Near, del)
+func TestAt_whileNoLineRuns(t *testing.T) {
+	for _, c := range []struct{ id, variant, call, near string }{
+		{"redis/02", "compare-and-delete", "work", `"SET"`},
+		{"redis/01", "setnx-expire", "acquire", `"SETNX"`},
+		{"redis/02", "del", "work", `"DEL"`},
+		{"zookeeper/04", "predecessor-gone", "release", "it is our turn"},
+	} {
+		rec := record(t, c.id, c.variant)
+		f, line := list(rec).At(find(t, rec, trace.KindCall, c.call))
+		if got := f.Lines[f.Near-1].Text(); line != 0 || !strings.Contains(got, c.near) {
+			t.Errorf("%s %s: line %d runs near %q; want none near %q", c.id, c.variant, line, got, c.near)
+		}
 	}
 }
 

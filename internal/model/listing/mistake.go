@@ -14,6 +14,21 @@ func (l *Listing) isCopyOf(other *Listing) bool {
 	return l.mistake != nil && l.files[l.mistake.Wrong] != nil && other.files[l.mistake.Right] != nil
 }
 
+// nearFirst returns a copy of a wrong file that is near the first edit of more than a comment, or nil.
+func (f *File) nearFirst(edits []catalog.Edit) *File {
+	for _, e := range edits {
+		for line := e.Wrong.First; line < e.Wrong.First+max(e.Wrong.Count, 1); line++ {
+			if f.has(line) && f.Lines[line-1].isCode() {
+				f.use(line)
+				near := *f
+				near.Near = line
+				return &near
+			}
+		}
+	}
+	return nil
+}
+
 // edit is an edit of a mistake, with the evidence that it matters.
 type edit struct {
 	wrong, right Range
