@@ -39,7 +39,7 @@ func wantRest(t *testing.T, a *screen.App, want string) {
 func TestDraw_golden(t *testing.T) {
 	a := start("enter", "a", "tab")
 	screentest.Gallery(t, a, "question", *update)
-	screentest.Press(a, "enter", " ", "j", " ", " ", "j", "enter", "j", "j", "enter", "k")
+	screentest.Press(a, "enter", " ", "j", " ", " ", "j", " ", "j", "j", "enter", "k")
 	screentest.Gallery(t, a, "card", *update)
 	screentest.Press(a, "esc")
 	screentest.Gallery(t, a, "menu", *update)
@@ -62,13 +62,13 @@ func TestDecks_subjectAndLevel(t *testing.T) {
 	wantRest(t, a, "Q5 Q6 Q7 Q8")
 }
 
-func TestEnter_opensRuns(t *testing.T) {
+func TestSpace_opensRuns(t *testing.T) {
 	a := start("enter", "enter")
 	var got []catalog.Link
 	a.Open = func(l catalog.Link) { got = append(got, l) }
 	screentest.Click(t, a, "And a pause?")
 	screentest.WantSeen(t, a, "Use a token.")
-	screentest.Press(a, "enter", "j", "enter")
+	screentest.Press(a, " ", "j", " ")
 	want := []catalog.Link{
 		{Lesson: "redis/15-long-pause"},
 		{Lesson: "redis/02-del-mis-delete", Variant: "del-unlock", At: "a-wakes", Before: true},
@@ -94,7 +94,18 @@ func TestKeys_choiceStaysInView(t *testing.T) {
 func TestKeys_lastEntry(t *testing.T) {
 	a, opened := start("enter", "enter", "G"), false
 	a.Open = func(catalog.Link) { opened = true }
-	if screentest.Press(a, "enter"); !opened {
-		t.Errorf("G and enter do not open the run:\n%s", screentest.Seen(a))
+	if screentest.Press(a, " "); !opened {
+		t.Errorf("G and space do not open the run:\n%s", screentest.Seen(a))
+	}
+}
+
+func TestEnter_neverStalls(t *testing.T) {
+	a := start("enter")
+	a.Open = func(l catalog.Link) { t.Errorf("enter opens %+v", l) }
+	for r := a.Top().(*round); a.Top() == r; {
+		before := screentest.Seen(a)
+		if screentest.Press(a, "enter"); screentest.Seen(a) == before || r.turn().marked[0] {
+			t.Fatalf("enter stalls or ticks:\n%s", screentest.Seen(a))
+		}
 	}
 }

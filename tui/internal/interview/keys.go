@@ -20,18 +20,21 @@ func (r *round) declareKeys() []screen.Key {
 	return slices.Concat(
 		[]screen.Key{
 			{
-				Names: []string{"enter"}, Help: i18n.New("show the points or a follow-up's answer; open the run", "显示要点或追问的答案；打开运行记录"),
-				Do: r.enter,
+				Names: []string{"enter"}, Help: i18n.New("go on: the points, each follow-up, the next question", "继续：要点、各个追问、下一题"),
+				Do: r.goOn,
 				Hints: []screen.Hint{
 					{Rank: 10, Text: i18n.New("compare", "对照"), When: when(compare)},
 					{Rank: 10, Text: i18n.New("show", "看答案"), When: when(showAnswer)},
-					{Rank: 10, Text: txt.HintOpen, When: when(openRun)},
+					{Rank: 10, Text: i18n.New("go on", "继续"), When: func() bool { return r.action() == tick || r.action() == openRun }},
 				},
 			},
 			{
-				Names: []string{" "}, Help: i18n.New("tick a point that you mentioned", "勾出你提到的要点"),
-				Do: r.enter, Off: r.needsPoint,
-				Hints: []screen.Hint{{Rank: 10, Text: i18n.New("tick", "勾选")}},
+				Names: []string{" "}, Help: i18n.New("tick a point that you mentioned; open a lesson or a run", "勾出你提到的要点；打开课程或运行记录"),
+				Do: r.act, Off: r.needsPoints,
+				Hints: []screen.Hint{
+					{Rank: 15, Text: i18n.New("tick", "勾选"), When: when(tick)},
+					{Rank: 15, Text: txt.HintOpen, When: when(openRun)},
+				},
 			},
 			{
 				Names: []string{"tab", "right", "l"}, Help: i18n.New("next question", "下一题"),
@@ -66,19 +69,12 @@ func (r *round) needsPoints() i18n.Text {
 	return i18n.Text{}
 }
 
-func (r *round) needsPoint() i18n.Text {
-	if r.turn().revealed && r.action() != tick {
-		return notAPoint
-	}
-	return r.needsPoints()
-}
-
-// Mouse treats a click on an item like choosing it and pressing enter.
+// Mouse treats a click on an item like choosing it and pressing space.
 func (r *round) Mouse(_, y, wheel int) {
 	if wheel != 0 {
 		r.move(wheel)
 	} else if i := r.sheet().itemAt(y); i >= 0 {
 		r.turn().chosen = i
-		r.enter()
+		r.act()
 	}
 }

@@ -53,7 +53,7 @@ func (r *round) turn() *turn { return r.turns[r.at] }
 
 func (r *round) card() *catalog.Card { return &r.menu.cards[r.turn().card] }
 
-// action is what enter does at the moment.
+// action is what the chosen item is ready for.
 type action int
 
 const (
@@ -75,7 +75,23 @@ func (r *round) action() action {
 	return openRun
 }
 
-func (r *round) enter() {
+// goOn shows what is still hidden, or else moves to the next item, and after the last to the next question.
+func (r *round) goOn() {
+	switch a := r.action(); {
+	case a == compare || a == showAnswer:
+		r.act()
+	case r.atLastItem():
+		r.next()
+	default:
+		r.move(1)
+	}
+}
+
+func (r *round) atLastItem() bool {
+	return r.turn().chosen == len(r.card().Points)+len(r.card().FollowUps)
+}
+
+func (r *round) act() {
 	t, c := r.turn(), r.card()
 	switch r.action() {
 	case compare:

@@ -20,7 +20,6 @@ var (
 	followUps    = i18n.New("Follow-up questions", "追问")
 	seeItHappen  = i18n.New("See it happen", "亲眼看看")
 	compareFirst = i18n.New("press enter to see the points first", "请先按 enter 查看要点")
-	notAPoint    = i18n.New("only a point can be ticked", "只有要点可以勾选")
 	firstCard    = i18n.New("this is the first question", "已经是第一题")
 	comesBack    = i18n.New("That question will come back later, and again next time.", "这道题稍后会再出现，下次练习时也会。")
 	lastCard     = i18n.New("That was the last question.", "这一组题目练完了。")
