@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -44,15 +45,18 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 			screentest.Press(a, "enter")
 		}
 	}
-	screentest.WantSeen(t, a, "finished the course")
+	screentest.WantSeen(t, a, "finished the course", "to the start screen")
+	if screentest.Press(a, "enter"); !a.IsFirst(a.Top()) {
+		t.Errorf("enter does not lead to the start screen:\n%s", screentest.Seen(a))
+	}
 }
 
 func TestPath_screensExplainThemselves(t *testing.T) {
 	for _, c := range []struct{ lesson, at, want string }{
-		{"why/01-local-mutex", "The answer: -2", "Where does the stock"},
-		{"redis/01-setnx-expire-crash", "The answer: never", "no expiry"},
+		{"why/01-local-mutex", "The answer: -2", "You were asked: Each sale"},
+		{"redis/01-setnx-expire-crash", "The answer: ", "no expiry"},
 		{"redis/02-del-mis-delete", "Once more, with one change", "Up to here, everything happened as in del.|402 ms|s code"},
-		{"redis/02-del-mis-delete", "done. Remember", "3/10|✗ del ─|✓ compare-and-delete ─|next: The watchdog renews"},
+		{"redis/02-del-mis-delete", "done. Remember", "3/10|✗ del ─|✓ compare-and-delete ─|─ 452 ms|next: The watchdog renews"},
 		{"zookeeper/02-herd", "done. Remember", "✓ predecessor"},
 		{"fencing/01-stale-write", "done. Remember", "✓ fenced-resource ─"},
 		{"choose/02-holder-pause", "done. Remember", "zookeeper|consul"},
@@ -122,4 +126,33 @@ func TestChanged_opensWithItsOwnText(t *testing.T) {
 	}
 	screentest.WantSeen(t, a, "with your change", notice[:40])
 	walkToEnd(t, a)
+}
+
+func TestCompare_followsTheRoute(t *testing.T) {
+	for id, headings := range map[string]string{
+		"redis/02-del-mis-delete": "del ─.* compare-and-delete ─",
+		"redis/09-failover":       "async ─.* fenced ─",
+	} {
+		a := newcomer(t)
+		a.OpenLesson(id)
+		screentest.Finish(a, a.Init())
+		screentest.Press(a, "c")
+		enterUntil(t, a, "What happens next?")
+		v := a.Top().(*player.Player).View()
+		if seen := screentest.Seen(a); v.Beside.Verdict == v.Shown.Verdict || !regexp.MustCompile(headings).MatchString(seen) {
+			t.Errorf("want %q, with different verdicts:\n%s", headings, seen)
+		}
+	}
+}
+
+// The script has been executed by the time that get-then-del asks about its DEL.
+func TestCompare_holdsBothSidesBeforeTheAnswer(t *testing.T) {
+	a := newcomer(t)
+	a.OpenLesson("redis/03-get-then-del")
+	screentest.Finish(a, a.Init())
+	screentest.Press(a, "c")
+	enterUntil(t, a, "─ 2.204 s")
+	screentest.WantSeen(t, a, "─ 2.202 s")
+	screentest.Press(a, "enter")
+	screentest.WantSeen(t, a, "What happens next?", "─ 2.202 s")
 }

@@ -38,9 +38,11 @@ func inSession(t *testing.T, use func(doors), args ...string) string {
 
 // The terminal finds a library's abilities by type assertions, which fail in silence.
 func TestDoors_keepTheLibrarysMethods(t *testing.T) {
-	for m := range reflect.TypeFor[*library.Library]().Methods() {
-		if _, ok := reflect.TypeFor[doors]().MethodByName(m.Name); !ok && m.Name != "Prepare" {
-			t.Errorf("fullLibrary lacks %s", m.Name)
+	for _, lib := range []catalog.Library{library.New(nil), library.WithRecording("run.json", nil)} {
+		for m := range reflect.TypeOf(lib).Methods() {
+			if _, ok := reflect.TypeFor[doors]().MethodByName(m.Name); !ok && m.Name != "Prepare" {
+				t.Errorf("fullLibrary lacks %s of %T", m.Name, lib)
+			}
 		}
 	}
 }

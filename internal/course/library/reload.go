@@ -30,6 +30,9 @@ func (l *Library) File(id string) string {
 	return ""
 }
 
+// Recorded implements [catalog.Files]. Only the library of [WithRecording] has such a run.
+func (*Library) Recorded(string) bool { return false }
+
 // Reload implements [catalog.Reloader]. It compares the content, because two quick saves can
 // have the same time and size. A missing or empty file is an error only if it stays so.
 func (l *Library) Reload(context.Context) (string, error) {

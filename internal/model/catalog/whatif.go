@@ -39,6 +39,9 @@ type Lab interface {
 type Files interface {
 	// File returns the path of a lesson's file as the user typed it, or "" if it has none.
 	File(id string) string
+
+	// Recorded reports whether a lesson is a run that was recorded elsewhere, and so cannot be changed.
+	Recorded(id string) bool
 }
 
 // Reloader is a [Library] that follows the user's scenario file.

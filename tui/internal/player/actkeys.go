@@ -24,6 +24,7 @@ func (p *Player) variantKeys() []screen.Key {
 			Do: p.toggleCompare, Off: func() i18n.Text { return cmp.Or(p.needsRun(), p.needsVariants()) },
 			Hints: []screen.Hint{
 				{Rank: 20, Text: i18n.New("one variant", "结束对比"), When: func() bool { return p.comparing }},
+				{Rank: 94, Text: i18n.New("compare", "对比"), When: func() bool { return p.hasWideFooter() && !p.comparing }},
 			},
 		},
 	}
@@ -57,6 +58,7 @@ func (p *Player) actKeys() []screen.Key {
 		{
 			Names: []string{"p"}, Help: i18n.New("present, on or off", "演示模式，开或关"),
 			Do: p.togglePresenting, Off: p.needsRun,
+			Hints: []screen.Hint{{Rank: 96, Text: i18n.New("present", "演示"), When: p.hasWideFooter}},
 		},
 		{
 			Names: []string{"y"}, Help: i18n.New("copy the command that opens this moment", "复制打开此刻的命令"),

@@ -23,7 +23,8 @@ func (p *Player) unloaded() []string {
 	all := route.Of(p.lesson)
 	i := slices.Index(all, p.variant) + 1
 	return slices.DeleteFunc(slices.Concat(all[i:], all[:i]), func(name string) bool {
-		return p.known(name) != nil || slices.Contains(p.unloadable, name)
+		_, failed := p.unloadable[name]
+		return failed || p.known(name) != nil
 	})
 }
 
@@ -57,7 +58,7 @@ func (p *Player) LoadRoute(ctx context.Context) {
 // tookAhead keeps a run for later. Its error shows once the user gets to the variant.
 func (p *Player) tookAhead(setup catalog.Setup, run *loaded, err error) {
 	if err != nil {
-		p.unloadable = append(p.unloadable, setup.Variant)
+		p.unloadable[setup.Variant] = false
 		return
 	}
 	p.loader.known[idOf(setup)] = run

@@ -1,6 +1,11 @@
 package player
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+)
 
 // beside is the other half of a comparison. Its run is nil while it loads.
 type beside struct {
@@ -17,16 +22,28 @@ func (p *Player) toggleCompare() {
 }
 
 // counterpart returns the variant to compare with: an own variant's origin, or else the
-// variant shown before, or else the next one.
+// [scene.Counterpart] on the route, or else the next variant.
 func (p *Player) counterpart() string {
-	switch {
-	case p.run.trial != nil:
+	if p.run.trial != nil {
 		return p.run.setup.Variant
-	case p.before != p.variant && slices.Contains(p.variants(), p.before):
-		return p.before
-	default:
-		return p.variantAfter(1)
 	}
+	names := p.route()
+	if !slices.Contains(names, p.variant) {
+		names = append(names, p.variant)
+	}
+	all := make([]scene.Variant, len(names))
+	for i, name := range names {
+		listed, _ := catalog.FindVariant(p.lesson, name)
+		all[i] = scene.Variant{Run: &scene.Run{}, Verdict: listed.Verdict}
+		if run := p.known(name); run != nil && run.Scene != nil {
+			all[i].Run = run.Scene
+		}
+	}
+	if i := scene.Counterpart(all, slices.Index(names, p.variant)); i != scene.None {
+		return names[i]
+	}
+	names = p.variants()
+	return names[(slices.Index(names, p.variant)+1)%len(names)]
 }
 
 // loadBeside brings the other half of a comparison up to date.
@@ -41,7 +58,7 @@ func (p *Player) loadBeside() {
 	p.fetch(slotBeside, p.setupOf(other), func(run *loaded, err error) {
 		if err != nil {
 			p.comparing = false
-			p.showError(textCannotRun, err)
+			p.showError(textVariantFails.With(other), err)
 			return
 		}
 		p.beside = beside{other, run}

@@ -18,7 +18,7 @@ func (p *Player) runView() *runscreen.View {
 		Theme: p.app.Theme, Settings: p.settings, Lang: p.app.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &p.layouts,
 		Lesson: p.lesson, Shown: p.variantOf(p.variant, p.run), Step: p.shownStep(), Follows: p.step == p.opening,
 		Question: p.question(), Pointer: p.quiz.pointer, Choose: p.answer, Guesses: p.guesses(),
-		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting, Presenting: p.presenting,
+		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting, Presenting: p.presenting, Outdated: p.outdated(),
 	}
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Place = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
@@ -66,6 +66,9 @@ func (p *Player) View() *runscreen.View {
 		if d.asks { // the outcome must not show
 			v.Future = false
 		}
+	}
+	if p.busy(slotRun) {
+		v.Enter = []string{p.tr(textLoading)}
 	}
 	return v
 }

@@ -22,7 +22,8 @@ var (
 	textUnchanged  = i18n.New("back to the lesson", "回到本课")
 	textAgain      = i18n.New("once more", "再看一遍")
 	textLeave      = i18n.New("leave the lesson", "离开本课")
-	textPathDone   = i18n.New("You have finished the course. Press q for exercises and interview practice.", "入门课程学完了。按 q 去做练习或面试题。")
+	textPathDone   = i18n.New("You have finished the course. Next: exercises and interview practice.", "入门课程学完了。接下来可以做练习和面试题。")
+	textToStart    = i18n.New("to the start screen", "回到首页")
 )
 
 // remember records where to resume.
@@ -32,7 +33,7 @@ func (p *Player) remember() {
 		resume = progress.Resume{Variant: p.variant, Step: p.step, Time: p.now()}
 	}
 	if p.run.trial == nil {
-		p.lastUnchanged = progress.Resume{Variant: p.variant, Step: p.shownStep()}
+		p.lastUnchanged = progress.Resume{Variant: p.variant, Step: p.step}
 	}
 	p.app.Progress.SetResume(p.lesson.ID, resume)
 }
@@ -66,23 +67,36 @@ func (p *Player) end() *runscreen.End {
 	default:
 		e.Title = p.tr(textDone)
 	}
-	if e.Lesson && !p.presenting && p.app.EndsPath(p.lesson.ID) {
+	if e.Lesson && p.endsCourse() {
 		e.Remark = p.tr(textPathDone)
 	}
 	return e
 }
 
+func (p *Player) endsCourse() bool { return !p.presenting && p.app.EndsPath(p.lesson.ID) }
+
+// toOrigin returns from an own variant to where the change was made.
+func (p *Player) toOrigin() {
+	origin, step := p.run.setup.Variant, 0
+	if p.lastUnchanged.Variant == origin {
+		step = p.lastUnchanged.Step
+	}
+	p.switchTo(origin, func() { p.MoveTo(step) })
+}
+
 // moveAfterEnd returns the way out of a summary.
 func (p *Player) moveAfterEnd() move {
 	if p.run.trial != nil {
-		origin, step := p.run.setup.Variant, 0
-		if p.lastUnchanged.Variant == origin {
-			step = p.lastUnchanged.Step
-		}
-		return move{[]string{p.tr(textBackTo, origin), p.tr(textUnchanged)}, func() { p.switchTo(origin, func() { p.MoveTo(step) }) }}
+		return move{[]string{p.tr(textBackTo, p.run.setup.Variant), p.tr(textUnchanged)}, p.toOrigin}
 	}
 	if m, ok := p.moveToNextVariant(); ok {
 		return m
+	}
+	if p.endsCourse() {
+		return p.newMove(textToStart, func() {
+			p.cancelAll()
+			p.app.PopAll()
+		})
 	}
 	if next, ok := p.app.NextLesson(p.lesson.ID); ok {
 		return move{p.lessonLabels(next), func() {

@@ -12,7 +12,7 @@ import (
 // halts returns the positions of the shown run at which enter rests.
 func (p *Player) halts() []route.Halt {
 	var questions []catalog.Prediction
-	if p.asks() && !p.comparing {
+	if p.asks() {
 		questions = p.predictions()
 	}
 	return route.Halts(p.timeline(), questions, max(p.opening, 0))

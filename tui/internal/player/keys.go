@@ -35,11 +35,11 @@ func (p *Player) routeKeys() []screen.Key {
 			Do:    p.goOn,
 		},
 		{
-			Names: []string{"pgdown"}, Help: i18n.New("go on, like enter; it pages only a pane or the code", "继续，同 enter；只在窗格和代码里翻页"),
+			Names: []string{"pgdown"}, Help: i18n.New("go on, like enter; in a pane or the code: a page down", "继续，同 enter；在窗格或代码里则下翻一页"),
 			Do: func() { p.turnPage(1, p.goOn) }, Off: p.needsRun,
 		},
 		{
-			Names: []string{"pgup"}, Help: i18n.New("back the same way; it pages only a pane or the code", "原路返回；只在窗格和代码里翻页"),
+			Names: []string{"pgup"}, Help: i18n.New("go back the same way; in a pane or the code: a page up", "原路返回；在窗格或代码里则上翻一页"),
 			Do: func() { p.turnPage(-1, p.goBack) }, Off: p.needsRun,
 		},
 	}
@@ -127,6 +127,11 @@ func (p *Player) otherKeys() []screen.Key {
 		},
 	}
 }
+
+// wideFooter is the number of columns from which the footer offers more keys.
+const wideFooter = 120
+
+func (p *Player) hasWideFooter() bool { return p.app.Width >= wideFooter }
 
 // times returns how often to repeat the current key.
 func (p *Player) times() int { return max(p.app.Count, 1) }

@@ -29,6 +29,7 @@ type fakeLab struct {
 	saves    chan error // what each save of the file brings; nil if there is no file
 	calls    int        // of Next
 	misfit   error      // fails every Try
+	broken   string     // a variant that does not run
 	title    string     // replaces the title of every lesson, unless it is empty
 	variants int        // how many variants each lesson keeps; 0 means all
 }
@@ -53,6 +54,9 @@ func adding(c catalog.Change, fault string) catalog.Change {
 }
 
 func (l *fakeLab) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
+	if variant == l.broken {
+		return nil, errors.New("too many steps")
+	}
 	rec, err := l.Fixtures.Open(ctx, id, variant)
 	if err != nil {
 		return nil, err

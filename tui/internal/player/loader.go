@@ -22,6 +22,7 @@ var (
 	errNoLab = errors.New("the runs of this library cannot be changed")
 
 	textRunning = i18n.New("running %s… esc cancels", "正在运行 %s…… 按 esc 取消")
+	textLoading = i18n.New("loading…", "正在加载……")
 )
 
 // runID identifies a run. Runs are deterministic, so it also serves as a cache key.
@@ -55,13 +56,14 @@ func (r *loaded) changeNear(step int) int {
 // Loader loads and caches the runs of all players, and holds the jobs of the active one.
 // It loads one run at a time, however fast the user switches variants.
 type Loader struct {
-	ctx      context.Context
-	lib      catalog.Library
-	lab      catalog.Lab // nil if lib cannot change runs
-	known    map[runID]*loaded
-	jobs     [numSlots]*job
-	turn     chan struct{}          // holds a token during a simulation
-	reloaded atomic.Pointer[string] // the lesson whose file is newer than its cached runs
+	ctx       context.Context
+	lib       catalog.Library
+	lab       catalog.Lab // nil if lib cannot change runs
+	known     map[runID]*loaded
+	jobs      [numSlots]*job
+	turn      chan struct{}          // holds a token during a simulation
+	reloaded  atomic.Pointer[string] // the lesson whose file is newer than its cached runs
+	fileError atomic.Pointer[error]  // of the file's latest save
 
 	// These outlast a player.
 	skips      skips
@@ -135,6 +137,12 @@ func (p *Player) fetch(s slot, setup catalog.Setup, then func(*loaded, error)) {
 		return func() {
 			if err == nil {
 				l.known[idOf(setup)] = run
+			}
+			if v, _ := catalog.FindVariant(p.lesson, setup.Variant); v.Verdict == catalog.Unjudged && p.watched() != nil {
+				p.app.ReadContents() // the run was too slow for the list, but has ended by now
+			}
+			if p.run == nil {
+				p.app.Notice = "" // about keys that found no run
 			}
 			then(run, err)
 			p.loadAhead()

@@ -85,7 +85,7 @@ func TestOpened_lateErrorClosesOverlays(t *testing.T) {
 		_, run := a.Update(screentest.KeyMsg("v")) // the other variant is wanted; its run is on the way
 		screentest.Press(a, strings.Fields(keys)...)
 		screentest.Finish(a, run)
-		screentest.Press(a, "x", "j")
+		screentest.Press(a, "x")
 		screentest.WantSeen(t, a, "unknown store")
 	}
 }
@@ -129,11 +129,41 @@ func TestLoadAhead_slowVariant(t *testing.T) {
 		s.press("a 5 l w enter", "New variant: long") // it blocks neither the keys nor a changed run
 		s.press("backspace G enter enter")
 		s.wantAt(wrong, 40)
+		s.press("", "enter  loading…")
 		close(lab.gate)
 		s.settle(nil)
-		s.press("", "Once more")
+		s.press("", "Once more", "!loading")
 		if len(lab.Opened) != 2 {
 			t.Errorf("made the runs %q", lab.Opened)
 		}
+	})
+}
+
+func TestCancelRun_alsoTheComparison(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &session{overList(t, &gatedLab{}, 80, 24), t, make(chan tea.Msg, 100)}
+		s.open(catalog.Link{})
+		s.press("v c esc")
+		s.wait(2 * slowRun)
+		s.press("", "!running", "!loading", "!one variant")
+	})
+}
+
+func TestOpened_forgetsKeysThatFoundNoRun(t *testing.T) {
+	a := launch(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
+	first := a.Init()
+	screentest.Press(a, "l")
+	screentest.WantSeen(t, a, "no run is open")
+	if screentest.Finish(a, first); a.Notice != "" {
+		t.Errorf("the notice %q stays", a.Notice)
+	}
+}
+
+func TestGoOn_passesAVariantThatDoesNotRun(t *testing.T) {
+	inSession(t, &fakeLab{broken: right}, func(s *session) {
+		s.press("G G enter", right+" does not run", "too many steps", "clients believe")
+		s.press("esc", "Remember", "!next: "+right)
+		s.press("v", "!too many steps")
+		s.press("2 v", "too many steps")
 	})
 }

@@ -86,10 +86,15 @@ func (p *Player) moveToNextVariant() (m move, ok bool) {
 	return m, true
 }
 
+// route returns the lesson's route, without the variants that the user has seen fail.
+func (p *Player) route() []string {
+	return slices.DeleteFunc(slices.Clone(route.Of(p.lesson)), func(name string) bool { return p.unloadable[name] })
+}
+
 // nextVariant returns the variant that the route leads to after the shown one, or "" if the
 // ending comes next. Before that, it leads to any variant that the user has left out.
 func (p *Player) nextVariant() string {
-	all := route.Of(p.lesson)
+	all := p.route()
 	i := slices.Index(all, p.variant)
 	switch {
 	case p.run.trial != nil:
@@ -123,7 +128,7 @@ func (p *Player) enter(variant string, then func()) {
 
 // goBack undoes [Player.goOn], also into the previous variant.
 func (p *Player) goBack() {
-	all := route.Of(p.lesson)
+	all := p.route()
 	switch h, ok := p.haltBefore(p.halts()); {
 	case p.busy(slotRun):
 	case p.settings.Scroll > 0:

@@ -9,9 +9,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 )
 
-var textNoSuchInstant = i18n.New(
-	"No step at %s; this is the last one before it.",
-	"%s 处没有步骤；这里是它之前的最后一步。")
+var (
+	textNoSuchInstant = i18n.New("No step at %s; this is the last one before it.", "%s 处没有步骤；这里是它之前的最后一步。")
+	textVariantFails  = i18n.New("%s does not run", "%s 无法运行")
+)
 
 // Activate implements [screen.Worker]. Jobs do not survive under another base screen, so
 // it starts them again. It does not retry a run that failed to load.
@@ -84,10 +85,8 @@ func (p *Player) showLinked(run *loaded, err error) {
 
 // show replaces the run on the screen.
 func (p *Player) show(variant string, run *loaded, step int) {
-	if variant != p.variant {
-		p.before = p.variant
-	}
-	p.variant, p.want, p.run, p.err = variant, variant, run, nil
+	p.variant, p.want, p.run, p.err, p.rerunError = variant, variant, run, nil, nil
+	delete(p.unloadable, variant)
 	p.playing, p.naming.Active = false, false
 	p.closeDialog()
 	p.translateName()
@@ -98,11 +97,25 @@ func (p *Player) show(variant string, run *loaded, step int) {
 	p.loadBeside()
 }
 
-// fail shows an error instead of the wanted run, and closes everything that needs a run.
-func (p *Player) fail(err error) {
-	p.variant, p.run, p.err = p.want, nil, err
-	p.playing, p.search.Active, p.naming.Active = false, false, false
-	p.closeDialog()
-	p.cancel(slotBeside)
+// fail shows an error in place of the first run.
+func (p *Player) fail(err error) { p.variant, p.err = p.want, err }
+
+// refuse says why the wanted variant does not run. The shown one stays, and the route and the
+// variant keys pass over the other from then on.
+func (p *Player) refuse(err error) {
+	if p.run == nil {
+		p.fail(err)
+		return
+	}
+	variant := p.want
+	p.want, p.unloadable[variant] = p.variant, true
+	p.search.Active, p.naming.Active = false, false
 	p.app.CloseOverlays()
+	p.showError(textVariantFails.With(variant), err)
+	if !p.setupOf(variant).Change.IsZero() {
+		p.dialog.keys = append(p.dialog.keys, action(i18n.New("remove it", "删除它"), func() {
+			p.closeDialog()
+			p.app.Progress.RemoveOwn(p.lesson.ID, variant)
+		}, "backspace"))
+	}
 }

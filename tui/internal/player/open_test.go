@@ -83,6 +83,10 @@ func TestWatch_fileSaved(t *testing.T) {
 		if s.press("", "mine.scn:3:1", "300 ms"); playerOf(s.App).run != old {
 			s.t.Error("the old run is gone")
 		}
+		s.press("l h", "old run: mine.scn:3:1")
+		s.press("q")
+		s.open(catalog.Link{Step: 12})
+		s.press("", "old run: mine.scn:3:1")
 		lab.saves <- nil
 		s.wait(watchEvery)
 		if s.press("", "this is the new run", "!mine.scn:3:1"); playerOf(s.App).run == old {
@@ -125,5 +129,17 @@ func TestWatch_changeNoLongerFits(t *testing.T) {
 		s.wait(watchEvery)
 		s.press("", "does not fit", "unknown client", "!✎ long")
 		s.wantAt(wrong, 22)
+	})
+}
+
+func TestWatch_savedVariantDoesNotRun(t *testing.T) {
+	lab := &fakeLab{saves: make(chan error, 1)}
+	inSession(t, lab, func(s *session) {
+		for _, c := range [][2]string{{wrong, "old run: too many steps"}, {"", "!old run"}} {
+			lab.broken = c[0]
+			lab.saves <- nil
+			s.wait(watchEvery)
+			s.press("l", c[1])
+		}
 	})
 }

@@ -2,11 +2,15 @@ package player
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-var textNoFigure = i18n.New("no room for the picture of this run", "终端放不下这次运行的图")
+var (
+	textNoFigure = i18n.New("no room for the picture of this run", "终端放不下这次运行的图")
+	textTooLong  = i18n.New("this run has no picture: it has more than %d steps", "这次运行超过 %d 步，无法画成全景图")
+)
 
 func (p *Player) showsPane() bool { return p.settings.Pane != runscreen.NoPane || p.settings.Enlarged }
 
@@ -30,10 +34,13 @@ func (p *Player) showRun() bool {
 }
 
 func (p *Player) toggleMessages() {
-	if p.showRun(); p.runView().HasFigure() {
-		p.settings.Messages = !p.settings.Messages
-	} else {
+	switch p.showRun(); {
+	case p.run.Scene == nil:
+		p.notify(textTooLong, scene.MaxSteps)
+	case !p.runView().HasFigure():
 		p.notify(textNoFigure)
+	default:
+		p.settings.Messages = !p.settings.Messages
 	}
 }
 
@@ -101,14 +108,19 @@ func (p *Player) shiftLanes(direction int) {
 	p.notify(txt.FirstClient, name)
 }
 
-// cancelRun gives up the run that is loading and stays with the one shown.
+// cancelRun gives up the runs that are loading and stays with the one shown.
 func (p *Player) cancelRun() {
 	p.closeDialog()
 	p.cancel(slotRun)
 	p.want = p.variant
+	if p.busy(slotBeside) {
+		p.comparing = false
+		p.loadBeside()
+	}
 }
 
-// back undoes the first of these: a typed count, a pane, the code or a comparison, the player.
+// back undoes the first of these: a typed count, a pane, the code or a comparison, an own
+// variant, the player.
 func (p *Player) back() {
 	switch {
 	case p.app.Count > 0:
@@ -116,7 +128,10 @@ func (p *Player) back() {
 		p.leave()
 	case p.showsPane():
 		p.closePane()
-	case !p.showRun():
+	case p.showRun():
+	case p.run.trial != nil:
+		p.toOrigin()
+	default:
 		p.leave()
 	}
 }

@@ -28,13 +28,14 @@ type Player struct {
 	link    *catalog.Link // where to start; nil once the first run has arrived
 	variant string        // the variant shown
 	want    string        // the variant requested; differs from variant while it loads
-	before  string        // the variant shown before
 	run     *loaded       // nil until loaded
 	err     error         // why loading failed
 
-	ahead      *pendingRun // see [Player.loadAhead]
-	unloadable []string    // variants that failed to load ahead
-	exercise   *bool       // cache of hasExercise
+	rerunError error // why the saved file has not replaced the run
+
+	ahead      *pendingRun     // see [Player.loadAhead]
+	unloadable map[string]bool // the variants that failed to load; true once the user has been told
+	exercise   *bool           // cache of hasExercise
 
 	step          int             // the cursor; see [Player.MoveTo]
 	asking        bool            // the question about the next step is open
@@ -75,6 +76,7 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 		quiz:          quiz{answers: map[questionID]int{}},
 		edits:         edits{parents: map[runID]catalog.Setup{}},
 		breakSearches: map[runID]*breakSearch{},
+		unloadable:    map[string]bool{},
 	}
 	loader.presenting = false
 	p.keys = p.declareKeys()

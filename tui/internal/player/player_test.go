@@ -112,3 +112,15 @@ func TestTranslate_keepsPosition(t *testing.T) {
 		t.Error("switching the language there and back shows another screen")
 	}
 }
+
+func TestFooter_wideOffersMore(t *testing.T) {
+	a := start(t, 120, 40, options{Lesson: tracetest.MisDeleteID})
+	screentest.WantSeen(t, a, "s code   c compare   p present")
+}
+
+func TestToggleMessages_runWithoutScene(t *testing.T) {
+	a := start(t, 120, 40, options{Lesson: tracetest.MisDeleteID})
+	playerOf(a).run.Scene = nil
+	screentest.Press(a, "d")
+	screentest.WantSeen(t, a, "more than 10000 steps")
+}

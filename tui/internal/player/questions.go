@@ -79,12 +79,12 @@ func (p *Player) questionID(step int) questionID { return questionID{idOf(p.run.
 // presenter is asked every time.
 func (p *Player) pending(step int) bool {
 	_, done := p.quiz.answers[p.questionID(step)]
-	return p.asks() && !p.comparing && (!done || p.presenting) && p.predictionOf(step) != nil
+	return p.asks() && (!done || p.presenting) && p.predictionOf(step) != nil
 }
 
 // question returns the open question, or nil.
 func (p *Player) question() *catalog.Prediction {
-	if p.run == nil || !p.asking || !p.asks() || p.comparing || p.search.Active {
+	if p.run == nil || !p.asking || !p.asks() || p.search.Active {
 		return nil
 	}
 	return p.predictionOf(p.step + 1)

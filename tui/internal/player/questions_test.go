@@ -138,3 +138,10 @@ func TestPresenting_clickerWalksOn(t *testing.T) {
 		}
 	})
 }
+
+func TestHelp_firstPageKeepsCoveredKeys(t *testing.T) {
+	inSession(t, &fakeLab{}, func(s *session) {
+		s.press("7 G 2", "v see your answer happen")
+		s.press("?", "Keys to begin with", "see your answer happen")
+	})
+}

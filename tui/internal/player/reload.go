@@ -20,11 +20,26 @@ var (
 	textWrongFile   = i18n.New("The file has an error; the old run stays", "文件有错误，仍显示之前的运行")
 )
 
+// watched returns the library if it follows the lesson's file, and otherwise nil.
+func (p *Player) watched() catalog.Reloader {
+	if file, ok := p.loader.lib.(catalog.Reloader); ok && file.Watches(p.lesson.ID) {
+		return file
+	}
+	return nil
+}
+
+// outdated returns the error that keeps the shown run from following its file, or nil.
+func (p *Player) outdated() error {
+	if err := p.loader.fileError.Load(); err != nil && *err != nil && p.watched() != nil {
+		return *err
+	}
+	return p.rerunError
+}
+
 // watch follows the lesson's file, if it has one.
 func (p *Player) watch() {
-	l := p.loader
-	file, ok := l.lib.(catalog.Reloader)
-	if !ok || !file.Watches(p.lesson.ID) {
+	l, file := p.loader, p.watched()
+	if file == nil {
 		return
 	}
 	p.start(slotWatch, func(ctx context.Context) func() {
@@ -35,6 +50,7 @@ func (p *Player) watch() {
 				l.reloaded.Store(&id)        // outlives this job, which may be cancelled by now
 			}
 			if id != "" || err != nil {
+				l.fileError.Store(&err)
 				return func() { p.fileSaved(id, err) }
 			}
 		}
@@ -71,7 +87,8 @@ func (p *Player) runAgain() {
 	clear(p.quiz.answers)
 	p.cancel(slotAhead)
 	p.layouts.Forget()
-	p.link, p.left, p.unloadable = nil, nil, nil
+	clear(p.unloadable)
+	p.link, p.left = nil, nil
 	if all, gone := p.variants(), p.variant; len(all) > 0 && !slices.Contains(all, gone) {
 		p.rerun(all[0], func() { p.notify(textVariantGone, gone) })
 		return
@@ -89,6 +106,7 @@ func (p *Player) rerun(variant string, then func()) {
 			return
 		}
 		if err != nil {
+			p.rerunError = err
 			p.showError(textWrongFile, err)
 			return
 		}

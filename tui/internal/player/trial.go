@@ -7,7 +7,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
-	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
@@ -21,8 +20,6 @@ var (
 	textGuess        = i18n.New("%s. What comes of it?", "%s，结果会怎样？")
 	textNewVariant   = i18n.New("New variant: %s", "新变体：%s")
 	textNoDifference = i18n.New("No difference: %s", "没有区别：%s")
-	textRight        = i18n.New("Right.", "答对了。")
-	textYourAnswer   = i18n.New("Your answer: %s", "你的回答：%s")
 	hintTry          = i18n.New("try %s", "试试 %s")
 )
 
@@ -189,10 +186,13 @@ func (p *Player) resultCard(guess int, threshold catalog.Words) *card.Card {
 		title = textNoDifference
 	}
 	b := p.newCard(p.tr(title, p.variant), looks.Yours)
-	if guess == outcome(t) {
-		b.Remark(p.app.Theme.Sign.Yes+" "+p.tr(textRight), looks.Good|cells.Bold)
-	} else if guess != runscreen.Skipped {
-		b.Remark(p.tr(textYourAnswer, p.tr(guesses[guess])), looks.Yours)
+	if guess != runscreen.Skipped {
+		q := &catalog.Prediction{Answer: outcome(t)}
+		for _, text := range guesses {
+			q.Choices = append(q.Choices, catalog.Choice{Text: p.tr(text)})
+		}
+		verdict := p.runView().Judge(q, guess)
+		b.Say(verdict.Text, verdict.Look)
 	}
 	if t.Breaks {
 		b.Say(p.app.Theme.Sign.Broken+" "+p.words(t.Effect), looks.Bad)

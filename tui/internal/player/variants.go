@@ -28,7 +28,10 @@ func (p *Player) variants() []string {
 
 // variantAfter returns the variant after (by = 1) or before (by = -1) the wanted one.
 func (p *Player) variantAfter(by int) string {
-	all := p.variants()
+	all := slices.DeleteFunc(p.variants(), func(name string) bool { return p.unloadable[name] && name != p.want })
+	if len(all) == 0 {
+		return p.want
+	}
 	return all[(max(slices.Index(all, p.want), 0)+by+len(all))%len(all)]
 }
 
@@ -59,7 +62,7 @@ func (p *Player) switchTo(variant string, then func()) {
 		}
 		p.left[p.variant] = p.step
 		if err != nil {
-			p.fail(err)
+			p.refuse(err)
 			return
 		}
 		open := p.question()

@@ -24,6 +24,9 @@ func (p *Player) viewKeys() []screen.Key {
 			Do: p.nextCode, Off: p.needsRun,
 			Hints: []screen.Hint{
 				{Rank: 20, Text: i18n.New("code", "代码"), When: func() bool { return !showsCode() && p.runView().AtDifference() }},
+				{Rank: 92, Text: i18n.New("code", "代码"), When: func() bool {
+					return p.hasWideFooter() && !showsCode() && p.run.HasCode() && !p.runView().AtDifference()
+				}},
 				{Rank: 20, Text: i18n.New("whole file", "整个文件"), When: func() bool { return p.settings.Code == runscreen.CodeDifference }},
 				{Rank: 20, Text: i18n.New("close", "关闭"), When: func() bool { return p.settings.Code == runscreen.CodeFile }},
 			},
@@ -56,7 +59,7 @@ func (p *Player) viewKeys() []screen.Key {
 			Do: p.toggleFuture, Off: p.needsRun,
 		},
 		{
-			Names: []string{"u"}, Help: i18n.New("messages of actors without a lane; 7u: from client 7 on", "消息图中屏幕外的泳道；7u 从第 7 个客户端起"),
+			Names: []string{"u"}, Help: i18n.New("in the messages: the clients that do not fit; 7u begins at the seventh", "在消息图里显示放不下的客户端；7u 从第 7 个开始"),
 			Do: func() { p.shiftLanes(1) }, Off: p.needsRun,
 			Hints: []screen.Hint{{Rank: 57, Text: i18n.New("more lanes", "更多泳道"), When: func() bool {
 				v := p.runView()
@@ -64,7 +67,7 @@ func (p *Player) viewKeys() []screen.Key {
 			}}},
 		},
 		{
-			Names: []string{"U"}, Help: i18n.New("lanes that were shown before", "回到前面的泳道"),
+			Names: []string{"U"}, Help: i18n.New("in the messages: back to the clients before", "在消息图里回到前面的客户端"),
 			Do: func() { p.shiftLanes(-1) }, Off: p.needsRun,
 		},
 	}

@@ -63,13 +63,8 @@ func (m *menu) lengthen(by int) {
 	m.with(func(e *entry) { e.Default = max(0, min(e.Default+by, len(e.Options)-1)) })
 }
 
-// recordings is a library with runs that were recorded elsewhere, and so cannot be changed.
-type recordings interface {
-	Recorded(id string) bool
-}
-
 func (p *Player) needsLab() i18n.Text {
-	if lib, ok := p.loader.lib.(recordings); p.loader.lab == nil || ok && lib.Recorded(p.lesson.ID) {
+	if files, ok := p.loader.lib.(catalog.Files); p.loader.lab == nil || ok && files.Recorded(p.lesson.ID) {
 		return textNoLab
 	}
 	return p.needsRun()

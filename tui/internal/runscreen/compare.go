@@ -21,22 +21,43 @@ var (
 // now returns the time of the view's step.
 func (v *View) now() string { return i18n.Duration(time.Duration(v.timeline().At(v.Step))) }
 
-// besideStep returns the other variant's step at the same instant. A summary compares the ends.
+// besideStep returns the other variant's step at the same instant. A summary compares the ends,
+// and neither side passes a question before the other.
 func (v *View) besideStep() int {
 	other := v.Beside.Run.Timeline
 	if v.End != nil {
 		return other.Len()
 	}
-	return other.SameInstant(v.timeline(), v.Step)
+	step := other.SameInstant(v.timeline(), v.Step)
+	if v.Question == nil && !v.Shown.Hidden {
+		return step
+	}
+	for _, ours := range v.text().Predictions {
+		for _, theirs := range v.Beside.Run.Text(v.Lang).Predictions {
+			if v.Step < ours.Event && theirs.Mark == ours.Mark {
+				step = min(step, theirs.Event-1)
+			}
+		}
+	}
+	return step
 }
 
-// comparison returns the two variants at the same instant, each with its headline.
+// comparison returns the two variants at the same instant, each with its headline, in the order
+// of the tabs.
 func (v *View) comparison() pair {
-	return pair{halves: []half{v.halfAt(*v.Beside, v.besideStep()), v.halfAt(v.Shown, v.Step)}}
+	step := v.besideStep()
+	halves := []half{v.halfAt(*v.Beside, step), v.halfAt(v.Shown, v.Step)}
+	if v.End == nil && step == v.Beside.Run.Timeline.SameInstant(v.timeline(), v.Step) {
+		halves[0].at = halves[1].at
+	}
+	if shown, beside := v.onRoute(v.Shown.Name), v.onRoute(v.Beside.Name); shown >= 0 && (beside < 0 || shown < beside) {
+		slices.Reverse(halves)
+	}
+	return pair{halves: halves}
 }
 
 func (v *View) halfAt(variant Variant, step int) half {
-	h, run := half{Variant: variant, answer: func(int) cells.Line { return nil }}, variant.Run.Scene
+	h, run := half{Variant: variant, at: variant.Run.Timeline.At(step), answer: func(int) cells.Line { return nil }}, variant.Run.Scene
 	if run != nil {
 		h.step, h.until = run.StepUpTo(step), len(run.Steps)-1
 		h.answer = func(width int) cells.Line {

@@ -49,7 +49,9 @@ func (v *View) ending() *pair {
 	e := v.Cache.ending
 	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table}
 	for _, o := range e.Outcomes {
-		p.halves = append(p.halves, half{v.Route[v.onRoute(o.Variant)], o.Step, o.Step, func(width int) cells.Line {
+		variant := v.Route[v.onRoute(o.Variant)]
+		at := variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event)
+		p.halves = append(p.halves, half{variant, o.Step, o.Step, at, func(width int) cells.Line {
 			return headline.Answer(v.Theme, v.Lang, o.Answer, width)
 		}})
 	}

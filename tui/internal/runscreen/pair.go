@@ -2,7 +2,9 @@ package runscreen
 
 import (
 	"slices"
+	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -21,7 +23,8 @@ type pair struct {
 // half is one variant of a pair.
 type half struct {
 	Variant
-	step, until int // of its scene: the one to draw, and the last one to leave room for
+	step, until int   // of its scene: the one to draw, and the last one to leave room for
+	at          int64 // the time of the moment shown
 	answer      func(width int) cells.Line
 }
 
@@ -60,7 +63,7 @@ func (v *View) pairLines(p pair, width int) []cells.Line {
 		return append(lines, headline.Table(v.Theme, v.Lang, p.table, width)...)
 	}
 	for _, h := range p.halves {
-		lines = append(lines, v.heading(h.Variant, width), h.answer(width))
+		lines = append(lines, v.heading(h, width), h.answer(width))
 	}
 	return lines
 }
@@ -72,14 +75,16 @@ func (v *View) askLines(p pair, width int) []cells.Line {
 	return cells.Wrap(cells.Line{{Text: p.ask, Look: looks.Title}}, width)
 }
 
-// heading returns a variant's sign and name on a rule.
-func (v *View) heading(variant Variant, width int) cells.Line {
-	sign, look := v.signOf(variant)
-	line := cells.Line{{Text: sign + v.nameOf(variant, width-cells.Width(sign)-1) + " ", Look: look | cells.Bold}}
+// heading returns a variant's sign and name on a rule, which ends with the time at which its figure stops.
+func (v *View) heading(h half, width int) cells.Line {
+	sign, look := v.signOf(h.Variant)
+	at := " " + i18n.Duration(time.Duration(h.at))
+	width -= cells.Width(at)
+	line := cells.Line{{Text: sign + v.nameOf(h.Variant, width-cells.Width(sign)-1) + " ", Look: look | cells.Bold}}
 	for range width - line.Width() {
 		line = append(line, cells.Span{Text: v.Sign.Rule, Look: looks.Ghost})
 	}
-	return line
+	return append(line, cells.Span{Text: at, Look: looks.Dim})
 }
 
 // layOutFigures sets the halves side by side with their figures, if those fit in room rows.
@@ -120,7 +125,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			putLines(a, margin, 1+first, ask)
 			for i, h := range p.halves {
 				x := i * (v.Width - width)
-				putLines(a, x+margin, y, []cells.Line{v.heading(h.Variant, width-2*margin), h.answer(width - 2*margin)})
+				putLines(a, x+margin, y, []cells.Line{v.heading(h, width-2*margin), h.answer(width - 2*margin)})
 				figures[i].Draw(a.Sub(x+margin, y+2+afterAnswer, width-2*margin, figures[i].Height()), figure.Moment{Step: h.step})
 			}
 		}

@@ -12,6 +12,7 @@ import (
 var (
 	textWhatNext = i18n.New("What happens next?", "接下来会怎样？")
 	textGuess    = i18n.New("Your guess: %s", "你猜：%s")
+	textAsked    = i18n.New("You were asked: %s", "之前问过你：%s")
 	textRight    = i18n.New("Right: %s.", "答对了：%s。")
 	textWrong    = i18n.New("You said “%s”. The answer: %s.", "你猜的是“%s”，答案是：%s。")
 	textAnswer   = i18n.New("The answer: %s.", "答案：%s。")
@@ -48,14 +49,15 @@ func (v *View) verdicts(c *card.Card) (line cells.Line) {
 			continue
 		}
 		if stop := v.timeline().NextStop(v.Step, -1); stop >= q.Event {
-			c.Extra(cells.Wrap(cells.Line{{Text: q.Text, Look: looks.Dim}}, c.Measure())...)
+			c.Extra(cells.Wrap(cells.Line{{Text: v.tr(textAsked, q.Text), Look: looks.Dim}}, c.Measure())...)
 		}
-		line = append(line, v.verdict(&q, guess), cells.Span{Text: sentence.Gap(v.Lang)})
+		line = append(line, v.Judge(&q, guess), cells.Span{Text: sentence.Gap(v.Lang)})
 	}
 	return line
 }
 
-func (v *View) verdict(q *catalog.Prediction, guess int) cells.Span {
+// Judge says whether a guess, which may be [Skipped], answers a question rightly.
+func (v *View) Judge(q *catalog.Prediction, guess int) cells.Span {
 	switch answer := q.Choices[q.Answer].Text; guess {
 	case Skipped:
 		return cells.Span{Text: v.tr(textAnswer, answer), Look: looks.Yours | cells.Bold}

@@ -149,9 +149,6 @@ func (v *View) dots() cells.Line {
 		text = strconv.Itoa(passed) + "/" + strconv.Itoa(len(stops))
 	}
 	line := cells.Line{{Text: text, Look: looks.Dim}}
-	if v.Beside != nil { // its figures have no times
-		line = append(line, cells.Span{Text: "  " + v.now(), Look: looks.Title})
-	}
 	if v.Playing != "" {
 		line = append(line, cells.Span{Text: "  " + v.Sign.Play + " " + v.Playing, Look: looks.Accent})
 	}

@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -9,7 +10,13 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-var textNth = i18n.New(" %d of %d", " %d/%d")
+var (
+	textNth      = i18n.New(" %d of %d", " %d/%d")
+	textOutdated = i18n.New("old run: %s", "旧的运行：%s")
+)
+
+// leastTitle is the number of cells that the tabs of an own variant leave to the title.
+const leastTitle = 16
 
 // tab is a variant's name in the title.
 type tab struct {
@@ -18,7 +25,8 @@ type tab struct {
 }
 
 // drawTitle draws the lesson's place and title, and its variants as tabs. If they do not all
-// fit, or would tell an audience what is to come, only the shown one has a tab.
+// fit, or would tell an audience what is to come, only the shown one has a tab. The error of a
+// user's file replaces the title.
 func (f *Frame) drawTitle(a cells.Area) {
 	v := f.view
 	var left cells.Line
@@ -26,11 +34,17 @@ func (f *Frame) drawTitle(a cells.Area) {
 		left = cells.Line{{Text: v.Place + "  ", Look: looks.Dim}}
 	}
 	left = append(left, cells.Span{Text: v.Lesson.Title, Look: looks.Title})
+	if v.Outdated != nil {
+		first, _, _ := strings.Cut(v.Outdated.Error(), "\n")
+		left = cells.Line{{Text: v.Sign.No + " " + v.tr(textOutdated, first), Look: looks.Bad | cells.Bold}}
+	}
 	room := v.Width - 2*margin
 	tabs := v.tabs()
 	switch fit := widthOf(tabs) < room-left.Width(); {
-	case !fit && v.endsLesson():
+	case !fit && (v.endsLesson() || v.Outdated != nil):
 		tabs = nil
+	case v.Shown.Own && room >= 4*leastTitle:
+		tabs = v.ownTabs(room - leastTitle)
 	case !fit, v.Presenting && !v.endsLesson():
 		tabs = v.onlyTab(max(room/2, room-left.Width()-2))
 	}
@@ -61,6 +75,13 @@ func (v *View) tabs() (tabs []tab) {
 		}
 	}
 	return tabs
+}
+
+// ownTabs returns the tabs of an own variant's origin and of the change.
+func (v *View) ownTabs(room int) []tab {
+	name := v.Shown.Origin
+	origin := append(v.tabLine(Variant{Variant: catalog.Variant{Name: name}, Hidden: true}, room/3), cells.Span{Text: "+ ", Look: looks.Dim})
+	return []tab{{name, origin}, {v.Shown.Name, v.tabLine(v.Shown, room-origin.Width())}}
 }
 
 func (v *View) onlyTab(room int) []tab {
@@ -105,7 +126,10 @@ func (v *View) signOf(variant Variant) (string, cells.Look) {
 
 // nameOf fits a variant's name. It spells out an unexpected or unknown verdict if there is room.
 func (v *View) nameOf(variant Variant, room int) string {
-	if !variant.Own && !variant.Hidden && (variant.Verdict == catalog.Unexpected || variant.Verdict == catalog.Unjudged) {
+	if variant.Own { // it begins with what matters
+		return v.Fit(variant.Name, room)
+	}
+	if !variant.Hidden && (variant.Verdict == catalog.Unexpected || variant.Verdict == catalog.Unjudged) {
 		if text := v.tr(looks.VerdictTexts[variant.Verdict], variant.Name); cells.Width(text) <= room {
 			return text
 		}

@@ -44,6 +44,7 @@ type View struct {
 	Playing    string // the speed during playback, else empty
 	Future     bool   // later steps show faintly
 	Presenting bool
+	Outdated   error // why the run does not follow its file, or nil
 }
 
 // Skipped is the guess of a user who passed over a question.

@@ -47,6 +47,12 @@ func (s *Stack) Pop() {
 	}
 }
 
+// PopAll returns to the first screen.
+func (s *Stack) PopAll() {
+	s.keep(1)
+	s.activate()
+}
+
 // Toggle closes the named overlay if it is on top, returns to it if other overlays
 // cover it, and otherwise opens it. The name must not be empty.
 func (s *Stack) Toggle(name string, open func() Screen) {
