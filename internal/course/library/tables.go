@@ -34,25 +34,26 @@ type column struct {
 var lockTitle = i18n.New("lock", "锁")
 
 var comparisons = map[string]comparison{
-	"redis/20-wake-up": {ask: i18n.New("Which is faster, and what does it cost?", "哪种更快，代价是什么？"), rows: i18n.New("variant", "变体"), columns: []column{
+	"redis/20-wake-up": {ask: i18n.New("Of all five variants, which is faster, and what does it cost?", "五个变体中哪种更快，代价是什么？"), rows: i18n.New("variant", "变体"), columns: []column{
 		{measure: "hand-off", title: i18n.New("mean hand-off", "平均交接用时")},
 		{measure: "waiting", title: i18n.New("requests while waiting", "等待期间的请求")},
-		{measure: "all", title: i18n.New("in all", "请求总数")},
+		{measure: "all", title: i18n.New("requests in all", "请求总数")},
 	}},
-	"choose/01-holder-crash": {ask: i18n.New("How long does a crash block the lock?", "崩溃后锁会被占多久？"), rows: lockTitle, columns: []column{
+	"choose/01-holder-crash": {ask: i18n.New("The same crash, run on every store: how long does it block the lock?", "同样的崩溃在每种存储上各跑一遍：锁会被占多久？"), rows: lockTitle, columns: []column{
 		{measure: "free", title: i18n.New("from the crash until B has the lock", "从崩溃到 B 拿到锁")},
 	}},
-	"choose/02-holder-pause": {ask: i18n.New("Which lock stops A's late write?", "哪种锁能挡住 A 迟到的写入？"), rows: lockTitle, columns: []column{
-		{measure: "b-granted", title: i18n.New("B gets it after", "B 拿到锁要等")},
-		{measure: "a-writes", title: i18n.New("without fencing", "没有栅栏"), judged: true},
-		{measure: "a-writes", title: i18n.New("with fencing", "有栅栏"), judged: true, twin: true},
+	"choose/02-holder-pause": {ask: i18n.New("The same pause, run on every store: what stops A's late write?", "同样的暂停在每种存储上各跑一遍：什么能挡住 A 迟到的写入？"), rows: lockTitle, columns: []column{
+		{measure: "b-granted", title: i18n.New("pause to B's lock", "暂停到 B 拿到锁")},
+		{measure: "a-writes", title: i18n.New("A's plain write", "A 直接写入"), judged: true},
+		{measure: "a-writes", title: i18n.New("A's guarded write", "A 带防护写入"), judged: true, twin: true},
 	}, twins: map[string]string{"row-timeout": "row-same-tx", "*": "-fenced"}},
-	"choose/03-cost": {ask: i18n.New("What does each lock cost?", "每种锁的开销有多大？"), rows: lockTitle, columns: []column{
-		{measure: "next", title: i18n.New("requests", "请求数")},
-		{measure: "took", title: i18n.New("acquire", "加锁用时")},
-		{measure: "hand-off", title: i18n.New("A's unlock to B", "A 解锁到 B 拿到")},
-		{measure: "requests", title: i18n.New("requests for 10", "十次争抢的请求")},
-		{measure: "woken", title: i18n.New("wake-ups", "唤醒次数")},
+	"choose/03-cost": {ask: i18n.New("The same work, run on every store: what does a lock cost one client, and 10 that compete?",
+		"同样的工作在每种存储上各跑一遍：一个客户端加锁、十个客户端争抢，开销各有多大？"), rows: lockTitle, columns: []column{
+		{measure: "next", title: i18n.New("requests", "加解锁请求数")},
+		{measure: "took", title: i18n.New("time to lock", "加锁用时")},
+		{measure: "hand-off", title: i18n.New("hand-off", "交接用时")},
+		{measure: "requests", title: i18n.New("requests of 10", "争抢时的请求数")},
+		{measure: "woken", title: i18n.New("wake-ups of 10", "争抢时的唤醒数")},
 	}},
 }
 
@@ -99,10 +100,10 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 	return t
 }
 
-// cell words a measure of r, which may be nil.
+// cell words a measure of r. A nil r is the twin of a variant that is safe without one.
 func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 	if r == nil {
-		return catalog.Cell{Text: i18n.Same("–"), Verdict: catalog.Unjudged}
+		return catalog.Cell{Text: i18n.New("not needed", "不需要"), Verdict: catalog.Unjudged}
 	}
 	value := r.Measure(c.measure)
 	cell := catalog.Cell{Text: i18n.Same(value), Verdict: catalog.Unjudged}
@@ -115,14 +116,16 @@ func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 			d = d.Round(100 * time.Millisecond)
 		}
 		cell.Text = i18n.Same(i18n.Duration(d))
+	case value == "–":
+		cell.Text = i18n.New("not measured", "未统计")
 	case value == "ok" && cell.Verdict == catalog.GoesWrong:
 		cell.Text = i18n.New("A overwrites B", "A 覆盖了 B")
 	case value == "ok":
 		cell.Text = i18n.New("safe, but B waits", "安全，但 B 要等")
 	case value == "rejected":
-		cell.Text = i18n.New("rejected", "被拒绝")
+		cell.Text = i18n.New("its token is rejected", "令牌被拒绝")
 	case value == "not-held":
-		cell.Text = i18n.New("same tx: rolled back", "同一事务：被回滚")
+		cell.Text = i18n.New("rolled back with lock", "随锁的事务一起回滚")
 	}
 	return cell
 }

@@ -41,9 +41,9 @@ func TestOpening(t *testing.T) {
 		next                      string // the first mark after the opening; empty for an opening at step 0
 	}{
 		{"first difference", "redis/02-del-mis-delete", "del", "compare-and-delete", "a-releases"},
-		{"narration of its own", "redis/09-failover", "lost-token", "fenced", ""},
+		{"narration of its own", "redis/09-failover", "lost-token", "fenced", "b-granted"},
 		{"another answer", "why/05-job-runs-twice", "kept-for-a-while", "clock-differs-more", "a-keeps"},
-		{"same answers", "zookeeper/05-session-expiry", "paused", "paused-fenced", "b-writes"},
+		{"same answers", "zookeeper/05-session-expiry", "paused", "paused-fenced", "b-holds"},
 		{"no shared stop", "etcd/02-keepalive-lost", "ignored", "deadline", ""},
 		{"other actors", "why/02-granularity", "per-post", "per-post-crowd", ""},
 		{"no difference", "redis/02-del-mis-delete", "del", "del", ""},
