@@ -32,7 +32,7 @@ func TestMistakesInOneLine(t *testing.T) {
 		{"param kind=redis/plain-del", `12:12: unknown value of kind "redis/plain-del": did you mean "redis/plain-delete"?`},
 		{"param w=2s", `12:7: parameter "w" is defined twice: first on line 4`},
 		{"param x=$w", `12:9: a parameter is set to a value, not to another parameter`},
-		{"param 1x=2", `12:7: bad name "1x": a letter, then letters, digits, _ and -`},
+		{"param 1x=2", `12:7: bad name "1x": a letter from a to z or A to Z, then such letters, digits, _ and -`},
 		{"param a-name-that-is-as-long-as-a-whole-sentence-would-be=2", `12:7: name "a-name-that-is-as-long-as-a-whole-sentence-would-be" is longer than 40 characters`},
 
 		{"param renw=off", `12:7: parameter "renw" is not used anywhere: did you mean "renew"?`},

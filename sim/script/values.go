@@ -82,7 +82,7 @@ func (t Type) check(s string) error {
 		_, err = parseInteger(s)
 	case TypeWord, TypeChoice:
 		if !isWord(s) {
-			err = fmt.Errorf("bad word %q: a letter, then letters, digits and . _ / -", s)
+			err = fmt.Errorf("bad word %q: a letter from a to z or A to Z, then such letters, digits and . _ / -", s)
 		}
 	}
 	return err
@@ -119,7 +119,7 @@ const maxName = 40
 func checkName(s string) error {
 	switch {
 	case !isWord(s) || strings.ContainsAny(s, "./"):
-		return fmt.Errorf("bad name %q: a letter, then letters, digits, _ and -", s)
+		return fmt.Errorf("bad name %q: a letter from a to z or A to Z, then such letters, digits, _ and -", s)
 	case len(s) > maxName:
 		return fmt.Errorf("name %q is longer than %d characters", s, maxName)
 	}

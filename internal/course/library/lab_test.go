@@ -3,6 +3,7 @@ package library
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -104,5 +105,25 @@ func TestReload_fileStaysAway(t *testing.T) {
 	}
 	if id, err := l.Reload(t.Context()); id == "" || err != nil {
 		t.Errorf("the file is back: ID %q, error %v", id, err)
+	}
+}
+
+func TestTry_timedClient(t *testing.T) {
+	trial, err := New(nil).Try(t.Context(), catalog.Setup{Lesson: "database/05", Change: catalog.Change{Set: []string{"pool=1"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if effect := trial.Effect[i18n.English]; !trial.Matters || !strings.Contains(effect, "Q's read ends at 4.162 s instead of 3.27 s") {
+		t.Errorf("matters: %v, %s", trial.Matters, effect)
+	}
+}
+
+func TestOffers_chineseNote(t *testing.T) {
+	offers, err := New(nil).Offers(t.Context(), catalog.Setup{Lesson: "redis/02"}, 10)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if note := offers[0].Options[1].Note; note[i18n.English] != "past the end of its lease" || note[i18n.Chinese] != "超过剩余租期" {
+		t.Errorf("got %q", note)
 	}
 }

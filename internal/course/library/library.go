@@ -51,6 +51,9 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	if err != nil {
 		return nil, err
 	}
+	if own := l.own.Load(); own != nil && own.sc == sc {
+		own.learn(ctx, r)
+	}
 	params := sc.ParamsOf(sc.Variant(r.Variant))
 	kind := params["kind"]
 	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(kind), Plans: whatif.Plans(sc, r.Variant, params)}

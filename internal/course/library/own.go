@@ -3,6 +3,7 @@ package library
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -21,6 +22,7 @@ type own struct {
 	sc      *script.Scenario
 	limit   time.Duration
 	once    sync.Once
+	mu      sync.Mutex
 	results []outcome
 }
 
@@ -29,7 +31,20 @@ func newOwn(sc *script.Scenario, limit time.Duration) *own { return &own{sc: sc,
 // outcomes returns the outcome of each variant. Only the first call runs them.
 func (o *own) outcomes(ctx context.Context) []outcome {
 	o.once.Do(func() { o.results = runVariants(ctx, o.sc, o.limit) })
-	return o.results
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return slices.Clone(o.results)
+}
+
+// learn keeps the outcome of a variant that took too long for the list, and has since been opened.
+func (o *own) learn(ctx context.Context, r *runner.Result) {
+	for i, known := range o.outcomes(ctx) {
+		if known.variant == r.Variant && known.err != nil {
+			o.mu.Lock()
+			o.results[i] = outcomeOf(r)
+			o.mu.Unlock()
+		}
+	}
 }
 
 // Prepare runs the user's own scenario, if there is one, and returns early when ctx
@@ -115,12 +130,14 @@ func failed(r *runner.Result) []runner.Outcome {
 func (o *own) describe(lang i18n.Lang) catalog.Lesson {
 	out := describe(o.sc)
 	out.Summary = asMarkdown(o.sc.Narration(script.StartMark, ""))
-	outcomes, bad := o.outcomes(context.Background()), 0
+	outcomes, bad, slow := o.outcomes(context.Background()), 0, 0
 	for i := range outcomes {
 		v := &out.Variants[i]
 		v.Verdict = outcomes[i].verdict(v.Verdict)
 		v.Text, v.Spoiler = outcomes[i].brief(lang, v.Verdict), outcomes[i].ok()
-		if !outcomes[i].ok() {
+		if errors.Is(outcomes[i].err, errSlow) {
+			slow++
+		} else if !outcomes[i].ok() {
 			bad++
 		}
 	}
@@ -130,7 +147,7 @@ func (o *own) describe(lang i18n.Lang) catalog.Lesson {
 	case bad == 0 && o.sc.CheckExpectations() != nil:
 		out.Question = i18n.New("Does this run break a rule?", "这次运行会违反规则吗？").In(lang)
 	default:
-		out.Question = countVariants(lang, len(outcomes), bad)
+		out.Question = countVariants(lang, len(outcomes), bad, slow)
 	}
 	return out
 }

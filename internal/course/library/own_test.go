@@ -108,7 +108,19 @@ func TestTextOfAnOwnScenarioIsHowTheVariantComesOut(t *testing.T) {
 // Nobody waits for the list until a scenario that goes on and on is through.
 func TestOwnScenarioThatTakesTooLongIsToldAsThat(t *testing.T) {
 	got := newOwn(parse(t, fine), 0).describe(i18n.English)
-	if got.Question != "2 variants: 2 not ok" || !strings.HasPrefix(got.Variants[0].Text, "takes too long to tell how it comes out;") {
+	if got.Question != "2 variants: 2 without a result yet" || !strings.HasPrefix(got.Variants[0].Text, "takes too long to tell how it comes out;") {
 		t.Errorf("got %q\n%s", got.Question, got.Variants[0].Text)
+	}
+}
+
+func TestOpen_judgesSlowVariant(t *testing.T) {
+	lib := New(nil)
+	lib.own.Store(newOwn(parse(t, fine), 0))
+	if _, err := lib.Open(t.Context(), "mine.scn", "script"); err != nil {
+		t.Fatal(err)
+	}
+	got := lib.Chapters(i18n.English)[0].Lessons[0]
+	if v, _ := catalog.FindVariant(got, "script"); v.Verdict != catalog.StaysRight || got.Question != "2 variants: 1 without a result yet" {
+		t.Errorf("got %q, %+v", got.Question, v)
 	}
 }

@@ -23,14 +23,18 @@ var asExpected = map[catalog.Verdict]i18n.Text{
 	catalog.GoesWrong: i18n.New("goes wrong, as the file expects", "会出错，与文件中的预期一致"),
 }
 
-// countVariants says how many variants a file has, and how many of them fail.
-func countVariants(lang i18n.Lang, all, bad int) string {
+// countVariants says how many variants a file has, and how many of them fail or else
+// have no result yet.
+func countVariants(lang i18n.Lang, all, bad, slow int) string {
 	count := i18n.New("1 variant", "1 个变体").In(lang)
 	if all > 1 {
 		count = i18n.New("%d variants", "%d 个变体").Format(lang, all)
 	}
 	if bad > 0 {
 		return count + i18n.New(": %d not ok", "：%d 个有问题").Format(lang, bad)
+	}
+	if slow > 0 {
+		return count + i18n.New(": %d without a result yet", "：%d 个还没有结果").Format(lang, slow)
 	}
 	return count + i18n.New(": ok", "：符合预期").In(lang)
 }

@@ -33,12 +33,12 @@ func (m *menu) byLease(client string, at time.Duration) []length {
 	for _, a := range m.world.Actors {
 		for _, b := range a.Beliefs {
 			if left := time.Duration(b.Until) - at; left > 0 && (client == "" || client == a.Name) {
-				lease := i18n.Sprintf("%v's lease", "%v 的租约", a.Name)
+				lease := i18n.Sprintf("%v's lease", "%v 的剩余租期", a.Name)
 				if client != "" {
-					lease = i18n.New("its lease", "租约")
+					lease = i18n.New("its lease", "剩余租期")
 				}
-				return m.around(left, i18n.Sprintf("within %v", "%v尚未到期", lease),
-					i18n.Sprintf("past the end of %v", "%v已经到期", lease), i18n.Sprintf("long past the end of %v", "%v早已到期", lease))
+				return m.around(left, i18n.Sprintf("within %v", "短于 %v", lease),
+					i18n.Sprintf("past the end of %v", "超过 %v", lease), i18n.Sprintf("long past the end of %v", "远超 %v", lease))
 			}
 		}
 	}

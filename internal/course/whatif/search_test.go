@@ -74,14 +74,24 @@ func TestSearch_onlyWrongDataCount(t *testing.T) {
 func TestSearch_nearMiss(t *testing.T) {
 	const prompt = "param ttl=300ms renew=off\nclient A: acquire; work 100ms; release\nclient B: at 10ms acquire; work 1s; release\n"
 	for want, x := range map[string]*Experiment{
-		"With 3 ms this rule holds, but A still works on while B has the lock": safeRelease(),
-		" ms this rule holds.": must(New(must(script.Parse("prompt.scn", []byte(prompt))), "", catalog.Change{})),
+		"With 3 ms that does not happen, but A and B still work at once.": safeRelease(),
+		" ms that does not happen.":                                       must(New(must(script.Parse("prompt.scn", []byte(prompt))), "", catalog.Change{})),
 	} {
 		text := must(x.Search().Next(t.Context(), nil)).Text[i18n.English]
-		for _, part := range []string{"Rule broken: only one client", "cannot notice", want} {
+		for _, part := range []string{"still believes", "cannot notice", want} {
 			if !strings.Contains(text, part) {
 				t.Errorf("%q lacks %q", text, part)
 			}
 		}
+	}
+}
+
+func TestSearch_alreadyBroken(t *testing.T) {
+	s := experiment("why/01", "local-mutex").Search()
+	s.roundRuns = 1
+	r := must(s.Next(t.Context(), nil))
+	checkWords(t, r.Title, r.Text)
+	if r.Title[i18n.English] != "This run is already broken" || !strings.HasPrefix(r.Text[i18n.English], `As it stands, the run breaks the rule "only one client`) {
+		t.Errorf("got %+v", r)
 	}
 }

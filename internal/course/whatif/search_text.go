@@ -7,7 +7,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -28,8 +27,7 @@ func lines(parts ...i18n.Text) i18n.Text { return join("\n", "\n", parts...) }
 func (s *Search) describe(f *search.Finding) *catalog.SearchResult {
 	near := nearMiss(f)
 	f.Threshold = -1 // near says it in more detail than the sentence would
-	demand := i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(f.Violation.Invariant, lang) })
-	text := lines(f.Text(), avoided(s.base.Trace, f.Trace, true), i18n.Sprintf("Rule broken: %v.", "违反规则：%v。", demand), f.Limit.Advice(), near, s.scope())
+	text := lines(s.alreadyBroken(), f.Text(), avoided(s.base.Trace, f.Trace, true), near, f.Limit.Advice(), s.onlyData())
 	return &catalog.SearchResult{
 		Title: catalog.WordsOf(title(f.Story)), Text: catalog.WordsOf(text), Found: true, More: true,
 		Change: s.with(f.Story).change, Step: firstDifference(s.base.Trace, f.Trace),
@@ -44,40 +42,24 @@ func nearMiss(f *search.Finding) i18n.Text {
 	if f.Threshold != last || length <= 0 {
 		return i18n.Text{}
 	}
-	if late, holder := overlap(timeline.New(f.Neighbour)); late != "" {
-		return i18n.Sprintf("With %v this rule holds, but %v still works on while %v has the lock, although it could know that its lease is over.",
-			"换成 %[1]v 不违反这条规则，但 %[2]v 虽能察觉租约已结束，却没有停手，%[3]v 持锁时它仍在工作。", length, late, holder)
+	if o, found := timeline.FirstOverlap(f.Neighbour); found {
+		return i18n.Sprintf("With %v that does not happen, but %v and %v still work at once.", "换成 %v 就不会这样，但 %v 和 %v 仍会同时工作。", length, o.First, o.Second)
 	}
-	return i18n.Sprintf("With %v this rule holds.", "换成 %v 就不违反这条规则。", length)
+	return i18n.Sprintf("With %v that does not happen.", "换成 %v 就不会这样。", length)
 }
 
-// overlap returns the first client that works without a lease while another holds the run's
-// only lock, and that holder. Both are empty if there is none.
-func overlap(t *timeline.Timeline) (late, holder string) {
-	for step := 1; step <= t.Len() && len(t.Locks) == 1; step++ {
-		late, holder = "", ""
-		for i, a := range t.Header.Actors {
-			switch t.State(step, i).Holder {
-			case timeline.HolderUnleased:
-				late = a.Name
-			case timeline.HolderValid:
-				holder = a.Name
-			}
-		}
-		if late != "" && holder != "" {
-			return late, holder
-		}
+// alreadyBroken names a rule that breaks without the search's faults, unless the data stay right.
+func (s *Search) alreadyBroken() i18n.Text {
+	if broken := s.base.Broken(); len(broken) > 0 && !keepsData(s.base.Trace) {
+		return i18n.Sprintf("As it stands, the run breaks the rule %v.", "不用再加故障，这次运行就已违反规则%v。", rule(broken[0]))
 	}
-	return "", ""
+	return i18n.Text{}
 }
 
-// scope says which rules the search has left aside, if any.
-func (s *Search) scope() i18n.Text {
-	switch broken := s.base.Broken(); {
-	case keepsData(s.base.Trace):
+// onlyData says, if it applies, that the search has left the rules about beliefs aside.
+func (s *Search) onlyData() i18n.Text {
+	if keepsData(s.base.Trace) {
 		return i18n.New("Only wrong data counted as broken.", "这里只把数据出错算作出错。")
-	case len(broken) > 0:
-		return i18n.Sprintf("The run already breaks %v; only further rules counted.", "这次运行本来就违反规则%v，搜索只看其余的规则。", rule(broken[0]))
 	}
 	return i18n.Text{}
 }
@@ -86,13 +68,15 @@ func (s *Search) scope() i18n.Text {
 func (s *Search) endOfRound(more bool) *catalog.SearchResult {
 	p, tried := s.progress, s.searcher.Tried()
 	r := &catalog.SearchResult{Title: catalog.WordsOf(i18n.Sprintf("%v did not break", "%v 没有出错", s.x.settings.Variant)), More: more}
+	var text i18n.Text
 	if len(s.found) > 0 {
 		r.Title = catalog.WordsOf(i18n.New("No other way found", "没有找到别的办法"))
-	} else if len(s.base.Broken()) > 0 && !keepsData(s.base.Trace) {
-		r.Title = catalog.WordsOf(i18n.New("No further rule broke", "没有违反新的规则"))
+	} else if broken := s.alreadyBroken(); !broken.IsZero() {
+		r.Title = catalog.WordsOf(i18n.New("This run is already broken", "这次运行本来就会出错"))
+		text = join(" ", "", broken, i18n.New("No further rule broke.", "没有违反新的规则。"))
 	}
-	text := lines(i18n.Sprintf("Tried %v single faults and %v random combinations of up to %v.", "试过 %v 个单独的故障和 %v 个随机组合（每个最多 %v 个故障）。",
-		tried.Singles, tried.Combinations, p.Faults), s.scope())
+	text = lines(text, i18n.Sprintf("Tried %v single faults and %v random combinations of up to %v.", "试过 %v 个单独的故障和 %v 个随机组合（每个最多 %v 个故障）。",
+		tried.Singles, tried.Combinations, p.Faults), s.onlyData())
 	if s.outages {
 		text = lines(text, i18n.New("Long waits that the faults themselves explain did not count.", "故障本身造成的长时间等待不计在内。"))
 	}

@@ -43,7 +43,7 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		Recording: base, Name: catalog.WordsOf(x.Name()), Verdict: verdict(r.Trace),
 		Step: firstDifference(base.Trace, r.Trace), Breaks: len(newViolations(base.Trace, r.Trace)) > 0,
 	}
-	summary, matters := effect(base.Trace, r, t.Step)
+	summary, matters := effect(base, r, t.Step)
 	if t.Effect, t.Matters = catalog.WordsOf(summary), matters; x.change.IsZero() {
 		return t, nil
 	}

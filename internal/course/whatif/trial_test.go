@@ -23,7 +23,10 @@ func TestTry_effect(t *testing.T) {
 		{safeRelease("pause A at 102ms for 50ms"), "Every step ends as before.", catalog.StaysRight, false},
 		{safeRelease("crash A at 1h"), "never reaches", catalog.StaysRight, false},
 		{safeRelease("ttl=600ms"), `"ok" instead of "not-held". B gets the lock at 405 ms instead of 303 ms`, catalog.StaysRight, true},
-		{experiment("redis/02", "del", "work=200ms"), "No rule breaks now.", catalog.StaysRight, true},
+		{experiment("redis/02", "del", "work=200ms"), `No rule breaks now. Without the change, "only the owner may release a lock" breaks`, catalog.StaysRight, true},
+		{experiment("redis/02", "del", "pause A at 102ms for 300ms"), "At 303 ms, A and B believe that they hold lock:order:1. Without the change, that rule first breaks at 452 ms: B and C", catalog.GoesWrong, true},
+		{experiment("redis/02", "del", "work=420ms"), `"only the owner may release a lock" breaks at 423 ms instead of 403 ms.`, catalog.GoesWrong, true},
+		{safeRelease("work=420ms"), "Only the timing changes. A's work ends at 422 ms instead of 402 ms.", catalog.StaysRight, false},
 		{experiment("zookeeper/02", "herd", "drop request of H DELETE"), "before H is done", catalog.StaysRight, true},
 		{experiment("fencing/01", "", "resource=fenced"), "still breaks", catalog.DataRight, true},
 	} {

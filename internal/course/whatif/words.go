@@ -13,8 +13,9 @@ func literal(v any) i18n.Text { return i18n.Sprintf("%v", "%v", v) }
 
 func join(en, zh string, parts ...i18n.Text) i18n.Text { return i18n.Join(i18n.New(en, zh), parts...) }
 
+// rule quotes what an invariant demands, in the words of the lessons.
 func rule(invariant string) i18n.Text {
-	return i18n.Sprintf(`"%v"`, "“%v”", i18n.Of(func(lang i18n.Lang) string { return lessons.Invariant(invariant, lang) }))
+	return i18n.Sprintf(`"%v"`, "“%v”", i18n.Of(func(lang i18n.Lang) string { return lessons.Rule(invariant, lang) }))
 }
 
 // instant writes a duration for a fault or a parameter.

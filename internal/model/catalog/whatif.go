@@ -109,7 +109,8 @@ type Trial struct {
 	Name      Words // such as "A pauses for 300 ms"
 	Verdict   Verdict
 	// Matters reports whether broken rules, owners, outcomes of steps or data differ from
-	// the unchanged run. Other times alone do not count.
+	// the unchanged run. Other times count only for a broken rule, and for the client whose
+	// wait the lesson asks about.
 	Matters bool
 	// Breaks reports whether a rule breaks that holds in the unchanged run.
 	Breaks bool

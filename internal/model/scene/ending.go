@@ -51,7 +51,8 @@ type played struct {
 type verdict struct {
 	ask, value, note i18n.Text // all empty if the question does not apply to the run
 	wrong            bool
-	step             int // of the trace
+	open             bool // neither right nor wrong
+	step             int  // of the trace
 }
 
 // endingKinds are the closing questions that lessons/routes.txt can name, besides "table".
@@ -160,12 +161,25 @@ func answers(pair []*played, question func(*played) verdict, about string) (e En
 		answer := Side{Tone: ToneGood, Value: v.value, Note: v.note}
 		if v.wrong {
 			answer.Tone = ToneWrong
-		} else if len(pair) > 1 && p.wrong == nil {
+		} else if v.open || len(pair) > 1 && p.wrong == nil {
 			answer.Tone = ToneQuiet
 		}
-		e.Outcomes = append(e.Outcomes, Outcome{p.Name, p.Run.StepOf(v.step), answer})
+		e.Outcomes = append(e.Outcomes, Outcome{p.Name, p.Run.StepOf(p.drawnUpTo(v.step)), answer})
 	}
 	return e, ok
+}
+
+// drawnUpTo returns the step up to which an answer's run is drawn. A lesson chooses its moment.
+// Any other run is drawn whole if no rule breaks, and otherwise includes a late write.
+func (p *played) drawnUpTo(step int) int {
+	switch late := slices.IndexFunc(p.writes, func(w write) bool { return w.late }); {
+	case p.Recording.Focus.Headline != "":
+	case len(p.violations) == 0 && p.wrong == nil:
+		return p.Len()
+	case late >= 0:
+		return max(step, p.writes[late].step)
+	}
+	return step
 }
 
 var verdictTones = map[catalog.Verdict]string{catalog.StaysRight: ToneGood, catalog.DataRight: ToneGood, catalog.GoesWrong: ToneWrong}

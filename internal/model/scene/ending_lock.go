@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -39,9 +40,12 @@ func (p *played) counterMoment(rules ...string) int {
 
 // damage is the question that applies to every run.
 func (p *played) damage() verdict {
-	v := verdict{ask: i18n.New("What goes wrong?", "出了什么问题？"), value: i18n.New("nothing", "没有问题"), step: p.lastAnswer()}
+	v := verdict{ask: i18n.New("What goes wrong?", "出了什么问题？"), value: i18n.New("no rule breaks", "没有违反规则"), step: p.Len()}
 	if len(p.violations) > 0 {
 		v.value, v.wrong, v.step = damage(p.violations[0].Invariant), true, p.violations[0].Step
+	} else if o, found := timeline.FirstOverlap(p.Trace); found {
+		v.value, v.wrong = clipf("%s work at once", "%s 同时工作", both([]string{o.First, o.Second})), true
+		v.note = i18n.New("one-at-work is not checked", "未检查 one-at-work")
 	}
 	return v
 }
@@ -49,7 +53,7 @@ func (p *played) damage() verdict {
 func (p *played) holders() verdict {
 	v := verdict{ask: i18n.New("Who thinks they have the lock?", "谁认为自己持有锁？")}
 	if broken, ok := p.firstBroken("mutual-exclusion"); ok {
-		v.value, v.wrong, v.step = clipf("%s at once", "%s 同时持有", both(argument(broken, 0))), true, broken.Step
+		v.value, v.wrong, v.step = blame(broken, "%s at once", "%s 同时持有", 0), true, broken.Step
 		return v
 	}
 	v.step = p.counterMoment("mutual-exclusion")
@@ -69,7 +73,7 @@ func (p *played) workers() verdict {
 	v := verdict{ask: i18n.New("Who is at work?", "谁在工作？"), value: i18n.New("one at a time", "一次只有一个")}
 	v.step = max(p.counterMoment("one-at-work"), p.lastAnswer())
 	if broken, ok := p.firstBroken("one-at-work"); ok {
-		v.value, v.wrong, v.step = clipf("%s at once", "%s 同时工作", both(argument(broken, 0))), true, max(broken.Step, p.lastAnswer())
+		v.value, v.wrong, v.step = blame(broken, "%s at once", "%s 同时工作", 0), true, max(broken.Step, p.lastAnswer())
 	}
 	return v
 }
@@ -141,6 +145,8 @@ func (p *played) deadlock() verdict {
 	}
 	if v.value = clipf("%s wait for each other", "%s 互相等待", both(circle)); len(circle) == 1 {
 		v.value = clipf("%s waits for itself", "%s 在等自己", circle[0])
+	} else if len(circle) == 0 {
+		v.value = i18n.New("yes", "会")
 	}
 	return v
 }

@@ -8,12 +8,18 @@ import (
 )
 
 func (p *played) granted() verdict {
+	if p.byClient[p.about] == nil {
+		return verdict{}
+	}
 	v := verdict{ask: clipf("When does %s get the lock?", "%s 什么时候拿到锁？", p.about), value: i18n.New("never", "一直拿不到"), step: p.lastAlarm()}
-	if i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.about }); i >= 0 {
+	i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.about })
+	if i >= 0 {
 		v.step = p.grants[i].step
 		v.value = clipf("at %s", "在 %s", span(p.at(v.step)))
 	}
-	v.wrong = len(p.broken(0, v.step, waitRules...)) > 0
+	if v.wrong = len(p.broken(0, v.step, waitRules...)) > 0; i < 0 && !v.wrong {
+		v.value, v.open = i18n.New("not in this run", "这次运行中没有拿到"), true
+	}
 	return v
 }
 
@@ -33,10 +39,12 @@ func (p *played) waited() verdict {
 		return verdict{}
 	}
 	v := verdict{ask: waitAsk(p.about), value: span(p.length(d, p.Len())), wrong: p.keptWaiting(d, p.Len()), step: cmp.Or(d.to, p.Len())}
-	switch d.outcome {
-	case "":
-		v.value = clipf("%s, and it still waits", "%s，仍在等待", v.value)
-	case "not-acquired", "timeout":
+	switch {
+	case d.to == 0 && d.cut > 0:
+		v.value, v.open = clipf("%s, then it is gone", "%s，然后进程结束", v.value), true
+	case d.to == 0:
+		v.value, v.open = clipf("%s, and it still waits", "%s，仍在等待", v.value), true
+	case d.outcome == "not-acquired", d.outcome == "timeout":
 		v.value = clipf("%s, then it gives up", "%s，然后放弃", v.value)
 	}
 	return v
@@ -90,5 +98,9 @@ func (p *played) order() verdict {
 	}
 	_, wrong := p.firstBroken("fifo")
 	first := p.grants[:min(len(p.grants), maxServed)]
-	return verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(first), wrong: wrong, step: first[len(first)-1].step}
+	v := verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(first), wrong: wrong, step: first[len(first)-1].step}
+	if len(p.grants) > len(first) {
+		v.value = clipf("%s, …", "%s, …", v.value)
+	}
+	return v
 }

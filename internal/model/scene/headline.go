@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -82,6 +83,7 @@ type headliner struct {
 	*history
 	kind, about  string
 	ownerChanges []int                 // steps
+	questions    []int                 // the steps that they are about
 	refused      []trace.SessionChange // see [builder.noteRefusedWait]
 }
 
@@ -94,7 +96,22 @@ func (b *builder) startHeadlines() {
 			h.ownerChanges = append(h.ownerChanges, step)
 		}
 	}
+	for _, q := range catalog.TextIn(b.recording, i18n.English).Predictions {
+		h.questions = append(h.questions, q.Event)
+	}
 	b.headliner = h
+}
+
+// horizon returns the last step that a headline may look ahead to. It ends before the next
+// question, whose answer the headline would give away.
+func (b *builder) horizon() int {
+	last := b.headliner.Len()
+	for _, step := range b.headliner.questions {
+		if step > b.world.Step {
+			last = min(last, step-1)
+		}
+	}
+	return last
 }
 
 // noteForHeadline sees every event, and the world before it.

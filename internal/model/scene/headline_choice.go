@@ -29,13 +29,13 @@ func headlineKind(focus catalog.Focus, h *history) string {
 		return "likes"
 	case checked("no-duplicates") && h.first("enter") != nil, about("no-skipped-job"):
 		return "runs"
-	case about("no-herd"):
+	case about("no-herd") && len(h.wakes) > 0:
 		return "woken"
 	case about("no-deadlock"):
 		return "circle"
 	case about("fifo"):
 		return "order"
-	case about("no-long-wait"), about("no-forgotten-waiter"):
+	case (about("no-long-wait") || about("no-forgotten-waiter")) && len(h.broken(0, h.Len(), "mutual-exclusion", "no-stale-write")) == 0:
 		return "wait"
 	case checked("no-stale-write") && slices.ContainsFunc(h.writes, func(w write) bool { return w.checked }):
 		return "tokens"

@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -19,12 +18,7 @@ func (b *builder) circleHeadline() Headline {
 	h := Headline{Ask: circleAsk, Sign: SignDeadlock, Tone: ToneWrong}
 	switch len(circle) {
 	case 0:
-		if b.timeline.ContradictedSince(b.world.Step) > 0 {
-			return Headline{}
-		}
-		return Headline{Ask: circleAsk, Sides: []Side{
-			{Tone: ToneTruth, Label: i18n.New("holding", "持有"), Value: who(b.acting())}, waitingSide(b.world.Waiters()),
-		}}
+		return b.noCircleHeadline()
 	case 1:
 		lock := i18n.New("the lock", "这把锁")
 		h.Sides = []Side{
@@ -41,6 +35,22 @@ func (b *builder) circleHeadline() Headline {
 	return h
 }
 
+// noCircleHeadline lists holders and waiters. It leaves a mistaken client, an owner that is
+// gone and a store that is down to the headline that can explain them.
+func (b *builder) noCircleHeadline() Headline {
+	tally, holders, waiters := b.timeline.Tally(b.world.Step), b.acting(), b.world.Waiters()
+	if b.timeline.ContradictedSince(b.world.Step) > 0 || tally.Silent() || slices.ContainsFunc(tally.Owners, b.world.Gone) {
+		return Headline{}
+	}
+	for _, owner := range tally.Owners {
+		if !slices.Contains(holders, owner) { // its grant or its release is on the way
+			holders, waiters = append(holders, owner), slices.DeleteFunc(waiters, func(name string) bool { return name == owner })
+		}
+	}
+	slices.Sort(holders)
+	return Headline{Ask: circleAsk, Sides: []Side{{Tone: ToneTruth, Label: i18n.New("holding", "持有"), Value: who(holders)}, waitingSide(waiters)}}
+}
+
 // lockCircle returns holders of which each waits for a lock of the next, or nil. An attempt
 // counts once it has been answered, and only if it lasts until a rule finds it stuck.
 func (b *builder) lockCircle() []string {
@@ -52,11 +62,11 @@ func (b *builder) lockCircle() []string {
 	var stuck []string
 	for i := range b.world.Actors {
 		a := &b.world.Actors[i]
-		if a.Asks == "" || len(a.Beliefs) == 0 {
+		if a.Asks == "" || a.Gone() || len(a.Beliefs) == 0 {
 			continue
 		}
 		d := past.latest(a.Name, step, (*deed).waits)
-		if d == nil || d.answered == 0 || d.answered > step || len(past.broken(d.from, cmp.Or(d.to, past.Len()), "no-deadlock", "no-orphan")) == 0 {
+		if d == nil || d.answered == 0 || d.answered > step || len(past.broken(d.from, d.reached(b.horizon()), "no-deadlock", "no-orphan")) == 0 {
 			continue
 		}
 		owners := b.world.Tally(a.Asks).Owners
@@ -94,7 +104,7 @@ func (b *builder) noteRefusedWait(e *trace.Event) {
 	}
 	v, named := &sessions[victim], false
 	for _, s := range sessions {
-		if named || !waitsFor(sessions, &s, v.Name) {
+		if named || s.Name == v.Name || !waitsFor(sessions, &s, v.Name) {
 			continue
 		}
 		for i, held := range s.Holds {

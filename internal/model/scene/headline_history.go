@@ -20,10 +20,11 @@ type history struct {
 	wakes      []int            // steps
 	deadlocks  []int            // the steps at which a database reports one
 	idle       []idleness
-	initial    map[string]string   // the first value of each key
-	changes    map[string][]change // by key; the rows of a table by its name
-	trusted    []string            // the servers that decide at the start, unless all do
-	gapWaits   bool                // a session waits for a gap between rows
+	initial    map[string]string            // the first value of each key
+	changes    map[string][]change          // by key; the rows of a table by its name
+	trusted    []string                     // the servers that decide at the start, unless all do
+	owners     map[string]map[string]string // by lock and server, while the history is being made
+	gapWaits   bool                         // a session waits for a gap between rows
 }
 
 // grant is a lock as its client learns of it.
@@ -44,12 +45,19 @@ type deed struct {
 	client, lock string // lock is the one that it asks for, if any
 	from, to     int    // to is 0 if it never returns
 	answered     int    // the step of the first reply, or 0
-	votes        []int  // the steps at which a server names the client as owner
+	votes        []int  // the steps at which more servers than before name the client as owner
+	cut          int    // the step at which the client's process ends during the action, or 0
 	outcome      string
 }
 
 // endedBy reports whether the action has returned after a step.
 func (d *deed) endedBy(step int) bool { return d.to > 0 && d.to <= step }
+
+// cutBy reports whether the client's process has ended during the action after a step.
+func (d *deed) cutBy(step int) bool { return d.cut > 0 && d.cut <= step }
+
+// reached returns the last step of the action up to a step.
+func (d *deed) reached(step int) int { return min(step, cmp.Or(d.to, d.cut, step)) }
 
 // waits reports whether the action's length depends on other clients.
 func (d *deed) waits() bool {
@@ -58,6 +66,7 @@ func (d *deed) waits() bool {
 
 func newHistory(tr *trace.Trace) *history {
 	h := &history{Trace: tr, violations: tr.Violations(), byClient: map[string][]int{}, initial: map[string]string{}, changes: map[string][]change{}}
+	h.owners = map[string]map[string]string{}
 	held := map[[2]string]string{} // grants by client and lock
 	for step := 1; step <= tr.Len(); step++ {
 		e := tr.Event(step)
@@ -99,14 +108,7 @@ func (h *history) addAction(e *trace.Event) {
 		h.byClient[e.Actor] = append(h.byClient[e.Actor], len(h.actions))
 		h.actions = append(h.actions, deed{Action: e.Act(), client: e.Actor, from: e.Step})
 	}
-	for _, holding := range e.Holdings {
-		if len(holding.Owners) != 1 {
-			continue
-		}
-		if d := h.running(holding.Owners[0]); d != nil {
-			d.votes = append(d.votes, e.Step)
-		}
-	}
+	h.addVotes(e)
 	d := h.running(e.Actor)
 	if d == nil {
 		return
@@ -116,6 +118,9 @@ func (h *history) addAction(e *trace.Event) {
 	}
 	if e.Kind == trace.KindReceive {
 		d.answered = cmp.Or(d.answered, e.Step)
+	}
+	if e.State == trace.StateCrashed || e.State == trace.StateExited {
+		d.cut = cmp.Or(d.cut, e.Step)
 	}
 	if e.Kind == trace.KindReturn {
 		d.to, d.outcome = e.Step, cmp.Or(e.Outcome, "skipped")
@@ -184,9 +189,14 @@ func upTo[T any](items []T, step int, stepOf func(T) int) []T {
 
 func itself(step int) int { return step }
 
-// argument returns the names in an argument of a violation, counted from 0.
+// argument returns the names in an argument of a violation, counted from 0. It returns nil
+// for an old recording, which has no facts.
 func argument(v trace.StepViolation, i int) []string {
-	if args := v.Fact.Args(); i < len(args) {
+	f := v.Fact
+	if f.ID() == "clauses" && len(f.Args()) > 0 {
+		f = f.Args()[0]
+	}
+	if args := f.Args(); i < len(args) {
 		return names(args[i])
 	}
 	return nil

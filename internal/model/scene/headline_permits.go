@@ -38,7 +38,7 @@ func (b *builder) permitsHeadline() Headline {
 	case len(alive) > permits:
 		h.Tone, h.Sides[0].Tone, h.Sides[1].Note = ToneWrong, ToneWrong, damage("at-most-permits")
 	case len(dead) > 0:
-		h.Tone, h.Sides[1].Note = ToneWrong, clipf("a permit died with %s", "许可还被 %s 占着", both(dead))
+		h.Tone, h.Sides[1].Note = ToneWrong, clipf("a permit is still with %s", "许可还被 %s 占着", both(dead))
 	}
 	return h
 }

@@ -83,7 +83,7 @@ func (b *builder) orderHeadline() Headline {
 	}
 	for _, v := range b.headliner.broken(grants[len(grants)-1].step, b.world.Step, "fifo") {
 		h.Tone, h.Sides[0].Tone = ToneWrong, ToneWrong
-		h.Sides[1].Note = clipf("%s overtook %s", "%s 插到了 %s 前面", who(argument(v, 0)), who(argument(v, 2)))
+		h.Sides[1].Note = blame(v, "%s overtook %s", "%s 插到了 %s 前面", 0, 2)
 	}
 	return h
 }

@@ -42,10 +42,23 @@ func damage(rule string) i18n.Text {
 	return clipf("%s is broken", "违反了 %s", rule)
 }
 
+// blame words a violation with the clients in some of its arguments. If the recording does not
+// name them, it words the damage.
+func blame(v trace.StepViolation, en, zh string, arguments ...int) i18n.Text {
+	var clients []any
+	for _, i := range arguments {
+		if argument(v, i) == nil {
+			return damage(v.Invariant)
+		}
+		clients = append(clients, both(argument(v, i)))
+	}
+	return clipf(en, zh, clients...)
+}
+
 // withBrokenRules keeps a headline from saying that all is well in an instant that breaks a
 // rule. From the step that breaks it, a headline that does not show the damage names it.
 func (b *builder) withBrokenRules(h Headline) Headline {
-	violations := upTo(b.headliner.violations, b.headliner.StepBefore(b.world.At), func(v trace.StepViolation) int { return v.Step })
+	violations := upTo(b.headliner.violations, min(b.headliner.StepBefore(b.world.At), b.horizon()), func(v trace.StepViolation) int { return v.Step })
 	if len(violations) == 0 || violations[len(violations)-1].At != b.world.At {
 		return h
 	}

@@ -35,7 +35,7 @@ func TestHeadline_kinds(t *testing.T) {
 		{"fencing/01-stale-write", "fenced-resource", 1601, "✓ A has token [33] < report has seen [34] the write is [rejected]"},
 		{"fencing/03-where-tokens-come-from", "counter-lost", 56003, "✗ C has token [1] < report has seen [2] the write is [rejected]"},
 		{"redis/07-watchdog-leak", "forgotten", 70000, "✗ using the lock [nobody] ≠ redis says [A]"},
-		{"redis/17-read-write", "upgrade-waits", 500, "✗ A waits for [B] ⇄ B waits for [A]"},
+		{"redis/17-read-write", "upgrade-waits", 1023, "✗ A waits for [B] ⇄ B waits for [A]"},
 		{"redis/08-reentrant", "hash-of-counts", 103, "holding [A] waiting [A, B]"},
 		{"redis/18-semaphore-and-latch", "counter", 4000, "✗ permits [A: dead, B, C] waiting [D, E]"},
 		{"redis/20-wake-up", "poll", 1000, "requests so far [7] the last hand-off took [91 ms]"},
@@ -69,11 +69,12 @@ func TestHeadline_deadlockRefusedAtOnce(t *testing.T) {
 
 func TestEndingOf_ownScenario(t *testing.T) {
 	for _, c := range []struct{ src, headline, ending string }{
-		{"client A: acquire; release", "Who has the lock?", "What goes wrong? ✓ nothing"},
+		{"client A: acquire; release", "Who has the lock?", "What goes wrong? ✓ no rule breaks"},
 		{"check eventual-release\nparam ttl=10m\nclient A: acquire; crash\nclient B: at 1s acquire; release", "Who has the lock?", "What goes wrong? ✗ the lock is stuck"},
 		{"resource seats=1 min=0\nclient C[2]: read seats; work 5ms; take seats", "How many items were sold?", "How many items were sold? ✗ 2, from a stock of 1"},
 		{"check fifo\nclient A: acquire; release\nclient B: at 1s acquire; release", "Who is served, and in which order?", "In which order is the lock granted? ✓ A, B"},
-		{"check at-most-permits\nparam kind=redis/semaphore permits=2\nclient C[3]: acquire; work 1s; release", "Who has the 2 permits?", "What goes wrong? ✓ nothing"},
+		{"check at-most-permits\nparam kind=redis/semaphore permits=2\nclient C[3]: acquire; work 1s; release", "Who has the 2 permits?", "What goes wrong? ✓ no rule breaks"},
+		{"param ttl=1s renew=off\nclient C[2]: acquire; work 3s; release", "Who has the lock?", "What goes wrong? ✗ C1 and C2 work at once"},
 		{
 			"param ttl=1s renew=off\nresource page=0\nclient A: acquire; work 3s; write page=1\nclient B: at 2s acquire; write page=2",
 			"Who has the lock?", "What is in the page? ✗ A's stale write",
@@ -91,6 +92,9 @@ func TestEndingOf_ownScenario(t *testing.T) {
 		if ask := headlineAt(p, 0).Ask.En; ask != c.headline || ending != c.ending {
 			t.Errorf("%s\nasks %q and ends with %q", c.src, ask, ending)
 		}
+		if step := p.Run.Steps[e.Outcomes[0].Step]; len(p.Run.Violations) == 0 && step.Event != p.Recording.Trace.Len() {
+			t.Errorf("%s\nis drawn only up to %v ms", c.src, step.At)
+		}
 	}
 }
 
@@ -106,5 +110,37 @@ func TestHeadline_changedRun(t *testing.T) {
 	}
 	if e := scene.EndingOf([]scene.Played{playVariant(t, id, "redis"), changed}); e.Table != nil || len(e.Outcomes) != 2 {
 		t.Errorf("ending %+v, want both runs and no table of unchanged ones", e)
+	}
+}
+
+func TestHeadline_afterFault(t *testing.T) {
+	for _, c := range []struct {
+		id, variant, fault string
+		ms                 float64
+		want               string
+	}{
+		{"redis/12", "", "crash A at 3ms", 11000, "the clients believe [nobody] … the majority says [—]"},
+		{"redis/17", "", "crash A at 5ms", 6000, "the clients believe [nobody] … redis says [A]"},
+		{"consul/02", "crash", "crash B at 7s", 40000, "B waited [1 s] the lock is [free]"},
+		{"zookeeper/13", "late-reader", "kill zookeeper at 3s", 3000, "B waited [4 ms] the lock is with [—]"},
+		{"why/06", "check-reads", "crash A at 1s", 1000, "runs of the job [0] < wanted [1]"},
+	} {
+		trial, err := library.New(nil).Try(t.Context(), catalog.Setup{Lesson: c.id, Variant: c.variant, Change: catalog.Change{If: []string{c.fault}}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := inLine(headlineAt(playRecording(t, catalog.Variant{}, trial.Recording), c.ms), i18n.English, false); got != c.want {
+			t.Errorf("%s with %s: %q, want %q", c.id, c.fault, got, c.want)
+		}
+	}
+}
+
+func TestHeadline_keepsAnswerBack(t *testing.T) {
+	for id, variant := range map[string]string{"redis/17": "upgrade-waits", "zookeeper/04": "predecessor-gone"} {
+		run := playVariant(t, id, variant).Run
+		h := run.Headlines[run.Steps[run.Questions[0].Step-1].Headline]
+		if h.Sign == scene.SignDeadlock || h.Sign == scene.SignUnsettled {
+			t.Errorf("%s asks under %q", id, inLine(h, i18n.English, false))
+		}
 	}
 }

@@ -33,13 +33,13 @@ func (h *history) copies(table string, step int) (most, since int) {
 	return most, since
 }
 
-// jobRuns counts the entries that a job has made, or its starts if it makes none.
+// jobRuns counts the entries that a job has made, or else its starts that no crash cuts short.
 func (h *history) jobRuns(step int) (n, since int) {
 	if h.first("enter") != nil {
 		return h.copies("ledger", step)
 	}
 	for _, d := range h.actions {
-		if d.Verb == "work" && d.outcome != "skipped" && d.from <= step+1 && h.at(d.from) <= h.at(step) { // it starts with the grant
+		if d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step) && d.from <= step+1 && h.at(d.from) <= h.at(step) { // it starts with the grant
 			n, since = n+1, d.from
 		}
 	}

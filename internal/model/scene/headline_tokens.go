@@ -143,7 +143,7 @@ func (b *builder) tokensHeadline() Headline {
 		h.Sides = append(h.Sides, s)
 	}
 	if len(writers) == 0 {
-		h.Sides = []Side{{Tone: ToneBelief, Label: i18n.New("holder", "持有者"), Value: who(nil)}}
+		h.Sides = []Side{{Tone: ToneBelief, Label: i18n.New("acting as holder", "按持有者行事"), Brief: i18n.New("at work", "在工作"), Value: who(nil)}}
 	} else if len(writers) == 2 && writers[0].Token < writers[1].Token {
 		h.Sign, h.Tone = SignLess, ToneQuiet
 	}

@@ -12,18 +12,12 @@ var waitRules = []string{"no-long-wait", "no-forgotten-waiter", "eventual-releas
 
 // length returns how long an action has taken after a step.
 func (h *history) length(d *deed, step int) int64 {
-	if d.endedBy(step) {
-		step = d.to
-	}
-	return h.at(step) - h.at(d.from)
+	return h.at(d.reached(step)) - h.at(d.from)
 }
 
 // keptWaiting reports whether a rule about waiting has broken during an action.
 func (h *history) keptWaiting(d *deed, step int) bool {
-	if d.endedBy(step) {
-		step = d.to
-	}
-	return len(h.broken(d.from, step, waitRules...)) > 0
+	return len(h.broken(d.from, d.reached(step), waitRules...)) > 0
 }
 
 // longestWait returns the longest action of a client that can wait, or nil. Without a client,
@@ -48,11 +42,14 @@ func waitAsk(client string) i18n.Text {
 
 func (b *builder) waitHeadline() Headline {
 	past, step, client := b.headliner, b.world.Step, b.headliner.about
+	if _, takesPart := b.timeline.Actor(client); !takesPart {
+		client = ""
+	}
 	waited := Side{Tone: ToneQuiet, Label: clipf("%s has waited", "%s 已等待", client), Brief: clipf("%s waits", "%s 等待", client), Value: span(0)}
 	d := past.longestWait(client, step)
 	if d != nil {
 		waited.Tone, waited.Value = ToneBelief, span(past.length(d, step))
-		if d.endedBy(step) {
+		if d.endedBy(step) || d.cutBy(step) {
 			waited.Label = clipf("%s waited", "%s 等了", client)
 			waited.Brief = waited.Label
 		}
@@ -77,9 +74,12 @@ func (b *builder) obstacle(client string, d *deed) Side {
 		if d != nil && d.lock != "" {
 			lock = d.lock
 		}
-		owners := b.world.Tally(lock).Owners
+		tally := b.world.Tally(lock)
+		owners := tally.Owners
 		s := Side{Tone: ToneTruth, Label: i18n.New("the lock is with", "持有者"), Brief: i18n.New("owner", "持有者"), Value: who(owners)}
-		if len(owners) == 0 {
+		if tally.Silent() || len(owners) == 0 && undecided(&tally) {
+			s.Value, s.Note = Plain("—"), i18n.New("the store is down", "存储已宕机")
+		} else if len(owners) == 0 {
 			s.Label, s.Brief, s.Value = i18n.New("the lock is", "锁"), i18n.New("lock", "锁"), i18n.New("free", "空闲")
 		} else if a, ok := b.world.Actor(owners[0]); ok && a.Gone() {
 			s.Note = unaware(a)
@@ -94,47 +94,4 @@ func (b *builder) obstacle(client string, d *deed) Side {
 		}
 	}
 	return Side{Tone: ToneBelief, Label: i18n.New("clients waiting", "等待中的客户端"), Brief: i18n.New("waiting", "等待中"), Value: number(int(b.timeline.Counts(b.world.Step).Waiting))}
-}
-
-func (d *deed) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }
-
-// votesHeadline shows the latest attempt to get a majority.
-func (b *builder) votesHeadline() Headline {
-	past, step, tally := b.headliner, b.world.Step, b.timeline.Tally(b.world.Step)
-	if tally.Of < 2 {
-		return Headline{}
-	}
-	h := Headline{Ask: i18n.New("Do enough servers agree?", "同意的服务器够多吗？"), Sides: []Side{
-		{Tone: ToneTruth, Label: i18n.New("servers up", "在线的服务器"), Brief: i18n.New("up", "在线"), Value: clipf("%d of %d", "%d/%d", tally.Of-tally.Down, tally.Of)},
-		{Tone: ToneTruth, Label: i18n.New("needed", "需要"), Value: number(tally.Quorum())},
-	}}
-	for _, d := range slices.Backward(upTo(past.actions, step, func(d deed) int { return d.from })) {
-		if !d.asksForLock() {
-			continue
-		}
-		votes := min(len(upTo(d.votes, step, itself)), tally.Of)
-		h.Sides[0] = Side{Tone: ToneBelief, Label: clipf("%s won", "%s 拿到", d.client), Value: clipf("%d of %d", "%d/%d", votes, tally.Of)}
-		if h.Sign, h.Tone = compared(votes, tally.Quorum()); h.Sign == SignGreater {
-			h.Tone = ToneGood
-		}
-		if d.endedBy(step) {
-			value, tone := d.result()
-			h.Sides = append(h.Sides, Side{Tone: tone, Label: i18n.New("the lock is", "加锁"), Brief: i18n.New("lock", "加锁"), Value: value})
-		}
-		break
-	}
-	return h
-}
-
-// result words the outcome of an attempt. A refusal is no error.
-func (d *deed) result() (text i18n.Text, tone string) {
-	switch d.outcome {
-	case "ok":
-		return i18n.New("granted", "成功"), ToneGood
-	case "not-acquired", "unknown", "busy":
-		return i18n.New("refused", "被拒绝"), ToneFault
-	case "deadlock":
-		return i18n.New("a deadlock error", "死锁错误"), ToneWrong
-	}
-	return clipf("an error: %s", "出错：%s", d.outcome), ToneWrong
 }

@@ -76,7 +76,7 @@ func questions(r reader) {
 	wrong := (q.Answer + 1) % len(q.Choices)
 	r.Press("mmmmm")
 	r.isAt("del&at=402ms")
-	r.sees("#headline", "redis says ?")
+	r.sees("#headline", "B = redis says B")
 	r.sees("#next", "Show the answer")
 	r.sees("#spoken", q.Text.En)
 	r.Press(fmt.Sprint(wrong + 1))

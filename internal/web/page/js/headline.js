@@ -9,24 +9,9 @@ import { dataRight, signWords, words } from "./words.js";
 /** @param {Place} place */
 export const headlineAt = ({ run, step }) => run.headlines[run.steps[step].headline];
 
-/**
- * Leaves out all that hints at the answer to a question: sign, notes, verdicts, and what the other side really has.
- * @param {Headline} headline
- * @returns {Headline}
- */
-function withoutHints({ ask, sides }) {
-  const open = sides.slice(0, 2).map((side, i) => {
-    const tone = side.tone === "good" || side.tone === "wrong" ? "quiet" : side.tone;
-    const hidden = i > 0 && (side.tone === "truth" || side.tone === "good");
-    return hidden ? { tone, label: side.label, value: "?" } : { ...side, tone, note: "" };
-  });
-  return { ask, sides: open };
-}
-
 /** @returns {Headline} */
 export function currentHeadline() {
-  if (state.ending) return endingHeadline();
-  return state.asking ? withoutHints(headlineAt(state)) : headlineAt(state);
+  return state.ending ? endingHeadline() : headlineAt(state);
 }
 
 /**

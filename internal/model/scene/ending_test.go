@@ -1,0 +1,66 @@
+package scene_test
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+)
+
+// closing checks the headlines of a run without a lesson, and returns its ending in one line.
+func closing(t *testing.T, name string, lib catalog.Library, id string) string {
+	t.Helper()
+	rec, err := lib.Open(t.Context(), id, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	v := catalog.Variant{Verdict: catalog.StaysRight}
+	if len(rec.Trace.Broken()) > 0 {
+		v.Verdict = catalog.GoesWrong
+	}
+	p := playRecording(t, v, rec)
+	checkHeadlines(t, name, p.Run)
+	e := scene.EndingOf([]scene.Played{p})
+	o := e.Outcomes[0]
+	if v.Verdict == catalog.GoesWrong && o.Answer.Tone != scene.ToneWrong {
+		t.Errorf("%s: %q hides a broken rule", name, o.Answer.Value.En)
+	}
+	return e.Ask.En + " " + o.Answer.Value.En + ", up to " + i18n.Duration(scene.Duration(p.Run.Steps[o.Step].At))
+}
+
+func TestEndingOf_releasedRecordings(t *testing.T) {
+	want := map[string]string{
+		"fencing-01.json":  "Who thinks they have the lock? two holders at once, up to 1.601 s",
+		"exercise-03.json": "What goes wrong? another's lock is deleted, up to 6.113 s",
+	}
+	paths, _ := filepath.Glob("../../dev/compat/testdata/*/runs/*.json")
+	if len(paths) < len(want) {
+		t.Fatalf("found only %v", paths)
+	}
+	for _, path := range paths {
+		run, err := recording.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := closing(t, path, library.WithRecording(path, run), library.RecordedID)
+		if want, listed := want[filepath.Base(path)]; listed && got != want {
+			t.Errorf("%s: %q, want %q", path, got, want)
+		}
+	}
+}
+
+func TestEndingOf_matrix(t *testing.T) {
+	runs := matrix.Runs()
+	for i := 0; i < len(runs); i += 6 {
+		sc, err := runs[i].Scenario()
+		if err != nil {
+			t.Fatal(err)
+		}
+		closing(t, sc.ID, library.New(nil), sc.ID)
+	}
+}

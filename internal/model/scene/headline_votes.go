@@ -1,0 +1,79 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+func (d *deed) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }
+
+// addVotes counts the servers that agree at one time, so that retries do not add up.
+func (h *history) addVotes(e *trace.Event) {
+	for _, holding := range e.Holdings {
+		if h.owners[holding.Lock] == nil {
+			h.owners[holding.Lock] = map[string]string{}
+		}
+		owners := h.owners[holding.Lock]
+		if delete(owners, holding.Store); len(holding.Owners) != 1 {
+			continue
+		}
+		client, agree := holding.Owners[0], 0
+		owners[holding.Store] = client
+		for _, owner := range owners {
+			if owner == client {
+				agree++
+			}
+		}
+		if d := h.running(client); d != nil && agree > len(d.votes) {
+			d.votes = append(d.votes, e.Step)
+		}
+	}
+}
+
+// votesHeadline shows the latest attempt to get a majority, until its client is gone or has
+// lost that majority.
+func (b *builder) votesHeadline() Headline {
+	past, step, tally := b.headliner, b.world.Step, b.timeline.Tally(b.world.Step)
+	if tally.Of < 2 {
+		return Headline{}
+	}
+	h := Headline{Ask: i18n.New("Do enough servers agree?", "同意的服务器够多吗？"), Sides: []Side{
+		{Tone: ToneTruth, Label: i18n.New("servers up", "在线的服务器"), Brief: i18n.New("up", "在线"), Value: clipf("%d of %d", "%d/%d", tally.Of-tally.Down, tally.Of)},
+		{Tone: ToneTruth, Label: i18n.New("needed", "需要"), Value: number(tally.Quorum())},
+	}}
+	for _, d := range slices.Backward(upTo(past.actions, step, func(d deed) int { return d.from })) {
+		if !d.asksForLock() {
+			continue
+		}
+		votes := min(len(upTo(d.votes, step, itself)), tally.Of)
+		refused := d.endedBy(step) && d.outcome != "ok"
+		if b.world.Gone(d.client) || votes >= tally.Quorum() && !refused && !slices.Contains(tally.Owners, d.client) {
+			return Headline{}
+		}
+		h.Sides[0] = Side{Tone: ToneBelief, Label: clipf("%s won", "%s 拿到", d.client), Value: clipf("%d of %d", "%d/%d", votes, tally.Of)}
+		if h.Sign, h.Tone = compared(votes, tally.Quorum()); h.Sign == SignGreater {
+			h.Tone = ToneGood
+		}
+		if d.endedBy(step) {
+			value, tone := d.result()
+			h.Sides = append(h.Sides, Side{Tone: tone, Label: i18n.New("the lock is", "加锁"), Brief: i18n.New("lock", "加锁"), Value: value})
+		}
+		break
+	}
+	return h
+}
+
+// result words the outcome of an attempt. A refusal is no error.
+func (d *deed) result() (text i18n.Text, tone string) {
+	switch d.outcome {
+	case "ok":
+		return i18n.New("granted", "成功"), ToneGood
+	case "not-acquired", "unknown", "busy":
+		return i18n.New("refused", "被拒绝"), ToneFault
+	case "deadlock":
+		return i18n.New("a deadlock error", "死锁错误"), ToneWrong
+	}
+	return clipf("an error: %s", "出错：%s", d.outcome), ToneWrong
+}
