@@ -150,7 +150,7 @@ func (b *builder) addFault(e *trace.Event, lane int) {
 func (b *builder) addExpiry(e *trace.Event, lane int) {
 	if len(e.Holdings)+len(e.Sessions) > 0 || len(b.timeline.Stores) == 1 && len(e.Changes) > 0 {
 		at := Rounded(millis(e.At))
-		b.addIncident(lane, IncidentExpiry, ToneTruth, clipf("expires at %s", "%s 时到期", at), i18n.New("expires", "到期"))
+		b.addIncident(lane, IncidentExpiry, ToneTruth, clipf("expires at %s", "%s 时到期", at), i18n.New("expires", "到期"), i18n.New("ends", "到期"))
 	}
 }
 
