@@ -73,9 +73,9 @@ func (l *Library) focus(ctx context.Context, sc *script.Scenario, params map[str
 }
 
 func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catalog.Table {
-	t := &catalog.Table{Ask: c.ask, Columns: []i18n.Text{c.rows}}
+	t := &catalog.Table{Ask: catalog.WordsOf(c.ask), Columns: []catalog.Words{catalog.WordsOf(c.rows)}}
 	for _, col := range c.columns {
-		t.Columns = append(t.Columns, col.title)
+		t.Columns = append(t.Columns, catalog.WordsOf(col.title))
 	}
 	var twins []*runner.Result
 	for _, r := range results {
@@ -87,7 +87,7 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 		if i := slices.IndexFunc(results, func(o *runner.Result) bool { return o.Variant == name }); i >= 0 {
 			twin, twins = results[i], append(twins, results[i])
 		}
-		row := []catalog.Cell{{Text: i18n.Same(r.Variant), Verdict: catalog.Unjudged}}
+		row := []catalog.Cell{{Text: catalog.WordsOf(i18n.Same(r.Variant)), Verdict: catalog.Unjudged}}
 		for _, col := range c.columns {
 			if col.twin {
 				row = append(row, col.cell(sc, twin))
@@ -103,10 +103,10 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 // cell words a measure of r. A nil r is the twin of a variant that is safe without one.
 func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 	if r == nil {
-		return catalog.Cell{Text: i18n.New("not needed", "不需要"), Verdict: catalog.Unjudged}
+		return catalog.Cell{Text: catalog.WordsOf(i18n.New("not needed", "不需要")), Verdict: catalog.Unjudged}
 	}
 	value := r.Measure(c.measure)
-	cell := catalog.Cell{Text: i18n.Same(value), Verdict: catalog.Unjudged}
+	cell, text := catalog.Cell{Verdict: catalog.Unjudged}, i18n.Same(value)
 	if c.judged {
 		cell.Verdict = verdicts[sc.Variant(r.Variant).Verdict]
 	}
@@ -115,17 +115,18 @@ func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 		if d >= time.Second {
 			d = d.Round(100 * time.Millisecond)
 		}
-		cell.Text = i18n.Same(i18n.Duration(d))
+		text = i18n.Same(i18n.Duration(d))
 	case value == "–":
-		cell.Text = i18n.New("not measured", "未统计")
+		text = i18n.New("not measured", "未统计")
 	case value == "ok" && cell.Verdict == catalog.GoesWrong:
-		cell.Text = i18n.New("A overwrites B", "A 覆盖了 B")
+		text = i18n.New("A overwrites B", "A 覆盖了 B")
 	case value == "ok":
-		cell.Text = i18n.New("safe, but B waits", "安全，但 B 要等")
+		text = i18n.New("safe, but B waits", "安全，但 B 要等")
 	case value == "rejected":
-		cell.Text = i18n.New("its token is rejected", "令牌被拒绝")
+		text = i18n.New("its token is rejected", "令牌被拒绝")
 	case value == "not-held":
-		cell.Text = i18n.New("rolled back with lock", "随锁的事务一起回滚")
+		text = i18n.New("rolled back with lock", "随锁的事务一起回滚")
 	}
+	cell.Text = catalog.WordsOf(text)
 	return cell
 }

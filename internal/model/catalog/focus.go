@@ -1,7 +1,5 @@
 package catalog
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
-
 // Focus says which question the headlines and the ending of a run answer. With the zero
 // value they follow from the rules that the run checks.
 type Focus struct {
@@ -15,13 +13,13 @@ type Focus struct {
 
 // Table holds measures of a lesson's variants.
 type Table struct {
-	Ask     i18n.Text
-	Columns []i18n.Text // the first is that of the rows' names
+	Ask     Words
+	Columns []Words // the first is that of the rows' names
 	Rows    [][]Cell
 }
 
 // Cell is an entry of a [Table].
 type Cell struct {
-	Text    i18n.Text
+	Text    Words
 	Verdict Verdict // Unjudged for a plain value
 }

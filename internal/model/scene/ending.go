@@ -109,7 +109,7 @@ func EndingOf(route []Played) Ending {
 		e, _ = answers(pair, (*played).damage, "")
 	}
 	if !slices.ContainsFunc(route, func(p Played) bool { return p.Recording.Focus.Table == nil }) {
-		e.Ask, e.Table = focus.Table.Ask, comparison(focus.Table)
+		e.Ask, e.Table = textOf(focus.Table.Ask), comparison(focus.Table)
 	}
 	return e
 }
@@ -184,12 +184,19 @@ func (p *played) drawnUpTo(step int) int {
 
 var verdictTones = map[catalog.Verdict]string{catalog.StaysRight: ToneGood, catalog.DataRight: ToneGood, catalog.GoesWrong: ToneWrong}
 
+func textOf(w catalog.Words) i18n.Text {
+	return cleaned(w[i18n.English], w[i18n.Chinese], w[i18n.English])
+}
+
 func comparison(table *catalog.Table) *Table {
-	t := &Table{Columns: table.Columns}
+	t := &Table{}
+	for _, column := range table.Columns {
+		t.Columns = append(t.Columns, textOf(column))
+	}
 	for _, row := range table.Rows {
 		cells := make([]Chip, len(row))
 		for i, c := range row {
-			cells[i] = Chip{verdictTones[c.Verdict], c.Text}
+			cells[i] = Chip{verdictTones[c.Verdict], textOf(c.Text)}
 		}
 		t.Rows = append(t.Rows, cells)
 	}

@@ -31,11 +31,11 @@ func (w Words) At(now float64) []i18n.Text {
 	return append(forms, w.Forms...)
 }
 
-// Rounded words a time with two or three digits, such as "4.9 s", "25 s" or "301 ms".
+// Rounded words a time with up to three digits, such as "4.9 s", "12.5 s" or "301 ms".
 func Rounded(ms float64) string {
 	d := Duration(ms)
 	switch {
-	case d >= 9950*time.Millisecond:
+	case d >= 100*time.Second:
 		d = d.Round(time.Second)
 	case d >= time.Second:
 		d = d.Round(100 * time.Millisecond)

@@ -27,7 +27,7 @@ var (
 var guesses = []i18n.Text{
 	i18n.New("a rule breaks that held before", "原本成立的规则被违反"),
 	i18n.New("things go differently, but nothing new breaks", "过程变了，但没有新的规则被违反"),
-	i18n.New("no difference", "没有区别"),
+	i18n.New("no real difference", "没有实质区别"),
 }
 
 func outcome(t *catalog.Trial) int {
