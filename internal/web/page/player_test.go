@@ -104,6 +104,8 @@ func flip(r reader) {
 	r.sees(".ghost", "with del")
 	r.finds(band, before)
 	r.Press("mV")
+	r.sees("#narration", built[misDelete].variants[0].Questions[1].Text.En) // an open question stays open
+	r.Press("mvV")
 	r.sees("#narration", "404 ms · moment 6")
 	r.Press(browsertest.End, "v")
 	r.isAt("compare-and-delete")

@@ -16,7 +16,7 @@ func TestWhatIf_guessThenResult(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
 		s.press("5 l w", "What if, at 2 ms", "pauses ◂ long ▸", "!rename")
 		s.press("enter", "What comes of it?", "!The effect.")
-		s.press("3", "New variant: long", "You said “no difference”. The answer: a rule breaks", wrong+" + ", "✗ The effect.", "The threshold.")
+		s.press("3", "New variant: long", "You said “no real difference”. The answer: a rule breaks", wrong+" + ", "✗ The effect.", "The threshold.")
 		s.wantAt("long", 5)
 		s.press("m")
 		s.wantAt("long", 15)
