@@ -99,8 +99,8 @@ func (v *View) addComparison(c *card.Card) {
 
 // brokenUpTo returns the invariants that a run has broken up to a step.
 func brokenUpTo(run *Run, step int) (names []string) {
-	for _, b := range run.Trace.Violations() {
-		if b.Step <= step && !slices.Contains(names, b.Invariant) {
+	for _, b := range run.Trace.At(step).Violations {
+		if !slices.Contains(names, b.Invariant) {
 			names = append(names, b.Invariant)
 		}
 	}
