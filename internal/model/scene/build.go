@@ -43,7 +43,6 @@ type builder struct {
 
 	changed bool              // the stores' contents may have changed since the last step
 	deleted []trace.KeyChange // in the latest event that changed a key
-	woken   int               // in this instant
 }
 
 // New returns the picture of a run. Its stops, its violations and the trace steps in keep
@@ -95,14 +94,8 @@ func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, err
 
 // apply advances the world by one event, whether or not it becomes a step.
 func (b *builder) apply(e *trace.Event) {
-	if e.At != b.world.At {
-		b.woken = 0
-	}
-	if e.Kind == trace.KindReceive && e.Wake {
-		b.woken++
-	}
 	b.noteExclusive(e)
-	b.noteForHeadline(e)
+	b.noteRefusedWait(e)
 	b.noteRequest(e)
 	b.track(e)
 	b.noteChanges(e)

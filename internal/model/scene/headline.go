@@ -114,9 +114,6 @@ func (b *builder) horizon() int {
 	return last
 }
 
-// noteForHeadline sees every event, and the world before it.
-func (b *builder) noteForHeadline(e *trace.Event) { b.noteRefusedWait(e) }
-
 func (b *builder) headline() (h Headline) {
 	if kind := headlineKinds[b.headliner.kind]; kind != nil {
 		h = kind(b)

@@ -189,20 +189,6 @@ func TestALineIsCutWhereItsTailHasRoom(t *testing.T) {
 	}
 }
 
-func TestTheLastRowHasTheRest(t *testing.T) {
-	line := Line{{"release: not-held → 0", 0}}
-	var got []string
-	for _, l := range WrapRows(line, 14, 2) {
-		got = append(got, l.Text())
-	}
-	if want := []string{"release: not-", "held → 0"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
-	if got := WrapRows(line, 14, 1)[0].Text(); got != line.Text() {
-		t.Errorf("one row has %q", got)
-	}
-}
-
 func TestLineFitKeepsLooks(t *testing.T) {
 	line := Line{{"A: ", Bold}, {"DEL", 0}, {" 分布", 1}}
 	for _, c := range []struct {

@@ -12,21 +12,6 @@ import (
 // Longer words are cut.
 func Wrap(l Line, width int) []Line { return Hang(l, width, 0) }
 
-// WrapRows is like [Wrap], but returns at most rows lines. The last holds the rest, and may be too long.
-func WrapRows(l Line, width, rows int) []Line {
-	text := l.Text()
-	parts := breaks(text, max(width, 2), max(width, 2))
-	if len(parts) > rows {
-		parts = parts[:rows]
-		parts[rows-1].to = len(text)
-	}
-	out := make([]Line, len(parts))
-	for i, r := range parts {
-		out[i] = l.slice(r.from, r.to)
-	}
-	return out
-}
-
 // Hang is like [Wrap], but indents all lines after the first.
 func Hang(l Line, width, indent int) []Line {
 	var out []Line

@@ -23,8 +23,8 @@ type Glyphs struct {
 	Line, Dash, Lost                      string
 
 	// Rows.
-	Fault, Resume, Note       string
-	Broken, Parted, Mark, Hit string // flags
+	Fault, Resume       string
+	Broken, Parted, Hit string // flags
 
 	// Panes.
 	Yes, No       string // any width
@@ -36,12 +36,11 @@ type Glyphs struct {
 	Changed, Gone string
 	More, Up      string
 	Play          string
-	To, From      string // any width
+	To            string // any width
 	Separator     string // any width
 	Selected      string
 	Own           string // the user's own variant
 	Less, Greater string // around a value that the arrow keys change
-	Past, Ahead   string // the ruled line before and after now
 }
 
 var unicodeGlyphs = Glyphs{
@@ -54,13 +53,13 @@ var unicodeGlyphs = Glyphs{
 	End: "●", Left: "◀", Right: "▶", OpenLeft: "◁", OpenRight: "▷",
 	Line: "─", Dash: "╌", Lost: "✗",
 
-	Fault: "!", Resume: "↻", Note: "·",
-	Broken: "✗", Parted: "≠", Mark: "◆", Hit: "/",
+	Fault: "!", Resume: "↻",
+	Broken: "✗", Parted: "≠", Hit: "/",
 
 	Yes: "✓", No: "✗", Surprise: "!", Unknown: "?", Full: "■", Rest: "□",
 	Bullet: "•", Quote: "│", Executing: "▶", Changed: "◂", Gone: "−",
-	More: "▼", Up: "▲", Play: "▶", To: "→", From: "←", Separator: " · ",
-	Selected: "▸", Own: "✎", Less: "◂", Greater: "▸", Past: "━", Ahead: "╌",
+	More: "▼", Up: "▲", Play: "▶", To: "→", Separator: " · ",
+	Selected: "▸", Own: "✎", Less: "◂", Greater: "▸",
 }
 
 var asciiGlyphs = Glyphs{
@@ -73,13 +72,13 @@ var asciiGlyphs = Glyphs{
 	End: "o", Left: "<", Right: ">", OpenLeft: "(", OpenRight: ")",
 	Line: "-", Dash: ".", Lost: "x",
 
-	Fault: "!", Resume: "@", Note: ".",
-	Broken: "x", Parted: "%", Mark: "*", Hit: "/",
+	Fault: "!", Resume: "@",
+	Broken: "x", Parted: "%", Hit: "/",
 
 	Yes: "ok", No: "x", Surprise: "!", Unknown: "?", Full: "=", Rest: ".",
 	Bullet: "-", Quote: "|", Executing: ">", Changed: "<", Gone: "-",
-	More: "v", Up: "^", Play: ">", To: "->", From: "<-", Separator: " | ",
-	Selected: ">", Own: "&", Less: "<", Greater: ">", Past: "=", Ahead: "-",
+	More: "v", Up: "^", Play: ">", To: "->", Separator: " | ",
+	Selected: ">", Own: "&", Less: "<", Greater: ">",
 }
 
 // typography maps signs of lesson texts to plain ones of the same width.

@@ -16,8 +16,8 @@ func singles(g *Glyphs) map[string]string {
 		"holds": g.Holds, "doubts": g.Doubts, "works": g.Works, "store": g.Store,
 		"end": g.End, "left": g.Left, "right": g.Right, "openLeft": g.OpenLeft, "openRight": g.OpenRight,
 		"line": g.Line, "dash": g.Dash, "lost": g.Lost,
-		"own": g.Own, "past": g.Past, "ahead": g.Ahead, "fault": g.Fault,
-		"resume": g.Resume, "note": g.Note, "broken": g.Broken, "parted": g.Parted, "mark": g.Mark, "hit": g.Hit,
+		"own": g.Own, "fault": g.Fault,
+		"resume": g.Resume, "broken": g.Broken, "parted": g.Parted, "hit": g.Hit,
 		"full": g.Full, "rest": g.Rest,
 	}
 }
@@ -59,7 +59,7 @@ func TestASCII_everySignOfTheLessons(t *testing.T) {
 func TestGlyphs_oneMeaning(t *testing.T) {
 	for name, g := range map[string]*Glyphs{"unicode": &unicodeGlyphs, "ascii": &asciiGlyphs} {
 		seen := map[string]bool{}
-		for _, sign := range []string{g.Fault, g.Resume, g.Note, g.Own, g.Parted, g.Broken, g.Mark, g.Hit} {
+		for _, sign := range []string{g.Fault, g.Resume, g.Own, g.Parted, g.Broken, g.Hit} {
 			if seen[sign] {
 				t.Errorf("%s: %q stands for two things", name, sign)
 			}

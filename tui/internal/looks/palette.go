@@ -15,7 +15,7 @@ type byBackground [3]int
 // bright: those can be read on both, while the normal ones sink into black.
 var sixteen = [numRoles]byBackground{
 	Accent: {6, 14, 4}, Good: {2, 10, 2}, Doubtful: {13, 11, 5}, Bad: {9, 9, 1}, Store: {0, 11, 0},
-	Belief: {6, 14, 4}, Mark: {6, 13, 4}, Yours: {13, 13, 5}, Code: {6, 6, 6},
+	Belief: {6, 14, 4}, Yours: {13, 13, 5}, Code: {6, 6, 6},
 }
 
 var (
@@ -27,13 +27,13 @@ var (
 
 	palette = [numRoles]byBackground{
 		Dim: {244, 246, 242}, Accent: brass, Good: green, Doubtful: violet, Bad: red, Store: brass, Belief: blue,
-		Mark: teal, Code: teal, Yours: violet, Ghost: {244, 239, 251}, BeliefEdge: bands[1], WrongEdge: bands[2],
+		Code: teal, Yours: violet, Ghost: {244, 239, 251}, BeliefEdge: bands[1], WrongEdge: bands[2],
 	}
 
 	// onDarkBand replaces the palette on a band if the terminal's own text colour is unknown.
 	onDarkBand = [numRoles]int{
 		Plain: 231, Title: 231, Dim: 252, Accent: 221, Good: 157, Doubtful: 183, Bad: 217, Store: 221, Belief: 153,
-		Mark: 152, Code: 152, Yours: 183, Ghost: 246, BeliefEdge: 25, WrongEdge: 88,
+		Code: 152, Yours: 183, Ghost: 246, BeliefEdge: 25, WrongEdge: 88,
 	}
 )
 

@@ -22,7 +22,6 @@ const (
 	Bad
 	Store  // brass: what a server says
 	Belief // blue: what a client believes
-	Mark
 	Code
 	Yours      // violet: a fault, a question, or a change that the user made
 	Ghost      // a guide line, fainter than Dim

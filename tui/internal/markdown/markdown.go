@@ -44,14 +44,6 @@ func Sections(src string, width int, style Style) [][]cells.Line {
 	return out
 }
 
-// HasTable reports whether a text contains a table.
-func HasTable(src string) bool {
-	if !strings.Contains(src, "|") {
-		return false
-	}
-	return slices.ContainsFunc(slices.Collect(children(prose.Parse([]byte(src)))), func(n ast.Node) bool { return n.Kind() == east.KindTable })
-}
-
 func children(n ast.Node) iter.Seq[ast.Node] {
 	return func(yield func(ast.Node) bool) {
 		for child := n.FirstChild(); child != nil && yield(child); {
