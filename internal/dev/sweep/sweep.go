@@ -1,0 +1,36 @@
+// Package sweep keeps a plain "go test ./..." short. Tests that go through every lesson, search
+// for long or compile programs run in full only if LOCKSTEP_SWEEPS is set.
+package sweep
+
+import (
+	"os"
+	"testing"
+)
+
+const variable = "LOCKSTEP_SWEEPS"
+
+// Wanted reports whether LOCKSTEP_SWEEPS is set.
+func Wanted() bool { return os.Getenv(variable) != "" }
+
+// Only skips the test unless sweeps are [Wanted].
+func Only(t testing.TB) {
+	t.Helper()
+	if !Wanted() {
+		t.Skipf("a sweep: set %s=1 to run it", variable)
+	}
+}
+
+// sampleStep is the distance between two items of a sample. Of the lessons, it leaves seven.
+const sampleStep = 13
+
+// Sample returns all items if sweeps are [Wanted], and otherwise the first and every thirteenth after it.
+func Sample[T any](items []T) []T {
+	if Wanted() {
+		return items
+	}
+	var sample []T
+	for i := 0; i < len(items); i += sampleStep {
+		sample = append(sample, items[i])
+	}
+	return sample
+}
