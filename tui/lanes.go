@@ -11,6 +11,6 @@ import (
 func Lanes(rec *Recording, lang Lang, step int) (string, error) {
 	return traceview.View{
 		Theme: looks.NewTheme(false, looks.NoColor, looks.BackgroundUnknown), Lang: lang, Width: 100,
-		Run: traceview.NewRun(rec, timeline.New(rec.Trace)), Step: max(0, min(step, rec.Trace.Len())),
+		Run: traceview.NewDiagram(rec, timeline.New(rec.Trace)), Step: max(0, min(step, rec.Trace.Len())),
 	}.Still()
 }

@@ -68,7 +68,7 @@ type Answer = catalog.Answer
 type Recording = catalog.Recording
 
 // Text holds the explanations of a run in one language.
-type Text = catalog.Text
+type Text = catalog.Explanations
 
 // Narration is the explanation shown from one mark until the next.
 type Narration = catalog.Narration

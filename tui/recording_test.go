@@ -29,7 +29,7 @@ func TestPlayer_damagedRecordings(t *testing.T) {
 			t.Fatal(err)
 		}
 		for range 2 {
-			var last *recording.Recording
+			var last *recording.Stored
 			for data, tries := whole, 0; tries < 25; tries++ {
 				damaged := damage(rng, data)
 				if err := os.WriteFile(path, damaged, 0o600); err != nil {
@@ -60,7 +60,7 @@ func TestProgress_recordingsApart(t *testing.T) {
 		path string
 		seen bool
 	}{{"one.json", false}, {"other.json", false}, {"./one.json", true}} {
-		a := tui.NewApp(t.Context(), library.WithRecording(c.path, &recording.Recording{Trace: lesson.Trace}), opts)
+		a := tui.NewApp(t.Context(), library.WithRecording(c.path, &recording.Stored{Trace: lesson.Trace}), opts)
 		if a.Progress.Seen(library.RecordedID, "del") != c.seen {
 			t.Errorf("want %+v", c)
 		}
@@ -76,7 +76,7 @@ func TestRecording_offersOnlyWhatWorks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, _ := open(t, library.WithRecording("run.json", &recording.Recording{Trace: lesson.Trace}), tui.Options{Lesson: library.RecordedID})
+	a, _ := open(t, library.WithRecording("run.json", &recording.Stored{Trace: lesson.Trace}), tui.Options{Lesson: library.RecordedID})
 	screentest.Resize(a, 120, 40)
 	first := screentest.Seen(a)
 	walkToEnd(t, a)
@@ -101,7 +101,7 @@ func damage(rng *rand.Rand, data []byte) []byte {
 	return slices.Concat(data[:at[2]], []byte(choices[rng.IntN(len(choices))]), data[at[3]:])
 }
 
-func playRecording(t *testing.T, r *recording.Recording) {
+func playRecording(t *testing.T, r *recording.Stored) {
 	a := tui.NewApp(t.Context(), library.WithRecording("run.json", r), tui.Options{Lesson: library.RecordedID})
 	screentest.Finish(a, a.Init())
 	screentest.Resize(a, 120, 40)

@@ -9,7 +9,7 @@ type Lab = catalog.Lab
 type Reloader = catalog.Reloader
 
 // Words is a plain text in each language.
-type Words = catalog.Words
+type Words = catalog.Translations
 
 // Change is how a run departs from its variant: added faults and other parameter values.
 type Change = catalog.Change

@@ -29,7 +29,7 @@ var exportFormats = []exportFormat{
 	{"text", ".txt", renderPicture(drawText)},
 }
 
-func drawText(w io.Writer, r picture.Run) error { return picture.Text(w, r, tui.Lanes) }
+func drawText(w io.Writer, r picture.Selection) error { return picture.Text(w, r, tui.Lanes) }
 
 func exportFormatNames() (names []string) {
 	for _, f := range exportFormats {
@@ -74,7 +74,7 @@ func renderPage(ctx context.Context, w io.Writer, s *subject, f *exportFlags) er
 }
 
 // renderPicture returns a renderer that draws the one run which the flags name.
-func renderPicture(draw func(io.Writer, picture.Run) error) renderer {
+func renderPicture(draw func(io.Writer, picture.Selection) error) renderer {
 	return func(ctx context.Context, w io.Writer, s *subject, f *exportFlags) (err error) {
 		var v page.Variant
 		if s.setup.Change.IsZero() {
@@ -87,6 +87,6 @@ func renderPicture(draw func(io.Writer, picture.Run) error) renderer {
 		}
 		lang := f.lang.lang
 		lesson, _ := s.Lesson(lang)
-		return draw(w, picture.Run{ID: s.Name(), Title: lesson.Title, Variant: v.Name, Recording: v.Recording, Lang: lang, At: f.at})
+		return draw(w, picture.Selection{ID: s.Name(), Title: lesson.Title, Variant: v.Name, Recording: v.Recording, Lang: lang, At: f.at})
 	}
 }

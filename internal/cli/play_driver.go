@@ -42,7 +42,7 @@ func (a *app) playOnDriver(ctx context.Context, name string, r driverRun, opts t
 	result := results[0]
 	// No such file exists. The player shows the last element, and keeps its position under the whole path.
 	file := path.Join(sc.ID, result.Variant, r.name())
-	run := &recording.Recording{Trace: result.Trace, Summary: sc.ID + ": " + script.Printable(result.Scenario.Title)}
+	run := &recording.Stored{Trace: result.Trace, Summary: sc.ID + ": " + script.Printable(result.Scenario.Title)}
 	lib := onDriver{
 		fullLibrary: library.WithRecording(file, run).(fullLibrary),
 		setup:       catalog.Setup{Lesson: name, Variant: result.Variant, Change: r.moment.change()},

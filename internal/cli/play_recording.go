@@ -17,7 +17,7 @@ import (
 func isRecording(name string) bool { return strings.EqualFold(filepath.Ext(name), ".json") }
 
 // openRecording reads a recorded run. The variant must be empty or the recorded one.
-func openRecording(path string, m *momentFlags) (*recording.Recording, error) {
+func openRecording(path string, m *momentFlags) (*recording.Stored, error) {
 	if !m.change().IsZero() {
 		return nil, library.ErrRecorded
 	}

@@ -99,7 +99,7 @@ func TestTraining_wrongUsage(t *testing.T) {
 }
 
 func TestTraining_presents(t *testing.T) {
-	var session *agenda.Session
+	var session *agenda.Training
 	a := &app{out: &pipeWriter{w: io.Discard}, errOut: io.Discard, lang: i18n.English, terminal: func() bool { return true }}
 	a.show = func(ctx context.Context, lib catalog.Library, _ tui.Options) (err error) {
 		trainer := lib.(agenda.Trainer)

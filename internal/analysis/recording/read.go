@@ -21,7 +21,7 @@ const (
 
 // ReadFile reads a file of [Marshal], or the JSON of a trace.Trace. The error begins
 // with the path.
-func ReadFile(path string) (*Recording, error) {
+func ReadFile(path string) (*Stored, error) {
 	data, err := script.ReadRegular(path, maxBytes+1)
 	if err != nil {
 		return nil, script.FileError(path, err)
@@ -34,7 +34,7 @@ func ReadFile(path string) (*Recording, error) {
 }
 
 // Parse reads the content of such a file.
-func Parse(data []byte) (*Recording, error) {
+func Parse(data []byte) (*Stored, error) {
 	if len(data) > maxBytes || bytes.Count(data, []byte(","))+bytes.Count(data, []byte("{"))+bytes.Count(data, []byte("[")) > maxValues {
 		return nil, fmt.Errorf("too large: a recorded run has at most %d MiB and %d values", maxBytes>>20, maxValues)
 	}
@@ -51,7 +51,7 @@ func Parse(data []byte) (*Recording, error) {
 	if err := d.validate(); err != nil {
 		return nil, err
 	}
-	r := &Recording{Trace: trace.New(d.Header, d.Events, d.Marks), Summary: d.Summary, sources: map[string]map[int]string{}}
+	r := &Stored{Trace: trace.New(d.Header, d.Events, d.Marks), Summary: d.Summary, sources: map[string]map[int]string{}}
 	for _, l := range d.Sources {
 		if r.sources[l.At.File] == nil {
 			r.sources[l.At.File] = map[int]string{}

@@ -13,8 +13,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Recording is a run that was read from a file. All its texts are printable.
-type Recording struct {
+// Stored is a run that was read from a file. All its texts are printable.
+type Stored struct {
 	Trace *trace.Trace
 	// Summary says what the run shows; it may be empty.
 	Summary string
@@ -39,7 +39,7 @@ type sourceLine struct {
 
 // Source returns the carried lines of a file, with empty lines for the others. The error
 // wraps [fs.ErrNotExist].
-func (r *Recording) Source(file string) (string, error) {
+func (r *Stored) Source(file string) (string, error) {
 	carried := r.sources[file]
 	if carried == nil {
 		return "", fmt.Errorf("the recording has no lines of %q: %w", file, fs.ErrNotExist)

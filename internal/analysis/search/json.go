@@ -18,7 +18,7 @@ type reportJSON struct {
 	Stories    []findingJSON `json:"stories"`
 	Unrepeated []string      `json:"unrepeated,omitempty"`
 	Tried      Tried         `json:"tried"`
-	Ending     Ending        `json:"ending"`
+	Ending     EndReason     `json:"ending"`
 }
 
 type findingJSON struct {

@@ -105,15 +105,15 @@ func (t *Tried) add(o Outcome) {
 	}
 }
 
-// Ending says why a search ended or paused.
-type Ending string
+// EndReason says why a search ended or paused.
+type EndReason string
 
 // The endings.
 const (
-	EndOfRound  Ending = "round"     // only from [Searcher.Next]; another round follows
-	Found       Ending = "found"     // a defect or a stuck run
-	Exhausted   Ending = "exhausted" // no story was left to try
-	OutOfRuns   Ending = "runs"
-	OutOfTime   Ending = "budget"
-	Interrupted Ending = "interrupted"
+	EndOfRound  EndReason = "round"     // only from [Searcher.Next]; another round follows
+	Found       EndReason = "found"     // a defect or a stuck run
+	Exhausted   EndReason = "exhausted" // no story was left to try
+	OutOfRuns   EndReason = "runs"
+	OutOfTime   EndReason = "budget"
+	Interrupted EndReason = "interrupted"
 )

@@ -25,7 +25,7 @@ type Report struct {
 	// invariant, and one without a fault. Defects come first, and [Report.Best] leads.
 	Stories []*Finding
 	Tried   Tried
-	Ending  Ending
+	Ending  EndReason
 	// Unjudged holds the first few stories whose runs ended in an error.
 	Unjudged []Outcome
 	// Unrepeated holds the broken invariant of each story of a library that fresh replays did not confirm.

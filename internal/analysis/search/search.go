@@ -78,7 +78,7 @@ func (s *Searcher) Tried() Tried { return s.tried }
 // Next returns the next failure that the judge accepts, or else nil and the reason to stop.
 // After a failure, [EndOfRound] or [Interrupted], a further call continues the search. The
 // failures do not depend on the number of workers, or on where the search was interrupted.
-func (s *Searcher) Next(ctx context.Context) (*Suspect, Ending) {
+func (s *Searcher) Next(ctx context.Context) (*Suspect, EndReason) {
 	defer collectRarely()()
 	budget := ctx
 	if s.opts.Budget > 0 {
@@ -106,7 +106,7 @@ func (s *Searcher) Next(ctx context.Context) (*Suspect, Ending) {
 }
 
 // ending returns why no further story may be tried, or "".
-func (s *Searcher) ending(ctx, budget context.Context) Ending {
+func (s *Searcher) ending(ctx, budget context.Context) EndReason {
 	switch {
 	case s.done:
 		return Found
@@ -127,7 +127,7 @@ func (s *Searcher) roundIsFull() bool {
 }
 
 // step does the next piece of work, and returns "" unless that ends a round.
-func (s *Searcher) step(ctx context.Context) Ending {
+func (s *Searcher) step(ctx context.Context) EndReason {
 	switch {
 	case len(s.workloads) > 0:
 		if w := s.workloads[0]; s.record(ctx, w, w.Outcome, "") {
@@ -143,7 +143,7 @@ func (s *Searcher) step(ctx context.Context) Ending {
 	return ""
 }
 
-func (s *Searcher) endRound() Ending {
+func (s *Searcher) endRound() EndReason {
 	if s.round == 1 && s.defect {
 		return Found
 	}

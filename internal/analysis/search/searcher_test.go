@@ -45,7 +45,7 @@ func explore(t *testing.T, workers int, n int64) (log []string, tried Tried, run
 	if err != nil {
 		t.Fatal(err)
 	}
-	for ending := Ending(""); ending != Exhausted; {
+	for ending := EndReason(""); ending != Exhausted; {
 		ctx, cancel := context.WithCancel(t.Context())
 		interrupt = cancel
 		var found *Suspect

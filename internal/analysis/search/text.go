@@ -123,7 +123,7 @@ func (t Tried) Text() i18n.Text {
 	return text
 }
 
-var endings = map[Ending]i18n.Text{
+var endings = map[EndReason]i18n.Text{
 	OutOfRuns:   i18n.New("; the runs are used up", "；次数已用完"),
 	OutOfTime:   i18n.New("; the budget is used up", "；时间已用完"),
 	Interrupted: i18n.New("; interrupted", "；搜索被中断"),

@@ -14,7 +14,7 @@ import (
 func TestCards_firstMockFollowsTheCourse(t *testing.T) {
 	cards, minutes := New(nil).Cards(lessons.English), 0
 	var ids []string
-	for _, card := range drill.Mock(cards, func(int) drill.State { return drill.New }, rand.IntN) {
+	for _, card := range drill.Mock(cards, func(int) drill.Mastery { return drill.New }, rand.IntN) {
 		ids, minutes = append(ids, cards[card].ID), minutes+drill.Minutes(cards, card)
 	}
 	if got := strings.Join(ids, " "); got != "mutex setnx code-release pause herd table stock" || minutes != drill.MockMinutes {

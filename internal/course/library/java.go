@@ -20,5 +20,5 @@ func javaOf(id string) *catalog.Java {
 }
 
 func snippet(s lessons.Snippet) catalog.Snippet {
-	return catalog.Snippet{Code: s.Code, Caption: catalog.WordsOf(i18n.Of(s.Caption))}
+	return catalog.Snippet{Code: s.Code, Caption: catalog.TranslationsOf(i18n.Of(s.Caption))}
 }

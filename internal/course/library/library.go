@@ -60,7 +60,7 @@ func (l *Library) Open(ctx context.Context, id, variant string) (*catalog.Record
 	}
 	params := sc.ParamsOf(sc.Variant(r.Variant))
 	kind := params["kind"]
-	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(kind), Plans: whatif.Plans(sc, r.Variant, params)}
+	rec := &catalog.Recording{Trace: r.Trace, Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(kind), Plans: whatif.Plans(sc, r.Variant, params)}
 	if rec.Focus, err = l.focus(ctx, sc, params); err != nil {
 		return nil, err
 	}
@@ -118,8 +118,8 @@ func (l *Library) scenario(id string) (*script.Scenario, error) {
 }
 
 // commonTexts returns the texts that do not depend on the run.
-func commonTexts(lang i18n.Lang) catalog.Text {
-	t := catalog.Text{Narration: map[string]catalog.Narration{}, Invariants: map[string]string{}}
+func commonTexts(lang i18n.Lang) catalog.Explanations {
+	t := catalog.Explanations{Narration: map[string]catalog.Narration{}, Invariants: map[string]string{}}
 	for _, i := range check.All() {
 		t.Invariants[i.Name] = lessons.Rule(i.Name, lang)
 	}

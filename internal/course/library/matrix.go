@@ -30,7 +30,7 @@ func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
 }
 
 // matrixText describes a run of the matrix as Markdown.
-func matrixText(run matrix.Run, lang i18n.Lang) string {
+func matrixText(run matrix.Evidence, lang i18n.Lang) string {
 	return strings.TrimSpace(asMarkdown(run.Sentence.In(lang)) + "\n\n" + run.Remark(lang))
 }
 

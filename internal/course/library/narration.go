@@ -14,7 +14,7 @@ import (
 
 // texts returns the texts and questions of an unchanged run. For a user's scenario, the
 // results of its expectations replace the lesson.
-func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) catalog.Text {
+func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) catalog.Explanations {
 	if lesson, err := lessons.Load(r.Scenario.ID, lang); err == nil {
 		return lessonTexts(r, lesson)
 	}
@@ -29,7 +29,7 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 	return t
 }
 
-func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Text {
+func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
 	t := commonTexts(lesson.Lang)
 	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), quiz.ForLesson(r, lesson)
 	for _, m := range r.Trace.Marks() {

@@ -19,12 +19,12 @@ const RecordedID = "recording"
 type recorded struct {
 	*Library
 	path string
-	run  *recording.Recording
+	run  *recording.Stored
 }
 
 // WithRecording returns a library of the embedded lessons, preceded by the run that was
 // read from path.
-func WithRecording(path string, run *recording.Recording) catalog.Library {
+func WithRecording(path string, run *recording.Stored) catalog.Library {
 	return &recorded{New(nil), path, run}
 }
 
@@ -48,7 +48,7 @@ func (r *recorded) Open(ctx context.Context, id, variant string) (*catalog.Recor
 	if id != RecordedID {
 		return r.Library.Open(ctx, id, variant)
 	}
-	rec := &catalog.Recording{Trace: r.run.Trace, Texts: map[i18n.Lang]catalog.Text{}}
+	rec := &catalog.Recording{Trace: r.run.Trace, Texts: map[i18n.Lang]catalog.Explanations{}}
 	o := r.outcome()
 	for _, lang := range lessons.Langs {
 		t := commonTexts(lang)

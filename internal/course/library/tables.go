@@ -75,9 +75,9 @@ func (l *Library) focus(ctx context.Context, sc *script.Scenario, params map[str
 }
 
 func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catalog.Table {
-	t := &catalog.Table{Ask: catalog.WordsOf(c.ask), Columns: []catalog.Words{catalog.WordsOf(c.rows)}}
+	t := &catalog.Table{Ask: catalog.TranslationsOf(c.ask), Columns: []catalog.Translations{catalog.TranslationsOf(c.rows)}}
 	for _, col := range c.columns {
-		t.Columns = append(t.Columns, catalog.WordsOf(col.title))
+		t.Columns = append(t.Columns, catalog.TranslationsOf(col.title))
 	}
 	var twins []*runner.Result
 	for _, r := range results {
@@ -89,7 +89,7 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 		if i := slices.IndexFunc(results, func(o *runner.Result) bool { return o.Variant == name }); i >= 0 {
 			twin, twins = results[i], append(twins, results[i])
 		}
-		row := []catalog.Cell{{Text: catalog.WordsOf(i18n.Same(r.Variant)), Verdict: catalog.Unjudged}}
+		row := []catalog.Cell{{Text: catalog.TranslationsOf(i18n.Same(r.Variant)), Verdict: catalog.Unjudged}}
 		for _, col := range c.columns {
 			if col.twin {
 				row = append(row, col.cell(sc, twin))
@@ -105,7 +105,7 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 // cell words a measure of r. A nil r is the twin of a variant that is safe without one.
 func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 	if r == nil {
-		return catalog.Cell{Text: catalog.WordsOf(i18n.New("not needed", "不需要")), Verdict: catalog.Unjudged}
+		return catalog.Cell{Text: catalog.TranslationsOf(i18n.New("not needed", "不需要")), Verdict: catalog.Unjudged}
 	}
 	value := r.Measure(c.measure)
 	cell, text := catalog.Cell{Verdict: catalog.Unjudged}, i18n.Same(value)
@@ -129,6 +129,6 @@ func (c *column) cell(sc *script.Scenario, r *runner.Result) catalog.Cell {
 	case value == "not-held":
 		text = i18n.New("rolled back with lock", "随锁的事务一起回滚")
 	}
-	cell.Text = catalog.WordsOf(text)
+	cell.Text = catalog.TranslationsOf(text)
 	return cell
 }

@@ -72,7 +72,7 @@ func (r row) cell(class story.Class) Cell {
 	all := r.playAll(r.stories(class))
 	c := Cell{Fault: string(class), Tried: len(all)}
 	add := func(p Property, st story.Story) {
-		run := Run{Name: path.Join(Prefix, r.Kind, c.Fault, string(p)), Kind: r.Kind, Fault: c.Fault, Property: p}
+		run := Evidence{Name: path.Join(Prefix, r.Kind, c.Fault, string(p)), Kind: r.Kind, Fault: c.Fault, Property: p}
 		c.Runs = append(c.Runs, told(r.T, run, st))
 	}
 	for _, p := range []Property{Holders, Data, Free} {
@@ -144,10 +144,10 @@ func interest(o search.Outcome) int {
 	return 1
 }
 
-func computeWrong(t *testing.T, kind string) Run {
+func computeWrong(t *testing.T, kind string) Evidence {
 	f := must(search.Search(t.Context(), search.Subject{Kind: kind}, search.Options{Runs: 1000}))(t).Best()
 	if f == nil || f.Verdict != search.Defect {
 		t.Fatal("the search finds no defect: does internal/analysis/search/catalogue.go lack a workload?")
 	}
-	return withFinding(t, Run{Name: Prefix + kind, Kind: kind}, f)
+	return withFinding(t, Evidence{Name: Prefix + kind, Kind: kind}, f)
 }

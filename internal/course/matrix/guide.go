@@ -42,7 +42,7 @@ func Guide(lang i18n.Lang) []lessons.Question {
 	return out
 }
 
-func (r Run) answer(label string, lang i18n.Lang) lessons.Answer {
+func (r Evidence) answer(label string, lang i18n.Lang) lessons.Answer {
 	return lessons.Answer{Text: label + colon.In(lang) + r.Sentence.In(lang), Lesson: r.Name}
 }
 

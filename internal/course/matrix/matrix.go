@@ -36,7 +36,7 @@ type Cell struct {
 	Tried int `json:"tried"`
 	// Runs holds a run for each broken property, and one in which fencing saves the data.
 	// If nothing breaks, its only run shows the lock recovering.
-	Runs []Run `json:"runs,omitempty"`
+	Runs []Evidence `json:"runs,omitempty"`
 	// TakeOver is the longest time from the holder's death to the waiter's grant, or 0.
 	TakeOver time.Duration `json:"take_over_ns,omitempty"`
 }
@@ -56,16 +56,16 @@ var properties = []Property{Holders, Data, Fenced, Free}
 
 // about returns the run that shows a property, or else the first one, and whether the
 // property breaks.
-func (c Cell) about(p Property) (r Run, breaks bool) {
-	if i := slices.IndexFunc(c.Runs, func(r Run) bool { return r.Property == p }); i >= 0 {
+func (c Cell) about(p Property) (r Evidence, breaks bool) {
+	if i := slices.IndexFunc(c.Runs, func(r Evidence) bool { return r.Property == p }); i >= 0 {
 		return c.Runs[i], c.Runs[i].Invariant != ""
 	}
 	return c.Runs[0], false
 }
 
 type tables struct {
-	Locks []Lock `json:"locks"`
-	Wrong []Run  `json:"wrong"`
+	Locks []Lock     `json:"locks"`
+	Wrong []Evidence `json:"wrong"`
 }
 
 //go:embed matrix.json
@@ -83,13 +83,13 @@ var stored = sync.OnceValue(func() *tables {
 func Locks() []Lock { return stored().Locks }
 
 // WrongKinds returns the story of each wrong kind. Callers must not modify them.
-func WrongKinds() []Run { return stored().Wrong }
+func WrongKinds() []Evidence { return stored().Wrong }
 
 // Runs returns the runs of all cells, of the wrong kinds, and those that only the [Summary] shows.
-func Runs() []Run { return append(computedRuns(), twoFaults()...) }
+func Runs() []Evidence { return append(computedRuns(), twoFaults()...) }
 
-func computedRuns() []Run {
-	var out []Run
+func computedRuns() []Evidence {
+	var out []Evidence
 	for _, l := range Locks() {
 		for _, c := range l.Cells {
 			out = append(out, c.Runs...)

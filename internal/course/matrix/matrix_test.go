@@ -32,7 +32,7 @@ func TestTables_complete(t *testing.T) {
 	references, wrong := kinds()
 	all := stored()
 	all.Locks = rows(t, references, all.Locks, func(l Lock) string { return l.Kind }, computeLock)
-	all.Wrong = rows(t, wrong, all.Wrong, func(r Run) string { return r.Kind }, computeWrong)
+	all.Wrong = rows(t, wrong, all.Wrong, func(r Evidence) string { return r.Kind }, computeWrong)
 	generated(t, "matrix.json", string(must(json.MarshalIndent(all, "", "\t"))(t))+"\n", *compute != "")
 }
 
@@ -85,13 +85,13 @@ func TestRuns_replay(t *testing.T) {
 		t.Run(r.Name, func(t *testing.T) {
 			t.Parallel()
 			st := must(r.story())(t)
-			var again Run
+			var again Evidence
 			if r.Fault != "" {
 				again = told(t, r, st)
 			} else if again = withFinding(t, r, must(search.Explain(t.Context(), st, r.Invariant))(t)); len(r.Deviations) == 0 {
 				again.Sentence = r.Sentence // it introduces the workload, which only the search knows
 			}
-			if diff := cmp.Diff(r, again, cmpopts.IgnoreFields(Run{}, "Base")); diff != "" {
+			if diff := cmp.Diff(r, again, cmpopts.IgnoreFields(Evidence{}, "Base")); diff != "" {
 				t.Errorf("run go test ./internal/course/matrix -compute %s\n%s", r.Kind, diff)
 			}
 			opened := must(runner.Settings{Scenario: must(Load(r.Name))(t)}.Run(t.Context()))(t)
@@ -104,7 +104,7 @@ func TestRuns_replay(t *testing.T) {
 
 func TestPage_leadsToEveryRun(t *testing.T) {
 	for _, lang := range lessons.Langs {
-		page, inGuide := Details(lang, func(r Run) string { return r.Name }), map[string]int{}
+		page, inGuide := Details(lang, func(r Evidence) string { return r.Name }), map[string]int{}
 		for _, q := range Guide(lang) {
 			for _, a := range q.Answers {
 				inGuide[a.Lesson]++

@@ -12,7 +12,7 @@ import (
 
 // Details returns the table of each lock and the wrong kinds as Markdown. link gives the address
 // of a run. Entries that break are bold.
-func Details(lang i18n.Lang, link func(Run) string) string {
+func Details(lang i18n.Lang, link func(Evidence) string) string {
 	return page{lang: lang, link: link}.String()
 }
 
@@ -50,7 +50,7 @@ func (e Entry) arguments() string {
 // page renders the details. Without link it is plain text.
 type page struct {
 	lang i18n.Lang
-	link func(Run) string
+	link func(Evidence) string
 }
 
 func (p page) String() string {
@@ -70,7 +70,7 @@ func (l Lock) about(lang i18n.Lang) string {
 	return strings.TrimSpace(paramsLine.Format(lang, l.Params) + "\n\n" + notes[l.Kind].In(lang))
 }
 
-func (p page) linked(label string, r Run, broken bool) string {
+func (p page) linked(label string, r Evidence, broken bool) string {
 	if p.link == nil {
 		return label
 	}

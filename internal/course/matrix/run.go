@@ -18,8 +18,8 @@ import (
 // Prefix begins the name of every run.
 const Prefix = "matrix/"
 
-// Run is a story that backs an entry of the matrix.
-type Run struct {
+// Evidence is a story that backs an entry of the matrix.
+type Evidence struct {
 	// Name is matrix/KIND for a wrong kind, and otherwise matrix/KIND/FAULT, followed by
 	// /PROPERTY if Property is set.
 	Name     string   `json:"name"`
@@ -39,16 +39,16 @@ type Run struct {
 }
 
 // Find returns the run with a name. The name of a cell, matrix/KIND/FAULT, means its first run.
-func Find(name string) (Run, bool) {
+func Find(name string) (Evidence, bool) {
 	if !strings.HasPrefix(name, Prefix) {
-		return Run{}, false
+		return Evidence{}, false
 	}
 	for _, r := range Runs() {
 		if r.Name == name || r.Property != "" && path.Dir(r.Name) == name {
 			return r, true
 		}
 	}
-	return Run{}, false
+	return Evidence{}, false
 }
 
 // Load returns the scenario of the run with a name. The error for an unknown name suggests
@@ -68,7 +68,7 @@ func Load(name string) (*script.Scenario, error) {
 }
 
 // Title names the lock and, for a cell, the fault.
-func (r Run) Title(lang i18n.Lang) string {
+func (r Evidence) Title(lang i18n.Lang) string {
 	if label, ok := map[string]i18n.Text{lateWrite: i18n.New("late write", "写入迟到"), lateNotice: i18n.New("late notice", "通知迟到")}[r.Fault]; ok {
 		return r.Kind + colon.In(lang) + label.In(lang)
 	}
@@ -82,21 +82,21 @@ func (r Run) Title(lang i18n.Lang) string {
 
 // Remark returns what to know besides the sentence, as Markdown: the known limit that applies,
 // and the notes on the lock. It may be empty.
-func (r Run) Remark(lang i18n.Lang) string {
+func (r Evidence) Remark(lang i18n.Lang) string {
 	if r.Limit == "" {
 		return notes[r.Kind].In(lang)
 	}
 	return strings.TrimSpace(r.Limit.Caveat(lang) + "\n\n" + notes[r.Kind].In(lang))
 }
 
-func (r Run) story() (story.Story, error) {
+func (r Evidence) story() (story.Story, error) {
 	sc, err := script.Parse(r.Name, []byte(r.Base))
 	return story.Story{Base: runner.Settings{Scenario: sc}, Deviations: r.Deviations}, err
 }
 
 // File returns the run as a scenario file with one variant. It runs the story for its
 // verdict, which takes a few milliseconds.
-func (r Run) File() ([]byte, error) {
+func (r Evidence) File() ([]byte, error) {
 	st, err := r.story()
 	if err != nil {
 		return nil, err
@@ -105,8 +105,8 @@ func (r Run) File() ([]byte, error) {
 	return st.File(context.Background())
 }
 
-// Scenario returns the parsed [Run.File], with the run's name as its ID.
-func (r Run) Scenario() (*script.Scenario, error) {
+// Scenario returns the parsed [Evidence.File], with the run's name as its ID.
+func (r Evidence) Scenario() (*script.Scenario, error) {
 	file, err := r.File()
 	if err != nil {
 		return nil, err

@@ -42,7 +42,7 @@ func workload(t *testing.T, l Lock, variant string) story.Story {
 	if l.Kind == "consul" { // without a past, A has so low an index that fencing survives a data loss by luck
 		earlier = "try; release; "
 	}
-	return must(Run{Name: "matrix", Base: fmt.Sprintf(`store %s
+	return must(Evidence{Name: "matrix", Base: fmt.Sprintf(`store %s
 lock job
 param kind=%s %s
 resource data=0

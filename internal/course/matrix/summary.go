@@ -6,12 +6,12 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// Outcome is the worst that a fault does to a lock.
-type Outcome int
+// Harm is the worst that a fault does to a lock.
+type Harm int
 
 // The outcomes. The last two have no run.
 const (
-	Safe Outcome = iota
+	Safe Harm = iota
 	TwoHolders
 	StaleWrite // a write lands after the next holder's, although only one client believes in its lock
 	Stuck
@@ -25,11 +25,11 @@ var outcomeNames = []i18n.Text{
 }
 
 // Name returns the outcome in a word or two.
-func (o Outcome) Name(lang i18n.Lang) string { return outcomeNames[o].In(lang) }
+func (o Harm) Name(lang i18n.Lang) string { return outcomeNames[o].In(lang) }
 
 // Entry is a cell of the summary. A test holds its outcome to its run.
 type Entry struct {
-	Outcome Outcome
+	Outcome Harm
 	Caveat  i18n.Text // may be empty
 	// Run names a run of the matrix or a lesson, and Variant the lesson's variant. Both may be empty.
 	Run, Variant string
@@ -53,7 +53,7 @@ var Faults = []i18n.Text{
 }
 
 // shown returns an entry whose run is one of the matrix, or "LESSON VARIANT".
-func shown(o Outcome, run string, caveat i18n.Text) Entry {
+func shown(o Harm, run string, caveat i18n.Text) Entry {
 	if lesson, variant, ok := strings.Cut(run, " "); ok {
 		return Entry{o, caveat, lesson, variant}
 	}

@@ -65,7 +65,7 @@ func brokenBy(t *testing.T, name, variant string) []string {
 	return must(runner.Settings{Scenario: must(load(name))(t), Variant: variant}.Run(t.Context()))(t).Trace.Broken()
 }
 
-func outcomeOf(broken []string) Outcome {
+func outcomeOf(broken []string) Harm {
 	switch {
 	case len(broken) == 0:
 		return Safe

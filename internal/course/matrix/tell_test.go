@@ -13,8 +13,8 @@ import (
 )
 
 // told plays the story of a cell, and fills in what the run shows.
-func told(t *testing.T, r Run, st story.Story) Run {
-	r = Run{Name: r.Name, Kind: r.Kind, Fault: r.Fault, Property: r.Property}
+func told(t *testing.T, r Evidence, st story.Story) Evidence {
+	r = Evidence{Name: r.Name, Kind: r.Kind, Fault: r.Fault, Property: r.Property}
 	o := search.Play(t.Context(), st)
 	if o.Err != nil || o.Missed {
 		t.Fatalf("%s: %v does not strike (error: %v)", r.Name, st.Deviations, o.Err)
@@ -36,7 +36,7 @@ func told(t *testing.T, r Run, st story.Story) Run {
 }
 
 // coping words a run in which the property holds.
-func coping(t *testing.T, r Run, o search.Outcome) (pattern i18n.Text, figure time.Duration) {
+func coping(t *testing.T, r Evidence, o search.Outcome) (pattern i18n.Text, figure time.Duration) {
 	refusal := first(o, func(e *trace.Event) bool { return e.Write != nil && !e.Write.Accepted && e.Peer == "A" })
 	grant := first(o, grantOfB)
 	switch {
@@ -51,13 +51,13 @@ func coping(t *testing.T, r Run, o search.Outcome) (pattern i18n.Text, figure ti
 	return i18n.New("%s, and nothing breaks; B gets the lock at %s.", "%s，没有出错；B 在 %s 时拿到锁。"), time.Duration(grant.At)
 }
 
-func withStory(t *testing.T, r Run, st story.Story) Run {
+func withStory(t *testing.T, r Evidence, st story.Story) Evidence {
 	sc := st.Base.Scenario
 	r.Base, r.Deviations = string(must(sc.FormatVariant(&sc.Variants[0]))(t)), st.Deviations
 	return r
 }
 
-func withFinding(t *testing.T, r Run, f *search.Finding) Run {
+func withFinding(t *testing.T, r Evidence, f *search.Finding) Evidence {
 	r = withStory(t, r, f.Story)
 	r.Invariant, r.Limit, r.Threshold = f.Violation.Invariant, f.Limit, 0
 	if f.Threshold >= 0 {

@@ -18,14 +18,14 @@ const (
 )
 
 // twoFaults returns the summary's runs that add two faults to a lock's workload.
-var twoFaults = sync.OnceValue(func() (runs []Run) {
+var twoFaults = sync.OnceValue(func() (runs []Evidence) {
 	for _, l := range Locks() {
 		add := func(fault, invariant, lines string, sentence i18n.Text) {
 			name := path.Join(Prefix, l.Kind, fault)
 			for _, row := range summary {
 				if slices.ContainsFunc(row.Entries, func(e Entry) bool { return e.Run == name }) {
 					base := l.Cells[0].Runs[0].Base + lines
-					runs = append(runs, Run{Name: name, Kind: l.Kind, Fault: fault, Invariant: invariant, Sentence: sentence, Base: base})
+					runs = append(runs, Evidence{Name: name, Kind: l.Kind, Fault: fault, Invariant: invariant, Sentence: sentence, Base: base})
 				}
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-var curator = Library{"Curator", "5.9.0"}
+var curator = Release{"Curator", "5.9.0"}
 
 var curatorStories = []*Story{{
 	ID: "curator/03", Lesson: "zookeeper/03-predecessor", Library: curator, Headline: "woken", Ending: "order",
@@ -16,7 +16,7 @@ var curatorStories = []*Story{{
 	Summary: i18n.New("- Curator creates a sequential node, lists the queue, and watches the node just ahead.\n- Each hand-off costs one wake-up and one list request.",
 		"- Curator 创建顺序节点，列出队列，再监听紧排在前面的节点。\n- 每次交接只需一次唤醒和一次列表请求。"),
 	Variants: map[string]i18n.Text{"queue": i18n.New("Each client works for 100 ms.", "每个客户端工作 100 毫秒。")},
-	stops: []stop{
+	stops: []narratedMark{
 		{"a-holds", "", 0, "A", "granted",
 			i18n.New("A has created node 0 and listed the queue. It is first, so it holds the lock.", "A 创建了节点 0，并列出队列。它排第一，所以持有锁。")},
 		{"b-watches-a", "", 0, "zookeeper", "0000000000 watch",
@@ -36,7 +36,7 @@ var curatorStories = []*Story{{
 	Summary: i18n.New("- After a lost reply, Curator lists the queue and finds its node by the ID in its name.\n- B keeps its turn, and leaves no node behind.",
 		"- 应答丢失后，Curator 列出队列，凭名字里的 ID 认出自己的节点。\n- B 的位置还在，也没有留下多余的节点。"),
 	Variants: map[string]i18n.Text{"protection": i18n.New("`InterProcessMutex` always uses `withProtection()`.", "`InterProcessMutex` 总是使用 `withProtection()`。")},
-	stops: []stop{
+	stops: []narratedMark{
 		{"answer-lost", "", 0, "B", "disconnected",
 			i18n.New("The server has created node 1 for B, but the connection breaks before the reply arrives.", "服务器为 B 创建了节点 1，但应答还没到，连接就断了。")},
 		{"c-waits", "", 0, "zookeeper", "0000000001 watch",
@@ -55,7 +55,7 @@ var curatorStories = []*Story{{
 	Intro:    i18n.New("A locks twice and releases twice. B waits.", "A 加锁两次，释放两次。B 在等待。"),
 	Summary:  i18n.New("- Curator counts re-entries in the client. ZooKeeper sees one create and one delete.", "- Curator 在客户端记录重入次数。ZooKeeper 只看到一次创建和一次删除。"),
 	Variants: map[string]i18n.Text{"one-node": i18n.New("Both calls use the same thread and the same mutex object.", "两次调用在同一个线程里，用的是同一个锁对象。")},
-	stops: []stop{
+	stops: []narratedMark{
 		{"a-holds", "", 0, "A", "granted",
 			i18n.New("A has created node 0, and holds the lock.", "A 创建了节点 0，持有锁。")},
 		{"a-enters-again", "", 100 * time.Millisecond, "A", "granted",

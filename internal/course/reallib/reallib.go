@@ -20,16 +20,16 @@ import (
 //go:embed runs
 var files embed.FS
 
-// Library is a released version of a lock library.
-type Library struct{ Name, Version string }
+// Release is a released version of a lock library.
+type Release struct{ Name, Version string }
 
-func (l Library) String() string { return l.Name + " " + l.Version }
+func (l Release) String() string { return l.Name + " " + l.Version }
 
 // Story is a lesson's story, run on a real library. Its texts are Markdown, except for Topic.
 type Story struct {
 	ID      string // such as redisson/05: the folder of the driver in examples/, and the lesson's number
 	Lesson  string // the full ID
-	Library Library
+	Library Release
 	// Headline, Ending and Pair are as in lessons/routes.txt.
 	Headline, Ending string
 	Pair             []string
@@ -37,7 +37,7 @@ type Story struct {
 	Topic, Question, Intro, Summary i18n.Text
 	Variants                        map[string]i18n.Text // how each differs from the others
 
-	stops []stop
+	stops []narratedMark
 }
 
 // Stories returns all stories. Callers must not change them.

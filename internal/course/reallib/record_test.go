@@ -26,7 +26,7 @@ var update = flag.Bool("update", false, "record the runs again, with the real li
 // TestRecordings_realLibraries needs Java. It compares outcomes and not every step, because the
 // order of a JVM's threads within one instant is not promised.
 func TestRecordings_realLibraries(t *testing.T) {
-	for _, library := range []Library{redisson, curator} {
+	for _, library := range []Release{redisson, curator} {
 		t.Run(library.Name, func(t *testing.T) {
 			t.Parallel()
 			lock := open(t, library)
@@ -91,10 +91,10 @@ func outcomes(tr *trace.Trace) map[string][]string {
 	return out
 }
 
-func example(l Library) string { return strings.ToLower(l.Name) }
+func example(l Release) string { return strings.ToLower(l.Name) }
 
 // open returns a library's lock. Redisson keeps its default lease.
-func open(t *testing.T, library Library) *driver.Lock {
+func open(t *testing.T, library Release) *driver.Lock {
 	name := example(library)
 	command := drivers.Command(t, name)
 	start := func(args ...string) driver.Host {

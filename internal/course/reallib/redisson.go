@@ -6,7 +6,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-var redisson = Library{"Redisson", "4.8.0"}
+var redisson = Release{"Redisson", "4.8.0"}
 
 var redissonStories = []*Story{{
 	ID: "redisson/05", Lesson: "redis/05-watchdog", Library: redisson, Headline: "holders", Ending: "workers", Pair: []string{"lease-time", "watchdog"},
@@ -20,7 +20,7 @@ var redissonStories = []*Story{{
 		"watchdog":       i18n.New("A passes no `leaseTime`.", "A 不传 `leaseTime`。"),
 		"watchdog-crash": i18n.New("A passes no `leaseTime`, and crashes at 42 s.", "A 不传 `leaseTime`，并在第 42 秒崩溃。"),
 	},
-	stops: []stop{
+	stops: []narratedMark{
 		{"a-granted", "", 0, "A", "granted",
 			i18n.New("Redisson's script has written a hash that expires in 30 s; here `nil` means success. A starts its 75 s of work.", "Redisson 的脚本写入了一个 30 秒后过期的哈希，返回 `nil` 表示成功。A 开始 75 秒的工作。")},
 		{"b-waits", "", 0, "B", "SUBSCRIBE",
@@ -49,7 +49,7 @@ var redissonStories = []*Story{{
 		"same-lease":    i18n.New("The inner function also asks for 10 s.", "内层函数也要 10 秒。"),
 		"shorter-lease": i18n.New("The inner function asks for 5 s.", "内层函数只要 5 秒。"),
 	},
-	stops: []stop{
+	stops: []narratedMark{
 		{"a-enters", "", 0, "A", "granted",
 			i18n.New("The key is a hash. Its field names A's client and thread, and counts 1. The script's `nil` means success.", "键是一个哈希：字段标识 A 的客户端和线程，计数为 1。脚本返回 `nil` 表示成功。")},
 		{"a-reenters", "same-lease", time.Second, "redis", "EVALSHA (hincrby pexpire)",
@@ -78,7 +78,7 @@ var redissonStories = []*Story{{
 		"early": i18n.New("The pause begins just after a renewal.", "暂停紧跟在一次续期之后。"),
 		"late":  i18n.New("The pause begins just before the next renewal.", "暂停发生在下一次续期之前。"),
 	},
-	stops: []stop{
+	stops: []narratedMark{
 		{"a-granted", "", 0, "A", "granted",
 			i18n.New("A has the lock for 30 s. The watchdog will renew it every 10 s.", "A 拿到 30 秒的租约，看门狗每 10 秒续一次。")},
 		{"a-paused", "early", 0, "A", "paused",
@@ -105,7 +105,7 @@ var redissonStories = []*Story{{
 		"no-copy":  i18n.New("The primary crashes before a replica has the key.", "副本还没收到键，主节点就崩溃了。"),
 		"one-copy": i18n.New("Only replica1 gets the key, and the sentinels then lose contact with it.", "只有 replica1 收到了键，随后哨兵又与它失联。"),
 	},
-	stops: []stop{
+	stops: []narratedMark{
 		{"a-asks", "", 0, "primary", "EVALSHA (hincrby pexpire)",
 			i18n.New("A's script succeeds on the primary, and returns `nil`. Redisson has also sent `WAIT 2 1000`: wait up to 1 s for both replicas.", "A 的脚本在主节点上加锁成功，返回 `nil`。Redisson 还发了 `WAIT 2 1000`：等两个副本确认，最多 1 秒。")},
 		{"primary-dies", "no-copy", 0, "primary", "dies",

@@ -10,9 +10,9 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// stop is a narrated mark. Unlike a scenario's mark it has no exact time, which another version
+// narratedMark is a narrated mark. Unlike a scenario's mark it has no exact time, which another version
 // of the library would change: it is at the actor's first step, from a time on, that contains says.
-type stop struct {
+type narratedMark struct {
 	mark        string
 	variants    string // separated by spaces; empty means all
 	from        time.Duration
@@ -20,7 +20,7 @@ type stop struct {
 	text        i18n.Text
 }
 
-func (s *stop) appliesTo(variant string) bool {
+func (s *narratedMark) appliesTo(variant string) bool {
 	return s.variants == "" || slices.Contains(strings.Fields(s.variants), variant)
 }
 

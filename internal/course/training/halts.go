@@ -27,8 +27,8 @@ const (
 	decisive               // never left out
 )
 
-// stop is a step at which a run could halt.
-type stop struct {
+// candidate is a step at which a run could halt.
+type candidate struct {
 	run, step int
 	weight    weight
 }
@@ -40,11 +40,11 @@ func chooseHalts(p *Part) (needs int) {
 	if p.Java {
 		spent += forJava
 	}
-	var stops []stop
+	var stops []candidate
 	for i := range p.Runs {
 		stops, spent = append(stops, w.weigh(i, &p.Runs[i])...), spent+time.Duration(len(p.Runs[i].Asks))*perVote
 	}
-	slices.SortStableFunc(stops, func(a, b stop) int { return cmp.Compare(b.weight, a.weight) })
+	slices.SortStableFunc(stops, func(a, b candidate) int { return cmp.Compare(b.weight, a.weight) })
 	for _, s := range stops {
 		if spent += perHalt; s.weight == decisive {
 			needs = int((spent + time.Minute - 1) / time.Minute)

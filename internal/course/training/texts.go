@@ -39,7 +39,7 @@ func uncited(text string) string {
 // which its summary tells in words.
 func forRoom(rec *catalog.Recording) *catalog.Recording {
 	out := *rec
-	out.Plans, out.Texts = nil, map[i18n.Lang]catalog.Text{}
+	out.Plans, out.Texts = nil, map[i18n.Lang]catalog.Explanations{}
 	for lang, text := range rec.Texts {
 		told := map[string]catalog.Narration{}
 		for mark, n := range text.Narration {

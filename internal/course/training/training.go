@@ -6,11 +6,11 @@ import "github.com/lockstep-sim/lockstep/internal/model/agenda"
 
 // The types of a session; see package agenda.
 type (
-	Session  = agenda.Session
+	Session  = agenda.Training
 	Part     = agenda.Part
 	Kind     = agenda.Kind
-	Run      = agenda.Run
-	Question = agenda.Question
+	Run      = agenda.Showing
+	Question = agenda.Task
 )
 
 // The kinds of part.

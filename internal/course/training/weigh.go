@@ -14,15 +14,15 @@ import (
 
 // weigher remembers the earlier runs of a lesson.
 type weigher struct {
-	before route.Run
+	before route.Leg
 	told   map[string]bool // their narrations
 }
 
 // weigh returns the stops of a run from its opening on. The opening, the answers to the lesson's
 // questions, the broken rules and the payoff of a cure are decisive.
-func (w *weigher) weigh(index int, r *Run) (stops []stop) {
+func (w *weigher) weigh(index int, r *Run) (stops []candidate) {
 	tl, questions := timeline.New(r.Recording.Trace), catalog.TextIn(r.Recording, i18n.English).Predictions
-	run, opening := route.Run{Recording: r.Recording, Timeline: tl}, 0
+	run, opening := route.Leg{Recording: r.Recording, Timeline: tl}, 0
 	prepared := questions
 	if index > 0 {
 		opening, prepared = route.Opening(run, w.before), r.Asks
@@ -33,7 +33,7 @@ func (w *weigher) weigh(index int, r *Run) (stops []stop) {
 	halts := slices.DeleteFunc(route.Halts(tl, questions, opening), func(h route.Halt) bool { return h.Asks != nil })
 	previous, broken, payoff := opening, map[string]bool{}, w.payoff(r, tl, halts[1:])
 	for i, h := range halts {
-		s, text, last := stop{index, h.Step, detail}, narration(r.Recording, tl, h.Step, i18n.English), i == len(halts)-1
+		s, text, last := candidate{index, h.Step, detail}, narration(r.Recording, tl, h.Step, i18n.English), i == len(halts)-1
 		for step := previous + 1; step <= h.Step; step++ {
 			s.weight = max(s.weight, weightOf(tl.Trace.Event(step), broken))
 		}

@@ -49,11 +49,11 @@ func changed(x *Experiment, c catalog.Change) *Experiment {
 // try compares with a recording whose narration repeats the names of its marks.
 func try(t *testing.T, x *Experiment) *catalog.Trial {
 	base := must(changed(x, catalog.Change{}).Run(t.Context())).Trace
-	text := catalog.Text{Narration: map[string]catalog.Narration{lessons.Start: {Body: lessons.Start}}}
+	text := catalog.Explanations{Narration: map[string]catalog.Narration{lessons.Start: {Body: lessons.Start}}}
 	for _, m := range base.Marks() {
 		text.Narration[m.Name] = catalog.Narration{Body: m.Name}
 	}
-	return must(x.Try(t.Context(), &catalog.Recording{Trace: base, Texts: map[i18n.Lang]catalog.Text{i18n.English: text}}))
+	return must(x.Try(t.Context(), &catalog.Recording{Trace: base, Texts: map[i18n.Lang]catalog.Explanations{i18n.English: text}}))
 }
 
 var (
@@ -61,7 +61,7 @@ var (
 	leftover = regexp.MustCompile(`%!|LENGTH|PEERS|  |map\[`)
 )
 
-func checkWords(t *testing.T, all ...catalog.Words) {
+func checkWords(t *testing.T, all ...catalog.Translations) {
 	t.Helper()
 	for _, w := range all {
 		if en, zh := w[i18n.English], w[i18n.Chinese]; en == "" || han.MatchString(en) || !han.MatchString(zh) || leftover.MatchString(en+zh) {

@@ -73,11 +73,11 @@ func (m *menu) ranged(ctx context.Context, lengths []length, build func(time.Dur
 		if len(faults) > 1 {
 			text = i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", text, m.x.predicate(faults[1]), l.d)
 		}
-		option := catalog.OfferOption{Text: catalog.WordsOf(text), Note: catalog.WordsOf(l.note), Change: m.x.plus(faults.String()).change}
+		option := catalog.OfferOption{Text: catalog.TranslationsOf(text), Note: catalog.TranslationsOf(l.note), Change: m.x.plus(faults.String()).change}
 		if l.d > 0 {
 			option.Length = i18n.Duration(l.d)
 		}
-		offer.Subject, offer.Options = catalog.WordsOf(subject(faults[0])), append(offer.Options, option)
+		offer.Subject, offer.Options = catalog.TranslationsOf(subject(faults[0])), append(offer.Options, option)
 	}
 	offer.Default = len(offer.Options) / 2
 	m.offers = append(m.offers, offer)

@@ -16,7 +16,7 @@ const longRun = 5000
 func (m *menu) parameters(ctx context.Context) {
 	limit := len(m.offers) + maxParams
 	for _, name := range []string{"ttl", "work", "pause", "lag", "lock-delay", "renew", "poll"} {
-		offer := catalog.Offer{Subject: catalog.WordsOf(i18n.New("the run", "整个运行"))}
+		offer := catalog.Offer{Subject: catalog.TranslationsOf(i18n.New("the run", "整个运行"))}
 		for _, value := range m.otherValues(name) {
 			if len(m.offers) == limit || m.x.settings.Scenario.CheckSetting(name, value) != nil {
 				continue
@@ -25,10 +25,10 @@ func (m *menu) parameters(ctx context.Context) {
 			if !m.affects(ctx, y) {
 				continue
 			}
-			option := catalog.OfferOption{Text: catalog.WordsOf(setting(name, value)), Change: y.change}
+			option := catalog.OfferOption{Text: catalog.TranslationsOf(setting(name, value)), Change: y.change}
 			if d := m.x.duration(value); d > 0 {
 				option.Length = i18n.Duration(d)
-				option.Text = catalog.WordsOf(i18n.Sprintf("%v instead of %v", "%v（原为 %v）", setting(name, value), m.x.duration("$"+name)))
+				option.Text = catalog.TranslationsOf(i18n.Sprintf("%v instead of %v", "%v（原为 %v）", setting(name, value), m.x.duration("$"+name)))
 			}
 			offer.Options = append(offer.Options, option)
 		}

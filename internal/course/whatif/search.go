@@ -116,7 +116,7 @@ func (s *Search) count(t search.Tried) {
 
 func (s *Search) report(note i18n.Text) {
 	if p := s.progress; s.listener != nil {
-		p.Note = catalog.WordsOf(note)
+		p.Note = catalog.TranslationsOf(note)
 		s.listener(p)
 	}
 }

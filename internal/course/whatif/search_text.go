@@ -29,7 +29,7 @@ func (s *Search) describe(f *search.Finding) *catalog.SearchResult {
 	f.Threshold = -1 // near says it in more detail than the sentence would
 	text := lines(s.alreadyBroken(), f.Text(), avoided(s.base.Trace, f.Trace, true), near, f.Limit.Advice(), s.onlyData())
 	return &catalog.SearchResult{
-		Title: catalog.WordsOf(title(f.Story)), Text: catalog.WordsOf(text), Found: true, More: true,
+		Title: catalog.TranslationsOf(title(f.Story)), Text: catalog.TranslationsOf(text), Found: true, More: true,
 		Change: s.with(f.Story).change, Step: firstDifference(s.base.Trace, f.Trace),
 	}
 }
@@ -67,12 +67,12 @@ func (s *Search) onlyData() i18n.Text {
 // endOfRound sums up the rounds so far.
 func (s *Search) endOfRound(more bool) *catalog.SearchResult {
 	p, tried := s.progress, s.searcher.Tried()
-	r := &catalog.SearchResult{Title: catalog.WordsOf(i18n.Sprintf("%v did not break", "%v 没有出错", s.x.settings.Variant)), More: more}
+	r := &catalog.SearchResult{Title: catalog.TranslationsOf(i18n.Sprintf("%v did not break", "%v 没有出错", s.x.settings.Variant)), More: more}
 	var text i18n.Text
 	if len(s.found) > 0 {
-		r.Title = catalog.WordsOf(i18n.New("No other way found", "没有找到别的办法"))
+		r.Title = catalog.TranslationsOf(i18n.New("No other way found", "没有找到别的办法"))
 	} else if broken := s.alreadyBroken(); !broken.IsZero() {
-		r.Title = catalog.WordsOf(i18n.New("This run is already broken", "这次运行本来就会出错"))
+		r.Title = catalog.TranslationsOf(i18n.New("This run is already broken", "这次运行本来就会出错"))
 		text = join(" ", "", broken, i18n.New("No further rule broke.", "没有违反新的规则。"))
 	}
 	text = lines(text, i18n.Sprintf("Tried %v single faults and %v random combinations of up to %v.", "试过 %v 个单独的故障和 %v 个随机组合（每个最多 %v 个故障）。",
@@ -83,7 +83,7 @@ func (s *Search) endOfRound(more bool) *catalog.SearchResult {
 	if tried.Unjudged > 0 {
 		text = lines(text, i18n.Sprintf("%v of the runs could not be judged.", "其中 %v 次运行无法判定。", tried.Unjudged))
 	}
-	r.Text = catalog.WordsOf(lines(text, i18n.Sprintf("This is not a proof. Not tried: %v faults, other clients and start times.",
+	r.Text = catalog.TranslationsOf(lines(text, i18n.Sprintf("This is not a proof. Not tried: %v faults, other clients and start times.",
 		"这并不是证明。还没试过：%v 个故障叠加、别的客户端和开始时间。", p.Faults+1)))
 	return r
 }
@@ -93,5 +93,5 @@ func (s *Search) stopped() *catalog.SearchResult {
 	if len(s.found) > 0 {
 		text = i18n.New("No other way found so far.", "目前还没有找到别的办法。")
 	}
-	return &catalog.SearchResult{Title: catalog.WordsOf(i18n.Sprintf("Stopped after %v runs", "运行 %v 次后停止", s.progress.Runs)), Text: catalog.WordsOf(text), More: true}
+	return &catalog.SearchResult{Title: catalog.TranslationsOf(i18n.Sprintf("Stopped after %v runs", "运行 %v 次后停止", s.progress.Runs)), Text: catalog.TranslationsOf(text), More: true}
 }

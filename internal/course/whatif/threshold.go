@@ -68,11 +68,11 @@ func (x *Experiment) faultThreshold(ctx context.Context, f script.Fault) (*catal
 	noun := search.ClassOfFault(f.Kind.Text).Noun
 	d, found := firstThatMatters(0, lengths, breaks)
 	if !found {
-		return &catalog.Threshold{Text: catalog.WordsOf(i18n.Sprintf("No %[2]v here broke a further rule (tried up to %[1]v).",
+		return &catalog.Threshold{Text: catalog.TranslationsOf(i18n.Sprintf("No %[2]v here broke a further rule (tried up to %[1]v).",
 			"最长试到 %v，此处的%v都没有违反新的规则。", d, noun))}, nil
 	}
 	return &catalog.Threshold{
-		Text:   catalog.WordsOf(i18n.Sprintf("Here it takes a %v of %v to break the rule %v.", "%v达到 %v 才有影响：会违反规则%v。", noun, d, rule(broken))),
+		Text:   catalog.TranslationsOf(i18n.Sprintf("Here it takes a %v of %v to break the rule %v.", "%v达到 %v 才有影响：会违反规则%v。", noun, d, rule(broken))),
 		Length: i18n.Duration(d), Change: x.plus(x.lasting(f, d)).change,
 	}, nil
 }
@@ -99,10 +99,10 @@ func (x *Experiment) paramThreshold(ctx context.Context, name string) (*catalog.
 		return err == nil && len(newViolations(base.Trace, r.Trace))+len(newViolations(r.Trace, base.Trace)) > 0
 	})
 	if !found {
-		return &catalog.Threshold{Text: catalog.WordsOf(i18n.Sprintf("The same rules hold even if %v.", "即使把 %v，各条规则的结果也不变。", setting(name, instant(d))))}, nil
+		return &catalog.Threshold{Text: catalog.TranslationsOf(i18n.Sprintf("The same rules hold even if %v.", "即使把 %v，各条规则的结果也不变。", setting(name, instant(d))))}, nil
 	}
 	return &catalog.Threshold{
-		Text:   catalog.WordsOf(i18n.Sprintf("It matters when %v %v.", "%v %v才有影响。", setting(name, instant(d)), beyond)),
+		Text:   catalog.TranslationsOf(i18n.Sprintf("It matters when %v %v.", "%v %v才有影响。", setting(name, instant(d)), beyond)),
 		Length: i18n.Duration(d), Change: x.withParam(name, instant(d)).change,
 	}, nil
 }

@@ -40,19 +40,19 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		return nil, err
 	}
 	t := &catalog.Trial{
-		Recording: base, Name: catalog.WordsOf(x.Name()), Verdict: verdict(r.Trace),
+		Recording: base, Name: catalog.TranslationsOf(x.Name()), Verdict: verdict(r.Trace),
 		Step: firstDifference(base.Trace, r.Trace), Breaks: len(newViolations(base.Trace, r.Trace)) > 0,
 	}
 	summary, matters := effect(base, r, t.Step)
-	if t.Effect, t.Matters = catalog.WordsOf(summary), matters; x.change.IsZero() {
+	if t.Effect, t.Matters = catalog.TranslationsOf(summary), matters; x.change.IsZero() {
 		return t, nil
 	}
 	if !t.Breaks {
 		summary = join(" ", "", summary, cutShort(base.Trace, r.Trace))
 	}
-	t.Effect = catalog.WordsOf(join(" ", "", x.Notice(), summary))
+	t.Effect = catalog.TranslationsOf(join(" ", "", x.Notice(), summary))
 	t.Recording = &catalog.Recording{
-		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Text{}, Mistake: textbook.Mistake(x.params()["kind"]),
+		Trace: x.withChangeMark(r.Trace, t.Step), Texts: map[i18n.Lang]catalog.Explanations{}, Mistake: textbook.Mistake(x.params()["kind"]),
 		Plans: Plans(x.settings.Scenario, r.Variant, x.params()), Focus: x.focus(base.Focus),
 	}
 	for lang, text := range base.Texts {
@@ -114,7 +114,7 @@ func precedes(t *trace.Trace, m trace.Mark, step int) bool {
 var noMarkup = strings.NewReplacer(`\`, `\\`, "`", "\\`", "[", `\[`, "]", `\]`, "*", `\*`)
 
 // changedText returns the texts of the unchanged run as far as they hold for the changed one.
-func (x *Experiment) changedText(text catalog.Text, t *catalog.Trial, lang i18n.Lang) catalog.Text {
+func (x *Experiment) changedText(text catalog.Explanations, t *catalog.Trial, lang i18n.Lang) catalog.Explanations {
 	narration := map[string]catalog.Narration{}
 	for _, m := range t.Recording.Trace.Marks() {
 		if n, ok := text.Narration[m.Name]; ok {

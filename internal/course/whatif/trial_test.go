@@ -55,7 +55,7 @@ func TestTry_dropsFalseNarration(t *testing.T) {
 
 func TestName_everyFault(t *testing.T) {
 	for _, f := range script.Faults() {
-		checkWords(t, catalog.WordsOf(safeRelease(f.Example).Name()))
+		checkWords(t, catalog.TranslationsOf(safeRelease(f.Example).Name()))
 		if x := safeRelease(); x.predicate(x.parse(f.Example)[0]).In(i18n.English) == "" {
 			t.Errorf("%s has no words", f.Example)
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
 
-// Session is a plan, resolved and run, in one language.
-type Session struct {
+// Training is a plan, resolved and run, in one language.
+type Training struct {
 	Title   string // plain text
 	Lang    i18n.Lang
 	Minutes int    // the sum of the parts
@@ -42,10 +42,10 @@ type Part struct {
 	Notes, Closing string // Markdown, for the speaker at the first slide and at the last; may be empty
 
 	Lesson    catalog.Lesson // of a Lesson
-	Runs      []Run          // of a Lesson: the variants to show, in order
+	Runs      []Showing      // of a Lesson: the variants to show, in order
 	Cover     string         // of a Lesson: replaces the Title, which may tell an answer, until the votes are over
 	Java      bool           // of a Lesson: the plan has time for its Java
-	Questions []Question     // of a Room or a Quiz
+	Questions []Task         // of a Room or a Quiz
 	Fixes     string         // of a Room: Markdown that answers [FixesTitle]
 }
 
@@ -61,8 +61,8 @@ func Fingers(n int) i18n.Text {
 	return i18n.Sprintf("%d fingers", "%d 根手指", n)
 }
 
-// Run is a variant with the steps to show.
-type Run struct {
+// Showing is a variant with the steps to show.
+type Showing struct {
 	Variant   catalog.Variant
 	Label     string // such as "Run 2"; the variant's name if no sentence describes it
 	Recording *catalog.Recording
@@ -74,7 +74,7 @@ type Run struct {
 }
 
 // Clicks merges the halts and the questions of a run in the order in which "next" visits them.
-func (r *Run) Clicks() []route.Halt {
+func (r *Showing) Clicks() []route.Halt {
 	var all []route.Halt
 	for _, step := range r.Halts {
 		all = append(all, route.Halt{Step: step})
@@ -86,11 +86,11 @@ func (r *Run) Clicks() []route.Halt {
 	return all
 }
 
-// Question is a task of the room's exercise or of the quiz. Its picture stops at step
+// Task is a task of the room's exercise or of the quiz. Its picture stops at step
 // Prediction.Event-1, and that of its answer at [catalog.AnswerStep].
-type Question struct {
+type Task struct {
 	Lesson     catalog.Lesson // its title may give the answer away
-	Run        Run
+	Run        Showing
 	Scene      string             // Markdown: who does what; empty if the room knows the lesson
 	Setting    string             // Markdown: what is special about this run; may be empty
 	Prediction catalog.Prediction // the text, the choices and the run's answer

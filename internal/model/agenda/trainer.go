@@ -13,5 +13,5 @@ type Trainer interface {
 	// Presents returns the plan to present in place of the start screen, or "".
 	Presents() string
 	// Training runs a plan. Its sessions have the same halts in every language.
-	Training(ctx context.Context, plan string, lang i18n.Lang) (*Session, error)
+	Training(ctx context.Context, plan string, lang i18n.Lang) (*Training, error)
 }

@@ -85,8 +85,8 @@ type Java struct {
 
 // Snippet is about ten lines of source code.
 type Snippet struct {
-	Code    string // without common indentation and without a final newline
-	Caption Words  // one or two sentences of Markdown
+	Code    string       // without common indentation and without a final newline
+	Caption Translations // one or two sentences of Markdown
 }
 
 // Variant is one way of running a lesson.
@@ -137,7 +137,7 @@ type Answer struct {
 // Recording is a lesson that has been run. It is not changed once Open has returned it.
 type Recording struct {
 	Trace *trace.Trace
-	Texts map[i18n.Lang]Text
+	Texts map[i18n.Lang]Explanations
 	// Mistake is nil unless the run's lock is a textbook lock with a mistake.
 	Mistake *Mistake
 	// Plans holds each client's script as one line, by the client's name. It may be nil.
@@ -159,15 +159,15 @@ type Edit struct{ Right, Wrong Lines }
 type Lines struct{ First, Count int }
 
 // TextIn returns the explanations of a run in lang, or in English if it has none in lang.
-func TextIn(r *Recording, lang i18n.Lang) Text {
+func TextIn(r *Recording, lang i18n.Lang) Explanations {
 	if t, ok := r.Texts[lang]; ok {
 		return t
 	}
 	return r.Texts[i18n.English]
 }
 
-// Text holds the explanations of a run in one language.
-type Text struct {
+// Explanations holds the explanations of a run in one language.
+type Explanations struct {
 	Lesson     string               // the whole lesson, Markdown
 	Summary    string               // the points to remember, Markdown
 	Narration  map[string]Narration // by the name of a mark

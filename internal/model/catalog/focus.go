@@ -13,13 +13,13 @@ type Focus struct {
 
 // Table holds measures of a lesson's variants.
 type Table struct {
-	Ask     Words
-	Columns []Words // the first is that of the rows' names
+	Ask     Translations
+	Columns []Translations // the first is that of the rows' names
 	Rows    [][]Cell
 }
 
 // Cell is an entry of a [Table].
 type Cell struct {
-	Text    Words
+	Text    Translations
 	Verdict Verdict // Unjudged for a plain value
 }

@@ -55,15 +55,15 @@ type Reloader interface {
 	Reload(ctx context.Context) (id string, err error)
 }
 
-// Words is a plain text in each language.
-type Words map[i18n.Lang]string
+// Translations is a plain text in each language.
+type Translations map[i18n.Lang]string
 
-// WordsOf converts a text to the released form that this contract uses. No text gives nil.
-func WordsOf(t i18n.Text) Words {
+// TranslationsOf converts a text to the released form that this contract uses. No text gives nil.
+func TranslationsOf(t i18n.Text) Translations {
 	if t.IsZero() {
 		return nil
 	}
-	return Words{i18n.English: t.En, i18n.Chinese: t.Zh}
+	return Translations{i18n.English: t.En, i18n.Chinese: t.Zh}
 }
 
 // Change is how a run departs from its variant. The zero value changes nothing.
@@ -89,24 +89,24 @@ type Setup struct {
 
 // Offer is something that can happen at a step.
 type Offer struct {
-	Subject Words         // such as "A", "B's SET" or "the run"
+	Subject Translations  // such as "A", "B's SET" or "the run"
 	Options []OfferOption // at least one; several differ in length, shortest first
 	Default int           // the index of the option to show first
 }
 
 // OfferOption is an offer with one particular length.
 type OfferOption struct {
-	Text   Words  // continues the subject, such as "pauses for 300 ms"
-	Length string // the part of Text that varies, such as "300 ms"; may be empty
-	Note   Words  // such as "past the end of its lease"; may be empty
-	Change Change // the whole change, including that of the setup
+	Text   Translations // continues the subject, such as "pauses for 300 ms"
+	Length string       // the part of Text that varies, such as "300 ms"; may be empty
+	Note   Translations // such as "past the end of its lease"; may be empty
+	Change Change       // the whole change, including that of the setup
 }
 
 // Trial is a changed run.
 type Trial struct {
 	// Recording has the lesson's narration only before the change, and no questions.
 	Recording *Recording
-	Name      Words // such as "A pauses for 300 ms"
+	Name      Translations // such as "A pauses for 300 ms"
 	Verdict   Verdict
 	// Matters reports whether broken rules, owners, outcomes of steps or data differ from
 	// the unchanged run. Other times count only for a broken rule, and for the client whose
@@ -114,16 +114,16 @@ type Trial struct {
 	Matters bool
 	// Breaks reports whether a rule breaks that holds in the unchanged run.
 	Breaks bool
-	Effect Words // one or two sentences that compare the two runs
+	Effect Translations // one or two sentences that compare the two runs
 	// Step is the first step that differs from the unchanged run, or 0 if none does.
 	Step int
 }
 
 // Threshold is the length from which a fault breaks a rule.
 type Threshold struct {
-	Text   Words  // such as "Here it takes a pause of 202 ms to break the rule …"
-	Length string // such as "202 ms"; empty if none of the tried lengths breaks a rule
-	Change Change // the whole change with that length; zero if Length is empty
+	Text   Translations // such as "Here it takes a pause of 202 ms to break the rule …"
+	Length string       // such as "202 ms"; empty if none of the tried lengths breaks a rule
+	Change Change       // the whole change with that length; zero if Length is empty
 }
 
 // Search looks for faults that break a run. It holds no goroutine between calls.
@@ -136,16 +136,16 @@ type Search interface {
 
 // SearchProgress says how far a search has come.
 type SearchProgress struct {
-	Faults    int   // the number of faults in each run of this round, from 1
-	Tried, Of int   // the runs of this round
-	Runs      int   // the runs of all rounds
-	Note      Words // set while a finding is being shortened
+	Faults    int          // the number of faults in each run of this round, from 1
+	Tried, Of int          // the runs of this round
+	Runs      int          // the runs of all rounds
+	Note      Translations // set while a finding is being shortened
 }
 
 // SearchResult is the result of [Search.Next].
 type SearchResult struct {
-	Title Words // such as "Broken by a pause of 4 ms" or "del did not break"
-	Text  Words // a few sentences, separated by newlines
+	Title Translations // such as "Broken by a pause of 4 ms" or "del did not break"
+	Text  Translations // a few sentences, separated by newlines
 	Found bool
 	// Change is the finding as a whole change for [Lab.Try], and Step is the step of that
 	// run at which the first added fault shows. Both are set only with Found.

@@ -10,18 +10,18 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
-// State is how well the learner knows a card. Lower states are asked first.
-type State int
+// Mastery is how well the learner knows a card. Lower states are asked first.
+type Mastery int
 
 // The states of a card.
 const (
-	Weak State = iota
+	Weak Mastery = iota
 	New
 	Practised
 )
 
 // Grade returns Practised if at least three quarters of a card's points are ticked, and otherwise Weak.
-func Grade(ticked, points int) State {
+func Grade(ticked, points int) Mastery {
 	if 4*ticked >= 3*points {
 		return Practised
 	}
@@ -30,7 +30,7 @@ func Grade(ticked, points int) State {
 
 // Order returns the cards for a round of practice: the weak ones, the new ones, then the rest.
 // Here and below, a card is an index into the course's cards.
-func Order(cards []int, state func(card int) State) []int {
+func Order(cards []int, state func(card int) Mastery) []int {
 	return slices.SortedStableFunc(slices.Values(cards), func(a, b int) int { return cmp.Compare(state(a), state(b)) })
 }
 
@@ -63,7 +63,7 @@ func Minutes(cards []catalog.Card, card int) int {
 // Mock returns the cards of a mock interview, in the order of their subjects. It fills the time
 // with weak cards, then new ones, then the rest. Within a state it spreads them over the subjects,
 // and takes new cards from easy to hard and the others by lot. random returns a number from 0 to n-1.
-func Mock(cards []catalog.Card, state func(card int) State, random func(n int) int) []int {
+func Mock(cards []catalog.Card, state func(card int) Mastery, random func(n int) int) []int {
 	var mock, left, rank []int
 	for i := range cards {
 		left, rank = append(left, i), append(rank, cards[i].Difficulty)

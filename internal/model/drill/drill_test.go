@@ -20,7 +20,7 @@ func deck() []catalog.Card {
 }
 
 func TestGrade_threeOfFour(t *testing.T) {
-	for ticked, want := range []State{Weak, Weak, Weak, Practised, Practised} {
+	for ticked, want := range []Mastery{Weak, Weak, Weak, Practised, Practised} {
 		if got := Grade(ticked, 4); got != want {
 			t.Errorf("%d of 4 gives state %d, want %d", ticked, got, want)
 		}
@@ -28,8 +28,8 @@ func TestGrade_threeOfFour(t *testing.T) {
 }
 
 func TestOrder_weakThenNew(t *testing.T) {
-	states := []State{Practised, New, Weak, New, Weak}
-	if got := Order([]int{0, 1, 2, 3, 4}, func(card int) State { return states[card] }); !slices.Equal(got, []int{2, 4, 1, 3, 0}) {
+	states := []Mastery{Practised, New, Weak, New, Weak}
+	if got := Order([]int{0, 1, 2, 3, 4}, func(card int) Mastery { return states[card] }); !slices.Equal(got, []int{2, 4, 1, 3, 0}) {
 		t.Errorf("got %v", got)
 	}
 }
@@ -51,7 +51,7 @@ func TestMock_weakThenEasyThenMastered(t *testing.T) {
 		"long weak card":        {weak: []int{34}, want: []int{1, 6, 11, 16, 21, 34}},
 		"a subject is mastered": {practised: []int{30, 31, 32, 33, 34}, want: []int{1, 2, 6, 11, 16, 21, 26}},
 	} {
-		state := func(card int) State {
+		state := func(card int) Mastery {
 			switch {
 			case slices.Contains(c.weak, card):
 				return Weak
@@ -67,10 +67,10 @@ func TestMock_weakThenEasyThenMastered(t *testing.T) {
 }
 
 func TestMock_variesWhenNoCardIsNew(t *testing.T) {
-	for _, all := range []State{Weak, Practised} {
+	for _, all := range []Mastery{Weak, Practised} {
 		cards, random, asked := deck(), rand.New(rand.NewPCG(1, 2)), map[int]bool{}
 		for range 200 {
-			mock, minutes := Mock(cards, func(int) State { return all }, random.IntN), 0
+			mock, minutes := Mock(cards, func(int) Mastery { return all }, random.IntN), 0
 			for _, card := range mock {
 				asked[card] = true
 				minutes += Minutes(cards, card)

@@ -10,12 +10,12 @@ import (
 // Difference holds the lines in which two variants differ. Both sides have the same number of
 // hunks, and hunks with the same index correspond. The one that matters most comes first.
 type Difference struct {
-	A Side `json:"a"`
-	B Side `json:"b"`
+	A Excerpt `json:"a"`
+	B Excerpt `json:"b"`
 }
 
-// Side is one variant's part of a difference.
-type Side struct {
+// Excerpt is one variant's part of a difference.
+type Excerpt struct {
 	Name  string `json:"name"` // of the file, like [File.Name]
 	Hunks []Hunk `json:"hunks"`
 }

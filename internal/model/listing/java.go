@@ -16,7 +16,7 @@ var InJava = i18n.New("In Java", "Java 写法")
 type Panel struct {
 	Title   i18n.Text
 	Wrong   bool
-	Caption catalog.Words // Markdown
+	Caption catalog.Translations // Markdown
 	Rows    []Row
 }
 

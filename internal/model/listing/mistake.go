@@ -60,7 +60,7 @@ func compareEdits(wrong, right *Listing, partsWrong, partsRight trace.Source) *D
 	slices.SortStableFunc(edits, func(a, b edit) int {
 		return cmp.Or(trueFirst(a.parts, b.parts), trueFirst(a.runs, b.runs), b.size-a.size)
 	})
-	d := &Difference{Side{Name: fw.Name}, Side{Name: fr.Name}}
+	d := &Difference{Excerpt{Name: fw.Name}, Excerpt{Name: fr.Name}}
 	for i, e := range edits {
 		if i == 0 || e.runs { // the others only keep the copy compiling
 			d.A.Hunks = append(d.A.Hunks, fw.hunk(fw.context(e.wrong), e.wrong))

@@ -40,7 +40,7 @@ func compareRequests(a, b *Listing, stepA, stepB int) *Difference {
 	return &Difference{ra.side(), rb.side()}
 }
 
-func (r *request) side() Side { return Side{r.file.Name, []Hunk{r.file.hunk(r.lines, r.lines)}} }
+func (r *request) side() Excerpt { return Excerpt{r.file.Name, []Hunk{r.file.hunk(r.lines, r.lines)}} }
 
 // request returns the request that a step sends, or nil. In a wrong copy, its lines extend to
 // the edit around them.

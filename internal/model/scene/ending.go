@@ -186,7 +186,7 @@ func (p *played) drawnUpTo(step int) int {
 
 var verdictTones = map[catalog.Verdict]string{catalog.StaysRight: ToneGood, catalog.DataRight: ToneGood, catalog.GoesWrong: ToneWrong}
 
-func textOf(w catalog.Words) i18n.Text {
+func textOf(w catalog.Translations) i18n.Text {
 	return cleaned(w[i18n.English], w[i18n.Chinese], w[i18n.English])
 }
 

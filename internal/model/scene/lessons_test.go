@@ -115,7 +115,7 @@ func checkHeadlines(t *testing.T, name string, run *scene.Run) {
 	}
 	for _, v := range run.Violations {
 		for i, s := range run.Steps {
-			asked := slices.ContainsFunc(run.Questions, func(q scene.Question) bool { return i < q.Step && q.Step <= v.Step })
+			asked := slices.ContainsFunc(run.Questions, func(q scene.Prediction) bool { return i < q.Step && q.Step <= v.Step })
 			if s.At != run.Steps[v.Step].At || i == 0 || asked {
 				continue
 			}

@@ -9,8 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// Question is a [catalog.Prediction] in both languages.
-type Question struct {
+// Prediction is a [catalog.Prediction] in both languages.
+type Prediction struct {
 	Step       int         `json:"step"`       // the decisive step; it is asked on the one before
 	AnswerStep int         `json:"answerStep"` // the step that reveals the answer, Step or later
 	Text       i18n.Text   `json:"text"`
@@ -39,7 +39,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		if i < len(zh.Predictions) && len(zh.Predictions[i].Choices) == len(p.Choices) {
 			translated = zh.Predictions[i]
 		}
-		q := Question{
+		q := Prediction{
 			Step: r.StepOf(p.Event), AnswerStep: r.StepOf(catalog.AnswerStep(&p)),
 			Text: cleaned(p.Text, translated.Text, ""), Answer: p.Answer,
 		}

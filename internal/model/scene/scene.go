@@ -23,7 +23,7 @@ type Run struct {
 	Violations []Violation          `json:"violations"`
 	Broken     Track[[]int]         `json:"broken"`    // indexes into Violations: those to show at a step, the latest first
 	Rules      map[string]i18n.Text `json:"rules"`     // the titles of the broken invariants; only from [OfRecording]
-	Questions  []Question           `json:"questions"` // only from [OfRecording]
+	Questions  []Prediction         `json:"questions"` // only from [OfRecording]
 	Stops      []Stop               `json:"-"`
 	Waits      Track[[]Wait]        `json:"waits"` // clients blocked inside a database
 	Keys       []Key                `json:"keys"`

@@ -15,7 +15,7 @@ import (
 
 // Of says what happens in a step, from 1 to tl.Len(), and what follows from it. It never
 // gives away a later step. A phrase that is not nil translates the run's own words; see
-// [catalog.Text].
+// [catalog.Explanations].
 func Of(tl *timeline.Timeline, step int, lang i18n.Lang, phrase func(string) string) string {
 	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
 	t.happening()

@@ -25,8 +25,8 @@ type sourcePlace struct {
 
 // difference says where a variant parts from an earlier one. Its pairs begin with the later variant.
 type difference struct {
-	Steps [2]int         `json:"steps"`
-	Code  []listing.Side `json:"code,omitempty"`
+	Steps [2]int            `json:"steps"`
+	Code  []listing.Excerpt `json:"code,omitempty"`
 }
 
 // addSource adds the running lines, and the code that no earlier variant has brought.
@@ -95,7 +95,7 @@ func (d *variantData) addDifferences(earlier []*variantData) {
 		}
 		found := difference{Steps: [2]int{d.StepOf(here), other.StepOf(there)}}
 		if code := listing.Compare(d.listing, other.listing); code != nil {
-			found.Code = []listing.Side{code.A, code.B}
+			found.Code = []listing.Excerpt{code.A, code.B}
 		}
 		d.Differs[other.Name] = found
 	}

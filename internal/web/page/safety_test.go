@@ -25,7 +25,7 @@ func savedRun(r reader, text string) []byte {
 			Violations: []trace.Violation{{Invariant: text, Reason: text}},
 		},
 	}, nil)
-	lib := library.WithRecording(text, &recording.Recording{Trace: tr, Summary: text})
+	lib := library.WithRecording(text, &recording.Stored{Trace: tr, Summary: text})
 	return written(r.t, build(r.t, Source{Library: lib, ID: library.RecordedID}), Options{})
 }
 

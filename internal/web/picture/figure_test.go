@@ -30,7 +30,7 @@ func drawnTexts(t *testing.T, svg string) []drawnText {
 }
 
 // rows returns the labels that are level with each lane's name, by that name.
-func rows(t *testing.T, r Run) map[string]string {
+func rows(t *testing.T, r Selection) map[string]string {
 	t.Helper()
 	texts, found := drawnTexts(t, written(t, SVG, r)), map[string]string{}
 	for _, name := range texts {
@@ -43,7 +43,7 @@ func rows(t *testing.T, r Run) map[string]string {
 	return found
 }
 
-func ownRun(t *testing.T, text, at string) Run {
+func ownRun(t *testing.T, text, at string) Selection {
 	t.Helper()
 	sc, err := script.Parse("own.scn", []byte(text))
 	if err != nil {
@@ -53,7 +53,7 @@ func ownRun(t *testing.T, text, at string) Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Run{ID: sc.ID, Recording: rec, At: at}
+	return Selection{ID: sc.ID, Recording: rec, At: at}
 }
 
 func TestSVG_labelsLieInTheirRows(t *testing.T) {

@@ -21,7 +21,7 @@ const maxMermaid = 50_000
 
 // Mermaid writes a sequence diagram of the messages in the order of their arrival, without
 // a code fence. It fails like [SVG], and if the diagram exceeds 50,000 characters.
-func Mermaid(w io.Writer, r Run) error {
+func Mermaid(w io.Writer, r Selection) error {
 	v, err := open(r, (*view).lastEvent)
 	if err != nil {
 		return err

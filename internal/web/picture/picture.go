@@ -16,8 +16,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 )
 
-// Run selects what a picture shows.
-type Run struct {
+// Selection selects what a picture shows.
+type Selection struct {
 	ID        string // the lesson's id or the file's name
 	Title     string // in Lang; empty means ID
 	Variant   string // empty means the trace's
@@ -43,12 +43,14 @@ func Recognize(head []byte) bool {
 	})
 }
 
-func (r Run) title() string { return oneLine(cmp.Or(r.Title, r.ID)) }
+func (r Selection) title() string { return oneLine(cmp.Or(r.Title, r.ID)) }
 
-func (r Run) variant() string { return oneLine(cmp.Or(r.Variant, r.Recording.Trace.Header().Variant)) }
+func (r Selection) variant() string {
+	return oneLine(cmp.Or(r.Variant, r.Recording.Trace.Header().Variant))
+}
 
 // event returns the step of the trace that At names, or else the given one.
-func (r Run) event(otherwise int) (int, error) {
+func (r Selection) event(otherwise int) (int, error) {
 	if r.At == "" {
 		return otherwise, nil
 	}
@@ -59,15 +61,15 @@ func (r Run) event(otherwise int) (int, error) {
 // view is a run up to one step, in one language.
 type view struct {
 	*scene.Run
-	source   Run
+	source   Selection
 	timeline *timeline.Timeline
-	texts    catalog.Text
+	texts    catalog.Explanations
 	step     int
 	now      scene.Step
 }
 
 // open prepares a run. If it names no moment, usual picks a step of the trace.
-func open(r Run, usual func(*view) int) (*view, error) {
+func open(r Selection, usual func(*view) int) (*view, error) {
 	v := &view{source: r, timeline: timeline.New(r.Recording.Trace), texts: catalog.TextIn(r.Recording, r.Lang)}
 	event, err := r.event(usual(v))
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
-type writer = func(io.Writer, Run) error
+type writer = func(io.Writer, Selection) error
 
 var (
 	formats  = map[string]writer{"svg": SVG, "mermaid": Mermaid, "text": drawText}
@@ -24,9 +24,9 @@ var (
 )
 
 // lesson opens the lesson whose id begins with id.
-func drawText(w io.Writer, r Run) error { return Text(w, r, tui.Lanes) }
+func drawText(w io.Writer, r Selection) error { return Text(w, r, tui.Lanes) }
 
-func lesson(t testing.TB, id, variant, at string, lang i18n.Lang) Run {
+func lesson(t testing.TB, id, variant, at string, lang i18n.Lang) Selection {
 	t.Helper()
 	for _, c := range chapters[lang] {
 		for _, l := range c.Lessons {
@@ -35,17 +35,17 @@ func lesson(t testing.TB, id, variant, at string, lang i18n.Lang) Run {
 				if err != nil {
 					t.Fatal(err)
 				}
-				return Run{ID: l.ID, Title: l.Title, Recording: rec, Lang: lang, At: at}
+				return Selection{ID: l.ID, Title: l.Title, Recording: rec, Lang: lang, At: at}
 			}
 		}
 	}
 	t.Fatalf("no lesson %s", id)
-	return Run{}
+	return Selection{}
 }
 
 // saved returns a run of n requests in which text is part of every name, command and reason.
 // The lock is granted in every second one.
-func saved(text string, n int) Run {
+func saved(text string, n int) Selection {
 	client, store := text+"c", text+"s"
 	var events []trace.Event
 	for i := range n {
@@ -62,10 +62,10 @@ func saved(text string, n int) Run {
 		events[2*n-1].Violations = []trace.Violation{{Invariant: text, Reason: text}}
 	}
 	header := trace.Header{Variant: text, Lock: text, Actors: []trace.Actor{{Name: client, Role: trace.RoleClient}, {Name: store, Role: trace.RoleStore}}}
-	return Run{ID: text, Recording: &catalog.Recording{Trace: trace.New(header, events, nil)}}
+	return Selection{ID: text, Recording: &catalog.Recording{Trace: trace.New(header, events, nil)}}
 }
 
-func written(t testing.TB, write writer, r Run) string {
+func written(t testing.TB, write writer, r Selection) string {
 	t.Helper()
 	var b strings.Builder
 	if err := write(&b, r); err != nil {

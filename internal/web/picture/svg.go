@@ -20,7 +20,7 @@ const (
 
 // SVG writes a still of one moment, 900 pixels wide. It has its own background and follows
 // the viewer's colour scheme. It fails if r.At names no moment, or with [scene.ErrTooLarge].
-func SVG(w io.Writer, r Run) error {
+func SVG(w io.Writer, r Selection) error {
 	v, err := open(r, (*view).decisiveEvent)
 	if err != nil {
 		return err

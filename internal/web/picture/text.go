@@ -19,7 +19,7 @@ type Lanes func(rec *catalog.Recording, lang i18n.Lang, step int) (string, error
 
 // Text writes the terminal player's lanes without colours, followed by the violations and
 // the headline. It fails like [SVG] and like render.
-func Text(w io.Writer, r Run, render Lanes) error {
+func Text(w io.Writer, r Selection, render Lanes) error {
 	v, err := open(r, (*view).lastEvent)
 	if err != nil {
 		return err

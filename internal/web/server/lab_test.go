@@ -53,7 +53,7 @@ func TestOffers_allRun(t *testing.T) {
 
 func TestSetupOf_reversesNameOf(t *testing.T) {
 	want := catalog.Setup{Variant: "v", Change: catalog.Change{If: []string{"a x=1; b|c", "%7C"}, Set: []string{"key=a |b"}}}
-	p := &player{Player: &site.Player{Setup: want, Options: page.Options{Variant: "v*"}}}
+	p := &player{PlayerPage: &site.PlayerPage{Setup: want, Options: page.Options{Variant: "v*"}}}
 	for _, name := range []string{nameOf(want), "v*"} {
 		if got := p.setupOf(name); got.Variant != "v" || !got.Change.Equal(want.Change) {
 			t.Errorf("%s gives %q", name, got)
@@ -86,7 +86,7 @@ func (e endless) Next(ctx context.Context, report func(catalog.SearchProgress)) 
 	report(catalog.SearchProgress{Faults: 1, Tried: 7, Of: 9, Runs: 7})
 	<-ctx.Done()
 	e.stopped <- true
-	return &catalog.SearchResult{Found: true, Title: catalog.Words{i18n.English: "Found late"}}, nil
+	return &catalog.SearchResult{Found: true, Title: catalog.Translations{i18n.English: "Found late"}}, nil
 }
 
 func startEndless(t *testing.T) (*client, chan bool) {

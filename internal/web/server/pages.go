@@ -80,7 +80,7 @@ func (s *Server) render(ctx context.Context, name string) ([]byte, error) {
 
 // player is the page of a lesson or file.
 type player struct {
-	*site.Player
+	*site.PlayerPage
 	lab catalog.Lab // nil if its runs cannot be changed
 }
 
@@ -92,7 +92,7 @@ func (s *Server) player(ctx context.Context, name string) (*player, error) {
 		if err != nil {
 			return nil, orNoPage(err)
 		}
-		if p = (&player{Player: built}); built.Source.Scenario != nil {
+		if p = (&player{PlayerPage: built}); built.Source.Scenario != nil {
 			p.lab, _ = built.Source.Library.(catalog.Lab)
 		}
 	}

@@ -75,6 +75,6 @@ func sendLine(w http.ResponseWriter, value any) error {
 	return send(w, append(line, '\n'))
 }
 
-func textOf(w catalog.Words) i18n.Text {
+func textOf(w catalog.Translations) i18n.Text {
 	return i18n.Of(func(lang i18n.Lang) string { return scene.Clean(w[lang]) })
 }

@@ -81,7 +81,7 @@ func TestServe_savedFile(t *testing.T) {
 }
 
 func TestServe_recordedRun(t *testing.T) {
-	run := &recording.Recording{Trace: must(library.New(nil).Open(t.Context(), misDelete, "del")).Trace}
+	run := &recording.Stored{Trace: must(library.New(nil).Open(t.Context(), misDelete, "del")).Trace}
 	src := page.Source{Library: library.WithRecording("run.json", run), ID: library.RecordedID, File: "run.json"}
 	c := start(t, Config{Own: &src, Reopen: func(context.Context) (page.Source, error) { return src, nil }})
 	if bytes.Contains(c.expect(c.get(c.page), 200, "run.json"), []byte("`/api/")) {

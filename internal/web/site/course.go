@@ -13,11 +13,11 @@ const score = "score"
 // act is a part of the course.
 type act struct {
 	Title string
-	Stops []stop
+	Stops []courseLesson
 }
 
-// stop is a lesson of the course; see js/course.js.
-type stop struct {
+// courseLesson is a lesson of the course; see js/course.js.
+type courseLesson struct {
 	ID, Href, Title string
 	Number          int // from 1
 }
@@ -26,11 +26,11 @@ type stop struct {
 func (d document) Acts() (acts []act) {
 	number := 0
 	for _, a := range lessons.Acts() {
-		var stops []stop
+		var stops []courseLesson
 		for _, id := range a.Lessons {
 			l, _ := d.site.embedded(id).Lesson(d.Lang)
 			number++
-			stops = append(stops, stop{id, coursePath(id) + d.fragment(), l.Title, number})
+			stops = append(stops, courseLesson{id, coursePath(id) + d.fragment(), l.Title, number})
 		}
 		acts = append(acts, act{a.Title(d.Lang), stops})
 	}

@@ -38,15 +38,15 @@ func visitRules(v visitor) {
 	random := func(n int) int { seed = seed * 48271 % 2147483647; return seed % n }
 	var want, got [][]int
 	for range 200 {
-		all, states := make([]int, len(cards)), make([]drill.State, len(cards))
+		all, states := make([]int, len(cards)), make([]drill.Mastery, len(cards))
 		weak := 2 + random(40)
 		for i := range cards {
 			all[i], states[i] = i, drill.Weak
 			if random(weak) > 0 {
-				states[i] = drill.New + drill.State(random(2))
+				states[i] = drill.New + drill.Mastery(random(2))
 			}
 		}
-		state := func(card int) drill.State { return states[card] }
+		state := func(card int) drill.Mastery { return states[card] }
 		round := []int{random(9), random(9), random(9), random(9), random(9), random(9)}
 		want = append(want, drill.Mock(cards, state, random), drill.Order(all, state),
 			[]int{drill.Return(round, random(6)), int(drill.Grade(random(5), 4)), drill.MockMinutes})

@@ -51,7 +51,7 @@ func (d document) Matrix() matrixPage {
 
 // matrixDetails adds to the tables what Markdown cannot say: colours and tooltips.
 func (d document) matrixDetails() template.HTML {
-	href := func(r matrix.Run) string { return r.Name + ".html" + d.fragment() }
+	href := func(r matrix.Evidence) string { return r.Name + ".html" + d.fragment() }
 	var edits []string
 	for _, l := range matrix.Locks() {
 		edits = append(edits, "<h2>"+l.Kind+"</h2>", `<h2 id="`+l.Kind+`">`+l.Kind+"</h2>")

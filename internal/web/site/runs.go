@@ -29,9 +29,9 @@ type run struct {
 	standalone bool
 }
 
-func (r *run) build(ctx context.Context) (p *Player, err error) {
+func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 	root := strings.Repeat("../", strings.Count(r.path, "/"))
-	p = &Player{Source: r.source, Setup: r.setup}
+	p = &PlayerPage{Source: r.source, Setup: r.setup}
 	p.Setup.Lesson, p.Source.Link = r.source.ID, lessonLinks(root, "")
 	embedded := r.source.File == "" && reallib.Find(r.source.ID) == nil // and can be run again
 	if embedded {

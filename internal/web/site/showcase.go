@@ -48,7 +48,7 @@ func (d document) hero(ctx context.Context) (h hero, err error) {
 	}
 	lesson, _ := src.Lesson(d.Lang)
 	var svg bytes.Buffer
-	err = picture.SVG(&svg, picture.Run{ID: showcase, Title: lesson.Title, Recording: rec, Lang: d.Lang})
+	err = picture.SVG(&svg, picture.Selection{ID: showcase, Title: lesson.Title, Recording: rec, Lang: d.Lang})
 	return hero{
 		Given: slider.Given.In(d.Lang), Href: coursePath(showcase) + d.fragment(), Title: lesson.Title,
 		Minutes: d.site.lib.Minutes(showcase), Data: template.JS(data),

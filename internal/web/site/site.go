@@ -106,8 +106,8 @@ func (s *Site) Render(ctx context.Context, path string) ([]byte, error) {
 	return render(ctx)
 }
 
-// Player is the page of a run before it is written.
-type Player struct {
+// PlayerPage is the page of a run before it is written.
+type PlayerPage struct {
 	Page    *page.Page
 	Options page.Options
 	Source  page.Source
@@ -116,7 +116,7 @@ type Player struct {
 
 // Player builds the page at a path. It fails with [fs.ErrNotExist] unless the path belongs
 // to a run, and otherwise as [page.Build] does.
-func (s *Site) Player(ctx context.Context, path string) (*Player, error) {
+func (s *Site) Player(ctx context.Context, path string) (*PlayerPage, error) {
 	r, ok := s.runs[path]
 	if !ok {
 		return nil, fmt.Errorf("%q: %w", path, fs.ErrNotExist)

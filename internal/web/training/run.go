@@ -17,13 +17,13 @@ import (
 
 // run is a variant with its pictures and texts. An event is a step of its trace.
 type run struct {
-	agenda.Run
+	agenda.Showing
 	stills *picture.Stills
-	texts  catalog.Text
+	texts  catalog.Explanations
 	lang   i18n.Lang
 }
 
-func newRun(shown agenda.Run, lang i18n.Lang, keep ...int) (*run, error) {
+func newRun(shown agenda.Showing, lang i18n.Lang, keep ...int) (*run, error) {
 	for _, click := range shown.Clicks() {
 		keep = append(keep, click.Step)
 	}

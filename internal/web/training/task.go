@@ -12,12 +12,12 @@ import (
 
 // task is a question of an exercise or a quiz. The papers' templates call its exported methods.
 type task struct {
-	agenda.Question
+	agenda.Task
 	Number int // counts through all parts of its kind, on paper and in the deck alike
 	run    *run
 }
 
-func newTask(q agenda.Question, number int, lang i18n.Lang) (task, error) {
+func newTask(q agenda.Task, number int, lang i18n.Lang) (task, error) {
 	r, err := newRun(q.Run, lang, q.Prediction.Event-1, catalog.AnswerStep(&q.Prediction))
 	return task{q, number, r}, err
 }

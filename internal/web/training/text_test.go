@@ -31,7 +31,7 @@ func TestFiles_pointsAndNotesArePlainText(t *testing.T) {
 
 func TestFiles_noControlCharacters(t *testing.T) {
 	const text = "a&#27;&#7;&#11;&#12;&#13;&#x85;&#x9b;&#x202e;\x1b\v\rb"
-	s := &agenda.Session{Title: text, Notes: text, Minutes: 1, Parts: []agenda.Part{{Kind: agenda.Talk, Minutes: 1, Title: text, Text: text}}}
+	s := &agenda.Training{Title: text, Notes: text, Minutes: 1, Parts: []agenda.Part{{Kind: agenda.Talk, Minutes: 1, Title: text, Text: text}}}
 	for name, data := range written(t, s) {
 		if i := bytes.IndexFunc(data, func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Bidi_Control) && r != '\n' && r != '\t' }); i >= 0 {
 			t.Errorf("%s has %.10q", name, data[i:])

@@ -30,7 +30,7 @@ type File struct {
 
 // Files returns deck.html, handout.html, worksheet.html and quiz.html. The same session gives
 // the same bytes. It fails if a run is too large to draw.
-func Files(ctx context.Context, s *agenda.Session) ([]File, error) {
+func Files(ctx context.Context, s *agenda.Training) ([]File, error) {
 	t, err := prepare(ctx, s)
 	if err != nil {
 		return nil, err
@@ -84,7 +84,7 @@ func (d document) data(t *training) map[string]any {
 
 // training is a session whose runs are ready to be drawn.
 type training struct {
-	*agenda.Session
+	*agenda.Training
 	parts []part
 }
 
@@ -94,8 +94,8 @@ type part struct {
 	tasks []task // of an exercise or a quiz
 }
 
-func prepare(ctx context.Context, s *agenda.Session) (*training, error) {
-	t, numbers := &training{Session: s}, map[agenda.Kind]int{}
+func prepare(ctx context.Context, s *agenda.Training) (*training, error) {
+	t, numbers := &training{Training: s}, map[agenda.Kind]int{}
 	for i := range s.Parts {
 		p := part{Part: &s.Parts[i]}
 		for _, shown := range p.Runs {
@@ -126,7 +126,7 @@ func (t *training) funcs() template.FuncMap {
 		"say":      t.say,
 		"plain":    scene.Clean,
 		"in":       func(text i18n.Text) string { return text.In(t.Lang) },
-		"words":    func(w catalog.Words) string { return w[t.Lang] },
+		"words":    func(w catalog.Translations) string { return w[t.Lang] },
 		"markdown": markdown,
 		"java":     highlighted,
 		"ordinal":  func(index int) int { return index + 1 },

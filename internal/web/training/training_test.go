@@ -26,7 +26,7 @@ const smallPlan = `title A small plan
 1 min quiz redis/06 script
 `
 
-func session(t *testing.T, plan string, lang i18n.Lang) *agenda.Session {
+func session(t *testing.T, plan string, lang i18n.Lang) *agenda.Training {
 	t.Helper()
 	if !slices.Contains(course.BuiltIn(), plan) {
 		plan = save(t, t.TempDir(), "plan.txt", plan)
@@ -48,7 +48,7 @@ func save(t *testing.T, dir, name, text string) (path string) {
 }
 
 // written returns the files by their names without the extension.
-func written(t *testing.T, s *agenda.Session) map[string][]byte {
+func written(t *testing.T, s *agenda.Training) map[string][]byte {
 	t.Helper()
 	files, err := Files(t.Context(), s)
 	if err != nil {
@@ -61,7 +61,7 @@ func written(t *testing.T, s *agenda.Session) map[string][]byte {
 	return byName
 }
 
-func slidesOf(t *testing.T, s *agenda.Session) []slide {
+func slidesOf(t *testing.T, s *agenda.Training) []slide {
 	t.Helper()
 	prepared, err := prepare(t.Context(), s)
 	if err != nil {

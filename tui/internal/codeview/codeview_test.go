@@ -140,8 +140,8 @@ func hunk(lines ...string) (h listing.Hunk) {
 
 func TestPair(t *testing.T) {
 	d := &listing.Difference{
-		A: listing.Side{Name: "wrong/x.go", Hunks: []listing.Hunk{hunk("before", "*del"), hunk("*old")}},
-		B: listing.Side{Name: "onredis/lock.go", Hunks: []listing.Hunk{hunk("before", "*get", "*compare", "*del"), hunk("*new")}},
+		A: listing.Excerpt{Name: "wrong/x.go", Hunks: []listing.Hunk{hunk("before", "*del"), hunk("*old")}},
+		B: listing.Excerpt{Name: "onredis/lock.go", Hunks: []listing.Hunk{hunk("before", "*get", "*compare", "*del"), hunk("*new")}},
 	}
 	draw := func(theme *looks.Theme, width, height int) []cells.Line {
 		return Pair(theme, i18n.English, d, Title{"del", "✗", looks.Bad}, Title{"script", "", looks.Good}, width, height)

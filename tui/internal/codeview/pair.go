@@ -52,7 +52,7 @@ func Pair(t *looks.Theme, lang i18n.Lang, d *listing.Difference, a, b Title, wid
 }
 
 type side struct {
-	listing.Side
+	listing.Excerpt
 	title Title
 	sign  string
 }

@@ -40,7 +40,7 @@ func (r *round) sheet() (s *sheet) {
 
 // parts returns what the card has revealed, in order.
 func (r *round) parts() []func(*sheet) {
-	at := r.turn().stop().kind
+	at := r.turn().phase().kind
 	switch {
 	case at == question:
 		return []func(*sheet){r.addPrompt}
@@ -59,8 +59,8 @@ func (r *round) parts() []func(*sheet) {
 	return parts
 }
 
-// index returns the position of a stop in the card. It is also the ID of the stop's item.
-func (r *round) index(k kind, n int) int { return slices.Index(r.turn().stops, stop{k, n}) }
+// index returns the position of a phase in the card. It is also the ID of the phase's item.
+func (r *round) index(k kind, n int) int { return slices.Index(r.turn().phases, phase{k, n}) }
 
 func (r *round) addPrompt(s *sheet) {
 	prompt := drill.SayIt.In(r.app.Lang)
@@ -75,10 +75,10 @@ func (r *round) addPrompt(s *sheet) {
 
 func (r *round) addStep(s *sheet) {
 	t, steps := r.turn(), r.card().Steps
-	step := steps[t.stop().n]
-	s.text(drill.StepOf.Format(r.app.Lang, t.stop().n+1, len(steps)), looks.Dim)
+	step := steps[t.phase().n]
+	s.text(drill.StepOf.Format(r.app.Lang, t.phase().n+1, len(steps)), looks.Dim)
 	s.item(t.at, cells.Span{}, step.Question, "")
-	if t.stop().kind == stepAnswer {
+	if t.phase().kind == stepAnswer {
 		s.blank()
 		s.detail(step.Answer, shortID(step.Lesson))
 	}

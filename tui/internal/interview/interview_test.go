@@ -42,7 +42,7 @@ func shortMock() *screen.App {
 func answer(a *screen.App, ticks int) string {
 	r := a.Top().(*round)
 	id := r.card().ID
-	for r.turn().stop().kind != point {
+	for r.turn().phase().kind != point {
 		screentest.Press(a, "enter")
 	}
 	screentest.Press(a, append(slices.Repeat([]string{" ", "enter"}, ticks), "tab")...)
@@ -83,7 +83,7 @@ func TestWeakCard_returnsUntilAnsweredWell(t *testing.T) {
 			t.Fatalf("asked %s, want %s", got, want)
 		}
 	}
-	if id := answer(a, 2); id != "Q2" || a.Progress.Card(id) != (progress.Card{Again: true}) {
+	if id := answer(a, 2); id != "Q2" || a.Progress.Card(id) != (progress.CardResult{Again: true}) {
 		t.Fatalf("asked %s, and stored %+v", id, a.Progress.Card(id))
 	}
 	wantRest(t, a, "Q6 Q7 Q8")
@@ -96,14 +96,14 @@ func TestWeakCard_returnsUntilAnsweredWell(t *testing.T) {
 
 func TestWeakCard_fromReleasedProgram(t *testing.T) {
 	a := start()
-	a.Progress.SetCard("Q6", progress.Card{Practised: true, Again: true})
+	a.Progress.SetCard("Q6", progress.CardResult{Practised: true, Again: true})
 	screentest.WantSeen(t, a, "0 of 8 answered well")
 	screentest.Press(a, "j", "j", "enter")
 	wantRest(t, a, "Q6")
 }
 
 func TestSkip_recordsNothing(t *testing.T) {
-	if a := start("j", "enter", "tab"); a.Progress.Card("Q1") != (progress.Card{}) || len(a.Top().(*round).turns) != 8 {
+	if a := start("j", "enter", "tab"); a.Progress.Card("Q1") != (progress.CardResult{}) || len(a.Top().(*round).turns) != 8 {
 		t.Errorf("stored %+v:\n%s", a.Progress.Card("Q1"), screentest.Seen(a))
 	}
 }
@@ -169,7 +169,7 @@ func TestKeys_choiceComesIntoView(t *testing.T) {
 		screentest.Press(a, keys[random.IntN(len(keys))].Names[0])
 		screentest.Resize(a, 40+random.IntN(45), 12+random.IntN(14))
 		screentest.MouseAt(a, 5, random.IntN(60), tea.MouseButtonLeft)
-		if r, ok := a.Top().(*round); ok && !slices.Contains([]kind{question, code}, r.turn().stop().kind) && r.sheet().below() == 0 {
+		if r, ok := a.Top().(*round); ok && !slices.Contains([]kind{question, code}, r.turn().phase().kind) && r.sheet().below() == 0 {
 			screentest.WantSeen(t, a, "▸")
 		}
 	}

@@ -12,7 +12,7 @@ func (r *round) Keys() []screen.Key { return r.keys }
 
 func (r *round) declareKeys() []screen.Key {
 	at := func(kinds ...kind) func() bool {
-		return func() bool { return slices.Contains(kinds, r.turn().stop().kind) }
+		return func() bool { return slices.Contains(kinds, r.turn().phase().kind) }
 	}
 	atPoint, atLink := at(point), func() bool { return r.link().Lesson != "" }
 	moves := append(screen.LineKeys(txt.HintChoose, r.move), screen.EndKeys(r.move)...)
@@ -62,9 +62,9 @@ func (r *round) declareKeys() []screen.Key {
 	)
 }
 
-// awaitsAnswer reports whether the next stop answers the current one.
+// awaitsAnswer reports whether the next phase answers the current one.
 func (r *round) awaitsAnswer() bool {
-	k := r.turn().stop().kind
+	k := r.turn().phase().kind
 	return k == stepQuestion || k == followQuestion || k == question && len(r.card().Steps) == 0
 }
 

@@ -81,7 +81,7 @@ func (m *menu) Translate() {
 func (m *menu) Keys() []screen.Key { return m.keys }
 
 // state reads a card's progress. Released programs may mark a card as both practised and due again.
-func (m *menu) state(card int) drill.State {
+func (m *menu) state(card int) drill.Mastery {
 	switch stored := m.app.Progress.Card(m.cards[card].ID); {
 	case stored.Again:
 		return drill.Weak

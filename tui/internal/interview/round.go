@@ -17,7 +17,7 @@ type round struct {
 	keys   []screen.Key
 	turns  []*turn
 	at     int       // the index of the current turn
-	scroll int       // the lines scrolled within a stop that is taller than the screen
+	scroll int       // the lines scrolled within a phase that is taller than the screen
 	began  time.Time // zero unless this is a mock interview
 }
 
@@ -36,36 +36,36 @@ func (r *round) turn() *turn { return r.turns[r.at] }
 
 func (r *round) card() *catalog.Card { return &r.menu.cards[r.turn().card] }
 
-func (r *round) grade(t *turn) drill.State {
+func (r *round) grade(t *turn) drill.Mastery {
 	return drill.Grade(len(t.ticked), len(r.menu.cards[t.card].Points))
 }
 
-// goOn shows the rest of a tall stop, or else the next stop, and after the last the next question.
+// goOn shows the rest of a tall phase, or else the next phase, and after the last the next question.
 func (r *round) goOn() {
 	switch t, below := r.turn(), r.sheet().below(); {
 	case below > 0:
 		r.scroll += min(below, r.app.TextRows()-1)
-	case t.at+1 < len(t.stops):
+	case t.at+1 < len(t.phases):
 		r.goTo(t.at + 1)
 	default:
 		r.next()
 	}
 }
 
-// move scrolls a tall stop by a line, or else moves within the card.
+// move scrolls a tall phase by a line, or else moves within the card.
 func (r *round) move(by int) {
 	if by == 1 && r.sheet().below() > 0 || by == -1 && r.scroll > 0 {
 		r.scroll += by
 		return
 	}
 	t := r.turn()
-	r.goTo(max(0, min(t.at+by, len(t.stops)-1)))
+	r.goTo(max(0, min(t.at+by, len(t.phases)-1)))
 }
 
-func (r *round) goTo(stop int) {
+func (r *round) goTo(at int) {
 	t := r.turn()
-	t.at, r.scroll = stop, 0
-	if !t.compared && t.stop().kind >= point {
+	t.at, r.scroll = at, 0
+	if !t.compared && t.phase().kind >= point {
 		t.compared = true
 		r.record()
 	}
@@ -74,12 +74,12 @@ func (r *round) goTo(stop int) {
 // record stores the card's grade with every tick, so that it counts however the round ends.
 func (r *round) record() {
 	weak := r.grade(r.turn()) == drill.Weak
-	r.app.Progress.SetCard(r.card().ID, progress.Card{Practised: !weak, Again: weak})
+	r.app.Progress.SetCard(r.card().ID, progress.CardResult{Practised: !weak, Again: weak})
 }
 
-// link returns the lesson or run of the current stop. Most stops have none.
+// link returns the lesson or run of the current phase. Most phases have none.
 func (r *round) link() catalog.Link {
-	switch at, c := r.turn().stop(), r.card(); at.kind {
+	switch at, c := r.turn().phase(), r.card(); at.kind {
 	case stepAnswer:
 		return catalog.Link{Lesson: c.Steps[at.n].Lesson}
 	case followAnswer:
@@ -97,8 +97,8 @@ func runOf(c *catalog.Card) catalog.Link {
 
 // act ticks the current point, or opens the current link.
 func (r *round) act() {
-	if t := r.turn(); t.stop().kind == point {
-		t.toggle(t.stop().n)
+	if t := r.turn(); t.phase().kind == point {
+		t.toggle(t.phase().n)
 		r.record()
 	} else if link := r.link(); link.Lesson != "" {
 		r.app.Open(link)

@@ -2,10 +2,10 @@ package interview
 
 import "github.com/lockstep-sim/lockstep/internal/model/catalog"
 
-// kind is what the screen shows at a stop.
+// kind is what the screen shows in a phase.
 type kind int
 
-// The kinds of stops, in the order of a card.
+// The kinds of phases, in the order of a card.
 const (
 	question kind = iota
 	stepQuestion
@@ -18,8 +18,8 @@ const (
 	sight
 )
 
-// stop is a place in a card at which enter halts.
-type stop struct {
+// phase is the part of a card that one press of enter reveals.
+type phase struct {
 	kind kind
 	n    int // the index of the step, point or follow-up
 }
@@ -27,33 +27,33 @@ type stop struct {
 // turn is one appearance of a card.
 type turn struct {
 	card     int // an index into menu.cards
-	stops    []stop
-	at       int          // the index of the current stop
+	phases   []phase
+	at       int          // the index of the current phase
 	compared bool         // the points have been shown
 	ticked   map[int]bool // the indexes of the ticked points
 }
 
 func newTurn(cards []catalog.Card, card int) *turn {
-	c, stops := &cards[card], []stop{{kind: question}}
+	c, phases := &cards[card], []phase{{kind: question}}
 	for i := range c.Steps {
-		stops = append(stops, stop{stepQuestion, i}, stop{stepAnswer, i})
+		phases = append(phases, phase{stepQuestion, i}, phase{stepAnswer, i})
 	}
 	if c.Code != "" {
-		stops = append(stops, stop{kind: code})
+		phases = append(phases, phase{kind: code})
 	}
 	for i := range c.Points {
-		stops = append(stops, stop{point, i})
+		phases = append(phases, phase{point, i})
 	}
 	if c.Answer != "" {
-		stops = append(stops, stop{kind: modelAnswer})
+		phases = append(phases, phase{kind: modelAnswer})
 	}
 	for i := range c.FollowUps {
-		stops = append(stops, stop{followQuestion, i}, stop{followAnswer, i})
+		phases = append(phases, phase{followQuestion, i}, phase{followAnswer, i})
 	}
-	return &turn{card: card, stops: append(stops, stop{kind: sight}), ticked: map[int]bool{}}
+	return &turn{card: card, phases: append(phases, phase{kind: sight}), ticked: map[int]bool{}}
 }
 
-func (t *turn) stop() stop { return t.stops[t.at] }
+func (t *turn) phase() phase { return t.phases[t.at] }
 
 func (t *turn) toggle(point int) {
 	if t.ticked[point] {

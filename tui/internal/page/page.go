@@ -23,7 +23,7 @@ type page struct {
 	keys   []screen.Key
 	scroll int // the first visible line
 	at     int // the offset of the current hit or link; before the top line if none
-	search screen.Search
+	search screen.TextSearch
 
 	viewport viewport // the one that scroll and at refer to
 	laidOut  document // the document in that viewport

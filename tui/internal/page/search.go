@@ -34,7 +34,7 @@ func (p *page) beginSearch() {
 func (p *page) needsHits() i18n.Text { return p.currentSearch().WhyNoHits() }
 
 // currentSearch returns the search with its hits updated for the size and language.
-func (p *page) currentSearch() *screen.Search {
+func (p *page) currentSearch() *screen.TextSearch {
 	d, s := p.document(), &p.search
 	s.Hits = startsOf(d.found(s.Value()))
 	return s

@@ -17,7 +17,7 @@ type stressing struct {
 }
 
 func (s *stressing) Open(context.Context, string, string) (*catalog.Recording, error) {
-	return &catalog.Recording{Texts: map[i18n.Lang]catalog.Text{i18n.English: {Lesson: s.text}}}, nil
+	return &catalog.Recording{Texts: map[i18n.Lang]catalog.Explanations{i18n.English: {Lesson: s.text}}}, nil
 }
 
 func (*stressing) Glossary(i18n.Lang) []catalog.Term {

@@ -44,7 +44,7 @@ func (p *Player) variantOf(name string, run *loaded) runscreen.Variant {
 	listed, ok := catalog.FindVariant(p.lesson, name)
 	v := runscreen.Variant{Variant: listed, Hidden: !ok || p.hidesVerdict(name)}
 	if v.Name = name; run != nil {
-		if v.Run, v.Own = run.Run, run.trial != nil; v.Own {
+		if v.Run, v.Own = run.Prepared, run.trial != nil; v.Own {
 			v.Origin = run.setup.Variant
 		}
 	}

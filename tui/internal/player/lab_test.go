@@ -47,7 +47,7 @@ func (l *fakeLab) Chapters(lang i18n.Lang) []catalog.Chapter {
 	return chapters
 }
 
-func english(text string) catalog.Words { return catalog.Words{i18n.English: text} }
+func english(text string) catalog.Translations { return catalog.Translations{i18n.English: text} }
 
 func adding(c catalog.Change, fault string) catalog.Change {
 	return catalog.Change{If: append(slices.Clone(c.If), fault)}
@@ -68,7 +68,7 @@ func (l *fakeLab) Open(ctx context.Context, id, variant string) (*catalog.Record
 			Choices: []catalog.Choice{{Text: "A"}, {Text: "B", Variants: []string{"compare-and-delete"}}, {Text: "nobody"}},
 		})
 	}
-	return &catalog.Recording{Trace: rec.Trace, Texts: map[i18n.Lang]catalog.Text{i18n.English: text}}, nil
+	return &catalog.Recording{Trace: rec.Trace, Texts: map[i18n.Lang]catalog.Explanations{i18n.English: text}}, nil
 }
 
 func (*fakeLab) Offers(_ context.Context, s catalog.Setup, _ int) (offers []catalog.Offer, _ error) {
@@ -98,7 +98,7 @@ func (l *fakeLab) Try(ctx context.Context, s catalog.Setup) (*catalog.Trial, err
 	}
 	name, breaks := strings.Join(s.Change.If, "+"), slices.Contains(s.Change.If, "long")
 	return &catalog.Trial{
-		Recording: &catalog.Recording{Trace: run}, Name: catalog.Words{i18n.English: name, i18n.Chinese: "改" + name},
+		Recording: &catalog.Recording{Trace: run}, Name: catalog.Translations{i18n.English: name, i18n.Chinese: "改" + name},
 		Matters: breaks, Breaks: breaks, Effect: english("The effect."), Step: 15,
 	}, nil
 }

@@ -34,12 +34,12 @@ func idOf(s catalog.Setup) runID {
 
 // loaded is a run with its origin.
 type loaded struct {
-	*runscreen.Run
+	*runscreen.Prepared
 	setup catalog.Setup
 	trial *catalog.Trial // nil for an unchanged run
 }
 
-func (r *loaded) onRoute() route.Run { return route.Run{Recording: r.Recording, Timeline: r.Timeline} }
+func (r *loaded) onRoute() route.Leg { return route.Leg{Recording: r.Recording, Timeline: r.Timeline} }
 
 // changeNear returns the first changed step if it has the same time as step, since only its
 // narration explains the change. Otherwise it returns step.
@@ -99,7 +99,7 @@ func (l *Loader) load(ctx context.Context, r *pendingRun) (*loaded, error) {
 	if trial != nil {
 		tl = tl.AsChanged()
 	}
-	run := &loaded{runscreen.NewRun(rec, tl, l.lib.Source), r.setup, trial}
+	run := &loaded{runscreen.Prepare(rec, tl, l.lib.Source), r.setup, trial}
 	r.run.Store(run)
 	return run, nil
 }

@@ -19,7 +19,7 @@ func (p *Player) closePane() {
 }
 
 // nextPane goes to the next (by = 1) or previous (by = -1) pane. The story comes after the last.
-func (p *Player) nextPane(by runscreen.Pane) {
+func (p *Player) nextPane(by runscreen.PaneKind) {
 	p.settings.Pane, p.settings.Scroll = (p.settings.Pane+runscreen.NumPanes+by)%runscreen.NumPanes, 0
 }
 

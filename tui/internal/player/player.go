@@ -45,7 +45,7 @@ type Player struct {
 	dared         progress.Resume // see [Player.backFromDare]
 	settings      runscreen.Settings
 	layouts       runscreen.Cache
-	search        screen.Search
+	search        screen.TextSearch
 	naming        screen.Prompt // the new name of an own variant
 
 	playing bool
@@ -124,7 +124,7 @@ func (p *Player) timeline() *timeline.Timeline { return p.run.Timeline }
 func (p *Player) tr(t i18n.Text, args ...any) string { return t.Format(p.app.Lang, args...) }
 
 // words returns a text of the library in the user's language, or else in English.
-func (p *Player) words(w catalog.Words) string { return cmp.Or(w[p.app.Lang], w[i18n.English]) }
+func (p *Player) words(w catalog.Translations) string { return cmp.Or(w[p.app.Lang], w[i18n.English]) }
 
 func (p *Player) notify(t i18n.Text, args ...any) { p.app.Notice = p.tr(t, args...) }
 

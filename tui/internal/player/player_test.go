@@ -61,7 +61,7 @@ func openTrace(t *testing.T, lang i18n.Lang, tr *trace.Trace) *screen.App {
 }
 
 func runOf(tr *trace.Trace) *loaded {
-	return &loaded{Run: runscreen.NewRun(&catalog.Recording{Trace: tr}, timeline.New(tr), (&screentest.Fixtures{}).Source)}
+	return &loaded{Prepared: runscreen.Prepare(&catalog.Recording{Trace: tr}, timeline.New(tr), (&screentest.Fixtures{}).Source)}
 }
 
 func playerOf(a *screen.App) *Player {

@@ -127,7 +127,7 @@ func (p *Player) askGuess() {
 // matters. A new variant without an effect is not kept unless the user goes on to watch it.
 func (p *Player) showResult(guess int, isNew bool) {
 	p.quiz.pointer = 0
-	var threshold catalog.Words
+	var threshold catalog.Translations
 	d := &dialog{keys: p.resultKeys(), card: func() *card.Card { return p.resultCard(guess, threshold) }}
 	useless := isNew && !p.run.trial.Matters
 	if useless {
@@ -183,7 +183,7 @@ func (p *Player) resultKeys() []screen.Key {
 	}
 }
 
-func (p *Player) resultCard(guess int, threshold catalog.Words) *card.Card {
+func (p *Player) resultCard(guess int, threshold catalog.Translations) *card.Card {
 	t, title := p.run.trial, textNewVariant
 	switch {
 	case p.brokeFix():

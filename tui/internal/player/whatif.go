@@ -37,7 +37,7 @@ type entry struct {
 func (e *entry) option() catalog.OfferOption { return e.Options[e.Default] }
 
 func actionEntry(subject, text i18n.Text, do func()) *entry {
-	return &entry{catalog.Offer{Subject: catalog.WordsOf(subject), Options: []catalog.OfferOption{{Text: catalog.WordsOf(text)}}}, do}
+	return &entry{catalog.Offer{Subject: catalog.TranslationsOf(subject), Options: []catalog.OfferOption{{Text: catalog.TranslationsOf(text)}}}, do}
 }
 
 // with applies a key to the chosen entry, as soon as there is one.

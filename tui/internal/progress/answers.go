@@ -2,14 +2,14 @@ package progress
 
 import "maps"
 
-// Answer is what became of a question. The score counts the first answer alone.
-type Answer string
+// Guess is what became of a question. The score counts the first answer alone.
+type Guess string
 
 // The answers.
 const (
-	Right     Answer = "right"
-	Wrong     Answer = "wrong"
-	Corrected Answer = "corrected" // wrong at first, and right since
+	Right     Guess = "right"
+	Wrong     Guess = "wrong"
+	Corrected Guess = "corrected" // wrong at first, and right since
 )
 
 // Answer records an answer to a lesson's question, which any unique name identifies.
@@ -18,7 +18,7 @@ func (s *Store) Answer(id, question string, right bool) {
 		return
 	}
 	s.changeLesson(id, func(l *Lesson) {
-		answers := map[string]Answer{}
+		answers := map[string]Guess{}
 		maps.Copy(answers, l.Answers)
 		answers[question] = answers[question].then(right)
 		l.Answers = answers
@@ -26,7 +26,7 @@ func (s *Store) Answer(id, question string, right bool) {
 }
 
 // then returns the state after another answer.
-func (a Answer) then(right bool) Answer {
+func (a Guess) then(right bool) Guess {
 	switch {
 	case a == "" && right:
 		return Right

@@ -48,7 +48,7 @@ func TestOpen_handEdited(t *testing.T) {
 			"own": [{"name": "a\u009b", "base": "del", "if": ["b\nc"], "set": ["ttl=1s"]}, {"name": "a?"}, {}]}}
 	}`, "\n", "\r\n")))
 	wantEqual(t, s.Settings(), Settings{Questions: true, LaterSteps: true, Lang: "zh"})
-	wantEqual(t, s.Card("del"), Card{Practised: true, Again: true})
+	wantEqual(t, s.Card("del"), CardResult{Practised: true, Again: true})
 	wantEqual(t, s.Lesson("x"), Lesson{
 		Seen: []string{"del"}, Done: true, Resume: Resume{"del", 0, "?[2J"},
 		Own: []Own{{"a?", "del", []string{"b?c"}, []string{"ttl=1s"}}, {Name: "a? (2)"}, {Name: "(3)"}},

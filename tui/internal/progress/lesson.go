@@ -17,8 +17,8 @@ type Lesson struct {
 	Resume Resume   `json:"resume,omitzero"`
 	Own    []Own    `json:"own,omitempty"`
 	// A program that predates Answers and Broke drops them when it saves.
-	Answers map[string]Answer `json:"answers,omitempty"`
-	Broke   bool              `json:"broke,omitempty"` // see [Store.SetBroke]
+	Answers map[string]Guess `json:"answers,omitempty"`
+	Broke   bool             `json:"broke,omitempty"` // see [Store.SetBroke]
 }
 
 // Resume is where the learner left a lesson. The zero value means the beginning.

@@ -19,8 +19,8 @@ func TestOpen_releasedFile(t *testing.T) {
 		Seen: []string{"del", "compare-and-delete"}, Done: true, Resume: Resume{Variant: own, Step: 2, Time: "0 ms"},
 		Own: []Own{{Name: own, Base: "compare-and-delete", If: []string{"pause A after SET for 300ms"}, Set: []string{"ttl=250ms"}}},
 	})
-	wantEqual(t, s.Card("mutex"), Card{Practised: true})
-	wantEqual(t, s.Card("lock"), Card{Practised: true, Again: true})
+	wantEqual(t, s.Card("mutex"), CardResult{Practised: true})
+	wantEqual(t, s.Card("lock"), CardResult{Practised: true, Again: true})
 
 	// Saving the same progress gives the same file, which the released player can still read.
 	must(t, os.Remove(path))

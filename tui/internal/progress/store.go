@@ -55,19 +55,19 @@ func (s *Store) SetLang(lang string) { s.change(func(r *record) { r.Settings.Lan
 // SetTheme records the terminal's background; see [Settings].
 func (s *Store) SetTheme(name string) { s.change(func(r *record) { r.Settings.Theme = name }) }
 
-// Card is what the learner did with an interview card. The zero value means not practised.
-type Card struct {
+// CardResult is what the learner did with an interview card. The zero value means not practised.
+type CardResult struct {
 	Practised bool
 	Again     bool // to be asked again
 }
 
 // Card returns the state of the card with an ID.
-func (s *Store) Card(id string) Card {
-	return Card{Practised: slices.Contains(s.known.Practised, id), Again: slices.Contains(s.known.Again, id)}
+func (s *Store) Card(id string) CardResult {
+	return CardResult{Practised: slices.Contains(s.known.Practised, id), Again: slices.Contains(s.known.Again, id)}
 }
 
 // SetCard records the state of a card.
-func (s *Store) SetCard(id string, c Card) {
+func (s *Store) SetCard(id string, c CardResult) {
 	if s.Card(id) != c {
 		s.change(func(r *record) {
 			r.Practised, r.Again = setMember(r.Practised, id, c.Practised), setMember(r.Again, id, c.Again)

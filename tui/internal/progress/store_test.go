@@ -103,7 +103,7 @@ func TestSave_atTheSameTime(t *testing.T) {
 	for i, s := range stores {
 		wg.Go(func() {
 			for n := range 10 {
-				s.SetCard(fmt.Sprint(i, n), Card{Again: true})
+				s.SetCard(fmt.Sprint(i, n), CardResult{Again: true})
 				s.Save() // may time out on a slow machine; Flush then catches up
 			}
 		})

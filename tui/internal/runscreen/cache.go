@@ -22,12 +22,12 @@ type screenKey struct {
 }
 
 type layoutKey struct {
-	run   *Run
+	run   *Prepared
 	width int
 }
 
 type bareKey struct {
-	run                 *Run
+	run                 *Prepared
 	until, width, spare int
 	density             figure.Density
 	alike               *figure.Figure

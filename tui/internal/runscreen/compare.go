@@ -98,7 +98,7 @@ func (v *View) addComparison(c *card.Card) {
 }
 
 // brokenUpTo returns the invariants that a run has broken up to a step.
-func brokenUpTo(run *Run, step int) (names []string) {
+func brokenUpTo(run *Prepared, step int) (names []string) {
 	for _, b := range run.Trace.At(step).Violations {
 		if !slices.Contains(names, b.Invariant) {
 			names = append(names, b.Invariant)

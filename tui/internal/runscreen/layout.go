@@ -115,7 +115,7 @@ func (v Variant) alike(other Variant) bool {
 }
 
 // spareRows returns the rows that the figure may take beyond its height, and whether l fits.
-func (v *View) spareRows(run *Run, l *layout) (spare int, fits bool) {
+func (v *View) spareRows(run *Prepared, l *layout) (spare int, fits bool) {
 	need := l.cards[l.form]
 	if l.paged {
 		need = min(need, leastCard)

@@ -28,7 +28,7 @@ func (v *View) paneCard(width int) *card.Card {
 	return c
 }
 
-func (v *View) pane(p Pane, width int) traceview.Pane {
+func (v *View) pane(p PaneKind, width int) traceview.Pane {
 	switch p {
 	case PaneStore:
 		return v.Trace().Store(width, v.Scroll+v.Height)

@@ -8,19 +8,19 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
 
-// Run is a recording prepared for drawing. Drawing fills its caches, so only one goroutine may
+// Prepared is a recording prepared for drawing. Drawing fills its caches, so only one goroutine may
 // use it at a time.
-type Run struct {
-	*traceview.Run
+type Prepared struct {
+	*traceview.Diagram
 	Scene *scene.Run // nil if the run is too large for one
 
 	listing *listing.Listing
 	change  change // cache of changeFrom
 }
 
-// NewRun prepares a recording with its timeline. It is slow for a large run.
-func NewRun(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Run {
-	r := &Run{Run: traceview.NewRun(rec, tl), listing: listing.New(rec, tl, source)}
+// Prepare prepares a recording with its timeline. It is slow for a large run.
+func Prepare(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Prepared {
+	r := &Prepared{Diagram: traceview.NewDiagram(rec, tl), listing: listing.New(rec, tl, source)}
 	if s, err := scene.OfRecording(rec, tl); err == nil { // otherwise the message diagram shows the run
 		r.Scene = s
 	}
@@ -28,19 +28,19 @@ func NewRun(rec *catalog.Recording, tl *timeline.Timeline, source func(file stri
 }
 
 // HasCode reports whether the run's lock has a file to show.
-func (r *Run) HasCode() bool {
+func (r *Prepared) HasCode() bool {
 	file, _ := r.listing.At(r.Timeline.Len())
 	return file != nil
 }
 
 // change is how a run departs from another variant.
 type change struct {
-	from *Run
+	from *Prepared
 	step int                 // the first that differs, or 0
 	code *listing.Difference // nil if the code is the same
 }
 
-func (r *Run) changeFrom(other *Run) change {
+func (r *Prepared) changeFrom(other *Prepared) change {
 	if r.change.from != other {
 		step, _, _ := timeline.FirstDifference(r.Timeline, other.Timeline)
 		r.change = change{other, step, listing.Compare(other.listing, r.listing)}

@@ -54,10 +54,10 @@ const Skipped = -1
 // Variant is a variant with its run.
 type Variant struct {
 	catalog.Variant
-	Run    *Run   // nil until it has loaded
-	Own    bool   // the user made it
-	Origin string // of an own variant
-	Hidden bool   // its verdict would give answers away
+	Run    *Prepared // nil until it has loaded
+	Own    bool      // the user made it
+	Origin string    // of an own variant
+	Hidden bool      // its verdict would give answers away
 }
 
 // Settings are the user's choices about how to look at a run.
@@ -66,7 +66,7 @@ type Settings struct {
 	FirstLane  int  // of the diagram; see [traceview.View.ShiftLanes]
 	Code       Code
 	CodeScroll int // rows; beyond 0 the file is unfolded
-	Pane       Pane
+	Pane       PaneKind
 	Enlarged   bool // the pane fills the screen; with [NoPane], all panes do
 	Scroll     int  // rows of the card
 }
@@ -81,12 +81,12 @@ const (
 	CodeFile
 )
 
-// Pane is a list that replaces the card.
-type Pane int
+// PaneKind is a list that replaces the card.
+type PaneKind int
 
 // The panes in the order of the tab key, and their number.
 const (
-	NoPane Pane = iota
+	NoPane PaneKind = iota
 	PaneStore
 	PaneRules
 	PaneCounters
@@ -97,7 +97,7 @@ func (v *View) tr(t i18n.Text, args ...any) string { return t.Format(v.Lang, arg
 
 func (v *View) timeline() *timeline.Timeline { return v.Shown.Run.Timeline }
 
-func (v *View) text() catalog.Text { return v.Shown.Run.Text(v.Lang) }
+func (v *View) text() catalog.Explanations { return v.Shown.Run.Text(v.Lang) }
 
 // onRoute returns the position of a variant on the route, or -1.
 func (v *View) onRoute(name string) int {
@@ -115,7 +115,7 @@ func (v *View) before() *Variant {
 // Trace returns the view of the message diagram and the panes.
 func (v *View) Trace() traceview.View {
 	return traceview.View{
-		Theme: v.Theme, Lang: v.Lang, Width: v.mainWidth(), Run: v.Shown.Run.Run, Step: v.Step,
+		Theme: v.Theme, Lang: v.Lang, Width: v.mainWidth(), Run: v.Shown.Run.Diagram, Step: v.Step,
 		Hits: v.Hits, Future: v.Future && v.Question == nil, Asking: v.Question != nil, FirstLane: v.FirstLane,
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 )
 
-// Search is an incremental search through the steps of a run or the text of a page.
-type Search struct {
+// TextSearch is an incremental search through the steps of a run or the text of a page.
+type TextSearch struct {
 	Prompt
 	Hits   match.Hits
 	Origin int    // the step or offset at which the search began
@@ -19,14 +19,14 @@ type Search struct {
 }
 
 // Begin opens the prompt for a new query at a step or offset.
-func (s *Search) Begin(at int) {
+func (s *TextSearch) Begin(at int) {
 	s.before, s.text = s.text, nil
 	s.Active, s.Hits, s.Origin = true, nil, at
 }
 
 // Take handles a key in the prompt. It returns the position to show (the first hit, the
 // origin, or -1 to stay) and a notice for the footer, which is usually empty.
-func (s *Search) Take(msg tea.KeyMsg, lang i18n.Lang, find func(query string) match.Hits) (at int, notice string) {
+func (s *TextSearch) Take(msg tea.KeyMsg, lang i18n.Lang, find func(query string) match.Hits) (at int, notice string) {
 	switch msg.Type {
 	case tea.KeyEnter:
 		s.Active = false
@@ -47,7 +47,7 @@ func (s *Search) Take(msg tea.KeyMsg, lang i18n.Lang, find func(query string) ma
 }
 
 // Remark returns the number of the hit at a position and the total, such as "2/9".
-func (s *Search) Remark(at int) string {
+func (s *TextSearch) Remark(at int) string {
 	i, on := slices.BinarySearch(s.Hits, at)
 	if on {
 		i++
@@ -56,7 +56,7 @@ func (s *Search) Remark(at int) string {
 }
 
 // WhyNoHits returns why there is no hit to move to, or no text if there is one.
-func (s *Search) WhyNoHits() i18n.Text {
+func (s *TextSearch) WhyNoHits() i18n.Text {
 	switch {
 	case s.Value() == "":
 		return i18n.New("nothing has been searched for", "尚未搜索")

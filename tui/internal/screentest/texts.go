@@ -66,7 +66,7 @@ func (f *Fixtures) Chapters(lang i18n.Lang) []catalog.Chapter {
 	}
 }
 
-var misDeleteTexts = map[i18n.Lang]catalog.Text{
+var misDeleteTexts = map[i18n.Lang]catalog.Explanations{
 	i18n.English: {
 		Lesson:  "# What happens\n\nA takes the lock for 300 ms and works for 400 ms. Redis removes the key when its time is up, B takes the lock, and then A sends `DEL`: it deletes **B's** lock.\n\n# What to do instead\n\nDelete only what is yours: compare the owner and delete in one script.\n\n> The effects of a script are all-or-nothing: no other command runs in between.\n\n1. Store a random owner.\n2. Compare it when releasing.\n\n```lua\nif redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end\nreturn redis.call('DEL', KEYS[1])\n```",
 		Summary: "- Delete only what is yours.\n- Compare and delete in **one** script.",

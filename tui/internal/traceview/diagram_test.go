@@ -45,7 +45,7 @@ func openLesson(t testing.TB, lib catalog.Library, l catalog.Lesson, variant str
 	if err != nil {
 		t.Fatal(err)
 	}
-	return traceview.View{Theme: theme, Lang: i18n.English, Width: 80, Run: traceview.NewRun(rec, timeline.New(rec.Trace))}
+	return traceview.View{Theme: theme, Lang: i18n.English, Width: 80, Run: traceview.NewDiagram(rec, timeline.New(rec.Trace))}
 }
 
 // sample returns the sample run at the step in which A deletes B's lock.
@@ -56,7 +56,7 @@ func sample(t testing.TB) traceview.View {
 }
 
 func show(v *traceview.View, tr *trace.Trace) {
-	v.Run, v.Step = traceview.NewRun(&catalog.Recording{Trace: tr}, timeline.New(tr)), tr.Len()
+	v.Run, v.Step = traceview.NewDiagram(&catalog.Recording{Trace: tr}, timeline.New(tr)), tr.Len()
 }
 
 func styled(v traceview.View, on func(cells.Look) string) string {

@@ -10,7 +10,7 @@ import (
 
 // arrange orders the lanes, with the servers between the clients to keep arrows short, and
 // gives them their columns and labels.
-func (plan *lanePlan) arrange(r *Run) {
+func (plan *lanePlan) arrange(r *Diagram) {
 	of := func(role trace.Role) []lane {
 		return slices.DeleteFunc(slices.Clone(plan.lanes), func(l lane) bool { return l.role != role })
 	}
@@ -35,7 +35,7 @@ func (plan *lanePlan) arrange(r *Run) {
 
 // spread divides the width. The gaps between clients and servers get most, because they
 // carry the labels of the arrows.
-func (plan *lanePlan) spread(r *Run) {
+func (plan *lanePlan) spread(r *Diagram) {
 	tag := 1
 	for _, t := range plan.tags {
 		tag = max(tag, cells.Width(t))

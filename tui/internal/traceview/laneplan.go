@@ -49,7 +49,7 @@ func (plan *lanePlan) shares(actor int) bool {
 func (plan *lanePlan) hasOwnLane(actor int) bool { return plan.of[actor] >= 0 && !plan.shares(actor) }
 
 // planFor returns the run's plan. The latest one is cached.
-func (r *Run) planFor(key planKey) *lanePlan {
+func (r *Diagram) planFor(key planKey) *lanePlan {
 	if r.plan != nil && r.plan.planKey == key {
 		return r.plan
 	}

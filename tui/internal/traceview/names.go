@@ -9,7 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
-func (r *Run) names(actors []int) []string {
+func (r *Diagram) names(actors []int) []string {
 	out := make([]string, len(actors))
 	for i, a := range actors {
 		out[i] = r.name(a)

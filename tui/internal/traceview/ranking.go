@@ -18,11 +18,11 @@ type ranking struct {
 }
 
 // actorsByRole returns the actors in the order in which Settings.FirstLane counts them.
-func (r *Run) actorsByRole() []int {
+func (r *Diagram) actorsByRole() []int {
 	return slices.Concat(r.withRole(trace.RoleClient), r.withRole(trace.RoleStore), r.withRole(trace.RoleResource), r.withRole(trace.RoleMonitor))
 }
 
-func (r *Run) withRole(role trace.Role) []int {
+func (r *Diagram) withRole(role trace.Role) []int {
 	var out []int
 	for i := range r.stepsOf {
 		if r.role(i) == role {
@@ -34,7 +34,7 @@ func (r *Run) withRole(role trace.Role) []int {
 
 // rank sorts the actors. A positive first promotes that actor of actorsByRole and, if it is a
 // client, the clients after it.
-func (r *Run) rank(first int) ranking {
+func (r *Diagram) rank(first int) ranking {
 	var ranks ranking
 	var stores []int
 	end := r.Timeline.Tally(r.Timeline.Len())
@@ -67,7 +67,7 @@ func (r *Run) rank(first int) ranking {
 
 // splitCrowd separates the members of the timeline's crowd from the other clients. There is
 // room for the first two clients and for one member as an example.
-func (r *Run) splitCrowd(clients []int) (own, crowd []int) {
+func (r *Diagram) splitCrowd(clients []int) (own, crowd []int) {
 	_, members := r.Timeline.Crowd()
 	for i, a := range clients {
 		if position, found := slices.BinarySearch(members, a); found && position > 0 && i >= 2 {
@@ -81,7 +81,7 @@ func (r *Run) splitCrowd(clients []int) (own, crowd []int) {
 
 // firstServed returns the first step in which a server answers a client or becomes the
 // primary, or 0.
-func (r *Run) firstServed(actor int) int {
+func (r *Diagram) firstServed(actor int) int {
 	for _, step := range r.stepsOf[actor] {
 		if e := r.Trace.Event(step); e.Kind == trace.KindExec && e.Peer != "" || e.Fact.ID() == "becomes-primary" {
 			return step

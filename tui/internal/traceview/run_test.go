@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-func runOf(tr *trace.Trace) *Run {
-	return NewRun(&catalog.Recording{Trace: tr}, timeline.New(tr))
+func runOf(tr *trace.Trace) *Diagram {
+	return NewDiagram(&catalog.Recording{Trace: tr}, timeline.New(tr))
 }
 
 func sceneAt(tr *trace.Trace, step int) *stepView {

@@ -27,7 +27,7 @@ type likeness struct {
 }
 
 // index classifies the steps and notes which ones concern each actor.
-func (r *Run) index() {
+func (r *Diagram) index() {
 	r.steps = make([]stepInfo, r.Timeline.Len()+1)
 	r.stepsOf = make([][]int, len(r.Timeline.Header.Actors))
 	likes := map[likeness]int32{}
@@ -52,12 +52,12 @@ func (r *Run) index() {
 	}
 }
 
-func (r *Run) role(actor int) trace.Role { return r.Timeline.Header.Actors[actor].Role }
+func (r *Diagram) role(actor int) trace.Role { return r.Timeline.Header.Actors[actor].Role }
 
-func (r *Run) name(actor int) string { return r.Timeline.Header.Actors[actor].Name }
+func (r *Diagram) name(actor int) string { return r.Timeline.Header.Actors[actor].Name }
 
 // alarming reports whether a step breaks a rule or makes a belief wrong.
-func (r *Run) alarming(step int) bool {
+func (r *Diagram) alarming(step int) bool {
 	return len(r.Trace.Event(step).Violations)+len(r.Timeline.Contradictions(step)) > 0
 }
 
@@ -65,7 +65,7 @@ func (r *Run) alarming(step int) bool {
 var shownByRequests = []string{"acquire", "try", "release", "renew", "read", "write", "take", "change"}
 
 // lasts reports whether a step says something that no later row repeats.
-func (r *Run) lasts(e *trace.Event) bool {
+func (r *Diagram) lasts(e *trace.Event) bool {
 	switch e.Kind {
 	case trace.KindSend, trace.KindPush:
 		arrives := int(r.Timeline.Leg(e.Step).Arrives)
@@ -87,7 +87,7 @@ func (r *Run) lasts(e *trace.Event) bool {
 
 // delayed reports whether the message that arrives in a step was slow or had to wait in the
 // store. Its departure and its arrival then have a row each.
-func (r *Run) delayed(step int) bool {
+func (r *Diagram) delayed(step int) bool {
 	if r.Timeline.UnderWay(step) >= longGap {
 		return true
 	}
@@ -105,7 +105,7 @@ func (r *Run) delayed(step int) bool {
 }
 
 // latest returns an actor's last event up to a step, or nil.
-func (r *Run) latest(actor, step int) *trace.Event {
+func (r *Diagram) latest(actor, step int) *trace.Event {
 	if i := sort.SearchInts(r.stepsOf[actor], step+1); i > 0 {
 		return r.Trace.Event(r.stepsOf[actor][i-1])
 	}

@@ -86,7 +86,7 @@ func TestStore_latestOfManyKeysFirst(t *testing.T) {
 
 func TestStore_translatesValues(t *testing.T) {
 	s := keysScene(1, []string{"postgres"}, trace.KeyChange{Store: "postgres", Key: "k", Value: "a row"})
-	s.Run.Texts = map[i18n.Lang]catalog.Text{i18n.English: {Phrase: strings.ToUpper}}
+	s.Run.Texts = map[i18n.Lang]catalog.Explanations{i18n.English: {Phrase: strings.ToUpper}}
 	if got := s.Store(40, 4).Lines[0].Text(); !strings.HasPrefix(got, "k = A ROW") {
 		t.Errorf("the pane says %q", got)
 	}

@@ -22,9 +22,9 @@ import (
 // laneScreen is the width from which the diagram has lanes instead of a list of sentences.
 const laneScreen = 80
 
-// Run is a recording prepared for drawing. Drawing fills its caches, so only one
+// Diagram is a recording prepared for drawing. Drawing fills its caches, so only one
 // goroutine may use it at a time.
-type Run struct {
+type Diagram struct {
 	*catalog.Recording
 	Timeline *timeline.Timeline
 
@@ -36,23 +36,23 @@ type Run struct {
 	searchedIn i18n.Lang
 }
 
-// NewRun prepares a recording with its timeline.
-func NewRun(rec *catalog.Recording, tl *timeline.Timeline) *Run {
-	r := &Run{Recording: rec, Timeline: tl}
+// NewDiagram prepares a recording with its timeline.
+func NewDiagram(rec *catalog.Recording, tl *timeline.Timeline) *Diagram {
+	r := &Diagram{Recording: rec, Timeline: tl}
 	r.index()
 	rec.Trace.At(0) // builds the checkpoints while loading; the first frame would block the keys
 	return r
 }
 
 // Text returns the run's explanations in lang, falling back to English.
-func (r *Run) Text(lang i18n.Lang) catalog.Text { return catalog.TextIn(r.Recording, lang) }
+func (r *Diagram) Text(lang i18n.Lang) catalog.Explanations { return catalog.TextIn(r.Recording, lang) }
 
 // View is a run at one step.
 type View struct {
 	*looks.Theme
 	Lang  i18n.Lang
 	Width int // of the diagram
-	Run   *Run
+	Run   *Diagram
 	Step  int // from 0 to the last
 
 	Hits      match.Hits

@@ -48,7 +48,7 @@ func TestDraw_shortForms(t *testing.T) {
 		show(&v, trace.New(
 			trace.Header{Actors: []trace.Actor{{Name: "A", Role: trace.RoleClient}, {Name: "db", Role: trace.RoleStore}}},
 			[]trace.Event{{Step: 1, Kind: trace.KindSend, Actor: "A", Peer: "db", Msg: 1, Text: long, Short: c.store}}, nil))
-		v.Run.Texts = map[i18n.Lang]catalog.Text{i18n.English: {Short: c.library}}
+		v.Run.Texts = map[i18n.Lang]catalog.Explanations{i18n.English: {Short: c.library}}
 		if frame := draw(v); !strings.Contains(frame, " "+c.want+" ") {
 			t.Errorf("%s: no label %q in\n%s", c.name, c.want, frame)
 		}

@@ -97,7 +97,7 @@ func (m *menu) Draw(area cells.Area) {
 	putLines(area.Sub(2, bottom, width, len(files)), files)
 	body, lines := area.Sub(2, 2+2*gap, width, bottom-2-3*gap), waiting(m.app, m.err)
 	if m.show != nil {
-		lines = agendaLines(m.app, m.show.Session, width)
+		lines = agendaLines(m.app, m.show.Training, width)
 	}
 	if last := body.Height() - 1; len(lines) > last+1 {
 		lines[last] = cells.Line{{Text: theme.Sign.Ellipsis, Look: looks.Dim}}

@@ -15,7 +15,7 @@ import (
 
 // show is a session prepared for drawing.
 type show struct {
-	*agenda.Session
+	*agenda.Training
 	slides []slide
 }
 
@@ -54,8 +54,8 @@ func load(app *screen.App, plan string, done func(*show, error)) (cancel func())
 
 type sourceFunc = func(file string) (string, error)
 
-func newShow(session *agenda.Session, source sourceFunc) *show {
-	s := &show{Session: session, slides: []slide{{part: -1}}}
+func newShow(session *agenda.Training, source sourceFunc) *show {
+	s := &show{Training: session, slides: []slide{{part: -1}}}
 	for i := range session.Parts {
 		if p := &session.Parts[i]; p.Kind == agenda.Lesson {
 			s.slides = append(s.slides, lessonSlides(i, p, source)...)
@@ -105,7 +105,7 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 
 // prepare returns a run for drawing. Its stops become the halts, so that the card counts those,
 // and the labels of the lesson's runs replace the names of their variants.
-func prepare(r *agenda.Run, all []agenda.Run, source sourceFunc) runscreen.Variant {
+func prepare(r *agenda.Showing, all []agenda.Showing, source sourceFunc) runscreen.Variant {
 	rec, variant := *r.Recording, r.Variant
 	rec.Focus.Pair, variant.Name = slices.Clone(rec.Focus.Pair), r.Label
 	for i := range all {
@@ -113,7 +113,7 @@ func prepare(r *agenda.Run, all []agenda.Run, source sourceFunc) runscreen.Varia
 			rec.Focus.Pair[at] = all[i].Label
 		}
 	}
-	run := runscreen.NewRun(&rec, timeline.New(rec.Trace), source)
+	run := runscreen.Prepare(&rec, timeline.New(rec.Trace), source)
 	run.Timeline.Stops = r.Halts[1:]
 	return runscreen.Variant{Variant: variant, Run: run}
 }

@@ -16,7 +16,7 @@ import (
 // text returns the lines of a slide without a run, or those of the notes.
 func (p *presenter) text() []cells.Line {
 	theme, width := p.app.Theme, min(p.app.Width-4, slideWidth)
-	title, body, notes := p.show.Title, agendaLines(p.app, p.show.Session, width), p.show.Notes
+	title, body, notes := p.show.Title, agendaLines(p.app, p.show.Training, width), p.show.Notes
 	if i := p.slide().part; i >= 0 {
 		part := &p.show.Parts[i]
 		title, body, notes = part.Title, p.points(part.Text, width), p.notesHere(part)
@@ -86,7 +86,7 @@ func (p *presenter) drawText(area cells.Area) {
 }
 
 // agendaLines returns a line for each part: its title and its minutes.
-func agendaLines(app *screen.App, s *agenda.Session, width int) (lines []cells.Line) {
+func agendaLines(app *screen.App, s *agenda.Training, width int) (lines []cells.Line) {
 	for i := range s.Parts {
 		p, look := &s.Parts[i], looks.Plain
 		if p.Kind == agenda.Room || p.Kind == agenda.Quiz {

@@ -28,7 +28,7 @@ type trainer struct {
 func (trainer) Plans() []string    { return plans.BuiltIn() }
 func (t trainer) Presents() string { return t.plan }
 
-func (trainer) Training(ctx context.Context, plan string, lang i18n.Lang) (*agenda.Session, error) {
+func (trainer) Training(ctx context.Context, plan string, lang i18n.Lang) (*agenda.Training, error) {
 	if plan == "broken" {
 		return nil, errors.New("no such plan")
 	}
