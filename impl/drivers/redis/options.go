@@ -38,10 +38,13 @@ func options(a lock.Address, port, db string) (*redis.UniversalOptions, error) {
 		PoolSize:   p.Int("pool", 0),
 		Protocol:   2, // with RESP3, go-redis looks for push messages before every reply
 		// The locks bound their requests by context, and decide what to retry.
-		ContextTimeoutEnabled:    true,
-		MaxRetries:               -1,
-		DisableIdentity:          true,
-		MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled},
+		ContextTimeoutEnabled: true,
+		MaxRetries:            -1,
+		DisableIdentity:       true,
+		MaintNotificationsConfig: &maintnotifications.Config{
+			Mode:         maintnotifications.ModeDisabled,
+			EndpointType: maintnotifications.EndpointTypeNone, // or go-redis 9.22 looks the address up in DNS
+		},
 	}
 	var errHosts, errLogin, errDB, errTLS error
 	o.Addrs, errHosts = a.HostPorts(port)

@@ -42,16 +42,19 @@ func newClient(address string, dial func() net.Conn) *redis.Client {
 		Dialer: func(context.Context, string, string) (net.Conn, error) {
 			return dial(), nil
 		},
-		Protocol:                 2,
-		DisableIdentity:          true,
-		ContextTimeoutEnabled:    true,
-		ReadTimeout:              -1,
-		WriteTimeout:             -1,
-		MaxRetries:               -1,
-		PoolSize:                 64,
-		ReadBufferSize:           bufferSize,
-		WriteBufferSize:          bufferSize,
-		MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled},
+		Protocol:              2,
+		DisableIdentity:       true,
+		ContextTimeoutEnabled: true,
+		ReadTimeout:           -1,
+		WriteTimeout:          -1,
+		MaxRetries:            -1,
+		PoolSize:              64,
+		ReadBufferSize:        bufferSize,
+		WriteBufferSize:       bufferSize,
+		MaintNotificationsConfig: &maintnotifications.Config{
+			Mode:         maintnotifications.ModeDisabled,
+			EndpointType: maintnotifications.EndpointTypeNone, // or go-redis 9.22 looks the address up in DNS
+		},
 	})
 }
 
