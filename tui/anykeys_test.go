@@ -11,7 +11,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/tui"
-	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -77,7 +77,7 @@ func TestActing_randomInput(t *testing.T) {
 
 // choosing reports whether the start screen or the list of lessons is shown.
 func choosing(a *screen.App) bool {
-	_, listed := a.Top().(*list.List)
+	_, listed := a.Top().(*home.List)
 	return listed || a.IsFirst(a.Top())
 }
 

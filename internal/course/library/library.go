@@ -1,5 +1,6 @@
 // Package library supplies the player with lessons, their runs and the sources of the
-// locks. It keeps no runs; the player keeps those that it has opened.
+// locks, and makes the questions that a run asks. It keeps no runs; the player keeps those
+// that it has opened.
 package library
 
 import (

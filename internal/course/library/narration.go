@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
-	"github.com/lockstep-sim/lockstep/internal/course/quiz"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -31,7 +30,7 @@ func (l *Library) texts(ctx context.Context, r *runner.Result, lang i18n.Lang) c
 
 func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations {
 	t := commonTexts(lesson.Lang)
-	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), quiz.ForLesson(r, lesson)
+	t.Lesson, t.Summary, t.Predictions = lesson.Body(), lesson.Section("remember"), lessonQuestions(r, lesson)
 	for _, m := range r.Trace.Marks() {
 		if text, ok := lesson.Narration(m.Name, r.Variant); ok {
 			t.Narration[m.Name] = catalog.Narration{Body: text}
@@ -50,7 +49,7 @@ func (l *Library) ownPredictions(ctx context.Context, r *runner.Result, lang i18
 			}
 		}
 	}
-	return quiz.ForOwn(r, all, lang)
+	return ownQuestions(r, all, lang)
 }
 
 // ownNarration returns the narration of a user's file for the marks of a run.

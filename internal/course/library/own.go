@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/quiz"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -92,7 +91,7 @@ func runVariants(ctx context.Context, sc *script.Scenario, limit time.Duration) 
 			out[i].err = err
 		default:
 			out[i] = outcomeOf(r)
-			if r.Trace.Len() <= quiz.MaxSteps {
+			if r.Trace.Len() <= maxQuizSteps {
 				out[i].run = r
 			}
 		}

@@ -3,7 +3,7 @@ package guide
 import (
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -11,7 +11,7 @@ import (
 func start(width, height int) *screen.App {
 	a := screentest.NewApp(&screentest.Fixtures{}, width, height)
 	a.Global = append(a.Global, Key(a))
-	a.Push(list.New(a, ""))
+	a.Push(home.NewList(a, ""))
 	return a
 }
 

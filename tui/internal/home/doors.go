@@ -8,7 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
-	"github.com/lockstep-sim/lockstep/tui/internal/list"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/training"
 )
@@ -81,7 +80,7 @@ func (s *Screen) allLessons() entrance {
 		key: allKey, name: i18n.New("All lessons", "全部课程"), note: i18n.Sprintf("%d, by chapter", "%d 课，按章排列", n),
 		about: i18n.Sprintf("All %d lessons by chapter, those of the course among them. Take them in any order.",
 			"全部 %d 课按章排列，入门课程也在其中。想学哪课就学哪课。", n),
-		help: i18n.New("all lessons", "全部课程"), open: func() { s.app.Push(list.New(s.app, s.lessonID())) },
+		help: i18n.New("all lessons", "全部课程"), open: func() { s.app.Push(NewList(s.app, s.lessonID())) },
 	}
 }
 

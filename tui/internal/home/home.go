@@ -1,5 +1,5 @@
 // Package home is the start screen: the course, a preview of the chosen lesson, and the doors
-// to everything else.
+// to everything else. It also has the list of all lessons.
 package home
 
 import (
@@ -8,7 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
-	"github.com/lockstep-sim/lockstep/tui/internal/list"
 	"github.com/lockstep-sim/lockstep/tui/internal/score"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -35,7 +34,7 @@ func Push(app *screen.App, id string) {
 		app.Push(newScreen(app, id))
 	}
 	if len(path) == 0 || id != "" && !slices.Contains(path, id) {
-		app.Push(list.New(app, id))
+		app.Push(NewList(app, id))
 	}
 }
 
@@ -136,7 +135,7 @@ func (s *Screen) declareKeys() []screen.Key {
 			{Names: []string{"shift+tab", "["}, Help: i18n.New("to the course", "跳到课程"), Do: func() { s.chosen = 0 }},
 			{
 				Names: []string{"/"}, Help: i18n.New("search all lessons", "搜索全部课程"),
-				Do:    func() { s.app.Push(list.NewSearch(s.app)) },
+				Do:    func() { s.app.Push(newSearch(s.app)) },
 				Hints: []screen.Hint{{Rank: 30, Text: txt.HintSearch}},
 			},
 		},

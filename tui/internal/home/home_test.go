@@ -11,7 +11,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/guide"
-	"github.com/lockstep-sim/lockstep/tui/internal/list"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
@@ -146,7 +145,7 @@ func TestPush_listWhereTheCourseLacksTheLesson(t *testing.T) {
 	} {
 		a := screentest.NewApp(c.lib, 80, 24)
 		Push(a, c.id)
-		if _, ok := a.Top().(*list.List); ok != c.list {
+		if _, ok := a.Top().(*List); ok != c.list {
 			t.Errorf("%q: got %T", c.id, a.Top())
 		}
 		screentest.WantSeen(t, a, c.chooses)

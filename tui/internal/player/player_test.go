@@ -11,7 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
-	"github.com/lockstep-sim/lockstep/tui/internal/list"
+	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -30,7 +30,7 @@ func overList(t testing.TB, lib catalog.Library, width, height int) *screen.App 
 	loader := NewLoader(t.Context(), lib)
 	a.Global = append(a.Global, page.HelpKey(a))
 	a.Open = func(link catalog.Link) { a.Push(New(a, loader, link)) }
-	a.Push(list.New(a, tracetest.MisDeleteID))
+	a.Push(home.NewList(a, tracetest.MisDeleteID))
 	return a
 }
 

@@ -7,7 +7,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
-	"github.com/lockstep-sim/lockstep/tui/internal/headline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -61,7 +60,7 @@ func (v *View) halfAt(variant Variant, step int) half {
 	if run != nil {
 		h.step, h.until = run.StepUpTo(step), len(run.Steps)-1
 		h.answer = func(width int) cells.Line {
-			return headline.Lines(v.Theme, v.Lang, run.Headlines[run.Steps[h.step].Headline], width, false)[0]
+			return headlineLines(v.Theme, v.Lang, run.Headlines[run.Steps[h.step].Headline], width, false)[0]
 		}
 	}
 	return h

@@ -5,7 +5,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
-	"github.com/lockstep-sim/lockstep/tui/internal/headline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -52,7 +51,7 @@ func (v *View) ending() *pair {
 		variant := v.Route[v.onRoute(o.Variant)]
 		at := variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event)
 		p.halves = append(p.halves, half{variant, o.Step, o.Step, at, func(width int) cells.Line {
-			return headline.Answer(v.Theme, v.Lang, o.Answer, width)
+			return answerLine(v.Theme, v.Lang, o.Answer, width)
 		}})
 	}
 	return p

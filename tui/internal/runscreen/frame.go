@@ -5,7 +5,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
-	"github.com/lockstep-sim/lockstep/tui/internal/headline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -144,7 +143,7 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
 	v, run := f.view, f.view.Shown.Run.Scene
 	h := run.Headlines[run.Steps[run.StepUpTo(v.Step)].Headline]
-	putLines(a, margin, y, headline.Lines(v.Theme, v.Lang, h, v.mainWidth()-2*margin, thick))
+	putLines(a, margin, y, headlineLines(v.Theme, v.Lang, h, v.mainWidth()-2*margin, thick))
 }
 
 func (f *Frame) drawMessages(a cells.Area) {

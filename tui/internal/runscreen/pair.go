@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
-	"github.com/lockstep-sim/lockstep/tui/internal/headline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -60,7 +59,7 @@ func (f *Frame) layOutPair() {
 func (v *View) pairLines(p pair, width int) []cells.Line {
 	lines := v.askLines(p, width)
 	if p.table != nil {
-		return append(lines, headline.Table(v.Theme, v.Lang, p.table, width)...)
+		return append(lines, tableLines(v.Theme, v.Lang, p.table, width)...)
 	}
 	for _, h := range p.halves {
 		lines = append(lines, v.heading(h, width), h.answer(width))

@@ -1,10 +1,9 @@
-package lessons_test
+package library
 
 import (
 	"slices"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/course/quiz"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -40,7 +39,7 @@ func TestNarration_atEveryHalt(t *testing.T) {
 func checkHalts(t *testing.T, l *lessons.Lesson, r *runner.Result, tl *timeline.Timeline) {
 	t.Helper()
 	halts := slices.Clone(tl.Stops)
-	for _, p := range quiz.ForLesson(r, l) {
+	for _, p := range lessonQuestions(r, l) {
 		halts = append(halts, catalog.AnswerStep(&p))
 	}
 	narrated := func(m trace.Mark) bool {

@@ -1,4 +1,4 @@
-package list
+package home
 
 import (
 	"strings"
@@ -12,9 +12,9 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-func start(width, height int) *screen.App {
+func startList(width, height int) *screen.App {
 	a := screentest.NewApp(&screentest.Fixtures{}, width, height)
-	a.Push(New(a, ""))
+	a.Push(NewList(a, ""))
 	return a
 }
 
@@ -24,7 +24,7 @@ func TestMove_stopsAtEnds(t *testing.T) {
 		{"k", first}, {"G", last}, {"G j", last}, {"G g", first},
 		{"pgdown", last}, {"end home", first}, {"pgdown pgup", first}, {"j j k", "redis/02-del-mis-delete"},
 	} {
-		a := start(80, 24)
+		a := startList(80, 24)
 		screentest.Press(a, strings.Fields(c.keys)...)
 		if a.Top().(*List).chosen != c.want {
 			t.Errorf("%s: on %s, want %s", c.keys, a.Top().(*List).chosen, c.want)
@@ -33,7 +33,7 @@ func TestMove_stopsAtEnds(t *testing.T) {
 }
 
 func TestFilter_summaries(t *testing.T) {
-	a := start(80, 24)
+	a := startList(80, 24)
 	screentest.Press(a, "/", "s", "c", "r", "i", "p", "t")
 	screentest.WantSeen(t, a, "▸ DEL deletes", "lessons: 1")
 }
@@ -42,7 +42,7 @@ func TestFilter_titlesBeforeTexts(t *testing.T) {
 	lesson := func(id, title, text string) catalog.Lesson {
 		return catalog.Lesson{ID: id, Title: title, Text: func() string { return text }}
 	}
-	a := start(80, 24)
+	a := startList(80, 24)
 	l := a.Top().(*List)
 	a.Contents = []catalog.Chapter{
 		{Title: "One", Lessons: []catalog.Lesson{lesson("a", "A pause", "the GC, 停顿"), lesson("b", "A crash", "no leader")}},
@@ -81,7 +81,7 @@ func TestMoveChapter_keys(t *testing.T) {
 	for _, c := range []struct{ keys, want string }{
 		{"tab", redis}, {"] ]", redis}, {"G [", redis}, {"G [ [", why}, {"shift+tab", why}, {"G ]", last},
 	} {
-		a := start(40, 12)
+		a := startList(40, 12)
 		screentest.Press(a, strings.Fields(c.keys)...)
 		if a.Top().(*List).chosen != c.want {
 			t.Errorf("%s: on %s, want %s", c.keys, a.Top().(*List).chosen, c.want)
@@ -98,7 +98,7 @@ func (*ranking) Find(string) []string {
 
 func TestFilter_followsTheLibrarysRanking(t *testing.T) {
 	a := screentest.NewApp(&ranking{}, 80, 24)
-	l := New(a, "")
+	l := NewList(a, "")
 	a.Push(l)
 	screentest.Press(a, "/", "m", "i", "s")
 	var got []string
@@ -111,7 +111,7 @@ func TestFilter_followsTheLibrarysRanking(t *testing.T) {
 }
 
 func TestFilter_keepsAPastedError(t *testing.T) {
-	a, pasted := start(80, 24), strings.Repeat("at some.Frame\n", 20)+"needle"
+	a, pasted := startList(80, 24), strings.Repeat("at some.Frame\n", 20)+"needle"
 	screentest.Press(a, "/")
 	a.Update(tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(pasted), Paste: true})
 	if got := a.Top().(*List).filter.Value(); got != strings.ReplaceAll(pasted, "\n", " ") {

@@ -1,6 +1,4 @@
-// Package headline renders a scene's headline as one sentence with its values as chips, and
-// the answers and tables of a lesson's ending.
-package headline
+package runscreen
 
 import (
 	"cmp"
@@ -11,26 +9,26 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// form is one way of wording a headline.
-type form struct {
+// headlineForm is one way of wording a headline.
+type headlineForm struct {
 	notes, brief, narrow bool
 	cut                  bool // long values lose their middle
 	labels               int  // of so many sides
 }
 
-// forms are tried in order.
-var forms = []form{
+// headlineForms are tried in order.
+var headlineForms = []headlineForm{
 	{notes: true, labels: 4}, {labels: 4}, {narrow: true, labels: 4}, {brief: true, labels: 4},
 	{brief: true, narrow: true, labels: 4}, {brief: true, narrow: true, labels: 2}, {brief: true, narrow: true, labels: 1},
 	{brief: true, narrow: true, cut: true, labels: 2}, {narrow: true, cut: true},
 }
 
-// Lines returns the longest form of a headline that fits in width cells: one line, or three if
+// headlineLines returns the longest form of a headline that fits in width cells: one line, or three if
 // thick. The chips then reach into the lines above and below, if the terminal has the signs.
-func Lines(t *looks.Theme, lang i18n.Lang, h scene.Headline, width int, thick bool) []cells.Line {
+func headlineLines(t *looks.Theme, lang i18n.Lang, h scene.Headline, width int, thick bool) []cells.Line {
 	var line cells.Line
-	for _, f := range forms {
-		w := writer{t, lang, f, thick, width}
+	for _, f := range headlineForms {
+		w := headlineWriter{t, lang, f, thick, width}
 		if f.cut {
 			w.longest = max(width/max(len(h.Sides), 1)-6-min(f.labels, 1)*12, 5)
 		}
@@ -42,16 +40,16 @@ func Lines(t *looks.Theme, lang i18n.Lang, h scene.Headline, width int, thick bo
 	if !thick {
 		return []cells.Line{line}
 	}
-	return []cells.Line{edge(t, line, "▄"), line, edge(t, line, "▀")}
+	return []cells.Line{chipEdge(t, line, "▄"), line, chipEdge(t, line, "▀")}
 }
 
-// Answer returns a variant's answer to the question of an ending.
-func Answer(t *looks.Theme, lang i18n.Lang, s scene.Side, width int) cells.Line {
-	return Lines(t, lang, scene.Headline{Sides: []scene.Side{s}}, width, false)[0]
+// answerLine returns a variant's answer to the question of an ending.
+func answerLine(t *looks.Theme, lang i18n.Lang, s scene.Side, width int) cells.Line {
+	return headlineLines(t, lang, scene.Headline{Sides: []scene.Side{s}}, width, false)[0]
 }
 
-// edge returns a line with half blocks above or below the chips of another.
-func edge(t *looks.Theme, line cells.Line, block string) (out cells.Line) {
+// chipEdge returns a line with half blocks above or below the chips of another.
+func chipEdge(t *looks.Theme, line cells.Line, block string) (out cells.Line) {
 	if !t.Banded() {
 		return nil
 	}
@@ -68,24 +66,24 @@ func edge(t *looks.Theme, line cells.Line, block string) (out cells.Line) {
 	return out
 }
 
-type writer struct {
+type headlineWriter struct {
 	theme *looks.Theme
 	lang  i18n.Lang
-	form
+	headlineForm
 	thick   bool
 	longest int // cells of a value
 }
 
-func (w writer) text(t i18n.Text) string { return w.theme.Text(t.In(w.lang)) }
+func (w headlineWriter) text(t i18n.Text) string { return w.theme.Text(t.In(w.lang)) }
 
-func (w writer) gap() cells.Span {
+func (w headlineWriter) gap() cells.Span {
 	if w.narrow {
 		return cells.Blank(1)
 	}
 	return cells.Blank(2)
 }
 
-func (w writer) sentence(h scene.Headline) (line cells.Line) {
+func (w headlineWriter) sentence(h scene.Headline) (line cells.Line) {
 	var note cells.Span
 	for i, side := range h.Sides {
 		if i > 0 {
@@ -112,7 +110,7 @@ func (w writer) sentence(h scene.Headline) (line cells.Line) {
 	return line
 }
 
-func (w writer) sign(h scene.Headline) cells.Span {
+func (w headlineWriter) sign(h scene.Headline) cells.Span {
 	sign := w.theme.Text(h.Sign)
 	if h.Sign == scene.SignDeadlock && len(h.Sides) == 2 && w.notes && !h.Sides[0].Note.IsZero() { // it stands for both notes
 		sign += " " + w.text(i18n.New("each waits for the other", "互相等待")) + " " + sign
@@ -121,7 +119,7 @@ func (w writer) sign(h scene.Headline) cells.Span {
 }
 
 // chips returns a side's value.
-func (w writer) chips(side scene.Side) (line cells.Line) {
+func (w headlineWriter) chips(side scene.Side) (line cells.Line) {
 	chips := side.Chips
 	if len(chips) == 0 {
 		chips = []scene.Chip{{Tone: side.Tone, Text: side.Value}}

@@ -1,7 +1,6 @@
-package list
+package home
 
 import (
-	"flag"
 	"strings"
 	"testing"
 
@@ -11,37 +10,26 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
-var update = flag.Bool("update", false, "rewrite the golden screens in testdata")
-
-const first, second, third = "why/02-granularity", "redis/02-del-mis-delete", "redis/15-long-pause"
-
-// returning returns the list of a user who has finished the path's first lesson, and
+// returningToList returns the list of a user who has finished the path's first lesson, and
 // the link opened last.
-func returning() (*screen.App, *catalog.Link) {
+func returningToList() (*screen.App, *catalog.Link) {
 	a, opened := screentest.NewApp(&screentest.Course{}, 80, 24), new(catalog.Link)
 	a.Open = func(l catalog.Link) { *opened = l }
 	finish(a, first)
-	a.Push(New(a, ""))
+	a.Push(NewList(a, ""))
 	return a, opened
 }
 
-func finish(a *screen.App, id string) {
-	l := a.Contents.Find(id)
-	for _, v := range l.Variants {
-		a.Progress.Finish(l, v.Name)
-	}
-}
-
-func TestDraw_golden(t *testing.T) {
-	a, _ := returning()
+func TestList_golden(t *testing.T) {
+	a, _ := returningToList()
 	a.Progress.Finish(a.Contents.Find(second), "del-unlock")
 	a.Progress.PutOwn(second, progress.Own{Name: "A pauses 300 ms"})
 	a.Progress.SetResume(second, progress.Resume{Variant: "compare-and-delete", Step: 22, Time: "403 ms"})
 	screentest.Gallery(t, a, "list", *update)
 }
 
-func TestOpen_goesOn(t *testing.T) {
-	a, opened := returning()
+func TestList_goesOn(t *testing.T) {
+	a, opened := returningToList()
 	want := func(variant string, step int) {
 		t.Helper()
 		if screentest.Press(a, "enter"); opened.Lesson != second || opened.Variant != variant || opened.Step != step {
@@ -58,7 +46,7 @@ func TestOpen_goesOn(t *testing.T) {
 }
 
 func TestNextLesson_order(t *testing.T) {
-	a, _ := returning()
+	a, _ := returningToList()
 	for id, want := range map[string]string{"": second, second: third, third: second, "redis/09-failover": third, "unlisted": ""} {
 		if got, _ := a.NextLesson(id); got.ID != want {
 			t.Errorf("after %q comes %q, want %q", id, got.ID, want)
@@ -66,8 +54,8 @@ func TestNextLesson_order(t *testing.T) {
 	}
 }
 
-func TestPreview_keepsTheAnswer(t *testing.T) {
-	a, _ := returning()
+func TestListPreview_keepsTheAnswer(t *testing.T) {
+	a, _ := returningToList()
 	if seen := screentest.Seen(a); strings.Contains(seen, "✗") || strings.Contains(seen, "300 ms") {
 		t.Errorf("the preview tells the outcome:\n%s", seen)
 	}

@@ -1,4 +1,4 @@
-package quiz
+package library
 
 import (
 	"slices"

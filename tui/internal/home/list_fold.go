@@ -1,4 +1,4 @@
-package list
+package home
 
 import (
 	"fmt"
@@ -24,14 +24,14 @@ func (l *List) addChapter(index int, c catalog.Chapter) {
 		return
 	}
 	if len(l.entries) > 0 {
-		l.entries = append(l.entries, entry{})
+		l.entries = append(l.entries, listEntry{})
 	}
-	l.entries = append(l.entries, entry{heading: c.Title})
+	l.entries = append(l.entries, listEntry{heading: c.Title})
 	for _, level := range []catalog.Level{catalog.Unmarked, catalog.More, catalog.Advanced} {
 		lessons := slices.DeleteFunc(slices.Clone(c.Lessons), func(other catalog.Lesson) bool { return other.Level != level })
 		if level != catalog.Unmarked && len(lessons) > 0 {
 			f := &fold{fmt.Sprintf("fold %d %d", index, level), level, lessons}
-			l.entries = append(l.entries, entry{fold: f})
+			l.entries = append(l.entries, listEntry{fold: f})
 			if slices.ContainsFunc(lessons, func(other catalog.Lesson) bool { return other.ID == l.chosen }) {
 				l.unfolded[f.id] = true
 			}
@@ -40,7 +40,7 @@ func (l *List) addChapter(index int, c catalog.Chapter) {
 			}
 		}
 		for _, lesson := range lessons {
-			l.entries = append(l.entries, entry{lesson: lesson})
+			l.entries = append(l.entries, listEntry{lesson: lesson})
 		}
 	}
 }

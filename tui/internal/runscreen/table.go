@@ -1,4 +1,4 @@
-package headline
+package runscreen
 
 import (
 	"slices"
@@ -12,8 +12,8 @@ import (
 // columnGap is the number of cells between two columns.
 const columnGap = 2
 
-// Table returns a table in lines of at most width cells. Headings wrap first, and then cells.
-func Table(t *looks.Theme, lang i18n.Lang, table *scene.Table, width int) (lines []cells.Line) {
+// tableLines returns a table in lines of at most width cells. Headings wrap first, and then cells.
+func tableLines(t *looks.Theme, lang i18n.Lang, table *scene.Table, width int) (lines []cells.Line) {
 	rows := make([][]cells.Span, 1, 1+len(table.Rows))
 	for _, heading := range table.Columns {
 		rows[0] = append(rows[0], cells.Span{Text: t.Text(heading.In(lang)), Look: looks.Dim})

@@ -1,4 +1,4 @@
-package list
+package home
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -8,8 +8,8 @@ import (
 )
 
 var (
-	tagline  = i18n.New("distributed locks, taken apart", "拆开来看分布式锁")
-	allCount = i18n.New("all %d lessons", "全部 %d 课")
+	listTagline = i18n.New("distributed locks, taken apart", "拆开来看分布式锁")
+	allCount    = i18n.New("all %d lessons", "全部 %d 课")
 )
 
 // listLayout positions the list and the preview.
@@ -94,7 +94,7 @@ func (l *List) drawHeader(area cells.Area) {
 	x := area.Put(1, 0, "lockstep", looks.Accent|cells.Bold) + 3
 	text := i18n.New("all lessons", "全部课程").In(l.app.Lang)
 	if l.app.IsFirst(l) {
-		text = tagline.In(l.app.Lang)
+		text = listTagline.In(l.app.Lang)
 	}
 	if x+cells.Width(text) < end {
 		area.Put(x, 0, text, looks.Dim)

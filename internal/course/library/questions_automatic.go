@@ -1,4 +1,4 @@
-package quiz
+package library
 
 import (
 	"cmp"
@@ -12,8 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// MaxSteps is the longest run that gets automatic questions; nobody steps through more.
-const MaxSteps = 2000
+// maxQuizSteps is the longest run that gets automatic questions; nobody steps through more.
+const maxQuizSteps = 2000
 
 // A probe is a kind of automatic question about the instant of an event.
 type probe struct {
@@ -25,7 +25,7 @@ type probe struct {
 var probes = []probe{
 	{func(e *trace.Event) bool { return e.Kind == trace.KindExec || len(e.Truths) > 0 }, atInstant("owner"), owners},
 	{func(e *trace.Event) bool { return e.Kind == trace.KindReturn || len(e.Beliefs) > 0 }, atInstant("believers"), believers},
-	{guessable, replySubject, reply},
+	{guessable, replySubject, sameReply},
 }
 
 // timeLeft matches a reply that is most likely a TTL in milliseconds, alone or in a refusal.
@@ -38,14 +38,14 @@ func guessable(e *trace.Event) bool {
 	return e.Kind == trace.KindExec && !(tellsTTL && timeLeft.MatchString(e.Reply))
 }
 
-// automatic returns, for each probe, the first step at which the variants differ.
-func automatic(r *runner.Result, all []*runner.Result) []question {
-	if len(all) < 2 || r.Trace.Len() > MaxSteps {
+// automaticQuestions returns, for each probe, the first step at which the variants differ.
+func automaticQuestions(r *runner.Result, all []*runner.Result) []question {
+	if len(all) < 2 || r.Trace.Len() > maxQuizSteps {
 		return nil
 	}
 	timelines := map[string]*timeline.Timeline{r.Variant: timeline.New(r.Trace)}
 	for _, other := range all {
-		if other.Variant != r.Variant && other.Trace.Len() <= MaxSteps {
+		if other.Variant != r.Variant && other.Trace.Len() <= maxQuizSteps {
 			timelines[other.Variant] = timeline.New(other.Trace)
 		}
 	}
@@ -89,15 +89,15 @@ func replySubject(e *trace.Event) script.Subject {
 }
 
 func owners(t *timeline.Timeline, e *trace.Event) string {
-	return list(t.Tally(t.Trace.StepBefore(e.At)).Owners)
+	return nameList(t.Tally(t.Trace.StepBefore(e.At)).Owners)
 }
 
 func believers(t *timeline.Timeline, e *trace.Event) string {
-	return list(t.Holders(t.Trace.StepBefore(e.At), timeline.HolderValid, timeline.HolderMistaken))
+	return nameList(t.Holders(t.Trace.StepBefore(e.At), timeline.HolderValid, timeline.HolderMistaken))
 }
 
-// reply returns the answer to the same command of the same client, if there is just one.
-func reply(t *timeline.Timeline, e *trace.Event) string {
+// sameReply returns the answer to the same command of the same client, if there is just one.
+func sameReply(t *timeline.Timeline, e *trace.Event) string {
 	var replies []string
 	for step := t.Trace.StepBefore(e.At); step > 0 && t.At(step) == e.At; step-- {
 		if o := t.Trace.Event(step); o.Kind == e.Kind && o.Actor == e.Actor && o.Peer == e.Peer && o.Sent().Name == e.Sent().Name {
@@ -110,6 +110,6 @@ func reply(t *timeline.Timeline, e *trace.Event) string {
 	return replies[0]
 }
 
-func list(names []string) string {
+func nameList(names []string) string {
 	return cmp.Or(strings.Join(slices.Sorted(slices.Values(names)), ", "), none)
 }

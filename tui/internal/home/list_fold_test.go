@@ -1,4 +1,4 @@
-package list
+package home
 
 import (
 	"strings"
@@ -18,7 +18,7 @@ func withLevels(id string) *screen.App {
 		}},
 		{Title: "Two", Lessons: []catalog.Lesson{{ID: "d", Title: "Date", Level: catalog.More}}},
 	}
-	a.Push(New(a, id))
+	a.Push(NewList(a, id))
 	return a
 }
 

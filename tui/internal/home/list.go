@@ -1,5 +1,4 @@
-// Package list is the screen on which the user filters and chooses lessons.
-package list
+package home
 
 import (
 	"slices"
@@ -14,7 +13,7 @@ import (
 type List struct {
 	app       *screen.App
 	keys      []screen.Key
-	entries   []entry         // after filtering
+	entries   []listEntry     // after filtering
 	chosen    string          // an entry's ID, so the choice survives a new filter or language
 	unfolded  map[string]bool // by the ID of a fold
 	scroll    int             // the first entry shown
@@ -22,15 +21,15 @@ type List struct {
 	searching bool // the list was opened for a search, and closes with it
 }
 
-// entry is a line of the list: a lesson, a fold, a heading or a blank line.
-type entry struct {
+// listEntry is a line of the list: a lesson, a fold, a heading or a blank line.
+type listEntry struct {
 	lesson  catalog.Lesson
 	fold    *fold
 	heading string
 }
 
 // id returns "" if the line cannot be chosen.
-func (e *entry) id() string {
+func (e *listEntry) id() string {
 	if e.fold != nil {
 		return e.fold.id
 	}
@@ -40,9 +39,9 @@ func (e *entry) id() string {
 // emptyFilter has room for a pasted error message.
 var emptyFilter = screen.Prompt{Limit: 1000}
 
-// New returns the list with the given lesson chosen. An empty ID chooses the next lesson
+// NewList returns the list with the given lesson chosen. An empty ID chooses the next lesson
 // to take, and an unknown one the first.
-func New(app *screen.App, id string) *List {
+func NewList(app *screen.App, id string) *List {
 	l := &List{app: app, chosen: id, unfolded: map[string]bool{}, filter: emptyFilter}
 	l.keys = l.declareKeys()
 	if next, ok := app.NextLesson(""); id == "" && ok {
@@ -52,9 +51,9 @@ func New(app *screen.App, id string) *List {
 	return l
 }
 
-// NewSearch returns the list with the prompt of its filter open.
-func NewSearch(app *screen.App) *List {
-	l := New(app, "")
+// newSearch returns the list with the prompt of its filter open.
+func newSearch(app *screen.App) *List {
+	l := NewList(app, "")
 	l.filter.Active, l.searching = true, true
 	return l
 }
@@ -106,7 +105,7 @@ func (l *List) addMatches(words []string) {
 				inText = append(inText, lesson)
 			}
 		}
-		l.add(entry{heading: c.Title}, inTitle)
+		l.add(listEntry{heading: c.Title}, inTitle)
 	}
 	if finder, ok := l.app.Library.(catalog.Finder); ok {
 		inText = nil
@@ -116,7 +115,7 @@ func (l *List) addMatches(words []string) {
 			}
 		}
 	}
-	l.add(entry{heading: txt.InTexts.In(l.app.Lang)}, inText)
+	l.add(listEntry{heading: txt.InTexts.In(l.app.Lang)}, inText)
 }
 
 func fullText(l catalog.Lesson) string {
@@ -127,22 +126,22 @@ func fullText(l catalog.Lesson) string {
 }
 
 // add appends lessons below a heading, unless there are none.
-func (l *List) add(heading entry, lessons []catalog.Lesson) {
+func (l *List) add(heading listEntry, lessons []catalog.Lesson) {
 	if len(lessons) == 0 {
 		return
 	}
 	if len(l.entries) > 0 {
-		l.entries = append(l.entries, entry{})
+		l.entries = append(l.entries, listEntry{})
 	}
 	l.entries = append(l.entries, heading)
 	for _, lesson := range lessons {
-		l.entries = append(l.entries, entry{lesson: lesson})
+		l.entries = append(l.entries, listEntry{lesson: lesson})
 	}
 }
 
 // index returns the chosen entry, or -1.
 func (l *List) index() int {
-	return slices.IndexFunc(l.entries, func(e entry) bool { return e.id() != "" && e.id() == l.chosen })
+	return slices.IndexFunc(l.entries, func(e listEntry) bool { return e.id() != "" && e.id() == l.chosen })
 }
 
 // lessonID returns the chosen lesson, or "" if there is none.

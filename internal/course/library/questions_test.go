@@ -1,4 +1,4 @@
-package quiz
+package library
 
 import (
 	"fmt"
@@ -23,7 +23,7 @@ client B: at 301ms acquire ttl=5s; work 2s; release
 client C: at 450ms try
 `
 
-func check(t *testing.T, r *runner.Result, list []catalog.Prediction, want ...string) {
+func checkQuestions(t *testing.T, r *runner.Result, list []catalog.Prediction, want ...string) {
 	t.Helper()
 	var got []string
 	for _, p := range list {
@@ -38,7 +38,7 @@ func check(t *testing.T, r *runner.Result, list []catalog.Prediction, want ...st
 	}
 }
 
-func runs(t *testing.T, text string) []*runner.Result {
+func runEach(t *testing.T, text string) []*runner.Result {
 	t.Helper()
 	sc, err := script.Parse("own.scn", []byte(text))
 	if err != nil {
@@ -51,27 +51,27 @@ func runs(t *testing.T, text string) []*runner.Result {
 	return all
 }
 
-func TestForOwn_automatic(t *testing.T) {
-	all := runs(t, twoReleases)
-	check(t, all[0], ForOwn(all[0], all, i18n.English),
+func TestOwnQuestions_automatic(t *testing.T) {
+	all := runEach(t, twoReleases)
+	checkQuestions(t, all[0], ownQuestions(all[0], all, i18n.English),
 		"403ms Who owns the lock at 403ms? A[] B[safe] C[] nobody[del] = nobody",
 		"451ms What is the reply to C's SET? (nil)[safe] OK[del] = OK",
 		"452ms Who thinks they have the lock at 452ms? A[] B[safe] B, C[del] nobody[] = B, C")
 }
 
-func TestForOwn_equalVariants(t *testing.T) {
-	all := runs(t, "variant a\nvariant b\nclient A: acquire; release")
-	check(t, all[0], ForOwn(all[0], all, i18n.English))
+func TestOwnQuestions_equalVariants(t *testing.T) {
+	all := runEach(t, "variant a\nvariant b\nclient A: acquire; release")
+	checkQuestions(t, all[0], ownQuestions(all[0], all, i18n.English))
 }
 
-func TestForOwn_written(t *testing.T) {
-	all := runs(t, twoReleases+"mark c at 452ms\nmark b at 303ms\nask c C.try\nask b B.acquire.at or 0.303s or none: 何时？")
-	check(t, all[1], ForOwn(all[1], all, i18n.Chinese),
+func TestOwnQuestions_written(t *testing.T) {
+	all := runEach(t, twoReleases+"mark c at 452ms\nmark b at 303ms\nask c C.try\nask b B.acquire.at or 0.303s or none: 何时？")
+	checkQuestions(t, all[1], ownQuestions(all[1], all, i18n.Chinese),
 		"303ms 何时？ 303ms[del safe] 永远不会[] = 303ms",
 		"452ms C 的 try 结果如何？ not-acquired[safe] ok[del] = not-acquired")
 }
 
-func TestForLesson(t *testing.T) {
+func TestLessonQuestions(t *testing.T) {
 	const id = "redis/02-del-mis-delete"
 	sc, err := scenarios.Load(id)
 	if err != nil {
@@ -81,12 +81,12 @@ func TestForLesson(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := runs(t, string(sc.Source()))[0]
-	check(t, r, ForLesson(r, l)[:1],
+	r := runEach(t, string(sc.Source()))[0]
+	checkQuestions(t, r, lessonQuestions(r, l)[:1],
 		"403ms A's release is on its way. Who owns the lock afterwards? A[] still B[compare-and-delete] nobody[del] = nobody")
 }
 
-func TestForLesson_answersBeforeTheNextQuestion(t *testing.T) {
+func TestLessonQuestions_answersBeforeTheNextQuestion(t *testing.T) {
 	for _, id := range scenarios.List() {
 		sc, err := scenarios.Load(id)
 		if err != nil {
@@ -104,7 +104,7 @@ func TestForLesson_answersBeforeTheNextQuestion(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			list := ForLesson(r, l)
+			list := lessonQuestions(r, l)
 			for i, next := range list[1:] {
 				if list[i].Explained >= next.Event {
 					t.Errorf("%s %s asks %q before it answers %q", id, r.Variant, next.Text, list[i].Text)
@@ -114,7 +114,7 @@ func TestForLesson_answersBeforeTheNextQuestion(t *testing.T) {
 	}
 }
 
-func TestForOwn_skipsTimeLeft(t *testing.T) {
-	all := runs(t, "variant a ttl=1s\nvariant b ttl=2s\nclient A: acquire; work 200ms; release\nclient B: at 100ms acquire; release")
-	check(t, all[0], ForOwn(all[0], all, i18n.English))
+func TestOwnQuestions_skipsTimeLeft(t *testing.T) {
+	all := runEach(t, "variant a ttl=1s\nvariant b ttl=2s\nclient A: acquire; work 200ms; release\nclient B: at 100ms acquire; release")
+	checkQuestions(t, all[0], ownQuestions(all[0], all, i18n.English))
 }

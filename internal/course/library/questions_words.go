@@ -1,4 +1,4 @@
-package quiz
+package library
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -10,8 +10,8 @@ const (
 	somethingElse = "something else"
 )
 
-// wording returns the question for a subject whose author has not written one.
-func wording(s script.Subject) i18n.Text {
+// questionText returns the question for a subject whose author has not written one.
+func questionText(s script.Subject) i18n.Text {
 	when := i18n.New("in the end", "最后")
 	if s.At != nil {
 		when = i18n.Sprintf("at %s", "在 %s 时", s.At.Text)

@@ -1,6 +1,4 @@
-// Package quiz makes the questions that a run asks before its decisive steps. Every
-// answer is read from the run.
-package quiz
+package library
 
 import (
 	"cmp"
@@ -15,12 +13,12 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// ForLesson returns the questions of a lesson's run in step order. The answers of the other
+// lessonQuestions returns the questions of a lesson's run in step order. The answers of the other
 // variants come from the scenario's expectations, which saves running them.
-func ForLesson(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
+func lessonQuestions(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
 	var out []catalog.Prediction
 	for _, a := range r.Scenario.AsksOf(r.Variant) {
-		q := written(r, a)
+		q := writtenQuestion(r, a)
 		for _, v := range r.Scenario.Variants {
 			for _, other := range r.Scenario.AsksOf(v.Name.Text) {
 				if other.Mark.Text == q.mark {
@@ -34,15 +32,15 @@ func ForLesson(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
 	return out
 }
 
-// ForOwn returns the questions of a user's scenario in step order, given the runs of its
+// ownQuestions returns the questions of a user's scenario in step order, given the runs of its
 // variants. A file without "ask" lines gets automatic ones where the variants differ.
-func ForOwn(r *runner.Result, all []*runner.Result, lang i18n.Lang) []catalog.Prediction {
+func ownQuestions(r *runner.Result, all []*runner.Result, lang i18n.Lang) []catalog.Prediction {
 	var questions []question
 	if len(r.Scenario.Asks) == 0 {
-		questions = automatic(r, all)
+		questions = automaticQuestions(r, all)
 	}
 	for _, a := range r.Scenario.AsksOf(r.Variant) {
-		q := written(r, a)
+		q := writtenQuestion(r, a)
 		for _, other := range all {
 			q.answers[other.Variant] = other.Answers[q.mark]
 		}
@@ -50,7 +48,7 @@ func ForOwn(r *runner.Result, all []*runner.Result, lang i18n.Lang) []catalog.Pr
 	}
 	var out []catalog.Prediction
 	for _, q := range questions {
-		words := lessons.Ask{Text: cmp.Or(q.ask.Text, wording(q.ask.Subject).In(lang))}
+		words := lessons.Ask{Text: cmp.Or(q.ask.Text, questionText(q.ask.Subject).In(lang))}
 		for _, v := range q.values(r.Trace) {
 			words.Choices = append(words.Choices, lessons.Choice{Value: v, Text: choiceText(q.ask.Subject, v).In(lang)})
 		}
@@ -68,7 +66,7 @@ type question struct {
 	answers map[string]string // by variant
 }
 
-func written(r *runner.Result, a script.Ask) question {
+func writtenQuestion(r *runner.Result, a script.Ask) question {
 	q := question{ask: a, mark: a.Mark.Text, answer: r.Answers[a.Mark.Text], answers: map[string]string{}}
 	for _, m := range r.Trace.Marks() {
 		if m.Name == q.mark {

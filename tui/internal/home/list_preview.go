@@ -1,4 +1,4 @@
-package list
+package home
 
 import (
 	"slices"
