@@ -36,7 +36,7 @@ type Suspect struct {
 	workload      *Workload
 	role          Role // of the client that the last deviation strikes
 	verdict       Verdict
-	limit         Limit  // that would explain it; for a Defect, the reference does not have this limit
+	limit         Limit  // the known limit that fits, if any; a Defect has one if the reference avoids it
 	referenceRuns int    // similar stories that the reference has passed
 	line          string // of the panic or the stuck run
 	finding       *Finding

@@ -10,12 +10,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// look reports whether all threads slept at one moment. If not, it returns one that is awake, or
-// nil if another look may succeed at once.
+// look reports whether all threads were asleep at one moment. If not, it returns a thread that is
+// awake, or nil if another look may succeed at once.
 //
-// The threads are read one after the other, so one that was read as sleeping can be woken by one
-// that is read later. But then the later one has run and gone to sleep, which moves a CPU clock.
-// New children and threads are looked for first, so that their creators give them away likewise.
+// It reads the threads one by one, so thread B can wake thread A after A was read, and be asleep
+// again when B is read. B has then used CPU time, so look fails if the tree's CPU time has changed
+// since it began. It searches for new children and threads before that check: a thread that has
+// created one unnoticed has used CPU time too.
 func (t *tree) look() (awake *thread, quiet bool, err error) {
 	before, first := t.readCPU(), t.suspect
 	if t.backlog.waiting() {

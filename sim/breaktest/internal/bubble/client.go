@@ -132,8 +132,9 @@ func (c *client) announce() bool {
 	return news
 }
 
-// freeze begins or ends a pause, inside. A bubble cannot stop one client's timers, but reads do not
-// time out in a pause. So each goroutine stops at its next request, and gives up on none.
+// freeze begins or ends the client's pause; call it inside the bubble. A bubble cannot stop one
+// client's timers, so the pause suspends its read deadlines instead. Each goroutine then runs until
+// its next request, and waits there for the end of the pause without timing out.
 func (c *client) freeze(frozen bool) {
 	c.b.mu.Lock()
 	defer c.b.mu.Unlock()
