@@ -42,9 +42,6 @@ func (r *Report) compareTrace(res *runner.Result) {
 		text := fmt.Sprintf("same outcome, but the trace differs: recorded %s, now %s", lineOf(g.Lines, i), lineOf(now, i))
 		r.Notices = append(r.Notices, Notice{res.Variant, top + i, text})
 	}
-	for _, m := range res.StrayMarks {
-		r.Notices = append(r.Notices, Notice{res.Variant, m.Pos.Line, "move this mark: " + m.Msg})
-	}
 }
 
 // lineOf returns a line of a trace, quoted, or "the end" after the last one.

@@ -52,7 +52,10 @@ func TestReplay_markOfAnOutdatedTrace(t *testing.T) {
 	if !r.OK() || len(r.Notices) != 2 || r.Notices[1].Line != 8 {
 		t.Errorf("failures %v, notices %v", r.Failures, r.Notices)
 	}
-	if _, err := r.Update(file); err == nil || !strings.Contains(err.Error(), "never reaches 5ms") {
-		t.Errorf("Update = %v; the file would be invalid afterwards", err)
+	if _, err := r.Update(file); err != nil {
+		t.Fatal(err)
+	}
+	if r = replay(t, file); !r.OK() || len(r.Notices) != 1 || !strings.Contains(r.Notices[0].Text, "never reaches 5ms") {
+		t.Errorf("after recording again: failures %v, notices %v; want only the mark", r.Failures, r.Notices)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -64,6 +63,9 @@ func Replay(ctx context.Context, sc *script.Scenario) (*Report, error) {
 			}
 		}
 		r.compareTrace(res)
+		for _, m := range res.StrayMarks {
+			r.Notices = append(r.Notices, Notice{res.Variant, m.Pos.Line, m.Msg})
+		}
 	}
 	return r, nil
 }
@@ -79,17 +81,13 @@ func (r *Report) Expected() bool {
 
 // Updated returns the formatted scenario file with the traces of this replay.
 // The error is [ErrFailing] while an expectation fails, and [ErrUnreadable] if
-// the result could not be read again. Marks that must be moved first give a
-// script.Errors.
+// the result could not be read again.
 func (r *Report) Updated() ([]byte, error) {
 	if !r.Expected() {
 		return nil, ErrFailing
 	}
 	traces := map[string][]string{}
 	for _, res := range r.Results {
-		if len(res.StrayMarks) > 0 {
-			return nil, res.StrayMarks
-		}
 		if res.Trace.Len() <= maxRecorded || r.Scenario.Golden(res.Variant) != nil {
 			traces[res.Variant] = runner.Golden(res.Trace)
 		}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -132,7 +133,7 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 		if err := m.checkAt(r.Trace); err != nil {
 			return nil, fmt.Errorf("variant %s: %w", r.Variant, err)
 		}
-		a.notices(r.Missed)
+		a.notices(slices.Concat(r.Missed, r.StrayMarks))
 		results = append(results, r)
 	}
 	return results, nil

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-
 	"errors"
 	"fmt"
 	"strings"
@@ -62,7 +61,7 @@ func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) {
 				a.notices(r.Missed)
 			}
 		}
-		lib.Prepare(ctx)
+		a.notices(lib.Prepare(ctx))
 	}
 }
 

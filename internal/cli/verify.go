@@ -131,12 +131,17 @@ func (v *verification) verify(ctx context.Context, t target) error {
 	if word == "FAILED" {
 		return v.failures(report, t)
 	}
-	return v.notices(report, t)
+	return v.differences(report, t)
 }
 
-// notices prints the harmless differences of a scenario that has passed.
-func (v *verification) notices(report *scenarios.Report, t target) error {
-	if v.update || len(report.Notices) == 0 {
+// differences prints the harmless differences of a scenario that has passed.
+func (v *verification) differences(report *scenarios.Report, t target) error {
+	var strayMarks script.Errors
+	for _, r := range report.Results {
+		strayMarks = append(strayMarks, r.StrayMarks...)
+	}
+	if v.update || len(report.Notices) == len(strayMarks) { // the traces are up to date
+		v.notices(strayMarks)
 		return nil
 	}
 	var details []any

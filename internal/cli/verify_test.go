@@ -188,3 +188,15 @@ func TestVerify_clientsOnly(t *testing.T) {
 		}
 	}
 }
+
+func TestStrayMark_isANoticeInEveryCommand(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "a.scn", mine+"mark moved at 1ms on redis GET when variant=del\ntell moved when variant=del: A looks.\n")
+	const want = `lockstep: notice: a.scn:11:22: move this mark: variant del has no step with "GET" of redis at 1ms`
+	for _, command := range []string{"verify", "run", "play --plain", "export -o a.html", "verify --update", "verify"} {
+		got := lockstep(append(strings.Fields(command), "a.scn")...)
+		if got.status != statusOK || !strings.HasPrefix(got.stderr, want) || strings.Contains(got.stdout, "to record it again") {
+			t.Errorf("%s: %+v", command, got)
+		}
+	}
+}

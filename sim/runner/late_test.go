@@ -10,7 +10,6 @@ func TestWhatIsTimedAfterTheEndIsAnError(t *testing.T) {
 		{"fault crash A at 10s", "8:18: variant v never reaches 10s: " + rest},
 		{"fault kill redis at 10s", "8:21: variant v never reaches 10s: " + rest},
 		{"fault partition A redis from 10s to 12s", "8:30: variant v never reaches 10s: " + rest},
-		{"mark x at 1h", "8:11: variant v never reaches 1h: " + rest},
 		{"expect requests from 1s to end = 0", "8:22: variant v never reaches 1s: " + rest},
 		{"expect ttl at 1s = gone", "8:15: variant v never reaches 1s: " + rest},
 		{"expect owner at 30h = none", "8:17: variant v never reaches 30h: " + rest},

@@ -37,19 +37,15 @@ func (x *execution) strayMarks(t *trace.Trace) (errs script.Errors) {
 			errs = append(errs, script.Error{File: x.sc.File, Pos: m.On.Pos, Msg: x.explainStray(t, at)})
 		}
 	}
+	for i := range errs {
+		errs[i].Msg = "move this mark: " + errs[i].Msg
+	}
 	return errs
 }
 
 // lacksStep reports whether a mark names a step that does not occur.
 func lacksStep(t *trace.Trace, m trace.Mark) bool {
 	return m.Actor != "" && (t.Len() == 0 || !m.Meets(t.Event(m.Step)))
-}
-
-// outdated reports whether the file has recorded another trace for the variant.
-// Its marks were then written for the steps of another version.
-func (x *execution) outdated(t *trace.Trace) bool {
-	g := x.sc.Golden(x.variant.Name.Text)
-	return g != nil && !slices.Equal(g.Lines, Golden(t))
 }
 
 func (x *execution) explainStray(t *trace.Trace, m trace.Mark) string {

@@ -41,8 +41,8 @@ type Result struct {
 	Measures []Measured
 	// Changed names the parameters that were overridden with a different value.
 	Changed []string
-	// StrayMarks are the marks whose step does not occur in a run that differs from
-	// its recorded trace. In any other run they are an error.
+	// StrayMarks explains each mark whose instant or step does not occur in an unchanged run.
+	// They are no error, because a new version of a lock can move the steps of an old file.
 	StrayMarks script.Errors
 	// Missed explains each fault that never struck in a changed run.
 	Missed script.Errors
@@ -101,15 +101,12 @@ func (x *execution) result(ctx context.Context) (*Result, error) {
 		return nil, x.withPosition(err)
 	}
 	missed := slices.Concat(x.unreached(), x.lateFaults(t))
-	var errs, stray script.Errors
+	var stray script.Errors
 	if !x.altered() { // a changed run may take another course
-		errs, stray = slices.Concat(missed, x.lateSubjects(t)), x.strayMarks(t)
-	}
-	if len(stray) > 0 && !x.outdated(t) {
-		errs = append(errs, stray...)
-	}
-	if len(errs) > 0 {
-		return nil, errs
+		if errs := slices.Concat(missed, x.lateSubjects(t)); len(errs) > 0 {
+			return nil, errs
+		}
+		stray = x.strayMarks(t)
 	}
 	return &Result{
 		Scenario: x.sc, Variant: x.variant.Name.Text, Trace: t,

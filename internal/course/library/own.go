@@ -46,12 +46,15 @@ func (o *own) learn(ctx context.Context, r *runner.Result) {
 	}
 }
 
-// Prepare runs the user's own scenario, if there is one, and returns early when ctx
-// ends. Otherwise the first listing runs it, which cannot be interrupted.
-func (l *Library) Prepare(ctx context.Context) {
+// Prepare runs the user's own scenario, if there is one, and returns the marks that its runs lack.
+// It returns early when ctx ends. Without it the first listing runs the scenario, which cannot be interrupted.
+func (l *Library) Prepare(ctx context.Context) (strayMarks script.Errors) {
 	if own := l.own.Load(); own != nil {
-		own.outcomes(ctx)
+		for _, o := range own.outcomes(ctx) {
+			strayMarks = append(strayMarks, o.stray...)
+		}
 	}
+	return strayMarks
 }
 
 // outcome is the result of running a variant.
@@ -62,11 +65,12 @@ type outcome struct {
 	err     error            // why it could not be run
 	open    bool             // the file gives no verdict
 	broken  []string         // the names of the broken invariants
+	stray   script.Errors    // the marks that the run lacks
 }
 
 func outcomeOf(r *runner.Result) outcome {
 	return outcome{
-		variant: r.Variant, failed: failed(r), broken: r.Trace.Broken(),
+		variant: r.Variant, failed: failed(r), broken: r.Trace.Broken(), stray: r.StrayMarks,
 		open: r.Scenario.Variant(r.Variant).Verdict == script.NoVerdict,
 	}
 }

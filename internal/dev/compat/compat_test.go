@@ -3,33 +3,69 @@
 package compat_test
 
 import (
+	"archive/zip"
+	"bytes"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // TestReplay_releasedFiles replays the files in recorded, which have traces, and in
 // places, which put a fault on every command that a lock sent. If a place is no
 // longer reached, add a row to successors in sim/runner.
 func TestReplay_releasedFiles(t *testing.T) {
-	files, problems := scenarios.Files("testdata")
-	if len(problems) > 0 {
-		t.Fatal(problems)
+	replayAll(t, os.DirFS("testdata"), "*/recorded/*"+scenarios.Ext)
+	replayAll(t, os.DirFS("testdata"), "*/places/*"+scenarios.Ext)
+}
+
+// TestReplay_releasedLessons replays every lesson of every release, from git.
+func TestReplay_releasedLessons(t *testing.T) {
+	sweep.Only(t)
+	each(t, "", func(t *testing.T, folder string) {
+		commit := filepath.Base(folder)
+		if err := exec.Command("git", "cat-file", "-e", commit).Run(); err != nil {
+			t.Skipf("needs git and a clone that contains commit %s: %v", commit, err)
+		}
+		archive, err := exec.Command("git", "-C", "../../..", "archive", "--format=zip", commit, "scenarios").Output()
+		must(t, err)
+		files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+		must(t, err)
+		replayAll(t, files, "scenarios/*/*"+scenarios.Ext)
+	})
+}
+
+// replayAll replays the files that match pattern as they are, and again without their
+// recorded traces, as "lockstep show" printed them.
+func replayAll(t *testing.T, files fs.FS, pattern string) {
+	names, _ := fs.Glob(files, pattern)
+	if len(names) == 0 {
+		t.Fatalf("no file matches %s", pattern)
 	}
-	for _, file := range files {
-		t.Run(file, func(t *testing.T) {
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			sc, err := scenarios.LoadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			report, err := scenarios.Replay(t.Context(), sc)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, f := range report.Failures {
-				t.Error(f)
+			text, err := fs.ReadFile(files, name)
+			must(t, err)
+			replay(t, name, text)
+			if head, _, recorded := bytes.Cut(text, []byte("\ntrace ")); recorded {
+				replay(t, name+" without traces", head)
 			}
 		})
+	}
+}
+
+func replay(t *testing.T, name string, text []byte) {
+	sc, err := script.Parse(name, text)
+	must(t, err)
+	report, err := scenarios.Replay(t.Context(), sc)
+	must(t, err)
+	for _, f := range report.Failures {
+		t.Errorf("%s: %v", name, f)
 	}
 }

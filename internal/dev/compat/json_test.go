@@ -18,7 +18,7 @@ import (
 
 // each runs test on every file of testdata/COMMIT that matches pattern.
 func each(t *testing.T, pattern string, test func(t *testing.T, file string)) {
-	files, _ := filepath.Glob("testdata/*/" + pattern)
+	files, _ := filepath.Glob(filepath.Join("testdata/*", pattern))
 	if len(files) == 0 {
 		t.Fatalf("no release has %s", pattern)
 	}
