@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -40,5 +41,21 @@ expect A.acquire = ok
 `)
 	if _, err := Run(t.Context(), sc, "v", Options{Set: map[string]string{"work": "10ms"}}); err != nil {
 		t.Error(err)
+	}
+}
+
+// A file may name any command in a fault, because it may run on a driver.
+func TestRun_faultAtAnUnknownCommand(t *testing.T) {
+	for command, want := range map[string]string{
+		"BLPOP": "A does not send BLPOP; it sends SET, release.lua",
+		"STE":   `A does not send STE; it sends SET, release.lua: did you mean "SET"?`,
+	} {
+		sc := parse(t, head+"\nvariant v\nclient A: acquire; release\nfault crash A before "+command+"\n")
+		if _, err := Run(t.Context(), sc, "v", Options{}); err == nil || !strings.HasSuffix(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", command, err, want)
+		}
+		if err := (Settings{Scenario: sc, Faults: []string{"crash A before " + command}}).Check(); err == nil {
+			t.Errorf("%s is accepted in a fault that is added to a built-in lock", command)
+		}
 	}
 }

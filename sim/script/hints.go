@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 const (
@@ -22,15 +24,23 @@ var foreignVerbs = map[string]string{
 	"pause": `a pause is a fault, such as "fault pause A at 1s for 5s"`,
 }
 
+const serverFaults = `faults include "kill %[1]s at T" and "pause %[1]s at T for D"`
+
 // misplaced explains a name that exists but does not fit where it is used, or returns "".
-func (p *parser) misplaced(u use) string {
-	switch name := u.name.Text; {
-	case u.kind == useClient && p.roster.hasNode(name):
-		return fmt.Sprintf(`%s is a server, not a client: its faults include "kill %[1]s at T" and "pause %[1]s at T for D"`, name)
+func (p *parser) misplaced(u use, known []string) string {
+	name, nodes := u.name.Text, p.roster.nodes
+	switch lower := strings.ToLower(name); {
+	case u.kind == useClient && p.roster.hasNode(lower):
+		return fmt.Sprintf("%s is a server, not a client: its "+serverFaults, lower)
+	case u.kind == useClient && hasWord(p.scn.Stores, lower) && len(nodes) > 0:
+		servers := fmt.Sprintf("%s is a store, not a client: its servers are %s, and their ", lower, strings.Join(nodes, ", "))
+		return servers + fmt.Sprintf(serverFaults, nodes[0])
 	case u.kind == useStore && slices.Contains(p.roster.clients, name):
 		return fmt.Sprintf(`%s is a client, not a server: its faults include "crash %[1]s at T" and "pause %[1]s at T for D"`, name)
 	case u.kind == useCommand && name == "SHOW":
 		return `a SHOW counts as a SELECT: write "SELECT", and count both`
+	case u.kind == useCommand && isForeignCommand(name) && suggest.DidYouMean(name, known) == "":
+		return fmt.Sprintf(`unknown command %q: no built-in lock sends it; a lock of your own needs "kind=own"`, name)
 	case u.kind == useLock && strings.Contains(name, "$"):
 		return fmt.Sprintf(`unknown lock %q: a key takes only $i, the number of a group's member, as in "client W[3]: try on=job:$i"`, name)
 	}

@@ -47,9 +47,13 @@ func kindOf(name string) Kind {
 
 func kindNames() []string { return append(slices.Sorted(maps.Keys(Kinds)), ownlock.Kind) }
 
+// isForeignCommand reports whether an importer's lock could send a command of that name.
+// A SHOW is recorded as a SELECT.
+func isForeignCommand(name string) bool { return name == strings.ToUpper(name) && name != "SHOW" }
+
 // ownCommand reports whether an importer's lock in the scenario could send the command.
 // Only a run can tell whether it does.
 func (s *Scenario) ownCommand(name string) bool {
-	return name == strings.ToUpper(name) &&
+	return isForeignCommand(name) &&
 		slices.ContainsFunc(s.Variants, func(v Variant) bool { return s.ParamsOf(&v)["kind"] == ownlock.Kind })
 }

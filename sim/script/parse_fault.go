@@ -129,7 +129,10 @@ func (c *cursor) command() (Word, int) {
 		c.fail(w.Pos.shift(len(name)), "%v", err)
 	}
 	w.Text = name
-	c.uses(useCommand, w)
+	// Any file may run on a driver, whose commands only the run can tell. An added fault has its variant.
+	if inFile := c.p.input != nil; !inFile || !isForeignCommand(name) {
+		c.uses(useCommand, w)
+	}
 	return w, nth
 }
 

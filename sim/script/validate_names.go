@@ -123,7 +123,7 @@ func (p *parser) known() {
 		if !p.parsed(k.directives...) || k.has[u.name.Text] || u.kind == useCommand && p.scn.ownCommand(u.name.Text) {
 			continue
 		}
-		if hint := p.misplaced(u); hint != "" {
+		if hint := p.misplaced(u, k.names); hint != "" {
 			p.fail(u.name.Pos, "%s", hint)
 		} else {
 			p.unknown(u.name.Pos, string(u.kind), u.name.Text, k.names)

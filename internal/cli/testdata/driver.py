@@ -39,6 +39,8 @@ for line in sys.stdin:
                         print("at work", file=sign)
                     while True:
                         pass
+                if mistake == "counts":
+                    call("HINCRBY", "attempts", name, "1")
                 key, owner, end = "lock:" + name, str(random.getrandbits(64)), time.monotonic() + int(wait_ms) / 1000
                 while call("SET", key, owner, "NX", "PX", ttl_ms) != b"+OK":
                     if time.monotonic() >= end:
