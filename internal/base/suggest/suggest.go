@@ -42,6 +42,9 @@ func Nearest(word string, known []string) (string, bool) {
 	return containing(string(w), known)
 }
 
+// OneTypo reports whether two words differ by at most one missing, added or wrong letter, or by one swap.
+func OneTypo(a, b string) bool { return distance([]rune(a), []rune(b), 1) <= 1 }
+
 // containing finds the only known word with part in it.
 func containing(part string, known []string) (string, bool) {
 	best, count := "", 0

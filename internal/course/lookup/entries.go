@@ -36,9 +36,10 @@ type Entry struct {
 	Title, Text i18n.Text
 	See         lessons.Sight // the run that a card refers to
 
-	keywords  string // other people's words for its subject
-	questions string // those that it answers
-	related   string // texts elsewhere that explain the same
+	numbers   []string // the ways to name a lesson: redis/02, redis/2, 3, 3/12
+	keywords  string   // other people's words for its subject
+	questions string   // those that it answers
+	related   string   // texts elsewhere that explain the same
 }
 
 // field is a part of an entry. Each of its words counts weight times.
@@ -139,7 +140,10 @@ func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) 
 			number, _, _ := strings.Cut(id, "-")
 			e := newEntry(Lesson, id, l.Title, l.Question+"\n"+l.Body())
 			e.keywords, e.questions = keys[number], l.Question+"\n"+asked[id]
-			e.related = answered[id]
+			e.related, e.numbers = answered[id], []string{number, strings.Replace(number, "/0", "/", 1)}
+			if n := slices.Index(lessons.Path(), id) + 1; n > 0 {
+				e.numbers = append(e.numbers, fmt.Sprint(n), fmt.Sprintf("%d/%d", n, len(lessons.Path())))
+			}
 			if java := lessons.JavaOf(id); java != nil {
 				for _, s := range append([]lessons.Snippet{java.Mistake, java.Cure}, java.Other...) {
 					e.related += s.Code + "\n" + s.Caption(lang) + "\n"

@@ -1,8 +1,11 @@
 package lookup
 
 import (
+	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
 // Match is an entry that contains some words of a query, or their synonyms.
@@ -21,9 +24,13 @@ type Query struct {
 // mostWords is how many words of a query count.
 const mostWords = 100
 
-// Parse reads a query. An unknown word stands for its parts if it is an identifier, else for the
-// words that begin with it, and else for its longest known beginning.
+// Parse reads a query. A lesson's number, alone, finds only that lesson. An unknown word stands for the
+// first of these that exists: its parts if it is an identifier, the words that begin with it, the words
+// that differ by one typo, and its longest known beginning.
 func (x *Index) Parse(query string) Query {
+	if term := numberTerm(strings.ToLower(strings.TrimSpace(query))); x.Weights[term] != nil {
+		return Query{x, [][]string{{term}}}
+	}
 	var words []string
 	for _, written := range split(query) {
 		w := strings.ToLower(written)
@@ -65,13 +72,12 @@ func (x *Index) termsOf(w string) (terms []string) {
 	case IsChinese(w):
 		return []string{w}
 	}
-	for other, stem := range x.Stems {
-		if stem != "" && strings.HasPrefix(other, w) {
-			terms = append(terms, stem)
-		}
+	terms = x.stemsWhere(func(other string) bool { return strings.HasPrefix(other, w) })
+	if terms == nil && mayHaveTypo.MatchString(w) {
+		terms = x.stemsWhere(func(other string) bool { return suggest.OneTypo(w, other) })
 	}
-	if slices.Sort(terms); terms != nil {
-		return slices.Compact(terms)
+	if terms != nil {
+		return terms
 	}
 	for n := len(w) - 1; n >= max(shortestStem, len(w)-longestEnding); n-- {
 		if stem := x.Stems[w[:n]]; stem != "" {
@@ -81,6 +87,20 @@ func (x *Index) termsOf(w string) (terms []string) {
 		}
 	}
 	return []string{w}
+}
+
+// mayHaveTypo matches the words that are corrected. A shorter one is one typo away from too many others.
+var mayHaveTypo = regexp.MustCompile(`^[a-z]{5,}$`)
+
+// stemsWhere returns the terms of the known words that fit, sorted.
+func (x *Index) stemsWhere(fits func(word string) bool) (terms []string) {
+	for word, stem := range x.Stems {
+		if stem != "" && fits(word) {
+			terms = append(terms, stem)
+		}
+	}
+	slices.Sort(terms)
+	return slices.Compact(terms)
 }
 
 // Find returns the entries that match, best first. It leaves out those with less than a

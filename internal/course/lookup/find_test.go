@@ -35,6 +35,11 @@ func TestFind(t *testing.T) {
 		"myLeaseGuard":       "2: The barrier guards leases.|",
 		"needle in haystack": "5: … word word word word word needle.|",
 		"redis等待者怎么排队？":      "4: 等待者向 Redis 排队。|",
+		"barreir":            "3: It waits.|2: The barrier guards leases.|",
+		"replca":             "1: See the docs on a replica.|",
+		"neeedle":            "5: … word word word word word needle.|",
+		"guerds":             "2: The barrier guards leases.|",
+		"berreir":            "",
 		"ease":               "",
 		"what is the":        "",
 	} {
@@ -53,6 +58,7 @@ func TestFind_wordsOfTheField(t *testing.T) {
 	for query, want := range map[string]string{
 		"idempotent": "why/04", "cron": "why/05", "antirez": "redis/13", "ephemeral znode": "zookeeper/01", "slave": "redis/09",
 		"IllegalMonitorStateException": "redis/27", "waitTime": "redis/05", "缓存击穿": "why/07",
+		"redlok": "redis/12", "lock expired on arrival": "redis/24", "waiter misses the unlock notification": "redis/20",
 		"attempt to unlock lock, not locked by current thread by node id: 5f2a thread-id: 61": "redis/27",
 		"ERROR 1205 (HY000): Lock wait timeout exceeded; try restarting transaction":          "database/08",
 	} {
@@ -62,8 +68,26 @@ func TestFind_wordsOfTheField(t *testing.T) {
 	}
 }
 
+func TestFind_typoRanksLikeTheWord(t *testing.T) {
+	x := mustEmbedded(t)
+	for typo, word := range map[string]string{"lock expierd": "lock expired", "watchdgo": "watchdog", "zookeper": "zookeeper"} {
+		if got, want := firstLessons(x, typo), firstLessons(x, word); !slices.Equal(got, want) {
+			t.Errorf("%s: got %v, want %v", typo, got, want)
+		}
+	}
+}
+
+func TestFind_lessonByNumber(t *testing.T) {
+	x := mustEmbedded(t)
+	for _, query := range []string{"redis/02", " Redis/2 ", "3", "3/12"} {
+		if got := x.Parse(query).Find(); len(got) != 1 || got[0].ID != "redis/02-del-mis-delete" {
+			t.Errorf("%q finds %v among %d matches, want only redis/02", query, firstLessons(x, query), len(got))
+		}
+	}
+}
+
 func TestEmbedded_textsHaveNoMarkup(t *testing.T) {
-	markup := regexp.MustCompile("(?m)^ *\\|.*|.*(\\|--|`|\\*\\*|\\]\\().*")
+	markup := regexp.MustCompile("(?m)^ *\\|.*|.*(\\|--|`|\\*\\*|\\]\\(|\\{\\{).*")
 	for _, e := range mustEmbedded(t).Entries {
 		if line := markup.FindString(strings.Join([]string{e.Title.En, e.Title.Zh, e.Text.En, e.Text.Zh}, "\n")); line != "" {
 			t.Errorf("%s: %q", e.ID, line)

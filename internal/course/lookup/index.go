@@ -126,6 +126,9 @@ func (x *Index) weigh() {
 	for i, e := range x.Entries {
 		damping := saturation * (1 - lengthShare + lengthShare*lengths[i]*members[e.Kind]/total[e.Kind])
 		store := x.storeOf(e)
+		for _, number := range e.numbers {
+			x.Weights[numberTerm(number)] = []int{i, 1}
+		}
 		for term, n := range counts[i] {
 			rarity := math.Log(1 + (float64(len(x.Entries))-spread[term]+0.5)/(spread[term]+0.5))
 			if slices.Contains(store, term) {
@@ -135,6 +138,9 @@ func (x *Index) weigh() {
 		}
 	}
 }
+
+// numberTerm returns the term for a lesson's number. No word has that form.
+func numberTerm(number string) string { return "#" + number }
 
 // storeOf returns the terms that name a lesson's chapter.
 func (x *Index) storeOf(e Entry) []string {

@@ -6,14 +6,14 @@ import (
 )
 
 var (
-	blockMarkup  = regexp.MustCompile("(?m)^(#|```).*|^- |^\\|[-:| ]+\\|$")
+	blockMarkup  = regexp.MustCompile("(?m)^(#|```|\\{\\{).*|^- |^\\|[-:| ]+\\|$")
 	tableRow     = regexp.MustCompile(`(?m)^\|.*\|$`)
 	link         = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
 	inlineMarkup = regexp.MustCompile("`([^`]*)`|\\*")
 )
 
-// Plain removes headings, emphasis and the targets of links from Markdown. A table's row
-// becomes a line with dots between its cells.
+// Plain removes headings, emphasis, the targets of links and {{templates}} from Markdown.
+// A table's row becomes a line with dots between its cells.
 func Plain(markdown string) string {
 	text := tableRow.ReplaceAllStringFunc(blockMarkup.ReplaceAllString(markdown, ""), func(row string) string {
 		return strings.ReplaceAll(strings.Trim(row, "| "), " | ", " · ")

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 )
 
 // filler lists the English words that say nothing about a text's subject.
@@ -26,18 +28,10 @@ func HasWords(query string) bool { return strings.ContainsFunc(query, inWord) }
 
 func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// narrow turns a full-width letter or digit into the plain one.
-func narrow(r rune) rune {
-	if '！' <= r && r <= '～' {
-		return r + '!' - '！'
-	}
-	return r
-}
-
 // split returns the words of a text as they are written. Chinese has no spaces, so its
 // words are the overlapping pairs of characters.
 func split(text string) (words []string) {
-	text = strings.Map(narrow, text)
+	text = textfile.Narrow(text)
 	if IsChinese(text) {
 		text = chineseFiller.ReplaceAllString(text, " ")
 	}

@@ -23,6 +23,7 @@ func TestSearch_ranksLikeTheCommand(t *testing.T) {
 	table, err := os.ReadFile("../../course/lookup/testdata/tuning.tsv")
 	must(t, err)
 	queries := []string{"redl", "ＲＥＤＬＯＣＫ", "unleasing renewably", "myWatchdogURL", "constructor __proto__", "锁", "the", "größe"}
+	queries = append(queries, "lock expierd", "redlok", "watchdgo", "zoookeeper", "fencong", "xedlock", "rdelok", "Redis/2", "3", "13")
 	for _, row := range strings.Split(string(table), "\n")[:30] {
 		queries = append(queries, strings.Split(row, "\t")[1:3]...)
 	}

@@ -37,6 +37,15 @@ function splitWords(index, text) {
   });
 }
 
+/** Reports whether two different words are one missing, added or wrong letter, or one swap, apart. */
+function oneTypo(a = "", b = "") {
+  let i = 0;
+  while (i < a.length && a[i] === b[i]) i++;
+  const sameAfter = (inA = 0, inB = 0) => a.slice(i + inA) === b.slice(i + inB);
+  const swapped = a[i] === b[i + 1] && a[i + 1] === b[i] && sameAfter(2, 2);
+  return sameAfter(0, 1) || sameAfter(1, 0) || sameAfter(1, 1) || swapped;
+}
+
 /**
  * Returns the terms that stand for a lower-case word, sorted. Filler has none.
  * @param {Index} index
@@ -46,8 +55,10 @@ function termsOf({ stems, weights }, word) {
   const stem = lookUp(stems, word);
   if (stem !== undefined) return stem ? [stem] : [];
   if (isChinese(word)) return [word];
-  const longer = Object.keys(stems).filter((other) => stems[other] && other.startsWith(word));
-  if (longer.length) return [...new Set(longer.map((other) => stems[other]))].sort();
+  const known = Object.keys(stems).filter((other) => stems[other]);
+  let alike = known.filter((other) => other.startsWith(word));
+  if (!alike.length && /^[a-z]{5,}$/.test(word)) alike = known.filter((other) => oneTypo(word, other));
+  if (alike.length) return [...new Set(alike.map((other) => stems[other]))].sort();
   for (let n = word.length - 1; n >= Math.max(4, word.length - 5); n--) {
     const beginning = word.slice(0, n);
     if (lookUp(stems, beginning) || lookUp(weights, beginning)) return [lookUp(stems, beginning) || beginning];
@@ -71,6 +82,8 @@ const synonymsIn = ({ synonyms }, terms) =>
  * @returns {Query}
  */
 export function parseQuery(index, typed) {
+  const lessonNumber = `#${typed.trim().toLowerCase()}`;
+  if (lookUp(index.weights, lessonNumber)) return [[lessonNumber]];
   const words = splitWords(index, typed).flatMap(({ word }) => {
     const whole = lookUp(index.stems, word.toLowerCase()) !== undefined || !/.\p{Lu}/u.test(word);
     return whole ? word : word.split(/([A-Z][a-z]+)/).filter(Boolean);
