@@ -38,28 +38,20 @@ var ids = sync.OnceValue(func() []string {
 // the path below this folder without the extension: redis/02-del-mis-delete.
 func List() []string { return slices.Clone(ids()) }
 
-// releasedNames are ambiguous prefixes that were unique in a released version.
-var releasedNames = map[string]string{"redis/2": "redis/20-wake-up"}
+var oneDigit = regexp.MustCompile(`/([1-9])\b`)
 
-var halfNumber = regexp.MustCompile(`/\d$`)
-
-// Resolve expands a unique prefix, such as redis/02, to an ID. It fails for an unknown or
-// ambiguous name, and for half a number: etcd/1 may well mean etcd/01.
+// Resolve expands a unique prefix, such as redis/02, to an ID. Letter case and a leading zero do
+// not matter, so redis/2 is redis/02. It fails for an unknown or ambiguous name.
 func Resolve(name string) (string, error) {
-	if slices.Contains(ids(), name) {
-		return name, nil
-	}
-	if id, ok := releasedNames[name]; ok {
-		return id, nil
-	}
+	prefix := oneDigit.ReplaceAllString(strings.ToLower(name), "/0$1")
 	var matches []string
 	for _, id := range ids() {
-		if strings.HasPrefix(id, name) {
+		if strings.HasPrefix(id, prefix) {
 			matches = append(matches, id)
 		}
 	}
 	switch {
-	case name == "" || len(matches) == 0 || len(matches) == 1 && halfNumber.MatchString(name):
+	case name == "" || len(matches) == 0:
 		return "", unknown(name)
 	case len(matches) > 1:
 		return "", fmt.Errorf("%q can mean any of %s", name, enumerate(matches))

@@ -69,6 +69,6 @@ func argument(args []string) (*script.Scenario, bool) {
 	if len(args) == 0 {
 		return nil, false
 	}
-	sc, err := scenarios.Open(args[0])
+	sc, err := openScenario(args[0])
 	return sc, err == nil
 }

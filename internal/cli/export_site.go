@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -54,7 +55,7 @@ func (a *app) exportSite(cmd *cobra.Command, names []string, f *exportFlags) err
 func (a *app) openFiles(ctx context.Context, names []string) (own []page.Source, err error) {
 	seen := map[string]bool{}
 	for _, name := range names {
-		if _, err := scenarios.Resolve(name); err == nil && !scenarios.IsFile(name) {
+		if _, err := library.Resolve(name); err == nil && !scenarios.IsFile(name) {
 			return nil, fmt.Errorf("%s is a lesson, and a site has all of them: name only files of your own", name)
 		}
 		files, problems := scenarios.Files(name)

@@ -20,6 +20,7 @@ breaks unexpectedly, 2 for wrong usage or a bad file, 130 if interrupted.`
 
 const rootExample = `  lockstep                    open the lessons
   lockstep redis/02           step through one; the start of its ID is enough
+  lockstep 3                  step through the third lesson of the course
   lockstep --plain redis/02   read it as text`
 
 var withoutTerminal = i18n.New(`The lessons need a terminal. Without one:
@@ -116,6 +117,6 @@ func rootArgs(cmd *cobra.Command, args []string, plain bool) error {
 // namesScenario reports whether a word is meant as a scenario, even a missing one. No
 // command's name contains a slash or begins an ID.
 func namesScenario(word string) bool {
-	return scenarios.IsFile(word) || strings.Contains(word, "/") ||
+	return scenarios.IsFile(word) || strings.Contains(word, "/") || library.IsCourseNumber(word) ||
 		slices.ContainsFunc(scenarios.List(), func(id string) bool { return strings.HasPrefix(id, word) })
 }

@@ -79,8 +79,15 @@ func openScenario(name string) (*script.Scenario, error) {
 	if s := reallib.Find(name); s != nil {
 		return s.Scenario()
 	}
-	if strings.HasPrefix(name, matrix.Prefix) && !scenarios.IsFile(name) {
-		return matrix.Load(name)
+	if !scenarios.IsFile(name) {
+		if strings.HasPrefix(name, matrix.Prefix) {
+			return matrix.Load(name)
+		}
+		id, err := library.Resolve(name)
+		if err != nil {
+			return nil, err
+		}
+		return scenarios.Load(id)
 	}
 	sc, err := scenarios.Open(name)
 	if _, invalid := errors.AsType[script.Errors](err); invalid && isRecording(name) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -71,7 +72,7 @@ func targets(args []string, update bool) (out []target, problems []error, err er
 	}
 	for _, arg := range args {
 		if !scenarios.IsFile(arg) {
-			id, err := scenarios.Resolve(arg)
+			id, err := library.Resolve(arg)
 			if err != nil {
 				return nil, nil, err
 			}

@@ -216,3 +216,13 @@ func TestBuild_cancelled(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestBuild_variantsInAnyLetterCase(t *testing.T) {
+	s := mustBuild(t, "5 min redis/05 No-Renewal?\n5 min quiz redis/02 DEL\n5 min our files/an outage.scn Checked")
+	if r := s.Parts[0].Runs; len(r) != 1 || r[0].Variant.Name != "no-renewal" || len(r[0].Asks) != 1 {
+		t.Errorf("got %d runs, want no-renewal with its vote", len(r))
+	}
+	if _, err := buildText(t, "5 min redis/02 del DEL"); err == nil || !strings.Contains(err.Error(), "named twice") {
+		t.Errorf("got %v, want a variant that is named twice", err)
+	}
+}

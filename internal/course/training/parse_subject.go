@@ -10,7 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/base/textfile"
-	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 )
 
 var kinds = map[string]Kind{
@@ -21,14 +21,14 @@ var kinds = map[string]Kind{
 const quotes = `"'“”‘’「」`
 
 var (
-	kindWord   = regexp.MustCompile(`(?i)^(` + strings.Join(slices.Sorted(maps.Keys(kinds)), "|") + `)(\s*:|\s+[-–—]\s|\s|$)`)
-	filePath   = regexp.MustCompile(`(?i)^[` + quotes + `]?(.*?\.scn)[` + quotes + `]?(?:[\s\p{Zs},，:：]|$)`)
+	kindWord   = regexp.MustCompile(`(?i)^(` + strings.Join(slices.Sorted(maps.Keys(kinds)), "|") + `)(\s*:|\s+[-–—]\s|\s|[.。;!]*\s*$)`)
+	filePath   = regexp.MustCompile(`(?i)^[` + quotes + `]?(.*?\.scn)[` + quotes + `]?(?:[\s\p{Zs},，:：;；。]|\.?$)`)
 	quotedPath = regexp.MustCompile(`(?i)^[\s\p{Zs}]*[` + quotes + `][^"“”]*?\.scn[` + quotes + `]`)
-	sourceEnd  = regexp.MustCompile(`[,，、]|\s# .*|$`)
+	sourceEnd  = regexp.MustCompile(`[,，、;；]|\s# .*|$`)
 	comment    = regexp.MustCompile(`\s# .*|$`)
-	separator  = regexp.MustCompile(`\s-\s|[\s,、:()` + quotes + `]`)
+	separator  = regexp.MustCompile(`\s-\s|\.\s*$|[\s,、:;!。()` + quotes + `]`)
+	bareNumber = regexp.MustCompile(`^\s*\d+(\s|$)`)
 	dash       = regexp.MustCompile(`[\p{Pd}−]`)
-	oneDigit   = regexp.MustCompile(`/(\d)\b`)
 )
 
 // parseSubject reads what follows the minutes.
@@ -49,6 +49,9 @@ func (it *item) parseSubject(text string) error {
 	}
 	if it.kind == Legend && len(list) > 0 {
 		return errors.New(`nothing may follow "legend"`)
+	}
+	if it.kind != Lesson && len(list) == 1 && bareNumber.MatchString(textfile.Narrow(list[0])) {
+		return errors.New("a number alone could also count questions: name the lesson by its ID, such as redis/02")
 	}
 	for _, text := range list {
 		s, err := parseSource(strings.TrimSpace(text))
@@ -80,13 +83,13 @@ func parseSource(text string) (source, error) {
 	if len(all) == 0 {
 		return source{}, errors.New("nothing follows the minutes: name a lesson, a .scn file, slide, exercise or quiz")
 	}
-	if !strings.Contains(all[0], "/") {
+	if !strings.Contains(all[0], "/") && !library.IsCourseNumber(all[0]) {
 		if near := suggest.DidYouMean(all[0], slices.Sorted(maps.Keys(kinds))); near != "" && kinds[strings.ToLower(all[0])] == Lesson {
 			return source{}, fmt.Errorf("unknown word %q%s", all[0], near)
 		}
 		return source{}, fmt.Errorf(`%q is neither a lesson, such as redis/02, nor a .scn file; a heading follows the word "slide"`, text)
 	}
-	id, err := scenarios.Resolve(oneDigit.ReplaceAllString(strings.ToLower(all[0]), "/0$1"))
+	id, err := library.Resolve(all[0])
 	return source{name: id}.with(all[1:]), err
 }
 

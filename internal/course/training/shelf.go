@@ -36,7 +36,7 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Run, er
 		return l, nil, err
 	}
 	if len(src.variants) > 0 {
-		l.Tour = src.variants
+		l.Tour = asSpelledIn(l, src.variants)
 	}
 	var runs []Run
 	for i, name := range route.Of(l) {
@@ -61,6 +61,18 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Run, er
 		runs = append(runs, r)
 	}
 	return l, runs, nil
+}
+
+// asSpelledIn returns the names in the letter case of the lesson's variants, where that is unambiguous.
+func asSpelledIn(l catalog.Lesson, names []string) []string {
+	names = slices.Clone(names)
+	for i, name := range names {
+		alike := slices.DeleteFunc(slices.Clone(l.Variants), func(v catalog.Variant) bool { return !strings.EqualFold(v.Name, name) })
+		if len(alike) == 1 {
+			names[i] = alike[0].Name
+		}
+	}
+	return names
 }
 
 // find returns the entry of a source, and the library that runs it.

@@ -2,6 +2,7 @@ package training
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -12,7 +13,8 @@ import (
 func chooseVotes(runs []Run, src source, lang i18n.Lang) error {
 	for i := range runs {
 		r := &runs[i]
-		all, marked := catalog.TextIn(r.Recording, lang).Predictions, slices.Contains(src.votes, r.Variant.Name)
+		all := catalog.TextIn(r.Recording, lang).Predictions
+		marked := slices.ContainsFunc(src.votes, func(name string) bool { return strings.EqualFold(name, r.Variant.Name) })
 		switch {
 		case marked && len(all) == 0:
 			return noQuestion(source{name: src.name, variants: []string{r.Variant.Name}}, nil)

@@ -1,0 +1,30 @@
+package library
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/scenarios"
+)
+
+// courseNumber matches a lesson's position in the course, as in "3" or "3/12".
+var courseNumber = regexp.MustCompile(`^(\d+)(/\d+)?$`)
+
+// IsCourseNumber reports whether a name has the form of a position in the course.
+func IsCourseNumber(name string) bool { return courseNumber.MatchString(name) }
+
+// Resolve returns the ID of the lesson that a user names: by its position in the course, or as
+// [scenarios.Resolve] takes it.
+func Resolve(name string) (string, error) {
+	m, course := courseNumber.FindStringSubmatch(name), lessons.Path()
+	if m == nil {
+		return scenarios.Resolve(name)
+	}
+	n, _ := strconv.Atoi(m[1])
+	if n < 1 || n > len(course) || m[2] != "" && m[2][1:] != strconv.Itoa(len(course)) {
+		return "", fmt.Errorf("the course has the lessons 1 to %d, and no %s: the others have IDs such as redis/20", len(course), name)
+	}
+	return course[n-1], nil
+}
