@@ -199,3 +199,22 @@ func TestDriversPage_java(t *testing.T) {
 	}
 	wantParts(t, commandLine("run redis/02 -- java -cp .:lib/* Driver"), statusOK, "VIOLATION of only-owner-releases")
 }
+
+func TestRun_driverWithAFaultAtItsOwnCommand(t *testing.T) {
+	besideDriver(t)
+	write(t, "a.scn", "variant v\nclient A: acquire; release\nfault crash A after HINCRBY\n")
+	wantParts(t, commandLine("run a.scn --key lock:NAME -- python3 driver.py counts"), statusOK, "HINCRBY attempts", "crash")
+}
+
+// TestRun_releasedDriver replays a story that 01572ea9 saved, on the driver that it was found with.
+func TestRun_releasedDriver(t *testing.T) {
+	drivers.Need(t, "python3")
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("../dev/compat/testdata/01572ea9/driver")); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
+	got := commandLine("run story.scn --key lock:NAME -- python3 driver.py plain-delete")
+	wantParts(t, got, statusOK, "VIOLATION of only-owner-releases", "Expectations")
+	wantNoDrivers(t)
+}

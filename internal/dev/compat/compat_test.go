@@ -9,8 +9,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/training"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -37,6 +41,19 @@ func TestReplay_releasedLessons(t *testing.T) {
 		files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 		must(t, err)
 		replayAll(t, files, "scenarios/*/*"+scenarios.Ext)
+	})
+}
+
+// TestBuild_releasedPlans builds the plans that "lockstep training --plan" printed for editing.
+func TestBuild_releasedPlans(t *testing.T) {
+	each(t, "plans/*.txt", func(t *testing.T, file string) {
+		t.Parallel()
+		name := strings.Split(filepath.Base(file), ".") // MINUTES.LANG.txt
+		s, err := training.Build(t.Context(), file, i18n.Lang(name[1]))
+		must(t, err)
+		if last := s.Parts[len(s.Parts)-1]; strconv.Itoa(last.Start+last.Minutes) != name[0] {
+			t.Errorf("the training takes %d minutes, want %s", last.Start+last.Minutes, name[0])
+		}
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // each runs test on every file of testdata/COMMIT that matches pattern.
@@ -97,19 +98,21 @@ func wantKept(t *testing.T, path string, want, got any) {
 	}
 }
 
-// TestProgress_releasedNames checks that the lessons, variants, changes and cards in a
-// progress file still exist. Package progress tests the file's format.
+// TestProgress_releasedNames checks that the lessons, variants, questions, changes and cards
+// in a progress file still exist. Package progress tests the file's format.
 func TestProgress_releasedNames(t *testing.T) {
 	each(t, "progress.json", func(t *testing.T, file string) {
 		var progress struct {
 			Lessons map[string]struct {
-				Seen []string
-				Own  []struct {
+				Seen    []string
+				Answers map[string]string // by "VARIANT MARK"
+				Own     []struct {
 					Base string
 					catalog.Change
 				}
 			}
 			Cards []string `json:"cards_practised"`
+			Again []string `json:"cards_again"`
 		}
 		decodeFile(t, file, &progress)
 		lib := library.New(nil)
@@ -118,6 +121,14 @@ func TestProgress_releasedNames(t *testing.T) {
 				_, err := lib.Open(t.Context(), id, variant)
 				must(t, err)
 			}
+			for question := range lesson.Answers {
+				variant, mark, _ := strings.Cut(question, " ")
+				r, err := lib.Open(t.Context(), id, variant)
+				must(t, err)
+				if !slices.ContainsFunc(r.Trace.Marks(), func(m trace.Mark) bool { return m.Name == mark }) {
+					t.Errorf("%s has no mark for the answer to %q", id, question)
+				}
+			}
 			for _, own := range lesson.Own {
 				_, err := lib.Try(t.Context(), catalog.Setup{Lesson: id, Variant: own.Base, Change: own.Change})
 				must(t, err)
@@ -125,7 +136,7 @@ func TestProgress_releasedNames(t *testing.T) {
 		}
 		cards, err := lessons.Cards(i18n.English)
 		must(t, err)
-		for _, id := range progress.Cards {
+		for _, id := range slices.Concat(progress.Cards, progress.Again) {
 			if !slices.ContainsFunc(cards, func(c lessons.Card) bool { return c.ID == id }) {
 				t.Errorf("there is no card %q", id)
 			}

@@ -29,6 +29,25 @@ func TestOpen_releasedFile(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedScore reads a file of 01572ea9, which added the theme, the answers and the dare.
+func TestOpen_releasedScore(t *testing.T) {
+	data, err := os.ReadFile("../../../internal/dev/compat/testdata/01572ea9/progress.json")
+	must(t, err)
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Settings(), Settings{Questions: true, Lang: "zh", Theme: "dark"})
+	l := s.Lesson("redis/02-del-mis-delete")
+	wantEqual(t, l.Answers, map[string]Guess{"compare-and-delete a-releases": Wrong, "compare-and-delete a-told": Right})
+	wantEqual(t, l.Broke, true)
+	wantEqual(t, s.Card("herd"), CardResult{Again: true})
+
+	must(t, os.Remove(path))
+	s.SetLang("zh")
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)

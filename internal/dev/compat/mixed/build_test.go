@@ -14,10 +14,12 @@ import (
 var releases = []struct{ name, commit string }{
 	{"ab955ea", "ab955ea9ed60b61052280777169b48c4e8a56a0c"},
 	{"19a8ac36", "19a8ac36d593c92ff09279a47f347cb45f16fe53"},
+	{"01572ea9", "01572ea91017c4bee909947371de6e7a648a0c1f"},
 }
 
 // buildReleased builds the worker against the source of a commit and returns its path.
-// An overlay adds this package, so the cached source stays as it was committed.
+// An overlay adds this package, so the cached source stays as it was committed. The worker uses
+// the current go.mod, whose dependencies are already in Go's build cache.
 func buildReleased(t *testing.T, commit string) string {
 	source, dir := releasedSource(t, commit), t.TempDir()
 	replace := map[string]string{}
@@ -30,7 +32,9 @@ func buildReleased(t *testing.T, commit string) string {
 	must(t, err)
 	overlay, binary := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "worker.exe")
 	must(t, os.WriteFile(overlay, text, 0o600))
-	output(t, source, "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, "-o", binary,
+	goMod, err := filepath.Abs("../../../../go.mod")
+	must(t, err)
+	output(t, source, "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-modfile", goMod, "-overlay", overlay, "-o", binary,
 		"./internal/dev/compat/mixed/testdata")
 	return binary
 }
