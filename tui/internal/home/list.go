@@ -15,6 +15,7 @@ type List struct {
 	keys      []screen.Key
 	entries   []listEntry     // after filtering
 	chosen    string          // an entry's ID, so the choice survives a new filter or language
+	onlyMatch string          // the one lesson that the library finds, as for a number such as redis/2
 	unfolded  map[string]bool // by the ID of a fold
 	scroll    int             // the first entry shown
 	filter    screen.Prompt
@@ -76,7 +77,7 @@ func (l *List) Translate() { l.apply() }
 // apply rebuilds the entries. A filter ignores the folds. If the chosen lesson is filtered out,
 // apply chooses the first one.
 func (l *List) apply() {
-	l.entries = nil
+	l.entries, l.onlyMatch = nil, ""
 	if words := match.Words(l.filter.Value()); len(words) > 0 {
 		l.addMatches(words)
 	} else {
@@ -108,8 +109,12 @@ func (l *List) addMatches(words []string) {
 		l.add(listEntry{heading: c.Title}, inTitle)
 	}
 	if finder, ok := l.app.Library.(catalog.Finder); ok {
+		found := finder.Find(l.filter.Value())
+		if len(found) == 1 {
+			l.onlyMatch = found[0]
+		}
 		inText = nil
-		for _, id := range finder.Find(l.filter.Value()) {
+		for _, id := range found {
 			if !shown[id] {
 				inText = append(inText, l.app.Contents.Find(id))
 			}

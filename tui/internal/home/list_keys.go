@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"slices"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -106,6 +107,7 @@ func (l *List) Type(msg tea.KeyMsg) {
 	l.apply()
 	if best {
 		l.move(-len(l.entries))
+		l.chosen = cmp.Or(l.onlyMatch, l.chosen)
 	}
 }
 

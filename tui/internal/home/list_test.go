@@ -118,3 +118,18 @@ func TestFilter_keepsAPastedError(t *testing.T) {
 		t.Errorf("the filter is %q", got)
 	}
 }
+
+// numbering is a library that takes every query for the number of one lesson.
+type numbering struct{ screentest.Fixtures }
+
+func (*numbering) Find(string) []string { return []string{"redis/02-del-mis-delete"} }
+
+func TestFilter_choosesTheNumberedLesson(t *testing.T) {
+	a := screentest.NewApp(&numbering{}, 80, 24)
+	l := NewList(a, "")
+	a.Push(l)
+	screentest.Press(a, "/", "1")
+	if l.count() < 2 || l.chosen != "redis/02-del-mis-delete" {
+		t.Errorf("%s is chosen among %d lessons, want redis/02 before those with a 1 in their ID", l.chosen, l.count())
+	}
+}
