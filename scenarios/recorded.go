@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -30,18 +31,36 @@ func (r *Report) compareTrace(res *runner.Result) {
 		return
 	}
 	top := g.Variant.Pos.Line + 2 // below the directive and the fence
-	differences := outcome.Compare(r.Scenario, res.Variant, g.Lines, now)
-	for _, d := range differences {
-		r.Failures = append(r.Failures, Failure{res.Variant, top + d.Line, d.Subject + " = " + d.Value + " as recorded", d.Now})
+	if failures := compareOutcomes(res, top, g.Lines, now); len(failures) > 0 {
+		r.Failures = append(r.Failures, failures...)
+		return
 	}
-	if len(differences) == 0 {
-		i := 0
-		for lineOf(g.Lines, i) == lineOf(now, i) {
-			i++
+	i := 0
+	for lineOf(g.Lines, i) == lineOf(now, i) {
+		i++
+	}
+	text := fmt.Sprintf("same outcome, but the trace differs: recorded %s, now %s", lineOf(g.Lines, i), lineOf(now, i))
+	r.Notices = append(r.Notices, Notice{res.Variant, top + i, text})
+}
+
+// compareOutcomes returns a failure for each fact in which two traces of a variant differ.
+// The recorded trace begins at the file's line top.
+func compareOutcomes(res *runner.Result, top int, recorded, now []string) (failures []Failure) {
+	const none = "none" // the value of a subject that a trace says nothing about
+	before, after := outcome.Read(res.Scenario, res.Variant, recorded), outcome.Read(res.Scenario, res.Variant, now)
+	values := map[string]string{}
+	for _, f := range after {
+		values[f.Subject] = f.Value
+		if !slices.ContainsFunc(before, func(old outcome.Fact) bool { return old.Subject == f.Subject }) {
+			before = append(before, outcome.Fact{Subject: f.Subject, Value: none, Line: len(recorded)})
 		}
-		text := fmt.Sprintf("same outcome, but the trace differs: recorded %s, now %s", lineOf(g.Lines, i), lineOf(now, i))
-		r.Notices = append(r.Notices, Notice{res.Variant, top + i, text})
 	}
+	for _, f := range before {
+		if got := cmp.Or(values[f.Subject], none); got != f.Value {
+			failures = append(failures, Failure{res.Variant, top + f.Line, f.Subject + " = " + f.Value + " as recorded", got})
+		}
+	}
+	return failures
 }
 
 // lineOf returns a line of a trace, quoted, or "the end" after the last one.

@@ -1,13 +1,11 @@
-// Package outcome reads the outcome of a run from the lines of its recorded trace,
-// and compares two such outcomes. Requests, times and explanations are no part of
-// an outcome.
+// Package outcome reads the outcome of a run from the lines of its recorded trace.
+// Requests, times and explanations are no part of an outcome.
 //
 // Users' files contain the lines that released versions wrote, so every form that
 // this package reads is a stored format: add new forms, and never drop one.
 package outcome
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -21,38 +19,6 @@ type Fact struct {
 	Subject string // such as "A.release#2" or "last owner of lock:a"
 	Value   string
 	Line    int // index of the line that shows it
-}
-
-// Difference is a fact of the recorded run with the value that it has now.
-type Difference struct {
-	Fact
-	Now string
-}
-
-// none is the value of a subject that a trace says nothing about.
-const none = "none"
-
-// Compare returns the facts in which two traces of a variant differ. The variant
-// must be one of sc.
-func Compare(sc *script.Scenario, variant string, recorded, now []string) []Difference {
-	before, after := Read(sc, variant, recorded), Read(sc, variant, now)
-	values := map[string]string{}
-	for _, f := range after {
-		values[f.Subject] = f.Value
-	}
-	var out []Difference
-	for _, f := range before {
-		if v := cmp.Or(values[f.Subject], none); v != f.Value {
-			out = append(out, Difference{f, v})
-		}
-		delete(values, f.Subject)
-	}
-	for _, f := range after {
-		if _, added := values[f.Subject]; added {
-			out = append(out, Difference{Fact{f.Subject, none, len(recorded)}, f.Value})
-		}
-	}
-	return out
 }
 
 // Read returns the outcome of a trace: the result of each step, the order of
