@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -28,13 +27,13 @@ type breakFlags struct {
 }
 
 func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
-	f := &breakFlags{driver: addDriver(cmd), format: addFormat(cmd), lang: a.addLang(cmd, "show text in `LANG`: en or zh (default: your locale)")}
+	f := &breakFlags{driver: addDriver(cmd), format: addFormat(cmd), lang: a.addLang(cmd, langUsage)}
 	f.driver.addForSearch(cmd)
 	flags := cmd.Flags()
 	flags.StringVar(&f.variant, "variant", "", "`NAME` of the variant to search (default: the first)")
 	flags.Var(outputPath{&f.save}, "save", "write the first story to `FILE.scn`")
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")
-	flags.Func("budget", "stop after this `TIME`, such as 5m", f.setBudget)
+	flags.Func("budget", "stop after this `TIME`, such as 5m", positiveDuration(&f.opts.Budget))
 	flags.Func("runs", "try at most `N` stories", countUpTo(math.MaxInt32, &f.opts.Runs))
 	flags.Func("faults", "at most `N` deviations in a story, 1 to 5 (default 2)", countUpTo(search.MaxFaults, &f.opts.Faults))
 	flags.Func("shard", "do only part `I/N` of the search, such as 3/16", f.setShard)
@@ -60,15 +59,6 @@ func (f *breakFlags) options() search.Options {
 		opts.Budget = budget
 	}
 	return opts
-}
-
-func countUpTo(most int, n *int) func(string) error {
-	return func(text string) (err error) {
-		if *n, err = strconv.Atoi(text); err != nil || *n < 1 || *n > most {
-			return fmt.Errorf("%q is not a whole number from 1 to %d", text, most)
-		}
-		return nil
-	}
 }
 
 // addClasses returns a function that adds a comma-separated list to classes.
@@ -109,13 +99,6 @@ func completeClasses(_ *cobra.Command, _ []string, word string) ([]cobra.Complet
 		}
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp
-}
-
-func (f *breakFlags) setBudget(text string) (err error) {
-	if f.opts.Budget, err = time.ParseDuration(text); err != nil || f.opts.Budget <= 0 {
-		return fmt.Errorf("%q is not a positive duration such as 20s or 5m", text)
-	}
-	return nil
 }
 
 func (f *breakFlags) setShard(text string) error {

@@ -3,8 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
-	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -40,8 +38,9 @@ const demoExample = `  lockstep demo redis
   lockstep demo postgres://user@localhost/app --ttl 5s --plain`
 
 func (a *app) demoCommand() *cobra.Command {
-	workers, duration, ttl := workersFlag(8), durationFlag(5*time.Second), durationFlag(0)
-	var noLock, plain bool
+	const maxWorkers = 500
+	o := demo.Options{Workers: 8, Duration: 5 * time.Second, Out: a.out, Warn: a.warn}
+	var plain bool
 	cmd := &cobra.Command{
 		Use:         "demo NAME|URL",
 		Short:       "Let workers compete for a real lock",
@@ -56,20 +55,16 @@ func (a *app) demoCommand() *cobra.Command {
 			return backend.Names(), cobra.ShellCompDirectiveNoFileComp
 		},
 	}
-	cmd.Flags().Var(&workers, "workers", "run `N` workers, 1 to 500")
-	cmd.Flags().Var(&duration, "duration", "run for this `TIME`, such as 10s")
-	cmd.Flags().Var(&ttl, "ttl", "lease `TIME`, such as 10s (default: depends on the lock)")
-	cmd.Flags().Lookup("ttl").DefValue = "" // it depends on the backend
-	cmd.Flags().BoolVar(&noLock, "no-lock", false, "run without the lock to see updates get lost")
+	cmd.Flags().Func("workers", "run `N` workers, 1 to 500 (default 8)", countUpTo(maxWorkers, &o.Workers))
+	cmd.Flags().Func("duration", "run for this `TIME`, such as 10s (default 5s)", positiveDuration(&o.Duration))
+	cmd.Flags().Func("ttl", "lease `TIME`, such as 10s (default: depends on the lock)", positiveDuration(&o.TTL))
+	cmd.Flags().BoolVar(&o.NoLock, "no-lock", false, "run without the lock to see updates get lost")
 	cmd.Flags().BoolVar(&plain, "plain", false, "print plain lines instead of the live view")
 	for _, name := range []string{"workers", "duration", "ttl"} {
 		completeFunc(cmd, name, cobra.NoFileCompletions)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		o := demo.Options{
-			Target: args[0], Workers: int(workers), Duration: time.Duration(duration), TTL: time.Duration(ttl),
-			NoLock: noLock, Out: a.out, Warn: a.warn, Live: !plain && a.terminal(),
-		}
+		o.Target, o.Live = args[0], !plain && a.terminal()
 		ctx, cancel := context.WithCancel(cmd.Context())
 		defer cancel()
 		a.out.onClose = cancel
@@ -92,38 +87,4 @@ func runDemo(ctx context.Context, o demo.Options, run func(context.Context, demo
 		return negativeResult(text)
 	}
 	return err
-}
-
-// workersFlag is a number of workers. It implements pflag.Value.
-type workersFlag int
-
-const maxWorkers = 500
-
-func (f *workersFlag) String() string { return strconv.Itoa(int(*f)) }
-
-func (f *workersFlag) Type() string { return "number" }
-
-func (f *workersFlag) Set(s string) error {
-	n, err := strconv.Atoi(s)
-	if err != nil || n < 1 || n > maxWorkers {
-		return fmt.Errorf("%q is not a number from 1 to %d", s, maxWorkers)
-	}
-	*f = workersFlag(n)
-	return nil
-}
-
-// durationFlag is a duration above zero. It implements pflag.Value.
-type durationFlag time.Duration
-
-func (f *durationFlag) String() string { return time.Duration(*f).String() }
-
-func (f *durationFlag) Type() string { return "duration" }
-
-func (f *durationFlag) Set(s string) error {
-	d, err := time.ParseDuration(s)
-	if err != nil || d <= 0 {
-		return fmt.Errorf("%q is not a duration above zero, such as 10s", s)
-	}
-	*f = durationFlag(d)
-	return nil
 }

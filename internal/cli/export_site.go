@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -23,10 +22,7 @@ func checkSiteFlags(cmd *cobra.Command, dir string) error {
 			return fmt.Errorf("--%s applies to a single page, not to --site", name)
 		}
 	}
-	if info, err := os.Stat(dir); dir == "" || dir[0] == '-' || err == nil && !info.IsDir() {
-		return fmt.Errorf("--site needs the folder to write to, not %q", dir)
-	}
-	return nil
+	return checkFolder("--site", dir)
 }
 
 func (a *app) exportSite(cmd *cobra.Command, names []string, f *exportFlags) error {

@@ -72,7 +72,7 @@ func TestExport_mistakesLeaveNoFile(t *testing.T) {
 		"redis/02 --at soon":    "neither a time",
 		"redis/02 --format gif": `unknown format "gif"`,
 		"redis/02 -o a.png":     `unknown format "png"`,
-		"--site long.scn":       "needs the folder",
+		"--site long.scn":       "is a file",
 		"--site s --at 1s":      "applies to a single page",
 		"--site s redis/02":     "a site has all of them",
 		"--site s missing.scn":  "missing.scn: ",

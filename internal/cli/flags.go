@@ -3,7 +3,9 @@ package cli
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -97,6 +99,26 @@ func (s settings) Set(arg string) error {
 	}
 	s[name] = moment.Compact(value)
 	return nil
+}
+
+// countUpTo returns a function that reads a flag's value, from 1 to most, into n.
+func countUpTo(most int, n *int) func(string) error {
+	return func(text string) (err error) {
+		if *n, err = strconv.Atoi(text); err != nil || *n < 1 || *n > most {
+			return fmt.Errorf("%q is not a whole number from 1 to %d", text, most)
+		}
+		return nil
+	}
+}
+
+// positiveDuration returns a function that reads a flag's value into d.
+func positiveDuration(d *time.Duration) func(string) error {
+	return func(text string) (err error) {
+		if *d, err = time.ParseDuration(text); err != nil || *d <= 0 {
+			return fmt.Errorf("%q is not a positive duration such as 20s or 5m", text)
+		}
+		return nil
+	}
 }
 
 // complete offers fixed values for a flag. A description may follow each after a tab.

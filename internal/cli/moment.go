@@ -45,8 +45,7 @@ func (m *momentFlags) change() catalog.Change {
 	return c
 }
 
-// setup checks the flags against a scenario, without running it. A change can take away a
-// mark's step, so m.at then becomes the mark's time.
+// setup checks the flags against a scenario, without running it.
 func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	s := catalog.Setup{Lesson: sc.ID, Variant: m.variant, Change: m.change()}
 	variant := cmp.Or(m.variant, sc.Variants[0].Name.Text)
@@ -56,11 +55,17 @@ func (m *momentFlags) setup(sc *script.Scenario) (catalog.Setup, error) {
 	if _, err := whatif.New(sc, variant, s.Change); err != nil {
 		return s, err
 	}
+	return s, m.checkAtIn(sc, variant, !s.Change.IsZero())
+}
+
+// checkAtIn checks --at against a variant's marks. A change can take away a mark's step, so for a
+// changed run m.at becomes the mark's time.
+func (m *momentFlags) checkAtIn(sc *script.Scenario, variant string, changed bool) error {
 	marks := m.marks(sc, variant)
-	if i := slices.IndexFunc(marks, func(mark trace.Mark) bool { return mark.Name == m.at }); i >= 0 && !s.Change.IsZero() {
+	if i := slices.IndexFunc(marks, func(mark trace.Mark) bool { return mark.Name == m.at }); i >= 0 && changed {
 		m.at = trace.Instant(marks[i].At)
 	}
-	return s, m.checkAt(trace.New(trace.Header{}, nil, marks))
+	return m.checkAt(trace.New(trace.Header{}, nil, marks))
 }
 
 func (m *momentFlags) checkAt(run *trace.Trace) error {

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -39,4 +41,24 @@ func (o outputPath) Set(text string) error {
 	}
 	*o.path = text
 	return nil
+}
+
+// checkFolder refuses a flag's value if it looks like another flag, or if it or a folder above it
+// is a file or a link that leads nowhere.
+func checkFolder(flag, dir string) error {
+	if dir == "" || dir[0] == '-' {
+		return fmt.Errorf("%s needs the folder to write to, not %q", flag, dir)
+	}
+	for path := filepath.Clean(dir); ; path = filepath.Dir(path) {
+		info, err := os.Stat(path)
+		target, notLink := os.Readlink(path)
+		switch {
+		case err == nil && !info.IsDir():
+			return fmt.Errorf("%s needs a folder, and %q is a file", flag, path)
+		case errors.Is(err, os.ErrNotExist) && notLink == nil:
+			return fmt.Errorf("%s needs a folder, and %q is a link to %q, which does not exist", flag, path, target)
+		case err == nil || filepath.Dir(path) == path:
+			return nil
+		}
+	}
 }

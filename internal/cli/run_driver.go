@@ -116,12 +116,7 @@ func errorAnswers(t *trace.Trace) (remarks []string) {
 
 // check finds mistakes in --if and --at before a driver starts. A mark of a replaced lock becomes its time.
 func (r driverRun) check(sc *script.Scenario, v *recast.Variant) error {
-	m := r.moment
-	marks := m.marks(sc, v.Original)
-	if i := slices.IndexFunc(marks, func(mark trace.Mark) bool { return mark.Name == m.at }); i >= 0 && (v.Replaced != nil || !m.change().IsZero()) {
-		m.at = trace.Instant(marks[i].At)
-	}
-	if err := m.checkAt(trace.New(trace.Header{}, nil, marks)); err != nil {
+	if err := r.moment.checkAtIn(sc, v.Original, v.Replaced != nil || !r.moment.change().IsZero()); err != nil {
 		return err
 	}
 	_, err := r.experiment(v, nil)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -32,27 +31,10 @@ func (f *trainingFlags) check(writes bool) error {
 	switch {
 	case writes && f.plan:
 		return errors.New("--plan prints the plan: save it with > FILE, not with -o")
-	case writes && (f.dir == "" || f.dir[0] == '-'):
-		return fmt.Errorf("-o needs the folder to write to, not %q", f.dir)
 	case !writes && f.writer.Force:
 		return errors.New("--force applies only to -o")
 	case writes:
-		return checkFolder(filepath.Clean(f.dir))
-	}
-	return nil
-}
-
-// checkFolder refuses a path if it, or a folder above it, is a file or a link that leads nowhere.
-func checkFolder(path string) error {
-	info, err := os.Stat(path)
-	target, notLink := os.Readlink(path)
-	switch {
-	case err == nil && !info.IsDir():
-		return fmt.Errorf("-o needs a folder, and %q is a file", path)
-	case errors.Is(err, os.ErrNotExist) && notLink == nil:
-		return fmt.Errorf("-o needs a folder, and %q is a link to %q, which does not exist", path, target)
-	case err != nil && filepath.Dir(path) != path:
-		return checkFolder(filepath.Dir(path))
+		return checkFolder("-o", f.dir)
 	}
 	return nil
 }
