@@ -11,10 +11,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	if len(os.Args) > 1 && os.Args[1] == serveEtcdArg {
-		exitOn(serveEtcd(os.Args[2:]))
-		return
-	}
+	serveIfEtcd()
 	os.Exit(m.Run())
 }
 

@@ -5,11 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -21,8 +18,8 @@ import (
 // consulReady is what Consul logs once it has elected itself.
 const consulReady = "cluster leadership acquired"
 
-// ConsulServer is a running Consul: one agent in server mode, alone.
-type ConsulServer struct{ addr string }
+// ConsulServer is a running Consul: one agent in server mode, alone. Its Addr is that of the HTTP API.
+type ConsulServer struct{ server }
 
 // Consul starts a Consul for the length of a test and waits until it grants sessions.
 // configure may change its settings and add to Args. The SDK's own launcher is not
@@ -39,52 +36,27 @@ func Consul(t testing.TB, configure ...func(*testutil.TestServerConfig)) *Consul
 	for _, change := range configure {
 		change(cfg)
 	}
-	s := new(ConsulServer)
-	err := onFreePort(t, func(port int) error { return s.start(t, cfg, port) })
-	if err == nil {
-		err = s.awaitHealth(t.Context(), cfg)
-	}
-	if err != nil {
-		t.Fatalf("consul: %v", err)
-	}
-	return s
-}
-
-// Addr is the host and port of the HTTP API.
-func (s *ConsulServer) Addr() string { return s.addr }
-
-func (s *ConsulServer) start(t testing.TB, cfg *testutil.TestServerConfig, port int) (err error) {
-	const off = -1
-	cfg.Ports = &testutil.TestPortConfig{HTTP: port, DNS: off, SerfWan: off, GRPCTLS: off}
-	for _, p := range []*int{&cfg.Ports.SerfLan, &cfg.Ports.Server} {
-		if *p, err = freePort(); err != nil {
-			return err
+	s := &ConsulServer{newServer(t, consulReady)}
+	s.start(t, func(o Owner) *exec.Cmd {
+		const off = -1
+		cfg.Ports = &testutil.TestPortConfig{
+			HTTP: s.port, SerfLan: reservePort(o), Server: reservePort(o), DNS: off, SerfWan: off, GRPCTLS: off,
 		}
-	}
-	cfg.DataDir = t.TempDir()
-	file := filepath.Join(cfg.DataDir, "config.json")
-	text, err := json.Marshal(cfg)
-	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(file, text, 0o600); err != nil {
-		return err
-	}
-	args := append([]string{"agent", "-config-file", file}, cfg.Args...)
-	running, err := launch(t.Context(), exec.Command("consul", args...), consulReady)
-	if err != nil {
-		return err
-	}
-	t.Cleanup(running.kill)
-	s.addr = net.JoinHostPort("127.0.0.1", strconv.Itoa(port))
-	return nil
+		cfg.DataDir = s.path(strconv.Itoa(cfg.Ports.Server)) // the data of a failed try names other ports
+		text, err := json.Marshal(cfg)
+		must(o, err)
+		args := []string{"agent", "-config-file", s.write(o, "config.json", string(text))}
+		return exec.Command("consul", append(args, cfg.Args...)...)
+	})
+	must(t, s.awaitHealth(t.Context(), cfg))
+	return s
 }
 
 // awaitHealth waits for the node's health check, which sessions depend on.
 func (s *ConsulServer) awaitHealth(ctx context.Context, cfg *testutil.TestServerConfig) error {
 	ctx, cancel := context.WithTimeout(ctx, startLimit)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+s.addr+"/v1/health/node/"+cfg.NodeName, nil)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+s.Addr()+"/v1/health/node/"+cfg.NodeName, nil)
 	if err != nil {
 		return err
 	}
@@ -99,5 +71,5 @@ func (s *ConsulServer) awaitHealth(ctx context.Context, cfg *testutil.TestServer
 			}
 		}
 	}
-	return fmt.Errorf("the node has no health check: %w", ctx.Err())
+	return fmt.Errorf("consul: the node has no health check: %w", ctx.Err())
 }

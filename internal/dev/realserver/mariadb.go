@@ -3,16 +3,14 @@ package realserver
 import (
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strconv"
-	"syscall"
 	"testing"
 )
 
 // MariaDBServer is a running MariaDB with an empty database named lockstep. It
 // does not wait for the disk, so a commit outlives the process but not the
 // machine.
-type MariaDBServer struct{ database }
+type MariaDBServer struct{ server }
 
 // mariadbInit is carried out by the server at every start.
 const mariadbInit = `CREATE DATABASE IF NOT EXISTS lockstep;
@@ -25,40 +23,26 @@ func MariaDB(t testing.TB) *MariaDBServer {
 	t.Helper()
 	program := find(t, "mariadb", "mariadbd", "/usr/sbin/mariadbd")
 	install := find(t, "mariadb", "mariadb-install-db")
-	s := &MariaDBServer{database{dir: folder(t), ready: "ready for connections", quit: syscall.SIGTERM}}
-	data := filepath.Join(s.dir, "data")
+	s := &MariaDBServer{newServer(t, "ready for connections")}
 	// A server that starts removes the temporary tables that it finds, those of
 	// others too if they share a folder.
 	environment := append(os.Environ(), "TMPDIR="+s.dir)
-	setUp := exec.Command(install, "--no-defaults", "--datadir="+data, "--skip-test-db",
+	setUp := exec.Command(install, "--no-defaults", "--datadir="+s.path("data"), "--skip-test-db",
 		"--auth-root-authentication-method=normal", "--innodb-log-file-size=8M")
 	setUp.Env = environment
-	if out, err := setUp.CombinedOutput(); err != nil {
-		t.Fatalf("mariadb-install-db: %v\n%s", err, out)
-	}
-	initFile := filepath.Join(s.dir, "init.sql")
-	if err := os.WriteFile(initFile, []byte(mariadbInit), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(s.stop)
-	err := onFreePort(t, func(port int) error {
-		s.port = port
-		s.command = func() *exec.Cmd {
-			cmd := exec.Command(program, "--no-defaults", "--datadir="+data, "--init-file="+initFile,
-				"--bind-address=127.0.0.1", "--port="+strconv.Itoa(port), "--socket="+filepath.Join(s.dir, "s"),
-				"--pid-file="+filepath.Join(s.dir, "pid"), "--skip-name-resolve",
-				"--innodb-flush-log-at-trx-commit=2", "--innodb-log-file-size=8M", "--innodb-buffer-pool-size=32M")
-			cmd.Env = environment
-			if os.Getuid() == 0 {
-				cmd.Args = append(cmd.Args, "--user=root")
-			}
-			return cmd
+	runToEnd(t, setUp)
+	s.start(t, func(o Owner) *exec.Cmd {
+		cmd := exec.Command(program, "--no-defaults", "--datadir="+s.path("data"),
+			"--init-file="+s.write(o, "init.sql", mariadbInit),
+			"--bind-address=127.0.0.1", "--port="+strconv.Itoa(s.port), "--socket="+s.path("s"),
+			"--pid-file="+s.path("pid"), "--skip-name-resolve",
+			"--innodb-flush-log-at-trx-commit=2", "--innodb-log-file-size=8M", "--innodb-buffer-pool-size=32M")
+		cmd.Env = environment
+		if os.Getuid() == 0 {
+			cmd.Args = append(cmd.Args, "--user=root")
 		}
-		return s.launch(t)
+		return cmd
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	return s
 }
 

@@ -13,7 +13,7 @@ import (
 // MySQLServer is a running MySQL with an empty database named lockstep. It does
 // not wait for the disk, so a commit outlives the process but not the machine.
 type MySQLServer struct {
-	database
+	server
 	settings []string
 }
 
@@ -29,9 +29,9 @@ GRANT ALL ON *.* TO 'lockstep'@'127.0.0.1' WITH GRANT OPTION;
 func MySQL(t testing.TB, settings ...string) *MySQLServer {
 	t.Helper()
 	program := findMySQL(t)
-	s := &MySQLServer{database{dir: folder(t), ready: "mysqld: ready for connections", quit: syscall.SIGKILL}, settings}
+	s := &MySQLServer{newServer(t, "mysqld: ready for connections"), settings}
 	command := func(args ...string) *exec.Cmd {
-		cmd := exec.Command(program, "--no-defaults", "--datadir="+filepath.Join(s.dir, "data"), "--tmpdir="+s.dir,
+		cmd := exec.Command(program, "--no-defaults", "--datadir="+s.path("data"), "--tmpdir="+s.dir,
 			"--character-set-server=utf8mb4", "--collation-server=utf8mb4_0900_ai_ci", // some builds have other defaults
 			"--skip-log-bin", "--innodb-flush-method=nosync", "--innodb-doublewrite=OFF",
 			"--innodb-redo-log-capacity=32M", "--innodb-buffer-pool-size=64M")
@@ -41,30 +41,16 @@ func MySQL(t testing.TB, settings ...string) *MySQLServer {
 		cmd.Args = append(cmd.Args, args...)
 		return cmd
 	}
-	initFile := filepath.Join(s.dir, "init.sql")
-	if err := os.WriteFile(initFile, []byte(mysqlInit), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if out, err := command("--initialize-insecure", "--init-file="+initFile).CombinedOutput(); err != nil {
-		t.Fatalf("mysqld --initialize-insecure: %v\n%s", err, out)
-	}
-	t.Cleanup(s.stop)
-	err := onFreePort(t, func(port int) error {
-		s.port = port
-		s.command = func() *exec.Cmd {
-			cmd := command("--bind-address=127.0.0.1", "--port="+strconv.Itoa(port), "--mysqlx=OFF",
-				"--socket="+filepath.Join(s.dir, "s"), "--pid-file="+filepath.Join(s.dir, "pid"),
-				"--skip-name-resolve", "--server-id="+strconv.Itoa(port))
-			for _, setting := range s.settings {
-				cmd.Args = append(cmd.Args, "--"+setting)
-			}
-			return cmd
+	runToEnd(t, command("--initialize-insecure", "--init-file="+s.write(t, "init.sql", mysqlInit)))
+	s.start(t, func(Owner) *exec.Cmd {
+		cmd := command("--bind-address=127.0.0.1", "--port="+strconv.Itoa(s.port), "--mysqlx=OFF",
+			"--socket="+s.path("s"), "--pid-file="+s.path("pid"),
+			"--skip-name-resolve", "--server-id="+strconv.Itoa(s.port))
+		for _, setting := range s.settings {
+			cmd.Args = append(cmd.Args, "--"+setting)
 		}
-		return s.launch(t)
+		return cmd
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	return s
 }
 

@@ -2,16 +2,13 @@ package realserver
 
 import (
 	"fmt"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 )
 
 // PgBouncerServer is a running PgBouncer.
-type PgBouncerServer struct{ database }
+type PgBouncerServer struct{ server }
 
 const pgbouncerConfig = `[databases]
 postgres = host=127.0.0.1 port=%d user=postgres
@@ -29,26 +26,11 @@ pool_mode = transaction
 func PgBouncer(t testing.TB, pg *PostgresServer, settings ...string) *PgBouncerServer {
 	t.Helper()
 	program := find(t, "pgbouncer", "pgbouncer", "/usr/sbin/pgbouncer")
-	s := &PgBouncerServer{database{dir: folder(t), ready: "process up", quit: syscall.SIGKILL}}
-	prefix, err := unprivileged(s.dir)
-	if err != nil {
-		missing(t, "pgbouncer", err.Error())
-		return nil
-	}
-	file := filepath.Join(s.dir, "pgbouncer.ini")
-	s.command = func() *exec.Cmd { return commandLine(prefix, program, file) }
-	t.Cleanup(s.stop)
-	err = onFreePort(t, func(port int) error {
-		s.port = port
-		config := fmt.Appendf(nil, pgbouncerConfig, pg.port, port, strings.Join(settings, "\n"))
-		if err := os.WriteFile(file, config, 0o644); err != nil {
-			return err
-		}
-		return s.launch(t)
+	s := &PgBouncerServer{newServer(t, "process up")}
+	s.start(t, func(o Owner) *exec.Cmd {
+		config := fmt.Sprintf(pgbouncerConfig, pg.port, s.port, strings.Join(settings, "\n"))
+		return s.unprivileged(o, program, s.write(o, "pgbouncer.ini", config))
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	return s
 }
 

@@ -12,16 +12,16 @@ import (
 // PostgresServer is a running PostgreSQL with an empty database. It does not
 // wait for the disk, so a commit outlives the process but not the machine.
 type PostgresServer struct {
-	database
+	server
 	settings []string
 }
 
-// Postgres starts a PostgreSQL for the length of a test. As root it runs it as
+// Postgres starts a PostgreSQL until its owner ends. As root it runs it as
 // another user, through setpriv. Settings such as "max_connections=200" override
 // the defaults.
-func Postgres(t testing.TB, settings ...string) *PostgresServer {
-	t.Helper()
-	return startPostgres(t, settings, "ready to accept connections", "initdb", "-A", "trust", "-E", "UTF8", "--locale=C")
+func Postgres(o Owner, settings ...string) *PostgresServer {
+	o.Helper()
+	return startPostgres(o, settings, "ready to accept connections", "initdb", "-A", "trust", "-E", "UTF8", "--locale=C")
 }
 
 // Standby starts an asynchronous replica of s that answers reads. "SELECT
@@ -33,40 +33,22 @@ func (s *PostgresServer) Standby(t testing.TB) *PostgresServer {
 }
 
 // startPostgres lets tool create a data folder and starts a server on it.
-func startPostgres(t testing.TB, settings []string, ready, tool string, args ...string) *PostgresServer {
-	t.Helper()
-	program := findPostgres(t)
-	s := &PostgresServer{database{dir: folder(t), ready: ready, quit: syscall.SIGQUIT}, settings}
-	prefix, err := unprivileged(s.dir)
-	if err != nil {
-		missing(t, "postgresql", err.Error())
-		return nil
-	}
-	data := filepath.Join(s.dir, "data")
-	setUp := commandLine(prefix, filepath.Join(filepath.Dir(program), tool),
-		append(args, "-D", data, "-U", "postgres", "--no-sync")...)
-	setUp.Dir = s.dir
-	if out, err := setUp.CombinedOutput(); err != nil {
-		t.Fatalf("%s: %v\n%s", tool, err, out)
-	}
-	t.Cleanup(s.stop)
-	err = onFreePort(t, func(port int) error {
-		s.port = port
-		s.command = func() *exec.Cmd {
-			cmd := commandLine(prefix, program, "-D", data, "-p", strconv.Itoa(port),
-				"-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=",
-				"-c", "fsync=off", "-c", "max_connections=60", "-c", "shared_buffers=16MB")
-			for _, setting := range settings {
-				cmd.Args = append(cmd.Args, "-c", setting)
-			}
-			cmd.Dir = s.dir
-			return cmd
+func startPostgres(o Owner, settings []string, ready, tool string, args ...string) *PostgresServer {
+	o.Helper()
+	program := findPostgres(o)
+	s := &PostgresServer{newServer(o, ready), settings}
+	s.quit = syscall.SIGQUIT // lets it remove its shared memory
+	runToEnd(o, s.unprivileged(o, filepath.Join(filepath.Dir(program), tool),
+		append(args, "-D", s.path("data"), "-U", "postgres", "--no-sync")...))
+	s.start(o, func(o Owner) *exec.Cmd {
+		cmd := s.unprivileged(o, program, "-D", s.path("data"), "-p", strconv.Itoa(s.port),
+			"-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=",
+			"-c", "fsync=off", "-c", "max_connections=60", "-c", "shared_buffers=16MB")
+		for _, setting := range settings {
+			cmd.Args = append(cmd.Args, "-c", setting)
 		}
-		return s.launch(t)
+		return cmd
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	return s
 }
 
@@ -77,11 +59,11 @@ func (s *PostgresServer) DSN() string {
 
 // findPostgres finds the server on PATH or where Debian keeps it, the newest
 // version first.
-func findPostgres(t testing.TB) string {
-	t.Helper()
+func findPostgres(o Owner) string {
+	o.Helper()
 	debian, _ := filepath.Glob("/usr/lib/postgresql/*/bin/postgres") // the pattern is a good one
 	slices.Reverse(debian)
-	program := find(t, "postgresql", append([]string{"postgres"}, debian...)...)
+	program := find(o, "postgresql", append([]string{"postgres"}, debian...)...)
 	if target, err := filepath.EvalSymlinks(program); err == nil {
 		return target // the tools are beside the file, not beside a link to it
 	}

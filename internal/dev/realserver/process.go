@@ -6,8 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os/exec"
+	"runtime"
 	"strings"
 	"sync"
 	"time"
@@ -35,23 +35,26 @@ type process struct {
 // launch starts cmd and returns once a line of its output contains ready.
 func launch(ctx context.Context, cmd *exec.Cmd, ready string) (*process, error) {
 	r, w := io.Pipe()
-	cmd.Stdout, cmd.Stderr = w, w
-	if err := cmd.Start(); err != nil {
-		return nil, err
-	}
+	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = w, w, endsWithParent()
 	p := &process{cmd: cmd, exited: make(chan struct{})}
-	isReady := make(chan struct{})
-	followed := make(chan struct{})
+	started, isReady := make(chan error), make(chan struct{})
 	go func() {
-		defer close(followed)
-		p.follow(r, ready, isReady)
-	}()
-	go func() {
+		defer close(p.exited)
+		runtime.LockOSThread() // for the kernel, a child's parent is the thread that started it
+		defer runtime.UnlockOSThread()
+		err := cmd.Start()
+		if started <- err; err != nil {
+			return
+		}
+		var following sync.WaitGroup
+		following.Go(func() { p.follow(r, ready, isReady) })
 		_ = cmd.Wait() // it was killed, or its output says why it ended
 		w.Close()
-		<-followed
-		close(p.exited)
+		following.Wait()
 	}()
+	if err := <-started; err != nil {
+		return nil, err
+	}
 	ctx, cancel := context.WithTimeout(ctx, startLimit)
 	defer cancel()
 	select {
@@ -93,13 +96,10 @@ func (p *process) kill() {
 	<-p.exited
 }
 
-// freePort finds an unused loopback port. Another process may take it before the
-// server does; the server then exits, and the start is worth another try.
-func freePort() (int, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return 0, err
+// runToEnd runs a tool that prepares a server's data, and shows its output if it fails.
+func runToEnd(o Owner, cmd *exec.Cmd) {
+	o.Helper()
+	if out, err := cmd.CombinedOutput(); err != nil {
+		o.Fatalf("%v: %v\n%s", cmd, err, out)
 	}
-	defer l.Close()
-	return l.Addr().(*net.TCPAddr).Port, nil
 }

@@ -65,3 +65,19 @@ func TestLaunchShowsTheLastWordsOfAServerThatExits(t *testing.T) {
 		t.Errorf("launch = %v, want errExited with the output of the program", err)
 	}
 }
+
+func TestStart_failureStopsTheOtherServers(t *testing.T) {
+	var dir string
+	_, err := Start(t.Context(), func(o Owner) error {
+		dir = newServer(o, "").dir
+		find(o, "redis", "no-such-program")
+		t.Error("setUp went on without its server")
+		return nil
+	})
+	if err == nil || !strings.Contains(err.Error(), "no-such-program") {
+		t.Errorf("Start = %v, want the name of the missing program", err)
+	}
+	if _, err := os.Stat(dir); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("the folder of the first server: %v, want it removed", err)
+	}
+}

@@ -1,14 +1,11 @@
 package realserver
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -29,41 +26,61 @@ var debianJars = []string{"/usr/share/java/zookeeper.jar", "/usr/share/java/slf4
 // ZooKeeperServer is a running ZooKeeper, by default standalone. It accepts session
 // timeouts from two ticks to a minute, deletes empty containers every 100 ms, and does
 // not force its log to disk.
-type ZooKeeperServer struct {
-	java    string
-	dir     string
-	port    int
-	running *process
-}
+type ZooKeeperServer struct{ server }
 
-// ZooKeeper starts a ZooKeeper for the length of a test. Each prepare is called
+const zooKeeperConfig = `tickTime=%d
+maxSessionTimeout=60000
+dataDir=%s
+clientPort=%d
+clientPortAddress=127.0.0.1
+maxClientCnxns=0
+admin.enableServer=false
+forceSync=no
+%s`
+
+// Files in the data folder, which a prepare may overwrite.
+const (
+	zooKeeperSettings = "settings.cfg" // appended to zoo.cfg
+	zooKeeperOptions  = "java.options"
+)
+
+// quickJava are options of the virtual machine that save start-up time and memory.
+const quickJava = "-Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dznode.container.checkIntervalMs=100"
+
+// ZooKeeper starts a ZooKeeper until its owner ends. Each prepare is called
 // with the data folder before the start.
-func ZooKeeper(t testing.TB, prepare ...func(dataDir string) error) *ZooKeeperServer {
-	t.Helper()
-	s := &ZooKeeperServer{java: find(t, "ZooKeeper", "java"), dir: t.TempDir()}
+func ZooKeeper(o Owner, prepare ...func(dataDir string) error) *ZooKeeperServer {
+	o.Helper()
+	java := find(o, "ZooKeeper", "java")
 	for _, jar := range debianJars {
 		if _, err := os.Stat(jar); err != nil {
-			missing(t, "ZooKeeper", jar+" is not there")
+			missing(o, "ZooKeeper", jar+" is not there")
 		}
 	}
+	s := &ZooKeeperServer{newServer(o, zooKeeperReady)}
+	s.write(o, zooKeeperSettings, "")
+	s.write(o, zooKeeperOptions, quickJava)
 	for _, p := range prepare {
-		if err := p(s.dir); err != nil {
-			t.Fatalf("prepare the data of ZooKeeper: %v", err)
-		}
+		must(o, p(s.dir))
 	}
-	t.Cleanup(s.Kill)
-	err := onFreePort(t, func(port int) error {
-		s.port = port
-		return s.start(t.Context())
+	s.start(o, func(o Owner) *exec.Cmd {
+		settings, err := os.ReadFile(s.path(zooKeeperSettings))
+		must(o, err)
+		config := fmt.Sprintf(zooKeeperConfig, ZooKeeperTick.Milliseconds(), s.dir, s.port, settings)
+		return exec.Command(java, "@"+s.path(zooKeeperOptions), "-Dzookeeper.jmx.log4j.disable=true",
+			"-cp", strings.Join(debianJars, ":"),
+			"org.apache.zookeeper.server.quorum.QuorumPeerMain", s.write(o, "zoo.cfg", config))
 	})
-	if err != nil {
-		t.Fatalf("ZooKeeper: %v", err)
-	}
 	return s
 }
 
-// zooKeeperSettings is the file in the data folder that is appended to zoo.cfg.
-const zooKeeperSettings = "settings.cfg"
+// ZooKeeperJava replaces the options of the virtual machine, which by default favour
+// a quick start over speed and set the interval for deleting containers.
+func ZooKeeperJava(options string) func(string) error {
+	return func(dataDir string) error {
+		return os.WriteFile(filepath.Join(dataDir, zooKeeperOptions), []byte(options), 0o600)
+	}
+}
 
 // ZooKeeperSettings adds lines such as "enforceQuota=true" to a server's zoo.cfg. The
 // server turns a name that it does not know into the system property zookeeper.NAME.
@@ -77,62 +94,10 @@ func ZooKeeperSettings(lines ...string) func(string) error {
 // settings, such as local sessions, have no effect on a standalone server.
 func ZooKeeperEnsemble(t testing.TB, lines ...string) func(string) error {
 	return func(dataDir string) error {
-		quorum, err1 := reservePort(t)
-		election, err2 := reservePort(t)
-		member := fmt.Sprintf("standaloneEnabled=false\nserver.1=127.0.0.1:%d:%d\ninitLimit=300\nsyncLimit=300", quorum, election)
-		return errors.Join(err1, err2,
+		member := fmt.Sprintf("standaloneEnabled=false\nserver.1=127.0.0.1:%d:%d\ninitLimit=300\nsyncLimit=300",
+			reservePort(t), reservePort(t))
+		return errors.Join(
 			os.WriteFile(filepath.Join(dataDir, "myid"), []byte("1"), 0o600),
 			ZooKeeperSettings(append([]string{member}, lines...)...)(dataDir))
 	}
-}
-
-// Addr is the host and port of the server. It stays the same over a Restart.
-func (s *ZooKeeperServer) Addr() string {
-	return net.JoinHostPort("127.0.0.1", strconv.Itoa(s.port))
-}
-
-// Kill ends the server without notice. Its data stays for a Restart.
-func (s *ZooKeeperServer) Kill() {
-	if s.running != nil {
-		s.running.kill()
-		s.running = nil
-	}
-}
-
-// Restart kills the server, if it runs, and starts it on the same port and data.
-func (s *ZooKeeperServer) Restart(t testing.TB) {
-	t.Helper()
-	s.Kill()
-	if err := s.start(t.Context()); err != nil {
-		t.Fatalf("ZooKeeper: restart: %v", err)
-	}
-}
-
-func (s *ZooKeeperServer) start(ctx context.Context) error {
-	settings, err := os.ReadFile(filepath.Join(s.dir, zooKeeperSettings))
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return err
-	}
-	config := filepath.Join(s.dir, "zoo.cfg")
-	if err := os.WriteFile(config, append([]byte(s.config()), settings...), 0o600); err != nil {
-		return err
-	}
-	// The options of the virtual machine save start-up time and memory.
-	cmd := exec.Command(s.java, "-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-		"-Dzookeeper.forceSync=no", "-Dzookeeper.jmx.log4j.disable=true", "-Dznode.container.checkIntervalMs=100",
-		"-cp", strings.Join(debianJars, ":"),
-		"org.apache.zookeeper.server.quorum.QuorumPeerMain", config)
-	s.running, err = launch(ctx, cmd, zooKeeperReady)
-	return err
-}
-
-func (s *ZooKeeperServer) config() string {
-	return fmt.Sprintf(`tickTime=%d
-maxSessionTimeout=60000
-dataDir=%s
-clientPort=%d
-clientPortAddress=127.0.0.1
-maxClientCnxns=0
-admin.enableServer=false
-`, ZooKeeperTick.Milliseconds(), s.dir, s.port)
 }
