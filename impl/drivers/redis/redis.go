@@ -43,7 +43,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
-	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
+	"github.com/lockstep-sim/lockstep/impl/drivers/internal/redisurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 )
@@ -64,38 +64,13 @@ func opener(client newClient) lock.Opener {
 			return nil, err
 		}
 		closer := func() error { return closeSoon(rdb) }
-		l, err := newLocker(rdb, a.Params)
+		l, err := redisurl.New(rdb, a.Params)
 		if err != nil {
 			return handle.Fail(err, closer)
 		}
 		c, err := handle.Connect(ctx, l, closer)
 		return c, advise(err, o)
 	}
-}
-
-// config reads the parameters that all Redis locks share.
-func config(p *lock.Params) redislock.Config {
-	return redislock.Config{
-		TTL:            p.Duration("ttl", 0),
-		NoRenew:        !p.Bool("renew", true),
-		Poll:           p.Duration("poll", 0),
-		RequestTimeout: p.Duration("timeout", 0),
-	}
-}
-
-// newLocker returns the lock that p describes. drivers/embedded/redis has a copy.
-func newLocker(rdb redislock.Client, p *lock.Params) (handle.Pinger, error) {
-	cfg := config(p)
-	cfg.Fencing = p.Bool("fencing", false)
-	switch kind, err := urlopt.RedisKind(p); {
-	case err != nil:
-		return nil, err
-	case kind == "fair":
-		return redislock.NewFair(rdb, cfg)
-	case kind == "reentrant":
-		return redislock.NewReentrant(rdb, cfg)
-	}
-	return redislock.New(rdb, cfg)
 }
 
 // closeTimeout limits the wait for a client to close.
@@ -122,7 +97,7 @@ func openRedlock(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	cfg := config(a.Params)
+	cfg := redisurl.Config(a.Params)
 	if err := a.Params.Err(); err != nil {
 		return nil, err
 	}

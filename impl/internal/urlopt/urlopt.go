@@ -31,16 +31,6 @@ func Session(p *lock.Params, fallback time.Duration) time.Duration {
 	return p.Duration("ttl", fallback)
 }
 
-// RedisKind returns the parameter kind: mutex, fair or reentrant. It reports the errors
-// of all parameters, so the caller reads its own first.
-func RedisKind(p *lock.Params) (string, error) {
-	kind := p.String("kind", "mutex")
-	if err := p.Err(); err != nil || kind == "mutex" || kind == "fair" || kind == "reentrant" {
-		return kind, err
-	}
-	return "", fmt.Errorf("%w: kind=%s is none of mutex, fair and reentrant", lock.ErrInvalid, kind)
-}
-
 // IgnoredPath returns a warning if a has a path, for schemes that ignore it.
 func IgnoredPath(a lock.Address) error {
 	if a.Path == "" || a.Path == "/" {
