@@ -2,7 +2,6 @@ package backend
 
 import (
 	"slices"
-	"sync/atomic"
 )
 
 // closers are functions to be called at the end, the latest first.
@@ -21,16 +20,4 @@ func (c *closers) run() error {
 	}
 	*c = nil
 	return first
-}
-
-// meter counts requests.
-type meter struct {
-	requests, renewals atomic.Int64
-}
-
-func (m *meter) count(renewal bool) {
-	m.requests.Add(1)
-	if renewal {
-		m.renewals.Add(1)
-	}
 }

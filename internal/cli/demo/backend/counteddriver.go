@@ -3,11 +3,7 @@ package backend
 import (
 	"context"
 	"database/sql/driver"
-	"strings"
 )
-
-// renewal occurs in the statement that renews a lease and in no other one.
-const renewal = "SET expires_ms = CASE WHEN"
 
 // countedConnector makes connections to SQLite whose statements are counted.
 type countedConnector struct {
@@ -42,7 +38,7 @@ type countedConn struct {
 
 // ExecContext implements driver.ExecerContext.
 func (c countedConn) ExecContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Result, error) {
-	c.meter.count(strings.Contains(statement, renewal))
+	c.meter.count(false)
 	return c.sqliteConn.ExecContext(ctx, statement, args)
 }
 

@@ -28,7 +28,7 @@ func startSQLite(ctx context.Context, b *Backend, ttl time.Duration) error {
 		if err != nil {
 			return nil, err
 		}
-		return l, l.CreateSchema(ctx)
+		return b.meter.countRenewals(l), l.CreateSchema(ctx)
 	}
 	return nil
 }
