@@ -24,50 +24,62 @@ const mayBlock = 2 << 10
 // order. It reports whether doing so may have woken the driver.
 func (s *streams) drain() (woken bool, err error) {
 	s.open = slices.DeleteFunc(s.open, func(c *conn) bool { return c.fd < 0 })
-	fds := append(s.fds[:0], readable(s.stdout.fd), readable(s.stderr.fd))
-	for _, l := range s.current {
-		fds = append(fds, readable(l.fd))
-	}
-	for _, c := range s.open {
-		fds = append(fds, readable(c.fd))
-	}
-	if s.fds = fds; !pollNow(fds...) {
+	if !s.poll() {
 		return s.flush(), nil
 	}
-	ready := func() bool { // of the next file; a new connection is not among them
-		if len(fds) == 0 {
-			return true
+	s.freed = false
+	if s.ready(s.stdout.fd) {
+		if data, _ := s.read(&s.stdout); len(data) > 0 {
+			s.out = append(s.out, driver.Chunk{Conn: driver.Lines, Data: data})
 		}
-		events := fds[0].Revents
-		fds = fds[1:]
-		return events != 0
 	}
-	take := func(from *stream) (data []byte, closed bool) {
-		if ready() {
-			data, closed = s.read(from)
-			woken = woken || closed || len(data) >= mayBlock
-		}
-		return data, closed
+	if s.ready(s.stderr.fd) {
+		data, _ := s.read(&s.stderr)
+		s.log = append(s.log, data...)
+		s.log = s.log[max(0, len(s.log)-maxLog):]
 	}
+	err = s.drainConns()
+	return s.flush() || s.freed, cmp.Or(err, s.checkFlood())
+}
 
-	if data, _ := take(&s.stdout); len(data) > 0 {
-		s.out = append(s.out, driver.Chunk{Conn: driver.Lines, Data: data})
-	}
-	data, _ := take(&s.stderr)
-	s.log = append(s.log, data...)
-	s.log = s.log[max(0, len(s.log)-maxLog):]
+// drainConns accepts new connections and collects the output of all. A new one is
+// reported even if it has sent nothing.
+func (s *streams) drainConns() (err error) {
 	known := len(s.open)
 	for _, l := range s.current {
-		if ready() && err == nil {
+		if s.ready(l.fd) && err == nil {
 			err = s.accept(l)
 		}
 	}
 	for i, c := range s.open {
-		if data, closed := take(&c.stream); len(data) > 0 || closed || i >= known {
+		isNew := i >= known
+		if !isNew && !s.ready(c.fd) {
+			continue
+		}
+		if data, closed := s.read(&c.stream); len(data) > 0 || closed || isNew {
 			s.out = append(s.out, driver.Chunk{Conn: c.id, Port: c.port, Data: data, Closed: closed})
 		}
 	}
-	return s.flush() || woken, cmp.Or(err, s.checkFlood())
+	return err
+}
+
+// poll leaves the files that can be read in s.fds, and reports whether there are any.
+func (s *streams) poll() bool {
+	s.fds = append(s.fds[:0], readable(s.stdout.fd), readable(s.stderr.fd))
+	for _, l := range s.current {
+		s.fds = append(s.fds, readable(l.fd))
+	}
+	for _, c := range s.open {
+		s.fds = append(s.fds, readable(c.fd))
+	}
+	some := pollNow(s.fds...)
+	s.fds = slices.DeleteFunc(s.fds, func(p unix.PollFd) bool { return p.Revents == 0 })
+	return some
+}
+
+// ready reports whether the last poll found something to read in fd.
+func (s *streams) ready(fd int) bool {
+	return slices.ContainsFunc(s.fds, func(p unix.PollFd) bool { return int(p.Fd) == fd })
 }
 
 func (s *streams) checkFlood() error {
@@ -92,9 +104,11 @@ func (s *streams) read(from *stream) (data []byte, closed bool) {
 		}
 		if n <= 0 && err != unix.EINTR {
 			from.close()
+			s.freed = true
 			return data, true
 		}
 		data, from.written = append(data, s.buffer[:max(n, 0)]...), from.written+max(n, 0)
 	}
+	s.freed = s.freed || len(data) >= mayBlock
 	return data, false
 }

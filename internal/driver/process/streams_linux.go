@@ -40,7 +40,8 @@ type streams struct {
 	unread  bool          // standard input may hold a line
 	sent    time.Duration // the uptime of that line
 	pending []*stream     // those with something to send
-	fds     []unix.PollFd
+	fds     []unix.PollFd // those that the last poll found readable
+	freed   bool          // a read of this drain may have let a blocked writer go on
 	buffer  [16 << 10]byte
 }
 
