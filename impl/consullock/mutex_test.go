@@ -79,19 +79,6 @@ func TestUncontendedLockAndUnlockIsOneRequestEach(t *testing.T) {
 	}
 }
 
-func TestLockExcludesGoroutinesAndProcesses(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		store := newStore(t)
-		a, b := newProcess(t, store, Config{}), newProcess(t, store, Config{})
-		lease := mustAcquire(t, a, "k")
-		mustBeTaken(t, a, "k") // by another goroutine with the same session
-		mustBeTaken(t, b, "k")
-		mustRelease(t, mustAcquire(t, b, "other"))
-		mustRelease(t, lease)
-		mustRelease(t, mustAcquire(t, b, "k"))
-	})
-}
-
 func TestKeyThatWasLeftFreeIsGivenToOneOnly(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := newStore(t)

@@ -3,76 +3,34 @@
 package consullock
 
 import (
-	"bufio"
-	"errors"
-	"fmt"
-	"io"
-	"os"
-	"os/exec"
-	"syscall"
+	"context"
 	"testing"
 	"time"
+
+	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/dev/holdertest"
 )
 
-// holder is a process of its own that holds the lock "k".
-type holder struct {
-	t     *testing.T
-	cmd   *exec.Cmd
-	in    io.Writer
-	out   *bufio.Reader
-	token lock.Token
+// brief is for a holder whose session expires in real time, on a server with
+// briefMinTTL. A request may take a third of the TTL.
+var brief = Config{
+	TTL: 1200 * time.Millisecond, MinTTL: briefMinTTL, LockDelay: 50 * time.Millisecond, DelayPoll: 10 * time.Millisecond,
 }
 
-func startHolder(t *testing.T, srv *consul.Server) *holder {
-	t.Helper()
-	h := &holder{t: t, cmd: exec.Command(os.Args[0])}
-	h.cmd.Env = append(os.Environ(), holderEnv+"="+srv.Addr())
-	h.cmd.Stderr = os.Stderr
-	in, err := h.cmd.StdinPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	out, err := h.cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	h.in, h.out = in, bufio.NewReader(out)
-	if err := h.cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		_ = h.cmd.Process.Kill()
-		_ = h.cmd.Wait()
+const briefMinTTL = 100 * time.Millisecond
+
+func init() {
+	holdertest.RunIfHolder(func(_ context.Context, args []string) (lock.Locker, error) {
+		client, err := api.NewClient(&api.Config{Address: args[0]})
+		if err != nil {
+			return nil, err
+		}
+		return New(client, brief)
 	})
-	if said := h.read(); scan(said, &h.token) != nil {
-		t.Fatalf("the holder said %q", said)
-	}
-	return h
-}
-
-func scan(said string, token *lock.Token) error {
-	_, err := fmt.Sscanf(said, "held %d\n", token)
-	return err
-}
-
-func (h *holder) read() string {
-	h.t.Helper()
-	line, err := h.out.ReadString('\n')
-	if err != nil {
-		h.t.Fatalf("the holder said %q: %v", line, err)
-	}
-	return line
-}
-
-func (h *holder) signal(s os.Signal) {
-	h.t.Helper()
-	if err := h.cmd.Process.Signal(s); err != nil {
-		h.t.Fatal(err)
-	}
 }
 
 // briefServer takes sessions with a TTL below the usual minimum.
@@ -87,10 +45,11 @@ func briefServer(t *testing.T) *consul.Server {
 var successor = Config{DelayPoll: brief.DelayPoll}
 
 func TestKilledHolderIsSucceeded(t *testing.T) {
+	t.Parallel()
 	srv := briefServer(t)
-	h := startHolder(t, srv)
+	h := holdertest.Start(t, "k", srv.Addr())
 	start := time.Now()
-	h.signal(syscall.SIGKILL)
+	h.Kill()
 	mustRelease(t, mustAcquire(t, mutexOn(t, srv, successor), "k"))
 	// The last renewal was sent less than a TTL before the death.
 	if d := time.Since(start); d < brief.TTL {
@@ -99,24 +58,19 @@ func TestKilledHolderIsSucceeded(t *testing.T) {
 }
 
 func TestStoppedHolderFindsItselfSucceeded(t *testing.T) {
+	t.Parallel()
 	srv := briefServer(t)
-	h := startHolder(t, srv)
-	h.signal(syscall.SIGSTOP)
+	h := holdertest.Start(t, "k", srv.Addr())
+	h.Stop()
 	lease := mustAcquire(t, mutexOn(t, srv, successor), "k")
 	resource := fencing.NewResource(nil)
 	token, _ := lease.Token()
 	if err := resource.Write("r", 2, token); err != nil {
 		t.Fatal(err)
 	}
-	h.signal(syscall.SIGCONT)
-	if _, err := io.WriteString(h.in, "go on\n"); err != nil {
-		t.Fatal(err)
-	}
-	if said, want := h.read(), "lost=true not-held=true\n"; said != want {
-		t.Errorf("the stopped holder says %q, want %q", said, want)
-	}
-	if err := resource.Write("r", 1, h.token); !errors.Is(err, fencing.ErrStale) {
-		t.Errorf("its write with token %d after %d: %v, want ErrStale", h.token, token, err)
+	o := h.GoOn(func(stale lock.Token) error { return resource.Write("r", 1, stale) })
+	if !o.Refused || !o.Lost || !o.NotHeld {
+		t.Errorf("the stopped holder reports %+v, want its write refused, its lease lost and its lock not held", o)
 	}
 	if e := keyAt(t, srv.Store(), "k"); e == nil || string(e.Value) != lease.Owner() {
 		t.Errorf("the key is %+v, want it to belong to the successor", e)

@@ -15,6 +15,7 @@ import (
 
 // The properties of the lock that depend on the server, on the real one.
 func TestMutexOnARealServer(t *testing.T) {
+	t.Parallel()
 	client, err := api.NewClient(&api.Config{Address: realserver.Consul(t).Addr()})
 	if err != nil {
 		t.Fatal(err)
@@ -100,6 +101,7 @@ func TestMutexOnARealServer(t *testing.T) {
 }
 
 func TestAcquire_devAgent(t *testing.T) {
+	t.Parallel()
 	realserver.Slow(t)
 	server := realserver.Consul(t, func(c *testutil.TestServerConfig) { c.Args = append(c.Args, "-dev") })
 	client, err := api.NewClient(&api.Config{Address: server.Addr()})

@@ -32,11 +32,14 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
 func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
 	logging.Disable() // go-redis reports the servers that the tests do not have
-	goleak.VerifyTestMain(m)
+	// After a failed dial go-redis sleeps for a second before it sees that it is closed.
+	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/redis/go-redis/v9/internal/pool.(*ConnPool).tryDial"))
 }
 
 func TestEverySchemeIsRegistered(t *testing.T) {
@@ -132,11 +135,9 @@ func TestServersOpen(t *testing.T) {
 	})
 }
 
-func TestDatabasesOpen(t *testing.T) {
-	t.Run("mysql", func(t *testing.T) {
-		works(t, "mysql://lockstep:lockstep@"+realserver.MariaDB(t).Addr()+"/lockstep?ttl=5s")
-	})
-	t.Run("zk", func(t *testing.T) { works(t, "zk://"+realserver.ZooKeeper(t).Addr()) })
+func TestOpen_realZooKeeper(t *testing.T) {
+	t.Parallel()
+	works(t, "zk://"+realserver.ZooKeeper(t).Addr())
 }
 
 func listenRedis(t *testing.T) string {

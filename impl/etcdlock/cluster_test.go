@@ -29,6 +29,7 @@ func TestCluster(t *testing.T) {
 		w.client = w.connect()
 		return w
 	}
+	t.Run("conformance", func(t *testing.T) { testClusterConformance(t, cluster) })
 	t.Run("otherCluster", func(t *testing.T) { testOtherCluster(on(t), cluster) })
 	t.Run("fullDatabase", func(t *testing.T) { testFullDatabase(on(t)) })
 	t.Run("writeCrossesQuota", func(t *testing.T) { testWriteCrossesQuota(on(t)) })
@@ -37,7 +38,7 @@ func TestCluster(t *testing.T) {
 }
 
 func testOtherCluster(w *world, cluster *etcd.Cluster) {
-	stranger := newWorld(w.t).server.Endpoint()
+	stranger := newOwnWorld(w.t).server.Endpoint()
 	ping := func(endpoints ...string) (pinged, tried error) {
 		client, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
 		if err != nil {

@@ -1,79 +1,44 @@
-package etcdlock
+package etcdlock_test
 
 import (
 	"testing"
 	"time"
 
-	clientv3 "go.etcd.io/etcd/client/v3"
-	"google.golang.org/grpc"
-
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
+	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
-	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-func TestConformance(t *testing.T) {
-	t.Parallel()
-	server, err := etcd.Start(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = server.Close() })
-	conform(t, MinTTL, server.NewClient)
+// Only the checks run in parallel: the one that counts goroutines needs the other tests at rest.
+func TestConformance(t *testing.T) { conform(t, etcdlock.MinTTL, newWorld) }
+
+func testClusterConformance(t *testing.T, cluster *etcd.Cluster) {
+	const ttl = 2 * etcdlock.MinTTL // a lease has to outlast an election
+	conform(t, ttl, func(t testing.TB) *world { return inNamespace(t, cluster.NewClient) })
 }
 
-func TestConformance_cluster(t *testing.T) {
-	realserver.Slow(t) // not parallel: three members would starve the tests with short leases
-	cluster, err := etcd.StartCluster(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = cluster.Close() })
-	conform(t, 2*MinTTL, cluster.NewClient) // a lease has to outlast an election
-}
-
-type clientMaker func(...grpc.DialOption) (*clientv3.Client, error)
-
-func conform(t *testing.T, ttl time.Duration, newClient clientMaker) {
+func conform(t *testing.T, ttl time.Duration, newWorld func(testing.TB) *world) {
 	locktest.Run(t, locktest.Suite{
-		Capabilities: contract.Full(locktest.Capabilities{TTL: ttl, Grace: 2 * MinTTL, Fencing: true, Fair: true}),
-		Start:        func(t *testing.T) locktest.Backend { return backend(t, ttl, newClient) },
+		Capabilities: contract.Full(locktest.Capabilities{TTL: ttl, Grace: 2 * etcdlock.MinTTL, Fencing: true, Fair: true}),
+		In:           contract.InParallel,
+		Start:        func(t *testing.T) locktest.Backend { return newWorld(t).backend(ttl) },
 	})
 }
 
-func backend(t *testing.T, ttl time.Duration, newClient clientMaker) locktest.Backend {
-	connect := func(t *testing.T) *clientv3.Client {
-		client, err := newClient()
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = client.Close() }) // a crash has closed it already
-		return client
-	}
-	admin := connect(t)
-	keys := func(t *testing.T, prefix string) (names []string) {
-		r, err := admin.Get(t.Context(), prefix, clientv3.WithPrefix(), clientv3.WithKeysOnly())
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, kv := range r.Kvs {
-			names = append(names, string(kv.Key))
-		}
-		return names
-	}
+func (w *world) backend(ttl time.Duration) locktest.Backend {
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
-			client := connect(t)
-			l, err := New(client, Config{TTL: ttl})
+			client := w.connect()
+			l, err := etcdlock.New(client, etcdlock.Config{TTL: ttl})
 			if err != nil {
 				t.Fatal(err)
 			}
 			t.Cleanup(func() { _ = l.Close() })
 			return l, func() { _ = client.Close() }
 		},
-		Left:    func(t *testing.T) []string { return keys(t, "locktest") },
-		Waiting: func(t *testing.T, key string) int { return len(keys(t, queuePrefix(key))) - 1 },
+		Left:    func(*testing.T) []string { return w.keys("") },
+		Waiting: func(_ *testing.T, key string) int { return len(w.keys(key+"/")) - 1 },
 	}
 }

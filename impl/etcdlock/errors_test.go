@@ -59,7 +59,7 @@ func testWriteCrossesQuota(w *world) {
 
 func TestAcquire_fullDatabase(t *testing.T) {
 	t.Parallel()
-	testFullDatabase(newWorld(t))
+	testFullDatabase(newOwnWorld(t))
 }
 
 func testFullDatabase(w *world) {
@@ -107,7 +107,7 @@ func TestAcquire_declined(t *testing.T) {
 
 func TestAcquire_givesUp(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	cfg := etcdlock.Config{TTL: time.Minute, RequestTimeout: 500 * time.Millisecond}
 	w.acquire(w.locker(cfg), "k")
 	giveUp := func(meanwhile func()) error {
@@ -134,7 +134,7 @@ func TestAcquire_givesUp(t *testing.T) {
 // etcd's keys are bytes, so every name is a lock of its own, and none touches data.
 func TestTryAcquire_oddKeys(t *testing.T) {
 	t.Parallel()
-	testOddKeys(newWorld(t))
+	testOddKeys(newOwnWorld(t))
 }
 
 func testOddKeys(w *world) {

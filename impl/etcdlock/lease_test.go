@@ -19,18 +19,6 @@ func checkDeadline(t *testing.T, lease lock.Lease, begun time.Time, ttl time.Dur
 	}
 }
 
-func TestALeaseIsRenewedBeyondItsTTL(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	lease := w.acquire(w.locker(etcdlock.Config{TTL: time.Second}), "k")
-	first := lease.Deadline()
-	w.eventually("three renewals", func() bool { return lease.Deadline().Sub(first) > time.Second })
-	if lease.Err() != nil {
-		t.Errorf("lease ended: %v", lease.Err())
-	}
-	w.release(lease)
-}
-
 func TestDoneClosesByTheLocalDeadlineWhenRenewalsAreLost(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -130,16 +118,6 @@ func TestADeletedKeyEndsItsLeaseOnly(t *testing.T) {
 	w.release(b)
 }
 
-func TestReleaseTwice(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	lease := w.acquire(w.locker(etcdlock.Config{}), "k")
-	w.release(lease)
-	if err := lease.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
-		t.Errorf("second Release = %v, want ErrNotHeld", err)
-	}
-}
-
 func TestAFixedLeaseIsNotRenewedAndPassesOn(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -181,7 +159,7 @@ func TestAFixedLeaseCountsFromItsGrant(t *testing.T) {
 
 func TestAnOwnTTLTakesALeaseOfItsOwnAndGivesItBack(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	l := w.locker(etcdlock.Config{})
 	w.release(w.acquire(l, "opens the session"))
 	before := len(w.leases())
@@ -230,7 +208,7 @@ func TestRenewByHand(t *testing.T) {
 
 func TestCloseEndsEverything(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	other := w.acquire(w.locker(etcdlock.Config{}), "held by another")
 	before := len(w.leases())
 	l := w.locker(etcdlock.Config{})

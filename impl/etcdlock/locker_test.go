@@ -20,62 +20,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func TestSecondGrantFollowsTheRelease(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	a := w.acquire(w.locker(etcdlock.Config{}), "k")
-	waiting := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
-	select {
-	case r := <-waiting:
-		t.Fatalf("granted twice: %v", r)
-	default:
-	}
-	w.release(a)
-	got := await(t, "the grant of the waiter", waiting)
-	if got.err != nil {
-		t.Fatal(got.err)
-	}
-	first, _ := a.Token()
-	second, ok := got.lease.Token()
-	if !ok || second <= first {
-		t.Errorf("tokens %d, then %d (%v): they must grow", first, second, ok)
-	}
-	if !errors.Is(a.Err(), lock.ErrReleased) || got.lease.Err() != nil {
-		t.Errorf("released lease says %v, the new one %v", a.Err(), got.lease.Err())
-	}
-}
-
-func TestTokensGrowOverFullReleases(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	l := w.locker(etcdlock.Config{})
-	var last lock.Token
-	for range 5 {
-		lease := w.acquire(l, "k")
-		token, _ := lease.Token()
-		if token <= last {
-			t.Fatalf("token %d after %d", token, last)
-		}
-		last = token
-		w.release(lease)
-	}
-}
-
 func TestGoroutinesOfOneLockerExcludeEachOther(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	exclude(t, []*etcdlock.Locker{w.locker(etcdlock.Config{})}, 8, 20)
-}
-
-func TestLockersExcludeEachOther(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	exclude(t, []*etcdlock.Locker{
-		w.locker(etcdlock.Config{}), w.locker(etcdlock.Config{}), w.locker(etcdlock.Config{}),
-	}, 2, 20)
-	if left := w.keys(""); len(left) != 0 {
-		t.Errorf("left behind: %v", left)
-	}
 }
 
 // exclude has workers increment a counter that nothing but the lock protects.
@@ -169,7 +117,7 @@ func TestAHandOffTakesOneRequestOnEitherSide(t *testing.T) {
 
 func TestGoroutinesThatComeAtOnceShareOneSession(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	l := w.locker(etcdlock.Config{})
 	var wg sync.WaitGroup
 	for i := range 10 {

@@ -2,7 +2,7 @@ package etcdlock_test
 
 import (
 	"context"
-	"os"
+	"crypto/rand"
 	"slices"
 	"strings"
 	"sync"
@@ -10,20 +10,37 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/namespace"
 	"go.uber.org/goleak"
 	"google.golang.org/grpc"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
 func TestMain(m *testing.M) {
-	if endpoint := os.Getenv(holderEnv); endpoint != "" {
-		holdForParent(endpoint)
-		return
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(closing{m})
+}
+
+// shared is the server of all tests that need none of their own. The first one starts it.
+var shared struct {
+	sync.Once
+	server *etcd.Server
+	err    error
+}
+
+// closing runs the tests and then closes the shared server.
+type closing struct{ *testing.M }
+
+func (m closing) Run() int {
+	code := m.M.Run()
+	if shared.server != nil {
+		_ = shared.server.Close()
 	}
-	goleak.VerifyTestMain(m)
+	return code
 }
 
 // hang is the time after which a wait counts as endless. No test relies on its length.
@@ -32,12 +49,42 @@ const hang = time.Minute
 // world is a real etcd server with a client that nothing interferes with.
 type world struct {
 	t         testing.TB
-	server    *etcd.Server // nil on a cluster
+	server    *etcd.Server // nil unless it is the test's own
 	client    *clientv3.Client
-	newClient func(...grpc.DialOption) (*clientv3.Client, error)
+	newClient clientMaker
 }
 
+type clientMaker func(...grpc.DialOption) (*clientv3.Client, error)
+
+// newWorld returns a namespace of its own on the shared server.
 func newWorld(t testing.TB) *world {
+	t.Helper()
+	shared.Do(func() { shared.server, shared.err = etcd.Start(context.Background()) })
+	if shared.err != nil {
+		t.Fatal(shared.err)
+	}
+	return inNamespace(t, shared.server.NewClient)
+}
+
+// inNamespace returns a world whose clients see only each other's keys.
+func inNamespace(t testing.TB, newClient clientMaker) *world {
+	prefix := rand.Text() + "/"
+	w := &world{t: t, newClient: func(opts ...grpc.DialOption) (*clientv3.Client, error) {
+		c, err := newClient(opts...)
+		if err == nil {
+			c.KV = namespace.NewKV(c.KV, prefix)
+			c.Watcher = namespace.NewWatcher(c.Watcher, prefix)
+			c.Lease = namespace.NewLease(c.Lease, prefix)
+		}
+		return c, err
+	}}
+	w.client = w.connect()
+	return w
+}
+
+// newOwnWorld starts a server, for a test that stops it, needs its address, or touches
+// what has no namespace: the list of leases, alarms, compaction.
+func newOwnWorld(t testing.TB) *world {
 	t.Helper()
 	server, err := etcd.Start(t.Context())
 	if err != nil {

@@ -86,7 +86,7 @@ func TestAcquire_silentMember(t *testing.T) {
 
 func TestTryAcquire_heldOrOutage(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	l, err := etcdlock.New(w.client, etcdlock.Config{RequestTimeout: time.Second})
 	if err != nil {
 		t.Fatal(err)

@@ -3,73 +3,43 @@
 package etcdlock_test
 
 import (
-	"bufio"
-	"io"
-	"os"
-	"os/exec"
-	"strings"
-	"syscall"
+	"context"
 	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/dev/holdertest"
 )
 
-// holder is a process of its own that holds the lock "k".
-type holder struct {
-	*exec.Cmd
-	in  io.Writer
-	out *bufio.Reader
+func init() { holdertest.RunIfHolder(openHolder) }
+
+// openHolder takes the server's endpoint.
+func openHolder(_ context.Context, args []string) (lock.Locker, error) {
+	client, err := clientv3.New(clientv3.Config{Endpoints: args, Logger: zap.NewNop()})
+	if err != nil {
+		return nil, err
+	}
+	l, err := etcdlock.New(client, etcdlock.Config{TTL: time.Second})
+	return guardedWriter{l}, err
 }
 
-func (w *world) startHolder() *holder {
-	w.t.Helper()
-	h := &holder{Cmd: exec.Command(os.Args[0])}
-	h.Env = append(os.Environ(), holderEnv+"="+w.server.Endpoint())
-	h.Stderr = os.Stderr
-	in, err := h.StdinPipe()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	out, err := h.StdoutPipe()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	h.in, h.out = in, bufio.NewReader(out)
-	if err := h.Start(); err != nil {
-		w.t.Fatal(err)
-	}
-	w.t.Cleanup(func() {
-		_ = h.Process.Kill()
-		_ = h.Wait()
-	})
-	if said := h.read(w.t); said != "held" {
-		w.t.Fatalf("the holder said %q", said)
-	}
-	return h
-}
+type guardedWriter struct{ lock.Locker }
 
-func (h *holder) read(t testing.TB) string {
-	t.Helper()
-	line, err := h.out.ReadString('\n')
-	if err != nil {
-		t.Fatalf("the holder said %q: %v", line, err)
-	}
-	return strings.TrimSpace(line)
-}
-
-func (h *holder) signal(t testing.TB, s os.Signal) {
-	t.Helper()
-	if err := h.Process.Signal(s); err != nil {
-		t.Fatal(err)
-	}
+// Write implements holdertest.Writer.
+func (guardedWriter) Write(ctx context.Context, lease lock.Lease) error {
+	return etcdlock.GuardedPut(ctx, lease, "data", "stale")
 }
 
 func TestAKilledHolderIsSucceededByTheTTL(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	h := w.startHolder()
+	w := newOwnWorld(t)
+	h := holdertest.Start(t, "k", w.server.Endpoint())
 	next := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
-	h.signal(t, syscall.SIGKILL)
+	h.Kill()
 	got := await(t, "the grant after the holder's death", next)
 	if got.err != nil {
 		t.Fatal(got.err)
@@ -79,19 +49,15 @@ func TestAKilledHolderIsSucceededByTheTTL(t *testing.T) {
 
 func TestAStoppedHolderFindsItselfSucceeded(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	h := w.startHolder()
-	h.signal(t, syscall.SIGSTOP)
+	w := newOwnWorld(t)
+	h := holdertest.Start(t, "k", w.server.Endpoint())
+	h.Stop()
 	successor := w.acquire(w.locker(etcdlock.Config{}), "k")
 	if err := etcdlock.GuardedPut(t.Context(), successor, "data", "fresh"); err != nil {
 		t.Fatal(err)
 	}
-	h.signal(t, syscall.SIGCONT)
-	if _, err := io.WriteString(h.in, "go on\n"); err != nil {
-		t.Fatal(err)
-	}
-	if said, want := h.read(t), "write-refused=true done=true release-not-held=true"; said != want {
-		t.Errorf("the stopped holder reports %q, want %q", said, want)
+	if o := h.GoOn(nil); !o.Refused || !o.NotHeld {
+		t.Errorf("the stopped holder reports %+v, want its write refused and its lock not held", o)
 	}
 	if got := w.value("data"); got != "fresh" {
 		t.Errorf("data = %q after a stale write", got)

@@ -13,7 +13,7 @@ import (
 
 func TestASessionWhoseGrantIsNotAnsweredIsUsedAllTheSame(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
 	var sent atomic.Int32
@@ -31,7 +31,7 @@ func TestASessionWhoseGrantIsNotAnsweredIsUsedAllTheSame(t *testing.T) {
 
 func TestASessionThatWasGivenUpIsRevoked(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	wire := newWire()
 	l := w.locker(etcdlock.Config{}, wire.options()...)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -104,7 +104,7 @@ func TestAnEndedSessionIsReplacedUnnoticed(t *testing.T) {
 
 func TestARestartOfTheServerCostsNoLock(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	a := w.acquire(w.locker(etcdlock.Config{}), "k")
 	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{}), "k")
 	if err := w.server.Restart(t.Context()); err != nil {

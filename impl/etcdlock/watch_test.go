@@ -100,7 +100,7 @@ func (s *slowWatchStore) Watch(ctx context.Context, key string) (etcdlock.Watch,
 // compacted away in the meantime, the watch is lost, not the waiter.
 func TestAWatchThatIsCompactedAwayLosesNoWaiter(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newOwnWorld(t)
 	breaker := newWatchBreaker()
 	store := &watchedStore{
 		Store:  etcdlock.NewStore(w.connect(grpc.WithChainStreamInterceptor(breaker.intercept))),

@@ -20,6 +20,7 @@ var press = likes.Like{Post: 1, Person: "ann", Request: "click 1"}
 
 func TestEachDatabase(t *testing.T) {
 	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
+		t.Run("antipattern", func(t *testing.T) { antipatterns(t, b) })
 		for _, defence := range []likes.Defence{likes.None, likes.Unique, likes.Conditional, likes.Idempotency} {
 			t.Run(string(defence), func(t *testing.T) {
 				t.Run("twice, one after the other", func(t *testing.T) { oneAfterTheOther(t, newService(t, b, defence)) })

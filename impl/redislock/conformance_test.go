@@ -19,12 +19,14 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-// kinds are the locks of this package that one owner holds at a time.
-var kinds = map[string]struct {
+// exclusive is a kind of lock that one owner holds at a time.
+type exclusive struct {
 	make    func(rdb redislock.Client, cfg redislock.Config) (lock.Locker, error)
 	caps    locktest.Capabilities
 	waiting func(ctx context.Context, rdb *redis.Client, key string) int64
-}{
+}
+
+var kinds = map[string]exclusive{
 	"mutex": {
 		make:    func(rdb redislock.Client, cfg redislock.Config) (lock.Locker, error) { return redislock.New(rdb, cfg) },
 		caps:    locktest.Capabilities{Fencing: true},
@@ -71,43 +73,50 @@ func listeners(ctx context.Context, rdb *redis.Client, key string) int64 {
 }
 
 func TestConformance(t *testing.T) {
-	for name, kind := range kinds {
+	for name, k := range kinds {
 		t.Run(name, func(t *testing.T) {
-			start := func(clk clock.Clock, options func(t *testing.T) *redis.Options) func(t *testing.T) locktest.Backend {
-				return func(t *testing.T) locktest.Backend {
-					o := options(t)
-					admin := connect(t, o)
-					return locktest.Backend{
-						Client: func(t *testing.T) (lock.Locker, func()) {
-							rdb := connect(t, o)
-							cfg := redislock.Config{TTL: conformanceTTL, Poll: conformanceTTL / 3, Fencing: kind.caps.Fencing, Clock: clk}
-							l, err := kind.make(rdb, cfg)
-							if err != nil {
-								t.Fatal(err)
-							}
-							return l, func() { _ = rdb.Close() }
-						},
-						Left:    func(t *testing.T) []string { return locks(t, admin) },
-						Waiting: func(t *testing.T, key string) int { return int(kind.waiting(t.Context(), admin, key)) },
-					}
-				}
-			}
-			caps := kind.caps
-			caps.TTL = conformanceTTL
-			t.Run("miniredis", func(t *testing.T) {
-				locktest.Run(t, locktest.Suite{Capabilities: caps, In: synctest.Test, Start: start(clock.Real(), inMemory)})
-			})
-			t.Run("redis-server", func(t *testing.T) {
-				addr := realserver.Redis(t).Addr()
-				locktest.Run(t, locktest.Suite{Capabilities: caps, Start: start(patientClock{clock.Real()}, func(t *testing.T) *redis.Options {
-					o := redisd.InMemory().Options()
-					o.Addr, o.Dialer = addr, nil
-					connect(t, o).FlushAll(t.Context())
-					return o
-				})})
-			})
+			suite := k.suite(clock.Real(), inMemory)
+			suite.In = synctest.Test
+			locktest.Run(t, suite)
 		})
 	}
+}
+
+func TestConformance_realServer(t *testing.T) {
+	for name, k := range kinds {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			addr := realserver.Redis(t).Addr()
+			locktest.Run(t, k.suite(patientClock{clock.Real()}, func(t *testing.T) *redis.Options {
+				o := redisd.InMemory().Options()
+				o.Addr, o.Dialer = addr, nil
+				connect(t, o).FlushAll(t.Context())
+				return o
+			}))
+		})
+	}
+}
+
+// suite checks the kind on the empty server that options returns for each check.
+func (k exclusive) suite(clk clock.Clock, options func(t *testing.T) *redis.Options) locktest.Suite {
+	k.caps.TTL = conformanceTTL
+	cfg := redislock.Config{TTL: conformanceTTL, Poll: conformanceTTL / 3, Fencing: k.caps.Fencing, Clock: clk}
+	return locktest.Suite{Capabilities: k.caps, Start: func(t *testing.T) locktest.Backend {
+		o := options(t)
+		admin := connect(t, o)
+		return locktest.Backend{
+			Client: func(t *testing.T) (lock.Locker, func()) {
+				rdb := connect(t, o)
+				l, err := k.make(rdb, cfg)
+				if err != nil {
+					t.Fatal(err)
+				}
+				return l, func() { _ = rdb.Close() }
+			},
+			Left:    func(t *testing.T) []string { return locks(t, admin) },
+			Waiting: func(t *testing.T, key string) int { return int(k.waiting(t.Context(), admin, key)) },
+		}
+	}}
 }
 
 // conformanceTTL is waited out on a real server as well. A renewed lease survives a

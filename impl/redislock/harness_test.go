@@ -19,9 +19,11 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
 func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
 	logging.Disable() // go-redis reports the faults that the tests make
 	goleak.VerifyTestMain(m)
 }

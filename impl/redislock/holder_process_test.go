@@ -132,9 +132,11 @@ func (s *store) look(t testing.TB, kind holderKind) holdertest.Standing {
 }
 
 func TestAKilledHolderIsSucceededAtTheEndOfItsLease(t *testing.T) {
+	t.Parallel()
 	onEachKind(t, func(t *testing.T, b holdertest.Backend) { b.KilledHolder(t) })
 }
 
 func TestAStoppedHolderFindsItselfSucceeded(t *testing.T) {
+	t.Parallel()
 	onEachKind(t, func(t *testing.T, b holdertest.Backend) { b.StoppedHolder(t) })
 }

@@ -10,27 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 )
 
-// A expires, B acquires, A releases: B keeps the lock and A is told.
-func TestAnExpiredHolderCannotFreeItsSuccessor(t *testing.T) {
-	onEachStore(t, func(t *testing.T, s *store) {
-		a, _ := s.mutex(redislock.Config{TTL: short, NoRenew: true})
-		b, _ := s.mutex(redislock.Config{TTL: long})
-		lease := acquire(t, a)
-		successor := acquire(t, b)
-		<-lease.Done()
-		if !errors.Is(lease.Err(), lock.ErrLost) {
-			t.Errorf("A's lease says %v, want ErrLost", lease.Err())
-		}
-		if err := lease.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
-			t.Errorf("Release of the expired lease = %v, want ErrNotHeld", err)
-		}
-		if s.owner(key) != successor.Owner() {
-			t.Errorf("the key holds %q, want B's %q", s.owner(key), successor.Owner())
-		}
-		release(t, successor)
-	})
-}
-
 func TestAFixedLeaseIsNotRenewed(t *testing.T) {
 	for name, how := range map[string]struct {
 		cfg  redislock.Config

@@ -79,17 +79,6 @@ func TestScriptsNeedNotBeLoaded(t *testing.T) {
 	})
 }
 
-func TestTheSecondReleaseSaysNotHeld(t *testing.T) {
-	onEachStore(t, func(t *testing.T, s *store) {
-		m, _ := s.mutex(redislock.Config{TTL: long})
-		lease := acquire(t, m)
-		release(t, lease)
-		if err := lease.Release(t.Context()); !errors.Is(err, lock.ErrNotHeld) {
-			t.Errorf("second Release = %v, want ErrNotHeld", err)
-		}
-	})
-}
-
 // The old handle on the same host, even in the same Mutex, cannot free the
 // lock of its successor: the owner belongs to the grant, not to the host.
 func TestAnOldHandleCannotFreeItsSuccessor(t *testing.T) {

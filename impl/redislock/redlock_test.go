@@ -275,36 +275,6 @@ func TestRedlockOutlivesARenewalWithoutAMajority(t *testing.T) {
 	})
 }
 
-func TestRedlockContendersTakeTurns(t *testing.T) {
-	fiveInVirtualTime(t, func(t *testing.T, all nodes) {
-		cfg := redislock.Config{TTL: 10 * time.Second}
-		done := make(chan error)
-		inside := 0
-		for range 4 {
-			l, _ := all.redlock(cfg)
-			go func() {
-				done <- lock.Do(t.Context(), l, key, func(context.Context) error {
-					inside++
-					if inside != 1 {
-						t.Errorf("%d inside", inside)
-					}
-					<-time.After(50 * time.Millisecond)
-					inside--
-					return nil
-				})
-			}()
-		}
-		for range 4 {
-			if err := <-done; err != nil {
-				t.Error(err)
-			}
-		}
-		if n := all.owned(""); n != 5 {
-			t.Errorf("free on %d nodes, want 5", n)
-		}
-	})
-}
-
 func TestARedlockThatIsCancelledLeavesNothing(t *testing.T) {
 	onFiveNodes(t, func(t *testing.T, all nodes) {
 		l, wires := all.redlock(patient)

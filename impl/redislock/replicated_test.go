@@ -26,6 +26,7 @@ func (s *store) replicated(replicas int, cfg redislock.Config) *redislock.Replic
 }
 
 func TestAGrantCountsWhenTheReplicaHasIt(t *testing.T) {
+	t.Parallel()
 	onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 		replica := realserver.Redis(t)
 		host, port, err := net.SplitHostPort(server.Addr())

@@ -12,6 +12,7 @@ import (
 )
 
 func TestAcquire_plannedFailover(t *testing.T) {
+	t.Parallel()
 	realserver.Slow(t)
 	primary := realserver.Redis(t)
 	replica := primary.Replica(t)

@@ -15,6 +15,7 @@ import (
 // What only a server of its own process can show.
 
 func TestAcquire_serverRestartsDuringTheWait(t *testing.T) {
+	t.Parallel()
 	onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 		a, _ := s.mutex(redislock.Config{TTL: long})
 		b, _ := s.mutex(redislock.Config{TTL: long, Poll: time.Hour})
@@ -73,6 +74,7 @@ func TestAWaiterWhoseSubscriptionIsCutHearsTheRelease(t *testing.T) {
 }
 
 func TestAServerThatCannotBeUsedIsOneClearError(t *testing.T) {
+	t.Parallel()
 	onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 		m, _ := s.mutex(redislock.Config{TTL: long})
 		s.admin.ConfigSet(t.Context(), "requirepass", "secret")

@@ -33,6 +33,7 @@ func checkWaitGoesToTheGrant(t *testing.T, rdb redislock.PipelineClient, replica
 }
 
 func TestReplicated_ring(t *testing.T) {
+	t.Parallel()
 	first, second := realserver.Redis(t), realserver.Redis(t)
 	first.Replica(t)
 	ring := redis.NewRing(&redis.RingOptions{Addrs: map[string]string{"1": first.Addr(), "2": second.Addr()}, ReadTimeout: patience})
@@ -46,6 +47,7 @@ func TestReplicated_ring(t *testing.T) {
 
 // The keys b and c belong to the first primary, a to the second.
 func TestCluster(t *testing.T) {
+	t.Parallel()
 	realserver.Slow(t)
 	nodes := realserver.RedisCluster(t, 2)
 	nodes[0].ClusterReplica(t, nodes)

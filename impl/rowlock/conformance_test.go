@@ -47,11 +47,14 @@ var conforming = map[string]kind{
 }
 
 func TestConformance(t *testing.T) {
+	t.Parallel()
 	for name, open := range sqltest.Servers {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			b := open(t)
 			for name, k := range conforming {
 				t.Run(name, func(t *testing.T) {
+					t.Parallel() // the kinds have different tables
 					if k.caps.Unbounded && b.Dialect.Kind() == dialect.KindMySQL {
 						k.caps.Inspects = false // MySQL does not say which connection holds a row
 					}

@@ -13,9 +13,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(m)
+}
 
 // world is one database with tables that no other test uses.
 type world struct {
@@ -46,7 +50,9 @@ type suite map[string]func(*testing.T, *world)
 // TestEachDatabase runs every suite on every database that can be had, each of
 // which is started once.
 func TestEachDatabase(t *testing.T) {
+	t.Parallel()
 	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
+		t.Run("antipattern", func(t *testing.T) { antipatterns(t, b) })
 		for _, tests := range []suite{txTests, beginTests, stockTests, queueTests, recordTests, recordTxTests, mutexTests, inLeaseTests, holderTests, settingsTests, pinnedTests} {
 			for name, test := range tests {
 				t.Run(name, func(t *testing.T) { test(t, newWorld(t, b)) })

@@ -18,9 +18,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/sessionlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(m)
+}
 
 const key = pinnedtest.Key
 
@@ -59,6 +63,7 @@ func (s server) run(t *testing.T) {
 	t.Run("conformance", s.conformance)
 	s.subject().Run(t)
 	t.Run("requests", s.requests)
+	t.Run("antipattern.Pooled", s.pooled)
 	t.Run("directCallers", s.directCallers)
 	t.Run("Open_restrictedUser", s.restrictedUser)
 }

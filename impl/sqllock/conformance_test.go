@@ -33,6 +33,7 @@ func TestConformance(t *testing.T) {
 }
 
 func TestConformanceOnFile(t *testing.T) {
+	t.Parallel()
 	realserver.Slow(t)
 	locktest.Run(t, locktest.Suite{
 		Capabilities: contract.Full(locktest.Capabilities{TTL: conformanceTTL, Fencing: true}),
@@ -56,8 +57,10 @@ func onSQLite(t *testing.T, cfg sqlite.Config) locktest.Backend {
 }
 
 func TestConformanceOnServers(t *testing.T) {
+	t.Parallel()
 	for name, open := range sqltest.Servers {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			b := open(t)
 			connect := func(t *testing.T) *sql.DB {
 				db, _, err := sqltest.Dial(b.Name, b.Server.DSN())

@@ -13,9 +13,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(m)
+}
 
 const key = "lock:order:1"
 
@@ -47,7 +51,12 @@ type suite map[string]func(*testing.T, *world)
 // TestEachDatabase runs every suite on every database that can be had, each of
 // which is started once.
 func TestEachDatabase(t *testing.T) {
+	t.Parallel()
 	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
+		t.Run("antipattern", func(t *testing.T) { antipatterns(t, b) })
+		if b.Name == "mariadb" {
+			t.Run("settings", func(t *testing.T) { mariaDBSettings(t, b) })
+		}
 		for _, tests := range []suite{mutexTests, faultTests, cleanUpTests, versionTests, restartTests, processTests, midwayTests, operatorTests} {
 			for name, test := range tests {
 				t.Run(name, func(t *testing.T) { test(t, newWorld(t, b)) })

@@ -12,8 +12,7 @@ import (
 )
 
 // The statements must not depend on how a client has set up its session.
-func TestMariaDBSettings(t *testing.T) {
-	b := sqltest.MariaDB(t)
+func mariaDBSettings(t *testing.T, b sqltest.Backend) {
 	for name, setting := range map[string]string{
 		"counts found rows":          "&clientFoundRows=true",
 		"assigns at once":            "&sql_mode=%27SIMULTANEOUS_ASSIGNMENT%27",

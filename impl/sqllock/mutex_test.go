@@ -15,17 +15,14 @@ var mutexTests = suite{
 	"one statement to lock and one to unlock":        oneStatementEach,
 	"one holder at a time":                           oneHolderAtATime,
 	"tokens grow from grant to grant":                tokensGrow,
-	"an expired row is taken over":                   expiredRowIsTakenOver,
 	"an old lease does not free its successor":       oldLeaseIsHarmless,
 	"a renewal gives a full TTL and never less":      renewalNeverShortens,
 	"a renewal after a take-over is refused":         renewalOfALostLease,
-	"the second release is refused":                  secondRelease,
 	"a waiter of the same process is woken":          waiterIsWoken,
 	"a waiter of another process polls":              waiterPolls,
 	"a waiter that gives up leaves nothing":          waiterGivesUp,
 	"keys are compared byte by byte":                 keysAreBytes,
 	"the schema may be created by several at a time": schemaByMany,
-	"no update is lost under contention":             contention,
 }
 
 func oneStatementEach(t *testing.T, w *world) {
@@ -74,24 +71,6 @@ func tokensGrow(t *testing.T, w *world) {
 	wantErr(t, "release of the expired lease", lease.Release(t.Context()), lock.ErrNotHeld)
 }
 
-func expiredRowIsTakenOver(t *testing.T, w *world) {
-	m := w.mutex(t, sqllock.Config{})
-	a := acquire(t, m, lock.WithFixedLease(short))
-	b, err := m.Acquire(t.Context(), key)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer release(t, b)
-	if early := time.Until(a.Deadline()); early > 0 {
-		t.Errorf("B was granted the lock %v before A's deadline", early)
-	}
-	<-a.Done() // its timer may run late
-	wantErr(t, "A's Err", a.Err(), lock.ErrLost)
-	if owner, _, _ := w.row(t); owner != b.Owner() {
-		t.Errorf("the row belongs to %q, want B's %q", owner, b.Owner())
-	}
-}
-
 func oldLeaseIsHarmless(t *testing.T, w *world) {
 	m := w.mutex(t, sqllock.Config{})
 	a := acquire(t, m, lock.WithFixedLease(time.Hour))
@@ -138,12 +117,6 @@ func renewalOfALostLease(t *testing.T, w *world) {
 		t.Errorf("A's renewal left owner %q with %v; B is %q", owner, left, b.Owner())
 	}
 	release(t, b)
-}
-
-func secondRelease(t *testing.T, w *world) {
-	lease := acquire(t, w.mutex(t, sqllock.Config{}))
-	release(t, lease)
-	wantErr(t, "the second release", lease.Release(t.Context()), lock.ErrNotHeld)
 }
 
 func waiterIsWoken(t *testing.T, w *world) {
@@ -230,34 +203,4 @@ func schemaByMany(t *testing.T, w *world) {
 	}
 	wg.Wait()
 	release(t, acquire(t, w.mutex(t, sqllock.Config{})))
-}
-
-func contention(t *testing.T, w *world) {
-	const workers, each = 4, 15
-	var inside sync.Mutex
-	counter := 0
-	var wg sync.WaitGroup
-	for range workers {
-		m := w.mutex(t, sqllock.Config{PollMin: time.Millisecond, PollMax: 5 * time.Millisecond})
-		wg.Go(func() {
-			for range each {
-				err := lock.Do(t.Context(), m, key, func(context.Context) error {
-					if !inside.TryLock() {
-						t.Error("two holders at a time")
-						return nil
-					}
-					defer inside.Unlock()
-					counter++
-					return nil
-				})
-				if err != nil {
-					t.Error(err)
-				}
-			}
-		})
-	}
-	wg.Wait()
-	if counter != workers*each {
-		t.Errorf("counter = %d, want %d", counter, workers*each)
-	}
 }

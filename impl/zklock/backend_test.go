@@ -41,6 +41,7 @@ const limit = 30 * time.Second
 
 func onEveryServer(t *testing.T, f func(t *testing.T, b backend)) {
 	t.Run("embedded", func(t *testing.T) {
+		t.Parallel()
 		srv := must(zk.Listen(zk.Options{Tick: realserver.ZooKeeperTick, MaxTimeout: time.Minute, ContainerCheck: 100 * time.Millisecond}))
 		t.Cleanup(func() { _ = srv.Close() })
 		f(t, backend{addr: srv.Addr(), restart: func(t *testing.T) {
@@ -50,6 +51,7 @@ func onEveryServer(t *testing.T, f func(t *testing.T, b backend)) {
 		}})
 	})
 	t.Run("real", func(t *testing.T) {
+		t.Parallel()
 		srv := realserver.ZooKeeper(t, realserver.ZooKeeperSettings("enforceQuota=true"))
 		f(t, backend{addr: srv.Addr(), real: true, restart: func(t *testing.T) { srv.Restart(t) }})
 	})

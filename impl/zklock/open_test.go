@@ -88,6 +88,7 @@ func TestNewRefusesWhatCannotWork(t *testing.T) {
 
 // The embedded server keeps access control lists and enforces none.
 func TestNodesOfAnotherUserAreRefusedOnTheRealServer(t *testing.T) {
+	t.Parallel()
 	srv := realserver.ZooKeeper(t)
 	open := func(user string) *zklock.Owned {
 		m, err := zklock.Open(t.Context(), "zk://"+user+"@"+srv.Addr()+"/locks")

@@ -15,6 +15,7 @@ import (
 )
 
 func TestOnServers(t *testing.T) {
+	t.Parallel()
 	onEveryServer(t, func(t *testing.T, b backend) {
 		for name, f := range map[string]func(*testing.T, backend){
 			"mutual exclusion":              mutualExclusion,
@@ -238,6 +239,7 @@ func restart(t *testing.T, b backend) {
 }
 
 func TestOrderIsKeptWhereTheRealServerRunsOutOfNumbers(t *testing.T) {
+	t.Parallel()
 	b := backend{addr: realserver.ZooKeeper(t, realserver.ZooKeeperCounter("/lockstep/k", 2147483645)).Addr()}
 	watcher, _ := b.client(t)
 	m, _ := b.mutex(t)

@@ -17,12 +17,12 @@ func TestRecipes_curator(t *testing.T) {
 	realserver.Slow(t)
 	t.Parallel()
 	_, err := exec.LookPath("javac") // java needs the compiler to run a source file
-	need(t, "default-jdk-headless", err)
+	realserver.Need(t, "default-jdk-headless", err)
 	var jars []string
 	for _, name := range []string{"curator-recipes", "curator-framework", "curator-client", "guava", "slf4j-api", "slf4j-nop", "zookeeper", "zookeeper-jute"} {
 		jar := "/usr/share/java/" + name + ".jar"
 		_, err := os.Stat(jar)
-		need(t, "libcurator-recipes-java", err)
+		realserver.Need(t, "libcurator-recipes-java", err)
 		jars = append(jars, jar)
 	}
 	const want = "connect mutex semaphore-mutex session-end read-write semaphore multi-lock leader-latch leader-selector barrier double-barrier cache"
@@ -33,7 +33,7 @@ func TestRecipes_kazoo(t *testing.T) {
 	realserver.Slow(t)
 	t.Parallel()
 	const python = "/usr/bin/python3" // the interpreter that sees Debian's packages
-	need(t, "python3-kazoo", exec.CommandContext(t.Context(), python, "-I", "-c", "import kazoo").Run())
+	realserver.Need(t, "python3-kazoo", exec.CommandContext(t.Context(), python, "-I", "-c", "import kazoo").Run())
 	runRecipes(t, "mutex session_end read_write semaphore election barrier double_barrier", python, "-I", "testdata/recipes.py")
 }
 
@@ -81,17 +81,4 @@ func runRecipes(t *testing.T, want, program string, args ...string) {
 	if got := strings.Join(strings.Fields(string(out)), " "); err != nil || got != want {
 		t.Errorf("%s: %v\npassed: %s\n  want: %s", program, err, got, want)
 	}
-}
-
-// need skips the test if looking for a Debian package returned err. Under
-// LOCKSTEP_REAL=require it fails the test instead.
-func need(t *testing.T, pkg string, err error) {
-	t.Helper()
-	if err == nil {
-		return
-	}
-	if os.Getenv("LOCKSTEP_REAL") == "require" {
-		t.Fatalf("LOCKSTEP_REAL=require needs Debian's %s: %v", pkg, err)
-	}
-	t.Skipf("needs Debian's %s: %v (set LOCKSTEP_REAL=require to make this a failure)", pkg, err)
 }

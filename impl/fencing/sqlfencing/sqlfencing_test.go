@@ -15,10 +15,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
-	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(m)
+}
 
 // world is one database with tables that no other test uses.
 type world struct {
@@ -31,10 +34,13 @@ var worlds atomic.Int64
 
 func (w *world) table(what string) string { return fmt.Sprintf("%s_%d", what, w.id) }
 
-func TestEachDatabase(t *testing.T) { sqltest.Each(t, allCases) }
+func TestEachDatabase(t *testing.T) {
+	t.Parallel()
+	sqltest.Each(t, allCases)
+}
 
 func TestMySQL(t *testing.T) {
-	realserver.Slow(t)
+	t.Parallel()
 	allCases(t, sqltest.MySQL(t))
 }
 
@@ -43,6 +49,7 @@ func allCases(t *testing.T, b sqltest.Backend) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	t.Run("antipattern", func(t *testing.T) { antipatterns(t, b, rows) })
 	for name, test := range map[string]func(*testing.T, *world){
 		"a write needs a token not smaller than any seen": tokens,
 		"a write is one statement":                        oneStatement,

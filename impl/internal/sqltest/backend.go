@@ -63,7 +63,7 @@ func (b Backend) Scan(t testing.TB, query string, args []any, dest ...any) {
 	}
 }
 
-// Each runs test once for each available database, on a server of its own.
+// Each runs test once for each available database, in parallel, on a server of its own.
 func Each(t *testing.T, test func(t *testing.T, b Backend)) {
 	for _, b := range []struct {
 		name string
@@ -73,7 +73,10 @@ func Each(t *testing.T, test func(t *testing.T, b Backend)) {
 		{"postgres", Postgres},
 		{"mariadb", MariaDB},
 	} {
-		t.Run(b.name, func(t *testing.T) { test(t, b.open(t)) })
+		t.Run(b.name, func(t *testing.T) {
+			t.Parallel()
+			test(t, b.open(t))
+		})
 	}
 }
 

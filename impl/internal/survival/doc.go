@@ -2,8 +2,8 @@
 // disconnects, hangs and loses replies. Nobody may wait for ever, a holder must learn
 // of a loss in the documented time, and nothing may be left behind.
 //
-// The package has only tests. They spend their time waiting for real leases, so all
-// cases run at once, whatever -parallel says, and -short skips them. To run one:
+// The package has only tests, which run only if LOCKSTEP_REAL is set. They spend their time
+// waiting for real leases, so all cases run at once, whatever -parallel says. To run one:
 //
-//	go test -run TestSurvival/postgres/record/hang_holding
+//	LOCKSTEP_REAL=1 go test -run TestSurvival/postgres/record/hang_holding
 package survival

@@ -1,6 +1,7 @@
 package intable_test
 
 import (
+	"crypto/rand"
 	"database/sql"
 	"database/sql/driver"
 	"errors"
@@ -19,13 +20,18 @@ import (
 	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/textbook/intable"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(m)
+}
 
 const key = "order:1"
 
@@ -42,17 +48,17 @@ func TestConformance_embedded(t *testing.T) {
 }
 
 func TestConformance_real(t *testing.T) {
-	config, err := pgx.ParseConfig(realserver.Postgres(t).DSN())
+	config, err := pgx.ParseConfig(realserver.Postgres(t, "max_connections=200").DSN())
 	must(t, err)
 	// Wait for the reply to a cancelled statement. Abandoned, it could take the lock later, for one TTL.
 	config.BuildContextWatcherHandler = func(c *pgconn.PgConn) ctxwatch.Handler {
 		return &pgconn.DeadlineContextWatcherHandler{Conn: c.Conn(), DeadlineDelay: time.Minute}
 	}
-	database := stdlib.GetConnector(*config)
-	admin := connect(t, database)
-	exec(t, admin, strings.Join(schema(t), ""))
-	locktest.Run(t, locktest.Suite{Capabilities: capabilities, Start: func(t *testing.T) locktest.Backend {
-		exec(t, admin, "DELETE FROM locks")
+	locktest.Run(t, locktest.Suite{Capabilities: capabilities, In: contract.InParallel, Start: func(t *testing.T) locktest.Backend {
+		own, name := config.Copy(), "s"+strings.ToLower(rand.Text())
+		own.RuntimeParams["search_path"] = name // each check has a table of its own
+		database := stdlib.GetConnector(*own)
+		exec(t, connect(t, database), "CREATE SCHEMA "+name+";"+strings.Join(schema(t), ""))
 		return backend(t, database)
 	}})
 }

@@ -12,12 +12,17 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onetcd"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(m)
+}
 
 const key = "order:1"
 
@@ -30,7 +35,7 @@ func TestConformance(t *testing.T) {
 		Capabilities: locktest.Capabilities{
 			TTL: ttl, Grace: 2 * ttl, SessionBound: true, Fencing: true, Fair: true, ReportsHeld: true, FinishesRelease: true,
 		},
-		In: func(t *testing.T, check func(*testing.T)) { t.Parallel(); check(t) },
+		In: contract.InParallel,
 		Start: func(t *testing.T) locktest.Backend {
 			admin := connect(t, server)
 			return locktest.Backend{

@@ -13,13 +13,18 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
+	"github.com/lockstep-sim/lockstep/impl/internal/contract"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onredis"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testflag.MostlyWaiting()
+	goleak.VerifyTestMain(m)
+}
 
 const key = "order:1"
 
@@ -36,9 +41,9 @@ func TestConformance(t *testing.T) {
 			}})
 		})
 		t.Run(fmt.Sprint("real,fencing=", fencing), func(t *testing.T) {
-			options := redis.Options{Addr: realserver.Redis(t).Addr(), ContextTimeoutEnabled: true}
-			locktest.Run(t, locktest.Suite{Capabilities: caps, Start: func(t *testing.T) locktest.Backend {
-				return backend(t, options, fencing)
+			realserver.Slow(t)
+			locktest.Run(t, locktest.Suite{Capabilities: caps, In: contract.InParallel, Start: func(t *testing.T) locktest.Backend {
+				return backend(t, redis.Options{Addr: realserver.Redis(t).Addr(), ContextTimeoutEnabled: true}, fencing)
 			}})
 		})
 	}
@@ -46,7 +51,6 @@ func TestConformance(t *testing.T) {
 
 func backend(t *testing.T, options redis.Options, fencing bool) locktest.Backend {
 	admin := connect(t, options)
-	must(t, admin.FlushAll(t.Context()).Err())
 	return locktest.Backend{
 		Client: func(t *testing.T) (lock.Locker, func()) {
 			client := connect(t, options)

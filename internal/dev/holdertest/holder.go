@@ -24,8 +24,14 @@ type assignment struct {
 type Grant struct {
 	Owner string
 	Token lock.Token
-	// Fenced says whether there is a token.
+	// Fenced reports whether the holder hands its token to the test for a write.
 	Fenced bool
+}
+
+// A Writer is a locker whose holder writes by itself, guarded by its lease instead of
+// a token. A refused write returns lock.ErrNotHeld.
+type Writer interface {
+	Write(ctx context.Context, lease lock.Lease) error
 }
 
 // Outcome is what has become of a holder that was told to go on.
@@ -72,14 +78,15 @@ func hold(ctx context.Context, a assignment, open func(context.Context, []string
 	if err != nil {
 		return err
 	}
-	g := Grant{Owner: lease.Owner()}
-	g.Token, g.Fenced = lease.Token()
-	return goOn(ctx, newLine(os.Stdin, os.Stdout), g, lease)
+	writer, _ := locker.(Writer)
+	token, hasToken := lease.Token()
+	g := Grant{Owner: lease.Owner(), Token: token, Fenced: hasToken && writer == nil}
+	return goOn(ctx, newLine(os.Stdin, os.Stdout), g, lease, writer)
 }
 
 // goOn does what a program does that was stopped between two instructions: it
 // writes first and looks at its lease afterwards.
-func goOn(ctx context.Context, parent line, g Grant, lease lock.Lease) error {
+func goOn(ctx context.Context, parent line, g Grant, lease lock.Lease, writer Writer) error {
 	if err := parent.say(g); err != nil {
 		return err
 	}
@@ -87,7 +94,9 @@ func goOn(ctx context.Context, parent line, g Grant, lease lock.Lease) error {
 	if err := parent.hear(&struct{}{}); err != nil { // the word to go on
 		return err
 	}
-	if g.Fenced {
+	if writer != nil {
+		o.Refused = errors.Is(writer.Write(ctx, lease), lock.ErrNotHeld)
+	} else if g.Fenced {
 		if err := errors.Join(parent.say(g.Token), parent.hear(&o.Refused)); err != nil {
 			return err
 		}

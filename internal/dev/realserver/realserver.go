@@ -53,3 +53,11 @@ func Slow(t testing.TB) {
 		t.Skipf("a test on real servers: set %s=1 to run it", variable)
 	}
 }
+
+// Need skips or fails the test as for a missing server, if the search for pkg returned err.
+func Need(o Owner, pkg string, err error) {
+	o.Helper()
+	if err != nil {
+		missing(o, pkg, err.Error())
+	}
+}

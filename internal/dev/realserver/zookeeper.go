@@ -53,9 +53,8 @@ func ZooKeeper(o Owner, prepare ...func(dataDir string) error) *ZooKeeperServer 
 	o.Helper()
 	java := find(o, "ZooKeeper", "java")
 	for _, jar := range debianJars {
-		if _, err := os.Stat(jar); err != nil {
-			missing(o, "ZooKeeper", jar+" is not there")
-		}
+		_, err := os.Stat(jar)
+		Need(o, "ZooKeeper", err)
 	}
 	s := &ZooKeeperServer{newServer(o, zooKeeperReady)}
 	s.write(o, zooKeeperSettings, "")

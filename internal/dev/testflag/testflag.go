@@ -18,3 +18,7 @@ func Default(values map[string]string) {
 		}
 	}
 }
+
+// MostlyWaiting lets eight parallel tests run at once, however few cores there are.
+// It is for packages whose tests wait for leases to expire in real time.
+func MostlyWaiting() { Default(map[string]string{"test.parallel": "8"}) }

@@ -1,4 +1,4 @@
-package antipattern_test
+package redislock_test
 
 import (
 	"context"
@@ -8,17 +8,12 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
-	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/antipattern"
 )
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
-
-const key = "lock:order:1"
 
 // maker builds a lock; all of them take the same arguments.
 type maker func(redislock.Client, redislock.Config) (lock.Locker, error)
@@ -37,22 +32,22 @@ var (
 	tokenReadLater    = as(antipattern.NewTokenReadLater)
 )
 
-var all = map[string]maker{
+var wrongLocks = map[string]maker{
 	"Mutex": mutex, "SetnxExpire": setnxExpire, "PlainDelete": plainDelete, "GetThenDelete": getThenDelete,
 	"RenewWithoutOwner": renewWithoutOwner, "UnstoppedWatchdog": unstoppedWatchdog,
 	"TokenReadLater": tokenReadLater,
 }
 
-// world is one miniredis in virtual time, and its clients.
-type world struct {
+// wrongWorld is one miniredis in virtual time, and its clients.
+type wrongWorld struct {
 	t      *testing.T
 	server *redisd.Server
 	admin  *redis.Client
 }
 
-func inVirtualTime(t *testing.T, test func(t *testing.T, w *world)) {
+func inWrongWorld(t *testing.T, test func(t *testing.T, w *wrongWorld)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{t: t, server: redisd.InMemory()}
+		w := &wrongWorld{t: t, server: redisd.InMemory()}
 		t.Cleanup(w.server.Close)
 		w.admin = w.client(nil)
 		test(t, w)
@@ -60,7 +55,7 @@ func inVirtualTime(t *testing.T, test func(t *testing.T, w *world)) {
 }
 
 // client makes a client of its own. hook, if any, is on the way of its requests.
-func (w *world) client(hook middleware) *redis.Client {
+func (w *wrongWorld) client(hook middleware) *redis.Client {
 	rdb := w.server.Client()
 	w.t.Cleanup(func() { _ = rdb.Close() }) // some tests close it themselves
 	if hook != nil {
@@ -69,7 +64,7 @@ func (w *world) client(hook middleware) *redis.Client {
 	return rdb
 }
 
-func (w *world) lock(construct maker, cfg redislock.Config, hook middleware) lock.Locker {
+func (w *wrongWorld) lock(construct maker, cfg redislock.Config, hook middleware) lock.Locker {
 	w.t.Helper()
 	l, err := construct(w.client(hook), cfg)
 	if err != nil {
@@ -78,18 +73,9 @@ func (w *world) lock(construct maker, cfg redislock.Config, hook middleware) loc
 	return l
 }
 
-func (w *world) owner() string { return w.admin.Get(w.t.Context(), key).Val() }
+func (w *wrongWorld) owner() string { return w.admin.Get(w.t.Context(), key).Val() }
 
-func (w *world) pttl() time.Duration { return w.admin.PTTL(w.t.Context(), key).Val() }
-
-func acquire(t *testing.T, l lock.Locker, opts ...lock.Option) lock.Lease {
-	t.Helper()
-	lease, err := l.Acquire(t.Context(), key, opts...)
-	if err != nil {
-		t.Fatalf("Acquire = %v", err)
-	}
-	return lease
-}
+func (w *wrongWorld) pttl() time.Duration { return w.admin.PTTL(w.t.Context(), key).Val() }
 
 // pass lets virtual time go by.
 func pass(d time.Duration) { <-time.After(d) }
@@ -130,9 +116,9 @@ func crashAt(name string) middleware {
 
 // Each is a working lock as long as nothing goes wrong.
 func TestWithoutFaultsEachIsALock(t *testing.T) {
-	for name, construct := range all {
+	for name, construct := range wrongLocks {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				rdb := w.client(nil)
 				l, err := construct(rdb, redislock.Config{TTL: 3 * time.Second})
 				if err != nil {
@@ -170,8 +156,8 @@ func TestWithoutFaultsEachIsALock(t *testing.T) {
 }
 
 func TestEachRefusesWhatTheMutexRefuses(t *testing.T) {
-	for name, construct := range all {
-		inVirtualTime(t, func(t *testing.T, w *world) {
+	for name, construct := range wrongLocks {
+		inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 			if _, err := construct(w.admin, redislock.Config{TTL: time.Millisecond}); !errors.Is(err, lock.ErrInvalid) {
 				t.Errorf("%s with a TTL of 1ms = %v, want ErrInvalid", name, err)
 			}

@@ -1,20 +1,20 @@
-package mysql_test
+package drivers_test
 
 import (
 	"context"
 	"strings"
 	"testing"
 
-	_ "github.com/lockstep-sim/lockstep/impl/drivers/mysql"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func TestOpen_table(t *testing.T) {
+func TestOpen_mariadbTable(t *testing.T) {
 	t.Parallel()
 	b := sqltest.MariaDB(t)
 	url := func(user string) string { return "mysql://" + user + "@" + b.Server.Addr() + "/lockstep?tls=false" }
 	sqltest.Use(t, url("lockstep:lockstep"))
+	works(t, "mysql://lockstep:lockstep@"+b.Server.Addr()+"/lockstep?ttl=5s")
 
 	sqltest.Refused(t, url("lockstep:lockstep")+"&table=order", `"order" seems to be a reserved word`)
 	sqltest.Refused(t, url("app"), "Access denied")

@@ -1,4 +1,4 @@
-package antipattern_test
+package etcdlock_test
 
 import (
 	"errors"
@@ -14,7 +14,7 @@ import (
 // Both mutexes let two callers of one session in, and the first release frees the lock.
 func TestSessionKey_likeEtcdsOwnMutex(t *testing.T) {
 	t.Parallel()
-	w, ctx := newWorld(t), t.Context()
+	w, ctx := newWrongWorld(t), t.Context()
 	want := func(got, want error) {
 		t.Helper()
 		if !errors.Is(got, want) {

@@ -1,4 +1,4 @@
-package antipattern_test
+package consullock_test
 
 import (
 	"context"
@@ -9,15 +9,12 @@ import (
 	"time"
 
 	"github.com/hashicorp/consul/api"
-	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/consullock"
 	"github.com/lockstep-sim/lockstep/impl/consullock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 var background = context.Background()
 

@@ -1,4 +1,4 @@
-package postgres_test
+package drivers_test
 
 import (
 	"errors"
@@ -10,7 +10,6 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
 
-	_ "github.com/lockstep-sim/lockstep/impl/drivers/postgres"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
@@ -20,7 +19,7 @@ func tableURL(user string, hosts ...string) string {
 	return "postgres://" + user + "@" + strings.Join(hosts, ",") + "/postgres?sslmode=disable"
 }
 
-func TestOpen_table(t *testing.T) {
+func TestOpen_postgresTable(t *testing.T) {
 	t.Parallel()
 	b := sqltest.Postgres(t)
 	server := b.Server.(*realserver.PostgresServer)

@@ -1,4 +1,4 @@
-package antipattern_test
+package etcdlock_test
 
 import (
 	"context"
@@ -24,7 +24,7 @@ func TestHerdWatchWakesEveryWaiterAtARelease(t *testing.T) {
 		{"etcdlock", correct, 2, 1},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newWrongWorld(t)
 			holder, _ := w.lock(tc.kind, etcdlock.Config{})
 			held := w.acquire(holder)
 			var spies []*spy
@@ -93,7 +93,7 @@ func TestWatchGapWaitsForALockThatIsFree(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newWrongWorld(t)
 			holder, _ := w.lock(tc.kind, etcdlock.Config{})
 			held := w.acquire(holder)
 			waiter, s := w.lock(tc.kind, etcdlock.Config{})
@@ -127,7 +127,7 @@ func TestGrantedWithoutKeyLetsTwoIn(t *testing.T) {
 		{"etcdlock", correct, 2, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newWrongWorld(t)
 			first, _ := w.lock(tc.kind, etcdlock.Config{})
 			held := w.acquire(first)
 			before := w.keys()
@@ -173,7 +173,7 @@ func TestUnconditionalDeleteFreesTheSuccessorsLock(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newWrongWorld(t)
 			l, _ := w.lock(tc.kind, etcdlock.Config{})
 			a := w.acquire(l)
 			w.expire(nil)
@@ -211,7 +211,7 @@ func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
 		{"etcdlock", correct, false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := newWorld(t)
+			w := newWrongWorld(t)
 			// The wrong locks do not retry, so a slow request must not time out.
 			l, s := w.lock(tc.kind, etcdlock.Config{TTL: 2 * time.Second, RequestTimeout: 1900 * time.Millisecond})
 			a := w.acquire(l)
@@ -236,7 +236,7 @@ func TestIgnoreKeepAliveGoesOnWithoutALease(t *testing.T) {
 
 func TestPlainPutWritesWithoutTheLock(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newWrongWorld(t)
 	l, s := w.lock(correct, etcdlock.Config{})
 	a := w.acquire(l)
 	w.expire(nil)
@@ -250,7 +250,7 @@ func TestPlainPutWritesWithoutTheLock(t *testing.T) {
 
 func TestWatchPastNeedsWatchesFromThePast(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
+	w := newWrongWorld(t)
 	var onlyNow struct{ etcdlock.Store }
 	onlyNow.Store = etcdlock.NewStore(w.client)
 	if _, err := antipattern.NewWatchPast(onlyNow, etcdlock.Config{}); !errors.Is(err, lock.ErrInvalid) {

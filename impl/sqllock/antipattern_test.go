@@ -1,4 +1,4 @@
-package antipattern_test
+package sqllock_test
 
 import (
 	"context"
@@ -6,8 +6,6 @@ import (
 	"errors"
 	"testing"
 	"time"
-
-	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
@@ -17,17 +15,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
-
-const key = "lock:order:1"
-
-// world is a database with a lock table, and the right lock on it.
-type world struct {
+// wrongWorld is a database with a lock table, and the right lock on it.
+type wrongWorld struct {
 	sqltest.Backend
 	right *sqllock.Mutex
 }
 
-func newWorld(t *testing.T, b sqltest.Backend) *world {
+func newWrongWorld(t *testing.T, b sqltest.Backend) *wrongWorld {
 	t.Helper()
 	right, err := sqllock.New(b.DB, sqllock.Config{Dialect: b.Dialect, NoRenew: true})
 	if err != nil {
@@ -37,22 +31,22 @@ func newWorld(t *testing.T, b sqltest.Backend) *world {
 		t.Fatal(err)
 	}
 	b.Exec(t, "DELETE FROM "+sqllock.DefaultTable)
-	return &world{b, right}
+	return &wrongWorld{b, right}
 }
 
-func (w *world) owner(t *testing.T) (owner string) {
+func (w *wrongWorld) owner(t *testing.T) (owner string) {
 	t.Helper()
 	w.Scan(t, "SELECT owner FROM "+sqllock.DefaultTable+" WHERE name = ?", []any{key}, &owner)
 	return owner
 }
 
-func (w *world) age(t *testing.T, by time.Duration) {
+func (w *wrongWorld) age(t *testing.T, by time.Duration) {
 	t.Helper()
 	w.Exec(t, "UPDATE "+sqllock.DefaultTable+" SET expires_ms = expires_ms - ?", by.Milliseconds())
 }
 
 func build[L lock.Locker](
-	t *testing.T, w *world, construct func(*sql.DB, sqllock.Config) (L, error), cfg sqllock.Config,
+	t *testing.T, w *wrongWorld, construct func(*sql.DB, sqllock.Config) (L, error), cfg sqllock.Config,
 ) lock.Locker {
 	t.Helper()
 	cfg.Dialect, cfg.NoRenew = w.Dialect, true
@@ -63,7 +57,7 @@ func build[L lock.Locker](
 	return l
 }
 
-func acquire(t *testing.T, l lock.Locker) lock.Lease {
+func acquireForAnHour(t *testing.T, l lock.Locker) lock.Lease {
 	t.Helper()
 	lease, err := l.TryAcquire(t.Context(), key, lock.WithTTL(time.Hour))
 	if err != nil {
@@ -72,24 +66,23 @@ func acquire(t *testing.T, l lock.Locker) lock.Lease {
 	return lease
 }
 
-func TestEachDatabase(t *testing.T) {
-	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
-		for name, test := range map[string]func(*testing.T, *world){
-			"expiry assigned before the owner":    expiryFirst,
-			"expiry by the application's clock":   applicationClock,
-			"release by name alone":               releaseWithoutOwner,
-			"a row without an expiry":             insertOnly,
-			"clean-up in two steps":               twoStepCleanUp,
-			"write without a version":             unversioned,
-			"version on another row":              versionElsewhere,
-			"without a mistake's cause all works": ordinaryUse,
-		} {
-			t.Run(name, func(t *testing.T) { test(t, newWorld(t, b)) })
-		}
-	})
+// antipatterns runs the wrong locks, on the default table.
+func antipatterns(t *testing.T, b sqltest.Backend) {
+	for name, test := range map[string]func(*testing.T, *wrongWorld){
+		"expiry assigned before the owner":    expiryFirst,
+		"expiry by the application's clock":   applicationClock,
+		"release by name alone":               releaseWithoutOwner,
+		"a row without an expiry":             insertOnly,
+		"clean-up in two steps":               twoStepCleanUp,
+		"write without a version":             unversioned,
+		"version on another row":              versionElsewhere,
+		"without a mistake's cause all works": ordinaryUse,
+	} {
+		t.Run(name, func(t *testing.T) { test(t, newWrongWorld(t, b)) })
+	}
 }
 
-func expiryFirst(t *testing.T, w *world) {
+func expiryFirst(t *testing.T, w *wrongWorld) {
 	if w.Kind() != dialect.KindMySQL {
 		_, err := antipattern.NewExpiryFirst(w.DB, sqllock.Config{Dialect: w.Dialect})
 		if !errors.Is(err, lock.ErrInvalid) {
@@ -98,9 +91,9 @@ func expiryFirst(t *testing.T, w *world) {
 		return
 	}
 	l := build(t, w, antipattern.NewExpiryFirst, sqllock.Config{})
-	a := acquire(t, l)
+	a := acquireForAnHour(t, l)
 	w.age(t, 2*time.Hour)
-	b := acquire(t, l) // "granted"
+	b := acquireForAnHour(t, l) // "granted"
 	if got := w.owner(t); got != a.Owner() || got == b.Owner() {
 		t.Errorf("the row belongs to %q; the mistake leaves it with the old owner %q", got, a.Owner())
 	}
@@ -117,10 +110,10 @@ type fast struct {
 
 func (f fast) Now() time.Time { return f.Clock.Now().Add(f.by) }
 
-func applicationClock(t *testing.T, w *world) {
-	a := acquire(t, build(t, w, antipattern.NewApplicationClock, sqllock.Config{}))
+func applicationClock(t *testing.T, w *wrongWorld) {
+	a := acquireForAnHour(t, build(t, w, antipattern.NewApplicationClock, sqllock.Config{}))
 	ahead := sqllock.Config{Clock: fast{clock.Real(), 2 * time.Hour}}
-	b := acquire(t, build(t, w, antipattern.NewApplicationClock, ahead))
+	b := acquireForAnHour(t, build(t, w, antipattern.NewApplicationClock, ahead))
 	if a.Err() != nil || b.Err() != nil {
 		t.Errorf("A: %v, B: %v; the mistake gives two believers", a.Err(), b.Err())
 	}
@@ -129,45 +122,45 @@ func applicationClock(t *testing.T, w *world) {
 	}
 }
 
-func releaseWithoutOwner(t *testing.T, w *world) {
+func releaseWithoutOwner(t *testing.T, w *wrongWorld) {
 	l := build(t, w, antipattern.NewReleaseWithoutOwner, sqllock.Config{})
-	a := acquire(t, l)
+	a := acquireForAnHour(t, l)
 	w.age(t, 2*time.Hour)
-	acquire(t, w.right)
+	acquireForAnHour(t, w.right)
 	if err := a.Release(t.Context()); err != nil {
 		t.Errorf("A's release = %v; the mistake reports success", err)
 	}
-	acquire(t, w.right) // beside the one that holds it
+	acquireForAnHour(t, w.right) // beside the one that holds it
 }
 
-func insertOnly(t *testing.T, w *world) {
+func insertOnly(t *testing.T, w *wrongWorld) {
 	l := build(t, w, antipattern.NewInsertOnly, sqllock.Config{})
-	acquire(t, l) // and dies
+	acquireForAnHour(t, l) // and dies
 	w.age(t, 24*365*time.Hour)
 	if _, err := l.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
 		t.Errorf("a year later TryAcquire = %v; the mistake leaves the row for ever", err)
 	}
 }
 
-func twoStepCleanUp(t *testing.T, w *world) {
-	acquire(t, w.right)
+func twoStepCleanUp(t *testing.T, w *wrongWorld) {
+	acquireForAnHour(t, w.right)
 	w.age(t, 3*time.Hour)
 	job, err := antipattern.NewTwoStepCleanUp(w.DB, sqllock.Config{Dialect: w.Dialect})
 	if err != nil {
 		t.Fatal(err)
 	}
 	w.Tap.On("DELETE", func(_ context.Context, send func() error) error {
-		acquire(t, w.right)
+		acquireForAnHour(t, w.right)
 		return send()
 	})
 	deleted, err := job.CleanUp(t.Context(), time.Minute)
 	if err != nil || deleted != 1 {
 		t.Fatalf("CleanUp = %d, %v; want 1", deleted, err)
 	}
-	acquire(t, w.right) // beside the one that has just been granted it
+	acquireForAnHour(t, w.right) // beside the one that has just been granted it
 }
 
-func (w *world) accounts(t *testing.T) sqllock.Versioned[int64] {
+func (w *wrongWorld) accounts(t *testing.T) sqllock.Versioned[int64] {
 	t.Helper()
 	w.Exec(t, "DROP TABLE IF EXISTS accounts")
 	w.Exec(t, "CREATE TABLE accounts (id INTEGER NOT NULL PRIMARY KEY, balance BIGINT NOT NULL, version BIGINT NOT NULL)")
@@ -177,7 +170,7 @@ func (w *world) accounts(t *testing.T) sqllock.Versioned[int64] {
 	}
 }
 
-func unversioned(t *testing.T, w *world) {
+func unversioned(t *testing.T, w *wrongWorld) {
 	accounts := antipattern.Unversioned[int64]{Versioned: w.accounts(t)}
 	balance, version, err := accounts.Read(t.Context(), 1)
 	if err != nil {
@@ -193,7 +186,7 @@ func unversioned(t *testing.T, w *world) {
 	}
 }
 
-func versionElsewhere(t *testing.T, w *world) {
+func versionElsewhere(t *testing.T, w *wrongWorld) {
 	accounts := w.accounts(t)
 	w.Exec(t, "DROP TABLE IF EXISTS guards")
 	w.Exec(t, "CREATE TABLE guards (id INTEGER NOT NULL PRIMARY KEY, note VARCHAR(9) NOT NULL, version BIGINT NOT NULL)")
@@ -222,7 +215,7 @@ func versionElsewhere(t *testing.T, w *world) {
 }
 
 // Each mistake goes unnoticed as long as nothing goes wrong.
-func ordinaryUse(t *testing.T, w *world) {
+func ordinaryUse(t *testing.T, w *wrongWorld) {
 	lockers := map[string]lock.Locker{
 		"ApplicationClock":    build(t, w, antipattern.NewApplicationClock, sqllock.Config{}),
 		"ReleaseWithoutOwner": build(t, w, antipattern.NewReleaseWithoutOwner, sqllock.Config{}),
@@ -233,7 +226,7 @@ func ordinaryUse(t *testing.T, w *world) {
 	}
 	for name, l := range lockers {
 		w.Exec(t, "DELETE FROM "+sqllock.DefaultTable)
-		lease := acquire(t, l)
+		lease := acquireForAnHour(t, l)
 		if _, err := l.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
 			t.Errorf("%s: a second TryAcquire = %v, want lock.ErrNotAcquired", name, err)
 		}

@@ -1,4 +1,4 @@
-package antipattern_test
+package lock_test
 
 import (
 	"testing"

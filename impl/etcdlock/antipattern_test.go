@@ -1,4 +1,4 @@
-package antipattern_test
+package etcdlock_test
 
 import (
 	"context"
@@ -8,15 +8,11 @@ import (
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
-	"go.uber.org/goleak"
 
-	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // maker builds a lock; all of them take the same arguments.
 type maker func(etcdlock.Store, etcdlock.Config) (lock.Locker, error)
@@ -35,33 +31,17 @@ var (
 	ignoreKeepAlive     = as(antipattern.NewIgnoreKeepAlive)
 )
 
-var all = map[string]maker{
+var wrongLocks = map[string]maker{
 	"HerdWatch": herdWatch, "WatchGap": watchGap, "WatchPast": watchPast, "GrantedWithoutKey": grantedWithoutKey,
 	"UnconditionalDelete": unconditionalDelete, "IgnoreKeepAlive": ignoreKeepAlive,
 }
 
 const key = "lock:order:1"
 
-// world is a real etcd server and a client of it.
-type world struct {
-	t      *testing.T
-	client *clientv3.Client
-}
+// wrongWorld is a world whose locks are built by a maker and use one key.
+type wrongWorld struct{ *world }
 
-func newWorld(t *testing.T) *world {
-	t.Helper()
-	server, err := etcd.Start(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { server.Close() })
-	client, err := server.NewClient()
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { client.Close() })
-	return &world{t: t, client: client}
-}
+func newWrongWorld(t *testing.T) *wrongWorld { return &wrongWorld{newWorld(t)} }
 
 // spy is a store of one client: it counts, and can be made to act before a
 // watch is opened.
@@ -98,7 +78,7 @@ func (s *spy) KeepAlive(ctx context.Context, id etcdlock.LeaseID) (time.Duration
 }
 
 // lock makes a lock of the given kind and the spy on its requests.
-func (w *world) lock(construct maker, cfg etcdlock.Config) (lock.Locker, *spy) {
+func (w *wrongWorld) lock(construct maker, cfg etcdlock.Config) (lock.Locker, *spy) {
 	w.t.Helper()
 	s := &spy{Store: etcdlock.NewStore(w.client)}
 	l, err := construct(s, cfg)
@@ -111,7 +91,7 @@ func (w *world) lock(construct maker, cfg etcdlock.Config) (lock.Locker, *spy) {
 	return l, s
 }
 
-func (w *world) acquire(l lock.Locker) lock.Lease {
+func (w *wrongWorld) acquire(l lock.Locker) lock.Lease {
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.t.Context(), 20*time.Second)
 	defer cancel()
@@ -122,21 +102,16 @@ func (w *world) acquire(l lock.Locker) lock.Lease {
 	return lease
 }
 
-func (w *world) release(lease lock.Lease) {
+func (w *wrongWorld) release(lease lock.Lease) {
 	w.t.Helper()
 	if err := lease.Release(context.Background()); err != nil {
 		w.t.Errorf("Release = %v", err)
 	}
 }
 
-type result struct {
-	lease lock.Lease
-	err   error
-}
-
 // wait starts an Acquire and returns once it has opened its watch and looked
 // again.
-func (w *world) wait(ctx context.Context, l lock.Locker, s *spy, looks int32) <-chan result {
+func (w *wrongWorld) wait(ctx context.Context, l lock.Locker, s *spy, looks int32) <-chan result {
 	w.t.Helper()
 	out := make(chan result, 1)
 	go func() {
@@ -147,19 +122,7 @@ func (w *world) wait(ctx context.Context, l lock.Locker, s *spy, looks int32) <-
 	return out
 }
 
-func (w *world) eventually(what string, holds func() bool) {
-	w.t.Helper()
-	timeout := time.After(20 * time.Second)
-	for tick := time.Tick(2 * time.Millisecond); !holds(); {
-		select {
-		case <-tick:
-		case <-timeout:
-			w.t.Fatalf("never came about: %s", what)
-		}
-	}
-}
-
-func (w *world) granted(c <-chan result) lock.Lease {
+func (w *wrongWorld) granted(c <-chan result) lock.Lease {
 	w.t.Helper()
 	select {
 	case r := <-c:
@@ -174,7 +137,7 @@ func (w *world) granted(c <-chan result) lock.Lease {
 }
 
 // keys lists the keys of the lock with the leases that they are bound to.
-func (w *world) keys() map[string]clientv3.LeaseID {
+func (w *wrongWorld) keys() map[string]clientv3.LeaseID {
 	w.t.Helper()
 	res, err := w.client.Get(context.Background(), key, clientv3.WithPrefix())
 	if err != nil {
@@ -188,7 +151,7 @@ func (w *world) keys() map[string]clientv3.LeaseID {
 }
 
 // expire ends the leases of all keys but those given.
-func (w *world) expire(except map[string]clientv3.LeaseID) {
+func (w *wrongWorld) expire(except map[string]clientv3.LeaseID) {
 	w.t.Helper()
 	for name, id := range w.keys() {
 		if _, spared := except[name]; spared {
@@ -203,9 +166,9 @@ func (w *world) expire(except map[string]clientv3.LeaseID) {
 // Each is a working lock as long as nothing goes wrong, and cleans up.
 func TestWithoutFaultsEachIsALock(t *testing.T) {
 	t.Parallel()
-	for name, construct := range all {
+	for name, construct := range wrongLocks {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
+			w := &wrongWorld{newOwnWorld(t)}
 			l, _ := w.lock(construct, etcdlock.Config{})
 			a := w.acquire(l)
 			if _, err := l.TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrNotAcquired) {
@@ -255,8 +218,8 @@ func looks(name string) int32 {
 
 func TestEachRefusesWhatItDoesNotSupport(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	for name, construct := range all {
+	w := newWrongWorld(t)
+	for name, construct := range wrongLocks {
 		l, _ := w.lock(construct, etcdlock.Config{})
 		for _, opt := range []lock.Option{lock.WithOwner("me"), lock.WithFixedLease(time.Second)} {
 			if _, err := l.Acquire(t.Context(), key, opt); !errors.Is(err, lock.ErrInvalid) {

@@ -1,4 +1,4 @@
-package etcd
+package drivers_test
 
 import (
 	"context"
@@ -13,7 +13,8 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-func TestOpen_restrictedUser(t *testing.T) {
+func TestOpen_etcdRestrictedUser(t *testing.T) {
+	t.Parallel()
 	ctx := t.Context()
 	must := func(_ any, err error) {
 		t.Helper()

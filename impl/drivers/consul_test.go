@@ -1,4 +1,4 @@
-package consul
+package drivers_test
 
 import (
 	"context"
@@ -15,15 +15,8 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-// restricted starts a real server, and returns its address and a token for keys below locks/.
-func restricted(t *testing.T) (addr, token string) {
+// restrictedConsul starts a real server, and returns its address and a token for keys below locks/.
+func restrictedConsul(t *testing.T) (addr, token string) {
 	const root = "root"
 	addr = realserver.Consul(t, func(c *testutil.TestServerConfig) {
 		c.ACL.Enabled, c.ACL.DefaultPolicy = true, "deny"
@@ -40,8 +33,9 @@ func restricted(t *testing.T) (addr, token string) {
 	return addr, created.SecretID
 }
 
-func TestOpen_restrictedUser(t *testing.T) {
-	addr, token := restricted(t)
+func TestOpen_consulRestrictedUser(t *testing.T) {
+	t.Parallel()
+	addr, token := restrictedConsul(t)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	refused := func(want string, err error) {

@@ -1,4 +1,4 @@
-package antipattern_test
+package redislock_test
 
 import (
 	"context"
@@ -29,7 +29,7 @@ func TestACrashBeforeExpireLeavesALockForEver(t *testing.T) {
 		"Mutex":                     {mutex, "evalsha", 30 * time.Second, 30 * time.Second, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				a := w.lock(c.construct, redislock.Config{TTL: c.ttl}, crashAt(c.crashAt))
 				lease, err := a.TryAcquire(t.Context(), key)
 				if (err == nil) != c.wantEntry {
@@ -64,7 +64,7 @@ func TestADeleteHitsTheSuccessor(t *testing.T) {
 		"Mutex":         {mutex, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				a := w.lock(c.construct, redislock.Config{TTL: 300 * time.Millisecond, NoRenew: true}, nil)
 				b := w.lock(mutex, redislock.Config{TTL: 5 * time.Second, NoRenew: true}, nil)
 				lease := acquire(t, a)
@@ -93,7 +93,7 @@ func TestAPauseBetweenGetAndDelHitsTheSuccessor(t *testing.T) {
 		"Mutex":         {mutex, "evalsha", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				b := w.lock(mutex, redislock.Config{TTL: 5 * time.Second, NoRenew: true}, nil)
 				var successor lock.Lease
 				a := w.lock(c.construct, redislock.Config{TTL: 300 * time.Millisecond, NoRenew: true}, func(name string, send func() error) error {
@@ -112,7 +112,7 @@ func TestAPauseBetweenGetAndDelHitsTheSuccessor(t *testing.T) {
 }
 
 // checkSuccessor asserts that the successor's lock was deleted, or was not.
-func checkSuccessor(t *testing.T, w *world, successor lock.Lease, deleted bool) {
+func checkSuccessor(t *testing.T, w *wrongWorld, successor lock.Lease, deleted bool) {
 	t.Helper()
 	if got := w.owner() == ""; got != deleted {
 		t.Errorf("the successor's lock was deleted: %v, want %v", got, deleted)
@@ -140,7 +140,7 @@ func TestARenewalLengthensTheSuccessor(t *testing.T) {
 		"Mutex":             {mutex, 900 * time.Millisecond},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				a := w.lock(c.construct, redislock.Config{TTL: 3 * time.Second, NoRenew: true}, nil)
 				b := w.lock(mutex, redislock.Config{TTL: 2 * time.Second, NoRenew: true}, nil)
 				lease := acquire(t, a)
@@ -170,7 +170,7 @@ func TestAWatchdogThatOutlivesItsLeaseKeepsTheDeadAlive(t *testing.T) {
 		"Mutex":             {mutex, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				process := w.client(nil)
 				a, err := c.construct(process, redislock.Config{})
 				if err != nil {
@@ -213,7 +213,7 @@ func TestATokenReadLaterIsTheSuccessors(t *testing.T) {
 		"Mutex":          {mutex, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				cfg := redislock.Config{TTL: time.Second, NoRenew: true, Fencing: true}
 				a := acquire(t, w.lock(c.construct, cfg, nil))
 				pass(2 * time.Second) // A is paused, its lease ends

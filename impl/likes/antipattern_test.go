@@ -1,12 +1,10 @@
-package antipattern_test
+package likes_test
 
 import (
 	"context"
 	"errors"
 	"sync"
 	"testing"
-
-	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/likes"
@@ -16,10 +14,6 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
-
-var press = likes.Like{Post: 1, Person: "ann"}
 
 // order is a way to put the lock and the transaction together.
 type order func(context.Context, *likes.Service, lock.Locker, string, likes.Like) error
@@ -35,27 +29,23 @@ type world struct {
 	locker  *sqllock.Mutex
 }
 
-// TestEachDatabase leaves SQLite out: only one of its transactions can write at a
+// antipatterns leaves SQLite out: only one of its transactions can write at a
 // time, so that a lock has nothing to do there.
-func TestEachDatabase(t *testing.T) {
-	for name, open := range map[string]func(testing.TB) sqltest.Backend{
-		"postgres": sqltest.Postgres, "mariadb": sqltest.MariaDB,
-	} {
-		t.Run(name, func(t *testing.T) {
-			b := open(t)
-			t.Run("released inside", func(t *testing.T) { inTheGap(t, newWorld(t, b), antipattern.ReleaseInside) })
-			t.Run("declarative", func(t *testing.T) { inTheGap(t, newWorld(t, b), antipattern.Declarative) })
-			t.Run("early snapshot", func(t *testing.T) {
-				// The databases' defaults: only InnoDB's is repeatable read.
-				want := int64(1)
-				if b.Kind() == dialect.KindMySQL {
-					want = 2
-				}
-				waiting(t, newWorld(t, b), antipattern.EarlySnapshot, want)
-			})
-			t.Run("lock outside", func(t *testing.T) { waiting(t, newWorld(t, b), outside, 1) })
-		})
+func antipatterns(t *testing.T, b sqltest.Backend) {
+	if b.Kind() == dialect.KindSQLite {
+		return
 	}
+	t.Run("released inside", func(t *testing.T) { inTheGap(t, newWorld(t, b), antipattern.ReleaseInside) })
+	t.Run("declarative", func(t *testing.T) { inTheGap(t, newWorld(t, b), antipattern.Declarative) })
+	t.Run("early snapshot", func(t *testing.T) {
+		// The databases' defaults: only InnoDB's is repeatable read.
+		want := int64(1)
+		if b.Kind() == dialect.KindMySQL {
+			want = 2
+		}
+		waiting(t, newWorld(t, b), antipattern.EarlySnapshot, want)
+	})
+	t.Run("lock outside", func(t *testing.T) { waiting(t, newWorld(t, b), outside, 1) })
 }
 
 func newWorld(t *testing.T, b sqltest.Backend) *world {

@@ -1,11 +1,9 @@
-package antipattern_test
+package sqlfencing_test
 
 import (
 	"context"
 	"errors"
 	"testing"
-
-	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing"
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
@@ -14,20 +12,13 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
-
-func TestEachDatabase(t *testing.T) {
-	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
-		rows, err := rowlock.New(b.DB, rowlock.Config{Dialect: b.Dialect})
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Run("check, then write", func(t *testing.T) { checkThenWrite(t, b, rows) })
-		t.Run("plain upsert", func(t *testing.T) { plainUpsert(t, rows) })
-	})
+// antipatterns runs the wrong ways to fence a write.
+func antipatterns(t *testing.T, b sqltest.Backend, rows *rowlock.DB) {
+	t.Run("check, then write", func(t *testing.T) { checkThenWrite(t, b, rows) })
+	t.Run("plain upsert", func(t *testing.T) { plainUpsert(t, rows) })
 }
 
-func resource(t *testing.T, rows *rowlock.DB, table string) *sqlfencing.Resource {
+func resourceWithX(t *testing.T, rows *rowlock.DB, table string) *sqlfencing.Resource {
 	t.Helper()
 	r := sqlfencing.NewResource(rows, table)
 	if err := r.CreateSchema(t.Context()); err != nil {
@@ -39,7 +30,7 @@ func resource(t *testing.T, rows *rowlock.DB, table string) *sqlfencing.Resource
 	return r
 }
 
-func wantValue(t *testing.T, r *sqlfencing.Resource, want int64) {
+func wantX(t *testing.T, r *sqlfencing.Resource, want int64) {
 	t.Helper()
 	if got, err := r.Read(t.Context(), "x"); err != nil || got != want {
 		t.Errorf("value %d, %v; want %d", got, err, want)
@@ -47,7 +38,7 @@ func wantValue(t *testing.T, r *sqlfencing.Resource, want int64) {
 }
 
 func checkThenWrite(t *testing.T, b sqltest.Backend, rows *rowlock.DB) {
-	r := resource(t, rows, "check_then_write")
+	r := resourceWithX(t, rows, "check_then_write")
 	wrong := antipattern.CheckThenWrite{Conn: rows, Table: "check_then_write"}
 	b.Tap.On("UPDATE", func(ctx context.Context, send func() error) error {
 		if err := r.Write(ctx, "x", 34, 34); err != nil {
@@ -58,7 +49,7 @@ func checkThenWrite(t *testing.T, b sqltest.Backend, rows *rowlock.DB) {
 	if err := wrong.Write(t.Context(), "x", 33, 33); err != nil {
 		t.Errorf("the stale write returned %v; the mistake accepts it", err)
 	}
-	wantValue(t, r, 33) // the newer holder's 34 is gone
+	wantX(t, r, 33) // the newer holder's 34 is gone
 	if err := r.Write(t.Context(), "x", 35, 35); err != nil {
 		t.Fatal(err)
 	}
@@ -68,16 +59,16 @@ func checkThenWrite(t *testing.T, b sqltest.Backend, rows *rowlock.DB) {
 }
 
 func plainUpsert(t *testing.T, rows *rowlock.DB) {
-	r := resource(t, rows, "plain_upsert")
+	r := resourceWithX(t, rows, "plain_upsert")
 	wrong := antipattern.PlainUpsert{Conn: rows, Table: "plain_upsert"}
 	for range 2 { // it is repeatable
 		if err := wrong.Write(t.Context(), "x", 34, 34); err != nil {
 			t.Fatal(err)
 		}
-		wantValue(t, r, 34)
+		wantX(t, r, 34)
 	}
 	if err := wrong.Write(t.Context(), "x", 33, 33); err != nil {
 		t.Errorf("the stale write returned %v; the mistake accepts it", err)
 	}
-	wantValue(t, r, 33)
+	wantX(t, r, 33)
 }

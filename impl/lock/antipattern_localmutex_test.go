@@ -1,4 +1,4 @@
-package antipattern_test
+package lock_test
 
 import (
 	"context"
@@ -7,13 +7,9 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"go.uber.org/goleak"
-
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/lock/antipattern"
 )
-
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const key = "item:1"
 

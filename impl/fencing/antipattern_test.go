@@ -1,4 +1,4 @@
-package antipattern_test
+package fencing_test
 
 import (
 	"errors"
@@ -66,7 +66,7 @@ func TestAStaleWriteSlipsInBetweenCheckAndPut(t *testing.T) {
 	}
 }
 
-func TestInitialValuesAreCopied(t *testing.T) {
+func TestAntipattern_initialValuesAreCopied(t *testing.T) {
 	initial := map[string]int64{"stock": 10}
 	for name, r := range map[string]register{
 		"CheckThenWrite": antipattern.NewCheckThenWrite(initial),

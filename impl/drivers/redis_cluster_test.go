@@ -1,4 +1,4 @@
-package redis_test
+package drivers_test
 
 import (
 	"net"

@@ -1,4 +1,4 @@
-package redis_test
+package drivers_test
 
 import (
 	"context"
@@ -8,37 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9/logging"
-	"go.uber.org/goleak"
-
-	_ "github.com/lockstep-sim/lockstep/impl/drivers/redis"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
-func TestMain(m *testing.M) {
-	logging.Disable() // go-redis reports the faults that the tests make
-	// After a failed dial go-redis sleeps for a second before it sees that it is closed.
-	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/redis/go-redis/v9/internal/pool.(*ConnPool).tryDial"))
-}
-
 // untimed are parameters with which only a message ends a wait.
 const untimed = "?ttl=1h&poll=1h&dial=30s&timeout=30s"
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-func open(t *testing.T, url string) lock.Client {
-	t.Helper()
-	c, err := lock.Open(t.Context(), url)
-	must(t, err)
-	t.Cleanup(func() { _ = c.Close() })
-	return c
-}
 
 func refuses(t *testing.T, url, because string) {
 	t.Helper()

@@ -1,12 +1,10 @@
-package antipattern_test
+package rowlock_test
 
 import (
 	"context"
 	"errors"
 	"testing"
 	"time"
-
-	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -15,36 +13,31 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
-
-const key = "lock:order:1"
-
-type world struct {
+type wrongWorld struct {
 	sqltest.Backend
 	// rows never runs a transaction twice, so that the first error shows.
 	rows *rowlock.DB
 }
 
-func TestEachDatabase(t *testing.T) {
-	sqltest.Each(t, func(t *testing.T, b sqltest.Backend) {
-		rows, err := rowlock.New(b.DB, rowlock.Config{Dialect: b.Dialect, Tries: 1})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for name, test := range map[string]func(*testing.T, *world){
-			"an owner that is shared":              sharedOwner,
-			"commit taken for release":             releaseByCommit,
-			"an absent row locked":                 absentRow,
-			"one answer for busy and for sold out": oneAnswer,
-			"rows locked in the order of the call": callOrder,
-			"no savepoint before NOWAIT":           noSavepoint,
-		} {
-			t.Run(name, func(t *testing.T) { test(t, &world{b, rows}) })
-		}
-	})
+// antipatterns runs the wrong uses of row locks.
+func antipatterns(t *testing.T, b sqltest.Backend) {
+	rows, err := rowlock.New(b.DB, rowlock.Config{Dialect: b.Dialect, Tries: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, test := range map[string]func(*testing.T, *wrongWorld){
+		"an owner that is shared":              sharedOwner,
+		"commit taken for release":             releaseByCommit,
+		"an absent row locked":                 absentRow,
+		"one answer for busy and for sold out": oneAnswer,
+		"rows locked in the order of the call": callOrder,
+		"no savepoint before NOWAIT":           noSavepoint,
+	} {
+		t.Run(name, func(t *testing.T) { test(t, &wrongWorld{b, rows}) })
+	}
 }
 
-func (w *world) record(t *testing.T, table string) *rowlock.Record {
+func (w *wrongWorld) record(t *testing.T, table string) *rowlock.Record {
 	t.Helper()
 	r, err := rowlock.NewRecord(w.DB, rowlock.RecordConfig{Dialect: w.Dialect, Table: table, NoRenew: true, TTL: time.Hour})
 	if err != nil {
@@ -56,16 +49,7 @@ func (w *world) record(t *testing.T, table string) *rowlock.Record {
 	return r
 }
 
-func acquire(t *testing.T, l lock.Locker) lock.Lease {
-	t.Helper()
-	lease, err := l.TryAcquire(t.Context(), key)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return lease
-}
-
-func sharedOwner(t *testing.T, w *world) {
+func sharedOwner(t *testing.T, w *wrongWorld) {
 	r := w.record(t, "shared")
 	instance := antipattern.SharedOwner{Record: r, Instance: "orders-1"}
 	one, two := acquire(t, instance), acquire(t, instance)
@@ -78,7 +62,7 @@ func sharedOwner(t *testing.T, w *world) {
 	}
 }
 
-func releaseByCommit(t *testing.T, w *world) {
+func releaseByCommit(t *testing.T, w *wrongWorld) {
 	l := antipattern.ReleaseByCommit{DB: w.rows, Record: w.record(t, "committed")}
 	lease := acquire(t, l)
 	if err := lease.Release(t.Context()); err != nil || !errors.Is(lease.Err(), lock.ErrReleased) {
@@ -89,7 +73,7 @@ func releaseByCommit(t *testing.T, w *world) {
 	}
 }
 
-func absentRow(t *testing.T, w *world) {
+func absentRow(t *testing.T, w *wrongWorld) {
 	w.Exec(t, "CREATE TABLE claims (name VARCHAR(99) NOT NULL PRIMARY KEY, owner VARCHAR(99) NOT NULL)")
 	looked := make(chan struct{}, 2)
 	bothLooked := make(chan struct{})
@@ -129,7 +113,7 @@ func absentRow(t *testing.T, w *world) {
 	}
 }
 
-func oneAnswer(t *testing.T, w *world) {
+func oneAnswer(t *testing.T, w *wrongWorld) {
 	stock, err := rowlock.NewStock(w.rows, "one_answer")
 	if err != nil {
 		t.Fatal(err)
@@ -161,7 +145,7 @@ func oneAnswer(t *testing.T, w *world) {
 	}
 }
 
-func callOrder(t *testing.T, w *world) {
+func callOrder(t *testing.T, w *wrongWorld) {
 	w.Exec(t, "CREATE TABLE call_order (item VARCHAR(99) NOT NULL PRIMARY KEY, quantity BIGINT NOT NULL)")
 	for _, item := range []string{"a", "b"} {
 		w.Exec(t, "INSERT INTO call_order VALUES (?, 10)", item)
@@ -194,7 +178,7 @@ func callOrder(t *testing.T, w *world) {
 	}
 }
 
-func noSavepoint(t *testing.T, w *world) {
+func noSavepoint(t *testing.T, w *wrongWorld) {
 	if w.Kind() == dialect.KindSQLite {
 		t.Skip("SQLite has no NOWAIT")
 	}

@@ -1,4 +1,4 @@
-package antipattern_test
+package redislock_test
 
 import (
 	"context"
@@ -17,8 +17,6 @@ type readWrite interface {
 	Writer() lock.Locker
 }
 
-var alice, bob = lock.WithOwner("alice"), lock.WithOwner("bob")
-
 func TestTwoUpgradesWaitForEachOther(t *testing.T) {
 	const limit = 5 * time.Minute // ten TTLs, so that no expiry can end the deadlock
 	for name, c := range map[string]struct {
@@ -33,7 +31,7 @@ func TestTwoUpgradesWaitForEachOther(t *testing.T) {
 		}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				rw, err := c.construct(w.client(nil))
 				if err != nil {
 					t.Fatal(err)
@@ -63,7 +61,7 @@ func TestTwoUpgradesWaitForEachOther(t *testing.T) {
 }
 
 func TestAWaitingUpgradeIsToldThatTheOtherReaderLeaves(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
+	inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 		rw, err := antipattern.NewWaitingUpgrade(w.client(nil), redislock.Config{Poll: time.Hour})
 		if err != nil {
 			t.Fatal(err)
@@ -96,13 +94,6 @@ func upgrade(t *testing.T, rw readWrite, owner lock.Option, patience time.Durati
 	return lease.Release(t.Context())
 }
 
-func release(t *testing.T, l lock.Lease) {
-	t.Helper()
-	if err := l.Release(t.Context()); err != nil {
-		t.Error(err)
-	}
-}
-
 func TestACountedPermitDiesWithItsHolder(t *testing.T) {
 	const permits = 2
 	for name, c := range map[string]struct {
@@ -117,7 +108,7 @@ func TestACountedPermitDiesWithItsHolder(t *testing.T) {
 		}), true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				cfg := redislock.Config{TTL: time.Second}
 				lives := w.lock(c.construct, cfg, nil)
 				held := acquire(t, lives)

@@ -1,4 +1,4 @@
-package antipattern_test
+package redislock_test
 
 import (
 	"testing"
@@ -20,7 +20,7 @@ func TestAPollingWaiterComesLateAndAsksOften(t *testing.T) {
 		"Mutex":   {mutex, 0, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inVirtualTime(t, func(t *testing.T, w *world) {
+			inWrongWorld(t, func(t *testing.T, w *wrongWorld) {
 				lease := acquire(t, w.lock(mutex, redislock.Config{NoRenew: true}, nil))
 				sets := 0
 				count := func(name string, send func() error) error {
