@@ -64,4 +64,14 @@
 // four choices of at most 60. Before the colon of a choice is the value as "expect" writes
 // it, several values ("ok | already") or an inclusive range ("9s..11s", "2..999"). The reader
 // sees only the words after it. The run decides which choice is right.
+//
+// # Other content
+//
+// routes.txt has each lesson's level and route. The JSON files in data/ write a text as
+// [English, Chinese]. The Go type that a file is decoded into documents its keys:
+//
+//	redisson, curator  the stories of real libraries; internal/course/reallib.Story
+//	sliders            each course lesson's slider; internal/web/page.sliderSpec
+//	dares              the invitations to break a fix; internal/model/catalog.Dare
+//	asked-next         the lessons that interviewers ask about after the course
 package lessons

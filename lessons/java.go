@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 )
 
 // Java is a lesson's mistake and its cure in Java, cut from one file of the Maven project in java/.
@@ -26,10 +27,9 @@ func (s Snippet) Caption(lang Lang) string { return ifKnown(lang, s.caption) }
 // JavaOf returns the Java of a lesson, or nil if it has none. The regions of redis/05-watchdog
 // are named "redis/05 mistake" and "redis/05 cure". Any further "redis/05 …" is a part of Other.
 func JavaOf(id string) *Java {
-	short, _, _ := strings.Cut(id, "-")
 	var out *Java
 	for _, r := range javaRegions() {
-		role, ok := strings.CutPrefix(r.name, short+" ")
+		role, ok := strings.CutPrefix(r.name, lessonid.Short(id)+" ")
 		if !ok {
 			continue
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 )
 
 //go:embed routes.txt
@@ -44,8 +46,7 @@ type listing struct {
 
 // listingOf returns a lesson's line. A lesson without one comes after all others.
 func listingOf(id string) listing {
-	number, _, _ := strings.Cut(id, "-")
-	if r, ok := listings()[number]; ok && exists(id) {
+	if r, ok := listings()[lessonid.Short(id)]; ok && exists(id) {
 		return r
 	}
 	return listing{line: math.MaxInt}

@@ -21,6 +21,7 @@ type fullLibrary interface {
 	catalog.Files
 	catalog.Reloader
 	catalog.Reals
+	catalog.Suggester
 	Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool)
 }
 

@@ -23,7 +23,7 @@ func TestCards_firstMockFollowsTheCourse(t *testing.T) {
 }
 
 func TestAskedNext_lessonsOutsideTheCourse(t *testing.T) {
-	for _, id := range drill.AskedNext() {
+	for _, id := range New(nil).AskedNext() {
 		if !slices.Contains(scenarios.List(), id) || slices.Contains(lessons.Path(), id) {
 			t.Errorf("%s is unknown, or in the course", id)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 )
 
 // Details returns the table of each lock and the wrong kinds as Markdown. link gives the address
@@ -43,8 +44,7 @@ func (e Entry) arguments() string {
 	if e.Variant == "" {
 		return e.Run
 	}
-	number, _, _ := strings.Cut(e.Run, "-")
-	return number + " --variant " + e.Variant
+	return lessonid.Short(e.Run) + " --variant " + e.Variant
 }
 
 // page renders the details. Without link it is plain text.

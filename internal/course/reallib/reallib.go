@@ -1,6 +1,6 @@
 // Package reallib holds recorded runs of the real libraries that some lessons imitate, so that
 // a reader needs no Java to see them. Its tests make the recordings, and hold the lessons'
-// sentences to them.
+// sentences to them. The stories' texts are in lessons/data.
 package reallib
 
 import (
@@ -8,9 +8,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -27,9 +30,9 @@ func (l Release) String() string { return l.Name + " " + l.Version }
 
 // Story is a lesson's story, run on a real library. Its texts are Markdown, except for Topic.
 type Story struct {
-	ID      string // such as redisson/05: the folder of the driver in examples/, and the lesson's number
-	Lesson  string // the full ID
-	Library Release
+	ID      string  // such as redisson/05: the folder of the driver in examples/, and the lesson's number
+	Lesson  string  // the full ID
+	Library Release `json:"-"`
 	// Headline, Ending and Pair are as in lessons/routes.txt.
 	Headline, Ending string
 	Pair             []string
@@ -37,11 +40,26 @@ type Story struct {
 	Topic, Question, Intro, Summary i18n.Text
 	Variants                        map[string]i18n.Text // how each differs from the others
 
-	stops []narratedMark
+	Marks []narratedMark
 }
 
 // Stories returns all stories. Callers must not change them.
-func Stories() []*Story { return slices.Concat(redissonStories, curatorStories) }
+func Stories() []*Story { return stories() }
+
+var stories = sync.OnceValue(func() (all []*Story) {
+	for _, name := range []string{"redisson", "curator"} {
+		var file struct {
+			Release
+			Stories []*Story
+		}
+		lessons.MustDecode(name, &file)
+		for _, s := range file.Stories {
+			s.Library = file.Release
+		}
+		all = append(all, file.Stories...)
+	}
+	return all
+})
 
 // Find returns the story with an ID, or nil.
 func Find(id string) *Story { return first(func(s *Story) bool { return s.ID == id }) }
@@ -64,11 +82,10 @@ func (s *Story) Title() i18n.Text {
 
 // Origin says how the runs were made, and how to make them again.
 func (s *Story) Origin() i18n.Text {
-	short, _, _ := strings.Cut(s.Lesson, "-")
 	return i18n.Sprintf("This is the story of %s, recorded with the unmodified %s. The library ran on a JVM in virtual time, and talked to the simulated store. "+
 		"A recording cannot be changed. To run the library yourself, see `docs/drivers.md`.",
 		"这是 %s 的场景，用未经修改的 %s 录制：库运行在使用虚拟时间的 JVM 里，连接模拟的存储。录好的运行无法改动；想自己运行这个库，见 `docs/drivers.md`。",
-		short, s.Library.String())
+		lessonid.Short(s.Lesson), s.Library.String())
 }
 
 // Scenario parses the story's scenario. Running it needs the library's driver.

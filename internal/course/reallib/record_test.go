@@ -26,7 +26,7 @@ var update = flag.Bool("update", false, "record the runs again, with the real li
 // TestRecordings_realLibraries needs Java. It compares outcomes and not every step, because the
 // order of a JVM's threads within one instant is not promised.
 func TestRecordings_realLibraries(t *testing.T) {
-	for _, library := range []Release{redisson, curator} {
+	for _, library := range []Release{Find("redisson/05").Library, Find("curator/03").Library} {
 		t.Run(library.Name, func(t *testing.T) {
 			t.Parallel()
 			lock := open(t, library)
@@ -106,7 +106,7 @@ func open(t *testing.T, library Release) *driver.Lock {
 	e := drivers.Examples[slices.IndexFunc(drivers.Examples, func(e drivers.Example) bool { return e.Name == name })]
 	lock := must(driver.Open(t.Context(), host, driver.Options{Store: e.Store, Key: e.Key}))(t)
 	t.Cleanup(lock.Close)
-	if library == redisson { // only now, because Open refuses a driver that ignores its TTL
+	if library.Name == "Redisson" { // only now, because Open refuses a driver that ignores its TTL
 		host.Host = start("--default-watchdog")
 	}
 	return lock

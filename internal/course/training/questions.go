@@ -6,8 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -81,7 +81,7 @@ func (b *builder) review(earlier []Part, n int) (out []Question) {
 	var stacks [][]Question
 	for i := range earlier {
 		p := &earlier[i]
-		if short, _, _ := strings.Cut(p.Lesson.ID, "-"); slices.Contains(telling, short) {
+		if slices.Contains(telling, lessonid.Short(p.Lesson.ID)) {
 			continue
 		}
 		if all := b.askable(p.Lesson, p.Runs); len(all) > 0 {

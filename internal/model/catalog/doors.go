@@ -18,6 +18,21 @@ type Finder interface {
 	Find(query string) []string
 }
 
+// Suggester is a [Course] that suggests what to try after a lesson, and after the course.
+type Suggester interface {
+	// Dare returns the texts for a lesson that has a [Lesson.BreakAt], or no texts.
+	Dare(id string) Dare
+	// AskedNext returns the IDs of the lessons outside the course that interviewers ask about most.
+	AskedNext() []string
+}
+
+// Dare words the invitation to break a lesson's fix.
+type Dare struct {
+	Invitation i18n.Text
+	Met        i18n.Text // replaces the invitation once the reader has broken the lock
+	News       i18n.Text // explains the run that breaks it
+}
+
 // Browser is a library that can also show its lessons in the browser.
 type Browser interface {
 	// Browse serves the pages until the program ends, and starts a browser at a lesson, or at

@@ -85,8 +85,3 @@ func Mock(cards []catalog.Card, state func(card int) Mastery, random func(n int)
 		asked[cards[card].Subject]++
 	}
 }
-
-// AskedNext returns the IDs of the lessons outside the course that interviewers ask about most.
-func AskedNext() []string {
-	return []string{"redis/08-reentrant", "redis/03-get-then-del", "redis/20-wake-up"}
-}

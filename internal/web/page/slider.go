@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/slider"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -18,7 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// Slider is a [slider.Slider] with a run for each position of it and of its switch; see js/slider.js.
+// Slider is a [sliderSpec] with a run for each position of it and of its switch; see js/slider.js.
 type Slider struct {
 	Given     i18n.Text    `json:"given"`
 	Slide     i18n.Text    `json:"slide"` // %s stands for the value
@@ -47,7 +46,7 @@ type Shot struct {
 // NewSlider runs every position of a lesson's slider. It returns nil if the lesson has none.
 // The source needs its Scenario.
 func NewSlider(ctx context.Context, src Source) (*Slider, error) {
-	table, ok := slider.Of(src.ID)
+	table, ok := sliderOf(src.ID)
 	if !ok || src.File != "" {
 		return nil, nil
 	}
@@ -57,9 +56,9 @@ func NewSlider(ctx context.Context, src Source) (*Slider, error) {
 	}
 	s := &Slider{
 		Given: convert(fill, table.Given.En, table.Given.Zh), Slide: table.Slide, Switch: table.Switch,
-		Options: [2]i18n.Text{table.Options[0].Text, table.Options[1].Text}, Axis: float64(table.Axis.Milliseconds()),
+		Options: [2]i18n.Text{table.Options[0].Text, table.Options[1].Text}, Axis: table.AxisMS,
 	}
-	for i, p := range table.Positions() {
+	for i, p := range table.positions() {
 		if p.Start {
 			s.Start = i
 		}
@@ -101,7 +100,7 @@ func spaced(value string) string {
 }
 
 // playAt runs a variant at a position of its slider.
-func (s Source) playAt(ctx context.Context, variant string, p slider.Position) (scene.Played, error) {
+func (s Source) playAt(ctx context.Context, variant string, p sliderValue) (scene.Played, error) {
 	sc, change := *s.Scenario, catalog.Change{Set: p.Set}
 	if kind, _, ok := strings.Cut(p.Fault, " "); ok {
 		sc.Faults = slices.DeleteFunc(slices.Clone(sc.Faults), func(f script.Fault) bool { return f.Kind.Text == kind })

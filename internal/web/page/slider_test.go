@@ -9,7 +9,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/course/slider"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -72,8 +71,8 @@ func checkOutcomes(t *testing.T, s *Slider) {
 }
 
 func checkValues(t *testing.T, src Source, s *Slider) {
-	table, _ := slider.Of(src.ID)
-	for i, p := range table.Positions() {
+	table, _ := sliderOf(src.ID)
+	for i, p := range table.positions() {
 		var events strings.Builder
 		for _, o := range table.Options {
 			played, err := src.playAt(t.Context(), o.Variant, p)

@@ -40,7 +40,7 @@ func (d document) Acts() (acts []act) {
 // AskedNext returns the lessons that interviewers ask about after the course.
 func (d document) AskedNext() chapter {
 	c := chapter{Title: drill.AlsoAsked.In(d.Lang)}
-	for _, id := range drill.AskedNext() {
+	for _, id := range d.site.lib.AskedNext() {
 		l, _ := d.site.embedded(id).Lesson(d.Lang)
 		c.Lessons = append(c.Lessons, entry{Href: d.Run(id, "", ""), Label: library.ShortID(id), Title: l.Title})
 	}

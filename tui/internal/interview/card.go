@@ -2,8 +2,8 @@ package interview
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -80,7 +80,7 @@ func (r *round) addStep(s *sheet) {
 	s.item(t.at, cells.Span{}, step.Question, "")
 	if t.phase().kind == stepAnswer {
 		s.blank()
-		s.detail(step.Answer, shortID(step.Lesson))
+		s.detail(step.Answer, lessonid.Short(step.Lesson))
 	}
 }
 
@@ -128,18 +128,12 @@ func (r *round) addFollowUps(s *sheet) {
 			return
 		}
 		s.item(asked+1, cells.Span{}, "**"+f.Question+"**", "")
-		s.detail(f.Answer, shortID(f.Lesson))
+		s.detail(f.Answer, lessonid.Short(f.Lesson))
 		s.blank()
 		if t.at == asked+1 && i+1 < len(c.FollowUps) {
 			return
 		}
 	}
 	s.text(drill.SeeItHappen.In(r.app.Lang), looks.Dim)
-	s.item(r.index(sight, 0), cells.Span{}, c.See.Text, shortID(c.See.Lesson))
-}
-
-// shortID abbreviates redis/02-del-mis-delete to redis/02.
-func shortID(lesson string) string {
-	short, _, _ := strings.Cut(lesson, "-")
-	return short
+	s.item(r.index(sight, 0), cells.Span{}, c.See.Text, lessonid.Short(c.See.Lesson))
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -112,7 +113,7 @@ func (e *result) sheet() *sheet {
 			ticks = drill.TickedOf.Format(lang, len(t.ticked), len(c.Points))
 		}
 		s.item(i, cells.Span{}, c.Question, ticks)
-		s.note(shortID(c.See.Lesson) + "  " + e.app.Entry(c.See.Lesson).Title)
+		s.note(lessonid.Short(c.See.Lesson) + "  " + e.app.Entry(c.See.Lesson).Title)
 	}
 	return s
 }

@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -8,14 +9,18 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// The invitation is worded for redis/02, the only lesson that has one.
 var (
-	textDare     = i18n.New("Your turn: the release is safe, but is the lock? Press w to add a fault.", "轮到你了：释放是安全了，锁呢？按 w，挑一个故障试试。")
-	textDareMet  = i18n.New("You broke the lock, not its release. w works at any step of any lesson.", "你攻破的是锁，释放本身没有错。任何一课的任何一步，都可以按 w。")
-	textDareNews = i18n.New("This is new: before, A's own clock told it that its lease was over. Now two clients believe in the lock at once, and no release can help. Lesson 5 takes this up.",
-		"这是新问题：之前 A 看自己的时钟就知道租约已过期，现在两个客户端都以为自己持有锁，怎么释放都没用。第 5 课会接着讲。")
+	textDare     = i18n.New("Your turn: press w to add a fault.", "轮到你了：按 w，挑一个故障试试。")
 	textYouBroke = i18n.New("You broke it: %s", "被你攻破了：%s")
 )
+
+// dare returns the lesson's texts for its invitation. A library need not have any.
+func (p *Player) dare() catalog.Dare {
+	if lib, ok := p.app.Library.(catalog.Suggester); ok {
+		return lib.Dare(p.lesson.ID)
+	}
+	return catalog.Dare{}
+}
 
 // dares reports whether the screen is an ending that invites the user to break the fix.
 func (p *Player) dares() bool {
@@ -27,9 +32,9 @@ func (p *Player) dares() bool {
 // dareRemark returns the invitation, or the praise for having met it.
 func (p *Player) dareRemark() string {
 	if p.app.Progress.Lesson(p.lesson.ID).Broke {
-		return p.tr(textDareMet)
+		return p.dare().Met.In(p.app.Lang)
 	}
-	return p.tr(textDare)
+	return cmp.Or(p.dare().Invitation, textDare).In(p.app.Lang)
 }
 
 // takeDare goes from the ending, where nothing is left to change, to the lesson's mark.

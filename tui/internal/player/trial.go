@@ -209,8 +209,8 @@ func (p *Player) resultCard(guess int, threshold catalog.Translations) *card.Car
 		b.Gap() // keeps its row, so that the card does not jump
 	}
 	b.Say(p.words(threshold), looks.Plain)
-	if p.metDare() {
-		b.Say(p.tr(textDareNews), looks.Plain)
+	if news := p.dare().News; p.metDare() && !news.IsZero() {
+		b.Say(news.In(p.app.Lang), looks.Plain)
 	}
 	return b
 }

@@ -81,7 +81,11 @@ func (s *Screen) entries() (all []entry) {
 		all = append(all, entry{heading: next, text: i18n.New("Try an interview", "来一场面试").In(lang), open: func() { interview.Open(app) }})
 	}
 	all = append(all, entry{heading: next, text: i18n.New("Back to the start screen", "回到首页").In(lang), open: app.PopAll})
-	for _, id := range drill.AskedNext() {
+	lib, ok := app.Library.(catalog.Suggester)
+	if !ok {
+		return all
+	}
+	for _, id := range lib.AskedNext() {
 		if title := app.Contents.Find(id).Title; title != "" {
 			all = append(all, entry{heading: drill.AlsoAsked, text: title, done: app.Progress.Lesson(id).Done, open: func() { app.OpenLesson(id) }})
 		}

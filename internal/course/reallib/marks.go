@@ -1,0 +1,58 @@
+package reallib
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// narratedMark is a mark with its narration. Unlike a scenario's mark it has no exact time, which
+// another version of the library would change: it is the actor's first step from FromMS on whose
+// text contains Says.
+type narratedMark struct {
+	Name        string
+	Variants    string // separated by spaces; empty means all
+	FromMS      int64
+	Actor, Says string
+	Text        i18n.Text
+}
+
+func (m *narratedMark) appliesTo(variant string) bool {
+	return m.Variants == "" || slices.Contains(strings.Fields(m.Variants), variant)
+}
+
+// Narration returns the text at a mark of a variant, or no text.
+func (s *Story) Narration(mark, variant string) i18n.Text {
+	for _, m := range s.Marks {
+		if m.Name == mark && m.appliesTo(variant) {
+			return m.Text
+		}
+	}
+	return i18n.Text{}
+}
+
+// withMarks returns a recorded run with the story's marks. It fails if one has no step.
+func (s *Story) withMarks(run *trace.Trace) (*trace.Trace, error) {
+	events := make([]trace.Event, run.Len())
+	for i := range events {
+		events[i] = *run.Event(i + 1)
+	}
+	var marks []trace.Mark
+	for _, m := range s.Marks {
+		if !m.appliesTo(run.Header().Variant) {
+			continue
+		}
+		i := slices.IndexFunc(events, func(e trace.Event) bool {
+			return e.At >= m.FromMS*int64(time.Millisecond) && e.Actor == m.Actor && strings.Contains(e.Text, m.Says)
+		})
+		if i < 0 {
+			return nil, fmt.Errorf("%s, variant %s: the mark %s has no step", s.ID, run.Header().Variant, m.Name)
+		}
+		marks = append(marks, trace.Mark{Name: m.Name, At: events[i].At, Actor: m.Actor, Says: m.Says})
+	}
+	return trace.New(run.Header(), events, marks), nil
+}
