@@ -11,7 +11,7 @@ import (
 
 // Build reads a plan as [Source] finds it, and runs its lessons. The error of a wrong plan
 // is a [script.Errors].
-func Build(ctx context.Context, name string, lang i18n.Lang) (*Session, error) {
+func Build(ctx context.Context, name string, lang i18n.Lang) (*Training, error) {
 	src, err := Source(name, lang)
 	if err != nil {
 		return nil, err
@@ -23,10 +23,10 @@ func Build(ctx context.Context, name string, lang i18n.Lang) (*Session, error) {
 	return p.Build(ctx, lang)
 }
 
-// Build runs the lessons of the plan. Sessions in different languages have the same halts.
-func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*Session, error) {
+// Build runs the lessons of the plan. Trainings in different languages have the same stops.
+func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*Training, error) {
 	b := &builder{shelf: newShelf(p.file, lang), plan: p}
-	s := &Session{Title: cmp.Or(p.title, defaultTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}
+	s := &Training{Title: cmp.Or(p.title, defaultTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}
 	wrong := mistakes{file: p.file}
 	for i := range p.items {
 		it := &p.items[i]
@@ -80,7 +80,7 @@ func (b *builder) lesson(ctx context.Context, part *Part, src source) error {
 		return err
 	}
 	b.taught = append(b.taught, l.ID)
-	part.Cover, part.Needs = lessonCover.Format(b.lang, len(b.taught)), chooseHalts(part)
+	part.Cover, part.Needs = lessonCover.Format(b.lang, len(b.taught)), chooseStops(part)
 	return nil
 }
 

@@ -27,7 +27,7 @@ client B: at 320ms acquire ttl=5s; work 1s; release
 `
 
 // buildText builds a plan that has a good and a wrong scenario beside it.
-func buildText(t *testing.T, plan string) (*Session, error) {
+func buildText(t *testing.T, plan string) (*Training, error) {
 	t.Helper()
 	dir := t.TempDir()
 	for name, text := range map[string]string{"plan.txt": plan, "our files/an outage.scn": ownScenario, "wrong.scn": ownScenario + "client C: aquire\n"} {
@@ -39,7 +39,7 @@ func buildText(t *testing.T, plan string) (*Session, error) {
 	return Build(t.Context(), filepath.Join(dir, "plan.txt"), i18n.English)
 }
 
-func mustBuild(t *testing.T, plan string) *Session {
+func mustBuild(t *testing.T, plan string) *Training {
 	t.Helper()
 	s, err := buildText(t, plan)
 	if err != nil {
@@ -48,32 +48,32 @@ func mustBuild(t *testing.T, plan string) *Session {
 	return s
 }
 
-func clicks(p *Part) (n int) {
+func halts(p *Part) (n int) {
 	for _, r := range p.Runs {
-		n += len(r.Clicks())
+		n += len(r.Halts())
 	}
 	return n
 }
 
-// shown returns the narrations at the halts of a lesson.
+// shown returns the narrations at the stops of a lesson.
 func shown(p *Part) (texts []string) {
 	for _, r := range p.Runs {
-		for _, step := range r.Halts {
+		for _, step := range r.Stops {
 			texts = append(texts, narration(r.Recording, timeline.New(r.Recording.Trace), step, i18n.English))
 		}
 	}
 	return texts
 }
 
-// shape returns what a session has in common with its translation.
-func shape(s *Session) (out []string) {
+// shape returns what a training has in common with its translation.
+func shape(s *Training) (out []string) {
 	for _, p := range s.Parts {
 		out = append(out, fmt.Sprint(p.Kind, p.Start, p.Lesson.ID, p.Java, strings.Count(p.Text+p.Fixes, "\n"), strings.Count(p.Notes+p.Closing, "\n")))
 		for _, r := range p.Runs {
-			out = append(out, fmt.Sprint(r.Variant.Name, r.Halts, len(r.Asks)))
+			out = append(out, fmt.Sprint(r.Variant.Name, r.Stops, len(r.Asks)))
 		}
 		for _, q := range p.Questions {
-			out = append(out, fmt.Sprint(q.Lesson.ID, q.Run.Halts, q.Prediction.Answer))
+			out = append(out, fmt.Sprint(q.Lesson.ID, q.Run.Stops, q.Prediction.Answer))
 		}
 	}
 	return out
@@ -115,10 +115,10 @@ func TestBuild_builtIn(t *testing.T) {
 func TestBuild_haltsFollowTheMinutes(t *testing.T) {
 	s := mustBuild(t, "1 redis/02\n7 redis/02\n30 redis/02")
 	short := &s.Parts[0]
-	if a, b, c := clicks(short), clicks(&s.Parts[1]), clicks(&s.Parts[2]); a >= b || b >= c || short.Needs <= 1 {
+	if a, b, c := halts(short), halts(&s.Parts[1]), halts(&s.Parts[2]); a >= b || b >= c || short.Needs <= 1 {
 		t.Errorf("got %d, %d and %d clicks; the first part needs %d minutes", a, b, c, short.Needs)
 	}
-	if r := short.Runs[0]; len(r.Asks) != 1 || !slices.Contains(r.Halts, catalog.AnswerStep(&r.Asks[0])) || len(short.Runs[1].Asks) > 0 {
+	if r := short.Runs[0]; len(r.Asks) != 1 || !slices.Contains(r.Stops, catalog.AnswerStep(&r.Asks[0])) || len(short.Runs[1].Asks) > 0 {
 		t.Errorf("want one vote with its answer, got %+v", short.Runs)
 	}
 }
@@ -128,8 +128,8 @@ func TestBuild_votesAndJavaTakeTime(t *testing.T) {
 	if votes := len(p[1].Runs[0].Asks) + len(p[1].Runs[1].Asks); len(p[0].Runs[0].Asks) > 0 || votes != 2 || p[1].Needs != p[0].Needs+2 {
 		t.Errorf("%d votes take %d minutes", votes, p[1].Needs-p[0].Needs)
 	}
-	if p[0].Java || !p[2].Java || clicks(&p[2]) >= clicks(&p[0]) {
-		t.Errorf("%d clicks with Java, %d without", clicks(&p[2]), clicks(&p[0]))
+	if p[0].Java || !p[2].Java || halts(&p[2]) >= halts(&p[0]) {
+		t.Errorf("%d clicks with Java, %d without", halts(&p[2]), halts(&p[0]))
 	}
 }
 

@@ -77,8 +77,8 @@ func (b *builder) quiz(ctx context.Context, part *Part, sources []source, earlie
 
 // review returns up to n questions about the lessons shown so far. The lessons take turns,
 // and begin at different variants, so that mistakes and cures mix.
-func (b *builder) review(earlier []Part, n int) (out []Question) {
-	var stacks [][]Question
+func (b *builder) review(earlier []Part, n int) (out []Task) {
+	var stacks [][]Task
 	for i := range earlier {
 		p := &earlier[i]
 		if slices.Contains(telling, lessonid.Short(p.Lesson.ID)) {
@@ -101,7 +101,7 @@ func (b *builder) review(earlier []Part, n int) (out []Question) {
 
 // questions returns a question for each named variant, or one for a source that names none.
 // A source that is named again gives its next question.
-func (b *builder) questions(ctx context.Context, sources []source) (out []Question, err error) {
+func (b *builder) questions(ctx context.Context, sources []source) (out []Task, err error) {
 	taken := map[[2]string]bool{} // by source and variant
 	for _, src := range sources {
 		l, runs, err := b.open(ctx, src)
@@ -112,7 +112,7 @@ func (b *builder) questions(ctx context.Context, sources []source) (out []Questi
 		if len(all) < want {
 			return nil, noQuestion(src, all)
 		}
-		all = slices.DeleteFunc(all, func(q Question) bool { return taken[[2]string{src.name, q.Run.Variant.Name}] })
+		all = slices.DeleteFunc(all, func(q Task) bool { return taken[[2]string{src.name, q.Run.Variant.Name}] })
 		if len(all) < want {
 			return nil, fmt.Errorf("%s would ask the same question twice", script.Printable(src.name))
 		}
@@ -126,10 +126,10 @@ func (b *builder) questions(ctx context.Context, sources []source) (out []Questi
 	return out, nil
 }
 
-func noQuestion(src source, found []Question) error {
+func noQuestion(src source, found []Task) error {
 	name := script.Printable(src.name)
 	for _, v := range src.variants {
-		if !slices.ContainsFunc(found, func(q Question) bool { return q.Run.Variant.Name == v }) {
+		if !slices.ContainsFunc(found, func(q Task) bool { return q.Run.Variant.Name == v }) {
 			return fmt.Errorf("the variant %q of %s asks no question", v, name)
 		}
 	}
@@ -137,7 +137,7 @@ func noQuestion(src source, found []Question) error {
 }
 
 // askable returns the first question of each run that has one.
-func (b *builder) askable(l catalog.Lesson, runs []Run) (out []Question) {
+func (b *builder) askable(l catalog.Lesson, runs []Showing) (out []Task) {
 	for _, r := range runs {
 		text := catalog.TextIn(r.Recording, b.lang)
 		if len(text.Predictions) == 0 {
@@ -145,8 +145,8 @@ func (b *builder) askable(l catalog.Lesson, runs []Run) (out []Question) {
 		}
 		p, tl := text.Predictions[0], timeline.New(r.Recording.Trace)
 		answer := catalog.AnswerStep(&p)
-		r.Halts, r.Asks = []int{p.Event - 1, answer}, text.Predictions[:1]
-		q := Question{Lesson: l, Run: r, Prediction: p, Why: narration(r.Recording, tl, answer, b.lang)}
+		r.Stops, r.Asks = []int{p.Event - 1, answer}, text.Predictions[:1]
+		q := Task{Lesson: l, Run: r, Prediction: p, Why: narration(r.Recording, tl, answer, b.lang)}
 		if !r.Variant.Spoiler {
 			q.Setting = r.Variant.Text
 		}

@@ -29,8 +29,8 @@ func newShelf(plan string, lang i18n.Lang) *shelf {
 	return &shelf{folder: filepath.Dir(plan), lang: lang, lessons: lib, contents: lib.Chapters(lang)}
 }
 
-// open runs the named variants of a source, or else those of its route. The runs have no halts yet.
-func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Run, error) {
+// open runs the named variants of a source, or else those of its route. The runs have no stops yet.
+func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Showing, error) {
 	lib, l, err := s.find(ctx, src)
 	if err != nil {
 		return l, nil, err
@@ -38,7 +38,7 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Run, er
 	if len(src.variants) > 0 {
 		l.Tour = asSpelledIn(l, src.variants)
 	}
-	var runs []Run
+	var runs []Showing
 	for i, name := range route.Of(l) {
 		variant, ok := catalog.FindVariant(l, name)
 		switch {
@@ -51,7 +51,7 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Run, er
 		if err != nil {
 			return l, nil, err
 		}
-		r := Run{Variant: variant, Label: name, Recording: rec}
+		r := Showing{Variant: variant, Label: name, Recording: rec}
 		if !src.isFile {
 			r.Variant.Text, r.Recording = uncited(variant.Text), forRoom(rec)
 		}

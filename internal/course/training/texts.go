@@ -53,7 +53,7 @@ func forRoom(rec *catalog.Recording) *catalog.Recording {
 }
 
 // fixes describes, for each run that goes wrong, a variant of its lesson that does not.
-func fixes(questions []Question, lang i18n.Lang) string {
+func fixes(questions []Task, lang i18n.Lang) string {
 	var points []string
 	for i := range questions {
 		q, fix := &questions[i], noFix.In(lang)

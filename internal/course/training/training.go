@@ -1,16 +1,16 @@
 // Package training reads the plan of a training and runs its lessons. The result is a
-// [Session], which the terminal presents and from which the deck and the papers are made.
+// [Training], which the terminal presents and from which the deck and the papers are made.
 package training
 
 import "github.com/lockstep-sim/lockstep/internal/model/agenda"
 
-// The types of a session; see package agenda.
+// The types of a training; see package agenda.
 type (
-	Session  = agenda.Training
+	Training = agenda.Training
 	Part     = agenda.Part
 	Kind     = agenda.Kind
-	Run      = agenda.Showing
-	Question = agenda.Task
+	Showing  = agenda.Showing
+	Task     = agenda.Task
 )
 
 // The kinds of part.

@@ -10,7 +10,7 @@ import (
 
 // chooseVotes gives each run that the plan marks its last question, which reaches furthest.
 // If the plan names no variants, the first run that has a question gets one.
-func chooseVotes(runs []Run, src source, lang i18n.Lang) error {
+func chooseVotes(runs []Showing, src source, lang i18n.Lang) error {
 	for i := range runs {
 		r := &runs[i]
 		all := catalog.TextIn(r.Recording, lang).Predictions

@@ -18,60 +18,99 @@ type weigher struct {
 	told   map[string]bool // their narrations
 }
 
-// weigh returns the stops of a run from its opening on. The opening, the answers to the lesson's
-// questions, the broken rules and the payoff of a cure are decisive.
-func (w *weigher) weigh(index int, r *Run) (stops []candidate) {
+// weigh returns the stops of a lesson's next run from its opening on, with their weights.
+func (w *weigher) weigh(index int, r *Showing) (out []candidate) {
+	run := w.outline(r)
+	previous, broken := run.stops[0], map[string]bool{}
+	for _, stop := range run.stops {
+		byEvents := detail
+		for step := previous + 1; step <= stop; step++ {
+			byEvents = max(byEvents, weightOf(run.tl.Trace.Event(step), broken))
+		}
+		text := narration(r.Recording, run.tl, stop, i18n.English)
+		out = append(out, candidate{index, stop, run.weight(stop, byEvents, text != "" && w.told[text])})
+		previous, w.told[text] = stop, true
+	}
+	w.before = route.Leg{Recording: r.Recording, Timeline: run.tl}
+	return out
+}
+
+// outline holds the steps of a run that decide the weights of its stops.
+type outline struct {
+	tl       *timeline.Timeline
+	stops    []int // from the opening on
+	decisive []int // the opening, the answers or else the last stop, and the payoff of a cure
+	setups   []int // see [setup]
+	outcome  int   // the last stop, or -1 if the run goes wrong
+	votes    []catalog.Prediction
+}
+
+func (w *weigher) outline(r *Showing) outline {
 	tl, questions := timeline.New(r.Recording.Trace), catalog.TextIn(r.Recording, i18n.English).Predictions
-	run, opening := route.Leg{Recording: r.Recording, Timeline: tl}, 0
-	prepared := questions
-	if index > 0 {
-		opening, prepared = route.Opening(run, w.before), r.Asks
+	opening, prepared := 0, questions
+	if w.before.Timeline != nil {
+		opening, prepared = route.Opening(route.Leg{Recording: r.Recording, Timeline: tl}, w.before), r.Asks
 	}
 	for _, q := range r.Asks {
 		opening = min(opening, q.Event-1)
 	}
-	halts := slices.DeleteFunc(route.Halts(tl, questions, opening), func(h route.Halt) bool { return h.Asks != nil })
-	previous, broken, payoff := opening, map[string]bool{}, w.payoff(r, tl, halts[1:])
-	for i, h := range halts {
-		s, text, last := candidate{index, h.Step, detail}, narration(r.Recording, tl, h.Step, i18n.English), i == len(halts)-1
-		for step := previous + 1; step <= h.Step; step++ {
-			s.weight = max(s.weight, weightOf(tl.Trace.Event(step), broken))
-		}
-		switch {
-		case i == 0 || h.Step == payoff || last && len(questions) == 0,
-			slices.ContainsFunc(questions, func(q catalog.Prediction) bool { return catalog.AnswerStep(&q) == h.Step }):
-			s.weight = decisive
-		case slices.ContainsFunc(r.Asks, func(q catalog.Prediction) bool { return q.Event <= h.Step && h.Step < catalog.AnswerStep(&q) }):
-			s.weight = min(s.weight, turn) // the room waits for its answer
-		case s.weight == decisive:
-		case text != "" && w.told[text]:
-			s.weight = retold
-		case heldUp(tl, h.Step):
-			s.weight = decisive
-		case slices.ContainsFunc(prepared, func(q catalog.Prediction) bool { return tl.NextStop(q.Event, -1) == h.Step }):
-			s.weight = setup
-		case last && r.Variant.Verdict != catalog.GoesWrong:
-			s.weight = max(s.weight, outcome)
-		}
-		stops, previous, w.told[text] = append(stops, s), h.Step, true
+	o := outline{tl: tl, stops: route.Stops(tl, questions, opening), decisive: []int{opening}, outcome: -1, votes: r.Asks}
+	last := o.stops[len(o.stops)-1]
+	if len(questions) == 0 {
+		o.decisive = append(o.decisive, last)
 	}
-	w.before = run
-	return stops
+	for _, q := range questions {
+		o.decisive = append(o.decisive, catalog.AnswerStep(&q))
+	}
+	for _, q := range prepared {
+		o.setups = append(o.setups, tl.NextStop(q.Event, -1))
+	}
+	if r.Variant.Verdict != catalog.GoesWrong {
+		o.decisive, o.outcome = append(o.decisive, w.payoff(tl, o.stops[1:])), last
+	}
+	return o
 }
 
-// payoff returns the halt of a right run that is nearest to the moment at which the run before
-// it went wrong, or -1.
-func (w *weigher) payoff(r *Run, tl *timeline.Timeline, halts []route.Halt) int {
-	if w.before.Timeline == nil || r.Variant.Verdict == catalog.GoesWrong || len(halts) == 0 {
+// weight returns a stop's weight by the first rule that applies. byEvents is the weight of the
+// events since the previous stop, and told reports whether the room has seen its narration.
+func (o outline) weight(stop int, byEvents weight, told bool) weight {
+	switch {
+	case slices.Contains(o.decisive, stop):
+		return decisive
+	case o.awaitsAnswer(stop):
+		return min(byEvents, turn)
+	case byEvents == decisive:
+		return decisive
+	case told:
+		return retold
+	case heldUp(o.tl, stop):
+		return decisive
+	case slices.Contains(o.setups, stop):
+		return setup
+	case stop == o.outcome:
+		return max(byEvents, outcome)
+	}
+	return byEvents
+}
+
+// awaitsAnswer reports whether a step lies between a vote and its answer.
+func (o outline) awaitsAnswer(step int) bool {
+	return slices.ContainsFunc(o.votes, func(q catalog.Prediction) bool {
+		return q.Event <= step && step < catalog.AnswerStep(&q)
+	})
+}
+
+// payoff returns the stop that is nearest in time to the first violation of the previous run, or -1.
+func (w *weigher) payoff(tl *timeline.Timeline, stops []int) int {
+	if w.before.Timeline == nil || len(stops) == 0 {
 		return -1
 	}
-	for step := 1; step <= w.before.Timeline.Len(); step++ {
-		if e := w.before.Recording.Trace.Event(step); len(e.Violations) > 0 {
-			gap := func(h route.Halt) time.Duration { return time.Duration(tl.Trace.Event(h.Step).At - e.At).Abs() }
-			return slices.MinFunc(halts, func(a, b route.Halt) int { return cmp.Compare(gap(a), gap(b)) }).Step
-		}
+	violations := w.before.Recording.Trace.Violations()
+	if len(violations) == 0 {
+		return -1
 	}
-	return -1
+	gap := func(step int) time.Duration { return time.Duration(tl.At(step) - violations[0].At).Abs() }
+	return slices.MinFunc(stops, func(a, b int) int { return cmp.Compare(gap(a), gap(b)) })
 }
 
 // heldUp reports whether a step sends a request that is still on its way when a lease expires.

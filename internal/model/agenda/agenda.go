@@ -3,9 +3,6 @@
 package agenda
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -66,25 +63,15 @@ type Showing struct {
 	Variant   catalog.Variant
 	Label     string // such as "Run 2"; the variant's name if no sentence describes it
 	Recording *catalog.Recording
-	// Halts are the trace's steps at which "next" stops, in order. The run opens at the first.
-	Halts []int
+	// Stops are the steps that get a slide, in order. The run opens at the first.
+	Stops []int
 	// Asks are the questions for the room, in order. Each is asked at the step before its
-	// Event, and its [catalog.AnswerStep] is one of the Halts.
+	// Event, and its [catalog.AnswerStep] is one of the Stops.
 	Asks []catalog.Prediction
 }
 
-// Clicks merges the halts and the questions of a run in the order in which "next" visits them.
-func (r *Showing) Clicks() []route.Halt {
-	var all []route.Halt
-	for _, step := range r.Halts {
-		all = append(all, route.Halt{Step: step})
-	}
-	for i := range r.Asks {
-		all = append(all, route.Halt{Step: r.Asks[i].Event - 1, Asks: &r.Asks[i]})
-	}
-	slices.SortStableFunc(all, func(a, b route.Halt) int { return cmp.Compare(a.Step, b.Step) })
-	return all
-}
+// Halts returns the stops and the questions in the order in which "next" visits them.
+func (s *Showing) Halts() []route.Halt { return route.Merge(s.Stops, s.Asks) }
 
 // Task is a task of the room's exercise or of the quiz. Its picture stops at step
 // Prediction.Event-1, and that of its answer at [catalog.AnswerStep].

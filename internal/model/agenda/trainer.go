@@ -12,6 +12,6 @@ type Trainer interface {
 	Plans() []string
 	// Presents returns the plan to present in place of the start screen, or "".
 	Presents() string
-	// Training runs a plan. Its sessions have the same halts in every language.
+	// Training runs a plan. Its results have the same stops in every language.
 	Training(ctx context.Context, plan string, lang i18n.Lang) (*Training, error)
 }

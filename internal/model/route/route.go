@@ -65,38 +65,50 @@ func firstNews(rec, before *catalog.Recording) int {
 	return first
 }
 
-// Halt is a position at which the key rests.
+// Halt is where the key rests: at a stop, or at a question between two steps.
 type Halt struct {
 	Step int
 	// Asks is the question about the next step, or nil. A stop in the same step comes first.
 	Asks *catalog.Prediction
 }
 
-// Halts returns the halts of a run in order: its opening, the later stops, and each later
-// question with the step that reveals its answer. If that leaves only the opening, the run's
-// last step follows it.
+// Halts returns the halts of a run in order: its [Stops], and each question after its opening.
 func Halts(tl *timeline.Timeline, questions []catalog.Prediction, opening int) []Halt {
+	return Merge(Stops(tl, questions, opening), questions)
+}
+
+// Stops returns the stops of a run on the route, in order: its opening, the timeline's later
+// stops, and the answer to each later question. If that leaves only the opening, the run's last
+// step follows it.
+func Stops(tl *timeline.Timeline, questions []catalog.Prediction, opening int) []int {
 	steps := []int{opening}
 	for _, stop := range tl.Stops {
 		if stop > opening {
 			steps = append(steps, stop)
 		}
 	}
-	var asking []Halt
 	for i := range questions {
 		if q := &questions[i]; q.Event > opening {
-			steps, asking = append(steps, catalog.AnswerStep(q)), append(asking, Halt{q.Event - 1, q})
+			steps = append(steps, catalog.AnswerStep(q))
 		}
 	}
 	if len(steps) == 1 {
 		steps = append(steps, tl.Len())
 	}
 	slices.Sort(steps)
-	var halts []Halt
-	for _, step := range slices.Compact(steps) {
+	return slices.Compact(steps)
+}
+
+// Merge returns a halt for each stop and for each question after the first stop, in order.
+func Merge(stops []int, questions []catalog.Prediction) (halts []Halt) {
+	for _, step := range stops {
 		halts = append(halts, Halt{Step: step})
 	}
-	halts = append(halts, asking...)
+	for i := range questions {
+		if q := &questions[i]; q.Event > stops[0] {
+			halts = append(halts, Halt{q.Event - 1, q})
+		}
+	}
 	slices.SortStableFunc(halts, func(a, b Halt) int { return cmp.Compare(a.Step, b.Step) })
 	return halts
 }

@@ -29,7 +29,7 @@ type Ending struct {
 // Outcome is one variant's answer to the question of an ending.
 type Outcome struct {
 	Variant string `json:"variant"`
-	Step    int    `json:"step"`   // of its run: the moment to draw
+	Step    int    `json:"step"`   // of its run: the last one to draw
 	Answer  Side   `json:"answer"` // its tone is ToneGood, ToneWrong or ToneQuiet
 }
 
@@ -171,7 +171,7 @@ func answers(pair []*played, question func(*played) verdict, about string) (e En
 	return e, ok
 }
 
-// drawnUpTo returns the step up to which an answer's run is drawn. A lesson chooses its moment.
+// drawnUpTo returns the step up to which an answer's run is drawn. A lesson chooses its step.
 // Any other run is drawn whole if no rule breaks, and otherwise includes a late write.
 func (p *played) drawnUpTo(step int) int {
 	switch late := slices.IndexFunc(p.writes, func(w write) bool { return w.late }); {

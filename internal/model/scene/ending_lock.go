@@ -27,9 +27,9 @@ func (p *played) lastAnswer() int {
 	return p.Len()
 }
 
-// counterMoment returns the step that shows a rule being kept: the time at which the wrong
+// counterStep returns the step that shows a rule being kept: the time at which the wrong
 // variant breaks it, or else the last answer.
-func (p *played) counterMoment(rules ...string) int {
+func (p *played) counterStep(rules ...string) int {
 	if p.wrong != nil {
 		if v, ok := p.wrong.firstBroken(rules...); ok {
 			return p.StepBefore(v.At)
@@ -56,7 +56,7 @@ func (p *played) holders() verdict {
 		v.value, v.wrong, v.step = blame(broken, "%s at once", "%s 同时持有", 0), true, broken.Step
 		return v
 	}
-	v.step = p.counterMoment("mutual-exclusion")
+	v.step = p.counterStep("mutual-exclusion")
 	var believers []string
 	for _, a := range p.Trace.At(v.step).Actors {
 		if len(a.Beliefs) > 0 {
@@ -71,7 +71,7 @@ func (p *played) holders() verdict {
 
 func (p *played) workers() verdict {
 	v := verdict{ask: i18n.New("Who is at work?", "谁在工作？"), value: i18n.New("one at a time", "一次只有一个")}
-	v.step = max(p.counterMoment("one-at-work"), p.lastAnswer())
+	v.step = max(p.counterStep("one-at-work"), p.lastAnswer())
 	if broken, ok := p.firstBroken("one-at-work"); ok {
 		v.value, v.wrong, v.step = blame(broken, "%s at once", "%s 同时工作", 0), true, max(broken.Step, p.lastAnswer())
 	}
@@ -81,7 +81,7 @@ func (p *played) workers() verdict {
 // victim tells whether another client has changed the lock of the one in question.
 func (p *played) victim() verdict {
 	rules := []string{"only-owner-releases", "only-owner-renews"}
-	v := verdict{ask: clipf("What happens to %s's lock?", "%s 的锁怎么样了？", p.about), value: i18n.New("it stays untouched", "原封不动"), step: p.counterMoment(rules...)}
+	v := verdict{ask: clipf("What happens to %s's lock?", "%s 的锁怎么样了？", p.about), value: i18n.New("it stays untouched", "原封不动"), step: p.counterStep(rules...)}
 	for _, broken := range p.broken(0, p.Len(), rules...) {
 		owner, value := argument(broken, 2), clipf("%s deletes it", "被 %s 删除", who(argument(broken, 0)))
 		if broken.Invariant == "only-owner-renews" {

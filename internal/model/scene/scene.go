@@ -117,7 +117,7 @@ type Step struct {
 // Stop is a step at which a reader stops; see [timeline.Timeline.Stops].
 type Stop struct {
 	Step  int      `json:"step"`
-	Marks []string `json:"marks,omitempty"` // the same name means the same moment in another variant
+	Marks []string `json:"marks,omitempty"` // the same name marks the matching step of another variant
 }
 
 // Violation is a broken invariant.

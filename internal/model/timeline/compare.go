@@ -7,17 +7,17 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// SameMoment returns the step of t that corresponds to a step of another variant: the step
+// MatchingStep returns the step of t that corresponds to a step of another variant: the step
 // with the same mark, even at another time, or else that of [Timeline.SameInstant]. Authors
 // give a mark the same name where the variants should be compared.
-func (t *Timeline) SameMoment(other *Timeline, step int) int {
+func (t *Timeline) MatchingStep(other *Timeline, step int) int {
 	if marked := t.sameMark(other, step); marked > 0 {
 		return marked
 	}
 	return t.SameInstant(other, step)
 }
 
-// SameInstant is like [Timeline.SameMoment], but never passes the time of the other run's
+// SameInstant is like [Timeline.MatchingStep], but never passes the time of the other run's
 // step. Of the steps at that time, a marked step leads to the one with the same mark, else
 // to the last marked one. Otherwise it returns the step with the same [Timeline.StepID], else
 // the last step up to that time. Step 0 corresponds to step 0.

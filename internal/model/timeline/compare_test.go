@@ -37,7 +37,7 @@ func TestFirstDifference_events(t *testing.T) {
 	}
 }
 
-func TestSameMoment_markThenEventThenTime(t *testing.T) {
+func TestMatchingStep_markThenEventThenTime(t *testing.T) {
 	run := func(actors map[int64]string, marks ...trace.Mark) *Timeline {
 		r := &tracetest.Tape{}
 		for at, names := range actors {
@@ -50,7 +50,7 @@ func TestSameMoment_markThenEventThenTime(t *testing.T) {
 	from := run(map[int64]string{0: "A A C", 4: "A", 6: "A"}, trace.Mark{Name: "told", At: 4 * tracetest.Milli})
 	to := run(map[int64]string{0: "B A B A B", 4: "A", 9: "A"}, trace.Mark{Name: "told", At: 9 * tracetest.Milli})
 	for step, want := range [][2]int{{0, 0}, {2, 2}, {4, 4}, {5, 5}, {7, 6}, {6, 6}} {
-		if got := [2]int{to.SameMoment(from, step), to.SameInstant(from, step)}; got != want {
+		if got := [2]int{to.MatchingStep(from, step), to.SameInstant(from, step)}; got != want {
 			t.Errorf("step %d: the same moment and instant are %v, want %v", step, got, want)
 		}
 	}

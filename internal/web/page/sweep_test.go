@@ -69,7 +69,7 @@ func (r reader) readsLesson(id string) {
 }
 
 // flipsLikeTimeline presses v at each variant's stops and before them. The terminal also
-// follows timeline.SameMoment.
+// follows timeline.MatchingStep.
 func (r reader) flipsLikeTimeline(p *Page) {
 	const flip = `[%s].flatMap(([variant, event, want]) => {
 		lockstep.go(variant, event);
@@ -81,7 +81,7 @@ func (r reader) flipsLikeTimeline(p *Page) {
 		to := p.variants[(i+1)%len(p.variants)]
 		for _, stop := range from.Stops {
 			for _, s := range from.Steps[stop.Step-1 : stop.Step+1] {
-				want := to.timeline.SameMoment(from.timeline, s.Event)
+				want := to.timeline.MatchingStep(from.timeline, s.Event)
 				if s.Event == from.timeline.Len() {
 					want = 0
 				}

@@ -49,33 +49,33 @@ func (t *training) javaSlide(kind, library string, panel listing.Panel) slide {
 	return slide{Kind: kind, Label: library, Heading: t.say(kind), Text: panel.Caption[t.Lang], Code: panel.Rows, weight: 3}
 }
 
-// runSlides returns a slide for each click of a run. All share one axis.
+// runSlides returns a slide for each halt of a run. All share one axis.
 func (t *training) runSlides(r *run, labelled bool) (slides []slide) {
-	clicks, size, done := r.Clicks(), figureSize, 0
+	halts, size, done := r.Halts(), figureSize, 0
 	size.Legend = len(r.stills.Lanes) <= 6 // more lanes need the room
-	for i, click := range clicks {
-		size.Until, size.Asking = r.step(clicks[len(clicks)-1].Step), click.Asks != nil
-		step := r.step(click.Step)
+	for i, halt := range halts {
+		size.Until, size.Asking = r.step(halts[len(halts)-1].Step), halt.Asks != nil
+		step := r.step(halt.Step)
 		s := slide{Kind: "halt", Figure: r.stills.Figure(step, size), weight: 2}
 		if labelled {
 			s.Label = r.Label
 		}
 		switch {
-		case click.Asks != nil:
-			s.Kind, s.Question, s.Cue, s.weight = "ask", click.Asks, t.say("cueAsk"), 4
+		case halt.Asks != nil:
+			s.Kind, s.Question, s.Cue, s.weight = "ask", halt.Asks, t.say("cueAsk"), 4
 		case i == 0:
-			t.open(&s, r, click.Step)
-			done = click.Step
+			t.open(&s, r, halt.Step)
+			done = halt.Step
 		default:
-			s.Headline, s.Text = r.stills.Headline(step, headlineSize), lead(r.story(done, click.Step))
+			s.Headline, s.Text = r.stills.Headline(step, headlineSize), lead(r.story(done, halt.Step))
 			s.Broken = r.stills.Broken(step)
 		}
-		s.Notes = r.narration(done, click.Step)
-		if i == len(clicks)-1 { // the rest of the run gets no slide
-			s.Notes = append(s.Notes, r.narration(click.Step, r.Recording.Trace.Len())...)
+		s.Notes = r.narration(done, halt.Step)
+		if i == len(halts)-1 { // the rest of the run gets no slide
+			s.Notes = append(s.Notes, r.narration(halt.Step, r.Recording.Trace.Len())...)
 		}
-		s.Answers, s.Open = answersAt(clicks[:i+1])
-		slides, done = append(slides, s), click.Step
+		s.Answers, s.Open = answersAt(halts[:i+1])
+		slides, done = append(slides, s), halt.Step
 	}
 	return slides
 }
@@ -92,20 +92,20 @@ func (t *training) open(s *slide, r *run, event int) {
 	}
 }
 
-// answersAt returns the answers that the last click reveals, and those that it leaves open.
+// answersAt returns the answers that the last halt reveals, and those that it leaves open.
 // An answer that directly follows its question does not repeat it.
-func answersAt(clicks []route.Halt) (revealed, open []answer) {
-	now := clicks[len(clicks)-1]
-	for i, click := range clicks {
-		if click.Asks == nil {
+func answersAt(halts []route.Halt) (revealed, open []answer) {
+	now := halts[len(halts)-1]
+	for i, halt := range halts {
+		if halt.Asks == nil {
 			continue
 		}
-		switch step := catalog.AnswerStep(click.Asks); {
+		switch step := catalog.AnswerStep(halt.Asks); {
 		case step > now.Step:
-			open = append(open, answerTo(click.Asks))
+			open = append(open, answerTo(halt.Asks))
 		case step == now.Step && now.Asks == nil:
-			a := answerTo(click.Asks)
-			if i == len(clicks)-2 {
+			a := answerTo(halt.Asks)
+			if i == len(halts)-2 {
 				a.Question = ""
 			}
 			revealed = append(revealed, a)

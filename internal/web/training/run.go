@@ -24,8 +24,8 @@ type run struct {
 }
 
 func newRun(shown agenda.Showing, lang i18n.Lang, keep ...int) (*run, error) {
-	for _, click := range shown.Clicks() {
-		keep = append(keep, click.Step)
+	for _, halt := range shown.Halts() {
+		keep = append(keep, halt.Step)
 	}
 	stills, err := picture.NewStills(shown.Recording, lang, keep...)
 	if err != nil {
@@ -40,7 +40,7 @@ func (r *run) time(event int) string {
 	return i18n.Duration(scene.Duration(r.stills.Steps[r.step(event)].At))
 }
 
-// told is a narration, in Markdown, with its moment.
+// told is a narration, in Markdown, with its time.
 type told struct {
 	Time, Text string
 }

@@ -70,7 +70,7 @@ func (x *exercises) open() {
 	x.app.Toggle("exercise", func() screen.Screen { return newExercise(x) })
 }
 
-// layout returns the place of the list. It leaves at least four rows for the symptom.
+// layout returns the area of the list. It leaves at least four rows for the symptom.
 func (x *exercises) layout() cells.Rect {
 	top := 1
 	if x.app.Height >= 24 {

@@ -73,7 +73,7 @@ func (p *Player) seeAnswer(q *catalog.Prediction, variant string) {
 	}
 	p.switchTo(variant, func() {
 		if same := p.sameQuestion(q, p.run); same != nil {
-			p.place(catalog.AnswerStep(same))
+			p.setCursor(catalog.AnswerStep(same))
 		}
 	})
 }

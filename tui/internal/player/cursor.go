@@ -15,15 +15,15 @@ func (p *Player) MoveTo(step int) {
 	if step < p.opening {
 		p.opening = noOpening
 	}
-	p.place(step)
+	p.setCursor(step)
 	if p.step >= p.lastHalt().Step {
 		p.finish()
 	}
 	p.widenSearch()
 }
 
-// place sets the cursor. A pending question opens at once, unless the step has its own card.
-func (p *Player) place(step int) {
+// setCursor sets the cursor. A pending question opens at once, unless the step has its own card.
+func (p *Player) setCursor(step int) {
 	p.step = max(0, min(step, p.timeline().Len()+1))
 	p.settings.Scroll, p.settings.CodeScroll, p.quiz.pointer = 0, 0, 0
 	p.asking = p.pending(p.step+1) && !p.restsAt(p.step)

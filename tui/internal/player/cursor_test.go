@@ -103,7 +103,7 @@ func straight(t testing.TB, like *Player) string {
 	a := start(t, 100, 30, options{Lesson: tracetest.MisDeleteID, Variant: like.variant})
 	a.Progress = like.app.Progress // decides where the summary leads
 	playerOf(a).opening = like.opening
-	playerOf(a).place(like.step)
+	playerOf(a).setCursor(like.step)
 	return a.View()
 }
 

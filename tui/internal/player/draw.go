@@ -21,7 +21,7 @@ func (p *Player) runView() *runscreen.View {
 		Hits: p.search.Hits, Future: !p.hidesFuture() && !p.presenting, Presenting: p.presenting, Outdated: p.outdated(),
 	}
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
-		v.Place = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
+		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
 	}
 	for _, name := range route.Of(p.lesson) {
 		v.Route = append(v.Route, p.variantOf(name, p.known(name)))

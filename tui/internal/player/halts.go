@@ -26,8 +26,8 @@ func (p *Player) lastHalt() route.Halt {
 // restsAt reports whether a step has a card of its own, which comes before a question.
 func (p *Player) restsAt(step int) bool { return slices.Contains(p.halts(), route.Halt{Step: step}) }
 
-// position orders a step and the question that is asked at it.
-func position(step int, asking bool) int {
+// haltOrder orders a step and the question that is asked at it.
+func haltOrder(step int, asking bool) int {
 	if asking {
 		return 2*step + 1
 	}
@@ -36,7 +36,7 @@ func position(step int, asking bool) int {
 
 func (p *Player) haltAfter(halts []route.Halt) (route.Halt, bool) {
 	for _, h := range halts {
-		if position(h.Step, h.Asks != nil) > position(p.step, p.asking) {
+		if haltOrder(h.Step, h.Asks != nil) > haltOrder(p.step, p.asking) {
 			return h, true
 		}
 	}
@@ -45,7 +45,7 @@ func (p *Player) haltAfter(halts []route.Halt) (route.Halt, bool) {
 
 func (p *Player) haltBefore(halts []route.Halt) (route.Halt, bool) {
 	for _, h := range slices.Backward(halts) {
-		if position(h.Step, h.Asks != nil) < position(p.step, p.asking) {
+		if haltOrder(h.Step, h.Asks != nil) < haltOrder(p.step, p.asking) {
 			return h, true
 		}
 	}
@@ -58,9 +58,9 @@ func (p *Player) rest(h route.Halt) {
 	p.asking = h.Asks != nil
 }
 
-// toNextStop moves on by halts, but passes the questions that have been answered. It stays in
+// toNextHalt moves on by halts, but passes the questions that have been answered. It stays in
 // the run, except from its summary.
-func (p *Player) toNextStop() {
+func (p *Player) toNextHalt() {
 	switch {
 	case p.atEnd():
 		p.moveAfterEnd().do()

@@ -67,7 +67,7 @@ func (p *Player) stepKeys() []screen.Key {
 		},
 		{
 			Names: []string{"m"}, Help: i18n.New("next stop; it stops before an answer", "下一处；在答案揭晓前停下"),
-			Do: p.toNextStop, Off: p.needsRun,
+			Do: p.toNextHalt, Off: p.needsRun,
 		},
 		{
 			Names: []string{"M"}, Help: i18n.New("previous stop", "上一处"),

@@ -91,7 +91,7 @@ func (p *Player) show(variant string, run *loaded, step int) {
 	p.closeDialog()
 	p.translateName()
 	p.opening = noOpening
-	p.place(step)
+	p.setCursor(step)
 	p.search.Origin = p.step
 	p.findAgain()
 	p.loadBeside()

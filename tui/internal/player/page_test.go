@@ -59,17 +59,17 @@ func TestPlayer_agreesWithPage(t *testing.T) {
 			}
 			nextPage := next.Scene
 			for _, stop := range page.Stops {
-				if p.toNextStop(); p.step != page.Steps[stop.Step].Event {
+				if p.toNextHalt(); p.step != page.Steps[stop.Step].Event {
 					t.Fatalf("%s: the terminal stops at step %d, the page at %d", lesson.ID, p.step, page.Steps[stop.Step].Event)
 				}
 				sameMark := func(s scene.Stop) bool { return len(stop.Marks) > 0 && slices.Contains(s.Marks, stop.Marks[0]) }
 				if i := slices.IndexFunc(nextPage.Stops, sameMark); i >= 0 && len(stop.Marks) == 1 && p.step < p.timeline().Len() {
-					if got, want := p.sameMoment(next), nextPage.Steps[nextPage.Stops[i].Step].Event; got != want {
+					if got, want := p.matchingStep(next), nextPage.Steps[nextPage.Stops[i].Step].Event; got != want {
 						t.Errorf("%s: from %s, v leads to step %d in the terminal and %d on the page", lesson.ID, stop.Marks[0], got, want)
 					}
 				}
 			}
-			if p.toNextStop(); !p.atEnd() {
+			if p.toNextHalt(); !p.atEnd() {
 				t.Errorf("%s: only the terminal stops at step %d", lesson.ID, p.step)
 			}
 			wantSameHolders(t, p, page)

@@ -168,7 +168,7 @@ func (p *Player) resultKeys() []screen.Key {
 	first := p.run.trial.Step
 	onward := action(i18n.New("first difference", "第一处不同"), func() { p.MoveTo(first) }, "m")
 	if first == 0 || first == p.step {
-		onward = action(hintNextStop, p.toNextStop, "m")
+		onward = action(hintNextStop, p.toNextHalt, "m")
 	}
 	return []screen.Key{
 		onward,

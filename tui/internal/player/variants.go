@@ -53,7 +53,7 @@ func (p *Player) flip(variant string) {
 	p.listVariants() // also while it loads, so that the list does not flicker
 }
 
-// switchTo shows a variant at the same moment, and then calls then, which may be nil.
+// switchTo shows a variant at the matching step, and then calls then, which may be nil.
 func (p *Player) switchTo(variant string, then func()) {
 	p.want, p.link = variant, nil
 	p.fetch(slotRun, p.setupOf(variant), func(run *loaded, err error) {
@@ -66,7 +66,7 @@ func (p *Player) switchTo(variant string, then func()) {
 			return
 		}
 		open := p.question()
-		p.show(variant, run, p.sameMoment(run))
+		p.show(variant, run, p.matchingStep(run))
 		if q := p.sameQuestion(open, run); q != nil && q.Event == p.step+1 {
 			p.asking = p.pending(q.Event)
 		}
@@ -76,10 +76,10 @@ func (p *Player) switchTo(variant string, then func()) {
 	})
 }
 
-// sameMoment returns the cursor's step in another variant. Returning without having moved
+// matchingStep returns the cursor's step in another variant. Returning without having moved
 // restores the exact step. After finishing one variant, the user starts the next from the
 // beginning. An open question stays open, so that flipping does not give its answer away.
-func (p *Player) sameMoment(run *loaded) int {
+func (p *Player) matchingStep(run *loaded) int {
 	if step, ok := p.left[p.want]; ok {
 		return step
 	}
@@ -89,7 +89,7 @@ func (p *Player) sameMoment(run *loaded) int {
 	if q := p.sameQuestion(p.question(), run); q != nil && run.Timeline.At(q.Event-1) == p.timeline().At(p.step) {
 		return q.Event - 1
 	}
-	return run.Timeline.SameMoment(p.timeline(), p.step)
+	return run.Timeline.MatchingStep(p.timeline(), p.step)
 }
 
 // hidesVerdict reports whether a variant's sign would give the answers away.

@@ -65,7 +65,7 @@ func (f *Frame) CodeScrolled(by int) int {
 	return min(v.CodeScroll, max(len(lines)-at.H, 0))
 }
 
-// code returns the lines of the chosen code view and their place. They are folded to fit until
+// code returns the lines of the chosen code view and their area. They are folded to fit until
 // the user scrolls.
 func (f *Frame) code() ([]cells.Line, cells.Rect) {
 	v := f.view

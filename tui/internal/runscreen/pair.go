@@ -23,7 +23,7 @@ type pair struct {
 type half struct {
 	Variant
 	step, until int   // of its scene: the one to draw, and the last one to leave room for
-	at          int64 // the time of the moment shown
+	at          int64 // the time of the step shown
 	answer      func(width int) cells.Line
 }
 

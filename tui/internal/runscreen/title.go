@@ -24,14 +24,14 @@ type tab struct {
 	line    cells.Line
 }
 
-// drawTitle draws the lesson's place and title, and its variants as tabs. If they do not all
+// drawTitle draws the lesson's number and title, and its variants as tabs. If they do not all
 // fit, or would tell an audience what is to come, only the shown one has a tab. The error of a
 // user's file replaces the title.
 func (f *Frame) drawTitle(a cells.Area) {
 	v := f.view
 	var left cells.Line
-	if v.Place != "" {
-		left = cells.Line{{Text: v.Place + "  ", Look: looks.Dim}}
+	if v.Number != "" {
+		left = cells.Line{{Text: v.Number + "  ", Look: looks.Dim}}
 	}
 	left = append(left, cells.Span{Text: v.Lesson.Title, Look: looks.Title})
 	if v.Outdated != nil {

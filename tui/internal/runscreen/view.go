@@ -24,7 +24,7 @@ type View struct {
 	Cache         *Cache // must not be nil
 
 	Lesson catalog.Lesson
-	Place  string // on the path, such as "3/10"; may be empty
+	Number string // the lesson's number on the path, such as "3/10"; may be empty
 	Route  []Variant
 	Shown  Variant  // its Run must not be nil
 	Beside *Variant // the variant to show side by side, or nil

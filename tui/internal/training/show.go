@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
-// show is a session prepared for drawing.
+// show is a training prepared for drawing.
 type show struct {
 	*agenda.Training
 	slides []slide
@@ -73,7 +73,7 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 	st := &stage{}
 	for i := range p.Runs {
 		st.variants = append(st.variants, prepare(&p.Runs[i], p.Runs, source))
-		for j, h := range p.Runs[i].Clicks() {
+		for j, h := range p.Runs[i].Halts() {
 			slides = append(slides, slide{part: part, stage: st, run: i, halt: h, opens: j == 0})
 			for k := 0; h.Asks != nil && k < len(slides); k++ {
 				slides[k].covered = true
@@ -94,7 +94,7 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 		variant.Name = "" // it may tell the answer
 		ask := slide{part: part, stage: &stage{variants: []runscreen.Variant{variant}}, task: i + 1}
 		answer := ask
-		ask.halt, answer.halt = route.Halt{Step: q.Run.Halts[0], Asks: &q.Prediction}, route.Halt{Step: q.Run.Halts[1]}
+		ask.halt, answer.halt = route.Halt{Step: q.Run.Stops[0], Asks: &q.Prediction}, route.Halt{Step: q.Run.Stops[1]}
 		if answers = append(answers, ask, answer); p.Kind == agenda.Room {
 			ask.sheet = true
 			pictures = append(pictures, ask)
@@ -103,7 +103,7 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 	return append(pictures, answers...)
 }
 
-// prepare returns a run for drawing. Its stops become the halts, so that the card counts those,
+// prepare returns a run for drawing. It gets the training's stops, so that the card counts those,
 // and the labels of the lesson's runs replace the names of their variants.
 func prepare(r *agenda.Showing, all []agenda.Showing, source sourceFunc) runscreen.Variant {
 	rec, variant := *r.Recording, r.Variant
@@ -114,6 +114,6 @@ func prepare(r *agenda.Showing, all []agenda.Showing, source sourceFunc) runscre
 		}
 	}
 	run := runscreen.Prepare(&rec, timeline.New(rec.Trace), source)
-	run.Timeline.Stops = r.Halts[1:]
+	run.Timeline.Stops = r.Stops[1:]
 	return runscreen.Variant{Variant: variant, Run: run}
 }

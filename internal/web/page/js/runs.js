@@ -116,7 +116,7 @@ export function sameInstant(place, other) {
 }
 
 /**
- * Looks up timeline.SameMoment.
+ * Looks up timeline.MatchingStep.
  * @param {Place} place
  * @param {Run} other
  */

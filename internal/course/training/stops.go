@@ -8,9 +8,9 @@ import (
 
 // The time that the slides of a lesson take.
 const (
-	perHalt = 30 * time.Second
+	perStop = 30 * time.Second
 	perVote = time.Minute
-	framing = 2 * perHalt      // the ending and the points to remember
+	framing = 2 * perStop      // the ending and the points to remember
 	forJava = 90 * time.Second // the mistake and the cure
 )
 
@@ -27,15 +27,15 @@ const (
 	decisive               // never left out
 )
 
-// candidate is a step at which a run could halt.
+// candidate is a step that could become one of a run's stops.
 type candidate struct {
 	run, step int
 	weight    weight
 }
 
-// chooseHalts gives the runs of a lesson as many halts as fit its minutes. It returns the
-// minutes that the votes, the Java and the decisive halts take, which always stay.
-func chooseHalts(p *Part) (needs int) {
+// chooseStops gives the runs of a lesson as many stops as fit its minutes. It returns the
+// minutes that the votes, the Java and the decisive stops take, which always stay.
+func chooseStops(p *Part) (needs int) {
 	w, spent := weigher{told: map[string]bool{}}, framing
 	if p.Java {
 		spent += forJava
@@ -46,15 +46,15 @@ func chooseHalts(p *Part) (needs int) {
 	}
 	slices.SortStableFunc(stops, func(a, b candidate) int { return cmp.Compare(b.weight, a.weight) })
 	for _, s := range stops {
-		if spent += perHalt; s.weight == decisive {
+		if spent += perStop; s.weight == decisive {
 			needs = int((spent + time.Minute - 1) / time.Minute)
 		} else if spent > time.Duration(p.Minutes)*time.Minute {
 			break
 		}
-		p.Runs[s.run].Halts = append(p.Runs[s.run].Halts, s.step)
+		p.Runs[s.run].Stops = append(p.Runs[s.run].Stops, s.step)
 	}
 	for i := range p.Runs {
-		slices.Sort(p.Runs[i].Halts)
+		slices.Sort(p.Runs[i].Stops)
 	}
 	return needs
 }
