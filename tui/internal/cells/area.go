@@ -49,6 +49,20 @@ func (a Area) PutLine(x, y int, l Line) int {
 	return x
 }
 
+// PutLines writes lines below each other from x, y on.
+func (a Area) PutLines(x, y int, lines []Line) {
+	for i, l := range lines {
+		a.PutLine(x, y+i, l)
+	}
+}
+
+// PutRight writes s so that it ends one cell before the right edge, and returns where it begins.
+func (a Area) PutRight(y int, s string, look Look) int {
+	x := a.w - 1 - Width(s)
+	a.Put(x, y, s, look)
+	return x
+}
+
 // Fill writes the one-cell text s into n cells from x, y on.
 func (a Area) Fill(x, y, n int, s string, look Look) {
 	for i := range n {

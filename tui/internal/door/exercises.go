@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // listWidth keeps an exercise's store near its title, in cells.
@@ -45,18 +44,8 @@ func OpenExercises(app *screen.App, lessonID string) {
 	for _, e := range x.all {
 		x.started[e.Number] = x.lib.Started(e.Number)
 	}
-	x.keys = slices.Concat(
-		[]screen.Key{
-			{
-				Names: []string{"enter", "right", "l"}, Help: i18n.New("show how to start this exercise", "查看如何开始这道练习"),
-				Do: x.open, Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
-			},
-			backKey(app.Pop),
-		},
-		screen.LineKeys(txt.HintChoose, x.move),
-		screen.PageKeys(func() int { return x.layout().H }, x.move),
-		app.GlobalKeys(nil),
-	)
+	x.keys = app.MenuKeys(x.move, func() int { return x.layout().H },
+		screen.OpenKey(i18n.New("show how to start this exercise", "查看如何开始这道练习"), x.open), backKey(app.Pop))
 	app.Toggle("exercises", func() screen.Screen { return x })
 }
 
@@ -110,18 +99,12 @@ func (x *exercises) Draw(area cells.Area) {
 	if last := below.Height() - 1; len(lines) > last+1 {
 		lines[last] = append(lines[last], cells.Blank(below.Width())).Fit(min(lines[last].Width()+2, below.Width()), theme.Sign.Ellipsis)
 	}
-	for y, line := range lines {
-		below.PutLine(0, y, line)
-	}
+	below.PutLines(0, 0, lines)
 }
 
 func (x *exercises) drawRow(row cells.Area, i int) {
 	e, end := &x.all[i], row.Width()-1
-	look, faint := looks.Plain, looks.Dim
-	if i == x.chosen {
-		on := x.app.DrawChoice(row)
-		look, faint = on(cells.Bold), on(faint)
-	}
+	look, faint := x.app.DrawEntry(row, i == x.chosen, false)
 	remark := e.Store
 	if x.started[e.Number] {
 		remark = i18n.New("started", "已开始").In(x.app.Lang) + x.app.Theme.Sign.Separator + remark

@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // note is a screen with a short text, which scrolls in a small terminal.
@@ -30,12 +29,7 @@ func (n *note) declareKeys(own ...screen.Key) {
 	n.keys = slices.Concat(own, []screen.Key{backKey(n.close)}, scroll, n.app.GlobalKeys(nil))
 }
 
-func backKey(back func()) screen.Key {
-	return screen.Key{
-		Names: []string{"q", "esc", "left", "h"}, Help: txt.HelpBack,
-		Do: back, Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
-	}
-}
+func backKey(back func()) screen.Key { return screen.BackKey(back, "q", "esc", "left", "h") }
 
 // copyKey returns the key that copies a text. An empty text means that there is none yet.
 func (n *note) copyKey(help i18n.Text, content func() string) screen.Key {

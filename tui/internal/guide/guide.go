@@ -10,7 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/interview"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // interviewID is the page that the practice screen replaces if the library has cards.
@@ -38,23 +37,9 @@ func Key(app *screen.App) screen.Key {
 func newGuide(app *screen.App) *guide {
 	g := &guide{app: app}
 	g.Translate()
-	g.keys = slices.Concat(
-		[]screen.Key{
-			{
-				Names: []string{"left", "h", "q", "esc"}, Help: txt.HelpBack,
-				Do:    g.back,
-				Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
-			},
-			{
-				Names: []string{"enter", "right", "l"}, Help: i18n.New("go where the answer leads", "按此回答继续"),
-				Do:    g.answer,
-				Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
-			},
-		},
-		screen.LineKeys(txt.HintChoose, g.moveAnswer),
-		screen.PageKeys(app.TextRows, g.moveAnswer),
-		app.GlobalKeys(nil),
-	)
+	g.keys = app.MenuKeys(g.moveAnswer, app.TextRows,
+		screen.BackKey(g.back, "left", "h", "q", "esc"),
+		screen.OpenKey(i18n.New("go where the answer leads", "按此回答继续"), g.answer))
 	return g
 }
 

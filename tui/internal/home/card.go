@@ -45,9 +45,7 @@ func below(area cells.Area, rows int) cells.Area {
 
 // drawLines draws as many lines as fit, and marks a cut.
 func (s *Screen) drawLines(area cells.Area, lines []cells.Line) {
-	for y, line := range lines {
-		area.PutLine(0, y, line)
-	}
+	area.PutLines(0, 0, lines)
 	if last := area.Height() - 1; len(lines) > last+1 && last >= 0 {
 		cut := s.app.Theme.Sign.Ellipsis
 		area.Put(min(lines[last].Width(), area.Width()-cells.Width(cut)), last, cut, looks.Plain)

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/score"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
 const name = " lockstep "
@@ -49,18 +50,23 @@ func (s *Screen) drawHeader(area cells.Area) {
 		area.Put(x+2, 0, top, looks.Store)
 		x = area.PutLine(x, 1, cells.Line{{Text: left, Look: looks.Store}, {Text: name, Look: looks.Title}, {Text: right, Look: looks.Store}})
 	}
-	end := area.Width() - 1
-	if k := s.app.GlobalKey("L"); k != nil && len(k.Hints) > 0 {
-		hint := s.app.HintLine(k.Hints[0].Text, "L")
-		end -= hint.Width()
-		area.PutLine(end, y, hint)
-	}
+	hint := languageHint(s.app)
+	end := area.Width() - 1 - hint.Width()
+	area.PutLine(end, y, hint)
 	for _, tagline := range taglines {
 		if text := tagline.In(s.app.Lang); x+2+cells.Width(text)+2 <= end {
 			area.Put(x+2, y, text, looks.Plain)
 			return
 		}
 	}
+}
+
+// languageHint returns the hint for the key that switches the language, or nil without that key.
+func languageHint(app *screen.App) cells.Line {
+	if k := app.GlobalKey("L"); k != nil && len(k.Hints) > 0 {
+		return app.HintLine(k.Hints[0].Text, "L")
+	}
+	return nil
 }
 
 // drawHeading says how far the learner is, and whether lessons are out of view.
@@ -89,41 +95,27 @@ func (s *Screen) drawHeading(row cells.Area, lessons []cells.Rect) {
 	if left == 0 {
 		texts = texts[1:]
 	}
-	text := theme.Choose(row.Width()-x-2, texts...)
-	row.Put(row.Width()-1-cells.Width(text), 0, text, looks.Dim)
+	row.PutRight(0, theme.Choose(row.Width()-x-2, texts...), looks.Dim)
 }
 
 func (s *Screen) drawLesson(row cells.Area, i int) {
-	theme, look, faint := s.app.Theme, looks.Plain, looks.Dim
 	done := s.app.Progress.Lesson(s.lessons[i].ID).Done
-	switch {
-	case i == s.chosen:
-		on := s.app.DrawChoice(row)
-		look, faint = on(cells.Bold), on(faint)
-	case done:
+	look, faint := s.app.DrawEntry(row, i == s.chosen, done)
+	if done && i != s.chosen {
 		look = looks.Dim
-		row.Put(1, 0, theme.Sign.Yes, looks.Good)
 	}
 	x, end := row.Put(3, 0, fmt.Sprintf("%2d ", i+1), faint), row.Width()-1
 	if s.minutes[i] > 0 && row.Width() >= minutesWidth {
-		text := i18n.New("%d min", "%d 分钟").Format(s.app.Lang, s.minutes[i])
-		end = row.Width() - 1 - cells.Width(text)
-		row.Put(end, 0, text, faint)
-		end--
+		end = row.PutRight(0, i18n.New("%d min", "%d 分钟").Format(s.app.Lang, s.minutes[i]), faint) - 1
 	}
-	row.Put(x, 0, theme.Fit(s.lessons[i].Title, end-x), look)
+	row.Put(x, 0, s.app.Theme.Fit(s.lessons[i].Title, end-x), look)
 }
 
 func (s *Screen) drawScore(row cells.Area) {
-	look, faint := looks.Plain, looks.Dim
-	if s.chosen == len(s.lessons) {
-		on := s.app.DrawChoice(row)
-		look, faint = on(cells.Bold), on(faint)
-	}
+	look, faint := s.app.DrawEntry(row, s.chosen == len(s.lessons), false)
 	row.Put(6, 0, score.Title.In(s.app.Lang), look)
 	if sum := s.app.Progress.Score(s.app.Path()...); sum.Answered > 0 {
-		text := fmt.Sprintf("%d/%d", sum.Right, sum.Answered)
-		row.Put(row.Width()-1-len(text), 0, text, faint)
+		row.PutRight(0, fmt.Sprintf("%d/%d", sum.Right, sum.Answered), faint)
 	}
 }
 

@@ -2,6 +2,7 @@ package home
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
@@ -90,44 +91,46 @@ func (l *List) apply() {
 	}
 }
 
-// addMatches appends the matches in titles by chapter, then the matches in texts: as the library
-// ranks them, or else those with all the words.
+// addMatches appends the matches in titles by chapter, then the other matches in texts.
 func (l *List) addMatches(words []string) {
-	var inText []catalog.Lesson
 	shown := map[string]bool{}
 	for _, c := range l.app.Contents {
 		var inTitle []catalog.Lesson
 		for _, lesson := range c.Lessons {
-			name := lesson.ID + " " + lesson.Title + " " + c.Title
-			switch {
-			case match.All(match.Normalize(name), words):
+			if match.All(match.Normalize(lesson.ID+" "+lesson.Title+" "+c.Title), words) {
 				inTitle, shown[lesson.ID] = append(inTitle, lesson), true
-			case match.All(match.Normalize(name+" "+lesson.Question+" "+lesson.Summary+" "+fullText(lesson)), words):
-				inText = append(inText, lesson)
 			}
 		}
 		l.add(listEntry{heading: c.Title}, inTitle)
 	}
-	if finder, ok := l.app.Library.(catalog.Finder); ok {
-		found := finder.Find(l.filter.Value())
-		if len(found) == 1 {
-			l.onlyMatch = found[0]
-		}
-		inText = nil
-		for _, id := range found {
-			if !shown[id] {
-				inText = append(inText, l.app.Contents.Find(id))
-			}
-		}
-	}
+	inText := slices.DeleteFunc(l.findInTexts(words), func(lesson catalog.Lesson) bool { return shown[lesson.ID] })
 	l.add(listEntry{heading: txt.InTexts.In(l.app.Lang)}, inText)
 }
 
-func fullText(l catalog.Lesson) string {
-	if l.Text == nil {
-		return ""
+// findInTexts returns the lessons that the library ranks for the filter, or else those with all the words.
+// It notes if the library finds only one.
+func (l *List) findInTexts(words []string) (found []catalog.Lesson) {
+	if finder, ok := l.app.Library.(catalog.Finder); ok {
+		for _, id := range finder.Find(l.filter.Value()) {
+			found = append(found, l.app.Contents.Find(id))
+		}
+		if len(found) == 1 {
+			l.onlyMatch = found[0].ID
+		}
+		return found
 	}
-	return l.Text()
+	for _, c := range l.app.Contents {
+		for _, lesson := range c.Lessons {
+			texts := []string{lesson.ID, lesson.Title, c.Title, lesson.Question, lesson.Summary}
+			if lesson.Text != nil {
+				texts = append(texts, lesson.Text())
+			}
+			if match.All(match.Normalize(strings.Join(texts, " ")), words) {
+				found = append(found, lesson)
+			}
+		}
+	}
+	return found
 }
 
 // add appends lessons below a heading, unless there are none.

@@ -69,25 +69,18 @@ func (l *List) Draw(area cells.Area) {
 		case below == area.Height()-1: // the footer's row
 			area.Put(lay.list.W+1-cells.Width(more), below-1, more, looks.Accent)
 		case l.filter.Value() == "":
-			putRight(area.Sub(0, below, lay.list.W+1, 1), " "+more+" "+allCount.Format(l.app.Lang, l.count())+" ")
+			area.Sub(0, below, lay.list.W+1, 1).PutRight(0, " "+more+" "+allCount.Format(l.app.Lang, l.count())+" ", looks.Dim)
 		default:
-			putRight(area.Sub(0, below, lay.list.W, 1), more)
+			area.Sub(0, below, lay.list.W, 1).PutRight(0, more, looks.Dim)
 		}
 	}
 	l.drawPreview(lay.preview.Of(area))
 }
 
-// putRight writes a faint remark at the end of a row.
-func putRight(row cells.Area, text string) {
-	row.Put(row.Width()-cells.Width(text)-1, 0, text, looks.Dim)
-}
-
 func (l *List) drawHeader(area cells.Area) {
-	var right cells.Line
+	right := languageHint(l.app)
 	if q := l.filter.Value(); q != "" {
 		right = cells.Line{{Text: "/" + l.app.Theme.Fit(q, 12) + l.app.Theme.Sign.Separator + l.Remark()}}
-	} else if k := l.app.GlobalKey("L"); k != nil && len(k.Hints) > 0 {
-		right = l.app.HintLine(k.Hints[0].Text, "L")
 	}
 	end := area.Width() - right.Width() - 1
 	area.PutLine(end, 0, right)
@@ -123,16 +116,11 @@ func (l *List) drawEntries(area cells.Area) {
 }
 
 func (l *List) drawLesson(row cells.Area, lesson *catalog.Lesson) {
-	theme, look := l.app.Theme, looks.Plain
-	switch {
-	case lesson.ID == l.chosen:
-		look = l.app.DrawChoice(row.Sub(0, 0, row.Width()-1, 1))(cells.Bold)
-	case l.app.Progress.Lesson(lesson.ID).Done:
-		row.Put(2-cells.Width(theme.Sign.Yes), 0, theme.Sign.Yes, looks.Good)
-	}
+	done := l.app.Progress.Lesson(lesson.ID).Done
+	look, _ := l.app.DrawEntry(row.Sub(0, 0, row.Width()-1, 1), lesson.ID == l.chosen, done)
 	x := 3
 	if lesson.Level != catalog.Unmarked && l.filter.Value() == "" { // inside its fold
 		x += 2
 	}
-	row.Put(x, 0, theme.Fit(lesson.Title, row.Width()-1-x), look)
+	row.Put(x, 0, l.app.Theme.Fit(lesson.Title, row.Width()-1-x), look)
 }

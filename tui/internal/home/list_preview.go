@@ -26,9 +26,7 @@ func (l *List) drawPreview(area cells.Area) {
 		lines = l.previewLines(e.lesson, width, room-1)
 		_, action = l.app.Resume(e.lesson)
 	}
-	for y, line := range lines[:min(len(lines), room)] {
-		area.PutLine(1, y, line)
-	}
+	area.PutLines(1, 0, lines[:min(len(lines), room)])
 	if len(lines) > room {
 		area.Put(area.Width()-2, room-1, " "+l.app.Theme.Sign.More, looks.Accent)
 	}

@@ -15,7 +15,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // menuWidth keeps a deck's count near its name, in cells.
@@ -51,23 +50,9 @@ func Open(app *screen.App) bool {
 	if m.Translate(); len(m.cards) == 0 {
 		return false
 	}
-	m.keys = slices.Concat(
-		[]screen.Key{
-			{
-				Names: []string{"enter", "right", "l"}, Help: i18n.New("practise these questions", "练习这组题目"),
-				Do:    m.begin,
-				Hints: []screen.Hint{{Rank: 20, Text: i18n.New("begin", "开始")}},
-			},
-			{
-				Names: []string{"esc", "q", "left", "h"}, Help: txt.HelpBack,
-				Do:    app.Pop,
-				Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
-			},
-		},
-		screen.LineKeys(txt.HintChoose, m.move),
-		screen.PageKeys(app.TextRows, m.move),
-		app.GlobalKeys(nil),
-	)
+	begin := screen.OpenKey(i18n.New("practise these questions", "练习这组题目"), m.begin)
+	begin.Hints[0].Text = i18n.New("begin", "开始")
+	m.keys = app.MenuKeys(m.move, app.TextRows, begin, screen.BackKey(app.Pop, "esc", "q", "left", "h"))
 	app.Push(m)
 	return true
 }

@@ -128,7 +128,5 @@ func (s *sheet) draw(area cells.Area, title i18n.Text, status ...string) {
 		text := s.app.Theme.Choose(end-x-1, status...)
 		area.Put(end-cells.Width(text), 0, text, looks.Dim)
 	}
-	for y, line := range s.lines[top:min(top+rows, len(s.lines))] {
-		area.PutLine(1, 1+y, line)
-	}
+	area.PutLines(1, 1, s.lines[top:min(top+rows, len(s.lines))])
 }

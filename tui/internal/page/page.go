@@ -27,7 +27,7 @@ type page struct {
 
 	viewport viewport // the one that scroll and at refer to
 	laidOut  document // the document in that viewport
-	mark     bookmark
+	bookmark bookmark
 }
 
 // toggle opens or closes the named page.
@@ -65,11 +65,7 @@ func (p *page) declareKeys() []screen.Key {
 				Do: func() { p.moveToHit(-1) }, Off: p.needsHits,
 			},
 			LessonKey(p.app),
-			{
-				Names: []string{"q", "esc"}, Help: txt.HelpBack,
-				Do:    p.app.Pop,
-				Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}},
-			},
+			screen.BackKey(p.app.Pop, "q", "esc"),
 			{
 				Names: []string{"tab"}, Help: i18n.New("choose the next lesson that is named", "选择课文提到的下一课"),
 				Do: func() { p.moveToLesson(1) }, Off: p.needsLinks,

@@ -30,28 +30,28 @@ type bookmark struct {
 func (p *page) Refit() {
 	now := viewport{p.app.Width, p.app.Height, p.app.Lang}
 	if p.viewport != (viewport{}) && p.viewport != now {
-		if p.scroll != p.mark.scroll || p.at != p.mark.at {
-			p.takeMark(p.laidOut)
+		if p.scroll != p.bookmark.scroll || p.at != p.bookmark.at {
+			p.takeBookmark(p.laidOut)
 		}
-		p.goToMark()
+		p.goToBookmark()
 	}
 	p.viewport, p.laidOut = now, p.document()
 }
 
-// takeMark bookmarks the reading position in d.
-func (p *page) takeMark(d document) {
+// takeBookmark bookmarks the reading position in d.
+func (p *page) takeBookmark(d document) {
 	top := d.startOf(p.scroll)
 	at := max(p.at, top)
 	m := bookmark{passage: d.passageAt(at), chosen: p.chosenLesson(d), found: p.at >= top, line: d.lineAt(at) - p.scroll}
 	from, to := d.bounds(m.passage)
 	m.read, m.of = letters(d.text[from:at]), letters(d.text[from:to])
-	p.mark = m
+	p.bookmark = m
 }
 
-// goToMark scrolls to the bookmark.
-func (p *page) goToMark() {
+// goToBookmark scrolls to the bookmark.
+func (p *page) goToBookmark() {
 	d := p.document()
-	m := &p.mark
+	m := &p.bookmark
 	from, to := d.bounds(m.passage)
 	at := from + afterLetters(d.text[from:to], letters(d.text[from:to])*m.read/max(m.of, 1))
 	if m.chosen != "" {

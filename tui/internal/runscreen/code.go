@@ -43,17 +43,17 @@ func (f *Frame) drawCodeAround(a cells.Area, y int) {
 		if rows > leastChange+1 {
 			y, rows = y+1, rows-2
 		}
-		putLines(a, margin, y, v.difference(v.mainWidth()-2*margin, rows))
+		a.PutLines(margin, y, v.difference(v.mainWidth()-2*margin, rows))
 	}
 	if x := v.mainWidth(); x < v.Width {
-		putLines(a, x+1, 2, v.file(v.Width-x-1-margin, v.Height-4))
+		a.PutLines(x+1, 2, v.file(v.Width-x-1-margin, v.Height-4))
 	}
 }
 
 // drawCode draws the code in the figure's place.
 func (f *Frame) drawCode(a cells.Area) {
 	lines, at := f.code()
-	putLines(at.Of(a), 0, 0, lines[min(f.view.CodeScroll, max(len(lines)-at.H, 0)):])
+	at.Of(a).PutLines(0, 0, lines[min(f.view.CodeScroll, max(len(lines)-at.H, 0)):])
 	f.aim(at, func(int, int) Target { return Target{Code: true} })
 }
 

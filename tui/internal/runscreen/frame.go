@@ -143,7 +143,7 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
 	v, run := f.view, f.view.Shown.Run.Scene
 	h := run.Headlines[run.Steps[run.StepUpTo(v.Step)].Headline]
-	putLines(a, margin, y, headlineLines(v.Theme, v.Lang, h, v.mainWidth()-2*margin, thick))
+	a.PutLines(margin, y, headlineLines(v.Theme, v.Lang, h, v.mainWidth()-2*margin, thick))
 }
 
 func (f *Frame) drawMessages(a cells.Area) {
@@ -155,10 +155,4 @@ func (f *Frame) drawMessages(a cells.Area) {
 	at := cells.NewRect(0, y, v.mainWidth(), f.top-y)
 	steps := v.Trace().Draw(at.Of(a))
 	f.aim(at, func(_, y int) Target { return Target{Step: steps[y]} })
-}
-
-func putLines(a cells.Area, x, y int, lines []cells.Line) {
-	for i, l := range lines {
-		a.PutLine(x, y+i, l)
-	}
 }

@@ -52,7 +52,7 @@ func (f *Frame) layOutPair() {
 		f.card.Prepend(v.pairLines(p, f.card.Width())...)
 		lines = nil
 	}
-	f.top, f.body = 1+len(lines), func(a cells.Area) { putLines(a, margin, 1, lines) }
+	f.top, f.body = 1+len(lines), func(a cells.Area) { a.PutLines(margin, 1, lines) }
 }
 
 // pairLines returns a pair without its figures.
@@ -121,10 +121,10 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		}
 		f.top = y + 2 + afterAnswer + rows + last
 		f.body = func(a cells.Area) {
-			putLines(a, margin, 1+first, ask)
+			a.PutLines(margin, 1+first, ask)
 			for i, h := range p.halves {
 				x := i * (v.Width - width)
-				putLines(a, x+margin, y, []cells.Line{v.heading(h, width-2*margin), h.answer(width - 2*margin)})
+				a.PutLines(x+margin, y, []cells.Line{v.heading(h, width-2*margin), h.answer(width - 2*margin)})
 				figures[i].Draw(a.Sub(x+margin, y+2+afterAnswer, width-2*margin, figures[i].Height()), figure.Moment{Step: h.step})
 			}
 		}

@@ -87,15 +87,7 @@ func (s *Screen) Draw(area cells.Area) {
 }
 
 func (s *Screen) drawEntry(line cells.Area, e *entry, chosen bool) {
-	theme, look, faint := s.app.Theme, looks.Plain, looks.Dim
-	switch {
-	case chosen:
-		on := s.app.DrawChoice(line)
-		look, faint = on(cells.Bold), on(faint)
-	case e.done:
-		line.Put(2-cells.Width(theme.Sign.Yes), 0, theme.Sign.Yes, looks.Good)
-	}
-	end := line.Width() - 1 - cells.Width(e.note)
-	line.Put(end, 0, e.note, faint)
-	line.Put(3, 0, theme.Fit(e.text, end-4), look)
+	look, faint := s.app.DrawEntry(line, chosen, e.done)
+	end := line.PutRight(0, e.note, faint)
+	line.Put(3, 0, s.app.Theme.Fit(e.text, end-4), look)
 }

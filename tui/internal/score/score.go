@@ -34,11 +34,8 @@ func Open(app *screen.App) {
 	s := &Screen{app: app, again: slices.DeleteFunc(slices.Clone(app.Path()), func(id string) bool { return app.Progress.Score(id).Wrong == 0 })}
 	s.keys = slices.Concat(
 		[]screen.Key{
-			{
-				Names: []string{"enter", "right", "l"}, Help: i18n.New("open what is chosen", "打开选中的一项"),
-				Do: s.open, Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
-			},
-			{Names: []string{"esc", "q", "left", "h"}, Help: txt.HelpBack, Do: app.Pop, Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}}},
+			screen.OpenKey(i18n.New("open what is chosen", "打开选中的一项"), s.open),
+			screen.BackKey(app.Pop, "esc", "q", "left", "h"),
 		},
 		screen.LineKeys(txt.HintChoose, s.move),
 		screen.EndKeys(s.move),

@@ -153,7 +153,5 @@ func (a *App) tooSmall() bool { return a.Width < minWidth || a.Height < minHeigh
 func (a *App) drawTooSmall(area cells.Area) {
 	text := i18n.New("lockstep needs a terminal of %d×%d or more; this one has %d×%d.", "lockstep 需要至少 %d×%d 的终端，当前为 %d×%d。").
 		Format(a.Lang, minWidth, minHeight, a.Width, a.Height)
-	for y, l := range cells.Wrap(cells.Line{{Text: text}}, area.Width()) {
-		area.PutLine(0, y, l)
-	}
+	area.PutLines(0, 0, cells.Wrap(cells.Line{{Text: text}}, area.Width()))
 }

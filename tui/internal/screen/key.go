@@ -74,6 +74,22 @@ func (a *App) GlobalKeys(ranks map[string]int) []Key {
 	return keys
 }
 
+// OpenKey returns the key that opens the chosen entry of a list.
+func OpenKey(help i18n.Text, open func()) Key {
+	return Key{Names: []string{"enter", "right", "l"}, Help: help, Do: open, Hints: []Hint{{Rank: 20, Text: txt.HintOpen}}}
+}
+
+// BackKey returns the key that leaves a screen. Its hint shows the first name.
+func BackKey(back func(), names ...string) Key {
+	return Key{Names: names, Help: txt.HelpBack, Do: back, Hints: []Hint{{Rank: 30, Text: txt.HintBack}}}
+}
+
+// MenuKeys returns all keys of a screen that is a list: its own, those that move the choice by a
+// line or a page of rows, and the global ones.
+func (a *App) MenuKeys(move func(by int), rows func() int, own ...Key) []Key {
+	return slices.Concat(own, LineKeys(txt.HintChoose, move), PageKeys(rows, move), a.GlobalKeys(nil))
+}
+
 // Far is more lines than any screen has.
 const Far = 1 << 20
 

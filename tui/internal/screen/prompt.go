@@ -67,5 +67,5 @@ func (p *Prompt) draw(a cells.Area, remark string) {
 	x := a.Put(1, 0, label, looks.Accent|cells.Bold)
 	x = a.Put(x, 0, string(text), looks.Plain)
 	a.Put(x, 0, " ", cells.Reverse)
-	a.Put(a.Width()-cells.Width(remark)-1, 0, remark, looks.Dim)
+	a.PutRight(0, remark, looks.Dim)
 }

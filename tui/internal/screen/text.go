@@ -17,9 +17,7 @@ func (a *App) DrawText(area cells.Area, heading string, lines []cells.Line, scro
 	body = area.Sub(1, 1, area.Width()-1, a.TextRows())
 	top = max(0, min(scroll, len(lines)-body.Height()))
 	shown := lines[top:min(top+body.Height(), len(lines))]
-	for y, l := range shown {
-		body.PutLine(0, y, l)
-	}
+	body.PutLines(0, 0, shown)
 	area.Fill(0, 0, area.Width(), a.Theme.Sign.Rule, looks.Dim)
 	area.Put(1, 0, " "+a.Theme.Fit(heading, area.Width()-9)+" ", looks.Title)
 	if more := a.Theme.More(top, len(shown), len(lines)); more != "" {

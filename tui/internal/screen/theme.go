@@ -59,3 +59,16 @@ func (a *App) DrawChoice(row cells.Area) (on func(cells.Look) cells.Look) {
 	row.Put(1, 0, a.Theme.Sign.Selected, on(looks.Accent))
 	return on
 }
+
+// DrawEntry marks a row of a list as chosen, or else as done, in its second cell. It returns the
+// looks for the row's text and for its remarks.
+func (a *App) DrawEntry(row cells.Area, chosen, done bool) (look, faint cells.Look) {
+	if chosen {
+		on := a.DrawChoice(row)
+		return on(cells.Bold), on(looks.Dim)
+	}
+	if done {
+		row.Put(2-cells.Width(a.Theme.Sign.Yes), 0, a.Theme.Sign.Yes, looks.Good)
+	}
+	return looks.Plain, looks.Dim
+}

@@ -60,7 +60,7 @@ func (m *menu) Keys() []screen.Key {
 			Hints: []screen.Hint{{Rank: 10, Text: txt.HintChoose, Keys: []string{"left", "right"}}},
 		},
 		{Names: []string{"right", "down", "l", "j"}, Help: i18n.New("a longer training", "更长的培训"), Do: func() { m.move(1) }},
-		{Names: []string{"q", "esc"}, Help: txt.HelpBack, Do: m.app.Pop, Hints: []screen.Hint{{Rank: 30, Text: txt.HintBack}}},
+		screen.BackKey(m.app.Pop, "q", "esc"),
 	}, m.app.GlobalKeys(nil))
 }
 
@@ -84,17 +84,15 @@ func (m *menu) Draw(area cells.Area) {
 	theme, lang, gap, width := m.app.Theme, m.app.Lang, m.gap(), area.Width()-4
 	theme.Heading(area, i18n.New("training", "培训").In(lang), "", looks.Title)
 	for i, plan := range m.plans {
-		tab, look := area.Sub(1+i*tabWidth, 1+gap, tabWidth, 1), looks.Plain
-		if i == m.chosen {
-			look = m.app.DrawChoice(tab)(cells.Bold)
-		}
+		tab := area.Sub(1+i*tabWidth, 1+gap, tabWidth, 1)
+		look, _ := m.app.DrawEntry(tab, i == m.chosen, false)
 		tab.Put(3, 0, textMinutes.Format(lang, plan), look)
 	}
 	files := slices.Concat(
 		cells.Wrap(cells.Line{{Text: i18n.New("Slides for a browser, and papers to print:", "导出幻灯片和可打印的材料：").In(lang), Look: looks.Dim}}, width),
 		cells.Wrap(cells.Line{{Text: "lockstep training " + m.plans[m.chosen] + " -o slides", Look: looks.Accent | cells.Bold}}, width))
 	bottom := area.Height() - 1 - len(files)
-	putLines(area.Sub(2, bottom, width, len(files)), files)
+	area.Sub(2, bottom, width, len(files)).PutLines(0, 0, files)
 	body, lines := area.Sub(2, 2+2*gap, width, bottom-2-3*gap), waiting(m.app, m.err)
 	if m.show != nil {
 		lines = agendaLines(m.app, m.show.Training, width)
@@ -102,5 +100,5 @@ func (m *menu) Draw(area cells.Area) {
 	if last := body.Height() - 1; len(lines) > last+1 {
 		lines[last] = cells.Line{{Text: theme.Sign.Ellipsis, Look: looks.Dim}}
 	}
-	putLines(body, lines)
+	body.PutLines(0, 0, lines)
 }

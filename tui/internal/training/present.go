@@ -2,6 +2,7 @@ package training
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -19,8 +20,8 @@ type presenter struct {
 	plan   string
 	show   *show // nil until it has loaded
 	err    error
-	cancel func() // ends the loading
-	clock  clock
+	cancel func()    // ends the loading
+	began  time.Time // zero until the title is left
 
 	at           int    // an index into the slides
 	pages        []int  // the first row of each further page of this slide that has been turned to
@@ -108,8 +109,8 @@ func (p *presenter) skip(by int) {
 
 // moveTo shows a slide. The clock starts when the title is left.
 func (p *presenter) moveTo(i int) {
-	if p.at, p.pages, p.notes = i, nil, false; i > 0 {
-		p.clock.start(p.app)
+	if p.at, p.pages, p.notes = i, nil, false; i > 0 && p.began.IsZero() {
+		p.began = now()
 	}
 }
 
@@ -117,7 +118,6 @@ func (p *presenter) toggleNotes() { p.notes, p.pages = !p.notes, nil }
 
 func (p *presenter) leave() {
 	p.cancel()
-	p.clock.stop()
 	if p.app.IsFirst(p) {
 		p.app.Quit()
 	}

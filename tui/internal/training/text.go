@@ -80,7 +80,7 @@ func (p *presenter) points(markdown string, width int) []cells.Line {
 func (p *presenter) drawText(area cells.Area) {
 	lines, rows, width := p.text(), p.app.TextRows(), min(p.app.Width-4, slideWidth)
 	x, top := (area.Width()-width)/2, min(p.scroll(), len(lines)-1)
-	putLines(area.Sub(x, max(rows-len(lines), 0)*2/5, width, rows), lines[top:])
+	area.Sub(x, max(rows-len(lines), 0)*2/5, width, rows).PutLines(0, 0, lines[top:])
 	more := p.app.Theme.More(top, min(rows, len(lines)-top), len(lines))
 	area.Put(x+width-cells.Width(more), rows, more, looks.Accent)
 }
@@ -104,10 +104,4 @@ func waiting(app *screen.App, err error) []cells.Line {
 		return cells.Wrap(cells.Line{{Text: app.Theme.Sign.No + " " + err.Error(), Look: looks.Bad}}, app.Width-4)
 	}
 	return []cells.Line{{{Text: txt.Opening.In(app.Lang), Look: looks.Dim}}}
-}
-
-func putLines(area cells.Area, lines []cells.Line) {
-	for y, l := range lines[:min(len(lines), area.Height())] {
-		area.PutLine(0, y, l)
-	}
 }

@@ -37,9 +37,9 @@ func (trainer) Training(ctx context.Context, plan string, lang i18n.Lang) (*agen
 
 // start presents a plan with a clock that stands still unless the test moves it.
 func start(t *testing.T, plan string, width, height int) (*screen.App, *presenter, *time.Time) {
-	moment, realWait := time.Unix(1, 0), wait
-	now, wait = func() time.Time { return moment }, func(context.Context, time.Duration) bool { return false }
-	t.Cleanup(func() { now, wait = time.Now, realWait })
+	moment := time.Unix(1, 0)
+	now = func() time.Time { return moment }
+	t.Cleanup(func() { now = time.Now })
 	app := st.NewApp(trainer{library.New(nil), plan}, width, height)
 	Start(app)
 	st.Finish(app, app.Init())
