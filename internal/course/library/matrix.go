@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
@@ -25,13 +26,13 @@ func (*Library) Unlisted(id string, lang i18n.Lang) (catalog.Lesson, bool) {
 	}
 	out := describe(sc)
 	out.Title, out.Question = run.Title(lang), i18n.New("What happens in this run?", "这次运行会发生什么？").In(lang)
-	out.Summary = asMarkdown(run.Sentence.In(lang))
+	out.Summary = prose.Escape(run.Sentence.In(lang))
 	return out, true
 }
 
 // matrixText describes a run of the matrix as Markdown.
 func matrixText(run matrix.Evidence, lang i18n.Lang) string {
-	return strings.TrimSpace(asMarkdown(run.Sentence.In(lang)) + "\n\n" + run.Remark(lang))
+	return strings.TrimSpace(prose.Escape(run.Sentence.In(lang)) + "\n\n" + run.Remark(lang))
 }
 
 // withMatrix adds the pages of the matrix to the guide, and an answer that leads to them.

@@ -2,11 +2,11 @@ package library
 
 import (
 	"context"
-	"regexp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
@@ -57,14 +57,8 @@ func ownNarration(r *runner.Result) map[string]catalog.Narration {
 	out := map[string]catalog.Narration{}
 	for _, m := range r.Trace.Marks() {
 		if text := r.Scenario.Narration(m.Name, r.Variant); text != "" {
-			out[m.Name] = catalog.Narration{Body: asMarkdown(text)}
+			out[m.Name] = catalog.Narration{Body: prose.Escape(text)}
 		}
 	}
 	return out
 }
-
-// markup matches the signs that Markdown reads anywhere, and the number that starts a list.
-var markup = regexp.MustCompile(`^(\d+)([.)])|([\\*\x60\[\]_#<>&|~+-])`)
-
-// asMarkdown returns Markdown that shows a line of plain text as it is.
-func asMarkdown(text string) string { return markup.ReplaceAllString(text, `$1\$2$3`) }

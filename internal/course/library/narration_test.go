@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -27,9 +28,9 @@ func TestOpen_ownNarrationAndQuestion(t *testing.T) {
 	}
 }
 
-func TestAsMarkdown_staysText(t *testing.T) {
+func TestEscape_staysText(t *testing.T) {
 	for _, text := range []string{"1) first", "2. second", "+ a - b", "~~~", "> <http://x> &amp;", "*a* `b` [c](d) \\ #", "---"} {
-		if got := page.PlainText(asMarkdown(text)); got != text {
+		if got := page.PlainText(prose.Escape(text)); got != text {
 			t.Errorf("%q reads as %q", text, got)
 		}
 	}

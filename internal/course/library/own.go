@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -132,7 +133,7 @@ func failed(r *runner.Result) []runner.Outcome {
 // describe returns the scenario's entry for the list. Each variant reports only its own outcome.
 func (o *own) describe(lang i18n.Lang) catalog.Lesson {
 	out := describe(o.sc)
-	out.Summary = asMarkdown(o.sc.Narration(script.StartMark, ""))
+	out.Summary = prose.Escape(o.sc.Narration(script.StartMark, ""))
 	outcomes, bad, slow := o.outcomes(context.Background()), 0, 0
 	for i := range outcomes {
 		v := &out.Variants[i]
@@ -146,7 +147,7 @@ func (o *own) describe(lang i18n.Lang) catalog.Lesson {
 	}
 	switch {
 	case bad == 0 && out.Summary != "": // the file introduces itself
-		out.Question = asMarkdown(o.sc.Title)
+		out.Question = prose.Escape(o.sc.Title)
 	case bad == 0 && o.sc.CheckExpectations() != nil:
 		out.Question = i18n.New("Does this run break a rule?", "这次运行会违反规则吗？").In(lang)
 	default:

@@ -9,6 +9,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/rivo/uniseg"
+
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 )
 
 // What fits on a slide of the deck. A Chinese character counts twice.
@@ -67,10 +69,7 @@ func joinLines(a, b string) string {
 	return a + " " + b
 }
 
-var (
-	keptMarkup = regexp.MustCompile("`[^`]+`|\\*\\*")
-	listMarker = regexp.MustCompile(`^(\d*)([-+.)])`)
-)
+var keptMarkup = regexp.MustCompile("`[^`]+`|\\*\\*")
 
 // markUp turns the points and notes into Markdown.
 func (p *Plan) markUp() {
@@ -90,8 +89,8 @@ func asMarkdown(text string) string {
 	var b strings.Builder
 	done := 0
 	for _, m := range keptMarkup.FindAllStringIndex(text, -1) {
-		b.WriteString(escape(text[done:m[0]]) + text[m[0]:m[1]])
+		b.WriteString(prose.Escape(text[done:m[0]]) + text[m[0]:m[1]])
 		done = m[1]
 	}
-	return listMarker.ReplaceAllString(b.String()+escape(text[done:]), `$1\$2`)
+	return b.String() + prose.Escape(text[done:])
 }

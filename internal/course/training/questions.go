@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -154,7 +155,7 @@ func (b *builder) askable(l catalog.Lesson, runs []Showing) (out []Task) {
 			q.Scene = watchHint.ReplaceAllString(l.Summary, "")
 		}
 		if q.Why == "" {
-			q.Why = escape(sentence.Of(tl, answer, b.lang, text.Phrase))
+			q.Why = prose.Escape(sentence.Of(tl, answer, b.lang, text.Phrase))
 		}
 		out = append(out, q)
 	}

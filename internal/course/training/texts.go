@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 )
 
 const lessonID = `\b[a-z]+/\d\d\b[a-z0-9-]*`
@@ -61,12 +62,12 @@ func fixes(questions []Task, lang i18n.Lang) string {
 			fix = ""
 			for _, v := range q.Lesson.Variants {
 				if v.Verdict == catalog.StaysRight || v.Verdict == catalog.DataRight {
-					fix = cmp.Or(uncited(v.Text), escape(v.Name))
+					fix = cmp.Or(uncited(v.Text), prose.Escape(v.Name))
 				}
 			}
 		}
 		if fix != "" {
-			points = append(points, "**"+escape(q.Lesson.Title)+"**"+i18n.New(": ", "：").In(lang)+fix)
+			points = append(points, "**"+prose.Escape(q.Lesson.Title)+"**"+i18n.New(": ", "：").In(lang)+fix)
 		}
 	}
 	return list(points)

@@ -1,10 +1,6 @@
 package training
 
-import (
-	"regexp"
-
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-)
+import "github.com/lockstep-sim/lockstep/internal/base/i18n"
 
 var (
 	defaultTitle = i18n.New("Distributed locks", "分布式锁")
@@ -47,9 +43,3 @@ func roomNotes(p *Part, lang i18n.Lang) string {
 		`Give each pair a worksheet. The pictures follow on the slides too; share the %d min among them. Walk around, and ask a pair that is stuck: "Whose name is in the lock right now?"`,
 		`每组发一份练习纸。后面的幻灯片上也有这些图，把 %d 分钟平分给它们。在场内走一走，哪组卡住了就问一句：“此刻锁里写的是谁的名字？”`).Format(lang, pairMinutes(p))
 }
-
-// markup matches the signs that Markdown reads within a line.
-var markup = regexp.MustCompile("[\\\\*`\\[\\]_#<>&|~]")
-
-// escape returns Markdown that shows a sentence as it is.
-func escape(text string) string { return markup.ReplaceAllString(text, `\$0`) }

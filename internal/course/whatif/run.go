@@ -42,7 +42,7 @@ func (x *Experiment) Run(ctx context.Context) (*runner.Result, error) {
 		return r, err
 	}
 	sc := *s.Scenario
-	sc.Until, s.Scenario = &script.Value{Text: instant(end)}, &sc
+	sc.Until, s.Scenario = timeValue(end), &sc
 	return s.Run(ctx)
 }
 

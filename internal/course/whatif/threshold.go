@@ -35,11 +35,11 @@ func (x *Experiment) Threshold(ctx context.Context) (t *catalog.Threshold, err e
 func (x *Experiment) lasting(f script.Fault, d time.Duration) string {
 	switch {
 	case f.From != nil:
-		f.Until = &script.Value{Text: instant(x.value(f.From) + d)}
+		f.Until = timeValue(x.value(f.From) + d)
 	case f.For != nil:
-		f.For = &script.Value{Text: instant(d)}
+		f.For = timeValue(d)
 	default:
-		f.By = &script.Value{Text: instant(d)}
+		f.By = timeValue(d)
 	}
 	return f.String()
 }

@@ -5,11 +5,11 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -110,9 +110,6 @@ func precedes(t *trace.Trace, m trace.Mark, step int) bool {
 	return false
 }
 
-// noMarkup keeps keys and values of a user's file from acting as Markdown.
-var noMarkup = strings.NewReplacer(`\`, `\\`, "`", "\\`", "[", `\[`, "]", `\]`, "*", `\*`)
-
 // changedText returns the texts of the unchanged run as far as they hold for the changed one.
 func (x *Experiment) changedText(text catalog.Explanations, t *catalog.Trial, lang i18n.Lang) catalog.Explanations {
 	narration := map[string]catalog.Narration{}
@@ -122,14 +119,14 @@ func (x *Experiment) changedText(text catalog.Explanations, t *catalog.Trial, la
 		}
 	}
 	yours := i18n.Sprintf("Your change: %v.", "你的改动：%v。", x.Name())
-	change := noMarkup.Replace(yours.In(lang))
-	narration[changeMark] = catalog.Narration{Body: noMarkup.Replace(join(" ", "", yours, x.Notice()).In(lang))}
+	change := prose.Escape(yours.In(lang))
+	narration[changeMark] = catalog.Narration{Body: prose.Escape(join(" ", "", yours, x.Notice()).In(lang))}
 	if x.lacking != "" {
-		narration[lockMark] = catalog.Narration{Body: noMarkup.Replace(x.Notice().In(lang))}
+		narration[lockMark] = catalog.Narration{Body: prose.Escape(x.Notice().In(lang))}
 	}
 	text.Narration, text.Predictions = narration, nil // even an early question can be about the end
 	text.Notice = x.Notice().In(lang)
-	text.Summary = change + "\n\n" + noMarkup.Replace(t.Effect[lang])
+	text.Summary = change + "\n\n" + prose.Escape(t.Effect[lang])
 	text.Lesson = i18n.New("**This text describes the run without your change.**", "**下文讲的是改动之前的运行。**").In(lang) + "\n\n" + text.Lesson
 	return text
 }

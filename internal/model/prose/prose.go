@@ -4,6 +4,7 @@ package prose
 
 import (
 	"bytes"
+	"regexp"
 	"sync"
 	"unicode"
 	"unicode/utf8"
@@ -22,6 +23,12 @@ func Parse(src []byte) ast.Node {
 	joinChineseLines(tree, src)
 	return tree
 }
+
+// markup matches the signs that Markdown reads anywhere, and the number that starts a list.
+var markup = regexp.MustCompile(`^(\d+)([.)])|([\\*\x60\[\]_#<>&|~+-])`)
+
+// Escape returns Markdown that shows a line of plain text as it is.
+func Escape(line string) string { return markup.ReplaceAllString(line, `$1\$2$3`) }
 
 // dialect has goldmark's default parsers, except those for HTML, which therefore stays text.
 var dialect = sync.OnceValue(func() parser.Parser {
