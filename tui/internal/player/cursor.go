@@ -7,6 +7,22 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
+// cursor is the user's position in the shown run, and the ways back to other variants.
+type cursor struct {
+	step    int            // see [Player.MoveTo]
+	asking  bool           // the question about the next step is open
+	opening int            // the step at which the route entered the variant, or noOpening
+	left    map[string]int // the step at which each variant was left; moving clears it
+	origin  bookmark
+}
+
+// bookmark is the last step in an unchanged variant, to which the user returns after a what-if.
+type bookmark struct {
+	variant    string
+	step       int
+	fromEnding bool // the user jumped here from the ending, and has not moved since
+}
+
 // MoveTo puts the cursor on a step of the loaded run. Step 0 shows the opening, and any
 // step after the last shows the summary.
 func (p *Player) MoveTo(step int) {

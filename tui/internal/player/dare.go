@@ -42,14 +42,10 @@ func (p *Player) takeDare() {
 	for _, m := range p.run.Trace.Marks() {
 		if m.Name == p.lesson.BreakAt {
 			p.MoveTo(m.Step)
-			p.dared = p.lastUnchanged
+			p.origin.fromEnding = true
 		}
 	}
 }
-
-// backFromDare reports whether the user has not moved in the lesson's own variants since
-// taking the dare. Enter then returns to the ending instead of walking the variant again.
-func (p *Player) backFromDare() bool { return p.dared.Variant != "" && p.dared == p.lastUnchanged }
 
 // metDare reports whether the shown change gives the lock of the invitation two holders.
 func (p *Player) metDare() bool {

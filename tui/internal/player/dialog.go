@@ -25,7 +25,7 @@ type dialog struct {
 // open replaces the dialog.
 func (p *Player) open(d *dialog) {
 	p.closeDialog()
-	p.dialog, p.playing = d, false
+	p.dialog, p.playback.on = d, false
 	if !d.unrequested {
 		p.closePane()
 	}

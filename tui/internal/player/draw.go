@@ -12,6 +12,15 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
+// display holds the user's choices about what the screen shows of a run.
+type display struct {
+	settings          runscreen.Settings
+	layouts           runscreen.Cache
+	comparing         bool
+	beside            beside
+	presenting, blank bool
+}
+
 // runView returns the run at the cursor, without a dialog and without what enter does.
 func (p *Player) runView() *runscreen.View {
 	v := &runscreen.View{
@@ -30,7 +39,7 @@ func (p *Player) runView() *runscreen.View {
 		beside := p.variantOf(p.beside.variant, p.beside.run)
 		v.Beside = &beside
 	}
-	if p.playing {
+	if p.playback.on {
 		v.Playing = p.speedText()
 	}
 	if p.atEnd() {
@@ -93,7 +102,5 @@ func (p *Player) drawWaiting(area cells.Area) {
 		line = cells.Line{{Text: p.app.Theme.Sign.No + " " + p.err.Error(), Look: looks.Bad}}
 	}
 	body := area.Sub(2, 2, area.Width()-4, area.Height()-3)
-	for y, l := range cells.Wrap(line, body.Width()) {
-		body.PutLine(0, y, l)
-	}
+	body.PutLines(0, 0, cells.Wrap(line, body.Width()))
 }

@@ -33,11 +33,8 @@ func (p *Player) remember() {
 	if p.step > 0 && p.step < p.lastHalt().Step {
 		resume = progress.Resume{Variant: p.variant, Step: p.step, Time: p.now()}
 	}
-	if p.run.trial == nil {
-		p.lastUnchanged = progress.Resume{Variant: p.variant, Step: p.step}
-		if !p.backFromDare() {
-			p.dared = progress.Resume{}
-		}
+	if p.run.trial == nil && (p.origin.variant != p.variant || p.origin.step != p.step) {
+		p.origin = bookmark{variant: p.variant, step: p.step}
 	}
 	p.app.Progress.SetResume(p.lesson.ID, resume)
 }
@@ -83,10 +80,10 @@ func (p *Player) endsCourse() bool { return !p.presenting && p.app.EndsPath(p.le
 // toOrigin returns from an own variant to where the change was made.
 func (p *Player) toOrigin() {
 	origin, step := p.run.setup.Variant, 0
-	if p.lastUnchanged.Variant == origin {
-		step = p.lastUnchanged.Step
+	if p.origin.variant == origin {
+		step = p.origin.step
 	}
-	if p.backFromDare() {
+	if p.origin.fromEnding {
 		step = screen.Far
 	}
 	p.switchTo(origin, func() { p.MoveTo(step) })

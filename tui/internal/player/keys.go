@@ -81,7 +81,7 @@ func (p *Player) playKeys() []screen.Key {
 		{
 			Names: []string{"P"}, Help: i18n.New("play or pause, in place of space; it stops before an answer", "播放或暂停（代替空格键）；在答案揭晓前停下"),
 			Do: p.togglePlay, Off: p.needsRun,
-			Hints: []screen.Hint{{Rank: 5, Text: i18n.New("pause", "暂停"), When: func() bool { return p.playing }}},
+			Hints: []screen.Hint{{Rank: 5, Text: i18n.New("pause", "暂停"), When: func() bool { return p.playback.on }}},
 		},
 		{
 			Names: []string{"+", "="}, Help: i18n.New("play faster", "加快播放"),

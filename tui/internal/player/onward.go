@@ -54,7 +54,7 @@ func (p *Player) nextMove() move {
 		return p.newMove(textToStory, p.closePane)
 	case p.atEnd():
 		return p.moveAfterEnd()
-	case p.run.trial == nil && p.backFromDare():
+	case p.run.trial == nil && p.origin.fromEnding: // the user has walked the variant already
 		return p.newMove(textToPoints, p.toEnd)
 	case q != nil && p.quiz.pointer > 0:
 		return p.newMove(textAnswer, func() { p.answer(p.quiz.pointer - 1) })

@@ -14,12 +14,24 @@ var (
 	textVariantFails  = i18n.New("%s does not run", "%s 无法运行")
 )
 
+// selection is the variant that a player shows, and those on their way.
+type selection struct {
+	link       *catalog.Link   // where to start; nil once the first run has arrived
+	variant    string          // the variant shown
+	want       string          // the variant requested; differs from variant while it loads
+	run        *loaded         // nil until loaded
+	err        error           // why loading failed
+	rerunError error           // why the saved file has not replaced the run
+	ahead      *pendingRun     // see [Player.loadAhead]
+	unloadable map[string]bool // the variants that failed to load; true once the user has been told
+}
+
 // Activate implements [screen.Worker]. Jobs do not survive under another base screen, so
 // it starts them again. It does not retry a run that failed to load.
 func (p *Player) Activate() {
 	p.closeDialog()
 	p.cancelAll()
-	p.playing = false
+	p.playback.on = false
 	p.takeReloaded()
 	switch {
 	case p.link != nil:
@@ -87,7 +99,7 @@ func (p *Player) showLinked(run *loaded, err error) {
 func (p *Player) show(variant string, run *loaded, step int) {
 	p.variant, p.want, p.run, p.err, p.rerunError = variant, variant, run, nil, nil
 	delete(p.unloadable, variant)
-	p.playing, p.naming.Active = false, false
+	p.playback.on, p.naming.Active = false, false
 	p.closeDialog()
 	p.translateName()
 	p.opening = noOpening

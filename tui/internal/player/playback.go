@@ -15,6 +15,13 @@ var speeds = []float64{0.25, 0.5, 1, 2, 4, 8, 16}
 
 const normalSpeed = 2
 
+// playback moves the cursor by itself.
+type playback struct {
+	on    bool
+	run   int // counts its starts
+	speed int // an index into speeds
+}
+
 // tickMsg asks a player for its next step. run identifies the playback, so ticks from
 // before a pause are ignored.
 type tickMsg struct {
@@ -35,44 +42,44 @@ func (p *Player) speedText() string {
 	if p.app.Theme.ASCII {
 		sign = "x"
 	}
-	return strconv.FormatFloat(speeds[p.speed], 'g', -1, 64) + sign
+	return strconv.FormatFloat(speeds[p.playback.speed], 'g', -1, 64) + sign
 }
 
 // tick schedules the next step of the playback.
 func (p *Player) tick() {
-	msg := tickMsg{p, p.playRun}
-	wait := pause(p.timeline().GapBefore(p.step+1), speeds[p.speed])
+	msg := tickMsg{p, p.playback.run}
+	wait := pause(p.timeline().GapBefore(p.step+1), speeds[p.playback.speed])
 	p.app.Start(tea.Tick(wait, func(time.Time) tea.Msg { return msg }))
 }
 
 // togglePlay starts or pauses playback. From the summary it starts over.
 func (p *Player) togglePlay() {
-	if p.playing {
-		p.playing = false
+	if p.playback.on {
+		p.playback.on = false
 		return
 	}
 	if p.atEnd() {
 		p.MoveTo(0)
 	}
-	p.playing = true
-	p.playRun++
+	p.playback.on = true
+	p.playback.run++
 	p.tick()
 }
 
 // ticked advances the playback by one step. It stops at a question.
 func (p *Player) ticked(msg tickMsg) {
-	if !p.playing || msg != (tickMsg{p, p.playRun}) || p.run == nil {
+	if !p.playback.on || msg != (tickMsg{p, p.playback.run}) || p.run == nil {
 		return
 	}
 	p.stepBy(1)
 	if p.atEnd() || p.question() != nil {
-		p.playing = false
+		p.playback.on = false
 		return
 	}
 	p.tick()
 }
 
 func (p *Player) changeSpeed(by int) {
-	p.speed = max(0, min(p.speed+by, len(speeds)-1))
+	p.playback.speed = max(0, min(p.playback.speed+by, len(speeds)-1))
 	p.app.Notice = txt.Speed.Format(p.app.Lang, p.speedText())
 }

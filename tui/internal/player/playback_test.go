@@ -31,8 +31,8 @@ func TestPlayback_wholeRun(t *testing.T) {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		began := time.Now()
 		steps := play(a, "P")
-		if steps != 41 || !playerOf(a).atEnd() || playerOf(a).playing {
-			t.Errorf("played %d steps, playing: %v", steps, playerOf(a).playing)
+		if steps != 41 || !playerOf(a).atEnd() || playerOf(a).playback.on {
+			t.Errorf("played %d steps, playing: %v", steps, playerOf(a).playback.on)
 		}
 		if d := time.Since(began); d < 15*time.Second || d > 40*time.Second {
 			t.Errorf("40 steps took %v", d)
@@ -58,22 +58,22 @@ func play(a *screen.App, key string) int {
 func TestPlayback_staleTick(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "P")
-	old := tickMsg{playerOf(a), playerOf(a).playRun}
+	old := tickMsg{playerOf(a), playerOf(a).playback.run}
 	screentest.WantSeen(t, a, "▶ 1×")
 	screentest.Press(a, "P", "P") // paused and begun again while the old tick was under way
 	a.Update(old)
 	wantStep(t, a, 0)
-	a.Update(tickMsg{playerOf(a), playerOf(a).playRun})
+	a.Update(tickMsg{playerOf(a), playerOf(a).playback.run})
 	wantStep(t, a, 1)
 	screentest.Press(a, "P")
-	a.Update(tickMsg{playerOf(a), playerOf(a).playRun})
+	a.Update(tickMsg{playerOf(a), playerOf(a).playback.run})
 	wantStep(t, a, 1)
 }
 
 func TestPlayback_tickAfterLeaving(t *testing.T) {
 	a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "P")
-	tick := tickMsg{playerOf(a), playerOf(a).playRun}
+	tick := tickMsg{playerOf(a), playerOf(a).playback.run}
 	screentest.Press(a, "q")
 	var cmd tea.Cmd
 	if _, cmd = a.Update(tick); cmd != nil {
@@ -99,7 +99,7 @@ func TestPlayback_pauseOnLastStep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := start(t, 80, 24, options{Lesson: tracetest.MisDeleteID})
 		screentest.Press(a, "3", "9", "G", "P")
-		a.Update(tickMsg{playerOf(a), playerOf(a).playRun})
+		a.Update(tickMsg{playerOf(a), playerOf(a).playback.run})
 		screentest.Press(a, "P")
 		wantStep(t, a, 40)
 		if steps := play(a, "P"); steps != 1 || !playerOf(a).atEnd() {

@@ -5,6 +5,7 @@ package player
 
 import (
 	"cmp"
+	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -12,7 +13,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
@@ -20,46 +20,23 @@ import (
 
 // Player is the user's position in one lesson.
 type Player struct {
-	app    *screen.App
-	loader *Loader
-	keys   []screen.Key // without those of dialogs and modes
+	app         *screen.App
+	loader      *Loader
+	keys        []screen.Key // without those of dialogs and modes
+	lesson      catalog.Lesson
+	hasExercise func() bool // asks the library once, because the footer needs the answer in every frame
 
-	lesson  catalog.Lesson
-	link    *catalog.Link // where to start; nil once the first run has arrived
-	variant string        // the variant shown
-	want    string        // the variant requested; differs from variant while it loads
-	run     *loaded       // nil until loaded
-	err     error         // why loading failed
+	selection // the run that is shown
+	cursor    // the step that is shown
+	display   // how it is shown
 
-	rerunError error // why the saved file has not replaced the run
-
-	ahead      *pendingRun     // see [Player.loadAhead]
-	unloadable map[string]bool // the variants that failed to load; true once the user has been told
-	exercise   *bool           // cache of hasExercise
-
-	step          int             // the cursor; see [Player.MoveTo]
-	asking        bool            // the question about the next step is open
-	opening       int             // the step at which the route entered the variant, or noOpening
-	left          map[string]int  // the step at which each variant was left; moving clears it
-	lastUnchanged progress.Resume // the last position in an unchanged variant, to return to after a what-if
-	dared         progress.Resume // see [Player.backFromDare]
-	settings      runscreen.Settings
-	layouts       runscreen.Cache
+	playback      playback
 	search        screen.TextSearch
-	naming        screen.Prompt // the new name of an own variant
-
-	playing bool
-	playRun int // counts the starts of playback
-	speed   int // index into speeds
-
 	dialog        *dialog // nil if none is open
 	quiz          quiz
 	edits         edits
+	naming        screen.Prompt // the new name of an own variant
 	breakSearches map[runID]*breakSearch
-
-	comparing         bool
-	beside            beside
-	presenting, blank bool
 }
 
 // New returns a player that opens a link when it is pushed. A link to just a lesson opens its route.
@@ -72,13 +49,16 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 		}
 	}
 	p := &Player{
-		app: app, loader: loader, lesson: l, link: &link, variant: link.Variant, want: link.Variant, speed: normalSpeed,
-		opening: noOpening, settings: runscreen.Settings{Messages: l.Messages}, presenting: loader.presenting,
+		app: app, loader: loader, lesson: l,
+		selection:     selection{link: &link, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
+		cursor:        cursor{opening: noOpening},
+		display:       display{settings: runscreen.Settings{Messages: l.Messages}, presenting: loader.presenting},
+		playback:      playback{speed: normalSpeed},
 		quiz:          quiz{answers: map[questionID]int{}},
 		edits:         edits{parents: map[runID]catalog.Setup{}},
 		breakSearches: map[runID]*breakSearch{},
-		unloadable:    map[string]bool{},
 	}
+	p.hasExercise = sync.OnceValue(func() bool { return app.HasExercise(p.lesson.ID) })
 	loader.presenting = false
 	p.keys = p.declareKeys()
 	return p
@@ -127,12 +107,3 @@ func (p *Player) tr(t i18n.Text, args ...any) string { return t.Format(p.app.Lan
 func (p *Player) words(w catalog.Translations) string { return cmp.Or(w[p.app.Lang], w[i18n.English]) }
 
 func (p *Player) notify(t i18n.Text, args ...any) { p.app.Notice = p.tr(t, args...) }
-
-// hasExercise asks the library once, because the footer needs the answer in every frame.
-func (p *Player) hasExercise() bool {
-	if p.exercise == nil {
-		has := p.app.HasExercise(p.lesson.ID)
-		p.exercise = &has
-	}
-	return *p.exercise
-}

@@ -9,7 +9,7 @@ import (
 )
 
 func (p *Player) togglePresenting() {
-	p.presenting, p.playing = !p.presenting, false
+	p.presenting, p.playback.on = !p.presenting, false
 	p.closePane()
 	p.showRun()
 }
