@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -81,8 +82,7 @@ func Load(name string) (*script.Scenario, error) {
 func unknown(name string) error {
 	known := List()
 	for _, id := range ids() {
-		short, _, _ := strings.Cut(id, "-")
-		known = append(known, short)
+		known = append(known, lessonid.Short(id))
 	}
 	near, ok := suggest.Nearest(name, known)
 	if !ok {

@@ -3,8 +3,8 @@ package library
 import (
 	"context"
 	"errors"
-	"regexp"
 
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -91,11 +91,9 @@ func (l *Library) Command(s catalog.Setup, at string) string {
 	return whatif.Command(s, at)
 }
 
-var numbered = regexp.MustCompile(`^[^/]+/\d+`)
-
 // ShortID returns a lesson's ID up to its number, such as redis/02, if that is unambiguous.
 func ShortID(id string) string {
-	short := numbered.FindString(id)
+	short := lessonid.Short(id)
 	if full, err := scenarios.Resolve(short); err == nil && full == id {
 		return short
 	}

@@ -15,7 +15,7 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 	for _, id := range lib.Path() {
 		lesson := cachedLesson(id, i18n.English)
 		want := reading(lesson.Question) + forTheEnd
-		var before route.Leg
+		var before route.Recorded
 		for _, variant := range route.Of(lesson) {
 			rec, err := lib.Open(t.Context(), id, variant)
 			if err != nil {
@@ -25,7 +25,7 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 			if before.Recording == nil {
 				want += reading(text.Summary) + reading(lesson.Summary)
 			} else {
-				opening = route.Opening(route.Leg{Recording: rec, Timeline: tl}, before)
+				opening = route.Opening(route.Recorded{Recording: rec, Timeline: tl}, before)
 			}
 			for _, halt := range route.Halts(tl, text.Predictions, opening) {
 				if halt.Asks != nil {
@@ -39,7 +39,7 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 					want += reading(text.Narration[mark.Name].Body)
 				}
 			}
-			before = route.Leg{Recording: rec, Timeline: tl}
+			before = route.Recorded{Recording: rec, Timeline: tl}
 		}
 		if got := time.Duration(lib.Minutes(id)) * time.Minute; (got - want).Abs() > 30*time.Second+want/3 {
 			t.Errorf("%s: %v, but its route takes %v", id, got, want)

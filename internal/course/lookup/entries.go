@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
@@ -137,7 +138,7 @@ func readLessons(lang i18n.Lang, cards []lessons.Card) (out []Entry, err error) 
 			if err != nil {
 				return nil, err
 			}
-			number, _, _ := strings.Cut(id, "-")
+			number := lessonid.Short(id)
 			e := newEntry(Lesson, id, l.Title, l.Question+"\n"+l.Body())
 			e.keywords, e.questions = keys[number], l.Question+"\n"+asked[id]
 			e.related, e.numbers = answered[id], []string{number, strings.Replace(number, "/0", "/", 1)}

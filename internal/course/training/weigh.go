@@ -14,7 +14,7 @@ import (
 
 // weigher remembers the earlier runs of a lesson.
 type weigher struct {
-	before route.Leg
+	before route.Recorded
 	told   map[string]bool // their narrations
 }
 
@@ -31,7 +31,7 @@ func (w *weigher) weigh(index int, r *Showing) (out []candidate) {
 		out = append(out, candidate{index, stop, run.weight(stop, byEvents, text != "" && w.told[text])})
 		previous, w.told[text] = stop, true
 	}
-	w.before = route.Leg{Recording: r.Recording, Timeline: run.tl}
+	w.before = route.Recorded{Recording: r.Recording, Timeline: run.tl}
 	return out
 }
 
@@ -49,7 +49,7 @@ func (w *weigher) outline(r *Showing) outline {
 	tl, questions := timeline.New(r.Recording.Trace), catalog.TextIn(r.Recording, i18n.English).Predictions
 	opening, prepared := 0, questions
 	if w.before.Timeline != nil {
-		opening, prepared = route.Opening(route.Leg{Recording: r.Recording, Timeline: tl}, w.before), r.Asks
+		opening, prepared = route.Opening(route.Recorded{Recording: r.Recording, Timeline: tl}, w.before), r.Asks
 	}
 	for _, q := range r.Asks {
 		opening = min(opening, q.Event-1)

@@ -25,8 +25,8 @@ func Of(l catalog.Lesson) []string {
 	return names
 }
 
-// Leg is a variant's recording with its timeline.
-type Leg struct {
+// Recorded is a variant's recording with its timeline.
+type Recorded struct {
 	Recording *catalog.Recording
 	Timeline  *timeline.Timeline
 }
@@ -34,7 +34,7 @@ type Leg struct {
 // Opening returns the step at which a variant opens after the reader has seen another: the
 // last one before their first difference, in what happens or in what the reader is told or
 // asked. It returns 0 if the runs have other actors, do not differ, or share no stop.
-func Opening(run, before Leg) int {
+func Opening(run, before Recorded) int {
 	tl := run.Timeline
 	first, _, differ := timeline.FirstDifference(tl, before.Timeline)
 	if !differ || !slices.Equal(tl.Header.Actors, before.Timeline.Header.Actors) {

@@ -14,13 +14,13 @@ import (
 
 var lib = library.New(nil)
 
-func open(t *testing.T, id, variant string) route.Leg {
+func open(t *testing.T, id, variant string) route.Recorded {
 	t.Helper()
 	rec, err := lib.Open(t.Context(), id, variant)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return route.Leg{Recording: rec, Timeline: timeline.New(rec.Trace)}
+	return route.Recorded{Recording: rec, Timeline: timeline.New(rec.Trace)}
 }
 
 func TestOf(t *testing.T) {
@@ -85,7 +85,7 @@ func TestHalts(t *testing.T) {
 func TestHalts_everyLesson(t *testing.T) {
 	for _, chapter := range lib.Chapters(i18n.English) {
 		for _, lesson := range chapter.Lessons {
-			var before route.Leg
+			var before route.Recorded
 			met := map[string]bool{}
 			for i, variant := range route.Of(lesson) {
 				run, opening := open(t, lesson.ID, variant), 0

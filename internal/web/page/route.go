@@ -26,7 +26,7 @@ type ending struct {
 func (d *variantData) addHalts(before *variantData) {
 	questions, opening := catalog.TextIn(d.recording, i18n.English).Predictions, 0
 	if before != nil {
-		opening = route.Opening(route.Leg{Recording: d.recording, Timeline: d.timeline}, route.Leg{Recording: before.recording, Timeline: before.timeline})
+		opening = route.Opening(route.Recorded{Recording: d.recording, Timeline: d.timeline}, route.Recorded{Recording: before.recording, Timeline: before.timeline})
 	}
 	d.Opening = d.StepUpTo(opening)
 	early := slices.DeleteFunc(route.Halts(d.timeline, questions, 0), func(h route.Halt) bool { return h.Step >= opening })

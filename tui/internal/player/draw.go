@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
@@ -69,7 +70,7 @@ func (p *Player) View() *runscreen.View {
 	v.Enter = p.nextMove().labels
 	if d := p.dialog; d != nil {
 		v.Dialog, v.Scroll, v.Enlarged = d.card(), d.scroll, false
-		if k := keyNamed(d.keys, "enter"); k != nil {
+		if k := screen.FindKey(d.keys, "enter"); k != nil {
 			v.Enter = []string{p.tr(k.Help)}
 		}
 		if d.asks { // the outcome must not show

@@ -61,23 +61,15 @@ func (p *Player) atEnding(k screen.Key) screen.Key {
 	return k
 }
 
-// keyNamed returns the key with a name, or nil.
-func keyNamed(keys []screen.Key, name string) *screen.Key {
-	if i := slices.IndexFunc(keys, func(k screen.Key) bool { return slices.Contains(k.Names, name) }); i >= 0 {
-		return &keys[i]
-	}
-	return nil
-}
-
-func (p *Player) enterKey() *screen.Key { return keyNamed(p.Keys(), "enter") }
+func (p *Player) enterKey() *screen.Key { return screen.FindKey(p.Keys(), "enter") }
 
 // cover returns the keys of top, and those of below under the names that top leaves free. A key
 // that covers one of the help's first page takes its place there.
 func cover(top, below []screen.Key) []screen.Key {
-	taken := func(name string) bool { return keyNamed(top, name) != nil }
+	taken := func(name string) bool { return screen.FindKey(top, name) != nil }
 	keys := slices.Clone(top)
 	for _, k := range below {
-		if over := keyNamed(keys[:len(top)], k.Names[0]); over != nil && !k.First.IsZero() {
+		if over := screen.FindKey(keys[:len(top)], k.Names[0]); over != nil && !k.First.IsZero() {
 			over.First, k.First = over.Help, i18n.Text{}
 		}
 		if k.Names = slices.DeleteFunc(slices.Clone(k.Names), taken); len(k.Names) > 0 {

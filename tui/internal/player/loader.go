@@ -39,7 +39,9 @@ type loaded struct {
 	trial *catalog.Trial // nil for an unchanged run
 }
 
-func (r *loaded) onRoute() route.Leg { return route.Leg{Recording: r.Recording, Timeline: r.Timeline} }
+func (r *loaded) onRoute() route.Recorded {
+	return route.Recorded{Recording: r.Recording, Timeline: r.Timeline}
+}
 
 // changeNear returns the first changed step if it has the same time as step, since only its
 // narration explains the change. Otherwise it returns step.

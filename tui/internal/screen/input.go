@@ -67,12 +67,13 @@ func keycap(r rune) rune {
 	return r
 }
 
-func (a *App) lookUp(name string) *Key { return findKey(a.Top().Keys(), name) }
+func (a *App) lookUp(name string) *Key { return FindKey(a.Top().Keys(), name) }
 
 // GlobalKey returns the global key with a name, or nil.
-func (a *App) GlobalKey(name string) *Key { return findKey(a.Global, name) }
+func (a *App) GlobalKey(name string) *Key { return FindKey(a.Global, name) }
 
-func findKey(keys []Key, name string) *Key {
+// FindKey returns the key with a name, or nil.
+func FindKey(keys []Key, name string) *Key {
 	for i := range keys {
 		if slices.Contains(keys[i].Names, name) {
 			return &keys[i]
