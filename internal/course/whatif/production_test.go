@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -42,10 +43,10 @@ func TestTry_onProduction(t *testing.T) {
 	}
 	notice := x.Notice().In(i18n.English)
 	if !strings.Contains(notice, "PUBLISH") || !strings.HasPrefix(trial.Effect[i18n.English], notice) ||
-		!strings.Contains(trial.Recording.Texts[i18n.English].Narration[changeMark].Body, notice) {
+		!strings.Contains(trial.Recording.Texts[i18n.English].Narration[changeMark].Body, prose.Escape(notice)) {
 		t.Errorf("notice %q, effect %q", notice, trial.Effect[i18n.English])
 	}
-	if first := trial.Recording.Trace.Marks()[0]; first.At != 0 || trial.Recording.Texts[i18n.English].Narration[first.Name].Body != notice {
+	if first := trial.Recording.Trace.Marks()[0]; first.At != 0 || trial.Recording.Texts[i18n.English].Narration[first.Name].Body != prose.Escape(notice) {
 		t.Errorf("the run does not begin with the notice, but with %+v", first)
 	}
 	checkWords(t, trial.Effect)
