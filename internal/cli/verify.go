@@ -48,8 +48,8 @@ func (a *app) verifyCommand() *cobra.Command {
 		if len(targets) == 0 {
 			return errReported
 		}
-		for _, t := range targets {
-			if err := v.verify(cmd.Context(), t); err != nil {
+		for _, name := range targets {
+			if err := v.verify(cmd.Context(), name); err != nil {
 				return err
 			}
 		}
@@ -58,15 +58,9 @@ func (a *app) verifyCommand() *cobra.Command {
 	return interruptible(cmd)
 }
 
-// target is one scenario to verify: an embedded one, or a file.
-type target struct {
-	name string
-	file bool
-}
-
-// targets expands the arguments. Unreadable paths are returned as problems and do not
-// stop the others.
-func targets(args []string, update bool) (out []target, problems []error, err error) {
+// targets expands the arguments to IDs and files. Unreadable paths are returned as problems
+// and do not stop the others.
+func targets(args []string, update bool) (out []string, problems []error, err error) {
 	if update && len(args) == 0 {
 		return nil, nil, errors.New("--update needs files or folders: the embedded scenarios cannot be rewritten")
 	}
@@ -79,19 +73,15 @@ func targets(args []string, update bool) (out []target, problems []error, err er
 			if update {
 				return nil, nil, fmt.Errorf("--update needs files or folders: %s is embedded and cannot be rewritten", id)
 			}
-			out = append(out, target{name: id})
+			out = append(out, id)
 			continue
 		}
 		files, unreadable := scenarios.Files(arg)
 		problems = append(problems, unreadable...)
-		for _, f := range files {
-			out = append(out, target{name: f, file: true})
-		}
+		out = append(out, files...)
 	}
 	if len(args) == 0 {
-		for _, id := range scenarios.List() {
-			out = append(out, target{name: id})
-		}
+		out = scenarios.List()
 	}
 	return out, problems, nil
 }
@@ -108,35 +98,35 @@ type verification struct {
 
 // verify replays and reports one scenario. A faulty scenario does not stop the
 // command.
-func (v *verification) verify(ctx context.Context, t target) error {
-	report, err := v.replay(ctx, t)
+func (v *verification) verify(ctx context.Context, name string) error {
+	report, err := v.replay(ctx, name)
 	v.scenarios++
 	if err != nil {
-		return v.unusable(ctx, t, err)
+		return v.unusable(ctx, name, err)
 	}
 	v.variants += len(report.Results)
 	word := "ok"
-	switch changed, err := v.updateFile(report, t); {
+	switch changed, err := v.updateFile(report, name); {
 	case errors.Is(err, scenarios.ErrFailing):
 		word = "FAILED"
 	case err != nil:
-		return v.unusable(ctx, t, err)
+		return v.unusable(ctx, name, err)
 	case changed:
 		word = "updated"
 	case !v.update && !report.OK():
 		word = "FAILED"
 	}
-	if err := v.report(word, t); err != nil {
+	if err := v.report(word, name); err != nil {
 		return err
 	}
 	if word == "FAILED" {
-		return v.failures(report, t)
+		return v.failures(report, name)
 	}
-	return v.differences(report, t)
+	return v.differences(report, name)
 }
 
 // differences prints the harmless differences of a scenario that has passed.
-func (v *verification) differences(report *scenarios.Report, t target) error {
+func (v *verification) differences(report *scenarios.Report, name string) error {
 	var strayMarks script.Errors
 	for _, r := range report.Results {
 		strayMarks = append(strayMarks, r.StrayMarks...)
@@ -149,19 +139,19 @@ func (v *verification) differences(report *scenarios.Report, t target) error {
 	for _, n := range report.Notices {
 		details = append(details, "notice: "+n.String())
 	}
-	return v.details(details, report, t)
+	return v.details(details, report, name)
 }
 
 // details prints lines below a result, and the command that records the file again if that is possible.
-func (v *verification) details(lines []any, report *scenarios.Report, t target) error {
-	if t.file && report.Expected() {
-		lines = append(lines, "to record it again: lockstep verify --update "+shellWord(t.name))
+func (v *verification) details(lines []any, report *scenarios.Report, name string) error {
+	if scenarios.IsFile(name) && report.Expected() {
+		lines = append(lines, "to record it again: lockstep verify --update "+shellWord(name))
 	}
 	return v.printf(strings.Repeat("         %v\n", len(lines)), lines...)
 }
 
 // failures prints and counts the failures of a scenario.
-func (v *verification) failures(report *scenarios.Report, t target) error {
+func (v *verification) failures(report *scenarios.Report, name string) error {
 	v.failed++
 	var details []any
 	before := ""
@@ -172,15 +162,11 @@ func (v *verification) failures(report *scenarios.Report, t target) error {
 		}
 		details = append(details, f)
 	}
-	return v.details(details, report, t)
+	return v.details(details, report, name)
 }
 
-func (v *verification) replay(ctx context.Context, t target) (*scenarios.Report, error) {
-	load := scenarios.Load
-	if t.file {
-		load = scenarios.LoadFile
-	}
-	sc, err := load(t.name)
+func (v *verification) replay(ctx context.Context, name string) (*scenarios.Report, error) {
+	sc, err := scenarios.Open(name)
 	if err != nil {
 		return nil, err
 	}
@@ -188,25 +174,25 @@ func (v *verification) replay(ctx context.Context, t target) (*scenarios.Report,
 	return scenarios.Replay(ctx, sc)
 }
 
-func (v *verification) updateFile(report *scenarios.Report, t target) (changed bool, err error) {
+func (v *verification) updateFile(report *scenarios.Report, name string) (changed bool, err error) {
 	if !v.update {
 		return false, nil
 	}
-	return report.Update(t.name)
+	return report.Update(name)
 }
 
 // unusable reports a scenario that cannot be replayed or rewritten.
-func (v *verification) unusable(ctx context.Context, t target, err error) error {
+func (v *verification) unusable(ctx context.Context, name string, err error) error {
 	if ctx.Err() != nil {
 		return err
 	}
 	v.invalid++
 	v.complain(err)
-	return v.report("INVALID", t)
+	return v.report("INVALID", name)
 }
 
-func (v *verification) report(word string, t target) error {
-	return v.printf("%-8s %s\n", word, script.Printable(t.name))
+func (v *verification) report(word string, name string) error {
+	return v.printf("%-8s %s\n", word, script.Printable(name))
 }
 
 func (v *verification) finish() error {
