@@ -1,4 +1,4 @@
-package lessons
+package lessons_test
 
 import (
 	"flag"
@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -36,14 +37,14 @@ func page(t *testing.T) string {
 	t.Helper()
 	var b strings.Builder
 	b.WriteString(pageHead)
-	for _, c := range Chapters() {
-		fmt.Fprintf(&b, "\n## %s\n\n| id | level | question | variants |\n|---|---|---|---|\n", c.Title(English))
+	for _, c := range lessons.Chapters() {
+		fmt.Fprintf(&b, "\n## %s\n\n| id | level | question | variants |\n|---|---|---|---|\n", c.Title(lessons.English))
 		for _, id := range c.Lessons() {
-			l, err := Load(id, English)
+			l, err := lessons.Load(id, lessons.English)
 			if err != nil {
 				t.Fatal(err)
 			}
-			fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", id, Place(id, English), l.Question, variantList(t, id))
+			fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", id, lessons.Place(id, lessons.English), l.Question, variantList(t, id))
 		}
 	}
 	b.WriteString(realHead)
