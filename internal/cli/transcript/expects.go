@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -14,9 +15,9 @@ import (
 func (t *transcript) expects() {
 	t.gap()
 	t.unfinished()
-	t.overlap()
+	overlaps := t.overlap()
 	unlisted := len(t.r.Settings.Faults) > 0 || t.opts.Brief && t.r.OK()
-	if unlisted || t.r.Scenario.Variant(t.r.Variant).Verdict == script.NoVerdict {
+	if !overlaps && (unlisted || t.r.Scenario.Variant(t.r.Variant).Verdict == script.NoVerdict) {
 		t.invariants()
 	}
 	if unlisted || len(t.r.Expects) == 0 {
@@ -54,6 +55,19 @@ func (t *transcript) expectation(o runner.Outcome) string {
 		}
 	}
 	return text
+}
+
+// overlap names two clients that work under one lock at once, unless a violation or the
+// lesson's narration does. It reports whether it has.
+func (t *transcript) overlap() bool {
+	if narrated := t.opts.Lesson != nil && !isChanged(t.r); narrated {
+		return false
+	}
+	o, found := timeline.UncheckedOverlap(t.tr)
+	if found {
+		t.print(overlapNotice, o.First, o.Second, trace.Instant(o.From), trace.Instant(o.To))
+	}
+	return found
 }
 
 // invariants sums up a run for which the file gives no verdict.

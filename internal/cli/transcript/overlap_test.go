@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// lineWith runs a scenario and returns the first line of its transcript that has a prefix.
-func lineWith(t *testing.T, scenario string, lang i18n.Lang, prefix string) string {
+// transcribe runs a scenario and returns its transcript.
+func transcribe(t *testing.T, scenario string, opts transcript.Options) string {
 	t.Helper()
 	sc, err := script.Parse("test.scn", []byte(scenario))
 	if err != nil {
@@ -22,10 +22,16 @@ func lineWith(t *testing.T, scenario string, lang i18n.Lang, prefix string) stri
 		t.Fatal(err)
 	}
 	var out strings.Builder
-	if err := transcript.Write(&out, r, transcript.Options{Lang: lang}); err != nil {
+	if err := transcript.Write(&out, r, opts); err != nil {
 		t.Fatal(err)
 	}
-	for line := range strings.Lines(out.String()) {
+	return out.String()
+}
+
+// lineWith returns the first line of a scenario's transcript that has a prefix.
+func lineWith(t *testing.T, scenario string, lang i18n.Lang, prefix string) string {
+	t.Helper()
+	for line := range strings.Lines(transcribe(t, scenario, transcript.Options{Lang: lang})) {
 		if strings.HasPrefix(line, prefix) {
 			return strings.TrimSpace(line)
 		}
@@ -62,5 +68,29 @@ func TestWrite_waiterBesideAVerdict(t *testing.T) {
 	const want = "The run ends at 5s. Not finished: B (acquire)"
 	if got := lineWith(t, scenario, i18n.English, "The run ends"); got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestWrite_overlapIsTheOnlyVerdict(t *testing.T) {
+	const scenario = "param ttl=1s renew=off\nclient C[2]: acquire; work 3s; release"
+	for lang, want := range map[i18n.Lang]string{i18n.English: "Notice: C1 and C2", i18n.Chinese: "注意：C1 和 C2"} {
+		for _, brief := range []bool{false, true} {
+			text := transcribe(t, scenario, transcript.Options{Lang: lang, Brief: brief})
+			end := text[strings.LastIndex(text, "\n\n")+2:]
+			if !strings.HasPrefix(end, want) || strings.Count(end, "\n") != 1 {
+				t.Errorf("the run ends with %q", end)
+			}
+		}
+	}
+}
+
+func TestWrite_briefAfterKilledPrimary(t *testing.T) {
+	const scenario = "lock k\nparam replicas=1 sentinels=3\nclient A: acquire; work 5s; release\nfault kill primary at 1s"
+	for lang, want := range map[i18n.Lang]string{
+		i18n.English: "primary: no server can say who owns k\n", i18n.Chinese: "primary：没有服务器能回答 k 归谁\n",
+	} {
+		if text := transcribe(t, scenario, transcript.Options{Lang: lang, Brief: true}); !strings.Contains(text, want) {
+			t.Errorf("no %q in\n%s", want, text)
+		}
 	}
 }

@@ -52,7 +52,7 @@ var (
 	noMajority       = i18n.New("%s: no majority has %s; of %d servers %s", "%s：没有客户端在过半数的服务器上持有 %s；%d 台中 %s")
 	serversOf        = i18n.New("%s has %d", "%s 有 %d 台")
 	serversDown      = i18n.New("%d down", "停机 %d 台")
-	ownerUnknown     = i18n.New("%s: nobody can tell whose %s is", "%s：无从得知 %s 属于谁")
+	ownerUnknown     = i18n.New("%s: no server can say who owns %s", "%s：没有服务器能回答 %s 归谁")
 	believes         = i18n.New("%s believes it holds %s", "%s 认为自己持有 %s")
 	believesUntil    = i18n.New("%s believes it holds %s until %s", "%s 认为自己持有 %s，直到 %s")
 	believesNot      = i18n.New("%s no longer believes it holds %s", "%s 不再认为自己持有 %s")

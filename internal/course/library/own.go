@@ -10,8 +10,10 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // ownLimit bounds the real time for running all variants of a user's scenario. Most take milliseconds.
@@ -67,13 +69,23 @@ type outcome struct {
 	open    bool             // the file gives no verdict
 	broken  []string         // the names of the broken invariants
 	stray   script.Errors    // the marks that the run lacks
+	overlap i18n.Text        // names two clients that work at once, although no invariant breaks
 }
 
 func outcomeOf(r *runner.Result) outcome {
 	return outcome{
 		variant: r.Variant, failed: failed(r), broken: r.Trace.Broken(), stray: r.StrayMarks,
-		open: r.Scenario.Variant(r.Variant).Verdict == script.NoVerdict,
+		overlap: overlapOf(r.Trace),
+		open:    r.Scenario.Variant(r.Variant).Verdict == script.NoVerdict,
 	}
+}
+
+func overlapOf(t *trace.Trace) i18n.Text {
+	if o, found := timeline.UncheckedOverlap(t); found {
+		o.First, o.Second = "`"+inCode(o.First)+"`", "`"+inCode(o.Second)+"`"
+		return o.Text()
+	}
+	return i18n.Text{}
 }
 
 func (o *outcome) ok() bool { return o.err == nil && len(o.failed) == 0 }
@@ -111,7 +123,7 @@ func (o *outcome) verdict(claimed catalog.Verdict) catalog.Verdict {
 		return catalog.Unjudged
 	case !o.ok():
 		return catalog.Unexpected
-	case o.open && len(o.broken) > 0:
+	case o.open && (len(o.broken) > 0 || !o.overlap.IsZero()):
 		return catalog.GoesWrong
 	case o.open:
 		return catalog.StaysRight

@@ -124,3 +124,19 @@ func TestOpen_judgesSlowVariant(t *testing.T) {
 		t.Errorf("got %q, %+v", got.Question, v)
 	}
 }
+
+func TestOpen_uncheckedOverlapGoesWrong(t *testing.T) {
+	lib := New(parse(t, "param ttl=1s renew=off\nclient C[2]: acquire; work 3s; release"))
+	rec, err := lib.Open(t.Context(), "mine.scn", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for lang, want := range map[i18n.Lang]string{
+		i18n.English: "goes wrong: `C1` and `C2` work at once", i18n.Chinese: "会出错：`C1` 和 `C2` 同时工作",
+	} {
+		v := lib.Chapters(lang)[0].Lessons[0].Variants[0]
+		if summary := rec.Texts[lang].Summary; v.Verdict != catalog.GoesWrong || v.Text != want || !strings.Contains(summary, want) {
+			t.Errorf("got %+v and the summary %q, want %q", v, summary, want)
+		}
+	}
+}

@@ -66,8 +66,11 @@ func (o *outcome) report(lang i18n.Lang) string {
 	return i18n.New("Variant `%s` meets every expectation.", "变体 `%s` 符合全部预期。").Format(lang, o.variant)
 }
 
-// invariants names the broken invariants.
+// invariants names the broken invariants, or what goes wrong without breaking one.
 func (o *outcome) invariants(lang i18n.Lang) string {
+	if !o.overlap.IsZero() {
+		return i18n.New("goes wrong: %s", "会出错：%s").Format(lang, o.overlap)
+	}
 	if len(o.broken) == 0 {
 		return i18n.New("breaks no invariant", "没有违反任何不变量").In(lang)
 	}

@@ -29,7 +29,7 @@ func WithRecording(path string, run *recording.Stored) catalog.Library {
 }
 
 func (r *recorded) outcome() outcome {
-	o := outcome{variant: inCode(r.run.Trace.Header().Variant), open: true}
+	o := outcome{variant: inCode(r.run.Trace.Header().Variant), open: true, overlap: overlapOf(r.run.Trace)}
 	for _, name := range r.run.Trace.Broken() {
 		o.broken = append(o.broken, inCode(name))
 	}

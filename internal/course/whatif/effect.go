@@ -47,6 +47,9 @@ func outcome(base *trace.Trace, r *runner.Result, step int, timed string) (text 
 			now := cmp.Or(moved, i18n.Sprintf("The rule %v still breaks.", "仍然违反规则%v。", rule(still[0])))
 			return i18n.Sprintf("%v The rule %v holds now.", "%v现在不再违反规则%v。", now, rule(mended[0].Invariant)), true
 		}
+		if now := overlap(r); !now.IsZero() {
+			return i18n.Sprintf("The rule %v holds now, but %v", "现在不再违反规则%v，但 %v", rule(mended[0].Invariant), now), true
+		}
 		return i18n.Sprintf("No rule breaks now. Without the change, %v breaks at %v.", "现在没有违反任何规则。改动之前，%[2]v 时会违反规则%[1]v。",
 			rule(mended[0].Invariant), time.Duration(mended[0].At)), true
 	}
@@ -58,7 +61,7 @@ func outcome(base *trace.Trace, r *runner.Result, step int, timed string) (text 
 	if matters = !shift.IsZero(); !moved.IsZero() {
 		return join(" ", "", shift, moved), true
 	}
-	rules := i18n.New("No rule breaks.", "没有违反任何规则。")
+	rules := cmp.Or(overlap(r), i18n.New("No rule breaks.", "没有违反任何规则。"))
 	if len(base.Broken()) > 0 {
 		rules = i18n.New("The same rules break as before.", "违反的规则和原来一样。")
 	}

@@ -10,9 +10,11 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -40,7 +42,7 @@ func (x *Experiment) Try(ctx context.Context, base *catalog.Recording) (*catalog
 		return nil, err
 	}
 	t := &catalog.Trial{
-		Recording: base, Name: catalog.TranslationsOf(x.Name()), Verdict: verdict(r.Trace),
+		Recording: base, Name: catalog.TranslationsOf(x.Name()), Verdict: verdict(r),
 		Step: firstDifference(base.Trace, r.Trace), Breaks: len(newViolations(base.Trace, r.Trace)) > 0,
 	}
 	summary, matters := effect(base, r, t.Step)
@@ -68,8 +70,22 @@ func (x *Experiment) focus(f catalog.Focus) catalog.Focus {
 	return f
 }
 
-func verdict(t *trace.Trace) catalog.Verdict {
-	switch broken := t.Broken(); {
+// overlap names two clients that work at once in a run that breaks no rule. It is empty if the
+// file gives a verdict, which accepts that.
+func overlap(r *runner.Result) i18n.Text {
+	if r.Scenario.Variant(r.Variant).Verdict != script.NoVerdict {
+		return i18n.Text{}
+	}
+	if o, found := timeline.UncheckedOverlap(r.Trace); found {
+		return i18n.Sprintf("%v.", "%v。", o.Text())
+	}
+	return i18n.Text{}
+}
+
+func verdict(r *runner.Result) catalog.Verdict {
+	switch t, broken := r.Trace, r.Trace.Broken(); {
+	case !overlap(r).IsZero():
+		return catalog.GoesWrong
 	case len(broken) == 0:
 		return catalog.StaysRight
 	case keepsData(t) && !slices.ContainsFunc(broken, func(name string) bool { return topic(name) != check.Beliefs }):

@@ -94,3 +94,13 @@ func TestThreshold(t *testing.T) {
 		t.Errorf("a crash has the threshold %v", got)
 	}
 }
+
+func TestTry_uncheckedOverlapGoesWrong(t *testing.T) {
+	sc := must(script.Parse("mine.scn", []byte("param ttl=5s renew=off\nclient C[2]: acquire; work 3s; release")))
+	got := try(t, must(New(sc, "", catalog.Change{Set: []string{"ttl=1s"}})))
+	en, zh := got.Effect[i18n.English], got.Effect[i18n.Chinese]
+	if got.Verdict != catalog.GoesWrong || !strings.Contains(en, "C1 and C2 work at once.") || strings.Contains(en, "No rule") ||
+		!strings.Contains(zh, "C1 和 C2 同时工作。") {
+		t.Errorf("got verdict %d, %q and %q", got.Verdict, en, zh)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -41,11 +42,14 @@ func (p *played) counterStep(rules ...string) int {
 // damage is the question that applies to every run.
 func (p *played) damage() verdict {
 	v := verdict{ask: i18n.New("What goes wrong?", "出了什么问题？"), value: i18n.New("no rule breaks", "没有违反规则"), step: p.Len()}
-	if len(p.violations) > 0 {
+	switch o, overlaps := timeline.UncheckedOverlap(p.Trace); {
+	case len(p.violations) > 0:
 		v.value, v.wrong, v.step = damage(p.violations[0].Invariant), true, p.violations[0].Step
-	} else if o, found := timeline.FirstOverlap(p.Trace); found {
-		v.value, v.wrong = clipf("%s work at once", "%s 同时工作", both([]string{o.First, o.Second})), true
+	case overlaps && p.Verdict == catalog.GoesWrong:
+		v.value, v.wrong = clipf("%s", "%s", o.Text()), true
 		v.note = i18n.New("one-at-work is not checked", "未检查 one-at-work")
+	case overlaps: // the file accepts that
+		v.note = clipf("but %s", "但 %s", o.Text())
 	}
 	return v
 }

@@ -77,6 +77,10 @@ func TestEndingOf_ownScenario(t *testing.T) {
 		{"check at-most-permits\nparam kind=redis/semaphore permits=2\nclient C[3]: acquire; work 1s; release", "Who has the 2 permits?", "What goes wrong? ✓ no rule breaks"},
 		{"param ttl=1s renew=off\nclient C[2]: acquire; work 3s; release", "Who has the lock?", "What goes wrong? ✗ C1 and C2 work at once"},
 		{
+			"param ttl=1s renew=off\nvariant v expect no-violation\nclient C[2]: acquire; work 3s; release",
+			"Who has the lock?", "What goes wrong? ✓ no rule breaks",
+		},
+		{
 			"param ttl=1s renew=off\nresource page=0\nclient A: acquire; work 3s; write page=1\nclient B: at 2s acquire; write page=2",
 			"Who has the lock?", "What is in the page? ✗ A's stale write",
 		},

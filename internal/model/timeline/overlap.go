@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -60,6 +61,21 @@ func FirstOverlap(tr *trace.Trace) (o Overlap, found bool) {
 		}
 	}
 	return o, false
+}
+
+// UncheckedOverlap returns the first overlap of a run that breaks no invariant and does not
+// check one-at-work. A holder whose lease ends during its work breaks no default invariant, so
+// such a run would pass in silence.
+func UncheckedOverlap(tr *trace.Trace) (o Overlap, found bool) {
+	if len(tr.Broken()) > 0 || slices.Contains(tr.Header().Checks, "one-at-work") {
+		return o, false
+	}
+	return FirstOverlap(tr)
+}
+
+// Text says who works at once, as a clause.
+func (o Overlap) Text() i18n.Text {
+	return i18n.Sprintf("%s and %s work at once", "%s 和 %s 同时工作", o.First, o.Second)
 }
 
 // releasing lists the verbs that end with a release.
