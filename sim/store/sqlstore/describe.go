@@ -1,6 +1,7 @@
 package sqlstore
 
 import (
+	"cmp"
 	"database/sql/driver"
 	"encoding/hex"
 	"fmt"
@@ -50,7 +51,8 @@ func mentions(statement, table string) bool {
 var wordPattern = memo.Of(func(word string) *regexp.Regexp { return regexp.MustCompile(`\b` + word + `\b`) })
 
 // omissions lists the parts of statements that readers can do without, and their
-// replacements.
+// replacements. The patterns describe shapes of SQL and name no table or column. Scenario files
+// record the resulting texts.
 var omissions = []struct {
 	pattern *regexp.Regexp
 	with    string
@@ -62,23 +64,28 @@ var omissions = []struct {
 	{regexp.MustCompile(`\(CONCAT\(@@read_only, [^)]*\) NOT IN \([^)]*\)\)`), "@@read_only"},
 	{regexp.MustCompile(`\b(?:lockstep_)?now_ms\(\)`), "now"},
 	{regexp.MustCompile(`\blockstep_`), ""},
-	{regexp.MustCompile(`\b(?:held|locks)\.`), ""},
 	{regexp.MustCompile(`^(INSERT INTO \w+)( AS \w+)? \([^)]*\) VALUES`), "$1 VALUES"},
-	{regexp.MustCompile(`COALESCE\(\(SELECT token FROM \w+\), 0\) \+ 1`), "…"},
+	{regexp.MustCompile(`COALESCE\(\(SELECT \w+ FROM \w+\), 0\) \+ 1`), "…"},
 	{regexp.MustCompile(`CASE WHEN .*? END\b`), "…"},
 	{regexp.MustCompile(`\bIF\([^()]*\)`), "IF(…)"},
-	{regexp.MustCompile(` RETURNING token$`), ""},
-	{regexp.MustCompile(`^(INSERT INTO \w+_floor VALUES \([^)]*\)) .*`), "$1 …"},
-	{regexp.MustCompile(`\(SELECT name FROM \w+ WHERE name IN \(.*\) FOR UPDATE SKIP LOCKED\)`), "(… SKIP LOCKED)"},
+	{regexp.MustCompile(` RETURNING \w+$`), ""},
+	{regexp.MustCompile(`^(INSERT INTO \w+ VALUES \([^')]*\)) ON .*\bUPDATE .*`), "$1 …"}, // an upsert of numbers alone
+	{regexp.MustCompile(`\(SELECT \w+ FROM \w+ WHERE \w+ IN \(.*\) FOR UPDATE SKIP LOCKED\)`), "(… SKIP LOCKED)"},
 	{regexp.MustCompile(`ON CONFLICT \(\w+\) DO UPDATE SET .* WHERE`), "ON CONFLICT DO UPDATE … WHERE"},
 	{regexp.MustCompile(`^SELECT [\w, @]+ (FROM .* FOR UPDATE)`), "SELECT … $1"},
 	{regexp.MustCompile(`ORDER BY \w+ LIMIT \d+ FOR UPDATE`), "… FOR UPDATE"},
-	{regexp.MustCompile(`SET quantity = quantity - \d+ (WHERE .* AND )`), "SET … $1"},
+	{regexp.MustCompile(`SET \w+ = \w+ - \d+ (WHERE .* AND )`), "SET … $1"},
 }
+
+// insertTarget matches the table of an INSERT and its alias, which qualify the columns of an upsert.
+var insertTarget = regexp.MustCompile(`^INSERT INTO (\w+)(?: AS (\w+))?`)
 
 // abridge removes the parts of SQL that say little, and counts instants from the start of
 // the run.
 var abridge = memo.Of(func(text string) string {
+	if m := insertTarget.FindStringSubmatch(text); m != nil {
+		text = strings.ReplaceAll(text, " "+cmp.Or(m[2], m[1])+".", " ")
+	}
 	for _, l := range omissions {
 		text = l.pattern.ReplaceAllString(text, l.with)
 	}

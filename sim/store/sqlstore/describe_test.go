@@ -15,6 +15,8 @@ func TestWhatAStatementLocksAndDemandsIsShown(t *testing.T) {
 		"SELECT quantity FROM lockstep_stock WHERE item = 'mug'":                                      "SELECT quantity FROM stock WHERE item = 'mug'",
 		"UPDATE lockstep_stock SET quantity = quantity - 1 WHERE item = 'mug' AND quantity >= 1":      "UPDATE stock SET … WHERE item = 'mug' AND quantity >= 1",
 		"UPDATE lockstep_stock SET quantity = quantity - 1 WHERE item = 'mug'":                        "UPDATE stock SET quantity = quantity - 1 WHERE item = 'mug'",
+
+		"INSERT INTO t AS old (k) VALUES ('locks.a') ON CONFLICT (k) DO UPDATE SET n = 1 WHERE old.n = 0 RETURNING n": "INSERT INTO t VALUES ('locks.a') ON CONFLICT DO UPDATE … WHERE n = 0",
 	} {
 		if got := describe(text).text; got != want {
 			t.Errorf("%s\nis shown as %s\n      want %s", text, got, want)
@@ -37,11 +39,14 @@ func TestAbbreviations(t *testing.T) {
 	n := &Node{cfg: Config{Locks: []string{"job"}}}
 	for statement, want := range map[string]string{
 		"COMMIT": "",
-		"SELECT name FROM lockstep_rows WHERE name = 'job' FOR UPDATE NOWAIT":         "SELECT … FOR UPDATE NOWAIT|SELECT … NOWAIT|NOWAIT",
-		"UPDATE lockstep_stock SET quantity = 4 WHERE item = 'mug'":                   "mug: UPDATE … SET quantity = 4|mug: SET quantity = 4|UPDATE stock: mug|UPDATE mug|mug",
-		"UPDATE lockstep_data SET value = 2 WHERE name = 'job' AND version = 7":       "UPDATE … version = 7|… version = 7",
-		"SELECT CASE WHEN pg_try_advisory_xact_lock(1) THEN 1 END WHERE a = 'b'":      "pg_try_advisory_xact_lock|try_xact_lock|xact_lock",
-		"INSERT INTO lockstep_locks AS held (name, owner) VALUES ('lock:job', 'A#1')": "INSERT INTO locks|INSERT locks",
+		"SELECT name FROM lockstep_rows WHERE name = 'job' FOR UPDATE NOWAIT":                          "SELECT … FOR UPDATE NOWAIT|SELECT … NOWAIT|NOWAIT",
+		"UPDATE lockstep_stock SET quantity = 4 WHERE item = 'mug'":                                    "mug: UPDATE … SET quantity = 4|mug: SET quantity = 4|UPDATE stock: mug|UPDATE mug|mug",
+		"UPDATE notes SET body = 2, rev = rev + 1 WHERE title = 'job' AND rev = 7":                     "UPDATE … rev = 7|… rev = 7",
+		"UPDATE shows SET free = free - 2 WHERE title = 'job' AND free >= 2":                           "UPDATE … free >= 2|… free >= 2|… >= 2",
+		"DELETE FROM shows WHERE title = 'cats'":                                                       "cats: DELETE FROM shows|cats: DELETE shows|DELETE cats|cats",
+		"UPDATE lockstep_data SET value = 2, version = version + 1 WHERE name = 'job' AND version = 7": "UPDATE … version = 7|… version = 7",
+		"SELECT CASE WHEN pg_try_advisory_xact_lock(1) THEN 1 END FROM t WHERE a = 'b'":                "pg_try_advisory_xact_lock|try_xact_lock|xact_lock",
+		"INSERT INTO lockstep_locks AS held (name, owner) VALUES ('lock:job', 'A#1')":                  "INSERT INTO locks|INSERT locks",
 	} {
 		if got := strings.Join(n.abbreviations(describe(statement)), "|"); got != want {
 			t.Errorf("%s\ngot  %s\nwant %s", statement, got, want)

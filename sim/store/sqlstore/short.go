@@ -22,7 +22,8 @@ type description struct {
 }
 
 // abbreviations gives the short forms of the statements that match a pattern, separated by
-// bars. The first match wins. The end of a statement says more than its columns.
+// bars. The first match wins. The patterns describe shapes of SQL and name no table or column.
+// The end of a statement says more than its columns.
 var abbreviations = []struct {
 	pattern *regexp.Regexp
 	forms   string
@@ -33,16 +34,17 @@ var abbreviations = []struct {
 	{regexp.MustCompile(`^SELECT .* FOR UPDATE (NOWAIT|SKIP LOCKED)$`), "SELECT … FOR UPDATE $1|SELECT … $1|$1"},
 	{regexp.MustCompile(`^SELECT .* FOR UPDATE$`), "SELECT … FOR UPDATE|… FOR UPDATE|FOR UPDATE"},
 	{regexp.MustCompile(`^SELECT (.*?) FROM `), "SELECT $1 FROM …|SELECT $1"},
-	{regexp.MustCompile(`^UPDATE .* AND quantity (>= \d+)$`), "UPDATE … quantity $1|… quantity $1|… $1"},
-	{regexp.MustCompile(`^UPDATE .* AND (version = \d+)$`), "UPDATE … $1|… $1"},
-	{regexp.MustCompile(`^UPDATE (\w+) SET (owner = ''),`), "UPDATE $1 SET $2|SET $2"},
+	{regexp.MustCompile(`^UPDATE .* - \d+ WHERE .* AND (\w+) (>= \d+)$`), "UPDATE … $1 $2|… $1 $2|… $2"}, // takes if enough is left
+	{regexp.MustCompile(`^UPDATE .*, \w+ = \w+ \+ 1 WHERE .* AND (\w+ = \d+)$`), "UPDATE … $1|… $1"},     // checks a version
+	{regexp.MustCompile(`^UPDATE (\w+) SET (\w+ = ''),`), "UPDATE $1 SET $2|SET $2"},
 	{regexp.MustCompile(`^UPDATE \w+ (SET .*?) WHERE `), "UPDATE … $1|$1"},
 	{regexp.MustCompile(`^INSERT INTO (\w+) .* DO UPDATE SET \w+ = \S+$`), "INSERT INTO $1 … DO UPDATE|INSERT … DO UPDATE|upsert $1|upsert"},
 	{regexp.MustCompile(`^(INSERT|DELETE) (INTO|FROM) (\w+)`), "$1 $2 $3|$1 $3"},
 }
 
-// byKey matches a statement that selects its row by a key.
-var byKey = regexp.MustCompile(`^(?:UPDATE (\w+))?.*? WHERE (?:id|name|item|request) (?:= '([^']+)'|IN (\([^()]+\)))`)
+// byKey matches a statement that selects its row by a key: its first condition compares a column
+// with a text or a list.
+var byKey = regexp.MustCompile(`^(?:UPDATE (\w+))?.*? WHERE \w+ (?:= '([^']+)'|IN (\([^()]+\)))`)
 
 // describe returns the texts of a statement whose arguments are filled in. The runs of a search
 // repeat their statements, so the cache makes the abbreviations free.
@@ -57,13 +59,13 @@ var describe = memo.Of(func(statement string) *description {
 			break
 		}
 	}
-	if m := byKey.FindStringSubmatch(statement); m != nil {
+	if m := byKey.FindStringSubmatch(d.text); m != nil {
 		d.row = m[2] + m[3]
 		for _, form := range d.short {
 			d.withRow = append(d.withRow, d.row+": "+form)
 		}
 		if table := m[1]; table != "" {
-			d.withRow = append(d.withRow, "UPDATE "+abridge(table)+": "+d.row)
+			d.withRow = append(d.withRow, "UPDATE "+table+": "+d.row)
 		}
 		d.withRow = append(d.withRow, command(statement)+" "+d.row, d.row)
 	}
