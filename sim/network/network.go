@@ -83,6 +83,8 @@ type Request struct {
 	Command string
 	// Text is the whole request in one line.
 	Text string
+	// Gist is optional; see trace.Event.Gist.
+	Gist string
 	// Wakes means that the answer wakes a waiting client. A server sets it before it answers a
 	// blocked query.
 	Wakes bool
@@ -118,7 +120,7 @@ func (l *Link) Send(r *Request, deliver func()) {
 	r.ID = n.rec.NewMessage()
 	n.rec.Add(trace.Event{
 		Actor: l.client.Name(), Kind: trace.KindSend, Text: r.Text, Peer: l.server, Msg: r.ID,
-		Command: r.command(),
+		Command: r.command(), Gist: r.Gist,
 	})
 	n.faults.remember(r.ID, rules)
 	l.transmit(request(r.ID), rules.of(OnRequest), deliver)

@@ -57,10 +57,12 @@ func (r *Recorder) complete(e *trace.Event) {
 		r.exchanges[e.Msg] = exchange{sent: step, source: e.Source, command: e.Command}
 	case x.sent == 0:
 	case e.Kind == trace.KindExec:
-		e.Command, e.Short = cmp.Or(e.Command, x.command), r.events[x.sent-1].Short
+		sent := &r.events[x.sent-1]
+		e.Command, e.Short, e.Gist = cmp.Or(e.Command, x.command), sent.Short, sent.Gist
 		x.answer = cmp.Or(x.answer, step)
 		r.exchanges[e.Msg] = x
 	case e.Kind == trace.KindReceive:
+		e.Gist = r.events[x.sent-1].Gist
 		if e.Command = cmp.Or(e.Command, x.command); x.answer > 0 {
 			e.ShortReply = r.events[x.answer-1].ShortReply
 		}

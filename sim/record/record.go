@@ -121,6 +121,9 @@ func (r *Recorder) append(event trace.Event) {
 	}
 	if r.adapter != nil {
 		r.adapter.Amend(e)
+		if !abbreviates(e.Gist, e.Text) { // it contains a random id that Amend has replaced
+			e.Gist = ""
+		}
 	}
 	r.world.Apply(e)
 	for _, c := range r.checks {

@@ -175,9 +175,9 @@ func TestAbbreviate_omitsRenamedIDs(t *testing.T) {
 	_, r := start(t)
 	r.Adapt(renaming{})
 	msg := r.NewMessage()
-	r.Add(trace.Event{Kind: trace.KindSend, Text: "UPDATE t SET owner = '3f9a' WHERE name = 'k'", Msg: msg})
+	r.Add(trace.Event{Kind: trace.KindSend, Text: "UPDATE t SET owner = '3f9a' WHERE name = 'k'", Gist: "SET owner = '3f9a'", Msg: msg})
 	r.Abbreviate(msg, []string{"SET owner = '3f9a'", "k: UPDATE …"})
-	if got := r.Finish(true).Event(1).Short; !slices.Equal(got, []string{"k: UPDATE …"}) {
-		t.Errorf("got %q", got)
+	if e := r.Finish(true).Event(1); !slices.Equal(e.Short, []string{"k: UPDATE …"}) || e.Gist != "" {
+		t.Errorf("got %q and the gist %q", e.Short, e.Gist)
 	}
 }

@@ -86,6 +86,12 @@ type Event struct {
 	// Short holds the store's abbreviations of a request's Text, longest first (KindSend
 	// and KindExec). It is nil where cutting the text at its end will do.
 	Short []string `json:"short,omitempty"`
+	// Gist is a request's Text without the arguments that the store deems of no interest, or
+	// empty if there are none (KindSend, KindExec and KindReceive).
+	Gist string `json:"gist,omitempty"`
+	// Aside means that the step only concerns the waking of waiters, not the lock itself: a
+	// subscription (KindExec), or the end of their queue (KindExpire).
+	Aside bool `json:"aside,omitempty"`
 	// Reply is the answer (KindExec and KindReceive), "OK", "(nil)", "1", or the
 	// error that an action returned (KindReturn).
 	Reply string `json:"reply,omitempty"`

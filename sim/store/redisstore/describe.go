@@ -31,7 +31,8 @@ func (n *Node) command(args []string) string {
 func (n *Node) request(args []string) (r *network.Request, short []string) {
 	words := append(make([]string, 0, len(args)), n.command(args))
 	rest := args[1:]
-	if _, ok := n.script(args); ok && len(rest) >= 2 {
+	_, isScript := n.script(args)
+	if isScript && len(rest) >= 2 {
 		rest = rest[2:] // the script and the number of keys
 		rest = shownArgs(words[0], rest)
 	}
@@ -41,7 +42,21 @@ func (n *Node) request(args []string) (r *network.Request, short []string) {
 		}
 		words = append(words, a)
 	}
-	return network.NewRequest(words[0], strings.Join(words, " "), words[1:]...), abbreviate(words[0], words[1:])
+	r = network.NewRequest(words[0], strings.Join(words, " "), words[1:]...)
+	if last := words[len(words)-1]; isScript && strings.HasSuffix(last, ":released") { // the channel of the waiters
+		r.Gist = strings.TrimSuffix(r.Text, " "+last)
+	}
+	return r, abbreviate(words[0], words[1:])
+}
+
+// listens reports whether a command only prepares its client to be woken.
+func listens(command string) bool { return command == "SUBSCRIBE" || command == "wait.lua" }
+
+// onlyBookkeeping reports whether an event changes nothing but keys that a lock keeps for
+// itself, such as "{job}:waiters".
+func onlyBookkeeping(e *trace.Event) bool {
+	ordinary := func(c trace.KeyChange) bool { return !strings.HasPrefix(c.Key, "{") }
+	return len(e.Truths)+len(e.Holdings) == 0 && !slices.ContainsFunc(e.Changes, ordinary)
 }
 
 // abbreviate returns the short forms of the commands whose later arguments matter most.

@@ -38,7 +38,7 @@ func (n *Node) tick() {
 		}
 	}
 	if len(gone) > 0 {
-		e.Fact = trace.NewFact("key-expires", trace.List(gone))
+		e.Fact, e.Aside = trace.NewFact("key-expires", trace.List(gone)), onlyBookkeeping(&e)
 	} else {
 		e.Kind, e.Fact = trace.KindNote, trace.NewFact("expiry-moved", trace.List(moved))
 	}

@@ -164,6 +164,7 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	e := trace.Event{
 		Actor: n.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(string(reply)), ShortReply: shortReply(req.Command, reply),
 		Peer: c.link.Client().Name(), Msg: req.ID, Source: trace.Source{File: script.File, Line: script.Line},
+		Aside: listens(req.Command),
 	}
 	n.conclude(c, e)
 	c.link.Answer(req, e.Reply, func() { c.deliver(reply) })

@@ -89,7 +89,7 @@ func (w *wire) answer(reply any) {
 	default:
 		e := trace.Event{
 			Actor: n.Name(), Kind: trace.KindExec, Text: c.req.Text, Reply: libraryReply(c.args, data), ShortReply: shortReply(c.req.Command, data),
-			Peer: w.link.Client().Name(), Msg: c.req.ID,
+			Peer: w.link.Client().Name(), Msg: c.req.ID, Aside: listens(c.req.Command),
 		}
 		n.conclude(w.conn, e)
 		w.link.Answer(c.req, e.Reply, receive)
