@@ -1,10 +1,10 @@
 package scene
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -26,11 +26,12 @@ type builder struct {
 	timeline  *timeline.Timeline
 	world     trace.World
 	step      int // the one being added
+	clients   *Clients
+	now       *Present // at that step
 
-	lanes     map[string]int // by actor, without the crowd
-	crowd     int            // its lane, or None
-	members   []int          // the actors in the crowd
-	storage   storage
+	lanes     map[string]int        // by actor, without the crowd
+	crowd     int                   // its lane, or None
+	members   []int                 // the actors in the crowd
 	strands   map[string][]strand   // by lock or row
 	spare     map[string]Track[int] // by lock: the lanes of a strand without an owner
 	exclusive map[string]bool       // by client
@@ -58,7 +59,7 @@ func New(tl *timeline.Timeline, keep ...int) (*Run, error) {
 func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, error) {
 	b := &builder{
 		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed},
-		recording: rec, timeline: tl, world: tl.Header.Start(), storage: storageOf(tl), changed: true,
+		recording: rec, timeline: tl, world: tl.Header.Start(), clients: ClientsOf(tl), changed: true,
 		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{}, latency: fastestMessage(tl), renewals: map[string]renewal{},
 	}
@@ -109,7 +110,10 @@ func (b *builder) apply(e *trace.Event) {
 }
 
 func (b *builder) addStep(e *trace.Event) {
-	b.step = len(b.Steps)
+	b.step, b.now = len(b.Steps), b.clients.In(&b.world)
+	if b.headliner.refused != nil {
+		b.now.sessions = b.headliner.refused
+	}
 	s := Step{
 		Event: e.Step, At: millis(e.At), Kind: e.Kind, Lane: b.laneOf(e.Actor), Peer: b.laneOf(e.Peer),
 		Text: messageText(e), Gist: b.gist(e), Short: b.short(e), Request: b.request(e),
@@ -177,49 +181,24 @@ func (b *builder) short(e *trace.Event) i18n.Text {
 		return clipf("%s: rejected", "%s：被拒绝", e.Peer)
 	case e.Write != nil:
 		return clipf("%s: %s", "%s: %s", e.Peer, e.Write.Value)
-	case e.Kind == trace.KindExec && b.onlyListens(e):
+	case e.Aside && (e.Kind == trace.KindExpire || !b.aboutWaking() && b.headliner.kind != "cost"):
 		return i18n.Text{}
 	case e.Kind == trace.KindExec && b.statementOf(e) != nil: // its tag names it
 		return i18n.Text{}
 	case e.Kind == trace.KindExec:
 		return Plain(e.Sent().Name)
-	case e.Kind == trace.KindExpire && onlyBookkeeping(e):
-		return i18n.Text{}
 	case e.Kind == trace.KindExpire:
 		return i18n.New("expires", "到期")
 	case e.Kind != trace.KindFault && (lane == None || b.Lanes[lane].Role != trace.RoleMonitor):
 		return i18n.Text{}
 	}
-	f := e.Fact.ForReaders()
-	if en, zh := f.Short("en"), f.Short("zh"); len(en) > 0 && len(zh) > 0 {
-		return i18n.New(clip(en[0]), clip(zh[0]))
-	}
-	return phrase(e.Fact, e.Text)
+	return append(shortForms(e.Fact), phrase(e.Fact, e.Text))[0]
 }
 
-// messageText returns an event's text. It drops the channel from the arguments of a script.
-func messageText(e *trace.Event) i18n.Text {
-	if i := strings.LastIndex(e.Text, " {"); i > 0 && strings.HasSuffix(e.Sent().Name, ".lua") && strings.HasSuffix(e.Text, "}:released") {
-		return Plain(e.Text[:i])
-	}
-	return phrase(e.Fact, e.Text)
-}
-
-// onlyListens reports whether a command merely prepares a client to be woken, in a run that is
-// about something else.
-func (b *builder) onlyListens(e *trace.Event) bool {
-	name := e.Sent().Name
-	return (name == "SUBSCRIBE" || name == "wait.lua") && !b.aboutWaking() && b.headliner.kind != "cost"
-}
+// messageText returns an event's text, or the store's gist of it.
+func messageText(e *trace.Event) i18n.Text { return phrase(e.Fact, cmp.Or(e.Gist, e.Text)) }
 
 func (b *builder) aboutWaking() bool {
 	checks := b.timeline.Header.Checks
 	return slices.Contains(checks, "no-herd") || slices.Contains(checks, "no-forgotten-waiter")
-}
-
-// onlyBookkeeping reports whether an event changes nothing but keys that a Redis lock keeps
-// for itself, such as "{job}:waiters".
-func onlyBookkeeping(e *trace.Event) bool {
-	return len(e.Changes) > 0 && len(e.Truths)+len(e.Holdings)+len(e.Sessions) == 0 &&
-		!slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return !strings.HasPrefix(c.Key, "{") })
 }

@@ -29,11 +29,10 @@ type Crowd struct {
 func (b *builder) followCrowd() {
 	waiting, woken, wrong := 0, 0, 0
 	for _, actor := range b.members {
-		a := &b.world.Actors[actor]
-		if !a.Gone() && (a.Asks != "" || a.Performs("await") || b.tracker.blocked[a.Name]) {
+		if b.now.Waits(actor) {
 			waiting++
 		}
-		if b.tracker.woken[a.Name] {
+		if b.now.woken(actor) {
 			woken++
 		}
 		if b.timeline.State(b.world.Step, actor).Holder.Contradicts() {
@@ -44,7 +43,7 @@ func (b *builder) followCrowd() {
 	b.Crowd.Woken.Set(b.step, woken)
 	b.Crowd.Wrong.Set(b.step, wrong)
 	b.Crowd.Peak = max(b.Crowd.Peak, waiting, woken)
-	b.Crowd.Herd.Set(b.step, woken > 0 && b.wakeTone() == ToneWrong)
+	b.Crowd.Herd.Set(b.step, woken > 0 && b.now.wakeTone() == ToneWrong)
 }
 
 // crowdName names a crowd by its first and last member, unless other clients lie between them.

@@ -97,7 +97,7 @@ func (b *builder) noteRefusedWait(e *trace.Event) {
 	if e.Kind != trace.KindExec || e.ShortReply.ID() != "reply-deadlock" {
 		return
 	}
-	sessions := b.sessions()
+	sessions := b.clients.sessionsIn(&b.world)
 	victim := slices.IndexFunc(sessions, func(s trace.SessionChange) bool { return s.Actor == e.Peer && s.Store == e.Actor })
 	if victim < 0 || sessions[victim].Waits != "" {
 		return

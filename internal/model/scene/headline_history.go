@@ -24,7 +24,6 @@ type history struct {
 	changes    map[string][]change          // by key; the rows of a table by its name
 	trusted    []string                     // the servers that decide at the start, unless all do
 	owners     map[string]map[string]string // by lock and server, while the history is being made
-	gapWaits   bool                         // a session waits for a gap between rows
 }
 
 // grant is a lock as its client learns of it.
@@ -83,9 +82,6 @@ func newHistory(tr *trace.Trace) *history {
 				h.initial[c.Key] = c.Value
 			}
 			h.changes[tableOf(c.Key)] = append(h.changes[tableOf(c.Key)], change{&e.Changes[i], step})
-		}
-		for _, s := range e.Sessions {
-			h.gapWaits = h.gapWaits || isGap(s.WaitFact)
 		}
 		if e.Kind == trace.KindReceive && e.Wake {
 			h.wakes = append(h.wakes, step)

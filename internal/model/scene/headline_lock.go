@@ -111,19 +111,19 @@ func (b *builder) stuck() bool {
 // compare completes the store's side and returns the sign, assuming that no client is mistaken.
 func (b *builder) compare(believers []string, tally *timeline.Tally, truth *Side) string {
 	switch {
-	case b.storage == inClients:
+	case b.clients.storage == inClients:
 		*truth = Side{Tone: ToneTruth, Label: i18n.New("a lock allows", "锁只允许"), Value: i18n.New("one", "一个"), Note: i18n.New("no server is asked", "没有询问任何服务器")}
 		if len(believers) > 1 {
 			return SignDiffer
 		}
 		return ""
-	case b.storage == unseen:
+	case b.clients.storage == unseen:
 		truth.Value, truth.Note = Plain("—"), i18n.New("no owner is recorded", "没有记录持有者")
 		return ""
 	case tally.Silent():
 		truth.Value, truth.Note = Plain("—"), i18n.New("it is down", "已宕机")
 		return SignUnsettled
-	case b.storage == byCount:
+	case b.clients.storage == byCount:
 		truth.Value, truth.Note = clipf("%d taken", "已占 %d", tally.Count), i18n.New("a count without names", "只有计数，没有名字")
 		if tally.Count != len(believers) {
 			return SignUnsettled

@@ -14,7 +14,7 @@ const maxSides = 4
 // shows just the circle.
 func (b *builder) rowsHeadline() Headline {
 	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
-	sessions := b.sessions()
+	sessions := b.now.sessions
 	circle := slices.DeleteFunc(slices.Clone(sessions), func(s trace.SessionChange) bool { return len(s.Holds) == 0 || !waitsFor(sessions, &s, s.Name) })
 	if len(circle) > 0 {
 		sessions, h.Ask, h.Sign, h.Tone = circle, circleAsk, SignDeadlock, ToneWrong

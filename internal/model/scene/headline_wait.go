@@ -69,7 +69,7 @@ func (b *builder) waitHeadline() Headline {
 
 // obstacle shows what a client waits for. d is its wait, or nil before it asks.
 func (b *builder) obstacle(client string, d *deed) Side {
-	if client != "" && b.timeline.Subject == timeline.SubjectLock && b.storage == byOwner {
+	if client != "" && b.timeline.Subject == timeline.SubjectLock && b.clients.storage == byOwner {
 		lock := b.timeline.Header.Lock
 		if d != nil && d.lock != "" {
 			lock = d.lock
@@ -88,7 +88,7 @@ func (b *builder) obstacle(client string, d *deed) Side {
 		}
 		return s
 	}
-	for _, s := range b.sessions() {
+	for _, s := range b.now.sessions {
 		if s.Actor == client && s.Waits != "" {
 			return Side{Tone: ToneTruth, Label: i18n.New("for", "等的是"), Value: phrase(s.WaitFact, s.Waits)}
 		}

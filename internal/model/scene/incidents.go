@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -62,7 +63,7 @@ func (b *builder) addIncidents(e *trace.Event) {
 		}
 	case e.Kind == trace.KindFault:
 		b.addFault(e, lane)
-	case e.Kind == trace.KindExpire && !onlyBookkeeping(e):
+	case e.Kind == trace.KindExpire && !e.Aside:
 		b.addExpiry(e, lane)
 	case e.Kind == trace.KindLost && len(b.timeline.Stores) > 1 && slices.Contains(b.timeline.Stores, e.Peer):
 		b.addIncident(b.laneOf(e.Peer), IncidentLoss, ToneFault)
@@ -70,11 +71,11 @@ func (b *builder) addIncidents(e *trace.Event) {
 		b.addIncident(lane, IncidentLoss, ToneFault, i18n.New("message lost", "消息丢失"), i18n.New("lost", "丢失"))
 	case e.Kind == trace.KindReceive && e.Wake:
 		if b.aboutWaking() {
-			b.addIncident(lane, IncidentWake, b.wakeTone())
+			b.addIncident(lane, IncidentWake, b.now.wakeTone())
 		}
 	case e.Kind == trace.KindReturn && e.Outcome == "not-acquired" && e.Act().Verb == "acquire":
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("gives up", "放弃"))
-	case b.unanswered(e):
+	case sentence.Unanswered(b.timeline, e):
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("error", "出错"))
 	case b.refuses(e):
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("refused", "被拒"), i18n.New("no", "被拒"))
@@ -114,15 +115,6 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 		in.Kind, in.Tone = IncidentDecisive, ToneWrong
 	}
 	b.Incidents = append(b.Incidents, in)
-}
-
-// unanswered reports whether e ends an attempt that failed because the store is down.
-func (b *builder) unanswered(e *trace.Event) bool {
-	if e.Kind != trace.KindReturn || e.Outcome != "not-acquired" {
-		return false
-	}
-	tally := b.timeline.Tally(e.Step)
-	return tally.Silent() && b.timeline.Trace.Event(e.Step-1).Kind != trace.KindReceive
 }
 
 // sparesOwner reports whether e executes a release that leaves another client its lock.

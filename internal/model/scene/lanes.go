@@ -64,30 +64,18 @@ func (b *builder) sharesLane(name string) bool {
 	return lane != None && (lane == b.crowd || b.Lanes[lane].Role == trace.RoleMonitor)
 }
 
-var statuses = map[timeline.Holder]Status{
-	timeline.HolderValid: StatusHolds, timeline.HolderMistaken: StatusWrong, timeline.HolderUnleased: StatusWorks,
-}
-
 func (b *builder) followLanes() {
-	blocked := map[string]bool{}
-	b.tracker.blocked = blocked
-	for _, s := range b.world.Sessions {
-		blocked[s.Actor] = blocked[s.Actor] || s.Waits != ""
-	}
 	for name, i := range b.lanes {
 		if b.sharesLane(name) {
 			continue
 		}
 		actor, _ := b.timeline.Actor(name)
 		lane, a, state := &b.Lanes[i], &b.world.Actors[actor], b.timeline.State(b.world.Step, actor)
-		status, process := statuses[state.Holder], a.State
-		if waits := a.Asks != "" || blocked[name] || a.Performs("await"); waits && status == "" && !a.Gone() {
-			status = StatusWaits
-		}
+		process := a.State
 		if process != trace.StatePaused && process != trace.StateCrashed {
 			process = ""
 		}
-		lane.Status.Set(b.step, status)
+		lane.Status.Set(b.step, b.now.status(actor))
 		verb, doing := action(a)
 		lane.Verb.Set(b.step, Plain(verb))
 		lane.Doing.Set(b.step, Plain(doing))
@@ -95,8 +83,8 @@ func (b *builder) followLanes() {
 		lane.Until.Set(b.step, millis(b.deadline(a)))
 		lane.Has.Set(b.step, b.has(state.Holding))
 		lane.Side.Set(b.step, b.tracker.sides[name])
-		lane.Woken.Set(b.step, b.tracker.woken[name])
-		lane.Mode.Set(b.step, b.mode(a))
+		lane.Woken.Set(b.step, b.now.woken(actor))
+		lane.Mode.Set(b.step, b.now.mode(actor))
 	}
 	if b.crowd != None {
 		b.followCrowd()
@@ -110,9 +98,8 @@ func action(a *trace.ActorView) (verb, text string) {
 	if a.Gone() || a.Action == nil {
 		return "", ""
 	}
-	verb, words := a.Action.Verb, slices.Concat(a.Action.Flags, a.Action.Args)
-	hasMode := slices.Contains(words, "read") || slices.Contains(words, "write")
-	if (verb == "acquire" || verb == "try" || verb == "release") && !hasMode || verb == "lock-and-like" {
+	verb = a.Action.Verb
+	if (verb == "acquire" || verb == "try" || verb == "release") && !namesMode(*a.Action) || verb == "lock-and-like" {
 		return verb, ""
 	}
 	return verb, a.Doing

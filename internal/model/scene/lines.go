@@ -57,7 +57,7 @@ func (b *builder) followLines() {
 	case b.timeline.Subject == timeline.SubjectRows:
 		b.followRows()
 	case b.timeline.Subject != timeline.SubjectLock:
-	case b.storage == inClients:
+	case b.clients.storage == inClients:
 		for i := range b.world.Actors {
 			a := &b.world.Actors[i]
 			var owners []string
@@ -66,7 +66,7 @@ func (b *builder) followLines() {
 			}
 			b.place(a.Name, Line{Name: clipf("%s's own mutex", "%s 自己的互斥锁", a.Name)}, owners, None)
 		}
-	case b.storage == byOwner:
+	case b.clients.storage == byOwner:
 		for _, lock := range b.timeline.Locks {
 			tally, home := b.world.Tally(lock), b.Home
 			if len(tally.Owners) == 0 && undecided(&tally) {
@@ -100,7 +100,7 @@ func (b *builder) place(lock string, named Line, owners []string, home int) {
 		case free >= 0:
 			strands[free].owner = owner
 		case len(b.Lines) < maxLines:
-			line := Line{Own: b.storage == inClients, Lane: Track[int]{{Value: home}}}
+			line := Line{Own: b.clients.storage == inClients, Lane: Track[int]{{Value: home}}}
 			if len(strands) == 0 {
 				line.Name, line.Brief = named.Name, named.Brief
 			} else {
@@ -154,7 +154,7 @@ func (b *builder) followRows() {
 	for row := range b.strands {
 		owners[row] = nil
 	}
-	for _, s := range b.sessions() {
+	for _, s := range b.now.sessions {
 		for i, row := range s.Holds {
 			owners[row] = append(owners[row], s.Actor)
 			names[row] = Line{Name: phrase(heldFact(&s, i), row), Brief: rowName(heldFact(&s, i), row)}
@@ -167,7 +167,7 @@ func (b *builder) followRows() {
 
 // nameLines calls a run's only lock "the lock", and draws it even if it is never granted.
 func (b *builder) nameLines() {
-	if b.timeline.Subject != timeline.SubjectLock || b.storage != byOwner || len(b.timeline.Locks) > 1 {
+	if b.timeline.Subject != timeline.SubjectLock || b.clients.storage != byOwner || len(b.timeline.Locks) > 1 {
 		return
 	}
 	if len(b.Lines) == 0 {

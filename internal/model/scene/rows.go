@@ -8,19 +8,16 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// sessions returns the sessions that hold or wait for something, in the order of their clients.
-func (b *builder) sessions() (list []trace.SessionChange) {
-	if b.headliner.refused != nil {
-		return b.headliner.refused
-	}
-	for _, s := range b.world.Sessions {
+// sessionsIn returns the sessions that hold or wait for something, in the order of their clients.
+func (c *Clients) sessionsIn(w *trace.World) (list []trace.SessionChange) {
+	for _, s := range w.Sessions {
 		if len(s.Holds) > 0 || s.Waits != "" {
-			list = append(list, b.withoutIdleGaps(s))
+			list = append(list, c.withoutIdleGaps(s))
 		}
 	}
 	slices.SortFunc(list, func(x, y trace.SessionChange) int {
-		i, _ := b.timeline.Actor(x.Actor)
-		j, _ := b.timeline.Actor(y.Actor)
+		i, _ := c.timeline.Actor(x.Actor)
+		j, _ := c.timeline.Actor(y.Actor)
 		return cmp.Or(i-j, cmp.Compare(x.Name, y.Name), cmp.Compare(x.Store, y.Store))
 	})
 	return list
@@ -32,8 +29,8 @@ func isGap(f trace.Fact) bool {
 
 // withoutIdleGaps leaves out the gaps that come with a session's rows, unless a gap ever keeps
 // somebody waiting. Several sessions share a gap, so its name would seem to be one of their rows.
-func (b *builder) withoutIdleGaps(s trace.SessionChange) trace.SessionChange {
-	if b.headliner.gapWaits || !slices.ContainsFunc(s.HoldFacts, isGap) {
+func (c *Clients) withoutIdleGaps(s trace.SessionChange) trace.SessionChange {
+	if c.gapWaits || !slices.ContainsFunc(s.HoldFacts, isGap) {
 		return s
 	}
 	rows := s
@@ -70,7 +67,7 @@ func waitText(s *trace.SessionChange) i18n.Text {
 
 func (b *builder) followWaits() {
 	var waits []Wait
-	sessions := b.sessions()
+	sessions := b.now.sessions
 	for _, s := range sessions {
 		lane, named := b.lanes[s.Actor]
 		if s.Waits == "" || !named {

@@ -66,12 +66,26 @@ func (b *builder) followWords() {
 		lane := &b.Lanes[i]
 		switch lane.Role {
 		case trace.RoleClient:
-			lane.Words.Set(b.step, b.withSide(b.clientWords(a, i), name))
+			lane.Words.Set(b.step, b.withSide(b.clientWords(a, lane), name))
 		case trace.RoleStore:
 			lane.Words.Set(b.step, b.withSide(b.serverWords(a), name))
 		case trace.RoleResource:
 			b.followResource(a.Name, lane)
 		}
+	}
+}
+
+// clientWords adds to [Present.Words] what only the figure draws: a deadline, or a transaction.
+func (b *builder) clientWords(a *trace.ActorView, lane *Lane) Words {
+	actor, _ := b.timeline.Actor(a.Name)
+	switch w, paused := b.now.Words(actor), a.State == trace.StatePaused; {
+	case paused && !w.Believes && lane.Transaction.At(b.step):
+		return w.after(i18n.New("paused, no COMMIT yet", "暂停中，尚未提交"))
+	case w.Believes && !paused && a.Asks == "":
+		w.Until = lane.Until.At(b.step)
+		return w
+	default:
+		return w
 	}
 }
 
@@ -92,9 +106,13 @@ func (b *builder) withSide(w Words, name string) Words {
 }
 
 // shortForms returns the abbreviations of a fact, longest first.
-func shortForms(f trace.Fact) (forms []i18n.Text) {
+func shortForms(f trace.Fact) []i18n.Text {
 	f = f.ForReaders()
-	en, zh := f.Short("en"), f.Short("zh")
+	return bilingual(f.Short("en"), f.Short("zh"))
+}
+
+// bilingual pairs the forms of two languages. The shorter list repeats its last form.
+func bilingual(en, zh []string) (forms []i18n.Text) {
 	for i := 0; len(en) > 0 && len(zh) > 0 && i < max(len(en), len(zh)); i++ {
 		forms = append(forms, i18n.New(clip(en[min(i, len(en)-1)]), clip(zh[min(i, len(zh)-1)])))
 	}

@@ -26,9 +26,9 @@ func (b *builder) serverWords(a *trace.ActorView) Words {
 	}
 	tally := b.timeline.Tally(b.world.Step)
 	switch {
-	case b.timeline.Subject == timeline.SubjectRows || b.timeline.Subject == timeline.SubjectNone || b.storage == unseen:
+	case b.timeline.Subject == timeline.SubjectRows || b.timeline.Subject == timeline.SubjectNone || b.clients.storage == unseen:
 		return b.latestKeyWords(a.Name)
-	case b.timeline.Subject == timeline.SubjectCount || b.storage == byCount:
+	case b.timeline.Subject == timeline.SubjectCount || b.clients.storage == byCount:
 		return say(ToneTruth).after(clipf("count = %d", "计数 = %d", tally.Count))
 	case len(tally.Owners) == 0 && len(b.timeline.Locks) > 1:
 		return say(ToneTruth, "all locks are free", "所有锁都空闲", "free", "空闲")

@@ -52,3 +52,24 @@ func TestNew_rejectedWriteIsGood(t *testing.T) {
 		}
 	}
 }
+
+// The store marks what only serves the waiters, and the figure leaves it out.
+func TestNew_leavesOutWaking(t *testing.T) {
+	r, _ := at(t, "redis/04-ttl-dilemma", "", 0)
+	var releases, asides int
+	for _, s := range r.Steps {
+		switch name, _, _ := strings.Cut(s.Text.En, " "); {
+		case name == "release.lua" && strings.Contains(s.Text.En, ":released"):
+			t.Errorf("a %s names the channel: %s", s.Kind, s.Text.En)
+		case name == "release.lua":
+			releases++
+		case name == "SUBSCRIBE" || name == "wait.lua":
+			if asides++; !s.Short.IsZero() {
+				t.Errorf("%s has the label %q", s.Text.En, s.Short.En)
+			}
+		}
+	}
+	if releases == 0 || asides == 0 {
+		t.Errorf("the run has %d releases and %d steps that listen", releases, asides)
+	}
+}

@@ -22,34 +22,95 @@ func (t *teller) noun(verb string) string {
 
 // begin words the start of an action.
 func (t *teller) begin() {
-	a := t.e.Act()
-	if format := verbs[a.Verb].begins; !format.IsZero() {
-		t.tell(format, t.e.Actor, t.objectOf(a))
-	} else {
-		t.say("%s starts “%s”.", "%s 开始执行 %s。", t.e.Actor, strings.Join(append([]string{a.Verb}, a.Args...), " "))
-	}
+	t.does(t.beginning(withoutOptions(t.e.Act())))
 	if t.e.State == trace.StateCrashed {
 		t.struck()
 	}
 }
 
+// does adds a sentence about the event's actor, given the forms of its predicate.
+func (t *teller) does(forms []string) { t.say("%s %s.", "%s %s。", t.e.Actor, forms[0]) }
+
+func withoutOptions(a trace.Action) string {
+	return strings.Join(append([]string{a.Verb}, a.Args...), " ")
+}
+
+// beginning returns the forms of the start of an action. For a verb without words, it quotes script.
+func (t *teller) beginning(script string) []string {
+	a := t.e.Act()
+	if text, known := beginnings[a.Verb]; known {
+		return Forms(text, t.lang, t.objectOf(a))
+	}
+	return append(Forms(i18n.New("starts “%s”", "开始执行 %s"), t.lang, script), withoutOptions(a), a.Verb)
+}
+
 // end words the end of an action.
 func (t *teller) end() {
-	e, a := t.e, t.e.Act()
-	switch id, format := e.Fact.ID(), verbs[a.Verb].ends; {
-	case strings.HasPrefix(id, "granted") || timeline.Granted(e, e.Actor) && a.Verb != "renew":
-		t.grant(a)
-	case id == "ok" && !format.IsZero():
-		t.tell(format, e.Actor, t.objectOf(a))
-	case id == "ok":
-		t.say("%s finishes “%s”.", "%s 完成了 %s。", e.Actor, a.Verb)
-	case id == "lost" && (a.Verb == "acquire" || a.Verb == "try"):
-		t.say("%s does not get the lock, because its lease has ended in the meantime.", "%s 的租约在这期间已经结束，没能拿到锁。", e.Actor)
-	case !failures[id].IsZero():
-		t.tell(failures[id], e.Actor, t.noun(a.Verb))
+	switch failure := t.failure().sentence; {
+	case t.grants():
+		t.grant(t.e.Act())
+	case t.succeeds():
+		t.does(t.success())
+	case !failure.IsZero():
+		t.tell(failure, t.e.Actor, t.noun(t.e.Act().Verb))
 	default:
 		t.fact()
 	}
+}
+
+// grants reports whether the end of an action gives its client a lock.
+func (t *teller) grants() bool {
+	return strings.HasPrefix(t.e.Fact.ID(), "granted") || timeline.Granted(t.e, t.e.Actor) && t.e.Act().Verb != "renew"
+}
+
+// succeeds reports whether the event is the successful end of an action.
+func (t *teller) succeeds() bool {
+	return t.e.Kind == trace.KindReturn && (t.grants() || t.e.Fact.ID() == "ok")
+}
+
+// success returns the forms of the successful end of an action.
+func (t *teller) success() []string {
+	a := t.e.Act()
+	if t.grants() {
+		return Forms(gets, t.lang, t.lockOf(a))
+	}
+	if text, known := successes[a.Verb]; known {
+		return Forms(text, t.lang, t.objectOf(a))
+	}
+	return Forms(i18n.New("finishes “%s”|%s: ok|ok", "完成了 %s|完成"), t.lang, a.Verb)
+}
+
+// failure returns the words for the end of an action that does not succeed, if it has any.
+func (t *teller) failure() failure {
+	switch a, outcome := t.e.Act(), cmp.Or(t.e.Fact.ID(), t.e.Outcome); {
+	case Unanswered(t.Timeline, t.e):
+		return storeDown
+	case outcome == "not-held" && slices.Contains(a.Flags, "wrong-id") && !t.hasHeld(t.e.Actor):
+		return neverHeld
+	case outcome == "lost" && (a.Verb == "acquire" || a.Verb == "try"):
+		return lostOnTheWay
+	default:
+		return failures[outcome]
+	}
+}
+
+// Unanswered reports whether e ends an attempt that failed because the store is down.
+func Unanswered(tl *timeline.Timeline, e *trace.Event) bool {
+	if e.Kind != trace.KindReturn || e.Outcome != "not-acquired" {
+		return false
+	}
+	tally := tl.Tally(e.Step)
+	return tally.Silent() && e.Step > 1 && tl.Trace.Event(e.Step-1).Kind != trace.KindReceive
+}
+
+// hasHeld reports whether a client has had a lease so far.
+func (t *teller) hasHeld(client string) bool {
+	actor, known := t.Actor(client)
+	if !known {
+		return false
+	}
+	l, _ := t.Lease(t.e.Step, actor)
+	return l != timeline.Lease{}
 }
 
 // grant words the end of a successful attempt, with its token and its deadline.
@@ -58,7 +119,7 @@ func (t *teller) grant(a trace.Action) {
 	if args := e.Fact.Args(); strings.HasPrefix(e.Fact.ID(), "granted-token") && len(args) > 2 {
 		t.say("%s gets %s, with token %s.", "%s 拿到了 %s，令牌为 %s。", e.Actor, t.lockOf(a), args[2])
 	} else {
-		t.tell(verbs["acquire"].ends, e.Actor, t.lockOf(a))
+		t.does(t.success())
 	}
 	if until, ok := t.deadline(e.Actor); ok {
 		t.say("It counts on its lease until %s.", "按它的计算，租约到 %s 为止。", until)

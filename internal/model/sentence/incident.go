@@ -13,9 +13,11 @@ import (
 func (t *teller) incident() {
 	e := t.e
 	switch id, args := e.Fact.ID(), e.Fact.Args(); {
+	case t.leaseRunsOut():
+		t.say("By its own clock, %s's lease has run out.", "按 %s 自己的时钟，它的租约已经到期。", e.Actor)
 	case id == "lease-over":
-		t.leaseEnd()
-	case id == "key-expires" && len(t.Locks) == 1 && len(e.Changes) == 1 && e.Changes[0].Key == t.Header.Lock:
+		t.say("%s learns that its lease is lost.", "%s 得知租约已经丢失。", e.Actor)
+	case t.lockExpires():
 		t.say("The lock's key expires in %s.", "锁的键在 %s 上过期了。", t.name(e.Actor))
 	case id == "session-ended" && len(args) == 2 && args[1].ID() == "rollback-idle":
 		t.say("%s rolls back %s's transaction, which was idle for too long.", "%[2]s 的事务空闲过久，被 %[1]s 回滚。", t.name(e.Actor), args[0])
@@ -51,15 +53,20 @@ func (t *teller) fact() {
 	}
 }
 
-// leaseEnd distinguishes a lease that ran out from one that was lost before its deadline.
-func (t *teller) leaseEnd() {
-	if actor, known := t.Actor(t.e.Actor); known {
-		if l, expires := t.Lease(t.e.Step-1, actor); expires && l.Until <= t.e.At {
-			t.say("By its own clock, %s's lease has run out.", "按 %s 自己的时钟，它的租约已经到期。", t.e.Actor)
-			return
-		}
+// leaseRunsOut reports whether the event ends a lease that was not lost before its deadline.
+func (t *teller) leaseRunsOut() bool {
+	actor, known := t.Actor(t.e.Actor)
+	if !known || t.e.Fact.ID() != "lease-over" {
+		return false
 	}
-	t.say("%s learns that its lease is lost.", "%s 得知租约已经丢失。", t.e.Actor)
+	l, expires := t.Lease(t.e.Step-1, actor)
+	return expires && l.Until <= t.e.At
+}
+
+// lockExpires reports whether the event is the expiry of the key of the run's only lock.
+func (t *teller) lockExpires() bool {
+	e := t.e
+	return e.Fact.ID() == "key-expires" && len(t.Locks) == 1 && len(e.Changes) == 1 && e.Changes[0].Key == t.Header.Lock
 }
 
 // struck says what a fault means for a client that owns the lock.

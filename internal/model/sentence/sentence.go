@@ -1,4 +1,5 @@
-// Package sentence words the steps of a run for readers, where a lesson has no narration.
+// Package sentence words the steps of a run for readers: as sentences, where a lesson has no
+// narration, and as labels for pictures.
 // A sentence says what happens and what it means. It names at most the command of a request,
 // because views show the whole request beside it.
 package sentence

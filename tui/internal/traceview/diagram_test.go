@@ -138,3 +138,11 @@ func TestFind_onlyShownSteps(t *testing.T) {
 		t.Errorf("got %v", hits)
 	}
 }
+
+func TestDraw_beyondTheStepsOfAScene(t *testing.T) {
+	v := sample(t)
+	show(&v, tracetest.Crowd(1000, 12_500))
+	if head := strings.Split(draw(v), "\n")[2]; v.Step < 50_000 || !strings.Contains(head, "≠ ") {
+		t.Errorf("after %d steps the head is %q", v.Step, head)
+	}
+}

@@ -5,18 +5,13 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
 // forms returns the forms of a text, which bars separate, with args filled in.
 func (s *stepView) forms(text i18n.Text, args ...any) []string {
-	out := strings.Split(s.tr(text), "|")
-	for i, form := range out {
-		if strings.Contains(form, "%") {
-			out[i] = s.trf(i18n.New(form, form), args...)
-		}
-	}
-	return out
+	return sentence.Forms(text, s.Lang, args...)
 }
 
 func fits(width int, forms []string) bool {

@@ -1,14 +1,11 @@
 package traceview
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -16,85 +13,14 @@ import (
 // incident returns the forms of what happens in a step without an arrow, and the text that
 // joins them to the actor's name.
 func (s *stepView) incident(e *trace.Event) (forms []string, separator string) {
-	switch id := e.Fact.ID(); {
-	case e.Kind == trace.KindCall:
-		return s.begins(e), " "
-	case e.Kind == trace.KindReturn:
-		if forms = s.ends(e); forms != nil {
-			return forms, " "
-		}
-	case id == "lease-over":
-		return s.forms(s.leaseEnd(e)), s.tr(possessive)
-	case id == "key-expires" && len(s.timeline.Locks) == 1 && len(e.Changes) == 1 && e.Changes[0].Key == s.timeline.Header.Lock:
-		return s.forms(keyExpires), s.tr(txt.Colon)
-	case e.Fact.Predicate():
-		return s.factForms(e), " "
+	forms, predicate := sentence.Label(s.timeline, e.Step, s.Lang)
+	if forms == nil {
+		forms = s.factForms(e)
 	}
-	return s.factForms(e), s.tr(txt.Colon)
-}
-
-// leaseEnd distinguishes a lease that ran out from one that was lost before its deadline.
-func (s *stepView) leaseEnd(e *trace.Event) i18n.Text {
-	if actor, known := s.timeline.Actor(e.Actor); known {
-		if l, expires := s.timeline.Lease(e.Step-1, actor); expires && l.Until <= e.At {
-			return leaseExpired
-		}
+	if predicate {
+		return forms, " "
 	}
-	return leaseLost
-}
-
-// begins words the start of an action.
-func (s *stepView) begins(e *trace.Event) []string {
-	a := e.Act()
-	object := strings.Join(a.Args, " ")
-	switch a.Verb {
-	case "acquire", "try", "release", "renew":
-		object = s.lockOf(a)
-	case "write":
-		for name, value := range a.Options {
-			object = max(object, name+" = "+value)
-		}
-	case "work":
-		if d, err := time.ParseDuration(object); err == nil {
-			object = i18n.Duration(d)
-		}
-	}
-	if text := actionTexts[a.Verb]; !text.IsZero() {
-		return s.forms(text, object)
-	}
-	forms := actionForms(e.Text, a)
-	return append(s.forms(starts, e.Text), forms[1:]...)
-}
-
-// lockOf names the lock of an action.
-func (s *stepView) lockOf(a trace.Action) string {
-	switch {
-	case slices.Contains(a.Flags, "read"):
-		return s.tr(readLock)
-	case slices.Contains(a.Flags, "write"):
-		return s.tr(writeLock)
-	}
-	return cmp.Or(a.Options["on"], s.tr(theLock))
-}
-
-// ends words the usual ends of an action, and returns nil for the others.
-func (s *stepView) ends(e *trace.Event) []string {
-	switch a, id := e.Act(), e.Fact.ID(); {
-	case strings.HasPrefix(id, "granted") || timeline.Granted(e, e.Actor) && a.Verb != "renew":
-		return s.forms(has, s.lockOf(a))
-	case id == "not-acquired":
-		return s.forms(wasRefused)
-	case id == "not-held":
-		return s.forms(notHeld)
-	case id != "ok":
-		return nil
-	case a.Verb == "work":
-		return s.forms(workDone)
-	case a.Verb == "release":
-		return s.forms(hasReleased, s.lockOf(a))
-	default:
-		return s.forms(finishes, a.Verb)
-	}
+	return forms, s.tr(txt.Colon)
 }
 
 // notes returns the forms of a row without an arrow. If an action ends in it and the next

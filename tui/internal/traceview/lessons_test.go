@@ -1,11 +1,13 @@
 package traceview_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
@@ -32,7 +34,7 @@ func TestDraw_lessons(t *testing.T) {
 		want string // texts that signs separate
 	}{
 		{"redis/02", trace.KindExec, "DEL", "A redis B C|▶│ 1: deleted"},
-		{"redis/02", trace.KindBelief, "over", "≠ works|A owns the lock"},
+		{"redis/02", trace.KindBelief, "over", "≠ works, no lease|A owns the lock"},
 		{"redis/17", trace.KindExec, "PUBLISH", "◀─ PUBLISH"},
 		{"redis/09", trace.KindExec, "B#1", "primary replica1|╳ dies|s2 promotes replica1"},
 		{"redis/10", trace.KindFault, "again", "↻"},
@@ -41,7 +43,7 @@ func TestDraw_lessons(t *testing.T) {
 		{"fencing/01", trace.KindFault, "paused", "! █z paused 1.5 s"},
 		{"zookeeper/02", trace.KindReturn, "release", "W1 W2–W9|8 waiting|7× woken"},
 		{"database/02", trace.KindExec, "DELETE", "╳ crashes|150.003s"},
-		{"database/06", trace.KindNote, "waits", "waits for row cup|: mug ─|: cup ╌"},
+		{"database/06", trace.KindNote, "waits", "waits for cup|: mug ─|: cup ╌"},
 		{"fencing/01", trace.KindCall, "write", "█ writes"},
 	} {
 		v := open(t, lessons, c.id, "")
@@ -85,6 +87,28 @@ func TestShiftLanes_reachesEveryActor(t *testing.T) {
 		for _, a := range v.Run.Timeline.Header.Actors {
 			if !strings.Contains(heads, " "+a.Name+" ") {
 				t.Errorf("%s never has a lane:\n%s", a.Name, heads)
+			}
+		}
+	}
+}
+
+func TestDraw_headAgreesWithFigure(t *testing.T) {
+	for _, id := range []string{"redis/01", "redis/02", "redis/25", "database/06"} {
+		v := open(t, lessons, id, "")
+		run, err := scene.New(v.Run.Timeline)
+		if err != nil {
+			t.Fatal(err)
+		}
+		v.Width = 240
+		for step, s := range run.Steps {
+			v.Step = s.Event
+			head := strings.Split(draw(v), "\n")[2]
+			for _, lane := range run.Lanes {
+				forms := lane.Words.At(step).Forms
+				shown := slices.ContainsFunc(forms, func(f i18n.Text) bool { return strings.Contains(head, f.En) })
+				if lane.Role == trace.RoleClient && forms != nil && !shown {
+					t.Fatalf("%s, step %d: the figure says %q, and the diagram %q", id, s.Event, forms[0].En, head)
+				}
 			}
 		}
 	}

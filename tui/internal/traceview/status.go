@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -22,19 +23,16 @@ type status struct {
 const wrongBelief = looks.Bad | cells.Reverse
 
 func (s *stepView) says(look cells.Look, text i18n.Text, args ...any) status {
-	if look == wrongBelief {
-		return status{prefixed(s.Sign.Parted+" ", s.forms(text, args...)), look}
-	}
 	return status{s.forms(text, args...), look}
 }
 
 // status returns the line under an actor's name. It has no forms if there is nothing to say.
 func (s *stepView) status(actor int) status {
 	switch a := &s.world.Actors[actor]; {
+	case a.Role == trace.RoleClient:
+		return s.client(actor)
 	case a.State == trace.StateCrashed:
 		return status{prefixed(s.Sign.Crashed+" ", s.forms(isCrashed)), looks.Plain}
-	case a.Role == trace.RoleClient:
-		return s.belief(actor)
 	case a.State == trace.StatePaused:
 		return s.says(looks.Plain, isPaused)
 	case a.Role == trace.RoleStore:
@@ -44,72 +42,32 @@ func (s *stepView) status(actor int) status {
 	}
 }
 
-// belief returns what a client thinks of the lock, or else what it does.
-func (s *stepView) belief(actor int) status {
-	a, holder := &s.world.Actors[actor], s.timeline.State(s.Step, actor).Holder
+// client returns the model's words for a client, with the diagram's sign and look.
+func (s *stepView) client(actor int) status {
+	w, state := s.present().Words(actor), s.timeline.State(s.Step, actor)
+	st, sign := status{look: looks.Plain}, ""
 	switch {
-	case s.timeline.Superseded(s.Step, actor):
-		lease, _ := s.timeline.Lease(s.Step, actor)
-		return s.says(wrongBelief, reliesOn, lease.Grant)
-	case holder == timeline.HolderMistaken:
-		return s.says(wrongBelief, thinksItHas)
-	case holder == timeline.HolderUnleased:
-		return s.says(wrongBelief, worksUnleased)
-	case holder == timeline.HolderValid && a.State == trace.StatePaused:
-		return s.says(looks.Good, pausedWithLock)
-	case holder == timeline.HolderValid && a.Asks != "":
-		return s.says(looks.Good, hasAndAsks)
-	case holder == timeline.HolderValid:
-		return s.says(looks.Good, has, s.tr(theLock))
-	case a.State == trace.StatePaused:
-		return s.says(looks.Plain, isPaused)
+	case state.Process == trace.StateCrashed:
+		sign = s.Sign.Crashed + " "
+	case state.Holder.Contradicts():
+		st.look, sign = wrongBelief, s.Sign.Parted+" "
+	case w.Believes:
+		st.look = looks.Good
+	case w.Tone == scene.ToneQuiet:
+		st.look = looks.Dim
 	}
-	return s.activity(actor)
+	for _, form := range w.Forms {
+		st.forms = append(st.forms, sign+s.Theme.Text(s.tr(form)))
+	}
+	return st
 }
 
-func (s *stepView) activity(actor int) status {
-	a, last := &s.world.Actors[actor], s.Run.latest(actor, s.Step)
-	holds, waits := s.rowLocks(a.Name)
-	owners := s.timeline.Tally(s.Step).Owners
-	switch {
-	case last == nil:
-		return status{}
-	case a.Performs("release"):
-		return s.says(looks.Plain, isReleasing)
-	case waits != "":
-		return s.says(looks.Plain, waitsFor, waits)
-	case last.Wake:
-		return s.says(looks.Plain, isWoken)
-	case a.Asks != "" && len(owners) > 0 && !slices.Contains(owners, a.Name):
-		return s.says(looks.Plain, isWaiting)
-	case a.Asks != "" || a.Performs("try"):
-		return s.says(looks.Plain, isAsking)
-	case len(holds) > 0:
-		return s.says(looks.Good, holdsRows, some(holds), len(holds))
-	case a.Performs("work"):
-		return s.says(looks.Plain, isWorking)
-	case a.Action != nil && !a.Gone():
-		return status{actionForms(a.Doing, *a.Action), looks.Plain}
-	case last.Fact.ID() == "not-acquired":
-		return s.says(looks.Plain, wasRefused)
-	case !a.Unfinished():
-		return s.says(looks.Dim, isDone)
+// present returns the state of the clients, computed once per frame.
+func (s *stepView) present() *scene.Present {
+	if s.clients == nil {
+		s.clients = s.Run.clients.In(&s.world.World)
 	}
-	return status{}
-}
-
-// rowLocks returns what a client's sessions hold and wait for inside the stores.
-func (s *stepView) rowLocks(client string) (holds []string, waits string) {
-	for _, c := range s.world.Sessions {
-		if c.Actor == client {
-			waits = max(waits, s.phrase(c.WaitFact, c.Waits))
-			if s.timeline.Subject == timeline.SubjectRows {
-				holds = append(holds, s.held(c)...)
-			}
-		}
-	}
-	slices.Sort(holds)
-	return holds, waits
+	return s.clients
 }
 
 // truth returns who owns the lock on a server. Without a lock it returns the data.
@@ -170,7 +128,7 @@ func (s *stepView) values(storage string) status {
 
 // crowdStatus returns the most alarming holder in a shared lane, or else counts its clients.
 func (s *stepView) crowdStatus(crowd []int) status {
-	best, holder, busy, done := 0, timeline.HolderNone, 0, 0
+	best, holder, waiting, busy, done := 0, timeline.HolderNone, 0, 0, 0
 	for _, actor := range crowd {
 		if c := s.timeline.State(s.Step, actor).Holder; c > holder {
 			best, holder = actor, c
@@ -178,13 +136,15 @@ func (s *stepView) crowdStatus(crowd []int) status {
 		switch a := &s.world.Actors[actor]; {
 		case !a.Unfinished():
 			done++
+		case s.present().Waits(actor):
+			waiting++
 		case a.Action != nil:
 			busy++
 		}
 	}
-	switch waiting := s.waitingIn(crowd); {
+	switch {
 	case holder != timeline.HolderNone:
-		st := s.belief(best)
+		st := s.client(best)
 		return status{prefixed(s.Run.name(best)+" ", st.forms), st.look}
 	case waiting > 0:
 		return s.says(looks.Plain, manyWaiting, waiting)
@@ -196,16 +156,6 @@ func (s *stepView) crowdStatus(crowd []int) status {
 	return status{}
 }
 
-func (s *stepView) waitingIn(crowd []int) (n int) {
-	for _, name := range s.world.Waiters() {
-		actor, _ := s.timeline.Actor(name)
-		if _, in := slices.BinarySearch(crowd, actor); in {
-			n++
-		}
-	}
-	return n
-}
-
 // Unfinished names, in at most width cells, the clients that still have steps to do, and says
 // what a few of them do. It returns "" if there are none.
 func (v View) Unfinished(width int) string {
@@ -213,8 +163,8 @@ func (v View) Unfinished(width int) string {
 	actors := slices.DeleteFunc(s.Run.withRole(trace.RoleClient), func(a int) bool { return !s.world.Actors[a].Unfinished() })
 	names := s.Run.names(actors)
 	for i := 0; len(actors) <= maxNamed && i < len(actors); i++ {
-		if st := s.activity(actors[i]); st.forms != nil {
-			names[i] += s.trf(txt.WithReason, st.forms[0])
+		if w := s.present().Words(actors[i]); w.Forms != nil {
+			names[i] += s.trf(txt.WithReason, w.Forms[0])
 		}
 	}
 	return s.choose(width, []string{ranges(names), some(names)})

@@ -3,7 +3,6 @@ package traceview
 import (
 	"cmp"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -102,14 +101,6 @@ func (r *Diagram) delayed(step int) bool {
 		}
 	}
 	return false
-}
-
-// latest returns an actor's last event up to a step, or nil.
-func (r *Diagram) latest(actor, step int) *trace.Event {
-	if i := sort.SearchInts(r.stepsOf[actor], step+1); i > 0 {
-		return r.Trace.Event(r.stepsOf[actor][i-1])
-	}
-	return nil
 }
 
 // endsFault reports whether an event ends a fault. The trace records both as faults.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -28,6 +29,7 @@ type Diagram struct {
 	*catalog.Recording
 	Timeline *timeline.Timeline
 
+	clients *scene.Clients
 	steps   []stepInfo // by step
 	stepsOf [][]int    // each actor's steps, ascending
 
@@ -38,7 +40,7 @@ type Diagram struct {
 
 // NewDiagram prepares a recording with its timeline.
 func NewDiagram(rec *catalog.Recording, tl *timeline.Timeline) *Diagram {
-	r := &Diagram{Recording: rec, Timeline: tl}
+	r := &Diagram{Recording: rec, Timeline: tl, clients: scene.ClientsOf(tl)}
 	r.index()
 	rec.Trace.At(0) // builds the checkpoints while loading; the first frame would block the keys
 	return r
@@ -74,6 +76,7 @@ type stepView struct {
 	plan     *lanePlan
 	world    timeline.Snapshot        // after the step
 	watched  map[trace.KeyID][]string // cache of watchers
+	clients  *scene.Present           // cache of present
 }
 
 func newStepView(v View) *stepView {

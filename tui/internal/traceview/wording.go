@@ -101,8 +101,3 @@ func (s *stepView) replyForms(e *trace.Event) []string {
 	}
 	return forms
 }
-
-// actionForms returns an action as the script has it, without its options, and as a verb.
-func actionForms(text string, a trace.Action) []string {
-	return []string{text, strings.Join(slices.Concat([]string{a.Verb}, a.Args), " "), a.Verb}
-}
