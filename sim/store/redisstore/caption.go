@@ -75,7 +75,8 @@ func scriptForms(name, script string) []string {
 	return slices.Compact([]string{name + " " + script, name + " " + choose(len(commands) > 1, main+"…", script), main})
 }
 
-// libraryReply is like describeReply for both protocols and for several replies to one command.
+// libraryReply is like describeReply for several replies to one command, and shortens those
+// about scripts.
 func libraryReply(args []string, data []byte) string {
 	var texts []string
 	for len(data) > 0 {

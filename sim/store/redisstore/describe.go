@@ -2,13 +2,10 @@ package redisstore
 
 import (
 	"bytes"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/memo"
-
-	"github.com/alicebob/miniredis/v2/proto"
 
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -106,27 +103,9 @@ func shownArgs(script string, args []string) []string {
 
 // describeReply returns a reply in a few words, as redis-cli would print it.
 var describeReply = memo.Of(func(raw string) string {
-	if strings.HasPrefix(raw, "$-1") || strings.HasPrefix(raw, "*-1") {
-		return "(nil)" // proto.Parse takes the empty answer for an error
+	if raw == "" {
+		return ""
 	}
-	v, err := proto.Parse(raw)
-	if err != nil {
-		return err.Error()
-	}
-	return describeValue(v)
+	text, _ := describeNext([]byte(raw))
+	return text
 })
-
-func describeValue(v any) string {
-	switch v := v.(type) {
-	case nil:
-		return "(nil)"
-	case []any:
-		parts := make([]string, len(v))
-		for i, e := range v {
-			parts[i] = describeValue(e)
-		}
-		return "[" + strings.Join(parts, " ") + "]"
-	default:
-		return fmt.Sprint(v)
-	}
-}
