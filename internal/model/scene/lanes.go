@@ -106,7 +106,7 @@ func action(a *trace.ActorView) (verb, text string) {
 }
 
 // has words a server's holding unless the lock line shows it already.
-func (b *builder) has(h *timeline.Holding) i18n.Text {
+func (b *builder) has(h *timeline.ServerLocks) i18n.Text {
 	switch {
 	case h == nil:
 		return i18n.Text{}

@@ -12,15 +12,6 @@ type Leg struct {
 // Leg returns the links of a step's messages.
 func (t *Timeline) Leg(step int) Leg { return t.legs[step] }
 
-// InFlight reports whether a message left in step sent and is under way after step.
-func (t *Timeline) InFlight(sent, step int) bool {
-	if sent == 0 || sent > step || !Departs(t.Trace.Event(sent)) {
-		return false
-	}
-	arrives := int(t.legs[sent].Arrives)
-	return arrives == 0 || arrives > step
-}
-
 // UnderWay returns the travel time of the message that arrives in a step, or 0.
 func (t *Timeline) UnderWay(step int) int64 {
 	if t.legs[step].Left == 0 {

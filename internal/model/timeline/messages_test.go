@@ -1,7 +1,6 @@
 package timeline
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
@@ -32,21 +31,6 @@ func TestUnderWay_lateReply(t *testing.T) {
 	for step, want := range map[int]int64{1: 0, 2: tracetest.Milli, 3: 3000 * tracetest.Milli} {
 		if got := tl.UnderWay(step); got != want {
 			t.Errorf("step %d: under way for %d ns, want %d", step, got, want)
-		}
-	}
-}
-
-func TestInFlight_untilArrivalOrLoss(t *testing.T) {
-	tl := New(tracetest.LongPause())
-	for step, want := range map[int][]int{1: nil, 2: {2}, 3: {3}, 4: nil, 18: {18}, 19: nil, 27: {27}} {
-		var got []int
-		for sent := range tl.Len() + 1 {
-			if tl.InFlight(sent, step) {
-				got = append(got, sent)
-			}
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("after step %d: messages of steps %v, want %v", step, got, want)
 		}
 	}
 }

@@ -11,16 +11,16 @@ type State struct {
 	Holder  Holder
 	Process trace.ActorState
 	// Holding is set only for a store that is up and has locks.
-	Holding *Holding
+	Holding *ServerLocks
 }
 
-// Holding sums up the locks on one server.
-type Holding struct {
+// ServerLocks sums up the locks on one server.
+type ServerLocks struct {
 	Owners []string // in header order
 	Count  int      // units without a named owner, such as a latch's count
 }
 
-func (h *Holding) equal(o *Holding) bool {
+func (h *ServerLocks) equal(o *ServerLocks) bool {
 	return h == o || h != nil && o != nil && h.Count == o.Count && slices.Equal(h.Owners, o.Owners)
 }
 
@@ -53,7 +53,7 @@ func (b *builder) addState(w *trace.World, actor int) {
 	}
 }
 
-func (b *builder) holding(w *trace.World, a *trace.ActorView) *Holding {
+func (b *builder) holding(w *trace.World, a *trace.ActorView) *ServerLocks {
 	if a.Role != trace.RoleStore || a.Gone() {
 		return nil
 	}
@@ -66,7 +66,7 @@ func (b *builder) holding(w *trace.World, a *trace.ActorView) *Holding {
 	if len(owners) == 0 && count <= 0 {
 		return nil
 	}
-	return &Holding{b.inOrder(owners), count}
+	return &ServerLocks{b.inOrder(owners), count}
 }
 
 func (b *builder) addContradicted(step int) {

@@ -16,8 +16,8 @@ type sourceFile struct {
 	Parts  map[int][]listing.Line `json:"parts"` // by the number of the first line
 }
 
-// sourcePlace is the file to show at a step.
-type sourcePlace struct {
+// sourceAt is the file to show at a step.
+type sourceAt struct {
 	File    int    `json:"file"`             // an index into the variant's Paths
 	Near    int    `json:"near"`             // the line to keep in view
 	Running [2]int `json:"running,omitzero"` // the first and last line of the statement that runs
@@ -42,12 +42,12 @@ func (d *variantData) addSource(earlier []*variantData) {
 			d.Paths = append(d.Paths, path)
 			d.addFile(path, f, earlier)
 		}
-		place := sourcePlace{File: slices.Index(d.Paths, path), Near: f.Near}
+		shown := sourceAt{File: slices.Index(d.Paths, path), Near: f.Near}
 		if line > 0 && s.Kind != scene.KindEnd {
 			statement := f.Statement(line)
-			place.Running = [2]int{statement.First, statement.Last}
+			shown.Running = [2]int{statement.First, statement.Last}
 		}
-		d.Source.Set(i, place)
+		d.Source.Set(i, shown)
 	}
 }
 

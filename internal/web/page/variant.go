@@ -29,9 +29,9 @@ type variantData struct {
 	Exchanges []exchange `json:"exchanges"`
 	Exchange  []int      `json:"exchange"` // by step: an index into Exchanges, from 1, or 0
 
-	Files  map[string]sourceFile    `json:"files"` // by path
-	Paths  []string                 `json:"paths"`
-	Source scene.Track[sourcePlace] `json:"source"`
+	Files  map[string]sourceFile `json:"files"` // by path
+	Paths  []string              `json:"paths"`
+	Source scene.Track[sourceAt] `json:"source"`
 
 	recording *catalog.Recording
 	timeline  *timeline.Timeline

@@ -53,7 +53,7 @@ func shorten(names []string, width int, ellipsis string) map[string]string {
 
 // tag abbreviates a server's owners as A, A,C or A+2. It gives a number if the server
 // knows no names.
-func (plan *lanePlan) tag(h *timeline.Holding) string {
+func (plan *lanePlan) tag(h *timeline.ServerLocks) string {
 	switch {
 	case h == nil:
 		return ""
