@@ -50,12 +50,6 @@ type builder struct {
 	deleted []trace.KeyChange // in the latest event that changed a key
 }
 
-// New returns the picture of a run. Its stops, its violations and the trace steps in keep
-// are never folded into a crowd. The error wraps [ErrTooLarge] beyond [MaxSteps].
-func New(tl *timeline.Timeline, keep ...int) (*Run, error) {
-	return build(&catalog.Recording{Trace: tl.Trace}, tl, keep)
-}
-
 func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, error) {
 	b := &builder{
 		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed},

@@ -23,7 +23,7 @@ type Crowd struct {
 	Woken   Track[int]  `json:"woken"` // in the instant
 	Herd    Track[bool] `json:"herd"`  // the instant's wake-ups break a rule
 	Wrong   Track[int]  `json:"-"`     // act as holders, at odds with the store
-	Peak    int         `json:"-"`     // the most that ever wait or are woken
+	Peak    int         `json:"peak"`  // the most that ever wait or are woken
 }
 
 func (b *builder) followCrowd() {

@@ -18,8 +18,9 @@ type Prediction struct {
 	Answer     int         `json:"answer"` // an index into Choices
 }
 
-// OfRecording is like [New], and adds the recording's questions and the titles of its rules.
-// tl must be the timeline of the recording's trace.
+// OfRecording returns the picture of a run; tl must be the timeline of the recording's trace. Its
+// stops, violations and questions, and the trace steps in keep, are never folded into a crowd.
+// The error wraps [ErrTooLarge] beyond [MaxSteps].
 func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*Run, error) {
 	en, zh := catalog.TextIn(rec, i18n.English), catalog.TextIn(rec, i18n.Chinese)
 	keep = slices.Clone(keep)

@@ -1,11 +1,12 @@
 // Package scene turns a timeline into the parts of its picture: lanes, lock lines, messages,
-// headlines, stops and questions. The terminal, the web page and the SVG draw it and decide nothing more.
+// headlines, stops and questions. Package layout decides how the views arrange them.
 //
 // Times are milliseconds of virtual time. A step is an index into [Run.Steps], and a lane
 // is an index into [Run.Lanes].
 package scene
 
 import (
+	"slices"
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -21,9 +22,9 @@ type Run struct {
 	Lines      []Line               `json:"lines"`
 	Headlines  []Headline           `json:"headlines"`
 	Violations []Violation          `json:"violations"`
-	Broken     Track[[]int]         `json:"broken"`    // indexes into Violations: those to show at a step, the latest first
-	Rules      map[string]i18n.Text `json:"rules"`     // the titles of the broken invariants; only from [OfRecording]
-	Questions  []Prediction         `json:"questions"` // only from [OfRecording]
+	Broken     Track[[]int]         `json:"broken"` // indexes into Violations: those to show at a step, the latest first
+	Rules      map[string]i18n.Text `json:"rules"`  // the titles of the broken invariants
+	Questions  []Prediction         `json:"questions"`
 	Stops      []Stop               `json:"-"`
 	Waits      Track[[]Wait]        `json:"waits"` // clients blocked inside a database
 	Keys       []Key                `json:"keys"`
@@ -63,7 +64,7 @@ type Lane struct {
 	Tags   []Tag                   `json:"tags,omitempty"`  // in the order of their steps
 	// Transaction is true from BEGIN to COMMIT or ROLLBACK, in a run about likes.
 	Transaction Track[bool]  `json:"transaction,omitempty"`
-	Plan        i18n.Text    `json:"plan,omitzero"` // a client's script; only from [OfRecording]
+	Plan        i18n.Text    `json:"plan,omitzero"` // a client's script
 	Value       Track[Value] `json:"-"`             // of a resource
 	Words       Track[Words] `json:"-"`
 }
@@ -168,6 +169,29 @@ func (r *Run) StepUpTo(event int) int {
 		step--
 	}
 	return max(step, 0)
+}
+
+// RoleOf returns a lane's role, or "" for [None].
+func (r *Run) RoleOf(lane int) trace.Role {
+	if lane == None {
+		return ""
+	}
+	return r.Lanes[lane].Role
+}
+
+// Succeeds reports whether a step is a success, such as the rejection of a stale write.
+func (r *Run) Succeeds(step int) bool {
+	return slices.ContainsFunc(r.Incidents, func(in Incident) bool { return in.Step == step && in.Tone == ToneGood })
+}
+
+// CrowdLane returns the crowd's lane, or [None].
+func (r *Run) CrowdLane() int {
+	return slices.IndexFunc(r.Lanes, func(l Lane) bool { return l.Role == RoleCrowd })
+}
+
+// InCrowd reports whether a step's actor or peer belongs to the crowd.
+func (r *Run) InCrowd(s Step) bool {
+	return r.RoleOf(s.Lane) == RoleCrowd || r.RoleOf(s.Peer) == RoleCrowd
 }
 
 func millis(ns int64) float64 { return float64(ns) / 1e6 }

@@ -26,7 +26,7 @@ func at(t *testing.T, id, variant string, ms float64) (r *scene.Run, step int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err = scene.New(timeline.New(result.Trace)); err != nil {
+	if r, err = scene.OfRecording(&catalog.Recording{Trace: result.Trace}, timeline.New(result.Trace)); err != nil {
 		t.Fatal(err)
 	}
 	return r, r.StepOf(result.Trace.StepBefore(int64(ms * 1e6)))
@@ -90,7 +90,7 @@ client B: at 1s acquire; work 2s; write report=2; release`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := scene.New(timeline.New(result.Trace))
+	r, err := scene.OfRecording(&catalog.Recording{Trace: result.Trace}, timeline.New(result.Trace))
 	if err != nil {
 		t.Fatal(err)
 	}

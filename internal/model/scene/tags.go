@@ -12,7 +12,7 @@ type Tag struct {
 // TagKind says where a tag goes. Where tags collide, the lower kind wins.
 type TagKind uint8
 
-// The kinds of tags. The page's script knows them by number.
+// The kinds of tags.
 const (
 	TagEnd       TagKind = iota // below the bar: the end of a transaction
 	TagBegin                    // below the bar: its beginning

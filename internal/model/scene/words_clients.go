@@ -50,7 +50,9 @@ func (p *Present) waiterWords(actor int, owns bool) Words {
 	return say(ToneBelief, "waits", "等待中")
 }
 
-func asking(tone string) Words { return say(tone, "asks for the lock", "请求加锁", "asks", "请求中") }
+func asking(tone string) Words {
+	return say(tone, "asks for the lock", "请求加锁", "asks", "请求中")
+}
 
 // justAsks reports whether a client's attempt is still within its first round trips.
 func (p *Present) justAsks(actor int) bool {

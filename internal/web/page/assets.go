@@ -4,10 +4,13 @@ import (
 	"crypto/sha256"
 	"embed"
 	"encoding/base64"
+	"encoding/json"
 	"io/fs"
 	"path"
 	"strings"
 	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
 //go:embed page.html css/*.css js/*.js
@@ -64,6 +67,9 @@ func Bundle(files fs.FS, entry string) string {
 			_, imported, _ := strings.Cut(statement, `"`)
 			add(path.Join(path.Dir(name), imported))
 		}
+		if file == "js/signs.js" {
+			b.WriteString(stylesScript())
+		}
 		for line := range strings.Lines(code) {
 			b.WriteString(strings.TrimPrefix(line, "export "))
 		}
@@ -71,6 +77,12 @@ func Bundle(files fs.FS, entry string) string {
 	add(entry)
 	return b.String()
 }
+
+// stylesScript declares the styles that js/signs.js reads. They are the same for all pages.
+var stylesScript = sync.OnceValue(func() string {
+	styles, _ := json.Marshal(layout.Styles) // strings and finite numbers do not fail
+	return "const signStyles = " + string(styles) + ";\n"
+})
 
 var playerStyle = sync.OnceValue(func() string {
 	return BaseStyle() + Styles(assets,

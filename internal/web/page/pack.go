@@ -6,6 +6,9 @@ import (
 	"iter"
 )
 
+// leastSaving is the number of bytes that listing a string must save. Less is better left to gzip.
+const leastSaving = 80
+
 // pack shortens the JSON of an object by listing each repeated string once, in a new field
 // "texts". The value "~3" stands for the string at index 3. Renewals and headlines repeat
 // the same sentences so often that this saves a third of a long run's data.
@@ -19,7 +22,7 @@ func pack(object []byte) []byte {
 	indexes, copied := map[string]int{}, 0
 	for from, to := range stringValues(object) {
 		text := object[from:to]
-		if text[1] != '~' && (len(text) < 10 || counts[string(text)] < 2) {
+		if saved := (counts[string(text)] - 1) * (len(text) - len(`"~123"`)); text[1] != '~' && saved < leastSaving {
 			continue
 		}
 		index, known := indexes[string(text)]

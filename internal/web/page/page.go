@@ -1,14 +1,16 @@
-// Package page writes a lesson's runs as one HTML file that makes no request. Package
-// scene works out what to show; the script in js/ only lays it out and moves through it.
+// Package page writes a lesson's runs as one HTML file that makes no request. Packages
+// scene and layout work out what to show; the script in js/ only places it and moves through it.
 package page
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -48,10 +50,12 @@ type lessonData struct {
 	Question i18n.Text         `json:"question"` // HTML
 	Intro    i18n.Text         `json:"intro"`    // HTML
 	Variants []json.RawMessage `json:"variants"`
-	Route    []string          `json:"route"`
-	BreakAt  string            `json:"breakAt,omitempty"` // see [catalog.Lesson]
-	Ending   ending            `json:"ending"`
-	Java     i18n.Text         `json:"java,omitzero"` // HTML
+	// Layouts are those of the variants. They are much alike, and compress better side by side.
+	Layouts []json.RawMessage `json:"layouts"`
+	Route   []string          `json:"route"`
+	BreakAt string            `json:"breakAt,omitempty"` // see [catalog.Lesson]
+	Ending  ending            `json:"ending"`
+	Java    i18n.Text         `json:"java,omitzero"` // HTML
 }
 
 // Build runs every variant of the source. It fails if the library lacks the ID, if a
@@ -115,6 +119,7 @@ func (p *Page) Encode(v Variant) (json.RawMessage, error) {
 	if err != nil {
 		return nil, err
 	}
+	data.Layout = layout.Of(data.Run)
 	return p.encode(data)
 }
 
@@ -139,10 +144,13 @@ func (p *Page) encode(data *variantData) (json.RawMessage, error) {
 
 func (p *Page) store(data *variantData) error {
 	encoded, err := p.encode(data)
-	if err == nil {
-		p.lesson.Variants, p.size = append(p.lesson.Variants, encoded), p.size+len(encoded)
+	figure, figureErr := json.Marshal(layout.Of(data.Run))
+	if err = cmp.Or(err, figureErr); err != nil {
+		return err
 	}
-	return err
+	p.lesson.Variants, p.lesson.Layouts = append(p.lesson.Variants, encoded), append(p.lesson.Layouts, figure)
+	p.size += len(encoded) + len(figure)
+	return nil
 }
 
 func (p *Page) variant(name string) *variantData {

@@ -2,12 +2,14 @@ package page
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // figure is the part of a [scene.Run] that a slider draws.
 type figure struct {
+	Layout     *layout.Figure    `json:"layout"`
 	Lanes      []scene.Lane      `json:"lanes"`
 	Home       int               `json:"home"`
 	Lines      []scene.Line      `json:"lines"`
@@ -23,29 +25,23 @@ type figure struct {
 	} `json:"steps"`
 }
 
-// figureUpTo keeps the steps up to a time in milliseconds. Of the store's commands it names only
-// those that move the lock.
+// figureUpTo keeps the steps up to a time in milliseconds. It names only the commands that the layout lists.
 func figureUpTo(r *scene.Run, end float64) figure {
 	f := figure{Home: r.Home, Lines: r.Lines, Violations: r.Violations, Incidents: r.Incidents, Delays: r.Delays, Crowd: r.Crowd}
 	for _, lane := range r.Lanes {
 		lane.Plan, lane.Verb, lane.Until, lane.Woken = i18n.Text{}, nil, nil, nil
 		f.Lanes = append(f.Lanes, lane)
 	}
-	moves := map[int]bool{}
-	for _, line := range r.Lines {
-		for _, change := range line.Lane {
-			moves[change.Step] = true
-		}
-	}
-	for i, step := range r.Steps {
+	for _, step := range r.Steps {
 		if step.At > end {
 			break
 		}
-		if step.Lane == r.Home && step.Kind != trace.KindFault && !moves[i] {
-			step.Short = i18n.Text{}
-		}
 		s := &f.Steps
-		s.At, s.Kind, s.Lane, s.Short = append(s.At, step.At), append(s.Kind, step.Kind), append(s.Lane, step.Lane), append(s.Short, step.Short)
+		s.At, s.Kind, s.Lane = append(s.At, step.At), append(s.Kind, step.Kind), append(s.Lane, step.Lane)
+	}
+	f.Layout, f.Steps.Short = layout.Steady(r, len(f.Steps.At)-1), make([]i18n.Text, len(f.Steps.At))
+	for _, c := range f.Layout.Commands {
+		f.Steps.Short[c.Step] = r.Steps[c.Step].Short
 	}
 	return f
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -14,6 +15,7 @@ import (
 type variantData struct {
 	*scene.Run
 	change
+	Layout  *layout.Figure  `json:"layout,omitempty"` // only from [Page.Encode]; see [lessonData]
 	Name    string          `json:"name"`
 	Verdict catalog.Verdict `json:"verdict"`
 	About   i18n.Text       `json:"about"` // HTML

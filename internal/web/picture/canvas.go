@@ -43,7 +43,13 @@ var darkColours = [][2]paint{
 // tones are the colours of a scene's tones.
 var tones = map[string]paint{
 	"": ink, scene.ToneBelief: belief, scene.ToneTruth: truth, scene.ToneGood: good,
-	scene.ToneWrong: wrong, scene.ToneFault: fault, scene.ToneQuiet: quiet,
+	scene.ToneWrong: wrong, scene.ToneFault: fault, scene.ToneQuiet: quiet, "far-side": farSide,
+}
+
+// colours are those of a layout's shapes.
+var colours = map[string]paint{
+	"page": paper, "text": ink, "quiet": quiet, "belief": belief, "belief-tint": beliefTint,
+	"truth": truth, "truth-tint": truthTint, "wrong": wrong, "hatch": wrongTint, "far-side": farSide,
 }
 
 // darkStyle overrides the light colours. Those are attributes, so that a viewer without CSS shows them.
@@ -168,18 +174,10 @@ func (l *labels) put(text string, f font, spots ...spot) bool {
 	}
 	if f.plate != "" {
 		l.rect(b, f.plate, ` rx="3" opacity=".92"`)
+	}
+	if f.plate != "" || at.anchor != atStart && at.anchor != atEnd {
 		at = spot{b.x1 + w/2, at.y, atMiddle}
 	}
 	l.text(text, f, at)
 	return true
-}
-
-// along returns spots from x1 to x2 at each height.
-func along(x1, x2 float64, ys ...float64) (spots []spot) {
-	for x := x1; x == x1 || x < x2; x += 12 {
-		for _, y := range ys {
-			spots = append(spots, spot{x, y, atStart})
-		}
-	}
-	return spots
 }

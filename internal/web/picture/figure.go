@@ -1,9 +1,9 @@
 package picture
 
 import (
-	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -12,49 +12,45 @@ import (
 // futureRoom is the least width right of now, for leases and the caption.
 const futureRoom = 270
 
-// figure is the geometry of the lanes, and what has been drawn on them.
+// A client's lane has the usual height in pixels, unless all lanes together would exceed mostLanes.
+const usualLane, leastLane, mostLanes = 56.0, 28.0, 350.0
+
+// figure places a layout in pixels, and collects what has been drawn.
 type figure struct {
 	*view
-	layout
+	frame
 	scale
 	first             int  // the first step on the scale
-	busy              bool // many lanes, so each is thin
+	roomy             bool // labels fit between the lanes
 	left, top, bottom float64
 	nowX, barHeight   float64
 	ys, heights       []float64
 
 	ground, bars, messages, locks, marks layer // from back to front
 	labels                               labels
-	used                                 map[scene.Status]bool
+	used                                 map[string]bool // the styles of the signs drawn
 }
 
-// layout is the room of a figure, and what it leaves out.
-type layout struct {
+// frame is the room of a figure, and what it leaves out.
+type frame struct {
 	right   float64
 	ahead   float64 // the width right of the axis
 	stretch float64 // a factor for the heights of the lanes
 	until   int     // the step at which the axis ends, if that is after now
-	span    float64 // in ms, of a linear axis; 0 for an elastic one
 	bare    bool    // without messages and commands
 }
 
-func newFigure(v *view, y float64, room layout) *figure {
-	f := &figure{view: v, layout: room, top: float64(int(y)) + 36.5, left: margin + 60, barHeight: 26, used: map[scene.Status]bool{}}
+func newFigure(v *view, y float64, room frame) *figure {
+	f := &figure{view: v, frame: room, top: float64(int(y)) + 36.5, left: margin + 60, used: map[string]bool{}}
 	f.labels.right = f.right
-	heights := map[trace.Role]float64{trace.RoleClient: 58, scene.RoleCrowd: 80}
-	if v.hasStatements() {
-		heights[trace.RoleClient] = 80
+	total := 0.0
+	for _, height := range v.layout.Heights {
+		total += height
 	}
-	if f.busy = len(v.Lanes) > 6 && v.isClient(6); f.busy {
-		heights[trace.RoleClient], f.barHeight = 30, 18
-	}
-	f.bottom = f.top + 12
-	for i, lane := range v.Lanes {
-		height := cmp.Or(heights[lane.Role], 30)
-		if i == v.Home && !v.hasStatements() {
-			height = 50
-		}
-		height *= f.stretch
+	lane := max(min(usualLane, mostLanes/total), leastLane)
+	f.bottom, f.barHeight, f.roomy = f.top+12, min(0.55*lane, 26), lane > 3*em
+	for i, height := range v.layout.Heights {
+		height = max(height*lane, leastLane) * f.stretch
 		f.ys, f.heights = append(f.ys, f.bottom+height/2), append(f.heights, height)
 		f.bottom += height
 		f.left = max(f.left, margin+min(bold(15, ink).width(f.rowTitle(i)), nameRoom)+20)
@@ -66,26 +62,21 @@ func newFigure(v *view, y float64, room layout) *figure {
 	return f
 }
 
-// draw returns the y below the figure. The order of its parts is the priority of their labels.
+// draw returns the y below the figure. A label keeps clear of the labels and lines before it.
 func (f *figure) draw(l *layer) float64 {
 	f.drawLanes()
 	f.drawAxis()
-	f.drawWaits()
-	f.drawBeliefs()
-	f.drawPauses()
 	f.drawCrowd()
+	f.drawSigns(layout.BeforeLines)
+	f.drawWaits()
 	f.drawLocks()
-	f.drawSides()
-	f.nameHolds()
-	f.drawIncidents()
 	f.drawDelays()
-	f.drawTags()
+	f.drawSigns(layout.AfterLines)
 	if !f.bare {
 		f.drawMessages()
 		f.drawCaption()
 	}
-	f.nameLock()
-	f.drawActions()
+	f.drawSigns(layout.AfterCaption)
 	below := f.drawCommands()
 	for _, part := range []*layer{&f.ground, &f.bars, &f.messages, &f.locks, &f.marks, &f.labels.layer} {
 		l.WriteString(part.String())
@@ -94,13 +85,17 @@ func (f *figure) draw(l *layer) float64 {
 }
 
 func (v *view) isClient(lane int) bool {
-	return v.role(lane) == trace.RoleClient || v.role(lane) == scene.RoleCrowd
+	return v.RoleOf(lane) == trace.RoleClient || v.RoleOf(lane) == scene.RoleCrowd
 }
 
 func (f *figure) stepX(step int) float64 { return f.x(f.Steps[step].At) }
 
-func (f *figure) inLane(lane int, x1, x2, height float64) box {
-	return box{x1, f.ys[lane] - height/2, x2, f.ys[lane] + height/2}
+func (f *figure) rowY(lane int, row layout.Row) float64 {
+	height := f.barHeight
+	if !f.isClient(lane) {
+		height = f.pitch() * float64(f.layout.Strands)
+	}
+	return f.ys[lane] + row.Edge*height/2 + row.DY*em
 }
 
 // avoid keeps later labels out of a box.
@@ -135,16 +130,18 @@ func (f *figure) drawAxis() {
 	if f.first > 0 {
 		f.labels.put("… "+timeText(f.times[0]), plain(12, quiet), spot{f.xs[0], f.top - 14, atMiddle})
 	}
-	notable, ticks := f.notableTimes(), ""
-	for _, wanted := range []bool{true, false} {
-		for i, at := range f.times {
-			if (f.span > 0 || at <= f.now.At) && notable[at] == wanted && f.labels.put(timeText(at), plain(12, quiet), spot{f.xs[i], f.top - 14, atMiddle}) {
-				ticks += format("M%v %vv-4", f.xs[i], f.top)
-			}
+	var named []float64
+	for _, step := range f.layout.Ticks {
+		named = append(named, f.Steps[step].At)
+	}
+	ticks := ""
+	for _, at := range append(named, f.times...) {
+		if at >= f.times[0] && at <= f.now.At && f.labels.put(timeText(at), plain(12, quiet), spot{f.x(at), f.top - 14, atMiddle}) {
+			ticks += format("M%v %vv-4", f.x(at), f.top)
 		}
 	}
-	for i := 1; f.span == 0 && i < len(f.times) && f.times[i] <= f.now.At; i++ {
-		if f.times[i]-f.times[i-1] >= 20 && f.xs[i]-f.xs[i-1] > 18 {
+	for i := 1; i < len(f.times) && f.times[i] <= f.now.At; i++ {
+		if f.times[i]-f.times[i-1] >= f.layout.Leap && f.xs[i]-f.xs[i-1] > 18 {
 			ticks += format("M%v %vl3-6m2 6l3-6", (f.xs[i-1]+f.xs[i])/2-4, f.top+3)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -104,6 +105,7 @@ func TestNewScale_keepsLastFault(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	v.layout = layout.Of(v.Run)
 	if s := newScale(v, 0, 40); s.times[0] > 5 || s.xs[len(s.xs)-1] > 40.01 {
 		t.Errorf("the scale begins at %v ms and ends at x = %v", s.times[0], s.xs[len(s.xs)-1])
 	}

@@ -60,12 +60,12 @@ func sequence(v view, last int) string {
 	if notice := v.notice(); notice != "" {
 		d.note(scene.None, notice)
 	}
-	if crowd := v.crowd(); crowd != scene.None {
+	if crowd := v.CrowdLane(); crowd != scene.None {
 		d.note(crowd, v.in(wordCrowd))
 	}
 	arriving := map[int][]scene.Step{} // by step; 0 holds the messages still under way
 	for i := 1; i <= last; i++ {
-		if s := v.Steps[i]; s.Flight != 0 && !v.inCrowd(s) {
+		if s := v.Steps[i]; s.Flight != 0 && !v.InCrowd(s) {
 			arriving[v.arrival(i)] = append(arriving[v.arrival(i)], s)
 		}
 		for _, sent := range arriving[i] {
@@ -119,11 +119,11 @@ func (d *diagram) note(lane int, text string) {
 func (d *diagram) happenings(step int) {
 	s := d.Steps[step]
 	noted := []trace.Kind{trace.KindFault, trace.KindExpire, trace.KindResume, trace.KindBelief, trace.KindNote}
-	if slices.Contains(noted, s.Kind) && !d.inCrowd(s) {
+	if slices.Contains(noted, s.Kind) && !d.InCrowd(s) {
 		d.note(s.Lane, d.timed(step, d.in(s.Text)))
 	}
 	if d.Crowd != nil && d.Crowd.Woken.At(step) > 1 && (step == d.step || d.Steps[step+1].At > s.At) {
-		d.note(d.crowd(), d.timed(step, d.sprintf(wordWoken, d.Crowd.Woken.At(step))))
+		d.note(d.CrowdLane(), d.timed(step, d.sprintf(wordWoken, d.Crowd.Woken.At(step))))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -28,25 +29,15 @@ func (v *view) arrival(sent int) int {
 	return 0
 }
 
-func (v *view) inCrowd(s scene.Step) bool {
-	return v.role(s.Lane) == scene.RoleCrowd || v.role(s.Peer) == scene.RoleCrowd
-}
-
-// drawMessages draws this step's messages dark, and earlier ones pale.
+// drawMessages draws the current messages dark, and earlier ones pale.
 func (f *figure) drawMessages() {
 	var current, past, faint strings.Builder
 	for i := f.first; i <= f.step; i++ {
-		s, arrival := f.Steps[i], f.arrival(i)
-		switch {
-		case s.Flight == 0 || i == f.step && s.Kind == trace.KindExec: // the reply would hide the lock's fall
-		case f.delayed(i) || f.hasStatements() && f.now.Kind == trace.KindExec: // the arrow would cross the tag
-		case i == f.step || arrival == f.step || arrival > 0 && s.Kind == trace.KindPush && f.Steps[arrival].At == f.now.At:
+		switch arrival := f.arrival(i); {
+		case slices.Contains(f.layout.Current[f.step], f.step-i):
 			current.WriteString(f.arrow(i, 7))
-		case f.inCrowd(s) || f.hasStatements():
-		case arrival == 0 && f.role(s.Peer) == trace.RoleResource: // still under way, and without a caption
-			current.WriteString(f.arrow(i, 7))
-			f.labels.put(f.in(s.Text), bold(12, ink).on(paper), spot{f.nowX + 20, f.ys[s.Peer] - shortOf, atStart})
-		case len(f.Lanes) > 7 || arrival > 0 && f.stepX(arrival)-f.stepX(i) < 8:
+		case f.Steps[i].Flight == 0 || i == f.step || f.layout.Fleeting.At(i):
+		case f.layout.Busy || arrival > 0 && f.stepX(arrival)-f.stepX(i) < 8:
 			faint.WriteString(f.arrow(i, 3))
 		default:
 			past.WriteString(f.arrow(i, 4.5))
@@ -55,10 +46,11 @@ func (f *figure) drawMessages() {
 	f.messages.path(faint.String(), quiet, stroke(quiet, 1)+` opacity=".28"`)
 	f.messages.path(past.String(), quiet, stroke(quiet, 1)+` opacity=".6"`)
 	colour := ink
-	if f.toneAt(f.step) == good {
+	if f.Succeeds(f.step) {
 		colour = good
 	}
 	f.messages.path(current.String(), colour, stroke(colour, 2))
+	f.drawSigns(layout.WithMessages)
 }
 
 // edge returns the height at which messages leave and reach a lane.
@@ -98,7 +90,7 @@ func (f *figure) drawCaption() {
 	look := font{size: 12.5, colour: paper, bold: true, mono: true}
 	x, y := f.nowX+20, (f.ys[f.now.Lane]+f.ys[f.now.Peer])/2
 	plate, replyColour := ink, truthInverse
-	if f.toneAt(f.step) == good {
+	if f.Succeeds(f.step) {
 		plate, replyColour = good, paper
 	}
 	room := f.right - x - 2*padding - 1
@@ -130,62 +122,61 @@ func (f *figure) drawCaption() {
 	}
 }
 
-func (f *figure) listsCommands() bool {
-	return !f.bare && f.role(f.Home) == trace.RoleStore && !f.hasStatements()
-}
-
-// drawCommands lists the only server's commands and replies, and returns the y below them.
-// Where they collide, this step wins, and then commands that move or renew a lock.
-func (f *figure) drawCommands() (below float64) {
-	below = f.bottom
-	if !f.listsCommands() {
-		return below
-	}
-	steps := []int{f.step}
-	for _, line := range f.Lines {
-		steps = appendSteps(steps, line.Lane)
-	}
-	for _, lane := range f.Lanes {
-		for _, tag := range lane.Tags {
-			steps = append(steps, tag.Step)
-		}
-	}
-	for i := range f.step {
-		steps = append(steps, i)
-	}
-	for _, i := range steps {
-		s, look := f.Steps[i], font{size: 11.5, colour: quiet, mono: true}
-		if i < f.first || i > f.step || s.Lane != f.Home || s.Kind == trace.KindFault || f.inCrowd(s) {
+// drawDelays draws each delayed message along its receiver's row. Until it arrives, its last
+// part is dotted.
+func (f *figure) drawDelays() {
+	for _, d := range f.Delays {
+		if d.Step > f.step || d.Arrives < f.first {
 			continue
 		}
-		if i == f.step {
+		x1, y1 := f.stepX(d.Step), f.edge(d.From)
+		x2, y := f.stepX(min(d.Arrives, f.step)), f.rowY(d.To, layout.DelayRow(d.To > d.From))
+		turn, y2 := x2, y+math.Copysign(em-2, f.ys[d.To]-y)
+		look, rest := stroke(fault, 3), ""
+		if d.Arrives > f.step {
+			turn, rest = x2+em, dashes("3 3")
+		}
+		f.locks.path(format("M%v %vL%v %vH%v", x1, y1, min(x1+12, x2), y, x2), none, look)
+		f.locks.path(format("M%v %vH%vV%v", x2, y, turn, (y+y2)/2), none, look+rest)
+		f.locks.path(arrowHead(turn, y, turn, y2, 9), fault, stroke(fault, 2))
+		f.marks.dot(x1, y1, 4.5, fault)
+	}
+}
+
+func (f *figure) listsCommands() bool { return !f.bare && len(f.layout.Commands) > 0 }
+
+// drawCommands lists commands and replies below the lanes, and returns the y below them.
+func (f *figure) drawCommands() (below float64) {
+	hidden := func(c layout.Command) bool { return f.bare || c.Step < f.first || c.Step > f.step }
+	shown := slices.DeleteFunc(slices.Clone(f.layout.Commands), hidden)
+	if len(shown) == 0 {
+		return f.bottom
+	}
+	if i := slices.IndexFunc(shown, func(c layout.Command) bool { return c.Step == f.step }); i > 0 {
+		shown = slices.Concat(shown[i:i+1], shown[:i], shown[i+1:])
+	}
+	for _, c := range shown {
+		s, look := f.Steps[c.Step], font{size: 11.5, colour: quiet, mono: true}
+		if c.Step == f.step {
 			look.colour, look.bold = ink, true
 		}
-		at, reply := spot{f.stepX(i), f.bottom + 13, atMiddle}, f.in(s.Reply)
-		if s.Kind == trace.KindExpire { // leaves room for the grant that usually follows
+		at, name := spot{f.stepX(c.Step), f.bottom + 13, atMiddle}, look.cut(f.in(s.Short), 130)
+		if s.Reply.IsZero() { // an expiry leaves room for the grant that usually follows
 			at.anchor = atEnd
 		}
-		if !f.labels.put(look.cut(f.in(s.Short), 130), look, at) {
+		if c.Count > 1 {
+			name += format(" ×%d", c.Count)
+		}
+		if !f.labels.put(name, look, at) || !c.Reply {
 			continue
 		}
-		below = f.bottom + 34
-		if at.y += 16; reply != "" && !(f.standsAlone(i) && f.labels.put(look.cut("→ "+reply, wideReply), look, at)) {
-			f.labels.put(look.cut("→ "+reply, 72), look, at)
+		room := 140.0 // a reply may reach halfway to its neighbours
+		for _, other := range shown {
+			if gap := math.Abs(f.stepX(other.Step) - at.x); gap > 0 {
+				room = min(room, gap)
+			}
 		}
+		f.labels.put(look.cut("→ "+f.in(s.Reply), max(room, 72)), look, spot{at.x, at.y + 16, atMiddle})
 	}
-	return below
-}
-
-// wideReply is the width in pixels of a reply without neighbours.
-const wideReply = 140
-
-// standsAlone reports whether a step's reply can be wide without displacing another.
-func (f *figure) standsAlone(step int) bool {
-	for i := f.first; i <= f.step; i++ {
-		gap := f.stepX(i) - f.stepX(step)
-		if s := f.Steps[i]; i != step && s.Lane == f.Home && f.in(s.Reply) != "" && max(gap, -gap) < wideReply {
-			return false
-		}
-	}
-	return true
+	return f.bottom + 34
 }

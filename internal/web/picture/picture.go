@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
@@ -61,6 +62,7 @@ func (r Selection) event(otherwise int) (int, error) {
 // view is a run up to one step, in one language.
 type view struct {
 	*scene.Run
+	layout   *layout.Figure // only for the formats that draw one
 	source   Selection
 	timeline *timeline.Timeline
 	texts    catalog.Explanations

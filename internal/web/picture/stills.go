@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"html/template"
 	"strings"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
@@ -26,12 +26,9 @@ type Options struct {
 	// With 0, the lanes decide.
 	Height float64
 	Type   float64 // the size of ordinary labels; 0 means 12
-	// Until is the step at which the elastic axis ends. Stills with the same Until share
+	// Until is the step at which the axis ends. Stills with the same Until share
 	// their axis, so the figure grows from one to the next. 0 means the drawn step.
 	Until int
-	// Span makes the axis linear from 0 to Span, so that different runs can share it.
-	// The drawn step must not be later.
-	Span time.Duration
 	// Ahead is the share of the width right of the axis, for leases and the current message.
 	// 0 leaves enough for both.
 	Ahead float64
@@ -50,6 +47,7 @@ func NewStills(rec *catalog.Recording, lang i18n.Lang, keep ...int) (*Stills, er
 	if v.Run, err = scene.OfRecording(rec, v.timeline, keep...); err != nil {
 		return nil, err
 	}
+	v.layout = layout.Of(v.Run)
 	return &Stills{v.Run, v}, nil
 }
 
@@ -61,7 +59,7 @@ func (o Options) zoom() float64 { return cmp.Or(o.Type, 12) / 12 }
 // Figure draws the lanes up to a step. Its text alternative is the time and the headline.
 func (s *Stills) Figure(step int, o Options) template.HTML {
 	v, pixels := s.view.at(step), cmp.Or(o.Width, right-margin)
-	room := layout{right: margin + pixels/o.zoom(), stretch: 1, until: o.Until, span: o.Span.Seconds() * 1000, bare: o.Bare}
+	room := frame{right: margin + pixels/o.zoom(), stretch: 1, until: o.Until, bare: o.Bare}
 	f := newFigure(v, 0, room)
 	lanes, below := f.bottom-f.top-12, 4.0
 	if f.listsCommands() {
@@ -78,7 +76,7 @@ func (s *Stills) Figure(step int, o Options) template.HTML {
 		room.right = margin + (room.right-margin)*max(height/wanted, 1)
 	}
 	room.ahead = cmp.Or(o.Ahead*(room.right-margin), min(futureRoom, (room.right-margin)*0.3))
-	if o.Bare && o.Span == 0 && v.hasStatements() { // their tags need the room
+	if o.Bare && v.layout.Tagged { // their tags need the room
 		room.ahead = 30
 	}
 	f = newFigure(v, 0, room)

@@ -2,10 +2,8 @@ package picture
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
@@ -46,17 +44,6 @@ func TestStills_steadyAxis(t *testing.T) {
 	}
 }
 
-func TestStills_linearAxis(t *testing.T) {
-	s, at := stillsOf(t, "del")
-	svg := string(s.Figure(at("a-granted"), Options{Span: 600 * time.Millisecond, Width: 768, Ahead: 100.0 / 768, Bare: true}))
-	if got := []string{xOf(t, svg, "100 ms"), xOf(t, svg, "400 ms"), xOf(t, svg, "600 ms")}; !slices.Equal(got, []string{"196", "496", "696"}) {
-		t.Errorf("the times lie at %v", got)
-	}
-	if strings.Contains(svg, "SET") {
-		t.Error("a bare figure shows a command")
-	}
-}
-
 func TestStills_bareKeepsThePoint(t *testing.T) {
 	for _, c := range []struct {
 		id, variant string
@@ -73,6 +60,9 @@ func TestStills_bareKeepsThePoint(t *testing.T) {
 		text := "|" + shown(t, string(s.Figure(len(s.Steps)-1, Options{Bare: true}))) + "|"
 		for _, want := range c.want {
 			contains(t, text, want)
+		}
+		if strings.Contains(text, "|→ ") {
+			t.Errorf("%s: a bare figure shows a reply", c.id)
 		}
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
 // Columns in pixels. The width is about that of a README.
@@ -28,6 +28,7 @@ func SVG(w io.Writer, r Selection) error {
 	if r.At == "" {
 		v.rewindToDeadlock()
 	}
+	v.layout = layout.Of(v.Run)
 	var body layer
 	y := v.drawTitle(&body)
 	if notice := v.notice(); notice != "" {
@@ -37,7 +38,7 @@ func SVG(w io.Writer, r Selection) error {
 	for _, text := range v.brokenNow() {
 		y = drawParagraph(&body, text, bold(14, wrong), margin, y, 2)
 	}
-	f := newFigure(v, y, layout{right: right, ahead: futureRoom, stretch: 1})
+	f := newFigure(v, y, frame{right: right, ahead: futureRoom, stretch: 1})
 	y = f.draw(&body)
 	body.path(format("M%v %vH%v", margin, y+0.5, right), none, stroke(rule, 1))
 	f.drawLegend(&body, y+21)
@@ -99,22 +100,19 @@ func drawParagraph(l *layer, text string, f font, x, y float64, mostLines int) f
 // drawLegend explains the signs that the figure has used.
 func (f *figure) drawLegend(l *layer, y float64) {
 	x, small := margin, plain(12, quiet)
-	entry := func(text i18n.Text) box {
-		sample := box{x, y - 6, x + 24, y + 6}
+	entry := func(text i18n.Text, s layout.Shape) {
+		l.shape(s, box{x, y - 6*s.Height, x + 24, y + 6*s.Height}, "")
 		l.text(f.in(text), small, spot{x + 31, y, atStart})
 		x += small.width(f.in(text)) + 48
-		return sample
 	}
 	if len(f.Lines) > 0 {
-		l.path(format("M%v %vh24", entry(wordLock).x1, y), none, stroke(truth, 5))
+		entry(wordLock, layout.Shape{Stroke: "truth", Width: 5})
 	}
-	if f.hasStatements() {
-		l.path(format("M%v %vh24", entry(wordTransaction).x1, y), none, stroke(farSide, 5))
-	}
-	meanings := map[scene.Status]i18n.Text{scene.StatusHolds: wordHolds, scene.StatusWrong: wordWrong, scene.StatusWaits: wordWaits}
-	for _, status := range []scene.Status{scene.StatusHolds, scene.StatusWrong, scene.StatusWaits} {
-		if f.used[status] {
-			drawBar(l, status, entry(meanings[status]), "")
+	meanings := map[string]i18n.Text{"transaction": wordTransaction, "holds": wordHolds, "wrong": wordWrong, "waits": wordWaits}
+	f.used["holds"] = f.used["holds"] || f.used["read"] || f.used["write"]
+	for _, style := range []string{"transaction", "holds", "wrong", "waits"} {
+		if f.used[style] {
+			entry(meanings[style], layout.Styles[style].Shapes[0])
 		}
 	}
 }

@@ -13,30 +13,17 @@ import (
 )
 
 var (
-	wordBroken        = i18n.New("✗ broken: %s — %s", "✗ 违反：%s — %s")
-	wordLease         = i18n.New("%s's lease, until %s", "%s 的租约，至 %s")
-	wordCountsOn      = i18n.New("%s still counts on it", "%s 仍以为持有")
-	wordCountsOnUntil = i18n.New("%s still counts on it, until %s", "%s 仍以为持有，至 %s")
-	wordUntil         = i18n.New("until %s", "至 %s")
-	wordLeaseLeft     = i18n.New("%s's lease: %s left", "%s 的租约：还剩 %s")
-	wordLeft          = i18n.New("%s left", "还剩 %s")
-	wordTransaction   = i18n.New("an open transaction", "未结束的事务")
-	wordLeaseOver     = i18n.New("lease over", "租约已结束")
-	wordPaused        = i18n.New("paused", "暂停中")
-	wordWaiting       = i18n.New("%d waiting", "%d 个在等待")
-	wordWoken         = i18n.New("%d woken", "%d 个被唤醒")
-	wordIsWoken       = i18n.New("woken", "被唤醒")
-	wordMode          = i18n.New("%s lock", "%s锁")
-	wordModeUntil     = i18n.New("%s lock, until %s", "%s锁，至 %s")
-	wordSide          = i18n.New("side %d", "第 %d 侧")
-	wordLock          = i18n.New("the lock, in its owner's row", "锁，画在持有者那一行")
-	wordHolds         = i18n.New("believes it has the lock", "认为自己持有锁")
-	wordWrong         = i18n.New("believes so, and is wrong", "这样认为，但错了")
-	wordWaits         = i18n.New("waits", "等待")
-	wordMistaken      = i18n.New("≠ still believes it has the lock", "≠ 仍以为自己持有锁")
-	wordLost          = i18n.New("%s (lost)", "%s（丢失）")
-	wordUnderWay      = i18n.New("%s (on its way)", "%s（在途中）")
-	wordCrowd         = i18n.New("their messages are left out", "这些客户端的消息从略")
+	wordBroken      = i18n.New("✗ broken: %s — %s", "✗ 违反：%s — %s")
+	wordTransaction = i18n.New("an open transaction", "未结束的事务")
+	wordWoken       = i18n.New("%d woken", "%d 个被唤醒")
+	wordLock        = i18n.New("the lock, in its owner's row", "锁，画在持有者那一行")
+	wordHolds       = i18n.New("believes it has the lock", "认为自己持有锁")
+	wordWrong       = i18n.New("believes so, and is wrong", "这样认为，但错了")
+	wordWaits       = i18n.New("waits", "等待")
+	wordMistaken    = i18n.New("≠ still believes it has the lock", "≠ 仍以为自己持有锁")
+	wordLost        = i18n.New("%s (lost)", "%s（丢失）")
+	wordUnderWay    = i18n.New("%s (on its way)", "%s（在途中）")
+	wordCrowd       = i18n.New("their messages are left out", "这些客户端的消息从略")
 )
 
 // oneLine returns text without line breaks and control characters, cut to 300 characters.
@@ -55,14 +42,6 @@ func timeText(ms float64) string { return i18n.Duration(scene.Duration(ms)) }
 
 func (v *view) timed(step int, text string) string {
 	return timeText(v.Steps[step].At) + " · " + text
-}
-
-// role returns a lane's role, or "" for [scene.None].
-func (v *view) role(lane int) trace.Role {
-	if lane == scene.None {
-		return ""
-	}
-	return v.Lanes[lane].Role
 }
 
 func (v *view) violation(broken scene.Violation) string {

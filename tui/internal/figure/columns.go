@@ -4,8 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
 // layOutColumns returns the column of each step.
@@ -15,7 +14,7 @@ func (f *Figure) layOutColumns() []int {
 	if shared == 0 {
 		return own
 	}
-	alike, end := f.columnsAfter(f.options.Alike.columns[:shared+1]), max(f.storyEnd(), shared)
+	alike, end := f.columnsAfter(f.options.Alike.columns[:shared+1]), max(f.scale.StoryEnd, shared)
 	if alike[end] >= f.width && own[end] < f.width || 2*(alike[end]-alike[shared]) < own[end]-own[shared] {
 		return own
 	}
@@ -28,7 +27,7 @@ func (f *Figure) sharedSteps() (last int) {
 	if other == nil || other.left != f.left || other.width != f.width {
 		return 0
 	}
-	for ; last < min(f.lastStep(), other.lastStep()); last++ {
+	for ; last < min(f.scale.Last, other.scale.Last); last++ {
 		a, b := &f.run.Steps[last+1], &other.run.Steps[last+1]
 		if a.At != b.At || a.Kind != b.Kind || a.Lane != b.Lane || a.Reply != b.Reply {
 			break
@@ -37,56 +36,39 @@ func (f *Figure) sharedSteps() (last int) {
 	return last
 }
 
-// lastStep returns the last step that the axis is laid out for.
-func (f *Figure) lastStep() int {
-	if f.options.Bare {
-		return max(0, min(f.options.Until, len(f.run.Steps)-1))
-	}
-	return len(f.run.Steps) - 1
-}
-
-// narrated reports whether an author has marked where the run's story ends.
-func (f *Figure) narrated() bool {
-	n := len(f.run.Stops)
-	return n > 0 && len(f.run.Stops[n-1].Marks) > 0 && !f.options.Bare && !f.run.Changed
-}
-
-// storyEnd returns the last stop of a narrated run, and else the last step.
-func (f *Figure) storyEnd() int {
-	if f.narrated() {
-		return f.run.Stops[len(f.run.Stops)-1].Step
-	}
-	return f.lastStep()
-}
-
-// columnsAfter returns the columns of all steps, given those of the first few.
+// columnsAfter returns the columns of all steps, given those of the first few. Each beat gets its
+// least columns, and the rest is shared out by weight.
 func (f *Figure) columnsAfter(given []int) []int {
-	first, last := len(given)-1, f.lastStep()
-	beats, room := f.beats(first, last), f.width-1-given[first]
+	first, last := len(given)-1, f.scale.Last
+	beats, room := f.scale.Beats(first), f.width-1-given[first]
+	var least []int
 	story := 0
 	for _, near := range []float64{-1, 2, math.Inf(1)} {
-		space(beats, near)
-		if story = needed(beats, f.storyEnd()); 5*story <= 4*room || near > 0 && story <= room {
+		least = space(beats, near)
+		if story = needed(beats, least, f.scale.StoryEnd); 5*story <= 4*room || near > 0 && story <= room {
 			break
 		}
 	}
 	// What follows the story may run over the edge rather than squeeze it.
-	rest := room - story - min(needed(beats, last)-story, room/6)
+	rest := room - story - min(needed(beats, least, last)-story, room/6)
 	if story > room && !f.options.Bare {
 		rest = story / 4
 	}
-	weights, total := f.weigh(beats)
-	columns, sum, least := slices.Clone(given), 0.0, 0
+	total := 0.0
+	for _, b := range beats {
+		total += b.Weight
+	}
+	columns, weight, taken := slices.Clone(given), 0.0, given[first]
 	for i, b := range beats {
-		sum, least = sum+weights[i], least+b.least
-		x := given[first] + least
+		weight, taken = weight+b.Weight, taken+least[i]
+		x := taken
 		if total > 0 {
-			x += int(math.Round(float64(max(rest, 0)) * sum / total))
+			x += int(math.Round(float64(max(rest, 0)) * weight / total))
 		}
 		if i > 0 {
 			columns = f.interpolate(columns, b, x)
 		}
-		for len(columns) <= b.last {
+		for len(columns) <= b.Last {
 			columns = append(columns, x)
 		}
 	}
@@ -97,71 +79,51 @@ func (f *Figure) columnsAfter(given []int) []int {
 }
 
 // interpolate appends the columns of the steps before a beat in column x, by their times.
-func (f *Figure) interpolate(columns []int, b beat, x int) []int {
+func (f *Figure) interpolate(columns []int, b layout.Beat, x int) []int {
 	from, since := columns[len(columns)-1], f.run.Steps[len(columns)-1].At
-	for _, s := range f.run.Steps[len(columns):b.first] {
+	for _, s := range f.run.Steps[len(columns):b.First] {
 		switch s.At {
 		case since:
 			columns = append(columns, from)
-		case b.at:
+		case b.At:
 			columns = append(columns, x)
 		default:
-			columns = append(columns, from+int(float64(x-from)*(s.At-since)/(b.at-since)))
+			columns = append(columns, from+int(float64(x-from)*(s.At-since)/(b.At-since)))
 		}
 	}
 	return columns
 }
 
-// weigh returns each beat's claim to the spare columns before it, and their sum.
-func (f *Figure) weigh(beats []beat) (weights []float64, total float64) {
-	run, end := f.run, f.storyEnd()
-	rows := run.Subject == timeline.SubjectRows
-	brief := run.Steps[end].At < 50 // milliseconds matter
-	wide := rows || run.Home != scene.None && run.Lanes[run.Home].Role == scene.RoleFree
-	firstFailure, point := f.turningPoints()
-	weights = make([]float64, len(beats))
+// space returns the least columns before each beat: one, and two between the moves of a line.
+// A minor beat needs none if it is at most near ms from a neighbour.
+func space(beats []layout.Beat, near float64) []int {
+	var moved [16]int // by line: the column of its last move, plus 2
+	least, column := make([]int, len(beats)), 0
 	for i := 1; i < len(beats); i++ {
-		b, gap := beats[i], beats[i].at-beats[i-1].at
-		w := math.Log10(1 + min(gap, 60_000)/4)
-		switch {
-		case rows:
-			w = min(w, 0.6) // a long wait must leave room for the statements that lead to it
-		case gap <= 2 && !brief:
-			w /= 20
+		b, before := &beats[i], &beats[i-1]
+		least[i] = 1
+		if b.At-before.At <= near && (b.Rank < layout.Major || before.Rank < layout.Major && least[i-1] > 0) {
+			least[i] = 0
 		}
-		if b.stop || beats[i-1].stop {
-			w *= 1.5
+		for line := range moved {
+			if before.Moves&(1<<line) != 0 {
+				moved[line] = column + 2
+			}
+			if b.Moves&(1<<line) != 0 {
+				least[i] = max(least[i], moved[line]-column)
+			}
 		}
-		switch {
-		case b.first > end:
-			w *= 0.05
-		case b.first > point:
-			w *= 0.2
-		case wide && b.first <= firstFailure:
-			w *= 2.2
-		}
-		weights[i], total = w, total+w
+		column += least[i]
 	}
-	return weights, total
+	return least
 }
 
-// turningPoints returns the step of the first broken rule, or 0, and that of the last answer
-// or newly broken rule. A run with neither has its point at its end.
-func (f *Figure) turningPoints() (firstFailure, point int) {
-	broken := map[string]bool{}
-	for i, v := range f.run.Violations {
-		if i == 0 {
-			firstFailure = v.Step
-		}
-		if !broken[v.Invariant] {
-			broken[v.Invariant], point = true, v.Step
+// needed returns the columns that the beats up to a step need at least.
+func needed(beats []layout.Beat, least []int, step int) (columns int) {
+	for i, b := range beats {
+		if b.First <= step {
+			columns += least[i]
 		}
 	}
-	for _, q := range f.run.Questions {
-		point = max(point, q.AnswerStep)
-	}
-	if point == 0 || !f.narrated() {
-		point = f.lastStep()
-	}
-	return firstFailure, point
+	return columns
 }

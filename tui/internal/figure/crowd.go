@@ -1,18 +1,10 @@
 package figure
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
-
-// crowdTop returns the crowd's first row.
-func (p *painter) crowdTop() int {
-	return p.rows.y[slices.IndexFunc(p.run.Lanes, func(l scene.Lane) bool { return l.Role == scene.RoleCrowd })]
-}
 
 // drawCrowdHistory draws a heap as high as the crowd's waiters, a column for each herd, and
 // hatching while one of them is wrong.
@@ -21,7 +13,7 @@ func (p *painter) drawCrowdHistory() {
 	if crowd == nil {
 		return
 	}
-	top := p.crowdTop()
+	top := p.rows.y[p.run.CrowdLane()]
 	bottom := top + p.rows.crowd - 1
 	pile := func(x, clients int, text string, look cells.Look, u use) {
 		for i := range ceilDiv(clients*p.rows.crowd, max(crowd.Peak, p.rows.crowd)) {

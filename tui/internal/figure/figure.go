@@ -9,6 +9,7 @@ import (
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -44,6 +45,7 @@ type Options struct {
 // Figure is a run that has been laid out for one size. It is immutable.
 type Figure struct {
 	run     *scene.Run
+	scale   layout.Scale
 	options Options
 	signs   *signs
 	rows    rows
@@ -59,7 +61,10 @@ func New(run *scene.Run, o Options) *Figure {
 	f := &Figure{run: run, options: o, signs: signsOf(o.Theme), rows: layOutRows(run, o.Density, o.Spare, o.Bare)}
 	f.left = f.margin() + f.nameLanes() + 2
 	f.width = o.Width - f.left
-	if !o.Bare {
+	if o.Bare {
+		f.scale = layout.ScaleUpTo(run, o.Until)
+	} else {
+		f.scale = layout.ScaleOf(run)
 		f.width -= 2 + wordsWidth(o.Width) + margin
 	}
 	f.width = max(f.width, 4)

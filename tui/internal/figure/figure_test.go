@@ -134,11 +134,18 @@ func TestNew_sharesColumnsUpToTheDifference(t *testing.T) {
 	}
 }
 
-func TestDraw_staysInside(t *testing.T) {
-	crowd, err := scene.New(timeline.New(tracetest.Crowd(30, 400)))
+func crowdOf(t *testing.T, clients, steps int) *scene.Run {
+	t.Helper()
+	tr := tracetest.Crowd(clients, steps)
+	run, err := scene.OfRecording(&catalog.Recording{Trace: tr}, timeline.New(tr))
 	if err != nil {
 		t.Fatal(err)
 	}
+	return run
+}
+
+func TestDraw_staysInside(t *testing.T) {
+	crowd := crowdOf(t, 30, 400)
 	failover, _ := open(t, "redis/09", "", "")
 	scrolled := false
 	for _, run := range []*scene.Run{crowd, failover} {
@@ -169,10 +176,7 @@ func TestDraw_staysInside(t *testing.T) {
 }
 
 func TestDraw_wrongClientInACrowd(t *testing.T) {
-	run, err := scene.New(timeline.New(tracetest.Crowd(30, 100)))
-	if err != nil {
-		t.Fatal(err)
-	}
+	run := crowdOf(t, 30, 100)
 	i := slices.IndexFunc(run.Crowd.Wrong, func(c timeline.Change[int]) bool { return c.Value > 0 })
 	c, _ := draw(New(run, Options{Theme: plain, Width: 100}), Moment{Step: run.Crowd.Wrong[i].Step})
 	if got := text(c); !strings.Contains(got, "1 acting without the lock") {

@@ -1,9 +1,7 @@
 package figure
 
 import (
-	"slices"
-
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -13,34 +11,14 @@ import (
 // drawLabels labels the incidents in order of importance, and then the lines. A label is whole
 // or absent.
 func (p *painter) drawLabels(incidents []scene.Incident) {
-	firstInLane := func(i int) bool {
-		return i == slices.IndexFunc(incidents, func(o scene.Incident) bool { return o.Kind == incidents[i].Kind && o.Lane == incidents[i].Lane })
-	}
-	for i, in := range incidents {
-		if in.Kind != scene.IncidentRenewal && (in.Kind != scene.IncidentRefusal || firstInLane(i)) {
-			p.drawLabel(in)
-		}
+	major, minor := layout.Incidents(p.run, incidents, p.step)
+	for _, in := range major {
+		p.drawLabel(in)
 	}
 	p.nameLines()
-	for i, in := range incidents {
-		if in.Kind == scene.IncidentRenewal && firstInLane(i) {
-			in.Labels = []i18n.Text{i18n.New("renews", "续约")}
-			if n := p.renewals(in.Lane); n > 1 {
-				in.Labels = slices.Insert(in.Labels, 0, i18n.Sprintf("renews ×%d", "续约 ×%d", n))
-			}
-			p.drawLabel(in)
-		}
+	for _, in := range minor {
+		p.drawLabel(in)
 	}
-}
-
-// renewals counts a lane's renewals so far.
-func (p *painter) renewals(lane int) (n int) {
-	for _, in := range p.run.Incidents {
-		if in.Kind == scene.IncidentRenewal && in.Lane == lane && in.Step <= p.step {
-			n++
-		}
-	}
-	return n
 }
 
 // spot is a row, and the columns in which a label of a given width may start, best first.

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -110,12 +111,8 @@ func (p *painter) drawTimes() {
 		p.area.Put(x, 0, text, looks.Dim)
 		p.area.Put(x, p.rows.ruler, p.signs.tick, looks.Ghost)
 	}
-	mark(0)
-	for _, v := range p.run.Violations {
-		mark(v.Step)
-	}
-	for _, s := range p.run.Stops {
-		mark(s.Step)
+	for _, step := range layout.Ticks(p.run) {
+		mark(step)
 	}
 	for _, v := range p.run.Violations {
 		if x := p.x(v.Step); v.Step <= p.step && x >= p.left {

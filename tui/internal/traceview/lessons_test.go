@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
@@ -95,7 +96,7 @@ func TestShiftLanes_reachesEveryActor(t *testing.T) {
 func TestDraw_headAgreesWithFigure(t *testing.T) {
 	for _, id := range []string{"redis/01", "redis/02", "redis/25", "database/06"} {
 		v := open(t, lessons, id, "")
-		run, err := scene.New(v.Run.Timeline)
+		run, err := scene.OfRecording(&catalog.Recording{Trace: v.Run.Timeline.Trace}, v.Run.Timeline)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,5 +1,6 @@
 /** @import { Frame } from "./frame.js" */
 import { shape } from "./dom.js";
+import { stopAt } from "./runs.js";
 import { duration } from "./text.js";
 
 /**
@@ -8,31 +9,31 @@ import { duration } from "./text.js";
  */
 export function drawAxis(f) {
   const { top, rem, run, nowX, view } = f;
-  const { times, units } = f.scale;
-  shape(f.ground, "path.rule", { d: `M${f.left} ${top}H${f.right}` });
+  const { times, units } = f.fit.scale;
+  shape(f.layers.ground, "path.rule", { d: `M${f.left} ${top}H${f.right}` });
   for (let i = 1; i < times.length; i++) {
     const x = (f.x(times[i - 1]) + f.x(times[i])) / 2;
-    const wide = (units[i] - units[i - 1]) * f.unit > 1.6 * rem;
-    if (times[i] - times[i - 1] >= 20 && wide && x > 0 && x < f.right)
-      shape(f.bars, "path.fold", { d: `M${x - 4} ${top + 3}l3-6m2 6l3-6` });
+    const wide = (units[i] - units[i - 1]) * f.fit.unit > 1.6 * rem;
+    if (times[i] - times[i - 1] >= f.layout.leap && wide && x > 0 && x < f.right)
+      shape(f.layers.bars, "path.fold", { d: `M${x - 4} ${top + 3}l3-6m2 6l3-6` });
   }
-  if (view.difference !== undefined) shape(f.marks, "path.difference", { d: `M${f.x(view.difference)} ${top}V${f.bottom}` });
+  if (view.difference !== undefined)
+    shape(f.layers.marks, "path.difference", { d: `M${f.x(view.difference)} ${top}V${f.bottom}` });
   if (view.printed) return numberStops(f);
 
-  const band = Math.min(Math.max(f.unit, rem), 2.4 * rem);
-  shape(f.ground, "rect.band", { x: nowX - band / 2, y: top, width: band, height: f.bottom - top });
+  const band = Math.min(Math.max(f.fit.unit, rem), 2.4 * rem);
+  shape(f.layers.ground, "rect.band", { x: nowX - band / 2, y: top, width: band, height: f.bottom - top });
   f.labels.put(duration(view.now), [[nowX, top - 1.1 * rem, 0.5]], { size: 0.98, weight: 700, tone: "ink", force: true });
   const broken = new Set(run.violations.filter((v) => v.step <= f.step).map((v) => f.stepX(v.step)));
-  for (const x of broken) shape(f.marks, "path.cross.wrong", { d: `M${x - 4} ${top - 4}l8 8m0-8l-8 8` });
+  for (const x of broken) shape(f.layers.marks, "path.cross.wrong", { d: `M${x - 4} ${top - 4}l8 8m0-8l-8 8` });
   for (const { step } of run.stops) {
     const cx = f.stepX(step);
     if (!broken.has(cx) && !(view.bare && step > f.step))
-      shape(f.marks, step <= f.step ? "circle.ink" : "circle.ahead", { cx, cy: top, r: 0.26 * rem });
+      shape(f.layers.marks, step <= f.step ? "circle.ink" : "circle.ahead", { cx, cy: top, r: 0.26 * rem });
   }
-  shape(f.marks, "path.solid.ink", { d: `M${nowX - 6} ${top - 5}h12v8l-6 5l-6-5z` });
-  for (const time of new Set(
-    [...run.stops.map((stop) => run.steps[stop.step]), ...run.steps.slice(0, f.step)].map((s) => s.at),
-  )) {
+  shape(f.layers.marks, "path.solid.ink", { d: `M${nowX - 6} ${top - 5}h12v8l-6 5l-6-5z` });
+  const ticks = f.layout.ticks.filter((step) => step <= f.step || stopAt({ run, step })).map((step) => run.steps[step]);
+  for (const time of new Set([...ticks, ...run.steps.slice(0, f.step)].map((s) => s.at))) {
     const x = f.x(time);
     if (x > f.left && x < f.right) f.labels.put(`\u2009${duration(time)}\u2009`, [[x, top - 0.85 * rem, time ? 0.5 : 0.25]]);
   }
@@ -43,7 +44,7 @@ function numberStops(f) {
   let cx = 0;
   for (const [i, { step }] of f.run.stops.entries()) {
     cx = Math.max(f.stepX(step), cx + 1.3 * f.rem);
-    shape(f.marks, "circle.ink", { cx, cy: f.top - 4, r: 0.62 * f.rem });
+    shape(f.layers.marks, "circle.ink", { cx, cy: f.top - 4, r: 0.62 * f.rem });
     f.labels.put(`${i + 1}`, [[cx, f.top - 4, 0.5]], { tone: "inverse", weight: 700, force: true });
   }
 }

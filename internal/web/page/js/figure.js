@@ -1,63 +1,40 @@
 import { drawAxis } from "./axis.js";
-import { drawBeliefs } from "./beliefs.js";
 import { el } from "./dom.js";
 import { Frame } from "./frame.js";
-import { drawActions, drawCopies, drawIncidents, drawLanes, drawPauses, drawSides } from "./lanes.js";
-import { drawLocks, nameHolds, nameLock } from "./locks.js";
-import { drawCaption, drawCommands, drawMessages } from "./messages.js";
-import { drawSteadyAxis, nameFirstHolder, nameMistakes } from "./steady.js";
-import { drawDelays, drawTags } from "./tags.js";
+import { drawLanes } from "./lanes.js";
+import { drawLocks } from "./locks.js";
+import { drawCaption, drawCommands, drawDelays, drawMessages } from "./messages.js";
+import { drawSigns } from "./signs.js";
+import { drawSteadyAxis } from "./steady.js";
 import { say } from "./text.js";
 import { drawCrowd, drawWaits } from "./waiting.js";
 import { words } from "./words.js";
 
-// The order is the priority of their labels; the frame's layers decide what lies on top.
-const figureParts = [
-  drawLanes,
-  drawAxis,
-  drawWaits,
-  drawBeliefs,
-  drawPauses,
-  drawCrowd,
-  drawSides,
-  drawIncidents,
-  drawCopies,
-  drawLocks,
-  nameHolds,
-  drawDelays,
-  drawTags,
-  drawMessages,
-  drawCaption,
-  nameLock,
-  drawActions,
-  drawCommands,
-];
-
-const steadyParts = [
-  drawLanes,
-  drawSteadyAxis,
-  drawBeliefs,
-  drawPauses,
-  drawCrowd,
-  drawIncidents,
-  drawCopies,
-  drawLocks,
-  nameMistakes,
-  drawDelays,
-  drawTags,
-  nameFirstHolder,
-  drawCommands,
-];
-
 /**
- * Appends the figure of a run.
+ * Appends the figure of a run. A label keeps clear of the labels and lines before it, and the
+ * frame's layers decide what lies on top.
  * @param {Element} parent
  * @param {View} view
  */
 export function drawFigure(parent, view) {
-  const frame = new Frame(parent, view);
-  for (const draw of view.steady ? steadyParts : figureParts) draw(frame);
-  return frame;
+  const f = new Frame(parent, view);
+  drawLanes(f);
+  if (view.steady) drawSteadyAxis(f);
+  else drawAxis(f);
+  drawCrowd(f);
+  drawSigns(f, "beforeLines");
+  drawWaits(f);
+  drawLocks(f);
+  drawDelays(f);
+  drawSigns(f, "afterLines");
+  if (!view.steady) {
+    drawMessages(f);
+    drawSigns(f, "withMessages");
+    drawCaption(f);
+  }
+  drawSigns(f, "afterCaption");
+  drawCommands(f);
+  return f;
 }
 
 export function legend() {

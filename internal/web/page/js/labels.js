@@ -16,29 +16,29 @@ const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("c
 const [sansFonts, monoFonts] = ["--sans", "--mono"].map((name) => getComputedStyle(document.body).getPropertyValue(name));
 
 /**
- * Returns spots from the start of a stretch onwards.
- * @param {number} x1
- * @param {number} x2
- * @param {number[]} rows
+ * @param {string} text
+ * @param {Look} look
+ * @param {number} rem
  */
-export const spotsAlong = (x1, x2, rows) =>
-  [0, 15, 30, 60, 90, 130]
-    .filter((dx) => !dx || x1 + dx < x2)
-    .flatMap((dx) => rows.map((y) => /** @type {Spot} */ ([x1 + dx, y])));
+export function textWidth(text, { size = 0.78, weight = 400, mono }, rem) {
+  ruler.font = `${weight} ${size * rem}px ${mono ? monoFonts : sansFonts}`;
+  return ruler.measureText(text).width;
+}
 
 export class Labels {
   /** @type {number[][]} left, top, right, bottom */
   taken = [];
-  left = 0;
 
   /**
    * @param {Element} layer
    * @param {number} rem
+   * @param {number} left
    * @param {number} right
    */
-  constructor(layer, rem, right) {
+  constructor(layer, rem, left, right) {
     this.layer = layer;
     this.rem = rem;
+    this.left = left;
     this.right = right;
   }
 
@@ -46,9 +46,8 @@ export class Labels {
    * @param {string} text
    * @param {Look} look
    */
-  width(text, { size = 0.78, weight = 400, mono }) {
-    ruler.font = `${weight} ${size * this.rem}px ${mono ? monoFonts : sansFonts}`;
-    return ruler.measureText(text).width;
+  width(text, look) {
+    return textWidth(text, look, this.rem);
   }
 
   /**

@@ -1,21 +1,11 @@
 // The lock as a line that lies in its owner's row. Several lines run side by side.
 /** @import { Frame } from "./frame.js" */
 import { shape } from "./dom.js";
-import { spotsAlong } from "./labels.js";
 import { spans, valueAt } from "./runs.js";
 import { say, titleOf } from "./text.js";
 import { words } from "./words.js";
 
 /** @typedef {{x1: number, x2: number, y: number, lane: number, from: number}} Level a horizontal part of a line */
-
-/** @param {Frame} f */
-function strandsOf(f) {
-  const lines = f.run.lines.filter((line) => !line.own).length;
-  const count = lines && lines <= Math.max(3, f.barHeight / 6) ? lines : 1; // more would be hairlines, so they overlap
-  const full = Math.min(Math.max(0.24 * f.barHeight, 3), 0.36 * f.rem);
-  const pitch = Math.min(full + 2.5, Math.max(f.barHeight * 0.9, 12) / count);
-  return { count, pitch, thickness: count > 1 ? pitch * 0.66 : full };
-}
 
 /**
  * @param {Frame} f
@@ -24,8 +14,8 @@ function strandsOf(f) {
  * @returns {Level[]}
  */
 function levelsOf(f, { run, step }, index) {
-  const { count, pitch } = strandsOf(f);
-  const shift = count > 1 ? (index - (count - 1) / 2) * pitch : 0;
+  const { strands } = f.layout;
+  const shift = strands > 1 ? (index - (strands - 1) / 2) * f.pitch : 0;
   /** @param {number} s */
   const x = (s) => Math.max(f.x(run.steps[s].at) + shift, -f.right);
   return spans(run.lines[index].lane, step)
@@ -55,20 +45,19 @@ function pathOf(levels) {
 
 /** @param {Frame} f */
 export function drawLocks(f) {
-  const { count, thickness } = strandsOf(f);
-  const halos = shape(f.lines, "g");
+  const { strands, dashed } = f.layout;
+  const thickness = strands > 1 ? f.pitch * 0.66 : f.pitch - 2.5;
+  const halos = shape(f.layers.lines, "g");
   if (f.view.ghost) drawGhost(f, f.view.ghost);
-  let named = -1;
-  for (const [i, line] of f.run.lines.entries()) {
-    if (line.name && count > 1) named++;
+  for (const i of f.run.lines.keys()) {
     const levels = levelsOf(f, f, i);
     const last = levels[levels.length - 1];
     const attributes = { d: pathOf(levels), "stroke-width": thickness };
     shape(halos, "path.halo", { ...attributes, "stroke-width": thickness + 3 });
-    const path = shape(f.lines, named % 2 === 1 ? "path.lock.dashed" : "path.lock", attributes);
+    const path = shape(f.layers.lines, dashed[i] ? "path.lock.dashed" : "path.lock", attributes);
     for (const [j, { x1, y }] of levels.slice(1).entries()) f.labels.avoid(x1 - 2, y, x1 + 2, levels[j].y);
     if (last.lane < 0) continue;
-    const dot = shape(f.lines, "circle.knob.truth", { cx: last.x2, cy: last.y, r: thickness * (count > 1 ? 1.2 : 1.6) });
+    const dot = shape(f.layers.lines, "circle.knob.truth", { cx: last.x2, cy: last.y, r: thickness * (strands > 1 ? 1.2 : 1.6) });
     const fall = last.y - levels[levels.length - 2]?.y;
     if (f.view.moving && last.from === f.step && fall) animateFall(/** @type {SVGPathElement} */ (path), dot, fall);
   }
@@ -94,7 +83,7 @@ function animateFall(path, dot, fall) {
  * @param {Place} ghost
  */
 function drawGhost(f, ghost) {
-  const group = shape(f.lines, "g.ghost");
+  const group = shape(f.layers.lines, "g.ghost");
   for (const i of ghost.run.lines.keys()) {
     const levels = levelsOf(f, ghost, i);
     const { y, lane } = levels[levels.length - 1];
@@ -111,50 +100,4 @@ function drawGhost(f, ghost) {
     );
     if (label) group.append(label);
   }
-}
-
-/**
- * Says what each client holds: which of several locks, or in which mode. These labels lie on
- * the client's own row, because between two rows they could belong to either.
- * @param {Frame} f
- */
-export function nameHolds(f) {
-  for (const [i, lane] of f.run.lanes.entries()) {
-    const y = f.ys[i];
-    const size = Math.min(0.78, f.heights[i] / f.rem / 1.35);
-    const look = { size, tone: "truth", weight: 700, plate: "plate" };
-    for (const { value, from, to, x1, x2 } of f.stretches(lane.holds).toReversed()) {
-      const text = f.labels.cut(say(value), Math.min(22 * f.rem, (f.right - f.left) / 2), look);
-      const [first, last] = [Math.max(x1, f.left) + 0.6 * f.rem, x2 - f.labels.width(text, look) - 1.6 * f.rem];
-      const spots = first < last ? spotsAlong(first, last, [y]) : [];
-      if (to === undefined) spots.push([x2 + 0.8 * f.rem, y]);
-      if (!valueAt(lane.holds, from - 1)) spots.push([x1 - 0.5 * f.rem, y, 1]);
-      if (to === undefined) spots.push(...spotsAlong(x2 + 7 * f.rem, f.right, [y]), [x2 - 0.8 * f.rem, y, 1]);
-      f.labels.put(text, spots, look);
-    }
-    for (const { value, x1, x2 } of f.stretches(lane.mode)) {
-      const [text, x] = [say(words.mode, say(value)), Math.max(x1, f.left) + 0.4 * f.rem];
-      if (x + f.labels.width(text, look) + f.rem < x2) f.labels.put(text, [[x, y]], { ...look, tone: "belief" });
-    }
-  }
-}
-
-/**
- * Names a run's only lock where it begins.
- * @param {Frame} f
- */
-export function nameLock(f) {
-  const { lines, home } = f.run;
-  if (lines.filter((line) => line.name).length !== 1) return;
-  const level = levelsOf(f, f, 0).find(({ lane, x2 }) => lane >= 0 && x2 > f.left);
-  if (!level) return;
-  const { count, pitch } = strandsOf(f);
-  const look = { tone: "truth", weight: 700 };
-  const text = f.labels.cut(say(lines[0].name), 16 * f.rem, look);
-  const away = (level.lane === home ? count * pitch : f.barHeight) / 2 + 0.55 * f.rem;
-  const y = f.ys[level.lane];
-  const rows = [y + away, y - away].filter((row) => row + 0.4 * f.rem < f.view.height);
-  const spots = spotsAlong(Math.max(level.x1 + 4, f.left + 0.4 * f.rem), level.x2, rows);
-  const free = !f.step && level.lane === home && lines.length === 1;
-  f.labels.put(free ? say(words.free, text) : text, f.step ? spots : [[f.nowX + 1.7 * f.rem, y]], look);
 }

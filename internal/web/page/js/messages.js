@@ -2,6 +2,7 @@
 /** @import { Frame } from "./frame.js" */
 /** @import { Spot } from "./labels.js" */
 import { shape } from "./dom.js";
+import { valueAt } from "./runs.js";
 import { actorOf, say } from "./text.js";
 
 /**
@@ -16,21 +17,17 @@ export const arrowHead = (x, y, angle, size) =>
 
 /** @param {Frame} f */
 export function drawMessages(f) {
-  const { steps, lanes } = f.run;
-  const current = steps[f.step];
+  const { steps } = f.run;
+  const current = !f.ended && steps[f.step].at === f.view.now ? f.layout.current[f.step] : [];
   const past = { clear: "", faint: "" };
   for (let i = 1; i <= f.step; i++) {
-    const { flight, lane, peer, at, kind } = steps[i];
+    const { flight, lane, peer, at } = steps[i];
     const arrival = flight > 0 && i + flight <= f.step ? steps[i + flight] : undefined;
-    const x2 = arrival ? f.x(arrival.at) : f.nowX + Math.min(f.unit * 0.75, 2 * f.rem);
-    if (!flight || x2 < f.left || (f.tagged && current.kind === "exec") || f.run.delays?.some((delay) => delay.step === i))
-      continue;
+    const x2 = arrival ? f.x(arrival.at) : f.nowX + Math.min(f.fit.unit * 0.75, 2 * f.rem);
+    if (!flight || x2 < f.left) continue;
     const lost = arrival?.kind === "lost";
-    const leaves = !arrival && at === f.view.now && kind !== "exec" && lane === current.lane && kind === current.kind;
-    const together = kind === "push" && arrival?.at === f.view.now;
-    const active = !f.ended && current.at === f.view.now && (leaves || together || arrival === current);
-    // The reply to this step's request appears with the next step, so that it hides nothing.
-    if (!active && (i === f.step || f.tagged || lanes[lane].role === "crowd" || lanes[peer].role === "crowd")) continue;
+    const active = current.includes(f.step - i);
+    if (!active && (i === f.step || valueAt(f.layout.fleeting, i))) continue;
     const [x1, y1] = [f.x(at), f.edge(lane)];
     const y2 = y1 + (f.edge(peer) - y1) * (lost ? 0.55 : arrival ? 1 : 0.75);
     let end = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), active ? 7 : 4.5);
@@ -39,12 +36,12 @@ export function drawMessages(f) {
     const d = `M${x1} ${y1}L${x2} ${y2}`;
     if (active) {
       const look = `path.message.active.${f.succeeds(f.step) ? "good" : "ink"}`;
-      shape(f.messages, look, { d, pathLength: 1 });
-      shape(f.messages, `${look}.tip`, { d: end });
+      shape(f.layers.messages, look, { d, pathLength: 1 });
+      shape(f.layers.messages, `${look}.tip`, { d: end });
     } else if (x2 - x1 < 6 && !lost) past.faint += d;
-    else past[f.busy ? "faint" : "clear"] += d + end;
+    else past[f.layout.busy ? "faint" : "clear"] += d + end;
   }
-  for (const [strength, d] of Object.entries(past)) shape(f.messages, `path.message.${strength}`, { d });
+  for (const [strength, d] of Object.entries(past)) shape(f.layers.messages, `path.message.${strength}`, { d });
 }
 
 /** @param {Frame} f */
@@ -53,7 +50,7 @@ export function drawCaption(f) {
   if (step.lane < 0 || f.ended || step.at !== f.view.now || f.view.runs.length > 1) return;
   const tone = f.succeeds(f.step) ? "inverse.safe" : "inverse";
   const look = { size: f.narrow ? 0.78 : 0.86, weight: 600, mono: true, plate: "caption", tone, force: true };
-  const gap = Math.min(f.unit * 0.75, 2 * f.rem) + 0.5 * f.rem;
+  const gap = Math.min(f.fit.unit * 0.75, 2 * f.rem) + 0.5 * f.rem;
   const ahead = f.right - f.nowX - gap - 1.2 * f.rem;
   const room = Math.min(ahead > (step.gist ? 20 : 11) * f.rem || f.narrow ? ahead : Infinity, 32 * f.rem);
   const reply = step.gist ? "" : step.reply && f.labels.cut(` → ${say(step.reply)}`, room * 0.45, look);
@@ -73,38 +70,40 @@ export function drawCaption(f) {
 }
 
 /**
- * Lists commands and replies below the lanes. Where they collide, this step wins, then
- * stops, then commands that move or renew a lock.
+ * Draws each delayed message along its receiver's row. Until it arrives, its last part is dotted.
+ * @param {Frame} f
+ */
+export function drawDelays(f) {
+  for (const { step, arrives, from, to } of f.run.delays ?? []) {
+    if (step > f.step) continue;
+    const down = Math.sign(to - from);
+    const arrived = arrives <= f.step;
+    const [x1, x2] = [f.stepX(step), arrived ? f.stepX(arrives) : f.nowX];
+    const y = f.rowY(to, { edge: -down, dy: -down }); // see layout.DelayRow
+    const [turn, y2] = [arrived ? x2 : x2 + f.rem, y + f.rem * down];
+    shape(f.layers.lines, "path.delay.fault", { d: `M${x1} ${f.edge(from)}L${Math.min(x1 + 12, x2)} ${y}H${x2}` });
+    shape(f.layers.lines, `path.delay.fault${arrived ? "" : ".pending"}`, { d: `M${x2} ${y}H${turn}V${y2 - 6 * down}` });
+    shape(f.layers.lines, "path.solid.fault", { d: arrowHead(turn, y2, (down * Math.PI) / 2, 12) });
+  }
+}
+
+/**
+ * Lists commands and replies below the lanes, that of this step first.
  * @param {Frame} f
  */
 export function drawCommands(f) {
   if (!f.listsCommands) return;
-  const { steps, stops, lines, home } = f.run;
-  const stopping = new Set(stops.map((stop) => stop.step));
-  const moving = new Set(lines.flatMap((line) => line.lane?.map(([step]) => step)));
-  for (const lane of f.run.lanes) for (const tag of lane.tags ?? []) moving.add(tag.step);
-  /** @param {number} i */
-  const rank = (i) => (i === f.step ? 4 : 2 * +stopping.has(i) + +moving.has(i));
-  const shown = [];
-  for (let i = f.step; i > 0 && f.stepX(i) > f.left; i--) {
-    const { lane, short, kind, member } = steps[i];
-    if (lane === home && short && kind !== "fault" && !member) shown.unshift(i);
-  }
-  for (const i of shown.toSorted((a, b) => rank(b) - rank(a)).slice(0, 150)) {
-    const { at, short, reply } = steps[i];
-    const count = shown.filter((j) => steps[j].at === at && steps[j].short === short).length;
+  const shown = f.layout.commands.filter(([i]) => i <= f.step && f.stepX(i) > f.left);
+  for (const [i, count, replies] of shown.toSorted(([a], [b]) => +(b === f.step) - +(a === f.step)).slice(0, 150)) {
+    const { short, reply } = f.run.steps[i];
+    const x = f.stepX(i);
     const look = { mono: true, size: 0.76, ...(i === f.step && { tone: "ink", weight: 700 }) };
     const name = f.labels.cut(say(short), 9 * f.rem, look) + (count > 1 ? ` ×${count}` : "");
-    const anchors = reply ? [0.5, 0.25] : [0.8];
-    const spots = anchors.map((anchor) => /** @type {Spot} */ ([f.x(at), f.bottom + 0.7 * f.rem, anchor]));
-    if (!f.labels.put(name, spots, look) || count > 1 || !reply || f.busy) continue;
+    const spots = (reply ? [0.5, 0.25] : [0.8]).map((anchor) => /** @type {Spot} */ ([x, f.bottom + 0.7 * f.rem, anchor]));
+    if (!f.labels.put(name, spots, look) || !replies) continue;
     // A reply may reach halfway to its neighbours.
-    const gaps = shown.map((j) => Math.abs(f.stepX(j) - f.x(at)) || Infinity);
-    const room = Math.min(...gaps, 2 * (f.x(at) - f.left), 2 * (f.right - f.x(at)), 12 * f.rem) - 0.5 * f.rem;
-    f.labels.put(
-      f.labels.cut(`→ ${say(reply)}`, Math.max(room, 4.8 * f.rem), look),
-      [[f.x(at), f.bottom + 1.75 * f.rem, 0.5]],
-      look,
-    );
+    const gaps = shown.map(([j]) => Math.abs(f.stepX(j) - x) || Infinity);
+    const room = Math.min(...gaps, 2 * (x - f.left), 2 * (f.right - x), 12 * f.rem) - 0.5 * f.rem;
+    f.labels.put(f.labels.cut(`→ ${say(reply)}`, Math.max(room, 4.8 * f.rem), look), [[x, f.bottom + 1.75 * f.rem, 0.5]], look);
   }
 }

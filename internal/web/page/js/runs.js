@@ -39,7 +39,7 @@ export function decode(encoded) {
   return run;
 }
 
-export const runs = data.variants.map(decode);
+export const runs = data.variants.map((variant, i) => decode({ ...variant, layout: data.layouts[i] }));
 
 /** @param {string | null} name */
 export const runNamed = (name) => runs.find((run) => run.name === name);

@@ -70,9 +70,9 @@ export function drawStage(places) {
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
     const size = sizeOf(boxes[i]);
     const frame = drawFigure(boxes[i], { run, step, runs: shown, now, difference, moving, ghost: state.ghost, ...size });
-    const slide = moving ? frame.offset - before.offset : 0;
+    const slide = moving ? frame.fit.offset - before.fit.offset : 0;
     if (slide > 0 && slide < size.width / 4)
-      frame.plot.animate({ translate: [`${slide}px`, "0px"] }, { duration: 180, easing: "ease-out" });
+      frame.layers.plot.animate({ translate: [`${slide}px`, "0px"] }, { duration: 180, easing: "ease-out" });
     return frame;
   });
   if (difference === undefined) return;
@@ -106,7 +106,7 @@ export function startScrub(down) {
   stage.setPointerCapture(down.pointerId);
   stage.onpointermove = ({ clientX }) => {
     dragged ||= Math.abs(clientX - down.clientX) > 6;
-    if (dragged) snapTo(frame, frame.windowed ? frame.nowX + (down.clientX - clientX) / zoom : (clientX - left) / zoom);
+    if (dragged) snapTo(frame, frame.fit.windowed ? frame.nowX + (down.clientX - clientX) / zoom : (clientX - left) / zoom);
   };
   stage.onpointerup = () => {
     if (!dragged) snapTo(frame, (down.clientX - left) / zoom);

@@ -25,14 +25,10 @@ interface Step {
 }
 interface Lane {
   name: Words;
-  plan?: Words;
   role: "client" | "crowd" | "free" | "store" | "monitor" | "resource";
-  status: Track<string>;
   until: Track<number>;
-  doing: Track<Words>;
   verb: Track<Words>;
   state: Track<string>;
-  has: Track<Words>;
 }
 type Chip = { tone: string; text: Words };
 type Side = { tone: string; label: Words; value: Words; note?: Words; chips?: Chip[] };
@@ -105,6 +101,8 @@ interface PageData {
   question: Markup;
   intro: Markup;
   variants: EncodedRun[];
+  /** By variant. Only a run that is added later brings its own. */
+  layouts: Layout[];
   lang: Lang | "";
   variant: string;
   step: number;
@@ -131,6 +129,8 @@ type Place = { run: Run; step: number };
 
 /** Elastic time: the instants, and the position of each in units. */
 type Scale = { times: number[]; units: number[] };
+/** A scale in a figure: the pixels of a unit, and those that a window has scrolled by. */
+type Fit = { scale: Scale; unit: number; offset: number; windowed?: boolean };
 
 /** What one figure shows. */
 interface View extends Place {

@@ -1,0 +1,228 @@
+package layout
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+// Sign is a label in a [Figure], the shapes of its style, or both. It appears at Step, and is open until End.
+type Sign struct {
+	Style     string // a key of [Styles]
+	Lane      int    // or [scene.None], for a zigzag across all lanes
+	Step, End int
+	Tone      string      // a tone of the scene, or "far-side"; empty for plain
+	Forms     []i18n.Text // of its label; the first that finds a spot is shown
+}
+
+const toneFar = "far-side" // of transactions, and of the second side of a split network
+
+// MarshalJSON writes the fields as an array.
+func (s Sign) MarshalJSON() ([]byte, error) {
+	return json.Marshal([]any{s.Style, s.Lane, s.Step, s.End, s.Tone, s.Forms})
+}
+
+// Style says how a kind of sign looks, and where its label may go. Lengths are multiples of the
+// painter's base font size.
+type Style struct {
+	Turn   Turn    `json:"turn"`
+	Size   float64 `json:"size,omitempty"` // 0 means the size of ordinary labels
+	Bold   bool    `json:"bold,omitempty"`
+	Ground string  `json:"ground,omitempty"` // "plate" and "pill" cover what lies behind, and "bare" never does
+	Cut    float64 `json:"cut,omitempty"`    // a wider text is cut; 0 keeps it whole
+	Roomy  bool    `json:"roomy,omitempty"`  // the text is left out where the lanes are thin
+	Once   bool    `json:"once,omitempty"`   // a figure shows one label of this style
+	Spots  []Spot  `json:"spots,omitempty"`  // best first
+
+	Shapes []Shape `json:"shapes,omitempty"`
+	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
+	Apart  float64 `json:"apart,omitempty"`  // a sign is left out if it begins closer than this after another in its lane
+}
+
+// Shape is a glyph at a sign's first step, or else a bar or a line from there to its end. Its colours
+// are named like the page's CSS variables; "tone" is the sign's tone, and "hatch" is the hatching.
+type Shape struct {
+	Row
+	Glyph   string  `json:"glyph,omitempty"`  // an SVG path with relative commands, in pixels
+	Height  float64 `json:"height,omitempty"` // as a multiple of a client's bar; 0 makes a line
+	Band    bool    `json:"band,omitempty"`   // it fills its lane, and while it is open also the room right of now
+	Fill    string  `json:"fill,omitempty"`
+	Opacity float64 `json:"opacity,omitempty"` // of the fill; 0 means opaque
+	Stroke  string  `json:"stroke,omitempty"`
+	Width   float64 `json:"width,omitempty"` // of the stroke, in pixels
+	Dashes  string  `json:"dashes,omitempty"`
+}
+
+// Turn says when a painter places a sign. Its label keeps clear of all that was placed before.
+type Turn string
+
+// The turns, in their order.
+const (
+	BeforeLines  Turn = "beforeLines" // so it may cover the lines
+	AfterLines   Turn = "afterLines"
+	WithMessages Turn = "withMessages" // only if the figure shows messages
+	AfterCaption Turn = "afterCaption"
+)
+
+// Row is a height in relation to the middle of a lane.
+type Row struct {
+	Edge float64 `json:"edge,omitempty"` // -1 is the top of the lane's bar or lines, and 1 is their bottom
+	DY   float64 `json:"dy,omitempty"`   // further down
+}
+
+// Spot is a position, or a series of them, at which a label may go.
+type Spot struct {
+	Row
+	At     Place   `json:"at"`
+	DX     float64 `json:"dx,omitempty"`
+	Anchor float64 `json:"anchor,omitempty"` // the point of the text that lies there: 0 is its left end, and 1 its right
+	Open   bool    `json:"open,omitempty"`   // only while the sign is open
+}
+
+// Place relates a spot to the stretch from a sign's step to its end, or to now while it is open.
+type Place string
+
+// The places.
+const (
+	AtStart Place = "start"
+	AtEnd   Place = "end"
+	Along   Place = "along"  // the text begins anywhere in the stretch
+	Inside  Place = "inside" // all of it lies in the stretch, as near to its anchor's end as possible
+	Ahead   Place = "ahead"  // anywhere right of the stretch
+)
+
+var (
+	level        = Row{}
+	above        = Row{-1, -0.55}
+	below        = Row{1, 0.55}
+	transactions = Row{1, 0.45}
+	statements   = over(Row{1, 1.25}, Row{1, 2.25})
+	onHeap       = Spot{Row: Row{1, 0}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
+)
+
+// DelayRow returns the row of its receiver along which a delayed message runs.
+func DelayRow(down bool) Row {
+	if down {
+		return Row{-1, -1}
+	}
+	return Row{1, 1}
+}
+
+// present returns the spot right of now.
+func present(dx float64) Spot { return Spot{At: AtEnd, DX: dx, Open: true} }
+
+func along(row Row, dx float64) Spot { return Spot{Row: row, At: Along, DX: dx} }
+
+// beside returns the spots right and left of a sign.
+func beside(row Row) []Spot {
+	return []Spot{{Row: row, At: AtStart, DX: 0.35}, {Row: row, At: AtStart, DX: -0.35, Anchor: 1}}
+}
+
+// over returns spots that are centred on a step as far as possible.
+func over(rows ...Row) (spots []Spot) {
+	for _, row := range rows {
+		for _, anchor := range []float64{0.5, 0.9, 0.1, 1.15, -0.15} {
+			spots = append(spots, Spot{Row: row, At: AtStart, Anchor: anchor})
+		}
+	}
+	return spots
+}
+
+func delayStyle(row Row) Style {
+	return Style{Turn: AfterLines, Size: 0.84, Bold: true, Ground: "plate", Spots: []Spot{
+		{Row: row, At: Inside, DX: 0.7}, {Row: row, At: AtEnd, DX: 1.5}, {Row: row, At: AtStart, DX: 0.3, Anchor: 1},
+	}}
+}
+
+// heldStyle keeps a label in the client's own row, because between two rows it could belong to either.
+func heldStyle(before ...Spot) Style {
+	spots := append([]Spot{{At: Inside, DX: 0.7}, present(0.9)}, before...)
+	spots = append(spots, Spot{At: Ahead, DX: 2, Open: true}, Spot{At: AtEnd, DX: -0.8, Anchor: 1, Open: true})
+	return Style{Turn: AfterLines, Bold: true, Ground: "plate", Cut: 18, Spots: spots}
+}
+
+// modeStyle is a hollow bar for a read lock, and a solid one for a write lock.
+func modeStyle(fill string) Style {
+	spots := []Spot{{At: Inside, DX: 0.4}}
+	return Style{Turn: AfterLines, Bold: true, Ground: "plate", Spots: spots, Shapes: bar(fill, "belief"), Leased: true}
+}
+
+func incidentStyle(shapes []Shape, spots ...[]Spot) Style {
+	return Style{Turn: BeforeLines, Bold: true, Cut: 18, Shapes: shapes, Spots: slices.Concat(spots...)}
+}
+
+func bar(fill, stroke string) []Shape {
+	return []Shape{{Height: 1, Fill: fill, Stroke: stroke, Width: 1.5}}
+}
+
+func glyph(path string, row Row) []Shape {
+	return []Shape{{Row: row, Glyph: path, Fill: "tone", Stroke: "page", Width: 1}}
+}
+
+const (
+	bolt    = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
+	dot     = "m0-5a5 5 0 1 0 .1 0z"
+	disc    = "m0-11a11 11 0 1 0 .1 0z"
+	diamond = "m0-8l7 8l-7 8l-7-8z"
+	unequal = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
+)
+
+// Styles holds the style of each kind of sign.
+var Styles = map[string]Style{
+	// Beliefs. A status and the English name of a mode are styles too.
+	"waits": {Turn: BeforeLines, Shapes: []Shape{{Stroke: "belief", Width: 3, Dashes: "1 7"}}},
+	"holds": {Turn: BeforeLines, Shapes: bar("belief-tint", "belief"), Leased: true},
+	"read":  modeStyle("page"),
+	"write": modeStyle("belief"),
+	"wrong": {Turn: BeforeLines, Shapes: bar("hatch", "wrong"), Leased: true},
+	"badge": {Turn: AfterLines, Shapes: append(glyph(disc, level), Shape{Glyph: unequal, Stroke: "page", Width: 1.8})},
+	"works": {
+		Turn: BeforeLines, Bold: true, Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(0.9)},
+		Shapes: []Shape{{Height: 1, Stroke: "wrong", Width: 1.5, Dashes: "3 5"}},
+	},
+
+	// The present, right of now.
+	"plan":     {Turn: BeforeLines, Size: 1, Ground: "plate", Cut: 99, Spots: []Spot{present(1.5)}},
+	"blocked":  {Turn: BeforeLines, Size: 0.86, Bold: true, Ground: "pill", Cut: 99, Spots: []Spot{present(2)}},
+	"lease":    {Turn: BeforeLines, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
+	"alarm":    {Turn: BeforeLines, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{present(1.1)}},
+	"woken":    {Turn: BeforeLines, Size: 1.45, Bold: true, Spots: []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}}},
+	"waiting":  {Turn: BeforeLines, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
+	"underWay": {Turn: WithMessages, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{0, -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
+	"free":     {Turn: AfterCaption, Bold: true, Cut: 99, Spots: []Spot{present(1.7)}},
+
+	// States of a lane.
+	"crashed":     {Turn: BeforeLines, Shapes: []Shape{{Stroke: "page", Width: 3}}},
+	"paused":      {Turn: AfterLines, Shapes: []Shape{{Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5}}},
+	"transaction": {Turn: BeforeLines, Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
+	"side": {
+		Turn: BeforeLines, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},
+		Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}},
+	},
+	"copy": {
+		Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
+		Shapes: []Shape{{Height: 0.75, Fill: "truth-tint", Stroke: "truth", Width: 1.2}},
+	},
+
+	// Single steps.
+	"struck":    incidentStyle(glyph(bolt, above), beside(above), beside(below)),
+	"downtime":  incidentStyle(glyph(bolt, level), beside(level)),
+	"network":   incidentStyle(nil, beside(level)),
+	"access":    incidentStyle(glyph(dot, level), beside(level)),
+	"written":   incidentStyle(glyph(dot, level), beside(level), over(Row{0, -1.05})),
+	"bracket":   {Turn: AfterLines, Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
+	"statement": {Turn: AfterLines, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
+	"locking":   {Turn: AfterLines, Bold: true, Roomy: true, Spots: append(over(above), Spot{Row: above, At: AtStart, DX: 1.6})},
+	"renewal":   {Turn: AfterLines, Bold: true, Roomy: true, Shapes: glyph(diamond, level), Apart: 0.9, Spots: over(above)},
+
+	// Names of lines and bars.
+	"firstHeld": heldStyle(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
+	"held":      heldStyle(),
+	"delayDown": delayStyle(DelayRow(true)),
+	"delayUp":   delayStyle(DelayRow(false)),
+	"mistake":   {Turn: AfterLines, Bold: true, Spots: []Spot{along(above, 0.7), {Row: above, At: AtEnd, Anchor: 1}}},
+	"owner":     {Turn: AfterLines, Bold: true, Spots: []Spot{{Row: below, At: AtStart, DX: 0.5}}},
+	"lock":      {Turn: AfterCaption, Bold: true, Cut: 16, Once: true, Spots: []Spot{along(below, 0.4), along(above, 0.4)}},
+	"action":    {Turn: AfterCaption, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
+}
