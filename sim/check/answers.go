@@ -11,12 +11,11 @@ import (
 
 // noConflictError reports actions that fail because others use the same rows. A lock should
 // make latecomers wait or refuse them.
-type noConflictError struct {
-	base
-	explained
-}
+type noConflictError struct{ base }
 
-func newNoConflictError(Setup) Invariant { return &noConflictError{base: base{"no-conflict-error"}} }
+func newNoConflictError(Setup) Invariant {
+	return &noConflictError{base: base{name: "no-conflict-error"}}
+}
 
 func (n *noConflictError) Check(_ *trace.World, e *trace.Event) string {
 	if !slices.Contains([]string{"deadlock", "duplicate", "aborted"}, e.Outcome) {
@@ -28,11 +27,12 @@ func (n *noConflictError) Check(_ *trace.World, e *trace.Event) string {
 // noLostSale reports a client that is turned away while a resource is above its lower bound.
 type noLostSale struct {
 	base
-	explained
 	min map[string]int
 }
 
-func newNoLostSale(s Setup) Invariant { return &noLostSale{base: base{"no-lost-sale"}, min: s.Min} }
+func newNoLostSale(s Setup) Invariant {
+	return &noLostSale{base: base{name: "no-lost-sale"}, min: s.Min}
+}
 
 func (n *noLostSale) Check(w *trace.World, e *trace.Event) string {
 	if e.Outcome != "sold-out" && e.Outcome != "refused" {

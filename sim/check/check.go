@@ -102,9 +102,12 @@ func Find(name string) (Info, bool) {
 	return Info{}, false
 }
 
-// base gives invariants their name and an end without a verdict.
-type base struct{ name string }
+// base gives invariants their name, their explanation and an end without a verdict.
+type base struct {
+	name string
+	explained
+}
 
-func (b base) Name() string { return b.name }
+func (b *base) Name() string { return b.name }
 
-func (base) Finish(*trace.World, bool) string { return "" }
+func (*base) Finish(*trace.World, bool) string { return "" }

@@ -2,7 +2,6 @@ package check
 
 import (
 	"slices"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -11,13 +10,12 @@ import (
 // for a lock that they hold themselves.
 type noDeadlock struct {
 	base
-	explained
 	grace
 	circle []string
 }
 
 func newNoDeadlock(s Setup) Invariant {
-	return &noDeadlock{base: base{"no-deadlock"}, grace: grace{bound: s.Bound}}
+	return &noDeadlock{base: base{name: "no-deadlock"}, grace: grace{bound: s.Bound}}
 }
 
 func (n *noDeadlock) Check(w *trace.World, e *trace.Event) string {
@@ -29,8 +27,6 @@ func (n *noDeadlock) Check(w *trace.World, e *trace.Event) string {
 	n.keep(len(circle) > 0, e.At)
 	return n.Overdue(w, e.At)
 }
-
-func (n *noDeadlock) Bound() time.Duration { return n.bound }
 
 func (n *noDeadlock) Overdue(_ *trace.World, now int64) string {
 	if _, report := n.overdue(now); !report {

@@ -1,21 +1,18 @@
 package check
 
-import (
-	"github.com/lockstep-sim/lockstep/sim/trace"
-)
+import "github.com/lockstep-sim/lockstep/sim/trace"
 
 // fifo watches the order of grants: the client that began to wait first is granted
 // first. Dead clients leave the queue; renewals and re-entry overtake nobody.
 type fifo struct {
 	base
-	explained
 	log   grantLog
 	lock  string
 	asked map[string]int // the step at which each waiter began
 }
 
 func newFIFO(s Setup) Invariant {
-	return &fifo{base: base{"fifo"}, lock: s.Lock, asked: map[string]int{}}
+	return &fifo{base: base{name: "fifo"}, lock: s.Lock, asked: map[string]int{}}
 }
 
 func (f *fifo) Check(w *trace.World, e *trace.Event) string {

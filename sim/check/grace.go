@@ -31,3 +31,6 @@ func (g *grace) overdue(now int64) (lasted int64, report bool) {
 	g.reported = true
 	return now - g.since, true
 }
+
+// Bound implements [Timed] for the invariants that have Overdue too.
+func (g *grace) Bound() time.Duration { return g.bound }

@@ -10,13 +10,12 @@ import (
 // store, because clients act on their beliefs.
 type mutualExclusion struct {
 	base
-	explained
 	lock string
 	last []string
 }
 
 func newMutualExclusion(s Setup) Invariant {
-	return &mutualExclusion{base: base{"mutual-exclusion"}, lock: s.Lock}
+	return &mutualExclusion{base: base{name: "mutual-exclusion"}, lock: s.Lock}
 }
 
 func (m *mutualExclusion) Check(w *trace.World, e *trace.Event) string {
@@ -46,11 +45,10 @@ func allShare(w *trace.World, who []string, lock string) bool {
 // section when it loses the lock.
 type oneAtWork struct {
 	base
-	explained
 	inside []string
 }
 
-func newOneAtWork(Setup) Invariant { return &oneAtWork{base: base{"one-at-work"}} }
+func newOneAtWork(Setup) Invariant { return &oneAtWork{base: base{name: "one-at-work"}} }
 
 func (o *oneAtWork) Check(w *trace.World, e *trace.Event) string {
 	working := e.Doing != nil && *e.Doing != "" && e.Act().Verb == "work"
@@ -72,13 +70,12 @@ func (o *oneAtWork) Check(w *trace.World, e *trace.Event) string {
 // store gave the grants.
 type tokensGrow struct {
 	base
-	explained
 	log     grantLog
 	largest map[string]grant // by lock
 }
 
 func newTokensGrow(Setup) Invariant {
-	return &tokensGrow{base: base{"tokens-grow"}, largest: map[string]grant{}}
+	return &tokensGrow{base: base{name: "tokens-grow"}, largest: map[string]grant{}}
 }
 
 func (t *tokensGrow) Check(_ *trace.World, e *trace.Event) string {

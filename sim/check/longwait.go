@@ -10,7 +10,6 @@ import (
 // bound: a lock that they have asked for, a row, or a connection.
 type noLongWait struct {
 	base
-	explained
 	bound time.Duration
 	waits map[string]*wait // by client
 }
@@ -22,7 +21,7 @@ type wait struct {
 }
 
 func newNoLongWait(s Setup) Invariant {
-	return &noLongWait{base: base{"no-long-wait"}, bound: s.Bound, waits: map[string]*wait{}}
+	return &noLongWait{base: base{name: "no-long-wait"}, bound: s.Bound, waits: map[string]*wait{}}
 }
 
 func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {

@@ -6,12 +6,11 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 // client knows of the loss, so the harm is the interrupted work, not a second holder.
 type noLostLease struct {
 	base
-	explained
 	working map[string]bool // by client, before the current event
 }
 
 func newNoLostLease(Setup) Invariant {
-	return &noLostLease{base: base{"no-lost-lease"}, working: map[string]bool{}}
+	return &noLostLease{base: base{name: "no-lost-lease"}, working: map[string]bool{}}
 }
 
 func (n *noLostLease) Check(_ *trace.World, e *trace.Event) (reason string) {

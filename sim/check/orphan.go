@@ -1,16 +1,11 @@
 package check
 
-import (
-	"time"
-
-	"github.com/lockstep-sim/lockstep/sim/trace"
-)
+import "github.com/lockstep-sim/lockstep/sim/trace"
 
 // noOrphan reports a living client that owns a lock unknowingly for longer than the bound. Nobody
 // will release such a lock.
 type noOrphan struct {
 	base
-	explained
 	grace
 	lock  string
 	grant string // the orphan, or empty
@@ -18,7 +13,7 @@ type noOrphan struct {
 }
 
 func newNoOrphan(s Setup) Invariant {
-	return &noOrphan{base: base{"no-orphan"}, grace: grace{bound: s.Bound}, lock: s.Lock}
+	return &noOrphan{base: base{name: "no-orphan"}, grace: grace{bound: s.Bound}, lock: s.Lock}
 }
 
 func (n *noOrphan) Check(w *trace.World, e *trace.Event) string {
@@ -43,8 +38,6 @@ func (n *noOrphan) unknown(w *trace.World, t trace.Truth) bool {
 	_, believes := a.Belief(n.lock)
 	return !believes
 }
-
-func (n *noOrphan) Bound() time.Duration { return n.bound }
 
 func (n *noOrphan) Overdue(_ *trace.World, now int64) string {
 	lasted, report := n.overdue(now)

@@ -10,7 +10,6 @@ import (
 // client that was handed its grant.
 type onlyOwnerReleases struct {
 	base
-	explained
 	lock    string
 	last    trace.Truth
 	actsFor map[string]string // by client: the grant that its current step releases
@@ -20,7 +19,7 @@ type onlyOwnerReleases struct {
 }
 
 func newOnlyOwnerReleases(s Setup) Invariant {
-	return &onlyOwnerReleases{base: base{"only-owner-releases"}, lock: s.Lock, actsFor: map[string]string{}}
+	return &onlyOwnerReleases{base: base{name: "only-owner-releases"}, lock: s.Lock, actsFor: map[string]string{}}
 }
 
 func (o *onlyOwnerReleases) Check(w *trace.World, e *trace.Event) string {
@@ -44,7 +43,6 @@ func (o *onlyOwnerReleases) Check(w *trace.World, e *trace.Event) string {
 // onlyOwnerRenews watches the expiry of the lock on each server.
 type onlyOwnerRenews struct {
 	base
-	explained
 	lock string
 	last map[string]expiry // by server
 }
@@ -55,7 +53,7 @@ type expiry struct {
 }
 
 func newOnlyOwnerRenews(s Setup) Invariant {
-	return &onlyOwnerRenews{base: base{"only-owner-renews"}, lock: s.Lock, last: map[string]expiry{}}
+	return &onlyOwnerRenews{base: base{name: "only-owner-renews"}, lock: s.Lock, last: map[string]expiry{}}
 }
 
 func (o *onlyOwnerRenews) Check(w *trace.World, e *trace.Event) string {
@@ -89,7 +87,6 @@ func soleOwner(w *trace.World, server, lock string) trace.Truth {
 // eventualRelease watches for locks whose holder is gone.
 type eventualRelease struct {
 	base
-	explained
 	lock     string
 	bound    time.Duration
 	since    map[string]int64 // when each client was seen to be gone
@@ -97,7 +94,7 @@ type eventualRelease struct {
 }
 
 func newEventualRelease(s Setup) Invariant {
-	return &eventualRelease{base: base{"eventual-release"}, lock: s.Lock, bound: s.Bound, since: map[string]int64{}}
+	return &eventualRelease{base: base{name: "eventual-release"}, lock: s.Lock, bound: s.Bound, since: map[string]int64{}}
 }
 
 func (r *eventualRelease) Check(w *trace.World, e *trace.Event) string {
@@ -127,12 +124,11 @@ func (r *eventualRelease) Overdue(w *trace.World, now int64) string {
 // nothingLeftBehind looks at the end of a run.
 type nothingLeftBehind struct {
 	base
-	explained
 	lock string
 }
 
 func newNothingLeftBehind(s Setup) Invariant {
-	return &nothingLeftBehind{base: base{"nothing-left-behind"}, lock: s.Lock}
+	return &nothingLeftBehind{base: base{name: "nothing-left-behind"}, lock: s.Lock}
 }
 
 func (*nothingLeftBehind) Check(*trace.World, *trace.Event) string { return "" }

@@ -1,22 +1,17 @@
 package check
 
-import (
-	"time"
-
-	"github.com/lockstep-sim/lockstep/sim/trace"
-)
+import "github.com/lockstep-sim/lockstep/sim/trace"
 
 // atMostPermits counts the holders of a semaphore.
 type atMostPermits struct {
 	base
-	explained
 	lock    string
 	permits int
 	last    int
 }
 
 func newAtMostPermits(s Setup) Invariant {
-	return &atMostPermits{base: base{"at-most-permits"}, lock: s.Lock, permits: s.Permits}
+	return &atMostPermits{base: base{name: "at-most-permits"}, lock: s.Lock, permits: s.Permits}
 }
 
 func (a *atMostPermits) Check(w *trace.World, e *trace.Event) string {
@@ -36,22 +31,19 @@ func (a *atMostPermits) Check(w *trace.World, e *trace.Event) string {
 // held, for longer than the bound.
 type noLostPermit struct {
 	base
-	explained
 	grace
 	lock    string
 	permits int
 }
 
 func newNoLostPermit(s Setup) Invariant {
-	return &noLostPermit{base: base{"no-lost-permit"}, grace: grace{bound: s.Bound}, lock: s.Lock, permits: s.Permits}
+	return &noLostPermit{base: base{name: "no-lost-permit"}, grace: grace{bound: s.Bound}, lock: s.Lock, permits: s.Permits}
 }
 
 func (n *noLostPermit) Check(w *trace.World, e *trace.Event) string {
 	n.keep(len(readyWaiters(w, n.lock)) > 0 && len(w.Believers(n.lock)) < n.permits, e.At)
 	return n.Overdue(w, e.At)
 }
-
-func (n *noLostPermit) Bound() time.Duration { return n.bound }
 
 func (n *noLostPermit) Overdue(w *trace.World, now int64) string {
 	lasted, report := n.overdue(now)

@@ -7,7 +7,6 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 // may still have been on its way. Shared grants are not judged.
 type noFalseRenewal struct {
 	base
-	explained
 	lock   string
 	leases map[string]lostLease // by client
 }
@@ -19,7 +18,7 @@ type lostLease struct {
 }
 
 func newNoFalseRenewal(s Setup) Invariant {
-	return &noFalseRenewal{base: base{"no-false-renewal"}, lock: s.Lock, leases: map[string]lostLease{}}
+	return &noFalseRenewal{base: base{name: "no-false-renewal"}, lock: s.Lock, leases: map[string]lostLease{}}
 }
 
 func (n *noFalseRenewal) Check(w *trace.World, _ *trace.Event) (reason string) {

@@ -10,14 +10,13 @@ import (
 // resource accepted them. The second order must not contradict the first.
 type noStaleWrite struct {
 	base
-	explained
 	log     grantLog
 	byOwner map[string]grant // the latest grant under each owner id
 	written map[string]grant // by resource: the latest grant that has written
 }
 
 func newNoStaleWrite(Setup) Invariant {
-	return &noStaleWrite{base: base{"no-stale-write"}, byOwner: map[string]grant{}, written: map[string]grant{}}
+	return &noStaleWrite{base: base{name: "no-stale-write"}, byOwner: map[string]grant{}, written: map[string]grant{}}
 }
 
 func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
@@ -50,11 +49,12 @@ func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
 // noOversell watches the lower bounds of resources.
 type noOversell struct {
 	base
-	explained
 	min map[string]int
 }
 
-func newNoOversell(s Setup) Invariant { return &noOversell{base: base{"no-oversell"}, min: s.Min} }
+func newNoOversell(s Setup) Invariant {
+	return &noOversell{base: base{name: "no-oversell"}, min: s.Min}
+}
 
 func (n *noOversell) Check(_ *trace.World, e *trace.Event) string {
 	if e.Write == nil || !e.Write.Accepted {

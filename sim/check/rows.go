@@ -10,12 +10,11 @@ import (
 // never knew the value overwrites it on purpose.
 type noLostUpdate struct {
 	base
-	explained
 	written map[string]string // resource → the value that was accepted last
 }
 
 func newNoLostUpdate(Setup) Invariant {
-	return &noLostUpdate{base: base{"no-lost-update"}, written: map[string]string{}}
+	return &noLostUpdate{base: base{name: "no-lost-update"}, written: map[string]string{}}
 }
 
 func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
@@ -32,12 +31,9 @@ func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
 }
 
 // noDuplicates looks at rows that are shown as TABLE#ID.
-type noDuplicates struct {
-	base
-	explained
-}
+type noDuplicates struct{ base }
 
-func newNoDuplicates(Setup) Invariant { return &noDuplicates{base: base{"no-duplicates"}} }
+func newNoDuplicates(Setup) Invariant { return &noDuplicates{base: base{name: "no-duplicates"}} }
 
 func (n *noDuplicates) Check(w *trace.World, e *trace.Event) string {
 	for _, c := range e.Changes {

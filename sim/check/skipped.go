@@ -6,12 +6,11 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 // It treats all work in a run as one job.
 type noSkippedJob struct {
 	base
-	explained
 	skipper string // the first client that skipped its work
 	worked  bool
 }
 
-func newNoSkippedJob(Setup) Invariant { return &noSkippedJob{base: base{"no-skipped-job"}} }
+func newNoSkippedJob(Setup) Invariant { return &noSkippedJob{base: base{name: "no-skipped-job"}} }
 
 func (n *noSkippedJob) Check(_ *trace.World, e *trace.Event) string {
 	switch {

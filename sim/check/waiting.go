@@ -1,21 +1,18 @@
 package check
 
-import (
-	"github.com/lockstep-sim/lockstep/sim/trace"
-)
+import "github.com/lockstep-sim/lockstep/sim/trace"
 
 // noForgottenWaiter reports clients that wait for a free lock, because they missed the event that
 // should have woken them.
 type noForgottenWaiter struct {
 	base
-	explained
 	grace   // runs while the lock is free and has waiters
 	lock    string
 	waiting []string // the waiters
 }
 
 func newNoForgottenWaiter(s Setup) Invariant {
-	return &noForgottenWaiter{base: base{"no-forgotten-waiter"}, grace: grace{bound: s.Bound}, lock: s.Lock}
+	return &noForgottenWaiter{base: base{name: "no-forgotten-waiter"}, grace: grace{bound: s.Bound}, lock: s.Lock}
 }
 
 func (n *noForgottenWaiter) Check(w *trace.World, e *trace.Event) string {

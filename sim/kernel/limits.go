@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 )
@@ -18,18 +19,10 @@ type Limits struct {
 var DefaultLimits = Limits{Steps: 5_000_000, Instant: 500_000, Time: 24 * time.Hour, Stall: 5 * time.Second}
 
 func (l Limits) withDefaults() Limits {
-	if l.Steps == 0 {
-		l.Steps = DefaultLimits.Steps
-	}
-	if l.Instant == 0 {
-		l.Instant = DefaultLimits.Instant
-	}
-	if l.Time == 0 {
-		l.Time = DefaultLimits.Time
-	}
-	if l.Stall == 0 {
-		l.Stall = DefaultLimits.Stall
-	}
+	l.Steps = cmp.Or(l.Steps, DefaultLimits.Steps)
+	l.Instant = cmp.Or(l.Instant, DefaultLimits.Instant)
+	l.Time = cmp.Or(l.Time, DefaultLimits.Time)
+	l.Stall = cmp.Or(l.Stall, DefaultLimits.Stall)
 	return l
 }
 

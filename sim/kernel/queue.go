@@ -33,9 +33,12 @@ func (k *Kernel) schedule(at Time, p *Process, fn func()) *Event {
 	return e
 }
 
-// Cancel removes e from the schedule. It reports false when e has run already
+// Cancel removes e from the schedule. It reports false when e is nil, has run already
 // or was cancelled before.
 func (k *Kernel) Cancel(e *Event) bool {
+	if e == nil {
+		return false
+	}
 	if e.index >= 0 {
 		k.queue.remove(e.index)
 		return true

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -108,14 +109,8 @@ func (k *Kernel) compact() {
 	if k.finished < 64 || k.finished*2 < len(k.tasks) {
 		return
 	}
-	alive := k.tasks[:0]
-	for _, t := range k.tasks {
-		if !t.done {
-			alive = append(alive, t)
-		}
-	}
-	clear(k.tasks[len(alive):])
-	k.tasks, k.finished = alive, 0
+	k.tasks = slices.DeleteFunc(k.tasks, func(t *Task) bool { return t.done })
+	k.finished = 0
 }
 
 // unwind runs the deferred calls of an unfinished task.

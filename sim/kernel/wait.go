@@ -32,18 +32,7 @@ func (s *signal) Wait(ctx context.Context, limit time.Duration) error {
 		s.pending = false
 		return nil
 	}
-	if err := ctx.Err(); err != nil {
-		return err
-	}
-	if limit == 0 {
-		return clock.ErrTimeout
-	}
-	s.waiters = append(s.waiters, t)
-	err := t.wait(ctx, limit)
-	if err != nil {
-		s.waiters = remove(s.waiters, t)
-	}
-	return err
+	return t.waitAmong(ctx, &s.waiters, limit)
 }
 
 // event is clock.Event. All waiters are woken, in the order in which they came.
@@ -75,20 +64,21 @@ func (e *event) Wait(ctx context.Context, limit time.Duration) error {
 	if e.set {
 		return nil
 	}
+	return t.waitAmong(ctx, &e.waiters, limit)
+}
+
+// waitAmong adds t to waiters until it is woken, ctx ends or the limit passes.
+func (t *Task) waitAmong(ctx context.Context, waiters *[]*Task, limit time.Duration) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	if limit == 0 {
 		return clock.ErrTimeout
 	}
-	e.waiters = append(e.waiters, t)
+	*waiters = append(*waiters, t)
 	err := t.wait(ctx, limit)
 	if err != nil {
-		e.waiters = remove(e.waiters, t)
+		*waiters = slices.DeleteFunc(*waiters, func(o *Task) bool { return o == t })
 	}
 	return err
-}
-
-func remove(list []*Task, t *Task) []*Task {
-	return slices.DeleteFunc(list, func(o *Task) bool { return o == t })
 }

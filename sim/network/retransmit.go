@@ -79,8 +79,6 @@ func (l *Link) retransmit(direction int) (again bool) {
 		l.carry(m)
 	}
 	k.Cancel(s.retry)
-	if s.giveUp != nil {
-		k.Cancel(s.giveUp)
-	}
+	k.Cancel(s.giveUp)
 	return false
 }

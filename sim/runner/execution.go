@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -69,11 +70,7 @@ func (x *execution) invariants() []check.Invariant {
 			setup.Min[r.Name.Text] = int(x.integer(*r.Min))
 		}
 	}
-	var out []check.Invariant
-	for _, info := range x.judgedBy() {
-		out = append(out, info.New(setup))
-	}
-	return out
+	return slicex.Map(x.judgedBy(), func(info check.Info) check.Invariant { return info.New(setup) })
 }
 
 // judgedBy returns the invariants that apply to the run.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -78,16 +79,12 @@ func (x *execution) judgeVerdict(t *trace.Trace) Outcome {
 		Line: x.variant.Name.Pos.Line, Status: Met,
 		Text: verdict(x.variant.Verdict, wanted), Got: verdict(x.variant.Verdict, broken),
 	}
-	for _, b := range broken {
-		if !slices.Contains(wanted, b) {
-			o.Status, o.Got = Failed, verdict(script.GoesWrong, broken)
-			return o
-		}
+	if slices.ContainsFunc(broken, func(name string) bool { return !slices.Contains(wanted, name) }) {
+		o.Status, o.Got = Failed, verdict(script.GoesWrong, broken)
+		return o
 	}
-	for _, w := range wanted {
-		if !slices.Contains(broken, w) {
-			o.Status = x.failure()
-		}
+	if slices.ContainsFunc(wanted, func(name string) bool { return !slices.Contains(broken, name) }) {
+		o.Status = x.failure()
 	}
 	// Data that nobody writes stay right under any lock.
 	if x.variant.Verdict == script.DataRight && !t.Writes() {
@@ -125,12 +122,8 @@ func instants(list []int64) observed {
 	if len(list) == 0 {
 		return word("none")
 	}
-	o := observed{numbers: list, timed: true}
-	for _, ns := range list {
-		o.words = append(o.words, trace.Instant(ns))
-	}
-	o.text = strings.Join(o.words, ", ")
-	return o
+	words := slicex.Map(list, trace.Instant)
+	return observed{text: strings.Join(words, ", "), words: words, numbers: list, timed: true}
 }
 
 func list(names []string) observed {

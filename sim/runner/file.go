@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -38,10 +40,8 @@ func (x *execution) file(t *trace.Trace) ([]byte, error) {
 		for _, name := range t.Broken() {
 			v.Verdict, v.Violates = script.GoesWrong, append(v.Violates, script.Word{Text: name})
 		}
-		sc.Checks = nil // the old verdict may have implied more than the check line names
-		for _, info := range x.judgedBy() {
-			sc.Checks = append(sc.Checks, script.Word{Text: info.Name})
-		}
+		// The old verdict may have implied more than the check line names.
+		sc.Checks = slicex.Map(x.judgedBy(), func(info check.Info) script.Word { return script.Word{Text: info.Name} })
 	}
 	text, err := sc.FormatVariant(&v)
 	if err == nil && x.settings.Seed != 0 {

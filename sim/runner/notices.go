@@ -3,6 +3,7 @@ package runner
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -65,8 +66,5 @@ func anyVariantUses(sc *script.Scenario, param *stage.Param) bool {
 }
 
 func findSetting(list []script.Setting, name string) *script.Setting {
-	if i := slices.IndexFunc(list, func(s script.Setting) bool { return s.Name.Text == name }); i >= 0 {
-		return &list[i]
-	}
-	return nil
+	return slicex.FindPointer(list, func(s *script.Setting) bool { return s.Name.Text == name })
 }

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -62,7 +62,7 @@ func newPlan(s Settings) (*plan, error) {
 	}
 	p.members = sc.Members(s.Variant, p.params)
 	p.store = sc.StoreOf(p.params)
-	p.nodes = script.NodesOf(p.store, func(name string) int { return int(p.number(name)) })
+	p.nodes = script.NodesOf(p.store, func(name string) int { return int(stage.MustInteger(p.params[name])) })
 	if err := cmp.Or(p.chooseOwn(), p.collectFaults()); err != nil {
 		return nil, err
 	}
@@ -175,10 +175,7 @@ type UsageError struct{ msg string }
 func (e *UsageError) Error() string { return e.msg }
 
 func unknownVariant(sc *script.Scenario, name string) error {
-	var names []string
-	for _, v := range sc.Variants {
-		names = append(names, v.Name.Text)
-	}
+	names := slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
 	return &UsageError{fmt.Sprintf("%s has no variant %q, it has: %s%s",
 		sc.ID, name, strings.Join(names, ", "), suggest.DidYouMean(name, names))}
 }
@@ -203,29 +200,15 @@ func (p *plan) override(set map[string]string) error {
 
 // flags formats overridden parameters as on the command line.
 func flags(set map[string]string) string {
-	var out []string
-	for _, name := range slices.Sorted(maps.Keys(set)) {
-		out = append(out, fmt.Sprintf("--set %s=%s", name, set[name]))
-	}
+	out := slicex.Map(slices.Sorted(maps.Keys(set)), func(name string) string { return "--set " + name + "=" + set[name] })
 	return strings.Join(out, " ") + ": "
 }
 
 // text returns the text of v, or the value of the parameter that it refers to.
-func (p *plan) text(v script.Value) string {
-	if name, isRef := strings.CutPrefix(v.Text, "$"); isRef {
-		return p.params[name]
-	}
-	return v.Text
-}
+func (p *plan) text(v script.Value) string { return stage.Resolve(v.Text, p.params) }
 
 // duration resolves a duration that the parser has checked.
-func (p *plan) duration(v script.Value) time.Duration {
-	d, err := script.ParseDuration(p.text(v))
-	if err != nil {
-		panic(fmt.Sprintf("unchecked duration: %v", err))
-	}
-	return d
-}
+func (p *plan) duration(v script.Value) time.Duration { return stage.MustDuration(p.text(v)) }
 
 func (p *plan) optional(v *script.Value) time.Duration {
 	if v == nil {
@@ -234,27 +217,15 @@ func (p *plan) optional(v *script.Value) time.Duration {
 	return p.duration(*v)
 }
 
-// number returns an integer parameter.
-func (p *plan) number(name string) int64 { return p.integer(script.Value{Text: p.params[name]}) }
-
-func (p *plan) integer(v script.Value) int64 {
-	n, err := strconv.ParseInt(p.text(v), 10, 64)
-	if err != nil {
-		panic(fmt.Sprintf("unchecked integer: %v", err))
-	}
-	return n
-}
+func (p *plan) integer(v script.Value) int64 { return stage.MustInteger(p.text(v)) }
 
 // applies reports whether something with this condition is part of the variant.
 func (p *plan) applies(when []script.Word) bool {
 	return len(when) == 0 || slices.ContainsFunc(when, func(w script.Word) bool { return w.Text == p.variant.Name.Text })
 }
 
-func texts(words []script.Word) (out []string) {
-	for _, w := range words {
-		out = append(out, w.Text)
-	}
-	return out
+func texts(words []script.Word) []string {
+	return slicex.Map(words, func(w script.Word) string { return w.Text })
 }
 
 // orNil returns errs, or a nil error if it is empty.

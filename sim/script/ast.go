@@ -3,7 +3,11 @@
 // sim/internal/stage; package runner runs scenarios.
 package script
 
-import "time"
+import (
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
 
 // Pos is a position in a scenario file; both count from 1, Col in bytes.
 type Pos struct{ Line, Col int }
@@ -68,12 +72,7 @@ func (s *Scenario) Lock() string {
 
 // Variant returns the variant of that name, or nil.
 func (s *Scenario) Variant(name string) *Variant {
-	for i := range s.Variants {
-		if s.Variants[i].Name.Text == name {
-			return &s.Variants[i]
-		}
-	}
-	return nil
+	return slicex.FindPointer(s.Variants, func(v *Variant) bool { return v.Name.Text == name })
 }
 
 // FaultsOf returns the faults of a variant in the order of the file, without their conditions.
@@ -83,12 +82,7 @@ func (s *Scenario) FaultsOf(variant string) []Fault {
 
 // Golden returns the recorded trace of a variant, or nil.
 func (s *Scenario) Golden(variant string) *Golden {
-	for i := range s.Goldens {
-		if s.Goldens[i].Variant.Text == variant {
-			return &s.Goldens[i]
-		}
-	}
-	return nil
+	return slicex.FindPointer(s.Goldens, func(g *Golden) bool { return g.Variant.Text == variant })
 }
 
 // Setting is NAME=VALUE.

@@ -33,6 +33,13 @@ func (c *cursor) fail(pos Pos, format string, args ...any) {
 	c.failed = true
 }
 
+// check reports err, unless it is nil.
+func (c *cursor) check(pos Pos, err error) {
+	if err != nil {
+		c.fail(pos, "%v", err)
+	}
+}
+
 // unknown reports a word that is not among the known ones.
 func (c *cursor) unknown(pos Pos, what, word string, known []string) {
 	if !c.failed {
@@ -107,12 +114,7 @@ func (c *cursor) oneOf(what string, known []string) Word {
 // name reads a name that the line defines.
 func (c *cursor) name(what string) Word {
 	w := c.word(what)
-	if c.failed {
-		return w
-	}
-	if err := checkName(w.Text); err != nil {
-		c.fail(w.Pos, "%v", err)
-	}
+	c.check(w.Pos, checkName(w.Text))
 	return w
 }
 
@@ -135,9 +137,7 @@ func (c *cursor) literal(w Word, t Type, what string) Value {
 		c.p.refs = append(c.p.refs, paramRef{name: name, pos: v.Pos, typ: t, what: what})
 		return v
 	}
-	if err := t.check(v.Text); err != nil {
-		c.fail(v.Pos, "%v", err)
-	}
+	c.check(v.Pos, t.check(v.Text))
 	return v
 }
 

@@ -1,6 +1,6 @@
 package script
 
-import "slices"
+import "github.com/lockstep-sim/lockstep/internal/base/slicex"
 
 // directive defines one kind of line, named by its first word.
 type directive struct {
@@ -81,16 +81,12 @@ var directives = []directive{
 }
 
 // Directives returns the words that a line can begin with.
-func Directives() []Entry { return column(directives, func(d directive) Entry { return d.Entry }) }
+func Directives() []Entry { return slicex.Map(directives, func(d directive) Entry { return d.Entry }) }
 
 func directiveNames() []string { return names(Directives()) }
 
-func findDirective(name string) (*directive, bool) {
-	i := slices.IndexFunc(directives, func(d directive) bool { return d.Name == name })
-	if i < 0 {
-		return nil, false
-	}
-	return &directives[i], true
+func findDirective(name string) *directive {
+	return slicex.FindPointer(directives, func(d *directive) bool { return d.Name == name })
 }
 
 func present(b bool) int {

@@ -1,6 +1,10 @@
 package script
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
 
 // Entry is one row of a table of the language. The parser, its suggestions and
 // the generated reference all read the same rows.
@@ -11,18 +15,9 @@ type Entry struct {
 	Example string // what a line may look like; it is checked by a test
 }
 
-// column returns one field of each row.
-func column[Row, Field any](rows []Row, field func(Row) Field) []Field {
-	out := make([]Field, len(rows))
-	for i, r := range rows {
-		out[i] = field(r)
-	}
-	return out
-}
+func names(rows []Entry) []string { return slicex.Map(rows, func(e Entry) string { return e.Name }) }
 
-func names(rows []Entry) []string { return column(rows, func(e Entry) string { return e.Name }) }
-
-func texts(list []Word) []string { return column(list, func(w Word) string { return w.Text }) }
+func texts(list []Word) []string { return slicex.Map(list, func(w Word) string { return w.Text }) }
 
 func hasWord(list []Word, text string) bool {
 	return slices.ContainsFunc(list, func(w Word) bool { return w.Text == text })

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -31,7 +32,7 @@ type Errors []Error
 // Error returns one line for each of the first 20 mistakes, and then counts the rest.
 func (e Errors) Error() string {
 	shown := e[:min(len(e), maxShown)]
-	rows := column(shown, Error.Error)
+	rows := slicex.Map(shown, Error.Error)
 	if more := len(e) - len(shown); more > 0 {
 		rows = append(rows, fmt.Sprintf("and %d more", more))
 	}
@@ -39,7 +40,7 @@ func (e Errors) Error() string {
 }
 
 // Unwrap returns the single errors, for errors.As.
-func (e Errors) Unwrap() []error { return column(e, func(one Error) error { return one }) }
+func (e Errors) Unwrap() []error { return slicex.Map(e, func(one Error) error { return one }) }
 
 // sorted puts the mistakes in the order of the file and drops repetitions.
 func (e Errors) sorted() Errors {

@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // faultForm is one way to write a fault; sim/runner/faults.go gives it its meaning. In the
@@ -70,7 +72,7 @@ var faultForms = []faultForm{
 // Faults returns the forms of fault lines. Name is the kind, which can have several forms, and
 // Args is the rest of the pattern.
 func Faults() []Entry {
-	return column(faultForms, func(f faultForm) Entry {
+	return slicex.Map(faultForms, func(f faultForm) Entry {
 		kind, args, _ := strings.Cut(f.pattern, " ")
 		return Entry{Name: kind, Args: args, Summary: f.summary, Example: f.example}
 	})
@@ -84,7 +86,7 @@ func (f faultForm) kind() string {
 	return kind
 }
 
-func faultKinds() []string { return slices.Compact(column(faultForms, faultForm.kind)) }
+func faultKinds() []string { return slices.Compact(slicex.Map(faultForms, faultForm.kind)) }
 
 // choices lists the words of the slots that have a fixed choice.
 var choices = map[string][]string{

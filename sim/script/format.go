@@ -1,8 +1,6 @@
 package script
 
-import (
-	"bytes"
-)
+import "bytes"
 
 // indent begins a client's continuation rows.
 const indent = "    "
@@ -47,7 +45,7 @@ func (f *formatter) write(text string) {
 }
 
 func (f *formatter) directive(s *Scenario, l line) {
-	d, _ := findDirective(l.directive)
+	d := findDirective(l.directive)
 	for i, text := range d.print(s, l) {
 		switch {
 		case i == 0:

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
 // MaxGroup bounds the clients of one group.
@@ -53,7 +55,7 @@ func (s *Scenario) CheckGroups(variant string, params map[string]string) error {
 
 // size returns the number of clients in a group, or 0 and an error.
 func (c *Client) size(params map[string]string) (int, error) {
-	text := resolved(*c.Count, params)
+	text := stage.Resolve(c.Count.Text, params)
 	n, err := strconv.Atoi(text)
 	if err != nil || n < 1 || n > MaxGroup {
 		return 0, fmt.Errorf("group %s of %q clients: from 1 to 1,000 are possible", c.Name.Text, text)
@@ -66,14 +68,8 @@ func (c *cursor) group(cl *Client) {
 	w := c.word("the name of a client")
 	name, count, isGroup := strings.Cut(w.Text, "[")
 	cl.Name = Word{Text: name, Pos: w.Pos}
-	if c.failed {
-		return
-	}
-	if err := checkName(name); err != nil {
-		c.fail(w.Pos, "%v", err)
-		return
-	}
-	if !isGroup {
+	c.check(w.Pos, checkName(name))
+	if c.failed || !isGroup {
 		return
 	}
 	pos := w.Pos.shift(len(name) + 1)

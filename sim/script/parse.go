@@ -122,15 +122,14 @@ func (p *parser) line() {
 
 // beginsDirective reports whether the first word of a line names a directive.
 func beginsDirective(text string) bool {
-	_, ok := findDirective(text[:strings.IndexAny(text+" ", " \t")])
-	return ok
+	return findDirective(text[:strings.IndexAny(text+" ", " \t")]) != nil
 }
 
 func (p *parser) directive() {
 	mistakes := len(p.errs)
 	src := p.firstRow()
-	d, ok := findDirective(src.name.Text)
-	if !ok {
+	d := findDirective(src.name.Text)
+	if d == nil {
 		p.misspelt(&src)
 		return
 	}

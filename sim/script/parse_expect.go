@@ -10,7 +10,7 @@ func (p *parser) expect(src source) {
 	e := Expect{Pos: src.name.Pos}
 	e.Subject = c.subject()
 	e.Op = c.operator()
-	if row, ok := findSubject(e.Subject.Name, e.Subject.Field); ok && !c.failed {
+	if row := findSubject(e.Subject.Name, e.Subject.Field); row != nil && !c.failed {
 		c.wants(&e, row.want)
 	}
 	e.When = c.when()
@@ -152,9 +152,7 @@ func (c *cursor) clientSubject(s *Subject, w Word) {
 func (c *cursor) stepSubject(s *Subject, w Word) {
 	head, _, _ := strings.Cut(w.Text, ".")
 	what, nth, err := splitOrdinal(head)
-	if err != nil {
-		c.fail(w.Pos.shift(len(what)), "%v", err)
-	}
+	c.check(w.Pos.shift(len(what)), err)
 	s.Nth = nth
 	if what == "token" {
 		s.Name = "token"
@@ -193,7 +191,7 @@ func (c *cursor) field(s *Subject, w Word) {
 	tail := w.Text[strings.Index(w.Text, "]")+1:]
 	_, field, has := strings.Cut(tail, ".")
 	s.Field = field
-	if _, ok := findSubject(s.Name, field); ok && (field != "" || !has) {
+	if findSubject(s.Name, field) != nil && (field != "" || !has) {
 		return
 	}
 	pos := w.Pos.shift(len(w.Text) - len(field))

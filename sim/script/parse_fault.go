@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -75,9 +76,7 @@ func (c *cursor) match(words []string) (string, bool) {
 			return w, true
 		}
 	}
-	for _, k := range known {
-		help = append(help, strconv.Quote(k))
-	}
+	help = append(help, slicex.Map(known, strconv.Quote)...)
 	c.fail(t.pos, "expected %s, found %s%s", either(help), t.describe(), suggest.DidYouMean(t.text, known))
 	return "", false
 }
@@ -125,9 +124,7 @@ func (c *cursor) side(f *Fault) {
 func (c *cursor) command() (Word, int) {
 	w := c.word("a command")
 	name, nth, err := splitOrdinal(w.Text)
-	if err != nil {
-		c.fail(w.Pos.shift(len(name)), "%v", err)
-	}
+	c.check(w.Pos.shift(len(name)), err)
 	w.Text = name
 	// Any file may run on a driver, whose commands only the run can tell. An added fault has its variant.
 	if inFile := c.p.input != nil; !inFile || !isForeignCommand(name) {

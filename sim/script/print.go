@@ -2,6 +2,8 @@ package script
 
 import (
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // printTitle puts a no-break space before each # that would start a comment. The parser
@@ -53,7 +55,7 @@ func printClient(s *Scenario, l line) []string {
 	out := make([]string, len(l.rows))
 	steps := c.Steps
 	for i, r := range l.rows {
-		out[i] = strings.Join(column(steps[:r.steps], Step.String), "; ")
+		out[i] = strings.Join(slicex.Map(steps[:r.steps], Step.String), "; ")
 		steps = steps[r.steps:]
 		if r.steps > 0 && len(steps) > 0 {
 			out[i] += ";"
@@ -124,11 +126,11 @@ func (e Expect) String() string {
 }
 
 func (e Expect) wanted() string {
-	return strings.Join(column(e.Want, func(v Value) string { return v.Text }), ", ")
+	return strings.Join(slicex.Map(e.Want, func(v Value) string { return v.Text }), ", ")
 }
 
 func settings(list []Setting) string {
-	return strings.Join(column(list, func(s Setting) string { return s.Name.Text + "=" + s.Value.Text }), " ")
+	return strings.Join(slicex.Map(list, func(s Setting) string { return s.Name.Text + "=" + s.Value.Text }), " ")
 }
 
 // condition returns " when variant=…", or "" for a line that applies to all variants.

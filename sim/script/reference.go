@@ -9,6 +9,7 @@ import (
 	"text/template"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -50,7 +51,7 @@ func Reference() []byte {
 }
 
 func kindEntries() []Entry {
-	return column(kindNames(), func(k string) Entry {
+	return slicex.Map(kindNames(), func(k string) Entry {
 		return Entry{Name: k, Args: strings.Join(kindOf(k).Stores, ", "), Summary: kindOf(k).Summary}
 	})
 }
@@ -145,4 +146,4 @@ func minDurations() string {
 
 func code(s string) string { return "`" + s + "`" }
 
-func codes(words []string) string { return strings.Join(column(words, code), " ") }
+func codes(words []string) string { return strings.Join(slicex.Map(words, code), " ") }

@@ -34,19 +34,11 @@ func (s *Scenario) CheckEnd(params map[string]string) error {
 	if s.Until == nil {
 		return nil
 	}
-	text := resolved(*s.Until, params)
+	text := stage.Resolve(s.Until.Text, params)
 	if d, err := ParseDuration(text); err == nil && d > MaxTime {
 		return fmt.Errorf("until: %s is too late: a run lasts 24h at most", text)
 	}
 	return nil
-}
-
-// resolved returns the text of v, or the value of the parameter that it refers to.
-func resolved(v Value, params map[string]string) string {
-	if name, ok := isRef(v.Text); ok {
-		return params[name]
-	}
-	return v.Text
 }
 
 // CheckStore returns an error if the kind of lock and the store in params do not fit

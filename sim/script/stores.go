@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strconv"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Store is a kind of backend that a scenario can run on.
@@ -97,7 +99,7 @@ var rowCommands = []string{"BEGIN", "COMMIT", "DELETE", "INSERT", "RELEASE", "RO
 // resourceCommands are the requests that clients send to a resource.
 var resourceCommands = []string{"ADD", "CHECK", "READ", "WRITE"}
 
-func storeNames() []string { return column(Stores(), func(s Store) string { return s.Name }) }
+func storeNames() []string { return slicex.Map(Stores(), func(s Store) string { return s.Name }) }
 
 // commands returns the commands of the named stores, or of all stores if a name is unknown, which is
 // reported elsewhere.

@@ -1,8 +1,9 @@
 package script
 
 import (
-	"slices"
 	"strconv"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // subject defines one kind of value that an expectation can check.
@@ -62,14 +63,10 @@ var subjects = []subject{
 }
 
 // Subjects returns the subjects of expectations. Args lists the values that each can have.
-func Subjects() []Entry { return column(subjects, func(s subject) Entry { return s.Entry }) }
+func Subjects() []Entry { return slicex.Map(subjects, func(s subject) Entry { return s.Entry }) }
 
-func findSubject(name, field string) (subject, bool) {
-	i := slices.IndexFunc(subjects, func(s subject) bool { return s.name == name && s.field == field })
-	if i < 0 {
-		return subject{}, false
-	}
-	return subjects[i], true
+func findSubject(name, field string) *subject {
+	return slicex.FindPointer(subjects, func(s *subject) bool { return s.name == name && s.field == field })
 }
 
 // fields returns the fields that can follow a subject after a dot.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -100,7 +101,9 @@ func isNamed(name string) func(Param) bool {
 	return func(p Param) bool { return p.Name == name }
 }
 
-func paramNames(list []Param) []string { return column(list, func(p Param) string { return p.Name }) }
+func paramNames(list []Param) []string {
+	return slicex.Map(list, func(p Param) string { return p.Name })
+}
 
 // references checks every $name.
 func (p *parser) references() {

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
 // conditions checks that the clients of faults and expectations take part, and
@@ -51,7 +53,7 @@ func (p *parser) checkInterval(format string, from, until *Value, when []Word) {
 		return
 	}
 	for _, params := range p.scn.variantParams(when) {
-		first, last := resolved(*from, params), resolved(*until, params)
+		first, last := stage.Resolve(from.Text, params), stage.Resolve(until.Text, params)
 		begin, err1 := ParseDuration(first)
 		end, err2 := ParseDuration(last)
 		if err1 == nil && err2 == nil && end <= begin {

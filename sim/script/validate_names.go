@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strconv"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // unique checks that no two things share a name.
@@ -107,7 +109,7 @@ func (p *parser) checkLaneName(what string, w Word) {
 // known checks the references to names that other lines define.
 func (p *parser) known() {
 	clients, nodes := p.roster.clients, p.roster.nodes
-	resources := column(p.scn.Resources, func(r Resource) string { return r.Name.Text })
+	resources := slicex.Map(p.scn.Resources, func(r Resource) string { return r.Name.Text })
 	kinds := map[useKind]vocabulary{
 		useClient:   newVocabulary(clients, "client", "variant", "param"),
 		useStore:    newVocabulary(nodes, "store", "variant", "param"),

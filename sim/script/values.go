@@ -3,6 +3,7 @@ package script
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -98,18 +99,7 @@ func typeOf(s string) (Type, error) {
 	return "", fmt.Errorf("bad value %q: neither a duration (400ms) nor a number nor a word", s)
 }
 
-func isLetter(c byte) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
-
-func isWord(s string) bool {
-	for i := range len(s) {
-		c := s[i]
-		digit := '0' <= c && c <= '9'
-		if !isLetter(c) && (i == 0 || !digit && !strings.ContainsRune("._/-", rune(c))) {
-			return false
-		}
-	}
-	return s != ""
-}
+var isWord = regexp.MustCompile(`^[A-Za-z][\w./-]*$`).MatchString
 
 // maxName keeps names narrow enough for a lane of the timeline.
 const maxName = 40

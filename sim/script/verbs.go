@@ -3,6 +3,7 @@ package script
 import (
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -38,7 +39,7 @@ func usage(v *stage.Verb) string {
 }
 
 func argNames(args []stage.Arg) []string {
-	return column(args, func(a stage.Arg) string { return a.Name })
+	return slicex.Map(args, func(a stage.Arg) string { return a.Name })
 }
 
 // Outcomes returns the words for the results of a step.

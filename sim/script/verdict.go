@@ -3,6 +3,7 @@ package script
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/check"
 )
 
@@ -42,7 +43,7 @@ func (p *parser) harmless(v *Variant) {
 
 // Invariants returns the invariants of package check. Args holds the topic of each.
 func Invariants() []Entry {
-	return column(check.All(), func(i check.Info) Entry { return Entry{Name: i.Name, Args: string(i.Topic), Summary: i.Summary} })
+	return slicex.Map(check.All(), func(i check.Info) Entry { return Entry{Name: i.Name, Args: string(i.Topic), Summary: i.Summary} })
 }
 
 // defaultInvariants returns the invariants that apply without a check line.

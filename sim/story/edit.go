@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -79,11 +79,7 @@ func (d Deviation) shift(steps []script.Step, params map[string]string) error {
 		if step.At == nil {
 			continue
 		}
-		text := step.At.Text
-		if name, isRef := strings.CutPrefix(text, "$"); isRef {
-			text = params[name]
-		}
-		at, err := script.ParseDuration(text)
+		at, err := script.ParseDuration(stage.Resolve(step.At.Text, params))
 		if err != nil {
 			return err
 		}

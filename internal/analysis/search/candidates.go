@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -166,11 +167,8 @@ func atSteps(verb string) func(*generator) []point {
 	}
 }
 
-func eachClient(g *generator) (out []point) {
-	for _, c := range g.clients {
-		out = append(out, point{Deviation: story.Deviation{Actor: c.Name.Text}})
-	}
-	return out
+func eachClient(g *generator) []point {
+	return slicex.Map(g.clients, func(c script.Client) point { return point{Deviation: story.Deviation{Actor: c.Name.Text}} })
 }
 
 // eachServer returns a point for each server in each quiet stretch.

@@ -108,15 +108,8 @@ func (n narrator) command() i18n.Text {
 
 // pushed reports whether the deviation's place is a notification rather than a request.
 func (n narrator) pushed() bool {
-	if n.run.Trace == nil {
-		return false
-	}
-	for e := range events(n.run.Trace) {
-		if e.Kind == trace.KindPush && e.Sent().Name == n.Command {
-			return true
-		}
-	}
-	return false
+	isPush := func(e *trace.Event) bool { return e.Kind == trace.KindPush && e.Sent().Name == n.Command }
+	return n.run.Trace != nil && firstEvent(n.run.Trace, isPush) != nil
 }
 
 func (n narrator) message() i18n.Text {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -270,12 +271,7 @@ func ClassOfFault(form string) *Class {
 }
 
 func findClass(matches func(*Class) bool) *Class {
-	for i := range classTable {
-		if c := &classTable[i]; matches(c) {
-			return c
-		}
-	}
-	return &unclassed
+	return cmp.Or(slicex.FindPointer(classTable, matches), &unclassed)
 }
 
 // Columns returns the classes of the matrix from left to right, each with its label.

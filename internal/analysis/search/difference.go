@@ -52,13 +52,10 @@ func counterpart(harmful *trace.Event, other *trace.Trace) *trace.Event {
 	if harmful == nil || harmful.Kind != trace.KindExec || len(harmful.Violations) == 0 || overdue(harmful) {
 		return nil
 	}
-	for e := range events(other) {
+	return firstEvent(other, func(e *trace.Event) bool {
 		early := time.Duration(harmful.At - e.At)
-		if e.Kind == trace.KindExec && e.Peer == harmful.Peer && 0 <= early && early <= time.Millisecond {
-			return e
-		}
-	}
-	return nil
+		return e.Kind == trace.KindExec && e.Peer == harmful.Peer && 0 <= early && early <= time.Millisecond
+	})
 }
 
 // overdue reports whether an event carries a violation only because a bound had passed by then.

@@ -60,12 +60,8 @@ func (o Outcome) fixedLease(client string, step int) bool {
 
 // tellsDeadline reports whether a holder in the run knows when its lease ends.
 func tellsDeadline(t *trace.Trace) bool {
-	for e := range events(t) {
-		if slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Until != 0 }) {
-			return true
-		}
-	}
-	return false
+	hasDeadline := func(b trace.Belief) bool { return b.Until != 0 }
+	return firstEvent(t, func(e *trace.Event) bool { return slices.ContainsFunc(e.Beliefs, hasDeadline) }) != nil
 }
 
 // storeEnded reports whether the client's latest grant up to a step has ended without a request.

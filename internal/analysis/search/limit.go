@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -66,11 +67,8 @@ var limitsByHarm = func() (out []Limit) {
 }()
 
 // LimitNames returns the names of the known limits.
-func LimitNames() (out []string) {
-	for _, l := range limitsByHarm {
-		out = append(out, string(l))
-	}
-	return out
+func LimitNames() []string {
+	return slicex.Map(limitsByHarm, func(l Limit) string { return string(l) })
 }
 
 // Advice explains a known limit and says what to do about it. It is empty for any other value.

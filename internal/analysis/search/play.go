@@ -126,3 +126,13 @@ func events(t *trace.Trace) iter.Seq[*trace.Event] {
 		}
 	}
 }
+
+// firstEvent returns the first event that matches, or nil.
+func firstEvent(t *trace.Trace, matches func(*trace.Event) bool) *trace.Event {
+	for e := range events(t) {
+		if matches(e) {
+			return e
+		}
+	}
+	return nil
+}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -25,11 +26,7 @@ func (f *Finding) sentence(threshold i18n.Text) i18n.Text {
 
 // Causes tells the story's deviations, without a full stop. It must have at least one.
 func (o Outcome) Causes() i18n.Text {
-	var causes []i18n.Text
-	for _, d := range o.Story.Deviations {
-		causes = append(causes, o.cause(d))
-	}
-	return i18n.Join(i18n.New(", ", "，"), causes...)
+	return i18n.Join(i18n.New(", ", "，"), slicex.Map(o.Story.Deviations, o.cause)...)
 }
 
 func (f *Finding) threshold() i18n.Text {
@@ -53,10 +50,8 @@ func (f *Finding) figure() time.Duration {
 
 // startOf returns when a client begins its first step.
 func startOf(t *trace.Trace, client string) time.Duration {
-	for e := range events(t) {
-		if e.Kind == trace.KindCall && e.Actor == client {
-			return time.Duration(e.At)
-		}
+	if e := firstEvent(t, func(e *trace.Event) bool { return e.Kind == trace.KindCall && e.Actor == client }); e != nil {
+		return time.Duration(e.At)
 	}
 	return 0
 }

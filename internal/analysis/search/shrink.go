@@ -144,14 +144,6 @@ func (s *Shrinker) bisect(ctx context.Context, i int, keepEnd bool) {
 	})
 }
 
-// Bisect shortens deviation i of a story for which breaks is true, as [BisectLength] does.
-// If ctx ends, it returns the shortest story so far.
-func Bisect(ctx context.Context, st story.Story, i int, breaks func(Outcome) bool) story.Story {
-	s := Shrinker{Best: Outcome{Story: st}, Run: Play, Fails: breaks}
-	s.bisect(ctx, i, false)
-	return s.Best.Story
-}
-
 // BisectLength returns a length that fails although its neighbour, 1 ms towards harmless, does
 // not. Lengths still nearer to harmless may fail again. Either end may be the longer one.
 func BisectLength(harmless, harmful time.Duration, fails func(time.Duration) bool) time.Duration {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -106,11 +107,7 @@ func (f *Finding) label() i18n.Text {
 }
 
 func join(classes []story.Class, separator string) string {
-	texts := make([]string, len(classes))
-	for i, c := range classes {
-		texts[i] = string(c)
-	}
-	return strings.Join(texts, separator)
+	return strings.Join(slicex.Map(classes, func(c story.Class) string { return string(c) }), separator)
 }
 
 // Text says what was tried, without a full stop.

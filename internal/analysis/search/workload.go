@@ -118,12 +118,7 @@ func (w *Workload) supports(ctx context.Context, class story.Class) bool {
 }
 
 func hasTokens(t *trace.Trace) bool {
-	for e := range events(t) {
-		if e.Write != nil && e.Write.Token != 0 {
-			return true
-		}
-	}
-	return false
+	return firstEvent(t, func(e *trace.Event) bool { return e.Write != nil && e.Write.Token != 0 }) != nil
 }
 
 // outlivesFixedLease reports whether the work outlasts a lease that was never extended.

@@ -126,7 +126,9 @@ func (r row) shortest(all []search.Outcome, p Property) (best story.Story, found
 				continue
 			}
 		}
-		best, found = search.Bisect(r.Context(), st, 0, fails), true
+		s := search.Shrinker{Best: search.Outcome{Story: st}, Run: search.Play, Fails: fails}
+		s.Shorten(r.Context())
+		best, found = s.Best.Story, true
 	}
 	return best, found
 }

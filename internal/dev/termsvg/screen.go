@@ -1,6 +1,7 @@
 package termsvg
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -23,13 +24,7 @@ type style struct {
 
 // colors returns the colours that a cell shows.
 func (s style) colors() (text, behind string) {
-	text, behind = foreground, background
-	if s.text != "" {
-		text = s.text
-	}
-	if s.behind != "" {
-		behind = s.behind
-	}
+	text, behind = cmp.Or(s.text, foreground), cmp.Or(s.behind, background)
 	if s.reverse {
 		return behind, text
 	}

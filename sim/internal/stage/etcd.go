@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -93,11 +94,7 @@ func (b *etcdBackend) nextLease() etcdlock.LeaseID {
 func (b *etcdBackend) close() {}
 
 func (x *Stage) resourceNames() []string {
-	var names []string
-	for _, r := range x.Resources {
-		names = append(names, r.Name)
-	}
-	return names
+	return slicex.Map(x.Resources, func(r Resource) string { return r.Name })
 }
 
 // etcdRegister is a resource that is a key of the etcd that the locks live in.

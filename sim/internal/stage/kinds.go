@@ -1,8 +1,6 @@
 package stage
 
 import (
-	"slices"
-
 	casanti "github.com/lockstep-sim/lockstep/impl/caslock/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/consullock"
 	consulanti "github.com/lockstep-sim/lockstep/impl/consullock/antipattern"
@@ -21,6 +19,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/textbook/wrong"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	zkanti "github.com/lockstep-sim/lockstep/impl/zklock/antipattern"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Kind is a lock implementation that the parameter kind chooses.
@@ -217,10 +216,7 @@ var Kinds = []Kind{
 }
 
 func findKind(name string) *Kind {
-	if i := slices.IndexFunc(Kinds, func(k Kind) bool { return k.Name == name }); i >= 0 {
-		return &Kinds[i]
-	}
-	return nil
+	return slicex.FindPointer(Kinds, func(k *Kind) bool { return k.Name == name })
 }
 
 // on returns a builder for backends of type B.

@@ -28,10 +28,7 @@ var errEntered = errors.New("entered before")
 // together with the row.
 func (c *Client) enter(s *Step) error {
 	b := c.x.data.(*tableBackend)
-	rows, err := b.rows(b.db(c), c)
-	if err != nil {
-		return err
-	}
+	rows := b.rows(b.db(c), c)
 	ctx, entry := c.writing(ledgerTable), s.Args[0]
 	if !s.flag("once") {
 		return insertEntry(ctx, rows, entry)
@@ -53,10 +50,8 @@ func insertEntry(ctx context.Context, conn sqlfencing.Conn, entry string) error 
 // prepareLedger creates the tables of the ledger.
 func (b *tableBackend) prepareLedger() error {
 	return b.setUp(func(db *sql.DB) error {
-		rows, err := b.rows(db, nil)
-		if err == nil {
-			_, err = rows.Exec(background, "CREATE TABLE "+ledgerTable+" (id INTEGER PRIMARY KEY, entry TEXT NOT NULL)")
-		}
+		rows := b.rows(db, nil)
+		_, err := rows.Exec(background, "CREATE TABLE "+ledgerTable+" (id INTEGER PRIMARY KEY, entry TEXT NOT NULL)")
 		if err == nil {
 			err = sqlfencing.NewIdempotency(rows, ledgerRuns).CreateSchema(background)
 		}

@@ -58,11 +58,7 @@ func (c *Client) likes() (*likes.Service, error) {
 }
 
 func (b *tableBackend) service(db *sql.DB, c *Client) (*likes.Service, error) {
-	rows, err := b.rows(db, c)
-	if err != nil {
-		return nil, err
-	}
-	return likes.New(rows, b.x.cfg.defence)
+	return likes.New(b.rows(db, c), b.x.cfg.defence)
 }
 
 // prepareLikes creates the service's tables, as its installation would.

@@ -188,7 +188,7 @@ func ignoresPoll(x *Stage) bool {
 func cappedTimeout(x *Stage) string {
 	for _, r := range x.Roles {
 		for _, s := range r.Steps {
-			ttl := mustDuration(cmp.Or(s.Options["ttl"], s.Options["lease"], x.Params["ttl"]))
+			ttl := MustDuration(cmp.Or(s.Options["ttl"], s.Options["lease"], x.Params["ttl"]))
 			if s.Verb.tries && x.cfg.redis.RequestTimeout > ttl/3 {
 				return fmt.Sprintf("is cut to %v, a third of the TTL of %v, so that a lost request leaves time for another",
 					(ttl / 3).Round(time.Millisecond), ttl)

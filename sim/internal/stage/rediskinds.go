@@ -53,7 +53,7 @@ func (latch) TryAcquire(context.Context, string, ...lock.Option) (lock.Lease, er
 }
 
 func (c *Client) setLatch(s *Step, l latch) error {
-	_, err := l.Set(background, c.key(s), int(mustInteger(s.Args[0])))
+	_, err := l.Set(background, c.key(s), int(MustInteger(s.Args[0])))
 	return err
 }
 

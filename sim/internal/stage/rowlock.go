@@ -29,16 +29,12 @@ var dialects = map[string]dialect.Dialect{"postgres": dialect.Postgres(), "mysql
 
 // rowBackend is a database whose transactions lock rows.
 type rowBackend struct {
-	x          *Stage
-	assignment assignment
-	engine     *rowstore.DB
-	store      *sqlstore.Node
-	pool       *sqlstore.Pool // nil where every client has connections of its own
-	dbs        map[*Client]*sql.DB
+	sqlBackend
+	engine *rowstore.DB
 }
 
 func newRowStore(x *Stage, d assignment) (backend, error) {
-	b := &rowBackend{x: x, assignment: d, dbs: map[*Client]*sql.DB{}}
+	b := &rowBackend{sqlBackend: newSQLBackend(x, d)}
 	proc := x.newServer(d.store)
 	b.engine = rowstore.New(rowstore.Config{
 		Kind: dialects[d.store].Kind(), Idle: x.cfg.idleTimeout, IdleSession: x.cfg.idleTimeout, Pooler: x.cfg.pooler,
@@ -54,7 +50,7 @@ func newRowStore(x *Stage, d assignment) (backend, error) {
 	if n := x.cfg.pool; n > 0 {
 		b.pool = sqlstore.NewPool(n)
 	}
-	if err := b.prepare(); err != nil {
+	if err := b.setUp(b.prepare); err != nil {
 		b.close()
 		return nil, fmt.Errorf("preparing the tables: %w", err)
 	}
@@ -92,21 +88,10 @@ func (b *rowBackend) dataViews() (out []string) {
 	return out
 }
 
-// db returns the client's database handle.
-func (b *rowBackend) db(c *Client) *sql.DB {
-	switch {
-	case b.dbs[c] != nil:
-	case b.pool == nil:
-		b.dbs[c] = b.store.DB(c.Proc)
-	default:
-		b.dbs[c] = b.store.Pooled(c.Proc, b.pool)
-	}
-	return b.dbs[c]
-}
-
 // rows returns a client's handle for transactions. Zero tries means rowlock's default.
-func (b *rowBackend) rows(c *Client, tries int) (*rowlock.DB, error) {
-	return rowlock.New(b.db(c), rowlock.Config{Dialect: dialects[b.assignment.store], Clock: c.clk, Tries: tries, Rand: noJitter})
+func (b *rowBackend) rows(c *Client, tries int) *rowlock.DB {
+	cfg := rowlock.Config{Dialect: dialects[b.assignment.store], Clock: c.clk, Tries: tries, Rand: noJitter}
+	return must(rowlock.New(b.db(c), cfg))
 }
 
 func (b *rowBackend) nodes() []Node { return []Node{b.store} }
@@ -119,13 +104,6 @@ func (b *rowBackend) mutex(db *sql.DB, c *Client) (*rowlock.Mutex, error) {
 		cfg.Clock, cfg.NewOwner = c.clk, c.newOwner
 	}
 	return rowlock.NewMutex(db, cfg)
-}
-
-func (b *rowBackend) close() {
-	for _, db := range b.dbs {
-		_ = db.Close() // its connections are in memory: nothing can fail
-	}
-	b.store.Close()
 }
 
 // onDBSession adapts a session lock's constructor for [Kinds].

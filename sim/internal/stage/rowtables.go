@@ -9,19 +9,15 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // prepare creates the tables that the run uses and their initial rows.
-func (b *rowBackend) prepare() error {
-	db := b.store.DB(b.x.k.NewProcess("setup"))
-	defer db.Close() //nolint:errcheck // an in-memory connection: nothing can fail
-	rows, err := rowlock.New(db, rowlock.Config{Dialect: dialects[b.assignment.store]})
-	if err != nil {
-		return err
-	}
+func (b *rowBackend) prepare(db *sql.DB) error {
+	rows := must(rowlock.New(db, rowlock.Config{Dialect: dialects[b.assignment.store]}))
 	if err := b.prepareLocks(db); err != nil || !b.assignment.data {
 		return err
 	}
@@ -45,10 +41,7 @@ func (b *rowBackend) prepareLocks(db *sql.DB) error {
 
 // insertLocks runs a statement once for each lock, with the quoted key in the place of %s.
 func (x *Stage) insertLocks(engine interface{ Run(...string) error }, insert string) error {
-	var statements []string
-	for _, key := range x.Locks {
-		statements = append(statements, fmt.Sprintf(insert, quoted(key)))
-	}
+	statements := slicex.Map(x.Locks, func(key string) string { return fmt.Sprintf(insert, quoted(key)) })
 	return engine.Run(statements...)
 }
 
@@ -57,14 +50,11 @@ func (b *rowBackend) prepareStock(rows *rowlock.DB) error {
 	if b.x.OwnResources() || len(b.x.Resources) == 0 {
 		return nil
 	}
-	stock, err := rowlock.NewStock(rows, stockTable)
-	if err != nil {
-		return err
-	}
+	var err error
 	if !b.x.cfg.index {
 		err = b.engine.Run("CREATE TABLE " + stockTable + " (item TEXT NOT NULL, quantity BIGINT NOT NULL)")
 	} else {
-		err = stock.CreateSchema(background)
+		err = stockIn(rows).CreateSchema(background)
 	}
 	for _, r := range b.x.Resources {
 		if err == nil {
@@ -79,10 +69,8 @@ func (b *rowBackend) prepareCoupons(rows *rowlock.DB) error {
 	if n == 0 {
 		return nil
 	}
-	q, err := rowlock.NewQueue(rows, couponTable)
-	if err == nil {
-		err = q.CreateSchema(background)
-	}
+	q := must(rowlock.NewQueue(rows, couponTable))
+	err := q.CreateSchema(background)
 	for i := 1; i <= n && err == nil; i++ {
 		err = q.Put(background, fmt.Sprintf("coupon-%d", i))
 	}
@@ -103,10 +91,7 @@ type stockRow struct {
 }
 
 func (b *rowBackend) register(c *Client, name string) (register, error) {
-	rows, err := b.rows(c, 0)
-	if err != nil {
-		return nil, err
-	}
+	rows := b.rows(c, 0)
 	switch r := b.x.cfg.resource; r {
 	case "stock":
 		return &stockRow{rows, name}, nil

@@ -21,7 +21,7 @@ const seatView = `SELECT 'seat', 'free', NULL, 'free', NULL FROM seats WHERE hol
 // book sells the seat to the client, whose name is its order.
 func (c *Client) book(s *Step) error {
 	db, sale := c.x.data.(*tableBackend).db(c), &trace.Write{Name: "seat", Value: c.Name}
-	pay := &payment{c: c, account: c.resources[s.Args[0]], takes: mustDuration(s.Args[1]), sale: sale}
+	pay := &payment{c: c, account: c.resources[s.Args[0]], takes: MustDuration(s.Args[1]), sale: sale}
 	ctx := sqlstore.Writing(background, "seats", sale)
 	if !s.flag("by-lock") {
 		return seats.Book(ctx, db, seat, c.Name, c.x.cfg.ttl, pay)

@@ -35,11 +35,7 @@ func newSharedOwner(b *tableBackend, c *Client) (lock.Locker, error) {
 
 func newReleaseByCommit(b *tableBackend, c *Client) (lock.Locker, error) {
 	record, err := b.record(b.db(c), c)
-	if err != nil {
-		return nil, err
-	}
-	rows, err := b.rows(b.db(c), c)
-	return rowanti.ReleaseByCommit{DB: rows, Record: record}, err
+	return rowanti.ReleaseByCommit{DB: b.rows(b.db(c), c), Record: record}, err
 }
 
 func (b *tableBackend) record(db *sql.DB, c *Client) (*rowlock.Record, error) {
@@ -51,9 +47,9 @@ func (b *tableBackend) record(db *sql.DB, c *Client) (*rowlock.Record, error) {
 }
 
 // rows returns a client's handle for transactions.
-func (b *tableBackend) rows(db *sql.DB, c *Client) (*rowlock.DB, error) {
+func (b *tableBackend) rows(db *sql.DB, c *Client) *rowlock.DB {
 	cfg := b.config(c)
-	return rowlock.New(db, rowlock.Config{Dialect: cfg.Dialect, Clock: cfg.Clock, Rand: cfg.Rand})
+	return must(rowlock.New(db, rowlock.Config{Dialect: cfg.Dialect, Clock: cfg.Clock, Rand: cfg.Rand}))
 }
 
 // prepareRecords creates the record tables and a free row for each lock.
@@ -68,14 +64,6 @@ func (b *tableBackend) prepareRecords() error {
 		}
 		return err
 	})
-}
-
-// setUp runs setup statements, which take no time and do not appear in the
-// timeline.
-func (b *tableBackend) setUp(do func(*sql.DB) error) error {
-	db := b.store.DB(b.x.k.NewProcess("setup"))
-	defer db.Close() //nolint:errcheck // an in-memory connection: nothing can fail
-	return do(db)
 }
 
 // instance returns the service that a client belongs to: its name without the number.

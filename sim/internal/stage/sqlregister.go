@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
 	fencinganti "github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing/antipattern"
 	"github.com/lockstep-sim/lockstep/impl/likes"
+	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	sqlanti "github.com/lockstep-sim/lockstep/impl/sqllock/antipattern"
 	"github.com/lockstep-sim/lockstep/sim/store/resource"
@@ -77,42 +78,25 @@ func (x *Stage) sqlViews() (views []string) {
 	return views
 }
 
-// sqlData reads and writes a resource in the database, in one of the ways of the parameter resource.
-type sqlData interface {
-	// write stores a value that was computed from the last read.
-	write(ctx context.Context, value int64) error
-	read(ctx context.Context) (int64, error)
-}
-
 // sqlRegister is a resource that is a row of the database.
 type sqlRegister struct {
-	name string
-	data sqlData
+	name    string
+	way     string // of reading and writing: the value of the parameter resource
+	rows    *rowlock.DB
+	data    sqllock.Versioned[int64]
+	guard   sqllock.Versioned[string]
+	version int64 // of the value that was read last
 }
 
 func (b *tableBackend) register(c *Client, name string) (register, error) {
-	data, err := b.data(c, name)
-	return &sqlRegister{name, data}, err
-}
-
-func (b *tableBackend) data(c *Client, name string) (sqlData, error) {
-	db := b.db(c)
-	versions := versions{name: name, correct: versioned[int64](b, c, db, dataTable, "value")}
-	switch b.x.cfg.resource {
-	case "versioned":
-		return &versions, nil
-	case "unversioned":
-		return &unversioned{versions, sqlanti.Unversioned[int64]{Versioned: versions.correct}}, nil
-	case "version-elsewhere":
-		return &versionElsewhere{versions, sqlanti.VersionElsewhere[int64]{
-			Data: sqlanti.Unversioned[int64]{Versioned: versions.correct},
-			Lock: versioned[string](b, c, db, guardTable, "note"),
-		}}, nil
-	case "upsert":
-		rows, err := b.rows(db, c)
-		return &upsert{name, sqlfencing.NewResource(rows, dataTable), fencinganti.PlainUpsert{Conn: rows, Table: dataTable}}, err
+	db, way := b.db(c), b.x.cfg.resource
+	if resourceBackends[way] != inTables {
+		return nil, fmt.Errorf("resource=%s: no resource of a database", way)
 	}
-	return nil, fmt.Errorf("resource=%s: no resource of a database", b.x.cfg.resource)
+	return &sqlRegister{
+		name: name, way: way, rows: b.rows(db, c),
+		data: versioned[int64](b, c, db, dataTable, "value"), guard: versioned[string](b, c, db, guardTable, "note"),
+	}, nil
 }
 
 func versioned[T any](b *tableBackend, c *Client, db *sql.DB, table, value string) sqllock.Versioned[T] {
@@ -122,14 +106,40 @@ func versioned[T any](b *tableBackend, c *Client, db *sql.DB, table, value strin
 	}
 }
 
-func (r *sqlRegister) Read(ctx context.Context, _ resource.Writer) (int64, error) {
-	return r.data.read(ctx)
+func (r *sqlRegister) Read(ctx context.Context, _ resource.Writer) (value int64, err error) {
+	switch r.way {
+	case "upsert":
+		return sqlfencing.NewResource(r.rows, dataTable).Read(ctx, r.name)
+	case "version-elsewhere":
+		if _, r.version, err = r.guard.Read(ctx, r.name); err != nil {
+			return 0, err
+		}
+		value, _, err = r.data.Read(ctx, r.name)
+	default:
+		value, r.version, err = r.data.Read(ctx, r.name)
+	}
+	return value, err
+}
+
+// write stores a value that was computed from the last read.
+func (r *sqlRegister) write(ctx context.Context, value int64) error {
+	unversioned := sqlanti.Unversioned[int64]{Versioned: r.data}
+	switch r.way {
+	case "versioned": // writes only if the row still has the version that was read
+		return r.data.Write(ctx, r.name, value, r.version)
+	case "unversioned": // ignores the version
+		return unversioned.Write(ctx, r.name, value, r.version)
+	case "version-elsewhere": // checks the version of another row
+		return sqlanti.VersionElsewhere[int64]{Data: unversioned, Lock: r.guard}.Write(ctx, r.name, r.name, value, r.version)
+	default: // upsert inserts the row or overwrites it
+		return fencinganti.PlainUpsert{Conn: r.rows, Table: dataTable}.Write(ctx, r.name, value, 0)
+	}
 }
 
 func (r *sqlRegister) Write(ctx context.Context, u resource.Update, w resource.Writer) error {
 	ctx, note := r.writing(ctx, w)
 	note.From, note.Value = u.From, strconv.FormatInt(u.Value, 10)
-	return r.data.write(ctx, u.Value)
+	return r.write(ctx, u.Value)
 }
 
 // Add reads, computes and writes in separate steps, so that updates can get lost.
@@ -140,76 +150,19 @@ func (r *sqlRegister) Add(ctx context.Context, delta int64, w resource.Writer) (
 		note.From, note.Value = strconv.FormatInt(old, 10), strconv.FormatInt(value, 10)
 		return value, nil
 	}
-	if v, ok := r.data.(*versions); ok { // it retries after a conflict
-		err = v.correct.Change(ctx, v.name, compute)
+	if r.way == "versioned" { // it retries after a conflict
+		err = r.data.Change(ctx, r.name, compute)
 		return value, err
 	}
-	old, err := r.data.read(ctx)
+	old, err := r.Read(ctx, w)
 	if err != nil {
 		return 0, err
 	}
 	value, _ = compute(old)
-	return value, r.data.write(ctx, value)
+	return value, r.write(ctx, value)
 }
 
 func (r *sqlRegister) writing(ctx context.Context, w resource.Writer) (context.Context, *trace.Write) {
 	note := &trace.Write{Name: r.name, Grant: grantOf(w)}
 	return sqlstore.Writing(ctx, dataTable, note), note
-}
-
-// versions writes only if the row still has the version that was read.
-type versions struct {
-	name    string
-	correct sqllock.Versioned[int64]
-	version int64 // of the value that was read last
-}
-
-func (v *versions) read(ctx context.Context) (value int64, err error) {
-	value, v.version, err = v.correct.Read(ctx, v.name)
-	return value, err
-}
-
-func (v *versions) write(ctx context.Context, value int64) error {
-	return v.correct.Write(ctx, v.name, value, v.version)
-}
-
-// unversioned ignores the version.
-type unversioned struct {
-	versions
-	faulty sqlanti.Unversioned[int64]
-}
-
-func (u *unversioned) write(ctx context.Context, value int64) error {
-	return u.faulty.Write(ctx, u.name, value, u.version)
-}
-
-// versionElsewhere checks the version of another row.
-type versionElsewhere struct {
-	versions
-	faulty sqlanti.VersionElsewhere[int64]
-}
-
-func (v *versionElsewhere) read(ctx context.Context) (value int64, err error) {
-	if _, v.version, err = v.faulty.Lock.Read(ctx, v.name); err != nil {
-		return 0, err
-	}
-	value, _, err = v.correct.Read(ctx, v.name)
-	return value, err
-}
-
-func (v *versionElsewhere) write(ctx context.Context, value int64) error {
-	return v.faulty.Write(ctx, v.name, v.name, value, v.version)
-}
-
-// upsert inserts the row or overwrites it.
-type upsert struct {
-	name    string
-	correct *sqlfencing.Resource
-	faulty  fencinganti.PlainUpsert
-}
-
-func (u *upsert) read(ctx context.Context) (int64, error) { return u.correct.Read(ctx, u.name) }
-
-func (u *upsert) write(ctx context.Context, value int64) error {
-	return u.faulty.Write(ctx, u.name, value, 0)
 }

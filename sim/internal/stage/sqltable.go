@@ -57,11 +57,8 @@ type database interface {
 
 // tableBackend is one database with a table of locks, the data of the run, or both.
 type tableBackend struct {
-	x          *Stage
-	assignment assignment
-	engine     database
-	store      *sqlstore.Node
-	dbs        map[*Client]*sql.DB
+	sqlBackend
+	engine database
 }
 
 // openDatabase returns the engine of a store with lock tables.
@@ -85,7 +82,7 @@ func newTableStore(x *Stage, d assignment) (backend, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &tableBackend{x: x, assignment: d, engine: engine, dbs: map[*Client]*sql.DB{}}
+	b := &tableBackend{newSQLBackend(x, d), engine}
 	cfg := sqlstore.Config{Locks: d.locks, Owner: x.owners.recorded}
 	if d.data {
 		cfg.Views, cfg.Rows = x.sqlViews(), x.sqlViews()
@@ -168,14 +165,6 @@ func (b *tableBackend) config(c *Client) sqllock.Config {
 	return cfg
 }
 
-// db returns the client's database handle.
-func (b *tableBackend) db(c *Client) *sql.DB {
-	if b.dbs[c] == nil {
-		b.dbs[c] = b.store.DB(c.Proc)
-	}
-	return b.dbs[c]
-}
-
 // tableNode is a database server whose locks are the rows of a table.
 type tableNode struct {
 	sqlstore.Killable
@@ -196,11 +185,4 @@ func (b *tableBackend) nodes() []Node {
 	default:
 		return []Node{tableNode{server, lockTable}}
 	}
-}
-
-func (b *tableBackend) close() {
-	for _, db := range b.dbs {
-		_ = db.Close() // its connections are in memory: nothing can fail
-	}
-	b.store.Close()
 }

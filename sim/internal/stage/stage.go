@@ -13,6 +13,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -129,12 +130,7 @@ func (x *Stage) Close() {
 
 // Node returns the named node of either store, or nil.
 func (x *Stage) Node(name string) Node {
-	for _, n := range append(x.backend.nodes(), x.data.nodes()...) {
-		if n.Name() == name {
-			return n
-		}
-	}
-	return nil
+	return slicex.Find(append(x.backend.nodes(), x.data.nodes()...), func(n Node) bool { return n.Name() == name })
 }
 
 func (x *Stage) newServer(name string) *kernel.Process {
@@ -154,12 +150,7 @@ func (x *Stage) Pausable(node string) *kernel.Process {
 
 // Client returns the named client, or nil.
 func (x *Stage) Client(name string) *Client {
-	for _, c := range x.Clients {
-		if c.Name == name {
-			return c
-		}
-	}
-	return nil
+	return slicex.Find(x.Clients, func(c *Client) bool { return c.Name == name })
 }
 
 // Latency returns the one-way message delay.
@@ -173,26 +164,21 @@ func (x *Stage) Checks() check.Setup {
 // Actors returns the lanes of the timeline: half of the clients, the store, the other
 // clients, the resources. In this order arrows cross few lanes.
 func (x *Stage) Actors() []trace.Actor {
-	var clients, nodes, resources []trace.Actor
-	for _, r := range x.Roles {
-		clients = append(clients, trace.Actor{Name: r.Name, Role: trace.RoleClient})
-	}
-	for _, name := range x.servers() {
-		nodes = append(nodes, trace.Actor{Name: name, Role: trace.RoleStore})
-	}
-	for _, name := range x.sentinels() {
-		nodes = append(nodes, trace.Actor{Name: name, Role: trace.RoleMonitor})
-	}
+	clients := slicex.Map(x.Roles, func(r Role) trace.Actor { return trace.Actor{Name: r.Name, Role: trace.RoleClient} })
+	nodes := append(lanes(trace.RoleStore, x.servers()...), lanes(trace.RoleMonitor, x.sentinels()...)...)
+	var resources []trace.Actor
 	if x.dataApart() { // it has no say in who owns a lock
-		resources = append(resources, trace.Actor{Name: x.dataModel.store, Role: trace.RoleResource})
+		resources = lanes(trace.RoleResource, x.dataModel.store)
 	}
 	if x.OwnResources() {
-		for _, r := range x.Resources {
-			resources = append(resources, trace.Actor{Name: r.Name, Role: trace.RoleResource})
-		}
+		resources = append(resources, lanes(trace.RoleResource, x.resourceNames()...)...)
 	}
 	half := (len(clients) + 1) / 2
 	return slices.Concat(clients[:half], nodes, clients[half:], resources)
+}
+
+func lanes(role trace.Role, names ...string) []trace.Actor {
+	return slicex.Map(names, func(name string) trace.Actor { return trace.Actor{Name: name, Role: role} })
 }
 
 // uses reports whether any client has a step with one of the verbs.

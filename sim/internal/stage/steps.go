@@ -32,7 +32,7 @@ func (c *Client) ask(ctx context.Context, s *Step, method func(lock.Locker, cont
 
 func (c *Client) withTimeout(s *Step) (context.Context, context.CancelFunc) {
 	if v, ok := s.Options["timeout"]; ok {
-		return c.clk.WithTimeout(background, mustDuration(v))
+		return c.clk.WithTimeout(background, MustDuration(v))
 	}
 	return context.WithCancel(background)
 }
@@ -43,10 +43,10 @@ func (c *Client) lockOptions(s *Step) []lock.Option {
 		out = append(out, lock.WithOwner(c.Name))
 	}
 	if v, ok := s.Options["ttl"]; ok {
-		out = append(out, lock.WithTTL(mustDuration(v)))
+		out = append(out, lock.WithTTL(MustDuration(v)))
 	}
 	if v, ok := s.Options["lease"]; ok {
-		out = append(out, lock.WithFixedLease(mustDuration(v)))
+		out = append(out, lock.WithFixedLease(MustDuration(v)))
 	}
 	return out
 }
@@ -97,7 +97,7 @@ func (c *Client) work(s *Step) error {
 // workUntil works for the step's duration. If ctx ends first, it returns the cause.
 func (c *Client) workUntil(ctx context.Context, s *Step) error {
 	switch {
-	case c.clk.Sleep(ctx, mustDuration(s.Args[0])) != nil:
+	case c.clk.Sleep(ctx, MustDuration(s.Args[0])) != nil:
 		return context.Cause(ctx)
 	case s.flag("fail"):
 		return errWorkFailed
@@ -111,7 +111,7 @@ var errWorkFailed = errors.New("the work failed")
 func (c *Client) do(s *Step) error {
 	c.pruneGrants()
 	return lock.Do(background, recordingLocker{c}, c.key(s), func(ctx context.Context) error {
-		return c.innerWork(mustDuration(s.Args[0]), func() error { return c.workUntil(ctx, s) })
+		return c.innerWork(MustDuration(s.Args[0]), func() error { return c.workUntil(ctx, s) })
 	})
 }
 
@@ -143,6 +143,6 @@ func (*Client) closeSession(_ *Step, l io.Closer) error { return l.Close() }
 
 // cleanUp runs the job that deletes unused rows from the lock table.
 func (c *Client) cleanUp(s *Step, job cleaner) error {
-	_, err := job.CleanUp(background, mustDuration(s.Args[0]))
+	_, err := job.CleanUp(background, MustDuration(s.Args[0]))
 	return err
 }

@@ -17,7 +17,7 @@ func (c *Client) press(s *Step) error {
 		like.User = by
 	}
 	insert := func(ctx context.Context, _ postLike) (struct{}, error) {
-		d := mustDuration(s.Args[1])
+		d := MustDuration(s.Args[1])
 		return struct{}{}, c.innerWork(d, func() error { return c.clk.Sleep(ctx, d) })
 	}
 	c.pruneGrants()

@@ -19,7 +19,7 @@ func (c *Client) write(s *Step) error {
 	if err != nil {
 		return err
 	}
-	name, value := s.Args[0], mustInteger(s.Args[1])
+	name, value := s.Args[0], MustInteger(s.Args[1])
 	err = c.resources[name].Write(background, resource.Update{Value: value, From: c.known[name]}, w)
 	return c.remember(name, value, err)
 }
@@ -40,7 +40,7 @@ func (c *Client) take(s *Step) error {
 	return c.add(s.Args[0], -1)
 }
 
-func (c *Client) change(s *Step) error { return c.add(s.Args[0], mustInteger(s.Args[1])) }
+func (c *Client) change(s *Step) error { return c.add(s.Args[0], MustInteger(s.Args[1])) }
 
 func (c *Client) add(name string, delta int64) error {
 	w, err := c.writer()

@@ -15,28 +15,18 @@ var errRefused = errors.New("refused")
 
 // rowsOf returns the client's handle for transactions. Zero tries means rowlock's
 // default.
-func (c *Client) rowsOf(tries int) (*rowlock.DB, error) {
-	return c.x.data.(*rowBackend).rows(c, tries)
-}
+func (c *Client) rowsOf(tries int) *rowlock.DB { return c.x.data.(*rowBackend).rows(c, tries) }
 
 // stockRows is like rowsOf, but fails unless the database keeps the resources.
 func (c *Client) stockRows(tries int) (*rowlock.DB, error) {
-	rows, err := c.rowsOf(tries)
-	if err == nil && c.x.OwnResources() {
-		err = cannot("the resources are not in this store: resource=stock puts them there")
+	if c.x.OwnResources() {
+		return nil, cannot("the resources are not in this store: resource=stock puts them there")
 	}
-	return rows, err
+	return c.rowsOf(tries), nil
 }
 
-// stock returns the client's handle on the stock table, and the one for transactions beneath it.
-func (c *Client) stock() (*rowlock.Stock, *rowlock.DB, error) {
-	rows, err := c.stockRows(0)
-	if err != nil {
-		return nil, nil, err
-	}
-	stock, err := rowlock.NewStock(rows, stockTable)
-	return stock, rows, err
-}
+// stockIn returns a handle on the stock table.
+func stockIn(rows *rowlock.DB) *rowlock.Stock { return must(rowlock.NewStock(rows, stockTable)) }
 
 // waits returns how the step waits for a locked row.
 func (c *Client) waits(s *Step) rowlock.Wait {
@@ -47,7 +37,7 @@ func (c *Client) waits(s *Step) rowlock.Wait {
 		return rowlock.SkipLocked()
 	}
 	if v, ok := s.Options["wait"]; ok {
-		return rowlock.Within(mustDuration(v))
+		return rowlock.Within(MustDuration(v))
 	}
 	return rowlock.Wait{}
 }
@@ -58,21 +48,21 @@ func (c *Client) buy(s *Step) error {
 	err := c.buyOnce(s)
 	pause, again := s.Options["retry"]
 	for again && errors.Is(err, rowlock.ErrBusy) {
-		_ = c.clk.Sleep(background, mustDuration(pause)) // the context is never cancelled
+		_ = c.clk.Sleep(background, MustDuration(pause)) // the context is never cancelled
 		err = c.buyOnce(s)
 	}
 	return err
 }
 
 func (c *Client) buyOnce(s *Step) error {
-	stock, rows, err := c.stock()
+	rows, err := c.stockRows(0)
 	if err != nil {
 		return err
 	}
-	item := s.Args[0]
+	stock, item := stockIn(rows), s.Args[0]
 	switch work, works := s.Options["work"]; {
 	case works:
-		return buySlowly(c, rows, item, mustDuration(work), c.waits(s))
+		return buySlowly(c, rows, item, MustDuration(work), c.waits(s))
 	case s.flag("in-one"):
 		return stock.DeductInOne(background, item, 1)
 	case s.flag("one-answer"):
@@ -108,7 +98,7 @@ func buySlowly(c *Client, rows *rowlock.DB, item string, work time.Duration, w r
 // buyEither takes the first of two items that is available at once.
 func (c *Client) buyEither(s *Step) error {
 	items := []string{s.Args[0], s.Args[1]}
-	stock, rows, err := c.stock()
+	rows, err := c.stockRows(0)
 	if err != nil {
 		return err
 	}
@@ -116,7 +106,7 @@ func (c *Client) buyEither(s *Step) error {
 		_, err := rowanti.NoSavepoint{DB: c.x.data.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}.DeductEither(background, items)
 		return err
 	}
-	_, err = stock.DeductEither(background, items, 1)
+	_, err = stockIn(rows).DeductEither(background, items, 1)
 	return err
 }
 
@@ -130,27 +120,20 @@ func (c *Client) move(s *Step) error {
 		}
 		return rowanti.CallOrder{DB: rows, Table: stockTable}.Move(background, from, to, 1)
 	}
-	stock, _, err := c.stock()
+	rows, err := c.stockRows(0)
 	if err != nil {
 		return err
 	}
-	return stock.Move(background, from, to, 1, c.waits(s))
+	return stockIn(rows).Move(background, from, to, 1, c.waits(s))
 }
 
 // takeCoupons takes up to N coupons out of the queue.
 func (c *Client) takeCoupons(s *Step) error {
-	rows, err := c.rowsOf(0)
-	if err != nil {
-		return err
-	}
 	if c.x.cfg.coupons == 0 {
 		return cannot("there are none: the parameter coupons says how many")
 	}
-	q, err := rowlock.NewQueue(rows, couponTable)
-	if err != nil {
-		return err
-	}
-	taken, err := q.Take(background, c.Name, int(mustInteger(s.Args[0])), c.waits(s))
+	q := must(rowlock.NewQueue(c.rowsOf(0), couponTable))
+	taken, err := q.Take(background, c.Name, int(MustInteger(s.Args[0])), c.waits(s))
 	if err == nil && len(taken) == 0 {
 		err = rowlock.ErrSoldOut
 	}
@@ -159,11 +142,7 @@ func (c *Client) takeCoupons(s *Step) error {
 
 // claim writes the client into a row that need not exist yet.
 func (c *Client) claim(s *Step) error {
-	rows, err := c.rowsOf(1)
-	if err != nil {
-		return err
-	}
-	mine, err := rowanti.AbsentRow{DB: rows, Table: claimTable}.Claim(background, c.key(s), c.Name)
+	mine, err := rowanti.AbsentRow{DB: c.rowsOf(1), Table: claimTable}.Claim(background, c.key(s), c.Name)
 	if err == nil && !mine {
 		err = fmt.Errorf("%s: %w", c.key(s), errRefused)
 	}

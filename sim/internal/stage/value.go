@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Type is the type of an argument, an option or a parameter.
@@ -47,11 +50,11 @@ type Value struct {
 }
 
 func duration(least time.Duration, set func(*config, time.Duration)) Value {
-	return Value{Type: TypeDuration, Least: least, apply: func(c *config, s string) { set(c, mustDuration(s)) }}
+	return Value{Type: TypeDuration, Least: least, apply: func(c *config, s string) { set(c, MustDuration(s)) }}
 }
 
 func integer(from, to int64, set func(*config, int64)) Value {
-	return Value{Type: TypeInteger, From: from, To: to, apply: func(c *config, s string) { set(c, mustInteger(s)) }}
+	return Value{Type: TypeInteger, From: from, To: to, apply: func(c *config, s string) { set(c, MustInteger(s)) }}
 }
 
 // word accepts one of the words and passes it on unchanged.
@@ -67,10 +70,7 @@ type choice[T any] struct {
 
 // oneOf accepts the word of a choice and passes on its meaning.
 func oneOf[T any](set func(*config, T), choices []choice[T]) Value {
-	var words []string
-	for _, c := range choices {
-		words = append(words, c.word)
-	}
+	words := slicex.Map(choices, func(c choice[T]) string { return c.word })
 	return word(func(c *config, s string) { set(c, choices[slices.Index(words, s)].meaning) }, words...)
 }
 
@@ -78,11 +78,21 @@ func onOff(set func(*config, bool)) Value {
 	return oneOf(set, []choice[bool]{{"on", true}, {"off", false}})
 }
 
-// mustDuration and mustInteger convert values that the parser has checked.
-func mustDuration(s string) time.Duration { return must(time.ParseDuration(s)) }
+// Resolve returns text or, if it has the form $name, the value of that parameter.
+func Resolve(text string, params map[string]string) string {
+	if name, isRef := strings.CutPrefix(text, "$"); isRef {
+		return params[name]
+	}
+	return text
+}
 
-func mustInteger(s string) int64 { return must(strconv.ParseInt(s, 10, 64)) }
+// MustDuration converts a duration that the parser has checked.
+func MustDuration(s string) time.Duration { return must(time.ParseDuration(s)) }
 
+// MustInteger converts an integer that the parser has checked.
+func MustInteger(s string) int64 { return must(strconv.ParseInt(s, 10, 64)) }
+
+// must is for calls that cannot fail, because their arguments are constant or checked.
 func must[T any](v T, err error) T {
 	if err != nil {
 		panic(fmt.Sprintf("unchecked value: %v", err))

@@ -3,6 +3,7 @@ package stage
 import (
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -39,12 +40,7 @@ func (v *Verb) Last() bool { return v.end != "" }
 
 // FindVerb returns the named verb, or nil.
 func FindVerb(name string) *Verb {
-	for i := range Verbs {
-		if Verbs[i].Name == name {
-			return &Verbs[i]
-		}
-	}
-	return nil
+	return slicex.FindPointer(Verbs, func(v *Verb) bool { return v.Name == name })
 }
 
 // Options that several verbs share.

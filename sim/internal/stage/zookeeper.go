@@ -8,7 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
-	"github.com/lockstep-sim/lockstep/sim/kernel"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
@@ -38,16 +38,9 @@ type zkBackend struct {
 
 func newZooKeeper(x *Stage, _ assignment) (backend, error) {
 	b := &zkBackend{x: x}
-	var procs []*kernel.Process
-	for _, name := range x.Nodes {
-		procs = append(procs, x.newServer(name))
-	}
+	procs := slicex.Map(x.Nodes, x.newServer)
 	b.store = zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
-	var queues []string
-	for _, key := range x.Locks {
-		queues = append(queues, x.zkParent(key))
-	}
-	return b, b.store.Prepare(queues, x.cfg.sequence)
+	return b, b.store.Prepare(slicex.Map(x.Locks, x.zkParent), x.cfg.sequence)
 }
 
 // zkParent returns the node under which a lock's clients create theirs. It exists when a run begins.
@@ -65,11 +58,8 @@ func (x *Stage) zkParent(lock string) string {
 // zkShown returns a path as the record shows it.
 func zkShown(p string) string { return strings.TrimPrefix(path.Join("/", p), zkBase+"/") }
 
-func (b *zkBackend) nodes() (out []Node) {
-	for _, name := range b.x.Nodes {
-		out = append(out, b.store.Node(name))
-	}
-	return out
+func (b *zkBackend) nodes() []Node {
+	return slicex.Map(b.x.Nodes, func(name string) Node { return b.store.Node(name) })
 }
 
 func (b *zkBackend) close() {}

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 )
@@ -19,9 +20,6 @@ var errBroken = errors.New("the connection to consul is broken")
 
 // errRefused is a client's error for a dead server.
 var errRefused = &net.OpError{Op: "dial", Net: "tcp", Err: errors.New("connection refused")}
-
-// errOver refuses the requests of unwinding tasks.
-var errOver = errors.New("the run is over")
 
 // anyToken keeps the client from reading a token from the environment. The server ignores
 // it.
@@ -71,7 +69,7 @@ func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	case err != nil:
 		return nil, err
 	case t.node.net.Kernel().Closing():
-		return nil, errOver
+		return nil, simserver.ErrOver
 	case r.Context().Err() != nil:
 		return nil, r.Context().Err()
 	}

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/sim/internal/memo"
-
 	"github.com/hashicorp/consul/api"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/memo"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -163,19 +163,12 @@ func entryText(resp *http.Response, body []byte) string {
 	if len(pairs) == 0 {
 		return "none at " + resp.Header.Get(indexHeader)
 	}
-	var parts []string
-	for _, p := range pairs {
-		parts = append(parts, pairText(p))
-	}
-	return strings.Join(parts, ", ")
+	return strings.Join(slicex.Map(pairs, pairText), ", ")
 }
 
 func checkOutcome(body []byte) string {
 	answer := decodeTxnAnswer(string(body))
-	var parts []string
-	for _, r := range answer.Results {
-		parts = append(parts, pairText(r.KV))
-	}
+	parts := slicex.Map(answer.Results, func(r *api.TxnResult) string { return pairText(r.KV) })
 	return strings.Join(parts, ", ")
 }
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/consul/api"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -60,7 +60,7 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, cfg C
 		sessions: map[string]trace.SessionChange{}, truths: ledger.Truths{},
 	}
 	n.store = consul.NewStore(consul.Options{
-		Clock: serverClock{proc.Clock(), n.afterTimer}, Node: proc.Name(), MinTTL: cfg.MinTTL,
+		Clock: simserver.Clock{Clock: proc.Clock(), AfterTimer: n.afterTimer}, Node: proc.Name(), MinTTL: cfg.MinTTL,
 		NewID:  n.nextSession,
 		Jitter: func(time.Duration) time.Duration { return 0 },
 	})
@@ -72,19 +72,6 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, cfg C
 
 // Name returns the name of the node's process, which is its lane in the timeline.
 func (n *Node) Name() string { return n.proc.Name() }
-
-// serverClock calls after whenever one of the server's timers has fired.
-type serverClock struct {
-	clock.Clock
-	after func()
-}
-
-func (c serverClock) AfterFunc(d time.Duration, f func()) clock.Timer {
-	return c.Clock.AfterFunc(d, func() {
-		f()
-		c.after()
-	})
-}
 
 // nextSession names a session after its client; a real server uses a UUID.
 func (n *Node) nextSession() string {

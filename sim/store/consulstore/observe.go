@@ -16,17 +16,13 @@ import (
 // settle adds the unrecorded changes to e.
 func (n *Node) settle(e *trace.Event) {
 	entries, _, _ := n.store.List(context.Background(), "", consul.Query{}) // fails only where the server is closed
-	n.settleKeys(e, entries)
-	n.settleSessions(e, entries)
-	n.judge(e, entries)
-}
-
-func (n *Node) settleKeys(e *trace.Event, entries api.KVPairs) {
 	now := ledger.Keys{}
 	for _, p := range entries {
 		now[p.Key] = n.describeKey(p)
 	}
 	n.keys.Settle(e, n.Name(), now)
+	n.settleSessions(e, entries)
+	n.judge(e, entries)
 }
 
 // describeKey returns the state of one key. A held key expires with its session.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore/model"
@@ -16,9 +17,6 @@ import (
 
 // errBroken is a client's error for a broken connection.
 var errBroken = errors.New("the connection to etcd is broken")
-
-// errOver refuses the requests of unwinding tasks.
-var errOver = errors.New("the run is over")
 
 // A client pings a connection that has been silent for pingAfter, and gives it up after
 // another pingTimeout. These are the settings of impl/drivers/etcd.
@@ -106,7 +104,7 @@ func (c *Client) broken(link *network.Link) {
 // event's reply and effects.
 func (c *Client) send(ctx context.Context, r *network.Request, execute func(*trace.Event) error) error {
 	if c.node.net.Kernel().Closing() {
-		return errOver
+		return simserver.ErrOver
 	}
 	if err := ctx.Err(); err != nil {
 		return err
@@ -133,13 +131,13 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindExec, Text: r.Text, Peer: c.proc.Name(), Msg: r.ID}
 	err := execute(&e)
-	if errors.Is(err, model.ErrEnding) {
+	switch {
+	case errors.Is(err, model.ErrEnding):
 		n.ending = append(n.ending, func() { c.arrive(link, r, pending, execute) })
 		return
-	}
-	if errors.Is(err, etcdlock.ErrLeaseNotFound) {
+	case errors.Is(err, etcdlock.ErrLeaseNotFound):
 		e.Reply = "lease not found"
-	} else if err != nil {
+	case err != nil:
 		e.Reply = err.Error()
 	}
 	n.settle(&e)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // command returns the name by which faults and counters find a transaction: TXN, or the verb of
@@ -34,10 +35,7 @@ func describe(txn etcdlock.Txn) string {
 		about = c.Key
 		text += condition(c) + " "
 	}
-	var parts []string
-	for _, o := range txn.Then {
-		parts = append(parts, operation(o, about))
-	}
+	parts := slicex.Map(txn.Then, func(o etcdlock.Op) string { return operation(o, about) })
 	return strings.TrimSpace(text + strings.Join(parts, ", "))
 }
 

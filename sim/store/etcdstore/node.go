@@ -2,11 +2,11 @@ package etcdstore
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -89,12 +89,7 @@ func (n *Node) Kill() {
 }
 
 // StartsFrom accepts only "log", because etcd logs every write before it answers.
-func (*Node) StartsFrom(state string) error {
-	if state != "log" {
-		return fmt.Errorf("etcd starts from its log, not from %q", state)
-	}
-	return nil
-}
+func (*Node) StartsFrom(state string) error { return simserver.OnlyFromLog("etcd", state) }
 
 // Restart starts the node again. All leases begin anew.
 func (n *Node) Restart(state string) error {
@@ -143,8 +138,8 @@ func (n *Node) now() time.Duration { return n.proc.Now().Sub(kernel.Epoch) }
 
 // schedule sets the timers for expiry and for watches from the past.
 func (n *Node) schedule() {
-	n.cancel(&n.expiry)
-	n.cancel(&n.resync)
+	n.net.Kernel().Cancel(n.expiry)
+	n.net.Kernel().Cancel(n.resync)
 	if n.killed {
 		return
 	}
@@ -156,13 +151,6 @@ func (n *Node) schedule() {
 	}
 }
 
-func (n *Node) cancel(e **kernel.Event) {
-	if *e != nil {
-		n.net.Kernel().Cancel(*e)
-		*e = nil
-	}
-}
-
 // at calls do at the first multiple of every that is not before t on the node's clock.
 func (n *Node) at(t, every time.Duration, do func(turn time.Duration)) *kernel.Event {
 	turn := (t + every - 1).Truncate(every)
@@ -171,7 +159,6 @@ func (n *Node) at(t, every time.Duration, do func(turn time.Duration)) *kernel.E
 
 // expire revokes the expired leases.
 func (n *Node) expire(turn time.Duration) {
-	n.expiry = nil
 	ids := n.machine.Expire(turn)
 	n.ended(trace.NewFact("leases-expire", leases(ids)), ids)
 }
@@ -194,7 +181,6 @@ func (n *Node) ended(how trace.Fact, ids []etcdlock.LeaseID) {
 
 // catchUp serves the watches that began in the past.
 func (n *Node) catchUp(time.Duration) {
-	n.resync = nil
 	n.machine.Resync()
 	n.push()
 	n.schedule()

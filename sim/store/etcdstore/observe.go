@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore/model"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
@@ -14,14 +16,7 @@ import (
 )
 
 // Begin records the initial contents, if there are any.
-func (n *Node) Begin() {
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
-	n.settle(&e)
-	if len(e.Changes) > 0 {
-		e.Fact = ledger.Initial(e.Changes...)
-		n.rec.Add(e)
-	}
-}
+func (n *Node) Begin() { simserver.Begin(n.rec, n.Name(), n.settle) }
 
 // settle adds the unrecorded changes to e and schedules the node's loops.
 func (n *Node) settle(e *trace.Event) {
@@ -94,9 +89,7 @@ func (n *Node) write(txn etcdlock.Txn, res etcdlock.Result, w trace.Write) *trac
 
 // leases lists leases for the timeline.
 func leases(ids []etcdlock.LeaseID) trace.Fact {
-	var names []trace.Fact
-	for _, id := range ids {
-		names = append(names, trace.NewFact("lease", strconv.FormatInt(int64(id), 16)))
-	}
-	return trace.List(names)
+	return trace.List(slicex.Map(ids, func(id etcdlock.LeaseID) trace.Fact {
+		return trace.NewFact("lease", strconv.FormatInt(int64(id), 16))
+	}))
 }

@@ -39,7 +39,7 @@ func (n *Node) recordHolder(keys []model.Entry, lock string) string {
 // observer's knowledge, so it depends neither on the node's clock nor on its process.
 func (n *Node) startRecord(lock string, revision int64) {
 	if old := n.records[lock]; old != nil {
-		n.cancel(&old.end)
+		n.net.Kernel().Cancel(old.end)
 	}
 	k, r := n.net.Kernel(), &lastWrite{revision: revision}
 	n.records[lock] = r

@@ -69,11 +69,8 @@ func (w *wire) script(args []string) any {
 	case sub == "EXISTS":
 		found := []any{}
 		for _, hash := range args[2:] {
-			if _, known := w.node.loaded[strings.ToLower(hash)]; known {
-				found = append(found, 1)
-			} else {
-				found = append(found, 0)
-			}
+			_, known := w.node.loaded[strings.ToLower(hash)]
+			found = append(found, choose(known, 1, 0))
 		}
 		return found
 	case sub == "FLUSH":

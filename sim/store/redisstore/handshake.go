@@ -79,17 +79,9 @@ func (w *wire) hello(args []string) any {
 	if i := slices.IndexFunc(args, func(a string) bool { return strings.EqualFold(a, "SETNAME") }); i > 0 && i+1 < len(args) {
 		w.clientName = args[i+1]
 	}
-	protocol := 2
-	if w.resp3 {
-		protocol = 3
-	}
-	reply := pairs{"server", "redis", "version", version, "proto", protocol, "id", w.id, "mode", w.mode()}
-	switch {
-	case w.sentinel != nil:
-	case w.isReplica():
-		reply = append(reply, "role", "replica")
-	default:
-		reply = append(reply, "role", "master")
+	reply := pairs{"server", "redis", "version", version, "proto", choose(w.resp3, 3, 2), "id", w.id, "mode", w.mode()}
+	if w.sentinel == nil {
+		reply = append(reply, "role", choose(w.isReplica(), "replica", "master"))
 	}
 	return append(reply, "modules", []any{})
 }

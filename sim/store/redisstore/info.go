@@ -31,12 +31,7 @@ func (r *member) linked() bool {
 
 func (w *wire) isReplica() bool { return w.node.member != nil && w.node.member.primary != nil }
 
-func (w *wire) mode() string {
-	if w.sentinel != nil {
-		return "sentinel"
-	}
-	return "standalone"
-}
+func (w *wire) mode() string { return choose(w.sentinel != nil, "sentinel", "standalone") }
 
 // hostPort returns where the client reaches a node.
 func (w *wire) hostPort(node string) (host, port string) {
@@ -50,10 +45,7 @@ func (w *wire) hostPort(node string) (host, port string) {
 func (w *wire) info(wanted []string) any {
 	sections := [][]string{{"# Server", "redis_version:" + version, "redis_mode:" + w.mode(), "run_id:" + runID(w.link.Server())}}
 	if w.sentinel == nil {
-		aof := "aof_enabled:1"
-		if w.node.cfg.Fsync == NoLog {
-			aof = "aof_enabled:0"
-		}
+		aof := "aof_enabled:" + choose(w.node.cfg.Fsync == NoLog, "0", "1")
 		sections = append(sections, []string{"# Memory", "maxmemory:0", "maxmemory_policy:noeviction"},
 			[]string{"# Persistence", "loading:0", aof}, w.replication(), []string{"# Cluster", "cluster_enabled:0"})
 	}
@@ -112,7 +104,7 @@ func (w *wire) role() any {
 	return []any{"master", m.written, replicas}
 }
 
-func choose(condition bool, yes, no string) string {
+func choose[T any](condition bool, yes, no T) T {
 	if condition {
 		return yes
 	}

@@ -3,6 +3,7 @@ package redisstore
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -26,11 +27,7 @@ func NewJudge(owner func(grant string) (client string), locks ...string) *Judge 
 // Trust sets the nodes of which a majority must agree.
 func (j *Judge) Trust(nodes ...*Node) {
 	j.nodes, j.quorum = nodes, len(nodes)/2+1
-	var names []string
-	for _, n := range nodes {
-		names = append(names, n.Name())
-	}
-	nodes[0].rec.Trust(names)
+	nodes[0].rec.Trust(slicex.Map(nodes, (*Node).Name))
 }
 
 // settle adds to e the changes in n's holdings and in the locks' owners.

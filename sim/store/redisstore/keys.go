@@ -5,20 +5,14 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Begin records the initial contents, if there are any.
-func (n *Node) Begin() {
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
-	n.settle(&e)
-	if len(e.Changes) > 0 {
-		e.Fact = ledger.Initial(e.Changes...)
-		n.rec.Add(e)
-	}
-}
+func (n *Node) Begin() { simserver.Begin(n.rec, n.Name(), n.settle) }
 
 // tick updates the server's clock and records the keys that expired or whose expiry a jump
 // has moved.
@@ -130,10 +124,7 @@ func (n *Node) count(k trace.KeyChange) int {
 
 // schedule wakes the node when the next key ends.
 func (n *Node) schedule(next int64) {
-	if n.expiry != nil {
-		n.net.Kernel().Cancel(n.expiry)
-		n.expiry = nil
-	}
+	n.net.Kernel().Cancel(n.expiry)
 	if next != 0 {
 		// A drifting clock may be a rounding error short of the expiry by then.
 		at := max(kernel.Time(next), n.net.Kernel().Now()+1)

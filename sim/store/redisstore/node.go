@@ -16,7 +16,6 @@ import (
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/alicebob/miniredis/v2/server"
-
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/sim/kernel"

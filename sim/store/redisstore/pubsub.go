@@ -63,21 +63,12 @@ func (n *Node) connOf(p *server.Peer) *conn {
 
 func (n *Node) subscription(c *conn, cmd string, channels []string) {
 	for _, ch := range channels {
-		verb := "subscribe"
-		if cmd == "SUBSCRIBE" {
-			if !slices.Contains(n.subs[ch], c) {
-				n.subs[ch] = append(n.subs[ch], c)
-			}
-		} else {
-			verb = "unsubscribe"
+		if cmd == "UNSUBSCRIBE" {
 			n.unsubscribe(c, ch)
+		} else if !slices.Contains(n.subs[ch], c) {
+			n.subs[ch] = append(n.subs[ch], c)
 		}
-		c.peer.Block(func(w *server.Writer) {
-			w.WritePushLen(3)
-			w.WriteBulk(verb)
-			w.WriteBulk(ch)
-			w.WriteInt(n.subscriptions(c))
-		})
+		c.peer.WriteRaw(string(encode(nil, pushed{strings.ToLower(cmd), ch, n.subscriptions(c)}, c.peer.Resp3)))
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -44,11 +45,7 @@ func (s *Sentinel) Name() string { return s.name }
 
 // Sentinel returns the sentinel with that name, or nil.
 func (g *Group) Sentinel(name string) *Sentinel {
-	i := slices.IndexFunc(g.sentinels, func(s *Sentinel) bool { return s.name == name })
-	if i < 0 {
-		return nil
-	}
-	return g.sentinels[i]
+	return slicex.Find(g.sentinels, func(s *Sentinel) bool { return s.name == name })
 }
 
 // connectedTo reports whether messages pass between the sentinel and another actor.

@@ -122,9 +122,7 @@ func (w *wire) unblock() {
 	if w.blocked == nil {
 		return
 	}
-	if w.blocked.timer != nil {
-		w.net.Kernel().Cancel(w.blocked.timer)
-	}
+	w.net.Kernel().Cancel(w.blocked.timer)
 	w.blocked, w.node.blocked = nil, without(w.node.blocked, w)
 }
 

@@ -3,9 +3,9 @@ package redisstore
 import (
 	"io"
 	"net"
-	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 )
@@ -24,11 +24,11 @@ func (g *Group) Dial(proc *kernel.Process, node string, address func(node string
 		w.sentinel, s.wires = s, append(s.wires, w)
 		return w
 	}
-	i := slices.IndexFunc(g.members, func(m *member) bool { return m.Name() == node })
-	if i < 0 {
+	m := slicex.Find(g.members, func(m *member) bool { return m.Name() == node })
+	if m == nil {
 		return newWire(g.dial(proc), g.net, address)
 	}
-	c := g.members[i].dial(proc)
+	c := m.dial(proc)
 	c.named = true
 	return newWire(c, g.net, address)
 }

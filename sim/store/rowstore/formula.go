@@ -3,6 +3,7 @@ package rowstore
 import (
 	"database/sql/driver"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -29,10 +30,7 @@ func (r *running) compute() (sqlstore.Answer, *wait) {
 // beginning, and then reuses the results of its earlier calls.
 func invoke(f function, args []formula) formula {
 	return func(r *running) driver.Value {
-		values := make([]driver.Value, len(args))
-		for i, arg := range args {
-			values[i] = arg(r)
-		}
+		values := slicex.Map(args, func(arg formula) driver.Value { return arg(r) })
 		if r.wants == nil && r.calls == len(r.results) {
 			if result := f.call(r, values); r.wants == nil {
 				r.results = append(r.results, result)

@@ -3,9 +3,10 @@ package rowstore
 import (
 	"database/sql/driver"
 	"fmt"
-	"slices"
 	"strconv"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // function is an SQL function. An arity of -1 allows any number of arguments.
@@ -36,10 +37,7 @@ var functions = map[string]function{
 }
 
 func coalesce(_ *running, args []driver.Value) driver.Value {
-	if i := slices.IndexFunc(args, func(v driver.Value) bool { return v != nil }); i >= 0 {
-		return args[i]
-	}
-	return nil
+	return slicex.Find(args, func(v driver.Value) bool { return v != nil })
 }
 
 func concat(_ *running, args []driver.Value) driver.Value {

@@ -2,6 +2,7 @@ package rowstore
 
 import (
 	"database/sql/driver"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
@@ -82,7 +83,7 @@ func (db *DB) insertRow(r *running, t *table, values []driver.Value) (int64, *wa
 		return 0, w, nil
 	}
 	if !found {
-		t.rows = append(t.rows[:i], append([]*row{n}, t.rows[i:]...)...)
+		t.rows = slices.Insert(t.rows, i, n)
 	}
 	r.tx.lock(n)
 	r.tx.change(t, n, values)

@@ -1,6 +1,7 @@
 package rowstore
 
 import (
+	"database/sql/driver"
 	"fmt"
 	"regexp"
 	"strings"
@@ -19,7 +20,7 @@ var lex = memo.Of(func(text string) []string { return tokens.FindAllString(text,
 type parser struct {
 	list []string
 	next int
-	args []any
+	args []driver.Value
 	seen int // how many ? have been met
 }
 
@@ -75,10 +76,13 @@ func (p *parser) each(item func()) {
 	}
 }
 
-// names reads names in brackets.
-func (p *parser) names() (out []string) {
+// bracketed reads items in brackets, with commas between them.
+func bracketed[T any](p *parser, item func() T) (out []T) {
 	p.need("(")
-	p.each(func() { out = append(out, p.word()) })
+	p.each(func() { out = append(out, item()) })
 	p.need(")")
 	return out
 }
+
+// names reads names in brackets.
+func (p *parser) names() []string { return bracketed(p, p.word) }

@@ -6,6 +6,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -221,12 +222,8 @@ func (db *DB) wake() {
 
 // granted dequeues the unblocked waits and locks their rows.
 func (db *DB) granted() (ready []*wait) {
-	for {
-		i := slices.IndexFunc(db.waits, func(w *wait) bool { return !db.blocked(w) })
-		if i < 0 {
-			return ready
-		}
-		w := db.waits[i]
+	free := func(w *wait) bool { return !db.blocked(w) }
+	for w := slicex.Find(db.waits, free); w != nil; w = slicex.Find(db.waits, free) {
 		db.forget(w)
 		if w.row != nil && !w.inserts {
 			w.running.tx.lock(w.row)
@@ -237,6 +234,7 @@ func (db *DB) granted() (ready []*wait) {
 		}
 		ready = append(ready, w)
 	}
+	return ready
 }
 
 // cycle returns the waits of a deadlock that w is part of, w first; none if there is

@@ -1,6 +1,7 @@
 package rowstore
 
 import (
+	"database/sql/driver"
 	"fmt"
 	"strings"
 )
@@ -63,7 +64,7 @@ type condition struct {
 type setting struct{ name, value string }
 
 // parse reads a statement.
-func parse(text string, args []any) (st *statement, err error) {
+func parse(text string, args []driver.Value) (st *statement, err error) {
 	if strings.Contains(text, "FROM information_schema.TABLES") {
 		text = "SELECT 'InnoDB'" // the only engine in the model
 	}
@@ -193,13 +194,7 @@ func (p *parser) insert(st *statement) {
 		st.columns = p.names()
 	}
 	p.need("VALUES")
-	p.each(func() {
-		var row []expr
-		p.need("(")
-		p.each(func() { row = append(row, p.expr()) })
-		p.need(")")
-		st.rows = append(st.rows, row)
-	})
+	p.each(func() { st.rows = append(st.rows, bracketed(p, p.expr)) })
 	switch {
 	case p.take("ON", "CONFLICT"):
 		p.names()
@@ -224,14 +219,8 @@ func (p *parser) assignments(st *statement) {
 }
 
 func (p *parser) wherePart(st *statement) {
-	if !p.take("WHERE") {
-		return
-	}
-	for {
+	for more := p.take("WHERE"); more; more = p.take("AND") {
 		st.where = append(st.where, p.condition())
-		if !p.take("AND") {
-			return
-		}
 	}
 }
 
@@ -239,9 +228,7 @@ func (p *parser) condition() condition {
 	c := condition{column: p.word(), op: strings.ToUpper(p.word())}
 	switch c.op {
 	case "IN":
-		p.need("(")
-		p.each(func() { c.values = append(c.values, p.expr()) })
-		p.need(")")
+		c.values = bracketed(p, p.expr)
 	case "=", "<>", "!=", "<", "<=", ">", ">=":
 		c.values = []expr{p.expr()}
 	default:

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/go-sql-driver/mysql"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // isDeadlock recognizes the error that undoes a whole transaction on InnoDB.
@@ -26,31 +28,16 @@ func (db *DB) lockRows(r *running, t *table) ([]hit, *wait, error) {
 // lockMatching locks as PostgreSQL does: the rows that match in the statement's snapshot, each
 // rechecked once it is locked.
 func (db *DB) lockMatching(r *running, t *table) (found []hit, w *wait, err error) {
-	var candidates []hit
-	for _, row := range t.rows {
-		values := row.at(r.tx, r.snapshot)
-		if values == nil {
-			continue
-		}
-		ok, err := t.matches(r.st.where, values)
-		if err != nil {
-			return nil, nil, err
-		}
-		if ok {
-			candidates = append(candidates, hit{row, values})
-		}
+	candidates, err := t.matching(r.st, r.tx, r.snapshot)
+	if err != nil {
+		return nil, nil, err
 	}
-	t.sort(candidates, r.st.order)
 	for _, c := range candidates {
 		if r.st.full(found) {
 			break
 		}
-		skip, w, err := db.lockRow(r, c.row)
-		if w != nil || err != nil {
+		if found, w, err = db.lockRow(r, t, c.row, found); w != nil || err != nil {
 			return nil, w, err
-		}
-		if found, err = t.keep(r, c.row, found, skip); err != nil {
-			return nil, nil, err
 		}
 	}
 	return found, nil, nil
@@ -59,31 +46,20 @@ func (db *DB) lockMatching(r *running, t *table) (found []hit, w *wait, err erro
 // full reports whether LIMIT is reached.
 func (st *statement) full(found []hit) bool { return st.limit >= 0 && int64(len(found)) >= st.limit }
 
-// keep adds a row that is locked if its newest version matches.
-func (t *table) keep(r *running, row *row, found []hit, skip bool) ([]hit, error) {
-	values := row.newest(r.tx)
-	if skip || values == nil {
-		return found, nil
-	}
-	ok, err := t.matches(r.st.where, values)
-	if ok {
-		found = append(found, hit{row, values})
-	}
-	return found, err
-}
-
-// lockRow locks a row, or says that it is to be skipped or waited for.
-func (db *DB) lockRow(r *running, row *row) (skip bool, w *wait, err error) {
+// lockRow locks a row and adds it to found if its newest version matches. A row that another
+// transaction has locked is skipped, refused or waited for.
+func (db *DB) lockRow(r *running, t *table, row *row, found []hit) ([]hit, *wait, error) {
 	switch {
 	case db.free(row, r.tx):
 		r.tx.lock(row)
-		return false, nil, nil
+		found, err := t.keep(r.st, found, hit{row, row.newest(r.tx)})
+		return found, nil, err
 	case r.st.lock == lockSkips:
-		return true, nil, nil
+		return found, nil, nil
 	case r.st.lock == lockNoWait:
-		return false, nil, db.fail(lockedNow)
+		return nil, nil, db.fail(lockedNow)
 	}
-	return false, &wait{running: r, row: row}, nil
+	return nil, &wait{running: r, row: row}, nil
 }
 
 // scan locks as InnoDB does: every row and gap that it passes in an index.
@@ -93,21 +69,10 @@ func (db *DB) scan(r *running, t *table) (found []hit, w *wait, err error) {
 	if path.points != nil {
 		return db.lookUp(r, t, path, entries)
 	}
-	i := 0
-	for i < len(entries) && compareAll(entries[i].key, path.prefix) < 0 {
-		i++
-	}
-	g := gap{table: t, index: path.index}
-	if i > 0 {
-		g.lo = entries[i-1].key
-	}
+	i, g := t.seek(path.index, entries, path.prefix)
 	for ; i < len(entries) && path.within(entries[i].key) && !r.st.full(found); i++ {
-		skip, w, err := db.lockRow(r, entries[i].row)
-		if w != nil || err != nil {
+		if found, w, err = db.lockRow(r, t, entries[i].row, found); w != nil || err != nil {
 			return nil, g.upTo(w, r.tx, entries, i), err
-		}
-		if found, err = t.keep(r, entries[i].row, found, skip); err != nil {
-			return nil, nil, err
 		}
 	}
 	switch {
@@ -121,6 +86,17 @@ func (db *DB) scan(r *running, t *table) (found []hit, w *wait, err error) {
 		t.sort(found, r.st.order)
 	}
 	return found, nil, nil
+}
+
+// seek returns the position of the first entry that is not below key, and a gap that begins
+// after the entry before it.
+func (t *table) seek(index int, entries []entry, key []driver.Value) (int, gap) {
+	i, _ := slices.BinarySearchFunc(entries, key, func(e entry, key []driver.Value) int { return compareAll(e.key, key) })
+	g := gap{table: t, index: index}
+	if i > 0 {
+		g.lo = entries[i-1].key
+	}
+	return i, g
 }
 
 // upTo ends a scan early, at entry i: the gap before the entries that are locked
@@ -146,23 +122,12 @@ func (g gap) upTo(w *wait, tx *transaction, entries []entry, i int) *wait {
 // there is none.
 func (db *DB) lookUp(r *running, t *table, path path, entries []entry) (found []hit, w *wait, err error) {
 	for _, point := range path.points {
-		i := 0
-		for i < len(entries) && compareAll(entries[i].key, point) < 0 {
-			i++
-		}
+		i, g := t.seek(path.index, entries, point)
 		if i < len(entries) && (path.index == 0 && compareAll(entries[i].key, point) == 0 || begins(entries[i].key, point)) {
-			skip, w, err := db.lockRow(r, entries[i].row)
-			if w != nil || err != nil {
+			if found, w, err = db.lockRow(r, t, entries[i].row, found); w != nil || err != nil {
 				return nil, w, err
 			}
-			if found, err = t.keep(r, entries[i].row, found, skip); err != nil {
-				return nil, nil, err
-			}
 			continue
-		}
-		g := gap{table: t, index: path.index}
-		if i > 0 {
-			g.lo = entries[i-1].key
 		}
 		if i < len(entries) {
 			g.hi = entries[i].key
@@ -222,13 +187,10 @@ func (t *table) path(where []condition) path {
 
 // equality returns the condition that compares a column with constants.
 func (t *table) equality(where []condition, column int) *condition {
-	for i, c := range where {
+	return slicex.FindPointer(where, func(c *condition) bool {
 		constant := !slices.ContainsFunc(c.values, func(e expr) bool { return e.column != "" || e.op != "" })
-		if constant && (c.op == "=" || c.op == "IN") && t.column(c.column) == column {
-			return &where[i]
-		}
-	}
-	return nil
+		return constant && (c.op == "=" || c.op == "IN") && t.column(c.column) == column
+	})
 }
 
 // entry is one row in an index.

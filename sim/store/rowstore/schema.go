@@ -27,7 +27,7 @@ func (p *parser) createTable(st *statement) {
 	}
 	t := st.def
 	if len(t.indexes) == 0 || !t.indexes[0].primary {
-		t.indexes = slices.Insert(t.indexes, 0, index{name: "rowid", primary: true, unique: true})
+		t.indexes = slices.Insert(t.indexes, 0, index{primary: true, unique: true})
 	}
 }
 
@@ -81,7 +81,7 @@ func (p *parser) option(t *table, c *column) bool {
 
 // addIndex adds the index of the given columns. The primary one comes first.
 func (t *table) addIndex(p *parser, name string, names []string) {
-	ix := index{name: name, primary: name == "primary", unique: name == "primary" || name == "unique"}
+	ix := index{primary: name == "primary", unique: name == "primary" || name == "unique"}
 	for _, n := range names {
 		i := t.column(n)
 		if i < 0 {

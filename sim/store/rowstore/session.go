@@ -36,11 +36,7 @@ func (s *session) Do(st sqlstore.Statement, done func(sqlstore.Answer)) {
 		return
 	}
 	s.borrow()
-	args := make([]any, len(st.Args))
-	for i, a := range st.Args {
-		args[i] = a
-	}
-	parsed, err := parse(st.Text, args)
+	parsed, err := parse(st.Text, st.Args)
 	if err != nil {
 		err = s.db.explain(syntax, err.Error())
 	}

@@ -21,7 +21,6 @@ type table struct {
 
 // index is the primary key or another index.
 type index struct {
-	name            string
 	columns         []int
 	primary, unique bool
 }
@@ -204,25 +203,37 @@ func holds(order int, op string) bool {
 
 // read executes a SELECT that locks nothing.
 func (t *table) read(st *statement, tx *transaction, snapshot int64) sqlstore.Answer {
-	var found []hit
-	for _, r := range t.rows {
-		values := r.at(tx, snapshot)
-		if values == nil {
-			continue
-		}
-		ok, err := t.matches(st.where, values)
-		if err != nil {
-			return sqlstore.Answer{Err: err}
-		}
-		if ok {
-			found = append(found, hit{r, values})
-		}
+	found, err := t.matching(st, tx, snapshot)
+	if err != nil {
+		return failed(err)
 	}
-	t.sort(found, st.order)
-	if st.limit >= 0 && int64(len(found)) > st.limit {
+	if st.full(found) {
 		found = found[:st.limit]
 	}
 	return t.project(st, found)
+}
+
+// matching returns the rows of a snapshot that match a statement, in its order.
+func (t *table) matching(st *statement, tx *transaction, snapshot int64) (found []hit, err error) {
+	for _, r := range t.rows {
+		if found, err = t.keep(st, found, hit{r, r.at(tx, snapshot)}); err != nil {
+			return nil, err
+		}
+	}
+	t.sort(found, st.order)
+	return found, nil
+}
+
+// keep adds a version of a row to found if it exists and matches the statement.
+func (t *table) keep(st *statement, found []hit, h hit) ([]hit, error) {
+	if h.values == nil {
+		return found, nil
+	}
+	ok, err := t.matches(st.where, h.values)
+	if ok {
+		found = append(found, h)
+	}
+	return found, err
 }
 
 // hit is a row that a statement has found, with the values that it saw.

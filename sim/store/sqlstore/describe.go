@@ -11,8 +11,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/memo"
-
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -35,10 +35,7 @@ func command(statement string) string {
 
 // request returns the message that carries a statement, and its description.
 func request(s Statement) (*network.Request, *description) {
-	args := make([]string, len(s.Args))
-	for i, a := range s.Args {
-		args[i] = fmt.Sprint(a)
-	}
+	args := slicex.Map(s.Args, func(a driver.Value) string { return fmt.Sprint(a) })
 	d := describe(fill(s.Text, s.Args))
 	return network.NewRequest(command(s.Text), d.text, args...), d
 }

@@ -11,6 +11,8 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -18,9 +20,7 @@ import (
 
 var (
 	// errBroken is a client's error for a broken connection.
-	errBroken = &netError{"the connection to the database is broken", "read"}
-	// errOver refuses the requests of unwinding tasks.
-	errOver        = errors.New("the run is over")
+	errBroken      = &netError{"the connection to the database is broken", "read"}
 	errNotPrepared = errors.New("prepared statements are not supported")
 	// errWaits fails a statement that would block outside a run.
 	errWaits = errors.New("the statement waits, and nothing runs that could end that")
@@ -58,7 +58,7 @@ func (c connector) Open(string) (driver.Conn, error) { return c.Connect(context.
 
 func (c connector) Connect(context.Context) (driver.Conn, error) {
 	if c.node.net.Kernel().Closing() {
-		return nil, errOver
+		return nil, simserver.ErrOver
 	}
 	if c.node.down {
 		return nil, errDown
@@ -159,7 +159,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	defer failWhenOver(&err)
 	switch {
 	case c.node.net.Kernel().Closing():
-		return Answer{}, errOver
+		return Answer{}, simserver.ErrOver
 	case c.broken:
 		return Answer{}, driver.ErrBadConn // nothing was sent
 	case ctx.Err() != nil:
@@ -196,7 +196,7 @@ func failWhenOver(err *error) {
 	switch r := recover(); {
 	case r == nil:
 	case kernel.Unwinding(r):
-		*err = errOver
+		*err = simserver.ErrOver
 	default:
 		panic(r)
 	}
@@ -217,11 +217,7 @@ func (c *conn) setup(s Statement) (answer Answer, err error) {
 }
 
 func values(args []driver.NamedValue) []driver.Value {
-	out := make([]driver.Value, len(args))
-	for i, a := range args {
-		out[i] = a.Value
-	}
-	return out
+	return slicex.Map(args, func(a driver.NamedValue) driver.Value { return a.Value })
 }
 
 // tx implements driver.Tx.

@@ -4,6 +4,8 @@ import (
 	"database/sql/driver"
 	"fmt"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Engine is a database.
@@ -56,10 +58,7 @@ func (a Answer) String() string {
 	case a.Query && len(a.Rows) == 0:
 		return "no row"
 	case a.Query:
-		rows := make([]string, len(a.Rows))
-		for i, r := range a.Rows {
-			rows[i] = a.row(r)
-		}
+		rows := slicex.Map(a.Rows, a.row)
 		if a.Backend != 0 {
 			return fmt.Sprintf("%s (session %d)", strings.Join(rows, "; "), a.Backend)
 		}
@@ -76,10 +75,7 @@ func (a Answer) String() string {
 func (a Answer) row(values []driver.Value) string {
 	parts := make([]string, len(values))
 	for i, v := range values {
-		if s, ok := v.(string); ok {
-			v = "'" + s + "'"
-		}
-		parts[i] = strings.TrimPrefix(abridge(a.Columns[i])+" "+fmt.Sprint(v), " ") // a computed column has no name
+		parts[i] = strings.TrimPrefix(abridge(a.Columns[i])+" "+literal(v), " ") // a computed column has no name
 	}
 	return strings.Join(parts, ", ")
 }

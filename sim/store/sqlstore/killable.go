@@ -1,8 +1,7 @@
 package sqlstore
 
 import (
-	"fmt"
-
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -24,12 +23,7 @@ func (n Killable) Kill() {
 }
 
 // StartsFrom accepts only "log", because a database logs every write before it answers.
-func (Killable) StartsFrom(state string) error {
-	if state != "log" {
-		return fmt.Errorf("a database starts from its log, not from %q", state)
-	}
-	return nil
-}
+func (Killable) StartsFrom(state string) error { return simserver.OnlyFromLog("a database", state) }
 
 // Restart starts the server again with its committed data.
 func (n Killable) Restart(state string) error {
@@ -37,8 +31,6 @@ func (n Killable) Restart(state string) error {
 		return err
 	}
 	n.down = false
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart-log"), State: trace.StateRunning}
-	n.settle(&e)
-	n.rec.Add(e)
+	n.record(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart-log"), State: trace.StateRunning})
 	return nil
 }

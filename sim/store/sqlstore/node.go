@@ -82,9 +82,7 @@ func (n *Node) SetDrift(rate float64) { n.proc.SetDrift(rate) }
 // instants.
 func (n *Node) Jump(d time.Duration) {
 	n.proc.Jump(d)
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d)}
-	n.settle(&e)
-	n.rec.Add(e)
+	n.record(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.ClockJump(d)})
 }
 
 // execute lets the database execute a statement that has arrived, and sends the
@@ -132,6 +130,5 @@ func (n *Node) hangUp(c *conn) {
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("rollback-disconnected")}
 	e.Sessions = []trace.SessionChange{{Store: n.Name(), Name: c.name, Actor: c.recorded.Actor, Gone: true}}
-	n.settle(&e)
-	n.rec.Add(e)
+	n.record(e)
 }

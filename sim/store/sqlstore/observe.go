@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -16,14 +17,19 @@ import (
 func (n *Node) Begin() {
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
 	n.settle(&e)
-	var parts []trace.Fact
-	for _, c := range e.Changes {
-		parts = append(parts, trace.NewFact("equals", c.Key, c.Fact.Or(c.Value)))
-	}
+	parts := slicex.Map(e.Changes, func(c trace.KeyChange) trace.Fact {
+		return trace.NewFact("equals", c.Key, c.Fact.Or(c.Value))
+	})
 	if len(parts) > 0 {
 		e.Fact = trace.NewFact("initial-rows", trace.List(parts))
 		n.rec.Add(e)
 	}
+}
+
+// record adds the unrecorded changes to e and records it.
+func (n *Node) record(e trace.Event) {
+	n.settle(&e)
+	n.rec.Add(e)
 }
 
 // settle adds the unrecorded changes to e and schedules the end of the next lease.
@@ -114,10 +120,8 @@ func (n *Node) judge(e *trace.Event) {
 
 // schedule wakes the node when the next lease is over.
 func (n *Node) schedule() {
-	if n.expiry != nil {
-		n.net.Kernel().Cancel(n.expiry)
-		n.expiry = nil
-	}
+	k := n.net.Kernel()
+	k.Cancel(n.expiry)
 	var next int64
 	for key, end := range n.ends {
 		if !n.over(key) && (next == 0 || end < next) {
@@ -126,23 +130,18 @@ func (n *Node) schedule() {
 	}
 	if next != 0 {
 		// A drifting clock may be a rounding error short of the end by then.
-		k := n.net.Kernel()
 		n.expiry = k.At(max(n.proc.Virtual(time.UnixMilli(next+1)), k.Now()+1), n.expire)
 	}
 }
 
 // expire records leases that are over. Their rows do not change.
 func (n *Node) expire() {
-	n.expiry = nil
 	if n.down {
 		return // the restart records it
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire}
 	n.settle(&e)
-	var names []string
-	for _, t := range e.Truths {
-		names = append(names, t.Lock)
-	}
+	names := slicex.Map(e.Truths, func(t trace.Truth) string { return t.Lock })
 	if len(names) > 0 {
 		e.Fact = trace.NewFact("row-lease-over", trace.List(names))
 		n.rec.Add(e)

@@ -71,8 +71,7 @@ func (n *Node) sessionEnded(text string, s Session) {
 	case c.recorded.State == "" && n.cfg.SessionKeys != nil: // there was no transaction to roll back
 		e.Fact = trace.NewFact("session-locks-freed", c.name)
 	}
-	n.settle(&e)
-	n.rec.Add(e)
+	n.record(e)
 	c.onEnd()
 }
 
@@ -88,8 +87,7 @@ func (n *Node) recordWait(c *conn) {
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
 	e.Fact = trace.NewFact("session-waits", c.name, st.waitFact.Or(st.Waits), trace.List(n.namesOf(st.For)))
-	n.settle(&e)
-	n.rec.Add(e)
+	n.record(e)
 }
 
 // namesOf returns the names of up to MaxFor sessions.

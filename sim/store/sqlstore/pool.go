@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -87,10 +88,7 @@ func (c pooled) take(ctx context.Context, t *ticket) (err error) {
 		return nil
 	}
 	p.queue = append(p.queue, t)
-	var users []string
-	for _, u := range p.users {
-		users = append(users, u.client.Name())
-	}
+	users := slicex.Map(p.users, func(u *ticket) string { return u.client.Name() })
 	what := trace.NewFact("connection")
 	c.record(trace.NewFact("pool-wait", len(p.queue)), trace.SessionChange{
 		State: "waiting", Waits: what.String(), WaitFact: what, For: users,

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 var lockTimeout = regexp.MustCompile(`^SET LOCAL lock_timeout = (\d+)$`)
@@ -39,12 +40,7 @@ func (s *snapshotSession) block(st Statement, done func(Answer), in *conflict) {
 
 // waiting returns the session's blocked statement, or nil.
 func (s *snapshotSession) waiting() *blockedStatement {
-	for _, b := range s.db.blocked {
-		if b.session == s {
-			return b
-		}
-	}
-	return nil
+	return slicex.Find(s.db.blocked, func(b *blockedStatement) bool { return b.session == s })
 }
 
 func (db *Snapshots) unblock(b *blockedStatement) {
@@ -56,12 +52,8 @@ func (db *Snapshots) unblock(b *blockedStatement) {
 
 // wake executes the statements whose key has become free, oldest first.
 func (db *Snapshots) wake() {
-	for {
-		i := slices.IndexFunc(db.blocked, func(b *blockedStatement) bool { return !b.holder.holds(b.key) })
-		if i < 0 {
-			return
-		}
-		b := db.blocked[i]
+	free := func(b *blockedStatement) bool { return !b.holder.holds(b.key) }
+	for b := slicex.Find(db.blocked, free); b != nil; b = slicex.Find(db.blocked, free) {
 		db.unblock(b)
 		b.session.attempt(b.statement, b.done)
 	}

@@ -107,7 +107,3 @@ func (a *connection) Event(e state.Event) {
 func (a *connection) HangUp() {
 	a.store.pushes = append(a.store.pushes, push{to: a, hangUp: true})
 }
-
-func (a *connection) push(e state.Event) {
-	a.link.Notify("EVENT", eventFact(e.Type, a.store.key(e.Path)), func() { a.notify(e) })
-}

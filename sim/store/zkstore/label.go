@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -59,13 +60,9 @@ func (s *Store) describe(r state.Response) string {
 	case r.Path != "" && r.Op != state.OpSync:
 		return s.key(r.Path)
 	case len(r.Children) > 0:
-		names := make([]string, 0, 3)
-		for i, c := range r.Children {
-			if i == 3 {
-				names = append(names, fmt.Sprintf("… %d in all", len(r.Children)))
-				break
-			}
-			names = append(names, s.key(s.cfg.Base+"/"+c))
+		names := slicex.Map(r.Children[:min(3, len(r.Children))], func(c string) string { return s.key(s.cfg.Base + "/" + c) })
+		if len(r.Children) > len(names) {
+			names = append(names, fmt.Sprintf("… %d in all", len(r.Children)))
 		}
 		return strings.Join(names, ", ")
 	}

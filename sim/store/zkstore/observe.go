@@ -216,6 +216,6 @@ func (s *Store) flush() {
 			p.to.link.Break()
 			continue
 		}
-		p.to.push(p.event)
+		p.to.link.Notify("EVENT", eventFact(p.event.Type, s.key(p.event.Path)), func() { p.to.notify(p.event) })
 	}
 }

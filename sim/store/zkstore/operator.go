@@ -15,10 +15,8 @@ func (s *Store) asOperator(work func(do func(state.Request) state.Code) error) e
 	if err != nil {
 		return err
 	}
-	do := func(req state.Request) (code state.Code) {
-		s.machine.Do(r.Session, link, req, func(resp state.Response) { code = resp.Code })
-		return code
-	}
+	link.session = r.Session
+	do := func(req state.Request) state.Code { return link.do(req).Code }
 	err = work(do)
 	do(state.Request{Op: state.OpCloseSession})
 	s.pushes = slices.DeleteFunc(s.pushes, func(p push) bool { return p.to == link })

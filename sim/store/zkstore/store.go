@@ -1,12 +1,12 @@
 package zkstore
 
 import (
-	"fmt"
 	"math"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -68,7 +68,7 @@ func New(procs []*kernel.Process, net *network.Network, rec *record.Recorder, cf
 		s.nodes = append(s.nodes, &Node{store: s, proc: p, holdings: ledger.Holdings{}})
 	}
 	s.machine = state.New(state.Options{
-		Clock: settlingClock{procs[0].Clock(), s}, Wrap: cfg.Wrap, Secret: 1,
+		Clock: simserver.Clock{Clock: procs[0].Clock(), AfterTimer: s.settle}, Wrap: cfg.Wrap, Secret: 1,
 		MinTimeout: time.Millisecond, MaxTimeout: math.MaxInt32 * time.Millisecond, // all that the protocol can ask for
 	})
 	return s
@@ -79,12 +79,7 @@ func (s *Store) Machine() *state.Machine { return s.machine }
 
 // Node returns the server of that name, or nil.
 func (s *Store) Node(name string) *Node {
-	for _, n := range s.nodes {
-		if n.Name() == name {
-			return n
-		}
-	}
-	return nil
+	return slicex.Find(s.nodes, func(n *Node) bool { return n.Name() == name })
 }
 
 // Name returns the name of the server's process, which is its lane in the timeline.
@@ -110,10 +105,7 @@ func (n *Node) Kill() {
 
 // StartsFrom accepts only "log", because ZooKeeper logs every write before it answers.
 func (*Node) StartsFrom(state string) error {
-	if state != "log" {
-		return fmt.Errorf("a ZooKeeper server starts from its log, not from %q", state)
-	}
-	return nil
+	return simserver.OnlyFromLog("a ZooKeeper server", state)
 }
 
 // Restart starts the server again.
@@ -165,25 +157,4 @@ func (n *Node) serving() bool {
 }
 
 // majority returns the first server that serves, or nil.
-func (s *Store) majority() *Node {
-	for _, n := range s.nodes {
-		if n.serving() {
-			return n
-		}
-	}
-	return nil
-}
-
-// settlingClock is the state machine's clock. It records the sessions that a timer has ended.
-type settlingClock struct {
-	clock.Clock
-	s *Store
-}
-
-// AfterFunc implements clock.Clock.
-func (w settlingClock) AfterFunc(d time.Duration, f func()) clock.Timer {
-	return w.Clock.AfterFunc(d, func() {
-		f()
-		w.s.settle()
-	})
-}
+func (s *Store) majority() *Node { return slicex.Find(s.nodes, (*Node).serving) }

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,10 +12,7 @@ import (
 // Txn executes a transaction, whose changes share one revision. It fails without a change with
 // etcdlock.ErrLeaseNotFound or etcdlock.ErrRefused.
 func (s *Store) Txn(txn etcdlock.Txn) (etcdlock.Result, error) {
-	if err := checkOverlap(txn.Then); err != nil {
-		return etcdlock.Result{}, err
-	}
-	if err := checkOverlap(txn.Else); err != nil {
+	if err := cmp.Or(checkOverlap(txn.Then), checkOverlap(txn.Else)); err != nil {
 		return etcdlock.Result{}, err
 	}
 	res := etcdlock.Result{Succeeded: !slices.ContainsFunc(txn.If, s.fails)}
@@ -82,10 +80,7 @@ func (s *Store) fails(c etcdlock.Compare) bool {
 
 func (s *Store) checkLeases(ops []etcdlock.Op) error {
 	for _, o := range ops {
-		if o.Kind != etcdlock.OpPut || o.Lease == 0 {
-			continue
-		}
-		if _, exists := s.leases[o.Lease]; !exists {
+		if o.Kind == etcdlock.OpPut && o.Lease != 0 && s.leases[o.Lease] == nil {
 			return etcdlock.ErrLeaseNotFound
 		}
 	}

@@ -1,0 +1,31 @@
+// Package slicex adds mapping and finding to the standard package slices.
+package slicex
+
+import "slices"
+
+// Map returns f of each item, in order. It returns nil for no items.
+func Map[T, U any](items []T, f func(T) U) []U {
+	out := slices.Grow([]U(nil), len(items))
+	for _, item := range items {
+		out = append(out, f(item))
+	}
+	return out
+}
+
+// Find returns the first item that matches, or the zero value.
+func Find[T any](items []T, matches func(T) bool) (found T) {
+	if i := slices.IndexFunc(items, matches); i >= 0 {
+		return items[i]
+	}
+	return found
+}
+
+// FindPointer returns a pointer to the first item that matches, or nil.
+func FindPointer[T any](items []T, matches func(*T) bool) *T {
+	for i := range items {
+		if matches(&items[i]) {
+			return &items[i]
+		}
+	}
+	return nil
+}

@@ -1,0 +1,50 @@
+// Package simserver holds the behaviour that the servers of several simulated stores share.
+package simserver
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/sim/record"
+	"github.com/lockstep-sim/lockstep/sim/store/ledger"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// ErrOver refuses the requests of unwinding tasks.
+var ErrOver = errors.New("the run is over")
+
+// OnlyFromLog returns an error unless state is "log". It suits a server that logs every write
+// before it answers.
+func OnlyFromLog(server, state string) error {
+	if state != "log" {
+		return fmt.Errorf("%s starts from its log, not from %q", server, state)
+	}
+	return nil
+}
+
+// Begin records the initial contents of a server, if there are any. settle adds them to an event.
+func Begin(rec *record.Recorder, server string, settle func(*trace.Event)) {
+	e := trace.Event{Actor: server, Kind: trace.KindNote}
+	settle(&e)
+	if len(e.Changes) > 0 {
+		e.Fact = ledger.Initial(e.Changes...)
+		rec.Add(e)
+	}
+}
+
+// Clock is the clock of an embedded server. It calls AfterTimer whenever one of the server's
+// timers has fired, so that the store can record the effects.
+type Clock struct {
+	clock.Clock
+	AfterTimer func()
+}
+
+// AfterFunc implements clock.Clock.
+func (c Clock) AfterFunc(d time.Duration, f func()) clock.Timer {
+	return c.Clock.AfterFunc(d, func() {
+		f()
+		c.AfterTimer()
+	})
+}

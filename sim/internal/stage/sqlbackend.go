@@ -1,0 +1,46 @@
+package stage
+
+import (
+	"database/sql"
+
+	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
+)
+
+// sqlBackend is the part that all databases share: the server and the clients' handles.
+type sqlBackend struct {
+	x          *Stage
+	assignment assignment
+	store      *sqlstore.Node
+	pool       *sqlstore.Pool // nil where every client has connections of its own
+	dbs        map[*Client]*sql.DB
+}
+
+func newSQLBackend(x *Stage, d assignment) sqlBackend {
+	return sqlBackend{x: x, assignment: d, dbs: map[*Client]*sql.DB{}}
+}
+
+// db returns the client's database handle.
+func (b *sqlBackend) db(c *Client) *sql.DB {
+	switch {
+	case b.dbs[c] != nil:
+	case b.pool == nil:
+		b.dbs[c] = b.store.DB(c.Proc)
+	default:
+		b.dbs[c] = b.store.Pooled(c.Proc, b.pool)
+	}
+	return b.dbs[c]
+}
+
+// setUp runs setup statements, which take no time and do not appear in the timeline.
+func (b *sqlBackend) setUp(do func(*sql.DB) error) error {
+	db := b.store.DB(b.x.k.NewProcess("setup"))
+	defer db.Close() //nolint:errcheck // an in-memory connection: nothing can fail
+	return do(db)
+}
+
+func (b *sqlBackend) close() {
+	for _, db := range b.dbs {
+		_ = db.Close() // its connections are in memory: nothing can fail
+	}
+	b.store.Close()
+}
