@@ -2,13 +2,13 @@ package layout
 
 import "github.com/lockstep-sim/lockstep/internal/model/scene"
 
-// Rank says how much a step needs a place of its own on the axis.
+// Rank says how much a step needs a position of its own on the axis.
 type Rank uint8
 
 // The ranks.
 const (
 	Passing Rank = iota // it lies between its neighbours
-	Minor               // it may share a place
+	Minor               // it may share a position
 	Major
 )
 
@@ -19,7 +19,7 @@ var mostBeats = map[scene.IncidentKind]int{
 	scene.IncidentGrant: 0, scene.IncidentOverdue: 0,
 }
 
-// Beat is an instant, or a part of one, that gets a place on the axis. The steps between two
+// Beat is an instant, or a part of one, that gets a position on the axis. The steps between two
 // beats may be folded.
 type Beat struct {
 	First, Last int // steps

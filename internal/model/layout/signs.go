@@ -192,7 +192,7 @@ func (p planner) addTags() {
 	}
 }
 
-// addLockName names a run's only lock at the first place in view.
+// addLockName names a run's only lock at the first spot in view.
 func (p planner) addLockName() {
 	lines := p.run.Lines
 	if len(lines) == 0 || slices.ContainsFunc(lines[1:], func(l scene.Line) bool { return !l.Name.IsZero() }) {

@@ -74,22 +74,22 @@ type Row struct {
 // Spot is a position, or a series of them, at which a label may go.
 type Spot struct {
 	Row
-	At     Place   `json:"at"`
-	DX     float64 `json:"dx,omitempty"`
-	Anchor float64 `json:"anchor,omitempty"` // the point of the text that lies there: 0 is its left end, and 1 its right
-	Open   bool    `json:"open,omitempty"`   // only while the sign is open
+	At     Relation `json:"at"`
+	DX     float64  `json:"dx,omitempty"`
+	Anchor float64  `json:"anchor,omitempty"` // the point of the text that lies there: 0 is its left end, and 1 its right
+	Open   bool     `json:"open,omitempty"`   // only while the sign is open
 }
 
-// Place relates a spot to the stretch from a sign's step to its end, or to now while it is open.
-type Place string
+// Relation relates a spot to the stretch from a sign's step to its end, or to now while it is open.
+type Relation string
 
-// The places.
+// The relations.
 const (
-	AtStart Place = "start"
-	AtEnd   Place = "end"
-	Along   Place = "along"  // the text begins anywhere in the stretch
-	Inside  Place = "inside" // all of it lies in the stretch, as near to its anchor's end as possible
-	Ahead   Place = "ahead"  // anywhere right of the stretch
+	AtStart Relation = "start"
+	AtEnd   Relation = "end"
+	Along   Relation = "along"  // the text begins anywhere in the stretch
+	Inside  Relation = "inside" // all of it lies in the stretch, as near to its anchor's end as possible
+	Ahead   Relation = "ahead"  // anywhere right of the stretch
 )
 
 var (

@@ -108,15 +108,15 @@ func (f *Figure) nameLanes() (width int) {
 // Height returns the number of rows that the figure takes.
 func (f *Figure) Height() int { return f.rows.height }
 
-// Moment is the state to draw.
-type Moment struct {
+// Cursor is the state to draw.
+type Cursor struct {
 	Step   int  // of the scene; step 0 shows the clients' plans
 	Asking bool // a question about the next step is open, so the future stays hidden
 	Future bool // show the rest of the run faintly, in place of the words
 }
 
 // Draw draws the figure on a blank area, and returns the column of the now line.
-func (f *Figure) Draw(a cells.Area, m Moment) (nowColumn int) {
+func (f *Figure) Draw(a cells.Area, m Cursor) (nowColumn int) {
 	step := max(0, min(m.Step, len(f.run.Steps)-1))
 	p := f.newPainter(a, step, f.firstColumn(step))
 	future := m.Future && !m.Asking && !f.options.Bare

@@ -47,7 +47,7 @@ func open(t *testing.T, id, variant, at string) (*scene.Run, int) {
 }
 
 // draw draws a figure on a canvas with a free row and free columns beyond its size.
-func draw(f *Figure, m Moment) (c *cells.Canvas, now int) {
+func draw(f *Figure, m Cursor) (c *cells.Canvas, now int) {
 	c = f.options.Theme.Canvas(f.options.Width+5, f.Height()+1)
 	return c, f.Draw(c.Area(), m)
 }
@@ -86,7 +86,7 @@ func TestDraw_gallery(t *testing.T) {
 	} {
 		run, step := open(t, c.id, c.variant, c.at)
 		c.Until = step
-		canvas, _ := draw(New(run, c.Options), Moment{Step: step})
+		canvas, _ := draw(New(run, c.Options), Cursor{Step: step})
 		fmt.Fprintf(&got, "== %s %s %s\n%s\n", c.id, c.variant, c.at, text(canvas))
 	}
 	const path = "testdata/gallery.golden"
@@ -104,9 +104,9 @@ func TestDraw_goingOnMovesNoLine(t *testing.T) {
 	for _, id := range []string{"redis/02", "redis/09", "redis/18", "database/06", "etcd/04"} {
 		run, _ := open(t, id, "", "")
 		f := New(run, Options{Theme: banded, Width: 120, Density: Thick})
-		before, edge := draw(f, Moment{})
+		before, edge := draw(f, Cursor{})
 		for step := range run.Steps {
-			after, now := draw(f, Moment{Step: step})
+			after, now := draw(f, Cursor{Step: step})
 			for y := range f.Height() {
 				for x := range edge - 1 {
 					was, _ := before.Area().At(x, y)
@@ -128,8 +128,8 @@ func TestNew_sharesColumnsUpToTheDifference(t *testing.T) {
 	second, step := open(t, "redis/02", "compare-and-delete", "401ms")
 	o := Options{Theme: plain, Width: 80, Density: Spaced}
 	o.Alike = New(first, o)
-	got, _ := draw(New(second, o), Moment{Step: step})
-	if want, _ := draw(o.Alike, Moment{Step: step}); text(got) != text(want) {
+	got, _ := draw(New(second, o), Cursor{Step: step})
+	if want, _ := draw(o.Alike, Cursor{Step: step}); text(got) != text(want) {
 		t.Errorf("got\n%s\nwant\n%s", text(got), text(want))
 	}
 }
@@ -158,7 +158,7 @@ func TestDraw_staysInside(t *testing.T) {
 				t.Errorf("%+v: %d rows, want at most %d", o, f.Height(), most)
 			}
 			for step := 0; step < len(run.Steps); step += 1 + len(run.Steps)/60 {
-				c, now := draw(f, Moment{Step: step, Future: step%2 == 1})
+				c, now := draw(f, Cursor{Step: step, Future: step%2 == 1})
 				lines := strings.Split(text(c), "\n")
 				if lines[f.Height()] != "" || slices.ContainsFunc(lines, func(l string) bool { return cells.Width(l) > o.Width }) {
 					t.Fatalf("%+v, step %d: it leaves its area\n%s", o, step, text(c))
@@ -178,7 +178,7 @@ func TestDraw_staysInside(t *testing.T) {
 func TestDraw_wrongClientInACrowd(t *testing.T) {
 	run := crowdOf(t, 30, 100)
 	i := slices.IndexFunc(run.Crowd.Wrong, func(c timeline.Change[int]) bool { return c.Value > 0 })
-	c, _ := draw(New(run, Options{Theme: plain, Width: 100}), Moment{Step: run.Crowd.Wrong[i].Step})
+	c, _ := draw(New(run, Options{Theme: plain, Width: 100}), Cursor{Step: run.Crowd.Wrong[i].Step})
 	if got := text(c); !strings.Contains(got, "1 acting without the lock") {
 		t.Errorf("the crowd hides it:\n%s", got)
 	}
@@ -195,7 +195,7 @@ func TestNew_unmarkedRunHasRoomToItsEnd(t *testing.T) {
 func TestDraw_future(t *testing.T) {
 	run, step := open(t, "redis/02", "del", "102ms")
 	f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})
-	for m, want := range map[Moment]bool{{step, false, false}: false, {step, false, true}: true, {step, true, true}: false} {
+	for m, want := range map[Cursor]bool{{step, false, false}: false, {step, false, true}: true, {step, true, true}: false} {
 		if c, _ := draw(f, m); strings.Contains(text(c), "╱") != want {
 			t.Errorf("%+v: want B's later mistake shown: %t\n%s", m, want, text(c))
 		}

@@ -64,7 +64,7 @@ func (p *painter) pointAt(x, y int, text string, look cells.Look) bool {
 	return true
 }
 
-// spots returns the places for an incident's label: above a client's row, and in a server's.
+// spots returns the positions for an incident's label: above a client's row, and in a server's.
 func (p *painter) spots(in scene.Incident) []spot {
 	x := p.x(in.Step)
 	above := spot{p.rows.label[in.Lane], func(width int) (starts []int) {

@@ -26,7 +26,7 @@ type previews struct {
 // preview is the first run of a lesson, up to a question.
 type preview struct {
 	run    *scene.Run
-	until  figure.Moment
+	until  figure.Cursor
 	figure *figure.Figure // laid out for room
 	room   room
 }
@@ -80,9 +80,9 @@ func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *prev
 	if err != nil {
 		return nil
 	}
-	until := figure.Moment{Step: len(run.Steps) - 1}
+	until := figure.Cursor{Step: len(run.Steps) - 1}
 	for _, q := range run.Questions {
-		until = figure.Moment{Step: max(q.Step-1, 0), Asking: true}
+		until = figure.Cursor{Step: max(q.Step-1, 0), Asking: true}
 		if time.Duration(tl.At(run.Steps[until.Step].Event)) >= minTime {
 			break
 		}

@@ -129,7 +129,7 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 	}
 	f.drawHeadline(a, y, l.density == figure.Thick)
 	at := cells.NewRect(0, l.top(), v.mainWidth(), l.figure.Height())
-	f.hook = l.figure.Draw(at.Of(a), figure.Moment{Step: step, Asking: v.Question != nil, Future: v.Future})
+	f.hook = l.figure.Draw(at.Of(a), figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
 	now := "┊"
 	if v.ASCII {
 		now = ":"

@@ -125,7 +125,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			for i, h := range p.halves {
 				x := i * (v.Width - width)
 				a.PutLines(x+margin, y, []cells.Line{v.heading(h, width-2*margin), h.answer(width - 2*margin)})
-				figures[i].Draw(a.Sub(x+margin, y+2+afterAnswer, width-2*margin, figures[i].Height()), figure.Moment{Step: h.step})
+				figures[i].Draw(a.Sub(x+margin, y+2+afterAnswer, width-2*margin, figures[i].Height()), figure.Cursor{Step: h.step})
 			}
 		}
 		return true

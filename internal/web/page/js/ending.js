@@ -6,7 +6,7 @@ import { state } from "./state.js";
 import { markup, say } from "./text.js";
 import { words } from "./words.js";
 
-/** @returns {Place[]} the moments to draw */
+/** @returns {Cursor[]} the steps to draw */
 export const endingPlaces = () =>
   data.ending.table
     ? []

@@ -6,7 +6,7 @@ import { atEnd, state } from "./state.js";
 import { markup, say } from "./text.js";
 import { dataRight, signWords, words } from "./words.js";
 
-/** @param {Place} place */
+/** @param {Cursor} cursor */
 export const headlineAt = ({ run, step }) => run.headlines[run.steps[step].headline];
 
 /** @returns {Headline} */
@@ -48,10 +48,10 @@ export function headlineParts() {
   return [el("p.ask", say(headline.ask)), sidesOf(headline, state.ending)];
 }
 
-/** @param {Place} place */
-export const violationText = (place) =>
-  brokenAt(place)
-    .map((v) => `✗ ${say(words.broken)}${say(place.run.rules[v.invariant])} — ${say(v.reason)}`)
+/** @param {Cursor} cursor */
+export const violationText = (cursor) =>
+  brokenAt(cursor)
+    .map((v) => `✗ ${say(words.broken)}${say(cursor.run.rules[v.invariant])} — ${say(v.reason)}`)
     .join("\u2003");
 
 /** Returns what breaks in this instant or, at the end of a run that goes wrong, every rule that it has broken. */

@@ -9,7 +9,7 @@ import { words } from "./words.js";
 
 /**
  * @param {Frame} f
- * @param {Place} place
+ * @param {Cursor} cursor
  * @param {number} index of the line
  * @returns {Level[]}
  */
@@ -80,7 +80,7 @@ function animateFall(path, dot, fall) {
 
 /**
  * @param {Frame} f
- * @param {Place} ghost
+ * @param {Cursor} ghost
  */
 function drawGhost(f, ghost) {
   const group = shape(f.layers.lines, "g.ghost");

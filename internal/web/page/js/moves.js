@@ -1,5 +1,5 @@
 // Every way of moving through the runs.
-import { counterpart, laneNames, lastStep, route, runs, runsAfter, sameInstant, sameMoment, stepAt, stopAt } from "./runs.js";
+import { counterpart, laneNames, lastStep, matchingStep, route, runs, runsAfter, sameInstant, stepAt, stopAt } from "./runs.js";
 import { atEnd, changed, state } from "./state.js";
 
 /**
@@ -45,11 +45,11 @@ export function showEnding(also = {}) {
 
 export const nextStop = () => state.run.stops.find((stop) => stop.step > state.step)?.step ?? lastStep(state.run);
 
-/** @param {Place} place */
+/** @param {Cursor} cursor */
 export const stopBefore = ({ run, step }) => run.stops.findLast((stop) => stop.step < step)?.step ?? 0;
 
 /**
- * Shows the same moment in another variant, and from the end its beginning. An open question stays open.
+ * Shows the matching step in another variant, and from the end its beginning. An open question stays open.
  * @param {Run} run
  */
 export function flipTo(run) {
@@ -63,7 +63,7 @@ export function flipTo(run) {
     (q) => `${q.text}` === `${state.asking?.text}` && run.steps[q.step - 1].at === left.steps[state.step].at,
   );
   if (asking) return go(asking.step - 1, { run, asking });
-  const step = sameMoment(state, run);
+  const step = matchingStep(state, run);
   const { at } = run.steps[step];
   const ghost = { run: left, step: at === left.steps[state.step].at ? state.step : stepAt(left, at) };
   go(step, { run, ghost: step && laneNames(run) === laneNames(left) ? ghost : undefined });

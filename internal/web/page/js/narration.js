@@ -47,12 +47,12 @@ export function narrationParts() {
   const index = run.stops.findLastIndex((s) => s.step <= step);
   const stop = run.stops[index];
   const about = introduction();
-  const place =
+  const count =
     step === run.opening ? say(words.sameSoFar) : stop?.step === step && say(words.moment, index + 1, run.stops.length);
   const earlier = !about && stop?.text && stop.step < step && !(atEnd() && run.summary);
   const then = earlier ? run.steps[stop.step].at : at;
   return [
-    el("p.when", el("b", duration(at)), place && ` · ${place}`),
+    el("p.when", el("b", duration(at)), count && ` · ${count}`),
     answerText() && el("p.answer", answerText()),
     about ? markup(about) : story(),
     earlier && (then === at ? markup(stop.text) : el("div.earlier", `${duration(then)} · `, markup(stop.text))),

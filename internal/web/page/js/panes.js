@@ -37,7 +37,7 @@ function keyRow({ name, value, note, deleted, expires, ttl }, now) {
   return el("div.key", pair, gauge, el("small", say(words.left, duration(left), duration(ttl))));
 }
 
-/** @param {Place} place */
+/** @param {Cursor} cursor */
 function storePane({ run, step }) {
   const { store, down, keys = [], more, resource } = valueAt(run.contents, step) ?? {};
   const where = store && say(resource ? words.inBoth : words.inStore, say(store));

@@ -62,7 +62,7 @@ function arrange(paired) {
 
 export function render() {
   const { run, step, lang, compared, ending } = state;
-  const places = ending
+  const cursors = ending
     ? endingPlaces()
     : runs.flatMap((r) => (r === run ? { run, step } : r === compared ? { run: r, step: shownBeside(r) } : []));
   const pair = differingPair();
@@ -98,6 +98,6 @@ export function render() {
   shrinkToFit(byId("narration"), 0.74);
   showSource();
   showSlider();
-  drawStage(places);
+  drawStage(cursors);
   followSource();
 }

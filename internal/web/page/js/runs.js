@@ -87,40 +87,40 @@ export const stepAt = (run, time) =>
  */
 export const stepOfEvent = (run, event) => run.steps.filter((s) => s.event < event).length;
 
-/** @param {Place} place */
+/** @param {Cursor} cursor */
 export const stopAt = ({ run, step }) => run.stops.find((stop) => stop.step === step);
 
 /**
  * Returns the step of another run that has one of this step's marks.
- * @param {Place} place
+ * @param {Cursor} cursor
  * @param {Run} other
  */
-function sameMark(place, other) {
-  const marks = stopAt(place)?.marks;
+function sameMark(cursor, other) {
+  const marks = stopAt(cursor)?.marks;
   return other.stops.find((stop) => stop.marks?.some((mark) => marks?.includes(mark)))?.step;
 }
 
 /**
  * Looks up timeline.SameInstant by the marks and ids that Go has given the steps. A table for
  * each pair of runs would be large, and could not cover runs that are loaded later.
- * @param {Place} place
+ * @param {Cursor} cursor
  * @param {Run} other
  */
-export function sameInstant(place, other) {
-  const { at, id } = place.run.steps[place.step];
-  const marked = sameMark(place, other);
+export function sameInstant(cursor, other) {
+  const { at, id } = cursor.run.steps[cursor.step];
+  const marked = sameMark(cursor, other);
   if (marked && other.steps[marked].at === at) return marked;
-  const otherMark = stopAt(place)?.marks && other.stops.findLast((stop) => stop.marks && other.steps[stop.step].at === at);
+  const otherMark = stopAt(cursor)?.marks && other.stops.findLast((stop) => stop.marks && other.steps[stop.step].at === at);
   const found = otherMark?.step ?? other.steps.findIndex((s) => s.at === at && s.id === id);
   return found < 0 ? stepAt(other, at) : found;
 }
 
 /**
  * Looks up timeline.MatchingStep.
- * @param {Place} place
+ * @param {Cursor} cursor
  * @param {Run} other
  */
-export const sameMoment = (place, other) => sameMark(place, other) ?? sameInstant(place, other);
+export const matchingStep = (cursor, other) => sameMark(cursor, other) ?? sameInstant(cursor, other);
 
 /**
  * Returns the first step at which each run differs from the other, the earlier time, and the lines that differ.
@@ -148,5 +148,5 @@ export const runsAfter = (run) => [...runs.slice(runs.indexOf(run) + 1), ...runs
  */
 export const counterpart = (run) => runNamed(run.base ?? data.counterparts[runs.indexOf(run)]) ?? runsAfter(run).at(0);
 
-/** @param {Place} place */
+/** @param {Cursor} cursor */
 export const brokenAt = ({ run, step }) => (valueAt(run.broken, step) ?? []).map((i) => run.violations[i]);

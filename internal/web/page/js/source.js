@@ -49,14 +49,14 @@ function listFile({ parts }) {
 
 export function showSource() {
   const { run, step } = state;
-  const place = valueAt(run.source, step);
-  const file = showsSource() && place ? files.get(run.paths[place.file]) : undefined;
+  const source = valueAt(run.source, step);
+  const file = showsSource() && source ? files.get(run.paths[source.file]) : undefined;
   byId("source").hidden = !file;
-  if (!file || !place) return;
+  if (!file || !source) return;
   if (file !== listedFile) listFile(file);
   listedFile = file;
   fill(byId("file"), el("b", file.name), file.copyOf && ` · ${say(words.copyOf, file.copyOf)}`);
-  const [from, to] = place.running ?? [0, -1];
+  const [from, to] = source.running ?? [0, -1];
   for (const row of /** @type {Iterable<HTMLElement>} */ (byId("lines").children)) {
     const number = Number(row.dataset.line);
     row.classList.toggle("running", from <= number && number <= to);

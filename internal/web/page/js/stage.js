@@ -16,13 +16,13 @@ const stage = byId("figures");
 /** @type {Frame[]} */
 let shownFrames = [];
 
-/** @param {Place} place */
-const comparedHeading = (place) =>
+/** @param {Cursor} cursor */
+const comparedHeading = (cursor) =>
   el(
     "div.compared",
-    variantName(place.run),
-    sidesOf(headlineAt(place)),
-    !state.ending && el("p.wrong", ...brokenAt(place).map((v) => `✗ ${say(v.reason)} `)),
+    variantName(cursor.run),
+    sidesOf(headlineAt(cursor)),
+    !state.ending && el("p.wrong", ...brokenAt(cursor).map((v) => `✗ ${say(v.reason)} `)),
   );
 
 /** @param {Run} run */
@@ -43,29 +43,29 @@ function sizeOf(box) {
 
 /**
  * Draws the ending's table, or the history of each outcome.
- * @param {Place[]} places
+ * @param {Cursor[]} cursors
  */
-function drawEnding(places) {
-  const boxes = places.map(({ run }) => canvasFor(run));
-  fill(stage, endingTable(), ...places.map((place, i) => el("div.outcome", comparedHeading(place), boxes[i])));
-  for (const [i, { run, step }] of places.entries())
+function drawEnding(cursors) {
+  const boxes = cursors.map(({ run }) => canvasFor(run));
+  fill(stage, endingTable(), ...cursors.map((cursor, i) => el("div.outcome", comparedHeading(cursor), boxes[i])));
+  for (const [i, { run, step }] of cursors.entries())
     drawFigure(boxes[i], { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(boxes[i]) });
   shownFrames = [];
 }
 
 /**
  * Call it last, when everything around the figures has its size.
- * @param {Place[]} places
+ * @param {Cursor[]} cursors
  */
-export function drawStage(places) {
+export function drawStage(cursors) {
   if (!stage.clientWidth) return; // hidden, as while printing
-  if (state.ending) return drawEnding(places);
-  const shown = places.map(({ run }) => run);
+  if (state.ending) return drawEnding(cursors);
+  const shown = cursors.map(({ run }) => run);
   const difference = shown[1] && firstDifference(shown[0], shown[1])?.at;
   const boxes = shown.map(canvasFor);
-  fill(stage, ...places.flatMap((place, i) => [shown[1] && comparedHeading(place), boxes[i]]));
-  const now = Math.max(...places.map(({ run, step }) => run.steps[step].at));
-  shownFrames = places.map(({ run, step }, i) => {
+  fill(stage, ...cursors.flatMap((cursor, i) => [shown[1] && comparedHeading(cursor), boxes[i]]));
+  const now = Math.max(...cursors.map(({ run, step }) => run.steps[step].at));
+  shownFrames = cursors.map(({ run, step }, i) => {
     const before = shownFrames[i];
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
     const size = sizeOf(boxes[i]);

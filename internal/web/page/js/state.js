@@ -10,7 +10,7 @@ export const state = {
   langChosen: false,
   /** @type {Run | undefined} */
   compared: undefined,
-  /** @type {Place | undefined} the variant just left */
+  /** @type {Cursor | undefined} the variant just left */
   ghost: undefined,
   /** @type {Question | undefined} */
   asking: undefined,

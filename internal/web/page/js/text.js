@@ -57,7 +57,7 @@ export const sentenceOf = (step) => say(step.sentence || step.text);
 
 /**
  * Returns the request that a step belongs to, with as much of the reply as has come.
- * @param {Place} place
+ * @param {Cursor} cursor
  */
 export function requestOf({ run, step }) {
   const exchange = run.exchanges[run.exchange[step] - 1];

@@ -125,7 +125,7 @@ interface PageData {
 }
 
 /** A step of a run. */
-type Place = { run: Run; step: number };
+type Cursor = { run: Run; step: number };
 
 /** Elastic time: the instants, and the position of each in units. */
 type Scale = { times: number[]; units: number[] };
@@ -133,14 +133,14 @@ type Scale = { times: number[]; units: number[] };
 type Fit = { scale: Scale; unit: number; offset: number; windowed?: boolean };
 
 /** What one figure shows. */
-interface View extends Place {
+interface View extends Cursor {
   /** The runs that share its scale. */
   runs: Run[];
   now: number;
   width: number;
   height: number;
   rem: number;
-  ghost?: Place;
+  ghost?: Cursor;
   /** The time of the first difference from the other run. */
   difference?: number;
   /** Only the history up to now, across the whole width. */
