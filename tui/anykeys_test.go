@@ -10,6 +10,7 @@ import (
 
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -20,7 +21,7 @@ func TestLessons_randomInput(t *testing.T) {
 	const actions = 150
 	langs := []tui.Lang{tui.English, tui.Chinese}
 	lib, keys := newQuickLab(t, nil, 3), tui.SomeKeys(t)
-	for i, id := range lessonIDs(lib) {
+	for i, id := range sweep.Sample(lessonIDs(lib)) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			a, _ := open(t, lib, tui.Options{Lang: langs[i%len(langs)], Lesson: id})
@@ -42,6 +43,7 @@ func TestLessons_randomInput(t *testing.T) {
 
 // TestActing_randomInput stays in one lesson and favours the keys that open dialogs.
 func TestActing_randomInput(t *testing.T) {
+	sweep.Only(t)
 	keys := slices.DeleteFunc(tui.SomeKeys(t), func(k string) bool { return strings.Contains("?/KWt", k) })
 	keys = append(keys, slices.Repeat(strings.Fields("w w enter enter enter up down m v c b backspace 1"), 4)...)
 	lib, id := orders(t)

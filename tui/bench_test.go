@@ -4,6 +4,7 @@ import (
 	"context"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -45,6 +46,7 @@ func BenchmarkFrame(b *testing.B) { benchmarkFrames(b, 6, 10_000, 5_000) }
 func BenchmarkHerd(b *testing.B) { benchmarkFrames(b, 1000, 100_000, 99_800) }
 
 func TestView_allocationsIndependentOfStep(t *testing.T) {
+	sweep.Only(t)
 	count := func(a *app) float64 { return testing.AllocsPerRun(20, func() { a.View() }) }
 	a, p := showCrowd(t, 6, 10_000)
 	p.MoveTo(384) // late enough to fill the screen

@@ -6,6 +6,7 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -26,7 +27,7 @@ func TestLessons_everyVariantFits(t *testing.T) {
 	langs := []tui.Lang{tui.English, tui.Chinese}
 	lib, n := newQuickLab(t, nil, 0), 0
 	for _, chapter := range lib.Chapters(tui.English) {
-		for _, lesson := range chapter.Lessons {
+		for _, lesson := range sweep.Sample(chapter.Lessons) {
 			for _, v := range lesson.Variants {
 				lang := langs[n%len(langs)]
 				n++

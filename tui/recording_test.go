@@ -11,12 +11,14 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
 // A damaged recording is refused, or plays without a panic or a terminal code.
 func TestPlayer_damagedRecordings(t *testing.T) {
+	sweep.Only(t)
 	rng, played := rand.New(rand.NewPCG(1, 2)), 0
 	path := filepath.Join(t.TempDir(), "run.json")
 	for _, id := range []string{"redis/02", "zookeeper/02"} {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"unicode"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
@@ -23,7 +24,7 @@ import (
 // The four walks of a lesson share one program, and so its runs.
 func TestRoute_enterAlone(t *testing.T) {
 	lib := newQuickLab(t, nil, 0)
-	for _, id := range lessonIDs(lib) {
+	for _, id := range sweep.Sample(lessonIDs(lib)) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			a := tui.NewApp(t.Context(), lib, tui.Options{})
@@ -47,7 +48,7 @@ func TestRoute_enterAlone(t *testing.T) {
 
 func TestRoute_changedRuns(t *testing.T) {
 	lib := newQuickLab(t, nil, 0)
-	for i, id := range lessonIDs(lib) {
+	for i, id := range sweep.Sample(lessonIDs(lib)) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			rng := rand.New(rand.NewPCG(uint64(i), 6))

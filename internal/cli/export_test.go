@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 const exportedScenario = "client A: acquire; work 1s; release\n"
@@ -99,9 +99,7 @@ func TestExport_pictures(t *testing.T) {
 }
 
 func TestExport_site(t *testing.T) {
-	if !browsertest.Required() {
-		t.Skip("builds every lesson; set LOCKSTEP_BROWSER=require")
-	}
+	sweep.Only(t)
 	t.Chdir(t.TempDir())
 	write(t, "ours/mine.scn", exportedScenario)
 	wantOutput(t, "export --site public ours ours/mine.scn", statusOK, "Building the site: 1 of ")

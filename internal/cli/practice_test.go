@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 func wantPractice(t *testing.T, line string, status int, texts ...string) {
@@ -34,9 +36,7 @@ func TestPractice_usage(t *testing.T) {
 }
 
 func TestPractice_endToEnd(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it links two programs")
-	}
+	sweep.Only(t) // it links two programs
 	solution, err := os.ReadFile("../practice/solutions/lease/lock.go")
 	if err != nil {
 		t.Fatal(err)

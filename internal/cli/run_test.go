@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -196,7 +197,7 @@ func decode(t *testing.T, text string, into any) {
 var sourceForm = regexp.MustCompile(`^impl/[a-z_/]+\.(go|lua):[1-9][0-9]*$`)
 
 func TestRunJSON(t *testing.T) {
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			got := lockstep("run", id, "--format", "json")

@@ -7,10 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
 func TestVerifyReplaysTheEmbeddedScenarios(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	got := lockstep("verify")
 	if got.status != statusOK || got.stderr != "" {

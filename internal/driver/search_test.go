@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -32,6 +33,7 @@ func mustSearch(t *testing.T, l *driver.Lock, opts search.Options) *search.Repor
 func plainDelete(f *fake) []string { return []string{"DEL", "lock:" + f.name} }
 
 func TestSearch_correctLockHasOnlyLimits(t *testing.T) {
+	sweep.Only(t)
 	for _, renews := range []bool{false, true} {
 		r := mustSearch(t, mustOpen(t, &host{renews: renews}), search.Options{Runs: 1000})
 		unnoticed := slices.ContainsFunc(r.Limits, func(f *search.Finding) bool { return f.Limit == search.Unnoticed })

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
@@ -38,6 +39,7 @@ var found = map[homegrown.Mistake]struct {
 var notFound = []homegrown.Mistake{homegrown.FailureExtends, homegrown.SortsWholeNames}
 
 func TestRun_homegrownMistakes(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	all := 0
 	for _, store := range ownlock.Stores() {
@@ -66,6 +68,7 @@ func TestRun_homegrownMistakes(t *testing.T) {
 }
 
 func TestRun_homegrownCorrect(t *testing.T) {
+	sweep.Only(t)
 	for _, store := range ownlock.Stores() {
 		t.Run(store, func(t *testing.T) {
 			t.Parallel()

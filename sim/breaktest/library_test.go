@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 func tryLibrary(t *testing.T, l Library, opts Options) *spy {
@@ -51,6 +53,7 @@ func TestRunLibrary_correctLock(t *testing.T) {
 }
 
 func TestRunLibrary_classicMistakes(t *testing.T) {
+	sweep.Only(t)
 	for m, tt := range map[mistake]struct {
 		runs int
 		want string

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -21,7 +22,7 @@ func must[T any](v T, err error) T {
 }
 
 func TestMarshal_roundTrip(t *testing.T) {
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		if !strings.Contains(id, "/01") && !strings.Contains(id, "/02") {
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -69,6 +70,7 @@ var defects = map[string]struct{ invariant, cause string }{
 }
 
 func TestSearch_wrongKinds(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	var sentences strings.Builder
 	var others []string

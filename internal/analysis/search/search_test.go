@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -102,6 +103,7 @@ func TestSearch_skippedExit(t *testing.T) {
 }
 
 func TestSearch_twoDeviations(t *testing.T) {
+	sweep.Only(t)
 	s := ownLock(func(env ownlock.Env, l lock.Locker) lock.Locker {
 		return &brittle{Locker: l, patience: 2, react: func() { panic("twice") }}
 	})

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -23,6 +24,7 @@ func textbookKinds() (right, wrong []string) {
 
 // scripts/references is the long form of this search.
 func TestSearch_textbookLocks(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	right, _ := textbookKinds()
 	if len(right) != len(textbooks) {
@@ -38,6 +40,7 @@ func TestSearch_textbookLocks(t *testing.T) {
 
 // A copy must break the same invariant as the production lock with its mistake.
 func TestSearch_textbookCopies(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	_, wrong := textbookKinds()
 	for _, kind := range wrong {

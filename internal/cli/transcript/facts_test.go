@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/check"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -32,7 +33,7 @@ func TestFacts_everyInvariant(t *testing.T) {
 }
 
 func TestFacts_everyLesson(t *testing.T) {
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			sc, err := scenarios.Load(id)

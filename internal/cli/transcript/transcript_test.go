@@ -11,6 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -271,7 +272,7 @@ func TestLanguagesHaveTheSameWords(t *testing.T) {
 
 // TestScenariosAreToldInFull looks for every step and violation of real runs.
 func TestScenariosAreToldInFull(t *testing.T) {
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		sc, err := scenarios.Load(id)
 		if err != nil {
 			t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -14,7 +15,7 @@ import (
 
 // A reader halts at each stop and at the answer to each question.
 func TestNarration_atEveryHalt(t *testing.T) {
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		sc, err := scenarios.Load(id)
 		if err != nil {
 			t.Fatal(err)

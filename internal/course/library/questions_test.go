@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -87,7 +88,7 @@ func TestLessonQuestions(t *testing.T) {
 }
 
 func TestLessonQuestions_answersBeforeTheNextQuestion(t *testing.T) {
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		sc, err := scenarios.Load(id)
 		if err != nil {
 			t.Fatal(err)

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -85,6 +86,7 @@ var aboutData = regexp.MustCompile(`^impl/(fencing/|likes/|cache/|seats/|rowlock
 // In a lesson on a textbook lock, every request about a lock comes from that lock's file, and
 // from a line that names it.
 func TestTextbook_linesStandAlone(t *testing.T) {
+	sweep.Only(t)
 	used := map[string]bool{}
 	for _, id := range scenarios.List() {
 		sc, err := scenarios.Load(id)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -16,7 +17,7 @@ import (
 var everywhere = flag.Bool("everywhere", false, "try the offers of every lesson and variant, at more steps")
 
 func TestOffers_runAndStrike(t *testing.T) {
-	for i, id := range scenarios.List() {
+	for i, id := range sweep.Sample(scenarios.List()) {
 		variants := must(scenarios.Load(id)).Variants
 		for j, v := range variants {
 			if !*everywhere && (i%2 == 1 || j != i/2%len(variants)) {

@@ -31,9 +31,11 @@ var Examples = []Example{
 }
 
 // Command returns the command of an installed example, which works in any folder. It skips the
-// test if the toolchain or the library is missing, or fails it if LOCKSTEP_DRIVERS is "require".
+// test unless LOCKSTEP_DRIVERS is set. If the toolchain or the library is missing, it skips it too,
+// or fails it if the value is "require".
 func Command(t testing.TB, name string) []string {
 	t.Helper()
+	skipUnlessWanted(t)
 	for _, e := range Examples {
 		if e.Name != name {
 			continue
@@ -74,6 +76,7 @@ var versionChecks = map[string][]string{
 // Need skips or fails the test like [Command], unless all the programs can run as drivers here.
 func Need(t testing.TB, programs ...string) {
 	t.Helper()
+	skipUnlessWanted(t)
 	for _, program := range programs {
 		host, err := process.New(t.Context(), []string{program})
 		if err != nil {
@@ -86,9 +89,18 @@ func Need(t testing.TB, programs ...string) {
 	}
 }
 
+const variable = "LOCKSTEP_DRIVERS"
+
+func skipUnlessWanted(t testing.TB) {
+	t.Helper()
+	if os.Getenv(variable) == "" {
+		t.Skipf("a test with a driver: set %s=1 to run it", variable)
+	}
+}
+
 func missing(t testing.TB, format string, args ...any) {
 	t.Helper()
-	if os.Getenv("LOCKSTEP_DRIVERS") == "require" {
+	if os.Getenv(variable) == "require" {
 		t.Fatalf(format, args...)
 	}
 	t.Skipf(format, args...)

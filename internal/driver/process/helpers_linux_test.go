@@ -67,6 +67,9 @@ var unusable = sync.OnceValue(func() error {
 // testDriver returns the path of the compiled testdata/driver.c, or skips the test.
 func testDriver(t *testing.T) string {
 	t.Helper()
+	if os.Getenv("LOCKSTEP_DRIVERS") == "" {
+		t.Skip("a test with a driver: set LOCKSTEP_DRIVERS=1 to run it")
+	}
 	if err := unusable(); err != nil && os.Getenv("LOCKSTEP_DRIVERS") != "require" {
 		t.Skip(err)
 	}

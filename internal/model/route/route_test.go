@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -84,7 +85,7 @@ func TestHalts(t *testing.T) {
 // and that the course does not ask a question whose answer the previous variant has just shown.
 func TestHalts_everyLesson(t *testing.T) {
 	for _, chapter := range lib.Chapters(i18n.English) {
-		for _, lesson := range chapter.Lessons {
+		for _, lesson := range sweep.Sample(chapter.Lessons) {
 			var before route.Recorded
 			met := map[string]bool{}
 			for i, variant := range route.Of(lesson) {

@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -55,6 +56,7 @@ func TestEndingOf_releasedRecordings(t *testing.T) {
 }
 
 func TestEndingOf_matrix(t *testing.T) {
+	sweep.Only(t)
 	runs := matrix.Runs()
 	for i := 0; i < len(runs); i += 6 {
 		sc, err := runs[i].Scenario()

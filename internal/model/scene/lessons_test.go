@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -71,6 +72,7 @@ func inLine(h scene.Headline, lang i18n.Lang, brief bool) string {
 
 // TestLessons checks the headlines of all variants, and records the ending of each route.
 func TestLessons(t *testing.T) {
+	sweep.Only(t)
 	lib := library.New(nil)
 	var endings strings.Builder
 	for _, chapter := range lib.Chapters(i18n.English) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -73,7 +74,7 @@ var (
 )
 
 func TestOf_everyStepIsASentence(t *testing.T) {
-	for _, id := range scenarios.List() {
+	for _, id := range sweep.Sample(scenarios.List()) {
 		sc := load(t, id)
 		tl := run(t, sc, sc.Variants[0].Name.Text)
 		for _, text := range told(tl, i18n.English) {

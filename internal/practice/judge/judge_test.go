@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	e01 "github.com/lockstep-sim/lockstep/internal/practice/exercises/e01"
 	e02 "github.com/lockstep-sim/lockstep/internal/practice/exercises/e02"
 	e03 "github.com/lockstep-sim/lockstep/internal/practice/exercises/e03"
@@ -52,6 +53,7 @@ var exercises = []struct {
 var sameSolution = map[int]int{2: 1, 3: 1, 4: 1, 7: 5}
 
 func TestCheck_exercises(t *testing.T) {
+	sweep.Only(t)
 	for i, e := range exercises {
 		t.Run(strconv.Itoa(i+1), func(t *testing.T) {
 			t.Parallel()

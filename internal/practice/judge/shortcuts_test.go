@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
@@ -81,6 +82,7 @@ func TestCheck_uselessLocks(t *testing.T) {
 }
 
 func TestCheck_wrongRemedies(t *testing.T) {
+	sweep.Only(t)
 	plain := exercises[0].solution
 	for _, c := range []struct {
 		exercise int

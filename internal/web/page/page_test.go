@@ -11,7 +11,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -84,9 +84,7 @@ func TestWrite_sizeOfCode(t *testing.T) {
 }
 
 func TestWrite_sizeOfLessons(t *testing.T) {
-	if !browsertest.Required() {
-		t.Skip("builds every lesson; set LOCKSTEP_BROWSER=require")
-	}
+	sweep.Only(t)
 	ids, large, total := lessonIDs(), 0, 0
 	for _, id := range ids {
 		html := lessonPage(t, id, Options{})

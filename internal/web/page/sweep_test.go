@@ -6,15 +6,10 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+	"github.com/lockstep-sim/lockstep/lessons"
 )
-
-func startSlow(t *testing.T) *browsertest.Browser {
-	if !browsertest.Required() {
-		t.Skip("slow; runs with LOCKSTEP_BROWSER=require")
-	}
-	return browsertest.Start(t)
-}
 
 // readAll presses the dark button along the route, looks at the end of the other variants, compares and prints. It returns the flaws.
 const readAll = `(() => {
@@ -43,18 +38,21 @@ const readAll = `(() => {
 	return Object.values(flaws);
 })()`
 
+// Without sweeps, it reads the lessons of the course.
 func TestPlayer_everyLesson(t *testing.T) {
-	b := startSlow(t)
-	ids := lessonIDs()
-	for _, s := range reallib.Stories() {
-		ids = append(ids, s.ID)
+	b, ids := browsertest.Start(t), lessons.Path()
+	if sweep.Wanted() {
+		ids = lessonIDs()
+		for _, s := range reallib.Stories() {
+			ids = append(ids, s.ID)
+		}
 	}
 	for _, id := range ids {
 		t.Run(id, func(t *testing.T) { reader{b.For(t), t}.readsLesson(id) })
 	}
 }
 
-// sample stands in for TestPlayer_everyLesson in a plain test run.
+// sample reads a lesson with many locks, which the course lacks.
 func sample(r reader) { r.readsLesson("database/06-deadlock-order") }
 
 func (r reader) readsLesson(id string) {
@@ -95,7 +93,7 @@ func (r reader) flipsLikeTimeline(p *Page) {
 }
 
 func TestPlayer_accessible(t *testing.T) {
-	b := startSlow(t)
+	b := browsertest.Start(t)
 	for _, dark := range []bool{false, true} {
 		b.Dark(dark)
 		b.OpenHTML(lessonPage(t, misDelete, Options{Home: "index.html"}), "")

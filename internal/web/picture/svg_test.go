@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
@@ -62,7 +63,7 @@ func TestSVG_longRunLosesItsBeginning(t *testing.T) {
 
 func TestSVG_everyLesson(t *testing.T) {
 	for _, c := range chapters[i18n.English] {
-		for _, l := range c.Lessons {
+		for _, l := range sweep.Sample(c.Lessons) {
 			r := lesson(t, l.ID, "", "", i18n.English)
 			svg := written(t, SVG, r)
 			contains(t, shown(t, svg), l.Title, "|lockstep")

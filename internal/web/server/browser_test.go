@@ -33,9 +33,8 @@ func (r reader) shows(run string, variants int) {
 // panel waits for a text in the open panel.
 func (r reader) panel(text string) {
 	r.t.Helper()
-	if r.WaitText("#lab[open]", text); browsertest.Required() {
-		r.Axe()
-	}
+	r.WaitText("#lab[open]", text)
+	r.Axe()
 }
 
 func TestLab_inBrowser(t *testing.T) {

@@ -141,9 +141,6 @@ func visitLanguage(v visitor) {
 }
 
 func visitAccessible(v visitor) {
-	if !browsertest.Required() {
-		v.t.Skip("slow; set LOCKSTEP_BROWSER=require")
-	}
 	for _, href := range []string{Index, "index.zh.html#q=redlock", "guide.html#case", "matrix.html", "interview.html#q-mutex", "glossary.zh.html", "score.html", coursePath(lessons.Path()[0]) + "#ending=try"} {
 		v.visit(href)
 		for width, dark := range map[int]bool{1440: false, 360: true} {

@@ -152,7 +152,5 @@ func visitPhone(v visitor) {
 	v.Click("#go-on")
 	v.sees("#shown", "getChildren")
 	v.finds(`document.documentElement.scrollWidth <= innerWidth && document.querySelector("#go-on").getBoundingClientRect().bottom <= innerHeight`)
-	if browsertest.Required() {
-		v.Axe()
-	}
+	v.Axe()
 }

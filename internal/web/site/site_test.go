@@ -15,9 +15,9 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -133,7 +133,7 @@ func TestWrite_sameBytesTwice(t *testing.T) {
 	dir, first := t.TempDir(), map[string]string{}
 	for round := range 2 {
 		s, reported := newSite(t, ownFile(t, "mine.scn", shortRun)), 0
-		if !browsertest.Required() {
+		if !sweep.Wanted() {
 			trim(s)
 		}
 		must(t, s.Write(t.Context(), dir, writer, func(done, _ int) { reported = done }))

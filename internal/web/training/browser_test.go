@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
@@ -20,7 +21,7 @@ func TestBrowser(t *testing.T) {
 	t.Run("key", func(t *testing.T) { testKey(t, b.For(t), files["quiz"]) })
 	t.Run("accessible", func(t *testing.T) { testAccessible(t, b.For(t), files) })
 	plans := []string{"60"}
-	if browsertest.Required() {
+	if sweep.Wanted() {
 		plans = []string{"30", "60", "90"}
 	}
 	for _, plan := range plans {
@@ -112,9 +113,6 @@ func testKey(t *testing.T, b *browsertest.Browser, quiz []byte) {
 }
 
 func testAccessible(t *testing.T, b *browsertest.Browser, files map[string][]byte) {
-	if !browsertest.Required() {
-		t.Skip("slow; set LOCKSTEP_BROWSER=require")
-	}
 	for _, dark := range []bool{false, true} {
 		b.Dark(dark)
 		for _, data := range files {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -50,7 +51,7 @@ func TestDraw_lateWriteHasNoLease(t *testing.T) {
 func TestPlayer_agreesWithPage(t *testing.T) {
 	a := overList(t, realLessons, 80, 24)
 	for _, chapter := range realLessons.Chapters(i18n.English) {
-		for _, lesson := range chapter.Lessons {
+		for _, lesson := range sweep.Sample(chapter.Lessons) {
 			p := watching(t, a, catalog.Link{Lesson: lesson.ID})
 			page := p.run.Scene
 			next, err := p.loader.load(t.Context(), &pendingRun{setup: p.setupOf(p.variantAfter(1))})

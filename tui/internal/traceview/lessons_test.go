@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -61,7 +62,7 @@ func TestDraw_lessons(t *testing.T) {
 // Every step has a row, and every lane keeps its owner.
 func TestDraw_everyLesson(t *testing.T) {
 	for _, c := range lessons.Chapters(i18n.English) {
-		for _, l := range c.Lessons {
+		for _, l := range sweep.Sample(c.Lessons) {
 			v := openLesson(t, lessons, l, "")
 			names := strings.Split(draw(v), "\n")[1]
 			for v.Step = 1; v.Step <= min(v.Run.Timeline.Len(), 60); v.Step++ {

@@ -22,9 +22,8 @@ import (
 // actionTimeout bounds each action, so that a hanging page fails its own test.
 const actionTimeout = 2 * time.Minute
 
-// Required reports whether LOCKSTEP_BROWSER=require turns skips into failures and enables
-// the slow browser tests.
-func Required() bool { return os.Getenv("LOCKSTEP_BROWSER") == "require" }
+// variable switches the browser tests on. With the value "require", a missing tool fails them.
+const variable = "LOCKSTEP_BROWSER"
 
 // Browser is one tab. Its methods end the test when they fail.
 type Browser struct {
@@ -38,10 +37,14 @@ type observed struct {
 	errors, requests []string
 }
 
-// Start opens a light window of 1440×900 with reduced motion, until the test ends. Without
-// Chromium it skips the test, or fails it if [Required].
+// Start opens a light window of 1440×900 with reduced motion, until the test ends. It skips
+// the test unless LOCKSTEP_BROWSER is set. Without Chromium it skips it too, or fails it if the
+// value is "require".
 func Start(t testing.TB) *Browser {
 	t.Helper()
+	if os.Getenv(variable) == "" {
+		t.Skipf("a test in a browser: set %s=1 to run it", variable)
+	}
 	names := []string{"chromium", "chromium-browser", "google-chrome"}
 	found := slices.IndexFunc(names, func(name string) bool { _, err := exec.LookPath(name); return err == nil })
 	if found < 0 {
@@ -65,7 +68,7 @@ func Start(t testing.TB) *Browser {
 
 func missing(t testing.TB, why string) {
 	t.Helper()
-	if Required() {
+	if os.Getenv(variable) == "require" {
 		t.Fatal(why)
 	}
 	t.Skip(why)
