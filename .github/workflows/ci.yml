@@ -18,7 +18,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 90
     container: # .ci/run installs Debian's packages as root
       image: golang:1.26-bookworm
       options: --init # reaps the processes that tests kill

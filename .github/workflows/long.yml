@@ -1,0 +1,52 @@
+# Runs each part of scripts/long once a week, or on request. See CONTRIBUTING.md.
+name: Long checks
+
+on:
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  list:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "parts=$(scripts/long --list | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  part:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.list.outputs.parts) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    container: # the parts install Debian's packages as root
+      image: golang:1.26-bookworm
+      options: --init # reaps the processes that tests kill
+    env:
+      LANG: C.UTF-8
+      PART: ${{ matrix.part }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - uses: mamba-org/setup-micromamba@v2 # some servers come from conda-forge
+        with:
+          init-shell: none
+      - name: Trust the checkout, which belongs to the runner's user
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: scripts/long "$PART"
