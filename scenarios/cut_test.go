@@ -7,6 +7,7 @@ import (
 
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -23,6 +24,7 @@ const (
 // A run can be ended at any instant: whatever is under way then, inside libraries
 // with locks of their own, unwinds. What does not makes this test hang.
 func TestARunCanEndAtAnyInstant(t *testing.T) {
+	sweep.Only(t)
 	each(t, func(t *testing.T, sc *script.Scenario) {
 		for _, r := range runAll(t, sc) {
 			for _, at := range cuts(r.Trace) {

@@ -14,6 +14,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/lockstep-sim/lockstep/impl"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -100,6 +101,7 @@ func TestMarksLieWithinTheRun(t *testing.T) {
 }
 
 func TestRunsAreDeterministic(t *testing.T) {
+	sweep.Only(t)
 	each(t, func(t *testing.T, sc *script.Scenario) {
 		first, second := runAll(t, sc), runAgain(t, sc)
 		for i := range first {

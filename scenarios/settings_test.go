@@ -5,12 +5,14 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 func TestSettingsFile_lessons(t *testing.T) {
+	sweep.Only(t)
 	each(t, func(t *testing.T, sc *script.Scenario) {
 		for _, r := range runAll(t, sc) {
 			if r.Trace.Len() > longest {
@@ -24,6 +26,7 @@ func TestSettingsFile_lessons(t *testing.T) {
 }
 
 func TestSettingsFile_changedLessons(t *testing.T) {
+	sweep.Only(t)
 	each(t, func(t *testing.T, sc *script.Scenario) {
 		first := runAll(t, sc)[0]
 		if first.Trace.Len() > longest {
