@@ -33,15 +33,18 @@ func TestNew_sameArgumentsInBothLanguages(t *testing.T) {
 
 var verb = regexp.MustCompile(`%(?:\[(\d)\])?[-+.\d]*([a-z])`)
 
-// arguments returns the verb with which a format uses each of its arguments.
+// arguments returns the verb with which a format uses each of its arguments. A format may list
+// shorter forms after bars, as in "releases %s|releases"; each of them counts from the first argument.
 func arguments(format string) (verbs [16]string) {
-	next := 0
-	for _, m := range verb.FindAllStringSubmatch(strings.ReplaceAll(format, "%%", ""), -1) {
-		if m[1] != "" {
-			next = int(m[1][0] - '1')
+	for form := range strings.SplitSeq(strings.ReplaceAll(format, "%%", ""), "|") {
+		next := 0
+		for _, m := range verb.FindAllStringSubmatch(form, -1) {
+			if m[1] != "" {
+				next = int(m[1][0] - '1')
+			}
+			verbs[next] = strings.ReplaceAll(m[2], "q", "v") // Chinese has quotes of its own
+			next++
 		}
-		verbs[next] = strings.ReplaceAll(m[2], "q", "v") // Chinese has quotes of its own
-		next++
 	}
 	return verbs
 }
