@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
@@ -81,7 +82,7 @@ func TestPage_docs(t *testing.T) {
 
 // TestRuns_replay tells each story again, which also plays it 1 ms below its threshold.
 func TestRuns_replay(t *testing.T) {
-	for _, r := range computedRuns() {
+	for _, r := range sweep.Sample(computedRuns()) {
 		t.Run(r.Name, func(t *testing.T) {
 			t.Parallel()
 			st := must(r.story())(t)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -25,6 +26,7 @@ var evidence = map[string]string{
 }
 
 func TestNewSlider_course(t *testing.T) {
+	sweep.Only(t)
 	lib := library.New(nil)
 	for _, id := range lessons.Path() {
 		t.Run(id, func(t *testing.T) {
