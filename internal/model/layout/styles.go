@@ -149,7 +149,7 @@ func modeStyle(fill string) Style {
 }
 
 func incidentStyle(shapes []Shape, spots ...[]Spot) Style {
-	return Style{Turn: BeforeLines, Bold: true, Cut: 18, Shapes: shapes, Spots: slices.Concat(spots...)}
+	return Style{Turn: BeforeLines, Bold: true, Cut: 22, Shapes: shapes, Spots: slices.Concat(spots...)}
 }
 
 func bar(fill, stroke string) []Shape {
