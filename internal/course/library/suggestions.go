@@ -4,14 +4,14 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/lessons"
 )
 
 var _ catalog.Suggester = (*Library)(nil)
 
 var dares = sync.OnceValue(func() (byShortID map[string]catalog.Dare) {
-	lessons.MustDecode("dares", &byShortID)
+	lessondata.MustDecode("dares", &byShortID)
 	return byShortID
 })
 
@@ -20,6 +20,6 @@ func (*Library) Dare(id string) catalog.Dare { return dares()[lessonid.Short(id)
 
 // AskedNext implements [catalog.Suggester].
 func (*Library) AskedNext() (ids []string) {
-	lessons.MustDecode("asked-next", &ids)
+	lessondata.MustDecode("asked-next", &ids)
 	return ids
 }

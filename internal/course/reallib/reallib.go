@@ -13,7 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
-	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -52,7 +52,7 @@ var stories = sync.OnceValue(func() (all []*Story) {
 			Release
 			Stories []*Story
 		}
-		lessons.MustDecode(name, &file)
+		lessondata.MustDecode(name, &file)
 		for _, s := range file.Stories {
 			s.Library = file.Release
 		}

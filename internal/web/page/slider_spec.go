@@ -8,10 +8,11 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// sliderSpec is an entry of lessons/data/sliders.json: a sentence about a lesson, with one value
+// sliderSpec is an entry of internal/course/lessondata/sliders.json: a sentence about a lesson, with one value
 // to move and a switch between two variants.
 type sliderSpec struct {
 	Given   i18n.Text       // what stays the same; $name stands for a parameter of the scenario
@@ -43,7 +44,7 @@ type sliderValue struct {
 }
 
 var sliderSpecs = sync.OnceValue(func() (byShortID map[string]sliderSpec) {
-	lessons.MustDecode("sliders", &byShortID)
+	lessondata.MustDecode("sliders", &byShortID)
 	return byShortID
 })
 

@@ -1,0 +1,27 @@
+// Package lessondata holds, as JSON, the lesson content that is no part of a lesson's text: sliders,
+// invitations to break a lock, and the narration of real libraries.
+package lessondata
+
+import (
+	"bytes"
+	"embed"
+	"encoding/json"
+	"fmt"
+)
+
+//go:embed *.json
+var dataFiles embed.FS
+
+// MustDecode decodes NAME.json into v. It panics if the file is missing, or has a key that
+// v lacks.
+func MustDecode(name string, v any) {
+	src, err := dataFiles.ReadFile(name + ".json")
+	if err == nil {
+		d := json.NewDecoder(bytes.NewReader(src))
+		d.DisallowUnknownFields()
+		err = d.Decode(v)
+	}
+	if err != nil {
+		panic(fmt.Errorf("lessondata/%s.json: %w", name, err))
+	}
+}
