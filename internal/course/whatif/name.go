@@ -15,7 +15,7 @@ import (
 // Name describes the change in the reader's words. Without a change it is the variant's name.
 func (x *Experiment) Name() i18n.Text {
 	if x.change.IsZero() {
-		return literal(x.settings.Variant)
+		return i18n.Same(x.settings.Variant)
 	}
 	var parts []i18n.Text
 	for _, text := range x.change.Set {
@@ -45,13 +45,6 @@ var paramNames = map[string]i18n.Text{
 	"lock-delay": i18n.New("the lock-delay", "lock-delay"),
 }
 
-func paramName(name string) i18n.Text {
-	if words, ok := paramNames[name]; ok {
-		return words
-	}
-	return literal(name)
-}
-
 func setting(name, value string) i18n.Text {
 	switch d, err := script.ParseDuration(value); {
 	case name == "renew" && value == "on":
@@ -61,7 +54,7 @@ func setting(name, value string) i18n.Text {
 	case err == nil && d > 0:
 		value = i18n.Duration(d)
 	}
-	return i18n.Sprintf("%v is %v", "%v 改为 %v", paramName(name), value)
+	return i18n.Sprintf("%v is %v", "%v 改为 %v", cmp.Or(paramNames[name], i18n.Same(name)), value)
 }
 
 func command(p *script.Place) string {
@@ -74,7 +67,7 @@ func command(p *script.Place) string {
 func side(names []script.Word) i18n.Text {
 	var parts []i18n.Text
 	for _, name := range names {
-		parts = append(parts, literal(name.Text))
+		parts = append(parts, i18n.Same(name.Text))
 	}
 	return join(", ", "、", parts...)
 }
@@ -87,7 +80,7 @@ func subject(f script.Fault) i18n.Text {
 	case len(f.Sides[0]) > 0:
 		return side(f.Sides[0])
 	}
-	return literal(f.Target.Text)
+	return i18n.Same(f.Target.Text)
 }
 
 // predicate says what happens to a fault's subject.

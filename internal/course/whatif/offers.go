@@ -2,7 +2,9 @@ package whatif
 
 import (
 	"context"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -46,34 +48,46 @@ type menu struct {
 	offers []catalog.Offer
 }
 
+// line joins the words of a fault, with durations written as in a scenario file.
+func line(words ...any) string {
+	for i, word := range words {
+		if d, ok := word.(time.Duration); ok {
+			words[i] = instant(d)
+		}
+	}
+	return strings.TrimSpace(fmt.Sprintln(words...))
+}
+
 // single offers a fault without a length.
-func (m *menu) single(ctx context.Context, f script.Fault) {
-	m.ranged(ctx, []length{{}}, func(time.Duration) faultLines { return faultLines{f} })
+func (m *menu) single(ctx context.Context, fault string) {
+	m.ranged(ctx, []length{{}}, func(time.Duration) string { return fault })
 }
 
 // ifEffective is like single, for faults that a server may ignore, as one without a quorum does.
-func (m *menu) ifEffective(ctx context.Context, f script.Fault) {
-	if m.affects(ctx, m.x.plus(f.String())) {
-		m.single(ctx, f)
+func (m *menu) ifEffective(ctx context.Context, fault string) {
+	if m.affects(ctx, m.x.plus(fault)) {
+		m.single(ctx, fault)
 	}
 }
 
-// ranged offers a fault in several lengths, if the store supports it.
-func (m *menu) ranged(ctx context.Context, lengths []length, build func(time.Duration) faultLines) {
-	if len(lengths) == 0 || !m.x.plus(build(lengths[0].d).String()).possible(ctx) {
+// ranged offers a fault in several lengths, if the store supports it. For each length, write returns
+// the text of the change: one fault, or a kill and the restart after it.
+func (m *menu) ranged(ctx context.Context, lengths []length, write func(time.Duration) string) {
+	if len(lengths) == 0 || !m.x.plus(write(lengths[0].d)).possible(ctx) {
 		return
 	}
 	var offer catalog.Offer
 	for _, l := range lengths {
-		faults := build(l.d)
-		if slices.ContainsFunc(faults, tooLong) {
+		change := write(l.d)
+		faults := m.x.parse(change)
+		if len(faults) < len(split(change)) { // a time is beyond the limit of the language
 			break
 		}
 		text := m.x.predicate(faults[0])
 		if len(faults) > 1 {
 			text = i18n.Sprintf("%v and %v after %v", "%[1]v，%[3]v 后%[2]v", text, m.x.predicate(faults[1]), l.d)
 		}
-		option := catalog.OfferOption{Text: catalog.TranslationsOf(text), Note: catalog.TranslationsOf(l.note), Change: m.x.plus(faults.String()).change}
+		option := catalog.OfferOption{Text: catalog.TranslationsOf(text), Note: catalog.TranslationsOf(l.note), Change: m.x.plus(change).change}
 		if l.d > 0 {
 			option.Length = i18n.Duration(l.d)
 		}
@@ -88,29 +102,27 @@ func (m *menu) client(ctx context.Context, a trace.ActorView) {
 	if !ok {
 		return
 	}
-	lengths, pause, crash := m.lengths(a.Name, at), timed("pause", a.Name, at), timed("crash", a.Name, at)
+	lengths, when := m.lengths(a.Name, at), "at "+instant(at)
 	if send := m.aboutToSend(a.Name); send != nil && m.untouched(a.Name, send) {
-		send.Before = true
-		pause, crash = placed("pause", a.Name, send, ""), placed("crash", a.Name, send, "")
+		when = "before " + command(send)
 	} else if !m.alive(a.Name, at) {
 		return
 	}
 	if a.State != trace.StatePaused {
-		m.ranged(ctx, lengths, func(d time.Duration) faultLines {
-			pause.For = timeValue(d)
-			return faultLines{pause}
-		})
+		m.ranged(ctx, lengths, func(d time.Duration) string { return line("pause", a.Name, when, "for", d) })
 	}
-	m.single(ctx, crash)
+	m.single(ctx, line("crash", a.Name, when))
 	if !m.alive(a.Name, at) || !m.connected(a.Name) {
 		return
 	}
-	m.single(ctx, timed("disconnect", a.Name, at))
+	m.single(ctx, line("disconnect", a.Name, "at", at))
 	if len(a.Beliefs) > 0 {
-		m.ranged(ctx, lengths, func(d time.Duration) faultLines { return faultLines{partition(a.Name, m.stores(), at, at+d)} })
+		m.ranged(ctx, lengths, func(d time.Duration) string {
+			return line("partition", a.Name, strings.Join(m.stores(), ","), "from", at, "to", at+d)
+		})
 	}
 	if m.hasSession(a.Name, at) {
-		m.ifEffective(ctx, timed("expire", a.Name, at))
+		m.ifEffective(ctx, line("expire", a.Name, "at", at))
 	}
 }
 
@@ -125,8 +137,9 @@ func (m *menu) message(ctx context.Context) {
 	}
 	lengths := m.lengths(client, time.Duration(first.At))
 	offer := func(direction string) {
-		m.ranged(ctx, lengths, byLength(placed("delay", client, place, direction)))
-		m.single(ctx, placed("drop", client, place, direction))
+		message := line(direction, "of", client, command(place))
+		m.ranged(ctx, lengths, func(d time.Duration) string { return line("delay", message, "by", d) })
+		m.single(ctx, line("drop", message))
 	}
 	if m.reaches(first, trace.KindExec) {
 		offer("request")
@@ -163,28 +176,25 @@ func (m *menu) server(ctx context.Context, name string) {
 		return
 	}
 	lengths := m.lengths("", at)
+	kill := line("kill", name, "at", at)
 	outages := slices.DeleteFunc(slices.Clone(lengths), func(l length) bool { return m.restarts(name, at, at+l.d) })
 	for _, state := range []string{"empty", "log"} {
 		before := len(m.offers)
-		m.ranged(ctx, outages, func(d time.Duration) faultLines {
-			restart := timed("restart", name, at+d)
-			restart.State = state
-			return faultLines{timed("kill", name, at), restart}
+		m.ranged(ctx, outages, func(d time.Duration) string {
+			return kill + "; " + line("restart", name, "at", at+d, "from", state)
 		})
 		if len(m.offers) > before {
 			m.offers[before].Default = 0 // a quick restart is the dangerous one
 		}
 	}
 	if len(m.stores()) > 1 {
-		m.single(ctx, timed("kill", name, at))
+		m.single(ctx, kill)
 	}
 	lock, world := m.run.Header().Lock, m.before(at)
 	if len(world.Holdings[trace.HoldingID{Store: name, Lock: lock}].Owners) > 0 {
-		remove := timed("remove", name, at)
-		remove.Key.Text = lock
-		m.ifEffective(ctx, remove)
+		m.ifEffective(ctx, line("remove", lock, "from", name, "at", at))
 	}
 	if slices.ContainsFunc(world.KeysOf(name), func(k trace.KeyChange) bool { return k.Expires > 0 }) {
-		m.ranged(ctx, lengths, byLength(timed("jump", name, at)))
+		m.ranged(ctx, lengths, func(d time.Duration) string { return line("jump", name, "by", d, "at", at) })
 	}
 }

@@ -4,6 +4,7 @@
 package whatif
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -32,10 +33,7 @@ type Experiment struct {
 // Change.If can hold several faults, separated by semicolons. The errors are those of
 // [runner.Settings.Check], and for more than [MaxFaults] faults.
 func New(sc *script.Scenario, variant string, change catalog.Change) (*Experiment, error) {
-	if variant == "" {
-		variant = sc.Variants[0].Name.Text
-	}
-	s := runner.Settings{Scenario: sc, Variant: variant, Params: map[string]string{}}
+	s := runner.Settings{Scenario: sc, Variant: cmp.Or(variant, sc.Variants[0].Name.Text), Params: map[string]string{}}
 	for _, text := range change.Set {
 		name, value, ok := strings.Cut(text, "=")
 		if !ok {

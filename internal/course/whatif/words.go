@@ -5,11 +5,9 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-// literal returns a name, a duration or a fact as a text.
-func literal(v any) i18n.Text { return i18n.Sprintf("%v", "%v", v) }
 
 func join(en, zh string, parts ...i18n.Text) i18n.Text { return i18n.Join(i18n.New(en, zh), parts...) }
 
@@ -20,3 +18,5 @@ func rule(invariant string) i18n.Text {
 
 // instant writes a duration for a fault or a parameter.
 func instant(d time.Duration) string { return trace.Instant(int64(d)) }
+
+func timeValue(d time.Duration) *script.Value { return &script.Value{Text: instant(d)} }
