@@ -1,8 +1,6 @@
 package transcript
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -14,7 +12,7 @@ func (t *transcript) details(e *trace.Event) []string {
 	var out []string
 	for _, c := range e.Changes {
 		if e.Unreachable(c) {
-			out = append(out, t.format(keyUnreachable, c.Store, c.Key))
+			out = append(out, t.format("%s: %s is not reachable", "%s：%s 无法访问", c.Store, c.Key))
 		} else {
 			out = append(out, t.change(c))
 		}
@@ -35,27 +33,31 @@ func (t *transcript) change(c trace.KeyChange) string {
 	value := t.fact(c.Fact, c.Value)
 	switch {
 	case c.Deleted:
-		return t.format(keyGone, c.Store, c.Key)
+		return t.format("%s: %s is gone", "%s：%s 已不存在", c.Store, c.Key)
 	case c.Store == c.Key && c.Seen > 0: // a resource, whose only key is itself
-		return t.format(newFencedValue, c.Key, value, c.Seen)
+		return t.format("%s is now %s, the largest token accepted %d",
+			"%s 现在是 %s，接受过的最大令牌是 %d", c.Key, value, c.Seen)
 	case c.Store == c.Key:
-		return t.format(newValue, c.Key, value)
+		return t.format("%s is now %s", "%s 现在是 %s", c.Key, value)
 	case c.Expires == 0 && c.Session != "":
-		return t.format(keyOfSession, c.Store, c.Key, value, c.Session)
+		return t.format("%s: %s = %s, as long as the session of %s",
+			"%s：%s = %s，随 %s 的会话存在", c.Store, c.Key, value, c.Session)
 	case c.Expires == 0:
-		return t.format(keyWithoutExpiry, c.Store, c.Key, value)
+		return t.format("%s: %s = %s, which does not expire", "%s：%s = %s，永不过期", c.Store, c.Key, value)
 	}
-	return t.format(keyExpires, c.Store, c.Key, value, trace.Instant(c.Expires))
+	return t.format("%s: %s = %s, which expires at %s",
+		"%s：%s = %s，%s 到期", c.Store, c.Key, value, trace.Instant(c.Expires))
 }
 
 func (t *transcript) belief(b trace.Belief) string {
 	switch {
 	case !b.Holds:
-		return t.format(believesNot, b.Actor, b.Lock)
+		return t.format("%s no longer believes it holds %s", "%s 不再认为自己持有 %s", b.Actor, b.Lock)
 	case b.Until == 0:
-		return t.format(believes, b.Actor, b.Lock)
+		return t.format("%s believes it holds %s", "%s 认为自己持有 %s", b.Actor, b.Lock)
 	}
-	return t.format(believesUntil, b.Actor, b.Lock, trace.Instant(b.Until))
+	return t.format("%s believes it holds %s until %s",
+		"%s 认为自己持有 %s，直到 %s", b.Actor, b.Lock, trace.Instant(b.Until))
 }
 
 func (t *transcript) violation(v trace.Violation) string {
@@ -63,31 +65,33 @@ func (t *transcript) violation(v trace.Violation) string {
 	if title := lessons.Invariant(name, t.opts.Lang); t.opts.Lang != i18n.English {
 		name = title + "（" + name + "）"
 	}
-	return t.format(violated, name, t.fact(v.Fact, v.Reason))
+	return t.format("VIOLATION of %s: %s", "违反不变量“%s”：%s", name, t.fact(v.Fact, v.Reason))
 }
 
 // tally says who owns a lock and, with several servers, by what majority.
 func (t *transcript) tally(store, lock string, v *trace.Tally) string {
-	owners := strings.Join(v.Owners, t.format(comma))
+	owners := t.list(v.Owners)
 	switch {
 	case v.Silent():
-		return t.format(ownerUnknown, store, lock)
+		return t.format("%s: no server can say who owns %s", "%s：没有服务器能回答 %s 归谁", store, lock)
 	case len(v.Owners) > 1:
-		return t.format(lockShared, store, lock, owners)
+		return t.format("%s: %s belongs to %s together", "%s：%s 由 %s 共同持有", store, lock, owners)
 	case v.Agree > 0:
-		return t.format(lockByMajority, store, lock, owners, v.Agree, v.Of)
+		return t.format("%s: %s belongs to %s, by %d of %d servers",
+			"%s：%s 属于 %s，%d/%d 台服务器如此记录", store, lock, owners, v.Agree, v.Of)
 	case owners != "":
-		return t.format(lockOwned, store, lock, owners)
+		return t.format("%s: %s belongs to %s", "%s：%s 属于 %s", store, lock, owners)
 	case len(v.Votes) > 0:
 		var votes []string
 		for _, o := range v.Votes {
-			votes = append(votes, t.format(serversOf, o.Owner, o.Servers))
+			votes = append(votes, t.format("%s has %d", "%s 有 %d 台", o.Owner, o.Servers))
 		}
 		if v.Down > 0 {
-			votes = append(votes, t.format(serversDown, v.Down))
+			votes = append(votes, t.format("%d down", "停机 %d 台", v.Down))
 		}
-		return t.format(noMajority, store, lock, v.Of, strings.Join(votes, t.format(comma)))
+		return t.format("%s: no majority has %s; of %d servers %s",
+			"%s：没有客户端在过半数的服务器上持有 %s；%d 台中 %s", store, lock, v.Of, t.list(votes))
 	default:
-		return t.format(lockFree, store, lock)
+		return t.format("%s: %s is free", "%s：%s 空闲", store, lock)
 	}
 }

@@ -2,6 +2,7 @@ package transcript
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"strings"
 
@@ -11,34 +12,39 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// writeEnding names the variants beside the route, and writes the lesson's closing question
-// with a line for each answer, or for each row of its table.
-func writeEnding(ctx context.Context, w io.Writer, l *lessons.Lesson, others []string, lang i18n.Lang) error {
-	e, err := endingOf(ctx, l.ID, lang)
+// writeEnding names the variants beside the route, and writes the lesson's closing question with a line
+// for each answer, or for each row of its table. The lesson's Java follows, and the command that prints
+// its story on a real library.
+func writeEnding(ctx context.Context, w io.Writer, id string, others []string, lang i18n.Lang) error {
+	lib := library.New(nil)
+	lesson := catalog.Contents(lib.Chapters(lang)).Find(id)
+	e, err := endingOf(ctx, lib, lesson)
 	if err != nil {
 		return err
 	}
-	lines := []string{""}
+	var b strings.Builder
 	if len(others) > 0 {
-		lines = append(lines, otherVariants.Format(lang, strings.Join(others, comma.In(lang))), "")
+		further := i18n.New("Further variants, each with --variant NAME: %s", "其他变体（用 --variant 名称 查看）：%s")
+		fmt.Fprintf(&b, "\n%s\n", further.Format(lang, strings.Join(others, comma.In(lang))))
 	}
-	lines = append(lines, "## "+inTheEnd.In(lang), "", e.Ask.In(lang), "")
+	fmt.Fprintf(&b, "\n## %s\n\n%s\n\n", i18n.New("In the end", "结论").In(lang), e.Ask.In(lang))
 	for _, answer := range answers(e) {
-		lines = append(lines, "- "+answer.In(lang))
+		fmt.Fprintf(&b, "- %s\n", answer.In(lang))
 	}
-	_, err = io.WriteString(w, strings.Join(lines, "\n")+"\n")
+	b.WriteString(javaText(lesson, lang))
+	if r, ok := catalog.RealOf(lib, id); ok {
+		fmt.Fprintf(&b, "\n%s\n", labelled.Format(lang, r.Offer(), "lockstep play "+r.ID+" --plain"))
+	}
+	_, err = io.WriteString(w, b.String())
 	return err
 }
 
-func endingOf(ctx context.Context, id string, lang i18n.Lang) (scene.Ending, error) {
-	lib := library.New(nil)
-	lesson := catalog.Contents(lib.Chapters(lang)).Find(id)
+func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (scene.Ending, error) {
 	var played []scene.Played
 	for _, name := range route.Of(lesson) {
-		rec, err := lib.Open(ctx, id, name)
+		rec, err := lib.Open(ctx, lesson.ID, name)
 		if err != nil {
 			return scene.Ending{}, err
 		}
@@ -74,9 +80,9 @@ func answers(e scene.Ending) (lines []i18n.Text) {
 func judged(text i18n.Text, tone string) i18n.Text {
 	switch tone {
 	case scene.ToneWrong:
-		return goesWrong.With(text)
+		return i18n.Sprintf("%s (wrong)", "%s（出错）", text)
 	case scene.ToneGood:
-		return staysRight.With(text)
+		return i18n.Sprintf("%s (right)", "%s（正确）", text)
 	}
 	return text
 }

@@ -2,7 +2,6 @@ package transcript
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -34,7 +33,7 @@ func (t *transcript) briefStep(e *trace.Event) {
 func (t *transcript) state(step int) {
 	world := t.tr.At(step)
 	t.gap()
-	t.print(afterStep, step, t.tr.Len(), trace.Instant(world.At))
+	t.print("After step %d of %d, at %s:", "第 %d 步（共 %d 步，%s）之后：", step, t.tr.Len(), trace.Instant(world.At))
 	locks := []string{t.tr.Header().Lock}
 	for id := range world.Holdings {
 		locks = append(locks, id.Lock)
@@ -42,7 +41,7 @@ func (t *transcript) state(step int) {
 	slices.Sort(locks)
 	for _, lock := range slices.Compact(locks) {
 		if tally := world.Tally(lock); len(world.Trusted) > 0 {
-			t.line("  %s", t.tally(strings.Join(world.Trusted, t.format(comma)), lock, &tally))
+			t.line("  %s", t.tally(t.list(world.Trusted), lock, &tally))
 		}
 	}
 	for _, a := range world.Actors {

@@ -1,8 +1,6 @@
 package transcript
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -23,7 +21,7 @@ func (t *transcript) expects() {
 	if unlisted || len(t.r.Expects) == 0 {
 		return
 	}
-	t.print(expectationsTitle)
+	t.print("Expectations:", "预期：")
 	failed, applicable := 0, 0
 	for _, o := range t.r.Expects {
 		t.line("  %s", t.expectation(o))
@@ -37,21 +35,27 @@ func (t *transcript) expects() {
 	}
 	switch {
 	case failed > 0:
-		t.print(someFailed, failed, applicable)
+		t.print("%d of %d failed.", "%[2]d 条中有 %[1]d 条不符合。", failed, applicable)
 	case applicable < len(t.r.Expects):
-		t.print(someApply, applicable, len(t.r.Expects))
+		t.print("%d of %d are met; the others do not apply to the changed parameters.",
+			"%[2]d 条中有 %[1]d 条符合，其余不适用于改动后的参数。", applicable, len(t.r.Expects))
 	default:
-		t.print(allMet, applicable)
+		t.print("%d of %[1]d met.", "%d 条全部符合。", applicable)
 	}
 }
 
+var statuses = map[runner.Status]i18n.Text{
+	runner.Met:           i18n.New("ok", "符合"),
+	runner.Failed:        i18n.New("FAILED", "不符合"),
+	runner.NotApplicable: i18n.New("not applicable to the changed parameters", "不适用于改动后的参数"),
+}
+
 func (t *transcript) expectation(o runner.Outcome) string {
-	status := map[runner.Status]i18n.Text{runner.Met: statusMet, runner.Failed: statusFailed, runner.NotApplicable: statusNotApplicable}[o.Status]
-	text := t.format(expectationLine, o.Line, status, o.Text)
+	text := t.format("line %d, %s: %s", "第 %d 行，%s：%s", o.Line, statuses[o.Status], o.Text)
 	if o.Status != runner.Met {
-		text += t.format(actual, o.Got)
+		text += t.format("; got: %s", "；实际：%s", o.Got)
 		if o.Why != "" {
-			text += t.format(because) + t.fact(trace.Term(o.Why), o.Why)
+			text += t.format(", and ", "，而且") + t.fact(trace.Term(o.Why), o.Why)
 		}
 	}
 	return text
@@ -65,7 +69,8 @@ func (t *transcript) overlap() bool {
 	}
 	o, found := timeline.UncheckedOverlap(t.tr)
 	if found {
-		t.print(overlapNotice, o.First, o.Second, trace.Instant(o.From), trace.Instant(o.To))
+		t.print("Notice: %s and %s work at once from %s to %s. \"check one-at-work\" makes that a violation.",
+			"注意：%s 和 %s 从 %s 到 %s 同时在工作。加上 check one-at-work，这就算违反不变量。", o.First, o.Second, trace.Instant(o.From), trace.Instant(o.To))
 	}
 	return found
 }
@@ -73,10 +78,10 @@ func (t *transcript) overlap() bool {
 // invariants sums up a run for which the file gives no verdict.
 func (t *transcript) invariants() {
 	if broken := t.tr.Broken(); len(broken) > 0 {
-		t.print(someBroken, strings.Join(broken, t.format(comma)))
+		t.print("Broken invariants: %s", "违反的不变量：%s", t.list(broken))
 		return
 	}
-	t.print(noneBroken)
+	t.print("No invariant broke.", "没有违反任何不变量。")
 }
 
 // unfinished names the living clients that still have steps to do at the end.
@@ -87,11 +92,12 @@ func (t *transcript) unfinished() {
 			continue
 		}
 		if a.Doing != "" {
-			a.Name += t.format(inParentheses, a.Doing)
+			a.Name += inParentheses.Format(t.opts.Lang, a.Doing)
 		}
 		names = append(names, a.Name)
 	}
 	if len(names) > 0 {
-		t.print(notFinished, trace.Instant(t.tr.Header().End), strings.Join(names, t.format(comma)))
+		t.print("The run ends at %s. Not finished: %s",
+			"运行在 %s 结束。尚未完成：%s", trace.Instant(t.tr.Header().End), t.list(names))
 	}
 }

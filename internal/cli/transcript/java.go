@@ -2,20 +2,18 @@ package transcript
 
 import (
 	"fmt"
-	"io"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 )
 
-// writeJava writes a lesson's mistake and its cure in Java, if it has them.
-func writeJava(w io.Writer, id string, lang i18n.Lang) error {
-	java := catalog.Contents(library.New(nil).Chapters(lang)).Find(id).Java
+// javaText returns a lesson's mistake and its cure in Java, if it has them.
+func javaText(lesson catalog.Lesson, lang i18n.Lang) string {
+	java := lesson.Java
 	if java == nil {
-		return nil
+		return ""
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n## %s\n\n%s\n", listing.InJava.In(lang), java.Library)
@@ -26,16 +24,5 @@ func writeJava(w io.Writer, id string, lang i18n.Lang) error {
 		}
 		b.WriteString("```\n")
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-// writeRealOffer names the command that prints the lesson's story on a real library, if there is one.
-func writeRealOffer(w io.Writer, id string, lang i18n.Lang) error {
-	r, ok := catalog.RealOf(library.New(nil), id)
-	if !ok {
-		return nil
-	}
-	_, err := fmt.Fprintf(w, "\n%s\n", labelled.With(r.Offer(), "lockstep play "+r.ID+" --plain").In(lang))
-	return err
+	return b.String()
 }

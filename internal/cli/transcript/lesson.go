@@ -7,6 +7,7 @@ import (
 	"slices"
 	"text/tabwriter"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
@@ -68,9 +69,11 @@ func WriteLesson(ctx context.Context, w io.Writer, results []*runner.Result, opt
 	}
 	changed := slices.ContainsFunc(results, isChanged)
 	if changed {
-		body = withoutChange.In(opts.Lang) + "\n\n" + body
+		caveat := i18n.New("This text describes the run without your change.", "下文讲的是改动之前的运行。")
+		body = caveat.In(opts.Lang) + "\n\n" + body
 	}
-	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n%s\n\n## %s\n\n", l.Title, l.Question, body, stepByStep.In(opts.Lang)); err != nil {
+	steps := i18n.New("Step by step", "逐步过程").In(opts.Lang)
+	if _, err := fmt.Fprintf(w, "# %s\n\n%s\n\n%s\n\n## %s\n\n", l.Title, l.Question, body, steps); err != nil {
 		return err
 	}
 	opts.explain = true
@@ -90,13 +93,7 @@ func WriteLesson(ctx context.Context, w io.Writer, results []*runner.Result, opt
 	if !whole {
 		return nil
 	}
-	if err := writeEnding(ctx, w, l, others, opts.Lang); err != nil {
-		return err
-	}
-	if err := writeJava(w, l.ID, opts.Lang); err != nil {
-		return err
-	}
-	return writeRealOffer(w, l.ID, opts.Lang)
+	return writeEnding(ctx, w, l.ID, others, opts.Lang)
 }
 
 // onRoute returns the results of a lesson's route in its order, and the names of the others.

@@ -6,46 +6,38 @@ import (
 
 // logLine describes a step in the released form of lockstep run, with its whole request.
 func (t *transcript) logLine(e *trace.Event) string {
+	fact := t.fact(e.Fact, e.Text)
 	switch e.Kind {
 	case trace.KindCall:
-		return t.format(begins, e.Actor, e.Text)
+		return t.format("%s begins: %s", "%s 开始：%s", e.Actor, e.Text)
 	case trace.KindReturn:
-		return t.format(labelled, e.Actor, t.fact(e.Fact, e.Text)) + t.returned(e)
+		if e.Reply != "" { // the error of the action
+			fact += inParentheses.Format(t.opts.Lang, e.Reply)
+		}
 	case trace.KindSend:
-		return t.format(sends, e.Actor, e.Peer, e.Text) + source(e)
+		return t.format("%s sends to %s: %s", "%s 发给 %s：%s", e.Actor, e.Peer, e.Text) + source(e)
 	case trace.KindExec:
-		return t.format(executes, e.Actor, e.Peer, e.Text, e.Reply)
+		return t.format("%s executes for %s: %s; answer: %s", "%s 为 %s 执行：%s；应答：%s", e.Actor, e.Peer, e.Text, e.Reply)
 	case trace.KindReceive:
-		return t.received(e)
+		if e.Reply == "" {
+			return t.format("%s gets from %s: %s", "%s 收到 %s 发来的：%s", e.Actor, e.Peer, fact)
+		}
+		return t.format("%s gets from %s the answer to %s: %s",
+			"%s 收到 %s 对 %s 的应答：%s", e.Actor, e.Peer, e.Sent().Name, e.Reply)
 	case trace.KindPush:
-		return t.format(pushes, e.Actor, e.Peer, t.fact(e.Fact, e.Text))
+		return t.format("%s sends to %s unasked: %s", "%s 主动发给 %s：%s", e.Actor, e.Peer, fact)
 	case trace.KindLost, trace.KindResend:
-		return t.format(inTransit, e.Actor, e.Peer, t.fact(e.Fact, e.Text))
+		return t.format("From %s to %s: %s", "从 %s 到 %s：%s", e.Actor, e.Peer, fact)
 	case trace.KindFault:
 		if e.Actor == "" { // it affects several actors
-			return t.format(groupFault, t.fact(e.Fact, e.Text))
+			return t.format("Fault: %s", "故障：%s", fact)
 		}
-		return t.format(faultAt, e.Actor, t.fact(e.Fact, e.Text))
+		return t.format("Fault at %s: %s", "故障，%s：%s", e.Actor, fact)
 	}
 	if e.Actor == "" {
-		return t.fact(e.Fact, e.Text)
+		return fact
 	}
-	return t.format(labelled, e.Actor, t.fact(e.Fact, e.Text))
-}
-
-// returned formats the error that an action returned, if any.
-func (t *transcript) returned(e *trace.Event) string {
-	if e.Reply == "" {
-		return ""
-	}
-	return t.format(inParentheses, e.Reply)
-}
-
-func (t *transcript) received(e *trace.Event) string {
-	if e.Reply == "" {
-		return t.format(getsMessage, e.Actor, e.Peer, t.fact(e.Fact, e.Text))
-	}
-	return t.format(getsAnswer, e.Actor, e.Peer, e.Sent().Name, e.Reply)
+	return labelled.Format(t.opts.Lang, e.Actor, fact)
 }
 
 // source formats the line of impl/ that sent a message, if known.

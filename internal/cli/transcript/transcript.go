@@ -20,6 +20,14 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
+// The punctuation that differs between the languages.
+var (
+	labelled      = i18n.New("%s: %s", "%s：%s")
+	comma         = i18n.New(", ", "、")
+	semicolon     = i18n.New("; ", "；")
+	inParentheses = i18n.New(" (%s)", "（%s）")
+)
+
 // Options select the language and the lesson that accompanies a run.
 type Options struct {
 	Lang i18n.Lang
@@ -68,13 +76,16 @@ func (t *transcript) line(format string, args ...any) {
 	fmt.Fprintf(&t.out, format+"\n", args...)
 }
 
-// format returns a text in the transcript's language.
-func (t *transcript) format(text i18n.Text, args ...any) string {
-	return text.Format(t.opts.Lang, args...)
+// format returns a text in the transcript's language, given as a format in both.
+func (t *transcript) format(en, zh string, args ...any) string {
+	return i18n.New(en, zh).Format(t.opts.Lang, args...)
 }
 
+// list joins names.
+func (t *transcript) list(names []string) string { return strings.Join(names, comma.In(t.opts.Lang)) }
+
 // print writes a text as a line of its own.
-func (t *transcript) print(text i18n.Text, args ...any) { t.line("%s", t.format(text, args...)) }
+func (t *transcript) print(en, zh string, args ...any) { t.line("%s", t.format(en, zh, args...)) }
 
 // fact renders a fact in the transcript's language, or returns text if there is none.
 func (t *transcript) fact(f trace.Fact, text string) string {
@@ -96,17 +107,17 @@ func (t *transcript) head() {
 	if id := t.r.Scenario.ID; title == id || title == filepath.Base(id) { // the file has no title
 		t.line("%s", id)
 	} else {
-		t.print(labelled, id, title)
+		t.line("%s", labelled.Format(t.opts.Lang, id, title))
 	}
 	t.verdict()
 	if l := t.opts.Lesson; l != nil && l.Variant(t.r.Variant) != "" {
 		t.line("%s", l.Variant(t.r.Variant))
 	}
 	if len(t.r.Changed) > 0 {
-		t.print(changedParams, strings.Join(t.r.Changed, ", "))
+		t.print("Changed parameters: %s", "改动的参数：%s", strings.Join(t.r.Changed, ", "))
 	}
 	for _, fault := range t.r.Settings.Faults {
-		t.print(addedFaults, fault)
+		t.print("Added with --if: %s", "用 --if 添加：%s", fault)
 	}
 	t.gap()
 }
@@ -125,13 +136,14 @@ func (t *transcript) verdict() {
 	}
 	switch claim {
 	case script.NoVerdict:
-		t.print(noVerdict, t.r.Variant)
+		t.print("Variant %s", "变体 %s", t.r.Variant)
 	case script.StaysRight:
-		t.print(mustHold, t.r.Variant)
+		t.print("Variant %s, which must break nothing", "变体 %s，不得违反任何不变量", t.r.Variant)
 	case script.DataRight:
-		t.print(mustKeepData, t.r.Variant, violates)
+		t.print("Variant %s, which has to keep the data right and to break: %s",
+			"变体 %s，数据必须保持正确，但必须违反：%s", t.r.Variant, violates)
 	case script.GoesWrong:
-		t.print(mustBreak, t.r.Variant, violates)
+		t.print("Variant %s, which has to break: %s", "变体 %s，必须违反：%s", t.r.Variant, violates)
 	}
 }
 
