@@ -79,14 +79,11 @@ func addFormat(cmd *cobra.Command) *formatFlag {
 	return &f
 }
 
-// settings are parameters to change, by name. It implements pflag.Value.
+// settings are parameters to change, by name.
 type settings map[string]string
 
-func (s settings) String() string { return "" }
-
-func (s settings) Type() string { return "setting" }
-
-func (s settings) Set(arg string) error {
+// add reads one value of --set.
+func (s settings) add(arg string) error {
 	name, value, ok := strings.Cut(arg, "=")
 	switch {
 	case !ok || name == "":

@@ -30,7 +30,7 @@ func (m *momentFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&m.variant, "variant", "", "`NAME` of the variant to begin with (default: the first)")
 	cmd.Flags().StringVar(&m.at, "at", "", "`MOMENT` to go to: a time such as 102ms, or a mark")
 	cmd.Flags().StringArrayVar(&m.faults, "if", nil, "add a `FAULT`, such as 'crash A at 1s' (repeatable)")
-	cmd.Flags().Var(m.set, "set", "change a parameter: `NAME=VALUE` (repeatable)")
+	cmd.Flags().Func("set", "change a parameter: `NAME=VALUE` (repeatable)", m.set.add)
 	completeFunc(cmd, "variant", completeVariant)
 	completeFunc(cmd, "at", completeMark)
 	completeFunc(cmd, "if", cobra.NoFileCompletions)

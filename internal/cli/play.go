@@ -7,10 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
@@ -53,11 +54,9 @@ func (a *app) playCommand() *cobra.Command {
 	screen, d := a.addScreenFlags(cmd), addDriver(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		opts := a.screenOptions(screen)
-		switch r := (driverRun{driverFlags: d, moment: &m, lang: screen.lang.lang}); {
-		case plain && d.given():
-			return a.printOnDriver(cmd.Context(), args[0], r)
+		switch r := (runRequest{driverFlags: d, moment: &m, lang: screen.lang.lang}); {
 		case plain:
-			return a.printLesson(cmd.Context(), args[0], &m, screen.lang.lang)
+			return a.printLesson(cmd.Context(), args[0], r)
 		case d.given():
 			return a.playOnDriver(cmd.Context(), args[0], r, opts)
 		}
@@ -85,37 +84,27 @@ func (a *app) play(ctx context.Context, name string, m *momentFlags, opts tui.Op
 }
 
 // printLesson prints a lesson as text, with one variant or all of them.
-func (a *app) printLesson(ctx context.Context, name string, m *momentFlags, lang i18n.Lang) error {
-	return promptly(ctx, func() error { return a.writeLesson(ctx, name, m, lang) })
-}
-
-func (a *app) writeLesson(ctx context.Context, name string, m *momentFlags, lang i18n.Lang) error {
-	if isRecording(name) {
-		return a.writeRecording(name, m, lang)
+func (a *app) printLesson(ctx context.Context, name string, r runRequest) error {
+	if isRecording(name) && !r.given() {
+		return promptly(ctx, func() error { return a.writeRecording(name, r.moment, r.lang) })
 	}
-	if s := reallib.Find(name); s != nil {
-		return a.writeReal(s, m, lang)
+	if s := reallib.Find(name); s != nil && !r.given() {
+		return promptly(ctx, func() error { return a.writeReal(s, r.moment, r.lang) })
 	}
-	sc, err := openScenario(name)
-	if err != nil {
-		return err
-	}
-	results, err := a.runVariants(ctx, sc, m, 0)
-	if err != nil {
-		return err
-	}
-	if run, ok := matrix.Find(sc.ID); ok {
-		text := strings.TrimSpace(run.Sentence.In(lang) + "\n\n" + run.Remark(lang))
-		if _, err := fmt.Fprintf(a.out, "# %s\n\n%s\n\n", run.Title(lang), text); err != nil {
+	return a.printRuns(ctx, name, r, func(sc *script.Scenario, results []*runner.Result) (err error) {
+		opts := transcript.Options{Lang: r.lang, At: r.moment.at}
+		if r.given() { // the lesson is about the replaced lock
+			return transcript.WriteAll(a.out, results, opts)
+		}
+		if run, ok := matrix.Find(sc.ID); ok {
+			text := strings.TrimSpace(run.Sentence.In(r.lang) + "\n\n" + run.Remark(r.lang))
+			if err := a.printf("# %s\n\n%s\n\n", run.Title(r.lang), text); err != nil {
+				return err
+			}
+		}
+		if opts.Lesson, err = lessonOf(sc, r.lang); err != nil {
 			return err
 		}
-	}
-	lesson, err := lessonOf(sc, lang)
-	if err != nil {
-		return err
-	}
-	if err := transcript.WriteLesson(ctx, a.out, results, transcript.Options{Lang: lang, Lesson: lesson, At: m.at}); err != nil {
-		return err
-	}
-	return verdict(sc, results)
+		return transcript.WriteLesson(ctx, a.out, results, opts)
+	})
 }

@@ -6,7 +6,6 @@ import (
 	"path"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
-	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -15,22 +14,8 @@ import (
 	"github.com/lockstep-sim/lockstep/tui"
 )
 
-// printOnDriver prints a scenario's runs on a driver, without the lesson about the replaced lock.
-func (a *app) printOnDriver(ctx context.Context, name string, r driverRun) error {
-	sc, results, err := a.runOnDriver(ctx, name, r)
-	if err != nil {
-		return err
-	}
-	return promptly(ctx, func() error {
-		if err := transcript.WriteAll(a.out, results, transcript.Options{Lang: r.lang, At: r.moment.at}); err != nil {
-			return err
-		}
-		return verdict(sc, results)
-	})
-}
-
 // playOnDriver runs one variant on a driver, ends the driver, and opens the run as a recording.
-func (a *app) playOnDriver(ctx context.Context, name string, r driverRun, opts tui.Options) error {
+func (a *app) playOnDriver(ctx context.Context, name string, r runRequest, opts tui.Options) error {
 	if !a.terminal() {
 		return errors.New("the player needs a terminal: --plain, before --, tells the same as text")
 	}

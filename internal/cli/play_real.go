@@ -5,10 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -23,14 +20,6 @@ func realRun(s *reallib.Story, m *momentFlags) (*runner.Result, error) {
 		return nil, err
 	}
 	return r, m.checkAt(r.Trace)
-}
-
-func realSubject(s *reallib.Story, m *momentFlags) (*subject, error) {
-	r, err := realRun(s, m)
-	if err != nil {
-		return nil, err
-	}
-	return &subject{page.Source{Library: library.New(nil), ID: s.ID}, catalog.Setup{Lesson: s.ID, Variant: r.Variant}}, nil
 }
 
 // writeReal writes one variant or all of them, with their narration.

@@ -61,49 +61,48 @@ func (a *app) runCommand() *cobra.Command {
 	lang := a.addLang(cmd, "narrate in `LANG`: en or zh")
 	completeFunc(cmd, "seed", cobra.NoFileCompletions)
 	d := addDriver(cmd)
-	write := func(sc *script.Scenario, results []*runner.Result) (err error) {
-		if *format == formatJSON {
-			err = transcript.WriteJSON(a.out, sc, results)
-		} else {
-			err = a.writeRun(sc, results, lang.given && !d.given(), transcript.Options{Lang: lang.lang, Brief: brief, At: m.at})
-		}
-		return cmp.Or(err, verdict(sc, results))
-	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		ctx := cmd.Context()
 		if *format == formatJSON && (brief || m.at != "") {
 			return errors.New("--brief and --at shorten the text; --format json always has the whole run")
 		}
-		if d.given() {
-			sc, results, err := a.runOnDriver(ctx, args[0], driverRun{driverFlags: d, moment: &m, lang: lang.lang, seed: seed})
-			if err != nil {
-				return err
+		r := runRequest{driverFlags: d, moment: &m, lang: lang.lang, seed: seed}
+		return a.printRuns(cmd.Context(), args[0], r, func(sc *script.Scenario, results []*runner.Result) (err error) {
+			if *format == formatJSON {
+				return transcript.WriteJSON(a.out, sc, results)
 			}
-			return promptly(ctx, func() error { return write(sc, results) })
-		}
-		return promptly(ctx, func() error {
-			sc, err := openScenario(args[0])
-			if err != nil {
-				return err
+			opts := transcript.Options{Lang: lang.lang, Brief: brief, At: m.at}
+			if lang.given && !d.given() {
+				if opts.Lesson, err = lessonOf(sc, opts.Lang); err != nil {
+					return err
+				}
 			}
-			results, err := a.runVariants(ctx, sc, &m, seed)
-			if err != nil {
-				return err
-			}
-			return write(sc, results)
+			return transcript.WriteAll(a.out, results, opts)
 		})
 	}
 	return cmd
 }
 
-// writeRun writes runs as text, and their lesson's narration if asked for.
-func (a *app) writeRun(sc *script.Scenario, results []*runner.Result, narrate bool, opts transcript.Options) (err error) {
-	if narrate {
-		if opts.Lesson, err = lessonOf(sc, opts.Lang); err != nil {
+// printRuns runs a scenario, on the driver if there is one, and prints the results with write.
+// It fails if they are not as expected.
+func (a *app) printRuns(ctx context.Context, name string, r runRequest, write func(*script.Scenario, []*runner.Result) error) error {
+	if r.given() {
+		sc, results, err := a.runOnDriver(ctx, name, r)
+		if err != nil {
 			return err
 		}
+		return promptly(ctx, func() error { return cmp.Or(write(sc, results), verdict(sc, results)) })
 	}
-	return transcript.WriteAll(a.out, results, opts)
+	return promptly(ctx, func() error {
+		sc, err := openScenario(name)
+		if err != nil {
+			return err
+		}
+		results, err := a.runVariants(ctx, sc, r.moment, r.seed)
+		if err != nil {
+			return err
+		}
+		return cmp.Or(write(sc, results), verdict(sc, results))
+	})
 }
 
 // lessonOf returns a scenario's lesson, or nil for a user's file, which has none.
@@ -182,23 +181,20 @@ func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]str
 
 // verdict returns an error if a variant is not as expected.
 func verdict(sc *script.Scenario, results []*runner.Result) error {
-	failed := 0
-	first := ""
+	var failed []string
 	for _, r := range results {
 		for _, o := range r.Expects {
-			if o.Status != runner.Failed {
-				continue
-			}
-			if failed++; first == "" {
-				first = fmt.Sprintf("%s:%d (%s): %s, got %s", script.Printable(sc.File), o.Line, r.Variant, o.Text, o.Found())
+			if o.Status == runner.Failed {
+				text := fmt.Sprintf("%s:%d (%s): %s, got %s", script.Printable(sc.File), o.Line, r.Variant, o.Text, o.Found())
+				failed = append(failed, text)
 			}
 		}
 	}
-	switch failed {
+	switch len(failed) {
 	case 0:
 		return nil
 	case 1:
-		return fmt.Errorf("%w: %s", errDiffers, first)
+		return fmt.Errorf("%w: %s", errDiffers, failed[0])
 	}
-	return fmt.Errorf("%w: %s; and %d more", errDiffers, first, failed-1)
+	return fmt.Errorf("%w: %s; and %d more", errDiffers, failed[0], len(failed)-1)
 }

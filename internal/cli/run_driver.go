@@ -18,8 +18,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// driverRun asks for a scenario's runs on a driver.
-type driverRun struct {
+// runRequest asks for a scenario's runs, on a driver if its flags give one.
+type runRequest struct {
 	*driverFlags
 	moment *momentFlags
 	lang   i18n.Lang
@@ -28,7 +28,7 @@ type driverRun struct {
 }
 
 // runOnDriver returns at least one run, prints its notices, and leaves no process behind.
-func (a *app) runOnDriver(ctx context.Context, name string, r driverRun) (sc *script.Scenario, results []*runner.Result, err error) {
+func (a *app) runOnDriver(ctx context.Context, name string, r runRequest) (sc *script.Scenario, results []*runner.Result, err error) {
 	if sc, err = openForDriver(name); err != nil {
 		return nil, nil, err
 	}
@@ -78,7 +78,7 @@ func (a *app) runOnDriver(ctx context.Context, name string, r driverRun) (sc *sc
 
 // runAll leaves out the recast variants that the driver cannot perform. If that leaves none, the
 // error is the first one's.
-func (r driverRun) runAll(ctx context.Context, variants []recast.Variant, own *ownlock.Lock) (results []*runner.Result, remarks []string, err error) {
+func (r runRequest) runAll(ctx context.Context, variants []recast.Variant, own *ownlock.Lock) (results []*runner.Result, remarks []string, err error) {
 	var refused error
 	for _, v := range variants {
 		result, err := r.run(ctx, &v, own)
@@ -115,7 +115,7 @@ func errorAnswers(t *trace.Trace) (remarks []string) {
 }
 
 // check finds mistakes in --if and --at before a driver starts. A mark of a replaced lock becomes its time.
-func (r driverRun) check(sc *script.Scenario, v *recast.Variant) error {
+func (r runRequest) check(sc *script.Scenario, v *recast.Variant) error {
 	if err := r.moment.checkAtIn(sc, v.Original, v.Replaced != nil || !r.moment.change().IsZero()); err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (r driverRun) check(sc *script.Scenario, v *recast.Variant) error {
 }
 
 // experiment returns the variant with the added faults. A nil lock only checks them.
-func (r driverRun) experiment(v *recast.Variant, own *ownlock.Lock) (*whatif.Experiment, error) {
+func (r runRequest) experiment(v *recast.Variant, own *ownlock.Lock) (*whatif.Experiment, error) {
 	s := v.Settings
 	if s.Seed, s.Lock, s.NoSource = r.seed, own, true; own == nil {
 		s.Lock = &ownlock.Lock{Store: v.Store, New: func(ownlock.Env) (lock.Locker, error) { return nil, errors.ErrUnsupported }}
@@ -132,7 +132,7 @@ func (r driverRun) experiment(v *recast.Variant, own *ownlock.Lock) (*whatif.Exp
 	return whatif.On(s, r.moment.faults)
 }
 
-func (r driverRun) run(ctx context.Context, v *recast.Variant, own *ownlock.Lock) (*runner.Result, error) {
+func (r runRequest) run(ctx context.Context, v *recast.Variant, own *ownlock.Lock) (*runner.Result, error) {
 	x, err := r.experiment(v, own)
 	if err != nil {
 		return nil, err

@@ -34,7 +34,11 @@ func findSubject(name string, m *momentFlags) (*subject, error) {
 		return &subject{src, catalog.Setup{Lesson: src.ID}}, nil
 	}
 	if s := reallib.Find(name); s != nil {
-		return realSubject(s, m)
+		r, err := realRun(s, m)
+		if err != nil {
+			return nil, err
+		}
+		return &subject{page.Source{Library: library.New(nil), ID: s.ID}, catalog.Setup{Lesson: s.ID, Variant: r.Variant}}, nil
 	}
 	sc, err := openScenario(name)
 	if err != nil {

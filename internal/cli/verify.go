@@ -105,8 +105,11 @@ func (v *verification) verify(ctx context.Context, name string) error {
 		return v.unusable(ctx, name, err)
 	}
 	v.variants += len(report.Results)
-	word := "ok"
-	switch changed, err := v.updateFile(report, name); {
+	word, changed := "ok", false
+	if v.update {
+		changed, err = report.Update(name)
+	}
+	switch {
 	case errors.Is(err, scenarios.ErrFailing):
 		word = "FAILED"
 	case err != nil:
@@ -172,13 +175,6 @@ func (v *verification) replay(ctx context.Context, name string) (*scenarios.Repo
 	}
 	v.noteParams(sc, "", nil)
 	return scenarios.Replay(ctx, sc)
-}
-
-func (v *verification) updateFile(report *scenarios.Report, name string) (changed bool, err error) {
-	if !v.update {
-		return false, nil
-	}
-	return report.Update(name)
 }
 
 // unusable reports a scenario that cannot be replayed or rewritten.
