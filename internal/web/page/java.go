@@ -18,15 +18,16 @@ func javaSnippets(j *catalog.Java, lang i18n.Lang) string {
 		if p.Wrong {
 			class, sign = "mistake", "✗"
 		}
-		fmt.Fprintf(&b, `<section class="%s"><h3>%s %s</h3>%s%s</section>`, class, sign, p.Title.In(lang), Markdown(p.Caption[lang], nil), javaRows(p.Rows))
+		fmt.Fprintf(&b, `<section class="%s"><h3>%s %s</h3>%s%s</section>`, class, sign, p.Title.In(lang), Markdown(p.Caption[lang], nil), JavaRows(p.Rows))
 	}
 	return `<div class="snippets">` + b.String() + `</div>`
 }
 
 var javaTags = map[listing.Class]string{listing.Keyword: "b", listing.String: "var", listing.Comment: "i"}
 
-// javaRows gives each line an element, so that a wrapped line gets a hanging indent.
-func javaRows(rows []listing.Row) string {
+// JavaRows returns Java code as a pre element. Each line is a span, or a mark if it is changed, so
+// that a wrapped line can have a hanging indent. Keywords are b, strings var and comments i.
+func JavaRows(rows []listing.Row) string {
 	var b strings.Builder
 	for _, r := range rows {
 		line := "span"

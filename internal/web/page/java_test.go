@@ -8,7 +8,7 @@ import (
 
 func TestJavaRows_escapes(t *testing.T) {
 	const want = "<pre class=\"java\"><span>List&lt;u&gt; a = <b>new</b> A(); <i>// &lt;u&gt;</i>\n</span></pre>"
-	if got := javaRows([]listing.Row{{Line: listing.Java("List<u> a = new A(); // <u>")[0]}}); got != want {
+	if got := JavaRows([]listing.Row{{Line: listing.Java("List<u> a = new A(); // <u>")[0]}}); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -61,11 +62,11 @@ func (r *run) story(after, event int) string {
 	if all := r.narration(after, event); len(all) > 0 && all[len(all)-1].Time == r.time(event) {
 		return all[len(all)-1].Text
 	}
-	return literal(r.stills.Steps[r.step(event)].Sentence.In(r.lang))
+	return prose.Escape(r.stills.Steps[r.step(event)].Sentence.In(r.lang))
 }
 
 // description returns the variant's sentence, or else its name, in Markdown.
-func (r *run) description() string { return cmp.Or(r.Variant.Text, literal(r.Variant.Name)) }
+func (r *run) description() string { return cmp.Or(r.Variant.Text, prose.Escape(r.Variant.Name)) }
 
 // plan is a client's script.
 type plan struct{ Client, Steps string }

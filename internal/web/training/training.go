@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
@@ -128,7 +129,7 @@ func (t *training) funcs() template.FuncMap {
 		"in":       func(text i18n.Text) string { return text.In(t.Lang) },
 		"words":    func(w catalog.Translations) string { return w[t.Lang] },
 		"markdown": markdown,
-		"java":     highlighted,
+		"java":     func(rows []listing.Row) template.HTML { return template.HTML(page.JavaRows(rows)) },
 		"ordinal":  func(index int) int { return index + 1 },
 		"fingers":  func(index int) string { return agenda.Fingers(index + 1).In(t.Lang) },
 		"verdict": func(tone string) string {

@@ -154,7 +154,7 @@ func TestSlides_javaWhereThePlanSaysSo(t *testing.T) {
 	for plan, want := range map[string]bool{"9 min redis/02 java": true, "9 min redis/02": false} {
 		s := session(t, plan, i18n.English)
 		inDeck := slices.ContainsFunc(slidesOf(t, s), func(s slide) bool { return s.Kind == "cure" })
-		if onPaper := bytes.Contains(written(t, s)["handout"], []byte("<pre>")); inDeck != want || onPaper != want {
+		if onPaper := bytes.Contains(written(t, s)["handout"], []byte(`<pre class="java">`)); inDeck != want || onPaper != want {
 			t.Errorf("%s: Java in the deck %v, on the handout %v", plan, inDeck, onPaper)
 		}
 	}
