@@ -65,17 +65,7 @@ func (w Writer) check(path string) error {
 // Write creates or, if [Writer.Check] allows it, replaces a file. It creates missing
 // folders, follows a link, and keeps the permissions of a replaced file.
 func (w Writer) Write(path string, content []byte) error {
-	if err := w.Check(path); err != nil {
-		return err
-	}
-	err := os.MkdirAll(filepath.Dir(path), 0o777)
-	if err == nil {
-		err = wholefile.Write(path, content, nil)
-	}
-	if err != nil {
-		return script.FileError(path, err)
-	}
-	return nil
+	return w.WriteAll([]File{{path, content}})
 }
 
 // File is the content for a path.

@@ -33,7 +33,7 @@ func (p *player) offers(ctx context.Context, q request) (any, error) {
 	for i, f := range found {
 		out[i] = offer{Subject: textOf(f.Subject), Chosen: f.Default}
 		for _, o := range f.Options {
-			out[i].Options = append(out[i].Options, option{textOf(o.Text), textOf(o.Note), nameWith(setup, o.Change)})
+			out[i].Options = append(out[i].Options, option{textOf(o.Text), textOf(o.Note), nameOf(setup.Variant, o.Change)})
 		}
 	}
 	return out, err
@@ -77,7 +77,7 @@ func (p *player) threshold(ctx context.Context, q request) (any, error) {
 	if t == nil {
 		return nil, err
 	}
-	return threshold{textOf(t.Text), t.Length, nameWith(setup, t.Change)}, err
+	return threshold{textOf(t.Text), t.Length, nameOf(setup.Variant, t.Change)}, err
 }
 
 // download is a scenario file.

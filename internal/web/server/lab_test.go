@@ -54,7 +54,7 @@ func TestOffers_allRun(t *testing.T) {
 func TestSetupOf_reversesNameOf(t *testing.T) {
 	want := catalog.Setup{Variant: "v", Change: catalog.Change{If: []string{"a x=1; b|c", "%7C"}, Set: []string{"key=a |b"}}}
 	p := &player{PlayerPage: &site.PlayerPage{Setup: want, Options: page.Options{Variant: "v*"}}}
-	for _, name := range []string{nameOf(want), "v*"} {
+	for _, name := range []string{nameOf(want.Variant, want.Change), "v*"} {
 		if got := p.setupOf(name); got.Variant != "v" || !got.Change.Equal(want.Change) {
 			t.Errorf("%s gives %q", name, got)
 		}

@@ -16,18 +16,12 @@ var (
 
 // nameOf spells out a run, such as "del|ttl=1s|pause A at 2ms for 3s". The name is part of
 // the page's address, so a changed run survives a reload without any state in the server.
-func nameOf(s catalog.Setup) string {
-	name := s.Variant
-	for _, part := range slices.Concat(s.Change.Set, s.Change.If) {
+func nameOf(variant string, c catalog.Change) string {
+	name := variant
+	for _, part := range slices.Concat(c.Set, c.If) {
 		name += "|" + escape.Replace(part)
 	}
 	return name
-}
-
-// nameWith returns the name of a setup with another change.
-func nameWith(s catalog.Setup, c catalog.Change) string {
-	s.Change = c
-	return nameOf(s)
 }
 
 // setupOf reverses nameOf, unchecked. The first part can also name the changed run that

@@ -31,7 +31,6 @@ var contentTypes = map[string]string{
 	".html": "text/html; charset=utf-8",
 	".js":   "text/javascript; charset=utf-8",
 	".css":  "text/css; charset=utf-8",
-	".svg":  "image/svg+xml",
 }
 
 func (s *Server) servePage(w http.ResponseWriter, r *http.Request) {

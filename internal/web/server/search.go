@@ -89,7 +89,7 @@ func (ps *pausedSearch) next(ctx context.Context, report func(searchLine)) {
 	case ctx.Err() == nil:
 		f := &finding{Title: textOf(r.Title), Text: textOf(r.Text), More: r.More, Event: r.Step}
 		if r.Found {
-			f.Run = nameWith(ps.setup, r.Change)
+			f.Run = nameOf(ps.setup.Variant, r.Change)
 		}
 		report(searchLine{Result: f})
 	case r.Found:

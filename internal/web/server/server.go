@@ -85,7 +85,7 @@ func (s *Server) URLOf(ctx context.Context, setup catalog.Setup, at string) (str
 	}
 	params := url.Values{}
 	if setup.Variant != "" {
-		params.Set("variant", nameOf(setup))
+		params.Set("variant", nameOf(setup.Variant, setup.Change))
 	}
 	if at != "" || !setup.Change.IsZero() {
 		run, err := p.trace(ctx, setup)
@@ -97,7 +97,7 @@ func (s *Server) URLOf(ctx context.Context, setup catalog.Setup, at string) (str
 			return "", err
 		}
 		setup.Variant = run.Header().Variant
-		params.Set("variant", nameOf(setup))
+		params.Set("variant", nameOf(setup.Variant, setup.Change))
 		params.Set("event", strconv.Itoa(event))
 	}
 	address := s.URL() + (&url.URL{Path: path}).EscapedPath()

@@ -3,9 +3,6 @@ package site
 import (
 	"context"
 	"html/template"
-	"strings"
-
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // front is the data of the front page.
@@ -30,15 +27,8 @@ func (e entry) About() template.HTML { return document{}.Line(e.Text) }
 func (d document) front(ctx context.Context) (*front, error) {
 	f := &front{document: d}
 	for _, r := range d.site.own {
-		l, _ := r.source.Lesson(d.Lang)
-		var variants []string
-		for _, v := range l.Variants {
-			variants = append(variants, v.Name)
-		}
-		f.Own = append(f.Own, entry{
-			Href: r.path + d.fragment(), Label: scene.Plain(r.source.Name()).En,
-			Title: scene.Plain(l.Title).En, Text: scene.Plain(strings.Join(variants, " · ")).En,
-		})
+		e := ownEntry(r, d.Lang)
+		f.Own = append(f.Own, entry{Href: e.Href.In(d.Lang), Label: e.Label.En, Title: e.Title.En, Text: e.Text.En})
 	}
 	var err error
 	f.Hero, err = d.hero(ctx)

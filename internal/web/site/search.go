@@ -50,7 +50,7 @@ func (s *Site) searchScript(context.Context) ([]byte, error) {
 	if len(s.own) > 0 {
 		all := slices.Clone(index.Entries)
 		for _, r := range s.own {
-			e := ownEntry(r)
+			e := ownEntry(r, i18n.English)
 			entries, all = append(entries, e), append(all, lookup.Entry{ID: e.Label.En, Title: e.Title, Text: e.Text})
 		}
 		index = lookup.New(all)
@@ -73,8 +73,9 @@ func embeddedEntry(e lookup.Entry) searchEntry {
 	return out
 }
 
-func ownEntry(r *run) searchEntry {
-	l, _ := r.source.Lesson(i18n.English)
+// ownEntry describes a user's file, for the search and for the front page.
+func ownEntry(r *run, lang i18n.Lang) searchEntry {
+	l, _ := r.source.Lesson(lang)
 	var variants []string
 	for _, v := range l.Variants {
 		variants = append(variants, v.Name)

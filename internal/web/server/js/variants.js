@@ -27,12 +27,6 @@ export async function load(run, signal, parent) {
   lockstep.add(data);
 }
 
-/** @param {string} run */
-export function forget(run) {
-  own.delete(run);
-  lockstep.remove(run);
-}
-
 /**
  * Loads runs, with a panel for the wait and for errors, and then calls a function.
  * @param {string[]} runs
@@ -59,7 +53,8 @@ export function undo(then = () => {}) {
   if (!trial) return;
   withRuns([trial.parent], () => {
     lockstep.go(trial.parent);
-    forget(variant);
+    own.delete(variant);
+    lockstep.remove(variant);
     undone.set(trial.parent, trial);
     fill(byId("spoken"), say(words.undone, say(trial.title)));
     then();

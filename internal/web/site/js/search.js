@@ -1,24 +1,13 @@
 // The search field of the front page. The address keeps the query, so that "back" restores it.
+import { byId, el } from "../../page/js/dom.js";
 import { followAddress, lang, parameters } from "./address.js";
 import { excerpt, findEntries, hitsIn, parseQuery } from "./find.js";
 
 /** @typedef {import("./find.js").Index} Index */
 /** @typedef {import("./find.js").Entry} Entry */
 
-const searchPart = (id = "") => /** @type {HTMLElement} */ (document.getElementById(id));
-
 /** @param {import("./find.js").Words} words */
 const inThisLang = (words) => (typeof words === "string" ? words : words[lang === "zh" ? 1 : 0]);
-
-/**
- * @param {string} name
- * @param {(Node | string)[]} children
- */
-function resultPart(name, ...children) {
-  const node = document.createElement(name);
-  node.append(...children);
-  return node;
-}
 
 /**
  * Lists the best five entries of each kind, as `lockstep search` does, and then the others.
@@ -30,15 +19,15 @@ function resultRows(index, typed) {
   const found = findEntries(index, query);
   const best = [0, 1, 2, 3].flatMap((kind) => found.filter((entry) => entry.kind === kind).slice(0, 5));
   /** @param {{pieces: string[]}} line */
-  const marked = ({ pieces }) => pieces.map((piece, i) => (i % 2 ? resultPart("mark", piece) : piece));
+  const marked = ({ pieces }) => pieces.map((piece, i) => (i % 2 ? el("mark", piece) : piece));
   return [...new Set([...best, ...found])].map(({ href, label, title, text }) => {
-    const link = resultPart(
+    const link = el(
       "a",
-      resultPart("b", ...marked(hitsIn(index, query, inThisLang(title)))),
-      resultPart("small", inThisLang(label)),
-      resultPart("span", ...marked(excerpt(index, query, inThisLang(text)))),
+      el("b", ...marked(hitsIn(index, query, inThisLang(title)))),
+      el("small", inThisLang(label)),
+      el("span", ...marked(excerpt(index, query, inThisLang(text)))),
     );
-    return resultPart("li", Object.assign(link, { href: inThisLang(href) }));
+    return el("li", Object.assign(link, { href: inThisLang(href) }));
   });
 }
 
@@ -60,14 +49,14 @@ function loadIndex() {
 
 /** @param {HTMLInputElement} field */
 export function startSearch(field) {
-  const { found, nothing, failed } = searchPart("count").dataset;
+  const { found, nothing, failed } = byId("count").dataset;
   const show = async () => {
     const index = field.value.trim() ? await loadIndex().catch(() => undefined) : undefined;
     const typed = field.value.trim(); // it may have changed meanwhile
     const rows = index && typed ? resultRows(index, typed) : [];
-    searchPart("results").replaceChildren(...rows);
-    searchPart("count").textContent = typed && (rows.length ? `${found}${rows.length}` : `${index ? nothing : failed}`);
-    searchPart("lists").hidden = !!typed;
+    byId("results").replaceChildren(...rows);
+    byId("count").textContent = typed && (rows.length ? `${found}${rows.length}` : `${index ? nothing : failed}`);
+    byId("lists").hidden = !!typed;
   };
   const restore = () => {
     field.value = (parameters().get("q") ?? "").slice(0, field.maxLength);
@@ -77,17 +66,17 @@ export function startSearch(field) {
     history.replaceState(null, "", `#${new URLSearchParams({ lang, q: field.value })}`);
     followAddress();
     await show();
-    searchPart("search").scrollIntoView();
+    byId("search").scrollIntoView();
   };
   addEventListener("keydown", (event) => {
     if (event.target === field) {
-      if (event.key === "Enter" && !event.isComposing) show().then(() => searchPart("results").querySelector("a")?.click());
+      if (event.key === "Enter" && !event.isComposing) show().then(() => byId("results").querySelector("a")?.click());
     } else if (event.key === "/") {
       event.preventDefault();
       field.focus();
     }
   });
   addEventListener("hashchange", restore);
-  searchPart("search").hidden = false;
+  byId("search").hidden = false;
   restore();
 }

@@ -14,17 +14,6 @@ export const one = (selector, within = document) => /** @type {HTMLElement} */ (
  */
 export const copy = (node) => /** @type {T} */ (node.cloneNode(true));
 
-/**
- * @template {keyof HTMLElementTagNameMap} Tag
- * @param {Tag} tag
- * @param {(Node | string)[]} children
- */
-export function element(tag, ...children) {
-  const made = document.createElement(tag);
-  made.append(...children);
-  return made;
-}
-
 /** @type {Card[]} */
 export const allCards = [...document.querySelectorAll("details")].map((source) => ({
   id: source.id.slice("q-".length),

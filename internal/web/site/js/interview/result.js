@@ -1,5 +1,6 @@
 // The end of a round: the score, and the cards and lessons to see again.
-import { copy, element, one, questionOf, say } from "./cards.js";
+import { el } from "../../../page/js/dom.js";
+import { copy, one, questionOf, say } from "./cards.js";
 import { grade, WEAK } from "./drill.js";
 
 /** @typedef {import("./cards.js").Card} Card */
@@ -26,7 +27,7 @@ export const cardsToSeeAgain = (turns) => missed(turns).map((turn) => turn.card)
 export function resultParts(turns) {
   const asked = lastAttempts(turns).length;
   const rows = missed(turns).map(missedRow);
-  const body = rows.length > 0 ? [element("h2", say("again")), ...rows] : [];
+  const body = rows.length > 0 ? [el("h2", say("again")), ...rows] : [];
   return { heading: say("result", asked - rows.length, asked), body };
 }
 
@@ -35,6 +36,6 @@ function missedRow({ card, score }) {
   const link = Object.assign(copy(one(".answer", card.source)), { target: "_blank" });
   const ticks = score ? say("tickedOf", ...score) : say("skipped");
   const lesson = `${one("small", link).textContent} ${card.source.dataset.lesson}`;
-  link.replaceChildren(element("span", ...questionOf(card), element("i", lesson)), element("small", ticks));
+  link.replaceChildren(el("span", ...questionOf(card), el("i", lesson)), el("small", ticks));
   return link;
 }

@@ -1,5 +1,6 @@
 // A mock interview or a round of practice: one card at a time, and one part of it with each "go on".
-import { element, one, partsOf, questionOf, say } from "./cards.js";
+import { el } from "../../../page/js/dom.js";
+import { one, partsOf, questionOf, say } from "./cards.js";
 import { grade, MOCK_MINUTES, returnAt, WEAK } from "./drill.js";
 import { cardsToSeeAgain, resultParts } from "./result.js";
 import { setState } from "./states.js";
@@ -43,8 +44,7 @@ export function showClock() {
 function ask(notice) {
   const { card } = round.turns[round.at];
   round.hidden = partsOf(card);
-  const prompt = element("p", card.source.dataset.prompt ?? "");
-  prompt.className = "quiet prompt";
+  const prompt = el("p.quiet.prompt", card.source.dataset.prompt);
   one("#position").textContent = say("questionOf", round.at + 1, round.turns.length);
   one("#notice").textContent = notice;
   one("#topic").textContent = `${card.subject} · ${one(".level-name", card.source).textContent}`;
@@ -100,8 +100,8 @@ function reveal(part) {
 function addBoxes(part) {
   const turn = round.turns[round.at];
   const boxes = [...part.querySelectorAll("li")].map((point) => {
-    const box = Object.assign(element("input"), { type: "checkbox" });
-    point.append(element("label", box, element("span", ...point.childNodes)));
+    const box = Object.assign(document.createElement("input"), { type: "checkbox" });
+    point.append(el("label", box, el("span", ...point.childNodes)));
     return box;
   });
   const record = () => {
