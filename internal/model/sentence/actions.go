@@ -105,11 +105,7 @@ func Unanswered(tl *timeline.Timeline, e *trace.Event) bool {
 
 // hasHeld reports whether a client has had a lease so far.
 func (t *teller) hasHeld(client string) bool {
-	actor, known := t.Actor(client)
-	if !known {
-		return false
-	}
-	l, _ := t.Lease(t.e.Step, actor)
+	l, _ := t.lease(t.e.Step, client)
 	return l != timeline.Lease{}
 }
 
@@ -142,11 +138,7 @@ func (t *teller) rivals() {
 
 // deadline returns the end of a client's lease by its own reckoning, if it has one.
 func (t *teller) deadline(client string) (time.Duration, bool) {
-	actor, known := t.Actor(client)
-	if !known {
-		return 0, false
-	}
-	l, expires := t.Lease(t.e.Step, actor)
+	l, expires := t.lease(t.e.Step, client)
 	return time.Duration(l.Until), expires
 }
 

@@ -55,12 +55,8 @@ func (t *teller) fact() {
 
 // leaseRunsOut reports whether the event ends a lease that was not lost before its deadline.
 func (t *teller) leaseRunsOut() bool {
-	actor, known := t.Actor(t.e.Actor)
-	if !known || t.e.Fact.ID() != "lease-over" {
-		return false
-	}
-	l, expires := t.Lease(t.e.Step-1, actor)
-	return expires && l.Until <= t.e.At
+	l, expires := t.lease(t.e.Step-1, t.e.Actor)
+	return t.e.Fact.ID() == "lease-over" && expires && l.Until <= t.e.At
 }
 
 // lockExpires reports whether the event is the expiry of the key of the run's only lock.

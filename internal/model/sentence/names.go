@@ -75,6 +75,14 @@ func (t *teller) holder(step int, client string) timeline.Holder {
 	return timeline.HolderNone
 }
 
+// lease returns a client's latest lease after a step, and whether it has a deadline.
+func (t *teller) lease(step int, client string) (timeline.Lease, bool) {
+	if i, known := t.Actor(client); known {
+		return t.Lease(step, i)
+	}
+	return timeline.Lease{}, false
+}
+
 // lock names a lock, by its key if the run has several.
 func (t *teller) lock(key string) i18n.Text {
 	if len(t.Locks) > 1 && key != "" {

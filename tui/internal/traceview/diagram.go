@@ -28,7 +28,7 @@ func (v View) Draw(a cells.Area) (steps []int) {
 	s.drawRows(a.Sub(0, top, a.Width(), end-top), rows)
 	steps = make([]int, a.Height())
 	for y, r := range rows {
-		if r.kind == rowStep {
+		if !r.space {
 			steps[top+y] = r.step
 		}
 	}

@@ -24,11 +24,11 @@ func (s *stepView) drawRows(a cells.Area, rows []row) {
 		switch {
 		case !s.plan.hidden:
 			s.newStrip(body, r).draw()
-		case r.kind == rowStep:
+		case !r.space:
 			body.Put(0, 0, s.choose(body.Width(), s.brief(r)), s.rowLook(r))
 		}
-		now := r.kind == rowStep && r.step == s.Step
-		if r.kind == rowStep {
+		now := !r.space && r.step == s.Step
+		if !r.space {
 			s.drawGutter(line, r, now)
 		}
 		line.Restyle(func(l cells.Look) cells.Look {
@@ -63,7 +63,7 @@ func (s *stepView) drawGutter(a cells.Area, r row, now bool) {
 // asksAbout reports whether an open question is about the row: the message that arrives
 // next, or else the current step.
 func (s *stepView) asksAbout(r row) bool {
-	if !s.Asking || r.kind != rowStep {
+	if !s.Asking || r.space {
 		return false
 	}
 	if s.Step < s.timeline.Len() && s.timeline.Trace.Event(s.Step+1).Kind == trace.KindExec {

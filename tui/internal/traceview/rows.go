@@ -8,20 +8,13 @@ import (
 
 // row is a line of the lanes.
 type row struct {
-	kind  rowKind
+	space bool // it is empty, for the time that passes after step
 	step  int  // the latest step that it shows
 	first int  // the earliest one
 	count int  // like steps of a crowd that it stands for
 	mixed bool // their replies differ
 	apart bool // their requests name different keys
 }
-
-type rowKind uint8
-
-const (
-	rowStep  rowKind = iota
-	rowSpace         // time passes after step
-)
 
 // rows returns at most height rows that end at the cursor or, if later steps are shown,
 // surround it. If spaced is set, a silence gets an empty row.
@@ -36,7 +29,7 @@ func (s *stepView) rows(height int, spaced bool) []row {
 		future = s.collect(s.Step+1, 1, height)
 	}
 	rows := s.interleave(append(past, future...), spaced)
-	now := slices.IndexFunc(rows, func(r row) bool { return r.kind == rowStep && r.step == s.Step })
+	now := slices.IndexFunc(rows, func(r row) bool { return !r.space && r.step == s.Step })
 	end := min(len(rows), max(height, now+1+height/3))
 	return rows[max(0, end-height):end]
 }
@@ -118,7 +111,7 @@ func (s *stepView) interleave(steps []row, spaced bool) []row {
 	var rows []row
 	for i, r := range steps {
 		if i > 0 && spaced && s.timeline.At(r.step)-s.timeline.At(steps[i-1].step) >= longGap {
-			rows = append(rows, row{kind: rowSpace, step: max(steps[i-1].step, s.timeline.Trace.StepAt(s.timeline.At(r.step))-1)})
+			rows = append(rows, row{space: true, step: max(steps[i-1].step, s.timeline.Trace.StepAt(s.timeline.At(r.step))-1)})
 		}
 		rows = append(rows, r)
 	}

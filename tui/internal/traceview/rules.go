@@ -22,25 +22,20 @@ func (v View) Rules(width int) Pane {
 	return c
 }
 
-// brokenRules returns the names of the invariants broken so far, the most recent first.
-func (s *stepView) brokenRules() (names []string) {
-	for i := range s.world.Violations {
-		if name := s.world.Violations[i].Invariant; !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	slices.Reverse(names)
-	return names
-}
-
-// checked returns the invariants' names, the broken ones first, so that a short pane shows
-// the one that matters.
-func (s *stepView) checked() []string {
-	names := s.brokenRules()
-	for _, name := range s.timeline.Header.Checks {
+// checked returns the invariants' names. The broken ones come first, the most recent at the top,
+// so that a short pane shows the one that matters.
+func (s *stepView) checked() (names []string) {
+	add := func(name string) {
 		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
+	}
+	for i := range s.world.Violations {
+		add(s.world.Violations[i].Invariant)
+	}
+	slices.Reverse(names)
+	for _, name := range s.timeline.Header.Checks {
+		add(name)
 	}
 	return names
 }

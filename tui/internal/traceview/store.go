@@ -33,34 +33,22 @@ type keyRow struct {
 	unreachable bool // it is not deleted: its store is down
 }
 
-// Store lists the keys of resources, then of stores, and marks the step's changes. It stops soon
-// after limit lines. Among many keys, the latest changes come first.
+// Store lists the keys of resources, then of stores, and marks the step's changes. Among many keys,
+// the latest changes come first. If only one storage needs a name, it goes into the title. The list
+// stops soon after limit lines, so that a long queue costs little.
 func (v View) Store(width, limit int) Pane {
 	s := newStepView(v)
 	storages := s.storages()
-	for _, k := range storages {
-		if len(k.keys) > manyKeys {
-			slices.SortStableFunc(k.keys, func(a, b *keyRow) int { return cmp.Compare(b.changedAt, a.changedAt) })
-		}
-	}
-	return s.storeContent(storages, width, limit)
-}
-
-// storeContent lists the storages. If only one needs a name, it goes into the title. It
-// stops soon after limit lines, so that a long queue costs little.
-func (s *stepView) storeContent(storages []storage, width, limit int) Pane {
 	c := Pane{Title: s.tr(txt.PaneStore)}
 	named := slices.DeleteFunc(slices.Clone(storages), func(k storage) bool { return !k.isNamed() })
 	if len(named) == 1 {
 		c.Title += s.Sign.Separator + named[0].name
 	}
 	for _, k := range storages {
-		if len(k.keys) == 0 {
+		switch {
+		case len(k.keys) == 0:
 			c.Lines = append(c.Lines, cells.Line{{Text: s.Fit(s.empty(k.name, len(storages)), width), Look: looks.Dim}})
-			c.Lines = append(c.Lines, s.sessionLines(k.name, width, limit)...)
-			continue
-		}
-		if len(named) > 1 && k.isNamed() {
+		case len(named) > 1 && k.isNamed():
 			c.Lines = append(c.Lines, cells.Line{{Text: s.Fit(k.name, width), Look: looks.Title}})
 		}
 		for _, row := range k.keys {
@@ -114,16 +102,16 @@ func (s *stepView) storages() []storage {
 
 func (s *stepView) keyRows(store string) []*keyRow {
 	var rows []*keyRow
-	for id, k := range s.world.Keys {
-		if id.Store == store {
-			rows = append(rows, &keyRow{KeyChange: k, changedAt: s.timeline.ChangedAt(s.Step, id)})
-		}
+	for _, k := range s.world.KeysOf(store) {
+		rows = append(rows, &keyRow{KeyChange: k, changedAt: s.timeline.ChangedAt(s.Step, trace.KeyID{Store: store, Key: k.Key})})
 	}
-	slices.SortFunc(rows, func(a, b *keyRow) int { return cmp.Compare(a.Key, b.Key) })
-	for _, c := range s.changes() {
+	for _, c := range s.event().Changes {
 		if c.Deleted && c.Store == store {
 			rows = append(rows, &keyRow{c, s.Step, s.event().Unreachable(c)})
 		}
+	}
+	if len(rows) > manyKeys {
+		slices.SortStableFunc(rows, func(a, b *keyRow) int { return cmp.Compare(b.changedAt, a.changedAt) })
 	}
 	return rows
 }
@@ -176,12 +164,4 @@ func (s *stepView) timeLeft(k trace.KeyChange, width int) cells.Line {
 	text := s.Choose(width-barWidth-3,
 		s.trf(txt.TimeLeftOf, timeText(left), timeText(k.TTL)), timeText(left))
 	return cells.Line{{Text: "  "}, {Text: s.Bar(barWidth, left, k.TTL), Look: looks.Store}, {Text: " " + text}}
-}
-
-// changes returns the keys that the current step changed.
-func (s *stepView) changes() []trace.KeyChange {
-	if e := s.event(); e != nil {
-		return e.Changes
-	}
-	return nil
 }

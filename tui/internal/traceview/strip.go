@@ -26,7 +26,7 @@ func (p *strip) draw() {
 	for i, l := range p.plan.lanes {
 		p.area.Put(l.x, 0, p.signs[i].Text, p.signs[i].Look)
 	}
-	if p.row.kind != rowStep {
+	if p.row.space {
 		return
 	}
 	e := p.timeline.Trace.Event(p.row.step)

@@ -98,10 +98,10 @@ func (s *stepView) invariant(name string) string {
 	return cmp.Or(s.Run.Text(s.Lang).Invariants[name], name)
 }
 
-// event returns the event of the step, or nil before the first one.
+// event returns the event of the step, or an empty one before the first.
 func (s *stepView) event() *trace.Event {
 	if s.Step == 0 {
-		return nil
+		return &trace.Event{}
 	}
 	return s.timeline.Trace.Event(s.Step)
 }
