@@ -28,7 +28,7 @@ func TestRouteOf_everyLesson(t *testing.T) {
 			t.Errorf("%s: there is no mark %s to break it at", id, r.BreakAt)
 		}
 		if r.BreakAt != "" && (id != "redis/02-del-mis-delete" || lessons.Path()[4] != "redis/15-long-pause") {
-			t.Errorf("%s: data/dares.json speaks only of redis/02, and of lesson 5 as the one on pauses", id)
+			t.Errorf("%s: lessondata/dares.json speaks only of redis/02, and of lesson 5 as the one on pauses", id)
 		}
 		if onPath := slices.Contains(lessons.Path(), id); onPath != (lessons.Tour(id) != nil) {
 			t.Errorf("%s: the tour is %v", id, lessons.Tour(id))

@@ -1,6 +1,6 @@
 // Package matrix holds what each class of fault does to each reference lock, and the
 // shortest story of each wrong kind. The data are computed by this package's tests and
-// embedded; CONTRIBUTING.md lists the commands. A summary of eight locks comes first.
+// embedded; docs/extending.md lists the commands. A summary of eight locks comes first.
 package matrix
 
 import (

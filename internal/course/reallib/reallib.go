@@ -1,6 +1,6 @@
 // Package reallib holds recorded runs of the real libraries that some lessons imitate, so that
 // a reader needs no Java to see them. Its tests make the recordings, and hold the lessons'
-// sentences to them. The stories' texts are in lessons/data.
+// sentences to them. The stories' texts are in package lessondata.
 package reallib
 
 import (

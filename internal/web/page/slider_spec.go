@@ -12,7 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
-// sliderSpec is an entry of internal/course/lessondata/sliders.json: a sentence about a lesson, with one value
+// sliderSpec is an entry of lessondata/sliders.json: a sentence about a lesson, with one value
 // to move and a switch between two variants.
 type sliderSpec struct {
 	Given   i18n.Text       // what stays the same; $name stands for a parameter of the scenario
