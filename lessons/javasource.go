@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // javaProject names its files by pattern, which keeps Maven's output out of the program.
@@ -23,10 +25,8 @@ type javaRegion struct {
 // JavaSnippet returns a marked region of the Java files, such as "try-finally",
 // without common indentation and without a final newline.
 func JavaSnippet(name string) (code string, ok bool) {
-	for _, r := range javaRegions() {
-		if r.name == name {
-			return r.code, true
-		}
+	if r := slicex.FindPointer(javaRegions(), func(r *javaRegion) bool { return r.name == name }); r != nil {
+		return r.code, true
 	}
 	return "", false
 }

@@ -1,13 +1,13 @@
 package lessons
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
-	"cmp"
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -37,13 +37,10 @@ func ParseLang(s string) (Lang, error) {
 	if i := strings.IndexAny(name, "_-.@"); i >= 0 {
 		name = name[:i]
 	}
-	known := make([]string, len(Langs))
-	for i, l := range Langs {
-		if name == string(l) {
-			return l, nil
-		}
-		known[i] = string(l)
+	if slices.Contains(Langs, Lang(name)) {
+		return Lang(name), nil
 	}
+	known := slicex.Map(Langs, func(l Lang) string { return string(l) })
 	return "", fmt.Errorf("unknown language %q%s", s, cmp.Or(suggest.DidYouMean(s, known), ": there are "+strings.Join(known, ", ")))
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Start names the mark before the first step, which every lesson has.
@@ -48,11 +49,7 @@ var sections = []section{
 
 // Sections returns the keys of a lesson's parts, in order.
 func Sections() []string {
-	out := make([]string, len(sections))
-	for i, s := range sections {
-		out[i] = s.key
-	}
-	return out
+	return slicex.Map(sections, func(s section) string { return s.key })
 }
 
 // Section returns the text of a part, or "" for an unknown key.
@@ -96,12 +93,6 @@ func (l *Lesson) Marks() []string {
 
 // Body returns the sections as one Markdown text with headings.
 func (l *Lesson) Body() string {
-	var b strings.Builder
-	for i, s := range sections {
-		if i > 0 {
-			b.WriteString("\n\n")
-		}
-		b.WriteString("## " + s.heading.In(l.Lang) + "\n\n" + l.sections[s.key])
-	}
-	return b.String()
+	parts := slicex.Map(sections, func(s section) string { return "## " + s.heading.In(l.Lang) + "\n\n" + l.sections[s.key] })
+	return strings.Join(parts, "\n\n")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
 
@@ -35,7 +36,7 @@ func WithMeasures(text string, results []*runner.Result) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		lines[i] = strings.TrimSuffix(measureTable(columns, results), "\n")
+		lines[i] = measureTable(columns, results)
 	}
 	return strings.Join(lines, "\n"), nil
 }
@@ -65,10 +66,7 @@ func (c column) cell(r *runner.Result) string {
 }
 
 func measureColumns(spec string, results []*runner.Result) ([]column, error) {
-	var known []string
-	for _, m := range results[0].Measures {
-		known = append(known, m.Name)
-	}
+	known := slicex.Map(results[0].Measures, func(m runner.Measured) string { return m.Name })
 	var out []column
 	for i, part := range strings.Split(spec, ";") {
 		name, title, isMeasure := strings.Cut(strings.TrimSpace(part), "=")
@@ -86,23 +84,15 @@ func measureColumns(spec string, results []*runner.Result) ([]column, error) {
 }
 
 func measureTable(columns []column, results []*runner.Result) string {
-	var b strings.Builder
-	var head []string
-	for _, c := range columns {
-		head = append(head, c.title)
+	lines := []string{
+		row(slicex.Map(columns, func(c column) string { return c.title })),
+		strings.Repeat("|---", len(columns)) + "|",
 	}
-	row(&b, head)
-	b.WriteString(strings.Repeat("|---", len(columns)) + "|\n")
 	for _, r := range results {
-		cells := []string{r.Variant}
-		for _, c := range columns[1:] {
-			cells = append(cells, c.cell(r))
-		}
-		row(&b, cells)
+		cells := slicex.Map(columns[1:], func(c column) string { return c.cell(r) })
+		lines = append(lines, row(slices.Insert(cells, 0, r.Variant)))
 	}
-	return b.String()
+	return strings.Join(lines, "\n")
 }
 
-func row(b *strings.Builder, cells []string) {
-	b.WriteString("| " + strings.Join(cells, " | ") + " |\n")
-}
+func row(cells []string) string { return "| " + strings.Join(cells, " | ") + " |" }

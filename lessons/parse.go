@@ -106,12 +106,7 @@ func (p *parser) section(b block, key string) {
 }
 
 func (p *parser) points(b block) {
-	n := 0
-	for l := range strings.Lines(b.text) {
-		if strings.HasPrefix(l, "- ") {
-			n++
-		}
-	}
+	n := strings.Count("\n"+b.text, "\n- ")
 	if n < 1 || n > maxPoints {
 		p.fail(b.line, "%d points to remember, each starting with \"- \": there are to be 1 to %d", n, maxPoints)
 	}

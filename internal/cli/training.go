@@ -134,8 +134,8 @@ func readPlan(name string, lang i18n.Lang) ([]byte, *training.Plan, error) {
 
 // trainingDoor implements [agenda.Trainer].
 type trainingDoor struct {
-	plan    string             // to present at once; may be empty
-	session *training.Training // of that plan
+	plan    string           // to present at once; may be empty
+	session *agenda.Training // of that plan
 }
 
 // presenting is the library of the command "training".
@@ -150,7 +150,7 @@ func (trainingDoor) Plans() []string { return training.BuiltIn() }
 
 func (d trainingDoor) Presents() string { return d.plan }
 
-func (d trainingDoor) Training(ctx context.Context, plan string, lang i18n.Lang) (*training.Training, error) {
+func (d trainingDoor) Training(ctx context.Context, plan string, lang i18n.Lang) (*agenda.Training, error) {
 	if d.session != nil && plan == d.plan && lang == d.session.Lang {
 		return d.session, nil
 	}

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/training"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/outfile"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
@@ -41,7 +41,7 @@ func (f *trainingFlags) check(writes bool) error {
 
 // failedExpectations returns a notice for each variant of an own scenario that does not do
 // what its file expects.
-func failedExpectations(s *training.Training) (notices []string) {
+func failedExpectations(s *agenda.Training) (notices []string) {
 	note := func(l *catalog.Lesson) {
 		for _, v := range l.Variants {
 			text := fmt.Sprintf(`the variant %q of %q does not do what its file expects: "lockstep verify FILE" says why`, v.Name, l.Title)
@@ -59,7 +59,7 @@ func failedExpectations(s *training.Training) (notices []string) {
 	return notices
 }
 
-func (a *app) writeTraining(ctx context.Context, s *training.Training, f *trainingFlags) error {
+func (a *app) writeTraining(ctx context.Context, s *agenda.Training, f *trainingFlags) error {
 	rendered, err := papers.Files(ctx, s)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return err
@@ -77,7 +77,7 @@ func (a *app) writeTraining(ctx context.Context, s *training.Training, f *traini
 }
 
 // printAgenda prints when each part begins, its minutes and its title.
-func (a *app) printAgenda(s *training.Training) error {
+func (a *app) printAgenda(s *agenda.Training) error {
 	var b strings.Builder
 	for i := range s.Parts {
 		p := &s.Parts[i]

@@ -1,4 +1,4 @@
-// Package slicex adds mapping and finding to the standard package slices.
+// Package slicex adds mapping, filtering, summing and finding to the standard package slices.
 package slicex
 
 import "slices"
@@ -28,4 +28,22 @@ func FindPointer[T any](items []T, matches func(*T) bool) *T {
 		}
 	}
 	return nil
+}
+
+// Filter returns the items that match in a new slice, or nil if none does.
+func Filter[T any](items []T, matches func(T) bool) (out []T) {
+	for _, item := range items {
+		if matches(item) {
+			out = append(out, item)
+		}
+	}
+	return out
+}
+
+// Sum adds up f of each item.
+func Sum[T any](items []T, f func(T) int) (sum int) {
+	for _, item := range items {
+		sum += f(item)
+	}
+	return sum
 }

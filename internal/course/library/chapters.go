@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -18,11 +19,8 @@ func (l *Library) Chapters(lang i18n.Lang) []catalog.Chapter {
 		out = append(out, catalog.Chapter{Title: ownTitle.In(lang), Lessons: []catalog.Lesson{own.describe(lang)}})
 	}
 	for _, c := range lessons.Chapters() {
-		chapter := catalog.Chapter{Title: c.Title(lang)}
-		for _, id := range c.Lessons() {
-			chapter.Lessons = append(chapter.Lessons, cachedLesson(id, lang))
-		}
-		out = append(out, chapter)
+		entries := slicex.Map(c.Lessons(), func(id string) catalog.Lesson { return cachedLesson(id, lang) })
+		out = append(out, catalog.Chapter{Title: c.Title(lang), Lessons: entries})
 	}
 	return out
 }
@@ -49,11 +47,7 @@ func lesson(id string, lang i18n.Lang) catalog.Lesson {
 	route := lessons.RouteOf(id)
 	out := catalog.Lesson{ID: id, Title: id, Tour: route.Variants, Messages: route.Messages, Level: levels[lessons.StageOf(id)]}
 	out.BreakAt = route.BreakAt
-	for _, act := range lessons.Acts() {
-		if act.Lessons[0] == id {
-			out.Act = act.Title(lang)
-		}
-	}
+	out.Act = slicex.Find(lessons.Acts(), func(a lessons.Act) bool { return a.Lessons[0] == id }).Title(lang)
 	if outline := outlines()[id]; outline != nil {
 		out.Title, out.Variants = outline.Title, slices.Clone(outline.Variants)
 	}

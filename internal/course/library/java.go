@@ -2,6 +2,7 @@ package library
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
@@ -12,11 +13,9 @@ func javaOf(id string) *catalog.Java {
 	if java == nil {
 		return nil
 	}
-	out := &catalog.Java{Library: java.Library, Mistake: snippet(java.Mistake), Cure: snippet(java.Cure)}
-	for _, s := range java.Other {
-		out.Other = append(out.Other, snippet(s))
+	return &catalog.Java{
+		Library: java.Library, Mistake: snippet(java.Mistake), Cure: snippet(java.Cure), Other: slicex.Map(java.Other, snippet),
 	}
-	return out
 }
 
 func snippet(s lessons.Snippet) catalog.Snippet {

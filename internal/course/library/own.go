@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -133,13 +134,7 @@ func (o *outcome) verdict(claimed catalog.Verdict) catalog.Verdict {
 }
 
 func failed(r *runner.Result) []runner.Outcome {
-	var out []runner.Outcome
-	for _, o := range r.Expects {
-		if o.Status == runner.Failed {
-			out = append(out, o)
-		}
-	}
-	return out
+	return slicex.Filter(r.Expects, func(o runner.Outcome) bool { return o.Status == runner.Failed })
 }
 
 // describe returns the scenario's entry for the list. Each variant reports only its own outcome.

@@ -2,6 +2,7 @@ package library
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
@@ -12,11 +13,7 @@ func (*Library) Glossary(lang i18n.Lang) []catalog.Term {
 	if err != nil {
 		return nil
 	}
-	out := make([]catalog.Term, len(terms))
-	for i, t := range terms {
-		out[i] = catalog.Term(t)
-	}
-	return out
+	return slicex.Map(terms, func(t lessons.Term) catalog.Term { return catalog.Term(t) })
 }
 
 // Guide implements [catalog.Library]. It returns nil for an unknown language.
@@ -52,19 +49,16 @@ func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 		out[i] = catalog.Card{
 			ID: c.ID, Subject: c.Subject, Level: c.Level.Title(lang),
 			Question: c.Question, Code: c.Code, Points: c.Points, Answer: c.Answer, See: catalog.Sight(c.See),
+			Steps: slicex.Map(c.Steps, followUp), FollowUps: slicex.Map(c.FollowUps, followUp),
 			Difficulty: int(c.Level),
 		}
 		if lessons.StageOf(c.See.Lesson) != lessons.InCourse {
 			out[i].Difficulty += 3 // after all three levels of the course's cards
 		}
-		for _, f := range c.Steps {
-			out[i].Steps = append(out[i].Steps, catalog.FollowUp(f))
-		}
-		for _, f := range c.FollowUps {
-			out[i].FollowUps = append(out[i].FollowUps, catalog.FollowUp(f))
-		}
 	}
 	return out
 }
+
+func followUp(f lessons.FollowUp) catalog.FollowUp { return catalog.FollowUp(f) }
 
 var _ catalog.Course = (*Library)(nil)

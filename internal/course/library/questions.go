@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -84,9 +85,9 @@ func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words le
 		return list
 	}
 	p.Explained = q.explainedAt(r.Trace)
-	for _, c := range words.Choices {
-		p.Choices = append(p.Choices, catalog.Choice{Value: c.Value, Text: c.Text})
-	}
+	p.Choices = slicex.Map(words.Choices, func(c lessons.Choice) catalog.Choice {
+		return catalog.Choice{Value: c.Value, Text: c.Text}
+	})
 	for _, v := range r.Scenario.Variants {
 		if i := words.Find(q.answers[v.Name.Text]); i >= 0 {
 			p.Choices[i].Variants = append(p.Choices[i].Variants, v.Name.Text)

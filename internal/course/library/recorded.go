@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -29,11 +30,8 @@ func WithRecording(path string, run *recording.Stored) catalog.Library {
 }
 
 func (r *recorded) outcome() outcome {
-	o := outcome{variant: inCode(r.run.Trace.Header().Variant), open: true, overlap: overlapOf(r.run.Trace)}
-	for _, name := range r.run.Trace.Broken() {
-		o.broken = append(o.broken, inCode(name))
-	}
-	return o
+	t := r.run.Trace
+	return outcome{variant: inCode(t.Header().Variant), open: true, overlap: overlapOf(t), broken: slicex.Map(t.Broken(), inCode)}
 }
 
 func (r *recorded) Chapters(lang i18n.Lang) []catalog.Chapter {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -84,11 +85,9 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 		if slices.Contains(twins, r) || c.routeOnly && !slices.Contains(lessons.RouteOf(sc.ID).Variants, r.Variant) {
 			continue
 		}
-		var twin *runner.Result
 		name := cmp.Or(c.twins[r.Variant], r.Variant+c.twins["*"])
-		if i := slices.IndexFunc(results, func(o *runner.Result) bool { return o.Variant == name }); i >= 0 {
-			twin, twins = results[i], append(twins, results[i])
-		}
+		twin := slicex.Find(results, func(o *runner.Result) bool { return o.Variant == name })
+		twins = append(twins, twin)
 		row := []catalog.Cell{{Text: catalog.TranslationsOf(i18n.Same(r.Variant)), Verdict: catalog.Unjudged}}
 		for _, col := range c.columns {
 			if col.twin {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
 
@@ -35,9 +36,7 @@ func Guide(lang i18n.Lang) []lessons.Question {
 		add(q)
 	}
 	wrong := lessons.Question{Title: wrongTitle.In(lang), Text: wrongIntro.In(lang)}
-	for _, r := range WrongKinds() {
-		wrong.Answers = append(wrong.Answers, r.answer(r.Kind, lang))
-	}
+	wrong.Answers = slicex.Map(WrongKinds(), func(r Evidence) lessons.Answer { return r.answer(r.Kind, lang) })
 	add(wrong)
 	return out
 }

@@ -3,12 +3,14 @@ package matrix
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Details returns the table of each lock and the wrong kinds as Markdown. link gives the address
@@ -110,7 +112,10 @@ func (p page) details(l Lock) string {
 		}
 		rows = append(rows, row)
 	}
-	return p.table(rows)
+	if p.link == nil {
+		return aligned(rows)
+	}
+	return markdownTable(rows)
 }
 
 func (p page) answer(l Lock, c Cell, property Property) string {
@@ -143,25 +148,13 @@ func (p page) wrong() string {
 	if p.link == nil {
 		return strings.Join(list, "\n")
 	}
-	return p.table(rows)
-}
-
-// table renders rows, of which the first is the head.
-func (p page) table(rows [][]string) string {
-	if p.link == nil {
-		return aligned(rows)
-	}
 	return markdownTable(rows)
 }
 
+// markdownTable renders rows, of which the first is the head.
 func markdownTable(rows [][]string) string {
-	var lines []string
-	for i, row := range rows {
-		if lines = append(lines, "| "+strings.Join(row, " | ")+" |"); i == 0 {
-			lines = append(lines, strings.Repeat("|---", len(row))+"|")
-		}
-	}
-	return strings.Join(lines, "\n")
+	lines := slicex.Map(rows, func(row []string) string { return "| " + strings.Join(row, " | ") + " |" })
+	return strings.Join(slices.Insert(lines, 1, strings.Repeat("|---", len(rows[0]))+"|"), "\n")
 }
 
 // aligned pads columns by their width on a terminal, which text/tabwriter does not know.
@@ -176,8 +169,5 @@ func aligned(rows [][]string) string {
 		}
 		start = next
 	}
-	for i := range lines {
-		lines[i] = strings.TrimRight(lines[i], " ")
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(slicex.Map(lines, func(l string) string { return strings.TrimRight(l, " ") }), "\n")
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -27,12 +28,7 @@ func (m *narratedMark) appliesTo(variant string) bool {
 
 // Narration returns the text at a mark of a variant, or no text.
 func (s *Story) Narration(mark, variant string) i18n.Text {
-	for _, m := range s.Marks {
-		if m.Name == mark && m.appliesTo(variant) {
-			return m.Text
-		}
-	}
-	return i18n.Text{}
+	return slicex.Find(s.Marks, func(m narratedMark) bool { return m.Name == mark && m.appliesTo(variant) }).Text
 }
 
 // withMarks returns a recorded run with the story's marks. It fails if one has no step.

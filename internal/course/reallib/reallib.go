@@ -6,13 +6,13 @@ package reallib
 import (
 	"embed"
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -62,17 +62,11 @@ var stories = sync.OnceValue(func() (all []*Story) {
 })
 
 // Find returns the story with an ID, or nil.
-func Find(id string) *Story { return first(func(s *Story) bool { return s.ID == id }) }
+func Find(id string) *Story { return slicex.Find(Stories(), func(s *Story) bool { return s.ID == id }) }
 
 // OfLesson returns the story that repeats a lesson, or nil.
-func OfLesson(id string) *Story { return first(func(s *Story) bool { return s.Lesson == id }) }
-
-func first(matches func(*Story) bool) *Story {
-	all := Stories()
-	if i := slices.IndexFunc(all, matches); i >= 0 {
-		return all[i]
-	}
-	return nil
+func OfLesson(id string) *Story {
+	return slicex.Find(Stories(), func(s *Story) bool { return s.Lesson == id })
 }
 
 // Title names the library, its version and the topic, and says that the runs are recorded.
@@ -113,10 +107,7 @@ func (s *Story) Run(variant string) (*runner.Result, error) {
 	}
 	data, err := files.ReadFile(s.file(variant))
 	if err != nil {
-		var names []string
-		for _, v := range sc.Variants {
-			names = append(names, v.Name.Text)
-		}
+		names := slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
 		return nil, fmt.Errorf("%s has no variant %q, it has: %s", s.ID, variant, strings.Join(names, ", "))
 	}
 	r, err := recording.Parse(data)

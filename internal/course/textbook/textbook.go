@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // folder holds the locks, and wrongFolder their copies and mistakes.
@@ -21,11 +23,8 @@ var packages = map[string]string{
 }
 
 // Kinds returns the names of the right textbook locks, sorted.
-func Kinds() (out []string) {
-	for _, production := range slices.Sorted(maps.Keys(packages)) {
-		out = append(out, production+"/textbook")
-	}
-	return out
+func Kinds() []string {
+	return slicex.Map(slices.Sorted(maps.Keys(packages)), func(production string) string { return production + "/textbook" })
 }
 
 // Production returns the kind that does the same with a production lock: redis for

@@ -7,11 +7,13 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 )
 
 // Build reads a plan as [Source] finds it, and runs its lessons. The error of a wrong plan
 // is a [script.Errors].
-func Build(ctx context.Context, name string, lang i18n.Lang) (*Training, error) {
+func Build(ctx context.Context, name string, lang i18n.Lang) (*agenda.Training, error) {
 	src, err := Source(name, lang)
 	if err != nil {
 		return nil, err
@@ -24,25 +26,28 @@ func Build(ctx context.Context, name string, lang i18n.Lang) (*Training, error) 
 }
 
 // Build runs the lessons of the plan. Trainings in different languages have the same stops.
-func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*Training, error) {
+func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*agenda.Training, error) {
 	b := &builder{shelf: newShelf(p.file, lang), plan: p}
-	s := &Training{Title: cmp.Or(p.title, defaultTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}
+	s := &agenda.Training{Title: cmp.Or(p.title, defaultTitle.In(lang)), Lang: lang, Notes: paragraphs(p.notes...)}
 	wrong := mistakes{file: p.file}
 	for i := range p.items {
 		it := &p.items[i]
-		part := Part{Kind: it.kind, Title: it.heading, Start: s.Minutes, Minutes: it.minutes, Text: list(it.points), Notes: paragraphs(it.notes...)}
-		if it.kind != Talk && it.kind != Legend && len(it.notes) > 1 {
+		part := agenda.Part{
+			Kind: it.kind, Title: it.heading, Start: s.Minutes, Minutes: it.minutes,
+			Text: list(it.points), Notes: paragraphs(it.notes...),
+		}
+		if it.kind != agenda.Talk && it.kind != agenda.Legend && len(it.notes) > 1 {
 			part.Notes, part.Closing = it.notes[0], paragraphs(it.notes[1:]...)
 		}
 		var err error
 		switch it.kind {
-		case Lesson:
+		case agenda.Lesson:
 			err = b.lesson(ctx, &part, it.sources[0])
-		case Room:
+		case agenda.Room:
 			err = b.room(ctx, &part, it.sources)
-		case Quiz:
+		case agenda.Quiz:
 			err = b.quiz(ctx, &part, it.sources, s.Parts)
-		case Legend:
+		case agenda.Legend:
 			part.Title, part.Text = legendTitle.In(lang), paragraphs(legendText.In(lang), part.Text)
 		}
 		if ctx.Err() != nil {
@@ -67,7 +72,7 @@ type builder struct {
 	taught    []string // the IDs of the lessons so far
 }
 
-func (b *builder) lesson(ctx context.Context, part *Part, src source) error {
+func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) error {
 	l, runs, err := b.open(ctx, src)
 	if err != nil {
 		return err
@@ -86,13 +91,7 @@ func (b *builder) lesson(ctx context.Context, part *Part, src source) error {
 
 // paragraphs joins the texts that are not empty.
 func paragraphs(texts ...string) string {
-	var kept []string
-	for _, t := range texts {
-		if t != "" {
-			kept = append(kept, t)
-		}
-	}
-	return strings.Join(kept, "\n\n")
+	return strings.Join(slicex.Filter(texts, func(t string) bool { return t != "" }), "\n\n")
 }
 
 // list returns the points as a Markdown list.

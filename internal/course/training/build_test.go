@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
@@ -27,7 +28,7 @@ client B: at 320ms acquire ttl=5s; work 1s; release
 `
 
 // buildText builds a plan that has a good and a wrong scenario beside it.
-func buildText(t *testing.T, plan string) (*Training, error) {
+func buildText(t *testing.T, plan string) (*agenda.Training, error) {
 	t.Helper()
 	dir := t.TempDir()
 	for name, text := range map[string]string{"plan.txt": plan, "our files/an outage.scn": ownScenario, "wrong.scn": ownScenario + "client C: aquire\n"} {
@@ -39,7 +40,7 @@ func buildText(t *testing.T, plan string) (*Training, error) {
 	return Build(t.Context(), filepath.Join(dir, "plan.txt"), i18n.English)
 }
 
-func mustBuild(t *testing.T, plan string) *Training {
+func mustBuild(t *testing.T, plan string) *agenda.Training {
 	t.Helper()
 	s, err := buildText(t, plan)
 	if err != nil {
@@ -48,7 +49,7 @@ func mustBuild(t *testing.T, plan string) *Training {
 	return s
 }
 
-func halts(p *Part) (n int) {
+func halts(p *agenda.Part) (n int) {
 	for _, r := range p.Runs {
 		n += len(r.Halts())
 	}
@@ -56,7 +57,7 @@ func halts(p *Part) (n int) {
 }
 
 // shown returns the narrations at the stops of a lesson.
-func shown(p *Part) (texts []string) {
+func shown(p *agenda.Part) (texts []string) {
 	for _, r := range p.Runs {
 		for _, step := range r.Stops {
 			texts = append(texts, narration(r.Recording, timeline.New(r.Recording.Trace), step, i18n.English))
@@ -66,7 +67,7 @@ func shown(p *Part) (texts []string) {
 }
 
 // shape returns what a training has in common with its translation.
-func shape(s *Training) (out []string) {
+func shape(s *agenda.Training) (out []string) {
 	for _, p := range s.Parts {
 		out = append(out, fmt.Sprint(p.Kind, p.Start, p.Lesson.ID, p.Java, strings.Count(p.Text+p.Fixes, "\n"), strings.Count(p.Notes+p.Closing, "\n")))
 		for _, r := range p.Runs {
@@ -89,7 +90,7 @@ func TestBuild_builtIn(t *testing.T) {
 		if strconv.Itoa(s.Minutes) != name || !slices.Equal(shape(s), shape(zh)) {
 			t.Errorf("%s takes %d minutes, or its languages differ:\n%q\n%q", name, s.Minutes, shape(s), shape(zh))
 		}
-		seen, kinds := map[string]bool{}, map[Kind]bool{}
+		seen, kinds := map[string]bool{}, map[agenda.Kind]bool{}
 		for _, p := range s.Parts {
 			kinds[p.Kind] = true
 			for _, r := range p.Runs {
@@ -106,7 +107,7 @@ func TestBuild_builtIn(t *testing.T) {
 				seen[q.Lesson.ID+q.Run.Variant.Name] = true
 			}
 		}
-		if !kinds[Room] || !kinds[Quiz] {
+		if !kinds[agenda.Room] || !kinds[agenda.Quiz] {
 			t.Errorf("%s lacks an exercise or a quiz", name)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lockstep-sim/lockstep/internal/base/textfile"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -99,7 +100,7 @@ func (p *parser) parseLine(number int, line string) error {
 		return p.setTitle(title)
 	}
 	// A wrong part stays in the list, so that its points cause no further mistakes.
-	p.items = append(p.items, item{line: number, kind: Talk})
+	p.items = append(p.items, item{line: number, kind: agenda.Talk})
 	return p.items[len(p.items)-1].parse(line)
 }
 
@@ -121,7 +122,7 @@ func (p *Plan) setTitle(title string) error {
 }
 
 func (p *parser) addPoint(point string, indent int) error {
-	if len(p.items) == 0 || p.items[len(p.items)-1].kind == Lesson {
+	if len(p.items) == 0 || p.items[len(p.items)-1].kind == agenda.Lesson {
 		p.begin(new([]string), point, indent) // its further lines are no further mistakes
 		return errors.New(`a point with "-" belongs below a slide, an exercise or a quiz; a note for the speaker begins with ">"`)
 	}

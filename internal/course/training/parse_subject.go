@@ -11,11 +11,12 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 )
 
-var kinds = map[string]Kind{
-	"slide": Talk, "exercise": Room, "quiz": Quiz, "legend": Legend,
-	"幻灯片": Talk, "标题": Talk, "练习": Room, "测验": Quiz, "小测验": Quiz, "图例": Legend,
+var kinds = map[string]agenda.Kind{
+	"slide": agenda.Talk, "exercise": agenda.Room, "quiz": agenda.Quiz, "legend": agenda.Legend,
+	"幻灯片": agenda.Talk, "标题": agenda.Talk, "练习": agenda.Room, "测验": agenda.Quiz, "小测验": agenda.Quiz, "图例": agenda.Legend,
 }
 
 const quotes = `"'“”‘’「」`
@@ -34,29 +35,29 @@ var (
 // parseSubject reads what follows the minutes.
 func (it *item) parseSubject(text string) error {
 	m, rest := cut(kindWord, text)
-	if it.kind = Lesson; m != nil {
+	if it.kind = agenda.Lesson; m != nil {
 		it.kind = kinds[strings.ToLower(m[1])]
 	}
-	if it.kind == Talk {
+	if it.kind == agenda.Talk {
 		if it.heading = rest; rest == "" {
 			return errors.New(`the slide has no heading, such as "10 min slide Break"`)
 		}
 		return nil
 	}
 	list := split(" "+rest, comment)[:1]
-	if it.kind != Lesson {
+	if it.kind != agenda.Lesson {
 		list = slices.DeleteFunc(split(" "+rest, sourceEnd), func(s string) bool { return strings.TrimSpace(s) == "" })
 	}
-	if it.kind == Legend && len(list) > 0 {
+	if it.kind == agenda.Legend && len(list) > 0 {
 		return errors.New(`nothing may follow "legend"`)
 	}
-	if it.kind != Lesson && len(list) == 1 && bareNumber.MatchString(textfile.Narrow(list[0])) {
+	if it.kind != agenda.Lesson && len(list) == 1 && bareNumber.MatchString(textfile.Narrow(list[0])) {
 		return errors.New("a number alone could also count questions: name the lesson by its ID, such as redis/02")
 	}
 	for _, text := range list {
 		s, err := parseSource(strings.TrimSpace(text))
 		if err != nil {
-			it.kind = Talk // it may have been meant as one
+			it.kind = agenda.Talk // it may have been meant as one
 			return err
 		}
 		it.sources = append(it.sources, s)
@@ -84,7 +85,7 @@ func parseSource(text string) (source, error) {
 		return source{}, errors.New("nothing follows the minutes: name a lesson, a .scn file, slide, exercise or quiz")
 	}
 	if !strings.Contains(all[0], "/") && !library.IsCourseNumber(all[0]) {
-		if near := suggest.DidYouMean(all[0], slices.Sorted(maps.Keys(kinds))); near != "" && kinds[strings.ToLower(all[0])] == Lesson {
+		if near := suggest.DidYouMean(all[0], slices.Sorted(maps.Keys(kinds))); near != "" && kinds[strings.ToLower(all[0])] == agenda.Lesson {
 			return source{}, fmt.Errorf("unknown word %q%s", all[0], near)
 		}
 		return source{}, fmt.Errorf(`%q is neither a lesson, such as redis/02, nor a .scn file; a heading follows the word "slide"`, text)

@@ -11,6 +11,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -36,13 +37,13 @@ func utf16LE(text string) string {
 
 func TestParse_asPeopleSaveIt(t *testing.T) {
 	want := &Plan{file: "p", title: "锁：入门", notes: []string{"hello"}, items: []item{
-		{line: 4, minutes: 5, kind: Talk, heading: "Why #1, and C#?", points: []string{"a point"}, notes: []string{"a note"}},
+		{line: 4, minutes: 5, kind: agenda.Talk, heading: "Why #1, and C#?", points: []string{"a point"}, notes: []string{"a note"}},
 		{line: 7, minutes: 12, sources: []source{{name: "redis/02-del-mis-delete", variants: []string{"del"}}}},
 		{line: 8, minutes: 3, sources: []source{{name: "our files/双重 (1), b.scn", isFile: true, variants: []string{"slow", "fast"}}}},
-		{line: 9, minutes: 8, kind: Room, sources: []source{
+		{line: 9, minutes: 8, kind: agenda.Room, sources: []source{
 			{name: "redis/03-get-then-del"}, {name: "redis/06-renew-without-owner", variants: []string{"script"}},
 		}},
-		{line: 10, minutes: 2, kind: Quiz},
+		{line: 10, minutes: 2, kind: agenda.Quiz},
 	}}
 	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(sample) }
 	for name, src := range map[string]string{
@@ -180,7 +181,7 @@ func FuzzParse(f *testing.F) {
 		}
 		minutes := 0
 		for _, it := range p.items {
-			if minutes += it.minutes; it.minutes < 1 || (it.kind == Lesson && len(it.sources) != 1) || (it.kind == Talk) == (it.heading == "") {
+			if minutes += it.minutes; it.minutes < 1 || (it.kind == agenda.Lesson && len(it.sources) != 1) || (it.kind == agenda.Talk) == (it.heading == "") {
 				t.Fatalf("incomplete part: %+v", it)
 			}
 		}

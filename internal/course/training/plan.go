@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -28,7 +29,7 @@ type Plan struct {
 // item is a line with minutes, together with the points and notes below it.
 type item struct {
 	line, minutes int
-	kind          Kind
+	kind          agenda.Kind
 	heading       string   // of a Talk
 	sources       []source // one for a Lesson; none if a Room or a Quiz chooses for itself
 	points, notes []string // Markdown, once Parse has returned

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
@@ -36,7 +37,7 @@ var spareTasks = []source{
 // does not choose them by itself.
 var telling = []string{"etcd/08", "zookeeper/05", "zookeeper/09", "redis/04", "redis/12", "redis/13", "redis/18"}
 
-func (b *builder) room(ctx context.Context, part *Part, sources []source) (err error) {
+func (b *builder) room(ctx context.Context, part *agenda.Part, sources []source) (err error) {
 	if len(sources) == 0 {
 		if sources = b.unseen(max(part.Minutes/perTask, 1)); len(sources) == 0 {
 			return errors.New(`name the lessons for this exercise, such as "exercise redis/03, redis/07"`)
@@ -64,7 +65,7 @@ func (b *builder) unseen(n int) (tasks []source) {
 	return tasks
 }
 
-func (b *builder) quiz(ctx context.Context, part *Part, sources []source, earlier []Part) (err error) {
+func (b *builder) quiz(ctx context.Context, part *agenda.Part, sources []source, earlier []agenda.Part) (err error) {
 	if len(sources) > 0 {
 		part.Questions, err = b.questions(ctx, sources)
 	} else if part.Questions = b.review(earlier, min(part.Minutes/perQuestion, MaxQuestions)); len(part.Questions) == 0 {
@@ -78,8 +79,8 @@ func (b *builder) quiz(ctx context.Context, part *Part, sources []source, earlie
 
 // review returns up to n questions about the lessons shown so far. The lessons take turns,
 // and begin at different variants, so that mistakes and cures mix.
-func (b *builder) review(earlier []Part, n int) (out []Task) {
-	var stacks [][]Task
+func (b *builder) review(earlier []agenda.Part, n int) (out []agenda.Task) {
+	var stacks [][]agenda.Task
 	for i := range earlier {
 		p := &earlier[i]
 		if slices.Contains(telling, lessonid.Short(p.Lesson.ID)) {
@@ -102,7 +103,7 @@ func (b *builder) review(earlier []Part, n int) (out []Task) {
 
 // questions returns a question for each named variant, or one for a source that names none.
 // A source that is named again gives its next question.
-func (b *builder) questions(ctx context.Context, sources []source) (out []Task, err error) {
+func (b *builder) questions(ctx context.Context, sources []source) (out []agenda.Task, err error) {
 	taken := map[[2]string]bool{} // by source and variant
 	for _, src := range sources {
 		l, runs, err := b.open(ctx, src)
@@ -113,7 +114,7 @@ func (b *builder) questions(ctx context.Context, sources []source) (out []Task, 
 		if len(all) < want {
 			return nil, noQuestion(src, all)
 		}
-		all = slices.DeleteFunc(all, func(q Task) bool { return taken[[2]string{src.name, q.Run.Variant.Name}] })
+		all = slices.DeleteFunc(all, func(q agenda.Task) bool { return taken[[2]string{src.name, q.Run.Variant.Name}] })
 		if len(all) < want {
 			return nil, fmt.Errorf("%s would ask the same question twice", script.Printable(src.name))
 		}
@@ -127,10 +128,10 @@ func (b *builder) questions(ctx context.Context, sources []source) (out []Task, 
 	return out, nil
 }
 
-func noQuestion(src source, found []Task) error {
+func noQuestion(src source, found []agenda.Task) error {
 	name := script.Printable(src.name)
 	for _, v := range src.variants {
-		if !slices.ContainsFunc(found, func(q Task) bool { return q.Run.Variant.Name == v }) {
+		if !slices.ContainsFunc(found, func(q agenda.Task) bool { return q.Run.Variant.Name == v }) {
 			return fmt.Errorf("the variant %q of %s asks no question", v, name)
 		}
 	}
@@ -138,7 +139,7 @@ func noQuestion(src source, found []Task) error {
 }
 
 // askable returns the first question of each run that has one.
-func (b *builder) askable(l catalog.Lesson, runs []Showing) (out []Task) {
+func (b *builder) askable(l catalog.Lesson, runs []agenda.Showing) (out []agenda.Task) {
 	for _, r := range runs {
 		text := catalog.TextIn(r.Recording, b.lang)
 		if len(text.Predictions) == 0 {
@@ -147,7 +148,7 @@ func (b *builder) askable(l catalog.Lesson, runs []Showing) (out []Task) {
 		p, tl := text.Predictions[0], timeline.New(r.Recording.Trace)
 		answer := catalog.AnswerStep(&p)
 		r.Stops, r.Asks = []int{p.Event - 1, answer}, text.Predictions[:1]
-		q := Task{Lesson: l, Run: r, Prediction: p, Why: narration(r.Recording, tl, answer, b.lang)}
+		q := agenda.Task{Lesson: l, Run: r, Prediction: p, Why: narration(r.Recording, tl, answer, b.lang)}
 		if !r.Variant.Spoiler {
 			q.Setting = r.Variant.Text
 		}

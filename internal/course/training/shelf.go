@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -30,7 +31,7 @@ func newShelf(plan string, lang i18n.Lang) *shelf {
 }
 
 // open runs the named variants of a source, or else those of its route. The runs have no stops yet.
-func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Showing, error) {
+func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []agenda.Showing, error) {
 	lib, l, err := s.find(ctx, src)
 	if err != nil {
 		return l, nil, err
@@ -38,7 +39,7 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Showing
 	if len(src.variants) > 0 {
 		l.Tour = asSpelledIn(l, src.variants)
 	}
-	var runs []Showing
+	var runs []agenda.Showing
 	for i, name := range route.Of(l) {
 		variant, ok := catalog.FindVariant(l, name)
 		switch {
@@ -51,7 +52,7 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []Showing
 		if err != nil {
 			return l, nil, err
 		}
-		r := Showing{Variant: variant, Label: name, Recording: rec}
+		r := agenda.Showing{Variant: variant, Label: name, Recording: rec}
 		if !src.isFile {
 			r.Variant.Text, r.Recording = uncited(variant.Text), forRoom(rec)
 		}
@@ -100,10 +101,7 @@ func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog
 }
 
 func unknownVariant(src source, l catalog.Lesson, name string) error {
-	var known []string
-	for _, v := range l.Variants {
-		known = append(known, v.Name)
-	}
+	known := catalog.VariantNames(l)
 	hint := suggest.DidYouMean(name, known)
 	switch {
 	case strings.Contains(name, "/"):

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 )
 
 // The time that the slides of a lesson take.
@@ -35,7 +37,7 @@ type candidate struct {
 
 // chooseStops gives the runs of a lesson as many stops as fit its minutes. It returns the
 // minutes that the votes, the Java and the decisive stops take, which always stay.
-func chooseStops(p *Part) (needs int) {
+func chooseStops(p *agenda.Part) (needs int) {
 	w, spent := weigher{told: map[string]bool{}}, framing
 	if p.Java {
 		spent += forJava

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/prose"
 )
@@ -54,7 +55,7 @@ func forRoom(rec *catalog.Recording) *catalog.Recording {
 }
 
 // fixes describes, for each run that goes wrong, a variant of its lesson that does not.
-func fixes(questions []Task, lang i18n.Lang) string {
+func fixes(questions []agenda.Task, lang i18n.Lang) string {
 	var points []string
 	for i := range questions {
 		q, fix := &questions[i], noFix.In(lang)

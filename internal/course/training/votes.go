@@ -5,12 +5,13 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
 // chooseVotes gives each run that the plan marks its last question, which reaches furthest.
 // If the plan names no variants, the first run that has a question gets one.
-func chooseVotes(runs []Showing, src source, lang i18n.Lang) error {
+func chooseVotes(runs []agenda.Showing, src source, lang i18n.Lang) error {
 	for i := range runs {
 		r := &runs[i]
 		all := catalog.TextIn(r.Recording, lang).Predictions

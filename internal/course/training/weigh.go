@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -19,7 +21,7 @@ type weigher struct {
 }
 
 // weigh returns the stops of a lesson's next run from its opening on, with their weights.
-func (w *weigher) weigh(index int, r *Showing) (out []candidate) {
+func (w *weigher) weigh(index int, r *agenda.Showing) (out []candidate) {
 	run := w.outline(r)
 	previous, broken := run.stops[0], map[string]bool{}
 	for _, stop := range run.stops {
@@ -45,7 +47,7 @@ type outline struct {
 	votes    []catalog.Prediction
 }
 
-func (w *weigher) outline(r *Showing) outline {
+func (w *weigher) outline(r *agenda.Showing) outline {
 	tl, questions := timeline.New(r.Recording.Trace), catalog.TextIn(r.Recording, i18n.English).Predictions
 	opening, prepared := 0, questions
 	if w.before.Timeline != nil {
@@ -62,9 +64,7 @@ func (w *weigher) outline(r *Showing) outline {
 	for _, q := range questions {
 		o.decisive = append(o.decisive, catalog.AnswerStep(&q))
 	}
-	for _, q := range prepared {
-		o.setups = append(o.setups, tl.NextStop(q.Event, -1))
-	}
+	o.setups = slicex.Map(prepared, func(q catalog.Prediction) int { return tl.NextStop(q.Event, -1) })
 	if r.Variant.Verdict != catalog.GoesWrong {
 		o.decisive, o.outcome = append(o.decisive, w.payoff(tl, o.stops[1:])), last
 	}
@@ -144,9 +144,6 @@ func weightOf(e *trace.Event, broken map[string]bool) weight {
 
 // narration returns the Markdown of the marks at a step, or "".
 func narration(rec *catalog.Recording, tl *timeline.Timeline, step int, lang i18n.Lang) string {
-	var bodies []string
-	for _, m := range tl.MarksOn(step) {
-		bodies = append(bodies, catalog.TextIn(rec, lang).Narration[m.Name].Body)
-	}
-	return paragraphs(bodies...)
+	texts := catalog.TextIn(rec, lang).Narration
+	return paragraphs(slicex.Map(tl.MarksOn(step), func(m trace.Mark) string { return texts[m.Name].Body })...)
 }

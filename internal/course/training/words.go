@@ -1,6 +1,9 @@
 package training
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+)
 
 var (
 	defaultTitle = i18n.New("Distributed locks", "分布式锁")
@@ -24,9 +27,9 @@ var (
 )
 
 // pairMinutes returns the share of an exercise that the pairs work. The rest is for the answers.
-func pairMinutes(p *Part) int { return max(p.Minutes*2/3, 1) }
+func pairMinutes(p *agenda.Part) int { return max(p.Minutes*2/3, 1) }
 
-func roomText(p *Part, lang i18n.Lang) string {
+func roomText(p *agenda.Part, lang i18n.Lang) string {
 	return i18n.New(`1. Pair up, with a pen and paper. No laptops.
 2. Each picture stops just before the decisive step. Draw how it goes on, and agree on an answer.
 3. If the run goes wrong, write down one change that prevents it.
@@ -38,7 +41,7 @@ You have **%d min**. Then we vote.`, `1. 两人一组，备好纸笔，不用电
 限时 **%d 分钟**，然后举手表决。`).Format(lang, pairMinutes(p))
 }
 
-func roomNotes(p *Part, lang i18n.Lang) string {
+func roomNotes(p *agenda.Part, lang i18n.Lang) string {
 	return i18n.New(
 		`Give each pair a worksheet. The pictures follow on the slides too; share the %d min among them. Walk around, and ask a pair that is stuck: "Whose name is in the lock right now?"`,
 		`每组发一份练习纸。后面的幻灯片上也有这些图，把 %d 分钟平分给它们。在场内走一走，哪组卡住了就问一句：“此刻锁里写的是谁的名字？”`).Format(lang, pairMinutes(p))

@@ -3,6 +3,8 @@ package catalog
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Contents lists all chapters in one language.
@@ -31,6 +33,11 @@ func (all Contents) Resolve(text string) string {
 		}
 	}
 	return ""
+}
+
+// VariantNames returns the names of all variants of a lesson, in order.
+func VariantNames(l Lesson) []string {
+	return slicex.Map(l.Variants, func(v Variant) string { return v.Name })
 }
 
 // FindVariant returns the variant of a lesson that has the name, if there is one.

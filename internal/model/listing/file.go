@@ -1,12 +1,15 @@
 package listing
 
 import (
+	"cmp"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // File is a source file, prepared for showing. Callers must not modify it.
@@ -63,12 +66,7 @@ func Parse(name, text string) *File {
 // Statement returns the lines of the statement that contains a line, such as a call with its
 // SQL. Of an if, a for or a switch, only the head counts.
 func (f *File) Statement(line int) Range {
-	for _, r := range f.Statements {
-		if r.Has(line) {
-			return r
-		}
-	}
-	return Range{line, line}
+	return cmp.Or(slicex.Find(f.Statements, func(r Range) bool { return r.Has(line) }), Range{line, line})
 }
 
 func isScript(name string) bool { return path.Ext(name) == ".lua" || path.Ext(name) == ".sql" }
@@ -135,14 +133,13 @@ func (f *File) outline(text string) {
 }
 
 func firstName(d *ast.GenDecl) string {
-	if len(d.Specs) == 0 {
-		return ""
-	}
-	if s, ok := d.Specs[0].(*ast.TypeSpec); ok {
-		return s.Name.Name
-	}
-	if s, ok := d.Specs[0].(*ast.ValueSpec); ok {
-		return s.Names[0].Name
+	if len(d.Specs) > 0 {
+		switch s := d.Specs[0].(type) {
+		case *ast.TypeSpec:
+			return s.Name.Name
+		case *ast.ValueSpec:
+			return s.Names[0].Name
+		}
 	}
 	return ""
 }

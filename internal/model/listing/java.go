@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -24,11 +25,7 @@ type Panel struct {
 // another cure. If mistake and cure are mostly the same, the lines that differ are marked.
 func Panels(j *catalog.Java) []Panel {
 	panel := func(title i18n.Text, s catalog.Snippet) Panel {
-		p := Panel{Title: title, Caption: s.Caption}
-		for _, line := range Java(s.Code) {
-			p.Rows = append(p.Rows, Row{Line: line})
-		}
-		return p
+		return Panel{Title: title, Caption: s.Caption, Rows: slicex.Map(Java(s.Code), func(l Line) Row { return Row{Line: l} })}
 	}
 	mistake, cure := panel(i18n.New("The mistake", "错误写法"), j.Mistake), panel(i18n.New("The cure", "正确写法"), j.Cure)
 	mistake.Wrong = true

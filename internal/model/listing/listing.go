@@ -5,6 +5,8 @@
 package listing
 
 import (
+	"cmp"
+
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -23,7 +25,7 @@ type Listing struct {
 // New reads the files that a run executes. It leaves out those for which source fails.
 func New(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Listing {
 	l := &Listing{tl: tl, mistake: rec.Mistake, files: map[string]*File{}, near: map[trace.Source]*File{}}
-	seen := map[trace.Source]bool{{}: true}
+	seen := map[trace.Source]bool{}
 	var lines []trace.Source
 	for step := 1; step <= tl.Len(); step++ {
 		at := tl.Trace.Event(step).Source
@@ -45,10 +47,8 @@ func New(rec *catalog.Recording, tl *timeline.Timeline, source func(file string)
 		}
 		l.changed = l.files[m.Wrong].nearFirst(m.Edits)
 	}
-	for i, at := range lines {
-		if i == 0 {
-			l.first = at
-		}
+	for _, at := range lines {
+		l.first = cmp.Or(l.first, at)
 		f := *l.files[at.File]
 		f.Near = at.Line
 		l.near[at] = &f

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
@@ -18,11 +19,7 @@ func Of(l catalog.Lesson) []string {
 	if len(l.Tour) > 0 {
 		return l.Tour
 	}
-	names := make([]string, len(l.Variants))
-	for i, v := range l.Variants {
-		names[i] = v.Name
-	}
-	return names
+	return catalog.VariantNames(l)
 }
 
 // Recorded is a variant's recording with its timeline.
@@ -81,12 +78,7 @@ func Halts(tl *timeline.Timeline, questions []catalog.Prediction, opening int) [
 // stops, and the answer to each later question. If that leaves only the opening, the run's last
 // step follows it.
 func Stops(tl *timeline.Timeline, questions []catalog.Prediction, opening int) []int {
-	steps := []int{opening}
-	for _, stop := range tl.Stops {
-		if stop > opening {
-			steps = append(steps, stop)
-		}
-	}
+	steps := append(slicex.Filter(tl.Stops, func(stop int) bool { return stop > opening }), opening)
 	for i := range questions {
 		if q := &questions[i]; q.Event > opening {
 			steps = append(steps, catalog.AnswerStep(q))
@@ -100,10 +92,8 @@ func Stops(tl *timeline.Timeline, questions []catalog.Prediction, opening int) [
 }
 
 // Merge returns a halt for each stop and for each question after the first stop, in order.
-func Merge(stops []int, questions []catalog.Prediction) (halts []Halt) {
-	for _, step := range stops {
-		halts = append(halts, Halt{Step: step})
-	}
+func Merge(stops []int, questions []catalog.Prediction) []Halt {
+	halts := slicex.Map(stops, func(step int) Halt { return Halt{Step: step} })
 	for i := range questions {
 		if q := &questions[i]; q.Event > stops[0] {
 			halts = append(halts, Halt{q.Event - 1, q})

@@ -46,7 +46,7 @@ func newBuilder(tr *trace.Trace) *builder {
 		calls:          make([]Track[int], len(h.Actors)),
 		contradictions: map[int][]int{},
 		ownerChanges:   map[int][]OwnerChange{},
-		changed:        map[trace.KeyID][]int{},
+		changed:        map[trace.KeyID]Track[int]{},
 		legs:           legs(tr),
 		source:         make([]int32, tr.Len()+1),
 		counts:         make([]Counts, tr.Len()+1),
@@ -94,7 +94,7 @@ func (b *builder) add(w *trace.World, e *trace.Event) {
 	}
 	for _, c := range e.Changes {
 		id := trace.KeyID{Store: c.Store, Key: c.Key}
-		b.changed[id] = append(b.changed[id], e.Step)
+		b.changed[id] = append(b.changed[id], Change[int]{e.Step, e.Step})
 	}
 }
 

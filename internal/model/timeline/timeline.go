@@ -8,7 +8,6 @@ package timeline
 
 import (
 	"slices"
-	"sort"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -32,8 +31,8 @@ type Timeline struct {
 	contradictions map[int][]int // actors, by step
 
 	tallies      Track[Tally]
-	ownerChanges map[int][]OwnerChange // by step
-	changed      map[trace.KeyID][]int // steps, ascending
+	ownerChanges map[int][]OwnerChange      // by step
+	changed      map[trace.KeyID]Track[int] // the step of the latest change
 
 	legs     []Leg       // by step
 	source   []int32     // by step
@@ -65,13 +64,7 @@ func (t *Timeline) Actor(name string) (int, bool) {
 func (t *Timeline) SourceStep(step int) int { return int(t.source[step]) }
 
 // ChangedAt returns the latest step up to step that changed key, or 0.
-func (t *Timeline) ChangedAt(step int, key trace.KeyID) int {
-	steps := t.changed[key]
-	if i := sort.SearchInts(steps, step+1); i > 0 {
-		return steps[i-1]
-	}
-	return 0
-}
+func (t *Timeline) ChangedAt(step int, key trace.KeyID) int { return t.changed[key].At(step) }
 
 func (t *Timeline) isStore(name string) bool {
 	i, known := t.actors[name]

@@ -2,7 +2,11 @@
 // in cells: a Chinese character takes two, a combining mark none, and no character is split.
 package cells
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
 
 // Look says how a cell looks. The low byte is a colour role that the caller
 // chooses; the attributes and the background are bits above it.
@@ -100,13 +104,7 @@ func (l Line) Text() string {
 }
 
 // Width returns the number of cells that the line takes.
-func (l Line) Width() int {
-	w := 0
-	for _, s := range l {
-		w += Width(s.Text)
-	}
-	return w
-}
+func (l Line) Width() int { return slicex.Sum(l, func(s Span) int { return Width(s.Text) }) }
 
 // Fit truncates l to width cells and marks the cut with tail, in the look of the removed text.
 func (l Line) Fit(width int, tail string) Line {
@@ -116,7 +114,7 @@ func (l Line) Fit(width int, tail string) Line {
 		return l
 	}
 	kept := len(strings.TrimSuffix(fitted, tail))
-	return append(l.slice(0, kept), Span{fitted[kept:], l.slice(kept, kept+1)[0].Look})
+	return append(l.Slice(0, kept), Span{fitted[kept:], l.Slice(kept, kept+1)[0].Look})
 }
 
 // prefix returns the longest beginning of s that takes at most width cells.

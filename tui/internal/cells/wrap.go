@@ -2,6 +2,7 @@ package cells
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/rivo/uniseg"
@@ -16,9 +17,26 @@ func Wrap(l Line, width int) []Line { return Hang(l, width, 0) }
 func Hang(l Line, width, indent int) []Line {
 	var out []Line
 	for _, r := range breaks(l.Text(), max(width, 2), max(width-indent, 2)) {
-		out = append(out, l.slice(r.from, r.to))
+		out = append(out, l.Slice(r.from, r.to))
 	}
 	return Indent(out, Span{}, Blank(indent))
+}
+
+// TableRow wraps each text to the width of its column, and sets them side by side, gap cells apart.
+func TableRow(texts []Line, widths []int, gap int) (lines []Line) {
+	x := 0
+	for i, text := range texts {
+		for y, part := range Wrap(text, widths[i]) {
+			if y == len(lines) {
+				lines = append(lines, nil)
+			}
+			if len(part) > 0 {
+				lines[y] = slices.Concat(lines[y], Line{Blank(x - lines[y].Width())}, part)
+			}
+		}
+		x += widths[i] + gap
+	}
+	return lines
 }
 
 // Indent puts first before the first line and rest before the others. It changes and returns lines.
@@ -107,8 +125,8 @@ func (b *breaker) flush(at int) {
 	b.line, b.used, b.width = span{at, at}, 0, b.rest
 }
 
-// slice returns the part of the line between two byte offsets of its text.
-func (l Line) slice(from, to int) Line {
+// Slice returns the part of the line between two byte offsets of its text.
+func (l Line) Slice(from, to int) Line {
 	var out Line
 	at := 0
 	for _, s := range l {

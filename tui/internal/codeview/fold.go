@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 )
 
@@ -111,12 +112,7 @@ func (l *layout) items() []item {
 	return out
 }
 
-func total(items []item) (rows int) {
-	for _, it := range items {
-		rows += it.rows
-	}
-	return rows
-}
+func total(items []item) int { return slicex.Sum(items, func(it item) int { return it.rows }) }
 
 // window cuts items to height rows. It keeps the focus, then the rest of its declaration.
 func window(items []item, declaration, focus listing.Range, height int) []item {

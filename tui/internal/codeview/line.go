@@ -3,6 +3,7 @@ package codeview
 import (
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -17,30 +18,23 @@ var classLooks = map[listing.Class]cells.Look{listing.Keyword: looks.Yours, list
 
 // wrap returns the rows of a line of code.
 func wrap(code listing.Line, width int) []cells.Line {
-	text := code.Text()
-	parts, indent := breakCode(text, width)
+	var line cells.Line = slicex.Map(code, func(t listing.Token) cells.Span {
+		return cells.Span{Text: t.Text, Look: classLooks[t.Class]}
+	})
+	parts, indent := breakCode(code.Text(), width)
 	rows := make([]cells.Line, len(parts))
 	for i, p := range parts {
 		if i > 0 {
 			rows[i] = cells.Line{cells.Blank(indent)}
 		}
-		at := 0
-		for _, t := range code {
-			if from, to := max(p.from, at), min(p.to, at+len(t.Text)); from < to {
-				rows[i] = append(rows[i], cells.Span{Text: text[from:to], Look: classLooks[t.Class]})
-			}
-			at += len(t.Text)
-		}
+		rows[i] = append(rows[i], line.Slice(p.from, p.to)...)
 	}
 	return rows
 }
 
 // countRows returns the number of rows that wrap returns.
 func countRows(code listing.Line, width int) int {
-	size := 0
-	for _, t := range code {
-		size += len(t.Text)
-	}
+	size := slicex.Sum(code, func(t listing.Token) int { return len(t.Text) })
 	if size <= width { // no character takes more cells than bytes
 		return 1
 	}

@@ -58,7 +58,7 @@ func TestExercises_namesTheFolderBeforeWriting(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {40, 12}} {
 		lib := &screentest.Doors{Warning: "install Go"}
 		a := start(lib, size[0], size[1])
-		a.Exercise(tracetest.MisDeleteID)
+		a.OpenExercises(tracetest.MisDeleteID)
 		screentest.WantSeen(t, a, "▸  2 Broken lock 2", "Job 2 loses its lock.")
 		screentest.Press(a, "enter")
 		screentest.WantSeen(t, a, "/home/me/practice-02", "enter write the folder")

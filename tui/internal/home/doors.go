@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
@@ -72,10 +73,7 @@ func (s *Screen) findDoors() (doors []entrance) {
 }
 
 func (s *Screen) allLessons() entrance {
-	n := 0
-	for _, c := range s.app.Contents {
-		n += len(c.Lessons)
-	}
+	n := slicex.Sum(s.app.Contents, func(c catalog.Chapter) int { return len(c.Lessons) })
 	return entrance{
 		key: allKey, name: i18n.New("All lessons", "全部课程"), note: i18n.Sprintf("%d, by chapter", "%d 课，按章排列", n),
 		about: i18n.Sprintf("All %d lessons by chapter, those of the course among them. Take them in any order.",

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/score"
@@ -58,10 +59,7 @@ func newScreen(app *screen.App, id string) *Screen {
 
 // Translate implements [screen.Translator].
 func (s *Screen) Translate() {
-	s.lessons, s.doors = nil, s.findDoors()
-	for _, id := range s.app.Path() {
-		s.lessons = append(s.lessons, s.app.Contents.Find(id))
-	}
+	s.lessons, s.doors = slicex.Map(s.app.Path(), s.app.Contents.Find), s.findDoors()
 }
 
 // Refit implements [screen.Refitter]. It chooses the next lesson when the user returns from
@@ -122,12 +120,10 @@ func (s *Screen) Keys() []screen.Key { return s.keys }
 
 func (s *Screen) declareKeys() []screen.Key {
 	quit := i18n.New("quit", "退出")
+	open := screen.OpenKey(i18n.New("open what is chosen", "打开选中的一项"), s.open)
+	open.Hints[0].When = func() bool { return s.layout().card.H == 0 }
 	return slices.Concat(
-		[]screen.Key{{
-			Names: []string{"enter", "right", "l"}, Help: i18n.New("open what is chosen", "打开选中的一项"),
-			Do:    s.open,
-			Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen, When: func() bool { return s.layout().card.H == 0 }}},
-		}},
+		[]screen.Key{open},
 		screen.LineKeys(txt.HintChoose, s.move),
 		screen.PageKeys(func() int { return len(s.lessons) }, s.move),
 		[]screen.Key{

@@ -1,6 +1,8 @@
 package home
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
@@ -38,13 +40,7 @@ func (s *Screen) layout() layout {
 
 // courseRows returns the height of the course with the titles of its acts.
 func (s *Screen) courseRows() int {
-	n := s.firstDoor()
-	for i := range s.lessons {
-		if s.lessons[i].Act != "" {
-			n++
-		}
-	}
-	return n
+	return s.firstDoor() + len(slicex.Filter(s.lessons, func(l catalog.Lesson) bool { return l.Act != "" }))
 }
 
 // roomy puts the card beside the course, and the doors in columns below both.

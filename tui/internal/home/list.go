@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -101,19 +102,17 @@ func (l *List) addMatches(words []string) {
 				inTitle, shown[lesson.ID] = append(inTitle, lesson), true
 			}
 		}
-		l.add(listEntry{heading: c.Title}, inTitle)
+		l.add(c.Title, inTitle)
 	}
 	inText := slices.DeleteFunc(l.findInTexts(words), func(lesson catalog.Lesson) bool { return shown[lesson.ID] })
-	l.add(listEntry{heading: txt.InTexts.In(l.app.Lang)}, inText)
+	l.add(txt.InTexts.In(l.app.Lang), inText)
 }
 
 // findInTexts returns the lessons that the library ranks for the filter, or else those with all the words.
 // It notes if the library finds only one.
 func (l *List) findInTexts(words []string) (found []catalog.Lesson) {
 	if finder, ok := l.app.Library.(catalog.Finder); ok {
-		for _, id := range finder.Find(l.filter.Value()) {
-			found = append(found, l.app.Contents.Find(id))
-		}
+		found = slicex.Map(finder.Find(l.filter.Value()), l.app.Contents.Find)
 		if len(found) == 1 {
 			l.onlyMatch = found[0].ID
 		}
@@ -134,14 +133,22 @@ func (l *List) findInTexts(words []string) (found []catalog.Lesson) {
 }
 
 // add appends lessons below a heading, unless there are none.
-func (l *List) add(heading listEntry, lessons []catalog.Lesson) {
-	if len(lessons) == 0 {
-		return
+func (l *List) add(heading string, lessons []catalog.Lesson) {
+	if len(lessons) > 0 {
+		l.addHeading(heading)
+		l.addLessons(lessons)
 	}
+}
+
+// addHeading appends a heading, after a blank line unless it is the first.
+func (l *List) addHeading(heading string) {
 	if len(l.entries) > 0 {
 		l.entries = append(l.entries, listEntry{})
 	}
-	l.entries = append(l.entries, heading)
+	l.entries = append(l.entries, listEntry{heading: heading})
+}
+
+func (l *List) addLessons(lessons []catalog.Lesson) {
 	for _, lesson := range lessons {
 		l.entries = append(l.entries, listEntry{lesson: lesson})
 	}
@@ -176,17 +183,9 @@ func (l *List) count() int {
 
 // move moves the choice by a number of lessons or folds and stops at either end.
 func (l *List) move(by int) {
-	var ids []string
-	at := 0
-	for i := range l.entries {
-		if id := l.entries[i].id(); id != "" {
-			if id == l.chosen {
-				at = len(ids)
-			}
-			ids = append(ids, id)
-		}
-	}
-	if len(ids) > 0 {
+	ids := slicex.Map(l.entries, func(e listEntry) string { return e.id() })
+	ids = slices.DeleteFunc(ids, func(id string) bool { return id == "" })
+	if at := max(slices.Index(ids, l.chosen), 0); len(ids) > 0 {
 		l.chosen = ids[max(0, min(at+by, len(ids)-1))]
 	}
 }

@@ -23,10 +23,7 @@ func (l *List) addChapter(index int, c catalog.Chapter) {
 	if len(c.Lessons) == 0 {
 		return
 	}
-	if len(l.entries) > 0 {
-		l.entries = append(l.entries, listEntry{})
-	}
-	l.entries = append(l.entries, listEntry{heading: c.Title})
+	l.addHeading(c.Title)
 	for _, level := range []catalog.Level{catalog.Unmarked, catalog.More, catalog.Advanced} {
 		lessons := slices.DeleteFunc(slices.Clone(c.Lessons), func(other catalog.Lesson) bool { return other.Level != level })
 		if level != catalog.Unmarked && len(lessons) > 0 {
@@ -39,9 +36,7 @@ func (l *List) addChapter(index int, c catalog.Chapter) {
 				continue
 			}
 		}
-		for _, lesson := range lessons {
-			l.entries = append(l.entries, listEntry{lesson: lesson})
-		}
+		l.addLessons(lessons)
 	}
 }
 

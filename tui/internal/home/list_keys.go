@@ -17,14 +17,11 @@ func (l *List) Keys() []screen.Key { return l.keys }
 
 func (l *List) declareKeys() []screen.Key {
 	first := func() bool { return l.app.IsFirst(l) }
+	open := screen.OpenKey(txt.HelpOpen, l.open)
+	open.Off = screen.OffIf(func() bool { return l.index() < 0 }, i18n.New("no lesson is chosen", "没有选中的课"))
 	return slices.Concat(
 		[]screen.Key{
-			{
-				Names: []string{"enter", "right", "l"}, Help: txt.HelpOpen,
-				Do:    l.open,
-				Off:   screen.OffIf(func() bool { return l.index() < 0 }, i18n.New("no lesson is chosen", "没有选中的课")),
-				Hints: []screen.Hint{{Rank: 20, Text: txt.HintOpen}},
-			},
+			open,
 			{
 				Names: []string{"/"}, Help: i18n.New("filter the lessons", "筛选课程"),
 				Do:    func() { l.filter.Active = true },

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -76,14 +77,9 @@ func (m *menu) state(card int) drill.Mastery {
 	return drill.New
 }
 
-func (m *menu) weak() []int {
-	var out []int
-	for i := range m.cards {
-		if m.state(i) == drill.Weak {
-			out = append(out, i)
-		}
-	}
-	return out
+// having returns those of the cards that are in a state.
+func (m *menu) having(state drill.Mastery, cards []int) []int {
+	return slicex.Filter(cards, func(card int) bool { return m.state(card) == state })
 }
 
 func (m *menu) decks() []deck {
@@ -96,7 +92,7 @@ func (m *menu) decks() []deck {
 	first := []deck{
 		mockDeck: {name: drill.MockTitle.In(m.app.Lang)},
 		allDeck:  all[0],
-		weakDeck: {name: drill.ToSeeAgain.In(m.app.Lang), cards: m.weak()},
+		weakDeck: {name: drill.ToSeeAgain.In(m.app.Lang), cards: m.having(drill.Weak, all[0].cards)},
 	}
 	return slices.Concat(first, subjects, levels)
 }
@@ -163,12 +159,7 @@ func (m *menu) count(entry int, d deck, width int) string {
 	case weakDeck:
 		return strconv.Itoa(len(d.cards))
 	}
-	practised := 0
-	for _, i := range d.cards {
-		if m.state(i) == drill.Practised {
-			practised++
-		}
-	}
+	practised := len(m.having(drill.Practised, d.cards))
 	if width < menuWidth {
 		return drill.TickedOf.Format(m.app.Lang, practised, len(d.cards))
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -58,10 +59,7 @@ func (e *result) declareKeys() []screen.Key {
 		Names: []string{" "}, Help: i18n.New("open the run that shows the answer", "打开演示答案的运行记录"),
 		Do: e.open, Hints: []screen.Hint{{Rank: 15, Text: i18n.New("see the lesson", "看课程")}},
 	}
-	moves := screen.LineKeys(txt.HintChoose, e.move)
-	for i := range moves {
-		moves[i] = moves[i].Ranked(40)
-	}
+	moves := slicex.Map(screen.LineKeys(txt.HintChoose, e.move), func(k screen.Key) screen.Key { return k.Ranked(40) })
 	return slices.Concat([]screen.Key{enter, open, back}, moves, e.app.GlobalKeys(nil))
 }
 
@@ -70,12 +68,8 @@ func (e *result) move(by int) { e.chosen = max(0, min(e.chosen+by, len(e.again)-
 func (e *result) open() { e.app.Open(runOf(&e.round.menu.cards[e.again[e.chosen].card])) }
 
 func (e *result) tryAgain() {
-	var cards []int
-	for _, t := range e.again {
-		cards = append(cards, t.card)
-	}
 	e.app.Pop()
-	e.app.Push(newRound(e.round.menu, cards))
+	e.app.Push(newRound(e.round.menu, cardsOf(e.again)))
 }
 
 // Mouse opens the run of the card that is clicked.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
@@ -23,9 +24,7 @@ type round struct {
 
 func newRound(m *menu, cards []int) *round {
 	r := &round{app: m.app, menu: m}
-	for _, card := range cards {
-		r.turns = append(r.turns, newTurn(m.cards, card))
-	}
+	r.turns = slicex.Map(cards, func(card int) *turn { return newTurn(m.cards, card) })
 	r.keys = r.declareKeys()
 	return r
 }
@@ -119,11 +118,7 @@ func (r *round) next() {
 }
 
 func (r *round) askAgain() {
-	cards := make([]int, len(r.turns))
-	for i, t := range r.turns {
-		cards[i] = t.card
-	}
-	if at := drill.Return(cards, r.at); at >= 0 {
+	if at := drill.Return(cardsOf(r.turns), r.at); at >= 0 {
 		r.turns = slices.Insert(r.turns, at, newTurn(r.menu.cards, r.turn().card))
 		r.app.Notice = drill.ComesBack.In(r.app.Lang)
 	}

@@ -2,7 +2,6 @@ package interview
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -51,7 +50,7 @@ func (s *sheet) remark(text string) {
 		s.lines = append(s.lines, nil)
 	}
 	last := &s.lines[len(s.lines)-1]
-	gap := strings.Repeat(" ", max(s.width-last.Width()-cells.Width(text), 0))
+	gap := cells.Blank(s.width - last.Width() - cells.Width(text)).Text
 	*last = append(slices.Clip(*last), cells.Span{Text: gap + text, Look: looks.Dim})
 }
 

@@ -1,6 +1,9 @@
 package interview
 
-import "github.com/lockstep-sim/lockstep/internal/model/catalog"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
 
 // kind is what the screen shows in a phase.
 type kind int
@@ -52,6 +55,8 @@ func newTurn(cards []catalog.Card, card int) *turn {
 	}
 	return &turn{card: card, phases: append(phases, phase{kind: sight}), ticked: map[int]bool{}}
 }
+
+func cardsOf(turns []*turn) []int { return slicex.Map(turns, func(t *turn) int { return t.card }) }
 
 func (t *turn) phase() phase { return t.phases[t.at] }
 

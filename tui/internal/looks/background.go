@@ -19,13 +19,10 @@ const (
 // BackgroundFrom parses COLORFGBG, which some terminals set to the colour numbers
 // "text;background" or "text;other;background".
 func BackgroundFrom(colorFGBG string) Background {
-	text, last, found := strings.Cut(colorFGBG, ";")
-	if i := strings.LastIndexByte(last, ';'); i >= 0 {
-		last = last[i+1:]
-	}
-	number, err := strconv.Atoi(last)
+	parts := strings.Split(colorFGBG, ";")
+	number, err := strconv.Atoi(parts[len(parts)-1])
 	switch {
-	case !found || text == "" || err != nil || number < 0 || number > 15:
+	case len(parts) < 2 || parts[0] == "" || err != nil || number < 0 || number > 15:
 		return BackgroundUnknown
 	case number == 7 || number > 8: // white and the bright colours; 8 is grey
 		return BackgroundLight

@@ -3,6 +3,7 @@
 package looks
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -97,12 +98,8 @@ func (s style) sequence(attr cells.Look, faint bool) string {
 			parameters = append(parameters, strconv.Itoa(a.code))
 		}
 	}
-	for _, color := range []string{s.text, s.behind} {
-		if color != "" {
-			parameters = append(parameters, color)
-		}
-	}
-	if parameters == nil {
+	parameters = slices.DeleteFunc(append(parameters, s.text, s.behind), func(p string) bool { return p == "" })
+	if len(parameters) == 0 {
 		return ""
 	}
 	return "\x1b[" + strings.Join(parameters, ";") + "m"

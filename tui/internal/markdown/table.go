@@ -1,12 +1,12 @@
 package markdown
 
 import (
-	"strings"
-
 	"slices"
+	"strings"
 
 	"github.com/yuin/goldmark/ast"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
@@ -36,10 +36,8 @@ func (l layout) table(n ast.Node) (lines []cells.Line) {
 
 func transposed(rows [][]ast.Node) [][]ast.Node {
 	out := make([][]ast.Node, len(rows[0]))
-	for _, row := range rows {
-		for j := range out {
-			out[j] = append(out[j], row[j])
-		}
+	for j := range out {
+		out[j] = slicex.Map(rows, func(row []ast.Node) ast.Node { return row[j] })
 	}
 	return out
 }
@@ -91,26 +89,8 @@ func wordWidth(text string) int {
 }
 
 // tableRow lays out a row, over as many lines as its tallest cell needs.
-func (l layout) tableRow(row []ast.Node, widths []int) (lines []cells.Line) {
-	var columns [][]cells.Line
-	height := 0
-	for j, width := range widths {
-		columns = append(columns, cells.Wrap(l.inline(nil, row[j]), width))
-		height = max(height, len(columns[j]))
-	}
-	for y := range height {
-		var line cells.Line
-		at := 0
-		for j, column := range columns {
-			if y < len(column) && len(column[y]) > 0 {
-				line = append(line, cells.Blank(at-line.Width()))
-				line = append(line, column[y]...)
-			}
-			at += widths[j] + tableGap
-		}
-		lines = append(lines, line)
-	}
-	return lines
+func (l layout) tableRow(row []ast.Node, widths []int) []cells.Line {
+	return cells.TableRow(slicex.Map(row, func(n ast.Node) cells.Line { return l.inline(nil, n) }), widths, tableGap)
 }
 
 // tableList lays out each row as a list under its first cell.

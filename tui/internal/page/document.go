@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 )
@@ -99,21 +100,11 @@ func (d *document) startOf(line int) int {
 type span struct{ from, to int }
 
 func (d *document) find(what *regexp.Regexp) []span {
-	var out []span
-	for _, m := range what.FindAllStringIndex(d.text, -1) {
-		out = append(out, span{m[0], m[1]})
-	}
-	return out
+	return slicex.Map(what.FindAllStringIndex(d.text, -1), func(m []int) span { return span{m[0], m[1]} })
 }
 
 // startsOf returns the offsets at which spans begin.
-func startsOf(list []span) match.Hits {
-	var out match.Hits
-	for _, s := range list {
-		out = append(out, s.from)
-	}
-	return out
-}
+func startsOf(list []span) match.Hits { return slicex.Map(list, func(s span) int { return s.from }) }
 
 // restyle changes the look of a span on an area whose first row is line top.
 func (d *document) restyle(a cells.Area, top int, s span, change func(cells.Look) cells.Look) {

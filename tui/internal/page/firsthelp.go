@@ -15,14 +15,6 @@ import (
 // firstHelp is the first page of the help: the keys and signs that a newcomer needs.
 type firstHelp struct{ help }
 
-// shownFirstHelp returns the first page of the help if it is the top screen.
-func shownFirstHelp(app *screen.App) (first firstHelp, ok bool) {
-	if p, isPage := app.Top().(*page); isPage {
-		first, ok = p.source.(firstHelp)
-	}
-	return first, ok
-}
-
 // firstKeys returns the keys of the first page: those without a hint, then in the footer's order.
 func (h help) firstKeys() []screen.Key {
 	keys := slices.DeleteFunc(slices.Clone(h.about.Keys()), func(k screen.Key) bool { return k.First.IsZero() })
@@ -72,7 +64,7 @@ func (h firstHelp) document() document {
 func (h firstHelp) label(k screen.Key) string {
 	for _, hint := range k.Hints {
 		if slices.Contains(hint.Keys, k.Names[0]) {
-			return h.app.KeyLabels(hint.Keys, " ")
+			return h.app.KeyLabels(hint.Keys)
 		}
 	}
 	return h.app.Theme.KeyName(k.Names[0])

@@ -20,7 +20,7 @@ const helpName = "help"
 // HelpKey returns the key that opens the help for the top screen: its first page if it has
 // one, then all of it. Once more, it closes the help.
 func HelpKey(app *screen.App) screen.Key {
-	onFirst := func() bool { _, ok := shownFirstHelp(app); return ok }
+	onFirst := func() bool { _, ok := onTop[firstHelp](app); return ok }
 	return screen.Key{
 		Names: []string{"?"}, Help: i18n.New("this help", "本帮助"),
 		Do: func() { turnHelp(app) },
@@ -33,7 +33,7 @@ func HelpKey(app *screen.App) screen.Key {
 
 func turnHelp(app *screen.App) {
 	all := help{app, app.Top()}
-	switch first, shown := shownFirstHelp(app); {
+	switch first, shown := onTop[firstHelp](app); {
 	case shown:
 		app.Pop()
 		toggle(app, helpName, first.help)
@@ -78,7 +78,7 @@ func (h help) keys(width int) []section {
 	lang := h.app.Lang
 	out := []section{h.subheading(i18n.New("Keys", "按键"))}
 	for _, k := range h.about.Keys() {
-		name := h.app.Theme.Fit(h.app.KeyLabels(k.Names, " "), keyColumn-1)
+		name := h.app.Theme.Fit(h.app.KeyLabels(k.Names), keyColumn-1)
 		text := cells.Line{{Text: k.Help.In(lang)}}
 		if reason := k.WhyOff(); !reason.IsZero() {
 			text[0].Look = looks.Dim
@@ -107,7 +107,7 @@ func (h help) changedKeys(width int) []section {
 		{[]string{" "}, i18n.New("goes on; P plays", "继续；播放改用 P")},
 		{[]string{"pgup", "pgdown"}, i18n.New("follow the lesson's route", "沿本课的路线后退、前进")},
 	} {
-		name := cells.Span{Text: h.app.KeyLabels(k.names, " "), Look: looks.Accent}
+		name := cells.Span{Text: h.app.KeyLabels(k.names), Look: looks.Accent}
 		out = append(out, explained(name, keyColumn, cells.Line{{Text: k.text.In(h.app.Lang)}}, width))
 	}
 	return out

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"slices"
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -36,7 +35,7 @@ func (j *java) key() screen.Key {
 // addKeys adds to those of a page. Enter then opens the offer, since snippets name no lessons.
 func (j *java) addKeys(keys []screen.Key) []screen.Key {
 	if r := j.offer; r != nil {
-		keys[slices.IndexFunc(keys, func(k screen.Key) bool { return k.Names[0] == "enter" })] = screen.Key{
+		*screen.FindKey(keys, "enter") = screen.Key{
 			Names: []string{"enter"}, Help: r.Offer(),
 			Do: func() {
 				j.app.CloseOverlays()

@@ -2,6 +2,8 @@ package page
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/markdown"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -40,13 +42,11 @@ func (l *lesson) read() (heading, text string, ok bool) {
 }
 
 func (l *lesson) needsText() i18n.Text {
-	switch _, text, ok := l.read(); {
-	case !ok:
+	_, text, ok := l.read()
+	if !ok {
 		return txt.NothingOpen
-	case text == "":
-		return i18n.New("this lesson has no text", "本课没有课文")
 	}
-	return i18n.Text{}
+	return screen.ReasonIf(text == "", i18n.New("this lesson has no text", "本课没有课文"))
 }
 
 func (l *lesson) heading() string {
@@ -56,10 +56,8 @@ func (l *lesson) heading() string {
 
 func (l *lesson) document() document {
 	_, text, _ := l.read()
-	return l.cache.get(text, l.app.TextWidth(), func(width int) (out []section) {
-		for _, lines := range markdown.Sections(text, width, l.app.Theme.Prose()) {
-			out = append(out, section{lines: lines})
-		}
-		return out
+	return l.cache.get(text, l.app.TextWidth(), func(width int) []section {
+		parts := markdown.Sections(text, width, l.app.Theme.Prose())
+		return slicex.Map(parts, func(lines []cells.Line) section { return section{lines: lines} })
 	})
 }

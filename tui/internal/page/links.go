@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
 // lessonPattern matches a full or short lesson ID, such as redis/04.
@@ -41,8 +42,6 @@ func (p *page) moveToLesson(direction int) {
 }
 
 func (p *page) needsLinks() i18n.Text {
-	if d := p.document(); len(p.lessonsIn(&d)) == 0 {
-		return i18n.New("no lesson is named here", "此处没有提到别的课")
-	}
-	return i18n.Text{}
+	d := p.document()
+	return screen.ReasonIf(len(p.lessonsIn(&d)) == 0, i18n.New("no lesson is named here", "此处没有提到别的课"))
 }

@@ -45,6 +45,14 @@ func toggle(app *screen.App, name string, src source) {
 	})
 }
 
+// onTop returns the source of the top screen, if that is a page with a source of type S.
+func onTop[S source](app *screen.App) (src S, ok bool) {
+	if p, isPage := app.Top().(*page); isPage {
+		src, ok = p.source.(S)
+	}
+	return src, ok
+}
+
 func (p *page) Keys() []screen.Key { return p.keys }
 
 func (p *page) declareKeys() []screen.Key {

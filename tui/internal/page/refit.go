@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // viewport is the size and language on which a layout depends.
@@ -99,21 +100,17 @@ func (d *document) bounds(id string) (from, to int) {
 	}
 }
 
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+
 // letters counts letters and digits, which line breaking does not change.
 func letters(text string) int {
-	n := 0
-	for _, r := range text {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
-			n++
-		}
-	}
-	return n
+	return len(slicex.Filter([]rune(text), isAlphanumeric))
 }
 
 // afterLetters returns the offset of the letter or digit that follows the first n.
 func afterLetters(text string, n int) int {
 	for i, r := range text {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+		if isAlphanumeric(r) {
 			if n == 0 {
 				return i
 			}

@@ -101,6 +101,4 @@ func between(a rune, blank bool, b rune) string {
 }
 
 // latin reports whether r is an ASCII letter or digit. Lines do not break between those.
-func latin(r rune) bool {
-	return r < 0x80 && (r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9')
-}
+func latin(r rune) bool { return r < 0x80 && isAlphanumeric(r) }

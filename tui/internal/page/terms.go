@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -54,19 +55,14 @@ func explaining(terms []catalog.Term, phrase string) string {
 	if several := strings.Contains(phrase, " ") || width > letters && letters > 2; best.ID != "" || !several {
 		return best.ID
 	}
-	for _, t := range terms {
-		if pattern.MatchString(t.Text) {
-			return t.ID
-		}
-	}
-	return ""
+	return slicex.Find(terms, func(t catalog.Term) bool { return pattern.MatchString(t.Text) }).ID
 }
 
 // click opens the glossary at the term in a cell, if there is one.
 func (p *page) click(x, y int) {
 	for _, m := range mentions(p.app) {
 		if m.Contains(x, y) {
-			if !showsGlossary(p.app) {
+			if _, ok := onTop[*glossary](p.app); !ok {
 				toggle(p.app, glossaryName, &glossary{app: p.app})
 			}
 			showTerm(p.app, m.term)
@@ -75,17 +71,9 @@ func (p *page) click(x, y int) {
 	}
 }
 
-func showsGlossary(app *screen.App) bool {
-	p, ok := app.Top().(*page)
-	if ok {
-		_, ok = p.source.(*glossary)
-	}
-	return ok
-}
-
 // showTerm scrolls the glossary to an entry, if the glossary is on top.
 func showTerm(app *screen.App, id string) {
-	if !showsGlossary(app) {
+	if _, ok := onTop[*glossary](app); !ok {
 		return
 	}
 	p := app.Top().(*page)

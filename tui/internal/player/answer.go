@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -30,7 +31,7 @@ func (p *Player) questionKeys(q *catalog.Prediction) []screen.Key {
 	if p.scrolls() {
 		return keys
 	}
-	return append(keys, mapKeys(screen.LineKeys(txt.HintChoose, p.pointAt(len(q.Choices))), unhinted)...)
+	return append(keys, slicex.Map(screen.LineKeys(txt.HintChoose, p.pointAt(len(q.Choices))), unhinted)...)
 }
 
 // pointAt returns the function that moves the pointer among n choices.

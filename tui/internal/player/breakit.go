@@ -21,8 +21,7 @@ const (
 
 var (
 	textWhatBreaks = i18n.New("What breaks %s?", "什么会让 %s 出错？")
-	textOneFault   = i18n.New("One fault", "一个故障")
-	textTwoFaults  = i18n.New("Two faults", "两个故障")
+	textFewFaults  = []i18n.Text{i18n.New("One fault", "一个故障"), i18n.New("Two faults", "两个故障")}
 	textFaults     = i18n.New("%d faults", "%d 个故障")
 	textTried      = i18n.New("%d of %d tried", "已试 %d/%d")
 	textAllTried   = i18n.New("done", "已完成")
@@ -109,14 +108,10 @@ func (p *Player) progressCard(s *catalog.SearchProgress) *card.Card {
 }
 
 func (p *Player) faults(n int) string {
-	switch n {
-	case 1:
-		return p.tr(textOneFault)
-	case 2:
-		return p.tr(textTwoFaults)
-	default:
-		return p.tr(textFaults, n)
+	if n <= len(textFewFaults) {
+		return p.tr(textFewFaults[n-1])
 	}
+	return p.tr(textFaults, n)
 }
 
 func (p *Player) showFinding(h *breakSearch) {

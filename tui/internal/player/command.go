@@ -1,6 +1,7 @@
 package player
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -19,10 +20,7 @@ var (
 )
 
 func (p *Player) needsCommand() i18n.Text {
-	if p.loader.lab == nil {
-		return textNoCommand
-	}
-	return p.needsRun()
+	return cmp.Or(screen.ReasonIf(p.loader.lab == nil, textNoCommand), p.needsRun())
 }
 
 // copyCommand copies and shows the shell command that opens the cursor's step.

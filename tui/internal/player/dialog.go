@@ -2,6 +2,7 @@ package player
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -54,7 +55,7 @@ func (p *Player) newCard(title string, look cells.Look) *card.Card {
 // dialogKeys returns a dialog's keys, with the arrows if it has a use for them. The card's
 // border has the hint for enter.
 func (p *Player) dialogKeys(d *dialog) []screen.Key {
-	keys := mapKeys(d.keys, func(k screen.Key) screen.Key {
+	keys := slicex.Map(d.keys, func(k screen.Key) screen.Key {
 		if k.Names[0] == "enter" {
 			return unhinted(k)
 		}

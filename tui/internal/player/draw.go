@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // display holds the user's choices about what the screen shows of a run.
@@ -33,9 +33,7 @@ func (p *Player) runView() *runscreen.View {
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
 	}
-	for _, name := range route.Of(p.lesson) {
-		v.Route = append(v.Route, p.variantOf(name, p.known(name)))
-	}
+	v.Route = slicex.Map(route.Of(p.lesson), func(name string) runscreen.Variant { return p.variantOf(name, p.known(name)) })
 	if p.beside.run != nil {
 		beside := p.variantOf(p.beside.variant, p.beside.run)
 		v.Beside = &beside
@@ -89,19 +87,9 @@ func (p *Player) frame() *runscreen.Frame { return p.View().Frame() }
 func (p *Player) Draw(area cells.Area) {
 	switch {
 	case p.run == nil:
-		p.drawWaiting(area)
+		area.Put(2, 0, p.app.Theme.Fit(p.lesson.Title, area.Width()-4), looks.Title)
+		area.Sub(2, 2, area.Width()-4, area.Height()-3).PutLines(0, 0, p.app.Waiting(p.err))
 	case !p.blank:
 		p.frame().Draw(area)
 	}
-}
-
-// drawWaiting says that the run is loading, or why loading failed.
-func (p *Player) drawWaiting(area cells.Area) {
-	area.Put(2, 0, p.app.Theme.Fit(p.lesson.Title, area.Width()-4), looks.Title)
-	line := cells.Line{{Text: txt.Opening.In(p.app.Lang), Look: looks.Dim}}
-	if p.err != nil {
-		line = cells.Line{{Text: p.app.Theme.Sign.No + " " + p.err.Error(), Look: looks.Bad}}
-	}
-	body := area.Sub(2, 2, area.Width()-4, area.Height()-3)
-	body.PutLines(0, 0, cells.Wrap(line, body.Width()))
 }

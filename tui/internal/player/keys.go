@@ -118,7 +118,7 @@ func (p *Player) otherKeys() []screen.Key {
 		p.javaKey(),
 		{
 			Names: []string{"e"}, Help: i18n.New("the exercise on this lesson", "本课的练习"),
-			Do:  func() { p.app.Exercise(p.lesson.ID) },
+			Do:  func() { p.app.OpenExercises(p.lesson.ID) },
 			Off: screen.OffIf(func() bool { return !p.hasExercise() }, i18n.New("this lesson has no exercise", "本课没有练习")),
 		},
 		{
@@ -137,18 +137,10 @@ func (p *Player) hasWideFooter() bool { return p.app.Width >= wideFooter }
 // times returns how often to repeat the current key.
 func (p *Player) times() int { return max(p.app.Count, 1) }
 
-func (p *Player) needsRun() i18n.Text {
-	if p.run == nil {
-		return txt.NothingOpen
-	}
-	return i18n.Text{}
-}
+func (p *Player) needsRun() i18n.Text { return screen.ReasonIf(p.run == nil, txt.NothingOpen) }
 
 func (p *Player) needsHits() i18n.Text { return cmp.Or(p.needsRun(), p.search.WhyNoHits()) }
 
 func (p *Player) needsVariants() i18n.Text {
-	if len(p.variants()) < 2 {
-		return txt.OneVariant
-	}
-	return i18n.Text{}
+	return screen.ReasonIf(len(p.variants()) < 2, txt.OneVariant)
 }

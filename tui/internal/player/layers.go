@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -17,23 +18,23 @@ func (p *Player) Keys() []screen.Key {
 	case p.blank:
 		return p.blankKeys()
 	case p.presenting:
-		keys = cover(p.presentKeys(), mapKeys(keys, unhinted))
+		keys = cover(p.presentKeys(), slicex.Map(keys, unhinted))
 	case p.dialog != nil || p.showsPane():
 	case p.question() != nil:
-		keys = cover(p.questionKeys(p.question()), mapKeys(keys, unhinted))
+		keys = cover(p.questionKeys(p.question()), slicex.Map(keys, unhinted))
 	case p.atEnd() && !p.comparing && p.end().Lesson:
-		keys = mapKeys(keys, p.atEnding)
+		keys = slicex.Map(keys, p.atEnding)
 	default:
 		keys = cover(p.verdictKeys(), keys)
 	}
 	if d := p.dialog; d != nil && p.run != nil {
-		keys = cover(p.dialogKeys(d), mapKeys(keys, p.dismissing))
+		keys = cover(p.dialogKeys(d), slicex.Map(keys, p.dismissing))
 	}
 	if p.run != nil && p.busy(slotRun) {
 		keys = cover([]screen.Key{{Names: []string{"esc"}, Help: i18n.New("cancel the run", "取消运行"), Do: p.cancelRun}}, keys)
 	}
 	if p.presenting {
-		return slices.Concat(keys, mapKeys(p.app.GlobalKeys(nil), unhinted))
+		return slices.Concat(keys, slicex.Map(p.app.GlobalKeys(nil), unhinted))
 	}
 	return slices.Concat(keys, p.app.GlobalKeys(nil))
 }
@@ -77,14 +78,6 @@ func cover(top, below []screen.Key) []screen.Key {
 		}
 	}
 	return keys
-}
-
-func mapKeys(keys []screen.Key, change func(screen.Key) screen.Key) []screen.Key {
-	changed := make([]screen.Key, len(keys))
-	for i, k := range keys {
-		changed[i] = change(k)
-	}
-	return changed
 }
 
 // dismissing returns a key of the player as it works under a dialog.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
@@ -106,12 +107,7 @@ func (p *Player) nextVariant() string {
 	case p.presenting || p.app.Progress.Lesson(p.lesson.ID).Done:
 		return ""
 	}
-	for _, name := range all {
-		if name != p.variant && !p.app.Progress.Seen(p.lesson.ID, name) {
-			return name
-		}
-	}
-	return ""
+	return slicex.Find(all, func(name string) bool { return name != p.variant && !p.app.Progress.Seen(p.lesson.ID, name) })
 }
 
 // enter shows a variant of the route as the successor of the one before it, and then calls then.

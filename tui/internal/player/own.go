@@ -88,10 +88,7 @@ func (p *Player) freeName(name string) string {
 }
 
 func (p *Player) needsOwn() i18n.Text {
-	if p.setupOf(p.variant).Change.IsZero() {
-		return textNotOwn
-	}
-	return i18n.Text{}
+	return screen.ReasonIf(p.setupOf(p.variant).Change.IsZero(), textNotOwn)
 }
 
 // parent returns the run before the last change. For a variant of an earlier session, that

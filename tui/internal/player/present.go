@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -32,7 +33,7 @@ func (p *Player) presentKeys() []screen.Key {
 
 // blankKeys make every key bring the screen back, and leave the footer empty.
 func (p *Player) blankKeys() []screen.Key {
-	return mapKeys(slices.Concat(cover(p.presentKeys(), p.keys), p.app.Global), func(k screen.Key) screen.Key {
+	return slicex.Map(slices.Concat(cover(p.presentKeys(), p.keys), p.app.Global), func(k screen.Key) screen.Key {
 		if !k.Always {
 			k.Do, k.Off = func() { p.blank = false }, nil
 		}

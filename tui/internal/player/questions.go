@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
@@ -54,23 +55,15 @@ func (p *Player) predictions() []catalog.Prediction { return p.run.Text(p.app.La
 
 // predictionOf returns the question about a step, or nil.
 func (p *Player) predictionOf(step int) *catalog.Prediction {
-	for _, q := range p.predictions() {
-		if q.Event == step {
-			return &q
-		}
-	}
-	return nil
+	return slicex.FindPointer(p.predictions(), func(q *catalog.Prediction) bool { return q.Event == step })
 }
 
 // sameQuestion returns the same question in another run. It returns nil if there is none, or if q
 // is nil.
 func (p *Player) sameQuestion(q *catalog.Prediction, run *loaded) *catalog.Prediction {
-	for _, other := range run.Text(p.app.Lang).Predictions {
-		if q != nil && other.Mark == q.Mark && other.Text == q.Text {
-			return &other
-		}
-	}
-	return nil
+	return slicex.FindPointer(run.Text(p.app.Lang).Predictions, func(other *catalog.Prediction) bool {
+		return q != nil && other.Mark == q.Mark && other.Text == q.Text
+	})
 }
 
 func (p *Player) questionID(step int) questionID { return questionID{idOf(p.run.setup), step} }

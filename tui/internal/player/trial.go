@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -111,10 +112,7 @@ func (p *Player) askGuess() {
 		p.closeKey(txt.HintBack))
 	p.open(&dialog{keys: keys, asks: true, move: p.pointAt(len(guesses)), card: func() *card.Card {
 		b := p.newCard(p.tr(textGuess, p.variant), looks.Yours)
-		var texts []string
-		for _, text := range guesses {
-			texts = append(texts, p.tr(text))
-		}
+		texts := slicex.Map(guesses, func(text i18n.Text) string { return p.tr(text) })
 		b.Choices(texts, p.quiz.pointer, answer)
 		if p.quiz.pointer > 0 {
 			b.Enter = []string{p.tr(textAnswer)}

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 )
@@ -85,12 +86,7 @@ func (s *Store) Finish(lesson catalog.Lesson, variant string) {
 
 // Missing returns the first variant of the lesson's route that has not been seen, or "".
 func (l Lesson) Missing(lesson catalog.Lesson) string {
-	for _, name := range route.Of(lesson) {
-		if !slices.Contains(l.Seen, name) {
-			return name
-		}
-	}
-	return ""
+	return slicex.Find(route.Of(lesson), func(name string) bool { return !slices.Contains(l.Seen, name) })
 }
 
 // SetResume records where to go on. Positions change with every key, so they are saved

@@ -1,6 +1,8 @@
 package runscreen
 
 import (
+	"strings"
+
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/codeview"
 )
@@ -90,11 +92,8 @@ func (v *View) file(width, height int) []cells.Line {
 
 func (v *View) difference(width, height int) []cells.Line {
 	title := func(variant Variant) codeview.Title {
-		t := codeview.Title{Name: variant.Name}
-		if t.Sign, t.Look = v.signOf(variant); t.Sign != "" {
-			t.Sign = t.Sign[:len(t.Sign)-1]
-		}
-		return t
+		sign, look := v.signOf(variant)
+		return codeview.Title{Name: variant.Name, Sign: strings.TrimSuffix(sign, " "), Look: look}
 	}
 	before := v.before()
 	return codeview.Pair(v.Theme, v.Lang, v.Shown.Run.changeFrom(before.Run).code, title(*before), title(v.Shown), width, height)

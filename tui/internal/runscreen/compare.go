@@ -70,13 +70,10 @@ func (v *View) halfAt(variant Variant, step int) half {
 func (v *View) addComparison(c *card.Card) {
 	c.Gap()
 	theirs, ours := brokenUpTo(v.Beside.Run, v.besideStep()), brokenUpTo(v.Shown.Run, v.Step)
-	add := func(text string, look cells.Look) {
-		c.Add(cells.Hang(cells.Line{{Text: v.Sign.Broken + " " + text, Look: look}}, c.Measure(), 2)...)
-	}
 	only := func(name string, own, others []string) {
 		for _, rule := range own {
 			if !slices.Contains(others, rule) {
-				add(v.tr(textBrokenOnlyIn, name, v.rule(rule)), looks.Bad)
+				v.addBroken(c, v.tr(textBrokenOnlyIn, name, v.rule(rule)), looks.Bad)
 			}
 		}
 	}
@@ -84,7 +81,7 @@ func (v *View) addComparison(c *card.Card) {
 	only(v.Shown.Name, ours, theirs)
 	for _, rule := range ours {
 		if slices.Contains(theirs, rule) {
-			add(v.tr(textBrokenInBoth, v.rule(rule)), looks.Plain)
+			v.addBroken(c, v.tr(textBrokenInBoth, v.rule(rule)), looks.Plain)
 		}
 	}
 	switch first := v.Shown.Run.changeFrom(v.Beside.Run).step; {

@@ -89,7 +89,7 @@ func (v *View) endCard(width int) *card.Card {
 func (v *View) addBrokenRules(c *card.Card) {
 	broken := v.Shown.Run.Trace.Broken()
 	for _, name := range broken {
-		c.Add(cells.Hang(cells.Line{{Text: v.brokenText(name), Look: looks.Bad}}, c.Measure(), 2)...)
+		v.addBroken(c, v.tr(textRuleBroken, v.rule(name)), looks.Bad)
 	}
 	if len(broken) == 0 {
 		c.Say(v.tr(textNoRuleBroken), looks.Plain)

@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -56,10 +57,7 @@ func chipEdge(t *looks.Theme, line cells.Line, block string) (out cells.Line) {
 	for _, s := range line {
 		span := cells.Blank(cells.Width(s.Text))
 		if s.Look&cells.Reverse != 0 {
-			span = cells.Span{Look: s.Look.Role()}
-			for range cells.Width(s.Text) {
-				span.Text += block
-			}
+			span = cells.Span{Text: strings.Repeat(block, cells.Width(s.Text)), Look: s.Look.Role()}
 		}
 		out = append(out, span)
 	}

@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -80,10 +81,8 @@ func (v *View) heading(h half, width int) cells.Line {
 	at := " " + i18n.Duration(time.Duration(h.at))
 	width -= cells.Width(at)
 	line := cells.Line{{Text: sign + v.nameOf(h.Variant, width-cells.Width(sign)-1) + " ", Look: look | cells.Bold}}
-	for range width - line.Width() {
-		line = append(line, cells.Span{Text: v.Sign.Rule, Look: looks.Ghost})
-	}
-	return append(line, cells.Span{Text: at, Look: looks.Dim})
+	rule := strings.Repeat(v.Sign.Rule, max(width-line.Width(), 0))
+	return append(line, cells.Span{Text: rule, Look: looks.Ghost}, cells.Span{Text: at, Look: looks.Dim})
 }
 
 // layOutFigures sets the halves side by side with their figures, if those fit in room rows.

@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
@@ -25,10 +26,7 @@ func (v *View) questionCard(width int) *card.Card {
 	v.addRequest(c)
 	c.Say(v.Question.Text, looks.Yours|cells.Bold)
 	c.Gap()
-	var texts []string
-	for _, choice := range v.Question.Choices {
-		texts = append(texts, choice.Text)
-	}
+	texts := slicex.Map(v.Question.Choices, func(choice catalog.Choice) string { return choice.Text })
 	c.Choices(texts, v.Pointer, v.Choose)
 	return c
 }

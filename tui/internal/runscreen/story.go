@@ -30,8 +30,8 @@ func (v *View) story(width int) *card.Card {
 	broken := v.brokenNow()
 	c := card.New(v.Theme, width, looks.Dim)
 	if len(broken) > 0 {
-		name := broken[0].Invariant
-		c = card.New(v.Theme, width, looks.Bad, v.brokenText(name), v.Sign.Broken+" "+v.rule(name))
+		rule, sign := v.rule(broken[0].Invariant), v.Sign.Broken+" "
+		c = card.New(v.Theme, width, looks.Bad, sign+v.tr(textRuleBroken, rule), sign+rule)
 	}
 	v.addGuess(c)
 	v.addRequest(c)
@@ -42,7 +42,7 @@ func (v *View) story(width int) *card.Card {
 		c.Add(cells.Wrap(append(verdict, cells.Span{Text: v.sentences(broken)}), c.Measure())...)
 	}
 	for _, b := range broken[min(1, len(broken)):] {
-		c.Add(cells.Hang(cells.Line{{Text: v.brokenText(b.Invariant), Look: looks.Bad}}, c.Measure(), 2)...)
+		v.addBroken(c, v.tr(textRuleBroken, v.rule(b.Invariant)), looks.Bad)
 	}
 	if v.Beside != nil {
 		v.addComparison(c)
@@ -66,8 +66,9 @@ func (v *View) rule(invariant string) string {
 	return cmp.Or(v.text().Invariants[invariant], invariant)
 }
 
-func (v *View) brokenText(invariant string) string {
-	return v.Sign.Broken + " " + v.tr(textRuleBroken, v.rule(invariant))
+// addBroken adds a text about a broken rule after its sign.
+func (v *View) addBroken(c *card.Card, text string, look cells.Look) {
+	c.Add(cells.Hang(cells.Line{{Text: v.Sign.Broken + " " + text, Look: look}}, c.Measure(), 2)...)
 }
 
 // narration returns the lesson's Markdown for the marks at the step, or "".

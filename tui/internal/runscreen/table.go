@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -14,10 +15,10 @@ const columnGap = 2
 
 // tableLines returns a table in lines of at most width cells. Headings wrap first, and then cells.
 func tableLines(t *looks.Theme, lang i18n.Lang, table *scene.Table, width int) (lines []cells.Line) {
-	rows := make([][]cells.Span, 1, 1+len(table.Rows))
-	for _, heading := range table.Columns {
-		rows[0] = append(rows[0], cells.Span{Text: t.Text(heading.In(lang)), Look: looks.Dim})
-	}
+	headings := slicex.Map(table.Columns, func(h i18n.Text) cells.Span {
+		return cells.Span{Text: t.Text(h.In(lang)), Look: looks.Dim}
+	})
+	rows := [][]cells.Span{headings}
 	for _, row := range table.Rows {
 		var spans []cells.Span
 		for i, c := range row[:min(len(row), len(table.Columns))] {
@@ -30,12 +31,10 @@ func tableLines(t *looks.Theme, lang i18n.Lang, table *scene.Table, width int) (
 	}
 	widths := columnWidths(rows, width)
 	for _, row := range rows {
-		lines = append(lines, rowLines(row, widths)...)
+		texts := slicex.Map(row, func(s cells.Span) cells.Line { return cells.Line{s} })
+		lines = append(lines, cells.TableRow(texts, widths, columnGap)...)
 	}
-	for i, l := range lines {
-		lines[i] = l.Fit(width, t.Sign.Ellipsis)
-	}
-	return lines
+	return slicex.Map(lines, func(l cells.Line) cells.Line { return l.Fit(width, t.Sign.Ellipsis) })
 }
 
 // columnWidths narrows the columns until they fit. The first row holds the headings.
@@ -64,18 +63,4 @@ func columnWidths(rows [][]cells.Span, width int) []int {
 		widths[widest]--
 	}
 	return widths
-}
-
-func rowLines(row []cells.Span, widths []int) (lines []cells.Line) {
-	x := 0
-	for i, cell := range row {
-		for y, part := range cells.Wrap(cells.Line{cell}, widths[i]) {
-			if y == len(lines) {
-				lines = append(lines, nil)
-			}
-			lines[y] = append(append(lines[y], cells.Blank(x-lines[y].Width())), part...)
-		}
-		x += widths[i] + columnGap
-	}
-	return lines
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -56,12 +57,7 @@ func (f *Frame) drawTitle(a cells.Area) {
 	}
 }
 
-func widthOf(tabs []tab) (n int) {
-	for _, t := range tabs {
-		n += t.line.Width()
-	}
-	return n
-}
+func widthOf(tabs []tab) int { return slicex.Sum(tabs, func(t tab) int { return t.line.Width() }) }
 
 // tabs returns a tab for each variant of the route, and for a shown one that is off it.
 func (v *View) tabs() (tabs []tab) {

@@ -12,10 +12,3 @@ func (a *App) HasExercise(lessonID string) bool {
 	return ok && a.OpenExercises != nil &&
 		slices.ContainsFunc(lib.Exercises(a.Lang), func(e catalog.Exercise) bool { return e.Lesson == lessonID })
 }
-
-// Exercise opens the list of exercises at the one on a lesson, if there is one.
-func (a *App) Exercise(lessonID string) {
-	if a.HasExercise(lessonID) {
-		a.OpenExercises(lessonID)
-	}
-}

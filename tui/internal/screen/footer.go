@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -76,18 +77,14 @@ func (a *App) hints() []Hint {
 
 // HintLine renders a hint as the footer shows it.
 func (a *App) HintLine(text i18n.Text, keys ...string) cells.Line {
-	labels := a.KeyLabels(keys, " ")
+	labels := a.KeyLabels(keys)
 	if labels == "left right" { // their names in ASCII
 		labels = "<- ->"
 	}
 	return cells.Line{{Text: labels, Look: looks.Title}, {Text: " " + text.In(a.Lang), Look: looks.Dim}}
 }
 
-// KeyLabels joins the labels of keys with sep.
-func (a *App) KeyLabels(keys []string, sep string) string {
-	labels := make([]string, len(keys))
-	for i, k := range keys {
-		labels[i] = a.Theme.KeyName(k)
-	}
-	return strings.Join(labels, sep)
+// KeyLabels joins the labels of keys with spaces.
+func (a *App) KeyLabels(keys []string) string {
+	return strings.Join(slicex.Map(keys, a.Theme.KeyName), " ")
 }

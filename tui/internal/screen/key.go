@@ -42,14 +42,17 @@ func (k *Key) WhyOff() i18n.Text {
 	return k.Off()
 }
 
+// ReasonIf returns reason if off is true, and otherwise no text.
+func ReasonIf(off bool, reason i18n.Text) i18n.Text {
+	if off {
+		return reason
+	}
+	return i18n.Text{}
+}
+
 // OffIf returns a function for [Key.Off] that gives reason while off reports true.
 func OffIf(off func() bool, reason i18n.Text) func() i18n.Text {
-	return func() i18n.Text {
-		if off() {
-			return reason
-		}
-		return i18n.Text{}
-	}
+	return func() i18n.Text { return ReasonIf(off(), reason) }
 }
 
 // Ranked returns a copy of a shared key whose hints have the given rank.

@@ -57,12 +57,8 @@ func (s *TextSearch) Remark(at int) string {
 
 // WhyNoHits returns why there is no hit to move to, or no text if there is one.
 func (s *TextSearch) WhyNoHits() i18n.Text {
-	switch {
-	case s.Value() == "":
+	if s.Value() == "" {
 		return i18n.New("nothing has been searched for", "尚未搜索")
-	case len(s.Hits) == 0:
-		return i18n.New("the search found nothing", "搜索无结果")
-	default:
-		return i18n.Text{}
 	}
+	return ReasonIf(len(s.Hits) == 0, i18n.New("the search found nothing", "搜索无结果"))
 }

@@ -3,6 +3,7 @@ package screen
 import (
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // TextRows returns the number of lines that [App.DrawText] shows at once.
@@ -10,6 +11,14 @@ func (a *App) TextRows() int { return a.Height - 2 }
 
 // TextWidth returns the line length for prose, in cells.
 func (a *App) TextWidth() int { return min(a.Width-2, looks.MaxMeasure) }
+
+// Waiting says that a run is loading or, unless err is nil, why that failed.
+func (a *App) Waiting(err error) []cells.Line {
+	if err != nil {
+		return cells.Wrap(cells.Line{{Text: a.Theme.Sign.No + " " + err.Error(), Look: looks.Bad}}, a.Width-4)
+	}
+	return []cells.Line{{{Text: txt.Opening.In(a.Lang), Look: looks.Dim}}}
+}
 
 // DrawText fills a screen with a heading and lines, scrolled by scroll lines but not
 // past their end. It returns the text's area and the index of the first line shown.

@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -27,10 +28,7 @@ func (a *App) ThemeKey() Key {
 	guessed, saved := a.Theme.Background, a.Progress.Settings().Theme
 	at := max(0, slices.IndexFunc(themeSettings, func(s themeSetting) bool { return s.name == saved }))
 	apply := func() {
-		background := themeSettings[at].background
-		if background == looks.BackgroundUnknown {
-			background = guessed
-		}
+		background := cmp.Or(themeSettings[at].background, guessed)
 		if background != a.Theme.Background {
 			a.Theme = looks.NewTheme(a.Theme.ASCII, a.Theme.Colors, background)
 		}

@@ -58,19 +58,15 @@ func Press(a tea.Model, keys ...string) tea.Msg {
 
 // KeyMsg returns the message of a key with a Bubble Tea name.
 func KeyMsg(name string) tea.KeyMsg {
+	if name == " " {
+		return tea.KeyMsg{Type: tea.KeySpace, Runes: []rune(name)}
+	}
 	for k := tea.KeyType(-100); k < 128; k++ {
 		if k != tea.KeyRunes && k.String() == name {
-			return tea.KeyMsg{Type: k, Runes: runesOf(k)}
+			return tea.KeyMsg{Type: k}
 		}
 	}
 	return tea.KeyMsg{Type: tea.KeyRunes, Runes: []rune(name)}
-}
-
-func runesOf(k tea.KeyType) []rune {
-	if k == tea.KeySpace {
-		return []rune{' '}
-	}
-	return nil
 }
 
 // Click presses the left button on the first occurrence of text.

@@ -22,7 +22,7 @@ func (p *presenter) Draw(area cells.Area) {
 	p.fitPages()
 	switch {
 	case p.show == nil:
-		area.Sub(2, 1, area.Width()-4, area.Height()-2).PutLines(0, 0, waiting(p.app, p.err))
+		area.Sub(2, 1, area.Width()-4, area.Height()-2).PutLines(0, 0, p.app.Waiting(p.err))
 	case p.blank:
 	case p.showsRun():
 		p.view().Frame().Draw(area)

@@ -93,7 +93,7 @@ func (m *menu) Draw(area cells.Area) {
 		cells.Wrap(cells.Line{{Text: "lockstep training " + m.plans[m.chosen] + " -o slides", Look: looks.Accent | cells.Bold}}, width))
 	bottom := area.Height() - 1 - len(files)
 	area.Sub(2, bottom, width, len(files)).PutLines(0, 0, files)
-	body, lines := area.Sub(2, 2+2*gap, width, bottom-2-3*gap), waiting(m.app, m.err)
+	body, lines := area.Sub(2, 2+2*gap, width, bottom-2-3*gap), m.app.Waiting(m.err)
 	if m.show != nil {
 		lines = agendaLines(m.app, m.show.Training, width)
 	}

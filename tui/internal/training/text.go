@@ -10,7 +10,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // text returns the lines of a slide without a run, or those of the notes.
@@ -96,12 +95,4 @@ func agendaLines(app *screen.App, s *agenda.Training, width int) (lines []cells.
 		lines = append(lines, cells.Line{minutes, {Text: p.Title, Look: look}}.Fit(width, app.Theme.Sign.Ellipsis))
 	}
 	return lines
-}
-
-// waiting says that a plan is loading, or why that failed.
-func waiting(app *screen.App, err error) []cells.Line {
-	if err != nil {
-		return cells.Wrap(cells.Line{{Text: app.Theme.Sign.No + " " + err.Error(), Look: looks.Bad}}, app.Width-4)
-	}
-	return []cells.Line{{{Text: txt.Opening.In(app.Lang), Look: looks.Dim}}}
 }
