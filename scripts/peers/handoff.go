@@ -50,8 +50,8 @@ type contention struct {
 
 // measureHandoff runs the contest with clients of e.
 func measureHandoff(ctx context.Context, srv *server, e entry, contest contest) (*Handoff, error) {
-	key := contest.name + "-" + e.Name()
-	defer label(ctx, contest.name, e.Name())()
+	key := contest.name + "-" + e.name
+	defer label(ctx, contest.name, e.name)()
 	clients, err := connect(ctx, srv, e, key, contest.clients)
 	closeAll := sync.OnceFunc(func() {
 		for _, c := range clients {
@@ -94,10 +94,10 @@ func measureHandoff(ctx context.Context, srv *server, e entry, contest contest) 
 
 // connect opens n clients and lets each take the lock once, so that connections, scripts
 // and parent nodes exist. The caller closes the returned clients, also after an error.
-func connect(ctx context.Context, srv *server, e entry, key string, n int) ([]Client, error) {
-	var clients []Client
+func connect(ctx context.Context, srv *server, e entry, key string, n int) ([]*Client, error) {
+	var clients []*Client
 	for i := range n {
-		c, err := e.New(srv.addr)
+		c, err := e.open(srv.addr)
 		if err == nil {
 			clients = append(clients, c)
 			err = pairOf(ctx, c, key)()
@@ -128,7 +128,7 @@ func waitUntil(ctx context.Context, at time.Time) {
 }
 
 // contend is one client's loop. The grant that ends the loop is released but not counted.
-func (r *contention) contend(ctx context.Context, id int, c Client) {
+func (r *contention) contend(ctx context.Context, id int, c *Client) {
 	for {
 		g := grant{client: id, asked: time.Since(r.start)}
 		if g.asked >= r.d {

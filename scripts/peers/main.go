@@ -97,7 +97,7 @@ func measure(ctx context.Context, b backend, es []entry, o options) (*BackendRep
 			return nil, err
 		}
 		progress("%s: hand-off", e.fullName())
-		result := &Result{Name: e.Name(), Uncontended: uncontended[e.Name()]}
+		result := &Result{Name: e.name, Uncontended: uncontended[e.name]}
 		if result.Handoff, err = measureHandoff(ctx, srv, e, o.greedy()); err == nil {
 			result.Relay, err = measureHandoff(ctx, srv, e, o.relay())
 		}

@@ -33,14 +33,12 @@ type local struct {
 	close        func()
 }
 
-func (local) Name() string                               { return "local" }
-func (l local) New(string) (Client, error)               { return l, nil }
-func (l local) Lock(ctx context.Context, _ string) error { return l.lock(ctx) }
-func (l local) Unlock(ctx context.Context) error         { return l.unlock(ctx) }
-func (l local) Close() {
-	if l.close != nil {
-		l.close()
+func (l local) open(string) (*Client, error) {
+	c := &Client{Lock: func(ctx context.Context, _ string) error { return l.lock(ctx) }, Unlock: l.unlock, Close: l.close}
+	if c.Close == nil {
+		c.Close = func() {}
 	}
+	return c, nil
 }
 
 // channelLock is a correct lock that serves in the order of arrival.
@@ -62,13 +60,13 @@ func channelLock() local {
 
 var uncounted = &server{count: func(context.Context) (counts, error) { return counts{}, nil }}
 
-func runContest(t *testing.T, c Contender, change func(*contest)) *Handoff {
+func runContest(t *testing.T, c local, change func(*contest)) *Handoff {
 	t.Helper()
 	k := contest{name: "test", clients: 4, hold: time.Millisecond, d: 200 * time.Millisecond, grace: time.Second}
 	if change != nil {
 		change(&k)
 	}
-	h, err := measureHandoff(t.Context(), uncounted, entry{"local", c}, k)
+	h, err := measureHandoff(t.Context(), uncounted, entry{"local", "local", c.open}, k)
 	if err != nil {
 		t.Fatal(err)
 	}

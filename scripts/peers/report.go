@@ -6,7 +6,6 @@ import (
 	"io"
 	"maps"
 	"os"
-	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -74,15 +73,11 @@ func newReport(o options) *Report {
 
 // fdatasync returns the median time to append 4 KiB to a file and sync it; 0 on an error.
 func fdatasync() time.Duration {
-	dir, err := os.MkdirTemp("", "peers-fsync-")
+	f, err := os.CreateTemp("", "peers-fsync-")
 	if err != nil {
 		return 0
 	}
-	defer os.RemoveAll(dir)
-	f, err := os.Create(filepath.Join(dir, "file"))
-	if err != nil {
-		return 0
-	}
+	defer os.Remove(f.Name())
 	defer f.Close()
 	var took []time.Duration
 	block := make([]byte, 4096)
@@ -196,10 +191,9 @@ func (u *Uncontended) ratio() string {
 func (c counts) String() string {
 	var parts []string
 	for _, k := range slices.Sorted(maps.Keys(c)) {
-		if c[k] == 0 {
-			continue
+		if c[k] != 0 {
+			parts = append(parts, fmt.Sprintf("%s %.4g", k, c[k]))
 		}
-		parts = append(parts, fmt.Sprintf("%s %.4g", k, c[k]))
 	}
 	return strings.Join(parts, ", ")
 }

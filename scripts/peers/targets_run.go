@@ -37,7 +37,7 @@ func needed(ts []target, backend string, l load) []entry {
 	return slices.DeleteFunc(selectEntries(backend, nil), func(e entry) bool {
 		return !slices.ContainsFunc(ts, func(t target) bool {
 			return t.backend == backend && t.metric.load == l &&
-				(slices.Contains(t.contenders(), e.Name()) || l == alone && e.Name() == floorName)
+				(slices.Contains(t.contenders(), e.name) || l == alone && e.name == floorName)
 		})
 	})
 }
@@ -73,7 +73,7 @@ func (s samples) contend(ctx context.Context, srv *server, es []entry, l load, c
 		if err != nil {
 			r.Error = err.Error()
 		}
-		s.add(measurement{e.backend, e.Name(), l}, r)
+		s.add(measurement{e.backend, e.name, l}, r)
 	}
 }
 

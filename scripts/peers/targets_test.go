@@ -47,7 +47,7 @@ func TestNeeded_coversTargets(t *testing.T) {
 	for _, goal := range targets {
 		es := needed(targets, goal.backend, goal.metric.load)
 		for _, name := range goal.contenders() {
-			if !slices.ContainsFunc(es, func(e entry) bool { return e.Name() == name }) {
+			if !slices.ContainsFunc(es, func(e entry) bool { return e.name == name }) {
 				t.Errorf("%s: %s/%s is not measured", goal.metric.name, goal.backend, name)
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"slices"
 	"time"
 )
 
@@ -38,17 +39,17 @@ const turn = 20 * time.Millisecond
 // machine strikes all alike. Before, it runs rounds that are thrown away until warm has passed. It returns
 // the results by contender and the median round trip.
 func measureUncontended(ctx context.Context, srv *server, es []entry, rounds int, slice, warm time.Duration) (map[string]*Uncontended, time.Duration, error) {
-	ping := &lane{name: "ping", once: func() error { return srv.ping(ctx) }}
+	ping := &lane{name: "ping", counted: counts{}, once: func() error { return srv.ping(ctx) }}
 	lanes := []*lane{ping}
 	for _, e := range es {
-		unlabel := label(ctx, "uncontended", e.Name())
-		c, err := e.New(srv.addr)
+		unlabel := label(ctx, "uncontended", e.name)
+		c, err := e.open(srv.addr)
 		unlabel()
 		if err != nil {
 			return nil, 0, fmt.Errorf("%s: %w", e.fullName(), err)
 		}
 		defer c.Close()
-		lanes = append(lanes, &lane{name: e.Name(), once: pairOf(ctx, c, "uncontended-"+e.Name())})
+		lanes = append(lanes, &lane{name: e.name, counted: counts{}, once: pairOf(ctx, c, "uncontended-"+e.name)})
 	}
 	for start := time.Now(); time.Since(start) < warm; {
 		if err := runRound(ctx, srv, lanes, turn); err != nil {
@@ -70,9 +71,9 @@ func measureUncontended(ctx context.Context, srv *server, es []entry, rounds int
 	return out, quantile(ping.durations, 0.5), nil
 }
 
-func pairOf(ctx context.Context, c Client, key string) func() error {
-	if p, ok := c.(pairClient); ok {
-		return func() error { return p.LockAndUnlock(ctx, key) }
+func pairOf(ctx context.Context, c *Client, key string) func() error {
+	if c.LockAndUnlock != nil {
+		return func() error { return c.LockAndUnlock(ctx, key) }
 	}
 	return func() error {
 		if err := c.Lock(ctx, key); err != nil {
@@ -124,9 +125,6 @@ func (l *lane) turn(ctx context.Context, srv *server) (int, time.Duration, error
 	if err != nil {
 		return 0, 0, err
 	}
-	if l.counted == nil {
-		l.counted = counts{}
-	}
 	l.counted.add(counted)
 	l.durations = append(l.durations, durations...)
 	return len(durations), took, nil
@@ -148,7 +146,7 @@ func (l *lane) result(first *lane) *Uncontended {
 			ratios = append(ratios, ops/first.rounds[i])
 		}
 	}
-	u.OpsPerSecond = quantile(append([]float64(nil), u.Rounds...), 0.5)
+	u.OpsPerSecond = quantile(slices.Clone(u.Rounds), 0.5)
 	u.ToFloor = round(quantile(ratios, 0.5), 3)
 	u.ToFloorQ1, u.ToFloorQ3 = round(quantile(ratios, 0.25), 2), round(quantile(ratios, 0.75), 2)
 	return u
