@@ -108,9 +108,7 @@ func (l *live) suspend() tea.Cmd {
 // remember adds a snapshot and drops the oldest beyond the history.
 func (l *live) remember(now contest.Snapshot) {
 	l.past = append(l.past, now)
-	if drop := len(l.past) - history - 1; drop > 0 {
-		l.past = l.past[drop:]
-	}
+	l.past = l.past[max(0, len(l.past)-history-1):]
 }
 
 // View implements tea.Model.

@@ -14,14 +14,13 @@ func (s *session) writeProgress(over <-chan struct{}) error {
 	if _, err := fmt.Fprintln(s.Out, s.headline()); err != nil {
 		return err
 	}
-	t := time.NewTicker(time.Second)
-	defer t.Stop()
+	tick := time.Tick(time.Second)
 	last := s.contest.Snapshot()
 	for {
 		select {
 		case <-over:
 			return nil
-		case <-t.C:
+		case <-tick:
 		}
 		now := s.contest.Snapshot()
 		if _, err := fmt.Fprintln(s.Out, s.progress(now, last)); err != nil {

@@ -3,6 +3,7 @@
 package backend
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -30,7 +31,7 @@ type Backend struct {
 
 	connect func(context.Context) (lock.Locker, error)
 	meter   meter
-	close   closers
+	closers []func() error
 }
 
 // embedded starts each in-process server and sets b.connect. A ttl of 0 means the lock's default.
@@ -88,5 +89,24 @@ func (b *Backend) Traffic() contest.Traffic {
 	return contest.Traffic{Requests: b.meter.requests.Load(), Renewals: b.meter.renewals.Load()}
 }
 
-// Close closes the clients and ends an embedded server.
-func (b *Backend) Close() error { return b.close.run() }
+// onClose registers f to be called by Close, the latest first.
+func (b *Backend) onClose(f func() error) { b.closers = append(b.closers, f) }
+
+// own takes the results of a lock's constructor, and leaves closing the lock to Close.
+func (b *Backend) own(l lock.Client, err error) (lock.Locker, error) {
+	if err != nil {
+		return nil, err
+	}
+	b.onClose(l.Close)
+	return l, nil
+}
+
+// Close closes the clients and ends an embedded server. It returns only the first error,
+// because the others usually have the same cause.
+func (b *Backend) Close() (err error) {
+	for _, f := range slices.Backward(b.closers) {
+		err = cmp.Or(err, f())
+	}
+	b.closers = nil
+	return err
+}

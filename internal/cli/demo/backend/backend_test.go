@@ -167,8 +167,8 @@ func TestAllIsClosedAndTheFirstErrorTold(t *testing.T) {
 	first, second := errors.New("first"), errors.New("second")
 	var order []string
 	b := &Backend{}
-	b.close.add(func() error { order = append(order, "server"); return second })
-	b.close.add(func() error { order = append(order, "client"); return first })
+	b.onClose(func() error { order = append(order, "server"); return second })
+	b.onClose(func() error { order = append(order, "client"); return first })
 	if err := b.Close(); err != first || strings.Join(order, " ") != "client server" {
 		t.Errorf("Close = %v after %v", err, order)
 	}

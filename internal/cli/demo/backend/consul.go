@@ -22,10 +22,10 @@ func startConsul(_ context.Context, b *Backend, ttl time.Duration) error {
 	if err != nil {
 		return err
 	}
-	b.close.add(server.Close)
+	b.onClose(server.Close)
 	b.connect = func(context.Context) (lock.Locker, error) {
 		transport := api.DefaultConfig().Transport
-		b.close.add(func() error { transport.CloseIdleConnections(); return nil })
+		b.onClose(func() error { transport.CloseIdleConnections(); return nil })
 		client, err := api.NewClient(&api.Config{
 			Address:    server.Addr(),
 			HttpClient: &http.Client{Transport: countedHTTP{transport, &b.meter}},
@@ -33,14 +33,9 @@ func startConsul(_ context.Context, b *Backend, ttl time.Duration) error {
 		if err != nil {
 			return nil, err
 		}
-		l, err := consullock.New(client, consullock.Config{
+		return b.own(consullock.New(client, consullock.Config{
 			TTL: ttl, MinTTL: consulMinTTL, LockDelay: consullock.NoLockDelay,
-		})
-		if err != nil {
-			return nil, err
-		}
-		b.close.add(l.Close)
-		return l, nil
+		}))
 	}
 	return nil
 }

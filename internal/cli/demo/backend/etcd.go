@@ -21,20 +21,15 @@ func startEtcd(ctx context.Context, b *Backend, ttl time.Duration) error {
 	if err != nil {
 		return err
 	}
-	b.close.add(server.Close)
+	b.onClose(server.Close)
 	b.connect = func(context.Context) (lock.Locker, error) {
 		client, err := server.NewClient(
 			grpc.WithChainUnaryInterceptor(b.meter.unary), grpc.WithChainStreamInterceptor(b.meter.stream))
 		if err != nil {
 			return nil, err
 		}
-		b.close.add(client.Close)
-		l, err := etcdlock.New(client, cfg)
-		if err != nil {
-			return nil, err
-		}
-		b.close.add(l.Close)
-		return l, nil
+		b.onClose(client.Close)
+		return b.own(etcdlock.New(client, cfg))
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 func startRedis(_ context.Context, b *Backend, ttl time.Duration) error {
@@ -16,34 +17,24 @@ func startRedis(_ context.Context, b *Backend, ttl time.Duration) error {
 	if err != nil {
 		return err
 	}
-	b.close.add(func() error { server.Close(); return nil })
-	renew := renewScript()
+	b.onClose(func() error { server.Close(); return nil })
+	renew := slicex.Find(redislock.Scripts(), func(s redislock.Script) bool { return s.Name == "renew.lua" })
 	b.connect = func(ctx context.Context) (lock.Locker, error) {
 		rdb := server.Client()
-		b.close.add(rdb.Close)
+		b.onClose(rdb.Close)
 		if err := redislock.Load(ctx, rdb); err != nil {
 			return nil, err
 		}
-		return redislock.New(countedRedis{rdb, &b.meter, renew}, redislock.Config{TTL: ttl})
+		return redislock.New(countedRedis{rdb, &b.meter, renew.SHA}, redislock.Config{TTL: ttl})
 	}
 	return nil
-}
-
-// renewScript returns the digest of the script that renews a lease.
-func renewScript() string {
-	for _, s := range redislock.Scripts() {
-		if s.Name == "renew.lua" {
-			return s.SHA
-		}
-	}
-	return ""
 }
 
 // countedRedis is a client whose commands are counted.
 type countedRedis struct {
 	redislock.Client
 	meter *meter
-	renew string
+	renew string // the digest of the script that renews a lease
 }
 
 // Process implements redislock.Client.

@@ -23,7 +23,7 @@ func startSQLite(ctx context.Context, b *Backend, ttl time.Duration) error {
 	b.connect = func(ctx context.Context) (lock.Locker, error) {
 		// A pool for each worker: they share the database and nothing else.
 		db := sql.OpenDB(counted)
-		b.close.add(db.Close)
+		b.onClose(db.Close)
 		l, err := sqllock.New(db, sqllock.Config{Dialect: sqlite.DialectFor(sqlite.Config{}), TTL: ttl})
 		if err != nil {
 			return nil, err
@@ -37,11 +37,11 @@ func startSQLite(ctx context.Context, b *Backend, ttl time.Duration) error {
 // last one.
 func keepOpen(ctx context.Context, b *Backend, connector driver.Connector) error {
 	db := sql.OpenDB(connector)
-	b.close.add(db.Close)
+	b.onClose(db.Close)
 	conn, err := db.Conn(ctx)
 	if err != nil {
 		return err
 	}
-	b.close.add(conn.Close)
+	b.onClose(conn.Close)
 	return nil
 }

@@ -32,7 +32,7 @@ func openURL(rawURL string, ttl time.Duration) (*Backend, error) {
 		if err != nil {
 			return nil, err
 		}
-		b.close.add(client.Close)
+		b.onClose(client.Close)
 		if c, ok := client.(interface{ URLWarning() error }); ok {
 			b.Warning = c.URLWarning()
 		}

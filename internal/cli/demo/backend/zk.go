@@ -22,19 +22,14 @@ func startZK(_ context.Context, b *Backend, ttl time.Duration) error {
 	if err != nil {
 		return err
 	}
-	b.close.add(server.Close)
+	b.onClose(server.Close)
 	b.connect = func(ctx context.Context) (lock.Locker, error) {
 		client, err := zkconn.Dial(ctx, zkconn.Config{Servers: []string{server.Addr()}, SessionTimeout: ttl})
 		if err != nil {
 			return nil, err
 		}
-		b.close.add(func() error { client.Close(); return nil })
-		l, err := zklock.New(countedZK{client, &b.meter}, zklock.Config{})
-		if err != nil {
-			return nil, err
-		}
-		b.close.add(l.Close)
-		return l, nil
+		b.onClose(func() error { client.Close(); return nil })
+		return b.own(zklock.New(countedZK{client, &b.meter}, zklock.Config{}))
 	}
 	return nil
 }

@@ -147,10 +147,8 @@ func (c *Contest) increment(lease lock.Lease) {
 // failed notes an error and gives the backend some time to recover.
 func (c *Contest) failed(ctx context.Context, err error) {
 	c.stats.failed(err)
-	t := time.NewTimer(retryDelay)
-	defer t.Stop()
 	select {
-	case <-t.C:
+	case <-time.After(retryDelay):
 	case <-ctx.Done():
 	}
 }

@@ -74,17 +74,11 @@ func (c *Contest) Snapshot() Snapshot {
 func (st *stats) snapshot() Snapshot {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	s := Snapshot{
-		Elapsed: st.elapsed(), Alone: st.alone, base: st.base, PerWorker: slices.Clone(st.perWorker), Holder: st.holder,
-		Overlaps: st.overlaps, Kept: st.kept, Losses: st.losses,
-		WaitP50: st.waits.quantile(0.5), WaitP99: st.waits.quantile(0.99),
-		HandOffP50: st.handOffs.quantile(0.5), HandOffP99: st.handOffs.quantile(0.99),
-		Failures: st.failures, LastErr: st.lastErr, Warnings: st.warnings, LastWarning: st.lastWarning,
-	}
+	s := st.sofar
+	s.Elapsed, s.PerWorker = st.elapsed(), slices.Clone(s.PerWorker)
+	s.WaitP50, s.WaitP99 = st.waits.quantile(0.5), st.waits.quantile(0.99)
+	s.HandOffP50, s.HandOffP99 = st.handOffs.quantile(0.5), st.handOffs.quantile(0.99)
 	s.Idle = s.Elapsed - max(st.releasedAt.Sub(st.began), 0)
-	for _, n := range s.PerWorker {
-		s.Grants += n
-	}
 	return s
 }
 

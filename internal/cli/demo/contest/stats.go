@@ -14,38 +14,28 @@ const nobody = -1
 // stats collects the workers' measurements. A worker counts as a holder from the return of
 // its Acquire to its call of Release.
 type stats struct {
-	mu          sync.Mutex
-	began       time.Time // zero before the start
-	ended       time.Time // zero until the end
-	alone       int64     // requests of a lock and unlock without contention
-	base        int64     // requests before the start
-	perWorker   []int64   // grants
-	inside      int       // workers that hold the lock now
-	holder      int       // the latest of them
-	overlaps    int64     // grants while another worker was inside
-	kept        int64     // grants to the worker that released last
-	waits       histogram
-	handOffs    histogram
-	releasedBy  int       // worker that released last
-	releasedAt  time.Time // when it did
-	losses      int64     // leases that were over at the release
-	failures    int64
-	lastErr     error
-	warnings    int64
-	lastWarning error
+	mu         sync.Mutex
+	sofar      Snapshot  // the counted figures; snapshot derives the others
+	began      time.Time // zero before the start
+	ended      time.Time // zero until the end
+	inside     int       // workers that hold the lock now
+	waits      histogram
+	handOffs   histogram
+	releasedBy int       // worker that released last
+	releasedAt time.Time // when it did
 }
 
 func (st *stats) probed(requests int64) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	st.alone = requests
+	st.sofar.Alone = requests
 }
 
 func (st *stats) start(workers int, now time.Time, requests int64) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	st.began, st.base, st.perWorker = now, requests, make([]int64, workers)
-	st.holder, st.releasedBy = nobody, nobody
+	st.began, st.sofar.base, st.sofar.PerWorker = now, requests, make([]int64, workers)
+	st.sofar.Holder, st.releasedBy = nobody, nobody
 }
 
 func (st *stats) finish(now time.Time) {
@@ -58,18 +48,19 @@ func (st *stats) finish(now time.Time) {
 func (st *stats) enter(worker int, wait time.Duration) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	st.perWorker[worker]++
+	st.sofar.PerWorker[worker]++
+	st.sofar.Grants++
 	st.waits.add(wait)
 	switch {
 	case st.inside > 0:
-		st.overlaps++
+		st.sofar.Overlaps++
 	case st.releasedBy == worker:
-		st.kept++
+		st.sofar.Kept++
 	case st.releasedBy != nobody:
 		st.handOffs.add(time.Since(st.releasedAt))
 	}
 	st.inside++
-	st.holder = worker
+	st.sofar.Holder = worker
 }
 
 // leave notes that a worker is about to release the lock.
@@ -78,7 +69,7 @@ func (st *stats) leave(worker int) {
 	defer st.mu.Unlock()
 	st.inside--
 	if st.inside == 0 {
-		st.holder = nobody
+		st.sofar.Holder = nobody
 	}
 	st.releasedBy, st.releasedAt = worker, time.Now()
 }
@@ -87,14 +78,14 @@ func (st *stats) leave(worker int) {
 func (st *stats) lost() {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	st.losses++
+	st.sofar.Losses++
 }
 
 func (st *stats) failed(err error) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	st.failures++
-	st.lastErr = err
+	st.sofar.Failures++
+	st.sofar.LastErr = err
 }
 
 // Observe counts the lock's warnings. An outage that Acquire waits through shows only there.
@@ -104,6 +95,6 @@ func (st *stats) Observe(_ context.Context, e lock.Event) {
 	}
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	st.warnings++
-	st.lastWarning = e.Err
+	st.sofar.Warnings++
+	st.sofar.LastWarning = e.Err
 }
