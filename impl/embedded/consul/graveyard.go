@@ -1,6 +1,7 @@
 package consul
 
 import (
+	"maps"
 	"strings"
 	"time"
 
@@ -38,11 +39,7 @@ func (g *graveyard) add(key string, index uint64) {
 	if len(g.tombstones) < g.sweepAt {
 		return
 	}
-	for k, v := range g.tombstones {
-		if g.expired(v) {
-			delete(g.tombstones, k)
-		}
-	}
+	maps.DeleteFunc(g.tombstones, func(_ string, v tombstone) bool { return g.expired(v) })
 	g.sweepAt = max(minSweep, 2*len(g.tombstones))
 }
 

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -174,12 +175,7 @@ func checkKey(key string) error {
 
 // exclusive refuses more than one of the named parameters.
 func exclusive(params url.Values, names ...string) error {
-	var found []string
-	for _, name := range names {
-		if params.Has(name) {
-			found = append(found, name)
-		}
-	}
+	found := slices.DeleteFunc(names, func(name string) bool { return !params.Has(name) })
 	if len(found) > 1 {
 		return badRequest("the parameters %s exclude each other", strings.Join(found, ", "))
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/consul/api"
@@ -116,12 +117,7 @@ func (h handler) sessions(w http.ResponseWriter, r *http.Request, keep func(api.
 	if err != nil {
 		return err
 	}
-	list := []api.SessionEntry{}
-	for _, e := range all {
-		if keep(e) {
-			list = append(list, e)
-		}
-	}
+	list := slices.DeleteFunc(all, func(e api.SessionEntry) bool { return !keep(e) })
 	setMeta(w, index)
 	return writeJSON(w, http.StatusOK, list)
 }

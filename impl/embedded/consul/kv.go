@@ -1,7 +1,9 @@
 package consul
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/consul/api"
@@ -38,10 +40,7 @@ func (s *Store) listIndex(prefix string, list api.KVPairs) uint64 {
 	for _, e := range list {
 		index = max(index, e.ModifyIndex)
 	}
-	if index == 0 {
-		return max(s.kvIndex, firstIndex)
-	}
-	return index
+	return cmp.Or(index, s.kvIndex, firstIndex)
 }
 
 // Keys returns the sorted keys with the prefix, and the same index as List. A separator
@@ -58,9 +57,7 @@ func (s *Store) Keys(ctx context.Context, prefix, separator string, q Query) ([]
 		if at := strings.Index(key[len(prefix):], separator); separator != "" && at >= 0 {
 			key = key[:len(prefix)+at+len(separator)]
 		}
-		if len(keys) == 0 || keys[len(keys)-1] != key {
-			keys = append(keys, key)
-		}
+		keys = append(keys, key)
 	}
-	return keys, index, nil
+	return slices.Compact(keys), index, nil
 }

@@ -100,14 +100,8 @@ func (t *tx) commit() {
 		t.s.graveyard.add(key, t.index)
 	}
 	t.s.kvIndex = t.index
-	t.s.wake(func(i interest) bool {
-		for key := range t.writes {
-			if i.covers(key) {
-				return true
-			}
-		}
-		return false
-	})
+	written := slices.Collect(maps.Keys(t.writes))
+	t.s.wake(func(i interest) bool { return slices.ContainsFunc(written, i.covers) })
 }
 
 func same(a, b *api.KVPair) bool {

@@ -74,11 +74,11 @@ func (s *Store) read(ctx context.Context, q Query, on interest, fetch func() uin
 	if w == nil {
 		return index, err
 	}
+	defer s.unwatch(w)
 	end := s.clk.Now().Add(q.limit(s.opts))
 	for {
 		err := w.event.Wait(ctx, max(0, end.Sub(s.clk.Now())))
 		if err != nil && !errors.Is(err, clock.ErrTimeout) {
-			s.unwatch(w)
 			return 0, err
 		}
 		if index, done, err := s.refetch(w, q, err != nil, fetch); done {
@@ -108,17 +108,14 @@ func (s *Store) refetch(w *watch, q Query, last bool, fetch func() uint64) (inde
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
-		s.drop(w)
 		return 0, true, ErrClosed
 	}
 	if s.epoch != w.epoch {
 		// After a Restore the result is stale: the real server does not read again either.
-		s.drop(w)
 		return w.index, true, nil
 	}
 	w.index = fetch()
 	if last || w.index > q.Index {
-		s.drop(w)
 		return w.index, true, nil
 	}
 	w.event = s.clk.NewEvent()
@@ -128,9 +125,5 @@ func (s *Store) refetch(w *watch, q Query, last bool, fetch func() uint64) (inde
 func (s *Store) unwatch(w *watch) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.drop(w)
-}
-
-func (s *Store) drop(w *watch) {
 	s.watches = slices.DeleteFunc(s.watches, func(x *watch) bool { return x == w })
 }

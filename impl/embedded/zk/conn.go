@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/jute"
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
@@ -22,11 +23,13 @@ type conn struct {
 	srv     *Server
 	nc      net.Conn
 	session int64 // set before any event can come
+	// muted makes the connection silent, as a network that drops every packet: it
+	// stays open, and nothing passes in either direction.
+	muted atomic.Bool
 
 	mu      sync.Mutex
 	out     []byte // frames to be written
 	ending  bool   // close once out is written
-	muted   bool   // see mute
 	changed *sync.Cond
 }
 
@@ -98,7 +101,7 @@ func (c *conn) serve(xid int32, req state.Request) (closing bool) {
 		c.srv.machine.Do(c.session, c, req, func(state.Response) { c.HangUp() })
 		return true
 	}
-	if c.isMuted() {
+	if c.muted.Load() {
 		return false
 	}
 	c.srv.count(req.Op)
@@ -121,7 +124,7 @@ func (c *conn) HangUp() { _ = c.nc.Close() }
 func (c *conn) send(body func([]byte) []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.muted || c.ending {
+	if c.muted.Load() || c.ending {
 		return
 	}
 	start := len(c.out)
@@ -136,20 +139,6 @@ func (c *conn) finish() {
 	defer c.mu.Unlock()
 	c.ending = true
 	c.changed.Signal()
-}
-
-// mute makes the connection silent, as a network that drops every packet: it
-// stays open, and nothing passes in either direction.
-func (c *conn) mute() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.muted = true
-}
-
-func (c *conn) isMuted() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.muted
 }
 
 func (c *conn) write() {

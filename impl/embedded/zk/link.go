@@ -57,7 +57,7 @@ func (l *Link) Partition() {
 	defer l.mu.Unlock()
 	l.partitioned = true
 	for _, c := range l.conns {
-		c.mute()
+		c.muted.Store(true)
 	}
 }
 

@@ -56,13 +56,7 @@ func (r *reader) bytes() []byte {
 	return append([]byte{}, r.take(int(n))...)
 }
 
-func (r *reader) string() string {
-	n := r.int32()
-	if n == -1 {
-		return ""
-	}
-	return string(r.take(int(n)))
-}
+func (r *reader) string() string { return string(r.bytes()) }
 
 // count reads the length of a vector whose elements take at least size bytes
 // each. A length that the frame cannot hold is refused before anything is

@@ -97,7 +97,7 @@ func New(opts Options) *Machine {
 		lastSession: 1<<56 | (opts.Clock.Now().UnixMilli()<<24>>8)&(1<<56-1),
 	}
 	m.nodes["/"] = newNode(nil, WorldACL(), 0, 0, time.UnixMilli(0))
-	for _, path := range []string{"/zookeeper", "/zookeeper/config", "/zookeeper/quota"} {
+	for _, path := range systemNodes {
 		parent, name, _ := split(path)
 		m.insert(m.nodes[parent], name, path, newNode(nil, WorldACL(), 0, 0, time.UnixMilli(0)))
 	}

@@ -1,6 +1,10 @@
 package state
 
-import "strings"
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
 
 // split cuts an absolute path into its parent and its last element.
 func split(path string) (parent, name string, ok bool) {
@@ -8,10 +12,7 @@ func split(path string) (parent, name string, ok bool) {
 	if i < 0 || strings.IndexByte(path, 0) >= 0 {
 		return "", "", false
 	}
-	if i == 0 {
-		return "/", path[1:], true
-	}
-	return path[:i], path[i+1:], true
+	return cmp.Or(path[:i], "/"), path[i+1:], true
 }
 
 // validPath applies the server's rules for the name of a node: absolute, no
@@ -38,10 +39,7 @@ func forbidden(r rune) bool {
 }
 
 // builtIn reports whether path is one of the nodes that cannot be deleted.
-func builtIn(path string) bool {
-	switch path {
-	case "/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config":
-		return true
-	}
-	return false
-}
+func builtIn(path string) bool { return path == "/" || slices.Contains(systemNodes, path) }
+
+// systemNodes exist below the root from the start, parents first.
+var systemNodes = []string{"/zookeeper", "/zookeeper/config", "/zookeeper/quota"}
