@@ -45,7 +45,7 @@ func (l *Lock) probe(ctx context.Context, name string) error {
 	if run.returned("release") == 0 {
 		return l.refuse("%s does not answer release: %s", l.terms.Driver, l.terms.Silent)
 	}
-	if e := run.Event(run.lastReturned("release")); e.Outcome == "error" && run.lastReturned("try") > 0 { // the first may come too late
+	if e := run.Event(run.returned("release")); e.Outcome == "error" && run.returned("try") > 0 { // the first may come too late
 		return l.refuse("a lone client cannot release the lock: %s", e.Reply)
 	}
 	l.Library.Renews = l.Library.Renews || run.owner(run.StepBefore(int64(14*time.Second))) != ""
@@ -82,18 +82,8 @@ type loneRun struct {
 
 func (r loneRun) owner(step int) string { return r.At(step).Truth[r.name].Owner }
 
-// returned returns the step at which a verb ended, or 0.
+// returned returns the last step at which a verb ended, or 0.
 func (r loneRun) returned(verb string) int {
-	for step := 1; step <= r.Len(); step++ {
-		if e := r.Event(step); e.Kind == trace.KindReturn && e.Action.Verb == verb {
-			return step
-		}
-	}
-	return 0
-}
-
-// lastReturned is like returned for the last such step.
-func (r loneRun) lastReturned(verb string) int {
 	step := r.Len()
 	for step > 0 && (r.Event(step).Kind != trace.KindReturn || r.Event(step).Act().Verb != verb) {
 		step--

@@ -65,19 +65,15 @@ func (b Backend) Scan(t testing.TB, query string, args []any, dest ...any) {
 
 // Each runs test once for each available database, in parallel, on a server of its own.
 func Each(t *testing.T, test func(t *testing.T, b Backend)) {
-	for _, b := range []struct {
-		name string
-		open func(testing.TB) Backend
-	}{
-		{"sqlite", func(t testing.TB) Backend { return SQLite(t, nil) }},
-		{"postgres", Postgres},
-		{"mariadb", MariaDB},
-	} {
-		t.Run(b.name, func(t *testing.T) {
+	run := func(name string, open func(testing.TB) Backend) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			test(t, b.open(t))
+			test(t, open(t))
 		})
 	}
+	run("sqlite", func(t testing.TB) Backend { return SQLite(t, nil) })
+	run("postgres", Postgres)
+	run("mariadb", MariaDB)
 }
 
 // Servers starts each database server by its name. Unlike [Each] it includes MySQL,

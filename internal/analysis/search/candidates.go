@@ -187,10 +187,7 @@ func failovers(g *generator) (out []point) {
 	if len(g.sentinels) == 0 || len(g.servers) < 2 {
 		return nil
 	}
-	var instants []time.Duration
-	for _, granted := range g.grants {
-		instants = append(instants, roundBetween(granted, granted+g.lag))
-	}
+	instants := slicex.Map(g.grants, func(at time.Duration) time.Duration { return roundBetween(at, at+g.lag) })
 	for _, p := range g.quiet {
 		instants = append(instants, p.At)
 	}

@@ -34,12 +34,14 @@ const (
 	LostLease Limit = "lost-lease"
 )
 
-// limitTable lists the known limits with their advice, the most harmful first. A failover leads,
-// because it needs no slow client and only a scenario with replicas can show it.
-var limitTable = []struct {
+type advisedLimit struct {
 	Limit
 	advice i18n.Text
-}{
+}
+
+// limitTable lists the known limits with their advice, the most harmful first. A failover leads,
+// because it needs no slow client and only a scenario with replicas can show it.
+var limitTable = []advisedLimit{
 	{Unreplicated, i18n.New("A new primary can lack the latest grant and repeat its token. Use a store with consensus.",
 		"新的主节点可能还没收到最近一次加锁，并会重复发出同一个令牌。请改用基于共识的存储。")},
 	{Unfenced, i18n.New("No lock can stop work that outlasts its lease. The resource itself has to refuse the late write.",
@@ -59,12 +61,7 @@ var limitTable = []struct {
 }
 
 // limitsByHarm lists the known limits, the most harmful first.
-var limitsByHarm = func() (out []Limit) {
-	for _, row := range limitTable {
-		out = append(out, row.Limit)
-	}
-	return out
-}()
+var limitsByHarm = slicex.Map(limitTable, func(row advisedLimit) Limit { return row.Limit })
 
 // LimitNames returns the names of the known limits.
 func LimitNames() []string {
@@ -73,10 +70,7 @@ func LimitNames() []string {
 
 // Advice explains a known limit and says what to do about it. It is empty for any other value.
 func (l Limit) Advice() i18n.Text {
-	if i := slices.Index(limitsByHarm, l); i >= 0 {
-		return limitTable[i].advice
-	}
-	return i18n.Text{}
+	return slicex.Find(limitTable, func(row advisedLimit) bool { return row.Limit == l }).advice
 }
 
 // Limit returns the known limit that explains why the run broke an invariant, or "" if

@@ -38,12 +38,7 @@ type Report struct {
 
 // Best returns the first finding, or else the first limit, or nil.
 func (r *Report) Best() *Finding {
-	for _, list := range [][]*Finding{r.Findings, r.Limits} {
-		if len(list) > 0 {
-			return list[0]
-		}
-	}
-	return nil
+	return cmp.Or(slices.Concat(r.Findings, r.Limits)...)
 }
 
 // Search explores the subject's workloads, judges each failure against the reference lock, and

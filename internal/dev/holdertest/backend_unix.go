@@ -4,6 +4,7 @@ package holdertest
 
 import (
 	"context"
+	"sync"
 	"testing"
 	"time"
 
@@ -54,22 +55,19 @@ func (b Backend) KilledHolder(t *testing.T) {
 	if s := b.Look(t); s.Owner == h.Grant.Owner { // otherwise the lease is over already
 		last = s.Ends
 	}
-	got := <-next
-	if got.err != nil {
-		t.Fatalf("Acquire = %v", got.err)
-	}
+	lease := next()
 	s := b.Look(t)
-	if s.Owner != got.lease.Owner() {
-		t.Fatalf("the lock is %q's, want the successor's, %q", s.Owner, got.lease.Owner())
+	if s.Owner != lease.Owner() {
+		t.Fatalf("the lock is %q's, want the successor's, %q", s.Owner, lease.Owner())
 	}
 	granted := s.Ends.Add(-successorTTL)
 	if wait := granted.Sub(last); wait < 0 || wait > lateness {
 		t.Errorf("granted %v after the end of the dead holder's lease, want 0 to %v", wait, lateness)
 	}
-	if token, _ := got.lease.Token(); token <= h.Grant.Token {
+	if token, _ := lease.Token(); token <= h.Grant.Token {
 		t.Errorf("token %d after %d", token, h.Grant.Token)
 	}
-	b.release(t, got.lease)
+	b.release(t, lease)
 }
 
 // StoppedHolder shows that a holder which is stopped for longer than its lease
@@ -78,11 +76,8 @@ func (b Backend) KilledHolder(t *testing.T) {
 func (b Backend) StoppedHolder(t *testing.T) {
 	h := Start(t, b.Key, b.Args...)
 	h.Stop()
-	got := <-b.acquire(t)
-	if got.err != nil {
-		t.Fatalf("Acquire = %v", got.err)
-	}
-	token, _ := got.lease.Token()
+	lease := b.acquire(t)()
+	token, _ := lease.Token()
 	if err := b.Write(2, token); err != nil {
 		t.Fatalf("write of the successor = %v", err)
 	}
@@ -93,10 +88,10 @@ func (b Backend) StoppedHolder(t *testing.T) {
 	if !o.Lost || !o.NotHeld {
 		t.Errorf("the stopped holder finds that its lease says %q and its release %q, want lost and not held", o.Ended, o.Release)
 	}
-	if s := b.Look(t); s.Owner != got.lease.Owner() || got.lease.Err() != nil {
-		t.Errorf("the lock is %q's, and the successor %q says %v", s.Owner, got.lease.Owner(), got.lease.Err())
+	if s := b.Look(t); s.Owner != lease.Owner() || lease.Err() != nil {
+		t.Errorf("the lock is %q's, and the successor %q says %v", s.Owner, lease.Owner(), lease.Err())
 	}
-	b.release(t, got.lease)
+	b.release(t, lease)
 }
 
 // renewed waits until the holder has prolonged its lease by a TTL, and returns
@@ -104,17 +99,15 @@ func (b Backend) StoppedHolder(t *testing.T) {
 func (b Backend) renewed(t *testing.T, h *Holder) time.Time {
 	t.Helper()
 	first := b.heldBy(t, h)
-	look, limit := time.NewTicker(5*time.Millisecond), time.NewTimer(timeout)
-	defer look.Stop()
-	defer limit.Stop()
+	look, limit := time.Tick(5*time.Millisecond), time.After(timeout)
 	for {
 		last := b.heldBy(t, h)
 		if !last.Before(first.Add(b.TTL)) {
 			return last
 		}
 		select {
-		case <-look.C:
-		case <-limit.C:
+		case <-look:
+		case <-limit:
 			t.Fatalf("the lease is not renewed: it ends at %v, at first it was %v", last, first)
 		}
 	}
@@ -130,24 +123,23 @@ func (b Backend) heldBy(t *testing.T, h *Holder) time.Time {
 	return s.Ends
 }
 
-// acquisition is what an Acquire has come to.
-type acquisition struct {
-	lease lock.Lease
-	err   error
-}
-
-// acquire waits for the lock in the background. The lease is not renewed, so
-// that what stands in the backend tells when it was granted.
-func (b Backend) acquire(t *testing.T) <-chan acquisition {
+// acquire waits for the lock in the background, and the returned function for its lease.
+// The lease is not renewed, so that what stands in the backend tells when it was granted.
+func (b Backend) acquire(t *testing.T) func() lock.Lease {
 	ctx, cancel := context.WithTimeout(t.Context(), timeout)
-	result, over := make(chan acquisition, 1), make(chan struct{})
-	t.Cleanup(func() { cancel(); <-over })
-	go func() {
-		defer close(over)
-		lease, err := b.Next.Acquire(ctx, b.Key, lock.WithFixedLease(successorTTL))
-		result <- acquisition{lease, err}
-	}()
-	return result
+	var lease lock.Lease
+	var err error
+	var acquiring sync.WaitGroup
+	acquiring.Go(func() { lease, err = b.Next.Acquire(ctx, b.Key, lock.WithFixedLease(successorTTL)) })
+	t.Cleanup(func() { cancel(); acquiring.Wait() })
+	return func() lock.Lease {
+		t.Helper()
+		acquiring.Wait()
+		if err != nil {
+			t.Fatalf("Acquire = %v", err)
+		}
+		return lease
+	}
 }
 
 func (b Backend) release(t *testing.T, lease lock.Lease) {

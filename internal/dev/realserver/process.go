@@ -28,8 +28,7 @@ type process struct {
 	cmd    *exec.Cmd
 	exited chan struct{} // closed when the process has ended and been waited for
 
-	mu    sync.Mutex
-	lines []string
+	lines []string // the end of its output; read it only once exited is closed
 }
 
 // launch starts cmd and returns once a line of its output contains ready.
@@ -71,12 +70,8 @@ func launch(ctx context.Context, cmd *exec.Cmd, ready string) (*process, error) 
 // follow reads the output to its end, so that the server never blocks on it.
 func (p *process) follow(r io.Reader, ready string, isReady chan<- struct{}) {
 	for lines := bufio.NewScanner(r); lines.Scan(); {
-		p.mu.Lock()
 		p.lines = append(p.lines, lines.Text())
-		if len(p.lines) > keptLines {
-			p.lines = p.lines[1:]
-		}
-		p.mu.Unlock()
+		p.lines = p.lines[max(0, len(p.lines)-keptLines):]
 		if isReady != nil && strings.Contains(lines.Text(), ready) {
 			close(isReady)
 			isReady = nil
@@ -84,11 +79,7 @@ func (p *process) follow(r io.Reader, ready string, isReady chan<- struct{}) {
 	}
 }
 
-func (p *process) output() string {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return strings.Join(p.lines, "\n")
-}
+func (p *process) output() string { return strings.Join(p.lines, "\n") }
 
 // kill ends the process without notice and waits for it.
 func (p *process) kill() {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -80,18 +81,18 @@ func (a *Adapter) name(id, base string) {
 func (a *Adapter) rename(e *trace.Event) {
 	e.Text, e.Reply, e.Fact = a.text(e.Text), a.text(e.Reply), a.fact(e.Fact)
 	if c := e.Command; c != nil {
-		e.Command = &trace.Command{Name: a.text(c.Name), Args: mapped(c.Args, a.text)}
+		e.Command = &trace.Command{Name: a.text(c.Name), Args: slicex.Map(c.Args, a.text)}
 	}
-	e.Changes = mapped(e.Changes, func(c trace.KeyChange) trace.KeyChange {
+	e.Changes = slicex.Map(e.Changes, func(c trace.KeyChange) trace.KeyChange {
 		c.Key, c.Value, c.Fact = a.text(c.Key), a.text(c.Value), a.fact(c.Fact)
 		return c
 	})
-	e.Watches = mapped(e.Watches, func(w trace.WatchChange) trace.WatchChange {
+	e.Watches = slicex.Map(e.Watches, func(w trace.WatchChange) trace.WatchChange {
 		w.Key = a.text(w.Key)
 		return w
 	})
-	e.Sessions = mapped(e.Sessions, func(s trace.SessionChange) trace.SessionChange {
-		s.Holds = mapped(s.Holds, a.text)
+	e.Sessions = slicex.Map(e.Sessions, func(s trace.SessionChange) trace.SessionChange {
+		s.Holds = slicex.Map(s.Holds, a.text)
 		return s
 	})
 }
@@ -116,12 +117,5 @@ func (a *Adapter) fact(f trace.Fact) trace.Fact {
 	if f.ID() == "" {
 		return trace.Literal(a.text(f.String()))
 	}
-	return trace.NewFact(f.ID(), mapped(f.Args(), func(arg trace.Fact) any { return a.fact(arg) })...)
-}
-
-func mapped[T, U any](in []T, f func(T) U) (out []U) {
-	for _, v := range in {
-		out = append(out, f(v))
-	}
-	return out
+	return trace.NewFact(f.ID(), slicex.Map(f.Args(), func(arg trace.Fact) any { return a.fact(arg) })...)
 }
