@@ -4,14 +4,13 @@ import { flipTo } from "./moves.js";
 import { nextAction } from "./route.js";
 import { lastStep, route, runs } from "./runs.js";
 import { showsSource } from "./source.js";
-import { aboutOf, changed, state } from "./state.js";
+import { aboutOf, state, update } from "./state.js";
 import { markup, say, variantName } from "./text.js";
 import { words } from "./words.js";
 
 /** @param {string} id of a part below the player */
 export function reveal(id) {
-  state.presenting = false;
-  changed();
+  update({ presenting: false });
   byId(id).focus({ preventScroll: true });
   byId(id).scrollIntoView();
 }

@@ -5,7 +5,7 @@ import { button, byId, el, fill, set } from "./dom.js";
 import { bindings } from "./keys.js";
 import { go } from "./moves.js";
 import { data, decode, route, runNamed, runs, sameInstant, stepOfEvent } from "./runs.js";
-import { changed, state } from "./state.js";
+import { state, update } from "./state.js";
 import { actorOf, duration, say, titleOf } from "./text.js";
 
 export const hook = {
@@ -45,7 +45,7 @@ export const hook = {
     if (!run || run === state.run) return;
     runs.splice(runs.indexOf(run), 1);
     showVariants();
-    changed();
+    update();
   },
   /**
    * Shows a variant alone, at a step of its trace or else at the current instant.

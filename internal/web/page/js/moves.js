@@ -1,6 +1,6 @@
 // Every way of moving through the runs.
 import { counterpart, laneNames, lastStep, matchingStep, route, runs, runsAfter, sameInstant, stepAt, stopAt } from "./runs.js";
-import { atEnd, changed, state } from "./state.js";
+import { atEnd, state, update } from "./state.js";
 
 /**
  * Shows a step without asking on the way.
@@ -17,7 +17,7 @@ export function go(step, also = {}) {
     state.finished.add(state.run);
     state.playing = false;
   }
-  changed();
+  update();
 }
 
 /**
@@ -83,18 +83,8 @@ export const shownBeside = (run) => (atEnd() ? lastStep(run) : sameInstant(state
 
 export const toggleCompare = () => go(state.step, { compared: state.compared ? undefined : counterpart(state.run) });
 
-export function togglePresent() {
-  state.presenting = !state.presenting;
-  changed();
-}
+export const togglePresent = () => update({ presenting: !state.presenting });
 
-export function toggleBlank() {
-  state.blank = !state.blank;
-  changed();
-}
+export const toggleBlank = () => update({ blank: !state.blank });
 
-export function toggleLanguage() {
-  state.lang = state.lang === "zh" ? "en" : "zh";
-  state.langChosen = true;
-  changed();
-}
+export const toggleLanguage = () => update({ lang: state.lang === "zh" ? "en" : "zh", langChosen: true });

@@ -1,6 +1,6 @@
 import { advance, go, nextStop } from "./moves.js";
 import { stepAt, stopAt } from "./runs.js";
-import { atEnd, changed, state } from "./state.js";
+import { atEnd, state, update } from "./state.js";
 import { markup } from "./text.js";
 
 let playTimer = 0;
@@ -14,7 +14,7 @@ export function togglePlay() {
   if (atEnd() || state.ending) return go(0, { playing: true });
   state.playing = !state.playing;
   if (state.playing) playInstant();
-  else changed();
+  else update();
 }
 
 /** An instant lasts 0.7 s, a stop as long as its text takes to read, and a question until it is answered. */

@@ -1,7 +1,7 @@
 // The lock's file beside the figure, with the line that is running.
 import { byId, el, fill } from "./dom.js";
 import { files, valueAt } from "./runs.js";
-import { changed, state } from "./state.js";
+import { state, update } from "./state.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
@@ -17,10 +17,7 @@ let listedFile;
 export const showsSource = () =>
   !state.ending && !!state.run.source?.length && (state.source ?? (innerWidth >= wideWindow && !state.presenting));
 
-export function toggleSource() {
-  state.source = !showsSource();
-  changed();
-}
+export const toggleSource = () => update({ source: !showsSource() });
 
 /**
  * @param {number} number

@@ -1,6 +1,6 @@
 import { data, lastStep, runs } from "./runs.js";
 
-/** Everything that the reader can change. Call `changed` afterwards. */
+/** Everything that the reader can change. Change it with `update`. */
 export const state = {
   run: runs[0],
   step: 0,
@@ -37,7 +37,11 @@ export const state = {
 
 export const atEnd = () => state.step === lastStep(state.run);
 
-export const changed = () => document.dispatchEvent(new Event("lockstep"));
+/** @param {Partial<typeof state>} changes the page follows them, and any made since the last update */
+export function update(changes = {}) {
+  Object.assign(state, changes);
+  document.dispatchEvent(new Event("lockstep"));
+}
 
 /**
  * Reports whether a run's outcome would give away the answer to a question that is still to come.
