@@ -1,4 +1,4 @@
-// Package slicex adds mapping, filtering, summing and finding to the standard package slices.
+// Package slicex adds mapping, filtering, counting, summing and finding to the standard package slices.
 package slicex
 
 import "slices"
@@ -41,9 +41,29 @@ func Filter[T any](items []T, matches func(T) bool) (out []T) {
 }
 
 // Sum adds up f of each item.
-func Sum[T any](items []T, f func(T) int) (sum int) {
+func Sum[T any, N int | float64](items []T, f func(T) N) (sum N) {
 	for _, item := range items {
 		sum += f(item)
 	}
 	return sum
+}
+
+// Count returns the number of items that match.
+func Count[T any](items []T, matches func(T) bool) (n int) {
+	for _, item := range items {
+		if matches(item) {
+			n++
+		}
+	}
+	return n
+}
+
+// LastIndex returns the index of the last item that matches, or -1.
+func LastIndex[T any](items []T, matches func(T) bool) int {
+	for i, item := range slices.Backward(items) {
+		if matches(item) {
+			return i
+		}
+	}
+	return -1
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
@@ -17,12 +18,7 @@ func Incidents(run *scene.Run, inView []scene.Incident, step int) (major, minor 
 		switch {
 		case repeated && (in.Kind == scene.IncidentRefusal || in.Kind == scene.IncidentRenewal):
 		case in.Kind == scene.IncidentRenewal:
-			count := 0
-			for _, o := range run.Incidents {
-				if alike(o) && o.Step <= step {
-					count++
-				}
-			}
+			count := slicex.Count(run.Incidents, func(o scene.Incident) bool { return alike(o) && o.Step <= step })
 			in.Labels = []i18n.Text{i18n.New("renews", "续约")}
 			if count > 1 {
 				in.Labels = slices.Insert(in.Labels, 0, i18n.Sprintf("renews ×%d", "续约 ×%d", count))

@@ -11,6 +11,7 @@ package layout
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -134,9 +135,7 @@ func (p planner) addHeights() {
 	case p.run.RoleOf(p.run.Home) == trace.RoleStore:
 		heights[trace.RoleStore] = 0.9 // for the name of the lock
 	}
-	for _, lane := range p.run.Lanes {
-		p.Heights = append(p.Heights, heights[lane.Role])
-	}
+	p.Heights = slicex.Map(p.run.Lanes, func(l scene.Lane) float64 { return heights[l.Role] })
 }
 
 func (p planner) addCause() {
@@ -152,12 +151,7 @@ func (p planner) addCause() {
 // Ticks returns the steps whose times an axis should name, the most important first: the start,
 // the failures and the stops.
 func Ticks(run *scene.Run) []int {
-	steps := []int{0}
-	for _, v := range run.Violations {
-		steps = append(steps, v.Step)
-	}
-	for _, s := range run.Stops {
-		steps = append(steps, s.Step)
-	}
-	return steps
+	failures := slicex.Map(run.Violations, func(v scene.Violation) int { return v.Step })
+	stops := slicex.Map(run.Stops, func(s scene.Stop) int { return s.Step })
+	return slices.Concat([]int{0}, failures, stops)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
@@ -105,11 +106,8 @@ func (s Scale) turningPoints() (firstFailure, point int) {
 }
 
 // Times returns the instants on the scale, in order.
-func (s Scale) Times() (times []float64) {
-	for _, step := range s.run.Steps[:s.Last+1] {
-		times = append(times, step.At)
-	}
-	return slices.Compact(times)
+func (s Scale) Times() []float64 {
+	return slices.Compact(slicex.Map(s.run.Steps[:s.Last+1], func(step scene.Step) float64 { return step.At }))
 }
 
 // A unit is the width of a message that takes a millisecond.

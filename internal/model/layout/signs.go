@@ -241,11 +241,5 @@ func (p planner) explainLock() {
 // nameOf returns a form of a lane's name that is short enough for a label, if it has one.
 func (p planner) nameOf(lane int) i18n.Text {
 	const longest = 14 // characters
-	name := p.run.Lanes[lane].Name
-	for _, form := range p.run.Lanes[lane].Short {
-		if utf8.RuneCountInString(name.En) > longest {
-			name = form
-		}
-	}
-	return name
+	return p.run.Lanes[lane].NameThat(func(name i18n.Text) bool { return utf8.RuneCountInString(name.En) <= longest })
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -52,10 +53,12 @@ type builder struct {
 
 func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, error) {
 	b := &builder{
-		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed},
+		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed, history: newHistory(tl)},
 		recording: rec, timeline: tl, world: tl.Header.Start(), clients: ClientsOf(tl), changed: true,
 		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{}, latency: fastestMessage(tl), renewals: map[string]renewal{},
+		requests: requests{byMessage: map[int]*exchange{}, latest: map[string]*exchange{}},
+		tracker:  tracker{sides: map[string]int{}, queued: map[string]bool{}, written: map[string]*trace.Event{}},
 	}
 	b.addLanes()
 	b.startHeadlines()
@@ -145,11 +148,8 @@ func (b *builder) addStep(e *trace.Event) {
 func (b *builder) followBroken() {
 	var shown []int
 	for _, broken := range slices.Backward(b.timeline.BrokenAt(b.world.Step)) {
-		for i, v := range slices.Backward(b.Violations) {
-			if v.Invariant == broken.Invariant {
-				shown = append(shown, i)
-				break
-			}
+		if i := slicex.LastIndex(b.Violations, func(v Violation) bool { return v.Invariant == broken.Invariant }); i >= 0 {
+			shown = append(shown, i)
 		}
 	}
 	b.Broken.Set(b.step, shown)
@@ -157,12 +157,9 @@ func (b *builder) followBroken() {
 
 func (b *builder) addStops() {
 	for _, event := range b.timeline.Stops {
-		stop := Stop{Step: b.StepOf(event)}
-		for _, m := range b.timeline.MarksOn(event) {
-			stop.Marks = append(stop.Marks, m.Name)
-		}
 		if event > 0 {
-			b.Stops = append(b.Stops, stop)
+			marks := slicex.Map(b.timeline.MarksOn(event), func(m trace.Mark) string { return m.Name })
+			b.Stops = append(b.Stops, Stop{b.StepOf(event), marks})
 		}
 	}
 }

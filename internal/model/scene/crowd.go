@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -27,18 +28,8 @@ type Crowd struct {
 }
 
 func (b *builder) followCrowd() {
-	waiting, woken, wrong := 0, 0, 0
-	for _, actor := range b.members {
-		if b.now.Waits(actor) {
-			waiting++
-		}
-		if b.now.woken(actor) {
-			woken++
-		}
-		if b.timeline.State(b.world.Step, actor).Holder.Contradicts() {
-			wrong++
-		}
-	}
+	waiting, woken := slicex.Count(b.members, b.now.Waits), slicex.Count(b.members, b.now.woken)
+	wrong := slicex.Count(b.members, func(actor int) bool { return b.timeline.State(b.world.Step, actor).Holder.Contradicts() })
 	b.Crowd.Waiting.Set(b.step, waiting)
 	b.Crowd.Woken.Set(b.step, woken)
 	b.Crowd.Wrong.Set(b.step, wrong)
@@ -49,12 +40,7 @@ func (b *builder) followCrowd() {
 // crowdName names a crowd by its first and last member, unless other clients lie between them.
 func crowdName(actors []trace.Actor, crowd []int) i18n.Text {
 	first, last := actors[crowd[0]].Name, actors[crowd[len(crowd)-1]].Name
-	clients := 0
-	for _, a := range actors[crowd[0] : crowd[len(crowd)-1]+1] {
-		if a.Role == trace.RoleClient {
-			clients++
-		}
-	}
+	clients := slicex.Count(actors[crowd[0]:crowd[len(crowd)-1]+1], func(a trace.Actor) bool { return a.Role == trace.RoleClient })
 	if clients > len(crowd) || timeline.Group(first) != timeline.Group(last) {
 		return i18n.Sprintf("%d others", "其他 %d 个", len(crowd))
 	}

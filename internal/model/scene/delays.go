@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -47,17 +48,11 @@ func (b *builder) addDelays() {
 		}
 		labels := delayLabels(e, b.timeline.Trace.Event(arrival.Event).Write)
 		b.Delays = append(b.Delays, Delay{i, i + s.Flight, s.Lane, s.Peer, labels})
-		at := slices.IndexFunc(b.Incidents, func(in Incident) bool { return in.Step > i })
-		if at < 0 {
-			at = len(b.Incidents)
-		}
+		at := len(upTo(b.Incidents, i, func(in Incident) int { return in.Step }))
 		b.Incidents = slices.Insert(b.Incidents, at, Incident{i, s.Lane, IncidentDelay, ToneFault, labels, s.Peer})
 		if lane := &b.Lanes[s.Lane]; lane.Verb.At(i).En == "write" { // the arrow shows when it wrote
-			for j, c := range slices.Backward(lane.Doing) {
-				if c.Step <= i {
-					lane.Doing[j].Value = i18n.Text{}
-					break
-				}
+			if j := slicex.LastIndex(lane.Doing, func(c timeline.Change[i18n.Text]) bool { return c.Step <= i }); j >= 0 {
+				lane.Doing[j].Value = i18n.Text{}
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -91,7 +92,7 @@ func EndingOf(route []Played) Ending {
 	focus := pair[0].Recording.Focus
 	kinds := []string{cmp.Or(focus.Ending, focus.Headline)}
 	for _, by := range endingsByRule {
-		if slices.ContainsFunc(pair, func(p *played) bool { return len(p.broken(0, p.Len(), by.rule)) > 0 }) {
+		if slices.ContainsFunc(pair, func(p *played) bool { return p.breaks(by.rule) }) {
 			kinds = append(kinds, by.kind)
 		}
 	}
@@ -130,15 +131,14 @@ func pairOf(route []Played) (pair []*played) {
 		first = 0
 	}
 	chosen := slices.Compact([]int{first, last})
-	var named []int
-	for _, name := range route[0].Recording.Focus.Pair {
-		named = append(named, slices.IndexFunc(route, func(p Played) bool { return p.Name == name }))
-	}
+	named := slicex.Map(route[0].Recording.Focus.Pair, func(name string) int {
+		return slices.IndexFunc(route, func(p Played) bool { return p.Name == name })
+	})
 	if len(named) == 2 && !slices.Contains(named, -1) {
 		chosen = named
 	}
 	for _, i := range chosen {
-		pair = append(pair, &played{Played: route[i], history: newHistory(route[i].Recording.Trace)})
+		pair = append(pair, &played{Played: route[i], history: route[i].Run.history})
 	}
 	for i, p := range pair {
 		if other := pair[len(pair)-1-i]; other != p && goesWrong(other.Played) {
@@ -191,10 +191,7 @@ func textOf(w catalog.Translations) i18n.Text {
 }
 
 func comparison(table *catalog.Table) *Table {
-	t := &Table{}
-	for _, column := range table.Columns {
-		t.Columns = append(t.Columns, textOf(column))
-	}
+	t := &Table{Columns: slicex.Map(table.Columns, textOf)}
 	for _, row := range table.Rows {
 		cells := make([]Chip, len(row))
 		for i, c := range row {

@@ -33,7 +33,7 @@ func (p *played) lastAnswer() int {
 func (p *played) counterStep(rules ...string) int {
 	if p.wrong != nil {
 		if v, ok := p.wrong.firstBroken(rules...); ok {
-			return p.StepBefore(v.At)
+			return p.Trace.StepBefore(v.At)
 		}
 	}
 	return p.lastAnswer()
@@ -96,7 +96,7 @@ func (p *played) victim() verdict {
 			break
 		}
 	}
-	if answer := p.lastAnswer(); answer > v.step && p.at(answer) < p.at(v.step)*3/2 { // the consequence, if it follows soon
+	if answer := p.lastAnswer(); answer > v.step && p.At(answer) < p.At(v.step)*3/2 { // the consequence, if it follows soon
 		v.step = answer
 	}
 	if !slices.ContainsFunc(p.grants, func(g grant) bool { return g.Actor == p.about }) {
@@ -107,7 +107,7 @@ func (p *played) victim() verdict {
 
 func (p *played) permit() verdict {
 	for step := 1; step <= p.Len(); step++ {
-		crash := p.Event(step)
+		crash := p.Trace.Event(step)
 		if crash.State != trace.StateCrashed || !slices.ContainsFunc(p.grantsUpTo(step), func(g grant) bool { return g.Actor == crash.Actor }) {
 			continue
 		}
@@ -117,7 +117,7 @@ func (p *played) permit() verdict {
 			return v
 		}
 		for v.step = step; v.step <= p.Len(); v.step++ {
-			if e := p.Event(v.step); len(e.Holdings) > 0 && e.Holdings[0].Count == 0 && !slices.Contains(e.Holdings[0].Owners, crash.Actor) {
+			if e := p.Trace.Event(v.step); len(e.Holdings) > 0 && e.Holdings[0].Count == 0 && !slices.Contains(e.Holdings[0].Owners, crash.Actor) {
 				v.value, v.step = clipf("yes, %s after the crash", "会，在崩溃后 %s", span(e.At-crash.At)), max(v.step, p.lastAnswer())
 				return v
 			}

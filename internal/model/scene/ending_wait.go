@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 func (p *played) granted() verdict {
@@ -15,7 +16,7 @@ func (p *played) granted() verdict {
 	i := slices.IndexFunc(p.grants, func(g grant) bool { return g.Actor == p.about })
 	if i >= 0 {
 		v.step = p.grants[i].step
-		v.value = clipf("at %s", "在 %s", span(p.at(v.step)))
+		v.value = clipf("at %s", "在 %s", span(p.At(v.step)))
 	}
 	if v.wrong = len(p.broken(0, v.step, waitRules...)) > 0; i < 0 && !v.wrong {
 		v.value, v.open = i18n.New("not in this run", "这次运行中没有拿到"), true
@@ -69,7 +70,7 @@ func (p *played) attempt() verdict {
 }
 
 func (p *played) requests() verdict {
-	_, wrong := p.firstBroken(waitRules...)
+	wrong := p.breaks(waitRules...)
 	return verdict{ask: i18n.New("How many requests does the run take?", "一共发出多少请求？"), value: number(p.Run.Requests), wrong: wrong, step: p.Len()}
 }
 
@@ -78,17 +79,11 @@ func (p *played) woken() verdict {
 	if largest == nil {
 		return verdict{}
 	}
-	v := verdict{ask: wokenAsk, step: largest[len(largest)-1]}
-	waiting := 0
-	for _, d := range p.actions {
-		if d.asksForLock() && d.from < v.step && !d.endedBy(largest[0]) {
-			waiting++
-		}
-	}
+	v := verdict{ask: wokenAsk, wrong: p.breaks("no-herd"), step: largest[len(largest)-1]}
+	waiting := slicex.Count(p.actions, func(d deed) bool { return d.asksForLock() && d.from < v.step && !d.endedBy(largest[0]) })
 	if v.value = clipf("%d of %d waiters", "%d 个（共 %d 个在等）", len(largest), max(waiting, len(largest))); len(p.wakes) > len(largest) {
 		v.note = clipf("%d in all", "累计 %d 次", len(p.wakes))
 	}
-	_, v.wrong = p.firstBroken("no-herd")
 	return v
 }
 
@@ -96,7 +91,7 @@ func (p *played) order() verdict {
 	if len(p.grants) == 0 {
 		return verdict{}
 	}
-	_, wrong := p.firstBroken("fifo")
+	wrong := p.breaks("fifo")
 	first := p.grants[:min(len(p.grants), maxServed)]
 	v := verdict{ask: i18n.New("In which order is the lock granted?", "按什么顺序拿到锁？"), value: served(first), wrong: wrong, step: first[len(first)-1].step}
 	if len(p.grants) > len(first) {

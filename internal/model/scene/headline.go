@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -83,24 +84,16 @@ var headlineKinds = map[string]func(*builder) Headline{
 // headliner holds what the headlines of a run need besides the world.
 type headliner struct {
 	*history
-	kind, about  string
-	ownerChanges []int                 // steps
-	questions    []int                 // the steps that they are about
-	refused      []trace.SessionChange // see [builder.noteRefusedWait]
+	kind, about string
+	questions   []int                 // the steps that they are about
+	refused     []trace.SessionChange // see [builder.noteRefusedWait]
 }
 
 // startHeadlines is called before the first event.
 func (b *builder) startHeadlines() {
-	h := headliner{history: newHistory(b.timeline.Trace)}
+	h := headliner{history: b.history}
 	h.kind, h.about, _ = strings.Cut(headlineKind(b.recording.Focus, h.history), ":")
-	for step := 1; step <= h.Len(); step++ {
-		if len(b.timeline.OwnerChanges(step)) > 0 {
-			h.ownerChanges = append(h.ownerChanges, step)
-		}
-	}
-	for _, q := range catalog.TextIn(b.recording, i18n.English).Predictions {
-		h.questions = append(h.questions, q.Event)
-	}
+	h.questions = slicex.Map(catalog.TextIn(b.recording, i18n.English).Predictions, func(q catalog.Prediction) int { return q.Event })
 	b.headliner = h
 }
 

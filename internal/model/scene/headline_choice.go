@@ -11,10 +11,10 @@ const fewChecks = 6
 
 // headlineKind returns the lesson's kind of headline, or else the one that fits what the run checks.
 func headlineKind(focus catalog.Focus, h *history) string {
-	checks := h.Header().Checks
+	checks := h.Header.Checks
 	checked := func(rule string) bool { return slices.Contains(checks, rule) }
 	about := func(rule string) bool {
-		return checked(rule) && (len(checks) <= fewChecks || len(h.broken(0, h.Len(), rule)) > 0)
+		return checked(rule) && (len(checks) <= fewChecks || h.breaks(rule))
 	}
 	switch {
 	case focus.Headline != "":
@@ -35,7 +35,7 @@ func headlineKind(focus catalog.Focus, h *history) string {
 		return "circle"
 	case about("fifo"):
 		return "order"
-	case (about("no-long-wait") || about("no-forgotten-waiter")) && len(h.broken(0, h.Len(), "mutual-exclusion", "no-stale-write")) == 0:
+	case (about("no-long-wait") || about("no-forgotten-waiter")) && !h.breaks("mutual-exclusion", "no-stale-write"):
 		return "wait"
 	case checked("no-stale-write") && slices.ContainsFunc(h.writes, func(w write) bool { return w.checked }):
 		return "tokens"

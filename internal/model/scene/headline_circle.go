@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -133,9 +134,6 @@ func waitsFor(sessions []trace.SessionChange, s *trace.SessionChange, target str
 }
 
 // findSession returns the zero value for an unknown session.
-func findSession(sessions []trace.SessionChange, store, name string) (s trace.SessionChange) {
-	if i := slices.IndexFunc(sessions, func(s trace.SessionChange) bool { return s.Store == store && s.Name == name }); i >= 0 {
-		return sessions[i]
-	}
-	return s
+func findSession(sessions []trace.SessionChange, store, name string) trace.SessionChange {
+	return slicex.Find(sessions, func(s trace.SessionChange) bool { return s.Store == store && s.Name == name })
 }

@@ -5,13 +5,15 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // history lists what happens in a whole run, for headlines and endings. All lists are in the
 // order of their steps, which are those of the trace.
 type history struct {
-	*trace.Trace
+	*timeline.Timeline
 	violations []trace.StepViolation
 	grants     []grant
 	writes     []write
@@ -63,12 +65,14 @@ func (d *deed) waits() bool {
 	return d.outcome != "skipped" && !slices.Contains([]string{"work", "release", "renew", "close", "exit", "crash"}, d.Verb)
 }
 
-func newHistory(tr *trace.Trace) *history {
-	h := &history{Trace: tr, violations: tr.Violations(), byClient: map[string][]int{}, initial: map[string]string{}, changes: map[string][]change{}}
-	h.owners = map[string]map[string]string{}
+func newHistory(tl *timeline.Timeline) *history {
+	h := &history{
+		Timeline: tl, violations: tl.Trace.Violations(), byClient: map[string][]int{},
+		initial: map[string]string{}, changes: map[string][]change{}, owners: map[string]map[string]string{},
+	}
 	held := map[[2]string]string{} // grants by client and lock
-	for step := 1; step <= tr.Len(); step++ {
-		e := tr.Event(step)
+	for step := 1; step <= tl.Len(); step++ {
+		e := tl.Trace.Event(step)
 		for _, b := range e.Beliefs {
 			key := [2]string{b.Actor, b.Lock}
 			if owner, holds := held[key]; !b.Holds {
@@ -146,20 +150,18 @@ func (h *history) latest(client string, step int, matches func(*deed) bool) *dee
 
 // first returns the run's first action with one of the verbs, or nil.
 func (h *history) first(verbs ...string) *deed {
-	if i := slices.IndexFunc(h.actions, func(d deed) bool { return slices.Contains(verbs, d.Verb) }); i >= 0 {
-		return &h.actions[i]
-	}
-	return nil
+	return slicex.FindPointer(h.actions, func(d *deed) bool { return slices.Contains(verbs, d.Verb) })
 }
 
 // broken returns the violations of some rules from one step to another, both included.
-func (h *history) broken(from, to int, rules ...string) (found []trace.StepViolation) {
-	for _, v := range upTo(h.violations, to, func(v trace.StepViolation) int { return v.Step }) {
-		if v.Step >= from && slices.Contains(rules, v.Invariant) {
-			found = append(found, v)
-		}
-	}
-	return found
+func (h *history) broken(from, to int, rules ...string) []trace.StepViolation {
+	past := upTo(h.violations, to, func(v trace.StepViolation) int { return v.Step })
+	return slicex.Filter(past, func(v trace.StepViolation) bool { return v.Step >= from && slices.Contains(rules, v.Invariant) })
+}
+
+// breaks reports whether the run ever breaks one of the rules.
+func (h *history) breaks(rules ...string) bool {
+	return slices.ContainsFunc(h.violations, func(v trace.StepViolation) bool { return slices.Contains(rules, v.Invariant) })
 }
 
 func (h *history) grantsUpTo(step int) []grant {
@@ -168,14 +170,6 @@ func (h *history) grantsUpTo(step int) []grant {
 
 func (h *history) changesUpTo(key string, step int) []change {
 	return upTo(h.changes[key], step, func(c change) int { return c.step })
-}
-
-// at returns the time of a step.
-func (h *history) at(step int) int64 {
-	if step == 0 {
-		return 0
-	}
-	return h.Event(step).At
 }
 
 // upTo returns the items that are not after a step.

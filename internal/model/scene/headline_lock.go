@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -104,8 +105,7 @@ func (b *builder) showMisuse(h *Headline, believers, owners []string) {
 // stuck reports whether a rule has found the lock abandoned, and no owner has changed since.
 func (b *builder) stuck() bool {
 	found := b.headliner.broken(0, b.world.Step, "eventual-release", "no-orphan", "nothing-left-behind")
-	changes := upTo(b.headliner.ownerChanges, b.world.Step, itself)
-	return len(found) > 0 && (len(changes) == 0 || changes[len(changes)-1] <= found[len(found)-1].Step)
+	return len(found) > 0 && b.tracker.ownerChanged <= found[len(found)-1].Step
 }
 
 // compare completes the store's side and returns the sign, assuming that no client is mistaken.
@@ -130,10 +130,7 @@ func (b *builder) compare(believers []string, tally *timeline.Tally, truth *Side
 		}
 		return SignAgree
 	case len(tally.Owners) == 0 && len(tally.Votes) > 0:
-		var votes []i18n.Text
-		for _, v := range tally.Votes {
-			votes = append(votes, clipf("%s has %d", "%s 占 %d 台", v.Owner, v.Servers))
-		}
+		votes := slicex.Map(tally.Votes, func(v trace.Vote) i18n.Text { return clipf("%s has %d", "%s 占 %d 台", v.Owner, v.Servers) })
 		truth.Note = clipf("%s of %d", "%s，共 %d 台", some(votes), tally.Of)
 		if undecided(&tally.Tally) {
 			truth.Value, truth.Note = Plain("—"), clipf("%s; %d down", "%s，%d 台宕机", truth.Note, tally.Down)

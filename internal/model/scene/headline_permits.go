@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // maxChips is the number of permits that a headline shows one by one.
@@ -26,10 +28,7 @@ func (b *builder) permitsHeadline() Headline {
 	for len(held.Chips) < permits {
 		held.Chips = append(held.Chips, Chip{ToneQuiet, i18n.New("free", "空闲")})
 	}
-	var texts []i18n.Text
-	for _, c := range held.Chips {
-		texts = append(texts, c.Text)
-	}
+	texts := slicex.Map(held.Chips, func(c Chip) i18n.Text { return c.Text })
 	if held.Value = some(texts); len(held.Chips) > maxChips {
 		held.Chips = nil
 	}
@@ -60,12 +59,7 @@ func (b *builder) permitHolders() (alive, dead []string) {
 
 // countHeadline serves a latch.
 func (b *builder) countHeadline() Headline {
-	waiting := 0
-	for i := range b.world.Actors {
-		if a := &b.world.Actors[i]; a.Performs("await") || a.Asks != "" {
-			waiting++
-		}
-	}
+	waiting := slicex.Count(b.world.Actors, func(a trace.ActorView) bool { return a.Performs("await") || a.Asks != "" })
 	return Headline{Ask: i18n.New("How many wait, and what is the count?", "几个在等待，计数是多少？"), Sides: []Side{
 		{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: number(waiting)},
 		{Tone: ToneTruth, Label: i18n.New("the count is", "计数"), Brief: i18n.New("count", "计数"), Value: number(b.timeline.Tally(b.world.Step).Count)},

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -15,7 +16,7 @@ func (h *history) burst(step int) []int {
 	if len(wakes) == 0 {
 		return nil
 	}
-	earlier := upTo(wakes, h.StepBefore(h.at(wakes[len(wakes)-1])-1), itself)
+	earlier := upTo(wakes, h.Trace.StepBefore(h.At(wakes[len(wakes)-1])-1), itself)
 	return wakes[len(earlier):]
 }
 
@@ -59,15 +60,12 @@ const maxServed = 6
 
 // served lists the clients of the last few grants in order.
 func served(grants []grant) i18n.Text {
-	var items []i18n.Text
-	if len(grants) > maxServed {
-		items, grants = []i18n.Text{Plain("…")}, grants[len(grants)-maxServed:]
-	}
-	for _, g := range grants {
-		items = append(items, Plain(g.Actor))
-	}
-	if len(items) == 0 {
+	if len(grants) == 0 {
 		return who(nil)
+	}
+	items := slicex.Map(grants[max(len(grants)-maxServed, 0):], func(g grant) i18n.Text { return Plain(g.Actor) })
+	if len(grants) > maxServed {
+		items = slices.Insert(items, 0, Plain("…"))
 	}
 	return i18n.Join(Plain(", "), items...)
 }
@@ -93,7 +91,7 @@ type idleness struct{ from, to int } // to is 0 while it lasts
 
 func (h *history) addIdleness(e *trace.Event) {
 	for _, t := range e.Truths {
-		if t.Lock != h.Header().Lock {
+		if t.Lock != h.Header.Lock {
 			continue
 		}
 		waited := slices.ContainsFunc(h.actions, func(d deed) bool { return d.to == 0 && d.Verb == "acquire" && d.client != t.Owner })
@@ -118,7 +116,7 @@ func (b *builder) costHeadline() Headline {
 		if last.to == 0 || last.to > step {
 			last.to, idle.Label = step, i18n.New("the lock has been idle for", "锁已空闲")
 		}
-		idle.Tone, idle.Value = ToneTruth, span(past.at(last.to)-past.at(last.from))
+		idle.Tone, idle.Value = ToneTruth, span(past.At(last.to)-past.At(last.from))
 		if len(past.broken(last.from, last.to, "no-forgotten-waiter")) > 0 {
 			idle.Tone = ToneWrong
 		}

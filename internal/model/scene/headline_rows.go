@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -15,11 +16,11 @@ const maxSides = 4
 func (b *builder) rowsHeadline() Headline {
 	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
 	sessions := b.now.sessions
-	circle := slices.DeleteFunc(slices.Clone(sessions), func(s trace.SessionChange) bool { return len(s.Holds) == 0 || !waitsFor(sessions, &s, s.Name) })
+	circle := slicex.Filter(sessions, func(s trace.SessionChange) bool { return len(s.Holds) > 0 && waitsFor(sessions, &s, s.Name) })
 	if len(circle) > 0 {
 		sessions, h.Ask, h.Sign, h.Tone = circle, circleAsk, SignDeadlock, ToneWrong
 	}
-	crowded := len(slices.DeleteFunc(slices.Clone(sessions), func(s trace.SessionChange) bool { return len(s.Holds) == 0 })) > 2
+	crowded := slicex.Count(sessions, func(s trace.SessionChange) bool { return len(s.Holds) > 0 }) > 2
 	var holders, waiters []string
 	var wanted []i18n.Text
 	for _, s := range sessions {

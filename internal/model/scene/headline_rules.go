@@ -58,7 +58,7 @@ func blame(v trace.StepViolation, en, zh string, arguments ...int) i18n.Text {
 // withBrokenRules keeps a headline from saying that all is well in an instant that breaks a
 // rule. From the step that breaks it, a headline that does not show the damage names it.
 func (b *builder) withBrokenRules(h Headline) Headline {
-	violations := upTo(b.headliner.violations, min(b.headliner.StepBefore(b.world.At), b.horizon()), func(v trace.StepViolation) int { return v.Step })
+	violations := upTo(b.headliner.violations, min(b.headliner.Trace.StepBefore(b.world.At), b.horizon()), func(v trace.StepViolation) int { return v.Step })
 	if len(violations) == 0 || violations[len(violations)-1].At != b.world.At {
 		return h
 	}

@@ -39,7 +39,7 @@ func (h *history) jobRuns(step int) (n, since int) {
 		return h.copies("ledger", step)
 	}
 	for _, d := range h.actions {
-		if d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step) && d.from <= step+1 && h.at(d.from) <= h.at(step) { // it starts with the grant
+		if d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step) && d.from <= step+1 && h.At(d.from) <= h.At(step) { // it starts with the grant
 			n, since = n+1, d.from
 		}
 	}

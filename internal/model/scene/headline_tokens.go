@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -24,18 +25,13 @@ func (h *history) addWrite(e *trace.Event) {
 	if e.Write == nil {
 		return
 	}
-	w := write{Write: *e.Write, step: e.Step, client: e.Peer, grant: None, before: lastAccepted(h.writes, e.Write.Name)}
+	w := write{Write: *e.Write, step: e.Step, client: e.Peer, before: lastAccepted(h.writes, e.Write.Name)}
 	w.checked = slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Seen > 0 })
-	for i, g := range slices.Backward(h.grants) {
-		if w.Grant != "" && g.Owner == w.Grant {
-			w.grant = i
-			break
-		}
-	}
+	w.grant = slicex.LastIndex(h.grants, func(g grant) bool { return w.Grant != "" && g.Owner == w.Grant })
 	if w.before != None {
 		before := &h.writes[w.before]
 		w.late = w.grant != None && w.grant < before.grant && !h.grants[w.grant].Shared
-		if w.Accepted && slices.Contains(h.Header().Checks, "no-stale-write") {
+		if w.Accepted && slices.Contains(h.Header.Checks, "no-stale-write") {
 			w.late = slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == "no-stale-write" })
 		}
 	}
@@ -44,12 +40,7 @@ func (h *history) addWrite(e *trace.Event) {
 
 // lastAccepted returns the index of the last write that changed a resource, or None.
 func lastAccepted(writes []write, name string) int {
-	for i, w := range slices.Backward(writes) {
-		if w.Accepted && w.Name == name {
-			return i
-		}
-	}
-	return None
+	return slicex.LastIndex(writes, func(w write) bool { return w.Accepted && w.Name == name })
 }
 
 func (h *history) writesUpTo(step int) []write {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -43,10 +44,8 @@ func (b *builder) votesHeadline() Headline {
 		{Tone: ToneTruth, Label: i18n.New("servers up", "在线的服务器"), Brief: i18n.New("up", "在线"), Value: clipf("%d of %d", "%d/%d", tally.Of-tally.Down, tally.Of)},
 		{Tone: ToneTruth, Label: i18n.New("needed", "需要"), Value: number(tally.Quorum())},
 	}}
-	for _, d := range slices.Backward(upTo(past.actions, step, func(d deed) int { return d.from })) {
-		if !d.asksForLock() {
-			continue
-		}
+	if i := slicex.LastIndex(past.actions, func(d deed) bool { return d.from <= step && d.asksForLock() }); i >= 0 {
+		d := &past.actions[i]
 		votes := min(len(upTo(d.votes, step, itself)), tally.Of)
 		refused := d.endedBy(step) && d.outcome != "ok"
 		if b.world.Gone(d.client) || votes >= tally.Quorum() && !refused && !slices.Contains(tally.Owners, d.client) {
@@ -60,7 +59,6 @@ func (b *builder) votesHeadline() Headline {
 			value, tone := d.result()
 			h.Sides = append(h.Sides, Side{Tone: tone, Label: i18n.New("the lock is", "加锁"), Brief: i18n.New("lock", "加锁"), Value: value})
 		}
-		break
 	}
 	return h
 }

@@ -12,7 +12,7 @@ var waitRules = []string{"no-long-wait", "no-forgotten-waiter", "eventual-releas
 
 // length returns how long an action has taken after a step.
 func (h *history) length(d *deed, step int) int64 {
-	return h.at(d.reached(step)) - h.at(d.from)
+	return h.At(d.reached(step)) - h.At(d.from)
 }
 
 // keptWaiting reports whether a rule about waiting has broken during an action.

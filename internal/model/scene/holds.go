@@ -9,24 +9,12 @@ import (
 
 // nameHolds fills [Lane.Holds] from the finished lines.
 func (b *builder) nameHolds() {
-	var locks [][]strand // in the order of their first lines
-	for strands := range maps.Values(b.strands) {
-		if len(strands) > 0 {
-			locks = append(locks, strands)
-		}
-	}
+	locks := slices.DeleteFunc(slices.Collect(maps.Values(b.strands)), func(s []strand) bool { return len(s) == 0 })
 	if len(locks) < 2 {
 		return
 	}
-	slices.SortFunc(locks, func(x, y []strand) int { return x[0].line - y[0].line })
-	var steps []int
-	for _, line := range b.Lines {
-		for _, change := range line.Lane {
-			steps = append(steps, change.Step)
-		}
-	}
-	slices.Sort(steps)
-	for _, step := range slices.Compact(steps) {
+	slices.SortFunc(locks, func(x, y []strand) int { return x[0].line - y[0].line }) // by their first lines
+	for step := range b.Steps {
 		for lane := range b.Lanes {
 			var names []i18n.Text
 			for _, strands := range locks {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -126,8 +125,7 @@ func (b *builder) sparesOwner(e *trace.Event) bool {
 
 // askedAbout reports whether a question is about the request that e executes.
 func (b *builder) askedAbout(e *trace.Event) bool {
-	questions := catalog.TextIn(b.recording, i18n.English).Predictions
-	return slices.ContainsFunc(questions, func(q catalog.Prediction) bool { return q.Event == e.Step })
+	return slices.Contains(b.headliner.questions, e.Step)
 }
 
 func (b *builder) addFault(e *trace.Event, lane int) {
@@ -207,13 +205,6 @@ func (b *builder) addBeliefIncidents(e *trace.Event) {
 
 // usesTokens reports whether tokens matter in the run: a write brings one, or their order breaks.
 func (b *builder) usesTokens() bool {
-	if b.tracker.tokens == nil {
-		used := slices.Contains(b.timeline.Trace.Broken(), "tokens-grow")
-		for step := 1; step <= b.timeline.Len() && !used; step++ {
-			w := b.timeline.Trace.Event(step).Write
-			used = w != nil && w.Token > 0
-		}
-		b.tracker.tokens = &used
-	}
-	return *b.tracker.tokens
+	h := b.history
+	return slices.ContainsFunc(h.writes, func(w write) bool { return w.Token > 0 }) || h.breaks("tokens-grow")
 }

@@ -6,17 +6,26 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // shortNameLengths are the lengths of [Lane.Short], in characters without the ellipses.
 var shortNameLengths = []int{16, 12, 9, 6, 4}
 
+// NameThat returns the longest form of the lane's name that fits, or else the shortest.
+func (l *Lane) NameThat(fits func(i18n.Text) bool) i18n.Text {
+	name := l.Name
+	for _, form := range l.Short {
+		if !fits(name) {
+			name = form
+		}
+	}
+	return name
+}
+
 // shortenNames gives each long name its shorter forms.
 func (b *builder) shortenNames() {
-	var names []string
-	for _, lane := range b.Lanes {
-		names = append(names, lane.Name.En)
-	}
+	names := slicex.Map(b.Lanes, func(l Lane) string { return l.Name.En })
 	for i, lane := range b.Lanes {
 		if lane.Name.En != lane.Name.Zh {
 			continue // a word of ours, such as "sentinels"

@@ -12,11 +12,12 @@ import (
 // Request is the message that a step belongs to, as far as it has come. A request that goes
 // to several servers at once counts as one.
 type Request struct {
-	From, To i18n.Text // such as "B" and "n1–n5"
-	Text     i18n.Text // in full
-	Reply    i18n.Text // of several servers, the replies in their order; empty while OnItsWay
-	Tone     string    // of the reply: ToneTruth, ToneGood, ToneWrong or ToneFault
-	OnItsWay bool
+	From     i18n.Text `json:"from"`           // such as "B"
+	To       i18n.Text `json:"to"`             // such as "n1–n5"
+	Text     i18n.Text `json:"text"`           // in full
+	Reply    i18n.Text `json:"reply,omitzero"` // of several servers, the replies in their order; empty while OnItsWay
+	Tone     string    `json:"tone,omitempty"` // of the reply: ToneTruth, ToneGood, ToneWrong or ToneFault
+	OnItsWay bool      `json:"-"`
 }
 
 // requests follows the exchanges of a run.
@@ -36,9 +37,6 @@ type exchange struct {
 // noteRequest adds an event to its exchange.
 func (b *builder) noteRequest(e *trace.Event) {
 	r := &b.requests
-	if r.byMessage == nil {
-		*r = requests{map[int]*exchange{}, map[string]*exchange{}}
-	}
 	switch x := r.byMessage[e.Msg]; {
 	case e.Kind == trace.KindCall:
 		delete(r.latest, e.Actor)

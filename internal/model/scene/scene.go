@@ -35,6 +35,8 @@ type Run struct {
 	Subject    timeline.Subject     `json:"-"`
 	Requests   int                  `json:"-"` // sent to stores
 	Changed    bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
+
+	history *history // for its ending
 }
 
 // None stands for a missing lane.

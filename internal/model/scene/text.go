@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -76,9 +77,5 @@ func who(names []string) i18n.Text {
 	if len(names) == 0 {
 		return i18n.New("nobody", "无人")
 	}
-	items := make([]i18n.Text, len(names))
-	for i, name := range names {
-		items[i] = Plain(name)
-	}
-	return some(items)
+	return some(slicex.Map(names, Plain))
 }

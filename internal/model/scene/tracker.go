@@ -1,20 +1,24 @@
 package scene
 
-import "github.com/lockstep-sim/lockstep/sim/trace"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
 
 // tracker remembers facts about actors that the world does not keep. All maps are by name.
 type tracker struct {
+	ownerChanged int // the step of the latest change of an owner, or 0
+
 	sides   map[string]int          // see [Lane.Side]
 	queued  map[string]bool         // the client's current attempt has changed a key
 	written map[string]*trace.Event // the latest event that changed a key of a store or resource
-	tokens  *bool                   // cache of usesTokens
 }
 
 // track sees every event, and the world before it.
 func (b *builder) track(e *trace.Event) {
 	t := &b.tracker
-	if t.sides == nil {
-		*t = tracker{sides: map[string]int{}, queued: map[string]bool{}, written: map[string]*trace.Event{}}
+	if len(b.timeline.OwnerChanges(e.Step)) > 0 {
+		t.ownerChanged = e.Step
 	}
 	for _, c := range e.Changes {
 		t.written[c.Store] = e
@@ -36,12 +40,9 @@ func (b *builder) track(e *trace.Event) {
 }
 
 // names returns the items of a list, or the only one.
-func names(list trace.Fact) (items []string) {
+func names(list trace.Fact) []string {
 	if list.ID() == "" {
 		return []string{list.String()}
 	}
-	for _, item := range list.Args() {
-		items = append(items, item.String())
-	}
-	return items
+	return slicex.Map(list.Args(), trace.Fact.String)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -38,11 +39,10 @@ var statements = []statement{
 // statementOf returns the statement that a message belongs to. It returns nil unless the run is
 // about likes, whose point is the order of the statements and not their SQL.
 func (b *builder) statementOf(e *trace.Event) *statement {
-	i := slices.IndexFunc(statements, func(s statement) bool { return strings.HasPrefix(e.Text, s.prefix) })
-	if i < 0 || e.Msg == 0 || b.headliner.kind != "likes" {
+	if e.Msg == 0 || b.headliner.kind != "likes" {
 		return nil
 	}
-	return &statements[i]
+	return slicex.FindPointer(statements, func(s *statement) bool { return strings.HasPrefix(e.Text, s.prefix) })
 }
 
 // gist returns [Step.Gist].

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -24,11 +25,8 @@ func (w Words) At(now float64) []i18n.Text {
 		return w.Forms
 	}
 	left := Rounded(w.Until - now)
-	var forms []i18n.Text
-	for _, f := range w.Forms[:max(w.Timed, 1)] {
-		forms = append(forms, i18n.Sprintf("%s · %s left", "%s · 还剩 %s", f, left))
-	}
-	return append(forms, w.Forms...)
+	timed := func(f i18n.Text) i18n.Text { return i18n.Sprintf("%s · %s left", "%s · 还剩 %s", f, left) }
+	return append(slicex.Map(w.Forms[:max(w.Timed, 1)], timed), w.Forms...)
 }
 
 // Rounded words a time with up to three digits, such as "4.9 s", "12.5 s" or "301 ms".
@@ -78,15 +76,14 @@ func (b *builder) followWords() {
 // clientWords adds to [Present.Words] what only the figure draws: a deadline, or a transaction.
 func (b *builder) clientWords(a *trace.ActorView, lane *Lane) Words {
 	actor, _ := b.timeline.Actor(a.Name)
-	switch w, paused := b.now.Words(actor), a.State == trace.StatePaused; {
+	w := b.now.Words(actor)
+	switch paused := a.State == trace.StatePaused; {
 	case paused && !w.Believes && lane.Transaction.At(b.step):
 		return w.after(i18n.New("paused, no COMMIT yet", "暂停中，尚未提交"))
 	case w.Believes && !paused && a.Asks == "":
 		w.Until = lane.Until.At(b.step)
-		return w
-	default:
-		return w
 	}
+	return w
 }
 
 // withSide adds an actor's side of a split network.
@@ -95,10 +92,7 @@ func (b *builder) withSide(w Words, name string) Words {
 	if side == 0 {
 		return w
 	}
-	var forms []i18n.Text
-	for _, f := range w.Forms {
-		forms = append(forms, clipf("side %d: %s", "第 %d 侧：%s", side, f))
-	}
+	forms := slicex.Map(w.Forms, func(f i18n.Text) i18n.Text { return clipf("side %d: %s", "第 %d 侧：%s", side, f) })
 	if forms == nil {
 		forms = []i18n.Text{clipf("side %d", "第 %d 侧", side)}
 	}

@@ -52,9 +52,8 @@ func javaPane(j *catalog.Java, offer i18n.Text) i18n.Text {
 	if j == nil {
 		return i18n.Text{}
 	}
-	pane := func(lang i18n.Lang) string {
+	return i18n.Of(func(lang i18n.Lang) string {
 		return fmt.Sprintf(`<h2>%s <small class="quiet">%s</small></h2>%s%s`,
 			listing.InJava.In(lang), template.HTMLEscapeString(j.Library), offer.In(lang), javaSnippets(j, lang))
-	}
-	return i18n.New(pane(i18n.English), pane(i18n.Chinese))
+	})
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -154,12 +155,7 @@ func (p *Page) store(data *variantData) error {
 }
 
 func (p *Page) variant(name string) *variantData {
-	for _, v := range p.variants {
-		if v.Name == scene.Clean(name) {
-			return v
-		}
-	}
-	return nil
+	return slicex.Find(p.variants, func(v *variantData) bool { return v.Name == scene.Clean(name) })
 }
 
 func (p *Page) markdown(text string) string { return string(Markdown(text, p.source.Link)) }

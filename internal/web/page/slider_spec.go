@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/lessons"
 )
@@ -58,10 +59,7 @@ func sliderOf(id string) (sliderSpec, bool) {
 func (s sliderSpec) positions() (list []sliderValue) {
 	for word := range strings.FieldsSeq(s.Values) {
 		word, start := strings.CutPrefix(word, "*")
-		var values []any
-		for value := range strings.SplitSeq(word, "/") {
-			values = append(values, value)
-		}
+		values := slicex.Map(strings.Split(word, "/"), func(value string) any { return value })
 		p := sliderValue{Value: fmt.Sprint(values[0]), Start: start}
 		if s.Fault != "" {
 			p.Fault = fmt.Sprintf(s.Fault, values...)

@@ -28,8 +28,8 @@ type variantData struct {
 	Halts   []halt                `json:"halts"`
 	Differs map[string]difference `json:"differs"` // by earlier variant
 
-	Exchanges []exchange `json:"exchanges"`
-	Exchange  []int      `json:"exchange"` // by step: an index into Exchanges, from 1, or 0
+	Exchanges []scene.Request `json:"exchanges"`
+	Exchange  []int           `json:"exchange"` // by step: an index into Exchanges, from 1, or 0
 
 	Files  map[string]sourceFile `json:"files"` // by path
 	Paths  []string              `json:"paths"`

@@ -47,10 +47,8 @@ func (v *view) decisiveEvent() int {
 // rewindToDeadlock moves back to the first deadlock, if there was one. By the time a client
 // reports it, the database has already broken the circle.
 func (v *view) rewindToDeadlock() {
-	for i, s := range v.Steps[:v.step] {
-		if v.Headlines[s.Headline].Sign == scene.SignDeadlock {
-			v.step, v.now = i, s
-			return
-		}
+	deadlocked := func(s scene.Step) bool { return v.Headlines[s.Headline].Sign == scene.SignDeadlock }
+	if i := slices.IndexFunc(v.Steps[:v.step], deadlocked); i >= 0 {
+		v.step, v.now = i, v.Steps[i]
 	}
 }

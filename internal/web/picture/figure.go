@@ -3,6 +3,7 @@ package picture
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -130,10 +131,7 @@ func (f *figure) drawAxis() {
 	if f.first > 0 {
 		f.labels.put("… "+timeText(f.times[0]), plain(12, quiet), spot{f.xs[0], f.top - 14, atMiddle})
 	}
-	var named []float64
-	for _, step := range f.layout.Ticks {
-		named = append(named, f.Steps[step].At)
-	}
+	named := slicex.Map(f.layout.Ticks, func(step int) float64 { return f.Steps[step].At })
 	ticks := ""
 	for _, at := range append(named, f.times...) {
 		if at >= f.times[0] && at <= f.now.At && f.labels.put(timeText(at), plain(12, quiet), spot{f.x(at), f.top - 14, atMiddle}) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
@@ -136,12 +137,7 @@ func (v *view) fitNames(text string, f font, room float64) string {
 	for most := 20; most > 4 && f.width(fitted) > room+0.01; most -= 3 {
 		var pairs []string
 		for _, lane := range lanes {
-			form := lane.Name
-			for _, shorter := range lane.Short {
-				if len([]rune(form.En)) > most {
-					form = shorter
-				}
-			}
+			form := lane.NameThat(func(name i18n.Text) bool { return len([]rune(name.En)) <= most })
 			pairs = append(pairs, v.in(lane.Name), v.in(form))
 		}
 		fitted = strings.NewReplacer(pairs...).Replace(text)

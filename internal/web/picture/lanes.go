@@ -1,27 +1,17 @@
 package picture
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-// laneName returns the longest form of a lane's name that fits, or else the shortest.
-func (v *view) laneName(lane int, f font, room float64) string {
-	name := v.in(v.Lanes[lane].Name)
-	for _, form := range v.Lanes[lane].Short {
-		if f.width(name) > room {
-			name = v.in(form)
-		}
-	}
-	return name
-}
 
 // nameRoom is the greatest width of a lane's name, in pixels.
 const nameRoom = 130
 
 // rowTitle returns the text left of a lane.
 func (f *figure) rowTitle(lane int) string {
-	name := f.laneName(lane, bold(12, ink), nameRoom)
+	name := f.in(f.Lanes[lane].NameThat(func(name i18n.Text) bool { return bold(12, ink).width(f.in(name)) <= nameRoom }))
 	if f.Lanes[lane].State.At(f.step) == trace.StateCrashed {
 		return name + " †"
 	}

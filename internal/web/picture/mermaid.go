@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -30,9 +31,9 @@ func Mermaid(w io.Writer, r Selection) error {
 		return errors.New("the run has no clients or servers to draw")
 	}
 	tooLong := func(text string) bool { return len(utf16.Encode([]rune(text))) > maxMermaid }
-	text := sequence(*v, v.step)
+	text := sequence(v, v.step)
 	if tooLong(text) {
-		fits := sort.Search(v.step, func(step int) bool { return tooLong(sequence(*v, step+1)) })
+		fits := sort.Search(v.step, func(step int) bool { return tooLong(sequence(v, step+1)) })
 		return fmt.Errorf("the diagram exceeds the %d characters that Mermaid draws; end it earlier with --at %s",
 			maxMermaid, cmp.Or(moment.Name(v.timeline.Trace, v.Steps[fits].Event), "0ms#1"))
 	}
@@ -42,13 +43,13 @@ func Mermaid(w io.Writer, r Selection) error {
 
 // diagram is a sequence diagram being written. Lane n is participant pn, since a name could be a keyword.
 type diagram struct {
-	view
+	*view
 	out layer
 }
 
 // sequence returns the diagram up to a step.
-func sequence(v view, last int) string {
-	v.step, v.now = last, v.Steps[last]
+func sequence(whole *view, last int) string {
+	v := whole.at(last)
 	d := &diagram{view: v}
 	d.out.add("%s\nsequenceDiagram", mermaidSignature)
 	d.out.add("  title %s", escapeMermaid(v.source.title()+" · "+v.source.variant()))
@@ -175,9 +176,6 @@ func escapeMermaid(text string) string {
 
 // mermaidLabel escapes text and wraps it to about so many pixels.
 func mermaidLabel(text string, room float64) string {
-	lines := mermaidFont.wrap(text, room, 4)
-	for i, line := range lines {
-		lines[i] = escapeMermaid(line)
-	}
+	lines := slicex.Map(mermaidFont.wrap(text, room, 4), escapeMermaid)
 	return cmp.Or(strings.Join(lines, "<br/>"), "—")
 }

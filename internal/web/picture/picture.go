@@ -50,15 +50,6 @@ func (r Selection) variant() string {
 	return oneLine(cmp.Or(r.Variant, r.Recording.Trace.Header().Variant))
 }
 
-// event returns the step of the trace that At names, or else the given one.
-func (r Selection) event(otherwise int) (int, error) {
-	if r.At == "" {
-		return otherwise, nil
-	}
-	event, _, err := moment.Find(r.Recording.Trace, r.At)
-	return event, err
-}
-
 // view is a run up to one step, in one language.
 type view struct {
 	*scene.Run
@@ -73,16 +64,17 @@ type view struct {
 // open prepares a run. If it names no moment, usual picks a step of the trace.
 func open(r Selection, usual func(*view) int) (*view, error) {
 	v := &view{source: r, timeline: timeline.New(r.Recording.Trace), texts: catalog.TextIn(r.Recording, r.Lang)}
-	event, err := r.event(usual(v))
+	event, _, err := moment.Find(r.Recording.Trace, r.At)
 	if err != nil {
 		return nil, err
+	}
+	if r.At == "" {
+		event = usual(v)
 	}
 	if v.Run, err = scene.OfRecording(r.Recording, v.timeline, event); err != nil {
 		return nil, fmt.Errorf("the run is %w; end it earlier with `until`, or use fewer clients", err)
 	}
-	v.step = v.StepOf(event)
-	v.now = v.Steps[v.step]
-	return v, nil
+	return v.at(v.StepOf(event)), nil
 }
 
 // at returns the same run up to another step.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -49,11 +50,8 @@ func (v *view) violation(broken scene.Violation) string {
 }
 
 // brokenNow words the latest violation of each invariant in this instant.
-func (v *view) brokenNow() (lines []string) {
-	for _, i := range v.Broken.At(v.step) {
-		lines = append(lines, v.violation(v.Violations[i]))
-	}
-	return lines
+func (v *view) brokenNow() []string {
+	return slicex.Map(v.Broken.At(v.step), func(i int) string { return v.violation(v.Violations[i]) })
 }
 
 // notice returns what a reader must know about the whole run, or "".

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 )
 
@@ -54,10 +55,7 @@ func (f *Figure) columnsAfter(given []int) []int {
 	if story > room && !f.options.Bare {
 		rest = story / 4
 	}
-	total := 0.0
-	for _, b := range beats {
-		total += b.Weight
-	}
+	total := slicex.Sum(beats, func(b layout.Beat) float64 { return b.Weight })
 	columns, weight, taken := slices.Clone(given), 0.0, given[first]
 	for i, b := range beats {
 		weight, taken = weight+b.Weight, taken+least[i]

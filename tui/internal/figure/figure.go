@@ -9,6 +9,7 @@ import (
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -68,9 +69,7 @@ func New(run *scene.Run, o Options) *Figure {
 		f.width -= 2 + wordsWidth(o.Width) + margin
 	}
 	f.width = max(f.width, 4)
-	for _, line := range run.Lines {
-		f.lines = append(f.lines, positions(line))
-	}
+	f.lines = slicex.Map(run.Lines, positions)
 	f.columns = f.layOutColumns()
 	return f
 }
@@ -95,10 +94,8 @@ func wordsWidth(width int) int {
 
 // nameLanes sets the names, and returns the width of their column.
 func (f *Figure) nameLanes() (width int) {
-	for _, lane := range f.run.Lanes {
-		f.names = append(f.names, f.text(lane.Name))
-	}
-	f.names = cells.Distinct(f.names, min(maxNameWidth, f.options.Width/3), f.options.Theme.Sign.Ellipsis)
+	names := slicex.Map(f.run.Lanes, func(l scene.Lane) string { return f.text(l.Name) })
+	f.names = cells.Distinct(names, min(maxNameWidth, f.options.Width/3), f.options.Theme.Sign.Ellipsis)
 	for _, name := range f.names {
 		width = max(width, cells.Width(name))
 	}
@@ -124,7 +121,7 @@ func (f *Figure) Draw(a cells.Area, m Cursor) (nowColumn int) {
 		p.drawFuture()
 	}
 	p.drawNames()
-	p.drawHistory()
+	p.drawLabels(p.drawSigns())
 	if !f.options.Bare {
 		p.drawTimes()
 		p.drawPresent(!future)

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -28,10 +29,7 @@ type spot struct {
 }
 
 func (p *painter) drawLabel(in scene.Incident) {
-	forms, look := make([]string, len(in.Labels)), looks.Tone(in.Tone)
-	for i, l := range in.Labels {
-		forms[i] = p.text(l)
-	}
+	forms, look := slicex.Map(in.Labels, p.text), looks.Tone(in.Tone)
 	if in.Kind == scene.IncidentDecisive {
 		look |= cells.Bold
 	}

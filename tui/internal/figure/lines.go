@@ -19,7 +19,7 @@ func positions(line scene.Line) (track scene.Track[position]) {
 		if last.unknown = c.Value == scene.None && !line.Own; !last.unknown {
 			last.lane = c.Value
 		}
-		track = append(track, scene.Track[position]{{Step: c.Step, Value: last}}...)
+		track.Set(c.Step, last)
 	}
 	return track
 }

@@ -99,8 +99,6 @@ func (p *painter) serverBand() cells.Look {
 	return 0
 }
 
-func (p *painter) drawHistory() { p.drawLabels(p.drawSigns()) }
-
 // drawSigns draws the history without its labels, and returns the incidents in view.
 func (p *painter) drawSigns() []scene.Incident {
 	p.drawBeliefs()

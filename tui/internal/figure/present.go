@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -100,10 +101,8 @@ func (p *painter) drawTimes() {
 		if step > p.step || x < p.left || end+2 > limit || text == present || strings.Contains(p.timesRow(), " "+text+" ") {
 			return
 		}
-		for _, t := range taken[x-2 : end+2] {
-			if t {
-				return
-			}
+		if slices.Contains(taken[x-2:end+2], true) {
+			return
 		}
 		for at := x; at < end; at++ {
 			taken[at] = true
