@@ -24,11 +24,6 @@ type font struct {
 func plain(size float64, colour paint) font { return font{size: size, colour: colour} }
 func bold(size float64, colour paint) font  { return font{size: size, colour: colour, bold: true} }
 
-func (f font) on(plate paint) font {
-	f.plate = plate
-	return f
-}
-
 // advance returns a character's width as a fraction of the font size.
 func (f font) advance(r rune) float64 {
 	if r > unicode.MaxASCII {
