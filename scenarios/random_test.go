@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios/internal/outcome"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -33,6 +34,7 @@ var correctKinds = []string{
 // Every run must end: no task may hang, panic or spin, and TestMain looks for
 // goroutines that stay.
 func TestRun_randomFaults(t *testing.T) {
+	sweep.Only(t)
 	for i, kind := range slices.Sorted(maps.Keys(script.Kinds)) {
 		if len(script.Kinds[kind].Stores) == 0 {
 			continue // it sends nothing

@@ -18,10 +18,11 @@ import (
 )
 
 func TestLessons_randomInput(t *testing.T) {
+	sweep.Only(t)
 	const actions = 150
 	langs := []tui.Lang{tui.English, tui.Chinese}
 	lib, keys := newQuickLab(t, nil, 3), tui.SomeKeys(t)
-	for i, id := range sweep.Sample(lessonIDs(lib)) {
+	for i, id := range lessonIDs(lib) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			a, _ := open(t, lib, tui.Options{Lang: langs[i%len(langs)], Lesson: id})

@@ -24,10 +24,11 @@ func open(t testing.TB, lib tui.Library, opts tui.Options) (*screen.App, *player
 }
 
 func TestLessons_everyVariantFits(t *testing.T) {
+	sweep.Only(t)
 	langs := []tui.Lang{tui.English, tui.Chinese}
 	lib, n := newQuickLab(t, nil, 0), 0
 	for _, chapter := range lib.Chapters(tui.English) {
-		for _, lesson := range sweep.Sample(chapter.Lessons) {
+		for _, lesson := range chapter.Lessons {
 			for _, v := range lesson.Variants {
 				lang := langs[n%len(langs)]
 				n++

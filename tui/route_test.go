@@ -47,8 +47,9 @@ func TestRoute_enterAlone(t *testing.T) {
 }
 
 func TestRoute_changedRuns(t *testing.T) {
+	sweep.Only(t)
 	lib := newQuickLab(t, nil, 0)
-	for i, id := range sweep.Sample(lessonIDs(lib)) {
+	for i, id := range lessonIDs(lib) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			rng := rand.New(rand.NewPCG(uint64(i), 6))

@@ -17,6 +17,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -147,6 +148,7 @@ func TestRun_panic(t *testing.T) {
 }
 
 func TestRun_leak(t *testing.T) {
+	sweep.Only(t)
 	check := func(l *Lock, line string) {
 		t.Helper()
 		try(t, l, Options{Runs: 1}).want(true, "leaks", line, "Tried")
@@ -158,6 +160,7 @@ func TestRun_leak(t *testing.T) {
 
 // The two cases run side by side, and each must name its own line.
 func TestRun_stuck(t *testing.T) {
+	sweep.Only(t)
 	var over atomic.Bool
 	t.Cleanup(func() { over.Store(true) })
 	blocks, line := withHook("C", func(Env) { <-t.Context().Done() })
@@ -180,6 +183,7 @@ func spin(over *atomic.Bool) {
 }
 
 func TestRun_pollsInRealTime(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	l, _ := withHook("B", pollInRealTime)
 	try(t, l, Options{Stall: 2 * time.Second}).want(true, "has not given control back", "breaktest.pollInRealTime (")

@@ -152,6 +152,7 @@ func TestRunLibrary_leak(t *testing.T) {
 
 // The cases run side by side, and each must name its own line.
 func TestRunLibrary_stuck(t *testing.T) {
+	sweep.Only(t)
 	var over atomic.Bool
 	t.Cleanup(func() { over.Store(true) })
 	outside := t.Context().Done()

@@ -10,6 +10,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -32,6 +33,7 @@ func outline(r *Report) string {
 }
 
 func TestSearch_goesOnAfterALimit(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	r := search(t, testdata(t, "failover.scn"), Options{Runs: 170, EachClass: true})
 	if got, want := outline(r), "failover=limit store-clock=limit restore=limit wipe=limit"; got != want || r.Tried.Combinations == 0 {

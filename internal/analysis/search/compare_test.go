@@ -6,6 +6,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/homegrown"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -56,6 +57,7 @@ func TestSearch_declaredLimit(t *testing.T) {
 }
 
 func TestSearch_correctWatchdogsKeepTheirLease(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	for _, store := range ownlock.Stores() {
 		r := search(t, homegrownSubject(store, ""), Options{Runs: 60, Faults: 1, Only: []story.Class{story.Drop}})

@@ -122,6 +122,7 @@ func checkFinding(t *testing.T, f *Finding) {
 }
 
 func TestWorkloads_references(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	references, _ := Kinds()
 	for _, kind := range references {

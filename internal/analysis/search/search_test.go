@@ -74,6 +74,7 @@ func TestSearch_shards(t *testing.T) {
 }
 
 func TestSearch_scenario(t *testing.T) {
+	sweep.Only(t)
 	for name, tt := range map[string]struct {
 		text    string
 		verdict Verdict
@@ -173,6 +174,7 @@ func TestSearch_panic(t *testing.T) {
 }
 
 func TestSearch_stuck(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	r := search(t, ownLock(func(_ ownlock.Env, l lock.Locker) lock.Locker {
 		return &brittle{Locker: l, patience: 1, react: func() { <-t.Context().Done() }}

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/redisd"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // onWrite is an output that calls a function. The demo first writes as the workers start.
@@ -20,6 +21,7 @@ type onWrite func(text []byte)
 func (f onWrite) Write(p []byte) (int, error) { f(p); return len(p), nil }
 
 func TestRun_grantsStop(t *testing.T) {
+	sweep.Only(t)
 	for _, dies := range []bool{true, false} {
 		server, err := redisd.Listen()
 		if err != nil {
@@ -45,6 +47,7 @@ func TestRun_grantsStop(t *testing.T) {
 }
 
 func TestRun_serverGoneAtEnd(t *testing.T) {
+	sweep.Only(t)
 	for name, c := range map[string]struct {
 		diesAt string // the output that the server does not survive
 		quit   bool

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -33,6 +34,7 @@ func TestLayout_leaseLabels(t *testing.T) {
 }
 
 func TestLayout_busyAndFolded(t *testing.T) {
+	sweep.Only(t)
 	for _, c := range []struct {
 		id, variant  string
 		busy, folded bool

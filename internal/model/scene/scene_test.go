@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -123,6 +124,7 @@ func TestNew_contentsOfTheResource(t *testing.T) {
 }
 
 func TestNew_crowdAsCounts(t *testing.T) {
+	sweep.Only(t)
 	r, step := at(t, "zookeeper/02-herd", "herd-1000", 3006)
 	if len(r.Lanes) != 5 || r.Lanes[3].Name.En != "W3–W999" || len(r.Steps) > 150 {
 		t.Errorf("%d lanes and %d steps", len(r.Lanes), len(r.Steps))

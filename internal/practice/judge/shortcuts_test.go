@@ -63,6 +63,7 @@ func (s spoiled) Unlock(ctx context.Context) error {
 }
 
 func TestCheck_uselessLocks(t *testing.T) {
+	sweep.Only(t)
 	for how, want := range map[string]string{
 		"never grants":          "free lock and does not get it",
 		"grants without asking": "shows no owner",

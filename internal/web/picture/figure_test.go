@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -58,6 +59,7 @@ func ownRun(t *testing.T, text, at string) Selection {
 }
 
 func TestSVG_labelsLieInTheirRows(t *testing.T) {
+	sweep.Only(t)
 	for name, c := range map[string]struct {
 		id, variant, at string
 		want            map[string]string

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -120,6 +121,7 @@ func TestFormats_noSteps(t *testing.T) {
 }
 
 func TestFormats_userText(t *testing.T) {
+	sweep.Only(t)
 	const markup = `</script><u>"'&amp;]]>%s`
 	contains(t, shown(t, written(t, SVG, saved(markup, 1))), markup)
 	contains(t, written(t, drawText, saved(markup, 1)), markup)

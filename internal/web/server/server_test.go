@@ -14,12 +14,14 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
 )
 
 func TestServe_pagesOfTheSite(t *testing.T) {
+	sweep.Only(t)
 	c, exported := start(t, Config{}), must(site.New(site.Config{Served: true}))
 	if !bytes.Equal(c.expect(c.get(""), 200, ""), must(exported.Render(t.Context(), site.Index))) {
 		t.Error("the index differs from the site's")

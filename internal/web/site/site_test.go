@@ -57,6 +57,7 @@ func trim(s *Site) *Site {
 func noProgress(int, int) {}
 
 func TestRender_documentsLinkEveryPage(t *testing.T) {
+	sweep.Only(t)
 	s := newSite(t, ownFile(t, "mine.scn", shortRun))
 	texts, linked := map[string]string{}, map[string]bool{}
 	for _, path := range s.Paths() {
@@ -130,12 +131,10 @@ func TestTarget_changedRun(t *testing.T) {
 }
 
 func TestWrite_sameBytesTwice(t *testing.T) {
+	sweep.Only(t)
 	dir, first := t.TempDir(), map[string]string{}
 	for round := range 2 {
 		s, reported := newSite(t, ownFile(t, "mine.scn", shortRun)), 0
-		if !sweep.Wanted() {
-			trim(s)
-		}
 		must(t, s.Write(t.Context(), dir, writer, func(done, _ int) { reported = done }))
 		if reported != len(s.paths) {
 			t.Errorf("the progress ends at %d of %d", reported, len(s.paths))
@@ -152,6 +151,7 @@ func TestWrite_sameBytesTwice(t *testing.T) {
 }
 
 func TestWrite_failureChangesNothing(t *testing.T) {
+	sweep.Only(t)
 	interrupted, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	long := ownFile(t, "long.scn", "param ttl=30ms\nclient A: acquire; work 50s; release\n")

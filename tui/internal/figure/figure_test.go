@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -55,6 +56,7 @@ func draw(f *Figure, m Cursor) (c *cells.Canvas, now int) {
 func text(c *cells.Canvas) string { return c.String(func(cells.Look) string { return "" }) }
 
 func TestDraw_gallery(t *testing.T) {
+	sweep.Only(t)
 	var got strings.Builder
 	usual := Options{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced}
 	with := func(change func(*Options)) Options { o := usual; change(&o); return o }

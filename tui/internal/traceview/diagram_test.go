@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
@@ -140,6 +141,7 @@ func TestFind_onlyShownSteps(t *testing.T) {
 }
 
 func TestDraw_beyondTheStepsOfAScene(t *testing.T) {
+	sweep.Only(t)
 	v := sample(t)
 	show(&v, tracetest.Crowd(1000, 12_500))
 	if head := strings.Split(draw(v), "\n")[2]; v.Step < 50_000 || !strings.Contains(head, "≠ ") {

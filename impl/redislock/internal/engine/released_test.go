@@ -5,13 +5,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
 // unusedClient is a Client for tests that send nothing.
-type unusedClient struct{ *redis.Client }
+type unusedClient struct{ Client }
 
 func TestEngine_releasedFieldsTakeEffect(t *testing.T) {
 	e, err := NewEngine(Kind{Waiting: InQueue}, Config{}, NewConn(unusedClient{}, nil))

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/etcd"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/dev/testflag"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore/model"
 )
@@ -50,6 +51,7 @@ type watching struct {
 
 // TestTheModelAnswersLikeEtcd is what the simulated etcd rests on.
 func TestTheModelAnswersLikeEtcd(t *testing.T) {
+	sweep.Only(t)
 	server, err := etcd.Start(t.Context())
 	if err != nil {
 		t.Fatal(err)

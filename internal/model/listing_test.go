@@ -1,4 +1,6 @@
-package listing_test
+// The tests of listing, route and sentence run real lessons. They share this folder, and so one test
+// program, because linking the simulator takes longer than they do.
+package model_test
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package listing_test
+package model_test
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package route_test
+package model_test
 
 import (
 	"fmt"
@@ -6,14 +6,11 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
-
-var lib = library.New(nil)
 
 func open(t *testing.T, id, variant string) route.Recorded {
 	t.Helper()
