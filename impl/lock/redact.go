@@ -35,21 +35,26 @@ var (
 	credentials = regexp.MustCompile(`(?is)` +
 		`://.*(@|%40)` + // a URL with a user
 		`|^([^/\\:\s=]{2,}:|[^/\\:\s=]?:[^/\\]).*@` + // user:password@host, but not C:\dir@2
+		`|[/\\][^/\\=]*:.*@|//.*@` + // a URL with a typo in its ://
 		`|(password|passwd|pwd)\s*=` + // host=db password=x
 		`|:.*[?&;,]\w*(` + passwordNames + `|` + userNames + `)=`)
+	// strayPassword matches //user:password in a URL that has lost its @. It also matches some
+	// well-formed hosts, so it counts only for a URL that does not parse.
+	strayPassword = regexp.MustCompile(`//[^/]*:`)
 )
 
 // Redact returns s in a form that is safe to print. If s is a URL or a connection
 // string with credentials, well-formed or not, the result contains at most its
 // scheme, hosts and path. Any other text is returned unchanged.
 func Redact(s string) string {
-	if !credentials.MatchString(s) {
-		return s
-	}
-	if a, err := ParseAddress(s); err == nil {
+	a, err := ParseAddress(s)
+	switch secret := credentials.MatchString(s); {
+	case secret && err == nil:
 		return a.String()
+	case secret, err != nil && strayPassword.MatchString(s):
+		return hidden
 	}
-	return hidden
+	return s
 }
 
 // Redact returns an error that wraps err and whose text contains none of the

@@ -108,3 +108,32 @@ func TestRedact(t *testing.T) {
 		}
 	}
 }
+
+// typos returns text with one character left out, doubled, replaced, or swapped with the next, in every way.
+func typos(text string) (all []string) {
+	for i := range len(text) {
+		before, here, after := text[:i], text[i:i+1], text[i+1:]
+		all = append(all, before+after, before+here+here+after)
+		for _, other := range `:;/\@2#?.,= x` {
+			all = append(all, before+string(other)+after, before+string(other)+here+after)
+		}
+		if after != "" {
+			all = append(all, before+after[:1]+here+after[1:])
+		}
+	}
+	return all
+}
+
+func TestRedact_anyTypo(t *testing.T) {
+	for _, rawURL := range []string{
+		"postgres://app:SECRET@db/shop", "postgres://app:SECRET@db:5432/shop?ttl=1s", "redis://:SECRET@db",
+		"mysql://app:SECRET@tcp(db:3306)/shop", "etcd://app:SECRET@one:2379,two:2379",
+	} {
+		_, withoutScheme, _ := strings.Cut(rawURL, ":")
+		for _, text := range append(typos(rawURL), withoutScheme) {
+			if got := lock.Redact(text); strings.Contains(got, "SECRET") {
+				t.Errorf("Redact(%q) = %q", text, got)
+			}
+		}
+	}
+}
