@@ -65,7 +65,11 @@ func renderPage(ctx context.Context, w io.Writer, s *subject, f *exportFlags) er
 	if err != nil {
 		return err
 	}
-	opts, err := p.Show(ctx, s.setup, f.at)
+	setup := s.setup
+	if f.variant == "" && setup.Change.IsZero() {
+		setup.Variant = "" // the page chooses, as the player does
+	}
+	opts, err := p.Show(ctx, setup, f.at)
 	if err != nil {
 		return err
 	}

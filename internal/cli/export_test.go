@@ -62,6 +62,14 @@ func TestExport_replacesOnlyItsOwn(t *testing.T) {
 	wantInFile(t, "mine.html", `"lang":"zh"`)
 }
 
+func TestExport_opensOnTheRoute(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for flags, variant := range map[string]string{"": "redis", "--at 1ms": "row", "--variant etcd": "etcd"} {
+		wantOutput(t, "export choose/01 -o page.html "+flags, statusOK, "page.html")
+		wantInFile(t, "page.html", `"lang":"","variant":"`+variant+`","step":`)
+	}
+}
+
 func TestExport_mistakesLeaveNoFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "long.scn", "param ttl=30ms\nclient A: acquire; work 50s; release\n")

@@ -21,7 +21,7 @@ const Generator = `<meta name="generator" content="lockstep">`
 // Options say how a page opens and what surrounds it. The address overrides Lang, Variant and Moment.
 type Options struct {
 	Lang    i18n.Lang // empty lets the reader's browser decide
-	Variant string    // empty means the first
+	Variant string    // empty means the route's first; with a Moment, the lesson's first, as in the terminal
 	Moment  string    // where the page opens, written as for --at; empty means the start
 	Home    string    // the address behind the name "lockstep"
 	Links   []Link    // shown in the top bar
@@ -48,6 +48,7 @@ type pageData struct {
 	Lang         i18n.Lang       `json:"lang"`
 	Variant      string          `json:"variant"`
 	Step         int             `json:"step"`
+	MomentOf     string          `json:"momentOf"`       // the variant for an address that names only a moment
 	Live         bool            `json:"live,omitempty"` // a script of the server makes the changed runs that an address names
 	Links        []Link          `json:"links"`
 	Next         *Link           `json:"next,omitempty"`
@@ -64,12 +65,17 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 // Write writes the page. The same page and options give the same bytes. It fails without
 // writing if o names an unknown variant or moment.
 func (p *Page) Write(w io.Writer, o Options) error {
-	v := p.variant(cmp.Or(o.Variant, p.variants[0].Name))
+	momentOf := cmp.Or(o.Variant, p.variants[0].Name)
+	v := p.variant(momentOf)
+	if o.Variant == "" && o.Moment == "" {
+		v = p.variant(p.lesson.Route[0])
+	}
 	if v == nil {
 		return fmt.Errorf("the page has no variant %q", o.Variant)
 	}
 	data := pageData{
-		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, Live: o.Script != "", Links: o.Links, Next: o.Next,
+		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf,
+		Live: o.Script != "", Links: o.Links, Next: o.Next,
 		Command: scene.Plain("lockstep " + whatif.Quote(p.source.Name())), Counterparts: p.counterparts(), Lesson: o.Lesson,
 	}
 	event, _, err := moment.Find(v.timeline.Trace, o.Moment)

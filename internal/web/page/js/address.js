@@ -48,7 +48,8 @@ export function writeAddress() {
 export function readAddress() {
   const params = new URLSearchParams(location.hash.slice(1));
   const named = runNamed(params.get("variant")) ?? unchangedRun(params.get("variant"));
-  const run = named ?? runNamed(data.variant) ?? runs[0];
+  const namesMoment = ["at", "step", "event"].some((key) => params.has(key));
+  const run = named ?? runNamed(namesMoment ? data.momentOf : data.variant) ?? runs[0];
   const event = params.get("event"); // `lockstep web --at` counts the steps of the trace
   const number = event ? `${stepOfEvent(run, +event)}` : (params.get("step") ?? "");
   const step = /^\d+$/.test(number) ? +number : (stepNamed(run, params.get("at") ?? "") ?? (named ? 0 : data.step));

@@ -105,6 +105,7 @@ interface PageData {
   layouts: Layout[];
   lang: Lang | "";
   variant: string;
+  momentOf: string;
   step: number;
   route: string[];
   breakAt?: string;
