@@ -12,17 +12,18 @@ import (
 )
 
 // Only the checks run in parallel: the one that counts goroutines needs the other tests at rest.
-func TestConformance(t *testing.T) { conform(t, etcdlock.MinTTL, newWorld) }
+func TestConformance(t *testing.T) { conform(t, etcdlock.MinTTL, contract.InParallel, newWorld) }
 
+// Its checks run one after the other, since three members need the processor.
 func testClusterConformance(t *testing.T, cluster *etcd.Cluster) {
 	const ttl = 2 * etcdlock.MinTTL // a lease has to outlast an election
-	conform(t, ttl, func(t testing.TB) *world { return inNamespace(t, cluster.NewClient) })
+	conform(t, ttl, nil, func(t testing.TB) *world { return inNamespace(t, cluster.NewClient) })
 }
 
-func conform(t *testing.T, ttl time.Duration, newWorld func(testing.TB) *world) {
+func conform(t *testing.T, ttl time.Duration, in func(*testing.T, func(*testing.T)), newWorld func(testing.TB) *world) {
 	locktest.Run(t, locktest.Suite{
 		Capabilities: contract.Full(locktest.Capabilities{TTL: ttl, Grace: 2 * etcdlock.MinTTL, Fencing: true, Fair: true}),
-		In:           contract.InParallel,
+		In:           in,
 		Start:        func(t *testing.T) locktest.Backend { return newWorld(t).backend(ttl) },
 	})
 }

@@ -89,9 +89,20 @@ func TestAnExpiredHolderCannotReleaseItsSuccessor(t *testing.T) {
 func TestALostSessionEndsItsLeasesAtTheNextRenewal(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	l := w.locker(etcdlock.Config{TTL: time.Second})
+	// A renewal that is already past its keep-alive would only notice that the keys are gone.
+	wire := newWire()
+	revoked, letRenew := context.WithCancel(t.Context())
+	defer letRenew()
+	wire.onOpen(func(method string) error {
+		if method == "LeaseKeepAlive" {
+			<-revoked.Done()
+		}
+		return nil
+	})
+	l := w.locker(etcdlock.Config{TTL: 3 * time.Second}, wire.options()...)
 	a, b := w.acquire(l, "a"), w.acquire(l, "b")
 	w.revoke(w.leaseOf(a.EntryKey()))
+	letRenew()
 	for _, lease := range []lock.Lease{a, b} {
 		await(t, "Done", lease.Done())
 		if !errors.Is(lease.Err(), lock.ErrSessionExpired) {

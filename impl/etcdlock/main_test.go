@@ -21,7 +21,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	testflag.MostlyWaiting()
+	testflag.MostlyWaitingWithoutRace()
 	goleak.VerifyTestMain(closing{m})
 }
 

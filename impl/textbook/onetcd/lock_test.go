@@ -20,7 +20,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	testflag.MostlyWaiting()
+	testflag.MostlyWaitingWithoutRace()
 	goleak.VerifyTestMain(m)
 }
 
