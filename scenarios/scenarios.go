@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -39,12 +38,10 @@ var ids = sync.OnceValue(func() []string {
 // the path below this folder without the extension: redis/02-del-mis-delete.
 func List() []string { return slices.Clone(ids()) }
 
-var oneDigit = regexp.MustCompile(`/([1-9])\b`)
-
 // Resolve expands a unique prefix, such as redis/02, to an ID. Letter case and a leading zero do
 // not matter, so redis/2 is redis/02. It fails for an unknown or ambiguous name.
 func Resolve(name string) (string, error) {
-	prefix := oneDigit.ReplaceAllString(strings.ToLower(name), "/0$1")
+	prefix := lessonid.Normal(name)
 	var matches []string
 	for _, id := range ids() {
 		if strings.HasPrefix(id, prefix) {

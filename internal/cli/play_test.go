@@ -144,11 +144,14 @@ func TestPlainTakesAFileWithoutTexts(t *testing.T) {
 func TestLessonNumber_meansOneLessonInEveryCommand(t *testing.T) {
 	for _, command := range []string{"--plain", "run", "show", "verify", "export -o - --format text", "search"} {
 		want := lockstep(append(strings.Fields(command), "redis/02")...)
-		for _, name := range []string{"redis/2", "3", "3/12"} {
+		for _, name := range []string{"redis/2", "3", "3/12", "redis/２", "３"} {
 			if got := lockstep(append(strings.Fields(command), name)...); got != want || got.status != statusOK {
 				t.Errorf("%s %s differs from redis/02: status %d, %s", command, name, got.status, got.stderr)
 			}
 		}
+	}
+	if got := lockstep("show", "redisson/5"); got != lockstep("show", "redisson/05") || got.status != statusOK {
+		t.Errorf("redisson/5 differs from redisson/05: status %d, %s", got.status, got.stderr)
 	}
 	for name, want := range map[string]string{"3": "the player needs a terminal", "13": "lessons 1 to 12", "0": "lessons 1 to 12"} {
 		if got := lockstep(name); !strings.Contains(got.stderr, want) {

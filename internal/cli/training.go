@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -104,7 +105,7 @@ func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
 			a.notice(fmt.Sprintf("%q takes about %d minutes, and the plan gives it %d", p.Title, p.Needs, p.Minutes))
 		}
 	}
-	for _, text := range failedExpectations(s) {
+	for _, text := range slices.Concat(s.Notices, failedExpectations(s)) {
 		a.notice(text)
 	}
 	switch {

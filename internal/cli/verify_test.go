@@ -201,4 +201,8 @@ func TestStrayMark_isANoticeInEveryCommand(t *testing.T) {
 			t.Errorf("%s: %+v", command, got)
 		}
 	}
+	write(t, "plan.txt", "10 min a.scn\n")
+	if got := lockstep("training", "plan.txt"); got.status != statusOK || !strings.Contains(got.stderr, want) {
+		t.Errorf("training: %+v", got)
+	}
 }

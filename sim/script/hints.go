@@ -24,7 +24,7 @@ var foreignVerbs = map[string]string{
 	"pause": `a pause is a fault, such as "fault pause A at 1s for 5s"`,
 }
 
-const serverFaults = `faults include "kill %[1]s at T" and "pause %[1]s at T for D"`
+const serverFaults = `faults include "pause %[1]s at T for D" and, on most stores, "kill %[1]s at T"`
 
 // misplaced explains a name that exists but does not fit where it is used, or returns "".
 func (p *parser) misplaced(u use, known []string) string {

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strconv"
 
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
@@ -13,12 +14,12 @@ import (
 var courseNumber = regexp.MustCompile(`^(\d+)(/\d+)?$`)
 
 // IsCourseNumber reports whether a name has the form of a position in the course.
-func IsCourseNumber(name string) bool { return courseNumber.MatchString(name) }
+func IsCourseNumber(name string) bool { return courseNumber.MatchString(textfile.Narrow(name)) }
 
 // Resolve returns the ID of the lesson that a user names: by its position in the course, or as
 // [scenarios.Resolve] takes it.
 func Resolve(name string) (string, error) {
-	m, course := courseNumber.FindStringSubmatch(name), lessons.Path()
+	m, course := courseNumber.FindStringSubmatch(textfile.Narrow(name)), lessons.Path()
 	if m == nil {
 		return scenarios.Resolve(name)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
+	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 )
 
 // Match is an entry that contains some words of a query, or their synonyms.
@@ -28,7 +29,7 @@ const mostWords = 100
 // first of these that exists: its parts if it is an identifier, the words that begin with it, the words
 // that differ by one typo, and its longest known beginning.
 func (x *Index) Parse(query string) Query {
-	if term := numberTerm(strings.ToLower(strings.TrimSpace(query))); x.Weights[term] != nil {
+	if term := numberTerm(strings.ToLower(strings.TrimSpace(textfile.Narrow(query)))); x.Weights[term] != nil {
 		return Query{x, [][]string{{term}}}
 	}
 	var words []string

@@ -62,7 +62,10 @@ var stories = sync.OnceValue(func() (all []*Story) {
 })
 
 // Find returns the story with an ID, or nil.
-func Find(id string) *Story { return slicex.Find(Stories(), func(s *Story) bool { return s.ID == id }) }
+func Find(id string) *Story {
+	id = lessonid.Normal(id)
+	return slicex.Find(Stories(), func(s *Story) bool { return s.ID == id })
+}
 
 // OfLesson returns the story that repeats a lesson, or nil.
 func OfLesson(id string) *Story {

@@ -61,6 +61,7 @@ func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*agenda.Training, err
 	if err := wrong.err(); err != nil {
 		return nil, err
 	}
+	s.Notices = b.notices
 	return s, nil
 }
 

@@ -23,6 +23,7 @@ type shelf struct {
 	lang     i18n.Lang
 	lessons  *library.Library
 	contents catalog.Contents
+	notices  []string // about the files opened so far
 }
 
 func newShelf(plan string, lang i18n.Lang) *shelf {
@@ -92,7 +93,11 @@ func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog
 		return nil, catalog.Lesson{}, err
 	}
 	lib := library.New(sc)
-	lib.Prepare(ctx)
+	for _, stray := range lib.Prepare(ctx) {
+		if text := stray.Error(); !slices.Contains(s.notices, text) {
+			s.notices = append(s.notices, text)
+		}
+	}
 	l := catalog.Contents(lib.Chapters(s.lang)).Find(sc.ID)
 	if l.Title == "" {
 		l.Title = filepath.Base(path)

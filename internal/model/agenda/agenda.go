@@ -15,6 +15,8 @@ type Training struct {
 	Minutes int    // the sum of the parts
 	Notes   string // Markdown, for the speaker while the title shows
 	Parts   []Part
+	// Notices name the marks that the runs of own scenarios lack.
+	Notices []string
 }
 
 // Kind says what happens in a part.

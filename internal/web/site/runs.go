@@ -72,8 +72,8 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 // embeddedPath returns the path of a lesson by its full or short name, that of a run of the matrix
 // or of a real library, or "".
 func embeddedPath(name string) string {
-	if reallib.Find(name) != nil {
-		return name + ".html"
+	if story := reallib.Find(name); story != nil {
+		return story.ID + ".html"
 	}
 	if r, ok := matrix.Find(name); ok {
 		return r.Name + ".html"

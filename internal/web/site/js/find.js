@@ -82,7 +82,7 @@ const synonymsIn = ({ synonyms }, terms) =>
  * @returns {Query}
  */
 export function parseQuery(index, typed) {
-  const lessonNumber = `#${typed.trim().toLowerCase()}`;
+  const lessonNumber = `#${typed.normalize("NFKC").trim().toLowerCase()}`;
   if (lookUp(index.weights, lessonNumber)) return [[lessonNumber]];
   const words = splitWords(index, typed).flatMap(({ word }) => {
     const whole = lookUp(index.stems, word.toLowerCase()) !== undefined || !/.\p{Lu}/u.test(word);
