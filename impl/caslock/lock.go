@@ -119,6 +119,9 @@ func (h *holder) renew(ctx context.Context) (time.Time, error) {
 // Release clears the record's holder. lock.ErrNotHeld means that the lease had ended.
 func (h *holder) Release(ctx context.Context) error {
 	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call, which must not overtake the first
+		return lock.ErrNotHeld
+	}
 	ctx, cancel := h.Clock.WithTimeout(context.WithoutCancel(ctx), h.TTL/3)
 	defer cancel()
 	if err := h.rewrite(ctx, ""); wasHeld {

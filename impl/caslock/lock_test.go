@@ -161,3 +161,21 @@ func must(t *testing.T, err error) {
 		t.Fatal(err)
 	}
 }
+
+func TestRelease_secondCallOvertakesTheFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := &conn{memory: newMemory()}
+		lease, err := caslock.Locker{Store: c}.TryAcquire(t.Context(), key)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var second error
+		c.beforeSwap = func() {
+			c.beforeSwap = nil
+			second = lease.Release(t.Context())
+		}
+		if first := lease.Release(t.Context()); first != nil || !errors.Is(second, lock.ErrNotHeld) {
+			t.Errorf("the releases return %v and %v, want nil and ErrNotHeld", first, second)
+		}
+	})
+}
