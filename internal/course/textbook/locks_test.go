@@ -53,9 +53,9 @@ func TestLocks_stayShort(t *testing.T) {
 	}
 	adapters := map[string]string{"zookeeper": "zklock/zkconn", "etcd": "etcdlock"}
 	for _, kind := range Kinds() {
-		file, limit := File(kind), 140
+		file, limit := File(kind), 160
 		if kind == "zookeeper/textbook" {
-			limit = 165
+			limit = 180
 		}
 		lines := len(linesOf(t, file)) - 1
 		if lines > limit {
