@@ -24,58 +24,34 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Locker implements lock.Locker. Only Store is required, and the methods take no options.
-type Locker struct {
-	Store    etcd.Store          // from etcdlock.NewStore, a thin adapter of the etcd client
-	TTL      time.Duration       // how long a session lives without a keep-alive; default 30 s
-	Clock    clock.Clock         // default: real time
-	Owners   lock.Owners         // default: random ids
-	LeaseIDs func() etcd.LeaseID // for the sessions; default: random ids
-}
-
-// Acquire joins the queue and waits for its turn.
-func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.acquire(ctx, key, opts, true)
-}
-
-// TryAcquire joins the queue, and leaves it again unless it is first.
-func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.acquire(ctx, key, opts, false)
-}
-
+// acquire creates a session, puts our key at the end of the queue, and waits until it is first.
 func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
 	if key == "" || len(opts) > 0 {
 		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
 	}
-	l.TTL, l.Clock = cmp.Or(l.TTL, 30*time.Second), clock.Or(l.Clock)
-	h := &holder{Locker: l, session: etcd.LeaseID(rand.Int64())}
-	if l.LeaseIDs != nil {
-		h.session = l.LeaseIDs()
-	}
-	queue, owner, sent := url.PathEscape(key)+"/", l.Owners.New(), l.Clock.Now()
-	if _, err := l.Store.Grant(ctx, h.session, l.TTL); err != nil { // create the session
+	h := l.newHolder()
+	queue := url.PathEscape(key) + "/"
+	owner, sent := h.Owners.New(), h.Clock.Now()
+	if _, err := h.Store.Grant(ctx, h.session, h.TTL); err != nil { // create the session
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
-	put, err := l.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Put(queue+owner, owner, h.session)}}) // join the queue
-	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{Key: key, Owner: owner, Deadline: sent.Add(l.TTL),
+	put, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Put(queue+owner, owner, h.session)}}) // join the queue
+	// A lock.Grant is our local belief that the session lives; it sends nothing. A timer ends it at the
+	// deadline, each renewal moves the deadline, and End ends it at once. The caller watches its Done and Err.
+	h.Grant = lock.NewGrant(h.Clock, lock.GrantInfo{Key: key, Owner: owner, Deadline: sent.Add(h.TTL),
 		Token: lock.Token(put.Revision), HasToken: true}) // revisions only grow, so ours is the fencing token
 	if err == nil { // a waiter needs keep-alives too, or it would drop out of the queue
-		lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.TTL / 3, Timeout: l.TTL / 3, Renew: h.renew})
+		lock.StartWatchdog(h.Clock, h.Grant, lock.Renewal{From: sent, Every: h.TTL / 3, Timeout: h.TTL / 3, Renew: h.renew})
 		err = h.awaitTurn(ctx, queue, put.Revision, wait)
 	}
-	if err != nil {
-		err = cmp.Or(h.Err(), err)
-		_ = h.Release(ctx) // if this fails too, our key expires with its session
-		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
+	if err == nil {
+		return h, nil
 	}
-	return h, nil
-}
-
-// holder waits, and is then a lock.Lease. Its Grant is our local belief, which End or the deadline ends.
-type holder struct {
-	Locker
-	session etcd.LeaseID
-	*lock.Grant
+	if h.Err() != nil {
+		err = h.Err() // the session has ended, which is the real cause
+	}
+	_ = h.Release(ctx) // leave the queue; if this fails too, our key expires with its session
+	return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 }
 
 // awaitTurn returns once no key in the queue is older than ours, which has the given revision.
@@ -83,21 +59,24 @@ func (h *holder) awaitTurn(ctx context.Context, queue string, ours int64, wait b
 	ctx, stop := lock.WithLease(ctx, h) // stop waiting if our session ends
 	defer stop()
 	for {
-		got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Newest(queue, 2, ours)}}) // read our key and the next older one
+		got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Newest(queue, 2, ours)}})
 		if err != nil {
 			return err
 		}
-		switch keys := got.Read[0]; {
-		case len(keys) == 0 || keys[0].CreateRevision != ours || !h.Clock.Now().Before(h.Deadline()):
-			return lock.ErrSessionExpired // our key has gone, or may have while we were paused
+		keys := got.Read[0] // our key, and then the next older one
+		switch {
+		case len(keys) == 0 || keys[0].CreateRevision != ours:
+			return lock.ErrSessionExpired // our key has gone
+		case !h.Clock.Now().Before(h.Deadline()):
+			return lock.ErrSessionExpired // we were paused, and it may have gone since
 		case len(keys) == 1:
-			return nil
+			return nil // we are first, and hold the lock
 		case !wait:
 			return lock.ErrHeld
-		default: // wait, then read again: that key may be a waiter that gives up
-			if err := h.awaitDeletion(ctx, keys[1].Key); err != nil {
-				return err
-			}
+		}
+		// Wait, then read again: the older key may belong to a waiter that gives up.
+		if err := h.awaitDeletion(ctx, keys[1].Key); err != nil {
+			return err
 		}
 	}
 }
@@ -108,9 +87,12 @@ func (h *holder) awaitDeletion(ctx context.Context, other string) error {
 		return err
 	}
 	defer watch.Close()
-	got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Get(other)}}) // did it go before the watch began?
-	if err != nil || len(got.Read[0]) == 0 {
+	got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Get(other)}})
+	if err != nil {
 		return err
+	}
+	if len(got.Read[0]) == 0 {
+		return nil // it went before the watch began
 	}
 	return watch.WaitDeleted(ctx)
 }
@@ -127,7 +109,8 @@ func (h *holder) renew(ctx context.Context) (time.Time, error) {
 
 // Release revokes the session, which deletes our key. lock.ErrNotHeld means that we had lost the lock.
 func (h *holder) Release(ctx context.Context) error {
-	if !h.End(lock.ErrReleased) {
+	wasHeld := h.End(lock.ErrReleased)
+	if !wasHeld {
 		return lock.ErrNotHeld
 	}
 	ctx, cancel := h.Clock.WithTimeout(context.WithoutCancel(ctx), h.TTL/3)
@@ -137,4 +120,40 @@ func (h *holder) Release(ctx context.Context) error {
 		return lock.ErrNotHeld
 	}
 	return err
+}
+
+// Acquire joins the queue and waits for its turn.
+func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, true)
+}
+
+// TryAcquire joins the queue, and leaves it again unless it is first.
+func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.acquire(ctx, key, opts, false)
+}
+
+// holder waits, and is then a lock.Lease. It inherits the fields and methods of Locker and Grant.
+type holder struct {
+	Locker
+	*lock.Grant
+	session etcd.LeaseID
+}
+
+// Locker implements lock.Locker. Only Store is required, and the methods take no options.
+type Locker struct {
+	Store    etcd.Store          // from etcdlock.NewStore, a thin adapter of the etcd client
+	TTL      time.Duration       // how long a session lives without a keep-alive; default 30 s
+	Clock    clock.Clock         // default: real time
+	Owners   lock.Owners         // default: random ids
+	LeaseIDs func() etcd.LeaseID // for the sessions; default: random ids
+}
+
+// newHolder fills in the defaults, and chooses an id for the session.
+func (l Locker) newHolder() *holder {
+	l.TTL = cmp.Or(l.TTL, 30*time.Second) // the first that is not zero
+	l.Clock = clock.Or(l.Clock)
+	if l.LeaseIDs != nil {
+		return &holder{Locker: l, session: l.LeaseIDs()}
+	}
+	return &holder{Locker: l, session: etcd.LeaseID(rand.Int64())}
 }
