@@ -114,7 +114,10 @@ func (l *Link) Send(r *Request, deliver func()) {
 	n := l.n
 	n.visit(l.client.Name(), r.Command)
 	rules := n.faults.match(l.client.Name(), r.Command)
-	if n.strike(rules, BeforeSend, l.client) {
+	if before := n.rec.Len(); n.strike(rules, BeforeSend, l.client) {
+		if l.client.Dead() {
+			n.rec.Miss(before+1, trace.Missed{Peer: l.server, Command: r.command()})
+		}
 		n.k.Yield() // a crash or pause takes effect here
 	}
 	r.ID = n.rec.NewMessage()

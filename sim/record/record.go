@@ -111,6 +111,18 @@ func (r *Recorder) Add(e trace.Event) {
 	}
 }
 
+// Miss adds to the event of a step a message that has turned out never to arrive. After Finish,
+// and for a step that is not recorded, it does nothing.
+func (r *Recorder) Miss(step int, m trace.Missed) {
+	if r.sealed || step < 1 || step > len(r.events) {
+		return
+	}
+	if m.Command != nil && r.adapter != nil { // it has not seen the request, so it has no aliases for its random ids
+		m.Command = &trace.Command{Name: m.Command.Name}
+	}
+	r.events[step-1].Missed = append(r.events[step-1].Missed, m)
+}
+
 // append numbers an event, applies it to the world and checks the invariants.
 func (r *Recorder) append(event trace.Event) {
 	r.events = append(r.events, event)

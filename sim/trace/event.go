@@ -133,6 +133,19 @@ type Event struct {
 	Wake     bool            `json:"wake,omitempty"`
 	Watches  []WatchChange   `json:"watches,omitempty"`  // watches that began or ended
 	Sessions []SessionChange `json:"sessions,omitempty"` // sessions of a store that changed
+
+	// Missed lists the request that a crash has prevented, or the copies of Changes that never
+	// reach a replica.
+	Missed []Missed `json:"missed,omitempty"`
+}
+
+// Missed is a message from an event's actor that has no events, because it never arrives.
+type Missed struct {
+	Peer string `json:"peer"`
+	// Command is the request that was about to be sent; it is nil for a copy.
+	Command *Command `json:"command,omitempty"`
+	// Due is the virtual time at which a copy would have arrived; it is 0 for a request.
+	Due int64 `json:"due_ns,omitempty"`
 }
 
 // ActorState is whether an actor runs.

@@ -82,11 +82,15 @@ func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, err
 		}
 	}
 	b.addFlights()
-	b.addDelays()
 	if last := tl.Len(); required[last] || last == 0 {
 		over := trace.NewFact("run-over")
 		b.addStep(&trace.Event{Step: last, At: tl.At(last), Kind: KindEnd, Fact: over, Text: over.String()})
 	}
+	b.addGauges()
+	b.addPaths()
+	b.addGhosts()
+	b.addWatches()
+	b.addTopTokens()
 	b.addStops()
 	b.nameLines()
 	b.nameHolds()

@@ -31,7 +31,11 @@ type Run struct {
 	Contents   Track[Stored]        `json:"contents"`
 	Crowd      *Crowd               `json:"crowd,omitempty"`
 	Incidents  []Incident           `json:"incidents"` // in the order of their steps
-	Delays     []Delay              `json:"delays,omitempty"`
+	Gauges     []Gauge              `json:"gauges,omitempty"`
+	Paths      []Path               `json:"paths,omitempty"` // in the order of their steps, as are the next two
+	Ghosts     []Ghost              `json:"ghosts,omitempty"`
+	Watches    []Watch              `json:"watches,omitempty"`
+	Delays     []Delay              `json:"delays,omitempty"` // the paths that arrive
 	Subject    timeline.Subject     `json:"-"`
 	Requests   int                  `json:"-"` // sent to stores
 	Changed    bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
@@ -69,6 +73,9 @@ type Lane struct {
 	Plan        i18n.Text    `json:"plan,omitzero"` // a client's script
 	Value       Track[Value] `json:"-"`             // of a resource
 	Words       Track[Words] `json:"-"`
+	// TopToken is the highest token that a fenced resource has seen: "none", then "34", and
+	// "33 < 34" once it rejects a write. It is empty for any other lane.
+	TopToken Track[i18n.Text] `json:"topToken,omitempty"`
 }
 
 // Status is a client's relation to the lock; see [timeline.Holder]. Empty means none.

@@ -32,8 +32,8 @@ func TestTags_orderOfLockAndTransaction(t *testing.T) {
 
 func TestDelays_onlyTheNetwork(t *testing.T) {
 	for _, c := range []struct{ id, variant, fault, want string }{
-		{"fencing/01", "late-write", "", "A's write, token 33: delayed"},
-		{"redis/24", "from-reply", "", "reply to SET: delayed"},
+		{"fencing/01", "late-write", "", "A writes 1, token 33: 1.2 s late"},
+		{"redis/24", "from-reply", "", "reply to SET: 2 s late"},
 		{"redis/09", "wait", "", ""},
 		{"database/04", "", "", ""},
 		{"redis/05", "watchdog", "pause A after renew.lua#1 for 1s", ""},

@@ -50,7 +50,7 @@ func TestStills_bareKeepsThePoint(t *testing.T) {
 		want        []string
 	}{
 		{"redis/05", "watchdog", []string{"|renews|"}},
-		{"fencing/01", "late-write", []string{"token 33: delayed|"}},
+		{"fencing/01", "late-write", []string{"token 33: 1.2 s late|"}},
 		{"why/03", "released-inside", []string{"|COMMIT|", "|BEGIN|", "|check|", "|insert|", "|lock|", "|unlock|"}},
 	} {
 		s, err := NewStills(lesson(t, c.id, c.variant, "", i18n.English).Recording, i18n.English)

@@ -121,32 +121,38 @@ func (m *member) replicas() []*member {
 	return slices.DeleteFunc(slices.Clone(m.group.members), func(r *member) bool { return r.primary != m })
 }
 
-// wrote sends a command's changes to the replicas.
+// wrote sends the changes of the latest event to the replicas.
 func (m *member) wrote(changes []trace.KeyChange) {
 	m.written++
 	write, effect := m.written, data{}
 	for _, c := range changes {
 		effect[c.Key] = m.entry(c.Key)
 	}
+	step := m.rec.Len()
 	for _, r := range m.replicas() {
-		m.group.k.After(m.group.cfg.Lag, func() { r.copy(m, write, effect) })
+		m.group.k.After(m.group.cfg.Lag, func() {
+			if !r.copy(m, write, effect) {
+				m.rec.Miss(step, trace.Missed{Peer: r.Name(), Due: int64(m.group.k.Now())})
+			}
+		})
 	}
 }
 
-// copy applies a write of the primary p, unless it is lost.
-func (r *member) copy(p *member, write int, effect data) {
+// copy applies a write of the primary p. It reports false if the write is lost.
+func (r *member) copy(p *member, write int, effect data) bool {
 	if r.primary != p || r.behind || r.down {
-		return
+		return false
 	}
 	if !r.group.connected(p, r) {
 		r.behind = true
-		return
+		return false
 	}
 	r.mini.SetTime(r.proc.Now())
 	r.apply(effect)
 	r.note(trace.NewFact("copies", p.Name()))
 	r.copied = write
 	r.acknowledge()
+	return true
 }
 
 // copyAll makes the replica equal to its primary.

@@ -1,0 +1,127 @@
+package scene_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+)
+
+// signCase is a run, with an added fault or none, and a description of its signs of one kind.
+type signCase struct{ id, variant, fault, want string }
+
+// describer writes the parts of a scene as a test case does.
+type describer struct{ *scene.Run }
+
+func (d describer) lane(i int) string { return d.Lanes[i].Name.En }
+
+func (d describer) span(step, end int) string {
+	if end == len(d.Steps) {
+		return fmt.Sprintf("%v–", d.Steps[step].At)
+	}
+	return fmt.Sprintf("%v–%v", d.Steps[step].At, d.Steps[end].At)
+}
+
+func longest(labels []i18n.Text) string {
+	if len(labels) == 0 {
+		return ""
+	}
+	return " " + labels[0].En
+}
+
+func checkSigns(t *testing.T, cases []signCase, describe func(describer) []string) {
+	t.Helper()
+	for _, c := range cases {
+		if got := strings.Join(describe(describer{playWith(t, c.id, c.variant, c.fault)}), "; "); got != c.want {
+			t.Errorf("%s %s %s:\ngot  %s\nwant %s", c.id, c.variant, c.fault, got, c.want)
+		}
+	}
+}
+
+func TestGauges(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"redis/01", "setnx-expire", "", "redis 1– no expiry: this key never drains"},
+		{"redis/02", "del", "", "redis 1–301 lease: 300 ms; redis 302–403 lease: 5 s; redis 451–1453"},
+		{"redis/05", "watchdog", "crash A at 12s", "redis 1–10001 lease: 30 s; redis 10001–40001 drains to 20 s, is refilled to 30 s; redis 41009–46011"},
+		{"redis/09", "async", "", ""},
+		{"redis/13", "jump", "", "n1 1–4055 lease: 10 s; n2 1–4055; n3 1–2000; n3 3001–3507; n4 3001–3507; n5 3001–3507"},
+		{"database/01", "", "", "sqlite 1– no expiry: this key never drains"},
+		{"zookeeper/02", "herd", "crash H at 1s", ""},
+	}, func(d describer) (all []string) {
+		for _, g := range d.Gauges {
+			for _, l := range g.Leases {
+				all = append(all, d.lane(g.Lane)+" "+d.span(l.Step, l.End)+longest(l.Labels))
+			}
+		}
+		return all
+	})
+}
+
+func TestPaths(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"fencing/01", "late-write", "", "A→report 402–1603 A writes 1, token 33: 1.2 s late"},
+		{"redis/09", "async", "", "primary→replica1 lost 1–50 copy of A's key"},
+		{"redis/09", "redlock", "", ""},
+		{"redis/02", "del", "drop request of A DEL", "A→redis lost 402–403 DEL: lost"},
+		{"redis/02", "del", "", ""},
+	}, func(d describer) (all []string) {
+		for _, p := range d.Paths {
+			way := d.lane(p.From) + "→" + d.lane(p.To)
+			if p.Lost {
+				way += " lost"
+			}
+			all = append(all, way+" "+d.span(p.Step, p.Arrives)+longest(p.Labels))
+		}
+		return all
+	})
+}
+
+func TestGhosts(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"redis/01", "setnx-expire", "", "A→[redis] at 2, due 2 EXPIRE 30: never sent"},
+		{"redis/01", "set-nx-px", "", ""},
+		{"redis/09", "async", "", "primary→[replica1 replica2] at 50, due 101 never arrives"},
+		{"redis/09", "wait-not-closed", "", "primary→[replica2] at 1, due 11 never arrives"},
+	}, func(d describer) (all []string) {
+		for _, g := range d.Ghosts {
+			var to []string
+			for _, lane := range g.To {
+				to = append(to, d.lane(lane))
+			}
+			all = append(all, fmt.Sprintf("%s→%s at %v, due %v%s", d.lane(g.From), to, d.Steps[g.Step].At, g.Due, longest(g.Labels)))
+		}
+		return all
+	})
+}
+
+func TestWatches(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"zookeeper/02", "herd", "", "W1→H! W2→H! W3→H! W4→H! W5→H! W6→H! W7→H! W8→H! W9→H!"},
+		{"zookeeper/02", "predecessor", "", "W1→H! W2→W1 W3→W2 W4→W3 W5→W4 W6→W5 W7→W6 W8→W7 W9→W8"},
+		{"zookeeper/02", "predecessor", "crash W9 at 1s", "W1→H! W2→W1 W3→W2 W4→W3 W5→W4 W6→W5 W7→W6 W8→W7"},
+	}, func(d describer) []string {
+		step := 0
+		for d.Steps[step+1].At < 3000 {
+			step++
+		}
+		var all []string
+		for _, w := range d.WatchesAt(step) {
+			all = append(all, d.lane(w.Lane)+"→"+d.lane(w.On)+strings.Repeat("!", min(w.Woken, 1)))
+		}
+		return []string{strings.Join(all, " ")}
+	})
+}
+
+func TestTopToken(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"fencing/01", "late-write-fenced", "", "0: none; 703: 34; 1603: 33 < 34"},
+		{"fencing/01", "late-write", "", ""},
+	}, func(d describer) (all []string) {
+		for _, c := range d.Lanes[len(d.Lanes)-1].TopToken {
+			all = append(all, fmt.Sprintf("%v: %s", d.Steps[c.Step].At, c.Value.En))
+		}
+		return all
+	})
+}
