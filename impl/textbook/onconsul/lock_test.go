@@ -103,6 +103,33 @@ func TestLocker_defaults(t *testing.T) {
 	})
 }
 
+// A session that is destroyed while its holder is cut off is like one whose agent has left.
+func TestLease_sessionEndsEarly(t *testing.T) {
+	for _, l := range []onconsul.Locker{{TTL: time.Minute}, {LockDelay: time.Second}, {TTL: time.Hour, LockDelay: time.Hour}} {
+		for _, held := range []time.Duration{0, 100 * time.Second} {
+			synctest.Test(t, func(t *testing.T) {
+				network := inMemory(t, consul.Options{})
+				w := &wire{RoundTripper: network}
+				l.Client = connect(t, "in-memory", w)
+				lease, err := l.Acquire(t.Context(), key)
+				must(t, err)
+				time.Sleep(held)
+				must(t, lease.Err())
+				w.cut.Store(true)
+				other := onconsul.Locker{Client: connect(t, "in-memory", network)}
+				_, err = other.Client.Session().Destroy(sessions(t, other.Client)[0].ID, nil)
+				must(t, err)
+				next, err := other.Acquire(t.Context(), key)
+				must(t, err)
+				if overlap := time.Until(lease.Deadline()); overlap > 0 {
+					t.Errorf("TTL %v, lock-delay %v, held for %v: two holders for %v", l.TTL, l.LockDelay, held, overlap)
+				}
+				must(t, next.Release(t.Context()))
+			})
+		}
+	}
+}
+
 func TestRelease_noLockDelay(t *testing.T) {
 	l := onconsul.Locker{Client: connect(t, "in-memory", inMemory(t, consul.Options{}))}
 	for range 2 {

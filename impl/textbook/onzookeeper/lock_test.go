@@ -130,6 +130,43 @@ func TestLocker_brokenConnection(t *testing.T) {
 	}
 }
 
+// uncommitted is an ensemble that commits a node's Create only after its client has lost the
+// connection. Until a Sync, no server shows the node.
+type uncommitted struct {
+	zkconn.Conn
+	path string
+}
+
+func (c *uncommitted) Create(_ context.Context, path string, _ zkconn.Mode) (zkconn.Node, error) {
+	c.path = path
+	return zkconn.Node{}, zkconn.ErrDisconnected
+}
+
+func (c *uncommitted) Sync(ctx context.Context, _ string) (err error) {
+	if c.path != "" {
+		_, err = c.Conn.Create(ctx, c.path, zkconn.EphemeralSequential)
+		c.path = ""
+	}
+	return err
+}
+
+func TestAcquire_lateCreate(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		conn := connect(t, "127.0.0.1", inMemory(t).Dial)
+		lease, err := onzookeeper.Locker{Conn: conn}.Acquire(t.Context(), "k") // creates the parent nodes
+		must(t, err)
+		must(t, lease.Release(t.Context()))
+		ensemble := &uncommitted{Conn: conn}
+		if _, err := (onzookeeper.Locker{Conn: ensemble}).Acquire(t.Context(), "k"); !errors.Is(err, zkconn.ErrDisconnected) {
+			t.Fatalf("Acquire = %v, want ErrDisconnected", err)
+		}
+		must(t, ensemble.Sync(t.Context(), "/"))
+		if left := children(t, conn, "/lockstep/k"); len(left) > 0 {
+			t.Errorf("the nodes %q stay", left)
+		}
+	})
+}
+
 func inMemory(t *testing.T) *zk.Server {
 	server := zk.InMemory(zk.Options{})
 	t.Cleanup(func() { _ = server.Close() })

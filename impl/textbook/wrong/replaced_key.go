@@ -25,46 +25,37 @@ type ReplacedKey struct {
 	Owners lock.Owners // default: random ids
 }
 
-// Acquire joins the queue and waits for its turn.
-func (l ReplacedKey) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.acquire(ctx, key, opts, true)
+// replacedKeyHolder is one attempt to get the lock. If it succeeds, it is also the lock.Lease.
+type replacedKeyHolder struct {
+	ReplacedKey
+	queue, prefix string // our node is queue/prefix0000000042; the prefix is unique, in Curator's format
+	node          zkconn.Node
+	listed        time.Time // when we last asked for the queue; our session was alive then
+	*lock.Grant
 }
 
-// TryAcquire joins the queue, and leaves it again unless it is first.
-func (l ReplacedKey) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.acquire(ctx, key, opts, false)
-}
-
-func (l ReplacedKey) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
-	if key == "" || len(opts) > 0 {
-		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
-	}
-	l.Clock = clock.Or(l.Clock)
+// acquire joins the queue and waits for its turn. The token is the id of the write that created our node.
+func (l ReplacedKey) acquire(ctx context.Context, key string, wait bool) (lock.Lease, error) {
 	owner := l.Owners.New()
 	name := strings.NewReplacer("/", "-", ":", "-").Replace(key)
 	h := &replacedKeyHolder{ReplacedKey: l, queue: "/lockstep/" + name, prefix: "_c_" + owner + "-lock-"}
-	sent, err := time.Time{}, h.join(context.WithoutCancel(ctx)) // if cancelled, Create might arrive after leave
+	err := h.join(context.WithoutCancel(ctx)) // if cancelled, Create might arrive after leave
 	if err == nil {
-		sent, err = h.awaitTurn(ctx, wait)
+		err = h.awaitTurn(ctx, wait)
 	}
 	if err != nil {
 		_ = h.leave()
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
 	timeout := l.Conn.Session().Timeout
-	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{ // Czxid, the id of the creating transaction, only grows
-		Key: key, Owner: owner, Deadline: sent.Add(timeout), Token: lock.Token(h.node.Czxid), HasToken: true})
-	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: timeout / 3, Timeout: timeout / 3, Renew: h.renew})
-	h.OnEnd(l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })) // OnEnd removes the listener again
+	// A Grant is our local belief that we hold the lock; it sends nothing. A timer ends it at the
+	// deadline, renewals move the deadline, and End ends it at once. The caller watches its Done and Err.
+	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{
+		Key: key, Owner: owner, Token: lock.Token(h.node.Czxid), HasToken: true, Deadline: h.listed.Add(timeout)})
+	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: h.listed, Every: timeout / 3, Timeout: timeout / 3, Renew: h.renew})
+	removeListener := l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })
+	h.OnEnd(removeListener)
 	return h, nil
-}
-
-// replacedKeyHolder waits, and becomes a lock.Lease with its Grant: our local belief, which End or the deadline ends.
-type replacedKeyHolder struct {
-	ReplacedKey
-	queue, prefix string // our node is queue/prefix0000000042; the prefix is unique, in Curator's format
-	node          zkconn.Node
-	*lock.Grant
 }
 
 // join creates our node, and on first use its parents. ZooKeeper appends the next number to the name.
@@ -79,28 +70,30 @@ func (h *replacedKeyHolder) join(ctx context.Context) (err error) {
 	return err
 }
 
-// awaitTurn returns once our node is the first, with the time of the request that showed it.
-func (h *replacedKeyHolder) awaitTurn(ctx context.Context, wait bool) (sent time.Time, err error) {
+// awaitTurn returns once our node is the first.
+func (h *replacedKeyHolder) awaitTurn(ctx context.Context, wait bool) error {
 	number := func(name string) string { return name[strings.LastIndex(name, "-")+1:] }
-	for err == nil {
-		sent = h.Clock.Now()
-		var nodes []string
-		if nodes, err = h.Conn.Children(ctx, h.queue); err != nil { // list the queue
-			break
+	for {
+		h.listed = h.Clock.Now()
+		nodes, err := h.Conn.Children(ctx, h.queue) // list the queue
+		if err != nil {
+			return err
 		}
 		slices.SortFunc(nodes, func(a, b string) int { return strings.Compare(number(a), number(b)) })
-		switch i := slices.Index(nodes, path.Base(h.node.Path)); {
-		case i < 0 || h.Clock.Now().Sub(sent) >= h.Conn.Session().Timeout: // our node is gone, or the list too old
-			err = lock.ErrSessionExpired
+		i := slices.Index(nodes, path.Base(h.node.Path))
+		switch {
+		case i < 0 || h.Clock.Now().Sub(h.listed) >= h.Conn.Session().Timeout: // our node is gone, or the list too old
+			return lock.ErrSessionExpired
 		case i == 0:
-			return sent, nil
+			return nil
 		case !wait:
-			err = lock.ErrHeld
-		default: // wait, then list again: that node may be a waiter that gives up
-			err = h.awaitDeletion(ctx, h.queue+"/"+nodes[i-1])
+			return lock.ErrHeld
+		}
+		err = h.awaitDeletion(ctx, h.queue+"/"+nodes[i-1]) // then list again: that node may be a waiter that gives up
+		if err != nil {
+			return err
 		}
 	}
-	return sent, err
 }
 
 func (h *replacedKeyHolder) awaitDeletion(ctx context.Context, other string) error {
@@ -134,17 +127,21 @@ func (h *replacedKeyHolder) Release(context.Context) error {
 	if !wasHeld && errors.Is(h.Err(), lock.ErrReleased) { // a second call
 		return lock.ErrNotHeld
 	}
-	if err := h.leave(); wasHeld && !errors.Is(err, zkconn.ErrNoNode) {
-		return err
+	err := h.leave()
+	if !wasHeld || errors.Is(err, zkconn.ErrNoNode) {
+		return lock.ErrNotHeld
 	}
-	return lock.ErrNotHeld
+	return err
 }
 
 // leave deletes our node, and keeps trying: left behind, it would block the queue while the session lives.
 func (h *replacedKeyHolder) leave() (err error) {
 	nodes := []string{path.Base(h.node.Path)}
 	if h.node.Path == "" { // we got no reply to Create, but the node may exist
-		nodes, err = h.Conn.Children(context.Background(), h.queue) // list the queue to find our node
+		err = h.Conn.Sync(context.Background(), h.queue) // wait for a Create that the ensemble has yet to commit
+		if err == nil {
+			nodes, err = h.Conn.Children(context.Background(), h.queue) // list the queue to find our node
+		}
 	}
 	for _, name := range nodes {
 		if strings.HasPrefix(name, h.prefix) {
@@ -155,4 +152,22 @@ func (h *replacedKeyHolder) leave() (err error) {
 		h.Clock.AfterFunc(time.Second, func() { _ = h.leave() })
 	}
 	return err
+}
+
+// Acquire joins the queue and waits for its turn.
+func (l ReplacedKey) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.checkAndAcquire(ctx, key, opts, true)
+}
+
+// TryAcquire joins the queue, and leaves it again unless it is first.
+func (l ReplacedKey) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return l.checkAndAcquire(ctx, key, opts, false)
+}
+
+func (l ReplacedKey) checkAndAcquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
+	if key == "" || len(opts) > 0 {
+		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
+	}
+	l.Clock = clock.Or(l.Clock)
+	return l.acquire(ctx, key, wait)
 }

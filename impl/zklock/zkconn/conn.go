@@ -38,8 +38,8 @@ var (
 	// It is also lock.ErrSessionExpired.
 	ErrSessionExpired = fmt.Errorf("zookeeper: %w", lock.ErrSessionExpired)
 
-	// ErrDisconnected: no answer came. The request may have been applied, but will not
-	// be applied later.
+	// ErrDisconnected: no answer came. The request may have been applied, and an ensemble
+	// may still commit it. Call [Conn.Sync] before reading whether it took effect.
 	ErrDisconnected = errors.New("zookeeper: connection lost")
 
 	// ErrNoServer: no server could be reached, so the request was not sent. It is
