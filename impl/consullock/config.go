@@ -26,10 +26,10 @@ type Config struct {
 	Clock clock.Clock
 
 	// TTL is the time to live of the session, from MinTTL to 24 h. A holder
-	// that cannot renew it counts its leases as lost after one TTL; the server
-	// ends the session about two TTLs, and at least one, after the last renewal. Zero
-	// means 15 s. lock.WithTTL and lock.WithFixedLease give one grant a session
-	// of its own.
+	// that cannot renew it counts its leases as lost after one TTL, or after LockDelay
+	// if that is shorter. The server ends the session about two TTLs after the last
+	// renewal. Zero means 15 s. lock.WithTTL and lock.WithFixedLease give one grant a
+	// session of its own.
 	TTL time.Duration
 
 	// MinTTL is the shortest TTL that the server accepts, its session_ttl_min.
@@ -37,8 +37,9 @@ type Config struct {
 	MinTTL time.Duration
 
 	// LockDelay is how long the server refuses a key after its session was invalidated,
-	// which gives the holder time to notice. From 1 ms to 60 s; zero means 15 s, and
-	// NoLockDelay none.
+	// which gives the holder time to notice. From 1 ms to 60 s, or NoLockDelay. Zero means
+	// the session's TTL, but at least 15 s and at most 60 s. Below 1 s it does not protect
+	// a holder whose agent leaves; see the package comment.
 	LockDelay time.Duration
 
 	// Behavior says what happens to the keys when the session ends. Empty means
@@ -59,7 +60,8 @@ type Config struct {
 	RequestTimeout time.Duration
 
 	// Name is the name of the sessions, as Consul lists them. Empty means
-	// "consullock".
+	// "consullock". The name "embedded" declares a server inside the process, which
+	// has no agent to lose and so needs no warning about the lock-delay.
 	Name string
 
 	// NewOwner returns the id of a grant. It must never return the same

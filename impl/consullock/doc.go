@@ -4,7 +4,7 @@
 // # How it works
 //
 // A Locker has one session, created with the first grant and renewed by a
-// watchdog at a third of its TTL until Close. A lock is a key that the session
+// watchdog until Close. A lock is a key that the session
 // holds. It is taken in one transaction: "the key does not exist" (or "is still
 // the free key that I saw"), and "lock it". It is freed in another one: "the key
 // still has the index of my grant", and "delete it". So an uncontended lock and
@@ -27,18 +27,27 @@
 // # When a holder dies
 //
 // The server ends the session about two TTLs, and at least one, after its last renewal,
-// and then refuses its keys for the lock-delay, 15 s by default.
-// The holder itself counts its leases as lost one TTL after the last renewal
-// that succeeded was sent. A holder that is only paused comes back to a lease
-// that has ended, and if the pause was shorter than TTL and lock-delay together,
-// to a lock that nobody else has had. For longer pauses there is the token.
+// and then refuses its keys for the lock-delay. A holder that is only paused comes back
+// to a lease that has ended. If the pause was shorter than TTL and lock-delay together,
+// nobody else has had the lock. For longer pauses there is the token.
+//
+// # When a session ends early
+//
+// A session belongs to the agent that created it, and ends at once when that agent
+// leaves, as a client agent does on SIGTERM. So the holder counts its leases as lost
+// one TTL or one lock-delay, whichever is shorter, after it sent the last successful
+// renewal. It renews three times in that span. By default the lock-delay follows the
+// TTL, from 15 s up to Consul's limit of 60 s.
+//
+// Two kinds of lease last their whole TTL, and so can overlap with the next holder's: one with a
+// lock-delay below 1 s, and a fixed lease that is longer than its lock-delay. The first
+// such grant with an observer gets a lock.EventWarning.
 //
 // Sessions are created without health checks. With Consul's default, the check
-// serfHealth of the node, a flap of the gossip would end all of its locks at
-// once, and no local deadline can foresee that.
+// serfHealth of the node, a flap of the gossip would end all of its locks.
 //
 // Every renewal also reads the keys that the session has held. A holder therefore
-// notices within a third of the TTL that its session was destroyed or its key
+// notices by the next renewal that its session was destroyed or its key
 // deleted; only the former starts a lock-delay. A released key that a restored
 // snapshot has brought back is freed. After 256 different keys, further grants get
 // a new session.
@@ -54,7 +63,7 @@
 //
 // # What it costs
 //
-// Besides the requests for the grants: every third of the TTL one renewal and one
+// Besides the requests for the grants: every third of the TTL (or of a shorter lock-delay) one renewal and one
 // read for each 64 keys, and one request in Config.Wait for each key with waiters.
 // Writes go through Raft, so a lock costs two commits by a majority.
 //
@@ -66,5 +75,5 @@
 //  2. acquire.go, wait.go: try a key, wait until it is free, retry
 //  3. target.go: the keys of a mutex and of a semaphore
 //  4. lock.go, hold.go: unanswered requests, and the release
-//  5. session.go, renewal.go: the shared session and its watchdog
+//  5. session.go, renewal.go, lockdelay.go: the shared session, its watchdog and its deadline
 package consullock

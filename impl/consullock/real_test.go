@@ -21,7 +21,7 @@ func TestMutexOnARealServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	newMutex := func() *Mutex {
-		m, err := New(client, Config{LockDelay: time.Second, DelayPoll: 100 * time.Millisecond})
+		m, err := New(client, Config{LockDelay: 900 * time.Millisecond, DelayPoll: 100 * time.Millisecond})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,7 +8,7 @@
 //	session    the session's TTL, 15s; from minttl to 24h
 //	ttl        another name for session
 //	minttl     the session_ttl_min of the server, 10s
-//	lockdelay  see consullock.Config.LockDelay; 0s means none
+//	lockdelay  session, within 15s to 60s; 0s means none. See consullock.Config.LockDelay
 //	wait       limit of one blocking query, 1m; see consullock.Config.Wait
 //	timeout    see consullock.Config.RequestTimeout
 //	tls        whether to connect over TLS, false

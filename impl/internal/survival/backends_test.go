@@ -170,7 +170,7 @@ func startConsul(t *testing.T) []backend {
 	admin, err := api.NewClient(&api.Config{Address: addr})
 	must(t, err)
 	return []backend{{
-		name: "mutex", servers: []string{addr}, open: byURL("consul://HOSTS?ttl=TTL&lockdelay=1s&wait=5s"), polls: true,
+		name: "mutex", servers: []string{addr}, open: byURL("consul://HOSTS?ttl=TTL&lockdelay=0s&wait=5s"), polls: true,
 		erase: func(w *world) error {
 			_, err := admin.KV().Delete(w.key, nil)
 			return err

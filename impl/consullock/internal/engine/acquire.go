@@ -168,6 +168,7 @@ func (c *call) tookEffect(h *hold) bool {
 // start gives a granted hold its lease. If the session or the engine has ended
 // meanwhile, it frees the key and reports false.
 func (c *call) start(h *hold) bool {
+	c.warnIfUnprotected(h.session)
 	info := lock.GrantInfo{Key: c.key, Owner: c.owner, Token: lock.Token(h.version.Index), HasToken: true}
 	if h.attach(c.base.Start(info, h)) {
 		return true

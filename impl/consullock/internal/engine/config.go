@@ -20,9 +20,8 @@ import (
 const NoLockDelay time.Duration = -1
 
 const (
-	maxTTL       = 24 * time.Hour
-	maxLockDelay = 60 * time.Second
-	maxWait      = 10 * time.Minute
+	maxTTL  = 24 * time.Hour
+	maxWait = 10 * time.Minute
 
 	// maxKey keeps a key well within what the URL of a request can hold.
 	maxKey = 512
@@ -47,7 +46,6 @@ func (c Config) withDefaults() (Config, error) {
 	c.Clock = clock.Or(c.Clock)
 	c.TTL = cmp.Or(c.TTL, 15*time.Second)
 	c.MinTTL = cmp.Or(c.MinTTL, 10*time.Second)
-	c.LockDelay = cmp.Or(c.LockDelay, 15*time.Second)
 	c.Behavior = cmp.Or(c.Behavior, api.SessionBehaviorRelease)
 	c.DelayPoll = cmp.Or(c.DelayPoll, time.Second)
 	c.Wait = cmp.Or(c.Wait, time.Minute)
@@ -61,7 +59,7 @@ func (c Config) withDefaults() (Config, error) {
 
 func (c Config) check() error {
 	switch {
-	case c.LockDelay != NoLockDelay && (c.LockDelay < time.Millisecond || c.LockDelay > maxLockDelay):
+	case c.LockDelay != 0 && c.LockDelay != NoLockDelay && (c.LockDelay < time.Millisecond || c.LockDelay > maxLockDelay):
 		return Invalid("LockDelay %v is neither NoLockDelay nor between %v and %v", c.LockDelay, time.Millisecond, maxLockDelay)
 	case c.Behavior != api.SessionBehaviorRelease && c.Behavior != api.SessionBehaviorDelete:
 		return Invalid("Behavior %q is neither %q nor %q", c.Behavior, api.SessionBehaviorRelease, api.SessionBehaviorDelete)

@@ -24,6 +24,7 @@ type Engine struct {
 	keeper  *lifecycle.Keeper
 	reached atomic.Bool // the server has answered, so its address is right
 	closed  atomic.Bool
+	warned  atomic.Bool // of a lease that outlasts its lock-delay
 
 	shared lifecycle.SharedSession[session] // for grants without their own TTL; never call it under mu
 

@@ -45,7 +45,7 @@ func (en *Engine) renew(ctx context.Context, s *session) error {
 	if !found {
 		en.expire(s)
 	}
-	if !s.grant.Extend(sent.Add(s.ttl)) {
+	if !s.grant.Extend(sent.Add(s.term)) {
 		return lock.ErrSessionExpired
 	}
 	return nil

@@ -19,6 +19,7 @@ var errSession = fmt.Errorf("%w: %w", lock.ErrLost, lock.ErrSessionExpired)
 type session struct {
 	id       string
 	ttl      time.Duration
+	term     time.Duration // from a renewal to the local deadline; see [Config.term]
 	grant    *lock.Grant
 	watchdog *lock.Watchdog // nil for a fixed lease
 	gone     atomic.Bool    // the server no longer has the session
@@ -42,22 +43,22 @@ func (en *Engine) open(ctx context.Context, req lock.Request) (*session, error) 
 	ttl := cmp.Or(req.TTL, en.cfg.TTL)
 	ctx, cancel := en.withTimeout(ctx, ttl)
 	defer cancel()
-	spec := SessionSpec{Name: en.cfg.Name, TTL: ttl, LockDelay: max(0, en.cfg.LockDelay), Behavior: en.cfg.Behavior}
+	spec := SessionSpec{Name: en.cfg.Name, TTL: ttl, LockDelay: en.cfg.lockDelay(ttl), Behavior: en.cfg.Behavior}
 	sent := en.clk.Now()
 	id, err := en.backend.CreateSession(ctx, spec)
 	if err != nil {
 		return nil, fmt.Errorf("create a session: %w", err)
 	}
 	en.reached.Store(true)
-	s := &session{id: id, ttl: ttl, keys: map[string]uint64{}}
+	s := &session{id: id, ttl: ttl, term: en.cfg.term(ttl, req.Fixed), keys: map[string]uint64{}}
 	if req.TTL != 0 {
 		s.retired, s.users = true, 1
 	}
-	s.grant = lock.NewGrant(en.clk, lock.GrantInfo{Key: id, Deadline: sent.Add(ttl)})
+	s.grant = lock.NewGrant(en.clk, lock.GrantInfo{Key: id, Deadline: sent.Add(s.term)})
 	if !req.Fixed {
 		s.watchdog = lock.StartWatchdog(en.clk, s.grant, lock.Renewal{
-			From: sent, Every: ttl / 3, Retry: min(time.Second, ttl/10),
-			Timeout: en.cfg.requestTimeout(ttl),
+			From: sent, Every: s.term / 3, Retry: min(time.Second, s.term/10),
+			Timeout: en.cfg.requestTimeout(s.term),
 			Renew:   func(ctx context.Context) (time.Time, error) { return en.maintain(ctx, s) },
 		})
 	}

@@ -34,7 +34,7 @@ func startConsul(_ context.Context, b *Backend, ttl time.Duration) error {
 			return nil, err
 		}
 		return b.own(consullock.New(client, consullock.Config{
-			TTL: ttl, MinTTL: consulMinTTL, LockDelay: consullock.NoLockDelay,
+			TTL: ttl, MinTTL: consulMinTTL, LockDelay: consullock.NoLockDelay, Name: "embedded",
 		}))
 	}
 	return nil
