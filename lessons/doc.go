@@ -71,7 +71,6 @@
 // [English, Chinese]. The Go type that a file is decoded into documents its keys:
 //
 //	redisson, curator  the stories of real libraries; internal/course/reallib.Story
-//	sliders            each course lesson's slider; internal/web/page.sliderSpec
 //	dares              the invitations to break a fix; internal/model/catalog.Dare
 //	asked-next         the lessons that interviewers ask about after the course
 package lessons

@@ -35,6 +35,9 @@ type Entry struct {
 	Run, Variant string
 }
 
+// Fenced reports whether a fencing token saves the data from the outcome.
+func (e Entry) Fenced() bool { return e.Caveat == tokenSaves }
+
 // Row is a lock of the summary, with an entry for each of [Faults].
 type Row struct {
 	Name    i18n.Text

@@ -86,7 +86,7 @@ var stylesScript = sync.OnceValue(func() string {
 
 var playerStyle = sync.OnceValue(func() string {
 	return BaseStyle() + Styles(assets,
-		"css/headline.css", "css/player.css", "css/story.css", "css/figure.css", "css/slider.css", "css/panes.css", "css/code.css", "css/java.css", "css/ending.css", "css/modes.css", "css/small.css", "css/print.css")
+		"css/headline.css", "css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/code.css", "css/java.css", "css/ending.css", "css/modes.css", "css/small.css", "css/print.css")
 })
 
 // Styles joins style sheets without their indents and leading comments. It panics if one is missing.
@@ -97,7 +97,7 @@ func Styles(files fs.FS, names ...string) (style string) {
 	return style
 }
 
-// SliderStyle returns the CSS that a [Slider] needs besides [BaseStyle].
+// SliderStyle returns the CSS that the front page's slider needs besides [BaseStyle].
 func SliderStyle() string {
 	return Styles(assets, "css/headline.css", "css/figure.css", "css/slider.css")
 }

@@ -66,7 +66,7 @@ func safeData(r reader) {
 	r.sees("#headline .sign.good", "<")
 	r.sees("#headline .value.good", "rejected")
 	r.Press(browsertest.End)
-	r.sees("#violation", "")
+	r.sees("#narration .wrong", "")
 	r.sees("[aria-pressed=true] .good", "✓")
 }
 

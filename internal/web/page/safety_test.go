@@ -39,7 +39,7 @@ func userText(r reader) {
 			r.t.Error("the file contains the user's markup")
 		}
 		r.OpenHTML(html, "step=2")
-		for _, part := range []string{"#variants", "#headline", "#violation", "#request", "#panes", "#steps", "#lesson"} {
+		for _, part := range []string{"#variants", "#headline", "#narration", "#request", "#panes", "#steps", "#lesson"} {
 			r.sees(part, want)
 		}
 		r.sees(".figure", want[:4])

@@ -5,148 +5,111 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"os"
 	"slices"
-	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// Slider is a [sliderSpec] with a run for each position of it and of its switch; see js/slider.js.
-type Slider struct {
-	Given     i18n.Text    `json:"given"`
-	Slide     i18n.Text    `json:"slide"` // %s stands for the value
-	Switch    i18n.Text    `json:"switch"`
-	Options   [2]i18n.Text `json:"options"`
-	Axis      float64      `json:"axis"` // in milliseconds
-	Start     int          `json:"start"`
-	Positions []Position   `json:"positions"`
+// SliderLesson is the lesson of the front page's slider. In it, A works for longer than its lease.
+const SliderLesson = "redis/02-del-mis-delete"
+
+// The slider sets the length of A's work.
+const (
+	leastWork, mostWork = 150 * time.Millisecond, 425 * time.Millisecond
+	workStep            = 25 * time.Millisecond
+	restingWork         = 400 * time.Millisecond
+	sliderAxisMS        = 600
+)
+
+// sliderVariants are the sides of the slider's switch, the mistake first.
+var sliderVariants = [2]string{"del", "compare-and-delete"}
+
+// slider has a run for each position of the slider and of its switch; see js/slider.js.
+type slider struct {
+	Axis      float64    `json:"axis"`  // in milliseconds
+	Start     int        `json:"start"` // the position at which the opening animation ends
+	Positions []position `json:"positions"`
 }
 
-// Position is a value of a slider, with its run for each option.
-type Position struct {
+type position struct {
 	Value string  `json:"value"`
-	Runs  [2]Shot `json:"runs"`
+	Runs  [2]shot `json:"runs"`
 }
 
-// Shot is what a slider shows of one run.
-type Shot struct {
-	Figure   figure         `json:"figure"`
-	At       float64        `json:"at"` // the time of the headline, in milliseconds
-	Headline scene.Headline `json:"headline"`
-	Ask      i18n.Text      `json:"ask"` // the lesson's closing question
-	Answer   scene.Side     `json:"answer"`
+// shot is what the slider shows of one run.
+type shot struct {
+	Figure  figure       `json:"figure"`
+	At      float64      `json:"at"`      // when A's release reaches Redis, in milliseconds
+	Release scene.Chip   `json:"release"` // its label in the figure
+	Verdict []scene.Chip `json:"verdict"`
 }
 
-// NewSlider runs every position of a lesson's slider. It returns nil if the lesson has none.
-// The source needs its Scenario.
-func NewSlider(ctx context.Context, src Source) (*Slider, error) {
-	table, ok := sliderOf(src.ID)
-	if !ok || src.File != "" {
-		return nil, nil
+// SliderData runs every position of the slider, and returns the content of the front page's
+// element "data". It fails if the library lacks [SliderLesson].
+func SliderData(ctx context.Context, lab catalog.Lab, lang i18n.Lang) (json.RawMessage, error) {
+	s, err := newSlider(ctx, lab)
+	encoded, encodeErr := json.Marshal(s)
+	if err = cmp.Or(err, encodeErr); err != nil {
+		return nil, err
 	}
-	params := src.Scenario.ParamsOf(src.Scenario.Variant(table.Options[0].Variant))
-	fill := func(text string) string {
-		return os.Expand(text, func(name string) string { return spaced(params[name]) })
-	}
-	s := &Slider{
-		Given: convert(fill, table.Given.En, table.Given.Zh), Slide: table.Slide, Switch: table.Switch,
-		Options: [2]i18n.Text{table.Options[0].Text, table.Options[1].Text}, Axis: table.AxisMS,
-	}
-	for i, p := range table.positions() {
-		if p.Start {
-			s.Start = i
-		}
-		pair := make([]scene.Played, len(table.Options))
-		for j, o := range table.Options {
-			var err error
-			if pair[j], err = src.playAt(ctx, o.Variant, p); err != nil {
-				return nil, fmt.Errorf("the slider at %s, variant %s: %w", p.Value, o.Variant, err)
+	return json.Marshal(map[string]any{"variants": []any{}, "route": []any{}, "lang": lang, "slider": json.RawMessage(pack(encoded))})
+}
+
+func newSlider(ctx context.Context, lab catalog.Lab) (*slider, error) {
+	s := &slider{Axis: sliderAxisMS, Start: int((restingWork - leastWork) / workStep)}
+	for work := leastWork; work <= mostWork; work += workStep {
+		p := position{Value: i18n.Duration(work)}
+		for i, variant := range sliderVariants {
+			change := catalog.Change{Set: []string{"work=" + work.String()}}
+			trial, err := lab.Try(ctx, catalog.Setup{Lesson: SliderLesson, Variant: variant, Change: change})
+			if err == nil {
+				p.Runs[i], err = shotOf(trial.Recording)
+			}
+			if err != nil {
+				return nil, fmt.Errorf("the slider at %s, variant %s: %w", p.Value, variant, err)
 			}
 		}
-		ending := scene.EndingOf(pair)
-		s.Positions = append(s.Positions, Position{spaced(p.Value), [2]Shot{s.shot(pair[0], ending), s.shot(pair[1], ending)}})
+		s.Positions = append(s.Positions, p)
 	}
-	s.markRight()
 	return s, nil
 }
 
-// markRight calls the other answers right if any position goes wrong. An ending does so
-// only beside a wrong run.
-func (s *Slider) markRight() {
-	if !slices.ContainsFunc(s.Positions, func(p Position) bool { return p.Runs[0].Answer.Tone == scene.ToneWrong }) {
-		return
+// shotOf judges a run by A's release, which is the last request of A that Redis executes.
+func shotOf(rec *catalog.Recording) (shot, error) {
+	tr := rec.Trace
+	run, err := scene.OfRecording(rec, timeline.New(tr).AsChanged())
+	if err != nil {
+		return shot{}, err
 	}
-	for i := range s.Positions {
-		for j := range s.Positions[i].Runs {
-			if answer := &s.Positions[i].Runs[j].Answer; answer.Tone == scene.ToneQuiet {
-				answer.Tone = scene.ToneGood
-			}
+	step := tr.Len()
+	for step > 1 && (tr.Event(step).Kind != trace.KindExec || tr.Event(step).Peer != "A") {
+		step--
+	}
+	s := shot{Figure: figureUpTo(run, sliderAxisMS), At: run.Steps[run.StepOf(step)].At}
+	say := func(tone string, text i18n.Text) { s.Verdict = append(s.Verdict, scene.Chip{Tone: tone, Text: text}) }
+	switch release := tr.Event(step); {
+	case len(release.Violations) > 0:
+		s.Release = scene.Chip{Tone: scene.ToneWrong, Text: i18n.Same("DEL")}
+		say(scene.ToneWrong, i18n.New("✗ A deletes B's lock.", "✗ A 删掉了 B 的锁。"))
+		if slices.Contains(tr.Broken(), "mutual-exclusion") {
+			say(scene.ToneQuiet, i18n.New("C walks in while B is still at work.", "B 还在工作，C 就进来了。"))
+		}
+	case len(release.Changes) > 0:
+		s.Release = scene.Chip{Tone: scene.ToneGood, Text: i18n.New("released", "已释放")}
+		say(scene.ToneGood, i18n.New("✓ A releases in time.", "✓ A 按时释放了锁。"))
+		say(scene.ToneQuiet, i18n.New("B gets the lock next, and C is refused.", "接着 B 拿到锁，C 被拒绝。"))
+	default:
+		s.Release = scene.Chip{Tone: scene.ToneGood, Text: i18n.New("refused", "被拒绝")}
+		say(scene.ToneGood, i18n.New("✓ Redis refuses A's release: B keeps its lock.", "✓ A 的释放被拒绝，B 的锁还在。"))
+		if o, found := timeline.FirstOverlap(tr); found {
+			length := i18n.Duration(time.Duration(o.To - o.From))
+			say(scene.ToneWrong, i18n.Sprintf("But %s and %s still work at once, for %s.", "但 %s 和 %s 仍然同时工作了 %s。", o.First, o.Second, length))
 		}
 	}
-}
-
-// spaced writes a duration as readers see it, and leaves any other value alone.
-func spaced(value string) string {
-	if d, err := script.ParseDuration(value); err == nil {
-		return i18n.Duration(d)
-	}
-	return value
-}
-
-// playAt runs a variant at a position of its slider.
-func (s Source) playAt(ctx context.Context, variant string, p sliderValue) (scene.Played, error) {
-	sc, change := *s.Scenario, catalog.Change{Set: p.Set}
-	if kind, _, ok := strings.Cut(p.Fault, " "); ok {
-		sc.Faults = slices.DeleteFunc(slices.Clone(sc.Faults), func(f script.Fault) bool { return f.Kind.Text == kind })
-		change.If = []string{p.Fault}
-	}
-	base, openErr := s.Library.Open(ctx, s.ID, variant)
-	x, err := whatif.New(&sc, variant, change)
-	if err = cmp.Or(openErr, err); err != nil {
-		return scene.Played{}, err
-	}
-	trial, err := x.Try(ctx, base)
-	if err != nil {
-		return scene.Played{}, err
-	}
-	run, err := scene.OfRecording(trial.Recording, timeline.New(trial.Recording.Trace).AsChanged())
-	return scene.Played{Variant: catalog.Variant{Name: variant, Verdict: trial.Verdict}, Recording: trial.Recording, Run: run}, err
-}
-
-func (s *Slider) shot(p scene.Played, e scene.Ending) Shot {
-	outcome := e.Outcomes[slices.IndexFunc(e.Outcomes, func(o scene.Outcome) bool { return o.Variant == p.Name })]
-	f := figureUpTo(p.Run, s.Axis)
-	last := len(f.Steps.At) - 1
-	i := min(outcome.Step, last)
-	for i < last && p.Run.Headlines[p.Run.Steps[i].Headline].Sign == scene.SignUnsettled {
-		i++
-	}
-	step := p.Run.Steps[i]
-	return Shot{Figure: f, At: step.At, Headline: p.Run.Headlines[step.Headline], Ask: e.Ask, Answer: outcome.Answer}
-}
-
-// Data returns the content of the element "data" for a page that has the slider but no player.
-func (s *Slider) Data(lang i18n.Lang) (json.RawMessage, error) {
-	encoded, err := s.encode()
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(pageData{lessonData: lessonData{Variants: []json.RawMessage{}, Route: []string{}}, Lang: lang, Slider: encoded})
-}
-
-func (s *Slider) encode() (json.RawMessage, error) {
-	if s == nil {
-		return nil, nil
-	}
-	encoded, err := json.Marshal(s)
-	if err != nil {
-		return nil, err
-	}
-	return pack(encoded), nil
+	return s, nil
 }

@@ -26,7 +26,6 @@ type Options struct {
 	Home    string    // the address behind the name "lockstep"
 	Links   []Link    // shown in the top bar
 	Next    *Link     // offered after the ending
-	Slider  *Slider   // offered between the ending and Next
 	Lesson  string    // the ID under which the browser remembers the reader's progress; empty remembers nothing
 	// Shared is the relative address of a folder with the [SharedFiles], such as "../". Unless it
 	// is empty or there is a Script, the page loads these instead of containing them.
@@ -45,17 +44,16 @@ type Link struct {
 // pageData is everything that the script reads; see js/types.d.ts.
 type pageData struct {
 	lessonData
-	Lang         i18n.Lang       `json:"lang"`
-	Variant      string          `json:"variant"`
-	Step         int             `json:"step"`
-	MomentOf     string          `json:"momentOf"`       // the variant for an address that names only a moment
-	Live         bool            `json:"live,omitempty"` // a script of the server makes the changed runs that an address names
-	Links        []Link          `json:"links"`
-	Next         *Link           `json:"next,omitempty"`
-	Counterparts []string        `json:"counterparts"` // by variant, the one to set beside it; may be empty
-	Command      i18n.Text       `json:"command"`
-	Lesson       string          `json:"lesson,omitempty"`
-	Slider       json.RawMessage `json:"slider,omitempty"`
+	Lang         i18n.Lang `json:"lang"`
+	Variant      string    `json:"variant"`
+	Step         int       `json:"step"`
+	MomentOf     string    `json:"momentOf"`       // the variant for an address that names only a moment
+	Live         bool      `json:"live,omitempty"` // a script of the server makes the changed runs that an address names
+	Links        []Link    `json:"links"`
+	Next         *Link     `json:"next,omitempty"`
+	Counterparts []string  `json:"counterparts"` // by variant, the one to set beside it; may be empty
+	Command      i18n.Text `json:"command"`
+	Lesson       string    `json:"lesson,omitempty"`
 }
 
 var pageTemplate = sync.OnceValue(func() *template.Template {
@@ -83,9 +81,6 @@ func (p *Page) Write(w io.Writer, o Options) error {
 		return err
 	}
 	data.Step = v.StepOf(event)
-	if data.Slider, err = o.Slider.encode(); err != nil {
-		return err
-	}
 	encoded, err := json.Marshal(data) // escapes "<", so no text can end the script element
 	if err != nil {
 		return err

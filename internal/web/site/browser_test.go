@@ -54,7 +54,7 @@ func TestSite_fromDisk(t *testing.T) {
 	must(t, trim(newSite(t, own)).Write(t.Context(), dir, writer, noProgress))
 	for name, visit := range map[string]func(visitor){
 		"lessons": visitLessons, "search": visitSearch, "reference": visitReference, "accessible": visitAccessible,
-		"print": visitPrint, "language": visitLanguage, "slider": visitSlider, "progress": visitProgress,
+		"print": visitPrint, "language": visitLanguage, "slider": visitSlider, "opening": visitOpening, "narrow": visitNarrow, "progress": visitProgress,
 	} {
 		t.Run(name, func(t *testing.T) { visit(visitor{b.For(t), t, "file://" + filepath.ToSlash(dir) + "/"}) })
 	}
@@ -112,6 +112,18 @@ func visitReference(v visitor) {
 	v.finds(`lockstep.now().event > 0 && document.querySelector("script[src]") !== null`)
 }
 
+func visitNarrow(v visitor) {
+	const inWindow = `.every(e => (r => r.width && r.left >= 0 && r.right <= innerWidth)(e.getBoundingClientRect()))`
+	v.Size(360, 700)
+	v.visit(coursePath(lessons.Path()[1]))
+	v.sees("#bar", "2 of 12 Copy link")
+	v.finds(`[...document.querySelectorAll("#copy, #language, #links a:first-child")]` + inWindow)
+	v.visit("matrix.html")
+	v.finds(`[...document.querySelectorAll(".summary tbody td > *")]` + inWindow)
+	v.sees(".fenced", "A fencing token saves the data")
+	v.finds(`![...document.querySelectorAll(".summary .breaks")].some(e => e.textContent.includes("token saves"))`)
+}
+
 func visitPrint(v visitor) {
 	v.Paper()
 	for _, href := range []string{"matrix.html", "matrix.zh.html", "guide.html", "glossary.html", "interview.html"} {
@@ -141,7 +153,7 @@ func visitLanguage(v visitor) {
 }
 
 func visitAccessible(v visitor) {
-	for _, href := range []string{Index, "index.zh.html#q=redlock", "guide.html#case", "matrix.html", "interview.html#q-mutex", "glossary.zh.html", "score.html", coursePath(lessons.Path()[0]) + "#ending=try"} {
+	for _, href := range []string{Index, "index.zh.html#q=redlock", "guide.html#case", "matrix.html", "interview.html#q-mutex", "glossary.zh.html", "score.html", coursePath(lessons.Path()[0]) + "#ending=1"} {
 		v.visit(href)
 		for width, dark := range map[int]bool{1440: false, 360: true} {
 			v.Size(width, 800)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -90,19 +92,49 @@ func visitSlider(v visitor) {
 		v.t.Errorf("the front page loads %q", loaded)
 	}
 	v.sees(".sentence", "A works for 400 ms")
-	v.sees(".reading", "B, C ≠ redis says C")
-	v.sees(".verdict", "✗ A deletes it Try “compare-and-delete”")
-	v.sees(".canvas", "B still counts on it")
+	v.sees(".hero .lead", "lockstep teaches distributed locks")
+	v.sees("#verdict", "✗ A deletes B's lock. C walks in")
 	v.Eval(`document.querySelector("[type=range]").focus()`, nil)
 	v.Press(strings.Repeat(browsertest.Left, 5))
 	v.sees(".sentence", "275 ms")
-	v.sees(".verdict", "✓ it stays untouched")
+	v.sees("#verdict", "✓ A releases in time")
 	v.Press(browsertest.Right)
-	v.sees(".verdict", "✗")
+	v.sees("#verdict", "✗")
 	v.Click(".options label:last-child input")
-	v.sees(".verdict", "✓")
+	v.sees("#verdict", "✓ Redis refuses")
+	v.sees(".canvas", "refused")
 	v.Size(360, 740)
 	v.finds(`[...document.querySelectorAll(".slider input")].every(e => e.offsetHeight >= 44)`)
+}
+
+func visitOpening(v visitor) {
+	const play = `(ticks => { const seen = [];
+		for (let next; ticks-- && (next = window.tick); next()) { seen.push(verdict.textContent[0]); window.tick = null }
+		return seen.join("") + verdict.textContent[0] })`
+	v.Motion()
+	v.OnLoad(`window.setTimeout = f => { window.tick = f }; window.clearTimeout = () => { window.tick = null }`)
+	v.visit(Index)
+	v.finds(`/^✓+✗+$/.test(` + play + `(99)) && !window.tick`)
+	v.sees(".sentence", "400 ms")
+
+	v.visit(Index)
+	v.finds(play + `(2) == "✓✓✓"`)
+	v.Eval(`document.getElementById("work").focus()`, nil)
+	v.Press(browsertest.Left)
+	v.finds("!window.tick")
+	v.sees(".sentence", "175 ms")
+}
+
+func TestFront_linksToTheDeck(t *testing.T) {
+	sweep.Only(t)
+	s := newSite(t)
+	for lang, tag := range map[i18n.Lang]string{i18n.English: "en", i18n.Chinese: "zh-Hans"} {
+		link := regexp.MustCompile(`id="deck" href="([^"]+)"`).FindStringSubmatch(rendered(t, s, documentPath("index", lang)))
+		deck := rendered(t, s, link[1])
+		if !strings.Contains(deck, `<html lang="`+tag+`"`) || strings.Count(deck, "<section") < 20 || !strings.Contains(deck[:200], page.Generator) {
+			t.Errorf("%s is no deck in its language: %.300s", link[1], deck)
+		}
+	}
 }
 
 func visitProgress(v visitor) {
@@ -134,9 +166,6 @@ func visitProgress(v visitor) {
 			}
 		}
 	}
-	v.sees("#trying", "2 ms apart")
-	v.Press(browsertest.Right)
-	v.sees("#trying", "4 ms apart")
 
 	v.visit(Index)
 	v.sees("#path .done", fmt.Sprintf("✓ done · 0 of %d right", asked))
@@ -149,5 +178,5 @@ func visitProgress(v visitor) {
 
 	v.visit(coursePath(course[1]))
 	v.Eval(`localStorage.clear(); Object.defineProperty(window, "localStorage", {get() { throw new Error("denied") }}); location.hash = "ending=1"`, nil)
-	v.WaitText("#next", "Try it yourself")
+	v.WaitText("#next", "Next lesson")
 }

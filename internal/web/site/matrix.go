@@ -41,6 +41,8 @@ func (d document) Matrix() matrixPage {
 			}
 			if e.Outcome == matrix.Safe {
 				c.Class = "holds"
+			} else if e.Fenced() {
+				c.Class = "fenced"
 			}
 			r.Cells = append(r.Cells, c)
 		}

@@ -50,9 +50,6 @@ func (r *run) build(ctx context.Context) (p *PlayerPage, err error) {
 		return nil, err
 	}
 	o := &p.Options
-	if o.Slider, err = page.NewSlider(ctx, p.Source); err != nil {
-		return nil, err
-	}
 	if embedded && !strings.HasPrefix(r.source.ID, matrix.Prefix) {
 		o.Lesson = r.source.ID
 	}

@@ -9,11 +9,10 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
-	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
 // showcase is the lesson whose slider the front page has.
-const showcase = "redis/02-del-mis-delete"
+const showcase = page.SliderLesson
 
 // The front page has these besides the script and the style of every document.
 var (
@@ -23,22 +22,15 @@ var (
 
 // hero is the top of the front page.
 type hero struct {
-	Given, Href, Title string
-	Minutes            int
-	Data               template.JS
-	Picture            template.URL // for a reader without script
+	Href, Title string
+	Minutes     int
+	Data        template.JS
+	Picture     template.URL // for a reader without script
 }
 
 func (d document) hero(ctx context.Context) (h hero, err error) {
 	src := d.site.embedded(showcase)
-	if src.Scenario, err = scenarios.Load(showcase); err != nil {
-		return h, err
-	}
-	slider, err := page.NewSlider(ctx, src)
-	if err != nil {
-		return h, err
-	}
-	data, err := slider.Data(d.Lang)
+	data, err := page.SliderData(ctx, d.site.lib, d.Lang)
 	if err != nil {
 		return h, err
 	}
@@ -50,7 +42,7 @@ func (d document) hero(ctx context.Context) (h hero, err error) {
 	var svg bytes.Buffer
 	err = picture.SVG(&svg, picture.Selection{ID: showcase, Title: lesson.Title, Recording: rec, Lang: d.Lang})
 	return hero{
-		Given: slider.Given.In(d.Lang), Href: coursePath(showcase) + d.fragment(), Title: lesson.Title,
+		Href: coursePath(showcase) + d.fragment(), Title: lesson.Title,
 		Minutes: d.site.lib.Minutes(showcase), Data: template.JS(data),
 		Picture: template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())),
 	}, err

@@ -53,6 +53,9 @@ func New(c Config) (*Site, error) {
 		return nil, err
 	}
 	s.addChanged(guide)
+	for _, lang := range lessons.Langs {
+		s.add(deckPath(lang), func(ctx context.Context) ([]byte, error) { return renderDeck(ctx, lang) })
+	}
 	s.add(searchPath, s.searchScript)
 	shared := page.SharedFiles()
 	for _, name := range slices.Sorted(maps.Keys(shared)) {

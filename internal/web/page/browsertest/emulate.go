@@ -2,6 +2,7 @@ package browsertest
 
 import (
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 )
 
@@ -23,4 +24,15 @@ func (b *Browser) Language(tag string) {
 	}
 	prefer(tag)
 	b.t.Cleanup(func() { prefer("en") })
+}
+
+// OnLoad runs a script before those of each page that is opened until the test ends.
+func (b *Browser) OnLoad(script string) {
+	b.t.Helper()
+	added, err := chromedp.Call(b.ctx, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+	b.check(err)
+	b.t.Cleanup(func() {
+		_, err := chromedp.Call(b.ctx, page.RemoveScriptToEvaluateOnNewDocument, page.RemoveScriptToEvaluateOnNewDocumentParams{Identifier: added.Identifier})
+		b.check(err)
+	})
 }

@@ -27,7 +27,7 @@ const exactTime = (ms) => (ms < 1000 ? `${ms}ms` : `${+(ms / 1000).toFixed(9)}s`
 function fragment() {
   const { run, compared, ending } = state;
   const step = ending ? 0 : state.step;
-  const params = new URLSearchParams(ending ? { ending: state.trying ? "try" : "1" } : { variant: run.name });
+  const params = new URLSearchParams(ending ? { ending: "1" } : { variant: run.name });
   const at = exactTime(run.steps[step].at);
   if (step && stepNamed(run, at) === step) params.set("at", at);
   else if (step) params.set("step", `${step}`);
@@ -59,7 +59,7 @@ export function readAddress() {
   // The server's script makes changed runs itself.
   const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
   const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
-  if (params.has("ending")) showEnding({ presenting, trying: !!data.slider && params.get("ending") === "try" });
+  if (params.has("ending")) showEnding({ presenting });
   else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing });
 }
 

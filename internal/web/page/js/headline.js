@@ -49,15 +49,18 @@ export function headlineParts() {
 }
 
 /** @param {Cursor} cursor */
-export const violationText = (cursor) =>
+export const violationText = (cursor, brief = false) =>
   brokenAt(cursor)
-    .map((v) => `✗ ${say(words.broken)}${say(cursor.run.rules[v.invariant])} — ${say(v.reason)}`)
+    .map((v) => `✗ ${say(words.broken)}${say(cursor.run.rules[v.invariant])}${brief ? "" : ` — ${say(v.reason)}`}`)
     .join("\u2003");
 
-/** Returns what breaks in this instant or, at the end of a run that goes wrong, every rule that it has broken. */
-export function brokenText() {
+/**
+ * Returns what breaks in this instant or, at the end of a run that goes wrong, every rule that it has broken.
+ * @param {boolean} brief leaves out the reasons
+ */
+export function brokenText(brief = false) {
   if (state.ending) return "";
-  if (!atEnd() || state.run.verdict === dataRight) return violationText(state);
+  if (!atEnd() || state.run.verdict === dataRight) return violationText(state, brief);
   const rules = Object.values(state.run.rules).map((rule) => say(rule));
   return rules.length ? `✗ ${say(words.broken)}${rules.join(" · ")}` : "";
 }

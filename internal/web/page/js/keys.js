@@ -61,8 +61,6 @@ const presenterKeys = { ArrowRight: "PgDn", ArrowDown: "PgDn", ArrowLeft: "PgUp"
 function belongsToBrowser(key) {
   // A closed dialog keeps the focus until the next frame.
   const focus = document.activeElement?.closest("dialog") ? null : document.activeElement;
-  if (focus?.matches(".slider input"))
-    return /^( |Arrow.*|Home|End)$/.test(key) || (key.length === 1 && !byId("letters").matches(":checked"));
   if (focus?.matches("input, textarea, select, pre, table")) return true;
   if ((key === " " || key === "Enter") && focus?.matches("button, a")) return true;
   if (/^\S$/.test(key)) return !byId("letters").matches(":checked");

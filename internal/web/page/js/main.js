@@ -49,7 +49,7 @@ document.addEventListener("lockstep", () => {
   writeAddress();
   schedulePlay();
   if (state.ending) recordProgress(data.lesson, { done: true });
-  if (!state.playing || state.asking) fill(byId("spoken"), state.trying ? byId("given").textContent : spokenText());
+  if (!state.playing || state.asking) fill(byId("spoken"), spokenText());
 });
 addEventListener("keydown", onKey);
 addEventListener("hashchange", readAddress);

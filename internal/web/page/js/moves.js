@@ -8,7 +8,7 @@ import { atEnd, state, update } from "./state.js";
  * @param {Partial<typeof state>} also further changes
  */
 export function go(step, also = {}) {
-  Object.assign(state, { ghost: undefined, asking: undefined, playing: false, ending: false, trying: false, missing: "" }, also);
+  Object.assign(state, { ghost: undefined, asking: undefined, playing: false, ending: false, missing: "" }, also);
   state.step = Math.max(0, Math.min(step, lastStep(state.run)));
   if (state.compared === state.run) state.compared = undefined;
   for (const question of state.run.questions) if (question.step <= state.step) state.passed.add(question);

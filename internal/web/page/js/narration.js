@@ -27,35 +27,32 @@ function answerText() {
   return choice === question.answer ? say(words.guessedRight, right) : guess + say(words.answer, right);
 }
 
-/** Returns the text of the current step: the author's, the run's own summary, or else a sentence. */
-function story() {
-  const { run, step } = state;
-  const text = (atEnd() && run.summary) || stopAt(state)?.text;
-  if (text) return markup(text);
-  return el("p", sentenceOf(run.steps[step]));
-}
+/** Returns the author's text for the current step, or the run's own summary at its end. */
+const narrated = () => (atEnd() && state.run.summary) || stopAt(state)?.text;
+
+const story = () => (narrated() ? markup(narrated()) : el("p", sentenceOf(state.run.steps[state.step])));
 
 /** Returns how a variant differs from the others, where the route enters it. */
 const introduction = () => state.step === state.run.opening && !stopAt(state)?.text && aboutOf(state.run);
 
-export function narrationParts() {
+/**
+ * Returns the content of the card. A broken rule is its heading; narration replaces the reason.
+ * @param {boolean} flipped whether the reader has just come from another variant
+ */
+export function narrationParts(flipped) {
   const { run, step, asking, ending } = state;
   if (ending) return endingText();
   if (asking) return [questionCard(asking)];
   if (step === 0) return [markup(run.intro || (run === route[0] && data.intro) || aboutOf(run) || data.intro)];
-  const { at } = run.steps[step];
-  const index = run.stops.findLastIndex((s) => s.step <= step);
-  const stop = run.stops[index];
+  const index = run.stops.findIndex((stop) => stop.step === step);
   const about = introduction();
-  const count =
-    step === run.opening ? say(words.sameSoFar) : stop?.step === step && say(words.moment, index + 1, run.stops.length);
-  const earlier = !about && stop?.text && stop.step < step && !(atEnd() && run.summary);
-  const then = earlier ? run.steps[stop.step].at : at;
+  const count = step === run.opening ? say(words.sameSoFar) : index >= 0 && say(words.moment, index + 1, run.stops.length);
+  const broken = brokenText(!!narrated());
   return [
-    el("p.when", el("b", duration(at)), count && ` · ${count}`),
+    el("p.when", el("b", duration(run.steps[step].at)), " ", broken ? el("b.wrong", broken) : count && `· ${count}`),
     answerText() && el("p.answer", answerText()),
     about ? markup(about) : story(),
-    earlier && (then === at ? markup(stop.text) : el("div.earlier", `${duration(then)} · `, markup(stop.text))),
+    flipped && !about && !narrated() && markup(aboutOf(run), "div.quiet"),
   ];
 }
 

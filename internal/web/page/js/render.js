@@ -5,7 +5,7 @@ import { byId, el, fill, remSize, selectAll, set, shrinkToFit } from "./dom.js";
 import { endingPlaces } from "./ending.js";
 import { legend } from "./figure.js";
 import { leastHeight } from "./frame.js";
-import { brokenText, headlineParts } from "./headline.js";
+import { headlineParts } from "./headline.js";
 import { shownBeside } from "./moves.js";
 import { narrationParts } from "./narration.js";
 import { missingNotice } from "./notice.js";
@@ -13,10 +13,9 @@ import { differingPair, panesOf } from "./panes.js";
 import { data, runs } from "./runs.js";
 import { followSource, showSource } from "./source.js";
 import { drawStage } from "./stage.js";
-import { aboutOf, state } from "./state.js";
+import { state } from "./state.js";
 import { listSteps, markStep } from "./steps.js";
 import { markup, requestOf, say } from "./text.js";
-import { showSlider } from "./trying.js";
 import { words } from "./words.js";
 
 /** @type {Partial<typeof state>} */
@@ -71,7 +70,6 @@ export function render() {
   classList.toggle("presenting", state.presenting);
   classList.toggle("comparing", !!compared);
   classList.toggle("ending", ending);
-  classList.toggle("trying", state.trying);
   classList.toggle("paired", !!pair);
   byId("blank").hidden = !state.blank;
   arrange(!!pair);
@@ -84,9 +82,7 @@ export function render() {
   if (document.activeElement?.matches(".choices *")) byId("next").focus({ preventScroll: true });
   fill(byId("notice"), ...(state.missing ? missingNotice(state.missing) : []));
   fill(byId("headline"), ...headlineParts());
-  fill(byId("narration"), ...narrationParts());
-  const line = fill(byId("violation"), brokenText() || (step === entered && markup(aboutOf(run), "span.quiet")));
-  line.title = line.textContent;
+  fill(byId("narration"), ...narrationParts(step === entered));
   const request = fill(byId("request"), !ending && requestOf(state));
   request.title = request.textContent;
   fill(byId("panes"), ...panesOf(pair));
@@ -97,7 +93,6 @@ export function render() {
   shrinkToFit(byId("headline"), 0.3);
   shrinkToFit(byId("narration"), 0.74);
   showSource();
-  showSlider();
   drawStage(cursors);
   followSource();
 }

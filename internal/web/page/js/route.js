@@ -48,9 +48,8 @@ function startAgain() {
  * @returns {{text: string, run(): void}}
  */
 export function nextAction() {
-  const { asking, run, step, ending, trying, presenting } = state;
-  const { next, slider } = data;
-  if (ending && slider && !trying && !presenting) return { text: say(words.tryIt), run: () => showEnding({ trying: true }) };
+  const { asking, run, step, ending, presenting } = state;
+  const { next } = data;
   if (ending && next)
     return { text: say(next.text), run: () => location.assign(inLanguage(next.href) + (presenting ? "&present=1" : "")) };
   if (ending) return { text: say(words.again), run: startAgain };
@@ -88,7 +87,6 @@ export function answer(choice) {
 
 /** Goes back along the route, and asks its questions again. */
 export function goBack() {
-  if (state.trying) return showEnding();
   const index = route.indexOf(state.run);
   const before = state.ending ? route.at(-1) : index > 0 && state.step <= state.run.opening && !state.asking && route[index - 1];
   if (before) return go(before.halts[before.halts.length - 1].step, { run: before, compared: undefined });

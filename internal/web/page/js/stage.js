@@ -22,7 +22,7 @@ const comparedHeading = (cursor) =>
     "div.compared",
     variantName(cursor.run),
     sidesOf(headlineAt(cursor)),
-    !state.ending && el("p.wrong", ...brokenAt(cursor).map((v) => `✗ ${say(v.reason)} `)),
+    el("p.wrong", ...brokenAt(cursor).map((v) => `✗ ${say(v.reason)} `)),
   );
 
 /** @param {Run} run */
@@ -47,7 +47,7 @@ function sizeOf(box) {
  */
 function drawEnding(cursors) {
   const boxes = cursors.map(({ run }) => canvasFor(run));
-  fill(stage, endingTable(), ...cursors.map((cursor, i) => el("div.outcome", comparedHeading(cursor), boxes[i])));
+  fill(stage, endingTable(), ...cursors.map(({ run }, i) => el("div.outcome", el("div.compared", variantName(run)), boxes[i])));
   for (const [i, { run, step }] of cursors.entries())
     drawFigure(boxes[i], { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(boxes[i]) });
   shownFrames = [];

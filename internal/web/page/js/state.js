@@ -24,8 +24,6 @@ export const state = {
   finished: new Set(),
   /** Whether the lesson's ending takes the place of the run. */
   ending: false,
-  /** Whether the lesson's slider takes the place of the ending. */
-  trying: false,
   /** @type {boolean | undefined} whether the source is shown; undefined leaves it to the window's width */
   source: undefined,
   /** A run that the address names and the page lacks. */

@@ -84,12 +84,8 @@ type Packed = { texts: string[] };
 type Columns = { [Field in keyof Step]: Step[Field][] };
 
 /** A slider's run. Its figure has only the fields that a steady view reads. */
-type Shot = { figure: EncodedRun; at: number; headline: Headline; ask: Words; answer: Side };
+type Shot = { figure: EncodedRun; at: number; release: Chip; verdict: Chip[] };
 interface SliderData {
-  given: Words;
-  slide: Words;
-  switch: Words;
-  options: Words[];
   axis: number;
   start: number;
   positions: { value: string; runs: Shot[] }[];
