@@ -12,7 +12,7 @@ import (
 // expires, is renewed or outlives its holder. A key that is tied to a session has none.
 type Gauge struct {
 	Lane    int     `json:"lane"`
-	Full    float64 `json:"full"` // the longest lease in ms, which fills the gauge; 0 if no key has an expiry
+	Full    float64 `json:"full"` // the longest lease in ms; 0 if no key has an expiry
 	Renewed bool    `json:"renewed,omitempty"`
 	Leases  []Lease `json:"leases"` // in order; they do not overlap
 }
@@ -22,6 +22,7 @@ type Lease struct {
 	Step    int         `json:"step"`
 	End     int         `json:"end"`     // the step that ends it, or the number of steps
 	Expires float64     `json:"expires"` // 0 means never: the gauge is full, flat and wrong
+	Full    float64     `json:"full"`    // the ms that fill the gauge: its own length, so that a short lease drains visibly too
 	Renews  bool        `json:"renews,omitempty"`
 	Labels  []i18n.Text `json:"labels,omitempty"` // longest first; only the first lease of its kind and length has any
 }
@@ -36,10 +37,10 @@ func (g *Gauge) At(step int) *Lease {
 
 // Level returns how full the gauge is at a time within a lease, from 0 to 1.
 func (g *Gauge) Level(l *Lease, at float64) float64 {
-	if l.Expires == 0 {
+	if l.Full == 0 {
 		return 1
 	}
-	return max(0, min((l.Expires-at)/g.Full, 1))
+	return max(0, min((l.Expires-at)/l.Full, 1))
 }
 
 func (b *builder) addGauges() {
@@ -81,7 +82,8 @@ func (b *builder) gaugeOf(store string) (g Gauge, decides bool) {
 		}
 		l := Lease{Step: step, End: len(b.Steps), Expires: millis(e.Changes[i].Expires)}
 		l.Renews = open != nil && same && open.Expires > 0 && l.Expires > open.Expires
-		g.Leases, g.Full, g.Renewed = append(g.Leases, l), max(g.Full, l.Expires-millis(e.At)), g.Renewed || l.Renews
+		l.Full = max(l.Expires-millis(e.At), 0)
+		g.Leases, g.Full, g.Renewed = append(g.Leases, l), max(g.Full, l.Full), g.Renewed || l.Renews
 	}
 	return g, decides || g.Renewed
 }
@@ -91,7 +93,7 @@ func (b *builder) labelLeases(g *Gauge) {
 	for i := range g.Leases {
 		l := &g.Leases[i]
 		at := b.Steps[l.Step].At
-		length := Rounded(l.Expires - at)
+		length := Rounded(l.Full)
 		kind, labels := length, []i18n.Text{clipf("lease: %s", "租约：%s", length), Plain(length)}
 		switch {
 		case l.Expires == 0 && l.End < len(b.Steps):

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -87,5 +88,19 @@ func TestLayout_currentMessages(t *testing.T) {
 	}
 	if most < 9 {
 		t.Errorf("at most %d messages are current together, but the release wakes 9 clients", most)
+	}
+}
+
+func TestFirsts(t *testing.T) {
+	r, _ := at(t, "redis/01-setnx-expire-crash", "setnx-expire", 0)
+	var got []string
+	for _, f := range layout.Firsts(r) {
+		got = append(got, fmt.Sprintf("%s at %v", f.Kind, r.Steps[f.Step].At))
+		if f.Kind == layout.KindCrash && f.Sentence.En != "A cross: A crashes." {
+			t.Errorf("the crash is explained by %q", f.Sentence.En)
+		}
+	}
+	if want := []string{"lock at 1", "gauge at 1", "ghost at 2", "crash at 2", "wait at 1000", "refusal at 1002"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
