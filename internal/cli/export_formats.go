@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
 	"github.com/lockstep-sim/lockstep/tui"
@@ -91,6 +93,7 @@ func renderPicture(draw func(io.Writer, picture.Selection) error) renderer {
 		}
 		lang := f.lang.lang
 		lesson, _ := s.Lesson(lang)
-		return draw(w, picture.Selection{ID: s.Name(), Title: lesson.Title, Variant: v.Name, Recording: v.Recording, Lang: lang, At: f.at})
+		label := cmp.Or(v.Label.In(lang), catalog.LabelIn(lesson, v.Recording.Trace.Header().Variant))
+		return draw(w, picture.Selection{ID: s.Name(), Title: lesson.Title, Variant: label, Recording: v.Recording, Lang: lang, At: f.at})
 	}
 }

@@ -27,7 +27,7 @@ func TestExport_subjectsAndFlags(t *testing.T) {
 	for args, want := range map[string][]string{ // the file, then parts of it
 		"redis/02": {"redis-02-del-mis-delete.html", `"name":"compare-and-delete"`, `"lang":"","variant":"del","step":0,`},
 		"redis/02 --variant compare-and-delete --at 0s#2 --lang zh -o a.html": {"a.html", `"lang":"zh","variant":"compare-and-delete","step":2,`},
-		"redis/02 --set work=123ms -o b.html":                                 {"b.html", `"variant":"del*"`, `"name":"del"`, "· work 123ms ·", "--set work=123ms"},
+		"redis/02 --set work=123ms -o b.html":                                 {"b.html", `"variant":"del*"`, `"name":"del"`, "· work 123 ms ·", "--set work=123ms"},
 		"matrix/redis/pause":                                                  {"matrix-redis-pause-holders.html", "<title>redis: pause"},
 		"secret-plans/mine.scn -o new/":                                       {filepath.Join("new", "mine.html"), "<title>mine.scn"},
 		"secret-plans/run.json":                                               {"run.html", `"lockstep run.json"`, "&lt;/script&gt;"},

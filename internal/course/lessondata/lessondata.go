@@ -1,4 +1,4 @@
-// Package lessondata holds, as JSON, the lesson content that is no part of a lesson's text:
+// Package lessondata holds the lesson content that is no part of a lesson's text:
 // invitations to break a lock, and the narration of real libraries.
 package lessondata
 

@@ -2,10 +2,12 @@ package library
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -57,7 +59,21 @@ func lesson(id string, lang i18n.Lang) catalog.Lesson {
 			out.Variants[i].Text = text.Variant(out.Variants[i].Name)
 		}
 	}
-	return out
+	return labelled(out, lang)
+}
+
+// labelled gives a lesson's variants their labels, also where one's description cites another.
+func labelled(l catalog.Lesson, lang i18n.Lang) catalog.Lesson {
+	var citations []string
+	for i, v := range l.Variants {
+		l.Variants[i].Label = lessondata.Label(l.ID, v.Name).In(lang)
+		citations = append(citations, "`"+v.Name+"`", "“"+catalog.LabelOf(l.Variants[i])+"”")
+	}
+	replacer := strings.NewReplacer(citations...)
+	for i, v := range l.Variants {
+		l.Variants[i].Text = replacer.Replace(v.Text)
+	}
+	return l
 }
 
 var levels = map[lessons.Stage]catalog.Level{lessons.More: catalog.More, lessons.Advanced: catalog.Advanced}

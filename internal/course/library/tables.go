@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -88,7 +89,7 @@ func (c *comparison) table(sc *script.Scenario, results []*runner.Result) *catal
 		name := cmp.Or(c.twins[r.Variant], r.Variant+c.twins["*"])
 		twin := slicex.Find(results, func(o *runner.Result) bool { return o.Variant == name })
 		twins = append(twins, twin)
-		row := []catalog.Cell{{Text: catalog.TranslationsOf(i18n.Same(r.Variant)), Verdict: catalog.Unjudged}}
+		row := []catalog.Cell{{Text: catalog.TranslationsOf(lessondata.Label(sc.ID, r.Variant)), Verdict: catalog.Unjudged}}
 		for _, col := range c.columns {
 			if col.twin {
 				row = append(row, col.cell(sc, twin))

@@ -94,7 +94,8 @@ type Variant struct {
 	Name    string
 	Text    string // Markdown: how it differs from the others; may be empty
 	Verdict Verdict
-	Spoiler bool // Text tells the outcome, so it is hidden as long as the verdict is
+	Spoiler bool   // Text tells the outcome, so it is hidden as long as the verdict is
+	Label   string // plain text that readers see in place of Name; may be empty
 }
 
 // Verdict is the outcome that a variant demonstrates.

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -46,4 +47,13 @@ func FindVariant(l Lesson, name string) (Variant, bool) {
 		return l.Variants[i], true
 	}
 	return Variant{}, false
+}
+
+// LabelOf returns what readers call a variant: its label, or else its name.
+func LabelOf(v Variant) string { return cmp.Or(v.Label, v.Name) }
+
+// LabelIn returns what readers call the variant of a lesson that has the name. Any other name stays.
+func LabelIn(l Lesson, name string) string {
+	v, _ := FindVariant(l, name)
+	return cmp.Or(v.Label, name)
 }

@@ -15,7 +15,7 @@ func (b *builder) addLanes() {
 		byRole[a.Role] = append(byRole[a.Role], a.Name)
 	}
 	add := func(name i18n.Text, role trace.Role) int {
-		b.Lanes = append(b.Lanes, Lane{Name: name, Role: role, Plan: Plain(b.recording.Plans[name.En])})
+		b.Lanes = append(b.Lanes, Lane{Name: name, Role: role, Plan: script(b.recording.Plans[name.En])})
 		return len(b.Lanes) - 1
 	}
 	actors, crowd := b.timeline.Header.Actors, folded(b.timeline)
@@ -27,7 +27,7 @@ func (b *builder) addLanes() {
 	if len(crowd) > 0 {
 		last := actors[crowd[len(crowd)-1]].Name
 		b.crowd = add(crowdName(actors, crowd), RoleCrowd)
-		b.Lanes[b.crowd].Plan, b.Crowd, b.members = Plain(b.recording.Plans[last]), &Crowd{Size: len(crowd)}, crowd
+		b.Lanes[b.crowd].Plan, b.Crowd, b.members = script(b.recording.Plans[last]), &Crowd{Size: len(crowd)}, crowd
 	}
 	if len(b.timeline.Stores) > 0 {
 		b.Home = len(b.Lanes)
@@ -78,7 +78,7 @@ func (b *builder) followLanes() {
 		lane.Status.Set(b.step, b.now.status(actor))
 		verb, doing := action(a)
 		lane.Verb.Set(b.step, Plain(verb))
-		lane.Doing.Set(b.step, Plain(doing))
+		lane.Doing.Set(b.step, script(doing))
 		lane.State.Set(b.step, process)
 		lane.Until.Set(b.step, millis(b.deadline(a)))
 		lane.Has.Set(b.step, b.has(state.Holding))

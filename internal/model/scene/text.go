@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -47,6 +48,9 @@ func phrase(f trace.Fact, text string) i18n.Text {
 	f = f.Or(text).ForReaders()
 	return i18n.Of(func(lang i18n.Lang) string { return clip(f.In(string(lang))) })
 }
+
+// script words a step of a client's script, or all of them.
+func script(text string) i18n.Text { return clipf("%s", "%s", sentence.Script(text)) }
 
 // clipf is [i18n.Sprintf] for arguments that may come from a user's file: it cleans and cuts
 // the result as [Plain] does.

@@ -154,7 +154,7 @@ func (p *Present) actionWords(actor int) Words {
 		return asking("")
 	}
 	if a.Action != nil && !a.Gone() {
-		return Words{Forms: []i18n.Text{cmp.Or(doings[a.Action.Verb], Plain(a.Doing)), Plain(a.Action.Verb)}}
+		return Words{Forms: []i18n.Text{cmp.Or(doings[a.Action.Verb], script(a.Doing)), Plain(a.Action.Verb)}}
 	}
 	if step := p.memory(actor).result; step > 0 {
 		e := p.timeline.Trace.Event(step)

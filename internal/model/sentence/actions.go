@@ -41,6 +41,9 @@ func (t *teller) beginning(script string) []string {
 	if text, known := beginnings[a.Verb]; known {
 		return Forms(text, t.lang, t.objectOf(a))
 	}
+	if step := Step(script); step.En != script {
+		return Forms(i18n.New("starts to %s|%s", "开始%s|%s"), t.lang, step)
+	}
 	return append(Forms(i18n.New("starts “%s”", "开始执行 %s"), t.lang, script), withoutOptions(a), a.Verb)
 }
 

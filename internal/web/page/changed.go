@@ -54,12 +54,17 @@ func Changed(src Source, s catalog.Setup, t *catalog.Trial) Variant {
 	escape := func(text string) string { return punctuation.ReplaceAllString(text, `\$0`) }
 	en, zh := "Changed: "+t.Name[i18n.English]+".", "改动："+t.Name[i18n.Chinese]+"。"
 	s.Lesson = src.Name()
+	base := t.Recording.Trace.Header().Variant
+	label := i18n.Of(func(lang i18n.Lang) string {
+		lesson, _ := src.Lesson(lang)
+		return scene.Clean(catalog.LabelIn(lesson, base)) + "*"
+	})
 	return Variant{
-		Name:    t.Recording.Trace.Header().Variant + "*",
+		Name: base + "*", Label: label,
 		Text:    convert(escape, en+" "+t.Effect[i18n.English], zh+t.Effect[i18n.Chinese]),
 		Verdict: t.Verdict, Recording: t.Recording,
 		change: change{
-			Base:     scene.Clean(t.Recording.Trace.Header().Variant),
+			Base:     scene.Clean(base),
 			Question: convert(plainHTML, en, zh),
 			Intro:    convert(plainHTML, t.Effect[i18n.English], t.Effect[i18n.Chinese]),
 			Command:  whatif.Command(s, ""),

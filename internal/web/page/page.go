@@ -28,6 +28,7 @@ const advice = "end the run earlier with `until`, use fewer clients or variants,
 // Variant is a run to show.
 type Variant struct {
 	Name      string
+	Label     i18n.Text // what readers see in place of Name; may be empty
 	Text      i18n.Text // Markdown: how it differs from the others
 	Spoiler   bool      // Text tells the outcome, so it waits until the run's questions are answered
 	Verdict   catalog.Verdict
@@ -81,8 +82,10 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 		if err != nil {
 			return nil, err
 		}
-		text := i18n.New(v.Text, zh.Variants[i].Text)
-		data, err := p.describe(Variant{Name: v.Name, Text: text, Spoiler: v.Spoiler, Verdict: v.Verdict, Recording: rec})
+		data, err := p.describe(Variant{
+			Name: v.Name, Label: i18n.New(v.Label, zh.Variants[i].Label), Text: i18n.New(v.Text, zh.Variants[i].Text),
+			Spoiler: v.Spoiler, Verdict: v.Verdict, Recording: rec,
+		})
 		if err != nil {
 			return nil, err
 		}

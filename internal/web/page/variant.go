@@ -17,6 +17,7 @@ type variantData struct {
 	change
 	Layout  *layout.Figure  `json:"layout,omitempty"` // only from [Page.Encode]; see [lessonData]
 	Name    string          `json:"name"`
+	Title   i18n.Text       `json:"title,omitzero"`
 	Verdict catalog.Verdict `json:"verdict"`
 	About   i18n.Text       `json:"about"` // HTML
 	Spoiler bool            `json:"spoiler,omitempty"`
@@ -58,7 +59,7 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 	}
 	en, zh := catalog.TextIn(v.Recording, i18n.English), catalog.TextIn(v.Recording, i18n.Chinese)
 	d := &variantData{
-		Run: run, change: v.change, Name: scene.Clean(v.Name), Verdict: v.Verdict, Spoiler: v.Spoiler, timeline: tl,
+		Run: run, change: v.change, Name: scene.Clean(v.Name), Title: v.Label, Verdict: v.Verdict, Spoiler: v.Spoiler, timeline: tl,
 		About:     convert(p.markdown, v.Text.En, v.Text.Zh),
 		Lesson:    convert(p.markdown, en.Lesson, zh.Lesson),
 		Summary:   convert(p.markdown, en.Summary, zh.Summary),

@@ -82,9 +82,9 @@ func (l *List) variantLines(lesson catalog.Lesson, width int, described bool) []
 		case described && !hidden:
 			lines = append(lines, theme.VariantLines(v, l.app.Lang, width)...)
 		case described && v.Text != "" && !v.Spoiler:
-			lines = append(lines, theme.Markdown("- "+txt.VariantText.Format(l.app.Lang, v.Name, v.Text), width)...)
+			lines = append(lines, theme.Markdown("- "+txt.VariantText.Format(l.app.Lang, catalog.LabelOf(v), v.Text), width)...)
 		default:
-			add(sign, look, v.Name)
+			add(sign, look, catalog.LabelOf(v))
 		}
 	}
 	for _, own := range l.app.Progress.Lesson(lesson.ID).Own {

@@ -34,9 +34,9 @@ func (t *Theme) Verdict(v catalog.Verdict) (string, cells.Look) {
 // spells out the verdict.
 func (t *Theme) VariantLines(v catalog.Variant, lang i18n.Lang, width int) []cells.Line {
 	sign, look := t.Verdict(v.Verdict)
-	text := txt.VariantText.Format(lang, v.Name, v.Text)
+	text := txt.VariantText.Format(lang, catalog.LabelOf(v), v.Text)
 	if v.Text == "" {
-		text = VerdictTexts[v.Verdict].Format(lang, v.Name)
+		text = VerdictTexts[v.Verdict].Format(lang, catalog.LabelOf(v))
 	}
 	indent := cells.Width(sign) + 1
 	return cells.Indent(t.Markdown(text, width-indent), cells.Span{Text: sign + " ", Look: look}, cells.Blank(indent))

@@ -92,7 +92,7 @@ func (p *Player) toOrigin() {
 // moveAfterEnd returns the way out of a summary.
 func (p *Player) moveAfterEnd() move {
 	if p.run.trial != nil {
-		return move{[]string{p.tr(textBackTo, p.run.setup.Variant), p.tr(textUnchanged)}, p.toOrigin}
+		return move{[]string{p.tr(textBackTo, catalog.LabelIn(p.lesson, p.run.setup.Variant)), p.tr(textUnchanged)}, p.toOrigin}
 	}
 	if m, ok := p.moveToNextVariant(); ok {
 		return m

@@ -5,6 +5,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
@@ -84,7 +85,7 @@ func (p *Player) moveToNextVariant() (m move, ok bool) {
 		p.enter(next, func() { p.rest(p.halts()[0]) })
 	})
 	if !p.presenting {
-		m.labels = slices.Insert(m.labels, 0, p.tr(textNext, next))
+		m.labels = slices.Insert(m.labels, 0, p.tr(textNext, catalog.LabelIn(p.lesson, next)))
 	}
 	return m, true
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -72,6 +73,6 @@ func (p *Player) variantCell(b *card.Card, number int, variant string, width int
 		{Text: card.Pad(sign, cells.Width(p.app.Theme.Sign.Yes)+1), Look: signLook},
 	}
 	room := width - line.Width()
-	name := cells.FitMiddle(variant, room-1, p.app.Theme.Sign.Ellipsis)
+	name := cells.FitMiddle(catalog.LabelIn(p.lesson, variant), room-1, p.app.Theme.Sign.Ellipsis)
 	return append(line, cells.Span{Text: card.Pad(name, room), Look: look})
 }

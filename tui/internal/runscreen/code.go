@@ -93,7 +93,7 @@ func (v *View) file(width, height int) []cells.Line {
 func (v *View) difference(width, height int) []cells.Line {
 	title := func(variant Variant) codeview.Title {
 		sign, look := v.signOf(variant)
-		return codeview.Title{Name: variant.Name, Sign: strings.TrimSuffix(sign, " "), Look: look}
+		return codeview.Title{Name: variant.label(), Sign: strings.TrimSuffix(sign, " "), Look: look}
 	}
 	before := v.before()
 	return codeview.Pair(v.Theme, v.Lang, v.Shown.Run.changeFrom(before.Run).code, title(*before), title(v.Shown), width, height)

@@ -77,8 +77,8 @@ func (v *View) addComparison(c *card.Card) {
 			}
 		}
 	}
-	only(v.Beside.Name, theirs, ours)
-	only(v.Shown.Name, ours, theirs)
+	only(v.Beside.label(), theirs, ours)
+	only(v.Shown.label(), ours, theirs)
 	for _, rule := range ours {
 		if slices.Contains(theirs, rule) {
 			v.addBroken(c, v.tr(textBrokenInBoth, v.rule(rule)), looks.Plain)

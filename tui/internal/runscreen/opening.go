@@ -11,7 +11,7 @@ import (
 
 var (
 	textOnceMore   = i18n.New("Once more, with one change", "改动一处，再来一遍")
-	textAsBefore   = i18n.New("Up to here, everything happened as in %s.", "到这里为止，一切都和 %s 一样。")
+	textAsBefore   = i18n.New("Up to here, everything happened as with “%s”.", "到这里为止，一切都和“%s”一样。")
 	textYourChange = i18n.New("Once more, with your change", "带上你的改动，再来一遍")
 )
 
@@ -60,7 +60,7 @@ func (v *View) laterOpening(width int, before *Variant) *card.Card {
 	earlier.Shown = *before
 	if v.Step > 0 {
 		c.Gap()
-		c.Say(v.tr(textAsBefore, before.Name), looks.Dim)
+		c.Say(v.tr(textAsBefore, before.label()), looks.Dim)
 	} else if start := v.narration(); start != earlier.narration() {
 		v.addParagraph(c, start)
 	}
@@ -82,7 +82,7 @@ func (v *View) describesVariant() bool {
 // variantLines returns the variant's name and, unless that tells the outcome, its description.
 func (v *View) variantLines(width int) []cells.Line {
 	if !v.describesVariant() {
-		return cells.Wrap(cells.Line{{Text: v.Shown.Name, Look: looks.Title}}, width)
+		return cells.Wrap(cells.Line{{Text: v.Shown.label(), Look: looks.Title}}, width)
 	}
-	return v.opened(cells.Line{{Text: v.Shown.Name + v.tr(txt.Colon), Look: looks.Title}}, v.Shown.Text, width)
+	return v.opened(cells.Line{{Text: v.Shown.label() + v.tr(txt.Colon), Look: looks.Title}}, v.Shown.Text, width)
 }

@@ -76,7 +76,7 @@ func (v *View) tabs() (tabs []tab) {
 // ownTabs returns the tabs of an own variant's origin and of the change.
 func (v *View) ownTabs(room int) []tab {
 	name := v.Shown.Origin
-	origin := append(v.tabLine(Variant{Variant: catalog.Variant{Name: name}, Hidden: true}, room/3), cells.Span{Text: "+ ", Look: looks.Dim})
+	origin := append(v.tabLine(Variant{Variant: catalog.Variant{Name: name, Label: catalog.LabelIn(v.Lesson, name)}, Hidden: true}, room/3), cells.Span{Text: "+ ", Look: looks.Dim})
 	return []tab{{name, origin}, {v.Shown.Name, v.tabLine(v.Shown, room-origin.Width())}}
 }
 
@@ -126,9 +126,9 @@ func (v *View) nameOf(variant Variant, room int) string {
 		return v.Fit(variant.Name, room)
 	}
 	if !variant.Hidden && (variant.Verdict == catalog.Unexpected || variant.Verdict == catalog.Unjudged) {
-		if text := v.tr(looks.VerdictTexts[variant.Verdict], variant.Name); cells.Width(text) <= room {
+		if text := v.tr(looks.VerdictTexts[variant.Verdict], variant.label()); cells.Width(text) <= room {
 			return text
 		}
 	}
-	return cells.FitMiddle(variant.Name, room, v.Sign.Ellipsis)
+	return cells.FitMiddle(variant.label(), room, v.Sign.Ellipsis)
 }

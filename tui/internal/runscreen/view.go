@@ -60,6 +60,9 @@ type Variant struct {
 	Hidden bool      // its verdict would give answers away
 }
 
+// label returns what the reader calls the variant.
+func (v Variant) label() string { return catalog.LabelOf(v.Variant) }
+
 // Settings are the user's choices about how to look at a run.
 type Settings struct {
 	Messages   bool // the message diagram replaces the figure

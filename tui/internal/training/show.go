@@ -107,7 +107,7 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 // and the labels of the lesson's runs replace the names of their variants.
 func prepare(r *agenda.Showing, all []agenda.Showing, source sourceFunc) runscreen.Variant {
 	rec, variant := *r.Recording, r.Variant
-	rec.Focus.Pair, variant.Name = slices.Clone(rec.Focus.Pair), r.Label
+	rec.Focus.Pair, variant.Name, variant.Label = slices.Clone(rec.Focus.Pair), r.Label, ""
 	for i := range all {
 		if at := slices.Index(r.Recording.Focus.Pair, all[i].Variant.Name); at >= 0 {
 			rec.Focus.Pair[at] = all[i].Label

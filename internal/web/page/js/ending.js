@@ -3,7 +3,7 @@ import { el, set } from "./dom.js";
 import { javaOffer } from "./java.js";
 import { data, runNamed } from "./runs.js";
 import { state } from "./state.js";
-import { markup, say } from "./text.js";
+import { markup, say, titleOf } from "./text.js";
 import { words } from "./words.js";
 
 /** @returns {Cursor[]} the steps to draw */
@@ -17,7 +17,8 @@ export function endingHeadline() {
   const { ask, table, outcomes } = data.ending;
   const sides = (outcomes ?? []).map(({ variant, answer }) => {
     const sign = { good: "✓ ", wrong: "✗ " }[answer.tone] ?? "";
-    return { ...answer, label: sign + (say(answer.label) || variant) };
+    const run = runNamed(variant);
+    return { ...answer, label: sign + (run ? titleOf(run) : variant) };
   });
   return { ask, sides: table ? [] : sides };
 }

@@ -45,7 +45,7 @@ type SiteLink = { text: Words; href: string };
 
 interface Run {
   name: string;
-  /** A run that the reader has changed shows a title instead of its name, and has a variant as its base. */
+  /** What readers see in place of the name. A run that the reader has changed has a variant as its base. */
   title?: Words;
   base?: string;
   question?: Markup;

@@ -1,0 +1,83 @@
+package sentence
+
+import (
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
+
+// steps word the steps of a script, by verb. They take the step's first argument, or the name
+// and the value of its first option.
+var steps = map[string]i18n.Text{
+	"acquire": i18n.New("lock", "加锁"), "try": i18n.New("try to lock", "尝试加锁"),
+	"release": i18n.New("unlock", "释放"), "renew": i18n.New("renew", "续期"),
+	"work": i18n.New("work %s", "工作 %s"), "do": i18n.New("work %s under the lock", "加锁工作 %s"),
+	"sleep": i18n.New("sleep %s", "休眠 %s"), "inspect": i18n.New("check the lock", "查看锁"),
+	"read": i18n.New("read %s", "读取 %s"), "write": i18n.New("set %s to %s", "把 %s 写成 %s"),
+	"change": i18n.New("change %s by %s", "给 %s 加上 %s"), "take": i18n.New("sell one", "卖出一件"),
+	"buy": i18n.New("buy one", "买一件"), "buy-either": i18n.New("buy one or the other", "二选一购买"),
+	"move": i18n.New("move stock", "调拨库存"), "claim": i18n.New("claim a job", "领取任务"),
+	"take-coupons": i18n.New("take a coupon", "领优惠券"), "enter": i18n.New("charge the fee", "记账"),
+	"like": i18n.New("add a like", "点赞"), "press": i18n.New("add a like", "点赞"),
+	"lock-and-like": i18n.New("lock and add a like", "加锁并点赞"), "book": i18n.New("book the seat", "订座"),
+	"fetch": i18n.New("fetch the value", "取值"), "clean-up": i18n.New("clean up", "清理"),
+	"latch": i18n.New("set the latch to %s", "把闩锁设为 %s"), "await": i18n.New("wait for the latch", "等待闩锁"),
+	"count-down": i18n.New("count down", "计数减一"), "close": i18n.New("close", "关闭连接"),
+	"exit": i18n.New("exit", "退出"), "crash": i18n.New("crash", "崩溃"),
+}
+
+// details word the flags and options that tell similar steps apart. They take the step and the option's value.
+var details = map[string]i18n.Text{
+	"read": i18n.New("%s (read)", "%s（读锁）"), "write": i18n.New("%s (write)", "%s（写锁）"),
+	"on": i18n.New("%s %s", "%s %s"), "lease": i18n.New("%s for %s", "%s（租约 %s）"),
+	"fail": i18n.New("%s, then fail", "%s，然后失败"),
+}
+
+var starts = map[string]i18n.Text{"at": i18n.New("at %[2]s %[1]s", "%[2]s 时%[1]s"), "after": i18n.New("after %[2]s %[1]s", "%[2]s 后%[1]s")}
+
+// Step words a step of a script, such as "at 1s work 4s until-lost", in a few words. An unknown
+// step stays as it is.
+func Step(script string) i18n.Text {
+	words := strings.Fields(script)
+	if len(words) > 2 && !starts[words[0]].IsZero() {
+		return fill(starts[words[0]], Step(strings.Join(words[2:], " ")), valueOf(words[1]))
+	}
+	if len(words) == 0 || steps[words[0]].IsZero() {
+		return i18n.Same(script)
+	}
+	text, rest := steps[words[0]], words[1:]
+	if strings.Contains(text.En, "%") {
+		if len(rest) == 0 {
+			return i18n.Same(script)
+		}
+		name, value, _ := strings.Cut(rest[0], "=")
+		text, rest = fill(text, valueOf(name), valueOf(value)), rest[1:]
+	}
+	for _, word := range rest {
+		if name, value, _ := strings.Cut(word, "="); !details[name].IsZero() {
+			text = fill(details[name], text, valueOf(value))
+		}
+	}
+	return text
+}
+
+// Script words the steps of a script that are joined by " · ".
+func Script(line string) i18n.Text {
+	const between = " · "
+	return i18n.Join(i18n.Same(between), slicex.Map(strings.Split(line, between), Step)...)
+}
+
+// fill fills as many of args into a text as it takes.
+func fill(text i18n.Text, args ...any) i18n.Text {
+	return text.With(args[:strings.Count(text.En, "%")]...)
+}
+
+// valueOf returns a word of a script as a duration if it is one, so that it gets its unit.
+func valueOf(word string) any {
+	if d, err := time.ParseDuration(word); err == nil && word != "0" {
+		return d
+	}
+	return word
+}
