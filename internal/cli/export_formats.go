@@ -68,9 +68,7 @@ func renderPage(ctx context.Context, w io.Writer, s *subject, f *exportFlags) er
 		return err
 	}
 	setup := s.setup
-	if f.variant == "" && setup.Change.IsZero() {
-		setup.Variant = "" // the page chooses, as the player does
-	}
+	setup.Variant = f.variant // without one, the page chooses
 	opts, err := p.Show(ctx, setup, f.at)
 	if err != nil {
 		return err

@@ -3,6 +3,7 @@ package model_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -115,6 +116,46 @@ func TestHalts_everyLesson(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+func TestLegs(t *testing.T) {
+	moves := []catalog.Move{
+		{Name: "move", Variant: "flaw", Before: "flaw"},
+		{Name: "rematch", Variant: "cure", Before: "cure", Rematch: true},
+	}
+	for tour, want := range map[string]string{
+		"flaw worse cure": "move flaw worse rematch cure!",
+		"flaw worse":      "move flaw worse",
+		"worse":           "worse move",
+	} {
+		var got []string
+		for _, leg := range route.Legs(catalog.Lesson{Tour: strings.Fields(tour)}, moves) {
+			if got = append(got, leg.Name()); leg.Introduced {
+				got[len(got)-1] += "!"
+			}
+		}
+		if got := strings.Join(got, " "); got != want {
+			t.Errorf("the route %q has the legs %q, want %q", tour, got, want)
+		}
+	}
+}
+
+func TestStart(t *testing.T) {
+	lesson := catalog.Lesson{Variants: []catalog.Variant{{Name: "first"}, {Name: "toured"}, {Name: "other"}}, Tour: []string{"toured"}}
+	for _, c := range []struct {
+		link catalog.Link
+		want string
+	}{
+		{catalog.Link{}, "toured"},
+		{catalog.Link{Variant: "other"}, "other"},
+		{catalog.Link{At: "1s"}, "first"},
+		{catalog.Link{Step: 3}, "first"},
+		{catalog.Link{Change: catalog.Change{Set: []string{"ttl=1s"}}}, "first"},
+	} {
+		if got, bare := route.Start(lesson, c.link); got != c.want || bare != (c.want == "toured") {
+			t.Errorf("Start(%+v) = %q, %v; want %q", c.link, got, bare, c.want)
 		}
 	}
 }

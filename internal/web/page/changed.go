@@ -8,6 +8,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
@@ -18,6 +19,7 @@ func (p *Page) Show(ctx context.Context, s catalog.Setup, at string) (Options, e
 	if s.Change.IsZero() {
 		return o, nil
 	}
+	s.Variant, _ = route.Start(p.entry, catalog.Link{Variant: s.Variant, Change: s.Change})
 	v, err := p.source.Try(ctx, s)
 	if err != nil {
 		return o, err

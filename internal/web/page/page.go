@@ -40,6 +40,7 @@ type Variant struct {
 // Page holds the data of a page. All methods but Add and Show are safe for concurrent use.
 type Page struct {
 	source   Source
+	entry    catalog.Lesson // in English
 	lesson   lessonData
 	variants []*variantData
 	size     int // of the encoded variants, in bytes
@@ -68,7 +69,7 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 	if len(en.Variants) == 0 || len(zh.Variants) != len(en.Variants) {
 		return nil, fmt.Errorf("no lesson %q", src.ID)
 	}
-	p := &Page{source: src}
+	p := &Page{source: src, entry: en}
 	p.lesson = lessonData{
 		Title:    convert(scene.Clean, en.Title, zh.Title),
 		Chapter:  i18n.New(chapterEn, chapterZh),

@@ -10,6 +10,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -64,10 +66,8 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 // writing if o names an unknown variant or moment.
 func (p *Page) Write(w io.Writer, o Options) error {
 	momentOf := cmp.Or(o.Variant, p.variants[0].Name)
-	v := p.variant(momentOf)
-	if o.Variant == "" && o.Moment == "" {
-		v = p.variant(p.lesson.Route[0])
-	}
+	name, _ := route.Start(p.entry, catalog.Link{Variant: o.Variant, At: o.Moment})
+	v := p.variant(name)
 	if v == nil {
 		return fmt.Errorf("the page has no variant %q", o.Variant)
 	}

@@ -42,11 +42,8 @@ type Player struct {
 // New returns a player that opens a link when it is pushed. A link to just a lesson opens its route.
 func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 	l := app.Entry(link.Lesson)
-	if link.Variant == "" && len(l.Variants) > 0 {
-		link.Variant = l.Variants[0].Name
-		if link.At == "" && link.Step == 0 && link.IsZero() { // a moment or a change is about the first variant
-			link.Variant = route.Of(l)[0]
-		}
+	if len(l.Variants) > 0 {
+		link.Variant, _ = route.Start(l, link)
 	}
 	p := &Player{
 		app: app, loader: loader, lesson: l,
