@@ -27,8 +27,10 @@
 //	sslcert      PEM file of the client's certificate, none
 //	sslkey       PEM file of its key, none
 //
-// Each of the three files turns TLS on. An unknown parameter is an error. Write the
-// characters @ / ? & # % + ; within a part as %40 %2F %3F %26 %23 %25 %2B %3B.
+// Each of the three files turns TLS on, unless PostgreSQL's sslmode, PGSSLMODE or service
+// sets the mode: with sslmode=prefer, the client checks no certificate and falls back to
+// plain text. An unknown parameter is an error. Write the characters @ / ? & # % + ; within
+// a part as %40 %2F %3F %26 %23 %25 %2B %3B.
 //
 // A URL that works, but probably not as meant, sends one lock.EventWarning to the
 // first call that has an observer.

@@ -24,7 +24,8 @@ func (s *Service) CreateSchema(ctx context.Context) error {
 	if s.defence == Unique {
 		columns += ", UNIQUE (post, person)"
 	}
-	if _, err := s.db.Exec(ctx, "CREATE TABLE IF NOT EXISTS likes ("+columns+")"+sqlengine.TableOptions(s.db.Dialect())); err != nil {
+	schema := sqlengine.Schema{Dialect: s.db.Dialect(), Read: s.db.One, Exec: s.db.Exec}
+	if err := schema.With("likes", columns).Create(ctx); err != nil {
 		return err
 	}
 	if s.defence == Idempotency {

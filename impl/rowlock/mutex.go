@@ -78,7 +78,7 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	if err != nil {
 		return nil, err
 	}
-	table, err := sqlengine.TableName("rowlock", cfg.Table, "lockstep_rows")
+	table, err := sqlengine.TableName("rowlock", cfg.Dialect, cfg.Table, "lockstep_rows")
 	if err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ type Coupon struct {
 
 // NewQueue returns a Queue in the given table; empty means "lockstep_coupons".
 func NewQueue(db *DB, table string) (*Queue, error) {
-	table, err := sqlengine.TableName("rowlock", table, "lockstep_coupons")
+	table, err := sqlengine.TableName("rowlock", db.Dialect(), table, "lockstep_coupons")
 	if err != nil {
 		return nil, err
 	}

@@ -58,7 +58,7 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	table, err := sqlengine.TableName("rowlock", cfg.Table, "lockstep_records")
+	table, err := sqlengine.TableName("rowlock", cfg.Dialect, cfg.Table, "lockstep_records")
 	if err != nil {
 		return nil, err
 	}

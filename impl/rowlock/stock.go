@@ -21,7 +21,7 @@ type Stock struct {
 
 // NewStock returns a Stock in the given table; empty means "lockstep_stock".
 func NewStock(db *DB, table string) (*Stock, error) {
-	table, err := sqlengine.TableName("rowlock", table, "lockstep_stock")
+	table, err := sqlengine.TableName("rowlock", db.Dialect(), table, "lockstep_stock")
 	if err != nil {
 		return nil, err
 	}

@@ -17,12 +17,12 @@ type Config struct {
 	Dialect dialect.Dialect
 
 	// Table names the table, with or without a schema: up to 41 letters, digits and
-	// underscores, and not a reserved word. The lock uses a second table with the suffix
-	// "_floor". Empty means [DefaultTable].
+	// underscores, and not a reserved word. On PostgreSQL the schema may be in double quotes.
+	// The lock uses a second table with the suffix "_floor". Empty means [DefaultTable].
 	Table string
 
 	// Notify makes every release on PostgreSQL send a NOTIFY on the channel named like the
-	// table, in the releasing statement. Package pgnotify listens. NOTIFY takes a
+	// table, without a quoted schema. Package pgnotify listens. NOTIFY takes a
 	// database-wide lock, so it pays only where processes wait for each other.
 	Notify bool
 

@@ -11,7 +11,7 @@ import (
 // Schema returns the statements that CreateSchema runs, for use in your own migrations. A
 // bad table name is lock.ErrInvalid.
 func Schema(cfg Config) ([]string, error) {
-	name, err := sqlengine.TableName("sqllock", cfg.Table, DefaultTable)
+	name, err := sqlengine.TableName("sqllock", cfg.Dialect, cfg.Table, DefaultTable)
 	if err != nil {
 		return nil, err
 	}
@@ -21,18 +21,9 @@ func Schema(cfg Config) ([]string, error) {
 // CreateSchema creates the missing tables, and checks the server's settings as
 // [Mutex.Ping] does. Several processes may call it at once. A table name that is a
 // reserved word, or an existing MySQL table that is not InnoDB, is lock.ErrInvalid.
+// On PostgreSQL, a table in several schemas of the search_path is lock.ErrUnsafeServer.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
-	err := sqlengine.Create(ctx, func(ctx context.Context, statement string) error {
-		_, err := m.engine.Do(ctx, m.protocol.Exec(statement))
-		return err
-	}, m.protocol.Table, m.protocol.Statements.Schema...)
-	if err == nil {
-		err = m.engine.RequireInnoDB(ctx)
-	}
-	if err == nil {
-		err = m.engine.CheckServer(ctx)
-	}
-	if err != nil {
+	if err := m.engine.Create(ctx, m.protocol.Statements.Schema); err != nil {
 		return fmt.Errorf("sqllock: %w", err)
 	}
 	return nil

@@ -74,6 +74,7 @@ func configs(a lock.Address) ([]*pgx.ConnConfig, error) {
 func readSettings(a lock.Address) (map[string]string, error) {
 	p := a.Params
 	p.Ignore(ignored...)
+	sqlurl.SchemaName(p) // a session lock has no schema, but accepts the name of one
 	p.Alias("search_path", "currentSchema")
 	p.Alias("application_name", "ApplicationName")
 	files := urlopt.TLSFiles(p)
@@ -81,9 +82,6 @@ func readSettings(a lock.Address) (map[string]string, error) {
 	s := map[string]string{"user": user, "password": password, "sslrootcert": files.CA, "sslcert": files.Cert, "sslkey": files.Key}
 	for _, name := range passed {
 		s[name] = p.String(name, "")
-	}
-	if name := sqlurl.SchemaName(p); name != "" {
-		s["search_path"] = cmp.Or(s["search_path"], pgx.Identifier{name}.Sanitize())
 	}
 	s["dbname"] = cmp.Or(s["dbname"], strings.TrimLeft(a.Path, "/"))
 	if p.Bool("ssl", false) {

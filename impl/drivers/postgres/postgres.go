@@ -12,7 +12,7 @@
 //	timeout   see sqllock.Config.RequestTimeout
 //	table     name of the table
 //	schema    whether to create a missing table, true; any other value
-//	          is the search_path, as in Prisma's URLs
+//	          is the schema of the table, as in Prisma's URLs
 //	notify    whether to use LISTEN and NOTIFY for releases, true
 //	pool      most connections, 10; listening takes one more
 //
@@ -29,6 +29,10 @@
 // or require with a certificate file; only verify-full checks the server's name. The
 // usual parameters for an application's own queries, such as statement_timeout and
 // pool_max_conns, are accepted and ignored.
+//
+// Every statement of a lock table names its schema: that of table or schema, or else the one in
+// which Open finds the table. Open returns lock.ErrUnsafeServer if the search_path contains several
+// such tables, or if a pooler has dropped the search_path that the URL asks for.
 //
 // Among several hosts the driver uses the one that accepts writes, and looks for it
 // again after a failover. With only standbys, Open returns lock.ErrUnsafeServer.
@@ -64,17 +68,20 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 		return nil, err
 	}
 	db := sqlurl.Pool(c, a, size)
+	if settings.Lock.Table, err = c.qualify(ctx, db, a, settings); err != nil {
+		return handle.Fail(markUnsafe(err), db.Close)
+	}
 	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
 		return nil, markUnsafe(err)
 	}
 	// In transaction mode a pooler hands the listening session to other clients.
 	if listen := a.Params.Bool("notify", !c.pooled.Load()); !listen {
-		return handle.New(m, db.Close), nil
+		return handle.Warn(handle.New(m, db.Close), c.warning), nil
 	}
 	listening := sqlurl.Pool(c, a, 1) // the listener keeps its connection, which must not starve the lock
 	listener := pgnotify.ListenOnDemand(listening, m, pgnotify.Config{Table: settings.Lock.Table})
-	return handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), nil
+	return handle.Warn(handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), c.warning), nil
 }
 
 func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {

@@ -58,7 +58,7 @@ func (a Admin) Ping(ctx context.Context) error {
 		err = a.probe(ctx)
 	}
 	if err == nil {
-		err = a.RequireInnoDB(ctx)
+		err = RequireInnoDB(ctx, a.cfg.Dialect, a.read, a.cfg.Server.Tables...)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: check table %s: %w", a.cfg.Name, a.cfg.Server.Tables[0], err)
@@ -72,11 +72,7 @@ func (a Admin) probe(ctx context.Context) error {
 		statements = probes[:1] // it has no privileges, and even an empty write waits for other writers
 	}
 	for _, statement := range statements {
-		_, err := a.Do(ctx, func(ctx context.Context) (int64, error) {
-			_, err := Pool{a.cfg.Server.DB}.Exec(ctx, a.rewrite(statement))
-			return 0, err
-		})
-		if err != nil {
+		if _, err := a.exec(ctx, statement); err != nil {
 			return explainSyntax(a.cfg.Server.Tables[0], err)
 		}
 	}
@@ -89,9 +85,19 @@ func (a Admin) CheckServer(ctx context.Context) error { return a.keeper.CheckSer
 // Reached records that the database has answered a request that bypassed the engine.
 func (a Admin) Reached() { a.keeper.Reached() }
 
-// RequireInnoDB applies [RequireInnoDB] to both tables.
-func (a Admin) RequireInnoDB(ctx context.Context) error {
-	return RequireInnoDB(ctx, a.cfg.Dialect, a.read, a.cfg.Server.Tables...)
+// Create runs [Schema.Create] with a statement for each table, and checks the server.
+func (a Admin) Create(ctx context.Context, statements []string) error {
+	if err := (Schema{a.cfg.Dialect, a.read, a.exec, a.cfg.Server.Tables, statements}).Create(ctx); err != nil {
+		return err
+	}
+	return a.CheckServer(ctx)
+}
+
+func (a Admin) exec(ctx context.Context, statement string, args ...any) (int64, error) {
+	return a.Do(ctx, func(ctx context.Context) (int64, error) {
+		_, err := Pool{a.cfg.Server.DB}.Exec(ctx, a.rewrite(statement), args...)
+		return 0, err
+	})
 }
 
 func (a Admin) read(ctx context.Context, query string, args []any, dest ...any) error {

@@ -4,6 +4,8 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"errors"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -35,6 +37,11 @@ func Outage(k *lifecycle.Keeper, d dialect.Dialect, err error) bool {
 
 // TimedOut reports whether the server has ended a statement at its own time limit.
 func TimedOut(err error) bool { return timedOut.match(err) }
+
+// NoTable reports whether the server says that a table does not exist.
+func NoTable(err error) bool {
+	return noTable.match(err) || err != nil && strings.Contains(err.Error(), "no such table") // SQLite has no code for it
+}
 
 // codes is a set of errors: SQLSTATEs of PostgreSQL or their two-letter classes, and
 // numbers of MySQL and MariaDB. The names are those of the servers' error references.
@@ -84,7 +91,7 @@ var (
 	// unavailable refuses a client until the server has started or has room.
 	unavailable = codes{
 		[]string{
-			"08",    // connection exception; PgBouncer uses it for all its refusals
+			"08",    // connection exception; see also finalRefusal
 			"53",    // insufficient resources: disk, memory, connections
 			"57P03", // cannot_connect_now
 		},
@@ -106,6 +113,7 @@ var (
 	}
 
 	syntaxError = codes{[]string{"42601"}, []uint16{1064}} // syntax_error, ER_PARSE_ERROR
+	noTable     = codes{[]string{"42P01"}, []uint16{1146}} // undefined_table, ER_NO_SUCH_TABLE
 
 	writesRefused = codes{
 		[]string{"25006"}, // read_only_sql_transaction
@@ -145,10 +153,18 @@ func fromServer(err error) bool {
 	return state != "" || number != 0
 }
 
+// finalRefusal matches the refusals that no retry cures, among PgBouncer's own and those that it
+// passes on from a login. It gives them the same SQLSTATE as an outage, 08P01; see its src/client.c.
+var finalRefusal = regexp.MustCompile(`authentication failed|login (rejected|failed:)|no such (user|database)|` +
+	`not allowed|disallowed|unsupported|SSL required|config error|does not exist|not permitted|permission denied|pg_hba`)
+
 // codeOf returns the SQLSTATE of a PostgreSQL error or the number of a MySQL error.
 func codeOf(err error) (state string, number uint16) {
 	var pg interface{ SQLState() string }
 	if errors.As(err, &pg) {
+		if pg.SQLState() == "08P01" && finalRefusal.MatchString(fmt.Sprint(pg)) {
+			return "28000", 0 // invalid_authorization_specification, as on a direct connection
+		}
 		return pg.SQLState(), 0
 	}
 	if my, ok := errors.AsType[*mysql.MySQLError](err); ok {

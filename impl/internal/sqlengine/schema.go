@@ -13,13 +13,25 @@ import (
 // plainName matches the names that need no quoting, unless they are reserved words.
 var plainName = regexp.MustCompile(`^([A-Za-z_][A-Za-z0-9_]{0,40}\.)?[A-Za-z_][A-Za-z0-9_]{0,40}$`)
 
-// TableName returns name, or fallback if name is empty. A name that would need quoting
-// is lock.ErrInvalid, in an error that begins with pkg.
-func TableName(pkg, name, fallback string) (string, error) {
+// quotedSchema matches a schema in PostgreSQL's quotes, without the markers of dialect.Rewrite.
+var quotedSchema = regexp.MustCompile(`^("[^"?{\x00]+")+\.`)
+
+// Channel returns the name under which a table's releases are announced. It omits a quoted
+// schema, so that a URL with schema= shares its channel with earlier releases.
+func Channel(table string) string { return quotedSchema.ReplaceAllString(table, "") }
+
+// TableName returns name, or fallback if name is empty. Only the schema may be quoted, and
+// only on PostgreSQL. Any other name that needs quoting is lock.ErrInvalid, in an error that
+// begins with pkg.
+func TableName(pkg string, d dialect.Dialect, name, fallback string) (string, error) {
+	plain := name
+	if d.Kind() == dialect.KindPostgres {
+		plain = quotedSchema.ReplaceAllString(name, "schema.")
+	}
 	switch {
 	case name == "":
 		return fallback, nil
-	case !plainName.MatchString(name):
+	case !plainName.MatchString(plain):
 		return "", fmt.Errorf("%s: %w: table name %q: use up to 41 letters, digits and underscores, "+
 			"after a schema and a dot if need be", pkg, lock.ErrInvalid, name)
 	}
@@ -62,20 +74,64 @@ func TableOptions(d dialect.Dialect) string {
 	return ""
 }
 
-// Create runs the CREATE TABLE IF NOT EXISTS statements for a table and its companions.
-// It retries each once: two sessions that create the same table collide in PostgreSQL's
-// catalogue despite IF NOT EXISTS, and afterwards the table exists.
-func Create(ctx context.Context, exec func(context.Context, string) error, table string, statements ...string) error {
-	for _, statement := range statements {
-		err := exec(ctx, statement)
-		if err != nil {
-			err = exec(ctx, statement)
+// Schema is a table and its companions in one database.
+type Schema struct {
+	Dialect dialect.Dialect
+	Read    ReadRow
+	Exec    func(ctx context.Context, statement string, args ...any) (int64, error)
+	// Statements contains a CREATE TABLE IF NOT EXISTS for each of the Tables.
+	Tables, Statements []string
+}
+
+// With returns s with one more table.
+func (s Schema) With(table, columns string) Schema {
+	s.Tables = append(s.Tables, table)
+	s.Statements = append(s.Statements, "CREATE TABLE IF NOT EXISTS "+table+" ("+columns+")"+TableOptions(s.Dialect))
+	return s
+}
+
+// Create creates the tables that the server does not have, and applies [RequireInnoDB]. It
+// returns lock.ErrUnsafeServer if PostgreSQL's search_path can lead to several tables.
+func (s Schema) Create(ctx context.Context) error {
+	home, err := s.home(ctx)
+	for i := 0; i < len(s.Tables) && err == nil; i++ {
+		table, statement := s.Tables[i], s.Statements[i]
+		if home != "" {
+			table, statement = home+"."+table, strings.Replace(statement, "EXISTS ", "EXISTS "+home+".", 1)
 		}
-		if err != nil {
-			return fmt.Errorf("create schema: %w", explainSyntax(table, err))
+		var exists bool
+		if exists, err = s.exists(ctx, table); err == nil && !exists {
+			err = s.create(ctx, statement)
 		}
 	}
-	return nil
+	if err != nil {
+		return fmt.Errorf("create schema: %w", explainSyntax(s.Tables[0], err))
+	}
+	return RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
+}
+
+// exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table
+// exists, and overlooks the tables of SQLite's attached databases.
+func (s Schema) exists(ctx context.Context, table string) (exists bool, err error) {
+	if s.Dialect.Kind() == dialect.KindPostgres { // a failed statement would abort the caller's transaction
+		err = s.Read(ctx, "SELECT to_regclass(?::text) IS NOT NULL", []any{table}, &exists)
+		return exists, err
+	}
+	_, err = s.Exec(ctx, "SELECT 1 FROM "+table+" LIMIT 0")
+	if NoTable(err) || s.Dialect.Class(err) == dialect.Rejected { // a user may be allowed to create, but not to read
+		return false, nil
+	}
+	return true, err
+}
+
+// create retries once: two sessions that create the same table collide in PostgreSQL's
+// catalogue despite IF NOT EXISTS, and afterwards the table exists.
+func (s Schema) create(ctx context.Context, statement string) error {
+	_, err := s.Exec(ctx, statement)
+	if err != nil {
+		_, err = s.Exec(ctx, statement)
+	}
+	return err
 }
 
 // ReadRow runs a query and scans its first row, as rowlock.DB.One does.

@@ -155,7 +155,18 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 		ctx, cancel := clk.WithTimeout(ctx, timeout)
 		defer cancel()
 		facts, err := s.facts(ctx)
-		return s.evaluate(facts), err
+		v := s.evaluate(facts)
+		if err != nil || v.Refusal != nil {
+			return v, err
+		}
+		p, err := locate(ctx, s.Dialect, Pool{s.DB}.One, s.Tables)
+		if err != nil && !permanent(err) {
+			return v, err
+		}
+		if v.Refusal = p.refusal(); p.warning() != nil {
+			v.Warnings = append(v.Warnings, p.warning())
+		}
+		return v, nil
 	}
 }
 

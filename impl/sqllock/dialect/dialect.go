@@ -29,7 +29,7 @@ func SQLite() Dialect {
 	return Dialect{KindSQLite, "CAST(ROUND(unixepoch('subsec') * 1000) AS INTEGER)"}
 }
 
-// Postgres returns the dialect of PostgreSQL 9.5 and later. Its clock is clock_timestamp,
+// Postgres returns the dialect of PostgreSQL 9.6 and later. Its clock is clock_timestamp,
 // because now() is the start of the transaction, which may be long past after a wait for
 // a row.
 func Postgres() Dialect {

@@ -19,6 +19,7 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
@@ -124,7 +125,7 @@ const checkEvery = 100
 
 // receive forwards notifications. It returns nil once there are no waiters.
 func (l *Listener) receive(ctx context.Context, c *pgx.Conn) error {
-	if _, err := c.Exec(ctx, "LISTEN "+pgx.Identifier{l.cfg.Table}.Sanitize()); err != nil {
+	if _, err := c.Exec(ctx, "LISTEN "+pgx.Identifier{sqlengine.Channel(l.cfg.Table)}.Sanitize()); err != nil {
 		return err
 	}
 	l.waker.WakeAll() // for releases before the LISTEN

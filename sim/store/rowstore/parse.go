@@ -65,9 +65,6 @@ type setting struct{ name, value string }
 
 // parse reads a statement.
 func parse(text string, args []driver.Value) (st *statement, err error) {
-	if strings.Contains(text, "FROM information_schema.TABLES") {
-		text = "SELECT 'InnoDB'" // the only engine in the model
-	}
 	p := &parser{list: lex(text), args: args}
 	defer func() {
 		switch r := recover().(type) {

@@ -211,7 +211,7 @@ func isSetting(statement string) bool {
 // setup executes a statement at once and unrecorded.
 func (c *conn) setup(s Statement) (answer Answer, err error) {
 	err = errWaits
-	c.session.Do(s, func(a Answer) { answer, err = a, a.Err })
+	c.session.Do(withoutCatalogue(s), func(a Answer) { answer, err = a, a.Err })
 	c.broken = c.broken || answer.Last
 	return answer, err
 }

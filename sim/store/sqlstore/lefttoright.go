@@ -43,9 +43,6 @@ func (s *leftToRightSession) Do(st Statement, done func(Answer)) {
 		done(u.run(s.sqliteSession))
 		return
 	}
-	if strings.Contains(st.Text, "information_schema.TABLES") {
-		st = Statement{Text: "SELECT 'InnoDB'", Query: true} // the only engine here
-	}
 	st.Text = strings.TrimSuffix(st.Text, " ENGINE = InnoDB")
 	s.sqliteSession.Do(st, done)
 }

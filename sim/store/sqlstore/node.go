@@ -89,7 +89,7 @@ func (n *Node) Jump(d time.Duration) {
 // answer when there is one.
 func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, receive func(Answer)) {
 	c.pending = r
-	c.session.Do(s, func(a Answer) {
+	c.session.Do(withoutCatalogue(s), func(a Answer) {
 		c.pending = nil
 		e := trace.Event{
 			Actor: n.Name(), Kind: trace.KindExec, Text: r.Text, Reply: a.String(), ShortReply: shortReply(s, a.Err),

@@ -4,11 +4,11 @@ package sqlurl
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"fmt"
 	"strconv"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
@@ -70,11 +70,10 @@ func Mutex(ctx context.Context, db *sql.DB, s Settings) (*sqllock.Mutex, error) 
 	return m, nil
 }
 
-// prepare creates the tables only if they cannot be used: CREATE TABLE IF NOT
-// EXISTS needs the CREATE privilege even if the table exists.
+// prepare creates the tables only if the server says that one is missing.
 func prepare(ctx context.Context, m *sqllock.Mutex, s Settings) error {
 	unusable := m.Ping(ctx)
-	if unusable == nil || !s.Schema || errors.Is(unusable, lock.ErrInvalid) || errors.Is(unusable, lock.ErrUnsafeServer) {
+	if !s.Schema || !sqlengine.NoTable(unusable) {
 		return unusable
 	}
 	if err := m.CreateSchema(ctx); err != nil {

@@ -47,11 +47,11 @@ func NewProtocol(db *sql.DB, c Config) (Protocol, error) {
 	if db == nil {
 		return Protocol{}, fmt.Errorf("sqllock: %w: no database", lock.ErrInvalid)
 	}
-	table, err := sqlengine.TableName("sqllock", c.Table, DefaultName)
+	table, err := sqlengine.TableName("sqllock", c.Dialect, c.Table, DefaultName)
 	if err != nil {
 		return Protocol{}, err
 	}
-	if c.Notify && len(table) > maxChannel {
+	if c.Notify && len(sqlengine.Channel(table)) > maxChannel {
 		return Protocol{}, fmt.Errorf("sqllock: %w: table name %q: with Notify it has at most %d bytes",
 			lock.ErrInvalid, table, maxChannel)
 	}

@@ -2,7 +2,10 @@
 // Package sqllock and its antipatterns share it.
 package table
 
-import "github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+import (
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+)
 
 // A row is free when it has no owner or has expired. The comparison is strict, because
 // the clock is truncated to milliseconds and a lease must not end before its TTL.
@@ -47,7 +50,7 @@ WHERE name = ? AND owner = ? AND expires_ms >= {now}`
 	// The notification is part of the statement, so it is sent exactly when the release
 	// takes effect, and costs no extra request.
 	releaseNotify = release + `
-RETURNING pg_notify('{table}', name)`
+RETURNING pg_notify('{channel}', name)`
 )
 
 // Statements contains the statements above in one dialect.
@@ -72,7 +75,7 @@ func NewStatements(d dialect.Dialect, name string, notify bool) Statements {
 	return s
 }
 
-// rewrite fills in {table} and {floor}, and translates the statement into the dialect.
+// rewrite fills in {table}, {floor} and {channel}, and translates the statement into the dialect.
 func rewrite(d dialect.Dialect, name, statement string) string {
-	return d.Rewrite(statement, map[string]string{"table": name, "floor": name + "_floor"})
+	return d.Rewrite(statement, map[string]string{"table": name, "floor": name + "_floor", "channel": sqlengine.Channel(name)})
 }
