@@ -6,11 +6,14 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
+	"io"
 	"net"
+	"os"
 	"strings"
-	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/urlopt"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
@@ -56,20 +59,33 @@ func Parse(a lock.Address) (Settings, error) {
 
 // Dial connects and waits for a session.
 func (s Settings) Dial(ctx context.Context) (*zkconn.Client, error) {
-	var accepted atomic.Bool
-	if s.Conn.Dialer == nil {
-		s.Conn.Dialer = func(network, address string, timeout time.Duration) (net.Conn, error) {
-			conn, err := net.DialTimeout(network, address, timeout)
-			accepted.CompareAndSwap(false, err == nil)
-			return conn, err
+	client, err := zkconn.Dial(ctx, s.Conn)
+	if s.Conn.Dialer != nil || !errors.Is(err, zkconn.ErrDisconnected) && !errors.Is(err, context.DeadlineExceeded) {
+		return client, err
+	}
+	probe := net.Dialer{Deadline: clock.Real().Now().Add(500 * time.Millisecond)}
+	for _, server := range s.Conn.Servers {
+		if conn, failure := probe.Dial("tcp", server); failure == nil {
+			return nil, explain(err, conn, probe.Deadline)
 		}
 	}
-	client, err := zkconn.Dial(ctx, s.Conn)
-	// When a server hangs up, the client retries and drops the cause.
-	if accepted.Load() && (errors.Is(err, zkconn.ErrDisconnected) || errors.Is(err, context.DeadlineExceeded)) {
-		return nil, urlopt.MayExpectTLS(err, "add tls=true")
+	return nil, err
+}
+
+// explain adds why a server that takes connections gave no session, which the client does not
+// report. A port without TLS always answers the command srvr, and a port with TLS hangs up.
+func explain(err error, conn net.Conn, deadline time.Time) error {
+	defer conn.Close()
+	_ = conn.SetDeadline(deadline)
+	_, _ = io.WriteString(conn, "srvr\n") // the read fails too
+	answer, failure := io.ReadAll(io.LimitReader(conn, 80))
+	switch {
+	case strings.Contains(string(answer), "not currently serving"):
+		return fmt.Errorf("%w; %s is starting, or its ensemble has no quorum", err, conn.RemoteAddr())
+	case strings.Contains(string(answer), "Zookeeper version"), os.IsTimeout(failure):
+		return err
 	}
-	return client, err
+	return urlopt.MayExpectTLS(err, "add tls=true")
 }
 
 // dialTLS accepts a certificate for any of the servers, because the client resolves
@@ -82,10 +98,7 @@ func dialTLS(cfg *tls.Config, servers []string) func(network, address string, ti
 	urlopt.AcceptNames(cfg, names...)
 	return func(network, address string, timeout time.Duration) (net.Conn, error) {
 		const roundTrips = 3 // timeout covers only the TCP handshake
-		conn, err := tls.DialWithDialer(&net.Dialer{Timeout: roundTrips * timeout}, network, address, cfg)
-		if err != nil {
-			return nil, err
-		}
-		return conn, nil
+		d := tls.Dialer{NetDialer: &net.Dialer{Timeout: roundTrips * timeout}, Config: cfg}
+		return d.Dial(network, address)
 	}
 }

@@ -41,7 +41,8 @@ type Config struct {
 	// for a sixth on an ensemble.
 	SessionTimeout time.Duration
 
-	// DialTimeout bounds the wait for the first session. Zero means 5 s.
+	// DialTimeout bounds the wait for the first session. Zero means 5 s. A server that
+	// stays silent gets at most an equal share of it.
 	DialTimeout time.Duration
 
 	// Auth is "user:password" for the scheme digest. Nodes are then made for
@@ -59,9 +60,9 @@ type Config struct {
 	Logf func(format string, args ...any)
 }
 
-// Dial connects and waits for a session. It fails when every server has refused
-// the connection once, after the dial timeout, or when ctx ends. An invalid
-// setting is lock.ErrInvalid.
+// Dial connects and waits for a session. It tries the servers in turn until the dial
+// timeout or the end of ctx, so it waits for an election. It fails at once if every server
+// refuses the connection. An invalid setting is lock.ErrInvalid.
 func Dial(ctx context.Context, cfg Config) (*Client, error) {
 	return dial(ctx, cfg, net.DefaultResolver.LookupHost)
 }
@@ -119,7 +120,10 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, error
 	if cfg.Auth != "" {
 		c.acl = zk.AuthACL(zk.PermAll)
 	}
-	d := &dialer{cfg: cfg, hosts: servers, sessions: c.sessions, creates: c.creates}
+	d := &dialer{cfg: cfg, hosts: servers, sessions: c.sessions, creates: c.creates, limit: cfg.DialTimeout}
+	if deadline, ok := ctx.Deadline(); ok {
+		d.limit = min(d.limit, deadline.Sub(cfg.Clock.Now()))
+	}
 	c.zk, c.events, err = zk.Connect(cfg.Servers, cfg.SessionTimeout,
 		zk.WithHostProvider(servers),
 		zk.WithDialer(d.dial),

@@ -3,7 +3,10 @@ package zkconn
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
+	"os"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -80,6 +83,61 @@ func TestDialEndsWithItsTimeoutOrContext(t *testing.T) {
 			t.Errorf("error %v, want that of the context", err)
 		}
 	})
+}
+
+// The order of the servers is random, so the faults go by the number of the attempt.
+func TestDial_degradedEnsemble(t *testing.T) {
+	silent := func(time.Duration) (net.Conn, error) {
+		c, _ := net.Pipe()
+		return c, nil
+	}
+	refuse := func(time.Duration) (net.Conn, error) { return nil, errors.New("refused") }
+	hangUp := func(time.Duration) (net.Conn, error) {
+		c, server := net.Pipe()
+		return c, server.Close()
+	}
+	drop := func(timeout time.Duration) (net.Conn, error) {
+		time.Sleep(timeout)
+		return nil, os.ErrDeadlineExceeded
+	}
+	type faults = []func(time.Duration) (net.Conn, error)
+	for name, tc := range map[string]struct {
+		servers   int
+		dial, ctx time.Duration
+		faults    faults
+	}{
+		"one frozen":         {3, 0, time.Hour, faults{silent}},
+		"two of five frozen": {5, 0, time.Hour, faults{silent, silent}},
+		"short context":      {3, time.Minute, 2 * time.Second, faults{silent}},
+		"short dial":         {3, time.Second, time.Hour, faults{drop}},
+		"no quorum":          {3, 90 * time.Second, time.Hour, slices.Repeat(faults{refuse, refuse, hangUp}, 60)},
+		"unreachable":        {3, 90 * time.Second, time.Hour, slices.Repeat(faults{drop}, 30)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				srv := zk.InMemory(zk.Options{})
+				defer srv.Close()
+				cfg := Config{SessionTimeout: 20 * time.Second, DialTimeout: tc.dial}
+				for i := range tc.servers {
+					cfg.Servers = append(cfg.Servers, fmt.Sprintf("127.0.0.1:%d", i+1))
+				}
+				attempts := 0
+				cfg.Dialer = func(network, address string, timeout time.Duration) (net.Conn, error) {
+					if attempts++; attempts <= len(tc.faults) {
+						return tc.faults[attempts-1](timeout)
+					}
+					return srv.Dial(network, address, timeout)
+				}
+				ctx, cancel := context.WithTimeout(t.Context(), tc.ctx)
+				defer cancel()
+				if c, err := Dial(ctx, cfg); err != nil {
+					t.Error(err)
+				} else {
+					c.Close()
+				}
+			})
+		})
+	}
 }
 
 // inBubble runs a test with a server and a client in virtual time.

@@ -3,33 +3,41 @@ package zkconn
 import (
 	"fmt"
 	"net"
+	"os"
 	"sync"
 	"time"
 )
 
-// dialer opens the client's connections. It makes Dial fail once every server has refused
-// one; after Dial the client retries until it is closed.
+// dialer opens the client's connections. It makes Dial fail early if every server refuses
+// them; after Dial the client retries until it is closed.
 type dialer struct {
 	cfg      Config
 	hosts    *hosts
 	sessions *sessions
 	creates  *creates
+	limit    time.Duration // Dial's time for all servers
 
 	mu       sync.Mutex
 	failures int
+	hopeful  bool // a server has accepted a connection or timed out, so it may yet give a session
 	lastErr  error
 	conn     net.Conn // the latest; the client has one at a time
 	aborted  bool
 }
 
 func (d *dialer) dial(network, address string, timeout time.Duration) (net.Conn, error) {
+	handshake := max(d.cfg.SessionTimeout/3, minHandshake)
+	if share := d.limit / time.Duration(d.hosts.Len()); !d.sessions.ready.IsSet() { // leave time for the other servers
+		timeout, handshake = min(timeout, share/2), min(handshake, share) // TLS takes more than the timeout
+	}
 	conn, err := d.cfg.Dialer(network, address, timeout)
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	d.hopeful = d.hopeful || err == nil || os.IsTimeout(err)
 	switch {
 	case err != nil:
 		d.lastErr = err
-		if d.failures++; d.failures >= d.hosts.Len() {
+		if d.failures++; d.failures >= d.hosts.Len() && !d.hopeful {
 			d.sessions.ready.Set()
 		}
 		return nil, err
@@ -38,7 +46,7 @@ func (d *dialer) dial(network, address string, timeout time.Duration) (net.Conn,
 		return nil, net.ErrClosed
 	}
 	d.conn = conn
-	return newWire(conn, d.cfg, d.sessions, d.creates), nil
+	return newWire(conn, d.cfg.Clock, handshake, d.sessions, d.creates), nil
 }
 
 // abort closes the connection and refuses new ones. If a server accepts a connection and

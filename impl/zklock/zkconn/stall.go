@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
-// minHandshake is the least time that a server gets to answer a handshake.
+// minHandshake is the least time that a server gets to answer the handshake of a reconnection.
 const minHandshake = 2 * time.Second
 
 // answerLimit returns how long a request may go unanswered before the client gives up
@@ -34,9 +34,9 @@ type stallDetector struct {
 	stopped bool
 }
 
-// newStallDetector begins to wait for the handshake of a session with the requested timeout.
-func newStallDetector(timeout time.Duration, hangUp func()) *stallDetector {
-	return &stallDetector{hangUp: hangUp, timer: clock.Real().AfterFunc(max(timeout/3, minHandshake), hangUp)}
+// newStallDetector begins to wait for the handshake, for at most the given time.
+func newStallDetector(handshake time.Duration, hangUp func()) *stallDetector {
+	return &stallDetector{hangUp: hangUp, timer: clock.Real().AfterFunc(handshake, hangUp)}
 }
 
 // established ends the wait for the handshake, and begins to watch requests.

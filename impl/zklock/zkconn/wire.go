@@ -8,6 +8,8 @@ import (
 	"net"
 	"sync/atomic"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
 // wire is one connection of the go-zookeeper client. It reads the frames that pass, to
@@ -32,12 +34,12 @@ type wire struct {
 	unread      bytes.Buffer // the rest of the frame that the client is reading
 }
 
-func newWire(nc net.Conn, cfg Config, s *sessions, c *creates) *wire {
+func newWire(nc net.Conn, clk clock.Clock, handshake time.Duration, s *sessions, c *creates) *wire {
 	c.restart()
 	return &wire{
 		Conn: nc, reader: bufio.NewReader(nc), sessions: s, creates: c,
-		stall:   newStallDetector(cfg.SessionTimeout, func() { _ = nc.Close() }),
-		dialled: cfg.Clock.Now(), dialZxid: s.lastZxid.Load(),
+		stall:   newStallDetector(handshake, func() { _ = nc.Close() }),
+		dialled: clk.Now(), dialZxid: s.lastZxid.Load(),
 	}
 }
 

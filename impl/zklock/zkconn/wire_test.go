@@ -40,7 +40,7 @@ type ends struct {
 func connectTo(t *testing.T, s *sessions, id, wantZxid int64) ends {
 	t.Helper()
 	client, server := net.Pipe()
-	l := ends{t, newWire(client, Config{Clock: clock.Real()}, s, newCreates()), server}
+	l := ends{t, newWire(client, clock.Real(), minHandshake, s, newCreates()), server}
 	t.Cleanup(func() { _ = l.client.Close() })
 	l.pass(l.client, l.server, handshakeRequest(0), handshakeRequest(wantZxid))
 	granted := frameOf(int32(0), int32(time.Minute.Milliseconds()), id)
