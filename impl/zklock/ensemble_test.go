@@ -74,8 +74,8 @@ func TestAcquire_lostReplyOnEnsembleSyncs(t *testing.T) {
 		_, p := w.follower(time.Second)
 		w.release(w.acquire(p, "k"))
 		w.srv.SetFault(cutOnce(state.OpCreate))
-		if got := w.requests(func() { w.acquire(p, "k") }); got[state.OpSync] != 1 {
-			t.Errorf("requests %v, want one sync", got)
+		if got := w.requests(func() { w.acquire(p, "k") }); got[state.OpSync] != 1 || got[state.OpDelete] != 1 {
+			t.Errorf("requests %v, want one sync and one write that changes nothing", got)
 		}
 		w.wantQueue("k", 1)
 	})
