@@ -14,13 +14,15 @@
 // answer to its create is lost. An orphan would block the lock until the session ends.
 //
 // An uncontended lock and unlock takes three requests, as in the recipe: create, list
-// and delete.
+// and delete. On a zkconn.Client the list follows the create without waiting for its
+// answer, so they take two round trips.
 //
 // # The node of a key
 //
 // A lock never writes the node of its key, so you can lock a node that has data.
 // A missing node is made as a container, as Curator does: the server deletes it after
 // its last child, by default within a minute, and with whatever data it has by then.
+// Before ZooKeeper 3.10 a container stays if it never had a child, as after a crash.
 // Create the node yourself, before the first lock, if you keep data in it or if other
 // code needs it to stay: kazoo's recipes create their node only once.
 //
@@ -64,7 +66,7 @@
 // The code is in internal/engine:
 //
 //  1. recipe.go: create, list, watch
-//  2. create.go, entry.go, wait.go: those three steps
+//  2. create.go, entry.go, wait.go: those three steps; listing.go overlaps the first two
 //  3. turn.go: what a mutex, a reader, a writer and a permit wait for
 //  4. hold.go, release.go: renewal, loss and release
 //  5. request.go, cleanup.go: retries, and deleting the node of a failed call

@@ -7,10 +7,16 @@ import (
 	"sync"
 
 	"github.com/go-zookeeper/zk"
+
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/onsend"
 )
 
 // Create implements [Conn]. It leaves [Node.Alone] false.
 func (c *Client) Create(ctx context.Context, p string, mode Mode) (Node, error) {
+	if f := ctx.Value(onsend.Key{}); f != nil {
+		c.creates.onSend.Store(p, f)
+		defer c.creates.onSend.Delete(p)
+	}
 	n, err := call(ctx, c, func() (Node, error) {
 		made, err := c.zk.Create(p, nil, mode.flags(), c.acl)
 		if err != nil {
@@ -63,6 +69,8 @@ func (c *Client) Prune(ctx context.Context, p string) error {
 // server answers a write right after applying it, so the zxid in the header of the
 // answer is the write's (FinalRequestProcessor in ZooKeeper's source).
 type creates struct {
+	onSend sync.Map // a func() by path; see [onsend.Key]
+
 	mu      sync.Mutex
 	pending map[xid]bool     // the creates that await an answer on this connection
 	czxids  map[string]int64 // by path, from the answer until Create returns
@@ -79,7 +87,10 @@ func (c *creates) restart() {
 	clear(c.pending)
 }
 
-func (c *creates) sending(id xid) {
+func (c *creates) sending(id xid, path string) {
+	if f, ok := c.onSend.LoadAndDelete(path); ok {
+		f.(func())()
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.pending[id] = true

@@ -51,6 +51,9 @@ func zxidOf(content []byte) int64 {
 	return int64(binary.BigEndian.Uint64(content[4:]))
 }
 
+// pathOf returns the path in the frame of a request. It follows the kind and its own length.
+func pathOf(frame []byte) string { return string(frame[16:][:binary.BigEndian.Uint32(frame[12:])]) }
+
 // withZxid returns a copy of frame with zxid at the offset.
 func withZxid(frame []byte, offset int, zxid int64) []byte {
 	frame = slices.Clone(frame)

@@ -114,7 +114,7 @@ func (w *wire) Write(frame []byte) (int, error) {
 	}
 	switch kind {
 	case create:
-		w.creates.sending(id)
+		w.creates.sending(id, pathOf(frame))
 	case setWatches:
 		// A new session has missed nothing, but the client may repeat its first watches.
 		frame = withZxid(frame, setWatchesZxidAt, cmp.Or(w.dialZxid, w.sessions.lastZxid.Load()))

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/onsend"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
@@ -55,6 +57,7 @@ type creation struct {
 	done clock.Event
 	node zkconn.Node
 	err  error
+	next atomic.Pointer[listing] // nil unless the client has reported sending the create
 }
 
 // sendCreate sends one create. If it returns before the outcome, t.creating stays set.
@@ -65,7 +68,8 @@ func (t *Ticket) sendCreate(ctx context.Context) error {
 	p, mode := t.spec.Naming.Node(t)
 	t.keeper.Go(func() {
 		defer c.done.Set()
-		c.node, c.err = t.conn.Create(context.WithoutCancel(ctx), p, mode)
+		ctx := context.WithValue(context.WithoutCancel(ctx), onsend.Key{}, func() { c.next.Store(t.startListing()) })
+		c.node, c.err = t.conn.Create(ctx, p, mode)
 	})
 	err := c.done.Wait(ctx, t.requestTimeout())
 	if errors.Is(err, clock.ErrTimeout) {
@@ -94,7 +98,7 @@ func (t *Ticket) finishCreate() {
 	_ = c.done.Wait(context.Background(), clock.NoLimit) // it ends with the connection
 	t.creating, t.mayExist, t.alone = nil, !changedNothing(c.err), c.err == nil && c.node.Alone
 	if c.err == nil {
-		t.name, t.czxid = path.Base(c.node.Path), c.node.Czxid
+		t.name, t.czxid, t.early = path.Base(c.node.Path), c.node.Czxid, c.next.Load()
 	}
 }
 

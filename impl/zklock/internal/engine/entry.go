@@ -66,11 +66,13 @@ func (t *Ticket) Children(ctx context.Context) ([]Entry, error) {
 	if t.closed.Load() {
 		return nil, lock.ErrClosed
 	}
-	var names []string
-	err := t.retry(ctx, func(ctx context.Context) (err error) {
-		names, err = t.conn.Children(ctx, t.parent)
-		return err
-	})
+	names, err := t.takeListing(ctx)
+	if names == nil && err == nil {
+		err = t.retry(ctx, func(ctx context.Context) (err error) {
+			names, err = t.conn.Children(ctx, t.parent)
+			return err
+		})
+	}
 	return parse(names, t.spec.Turn.Kinds()), ignoreNoNode(err)
 }
 

@@ -32,7 +32,8 @@ type Ticket struct {
 	mayExist bool      // the server may have a node for this ticket
 	name     string    // of the node, empty until it is known
 	czxid    int64
-	alone    bool // the queue was empty when the node was created
+	early    *listing // sent behind the create that made the node; nil once it is used
+	alone    bool     // the queue was empty when the node was created
 
 	session    zkconn.Session
 	contact    time.Time // when the last answered request was sent
@@ -69,7 +70,7 @@ func (t *Ticket) newID() error {
 func (t *Ticket) Name() string { return t.name }
 
 // ForgetNode drops the ticket's node without deleting it.
-func (t *Ticket) ForgetNode() { t.name, t.mayExist, t.passed = "", false, nil }
+func (t *Ticket) ForgetNode() { t.name, t.mayExist, t.passed, t.early = "", false, nil, nil }
 
 // Sibling returns the path of a node in the ticket's queue.
 func (t *Ticket) Sibling(name string) string { return t.parent + "/" + name }
