@@ -36,12 +36,10 @@
 // A session belongs to the agent that created it, and ends at once when that agent
 // leaves, as a client agent does on SIGTERM. So the holder counts its leases as lost
 // one TTL or one lock-delay, whichever is shorter, after it sent the last successful
-// renewal. It renews three times in that span. By default the lock-delay follows the
-// TTL, from 15 s up to Consul's limit of 60 s.
+// renewal. It renews three times in that span. See [Config] for the default lock-delay.
 //
-// Two kinds of lease last their whole TTL, and so can overlap with the next holder's: one with a
-// lock-delay below 1 s, and a fixed lease that is longer than its lock-delay. The first
-// such grant with an observer gets a lock.EventWarning.
+// With a lock-delay below 1 s, or a fixed lease above its lock-delay, two holders can
+// overlap. The first such grant with an observer gets a lock.EventWarning.
 //
 // Sessions are created without health checks. With Consul's default, the check
 // serfHealth of the node, a flap of the gossip would end all of its locks.

@@ -1,0 +1,166 @@
+//go:build unix
+
+package zklock_test
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+)
+
+// patience bounds every wait on an ensemble, whose elections are slow on a busy machine.
+const patience = 3 * time.Minute
+
+// ensemble is three real voters and an observer on loopback.
+type ensemble []*member
+
+type member struct {
+	owner   *testing.T
+	addr    string
+	config  string
+	process *os.Process
+}
+
+// The last setting lets the leader answer a sync ahead of the session's uncommitted writes
+// through other members, as a leader that is cut off does.
+const memberConfig = `tickTime=1000
+initLimit=60
+syncLimit=15
+maxSessionTimeout=600000
+dataDir=%s
+clientPort=%d
+clientPortAddress=127.0.0.1
+maxClientCnxns=0
+admin.enableServer=false
+forceSync=no
+forward_learner_requests_to_commit_processor_disabled=true
+%s`
+
+func startEnsemble(t *testing.T) (e ensemble) {
+	realserver.Slow(t)
+	sweep.Only(t)
+	_, err := os.Stat("/usr/share/java/zookeeper.jar")
+	realserver.Need(t, "ZooKeeper", err)
+	roles, servers := []string{"participant", "participant", "participant", "observer"}, ""
+	for i, role := range roles {
+		servers += fmt.Sprintf("server.%d=127.0.0.1:%d:%d:%s\n", i+1, keepPort(t), keepPort(t), role)
+	}
+	for i, role := range roles {
+		dir, port := t.TempDir(), keepPort(t)
+		m := &member{owner: t, addr: fmt.Sprintf("127.0.0.1:%d", port), config: filepath.Join(dir, "zoo.cfg")}
+		check(t, os.WriteFile(filepath.Join(dir, "myid"), []byte(strconv.Itoa(i+1)), 0o600))
+		check(t, os.WriteFile(m.config, fmt.Appendf(nil, memberConfig, dir, port, servers+"peerType="+role), 0o600))
+		m.start()
+		e = append(e, m)
+	}
+	return e
+}
+
+// keepPort returns a free port. An accepted connection keeps other tests from getting it.
+func keepPort(t *testing.T) int {
+	l := must(net.Listen("tcp", "127.0.0.1:0"))
+	defer l.Close()
+	near, far := must(net.Dial("tcp", l.Addr().String())), must(l.Accept())
+	t.Cleanup(func() { _, _ = near.Close(), far.Close() })
+	return l.Addr().(*net.TCPAddr).Port
+}
+
+func (m *member) start() {
+	var cmd *exec.Cmd
+	realserver.Program(m.owner, "binding to port", func(_, _ string) *exec.Cmd {
+		cmd = exec.Command("java", "-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dzookeeper.jmx.log4j.disable=true",
+			"-cp", "/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar",
+			"org.apache.zookeeper.server.quorum.QuorumPeerMain", m.config)
+		return cmd
+	})
+	m.process = cmd.Process
+}
+
+// fail sends SIGSTOP, SIGTERM or SIGKILL, and returns once it has taken effect. The member
+// comes back with the returned function, or at the end of the test.
+func (m *member) fail(t *testing.T, signal syscall.Signal) (heal func()) {
+	t.Helper()
+	check(t, m.process.Signal(signal))
+	if signal != syscall.SIGSTOP {
+		eventually(t, "the member ends", func() bool { return m.process.Signal(syscall.Signal(0)) != nil })
+	}
+	healed := false
+	heal = func() {
+		switch {
+		case healed:
+		case signal == syscall.SIGSTOP:
+			_ = m.process.Signal(syscall.SIGCONT) // a dead member fails the next test
+		default:
+			m.start()
+		}
+		healed = true
+	}
+	t.Cleanup(heal)
+	return heal
+}
+
+// status returns one field of the answer to the command srvr, or "".
+func (m *member) status(field string) string {
+	conn, err := net.DialTimeout("tcp", m.addr, limit)
+	if err != nil {
+		return ""
+	}
+	defer conn.Close()
+	_ = conn.SetDeadline(time.Now().Add(limit))
+	_, _ = io.WriteString(conn, "srvr")
+	answer, _ := io.ReadAll(conn) // a failure leaves the field out
+	_, rest, _ := strings.Cut(string(answer), "\n"+field+": ")
+	value, _, _ := strings.Cut(rest, "\n")
+	return value
+}
+
+// roles waits until all members serve, and returns them by role. The second follower is "other".
+func (e ensemble) roles(t *testing.T) (roles map[string]*member) {
+	t.Helper()
+	eventually(t, "all members serve", func() bool {
+		roles = map[string]*member{}
+		for _, m := range e {
+			role := m.status("Mode")
+			if role == "follower" && roles[role] != nil {
+				role = "other"
+			}
+			roles[role] = m
+		}
+		return len(roles) == len(e) && roles[""] == nil
+	})
+	return roles
+}
+
+// voters returns the addresses of the three voters.
+func (e ensemble) voters() []string { return []string{e[0].addr, e[1].addr, e[2].addr} }
+
+func eventually(t *testing.T, what string, ok func() bool) {
+	t.Helper()
+	look, give := time.NewTicker(50*time.Millisecond), time.After(patience)
+	defer look.Stop()
+	for !ok() {
+		select {
+		case <-look.C:
+		case <-give:
+			t.Fatalf("waited in vain until %s", what)
+		}
+	}
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
