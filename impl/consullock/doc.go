@@ -41,8 +41,7 @@
 // With a lock-delay below 1 s, or a fixed lease above its lock-delay, two holders can
 // overlap. The first such grant with an observer gets a lock.EventWarning.
 //
-// Sessions are created without health checks. With Consul's default, the check
-// serfHealth of the node, a flap of the gossip would end all of its locks.
+// Sessions have no health checks: with Consul's default, serfHealth, a flap of the gossip would end them.
 //
 // Every renewal also reads the keys that the session has held. A holder therefore
 // notices by the next renewal that its session was destroyed or its key

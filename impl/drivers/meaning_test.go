@@ -89,6 +89,31 @@ func TestOpen_pathAndPrefix(t *testing.T) {
 	}
 }
 
+func TestOpen_consulURLOverridesEnvironment(t *testing.T) {
+	server, err := consul.Start(consul.Options{})
+	must(t, err)
+	t.Cleanup(func() { _ = server.Close() })
+	t.Setenv("CONSUL_HTTP_ADDR", "127.0.0.1:1")
+	t.Setenv("CONSUL_HTTP_SSL", "true")
+	works(t, "consul://"+server.Addr()+"?dial=1m")
+}
+
+func TestOpen_zooKeeperBase(t *testing.T) {
+	server, err := zk.Listen(zk.Options{})
+	must(t, err)
+	t.Cleanup(func() { _ = server.Close() })
+	at := func(path string) lock.Client { return open(t, "zk://"+server.Addr()+path+"?dial=1m&session=40s") }
+	for first, same := range map[string][]string{"": {"/", "/lockstep", "/lockstep/"}, "/app": {"/app/"}, "/app/lockstep": nil} {
+		_, err := at(first).TryAcquire(t.Context(), "job")
+		must(t, err)
+		for _, path := range same {
+			if _, err := at(path).TryAcquire(t.Context(), "job"); !errors.Is(err, lock.ErrHeld) {
+				t.Errorf("TryAcquire at %q = %v, want the lock at %q", path, err, first)
+			}
+		}
+	}
+}
+
 func prefixSeparates(t *testing.T, plain, staging lock.Client) {
 	ctx := t.Context()
 	_, err := plain.Acquire(ctx, "job")
