@@ -86,7 +86,7 @@ var stylesScript = sync.OnceValue(func() string {
 
 var playerStyle = sync.OnceValue(func() string {
 	return BaseStyle() + Styles(assets,
-		"css/headline.css", "css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/code.css", "css/java.css", "css/ending.css", "css/modes.css", "css/small.css", "css/print.css")
+		"css/headline.css", "css/player.css", "css/story.css", "css/figure.css", "css/panes.css", "css/code.css", "css/java.css", "css/ending.css", "css/game.css", "css/modes.css", "css/small.css", "css/print.css")
 })
 
 // Styles joins style sheets without their indents and leading comments. It panics if one is missing.

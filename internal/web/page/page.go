@@ -56,7 +56,7 @@ type lessonData struct {
 	// Layouts are those of the variants. They are much alike, and compress better side by side.
 	Layouts []json.RawMessage `json:"layouts"`
 	Route   []string          `json:"route"`
-	BreakAt string            `json:"breakAt,omitempty"` // see [catalog.Lesson]
+	Way     json.RawMessage   `json:"way"` // packed: the legs of the route
 	Ending  ending            `json:"ending"`
 	Java    i18n.Text         `json:"java,omitzero"` // HTML
 }
@@ -75,7 +75,6 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 		Chapter:  i18n.New(chapterEn, chapterZh),
 		Question: convert(src.question, en.Question, zh.Question),
 		Intro:    convert(p.markdown, en.Summary, zh.Summary),
-		BreakAt:  en.BreakAt,
 		Java:     javaPane(en.Java, src.realOffer()),
 	}
 	for i, v := range en.Variants {
@@ -93,6 +92,9 @@ func Build(ctx context.Context, src Source) (*Page, error) {
 		p.variants = append(p.variants, data)
 	}
 	p.addRoute(route.Of(en))
+	if err := p.addLegs(ctx); err != nil {
+		return nil, err
+	}
 	for _, data := range p.variants {
 		if err := p.store(data); err != nil {
 			return nil, err

@@ -16,7 +16,10 @@ type reader struct {
 	t *testing.T
 }
 
-func (r reader) open(fragment string) { r.OpenHTML(lessonPage(r.t, misDelete, Options{}), fragment) }
+// open passes over the move with which the lesson begins.
+func (r reader) open(fragment string) {
+	r.OpenHTML(lessonPage(r.t, misDelete, Options{Variant: "del"}), fragment)
+}
 
 func (r reader) sees(selector, want string) {
 	r.t.Helper()
@@ -45,7 +48,7 @@ func TestPlayer_inBrowser(t *testing.T) {
 		"enterAlone": enterAlone, "clicker": clicker, "offRoute": offRoute, "code": code, "play": play, "keys": keys, "presentAndPrint": presentAndPrint,
 		"hook": hook, "userText": userText, "noRequest": noRequest, "sample": sample,
 		"changedRun": changedRun, "laterAnswer": laterAnswer, "missingRun": missingRun, "safeData": safeData, "spoiler": spoiler, "legible": legible, "keyAfterDialog": keyAfterDialog,
-		"durations": durations, "inJava": inJava,
+		"move": move, "moveLinks": moveLinks, "movePlays": movePlays, "durations": durations, "inJava": inJava,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -53,7 +56,7 @@ func TestPlayer_inBrowser(t *testing.T) {
 
 func steps(r reader) {
 	r.open("")
-	r.sees(".figure", "acquire · work 400ms · release")
+	r.sees(".figure", "lock · work 400 ms · unlock")
 	r.Press(browsertest.Left, browsertest.Right, browsertest.Right, browsertest.Right)
 	r.isAt("del&at=1ms")
 	r.sees("#spoken", built[misDelete].variants[0].Steps[3].Sentence.En)
@@ -65,7 +68,7 @@ func steps(r reader) {
 	r.sees(".figure", "A's lease, until 300 ms")
 	r.finds(`document.querySelectorAll(".figure .wrong").length`, 0) // the future is hidden
 	r.Drag(300, 500, 1390, 500)
-	r.sees("#next", "Now with compare-and-delete")
+	r.sees("#next", "Now attack the fix")
 	r.Click("#steps li:nth-child(23) a")
 	r.sees("[aria-current=step]", "A → redis DEL lock:order:1 → 1")
 }
@@ -101,7 +104,7 @@ func flip(r reader) {
 	r.Press("v")
 	r.isAt("compare-and-delete&at=403ms")
 	r.sees("#headline", "B = redis says B")
-	r.sees(".ghost", "with del")
+	r.sees(".ghost", "with plain DEL")
 	r.finds(band, before)
 	r.Press("mV")
 	r.sees("#narration", built[misDelete].variants[0].Questions[1].Text.En) // an open question stays open

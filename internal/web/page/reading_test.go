@@ -25,7 +25,7 @@ func changedRun(r reader) {
 	r.sees("#headline", "B = redis says B")
 	r.Press(browsertest.End)
 	r.sees("#narration", "No rule breaks now")
-	r.sees("#next", "Back to del")
+	r.sees("#next", "Back to plain DEL")
 	r.Press(browsertest.Enter)
 	r.finds(command, "lockstep "+misDelete)
 }

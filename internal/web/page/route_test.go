@@ -1,6 +1,7 @@
 package page
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -33,40 +34,49 @@ const showsPoints = `document.getElementById("player").innerText.includes("Remem
 func enterAlone(r reader) {
 	r.open("")
 	variants := built[misDelete].variants
-	for _, v := range variants {
-		for _, h := range v.Halts {
-			if h.Step >= v.Opening {
-				r.finds("[lockstep.now().variant, lockstep.now().event, !!document.querySelector('.card'), "+showsPoints+"]",
-					[]any{v.Name, v.Steps[h.Step].Event, h.Asks > 0, false})
-				r.Press(browsertest.Enter)
-			}
+	for i, v := range variants {
+		halts := slices.DeleteFunc(slices.Clone(v.Halts), func(h halt) bool { return h.Step < v.Opening })
+		if i > 0 {
+			r.finds("lockstep.now().move", "rematch")
+			r.Press(browsertest.Enter, browsertest.Enter)
+			halts = halts[1:] // the rematch has introduced the cure
+		}
+		for _, h := range halts {
+			r.finds("[lockstep.now().variant, lockstep.now().event, !!document.querySelector('.card'), "+showsPoints+"]",
+				[]any{v.Name, v.Steps[h.Step].Event, h.Asks > 0, false})
+			r.Press(browsertest.Enter)
 		}
 	}
 	r.finds("location.hash", "#ending=1")
 	r.finds(showsPoints, true)
 	r.sees("#headline", built[misDelete].lesson.Ending.Ask.En)
-	r.finds(`[...document.querySelectorAll(".outcome:has(.figure) .variant")].map(e => e.textContent)`, "[✗ del ✓ compare-and-delete]")
+	r.finds(`[...document.querySelectorAll(".outcome:has(.figure) .variant")].map(e => e.textContent)`, "[✗ plain DEL ✓ compare, then delete]")
 	r.sees("#next", "Start again")
 	r.Press(" ")
-	r.isAt("del")
+	r.finds("location.hash", "#move=1")
 }
 
 func clicker(r reader) {
 	r.open("variant=del&step=999&present=1")
-	r.sees("#variants button:not(.to-come)", "✗ del")
+	r.sees("#variants button:not(.to-come)", "✗ plain DEL")
 	r.finds(`document.getElementById("player").innerText.includes("redis.call")`, false)
 	r.Press(browsertest.Right)
-	r.sees("#narration", "the same up to here")
+	r.sees("#headline", "Your move")
 	r.sees("#player [data-changed=wrong]", `"DEL"`)
 	r.sees("#player [data-changed]", "redis.call")
 	r.Press("b")
 	r.finds(`document.elementFromPoint(700, 400).id`, "blank")
 	r.Press(browsertest.PageDown) // only ends the blank
+	r.sees("#headline", "Your move")
+	r.Press(browsertest.PageDown, browsertest.Right)
+	r.finds("[lockstep.now().variant, !lockstep.now().move]", "[compare-and-delete true]")
+	r.Press(browsertest.Left)
 	r.sees("#narration", "the same up to here")
-	r.Press(browsertest.PageDown, "1", browsertest.Left)
-	r.sees(".card", built[misDelete].variants[1].Questions[0].Text.En)
+	r.Press(browsertest.PageUp)
+	r.sees("#headline", "The fix holds")
 	r.Press(browsertest.PageUp, browsertest.PageUp)
-	r.sees("#narration", "moment 8 of 8")
+	last := len(built[misDelete].variants[0].Stops)
+	r.sees("#narration", fmt.Sprintf("moment %d of %d", last, last))
 	r.finds("lockstep.now().variant", "del")
 }
 

@@ -62,7 +62,7 @@ func (r reader) readsLesson(id string) {
 	r.flipsLikeTimeline(built[id])
 	r.Size(390, 844)
 	r.OpenHTML(html, "lang=zh")
-	r.sees("#next", "开始")
+	r.sees("#read", "课文")
 	r.finds(readAll, "[]")
 }
 
@@ -96,7 +96,7 @@ func TestPlayer_accessible(t *testing.T) {
 	b := browsertest.Start(t)
 	for _, dark := range []bool{false, true} {
 		b.Dark(dark)
-		b.OpenHTML(lessonPage(t, misDelete, Options{Home: "index.html"}), "")
+		b.OpenHTML(lessonPage(t, misDelete, Options{Home: "index.html"}), "variant=del")
 		for _, keys := range []string{"mmmmm", "J", "J1s", "c", "cL" + browsertest.End + strings.Repeat(browsertest.PageDown, 9), "?"} {
 			b.Press(keys)
 			b.Axe()

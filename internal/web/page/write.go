@@ -50,6 +50,7 @@ type pageData struct {
 	Variant      string    `json:"variant"`
 	Step         int       `json:"step"`
 	MomentOf     string    `json:"momentOf"`       // the variant for an address that names only a moment
+	Bare         bool      `json:"bare,omitempty"` // the page opens with the first leg, which may be a move
 	Live         bool      `json:"live,omitempty"` // a script of the server makes the changed runs that an address names
 	Links        []Link    `json:"links"`
 	Next         *Link     `json:"next,omitempty"`
@@ -66,13 +67,13 @@ var pageTemplate = sync.OnceValue(func() *template.Template {
 // writing if o names an unknown variant or moment.
 func (p *Page) Write(w io.Writer, o Options) error {
 	momentOf := cmp.Or(o.Variant, p.variants[0].Name)
-	name, _ := route.Start(p.entry, catalog.Link{Variant: o.Variant, At: o.Moment})
+	name, bare := route.Start(p.entry, catalog.Link{Variant: o.Variant, At: o.Moment})
 	v := p.variant(name)
 	if v == nil {
 		return fmt.Errorf("the page has no variant %q", o.Variant)
 	}
 	data := pageData{
-		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf,
+		lessonData: p.lesson, Lang: o.Lang, Variant: v.Name, MomentOf: momentOf, Bare: bare,
 		Live: o.Script != "", Links: o.Links, Next: o.Next,
 		Command: scene.Plain("lockstep " + whatif.Quote(p.source.Name())), Counterparts: p.counterparts(), Lesson: o.Lesson,
 	}

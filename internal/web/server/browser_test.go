@@ -40,22 +40,20 @@ func (r reader) panel(text string) {
 func TestLab_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
-		"whatIf": whatIf, "address": address, "breakIt": breakIt, "stopSearch": stopSearch, "mistakes": mistakes, "otherPages": otherPages, "invitation": invitation,
+		"whatIf": whatIf, "address": address, "breakIt": breakIt, "stopSearch": stopSearch, "mistakes": mistakes, "otherPages": otherPages, "move": move,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
 }
 
-func invitation(r reader) {
+func move(r reader) {
 	r.open(start(r.t, Config{}))
-	r.Eval(`location.hash = "ending=1"`, nil)
-	r.WaitText("#invitation", "Can you break "+safe)
-	r.Press("w")
-	r.panel("What if, at 2 ms")
-	r.WaitText(".offer:focus", "pauses for")
+	r.Eval(`location.hash = "move=2"`, nil)
+	r.WaitText("#options", "400 ms")
 	r.Press(browsertest.Enter)
-	r.panel("You broke it: A pauses")
-	r.WaitText("#threshold", "pause of") // the server must outlive this request
+	r.WaitText("#headline", "The fix holds")
+	r.Press("w")
+	r.panel("What if, at 0 ms")
 }
 
 func whatIf(r reader) {

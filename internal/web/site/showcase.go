@@ -42,7 +42,7 @@ func (d document) hero(ctx context.Context) (h hero, err error) {
 	var svg bytes.Buffer
 	err = picture.SVG(&svg, picture.Selection{ID: showcase, Title: lesson.Title, Recording: rec, Lang: d.Lang})
 	return hero{
-		Href: coursePath(showcase) + d.fragment(), Title: lesson.Title,
+		Href: coursePath(showcase) + d.fragment() + "&variant=" + lesson.Variants[0].Name, Title: lesson.Title,
 		Minutes: d.site.lib.Minutes(showcase), Data: template.JS(data),
 		Picture: template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg.Bytes())),
 	}, err

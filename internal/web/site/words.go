@@ -38,6 +38,7 @@ var words = map[string]i18n.Text{
 	"start":          i18n.New("Start from the beginning", "从第一课开始"),
 	"path":           i18n.New("The course, in about an hour", "主线课程，约一小时"),
 	"done":           i18n.New("done", "已学完"),
+	"broke":          i18n.New("you broke it", "已攻破"),
 	"lessonScore":    i18n.New("{right} of {asked} right", "答对 {right}/{asked}"),
 	"more":           i18n.New("More", "拓展"),
 	"moreAbout":      i18n.New("%d lessons for after the course", "%d 课，学完主线再看"),
@@ -60,6 +61,7 @@ var words = map[string]i18n.Text{
 
 	"scoreTitle":  i18n.New("Your score", "你的成绩"),
 	"total":       i18n.New("You foresaw {right} of {asked}.", "{asked} 道题，你答对了 {right} 道。"),
+	"totalBroke":  i18n.New("Locks that you broke yourself: {broke}.", "你亲手攻破了 {broke} 把锁。"),
 	"scoreLead":   i18n.New("Only your first answer to a question counts. It stays in this browser.", "每道题只算第一次作答，记录只保存在这个浏览器里。"),
 	"seeAgain":    i18n.New("See these again", "这几课值得再看一遍"),
 	"toInterview": i18n.New("On to the interview", "去模拟面试"),

@@ -1,5 +1,6 @@
 // The address names the moment: #variant=del&at=403ms.
 import { byId, fill } from "./dom.js";
+import { games, legs, openMove, showMove } from "./game.js";
 import { go, showEnding } from "./moves.js";
 import { unchangedRun } from "./notice.js";
 import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
@@ -24,10 +25,15 @@ function stepNamed(run, text) {
 /** @param {number} ms */
 const exactTime = (ms) => (ms < 1000 ? `${ms}ms` : `${+(ms / 1000).toFixed(9)}s`);
 
-function fragment() {
-  const { run, compared, ending } = state;
+/** @param {boolean} shared leaves out the reader's pick, so that a friend gets the move to make */
+function fragment(shared = false) {
+  const { run, compared, ending, move } = state;
   const step = ending ? 0 : state.step;
-  const params = new URLSearchParams(ending ? { ending: "1" } : { variant: run.name });
+  const params = new URLSearchParams();
+  if (ending) params.set("ending", "1");
+  else if (move) params.set("move", `${games.indexOf(move.game) + 1}`);
+  else params.set("variant", run.name);
+  if (move?.struck && !shared) params.set("pick", `${move.index + 1}`);
   const at = exactTime(run.steps[step].at);
   if (step && stepNamed(run, at) === step) params.set("at", at);
   else if (step) params.set("step", `${step}`);
@@ -59,7 +65,12 @@ export function readAddress() {
   // The server's script makes changed runs itself.
   const lacks = (/** @type {string | null} */ name) => name && !runNamed(name) && !(data.live && name.includes("|"));
   const missing = [params.get("variant"), params.get("compare")].find(lacks) ?? "";
-  if (params.has("ending")) showEnding({ presenting });
+  const bare = data.bare && !namesMoment && !["variant", "compare", "ending"].some((key) => params.has(key));
+  const game = games[params.get("ending") === "try" ? 0 : Number(params.get("move")) - 1] ?? (bare ? legs[0].game : undefined);
+  const pick = Number(params.get("pick")) - 1;
+  if (game?.options[pick]) showMove(game, pick, true, { presenting });
+  else if (game) openMove(game, { presenting });
+  else if (params.has("ending")) showEnding({ presenting });
   else go(step, { run, compared: runNamed(params.get("compare")), presenting, missing });
 }
 
@@ -70,9 +81,9 @@ export const inLanguage = (href) => `${href.split("#")[0]}#lang=${state.lang}`;
 export async function copyLink() {
   const base = location.protocol.startsWith("http") ? location.href.split("#")[0] : "";
   try {
-    await navigator.clipboard.writeText(base + fragment());
+    await navigator.clipboard.writeText(base + fragment(true));
     for (const id of ["copy", "spoken"]) fill(byId(id), say(base ? words.copied : words.copiedPart));
   } catch {
-    prompt(say(words.copy), base + fragment());
+    prompt(say(words.copy), base + fragment(true));
   }
 }

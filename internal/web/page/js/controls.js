@@ -1,5 +1,6 @@
 // The buttons around the figure.
 import { button, byId, el, fill, set } from "./dom.js";
+import { games, isSettled } from "./game.js";
 import { flipTo } from "./moves.js";
 import { nextAction } from "./route.js";
 import { lastStep, route, runs } from "./runs.js";
@@ -33,11 +34,14 @@ export function showVariants() {
 
 export function showControls() {
   fill(byId("next"), el("span", nextAction().text), set(el("kbd", "enter"), { "aria-hidden": true }));
-  fill(byId("position"), !state.ending && say(words.step, state.step, lastStep(state.run)));
+  fill(byId("position"), !state.ending && !state.move && say(words.step, state.step, lastStep(state.run)));
   fill(byId("copy"), say(words.copy));
   set(byId("play"), { "aria-label": say(state.playing ? words.pause : words.play) });
   set(byId("playIcon"), { d: state.playing ? "M4 3h2v10H4zM10 3h2v10h-2z" : "M4 3l9 5-9 5z" });
   set(byId("compare"), { "aria-pressed": !!state.compared });
-  set(byId("code"), { "aria-pressed": showsSource() }).hidden = state.ending || !state.run.source?.length;
+  set(byId("code"), { "aria-pressed": showsSource() }).hidden = state.ending || !!state.move || !state.run.source?.length;
+  byId("toMove").hidden = !games.length || !!state.move;
+  byId("skip").hidden = !state.move || isSettled(state.move);
+  byId("showMe").hidden = byId("skip").hidden || state.presenting || !!state.move?.game.rematch;
   set(byId("present"), { "aria-pressed": state.presenting });
 }

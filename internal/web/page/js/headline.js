@@ -1,4 +1,5 @@
 // The answer to the lesson's question, in the largest type of the page.
+import { moveHeadline } from "./board.js";
 import { el, set } from "./dom.js";
 import { endingHeadline } from "./ending.js";
 import { brokenAt, data } from "./runs.js";
@@ -42,6 +43,7 @@ export function sidesOf({ sides, sign = "", tone }, answers = false) {
 }
 
 export function headlineParts() {
+  if (state.move) return moveHeadline(state.move);
   if (state.step === 0 && !state.ending) return [markup(state.run.question ?? data.question, "p.opening")];
   const headline = currentHeadline();
   if (!headline.sides.length) return [el("p.opening", say(headline.ask))];

@@ -4,7 +4,7 @@ import { showVariants } from "./controls.js";
 import { button, byId, el, fill, set } from "./dom.js";
 import { bindings } from "./keys.js";
 import { go } from "./moves.js";
-import { data, decode, route, runNamed, runs, sameInstant, stepOfEvent } from "./runs.js";
+import { decode, runNamed, runs, sameInstant, stepOfEvent } from "./runs.js";
 import { state, update } from "./state.js";
 import { actorOf, duration, say, titleOf } from "./text.js";
 
@@ -15,15 +15,7 @@ export const hook = {
   now() {
     const { run, step, lang } = state;
     const { event, at } = run.steps[step];
-    return { variant: run.name, event, at, lang, actor: actorOf(run, run.steps[step]) };
-  },
-  /**
-   * Returns where the lesson invites the reader to break its fix, if it does. The invitation is open at the ending.
-   */
-  invitation() {
-    const run = route[route.length - 1];
-    const stop = run.stops.find(({ marks }) => marks?.includes(data.breakAt ?? ""));
-    return stop && { variant: run.name, event: run.steps[stop.step].event, open: state.ending };
+    return { variant: run.name, move: state.move?.game.name, event, at, lang, actor: actorOf(run, run.steps[step]) };
   },
   /** @param {string} variant */
   title(variant) {

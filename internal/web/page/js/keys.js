@@ -1,5 +1,6 @@
 // One table gives the keys their actions and their list.
 import { byId, el, fill } from "./dom.js";
+import { games, openMove, selectNext, strike } from "./game.js";
 import { showJava } from "./java.js";
 import { advance, flip, go, nextStop, stopBefore, toggleBlank, toggleCompare, toggleLanguage, togglePresent } from "./moves.js";
 import { togglePlay } from "./playback.js";
@@ -14,12 +15,13 @@ import { words } from "./words.js";
 export const bindings = [
   { keys: ["enter", "space", "PgDn"], label: words.goOnKeys, run: goOn },
   { keys: ["PgUp"], label: words.goBackKeys, run: goBack },
-  { keys: ["→", "←"], label: words.stepKeys, run: (back) => (back ? go(state.step - 1) : advance(state.step + 1)) },
+  { keys: ["→", "←"], label: words.stepKeys, run: stepOnce },
   { keys: ["m", "M"], label: words.momentKeys, run: (back) => (back ? go(stopBefore(state)) : advance(nextStop())) },
   { keys: ["v", "V"], label: words.variantKeys, run: (back) => flip(!!back) },
   { keys: ["P"], label: words.play, run: togglePlay },
   { keys: ["Home", "End"], label: words.endKeys, run: (end) => go(end ? Infinity : 0) },
-  { keys: ["1", "2", "3", "4"], label: words.answerKeys, run: answer },
+  { keys: ["1", "2", "3", "4", "5"], label: words.answerKeys, run: (i) => (state.move ? strike(i) : answer(i)) },
+  ...(games.length ? [{ keys: ["y"], label: words.yourMove, run: () => openMove(games[0]) }] : []),
   { keys: ["c"], label: words.compare, run: toggleCompare },
   { keys: ["s"], label: words.source, run: toggleSource },
   ...(data.java ? [{ keys: ["J"], label: words.inJava, run: showJava }] : []),
@@ -27,6 +29,13 @@ export const bindings = [
   { keys: ["L"], label: words.otherLanguage, run: toggleLanguage },
   { keys: ["?"], label: words.keys, run: showKeys },
 ];
+
+/** @param {number} back 1 or 0 */
+function stepOnce(back) {
+  if (state.move) selectNext(back ? -1 : 1);
+  else if (back) go(state.step - 1);
+  else advance(state.step + 1);
+}
 
 export const keysDialog = /** @type {HTMLDialogElement} */ (byId("keys"));
 

@@ -2,6 +2,7 @@
 import { copyLink, readAddress, writeAddress } from "./address.js";
 import { reveal } from "./controls.js";
 import { byId, fill } from "./dom.js";
+import { showMe } from "./game.js";
 import { prepareHandout } from "./handout.js";
 import { hook } from "./hook.js";
 import { keysDialog, onKey, press } from "./keys.js";
@@ -10,16 +11,17 @@ import { spokenText } from "./narration.js";
 import { schedulePlay } from "./playback.js";
 import { recordProgress } from "./progress.js";
 import { render } from "./render.js";
+import { leaveLeg } from "./route.js";
 import { data } from "./runs.js";
 import { startScrub } from "./stage.js";
 import { state } from "./state.js";
 
 const buttonKeys = {
   first: "Home",
-  back: "←",
   play: "P",
   forward: "→",
   next: "enter",
+  toMove: "y",
   code: "s",
   java: "J",
   compare: "c",
@@ -29,6 +31,9 @@ const buttonKeys = {
 };
 for (const [id, key] of Object.entries(buttonKeys)) byId(id).onclick = () => press(key);
 byId("java").hidden = !data.java;
+byId("back").onclick = () => press(state.move ? "PgUp" : "←");
+byId("showMe").onclick = showMe;
+byId("skip").onclick = leaveLeg;
 byId("read").onclick = () => reveal("lesson");
 byId("list").onclick = () => reveal("all");
 byId("copy").onclick = copyLink;

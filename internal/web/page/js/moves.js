@@ -8,7 +8,11 @@ import { atEnd, state, update } from "./state.js";
  * @param {Partial<typeof state>} also further changes
  */
 export function go(step, also = {}) {
-  Object.assign(state, { ghost: undefined, asking: undefined, playing: false, ending: false, missing: "" }, also);
+  Object.assign(
+    state,
+    { ghost: undefined, asking: undefined, playing: false, ending: false, move: undefined, missing: "" },
+    also,
+  );
   state.step = Math.max(0, Math.min(step, lastStep(state.run)));
   if (state.compared === state.run) state.compared = undefined;
   for (const question of state.run.questions) if (question.step <= state.step) state.passed.add(question);
@@ -26,7 +30,7 @@ export function go(step, also = {}) {
  * @param {number} step
  */
 export function advance(step, playing = false) {
-  if (state.ending) return;
+  if (state.ending || state.move) return;
   if (state.asking) {
     state.guesses.set(state.asking, undefined);
     return go(state.asking.step, { playing: state.playing });
@@ -54,7 +58,7 @@ export const stopBefore = ({ run, step }) => run.stops.findLast((stop) => stop.s
  */
 export function flipTo(run) {
   const left = state.run;
-  if (state.ending) return go(0, { run });
+  if (state.ending || state.move) return go(0, { run });
   if (run === left) return;
   if (run === state.compared) return go(shownBeside(run), { run, compared: left });
   if (state.compared) return go(state.step, { compared: run });

@@ -1,4 +1,5 @@
 // The text beside the headline, and its spoken form.
+import { moveCard, spokenMove } from "./board.js";
 import { button, el } from "./dom.js";
 import { endingText } from "./ending.js";
 import { brokenText, currentHeadline } from "./headline.js";
@@ -41,6 +42,7 @@ const introduction = () => state.step === state.run.opening && !stopAt(state)?.t
  */
 export function narrationParts(flipped) {
   const { run, step, asking, ending } = state;
+  if (state.move) return moveCard(state.move);
   if (ending) return endingText();
   if (asking) return [questionCard(asking)];
   if (step === 0) return [markup(run.intro || (run === route[0] && data.intro) || aboutOf(run) || data.intro)];
@@ -59,6 +61,7 @@ export function narrationParts(flipped) {
 /** Returns what a screen reader says after the reader has moved. */
 export function spokenText() {
   const { run, step, asking, ending } = state;
+  if (state.move) return spokenMove(state.move);
   if (asking) return [say(asking.text), ...asking.choices.map((choice, i) => `${i + 1}: ${say(choice)}.`)].join(" ");
   const about = `${titleOf(run)}. ${markup(aboutOf(run)).textContent}`;
   if (step === 0 && !ending) return about;

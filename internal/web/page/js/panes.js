@@ -60,6 +60,7 @@ export function differingPair() {
   const before = route[route.indexOf(run) - 1];
   const difference = before && !ending ? firstDifference(before, run) : undefined;
   if (!difference?.code) return undefined;
+  if (state.move) return state.move.game.rematch ? [before, run] : undefined;
   return [run.opening, difference.steps[1] - 1, difference.steps[1]].includes(step) ? [before, run] : undefined;
 }
 

@@ -11,7 +11,7 @@ function playInstant() {
 }
 
 export function togglePlay() {
-  if (atEnd() || state.ending) return go(0, { playing: true });
+  if (atEnd() || state.ending || state.move) return go(0, { playing: true });
   state.playing = !state.playing;
   if (state.playing) playInstant();
   else update();

@@ -1,6 +1,11 @@
 // What the reader has done, in the browser's storage. Where that is denied or damaged, nothing is remembered.
 
-/** @typedef {{done: boolean, answers: Record<string, boolean>}} LessonProgress whether each first answer was right */
+/**
+ * @typedef {object} LessonProgress
+ * @property {boolean} done
+ * @property {boolean} broke whether the reader has won the lesson's move
+ * @property {Record<string, boolean>} answers whether each first answer was right
+ */
 
 const progressKey = "lockstep-progress";
 
@@ -23,8 +28,8 @@ function storedProgress() {
  * @returns {LessonProgress}
  */
 export function progressOf(lesson) {
-  const { done, answers } = asRecord(storedProgress()[lesson]);
-  return { done: done === true, answers: asRecord(answers) };
+  const { done, broke, answers } = asRecord(storedProgress()[lesson]);
+  return { done: done === true, broke: broke === true, answers: asRecord(answers) };
 }
 
 /**
@@ -34,8 +39,8 @@ export function progressOf(lesson) {
  */
 export function recordProgress(lesson, news) {
   if (!lesson) return;
-  const { done, answers } = progressOf(lesson);
-  const merged = { done: done || !!news.done, answers: { ...news.answers, ...answers } };
+  const { done, broke, answers } = progressOf(lesson);
+  const merged = { done: done || !!news.done, broke: broke || !!news.broke, answers: { ...news.answers, ...answers } };
   try {
     localStorage.setItem(progressKey, JSON.stringify({ ...storedProgress(), [lesson]: merged }));
   } catch {

@@ -1,5 +1,6 @@
 // Brings the page in line with the state.
 import { inLanguage } from "./address.js";
+import { showOptions } from "./board.js";
 import { showControls, showVariants } from "./controls.js";
 import { byId, el, fill, remSize, selectAll, set, shrinkToFit } from "./dom.js";
 import { endingPlaces } from "./ending.js";
@@ -70,6 +71,7 @@ export function render() {
   classList.toggle("presenting", state.presenting);
   classList.toggle("comparing", !!compared);
   classList.toggle("ending", ending);
+  classList.toggle("move", !!state.move);
   classList.toggle("paired", !!pair);
   byId("blank").hidden = !state.blank;
   arrange(!!pair);
@@ -79,7 +81,8 @@ export function render() {
   else if (ending || step !== rendered.step) entered = -1;
   rendered = { ...state };
 
-  if (document.activeElement?.matches(".choices *")) byId("next").focus({ preventScroll: true });
+  if (document.activeElement?.matches(".choices *, .move #controls button, #options *, #toMove"))
+    byId("next").focus({ preventScroll: true });
   fill(byId("notice"), ...(state.missing ? missingNotice(state.missing) : []));
   fill(byId("headline"), ...headlineParts());
   fill(byId("narration"), ...narrationParts(step === entered));
@@ -89,6 +92,7 @@ export function render() {
   for (const link of selectAll("[data-site]")) set(link, { href: inLanguage(`${link.getAttribute("href")}`) });
   showVariants();
   showControls();
+  showOptions();
   markStep();
   shrinkToFit(byId("headline"), 0.3);
   shrinkToFit(byId("narration"), 0.74);

@@ -1,8 +1,9 @@
-// Walks the route that Go has laid out: the halts of each variant, the ending, the next lesson.
+// Walks the route that Go has laid out: the moves, the halts of each variant, the ending, the next lesson.
 import { inLanguage } from "./address.js";
+import { isSettled, legs, openMove, showMe, showMove, strike, tryAgain } from "./game.js";
 import { go, showEnding } from "./moves.js";
 import { recordProgress } from "./progress.js";
-import { data, route } from "./runs.js";
+import { data, route, runNamed } from "./runs.js";
 import { state } from "./state.js";
 import { say, titleOf } from "./text.js";
 import { words } from "./words.js";
@@ -29,18 +30,48 @@ function nextHalt() {
 /** @param {Halt} halt */
 const rest = (halt) => go(halt.step, { asking: questionOf(halt) });
 
-/** @param {Run} run */
-const enter = (run) => go(run.opening, { run, compared: undefined });
+/** @param {Leg} leg */
+const runOfLeg = (leg) => /** @type {Run} */ (runNamed(leg.variant));
 
-/** Returns the variant after the current one. From off the route, it is the first one not yet finished. */
-function nextVariant() {
-  const index = route.indexOf(state.run);
-  return index < 0 ? route.find((run) => !state.finished.has(run)) : route.at(index + 1);
+/** Returns the index of the current leg, or -1 off the route. */
+const legIndex = () => legs.findIndex((leg) => leg.game === state.move?.game && (leg.game || runOfLeg(leg) === state.run));
+
+/**
+ * Opens a leg. A variant skips its opening if the rematch has just said what is new in it.
+ * @param {Leg} leg
+ */
+function enter(leg) {
+  if (leg.game) return openMove(leg.game);
+  const run = runOfLeg(leg);
+  const introduced = leg.introduced && state.move;
+  Object.assign(state, { run, step: run.opening, compared: undefined, asking: undefined });
+  rest((introduced && nextHalt()) || { step: run.opening });
+}
+
+/** Returns the leg after the current one. From off the route, it is the first variant not yet finished. */
+function nextLeg() {
+  const index = legIndex();
+  return index < 0 ? legs.find((leg) => !leg.game && !state.finished.has(runOfLeg(leg))) : legs.at(index + 1);
+}
+
+export function leaveLeg() {
+  const leg = nextLeg();
+  if (!state.move) state.finished.add(state.run);
+  if (leg) enter(leg);
+  else showEnding();
+}
+
+/** @param {Leg} [leg] none is the ending */
+function labelOfLeg(leg) {
+  if (!leg) return say(words.toEnd);
+  if (leg.game) return say(leg.game.rematch ? words.attackFix : words.yourMove);
+  if (state.move) return say(words.goOn);
+  return say(route.includes(state.run) ? words.nowWith : words.backTo, titleOf(runOfLeg(leg)));
 }
 
 function startAgain() {
-  for (const seen of [state.passed, state.guesses, state.entered, state.finished]) seen.clear();
-  enter(route[0]);
+  for (const seen of [state.passed, state.guesses, state.entered, state.finished, state.tried]) seen.clear();
+  enter(legs[0]);
 }
 
 /**
@@ -48,24 +79,18 @@ function startAgain() {
  * @returns {{text: string, run(): void}}
  */
 export function nextAction() {
-  const { asking, run, step, ending, presenting } = state;
+  const { asking, step, ending, move, presenting } = state;
   const { next } = data;
   if (ending && next)
     return { text: say(next.text), run: () => location.assign(inLanguage(next.href) + (presenting ? "&present=1" : "")) };
   if (ending) return { text: say(words.again), run: startAgain };
+  if (move && !move.struck && presenting) return { text: say(words.showMe), run: showMe }; // a clicker cannot choose
+  if (move && !move.struck) return { text: say(move.game.action), run: () => strike(move.index) };
+  if (move && !isSettled(move)) return { text: say(words.tryAgain), run: () => tryAgain(move) };
   if (asking) return { text: say(nextHalt()?.step === asking.answerStep ? words.showAnswer : words.skip), run: answer };
-  const halt = nextHalt();
+  const halt = !move && nextHalt();
   if (halt) return { text: say(step ? words.goOn : words.start), run: () => rest(halt) };
-  const other = nextVariant();
-  const text = other ? say(route.includes(run) ? words.nowWith : words.backTo, titleOf(other)) : say(words.toEnd);
-  return {
-    text,
-    run() {
-      state.finished.add(run);
-      if (other) enter(other);
-      else showEnding();
-    },
-  };
+  return { text: labelOfLeg(nextLeg()), run: leaveLeg };
 }
 
 export const goOn = () => nextAction().run();
@@ -85,11 +110,20 @@ export function answer(choice) {
   else rest(halt);
 }
 
+/** @param {Leg} leg */
+function returnTo(leg) {
+  const { game } = leg;
+  if (game) return state.tried.has(game.options[game.shown]) ? showMove(game, game.shown, true) : openMove(game);
+  const run = runOfLeg(leg);
+  go(run.halts[run.halts.length - 1].step, { run, compared: undefined });
+}
+
 /** Goes back along the route, and asks its questions again. */
 export function goBack() {
-  const index = route.indexOf(state.run);
-  const before = state.ending ? route.at(-1) : index > 0 && state.step <= state.run.opening && !state.asking && route[index - 1];
-  if (before) return go(before.halts[before.halts.length - 1].step, { run: before, compared: undefined });
+  const { move, ending, run, step, asking } = state;
+  if (move?.struck) return showMove(move.game, move.index);
+  const before = ending ? legs.at(-1) : step <= run.opening && !asking && legs[legIndex() - 1];
+  if (before) return returnTo(before);
   const halt = state.run.halts.findLast((h) => distanceTo(h) < 0 && !(h.asks && state.compared));
   if (!halt) return;
   for (const question of state.run.questions.filter((q) => q.step > halt.step)) {

@@ -15,7 +15,7 @@ const tokenClasses = { k: "keyword", s: "string", c: "comment" };
 let listedFile;
 
 export const showsSource = () =>
-  !state.ending && !!state.run.source?.length && (state.source ?? (innerWidth >= wideWindow && !state.presenting));
+  !state.ending && !state.move && !!state.run.source?.length && (state.source ?? (innerWidth >= wideWindow && !state.presenting));
 
 export const toggleSource = () => update({ source: !showsSource() });
 

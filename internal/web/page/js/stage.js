@@ -1,12 +1,13 @@
 // The figures on the screen: one, or two in a comparison or an ending. Clicking or dragging them moves now.
 /** @import { Frame } from "./frame.js" */
+import { boardOf, markPlaces } from "./board.js";
 import { byId, el, fill, reducedMotion, remSize } from "./dom.js";
 import { endingTable } from "./ending.js";
 import { drawFigure } from "./figure.js";
 import { leastHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
-import { brokenAt, firstDifference, stepAt } from "./runs.js";
+import { brokenAt, firstDifference, lastStep, stepAt } from "./runs.js";
 import { state } from "./state.js";
 import { duration, say, variantName } from "./text.js";
 import { words } from "./words.js";
@@ -53,12 +54,22 @@ function drawEnding(cursors) {
   shownFrames = [];
 }
 
+/** @param {Move} move */
+function drawMove(move) {
+  const run = boardOf(move);
+  const [step, box] = [lastStep(run), canvasFor(run)];
+  fill(stage, box);
+  markPlaces(drawFigure(box, { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(box) }), move);
+  shownFrames = [];
+}
+
 /**
  * Call it last, when everything around the figures has its size.
  * @param {Cursor[]} cursors
  */
 export function drawStage(cursors) {
   if (!stage.clientWidth) return; // hidden, as while printing
+  if (state.move) return drawMove(state.move);
   if (state.ending) return drawEnding(cursors);
   const shown = cursors.map(({ run }) => run);
   const difference = shown[1] && firstDifference(shown[0], shown[1])?.at;
@@ -98,7 +109,7 @@ function snapTo(frame, x) {
  * @param {PointerEvent} down
  */
 export function startScrub(down) {
-  if (down.button || state.ending) return;
+  if (down.button || !shownFrames.length) return;
   const [frame] = shownFrames;
   const { left, width } = stage.getBoundingClientRect();
   const zoom = width / frame.right;

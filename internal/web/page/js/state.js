@@ -24,6 +24,10 @@ export const state = {
   finished: new Set(),
   /** Whether the lesson's ending takes the place of the run. */
   ending: false,
+  /** @type {Move | undefined} takes the place of the run */
+  move: undefined,
+  /** @type {Set<GameOption>} */
+  tried: new Set(),
   /** @type {boolean | undefined} whether the source is shown; undefined leaves it to the window's width */
   source: undefined,
   /** A run that the address names and the page lacks. */
@@ -47,6 +51,7 @@ export function update(changes = {}) {
  */
 export function isOpen(run) {
   if (state.ending || state.finished.has(run)) return false;
+  if (state.move) return true;
   return (state.entered.has(run) ? [run] : runs).some((r) => r.questions.some((q) => !state.passed.has(q)));
 }
 

@@ -13,11 +13,16 @@ export function say(text = "", ...args) {
 }
 
 /**
- * The only way from data to HTML. It also keeps a number and its unit on one line.
+ * Returns a text in which a number and its unit stay on one line.
+ * @param {Words | undefined} text
+ */
+export const unbroken = (text) => say(text).replace(/(\d) (m?s)\b/g, "$1\u00a0$2");
+
+/**
+ * The only way from data to HTML.
  * @param {Markup | undefined} html
  */
-export const markup = (html, name = "div") =>
-  Object.assign(el(name), { innerHTML: say(html).replace(/(\d) (m?s)\b/g, "$1\u00a0$2") });
+export const markup = (html, name = "div") => Object.assign(el(name), { innerHTML: unbroken(html) });
 
 /**
  * Formats a time as Go's i18n.Duration does; a test compares the two.

@@ -91,6 +91,33 @@ interface SliderData {
   positions: { value: string; runs: Shot[] }[];
 }
 
+type Leg = { variant: string; introduced?: boolean; game?: Game };
+type Place = { lane: number; from: number; to: number };
+/** A move's runs have only the fields that a figure reads. */
+interface Game {
+  name: string;
+  rematch?: boolean;
+  goal: Words;
+  given: Words;
+  action: Words;
+  shown: number;
+  options: GameOption[];
+  baselines: Record<string, EncodedRun>;
+}
+interface GameOption {
+  label: Words;
+  variant: string;
+  place: Place;
+  struck: Place;
+  run: EncodedRun;
+  wins?: boolean;
+  title: Words;
+  result: Words;
+  why: Words;
+}
+/** A game with its selected option, before or after that has struck. */
+type Move = { game: Game; index: number; option: GameOption; struck: boolean };
+
 interface PageData {
   title: Words;
   chapter: Words;
@@ -104,7 +131,8 @@ interface PageData {
   momentOf: string;
   step: number;
   route: string[];
-  breakAt?: string;
+  way: Packed;
+  bare?: boolean;
   ending: {
     ask: Words;
     outcomes: { variant: string; step: number; answer: Side }[] | null;

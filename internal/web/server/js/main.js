@@ -1,6 +1,5 @@
 // What `lockstep web` adds to the page of a run.
 
-import { button, byId, el, fill, say, set } from "./helpers.js";
 import { whatIf } from "./offers.js";
 import { closePanel } from "./panel.js";
 import { breakIt } from "./search.js";
@@ -26,17 +25,7 @@ lockstep.command({ key: "w", label: words.whatIf, run: whatIf }).id = "whatIf";
 lockstep.command({ key: "b", label: words.breakIt, run: breakIt }).id = "breakIt";
 undoButton.hidden = true;
 
-const invitation = set(button(whatIf), { id: "invitation" });
-byId("notice").after(invitation);
-function invite() {
-  const invited = lockstep.invitation();
-  invitation.hidden = !invited;
-  if (invited) fill(invitation, `${say(words.invitation, `${lockstep.title(invited.variant)}`)} `, el("kbd", "w"));
-}
-invite();
-
 document.addEventListener("lockstep", () => {
-  invite();
   undoButton.hidden = !own.has(lockstep.now().variant);
 });
 addEventListener("hashchange", ({ newURL }) => follow(newURL));

@@ -59,8 +59,6 @@ function faultField(run) {
 }
 
 export function whatIf() {
-  const invited = lockstep.invitation();
-  if (invited?.open) lockstep.go(invited.variant, invited.event);
   const { variant, event, at } = lockstep.now();
   const list = el("ul");
   showPanel(say(words.whatIfAt, duration(at)), list, faultField(variant));

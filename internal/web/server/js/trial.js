@@ -33,12 +33,7 @@ const closing = (action) => () => {
  */
 function showResult(run, { title, effect, matters, breaks, event, base, parent }) {
   const limit = set(el("p"), { id: "threshold", role: "status" });
-  const won = breaks && base === lockstep.invitation()?.variant;
-  showPanel(
-    say(won ? words.brokeIt : matters ? words.newVariant : words.noDifference, say(title)),
-    panelText(effect, breaks),
-    limit,
-  );
+  showPanel(say(matters ? words.newVariant : words.noDifference, say(title)), panelText(effect, breaks), limit);
   addActions(
     !matters && { label: words.somethingElse, key: "w", primary: true, run: () => undo(() => byId("whatIf").click()) },
     event > 0 && { label: words.watch, key: "m", primary: matters, run: closing(() => lockstep.go(run, event)) },

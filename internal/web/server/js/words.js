@@ -9,8 +9,6 @@ export const words = {
   run: ["Run", "运行"],
   running: ["Running your change…", "正在运行你的改动……"],
   newVariant: ["New variant: {0}", "新变体：{0}"],
-  invitation: ["Can you break {0}? Make something go wrong", "你能让 {0} 出错吗？制造一个故障试试"],
-  brokeIt: ["You broke it: {0}", "你让它出错了：{0}"],
   noDifference: ["No difference: {0}", "没有区别：{0}"],
   tryLength: ["Try {0}", "试试 {0}"],
   watch: ["Watch it happen", "看它怎样发生"],

@@ -34,6 +34,9 @@ function showWayOn(course) {
 /** @param {HTMLAnchorElement[]} course */
 function showScore(course) {
   const [total, again] = ["total", "again"].map((id) => document.getElementById(id));
+  const broke = course.filter((link) => progressOf(`${link.dataset.lesson}`).broke).length;
+  const wins = document.getElementById("broke");
+  wins?.replaceChildren(broke ? `${wins.dataset.text}`.replace("{broke}", `${broke}`) : "");
   if (!total || !again || !tally(...course).asked) return;
   total.textContent = scoreText(total.dataset.text, tally(...course));
   const missed = course.filter((link) => tally(link).right < tally(link).asked);
@@ -42,10 +45,11 @@ function showScore(course) {
 }
 
 export function showProgress() {
-  const { done, score } = document.getElementById("path")?.dataset ?? {};
+  const { done, broke, score } = document.getElementById("path")?.dataset ?? {};
   for (const link of linksMatching("[data-lesson]")) {
     const finished = link.classList.toggle("done", progressOf(`${link.dataset.lesson}`).done);
-    const notes = [finished && `✓ ${done}`, tally(link).asked && scoreText(score, tally(link))];
+    const won = progressOf(`${link.dataset.lesson}`).broke;
+    const notes = [finished && `✓ ${done}`, won && broke, tally(link).asked && scoreText(score, tally(link))];
     link.querySelector(".progress")?.replaceChildren(notes.filter(Boolean).join(" · "));
   }
   const course = linksMatching("#path [data-lesson]");
