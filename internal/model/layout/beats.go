@@ -1,100 +1,144 @@
 package layout
 
-import "github.com/lockstep-sim/lockstep/internal/model/scene"
+import (
+	"cmp"
+	"slices"
+	"sort"
 
-// Rank says how much a step needs a position of its own on the axis.
-type Rank uint8
-
-// The ranks.
-const (
-	Passing Rank = iota // it lies between its neighbours
-	Minor               // it may share a position
-	Major
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
-// Incidents of these kinds are beats only if a run has no more of them than this. A grant
-// and overdue work are minor beats in any case, as changes of a status.
-var mostBeats = map[scene.IncidentKind]int{
-	scene.IncidentRenewal: 15, scene.IncidentRefusal: 8, scene.IncidentWake: 30, scene.IncidentLoss: 12,
-	scene.IncidentGrant: 0, scene.IncidentOverdue: 0,
+// room is the least distance that a beat would like to keep from its neighbours, in columns of a
+// terminal. Across a brief gap only the brief ones count, so noise gets no room.
+type room struct{ before, after, briefBefore, briefAfter float64 }
+
+func (r room) or(o room) room {
+	return room{max(r.before, o.before), max(r.after, o.after), max(r.briefBefore, o.briefBefore), max(r.briefAfter, o.briefAfter)}
 }
 
-// Beat is an instant, or a part of one, that gets a position on the axis. The steps between two
-// beats may be folded.
-type Beat struct {
-	First, Last int // steps
-	At          float64
-	Rank        Rank
-	Moves       uint16  // a bit for each line that moves
-	Weight      float64 // its claim to the spare room before it
-	stop        bool
+// slight reports whether a beat needs no more than a column of its own.
+func (r room) slight() bool { return r.before <= glance.before }
+
+// briefGap is the length of a few round trips, in ms.
+const briefGap = 5
+
+var (
+	glance   = room{before: 1}
+	change   = room{before: 4, after: 2, briefBefore: 2}
+	cause    = room{before: 9, after: 11, briefBefore: 2}
+	decisive = room{before: 9, after: 11, briefBefore: 9} // the millisecond before it is the story
+	labelled = room{before: 7, after: 7, briefBefore: 7}
+	woken    = room{before: 4, after: 24, briefBefore: 1, briefAfter: 24}
+)
+
+// rooms holds the incidents that are beats. The others lie where their time puts them.
+var rooms = map[scene.IncidentKind]room{
+	scene.IncidentCrash: decisive, scene.IncidentPause: cause, scene.IncidentFault: cause, scene.IncidentPromotion: cause,
+	scene.IncidentDecisive: change, scene.IncidentExpiry: change, scene.IncidentWrite: change, scene.IncidentBlocked: change,
 }
 
-// Beats returns the beats from a step to the scale's last; those two are beats themselves. A line
-// that moves twice in one instant makes two.
-func (s Scale) Beats(first int) []Beat {
-	notes := notesOf(s.run)
-	beats := []Beat{{First: first, Last: first, At: s.run.Steps[first].At, Rank: Major, Moves: notes[first].Moves}}
-	for step := first + 1; step <= s.Last; step++ {
-		n, b := notes[step], &beats[len(beats)-1]
-		n.First, n.Last, n.At = step, step, s.run.Steps[step].At
-		switch {
-		case n.Rank == Passing && step < s.Last:
-		case n.At == b.At && n.Moves&b.Moves == 0 && (len(beats) > 1 || n.Moves == 0):
-			b.Last, b.Rank, b.stop, b.Moves = step, max(b.Rank, n.Rank), b.stop || n.stop, b.Moves|n.Moves
-		default:
-			beats = append(beats, n)
+// beat is an instant, or a part of one, that gets a position of its own on the axis.
+type beat struct {
+	room
+	step  int // its first
+	at    float64
+	moves uint16 // a bit for each line that moves
+	late  bool   // it follows the story
+}
+
+// beats returns the beats of the scale in order. A line that moves twice in one instant makes two.
+func (s Scale) beats() []beat {
+	var all []beat
+	add := func(step int, r room, moves uint16) {
+		if step <= s.Last {
+			all = append(all, beat{r, step, s.run.Steps[step].At, moves, step > s.StoryEnd})
 		}
 	}
-	s.weigh(beats)
+	for _, step := range []int{s.StoryEnd, s.Last} {
+		add(step, room{}, 0)
+	}
+	for _, step := range s.Apart {
+		add(step, labelled.or(room{briefAfter: labelled.after}), 0)
+	}
+	s.addChanges(add)
+	s.addCauses(func(step int, r room) { add(step, r, 0) })
+	for _, g := range s.run.Ghosts {
+		if step := sort.Search(len(s.run.Steps), func(i int) bool { return s.run.Steps[i].At >= g.Due }); g.Step <= s.Last && step > g.Step {
+			all = append(all, beat{cause.or(room{before: 15}), step, g.Due, 0, g.Step > s.StoryEnd})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b beat) int { return cmp.Or(cmp.Compare(a.at, b.at), a.step-b.step) })
+	beats := []beat{{}}
+	for _, b := range all {
+		last := &beats[len(beats)-1]
+		if b.at > last.at || b.moves&last.moves != 0 || len(beats) == 1 && b.moves != 0 {
+			beats = append(beats, b)
+		} else {
+			last.room, last.moves = last.or(b.room), last.moves|b.moves
+		}
+	}
 	return beats
 }
 
-// notesOf returns, for each step, the beat that it would make by itself.
-func notesOf(run *scene.Run) []Beat {
-	notes := make([]Beat, len(run.Steps))
-	raise := func(step int, r Rank) { notes[step].Rank = max(notes[step].Rank, r) }
-	for _, s := range run.Stops {
-		notes[s.Step].Rank, notes[s.Step].stop = Major, true
+// addChanges adds the stops, and the steps at which a lock changes hands.
+func (s Scale) addChanges(add func(step int, r room, moves uint16)) {
+	for _, stop := range s.run.Stops {
+		add(stop.Step, glance, 0)
 	}
-	for _, q := range run.Questions {
-		raise(max(q.Step-1, 0), Major)
-	}
-	for _, v := range run.Violations {
-		raise(v.Step, Major)
-	}
-	count := map[scene.IncidentKind]int{}
-	for _, in := range run.Incidents {
-		count[in.Kind]++
-	}
-	for _, in := range run.Incidents {
-		if most, limited := mostBeats[in.Kind]; !limited {
-			raise(in.Step, Major)
-		} else if count[in.Kind] <= most {
-			raise(in.Step, Minor)
-		}
-	}
-	for i, line := range run.Lines {
-		lane := line.Lane[0].Value
+	for i, line := range s.run.Lines {
 		for _, c := range line.Lane[1:] {
-			if raise(c.Step, Major); c.Value != lane && c.Value != scene.None && !line.Own {
-				lane = c.Value
-				notes[c.Step].Moves |= 1 << i
+			if c.Value == scene.None || line.Own {
+				add(c.Step, glance, 0)
+			} else {
+				add(c.Step, change, 1<<i)
 			}
 		}
 	}
-	for _, lane := range run.Lanes {
-		for _, c := range lane.Status {
-			raise(c.Step, Minor)
-		}
+	for _, lane := range s.run.Lanes {
 		for _, c := range lane.Has {
-			raise(c.Step, Minor)
+			add(c.Step, glance.or(room{briefBefore: 1}), 0)
+		}
+		for _, c := range lane.Status {
+			if len(s.run.Lines) == 0 {
+				add(c.Step, glance, 0)
+			}
 		}
 	}
-	if run.Crowd != nil {
-		for _, c := range run.Crowd.Herd {
-			raise(c.Step, Minor)
+}
+
+// addCauses adds the steps that leave a sign with a label.
+func (s Scale) addCauses(add func(step int, r room)) {
+	wakes := 0
+	for _, in := range s.run.Incidents {
+		r, isBeat := rooms[in.Kind]
+		switch {
+		case in.Kind == scene.IncidentWake && wakes == 0, in.Kind == scene.IncidentBlocked && in.Tone == scene.ToneWrong:
+			wakes++
+			add(in.Step, woken.or(r))
+		case isBeat && s.run.RoleOf(in.Lane) != scene.RoleCrowd:
+			add(in.Step, r)
 		}
 	}
-	return notes
+	for _, p := range s.run.Paths {
+		if !p.Lost {
+			add(p.Step, change)
+			add(p.Arrives, change)
+		} else if p.Copy {
+			add(p.Arrives, room{before: 18, briefBefore: 18})
+		}
+	}
+	for _, g := range s.run.Gauges {
+		for i, l := range g.Leases[1:] {
+			if g.Leases[i].Expires == 0 && g.Leases[i].End == l.Step {
+				add(l.Step, labelled)
+			}
+		}
+	}
+	for _, lane := range s.run.Lanes {
+		for _, tag := range lane.Tags {
+			if tag.Kind != scene.TagRenewal {
+				add(tag.Step, labelled)
+			}
+		}
+	}
 }

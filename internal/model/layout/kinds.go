@@ -85,12 +85,13 @@ type First struct {
 // incidentKinds holds the signs that incidents leave.
 var incidentKinds = map[scene.IncidentKind]Kind{
 	scene.IncidentDecisive: KindRequest, scene.IncidentWrite: KindRequest, scene.IncidentRenewal: KindRequest,
+	scene.IncidentRequest: KindRequest, scene.IncidentBlocked: KindBlocked,
 	scene.IncidentCrash: KindCrash, scene.IncidentPause: KindPause, scene.IncidentFault: KindFault,
 	scene.IncidentPromotion: KindPromotion, scene.IncidentRefusal: KindRefusal, scene.IncidentBegin: KindTransaction,
 }
 
 // Firsts returns the first sign of each kind that a run has, in the order of their steps. It leaves
-// out a crowd's signs, values, and states that pass within a round trip.
+// out a crowd's signs, values, and states that do not last.
 func Firsts(run *scene.Run) []First {
 	first := map[Kind]First{}
 	note := func(kind Kind, step, lane int) {
@@ -100,7 +101,9 @@ func Firsts(run *scene.Run) []First {
 	}
 	noteStates(run, note)
 	for _, in := range run.Incidents {
-		note(incidentKinds[in.Kind], in.Step, in.Lane)
+		if kind := incidentKinds[in.Kind]; in.To != scene.None || kind != KindRequest && kind != KindBlocked {
+			note(kind, in.Step, in.Lane)
+		}
 	}
 	for _, g := range run.Gauges {
 		note(KindGauge, g.Leases[0].Step, g.Lane)
@@ -137,8 +140,7 @@ func noteStates(run *scene.Run, note func(kind Kind, step, lane int)) {
 	}
 	for i, lane := range run.Lanes {
 		for j, c := range lane.Status {
-			passes := j+1 < len(lane.Status) && run.Steps[lane.Status[j+1].Step].At-run.Steps[c.Step].At <= roundTrip
-			if !passes || c.Value == scene.StatusHolds {
+			if run.Lasts(lane.Status, j) || c.Value == scene.StatusHolds {
 				note(kinds[c.Value], c.Step, i)
 			}
 		}

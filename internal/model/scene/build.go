@@ -38,6 +38,7 @@ type builder struct {
 	exclusive map[string]bool       // by client
 	headlines map[string]int
 	keys      map[Key]int
+	labelled  map[recurring]bool
 
 	latency     int64              // of the fastest message, in nanoseconds
 	renewals    map[string]renewal // the latest, by client
@@ -55,7 +56,7 @@ func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, err
 	b := &builder{
 		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed, history: newHistory(tl)},
 		recording: rec, timeline: tl, world: tl.Header.Start(), clients: ClientsOf(tl), changed: true,
-		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{},
+		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{}, labelled: map[recurring]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{}, latency: fastestMessage(tl), renewals: map[string]renewal{},
 		requests: requests{byMessage: map[int]*exchange{}, latest: map[string]*exchange{}},
 		tracker:  tracker{sides: map[string]int{}, queued: map[string]bool{}, written: map[string]*trace.Event{}},
@@ -86,12 +87,13 @@ func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, err
 		over := trace.NewFact("run-over")
 		b.addStep(&trace.Event{Step: last, At: tl.At(last), Kind: KindEnd, Fact: over, Text: over.String()})
 	}
+	b.addStops()
+	b.addMistakes()
 	b.addGauges()
 	b.addPaths()
 	b.addGhosts()
 	b.addWatches()
 	b.addTopTokens()
-	b.addStops()
 	b.nameLines()
 	b.nameHolds()
 	b.shortenNames()
@@ -142,7 +144,7 @@ func (b *builder) addStep(e *trace.Event) {
 	b.followLines()
 	b.followWaits()
 	b.followContents()
-	b.followWords()
+	b.followValues()
 	b.addIncidents(e)
 	h := b.headline()
 	s.Headline = intern(&b.Headlines, b.headlines, fmt.Sprint(h), h)

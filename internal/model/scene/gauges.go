@@ -58,6 +58,21 @@ func (b *builder) addGauges() {
 		return
 	}
 	b.labelLeases(&b.Gauges[0])
+	b.nameLeaseCommands(&b.Gauges[0])
+}
+
+// nameLeaseCommands names the command that makes a key without an expiry, and the one that adds it.
+func (b *builder) nameLeaseCommands(g *Gauge) {
+	for i, l := range g.Leases {
+		s := b.Steps[l.Step]
+		in := Incident{l.Step, s.Peer, IncidentRequest, ToneQuiet, []i18n.Text{commandName(b.timeline.Trace.Event(s.Event))}, None}
+		if i > 0 && g.Leases[i-1].Expires == 0 && g.Leases[i-1].End == l.Step {
+			in.To = g.Lane
+		}
+		if s.Kind == trace.KindExec && (l.Expires == 0 || in.To != None) {
+			b.insertIncident(in)
+		}
+	}
 }
 
 // gaugeOf returns a server's gauge, and reports whether a lease decides anything there.
@@ -68,7 +83,8 @@ func (b *builder) gaugeOf(store string) (g Gauge, decides bool) {
 	for event := 1; event <= b.timeline.Len(); event++ {
 		e, step, before := b.timeline.Trace.Event(event), b.StepOf(event), holding
 		open := g.At(len(b.Steps) - 1)
-		decides = decides || open != nil && e.State == trace.StateCrashed && slices.Contains(holding.Owners, e.Actor)
+		dies := e.State == trace.StateCrashed || e.State == trace.StateExited
+		decides = decides || open != nil && dies && slices.Contains(holding.Owners, e.Actor)
 		if i := slices.IndexFunc(e.Holdings, func(h trace.Holding) bool { return h.Store == store }); i >= 0 {
 			holding = e.Holdings[i]
 		}

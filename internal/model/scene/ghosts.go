@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -62,7 +63,7 @@ func (b *builder) lossOfCopy(left int, due float64) (step int) {
 
 // unsentLabels names a request with its number, if it has only that and a key: "EXPIRE 30".
 func unsentLabels(c *trace.Command) []i18n.Text {
-	name := c.Name
+	name := strings.TrimSuffix(c.Name, ".lua")
 	if len(c.Args) == 2 {
 		if _, err := strconv.Atoi(c.Args[1]); err == nil {
 			name += " " + c.Args[1]

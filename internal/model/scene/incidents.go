@@ -28,25 +28,48 @@ const (
 	IncidentCrash
 	IncidentPause // it lasts while the lane's state is paused
 	IncidentFault
-	IncidentDelay // of a message, from its departure
-	IncidentEnd   // of a transaction
+	IncidentBlocked // by a row's holder, to whom it points
+	IncidentEnd     // of a transaction
 	IncidentBegin
 	IncidentPromotion
 	IncidentExpiry
-	IncidentRefusal
-	IncidentGrant   // labelled with its token or mode
+	IncidentWake    // only in a run that is about waking
+	IncidentMistake // it lasts while the lane's status is StatusWrong
 	IncidentOverdue // it lasts while the lane's status is StatusWorks
+	IncidentGrant   // labelled with its token or mode
 	IncidentWrite
+	IncidentRequest // a read, or a command that explains a lock's line or gauge
 	IncidentRenewal
-	IncidentLoss // of a message
-	IncidentWake // only in a run that is about waking
-	IncidentElection
+	IncidentRefusal
 )
 
 func (b *builder) addIncident(lane int, kind IncidentKind, tone string, labels ...i18n.Text) {
-	if lane != None {
-		b.Incidents = append(b.Incidents, Incident{b.step, lane, kind, tone, labels, None})
+	b.insertIncident(Incident{b.step, lane, kind, tone, labels, None})
+}
+
+// insertIncident keeps the incidents in order. Of those that recur, such as renewals and a lane's
+// reads and refusals, only the first keeps its labels.
+func (b *builder) insertIncident(in Incident) {
+	if in.Lane == None {
+		return
 	}
+	if in.Kind >= IncidentRequest && len(in.Labels) > 0 {
+		key := recurring{None, in.Labels[0]}
+		if in.Kind == IncidentRefusal || b.RoleOf(in.To) == trace.RoleResource {
+			key.lane = in.Lane
+		}
+		if b.labelled[key] {
+			in.Labels = nil
+		}
+		b.labelled[key] = true
+	}
+	b.Incidents = slices.Insert(b.Incidents, len(upTo(b.Incidents, in.Step, func(o Incident) int { return o.Step })), in)
+}
+
+// recurring identifies a label that is shown only once.
+type recurring struct {
+	lane  int
+	label i18n.Text
 }
 
 // addIncidents records what the step of e leaves behind.
@@ -62,70 +85,64 @@ func (b *builder) addIncidents(e *trace.Event) {
 		}
 	case e.Kind == trace.KindFault:
 		b.addFault(e, lane)
+	case e.State == trace.StateCrashed:
+		b.addIncident(lane, IncidentCrash, ToneFault, i18n.New("crash", "崩溃"))
+	case e.State == trace.StateExited && slices.Contains(b.timeline.Tally(e.Step).Owners, e.Actor):
+		b.addIncident(lane, IncidentCrash, ToneFault, i18n.New("exits", "退出"))
 	case e.Kind == trace.KindExpire && !e.Aside:
 		b.addExpiry(e, lane)
-	case e.Kind == trace.KindLost && len(b.timeline.Stores) > 1 && slices.Contains(b.timeline.Stores, e.Peer):
-		b.addIncident(b.laneOf(e.Peer), IncidentLoss, ToneFault)
-	case e.Kind == trace.KindLost:
-		b.addIncident(lane, IncidentLoss, ToneFault, i18n.New("message lost", "消息丢失"), i18n.New("lost", "丢失"))
 	case e.Kind == trace.KindReceive && e.Wake:
 		if b.aboutWaking() {
-			b.addIncident(lane, IncidentWake, b.now.wakeTone())
+			b.addWake(e.Actor, lane)
 		}
 	case e.Kind == trace.KindReturn && e.Outcome == "not-acquired" && e.Act().Verb == "acquire":
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("gives up", "放弃"))
 	case sentence.Unanswered(b.timeline, e):
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("error", "出错"))
 	case b.refuses(e):
-		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("refused", "被拒"), i18n.New("no", "被拒"))
-	case e.Kind == trace.KindReturn && (e.Outcome == "deadlock" || e.Outcome == "timeout" || e.Outcome == "busy" || e.Outcome == "conflict"):
+		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("refused", "被拒"))
+	case e.Kind == trace.KindReturn && e.Outcome == "deadlock":
+		b.addIncident(lane, IncidentRefusal, ToneQuiet, i18n.New("rolled back", "被回滚"))
+	case e.Kind == trace.KindReturn && (e.Outcome == "timeout" || e.Outcome == "busy" || e.Outcome == "conflict"):
 		b.addIncident(lane, IncidentRefusal, ToneQuiet, shortForms(e.Fact)...)
 	case id == "becomes-primary":
-		b.addIncident(lane, IncidentPromotion, ToneFault, i18n.New("promoted", "升为主"))
-	case id == "promotes":
-		b.addIncident(lane, IncidentElection, ToneQuiet)
-		b.Lanes[lane].Words.Set(b.step, Words{Tone: ToneQuiet, Forms: shortForms(e.Fact)})
+		b.addPromotion(lane)
 	}
 	b.addBeliefIncidents(e)
 }
 
-// addRequestIncident keeps the requests that break a rule or write, and a late release that is asked about.
-func (b *builder) addRequestIncident(e *trace.Event) {
-	name := Plain(e.Sent().Name)
-	in := Incident{Step: b.step, Lane: b.laneOf(e.Peer), To: b.laneOf(e.Actor), Labels: []i18n.Text{name}}
-	switch w := e.Write; {
-	case in.Lane == None || in.To == None:
-		return
-	case w != nil && !w.Accepted:
-		in.Tone, in.Labels = ToneGood, []i18n.Text{i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝")}
-	case b.serviceLabels(e) != nil:
-		in.Kind, in.Tone, in.Labels = IncidentWrite, ToneQuiet, b.serviceLabels(e)
-	case w != nil:
-		in.Kind, in.Tone = IncidentWrite, ToneQuiet
-		if e.Sent().Name == "WRITE" {
-			in.Labels = []i18n.Text{clipf("writes %s", "写入 %s", w.Value), i18n.New("writes", "写入")}
+func (b *builder) addWake(client string, lane int) {
+	woken := i18n.New("woken", "被唤醒")
+	switch owners := b.timeline.Tally(b.world.Step).Owners; {
+	case slices.Contains(owners, client):
+		b.addIncident(lane, IncidentWake, ToneTruth, i18n.New("woken, gets the lock", "被唤醒，得到锁"), woken)
+	case len(owners) > 0:
+		b.addIncident(lane, IncidentWake, b.now.wakeTone(), i18n.New("woken for nothing", "白白被唤醒"), woken)
+	default:
+		b.addIncident(lane, IncidentWake, b.now.wakeTone(), woken)
+	}
+}
+
+// addPromotion says whether the new primary lacks a key that a client counts on.
+func (b *builder) addPromotion(lane int) {
+	labels := []i18n.Text{i18n.New("promoted", "升为主节点"), i18n.New("promoted", "升为主")}
+	if believers := b.world.Believers(b.timeline.Header.Lock); len(believers) > 0 && b.Lanes[lane].Has.At(b.step).IsZero() {
+		labels = slices.Insert(labels, 0,
+			clipf("promoted, without %s's key", "升为主节点，没有 %s 的键", who(believers)), i18n.New("promoted, empty", "升为主，没有键"))
+	}
+	b.addIncident(lane, IncidentPromotion, ToneFault, labels...)
+}
+
+// addMistakes labels each wrong belief that lasts.
+func (b *builder) addMistakes() {
+	labels := []i18n.Text{i18n.New("thinks it has the lock", "以为自己持有锁"), i18n.New("thinks it has it", "以为持有"), i18n.New("is wrong", "误以为")}
+	for i, lane := range b.Lanes {
+		for j, c := range lane.Status {
+			if c.Value == StatusWrong && b.Lasts(lane.Status, j) {
+				b.insertIncident(Incident{c.Step, i, IncidentMistake, ToneWrong, labels, None})
+			}
 		}
-	case len(e.Violations) == 0 && b.askedAbout(e) && b.sparesOwner(e):
-		in.Tone, in.Labels = ToneGood, []i18n.Text{clipf("%s → %s", "%s → %s", name, e.Reply), name}
-	case len(e.Violations) == 0:
-		return
 	}
-	if len(e.Violations) > 0 {
-		in.Kind, in.Tone = IncidentDecisive, ToneWrong
-	}
-	b.Incidents = append(b.Incidents, in)
-}
-
-// sparesOwner reports whether e executes a release that leaves another client its lock.
-func (b *builder) sparesOwner(e *trace.Event) bool {
-	a, _ := b.world.Actor(e.Peer)
-	owners := b.timeline.Tally(e.Step).Owners
-	return a.Performs("release") && len(b.timeline.OwnerChanges(e.Step)) == 0 && len(owners) > 0 && !slices.Contains(owners, e.Peer)
-}
-
-// askedAbout reports whether a question is about the request that e executes.
-func (b *builder) askedAbout(e *trace.Event) bool {
-	return slices.Contains(b.headliner.questions, e.Step)
 }
 
 func (b *builder) addFault(e *trace.Event, lane int) {
@@ -158,9 +175,15 @@ func (b *builder) addFault(e *trace.Event, lane int) {
 // addExpiry labels an expiry, unless it only follows one that has freed the lock already.
 func (b *builder) addExpiry(e *trace.Event, lane int) {
 	if len(e.Holdings)+len(e.Sessions) > 0 || len(b.timeline.Stores) == 1 && len(e.Changes) > 0 {
-		at := Rounded(millis(e.At))
-		b.addIncident(lane, IncidentExpiry, ToneTruth, clipf("expires at %s", "%s 时到期", at), i18n.New("expires", "到期"), i18n.New("ends", "到期"))
+		b.addIncident(lane, IncidentExpiry, ToneTruth, expiryLabel(e), i18n.New("expires", "到期"), i18n.New("ends", "到期"))
 	}
+}
+
+func expiryLabel(e *trace.Event) i18n.Text {
+	if len(e.Sessions) > 0 {
+		return clipf("%s's session expires", "%s 的会话到期", e.Sessions[0].Actor)
+	}
+	return i18n.New("expires", "到期")
 }
 
 // refuses reports whether e ends an attempt, or a round of one, that has left no trace in the
@@ -192,7 +215,8 @@ func (b *builder) addBeliefIncidents(e *trace.Event) {
 	believed := before == StatusHolds || before == StatusWrong
 	switch mode := l.Mode.At(b.step); {
 	case l.Status.At(b.step) == StatusWorks && before != StatusWorks:
-		b.addIncident(lane, IncidentOverdue, ToneQuiet, i18n.New("lease over", "租约已结束"), i18n.New("overdue", "已超期"), i18n.New("late", "超期"))
+		b.addIncident(lane, IncidentOverdue, ToneQuiet,
+			i18n.New("works on, lease over", "租约已结束，仍在工作"), i18n.New("lease over", "租约已结束"), i18n.New("overdue", "已超期"))
 	case !mode.IsZero() && mode != l.Mode.At(b.step-1):
 		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
 	case !timeline.Granted(e, e.Actor):

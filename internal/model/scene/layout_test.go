@@ -2,10 +2,10 @@ package scene_test
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -34,46 +34,60 @@ func TestLayout_leaseLabels(t *testing.T) {
 	}
 }
 
-func TestLayout_busyAndFolded(t *testing.T) {
-	sweep.Only(t)
-	for _, c := range []struct {
-		id, variant  string
-		busy, folded bool
-	}{
-		{"redis/02-del-mis-delete", "del", false, false},
-		{"zookeeper/02-herd", "herd", true, false},
-		{"zookeeper/02-herd", "herd-1000", false, true},
-	} {
-		r, _ := at(t, c.id, c.variant, 0)
+func TestLayout_busy(t *testing.T) {
+	for id, want := range map[string]bool{"redis/02-del-mis-delete": false, "zookeeper/02-herd": true} {
+		r, _ := at(t, id, "", 0)
 		f := layout.Of(r)
-		if folded := slices.Min(f.Gaps) < 1; f.Busy != c.busy || folded != c.folded {
-			t.Errorf("%s: busy is %t, and folded is %t", c.variant, f.Busy, folded)
-		}
-		if instants := len(layout.ScaleOf(r).Times()); len(f.Gaps) != instants-1 {
-			t.Errorf("%s: %d gaps between %d instants", c.variant, len(f.Gaps), instants)
+		if instants := len(layout.ScaleOf(r).Times()); f.Busy != want || len(f.Gaps) != instants-1 {
+			t.Errorf("%s: busy is %t, with %d gaps between %d instants", id, f.Busy, len(f.Gaps), instants)
 		}
 	}
 }
 
-// The terminal spaces its columns by the weights of the beats, and the other views by the gaps.
-func TestLayout_gapsFollowTheBeats(t *testing.T) {
-	r, _ := at(t, "redis/02-del-mis-delete", "del", 0)
-	scale := layout.ScaleOf(r)
-	times, gaps, beats := scale.Times(), scale.Gaps(), scale.Beats(0)
-	var weights, spare []float64
-	for i := 1; i < len(beats); i++ {
-		from, to := slices.Index(times, beats[i-1].At), slices.Index(times, beats[i].At)
-		units := 0.0
-		for _, gap := range gaps[from:to] {
-			units += gap - 1
+func TestAxis_toScaleAndFillsTheWidth(t *testing.T) {
+	for _, c := range []struct {
+		id, variant string
+		from, to    float64 // ms between which time runs evenly
+	}{
+		{"redis/05-watchdog", "watchdog", 2000, 75_000},
+		{"fencing/01-stale-write", "late-write", 710, 1600},
+		{"redis/01-setnx-expire-crash", "setnx-expire", 2000, 45_000},
+	} {
+		r, _ := at(t, c.id, c.variant, 0)
+		scale := layout.ScaleOf(r)
+		axis := scale.Axis(68, nil)
+		if end := axis.Step(scale.StoryEnd); math.Abs(end-(68-layout.Tail)) > 0.01 {
+			t.Errorf("%s: the story ends at %v", c.id, end)
 		}
-		weights, spare = append(weights, beats[i].Weight), append(spare, units)
+		third := (c.to - c.from) / 3
+		first, last := axis.At(c.from+third)-axis.At(c.from), axis.At(c.to)-axis.At(c.to-third)
+		if math.Abs(first-last) > 0.01 || first < 8 {
+			t.Errorf("%s: equal times take %v and %v columns", c.id, first, last)
+		}
+		if got := axis.Time(axis.At(c.from)); math.Abs(got-c.from) > 0.01 {
+			t.Errorf("%s: the position of %v ms has the time %v", c.id, c.from, got)
+		}
 	}
-	ratio := slices.Max(spare) / slices.Max(weights)
-	for i, weight := range weights {
-		if d := spare[i] - weight*ratio; ratio == 0 || max(d, -d) > 0.15 {
-			t.Errorf("beat %d has the weight %v, and %v spare units", i+1, weight, spare[i])
-		}
+}
+
+func TestAxis_stretchesOnlyWhatDecides(t *testing.T) {
+	r, _ := at(t, "redis/01-setnx-expire-crash", "setnx-expire", 0)
+	axis := layout.ScaleOf(r).Axis(68, nil)
+	if crash, refusal := axis.At(2)-axis.At(1), axis.At(11_004)-axis.At(11_002); crash < 8 || refusal > 0.1 {
+		t.Errorf("the millisecond before the crash takes %v columns, and a refused request %v", crash, refusal)
+	}
+	r, _ = at(t, "redis/09-failover", "async", 0)
+	if axis = layout.ScaleOf(r).Axis(68, nil); axis.At(101)-axis.At(50) < 6 {
+		t.Errorf("the ghost of the copy takes %v columns", axis.At(101)-axis.At(50))
+	}
+}
+
+func TestAxis_apart(t *testing.T) {
+	r, step := at(t, "redis/02-del-mis-delete", "del", 101)
+	scale := layout.ScaleOf(r)
+	scale.Apart = []int{step, r.StepOf(r.Steps[step].Event + 1)}
+	if axis := scale.Axis(68, nil); axis.Step(scale.Apart[1])-axis.Step(step) < 4 {
+		t.Errorf("two markers stand at %v and %v", axis.Step(step), axis.Step(scale.Apart[1]))
 	}
 }
 

@@ -53,6 +53,9 @@ type strand struct {
 }
 
 func (b *builder) followLines() {
+	if primary := b.timeline.Tally(max(b.world.Step, 1)).Primary; primary != "" { // the first event names it
+		b.Primary.Set(b.step, b.laneOf(primary))
+	}
 	switch {
 	case b.timeline.Subject == timeline.SubjectRows:
 		b.followRows()

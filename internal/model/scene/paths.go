@@ -2,7 +2,6 @@ package scene
 
 import (
 	"math"
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -75,8 +74,6 @@ func (b *builder) isSlow(e, arrival *trace.Event) bool {
 
 func (b *builder) addDelay(p Path) {
 	b.Delays = append(b.Delays, p)
-	at := len(upTo(b.Incidents, p.Step, func(in Incident) int { return in.Step }))
-	b.Incidents = slices.Insert(b.Incidents, at, Incident{p.Step, p.From, IncidentDelay, ToneFault, p.Labels, p.To})
 	if lane := &b.Lanes[p.From]; lane.Verb.At(p.Step).En == "write" { // the path shows when it wrote
 		if j := slicex.LastIndex(lane.Doing, func(c timeline.Change[i18n.Text]) bool { return c.Step <= p.Step }); j >= 0 {
 			lane.Doing[j].Value = i18n.Text{}
@@ -87,15 +84,15 @@ func (b *builder) addDelay(p Path) {
 // pathLabels names the message that leaves with e, and its fate. w is the write that it carries, or nil.
 func pathLabels(e *trace.Event, w *trace.Write, fate i18n.Text) []i18n.Text {
 	var names []i18n.Text
-	switch name := e.Sent().Name; {
+	switch {
 	case e.Kind == trace.KindExec:
-		names = []i18n.Text{clipf("reply to %s", "%s 的应答", name), i18n.New("reply", "应答")}
+		names = []i18n.Text{clipf("reply to %s", "%s 的应答", commandName(e)), i18n.New("reply", "应答")}
 	case w != nil && w.Token > 0:
-		names = []i18n.Text{clipf("%s writes %s, token %d", "%s 写入 %s，令牌 %d", e.Actor, w.Value, w.Token), clipf("token %d", "令牌 %d", w.Token)}
+		names = []i18n.Text{clipf("%s's write, token %d", "%s 的写入，令牌 %d", e.Actor, w.Token), clipf("token %d", "令牌 %d", w.Token)}
 	case w != nil:
-		names = []i18n.Text{clipf("%s writes %s", "%s 写入 %s", e.Actor, w.Value), i18n.New("write", "写入")}
-	case name != "":
-		names = []i18n.Text{Plain(name)}
+		names = []i18n.Text{clipf("%s's write", "%s 的写入", e.Actor), i18n.New("write", "写入")}
+	case e.Sent().Name != "":
+		names = []i18n.Text{commandName(e)}
 	}
 	return append(slicex.Map(names, func(name i18n.Text) i18n.Text { return clipf("%s: %s", "%s：%s", name, fate) }), fate)
 }

@@ -73,8 +73,12 @@ func (b *builder) renews(client string, event int) bool {
 }
 
 func (b *builder) addRenewal(lane int) {
-	b.addIncident(lane, IncidentRenewal, ToneTruth)
-	b.addTag(lane, TagRenewal, i18n.New("renews", "续期"))
+	renews, to := i18n.New("renews", "续期"), None
+	if b.RoleOf(b.Home) == trace.RoleStore {
+		to = b.Home
+	}
+	b.insertIncident(Incident{b.step, lane, IncidentRenewal, ToneTruth, []i18n.Text{renews}, to})
+	b.addTag(lane, TagRenewal, renews)
 }
 
 // renewalNote words the store's new expiry in the step that renews the lock, and is otherwise empty.

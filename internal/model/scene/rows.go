@@ -79,5 +79,20 @@ func (b *builder) followWaits() {
 		}
 		waits = append(waits, w)
 	}
+	b.addBlocked(waits)
 	b.Waits.Set(b.step, waits)
+}
+
+// addBlocked records the waits that begin. The one that closes a circle is the deadlock.
+func (b *builder) addBlocked(waits []Wait) {
+	for _, w := range waits {
+		if slices.ContainsFunc(b.Waits.At(b.step), func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }) {
+			continue
+		}
+		in := Incident{b.step, w.Lane, IncidentBlocked, ToneQuiet, []i18n.Text{w.Text}, w.For}
+		if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
+			in.Tone, in.Labels = ToneWrong, []i18n.Text{clipf("%s: %s", "%s：%s", w.Text, deadlock), deadlock}
+		}
+		b.insertIncident(in)
+	}
 }

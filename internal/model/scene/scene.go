@@ -16,8 +16,9 @@ import (
 
 // Run is the picture of one run at every step.
 type Run struct {
-	Lanes      []Lane               `json:"lanes"` // top to bottom
-	Home       int                  `json:"home"`  // the lane of a free lock, or None
+	Lanes      []Lane               `json:"lanes"`             // top to bottom
+	Home       int                  `json:"home"`              // the lane of a free lock, or None
+	Primary    Track[int]           `json:"primary,omitempty"` // the lane of the primary, if the servers are a primary and its replicas
 	Steps      Steps                `json:"steps"`
 	Lines      []Line               `json:"lines"`
 	Headlines  []Headline           `json:"headlines"`
@@ -72,7 +73,6 @@ type Lane struct {
 	Transaction Track[bool]  `json:"transaction,omitempty"`
 	Plan        i18n.Text    `json:"plan,omitzero"` // a client's script
 	Value       Track[Value] `json:"-"`             // of a resource
-	Words       Track[Words] `json:"-"`
 	// TopToken is the highest token that a fenced resource has seen: "none", then "34", and
 	// "33 < 34" once it rejects a write. It is empty for any other lane.
 	TopToken Track[i18n.Text] `json:"topToken,omitempty"`
@@ -191,6 +191,16 @@ func (r *Run) RoleOf(lane int) trace.Role {
 // Succeeds reports whether a step is a success, such as the rejection of a stale write.
 func (r *Run) Succeeds(step int) bool {
 	return slices.ContainsFunc(r.Incidents, func(in Incident) bool { return in.Step == step && in.Tone == ToneGood })
+}
+
+// Lasts reports whether the ith status of a lane is more than the noise of a few round trips. In a
+// story of milliseconds, more than one will do.
+func (r *Run) Lasts(status Track[Status], i int) bool {
+	if i+1 >= len(status) {
+		return true
+	}
+	ms, brief := r.Steps[status[i+1].Step].At-r.Steps[status[i].Step].At, len(r.Stops) > 0 && r.Steps[r.Stops[len(r.Stops)-1].Step].At < 200
+	return ms > 5 || ms > 2 && brief
 }
 
 // CrowdLane returns the crowd's lane, or [None].

@@ -32,7 +32,7 @@ func TestTags_orderOfLockAndTransaction(t *testing.T) {
 
 func TestDelays_onlyTheNetwork(t *testing.T) {
 	for _, c := range []struct{ id, variant, fault, want string }{
-		{"fencing/01", "late-write", "", "A writes 1, token 33: 1.2 s late"},
+		{"fencing/01", "late-write", "", "A's write, token 33: 1.2 s late"},
 		{"redis/24", "from-reply", "", "reply to SET: 2 s late"},
 		{"redis/09", "wait", "", ""},
 		{"database/04", "", "", ""},

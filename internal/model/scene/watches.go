@@ -12,7 +12,7 @@ type Watch struct {
 	Lane  int `json:"lane"`
 	On    int `json:"on"`              // the lane of the client whose session owns the key, or else of the store
 	Step  int `json:"step"`            // at which it is set
-	End   int `json:"end"`             // the step at which it fires or is given up, or the number of steps
+	End   int `json:"end"`             // the step at which it fires or its client stops waiting, or the number of steps
 	Woken int `json:"woken,omitempty"` // the step at which it first wakes its client; 0 means never
 }
 
@@ -55,7 +55,7 @@ func (b *builder) addWatches() {
 		if i, ok := latest[e.Actor]; ok && e.Wake && b.Watches[i].Woken == 0 {
 			b.Watches[i].Woken = step
 		}
-		if e.State == trace.StateCrashed || e.State == trace.StateExited {
+		if e.State == trace.StateCrashed || e.State == trace.StateExited || e.Asks != nil && *e.Asks == "" {
 			for id := range open {
 				if id.Actor == e.Actor {
 					end(id, step)

@@ -7,25 +7,29 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-func TestNew_words(t *testing.T) {
+func TestPresent_words(t *testing.T) {
 	for _, c := range []struct {
 		id, variant string
-		ms          float64
+		ms          int64
 		want        string
 	}{
-		{"redis/01-setnx-expire-crash", "setnx-expire", 5000, "crashed, still owns it | waits | lock:order:1 = A#1 · no expiry"},
-		{"redis/02-del-mis-delete", "del", 452, "had lost the lock | thinks it has the lock · 4.8 s left | has the lock · 5 s left | lock:order:1 = C#1 · 5 s left"},
-		{"redis/25-store-down", "data-defends", 102, "got an error, not the lock"},
-		{"redis/27-other-thread", "never-locked", 1004, "has the lock · 29 s left | never had the lock"},
-		{"database/06-deadlock-order", "call-order-postgres", 5, "has mug, waits for cup | has cup, waits for mug"},
-		{"redis/17-read-write", "downgrade", 5, "has the write lock · 30 s left"},
+		{"redis/01", "setnx-expire", 5000, "crashed, still owns it | waits"},
+		{"redis/02", "del", 452, "had lost the lock | thinks it has the lock | has the lock"},
+		{"redis/25", "data-defends", 102, "got an error, not the lock"},
+		{"redis/27", "never-locked", 1004, "has the lock | never had the lock"},
+		{"database/06", "call-order-postgres", 5, "has mug, waits for cup | has cup, waits for mug"},
+		{"redis/17", "downgrade", 5, "has the write lock"},
 	} {
-		r, step := at(t, c.id, c.variant, c.ms)
+		tr := playVariant(t, c.id, c.variant).Recording.Trace
+		world := tr.At(tr.StepBefore(c.ms * 1e6))
+		present := scene.ClientsOf(timeline.New(tr)).In(&world)
 		var got []string
-		for _, lane := range r.Lanes {
-			if forms := lane.Words.At(step).At(r.Steps[step].At); len(forms) > 0 {
+		for i, a := range tr.Header().Actors {
+			if forms := present.Words(i).Forms; len(forms) > 0 && a.Role == trace.RoleClient {
 				got = append(got, forms[0].En)
 			}
 		}

@@ -1,6 +1,8 @@
 package figure
 
 import (
+	"sort"
+
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -23,7 +25,7 @@ func (p *painter) drawBeliefs() {
 				p.put(x, y, p.signs.works, looks.Bad, bar)
 			case scene.StatusWaits:
 				if p.keepsWaiting(&lane, x) {
-					p.put(x, y, p.signs.waits, looks.Belief, blank)
+					p.put(x, y, p.signs.waits, looks.Dim, blank)
 				}
 			default:
 				if lane.Transaction.At(p.steps[x]) {
@@ -36,24 +38,18 @@ func (p *painter) drawBeliefs() {
 	}
 }
 
-// keepsWaiting reports whether a client that waits in a column does so for longer than a round
-// trip to a free lock takes in the figure.
+// keepsWaiting reports whether the wait in a column lasts.
 func (p *painter) keepsWaiting(lane *scene.Lane, x int) bool {
-	waits := func(x int) bool { return x >= p.now || lane.Status.At(p.steps[x]) == scene.StatusWaits }
-	before := func(n int) bool { return x-n >= p.left && waits(x-n) }
-	return before(2) && before(1) || before(1) && waits(x+1) || waits(x+1) && waits(x+2)
+	return p.run.Lasts(lane.Status, sort.Search(len(lane.Status), func(i int) bool { return lane.Status[i].Step > p.steps[x] })-1)
 }
 
-// drawBand draws one column of a band, anywhere in the area, and reports whether the terminal
-// shows bands.
+// drawBand draws one column of a band, and reports whether the terminal shows bands.
 func (p *painter) drawBand(x, y int, band cells.Look) bool {
 	if !p.banded {
 		return false
 	}
 	p.area.Put(x, y, " ", band)
-	if x < p.now {
-		p.uses[y*p.now+x] = bar
-	}
+	p.uses[y*p.edge+x] = bar
 	if edge := looks.BeliefEdge; p.rows.thick {
 		if band == looks.WrongBand {
 			edge = looks.WrongEdge

@@ -1,14 +1,18 @@
 package figure
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// drawCrowdHistory draws a heap as high as the crowd's waiters, a column for each herd, and
-// hatching while one of them is wrong.
-func (p *painter) drawCrowdHistory() {
+// drawCrowd draws a heap as high as the crowd's waiters, a column for each herd, and hatching
+// while one of them is wrong.
+func (p *painter) drawCrowd() {
 	crowd := p.run.Crowd
 	if crowd == nil {
 		return
@@ -21,54 +25,45 @@ func (p *painter) drawCrowdHistory() {
 		}
 	}
 	for x := p.left; x < p.now; x++ {
-		pile(x, crowd.Waiting.At(p.steps[x]), p.signs.waits, looks.Belief, blank)
+		pile(x, crowd.Waiting.At(p.steps[x]), p.signs.waits, looks.Dim, blank)
 		if crowd.Wrong.At(p.steps[x]) > 0 {
 			p.put(x, top, p.signs.wrong, looks.Bad|looks.WrongBand, bar)
 		}
 	}
 	for _, c := range crowd.Woken {
 		if c.Step <= p.step && crowd.Herd.At(c.Step) {
-			pile(p.x(c.Step), c.Value, p.signs.holds, looks.Bad, sign)
+			pile(p.x(c.Step), c.Value, p.signs.fault, looks.Bad|cells.Reverse, sign)
 		}
 	}
 }
 
-// drawCrowdPresent draws the waiting clients as a field of dots, which swell when woken.
-func (p *painter) drawCrowdPresent(a cells.Area) {
-	crowd := p.run.Crowd
-	waiting, woken := crowd.Waiting.At(p.step), crowd.Woken.At(p.step)
-	if wrong := crowd.Wrong.At(p.step); wrong > 0 {
-		a.Put(0, 0, p.choose(a.Width(), i18n.Sprintf("%d acting without the lock", "%d 个没有锁却在行事", wrong), i18n.Sprintf("%d wrong", "%d 个有误", wrong)), looks.Bad)
-		a = a.Sub(0, 1, a.Width(), a.Height()-1)
+// crowdLabels returns labels for the most clients in view that are woken or wait at once, and for
+// the first that are wrong.
+func (p *placer) crowdLabels() (notes []note) {
+	crowd, lane := p.run.Crowd, p.run.CrowdLane()
+	if crowd == nil {
+		return nil
 	}
-	if waiting+woken == 0 {
-		return
-	}
-	width, rows := min(wordsWidth(p.options.Width)+1, a.Width()), a.Height()-1
-	unit := ceilDiv(crowd.Peak, max(width*rows, 1))
-	if unit > 10 {
-		unit = ceilDiv(unit, 5) * 5
-	}
-	look := looks.Belief | cells.Bold
-	if crowd.Herd.At(p.step) {
-		look = looks.Bad
-	}
-	for i := range ceilDiv(max(waiting, woken), unit) {
-		if i < ceilDiv(woken, unit) {
-			a.Put(i%width, i/width, p.signs.request, look)
-		} else {
-			a.Put(i%width, i/width, p.signs.waits, looks.Belief)
+	add := func(counts scene.Track[int], look cells.Look, en, zh string) {
+		var most timeline.Change[int]
+		for _, c := range counts {
+			if c.Value > most.Value && p.inView(c.Step) {
+				most = c
+			}
+		}
+		spots := []spot{along(p.rows.above(lane), p.x(most.Step), p.x(most.Step)+4)}
+		for y := p.rows.y[lane]; y < p.rows.end[lane]; y++ {
+			spots = append([]spot{beside(p.x(most.Step), y)}, append(spots, along(y, p.x(most.Step), p.edge))...)
+		}
+		if most.Value > 0 {
+			notes = append(notes, note{most.Step, []i18n.Text{i18n.Sprintf(en, zh, most.Value)}, look, spots})
 		}
 	}
-	count := i18n.Sprintf("%d waiting", "%d 个在等待", waiting)
-	if woken > 0 {
-		count = i18n.Sprintf("%d woken", "%d 个被唤醒", woken)
-	}
-	y := min(ceilDiv(ceilDiv(crowd.Peak, unit), width), rows)
-	x := a.Put(0, y, p.text(count), look) + 2
-	if unit > 1 {
-		a.Put(x, y, p.choose(a.Width()-x, i18n.Sprintf("a dot is %d clients", "一个点是 %d 个客户端", unit), i18n.Sprintf("a dot is %d", "一点 %d 个", unit)), looks.Dim)
-	}
+	add(crowd.Woken, looks.Title, "%d woken", "%d 个被唤醒")
+	first := slices.IndexFunc(crowd.Wrong, func(c timeline.Change[int]) bool { return p.inView(c.Step) && c.Value > 0 })
+	add(crowd.Wrong[:first+1], looks.Bad, "%d acting without the lock", "%d 个没有锁却在行事")
+	add(crowd.Waiting, looks.Plain, "%d waiting", "%d 个在等待")
+	return notes
 }
 
 func ceilDiv(a, b int) int { return (a + b - 1) / b }

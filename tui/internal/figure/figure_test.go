@@ -7,15 +7,18 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unicode"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
@@ -29,7 +32,7 @@ var (
 )
 
 // open returns a lesson's scene and the step of a moment in it.
-func open(t *testing.T, id, variant, at string) (*scene.Run, int) {
+func open(t testing.TB, id, variant, at string) (*scene.Run, int) {
 	t.Helper()
 	lib := library.New(nil)
 	rec, err := lib.Open(t.Context(), catalog.Contents(lib.Chapters(i18n.English)).Resolve(id), variant)
@@ -102,25 +105,100 @@ func TestDraw_gallery(t *testing.T) {
 	}
 }
 
-func TestDraw_goingOnMovesNoLine(t *testing.T) {
-	for _, id := range []string{"redis/02", "redis/09", "redis/18", "database/06", "etcd/04"} {
+func TestDraw_goingOnMovesNothing(t *testing.T) {
+	for _, id := range []string{"redis/01", "redis/02", "redis/09", "redis/18", "fencing/01", "database/06", "zookeeper/02", "etcd/04"} {
 		run, _ := open(t, id, "", "")
-		f := New(run, Options{Theme: banded, Width: 120, Density: Thick})
-		before, edge := draw(f, Cursor{})
-		for step := range run.Steps {
-			after, now := draw(f, Cursor{Step: step})
-			for y := range f.Height() {
-				for x := range edge - 1 {
-					was, _ := before.Area().At(x, y)
-					if is, _ := after.Area().At(x, y); strings.Contains("┃┏┓┗┛", was) && is != was && !strings.Contains("●╳!○", is) {
-						t.Fatalf("%s, step %d: %s at (%d, %d) becomes %s\n%s", id, step, was, x, y, is, text(after))
+		f := New(run, Options{Theme: plain, Width: 80, Density: Spaced, Spare: 6})
+		last, _ := draw(f, Cursor{Step: f.scale.StoryEnd})
+		for step := 1; step < f.scale.StoryEnd; step++ {
+			if s := run.Steps[step]; s.Flight != 0 || s.Kind == trace.KindExec {
+				continue // its request shows only in passing
+			}
+			c, _ := draw(f, Cursor{Step: step})
+			for y := 1; y < f.Height(); y++ {
+				for x := range 80 {
+					was, _ := c.Area().At(x, y)
+					is, _ := last.Area().At(x, y)
+					stays := strings.Contains("┃┏┓┗┛▼▽╎", was) || strings.ContainsFunc(was, unicode.IsLetter)
+					if stays && is != was && !strings.Contains("●╳!○▲", is) {
+						t.Fatalf("%s, step %d: %s at (%d, %d) becomes %s\n%s\n%s", id, step, was, x, y, is, text(c), text(last))
 					}
 				}
 			}
-			if now < edge {
-				t.Fatalf("%s, step %d: the present moves back from %d to %d", id, step, edge, now)
+		}
+	}
+}
+
+// The picture alone, in the rows that 80×24 has for it, must say why each of these happens.
+func TestDraw_showsTheCause(t *testing.T) {
+	for _, c := range []struct{ id, variant, at, want string }{
+		{"redis/01", "setnx-expire", "45002ms", "SETNX|╳|╎ EXPIRE 30: never sent|▽|▇▇▇▇▇▇▇▇▇▇▇▇|no expiry: this key never drains|refused"},
+		{"redis/02", "del", "452ms", "▂▁|lease: 300 ms|expires|lease over|DEL removes B's lock|╱╱"},
+		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|drains to 20 s, is refilled to 30 s|releases"},
+		{"redis/09", "async", "5002ms", "╳ dies|└─ copy|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},
+		{"zookeeper/02", "herd", "3006ms", "◂╮|┤ each watches H|! woken for nothing"},
+		{"zookeeper/02", "predecessor", "3006ms", "╯◂╮ watches W1|╯ watches W8"},
+		{"fencing/01", "late-write-fenced", "1603ms", "token 33: 1.2 s late|─┐|token 34|rejected ▼|top token|33 < 34"},
+		{"database/06", "call-order-postgres", "5ms", "waits for cup|waits for mug: deadlock"},
+	} {
+		run, step := open(t, c.id, c.variant, c.at)
+		o := Options{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced}
+		if Height(run, Spaced) > 14 {
+			o.Density = Tight
+		}
+		o.Spare = 14 - Height(run, o.Density)
+		canvas, _ := draw(New(run, o), Cursor{Step: step})
+		for want := range strings.SplitSeq(c.want, "|") {
+			if !strings.Contains(text(canvas), want) {
+				t.Errorf("%s %s lacks %q:\n%s", c.id, c.variant, want, text(canvas))
 			}
-			before, edge = after, now
+		}
+	}
+}
+
+func TestNew_noGauge(t *testing.T) {
+	run, step := open(t, "redis/01", "setnx-expire", "45002ms")
+	c, _ := draw(New(run, Options{Theme: plain, Width: 80, Density: Spaced, NoGauge: true}), Cursor{Step: step})
+	if strings.Contains(text(c), "▇") || strings.Contains(text(c), "no expiry") {
+		t.Errorf("the gauge shows:\n%s", text(c))
+	}
+}
+
+func TestCell_holdsTheFirstSign(t *testing.T) {
+	glyphs := map[layout.Kind]string{
+		layout.KindLock: "┏", layout.KindGauge: "┛", layout.KindGhost: "╎", layout.KindCrash: "╳", layout.KindRefusal: "○",
+		layout.KindPath: "└", layout.KindWatch: "╯", layout.KindPause: "╭",
+	}
+	for id, variant := range map[string]string{"redis/01": "setnx-expire", "fencing/01": "late-write", "zookeeper/02": "herd", "redis/15": ""} {
+		run, _ := open(t, id, variant, "")
+		f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})
+		for _, first := range layout.Firsts(run) {
+			c, _ := draw(f, Cursor{Step: first.Step})
+			if got, _ := c.Area().At(f.Cell(first, first.Step)); glyphs[first.Kind] != "" && got != glyphs[first.Kind] {
+				t.Errorf("%s: the cell of the first %s holds %q\n%s", id, first.Kind, got, text(c))
+			}
+		}
+	}
+}
+
+func TestLegend_hasEverySign(t *testing.T) {
+	for _, m := range slices.Concat(Legend(banded), Legend(ascii)) {
+		if m.Sign == "" || strings.Contains(m.Text.En+m.Text.Zh, "WHO") {
+			t.Errorf("%q means %q", m.Sign, m.Text)
+		}
+	}
+}
+
+func BenchmarkDraw(b *testing.B) {
+	for _, c := range [][2]string{{"redis/05", "watchdog"}, {"zookeeper/02", "herd-1000"}} {
+		run, _ := open(b, c[0], c[1], "")
+		f := New(run, Options{Theme: banded, Width: 200, Density: Thick, Spare: 20})
+		for name, step := range map[string]int{"story": f.scale.StoryEnd, "end": f.scale.Last} {
+			b.Run(c[1]+"/"+name, func(b *testing.B) {
+				for b.Loop() {
+					draw(f, Cursor{Step: step})
+				}
+			})
 		}
 	}
 }
@@ -165,7 +243,7 @@ func TestDraw_staysInside(t *testing.T) {
 				if lines[f.Height()] != "" || slices.ContainsFunc(lines, func(l string) bool { return cells.Width(l) > o.Width }) {
 					t.Fatalf("%+v, step %d: it leaves its area\n%s", o, step, text(c))
 				}
-				if got := f.StepAt(now-1, step); f.columns[got] != f.columns[step] {
+				if got := f.StepAt(now, step); f.columns[got] != f.columns[step] {
 					t.Errorf("%+v: a click on the present of step %d leads to %d", o, step, got)
 				}
 				scrolled = scrolled || f.firstColumn(step) > 0

@@ -13,7 +13,7 @@ import (
 // visibleIncidents returns the incidents in view, by kind and then in order of time. Of those
 // that would stand side by side in a row, such as the refusals of a client that polls, it keeps
 // a few.
-func (p *painter) visibleIncidents() (visible []scene.Incident) {
+func (p *placer) visibleIncidents() (visible []scene.Incident) {
 	all := p.run.Incidents
 	from := sort.Search(len(all), func(i int) bool { return p.x(all[i].Step) >= p.left })
 	type kindInLane struct {
@@ -23,12 +23,13 @@ func (p *painter) visibleIncidents() (visible []scene.Incident) {
 	next := map[kindInLane]int{} // the least x of another
 	for _, in := range all[from:] {
 		key, x := kindInLane{in.Kind, in.Lane}, p.x(in.Step)
-		if in.Step > p.step || x >= p.now {
+		if !p.inView(in.Step) {
 			break
 		}
 		if x < next[key] || p.run.Lanes[in.Lane].Role == scene.RoleCrowd && in.Kind > scene.IncidentFault {
 			continue
 		}
+		in.Lane = p.laneAt(in.Lane, in.Step)
 		next[key], visible = x+max(apart[in.Kind], 1), append(visible, in)
 	}
 	slices.SortStableFunc(visible, func(a, b scene.Incident) int { return int(a.Kind) - int(b.Kind) })
@@ -36,125 +37,78 @@ func (p *painter) visibleIncidents() (visible []scene.Incident) {
 }
 
 // apart holds the least distances between two signs of a kind, in columns.
-var apart = map[scene.IncidentKind]int{scene.IncidentRefusal: 12, scene.IncidentRenewal: 2, scene.IncidentLoss: 2}
+var apart = map[scene.IncidentKind]int{scene.IncidentRefusal: 5, scene.IncidentRenewal: 4, scene.IncidentRequest: 2}
 
-// drawIncidents draws the signs and arrows, the most important last.
-func (p *painter) drawIncidents(incidents []scene.Incident) {
+// placeIncidents places the signs and arrows, the most important last.
+func (p *placer) placeIncidents(incidents []scene.Incident) {
 	for _, in := range slices.Backward(incidents) {
+		p.since = in.Step
 		x, y, look := p.x(in.Step), p.rows.y[in.Lane], looks.Tone(in.Tone)
+		place := func(text string, look cells.Look) { p.mark(p.besideLine(x, y), y, text, look, sign) }
 		switch in.Kind {
-		case scene.IncidentDecisive, scene.IncidentWrite:
-			p.drawArrow(x, y, p.rows.y[in.To], look, false)
-			p.put(x, y, p.signs.request, look, sign)
-		case scene.IncidentDelay:
-			p.drawDelay(in)
-		case scene.IncidentBegin:
-			p.putBesideLine(x, y, "[", p.onBar(x, y, looks.Title))
-		case scene.IncidentEnd:
-			p.putBesideLine(x, y, "]", p.onBar(x, y, looks.Title))
-		case scene.IncidentCrash:
-			p.putBesideLine(x, y, p.signs.crash, looks.Bad)
-		case scene.IncidentFault:
-			p.putBesideLine(x, y, p.signs.fault, look|cells.Bold)
-		case scene.IncidentPause:
-			p.drawPause(in)
-		case scene.IncidentPromotion:
-			p.putBesideLine(x, y, p.signs.promotion, look)
-		case scene.IncidentRefusal:
-			p.putBesideLine(x, y, p.signs.refusal, look)
+		case scene.IncidentDecisive, scene.IncidentWrite, scene.IncidentRequest:
+			p.placeRequest(in)
 		case scene.IncidentRenewal:
-			p.putBesideLine(x, y, p.signs.renewal, p.onBar(x, y, look))
-		case scene.IncidentLoss:
-			p.putBesideLine(x, y, p.signs.loss, look)
+			if len(p.gauges) > 0 || len(in.Labels) > 0 {
+				p.placeRequest(in)
+			}
+			place(p.signs.request, p.onBar(p.besideLine(x, y), y, look))
+		case scene.IncidentBlocked:
+			p.placeBlocked(in)
+		case scene.IncidentBegin:
+			place("[", p.onBar(x, y, looks.Title))
+		case scene.IncidentEnd:
+			place("]", p.onBar(x, y, looks.Title))
+		case scene.IncidentCrash:
+			place(p.signs.crash, looks.Bad)
+		case scene.IncidentFault:
+			place(p.signs.fault, look|cells.Bold)
+		case scene.IncidentPause:
+			p.placePause(in)
+		case scene.IncidentPromotion:
+			place(p.signs.promotion, look)
+		case scene.IncidentRefusal:
+			if p.use(x, y) == upright || p.use(x, y) == sign {
+				x++
+			}
+			p.mark(x, y, p.signs.refusal, look, sign)
 		case scene.IncidentWake:
-			p.putBesideLine(x, y, p.signs.fault, look|cells.Reverse|cells.Bold)
-		case scene.IncidentElection:
-			p.putBesideLine(x, y, p.signs.request, look)
+			place(p.signs.fault, look|cells.Reverse|cells.Bold)
 		}
 	}
 }
 
-// putBesideLine draws a sign. If the line turns or passes there, the sign moves to the column
-// before.
-func (p *painter) putBesideLine(x, y int, text string, look cells.Look) {
-	if p.use(x, y) == upright && p.use(x-1, y) <= bar {
-		x--
-	}
-	p.put(x, y, text, look, sign)
+// comesByPath reports whether a request has been slow, so that a path shows it.
+func (p *placer) comesByPath(in scene.Incident) bool {
+	return slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool { return path.Arrives == in.Step && path.To == in.To })
 }
 
-// drawArrow draws an arrow between two rows. It passes behind lines, bars and signs.
-func (p *painter) drawArrow(x, from, to int, look cells.Look, open bool) {
-	shaft, down, up := p.signs.shaft, p.signs.down, p.signs.up
-	if open {
-		shaft, down, up = p.signs.openShaft, p.signs.openDown, p.signs.openUp
-	}
-	by, head := 1, down
-	if to < from {
-		by, head = -1, up
-	}
-	if lane := slices.Index(p.rows.y, to-by); lane >= 0 && p.run.Lanes[lane].Role == trace.RoleResource {
-		to += by // a head on the neighbouring resource would point at the wrong one
-	}
-	for y := from + by; (to-y)*by > 0; y += by {
-		text := shaft
-		if y+by == to {
-			text = head
-		}
-		if old, _ := p.area.At(x, y); p.use(x, y) == blank || p.use(x, y) == sign && (old == p.signs.shaft || old == head) {
-			p.put(x, y, text, look, sign)
-		}
-	}
-}
-
-// drawDelay draws a delayed message as one that is on its way.
-func (p *painter) drawDelay(in scene.Incident) {
-	x, y, look := p.x(in.Step), p.rows.y[in.Lane], looks.Tone(in.Tone)|cells.Bold
-	p.drawArrow(x, y, p.rows.y[in.To], look, true)
-	p.putBesideLine(x, y, p.signs.request, p.onBar(x, y, look))
-}
-
-// drawCurrentRequest draws the request that leaves or is executed in this step.
-func (p *painter) drawCurrentRequest() {
-	s, x := p.run.Steps[p.step], p.now-1
-	if s.Lane == scene.None || s.Peer == scene.None || s.Request == nil {
+// placeRequest places a dot at the sender and an arrow to the receiver.
+func (p *placer) placeRequest(in scene.Incident) {
+	if in.To == scene.None || p.rows.y[in.To] == hidden || p.comesByPath(in) {
 		return
 	}
-	from, to := p.rows.y[s.Lane], p.rows.y[s.Peer]
-	switch s.Kind {
-	case trace.KindExec:
-		from, to = to, from
-	case trace.KindSend, trace.KindPush, trace.KindResend:
-	default:
-		return
-	}
-	if p.use(x, from) <= bar {
-		p.drawArrow(x, from, to, looks.Plain, s.Kind != trace.KindExec)
-		p.put(x, from, p.signs.request, looks.Title, sign)
-	}
+	y, look := p.rows.y[in.Lane], looks.Tone(in.Tone)
+	x := p.besideLine(p.x(in.Step), y)
+	p.placeArrow(x, y, in.To, look)
+	p.mark(x, y, p.signs.request, p.onBar(x, y, look), sign)
 }
 
-// drawWaits draws an arrow from each blocked client to its blocker, near the present.
-func (p *painter) drawWaits() {
-	var blockers []int
-	for _, w := range p.run.Waits.At(p.step) {
-		if w.For == scene.None || w.For == w.Lane {
-			continue
-		}
-		if !slices.Contains(blockers, w.For) {
-			blockers = append(blockers, w.For)
-		}
-		look := looks.Belief
-		if w.Circle {
-			look = looks.Bad
-		}
-		p.drawArrow(p.now-1-2*slices.Index(blockers, w.For), p.rows.y[w.Lane], p.rows.y[w.For], look, false)
+// placeBlocked places an arrow from a client that waits for a row to the row's holder.
+func (p *placer) placeBlocked(in scene.Incident) {
+	if in.To == scene.None || in.To == in.Lane {
+		return
 	}
+	x, y := p.x(in.Step), p.rows.y[in.Lane]
+	for head := p.headRow(y, in.To); x+2 < p.edge && p.use(x, head) > bar; {
+		x += 2
+	}
+	p.placeArrow(x, y, in.To, looks.Tone(in.Tone))
 }
 
 // lasts returns the column after the last one in which a lane is in the state that an
 // incident began.
-func (p *painter) lasts(in scene.Incident) int {
+func (p *placer) lasts(in scene.Incident) int {
 	lane, x := &p.run.Lanes[in.Lane], p.x(in.Step)+1
 	for ; x < p.now; x++ {
 		switch step := p.steps[x]; {
@@ -167,23 +121,24 @@ func (p *painter) lasts(in scene.Incident) int {
 	return x
 }
 
-// drawPause draws a bracket above the lane, or a sign in it if there is no row for that.
-func (p *painter) drawPause(in scene.Incident) {
-	from, to, y := p.x(in.Step), p.lasts(in), p.rows.label[in.Lane]
-	if y < 0 {
-		p.putBesideLine(from, p.rows.y[in.Lane], p.signs.fault, looks.Yours|cells.Bold)
+// placePause places a bracket above the lane, or a sign in it if there is no row for that.
+func (p *placer) placePause(in scene.Incident) {
+	from, to, y := p.x(in.Step), p.lasts(in), p.rows.above(in.Lane)
+	if y == hidden {
+		y = p.rows.y[in.Lane]
+		p.mark(p.besideLine(from, y), y, p.signs.fault, looks.Yours|cells.Bold, sign)
 		return
 	}
 	for x := from; x <= to; x++ {
 		text, u := p.signs.thin, blank
 		switch x {
 		case from:
-			text, u = p.signs.pauseFrom, sign
+			text, u = p.signs.curve[armRight|armDown], sign
 		case to:
-			text = p.signs.pauseTo
+			text, u = p.signs.curve[armLeft|armDown], sign
 		}
 		if p.use(x, y) == blank {
-			p.put(x, y, text, looks.Yours, u)
+			p.trail(x, y, text, looks.Yours, u)
 		}
 	}
 }

@@ -1,25 +1,22 @@
 package figure
 
 import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// drawLabels labels the incidents in order of importance, and then the lines. A label is whole
-// or absent.
-func (p *painter) drawLabels(incidents []scene.Incident) {
-	major, minor := layout.Incidents(p.run, incidents, p.step)
-	for _, in := range major {
-		p.drawLabel(in)
-	}
-	p.nameLines()
-	for _, in := range minor {
-		p.drawLabel(in)
-	}
+// note is a label that looks for a place. It is shown whole or not at all.
+type note struct {
+	since int
+	forms []i18n.Text // longest first
+	look  cells.Look
+	spots []spot // best first
 }
 
 // spot is a row, and the columns in which a label of a given width may start, best first.
@@ -28,86 +25,216 @@ type spot struct {
 	starts func(width int) []int
 }
 
-func (p *painter) drawLabel(in scene.Incident) {
-	forms, look := slicex.Map(in.Labels, p.text), looks.Tone(in.Tone)
-	if in.Kind == scene.IncidentDecisive {
-		look |= cells.Bold
+// span returns the numbers from one to another.
+func span(from, to int) (all []int) {
+	for x := from; x <= to; x++ {
+		all = append(all, x)
 	}
-	for _, form := range forms {
-		if in.Kind == scene.IncidentGrant && p.putOnBar(stretch{in.Lane, p.x(in.Step), p.lasts(in)}, []string{form}, looks.Title) {
-			return
+	return all
+}
+
+// along returns the spot that begins between two columns.
+func along(y, from, to int) spot {
+	const furthest = 80 // columns
+	return spot{y, func(int) []int { return span(from, min(to, from+furthest)) }}
+}
+
+// beside returns the spot right or left of a cell.
+func beside(x, y int) spot {
+	return spot{y, func(width int) []int { return []int{x + 2, x + 3, x - width - 1, x + 4, x - width - 2} }}
+}
+
+// over returns the spot that is centred on a column as far as possible.
+func over(x, y int) spot {
+	return spot{y, func(width int) []int {
+		starts := span(x-width-1, x+2)
+		off := func(start int) int { return max(start+(width-1)/2-x, x-start-(width-1)/2) }
+		slices.SortStableFunc(starts, func(a, b int) int { return off(a) - off(b) })
+		return starts
+	}}
+}
+
+// spotsAround returns the spots for a label of a lane's sign: above a client's row, and in a server's.
+func (p *placer) spotsAround(lane, x int) []spot {
+	above, within := over(x, p.rows.above(lane)), beside(x, p.rows.y[lane])
+	if p.run.Lanes[lane].Role != trace.RoleClient {
+		return []spot{within, above, over(x, p.rows.under(lane))}
+	}
+	if p.rows.gaps[lane] > 1 {
+		return []spot{above, within, over(x, above.y-1)}
+	}
+	return []spot{above, within}
+}
+
+// spotsAlong returns the spots beside an arrow, in the rows between the lanes.
+func (p *placer) spotsAlong(x, from, to int) (spots []spot) {
+	for y := min(from, to); y <= max(from, to); y++ {
+		if !slices.Contains(p.rows.y, y) {
+			spots = append(spots, beside(x, y))
 		}
-		if in.Kind == scene.IncidentExpiry && p.pointAt(p.x(in.Step), p.rows.y[in.Lane], form, look) {
-			return
-		}
-		for _, s := range p.spots(in) {
-			for _, x := range s.starts(cells.Width(form)) {
-				if p.fits(x, s.y, cells.Width(form)) {
-					p.putLabel(x, s.y, form, look)
-					return
+	}
+	return spots
+}
+
+// placeLabels places the labels in order of importance.
+func (p *placer) placeLabels(incidents []scene.Incident, causes, watches []note) {
+	minor := slices.IndexFunc(incidents, func(in scene.Incident) bool { return in.Kind > scene.IncidentOverdue })
+	if minor < 0 {
+		minor = len(incidents)
+	}
+	p.placeNotes(causes)
+	for _, in := range incidents[:minor] {
+		p.labelIncident(in)
+	}
+	p.placeNotes(slices.Concat(p.crowdLabels(), p.leaseLabels(), p.statementLabels(), watches))
+	for _, in := range incidents[minor:] {
+		p.labelIncident(in)
+	}
+	p.nameLines()
+}
+
+// statementLabels returns the names of a transaction's statements, which go under its bar, and
+// those of its locking, which go above.
+func (p *placer) statementLabels() (notes []note) {
+	for i, lane := range p.run.Lanes {
+		for _, tag := range lane.Tags {
+			x := p.x(tag.Step)
+			above, under := []spot{over(x, p.rows.above(i))}, []spot{over(x, p.rows.under(i))}
+			if p.rows.gaps[i] > 2 || i == 0 {
+				above = append(above, over(x, p.rows.above(i)-1))
+			}
+			if p.rows.gaps[p.rows.next(i)] > 2 {
+				under = append(under, over(x, p.rows.under(i)+1))
+			}
+			switch forms := []i18n.Text{tag.Text}; {
+			case !p.inView(tag.Step):
+			case tag.Kind == scene.TagStatement:
+				notes = append(notes, note{tag.Step, forms, looks.Plain, append(under, above...)})
+				if y := p.rows.y[i]; p.use(x, y) <= bar {
+					p.since = tag.Step
+					p.mark(x, y, p.signs.request, p.onBar(x, y, looks.Plain), sign)
 				}
+			case tag.Kind == scene.TagLock:
+				notes = append(notes, note{tag.Step, forms, looks.Store, append(above, under...)})
+			}
+		}
+	}
+	return notes
+}
+
+func (p *placer) labelIncident(in scene.Incident) {
+	n := note{in.Step, in.Labels, looks.Tone(in.Tone), nil}
+	x, y := p.x(in.Step), p.rows.y[in.Lane]
+	switch n.spots = p.spotsAround(in.Lane, x); in.Kind {
+	case scene.IncidentDecisive, scene.IncidentWrite, scene.IncidentRequest:
+		if in.Kind == scene.IncidentDecisive {
+			n.look |= cells.Bold
+		}
+		if in.To != scene.None && p.rows.y[in.To] != hidden {
+			arrow := p.spotsAlong(x, y, p.rows.y[in.To])
+			if slices.Reverse(arrow); p.comesByPath(in) {
+				n.spots = nil
+			}
+			n.spots = append(n.spots, arrow...)
+		}
+	case scene.IncidentBlocked:
+		spots := []spot{along(y, x+2, x+4)}
+		if in.To != scene.None {
+			for _, s := range p.spotsAlong(x, y, p.rows.y[in.To]) {
+				spots = append(spots, along(s.y, x+2, x+6))
+			}
+		}
+		n.spots = append(spots, n.spots...)
+	case scene.IncidentPause:
+		n.spots = append([]spot{along(p.rows.above(in.Lane), x+3, p.lasts(in)-8)}, n.spots...)
+		defer p.closeBracket(in)
+	case scene.IncidentMistake, scene.IncidentOverdue:
+		n.spots = p.spotsOver(in)
+	case scene.IncidentGrant:
+		n.spots = p.spotsOver(in)
+		if p.since = in.Step; p.rows.gaps[in.Lane] == 0 && p.putOnBar(stretch{in.Lane, x, p.lasts(in)}, slicex.Map(in.Labels, p.text), looks.Title, true) {
+			return
+		}
+	case scene.IncidentWake:
+		n.spots = []spot{beside(x, y)}
+		if p.since = in.Step; p.use(x+2, y) == bar {
+			p.putOnBar(stretch{in.Lane, x, p.now}, slicex.Map(in.Labels, p.text), n.look, true)
+			return
+		}
+	case scene.IncidentExpiry: // right of it, the label would seem to be about the next owner
+		before := func(y int) spot { return spot{y, func(width int) []int { return []int{x - width + 1, x - width - 1} }} }
+		n.spots = []spot{before(p.rows.under(in.Lane)), before(y), before(p.rows.above(in.Lane)), along(y, x+1, x+3)}
+	case scene.IncidentRefusal:
+		n.spots = []spot{along(y, x+2, x+3), over(x, p.rows.above(in.Lane)), beside(x, y)}
+	}
+	p.placeNotes([]note{n})
+}
+
+// closeBracket keeps further labels off a pause's bracket, if they have another row.
+func (p *placer) closeBracket(in scene.Incident) {
+	y := p.rows.above(in.Lane)
+	for x, to := p.x(in.Step), p.lasts(in); x < to && p.rows.gaps[in.Lane] > 1; x++ {
+		p.uses[y*p.edge+x] = max(p.use(x, y), filled)
+	}
+}
+
+// spotsOver returns the spots above the stretch that an incident begins. A label starts before it
+// only at the edge of the view.
+func (p *placer) spotsOver(in scene.Incident) (spots []spot) {
+	from, to := p.x(in.Step), p.lasts(in)
+	starts := func(width int) []int {
+		if to == p.edge && from+width >= to {
+			return []int{to - width, to - width - 1, to - width - 2}
+		}
+		return span(from, max(to-width/2, from+2))
+	}
+	for up := range min(p.rows.gaps[in.Lane], 2) {
+		spots = append(spots, spot{p.rows.above(in.Lane) - up, starts})
+	}
+	if p.rows.gaps[p.rows.next(in.Lane)] > 1 {
+		spots = append(spots, spot{p.rows.under(in.Lane), starts})
+	}
+	return spots
+}
+
+func (p *placer) placeNotes(notes []note) {
+	for _, n := range notes {
+		p.since = n.since
+		for _, form := range n.forms {
+			if p.placeLabel(p.text(form), n.look, n.spots) {
+				break
 			}
 		}
 	}
 }
 
-// pointAt writes a label with an arrow left of a column, and reports whether it had room.
-func (p *painter) pointAt(x, y int, text string, look cells.Look) bool {
-	text += " " + p.signs.right
+// placeLabel writes a label at the first spot with room, and reports whether there was one. It
+// clears the dots or the thin line next to it.
+func (p *placer) placeLabel(text string, look cells.Look, spots []spot) bool {
 	width := cells.Width(text)
-	if !p.fits(x-width, y, width) {
-		return false
+	for _, s := range spots {
+		for _, x := range s.starts(width) {
+			if !p.fits(x, s.y, width) {
+				continue
+			}
+			for _, beside := range []int{x - 1, x + width} {
+				if p.use(beside, s.y) == blank {
+					p.mark(beside, s.y, " ", looks.Plain, blank)
+				}
+			}
+			p.mark(x, s.y, text, look, label)
+			return true
+		}
 	}
-	p.putLabel(x-width, y, text, look)
-	return true
+	return false
 }
 
-// spots returns the positions for an incident's label: above a client's row, and in a server's.
-func (p *painter) spots(in scene.Incident) []spot {
-	x := p.x(in.Step)
-	above := spot{p.rows.label[in.Lane], func(width int) (starts []int) {
-		if in.Kind == scene.IncidentPause {
-			starts = []int{x + 3, x + 2}
-		}
-		starts = append(starts, x-(width-1)/2)
-		if in.Kind == scene.IncidentOverdue || in.Kind == scene.IncidentGrant || in.Kind == scene.IncidentRenewal {
-			starts = []int{x, x + 1, x + 2}
-		}
-		for by := range width {
-			starts = append(starts, x-by)
-		}
-		return append(starts, x+1, x+2, x-width, x-width-1)
-	}}
-	within := spot{p.rows.y[in.Lane], func(width int) []int {
-		return []int{x + 2, x - width - 1, x + 3, x + 4}
-	}}
-	switch {
-	case in.Kind == scene.IncidentExpiry: // right of it, the label would seem to be about the next owner
-		return nil
-	case in.Kind == scene.IncidentRefusal:
-		return []spot{within}
-	case p.run.Lanes[in.Lane].Role != trace.RoleClient:
-		return []spot{within, above}
-	}
-	return []spot{above, within}
-}
-
-// fits reports whether a label has room, two cells away from other labels and one from signs.
+// fits reports whether a label has room, two cells away from other labels.
 func (p *painter) fits(x, y, width int) bool {
 	for at := x - 2; at < x+width+2; at++ {
 		if u := p.use(at, y); u == label || u != blank && at >= x && at < x+width {
 			return false
 		}
 	}
-	return (x == p.left || p.use(x-1, y) < upright) && (x+width == p.now || p.use(x+width, y) != sign)
-}
-
-// putLabel writes a label, and clears the dots or the thin line next to it.
-func (p *painter) putLabel(x, y int, text string, look cells.Look) {
-	for _, beside := range []int{x - 1, x + cells.Width(text)} {
-		if p.use(beside, y) == blank {
-			p.put(beside, y, " ", looks.Plain, blank)
-		}
-	}
-	p.put(x, y, text, look, label)
+	return x == p.left || p.use(x-1, y) < upright
 }

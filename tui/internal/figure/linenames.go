@@ -14,7 +14,7 @@ import (
 type stretch struct{ lane, from, to int }
 
 // stretches returns the level parts of a line, those in clients' rows first.
-func (p *painter) stretches(line scene.Track[position]) (all []stretch) {
+func (p *placer) stretches(line scene.Track[position]) (all []stretch) {
 	for x := p.left; x < p.now; x++ {
 		switch lane := line.At(p.steps[x]).lane; {
 		case lane == scene.None:
@@ -35,7 +35,8 @@ func (p *painter) stretches(line scene.Track[position]) (all []stretch) {
 }
 
 // nameLines names a run's only lock once. Of several locks, each is named wherever a client has it.
-func (p *painter) nameLines() {
+func (p *placer) nameLines() {
+	p.since = 0
 	var named []int
 	for i, line := range p.run.Lines {
 		if !line.Name.IsZero() && !line.Own {
@@ -49,7 +50,7 @@ func (p *painter) nameLines() {
 		stretches := p.stretches(p.lines[i])
 		for _, s := range stretches {
 			if s.lane == p.run.Home && (several || stretches[0].lane != s.lane && p.run.Lanes[s.lane].Role == trace.RoleStore) ||
-				p.putOnBar(s, p.lineNames(p.run.Lines[i]), looks.Store) && !several {
+				p.putOnBar(s, p.lineNames(p.run.Lines[i]), looks.Store, several) && !several {
 				break
 			}
 		}
@@ -57,7 +58,7 @@ func (p *painter) nameLines() {
 }
 
 // lineNames returns the forms of a line's name. Several locks all go by their brief names.
-func (p *painter) lineNames(line scene.Line) []string {
+func (p *placer) lineNames(line scene.Line) []string {
 	switch {
 	case line.Brief.IsZero():
 		return []string{p.text(line.Name)}
@@ -68,15 +69,16 @@ func (p *painter) lineNames(line scene.Line) []string {
 }
 
 // putOnBar writes the first form that fits on a level stretch of a bar or a line, and reports
-// whether one did. A piece of the bar stays on each side.
-func (p *painter) putOnBar(s stretch, forms []string, look cells.Look) bool {
+// whether one did. A piece of the bar stays on each side. Unless onBlocks is set, it avoids a bar that
+// hides the line.
+func (p *placer) putOnBar(s stretch, forms []string, look cells.Look, onBlocks bool) bool {
 	y := p.rows.y[s.lane]
 	for _, form := range forms {
 		width := cells.Width(form) + 2
 		for _, lead := range []int{2, 0} { // away from a sign, which the label would seem to explain
 			for x := s.from + 1 + lead; x+width < s.to; x++ {
-				if p.evenBar(x-1-lead, x+width+1, y) {
-					p.put(x, y, " "+form+" ", p.onBar(x, y, look), label)
+				if text, _ := p.area.At(x, y); (onBlocks || text != p.signs.holds) && p.evenBar(x-1-lead, x+width+1, y) {
+					p.trail(x, y, " "+form+" ", p.onBar(x, y, look), label)
 					return true
 				}
 			}
@@ -96,7 +98,7 @@ func (p *painter) onBar(x, y int, look cells.Look) cells.Look {
 
 // evenBar reports whether the cells from one column up to another hold the same piece of a bar.
 // It must not be one that shows something wrong.
-func (p *painter) evenBar(from, to, y int) bool {
+func (p *placer) evenBar(from, to, y int) bool {
 	text, look := p.area.At(from+1, y)
 	for x := from; x < to; x++ {
 		t, l := p.area.At(x, y)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -13,15 +14,27 @@ type position struct {
 	unknown bool // no server can answer, so it stays where it was
 }
 
-func positions(line scene.Line) (track scene.Track[position]) {
+// positions follows a line. With a primary, a free lock lies in that server's row.
+func (f *Figure) positions(line scene.Line) (track scene.Track[position]) {
 	last := position{lane: scene.None}
-	for _, c := range line.Lane {
-		if last.unknown = c.Value == scene.None && !line.Own; !last.unknown {
-			last.lane = c.Value
+	for step := range f.run.Steps {
+		lane := f.laneAt(line.Lane.At(step), step)
+		if last.unknown = lane == scene.None; !last.unknown {
+			last.lane = lane
 		}
-		track.Set(c.Step, last)
+		if track.At(step) != last || step == 0 {
+			track = append(track, timeline.Change[position]{Step: step, Value: last})
+		}
 	}
 	return track
+}
+
+// laneAt returns the lane whose row stands for a lane at a step.
+func (f *Figure) laneAt(lane, step int) int {
+	if lane == f.run.Home && len(f.run.Primary) > 0 {
+		return f.run.Primary.At(step)
+	}
+	return lane
 }
 
 // piece is what the lines leave in one cell.

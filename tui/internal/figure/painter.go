@@ -1,6 +1,9 @@
 package figure
 
 import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -12,6 +15,7 @@ type use uint8
 
 const (
 	blank   use = iota // nothing, or a sign that may give way, such as a dot
+	filled             // a gauge, or the level part of a path; arrows cross it
 	bar                // a belief, or a level piece of a line
 	upright            // a corner or an upright piece of a line
 	sign               // a sign or an arrow
@@ -24,16 +28,21 @@ type painter struct {
 	area   cells.Area
 	step   int
 	first  int   // the first column of the history that is in view
-	now    int   // the x of the now line
-	steps  []int // by x: the last step up to that column, for the columns of the history
-	uses   []use // by y*now + x
+	now    int   // the x after the last column of the present
+	edge   int   // the x after the last column of the view
+	steps  []int // by x: the last step up to that column, for the columns before now
+	uses   []use // by y*edge + x
 	banded bool
 }
 
 func (f *Figure) newPainter(a cells.Area, step, first int) *painter {
-	p := &painter{Figure: f, area: a, step: step, first: first, banded: f.options.Theme.Banded()}
-	p.now = min(p.x(step)+1, max(a.Width(), f.left+1))
-	p.steps, p.uses = make([]int, p.now), make([]use, p.now*f.rows.height)
+	p := &painter{Figure: f, area: a, step: step, first: first, edge: f.left + f.width, banded: f.options.Theme.Banded()}
+	tail := min(column(f.axis.Next(step))-f.columns[step]-1, layout.Tail)
+	p.now = max(p.left, min(p.x(step)+1+max(tail, 0), p.edge))
+	if step == 0 {
+		p.now = p.left + 1
+	}
+	p.steps, p.uses = make([]int, p.now), make([]use, p.edge*f.rows.height)
 	for x := f.left - 1; x < p.now; x++ {
 		p.steps[x] = min(f.lastStepIn(x-f.left+first), step)
 	}
@@ -48,23 +57,23 @@ func (p *painter) x(step int) int { return p.left + p.columns[step] - p.first }
 
 // use returns what a cell holds. Outside the history, all is taken.
 func (p *painter) use(x, y int) use {
-	if x < p.left || x >= p.now || y < p.rows.top || y >= p.rows.height {
+	if x < p.left || x >= p.edge || y < p.rows.first || y >= p.rows.height {
 		return sign
 	}
-	return p.uses[y*p.now+x]
+	return p.uses[y*p.edge+x]
 }
 
 // put writes a text into the history, on the backgrounds that are there.
 func (p *painter) put(x, y int, text string, look cells.Look, u use) {
-	if x < p.left || x >= p.now || y < 0 || y >= p.rows.height {
+	if x < p.left || x >= p.edge || y < p.rows.first || y >= p.rows.height {
 		return
 	}
 	_, old := p.area.At(x, y)
 	if look.Band() == 0 {
 		look |= old.Band()
 	}
-	for end := min(p.area.Put(x, y, text, look), p.now); x < end; x++ {
-		p.uses[y*p.now+x] = u
+	for end := min(p.area.Sub(0, 0, p.edge, p.rows.height).Put(x, y, text, look), p.edge); x < end; x++ {
+		p.uses[y*p.edge+x] = u
 	}
 }
 
@@ -72,6 +81,9 @@ func (p *painter) put(x, y int, text string, look cells.Look, u use) {
 func (p *painter) drawNames() {
 	for i, lane := range p.run.Lanes {
 		y, look := p.rows.y[i], looks.Title
+		if y == hidden {
+			continue
+		}
 		switch lane.Role {
 		case scene.RoleCrowd:
 			y += p.rows.crowd / 2
@@ -86,6 +98,9 @@ func (p *painter) drawNames() {
 			p.area.Sub(edge, y, p.options.Width-2*edge, 1).Restyle(func(l cells.Look) cells.Look { return l | look.Band() })
 		}
 		p.area.Put(p.margin(), y, p.names[i], look)
+		if len(lane.TopToken) > 0 {
+			p.area.Put(p.margin(), y+1, p.text(scene.TopTokenName), looks.Dim)
+		}
 		if p.first > 0 {
 			p.area.Put(p.left-1, y, p.signs.more, looks.Dim|look.Band())
 		}
@@ -99,25 +114,21 @@ func (p *painter) serverBand() cells.Look {
 	return 0
 }
 
-// drawSigns draws the history without its labels, and returns the incidents in view.
-func (p *painter) drawSigns() []scene.Incident {
+// drawStates draws what lasts, up to the present.
+func (p *painter) drawStates() {
 	p.drawBeliefs()
-	p.drawCrowdHistory()
+	p.drawCrowd()
+	p.drawGauges()
 	p.drawLines()
-	p.drawValues()
-	incidents := p.visibleIncidents()
-	p.drawIncidents(incidents)
-	p.drawWaits()
-	p.drawCurrentRequest()
-	return incidents
+	p.drawValueLines()
 }
 
-// drawFuture draws the steps to come, right of the now line.
-func (p *painter) drawFuture() {
-	ahead := p.area.Sub(0, 0, p.options.Width-margin, p.rows.height)
-	future := p.newPainter(ahead, len(p.run.Steps)-1, p.first)
+// drawFuture draws the steps to come, without their labels.
+func (p *painter) drawFuture(marks []mark) {
+	future := p.newPainter(p.area, p.scale.Last, p.first)
 	future.banded = false
-	future.drawSigns()
-	ahead.Restyle(func(cells.Look) cells.Look { return looks.Dim })
-	p.area.Sub(0, 0, p.now+1, p.rows.height).Clear()
+	future.drawStates()
+	future.drawMarks(slices.DeleteFunc(slices.Clone(marks), func(m mark) bool { return m.use == label }))
+	p.area.Restyle(func(cells.Look) cells.Look { return looks.Dim })
+	p.area.Sub(0, 0, p.now, p.rows.height).Clear()
 }

@@ -1,46 +1,23 @@
 package figure
 
 import (
-	"slices"
+	"cmp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// drawPresent draws the now line and, if asked to, the words right of it.
-func (p *painter) drawPresent(words bool) {
-	x := p.now + 2
-	room := p.options.Width - 1 - x
+// drawPlans draws what each client is going to do.
+func (p *painter) drawPlans() {
 	for i, lane := range p.run.Lanes {
-		switch y := p.rows.y[i]; {
-		case !words:
-		case p.step == 0 && !lane.Plan.IsZero():
-			p.area.Put(x, y, p.plan(lane.Plan, room), looks.Dim)
-		case lane.Role == scene.RoleCrowd:
-			p.drawCrowdPresent(p.area.Sub(x, y, room, p.rows.crowd))
-		default:
-			p.drawWords(x, y, room, lane.Words.At(p.step))
+		if !lane.Plan.IsZero() {
+			p.put(p.now+1, p.rows.y[i], p.plan(lane.Plan, p.edge-p.now-1), looks.Dim, label)
 		}
 	}
-	for y := 1; y < p.rows.height; y++ {
-		if text, look := p.area.At(p.now, y); text == " " {
-			p.area.Put(p.now, y, p.signs.now, looks.Dim|look.Band())
-		}
-	}
-}
-
-// choose returns the first form that fits, or nothing.
-func (p *painter) choose(room int, forms ...i18n.Text) string {
-	for _, form := range forms {
-		if text := p.text(form); cells.Width(text) <= room {
-			return text
-		}
-	}
-	return ""
 }
 
 // plan returns as many whole actions of a plan as fit.
@@ -56,76 +33,32 @@ func (p *painter) plan(plan i18n.Text, room int) string {
 	}
 }
 
-// drawWords draws a lane's present. A belief goes on behind its words.
-func (p *painter) drawWords(x, y, room int, w scene.Words) {
-	forms, look := w.At(p.run.Steps[p.step].At), looks.Tone(w.Tone)
-	if !w.Believes {
-		_, behind := p.area.At(x, y)
-		p.area.Put(x, y, p.choose(room, forms...), look|behind.Band())
+// drawCurrentRequest draws the request that leaves or is executed in this step, unless it has a
+// mark. It gets its head when it has arrived.
+func (p *painter) drawCurrentRequest() {
+	s, x := p.run.Steps[p.step], p.x(p.step)
+	from, to := s.Lane, s.Peer
+	if s.Kind == trace.KindExec {
+		from, to = to, from
+	} else if s.Flight == 0 {
 		return
 	}
-	band, prefix := looks.BeliefBand, ""
-	if w.Tone == scene.ToneWrong {
-		band, prefix = looks.WrongBand, p.options.Theme.Text("≠ ")
-	}
-	if !p.banded {
-		p.area.Put(x-1, y, " "+prefix+p.choose(room-cells.Width(prefix), forms...)+" ", look|cells.Reverse|cells.Bold)
+	if from == scene.None || to == scene.None || s.Request == nil || p.run.InCrowd(s) || min(p.rows.y[from], p.rows.y[to]) == hidden {
 		return
 	}
-	text := p.choose(room, forms...)
-	for at := p.now; at <= x+cells.Width(text); at++ {
-		p.drawBand(at, y, band)
+	y, now := p.rows.y[from], &placer{painter: p}
+	if p.use(x, y) > bar || p.use(x-1, y) == sign || p.use(x, p.headRow(y, to)) == sign {
+		return
 	}
-	p.area.Put(x, y, text, looks.Title|band)
-}
-
-// drawTimes labels the present exactly, and then the start, the failures and the stops as far
-// as they have room.
-func (p *painter) drawTimes() {
-	present := i18n.Duration(scene.Duration(p.run.Steps[p.step].At))
-	limit := max(p.now-cells.Width(present)/2, 0)
-	p.area.Put(limit, 0, present, looks.Title)
-	if x := limit + cells.Width(present) + 2; p.step == 0 {
-		p.area.Put(x, 0, p.choose(p.options.Width-margin-x, i18n.New("time runs to the right, not to scale", "时间向右，不按比例")), looks.Dim)
+	if s.Kind == trace.KindExec {
+		now.placeArrow(x, y, to, looks.Plain)
+	} else {
+		now.placeShaft(x, y, p.headRow(y, to)+cmp.Compare(to, from), p.signs.shaft, looks.Plain)
 	}
-	if p.rows.ruler >= 0 {
-		p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.signs.thin, looks.Ghost)
+	p.put(x, y, p.signs.request, p.onBar(x, y, looks.Title), sign)
+	if len(p.run.Lanes[from].Transaction) > 0 {
+		return // its tags name the statements
 	}
-	taken := make([]bool, limit+2)
-	mark := func(step int) {
-		x, text := p.x(step), "0"
-		if at := p.run.Steps[step].At; at > 0 {
-			text = scene.Rounded(at)
-		}
-		end := x + cells.Width(text)
-		if step > p.step || x < p.left || end+2 > limit || text == present || strings.Contains(p.timesRow(), " "+text+" ") {
-			return
-		}
-		if slices.Contains(taken[x-2:end+2], true) {
-			return
-		}
-		for at := x; at < end; at++ {
-			taken[at] = true
-		}
-		p.area.Put(x, 0, text, looks.Dim)
-		p.area.Put(x, p.rows.ruler, p.signs.tick, looks.Ghost)
-	}
-	for _, step := range layout.Ticks(p.run) {
-		mark(step)
-	}
-	for _, v := range p.run.Violations {
-		if x := p.x(v.Step); v.Step <= p.step && x >= p.left {
-			p.area.Put(x, p.rows.ruler, p.signs.broken, looks.Bad)
-		}
-	}
-}
-
-// timesRow returns the labels of the times so far.
-func (p *painter) timesRow() string {
-	var b strings.Builder
-	for x := range p.now {
-		text, _ := p.area.At(x, 0)
-		b.WriteString(text)
-	}
-	return b.String()
+	name, _, _ := strings.Cut(p.text(s.Request.Text), " ")
+	now.placeLabel(strings.TrimSuffix(name, ".lua"), looks.Plain, now.spotsAround(from, x))
 }

@@ -1,24 +1,30 @@
 package figure
 
 import (
+	"slices"
 	"strings"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 // signs is a set of signs, each one cell wide.
 type signs struct {
-	line                            [16]string // by its arms
-	unknown                         string     // the line while no server can answer
-	holds, wrong, works, waits      string
-	request, shaft, down, up, right string
-	openShaft, openDown, openUp     string
-	renewal, refusal, loss, crash   string
-	pauseFrom, pauseTo              string
-	fault, promotion, broken, tick  string
-	thin, now, more                 string
+	line                           [16]string // by its arms
+	unknown                        string     // the line while no server can answer
+	holds, wrong, works, waits     string
+	request, shaft, down, up       string
+	ghost, ghostShaft              string
+	ghostDown, ghostUp             string
+	bend                           [16]string // of a thin line, by its arms
+	curve                          [16]string
+	watch                          string
+	levels                         []string // of a gauge, from the lowest
+	refusal, loss, crash           string
+	fault, promotion, broken, tick string
+	thin, more                     string
 }
 
 // The arms of a piece of a line.
@@ -32,17 +38,21 @@ const (
 var unicodeSigns = signs{
 	line:    [16]string{" ", "━", "━", "━", "┃", "┛", "┗", "┻", "┃", "┓", "┏", "┳", "┃", "┫", "┣", "╋"},
 	unknown: "╍", holds: "█", wrong: "╱", works: "░", waits: "·",
-	request: "●", shaft: "│", down: "▼", up: "▲", right: "▸", openShaft: "╎", openDown: "▽", openUp: "△",
-	renewal: "◆", refusal: "○", loss: "×", crash: "╳", pauseFrom: "╭", pauseTo: "╮",
-	fault: "!", promotion: "▲", broken: "✗", tick: "┴", thin: "─", now: "┊", more: "…",
+	request: "●", shaft: "│", down: "▼", up: "▲", ghost: "╌", ghostShaft: "╎", ghostDown: "▽", ghostUp: "△",
+	bend:  [16]string{" ", "─", "─", "─", "│", "┘", "└", "┴", "│", "┐", "┌", "┬", "│", "┤", "├", "┼"},
+	curve: [16]string{" ", "─", "─", "─", "│", "╯", "╰", "┴", "│", "╮", "╭", "┬", "│", "┤", "├", "┼"},
+	watch: "◂", levels: strings.Split("▁▂▃▄▅▆▇", ""),
+	refusal: "○", loss: "×", crash: "╳", fault: "!", promotion: "▲", broken: "✗", tick: "┴", thin: "─", more: "…",
 }
+
+var asciiBends = [16]string{" ", "-", "-", "-", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"}
 
 var asciiSigns = signs{
 	line:    [16]string{" ", "=", "=", "=", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"},
 	unknown: "?", holds: "#", wrong: "/", works: "~", waits: ".",
-	request: "o", shaft: "|", down: "v", up: "^", right: ">", openShaft: ":", openDown: "v", openUp: "^",
-	renewal: "*", refusal: "o", loss: "x", crash: "X", pauseFrom: ".", pauseTo: ".",
-	fault: "!", promotion: "^", broken: "x", tick: "+", thin: "-", now: ":", more: "<",
+	request: "o", shaft: "|", down: "v", up: "^", ghost: "-", ghostShaft: ":", ghostDown: "v", ghostUp: "^",
+	bend: asciiBends, curve: asciiBends, watch: "<", levels: strings.Split("_-=#", ""),
+	refusal: "o", loss: "x", crash: "X", fault: "!", promotion: "^", broken: "x", tick: "+", thin: "-", more: "<",
 }
 
 func signsOf(t *looks.Theme) *signs {
@@ -55,36 +65,38 @@ func signsOf(t *looks.Theme) *signs {
 // FirstSigns is the number of signs at the start of the [Legend] that a newcomer needs.
 const FirstSigns = 5
 
-// Legend explains the signs of a figure.
+// Legend explains the signs of a figure, in the order of [layout.Meanings].
 func Legend(t *looks.Theme) []looks.Meaning {
 	s := signsOf(t)
 	bar := func(sign string) string { return strings.Repeat(sign, 6) }
-	line := bar(s.line[armLeft|armRight])
-	holds, holdsLook := bar(s.holds), looks.Belief
+	thin, gauge := strings.Repeat(s.thin, 4), slices.Clone(s.levels[max(len(s.levels)-6, 0):])
+	slices.Reverse(gauge)
+	samples := map[layout.Kind]cells.Span{
+		layout.KindLock:        {Text: bar(s.line[armLeft|armRight]), Look: looks.Store},
+		layout.KindBelief:      {Text: bar(s.holds), Look: looks.Belief},
+		layout.KindMistake:     {Text: bar(s.wrong), Look: looks.Bad | looks.WrongBand},
+		layout.KindOverdue:     {Text: bar(s.works), Look: looks.Bad},
+		layout.KindWait:        {Text: bar(s.waits), Look: looks.Dim},
+		layout.KindRequest:     {Text: s.request + s.shaft + s.down},
+		layout.KindGauge:       {Text: strings.Join(gauge, ""), Look: looks.Store},
+		layout.KindPath:        {Text: s.request + s.bend[armUp|armRight] + s.thin + s.bend[armLeft|armDown] + s.down, Look: looks.Yours},
+		layout.KindGhost:       {Text: strings.Repeat(s.ghost, 3) + s.ghostShaft + s.ghostDown, Look: looks.Yours},
+		layout.KindWatch:       {Text: s.watch + s.curve[armLeft|armDown], Look: looks.Belief},
+		layout.KindRefusal:     {Text: s.refusal, Look: looks.Dim},
+		layout.KindCrash:       {Text: s.crash, Look: looks.Bad},
+		layout.KindPause:       {Text: s.curve[armRight|armDown] + thin + s.curve[armLeft|armDown], Look: looks.Yours},
+		layout.KindLoss:        {Text: s.loss, Look: looks.Yours},
+		layout.KindFault:       {Text: s.fault, Look: looks.Yours},
+		layout.KindBlocked:     {Text: s.shaft + s.up, Look: looks.Dim},
+		layout.KindTransaction: {Text: "[" + thin + "]"},
+		layout.KindPromotion:   {Text: s.promotion, Look: looks.Yours},
+		layout.KindUnknown:     {Text: bar(s.unknown), Look: looks.Store},
+		layout.KindValue:       {Text: "A" + thin + s.thin, Look: looks.Store},
+	}
 	if t.Banded() {
-		holds, holdsLook = line, looks.Store|looks.BeliefBand
+		samples[layout.KindBelief] = cells.Span{Text: samples[layout.KindLock].Text, Look: looks.Store | looks.BeliefBand}
 	}
-	mean := func(sign string, look cells.Look, en, zh string) looks.Meaning {
-		return looks.Meaning{Sign: sign, Look: look, Text: i18n.New(en, zh)}
-	}
-	return []looks.Meaning{
-		mean(line, looks.Store, "the lock. It lies in the row of its owner, as the server sees it", "锁。服务器认为谁持有它，它就在谁的那一行"),
-		mean(holds, holdsLook, "the client believes it has the lock, and is right", "客户端认为自己持有锁，确实如此"),
-		mean(bar(s.wrong), looks.Bad|looks.WrongBand, "it believes so, and is wrong", "它这样认为，其实不是"),
-		mean(bar(s.works), looks.Bad, "its lease is over, and it works on", "租约已结束，它还在工作"),
-		mean(bar(s.waits), looks.Belief, "it waits", "它在等待"),
-		mean(bar(s.unknown), looks.Store, "no server can say who owns the lock", "没有服务器能回答锁归谁"),
-		mean(s.request+s.shaft+s.down, looks.Plain, "a request that was executed", "已执行的请求"),
-		mean(s.request+s.openShaft+s.openDown, looks.Plain, "a request on its way", "在途的请求"),
-		mean(s.shaft+s.up, looks.Belief, "a wait for a row; it points at the row's holder", "等待某一行，箭头指向它的持有者"),
-		mean(s.renewal, looks.Store, "the lease is renewed", "续约"),
-		mean(s.refusal, looks.Dim, "the client is refused", "客户端被拒绝"),
-		mean(s.pauseFrom+strings.Repeat(s.thin, 4)+s.pauseTo, looks.Yours, "a pause", "暂停"),
-		mean("["+strings.Repeat(s.thin, 4)+"]", looks.Plain, "a transaction, from BEGIN to COMMIT", "事务，从 BEGIN 到 COMMIT"),
-		mean(s.crash, looks.Bad, "a crash", "崩溃"),
-		mean(s.loss, looks.Yours, "a message is lost", "消息丢失"),
-		mean(s.fault, looks.Yours, "another fault, or the client is woken", "其他故障，或客户端被唤醒"),
-		mean(s.promotion, looks.Yours, "a replica becomes the primary", "副本升为主节点"),
-		mean("A"+strings.Repeat(s.thin, 5), looks.Store, "one server's copy of the lock, or a resource's value", "一台服务器上的锁，或资源的值"),
-	}
+	return slicex.Map(layout.Meanings, func(m layout.Meaning) looks.Meaning {
+		return looks.Meaning{Sign: samples[m.Kind].Text, Look: samples[m.Kind].Look, Text: m.General()}
+	})
 }

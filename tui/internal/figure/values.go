@@ -3,51 +3,78 @@ package figure
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// drawValues draws each server's copy of the lock, or its count, and each resource's value.
-func (p *painter) drawValues() {
-	for i, lane := range p.run.Lanes {
-		switch lane.Role {
+// valueRow is a server's copy of the lock or its count, a resource's value, or its top token.
+type valueRow struct {
+	y              int
+	look, lineLook cells.Look
+	values         scene.Track[scene.Value]
+}
+
+func (f *Figure) valueRows() (all []valueRow) {
+	values := func(texts scene.Track[i18n.Text]) scene.Track[scene.Value] {
+		return slicex.Map(texts, func(c timeline.Change[i18n.Text]) timeline.Change[scene.Value] {
+			return timeline.Change[scene.Value]{Step: c.Step, Value: scene.Value{Text: c.Value}}
+		})
+	}
+	for i, lane := range f.run.Lanes {
+		switch y := f.rows.y[i]; lane.Role {
 		case trace.RoleStore:
-			p.drawValueRow(p.rows.y[i], looks.Store, looks.Store, func(step int) scene.Value { return scene.Value{Text: lane.Has.At(step)} })
+			all = append(all, valueRow{y, looks.Store, looks.Store, values(lane.Has)})
 		case trace.RoleResource:
-			p.drawValueRow(p.rows.y[i], looks.Plain, looks.Dim, lane.Value.At)
+			all = append(all, valueRow{y, looks.Plain, looks.Dim, lane.Value}, valueRow{y + 1, looks.Plain, looks.Dim, values(lane.TopToken)})
+		}
+	}
+	return all
+}
+
+// drawValueLines draws a thin line for as long as a row has a value.
+func (p *painter) drawValueLines() {
+	for _, row := range p.values {
+		for x := p.left; x < p.now; x++ {
+			if !row.values.At(p.steps[x]).Text.IsZero() && p.use(x, row.y) == blank {
+				p.put(x, row.y, p.signs.thin, row.lineLook, blank)
+			}
 		}
 	}
 }
 
-// drawValueRow writes each value where it begins, and a thin line for as long as it lasts. A
-// value without room reaches back over the line before it; the later values come first.
-func (p *painter) drawValueRow(y int, look, lineLook cells.Look, at func(step int) scene.Value) {
-	var changes []int
-	for x := p.left; x < p.now; x++ {
-		if v := at(p.steps[x]); !v.Text.IsZero() && p.use(x, y) == blank {
-			p.put(x, y, p.signs.thin, lineLook, blank)
-			if x == p.left || v != at(p.steps[x-1]) {
-				changes = append(changes, x)
-			}
-		}
-	}
+// placeValues writes each value where it begins. One without room reaches back over the line before
+// it; the later values come first.
+func (p *placer) placeValues() {
 	const longest = 14 // cells
-	limit := p.now
-	for _, x := range slices.Backward(changes) {
-		v, look := at(p.steps[x]), look|cells.Bold
-		if v.Wrong {
-			look = looks.Bad
-		}
-		text := p.text(v.Text)
-		if w := cells.Width(text); w > longest || min(x, limit-w) < p.left {
-			text = p.signs.request
-		}
-		if x < limit {
-			x = min(x, limit-cells.Width(text))
-			p.put(x, y, text, look, sign)
-			limit = x - 1
+	for _, row := range p.values {
+		limit := p.edge
+		for _, c := range slices.Backward(row.values) {
+			x, text, look := max(p.x(c.Step), p.left), p.text(c.Value.Text), row.look|cells.Bold
+			if p.use(x, row.y) == upright {
+				x++
+			}
+			if c.Step > p.step || x >= limit {
+				continue
+			}
+			if c.Value.Wrong {
+				look = looks.Bad
+			} else if p.run.Succeeds(c.Step) {
+				look = looks.Good | cells.Bold
+			}
+			if w := cells.Width(text); w > longest || min(x, limit-w) < p.left {
+				text = p.signs.request
+			}
+			if x = min(x, limit-cells.Width(text)); text != "" {
+				p.since, limit = c.Step, x-1
+				p.mark(x, row.y, text, look, sign)
+			} else {
+				limit = x
+			}
 		}
 	}
 }

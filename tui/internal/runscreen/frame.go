@@ -5,7 +5,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
-	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
 // margin is the number of blank columns beside text. The card's frame takes the inner one.
@@ -130,13 +129,6 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 	f.drawHeadline(a, y, l.density == figure.Thick)
 	at := cells.NewRect(0, l.top(), v.mainWidth(), l.figure.Height())
 	f.hook = l.figure.Draw(at.Of(a), figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
-	now := "┊"
-	if v.ASCII {
-		now = ":"
-	}
-	for y := at.Y + at.H; y < f.top; y++ {
-		a.Put(f.hook, y, now, looks.Dim)
-	}
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
 }
 

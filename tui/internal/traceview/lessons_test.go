@@ -8,7 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
@@ -94,22 +93,20 @@ func TestShiftLanes_reachesEveryActor(t *testing.T) {
 	}
 }
 
-func TestDraw_headAgreesWithFigure(t *testing.T) {
+func TestDraw_headShowsTheWordsOfTheScene(t *testing.T) {
 	for _, id := range []string{"redis/01", "redis/02", "redis/25", "database/06"} {
 		v := open(t, lessons, id, "")
-		run, err := scene.OfRecording(&catalog.Recording{Trace: v.Run.Timeline.Trace}, v.Run.Timeline)
-		if err != nil {
-			t.Fatal(err)
-		}
+		tl := v.Run.Timeline
+		clients, world := scene.ClientsOf(tl), tl.Header.Start()
 		v.Width = 240
-		for step, s := range run.Steps {
-			v.Step = s.Event
+		for v.Step = 1; v.Step <= tl.Len(); v.Step++ {
+			world.Apply(tl.Trace.Event(v.Step))
 			head := strings.Split(draw(v), "\n")[2]
-			for _, lane := range run.Lanes {
-				forms := lane.Words.At(step).Forms
+			for i, a := range tl.Header.Actors {
+				forms := clients.In(&world).Words(i).Forms
 				shown := slices.ContainsFunc(forms, func(f i18n.Text) bool { return strings.Contains(head, f.En) })
-				if lane.Role == trace.RoleClient && forms != nil && !shown {
-					t.Fatalf("%s, step %d: the figure says %q, and the diagram %q", id, s.Event, forms[0].En, head)
+				if a.Role == trace.RoleClient && forms != nil && !shown {
+					t.Fatalf("%s, step %d: the scene says %q, and the diagram %q", id, v.Step, forms[0].En, head)
 				}
 			}
 		}

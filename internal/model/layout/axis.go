@@ -1,0 +1,228 @@
+package layout
+
+import (
+	"math"
+	"slices"
+	"sort"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+)
+
+// Axis gives each step and each time a position, in columns of a terminal. It is to scale, except
+// that a gap between two beats is stretched where their signs would have no room.
+type Axis struct {
+	run   *scene.Run
+	knots []knot // between two of them, time runs evenly
+}
+
+// knot is the position of a beat.
+type knot struct {
+	step  int
+	at, x float64
+}
+
+// Lengths in columns.
+const (
+	usualWidth = 68 // a narrower axis gives its beats less room
+	// Tail is the length that the state of a step shows beyond its own column, if it has room.
+	Tail = 2
+)
+
+// Shares of the width.
+const (
+	mostStretched = 0.8  // the gaps that are stretched
+	mostLate      = 0.25 // one gap after the story, or a long time after its point
+	mostShifted   = 0.08 // by which a shared beginning may differ from the run's own
+)
+
+// Axis returns an axis on which the story ends at a width. What follows runs over the edge, as does
+// a story with too many beats. If alike is not nil, the axis begins like it for as long as the runs
+// agree, provided that this hardly distorts it.
+func (s Scale) Axis(width float64, alike *Axis) *Axis {
+	beats := s.beats()
+	own := &Axis{s.run, s.fit([]knot{{}}, beats, width)}
+	if alike == nil {
+		return own
+	}
+	shared := min(sharedSteps(s.run, alike.run), s.StoryEnd-1)
+	n := max(sort.Search(len(alike.knots), func(i int) bool { return alike.knots[i].step > shared }), 1)
+	last := alike.knots[n-1]
+	if math.Abs(last.x-own.Step(last.step)) > mostShifted*width {
+		return own
+	}
+	rest := beats[sort.Search(len(beats), func(i int) bool { return beats[i].step > last.step })-1:]
+	return &Axis{s.run, s.fit(slices.Clone(alike.knots[:n]), rest, width)}
+}
+
+// sharedSteps returns the last step up to which two runs agree.
+func sharedSteps(run, other *scene.Run) (last int) {
+	for ; last+1 < min(len(run.Steps), len(other.Steps)); last++ {
+		a, b := &run.Steps[last+1], &other.Steps[last+1]
+		if a.At != b.At || a.Kind != b.Kind || a.Lane != b.Lane || a.Reply != b.Reply {
+			break
+		}
+	}
+	return last
+}
+
+// gap is the stretch before a beat.
+type gap struct{ ms, least, wish float64 }
+
+// fit appends a knot for each beat but the first, which stands for the last of the knots.
+func (s Scale) fit(knots []knot, beats []beat, width float64) []knot {
+	from := knots[len(knots)-1]
+	beats[0].at = from.at
+	story := len(beats) - 1
+	for story > 0 && beats[story].late {
+		story--
+	}
+	gaps := gapsOf(beats, story, min(width/usualWidth, 1))
+	room := width - from.x - max(Tail, min(beats[story].briefAfter, width/3))
+	point := s.point()
+	if story > 1 && beats[story].before == 0 { // nothing happens at the end
+		point = min(point, beats[story-1].at)
+	}
+	hurry(gaps[:story], beats[1:], point)
+	granted, perMs := share(gaps[:story], room)
+	for i, g := range gaps {
+		length := max(g.least+granted*(g.wish-g.least), perMs*g.ms)
+		if i >= story {
+			length = max(g.wish, min(length, mostLate*width))
+		}
+		from = knot{beats[i+1].step, beats[i+1].at, from.x + length}
+		knots = append(knots, from)
+	}
+	return knots
+}
+
+// point returns the time of the last answer, newly broken rule or first decisive request. In a run
+// without any, and in a changed one, it is the end.
+func (s Scale) point() float64 {
+	step, broken := 0, map[string]bool{}
+	for _, v := range s.run.Violations {
+		if !broken[v.Invariant] {
+			broken[v.Invariant], step = true, v.Step
+		}
+	}
+	for _, q := range s.run.Questions {
+		step = max(step, q.AnswerStep)
+	}
+	step = max(step, slicex.Find(s.run.Incidents, func(in scene.Incident) bool { return in.Kind == scene.IncidentDecisive }).Step)
+	if step == 0 || s.run.Changed {
+		step = s.Last
+	}
+	return s.run.Steps[step].At
+}
+
+// hurry shortens the gaps after a story's point, if they would take most of the room. Each gap
+// ends in the beat of its index.
+func hurry(gaps []gap, beats []beat, point float64) {
+	const briefStory = 50 // ms; what follows so early a point is still the story
+	if len(gaps) == 0 || point < briefStory {
+		return
+	}
+	rest := beats[len(gaps)-1].at - point
+	for i := range gaps {
+		if beats[i].at > point && rest > 2*point {
+			gaps[i].ms *= mostLate * point / rest
+		}
+	}
+}
+
+// gapsOf returns the gaps between the beats, with wishes that are shrunk by a factor. The room
+// that a beat asks for reaches past its slight neighbours, and their gaps share it by their times.
+func gapsOf(beats []beat, story int, factor float64) []gap {
+	gaps, from := make([]gap, len(beats)-1), 0
+	for to := 1; to < len(beats); to++ {
+		a, b := &beats[from], &beats[to]
+		if b.slight() && to != story && to < len(gaps) {
+			continue
+		}
+		ms, wish := b.at-a.at, max(a.after, b.before)
+		if ms <= briefGap {
+			wish = max(a.briefAfter, b.briefBefore)
+		}
+		wish = max(min(wish, 2), wish*factor)
+		for i := from; i < to; i++ {
+			g, next := &gaps[i], &beats[i+1]
+			g.ms, g.least = next.at-beats[i].at, min(next.before, 1)
+			if g.ms <= briefGap {
+				g.least = min(next.briefBefore, 1)
+			}
+			if g.wish = wish; ms > 0 {
+				g.wish *= g.ms / ms
+			}
+			g.wish = max(g.wish, g.least)
+		}
+		from = to
+	}
+	return gaps
+}
+
+// share returns the part of their wishes that gaps get, from 0 to 1, and the columns for each
+// millisecond with which they then fill the room.
+func share(gaps []gap, room float64) (granted, perMs float64) {
+	least := slicex.Sum(gaps, func(g gap) float64 { return g.least })
+	wished := slicex.Sum(gaps, func(g gap) float64 { return g.wish })
+	ms := slicex.Sum(gaps, func(g gap) float64 { return g.ms })
+	if granted = 1; wished > least {
+		granted = max(0, min((mostStretched*room-least)/(wished-least), 1))
+	}
+	if ms == 0 {
+		return granted, 0
+	}
+	if least > room { // it scrolls anyway
+		room = 2 * least
+	}
+	for by := room / ms; by > room/ms/1e6; by /= 2 {
+		length := func(g gap) float64 { return max(g.least+granted*(g.wish-g.least), (perMs+by)*g.ms) }
+		if slicex.Sum(gaps, length) <= room {
+			perMs += by
+		}
+	}
+	return granted, perMs
+}
+
+// Step returns the position of a step.
+func (a *Axis) Step(step int) float64 {
+	at := a.run.Steps[step].At
+	return a.after(sort.Search(len(a.knots), func(i int) bool {
+		k := a.knots[i]
+		return k.at > at || k.at == at && k.step > step
+	})-1, at)
+}
+
+// At returns the position of a time in ms; of an instant with several beats, that of the last.
+func (a *Axis) At(ms float64) float64 {
+	return a.after(sort.Search(len(a.knots), func(i int) bool { return a.knots[i].at > ms })-1, ms)
+}
+
+// after returns the position of a time between the ith knot and the next.
+func (a *Axis) after(i int, ms float64) float64 {
+	k := a.knots[max(i, 0)]
+	if ms <= k.at || i+1 == len(a.knots) {
+		return k.x
+	}
+	next := a.knots[i+1]
+	return k.x + (next.x-k.x)*(ms-k.at)/(next.at-k.at)
+}
+
+// Time returns the time at a position, in ms.
+func (a *Axis) Time(x float64) float64 {
+	i := sort.Search(len(a.knots), func(i int) bool { return a.knots[i].x > x })
+	k := a.knots[max(i-1, 0)]
+	if i == 0 || i == len(a.knots) {
+		return k.at
+	}
+	return k.at + (a.knots[i].at-k.at)*(x-k.x)/(a.knots[i].x-k.x)
+}
+
+// Next returns the position of the first beat that follows a step's own, or infinity.
+func (a *Axis) Next(step int) float64 {
+	x := a.Step(step)
+	if i := sort.Search(len(a.knots), func(i int) bool { return a.knots[i].x > x }); i < len(a.knots) {
+		return a.knots[i].x
+	}
+	return math.Inf(1)
+}

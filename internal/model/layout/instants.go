@@ -1,0 +1,47 @@
+package layout
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+)
+
+// Instant is a time that an axis may name, from a step on.
+type Instant struct {
+	Step int
+	At   float64 // in ms; later than the step's for the arrival of a ghost
+}
+
+// Instants returns the times that an axis should name, the most important first: the start, the
+// faults, the changes of owner, and then the other incidents and the stops.
+func Instants(run *scene.Run) (all []Instant) {
+	add := func(step int) { all = append(all, Instant{step, run.Steps[step].At}) }
+	addIncidents := func(kinds ...scene.IncidentKind) {
+		for _, in := range run.Incidents {
+			if slices.Contains(kinds, in.Kind) {
+				add(in.Step)
+			}
+		}
+	}
+	add(0)
+	addIncidents(scene.IncidentCrash, scene.IncidentPause, scene.IncidentFault, scene.IncidentExpiry, scene.IncidentPromotion)
+	for _, g := range run.Ghosts {
+		all = append(all, Instant{g.Step, g.Due})
+	}
+	for _, p := range run.Paths {
+		if !p.Lost {
+			add(p.Step)
+		}
+	}
+	addIncidents(scene.IncidentDecisive, scene.IncidentWrite, scene.IncidentRenewal)
+	for _, line := range run.Lines {
+		for _, c := range line.Lane {
+			add(c.Step)
+		}
+	}
+	for _, step := range Ticks(run) {
+		add(step)
+	}
+	addIncidents(scene.IncidentRefusal, scene.IncidentRequest)
+	return all
+}

@@ -1,0 +1,68 @@
+package figure
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// timesRow is the row of the times. The ruler, if any, follows.
+const timesRow = 0
+
+// placeTimes names the instants that matter most, as far as they have room.
+func (p *placer) placeTimes() {
+	var named []mark
+	place := func(x int, ms float64, since int) {
+		m := mark{x: x, y: timesRow, text: "0", since: since}
+		if ms > 0 {
+			m.text = scene.Rounded(ms)
+		}
+		clashes := func(o mark) bool { return o.text == m.text || p.touch(m, o) }
+		if since <= p.step && x >= p.left && x < p.edge && !slices.ContainsFunc(named, clashes) {
+			named = append(named, m)
+		}
+	}
+	for _, t := range layout.Instants(p.run) {
+		x := p.x(t.Step)
+		if t.At != p.run.Steps[t.Step].At {
+			x = p.left + column(p.axis.At(t.At)) - p.first
+		}
+		place(x, t.At, t.Step)
+	}
+	p.marks = append(p.marks, named...)
+}
+
+// start returns the column in which a time begins: that of its instant, unless it would leave the view.
+func (p *painter) start(time mark) int { return min(time.x, p.edge-cells.Width(time.text)) }
+
+// touch reports whether two times are less than two cells apart.
+func (p *painter) touch(a, b mark) bool {
+	return p.start(a) < p.start(b)+cells.Width(b.text)+2 && p.start(b) < p.start(a)+cells.Width(a.text)+2
+}
+
+// drawTimes names the present exactly, and the earlier instants that it leaves room for.
+func (p *painter) drawTimes(marks []mark) {
+	at := p.run.Steps[p.step].At
+	present := mark{x: p.x(p.step), text: i18n.Duration(scene.Duration(at))}
+	end := p.area.Put(p.start(present), timesRow, present.text, looks.Title)
+	if p.step == 0 {
+		p.area.Put(end+2, timesRow, p.text(i18n.New("time runs to the right", "时间向右")), looks.Dim)
+	}
+	p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.signs.thin, looks.Ghost)
+	for _, m := range marks {
+		if m.y == timesRow && m.since <= p.step && m.text != present.text && !p.touch(m, present) {
+			p.area.Put(p.start(m), timesRow, m.text, looks.Dim)
+			p.area.Put(m.x, p.rows.ruler, p.signs.tick, looks.Ghost)
+		}
+	}
+	p.area.Put(present.x, p.rows.ruler, p.signs.tick, looks.Title)
+	for _, v := range p.run.Violations {
+		if x := p.x(v.Step); v.Step <= p.step && x >= p.left {
+			p.area.Put(x, p.rows.ruler, p.signs.broken, looks.Bad)
+		}
+	}
+}
