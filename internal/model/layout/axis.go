@@ -96,7 +96,7 @@ func (s Scale) fit(knots []knot, beats []beat, width float64) []knot {
 	return knots
 }
 
-// point returns the time of the last answer, newly broken rule or first decisive request. In a run
+// point returns the time of the last newly broken rule, or of the first decisive request. In a run
 // without any, and in a changed one, it is the end.
 func (s Scale) point() float64 {
 	step, broken := 0, map[string]bool{}
@@ -104,9 +104,6 @@ func (s Scale) point() float64 {
 		if !broken[v.Invariant] {
 			broken[v.Invariant], step = true, v.Step
 		}
-	}
-	for _, q := range s.run.Questions {
-		step = max(step, q.AnswerStep)
 	}
 	step = max(step, slicex.Find(s.run.Incidents, func(in scene.Incident) bool { return in.Kind == scene.IncidentDecisive }).Step)
 	if step == 0 || s.run.Changed {
