@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strconv"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -86,6 +87,18 @@ func (s *server) Restart(t testing.TB) {
 	t.Helper()
 	s.Kill()
 	must(t, s.launch(t))
+}
+
+// Freeze stops the server and its child processes until thaw is called or the test ends.
+// Their connections stay open. It needs Linux.
+func (s *server) Freeze(t testing.TB) (thaw func()) {
+	t.Helper()
+	const script = "kill -$0 $1 && for child in $(cat /proc/$1/task/$1/children); do kill -$0 $child || true; done"
+	pid := strconv.Itoa(s.running.cmd.Process.Pid)
+	thaw = sync.OnceFunc(func() { runToEnd(t, exec.Command("sh", "-c", script, "CONT", pid)) })
+	t.Cleanup(thaw)
+	runToEnd(t, exec.Command("sh", "-c", script, "STOP", pid))
+	return thaw
 }
 
 // shutDown sends the signal and kills the server if it has not ended by stopLimit.
