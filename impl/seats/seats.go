@@ -34,8 +34,8 @@ type Payment interface {
 // After an error other than [ErrTaken] and [ErrRefunded], the customer may have paid: a real
 // shop records the payment, and repeats the sale or the refund until one succeeds.
 func Book(ctx context.Context, db *sql.DB, seat, order string, hold time.Duration, pay Payment) error {
-	held, err := changed(db.ExecContext(ctx, `UPDATE seats SET holder = $2, until_ms = now_ms() + $3 -- if it is free
-		WHERE name = $1 AND NOT sold AND until_ms < now_ms()`, seat, order, hold.Milliseconds()))
+	held, err := changed(db.ExecContext(ctx, `UPDATE seats SET holder = $1, until_ms = now_ms() + $2 -- if it is free
+		WHERE name = $3 AND NOT sold AND until_ms < now_ms()`, order, hold.Milliseconds(), seat))
 	if err != nil {
 		return err
 	}

@@ -4,10 +4,13 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"regexp"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl"
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/embedded/sqlite"
 	"github.com/lockstep-sim/lockstep/impl/seats"
@@ -54,5 +57,27 @@ func TestBook_latePayer(t *testing.T) {
 			book("B", 2*time.Minute, tt.b)
 			time.Sleep(time.Hour) // A finishes
 		})
+	}
+}
+
+// Some SQLite drivers bind arguments in the order in which their placeholders first appear.
+func TestStatements_placeholdersInOrder(t *testing.T) {
+	for _, file := range impl.Files() {
+		if !strings.HasPrefix(file, "impl/seats/") && !strings.HasPrefix(file, "impl/textbook/") {
+			continue
+		}
+		source, err := impl.Source(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, statement := range regexp.MustCompile("`[^`]*`").FindAllString(source, -1) {
+			highest := byte('0')
+			for _, placeholder := range regexp.MustCompile(`\$\d`).FindAllString(statement, -1) {
+				if placeholder[1] > highest+1 {
+					t.Errorf("%s: %s comes too early in %s", file, placeholder, statement)
+				}
+				highest = max(highest, placeholder[1])
+			}
+		}
 	}
 }

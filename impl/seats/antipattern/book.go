@@ -29,7 +29,7 @@ func BookUnderLock(ctx context.Context, db *sql.DB, l lock.Locker, key, seat, or
 	if err := pay.Charge(ctx); err != nil {
 		return err
 	}
-	_, err = db.ExecContext(ctx, `UPDATE seats SET sold = true, holder = $2 -- WRONG: the check is minutes old
-		WHERE name = $1`, seat, order)
+	_, err = db.ExecContext(ctx, `UPDATE seats SET sold = true, holder = $1 -- WRONG: the check is minutes old
+		WHERE name = $2`, order, seat)
 	return err
 }

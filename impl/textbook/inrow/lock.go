@@ -19,21 +19,50 @@
 package inrow
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
+	"database/sql/driver"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// Locker implements lock.Locker. Only DB is required, and the methods take no options.
-type Locker struct {
-	DB     *sql.DB
-	Clock  clock.Clock // default: real time
-	Owners lock.Owners // only for Lease.Owner; the database knows the holder by its transaction
+// lockRow begins a transaction and locks the row in it.
+func lockRow(ctx context.Context, conn *sql.Conn, key string, wait bool) error {
+	if _, err := conn.ExecContext(ctx, "BEGIN"); err != nil {
+		return err
+	}
+	var row *sql.Row
+	if wait {
+		row = conn.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE", key) // waits its turn
+	} else {
+		row = conn.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE SKIP LOCKED", key) // no row if held
+	}
+	var name string
+	err := row.Scan(&name)
+	if errors.Is(err, sql.ErrNoRows) { // the row exists, so SKIP LOCKED has skipped it
+		return lock.ErrHeld
+	}
+	return err
+}
+
+// Release commits, which frees the row. If that fails, the connection has broken, perhaps long
+// ago, and another client may have held the lock since. The error is then lock.ErrNotHeld.
+func (h *holder) Release(ctx context.Context) error {
+	if !h.End(lock.ErrReleased) { // a second call
+		return lock.ErrNotHeld
+	}
+	ctx, cancel := h.Clock.WithTimeout(context.WithoutCancel(ctx), endLimit) // even if the caller has been cancelled
+	defer cancel()
+	_, err := h.conn.ExecContext(ctx, "COMMIT") // unlocks the row
+	giveBack(h.conn, err)
+	if err != nil {
+		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
+	}
+	return nil
 }
 
 // Acquire waits in the database's queue for the row.
@@ -47,9 +76,10 @@ func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 }
 
 func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
-	if key == "" || len(opts) > 0 {
-		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
+	if err := check(key, opts); err != nil {
+		return nil, err
 	}
+	l = l.withDefaults()
 	// The row must exist: FOR UPDATE on a missing row locks nothing (database/12).
 	_, err := l.DB.ExecContext(ctx, "INSERT INTO lockstep_rows (name) VALUES ($1) ON CONFLICT (name) DO NOTHING", key)
 	if err != nil {
@@ -60,46 +90,60 @@ func (l Locker) acquire(ctx context.Context, key string, opts []lock.Option, wai
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
 	if err := lockRow(ctx, conn, key, wait); err != nil {
-		_, _ = conn.ExecContext(context.WithoutCancel(ctx), "ROLLBACK")
-		_ = conn.Close()
-		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, cmp.Or(ctx.Err(), err))
+		l.rollBack(ctx, conn)
+		if ctx.Err() != nil { // the caller has stopped waiting; each driver words that differently
+			err = ctx.Err()
+		}
+		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
-	return &holder{conn, lock.NewGrant(clock.Or(l.Clock), lock.GrantInfo{Key: key, Owner: l.Owners.New()})}, nil
+	// A Grant is our local belief that we hold the lock; it sends nothing. This one has no
+	// deadline, so only End ends it. The caller watches its Done and Err.
+	grant := lock.NewGrant(l.Clock, lock.GrantInfo{Key: key, Owner: l.Owners.New()})
+	return &holder{Locker: l, Grant: grant, conn: conn}, nil
 }
 
-// lockRow begins a transaction and locks the row in it.
-func lockRow(ctx context.Context, conn *sql.Conn, key string, wait bool) error {
-	if _, err := conn.ExecContext(ctx, "BEGIN"); err != nil {
-		return err
-	}
-	var row *sql.Row
-	if wait {
-		row = conn.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE", key) // waits its turn
-	} else {
-		row = conn.QueryRowContext(ctx, "SELECT name FROM lockstep_rows WHERE name = $1 FOR UPDATE SKIP LOCKED", key) // no row if held
-	}
-	err := row.Scan(new(string))
-	if errors.Is(err, sql.ErrNoRows) { // the row exists, so SKIP LOCKED has skipped it
-		return lock.ErrHeld
-	}
-	return err
+// rollBack ends a transaction that did not get the row.
+func (l Locker) rollBack(ctx context.Context, conn *sql.Conn) {
+	ctx, cancel := l.Clock.WithTimeout(context.WithoutCancel(ctx), endLimit)
+	defer cancel()
+	_, err := conn.ExecContext(ctx, "ROLLBACK")
+	giveBack(conn, err)
 }
 
-// holder is a lock.Lease without a deadline. Its Grant is our local belief, which End ends.
+// giveBack returns a connection to the pool. After an error its transaction may still be open,
+// so it is closed instead, and the database rolls back.
+func giveBack(conn *sql.Conn, err error) {
+	if err != nil {
+		_ = conn.Raw(func(any) error { return driver.ErrBadConn }) // tells the pool that it is broken
+	}
+	_ = conn.Close()
+}
+
+// holder is a lock.Lease. It inherits the fields and methods of Locker and Grant.
 type holder struct {
-	conn *sql.Conn
+	Locker
 	*lock.Grant
+	conn *sql.Conn
 }
 
-// Release commits, which frees the row. If that fails, the connection has broken, perhaps long
-// ago, and another client may have held the lock since. The error is then lock.ErrNotHeld.
-func (h *holder) Release(ctx context.Context) error {
-	if !h.End(lock.ErrReleased) { // a second call
-		return lock.ErrNotHeld
-	}
-	defer h.conn.Close()
-	if _, err := h.conn.ExecContext(context.WithoutCancel(ctx), "COMMIT"); err != nil { // unlocks the row
-		return fmt.Errorf("%w: %w", lock.ErrNotHeld, err)
+// Locker implements lock.Locker. Only DB is required, and the methods take no options.
+type Locker struct {
+	DB     *sql.DB
+	Clock  clock.Clock // default: real time
+	Owners lock.Owners // only for Lease.Owner; the database knows the holder by its transaction
+}
+
+// endLimit is the longest wait for the answer to COMMIT or ROLLBACK.
+const endLimit = 3 * time.Second
+
+func (l Locker) withDefaults() Locker {
+	l.Clock = clock.Or(l.Clock)
+	return l
+}
+
+func check(key string, opts []lock.Option) error {
+	if key == "" || len(opts) > 0 {
+		return fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
 	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/locktest"
 	"github.com/lockstep-sim/lockstep/impl/textbook/inrow"
+	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -76,6 +77,22 @@ func TestRelease_lostConnection(t *testing.T) {
 			sqltest.Must(t, next.Release(t.Context()))
 		})
 	}
+}
+
+func TestRelease_frozenServer(t *testing.T) {
+	server := postgres(t)
+	db, _ := connect(t, server)
+	lease, err := inrow.Locker{DB: db}.Acquire(t.Context(), key)
+	sqltest.Must(t, err)
+	thaw := server.Server.(*realserver.PostgresServer).Freeze(t)
+	late := time.AfterFunc(30*time.Second, thaw)
+	if err := lease.Release(t.Context()); !late.Stop() || !errors.Is(err, lock.ErrNotHeld) {
+		t.Errorf("Release = %v, want ErrNotHeld while the server is frozen", err)
+	}
+	thaw()
+	next, err := inrow.Locker{DB: server.DB}.Acquire(t.Context(), key)
+	sqltest.Must(t, err)
+	sqltest.Must(t, next.Release(t.Context()))
 }
 
 func TestLocker_defaults(t *testing.T) {
