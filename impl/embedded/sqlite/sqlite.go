@@ -7,6 +7,8 @@ import (
 	"database/sql/driver"
 	"fmt"
 	"net/url"
+	"os"
+	"path/filepath"
 	"sync/atomic"
 	"time"
 
@@ -89,6 +91,13 @@ func NewConnector(cfg Config) (driver.Connector, error) {
 				return nil, fmt.Errorf("embedded sqlite: register %s: %w", name, err)
 			}
 		}
+	}
+	if cfg.Path != "" && cfg.Path != Memory && !filepath.IsAbs(cfg.Path) && !os.IsPathSeparator(cfg.Path[0]) {
+		dir, err := os.Getwd() // after a change of directory, new connections would open another file
+		if err != nil {
+			return nil, fmt.Errorf("embedded sqlite: %w", err)
+		}
+		cfg.Path = dir + string(filepath.Separator) + cfg.Path // Join would misread ".." after a link
 	}
 	return connector{driver: drv, dsn: dsn(cfg)}, nil
 }

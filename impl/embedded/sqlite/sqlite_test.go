@@ -166,3 +166,21 @@ func TestABusyDatabaseIsWaitedForAsLongAsItIsSaid(t *testing.T) {
 	}
 	exec(t, db, "INSERT INTO numbers VALUES (1)")
 }
+
+func TestOpen_relativePathAfterChdir(t *testing.T) {
+	first, second := t.TempDir(), t.TempDir()
+	t.Chdir(first)
+	db, err := sqlite.Open(t.Context(), sqlite.Config{Path: "locks.db"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	db.SetMaxIdleConns(0)
+	if _, err := db.Exec("CREATE TABLE locks (name TEXT)"); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(second)
+	if _, err := db.Exec("SELECT name FROM locks"); err != nil {
+		t.Errorf("a new connection has opened another file: %v", err)
+	}
+}
