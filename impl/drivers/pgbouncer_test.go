@@ -3,6 +3,7 @@ package drivers_test
 import (
 	"context"
 	"errors"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 var poolModes = []string{"session", "transaction", "statement"}
@@ -74,12 +76,17 @@ func TestOpen_pgbouncer(t *testing.T) {
 			s.wantExclusion(a, b)
 		},
 		"rotated password": func(s shop) {
-			pooler := s.pooler("auth_type = md5")
-			pooler.SetPassword(s, "first")
+			users, err := os.CreateTemp("", "lockstep-users-") // not in TempDir, which the pooler's user cannot enter
+			must(s.T, err)
+			defer os.Remove(users.Name())
+			must(s.T, errors.Join(users.Chmod(0o644), users.Close()))
+			must(s.T, os.WriteFile(users.Name(), []byte(`"postgres" "first"`), 0o644))
+			pooler := s.pooler("auth_type = md5", "auth_file = "+users.Name())
 			table := sqltest.Use(s, pooler.DSN()+"&password=first")
 			session, err := sqltest.Open(s, sessionURL(pooler.DSN())+"&password=first")
 			must(s.T, err)
-			pooler.SetPassword(s, "second")
+			must(s.T, os.WriteFile(users.Name(), []byte(`"postgres" "second"`), 0o644))
+			pooler.Restart(s)
 			s.wantFinal(table, "authentication failed")
 			s.wantFinal(session, "authentication failed")
 		},
@@ -111,4 +118,88 @@ func TestOpen_pgbouncer(t *testing.T) {
 		}
 	}
 	inShop(t, cases)
+}
+
+// A holder behind the pooler loses its lease in the outage, and a waiter outlasts it.
+func TestDeployment_pgbouncer(t *testing.T) {
+	sweep.Only(t)
+	faults := map[string]func(shop, *realserver.PgBouncerServer) (heal func()){
+		"killed pooler": func(s shop, p *realserver.PgBouncerServer) func() {
+			p.Kill()
+			return func() { p.Restart(s) }
+		},
+		"killed server": func(s shop, _ *realserver.PgBouncerServer) func() {
+			s.server.Kill()
+			return func() { s.server.Restart(s) }
+		},
+		"frozen pooler": func(s shop, p *realserver.PgBouncerServer) func() { return p.Freeze(s) },
+		"frozen server": func(s shop, _ *realserver.PgBouncerServer) func() { return s.server.Freeze(s) },
+	}
+	cases := map[string]func(shop){}
+	for _, mode := range poolModes {
+		for name, strike := range faults {
+			cases[name+" in "+mode+" mode"] = func(s shop) {
+				pooler := s.pooler("pool_mode = "+mode, "server_login_retry = 1")
+				const params = "&schema=shop&dial=1m"
+				urls := []string{pooler.DSN() + params + "&ttl=4s"}
+				if mode != "statement" {
+					urls = append(urls, sessionURL(pooler.DSN())+params)
+				}
+				var contests []contest
+				for _, url := range urls {
+					contests = append(contests, s.contest(url))
+				}
+				heal := strike(s, pooler)
+				if strings.HasSuffix(name, "pooler") {
+					s.takeOver(contests[0].lease, s.url("postgres")+params)
+				}
+				for _, c := range contests {
+					select {
+					case <-c.lease.Done():
+					case <-time.After(time.Minute):
+						s.Error("the holder has not noticed the outage")
+					}
+				}
+				heal()
+				for _, c := range contests {
+					next, err := c.waiter()
+					must(s.T, err)
+					s.wantLaterToken(c.lease, next)
+					must(s.T, next.Release(s.Context()))
+				}
+			}
+		}
+	}
+	inShop(t, cases)
+}
+
+// A contest is a holder and a waiter for the key "contested".
+type contest struct {
+	lease  lock.Lease
+	waiter func() (lock.Lease, error)
+}
+
+func (s shop) contest(url string) contest {
+	lease, err := open(s.T, url).Acquire(s.Context(), "contested")
+	must(s.T, err)
+	return contest{lease, sqltest.Wait(s, open(s.T, url), "contested")}
+}
+
+// takeOver checks that a client of url gets the lock only after the old lease has ended.
+func (s shop) takeOver(old lock.Lease, url string) {
+	next, err := open(s.T, url).Acquire(s.Context(), old.Key())
+	must(s.T, err)
+	if old.Err() == nil {
+		s.Error("two holders")
+	}
+	s.wantLaterToken(old, next)
+	must(s.T, next.Release(s.Context()))
+}
+
+func (s shop) wantLaterToken(old, next lock.Lease) {
+	s.Helper()
+	before, _ := old.Token()
+	if after, hasToken := next.Token(); hasToken && after <= before {
+		s.Errorf("token %d follows %d", after, before)
+	}
 }

@@ -41,11 +41,10 @@ const oddSchema, oddSchemaInURL = `"My ""Shop's"", 2"`, "My%20%22Shop's%22,%202"
 func inShop(t *testing.T, cases map[string]func(shop)) {
 	t.Parallel()
 	server := realserver.Postgres(t)
-	s := shop{t, server, dialSQL(t, "postgres", server.DSN())}
-	s.exec("CREATE USER app; CREATE USER job")
+	shop{t, server, dialSQL(t, "postgres", server.DSN())}.exec("CREATE USER app; CREATE USER job")
 	for name, test := range cases {
 		t.Run(name, func(t *testing.T) {
-			s.T = t
+			s := shop{t, server, dialSQL(t, "postgres", server.DSN())} // a case may restart the server
 			s.exec(emptyShop)
 			test(s)
 		})
