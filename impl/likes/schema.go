@@ -10,21 +10,20 @@ import (
 // requestTable stores the idempotency keys.
 const requestTable = "like_requests"
 
-// likesColumns defines the table of likes, without the unique index.
-var likesColumns = map[dialect.Kind]string{
-	dialect.KindSQLite:   "id INTEGER PRIMARY KEY, post INTEGER NOT NULL, person TEXT NOT NULL, times INTEGER NOT NULL",
-	dialect.KindPostgres: "id BIGSERIAL PRIMARY KEY, post BIGINT NOT NULL, person TEXT NOT NULL, times BIGINT NOT NULL",
-	dialect.KindMySQL: "id BIGINT AUTO_INCREMENT PRIMARY KEY, post BIGINT NOT NULL, " +
-		"person VARBINARY(255) NOT NULL, times BIGINT NOT NULL",
+// idColumn numbers the likes.
+var idColumn = map[dialect.Kind]string{
+	dialect.KindSQLite:   "id INTEGER PRIMARY KEY",
+	dialect.KindPostgres: "id BIGSERIAL PRIMARY KEY",
+	dialect.KindMySQL:    "id BIGINT AUTO_INCREMENT PRIMARY KEY",
 }
 
 // CreateSchema creates the tables if they are missing.
 func (s *Service) CreateSchema(ctx context.Context) error {
-	columns := likesColumns[s.db.Dialect().Kind()]
+	columns := idColumn[s.db.Dialect().Kind()] + ", post BIGINT NOT NULL, person {name} NOT NULL, times BIGINT NOT NULL"
 	if s.defence == Unique {
 		columns += ", UNIQUE (post, person)"
 	}
-	schema := sqlengine.Schema{Dialect: s.db.Dialect(), Read: s.db.One, Exec: s.db.Exec}
+	schema := sqlengine.Schema{Package: "likes", Dialect: s.db.Dialect(), Read: s.db.One, Exec: s.db.Exec}
 	if err := schema.With("likes", columns).Create(ctx); err != nil {
 		return err
 	}

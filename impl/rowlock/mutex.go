@@ -99,8 +99,7 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 // CreateSchema creates the table if it is missing. An existing MySQL table whose
 // engine is not InnoDB is lock.ErrInvalid.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
-	err := m.db.createSchema(ctx, map[string]string{"table": m.table},
-		"CREATE TABLE IF NOT EXISTS {table} (name {name} NOT NULL PRIMARY KEY)")
+	err := m.db.schema().With(m.table, "name {name} NOT NULL PRIMARY KEY").Create(ctx)
 	if err == nil {
 		m.locker.NoteWrite()
 	}

@@ -31,33 +31,19 @@ func NewQueue(db *DB, table string) (*Queue, error) {
 	return &Queue{db, table}, nil
 }
 
+const queueColumns = "code {name} NOT NULL, taken_by {name} NOT NULL DEFAULT ''"
+
 var queueSchema = map[dialect.Kind]string{
-	dialect.KindSQLite: `
-CREATE TABLE IF NOT EXISTS {table} (
-id INTEGER NOT NULL PRIMARY KEY,
-code TEXT NOT NULL,
-taken_by TEXT NOT NULL DEFAULT ''
-)`,
-	dialect.KindPostgres: `
-CREATE TABLE IF NOT EXISTS {table} (
-id BIGINT NOT NULL PRIMARY KEY GENERATED ALWAYS AS IDENTITY,
-code TEXT NOT NULL,
-taken_by TEXT NOT NULL DEFAULT ''
-)`,
+	dialect.KindSQLite:   "id INTEGER NOT NULL PRIMARY KEY, " + queueColumns,
+	dialect.KindPostgres: "id BIGINT NOT NULL PRIMARY KEY GENERATED ALWAYS AS IDENTITY, " + queueColumns,
 	// The index keeps the search from locking rows that are taken.
-	dialect.KindMySQL: `
-CREATE TABLE IF NOT EXISTS {table} (
-id BIGINT NOT NULL PRIMARY KEY AUTO_INCREMENT,
-code {name} NOT NULL,
-taken_by {name} NOT NULL DEFAULT '',
-KEY free_ones (taken_by, id)
-)`,
+	dialect.KindMySQL: "id BIGINT NOT NULL PRIMARY KEY AUTO_INCREMENT, " + queueColumns + ", KEY free_ones (taken_by, id)",
 }
 
 // CreateSchema creates the table if it is missing. An existing MySQL table whose
 // engine is not InnoDB is lock.ErrInvalid.
 func (q *Queue) CreateSchema(ctx context.Context) error {
-	return q.db.createSchema(ctx, map[string]string{"table": q.table}, queueSchema[q.db.cfg.Dialect.Kind()])
+	return q.db.schema().With(q.table, queueSchema[q.db.cfg.Dialect.Kind()]).Create(ctx)
 }
 
 // Put adds a coupon. A code over 255 bytes is lock.ErrInvalid on MySQL.

@@ -3,7 +3,6 @@ package rowlock
 import (
 	"context"
 	"database/sql"
-	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -79,27 +78,10 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 // CreateSchema creates the tables where they are missing, and checks the server's
 // settings as [Record.Ping] does.
 func (r *Record) CreateSchema(ctx context.Context) error {
-	err := r.protocol.db.createSchema(ctx,
-		map[string]string{"table": r.protocol.table, "holds": r.protocol.table + "_holds"}, `
-CREATE TABLE IF NOT EXISTS {table} (
-name {name} NOT NULL PRIMARY KEY,
-owner {name} NOT NULL,
-token BIGINT NOT NULL,
-expires_ms BIGINT NOT NULL
-)`, `
-CREATE TABLE IF NOT EXISTS {holds} (
-name {name} NOT NULL,
-grant_id {name} NOT NULL,
-PRIMARY KEY (name, grant_id)
-)`)
-	if err != nil {
-		return err
-	}
-	r.engine.Reached()
-	if err := r.engine.CheckServer(ctx); err != nil {
-		return fmt.Errorf("rowlock: %w", err)
-	}
-	return nil
+	table := r.protocol.table
+	return r.engine.Create(ctx, r.protocol.db.schema().
+		With(table, "name {name} NOT NULL PRIMARY KEY, owner {name} NOT NULL, token BIGINT NOT NULL, expires_ms BIGINT NOT NULL").
+		With(table+"_holds", "name {name} NOT NULL, grant_id {name} NOT NULL, PRIMARY KEY (name, grant_id)"))
 }
 
 // Acquire implements lock.Locker. With lock.WithOwner it re-enters, which keeps

@@ -31,11 +31,8 @@ func NewStock(db *DB, table string) (*Stock, error) {
 // CreateSchema creates the table if it is missing. An existing MySQL table whose
 // engine is not InnoDB is lock.ErrInvalid.
 func (s *Stock) CreateSchema(ctx context.Context) error {
-	return s.db.createSchema(ctx, map[string]string{"table": s.table}, `
-CREATE TABLE IF NOT EXISTS {table} (
-item {name} NOT NULL PRIMARY KEY,
-quantity BIGINT NOT NULL CHECK (quantity >= 0)
-)`)
+	const columns = "item {name} NOT NULL PRIMARY KEY, quantity BIGINT NOT NULL CHECK (quantity >= 0)"
+	return s.db.schema().With(s.table, columns).Create(ctx)
 }
 
 // Put sets how many of the item there are. A name over 255 bytes is lock.ErrInvalid on MySQL.

@@ -2,7 +2,6 @@ package sqllock
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
@@ -23,10 +22,7 @@ func Schema(cfg Config) ([]string, error) {
 // reserved word, or an existing MySQL table that is not InnoDB, is lock.ErrInvalid.
 // On PostgreSQL, a table in several schemas of the search_path is lock.ErrUnsafeServer.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
-	if err := m.engine.Create(ctx, m.protocol.Statements.Schema); err != nil {
-		return fmt.Errorf("sqllock: %w", err)
-	}
-	return nil
+	return m.engine.Create(ctx, m.engine.Schema(m.protocol.Statements.Schema))
 }
 
 // Ping checks that the tables exist and that the user may write locks; on MySQL a

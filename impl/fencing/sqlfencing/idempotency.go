@@ -26,8 +26,7 @@ func NewIdempotency(db *rowlock.DB, table string) *Idempotency {
 // CreateSchema creates the table if it is missing. On MySQL an existing table that
 // is not InnoDB is lock.ErrInvalid.
 func (i *Idempotency) CreateSchema(ctx context.Context) error {
-	text := sqlengine.NameType(i.db.Dialect())
-	return createTable(ctx, i.db, i.table, "request "+text+" NOT NULL PRIMARY KEY, result "+text+" NOT NULL")
+	return createTable(ctx, i.db, i.table, "request {name} NOT NULL PRIMARY KEY, result {name} NOT NULL")
 }
 
 // Do runs work in a transaction, unless it was run under this key before; then

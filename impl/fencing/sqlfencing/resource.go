@@ -24,7 +24,7 @@ func NewResource(conn Conn, table string) *Resource {
 // is not InnoDB is lock.ErrInvalid.
 func (r *Resource) CreateSchema(ctx context.Context) error {
 	return createTable(ctx, r.conn, r.fence.Table,
-		"name "+sqlengine.NameType(r.conn.Dialect())+" NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
+		"name {name} NOT NULL PRIMARY KEY, value BIGINT NOT NULL, token BIGINT NOT NULL")
 }
 
 // Create inserts the named number, unless it exists. On MySQL a name of more

@@ -53,7 +53,7 @@ var probes = []string{
 // Ping checks the server's settings, and that the tables exist, use InnoDB on MySQL, and
 // may be written.
 func (a Admin) Ping(ctx context.Context) error {
-	err := a.CheckServer(ctx)
+	err := a.keeper.CheckServer(ctx)
 	if err == nil {
 		err = a.probe(ctx)
 	}
@@ -79,18 +79,21 @@ func (a Admin) probe(ctx context.Context) error {
 	return nil
 }
 
-// CheckServer applies the rules of servercheck.go, unless they have passed before.
-func (a Admin) CheckServer(ctx context.Context) error { return a.keeper.CheckServer(ctx) }
+// Schema returns both tables with a statement for each. Its requests have the engine's time limit.
+func (a Admin) Schema(statements []string) Schema {
+	return Schema{a.cfg.Name, a.cfg.Dialect, a.read, a.exec, a.cfg.Server.Tables, statements}
+}
 
-// Reached records that the database has answered a request that bypassed the engine.
-func (a Admin) Reached() { a.keeper.Reached() }
-
-// Create runs [Schema.Create] with a statement for each table, and checks the server.
-func (a Admin) Create(ctx context.Context, statements []string) error {
-	if err := (Schema{a.cfg.Dialect, a.read, a.exec, a.cfg.Server.Tables, statements}).Create(ctx); err != nil {
+// Create runs [Schema.Create], and then checks the server's settings.
+func (a Admin) Create(ctx context.Context, s Schema) error {
+	if err := s.Create(ctx); err != nil {
 		return err
 	}
-	return a.CheckServer(ctx)
+	a.keeper.Reached()
+	if err := a.keeper.CheckServer(ctx); err != nil {
+		return fmt.Errorf("%s: %w", a.cfg.Name, err)
+	}
+	return nil
 }
 
 func (a Admin) exec(ctx context.Context, statement string, args ...any) (int64, error) {

@@ -48,16 +48,16 @@ func explainSyntax(table string, err error) error {
 		lock.ErrInvalid, table, err)
 }
 
-// NameType returns a column type that compares byte by byte. On MySQL a text column would
+// nameType returns a column type that compares byte by byte. On MySQL a text column would
 // treat "a" and "A" as equal.
-func NameType(d dialect.Dialect) string {
+func nameType(d dialect.Dialect) string {
 	if d.Kind() == dialect.KindMySQL {
 		return "VARBINARY(255)"
 	}
 	return "TEXT"
 }
 
-// CheckLength returns lock.ErrInvalid for a value that does not fit a column of [NameType].
+// CheckLength returns lock.ErrInvalid for a value that does not fit a column of nameType.
 // Without a strict sql_mode, MySQL would truncate it and report success.
 func CheckLength(d dialect.Dialect, what, value string) error {
 	if d.Kind() != dialect.KindMySQL || len(value) <= MaxKey {
@@ -66,16 +66,9 @@ func CheckLength(d dialect.Dialect, what, value string) error {
 	return CheckName(what, value)
 }
 
-// TableOptions returns the text that follows the closing bracket of a CREATE TABLE.
-func TableOptions(d dialect.Dialect) string {
-	if d.Kind() == dialect.KindMySQL {
-		return " ENGINE = InnoDB"
-	}
-	return ""
-}
-
 // Schema is a table and its companions in one database.
 type Schema struct {
+	Package string // begins the errors
 	Dialect dialect.Dialect
 	Read    ReadRow
 	Exec    func(ctx context.Context, statement string, args ...any) (int64, error)
@@ -83,10 +76,13 @@ type Schema struct {
 	Tables, Statements []string
 }
 
-// With returns s with one more table.
+// With returns s with one more table. In columns, {name} stands for nameType.
 func (s Schema) With(table, columns string) Schema {
-	s.Tables = append(s.Tables, table)
-	s.Statements = append(s.Statements, "CREATE TABLE IF NOT EXISTS "+table+" ("+columns+")"+TableOptions(s.Dialect))
+	statement := "CREATE TABLE IF NOT EXISTS " + table + " (" + strings.ReplaceAll(columns, "{name}", nameType(s.Dialect)) + ")"
+	if s.Dialect.Kind() == dialect.KindMySQL {
+		statement += " ENGINE = InnoDB"
+	}
+	s.Tables, s.Statements = append(s.Tables, table), append(s.Statements, statement)
 	return s
 }
 
@@ -104,10 +100,13 @@ func (s Schema) Create(ctx context.Context) error {
 			err = s.create(ctx, statement)
 		}
 	}
-	if err != nil {
-		return fmt.Errorf("create schema: %w", explainSyntax(s.Tables[0], err))
+	if err == nil {
+		err = RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
 	}
-	return RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
+	if err != nil {
+		return fmt.Errorf("%s: create schema: %w", s.Package, explainSyntax(s.Tables[0], err))
+	}
+	return nil
 }
 
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table
