@@ -71,6 +71,6 @@
 // [English, Chinese]. The Go type that a file is decoded into documents its keys:
 //
 //	redisson, curator  the stories of real libraries; internal/course/reallib.Story
-//	dares              the invitations to break a fix; internal/model/catalog.Dare
+//	moves              the faults that the learner picks; internal/model/catalog.Game
 //	asked-next         the lessons that interviewers ask about after the course
 package lessons

@@ -21,7 +21,7 @@ type Route struct {
 	// An empty Ending asks the headline's question.
 	Headline, Ending string
 	Messages         bool // the order of commands is the point
-	// BreakAt is a mark of the last variant, from which the reader is invited to break it. It may be empty.
+	// BreakAt is always empty: moves have replaced the invitation to break the last variant from this mark.
 	BreakAt string
 }
 
@@ -69,8 +69,6 @@ func parseRoute(headline, ending string, words []string) Route {
 		switch name := strings.Trim(word, "[]"); {
 		case word == "+messages":
 			r.Messages = true
-		case strings.HasPrefix(word, "+break:"):
-			r.BreakAt = strings.TrimPrefix(word, "+break:")
 		case name != word:
 			r.Variants, r.Pair = append(r.Variants, name), append(r.Pair, name)
 		default:

@@ -24,15 +24,6 @@ func TestRouteOf_everyLesson(t *testing.T) {
 				t.Errorf("%s: variant %s is unknown or repeated", id, name)
 			}
 		}
-		if r.BreakAt != "" && !slices.ContainsFunc(sc.Marks, func(m script.Mark) bool { return m.Name.Text == r.BreakAt }) {
-			t.Errorf("%s: there is no mark %s to break it at", id, r.BreakAt)
-		}
-		if r.BreakAt != "" && (id != "redis/02-del-mis-delete" || lessons.Path()[4] != "redis/15-long-pause") {
-			t.Errorf("%s: lessondata/dares.json speaks only of redis/02, and of lesson 5 as the one on pauses", id)
-		}
-		if onPath := slices.Contains(lessons.Path(), id); onPath != (lessons.Tour(id) != nil) {
-			t.Errorf("%s: the tour is %v", id, lessons.Tour(id))
-		}
 	}
 }
 

@@ -54,8 +54,7 @@ type Lesson struct {
 	Level Level
 	// Act is the title of the part of the course that begins with this lesson; usually empty.
 	Act string
-	// BreakAt is a mark of the route's last variant. If it is set, the lesson's ending invites
-	// the reader to break that variant, starting there.
+	// BreakAt has no effect: moves have replaced the invitation to break a variant from this mark.
 	BreakAt string
 	// Java shows the lesson's mistake and its cure with a Java library. It may be nil.
 	Java *Java

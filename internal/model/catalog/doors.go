@@ -18,19 +18,10 @@ type Finder interface {
 	Find(query string) []string
 }
 
-// Suggester is a [Course] that suggests what to try after a lesson, and after the course.
+// Suggester is a [Course] that suggests what to try after the course.
 type Suggester interface {
-	// Dare returns the texts for a lesson that has a [Lesson.BreakAt], or no texts.
-	Dare(id string) Dare
 	// AskedNext returns the IDs of the lessons outside the course that interviewers ask about most.
 	AskedNext() []string
-}
-
-// Dare words the invitation to break a lesson's fix.
-type Dare struct {
-	Invitation i18n.Text
-	Met        i18n.Text // replaces the invitation once the reader has broken the lock
-	News       i18n.Text // explains the run that breaks it
 }
 
 // Browser is a library that can also show its lessons in the browser.

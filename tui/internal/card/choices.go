@@ -8,8 +8,11 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// choiceGap is the number of cells between two choices in a row.
-const choiceGap = 4
+// The numbers of cells between two choices in a row.
+const (
+	usualGap = 4
+	leastGap = 2
+)
 
 // Choices adds numbered answers, in one row if they fit and otherwise one below the other.
 // pointer is the highlighted one, from 1, or 0. A click calls choose with an index.
@@ -21,14 +24,22 @@ func (c *Card) Choices(texts []string, pointer int, choose func(int)) {
 		}
 		return cells.Line{Key(c.theme, strconv.Itoa(i+1), looks.Yours), mark}, cells.Line{{Text: texts[i], Look: look}}
 	}
+	gap, need := usualGap, 0
+	for i := range texts {
+		head, text := choice(i)
+		need += head.Width() + text.Width()
+	}
+	if need+usualGap*(len(texts)-1) > c.Width() {
+		gap = leastGap
+	}
 	var all cells.Line
 	var ends []int
 	for i := range texts {
 		head, text := choice(i)
-		all = slices.Concat(all, head, text, cells.Line{cells.Blank(choiceGap)})
+		all = slices.Concat(all, head, text, cells.Line{cells.Blank(gap)})
 		ends = append(ends, all.Width())
 	}
-	if len(all) > 0 && all.Width()-choiceGap <= c.Width() {
+	if len(all) > 0 && all.Width()-gap <= c.Width() {
 		c.Item(all[:len(all)-1], nil, pointer > 0, func(x int) {
 			if i, _ := slices.BinarySearch(ends, x+1); i < len(ends) {
 				choose(i)

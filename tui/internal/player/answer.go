@@ -21,7 +21,7 @@ func (p *Player) answer(choice int) {
 
 // questionKeys are the keys of an open question. They leave the footer to themselves.
 func (p *Player) questionKeys(q *catalog.Prediction) []screen.Key {
-	keys := append(answerKeys(len(q.Choices), p.answer),
+	keys := append(answerKeys(len(q.Choices), textAnswer, p.answer),
 		action(textLookBack, func() { p.stepBy(-p.times()) }, "left", "h"),
 		action(i18n.New("stop asking", "不再提问"), p.toggleQuestions, "a"),
 		unhinted(action(i18n.New("close the question", "关闭问题"), func() {
@@ -39,12 +39,13 @@ func (p *Player) pointAt(n int) func(by int) {
 	return func(by int) { p.quiz.pointer = max(1, min(p.quiz.pointer+by, n)) }
 }
 
-func answerKeys(n int, answer func(choice int)) []screen.Key {
+// answerKeys returns a digit for each of n choices.
+func answerKeys(n int, text i18n.Text, answer func(choice int)) []screen.Key {
 	keys := make([]screen.Key, n)
 	for i := range keys {
-		keys[i] = unhinted(action(textAnswer, func() { answer(i) }, strconv.Itoa(i+1)))
+		keys[i] = unhinted(action(text, func() { answer(i) }, strconv.Itoa(i+1)))
 		if i == 0 {
-			keys[i].Hints = []screen.Hint{{Rank: actionRank, Text: textAnswer, Keys: []string{"1–" + strconv.Itoa(n)}}}
+			keys[i].Hints = []screen.Hint{{Rank: actionRank, Text: text, Keys: []string{"1–" + strconv.Itoa(n)}}}
 		}
 	}
 	return keys

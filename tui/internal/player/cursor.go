@@ -18,16 +18,15 @@ type cursor struct {
 
 // bookmark is the last step in an unchanged variant, to which the user returns after a what-if.
 type bookmark struct {
-	variant    string
-	step       int
-	fromEnding bool // the user jumped here from the ending, and has not moved since
+	variant string
+	step    int
 }
 
 // MoveTo puts the cursor on a step of the loaded run. Step 0 shows the opening, and any
 // step after the last shows the summary.
 func (p *Player) MoveTo(step int) {
 	p.dismiss()
-	p.left = nil
+	p.left, p.turn = nil, nil
 	if step < p.opening {
 		p.opening = noOpening
 	}

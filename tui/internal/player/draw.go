@@ -33,6 +33,10 @@ func (p *Player) runView() *runscreen.View {
 	if path := p.app.Path(); slices.Contains(path, p.lesson.ID) {
 		v.Number = fmt.Sprintf("%d/%d", slices.Index(path, p.lesson.ID)+1, len(path))
 	}
+	if p.turn != nil {
+		v.ShowMove(&p.turn.Move, p.strike)
+		return v
+	}
 	v.Route = slicex.Map(route.Of(p.lesson), func(name string) runscreen.Variant { return p.variantOf(name, p.known(name)) })
 	if p.beside.run != nil {
 		beside := p.variantOf(p.beside.variant, p.beside.run)
@@ -65,7 +69,7 @@ func (p *Player) View() *runscreen.View {
 		return nil
 	}
 	v := p.runView()
-	v.Enter = p.nextMove().labels
+	v.Enter = p.onward().labels
 	if d := p.dialog; d != nil {
 		v.Dialog, v.Scroll, v.Enlarged = d.card(), d.scroll, false
 		if k := screen.FindKey(d.keys, "enter"); k != nil {

@@ -9,7 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/score"
-	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
 var (
@@ -69,9 +68,6 @@ func (p *Player) end() *runscreen.End {
 	default:
 		e.Title = p.tr(textDone)
 	}
-	if p.dares() {
-		e.Remark = p.dareRemark()
-	}
 	return e
 }
 
@@ -83,39 +79,36 @@ func (p *Player) toOrigin() {
 	if p.origin.variant == origin {
 		step = p.origin.step
 	}
-	if p.origin.fromEnding {
-		step = screen.Far
-	}
 	p.switchTo(origin, func() { p.MoveTo(step) })
 }
 
-// moveAfterEnd returns the way out of a summary.
-func (p *Player) moveAfterEnd() move {
+// onwardFromEnd returns the way out of a summary.
+func (p *Player) onwardFromEnd() onward {
 	if p.run.trial != nil {
-		return move{[]string{p.tr(textBackTo, catalog.LabelIn(p.lesson, p.run.setup.Variant)), p.tr(textUnchanged)}, p.toOrigin}
+		return onward{[]string{p.tr(textBackTo, catalog.LabelIn(p.lesson, p.run.setup.Variant)), p.tr(textUnchanged)}, p.toOrigin}
 	}
-	if m, ok := p.moveToNextVariant(); ok {
+	if m, ok := p.onwardToNextLeg(); ok {
 		return m
 	}
 	if p.imitation() != "" {
-		return p.newMove(textUnchanged, p.toImitation)
+		return p.onwardTo(textUnchanged, p.toImitation)
 	}
 	if p.endsCourse() {
-		return p.newMove(textToScore, func() {
+		return p.onwardTo(textToScore, func() {
 			p.cancelAll()
 			score.AfterLesson(p.app)
 		})
 	}
 	if next, ok := p.app.NextLesson(p.lesson.ID); ok {
-		return move{p.lessonLabels(next), func() {
+		return onward{p.lessonLabels(next), func() {
 			p.loader.presenting = p.presenting
 			p.app.OpenNext(p.lesson.ID)
 		}}
 	}
 	if all := route.Of(p.lesson); p.standsAlone() && len(all) > 0 {
-		return p.newMove(textAgain, func() { p.switchTo(all[0], func() { p.MoveTo(0) }) })
+		return p.onwardTo(textAgain, func() { p.switchTo(all[0], func() { p.MoveTo(0) }) })
 	}
-	return p.newMove(textLeave, p.leave)
+	return p.onwardTo(textLeave, p.leave)
 }
 
 // lessonLabels announces the next lesson, with its minutes if the library knows them.

@@ -15,7 +15,11 @@ func (p *Player) halts() []route.Halt {
 	if p.asks() {
 		questions = p.predictions()
 	}
-	return route.Halts(p.timeline(), questions, max(p.opening, 0))
+	halts := route.Halts(p.timeline(), questions, max(p.opening, 0))
+	if leg, _ := p.legBeside(0); leg.Introduced && p.opening != noOpening && len(halts) > 1 {
+		return halts[1:]
+	}
+	return halts
 }
 
 func (p *Player) lastHalt() route.Halt {
@@ -63,7 +67,7 @@ func (p *Player) rest(h route.Halt) {
 func (p *Player) toNextHalt() {
 	switch {
 	case p.atEnd():
-		p.moveAfterEnd().do()
+		p.onwardFromEnd().do()
 		return
 	case p.question() != nil:
 		p.recordAnswer(runscreen.Skipped)

@@ -99,6 +99,8 @@ func (p *Player) Receive(msg tea.Msg) {
 		}
 	case tickMsg:
 		p.ticked(msg)
+	case filmMsg:
+		p.filmed(msg)
 	}
 }
 

@@ -19,6 +19,7 @@ const (
 // Texts that dialogs and modes use too.
 var (
 	hintNextStop = i18n.New("next stop", "下一处")
+	hintStep     = i18n.New("step", "单步")
 	hintReadOn   = i18n.New("read on", "看下文")
 	textLookBack = i18n.New("look back", "往回看")
 )
@@ -51,7 +52,7 @@ func (p *Player) stepKeys() []screen.Key {
 			Names: []string{forwardKey, "l"}, Help: i18n.New("next step", "下一步"),
 			First: i18n.New("one step back, one step on", "后退一步，前进一步"),
 			Do:    func() { p.stepBy(p.times()) }, Off: p.needsRun,
-			Hints: []screen.Hint{{Rank: 10, Text: i18n.New("step", "单步"), Keys: []string{"left", forwardKey}}},
+			Hints: []screen.Hint{{Rank: 10, Text: hintStep, Keys: []string{"left", forwardKey}}},
 		},
 		{
 			Names: []string{"left", "h"}, Help: i18n.New("previous step", "上一步"),

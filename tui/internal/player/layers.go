@@ -13,13 +13,16 @@ import (
 // dialog cover both.
 func (p *Player) Keys() []screen.Key {
 	keys := p.keys
+	if p.turn != nil {
+		keys = p.turnKeys()
+	}
 	switch {
 	case p.run == nil:
 	case p.blank:
 		return p.blankKeys()
 	case p.presenting:
 		keys = cover(p.presentKeys(), slicex.Map(keys, unhinted))
-	case p.dialog != nil || p.showsPane():
+	case p.dialog != nil || p.showsPane() || p.turn != nil:
 	case p.question() != nil:
 		keys = cover(p.questionKeys(p.question()), slicex.Map(keys, unhinted))
 	case p.atEnd() && !p.comparing && p.end().Lesson:
@@ -51,9 +54,6 @@ var endingHints = map[string]screen.Hint{
 
 func (p *Player) atEnding(k screen.Key) screen.Key {
 	name := k.Names[0]
-	if (name == "b" || name == "w") && p.dares() { // w takes the place of b
-		name = map[string]string{"w": "b"}[name]
-	}
 	hint := endingHints[name]
 	if name == "J" {
 		hint.Text = p.javaHint(hint.Text)

@@ -16,6 +16,9 @@ func (p *Player) Mouse(x, y, wheel int) {
 		p.app.Perform(p.enterKey())
 	case at.Card:
 		f.Page.Click(at.X, at.Y)
+	case at.Option > 0:
+		p.selectOption(at.Option - 1)
+	case p.turn != nil:
 	case at.Variant != "" && at.Variant != p.variant:
 		p.switchTo(at.Variant, nil)
 	case at.Step > 0 && (at.Step <= p.step || !p.hidesFuture()):
@@ -29,6 +32,8 @@ func (p *Player) wheel(f *runscreen.Frame, at runscreen.Target, by int) {
 		p.scrollDialog(p.dialog, by)
 	case at.Card && (p.showsPane() || f.Page.Above+f.Page.Below > 0):
 		p.settings.Scroll = p.scrolledCard(by)
+	case p.turn != nil:
+		p.shiftInMove(by)
 	case at.Code:
 		p.settings.CodeScroll = f.CodeScrolled(by)
 	default:

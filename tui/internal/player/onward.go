@@ -16,6 +16,7 @@ var (
 	textShowMe      = i18n.New("just show me", "直接看")
 	textAnswer      = i18n.New("answer", "回答")
 	textNext        = i18n.New("next: %s", "接下来：%s")
+	textToMove      = i18n.New("your move", "你来出招")
 	textNextVariant = i18n.New("next variant", "下一个变体")
 	textToPoints    = i18n.New("what to remember", "本课要点")
 	textToSummary   = i18n.New("summary", "小结")
@@ -26,15 +27,17 @@ var (
 // noOpening is the opening of a variant that the user has not reached along the route.
 const noOpening = -1
 
-// move is what enter does next, with its label in several forms.
-type move struct {
+// onward is what enter does next, with its label in several forms.
+type onward struct {
 	labels []string
 	do     func()
 }
 
-func (p *Player) newMove(label i18n.Text, do func()) move { return move{[]string{p.tr(label)}, do} }
+func (p *Player) onwardTo(label i18n.Text, do func()) onward {
+	return onward{[]string{p.tr(label)}, do}
+}
 
-// goOn shows the rest of the card, or else makes the next move.
+// goOn shows the rest of the card, or else goes on along the route.
 func (p *Player) goOn() {
 	switch {
 	case p.busy(slotRun): // a second press must not skip the opening of the run that is loading
@@ -44,50 +47,87 @@ func (p *Player) goOn() {
 		if f := p.frame(); f.ReadsOn() {
 			p.settings.Scroll = f.Page.Above + f.Page.Rows()
 		} else {
-			p.nextMove().do()
+			p.onward().do()
 		}
 	}
 }
 
-// nextMove returns the move along the route. There always is one.
-func (p *Player) nextMove() move {
+// onward returns the next step along the route. There always is one.
+func (p *Player) onward() onward {
 	switch q := p.question(); {
+	case p.turn != nil:
+		return p.onwardInMove()
 	case p.showsPane():
-		return p.newMove(textToStory, p.closePane)
+		return p.onwardTo(textToStory, p.closePane)
 	case p.atEnd():
-		return p.moveAfterEnd()
-	case p.run.trial == nil && p.origin.fromEnding: // the user has walked the variant already
-		return p.newMove(textToPoints, p.toEnd)
+		return p.onwardFromEnd()
 	case q != nil && p.quiz.pointer > 0:
-		return p.newMove(textAnswer, func() { p.answer(p.quiz.pointer - 1) })
+		return p.onwardTo(textAnswer, func() { p.answer(p.quiz.pointer - 1) })
 	case q != nil:
-		return p.newMove(textShowMe, func() { p.answer(runscreen.Skipped) })
+		return p.onwardTo(textShowMe, func() { p.answer(runscreen.Skipped) })
 	}
 	if h, ok := p.haltAfter(p.halts()); ok {
-		return p.newMove(textGoOn, func() { p.rest(h) })
+		return p.onwardTo(textGoOn, func() { p.rest(h) })
 	}
-	if m, ok := p.moveToNextVariant(); ok {
+	if m, ok := p.onwardToNextLeg(); ok {
 		return m
 	}
 	if p.run.trial != nil || p.standsAlone() {
-		return p.newMove(textToSummary, p.toEnd)
+		return p.onwardTo(textToSummary, p.toEnd)
 	}
-	return p.newMove(textToPoints, p.toEnd)
+	return p.onwardTo(textToPoints, p.toEnd)
 }
 
-func (p *Player) moveToNextVariant() (m move, ok bool) {
-	next := p.nextVariant()
-	if next == "" {
-		return m, false
+// onwardToNextLeg returns the way to the move or the variant that follows the shown variant. A
+// lesson's ending comes after its last move.
+func (p *Player) onwardToNextLeg() (o onward, ok bool) {
+	leg, ok := p.legBeside(1)
+	if next := p.nextVariant(); !ok || next == "" && p.atEnd() {
+		if next == "" {
+			return o, false
+		}
+		leg = route.Leg{Variant: next}
 	}
-	m = p.newMove(textNextVariant, func() {
+	do := func() {
 		p.finish()
-		p.enter(next, func() { p.rest(p.halts()[0]) })
-	})
-	if !p.presenting {
-		m.labels = slices.Insert(m.labels, 0, p.tr(textNext, catalog.LabelIn(p.lesson, next)))
+		p.enterLeg(leg)
 	}
-	return m, true
+	if leg.Move != nil {
+		return p.onwardTo(textToMove, do), true
+	}
+	if o = p.onwardTo(textNextVariant, do); !p.presenting {
+		o.labels = slices.Insert(o.labels, 0, p.tr(textNext, catalog.LabelIn(p.lesson, leg.Variant)))
+	}
+	return o, true
+}
+
+// legs returns the lesson's legs, without those that the user has seen fail.
+func (p *Player) legs() []route.Leg {
+	all := route.Legs(p.lesson, p.moves)
+	return slices.DeleteFunc(all, func(l route.Leg) bool { return p.unloadable[l.Name()] })
+}
+
+// legBeside returns the leg after (by = 1) or before (by = -1) the shown one, or that one itself
+// (by = 0). A run that is off the route has none.
+func (p *Player) legBeside(by int) (leg route.Leg, ok bool) {
+	all, name := p.legs(), p.variant
+	if p.turn != nil {
+		name = p.turn.Name
+	}
+	i := slices.IndexFunc(all, func(l route.Leg) bool { return l.Name() == name })
+	if i < 0 || i+by < 0 || i+by >= len(all) {
+		return leg, false
+	}
+	return all[i+by], true
+}
+
+// enterLeg shows a move, or the first halt of a variant.
+func (p *Player) enterLeg(leg route.Leg) {
+	if leg.Move != nil {
+		p.openMove(leg.Move.Name)
+		return
+	}
+	p.enter(leg.Variant, func() { p.rest(p.halts()[0]) })
 }
 
 // route returns the lesson's route, without the variants that the user has seen fail.
@@ -125,17 +165,24 @@ func (p *Player) enter(variant string, then func()) {
 	})
 }
 
-// goBack undoes [Player.goOn], also into the previous variant.
+// goBack undoes [Player.goOn], also into the previous leg.
 func (p *Player) goBack() {
-	all := p.route()
+	after, _ := p.legBeside(1)
+	before, hasBefore := p.legBeside(-1)
 	switch h, ok := p.haltBefore(p.halts()); {
 	case p.busy(slotRun):
 	case p.settings.Scroll > 0:
 		p.settings.Scroll = max(p.settings.Scroll-p.frame().Room(), 0)
-	case ok:
+	case p.turn != nil && p.turn.Struck:
+		p.selectOption(p.turn.Chosen)
+	case p.turn == nil && p.atEnd() && p.nextVariant() == "" && after.Move != nil:
+		p.openMove(after.Move.Name)
+	case p.turn == nil && ok:
 		p.rest(h)
-	case slices.Index(all, p.variant) > 0:
-		p.enter(all[slices.Index(all, p.variant)-1], func() { p.rest(p.lastHalt()) })
+	case before.Move != nil:
+		p.openMove(before.Move.Name)
+	case hasBefore:
+		p.enter(before.Variant, func() { p.rest(p.lastHalt()) })
 	default:
 		p.notify(textFirstHalt)
 	}

@@ -17,6 +17,7 @@ var (
 // selection is the variant that a player shows, and those on their way.
 type selection struct {
 	link       *catalog.Link   // where to start; nil once the first run has arrived
+	linkedMove string          // the move to start with, which covers the link's run; may be empty
 	variant    string          // the variant shown
 	want       string          // the variant requested; differs from variant while it loads
 	run        *loaded         // nil until loaded
@@ -33,7 +34,18 @@ func (p *Player) Activate() {
 	p.cancelAll()
 	p.playback.on = false
 	p.takeReloaded()
+	if p.turn != nil && p.turn.Playing { // the film's ticks went to another screen
+		p.stepInMove(p.turn.LastStep())
+	}
 	switch {
+	case p.link != nil && p.linkedMove != "":
+		p.fetchMove(p.linkedMove, func() {
+			p.fetch(slotRun, p.linked(), func(run *loaded, err error) {
+				if p.showLinked(run, err); err == nil {
+					p.showMove(p.linkedMove)
+				}
+			})
+		})
 	case p.link != nil:
 		p.fetch(slotRun, p.linked(), p.showLinked)
 	case p.err == nil:
@@ -99,7 +111,7 @@ func (p *Player) showLinked(run *loaded, err error) {
 func (p *Player) show(variant string, run *loaded, step int) {
 	p.variant, p.want, p.run, p.err, p.rerunError = variant, variant, run, nil, nil
 	delete(p.unloadable, variant)
-	p.playback.on, p.naming.Active = false, false
+	p.playback.on, p.naming.Active, p.turn = false, false, nil
 	p.closeDialog()
 	p.translateName()
 	p.opening = noOpening

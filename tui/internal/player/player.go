@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -24,12 +25,15 @@ type Player struct {
 	loader      *Loader
 	keys        []screen.Key // without those of dialogs and modes
 	lesson      catalog.Lesson
+	moves       []catalog.Move
 	hasExercise func() bool // asks the library once, because the footer needs the answer in every frame
 
 	selection // the run that is shown
 	cursor    // the step that is shown
 	display   // how it is shown
 
+	turn          *turn            // the move that covers the run, or nil
+	turns         map[string]*turn // the moves that have been opened, by name
 	playback      playback
 	search        screen.TextSearch
 	dialog        *dialog // nil if none is open
@@ -40,14 +44,23 @@ type Player struct {
 }
 
 // New returns a player that opens a link when it is pushed. A link to just a lesson opens its route.
+// In place of a variant, a link can name a move.
 func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
-	l := app.Entry(link.Lesson)
+	l, moves := app.Entry(link.Lesson), catalog.MovesOf(app.Library, link.Lesson)
+	move := slicex.Find(moves, func(m catalog.Move) bool { return m.Name == link.Variant }).Name
+	if move != "" {
+		link.Variant = ""
+	}
 	if len(l.Variants) > 0 {
-		link.Variant, _ = route.Start(l, link)
+		variant, bare := route.Start(l, link)
+		if first := route.Legs(l, moves)[0]; bare && move == "" && first.Move != nil {
+			move = first.Name()
+		}
+		link.Variant = variant
 	}
 	p := &Player{
-		app: app, loader: loader, lesson: l,
-		selection:     selection{link: &link, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
+		app: app, loader: loader, lesson: l, moves: moves, turns: map[string]*turn{},
+		selection:     selection{link: &link, linkedMove: move, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
 		cursor:        cursor{opening: noOpening},
 		display:       display{settings: runscreen.Settings{Messages: l.Messages}, presenting: loader.presenting},
 		playback:      playback{speed: normalSpeed},

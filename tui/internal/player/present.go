@@ -26,7 +26,7 @@ func (p *Player) presentKeys() []screen.Key {
 		stop,
 	}
 	if q := p.question(); q != nil && p.dialog == nil {
-		keys = append(keys, answerKeys(len(q.Choices), p.answer)...)
+		keys = append(keys, answerKeys(len(q.Choices), textAnswer, p.answer)...)
 	}
 	return keys
 }

@@ -21,6 +21,7 @@ var (
 	textGuess        = i18n.New("%s. What comes of it?", "%s，结果会怎样？")
 	textNewVariant   = i18n.New("New variant: %s", "新变体：%s")
 	textNoDifference = i18n.New("No difference: %s", "没有区别：%s")
+	textYouBroke     = i18n.New("You broke it: %s", "被你攻破了：%s")
 	hintTry          = i18n.New("try %s", "试试 %s")
 )
 
@@ -106,7 +107,7 @@ func (p *Player) redo(own progress.Own) {
 // askGuess asks what comes of the change, before its result shows.
 func (p *Player) askGuess() {
 	answer := func(guess int) { p.showResult(guess, true) }
-	keys := append(answerKeys(len(guesses), answer),
+	keys := append(answerKeys(len(guesses), textAnswer, answer),
 		action(textShowMe, func() { answer(p.quiz.pointer - 1) }, "enter", " ", "pgdown"),
 		unhinted(action(textShowMe, func() { answer(runscreen.Skipped) }, forwardKey, "l", "m")),
 		p.closeKey(txt.HintBack))
@@ -207,8 +208,11 @@ func (p *Player) resultCard(guess int, threshold catalog.Translations) *card.Car
 		b.Gap() // keeps its row, so that the card does not jump
 	}
 	b.Say(p.words(threshold), looks.Plain)
-	if news := p.dare().News; p.metDare() && !news.IsZero() {
-		b.Say(news.In(p.app.Lang), looks.Plain)
-	}
 	return b
+}
+
+// brokeFix reports whether the shown change breaks a variant that does not go wrong by itself.
+func (p *Player) brokeFix() bool {
+	base, _ := catalog.FindVariant(p.lesson, p.run.setup.Variant)
+	return p.run.trial != nil && p.run.trial.Breaks && (base.Verdict == catalog.StaysRight || base.Verdict == catalog.DataRight)
 }

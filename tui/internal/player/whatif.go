@@ -72,9 +72,6 @@ func (p *Player) needsLab() i18n.Text {
 
 // whatIf opens the menu of what can happen at the cursor.
 func (p *Player) whatIf() {
-	if p.dares() {
-		p.takeDare()
-	}
 	m := &menu{}
 	d := &dialog{card: func() *card.Card { return p.menuCard(m) }, move: m.move, keys: p.menuKeys(m)}
 	p.open(d)

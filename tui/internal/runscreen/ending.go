@@ -21,7 +21,6 @@ type End struct {
 	Lesson bool
 	Title  string // of a lesson's ending
 	Done   bool   // the route has been walked
-	Remark string // follows the points to remember; may be empty
 	Score  string // may be empty
 	// Unchecked means that nobody chose where the run ends, so clients that it cuts short are worth naming.
 	Unchecked bool
@@ -77,10 +76,6 @@ func (v *View) endCard(width int) *card.Card {
 	if busy := v.Trace().Unfinished(2 * c.Measure()); e.Unchecked && busy != "" {
 		c.Gap()
 		c.Say(v.tr(textUnfinished, busy), looks.Plain)
-	}
-	if e.Remark != "" {
-		c.Gap()
-		c.Say(e.Remark, looks.Yours|cells.Bold)
 	}
 	c.Foot = cells.Line{{Text: e.Score, Look: looks.Yours}}
 	return c

@@ -92,6 +92,8 @@ func (v *View) currentCard() (c *card.Card) {
 			v.Dialog.Enter = v.Enter
 		}
 		return v.Dialog
+	case v.Move != nil:
+		c = v.moveCard(width)
 	case v.showsPane():
 		c = v.paneCard(width)
 	case v.End != nil:
@@ -99,7 +101,7 @@ func (v *View) currentCard() (c *card.Card) {
 	default:
 		c = v.story(width)
 	}
-	if c.Enter = v.Enter; v.End == nil {
+	if c.Enter = v.Enter; v.End == nil && v.Move == nil {
 		c.Foot = v.dots()
 	}
 	return c

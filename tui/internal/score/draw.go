@@ -39,9 +39,9 @@ func Summary(app *screen.App, width int) (lines []cells.Line) {
 	}
 	switch {
 	case score.Broke == 1:
-		say(looks.Yours, i18n.New("You broke a lock yourself.", "你亲手攻破了一把改好的锁。"))
+		say(looks.Yours, i18n.New("You broke a lock yourself.", "你亲手攻破了一把锁。"))
 	case score.Broke > 1:
-		say(looks.Yours, i18n.New("You broke %d locks yourself.", "你亲手攻破了 %d 把改好的锁。"), score.Broke)
+		say(looks.Yours, i18n.New("You broke %d locks yourself.", "你亲手攻破了 %d 把锁。"), score.Broke)
 	}
 	return lines
 }

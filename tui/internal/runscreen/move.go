@@ -1,0 +1,128 @@
+package runscreen
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+var (
+	textYourMove = i18n.New("Your move", "该你出招了")
+	textMoveTab  = i18n.New("your move", "你来出招")
+	textTried    = i18n.New("tried: %s", "已试过：%s")
+)
+
+// Move is the state of a move: the run without it while the user chooses, and then the run with it.
+type Move struct {
+	*catalog.Game
+	Chosen  int    // the index of the selected option
+	Tried   []bool // by option
+	Struck  bool   // the chosen option's run is shown
+	Step    int    // of that run
+	Playing bool   // that run plays by itself
+
+	baselines, runs []*Prepared // by option
+}
+
+// PrepareMove prepares all runs of a move, and selects the option with which it opens.
+func PrepareMove(g *catalog.Game, source func(file string) (string, error)) Move {
+	m := Move{Game: g, Tried: make([]bool, len(g.Options))}
+	if g.Rematch {
+		m.Chosen = g.Shown
+	}
+	baselines := map[*catalog.Recording]*Prepared{}
+	for _, o := range g.Options {
+		if baselines[o.Baseline] == nil {
+			base := Prepare(o.Baseline, timeline.New(o.Baseline.Trace), source)
+			if g.HideCauses && base.Scene != nil {
+				base.Scene.Gauges, base.Scene.Watches = nil, nil
+			}
+			baselines[o.Baseline] = base
+		}
+		m.baselines = append(m.baselines, baselines[o.Baseline])
+		m.runs = append(m.runs, Prepare(o.Recording, timeline.New(o.Recording.Trace).AsChanged(), source))
+	}
+	return m
+}
+
+// FirstStep returns the step of the chosen option's run at which the move strikes.
+func (m *Move) FirstStep() int {
+	return max(m.runs[m.Chosen].Trace.StepBefore(int64(m.Options[m.Chosen].Place.From)), 1)
+}
+
+// LastStep returns the step of the chosen option's run at which the verdict shows.
+func (m *Move) LastStep() int { return m.runs[m.Chosen].Trace.Len() }
+
+func (m *Move) atVerdict() bool { return m.Struck && m.Step == m.LastStep() }
+
+// ShowMove makes the view show a move in place of its variant.
+func (v *View) ShowMove(m *Move, choose func(option int)) {
+	v.Shown = Variant{Variant: catalog.Variant{Name: m.Name, Label: v.tr(textMoveTab)}, Run: m.runs[m.Chosen], Hidden: true}
+	v.Move, v.Step, v.Choose, v.Pointer = m, m.Step, choose, 0
+	v.Settings, v.Follows, v.Future, v.Guesses, v.Hits = Settings{Scroll: v.Scroll}, false, false, nil, nil
+	if !m.Struck {
+		v.Shown.Run, v.Pointer = m.baselines[m.Chosen], m.Chosen+1
+		v.Step = v.Shown.Run.Trace.Len()
+	}
+}
+
+// moveCard returns the options, the verdict, or the step between the two.
+func (v *View) moveCard(width int) *card.Card {
+	m := v.Move
+	o, c := &m.Options[m.Chosen], card.New(v.Theme, width, looks.Yours, v.tr(textYourMove))
+	switch title := v.tr(m.Title(m.Chosen)); {
+	case !m.Struck:
+		c.Say(m.Given.In(v.Lang), looks.Plain)
+	case m.Playing:
+		c.Say(v.Sign.Play+" "+o.Label.In(v.Lang), looks.Yours|cells.Bold)
+		return c
+	case !m.atVerdict():
+		return v.story(width)
+	case o.Wins:
+		c = card.New(v.Theme, width, looks.Yours, v.Sign.Yes+" "+title)
+		c.Say(o.Why.In(v.Lang), looks.Plain)
+		return c
+	case m.Winnable():
+		c = card.New(v.Theme, width, looks.Title, title)
+		c.Say(o.Why.In(v.Lang), looks.Plain)
+	default:
+		c = card.New(v.Theme, width, looks.Good, title)
+		c.Say(o.Why.In(v.Lang), looks.Plain)
+	}
+	c.Gap()
+	c.Choices(slicex.Map(m.Options, func(o catalog.Outcome) string { return o.Label.In(v.Lang) }), v.Pointer, v.Choose)
+	c.Foot = v.triedOptions()
+	return c
+}
+
+func (v *View) triedOptions() cells.Line {
+	var numbers []string
+	for i, tried := range v.Move.Tried {
+		if tried {
+			numbers = append(numbers, strconv.Itoa(i+1))
+		}
+	}
+	if numbers == nil {
+		return nil
+	}
+	return cells.Line{{Text: v.tr(textTried, strings.Join(numbers, " ")), Look: looks.Dim}}
+}
+
+// moveHeadline returns the goal or, at the verdict, the result.
+func (v *View) moveHeadline(width int) []cells.Line {
+	m := v.Move
+	text, look := m.Goal, looks.Yours
+	if o := &m.Options[m.Chosen]; m.atVerdict() && o.Wins {
+		text, look = o.Result, looks.Bad
+	} else if m.atVerdict() {
+		text, look = o.Result, looks.Good
+	}
+	return cells.Wrap(cells.Line{{Text: v.Text(text.In(v.Lang)), Look: look | cells.Bold}}, width)
+}
