@@ -14,9 +14,9 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
-// writeEnding names the variants beside the route, and writes the lesson's closing question with a line
-// for each answer, or for each row of its table. The lesson's Java follows, and the command that prints
-// its story on a real library.
+// writeEnding names the variants beside the route, and writes the lesson's moves, and its closing question
+// with a line for each answer, or for each row of its table. The lesson's Java follows, and the command
+// that prints its story on a real library.
 func writeEnding(ctx context.Context, w io.Writer, id string, others []string, lang i18n.Lang) error {
 	lib := library.New(nil)
 	lesson := catalog.Contents(lib.Chapters(lang)).Find(id)
@@ -28,6 +28,9 @@ func writeEnding(ctx context.Context, w io.Writer, id string, others []string, l
 	if len(others) > 0 {
 		further := i18n.New("Further variants, each with --variant NAME: %s", "其他变体（用 --variant 名称 查看）：%s")
 		fmt.Fprintf(&b, "\n%s\n", further.Format(lang, strings.Join(others, comma.In(lang))))
+	}
+	if err := writeMoves(ctx, &b, lib, lesson, lang); err != nil {
+		return err
 	}
 	fmt.Fprintf(&b, "\n## %s\n\n%s\n\n", i18n.New("In the end", "结论").In(lang), e.Ask.In(lang))
 	for _, answer := range answers(e) {

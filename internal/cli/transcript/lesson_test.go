@@ -66,6 +66,11 @@ func TestWriteLesson_tableAsLines(t *testing.T) {
 	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n## 结论\n", "\n- row", "\n- redis", "\n- zookeeper")
 }
 
+func TestWriteLesson_moves(t *testing.T) {
+	wantInOrder(t, plain(t, "redis/01", i18n.English, nil), "\n## Your move\n\nCrash A once", "\n- before EXPIRE (wins): A is dead",
+		"\n- after EXPIRE: The lock survived your crash: B has it at 31.01 s.", "on the fix", "\n- after SET: The lock", "\n## In the end\n")
+}
+
 func TestWriteLesson_oneVariantHasNoEnding(t *testing.T) {
 	text := plain(t, "redis/10", i18n.English, nil, "dead-replica")
 	if !strings.Contains(text, "Variant dead-replica") || strings.Contains(text, "## In the end") {
