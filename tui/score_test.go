@@ -34,7 +34,7 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 	screentest.Press(a, "enter")
 	answer(t, a, "1", "3", "enter") // wrong, right, skipped
 	enterUntil(t, a, "finished the course")
-	screentest.WantSeen(t, a, "1 of 2 right", "▸ Three instances", "1 wrong")
+	screentest.WantSeen(t, a, "1 of 2 right", "▸ Three instances", "1 wrong", "enter start this lesson again")
 
 	answer(t, a, "2", "1") // the first enter opens the lesson; right, wrong
 	enterUntil(t, a, "finished the course")
@@ -55,25 +55,4 @@ func TestScore_notWhilePresenting(t *testing.T) {
 	if got := a.Progress.Score(mutexLesson); got != (progress.Score{}) {
 		t.Errorf("the score is %+v", got)
 	}
-}
-
-func TestDare_breakTheFix(t *testing.T) {
-	a := newcomer(t)
-	a.OpenLesson(delLesson)
-	enterUntil(t, a, "Your turn")
-	screentest.WantSeen(t, a, "w try to break it", "next: The watchdog")
-
-	screentest.Press(a, "w", "esc", "enter") // giving up
-	screentest.WantSeen(t, a, "Your turn")
-	screentest.Press(a, "w", "j", "enter", "enter") // a crash does no harm
-	if seen := screentest.Seen(a); strings.Contains(seen, "You broke") || a.Progress.Lesson(delLesson).Broke {
-		t.Errorf("a crash counts as breaking the fix:\n%s", seen)
-	}
-	enterUntil(t, a, "Your turn")
-
-	screentest.Press(a, "w", "enter", "enter")
-	screentest.WantSeen(t, a, "You broke it: A pauses", "This is new")
-	enterUntil(t, a, "back to compare-and-delete")
-	screentest.Press(a, "enter")
-	screentest.WantSeen(t, a, "You broke the lock", "next: The watchdog")
 }

@@ -86,6 +86,24 @@ func TestSearch_nearMiss(t *testing.T) {
 	}
 }
 
+func TestSearch_saysWhyNothingRenews(t *testing.T) {
+	for fault, want := range map[string]string{
+		"partition A redis from 10s to 26201ms": "A tries to renew, but a message is lost at 10.001 s and at 20.001 s. The network is back at 26.201 s, but TCP",
+		"partition A redis from 19s to 1m":      "A tries to renew, but a message is lost at 20.001 s and at 30.001 s.|",
+		"pause A at 9s for 25s":                 "A does not renew, because its watchdog pauses with it.|",
+		"crash A at 9s":                         "|",
+	} {
+		run := must(experiment("redis/05", "watchdog", fault).Run(t.Context())).Trace
+		if got := unrenewed(run, run.Len()).En + "|"; !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %q, want %q", fault, got, want)
+		}
+	}
+	r := must(experiment("redis/05", "watchdog").Search().Next(t.Context(), nil))
+	if checkWords(t, r.Title, r.Text); !strings.Contains(r.Text[i18n.English], "The network is back") {
+		t.Errorf("the finding does not say why A does not renew: %s", r.Text[i18n.English])
+	}
+}
+
 func TestSearch_alreadyBroken(t *testing.T) {
 	s := experiment("why/01", "local-mutex").Search()
 	s.roundRuns = 1

@@ -27,7 +27,11 @@ func lines(parts ...i18n.Text) i18n.Text { return join("\n", "\n", parts...) }
 func (s *Search) describe(f *search.Finding) *catalog.SearchResult {
 	near := nearMiss(f)
 	f.Threshold = -1 // near says it in more detail than the sentence would
-	text := lines(s.alreadyBroken(), f.Text(), avoided(s.base.Trace, f.Trace, true), near, f.Limit.Advice(), s.onlyData())
+	var why i18n.Text
+	if s.x.params()["renew"] == "on" {
+		why = unrenewed(f.Trace, f.Violation.Step)
+	}
+	text := lines(s.alreadyBroken(), f.Text(), why, avoided(s.base.Trace, f.Trace, true), near, f.Limit.Advice(), s.onlyData())
 	return &catalog.SearchResult{
 		Title: catalog.TranslationsOf(title(f.Story)), Text: catalog.TranslationsOf(text), Found: true, More: true,
 		Change: s.with(f.Story).change, Step: firstDifference(s.base.Trace, f.Trace),
@@ -67,7 +71,7 @@ func (s *Search) onlyData() i18n.Text {
 // endOfRound sums up the rounds so far.
 func (s *Search) endOfRound(more bool) *catalog.SearchResult {
 	p, tried := s.progress, s.searcher.Tried()
-	r := &catalog.SearchResult{Title: catalog.TranslationsOf(i18n.Sprintf("%v did not break", "%v 没有出错", s.x.settings.Variant)), More: more}
+	r := &catalog.SearchResult{Title: catalog.TranslationsOf(i18n.New("This run did not break", "这次运行没有出错")), More: more}
 	var text i18n.Text
 	if len(s.found) > 0 {
 		r.Title = catalog.TranslationsOf(i18n.New("No other way found", "没有找到别的办法"))

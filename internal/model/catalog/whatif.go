@@ -144,7 +144,7 @@ type SearchProgress struct {
 
 // SearchResult is the result of [Search.Next].
 type SearchResult struct {
-	Title Translations // such as "Broken by a pause of 4 ms" or "del did not break"
+	Title Translations // such as "Broken by a pause of 4 ms" or "This run did not break"
 	Text  Translations // a few sentences, separated by newlines
 	Found bool
 	// Change is the finding as a whole change for [Lab.Try], and Step is the step of that

@@ -89,28 +89,7 @@ func (h help) keys(width int) []section {
 	if c, ok := h.about.(screen.Counter); ok {
 		out = append(out, h.note(c.CountHelp(), width))
 	}
-	out = append(out, h.note(i18n.New("mouse: the wheel moves, a click chooses", "鼠标：滚轮移动，点击选择"), width))
-	if len(h.firstKeys()) > 0 {
-		out = append(out, h.changedKeys(width)...)
-	}
-	return out
-}
-
-// changedKeys names the keys of the run screen that earlier releases used differently.
-func (h help) changedKeys(width int) []section {
-	out := []section{{lines: []cells.Line{nil}}, h.subheading(i18n.New("Three keys have changed", "有三个按键变了"))}
-	for _, k := range []struct {
-		names []string
-		text  i18n.Text
-	}{
-		{[]string{"enter"}, i18n.New("goes on; z enlarges", "继续；放大改用 z")},
-		{[]string{" "}, i18n.New("goes on; P plays", "继续；播放改用 P")},
-		{[]string{"pgup", "pgdown"}, i18n.New("follow the lesson's route", "沿本课的路线后退、前进")},
-	} {
-		name := cells.Span{Text: h.app.KeyLabels(k.names), Look: looks.Accent}
-		out = append(out, explained(name, keyColumn, cells.Line{{Text: k.text.In(h.app.Lang)}}, width))
-	}
-	return out
+	return append(out, h.note(i18n.New("mouse: the wheel moves, a click chooses", "鼠标：滚轮移动，点击选择"), width))
 }
 
 func (h help) legend(s LegendScreen, width int) []section {

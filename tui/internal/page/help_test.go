@@ -42,7 +42,10 @@ func TestHelp_firstPageThenAll(t *testing.T) {
 		}
 	}
 	screentest.Press(a, "?")
-	screentest.WantSeen(t, a, "all about enter", "a rare key", "━━━━━━ sign 6", "z enlarges", "P plays", "pgup pgdn   follow")
+	screentest.WantSeen(t, a, "all about enter", "a rare key", "━━━━━━ sign 6")
+	if strings.Contains(screentest.Seen(a), "changed") {
+		t.Error("the help speaks of earlier releases")
+	}
 	screentest.Press(a, "?")
 	if _, ok := a.Top().(crowded); !ok {
 		t.Errorf("a third ? leads to:\n%s", screentest.Seen(a))
@@ -62,7 +65,4 @@ func TestHelp_withoutFirstPage(t *testing.T) {
 	a.Global = append(a.Global, HelpKey(a))
 	screentest.Press(a, "?")
 	screentest.WantSeen(t, a, "read the lesson")
-	if strings.Contains(screentest.Seen(a), "changed") {
-		t.Error("the help names the changed keys of another screen")
-	}
 }

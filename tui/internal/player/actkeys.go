@@ -36,13 +36,13 @@ func (p *Player) actKeys() []screen.Key {
 		{
 			Names: []string{"w"}, Help: i18n.New("what if: change the run here", "如果……：在这里改动运行"),
 			First: i18n.New("what if: add a pause, a crash or a partition here", "如果……：在这里加一次暂停、崩溃或断网"),
-			Do:    p.whatIf, Off: p.needsLab,
+			Do:    p.onFix(p.whatIf), Off: p.needsLab,
 			Hints: []screen.Hint{{Rank: 60, Text: i18n.New("what if", "如果")}},
 		},
 		{
 			Names: []string{"b"}, Help: i18n.New("break this lock; while presenting: blank the screen", "让这把锁出错；演示时为黑屏"),
 			First: i18n.New("break this lock: search for the shortest fault", "找漏洞：搜索让这把锁出错的最短故障"),
-			Do:    p.breakIt, Off: p.needsLab,
+			Do:    p.onFix(p.breakIt), Off: p.needsLab,
 			Hints: []screen.Hint{{Rank: 70, Text: i18n.New("break it", "找漏洞")}},
 		},
 		{

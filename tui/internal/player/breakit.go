@@ -20,7 +20,7 @@ const (
 )
 
 var (
-	textWhatBreaks = i18n.New("What breaks %s?", "什么会让 %s 出错？")
+	textWhatBreaks = i18n.New("What breaks this run?", "什么会让这次运行出错？")
 	textFewFaults  = []i18n.Text{i18n.New("One fault", "一个故障"), i18n.New("Two faults", "两个故障")}
 	textFaults     = i18n.New("%d faults", "%d 个故障")
 	textTried      = i18n.New("%d of %d tried", "已试 %d/%d")
@@ -86,7 +86,7 @@ func (p *Player) continueSearch(h *breakSearch) {
 func (p *Player) redrawProgress() { p.after(slotDialog, progressEvery, p.redrawProgress) }
 
 func (p *Player) progressCard(s *catalog.SearchProgress) *card.Card {
-	b := p.newCard(p.tr(textWhatBreaks, p.variant), looks.Yours)
+	b := p.newCard(p.tr(textWhatBreaks), looks.Yours)
 	for n := 1; n <= max(s.Faults, 2); n++ {
 		state := cells.Span{Text: p.tr(textAllTried), Look: looks.Dim}
 		switch {

@@ -71,6 +71,22 @@ func (p *Player) end() *runscreen.End {
 	return e
 }
 
+// onFix returns an action that, at a lesson's ending, is about the fix that the ending shows. That
+// need not be the route's last variant.
+func (p *Player) onFix(act func()) func() {
+	return func() {
+		pair := p.run.Recording.Focus.Pair
+		if !p.atEnd() || !p.end().Lesson || len(pair) == 0 || pair[1] == p.variant {
+			act()
+			return
+		}
+		p.switchTo(pair[1], func() {
+			p.MoveTo(p.timeline().Len())
+			act()
+		})
+	}
+}
+
 func (p *Player) endsCourse() bool { return !p.presenting && p.app.EndsPath(p.lesson.ID) }
 
 // toOrigin returns from an own variant to where the change was made.

@@ -80,7 +80,7 @@ func (p *Player) stepKeys() []screen.Key {
 func (p *Player) playKeys() []screen.Key {
 	return []screen.Key{
 		{
-			Names: []string{"P"}, Help: i18n.New("play or pause, in place of space; it stops before an answer", "播放或暂停（代替空格键）；在答案揭晓前停下"),
+			Names: []string{"P"}, Help: i18n.New("play or pause; it stops before an answer", "播放或暂停；在答案揭晓前停下"),
 			Do: p.togglePlay, Off: p.needsRun,
 			Hints: []screen.Hint{{Rank: 5, Text: i18n.New("pause", "暂停"), When: func() bool { return p.playback.on }}},
 		},

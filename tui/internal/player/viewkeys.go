@@ -41,7 +41,7 @@ func (p *Player) viewKeys() []screen.Key {
 			Do: func() { p.nextPane(-1) }, Off: p.needsRun,
 		},
 		{
-			Names: []string{"z"}, Help: i18n.New("enlarge the panes or shrink them, in place of enter", "放大或还原窗格（代替 enter）"),
+			Names: []string{"z"}, Help: i18n.New("enlarge the panes or shrink them", "放大或还原窗格"),
 			Do: p.toggleEnlarged, Off: p.needsRun,
 			Hints: []screen.Hint{{Rank: 25, Text: i18n.New("size", "缩放"), When: p.showsPane}},
 		},

@@ -138,7 +138,7 @@ func TestCompare_counterpart(t *testing.T) {
 
 func TestBreakIt_stopAndContinue(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("b l", "What breaks "+wrong, "290 of 412 tried")
+		s.press("b l", "What breaks this run?", "290 of 412 tried")
 		s.wantAt(wrong, 1)
 		s.wait(time.Second)
 		s.press("esc", "Stopped")

@@ -3,6 +3,7 @@
 package score
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -24,6 +25,7 @@ type Screen struct {
 // entry is a line that enter opens.
 type entry struct {
 	heading    i18n.Text // of its group
+	action     i18n.Text // what enter does; empty if the text says so
 	text, note string
 	done       bool
 	open       func()
@@ -56,8 +58,11 @@ func AfterLesson(app *screen.App) {
 	Open(app)
 }
 
-// Keys implements [screen.Screen].
-func (s *Screen) Keys() []screen.Key { return s.keys }
+// Keys implements [screen.Screen]. The hint for enter says what the chosen entry starts.
+func (s *Screen) Keys() []screen.Key {
+	s.keys[0].Hints[0].Text = cmp.Or(s.entries()[s.chosen].action, txt.HintOpen)
+	return s.keys
+}
 
 func (s *Screen) open() { s.entries()[s.chosen].open() }
 
@@ -67,6 +72,7 @@ func (s *Screen) entries() (all []entry) {
 	app, lang := s.app, s.app.Lang
 	for _, id := range s.again {
 		e := entry{heading: i18n.New("See again", "值得再看"), text: app.Contents.Find(id).Title, open: func() { app.OpenLesson(id) }}
+		e.action = i18n.New("start this lesson again", "重学这一课")
 		wrong := app.Progress.Score(id).Wrong
 		if e.done = wrong == 0; !e.done {
 			e.note = i18n.New("%d wrong", "错 %d 题").Format(lang, wrong)
@@ -84,7 +90,10 @@ func (s *Screen) entries() (all []entry) {
 	}
 	for _, id := range lib.AskedNext() {
 		if title := app.Contents.Find(id).Title; title != "" {
-			all = append(all, entry{heading: drill.AlsoAsked, text: title, done: app.Progress.Lesson(id).Done, open: func() { app.OpenLesson(id) }})
+			all = append(all, entry{
+				heading: drill.AlsoAsked, action: i18n.New("start this lesson", "开始这一课"), text: title,
+				done: app.Progress.Lesson(id).Done, open: func() { app.OpenLesson(id) },
+			})
 		}
 	}
 	return all

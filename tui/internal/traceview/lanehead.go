@@ -91,7 +91,7 @@ func (s *stepView) drawStatusList(a cells.Area) {
 		}
 	}
 	rank := func(l cells.Line) int {
-		return slices.Index([]cells.Look{looks.Good, looks.Store, wrongBelief}, l[1].Look)
+		return slices.Index([]cells.Look{looks.Belief, looks.Store, wrongBelief}, l[1].Look)
 	}
 	slices.SortStableFunc(items, func(a, b cells.Line) int { return rank(b) - rank(a) })
 	x, y := 1, 0

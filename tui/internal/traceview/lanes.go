@@ -115,7 +115,7 @@ func (s *stepView) laneSignAt(l *lane, step int) laneSign {
 	b := laneSign{cells.Span{Text: s.Sign.Lane, Look: looks.Dim}, true}
 	switch {
 	case state.Holder == timeline.HolderValid:
-		b.Text, b.Look = s.Sign.Holds, looks.Good
+		b.Text, b.Look = s.Sign.Holds, looks.Belief
 	case state.Holder == timeline.HolderMistaken:
 		b.Text, b.Look = s.Sign.Doubts, looks.Bad
 	case state.Holder == timeline.HolderUnleased:

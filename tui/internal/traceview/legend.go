@@ -9,7 +9,7 @@ import (
 func Legend(t *looks.Theme) []looks.Meaning {
 	g := &t.Sign
 	return []looks.Meaning{
-		{Sign: g.Holds, Look: looks.Good, Text: i18n.New("the client has the lock", "客户端持有锁")},
+		{Sign: g.Holds, Look: looks.Belief, Text: i18n.New("the client thinks it has the lock", "客户端认为自己持有锁")},
 		{Sign: g.Doubts, Look: looks.Bad, Text: i18n.New("it wrongly thinks so", "它误以为自己持有锁")},
 		{Sign: g.Works, Look: looks.Bad, Text: i18n.New("it works on after its lease has ended", "租约已结束，它仍在工作")},
 		{Sign: g.Store + "A", Look: looks.Store, Text: i18n.New("on this server A owns the lock", "在这台服务器上，锁归 A")},

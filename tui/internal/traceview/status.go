@@ -52,7 +52,7 @@ func (s *stepView) client(actor int) status {
 	case state.Holder.Contradicts():
 		st.look, sign = wrongBelief, s.Sign.Parted+" "
 	case w.Believes:
-		st.look = looks.Good
+		st.look = looks.Belief
 	case w.Tone == scene.ToneQuiet:
 		st.look = looks.Dim
 	}

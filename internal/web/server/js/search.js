@@ -32,7 +32,7 @@ function searchOn(state) {
     fill(count, say(note) || say(faults > 1 ? words.triedSeveral : words.triedSingles, tried, of, faults));
   }
   state.result = undefined;
-  showPanel(say(words.whatBreaks, `${lockstep.title(state.run)}`), bar, count);
+  showPanel(say(words.whatBreaks), bar, count);
   addActions({ label: words.stop, key: "b", primary: true, run: stop });
   work(async (signal) => {
     try {

@@ -23,7 +23,7 @@ export const words = {
   command: ["Copy the command", "复制命令"],
   copied: ["Copied: {0}", "已复制：{0}"],
   breakIt: ["Break it", "让它出错"],
-  whatBreaks: ["What breaks {0}?", "什么会让 {0} 出错？"],
+  whatBreaks: ["What breaks this run?", "什么会让这次运行出错？"],
   triedSingles: ["One fault: {0} of {1} tried", "一个故障：已试 {0}/{1}"],
   triedSeveral: ["{2} faults together: {0} of {1} tried", "{2} 个故障叠加：已试 {0}/{1}"],
   stop: ["Stop for now", "暂停搜索"],
