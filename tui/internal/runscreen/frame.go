@@ -136,6 +136,10 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 
 func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {
 	v, run := f.view, f.view.Shown.Run.Scene
+	if v.Move != nil {
+		v.drawGoal(a, y)
+		return
+	}
 	h := run.Headlines[run.Steps[run.StepUpTo(v.Step)].Headline]
 	a.PutLines(margin, y, headlineLines(v.Theme, v.Lang, h, v.mainWidth()-2*margin, thick))
 }

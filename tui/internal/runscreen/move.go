@@ -73,28 +73,31 @@ func (v *View) ShowMove(m *Move, choose func(option int)) {
 	}
 }
 
-// moveCard returns the options, the verdict, or the step between the two.
+// moveCard returns the options, the verdict, or a step between the two.
 func (v *View) moveCard(width int) *card.Card {
 	m := v.Move
-	o, c := &m.Options[m.Chosen], card.New(v.Theme, width, looks.Yours, v.tr(textYourMove))
-	switch title := v.tr(m.Title(m.Chosen)); {
+	o, title := &m.Options[m.Chosen], v.tr(m.Title(m.Chosen))
+	look, text := looks.Yours, o.Why.In(v.Lang)
+	switch {
 	case !m.Struck:
-		c.Say(m.Given.In(v.Lang), looks.Plain)
+		title, text = v.tr(textYourMove), m.Given.In(v.Lang)
 	case m.Playing:
-		c.Say(v.Sign.Play+" "+o.Label.In(v.Lang), looks.Yours|cells.Bold)
-		return c
+		title, text = v.tr(textYourMove), v.Sign.Play+" "+o.Label.In(v.Lang)
 	case !m.atVerdict():
 		return v.story(width)
 	case o.Wins:
-		c = card.New(v.Theme, width, looks.Yours, v.Sign.Yes+" "+title)
-		c.Say(o.Why.In(v.Lang), looks.Plain)
-		return c
+		title = v.Sign.Yes + " " + title
 	case m.Winnable():
-		c = card.New(v.Theme, width, looks.Title, title)
-		c.Say(o.Why.In(v.Lang), looks.Plain)
+		look = looks.Title
 	default:
-		c = card.New(v.Theme, width, looks.Good, title)
-		c.Say(o.Why.In(v.Lang), looks.Plain)
+		look = looks.Good
+	}
+	c := card.New(v.Theme, width, look, title)
+	if goal := v.moveGoal(); !v.goalFitsAbove() {
+		c.Say(goal.Text, goal.Look)
+	}
+	if c.Say(text, looks.Plain); m.Playing || m.Struck && o.Wins {
+		return c
 	}
 	c.Gap()
 	c.Choices(slicex.Map(m.Options, func(o catalog.Outcome) string { return o.Label.In(v.Lang) }), v.Pointer, v.Choose)
@@ -115,8 +118,8 @@ func (v *View) triedOptions() cells.Line {
 	return cells.Line{{Text: v.tr(textTried, strings.Join(numbers, " ")), Look: looks.Dim}}
 }
 
-// moveHeadline returns the goal or, at the verdict, the result.
-func (v *View) moveHeadline(width int) []cells.Line {
+// moveGoal returns the goal or, at the verdict, the result. It takes the headline's place.
+func (v *View) moveGoal() cells.Span {
 	m := v.Move
 	text, look := m.Goal, looks.Yours
 	if o := &m.Options[m.Chosen]; m.atVerdict() && o.Wins {
@@ -124,5 +127,15 @@ func (v *View) moveHeadline(width int) []cells.Line {
 	} else if m.atVerdict() {
 		text, look = o.Result, looks.Good
 	}
-	return cells.Wrap(cells.Line{{Text: v.Text(text.In(v.Lang)), Look: look | cells.Bold}}, width)
+	return cells.Span{Text: text.In(v.Lang), Look: look | cells.Bold}
+}
+
+func (v *View) goalFitsAbove() bool {
+	return v.HasFigure() && cells.Width(v.moveGoal().Text) <= v.mainWidth()-2*margin
+}
+
+func (v *View) drawGoal(a cells.Area, y int) {
+	if v.goalFitsAbove() {
+		a.PutLine(margin, y, cells.Line{v.moveGoal()})
+	}
 }
