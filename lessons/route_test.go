@@ -6,7 +6,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
-	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 func TestRouteOf_everyLesson(t *testing.T) {

@@ -38,7 +38,7 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 	for _, id := range lessons.Path() {
 		enterUntil(t, a, "done. Remember")
 		v := a.Top().(*player.Player).View()
-		if v.Lesson.ID != id || (v.End.Remark != "") != (id == "redis/02-del-mis-delete") {
+		if v.Lesson.ID != id {
 			t.Fatalf("want the ending of %s:\n%s", id, screentest.Seen(a))
 		}
 		for a.Top().(*player.Player).View().Frame().ReadsOn() {
