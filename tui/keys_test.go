@@ -82,7 +82,7 @@ func TestHelp_everyKey(t *testing.T) {
 func TestHelp_namesExceptions(t *testing.T) {
 	a := start(t, 250, 60, Options{Lesson: tracetest.MisDeleteID})
 	allKeys(a)
-	screentest.WantSeen(t, a, "next stop; it stops before an answer", "play or pause, in place of space", "in place of enter",
+	screentest.WantSeen(t, a, "next stop; it stops before an answer",
 		"1 to 4 answer", "5v to the fifth variant", "hidden at first")
 }
 

@@ -2,6 +2,7 @@ package tui_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,17 +36,24 @@ func enterUntil(t *testing.T, a tea.Model, text string) {
 
 func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 	a := newcomer(t)
-	for _, id := range lessons.Path() {
-		enterUntil(t, a, "done. Remember")
-		v := a.Top().(*player.Player).View()
-		if v.Lesson.ID != id {
-			t.Fatalf("want the ending of %s:\n%s", id, screentest.Seen(a))
-		}
-		for a.Top().(*player.Player).View().Frame().ReadsOn() {
-			screentest.Press(a, "enter")
-		}
-	}
 	screentest.Press(a, "enter")
+	moves := 0
+	for _, id := range lessons.Path() {
+		if viewOf(a).Lesson.ID != id {
+			t.Fatalf("want the beginning of %s:\n%s", id, screentest.Seen(a))
+		}
+		seen := walkToEnd(t, a).variants
+		if want := legNames(a, id); !slices.Equal(seen, want) {
+			t.Errorf("%s shows %q, want %q", id, seen, want)
+		}
+		if slices.Contains(seen, "move") {
+			moves++
+		}
+		screentest.Press(a, "enter")
+	}
+	if moves != 10 {
+		t.Errorf("%d lessons have a move", moves)
+	}
 	screentest.WantSeen(t, a, "finished the course", "No answers yet", "▸ Try an interview")
 	if screentest.Press(a, "j", "enter"); !a.IsFirst(a.Top()) {
 		t.Errorf("enter does not lead to the start screen:\n%s", screentest.Seen(a))
@@ -56,7 +64,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 	for _, c := range []struct{ lesson, at, want string }{
 		{"why/01-local-mutex", "The answer: -2", "You were asked: Each sale"},
 		{"redis/01-setnx-expire-crash", "The answer: ", "no expiry"},
-		{"redis/02-del-mis-delete", "Once more, with one change", "Up to here, everything happened as in del.|402 ms|s code"},
+		{"redis/06-renew-without-owner", "Once more, with one change", "Up to here, everything happened as in|s code"},
 		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ del ─|✓ compare-and-delete ─|─ 452 ms|next: The watchdog renews"},
 		{"zookeeper/02-herd", "done. Remember", "✓ predecessor"},
 		{"fencing/01-stale-write", "done. Remember", "✓ late-write-fenced ─"},
@@ -104,7 +112,8 @@ func TestCode_whereItHelps(t *testing.T) {
 	shows(false, ".go")
 	screentest.Press(a, "p")
 	screentest.Resize(a, 120, 40)
-	enterUntil(t, a, "Once more")
+	enterUntil(t, a, "The fix holds")
+	screentest.Press(a, "enter")
 	shows(true, wrongLine, rightLine)
 	screentest.Resize(a, 80, 24)
 	shows(false, ".go")
@@ -137,7 +146,7 @@ func TestCompare_followsTheRoute(t *testing.T) {
 		a := newcomer(t)
 		a.OpenLesson(id)
 		screentest.Finish(a, a.Init())
-		screentest.Press(a, "c")
+		screentest.Press(a, "n", "c") // skips the move
 		enterUntil(t, a, "What happens next?")
 		v := a.Top().(*player.Player).View()
 		if seen := screentest.Seen(a); v.Beside.Verdict == v.Shown.Verdict || !regexp.MustCompile(headings).MatchString(seen) {

@@ -8,7 +8,9 @@ import (
 	"testing"
 	"unicode"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
@@ -35,7 +37,7 @@ func TestRoute_enterAlone(t *testing.T) {
 					a.OpenLesson(id)
 					screentest.Finish(a, a.Init())
 					w := walkToEnd(t, a)
-					if want := route.Of(a.Entry(id)); !slices.Equal(w.variants, want) || !a.Progress.Lesson(id).Done {
+					if want := legNames(a, id); !slices.Equal(w.variants, want) || !a.Progress.Lesson(id).Done {
 						t.Errorf("walked %q, want %q and a tick", w.variants, want)
 					}
 					a.Pop()
@@ -44,6 +46,11 @@ func TestRoute_enterAlone(t *testing.T) {
 			}
 		})
 	}
+}
+
+// legNames returns the runs that both views must show for a lesson, in order.
+func legNames(a *screen.App, id string) []string {
+	return slicex.Map(route.Legs(a.Entry(id), catalog.MovesOf(a.Library, id)), route.Leg.Name)
 }
 
 func TestRoute_changedRuns(t *testing.T) {
@@ -94,9 +101,11 @@ func walkToEnd(t *testing.T, a *screen.App) *walk {
 		v := p.View()
 		w.frame = screentest.Seen(a)
 		fits(t, n, [2]int{a.Width, a.Height}, w.frame)
-		w.variants = slices.Compact(append(w.variants, v.Shown.Name))
-		w.readCard()
 		if v.End == nil {
+			w.variants = slices.Compact(append(w.variants, v.Shown.Name))
+		}
+		w.readCard()
+		if v.End == nil && v.Move == nil {
 			w.checkOwners(v)
 		}
 		if !v.Frame().ReadsOn() {
@@ -169,6 +178,13 @@ func (w *walk) checkCard(v *runscreen.View) {
 	switch {
 	case v.End != nil:
 		markdown = append(markdown, text.Summary)
+	case v.Move != nil && v.Move.Struck:
+		plain = append(plain, v.Move.Options[v.Move.Chosen].Why.In(v.Lang))
+	case v.Move != nil:
+		plain = append(plain, v.Move.Given.In(v.Lang))
+		for _, o := range v.Move.Options {
+			plain = append(plain, o.Label.In(v.Lang))
+		}
 	case v.Question != nil:
 		plain = append(plain, v.Question.Text)
 		for _, c := range v.Question.Choices {

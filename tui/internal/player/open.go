@@ -39,8 +39,8 @@ func (p *Player) Activate() {
 	}
 	switch {
 	case p.link != nil && p.linkedMove != "":
-		p.fetchMove(p.linkedMove, func() {
-			p.fetch(slotRun, p.linked(), func(run *loaded, err error) {
+		p.fetch(slotRun, p.linked(), func(run *loaded, err error) {
+			p.fetchMove(p.linkedMove, func() {
 				if p.showLinked(run, err); err == nil {
 					p.showMove(p.linkedMove)
 				}

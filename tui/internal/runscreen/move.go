@@ -96,7 +96,12 @@ func (v *View) moveCard(width int) *card.Card {
 	if goal := v.moveGoal(); !v.goalFitsAbove() {
 		c.Say(goal.Text, goal.Look)
 	}
-	if c.Say(text, looks.Plain); m.Playing || m.Struck && o.Wins {
+	if lines := cells.Wrap(cells.Line{{Text: text}}, c.Measure()); m.Struck {
+		c.Add(lines...)
+	} else {
+		c.Extra(lines...) // a small screen keeps the goal and the options
+	}
+	if m.Playing || m.Struck && o.Wins {
 		return c
 	}
 	c.Gap()
