@@ -191,7 +191,7 @@ func (w *walk) checkCard(v *runscreen.View) {
 			plain = append(plain, c.Text)
 		}
 	case v.Follows || v.Shown.Own && v.Step == 0:
-		plain = append(plain, v.Shown.Name)
+		plain = append(plain, catalog.LabelOf(v.Shown.Variant))
 	default:
 		for _, m := range run.Timeline.MarksOn(v.Step) {
 			if body := text.Narration[m.Name].Body; body != "" {

@@ -54,7 +54,7 @@ func (v *View) Frame() *Frame {
 		f.card.Padded = l.padded
 		f.top, f.body = l.top()+l.figure.Height()+l.gap(), func(a cells.Area) { f.drawFigure(a, l) }
 	}
-	if v.Dialog != nil || v.Pane != NoPane {
+	if v.Dialog != nil || v.Pane != NoPane || v.Move != nil && v.ShowsMessages() {
 		f.top = min(f.top, max(bottom-min(f.card.Height(card.Dense), dialogRows), 3))
 	}
 	if f.Page = f.card.Page(bottom-f.top, v.Scroll); f.ReadsOn() {
