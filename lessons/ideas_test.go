@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -13,12 +14,12 @@ import (
 // its words in English and in Chinese.
 var ideas = []struct{ lesson, en, zh string }{
 	{"redis/01", `\bTTL`, `TTL`},
-	{"redis/02", `\bleases?\b`, `租约|租期`},
+	{"redis/01", `\bleases?\b`, `租约|租期`},
 	{"redis/05", `watchdog`, `看门狗`},
 	{"redis/05", `reentran|re-ent`, `重入`},
 	{"fencing/01", `\btokens?\b|fencing`, `令牌|栅栏`},
 	{"redis/09", `failover|\breplica|sentinel`, `故障转移|副本|哨兵`},
-	{"redis/09", `Redlock`, `Redlock`},
+	{"redis/13", `Redlock`, `Redlock`},
 	{"redis/13", `\bdrift`, `漂移`},
 	{"zookeeper/02", `ZooKeeper`, `ZooKeeper`},
 	{"zookeeper/02", `\bsessions?\b`, `会话`},
@@ -70,7 +71,13 @@ func onRoute(t *testing.T, id string, lang Lang) string {
 			if slices.Contains(variantsOf(sc, mark), variant) {
 				narration, _ := l.Narration(mark, variant)
 				ask, _ := l.Ask(mark)
-				all = append(all, narration, ask.Text)
+				asides := lessondata.Asides(id, variant)
+				if !slices.Contains(asides, mark) {
+					all = append(all, narration)
+				}
+				if !slices.Contains(asides, mark+"?") {
+					all = append(all, ask.Text)
+				}
 			}
 		}
 	}

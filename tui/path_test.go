@@ -62,13 +62,14 @@ func TestPath_enterLeadsThroughTheCourse(t *testing.T) {
 
 func TestPath_screensExplainThemselves(t *testing.T) {
 	for _, c := range []struct{ lesson, at, want string }{
-		{"why/01-local-mutex", "The answer: -2", "You were asked: Each sale"},
-		{"redis/01-setnx-expire-crash", "The answer: ", "no expiry"},
-		{"redis/06-renew-without-owner", "Once more, with one change", "Up to here, everything happened as in|s code"},
-		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ del ─|✓ compare-and-delete ─|─ 452 ms|next: The watchdog renews"},
-		{"zookeeper/02-herd", "done. Remember", "✓ predecessor"},
-		{"fencing/01-stale-write", "done. Remember", "✓ late-write-fenced ─"},
-		{"choose/02-holder-pause", "done. Remember", "zookeeper|consul"},
+		{"why/01-local-mutex", "The answer: sold out", "B got the lock only after"},
+		{"redis/01-setnx-expire-crash", "refused five times", "no expiry"},
+		{"database/07-missing-index", "The answer: almost", "A wants only the mug"}, // a stop between question and answer
+		{"redis/06-renew-without-owner", "Once more, with one change", "Up to here, everything happened as with|s code"},
+		{"redis/02-del-mis-delete", "done. Remember", "3/12|✗ plain DEL ─|✓ compare, then delete ─|─ 452 ms|next: The watchdog renews"},
+		{"zookeeper/02-herd", "done. Remember", "✓ watch the one ahead"},
+		{"fencing/01-stale-write", "done. Remember", "✓ token check ─"},
+		{"choose/02-holder-pause", "done. Remember", "ZooKeeper|Consul"},
 	} {
 		a := newcomer(t)
 		a.Open(catalog.Link{Lesson: c.lesson})
@@ -85,7 +86,7 @@ func TestPath_goesOnWhereAWhatIfBegan(t *testing.T) {
 	screentest.Resize(a, 80, 24)
 	before := screentest.Seen(a)
 	screentest.Press(a, "w", "enter")
-	enterUntil(t, a, "back to del")
+	enterUntil(t, a, "back to plain DEL")
 	screentest.WantSeen(t, a, "✎")
 	screentest.Press(a, "enter")
 	screentest.WantSeen(t, a, before)
@@ -103,7 +104,7 @@ func TestCode_whereItHelps(t *testing.T) {
 			}
 		}
 	}
-	enterUntil(t, a, "The answer: nobody")
+	enterUntil(t, a, "never looks whose")
 	screentest.Resize(a, 159, 40)
 	shows(false, ".go")
 	screentest.Resize(a, 160, 40)
@@ -121,7 +122,7 @@ func TestCode_whereItHelps(t *testing.T) {
 	shows(true, "h.Key()", "redis.call")
 	screentest.Press(a, "q")
 	screentest.Resize(a, 120, 40)
-	enterUntil(t, a, "not-held")
+	enterUntil(t, a, "done. Remember")
 	shows(false, ".go")
 }
 
@@ -140,14 +141,13 @@ func TestChanged_opensWithItsOwnText(t *testing.T) {
 
 func TestCompare_followsTheRoute(t *testing.T) {
 	for id, headings := range map[string]string{
-		"redis/02-del-mis-delete": "del ─.* compare-and-delete ─",
-		"redis/09-failover":       "async ─.* redlock ─",
+		"redis/02-del-mis-delete": "plain DEL ─.* compare, then delete ─",
+		"redis/09-failover":       "lagging replicas ─.* each token once ─",
 	} {
 		a := newcomer(t)
 		a.OpenLesson(id)
 		screentest.Finish(a, a.Init())
-		screentest.Press(a, "n", "c") // skips the move
-		enterUntil(t, a, "What happens next?")
+		screentest.Press(a, "n", "c", "enter") // n skips the move
 		v := a.Top().(*player.Player).View()
 		if seen := screentest.Seen(a); v.Beside.Verdict == v.Shown.Verdict || !regexp.MustCompile(headings).MatchString(seen) {
 			t.Errorf("want %q, with different verdicts:\n%s", headings, seen)

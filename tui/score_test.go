@@ -1,6 +1,8 @@
 package tui_test
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -32,7 +34,7 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 		}
 	}
 	screentest.Press(a, "enter")
-	answer(t, a, "1", "3", "enter") // wrong, right, skipped
+	answer(t, a, "1", "2") // wrong, right
 	enterUntil(t, a, "finished the course")
 	screentest.WantSeen(t, a, "1 of 2 right", "▸ Three instances", "1 wrong", "enter start this lesson again")
 
@@ -46,6 +48,30 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 		t.Errorf("a corrected lesson is still listed:\n%s", screentest.Seen(a))
 	}
 	screentest.WantSeen(t, a, "finished the course", "Interviewers also ask about", a.Contents.Find("redis/08-reentrant").Title)
+}
+
+// The file is that of a learner who answered all 30 questions of 01572ea9 with the first choice.
+// Most of those are no longer asked, and must not keep their lessons on the list for ever.
+func TestScore_releasedProgress(t *testing.T) {
+	data, err := os.ReadFile("../internal/dev/compat/testdata/01572ea9/course-progress.json")
+	path := filepath.Join(t.TempDir(), "progress.json")
+	if err != nil || os.WriteFile(path, data, 0o600) != nil {
+		t.Fatal("cannot copy the file", err)
+	}
+	a := newcomer(t)
+	a.Progress, _ = progress.Open(path)
+	if got, want := a.Progress.Score(lessons.Path()...), (progress.Score{Right: 10, Answered: 30, Wrong: 20}); got != want {
+		t.Fatalf("the score is %+v, want %+v", got, want)
+	}
+	for _, id := range lessons.Path() {
+		a.OpenLesson(id)
+		screentest.Finish(a, a.Init())
+		takeLesson(t, a, func(string) {})
+		a.PopAll()
+	}
+	if got, want := a.Progress.Score(lessons.Path()...), (progress.Score{Right: 10, Answered: 30}); got != want {
+		t.Errorf("after a second time without mistakes, the score is %+v, want %+v", got, want)
+	}
 }
 
 func TestScore_notWhilePresenting(t *testing.T) {

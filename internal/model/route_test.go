@@ -39,7 +39,7 @@ func TestOpening(t *testing.T) {
 		next                      string // the first mark after the opening; empty for an opening at step 0
 	}{
 		{"first difference", "redis/02-del-mis-delete", "del", "compare-and-delete", "a-releases"},
-		{"narration of its own", "redis/09-failover", "lost-token", "fenced", "b-granted"},
+		{"narration of its own", "fencing/01-stale-write", "plain-resource", "fenced-resource", "b-granted"},
 		{"another answer", "why/05-job-runs-twice", "kept-for-a-while", "clock-differs-more", "a-keeps"},
 		{"same answers", "zookeeper/05-session-expiry", "paused", "paused-fenced", "b-holds"},
 		{"no shared stop", "etcd/02-keepalive-lost", "ignored", "deadline", ""},
@@ -60,9 +60,10 @@ func TestOpening(t *testing.T) {
 }
 
 func TestHalts(t *testing.T) {
-	tl := open(t, "redis/02-del-mis-delete", "del").Timeline
-	tl.Stops = []int{3, 9, 12}
-	questions := []catalog.Prediction{{Event: 4}, {Event: 10, Explained: 11}}
+	run := open(t, "redis/03-get-then-del", "get-then-del")
+	tl := run.Timeline
+	tl.Stops = []int{3, 9, 10, 12}
+	questions := []catalog.Prediction{{Event: 4}, {Event: 7, Aside: true}, {Event: 10, Explained: 11}}
 	for opening, want := range map[int]string{
 		0:  "0 3 3? 4 9 9? 11 12 ",
 		3:  "3 3? 4 9 9? 11 12 ",
@@ -70,7 +71,7 @@ func TestHalts(t *testing.T) {
 		12: fmt.Sprintf("12 %d ", tl.Len()),
 	} {
 		got := ""
-		for _, h := range route.Halts(tl, questions, opening) {
+		for _, h := range route.Halts(run, questions, opening) {
 			got += fmt.Sprint(h.Step, map[bool]string{true: "? ", false: " "}[h.Asks != nil])
 		}
 		if got != want {
@@ -79,8 +80,8 @@ func TestHalts(t *testing.T) {
 	}
 }
 
-// TestHalts_everyLesson checks that a reader meets every narration and every answer of a route,
-// and that the course does not ask a question whose answer the previous variant has just shown.
+// TestHalts_everyLesson checks that a reader meets every narration and every question of a route
+// but its asides, and no question twice.
 func TestHalts_everyLesson(t *testing.T) {
 	for _, chapter := range lib.Chapters(i18n.English) {
 		for _, lesson := range sweep.Sample(chapter.Lessons) {
@@ -88,30 +89,32 @@ func TestHalts_everyLesson(t *testing.T) {
 			met := map[string]bool{}
 			for i, variant := range route.Of(lesson) {
 				run, opening := open(t, lesson.ID, variant), 0
-				var answered []catalog.Prediction
 				if i > 0 {
-					opening, answered = route.Opening(run, before), before.Recording.Texts[i18n.English].Predictions
+					opening = route.Opening(run, before)
 				}
 				before = run
 				text := run.Recording.Texts[i18n.English]
-				for _, h := range route.Halts(run.Timeline, text.Predictions, opening) {
+				for _, h := range route.Halts(run, text.Predictions, opening) {
+					steps := []int{h.Step}
 					if q := h.Asks; q != nil {
-						met[fmt.Sprint(q.Text, q.Answer)] = true
-						if lesson.Level == catalog.Unmarked && slices.ContainsFunc(answered, func(o catalog.Prediction) bool { return o.Text == q.Text && o.Answer == q.Answer }) {
-							t.Errorf("%s %s: ask %s repeats the previous variant's question and answer", lesson.ID, variant, q.Mark)
+						if met[q.Text] {
+							t.Errorf("%s %s: ask %s repeats an earlier question", lesson.ID, variant, q.Mark)
 						}
+						met[q.Text], steps = true, route.Passed(run, q)
 					}
-					for _, m := range run.Timeline.MarksOn(h.Step) {
-						met[text.Narration[m.Name].Body] = true
+					for _, step := range steps {
+						for _, m := range run.Timeline.MarksOn(step) {
+							met[text.Narration[m.Name].Body] = true
+						}
 					}
 				}
 				for name, n := range text.Narration {
-					if !met[n.Body] {
+					if !met[n.Body] && !n.Aside {
 						t.Errorf("%s %s: the route skips the narration at %s", lesson.ID, variant, name)
 					}
 				}
 				for _, q := range text.Predictions {
-					if !met[fmt.Sprint(q.Text, q.Answer)] {
+					if !met[q.Text] && !q.Aside {
 						t.Errorf("%s %s: the route skips %q", lesson.ID, variant, q.Text)
 					}
 				}

@@ -47,8 +47,8 @@ func told(tl *timeline.Timeline, lang i18n.Lang) (texts []string) {
 
 func TestOf_decisiveSteps(t *testing.T) {
 	for _, c := range []struct{ id, variant, en, zh string }{
-		{"fencing/01", "plain-resource", "The report accepts A's write, although B has written since. Its value is now 1.", "B 已经写入，report 却仍接受了 A 迟到的写入。现在的值是 1。"},
-		{"fencing/01", "fenced-resource", "The report rejects A's write, because token 33 is out of date. The data stay as they are.", "令牌 33 已经过时，report 拒绝了 A 的写入。数据保持不变。"},
+		{"fencing/01", "plain-resource", "The price accepts A's write, although B has written since. Its value is now 80.", "B 已经写入，price 却仍接受了 A 迟到的写入。现在的值是 80。"},
+		{"fencing/01", "fenced-resource", "The price rejects A's write, because token 33 is out of date. The data stay as they are.", "令牌 33 已经过时，price 拒绝了 A 的写入。数据保持不变。"},
 		{"redis/02", "del", "Redis runs A's DEL. That frees the lock, which belonged to B. B still believes it holds the lock.", "Redis 执行 A 的 DEL。原本属于 B 的锁就这样没了。B 仍以为自己持有锁。"},
 		{"redis/02", "del", "A's DEL removes lock:order:1, which belonged to B.", "A 的 DEL 删掉了属于 B 的 lock:order:1。"},
 		{"redis/02", "compare-and-delete", "Redis runs A's release.lua. The lock still belongs to B.", "Redis 执行 A 的 release.lua。锁仍归 B。"},

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -19,11 +20,13 @@ const (
 	perStop     = 4 * time.Second
 	perQuestion = 15 * time.Second
 	forTheEnd   = 20 * time.Second
+	perMove     = 90 * time.Second // to read, choose, watch, and perhaps try again
+	perRematch  = 45 * time.Second
 )
 
 // Minutes implements [catalog.Timed]. It reads the English text and runs nothing. A narration
 // that several variants share counts once, since a later one opens where it begins to differ.
-func (*Library) Minutes(id string) int {
+func (l *Library) Minutes(id string) int {
 	text, err := lessons.Load(id, i18n.English)
 	if err != nil {
 		return 0
@@ -34,20 +37,29 @@ func (*Library) Minutes(id string) int {
 	}
 	total := reading(text.Question) + reading(text.Section("remember")) + forTheEnd
 	told := map[string]bool{}
-	for i, variant := range route.Of(cachedLesson(id, i18n.English)) {
-		if i > 0 {
+	for i, leg := range route.Legs(cachedLesson(id, i18n.English), l.Moves(id)) {
+		variant := leg.Variant
+		switch {
+		case leg.Move != nil && leg.Move.Rematch:
+			total += perRematch
+			continue
+		case leg.Move != nil:
+			total += perMove
+			continue
+		case i > 0 && !leg.Introduced:
 			total += reading(text.Variant(variant)) + perStop
 		}
 		for _, mark := range text.Marks() {
 			narration, ok := text.Narration(mark, variant)
-			if !ok || told[narration] || !hasMark(sc, variant, mark) {
+			aside := slices.Contains(lessondata.Asides(id, variant), mark)
+			if !ok || aside || told[narration] || !hasMark(sc, variant, mark) {
 				continue
 			}
 			told[narration] = true
 			total += reading(narration) + perStop
 		}
 		for _, a := range sc.AsksOf(variant) {
-			if ask, ok := text.Ask(a.Mark.Text); ok {
+			if ask, ok := text.Ask(a.Mark.Text); ok && asks(sc, text, variant, a.Mark.Text) {
 				total += reading(ask.Text) + perQuestion
 			}
 		}

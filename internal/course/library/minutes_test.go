@@ -15,6 +15,11 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 	for _, id := range lib.Path() {
 		lesson := cachedLesson(id, i18n.English)
 		want := reading(lesson.Question) + forTheEnd
+		for _, leg := range route.Legs(lesson, lib.Moves(id)) {
+			if leg.Move != nil {
+				want += map[bool]time.Duration{false: perMove, true: perRematch}[leg.Move.Rematch]
+			}
+		}
 		var before route.Recorded
 		for _, variant := range route.Of(lesson) {
 			rec, err := lib.Open(t.Context(), id, variant)
@@ -27,7 +32,7 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 			} else {
 				opening = route.Opening(route.Recorded{Recording: rec, Timeline: tl}, before)
 			}
-			for _, halt := range route.Halts(tl, text.Predictions, opening) {
+			for _, halt := range route.Halts(route.Recorded{Recording: rec, Timeline: tl}, text.Predictions, opening) {
 				if halt.Asks != nil {
 					want += reading(halt.Asks.Text) + perQuestion
 				} else {
@@ -35,7 +40,7 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 				}
 			}
 			for _, mark := range rec.Trace.Marks() {
-				if mark.Step > opening {
+				if mark.Step > opening && !text.Narration[mark.Name].Aside {
 					want += reading(text.Narration[mark.Name].Body)
 				}
 			}
@@ -50,12 +55,13 @@ func TestMinutes_nearTheRoute(t *testing.T) {
 	}
 }
 
-func TestMinutes_courseTakesAboutAnHour(t *testing.T) {
+// The READMEs, docs/player.md and the front page say "about 45 minutes".
+func TestMinutes_ofTheCourse(t *testing.T) {
 	lib, total := New(nil), 0
 	for _, id := range lib.Path() {
 		total += lib.Minutes(id)
 	}
-	if total < 45 || total > 65 {
+	if total < 40 || total > 50 {
 		t.Errorf("the course takes %d minutes", total)
 	}
 }

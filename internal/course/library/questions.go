@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -28,9 +29,26 @@ func lessonQuestions(r *runner.Result, l *lessons.Lesson) []catalog.Prediction {
 			}
 		}
 		words, _ := l.Ask(q.mark)
+		q.aside = !asks(r.Scenario, l, r.Variant, q.mark)
 		out = q.appendTo(out, r, words)
 	}
 	return out
+}
+
+// asks reports whether a reader gets a variant's question: it is no aside, and no earlier variant
+// of the route has asked the same.
+func asks(sc *script.Scenario, l *lessons.Lesson, variant, mark string) bool {
+	isAside := func(variant, mark string) bool { return slices.Contains(lessondata.Asides(l.ID, variant), mark+"?") }
+	words, _ := l.Ask(mark)
+	route := lessons.RouteOf(l.ID).Variants
+	for _, earlier := range route[:max(slices.Index(route, variant), 0)] {
+		for _, a := range sc.AsksOf(earlier) {
+			if other, _ := l.Ask(a.Mark.Text); other.Text == words.Text && !isAside(earlier, a.Mark.Text) {
+				return false
+			}
+		}
+	}
+	return !isAside(variant, mark)
 }
 
 // ownQuestions returns the questions of a user's scenario in step order, given the runs of its
@@ -63,6 +81,7 @@ type question struct {
 	ask     script.Ask
 	mark    string
 	step    int
+	aside   bool
 	answer  string            // of this run; empty if it gives none
 	answers map[string]string // by variant
 }
@@ -79,7 +98,7 @@ func writtenQuestion(r *runner.Result, a script.Ask) question {
 
 // appendTo adds the question in step order, unless it has no answer or its step is taken.
 func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words lessons.Ask) []catalog.Prediction {
-	p := catalog.Prediction{Mark: q.mark, Event: q.step, Text: words.Text, Answer: words.Find(q.answer)}
+	p := catalog.Prediction{Mark: q.mark, Event: q.step, Text: words.Text, Answer: words.Find(q.answer), Aside: q.aside}
 	at, taken := slices.BinarySearchFunc(list, q.step, func(p catalog.Prediction, step int) int { return p.Event - step })
 	if p.Answer < 0 || q.step < 1 || taken {
 		return list

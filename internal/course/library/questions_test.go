@@ -68,7 +68,7 @@ func TestOwnQuestions_equalVariants(t *testing.T) {
 func TestOwnQuestions_written(t *testing.T) {
 	all := runEach(t, twoReleases+"mark c at 452ms\nmark b at 303ms\nask c C.try\nask b B.acquire.at or 0.303s or none: 何时？")
 	checkQuestions(t, all[1], ownQuestions(all[1], all, i18n.Chinese),
-		"303ms 何时？ 303ms[del safe] 永远不会[] = 303ms",
+		"303ms 何时？ 是 303ms[del safe] 永远不会[] = 是 303ms",
 		"452ms C 的 try 结果如何？ not-acquired[safe] ok[del] = not-acquired")
 }
 

@@ -1,6 +1,8 @@
 package library
 
 import (
+	"strings"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -37,6 +39,8 @@ func choiceText(s script.Subject, value string) i18n.Text {
 		return i18n.New("nobody", "没有人")
 	case value == none && s.Field == "at":
 		return i18n.New("never", "永远不会")
+	case strings.IndexAny(value, "-0123456789") == 0: // it would run into the number of its key
+		return i18n.Sprintf("it is %s", "是 %s", value)
 	}
 	return i18n.Same(value)
 }

@@ -45,7 +45,7 @@ func forRoom(rec *catalog.Recording) *catalog.Recording {
 	for lang, text := range rec.Texts {
 		told := map[string]catalog.Narration{}
 		for mark, n := range text.Narration {
-			n.Body = uncited(n.Body)
+			n.Body, n.Aside = uncited(n.Body), false // a training chooses its own stops
 			told[mark] = n
 		}
 		text.Summary, text.Narration = uncited(text.Summary), told

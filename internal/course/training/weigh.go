@@ -95,9 +95,7 @@ func (o outline) weight(stop int, byEvents weight, told bool) weight {
 
 // awaitsAnswer reports whether a step lies between a vote and its answer.
 func (o outline) awaitsAnswer(step int) bool {
-	return slices.ContainsFunc(o.votes, func(q catalog.Prediction) bool {
-		return q.Event <= step && step < catalog.AnswerStep(&q)
-	})
+	return slices.ContainsFunc(o.votes, func(q catalog.Prediction) bool { return route.Awaits(&q, step) })
 }
 
 // payoff returns the stop that is nearest in time to the first violation of the previous run, or -1.

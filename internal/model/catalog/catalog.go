@@ -4,6 +4,7 @@ package catalog
 
 import (
 	"context"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -190,4 +191,11 @@ type Explanations struct {
 type Narration struct {
 	Title string // may be empty
 	Body  string // Markdown
+	Aside bool   // the route passes the mark; it is shown to a reader who goes there
+}
+
+// IsAside reports whether the route passes a step that has these marks.
+func IsAside(r *Recording, marks []trace.Mark) bool {
+	told := TextIn(r, i18n.English).Narration
+	return len(marks) > 0 && !slices.ContainsFunc(marks, func(m trace.Mark) bool { return !told[m.Name].Aside })
 }

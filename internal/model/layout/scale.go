@@ -21,8 +21,9 @@ type Scale struct {
 // ScaleOf returns the scale of a whole run.
 func ScaleOf(run *scene.Run) Scale {
 	s := ScaleUpTo(run, len(run.Steps)-1)
-	if n := len(run.Stops); n > 0 && len(run.Stops[n-1].Marks) > 0 && !run.Changed {
-		s.StoryEnd = run.Stops[n-1].Step
+	last := slicex.LastIndex(run.Stops, func(stop scene.Stop) bool { return !stop.Aside })
+	if last >= 0 && len(run.Stops[last].Marks) > 0 && !run.Changed {
+		s.StoryEnd = run.Stops[last].Step
 	}
 	return s
 }

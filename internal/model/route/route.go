@@ -50,12 +50,13 @@ func firstNews(rec, before *catalog.Recording) int {
 	text, seen := catalog.TextIn(rec, i18n.English), catalog.TextIn(before, i18n.English)
 	first := rec.Trace.Len() + 1
 	for _, m := range rec.Trace.Marks() {
-		if n, ok := text.Narration[m.Name]; ok && n != seen.Narration[m.Name] {
+		if n, ok := text.Narration[m.Name]; ok && !n.Aside && n != seen.Narration[m.Name] {
 			first = min(first, m.Step)
 		}
 	}
 	for _, q := range text.Predictions {
-		if !slices.ContainsFunc(seen.Predictions, func(o catalog.Prediction) bool { return o.Text == q.Text && o.Answer == q.Answer }) {
+		same := func(o catalog.Prediction) bool { return o.Text == q.Text && o.Answer == q.Answer }
+		if !slices.ContainsFunc(seen.Predictions, same) {
 			first = min(first, q.Event)
 		}
 	}
@@ -69,14 +70,36 @@ type Halt struct {
 	Asks *catalog.Prediction
 }
 
-// Halts returns the halts of a run in order: its [Stops], and each question after its opening.
-func Halts(tl *timeline.Timeline, questions []catalog.Prediction, opening int) []Halt {
-	return Merge(Stops(tl, questions, opening), questions)
+// Halts returns the halts of a run in order: its [Stops] and the questions after its opening, without
+// the asides. The halt after a question is its answer, which also tells the stops that it [Passed].
+func Halts(run Recorded, questions []catalog.Prediction, opening int) []Halt {
+	asked := slicex.Filter(questions, func(q catalog.Prediction) bool { return !q.Aside && q.Event > opening })
+	told := *run.Timeline
+	told.Stops = slicex.Filter(Told(run), func(stop int) bool {
+		return !slices.ContainsFunc(asked, func(q catalog.Prediction) bool { return Awaits(&q, stop) })
+	})
+	halts := Merge(Stops(&told, asked, opening), questions)
+	return slices.DeleteFunc(halts, func(h Halt) bool { return h.Asks != nil && h.Asks.Aside })
 }
 
-// Stops returns the stops of a run on the route, in order: its opening, the timeline's later
-// stops, and the answer to each later question. If that leaves only the opening, the run's last
-// step follows it.
+// Told returns the stops of a run without its asides.
+func Told(run Recorded) []int {
+	tl := run.Timeline
+	return slicex.Filter(tl.Stops, func(stop int) bool { return !catalog.IsAside(run.Recording, tl.MarksOn(stop)) })
+}
+
+// Awaits reports whether a step lies between a question and its answer.
+func Awaits(q *catalog.Prediction, step int) bool {
+	return q.Event <= step && step < catalog.AnswerStep(q)
+}
+
+// Passed returns the stops between a question and its answer, without the asides.
+func Passed(run Recorded, q *catalog.Prediction) []int {
+	return slicex.Filter(Told(run), func(stop int) bool { return Awaits(q, stop) })
+}
+
+// Stops returns the stops of a run in order: its opening, the timeline's later stops, and the
+// answer to each later question. If that leaves only the opening, the run's last step follows it.
 func Stops(tl *timeline.Timeline, questions []catalog.Prediction, opening int) []int {
 	steps := append(slicex.Filter(tl.Stops, func(stop int) bool { return stop > opening }), opening)
 	for i := range questions {

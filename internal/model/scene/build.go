@@ -165,7 +165,7 @@ func (b *builder) addStops() {
 	for _, event := range b.timeline.Stops {
 		if event > 0 {
 			marks := slicex.Map(b.timeline.MarksOn(event), func(m trace.Mark) string { return m.Name })
-			b.Stops = append(b.Stops, Stop{b.StepOf(event), marks})
+			b.Stops = append(b.Stops, Stop{b.StepOf(event), marks, catalog.IsAside(b.recording, b.timeline.MarksOn(event))})
 		}
 	}
 }

@@ -65,7 +65,7 @@ var endingKinds = map[string]func(*played) verdict{
 	"wait":    (*played).waited,  // How long does B wait?
 	"result":  (*played).attempt, // How does B's attempt end?
 	"votes":   (*played).attempt,
-	"data":    (*played).data, // What is in the report?
+	"data":    (*played).data, // Which write does the price keep?
 	"tokens":  (*played).data,
 	"stock":   (*played).stock,     // How many items were sold?
 	"sales":   (*played).lostSales, // Who is sent away while items are left?

@@ -19,7 +19,7 @@ func (p *played) data() verdict {
 		return verdict{}
 	}
 	w := &p.writes[i]
-	v := verdict{ask: clipf("What is in the %s?", "%s 里是什么？", w.Name), wrong: w.late, step: w.step}
+	v := verdict{ask: clipf("Which write does the %s keep?", "%s 留下的是哪次写入？", w.Name), wrong: w.late, step: w.step}
 	if v.value, _ = w.content(); !w.late {
 		v.step = p.writes[len(p.writes)-1].step
 	} else if i != lastAccepted(p.writes, w.Name) {

@@ -32,7 +32,7 @@ func TestHeadline_kinds(t *testing.T) {
 		ms          float64
 		want        string
 	}{
-		{"fencing/01-stale-write", "fenced-resource", 1601, "✓ A has token [33] < report has seen [34] the write is [rejected]"},
+		{"fencing/01-stale-write", "fenced-resource", 1601, "✓ A has token [33] < price has seen [34] the write is [rejected]"},
 		{"fencing/03-where-tokens-come-from", "counter-lost", 56003, "✗ C has token [1] < report has seen [2] the write is [rejected]"},
 		{"redis/25-store-down", "fail-closed", 202, "sold [0 of 1]"},
 		{"redis/07-watchdog-leak", "forgotten", 70000, "✗ using the lock [nobody] ≠ redis says [A]"},
@@ -82,7 +82,7 @@ func TestEndingOf_ownScenario(t *testing.T) {
 		},
 		{
 			"param ttl=1s renew=off\nresource page=0\nclient A: acquire; work 3s; write page=1\nclient B: at 2s acquire; write page=2",
-			"Who has the lock?", "What is in the page? ✗ A's stale write",
+			"Who has the lock?", "Which write does the page keep? ✗ A's stale write",
 		},
 	} {
 		sc, err := script.Parse("mine.scn", []byte(c.src))

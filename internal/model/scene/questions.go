@@ -15,7 +15,8 @@ type Prediction struct {
 	AnswerStep int         `json:"answerStep"` // the step that reveals the answer, Step or later
 	Text       i18n.Text   `json:"text"`
 	Choices    []i18n.Text `json:"choices"`
-	Answer     int         `json:"answer"` // an index into Choices
+	Answer     int         `json:"answer"`          // an index into Choices
+	Aside      bool        `json:"aside,omitempty"` // a reader is not asked
 }
 
 // OfRecording returns the picture of a run; tl must be the timeline of the recording's trace. Its
@@ -42,7 +43,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		}
 		q := Prediction{
 			Step: r.StepOf(p.Event), AnswerStep: r.StepOf(catalog.AnswerStep(&p)),
-			Text: cleaned(p.Text, translated.Text, ""), Answer: p.Answer,
+			Text: cleaned(p.Text, translated.Text, ""), Answer: p.Answer, Aside: p.Aside,
 		}
 		for j, c := range p.Choices {
 			q.Choices = append(q.Choices, cleaned(c.Text, translated.Choices[j].Text, c.Value))

@@ -81,6 +81,11 @@ func (b *builder) request(e *trace.Event) *Request {
 		return nil
 	}
 	r := &Request{From: Plain(x.first.Actor), To: Plain(strings.Join(x.servers, ", ")), Text: messageText(x.first), Tone: x.tone}
+	if gist := b.gist(e); !gist.IsZero() && e.Reply != "" { // the gist includes the reply
+		r.Text = gist
+		return r
+	}
+	r.Text = cmp.Or(b.gist(x.first), r.Text)
 	if n := len(x.servers); n > 2 {
 		r.To = Plain(x.servers[0] + "–" + x.servers[n-1])
 	}

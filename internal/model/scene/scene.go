@@ -128,6 +128,7 @@ type Step struct {
 type Stop struct {
 	Step  int      `json:"step"`
 	Marks []string `json:"marks,omitempty"` // the same name marks the matching step of another variant
+	Aside bool     `json:"aside,omitempty"` // the route passes it
 }
 
 // Violation is a broken invariant.

@@ -61,7 +61,7 @@ func TestGauges(t *testing.T) {
 
 func TestPaths(t *testing.T) {
 	checkSigns(t, []signCase{
-		{"fencing/01", "late-write", "", "A→report 402–1603 A's write, token 33: 1.2 s late"},
+		{"fencing/01", "late-write", "", "A→price 402–1603 A's write, token 33: 1.2 s late"},
 		{"redis/09", "async", "", "primary→replica1 lost 1–50 copy of A's key"},
 		{"redis/09", "redlock", "", ""},
 		{"redis/02", "del", "drop request of A DEL", "A→redis lost 402–403 DEL: lost"},

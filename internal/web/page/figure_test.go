@@ -41,7 +41,7 @@ func showsCause(r reader) {
 	r.Size(390, 664)
 	r.lookAt("redis/13-redlock-clock-jump", "jump", "a-writes")
 	r.readsInRow("n3", "clock +20 s")
-	r.readsInRow("report", "A: 1")
+	r.readsInRow("price", "A: 80")
 }
 
 func fitsSmallWindows(r reader) {

@@ -3,6 +3,7 @@ package page
 import (
 	"bytes"
 	"compress/gzip"
+	"context"
 	"errors"
 	"html/template"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -44,9 +46,29 @@ func written(t testing.TB, p *Page, o Options) []byte {
 func lessonPage(t testing.TB, id string, o Options) []byte {
 	t.Helper()
 	if built[id] == nil {
-		built[id] = build(t, Source{Library: library.New(nil), ID: id})
+		built[id] = build(t, Source{Library: everyStop{library.New(nil)}, ID: id})
 	}
 	return written(t, built[id], o)
+}
+
+// everyStop has no asides in the lesson on DEL, which gives the tests of the keys eight stops and
+// two questions in each variant.
+type everyStop struct{ *library.Library }
+
+func (l everyStop) Open(ctx context.Context, id, variant string) (*catalog.Recording, error) {
+	rec, err := l.Library.Open(ctx, id, variant)
+	if err != nil || id != misDelete {
+		return rec, err
+	}
+	for _, text := range rec.Texts {
+		for mark, n := range text.Narration {
+			text.Narration[mark] = catalog.Narration{Body: n.Body}
+		}
+		for i := range text.Predictions {
+			text.Predictions[i].Aside = false
+		}
+	}
+	return rec, nil
 }
 
 func ownSource(t testing.TB, text string) Source {

@@ -25,12 +25,13 @@ type ending struct {
 // variant before, which may be nil. A reader who enters earlier also meets the earlier halts.
 func (d *variantData) addHalts(before *variantData) {
 	questions, opening := catalog.TextIn(d.recording, i18n.English).Predictions, 0
+	run := route.Recorded{Recording: d.recording, Timeline: d.timeline}
 	if before != nil {
-		opening = route.Opening(route.Recorded{Recording: d.recording, Timeline: d.timeline}, route.Recorded{Recording: before.recording, Timeline: before.timeline})
+		opening = route.Opening(run, route.Recorded{Recording: before.recording, Timeline: before.timeline})
 	}
 	d.Opening = d.StepUpTo(opening)
-	early := slices.DeleteFunc(route.Halts(d.timeline, questions, 0), func(h route.Halt) bool { return h.Step >= opening })
-	for _, h := range slices.Concat(early, route.Halts(d.timeline, questions, opening)) {
+	early := slices.DeleteFunc(route.Halts(run, questions, 0), func(h route.Halt) bool { return h.Step >= opening })
+	for _, h := range slices.Concat(early, route.Halts(run, questions, opening)) {
 		at := halt{Step: d.StepUpTo(h.Step)}
 		for i := range questions {
 			if h.Asks == &questions[i] {

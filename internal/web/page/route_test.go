@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
@@ -17,7 +18,9 @@ func TestBuild_halts(t *testing.T) {
 	for _, v := range []*variantData{wrong, fix} {
 		want := []halt{{Step: 0}, {Step: v.Opening}}
 		for _, s := range v.Stops {
-			want = append(want, halt{Step: s.Step})
+			if !slices.ContainsFunc(v.Questions, func(q scene.Prediction) bool { return q.Step <= s.Step && s.Step < q.AnswerStep }) {
+				want = append(want, halt{Step: s.Step})
+			}
 		}
 		for i, q := range v.Questions {
 			want = append(want, halt{q.Step - 1, i + 1}, halt{Step: q.AnswerStep})

@@ -69,7 +69,7 @@ func TestSVG_labelsLieInTheirRows(t *testing.T) {
 		"herd":      {"zookeeper/02", "herd-1000", "", map[string]string{"W1": "woken", "W2": "woken", "W3–W999": "997 woken"}},
 		"modes":     {"redis/17", "upgrade-waits", "b-writes", map[string]string{"A": "read lock", "B": "write lock"}},
 		"sides":     {"redis/10", "both-grant", "", map[string]string{"A": "side 1", "primary": "side 1", "B": "side 2", "replica1": "side 2"}},
-		"rejection": {"fencing/01", "fenced-resource", "", map[string]string{"report": "✓ A: rejected"}},
+		"rejection": {"fencing/01", "fenced-resource", "", map[string]string{"price": "✓ A: rejected"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := rows(t, lesson(t, c.id, c.variant, c.at, i18n.English))

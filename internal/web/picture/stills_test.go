@@ -92,7 +92,7 @@ func TestStills_writeUnderWay(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := s.StepUpTo(s.view.texts.Predictions[0].Event - 1)
-	contains(t, shown(t, string(s.Figure(before, Options{}))), "WRITE report = 1 token 33")
+	contains(t, shown(t, string(s.Figure(before, Options{}))), "WRITE price = 80 token 33")
 }
 
 func TestStills_size(t *testing.T) {

@@ -42,6 +42,7 @@ func (p *Player) remember() {
 func (p *Player) finish() {
 	if p.run.trial == nil {
 		p.app.Progress.Finish(p.lesson, p.variant)
+		p.settleAsides()
 	}
 }
 

@@ -15,7 +15,7 @@ func (p *Player) halts() []route.Halt {
 	if p.asks() {
 		questions = p.predictions()
 	}
-	halts := route.Halts(p.timeline(), questions, max(p.opening, 0))
+	halts := route.Halts(p.run.OnRoute(), questions, max(p.opening, 0))
 	if leg, _ := p.legBeside(0); leg.Introduced && p.opening != noOpening && len(halts) > 1 {
 		return halts[1:]
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
@@ -37,10 +36,6 @@ type loaded struct {
 	*runscreen.Prepared
 	setup catalog.Setup
 	trial *catalog.Trial // nil for an unchanged run
-}
-
-func (r *loaded) onRoute() route.Recorded {
-	return route.Recorded{Recording: r.Recording, Timeline: r.Timeline}
 }
 
 // changeNear returns the first changed step if it has the same time as step, since only its

@@ -157,7 +157,7 @@ func (p *Player) enter(variant string, then func()) {
 		all := route.Of(p.lesson)
 		if i := slices.Index(all, variant); i > 0 {
 			if before := p.known(all[i-1]); before != nil {
-				p.opening = route.Opening(p.run.onRoute(), before.onRoute())
+				p.opening = route.Opening(p.run.OnRoute(), before.OnRoute())
 			}
 		}
 		p.settings.Code = runscreen.NoCode

@@ -60,6 +60,9 @@ func TestPlayer_agreesWithPage(t *testing.T) {
 			}
 			nextPage := next.Scene
 			for _, stop := range page.Stops {
+				if stop.Aside {
+					continue
+				}
 				if p.toNextHalt(); p.step != page.Steps[stop.Step].Event {
 					t.Fatalf("%s: the terminal stops at step %d, the page at %d", lesson.ID, p.step, page.Steps[stop.Step].Event)
 				}

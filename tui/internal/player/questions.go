@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
@@ -53,9 +54,9 @@ func (p *Player) toggleQuestions() {
 
 func (p *Player) predictions() []catalog.Prediction { return p.run.Text(p.app.Lang).Predictions }
 
-// predictionOf returns the question about a step, or nil.
+// predictionOf returns the question about a step, or nil if there is none or it is an aside.
 func (p *Player) predictionOf(step int) *catalog.Prediction {
-	return slicex.FindPointer(p.predictions(), func(q *catalog.Prediction) bool { return q.Event == step })
+	return slicex.FindPointer(p.predictions(), func(q *catalog.Prediction) bool { return q.Event == step && !q.Aside })
 }
 
 // sameQuestion returns the same question in another run. It returns nil if there is none, or if q
@@ -104,9 +105,22 @@ func (p *Player) recordAnswer(choice int) {
 // keepAnswer adds an answer on the route to the user's score. An audience's answers do not count.
 func (p *Player) keepAnswer(choice int) {
 	if q := p.predictionOf(p.step + 1); q != nil && q.Mark != "" && !p.presenting && slices.Contains(p.route(), p.variant) {
-		p.app.Progress.Answer(p.lesson.ID, p.variant+" "+q.Mark, choice == q.Answer)
+		p.app.Progress.Answer(p.lesson.ID, p.scoreName(q), choice == q.Answer)
 	}
 }
+
+// settleAsides counts a wrong answer as corrected if its question is no longer asked. Otherwise
+// the score would recommend the lesson for ever.
+func (p *Player) settleAsides() {
+	for _, q := range p.predictions() {
+		if name := p.scoreName(&q); q.Aside && p.app.Progress.Lesson(p.lesson.ID).Answers[name] == progress.Wrong {
+			p.app.Progress.Answer(p.lesson.ID, name, true)
+		}
+	}
+}
+
+// scoreName returns the name of a question in the progress file.
+func (p *Player) scoreName(q *catalog.Prediction) string { return p.variant + " " + q.Mark }
 
 // guesses returns the answers in the shown run, by the step that they are about.
 func (p *Player) guesses() map[int]int {

@@ -153,7 +153,7 @@ func (v *View) longestCard(variant Variant) (h heights) {
 	for _, q := range questions {
 		sample.Guesses[q.Event] = longestWrongChoice(&q)
 	}
-	halts := route.Halts(variant.Run.Timeline, questions, 0)
+	halts := route.Halts(variant.Run.OnRoute(), questions, 0)
 	for _, halt := range halts[:min(len(halts), maxMeasured)] {
 		sample.Step, sample.Question = halt.Step, halt.Asks
 		c := sample.story(v.mainWidth() - 2)

@@ -4,6 +4,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -13,7 +14,6 @@ import (
 var (
 	textWhatNext = i18n.New("What happens next?", "接下来会怎样？")
 	textGuess    = i18n.New("Your guess: %s", "你猜：%s")
-	textAsked    = i18n.New("You were asked: %s", "之前问过你：%s")
 	textRight    = i18n.New("Right: %s.", "答对了：%s。")
 	textWrong    = i18n.New("You said “%s”. The answer: %s.", "你猜的是“%s”，答案是：%s。")
 	textAnswer   = i18n.New("The answer: %s.", "答案：%s。")
@@ -34,26 +34,26 @@ func (v *View) questionCard(width int) *card.Card {
 // addGuess keeps the user's guess in the border until the step that reveals the answer.
 func (v *View) addGuess(c *card.Card) {
 	for _, q := range v.text().Predictions {
-		if guess, ok := v.Guesses[q.Event]; ok && guess != Skipped && q.Event <= v.Step && v.Step < catalog.AnswerStep(&q) {
+		if guess, ok := v.Guesses[q.Event]; ok && guess != Skipped && route.Awaits(&q, v.Step) {
 			c.Remark(v.tr(textGuess, q.Choices[guess].Text), looks.Yours)
 		}
 	}
 }
 
-// verdicts returns the opening of a narration that reveals answers. It repeats in the card a
-// question that was asked before an earlier stop.
-func (v *View) verdicts(c *card.Card) (line cells.Line) {
+// verdicts returns the opening of a narration that reveals answers, and the steps whose narration
+// follows: the stops that the route has passed since the question, and the view's step.
+func (v *View) verdicts() (line cells.Line, told []int) {
 	for _, q := range v.text().Predictions {
 		guess, asked := v.Guesses[q.Event]
 		if !asked || catalog.AnswerStep(&q) != v.Step {
 			continue
 		}
-		if stop := v.timeline().NextStop(v.Step, -1); stop >= q.Event {
-			c.Extra(cells.Wrap(cells.Line{{Text: v.tr(textAsked, q.Text), Look: looks.Dim}}, c.Measure())...)
+		if !v.AllStops {
+			told = append(told, route.Passed(v.Shown.Run.OnRoute(), &q)...)
 		}
 		line = append(line, v.Judge(&q, guess), cells.Span{Text: sentence.Gap(v.Lang)})
 	}
-	return line
+	return line, append(told, v.Step)
 }
 
 // Judge says whether a guess, which may be [Skipped], answers a question rightly.

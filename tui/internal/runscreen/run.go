@@ -3,6 +3,7 @@ package runscreen
 import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
@@ -25,6 +26,11 @@ func Prepare(rec *catalog.Recording, tl *timeline.Timeline, source func(file str
 		r.Scene = s
 	}
 	return r
+}
+
+// OnRoute returns the run as package route takes it.
+func (r *Prepared) OnRoute() route.Recorded {
+	return route.Recorded{Recording: r.Recording, Timeline: r.Timeline}
 }
 
 // HasCode reports whether the run's lock has a file to show.

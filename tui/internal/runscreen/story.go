@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
@@ -35,8 +37,8 @@ func (v *View) story(width int) *card.Card {
 	}
 	v.addGuess(c)
 	v.addRequest(c)
-	verdict := v.verdicts(c)
-	if body := v.narration(); body != "" {
+	verdict, told := v.verdicts()
+	if body := strings.Join(slicex.Map(told, v.narrationAt), sentence.Gap(v.Lang)); body != "" {
 		c.Add(v.opened(verdict, body, c.Measure())...)
 	} else {
 		c.Add(cells.Wrap(append(verdict, cells.Span{Text: v.sentences(broken)}), c.Measure())...)
@@ -71,10 +73,12 @@ func (v *View) addBroken(c *card.Card, text string, look cells.Look) {
 	c.Add(cells.Hang(cells.Line{{Text: v.Sign.Broken + " " + text, Look: look}}, c.Measure(), 2)...)
 }
 
-// narration returns the lesson's Markdown for the marks at the step, or "".
-func (v *View) narration() string {
+func (v *View) narration() string { return v.narrationAt(v.Step) }
+
+// narrationAt returns the lesson's Markdown for the marks at a step, or "".
+func (v *View) narrationAt(step int) string {
 	var parts []string
-	for _, m := range v.timeline().MarksOn(v.Step) {
+	for _, m := range v.timeline().MarksOn(step) {
 		n := v.text().Narration[m.Name]
 		if n.Title != "" {
 			parts = append(parts, "**"+n.Title+"**")
@@ -136,7 +140,7 @@ const maxDots = 20
 
 // dots returns a dot for each stop, filled up to the step, and the speed during playback.
 func (v *View) dots() cells.Line {
-	stops := v.timeline().Stops
+	stops := route.Told(v.Shown.Run.OnRoute())
 	if len(stops) > 0 && stops[0] == 0 {
 		stops = stops[1:]
 	}

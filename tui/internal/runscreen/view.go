@@ -40,6 +40,7 @@ type View struct {
 	Pointer  int                 // the highlighted choice, from 1; 0 for none
 	Choose   func(choice int)    // handles a click on a choice
 	Guesses  map[int]int         // by a question's step: the index of a choice, or [Skipped]
+	AllStops bool                // the stops between a question and its answer were shown, so the answer does not tell them
 
 	Enter      []string   // what that key does next, in several forms, longest first
 	Dialog     *card.Card // takes the card's place; [View.CardWidth] wide

@@ -37,7 +37,7 @@ export function advance(step, playing = false) {
   }
   const { run } = state;
   const reach = stopAt({ run, step }) ? step : step + 1;
-  const asking = state.compared ? undefined : run.questions.find((q) => q.step <= reach && !state.passed.has(q));
+  const asking = state.compared ? undefined : run.questions.find((q) => !q.aside && q.step <= reach && !state.passed.has(q));
   go(asking ? asking.step - 1 : step, { asking, playing });
 }
 
@@ -64,7 +64,7 @@ export function flipTo(run) {
   if (state.compared) return go(state.step, { compared: run });
   if (left.steps[state.step].event === left.steps[lastStep(left)].event) return go(0, { run });
   const asking = run.questions.find(
-    (q) => `${q.text}` === `${state.asking?.text}` && run.steps[q.step - 1].at === left.steps[state.step].at,
+    (q) => !q.aside && `${q.text}` === `${state.asking?.text}` && run.steps[q.step - 1].at === left.steps[state.step].at,
   );
   if (asking) return go(asking.step - 1, { run, asking });
   const step = matchingStep(state, run);

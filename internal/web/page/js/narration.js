@@ -33,6 +33,13 @@ const narrated = () => (atEnd() && state.run.summary) || stopAt(state)?.text;
 
 const story = () => (narrated() ? markup(narrated()) : el("p", sentenceOf(state.run.steps[state.step])));
 
+/** Returns the texts of the stops that the route has passed between a question and this step, its answer. */
+function passed() {
+  const { run, step } = state;
+  const asked = run.questions.find((q) => !q.aside && q.answerStep === step);
+  return run.stops.filter((s) => asked && !s.aside && asked.step <= s.step && s.step < step).map((s) => markup(s.text));
+}
+
 /** Returns how a variant differs from the others, where the route enters it. */
 const introduction = () => state.step === state.run.opening && !stopAt(state)?.text && aboutOf(state.run);
 
@@ -46,13 +53,15 @@ export function narrationParts(flipped) {
   if (ending) return endingText();
   if (asking) return [questionCard(asking)];
   if (step === 0) return [markup(run.intro || (run === route[0] && data.intro) || aboutOf(run) || data.intro)];
-  const index = run.stops.findIndex((stop) => stop.step === step);
+  const told = run.stops.filter((stop) => !stop.aside);
+  const index = told.findIndex((stop) => stop.step === step);
   const about = introduction();
-  const count = step === run.opening ? say(words.sameSoFar) : index >= 0 && say(words.moment, index + 1, run.stops.length);
+  const count = step === run.opening ? say(words.sameSoFar) : index >= 0 && say(words.moment, index + 1, told.length);
   const broken = brokenText(!!narrated());
   return [
     el("p.when", el("b", duration(run.steps[step].at)), " ", broken ? el("b.wrong", broken) : count && `· ${count}`),
     answerText() && el("p.answer", answerText()),
+    ...passed(),
     about ? markup(about) : story(),
     flipped && !about && !narrated() && markup(aboutOf(run), "div.quiet"),
   ];
@@ -66,8 +75,9 @@ export function spokenText() {
   const about = `${titleOf(run)}. ${markup(aboutOf(run)).textContent}`;
   if (step === 0 && !ending) return about;
   const { ask, sides, sign = "" } = currentHeadline();
+  const told = [...passed(), story()].map((part) => part.textContent);
   const sentences = [
-    ...(ending ? [say(ask)] : [step === run.opening && about, answerText(), duration(run.steps[step].at), story().textContent]),
+    ...(ending ? [say(ask)] : [step === run.opening && about, answerText(), duration(run.steps[step].at), ...told]),
     sides.map((side) => `${say(side.label)} ${say(side.value)}${side.note ? ` (${say(side.note)})` : ""}`).join(", "),
     say(signWords[sign]),
     brokenText().replaceAll("✗ ", ""),

@@ -87,7 +87,7 @@ export function nextAction() {
   if (move && !move.struck && presenting) return { text: say(words.showMe), run: showMe }; // a clicker cannot choose
   if (move && !move.struck) return { text: say(move.game.action), run: () => strike(move.index) };
   if (move && !isSettled(move)) return { text: say(words.tryAgain), run: () => tryAgain(move) };
-  if (asking) return { text: say(nextHalt()?.step === asking.answerStep ? words.showAnswer : words.skip), run: answer };
+  if (asking) return { text: say(words.showAnswer), run: answer };
   const halt = !move && nextHalt();
   if (halt) return { text: say(step ? words.goOn : words.start), run: () => rest(halt) };
   return { text: labelOfLeg(nextLeg()), run: leaveLeg };

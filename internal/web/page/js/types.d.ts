@@ -38,8 +38,8 @@ type Halt = { step: number; asks?: number };
 type Line = string[];
 type SourceFile = { name: string; copyOf?: string; parts: Record<number, Line[]> };
 type CodeSide = { name: string; hunks: { n: number; changed?: boolean; line: Line }[][] };
-type Stop = { step: number; marks?: string[]; text: Markup };
-type Question = { step: number; answerStep: number; text: Words; choices: Words[]; answer: number };
+type Stop = { step: number; marks?: string[]; aside?: boolean; text: Markup };
+type Question = { step: number; answerStep: number; text: Words; choices: Words[]; answer: number; aside?: boolean };
 type StoredKey = { name: Words; value?: Words; note?: Words; deleted?: boolean; expires?: number; ttl?: number };
 type SiteLink = { text: Words; href: string };
 

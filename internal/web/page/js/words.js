@@ -4,7 +4,6 @@ export const words = {
   goOn: ["Go on", "继续"],
   toEnd: ["To the conclusion", "看结论"],
   showAnswer: ["Show the answer", "看答案"],
-  skip: ["Skip the question", "跳过问题"],
   nowWith: ["Now with {0}", "再看 {0}"],
   backTo: ["Back to {0}", "回到 {0}"],
   yourMove: ["Your move", "轮到你了"],

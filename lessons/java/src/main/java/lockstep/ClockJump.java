@@ -3,16 +3,16 @@ package lockstep;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.UUID;
-import lockstep.Reports.Report;
+import lockstep.Prices.Price;
 import org.redisson.RedissonRedLock;
 import org.redisson.api.RLock;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 abstract class ClockJump {
     JdbcTemplate jdbc;
-    Reports reports;
+    Prices prices;
 
-    abstract String revise(Report old);
+    abstract long revise(Price old);
 
     @SuppressWarnings("deprecation")
     void mistake(long id, RLock n1, RLock n2, RLock n3, RLock n4, RLock n5)
@@ -24,7 +24,7 @@ abstract class ClockJump {
             throw new BusyException();
         }
         try {
-            reports.save(id, revise(reports.read(id)));
+            prices.save(id, revise(prices.read(id)));
         } finally {
             lock.unlock();
         }
@@ -34,15 +34,15 @@ abstract class ClockJump {
     void cure(long id) {
         // @start region="redis/13 cure"
         // Inside the lock. Catch what unlock throws, or it
-        // hides our exception. Mark first, then read.
-        String mark = UUID.randomUUID().toString();
-        jdbc.update("UPDATE report SET mark = ? WHERE id = ?",
-            mark, id);
-        String body = revise(reports.read(id));
+        // hides our exception. Sign first, then read.
+        String me = UUID.randomUUID().toString();
+        jdbc.update("UPDATE price SET signer = ? WHERE id = ?",
+            me, id);
+        long cents = revise(prices.read(id));
         int rows = jdbc.update("""
-            UPDATE report SET body = ?
-            WHERE id = ? AND mark = ?
-            """, body, id, mark);
+            UPDATE price SET cents = ?
+            WHERE id = ? AND signer = ?
+            """, cents, id, me);
         if (rows == 0) throw new LockLostException();
         // @end
     }

@@ -1,6 +1,6 @@
 package lockstep;
 
-import lockstep.Reports.Report;
+import lockstep.Prices.Price;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -8,18 +8,18 @@ import org.springframework.jdbc.core.JdbcTemplate;
 abstract class Failover {
     RedissonClient redisson;
     JdbcTemplate jdbc;
-    Reports reports;
+    Prices prices;
 
-    abstract String revise(Report old);
+    abstract long revise(Price old);
 
     void mistake(long id) {
         // @start region="redis/09 mistake"
         // On Sentinel or Cluster
-        RLock lock = redisson.getLock("report");
+        RLock lock = redisson.getLock("price");
         lock.lock();
         try {
-            Report old = reports.read(id);
-            reports.save(id, revise(old));
+            Price old = prices.read(id);
+            prices.save(id, revise(old));
         } finally {
             lock.unlock();
         }
@@ -30,9 +30,9 @@ abstract class Failover {
         // @start region="redis/09 cure"
         // Inside the lock. Around unlock, catch
         // IllegalMonitorStateException, or it hides ours.
-        Report old = reports.read(id);
+        Price old = prices.read(id);
         int rows = jdbc.update("""
-            UPDATE report SET body = ?, version = version + 1
+            UPDATE price SET cents = ?, version = version + 1
             WHERE id = ? AND version = ?
             """, revise(old), id, old.version());
         if (rows == 0) { // somebody wrote since our read

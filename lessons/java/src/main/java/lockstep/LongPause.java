@@ -8,22 +8,22 @@ import org.slf4j.Logger;
 abstract class LongPause {
     RedissonClient redisson;
     Logger log;
-    Reports reports;
+    Prices prices;
 
-    abstract String build();
+    abstract long compute();
 
     /** See {@link StaleWrite.Cure}. */
-    abstract void save(long id, String body, long token);
+    abstract void save(long id, long cents, long token);
 
     void mistake(long id) {
         // @start region="redis/15 mistake"
-        RLock lock = redisson.getLock("report");
+        RLock lock = redisson.getLock("price");
         lock.lock();
         try {
-            String body = build();
+            long cents = compute();
             if (lock.isHeldByCurrentThread()) {
                 // A long GC pause can begin here.
-                reports.save(id, body);
+                prices.save(id, cents);
             }
         } finally {
             lock.unlock();
@@ -33,11 +33,11 @@ abstract class LongPause {
 
     void cure(long id) {
         // @start region="redis/15 cure"
-        RFencedLock lock = redisson.getFencedLock("report");
+        RFencedLock lock = redisson.getFencedLock("price");
         long token = lock.lockAndGetToken();
         try {
             // UPDATE ... WHERE id = ? AND token <= ?
-            save(id, build(), token); // or LockLostException
+            save(id, compute(), token); // or LockLostException
         } finally {
             try {
                 lock.unlock();

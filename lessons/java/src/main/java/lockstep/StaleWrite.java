@@ -7,22 +7,22 @@ abstract class StaleWrite {
 
     class Mistake {
         // @start region="fencing/01 mistake"
-        void save(long id, String body, long token) {
+        void save(long id, long cents, long token) {
             jdbc.update("""
-                UPDATE report SET body = ?
+                UPDATE price SET cents = ?
                 WHERE id = ?
-                """, body, id);
+                """, cents, id);
         }
         // @end
     }
 
     class Cure {
         // @start region="fencing/01 cure"
-        void save(long id, String body, long token) {
+        void save(long id, long cents, long token) {
             int rows = jdbc.update("""
-                UPDATE report SET body = ?, token = ?
+                UPDATE price SET cents = ?, token = ?
                 WHERE id = ? AND token <= ?
-                """, body, token, id, token);
+                """, cents, token, id, token);
             if (rows == 0) { // a newer holder has written
                 throw new LockLostException();
             }
