@@ -18,6 +18,7 @@ type fullLibrary interface {
 	catalog.Timed
 	catalog.Finder
 	catalog.Lab
+	catalog.Mover
 	catalog.Files
 	catalog.Reloader
 	catalog.Reals
