@@ -43,7 +43,7 @@ func move(r reader) {
 
 	r.Press(browsertest.Enter)
 	r.isAt("setnx-expire")
-	r.Press(browsertest.PageUp)
+	r.Click("#previous")
 	r.isInMove("1&pick=2", "Go on")
 	r.Press(browsertest.PageUp, browsertest.PageUp)
 	r.isInMove("1", "rash A here")

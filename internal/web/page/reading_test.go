@@ -48,8 +48,7 @@ func spoiler(r reader) {
 	p := build(r.t, ownSource(r.t, "client A: acquire; work 1s; release\nmark granted at 2ms\nask granted owner at 2ms or none: Who has it?\n"))
 	r.OpenHTML(written(r.t, p, Options{}), "")
 	r.finds(told, false)
-	r.Press(browsertest.End)
-	r.Click("#first")
+	r.Press(browsertest.End, browsertest.Home)
 	r.finds(told, true)
 }
 

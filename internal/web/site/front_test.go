@@ -146,25 +146,21 @@ func visitProgress(v visitor) {
 	v.Eval(`localStorage.setItem("lockstep-progress", "{damaged")`, nil)
 
 	// The first visit gets every question wrong, and the second one right.
-	asked := 0
-	for _, right := range []bool{false, true} {
-		v.visit(coursePath(course[0]))
-		for range 40 {
-			var choice int
-			v.Eval(fmt.Sprintf(`{ const text = document.querySelector(".card b")?.textContent;
-				const data = JSON.parse(document.getElementById("data").textContent).variants.find(r => r.name == lockstep.now().variant);
-				const q = data.questions?.find(q => [q.text].flat().map(s => data.texts[s.slice(1)] ?? s).includes(text));
-				q ? (%v ? q.answer : +!q.answer) + 1 : 0 }`, right), &choice)
-			switch {
-			case v.Text("#next span") == "Next lesson":
-			case choice == 0:
-				v.Press(browsertest.Enter)
-			default:
-				if v.Press(fmt.Sprint(choice)); !right {
-					asked++
-				}
-			}
+	const answerAll = `(right => {
+		const variants = JSON.parse(document.getElementById("data").textContent).variants;
+		let asked = 0;
+		for (let presses = 0; presses < 99 && !location.hash.includes("ending"); presses++) {
+			const text = document.querySelector(".card b")?.textContent, run = variants.find(r => r.name == lockstep.now().variant);
+			const q = run.questions?.find(q => [q.text].flat().map(s => run.texts[s.slice(1)] ?? s).includes(text));
+			asked += +!!q;
+			(q ? document.querySelectorAll(".choices button")[right ? q.answer : +!q.answer] : document.getElementById("next")).click();
 		}
+		return asked;
+	})`
+	var asked int
+	for _, right := range []string{"(false)", "(true)"} {
+		v.visit(coursePath(course[0]))
+		v.Eval(answerAll+right, &asked)
 	}
 
 	v.visit(Index)

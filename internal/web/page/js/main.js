@@ -17,7 +17,8 @@ import { startScrub } from "./stage.js";
 import { state } from "./state.js";
 
 const buttonKeys = {
-  first: "Home",
+  previous: "PgUp",
+  back: "←",
   play: "P",
   forward: "→",
   next: "enter",
@@ -31,7 +32,6 @@ const buttonKeys = {
 };
 for (const [id, key] of Object.entries(buttonKeys)) byId(id).onclick = () => press(key);
 byId("java").hidden = !data.java;
-byId("back").onclick = () => press(state.move ? "PgUp" : "←");
 byId("showMe").onclick = showMe;
 byId("skip").onclick = leaveLeg;
 byId("read").onclick = () => reveal("lesson");

@@ -89,7 +89,7 @@ export function nextAction() {
   if (move && !isSettled(move)) return { text: say(words.tryAgain), run: () => tryAgain(move) };
   if (asking) return { text: say(words.showAnswer), run: answer };
   const halt = !move && nextHalt();
-  if (halt) return { text: say(step ? words.goOn : words.start), run: () => rest(halt) };
+  if (halt) return { text: say(step || legIndex() > 0 ? words.goOn : words.start), run: () => rest(halt) };
   return { text: labelOfLeg(nextLeg()), run: leaveLeg };
 }
 

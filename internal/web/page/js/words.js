@@ -14,7 +14,6 @@ export const words = {
   won: ["broke it", "得手"],
   survived: ["survived", "没成"],
   again: ["Start again", "从头再看"],
-  first: ["To the beginning", "回到开始"],
   back: ["One step back", "后退一步"],
   forward: ["One step forward", "前进一步"],
   play: ["Play", "播放"],
