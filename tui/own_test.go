@@ -102,7 +102,7 @@ func TestOwn_namesStayTextAndApart(t *testing.T) {
 	screentest.Resize(a, 80, 24)
 	var names []string
 	for _, row := range strings.Split(screentest.Seen(a), "\n") {
-		if name, _, _ := strings.Cut(strings.TrimSpace(row), " "); strings.Contains(row, "acquire") {
+		if name, _, _ := strings.Cut(strings.TrimSpace(row), " "); strings.Contains(row, "unlock") {
 			names = append(names, name)
 		}
 	}

@@ -96,8 +96,8 @@ func TestExport_pictures(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for args, want := range map[string][]string{
 		"--format mermaid": {"redis-02-del-mis-delete.mmd", "sequenceDiagram"},
-		"--variant compare-and-delete --at 403ms --lang zh -o a.SVG": {"a.SVG", "<svg", "compare-and-delete", "客户端认为"},
-		"--set work=123ms -o a.txt":                                  {"a.txt", "del*", "126"},
+		"--variant compare-and-delete --at 403ms --lang zh -o a.SVG": {"a.SVG", "<svg", "先比较再删除", "客户端认为"},
+		"--set work=123ms -o a.txt":                                  {"a.txt", "plain DEL*", "126"},
 	} {
 		for range 2 { // the second export recognizes the first
 			wantOutput(t, "export redis/02 "+args, statusOK, want[0])

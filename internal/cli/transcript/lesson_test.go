@@ -63,7 +63,7 @@ func TestWriteLesson_routeAndEnding(t *testing.T) {
 }
 
 func TestWriteLesson_tableAsLines(t *testing.T) {
-	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n## 结论\n", "\n- row", "\n- redis", "\n- zookeeper")
+	wantInOrder(t, plain(t, "choose/01", i18n.Chinese, nil), "\n## 结论\n", "\n- 行锁", "\n- Redis", "\n- ZooKeeper")
 }
 
 func TestWriteLesson_moves(t *testing.T) {

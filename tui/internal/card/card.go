@@ -16,8 +16,8 @@ type Card struct {
 	Foot cells.Line
 	// Enter says in the bottom border what that key does, in several forms, longest first.
 	Enter []string
-	// Padded adds an empty row inside each border, if there is room.
-	Padded bool
+	// Least is the height with the borders that empty rows fill up to, if there is room.
+	Least int
 	// Sideless leaves out the sides of the frame, so that the rows can be selected and pasted.
 	Sideless bool
 

@@ -53,19 +53,26 @@ func (c *Card) Page(height, scroll int) Page {
 	for f := Whole; ; f++ {
 		rows, chosen := c.rowsIn(f)
 		switch {
-		case f == Whole && c.Padded && len(rows)+2 <= room:
-			return Page{card: c, rows: slices.Concat([]row{{}}, rows, []row{{}})}
 		case len(rows) <= room:
-			return Page{card: c, rows: rows}
+			return Page{card: c, rows: filled(rows, min(c.Least-borders, room))}
 		case f == Brief:
 			if chosen > 0 {
 				scroll = chosen - room
 			}
 			top := max(0, min(scroll, len(rows)-1))
 			end := min(top+room, len(rows))
-			return Page{top, len(rows) - end, c, rows[top:end]}
+			return Page{top, len(rows) - end, c, filled(rows[top:end], min(c.Least-borders, room))}
 		}
 	}
+}
+
+// filled adds empty rows until there are n. A roomy card gets one of them above its text.
+func filled(rows []row, n int) []row {
+	const roomy = 6
+	if n >= roomy && len(rows)+2 <= n {
+		rows = slices.Concat([]row{{}}, rows)
+	}
+	return slices.Concat(rows, make([]row, max(n-len(rows), 0)))
 }
 
 // Rows returns the number of rows between the borders.

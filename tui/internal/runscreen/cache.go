@@ -11,6 +11,7 @@ import (
 type Cache struct {
 	screen  screenKey
 	layouts map[layoutKey]*layout
+	cards   map[layoutKey]heights
 	bare    map[bareKey]*figure.Figure
 	ending  *scene.Ending
 }
@@ -38,7 +39,9 @@ func (c *Cache) Forget() { *c = Cache{} }
 
 func (v *View) cache() *Cache {
 	if key := (screenKey{v.Theme, v.Lang, v.Width, v.Height}); v.Cache.screen != key {
-		*v.Cache = Cache{screen: key, layouts: map[layoutKey]*layout{}, bare: map[bareKey]*figure.Figure{}}
+		*v.Cache = Cache{
+			screen: key, layouts: map[layoutKey]*layout{}, cards: map[layoutKey]heights{}, bare: map[bareKey]*figure.Figure{},
+		}
 	}
 	return v.Cache
 }

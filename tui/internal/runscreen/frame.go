@@ -26,6 +26,7 @@ type Frame struct {
 	view    *View
 	card    *card.Card
 	top     int              // the card's first row
+	bottom  int              // the row that the card must end above
 	body    func(cells.Area) // draws the rows between the title and the card
 	hook    int              // the column of the now line, or -1
 	targets []target
@@ -33,31 +34,33 @@ type Frame struct {
 
 // Frame lays the view out.
 func (v *View) Frame() *Frame {
-	f := &Frame{view: v, card: v.currentCard(), hook: -1}
-	bottom := v.Height - 1
+	f := &Frame{view: v, card: v.currentCard(), hook: -1, bottom: v.Height - 1}
 	switch l := v.layoutOf(v.Shown); {
 	case v.Enlarged:
 		f.top, f.body = 1, func(cells.Area) {}
 	case v.Code != NoCode:
-		f.top, f.body = bottom-min(l.cards[card.Dense], max(v.Height/3, leastCard)), f.drawCode
+		f.top, f.body = f.bottom-min(l.cards[card.Dense], max(v.Height/3, leastCard)), f.drawCode
 	case v.paired():
 		f.layOutPair()
 	case v.Messages || l.figure == nil:
 		rows := min(l.cards[card.Whole], max(v.Height*2/5, leastCard))
 		if v.Step == 0 { // there are no messages yet
-			rows = max(rows, min(f.card.Height(card.Whole), bottom-leastDiagram))
+			rows = max(rows, min(f.card.Height(card.Whole), f.bottom-leastDiagram))
 		} else if v.Question != nil {
-			rows = max(rows, min(f.card.Height(card.Brief), bottom-leastDiagram))
+			rows = max(rows, min(f.card.Height(card.Brief), f.bottom-leastDiagram))
 		}
-		f.top, f.body = bottom-rows, f.drawMessages
+		f.top, f.body = f.bottom-rows, f.drawMessages
 	default:
-		f.card.Padded = l.padded
-		f.top, f.body = l.top()+l.figure.Height()+l.gap(), func(a cells.Area) { f.drawFigure(a, l) }
+		f.card.Least = l.seat.rows
+		if v.End == nil && v.Dialog == nil && v.Pane == NoPane {
+			f.bottom = l.seat.row + l.seat.rows
+		}
+		f.top, f.body = l.seat.row, func(a cells.Area) { f.drawFigure(a, l) }
 	}
 	if v.Dialog != nil || v.Pane != NoPane || v.Move != nil && v.ShowsMessages() {
-		f.top = min(f.top, max(bottom-min(f.card.Height(card.Dense), dialogRows), 3))
+		f.top = min(f.top, max(f.bottom-min(f.card.Height(card.Dense), dialogRows), 3))
 	}
-	if f.Page = f.card.Page(bottom-f.top, v.Scroll); f.ReadsOn() {
+	if f.Page = f.card.Page(f.bottom-f.top, v.Scroll); f.ReadsOn() {
 		f.card.Enter = []string{v.tr(textReadOn)}
 	}
 	return f
@@ -69,7 +72,7 @@ func (f *Frame) ReadsOn() bool {
 }
 
 // Room returns the number of rows that a page of the card can have.
-func (f *Frame) Room() int { return max(f.view.Height-3-f.top, 1) }
+func (f *Frame) Room() int { return max(f.bottom-2-f.top, 1) }
 
 // HasFigure reports whether the run has a figure that fits the screen.
 func (v *View) HasFigure() bool { return v.layoutOf(v.Shown).figure != nil }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 )
@@ -11,33 +12,27 @@ import (
 // Sizes in cells.
 const (
 	tallScreen = 30 // rows from which the figure has a ruler and thick bars
+	codeScreen = 36 // rows from which the code's difference has room under the card
 	leastCard  = 5  // rows of a card that is read page by page
-	crowdRows  = 8  // rows that a crowd gets before the others get gaps
-	codeRows   = 9  // rows that a tall screen keeps for the code under the card
+	usualCard  = 6
+	tallCard   = 8 // on a tall screen
+	crowdRows  = 8 // rows that a crowd gets before the others get gaps
 )
 
-// level is a way to divide the rows of the screen.
+// level is a way to fill the rows above the card.
 type level struct {
 	density figure.Density
-	form    card.Form // in which the longest card must fit
-	padded  bool      // empty rows inside the card's borders
-	cramped bool      // no empty rows around the headline
-	paged   bool      // long cards get several pages
+	cramped bool // no empty rows around the headline
 }
 
-// levels lists the layouts from the roomiest down.
+// levels lists them from the roomiest down.
 var levels = []level{
-	{density: figure.Thick, padded: true},
 	{density: figure.Thick},
 	{density: figure.Ruled},
-	{density: figure.Spaced, padded: true},
 	{density: figure.Spaced},
-	{density: figure.Spaced, form: card.Dense},
-	{density: figure.Spaced, form: card.Dense, cramped: true},
-	{density: figure.Tight, form: card.Dense},
-	{density: figure.Tight, form: card.Dense, cramped: true},
-	{density: figure.Tight, form: card.Brief, cramped: true},
-	{density: figure.Tight, form: card.Brief, cramped: true, paged: true},
+	{density: figure.Spaced, cramped: true},
+	{density: figure.Tight},
+	{density: figure.Tight, cramped: true},
 }
 
 // top returns the figure's first row.
@@ -51,12 +46,23 @@ func (l level) top() int {
 	return 4
 }
 
-// gap returns the number of rows between the figure and the card.
-func (l level) gap() int {
-	if l.form == card.Whole {
-		return 1
+// seat is the card's place.
+type seat struct{ row, rows int }
+
+// seats returns the places for a card that needs so many rows, the best first. That one depends
+// only on the screen, unless the card is longer than usual, so it is the same in most lessons.
+func (v *View) seats(need int) (all []seat) {
+	bottom, usual := v.Height-1, max(need, usualCard)
+	if v.Height >= tallScreen {
+		usual = max(need, tallCard)
 	}
-	return 0
+	if v.Height >= codeScreen {
+		all = append(all, seat{bottom - v.Height/4 - usual, usual})
+	}
+	for _, rows := range []int{usual, need, min(need, leastCard)} {
+		all = append(all, seat{bottom - rows, rows})
+	}
+	return all
 }
 
 // heights holds the height of a run's longest card in each form.
@@ -65,12 +71,13 @@ type heights [card.Brief + 1]int
 // layout is fixed for a run and a size, so that going on moves nothing.
 type layout struct {
 	level
+	seat   seat
 	figure *figure.Figure // nil if the run has no scene, or its rows do not fit
 	cards  heights
 }
 
-// layoutOf returns a variant's layout. The route's loaded variants with as many rows share
-// their level, and their columns up to the first difference. An own variant follows its origin.
+// layoutOf returns a variant's layout. The route's loaded variants share the card's size. Those
+// with as many rows share their columns up to the first difference, and an own variant follows its origin.
 func (v *View) layoutOf(variant Variant) *layout {
 	key := layoutKey{variant.Run, v.mainWidth()}
 	if l := v.cache().layouts[key]; l != nil {
@@ -78,6 +85,11 @@ func (v *View) layoutOf(variant Variant) *layout {
 	}
 	l := &layout{cards: v.longestCard(variant)}
 	v.Cache.layouts[key] = l
+	for _, other := range v.Route {
+		if other.Run != nil {
+			l.cards.include(v.longestCard(other))
+		}
+	}
 	run := variant.Run.Scene
 	if run == nil || key.width < figure.MinWidth {
 		return l
@@ -88,21 +100,15 @@ func (v *View) layoutOf(variant Variant) *layout {
 		first = origin
 	}
 	if first >= 0 && v.Route[first].Run != variant.Run {
-		like := v.layoutOf(v.Route[first])
-		o.Alike = like.figure
-		l.cards.include(like.cards)
-	} else if first >= 0 {
-		for _, other := range v.Route[first+1:] {
-			if variant.alike(other) {
-				l.cards.include(v.longestCard(other))
-			}
-		}
+		o.Alike = v.layoutOf(v.Route[first]).figure
 	}
-	for _, l.level = range levels {
-		if spare, ok := v.spareRows(variant.Run, l); ok {
-			o.Density, o.Spare = l.density, spare
-			l.figure = figure.New(run, o)
-			break
+	for _, l.seat = range v.seats(l.cards[card.Brief]) {
+		for _, l.level = range levels {
+			if spare, ok := v.spareRows(run, l); ok {
+				o.Density, o.Spare = l.density, spare
+				l.figure = figure.New(run, o)
+				return l
+			}
 		}
 	}
 	return l
@@ -115,23 +121,14 @@ func (v Variant) alike(other Variant) bool {
 }
 
 // spareRows returns the rows that the figure may take beyond its height, and whether l fits.
-func (v *View) spareRows(run *Prepared, l *layout) (spare int, fits bool) {
-	need := l.cards[l.form]
-	if l.paged {
-		need = min(need, leastCard)
-	}
-	spare = v.Height - 1 - l.top() - figure.Height(run.Scene, l.density) - l.gap() - need
-	tall := v.Height >= tallScreen
-	if l.padded {
-		spare -= 2
-	}
+func (v *View) spareRows(run *scene.Run, l *layout) (spare int, fits bool) {
+	spare = l.seat.row - l.top() - figure.Height(run, l.density)
+	aboveCode := l.seat.row+l.seat.rows < v.Height-1
 	switch {
-	case l.density > figure.Spaced && !tall:
+	case l.density > figure.Spaced && v.Height < tallScreen, l.density == figure.Tight && aboveCode:
 		return 0, false
-	case run.Scene.Crowd != nil:
-		return spare, spare >= crowdRows || spare >= 0 && l.density == figure.Tight
-	case tall && len(v.Route) > 1:
-		return max(spare-codeRows, 0), spare >= codeRows || spare >= 0 && !l.padded
+	case run.Crowd != nil && l.density != figure.Tight:
+		return spare, spare >= crowdRows
 	}
 	return spare, spare >= 0
 }
@@ -147,7 +144,12 @@ const maxMeasured = 40
 
 // longestCard measures the cards of a variant's halts, each with its longest verdict. The
 // opening does without empty and extra rows, so that it does not cramp all later cards.
-func (v *View) longestCard(variant Variant) (h heights) {
+func (v *View) longestCard(variant Variant) heights {
+	key := layoutKey{variant.Run, v.mainWidth()}
+	h, measured := v.cache().cards[key]
+	if measured {
+		return h
+	}
 	sample := View{Theme: v.Theme, Lang: v.Lang, Lesson: v.Lesson, Route: v.Route, Shown: variant, Setting: v.Setting, Guesses: map[int]int{}}
 	questions := sample.text().Predictions
 	for _, q := range questions {
@@ -165,5 +167,6 @@ func (v *View) longestCard(variant Variant) (h heights) {
 			}
 		}
 	}
+	v.Cache.cards[key] = h
 	return h
 }

@@ -41,8 +41,9 @@ func (f *Frame) layOutPair() {
 	} else {
 		p = *v.ending()
 	}
-	room := v.Height - 2
-	if f.layOutFigures(p, room-need) || f.layOutFigures(p, room-min(need, leastCard+1)) {
+	defer f.keepSeat(need)
+	room, seat := v.Height-2, v.layoutOf(v.Shown).seat
+	if f.layOutFigures(p, min(room-need, seat.row-1)) || f.layOutFigures(p, room-need) || f.layOutFigures(p, room-min(need, leastCard+1)) {
 		return
 	}
 	lines := v.pairLines(p, v.Width-2*margin)
@@ -54,6 +55,12 @@ func (f *Frame) layOutPair() {
 		lines = nil
 	}
 	f.top, f.body = 1+len(lines), func(a cells.Area) { a.PutLines(margin, 1, lines) }
+}
+
+// keepSeat moves a card that needs so many rows down to its usual place, or as near as it fits.
+func (f *Frame) keepSeat(need int) {
+	seat := f.view.layoutOf(f.view.Shown).seat
+	f.top, f.card.Least = max(f.top, min(seat.row, f.bottom-need)), seat.rows
 }
 
 // pairLines returns a pair without its figures.
