@@ -25,6 +25,8 @@ type Ending struct {
 	Outcomes []Outcome `json:"outcomes"`
 	// Table, unless it is nil, is shown instead of the outcomes.
 	Table *Table `json:"table,omitempty"`
+	// Race, unless it is nil, is the table as a picture.
+	Race *Race `json:"-"`
 }
 
 // Outcome is one variant's answer to the question of an ending.
@@ -32,6 +34,8 @@ type Outcome struct {
 	Variant string `json:"variant"`
 	Step    int    `json:"step"`   // of its run: the last one to draw
 	Answer  Side   `json:"answer"` // its tone is ToneGood, ToneWrong or ToneQuiet
+	// Queue, unless it is nil, is drawn in place of the run.
+	Queue []Queuer `json:"-"`
 }
 
 // Table compares the variants of a lesson.
@@ -54,6 +58,7 @@ type verdict struct {
 	wrong            bool
 	open             bool // neither right nor wrong
 	step             int  // of the trace
+	queue            []Queuer
 }
 
 // endingKinds are the closing questions that lessons/routes.txt can name, besides "table".
@@ -113,6 +118,9 @@ func EndingOf(route []Played) Ending {
 	}
 	if !slices.ContainsFunc(route, func(p Played) bool { return p.Recording.Focus.Table == nil }) {
 		e.Ask, e.Table = textOf(focus.Table.Ask), comparison(focus.Table)
+		if race, ask := raceOf(route); race != nil {
+			e.Race, e.Ask = race, ask
+		}
 	}
 	return e
 }
@@ -166,7 +174,7 @@ func answers(pair []*played, question func(*played) verdict, about string) (e En
 		} else if v.open || len(pair) > 1 && p.wrong == nil {
 			answer.Tone = ToneQuiet
 		}
-		e.Outcomes = append(e.Outcomes, Outcome{p.Name, p.Run.StepOf(p.drawnUpTo(v.step)), answer})
+		e.Outcomes = append(e.Outcomes, Outcome{p.Name, p.Run.StepOf(p.drawnUpTo(v.step)), answer, v.queue})
 	}
 	return e, ok
 }

@@ -79,7 +79,7 @@ func (p *played) woken() verdict {
 	if largest == nil {
 		return verdict{}
 	}
-	v := verdict{ask: wokenAsk, wrong: p.breaks("no-herd"), step: largest[len(largest)-1]}
+	v := verdict{ask: wokenAsk, wrong: p.breaks("no-herd"), step: largest[len(largest)-1], queue: p.queue()}
 	waiting := slicex.Count(p.actions, func(d deed) bool { return d.asksForLock() && d.from < v.step && !d.endedBy(largest[0]) })
 	if v.value = clipf("%d of %d waiters", "%d 个（共 %d 个在等）", len(largest), max(waiting, len(largest))); len(p.wakes) > len(largest) {
 		v.note = clipf("%d in all", "累计 %d 次", len(p.wakes))

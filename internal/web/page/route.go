@@ -18,7 +18,8 @@ type halt struct {
 // ending is the point of the lesson, with the text that sums it up.
 type ending struct {
 	scene.Ending
-	Summary i18n.Text `json:"summary"` // HTML
+	Summary i18n.Text   `json:"summary"`          // HTML
+	Charts  []i18n.Text `json:"charts,omitempty"` // HTML: one in place of the table, or one for each outcome in place of its run
 }
 
 // addHalts lays out the dark button's way through a variant. The route enters it after the
@@ -57,7 +58,8 @@ func (p *Page) addRoute(names []string) {
 		p.lesson.Route = append(p.lesson.Route, d.Name)
 		played = append(played, scene.Played{Variant: catalog.Variant{Name: d.Name, Verdict: d.Verdict}, Recording: d.recording, Run: d.Run})
 	}
-	p.lesson.Ending = ending{scene.EndingOf(played), last.Summary}
+	e := scene.EndingOf(played)
+	p.lesson.Ending = ending{e, last.Summary, p.chartsOf(e)}
 	for _, d := range p.variants {
 		if d.Summary == p.lesson.Ending.Summary {
 			d.Summary = i18n.Text{}

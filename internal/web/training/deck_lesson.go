@@ -4,6 +4,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
 
 // lessonSlides returns the runs, the ending, the Java and the points. The first run opens with
@@ -37,8 +38,13 @@ func (t *training) endingSlide(p *part) slide {
 	if len(runs) == 1 {
 		size.Width = figureSize.Width
 	}
+	if ending.Race != nil {
+		s.Figure = page.RaceChart(ending.Race, func(name string) string { return catalog.LabelIn(p.Lesson, name) }, t.Lang)
+	}
 	for i, o := range ending.Outcomes {
-		if r := runs[i]; ending.Table == nil {
+		if r := runs[i]; o.Queue != nil {
+			s.Outcomes = append(s.Outcomes, outcome{o.Answer, r.description(), page.QueueChart(o.Queue, t.Lang)})
+		} else if ending.Table == nil {
 			s.Outcomes = append(s.Outcomes, outcome{o.Answer, r.description(), r.stills.Figure(o.Step, size)})
 		}
 	}

@@ -21,11 +21,11 @@ func TestPage_givesWay(t *testing.T) {
 		height, scroll int
 		chosen, want   string
 	}{
-		{9, 0, "", "_x_abc_"}, {8, 0, "", "x_abc"}, {6, 0, "", "xabc"}, {5, 0, "", "abc"},
-		{4, 0, "", "ab"}, {4, 2, "", "c"}, {4, 0, "c", "bc"},
+		{9, 0, "", "_x_abc_"}, {8, 0, "", "x_abc_"}, {6, 0, "", "xabc"}, {5, 0, "", "abc"},
+		{4, 0, "", "ab"}, {4, 2, "", "c_"}, {4, 0, "c", "bc"},
 	} {
 		b, clicked := New(theme, 20, looks.Plain), ""
-		b.Padded = true
+		b.Least = 9
 		b.Extra(cells.Line{{Text: "x"}})
 		b.Gap()
 		for _, text := range []string{"a", "b", "c"} {

@@ -29,6 +29,7 @@ type record struct {
 	Lessons   map[string]Lesson `json:"lessons,omitempty"`
 	Practised []string          `json:"cards_practised,omitempty"`
 	Again     []string          `json:"cards_again,omitempty"`
+	Signs     []string          `json:"signs,omitempty"` // the kinds that have been explained
 }
 
 func newRecord() record {

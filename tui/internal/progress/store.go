@@ -55,6 +55,16 @@ func (s *Store) SetLang(lang string) { s.change(func(r *record) { r.Settings.Lan
 // SetTheme records the terminal's background; see [Settings].
 func (s *Store) SetTheme(name string) { s.change(func(r *record) { r.Settings.Theme = name }) }
 
+// Knows reports whether a kind of sign has been explained to the learner.
+func (s *Store) Knows(sign string) bool { return slices.Contains(s.known.Signs, sign) }
+
+// Learn records that a kind of sign has been explained.
+func (s *Store) Learn(sign string) {
+	if !s.Knows(sign) {
+		s.change(func(r *record) { r.Signs = setMember(r.Signs, sign, true) })
+	}
+}
+
 // CardResult is what the learner did with an interview card. The zero value means not practised.
 type CardResult struct {
 	Practised bool

@@ -45,13 +45,13 @@ func (v *View) ending() *pair {
 		v.Cache.ending = &e
 	}
 	e := v.Cache.ending
-	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table}
+	p := &pair{ask: e.Ask.In(v.Lang), table: e.Table, race: e.Race}
 	for _, o := range e.Outcomes {
 		variant := v.Route[v.onRoute(o.Variant)]
 		at := variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event)
 		p.halves = append(p.halves, half{variant, o.Step, o.Step, at, func(width int) cells.Line {
 			return answerLine(v.Theme, v.Lang, o.Answer, width)
-		}})
+		}, o.Queue})
 	}
 	return p
 }

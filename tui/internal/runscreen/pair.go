@@ -1,6 +1,7 @@
 package runscreen
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -18,6 +19,7 @@ type pair struct {
 	ask    string
 	halves []half       // one or two
 	table  *scene.Table // replaces the halves, unless it is nil
+	race   *scene.Race  // replaces the table, if it fits
 }
 
 // half is one variant of a pair.
@@ -26,6 +28,7 @@ type half struct {
 	step, until int   // of its scene: the one to draw, and the last one to leave room for
 	at          int64 // the time of the step shown
 	answer      func(width int) cells.Line
+	queue       []scene.Queuer // replaces its figure, unless it is nil
 }
 
 // paired reports whether the screen shows variants side by side.
@@ -95,6 +98,9 @@ func (v *View) heading(h half, width int) cells.Line {
 // layOutFigures sets the halves side by side with their figures, if those fit in room rows.
 func (f *Frame) layOutFigures(p pair, room int) bool {
 	v := f.view
+	if p.race != nil {
+		return f.layOutRace(p, room)
+	}
 	width := (v.Width-1)/max(len(p.halves), 1) + 1 // neighbours share a blank column
 	if p.table != nil || width-2*margin < figure.MinBareWidth || slices.ContainsFunc(p.halves, func(h half) bool { return h.Run.Scene == nil }) {
 		return false
@@ -107,7 +113,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		}
 		rows := 0
 		for _, h := range p.halves {
-			rows = max(rows, v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, 0, density, nil}).Height())
+			rows = max(rows, cmp.Or(len(h.queue), v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, 0, density, nil}).Height()))
 		}
 		spare := room - len(ask) - 2 - rows
 		if spare < 0 {
@@ -123,7 +129,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		figures := make([]*figure.Figure, len(p.halves))
 		for i, h := range p.halves {
 			figures[i] = v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, spare, density, figures[0]})
-			rows = max(rows, figures[i].Height())
+			rows = max(rows, cmp.Or(len(h.queue), figures[i].Height()))
 		}
 		f.top = y + 2 + afterAnswer + rows + last
 		f.body = func(a cells.Area) {
@@ -131,10 +137,31 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			for i, h := range p.halves {
 				x := i * (v.Width - width)
 				a.PutLines(x+margin, y, []cells.Line{v.heading(h, width-2*margin), h.answer(width - 2*margin)})
-				figures[i].Draw(a.Sub(x+margin, y+2+afterAnswer, width-2*margin, figures[i].Height()), figure.Cursor{Step: h.step})
+				if area := a.Sub(x+margin, y+2+afterAnswer, width-2*margin, rows); h.queue != nil {
+					figure.Queue(area, h.queue, figure.Options{Theme: v.Theme, Lang: v.Lang})
+				} else {
+					figures[i].Draw(area, figure.Cursor{Step: h.step})
+				}
 			}
 		}
 		return true
 	}
 	return false
+}
+
+// layOutRace puts the variants on one axis, if that fits in room rows.
+func (f *Frame) layOutRace(p pair, room int) bool {
+	v := f.view
+	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: v.Width - 2*margin}
+	ask := v.askLines(p, o.Width)
+	y := 3 + len(ask)
+	draw, rows := figure.Race(p.race, func(name string) string { return v.Route[v.onRoute(name)].label() }, o, room+1-y)
+	if draw == nil {
+		return false
+	}
+	f.top, f.body = y+rows, func(a cells.Area) {
+		a.PutLines(margin, 2, ask)
+		draw(a.Sub(margin, y, o.Width, rows))
+	}
+	return true
 }

@@ -24,8 +24,9 @@ export function endingHeadline() {
 }
 
 export function endingTable() {
-  const { table, ask } = data.ending;
+  const { table, ask, charts } = data.ending;
   if (!table) return undefined;
+  if (charts) return markup(charts[0], "div.race");
   const heads = table.columns.map((column) => set(el(column ? "th" : "td", say(column)), column ? { scope: "col" } : {}));
   const rows = table.rows.map((row) =>
     el(

@@ -7,9 +7,9 @@ import { drawFigure } from "./figure.js";
 import { leastHeight } from "./frame.js";
 import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
-import { brokenAt, firstDifference, lastStep, stepAt } from "./runs.js";
+import { brokenAt, data, firstDifference, lastStep, stepAt } from "./runs.js";
 import { state } from "./state.js";
-import { duration, say, variantName } from "./text.js";
+import { duration, markup, say, variantName } from "./text.js";
 import { words } from "./words.js";
 
 const stage = byId("figures");
@@ -47,9 +47,10 @@ function sizeOf(box) {
  * @param {Cursor[]} cursors
  */
 function drawEnding(cursors) {
-  const boxes = cursors.map(({ run }) => canvasFor(run));
+  const { charts } = data.ending;
+  const boxes = cursors.map(({ run }, i) => (charts ? markup(charts[i]) : canvasFor(run)));
   fill(stage, endingTable(), ...cursors.map(({ run }, i) => el("div.outcome", el("div.compared", variantName(run)), boxes[i])));
-  for (const [i, { run, step }] of cursors.entries())
+  for (const [i, { run, step }] of charts ? [] : cursors.entries())
     drawFigure(boxes[i], { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(boxes[i]) });
   shownFrames = [];
 }

@@ -138,6 +138,7 @@ interface PageData {
     outcomes: { variant: string; step: number; answer: Side }[] | null;
     table?: { columns: Words[]; rows: Chip[][] };
     summary: Markup;
+    charts?: Markup[];
   };
   live?: boolean;
   counterparts: string[];
