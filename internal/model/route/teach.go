@@ -1,16 +1,33 @@
 package route
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+)
+
+// taught lists the kinds of signs that a newcomer is taught. The others come with a label.
+var taught = []layout.Kind{
+	layout.KindLock, layout.KindBelief, layout.KindMistake, layout.KindOverdue, layout.KindWait, layout.KindRequest,
+	layout.KindGauge, layout.KindPath, layout.KindGhost, layout.KindWatch, layout.KindRefusal, layout.KindCrash,
+}
+
+// Signs returns the signs of a run that a newcomer is taught, in the order in which they appear.
+func Signs(run *scene.Run) []layout.First {
+	return slicex.Filter(layout.Firsts(run), func(f layout.First) bool { return slices.Contains(taught, f.Kind) })
+}
 
 // Untaught is the step of a sign that has to wait for another run.
 const Untaught = -1
 
 // Teach returns the step at which to explain each of the signs that a reader has not seen, given
-// the steps at which they first appear and those of the halts, both in order. No step gets two
+// the steps at which they first appear and the run's halts, both in order. No step gets two
 // signs. A sign gets a stop of its own if another one would appear before the next halt, and else the next
 // halt that is free. The page's teach.js does the same.
-func Teach(firsts, halts []int) []int {
-	steps := make([]int, len(firsts))
+func Teach(firsts []int, all []Halt) []int {
+	steps, halts := make([]int, len(firsts)), slicex.Map(all, func(h Halt) int { return h.Step })
 	for i, first := range firsts {
 		first = max(first, halts[0])
 		next, _ := slices.BinarySearch(halts, first)

@@ -58,6 +58,7 @@ type place struct {
 // board is a run that the page only draws whole, so it lacks the texts of its steps.
 type board struct {
 	*scene.Run
+	Signs  []layout.First `json:"signs"` // those that a newcomer is taught
 	Layout *layout.Figure `json:"layout"`
 }
 
@@ -116,7 +117,7 @@ func boardOf(rec *catalog.Recording, hideCauses bool) (*board, error) {
 	if hideCauses {
 		run.Gauges, run.Watches = nil, nil
 	}
-	b := &board{run, layout.Of(run)}
+	b := &board{run, route.Signs(run), layout.Of(run)}
 	run.Headlines, run.Keys, run.Contents = nil, nil, nil
 	for i := range run.Steps {
 		s := &run.Steps[i]

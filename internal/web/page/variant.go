@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
@@ -26,6 +27,7 @@ type variantData struct {
 	Stops   []stop          `json:"stops"`
 
 	Opening int                   `json:"opening"` // the step at which the route enters it
+	Signs   []layout.First        `json:"signs"`   // those that a newcomer is taught
 	Halts   []halt                `json:"halts"`
 	Differs map[string]difference `json:"differs"` // by earlier variant
 
@@ -76,6 +78,7 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 		}
 		d.Stops = append(d.Stops, narrated)
 	}
+	d.Signs = route.Signs(run)
 	d.addDifferences(p.variants)
 	d.addExchanges()
 	d.addSource(p.variants)

@@ -12,7 +12,7 @@ var theme = looks.NewTheme(true, looks.NoColor, looks.BackgroundUnknown)
 
 func drawn(p Page) []string {
 	canvas := theme.Canvas(p.card.width, p.Height())
-	p.Draw(canvas.Area(), -1)
+	p.Draw(canvas.Area())
 	return strings.Split(canvas.String(func(cells.Look) string { return "" }), "\n")
 }
 

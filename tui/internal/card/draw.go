@@ -5,15 +5,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// Draw draws the page at the top of an area. A line that comes from above joins the frame in
-// column hook, unless that is negative.
-func (p Page) Draw(a cells.Area, hook int) {
+// Draw draws the page at the top of an area.
+func (p Page) Draw(a cells.Area) {
 	c, bottom := p.card, p.Height()-1
 	a = a.Sub(0, 0, c.width, p.Height())
 	a.Clear()
-	corners, joint := [4]string{"╭", "╮", "╰", "╯"}, "┴"
+	corners := [4]string{"╭", "╮", "╰", "╯"}
 	if c.theme.ASCII {
-		corners, joint = [4]string{".", ".", "'", "'"}, "+"
+		corners = [4]string{".", ".", "'", "'"}
 	}
 	look := c.look
 	if look == looks.Title {
@@ -23,9 +22,6 @@ func (p Page) Draw(a cells.Area, hook int) {
 		a.Fill(0, y, c.width, c.theme.Sign.Rule, look)
 		a.Put(0, y, corners[2*i], look)
 		a.Put(c.width-1, y, corners[2*i+1], look)
-	}
-	if hook > 0 && hook < c.width-1 {
-		a.Put(hook, 0, joint, look)
 	}
 	for y, r := range p.rows {
 		if !c.Sideless {

@@ -56,5 +56,5 @@ func (s *Screen) drawFrame(area cells.Area, action string) {
 	frame := card.New(s.app.Theme, area.Width(), looks.Dim)
 	frame.Enter = []string{action}
 	frame.Add(make([]cells.Line, area.Height()-2)...)
-	frame.Page(area.Height(), 0).Draw(area, -1)
+	frame.Page(area.Height(), 0).Draw(area)
 }

@@ -13,6 +13,7 @@ import (
 
 // answer takes the user's choice for the open question, and goes on.
 func (p *Player) answer(choice int) {
+	p.learn()
 	p.recordAnswer(choice)
 	if h, ok := p.haltAfter(p.halts()); ok {
 		p.rest(h)

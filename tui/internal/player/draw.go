@@ -69,7 +69,7 @@ func (p *Player) View() *runscreen.View {
 		return nil
 	}
 	v := p.runView()
-	v.Enter = p.onward().labels
+	v.Enter, v.Teaches = p.onward().labels, p.taughtSign()
 	if d := p.dialog; d != nil {
 		v.Dialog, v.Scroll, v.Enlarged = d.card(), d.scroll, false
 		if k := screen.FindKey(d.keys, "enter"); k != nil {

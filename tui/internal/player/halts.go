@@ -17,9 +17,9 @@ func (p *Player) halts() []route.Halt {
 	}
 	halts := route.Halts(p.run.OnRoute(), questions, max(p.opening, 0))
 	if leg, _ := p.legBeside(0); leg.Introduced && p.opening != noOpening && len(halts) > 1 {
-		return halts[1:]
+		halts = halts[1:]
 	}
-	return halts
+	return p.withSigns(halts)
 }
 
 func (p *Player) lastHalt() route.Halt {

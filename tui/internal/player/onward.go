@@ -47,6 +47,7 @@ func (p *Player) goOn() {
 		if f := p.frame(); f.ReadsOn() {
 			p.settings.Scroll = f.Page.Above + f.Page.Rows()
 		} else {
+			p.learn()
 			p.onward().do()
 		}
 	}

@@ -38,6 +38,7 @@ type Player struct {
 	search        screen.TextSearch
 	dialog        *dialog // nil if none is open
 	quiz          quiz
+	teaching      teaching
 	edits         edits
 	naming        screen.Prompt // the new name of an own variant
 	breakSearches map[runID]*breakSearch

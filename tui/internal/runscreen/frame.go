@@ -28,13 +28,12 @@ type Frame struct {
 	top     int              // the card's first row
 	bottom  int              // the row that the card must end above
 	body    func(cells.Area) // draws the rows between the title and the card
-	hook    int              // the column of the now line, or -1
 	targets []target
 }
 
 // Frame lays the view out.
 func (v *View) Frame() *Frame {
-	f := &Frame{view: v, card: v.currentCard(), hook: -1, bottom: v.Height - 1}
+	f := &Frame{view: v, card: v.currentCard(), bottom: v.Height - 1}
 	switch l := v.layoutOf(v.Shown); {
 	case v.Enlarged:
 		f.top, f.body = 1, func(cells.Area) {}
@@ -80,6 +79,11 @@ func (v *View) HasFigure() bool { return v.layoutOf(v.Shown).figure != nil }
 // ShowsMessages reports whether the message diagram takes the figure's place.
 func (v *View) ShowsMessages() bool { return v.Messages || !v.HasFigure() }
 
+// ShowsFigure reports whether the figure of the run alone is in view.
+func (v *View) ShowsFigure() bool {
+	return !v.ShowsMessages() && !v.Enlarged && v.Code == NoCode && !v.paired()
+}
+
 // CardWidth returns the width of the card with its frame.
 func (v *View) CardWidth() int {
 	if v.Enlarged || v.Code != NoCode || v.paired() {
@@ -115,7 +119,7 @@ func (f *Frame) Draw(a cells.Area) {
 	v := f.view
 	f.drawTitle(a.Row(0))
 	f.body(a.Sub(0, 0, v.Width, f.top))
-	f.Page.Draw(a.Sub(1, f.top, v.Width-1, v.Height-1-f.top), f.hook-1)
+	f.Page.Draw(a.Sub(1, f.top, v.Width-1, v.Height-1-f.top))
 	at := cells.NewRect(1, f.top, v.CardWidth(), f.Page.Height())
 	f.aim(at, func(x, y int) Target {
 		return Target{Card: true, X: x, Y: y, Enter: y == at.H-1 && x > at.W/2 && f.card.Enter != nil}
@@ -133,7 +137,10 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 	}
 	f.drawHeadline(a, y, l.density == figure.Thick)
 	at := cells.NewRect(0, l.top(), v.mainWidth(), l.figure.Height())
-	f.hook = l.figure.Draw(at.Of(a), figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
+	l.figure.Draw(at.Of(a), figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
+	if v.Teaches != nil {
+		l.figure.Explain(a.Sub(0, at.Y, at.W, f.top-at.Y), *v.Teaches, step)
+	}
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
 }
 

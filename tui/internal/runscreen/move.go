@@ -60,6 +60,9 @@ func (m *Move) FirstStep() int {
 // LastStep returns the step of the chosen option's run at which the verdict shows.
 func (m *Move) LastStep() int { return m.runs[m.Chosen].Trace.Len() }
 
+// Run returns the chosen option's run.
+func (m *Move) Run() *Prepared { return m.runs[m.Chosen] }
+
 func (m *Move) atVerdict() bool { return m.Struck && m.Step == m.LastStep() }
 
 // ShowMove makes the view show a move in place of its variant.

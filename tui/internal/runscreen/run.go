@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -9,11 +10,15 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
 
+// Sign is the first sign of its kind in a run.
+type Sign = model.First
+
 // Prepared is a recording prepared for drawing. Drawing fills its caches, so only one goroutine may
 // use it at a time.
 type Prepared struct {
 	*traceview.Diagram
 	Scene *scene.Run // nil if the run is too large for one
+	Signs []Sign     // those that a newcomer is taught
 
 	listing *listing.Listing
 	change  change // cache of changeFrom
@@ -23,7 +28,7 @@ type Prepared struct {
 func Prepare(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Prepared {
 	r := &Prepared{Diagram: traceview.NewDiagram(rec, tl), listing: listing.New(rec, tl, source)}
 	if s, err := scene.OfRecording(rec, tl); err == nil { // otherwise the message diagram shows the run
-		r.Scene = s
+		r.Scene, r.Signs = s, route.Signs(s)
 	}
 	return r
 }

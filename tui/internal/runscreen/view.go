@@ -1,5 +1,5 @@
 // Package runscreen draws the screen of a run: the title, the headline, the figure or the
-// message diagram, the card that hangs from the now line, the code, and a lesson's ending.
+// message diagram, the card, the code, and a lesson's ending.
 // It handles no input: a frame is a function of a [View].
 package runscreen
 
@@ -44,6 +44,7 @@ type View struct {
 
 	Enter      []string   // what that key does next, in several forms, longest first
 	Dialog     *card.Card // takes the card's place; [View.CardWidth] wide
+	Teaches    *Sign      // the sign to explain, or nil
 	Hits       match.Hits
 	Playing    string // the speed during playback, else empty
 	Future     bool   // later steps show faintly

@@ -5,6 +5,7 @@ import { go, showEnding } from "./moves.js";
 import { recordProgress } from "./progress.js";
 import { data, route, runNamed } from "./runs.js";
 import { state } from "./state.js";
+import { haltsWithSigns, learnSign } from "./teach.js";
 import { say, titleOf } from "./text.js";
 import { words } from "./words.js";
 
@@ -20,8 +21,8 @@ function distanceTo(halt) {
   return halt.step - state.step || (halt.asks ?? 0) - asked;
 }
 
-function nextHalt() {
-  return state.run.halts.find((halt) => {
+function nextHalt(halts = haltsWithSigns()) {
+  return halts.find((halt) => {
     const question = questionOf(halt);
     return distanceTo(halt) > 0 && !(question && (state.compared || state.passed.has(question)));
   });
@@ -45,7 +46,7 @@ function enter(leg) {
   const run = runOfLeg(leg);
   const introduced = leg.introduced && state.move;
   Object.assign(state, { run, step: run.opening, compared: undefined, asking: undefined });
-  rest((introduced && nextHalt()) || { step: run.opening });
+  rest((introduced && nextHalt(run.halts)) || { step: run.opening });
 }
 
 /** Returns the leg after the current one. From off the route, it is the first variant not yet finished. */
@@ -93,7 +94,10 @@ export function nextAction() {
   return { text: labelOfLeg(nextLeg()), run: leaveLeg };
 }
 
-export const goOn = () => nextAction().run();
+export function goOn() {
+  learnSign();
+  nextAction().run();
+}
 
 /**
  * Answers the open question and goes on.
@@ -102,6 +106,7 @@ export const goOn = () => nextAction().run();
 export function answer(choice) {
   const { asking: question, playing } = state;
   if (!question || (choice ?? 0) >= question.choices.length) return;
+  learnSign();
   state.guesses.set(question, choice);
   const key = `${state.run.name}/${state.run.questions.indexOf(question) + 1}`;
   if (choice !== undefined) recordProgress(data.lesson, { answers: { [key]: choice === question.answer } });
@@ -124,7 +129,7 @@ export function goBack() {
   if (move?.struck) return showMove(move.game, move.index);
   const before = ending ? legs.at(-1) : step <= run.opening && !asking && legs[legIndex() - 1];
   if (before) return returnTo(before);
-  const halt = state.run.halts.findLast((h) => distanceTo(h) < 0 && !(h.asks && state.compared));
+  const halt = haltsWithSigns().findLast((h) => distanceTo(h) < 0 && !(h.asks && state.compared));
   if (!halt) return;
   for (const question of state.run.questions.filter((q) => q.step > halt.step)) {
     state.passed.delete(question);

@@ -9,6 +9,7 @@ import { headlineAt, sidesOf } from "./headline.js";
 import { go } from "./moves.js";
 import { brokenAt, data, firstDifference, lastStep, stepAt } from "./runs.js";
 import { state } from "./state.js";
+import { explainSign } from "./teach.js";
 import { duration, markup, say, variantName } from "./text.js";
 import { words } from "./words.js";
 
@@ -60,7 +61,9 @@ function drawMove(move) {
   const run = boardOf(move);
   const [step, box] = [lastStep(run), canvasFor(run)];
   fill(stage, box);
-  markPlaces(drawFigure(box, { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(box) }), move);
+  const frame = drawFigure(box, { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(box) });
+  markPlaces(frame, move);
+  explainSign(box, frame, zoomOfLines());
   shownFrames = [];
 }
 
@@ -87,6 +90,7 @@ export function drawStage(cursors) {
       frame.layers.plot.animate({ translate: [`${slide}px`, "0px"] }, { duration: 180, easing: "ease-out" });
     return frame;
   });
+  explainSign(boxes[0], shownFrames[0], zoomOfLines());
   if (difference === undefined) return;
   const tag = el("b.difference-tag", say(words.difference, duration(difference)));
   tag.style.left = `clamp(7rem, ${shownFrames[0].x(difference) * zoomOfLines()}px, 100% - 7rem)`;

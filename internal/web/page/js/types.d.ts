@@ -33,6 +33,7 @@ interface Lane {
 type Chip = { tone: string; text: Words };
 type Side = { tone: string; label: Words; value: Words; note?: Words; chips?: Chip[] };
 type Headline = { ask: Words; sides: Side[]; sign?: string; tone?: string };
+type FirstSign = { kind: string; step: number; lane: number; sentence: Words };
 type Halt = { step: number; asks?: number };
 /** Each token begins with the letter of its class. */
 type Line = string[];
@@ -74,6 +75,7 @@ interface Run {
   source: Track<{ file: number; near: number; running?: number[] }>;
   opening: number;
   halts: Halt[];
+  signs: FirstSign[] | null;
   stops: Stop[];
   questions: Question[];
   differs: Record<string, { steps: number[]; code?: CodeSide[] }>;
