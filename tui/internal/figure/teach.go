@@ -9,16 +9,21 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
-// Explain writes a sample of a sign and its sentence into the free cells nearest to the sign, on an
-// area that holds the figure at step now. If there are none, it covers the row of times.
+// Explain writes a sign's sentence beside it, on an area that holds the figure at step now. Without
+// room there, it puts a sample and the sentence into the nearest free cells, or over the row of times.
 func (f *Figure) Explain(a cells.Area, sign layout.First, now int) {
 	t := f.options.Theme
 	sample := Legend(t)[slices.IndexFunc(layout.Meanings, func(m layout.Meaning) bool { return m.Kind == sign.Kind })]
 	head := cells.Line{{Text: sample.Sign, Look: sample.Look}, cells.Blank(1)}
 	text := cells.Line{{Text: " " + f.text(sign.Sentence) + " ", Look: looks.Title | cells.Reverse}}
 	x, y := f.Cell(sign, now)
-	if width := text.Width() + 2; x >= f.Column(now, now)-2 && isBlank(a, x+2, y, width+1) && x+3+width <= a.Width() {
-		a.PutLine(x+3, y, slices.Concat(cells.Line{{Text: t.KeyName("left") + " ", Look: looks.Title}}, text))
+	end := x + 1 // of the sign
+	for !isBlank(a, end, y, 1) {
+		end++
+	}
+	pointed := slices.Concat(cells.Line{{Text: " " + t.KeyName("left") + " ", Look: looks.Title}}, text)
+	if end+pointed.Width() <= a.Width()-margin && isBlank(a, end, y, a.Width()) {
+		a.PutLine(end, y, pointed)
 		return
 	}
 	note := slices.Concat(head, text).Fit(a.Width()-2*margin, t.Sign.Ellipsis)
