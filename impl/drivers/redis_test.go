@@ -119,3 +119,36 @@ func TestOpen_login(t *testing.T) {
 		t.Errorf("no connection with the URL's parameters:\n%s", clients)
 	}
 }
+
+func TestOpen_redisUserWithoutScripts(t *testing.T) {
+	t.Parallel()
+	server := realserver.Redis(t)
+	server.Do(t, "ACL", "SETUSER", "app", "on", ">s3cret", "+@all", "-@scripting", "~*", "&*")
+	for _, start := range []string{"redis://app:s3cret@", "redlock://app:s3cret@"} {
+		c, err := lock.Open(t.Context(), start+server.Addr()+untimed)
+		if err == nil {
+			must(t, c.Close())
+		}
+		if !errors.Is(err, lock.ErrUnsafeServer) {
+			t.Errorf("Open(%s…) = %v, want ErrUnsafeServer", start, err)
+		}
+	}
+}
+
+func TestOpen_redisRaisesTheTokenOfAPrefixedKey(t *testing.T) {
+	t.Parallel()
+	c := open(t, "redis://"+realserver.Redis(t).Addr()+untimed+"&fencing=true&prefix=staging/")
+	raiser, ok := c.(interface {
+		RaiseToken(context.Context, string, lock.Token) (lock.Token, error)
+	})
+	if !ok {
+		t.Fatal("the client has no RaiseToken")
+	}
+	_, err := raiser.RaiseToken(t.Context(), "job", 500)
+	must(t, err)
+	lease, err := c.Acquire(t.Context(), "job")
+	must(t, err)
+	if token, _ := lease.Token(); token != 501 {
+		t.Errorf("token %d, want 501", token)
+	}
+}

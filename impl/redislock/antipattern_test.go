@@ -95,6 +95,9 @@ func (middleware) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.Proc
 // ProcessHook implements redis.Hook.
 func (m middleware) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 	return func(ctx context.Context, cmd redis.Cmder) error {
+		if isProbe(cmd) {
+			return next(ctx, cmd)
+		}
 		err := m(cmd.Name(), func() error { return next(ctx, cmd) })
 		cmd.SetErr(err)
 		return err

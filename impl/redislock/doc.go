@@ -53,7 +53,8 @@
 // # The server's settings
 //
 // Before its first grant a locker reads INFO, on a cluster from every primary. A replica
-// that accepts writes is lock.ErrUnsafeServer. These are reported once, as
+// that accepts writes is lock.ErrUnsafeServer, and so is a user who may not run the scripts
+// or the commands of a release. These are reported once, as
 // lock.EventWarning: a maxmemory-policy that evicts; Config.Fencing on a server with
 // neither an append-only file nor a replica; a Ring; a [Redlock] that has one server
 // twice. A user without permission for INFO still gets locks.
@@ -61,8 +62,8 @@
 // # Keys
 //
 // A key may contain any bytes. A lock keeps further keys named "{key}:suffix", or
-// "key:suffix" if key has a hash tag; the suffixes are token, waiters, readers, writers,
-// queue and deadlines. Use those names for nothing else, and do not use both "x" and
+// "key:suffix" if key has a hash tag; the suffixes are token, token:raised, waiters, readers,
+// writers, queue and deadlines. Use those names for nothing else, and do not use both "x" and
 // "{x}" as locks, because they share these keys. A hash or sorted set without a TTL is
 // treated as foreign data and never changed.
 //

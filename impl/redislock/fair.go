@@ -45,6 +45,7 @@ func NewFair(rdb Client, cfg Config) (*Fair, error) {
 	kind := engine.Kind{
 		Protocol:      fair{conn, cfg.Fencing, heartbeatLimit * cfg.Poll},
 		Waiting:       engine.OwnChannel,
+		Needs:         ownerInString,
 		GrantEnqueues: true,
 	}
 	return newLock[Fair](kind, cfg, conn)

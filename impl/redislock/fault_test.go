@@ -92,6 +92,7 @@ func TestAReleaseWhoseAnswerIsCutOff(t *testing.T) {
 			t.Fatal(err)
 		}
 		lease := acquire(t, m)
+		cut.sent.Store(0) // the check of the server has sent one
 		if err := lease.Release(t.Context()); !errors.Is(err, lock.ErrUnknownOutcome) || !errors.Is(err, io.EOF) {
 			t.Errorf("Release = %v, want ErrUnknownOutcome and the cause", err)
 		}

@@ -1,6 +1,7 @@
 package redislock_test
 
 import (
+	"context"
 	"errors"
 	"testing"
 
@@ -153,5 +154,89 @@ func TestRaiseToken(t *testing.T) {
 		if _, err := redislock.RaiseToken(t.Context(), s.admin, cfg, "other", 1); err == nil || s.owner("n:other") != "data" {
 			t.Errorf("RaiseToken = %v, and the key holds %q; want an error and the data", err, s.owner("n:other"))
 		}
+	})
+}
+
+func raiseToken(t *testing.T, s *store, floor lock.Token) {
+	t.Helper()
+	if _, err := redislock.RaiseToken(t.Context(), s.admin, redislock.Config{Clock: s.clock}, key, floor); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func checkToken(t *testing.T, lease lock.Lease, want lock.Token) lock.Lease {
+	t.Helper()
+	if got := token(t, lease); got != want {
+		t.Errorf("token %d, want %d", got, want)
+	}
+	return lease
+}
+
+func TestRaiseToken_holdKeepsItsToken(t *testing.T) {
+	const high = 1<<52 - 1
+	onEachStore(t, func(t *testing.T, s *store) {
+		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock}
+		preferring := cfg
+		preferring.PreferWriters = true
+		for kind, l := range map[string]lock.Locker{
+			"reentrant":        must(redislock.NewReentrant(s.admin, cfg)),
+			"writer":           must(redislock.NewReadWrite(s.admin, cfg)).Writer(),
+			"preferred writer": must(redislock.NewReadWrite(s.admin, preferring)).Writer(),
+		} {
+			t.Log(kind)
+			s.admin.FlushAll(t.Context())
+			enter := func(want lock.Token) lock.Lease { return checkToken(t, acquire(t, l, lock.WithOwner("me")), want) }
+			last := enter(1)
+			for _, floor := range []lock.Token{500, 400, high} {
+				raiseToken(t, s, floor)
+				next := enter(1)
+				release(t, last) // the token outlasts the hold that drew it
+				last = next
+				state, err := l.(lock.Inspector).Inspect(t.Context(), key)
+				if err != nil || len(state.Holders) != 1 || state.Holders[0].Token != 1 {
+					t.Errorf("Inspect = %+v, %v; want one holder with token 1", state, err)
+				}
+			}
+			release(t, last)
+			first, second := enter(high+1), enter(high+1)
+			release(t, first)
+			release(t, second)
+		}
+	})
+}
+
+// A proxy may repeat a request whose reply it has lost.
+func TestRaiseToken_betweenTwoCopiesOfAFairGrant(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		l, w := locker(s, redislock.NewFair, redislock.Config{TTL: long, Fencing: true})
+		w.fail(func(_ context.Context, name string, send func() error) error {
+			if name == "fair_acquire.lua" && send() == nil {
+				raiseToken(t, s, 500)
+			}
+			return send()
+		})
+		release(t, checkToken(t, granted(t, l), 1))
+	})
+}
+
+func TestReentrant_tokenOfAHold(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		l, _ := locker(s, redislock.NewReentrant, redislock.Config{TTL: long, Fencing: true})
+		enter := func(want lock.Token) { release(t, checkToken(t, granted(t, l, lock.WithOwner("me")), want)) }
+
+		raiseToken(t, s, 479)
+		held := granted(t, l, lock.WithOwner("me"))
+		s.admin.Del(t.Context(), "{"+key+"}:token") // evicted
+		enter(480)
+		raiseToken(t, s, 500)
+		enter(480)
+		release(t, held)
+
+		s.admin.Incr(t.Context(), "{"+key+"}:token") // a grant as the released versions write it
+		s.admin.HSet(t.Context(), key, "me", 1, "me:old", 1)
+		s.admin.PExpire(t.Context(), key, long)
+		enter(501)
+		raiseToken(t, s, 600)
+		enter(501)
 	})
 }

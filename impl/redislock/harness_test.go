@@ -2,6 +2,7 @@ package redislock_test
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -303,7 +304,7 @@ func (w *wire) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.Process
 func (w *wire) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 	return func(ctx context.Context, cmd redis.Cmder) error {
 		name := requestName(cmd)
-		if name == "HELLO" || name == "INFO" { // the set-up of a connection, and the check of the server
+		if name == "HELLO" || name == "INFO" || isProbe(cmd) { // the set-up of a connection, and the check of the server
 			return next(ctx, cmd)
 		}
 		w.mu.Lock()
@@ -323,6 +324,13 @@ func (w *wire) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 		cmd.SetErr(err)
 		return err
 	}
+}
+
+// isProbe reports whether the check of the server sends cmd to try its rights.
+func isProbe(cmd redis.Cmder) bool {
+	args := cmd.Args()
+	keyless := len(args) == 3 && strings.HasPrefix(cmd.Name(), "eval")
+	return keyless || len(args) > 1 && strings.HasPrefix(fmt.Sprint(args[1]), "lockstep-check-")
 }
 
 func requestName(cmd redis.Cmder) string {

@@ -65,16 +65,20 @@ func (l storedLock) free(ctx context.Context, h lock.Holder) (bool, error) {
 	return l.conn.Run(ctx, l.spec, lua.Free, []string{key}, h.ID, l.spec.Channel).Bool()
 }
 
-// token returns the lock's counter, or 0 if it cannot be read.
+// token returns the token of the latest grant, or 0 if it cannot be read.
 func (l storedLock) token(ctx context.Context) lock.Token {
 	if l.spec.TokenKey == "" {
 		return 0
 	}
-	counter, err := l.read(ctx, l.spec.TokenKey)
+	counter, err := l.read(ctx, l.spec.TokenKey, l.spec.NoteKey())
 	if err != nil || counter.kind != "string" {
 		return 0
 	}
-	n, _ := strconv.ParseUint(counter.items[0], 10, 64)
+	text := counter.items[0]
+	if kept, raised := strings.CutPrefix(counter.items[len(counter.items)-1], text+" "); raised {
+		text = kept
+	}
+	n, _ := strconv.ParseUint(text, 10, 64)
 	return lock.Token(n)
 }
 
@@ -85,8 +89,8 @@ type content struct {
 	items     []string
 }
 
-func (l storedLock) read(ctx context.Context, key string) (content, error) {
-	answer, err := l.conn.Run(ctx, l.spec, lua.Inspect, []string{key}).StringSlice()
+func (l storedLock) read(ctx context.Context, keys ...string) (content, error) {
+	answer, err := l.conn.Run(ctx, l.spec, lua.Inspect, keys).StringSlice()
 	if err != nil {
 		return content{}, err
 	}

@@ -11,6 +11,13 @@ import (
 // locker has the methods that all kinds of lock share.
 type locker struct{ engine *engine.Locker }
 
+// What a release needs, by the type of the lock's key.
+var (
+	ownerInString = engine.Needs{Release: []string{"GET", "DEL"}}
+	holdsInHash   = engine.Needs{Release: []string{"HDEL hold", "DEL"}}
+	holdsInSet    = engine.Needs{Release: []string{"ZSCORE hold", "ZREM hold"}}
+)
+
 // newLock returns a lock of one of the exported types.
 func newLock[T ~struct{ locker }](kind engine.Kind, cfg Config, servers ...engine.Conn) (*T, error) {
 	e, err := engine.New(kind, engine.Config(cfg), servers...)

@@ -55,6 +55,7 @@ func TestAConnectionThatIsCutWhileAcquiringLeavesNothing(t *testing.T) {
 		t.Run(command, func(t *testing.T) {
 			onRealServer(t, func(t *testing.T, s *store, _ *realserver.RedisServer) {
 				m, w := s.mutex(midway(fencing))
+				ping(t, m)
 				err := s.strike(t, command, func() error {
 					_, err := m.TryAcquire(t.Context(), key)
 					return err
@@ -76,6 +77,7 @@ func TestAServerThatDiesWhileAcquiringLeavesDoubt(t *testing.T) {
 		t.Run(command, func(t *testing.T) {
 			onRealServer(t, func(t *testing.T, s *store, server *realserver.RedisServer) {
 				m, _ := s.mutex(midway(fencing))
+				ping(t, m)
 				err := s.strike(t, command, func() error {
 					_, err := m.TryAcquire(t.Context(), key)
 					return err
@@ -128,4 +130,12 @@ func TestAServerThatDiesWhileReleasing(t *testing.T) {
 		}
 		release(t, newer)
 	})
+}
+
+// ping completes the check of the server, so that the strike hits the grant.
+func ping(t *testing.T, m *redislock.Mutex) {
+	t.Helper()
+	if err := m.Ping(t.Context()); err != nil {
+		t.Fatal(err)
+	}
 }

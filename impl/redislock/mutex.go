@@ -12,6 +12,6 @@ type Mutex struct{ locker }
 // New returns a mutex. It sends nothing. An invalid setting is lock.ErrInvalid.
 func New(rdb Client, cfg Config) (*Mutex, error) {
 	conn := engine.NewConn(rdb, cfg.Clock)
-	kind := engine.Kind{Protocol: engine.Mutex{Conn: conn, Fencing: cfg.Fencing}, Waiting: engine.InQueue}
+	kind := engine.Kind{Protocol: engine.Mutex{Conn: conn, Fencing: cfg.Fencing}, Waiting: engine.InQueue, Needs: ownerInString}
 	return newLock[Mutex](kind, cfg, conn)
 }

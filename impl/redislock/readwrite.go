@@ -43,6 +43,7 @@ func NewReadWrite(rdb Client, cfg Config) (*ReadWrite, error) {
 	read, err := engine.New(engine.Kind{
 		Protocol:  engine.ReadWrite{Conn: conn, Mode: engine.Reading, WriterTTL: writerTTL},
 		Waiting:   engine.WakesWriters,
+		Needs:     holdsInSet,
 		Reentrant: true,
 	}, engine.Config(cfg), conn)
 	if err != nil {
@@ -52,6 +53,7 @@ func NewReadWrite(rdb Client, cfg Config) (*ReadWrite, error) {
 		Protocol:      engine.ReadWrite{Conn: conn, Mode: engine.Writing, Fencing: cfg.Fencing, WriterTTL: writerTTL},
 		Waiting:       engine.InQueue,
 		Capacity:      engine.Capacity{Permits: 1, Sets: engine.HoldSets},
+		Needs:         holdsInSet,
 		Reentrant:     true,
 		GrantEnqueues: cfg.PreferWriters,
 	}, engine.Config(writeCfg), conn)

@@ -75,7 +75,7 @@ func NewRedlock(servers []Client, cfg Config) (*Redlock, error) {
 	return newLock[Redlock](engine.Kind{
 		Protocol: p,
 		Waiting:  engine.Polling,
-		Needs:    engine.Needs{Timeout: p.nodeTimeout(cmp.Or(cfg.TTL, engine.DefaultTTL))},
+		Needs:    engine.Needs{Timeout: p.nodeTimeout(cmp.Or(cfg.TTL, engine.DefaultTTL)), Release: ownerInString.Release},
 		Drift:    func(ttl time.Duration) time.Duration { return ttl/100 + 2*time.Millisecond },
 	}, cfg, p.nodes...)
 }

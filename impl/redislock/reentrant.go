@@ -23,7 +23,7 @@ type Reentrant struct{ locker }
 // NewReentrant returns a reentrant lock. It sends nothing. An invalid setting is lock.ErrInvalid.
 func NewReentrant(rdb Client, cfg Config) (*Reentrant, error) {
 	conn := engine.NewConn(rdb, cfg.Clock)
-	kind := engine.Kind{Protocol: reentrant{conn, cfg.Fencing}, Waiting: engine.InQueue, Reentrant: true}
+	kind := engine.Kind{Protocol: reentrant{conn, cfg.Fencing}, Waiting: engine.InQueue, Needs: holdsInHash, Reentrant: true}
 	return newLock[Reentrant](kind, cfg, conn)
 }
 

@@ -49,7 +49,8 @@ func NewReplicated(rdb PipelineClient, replicas int, cfg Config) (*Replicated, e
 		Mutex:   engine.Mutex{Conn: conn, Fencing: cfg.Fencing},
 		waiting: waitClient{PipelineClient: rdb, replicas: replicas, clk: clock.Or(cfg.Clock)},
 	}
-	return newLock[Replicated](engine.Kind{Protocol: p, Waiting: engine.InQueue, Needs: engine.Needs{Wait: true}}, cfg, conn)
+	needs := engine.Needs{Wait: true, Release: ownerInString.Release}
+	return newLock[Replicated](engine.Kind{Protocol: p, Waiting: engine.InQueue, Needs: needs}, cfg, conn)
 }
 
 // replicated implements engine.Protocol. Only its grants wait for replicas.

@@ -56,7 +56,8 @@ func TestScript_failsMidway(t *testing.T) {
 		}
 		t.Run("release", func(t *testing.T) {
 			server.Do(t, "FLUSHALL")
-			lease := acquire(t, s.as(t, "+@all -del ~* &*").newLocker("reentrant"))
+			lease := acquire(t, s.as(t, "+@all ~* &*").newLocker("reentrant"))
+			server.Do(t, "ACL", "SETUSER", "app", "-del")
 			releaseIs(t, lease, lock.ErrUnknownOutcome)
 		})
 		t.Run("latch", func(t *testing.T) {

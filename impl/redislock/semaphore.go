@@ -29,6 +29,7 @@ func NewSemaphore(rdb Client, permits int, cfg Config) (*Semaphore, error) {
 	}
 	conn := engine.NewConn(rdb, cfg.Clock)
 	kind := engine.Kind{Protocol: semaphore{conn, permits}, Waiting: engine.InQueue, Capacity: engine.Capacity{Permits: permits}}
+	kind.Needs = holdsInSet
 	return newLock[Semaphore](kind, cfg, conn)
 }
 

@@ -147,3 +147,22 @@ func TestServerCheck(t *testing.T) {
 		})
 	})
 }
+
+func TestServerCheck_userThatCannotRelease(t *testing.T) {
+	onRealServer(t, func(t *testing.T, s *store, _ *realserver.RedisServer) {
+		for kind, rules := range map[string]string{
+			"mutex":     "-@scripting -eval -evalsha -get -del -@keyspace",
+			"reentrant": "-@scripting -hdel -del",
+			"writer":    "-zscore -zrem",
+			"semaphore": "-zrem",
+		} {
+			for rule := range strings.FieldsSeq(rules) {
+				s.admin.FlushAll(t.Context())
+				_, err := s.as(t, "+@all -info ~lock:* ~{lock:* &* "+rule).newLocker(kind).TryAcquire(t.Context(), key)
+				if !errors.Is(err, lock.ErrUnsafeServer) || !strings.Contains(err.Error(), "could not be released") {
+					t.Errorf("%s with %s: TryAcquire = %v, want ErrUnsafeServer", kind, rule, err)
+				}
+			}
+		}
+	})
+}

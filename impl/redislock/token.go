@@ -15,12 +15,15 @@ const maxFloor = 1 << 52
 
 // RaiseToken makes every later holder of the lock named key get a token above floor,
 // and returns the counter. It never lowers the counter, so it is safe to repeat and to
-// call while the lock is in use. The current holder keeps its token.
+// call while the lock is in use. The current holder keeps its token, also when it enters again.
 //
 // Call it after Redis has lost data: tokens then start again, and a fenced resource
 // refuses them. floor is the highest token that the resource has seen, plus a margin for
 // holders that have not written yet. cfg must have the TokenKey of the lock. A floor
 // above 2⁵² is lock.ErrInvalid.
+//
+// key is the name in Redis, so it includes a URL's prefix. The client of lock.Open has a
+// method RaiseToken that adds the prefix itself; see package drivers/redis.
 func RaiseToken(ctx context.Context, rdb Client, cfg Config, key string, floor lock.Token) (lock.Token, error) {
 	cfg.Fencing = true
 	conn := engine.NewConn(rdb, cfg.Clock)
@@ -34,7 +37,7 @@ func RaiseToken(ctx context.Context, rdb Client, cfg Config, key string, floor l
 	}
 	var counter uint64
 	if err == nil {
-		counter, err = conn.Run(ctx, s, lua.RaiseToken, []string{key, s.TokenKey}, uint64(floor)).Uint64()
+		counter, err = conn.Run(ctx, s, lua.RaiseToken, []string{key, s.TokenKey, s.NoteKey()}, uint64(floor)).Uint64()
 	}
 	if err != nil {
 		return 0, fmt.Errorf("redislock: raise the token of %q: %w", key, err)

@@ -30,6 +30,11 @@
 //
 // With redis://, Open refuses a replica, a sentinel, and a node of a cluster with
 // several shards.
+//
+// Except with redlock, the client has this method, which is redislock.RaiseToken on the URL's
+// database and with its prefix:
+//
+//	RaiseToken(ctx context.Context, key string, floor lock.Token) (lock.Token, error)
 package redis
 
 import (
@@ -69,7 +74,13 @@ func opener(client newClient) lock.Opener {
 			return handle.Fail(err, closer)
 		}
 		c, err := handle.Connect(ctx, l, closer)
-		return c, advise(err, o)
+		if err != nil {
+			return nil, advise(err, o)
+		}
+		cfg := redisurl.Config(a.Params)
+		return handle.RaiseWith(c, func(ctx context.Context, key string, floor lock.Token) (lock.Token, error) {
+			return redislock.RaiseToken(ctx, rdb, cfg, key, floor)
+		}), nil
 	}
 }
 

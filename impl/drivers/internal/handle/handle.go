@@ -22,6 +22,7 @@ type Handle struct {
 	address lock.Address
 	prefix  string
 	warning urlopt.Warning
+	raise   Raiser // nil unless the tokens are a counter
 }
 
 // New returns a client for l, which is a lock.Releaser if l is one. Close first

@@ -44,10 +44,13 @@ func (c Conn) RunPair(ctx context.Context, s Spec, script *lua.Script, keys []st
 }
 
 // RunGrant runs a script that returns a status and a value. With fencing it appends the
-// token counter to keys, and the outcome has the token.
+// token counter and its note to keys, and the outcome has the token.
 func (c Conn) RunGrant(ctx context.Context, s Spec, script *lua.Script, fencing bool, keys []string, args ...any) (Outcome, error) {
 	if fencing {
 		keys = append(keys, s.TokenKey)
+	}
+	if fencing && script != lua.Acquire { // a mutex never grants twice to one owner
+		keys = append(keys, s.NoteKey())
 	}
 	status, value, err := c.RunPair(ctx, s, script, keys, args...)
 	switch {

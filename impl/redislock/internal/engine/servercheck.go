@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
 )
 
 // The findings of the check. The paths are below https://redis.io/docs/latest/.
@@ -38,6 +40,9 @@ type Needs struct {
 	Wait bool
 	// Timeout limits the check. Zero means the timeout of a request.
 	Timeout time.Duration
+	// Release lists the commands that a release needs although a grant may not, each with
+	// its arguments after the key.
+	Release []string
 }
 
 // checkServers is the lifecycle.Check of a Locker.
@@ -95,8 +100,12 @@ func (c Conn) check(ctx context.Context, needs Needs, fencing bool) findings {
 	if err != nil {
 		return findings{err: err}
 	}
-	infos, errs := make([]info, len(shards)), make([]error, len(shards))
-	lifecycle.Together(c.clk, len(shards), func(i int) { infos[i], errs[i] = shards[i].info(ctx) })
+	infos, errs, denied := make([]info, len(shards)), make([]error, len(shards)), make([]error, len(shards))
+	lifecycle.Together(c.clk, len(shards), func(i int) {
+		if infos[i], errs[i] = shards[i].info(ctx); errs[i] == nil {
+			denied[i] = shards[i].checkRights(ctx, needs.Release)
+		}
+	})
 	if !slices.Contains(errs, nil) {
 		return findings{err: cmp.Or(append(errs, ErrNotSent)...)}
 	}
@@ -113,7 +122,30 @@ func (c Conn) check(ctx context.Context, needs Needs, fencing bool) findings {
 	case needs.Wait && !direct && c.cluster == nil && infos[0]["cluster_enabled"] == "1" && !c.onlyShard(ctx):
 		f.Refusal = errHiddenCluster
 	}
+	f.Refusal = cmp.Or(f.Refusal, cmp.Or(denied...))
 	return f
+}
+
+// checkRights fails if the server denies scripts or one of commands. It tries those on a key
+// that nobody has; a refusal of that key does not count, since the server checks the command
+// first (ACLSelectorCheckCmd in acl.c).
+func (c Conn) checkRights(ctx context.Context, commands []string) error {
+	probe, unused := lua.New("", "return 1"), "lockstep-check-"+rand.Text()
+	requests := [][]any{{"EVAL", probe.Source, 0}, {"EVALSHA", probe.SHA, 0}}
+	for _, command := range commands {
+		request := []any{command, unused}
+		if name, arg, ok := strings.Cut(command, " "); ok {
+			request = []any{name, unused, arg}
+		}
+		requests = append(requests, request)
+	}
+	for _, request := range requests {
+		err := c.cancelable().send(ctx, request).Err()
+		if hasCode(err, "unknown command") || hasCode(err, "NOPERM") && strings.Contains(err.Error(), "to run the") {
+			return fmt.Errorf("a lock could not be released without %s: %w", request[0], err)
+		}
+	}
+	return nil
 }
 
 // add applies the rules for one server. Unless direct is set, the client may have sent

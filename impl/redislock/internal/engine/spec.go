@@ -42,6 +42,9 @@ type Spec struct {
 // Millis returns the TTL in the unit of PX and PEXPIRE.
 func (s Spec) Millis() int64 { return s.TTL.Milliseconds() }
 
+// NoteKey returns the key in which raise_token.lua keeps the current holder's token.
+func (s Spec) NoteKey() string { return s.TokenKey + ":raised" }
+
 // NewSpec returns a Spec with a new id. The error is lock.ErrInvalid.
 func (l *Locker) NewSpec(key string, r lock.Request) (Spec, error) {
 	ttl := cmp.Or(r.TTL, l.cfg.TTL)

@@ -1,6 +1,6 @@
 -- Grants the lock if it is free and no other waiter is ahead of the owner.
 -- KEYS: the lock, the queue (a list), the waiters' deadlines (a sorted set, in
--- milliseconds of this server's clock), optionally the token counter.
+-- milliseconds of this server's clock), optionally the token counter and the note of raise_token.lua.
 -- ARGV: owner, TTL, how long a waiter counts as alive after each attempt, both in
 -- milliseconds. TryAcquire sends 0 for the latter, and its real value as a fourth argument.
 -- Returns {1, token} if granted, or {0, PTTL of the lock}. If the lock is free but it is
@@ -17,8 +17,9 @@ local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 
 local holder = redis.call("GET", lock)
-if holder == owner then
-  return {1, KEYS[4] and tonumber(redis.call("GET", KEYS[4]) or 0) or 0}
+if holder == owner then -- a repeated request
+  local counter, note = KEYS[4] and redis.call("GET", KEYS[4]) or "0", KEYS[5] and redis.call("GET", KEYS[5]) or ""
+  return {1, tonumber(string.match(note, "^" .. counter .. " (%d+)$") or counter)}
 end
 -- A later deadline than any waiter could have means that the clock was set back.
 local latest = now + tonumber(ARGV[4] or waiter_ttl)

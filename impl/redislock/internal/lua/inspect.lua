@@ -1,10 +1,11 @@
 -- Reads one key of any kind of lock. A script is always sent to the primary.
--- KEYS: the key. Returns {type, PTTL, time in milliseconds, content...}, all as text.
+-- KEYS: the key; after a token counter, the note of raise_token.lua.
+-- Returns {type, PTTL, time in milliseconds, content...}, all as text.
 local key = KEYS[1]
 local kind = redis.call("TYPE", key).ok
 local content, now = {}, 0
 if kind == "string" then
-  content = {redis.call("GET", key)}
+  content = {redis.call("GET", key), KEYS[2] and redis.call("GET", KEYS[2]) or nil}
 elseif kind == "hash" then
   content = redis.call("HKEYS", key)
 elseif kind == "list" then

@@ -1,7 +1,7 @@
 -- Grants the lock if it is free or already the owner's, and counts the hold.
--- KEYS: the lock, optionally its token counter. The lock is a hash: the owner
--- has the number of its holds, and each hold has a field "owner:hold" of its
--- own, so that a retried request is not counted twice.
+-- KEYS: the lock, optionally its token counter and the note of raise_token.lua. The lock is a
+-- hash: the owner has the number of its holds, and each hold has a field "owner:hold" of its
+-- own, so that a retried request is not counted twice. Its value is "token N", or else 1.
 -- ARGV: owner, hold, TTL in milliseconds.
 -- Returns {1, token} if granted, {0, PTTL of the lock} if held, {-2, 0} if the key is not a lock.
 local lock, owner, hold = KEYS[1], ARGV[1], ARGV[1] .. ":" .. ARGV[2]
@@ -13,12 +13,15 @@ if not free and redis.call("PTTL", lock) == -1 then -- a lock always expires
   return {-2, 0}
 end
 local token = 0
-if KEYS[2] then
-  -- The counter comes first, so that nothing is granted if it fails.
-  -- While the lock is held nobody increments it, so re-entry reads the same token.
-  token = tonumber(redis.call(free and "INCR" or "GET", KEYS[2]) or 0)
+if KEYS[2] and free then
+  token = redis.call("INCR", KEYS[2]) -- first, so that nothing is granted if it fails
+elseif KEYS[2] then
+  -- Older versions write holds without a token. Theirs is the counter, unless that was raised.
+  local counter, note = redis.call("GET", KEYS[2]) or "0", redis.call("GET", KEYS[3]) or ""
+  local holds = table.concat(redis.call("HVALS", lock), " ")
+  token = tonumber(string.match(holds, "token (%d+)") or string.match(note, "^" .. counter .. " (%d+)$") or counter)
 end
-if redis.call("HSETNX", lock, hold, 1) == 1 then
+if redis.call("HSETNX", lock, hold, KEYS[2] and string.format("token %d", token) or 1) == 1 then
   redis.call("HINCRBY", lock, owner, 1)
 end
 -- Re-entry never shortens the TTL.

@@ -1,7 +1,7 @@
 -- Grants one read hold or write hold.
 -- KEYS: the write holds, the read holds; the waiting writers if they are preferred;
--- optionally the token counter. The first three are sorted sets, scored by expiry in
--- milliseconds of this server's clock.
+-- optionally the token counter and the note of raise_token.lua. The first three are sorted
+-- sets, scored by expiry in milliseconds of this server's clock.
 -- ARGV: "read" or "write", the prefix of the owner's holds, hold, TTL in milliseconds; if
 -- writers are preferred, how long a refused one counts as waiting, in milliseconds.
 -- Returns {1, token} if granted (0 to a reader); {0, milliseconds until the last conflicting
@@ -59,8 +59,11 @@ end
 
 -- The counter comes first, so that nothing is granted if it fails.
 local token = 0
-if mode == "write" and counter then
-  token = tonumber(redis.call(writes and "GET" or "INCR", counter) or 0)
+if mode == "write" and counter and writes then -- re-entry
+  local value, note = redis.call("GET", counter) or "0", redis.call("GET", KEYS[#KEYS]) or ""
+  token = tonumber(string.match(note, "^" .. value .. " (%d+)$") or value)
+elseif mode == "write" and counter then
+  token = redis.call("INCR", counter)
 end
 add(wanted, ARGV[4])
 if writer_ttl > 0 then
