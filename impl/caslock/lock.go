@@ -1,9 +1,8 @@
 // Package caslock is a lease made of compare-and-swap alone, for a store without expiry or
-// sessions. One record names the holder, who keeps rewriting it. A waiter takes the record over
-// once it has seen the same version for a whole TTL, so no two clocks are ever compared.
+// sessions. One record names the holder and its TTL, and the holder keeps rewriting it. A waiter
+// takes it over once it has seen the same version for that TTL, so no two clocks are ever compared.
 //
 // It is written to be read ("lockstep etcd/10" opens its lesson), and leaves some things out:
-//   - The record does not contain the TTL, so all clients must use the same one.
 //   - Waiters poll, in no order, and a lost reply can leave the record held for one TTL.
 //   - Records are never deleted.
 //
@@ -16,6 +15,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -25,12 +25,12 @@ import (
 // Locker implements lock.Locker. Only Store is required, and the methods take no options.
 type Locker struct {
 	Store  Store
-	TTL    time.Duration // how long an unchanged record stays held; default 15 s
+	TTL    time.Duration // how long our records stay held without a renewal; default 15 s
 	Clock  clock.Clock   // default: real time
 	Owners lock.Owners   // default: random ids
 }
 
-// Acquire reads the record every fifth of the TTL, until it is free or has not changed for a TTL.
+// Acquire reads the record every fifth of our TTL, until it is free or has not changed for its holder's.
 func (l Locker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	l = l.withDefaults()
 	var seen sighting
@@ -77,10 +77,23 @@ func (l Locker) attempt(ctx context.Context, key string, opts []lock.Option, see
 	if version != seen.version || seen.since.IsZero() { // the record has changed, so restart our stopwatch
 		*seen = sighting{version, l.Clock.Now()}
 	}
-	if current != "" && l.Clock.Now().Sub(seen.since) < l.TTL {
+	if current != "" && l.Clock.Now().Sub(seen.since) < l.ttlOf(current) {
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, lock.ErrHeld)
 	}
 	return l.take(context.WithoutCancel(ctx), key, version) // an abandoned swap could hold the lock for a TTL
+}
+
+// record returns what a holder writes, such as "A ttl=15s".
+func (l Locker) record(owner string) string { return owner + " ttl=" + l.TTL.String() }
+
+// ttlOf returns the TTL in a record. Older versions write none, and then ours must do.
+func (l Locker) ttlOf(record string) time.Duration {
+	if at := strings.LastIndex(record, " ttl="); at >= 0 {
+		if ttl, err := time.ParseDuration(record[at+len(" ttl="):]); err == nil && ttl > 0 {
+			return ttl
+		}
+	}
+	return l.TTL
 }
 
 // take writes our name into the record, unless a renewal or another waiter has come first.
@@ -88,8 +101,8 @@ func (l Locker) take(ctx context.Context, key string, version int64) (lock.Lease
 	ctx, cancel := l.Clock.WithTimeout(ctx, l.TTL/3)
 	defer cancel()
 	owner, sent := l.Owners.New(), l.Clock.Now()
-	version, err := l.Store.Swap(ctx, key, version, owner) // only if the version is unchanged
-	deadline := sent.Add(l.TTL)                            // no stopwatch can have started before we sent it
+	version, err := l.Store.Swap(ctx, key, version, l.record(owner)) // only if the version is unchanged
+	deadline := sent.Add(l.TTL)                                      // no stopwatch can have started before we sent it
 	if errors.Is(err, ErrChanged) {
 		err = lock.ErrHeld
 	} else if err == nil && !l.Clock.Now().Before(deadline) {
@@ -113,7 +126,7 @@ type holder struct {
 // renew writes our name again. The new version restarts every waiter's stopwatch.
 func (h *holder) renew(ctx context.Context) (time.Time, error) {
 	deadline := h.Clock.Now().Add(h.TTL)
-	return deadline, h.rewrite(ctx, h.Owner())
+	return deadline, h.rewrite(ctx, h.record(h.Owner()))
 }
 
 // Release clears the record's holder. lock.ErrNotHeld means that the lease had ended.
@@ -132,16 +145,16 @@ func (h *holder) Release(ctx context.Context) error {
 
 // rewrite replaces the record if it is still ours. It reads the version first, because the
 // reply to our last write may have been lost.
-func (h *holder) rewrite(ctx context.Context, name string) error {
+func (h *holder) rewrite(ctx context.Context, next string) error {
 	for {
 		current, version, err := h.Store.Get(ctx, h.Key())
 		if err != nil {
 			return err
 		}
-		if current != h.Owner() {
+		if current != h.record(h.Owner()) {
 			return lock.ErrNotHeld
 		}
-		if _, err := h.Store.Swap(ctx, h.Key(), version, name); !errors.Is(err, ErrChanged) {
+		if _, err := h.Store.Swap(ctx, h.Key(), version, next); !errors.Is(err, ErrChanged) {
 			return err
 		}
 	}

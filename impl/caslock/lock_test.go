@@ -139,8 +139,8 @@ func TestEtcd_embedded(t *testing.T) {
 		lease, err := l.TryAcquire(ctx, key)
 		must(t, err)
 		holder, version, err := store.Get(ctx, key)
-		if token, _ := lease.Token(); err != nil || holder != lease.Owner() || version != int64(token) || version <= before {
-			t.Errorf("Get = %q, %d, %v; want %q and the token %d, above %d", holder, version, err, lease.Owner(), token, before)
+		if token, _ := lease.Token(); err != nil || holder != lease.Owner()+" ttl=1h0m0s" || version != int64(token) || version <= before {
+			t.Errorf("Get = %q, %d, %v; want %q with its TTL, and the token %d, above %d", holder, version, err, lease.Owner(), token, before)
 		}
 		if _, err := l.TryAcquire(ctx, key); !errors.Is(err, lock.ErrHeld) {
 			t.Errorf("TryAcquire = %v, want ErrHeld", err)
@@ -178,4 +178,40 @@ func TestRelease_secondCallOvertakesTheFirst(t *testing.T) {
 			t.Errorf("the releases return %v and %v, want nil and ErrNotHeld", first, second)
 		}
 	})
+}
+
+func TestAcquire_holderWithAnotherTTL(t *testing.T) {
+	for _, c := range []struct{ holder, waiter time.Duration }{{time.Minute, time.Second}, {0, time.Second}, {time.Second, 5 * time.Second}} {
+		synctest.Test(t, func(t *testing.T) {
+			m := newMemory()
+			link := &conn{memory: m}
+			spaced := func() string { return "a ttl=1ms b ttl=1ms" }
+			held, err := caslock.Locker{Store: link, TTL: c.holder, Owners: spaced}.Acquire(t.Context(), key)
+			must(t, err)
+			crash := time.Now().Add(2 * time.Minute)
+			time.AfterFunc(time.Until(crash), func() { link.down.Store(true) })
+			lease, err := caslock.Locker{Store: &conn{memory: m}, TTL: c.waiter}.Acquire(t.Context(), key)
+			must(t, err)
+			if late := time.Since(held.Deadline()); time.Now().Before(crash) || late < 0 || late > 2*c.waiter/5 {
+				t.Errorf("%+v: the waiter took over %v after the holder's deadline, want two polls at most", c, late)
+			}
+			held.(interface{ End(error) bool }).End(lock.ErrLost)
+			must(t, lease.Release(t.Context()))
+		})
+	}
+}
+
+func TestAcquire_recordWithoutAValidTTL(t *testing.T) {
+	for _, record := range []string{"old", "1ms", "old ttl=", "old ttl=soon", "old ttl=0s", "old ttl=-1s"} {
+		synctest.Test(t, func(t *testing.T) {
+			m, start := newMemory(), time.Now()
+			m.holders[key], m.versions[key] = record, 1
+			lease, err := caslock.Locker{Store: &conn{memory: m}}.Acquire(t.Context(), key)
+			must(t, err)
+			if waited := time.Since(start); waited != ttl {
+				t.Errorf("took %q over after %v, want the waiter's own TTL", record, waited)
+			}
+			must(t, lease.Release(t.Context()))
+		})
+	}
 }

@@ -10,8 +10,9 @@ import (
 // ErrChanged means that a swap found another version, and wrote nothing.
 var ErrChanged = errors.New("the record has changed")
 
-// Store keeps a record for each key: a holder, and a version that grows with every write.
-// It must not lose a write that it has confirmed.
+// Store keeps a record for each key: a holder, and a version that grows with every write. The
+// holder is opaque text: an owner id and up to 30 bytes for its TTL. A Store must not lose a write
+// that it has confirmed.
 type Store interface {
 	// Get returns the latest record. A missing one has no holder, and version 0.
 	Get(ctx context.Context, key string) (holder string, version int64, err error)

@@ -23,7 +23,7 @@ func TrustTimestamp(l caslock.Locker) lock.Locker {
 	return l
 }
 
-// stamped adds an expiry time to the records of a store.
+// stamped replaces the TTL in the records of a store with an expiry time.
 type stamped struct {
 	store caslock.Store
 	ttl   time.Duration
@@ -35,14 +35,15 @@ func (s stamped) Get(ctx context.Context, key string) (string, int64, error) {
 	holder, stamp, _ := strings.Cut(record, " until ")
 	expiry, _ := strconv.ParseInt(stamp, 10, 64)  // a free record has none
 	if clock.Wall(s.clock).UnixMilli() > expiry { // WRONG: our clock against the holder's
-		holder = ""
+		return "", version, err
 	}
-	return holder, version, err
+	return holder + " ttl=" + s.ttl.String(), version, err
 }
 
 func (s stamped) Swap(ctx context.Context, key string, version int64, holder string) (int64, error) {
 	if holder != "" {
-		holder = fmt.Sprintf("%s until %d", holder, clock.Wall(s.clock).Add(s.ttl).UnixMilli())
+		owner := strings.TrimSuffix(holder, " ttl="+s.ttl.String())
+		holder = fmt.Sprintf("%s until %d", owner, clock.Wall(s.clock).Add(s.ttl).UnixMilli())
 	}
 	return s.store.Swap(ctx, key, version, holder)
 }
