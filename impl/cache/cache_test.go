@@ -3,6 +3,7 @@ package cache_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -10,6 +11,8 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/cache"
+	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/lock/antipattern"
 )
 
@@ -57,3 +60,93 @@ func TestFetch_oneRebuild(t *testing.T) {
 		})
 	}
 }
+
+// expiring grants every call a lease of the next length, and of the last one from then on.
+type expiring struct {
+	lock.Locker
+	lengths []time.Duration
+}
+
+type expiringLease struct{ *lock.Grant }
+
+func (l *expiring) Acquire(context.Context, string, ...lock.Option) (lock.Lease, error) {
+	deadline := time.Now().Add(l.lengths[0])
+	if len(l.lengths) > 1 {
+		l.lengths = l.lengths[1:]
+	}
+	return expiringLease{lock.NewGrant(clock.Real(), lock.GrantInfo{Deadline: deadline})}, nil
+}
+
+func (l expiringLease) Release(context.Context) error {
+	if !l.End(lock.ErrReleased) {
+		return lock.ErrNotHeld
+	}
+	return nil
+}
+
+// changing is an entry whose database changes during every query. A query and a write take a
+// second each, and both ignore their context.
+type changing struct{ database, cached int }
+
+func (e *changing) Get(context.Context) (int, bool, error) { return e.cached, e.cached != 0, nil }
+
+func (e *changing) Query(context.Context) (int, error) {
+	time.Sleep(time.Second)
+	e.database++
+	return e.database, nil
+}
+
+func (e *changing) Set(_ context.Context, v int) error {
+	time.Sleep(time.Second)
+	e.cached = v
+	return nil
+}
+
+func TestFetch_leaseEnds(t *testing.T) {
+	const inQuery, inWrite, never = 500 * time.Millisecond, 1500 * time.Millisecond, time.Hour
+	for name, c := range map[string]struct {
+		leases []time.Duration
+		cached int
+		err    error
+	}{
+		"never":                       {[]time.Duration{never}, 1, nil},
+		"in the query":                {[]time.Duration{inQuery}, 0, nil},
+		"in the write":                {[]time.Duration{inWrite, never}, 2, nil},
+		"in the write and the repair": {[]time.Duration{inWrite, inQuery}, 1, lock.ErrNotHeld},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			e := &changing{}
+			v, err := cache.Fetch(t.Context(), e, &expiring{lengths: c.leases}, "price")
+			if v != 1 || e.cached != c.cached || !errors.Is(err, c.err) {
+				t.Errorf("%s: Fetch = %d, %v, with %d cached; want 1, %v, with %d", name, v, err, e.cached, c.err, c.cached)
+			}
+		})
+	}
+}
+
+// unreachable waits for its server, as the production locks do in an outage.
+type unreachable struct{ lock.Locker }
+
+func (unreachable) Acquire(ctx context.Context, _ string, _ ...lock.Option) (lock.Lease, error) {
+	<-ctx.Done()
+	return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, ctx.Err())
+}
+
+// The lock only saves work, so a caller may go on without it.
+func ExampleFetch_withoutTheLock() {
+	ctx, price := context.Background(), answer{}
+	locks := lock.Within(nil, unreachable{}, 10*time.Millisecond)
+
+	value, err := cache.Fetch(ctx, price, locks, "lock:price")
+	if errors.Is(err, lock.ErrNotAcquired) {
+		value, err = price.Query(ctx) // not cached: only a holder may write the entry
+	}
+	fmt.Println(value, err)
+	// Output: 42 <nil>
+}
+
+// answer is an entry that is never cached.
+type answer struct{ cache.Entry[int] }
+
+func (answer) Get(context.Context) (int, bool, error) { return 0, false, nil }
+func (answer) Query(context.Context) (int, error)     { return 42, nil }

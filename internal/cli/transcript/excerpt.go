@@ -2,7 +2,9 @@ package transcript
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -10,10 +12,19 @@ import (
 // isChanged reports whether a run has other parameters or faults than its file.
 func isChanged(r *runner.Result) bool { return len(r.Changed)+len(r.Settings.Faults) > 0 }
 
-// briefStep writes the faults, writes, owners, beliefs and violations of a step, if any.
+// failed reports whether a step has ended with an error of a connection or a server. Finding the
+// lock held is no failure.
+func failed(e *trace.Event) bool {
+	if e.Outcome == "not-acquired" {
+		return !strings.Contains(e.Reply, lock.ErrHeld.Error())
+	}
+	return e.Outcome == "error" || e.Outcome == "unknown"
+}
+
+// briefStep writes the faults, failures, writes, owners, beliefs and violations of a step, if any.
 func (t *transcript) briefStep(e *trace.Event) {
 	var lines []string
-	if e.Kind == trace.KindFault || e.Kind == trace.KindResume || e.Write != nil {
+	if e.Kind == trace.KindFault || e.Kind == trace.KindResume || e.Write != nil || failed(e) {
 		lines = append(lines, t.logLine(e))
 	}
 	news := *e

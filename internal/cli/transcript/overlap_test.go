@@ -94,3 +94,12 @@ func TestWrite_briefAfterKilledPrimary(t *testing.T) {
 		}
 	}
 }
+
+func TestWrite_briefShowsAFailedStep(t *testing.T) {
+	const scenario = "resource cache=0\nresource database=42\nclient A: acquire\nclient B: at 100ms try\n" +
+		"client C: at 1s fetch cache database 100ms\nfault kill redis at 500ms"
+	text := transcribe(t, scenario, transcript.Options{Lang: i18n.English, Brief: true})
+	if !strings.Contains(text, "C: fetch: not-acquired") || strings.Contains(text, "B: try") {
+		t.Errorf("want C's failure, and not B's refusal, in\n%s", text)
+	}
+}
