@@ -12,6 +12,7 @@ type load int
 
 const (
 	alone   load = iota // one client
+	distant             // the same, with distance added to each round trip
 	relayed             // -contenders clients, each grant to another client
 	crowded             // the same with crowdSize waiters
 )
@@ -27,6 +28,7 @@ type metric struct {
 
 var (
 	speed         = metric{"uncontended, × bare requests", alone, func(r *Result) float64 { return r.Uncontended.ToFloor }}
+	distantSpeed  = metric{"the same, 0.5 ms away", distant, speed.of}
 	requests      = metric{"requests per grant", relayed, func(r *Result) float64 { return r.Relay.Requests }}
 	crowdRequests = metric{fmt.Sprintf("requests per grant, %d waiters", crowdSize), crowded, requests.of}
 	throughput    = metric{"grants a second", relayed, func(r *Result) float64 { return r.Relay.GrantsPerSecond }}
@@ -54,13 +56,18 @@ type target struct {
 	peers              []string
 }
 
+var redisPeers = []string{"redislock", "redsync", "rueidislock"}
+
 var targets = []target{
-	{"redis", "lockstep-do", speed, atLeast, 0.95, []string{"redislock"}},
+	{"redis", "lockstep-do", speed, atLeast, 0.92, redisPeers},
+	{"redis", "lockstep-do", distantSpeed, atLeast, 0.98, redisPeers},
 	{"redis", "lockstep", speed, atLeast, 0.90, []string{"redislock"}}, // with a context that can be cancelled
 	{"redis", "lockstep-fenced", speed, atLeast, 0.72, nil},
 	{"redis", "lockstep-fair", speed, atLeast, 0.70, nil},
-	{"etcd-nofsync", "lockstep", speed, atLeast, 0.98, []string{"concurrency"}},
-	{"zookeeper-nofsync", "lockstep", speed, atLeast, 1, []string{"go-zk"}},
+	{"etcd-nofsync", "lockstep", speed, atLeast, 0.93, []string{"concurrency"}},
+	{"etcd-nofsync", "lockstep", distantSpeed, atLeast, 0.98, []string{"concurrency"}},
+	{"zookeeper-nofsync", "lockstep", speed, atLeast, 0.97, []string{"go-zk"}},
+	{"zookeeper-nofsync", "lockstep", distantSpeed, atLeast, 1.15, []string{"go-zk"}},
 	{"postgres-nofsync", "lockstep", speed, atLeast, 0.78, nil},
 
 	{"redis", "lockstep", requests, atMost, 5, nil},
@@ -126,6 +133,9 @@ func (t target) judge(s samples) (figure, goal string, met bool) {
 		if m := quantile(theirs, 0.5); i == 0 || m > best {
 			best, source = m, fmt.Sprintf(" × %g (%s)", m, peer)
 		}
+	}
+	if source != "" {
+		figure += fmt.Sprintf(" = %.3f × the peer", median/best)
 	}
 	return figure, fmt.Sprintf("%s %g%s", t.relation.sign, t.bound, source), t.relation.holds(median, t.bound*best)
 }

@@ -37,7 +37,7 @@ func needed(ts []target, backend string, l load) []entry {
 	return slices.DeleteFunc(selectEntries(backend, nil), func(e entry) bool {
 		return !slices.ContainsFunc(ts, func(t target) bool {
 			return t.backend == backend && t.metric.load == l &&
-				(slices.Contains(t.contenders(), e.name) || l == alone && e.name == floorName)
+				(slices.Contains(t.contenders(), e.name) || l <= distant && e.name == floorName)
 		})
 	})
 }
@@ -49,16 +49,25 @@ func (s samples) collect(ctx context.Context, b backend, ts []target, o options)
 		return "", err
 	}
 	defer srv.stop()
+	relay, err := startDelay(srv.addr)
+	if err != nil {
+		return "", err
+	}
+	defer relay.Close()
+	far := *srv
+	far.addr = relay.Addr().String()
 	warm := b.warm
 	for run := range o.runs {
 		progress("%s: run %d of %d", b.name, run+1, o.runs)
-		results, _, err := measureUncontended(ctx, srv, needed(ts, b.name, alone), o.rounds, o.slice, warm)
-		if err != nil {
-			return "", err
-		}
-		warm = turn // later runs only need to warm their clients
-		for name, u := range results {
-			s.add(measurement{b.name, name, alone}, &Result{Uncontended: u})
+		for l, srv := range []*server{alone: srv, distant: &far} {
+			results, _, err := measureUncontended(ctx, srv, needed(ts, b.name, load(l)), o.rounds, o.slice, warm)
+			if err != nil {
+				return "", err
+			}
+			warm = turn // later measurements only need to warm their clients
+			for name, u := range results {
+				s.add(measurement{b.name, name, load(l)}, &Result{Uncontended: u})
+			}
 		}
 		s.contend(ctx, srv, needed(ts, b.name, relayed), relayed, o.relay())
 		s.contend(ctx, srv, needed(ts, b.name, crowded), crowded, o.crowd())
