@@ -66,3 +66,19 @@ func TestOpen_etcdRestrictedUser(t *testing.T) {
 	must(nil, client.(lock.Inspector).Free(ctx, "k", state.Holders[0]))
 	must(nil, client.Close())
 }
+
+func TestOpen_etcdNamesAreNotCleaned(t *testing.T) {
+	t.Parallel()
+	server, err := etcd.Start(t.Context())
+	must(t, err)
+	t.Cleanup(func() { must(t, server.Close()) })
+	c := open(t, "etcd://"+strings.TrimPrefix(server.Endpoint(), "http://")+"?ttl=1h&dial=30s&timeout=30s")
+	names := []string{"a/b", "a/", "a", "/a"}
+	for _, want := range []error{nil, lock.ErrHeld} {
+		for _, name := range names {
+			if _, err := c.TryAcquire(t.Context(), name); !errors.Is(err, want) {
+				t.Errorf("TryAcquire(%q) = %v, want %v", name, err, want)
+			}
+		}
+	}
+}

@@ -3,12 +3,17 @@ package drivers_test
 import (
 	"context"
 	"errors"
+	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
 )
 
@@ -151,4 +156,66 @@ func TestOpen_redisRaisesTheTokenOfAPrefixedKey(t *testing.T) {
 	if token, _ := lease.Token(); token != 501 {
 		t.Errorf("token %d, want 501", token)
 	}
+}
+
+// documentedACL returns the command that sets the ACL of docs/production.md, with the rows that begin with purposes.
+func documentedACL(t *testing.T, purposes ...string) []any {
+	text, err := os.ReadFile("../../docs/production.md")
+	must(t, err)
+	rules := regexp.MustCompile(`(?m)^    (~lock:.*)`).FindSubmatch(text)[1]
+	for _, purpose := range purposes {
+		row := regexp.MustCompile(`(?m)^\| ` + purpose + `[^|]* \| (.\+.*) \|`).FindSubmatch(text)
+		if row == nil {
+			t.Fatalf("the documented ACL has no row for %q", purpose)
+		}
+		rules = slices.Concat(rules, []byte(" "), row[1])
+	}
+	command := []any{"ACL", "SETUSER", "app", "reset", "on", ">s3cret"}
+	for rule := range strings.FieldsSeq(strings.NewReplacer("`", "", ";", "", `\`, "").Replace(string(rules))) {
+		command = append(command, rule)
+	}
+	return command
+}
+
+func TestOpen_documentedRedisACL(t *testing.T) {
+	t.Parallel()
+	server := realserver.Redis(t)
+	server.Replica(t)
+	use := func(l lock.Locker) {
+		t.Helper()
+		lease, err := l.Acquire(t.Context(), "lock:job")
+		must(t, err)
+		short, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+		defer cancel()
+		if _, err := l.Acquire(short, "lock:job"); !errors.Is(err, context.DeadlineExceeded) {
+			t.Errorf("Acquire = %v, want it to wait", err)
+		}
+		must(t, lease.(lock.Renewer).Renew(t.Context()))
+		must(t, lease.Release(t.Context()))
+	}
+	for params, purposes := range map[string][]string{
+		"":                             nil,
+		"&db=2":                        {"a database"},
+		"&client_name=shop":            {".client_name"},
+		"&fencing=true":                {"tokens", "the check"},
+		"&fencing=true&kind=fair":      {"tokens", "other kinds"},
+		"&fencing=true&kind=reentrant": {"tokens", "other kinds"},
+	} {
+		server.Do(t, "FLUSHALL")
+		server.Do(t, documentedACL(t, purposes...)...)
+		c := open(t, "redis://app:s3cret@"+server.Addr()+untimed+params)
+		use(c)
+		must(t, c.Close())
+	}
+
+	server.Do(t, documentedACL(t, ".Replicated", "tokens")...)
+	rdb := redis.NewClient(&redis.Options{Addr: server.Addr(), Username: "app", Password: "s3cret", ReadTimeout: time.Minute})
+	defer rdb.Close()
+	cfg := redislock.Config{TTL: time.Hour, RequestTimeout: 30 * time.Second, Fencing: true}
+	l, err := redislock.NewReplicated(rdb, 1, cfg)
+	must(t, err)
+	defer l.Close()
+	use(l)
+	_, err = redislock.RaiseToken(t.Context(), rdb, cfg, "lock:job", 500)
+	must(t, err)
 }

@@ -31,7 +31,6 @@ func (l *Lease) EntryKey() string { return l.t.key }
 // harm a later grant. If it fails, the next successful renewal of the session deletes the
 // key, or the key expires with the session.
 func (l *Lease) Release(ctx context.Context) error {
-
 	return l.t.lease.Release(ctx)
 }
 
@@ -76,6 +75,9 @@ func (t *ticket) Renew(ctx context.Context) (time.Time, error) {
 
 // Release implements lifecycle.Hold. The key of a lost lease is gone, or expires with
 // its session.
+//
+// The delete is conditional, although a plain one is cheaper. Later tickets reuse the key, and
+// an answer does not prove that no copy is under way: a proxy may have repeated the request.
 func (t *ticket) Release(ctx context.Context, lost bool) error {
 	if lost {
 		return t.notHeld()
