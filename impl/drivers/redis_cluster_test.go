@@ -28,6 +28,13 @@ func TestOpen_cluster(t *testing.T) {
 	refuses(t, "redis://"+c.first.Addr(), "use redis+cluster://")
 	c.first.Do(t, "ACL", "SETUSER", "app", "on", ">s3cret", "+@all", "-cluster", "~*")
 	refuses(t, "redis+cluster://app:s3cret@"+c.first.Addr(), "NOPERM")
+	t.Run("documented ACL", func(t *testing.T) {
+		for _, node := range nodes {
+			node.Do(t, documentedACL(t, "a cluster", "tokens", "other kinds")...)
+		}
+		url := strings.Replace(c.url, "://", "://app:s3cret@", 1) + "&prefix=lock:&fencing=true&kind=reentrant"
+		start(t, open(t, url), "job")()
+	})
 	t.Run("across nodes", c.acrossNodes)
 	t.Run("odd braces", c.oddBraces)
 	t.Run("client that reads from replicas", c.readOnly)

@@ -70,7 +70,7 @@ func (l storedLock) token(ctx context.Context) lock.Token {
 	if l.spec.TokenKey == "" {
 		return 0
 	}
-	counter, err := l.read(ctx, l.spec.TokenKey, l.spec.NoteKey())
+	counter, err := l.read(ctx, l.spec.TokenKey, engine.NoteKey(l.spec))
 	if err != nil || counter.kind != "string" {
 		return 0
 	}

@@ -37,7 +37,7 @@ func RaiseToken(ctx context.Context, rdb Client, cfg Config, key string, floor l
 	}
 	var counter uint64
 	if err == nil {
-		counter, err = conn.Run(ctx, s, lua.RaiseToken, []string{key, s.TokenKey, s.NoteKey()}, uint64(floor)).Uint64()
+		counter, err = conn.Run(ctx, s, lua.RaiseToken, []string{key, s.TokenKey, engine.NoteKey(s)}, uint64(floor)).Uint64()
 	}
 	if err != nil {
 		return 0, fmt.Errorf("redislock: raise the token of %q: %w", key, err)

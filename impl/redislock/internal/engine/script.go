@@ -50,7 +50,7 @@ func (c Conn) RunGrant(ctx context.Context, s Spec, script *lua.Script, fencing 
 		keys = append(keys, s.TokenKey)
 	}
 	if fencing && script != lua.Acquire { // a mutex never grants twice to one owner
-		keys = append(keys, s.NoteKey())
+		keys = append(keys, NoteKey(s))
 	}
 	status, value, err := c.RunPair(ctx, s, script, keys, args...)
 	switch {

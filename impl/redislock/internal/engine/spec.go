@@ -43,7 +43,7 @@ type Spec struct {
 func (s Spec) Millis() int64 { return s.TTL.Milliseconds() }
 
 // NoteKey returns the key in which raise_token.lua keeps the current holder's token.
-func (s Spec) NoteKey() string { return s.TokenKey + ":raised" }
+func NoteKey(s Spec) string { return s.TokenKey + ":raised" }
 
 // NewSpec returns a Spec with a new id. The error is lock.ErrInvalid.
 func (l *Locker) NewSpec(key string, r lock.Request) (Spec, error) {
