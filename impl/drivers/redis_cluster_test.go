@@ -33,7 +33,7 @@ func TestOpen_cluster(t *testing.T) {
 			node.Do(t, documentedACL(t, "a cluster", "tokens", "other kinds")...)
 		}
 		url := strings.Replace(c.url, "://", "://app:s3cret@", 1) + "&prefix=lock:&fencing=true&kind=reentrant"
-		start(t, open(t, url), "job")()
+		must(t, start(t, open(t, url), "job")().Release(t.Context()))
 	})
 	t.Run("across nodes", c.acrossNodes)
 	t.Run("odd braces", c.oddBraces)
