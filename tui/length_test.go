@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
+	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
@@ -25,6 +26,8 @@ func takeLesson(t *testing.T, a *screen.App, see func(frame string)) {
 		key := "enter"
 		if q := p.View().Question; q != nil {
 			key = strconv.Itoa(q.Answer + 1)
+		} else if m := p.View().Move; m != nil && !m.Struck {
+			key = strconv.Itoa(m.Shown + 1)
 		}
 		screentest.Press(a, key)
 	}
@@ -42,11 +45,22 @@ func wordsOfCard(frame string) (n int) {
 	return n
 }
 
+// wordsOfGoal counts the words above a move's figure.
+func wordsOfGoal(m *runscreen.Move) int {
+	switch {
+	case m == nil:
+		return 0
+	case m.Struck:
+		return len(strings.Fields(m.Options[m.Chosen].Result.En))
+	}
+	return len(strings.Fields(m.Goal.En))
+}
+
 func TestCourse_length(t *testing.T) {
 	a, presses, words := newcomer(t), 1, 0
 	screentest.Press(a, "enter")
 	for range lessons.Path() {
-		takeLesson(t, a, func(frame string) { presses, words = presses+1, words+wordsOfCard(frame) })
+		takeLesson(t, a, func(frame string) { presses, words = presses+1, words+wordsOfCard(frame)+wordsOfGoal(viewOf(a).Move) })
 	}
 	screentest.WantSeen(t, a, "finished the course")
 	t.Logf("%d presses, %d words", presses, words)

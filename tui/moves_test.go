@@ -3,6 +3,7 @@ package tui_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -164,6 +165,33 @@ func TestMove_mouse(t *testing.T) {
 	screentest.WantSeen(t, a, "A never released")
 	screentest.Click(t, a, "try again")
 	screentest.WantSeen(t, a, "1 ▸before SETNX")
+	screentest.Click(t, a, "(2)")
+	screentest.WantSeen(t, a, "You did it")
+}
+
+func TestMove_placesInTheFigure(t *testing.T) {
+	a := newcomer(t)
+	for _, id := range lessons.Path() {
+		for _, m := range catalog.MovesOf(a.Library, id) {
+			a.Open(catalog.Link{Lesson: id, Variant: m.Name})
+			screentest.Finish(a, a.Init())
+			game := viewOf(a).Move
+			figure, _, _ := strings.Cut(screentest.Seen(a), "\n ╭")
+			for i, o := range game.Options {
+				if i != game.Chosen && o.Baseline == game.Options[game.Chosen].Baseline && !strings.Contains(figure, fmt.Sprintf("(%d)", i+1)) {
+					t.Errorf("option %d has no place:\n%s", i+1, figure)
+				}
+			}
+			if game.HideCauses && strings.ContainsAny(figure, "▇▆◂") {
+				t.Errorf("a gauge or a watch gives the answer away:\n%s", figure)
+			}
+			screentest.Press(a, "tab")
+			if result, _, _ := strings.Cut(screentest.Seen(a), "\n ╭"); strings.Contains(figure+result, "…") {
+				t.Errorf("a run does not fit the screen:\n%s\n%s", figure, result)
+			}
+			a.Pop()
+		}
+	}
 }
 
 // At every size, a move says its goal, its options and its result.

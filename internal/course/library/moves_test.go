@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -28,7 +29,7 @@ var wantOutcomes = map[string]string{
 	"fencing/01 move":      "50 ms | 200 ms | *400 ms: no-stale-write",
 	"fencing/01 rematch":   "50 ms | 200 ms | 400 ms",
 	"redis/09 move":        "at 0 ms | *at 50 ms: mutual-exclusion | at 150 ms | at 1 s",
-	"redis/09 rematch":     "at 0 ms | at 50 ms | at 150 ms | at 1 s",
+	"redis/09 rematch":     "at 0 ms | at 50 ms: mutual-exclusion | at 150 ms | at 1 s",
 	"redis/13 move":        "n3 by 5 s | *n3 by 20 s: mutual-exclusion no-stale-write | n4 by 20 s",
 	"redis/13 rematch":     "n3 by 5 s | n3 by 20 s: mutual-exclusion | n4 by 20 s",
 	"zookeeper/02 move":    "W9 | W5 | W1 | *H: no-herd",
@@ -42,7 +43,11 @@ func TestPlay_everyOption(t *testing.T) {
 	t.Parallel()
 	lib, untested := New(nil), maps.Clone(wantOutcomes)
 	for _, id := range lessons.Path() {
-		for _, m := range lib.Moves(id) {
+		for _, leg := range route.Legs(cachedLesson(id, i18n.English), lib.Moves(id)) {
+			if leg.Move == nil {
+				continue
+			}
+			m := leg.Move
 			name := lessonid.Short(id) + " " + m.Name
 			delete(untested, name)
 			t.Run(name, func(t *testing.T) {
@@ -66,7 +71,7 @@ func TestPlay_everyOption(t *testing.T) {
 		}
 	}
 	if len(untested) > 0 {
-		t.Errorf("the course lacks the moves %v", untested)
+		t.Errorf("the routes lack the moves %v", untested)
 	}
 }
 

@@ -92,7 +92,19 @@ func (b *builder) addBlocked(waits []Wait) {
 		in := Incident{b.step, w.Lane, IncidentBlocked, ToneQuiet, []i18n.Text{w.Text}, w.For}
 		if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
 			in.Tone, in.Labels = ToneWrong, []i18n.Text{clipf("%s: %s", "%s：%s", w.Text, deadlock), deadlock}
+		} else if b.waitedBefore(in) {
+			continue
 		}
 		b.insertIncident(in)
 	}
+}
+
+// waitedBefore reports whether a wait only repeats its client's last incident, as after a timeout.
+func (b *builder) waitedBefore(in Incident) bool {
+	for _, o := range slices.Backward(b.Incidents) {
+		if o.Lane == in.Lane {
+			return o.Kind == in.Kind && slices.Equal(o.Labels, in.Labels)
+		}
+	}
+	return false
 }

@@ -31,11 +31,25 @@ func (f *Figure) placeMarks(first int) []mark {
 	incidents := p.visibleIncidents()
 	p.placeIncidents(incidents)
 	ghosts, watches := p.placeGhosts(), p.placeWatches()
+	p.keepApartFree()
 	p.placeLabels(incidents, append(paths, ghosts...), watches)
 	if !f.options.Bare {
 		p.placeTimes()
 	}
 	return p.marks
+}
+
+// keepApartFree keeps labels away from the cells in which a lane may get a marker.
+func (p *placer) keepApartFree() {
+	for _, step := range p.options.Apart {
+		for _, y := range p.rows.y {
+			for x := p.x(step) - 1; x <= p.x(step)+1; x++ {
+				if p.use(x, y) < sign {
+					p.uses[y*p.edge+x] = sign
+				}
+			}
+		}
+	}
 }
 
 // inView reports whether a step lies on the scale and in the view.

@@ -17,7 +17,7 @@ func (p *Player) Mouse(x, y, wheel int) {
 	case at.Card:
 		f.Page.Click(at.X, at.Y)
 	case at.Option > 0:
-		p.selectOption(at.Option - 1)
+		p.strike(at.Option - 1)
 	case p.turn != nil:
 	case at.Variant != "" && at.Variant != p.variant:
 		p.switchTo(at.Variant, nil)

@@ -142,6 +142,9 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 		l.figure.Explain(a.Sub(0, at.Y, at.W, f.top-at.Y), *v.Teaches, step)
 	}
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
+	if v.choosing() {
+		f.drawPlaces(a, at.Y, l.figure)
+	}
 }
 
 func (f *Frame) drawHeadline(a cells.Area, y int, thick bool) {

@@ -94,7 +94,7 @@ func (v *View) layoutOf(variant Variant) *layout {
 	if run == nil || key.width < figure.MinWidth {
 		return l
 	}
-	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width}
+	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width, Apart: v.placeSteps()}
 	first := slices.IndexFunc(v.Route, variant.alike)
 	if origin := v.onRoute(variant.Origin); origin >= 0 && variant.alike(v.Route[origin]) {
 		first = origin
@@ -145,6 +145,9 @@ const maxMeasured = 40
 // longestCard measures the cards of a variant's halts, each with its longest verdict. The
 // opening does without empty and extra rows, so that it does not cramp all later cards.
 func (v *View) longestCard(variant Variant) heights {
+	if v.Move != nil {
+		return heights{moveCardRows, moveCardRows, moveCardRows - 1}
+	}
 	key := layoutKey{variant.Run, v.mainWidth()}
 	h, measured := v.cache().cards[key]
 	if measured {

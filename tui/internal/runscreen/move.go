@@ -19,6 +19,9 @@ var (
 	textTried    = i18n.New("tried: %s", "已试过：%s")
 )
 
+// moveCardRows is the height of a card with two lines of text, an empty one and the options.
+const moveCardRows = 6
+
 // Move is the state of a move: the run without it while the user chooses, and then the run with it.
 type Move struct {
 	*catalog.Game

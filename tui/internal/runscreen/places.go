@@ -1,0 +1,77 @@
+package runscreen
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/card"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/figure"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+func (v *View) choosing() bool { return v.Move != nil && !v.Move.Struck }
+
+// sceneStep returns the last step of the shown scene at or before a time.
+func (v *View) sceneStep(at time.Duration) int {
+	return v.Shown.Run.Scene.StepUpTo(v.Shown.Run.Trace.StepBefore(int64(at)))
+}
+
+// placeSteps returns the steps that need room for the number of an option.
+func (v *View) placeSteps() (steps []int) {
+	if v.choosing() {
+		for _, o := range v.Move.Options {
+			steps = append(steps, v.sceneStep(o.Place.To))
+		}
+	}
+	return steps
+}
+
+// placeCell returns where a place begins and ends in the figure, and the row of its lane.
+func (v *View) placeCell(fig *figure.Figure, p catalog.Place) (from, to, y int) {
+	run := v.Shown.Run.Scene
+	lane := slices.IndexFunc(run.Lanes, func(l scene.Lane) bool { return l.Name.En == p.Actor })
+	now := run.StepUpTo(v.Step)
+	return fig.Column(v.sceneStep(p.From), now), fig.Column(v.sceneStep(p.To), now), fig.Row(max(lane, 0))
+}
+
+// drawPlaces writes the number of each option into its lane, in a figure that begins in row top.
+// The selected option's length is a line. Options that share a place stand side by side.
+func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
+	const look, width = looks.Yours | cells.Bold, 3
+	v, m := f.view, f.view.Move
+	from, to, y := v.placeCell(fig, m.Options[m.Chosen].Place)
+	a.Fill(from, top+y, to-from, v.Sign.Dash, look)
+	taken := map[catalog.Place]int{}
+	for i, o := range slices.Backward(m.Options) {
+		if m.baselines[i] != v.Shown.Run {
+			continue
+		}
+		_, x, y := v.placeCell(fig, o.Place)
+		x -= taken[o.Place] * width
+		taken[o.Place]++
+		number := cells.Span{Text: "(" + strconv.Itoa(i+1) + ")", Look: look}
+		if i == m.Chosen {
+			number, f.hook = card.Key(v.Theme, strconv.Itoa(i+1), looks.Yours), x
+			putIfBlank(a, x-1, top+y-1, cells.Span{Text: o.Label.In(v.Lang), Look: look})
+		}
+		a.PutLine(x-1, top+y, cells.Line{number})
+		f.aim(cells.NewRect(x-1, top+y, width, 1), func(int, int) Target { return Target{Option: i + 1} })
+	}
+}
+
+// putIfBlank writes a text from a column on, or as near as the edge allows, unless it would touch another.
+func putIfBlank(a cells.Area, x, y int, s cells.Span) {
+	width := cells.Width(s.Text)
+	x = min(x, a.Width()-margin-width)
+	for i := x - 1; i <= x+width; i++ {
+		if text, _ := a.At(i, y); strings.TrimSpace(text) != "" {
+			return
+		}
+	}
+	a.Put(x, y, s.Text, s.Look)
+}
