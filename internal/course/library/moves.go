@@ -104,7 +104,7 @@ func (m move) baseline(variant string) moveRun {
 		variant: variant, without: m.Replaces, until: m.Baseline.Until, set: m.Baseline.Set,
 		place: m.Options[0].place(), texts: []i18n.Text{m.Goal, m.Given, m.Action},
 	}
-	run.lines = []string{"mark end"} // a figure fits its story, which lasts until the last mark
+	run.lines = []string{"mark last at end"} // a figure fits its story, which lasts until the last mark
 	var instants []string
 	for _, o := range m.Options {
 		instants = append(instants, o.At, cmp.Or(o.To, o.At))

@@ -95,6 +95,7 @@ func (v *View) layoutOf(variant Variant) *layout {
 		return l
 	}
 	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width, Apart: v.placeSteps()}
+	o.NoGauge = v.choosing() && v.Move.HideCauses
 	first := slices.IndexFunc(v.Route, variant.alike)
 	if origin := v.onRoute(variant.Origin); origin >= 0 && variant.alike(v.Route[origin]) {
 		first = origin

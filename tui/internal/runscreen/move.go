@@ -45,7 +45,7 @@ func PrepareMove(g *catalog.Game, source func(file string) (string, error)) Move
 		if baselines[o.Baseline] == nil {
 			base := Prepare(o.Baseline, timeline.New(o.Baseline.Trace), source)
 			if g.HideCauses && base.Scene != nil {
-				base.Scene.Gauges, base.Scene.Watches = nil, nil
+				base.Scene.Watches = nil // the figure leaves out the gauge
 			}
 			baselines[o.Baseline] = base
 		}
