@@ -56,7 +56,7 @@ func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
 		taken[o.Place]++
 		number := cells.Span{Text: "(" + strconv.Itoa(i+1) + ")", Look: look}
 		if i == m.Chosen {
-			number, f.hook = card.Key(v.Theme, strconv.Itoa(i+1), looks.Yours), x
+			number = card.Key(v.Theme, strconv.Itoa(i+1), looks.Yours)
 			putIfBlank(a, x-1, top+y-1, cells.Span{Text: o.Label.In(v.Lang), Look: look})
 		}
 		a.PutLine(x-1, top+y, cells.Line{number})
