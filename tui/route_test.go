@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
@@ -159,6 +160,9 @@ func (w *walk) checkOwners(v *runscreen.View) {
 			places = append(places, first)
 		}
 		for _, lane := range v.Shown.Run.Scene.Lanes {
+			if lane.Role == scene.RoleFree || lane.Role == trace.RoleMonitor {
+				continue // they get a row only if they have something to show
+			}
 			if name := lane.Name.In(v.Lang); cells.Width(name) <= 12 && !strings.Contains(name, " ") && !slices.Contains(places, name) {
 				w.fail("%s has no row", name)
 			}

@@ -24,8 +24,9 @@ type move struct {
 	Expect   string // the goal, as after "expect"
 	Until    string // where the options' runs end; empty keeps the scenario's end
 	Baseline struct {
-		Set   map[string]string
-		Until string
+		Set      map[string]string
+		Until    string
+		Requests []string // those to draw and name, each as after "mark NAME at"
 	}
 	HideCauses          bool
 	Goal, Given, Action i18n.Text
@@ -105,6 +106,9 @@ func (m move) baseline(variant string) moveRun {
 		place: m.Options[0].place(), texts: []i18n.Text{m.Goal, m.Given, m.Action},
 	}
 	run.lines = []string{"mark last at end"} // a figure fits its story, which lasts until the last mark
+	for i, at := range m.Baseline.Requests {
+		run.lines = append(run.lines, fmt.Sprintf("mark %s%d at %s", catalog.RequestMark, i+1, at))
+	}
 	var instants []string
 	for _, o := range m.Options {
 		instants = append(instants, o.At, cmp.Or(o.To, o.At))

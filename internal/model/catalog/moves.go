@@ -69,6 +69,9 @@ type Place struct {
 	From, To time.Duration // virtual times; equal unless the option is a length
 }
 
+// RequestMark begins the name of a mark whose request a baseline draws, because places refer to it.
+const RequestMark = "move-request-"
+
 // Title returns the heading of an option's verdict.
 func (g *Game) Title(option int) i18n.Text {
 	switch {

@@ -5,11 +5,12 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// addRequestIncident keeps the requests that break a rule or reach a resource, the releases, and
-// a late release that leaves another client its lock.
+// addRequestIncident keeps the requests that break a rule or reach a resource, the releases, a
+// late release that leaves another client its lock, and the requests that a move is about.
 func (b *builder) addRequestIncident(e *trace.Event) {
 	name := commandName(e)
 	in := Incident{b.step, b.laneOf(e.Peer), IncidentWrite, ToneQuiet, []i18n.Text{name}, b.laneOf(e.Actor)}
@@ -40,6 +41,7 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 		}
 	case b.releases(e) && b.statementOf(e) == nil && slices.Contains(before, e.Peer) && !slices.Contains(now, e.Peer):
 		in.Kind, in.Labels, in.To = IncidentRequest, []i18n.Text{i18n.New("releases", "释放")}, None
+	case slices.ContainsFunc(b.timeline.MarksOn(e.Step), marksRequest):
 	default:
 		return
 	}
@@ -48,6 +50,8 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 	}
 	b.insertIncident(in)
 }
+
+func marksRequest(m trace.Mark) bool { return strings.HasPrefix(m.Name, catalog.RequestMark) }
 
 // commandName returns the name of an event's command or script.
 func commandName(e *trace.Event) i18n.Text { return Plain(strings.TrimSuffix(e.Sent().Name, ".lua")) }
