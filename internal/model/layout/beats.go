@@ -25,7 +25,7 @@ const briefGap = 5
 var (
 	glance   = room{before: 1}
 	change   = room{before: 4, after: 2, briefBefore: 2}
-	cause    = room{before: 9, after: 11, briefBefore: 2}
+	cause    = room{before: 6, after: 9, briefBefore: 2}
 	decisive = room{before: 9, after: 11, briefBefore: 9} // the millisecond before it is the story
 	labelled = room{before: 7, after: 7, briefBefore: 7}
 	woken    = room{before: 4, after: 24, briefBefore: 1, briefAfter: 24}
@@ -35,6 +35,7 @@ var (
 var rooms = map[scene.IncidentKind]room{
 	scene.IncidentCrash: decisive, scene.IncidentPause: cause, scene.IncidentFault: cause, scene.IncidentPromotion: cause,
 	scene.IncidentDecisive: change, scene.IncidentExpiry: change, scene.IncidentWrite: change, scene.IncidentBlocked: change,
+	scene.IncidentRepair: glance,
 }
 
 // beat is an instant, or a part of one, that gets a position of its own on the axis.

@@ -33,7 +33,7 @@ func Instants(run *scene.Run) (all []Instant) {
 			add(p.Step)
 		}
 	}
-	addIncidents(scene.IncidentDecisive, scene.IncidentWrite, scene.IncidentRenewal)
+	addIncidents(scene.IncidentRepair, scene.IncidentDecisive, scene.IncidentWrite, scene.IncidentRenewal)
 	for _, line := range run.Lines {
 		for _, c := range line.Lane {
 			add(c.Step)

@@ -17,7 +17,8 @@ type Gauge struct {
 	Leases  []Lease `json:"leases"` // in order; they do not overlap
 }
 
-// Lease is a stretch in which a gauge drains towards one deadline. A renewal begins a new one.
+// Lease is a stretch in which a gauge drains towards one deadline. A renewal begins a new one,
+// and so does the death of a holder whose key has no expiry.
 type Lease struct {
 	Step    int         `json:"step"`
 	End     int         `json:"end"`     // the step that ends it, or the number of steps
@@ -84,7 +85,13 @@ func (b *builder) gaugeOf(store string) (g Gauge, decides bool) {
 		e, step, before := b.timeline.Trace.Event(event), b.StepOf(event), holding
 		open := g.At(len(b.Steps) - 1)
 		dies := e.State == trace.StateCrashed || e.State == trace.StateExited
-		decides = decides || open != nil && dies && slices.Contains(holding.Owners, e.Actor)
+		if open != nil && dies && slices.Contains(holding.Owners, e.Actor) {
+			if decides = true; open.Expires == 0 { // only now is it certain that no expiry will follow
+				open.End = step
+				g.Leases = append(g.Leases, Lease{Step: step, End: len(b.Steps)})
+			}
+			continue
+		}
 		if i := slices.IndexFunc(e.Holdings, func(h trace.Holding) bool { return h.Store == store }); i >= 0 {
 			holding = e.Holdings[i]
 		}
@@ -112,10 +119,10 @@ func (b *builder) labelLeases(g *Gauge) {
 		length := Rounded(l.Full)
 		kind, labels := length, []i18n.Text{clipf("lease: %s", "租约：%s", length), Plain(length)}
 		switch {
-		case l.Expires == 0 && l.End < len(b.Steps):
-			kind, labels = "not yet", []i18n.Text{i18n.New("no expiry", "永不过期")}
+		case l.Expires == 0 && b.Steps[l.Step].Lane != g.Lane:
+			kind, labels = "orphan", []i18n.Text{i18n.New("this key never drains", "这个键永不到期")}
 		case l.Expires == 0:
-			kind, labels = "never", []i18n.Text{i18n.New("no expiry: this key never drains", "没有过期时间：这个键永不到期"), i18n.New("no expiry", "永不过期")}
+			kind, labels = "never", []i18n.Text{i18n.New("no expiry", "没有过期时间")}
 		case l.Renews:
 			left := Rounded(max(g.Leases[i-1].Expires-at, 0))
 			kind, labels = "renews", []i18n.Text{

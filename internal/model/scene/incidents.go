@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
@@ -28,6 +29,7 @@ const (
 	IncidentCrash
 	IncidentPause // it lasts while the lane's state is paused
 	IncidentFault
+	IncidentRepair  // the end of a fault
 	IncidentBlocked // by a row's holder, to whom it points
 	IncidentEnd     // of a transaction
 	IncidentBegin
@@ -83,7 +85,11 @@ func (b *builder) addIncidents(e *trace.Event) {
 		if client, own := b.lanes[e.Peer]; own && b.renews(e.Peer, e.Step) {
 			b.addRenewal(client)
 		}
-	case e.Kind == trace.KindFault:
+	case id == "restart-empty" || id == "restart-empty-index":
+		b.addIncident(lane, IncidentFault, ToneFault, i18n.New("restarts, empty", "重启，数据全无"), i18n.New("empty", "清空重启"))
+	case id == "restart-snapshot":
+		b.addIncident(lane, IncidentFault, ToneFault, i18n.New("restarts from a snapshot", "从快照重启"), i18n.New("restart", "重启"))
+	case e.Kind == trace.KindFault || strings.HasPrefix(id, "restart"):
 		b.addFault(e, lane)
 	case e.State == trace.StateCrashed:
 		b.addIncident(lane, IncidentCrash, ToneFault, i18n.New("crash", "崩溃"))
@@ -151,6 +157,8 @@ func (b *builder) addFault(e *trace.Event, lane int) {
 		labels = []i18n.Text{phrase(e.Fact, e.Text), i18n.New("fault", "故障")}
 	}
 	switch id := e.Fact.ID(); {
+	case id == "vanish":
+		b.addIncident(lane, IncidentCrash, ToneFault, i18n.New("machine vanishes", "机器消失"), i18n.New("vanishes", "消失"))
 	case e.State == trace.StateCrashed:
 		b.addIncident(lane, IncidentCrash, ToneFault, labels...)
 	case e.State == trace.StatePaused:
@@ -162,9 +170,9 @@ func (b *builder) addFault(e *trace.Event, lane int) {
 			}
 		}
 	case id == "group-heal":
-		b.addIncident(b.Home, IncidentFault, ToneFault, i18n.New("network is whole", "网络恢复"), i18n.New("healed", "恢复"))
+		b.addIncident(b.Home, IncidentRepair, ToneFault, i18n.New("network is whole", "网络恢复"), i18n.New("healed", "恢复"))
 	case id == "heal":
-		b.addIncident(lane, IncidentFault, ToneFault, i18n.New("link is back", "连接恢复"), i18n.New("link", "连通"))
+		b.addIncident(lane, IncidentRepair, ToneFault, i18n.New("link is back", "连接恢复"), i18n.New("back", "恢复"))
 	case lane == None:
 		b.addIncident(b.Home, IncidentFault, ToneFault, labels...)
 	default:
@@ -219,11 +227,13 @@ func (b *builder) addBeliefIncidents(e *trace.Event) {
 			i18n.New("works on, lease over", "租约已结束，仍在工作"), i18n.New("lease over", "租约已结束"), i18n.New("overdue", "已超期"))
 	case !mode.IsZero() && mode != l.Mode.At(b.step-1):
 		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
+	case believed && e.Asks != nil && slices.Contains(b.world.Believers(*e.Asks), e.Actor):
+		b.insertIncident(Incident{b.step, lane, IncidentRequest, ToneQuiet, []i18n.Text{i18n.New("asks again", "再次加锁")}, b.Home})
 	case !timeline.Granted(e, e.Actor):
 	case believed && e.Kind != trace.KindReturn && l.Until.At(b.step) > l.Until.At(b.step-1):
 		b.addRenewal(lane)
 	case !believed && e.Beliefs[0].Token > 0 && b.usesTokens():
-		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("token %d", "令牌 %d", e.Beliefs[0].Token), clipf("%d", "%d", e.Beliefs[0].Token))
+		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("token %d", "令牌 %d", e.Beliefs[0].Token))
 	}
 }
 

@@ -35,7 +35,7 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 	case len(now) == 1 && now[0] != e.Peer && slices.Equal(before, now) && b.endsRelease(e):
 		in.Kind, in.Tone = IncidentDecisive, ToneGood
 		in.Labels = []i18n.Text{clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now)), name}
-	case b.RoleOf(in.To) == trace.RoleResource && len(b.timeline.Stores) <= 1 && b.statementOf(e) == nil:
+	case b.RoleOf(in.To) == trace.RoleResource && len(b.timeline.Stores) <= 1 && name.En != "SELECT" && b.statementOf(e) == nil:
 		if in.Kind = IncidentRequest; e.Sent().Name == "READ" {
 			in.Labels = []i18n.Text{clipf("reads %s", "读到 %s", e.Reply), i18n.New("reads", "读取")}
 		}

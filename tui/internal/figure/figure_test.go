@@ -132,7 +132,7 @@ func TestDraw_goingOnMovesNothing(t *testing.T) {
 // The picture alone, in the rows that 80×24 has for it, must say why each of these happens.
 func TestDraw_showsTheCause(t *testing.T) {
 	for _, c := range []struct{ id, variant, at, want string }{
-		{"redis/01", "setnx-expire", "45002ms", "SETNX|╳|╎ EXPIRE 30: never sent|▽|▇▇▇▇▇▇▇▇▇▇▇▇|no expiry: this key never drains|refused"},
+		{"redis/01", "setnx-expire", "45002ms", "SETNX|╳|╎ EXPIRE 30: never sent|▽|▇▇▇▇▇▇▇▇▇▇▇▇|no expiry|this key never drains|refused"},
 		{"redis/02", "del", "452ms", "▂▁|lease: 300 ms|expires|lease over|DEL removes B's lock|╱╱"},
 		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|drains to 20 s, is refilled to 30 s|releases"},
 		{"redis/09", "async", "5002ms", "╳ dies|└─ copy|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -33,7 +34,12 @@ func (p *placer) visibleIncidents() (visible []scene.Incident) {
 		next[key], visible = x+max(apart[in.Kind], 1), append(visible, in)
 	}
 	slices.SortStableFunc(visible, func(a, b scene.Incident) int { return int(a.Kind) - int(b.Kind) })
-	return visible
+	return slicex.Filter(visible, func(in scene.Incident) bool {
+		hides := func(o scene.Incident) bool { // a read just before a write
+			return o.Kind == scene.IncidentWrite && o.Lane == in.Lane && o.Step > in.Step && p.x(o.Step) <= p.x(in.Step)+1
+		}
+		return in.Kind != scene.IncidentRequest || !slices.ContainsFunc(visible, hides)
+	})
 }
 
 // apart holds the least distances between two signs of a kind, in columns.
@@ -61,7 +67,7 @@ func (p *placer) placeIncidents(incidents []scene.Incident) {
 			place("]", p.onBar(x, y, looks.Title))
 		case scene.IncidentCrash:
 			place(p.signs.crash, looks.Bad)
-		case scene.IncidentFault:
+		case scene.IncidentFault, scene.IncidentRepair:
 			place(p.signs.fault, look|cells.Bold)
 		case scene.IncidentPause:
 			p.placePause(in)

@@ -83,6 +83,9 @@ func (p *placer) placeLabels(incidents []scene.Incident, causes, watches []note)
 		minor = len(incidents)
 	}
 	p.placeNotes(causes)
+	for _, cell := range p.levels { // on a path, any other label would seem to name the message
+		p.uses[cell] = max(p.uses[cell], filled)
+	}
 	for _, in := range incidents[:minor] {
 		p.labelIncident(in)
 	}
@@ -163,7 +166,7 @@ func (p *placer) labelIncident(in scene.Incident) {
 		}
 	case scene.IncidentExpiry: // right of it, the label would seem to be about the next owner
 		before := func(y int) spot { return spot{y, func(width int) []int { return []int{x - width + 1, x - width - 1} }} }
-		n.spots = []spot{before(p.rows.under(in.Lane)), before(y), before(p.rows.above(in.Lane)), along(y, x+1, x+3)}
+		n.spots = []spot{before(y), before(p.rows.under(in.Lane)), before(p.rows.above(in.Lane)), along(y, x+1, x+3)}
 	case scene.IncidentRefusal:
 		n.spots = []spot{along(y, x+2, x+3), over(x, p.rows.above(in.Lane)), beside(x, y)}
 	}

@@ -17,8 +17,9 @@ type mark struct {
 // placer finds the places of the marks, on a picture of all that a view will ever show.
 type placer struct {
 	*painter
-	marks []mark
-	since int // of the marks that are being placed
+	marks  []mark
+	levels []int // the cells of the level parts of paths, as indexes into uses
+	since  int   // of the marks that are being placed
 }
 
 // placeMarks returns the marks of the view that begins with a column of the history.

@@ -41,6 +41,15 @@ func (p *placer) pathRow(path scene.Path) (y, back int) {
 	return p.rows.top[path.From] - 1, armDown
 }
 
+// startOf returns the column in which a path leaves. A reply follows the lock's move, and a request precedes it.
+func (p *placer) startOf(path scene.Path) int {
+	x, y := p.x(path.Step), p.rows.y[path.From]
+	if p.run.RoleOf(path.From) == trace.RoleStore && p.use(x, y) == upright {
+		return x + 1
+	}
+	return p.besideLine(x, y)
+}
+
 // placeLevel places the start of a path, and its level part up to a column.
 func (p *placer) placeLevel(path scene.Path, from, to int) note {
 	y, back := p.pathRow(path)
@@ -50,6 +59,7 @@ func (p *placer) placeLevel(path scene.Path, from, to int) note {
 	for x := max(from+1, p.left); x < min(to, p.edge); x++ {
 		if p.use(x, y) == blank {
 			p.trail(x, y, p.signs.thin, looks.Yours, blank)
+			p.levels = append(p.levels, y*p.edge+x)
 		}
 	}
 	on := spot{y, func(width int) []int { return span(max(from+3, p.left), min(to, p.edge)-width-2) }}
@@ -58,7 +68,7 @@ func (p *placer) placeLevel(path scene.Path, from, to int) note {
 
 // placeSlow places one dot, one line and one arrowhead.
 func (p *placer) placeSlow(path scene.Path) note {
-	from := p.besideLine(p.x(path.Step), p.rows.y[path.From])
+	from := p.startOf(path)
 	to := max(p.x(path.Arrives), from+1)
 	if path.Arrives > p.step {
 		to = p.edge
@@ -69,6 +79,7 @@ func (p *placer) placeSlow(path scene.Path) note {
 	p.since = path.Arrives
 	p.placeBehind(to, y, p.signs.bend[armLeft|(armUp|armDown)&^back], looks.Yours)
 	p.placeArrow(to, y, path.To, looks.Yours)
+	n.spots = append(n.spots, beside(to, y))
 	return n
 }
 
@@ -80,7 +91,7 @@ func (p *placer) placeLoss(path scene.Path) note {
 	if p.run.RoleOf(p.run.Home) == scene.RoleFree && p.run.RoleOf(lane) == trace.RoleStore {
 		y, path.Labels = p.rows.y[lane], nil
 	} else {
-		p.since, x = path.Step, p.besideLine(x, from)
+		p.since, x = path.Step, p.startOf(path)
 		p.placeShaft(x, from, y, p.signs.shaft, looks.Yours)
 		if p.use(x, from) <= bar {
 			p.mark(x, from, p.signs.request, p.onBar(x, from, looks.Yours), sign)
@@ -92,9 +103,9 @@ func (p *placer) placeLoss(path scene.Path) note {
 	return note{path.Arrives, path.Labels, looks.Yours, append([]spot{beside(x, y)}, p.spotsAround(path.From, x)...)}
 }
 
-// placeCopy places a copy up to where it is lost. It starts at the key, right of the lock's corner.
+// placeCopy places a copy up to where it is lost.
 func (p *placer) placeCopy(path scene.Path) note {
-	from := p.x(path.Step) + 1
+	from := p.startOf(path)
 	to := max(p.x(path.Arrives), from+1)
 	n := p.placeLevel(path, from, to)
 	y, _ := p.pathRow(path)

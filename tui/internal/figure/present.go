@@ -47,7 +47,7 @@ func (p *painter) drawCurrentRequest() {
 		return
 	}
 	y, now := p.rows.y[from], &placer{painter: p}
-	if p.use(x, y) > bar || p.use(x-1, y) == sign || p.use(x, p.headRow(y, to)) == sign {
+	if p.use(x, y) > bar || x > p.left && p.use(x-1, y) == sign || p.use(x, p.headRow(y, to)) == sign {
 		return
 	}
 	if s.Kind == trace.KindExec {

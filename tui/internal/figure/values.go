@@ -61,6 +61,10 @@ func (p *placer) placeValues() {
 			if c.Step > p.step || x >= limit {
 				continue
 			}
+			if x > p.left && x < p.now && row.values.At(p.steps[x-1]) == c.Value { // it has changed back within a column
+				limit = x
+				continue
+			}
 			if c.Value.Wrong {
 				look = looks.Bad
 			} else if p.run.Succeeds(c.Step) {

@@ -46,7 +46,7 @@ func (p *placer) placeWatches() (notes []note) {
 		if len(c.watchers) == 1 {
 			c.note, notes, label = len(notes), append(notes, note{}), i18n.Sprintf("watches %s", "监听 %s", p.names[w.On])
 		}
-		notes[c.note] = note{w.Step, []i18n.Text{label}, looks.Belief, []spot{along(c.watchers[len(c.watchers)/2], c.x+2, c.x+5)}}
+		notes[c.note] = note{w.Step, []i18n.Text{label}, looks.Belief, []spot{along(c.watchers[len(c.watchers)/2], c.x+2, c.x+12)}}
 	}
 	return notes
 }
