@@ -90,6 +90,9 @@ func (s Scale) fit(knots []knot, beats []beat, width float64) []knot {
 		if i >= story {
 			length = max(g.wish, min(length, mostLate*width))
 		}
+		if i == story {
+			length = max(length, Tail+1)
+		}
 		from = knot{beats[i+1].step, beats[i+1].at, from.x + length}
 		knots = append(knots, from)
 	}

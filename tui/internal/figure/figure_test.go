@@ -135,7 +135,7 @@ func TestDraw_showsTheCause(t *testing.T) {
 		{"redis/01", "setnx-expire", "45002ms", "SETNX|╳|╎ EXPIRE 30: never sent|▽|▇▇▇▇▇▇▇▇▇▇▇▇|no expiry|this key never drains|refused"},
 		{"redis/02", "del", "452ms", "▂▁|lease: 300 ms|expires|lease over|DEL removes B's lock|╱╱"},
 		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|drains to 20 s, is refilled to 30 s|releases"},
-		{"redis/09", "async", "5002ms", "╳ dies|└─ copy|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},
+		{"redis/09", "async", "5002ms", "┛A──|╳ dies|└─ copy|┏██|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},
 		{"zookeeper/02", "herd", "3006ms", "◂╮|┤ each watches H|! woken for nothing"},
 		{"zookeeper/02", "predecessor", "3006ms", "╯◂╮ watches W1|╯ watches W8"},
 		{"fencing/01", "late-write-fenced", "1603ms", "token 33: 1.2 s late|─┐|token 34|rejected ▼|top token|33 < 34"},
@@ -153,6 +153,39 @@ func TestDraw_showsTheCause(t *testing.T) {
 				t.Errorf("%s %s lacks %q:\n%s", c.id, c.variant, want, text(canvas))
 			}
 		}
+	}
+}
+
+func TestDraw_everyLesson(t *testing.T) {
+	sweep.Only(t)
+	for _, chapter := range library.New(nil).Chapters(i18n.English) {
+		for _, lesson := range chapter.Lessons {
+			for _, v := range lesson.Variants {
+				run, _ := open(t, lesson.ID, v.Name, "")
+				for _, o := range []Options{
+					{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced, Spare: 4},
+					{Theme: banded, Lang: i18n.Chinese, Width: 120, Density: Thick, Spare: 9},
+					{Theme: ascii, Lang: i18n.English, Width: MinBareWidth, Bare: true, Until: len(run.Steps) / 2},
+				} {
+					checkStops(t, lesson.ID+" "+v.Name, New(run, o))
+				}
+			}
+		}
+	}
+}
+
+// checkStops checks that a figure stays inside its area, and that its story reaches the right edge.
+func checkStops(t *testing.T, name string, f *Figure) {
+	t.Helper()
+	for _, stop := range append(slices.Clone(f.run.Stops), scene.Stop{Step: f.scale.Last}) {
+		c, _ := draw(f, Cursor{Step: min(stop.Step, f.scale.Last), Future: stop.Step%2 == 1})
+		lines := strings.Split(text(c), "\n")
+		if lines[f.Height()] != "" || slices.ContainsFunc(lines, func(l string) bool { return cells.Width(l) > f.options.Width }) {
+			t.Errorf("%s leaves its area at step %d:\n%s", name, stop.Step, text(c))
+		}
+	}
+	if end := f.columns[f.scale.StoryEnd]; !f.options.Bare && f.run.Steps[f.scale.StoryEnd].At > 0 && (end < f.width*3/5 || end >= f.width) {
+		t.Errorf("%s ends in column %d of %d", name, end, f.width)
 	}
 }
 

@@ -61,7 +61,7 @@ func (p *placer) placeValues() {
 			if c.Step > p.step || x >= limit {
 				continue
 			}
-			if x > p.left && x < p.now && row.values.At(p.steps[x-1]) == c.Value { // it has changed back within a column
+			if at := p.x(c.Step); at > p.left && row.values.At(p.steps[at-1]) == c.Value { // it has changed back within a column
 				limit = x
 				continue
 			}
