@@ -121,7 +121,7 @@ func (b *builder) addWake(client string, lane int) {
 	woken := i18n.New("woken", "被唤醒")
 	switch owners := b.timeline.Tally(b.world.Step).Owners; {
 	case slices.Contains(owners, client):
-		b.addIncident(lane, IncidentWake, ToneTruth, i18n.New("woken, gets the lock", "被唤醒，得到锁"), woken)
+		b.addIncident(lane, IncidentWake, ToneTruth, i18n.New("gets the lock", "得到锁"), woken)
 	case len(owners) > 0:
 		b.addIncident(lane, IncidentWake, b.now.wakeTone(), i18n.New("woken for nothing", "白白被唤醒"), woken)
 	default:

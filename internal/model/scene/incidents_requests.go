@@ -26,6 +26,8 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 		in.Labels = b.serviceLabels(e)
 	case w != nil && e.Sent().Name == "WRITE":
 		in.Labels = writeLabels(w)
+	case w != nil && e.Sent().Name == "ADD" && strings.HasSuffix(e.Text, " -1"):
+		in.Labels = []i18n.Text{i18n.New("takes 1", "扣减 1")}
 	case w != nil:
 	case broken && len(before) == 1 && before[0] != e.Peer && len(now) == 0:
 		in.Labels = []i18n.Text{clipf("%s removes %s's lock", "%s 删掉了 %s 的锁", name, before[0]), name}

@@ -1,9 +1,8 @@
 package figure
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -37,8 +36,7 @@ func (p *painter) drawCrowd() {
 	}
 }
 
-// crowdLabels returns labels for the most clients in view that are woken or wait at once, and for
-// the first that are wrong.
+// crowdLabels returns labels for the most clients in view that are woken or wait at once.
 func (p *placer) crowdLabels() (notes []note) {
 	crowd, lane := p.run.Crowd, p.run.CrowdLane()
 	if crowd == nil {
@@ -60,10 +58,20 @@ func (p *placer) crowdLabels() (notes []note) {
 		}
 	}
 	add(crowd.Woken, looks.Title, "%d woken", "%d 个被唤醒")
-	first := slices.IndexFunc(crowd.Wrong, func(c timeline.Change[int]) bool { return p.inView(c.Step) && c.Value > 0 })
-	add(crowd.Wrong[:first+1], looks.Bad, "%d acting without the lock", "%d 个没有锁却在行事")
 	add(crowd.Waiting, looks.Plain, "%d waiting", "%d 个在等待")
 	return notes
+}
+
+// labelWrongCrowd says on the hatching how many of a crowd are the first to be wrong.
+func (p *placer) labelWrongCrowd() {
+	if p.run.Crowd == nil {
+		return
+	}
+	c := slicex.Find(p.run.Crowd.Wrong, func(c timeline.Change[int]) bool { return c.Value > 0 && p.inView(c.Step) })
+	if text := p.text(i18n.Sprintf(" %d acting without the lock ", " %d 个没有锁却在行事 ", c.Value)); c.Value > 0 {
+		p.since = c.Step
+		p.mark(min(p.x(c.Step)+1, p.edge-cells.Width(text)), p.rows.y[p.run.CrowdLane()], text, looks.Bad, label)
+	}
 }
 
 func ceilDiv(a, b int) int { return (a + b - 1) / b }

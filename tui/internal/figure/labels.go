@@ -82,6 +82,7 @@ func (p *placer) placeLabels(incidents []scene.Incident, causes, watches []note)
 	if minor < 0 {
 		minor = len(incidents)
 	}
+	p.labelWrongCrowd()
 	p.placeNotes(causes)
 	for _, cell := range p.levels { // on a path, any other label would seem to name the message
 		p.uses[cell] = max(p.uses[cell], filled)

@@ -53,10 +53,13 @@ func (p *placer) placeValues() {
 	const longest = 14 // cells
 	for _, row := range p.values {
 		limit := p.edge
-		for _, c := range slices.Backward(row.values) {
+		for i, c := range slices.Backward(row.values) {
 			x, text, look := max(p.x(c.Step), p.left), p.text(c.Value.Text), row.look|cells.Bold
 			if p.use(x, row.y) == upright {
 				x++
+			}
+			if start := row.values[0]; i > 0 && start.Step == 0 && p.first == 0 { // the first value has nothing to reach back over
+				x = max(x, p.left+min(cells.Width(p.text(start.Value.Text)), longest)+1)
 			}
 			if c.Step > p.step || x >= limit {
 				continue
