@@ -93,14 +93,14 @@ func (m *member) fail(t *testing.T, signal syscall.Signal) (heal func()) {
 	t.Helper()
 	check(t, m.process.Signal(signal))
 	if signal != syscall.SIGSTOP {
-		eventually(t, "the member ends", func() bool { return m.process.Signal(syscall.Signal(0)) != nil })
+		eventually(t, "the member ends", m.ended)
 	}
 	healed := false
 	heal = func() {
 		switch {
 		case healed:
 		case signal == syscall.SIGSTOP:
-			_ = m.process.Signal(syscall.SIGCONT) // a dead member fails the next test
+			_ = m.process.Signal(syscall.SIGCONT) // roles restarts a dead member
 		default:
 			m.start()
 		}
@@ -109,6 +109,8 @@ func (m *member) fail(t *testing.T, signal syscall.Signal) (heal func()) {
 	t.Cleanup(heal)
 	return heal
 }
+
+func (m *member) ended() bool { return m.process.Signal(syscall.Signal(0)) != nil }
 
 // status returns one field of the answer to the command srvr, or "".
 func (m *member) status(field string) string {
@@ -126,11 +128,16 @@ func (m *member) status(field string) string {
 }
 
 // roles waits until all members serve, and returns them by role. The second follower is "other".
+// Like a supervisor it restarts a member that has exited by itself.
 func (e ensemble) roles(t *testing.T) (roles map[string]*member) {
 	t.Helper()
 	eventually(t, "all members serve", func() bool {
 		roles = map[string]*member{}
 		for _, m := range e {
+			if m.ended() {
+				t.Logf("restarting %s", m.addr)
+				m.start()
+			}
 			role := m.status("Mode")
 			if role == "follower" && roles[role] != nil {
 				role = "other"
