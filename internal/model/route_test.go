@@ -162,3 +162,19 @@ func TestStart(t *testing.T) {
 		}
 	}
 }
+
+func TestTeach(t *testing.T) {
+	halts := []route.Halt{{Step: 2}, {Step: 10}, {Step: 20}}
+	for name, c := range map[string]struct{ firsts, want []int }{
+		"alone before a halt":      {[]int{4, 15}, []int{10, 20}},
+		"two before a halt":        {[]int{4, 6}, []int{4, 10}},
+		"three in one step":        {[]int{4, 4, 4}, []int{4, 10, 20}},
+		"before the opening":       {[]int{0, 1}, []int{2, 10}},
+		"more signs than stops":    {[]int{20, 20}, []int{20, route.Untaught}},
+		"after the route has left": {[]int{21}, []int{route.Untaught}},
+	} {
+		if got := route.Teach(c.firsts, halts); !slices.Equal(got, c.want) {
+			t.Errorf("%s: %v, want %v", name, got, c.want)
+		}
+	}
+}

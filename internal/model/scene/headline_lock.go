@@ -38,6 +38,9 @@ func (b *builder) lockHeadline() Headline {
 		{Tone: ToneBelief, Label: i18n.New("the clients believe", "客户端认为"), Brief: i18n.New("clients say", "客户端"), Value: who(believers)},
 		b.storeSide(who(tally.Owners)),
 	}}
+	if len(believers) == 0 {
+		h.Sides[0].Label, h.Sides[0].Brief = i18n.New("the lock is claimed by", "自认持锁的"), i18n.New("claimed by", "自认持锁")
+	}
 	if len(b.timeline.Locks) > 1 {
 		h.Ask = i18n.New("Who has one of the locks?", "谁持有其中的锁？")
 	}
@@ -80,6 +83,9 @@ func (b *builder) showMisuse(h *Headline, believers, owners []string) {
 		if h.Sign = SignDiffer; slices.Equal(believers, owners) {
 			*belief = Side{Tone: ToneBelief, Label: i18n.New("using the lock", "在用锁的"), Brief: i18n.New("using it", "在用"), Value: who(nil)}
 			truth.Note = clipf("%s does not release it", "%s 一直不释放", who(owners))
+		} else if dead, ok := b.deadFor(owners[0]); ok && len(believers) == 0 {
+			*belief = Side{Tone: ToneWrong, Label: clipf("%s has been dead for", "%s 已崩溃", owners[0]), Value: Plain(Rounded(dead))}
+			belief.Brief, truth.Note = clipf("%s dead", "%s 已崩溃", owners[0]), i18n.Text{}
 		} else if a, ok := b.world.Actor(owners[0]); ok && !a.Gone() && len(a.Beliefs) == 0 {
 			truth.Note = clipf("%s does not know it", "%s 自己并不知道", a.Name)
 		}
@@ -100,6 +106,16 @@ func (b *builder) showMisuse(h *Headline, believers, owners []string) {
 		h.Sign, *belief = SignDiffer, Side{Tone: ToneBelief, Label: belief.Label, Value: who(argument(v, 0))}
 		*truth = Side{Tone: ToneTruth, Label: i18n.New("owned by", "持有者"), Value: who(owner)}
 	}
+}
+
+// deadFor returns the milliseconds since a client with a lane of its own has crashed, if it has.
+func (b *builder) deadFor(client string) (ms float64, ok bool) {
+	lane, own := b.lanes[client]
+	if !own || b.Lanes[lane].State.At(b.step-1) != trace.StateCrashed {
+		return 0, false
+	}
+	states := b.Lanes[lane].State
+	return millis(b.world.At) - b.Steps[states[len(states)-1].Step].At, true
 }
 
 // stuck reports whether a rule has found the lock abandoned, and no owner has changed since.

@@ -9,7 +9,7 @@ import (
 
 // damages name what has happened when a rule breaks.
 var damages = map[string]i18n.Text{
-	"mutual-exclusion":    i18n.New("two holders at once", "同时有两个持有者"),
+	"mutual-exclusion":    i18n.New("more than one holder", "持有者不止一个"),
 	"one-at-work":         i18n.New("two at work at once", "两个客户端同时工作"),
 	"only-owner-releases": i18n.New("another's lock is deleted", "别人的锁被删除"),
 	"only-owner-renews":   i18n.New("another's lock is renewed", "别人的锁被续期"),

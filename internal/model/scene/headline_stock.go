@@ -51,8 +51,8 @@ func (b *builder) stockHeadline() Headline {
 	h := Headline{Ask: soldAsk}
 	switch _, tone := compared(s.sold, s.had); {
 	case tone == ToneWrong:
-		stock := Side{Tone: ToneWrong, Label: i18n.New("in stock", "库存"), Value: clipf("%d left", "剩 %d 件", s.left)}
-		h.Tone, h.Sides = tone, []Side{sold, stock}
+		sold.Tone = tone
+		h.Tone, h.Sides = tone, []Side{sold}
 	case len(s.sentAway) > 0:
 		sold.Note = left
 		lost := Side{Tone: ToneWrong, Label: i18n.New("wrongly sent away", "有货却被拒"), Brief: i18n.New("lost", "被拒"), Value: who(s.sentAway)}

@@ -42,7 +42,7 @@ func TestSVG_moments(t *testing.T) {
 		"deadlock":   {"database/06", "call-order-postgres", "", i18n.English, false, []string{"|⇄|", "waits for"}},
 		"shared":     {"zookeeper/13", "earlier-writers", "4004ms", i18n.English, false, []string{"|B, C|", "read lock, until", "read lock, until"}},
 		"long reply": {"database/14", "same-session", "", i18n.English, true, []string{"|→ true (session 1)|"}},
-		"no server":  {"why/01", "", "", i18n.English, false, []string{"|3 of 1|in stock|-2 left|"}},
+		"no server":  {"why/01", "", "", i18n.English, false, []string{"|sold|3 of 1|"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			svg := written(t, SVG, lesson(t, c.id, c.variant, c.at, c.lang))

@@ -18,6 +18,8 @@ const readToEnding = `(() => {
 	const shown = new Set();
 	for (let presses = 0; presses < 500 && !location.hash.includes("ending"); presses++) {
 		shown.add(lockstep.now().move ?? lockstep.now().variant);
+		const note = document.querySelector(".sign-note");
+		if (note && !sessionStorage.taught?.endsWith(note.textContent)) sessionStorage.taught = (sessionStorage.taught ?? "") + "|" + note.textContent;
 		document.getElementById("next").click();
 	}
 	return [...shown];
@@ -32,6 +34,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	must(t, s.Write(t.Context(), dir, writer, noProgress))
 	v := visitor{b, t, "file://" + filepath.ToSlash(dir) + "/"}
 
+	charts := map[string]string{"zookeeper/02-herd": "woken for nothing", "choose/01-holder-crash": "ZooKeeper: 15 s"}
 	v.visit(Index)
 	v.follow("#first")
 	for _, id := range lessons.Path() {
@@ -41,7 +44,16 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 		if v.Eval(readToEnding, &shown); !slices.Equal(shown, want) {
 			t.Errorf("%s shows %q, want its route %q", id, shown, want)
 		}
+		if want, drawn := charts[id]; drawn {
+			v.sees("#figures", want)
+		}
 		v.follow("#links a:last-child")
+	}
+	var taught []string
+	v.Eval(`sessionStorage.taught.split("|").slice(1)`, &taught)
+	var kinds []string
+	if v.Eval(`localStorage["lockstep-signs"].split(" ")`, &kinds); len(taught) != len(kinds) || !slices.Contains(kinds, "watch") {
+		t.Errorf("the signs %q were taught by %q", kinds, taught)
 	}
 	v.finds(`location.pathname.endsWith("/score.html")`)
 	v.sees("#broke", "Locks that you broke yourself: 10.")

@@ -1,0 +1,99 @@
+package tui_test
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/lessons"
+	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/screen"
+	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
+)
+
+// taughtIn takes the open lesson, and returns the kinds of signs that its screens explain.
+func taughtIn(t *testing.T, a *screen.App) (kinds []layout.Kind) {
+	t.Helper()
+	takeLesson(t, a, func(frame string) {
+		if sign := viewOf(a).Teaches; sign != nil {
+			kinds = append(kinds, sign.Kind)
+			if !strings.Contains(frame, sign.Sentence.In(a.Lang)) {
+				t.Errorf("the screen lacks %q:\n%s", sign.Sentence.En, frame)
+			}
+		}
+	})
+	return slices.Compact(kinds) // a question may follow a stop in the same step
+}
+
+func TestSigns_taughtOnceInTheCourse(t *testing.T) {
+	a := newcomer(t)
+	screentest.Press(a, "enter")
+	all := taughtIn(t, a)
+	if want := []layout.Kind{layout.KindBelief, layout.KindRequest, layout.KindLock}; len(all) < 3 || !slices.Equal(all[:3], want) {
+		t.Errorf("the first lesson teaches %v, want %v first", all, want)
+	}
+	for range lessons.Path()[1:] {
+		all = append(all, taughtIn(t, a)...)
+	}
+	for _, kind := range []layout.Kind{layout.KindGauge, layout.KindPath, layout.KindGhost, layout.KindWatch, layout.KindMistake} {
+		if !slices.Contains(all, kind) {
+			t.Errorf("the course does not teach the %s: %v", kind, all)
+		}
+	}
+	if len(slices.Compact(slices.Sorted(slices.Values(all)))) != len(all) {
+		t.Errorf("a sign is taught twice: %v", all)
+	}
+}
+
+func TestSigns_rememberedFromAnyLesson(t *testing.T) {
+	opts := tui.Options{Lesson: "redis/06-renew-without-owner", ProgressFile: filepath.Join(t.TempDir(), "progress.json")}
+	var visits [2][]layout.Kind
+	for i := range visits {
+		a := tui.NewApp(t.Context(), library.New(nil), opts)
+		screentest.Resize(a, 80, 24)
+		screentest.Finish(a, a.Init())
+		visits[i] = taughtIn(t, a)
+	}
+	again := slices.ContainsFunc(visits[1], func(k layout.Kind) bool { return slices.Contains(visits[0], k) })
+	if !slices.Contains(visits[0], layout.KindLock) || again {
+		t.Errorf("the first visit teaches %v, and the second %v", visits[0], visits[1])
+	}
+}
+
+func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
+	for _, size := range [][2]int{{80, 24}, {120, 40}} {
+		a, want := newcomer(t), [2]int{}
+		screentest.Resize(a, size[0], size[1])
+		screentest.Press(a, "enter")
+		for range lessons.Path() {
+			takeLesson(t, a, func(frame string) {
+				rowOf := func(corner string) int { return strings.Count(frame[:strings.LastIndex(frame, corner)], "\n") }
+				got := [2]int{rowOf("\n ╭") + 1, rowOf("\n ╰") + 1}
+				if want = cmp.Or(want, got); got != want {
+					t.Errorf("the card takes the rows %v, want %v:\n%s", got, want, frame)
+				}
+			})
+		}
+	}
+}
+
+func TestEnding_drawsWatchesAndHandovers(t *testing.T) {
+	for id, want := range map[string][]string{
+		"zookeeper/02-herd":      {"W1  ·······┤   ! gets the lock", "W9  ·······╯   ! woken for nothing", "W2  ·········╯◂╮"},
+		"choose/01-holder-crash": {"A crashes at 7 s.", "━ 13 s ━", "━ 15 s ━", "╳B 2 ms", "▇▇", "the session of A expires"},
+	} {
+		a := newcomer(t)
+		a.OpenLesson(id)
+		screentest.Finish(a, a.Init())
+		enterUntil(t, a, "done. Remember")
+		for _, text := range want {
+			if !strings.Contains(screentest.Seen(a), text) {
+				t.Errorf("%s lacks %q:\n%s", id, text, screentest.Seen(a))
+			}
+		}
+	}
+}
