@@ -1,12 +1,15 @@
 package layout
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 var (
+	isWrong  = i18n.New("is wrong", "误以为")
 	modeName = i18n.New("%s lock", "%s锁")
 	countsOn = i18n.New("%s still counts on it", "%s 仍以为持有")
 )
@@ -15,26 +18,42 @@ var (
 type belief struct {
 	status scene.Status
 	mode   i18n.Text
-	until  float64 // its deadline, if that lies ahead
-	left   string  // of its lease while it is paused, to compare with the pause
-	woken  bool
+	until  float64         // its deadline, if that lies ahead and no gauge shows it
+	left   string          // of its lease while it is paused, to compare with the pause
+	wake   *scene.Incident // if it has been woken in this instant
 }
 
-func (p planner) beliefAt(lane *scene.Lane, step int) belief {
+func (p planner) beliefAt(i, step int) belief {
+	lane := &p.run.Lanes[i]
 	b, now := belief{status: lane.Status.At(step)}, p.run.Steps[step].At
 	switch b.status {
 	case scene.StatusWaits:
-		b.woken = lane.Woken.At(step)
+		if lane.Woken.At(step) {
+			b.wake = p.wakeOf(i, step)
+		}
 	case scene.StatusHolds, scene.StatusWrong:
 		b.mode = lane.Mode.At(step)
-		if until := lane.Until.At(step); until > now {
+		paused := lane.State.At(step) == trace.StatePaused
+		if until := lane.Until.At(step); until > now && (p.run.Gauges == nil || paused) {
 			b.until = until
 		}
-		if b.until > 0 && lane.State.At(step) == trace.StatePaused {
+		if b.until > 0 && paused {
 			b.left = scene.Rounded(b.until - now)
 		}
 	}
 	return b
+}
+
+var plainWake = scene.Incident{Labels: []i18n.Text{i18n.New("woken", "被唤醒")}}
+
+// wakeOf returns the incident that says what a client's latest wake-up was good for.
+func (p planner) wakeOf(lane, step int) *scene.Incident {
+	for i, in := range slices.Backward(p.run.Incidents) {
+		if in.Kind == scene.IncidentWake && in.Lane == lane && in.Step <= step && in.Labels != nil {
+			return &p.run.Incidents[i]
+		}
+	}
+	return &plainWake
 }
 
 // addBeliefs adds each client's bars, and says what it counts on.
@@ -42,7 +61,7 @@ func (p planner) addBeliefs() {
 	for i := range p.run.Lanes {
 		var bars, beliefs scene.Track[belief]
 		for step := range p.run.Steps {
-			b := p.beliefAt(&p.run.Lanes[i], step)
+			b := p.beliefAt(i, step)
 			bars.Set(step, belief{status: b.status, mode: b.mode})
 			beliefs.Set(step, b)
 		}
@@ -75,12 +94,12 @@ func (b belief) label(client i18n.Text) (style, tone string, forms []i18n.Text) 
 		return []i18n.Text{i18n.Sprintf("%s, %s", "%s，%s", what, until), until}
 	}
 	switch {
-	case b.woken:
-		return "alarm", "", []i18n.Text{i18n.New("woken", "被唤醒")}
+	case b.wake != nil:
+		return "alarm", b.wake.Tone, b.wake.Labels
 	case b.status == scene.StatusWrong && b.until > 0:
-		return "alarm", scene.ToneWrong, lasting(countsOn.With(client))
+		return "alarm", scene.ToneWrong, []i18n.Text{lasting(countsOn.With(client))[0], countsOn.With(client), isWrong}
 	case b.status == scene.StatusWrong:
-		return "alarm", scene.ToneWrong, []i18n.Text{countsOn.With(client)}
+		return "alarm", scene.ToneWrong, []i18n.Text{countsOn.With(client), isWrong}
 	case !b.mode.IsZero() && b.until > 0:
 		return "lease", "", []i18n.Text{lasting(modeName.With(b.mode))[0], modeName.With(b.mode)}
 	case !b.mode.IsZero():

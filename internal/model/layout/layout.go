@@ -13,29 +13,31 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 const (
-	mostCalmLanes = 8  // a figure with more is busy
-	mostStrands   = 5  // more lines side by side would be hairlines, so they overlap
-	leap          = 20 // ms
-	leastWedge    = 3  // clients of a crowd that are woken at once
+	mostCalmLanes = 8 // a figure with more is busy
+	mostStrands   = 5 // more lines side by side would be hairlines, so they overlap
+	leastWedge    = 3 // clients of a crowd that are woken at once
 )
 
 // Figure is the layout of a run for a painter with pixels. It covers all steps, and the painter
 // leaves out what lies after the step that it draws.
 type Figure struct {
 	Heights []float64 `json:"heights"` // by lane, relative to each other
+	Middles []float64 `json:"middles"` // by lane: the distance of its line from its top
 	Busy    bool      `json:"busy"`    // it has many lanes, so earlier messages are faint and replies are left out
 	Tagged  bool      `json:"tagged"`  // labels name its SQL statements, which should all stay in view
 	Strands int       `json:"strands"` // the number of lines that run side by side, at least 1
 	Dashed  []bool    `json:"dashed"`  // by line: it belongs to every second lock
 
-	Gaps  []float64            `json:"gaps"`  // see [Scale.Gaps]
-	Leap  float64              `json:"leap"`  // the axis shows a fold in a gap of at least so many ms
-	Ticks []int                `json:"ticks"` // see [Ticks]
-	Cause scene.Track[float64] `json:"cause"` // the time of the latest fault, or else expiry, which should stay in view
+	StoryEnd int                  `json:"storyEnd"` // the step at which the figure fills its width
+	Ahead    float64              `json:"ahead"`    // the room that the labels of the present need then, in multiples of the font size
+	Gaps     []float64            `json:"gaps"`     // see [Scale.Gaps]
+	Ticks    []int                `json:"ticks"`    // the steps of [Instants]
+	Cause    scene.Track[float64] `json:"-"`        // the time of the latest fault, or else expiry, which should stay in view
 
 	// Current lists, by step, the messages to highlight. Each is given as the number of steps since it left.
 	Current  [][]int           `json:"current"`
@@ -54,7 +56,9 @@ type planner struct {
 // Of returns the layout of a run.
 func Of(run *scene.Run) *Figure {
 	p := newPlanner(run)
-	p.Gaps, p.Leap, p.Ticks = ScaleOf(run).Gaps(), leap, Ticks(run)
+	p.Gaps, p.Ticks = ScaleOf(run).Gaps(), slicex.Map(Instants(run), func(i Instant) int { return i.Step })
+	p.StoryEnd, p.Ahead = ScaleOf(run).StoryEnd, roomAhead(run)
+	p.adjustGaps()
 	p.addCause()
 	p.addCommands(false)
 	p.addPlans()
@@ -65,7 +69,9 @@ func Of(run *scene.Run) *Figure {
 	p.addIncidents()
 	p.addCopies()
 	p.addHolds()
-	p.addDelays()
+	p.addCauses()
+	p.addRequests()
+	p.addOutcomes()
 	p.addTags()
 	p.addMessages()
 	p.addLockName()
@@ -84,7 +90,7 @@ func Steady(run *scene.Run, step int) *Figure {
 	p.addIncidents()
 	p.addCopies()
 	p.explainMistakes()
-	p.addDelays()
+	p.addCauses()
 	p.addTags()
 	p.explainLock()
 	p.Commands = slices.DeleteFunc(p.Commands, func(c Command) bool { return c.Step > step })
@@ -135,7 +141,32 @@ func (p planner) addHeights() {
 	case p.run.RoleOf(p.run.Home) == trace.RoleStore:
 		heights[trace.RoleStore] = 0.9 // for the name of the lock
 	}
-	p.Heights = slicex.Map(p.run.Lanes, func(l scene.Lane) float64 { return heights[l.Role] })
+	for i, lane := range p.run.Lanes {
+		up, down := heights[lane.Role]/2, heights[lane.Role]/2
+		switch {
+		case p.hasGauge(i) && i == p.run.Home && p.run.Gauges[0].Renewed: // for its teeth
+			up, down = 1.4, 0.5
+		case p.hasGauge(i) && i == p.run.Home:
+			up, down = 0.95, 0.5
+		case len(lane.TopToken) > 0:
+			down += tokenRow.Lanes
+		case slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool { return p.pathLane(path) == i }):
+			down += pathRow.Lanes
+		}
+		p.Heights, p.Middles = append(p.Heights, up+down), append(p.Middles, up)
+	}
+}
+
+func roomAhead(run *scene.Run) float64 {
+	switch {
+	case slices.ContainsFunc(run.Waits, func(c timeline.Change[[]scene.Wait]) bool { return len(c.Value) > 0 }):
+		return 17
+	case run.Crowd != nil, slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool { return in.Kind == scene.IncidentWake }):
+		return 10
+	case tagged(run):
+		return 2.5
+	}
+	return 6.5
 }
 
 func (p planner) addCause() {

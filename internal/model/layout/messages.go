@@ -6,11 +6,10 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// addMessages decides at which steps each message is drawn. A delayed one has a path of its own.
+// addMessages decides at which steps each message is drawn. A slow or lost one has a path of its own.
 func (p planner) addMessages() {
 	steps := p.run.Steps
 	p.Current = slices.Repeat([][]int{{}}, len(steps))
@@ -18,8 +17,8 @@ func (p planner) addMessages() {
 		if s.Flight == 0 {
 			continue
 		}
-		delayed := slices.ContainsFunc(p.run.Delays, func(d scene.Delay) bool { return d.Step == sent })
-		fleeting := delayed || p.Tagged || p.run.InCrowd(s)
+		delayed := p.hasPath(sent)
+		fleeting := delayed || p.Tagged || p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
 		if p.Fleeting.Set(sent, fleeting); delayed {
 			continue
 		}

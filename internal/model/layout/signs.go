@@ -12,7 +12,7 @@ import (
 )
 
 func (p planner) add(style string, lane, step, end int, tone string, forms ...i18n.Text) {
-	p.Signs = append(p.Signs, Sign{style, lane, step, end, tone, forms})
+	p.addLine(style, lane, step, end, tone, forms)
 }
 
 // spans yields each change of a track to a value other than zero, and the step at which it ends.
@@ -113,9 +113,12 @@ func (p planner) addIncidents() {
 	}
 	for _, writes := range []bool{true, false} {
 		for i, s := range slices.Backward(p.run.Steps) {
-			style := p.incidentStyle(s, written[i])
+			style := p.incidentStyle(i, written[i])
 			if style == "" || (style == "written") != writes {
 				continue
+			}
+			if style == "crash" {
+				tones[i] = scene.ToneFault
 			}
 			if tones[i] == scene.ToneGood {
 				s.Short = i18n.Sprintf("✓ %s", "✓ %s", s.Short)
@@ -126,11 +129,14 @@ func (p planner) addIncidents() {
 }
 
 // incidentStyle returns the style of the sign that a step leaves, or "".
-func (p planner) incidentStyle(s scene.Step, writes bool) string {
+func (p planner) incidentStyle(step int, writes bool) string {
+	s := p.run.Steps[step]
 	role, fault := p.run.RoleOf(s.Lane), s.Kind == trace.KindFault
 	switch {
 	case fault && s.Lane == scene.None:
 		return "network"
+	case fault && role == trace.RoleClient && p.run.Lanes[s.Lane].State.At(step) == trace.StateCrashed:
+		return "crash"
 	case fault && (role == trace.RoleClient || s.Lane == p.run.Home):
 		return "struck"
 	case fault:
@@ -146,8 +152,12 @@ func (p planner) incidentStyle(s scene.Step, writes bool) string {
 // addCopies says what each of several servers has.
 func (p planner) addCopies() {
 	for i, lane := range p.run.Lanes {
+		style := "copy"
+		if p.hasGauge(i) {
+			style = "gaugedCopy"
+		}
 		for c, end := range spans(p, lane.Has) {
-			p.add("copy", i, c.Step, end, "", c.Value)
+			p.add(style, i, c.Step, end, "", c.Value)
 		}
 	}
 }
@@ -167,32 +177,36 @@ func (p planner) addHolds() {
 	}
 }
 
-func (p planner) addDelays() {
-	for _, d := range p.run.Delays {
-		style := "delayDown"
-		if d.To < d.From {
-			style = "delayUp"
+// addOutcomes marks refusals and promotions, and names the token of a grant.
+func (p planner) addOutcomes() {
+	styles := map[scene.IncidentKind]string{
+		scene.IncidentRefusal: "refused", scene.IncidentPromotion: "promoted", scene.IncidentGrant: "token",
+	}
+	for _, in := range p.run.Incidents {
+		if style := styles[in.Kind]; style != "" && p.run.Lanes[in.Lane].Mode.At(in.Step).IsZero() { // a bar names its mode
+			p.add(style, in.Lane, in.Step, in.Step, in.Tone, in.Labels...)
 		}
-		p.add(style, d.To, d.Step, d.Arrives, scene.ToneFault, d.Labels...)
 	}
 }
 
-// addTags names statements and renewals. A transaction's beginning and end rank alike, so that
+// addTags names statements. A transaction's beginning and end rank alike, so that
 // they read in their order.
 func (p planner) addTags() {
 	looks := map[scene.TagKind]struct{ style, tone string }{
 		scene.TagEnd: {"bracket", toneFar}, scene.TagBegin: {"bracket", toneFar}, scene.TagStatement: {"statement", ""},
-		scene.TagLock: {"locking", scene.ToneTruth}, scene.TagRenewal: {"renewal", scene.ToneTruth},
+		scene.TagLock: {"locking", scene.ToneTruth},
 	}
 	rank := func(t scene.Tag) int { return int(max(t.Kind, scene.TagBegin)) }
 	for i, lane := range p.run.Lanes {
 		for _, tag := range slices.SortedStableFunc(slices.Values(lane.Tags), func(a, b scene.Tag) int { return rank(a) - rank(b) }) {
-			p.add(looks[tag.Kind].style, i, tag.Step, tag.Step, looks[tag.Kind].tone, tag.Text)
+			if look, ok := looks[tag.Kind]; ok {
+				p.add(look.style, i, tag.Step, tag.Step, look.tone, tag.Text)
+			}
 		}
 	}
 }
 
-// addLockName names a run's only lock at the first spot in view.
+// addLockName names a run's only lock at its first owner, and until then right of now.
 func (p planner) addLockName() {
 	lines := p.run.Lines
 	if len(lines) == 0 || slices.ContainsFunc(lines[1:], func(l scene.Line) bool { return !l.Name.IsZero() }) {
@@ -207,9 +221,10 @@ func (p planner) addLockName() {
 			if c.Value == p.run.Home && len(lines) == 1 {
 				name = i18n.Sprintf("%s: free", "%s：空闲", name)
 			}
-			p.add("free", c.Value, 0, 1, scene.ToneTruth, name)
+			p.add("free", c.Value, 0, endOf(p, lines[0].Lane, i), scene.ToneTruth, name)
+		} else if c.Value != p.run.Home {
+			p.add("lock", c.Value, c.Step, endOf(p, lines[0].Lane, i), scene.ToneTruth, lines[0].Name)
 		}
-		p.add("lock", c.Value, max(c.Step, 1), endOf(p, lines[0].Lane, i), scene.ToneTruth, lines[0].Name)
 	}
 }
 

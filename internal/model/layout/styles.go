@@ -14,13 +14,26 @@ type Sign struct {
 	Step, End int
 	Tone      string      // a tone of the scene, or "far-side"; empty for plain
 	Forms     []i18n.Text // of its label; the first that finds a spot is shown
+	Points    []Point     // of its style's [Line]
+}
+
+// Point is a corner of a sign's line.
+type Point struct {
+	Row
+	At   float64 `json:"at"` // in ms
+	Lane int     `json:"lane"`
+	DX   float64 `json:"dx,omitempty"` // further right
 }
 
 const toneFar = "far-side" // of transactions, and of the second side of a split network
 
 // MarshalJSON writes the fields as an array.
 func (s Sign) MarshalJSON() ([]byte, error) {
-	return json.Marshal([]any{s.Style, s.Lane, s.Step, s.End, s.Tone, s.Forms})
+	fields := []any{s.Style, s.Lane, s.Step, s.End, s.Tone, s.Forms}
+	if s.Points != nil {
+		fields = append(fields, s.Points)
+	}
+	return json.Marshal(fields)
 }
 
 // Style says how a kind of sign looks, and where its label may go. Lengths are multiples of the
@@ -36,6 +49,7 @@ type Style struct {
 	Spots  []Spot  `json:"spots,omitempty"`  // best first
 
 	Shapes []Shape `json:"shapes,omitempty"`
+	Line   *Line   `json:"line,omitempty"`
 	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
 	Apart  float64 `json:"apart,omitempty"`  // a sign is left out if it begins closer than this after another in its lane
 }
@@ -54,6 +68,21 @@ type Shape struct {
 	Dashes  string  `json:"dashes,omitempty"`
 }
 
+// Line joins a sign's points. One with a fill is the area down to its first point, and any other
+// begins with a dot.
+type Line struct {
+	Shape
+	Grows bool   `json:"grows,omitempty"` // it stops at the sign's end, and at now while the sign is open
+	Tip   string `json:"tip,omitempty"`
+}
+
+// The tips of lines.
+const (
+	TipArrow  = "arrow"
+	TipHollow = "hollow"
+	TipCross  = "cross"
+)
+
 // Turn says when a painter places a sign. Its label keeps clear of all that was placed before.
 type Turn string
 
@@ -65,10 +94,11 @@ const (
 	AfterCaption Turn = "afterCaption"
 )
 
-// Row is a height in relation to the middle of a lane.
+// Row is a height in relation to the line of a lane.
 type Row struct {
-	Edge float64 `json:"edge,omitempty"` // -1 is the top of the lane's bar or lines, and 1 is their bottom
-	DY   float64 `json:"dy,omitempty"`   // further down
+	Edge  float64 `json:"edge,omitempty"`  // -1 is the top of the lane's bar or lines, and 1 is their bottom
+	DY    float64 `json:"dy,omitempty"`    // further down
+	Lanes float64 `json:"lanes,omitempty"` // further down, in the unit of [Figure.Heights]
 }
 
 // Spot is a position, or a series of them, at which a label may go.
@@ -90,24 +120,21 @@ const (
 	Along   Relation = "along"  // the text begins anywhere in the stretch
 	Inside  Relation = "inside" // all of it lies in the stretch, as near to its anchor's end as possible
 	Ahead   Relation = "ahead"  // anywhere right of the stretch
+	AtTurn  Relation = "turn"   // where the last part of its line begins
+	AtNames Relation = "names"  // in the column of names, level with its point
 )
 
 var (
 	level        = Row{}
-	above        = Row{-1, -0.55}
-	below        = Row{1, 0.55}
-	transactions = Row{1, 0.45}
-	statements   = over(Row{1, 1.25}, Row{1, 2.25})
-	onHeap       = Spot{Row: Row{1, 0}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
+	above        = Row{Edge: -1, DY: -0.55}
+	below        = Row{Edge: 1, DY: 0.55}
+	transactions = Row{Edge: 1, DY: 0.45}
+	statements   = over(Row{Edge: 1, DY: 1.25}, Row{Edge: 1, DY: 2.25})
+	onHeap       = Spot{Row: Row{Edge: 1}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
+	pathRow      = Row{Edge: 1, Lanes: 0.3}
+	tokenRow     = Row{Lanes: 0.55}
+	underGauge   = Row{DY: 0.75}
 )
-
-// DelayRow returns the row of its receiver along which a delayed message runs.
-func DelayRow(down bool) Row {
-	if down {
-		return Row{-1, -1}
-	}
-	return Row{1, 1}
-}
 
 // present returns the spot right of now.
 func present(dx float64) Spot { return Spot{At: AtEnd, DX: dx, Open: true} }
@@ -129,10 +156,16 @@ func over(rows ...Row) (spots []Spot) {
 	return spots
 }
 
-func delayStyle(row Row) Style {
-	return Style{Turn: AfterLines, Size: 0.84, Bold: true, Ground: "plate", Spots: []Spot{
-		{Row: row, At: Inside, DX: 0.7}, {Row: row, At: AtEnd, DX: 1.5}, {Row: row, At: AtStart, DX: 0.3, Anchor: 1},
+// pathStyle writes the label on the path, or else beside it.
+func pathStyle(width float64, tip string) Style {
+	return Style{Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(width, tip, true), Spots: []Spot{
+		{Row: pathRow, At: Inside, DX: 0.7}, {Row: pathRow, At: Inside, DX: 0.1},
+		{Row: pathRow, At: AtEnd, DX: 0.6}, {Row: pathRow, At: AtStart, DX: -0.4, Anchor: 1},
 	}}
+}
+
+func arrow(width float64, tip string, grows bool) *Line {
+	return &Line{Shape{Stroke: "tone", Width: width}, grows, tip}
 }
 
 // heldStyle keeps a label in the client's own row, because between two rows it could belong to either.
@@ -161,17 +194,30 @@ func glyph(path string, row Row) []Shape {
 }
 
 const (
-	bolt    = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
-	dot     = "m0-5a5 5 0 1 0 .1 0z"
-	disc    = "m0-11a11 11 0 1 0 .1 0z"
-	diamond = "m0-8l7 8l-7 8l-7-8z"
-	unequal = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
+	bolt     = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
+	dot      = "m0-5a5 5 0 1 0 .1 0z"
+	disc     = "m0-11a11 11 0 1 0 .1 0z"
+	ring     = "m0-4a4 4 0 1 0 .1 0z"
+	cross    = "m-6-6l12 12m0-12l-12 12"
+	triangle = "m0-7l7 12h-14z"
+	unequal  = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
+)
+
+const (
+	gaugeOpacity = 0.3
+	ghostDashes  = "3 6"
+	ghostReach   = 2
+)
+
+var (
+	atTurn  = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
+	rowName = Style{Turn: BeforeLines, Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
 )
 
 // Styles holds the style of each kind of sign.
 var Styles = map[string]Style{
 	// Beliefs. A status and the English name of a mode are styles too.
-	"waits": {Turn: BeforeLines, Shapes: []Shape{{Stroke: "belief", Width: 3, Dashes: "1 7"}}},
+	"waits": {Turn: BeforeLines, Shapes: []Shape{{Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}}},
 	"holds": {Turn: BeforeLines, Shapes: bar("belief-tint", "belief"), Leased: true},
 	"read":  modeStyle("page"),
 	"write": modeStyle("belief"),
@@ -183,14 +229,39 @@ var Styles = map[string]Style{
 	},
 
 	// The present, right of now.
-	"plan":     {Turn: BeforeLines, Size: 1, Ground: "plate", Cut: 99, Spots: []Spot{present(1.5)}},
-	"blocked":  {Turn: BeforeLines, Size: 0.86, Bold: true, Ground: "pill", Cut: 99, Spots: []Spot{present(2)}},
-	"lease":    {Turn: BeforeLines, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
-	"alarm":    {Turn: BeforeLines, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{present(1.1)}},
+	"plan":    {Turn: BeforeLines, Size: 1, Ground: "plate", Cut: 99, Spots: []Spot{present(1.5)}},
+	"blocked": {Turn: BeforeLines, Size: 0.86, Bold: true, Ground: "pill", Cut: 99, Spots: []Spot{present(2)}},
+	"lease":   {Turn: BeforeLines, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
+	"alarm": {Turn: BeforeLines, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
+		present(1.1), present(0.4), {At: Inside, DX: 0.9, Anchor: 1, Open: true},
+	}},
 	"woken":    {Turn: BeforeLines, Size: 1.45, Bold: true, Spots: []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}}},
 	"waiting":  {Turn: BeforeLines, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
-	"underWay": {Turn: WithMessages, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{0, -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
+	"underWay": {Turn: WithMessages, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
 	"free":     {Turn: AfterCaption, Bold: true, Cut: 99, Spots: []Spot{present(1.7)}},
+
+	// Causes.
+	"gauge": {
+		Turn: AfterLines, Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
+		Line: &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true},
+	},
+	"gaugeName": rowName,
+	"path":      pathStyle(2.5, TipArrow),
+	"lost":      pathStyle(2, TipCross),
+	"ghost": {
+		Turn: AfterLines, Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
+		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
+	},
+	"watch":   {Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
+	"renewal": {Turn: AfterLines, Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	"decisive": {
+		Turn: AfterLines, Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
+		Spots: slices.Concat(beside(level)[:1], beside(above), beside(below)),
+	},
+	"rowName": rowName,
+	"topToken": {Turn: BeforeLines, Size: 0.9, Bold: true, Ground: "plate", Shapes: []Shape{{Row: tokenRow, Stroke: "quiet", Width: 1}},
+		Spots: []Spot{{Row: tokenRow, At: AtStart, Anchor: 0.5}, along(tokenRow, -0.6), {Row: tokenRow, At: AtStart, DX: 1, Anchor: 1}},
+	},
 
 	// States of a lane.
 	"crashed":     {Turn: BeforeLines, Shapes: []Shape{{Stroke: "page", Width: 3}}},
@@ -205,24 +276,31 @@ var Styles = map[string]Style{
 		Shapes: []Shape{{Height: 0.75, Fill: "truth-tint", Stroke: "truth", Width: 1.2}},
 	},
 
+	"gaugedCopy": {Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
+
 	// Single steps.
+	"promoted": incidentStyle(glyph(triangle, level), beside(level)),
+	"token":    {Turn: AfterLines, Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{At: AtStart, DX: 1.8}})},
+	"refused": {
+		Turn: AfterLines, Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
+		Shapes: []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}},
+	},
+	"crash": incidentStyle([]Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}},
+		over(Row{DY: -1.15}), beside(level), beside(below)),
 	"struck":    incidentStyle(glyph(bolt, above), beside(above), beside(below)),
 	"downtime":  incidentStyle(glyph(bolt, level), beside(level)),
 	"network":   incidentStyle(nil, beside(level)),
 	"access":    incidentStyle(glyph(dot, level), beside(level)),
-	"written":   incidentStyle(glyph(dot, level), beside(level), over(Row{0, -1.05})),
+	"written":   incidentStyle(glyph(dot, level), beside(level), over(Row{DY: -1.05})),
 	"bracket":   {Turn: AfterLines, Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
 	"statement": {Turn: AfterLines, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
-	"locking":   {Turn: AfterLines, Bold: true, Roomy: true, Spots: append(over(above), Spot{Row: above, At: AtStart, DX: 1.6})},
-	"renewal":   {Turn: AfterLines, Bold: true, Roomy: true, Shapes: glyph(diamond, level), Apart: 0.9, Spots: over(above)},
+	"locking":   {Turn: AfterLines, Bold: true, Roomy: true, Spots: over(above, Row{Edge: -1, DY: -1.55})},
 
 	// Names of lines and bars.
 	"firstHeld": heldStyle(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
 	"held":      heldStyle(),
-	"delayDown": delayStyle(DelayRow(true)),
-	"delayUp":   delayStyle(DelayRow(false)),
 	"mistake":   {Turn: AfterLines, Bold: true, Spots: []Spot{along(above, 0.7), {Row: above, At: AtEnd, Anchor: 1}}},
 	"owner":     {Turn: AfterLines, Bold: true, Spots: []Spot{{Row: below, At: AtStart, DX: 0.5}}},
-	"lock":      {Turn: AfterCaption, Bold: true, Cut: 16, Once: true, Spots: []Spot{along(below, 0.4), along(above, 0.4)}},
+	"lock":      {Turn: AfterCaption, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
 	"action":    {Turn: AfterCaption, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
 }

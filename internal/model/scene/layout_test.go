@@ -22,9 +22,9 @@ func labelsAt(f *layout.Figure, style string, step int) (labels []string) {
 
 func TestLayout_leaseLabels(t *testing.T) {
 	for ms, want := range map[float64][2][]string{
-		50:  {{"A's lease, until 300 ms"}, nil},
-		350: {{"B's lease, until 5.301 s"}, nil},
-		410: {nil, {"B still counts on it, until 5.301 s"}},
+		50:  {nil, nil}, // the gauge shows the leases
+		350: {nil, nil},
+		410: {nil, {"B still counts on it"}},
 	} {
 		r, step := at(t, "redis/02-del-mis-delete", "del", ms)
 		f := layout.Of(r)
@@ -116,5 +116,12 @@ func TestFirsts(t *testing.T) {
 	}
 	if want := []string{"lock at 1", "gauge at 1", "ghost at 2", "crash at 2", "wait at 1000", "refusal at 1002"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestLayout_leaseLabelsWithoutGauge(t *testing.T) {
+	r, step := at(t, "redis/09-failover", "async", 10)
+	if got := labelsAt(layout.Of(r), "lease", step); !slices.Equal(got, []string{"A's lease, until 30 s"}) {
+		t.Errorf("got %q", got)
 	}
 }

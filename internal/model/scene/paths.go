@@ -21,9 +21,6 @@ type Path struct {
 	Labels  []i18n.Text `json:"labels,omitempty"` // longest first; of a lane's lost messages only the first has any
 }
 
-// Delay is a [Path] that arrives.
-type Delay = Path
-
 // delayFactor is how many times longer than the fastest message a slow one takes at least.
 const delayFactor = 3
 
@@ -73,7 +70,6 @@ func (b *builder) isSlow(e, arrival *trace.Event) bool {
 }
 
 func (b *builder) addDelay(p Path) {
-	b.Delays = append(b.Delays, p)
 	if lane := &b.Lanes[p.From]; lane.Verb.At(p.Step).En == "write" { // the path shows when it wrote
 		if j := slicex.LastIndex(lane.Doing, func(c timeline.Change[i18n.Text]) bool { return c.Step <= p.Step }); j >= 0 {
 			lane.Doing[j].Value = i18n.Text{}

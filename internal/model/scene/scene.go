@@ -32,11 +32,10 @@ type Run struct {
 	Contents   Track[Stored]        `json:"contents"`
 	Crowd      *Crowd               `json:"crowd,omitempty"`
 	Incidents  []Incident           `json:"incidents"` // in the order of their steps
-	Gauges     []Gauge              `json:"gauges,omitempty"`
-	Paths      []Path               `json:"paths,omitempty"` // in the order of their steps, as are the next two
-	Ghosts     []Ghost              `json:"ghosts,omitempty"`
-	Watches    []Watch              `json:"watches,omitempty"`
-	Delays     []Delay              `json:"delays,omitempty"` // the paths that arrive
+	Gauges     []Gauge              `json:"-"`
+	Paths      []Path               `json:"-"` // in the order of their steps, as are the next two
+	Ghosts     []Ghost              `json:"-"`
+	Watches    []Watch              `json:"-"`
 	Subject    timeline.Subject     `json:"-"`
 	Requests   int                  `json:"-"` // sent to stores
 	Changed    bool                 `json:"-"` // by the reader, so its marks do not tell the whole story

@@ -39,8 +39,10 @@ func TestDelays_onlyTheNetwork(t *testing.T) {
 		{"redis/05", "watchdog", "pause A after renew.lua#1 for 1s", ""},
 	} {
 		var got string
-		for _, d := range playWith(t, c.id, c.variant, c.fault).Delays {
-			got += d.Labels[0].En
+		for _, d := range playWith(t, c.id, c.variant, c.fault).Paths {
+			if !d.Lost {
+				got += d.Labels[0].En
+			}
 		}
 		if got != c.want {
 			t.Errorf("%s %s %s: delays %q, want %q", c.id, c.variant, c.fault, got, c.want)

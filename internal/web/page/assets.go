@@ -78,10 +78,11 @@ func Bundle(files fs.FS, entry string) string {
 	return b.String()
 }
 
-// stylesScript declares the styles that js/signs.js reads. They are the same for all pages.
+// stylesScript declares the styles of the signs and their legend. They are the same for all pages.
 var stylesScript = sync.OnceValue(func() string {
 	styles, _ := json.Marshal(layout.Styles) // strings and finite numbers do not fail
-	return "const signStyles = " + string(styles) + ";\n"
+	legend, _ := json.Marshal(layout.Legend)
+	return "const signStyles = " + string(styles) + ", legendKeys = " + string(legend) + ";\n"
 })
 
 var playerStyle = sync.OnceValue(func() string {

@@ -12,6 +12,7 @@ func TestFigure_inBrowser(t *testing.T) {
 	for name, test := range map[string]func(reader){
 		"cause": showsCause, "smallWindows": fitsSmallWindows, "rows": labelsOwnRows, "crowd": countsCrowd,
 		"names": keepsNamesApart, "modes": showsModes, "sides": showsSides, "rejection": showsRejection,
+		"signs": showsSignsOnPhone, "still": holdsStill,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -42,6 +43,31 @@ func showsCause(r reader) {
 	r.lookAt("redis/13-redlock-clock-jump", "jump", "a-writes")
 	r.readsInRow("n3", "clock +20 s")
 	r.readsInRow("price", "A: 80")
+}
+
+func showsSignsOnPhone(r reader) {
+	r.Size(390, 760)
+	for _, c := range []struct{ id, variant, at, style, label string }{
+		{"redis/01-setnx-expire-crash", "setnx-expire", "45.002s", "ghost", "never sent"},
+		{"redis/05-watchdog", "watchdog", "75s", "gauge", "lease: 30 s"},
+		{herd, "herd", "3.006s", "watch", "watches H"},
+		{"fencing/01-stale-write", "late-write-fenced", "1.603s", "path", "1.2 s late"},
+		{"why/03-lock-and-transaction", "released-inside", "20ms", "transaction", "unlock"},
+	} {
+		r.lookAt(c.id, c.variant, c.at)
+		r.sees("#figures text", c.label)
+		r.finds(`!!document.querySelector("#figures path.`+c.style+`")`, true)
+	}
+}
+
+func holdsStill(r reader) {
+	const tooth = `document.querySelector("#figures path.gauge").getAttribute("d")`
+	var early string
+	r.lookAt("redis/05-watchdog", "watchdog", "21s")
+	r.Eval(tooth, &early)
+	r.lookAt("redis/05-watchdog", "watchdog", "81.018s")
+	r.finds(tooth, early)
+	r.finds(`document.querySelector("#figures .band").getBoundingClientRect().x > 0.8 * innerWidth`, true)
 }
 
 func fitsSmallWindows(r reader) {

@@ -104,7 +104,7 @@ func flip(r reader) {
 	r.Press("v")
 	r.isAt("compare-and-delete&at=403ms")
 	r.sees("#headline", "B = redis says B")
-	r.sees(".ghost", "with plain DEL")
+	r.sees(".former", "with plain DEL")
 	r.finds(band, before)
 	r.Press("mV")
 	r.sees("#narration", built[misDelete].variants[0].Questions[1].Text.En) // an open question stays open

@@ -15,7 +15,6 @@ type figure struct {
 	Lines      []scene.Line      `json:"lines"`
 	Violations []scene.Violation `json:"violations"`
 	Incidents  []scene.Incident  `json:"incidents"`
-	Delays     []scene.Delay     `json:"delays,omitempty"`
 	Crowd      *scene.Crowd      `json:"crowd,omitempty"`
 	Steps      struct {
 		At    []float64    `json:"at"`
@@ -27,7 +26,7 @@ type figure struct {
 
 // figureUpTo keeps the steps up to a time in milliseconds. It names only the commands that the layout lists.
 func figureUpTo(r *scene.Run, end float64) figure {
-	f := figure{Home: r.Home, Lines: r.Lines, Violations: r.Violations, Incidents: r.Incidents, Delays: r.Delays, Crowd: r.Crowd}
+	f := figure{Home: r.Home, Lines: r.Lines, Violations: r.Violations, Incidents: r.Incidents, Crowd: r.Crowd}
 	for _, lane := range r.Lanes {
 		lane.Plan, lane.Verb, lane.Until, lane.Woken = i18n.Text{}, nil, nil, nil
 		f.Lanes = append(f.Lanes, lane)

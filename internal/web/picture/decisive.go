@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
@@ -50,5 +51,13 @@ func (v *view) rewindToDeadlock() {
 	deadlocked := func(s scene.Step) bool { return v.Headlines[s.Headline].Sign == scene.SignDeadlock }
 	if i := slices.IndexFunc(v.Steps[:v.step], deadlocked); i >= 0 {
 		v.step, v.now = i, v.Steps[i]
+	}
+}
+
+// advanceOverRenewals moves on to the end of a story in which renewals keep all rules, because one
+// renewal does not show that.
+func (v *view) advanceOverRenewals() {
+	if end := layout.ScaleOf(v.Run).StoryEnd; len(v.Violations) == 0 && len(v.Gauges) > 0 && v.Gauges[0].Renewed && end > v.step {
+		v.step, v.now = end, v.Steps[end]
 	}
 }

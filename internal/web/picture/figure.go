@@ -10,8 +10,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// futureRoom is the least width right of now, for leases and the caption.
-const futureRoom = 270
+// captionRoom is the least width right of now for a caption, in pixels.
+const captionRoom = 230
 
 // A client's lane has the usual height in pixels, unless all lanes together would exceed mostLanes.
 const usualLane, leastLane, mostLanes = 56.0, 28.0, 350.0
@@ -25,11 +25,10 @@ type figure struct {
 	roomy             bool // labels fit between the lanes
 	left, top, bottom float64
 	nowX, barHeight   float64
-	ys, heights       []float64
+	ys, tops, heights []float64
 
 	ground, bars, messages, locks, marks layer // from back to front
 	labels                               labels
-	used                                 map[string]bool // the styles of the signs drawn
 }
 
 // frame is the room of a figure, and what it leaves out.
@@ -42,7 +41,7 @@ type frame struct {
 }
 
 func newFigure(v *view, y float64, room frame) *figure {
-	f := &figure{view: v, frame: room, top: float64(int(y)) + 36.5, left: margin + 60, used: map[string]bool{}}
+	f := &figure{view: v, frame: room, top: float64(int(y)) + 36.5, left: margin + 76}
 	f.labels.right = f.right
 	total := 0.0
 	for _, height := range v.layout.Heights {
@@ -52,7 +51,8 @@ func newFigure(v *view, y float64, room frame) *figure {
 	f.bottom, f.barHeight, f.roomy = f.top+12, min(0.55*lane, 26), lane > 3*em
 	for i, height := range v.layout.Heights {
 		height = max(height*lane, leastLane) * f.stretch
-		f.ys, f.heights = append(f.ys, f.bottom+height/2), append(f.heights, height)
+		f.ys = append(f.ys, f.bottom+height*v.layout.Middles[i]/v.layout.Heights[i])
+		f.tops, f.heights = append(f.tops, f.bottom), append(f.heights, height)
 		f.bottom += height
 		f.left = max(f.left, margin+min(bold(15, ink).width(f.rowTitle(i)), nameRoom)+20)
 	}
@@ -63,15 +63,23 @@ func newFigure(v *view, y float64, room frame) *figure {
 	return f
 }
 
+// roomAhead returns the width that the labels of the present and the caption need.
+func (v *view) roomAhead() float64 {
+	if v.now.Lane != scene.None && v.now.Peer != scene.None {
+		return max(v.layout.Ahead*em, captionRoom)
+	}
+	return v.layout.Ahead * em
+}
+
 // draw returns the y below the figure. A label keeps clear of the labels and lines before it.
 func (f *figure) draw(l *layer) float64 {
 	f.drawLanes()
 	f.drawAxis()
 	f.drawCrowd()
 	f.drawSigns(layout.BeforeLines)
+	f.avoidLines()
 	f.drawWaits()
 	f.drawLocks()
-	f.drawDelays()
 	f.drawSigns(layout.AfterLines)
 	if !f.bare {
 		f.drawMessages()
@@ -96,7 +104,7 @@ func (f *figure) rowY(lane int, row layout.Row) float64 {
 	if !f.isClient(lane) {
 		height = f.pitch() * float64(f.layout.Strands)
 	}
-	return f.ys[lane] + row.Edge*height/2 + row.DY*em
+	return f.ys[lane] + row.Edge*height/2 + row.DY*em + row.Lanes*f.heights[lane]/f.layout.Heights[lane]
 }
 
 // avoid keeps later labels out of a box.
@@ -123,7 +131,7 @@ func stretches[T any](f *figure, track scene.Track[T]) (list []stretch[T]) {
 	return list
 }
 
-// drawAxis draws times, folds, past violations and now.
+// drawAxis draws times, past violations and now.
 func (f *figure) drawAxis() {
 	f.ground.path(format("M%v %vH%v", f.left, f.top, f.right), none, stroke(rule, 1))
 	f.ground.rect(box{f.nowX - 14, f.top, f.nowX + 14, f.bottom}, ink, ` opacity=".06"`)
@@ -136,11 +144,6 @@ func (f *figure) drawAxis() {
 	for _, at := range append(named, f.times...) {
 		if at >= f.times[0] && at <= f.now.At && f.labels.put(timeText(at), plain(12, quiet), spot{f.x(at), f.top - 14, atMiddle}) {
 			ticks += format("M%v %vv-4", f.x(at), f.top)
-		}
-	}
-	for i := 1; i < len(f.times) && f.times[i] <= f.now.At; i++ {
-		if f.times[i]-f.times[i-1] >= f.layout.Leap && f.xs[i]-f.xs[i-1] > 18 {
-			ticks += format("M%v %vl3-6m2 6l3-6", (f.xs[i-1]+f.xs[i])/2-4, f.top+3)
 		}
 	}
 	f.ground.path(ticks, none, stroke(quiet, 1))

@@ -3,6 +3,7 @@ package picture
 import (
 	"encoding/xml"
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -77,6 +78,43 @@ func TestSVG_labelsLieInTheirRows(t *testing.T) {
 				contains(t, got[lane], want)
 			}
 		})
+	}
+}
+
+func TestSVG_showsCauses(t *testing.T) {
+	for _, c := range []struct {
+		id, variant string
+		want        []string
+	}{
+		{"redis/01", "setnx-expire", []string{"EXPIRE 30: never sent", "no expiry: this key never drains", "did not happen"}},
+		{"redis/02", "del", []string{"lease: 300 ms", "DEL removes B's lock"}},
+		{"redis/05", "watchdog", []string{"drains to 20 s, is refilled to 30 s"}},
+		{"redis/09", "async", []string{"copy of A's key", "never arrives"}},
+		{"zookeeper/02", "herd", []string{"watches H", "woken for nothing"}},
+		{"fencing/01", "late-write-fenced", []string{"token 33: 1.2 s late", "top token", "33 < 34"}},
+	} {
+		var got string
+		for _, text := range drawnTexts(t, written(t, SVG, lesson(t, c.id, c.variant, "", i18n.English))) {
+			got += text.Text + "|"
+		}
+		for _, want := range c.want {
+			contains(t, got, want)
+		}
+	}
+}
+
+func TestCorners_gaugeDrainsUntilNow(t *testing.T) {
+	v, err := open(ownRun(t, "param ttl=100ms\nclient A: acquire; work 1s\nfault crash A at 51ms", "51ms"), (*view).lastEvent)
+	if err != nil {
+		t.Fatal(err)
+	}
+	v.layout = layout.Of(v.Run)
+	f := newFigure(v, 0, frame{right: right, stretch: 1})
+	gauge := v.layout.Signs[slices.IndexFunc(v.layout.Signs, func(s layout.Sign) bool { return s.Style == "gauge" })]
+	corners := f.corners(gauge.Points, v.now.At)
+	floor, full, last := corners[0], corners[1], corners[len(corners)-1]
+	if level := (floor.y - last.y) / (floor.y - full.y); last.x != f.nowX || math.Abs(level-0.5) > 0.01 {
+		t.Errorf("the gauge ends at x = %v with the level %v, want %v and 0.5", last.x, level, f.nowX)
 	}
 }
 

@@ -23,7 +23,7 @@ func (f *figure) drawLanes() {
 	for i, lane := range f.Lanes {
 		y := f.ys[i]
 		if !f.isClient(i) && (i == 0 || f.isClient(i-1)) {
-			f.ground.rect(box{margin, y - f.heights[i]/2, f.right, f.bottom}, truthTint, ` rx="7" opacity=".42"`)
+			f.ground.rect(box{margin, f.tops[i], f.right, f.bottom}, truthTint, ` rx="7" opacity=".42"`)
 		}
 		f.ground.path(format("M%v %vH%v", f.left, y, f.right), none, stroke(rule, 1))
 		name, room := bold(15, ink), f.left-margin-20

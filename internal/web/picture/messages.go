@@ -7,7 +7,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // arrowHead returns the tip of an arrow that points from x1, y1 to x2, y2.
@@ -37,6 +36,7 @@ func (f *figure) drawMessages() {
 		case slices.Contains(f.layout.Current[f.step], f.step-i):
 			current.WriteString(f.arrow(i, 7))
 		case f.Steps[i].Flight == 0 || i == f.step || f.layout.Fleeting.At(i):
+		case arrival > 0 && f.stepX(arrival)-f.stepX(i) < 1: // the scale gives noise no room
 		case f.layout.Busy || arrival > 0 && f.stepX(arrival)-f.stepX(i) < 8:
 			faint.WriteString(f.arrow(i, 3))
 		default:
@@ -65,18 +65,14 @@ func (f *figure) edge(lane int) float64 {
 // could end in another row.
 const shortOf = 8
 
-// arrow returns the path of a message. It ends in a cross if lost, and in a dot while under way.
+// arrow returns the path of a message. It ends in a dot while under way.
 func (f *figure) arrow(sent int, head float64) string {
 	s, arrival := f.Steps[sent], f.arrival(sent)
 	x1, y1, x2, y2 := f.stepX(sent), f.edge(s.Lane), f.stepX(arrival), f.edge(s.Peer)
 	end := arrowHead(x1, y1, x2, y2, head)
-	switch {
-	case arrival == 0:
+	if arrival == 0 {
 		x2, y2 = f.nowX+12, y2-math.Copysign(min(math.Abs(y2-y1)/4, shortOf), y2-y1)
 		end = "m0-2a2 2 0 1 0 .1 0"
-	case f.Steps[arrival].Kind == trace.KindLost:
-		y2 = (y1 + y2) / 2
-		end = cross(x2, y2)
 	}
 	return format("M%v %vL%v %vM%[3]v %[4]v", x1, y1, x2, y2) + end
 }
@@ -94,7 +90,7 @@ func (f *figure) drawCaption() {
 		plate, replyColour = good, paper
 	}
 	room := f.right - x - 2*padding - 1
-	lines, reply := look.wrap(f.stepText(), room, 2), look.cut(f.reply(), room)
+	lines, reply := look.wrap(f.stepText(), room, 4), look.cut(f.reply(), room)
 	if len(lines) == 0 || look.width(lines[len(lines)-1]+reply) > room {
 		lines = append(lines, "")
 	}
@@ -119,27 +115,6 @@ func (f *figure) drawCaption() {
 			line += format(`<tspan fill="%s">%s</tspan>`, replyColour, escapeXML(reply))
 		}
 		f.labels.markup(line, look, spot{x + padding, at.y + (float64(i)-float64(last)/2)*row, atStart})
-	}
-}
-
-// drawDelays draws each delayed message along its receiver's row. Until it arrives, its last
-// part is dotted.
-func (f *figure) drawDelays() {
-	for _, d := range f.Delays {
-		if d.Step > f.step || d.Arrives < f.first {
-			continue
-		}
-		x1, y1 := f.stepX(d.Step), f.edge(d.From)
-		x2, y := f.stepX(min(d.Arrives, f.step)), f.rowY(d.To, layout.DelayRow(d.To > d.From))
-		turn, y2 := x2, y+math.Copysign(em-2, f.ys[d.To]-y)
-		look, rest := stroke(fault, 3), ""
-		if d.Arrives > f.step {
-			turn, rest = x2+em, dashes("3 3")
-		}
-		f.locks.path(format("M%v %vL%v %vH%v", x1, y1, min(x1+12, x2), y, x2), none, look)
-		f.locks.path(format("M%v %vH%vV%v", x2, y, turn, (y+y2)/2), none, look+rest)
-		f.locks.path(arrowHead(turn, y, turn, y2, 9), fault, stroke(fault, 2))
-		f.marks.dot(x1, y1, 4.5, fault)
 	}
 }
 

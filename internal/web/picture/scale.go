@@ -7,7 +7,7 @@ import (
 )
 
 // leastUnit and mostUnit limit the width of a layout's unit, in pixels.
-const leastUnit, mostUnit = 5.0, 200.0
+const leastUnit, mostUnit = 3.0, 200.0
 
 // scale is the layout's time scale up to now, in pixels.
 type scale struct {

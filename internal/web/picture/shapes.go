@@ -14,10 +14,14 @@ func (f *figure) drawShapes(sign layout.Sign, style layout.Style, x float64) {
 	if sign.Lane == scene.None {
 		f.bars.path(format("M%v %v", x, f.top)+strings.Repeat("l3 5l-3 5", int(f.bottom-f.top)/10), none, stroke(quiet, 1))
 	}
+	if style.Line != nil {
+		f.drawLine(sign, style.Line)
+	}
 	open := sign.End > f.step
 	for _, s := range style.Shapes {
 		y, height, end := f.rowY(sign.Lane, s.Row), s.Height*f.barHeight, f.stepX(min(sign.End, f.step))
 		if s.Band {
+			y = f.tops[sign.Lane] + f.heights[sign.Lane]/2
 			if height = f.heights[sign.Lane] - 2; open {
 				end = f.right
 			}
@@ -45,7 +49,7 @@ func (f *figure) deadlineX(lane int) float64 {
 		for _, other := range f.Lanes {
 			longest = max(longest, other.Until.At(f.step)-end)
 		}
-		x += min(f.right-x, futureRoom) * layout.Weight(until-end) / layout.Weight(longest)
+		x += (f.right - x) * layout.Weight(until-end) / layout.Weight(longest)
 	}
 	return x
 }

@@ -31,7 +31,6 @@ func (f *figure) drawSigns(turn layout.Turn) {
 		}
 		free[key] = x + style.Apart*em
 		labelled[l.Style] = len(l.Forms) > 0 && (f.roomy || !style.Roomy) && f.putLabel(l, style)
-		f.used[l.Style] = true
 		f.drawShapes(l, style, x)
 	}
 }
@@ -41,6 +40,10 @@ func (f *figure) putLabel(l layout.Sign, style layout.Style) bool {
 	look := font{size: math.Round(cmp.Or(style.Size, 0.78) * em), colour: tones[l.Tone], bold: style.Bold}
 	if style.Ground != "bare" && (style.Ground != "" || style.Spots[0].Edge == 0) {
 		look.plate = paper
+	}
+	if style.Spots[0].At == layout.AtNames {
+		f.labels.text(f.in(l.Forms[0]), look, spot{margin + 10, f.rowY(l.Lane, l.Points[0].Row), atStart})
+		return true
 	}
 	room := f.right - f.left
 	if first := style.Spots[0]; first.Open {
@@ -67,6 +70,9 @@ func (f *figure) spotsOf(l layout.Sign, s layout.Spot, width float64) (spots []s
 	x1, x2, dx := f.stepX(l.Step), f.stepX(min(l.End, f.step)), s.DX*em
 	from, to := x1+dx, x1+dx
 	switch s.At {
+	case layout.AtTurn:
+		turn := l.Points[len(l.Points)-2]
+		return []spot{{f.x(turn.At) + turn.DX*em + dx, f.rowY(turn.Lane, turn.Row) + s.DY*em, s.Anchor}}
 	case layout.AtEnd:
 		from, to = x2+dx, x2+dx
 	case layout.Along:
@@ -76,7 +82,7 @@ func (f *figure) spotsOf(l layout.Sign, s layout.Spot, width float64) (spots []s
 	case layout.Ahead:
 		from, to = x2+dx, f.right
 	}
-	for shift := 0.0; from+shift <= to; shift += 12 {
+	for shift := 0.0; from+shift <= to; shift += 6 {
 		x := from + shift
 		if s.Anchor == atEnd {
 			x = to - shift
@@ -85,8 +91,8 @@ func (f *figure) spotsOf(l layout.Sign, s layout.Spot, width float64) (spots []s
 			spots = append(spots, spot{x, f.rowY(l.Lane, s.Row), s.Anchor})
 			continue
 		}
-		for lane, y := range f.ys {
-			spots = append(spots, spot{x, y + f.heights[lane]/2, s.Anchor})
+		for lane, y := range f.tops {
+			spots = append(spots, spot{x, y + f.heights[lane], s.Anchor})
 		}
 	}
 	return spots

@@ -75,7 +75,7 @@ func (s *Stills) Figure(step int, o Options) template.HTML {
 		height += lanes * (room.stretch - 1)
 		room.right = margin + (room.right-margin)*max(height/wanted, 1)
 	}
-	room.ahead = cmp.Or(o.Ahead*(room.right-margin), min(futureRoom, (room.right-margin)*0.3))
+	room.ahead = cmp.Or(o.Ahead*(room.right-margin), min(v.roomAhead(), (room.right-margin)*0.3))
 	if o.Bare && v.layout.Tagged { // their tags need the room
 		room.ahead = 30
 	}
@@ -86,7 +86,7 @@ func (s *Stills) Figure(step int, o Options) template.HTML {
 		body.text("?", bold(26, belief), spot{f.nowX + bold(14, ink).width(timeText(v.now.At))/2 + 14, f.top - 15, atStart})
 	}
 	if o.Legend {
-		f.drawLegend(&body, f.bottom+below-10)
+		f.drawLegend(&body, f.bottom+below-10, f.right)
 	}
 	return inline(&body, box{margin, cropped, f.right, cropped + height}, pixels, timeText(v.now.At)+". "+v.headline())
 }

@@ -27,6 +27,7 @@ func SVG(w io.Writer, r Selection) error {
 	}
 	if r.At == "" {
 		v.rewindToDeadlock()
+		v.advanceOverRenewals()
 	}
 	v.layout = layout.Of(v.Run)
 	var body layer
@@ -38,10 +39,10 @@ func SVG(w io.Writer, r Selection) error {
 	for _, text := range v.brokenNow() {
 		y = drawParagraph(&body, text, bold(14, wrong), margin, y, 2)
 	}
-	f := newFigure(v, y, frame{right: right, ahead: futureRoom, stretch: 1})
+	f := newFigure(v, y, frame{right: right, ahead: v.roomAhead(), stretch: 1})
 	y = f.draw(&body)
 	body.path(format("M%v %vH%v", margin, y+0.5, right), none, stroke(rule, 1))
-	f.drawLegend(&body, y+21)
+	f.drawLegend(&body, y+21, right-50)
 	body.text("lockstep", bold(12, ink), spot{right, y + 21, atEnd})
 	height := int(y + 44)
 
@@ -97,22 +98,17 @@ func drawParagraph(l *layer, text string, f font, x, y float64, mostLines int) f
 	return y
 }
 
-// drawLegend explains the signs that the figure has used.
-func (f *figure) drawLegend(l *layer, y float64) {
-	x, small := margin, plain(12, quiet)
-	entry := func(text i18n.Text, s layout.Shape) {
-		l.shape(s, box{x, y - 6*s.Height, x + 24, y + 6*s.Height}, "")
-		l.text(f.in(text), small, spot{x + 31, y, atStart})
-		x += small.width(f.in(text)) + 48
+// drawLegend explains the signs so far, in type that fits before x = end.
+func (f *figure) drawLegend(l *layer, y, end float64) {
+	const sample, gap = 31, 17
+	keys, texts := f.layout.Keys(f.step), ""
+	for _, key := range keys {
+		texts += f.in(key.Meaning)
 	}
-	if len(f.Lines) > 0 {
-		entry(wordLock, layout.Shape{Stroke: "truth", Width: 5})
-	}
-	meanings := map[string]i18n.Text{"transaction": wordTransaction, "holds": wordHolds, "wrong": wordWrong, "waits": wordWaits}
-	f.used["holds"] = f.used["holds"] || f.used["read"] || f.used["write"]
-	for _, style := range []string{"transaction", "holds", "wrong", "waits"} {
-		if f.used[style] {
-			entry(meanings[style], layout.Styles[style].Shapes[0])
-		}
+	x, small := margin, plain(12, quiet).fit(texts, end-margin-float64(len(keys))*(sample+gap), 8)
+	for _, key := range keys {
+		l.shape(key.Sample, box{x1: x, y1: y}, "")
+		l.text(f.in(key.Meaning), small, spot{x + sample, y, atStart})
+		x += small.width(f.in(key.Meaning)) + sample + gap
 	}
 }

@@ -42,7 +42,7 @@ func (f *figure) drawCrowd() {
 	for _, s := range stretches(f, f.Crowd.Waiting) {
 		outline += format("H%vV%v", s.x1, level(s.Value))
 	}
-	f.bars.path(outline+format("H%vV%vz", b.x2, b.y2), beliefTint, stroke(belief, 1)+dashes("2 2"))
+	f.bars.path(outline+format("H%vV%vz", b.x2, b.y2), rule, stroke(quiet, 1)+dashes("2 2"))
 	for _, s := range stretches(f, f.layout.Wedges) {
 		if s.Value > 0 && (s.open || s.x2 > s.x1) {
 			f.messages.path(format("M%v %vL%v %vV%vz", s.x1-f.unit, f.ys[f.Home], s.x1, b.y2, level(s.Value)), ink, "")

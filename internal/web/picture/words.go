@@ -14,17 +14,13 @@ import (
 )
 
 var (
-	wordBroken      = i18n.New("✗ broken: %s — %s", "✗ 违反：%s — %s")
-	wordTransaction = i18n.New("an open transaction", "未结束的事务")
-	wordWoken       = i18n.New("%d woken", "%d 个被唤醒")
-	wordLock        = i18n.New("the lock, in its owner's row", "锁，画在持有者那一行")
-	wordHolds       = i18n.New("believes it has the lock", "认为自己持有锁")
-	wordWrong       = i18n.New("believes so, and is wrong", "这样认为，但错了")
-	wordWaits       = i18n.New("waits", "等待")
-	wordMistaken    = i18n.New("≠ still believes it has the lock", "≠ 仍以为自己持有锁")
-	wordLost        = i18n.New("%s (lost)", "%s（丢失）")
-	wordUnderWay    = i18n.New("%s (on its way)", "%s（在途中）")
-	wordCrowd       = i18n.New("their messages are left out", "这些客户端的消息从略")
+	wordBroken   = i18n.New("✗ broken: %s — %s", "✗ 违反：%s — %s")
+	wordWoken    = i18n.New("%d woken", "%d 个被唤醒")
+	wordHolds    = i18n.New("believes it has the lock", "认为自己持有锁")
+	wordMistaken = i18n.New("≠ still believes it has the lock", "≠ 仍以为自己持有锁")
+	wordLost     = i18n.New("%s (lost)", "%s（丢失）")
+	wordUnderWay = i18n.New("%s (on its way)", "%s（在途中）")
+	wordCrowd    = i18n.New("their messages are left out", "这些客户端的消息从略")
 )
 
 // oneLine returns text without line breaks and control characters, cut to 300 characters.

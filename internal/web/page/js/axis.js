@@ -4,19 +4,12 @@ import { stopAt } from "./runs.js";
 import { duration } from "./text.js";
 
 /**
- * Draws times, folds, stops and now. Of the future it shows only where the stops lie.
+ * Draws times, stops and now. Of the future it shows only where the stops lie.
  * @param {Frame} f
  */
 export function drawAxis(f) {
   const { top, rem, run, nowX, view } = f;
-  const { times, units } = f.fit.scale;
   shape(f.layers.ground, "path.rule", { d: `M${f.left} ${top}H${f.right}` });
-  for (let i = 1; i < times.length; i++) {
-    const x = (f.x(times[i - 1]) + f.x(times[i])) / 2;
-    const wide = (units[i] - units[i - 1]) * f.fit.unit > 1.6 * rem;
-    if (times[i] - times[i - 1] >= f.layout.leap && wide && x > 0 && x < f.right)
-      shape(f.layers.bars, "path.fold", { d: `M${x - 4} ${top + 3}l3-6m2 6l3-6` });
-  }
   if (view.difference !== undefined)
     shape(f.layers.marks, "path.difference", { d: `M${f.x(view.difference)} ${top}V${f.bottom}` });
   if (view.printed) return numberStops(f);

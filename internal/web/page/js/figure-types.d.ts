@@ -6,31 +6,39 @@ interface Lane {
 interface Run {
   layout: Layout;
   crowd?: { peak: number; waiting: Track<number> };
-  delays?: { step: number; arrives: number; from: number; to: number }[];
   incidents: { step: number; tone?: string }[];
 }
 /** Go declares it when it joins the modules. */
 declare const signStyles: Record<string, SignStyle>;
+declare const legendKeys: { styles: string[]; sample: Shape; meaning: Words }[];
 
 interface Layout {
   heights: number[];
+  middles: number[];
+  storyEnd: number;
+  ahead: number;
   busy: boolean;
   tagged: boolean;
   strands: number;
   dashed: boolean[];
   gaps: number[];
-  leap: number;
   ticks: number[];
-  cause: Track<number>;
   current: number[][];
   fleeting: Track<boolean>;
   wedges: Track<number>;
   commands: [step: number, count: number, reply: boolean][];
   signs: Sign[];
 }
-type Sign = [style: string, lane: number, step: number, end: number, tone: string, forms: Words[]];
-type Row = { edge?: number; dy?: number };
-type StyleSpot = Row & { at: "start" | "end" | "along" | "inside" | "ahead"; dx?: number; anchor?: number; open?: boolean };
+type Sign = [style: string, lane: number, step: number, end: number, tone: string, forms: Words[], points: Point[]];
+type Row = { edge?: number; dy?: number; lanes?: number };
+type Point = Row & { at: number; lane: number; dx?: number };
+type SignLine = Shape & { grows?: boolean; tip: "arrow" | "hollow" | "cross" };
+type StyleSpot = Row & {
+  at: "start" | "end" | "along" | "inside" | "ahead" | "turn" | "names";
+  dx?: number;
+  anchor?: number;
+  open?: boolean;
+};
 interface SignStyle {
   turn: "beforeLines" | "afterLines" | "withMessages" | "afterCaption";
   size?: number;
@@ -41,6 +49,7 @@ interface SignStyle {
   once?: boolean;
   spots?: StyleSpot[];
   shapes?: Shape[];
+  line?: SignLine;
   leased?: boolean;
   apart?: number;
 }

@@ -1,14 +1,15 @@
 import { drawAxis } from "./axis.js";
-import { el } from "./dom.js";
+import { el, shape } from "./dom.js";
 import { Frame } from "./frame.js";
 import { drawLanes } from "./lanes.js";
+import { avoidLines } from "./lines.js";
 import { drawLocks } from "./locks.js";
-import { drawCaption, drawCommands, drawDelays, drawMessages } from "./messages.js";
+import { drawCaption, drawCommands, drawMessages } from "./messages.js";
+import { paint } from "./shapes.js";
 import { drawSigns } from "./signs.js";
 import { drawSteadyAxis } from "./steady.js";
 import { say } from "./text.js";
 import { drawCrowd, drawWaits } from "./waiting.js";
-import { words } from "./words.js";
 
 /**
  * Appends the figure of a run. A label keeps clear of the labels and lines before it, and the
@@ -23,9 +24,9 @@ export function drawFigure(parent, view) {
   else drawAxis(f);
   drawCrowd(f);
   drawSigns(f, "beforeLines");
+  avoidLines(f);
   drawWaits(f);
   drawLocks(f);
-  drawDelays(f);
   drawSigns(f, "afterLines");
   if (!view.steady) {
     drawMessages(f);
@@ -37,13 +38,22 @@ export function drawFigure(parent, view) {
   return f;
 }
 
-export function legend() {
-  const entries = {
-    lock: words.legendLock,
-    holds: words.legendHolds,
-    wrong: words.legendWrong,
-    works: words.legendWorks,
-    waits: words.legendWaits,
-  };
-  return el("div.legend", ...Object.entries(entries).map(([look, text]) => el("span", el(`i.${look}`), say(text))));
+/**
+ * Explains the signs of some runs.
+ * @param {Run[]} shown
+ */
+export function legend(shown) {
+  const used = new Set(shown.flatMap((run) => run.layout.signs.map(([style]) => style)));
+  const entries = legendKeys
+    .filter(({ styles }) => styles.some((style) => used.has(style)))
+    .map(({ sample, meaning }) => {
+      const entry = el("span");
+      paint(
+        shape(shape(entry, "svg", { viewBox: "-1 -7 26 14", "aria-hidden": "true" }), "path", { d: `M0 0${sample.glyph}` }),
+        sample,
+      );
+      entry.append(say(meaning));
+      return entry;
+    });
+  return el("div.legend", ...entries);
 }

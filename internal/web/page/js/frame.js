@@ -59,17 +59,19 @@ function addLayers(parent, { width, height, moving }, left) {
 class Rows {
   /** @param {View} view */
   constructor({ run, height, rem }) {
-    const { heights, commands, strands } = run.layout;
+    const { heights, middles, commands, strands } = run.layout;
     this.listsCommands = commands.length > 0 && height > Math.max(heights.length * 1.5 + 4.5, 14) * rem;
     this.top = 2.1 * rem;
     this.bottom = height - (this.listsCommands ? 2.5 : 0.3) * rem;
     let y = this.top + 0.7 * rem;
     const laneHeight = (this.bottom - y) / heights.reduce((a, b) => a + b, 0);
     this.heights = heights.map((weight) => weight * laneHeight);
-    this.ys = this.heights.map((h) => {
+    this.laneHeight = laneHeight;
+    this.tops = this.heights.map((h) => {
       y += h;
-      return y - h / 2;
+      return y - h;
     });
+    this.ys = this.tops.map((top, i) => top + middles[i] * laneHeight);
     this.roomy = this.heights[0] > 1.9 * rem; // labels fit between the lanes
     this.barHeight = Math.min(laneHeight / 2, 1.9 * rem);
     const thickest = Math.min(Math.max(0.24 * this.barHeight, 3), 0.36 * rem);
@@ -94,7 +96,7 @@ export class Frame extends Rows {
     this.narrow = width < 44 * rem;
     this.left = namesWidth(view, this.narrow);
     this.right = width;
-    this.fit = fitScale(view, width - this.left, this.narrow);
+    this.fit = fitScale(view, width - this.left);
     this.nowX = this.x(view.now);
     this.layers = addLayers(parent, view, this.left);
     this.labels = new Labels(this.layers.labels, rem, this.left, width);
@@ -116,9 +118,9 @@ export class Frame extends Rows {
    * @param {number} lane
    * @param {Row} row
    */
-  rowY(lane, { edge = 0, dy = 0 }) {
+  rowY(lane, { edge = 0, dy = 0, lanes = 0 }) {
     const height = isClient(this.run.lanes[lane]) ? this.barHeight : this.pitch * this.layout.strands;
-    return this.ys[lane] + (edge * height) / 2 + dy * this.rem;
+    return this.ys[lane] + (edge * height) / 2 + dy * this.rem + lanes * this.laneHeight;
   }
 
   /**

@@ -31,7 +31,7 @@ export function prepareHandout() {
     drawFigure(box, { run, step: lastStep(run), runs: pair, now, difference, width: 700, height, rem: 12, printed: true });
     return box;
   });
-  const key = legend();
+  const key = legend(pair);
   if (difference !== undefined) key.append(el("span", `┊ ${say(words.difference, duration(difference))}`));
   const summary = markup(state.run.summary ?? data.ending.summary);
   const sheet = fill(

@@ -10,7 +10,7 @@ import { words } from "./words.js";
 export function drawLanes(f) {
   const first = f.run.lanes.findIndex((lane) => !isClient(lane));
   if (first >= 0) {
-    const y = f.ys[first] - f.heights[first] / 2;
+    const y = f.tops[first];
     shape(f.layers.ground, "rect.servers", { y, width: f.right, height: f.bottom - y, rx: 7 });
   }
   for (const [i, lane] of f.run.lanes.entries()) {
@@ -32,7 +32,7 @@ function drawName(f, lane, i) {
   const forms = [lane.name, ...(lane.short ?? [])].map((form) => say(form) + dagger);
   const name = forms.find((form) => f.names.width(form, { size: 0.76, weight: 700 }) <= room) ?? forms[forms.length - 1];
   const fitting = (room - 1) / f.names.width(name, { size: 1, weight: 700 });
-  const size = Math.min(lane.role === "client" ? 1.5 : 1, Math.max(0.76, (0.58 * f.heights[i]) / f.rem), fitting);
+  const size = Math.min(lane.role === "client" ? 1.5 : 1, Math.max(0.76, (1.16 * (f.ys[i] - f.tops[i])) / f.rem), fitting);
   const tone = { store: "truth", free: "truth", monitor: "quiet", client: "ink", crowd: "ink", resource: "ink" }[lane.role];
   const look = { size, weight: 700, tone, force: true };
   f.names.put(name, [[x, f.ys[i]]], look);

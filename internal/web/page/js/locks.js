@@ -83,7 +83,7 @@ function animateFall(path, dot, fall) {
  * @param {Cursor} ghost
  */
 function drawGhost(f, ghost) {
-  const group = shape(f.layers.lines, "g.ghost");
+  const group = shape(f.layers.lines, "g.former");
   for (const i of ghost.run.lines.keys()) {
     const levels = levelsOf(f, ghost, i);
     const { y, lane } = levels[levels.length - 1];

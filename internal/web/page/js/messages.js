@@ -25,20 +25,18 @@ export function drawMessages(f) {
     const arrival = flight > 0 && i + flight <= f.step ? steps[i + flight] : undefined;
     const x2 = arrival ? f.x(arrival.at) : f.nowX + Math.min(f.fit.unit * 0.75, 2 * f.rem);
     if (!flight || x2 < f.left) continue;
-    const lost = arrival?.kind === "lost";
     const active = current.includes(f.step - i);
-    if (!active && (i === f.step || valueAt(f.layout.fleeting, i))) continue;
+    if (!active && (i === f.step || x2 - f.x(at) < 1 || valueAt(f.layout.fleeting, i))) continue;
     const [x1, y1] = [f.x(at), f.edge(lane)];
-    const y2 = y1 + (f.edge(peer) - y1) * (lost ? 0.55 : arrival ? 1 : 0.75);
+    const y2 = y1 + (f.edge(peer) - y1) * (arrival ? 1 : 0.75);
     let end = arrowHead(x2, y2, Math.atan2(y2 - y1, x2 - x1), active ? 7 : 4.5);
-    if (lost) end = `M${x2 - 4} ${y2 - 4}l8 8m0-8l-8 8`;
-    else if (!arrival) end = `M${x2} ${y2 - 3}a3 3 0 1 0 .1 0`;
+    if (!arrival) end = `M${x2} ${y2 - 3}a3 3 0 1 0 .1 0`;
     const d = `M${x1} ${y1}L${x2} ${y2}`;
     if (active) {
       const look = `path.message.active.${f.succeeds(f.step) ? "good" : "ink"}`;
       shape(f.layers.messages, look, { d, pathLength: 1 });
       shape(f.layers.messages, `${look}.tip`, { d: end });
-    } else if (x2 - x1 < 6 && !lost) past.faint += d;
+    } else if (x2 - x1 < 6) past.faint += d;
     else past[f.layout.busy ? "faint" : "clear"] += d + end;
   }
   for (const [strength, d] of Object.entries(past)) shape(f.layers.messages, `path.message.${strength}`, { d });
@@ -49,42 +47,24 @@ export function drawCaption(f) {
   const step = f.run.steps[f.step];
   if (step.lane < 0 || f.ended || step.at !== f.view.now || f.view.runs.length > 1) return;
   const tone = f.succeeds(f.step) ? "inverse.safe" : "inverse";
-  const look = { size: f.narrow ? 0.78 : 0.86, weight: 600, mono: true, plate: "caption", tone, force: true };
+  const look = { size: f.narrow ? 0.78 : 0.86, weight: 600, mono: true, plate: "caption", tone };
   const gap = Math.min(f.fit.unit * 0.75, 2 * f.rem) + 0.5 * f.rem;
   const ahead = f.right - f.nowX - gap - 1.2 * f.rem;
-  const room = Math.min(ahead > (step.gist ? 20 : 11) * f.rem || f.narrow ? ahead : Infinity, 32 * f.rem);
+  const room = Math.min(ahead, 32 * f.rem);
   const reply = step.gist ? "" : step.reply && f.labels.cut(` → ${say(step.reply)}`, room * 0.45, look);
   const actor = actorOf(f.run, step, step.kind === "exec" && step.peer >= 0 ? step.peer : step.lane);
   const fitting = f.labels.cut(`${actor}  ${say(step.gist || step.text)}`, room - f.labels.width(reply, look), look);
   const text = fitting.replace(/[，（][^，（]*…$/, ""); // half a Chinese clause says nothing
-  if (f.narrow && (text.endsWith("…") || reply.endsWith("…"))) return; // a stub would only repeat the text above the figure
+  if (room < 16 * f.rem && (text.endsWith("…") || reply.endsWith("…"))) return; // a stub would only repeat the text above the figure
   const y = (f.ys[step.lane] + f.ys[step.peer < 0 ? step.lane : step.peer]) / 2;
-  const rows = [0, 1, -1, 2, -2, 3, -3, 4, 6].map((n) => y + n * f.rem).filter((row) => row > f.top + f.rem && row < f.bottom);
-  const spots = [0, 1].flatMap((side) =>
-    [...rows, y].map((row) => /** @type {Spot} */ ([f.nowX + (side ? -gap : gap), row, side])),
-  );
+  const rows = [0, 1, -1, 2, -2, 3, -3, 4, 6]
+    .map((n) => y + n * f.rem)
+    .filter((row) => row > f.top + f.rem && row < f.bottom - 0.6 * f.rem);
+  const spots = rows.map((row) => /** @type {Spot} */ ([f.nowX + gap, row]));
   const node = f.labels.put(text + reply, spots, look);
   if (!node) return;
   node.textContent = text;
   shape(node, "tspan").textContent = reply;
-}
-
-/**
- * Draws each delayed message along its receiver's row. Until it arrives, its last part is dotted.
- * @param {Frame} f
- */
-export function drawDelays(f) {
-  for (const { step, arrives, from, to } of f.run.delays ?? []) {
-    if (step > f.step) continue;
-    const down = Math.sign(to - from);
-    const arrived = arrives <= f.step;
-    const [x1, x2] = [f.stepX(step), arrived ? f.stepX(arrives) : f.nowX];
-    const y = f.rowY(to, { edge: -down, dy: -down }); // see layout.DelayRow
-    const [turn, y2] = [arrived ? x2 : x2 + f.rem, y + f.rem * down];
-    shape(f.layers.lines, "path.delay.fault", { d: `M${x1} ${f.edge(from)}L${Math.min(x1 + 12, x2)} ${y}H${x2}` });
-    shape(f.layers.lines, `path.delay.fault${arrived ? "" : ".pending"}`, { d: `M${x2} ${y}H${turn}V${y2 - 6 * down}` });
-    shape(f.layers.lines, "path.solid.fault", { d: arrowHead(turn, y2, (down * Math.PI) / 2, 12) });
-  }
 }
 
 /**

@@ -36,7 +36,7 @@ function renderTexts() {
   fill(byId("chapter"), say(data.chapter));
   fill(byId("links"), ...(data.links ?? []).map(({ text, href }) => set(el("a", say(text)), { href: inLanguage(href) })));
   fill(byId("lesson"), markup(state.run.lesson ?? runs[0].lesson));
-  fill(byId("legend"), legend());
+  fill(byId("legend"), legend(runs.filter((run) => run === state.run || run === state.compared)));
   listSteps(state.run);
 }
 

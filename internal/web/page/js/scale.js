@@ -1,5 +1,5 @@
 // Fits the elastic time of Go's package layout to a figure's width.
-import { laneNames, lastStep, runs, stepAt, valueAt } from "./runs.js";
+import { laneNames, runs } from "./runs.js";
 
 /**
  * @param {Run} run
@@ -44,70 +44,44 @@ export function unitsAt({ times, units }, time) {
   return units[low] + ((units[low + 1] - units[low]) * (time - times[low])) / (times[low + 1] - times[low]);
 }
 
-/**
- * Returns a scale on which the stretch between two times takes at most so many units. Its last
- * two gaps keep their width if they can: they hold the messages that lead to the present.
- * @param {Scale} scale
- * @param {number} from
- * @param {number} to
- * @param {number} most
- * @returns {Scale}
- */
-function squeezed(scale, from, to, most) {
-  const [start, end] = [unitsAt(scale, from), unitsAt(scale, to)];
-  const excess = end - start - most;
-  if (excess <= 0) return scale;
-  const stretch = end - start - Math.min(2, most / 3);
-  return { ...scale, units: scale.units.map((u) => u - excess * Math.min(Math.max((u - start) / stretch, 0), 1)) };
-}
+/** @param {Run} run */
+const storyEndOf = ({ steps, layout }) => steps[layout.storyEnd].at;
 
 /**
- * Chooses a figure's scale. All variants with the same lanes share one, so that switching between
- * them moves nothing. A run that needs a window is shown whole at its end, and when it is bare.
+ * Returns the runs that share the scale of those shown, so that switching between them moves nothing.
+ * @param {Run[]} shown
+ */
+const alike = (shown) => [
+  ...shown,
+  ...runs.filter((run) => shown.some((other) => laneNames(run) === laneNames(other) && storyEndOf(run) === storyEndOf(other))),
+];
+
+/** The least pixels of a unit. A run that needs more room is shown in pages. */
+const leastUnit = 2.5;
+
+/**
+ * Chooses a figure's scale, which does not depend on the step. The story fills the width, and what
+ * follows it shares the room of the present's labels.
  * @param {View} view
  * @param {number} width right of the names
- * @param {boolean} narrow
  * @returns {Fit}
  */
-export function fitScale(view, width, narrow) {
-  const { run, rem, now } = view;
+export function fitScale(view, width) {
+  const { runs: shown, rem, now } = view;
   if (view.steady) return { scale: { times: [0, now], units: [0, width / rem - 1.5] }, unit: rem, offset: 0 };
-  if (view.bare) return fitWhole(sharedScale(view.runs, now), width - Math.min(11 * rem, view.width / 4), rem);
-  const { tagged } = run.layout;
-  const room = width - 3.4 * rem;
-  const [onPhone, elsewhere] = tagged ? [16, 5] : [40, 23]; // the least pixels of a unit; a statement takes several
-  const least = narrow ? onPhone : elsewhere;
-  const alike = runs.filter((r) => view.runs.some((shown) => laneNames(shown) === laneNames(r)));
-  const shared = sharedScale(tagged ? view.runs : alike);
-  if (lengthOf(shared) * least <= room) return fitWhole(shared, room, rem);
-  const ended = view.step === lastStep(run) && view.runs.every((r) => r.steps[lastStep(r)].at <= now);
-  return ended ? fitWhole(sharedScale(view.runs), room, rem) : fitWindow(view, shared, least, room, narrow);
-}
-
-/** @param {Scale} scale */
-const lengthOf = ({ units }) => units[units.length - 1];
-
-/**
- * @param {Scale} scale
- * @param {number} room
- * @param {number} rem
- */
-const fitWhole = (scale, room, rem) => ({ scale, unit: Math.min(room / (lengthOf(scale) || 1), 7 * rem), offset: 0 });
-
-/**
- * Scrolls to now, and squeezes the time since the latest cause until that is in view too.
- * @param {View} view
- * @param {Scale} whole
- * @param {number} unit
- * @param {number} room the window's width
- * @param {boolean} narrow
- */
-function fitWindow({ runs: shown, now, rem }, whole, unit, room, narrow) {
-  const cause = Math.min(...shown.map((run) => valueAt(run.layout.cause, stepAt(run, now)) ?? now));
-  const lead = (narrow ? 0.6 : 3) * rem; // shows what the fault interrupted
-  const needed = (unitsAt(whole, now) - unitsAt(whole, cause)) * unit + lead;
-  const behind = narrow ? Math.min(Math.max(needed, 0.3 * room), 0.55 * room) : 0.6 * room;
-  const scale = squeezed(whole, cause, now, (behind - lead) / unit);
-  const furthest = lengthOf(scale) * unit - room + 12 * rem; // leaves room for the last caption
-  return { scale, unit, offset: Math.max(0, Math.min(unitsAt(scale, now) * unit - behind, furthest)), windowed: true };
+  const group = view.bare ? shown : alike(shown);
+  const wanted = Math.max(...group.map(({ layout }) => layout.ahead));
+  const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.23));
+  const room = width - ahead - 0.8 * rem;
+  const { times, units } = sharedScale(group, view.bare ? now : Infinity);
+  const storyEnd = Math.max(...shown.map(storyEndOf));
+  const all = units[units.length - 1];
+  const story = view.bare ? all : unitsAt({ times, units }, storyEnd);
+  const unit = room / (story || 1);
+  if (unit < leastUnit && !view.bare && !view.printed) {
+    const offset = Math.max(Math.ceil((unitsAt({ times, units }, now) * leastUnit - room) / (0.75 * room)), 0) * 0.75 * room;
+    return { scale: { times, units }, unit: leastUnit, offset, windowed: true };
+  }
+  const rest = Math.min((ahead - rem) / unit / (all - story), 1);
+  return { scale: { times, units: units.map((u) => (u > story ? story + (u - story) * rest : u)) }, unit, offset: 0 };
 }

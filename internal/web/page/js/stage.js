@@ -84,11 +84,7 @@ export function drawStage(cursors) {
     const before = shownFrames[i];
     const moving = before?.run === run && before.step < step && !reducedMotion.matches;
     const size = sizeOf(boxes[i]);
-    const frame = drawFigure(boxes[i], { run, step, runs: shown, now, difference, moving, ghost: state.ghost, ...size });
-    const slide = moving ? frame.fit.offset - before.fit.offset : 0;
-    if (slide > 0 && slide < size.width / 4)
-      frame.layers.plot.animate({ translate: [`${slide}px`, "0px"] }, { duration: 180, easing: "ease-out" });
-    return frame;
+    return drawFigure(boxes[i], { run, step, runs: shown, now, difference, moving, ghost: state.ghost, ...size });
   });
   explainSign(boxes[0], shownFrames[0], zoomOfLines());
   if (difference === undefined) return;

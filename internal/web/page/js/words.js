@@ -67,11 +67,6 @@ export const words = {
   down: ["the server is down", "服务器已宕机"],
   more: [" · {0} more not shown", " · 另有 {0} 项未显示"],
   left: ["{0} of {1} left", "剩余 {0}，共 {1}"],
-  legendLock: ["the lock, in its owner's row", "锁，画在持有者那一行"],
-  legendHolds: ["believes it has the lock", "认为自己持有锁"],
-  legendWrong: ["believes so, and is wrong", "这样认为，但错了"],
-  legendWorks: ["works without a lease", "无租约仍在工作"],
-  legendWaits: ["waits", "等待"],
 };
 
 /** @type {Record<string, Words>} what a screen reader says for a headline's sign */
