@@ -28,6 +28,11 @@ func buildReleased(t *testing.T, commit string) string {
 		must(t, err)
 		replace[filepath.Join(source, "internal/dev/compat/mixed", file)] = path
 	}
+	if _, err := os.Stat(filepath.Join(source, "impl/caslock")); err == nil {
+		path, err := filepath.Abs("caslock_test.go")
+		must(t, err)
+		replace[filepath.Join(source, "internal/dev/compat/mixed/caslock.go")] = path
+	}
 	text, err := json.Marshal(map[string]any{"Replace": replace})
 	must(t, err)
 	overlay, binary := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "worker.exe")

@@ -61,7 +61,9 @@ var stores = map[string]func(*testing.T) []subject{
 		server, err := etcd.Start(t.Context())
 		must(t, err)
 		t.Cleanup(func() { must(t, server.Close()) })
-		return byURL("mutex", "etcd://"+strings.TrimPrefix(server.Endpoint(), "http://")+settings)
+		addr := strings.TrimPrefix(server.Endpoint(), "http://")
+		cas := subject{name: "caslock", kind: "url", address: "cas://" + addr, tokens: true, since: "01572ea9"}
+		return append(byURL("mutex", "etcd://"+addr+settings), cas)
 	},
 	"consul": func(t *testing.T) []subject {
 		return byURL("mutex", "consul://"+realserver.Consul(t).Addr()+settings)
