@@ -93,11 +93,12 @@ func gameOf(played *catalog.Game) (g *game, err error) {
 	for i, o := range played.Options {
 		variant := o.Baseline.Trace.Header().Variant
 		if g.Baselines[variant] == nil {
-			if g.Baselines[variant], err = boardOf(o.Baseline, played.HideCauses); err != nil {
+			if g.Baselines[variant], err = boardOf(o.Baseline, timeline.New(o.Baseline.Trace), played.HideCauses); err != nil {
 				return nil, err
 			}
+			g.Baselines[variant].spread(played.Options)
 		}
-		run, err := boardOf(o.Recording, false)
+		run, err := boardOf(o.Recording, timeline.New(o.Recording.Trace).AsChanged(), false)
 		if err != nil {
 			return nil, err
 		}
@@ -109,8 +110,8 @@ func gameOf(played *catalog.Game) (g *game, err error) {
 	return g, nil
 }
 
-func boardOf(rec *catalog.Recording, hideCauses bool) (*board, error) {
-	run, err := scene.OfRecording(rec, timeline.New(rec.Trace))
+func boardOf(rec *catalog.Recording, tl *timeline.Timeline, hideCauses bool) (*board, error) {
+	run, err := scene.OfRecording(rec, tl)
 	if err != nil {
 		return nil, err
 	}
@@ -124,6 +125,33 @@ func boardOf(rec *catalog.Recording, hideCauses bool) (*board, error) {
 		s.ID, s.Text, s.Gist, s.Sentence = "", i18n.Text{}, i18n.Text{}, i18n.Text{}
 	}
 	return b, nil
+}
+
+// spread widens the time between neighbouring places, so that a finger can tell them apart.
+func (b *board) spread(options []catalog.Outcome) {
+	const leastShare = 0.25 // of the figure's width before the widening
+	times, gaps := layout.ScaleOf(b.Run).Times(), b.Layout.Gaps
+	var instants []int // indexes into times
+	for _, o := range options {
+		i, _ := slices.BinarySearch(times, b.place(o.Place).To)
+		instants = append(instants, min(i, len(gaps)))
+	}
+	instants = slices.Compact(slices.Sorted(slices.Values(instants)))
+	least := leastShare * sum(gaps)
+	for i, end := range instants[1:] {
+		between := gaps[instants[i]:end]
+		lacking := max(least-sum(between), 0)
+		for j := range between {
+			between[j] += lacking / float64(len(between))
+		}
+	}
+}
+
+func sum(widths []float64) (total float64) {
+	for _, w := range widths {
+		total += w
+	}
+	return total
 }
 
 // place puts an actor without a lane of its own into the crowd's.

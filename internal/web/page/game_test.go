@@ -23,6 +23,8 @@ func move(r reader) {
 	r.sees("#headline", "Your move Crash A once")
 	r.finds(`document.querySelectorAll(".place circle").length`, 4)
 	r.finds(`[...document.querySelectorAll("#options button")].every(e => e.offsetHeight >= 44 && e.offsetWidth >= 44)`, true)
+	r.finds(`[...document.querySelectorAll(".place circle")].map(c => c.cx.baseVal.value).sort((a, b) => a - b)
+		.every((x, i, all) => !i || x - all[i - 1] > 24)`, true)
 	r.Axe()
 
 	r.Press(browsertest.Left, browsertest.Left)
