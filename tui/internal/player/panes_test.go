@@ -41,7 +41,7 @@ func TestPanes_scrollLimits(t *testing.T) {
 
 func TestMessages_toggle(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
-		s.press("1 2 l", "┊", "d messages")
+		s.press("1 2 l", "lease: 300 ms", "d messages")
 		s.press("d", "▸  300 ms", "d picture", "The lease runs out")
 		if signs, _ := playerOf(s.App).Legend(); signs[0].Sign != s.Theme.Sign.Holds {
 			s.t.Errorf("the legend of the messages begins with %q", signs[0].Sign)
