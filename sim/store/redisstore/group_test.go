@@ -2,6 +2,7 @@ package redisstore
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -124,6 +125,15 @@ func TestWhatWasNotCopiedDiesWithThePrimary(t *testing.T) {
 	c.look(c.nodes[0], 60*ms, "")
 	c.look(c.nodes[1], sec/2, "")
 	c.run(sec)
+	var missed []string
+	for tr, step := c.rec.Finish(true), 1; step <= tr.Len(); step++ {
+		for _, m := range tr.Event(step).Missed {
+			missed = append(missed, tr.Event(step).Sent().Name+" "+time.Duration(m.Due).String())
+		}
+	}
+	if want := slices.Repeat([]string{"SET 101ms"}, len(c.nodes)-1); !slices.Equal(missed, want) {
+		t.Errorf("the record misses the copies %q, want %q", missed, want)
+	}
 }
 
 func TestAReplicaThatMissedSomethingCopiesEverything(t *testing.T) {

@@ -33,13 +33,21 @@ func (p *placer) visibleIncidents() (visible []scene.Incident) {
 		in.Lane = p.laneAt(in.Lane, in.Step)
 		next[key], visible = x+max(apart[in.Kind], 1), append(visible, in)
 	}
-	slices.SortStableFunc(visible, func(a, b scene.Incident) int { return int(a.Kind) - int(b.Kind) })
+	slices.SortStableFunc(visible, func(a, b scene.Incident) int { return rank(a) - rank(b) })
 	return slicex.Filter(visible, func(in scene.Incident) bool {
 		hides := func(o scene.Incident) bool { // a read just before a write
 			return o.Kind == scene.IncidentWrite && o.Lane == in.Lane && o.Step > in.Step && p.x(o.Step) <= p.x(in.Step)+1
 		}
 		return in.Kind != scene.IncidentRequest || !slices.ContainsFunc(visible, hides)
 	})
+}
+
+// rank orders incidents by their kinds, and puts those that show something wrong first.
+func rank(in scene.Incident) int {
+	if in.Tone == scene.ToneWrong {
+		return 2 * int(in.Kind)
+	}
+	return 2*int(in.Kind) + 1
 }
 
 // apart holds the least distances between two signs of a kind, in columns.

@@ -162,7 +162,9 @@ func (p *placer) labelIncident(in scene.Incident) {
 	case scene.IncidentWake:
 		n.spots = []spot{beside(x, y)}
 		if p.since = in.Step; p.use(x+2, y) == bar {
-			p.putOnBar(stretch{in.Lane, x, p.now}, slicex.Map(in.Labels, p.text), n.look, true)
+			if p.putOnBar(stretch{in.Lane, x, p.now}, slicex.Map(in.Labels, p.text), n.look, true) {
+				p.marks[len(p.marks)-1].trails = false // it shows together with those of the other waiters
+			}
 			return
 		}
 	case scene.IncidentExpiry: // right of it, the label would seem to be about the next owner

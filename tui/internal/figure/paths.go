@@ -122,7 +122,7 @@ func (p *placer) placeGhosts() (notes []note) {
 		}
 		p.since = g.Step
 		x, y := p.x(g.Step), p.rows.y[g.From]
-		var spots []spot
+		spots := p.spotsAround(g.From, x)
 		if p.run.RoleOf(g.From) == trace.RoleStore {
 			var back int
 			y, back = p.pathRow(scene.Path{From: g.From, To: g.To[0]})
@@ -143,14 +143,14 @@ func (p *placer) placeGhosts() (notes []note) {
 			}
 			if i == 0 {
 				p.placeShaft(x, y, head, p.signs.ghostShaft, looks.Yours)
-				spots = append(spots, p.spotsAlong(x, y, head)...)
+				spots = append(p.spotsAlong(x, y, head), spots...)
 			}
 			if head == y { // it takes the place of the corner
 				p.mark(x, y, text, looks.Yours, sign)
 			}
 			p.placeBehind(x, head, text, looks.Yours)
 		}
-		notes = append(notes, note{g.Step, g.Labels, looks.Yours, append(spots, p.spotsAround(g.From, x)...)})
+		notes = append(notes, note{g.Step, g.Labels, looks.Yours, spots})
 	}
 	return notes
 }

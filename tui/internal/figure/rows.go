@@ -162,7 +162,7 @@ func (r *rows) wishes(run *scene.Run, gauges []scene.Gauge) (needs, wishes []fun
 	if len(gauges) == 1 && gauges[0].Renewed {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
 	}
-	if wishes = append(wishes, gap(2, clients, servers), gap(2, first), gap(2, resources)); !r.thick {
+	if wishes = append(wishes, gap(2, first), gap(2, clients, servers), gap(2, resources)); !r.thick {
 		wishes = append(wishes, gap(3, clients, servers))
 	}
 	return needs, wishes
