@@ -15,6 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/tui"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -234,4 +235,24 @@ func TestEnding_searchesTheFixThatItShows(t *testing.T) {
 	a.Update(screentest.KeyMsg("b"))
 	screentest.WantSeen(t, a, "What breaks this run?")
 	wantLeg(t, a, fix)
+}
+
+func TestMessages_beliefKeepsItsColour(t *testing.T) {
+	a := atMove(t, crashLesson)
+	screentest.Press(a, "n", "v", "G")
+	for _, view := range []string{"picture", "messages"} {
+		area, bars := a.Theme.Canvas(a.Width, a.Height).Area(), 0
+		a.Top().Draw(area)
+		for cell := range a.Width * a.Height {
+			if text, look := area.At(cell%a.Width, cell/a.Width); text == "█" {
+				if bars++; look.Role() == looks.Good {
+					t.Fatalf("a belief is green in the %s:\n%s", view, screentest.Seen(a))
+				}
+			}
+		}
+		if bars == 0 {
+			t.Errorf("no belief in the %s:\n%s", view, screentest.Seen(a))
+		}
+		screentest.Press(a, "d")
+	}
 }

@@ -65,11 +65,13 @@ func TestScore_releasedProgress(t *testing.T) {
 	}
 	for _, id := range lessons.Path() {
 		a.OpenLesson(id)
-		screentest.Finish(a, a.Init())
+		if screentest.Finish(a, a.Init()); !a.Progress.Lesson(id).Done {
+			t.Errorf("%s is no longer done", id)
+		}
 		takeLesson(t, a, func(string) {})
 		a.PopAll()
 	}
-	if got, want := a.Progress.Score(lessons.Path()...), (progress.Score{Right: 10, Answered: 30}); got != want {
+	if got, want := a.Progress.Score(lessons.Path()...), (progress.Score{Right: 10, Answered: 30, Broke: 10}); got != want {
 		t.Errorf("after a second time without mistakes, the score is %+v, want %+v", got, want)
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -98,10 +97,20 @@ func checkPlace(t *testing.T, o catalog.Outcome) {
 			t.Errorf("%s: the baseline has no marked step at %s", o.Label.En, trace.Instant(at))
 		}
 	}
-	_, step, differ := timeline.FirstDifference(timeline.New(base), timeline.New(run))
-	if at := run.Event(step).At; !differ || at < int64(o.Place.From) || o.Place.From == o.Place.To && at > int64(o.Place.To) {
-		t.Errorf("%s: the run departs from the baseline at %s, but its place is %v", o.Label.En, trace.Instant(at), o.Place)
+	struck := false
+	for step := 1; step <= run.Len(); step++ {
+		e := run.Event(step)
+		struck = struck || e.At == int64(o.Place.From) && strikes(e, o.Place)
 	}
+	if !struck {
+		t.Errorf("%s: nothing strikes at %v", o.Label.En, o.Place)
+	}
+}
+
+// strikes reports whether an event is a fault, or the step or request that a length belongs to.
+func strikes(e *trace.Event, p catalog.Place) bool {
+	lengthens := p.To > p.From && (e.Kind == trace.KindCall || e.Kind == trace.KindSend)
+	return e.Kind == trace.KindExpire || e.Actor == p.Actor && (e.Kind == trace.KindFault || lengthens)
 }
 
 var unfilled = regexp.MustCompile(`[{}]|\bnone\b|\bgone\b[^,]| [,.]|  |^$`)

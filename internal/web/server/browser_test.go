@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/scenarios"
 )
 
@@ -41,6 +42,7 @@ func TestLab_inBrowser(t *testing.T) {
 	b := browsertest.Start(t)
 	for name, test := range map[string]func(reader){
 		"whatIf": whatIf, "address": address, "breakIt": breakIt, "stopSearch": stopSearch, "mistakes": mistakes, "otherPages": otherPages, "move": move,
+		"fixOfEnding": fixOfEnding,
 	} {
 		t.Run(name, func(t *testing.T) { test(reader{b.For(t), t}) })
 	}
@@ -106,6 +108,17 @@ func breakIt(r reader) {
 	r.WaitText("#variants [aria-pressed=true]", "✗")
 	r.Press(browsertest.Right)
 	r.WaitText("#narration", "Your change")
+}
+
+// The route of redis/04 goes on after the fix that its ending shows.
+func fixOfEnding(r reader) {
+	const id = "redis/04-ttl-dilemma"
+	r.Open(must(start(r.t, Config{}).URLOf(r.t.Context(), catalog.Setup{Lesson: id}, "")))
+	r.Eval(`location.hash = "ending=1"`, nil)
+	r.WaitText("#player", "Remember")
+	r.Press("w")
+	r.Wait(fmt.Sprintf("lockstep.now().variant == %q", lessons.RouteOf(id).Pair[1]))
+	r.panel("crashes")
 }
 
 func stopSearch(r reader) {

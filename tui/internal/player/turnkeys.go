@@ -17,6 +17,7 @@ var keptInMove = []string{"enter", "pgdown", "pgup", "t", "J", "e", "p", "q"}
 func (p *Player) turnKeys() []screen.Key {
 	t := p.turn
 	keys := answerKeys(len(t.Options), i18n.New("strike", "出招"), p.strike)
+	keys[0].First = i18n.New("strike with that option", "用这个选项出招")
 	show := action(i18n.New("show me", "看答案"), p.showMe, "tab")
 	show.Hints[0].When = func() bool { return !t.Tried[t.Shown] }
 	show.First = show.Help

@@ -4,7 +4,7 @@ import { showVariants } from "./controls.js";
 import { button, byId, el, fill, set } from "./dom.js";
 import { bindings } from "./keys.js";
 import { go } from "./moves.js";
-import { decode, runNamed, runs, sameInstant, stepOfEvent } from "./runs.js";
+import { data, decode, runNamed, runs, sameInstant, stepOfEvent } from "./runs.js";
 import { state, update } from "./state.js";
 import { actorOf, duration, say, titleOf } from "./text.js";
 
@@ -51,12 +51,14 @@ export const hook = {
     go(step, { run, compared: undefined });
   },
   /**
-   * Adds and returns a button with a key. Using it stops the playback.
+   * Adds and returns a button with a key. Using it stops the playback. At the ending it acts on the fix that is shown.
    * @param {{key: string, label: Words, run(): void}} command
    */
   command({ key, label, run }) {
     const use = () => {
       if (state.playing) go(state.step);
+      const fix = state.ending && data.ending.outcomes?.at(-1);
+      if (fix && fix.variant !== state.run.name) go(fix.step, { run: runNamed(fix.variant), compared: undefined });
       run();
     };
     const node = button(use);
