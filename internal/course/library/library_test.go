@@ -86,7 +86,7 @@ func TestOpenRunsALesson(t *testing.T) {
 		}
 	}
 	del := rec.Texts[i18n.English].Narration["a-releases"].Body
-	if !strings.Contains(del, "The script expects") {
+	if !strings.Contains(del, "Why a script?") {
 		t.Errorf("the narration is that of another variant: %s", del)
 	}
 }

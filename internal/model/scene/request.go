@@ -70,6 +70,9 @@ func (b *builder) noteRequest(e *trace.Event) {
 	}
 }
 
+// asSigner words the mark of a fenced-by-mark resource as the lesson does.
+var asSigner = strings.NewReplacer(" mark ", " signer ")
+
 // request returns the request of a message's step. The end of an action gets the action's
 // last request, unless that was only a renewal in the background.
 func (b *builder) request(e *trace.Event) *Request {
@@ -86,6 +89,9 @@ func (b *builder) request(e *trace.Event) *Request {
 		return r
 	}
 	r.Text = cmp.Or(b.gist(x.first), r.Text)
+	if name := x.first.Sent().Name; name == "READ" || name == "WRITE" {
+		r.Text = i18n.New(asSigner.Replace(r.Text.En), asSigner.Replace(r.Text.Zh))
+	}
 	if n := len(x.servers); n > 2 {
 		r.To = Plain(x.servers[0] + "–" + x.servers[n-1])
 	}

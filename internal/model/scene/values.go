@@ -46,7 +46,7 @@ func (b *builder) followValues() {
 // valueText words a resource's value. A grant's id, such as A#1, goes by its client.
 func (b *builder) valueText(k trace.KeyChange) i18n.Text {
 	if client, _, isID := strings.Cut(k.Value, "#"); isID && b.laneOf(client) != None {
-		return clipf("%s's mark", "%s 的标记", client)
+		return clipf("%s signs", "%s 签名", client)
 	}
 	return phrase(k.Fact, k.Value)
 }

@@ -122,7 +122,7 @@ func TestSVG_rejectedWriteIsGreen(t *testing.T) {
 	for variant, want := range map[string]paint{"fenced-resource": good, "plain-resource": wrong} {
 		var got paint
 		for _, text := range drawnTexts(t, written(t, SVG, lesson(t, "fencing/01", variant, "a-writes", i18n.English))) {
-			if text.Text == "✓ A: rejected" || text.Text == "A: 1" {
+			if text.Text == "✓ A: rejected" || text.Text == "A: 80" {
 				got = text.Fill
 			}
 		}
