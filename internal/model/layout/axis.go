@@ -31,9 +31,10 @@ const (
 
 // Shares of the width.
 const (
-	mostStretched = 0.8  // the gaps that are stretched
-	mostLate      = 0.25 // one gap after the story, or a long time after its point
-	mostShifted   = 0.08 // by which a shared beginning may differ from the run's own
+	mostStretched  = 0.8  // the gaps that are stretched
+	mostLate       = 0.25 // a long time after the story's point
+	mostAfterStory = 0.1  // one gap after the story
+	mostShifted    = 0.08 // by which a shared beginning may differ from the run's own
 )
 
 // Axis returns an axis on which the story ends at a width. What follows runs over the edge, as does
@@ -88,7 +89,7 @@ func (s Scale) fit(knots []knot, beats []beat, width float64) []knot {
 	for i, g := range gaps {
 		length := max(g.least+granted*(g.wish-g.least), perMs*g.ms)
 		if i >= story {
-			length = max(g.wish, min(length, mostLate*width))
+			length = max(g.wish, min(length, mostAfterStory*width))
 		}
 		if i == story {
 			length = max(length, Tail+1)

@@ -141,7 +141,7 @@ func (b *builder) addPromotion(lane int) {
 
 // addMistakes labels each wrong belief that lasts.
 func (b *builder) addMistakes() {
-	labels := []i18n.Text{i18n.New("thinks it has the lock", "以为自己持有锁"), i18n.New("thinks it has it", "以为持有"), i18n.New("is wrong", "误以为")}
+	labels := []i18n.Text{i18n.New("thinks it has the lock", "以为自己持有锁"), i18n.New("thinks it has it", "以为持有"), i18n.New("unaware", "不知情")}
 	for i, lane := range b.Lanes {
 		for j, c := range lane.Status {
 			if c.Value == StatusWrong && b.Lasts(lane.Status, j) {

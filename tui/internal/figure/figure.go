@@ -183,11 +183,11 @@ func (f *Figure) Cell(sign layout.First, now int) (x, y int) {
 }
 
 // firstColumn returns the first column of the history that is in view at a step. The view
-// jumps by half its width.
+// jumps by half its width, or to the end of the run.
 func (f *Figure) firstColumn(step int) int {
 	over := f.columns[step] - f.width + 1
 	if half := f.width / 2; over > 0 && !f.options.Bare {
-		return (over + half - 1) / half * half
+		return min((over+half-1)/half*half, f.columns[f.scale.Last]+layout.Tail+1-f.width)
 	}
 	return max(over, 0)
 }

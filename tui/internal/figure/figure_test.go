@@ -136,7 +136,7 @@ func TestDraw_showsTheCause(t *testing.T) {
 		{"redis/02", "del", "452ms", "▂▁|lease: 300 ms|expires|lease over|DEL removes B's lock|╱╱"},
 		{"redis/05", "watchdog", "81018ms", "renews|▼|▂▁▇|drains to 20 s, is refilled to 30 s|releases"},
 		{"redis/09", "async", "5002ms", "┛A──|╳ dies|└─ copy|┏██|×╌╌╌|never arrives|▽|promoted, without A's key|thinks it has"},
-		{"zookeeper/02", "herd", "3006ms", "◂╮|┤ each watches H|! woken for nothing"},
+		{"zookeeper/02", "herd", "3006ms", "◂╮|┤ each watches H|! gets the lock|! woken for nothing"},
 		{"zookeeper/02", "predecessor", "3006ms", "╯◂╮ watches W1|╯ watches W8"},
 		{"fencing/01", "late-write-fenced", "1603ms", "token 33: 1.2 s late|─┐|token 34|rejected ▼|top token|33 < 34"},
 		{"database/06", "call-order-postgres", "5ms", "waits for cup|waits for mug: deadlock"},

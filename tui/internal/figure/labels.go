@@ -161,10 +161,9 @@ func (p *placer) labelIncident(in scene.Incident) {
 		}
 	case scene.IncidentWake:
 		n.spots = []spot{beside(x, y)}
-		if p.since = in.Step; p.use(x+2, y) == bar {
-			if p.putOnBar(stretch{in.Lane, x, p.now}, slicex.Map(in.Labels, p.text), n.look, true) {
-				p.marks[len(p.marks)-1].trails = false // it shows together with those of the other waiters
-			}
+		if text := " " + p.text(in.Labels[0]) + " "; p.use(x+2, y) == bar && p.use(x+cells.Width(text)+1, y) == bar {
+			p.since = in.Step
+			p.mark(x+1, y, text, n.look, label)
 			return
 		}
 	case scene.IncidentExpiry: // right of it, the label would seem to be about the next owner
