@@ -57,7 +57,8 @@ func (b *builder) insertIncident(in Incident) {
 	}
 	if in.Kind >= IncidentRequest && len(in.Labels) > 0 {
 		key := recurring{None, in.Labels[0]}
-		if in.Kind == IncidentRefusal || b.RoleOf(in.To) == trace.RoleResource {
+		const fewLanes = 6 // among more, one label speaks for all
+		if len(b.Lanes) <= fewLanes && (in.Kind == IncidentRefusal || b.RoleOf(in.To) == trace.RoleResource) {
 			key.lane = in.Lane
 		}
 		if b.labelled[key] {
