@@ -93,9 +93,12 @@ func (p planner) addPaths() {
 			from.Row = Row{Edge: 1}
 			p.addLine("lost", lane, path.Step, path.Arrives, scene.ToneFault, path.Labels, from, leaves, turns)
 		case path.Lost:
-			to.DY = 0.5 * to.Edge
+			to.DY, to.DX = 0.5*to.Edge, aside
 			p.addLine("lost", lane, path.Step, path.Arrives, scene.ToneFault, path.Labels, from, to)
 		default:
+			if path.To < path.From {
+				leaves.DX = aside
+			}
 			p.addLine("path", lane, path.Step, path.Arrives, scene.ToneFault, path.Labels, from, leaves, turns, to)
 		}
 	}

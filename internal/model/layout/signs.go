@@ -117,9 +117,6 @@ func (p planner) addIncidents() {
 			if style == "" || (style == "written") != writes {
 				continue
 			}
-			if style == "crash" {
-				tones[i] = scene.ToneFault
-			}
 			if tones[i] == scene.ToneGood {
 				s.Short = i18n.Sprintf("✓ %s", "✓ %s", s.Short)
 			}
@@ -135,8 +132,7 @@ func (p planner) incidentStyle(step int, writes bool) string {
 	switch {
 	case fault && s.Lane == scene.None:
 		return "network"
-	case fault && role == trace.RoleClient && p.run.Lanes[s.Lane].State.At(step) == trace.StateCrashed:
-		return "crash"
+	case role == trace.RoleClient && p.run.Lanes[s.Lane].State.At(step) == trace.StateCrashed: // see addOutcomes
 	case fault && (role == trace.RoleClient || s.Lane == p.run.Home):
 		return "struck"
 	case fault:
@@ -177,13 +173,16 @@ func (p planner) addHolds() {
 	}
 }
 
-// addOutcomes marks refusals and promotions, and names the token of a grant.
+// addOutcomes marks crashes of clients, refusals and promotions, and names the token of a grant.
 func (p planner) addOutcomes() {
 	styles := map[scene.IncidentKind]string{
-		scene.IncidentRefusal: "refused", scene.IncidentPromotion: "promoted", scene.IncidentGrant: "token",
+		scene.IncidentCrash: "crash", scene.IncidentRefusal: "refused", scene.IncidentPromotion: "promoted", scene.IncidentGrant: "token",
 	}
 	for _, in := range p.run.Incidents {
-		if style := styles[in.Kind]; style != "" && p.run.Lanes[in.Lane].Mode.At(in.Step).IsZero() { // a bar names its mode
+		switch style := styles[in.Kind]; {
+		case style == "crash" && p.run.RoleOf(in.Lane) != trace.RoleClient:
+		case style == "token" && !p.run.Lanes[in.Lane].Mode.At(in.Step).IsZero(): // the bar names its mode
+		case style != "":
 			p.add(style, in.Lane, in.Step, in.Step, in.Tone, in.Labels...)
 		}
 	}

@@ -51,7 +51,7 @@ type Style struct {
 	Shapes []Shape `json:"shapes,omitempty"`
 	Line   *Line   `json:"line,omitempty"`
 	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
-	Apart  float64 `json:"apart,omitempty"`  // a sign is left out if it begins closer than this after another in its lane
+	Apart  float64 `json:"apart,omitempty"`  // without a label, a sign is left out this close to its neighbour
 }
 
 // Shape is a glyph at a sign's first step, or else a bar or a line from there to its end. Its colours
@@ -160,7 +160,8 @@ func over(rows ...Row) (spots []Spot) {
 func pathStyle(width float64, tip string) Style {
 	return Style{Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(width, tip, true), Spots: []Spot{
 		{Row: pathRow, At: Inside, DX: 0.7}, {Row: pathRow, At: Inside, DX: 0.1},
-		{Row: pathRow, At: AtEnd, DX: 0.6}, {Row: pathRow, At: AtStart, DX: -0.4, Anchor: 1},
+		{Row: pathRow, At: AtEnd, DX: 0.6},
+		{Row: pathRow, At: AtEnd, DX: 0.6 + aside}, {Row: pathRow, At: AtStart, DX: -0.4, Anchor: 1},
 	}}
 }
 
@@ -182,7 +183,7 @@ func modeStyle(fill string) Style {
 }
 
 func incidentStyle(shapes []Shape, spots ...[]Spot) Style {
-	return Style{Turn: BeforeLines, Bold: true, Cut: 22, Shapes: shapes, Spots: slices.Concat(spots...)}
+	return Style{Turn: BeforeLines, Bold: true, Cut: 22, Apart: 0.6, Shapes: shapes, Spots: slices.Concat(spots...)}
 }
 
 func bar(fill, stroke string) []Shape {
@@ -206,6 +207,7 @@ const (
 const (
 	gaugeOpacity = 0.3
 	ghostDashes  = "3 6"
+	aside        = 0.8 // keeps a path off the lock, which may change hands as it leaves
 	ghostReach   = 2
 )
 

@@ -65,7 +65,7 @@ func newFigure(v *view, y float64, room frame) *figure {
 
 // roomAhead returns the width that the labels of the present and the caption need.
 func (v *view) roomAhead() float64 {
-	if v.now.Lane != scene.None && v.now.Peer != scene.None {
+	if v.now.Peer != scene.None || len(v.layout.Current[v.step]) > 0 {
 		return max(v.layout.Ahead*em, captionRoom)
 	}
 	return v.layout.Ahead * em

@@ -86,7 +86,7 @@ func TestSVG_showsCauses(t *testing.T) {
 		id, variant string
 		want        []string
 	}{
-		{"redis/01", "setnx-expire", []string{"EXPIRE 30: never sent", "no expiry: this key never drains", "did not happen"}},
+		{"redis/01", "setnx-expire", []string{"EXPIRE 30: never sent", "this key never drains", "did not happen"}},
 		{"redis/02", "del", []string{"lease: 300 ms", "DEL removes B's lock"}},
 		{"redis/05", "watchdog", []string{"drains to 20 s, is refilled to 30 s"}},
 		{"redis/09", "async", []string{"copy of A's key", "never arrives"}},

@@ -19,18 +19,18 @@ func (f *figure) drawSigns(turn layout.Turn) {
 		style string
 		lane  int
 	}
-	labelled, free := map[string]bool{}, map[styleInLane]float64{} // free is the least x of another sign
+	labelled, previous := map[string]bool{}, map[styleInLane]float64{} // the x of the sign drawn last
 	for _, l := range f.layout.Signs {
 		style, key := layout.Styles[l.Style], styleInLane{l.Style, l.Lane}
 		if style.Turn != turn || l.Step > f.step || l.End < f.first || style.Once && labelled[l.Style] {
 			continue
 		}
 		x := f.stepX(l.Step)
-		if style.Apart > 0 && x < free[key] {
+		labelled[l.Style] = len(l.Forms) > 0 && (f.roomy || !style.Roomy) && f.putLabel(l, style)
+		if !labelled[l.Style] && math.Abs(x-previous[key]) < style.Apart*em {
 			continue
 		}
-		free[key] = x + style.Apart*em
-		labelled[l.Style] = len(l.Forms) > 0 && (f.roomy || !style.Roomy) && f.putLabel(l, style)
+		previous[key] = x
 		f.drawShapes(l, style, x)
 	}
 }

@@ -75,7 +75,7 @@ func (s *Stills) Figure(step int, o Options) template.HTML {
 		height += lanes * (room.stretch - 1)
 		room.right = margin + (room.right-margin)*max(height/wanted, 1)
 	}
-	room.ahead = cmp.Or(o.Ahead*(room.right-margin), min(v.roomAhead(), (room.right-margin)*0.3))
+	room.ahead = cmp.Or(o.Ahead*(room.right-margin), min(max(v.layout.Ahead*em, captionRoom), (room.right-margin)*0.3))
 	if o.Bare && v.layout.Tagged { // their tags need the room
 		room.ahead = 30
 	}

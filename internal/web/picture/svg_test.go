@@ -54,9 +54,9 @@ func TestSVG_moments(t *testing.T) {
 	}
 }
 
-func TestSVG_longRunLosesItsBeginning(t *testing.T) {
+func TestSVG_longRunStaysSmall(t *testing.T) {
 	svg := written(t, SVG, saved("GET", 1000))
-	contains(t, shown(t, svg), "1.999 s|… 1.")
+	contains(t, shown(t, svg), "1.999 s|0 ms|")
 	if len(svg) > 40_000 {
 		t.Errorf("%d bytes", len(svg))
 	}

@@ -56,7 +56,8 @@ export function narrationParts(flipped) {
   const told = run.stops.filter((stop) => !stop.aside);
   const index = told.findIndex((stop) => stop.step === step);
   const about = introduction();
-  const count = step === run.opening ? say(words.sameSoFar) : index >= 0 && told.length > 1 && say(words.moment, index + 1, told.length);
+  const count =
+    step === run.opening ? say(words.sameSoFar) : index >= 0 && told.length > 1 && say(words.moment, index + 1, told.length);
   const broken = brokenText(!!narrated());
   return [
     el("p.when", el("b", duration(run.steps[step].at)), " ", broken ? el("b.wrong", broken) : count && `· ${count}`),

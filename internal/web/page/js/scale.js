@@ -69,7 +69,7 @@ const leastUnit = 2.5;
 export function fitScale(view, width) {
   const { runs: shown, rem, now } = view;
   if (view.steady) return { scale: { times: [0, now], units: [0, width / rem - 1.5] }, unit: rem, offset: 0 };
-  const group = view.bare ? shown : alike(shown);
+  const group = view.bare || view.run.layout.tagged ? shown : alike(shown);
   const wanted = Math.max(...group.map(({ layout }) => layout.ahead));
   const ahead = Math.min(wanted * rem, width * (wanted > 10 ? 0.45 : 0.23));
   const room = width - ahead - 0.8 * rem;

@@ -11,16 +11,16 @@ import { say } from "./text.js";
  */
 export function drawSigns(f, turn) {
   const labelled = new Set();
-  const free = new Map(); // by style and lane: the least x of another sign
+  const previous = new Map(); // by style and lane: the x of the sign drawn last
   for (const sign of f.layout.signs) {
     const [name, lane, step, end] = sign;
     const style = signStyles[name];
     if (style.turn !== turn || step > f.step || (style.once && labelled.has(name))) continue;
-    if (f.view.noGauge && /^gauge(Name)?$/.test(name)) continue;
     const x = f.stepX(step);
-    if ((end <= f.step && f.stepX(end) < f.left) || (style.apart && x < free.get(name + lane))) continue;
-    free.set(name + lane, x + (style.apart ?? 0) * f.rem);
+    if (end <= f.step && f.stepX(end) < f.left) continue;
     if ((f.roomy || !style.roomy) && putLabel(f, sign, style)) labelled.add(name);
+    else if (Math.abs(x - previous.get(name + lane)) < (style.apart ?? 0) * f.rem) continue;
+    previous.set(name + lane, x);
     drawShapes(f, sign, style);
     if (style.line) drawLine(f, sign, style.line);
   }

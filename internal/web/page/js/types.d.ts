@@ -175,8 +175,6 @@ interface View extends Cursor {
   bare?: boolean;
   /** Even time from 0 to now, with a mark at one instant. */
   steady?: { at: number };
-  /** Leaves out the lease gauges, but not their room. */
-  noGauge?: boolean;
   moving?: boolean;
   printed?: boolean;
 }
