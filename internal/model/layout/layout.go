@@ -57,7 +57,7 @@ type planner struct {
 func Of(run *scene.Run) *Figure {
 	p := newPlanner(run)
 	p.Gaps, p.Ticks = ScaleOf(run).Gaps(), slicex.Map(Instants(run), func(i Instant) int { return i.Step })
-	p.StoryEnd, p.Ahead = ScaleOf(run).StoryEnd, roomAhead(run)
+	p.StoryEnd, p.Ahead = storyEnd(run), roomAhead(run)
 	p.adjustGaps()
 	p.addCause()
 	p.addCommands(false)
@@ -156,6 +156,18 @@ func (p planner) addHeights() {
 		}
 		p.Heights, p.Middles = append(p.Heights, up+down), append(p.Middles, up)
 	}
+}
+
+// storyEnd returns the story's last stop, unless the damage or its statements come later.
+func storyEnd(run *scene.Run) int {
+	scale := ScaleOf(run)
+	switch {
+	case tagged(run):
+		return scale.Last
+	case len(run.Violations) > 0:
+		return max(scale.StoryEnd, run.Violations[0].Step)
+	}
+	return scale.StoryEnd
 }
 
 func roomAhead(run *scene.Run) float64 {

@@ -18,7 +18,7 @@ func (p planner) addMessages() {
 			continue
 		}
 		delayed := p.hasPath(sent)
-		fleeting := delayed || p.Tagged || p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
+		fleeting := delayed || s.Flight < 0 || p.Tagged || p.run.InCrowd(s) || p.Busy && p.run.Watches != nil
 		if p.Fleeting.Set(sent, fleeting); delayed {
 			continue
 		}
@@ -26,7 +26,7 @@ func (p planner) addMessages() {
 		if s.Flight > 0 {
 			arrives = sent + s.Flight
 		}
-		awaited := !fleeting && p.run.RoleOf(s.Peer) == trace.RoleResource // it stays current until it arrives
+		awaited := !p.Tagged && !p.run.InCrowd(s) && p.run.RoleOf(s.Peer) == trace.RoleResource // it stays current until it arrives
 		if awaited && arrives > sent+1 {
 			p.add("underWay", s.Peer, sent+1, arrives, "", s.Text)
 		}

@@ -51,7 +51,7 @@ type Style struct {
 	Shapes []Shape `json:"shapes,omitempty"`
 	Line   *Line   `json:"line,omitempty"`
 	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
-	Apart  float64 `json:"apart,omitempty"`  // without a label, a sign is left out this close to its neighbour
+	Apart  float64 `json:"apart,omitempty"`  // without a label, a sign is left out if it ends this close to the start of its neighbour
 }
 
 // Shape is a glyph at a sign's first step, or else a bar or a line from there to its end. Its colours
@@ -220,7 +220,7 @@ var (
 var Styles = map[string]Style{
 	// Beliefs. A status and the English name of a mode are styles too.
 	"waits": {Turn: BeforeLines, Shapes: []Shape{{Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}}},
-	"holds": {Turn: BeforeLines, Shapes: bar("belief-tint", "belief"), Leased: true},
+	"holds": {Turn: BeforeLines, Shapes: bar("belief-tint", "belief"), Leased: true, Apart: 0.4},
 	"read":  modeStyle("page"),
 	"write": modeStyle("belief"),
 	"wrong": {Turn: BeforeLines, Shapes: bar("hatch", "wrong"), Leased: true},

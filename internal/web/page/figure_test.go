@@ -89,7 +89,7 @@ func labelsOwnRows(r reader) {
 
 func countsCrowd(r reader) {
 	r.lookAt(herd, "herd-1000", "woken")
-	r.readsInRow("W1", "woken")
+	r.readsInRow("W1", "gets the lock")
 	r.readsInRow("W2", "woken")
 	r.readsInRow("W3–W999", "997 woken")
 }

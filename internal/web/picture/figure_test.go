@@ -67,7 +67,7 @@ func TestSVG_labelsLieInTheirRows(t *testing.T) {
 	}{
 		"rows":      {"database/10", "skip-locked-mysql", "15ms", map[string]string{"W1": "row 1", "W2": "row 2", "W3": "row 3", "W4": "row 4"}},
 		"deadlock":  {"database/06", "call-order-postgres", "", map[string]string{"A": "row mug", "B": "row cup"}},
-		"herd":      {"zookeeper/02", "herd-1000", "", map[string]string{"W1": "woken", "W2": "woken", "W3–W999": "997 woken"}},
+		"herd":      {"zookeeper/02", "herd-1000", "", map[string]string{"W1": "gets the lock", "W2": "woken", "W3–W999": "997 woken"}},
 		"modes":     {"redis/17", "upgrade-waits", "b-writes", map[string]string{"A": "read lock", "B": "write lock"}},
 		"sides":     {"redis/10", "both-grant", "", map[string]string{"A": "side 1", "primary": "side 1", "B": "side 2", "replica1": "side 2"}},
 		"rejection": {"fencing/01", "fenced-resource", "", map[string]string{"price": "✓ A: rejected"}},

@@ -27,7 +27,7 @@ func (f *figure) drawSigns(turn layout.Turn) {
 		}
 		x := f.stepX(l.Step)
 		labelled[l.Style] = len(l.Forms) > 0 && (f.roomy || !style.Roomy) && f.putLabel(l, style)
-		if !labelled[l.Style] && math.Abs(x-previous[key]) < style.Apart*em {
+		if !labelled[l.Style] && l.End <= f.step && math.Abs(f.stepX(l.End)-previous[key]) < style.Apart*em {
 			continue
 		}
 		previous[key] = x

@@ -35,9 +35,9 @@ func xOf(t *testing.T, svg, time string) string {
 func TestStills_steadyAxis(t *testing.T) {
 	s, at := stillsOf(t, "del")
 	o := Options{Until: at("c-tries"), Width: 1400}
-	early, late := string(s.Figure(at("a-granted"), o)), string(s.Figure(o.Until, o))
-	if a, b := xOf(t, early, "2 ms"), xOf(t, late, "2 ms"); a != b {
-		t.Errorf("2 ms moves from %s to %s", a, b)
+	early, late := string(s.Figure(at("b-granted"), o)), string(s.Figure(o.Until, o))
+	if a, b := xOf(t, early, "102 ms"), xOf(t, late, "102 ms"); a != b {
+		t.Errorf("102 ms moves from %s to %s", a, b)
 	}
 	if strings.Contains(early, "403 ms") || strings.Contains(early+late, " id=") {
 		t.Error("a still shows a later time, or has an id")

@@ -19,7 +19,7 @@ export function drawSigns(f, turn) {
     const x = f.stepX(step);
     if (end <= f.step && f.stepX(end) < f.left) continue;
     if ((f.roomy || !style.roomy) && putLabel(f, sign, style)) labelled.add(name);
-    else if (Math.abs(x - previous.get(name + lane)) < (style.apart ?? 0) * f.rem) continue;
+    else if (end <= f.step && Math.abs(f.stepX(end) - previous.get(name + lane)) < (style.apart ?? 0) * f.rem) continue;
     previous.set(name + lane, x);
     drawShapes(f, sign, style);
     if (style.line) drawLine(f, sign, style.line);
