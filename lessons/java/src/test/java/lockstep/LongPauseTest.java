@@ -20,12 +20,12 @@ class LongPauseTest {
         });
         var service = new LongPause() {
             @Override
-            String build() {
-                return "";
+            long compute() {
+                return 80;
             }
 
             @Override
-            void save(long id, String body, long token) {
+            void save(long id, long cents, long token) {
                 throw new LockLostException();
             }
         };
