@@ -30,15 +30,16 @@ func changedRun(r reader) {
 	r.finds(command, "lockstep "+misDelete)
 }
 
+// Three stops lie between this question and its answer. One is an aside, and the answer tells the others.
 func laterAnswer(r reader) {
-	r.OpenHTML(lessonPage(r.t, "why/01-local-mutex", Options{}), "at=3ms")
+	r.OpenHTML(lessonPage(r.t, "database/07-missing-index", Options{}), "")
 	r.Press("m")
-	r.sees("#next", "Skip the question")
+	r.sees(".card", "How long will B need")
 	r.Press("1")
-	r.sees(".answer", "You said")
-	r.finds(`document.querySelector(".answer").textContent.includes("The answer")`, false)
-	r.Press("mm")
-	r.sees(".answer", "“-2”")
+	r.sees(".answer", "almost 500 ms")
+	r.sees("#narration", "A wants only the mug")
+	r.sees("#narration", "Only now does B's")
+	r.finds(`document.getElementById("narration").textContent.includes("limit")`, false)
 	r.Press("v")
 	r.sees(".answer", "")
 }
