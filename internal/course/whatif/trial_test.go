@@ -104,3 +104,13 @@ func TestTry_uncheckedOverlapGoesWrong(t *testing.T) {
 		t.Errorf("got verdict %d, %q and %q", got.Verdict, en, zh)
 	}
 }
+
+func TestNew_releasedNameOfThePrice(t *testing.T) {
+	x := experiment("fencing/01", "late-write", "partition B report from 1ms to 2s")
+	if got := x.change.If; len(got) != 1 || got[0] != "partition B price from 1ms to 2s" {
+		t.Errorf("the change is %q", got)
+	}
+	if _, err := x.Run(t.Context()); err != nil {
+		t.Error(err)
+	}
+}

@@ -7,11 +7,13 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -50,6 +52,7 @@ func New(sc *script.Scenario, variant string, change catalog.Change) (*Experimen
 
 // On is like [New], but adds faults to settings that have none, and name their variant.
 func On(s runner.Settings, faults []string) (*Experiment, error) {
+	faults = slicex.Map(faults, func(text string) string { return withTodaysNames(s.Scenario, text) })
 	for _, text := range faults {
 		s.Faults = append(s.Faults, split(text)...)
 	}
@@ -59,7 +62,20 @@ func On(s runner.Settings, faults []string) (*Experiment, error) {
 	if err := s.Check(); err != nil {
 		return nil, err
 	}
-	return &Experiment{change: catalog.Change{If: slices.Clone(faults)}, settings: s, baseEnd: new(atomic.Int64)}, nil
+	return &Experiment{change: catalog.Change{If: faults}, settings: s, baseEnd: new(atomic.Int64)}, nil
+}
+
+// Up to release 3, the price of these lessons was called report. Links and progress files may still name it so.
+var (
+	withPrice = []string{"redis/09-failover", "redis/13-redlock-clock-jump", "redis/15-long-pause", "fencing/01-stale-write"}
+	report    = regexp.MustCompile(`\breport\b`)
+)
+
+func withTodaysNames(sc *script.Scenario, fault string) string {
+	if !slices.Contains(withPrice, sc.ID) {
+		return fault
+	}
+	return report.ReplaceAllString(fault, "price")
 }
 
 // split returns the faults of one text, at least one. It accepts lines copied from a file,
