@@ -13,9 +13,7 @@ import (
 // make latecomers wait or refuse them.
 type noConflictError struct{ base }
 
-func newNoConflictError(Setup) Invariant {
-	return &noConflictError{base: base{name: "no-conflict-error"}}
-}
+func newNoConflictError(b base) Invariant { return &noConflictError{base: b} }
 
 func (n *noConflictError) Check(_ *trace.World, e *trace.Event) string {
 	if !slices.Contains([]string{"deadlock", "duplicate", "aborted"}, e.Outcome) {
@@ -25,14 +23,9 @@ func (n *noConflictError) Check(_ *trace.World, e *trace.Event) string {
 }
 
 // noLostSale reports a client that is turned away while a resource is above its lower bound.
-type noLostSale struct {
-	base
-	min map[string]int
-}
+type noLostSale struct{ base }
 
-func newNoLostSale(s Setup) Invariant {
-	return &noLostSale{base: base{name: "no-lost-sale"}, min: s.Min}
-}
+func newNoLostSale(b base) Invariant { return &noLostSale{base: b} }
 
 func (n *noLostSale) Check(w *trace.World, e *trace.Event) string {
 	if e.Outcome != "sold-out" && e.Outcome != "refused" {

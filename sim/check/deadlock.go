@@ -14,9 +14,7 @@ type noDeadlock struct {
 	circle []string
 }
 
-func newNoDeadlock(s Setup) Invariant {
-	return &noDeadlock{base: base{name: "no-deadlock"}, grace: grace{bound: s.Bound}}
-}
+func newNoDeadlock(b base) Invariant { return &noDeadlock{base: b} }
 
 func (n *noDeadlock) Check(w *trace.World, e *trace.Event) string {
 	circle := n.find(w)
@@ -29,7 +27,7 @@ func (n *noDeadlock) Check(w *trace.World, e *trace.Event) string {
 }
 
 func (n *noDeadlock) Overdue(_ *trace.World, now int64) string {
-	if _, report := n.overdue(now); !report {
+	if _, report := n.overdue(now, n.bound); !report {
 		return ""
 	}
 	if len(n.circle) == 1 {

@@ -7,13 +7,10 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 type fifo struct {
 	base
 	log   grantLog
-	lock  string
 	asked map[string]int // the step at which each waiter began
 }
 
-func newFIFO(s Setup) Invariant {
-	return &fifo{base: base{name: "fifo"}, lock: s.Lock, asked: map[string]int{}}
-}
+func newFIFO(b base) Invariant { return &fifo{base: b, asked: map[string]int{}} }
 
 func (f *fifo) Check(w *trace.World, e *trace.Event) string {
 	waits := waitsFor(w, e.Actor) == f.lock

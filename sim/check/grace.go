@@ -4,7 +4,6 @@ import "time"
 
 // grace reports, once, that a condition has lasted for the bound.
 type grace struct {
-	bound    time.Duration
 	since    int64
 	lasts    bool
 	reported bool
@@ -24,13 +23,10 @@ func (g *grace) keep(bad bool, now int64) {
 }
 
 // overdue returns the condition's length in nanoseconds, the first time that it reaches the bound.
-func (g *grace) overdue(now int64) (lasted int64, report bool) {
-	if !g.lasts || g.reported || now-g.since < int64(g.bound) {
+func (g *grace) overdue(now int64, bound time.Duration) (lasted int64, report bool) {
+	if !g.lasts || g.reported || now-g.since < int64(bound) {
 		return 0, false
 	}
 	g.reported = true
 	return now - g.since, true
 }
-
-// Bound implements [Timed] for the invariants that have Overdue too.
-func (g *grace) Bound() time.Duration { return g.bound }

@@ -10,13 +10,10 @@ import (
 // the lock.
 type noHerd struct {
 	base
-	lock  string
 	woken map[string][]string // since the lock last became free, by the notification that woke them
 }
 
-func newNoHerd(s Setup) Invariant {
-	return &noHerd{base: base{name: "no-herd"}, lock: s.Lock, woken: map[string][]string{}}
-}
+func newNoHerd(b base) Invariant { return &noHerd{base: b, woken: map[string][]string{}} }
 
 func (n *noHerd) Check(w *trace.World, e *trace.Event) string {
 	for _, t := range e.Truths {

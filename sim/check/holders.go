@@ -10,13 +10,10 @@ import (
 // store, because clients act on their beliefs.
 type mutualExclusion struct {
 	base
-	lock string
 	last []string
 }
 
-func newMutualExclusion(s Setup) Invariant {
-	return &mutualExclusion{base: base{name: "mutual-exclusion"}, lock: s.Lock}
-}
+func newMutualExclusion(b base) Invariant { return &mutualExclusion{base: b} }
 
 func (m *mutualExclusion) Check(w *trace.World, e *trace.Event) string {
 	if len(e.Beliefs) == 0 {
@@ -48,7 +45,7 @@ type oneAtWork struct {
 	inside []string
 }
 
-func newOneAtWork(Setup) Invariant { return &oneAtWork{base: base{name: "one-at-work"}} }
+func newOneAtWork(b base) Invariant { return &oneAtWork{base: b} }
 
 func (o *oneAtWork) Check(w *trace.World, e *trace.Event) string {
 	working := e.Doing != nil && *e.Doing != "" && e.Act().Verb == "work"
@@ -74,9 +71,7 @@ type tokensGrow struct {
 	largest map[string]grant // by lock
 }
 
-func newTokensGrow(Setup) Invariant {
-	return &tokensGrow{base: base{name: "tokens-grow"}, largest: map[string]grant{}}
-}
+func newTokensGrow(b base) Invariant { return &tokensGrow{base: b, largest: map[string]grant{}} }
 
 func (t *tokensGrow) Check(_ *trace.World, e *trace.Event) string {
 	for _, g := range t.log.observe(e) {

@@ -1,7 +1,7 @@
 package check
 
 import (
-	"time"
+	"maps"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -10,7 +10,6 @@ import (
 // bound: a lock that they have asked for, a row, or a connection.
 type noLongWait struct {
 	base
-	bound time.Duration
 	waits map[string]*wait // by client
 }
 
@@ -20,9 +19,7 @@ type wait struct {
 	what trace.Fact
 }
 
-func newNoLongWait(s Setup) Invariant {
-	return &noLongWait{base: base{name: "no-long-wait"}, bound: s.Bound, waits: map[string]*wait{}}
-}
+func newNoLongWait(b base) Invariant { return &noLongWait{base: b, waits: map[string]*wait{}} }
 
 func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {
 	if e.Asks == nil && e.State == "" && len(e.Sessions) == 0 {
@@ -32,14 +29,10 @@ func (n *noLongWait) Check(w *trace.World, e *trace.Event) string {
 	now := waits(w)
 	for client, what := range now {
 		if old := n.waits[client]; old == nil || old.what != what {
-			n.waits[client] = &wait{grace{bound: n.bound, since: e.At, lasts: true}, what}
+			n.waits[client] = &wait{grace{since: e.At, lasts: true}, what}
 		}
 	}
-	for client := range n.waits {
-		if _, waiting := now[client]; !waiting {
-			delete(n.waits, client)
-		}
-	}
+	maps.DeleteFunc(n.waits, func(client string, _ *wait) bool { return now[client] == trace.Fact{} })
 	return reason
 }
 
@@ -58,23 +51,21 @@ func waits(w *trace.World) map[string]trace.Fact {
 	return out
 }
 
-func (n *noLongWait) Bound() time.Duration { return n.bound }
-
 func (n *noLongWait) Overdue(w *trace.World, now int64) string {
 	var reasons []trace.Fact
-	for i := 0; i < len(w.Actors); i++ {
+	for i := range w.Actors {
 		first, ok := n.waits[w.Actors[i].Name]
 		if !ok {
 			continue
 		}
-		lasted, report := first.overdue(now)
+		lasted, report := first.overdue(now, n.bound)
 		if !report {
 			continue
 		}
 		names := []string{w.Actors[i].Name}
 		for _, a := range w.Actors[i+1:] { // equal waits share one report
 			if other, ok := n.waits[a.Name]; ok && other.what == first.what && other.since == first.since {
-				other.overdue(now)
+				other.overdue(now, n.bound)
 				names = append(names, a.Name)
 			}
 		}

@@ -9,9 +9,7 @@ type noLostLease struct {
 	working map[string]bool // by client, before the current event
 }
 
-func newNoLostLease(Setup) Invariant {
-	return &noLostLease{base: base{name: "no-lost-lease"}, working: map[string]bool{}}
-}
+func newNoLostLease(b base) Invariant { return &noLostLease{base: b, working: map[string]bool{}} }
 
 func (n *noLostLease) Check(_ *trace.World, e *trace.Event) (reason string) {
 	for _, b := range e.Beliefs {

@@ -7,32 +7,28 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 type noOrphan struct {
 	base
 	grace
-	lock  string
-	grant string // the orphan, or empty
-	owner string
+	orphan trace.Truth // or empty
 }
 
-func newNoOrphan(s Setup) Invariant {
-	return &noOrphan{base: base{name: "no-orphan"}, grace: grace{bound: s.Bound}, lock: s.Lock}
-}
+func newNoOrphan(b base) Invariant { return &noOrphan{base: b} }
 
 func (n *noOrphan) Check(w *trace.World, e *trace.Event) string {
 	t := w.Truth[n.lock]
 	if !n.unknown(w, t) {
 		t = trace.Truth{}
 	}
-	if t.Grant != n.grant || t.Owner != n.owner {
-		n.grant, n.owner = t.Grant, t.Owner
+	if t != n.orphan {
+		n.orphan = t
 		n.begin(e.At)
 	}
-	n.keep(n.owner != "", e.At)
+	n.keep(n.orphan.Owner != "", e.At)
 	return n.Overdue(w, e.At)
 }
 
 // unknown reports whether the owner lives and does not believe to hold the lock.
 func (n *noOrphan) unknown(w *trace.World, t trace.Truth) bool {
 	a, ok := w.Actor(t.Owner)
-	if !ok || a.State == trace.StateCrashed || a.State == trace.StateExited {
+	if !ok || a.Gone() {
 		return false
 	}
 	_, believes := a.Belief(n.lock)
@@ -40,9 +36,9 @@ func (n *noOrphan) unknown(w *trace.World, t trace.Truth) bool {
 }
 
 func (n *noOrphan) Overdue(_ *trace.World, now int64) string {
-	lasted, report := n.overdue(now)
+	lasted, report := n.overdue(now, n.bound)
 	if !report {
 		return ""
 	}
-	return n.because(trace.NewFact("orphan", n.lock, n.owner, trace.Instant(lasted)))
+	return n.because(trace.NewFact("orphan", n.lock, n.orphan.Owner, trace.Instant(lasted)))
 }

@@ -1,16 +1,11 @@
 package check
 
-import (
-	"time"
-
-	"github.com/lockstep-sim/lockstep/sim/trace"
-)
+import "github.com/lockstep-sim/lockstep/sim/trace"
 
 // onlyOwnerReleases reports a request that removes a lock, unless it came from the owner or from a
 // client that was handed its grant.
 type onlyOwnerReleases struct {
 	base
-	lock    string
 	last    trace.Truth
 	actsFor map[string]string // by client: the grant that its current step releases
 	// shared means that several clients have held the lock together since it was
@@ -18,8 +13,8 @@ type onlyOwnerReleases struct {
 	shared bool
 }
 
-func newOnlyOwnerReleases(s Setup) Invariant {
-	return &onlyOwnerReleases{base: base{name: "only-owner-releases"}, lock: s.Lock, actsFor: map[string]string{}}
+func newOnlyOwnerReleases(b base) Invariant {
+	return &onlyOwnerReleases{base: b, actsFor: map[string]string{}}
 }
 
 func (o *onlyOwnerReleases) Check(w *trace.World, e *trace.Event) string {
@@ -43,7 +38,6 @@ func (o *onlyOwnerReleases) Check(w *trace.World, e *trace.Event) string {
 // onlyOwnerRenews watches the expiry of the lock on each server.
 type onlyOwnerRenews struct {
 	base
-	lock string
 	last map[string]expiry // by server
 }
 
@@ -52,8 +46,8 @@ type expiry struct {
 	at    int64
 }
 
-func newOnlyOwnerRenews(s Setup) Invariant {
-	return &onlyOwnerRenews{base: base{name: "only-owner-renews"}, lock: s.Lock, last: map[string]expiry{}}
+func newOnlyOwnerRenews(b base) Invariant {
+	return &onlyOwnerRenews{base: b, last: map[string]expiry{}}
 }
 
 func (o *onlyOwnerRenews) Check(w *trace.World, e *trace.Event) string {
@@ -87,31 +81,22 @@ func soleOwner(w *trace.World, server, lock string) trace.Truth {
 // eventualRelease watches for locks whose holder is gone.
 type eventualRelease struct {
 	base
-	lock     string
-	bound    time.Duration
 	since    map[string]int64 // when each client was seen to be gone
 	reported trace.Truth
 }
 
-func newEventualRelease(s Setup) Invariant {
-	return &eventualRelease{base: base{name: "eventual-release"}, lock: s.Lock, bound: s.Bound, since: map[string]int64{}}
+func newEventualRelease(b base) Invariant {
+	return &eventualRelease{base: b, since: map[string]int64{}}
 }
 
 func (r *eventualRelease) Check(w *trace.World, e *trace.Event) string {
-	if gone(e.State) {
-		if _, known := r.since[e.Actor]; !known {
-			r.since[e.Actor] = e.At
-		}
+	if _, known := r.since[e.Actor]; gone(e.State) && !known {
+		r.since[e.Actor] = e.At
 	}
 	return r.Overdue(w, e.At)
 }
 
-func (r *eventualRelease) Bound() time.Duration { return r.bound }
-
 func (r *eventualRelease) Overdue(w *trace.World, now int64) string {
-	if len(r.since) == 0 {
-		return ""
-	}
 	t := w.Truth[r.lock]
 	since, isGone := r.since[t.Owner]
 	if !isGone || t == r.reported || now-since < int64(r.bound) {
@@ -122,14 +107,9 @@ func (r *eventualRelease) Overdue(w *trace.World, now int64) string {
 }
 
 // nothingLeftBehind looks at the end of a run.
-type nothingLeftBehind struct {
-	base
-	lock string
-}
+type nothingLeftBehind struct{ base }
 
-func newNothingLeftBehind(s Setup) Invariant {
-	return &nothingLeftBehind{base: base{name: "nothing-left-behind"}, lock: s.Lock}
-}
+func newNothingLeftBehind(b base) Invariant { return &nothingLeftBehind{base: b} }
 
 func (*nothingLeftBehind) Check(*trace.World, *trace.Event) string { return "" }
 

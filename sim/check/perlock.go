@@ -1,25 +1,18 @@
 package check
 
-import (
-	"slices"
-	"time"
-
-	"github.com/lockstep-sim/lockstep/sim/trace"
-)
+import "github.com/lockstep-sim/lockstep/sim/trace"
 
 // perLock applies an invariant of one lock to every lock of the run.
-func perLock(f func(Setup) Invariant) func(Setup) Invariant {
-	return func(s Setup) Invariant {
-		if len(s.More) == 0 {
-			return f(s)
+func perLock(create func(base) Invariant) func(base) Invariant {
+	return func(b base) Invariant {
+		if len(b.more) == 0 {
+			return create(b)
 		}
-		g := &group{}
-		for _, l := range append([]string{s.Lock}, s.More...) {
-			one := s
-			one.Lock = l
-			g.members = append(g.members, f(one))
+		g := &group{base: b, members: []Invariant{create(b)}}
+		for _, b.lock = range b.more {
+			g.members = append(g.members, create(b))
 		}
-		if slices.ContainsFunc(g.members, func(i Invariant) bool { _, ok := i.(Timed); return ok }) {
+		if _, timed := g.members[0].(Timed); timed {
 			return timedGroup{g}
 		}
 		return g
@@ -28,11 +21,9 @@ func perLock(f func(Setup) Invariant) func(Setup) Invariant {
 
 // group is the same invariant for several locks.
 type group struct {
-	explained
+	base
 	members []Invariant
 }
-
-func (g *group) Name() string { return g.members[0].Name() }
 
 func (g *group) Check(w *trace.World, e *trace.Event) string {
 	return g.combine(func(i Invariant) string { return i.Check(w, e) })
@@ -55,8 +46,6 @@ func (g *group) combine(f func(Invariant) string) string {
 
 // timedGroup is a group of timed invariants.
 type timedGroup struct{ *group }
-
-func (g timedGroup) Bound() time.Duration { return g.members[0].(Timed).Bound() }
 
 func (g timedGroup) Overdue(w *trace.World, now int64) string {
 	return g.combine(func(i Invariant) string { return i.(Timed).Overdue(w, now) })

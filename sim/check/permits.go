@@ -5,14 +5,10 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 // atMostPermits counts the holders of a semaphore.
 type atMostPermits struct {
 	base
-	lock    string
-	permits int
-	last    int
+	last int
 }
 
-func newAtMostPermits(s Setup) Invariant {
-	return &atMostPermits{base: base{name: "at-most-permits"}, lock: s.Lock, permits: s.Permits}
-}
+func newAtMostPermits(b base) Invariant { return &atMostPermits{base: b} }
 
 func (a *atMostPermits) Check(w *trace.World, e *trace.Event) string {
 	if len(e.Beliefs) == 0 {
@@ -32,13 +28,9 @@ func (a *atMostPermits) Check(w *trace.World, e *trace.Event) string {
 type noLostPermit struct {
 	base
 	grace
-	lock    string
-	permits int
 }
 
-func newNoLostPermit(s Setup) Invariant {
-	return &noLostPermit{base: base{name: "no-lost-permit"}, grace: grace{bound: s.Bound}, lock: s.Lock, permits: s.Permits}
-}
+func newNoLostPermit(b base) Invariant { return &noLostPermit{base: b} }
 
 func (n *noLostPermit) Check(w *trace.World, e *trace.Event) string {
 	n.keep(len(readyWaiters(w, n.lock)) > 0 && len(w.Believers(n.lock)) < n.permits, e.At)
@@ -46,7 +38,7 @@ func (n *noLostPermit) Check(w *trace.World, e *trace.Event) string {
 }
 
 func (n *noLostPermit) Overdue(w *trace.World, now int64) string {
-	lasted, report := n.overdue(now)
+	lasted, report := n.overdue(now, n.bound)
 	if !report {
 		return ""
 	}

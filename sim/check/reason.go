@@ -19,13 +19,10 @@ func Violation(i Invariant, reason string) trace.Violation {
 	return v
 }
 
-// explained makes the invariant that embeds it an Explainer.
-type explained struct{ fact trace.Fact }
-
-func (x *explained) Explain() trace.Fact { return x.fact }
+func (b *base) Explain() trace.Fact { return b.fact }
 
 // because remembers a fact and returns it as a reason.
-func (x *explained) because(f trace.Fact) string {
-	x.fact = f
+func (b *base) because(f trace.Fact) string {
+	b.fact = f
 	return f.String()
 }

@@ -7,7 +7,6 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 // may still have been on its way. Shared grants are not judged.
 type noFalseRenewal struct {
 	base
-	lock   string
 	leases map[string]lostLease // by client
 }
 
@@ -17,8 +16,8 @@ type lostLease struct {
 	moves int
 }
 
-func newNoFalseRenewal(s Setup) Invariant {
-	return &noFalseRenewal{base: base{name: "no-false-renewal"}, lock: s.Lock, leases: map[string]lostLease{}}
+func newNoFalseRenewal(b base) Invariant {
+	return &noFalseRenewal{base: b, leases: map[string]lostLease{}}
 }
 
 func (n *noFalseRenewal) Check(w *trace.World, _ *trace.Event) (reason string) {

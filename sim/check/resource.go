@@ -15,8 +15,8 @@ type noStaleWrite struct {
 	written map[string]grant // by resource: the latest grant that has written
 }
 
-func newNoStaleWrite(Setup) Invariant {
-	return &noStaleWrite{base: base{name: "no-stale-write"}, byOwner: map[string]grant{}, written: map[string]grant{}}
+func newNoStaleWrite(b base) Invariant {
+	return &noStaleWrite{base: b, byOwner: map[string]grant{}, written: map[string]grant{}}
 }
 
 func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
@@ -47,14 +47,9 @@ func (n *noStaleWrite) Check(_ *trace.World, e *trace.Event) string {
 }
 
 // noOversell watches the lower bounds of resources.
-type noOversell struct {
-	base
-	min map[string]int
-}
+type noOversell struct{ base }
 
-func newNoOversell(s Setup) Invariant {
-	return &noOversell{base: base{name: "no-oversell"}, min: s.Min}
-}
+func newNoOversell(b base) Invariant { return &noOversell{base: b} }
 
 func (n *noOversell) Check(_ *trace.World, e *trace.Event) string {
 	if e.Write == nil || !e.Write.Accepted {

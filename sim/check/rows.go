@@ -13,9 +13,7 @@ type noLostUpdate struct {
 	written map[string]string // resource → the value that was accepted last
 }
 
-func newNoLostUpdate(Setup) Invariant {
-	return &noLostUpdate{base: base{name: "no-lost-update"}, written: map[string]string{}}
-}
+func newNoLostUpdate(b base) Invariant { return &noLostUpdate{base: b, written: map[string]string{}} }
 
 func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
 	w := e.Write
@@ -33,7 +31,7 @@ func (n *noLostUpdate) Check(_ *trace.World, e *trace.Event) string {
 // noDuplicates looks at rows that are shown as TABLE#ID.
 type noDuplicates struct{ base }
 
-func newNoDuplicates(Setup) Invariant { return &noDuplicates{base: base{name: "no-duplicates"}} }
+func newNoDuplicates(b base) Invariant { return &noDuplicates{base: b} }
 
 func (n *noDuplicates) Check(w *trace.World, e *trace.Event) string {
 	for _, c := range e.Changes {

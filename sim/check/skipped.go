@@ -10,7 +10,7 @@ type noSkippedJob struct {
 	worked  bool
 }
 
-func newNoSkippedJob(Setup) Invariant { return &noSkippedJob{base: base{name: "no-skipped-job"}} }
+func newNoSkippedJob(b base) Invariant { return &noSkippedJob{base: b} }
 
 func (n *noSkippedJob) Check(_ *trace.World, e *trace.Event) string {
 	switch {

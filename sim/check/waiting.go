@@ -6,17 +6,14 @@ import "github.com/lockstep-sim/lockstep/sim/trace"
 // should have woken them.
 type noForgottenWaiter struct {
 	base
-	grace   // runs while the lock is free and has waiters
-	lock    string
+	grace            // runs while the lock is free and has waiters
 	waiting []string // the waiters
 }
 
-func newNoForgottenWaiter(s Setup) Invariant {
-	return &noForgottenWaiter{base: base{name: "no-forgotten-waiter"}, grace: grace{bound: s.Bound}, lock: s.Lock}
-}
+func newNoForgottenWaiter(b base) Invariant { return &noForgottenWaiter{base: b} }
 
 func (n *noForgottenWaiter) Check(w *trace.World, e *trace.Event) string {
-	reason := n.report(n.overdue(e.At)) // before e ends the wait
+	reason := n.report(n.overdue(e.At, n.bound)) // before e ends the wait
 	n.waiting = nil
 	if free(w, n.lock) {
 		n.waiting = readyWaiters(w, n.lock)
@@ -40,7 +37,7 @@ func (n *noForgottenWaiter) Finish(w *trace.World, orderly bool) string {
 	if orderly {
 		n.bound = 0
 	}
-	return n.report(n.overdue(w.At))
+	return n.report(n.overdue(w.At, n.bound))
 }
 
 func (n *noForgottenWaiter) report(lasted int64, report bool) string {
