@@ -1,5 +1,7 @@
 package kernel
 
+import "container/heap"
+
 // Option is one event that could run next at a choice point.
 type Option struct {
 	Process string // the process it belongs to; empty for the environment
@@ -31,7 +33,7 @@ func (k *Kernel) next() *Event {
 	}
 	for i, e := range due {
 		if i != chosen {
-			k.queue.push(e) // keeps its sequence number
+			heap.Push(&k.queue, e) // keeps its sequence number
 		}
 	}
 	return due[chosen]

@@ -16,8 +16,7 @@ type Process struct {
 	wall     time.Duration // how far the time of day is ahead of Now
 	drift    float64       // seconds gained per second
 	paused   bool
-	crashed  bool
-	exited   bool
+	dead     bool
 	deferred []*Event // events that came due during a pause, in order
 	waiters  []*Task  // tasks whose wait ends with a context
 	resume   *Event
@@ -136,16 +135,16 @@ func (p *Process) wakeUp(onResume func()) {
 }
 
 // Crash ends the process at once: none of its tasks executes another statement.
-func (p *Process) Crash() { p.crashed = true }
+func (p *Process) Crash() { p.dead = true }
 
 // Exit ends the process on purpose. Its tasks and timers stop, as in a crash.
-func (p *Process) Exit() { p.exited = true }
+func (p *Process) Exit() { p.dead = true }
 
 // Paused reports whether the process is in a pause.
 func (p *Process) Paused() bool { return p.paused }
 
 // Dead reports whether the process has crashed or exited.
-func (p *Process) Dead() bool { return p.crashed || p.exited }
+func (p *Process) Dead() bool { return p.dead }
 
 func (p *Process) isDeferred(e *Event) bool { return slices.Contains(p.deferred, e) }
 

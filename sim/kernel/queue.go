@@ -1,5 +1,10 @@
 package kernel
 
+import (
+	"container/heap"
+	"slices"
+)
+
 // Event is something scheduled: the continuation of a task or a call.
 type Event struct {
 	at    Time
@@ -40,7 +45,7 @@ func (k *Kernel) Cancel(e *Event) bool {
 		return false
 	}
 	if e.index >= 0 {
-		k.queue.remove(e.index)
+		heap.Remove(&k.queue, e.index)
 		return true
 	}
 	// An event of a paused process waits in its list, not in the queue.
@@ -52,83 +57,43 @@ func (k *Kernel) Cancel(e *Event) bool {
 func (k *Kernel) push(e *Event) {
 	k.seq++
 	e.seq = k.seq
-	k.queue.push(e)
+	heap.Push(&k.queue, e)
 }
 
 // move reschedules a queued or idle event.
 func (k *Kernel) move(e *Event, at Time) {
 	if e.index >= 0 {
-		k.queue.remove(e.index)
+		heap.Remove(&k.queue, e.index)
 	}
 	e.at = at
 	k.push(e)
 }
 
-// queue is a binary heap in order of (time, sequence). It is written out rather
-// than taken from container/heap because its operations are most of the cost of
-// a task switch.
+// queue is a heap.Interface in order of (time, sequence).
 type queue []*Event
 
-func (q queue) less(i, j int) bool {
-	if q[i].at != q[j].at {
-		return q[i].at < q[j].at
-	}
-	return q[i].seq < q[j].seq
+func (q queue) Len() int { return len(q) }
+
+func (q queue) Less(i, j int) bool {
+	return q[i].at < q[j].at || q[i].at == q[j].at && q[i].seq < q[j].seq
 }
 
-func (q queue) swap(i, j int) {
+func (q queue) Swap(i, j int) {
 	q[i], q[j] = q[j], q[i]
 	q[i].index, q[j].index = i, j
 }
 
-func (q *queue) push(e *Event) {
-	e.index = len(*q)
-	*q = append(*q, e)
-	q.up(e.index)
+func (q *queue) Push(x any) {
+	e := x.(*Event)
+	e.index, *q = len(*q), append(*q, e)
 }
 
-func (q *queue) pop() *Event { return q.remove(0) }
-
-func (q *queue) remove(i int) *Event {
-	old := *q
-	e, last := old[i], len(old)-1
-	if i != last {
-		old.swap(i, last)
-	}
-	old[last] = nil
-	*q = old[:last]
-	if i != last {
-		q.down(i)
-		q.up(i)
-	}
-	e.index = -1
+func (q *queue) Pop() any {
+	last := len(*q) - 1
+	e := (*q)[last]
+	e.index, *q = -1, slices.Delete(*q, last, last+1)
 	return e
 }
 
-func (q queue) up(i int) {
-	for i > 0 {
-		parent := (i - 1) / 2
-		if !q.less(i, parent) {
-			return
-		}
-		q.swap(i, parent)
-		i = parent
-	}
-}
-
-func (q queue) down(i int) {
-	for {
-		child := 2*i + 1
-		if child >= len(q) {
-			return
-		}
-		if child+1 < len(q) && q.less(child+1, child) {
-			child++
-		}
-		if !q.less(child, i) {
-			return
-		}
-		q.swap(i, child)
-		i = child
-	}
-}
+// pop removes the earliest event.
+func (q *queue) pop() *Event { return heap.Pop(q).(*Event) }
