@@ -1,6 +1,10 @@
 package trace
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
 
 // Action is one step of a client's script, such as "acquire timeout=5s write".
 type Action struct {
@@ -38,13 +42,8 @@ func (e *Event) Act() Action {
 
 func parseAction(text string) Action {
 	verb, rest, _ := strings.Cut(text, " ")
-	a := Action{Verb: verb}
-	for word := range strings.FieldsSeq(rest) {
-		if !strings.Contains(word, "=") {
-			a.Args = append(a.Args, word)
-		}
-	}
-	return a
+	isArg := func(word string) bool { return !strings.Contains(word, "=") }
+	return Action{Verb: verb, Args: slicex.Filter(strings.Fields(rest), isArg)}
 }
 
 // Sent returns the command that e sends, executes or answers, or the zero Command. For an

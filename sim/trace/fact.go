@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Fact says what happened as data: an id such as "pause", and arguments such as "400ms".
@@ -58,12 +60,7 @@ func Literal(text string) Fact {
 // Term returns the fact for a fixed term that a string field or an error carries, such as
 // the session state "in transaction". It returns the zero Fact for any other text.
 func Term(text string) Fact {
-	for i := range termWords {
-		if termWords[i].text.En == text {
-			return Fact{id: termWords[i].id}
-		}
-	}
-	return Fact{}
+	return Fact{id: slicex.Find(termWords, func(w wording) bool { return w.text.En == text }).id}
 }
 
 // List returns the items separated by commas, or the only item.

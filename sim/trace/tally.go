@@ -58,13 +58,3 @@ func (v *Tally) vote(t Truth) {
 	}
 	v.Votes[i].Servers++
 }
-
-// hold sets one server's view of a lock.
-func (w *World) hold(h Holding) {
-	id := HoldingID{h.Store, h.Lock}
-	if len(h.Owners) == 0 && h.Count == 0 {
-		delete(w.Holdings, id)
-	} else {
-		w.Holdings[id] = h
-	}
-}

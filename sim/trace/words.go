@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -66,12 +67,7 @@ var wordings = func() map[string]*wording {
 
 var unknown = fact("", "?", "?")
 
-func (f Fact) wording() *wording {
-	if w, known := wordings[f.id]; known {
-		return w
-	}
-	return &unknown
-}
+func (f Fact) wording() *wording { return cmp.Or(wordings[f.id], &unknown) }
 
 // separators join the items of a series: two of them, and more.
 var separators = map[string]struct{ pair, more i18n.Text }{

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // World is the state of everything after one step.
@@ -54,23 +56,13 @@ type Message struct {
 
 // Actor finds an actor by name.
 func (w *World) Actor(name string) (*ActorView, bool) {
-	for i := range w.Actors {
-		if w.Actors[i].Name == name {
-			return &w.Actors[i], true
-		}
-	}
-	return nil, false
+	a := slicex.FindPointer(w.Actors, func(a *ActorView) bool { return a.Name == name })
+	return a, a != nil
 }
 
 // Believers names the actors that believe they hold lock, in lane order.
 func (w *World) Believers(lock string) []string {
-	var out []string
-	for i := range w.Actors {
-		if _, ok := w.Actors[i].Belief(lock); ok {
-			out = append(out, w.Actors[i].Name)
-		}
-	}
-	return out
+	return w.names(func(a *ActorView) bool { _, ok := a.Belief(lock); return ok })
 }
 
 // Waiters returns the living clients that wait for a lock, a row or a connection, in lane
@@ -82,9 +74,13 @@ func (w *World) Waiters() []string {
 			inStore[s.Actor] = true
 		}
 	}
-	var out []string
+	return w.names(func(a *ActorView) bool { return a.Role == RoleClient && !a.Gone() && (a.Asks != "" || inStore[a.Name]) })
+}
+
+// names returns the names of the matching actors, in lane order.
+func (w *World) names(matches func(*ActorView) bool) (out []string) {
 	for i := range w.Actors {
-		if a := &w.Actors[i]; a.Role == RoleClient && !a.Gone() && (a.Asks != "" || inStore[a.Name]) {
+		if a := &w.Actors[i]; matches(a) {
 			out = append(out, a.Name)
 		}
 	}
@@ -158,11 +154,7 @@ func (w *World) Apply(e *Event) {
 		w.Ask(e.Actor, *e.Asks)
 	}
 	for _, c := range e.Changes {
-		if c.Deleted {
-			delete(w.Keys, KeyID{c.Store, c.Key})
-		} else {
-			w.Keys[KeyID{c.Store, c.Key}] = c
-		}
+		update(w.Keys, KeyID{c.Store, c.Key}, c, c.Deleted)
 	}
 	for _, b := range e.Beliefs {
 		w.Believe(b)
@@ -171,46 +163,35 @@ func (w *World) Apply(e *Event) {
 		w.Truth[t.Lock] = t
 	}
 	for _, h := range e.Holdings {
-		w.hold(h)
+		update(w.Holdings, HoldingID{h.Store, h.Lock}, h, len(h.Owners) == 0 && h.Count == 0)
 	}
 	if e.Trusted != nil {
 		w.Trusted = e.Trusted
 	}
-	w.applyWatchesAndSessions(e)
+	for _, c := range e.Watches {
+		update(w.Watches, WatchID{c.Store, c.Actor, c.Key}, c, c.Gone)
+	}
+	for _, c := range e.Sessions {
+		update(w.Sessions, SessionID{c.Store, c.Name}, c, c.Gone)
+	}
 	for _, v := range e.Violations {
 		w.Violations = append(w.Violations, StepViolation{Violation: v, Step: e.Step, At: e.At})
 	}
 	w.applyMessage(e)
 }
 
-func (w *World) applyWatchesAndSessions(e *Event) {
-	for _, c := range e.Watches {
-		id := WatchID{c.Store, c.Actor, c.Key}
-		if c.Gone {
-			delete(w.Watches, id)
-		} else {
-			w.Watches[id] = c
-		}
-	}
-	for _, c := range e.Sessions {
-		id := SessionID{c.Store, c.Name}
-		if c.Gone {
-			delete(w.Sessions, id)
-		} else {
-			w.Sessions[id] = c
-		}
+// update sets an entry of a map, or deletes it if it is gone.
+func update[K comparable, V any](m map[K]V, key K, value V, gone bool) {
+	if gone {
+		delete(m, key)
+	} else {
+		m[key] = value
 	}
 }
 
 // Watchers names the clients that watch a key, in lane order.
 func (w *World) Watchers(store, key string) []string {
-	var out []string
-	for i := range w.Actors {
-		if _, ok := w.Watches[WatchID{store, w.Actors[i].Name, key}]; ok {
-			out = append(out, w.Actors[i].Name)
-		}
-	}
-	return out
+	return w.names(func(a *ActorView) bool { _, ok := w.Watches[WatchID{store, a.Name, key}]; return ok })
 }
 
 // SessionsOf lists the sessions of one store by name.
