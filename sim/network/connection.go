@@ -3,6 +3,7 @@ package network
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -81,7 +82,7 @@ func call(f func()) {
 // Disconnect breaks all connections of the client named client. A dead client has
 // none, unless it was lost with its host and the servers have not noticed.
 func (n *Network) Disconnect(client string) {
-	links := n.linksOf(func(l *Link) bool { return l.client.Name() == client && !l.closed })
+	links := slicex.Filter(n.links, func(l *Link) bool { return l.client.Name() == client && !l.closed })
 	if n.rec.World().Gone(client) && len(links) == 0 {
 		return
 	}
@@ -94,12 +95,7 @@ func (n *Network) Disconnect(client string) {
 // BreakAll breaks all connections to the server, as happens when its process
 // dies.
 func (n *Network) BreakAll(server string) {
-	for _, l := range n.linksOf(func(l *Link) bool { return l.server == server }) {
+	for _, l := range slicex.Filter(n.links, func(l *Link) bool { return l.server == server }) {
 		l.Break()
 	}
-}
-
-// linksOf selects open connections.
-func (n *Network) linksOf(wanted func(*Link) bool) []*Link {
-	return slices.DeleteFunc(slices.Clone(n.links), func(l *Link) bool { return !wanted(l) })
 }

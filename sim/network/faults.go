@@ -73,7 +73,7 @@ type Faults struct {
 	Rules      []*Rule
 	Partitions []Partition
 
-	pending map[int]matched // by exchange: the rules that apply to its answer
+	_ struct{} // literals must name their fields, so that more can be added
 }
 
 // matched are the rules that apply to one exchange.
@@ -90,22 +90,6 @@ func (f *Faults) match(actor, command string) matched {
 		}
 	}
 	return out
-}
-
-func (f *Faults) remember(id int, m matched) {
-	if len(m) == 0 {
-		return
-	}
-	if f.pending == nil {
-		f.pending = map[int]matched{}
-	}
-	f.pending[id] = m
-}
-
-func (f *Faults) recall(id int) matched {
-	m := f.pending[id]
-	delete(f.pending, id)
-	return m
 }
 
 // of selects the rules for one point and notes that they were reached.

@@ -92,6 +92,7 @@ type Request struct {
 	ID int
 
 	args     *[]string // a pointer keeps Request comparable
+	rules    *matched  // set by Send, for the answer
 	answered bool
 }
 
@@ -120,12 +121,11 @@ func (l *Link) Send(r *Request, deliver func()) {
 		}
 		n.k.Yield() // a crash or pause takes effect here
 	}
-	r.ID = n.rec.NewMessage()
+	r.ID, r.rules = n.rec.NewMessage(), &rules
 	n.rec.Add(trace.Event{
 		Actor: l.client.Name(), Kind: trace.KindSend, Text: r.Text, Peer: l.server, Msg: r.ID,
 		Command: r.command(), Gist: r.Gist,
 	})
-	n.faults.remember(r.ID, rules)
 	l.transmit(request(r.ID), rules.of(OnRequest), deliver)
 }
 
@@ -140,7 +140,7 @@ func (l *Link) Answer(r *Request, text string, receive func()) {
 		return // the answer to a duplicate: the client has no use for it
 	}
 	r.answered = true
-	rules := l.n.faults.recall(r.ID)
+	rules := *r.rules
 	l.transmit(message{id: r.ID, direction: toClient, what: trace.NewFact("answer")}, rules.of(OnReply), func() {
 		l.n.rec.Add(trace.Event{
 			Actor: l.client.Name(), Kind: trace.KindReceive, Text: r.Text, Reply: text, Peer: l.server, Msg: r.ID, Wake: r.Wakes,

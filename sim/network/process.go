@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -76,7 +77,7 @@ func (n *Network) EndProcess(proc *kernel.Process, state trace.ActorState) {
 // closeAll ends the connections of a process that is gone, in the order in which
 // they were made.
 func (n *Network) closeAll(client *kernel.Process) {
-	for _, l := range n.linksOf(func(l *Link) bool { return l.client == client }) {
+	for _, l := range slicex.Filter(n.links, func(l *Link) bool { return l.client == client }) {
 		l.Close()
 	}
 }

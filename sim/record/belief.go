@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -77,10 +78,11 @@ func (r *Recorder) forget(actor string) {
 // now returns the belief according to the client's leases.
 func (b *belief) now() trace.Belief {
 	t := trace.Belief{Actor: b.proc.Name(), Lock: b.key}
-	lease := b.latest()
-	if b.dead || lease.Lease == nil {
+	latest := slicex.LastIndex(b.leases, func(l held) bool { return l.Err() == nil }) // as far as the client knows
+	if b.dead || latest < 0 {
 		return t
 	}
+	lease := b.leases[latest]
 	token, _ := lease.Token()
 	t.Holds, t.Owner, t.Token, t.Shared = true, lease.Owner(), uint64(token), b.shared()
 	if d := lease.Deadline(); !d.IsZero() {
@@ -94,29 +96,17 @@ func (b *belief) shared() bool {
 	return !slices.ContainsFunc(b.leases, func(l held) bool { return l.Err() == nil && !l.shared })
 }
 
-// latest returns the last lease that has not ended, as far as the client knows.
-func (b *belief) latest() held {
-	for _, l := range slices.Backward(b.leases) {
-		if l.Err() == nil {
-			return l
-		}
-	}
-	return held{}
-}
-
 // flush records changes of belief that no event has carried: leases that ran out or were
 // renewed.
 func (r *Recorder) flush() {
 	if r.adapter != nil {
 		r.adapter.Poll()
 	}
-	if len(r.pending) > 0 {
-		pending := slices.Clone(r.pending)
-		slices.SortStableFunc(pending, func(a, b *belief) int { return r.lane(a) - r.lane(b) })
-		for _, b := range pending {
-			if slices.Contains(r.pending, b) {
-				r.Add(trace.Event{Actor: b.proc.Name(), Kind: trace.KindBelief, Fact: b.ending()})
-			}
+	pending := slices.Clone(r.pending)
+	slices.SortStableFunc(pending, func(a, b *belief) int { return r.lane(a) - r.lane(b) })
+	for _, b := range pending {
+		if slices.Contains(r.pending, b) {
+			r.Add(trace.Event{Actor: b.proc.Name(), Kind: trace.KindBelief, Fact: b.ending()})
 		}
 	}
 	r.addRenewal()

@@ -25,7 +25,7 @@ type Recorder struct {
 	marks     []trace.Mark // in order of time
 	passed    int          // the number of marks in the past
 	checks    []check.Invariant
-	timed     []timedCheck
+	timed     []check.Timed
 	beliefs   map[string][]*belief // by actor
 	pending   []*belief            // not yet recorded
 	asks      map[string]string    // Event.Asks by actor, not yet recorded
@@ -46,7 +46,7 @@ func New(k *kernel.Kernel, h trace.Header, checks []check.Invariant) *Recorder {
 	for _, c := range checks {
 		r.header.Checks = append(r.header.Checks, c.Name())
 		if timed, ok := c.(check.Timed); ok {
-			r.addTimed(timed)
+			r.timed = append(r.timed, timed)
 		}
 	}
 	r.world = r.header.Start()
@@ -150,23 +150,13 @@ func (r *Recorder) append(event trace.Event) {
 // scheduleTimed checks each timed invariant when a bound that begins now would end, even if
 // nothing else happens then.
 func (r *Recorder) scheduleTimed() {
-	for _, t := range r.timed {
-		r.k.After(t.Bound(), t.ask)
+	for _, c := range r.timed {
+		r.k.After(c.Bound(), func() {
+			if reason := c.Overdue(&r.world, int64(r.k.Now())); reason != "" {
+				r.note(trace.NewFact("bound-reached"), c, reason)
+			}
+		})
 	}
-}
-
-// timedCheck is a timed invariant with the function that asks it and records its answer.
-type timedCheck struct {
-	check.Timed
-	ask func()
-}
-
-func (r *Recorder) addTimed(c check.Timed) {
-	r.timed = append(r.timed, timedCheck{c, func() {
-		if reason := c.Overdue(&r.world, int64(r.k.Now())); reason != "" {
-			r.note(trace.NewFact("bound-reached"), c, reason)
-		}
-	}})
 }
 
 // note records an invariant that is broken without an actor's event.
