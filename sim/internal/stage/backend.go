@@ -3,14 +3,12 @@ package stage
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
-// backend is the simulated store of one run.
-type backend interface {
-	nodes() []Node
-	// close frees the backend's servers and connections. It is called once.
-	close()
-}
+// backend is the simulated store of one run. Its constructor calls addNode and onClose of the stage.
+type backend any
 
 // Node is one server of a store. Its other methods tell the runner which faults it supports.
 type Node interface{ Name() string }
@@ -60,25 +58,16 @@ var models = []model{
 
 // modelOf returns the model of a store among some backends.
 func modelOf(store string, among Backends) (model, bool) {
-	for _, m := range models {
-		if m.store == store && among.has(m.id) {
-			return m, true
-		}
-	}
-	return model{}, false
+	m := slicex.Find(models, func(m model) bool { return m.store == store && among.has(m.id) })
+	return m, m.id != 0
 }
 
 func (b Backends) has(other Backends) bool { return b&other != 0 }
 
 // Stores returns the names of the stores in the set.
 func (b Backends) Stores() []string {
-	var out []string
-	for _, m := range models {
-		if b.has(m.id) && m.store != "" {
-			out = append(out, m.store)
-		}
-	}
-	return slices.Compact(out)
+	in := slicex.Filter(models, func(m model) bool { return b.has(m.id) && m.store != "" })
+	return slices.Compact(slicex.Map(in, func(m model) string { return m.store }))
 }
 
 // String lists the set for readers, such as "redis, postgres (lock table)".
@@ -104,7 +93,3 @@ func (b Backends) String() string {
 
 // noStore is the backend of locks that need no store.
 type noStore struct{}
-
-func (noStore) nodes() []Node { return nil }
-
-func (noStore) close() {}

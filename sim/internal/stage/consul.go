@@ -28,11 +28,9 @@ type consulBackend struct {
 }
 
 func newConsul(x *Stage, _ assignment) (backend, error) {
-	return &consulBackend{x, consulstore.New(x.newServer(x.Nodes[0]), x.net, x.rec, consulstore.Config{
+	store := consulstore.New(x.newServer(x.Nodes[0]), x.net, x.rec, consulstore.Config{
 		Locks: x.Locks, Owner: x.owners.client, MinTTL: x.cfg.consul.MinTTL,
-	})}, nil
+	})
+	x.addNode(store)
+	return &consulBackend{x, store}, nil
 }
-
-func (b *consulBackend) nodes() []Node { return []Node{b.store} }
-
-func (b *consulBackend) close() {}

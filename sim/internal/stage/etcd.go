@@ -63,7 +63,8 @@ func newEtcd(x *Stage, d assignment) (backend, error) {
 		cfg.RecordTTL = x.cfg.ttl
 	}
 	b.store = etcdstore.New(x.newServer(d.store), x.net, x.rec, cfg)
-	if !d.data {
+	x.addNode(b.store)
+	if !d.data || x.OwnResources() {
 		return b, nil
 	}
 	return b, b.preload()
@@ -71,9 +72,6 @@ func newEtcd(x *Stage, d assignment) (backend, error) {
 
 // preload writes the initial values of resources that are kept in etcd.
 func (b *etcdBackend) preload() error {
-	if b.x.OwnResources() {
-		return nil
-	}
 	for _, r := range b.x.Resources {
 		if err := b.store.Put(r.Name, strconv.FormatInt(r.Initial, 10)); err != nil {
 			return err
@@ -83,15 +81,11 @@ func (b *etcdBackend) preload() error {
 	return nil
 }
 
-func (b *etcdBackend) nodes() []Node { return []Node{b.store} }
-
 // nextLease numbers the leases; a real client picks random ids.
 func (b *etcdBackend) nextLease() etcdlock.LeaseID {
 	b.lease++
 	return b.lease
 }
-
-func (b *etcdBackend) close() {}
 
 func (x *Stage) resourceNames() []string {
 	return slicex.Map(x.Resources, func(r Resource) string { return r.Name })

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // grant is a client's attempt to get a lock. Re-entry nests grants of the same lock.
@@ -108,14 +109,7 @@ const (
 )
 
 // mode returns the mode that the step names, or "".
-func (s *Step) mode() string {
-	for _, m := range []string{modeRead, modeWrite} {
-		if s.flag(m) {
-			return m
-		}
-	}
-	return ""
-}
+func (s *Step) mode() string { return slicex.Find([]string{modeRead, modeWrite}, s.flag) }
 
 // readWriter is a lock that has modes.
 type readWriter interface {

@@ -52,9 +52,6 @@ func (b *tableBackend) prepareLedger() error {
 	return b.setUp(func(db *sql.DB) error {
 		rows := b.rows(db, nil)
 		_, err := rows.Exec(background, "CREATE TABLE "+ledgerTable+" (id INTEGER PRIMARY KEY, entry TEXT NOT NULL)")
-		if err == nil {
-			err = sqlfencing.NewIdempotency(rows, ledgerRuns).CreateSchema(background)
-		}
-		return err
+		return errors.Join(err, sqlfencing.NewIdempotency(rows, ledgerRuns).CreateSchema(background))
 	})
 }

@@ -3,6 +3,7 @@ package stage
 import (
 	"context"
 	"database/sql"
+	"errors"
 
 	"github.com/lockstep-sim/lockstep/impl/likes"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -22,13 +23,7 @@ const likeView = "SELECT 'likes#' || id, CASE times WHEN 1 THEN '' ELSE times ||
 const requestView = "SELECT 'request ' || request, result, NULL FROM like_requests"
 
 // like presses the button.
-func (c *Client) like(*Step) error {
-	s, err := c.likes()
-	if err != nil {
-		return err
-	}
-	return s.Like(c.writing("likes"), press)
-}
+func (c *Client) like(*Step) error { return c.likes().Like(c.writing("likes"), press) }
 
 // writing marks the statements of a context as a write to a table under the client's grant.
 func (c *Client) writing(table string) context.Context {
@@ -44,33 +39,23 @@ func lockOutside(ctx context.Context, s *likes.Service, l lock.Locker, key strin
 
 // lockAndLike presses the button at a service that takes the lock itself.
 func (c *Client) lockAndLike(s *Step) error {
-	service, err := c.likes()
-	if err != nil {
-		return err
-	}
 	c.pruneGrants()
-	return c.x.cfg.order(background, service, recordingLocker{c}, c.key(s), press)
+	return c.x.cfg.order(background, c.likes(), recordingLocker{c}, c.key(s), press)
 }
 
-func (c *Client) likes() (*likes.Service, error) {
+func (c *Client) likes() *likes.Service {
 	b := c.x.data.(*tableBackend)
 	return b.service(b.db(c), c)
 }
 
-func (b *tableBackend) service(db *sql.DB, c *Client) (*likes.Service, error) {
-	return likes.New(b.rows(db, c), b.x.cfg.defence)
+func (b *tableBackend) service(db *sql.DB, c *Client) *likes.Service {
+	return must(likes.New(b.rows(db, c), b.x.cfg.defence))
 }
 
 // prepareLikes creates the service's tables, as its installation would.
 func (b *tableBackend) prepareLikes() error {
 	return b.setUp(func(db *sql.DB) error {
-		s, err := b.service(db, nil)
-		if err == nil {
-			err = s.CreateSchema(background)
-		}
-		if err == nil {
-			err = s.Prepare(background, press.Post, press.Person)
-		}
-		return err
+		s := b.service(db, nil)
+		return errors.Join(s.CreateSchema(background), s.Prepare(background, press.Post, press.Person))
 	})
 }

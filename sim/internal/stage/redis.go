@@ -27,40 +27,33 @@ type redisBackend struct {
 	x       *Stage
 	servers []*redisstore.Node
 	group   *redisstore.Group // nil where there are no replicas
-	rdbs    []*redis.Client
 }
 
 func newRedis(x *Stage, _ assignment) (backend, error) {
 	b := &redisBackend{x: x}
-	if err := b.build(); err != nil {
-		b.close()
-		return nil, err
-	}
-	return b, nil
-}
-
-func (b *redisBackend) build() error {
-	judge := redisstore.NewJudge(b.x.owners.client, b.x.Locks...)
+	judge := redisstore.NewJudge(x.owners.client, x.Locks...)
 	scripts := luaScripts()
-	if file := b.x.kind.luaIn; file != "" {
+	if file := x.kind.luaIn; file != "" {
 		scripts = inlineScripts(file)
 	}
-	for _, name := range b.x.servers() {
-		n, err := redisstore.New(b.x.newServer(name), b.x.net, b.x.rec, redisstore.Config{
-			Lock: b.x.Locks[0], Owner: b.x.owners.client, Scripts: scripts,
-			Judge: judge, Fsync: b.x.cfg.fsync,
+	for _, name := range x.servers() {
+		n, err := redisstore.New(x.newServer(name), x.net, x.rec, redisstore.Config{
+			Lock: x.Locks[0], Owner: x.owners.client, Scripts: scripts,
+			Judge: judge, Fsync: x.cfg.fsync,
 		})
 		if err != nil {
-			return err
+			return nil, err
 		}
 		b.servers = append(b.servers, n)
+		b.x.addNode(n)
+		b.x.onClose(n.Close)
 	}
 	for _, n := range b.servers { // before some of them become replicas, which take no writes
 		if err := b.preload(n); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return b.setUpTopology(judge)
+	return b, b.setUpTopology(judge)
 }
 
 // preload sets the token counter, as earlier clients would have.
@@ -77,31 +70,12 @@ func (b *redisBackend) preload(n *redisstore.Node) error {
 	return nil
 }
 
-func (b *redisBackend) nodes() (out []Node) {
-	for _, n := range b.servers {
-		out = append(out, n)
-	}
-	for _, name := range b.x.sentinels() {
-		out = append(out, b.group.Sentinel(name))
-	}
-	return out
-}
-
 // config returns the configuration of a client's lock.
 func (b *redisBackend) config(c *Client) redislock.Config {
 	cfg := b.x.cfg.redis
 	cfg.Clock, cfg.NewOwner, cfg.TokenKey = c.clk, c.newOwner, tokenKey
 	cfg.TTL, cfg.NoRenew, cfg.Poll = b.x.cfg.ttl, b.x.cfg.noRenew, b.x.cfg.poll
 	return cfg
-}
-
-func (b *redisBackend) close() {
-	for _, rdb := range b.rdbs {
-		_ = rdb.Close() // an in-memory connection: nothing can fail
-	}
-	for _, n := range b.servers {
-		n.Close()
-	}
 }
 
 // luaScripts returns the scripts of impl/ by SHA. Runs share the map and only read it.
@@ -160,7 +134,7 @@ func (b *redisBackend) dial(proc *kernel.Process, node string, address func(stri
 
 // keep registers rdb to be closed with the backend.
 func (b *redisBackend) keep(rdb *redis.Client) *redis.Client {
-	b.rdbs = append(b.rdbs, rdb)
+	b.x.onClose(func() { _ = rdb.Close() }) // an in-memory connection: nothing can fail
 	return rdb
 }
 
@@ -181,14 +155,18 @@ func (x *Stage) sentinels() []string {
 }
 
 // setUpTopology sets up replication, or a majority vote among independent servers.
-func (b *redisBackend) setUpTopology(judge *redisstore.Judge) error {
+func (b *redisBackend) setUpTopology(judge *redisstore.Judge) (err error) {
 	if !b.x.replicated() {
 		judge.Trust(b.servers...)
 		return nil
 	}
 	cfg := b.x.cfg.group
 	cfg.Sentinels = b.x.sentinels()
-	var err error
-	b.group, err = redisstore.NewGroup(b.servers, judge, cfg)
-	return err
+	if b.group, err = redisstore.NewGroup(b.servers, judge, cfg); err != nil {
+		return err
+	}
+	for _, name := range cfg.Sentinels {
+		b.x.addNode(b.group.Sentinel(name))
+	}
+	return nil
 }

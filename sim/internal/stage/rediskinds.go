@@ -10,7 +10,7 @@ import (
 
 func newLatch(rdb redislock.Client, cfg redislock.Config) (lock.Locker, error) {
 	l, err := redislock.NewLatch(rdb, cfg)
-	return latch{l}, err
+	return latch{l, refuseLatch}, err
 }
 
 // withPermits adapts a semaphore's constructor for [Kinds].
@@ -38,18 +38,13 @@ type modes struct {
 }
 
 // latch wraps a count-down latch as a client's lock.
-type latch struct{ *redislock.Latch }
-
-const errLatch = cannot("a latch is set, counted down and waited for, not acquired")
-
-// Acquire implements lock.Locker.
-func (latch) Acquire(context.Context, string, ...lock.Option) (lock.Lease, error) {
-	return nil, errLatch
+type latch struct {
+	*redislock.Latch
+	lockerFunc
 }
 
-// TryAcquire implements lock.Locker.
-func (latch) TryAcquire(context.Context, string, ...lock.Option) (lock.Lease, error) {
-	return nil, errLatch
+func refuseLatch(context.Context, method, string, []lock.Option) (lock.Lease, error) {
+	return nil, cannot("a latch is set, counted down and waited for, not acquired")
 }
 
 func (c *Client) setLatch(s *Step, l latch) error {
@@ -82,29 +77,16 @@ func multi[L lock.Locker](build func(clock.Clock, ...lock.Member) (L, error)) bu
 			members = append(members, lock.Member{Locker: one, Name: func(string) string { return key }})
 		}
 		all, err := build(c.clk, members...)
-		return byKey{first: b.x.Locks[0], all: all, one: one}, err
+		return byKey(b.x.Locks[0], all, one), err
 	})
 }
 
 // byKey takes all locks when asked for the first key, and a single lock otherwise.
-type byKey struct {
-	first    string
-	all, one lock.Locker
-}
-
-// Acquire implements lock.Locker.
-func (l byKey) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.of(key).Acquire(ctx, key, opts...)
-}
-
-// TryAcquire implements lock.Locker.
-func (l byKey) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.of(key).TryAcquire(ctx, key, opts...)
-}
-
-func (l byKey) of(key string) lock.Locker {
-	if key == l.first {
-		return l.all
+func byKey(first string, all, one lock.Locker) lockerFunc {
+	return func(ctx context.Context, attempt method, key string, opts []lock.Option) (lock.Lease, error) {
+		if key == first {
+			return attempt(all, ctx, key, opts...)
+		}
+		return attempt(one, ctx, key, opts...)
 	}
-	return l.one
 }

@@ -47,11 +47,12 @@ func newRowStore(x *Stage, d assignment) (backend, error) {
 	b.store = sqlstore.New(proc, x.net, x.rec, b.engine, sqlstore.Config{
 		Locks: d.locks, Owner: x.owners.client, LockTable: rowTable, Views: views, Rows: views, SessionKeys: b.sessionKeys(),
 	})
+	x.addNode(b.store)
+	x.onClose(b.store.Close)
 	if n := x.cfg.pool; n > 0 {
 		b.pool = sqlstore.NewPool(n)
 	}
 	if err := b.setUp(b.prepare); err != nil {
-		b.close()
 		return nil, fmt.Errorf("preparing the tables: %w", err)
 	}
 	b.store.Begin()
@@ -93,8 +94,6 @@ func (b *rowBackend) rows(c *Client, tries int) *rowlock.DB {
 	cfg := rowlock.Config{Dialect: dialects[b.assignment.store], Clock: c.clk, Tries: tries, Rand: noJitter}
 	return must(rowlock.New(b.db(c), cfg))
 }
-
-func (b *rowBackend) nodes() []Node { return []Node{b.store} }
 
 func newRowMutex(b *rowBackend, c *Client) (lock.Locker, error) { return b.mutex(b.db(c), c) }
 

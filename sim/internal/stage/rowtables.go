@@ -30,13 +30,10 @@ func (b *rowBackend) prepareLocks(db *sql.DB) error {
 		return nil
 	}
 	m, err := b.mutex(db, nil)
-	if err == nil {
-		err = m.CreateSchema(background)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		err = b.x.insertLocks(b.engine, "INSERT INTO "+rowTable+" (name) VALUES (%s)")
-	}
-	return err
+	return errors.Join(m.CreateSchema(background), b.x.insertLocks(b.engine, "INSERT INTO "+rowTable+" (name) VALUES (%s)"))
 }
 
 // insertLocks runs a statement once for each lock, with the quoted key in the place of %s.
@@ -56,12 +53,9 @@ func (b *rowBackend) prepareStock(rows *rowlock.DB) error {
 	} else {
 		err = stockIn(rows).CreateSchema(background)
 	}
-	for _, r := range b.x.Resources {
-		if err == nil {
-			err = b.engine.Run(fmt.Sprintf("INSERT INTO %s (item, quantity) VALUES (%s, %d)", stockTable, quoted(r.Name), r.Initial))
-		}
-	}
-	return err
+	return errors.Join(err, b.engine.Run(slicex.Map(b.x.Resources, func(r Resource) string {
+		return fmt.Sprintf("INSERT INTO %s (item, quantity) VALUES (%s, %d)", stockTable, quoted(r.Name), r.Initial)
+	})...))
 }
 
 func (b *rowBackend) prepareCoupons(rows *rowlock.DB) error {

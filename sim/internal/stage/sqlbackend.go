@@ -23,11 +23,13 @@ func newSQLBackend(x *Stage, d assignment) sqlBackend {
 func (b *sqlBackend) db(c *Client) *sql.DB {
 	switch {
 	case b.dbs[c] != nil:
+		return b.dbs[c]
 	case b.pool == nil:
 		b.dbs[c] = b.store.DB(c.Proc)
 	default:
 		b.dbs[c] = b.store.Pooled(c.Proc, b.pool)
 	}
+	b.x.onClose(func() { _ = b.dbs[c].Close() }) // its connections are in memory: nothing can fail
 	return b.dbs[c]
 }
 
@@ -36,11 +38,4 @@ func (b *sqlBackend) setUp(do func(*sql.DB) error) error {
 	db := b.store.DB(b.x.k.NewProcess("setup"))
 	defer db.Close() //nolint:errcheck // an in-memory connection: nothing can fail
 	return do(db)
-}
-
-func (b *sqlBackend) close() {
-	for _, db := range b.dbs {
-		_ = db.Close() // its connections are in memory: nothing can fail
-	}
-	b.store.Close()
 }

@@ -2,6 +2,7 @@ package stage
 
 import (
 	"database/sql"
+	"errors"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -56,13 +57,11 @@ func (b *tableBackend) rows(db *sql.DB, c *Client) *rowlock.DB {
 func (b *tableBackend) prepareRecords() error {
 	return b.setUp(func(db *sql.DB) error {
 		record, err := b.record(db, nil)
-		if err == nil {
-			err = record.CreateSchema(background)
+		if err != nil {
+			return err
 		}
-		if err == nil {
-			err = b.x.insertLocks(b.engine, "INSERT INTO "+recordTable+" (name, owner, token, expires_ms) VALUES (%s, '', 0, 0)")
-		}
-		return err
+		const insert = "INSERT INTO " + recordTable + " (name, owner, token, expires_ms) VALUES (%s, '', 0, 0)"
+		return errors.Join(record.CreateSchema(background), b.x.insertLocks(b.engine, insert))
 	})
 }
 

@@ -87,12 +87,18 @@ func newTableStore(x *Stage, d assignment) (backend, error) {
 	if d.data {
 		cfg.Views, cfg.Rows = x.sqlViews(), x.sqlViews()
 	}
+	table, view := b.lockTable()
 	if d.locks != nil {
-		cfg.Views = append(cfg.Views, b.lockView())
+		cfg.Views = append(cfg.Views, view)
 	}
 	b.store = sqlstore.New(proc, x.net, x.rec, engine, cfg)
+	x.onClose(b.store.Close)
+	if server := (sqlstore.Killable{Node: b.store}); d.locks == nil {
+		x.addNode(server)
+	} else {
+		x.addNode(tableNode{server, table})
+	}
 	if err := errors.Join(b.prepareLocks(), b.prepareData()); err != nil {
-		b.close()
 		return nil, err
 	}
 	b.store.Begin()
@@ -137,14 +143,15 @@ func (b *tableBackend) prepareData() error {
 	return err
 }
 
-func (b *tableBackend) lockView() string {
-	if b.x.Own != nil {
-		return "SELECT * FROM " + foreign.View
+// lockTable returns the table of the run's kind of lock, and the query that shows it.
+func (b *tableBackend) lockTable() (table, view string) {
+	switch {
+	case b.x.Own != nil:
+		return foreign.View, "SELECT * FROM " + foreign.View
+	case b.x.kind.records:
+		return recordTable, recordView
 	}
-	if b.x.kind.records {
-		return recordView
-	}
-	return lockView
+	return lockTable, lockView
 }
 
 // noJitter turns off the jitter of retries, so that lessons have round times.
@@ -173,16 +180,3 @@ type tableNode struct {
 
 // Remove deletes the row of a lock.
 func (n tableNode) Remove(lock string) { n.DeleteRow(n.table, lock) }
-
-func (b *tableBackend) nodes() []Node {
-	switch server := (sqlstore.Killable{Node: b.store}); {
-	case b.assignment.locks == nil:
-		return []Node{server}
-	case b.x.kind.records:
-		return []Node{tableNode{server, recordTable}}
-	case b.x.Own != nil:
-		return []Node{tableNode{server, foreign.View}}
-	default:
-		return []Node{tableNode{server, lockTable}}
-	}
-}

@@ -71,6 +71,8 @@ type Stage struct {
 	data      backend                    // the same, unless another store keeps the data
 	procs     map[string]*kernel.Process // of the servers, by name
 	resources map[string]*resource.Resource
+	nodes     []Node // of both stores
+	closers   []func()
 }
 
 // New applies the parameters, and starts nothing. It fails if the kind of lock does not exist in the
@@ -120,17 +122,19 @@ func (x *Stage) Start(k *kernel.Kernel, rec *record.Recorder, net *network.Netwo
 
 // Close frees the stores. Close the kernel first.
 func (x *Stage) Close() {
-	if x.backend != nil {
-		x.backend.close()
-	}
-	if x.data != nil && x.data != x.backend {
-		x.data.close()
+	for _, free := range slices.Backward(x.closers) {
+		free()
 	}
 }
 
+// onClose registers a function that frees a server or a connection. Close calls the latest first.
+func (x *Stage) onClose(free func()) { x.closers = append(x.closers, free) }
+
+func (x *Stage) addNode(n Node) { x.nodes = append(x.nodes, n) }
+
 // Node returns the named node of either store, or nil.
 func (x *Stage) Node(name string) Node {
-	return slicex.Find(append(x.backend.nodes(), x.data.nodes()...), func(n Node) bool { return n.Name() == name })
+	return slicex.Find(x.nodes, func(n Node) bool { return n.Name() == name })
 }
 
 func (x *Stage) newServer(name string) *kernel.Process {

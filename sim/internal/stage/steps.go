@@ -21,13 +21,27 @@ func (c *Client) acquire(s *Step) error {
 func (c *Client) try(s *Step) error { return c.ask(background, s, lock.Locker.TryAcquire) }
 
 // ask makes the step's attempt with one of the two methods of its lock, and records the result.
-func (c *Client) ask(ctx context.Context, s *Step, method func(lock.Locker, context.Context, string, ...lock.Option) (lock.Lease, error)) error {
+func (c *Client) ask(ctx context.Context, s *Step, attempt method) error {
 	var lease lock.Lease
 	locker, err := c.lockerFor(s)
 	if err == nil {
-		lease, err = method(locker, ctx, c.key(s), c.lockOptions(s)...)
+		lease, err = attempt(locker, ctx, c.key(s), c.lockOptions(s)...)
 	}
 	return c.recordAttempt(c.key(s), s.mode(), lease, err)
+}
+
+// method is lock.Locker.Acquire or lock.Locker.TryAcquire.
+type method func(lock.Locker, context.Context, string, ...lock.Option) (lock.Lease, error)
+
+// lockerFunc is a lock.Locker that treats both methods alike.
+type lockerFunc func(ctx context.Context, attempt method, key string, opts []lock.Option) (lock.Lease, error)
+
+func (f lockerFunc) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return f(ctx, lock.Locker.Acquire, key, opts)
+}
+
+func (f lockerFunc) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	return f(ctx, lock.Locker.TryAcquire, key, opts)
 }
 
 func (c *Client) withTimeout(s *Step) (context.Context, context.CancelFunc) {

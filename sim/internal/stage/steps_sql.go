@@ -18,11 +18,11 @@ var errRefused = errors.New("refused")
 func (c *Client) rowsOf(tries int) *rowlock.DB { return c.x.data.(*rowBackend).rows(c, tries) }
 
 // stockRows is like rowsOf, but fails unless the database keeps the resources.
-func (c *Client) stockRows(tries int) (*rowlock.DB, error) {
+func (c *Client) stockRows() (*rowlock.DB, error) {
 	if c.x.OwnResources() {
 		return nil, cannot("the resources are not in this store: resource=stock puts them there")
 	}
-	return c.rowsOf(tries), nil
+	return c.rowsOf(0), nil
 }
 
 // stockIn returns a handle on the stock table.
@@ -55,7 +55,7 @@ func (c *Client) buy(s *Step) error {
 }
 
 func (c *Client) buyOnce(s *Step) error {
-	rows, err := c.stockRows(0)
+	rows, err := c.stockRows()
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func buySlowly(c *Client, rows *rowlock.DB, item string, work time.Duration, w r
 // buyEither takes the first of two items that is available at once.
 func (c *Client) buyEither(s *Step) error {
 	items := []string{s.Args[0], s.Args[1]}
-	rows, err := c.stockRows(0)
+	rows, err := c.stockRows()
 	if err != nil {
 		return err
 	}
@@ -113,16 +113,12 @@ func (c *Client) buyEither(s *Step) error {
 // move transfers one unit between two stocks.
 func (c *Client) move(s *Step) error {
 	from, to := s.Args[0], s.Args[1]
-	if s.flag("call-order") {
-		rows, err := c.stockRows(1)
-		if err != nil {
-			return err
-		}
-		return rowanti.CallOrder{DB: rows, Table: stockTable}.Move(background, from, to, 1)
-	}
-	rows, err := c.stockRows(0)
+	rows, err := c.stockRows()
 	if err != nil {
 		return err
+	}
+	if s.flag("call-order") {
+		return rowanti.CallOrder{DB: c.rowsOf(1), Table: stockTable}.Move(background, from, to, 1)
 	}
 	return stockIn(rows).Move(background, from, to, 1, c.waits(s))
 }

@@ -59,23 +59,10 @@ func unchanged[L lock.Locker](l L) lock.Locker { return l }
 
 // renewal applies the parameter renew to a lock that has no setting for it.
 func (c config) renewal(l lock.Locker) lock.Locker {
-	if c.noRenew {
-		return fixedLeases{l}
+	if !c.noRenew {
+		return l
 	}
-	return l
-}
-
-// fixedLeases asks its lock for leases that are not renewed.
-type fixedLeases struct{ lock.Locker }
-
-func fixed(r *lock.Request) { r.Fixed = true }
-
-// Acquire implements lock.Locker.
-func (l fixedLeases) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.Locker.Acquire(ctx, key, append(opts, fixed)...)
-}
-
-// TryAcquire implements lock.Locker.
-func (l fixedLeases) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return l.Locker.TryAcquire(ctx, key, append(opts, fixed)...)
+	return lockerFunc(func(ctx context.Context, attempt method, key string, opts []lock.Option) (lock.Lease, error) {
+		return attempt(l, ctx, key, append(opts, func(r *lock.Request) { r.Fixed = true })...)
+	})
 }

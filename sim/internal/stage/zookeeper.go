@@ -40,6 +40,9 @@ func newZooKeeper(x *Stage, _ assignment) (backend, error) {
 	b := &zkBackend{x: x}
 	procs := slicex.Map(x.Nodes, x.newServer)
 	b.store = zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
+	for _, name := range x.Nodes {
+		x.addNode(b.store.Node(name))
+	}
 	return b, b.store.Prepare(slicex.Map(x.Locks, x.zkParent), x.cfg.sequence)
 }
 
@@ -57,12 +60,6 @@ func (x *Stage) zkParent(lock string) string {
 
 // zkShown returns a path as the record shows it.
 func zkShown(p string) string { return strings.TrimPrefix(path.Join("/", p), zkBase+"/") }
-
-func (b *zkBackend) nodes() []Node {
-	return slicex.Map(b.x.Nodes, func(name string) Node { return b.store.Node(name) })
-}
-
-func (b *zkBackend) close() {}
 
 // session is a lock with the session that it lives in.
 type session struct {
