@@ -11,73 +11,70 @@ type directive struct {
 
 	// parse adds the line to the scenario, and reports errors to the parser.
 	parse func(*parser, source)
+	items
+}
+
+// items gives Format access to the lines of a directive.
+type items struct {
 	// print formats the items of a line, one string for each row.
 	print func(*Scenario, line) []string
 	// count returns how many items of this directive the scenario has.
 	count func(*Scenario) int
 }
 
+// listed returns the items of a list of the scenario. Spaces separate those of one line.
+func listed[T any](list func(*Scenario) []T, text func(T) string) items {
+	return items{
+		print: func(s *Scenario, l line) []string { return []string{spaced(list(s)[l.from:l.to], text)} },
+		count: func(s *Scenario) int { return len(list(s)) },
+	}
+}
+
 // directives lists all directives in the canonical order of a file.
 var directives = []directive{
 	{Entry: Entry{"title", "TEXT", "what the scenario shows, at most 60 columns wide; the first directive", "title DEL deletes another's lock"},
 		once: true, verbatim: true,
-		parse: (*parser).title, print: printTitle,
-		count: func(s *Scenario) int { return present(s.Title != "") }},
+		parse: (*parser).title, items: items{printTitle, func(s *Scenario) int { return present(s.Title != "") }}},
 	{Entry: Entry{"store", "STORE …", "the store; list several if the variants need different ones, or to [keep the data apart](#data-in-another-store)", "store redis"},
 		once:  true,
-		parse: (*parser).store, print: printStore,
-		count: func(s *Scenario) int { return present(len(s.Stores) > 0) }},
+		parse: (*parser).store, items: items{printStore, func(s *Scenario) int { return present(len(s.Stores) > 0) }}},
 	{Entry: Entry{"lock", "KEY …", "the keys of the locks that the scenario is about; steps and expectations use the first by default", "lock lock:order:1"},
 		once: true, verbatim: true,
-		parse: (*parser).lock, print: printLock,
-		count: func(s *Scenario) int { return present(len(s.Locks) > 0) }},
+		parse: (*parser).lock, items: items{printLock, func(s *Scenario) int { return present(len(s.Locks) > 0) }}},
 	{Entry: Entry{"param", "NAME=VALUE …", "sets built-in parameters or declares your own", "param ttl=300ms work=400ms"},
 		joined: true,
-		parse:  (*parser).params, print: printParams,
-		count: func(s *Scenario) int { return len(s.Params) }},
+		parse:  (*parser).params, items: listed(func(s *Scenario) []Setting { return s.Params }, printSetting)},
 	{Entry: Entry{"resource", "NAME=N [min=N]", "something that clients read and write, and its value at the start", "resource stock=1 min=0"},
-		parse: (*parser).resource, print: printResource,
-		count: func(s *Scenario) int { return len(s.Resources) }},
+		parse: (*parser).resource, items: listed(func(s *Scenario) []Resource { return s.Resources }, printResource)},
 	{Entry: Entry{"check", "INVARIANT …", "the invariants to judge by, instead of the default ones", "check mutual-exclusion only-owner-releases"},
 		once: true, joined: true,
-		parse: (*parser).checks, print: printChecks,
-		count: func(s *Scenario) int { return len(s.Checks) }},
+		parse: (*parser).checks, items: listed(func(s *Scenario) []Word { return s.Checks }, printWord)},
 	{Entry: Entry{"until", "T", "the end of the run, at most 24h; without it the run ends when nothing is left to happen", "until 60s"},
 		once:  true,
-		parse: (*parser).until, print: printUntil,
-		count: func(s *Scenario) int { return present(s.Until != nil) }},
+		parse: (*parser).until, items: items{printUntil, func(s *Scenario) int { return present(s.Until != nil) }}},
 	{Entry: Entry{"variant", "NAME [PARAM=VALUE …] [expect VERDICT]",
 		"a run with some parameters changed, and its expected verdict",
 		"variant del-unlock kind=redis/plain-delete expect violation only-owner-releases"},
-		parse: (*parser).variant, print: printVariant,
-		count: func(s *Scenario) int { return len(s.Variants) }},
+		parse: (*parser).variant, items: listed(func(s *Scenario) []Variant { return s.Variants }, printVariant)},
 	{Entry: Entry{"client", "NAME [when variant=V,…]: STEP; STEP; …", "a client and its steps, run in order; `NAME[N] every D` defines a group, NAME1 to NAMEN, whose members start D apart",
 		"client A: acquire; work $work; release"},
-		parse: (*parser).client, print: printClient,
-		count: func(s *Scenario) int { return len(s.Clients) }},
+		parse: (*parser).client, items: items{printClient, func(s *Scenario) int { return len(s.Clients) }}},
 	{Entry: Entry{"fault", "FAULT [when variant=V,…]", "something that goes wrong at a place", "fault pause A after GET for 400ms"},
-		parse: (*parser).fault, print: printFault,
-		count: func(s *Scenario) int { return len(s.Faults) }},
+		parse: (*parser).fault, items: listed(func(s *Scenario) []Fault { return s.Faults }, printFault)},
 	{Entry: Entry{"mark", "NAME at T [on LANE [WORD]] [when variant=V,…]", "names an instant, or the end of the run, for the narration. It picks the last step at that instant; LANE limits the choice to one client, store or resource, and WORD to steps that contain it", "mark a-sold at 9ms on stock ADD"},
-		parse: (*parser).mark, print: printMark,
-		count: func(s *Scenario) int { return len(s.Marks) }},
+		parse: (*parser).mark, items: listed(func(s *Scenario) []Mark { return s.Marks }, printMark)},
 	{Entry: Entry{"tell", "MARK [when variant=V,…]: TEXT", "the narration at a mark, or at `start`, as plain text", "tell start: A works longer than its lease lasts."},
 		verbatim: true,
-		parse:    (*parser).tell, print: printTell,
-		count: func(s *Scenario) int { return len(s.Tells) }},
+		parse:    (*parser).tell, items: listed(func(s *Scenario) []Tell { return s.Tells }, printTell)},
 	{Entry: Entry{"ask", "MARK SUBJECT [or VALUE …] [when variant=V,…][: TEXT]", "a question before the step of a mark, at most three per variant; the run gives the answer, and the other variants and each `or` give the other choices", "ask a-sold value stock at 9ms or 1: How many are left?"},
 		verbatim: true,
-		parse:    (*parser).ask, print: printAsk,
-		count: func(s *Scenario) int { return len(s.Asks) }},
+		parse:    (*parser).ask, items: listed(func(s *Scenario) []Ask { return s.Asks }, printAsk)},
 	{Entry: Entry{"expect", "SUBJECT OP VALUE, … [when variant=V,…]", "a claim that the run must confirm", "expect A.release = not-held"},
-		parse: (*parser).expect, print: printExpect,
-		count: func(s *Scenario) int { return len(s.Expects) }},
+		parse: (*parser).expect, items: listed(func(s *Scenario) []Expect { return s.Expects }, printExpect)},
 	{Entry: Entry{"measure", "NAME = SUBJECT [- SUBJECT or - T] [when variant=V,…]", "a column of the table that compares the variants", "measure waited = A.release.at - A.release.start"},
-		parse: (*parser).measure, print: printMeasure,
-		count: func(s *Scenario) int { return len(s.Measures) }},
+		parse: (*parser).measure, items: listed(func(s *Scenario) []Measure { return s.Measures }, printMeasure)},
 	{Entry: Entry{"trace", "VARIANT", "the variant's recorded run, between two `----` lines", "trace del-unlock"},
-		parse: (*parser).trace, print: printTrace,
-		count: func(s *Scenario) int { return len(s.Goldens) }},
+		parse: (*parser).trace, items: listed(func(s *Scenario) []Golden { return s.Goldens }, printTrace)},
 }
 
 // Directives returns the words that a line can begin with.

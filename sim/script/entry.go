@@ -17,7 +17,7 @@ type Entry struct {
 
 func names(rows []Entry) []string { return slicex.Map(rows, func(e Entry) string { return e.Name }) }
 
-func texts(list []Word) []string { return slicex.Map(list, func(w Word) string { return w.Text }) }
+func texts(list []Word) []string { return slicex.Map(list, printWord) }
 
 func hasWord(list []Word, text string) bool {
 	return slices.ContainsFunc(list, func(w Word) bool { return w.Text == text })

@@ -81,10 +81,7 @@ func Faults() []Entry {
 // words returns the words of the pattern after the kind.
 func (f faultForm) words() []string { return strings.Fields(f.pattern)[1:] }
 
-func (f faultForm) kind() string {
-	kind, _, _ := strings.Cut(f.pattern, " ")
-	return kind
-}
+func (f faultForm) kind() string { return f.pattern[:strings.Index(f.pattern, " ")] }
 
 func faultKinds() []string { return slices.Compact(slicex.Map(faultForms, faultForm.kind)) }
 

@@ -13,18 +13,18 @@ const indent = "    "
 // A scenario that was not parsed must be valid, and is written in the order of the reference.
 func Format(s *Scenario) []byte {
 	var f formatter
-	above := directiveLine
+	var above line
 	for _, l := range s.layout() {
 		switch {
-		case l.kind == blankLine:
+		case l.comment != "":
+			f.write(l.comment)
+		case l.directive == "":
 			f.blank = true
-		case l.kind == commentLine:
-			f.write(l.rows[0].comment)
 		default:
-			f.blank = f.blank || isTrace(l) && above != commentLine
+			f.blank = f.blank || isTrace(l) && above.comment == ""
 			f.directive(s, l)
 		}
-		above = l.kind
+		above = l
 	}
 	return f.out.Bytes()
 }
@@ -80,26 +80,18 @@ func (f *formatter) body(lines []string) {
 	f.blank = true
 }
 
-func isTrace(l line) bool { return l.kind == directiveLine && l.directive == "trace" }
+func isTrace(l line) bool { return l.directive == "trace" }
 
 // line is one entry of a file's layout, which Format follows. A directive with its continuation rows
 // or its body counts as one line.
 type line struct {
-	kind lineKind
+	comment string // of a line that has nothing else; a blank line is the zero value
 	// directive is the line's first word. from and to delimit its items in the matching list of the
 	// Scenario, excluding to.
 	directive string
 	from, to  int
 	rows      []row
 }
-
-type lineKind int
-
-const (
-	blankLine lineKind = iota
-	commentLine
-	directiveLine
-)
 
 // row is one physical row of a line.
 type row struct {
@@ -125,7 +117,7 @@ func (s *Scenario) layout() []line {
 			if d.Name == "client" {
 				r.steps = len(s.Clients[from].Steps)
 			}
-			out = append(out, line{kind: directiveLine, directive: d.Name, from: from, to: from + step, rows: []row{r}})
+			out = append(out, line{directive: d.Name, from: from, to: from + step, rows: []row{r}})
 		}
 	}
 	return out

@@ -36,7 +36,7 @@ func (s *Scenario) WithGoldens(traces map[string][]string) ([]byte, error) {
 		case !present && !recorded:
 			continue
 		case !present:
-			l = []line{{kind: directiveLine, directive: "trace", rows: []row{{}}}}
+			l = []line{{directive: "trace", rows: []row{{}}}}
 		case !recorded:
 			lines = s.Golden(v).Lines
 		}

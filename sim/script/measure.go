@@ -31,10 +31,7 @@ func (m Measure) String() string {
 	return out
 }
 
-func printMeasure(s *Scenario, l line) []string {
-	m := s.Measures[l.from]
-	return []string{m.String() + condition(m.When)}
-}
+func printMeasure(m Measure) string { return m.String() + condition(m.When) }
 
 func (m Measure) subjects() []Subject {
 	if m.Less != nil {

@@ -73,22 +73,18 @@ func (s *Scenario) StepsOf(m Member) []Step {
 
 // LocksOf returns the keys of the lock line, then the keys that the members get from $i.
 func (s *Scenario) LocksOf(members []Member) []string {
-	var keys []string
-	seen := nameSet{}
-	for _, w := range s.Locks {
-		keys = seen.add(keys, w.Text)
-	}
+	keys := texts(s.Locks)
 	for _, m := range members {
 		if !s.HasMemberKeys(m.Client) {
 			continue
 		}
 		for i, st := range s.StepsOf(m) {
 			if key, _ := lockOption(st); s.hasMemberKey(m.Steps[i]) {
-				keys = seen.add(keys, key.Text)
+				keys = append(keys, key.Text)
 			}
 		}
 	}
-	return keys
+	return eachOnce(keys)
 }
 
 // impliedLock returns the main lock of a file without a lock line: the first member's key

@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // MaxAsks is the number of questions that one variant can have.
@@ -41,24 +43,14 @@ func (s *Scenario) Narration(mark, variant string) string {
 
 // AsksOf returns a variant's questions. One without a condition is asked wherever its mark is set.
 func (s *Scenario) AsksOf(variant string) []Ask {
-	var out []Ask
-	for _, a := range s.Asks {
-		if applies(a.When, variant) && s.hasMark(a.Mark.Text, variant) {
-			out = append(out, a)
-		}
-	}
-	return out
+	return slicex.Filter(s.Asks, func(a Ask) bool { return applies(a.When, variant) && s.hasMark(a.Mark.Text, variant) })
 }
 
 // Expected returns the value in a variant's line "expect SUBJECT = VALUE" as written, or "".
 func (s *Scenario) Expected(subject Subject, variant string) string {
 	name := subject.String()
-	for _, e := range s.Expects {
-		if e.Op == "=" && applies(e.When, variant) && e.Subject.String() == name {
-			return e.wanted()
-		}
-	}
-	return ""
+	states := func(e Expect) bool { return e.Op == "=" && applies(e.When, variant) && e.Subject.String() == name }
+	return slicex.Find(s.Expects, states).wanted()
 }
 
 func (s *Scenario) hasMark(name, variant string) bool {
@@ -92,15 +84,11 @@ func (p *parser) ask(src source) {
 	p.scn.Asks = append(p.scn.Asks, a)
 }
 
-func printTell(s *Scenario, l line) []string {
-	t := s.Tells[l.from]
-	return []string{t.Mark.Text + condition(t.When) + afterColon(t.Text)}
-}
+func printTell(t Tell) string { return t.Mark.Text + condition(t.When) + afterColon(t.Text) }
 
-func printAsk(s *Scenario, l line) []string {
-	a := s.Asks[l.from]
+func printAsk(a Ask) string {
 	choices := append([]string{a.Subject.String()}, texts(a.Or)...)
-	return []string{a.Mark.Text + " " + strings.Join(choices, " or ") + condition(a.When) + afterColon(a.Text)}
+	return a.Mark.Text + " " + strings.Join(choices, " or ") + condition(a.When) + afterColon(a.Text)
 }
 
 // afterColon returns the end of a line with a text. No "#" may follow a space, where it

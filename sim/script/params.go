@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -120,14 +121,10 @@ func (s *Scenario) defaults() map[string]string {
 // CheckSetting returns an error unless the scenario declares the parameter and the
 // parameter accepts value.
 func (s *Scenario) CheckSetting(name, value string) error {
-	var declared []string
-	for _, p := range s.Parameters() {
-		if p.Declared && p.Name == name {
-			return p.Check(value)
-		}
-		if p.Declared {
-			declared = append(declared, p.Name)
-		}
+	params := slicex.Filter(s.Parameters(), func(p Param) bool { return p.Declared })
+	declared := paramNames(params)
+	if i := slices.Index(declared, name); i >= 0 {
+		return params[i].Check(value)
 	}
 	if slices.ContainsFunc(Params(), isNamed(name)) {
 		if len(declared) == 0 {

@@ -107,10 +107,10 @@ func (p *parser) line() {
 	switch {
 	case trimmed == "":
 		p.n++
-		p.scn.lines = append(p.scn.lines, line{kind: blankLine})
+		p.scn.lines = append(p.scn.lines, line{})
 	case trimmed[0] == '#':
 		p.n++
-		p.scn.lines = append(p.scn.lines, line{kind: commentLine, rows: []row{{comment: trimmed}}})
+		p.scn.lines = append(p.scn.lines, line{comment: trimmed})
 	case isSpace(text[0]) && !beginsDirective(trimmed):
 		p.n++
 		p.fail(Pos{Line: p.n, Col: 1},
@@ -151,10 +151,7 @@ func (p *parser) directive() {
 		*p.scn = before // half a line would only cause more errors
 		return
 	}
-	p.scn.lines = append(p.scn.lines, line{
-		kind: directiveLine, directive: d.Name,
-		from: from, to: d.count(p.scn), rows: src.layout(p.scn),
-	})
+	p.scn.lines = append(p.scn.lines, line{directive: d.Name, from: from, to: d.count(p.scn), rows: src.layout(p.scn)})
 }
 
 // misspelt reports an unknown directive and skips its rows. The directive that was

@@ -159,12 +159,11 @@ func (c *cursor) stepSubject(s *Subject, w Word) {
 		return
 	}
 	s.Name, s.Verb = "step", what
-	verbs := names(Verbs())
 	switch {
 	case what == "sends":
 		c.fail(w.Pos.shift(len(what)), "sends needs a command: sends[SET]")
-	case !slices.Contains(verbs, what):
-		c.unknown(w.Pos, "verb", what, append(verbs, "sends", "token"))
+	case !slices.Contains(verbNames, what):
+		c.unknown(w.Pos, "verb", what, append(slices.Clip(verbNames), "sends", "token"))
 	}
 }
 

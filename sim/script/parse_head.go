@@ -1,6 +1,7 @@
 package script
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -22,24 +23,13 @@ func (p *parser) title(src source) {
 	p.scn.Title = title
 }
 
-func (p *parser) store(src source) {
-	c := src.cursor(p)
-	for first := true; first || c.more(); first = false {
-		p.scn.Stores = append(p.scn.Stores, c.distinct(p.scn.Stores, c.oneOf("store", storeNames())))
-	}
-}
+func (p *parser) store(src source) { p.scn.Stores = src.cursor(p).several("store", storeNames()) }
+
+var lockKey = regexp.MustCompile(`[^ \t]+`)
 
 func (p *parser) lock(src source) {
-	rest := src.rest
-	for pos := src.pos; ; {
-		key := strings.TrimLeft(rest, " \t")
-		pos = pos.shift(len(rest) - len(key))
-		if key == "" {
-			break
-		}
-		n := strings.IndexAny(key+" ", " \t")
-		p.addLock(Word{Text: key[:n], Pos: pos})
-		pos, rest = pos.shift(n), key[n:]
+	for _, at := range lockKey.FindAllStringIndex(src.rest, -1) {
+		p.addLock(Word{Text: src.rest[at[0]:at[1]], Pos: src.pos.shift(at[0])})
 	}
 	if len(p.scn.Locks) == 0 {
 		p.fail(src.pos, "the key of the lock is missing")
@@ -91,11 +81,15 @@ func (p *parser) resource(src source) {
 }
 
 func (p *parser) checks(src source) {
-	c := src.cursor(p)
-	for first := true; first || c.more(); first = false {
-		w := c.oneOf("invariant", names(Invariants()))
-		p.scn.Checks = append(p.scn.Checks, c.distinct(p.scn.Checks, w))
+	p.scn.Checks = src.cursor(p).several("invariant", names(Invariants()))
+}
+
+// several reads the rest of the line: one or more of the known words, each at most once.
+func (c *cursor) several(what string, known []string) (out []Word) {
+	for out == nil || c.more() {
+		out = append(out, c.distinct(out, c.oneOf(what, known)))
 	}
+	return out
 }
 
 // distinct reports a word that is already in the list.

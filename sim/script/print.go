@@ -16,30 +16,20 @@ func printStore(s *Scenario, _ line) []string { return []string{strings.Join(tex
 
 func printLock(s *Scenario, _ line) []string { return []string{strings.Join(texts(s.Locks), " ")} }
 
-func printParams(s *Scenario, l line) []string {
-	return []string{settings(s.Params[l.from:l.to])}
-}
-
-func printResource(s *Scenario, l line) []string {
-	r := s.Resources[l.from]
+func printResource(r Resource) string {
 	out := r.Name.Text + "=" + r.Initial.Text
 	if r.Min != nil {
 		out += " min=" + r.Min.Text
 	}
-	return []string{out}
-}
-
-func printChecks(s *Scenario, l line) []string {
-	return []string{strings.Join(texts(s.Checks[l.from:l.to]), " ")}
+	return out
 }
 
 func printUntil(s *Scenario, _ line) []string { return []string{s.Until.Text} }
 
-func printVariant(s *Scenario, l line) []string {
-	v := s.Variants[l.from]
+func printVariant(v Variant) string {
 	out := v.Name.Text
 	if len(v.Set) > 0 {
-		out += " " + settings(v.Set)
+		out += " " + spaced(v.Set, printSetting)
 	}
 	if v.Verdict != NoVerdict {
 		out += " expect " + string(v.Verdict)
@@ -47,7 +37,7 @@ func printVariant(s *Scenario, l line) []string {
 	if len(v.Violates) > 0 {
 		out += " " + strings.Join(texts(v.Violates), ", ")
 	}
-	return []string{out}
+	return out
 }
 
 func printClient(s *Scenario, l line) []string {
@@ -77,13 +67,9 @@ func (c *Client) heading() string {
 	return out
 }
 
-func printFault(s *Scenario, l line) []string {
-	f := &s.Faults[l.from]
-	return []string{f.String() + condition(f.When)}
-}
+func printFault(f Fault) string { return f.String() + condition(f.When) }
 
-func printMark(s *Scenario, l line) []string {
-	m := s.Marks[l.from]
+func printMark(m Mark) string {
 	out := m.Name.Text + " at " + orEnd(m.At)
 	if m.On.Text != "" {
 		out += " on " + m.On.Text
@@ -91,15 +77,12 @@ func printMark(s *Scenario, l line) []string {
 	if m.Says.Text != "" {
 		out += " " + m.Says.Text
 	}
-	return []string{out + condition(m.When)}
+	return out + condition(m.When)
 }
 
-func printExpect(s *Scenario, l line) []string {
-	e := s.Expects[l.from]
-	return []string{e.String() + condition(e.When)}
-}
+func printExpect(e Expect) string { return e.String() + condition(e.When) }
 
-func printTrace(s *Scenario, l line) []string { return []string{s.Goldens[l.from].Variant.Text} }
+func printTrace(g Golden) string { return g.Variant.Text }
 
 // String returns the step as written.
 func (st Step) String() string {
@@ -115,7 +98,7 @@ func (st Step) String() string {
 		parts = append(parts, a.Text)
 	}
 	if len(st.Opts) > 0 {
-		parts = append(parts, settings(st.Opts))
+		parts = append(parts, spaced(st.Opts, printSetting))
 	}
 	return strings.Join(append(parts, texts(st.Flags)...), " ")
 }
@@ -129,8 +112,12 @@ func (e Expect) wanted() string {
 	return strings.Join(slicex.Map(e.Want, func(v Value) string { return v.Text }), ", ")
 }
 
-func settings(list []Setting) string {
-	return strings.Join(slicex.Map(list, func(s Setting) string { return s.Name.Text + "=" + s.Value.Text }), " ")
+func printSetting(s Setting) string { return s.Name.Text + "=" + s.Value.Text }
+
+func printWord(w Word) string { return w.Text }
+
+func spaced[T any](list []T, text func(T) string) string {
+	return strings.Join(slicex.Map(list, text), " ")
 }
 
 // condition returns " when variant=…", or "" for a line that applies to all variants.

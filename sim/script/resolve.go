@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -18,12 +19,7 @@ func (s *Scenario) StoreOf(params map[string]string) string {
 	if named := params["store"]; named != "" && named != stage.AnyStore && len(kind.Stores) > 0 {
 		return named
 	}
-	for _, st := range s.Stores {
-		if slices.Contains(kind.Stores, st.Text) {
-			return st.Text
-		}
-	}
-	return ""
+	return slicex.Find(s.Stores, func(st Word) bool { return slices.Contains(kind.Stores, st.Text) }).Text
 }
 
 // MaxTime is how long a run can last, in virtual time.
@@ -65,14 +61,11 @@ func (s *Scenario) CheckStore(params map[string]string) error {
 // NodesOf returns the names of a store's nodes, in order. count supplies integer
 // parameters.
 func NodesOf(store string, count func(param string) int) []string {
-	for _, s := range Stores() {
-		switch {
-		case s.Name != store:
-		case s.nodes == nil:
-			return []string{store}
-		default:
-			return s.nodes(count)
-		}
+	switch s := slicex.Find(Stores(), func(s Store) bool { return s.Name == store }); {
+	case s.nodes != nil:
+		return s.nodes(count)
+	case s.Name != "":
+		return []string{store}
 	}
 	return nil
 }
@@ -86,10 +79,7 @@ func (s *Scenario) ParamsOf(v *Variant) map[string]string {
 // reported where they are set.
 func counts(params map[string]string) func(string) int {
 	return func(name string) int {
-		n, err := parseInteger(params[name])
-		if err != nil {
-			return 0
-		}
+		n, _ := parseInteger(params[name])
 		return int(max(0, min(n, stage.MaxNodes)))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -19,35 +20,28 @@ type roster struct {
 
 func newRoster(s *Scenario) *roster {
 	r := &roster{}
-	clients, locks, nodes := nameSet{}, nameSet{}, nameSet{}
 	for v, params := range s.variantParams(nil) {
 		members := s.Members(v.Name.Text, params)
 		r.members = append(r.members, members)
-		for _, m := range members {
-			r.clients = clients.add(r.clients, m.Name)
-		}
-		for _, key := range s.LocksOf(members) {
-			r.locks = locks.add(r.locks, key)
-		}
+		r.clients = append(r.clients, slicex.Map(members, func(m Member) string { return m.Name })...)
+		r.locks = append(r.locks, s.LocksOf(members)...)
 		for _, st := range s.Stores {
-			for _, n := range NodesOf(st.Text, counts(params)) {
-				r.nodes = nodes.add(r.nodes, n)
-			}
+			r.nodes = append(r.nodes, NodesOf(st.Text, counts(params))...)
 		}
 	}
+	r.clients, r.locks, r.nodes = eachOnce(r.clients), eachOnce(r.locks), eachOnce(r.nodes)
 	return r
 }
 
-// nameSet tracks the names in a list.
-type nameSet map[string]bool
-
-// add appends a name that list does not have yet.
-func (s nameSet) add(list []string, name string) []string {
-	if s[name] {
-		return list
+// eachOnce returns the names without repetitions, in order.
+func eachOnce(names []string) (out []string) {
+	seen := map[string]bool{}
+	for _, name := range names {
+		if !seen[name] {
+			seen[name], out = true, append(out, name)
+		}
 	}
-	s[name] = true
-	return append(list, name)
+	return out
 }
 
 // hasNode reports whether any store has a node of that name.

@@ -157,13 +157,8 @@ func fits(t, want Type) bool {
 
 // variantsOf lists the variants that a condition admits.
 func (s *Scenario) variantsOf(when []Word) []string {
-	var out []string
-	for _, v := range s.Variants {
-		if applies(when, v.Name.Text) {
-			out = append(out, v.Name.Text)
-		}
-	}
-	return out
+	all := slicex.Map(s.Variants, func(v Variant) string { return v.Name.Text })
+	return slicex.Filter(all, func(name string) bool { return applies(when, name) })
 }
 
 // applies reports whether a line with this condition holds in a variant.

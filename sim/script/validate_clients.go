@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -90,12 +91,7 @@ func (p *parser) subjectTakesPart(participants participants, s Subject, when []W
 // to.
 func (p *parser) hasStep(participants participants, s Subject, when []Word) {
 	for _, v := range p.scn.variantsOf(when) {
-		n := 0
-		for _, st := range participants[s.Actor][v].Steps {
-			if st.Verb.Text == s.Verb {
-				n++
-			}
-		}
+		n := slicex.Count(participants[s.Actor][v].Steps, func(st Step) bool { return st.Verb.Text == s.Verb })
 		if n >= s.Nth {
 			continue
 		}

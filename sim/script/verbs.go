@@ -12,13 +12,8 @@ func Verbs() []Entry { return append(verbEntries(false), verbEntries(true)...) }
 
 // verbEntries returns the verbs of the example services, or those of the core.
 func verbEntries(service bool) []Entry {
-	var out []Entry
-	for _, v := range stage.Verbs {
-		if v.Service == service {
-			out = append(out, Entry{Name: v.Name, Args: usage(&v), Summary: v.Summary, Example: v.Example})
-		}
-	}
-	return out
+	verbs := slicex.Filter(stage.Verbs, func(v stage.Verb) bool { return v.Service == service })
+	return slicex.Map(verbs, func(v stage.Verb) Entry { return Entry{v.Name, usage(&v), v.Summary, v.Example} })
 }
 
 var verbNames = names(Verbs())

@@ -51,11 +51,6 @@ func defaultInvariants() []string {
 	return invariantNames(func(i check.Info) bool { return i.Default })
 }
 
-func invariantNames(matches func(check.Info) bool) (out []string) {
-	for _, i := range check.All() {
-		if matches(i) {
-			out = append(out, i.Name)
-		}
-	}
-	return out
+func invariantNames(matches func(check.Info) bool) []string {
+	return slicex.Map(slicex.Filter(check.All(), matches), func(i check.Info) string { return i.Name })
 }
