@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -42,12 +43,7 @@ func List() []string { return slices.Clone(ids()) }
 // not matter, so redis/2 is redis/02. It fails for an unknown or ambiguous name.
 func Resolve(name string) (string, error) {
 	prefix := lessonid.Normal(name)
-	var matches []string
-	for _, id := range ids() {
-		if strings.HasPrefix(id, prefix) {
-			matches = append(matches, id)
-		}
-	}
+	matches := slicex.Filter(ids(), func(id string) bool { return strings.HasPrefix(id, prefix) })
 	switch {
 	case name == "" || len(matches) == 0:
 		return "", unknown(name)
@@ -77,10 +73,7 @@ func Load(name string) (*script.Scenario, error) {
 
 // unknown returns the error for a name. It suggests the nearest full or short ID.
 func unknown(name string) error {
-	known := List()
-	for _, id := range ids() {
-		known = append(known, lessonid.Short(id))
-	}
+	known := slices.Concat(ids(), slicex.Map(ids(), lessonid.Short))
 	near, ok := suggest.Nearest(name, known)
 	if !ok {
 		return fmt.Errorf("no scenario %q: \"lockstep lessons\" lists them", name)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -31,10 +32,8 @@ func (x *execution) scheduleEnd() {
 // atRest reports whether every client has ended, no message is under way and the
 // locks are free. A forgotten watchdog keeps its lock taken, and so the run going.
 func (x *execution) atRest() bool {
-	for _, c := range x.stage.Clients {
-		if !c.Ended && !c.Proc.Dead() {
-			return false
-		}
+	if slices.ContainsFunc(x.stage.Clients, func(c *stage.Client) bool { return !c.Ended && !c.Proc.Dead() }) {
+		return false
 	}
 	w := x.rec.World()
 	for _, t := range w.Truth {

@@ -76,14 +76,10 @@ func (x *execution) invariants() []check.Invariant {
 // judgedBy returns the invariants that apply to the run.
 func (x *execution) judgedBy() []check.Info {
 	wanted := texts(x.sc.Checks)
-	var out []check.Info
 	harmless := x.variant.Verdict == script.DataRight // every invariant about data must confirm this
-	for _, info := range check.All() {
-		if slices.Contains(wanted, info.Name) || len(wanted) == 0 && info.Default || harmless && info.Topic == check.Data {
-			out = append(out, info)
-		}
-	}
-	return out
+	return slicex.Filter(check.All(), func(info check.Info) bool {
+		return slices.Contains(wanted, info.Name) || len(wanted) == 0 && info.Default || harmless && info.Topic == check.Data
+	})
 }
 
 func (x *execution) run(ctx context.Context) (*trace.Trace, error) {

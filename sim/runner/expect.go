@@ -48,14 +48,10 @@ func (x *execution) judge(t *trace.Trace) []Outcome {
 	if x.variant.Verdict != script.NoVerdict {
 		out = append(out, x.judgeVerdict(t))
 	}
-	for i := range x.sc.Expects {
-		e := &x.sc.Expects[i]
-		if !x.applies(e.When) {
-			continue
-		}
+	for _, e := range x.expects() {
 		got := x.observe(t, &e.Subject)
 		o := Outcome{Line: e.Pos.Line, Text: e.String(), Got: got.text, Status: Met}
-		if !x.holds(got, e) {
+		if !x.holds(got, &e) {
 			o.Status = x.failure()
 		}
 		out = append(out, o)
@@ -118,12 +114,10 @@ func number(n int64) observed {
 
 func instant(ns int64) observed { return instants([]int64{ns}) }
 
-func instants(list []int64) observed {
-	if len(list) == 0 {
-		return word("none")
-	}
-	words := slicex.Map(list, trace.Instant)
-	return observed{text: strings.Join(words, ", "), words: words, numbers: list, timed: true}
+func instants(times []int64) observed {
+	o := list(slicex.Map(times, trace.Instant))
+	o.numbers, o.timed = times, true
+	return o
 }
 
 func list(names []string) observed {

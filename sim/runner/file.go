@@ -78,12 +78,9 @@ func (x *execution) reachedMarks(t *trace.Trace) []script.Mark {
 // metExpects returns the expectations that hold. Verification needs at least one, so the
 // lock's last owner serves if there is no other.
 func (x *execution) metExpects(t *trace.Trace) []script.Expect {
-	var out []script.Expect
-	for _, e := range x.sc.Expects {
-		if x.applies(e.When) && x.observable(t, &e.Subject) && x.holds(x.observe(t, &e.Subject), &e) {
-			out = append(out, e)
-		}
-	}
+	out := slicex.Filter(x.expects(), func(e script.Expect) bool {
+		return x.observable(t, &e.Subject) && x.holds(x.observe(t, &e.Subject), &e)
+	})
 	if len(out) > 0 {
 		return out
 	}

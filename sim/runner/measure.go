@@ -1,8 +1,10 @@
 package runner
 
 import (
+	"cmp"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -63,12 +65,8 @@ func (x *execution) difference(t *trace.Trace, m *script.Measure) string {
 
 // Measure returns the value of a measure, or a dash if the variant has none.
 func (r *Result) Measure(name string) string {
-	for _, m := range r.Measures {
-		if m.Name == name && m.Value != "" {
-			return m.Value
-		}
-	}
-	return "–"
+	m := slicex.Find(r.Measures, func(m Measured) bool { return m.Name == name && m.Value != "" })
+	return cmp.Or(m.Value, "–")
 }
 
 // answers returns the values that the variant's questions ask for, by mark.

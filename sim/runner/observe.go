@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -108,16 +109,9 @@ func (x *execution) observeTTL(w *trace.World, at *script.Value) observed {
 
 // nthResult returns the client's Nth matching step, or nil if it did not get that far.
 func (x *execution) nthResult(s *script.Subject, matches func(*stage.StepResult) bool) *stage.StepResult {
-	c, seen := x.stage.Client(s.Actor), 0
-	if c == nil {
-		return nil
-	}
-	for _, r := range c.Results {
-		if !matches(r) {
-			continue
-		}
-		if seen++; seen == s.Nth {
-			return r
+	if c := x.stage.Client(s.Actor); c != nil {
+		if found := slicex.Filter(c.Results, matches); 0 < s.Nth && s.Nth <= len(found) {
+			return found[s.Nth-1]
 		}
 	}
 	return nil
@@ -201,11 +195,8 @@ func (x *execution) handOff(t *trace.Trace, s *script.Subject) observed {
 	first := max(t.StepAt(from), 1)
 	before := t.At(first - 1)
 	owner := before.Truth[x.sc.Lock()].Owner
-	for i := first; i <= t.Len(); i++ {
+	for i := first; i <= t.Len() && t.Event(i).At < to; i++ {
 		e := t.Event(i)
-		if e.At >= to {
-			break
-		}
 		for _, truth := range e.Truths {
 			if truth.Lock != x.sc.Lock() || e.At < from {
 				continue

@@ -143,13 +143,10 @@ func (p *plan) subjects() []*script.Subject {
 	for _, a := range p.sc.AsksOf(p.variant.Name.Text) {
 		out = append(out, &a.Subject)
 	}
-	for i := range p.sc.Expects {
-		if e := &p.sc.Expects[i]; p.applies(e.When) {
-			out = append(out, &e.Subject)
-		}
+	for _, e := range p.expects() {
+		out = append(out, &e.Subject)
 	}
-	for i := range p.sc.Measures {
-		m := &p.sc.Measures[i]
+	for _, m := range p.sc.Measures {
 		if !p.applies(m.When) {
 			continue
 		}
@@ -159,6 +156,11 @@ func (p *plan) subjects() []*script.Subject {
 		}
 	}
 	return out
+}
+
+// expects returns the variant's expectations.
+func (p *plan) expects() []script.Expect {
+	return slicex.Filter(p.sc.Expects, func(e script.Expect) bool { return p.applies(e.When) })
 }
 
 // storeHint explains why a node is missing.

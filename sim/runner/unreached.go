@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -82,9 +83,4 @@ func (x *execution) stays(s *script.Subject) bool {
 }
 
 // last returns the latest instant that the scenario lets a run reach.
-func (x *execution) last() time.Duration {
-	if x.sc.Until != nil {
-		return x.duration(*x.sc.Until)
-	}
-	return script.MaxTime
-}
+func (x *execution) last() time.Duration { return cmp.Or(x.optional(x.sc.Until), script.MaxTime) }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -85,16 +86,11 @@ func (s *steps) grant(lock string, l line) {
 
 // lockOf returns the lock of a client's nth step with a verb.
 func (s *steps) lockOf(client, verb string, nth int) string {
-	for _, st := range s.scripts[client] {
-		if st.Verb.Text != verb {
-			continue
-		}
-		if nth--; nth == 0 {
-			on, _ := st.Option("on")
-			return cmp.Or(on.Text, s.mainLock)
-		}
+	var on script.Value
+	if same := slicex.Filter(s.scripts[client], func(st script.Step) bool { return st.Verb.Text == verb }); nth <= len(same) {
+		on, _ = same[nth-1].Option("on")
 	}
-	return s.mainLock
+	return cmp.Or(on.Text, s.mainLock)
 }
 
 func (s *steps) facts() []Fact {
