@@ -8,7 +8,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/sim/record"
-	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -24,12 +23,13 @@ func OnlyFromLog(server, state string) error {
 	return nil
 }
 
-// Begin records the initial contents of a server, if there are any. settle adds them to an event.
-func Begin(rec *record.Recorder, server string, settle func(*trace.Event)) {
+// Begin records the initial contents of a server, if there are any. settle adds them to an event,
+// and describe words them.
+func Begin(rec *record.Recorder, server string, settle func(*trace.Event), describe func(...trace.KeyChange) trace.Fact) {
 	e := trace.Event{Actor: server, Kind: trace.KindNote}
 	settle(&e)
 	if len(e.Changes) > 0 {
-		e.Fact = ledger.Initial(e.Changes...)
+		e.Fact = describe(e.Changes...)
 		rec.Add(e)
 	}
 }

@@ -48,8 +48,7 @@ func describe(r *http.Request, body []byte) (message *network.Request, short []s
 func key(r *http.Request) string { return strings.TrimPrefix(r.URL.Path, "/v1/kv/") }
 
 func sessionText(body []byte) string {
-	var s struct{ TTL, LockDelay, Behavior string }
-	_ = json.Unmarshal(body, &s) // the client wrote it
+	s := decode[struct{ TTL, LockDelay, Behavior string }](string(body))
 	text := instant(s.TTL) + ", lock-delay " + instant(s.LockDelay)
 	if s.Behavior == api.SessionBehaviorDelete {
 		text += ", delete"
@@ -128,9 +127,7 @@ func outcome(x *exchange, resp *http.Response, body []byte) string {
 	case command == "CHECK":
 		return checkOutcome(body)
 	case command == "CREATE":
-		var created struct{ ID string }
-		_ = json.Unmarshal(body, &created) // the server wrote it
-		return created.ID
+		return decode[struct{ ID string }](string(body)).ID
 	case command == "RENEW":
 		return instant(decodeSessions(string(body))[0].TTL)
 	}
@@ -176,12 +173,8 @@ func pairText(p *api.KVPair) string {
 	if p.ModifyIndex == 0 {
 		return "none"
 	}
-	return fmt.Sprintf("%s@%d%s", p.Value, p.ModifyIndex, holder(p))
-}
-
-func holder(p *api.KVPair) string {
 	if p.Session == "" {
-		return " (free)"
+		return fmt.Sprintf("%s@%d (free)", p.Value, p.ModifyIndex)
 	}
-	return " of " + p.Session
+	return fmt.Sprintf("%s@%d of %s", p.Value, p.ModifyIndex, p.Session)
 }

@@ -81,13 +81,11 @@ func operation(o etcdlock.Op, about string) string {
 func outcome(txn etcdlock.Txn, res etcdlock.Result, before int64) string {
 	var parts []string
 	switch {
-	case len(txn.If) > 0 && res.Succeeded:
-		parts = append(parts, fmt.Sprintf("done at %d", res.Revision))
-	case len(txn.If) > 0:
+	case len(txn.If) > 0 && !res.Succeeded:
 		parts = append(parts, "refused")
 	case command(txn) == "DELETE":
 		return strconv.FormatInt(res.Revision-before, 10)
-	case res.Revision > before:
+	case len(txn.If) > 0, res.Revision > before:
 		parts = append(parts, fmt.Sprintf("done at %d", res.Revision))
 	}
 	read, ops := false, txn.Else

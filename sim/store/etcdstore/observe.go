@@ -16,7 +16,7 @@ import (
 )
 
 // Begin records the initial contents, if there are any.
-func (n *Node) Begin() { simserver.Begin(n.rec, n.Name(), n.settle) }
+func (n *Node) Begin() { simserver.Begin(n.rec, n.Name(), n.settle, ledger.Initial) }
 
 // settle adds the unrecorded changes to e and schedules the node's loops.
 func (n *Node) settle(e *trace.Event) {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore/model"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -21,16 +22,15 @@ type lastWrite struct {
 
 // recordHolder returns the grant that a lock's plain key names, or "" once its lease is over.
 func (n *Node) recordHolder(keys []model.Entry, lock string) string {
-	for _, k := range keys {
-		if k.Key != lock {
-			continue
-		}
-		if r := n.records[lock]; r == nil || r.revision != k.ModRevision {
-			n.startRecord(lock, k.ModRevision)
-		}
-		if grant, _, _ := strings.Cut(k.Value, " "); n.records[lock].end != nil {
-			return grant
-		}
+	k := slicex.Find(keys, func(k model.Entry) bool { return k.Key == lock })
+	if k.Key == "" {
+		return ""
+	}
+	if r := n.records[lock]; r == nil || r.revision != k.ModRevision {
+		n.startRecord(lock, k.ModRevision)
+	}
+	if grant, _, _ := strings.Cut(k.Value, " "); n.records[lock].end != nil {
+		return grant
 	}
 	return ""
 }

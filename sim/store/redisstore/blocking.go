@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // longestBlock bounds a timeout, so that it cannot overflow the clock.
@@ -30,11 +32,7 @@ func (w *wire) wait(args []string) any {
 	return &block{timeout: time.Duration(min(millis, longestBlock.Milliseconds())) * time.Millisecond, try: func() (any, bool) {
 		reached := 0
 		if m != nil {
-			for _, r := range m.attached() {
-				if r.primary == m && r.acked >= w.written {
-					reached++
-				}
-			}
+			reached = slicex.Count(m.attached(), func(r *member) bool { return r.primary == m && r.acked >= w.written })
 		}
 		return reached, reached >= replicas
 	}}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/network"
 )
 
@@ -45,17 +46,13 @@ var luaCall = regexp.MustCompile(`\.p?call\s*\(\s*['"](\w+)['"]`)
 // scriptCaption returns the writing commands of a script, as in "(hincrby pexpire)". For a script
 // without any it returns the reading ones, or else the hash.
 func scriptCaption(source string) string {
-	var all, writing []string
+	var all []string
 	for _, match := range luaCall.FindAllStringSubmatch(source, -1) {
-		name := strings.ToLower(match[1])
-		if slices.Contains(all, name) {
-			continue
-		}
-		if all = append(all, name); writes(strings.ToUpper(name)) {
-			writing = append(writing, name)
+		if name := strings.ToLower(match[1]); !slices.Contains(all, name) {
+			all = append(all, name)
 		}
 	}
-	switch {
+	switch writing := slicex.Filter(all, func(name string) bool { return writes(strings.ToUpper(name)) }); {
 	case len(writing) > 0:
 		return "(" + strings.Join(writing, " ") + ")"
 	case len(all) > 0:

@@ -4,6 +4,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 func (s *session) subscriptions() int { return len(s.channels) + len(s.patterns) }
@@ -82,12 +84,7 @@ func (w *wire) pubsub(args []string) any {
 	case "NUMSUB":
 		counts := []any{}
 		for _, channel := range args[2:] {
-			count := 0
-			for _, o := range w.node.wires {
-				if slices.Contains(o.channels, channel) {
-					count++
-				}
-			}
+			count := slicex.Count(w.node.wires, func(o *wire) bool { return slices.Contains(o.channels, channel) })
 			counts = append(counts, channel, count)
 		}
 		return counts

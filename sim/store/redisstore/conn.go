@@ -1,7 +1,6 @@
 package redisstore
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"context"
@@ -13,13 +12,11 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/alicebob/miniredis/v2/proto"
 	"github.com/alicebob/miniredis/v2/server"
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/maintnotifications"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/sim/internal/memo"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 )
@@ -100,39 +97,14 @@ func (c *conn) Write(p []byte) (int, error) {
 	}
 	c.out.Write(p)
 	for {
-		args, ok := c.command()
-		if !ok {
+		args, size, _ := parseCommand(c.out.Bytes(), maxBulk) // go-redis keeps to the protocol
+		if size == 0 {
 			return len(p), nil
 		}
+		c.out.Next(size)
 		c.send(args)
 	}
 }
-
-// command removes the next complete command from the buffer.
-func (c *conn) command() ([]string, bool) {
-	cmd := firstCommand(c.out.String())
-	c.out.Next(cmd.size)
-	return slices.Clone(cmd.args), cmd.size > 0
-}
-
-// parsed is a command and its size in bytes.
-type parsed struct {
-	args []string
-	size int
-}
-
-// firstCommand returns the first command of a stream, or nothing if it is incomplete.
-var firstCommand = memo.Of(func(stream string) parsed {
-	raw, err := proto.Read(bufio.NewReader(strings.NewReader(stream)))
-	if err != nil {
-		return parsed{}
-	}
-	args, err := proto.ReadStrings(raw)
-	if err != nil || len(args) == 0 {
-		return parsed{}
-	}
-	return parsed{args, len(raw)}
-})
 
 // send puts a command on the network. Commands that set up a connection run at once,
 // because they are not part of any lock.
@@ -194,7 +166,7 @@ func (c *conn) end() {
 	}
 	c.closed = true
 	if n := c.node; n != nil {
-		n.unsubscribeAll(c)
+		n.subs = slices.DeleteFunc(n.subs, c.has)
 		n.conns = slices.DeleteFunc(n.conns, func(o *conn) bool { return o == c })
 	}
 	c.arrived.Notify()

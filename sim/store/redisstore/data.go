@@ -79,18 +79,14 @@ func (n *Node) load(d data) {
 // apply sets the keys of d and leaves the others alone.
 func (n *Node) apply(d data) {
 	for _, key := range slices.Sorted(maps.Keys(d)) {
-		n.put(key, d[key])
-	}
-}
-
-func (n *Node) put(key string, e entry) {
-	n.mini.Del(key)
-	left := e.end.Sub(n.proc.Now())
-	if e.put == nil || !e.end.IsZero() && left <= 0 {
-		return
-	}
-	e.put(n.mini)
-	if !e.end.IsZero() {
-		n.mini.SetTTL(key, left)
+		n.mini.Del(key)
+		switch e, now := d[key], n.proc.Now(); {
+		case e.put == nil:
+		case e.end.IsZero():
+			e.put(n.mini)
+		case e.end.After(now):
+			e.put(n.mini)
+			n.mini.SetTTL(key, e.end.Sub(now))
+		}
 	}
 }

@@ -15,20 +15,11 @@ import (
 // documentation.
 var keywords = []string{"nx", "xx", "px", "ex", "get", "keepttl"}
 
-// command returns the name by which faults and counters find a command: the name of
-// the script for script calls, the command itself otherwise.
-func (n *Node) command(args []string) string {
-	if s, ok := n.script(args); ok {
-		return s.Name
-	}
-	return strings.ToUpper(args[0])
-}
-
-// request returns the message that carries a command, and its abbreviations.
+// request returns the message that carries a command, and its abbreviations. Faults and counters
+// find a script call by the name of its script.
 func (n *Node) request(args []string) (r *network.Request, short []string) {
-	words := append(make([]string, 0, len(args)), n.command(args))
-	rest := args[1:]
-	_, isScript := n.script(args)
+	script, isScript := n.script(args)
+	words, rest := []string{choose(isScript, script.Name, strings.ToUpper(args[0]))}, args[1:]
 	if isScript && len(rest) >= 2 {
 		rest = rest[2:] // the script and the number of keys
 		rest = shownArgs(words[0], rest)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -44,13 +45,10 @@ func (n *Node) appendLog() {
 
 // logUntil returns the data as the log had it at an instant.
 func (d *disk) logUntil(t kernel.Time) data {
-	var out data
-	for _, l := range d.log {
-		if l.at <= t {
-			out = l.data
-		}
+	if i := slicex.LastIndex(d.log, func(l logged) bool { return l.at <= t }); i >= 0 {
+		return d.log[i].data
 	}
-	return out
+	return nil
 }
 
 // Save takes a snapshot, as BGSAVE does, here in no time.
@@ -89,7 +87,7 @@ func (n *Node) die(how trace.Fact, log kernel.Time) {
 	}
 	n.down = true
 	n.disk.kept = n.disk.logUntil(log)
-	n.pushes, n.subs = nil, map[string][]*conn{}
+	n.pushes, n.subs = nil, nil
 	n.mini.FlushAll()
 	n.record(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: how, State: trace.StateCrashed})
 	if n.member != nil {
@@ -98,7 +96,7 @@ func (n *Node) die(how trace.Fact, log kernel.Time) {
 	for _, w := range n.wires {
 		w.hangUp()
 	}
-	n.loaded = nil
+	clear(n.loaded)
 }
 
 // StartsFrom refuses a log that the node does not keep.
@@ -138,8 +136,9 @@ func (n *Node) Restart(from string) error {
 	return nil
 }
 
-// record adds the unrecorded changes to e and records it.
-func (n *Node) record(e trace.Event) {
+// record adds the unrecorded changes to e, records it and returns the changes.
+func (n *Node) record(e trace.Event) []trace.KeyChange {
 	n.settle(&e)
 	n.rec.Add(e)
+	return e.Changes
 }

@@ -49,9 +49,6 @@ func (w *wire) load(box *sandbox, source string) failure {
 	if err := box.compile(source); err != nil {
 		return failure("ERR Error compiling script (new function): " + err.Error())
 	}
-	if w.node.loaded == nil {
-		w.node.loaded = map[string]string{}
-	}
 	w.node.loaded[sha(source)] = source
 	return ""
 }
@@ -74,7 +71,7 @@ func (w *wire) script(args []string) any {
 		}
 		return found
 	case sub == "FLUSH":
-		w.node.loaded = nil
+		clear(w.node.loaded)
 		return replyOK
 	case sub == "KILL":
 		return failure("NOTBUSY No scripts in execution right now.")

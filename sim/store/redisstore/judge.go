@@ -14,7 +14,6 @@ type Judge struct {
 	locks  []string
 	owner  func(grant string) (client string)
 	nodes  []*Node
-	quorum int
 	truths ledger.Truths
 }
 
@@ -26,7 +25,7 @@ func NewJudge(owner func(grant string) (client string), locks ...string) *Judge 
 
 // Trust sets the nodes of which a majority must agree.
 func (j *Judge) Trust(nodes ...*Node) {
-	j.nodes, j.quorum = nodes, len(nodes)/2+1
+	j.nodes = nodes
 	nodes[0].rec.Trust(slicex.Map(nodes, (*Node).Name))
 }
 
@@ -51,7 +50,7 @@ func (j *Judge) grant(lock string) string {
 			continue
 		}
 		g := n.grantsOf(k)[0]
-		if votes[g]++; votes[g] >= j.quorum {
+		if votes[g]++; votes[g] > len(j.nodes)/2 {
 			return g
 		}
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // Begin records the initial contents, if there are any.
-func (n *Node) Begin() { simserver.Begin(n.rec, n.Name(), n.settle) }
+func (n *Node) Begin() { simserver.Begin(n.rec, n.Name(), n.settle, ledger.Initial) }
 
 // tick updates the server's clock and records the keys that expired or whose expiry a jump
 // has moved.

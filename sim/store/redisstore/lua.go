@@ -30,7 +30,7 @@ func newInterpreter() *interpreter {
 	for _, open := range []lua.LGFunction{lua.OpenBase, lua.OpenTable, lua.OpenString, lua.OpenMath} {
 		l.Pop(open(l))
 	}
-	l.SetGlobal("redis", l.SetFuncs(l.NewTable(), map[string]lua.LGFunction{"call": in.call, "pcall": in.pcall}))
+	l.SetGlobal("redis", l.SetFuncs(l.NewTable(), map[string]lua.LGFunction{"call": in.call(true), "pcall": in.call(false)}))
 	l.SetMetatable(l.G.Global, l.SetFuncs(l.NewTable(), map[string]lua.LGFunction{"__index": noGlobal, "__newindex": noGlobal}))
 	return in
 }
@@ -69,35 +69,29 @@ func (in *interpreter) run(source string, keys, args []string) (result lua.LValu
 	return l.Get(1), err
 }
 
-// call is redis.call, which raises an error reply.
-func (in *interpreter) call(l *lua.LState) int {
-	reply := in.command(l)
-	if err, failed := reply.(error); failed {
-		l.Error(lua.LString(err.Error()), 1)
+// call returns redis.call, which raises an error reply, or else redis.pcall, which returns it as a table.
+func (in *interpreter) call(raise bool) lua.LGFunction {
+	return func(l *lua.LState) int {
+		in.server.Dispatch(in.peer, luaCommand(l))
+		in.peer.Flush()
+		reply, err := server.ParseReply(in.replies)
+		if err != nil {
+			if reply = err; raise {
+				l.Error(lua.LString(err.Error()), 1)
+			}
+		}
+		l.Push(luaValue(l, reply))
+		return 1
 	}
-	l.Push(luaValue(l, reply))
-	return 1
 }
 
-// pcall is redis.pcall, which returns an error reply as a table.
-func (in *interpreter) pcall(l *lua.LState) int {
-	l.Push(luaValue(l, in.command(l)))
-	return 1
-}
-
-// command executes the command on the Lua stack and returns its reply, which may be an error.
-func (in *interpreter) command(l *lua.LState) any {
+// luaCommand returns the command on the Lua stack.
+func luaCommand(l *lua.LState) []string {
 	words := make([]string, max(1, l.GetTop()))
 	for i := range words {
 		words[i] = l.CheckString(i + 1)
 	}
-	in.server.Dispatch(in.peer, words)
-	in.peer.Flush()
-	reply, err := server.ParseReply(in.replies)
-	if err != nil {
-		return err
-	}
-	return reply
+	return words
 }
 
 // luaValue converts a reply by Redis' rules for RESP2.

@@ -36,8 +36,8 @@ type Node struct {
 	holdings ledger.Holdings     // as last recorded
 	grants   map[string][]string // of hashes and sorted sets, as last recorded
 	expiry   *kernel.Event
-	subs     map[string][]*conn // by channel, in order of subscription
-	pushes   []push             // published by the command that is executing
+	subs     []subscription // oldest first
+	pushes   []push         // published by the command that is executing
 
 	executing *conn // whose command miniredis is executing
 	conns     []*conn
@@ -87,7 +87,7 @@ func New(proc *kernel.Process, net *network.Network, rec *record.Recorder, cfg C
 	n := &Node{
 		proc: proc, net: net, rec: rec, cfg: cfg,
 		mini: miniredis.NewMiniRedis(),
-		keys: ledger.Keys{}, holdings: ledger.Holdings{}, grants: map[string][]string{}, subs: map[string][]*conn{},
+		keys: ledger.Keys{}, holdings: ledger.Holdings{}, grants: map[string][]string{}, loaded: map[string]string{},
 	}
 	if n.cfg.Judge == nil {
 		n.cfg.Judge = NewJudge(cfg.Owner, cfg.Lock)
@@ -172,9 +172,7 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 
 // conclude records the execution of a client's command, and passes its changes on.
 func (n *Node) conclude(c *conn, e trace.Event) {
-	n.settle(&e)
-	n.rec.Add(e)
-	n.propagate(e.Changes)
+	n.propagate(n.record(e))
 	if n.member != nil {
 		c.written = n.member.written
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/alicebob/miniredis/v2/proto"
 	"github.com/alicebob/miniredis/v2/server"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -46,7 +47,7 @@ func (n *Node) intercept(p *server.Peer, cmd string, args ...string) bool {
 		if c == nil {
 			return false
 		}
-		n.subscription(c, cmd, args)
+		n.subscribe(c, cmd, args)
 	default:
 		return false
 	}
@@ -61,46 +62,32 @@ func (n *Node) connOf(p *server.Peer) *conn {
 	return nil
 }
 
-func (n *Node) subscription(c *conn, cmd string, channels []string) {
+// subscription is a channel that a client of [Node.Client] listens to.
+type subscription struct {
+	conn    *conn
+	channel string
+}
+
+// subscribe handles SUBSCRIBE and UNSUBSCRIBE.
+func (n *Node) subscribe(c *conn, cmd string, channels []string) {
 	for _, ch := range channels {
-		if cmd == "UNSUBSCRIBE" {
-			n.unsubscribe(c, ch)
-		} else if !slices.Contains(n.subs[ch], c) {
-			n.subs[ch] = append(n.subs[ch], c)
+		if s := (subscription{c, ch}); cmd == "UNSUBSCRIBE" {
+			n.subs = without(n.subs, s)
+		} else if !slices.Contains(n.subs, s) {
+			n.subs = append(n.subs, s)
 		}
-		c.peer.WriteRaw(string(encode(nil, pushed{strings.ToLower(cmd), ch, n.subscriptions(c)}, c.peer.Resp3)))
+		c.peer.WriteRaw(string(encode(nil, pushed{strings.ToLower(cmd), ch, slicex.Count(n.subs, c.has)}, c.peer.Resp3)))
 	}
 }
 
-func (n *Node) subscriptions(c *conn) int {
-	count := 0
-	for _, conns := range n.subs {
-		if slices.Contains(conns, c) {
-			count++
-		}
-	}
-	return count
-}
-
-func (n *Node) unsubscribe(c *conn, channel string) {
-	n.subs[channel] = slices.DeleteFunc(n.subs[channel], func(o *conn) bool { return o == c })
-	if len(n.subs[channel]) == 0 {
-		delete(n.subs, channel)
-	}
-}
-
-func (n *Node) unsubscribeAll(c *conn) {
-	for ch := range n.subs {
-		n.unsubscribe(c, ch)
-	}
-}
+func (c *conn) has(s subscription) bool { return s.conn == c }
 
 // publish queues a message for every subscriber; they leave after the answer of
 // the command that published it.
 func (n *Node) publish(channel, payload string) int {
 	before := len(n.pushes)
-	for _, c := range n.subs[channel] {
-		n.pushes = append(n.pushes, push{c, channel, payload, []byte(proto.Strings("message", channel, payload))})
+	for _, s := range slicex.Filter(n.subs, func(s subscription) bool { return s.channel == channel }) {
+		n.pushes = append(n.pushes, push{s.conn, channel, payload, []byte(proto.Strings("message", channel, payload))})
 	}
 	for _, w := range n.wires {
 		for _, message := range w.messages(channel, payload) {

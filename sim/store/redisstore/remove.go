@@ -20,8 +20,5 @@ func (n *Node) Remove(lock string) {
 func (n *Node) Flush() {
 	n.tick()
 	n.mini.FlushAll()
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("flush")}
-	n.settle(&e)
-	n.rec.Add(e)
-	n.propagate(e.Changes)
+	n.propagate(n.record(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("flush")}))
 }

@@ -1,11 +1,10 @@
 package redisstore
 
 import (
-	"cmp"
 	"errors"
-	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -118,7 +117,7 @@ func (g *Group) beat() {
 
 // replicas returns the members that follow m.
 func (m *member) replicas() []*member {
-	return slices.DeleteFunc(slices.Clone(m.group.members), func(r *member) bool { return r.primary != m })
+	return slicex.Filter(m.group.members, func(r *member) bool { return r.primary == m })
 }
 
 // wrote sends the changes of the latest event to the replicas.
@@ -150,8 +149,7 @@ func (r *member) copy(p *member, write int, effect data) bool {
 	r.mini.SetTime(r.proc.Now())
 	r.apply(effect)
 	r.note(trace.NewFact("copies", p.Name()))
-	r.copied = write
-	r.acknowledge()
+	r.acknowledge(write)
 	return true
 }
 
@@ -162,13 +160,13 @@ func (r *member) copyAll() {
 	r.mini.SetTime(r.proc.Now())
 	r.load(p.data())
 	r.note(trace.NewFact("copies-all", p.Name()))
-	r.copied = p.written
-	r.acknowledge()
+	r.acknowledge(p.written)
 }
 
 // acknowledge tells the primary how far the replica has come.
-func (r *member) acknowledge() {
-	p, copied := r.primary, r.copied
+func (r *member) acknowledge(copied int) {
+	p := r.primary
+	r.copied = copied
 	r.group.k.After(r.net.Latency(), func() {
 		if r.primary == p && r.group.connected(p, r) {
 			r.acked, p.heard[r] = copied, r.group.k.Now()
@@ -218,9 +216,4 @@ func (m *member) follow(p *member) {
 	m.dropNamed()
 	m.loseWaits()
 	m.copyAll()
-}
-
-// mostUpToDate returns the first member that has applied the most writes.
-func mostUpToDate(members []*member) *member {
-	return slices.MaxFunc(members, func(a, b *member) int { return cmp.Compare(a.copied, b.copied) })
 }

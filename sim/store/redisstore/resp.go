@@ -7,24 +7,24 @@ import (
 	"strings"
 )
 
-// maxCommand is the longest command of a library, in bytes. Redis allows 512 MiB for each argument.
-const maxCommand = 1 << 20
+// maxCommand is the longest command of a library, and maxBulk Redis' limit for each argument, in bytes.
+const maxCommand, maxBulk = 1 << 20, 512 << 20
 
 // parseCommand returns the first command of a stream and its size in bytes, which is 0 while it is
-// incomplete. ok is false if the stream does not begin with an array of bulk strings.
-func parseCommand(stream []byte) (args []string, size int, ok bool) {
-	count, at, ok := parseLength(stream, '*')
+// incomplete. ok is false if the stream does not begin with an array of bulk strings of at most limit bytes.
+func parseCommand(stream []byte, limit int) (args []string, size int, ok bool) {
+	count, at, ok := parseLength(stream, '*', limit)
 	if at == 0 || count == 0 {
 		return nil, 0, ok && at == 0
 	}
 	for range count {
-		length, header, ok := parseLength(stream[at:], '$')
+		length, header, ok := parseLength(stream[at:], '$', limit)
 		if header == 0 {
 			return nil, 0, ok
 		}
 		end := at + header + length
-		if end+2 > min(len(stream), maxCommand) {
-			return nil, 0, end+2 <= maxCommand
+		if end+2 > min(len(stream), limit) {
+			return nil, 0, end+2 <= limit
 		}
 		if string(stream[end:end+2]) != "\r\n" {
 			return nil, 0, false
@@ -35,8 +35,8 @@ func parseCommand(stream []byte) (args []string, size int, ok bool) {
 }
 
 // parseLength is like parseCommand for a line such as "*3".
-func parseLength(stream []byte, kind byte) (length, size int, ok bool) {
-	const longest = len("*1048576\r\n")
+func parseLength(stream []byte, kind byte, limit int) (length, size int, ok bool) {
+	longest := len("*" + strconv.Itoa(limit) + "\r\n")
 	if len(stream) == 0 || stream[0] != kind {
 		return 0, 0, len(stream) == 0
 	}
@@ -45,7 +45,7 @@ func parseLength(stream []byte, kind byte) (length, size int, ok bool) {
 		return 0, 0, len(stream) < longest
 	}
 	length, err := strconv.Atoi(string(digits))
-	if err != nil || length < 0 || length > maxCommand {
+	if err != nil || length < 0 || length > limit {
 		return 0, 0, false
 	}
 	return length, len(digits) + 3, true

@@ -125,10 +125,7 @@ func (s *sandbox) eval(w *wire, source string, keys, args []string, readOnly boo
 // command is redis.pcall or, with raise, redis.call.
 func (s *sandbox) command(raise bool) lua.LValue {
 	l := s.state
-	args := make([]string, max(1, l.GetTop()))
-	for i := range args {
-		args[i] = l.CheckString(i + 1)
-	}
+	args := luaCommand(l)
 	args[0] = strings.ToUpper(args[0])
 	var reply any = failure("ERR Write commands are not allowed from read-only scripts.")
 	if !s.readOnly || !writes(args[0]) {

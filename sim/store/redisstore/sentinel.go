@@ -1,6 +1,7 @@
 package redisstore
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -92,17 +93,15 @@ func (s *Sentinel) watch() {
 
 // failOver promotes a replica if enough sentinels agree.
 func (s *Sentinel) failOver() {
-	agree := 0
-	for _, o := range s.group.sentinels {
-		if o == s || s.connectedTo(o.name) && o.down && o.primary == s.primary {
-			agree++
-		}
-	}
-	candidates := slices.DeleteFunc(s.primary.replicas(), func(r *member) bool { return !s.reaches(r) })
+	agree := slicex.Count(s.group.sentinels, func(o *Sentinel) bool {
+		return o == s || s.connectedTo(o.name) && o.down && o.primary == s.primary
+	})
+	candidates := slicex.Filter(s.primary.replicas(), s.reaches)
 	if agree <= len(s.group.sentinels)/2 || len(candidates) == 0 {
 		return
 	}
-	next := mostUpToDate(candidates)
+	// The first of the replicas that have applied the most writes.
+	next := slices.MaxFunc(candidates, func(a, b *member) int { return cmp.Compare(a.copied, b.copied) })
 	s.note(trace.NewFact("promotes", next.Name(), agree, len(s.group.sentinels)))
 	next.promote()
 	s.adopt(next, s.epoch+1)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -44,13 +45,7 @@ func (m *member) wait(c *conn, args []string, req *network.Request) {
 
 // reached counts the replicas that have acknowledged a write.
 func (m *member) reached(write int) int {
-	count := 0
-	for _, r := range m.replicas() {
-		if r.acked >= write {
-			count++
-		}
-	}
-	return count
+	return slicex.Count(m.replicas(), func(r *member) bool { return r.acked >= write })
 }
 
 // answerWaits answers each WAIT that has enough acknowledgements.

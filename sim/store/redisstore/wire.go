@@ -84,7 +84,7 @@ func (w *wire) Write(p []byte) (int, error) {
 		return len(p), nil
 	}
 	for w.out.Write(p); ; {
-		args, size, ok := parseCommand(w.out.Bytes())
+		args, size, ok := parseCommand(w.out.Bytes(), maxCommand)
 		if !ok {
 			w.garbled = true
 			w.link.SendQuietly(func() { w.arrive(call{}) })

@@ -30,17 +30,10 @@ func (s *session) giveBack() {
 	}
 }
 
-// dropBackend ends the backend of a closed connection, and reports whether that freed a
-// session lock.
-func (s *session) dropBackend() bool {
-	before := len(s.db.holds)
-	s.db.holds = slices.DeleteFunc(s.db.holds, func(h hold) bool { return h.backend == s.backend })
-	return len(s.db.holds) < before
-}
+func (s *session) hasSessionLock() bool { return slices.ContainsFunc(s.db.holds, s.has) }
 
-func (s *session) hasSessionLock() bool {
-	return slices.ContainsFunc(s.db.holds, func(h hold) bool { return h.backend == s.backend })
-}
+// has reports whether a session lock belongs to the backend of s.
+func (s *session) has(h hold) bool { return h.backend == s.backend }
 
 // config is one call of set_config. A local one ends with its transaction.
 type config struct {

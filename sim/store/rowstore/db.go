@@ -51,7 +51,6 @@ type DB struct {
 	waits    []*wait // in the order in which they began
 	commits  int64   // how many transactions have committed
 	changed  func(text string, s sqlstore.Session)
-	views    map[string]*statement // as they were parsed
 
 	holds    []hold     // of session locks, oldest first
 	spare    []*backend // idle in the pooler
@@ -65,7 +64,7 @@ func New(cfg Config) *DB {
 	if cfg.LockWait == 0 && cfg.Kind == dialect.KindMySQL {
 		cfg.LockWait = innodbLockWait
 	}
-	return &DB{cfg: cfg, tables: map[string]*table{}, views: map[string]*statement{}, changed: func(string, sqlstore.Session) {}}
+	return &DB{cfg: cfg, tables: map[string]*table{}, changed: func(string, sqlstore.Session) {}}
 }
 
 // innodb reports whether the model is that of InnoDB.
@@ -88,13 +87,9 @@ func (db *DB) View(query string) ([][]driver.Value, error) {
 
 // view runs a query as a transaction with a snapshot sees it.
 func (db *DB) view(query string, tx *transaction, snapshot int64) ([][]driver.Value, error) {
-	st, known := db.views[query]
-	if !known {
-		var err error
-		if st, err = parse(query, nil); err != nil {
-			return nil, err
-		}
-		db.views[query] = st
+	st, err := parse(query, nil)
+	if err != nil {
+		return nil, err
 	}
 	t, err := db.table(st.table)
 	if err != nil {

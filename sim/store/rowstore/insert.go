@@ -110,15 +110,9 @@ func (db *DB) sameRow(r *running, t *table, values []driver.Value) (*row, *wait)
 
 // collides reports whether two rows are equal by a unique index.
 func (t *table) collides(a, b []driver.Value) bool {
-	if a == nil {
-		return false
-	}
-	for _, ix := range t.indexes {
-		if ix.unique && len(ix.columns) > 0 && compareAll(ix.of(a), ix.of(b)) == 0 {
-			return true
-		}
-	}
-	return false
+	return a != nil && slices.ContainsFunc(t.indexes, func(ix index) bool {
+		return ix.unique && len(ix.columns) > 0 && compareAll(ix.of(a), ix.of(b)) == 0
+	})
 }
 
 // onDuplicate applies the INSERT's clause for an existing row.

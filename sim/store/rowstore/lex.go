@@ -4,6 +4,7 @@ import (
 	"database/sql/driver"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/internal/memo"
@@ -31,25 +32,24 @@ func (p *parser) errorf(format string, args ...any) {
 	panic(syntaxError(fmt.Sprintf(format, args...)))
 }
 
-// peek returns the next token, words in upper case; it is empty at the end.
-func (p *parser) peek() string {
+// label returns the next token as it is written; it is empty at the end.
+func (p *parser) label() string {
 	if p.next == len(p.list) {
 		return ""
 	}
-	return strings.ToUpper(p.list[p.next])
+	return p.list[p.next]
 }
+
+// peek is like label, with words in upper case.
+func (p *parser) peek() string { return strings.ToUpper(p.label()) }
 
 // take reads the given words if all of them come next.
 func (p *parser) take(words ...string) bool {
-	if p.next+len(words) > len(p.list) {
+	end := p.next + len(words)
+	if end > len(p.list) || !slices.EqualFunc(p.list[p.next:end], words, strings.EqualFold) {
 		return false
 	}
-	for i, w := range words {
-		if strings.ToUpper(p.list[p.next+i]) != w {
-			return false
-		}
-	}
-	p.next += len(words)
+	p.next = end
 	return true
 }
 

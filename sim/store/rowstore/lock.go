@@ -3,7 +3,6 @@ package rowstore
 import (
 	"database/sql/driver"
 	"fmt"
-	"iter"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -85,68 +84,36 @@ func (w *wait) name() trace.Fact {
 
 // blockers returns up to most distinct transactions that block w, including earlier waiters.
 func (db *DB) blockers(w *wait, most int) (out []*transaction) {
-	for tx := range db.eachBlocker(w) {
-		if len(out) == most {
-			break
-		}
+	db.anyBlocker(w, func(tx *transaction) bool {
 		if !slices.Contains(out, tx) {
 			out = append(out, tx)
 		}
-	}
+		return len(out) == most
+	})
 	return out
 }
 
 // blocked reports whether a transaction blocks w.
-func (db *DB) blocked(w *wait) bool {
-	for range db.eachBlocker(w) {
+func (db *DB) blocked(w *wait) bool { return db.anyBlocker(w, func(*transaction) bool { return true }) }
+
+// anyBlocker reports whether a transaction that blocks w matches. It tries them in order, some more than once.
+func (db *DB) anyBlocker(w *wait, matches func(*transaction) bool) bool {
+	if wants := w.running.wants; wants != nil { // the transaction that took the lock may have ended since
+		return slices.ContainsFunc(db.holds, func(h hold) bool { return h.key == wants.key && matches(h.tx) })
+	}
+	other := func(tx *transaction) bool { return tx != nil && tx != w.running.tx && matches(tx) }
+	if w.row == nil {
+		holdsGap := func(s *session) bool {
+			tx := s.current()
+			return tx != nil && slices.ContainsFunc(tx.gaps, w.insertsInto) && other(tx)
+		}
+		awaitsGap := func(o *wait) bool { return o.gap != nil && w.insertsInto(*o.gap) && other(o.running.tx) }
+		return slices.ContainsFunc(db.sessions, holdsGap) || slices.ContainsFunc(db.before(w), awaitsGap)
+	}
+	if other(w.row.locker) || !w.inserts && slices.ContainsFunc(w.row.sharers, other) {
 		return true
 	}
-	return false
-}
-
-// eachBlocker yields the blockers of w, some of them more than once.
-func (db *DB) eachBlocker(w *wait) iter.Seq[*transaction] {
-	if wants := w.running.wants; wants != nil {
-		return db.takers(wants.key)
-	}
-	if w.row == nil {
-		return db.gapBlockers(w)
-	}
-	return func(yield func(*transaction) bool) {
-		others := func(tx *transaction) bool { return tx == nil || tx == w.running.tx || yield(tx) }
-		if !others(w.row.locker) {
-			return
-		}
-		if !w.inserts {
-			for _, tx := range w.row.sharers {
-				if !others(tx) {
-					return
-				}
-			}
-		}
-		for _, earlier := range db.before(w) {
-			if earlier.row == w.row && !others(earlier.running.tx) {
-				return
-			}
-		}
-	}
-}
-
-// gapBlockers yields the transactions whose gap locks block the new row of w.
-func (db *DB) gapBlockers(w *wait) iter.Seq[*transaction] {
-	return func(yield func(*transaction) bool) {
-		for _, tx := range db.transactions() {
-			if tx != w.running.tx && slices.ContainsFunc(tx.gaps, w.insertsInto) && !yield(tx) {
-				return
-			}
-		}
-		for _, earlier := range db.before(w) {
-			tx := earlier.running.tx
-			if tx != w.running.tx && earlier.gap != nil && w.insertsInto(*earlier.gap) && !yield(tx) {
-				return
-			}
-		}
-	}
+	return slices.ContainsFunc(db.before(w), func(o *wait) bool { return o.row == w.row && other(o.running.tx) })
 }
 
 // before returns the waits before w in the queue: all of them, if w is not in it.
@@ -159,16 +126,6 @@ func (db *DB) before(w *wait) []*wait {
 
 // insertsInto reports whether the row that w inserts falls into a gap.
 func (w *wait) insertsInto(g gap) bool { return g.table == w.table && g.contains(w.entries[g.index]) }
-
-// transactions returns the open transactions in session order.
-func (db *DB) transactions() (out []*transaction) {
-	for _, s := range db.sessions {
-		if tx := s.current(); tx != nil {
-			out = append(out, tx)
-		}
-	}
-	return out
-}
 
 // enqueue makes a statement wait, subject to the timeout and to deadlock detection.
 func (db *DB) enqueue(w *wait) {
@@ -183,8 +140,8 @@ func (db *DB) enqueue(w *wait) {
 		w.cancel = append(w.cancel, db.cfg.After(limit, func() { db.giveUp(w, lockTimeout) }))
 	}
 	if db.innodb() {
-		if victim := db.victim(db.cycle(w)); victim != nil {
-			db.giveUp(victim, deadlock)
+		if circle := db.cycle(w); len(circle) > 0 {
+			db.giveUp(victim(circle), deadlock)
 		}
 		return
 	}
@@ -239,37 +196,27 @@ func (db *DB) granted() (ready []*wait) {
 
 // cycle returns the waits of a deadlock that w is part of, w first; none if there is
 // no deadlock.
-func (db *DB) cycle(w *wait) []*wait {
-	var path []*wait
+func (db *DB) cycle(w *wait) (path []*wait) {
 	seen := map[*wait]bool{}
 	var visit func(*wait) bool
 	visit = func(at *wait) bool {
 		seen[at], path = true, append(path, at)
-		for tx := range db.eachBlocker(at) {
+		closed := db.anyBlocker(at, func(tx *transaction) bool {
 			next := tx.session.waiting
-			if next == w || next != nil && !seen[next] && visit(next) {
-				return true
-			}
+			return next == w || next != nil && !seen[next] && visit(next)
+		})
+		if !closed {
+			path = path[:len(path)-1]
 		}
-		path = path[:len(path)-1]
-		return false
+		return closed
 	}
-	if visit(w) {
-		return path
-	}
-	return nil
+	visit(w)
+	return path
 }
 
 // victim returns the victim that InnoDB chooses: the transaction with the fewest
 // locks and changes, and the last one to wait among equals.
-func (db *DB) victim(circle []*wait) (victim *wait) {
-	least := 0
-	for _, w := range circle {
-		tx := w.running.tx
-		weight := len(tx.locks) + len(tx.gaps) + len(tx.undo)
-		if victim == nil || weight < least {
-			victim, least = w, weight
-		}
-	}
-	return victim
+func victim(circle []*wait) *wait {
+	weight := func(w *wait) int { return len(w.running.tx.locks) + len(w.running.tx.gaps) + len(w.running.tx.undo) }
+	return slices.MinFunc(circle, func(a, b *wait) int { return weight(a) - weight(b) })
 }

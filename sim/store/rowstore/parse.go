@@ -175,14 +175,6 @@ func (p *parser) selectFrom(st *statement) {
 	}
 }
 
-// label returns the name of the result that comes next.
-func (p *parser) label() string {
-	if p.next == len(p.list) {
-		return ""
-	}
-	return p.list[p.next]
-}
-
 func (p *parser) insert(st *statement) {
 	st.verb = "INSERT"
 	p.need("INTO")

@@ -70,7 +70,7 @@ func (db *DB) scan(r *running, t *table) (found []hit, w *wait, err error) {
 		return db.lookUp(r, t, path, entries)
 	}
 	i, g := t.seek(path.index, entries, path.prefix)
-	for ; i < len(entries) && path.within(entries[i].key) && !r.st.full(found); i++ {
+	for ; i < len(entries) && begins(entries[i].key, path.prefix) && !r.st.full(found); i++ {
 		if found, w, err = db.lockRow(r, t, entries[i].row, found); w != nil || err != nil {
 			return nil, g.upTo(w, r.tx, entries, i), err
 		}
@@ -152,8 +152,6 @@ type path struct {
 	points [][]driver.Value // look-ups by a unique key
 	prefix []driver.Value   // or a range: what entries begin with; none for all
 }
-
-func (p path) within(key []driver.Value) bool { return begins(key, p.prefix) }
 
 func begins(key, prefix []driver.Value) bool {
 	return len(key) >= len(prefix) && compareAll(key[:len(prefix)], prefix) == 0

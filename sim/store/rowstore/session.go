@@ -57,7 +57,8 @@ func (s *session) end(why string) {
 	if s.waiting != nil {
 		s.db.forget(s.waiting)
 	}
-	freed := s.dropBackend()
+	freed := s.hasSessionLock()
+	s.db.holds = slices.DeleteFunc(s.db.holds, s.has)
 	if undone != nil {
 		s.db.rollback(undone)
 	}
@@ -95,13 +96,8 @@ func (s *session) control(st *statement) (sqlstore.Answer, bool) {
 	switch st.verb {
 	case "BEGIN":
 		s.begin()
-	case "COMMIT":
-		s.commit()
-	case "ROLLBACK":
-		if s.tx != nil {
-			s.db.rollback(s.tx)
-		}
-		s.lockWait = s.afterTransaction()
+	case "COMMIT", "ROLLBACK":
+		s.finish(st.verb == "COMMIT")
 	case "SAVEPOINT", "ROLLBACK TO", "RELEASE":
 		return sqlstore.Answer{Affected: -1, Err: s.savepoint(st)}, true
 	case "SET TRANSACTION":
@@ -129,24 +125,18 @@ func (s *session) begin() {
 	s.tx = newTransaction(s, true)
 }
 
-func (s *session) commit() {
+// finish ends the open transaction, if any. An aborted one is always rolled back.
+func (s *session) finish(commit bool) {
 	switch {
 	case s.tx == nil:
-	case s.tx.broken:
-		s.db.rollback(s.tx)
-	default:
+	case commit && !s.tx.broken:
 		s.db.commit(s.tx)
+	default:
+		s.db.rollback(s.tx)
 	}
-	s.lockWait = s.afterTransaction()
-}
-
-// afterTransaction returns the bound on waits: on PostgreSQL a setting that is LOCAL
-// ends with the transaction.
-func (s *session) afterTransaction() time.Duration {
-	if s.db.innodb() {
-		return s.lockWait
+	if !s.db.innodb() { // on PostgreSQL a setting that is LOCAL ends with the transaction
+		s.lockWait = s.db.cfg.LockWait
 	}
-	return s.db.cfg.LockWait
 }
 
 func (s *session) savepoint(st *statement) error {

@@ -2,10 +2,10 @@ package rowstore
 
 import (
 	"database/sql/driver"
-	"iter"
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -36,10 +36,7 @@ func (db *DB) SessionLock(key driver.Value) (taker sqlstore.Session, backend int
 
 // holder returns the backend that has a session lock, or nil.
 func (db *DB) holder(key driver.Value) *backend {
-	if i := slices.IndexFunc(db.holds, func(h hold) bool { return h.key == key }); i >= 0 {
-		return db.holds[i].backend
-	}
-	return nil
+	return slicex.Find(db.holds, func(h hold) bool { return h.key == key }).backend
 }
 
 // tryLock takes a session lock unless another backend has it.
@@ -81,17 +78,6 @@ func (r *running) resume(result driver.Value) { r.results, r.wants = append(r.re
 // dropHolds frees the locks that end with tx.
 func (db *DB) dropHolds(tx *transaction) {
 	db.holds = slices.DeleteFunc(db.holds, func(h hold) bool { return h.withTx && h.tx == tx })
-}
-
-// takers yields the transactions that took a session lock. They may have ended since.
-func (db *DB) takers(key driver.Value) iter.Seq[*transaction] {
-	return func(yield func(*transaction) bool) {
-		for _, h := range db.holds {
-			if h.key == key && !yield(h.tx) {
-				return
-			}
-		}
-	}
 }
 
 // limitWanted ends a wait for a session lock after its limit: with an error on

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -81,11 +82,7 @@ func (t *table) key(values []driver.Value) []driver.Value {
 
 // of returns the values of the index's columns.
 func (ix index) of(values []driver.Value) []driver.Value {
-	out := make([]driver.Value, len(ix.columns))
-	for i, c := range ix.columns {
-		out[i] = values[c]
-	}
-	return out
+	return slicex.Map(ix.columns, func(c int) driver.Value { return values[c] })
 }
 
 // entry returns a row's key in an index: its columns, then the primary key.
@@ -258,7 +255,7 @@ func (t *table) project(st *statement, found []hit) sqlstore.Answer {
 		for i, e := range st.exprs {
 			v, err := t.value(e, h.values)
 			if err != nil {
-				return sqlstore.Answer{Err: err}
+				return failed(err)
 			}
 			out[i] = v
 		}

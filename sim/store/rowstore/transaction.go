@@ -3,6 +3,8 @@ package rowstore
 import (
 	"database/sql/driver"
 	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // transaction is an explicit transaction, or the implicit one of a single statement.
@@ -127,12 +129,7 @@ func (tx *transaction) save(name string) {
 
 // savepoint returns the index of the newest savepoint with that name, or -1.
 func (tx *transaction) savepoint(name string) int {
-	for i, s := range slices.Backward(tx.saved) {
-		if s.name == name {
-			return i
-		}
-	}
-	return -1
+	return slicex.LastIndex(tx.saved, func(s savepoint) bool { return s.name == name })
 }
 
 // rollbackTo undoes the changes after a savepoint, which stays. PostgreSQL also unlocks the rows

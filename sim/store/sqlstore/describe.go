@@ -143,10 +143,7 @@ func decoded(call string) string {
 var number = regexp.MustCompile(`\b\d{12,13}\b`)
 
 func instant(digits string) string {
-	ms, err := strconv.ParseInt(digits, 10, 64)
-	if err != nil {
-		return digits
-	}
+	ms, _ := strconv.ParseInt(digits, 10, 64) // the pattern admits only digits
 	if ms >= never {
 		return "never"
 	}

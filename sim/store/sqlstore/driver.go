@@ -143,7 +143,7 @@ func (c *conn) QueryContext(ctx context.Context, statement string, args []driver
 	if err != nil {
 		return nil, err
 	}
-	return &rows{a, 0}, nil
+	return &rows{a}, nil
 }
 
 func (c *conn) Begin() (driver.Tx, error) { return c.BeginTx(context.Background(), driver.TxOptions{}) }
@@ -233,21 +233,18 @@ func (t tx) end(how string) error {
 }
 
 // rows are the rows of an answer, all of which have arrived.
-type rows struct {
-	answer Answer
-	next   int
-}
+type rows struct{ answer Answer }
 
 func (r *rows) Columns() []string { return r.answer.Columns }
 
 func (*rows) Close() error { return nil }
 
 func (r *rows) Next(dest []driver.Value) error {
-	if r.next == len(r.answer.Rows) {
+	if len(r.answer.Rows) == 0 {
 		return io.EOF
 	}
-	copy(dest, r.answer.Rows[r.next])
-	r.next++
+	copy(dest, r.answer.Rows[0])
+	r.answer.Rows = r.answer.Rows[1:]
 	return nil
 }
 

@@ -8,22 +8,18 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Begin records the initial contents, if there are any.
-func (n *Node) Begin() {
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
-	n.settle(&e)
-	parts := slicex.Map(e.Changes, func(c trace.KeyChange) trace.Fact {
-		return trace.NewFact("equals", c.Key, c.Fact.Or(c.Value))
-	})
-	if len(parts) > 0 {
-		e.Fact = trace.NewFact("initial-rows", trace.List(parts))
-		n.rec.Add(e)
-	}
+func (n *Node) Begin() { simserver.Begin(n.rec, n.Name(), n.settle, initialRows) }
+
+func initialRows(rows ...trace.KeyChange) trace.Fact {
+	equals := func(c trace.KeyChange) trace.Fact { return trace.NewFact("equals", c.Key, c.Fact.Or(c.Value)) }
+	return trace.NewFact("initial-rows", trace.List(slicex.Map(rows, equals)))
 }
 
 // record adds the unrecorded changes to e and records it.
@@ -108,11 +104,9 @@ func (n *Node) judge(e *trace.Event) {
 			t.Grant, _, _ = strings.Cut(k.Value, " (")
 			t.Owner = client
 		}
-		if client := n.lockedBy(lock); client != "" {
-			t.Owner, t.Grant = client, "" // the row lock counts, not the row's content
-		}
-		if client, _ := n.sessionLock(lock); client != "" {
-			t.Owner, t.Grant = client, ""
+		taker, _ := n.sessionLock(lock)
+		if client := cmp.Or(taker, n.lockedBy(lock)); client != "" {
+			t.Owner, t.Grant = client, "" // the lock counts, not the row's content
 		}
 		n.truths.SettleAlone(e, n.Name(), t)
 	}

@@ -146,13 +146,10 @@ func (n *Node) serving() bool {
 	if n.killed {
 		return false
 	}
-	reached := 0
-	for _, o := range n.store.nodes {
+	reached := slicex.Count(n.store.nodes, func(o *Node) bool {
 		cut := n.store.net.Cut(n.Name(), o.Name()) || n.store.net.Cut(o.Name(), n.Name())
-		if o == n || !o.killed && !cut {
-			reached++
-		}
-	}
+		return o == n || !o.killed && !cut
+	})
 	return 2*reached > len(n.store.nodes)
 }
 

@@ -2,10 +2,12 @@ package zkstore
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // watched is the target of a watch: a node or its children.
@@ -75,12 +77,7 @@ func (c *Client) fireAll() {
 
 // open returns the targets that have watchers, sorted by path.
 func (c *Client) open() []watched {
-	var out []watched
-	for k, waiting := range c.watchers {
-		if len(waiting) > 0 {
-			out = append(out, k)
-		}
-	}
+	out := slicex.Filter(slices.Collect(maps.Keys(c.watchers)), func(k watched) bool { return len(c.watchers[k]) > 0 })
 	slices.SortFunc(out, func(a, b watched) int {
 		switch {
 		case a.path < b.path || a.path == b.path && !a.children && b.children:

@@ -63,14 +63,11 @@ func (s *Store) Revoke(id etcdlock.LeaseID) error {
 		return etcdlock.ErrLeaseNotFound
 	}
 	delete(s.leases, id)
-	revision, changed := s.revision+1, false
+	revision := s.revision + 1
 	for _, e := range s.Keys() {
-		if e.Lease == id {
-			changed = s.remove(e.Key, revision)
+		if e.Lease == id && s.remove(e.Key, revision) {
+			s.revision = revision
 		}
-	}
-	if changed {
-		s.revision = revision
 	}
 	return nil
 }
@@ -79,7 +76,8 @@ func (s *Store) Revoke(id etcdlock.LeaseID) error {
 // did, and returns them. The member calls it every [ExpiryEvery].
 func (s *Store) Expire(now time.Duration) []etcdlock.LeaseID {
 	var out []etcdlock.LeaseID
-	for _, l := range s.byEnd() {
+	byEnd := func(a, b *lease) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.id, b.id)) }
+	for _, l := range slices.SortedFunc(maps.Values(s.leases), byEnd) {
 		if l.end <= now {
 			_ = s.Revoke(l.id) // it exists: it was just found
 			out = append(out, l.id)
@@ -114,8 +112,4 @@ func (s *Store) Restart(now time.Duration) {
 	for _, l := range s.leases {
 		l.end = now + l.ttl
 	}
-}
-
-func (s *Store) byEnd() []*lease {
-	return slices.SortedFunc(maps.Values(s.leases), func(a, b *lease) int { return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.id, b.id)) })
 }

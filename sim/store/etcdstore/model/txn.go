@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Txn executes a transaction, whose changes share one revision. It fails without a change with
@@ -20,17 +21,17 @@ func (s *Store) Txn(txn etcdlock.Txn) (etcdlock.Result, error) {
 	if res.Succeeded {
 		ops = txn.Then
 	}
-	if err := s.checkLeases(ops); err != nil {
-		return etcdlock.Result{}, err
+	lacksLease := func(o etcdlock.Op) bool { return o.Kind == etcdlock.OpPut && o.Lease != 0 && s.leases[o.Lease] == nil }
+	if slices.ContainsFunc(ops, lacksLease) {
+		return etcdlock.Result{}, etcdlock.ErrLeaseNotFound
 	}
-	revision, changed := s.revision+1, false
+	revision := s.revision + 1
 	for _, o := range ops {
-		read, change := s.apply(o, revision)
+		read, changed := s.apply(o, revision)
 		res.Read = append(res.Read, read)
-		changed = changed || change
-	}
-	if changed {
-		s.revision = revision
+		if changed {
+			s.revision = revision
+		}
 	}
 	res.Revision = s.revision
 	return res, nil
@@ -66,45 +67,23 @@ func (s *Store) fails(c etcdlock.Compare) bool {
 	if !c.Prefix {
 		return differs(s.keys[c.Key])
 	}
-	found := false
-	for key, e := range s.keys {
-		if strings.HasPrefix(key, c.Key) {
-			found = true
-			if differs(e) {
-				return true
-			}
-		}
-	}
-	return !found && differs(Entry{})
-}
-
-func (s *Store) checkLeases(ops []etcdlock.Op) error {
-	for _, o := range ops {
-		if o.Kind == etcdlock.OpPut && o.Lease != 0 && s.leases[o.Lease] == nil {
-			return etcdlock.ErrLeaseNotFound
-		}
-	}
-	return nil
+	found := slicex.Filter(s.Keys(), func(e Entry) bool { return strings.HasPrefix(e.Key, c.Key) })
+	return slices.ContainsFunc(found, differs) || found == nil && differs(Entry{})
 }
 
 // checkOverlap refuses operations of which two would change the same key, apart
 // from two deletions.
 func checkOverlap(ops []etcdlock.Op) error {
-	puts, deletes := map[string]bool{}, map[string]bool{}
-	for _, o := range ops {
-		switch o.Kind {
-		case etcdlock.OpPut:
-			if puts[o.Key] {
-				return duplicate(o.Key)
-			}
-			puts[o.Key] = true
-		case etcdlock.OpDelete:
-			deletes[o.Key] = true
-		case etcdlock.OpGet, etcdlock.OpNewest:
+	has := func(ops []etcdlock.Op, kind etcdlock.OpKind, key string) bool {
+		return slices.ContainsFunc(ops, func(o etcdlock.Op) bool { return o.Kind == kind && o.Key == key })
+	}
+	for i, o := range ops {
+		if o.Kind == etcdlock.OpPut && has(ops[:i], etcdlock.OpPut, o.Key) {
+			return duplicate(o.Key)
 		}
 	}
 	for _, o := range ops {
-		if puts[o.Key] && deletes[o.Key] {
+		if has(ops, etcdlock.OpPut, o.Key) && has(ops, etcdlock.OpDelete, o.Key) {
 			return duplicate(o.Key)
 		}
 	}
