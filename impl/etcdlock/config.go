@@ -65,9 +65,7 @@ func (c Config) WithDefaults() (Config, error) {
 		return c, fmt.Errorf("%w: request timeout %v is not between 0 and the TTL of %v", lock.ErrInvalid, c.RequestTimeout, c.TTL)
 	}
 	c.Clock = clock.Or(c.Clock)
-	if c.NewOwner == nil {
-		c.NewOwner = rand.Text
-	}
+	c.NewOwner = lock.Owners(c.NewOwner).New
 	if c.NewLeaseID == nil {
 		c.NewLeaseID = randomLeaseID
 	}
@@ -83,7 +81,7 @@ func checkTTL(ttl time.Duration) error {
 
 // checkRequest returns lock.ErrInvalid for a key or an option that this lock cannot serve.
 func checkRequest(key string, req lock.Request) error {
-	switch err := lifecycle.CheckKey(key, MaxKey); {
+	switch err := lifecycle.CheckName("key", key, MaxKey); {
 	case err != nil:
 		return err
 	case req.Owner != "":

@@ -52,7 +52,7 @@ func (l *Locker) free(ctx context.Context, key string, h lock.Holder) error {
 
 // entries returns the queue of a lock, the holder first.
 func (l *Locker) entries(ctx context.Context, key string) ([]KV, error) {
-	if err := lifecycle.CheckKey(key, MaxKey); err != nil {
+	if err := lifecycle.CheckName("key", key, MaxKey); err != nil {
 		return nil, err
 	}
 	prefix := queuePrefix(key)

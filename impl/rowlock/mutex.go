@@ -2,7 +2,6 @@ package rowlock
 
 import (
 	"context"
-	"crypto/rand"
 	"database/sql"
 	"time"
 
@@ -82,9 +81,7 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	if err != nil {
 		return nil, err
 	}
-	if cfg.NewOwner == nil {
-		cfg.NewOwner = rand.Text
-	}
+	cfg.NewOwner = lock.Owners(cfg.NewOwner).New
 	locker, err := pinned.New(db, newRowProtocol(rows, table, cfg.NewOwner), pinned.Config{
 		Name: "rowlock", Dialect: cfg.Dialect, Clock: cfg.Clock,
 		Server:     sqlengine.Server{Lock: sqlengine.RowLock, Tables: []string{table}},

@@ -2,7 +2,6 @@ package sessionlock
 
 import (
 	"context"
-	"crypto/rand"
 	"database/sql"
 	"fmt"
 	"time"
@@ -77,9 +76,7 @@ func New(db *sql.DB, cfg Config) (*Mutex, error) {
 	if cfg.InTransaction && cfg.Dialect.Kind() == dialect.KindMySQL {
 		return nil, fmt.Errorf("sessionlock: %w: InTransaction needs PostgreSQL", lock.ErrInvalid)
 	}
-	if cfg.NewOwner == nil {
-		cfg.NewOwner = rand.Text
-	}
+	cfg.NewOwner = lock.Owners(cfg.NewOwner).New
 	p := &protocol{db: db, cfg: cfg}
 	server := sqlengine.Server{Lock: sqlengine.SessionLock, AllowReplica: cfg.AllowReplica}
 	if cfg.InTransaction {

@@ -113,17 +113,6 @@ func Also(kind, err error) error {
 	return fmt.Errorf("%w: %w", kind, err)
 }
 
-// CheckKey returns lock.ErrInvalid if key is empty or longer than limit bytes.
-func CheckKey(key string, limit int) error {
-	switch {
-	case key == "":
-		return fmt.Errorf("%w: the key is empty", lock.ErrInvalid)
-	case len(key) > limit:
-		return fmt.Errorf("%w: the key has %d bytes, the limit is %d", lock.ErrInvalid, len(key), limit)
-	}
-	return nil
-}
-
 // Waiting reports lock.EventWaiting, once. It returns the context to wait with, which
 // ends with the caller's, with [Keeper.Close] and with the call.
 func (c *Call) Waiting() context.Context {

@@ -2,12 +2,12 @@ package sqlengine
 
 import (
 	"cmp"
-	"crypto/rand"
 	"fmt"
 	mathrand "math/rand/v2"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -17,9 +17,6 @@ const (
 	defaultRequestTimeout = 3 * time.Second
 	defaultPollMin        = 10 * time.Millisecond
 	defaultPollMax        = 500 * time.Millisecond
-
-	// minTTL keeps the limit of a request, a third of the TTL, above a local round trip.
-	minTTL = 10 * time.Millisecond
 )
 
 // Config contains the settings of an [Engine]; see sqllock.Config.
@@ -52,9 +49,7 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Rand == nil {
 		c.Rand = mathrand.Float64
 	}
-	if c.NewOwner == nil {
-		c.NewOwner = rand.Text
-	}
+	c.NewOwner = lock.Owners(c.NewOwner).New
 	if c.RequestTimeout < 0 || c.RenewEvery < 0 || c.PollMin < 0 {
 		return c, fmt.Errorf("%w: RequestTimeout %v, RenewEvery %v and PollMin %v must not be negative",
 			lock.ErrInvalid, c.RequestTimeout, c.RenewEvery, c.PollMin)
@@ -62,21 +57,5 @@ func (c Config) withDefaults() (Config, error) {
 	if c.Dialect.Kind() == "" {
 		return c, fmt.Errorf("%w: no dialect given", lock.ErrInvalid)
 	}
-	return c, c.checkTTL(c.TTL)
-}
-
-func (c Config) checkTTL(ttl time.Duration) error {
-	if ttl < minTTL {
-		return fmt.Errorf("%w: TTL %v is below the minimum of %v", lock.ErrInvalid, ttl, minTTL)
-	}
-	if c.RenewEvery >= ttl {
-		return fmt.Errorf("%w: RenewEvery %v must be shorter than the TTL %v", lock.ErrInvalid, c.RenewEvery, ttl)
-	}
-	return nil
-}
-
-// requestTimeout returns the limit of one request for a lease of length ttl. It is at
-// most a third of ttl, so that a lost request leaves time for a retry.
-func (c Config) requestTimeout(ttl time.Duration) time.Duration {
-	return min(c.RequestTimeout, ttl/3)
+	return c, lifecycle.CheckTTL(c.TTL, c.RenewEvery)
 }

@@ -34,7 +34,8 @@ type request struct {
 // attempt asks for the lock once.
 func (r *request) attempt(ctx context.Context, call *lifecycle.Call) (*Lease, error) {
 	spec, cfg := r.spec, &r.engine.cfg
-	terms := lifecycle.Terms{Owner: spec.Owner, TTL: spec.TTL, Timeout: cfg.requestTimeout(spec.TTL), Resend: true}
+	timeout := lifecycle.RequestTimeout(cfg.RequestTimeout, spec.TTL)
+	terms := lifecycle.Terms{Owner: spec.Owner, TTL: spec.TTL, Timeout: timeout, Resend: true}
 	if !spec.Fixed {
 		terms.RenewEvery = cmp.Or(cfg.RenewEvery, spec.TTL/3)
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
@@ -51,7 +52,7 @@ func Retry[T any](
 
 // send runs one request for a lease, with a timeout and retries.
 func send[T any](ctx context.Context, e *Engine, spec LeaseSpec, request func(context.Context) (T, error)) (T, error) {
-	ctx, cancel := e.clk.WithTimeout(ctx, e.cfg.requestTimeout(spec.TTL))
+	ctx, cancel := e.clk.WithTimeout(ctx, lifecycle.RequestTimeout(e.cfg.RequestTimeout, spec.TTL))
 	defer cancel()
 	return Retry(ctx, e.clk, e.backoff(), maxTries, e.transient, request)
 }

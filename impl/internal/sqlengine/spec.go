@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -34,7 +35,7 @@ func (e *Engine) newSpec(key string, r lock.Request) (LeaseSpec, error) {
 		return LeaseSpec{}, err
 	}
 	ttl := cmp.Or(r.TTL, e.cfg.TTL)
-	if err := e.cfg.checkTTL(ttl); err != nil {
+	if err := lifecycle.CheckTTL(ttl, e.cfg.RenewEvery); err != nil {
 		return LeaseSpec{}, err
 	}
 	id := e.cfg.NewOwner()
@@ -58,13 +59,9 @@ func (e *Engine) owner(named, generated string) (string, error) {
 
 // CheckName returns lock.ErrInvalid for a name that some database would alter or reject.
 func CheckName(what, name string) error {
-	switch {
-	case name == "":
-		return fmt.Errorf("%w: the %s is empty", lock.ErrInvalid, what)
-	case len(name) > MaxKey:
-		return fmt.Errorf("%w: the %s has %d bytes, the limit is %d", lock.ErrInvalid, what, len(name), MaxKey)
-	case !utf8.ValidString(name) || strings.ContainsRune(name, 0):
+	err := lifecycle.CheckName(what, name, MaxKey)
+	if err == nil && (!utf8.ValidString(name) || strings.ContainsRune(name, 0)) {
 		return fmt.Errorf("%w: the %s %q must be UTF-8 without NUL", lock.ErrInvalid, what, name)
 	}
-	return nil
+	return err
 }

@@ -2,7 +2,6 @@ package antipattern
 
 import (
 	"context"
-	"crypto/rand"
 	"database/sql"
 	"fmt"
 
@@ -20,9 +19,7 @@ type PooledLocker struct {
 
 // NewPooledLocker uses the Dialect, Clock and NewOwner of cfg.
 func NewPooledLocker(db *sql.DB, cfg sessionlock.Config) *PooledLocker {
-	if cfg.NewOwner == nil {
-		cfg.NewOwner = rand.Text
-	}
+	cfg.NewOwner = lock.Owners(cfg.NewOwner).New
 	return &PooledLocker{Pooled{db, cfg.Dialect}, cfg}
 }
 

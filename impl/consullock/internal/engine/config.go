@@ -2,7 +2,6 @@ package engine
 
 import (
 	"cmp"
-	"crypto/rand"
 	"fmt"
 	"strings"
 	"time"
@@ -51,9 +50,7 @@ func (c Config) withDefaults() (Config, error) {
 	c.Wait = cmp.Or(c.Wait, time.Minute)
 	c.RequestTimeout = cmp.Or(c.RequestTimeout, 3*time.Second)
 	c.Name = cmp.Or(c.Name, "consullock")
-	if c.NewOwner == nil {
-		c.NewOwner = rand.Text
-	}
+	c.NewOwner = lock.Owners(c.NewOwner).New
 	return c, c.check()
 }
 
@@ -78,15 +75,9 @@ func (c Config) checkTTL(ttl time.Duration) error {
 	return nil
 }
 
-// requestTimeout returns the timeout for one request of a session with the given TTL. It is
-// at most a third of the TTL, so that a lost request leaves time for a retry.
-func (c Config) requestTimeout(ttl time.Duration) time.Duration {
-	return min(c.RequestTimeout, ttl/3)
-}
-
 // checkKey refuses the keys that Consul rejects or that change on the way to it.
 func checkKey(key string) error {
-	switch err := lifecycle.CheckKey(key, maxKey); {
+	switch err := lifecycle.CheckName("key", key, maxKey); {
 	case err != nil:
 		return fmt.Errorf("consullock: %w", err)
 	case strings.TrimSpace(key) != key:

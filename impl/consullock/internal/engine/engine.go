@@ -50,7 +50,7 @@ func New(b Backend, cfg Config) (*Engine, error) {
 
 // withTimeout returns the context for one request of a session with the given TTL.
 func (en *Engine) withTimeout(ctx context.Context, ttl time.Duration) (context.Context, context.CancelFunc) {
-	return en.clk.WithTimeout(ctx, en.cfg.requestTimeout(ttl))
+	return en.clk.WithTimeout(ctx, lifecycle.RequestTimeout(en.cfg.RequestTimeout, ttl))
 }
 
 // Ping checks that the server answers before ctx ends and knows the token.

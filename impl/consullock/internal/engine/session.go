@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -58,7 +59,7 @@ func (en *Engine) open(ctx context.Context, req lock.Request) (*session, error) 
 	if !req.Fixed {
 		s.watchdog = lock.StartWatchdog(en.clk, s.grant, lock.Renewal{
 			From: sent, Every: s.term / 3, Retry: min(time.Second, s.term/10),
-			Timeout: en.cfg.requestTimeout(s.term),
+			Timeout: lifecycle.RequestTimeout(en.cfg.RequestTimeout, s.term),
 			Renew:   func(ctx context.Context) (time.Time, error) { return en.maintain(ctx, s) },
 		})
 	}

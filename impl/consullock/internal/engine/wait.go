@@ -6,6 +6,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -64,7 +65,7 @@ func (c *call) readFree(since uint64) ([]KeyVersion, uint64, error) {
 		return nil, 0, err
 	}
 	q := Query{Owner: c.owner, Since: since, Wait: c.cfg.Wait}
-	limit := c.cfg.requestTimeout(c.cfg.TTL)
+	limit := lifecycle.RequestTimeout(c.cfg.RequestTimeout, c.cfg.TTL)
 	if since > 0 {
 		// The server adds up to a sixteenth to the time that it waits.
 		limit += q.Wait + q.Wait/16

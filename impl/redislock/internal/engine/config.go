@@ -3,13 +3,13 @@ package engine
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"fmt"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -19,10 +19,6 @@ const DefaultTTL = 30 * time.Second
 const (
 	defaultPoll           = 15 * time.Second
 	defaultRequestTimeout = 3 * time.Second
-
-	// minTTL keeps the request timeout, at most a third of the TTL, well above the
-	// round trip of a local network.
-	minTTL = 10 * time.Millisecond
 )
 
 // Client is the part of go-redis that the engine needs. See redislock.Client.
@@ -52,9 +48,7 @@ func (c Config) withDefaults() (Config, error) {
 	c.TTL = cmp.Or(c.TTL, DefaultTTL)
 	c.Poll = cmp.Or(c.Poll, defaultPoll)
 	c.RequestTimeout = cmp.Or(c.RequestTimeout, defaultRequestTimeout)
-	if c.NewOwner == nil {
-		c.NewOwner = rand.Text
-	}
+	c.NewOwner = lock.Owners(c.NewOwner).New
 	if c.TokenKey == nil {
 		c.TokenKey = func(key string) string { return Subkey(key, "token") }
 	}
@@ -65,26 +59,10 @@ func (c Config) withDefaults() (Config, error) {
 		return c, fmt.Errorf("%w: Poll %v, RequestTimeout %v and RenewEvery %v must not be negative",
 			lock.ErrInvalid, c.Poll, c.RequestTimeout, c.RenewEvery)
 	}
-	return c, c.checkTTL(c.TTL)
-}
-
-func (c Config) checkTTL(ttl time.Duration) error {
-	if ttl < minTTL {
-		return fmt.Errorf("%w: TTL %v is below the minimum of %v", lock.ErrInvalid, ttl, minTTL)
-	}
-	if c.RenewEvery >= ttl {
-		return fmt.Errorf("%w: RenewEvery %v must be shorter than the TTL %v", lock.ErrInvalid, c.RenewEvery, ttl)
-	}
-	return nil
+	return c, lifecycle.CheckTTL(c.TTL, c.RenewEvery)
 }
 
 // renewEvery returns the time between two renewals of a lease of length ttl.
 func (c Config) renewEvery(ttl time.Duration) time.Duration {
 	return cmp.Or(c.RenewEvery, ttl/3)
-}
-
-// requestTimeout limits one request to at most a third of ttl, so that a lost request
-// leaves time for a retry.
-func (c Config) requestTimeout(ttl time.Duration) time.Duration {
-	return min(c.RequestTimeout, ttl/3)
 }

@@ -47,7 +47,8 @@ type Needs struct {
 
 // checkServers is the lifecycle.Check of a Locker.
 func (l *Locker) checkServers(ctx context.Context) (lifecycle.Verdict, error) {
-	ctx, cancel := l.clk.WithTimeout(ctx, cmp.Or(l.kind.Needs.Timeout, l.cfg.requestTimeout(l.cfg.TTL)))
+	limit := cmp.Or(l.kind.Needs.Timeout, lifecycle.RequestTimeout(l.cfg.RequestTimeout, l.cfg.TTL))
+	ctx, cancel := l.clk.WithTimeout(ctx, limit)
 	defer cancel()
 	found := make([]findings, len(l.servers))
 	lifecycle.Together(l.clk, len(found), func(i int) { found[i] = l.servers[i].check(ctx, l.kind.Needs, l.cfg.Fencing) })

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -48,7 +49,7 @@ func NoteKey(s Spec) string { return s.TokenKey + ":raised" }
 // NewSpec returns a Spec with a new id. The error is lock.ErrInvalid.
 func (l *Locker) NewSpec(key string, r lock.Request) (Spec, error) {
 	ttl := cmp.Or(r.TTL, l.cfg.TTL)
-	if err := cmp.Or(checkKey(key), l.checkOwner(r.Owner), l.cfg.checkTTL(ttl)); err != nil {
+	if err := cmp.Or(checkKey(key), l.checkOwner(r.Owner), lifecycle.CheckTTL(ttl, l.cfg.RenewEvery)); err != nil {
 		return Spec{}, err
 	}
 	s := l.spec(key, l.cfg.NewOwner(), ttl)
@@ -67,7 +68,7 @@ func (l *Locker) spec(key, id string, ttl time.Duration) Spec {
 	channel := l.cfg.Channel(key)
 	s := Spec{
 		Key: key, Channel: channel, Listen: channel, Owner: id, Hold: id,
-		TTL: ttl.Truncate(time.Millisecond), Timeout: l.cfg.requestTimeout(ttl), breaker: l.queues,
+		TTL: ttl.Truncate(time.Millisecond), Timeout: lifecycle.RequestTimeout(l.cfg.RequestTimeout, ttl), breaker: l.queues,
 	}
 	if untaggable(key) {
 		s.breaker = l.untaggableQueues
@@ -95,26 +96,19 @@ func (l *Locker) withNewID(s Spec) Spec {
 }
 
 func (l *Locker) checkOwner(owner string) error {
-	if owner != "" && !l.kind.Reentrant {
+	switch {
+	case owner == "":
+		return nil
+	case !l.kind.Reentrant:
 		return fmt.Errorf("%w: this lock is not reentrant, so it takes no owner", lock.ErrInvalid)
 	}
-	return checkLength("owner", owner)
+	return lifecycle.CheckName("owner", owner, maxName)
 }
 
-func checkKey(key string) error {
-	if key == "" {
-		return fmt.Errorf("%w: the key is empty", lock.ErrInvalid)
-	}
-	return checkLength("key", key)
-}
+// maxName is far above any sensible key or owner, and far below the limit of Redis.
+const maxName = 1024
 
-func checkLength(what, name string) error {
-	const limit = 1024 // far above any sensible name, and far below the limit of Redis
-	if len(name) > limit {
-		return fmt.Errorf("%w: the %s has %d bytes, the limit is %d", lock.ErrInvalid, what, len(name), limit)
-	}
-	return nil
-}
+func checkKey(key string) error { return lifecycle.CheckName("key", key, maxName) }
 
 // Subkey returns the name of an auxiliary key in the same cluster slot as key. It keeps
 // the hash tag of key, or else uses all of key as the tag.

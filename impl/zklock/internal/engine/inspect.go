@@ -23,7 +23,7 @@ func (e *Engine) Inspect(ctx context.Context, spec *Spec, key string) (lock.Stat
 
 // inspector returns a ticket without a node, once the server has caught up with its leader.
 func (e *Engine) inspector(ctx context.Context, spec *Spec, key string) (*Ticket, error) {
-	if err := lifecycle.CheckKey(key, maxKey); err != nil {
+	if err := lifecycle.CheckName("key", key, maxKey); err != nil {
 		return nil, err
 	}
 	if e.closed.Load() {

@@ -52,7 +52,7 @@ func (t *Ticket) createParent(ctx context.Context, p string) error {
 
 // Forget deletes the node of a key, unless it has children or data.
 func (e *Engine) Forget(ctx context.Context, spec *Spec, key string) error {
-	err := lifecycle.CheckKey(key, maxKey)
+	err := lifecycle.CheckName("key", key, maxKey)
 	if err == nil {
 		err = e.once(ctx, func(ctx context.Context) error { return e.prune(ctx, e.queuePath(spec, key)) })
 	}

@@ -44,7 +44,7 @@ type Ticket struct {
 }
 
 func (e *Engine) newTicket(spec *Spec, key string, r lock.Request) (*Ticket, error) {
-	if err := lifecycle.CheckKey(key, maxKey); err != nil {
+	if err := lifecycle.CheckName("key", key, maxKey); err != nil {
 		return nil, err
 	}
 	switch {
