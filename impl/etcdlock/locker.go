@@ -109,10 +109,7 @@ func (l *Locker) Close() error {
 	for _, s := range sessions {
 		s.grant.End(errClosed)
 	}
-	if err := errors.Join(l.keeper.Close(), l.closeAll(sessions)); err != nil {
-		return fmt.Errorf("etcdlock: close: revoke the session: %w", err)
-	}
-	return nil
+	return lifecycle.Wrapf(errors.Join(l.keeper.Close(), l.closeAll(sessions)), "etcdlock: close: revoke the session")
 }
 
 // closeAll revokes the sessions concurrently, so that an unresponsive server delays Close only once.

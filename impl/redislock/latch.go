@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
@@ -104,8 +105,5 @@ func (l *Latch) Wait(ctx context.Context, key string) error {
 
 // latchError adds the operation and the key to err. Nil stays nil.
 func latchError(verb, key string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("redislock: %s latch %q: %w", verb, key, err)
+	return lifecycle.Wrapf(err, "redislock: %s latch %q", verb, key)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
 )
@@ -57,10 +58,7 @@ func (l locker) ReleaseAs(ctx context.Context, key, owner string) error {
 // several, and checks the server's settings as the first Acquire would; see the package
 // comment. It waits until the deadline of ctx, or without one for Config.RequestTimeout.
 func (l locker) Ping(ctx context.Context) error {
-	if err := l.engine.Ping(ctx); err != nil {
-		return fmt.Errorf("redislock: ping: %w", err)
-	}
-	return nil
+	return lifecycle.Wrapf(l.engine.Ping(ctx), "redislock: ping")
 }
 
 // Close ends all waits with lock.ErrClosed and releases all leases. It leaves the

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -34,8 +35,5 @@ func InLease(ctx context.Context, lease lock.Lease, work func(context.Context, *
 		// An error that does not come from work comes from the savepoint around it.
 		return s.tx.aborted == nil && (err == nil || failed != nil), err
 	})
-	if err != nil {
-		return fmt.Errorf("rowlock: in lease of %q: %w", lease.Key(), err)
-	}
-	return nil
+	return lifecycle.Wrapf(err, "rowlock: in lease of %q", lease.Key())
 }

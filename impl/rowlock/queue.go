@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -52,10 +53,7 @@ func (q *Queue) Put(ctx context.Context, code string) error {
 	if err == nil {
 		_, err = q.db.Exec(ctx, inTable(q.table, "INSERT INTO {table} (code) VALUES (?)"), code)
 	}
-	if err != nil {
-		return fmt.Errorf("rowlock: put coupon: %w", err)
-	}
-	return nil
+	return lifecycle.Wrapf(err, "rowlock: put coupon")
 }
 
 // Take assigns up to n of the oldest unlocked coupons to the worker. No coupon is

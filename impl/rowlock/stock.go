@@ -3,9 +3,9 @@ package rowlock
 import (
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -90,10 +90,7 @@ func (s *Stock) DeductInOne(ctx context.Context, item string, n int64) error {
 func (s *Stock) sql(statement string) string { return inTable(s.table, statement) }
 
 func (s *Stock) describe(verb, item string, err error) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("rowlock: %s %q: %w", verb, item, err)
+	return lifecycle.Wrapf(err, "rowlock: %s %q", verb, item)
 }
 
 // DeductEither takes n, n > 0, of the first item that is available without a wait, and

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
@@ -33,8 +34,6 @@ func (m *Mutex) CleanUp(ctx context.Context, idle time.Duration) (deleted int64,
 			lock.ErrInvalid, idle, MinIdle)
 	}
 	job := table.CleanUp{Protocol: m.protocol, Idle: idle, Do: m.engine.Do}
-	if deleted, err = job.Run(ctx); err != nil {
-		return deleted, fmt.Errorf("sqllock: clean up: %w", err)
-	}
-	return deleted, nil
+	deleted, err = job.Run(ctx)
+	return deleted, lifecycle.Wrapf(err, "sqllock: clean up")
 }

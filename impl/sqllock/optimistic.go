@@ -5,11 +5,11 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"fmt"
 	"math/rand/v2"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -99,10 +99,7 @@ func (v Versioned[T]) rewrite(statement string) string {
 }
 
 func (v Versioned[T]) describe(verb string, key any, err error) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("sqllock: %s %s %v: %w", verb, v.Table, key, err)
+	return lifecycle.Wrapf(err, "sqllock: %s %s %v", verb, v.Table, key)
 }
 
 func conflictUnlessChanged(r sql.Result) error {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -23,10 +23,7 @@ func (l *lease) Deadline() time.Time { return l.local.Deadline() }
 
 // Release implements lock.Lease.
 func (l *lease) Release(ctx context.Context) error {
-	if err := l.release(ctx); err != nil {
-		return fmt.Errorf("antipattern: release %q: %w", l.Key(), err)
-	}
-	return nil
+	return lifecycle.Wrapf(l.release(ctx), "antipattern: release %q", l.Key())
 }
 
 // info describes a grant whose key was created at revision.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
@@ -41,10 +42,7 @@ func (r *Resource) Create(ctx context.Context, name string, value int64) error {
 // caught when it writes.
 func (r *Resource) Read(ctx context.Context, name string) (value int64, err error) {
 	err = r.conn.One(ctx, "SELECT value FROM "+r.fence.Table+" WHERE name = ?", []any{name}, &value)
-	if err != nil {
-		err = fmt.Errorf("sqlfencing: read %q: %w", name, err)
-	}
-	return value, err
+	return value, lifecycle.Wrapf(err, "sqlfencing: read %q", name)
 }
 
 // Seen returns the largest token that was accepted for name, 0 before the first.

@@ -113,6 +113,14 @@ func Also(kind, err error) error {
 	return fmt.Errorf("%w: %w", kind, err)
 }
 
+// Wrapf returns err after a formatted text and a colon. Nil stays nil.
+func Wrapf(err error, format string, args ...any) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", fmt.Sprintf(format, args...), err)
+}
+
 // Waiting reports lock.EventWaiting, once. It returns the context to wait with, which
 // ends with the caller's, with [Keeper.Close] and with the call.
 func (c *Call) Waiting() context.Context {

@@ -127,10 +127,7 @@ func (l *Locker) Ping(ctx context.Context) error {
 	if err == nil {
 		err = l.preflight(ctx)
 	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", l.cfg.Name, err)
-	}
-	return nil
+	return lifecycle.Wrapf(err, "%s", l.cfg.Name)
 }
 
 // NoteWrite records that the server has accepted a write of the caller's.

@@ -5,9 +5,9 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"fmt"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -60,10 +60,7 @@ func (a Admin) Ping(ctx context.Context) error {
 	if err == nil {
 		err = RequireInnoDB(ctx, a.cfg.Dialect, a.read, a.cfg.Server.Tables...)
 	}
-	if err != nil {
-		return fmt.Errorf("%s: check table %s: %w", a.cfg.Name, a.cfg.Server.Tables[0], err)
-	}
-	return nil
+	return lifecycle.Wrapf(err, "%s: check table %s", a.cfg.Name, a.cfg.Server.Tables[0])
 }
 
 func (a Admin) probe(ctx context.Context) error {
@@ -90,10 +87,7 @@ func (a Admin) Create(ctx context.Context, s Schema) error {
 		return err
 	}
 	a.keeper.Reached()
-	if err := a.keeper.CheckServer(ctx); err != nil {
-		return fmt.Errorf("%s: %w", a.cfg.Name, err)
-	}
-	return nil
+	return lifecycle.Wrapf(a.keeper.CheckServer(ctx), "%s", a.cfg.Name)
 }
 
 func (a Admin) exec(ctx context.Context, statement string, args ...any) (int64, error) {

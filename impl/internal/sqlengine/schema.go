@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -103,10 +104,7 @@ func (s Schema) Create(ctx context.Context) error {
 	if err == nil {
 		err = RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
 	}
-	if err != nil {
-		return fmt.Errorf("%s: create schema: %w", s.Package, explainSyntax(s.Tables[0], err))
-	}
-	return nil
+	return lifecycle.Wrapf(explainSyntax(s.Tables[0], err), "%s: create schema", s.Package)
 }
 
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table
