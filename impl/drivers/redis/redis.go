@@ -49,6 +49,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/redisurl"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 )
@@ -90,13 +91,8 @@ const closeTimeout = 250 * time.Millisecond
 // closeSoon closes rdb, in the background if need be: Close blocks for as long as
 // go-redis waits for a silent sentinel.
 func closeSoon(rdb io.Closer) error {
-	clk := clock.Real()
-	closed := clk.NewEvent()
 	var err error
-	clk.Go(func() {
-		defer closed.Set()
-		err = rdb.Close()
-	})
+	closed := lifecycle.Spawn(clock.Real(), func() { err = rdb.Close() })
 	if closed.Wait(context.Background(), closeTimeout) != nil {
 		return nil
 	}

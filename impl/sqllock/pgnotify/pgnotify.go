@@ -19,6 +19,7 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
@@ -77,11 +78,8 @@ func start(db *sql.DB, waker Waker, needed func(context.Context, time.Duration) 
 		cfg.Retry = time.Second
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	l := &Listener{db: db, waker: waker, needed: needed, cfg: cfg, cancel: cancel, done: cfg.Clock.NewEvent()}
-	cfg.Clock.Go(func() {
-		defer l.done.Set()
-		l.run(ctx)
-	})
+	l := &Listener{db: db, waker: waker, needed: needed, cfg: cfg, cancel: cancel}
+	l.done = lifecycle.Spawn(cfg.Clock, func() { l.run(ctx) })
 	return l
 }
 

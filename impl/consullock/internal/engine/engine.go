@@ -90,12 +90,9 @@ func (en *Engine) Close() error {
 // startRelease ends l with lock.ErrReleased, before the Keeper can end it as lost. The
 // returned function waits for the server's answer.
 func (en *Engine) startRelease(l *lifecycle.Lease) func() error {
-	ctx, done := context.Background(), en.clk.NewEvent()
+	ctx := context.Background()
 	var err error
-	en.clk.Go(func() {
-		defer done.Set()
-		err = l.Release(ctx)
-	})
+	done := lifecycle.Spawn(en.clk, func() { err = l.Release(ctx) })
 	_ = l.Ended().Wait(ctx, clock.NoLimit) // Release ends it before it sends anything
 	return func() error {
 		_ = done.Wait(ctx, clock.NoLimit) // every request has a timeout

@@ -7,6 +7,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 )
 
 // cluster is a *redis.ClusterClient, or a type that embeds one.
@@ -54,13 +55,11 @@ func (c Conn) shards(ctx context.Context) (all []Conn, err error) {
 // primaries asks in the background, since go-redis may ignore the end of ctx.
 func (c Conn) primaries(ctx context.Context) ([]Conn, error) {
 	var (
-		mu   sync.Mutex
-		all  []Conn
-		err  error
-		done = c.clk.NewEvent()
+		mu  sync.Mutex
+		all []Conn
+		err error
 	)
-	c.clk.Go(func() {
-		defer done.Set()
+	done := lifecycle.Spawn(c.clk, func() {
 		err = c.cluster.ForEachMaster(ctx, func(_ context.Context, node *redis.Client) error {
 			mu.Lock()
 			defer mu.Unlock()

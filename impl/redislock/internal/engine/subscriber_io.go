@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 )
 
 // reconnectPause keeps a connection that keeps failing from spinning.
@@ -37,9 +38,9 @@ func (s *subscriber) write() {
 		first, received := conn == nil, s.receivedCount()
 		if conn = s.send(conn, c); first && conn != nil {
 			reading := conn
-			helpers = append(helpers, s.start(func() { s.read(reading) }))
+			helpers = append(helpers, lifecycle.Spawn(s.clk, func() { s.read(reading) }))
 			if s.followsSentinel() {
-				helpers = append(helpers, s.start(func() { s.probe(c.channels[0]) }))
+				helpers = append(helpers, lifecycle.Spawn(s.clk, func() { s.probe(c.channels[0]) }))
 			}
 		}
 		if c.answered.Wait(s.ctx, max(s.timeout, reconnectPause)) != nil && s.receivedCount() == received {
@@ -52,16 +53,6 @@ func (s *subscriber) write() {
 	for _, ended := range helpers {
 		_ = ended.Wait(context.Background(), clock.NoLimit)
 	}
-}
-
-// start runs do in the background. The event is set when do returns.
-func (s *subscriber) start(do func()) clock.Event {
-	ended := s.clk.NewEvent()
-	s.clk.Go(func() {
-		defer ended.Set()
-		do()
-	})
-	return ended
 }
 
 // next waits for a command. It returns nil once the subscriber is closed.
