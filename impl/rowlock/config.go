@@ -102,10 +102,7 @@ func (d *DB) Exec(ctx context.Context, statement string, args ...any) (changed i
 		return 0, err
 	}
 	r, err := d.db.ExecContext(ctx, d.cfg.Dialect.Rewrite(statement, nil), args...) // the caller's statement, in no transaction
-	if err != nil {
-		return 0, err
-	}
-	return r.RowsAffected()
+	return sqlengine.Changed(r, err)
 }
 
 func (d *DB) requireAutocommit(ctx context.Context) error {

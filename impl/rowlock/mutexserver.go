@@ -31,10 +31,7 @@ type postgresRows struct{}
 func (postgresRows) lock(ctx context.Context, conn *sql.Conn, table, key, clause string) error {
 	r, err := conn.ExecContext(ctx, "SELECT name FROM "+table+
 		" WHERE name = convert_from(decode('"+hex.EncodeToString([]byte(key))+"', 'hex'), pg_client_encoding()) "+clause)
-	if err != nil {
-		return err
-	}
-	if n, err := r.RowsAffected(); err != nil || n > 0 {
+	if n, err := sqlengine.Changed(r, err); err != nil || n > 0 {
 		return err
 	}
 	return sql.ErrNoRows

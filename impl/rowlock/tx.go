@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"fmt"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
@@ -31,10 +32,7 @@ func (t *Tx) Dialect() dialect.Dialect { return t.db.cfg.Dialect }
 func (t *Tx) Exec(ctx context.Context, statement string, args ...any) (changed int64, err error) {
 	err = t.guard(ctx, func() error {
 		r, err := t.conn.ExecContext(ctx, t.rewrite(statement), args...) // the caller's statement, in the transaction
-		if err != nil {
-			return err
-		}
-		changed, err = r.RowsAffected()
+		changed, err = sqlengine.Changed(r, err)
 		return err
 	})
 	return changed, err

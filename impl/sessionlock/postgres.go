@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -52,11 +53,7 @@ func (a advisory) inspect(ctx context.Context, db *sql.DB) (lock.State, error) {
 }
 
 func (a advisory) kill(ctx context.Context, db *sql.DB, id string) (bool, error) {
-	r, err := db.ExecContext(ctx, a.sql.kill, a.key, id)
-	if err != nil {
-		return false, err
-	}
-	n, err := r.RowsAffected()
+	n, err := sqlengine.Changed(db.ExecContext(ctx, a.sql.kill, a.key, id))
 	return n > 0, err
 }
 

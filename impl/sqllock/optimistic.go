@@ -58,8 +58,9 @@ func (v Versioned[T]) Write(ctx context.Context, key any, value T, version int64
 	r, err := v.DB.ExecContext(ctx, v.rewrite(
 		"UPDATE {table} SET {value} = ?, {version} = {version} + 1 WHERE {key} = ? AND {version} = ?"),
 		value, key, version)
-	if err == nil {
-		err = conflictUnlessChanged(r)
+	changed, err := sqlengine.Changed(r, err)
+	if err == nil && changed == 0 {
+		err = ErrConflict
 	}
 	return v.describe("write", key, err)
 }
@@ -100,12 +101,4 @@ func (v Versioned[T]) rewrite(statement string) string {
 
 func (v Versioned[T]) describe(verb string, key any, err error) error {
 	return lifecycle.Wrapf(err, "sqllock: %s %s %v", verb, v.Table, key)
-}
-
-func conflictUnlessChanged(r sql.Result) error {
-	n, err := r.RowsAffected()
-	if err == nil && n == 0 {
-		return ErrConflict
-	}
-	return err
 }

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
@@ -33,11 +34,7 @@ type sqlConn struct {
 func (c sqlConn) Dialect() dialect.Dialect { return c.d }
 
 func (c sqlConn) Exec(ctx context.Context, statement string, args ...any) (int64, error) {
-	r, err := c.q.ExecContext(ctx, c.d.Rewrite(statement, nil), args...)
-	if err != nil {
-		return 0, err
-	}
-	return r.RowsAffected()
+	return sqlengine.Changed(c.q.ExecContext(ctx, c.d.Rewrite(statement, nil), args...))
 }
 
 func (c sqlConn) One(ctx context.Context, query string, args []any, dest ...any) error {

@@ -116,6 +116,14 @@ func (p Pool) useOnce(ctx context.Context, send func(*sql.Conn) error) error {
 	return err
 }
 
+// Changed returns the number of rows that a statement has changed, given its result and error.
+func Changed(r sql.Result, err error) (int64, error) {
+	if err != nil {
+		return 0, err
+	}
+	return r.RowsAffected()
+}
+
 // Interruptible reports whether a statement returns as soon as its context ends, even
 // on a silent server. pgx and go-sql-driver/mysql close the connection; lib/pq asks the
 // server to cancel, and waits. Names are compared so that no driver has to be imported.

@@ -59,10 +59,6 @@ func (p Protocol) Rewrite(statement string) string { return rewrite(p.Dialect, p
 // Exec returns a request that runs the statement and counts the changed rows.
 func (p Protocol) Exec(statement string, args ...any) func(context.Context) (int64, error) {
 	return func(ctx context.Context) (int64, error) {
-		r, err := p.Pool.Exec(ctx, statement, args...)
-		if err != nil {
-			return 0, err
-		}
-		return r.RowsAffected()
+		return sqlengine.Changed(p.Pool.Exec(ctx, statement, args...))
 	}
 }
