@@ -29,6 +29,16 @@ func NewHerdWatch(store etcdlock.Store, cfg etcdlock.Config) (*HerdWatch, error)
 	return &HerdWatch{base: b, wait: (*session).waitForDelete, grant: (*session).grant}, nil
 }
 
+// newVariant returns a HerdWatch in which mistake has replaced a step.
+func newVariant[T ~struct{ *HerdWatch }](store etcdlock.Store, cfg etcdlock.Config, mistake func(*HerdWatch)) (*T, error) {
+	l, err := NewHerdWatch(store, cfg)
+	if err != nil {
+		return nil, err
+	}
+	mistake(l)
+	return &T{l}, nil
+}
+
 // Acquire implements lock.Locker.
 func (l *HerdWatch) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	return l.acquire(ctx, key, opts, true)

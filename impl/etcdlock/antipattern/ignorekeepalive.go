@@ -18,12 +18,7 @@ type IgnoreKeepAlive struct{ *HerdWatch }
 
 // NewIgnoreKeepAlive takes the arguments of etcdlock.NewOnStore.
 func NewIgnoreKeepAlive(store etcdlock.Store, cfg etcdlock.Config) (*IgnoreKeepAlive, error) {
-	l, err := NewHerdWatch(store, cfg)
-	if err != nil {
-		return nil, err
-	}
-	l.grant = (*session).grantWithoutDeadline
-	return &IgnoreKeepAlive{l}, nil
+	return newVariant[IgnoreKeepAlive](store, cfg, func(l *HerdWatch) { l.grant = (*session).grantWithoutDeadline })
 }
 
 // grantWithoutDeadline replaces the watchdog with one that ignores the answers.

@@ -18,12 +18,7 @@ type UnconditionalDelete struct{ *HerdWatch }
 
 // NewUnconditionalDelete takes the arguments of etcdlock.NewOnStore.
 func NewUnconditionalDelete(store etcdlock.Store, cfg etcdlock.Config) (*UnconditionalDelete, error) {
-	l, err := NewHerdWatch(store, cfg)
-	if err != nil {
-		return nil, err
-	}
-	l.grant = (*session).grantWithPlainDelete
-	return &UnconditionalDelete{l}, nil
+	return newVariant[UnconditionalDelete](store, cfg, func(l *HerdWatch) { l.grant = (*session).grantWithPlainDelete })
 }
 
 func (s *session) grantWithPlainDelete(key string, revision int64) lock.Lease {

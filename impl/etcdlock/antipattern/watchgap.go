@@ -15,12 +15,7 @@ type WatchGap struct{ *HerdWatch }
 
 // NewWatchGap takes the arguments of etcdlock.NewOnStore.
 func NewWatchGap(store etcdlock.Store, cfg etcdlock.Config) (*WatchGap, error) {
-	l, err := NewHerdWatch(store, cfg)
-	if err != nil {
-		return nil, err
-	}
-	l.wait = (*session).waitWithoutRead
-	return &WatchGap{l}, nil
+	return newVariant[WatchGap](store, cfg, func(l *HerdWatch) { l.wait = (*session).waitWithoutRead })
 }
 
 // waitWithoutRead makes the mistake.

@@ -29,11 +29,7 @@ func NewWatchPast(store etcdlock.Store, cfg etcdlock.Config) (*WatchPast, error)
 	if !ok {
 		return nil, fmt.Errorf("antipattern: %w: the watches of %T begin now", lock.ErrInvalid, store)
 	}
-	l, err := NewHerdWatch(store, cfg)
-	if err != nil {
-		return nil, err
-	}
-	l.wait = func(_ *session, ctx context.Context, key string, refused int64) error {
+	wait := func(_ *session, ctx context.Context, key string, refused int64) error {
 		watch, err := past.WatchFrom(ctx, key, refused+1) // the mistake
 		if err != nil {
 			return err
@@ -41,5 +37,5 @@ func NewWatchPast(store etcdlock.Store, cfg etcdlock.Config) (*WatchPast, error)
 		defer watch.Close()
 		return watch.WaitDeleted(ctx)
 	}
-	return &WatchPast{l}, nil
+	return newVariant[WatchPast](store, cfg, func(l *HerdWatch) { l.wait = wait })
 }

@@ -128,3 +128,15 @@ func (l *Lease) describe(verb string, err error) error {
 
 // notHeld returns lock.ErrNotHeld with the reason why the lease has ended.
 func (l *Lease) notHeld() error { return Also(lock.ErrNotHeld, cmp.Or(l.Err(), lock.ErrReleased)) }
+
+// WithoutDeadline hides the deadline of the [*Lease] that an Acquire has returned, for antipatterns.
+func WithoutDeadline(l lock.Lease, err error) (lock.Lease, error) {
+	if err != nil {
+		return nil, err
+	}
+	return endless{l.(*Lease)}, nil
+}
+
+type endless struct{ *Lease }
+
+func (endless) Deadline() time.Time { return time.Time{} }

@@ -19,11 +19,8 @@ type ApplicationClock struct{ *sqlengine.Engine }
 
 // NewApplicationClock returns an ApplicationClock that reads cfg.Clock.
 func NewApplicationClock(db *sql.DB, cfg sqllock.Config) (*ApplicationClock, error) {
-	e, err := build(db, cfg, func(p table.Protocol) sqlengine.Protocol { return applicationClock{p, clock.Or(cfg.Clock)} })
-	if err != nil {
-		return nil, err
-	}
-	return &ApplicationClock{e}, nil
+	clk := clock.Or(cfg.Clock)
+	return newLock[ApplicationClock](db, cfg, func(p table.Protocol) sqlengine.Protocol { return applicationClock{p, clk} })
 }
 
 // applicationClock implements sqlengine.Protocol.

@@ -11,13 +11,17 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/sqllock/internal/table"
 )
 
-// build returns an engine for the correct protocol with one mistake applied.
-func build(
+// newLock returns a lock on the correct protocol with one mistake applied.
+func newLock[T ~struct{ *sqlengine.Engine }](
 	db *sql.DB, cfg sqllock.Config, mistake func(table.Protocol) sqlengine.Protocol,
-) (*sqlengine.Engine, error) {
+) (*T, error) {
 	p, err := table.NewProtocol(db, table.Config(cfg))
 	if err != nil {
 		return nil, err
 	}
-	return sqlengine.New(mistake(p), table.Config(cfg).Engine())
+	e, err := sqlengine.New(mistake(p), table.Config(cfg).Engine())
+	if err != nil {
+		return nil, err
+	}
+	return &T{e}, nil
 }

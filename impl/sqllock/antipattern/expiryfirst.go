@@ -24,11 +24,7 @@ func NewExpiryFirst(db *sql.DB, cfg sqllock.Config) (*ExpiryFirst, error) {
 	if kind := cfg.Dialect.Kind(); kind != dialect.KindMySQL {
 		return nil, fmt.Errorf("antipattern: %w: the order of assignments does no harm on %s", lock.ErrInvalid, kind)
 	}
-	e, err := build(db, cfg, func(p table.Protocol) sqlengine.Protocol { return expiryFirst{p} })
-	if err != nil {
-		return nil, err
-	}
-	return &ExpiryFirst{e}, nil
+	return newLock[ExpiryFirst](db, cfg, func(p table.Protocol) sqlengine.Protocol { return expiryFirst{p} })
 }
 
 type expiryFirst struct{ table.Protocol }

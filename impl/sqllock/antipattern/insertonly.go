@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
@@ -23,34 +24,17 @@ const forever = 100 * 365 * 24 * time.Hour
 // NewInsertOnly returns an InsertOnly. It ignores the settings for TTL and renewal.
 func NewInsertOnly(db *sql.DB, cfg sqllock.Config) (*InsertOnly, error) {
 	cfg.TTL, cfg.NoRenew, cfg.RenewEvery = forever, true, 0
-	e, err := build(db, cfg, func(p table.Protocol) sqlengine.Protocol { return insertOnly{p} })
-	if err != nil {
-		return nil, err
-	}
-	return &InsertOnly{e}, nil
+	return newLock[InsertOnly](db, cfg, func(p table.Protocol) sqlengine.Protocol { return insertOnly{p} })
 }
 
 // Acquire implements lock.Locker.
 func (l *InsertOnly) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return withoutDeadline(l.Engine.Acquire(ctx, key, opts...))
+	return lifecycle.WithoutDeadline(l.Engine.Acquire(ctx, key, opts...))
 }
 
 // TryAcquire implements lock.Locker.
 func (l *InsertOnly) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return withoutDeadline(l.Engine.TryAcquire(ctx, key, opts...))
-}
-
-// endless is a lease without a deadline.
-type endless struct{ *sqlengine.Lease }
-
-// Deadline implements lock.Lease.
-func (endless) Deadline() time.Time { return time.Time{} }
-
-func withoutDeadline(l lock.Lease, err error) (lock.Lease, error) {
-	if err != nil {
-		return nil, err
-	}
-	return endless{l.(*sqlengine.Lease)}, nil
+	return lifecycle.WithoutDeadline(l.Engine.TryAcquire(ctx, key, opts...))
 }
 
 type insertOnly struct{ table.Protocol }

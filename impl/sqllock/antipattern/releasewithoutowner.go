@@ -15,11 +15,7 @@ type ReleaseWithoutOwner struct{ *sqlengine.Engine }
 
 // NewReleaseWithoutOwner returns a ReleaseWithoutOwner, with the errors of sqllock.New.
 func NewReleaseWithoutOwner(db *sql.DB, cfg sqllock.Config) (*ReleaseWithoutOwner, error) {
-	e, err := build(db, cfg, func(p table.Protocol) sqlengine.Protocol { return releaseWithoutOwner{p} })
-	if err != nil {
-		return nil, err
-	}
-	return &ReleaseWithoutOwner{e}, nil
+	return newLock[ReleaseWithoutOwner](db, cfg, func(p table.Protocol) sqlengine.Protocol { return releaseWithoutOwner{p} })
 }
 
 type releaseWithoutOwner struct{ table.Protocol }

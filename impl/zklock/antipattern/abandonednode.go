@@ -18,12 +18,7 @@ type AbandonedNode struct{ mutex }
 
 // NewAbandonedNode takes the arguments of zklock.New.
 func NewAbandonedNode(conn zkconn.Conn, cfg zklock.Config) (*AbandonedNode, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec.Recipe = lockWithoutCleanUp
-	return &AbandonedNode{m}, nil
+	return newLock[AbandonedNode](conn, cfg, func(s *engine.Spec) { s.Recipe = lockWithoutCleanUp })
 }
 
 func lockWithoutCleanUp(ctx context.Context, t *engine.Ticket) error {

@@ -18,9 +18,15 @@ type mutex struct {
 	spec   *engine.Spec
 }
 
-func newMutex(conn zkconn.Conn, cfg zklock.Config) (mutex, error) {
+// newLock returns a lock with the spec of a correct mutex, as changed by mistake.
+func newLock[T ~struct{ mutex }](conn zkconn.Conn, cfg zklock.Config, mistake func(*engine.Spec)) (*T, error) {
 	e, err := engine.New(conn, engine.Config(cfg))
-	return mutex{e, engine.NewSpec(engine.Exclusive, engine.Mutex{})}, err
+	if err != nil {
+		return nil, err
+	}
+	spec := engine.NewSpec(engine.Exclusive, engine.Mutex{})
+	mistake(spec)
+	return &T{mutex{e, spec}}, nil
 }
 
 // Acquire implements lock.Locker.

@@ -16,12 +16,7 @@ type AnyWriter struct{ mutex }
 
 // NewAnyWriter takes the arguments of zklock.NewReadWrite.
 func NewAnyWriter(conn zkconn.Conn, cfg zklock.Config) (*AnyWriter, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec = engine.NewSpec(engine.Write, engine.Writer{})
-	return &AnyWriter{m}, nil
+	return newLock[AnyWriter](conn, cfg, func(s *engine.Spec) { s.Kind, s.Turn = engine.Write, engine.Writer{} })
 }
 
 // Reader grants leases for reading.

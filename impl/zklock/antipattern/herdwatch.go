@@ -15,12 +15,7 @@ type HerdWatch struct{ mutex }
 
 // NewHerdWatch takes the arguments of zklock.New.
 func NewHerdWatch(conn zkconn.Conn, cfg zklock.Config) (*HerdWatch, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec.Turn = watchTheFirst{}
-	return &HerdWatch{m}, nil
+	return newLock[HerdWatch](conn, cfg, func(s *engine.Spec) { s.Turn = watchTheFirst{} })
 }
 
 type watchTheFirst struct{ engine.Mutex }

@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/zklock"
+	"github.com/lockstep-sim/lockstep/impl/zklock/internal/engine"
 	"github.com/lockstep-sim/lockstep/impl/zklock/zkconn"
 )
 
@@ -23,34 +24,17 @@ func NewImmortalSession(conn zkconn.Conn, cfg zklock.Config) (*ImmortalSession, 
 	if conn != nil {
 		conn = immortal{conn}
 	}
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	return &ImmortalSession{m}, nil
+	return newLock[ImmortalSession](conn, cfg, func(*engine.Spec) {})
 }
 
 // Acquire implements lock.Locker.
 func (l *ImmortalSession) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return withoutDeadline(l.mutex.Acquire(ctx, key, opts...))
+	return lifecycle.WithoutDeadline(l.mutex.Acquire(ctx, key, opts...))
 }
 
 // TryAcquire implements lock.Locker.
 func (l *ImmortalSession) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return withoutDeadline(l.mutex.TryAcquire(ctx, key, opts...))
-}
-
-// endless is a lease without a deadline.
-type endless struct{ *lifecycle.Lease }
-
-// Deadline implements lock.Lease.
-func (endless) Deadline() time.Time { return time.Time{} }
-
-func withoutDeadline(l lock.Lease, err error) (lock.Lease, error) {
-	if err != nil {
-		return nil, err
-	}
-	return endless{l.(*lifecycle.Lease)}, nil
+	return lifecycle.WithoutDeadline(l.mutex.TryAcquire(ctx, key, opts...))
 }
 
 // forEver is longer than anything runs.

@@ -21,12 +21,7 @@ type NumericOrder struct{ mutex }
 
 // NewNumericOrder takes the arguments of zklock.New.
 func NewNumericOrder(conn zkconn.Conn, cfg zklock.Config) (*NumericOrder, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec.Recipe = lockByNumber
-	return &NumericOrder{m}, nil
+	return newLock[NumericOrder](conn, cfg, func(s *engine.Spec) { s.Recipe = lockByNumber })
 }
 
 func lockByNumber(ctx context.Context, t *engine.Ticket) error {

@@ -23,12 +23,7 @@ type OneNode struct{ mutex }
 
 // NewOneNode takes the arguments of zklock.New.
 func NewOneNode(conn zkconn.Conn, cfg zklock.Config) (*OneNode, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec.Naming, m.spec.Recipe = oneName{conn: conn}, contend
-	return &OneNode{m}, nil
+	return newLock[OneNode](conn, cfg, func(s *engine.Spec) { s.Naming, s.Recipe = oneName{conn: conn}, contend })
 }
 
 // theNode is the name of the only child of a key's node.

@@ -18,12 +18,8 @@ type PredecessorGone struct{ mutex }
 
 // NewPredecessorGone takes the arguments of zklock.New.
 func NewPredecessorGone(conn zkconn.Conn, cfg zklock.Config) (*PredecessorGone, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec.Recipe = func(ctx context.Context, t *engine.Ticket) error { return lockListingOnce(ctx, t, clock.Or(cfg.Clock)) }
-	return &PredecessorGone{m}, nil
+	recipe := func(ctx context.Context, t *engine.Ticket) error { return lockListingOnce(ctx, t, clock.Or(cfg.Clock)) }
+	return newLock[PredecessorGone](conn, cfg, func(s *engine.Spec) { s.Recipe = recipe })
 }
 
 func lockListingOnce(ctx context.Context, t *engine.Ticket, clk clock.Clock) error {

@@ -17,12 +17,7 @@ type ReplacedKey struct{ mutex }
 
 // NewReplacedKey takes the arguments of zklock.New.
 func NewReplacedKey(conn zkconn.Conn, cfg zklock.Config) (*ReplacedKey, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec.Naming = dashes{}
-	return &ReplacedKey{m}, nil
+	return newLock[ReplacedKey](conn, cfg, func(s *engine.Spec) { s.Naming = dashes{} })
 }
 
 type dashes struct{ engine.Protected }

@@ -19,12 +19,7 @@ type UnprotectedCreate struct{ mutex }
 
 // NewUnprotectedCreate takes the arguments of zklock.New.
 func NewUnprotectedCreate(conn zkconn.Conn, cfg zklock.Config) (*UnprotectedCreate, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	m.spec.Recipe = lockUnprotected
-	return &UnprotectedCreate{m}, nil
+	return newLock[UnprotectedCreate](conn, cfg, func(s *engine.Spec) { s.Recipe = lockUnprotected })
 }
 
 func lockUnprotected(ctx context.Context, t *engine.Ticket) error {

@@ -15,24 +15,19 @@ import (
 // and its node blocks all later ones. Instead: list again.
 //
 // It implements lock.Locker.
-type WatchGap struct {
-	mutex
+type WatchGap struct{ mutex }
+
+// NewWatchGap takes the arguments of zklock.New.
+func NewWatchGap(conn zkconn.Conn, cfg zklock.Config) (*WatchGap, error) {
+	return newLock[WatchGap](conn, cfg, func(s *engine.Spec) { s.Recipe = gap{conn, clock.Or(cfg.Clock)}.lock })
+}
+
+type gap struct {
 	conn zkconn.Conn
 	clk  clock.Clock
 }
 
-// NewWatchGap takes the arguments of zklock.New.
-func NewWatchGap(conn zkconn.Conn, cfg zklock.Config) (*WatchGap, error) {
-	m, err := newMutex(conn, cfg)
-	if err != nil {
-		return nil, err
-	}
-	g := &WatchGap{m, conn, clock.Or(cfg.Clock)}
-	m.spec.Recipe = g.lock
-	return g, nil
-}
-
-func (g *WatchGap) lock(ctx context.Context, t *engine.Ticket) error {
+func (g gap) lock(ctx context.Context, t *engine.Ticket) error {
 	if !t.Waits() {
 		return engine.Lock(ctx, t)
 	}
@@ -55,7 +50,7 @@ func (g *WatchGap) lock(ctx context.Context, t *engine.Ticket) error {
 }
 
 // waitFor makes the mistake: it waits after zkconn.ErrNoNode too.
-func (g *WatchGap) waitFor(ctx context.Context, path string) error {
+func (g gap) waitFor(ctx context.Context, path string) error {
 	gone := g.clk.NewSignal()
 	_, stop, err := g.conn.Watch(ctx, path, gone.Notify)
 	switch {
