@@ -18,27 +18,13 @@ type CountedPermits struct{ *engine.Engine }
 
 // NewCountedPermits takes the arguments of redislock.NewSemaphore.
 func NewCountedPermits(rdb redislock.Client, permits int, cfg redislock.Config) (*CountedPermits, error) {
-	return newLock[CountedPermits](rdb, cfg, engine.Kind{Protocol: countedPermits{engine.NewConn(rdb, cfg.Clock), int64(permits)}})
+	p := countedPermits{engine.NewConn(rdb, cfg.Clock), int64(permits)}
+	return newLock[CountedPermits](rdb, cfg, engine.Kind{Protocol: p, Wrap: withoutEnd})
 }
 
-// Acquire implements lock.Locker.
-func (p *CountedPermits) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return withoutEnd(p.Engine.Acquire(ctx, key, opts...))
-}
+func withoutEnd(l *engine.Lease) lock.Lease { return endless{l} }
 
-// TryAcquire implements lock.Locker.
-func (p *CountedPermits) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return withoutEnd(p.Engine.TryAcquire(ctx, key, opts...))
-}
-
-func withoutEnd(lease lock.Lease, err error) (lock.Lease, error) {
-	if granted, ok := lease.(*engine.Lease); ok {
-		return endless{granted}, err
-	}
-	return lease, err
-}
-
-// endless is a permit, which never expires.
+// endless is a lease without a deadline, such as a permit that never expires.
 type endless struct{ *engine.Lease }
 
 // Deadline implements lock.Lease.

@@ -2,7 +2,6 @@ package antipattern
 
 import (
 	"context"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -15,33 +14,18 @@ import (
 // Instead: retry while the lease lasts, and end the lease at a local deadline.
 //
 // It implements lock.Locker.
-type QuittingWatchdog struct {
-	*engine.Engine
-	clk clock.Clock
-}
+type QuittingWatchdog struct{ *engine.Engine }
 
 // NewQuittingWatchdog takes the arguments of redislock.New.
 func NewQuittingWatchdog(rdb redislock.Client, cfg redislock.Config) (*QuittingWatchdog, error) {
-	q := &QuittingWatchdog{clk: clock.Or(cfg.Clock)}
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: correct(rdb, cfg), Waiting: engine.InQueue, Watchdog: q.watch})
-	if err != nil {
-		return nil, err
-	}
-	q.Engine = e
-	return q, nil
+	watchdog := quitter{clock.Or(cfg.Clock)}.watch
+	kind := engine.Kind{Protocol: correct(rdb, cfg), Waiting: engine.InQueue, Watchdog: watchdog, Wrap: hideDeadline}
+	return newLock[QuittingWatchdog](rdb, cfg, kind)
 }
 
-// Acquire implements lock.Locker.
-func (q *QuittingWatchdog) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return hideDeadline(q.Engine.Acquire(ctx, key, opts...))
-}
+type quitter struct{ clk clock.Clock }
 
-// TryAcquire implements lock.Locker.
-func (q *QuittingWatchdog) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return hideDeadline(q.Engine.TryAcquire(ctx, key, opts...))
-}
-
-func (q *QuittingWatchdog) watch(l *engine.Lease, r lock.Renewal) (stop func()) {
+func (q quitter) watch(l *engine.Lease, r lock.Renewal) (stop func()) {
 	due := l.Deadline().Add(r.Every - engine.SpecOf(l).TTL)
 	l.Extend(due.AddDate(100, 0, 0)) // from now on only the watchdog ends the lease
 	ctx, cancel := context.WithCancel(context.Background())
@@ -56,14 +40,10 @@ func (q *QuittingWatchdog) watch(l *engine.Lease, r lock.Renewal) (stop func()) 
 	return cancel
 }
 
-// noDeadline is a lease that hides its deadline.
-type noDeadline struct{ *engine.Lease }
-
-func (noDeadline) Deadline() time.Time { return time.Time{} }
-
-func hideDeadline(lease lock.Lease, err error) (lock.Lease, error) {
-	if l, ok := lease.(*engine.Lease); ok && !engine.SpecOf(l).Fixed {
-		return noDeadline{l}, nil
+// hideDeadline hides the deadline of a lease that the watchdog renews.
+func hideDeadline(l *engine.Lease) lock.Lease {
+	if engine.SpecOf(l).Fixed {
+		return l
 	}
-	return lease, err
+	return endless{l}
 }

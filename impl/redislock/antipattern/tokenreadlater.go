@@ -14,38 +14,15 @@ import (
 // and its stale write is accepted. Instead: take the token from the reply that grants the lock.
 //
 // It implements lock.Locker. Its leases are [LateLease]s.
-type TokenReadLater struct {
-	*engine.Engine
-	conn engine.Conn
-}
+type TokenReadLater struct{ *engine.Engine }
 
 // NewTokenReadLater takes the arguments of redislock.New. It counts
 // grants whatever Config.Fencing says.
 func NewTokenReadLater(rdb redislock.Client, cfg redislock.Config) (*TokenReadLater, error) {
 	cfg.Fencing = true
 	p := correct(rdb, cfg)
-	e, err := newEngine(rdb, cfg, engine.Kind{Protocol: p, Waiting: engine.InQueue})
-	if err != nil {
-		return nil, err
-	}
-	return &TokenReadLater{e, p.Conn}, nil
-}
-
-// Acquire implements lock.Locker.
-func (t *TokenReadLater) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return t.late(t.Engine.Acquire(ctx, key, opts...))
-}
-
-// TryAcquire implements lock.Locker.
-func (t *TokenReadLater) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return t.late(t.Engine.TryAcquire(ctx, key, opts...))
-}
-
-func (t *TokenReadLater) late(lease lock.Lease, err error) (lock.Lease, error) {
-	if err != nil {
-		return nil, err
-	}
-	return &LateLease{Lease: lease.(*engine.Lease), conn: t.conn}, nil
+	late := func(l *engine.Lease) lock.Lease { return &LateLease{Lease: l, conn: p.Conn} }
+	return newLock[TokenReadLater](rdb, cfg, engine.Kind{Protocol: p, Waiting: engine.InQueue, Wrap: late})
 }
 
 // LateLease is a lease without a token until ReadToken is called.

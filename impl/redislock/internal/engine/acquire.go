@@ -41,6 +41,9 @@ func (l *Locker) acquire(
 	if l.kind.Watchdog != nil && !s.Fixed {
 		lease.OnEnd(l.kind.Watchdog(lease, lock.Renewal{Every: l.cfg.renewEvery(s.TTL), Timeout: s.Timeout}))
 	}
+	if l.kind.Wrap != nil {
+		return l.kind.Wrap(lease), nil
+	}
 	return lease, nil
 }
 

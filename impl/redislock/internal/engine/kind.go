@@ -27,6 +27,8 @@ type Kind struct {
 	// Watchdog replaces the real one in an antipattern. It starts renewing l and returns
 	// a function that is called when l ends.
 	Watchdog func(l *Lease, r lock.Renewal) (stop func())
+	// Wrap returns the lease that the caller of an antipattern gets in place of l.
+	Wrap func(l *Lease) lock.Lease
 }
 
 // Waiting is a way for waiters to learn of a release.
