@@ -15,18 +15,12 @@ import (
 // another lease on the same node, with the same token and without a request. The last
 // release deletes the node. ZooKeeper knows nothing of owners, so without an owner, or in
 // another process, a second Acquire queues after the first.
-type Mutex struct{ engine *engine.Engine }
-
-var exclusive = engine.NewSpec(engine.Exclusive, engine.Mutex{})
+type Mutex struct{ queues }
 
 // New returns a mutex on conn, without sending a request. The caller must close conn after
 // the Mutex. An invalid setting is lock.ErrInvalid.
 func New(conn zkconn.Conn, cfg Config) (*Mutex, error) {
-	e, err := engine.New(conn, engine.Config(cfg))
-	if err != nil {
-		return nil, err
-	}
-	return &Mutex{engine: e}, nil
+	return newLock[Mutex](conn, cfg, engine.NewSpec(engine.Exclusive, engine.Mutex{}))
 }
 
 // Acquire implements lock.Locker. Without contention it sends two requests, and
@@ -44,36 +38,12 @@ func New(conn zkconn.Conn, cfg Config) (*Mutex, error) {
 // If a failed call cannot delete its node at once, the error is also
 // lock.ErrUnknownOutcome, and the deletion goes on in the background.
 func (m *Mutex) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return m.engine.Acquire(ctx, exclusive, key, true, opts)
+	return m.engine.Acquire(ctx, m.spec, key, true, opts)
 }
 
 // TryAcquire implements lock.Locker. It queues for a moment, and returns
 // lock.ErrHeld if somebody is ahead. It retries an unanswered request for one
 // RequestTimeout, and gives up as soon as no server can be reached.
 func (m *Mutex) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
-	return m.engine.Acquire(ctx, exclusive, key, false, opts)
+	return m.engine.Acquire(ctx, m.spec, key, false, opts)
 }
-
-// Inspect implements lock.Inspector. Holders and waiters are named after their
-// nodes. Holder.Owner is the id from Config.NewOwner: ZooKeeper does not know the
-// owner of lock.WithOwner, and does not report a session's remaining time.
-func (m *Mutex) Inspect(ctx context.Context, key string) (lock.State, error) {
-	return m.engine.Inspect(ctx, exclusive, key)
-}
-
-// Free implements lock.Inspector. It deletes the holder's node.
-func (m *Mutex) Free(ctx context.Context, key string, h lock.Holder) error {
-	return m.engine.Free(ctx, exclusive, key, h)
-}
-
-// Forget deletes the node of a key at once, also a persistent one. It is safe at any
-// time: a node with a queue or with data stays, which is an error. The next Acquire
-// makes the node again, and tokens keep growing.
-func (m *Mutex) Forget(ctx context.Context, key string) error {
-	return m.engine.Forget(ctx, exclusive, key)
-}
-
-// Close ends the leases and waits of this Mutex with lock.ErrClosed and deletes their
-// nodes. If the server cannot be reached, the nodes stay until the session ends.
-// Closing again does nothing.
-func (m *Mutex) Close() error { return m.engine.Close() }

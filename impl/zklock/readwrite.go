@@ -14,8 +14,8 @@ import (
 // With lock.WithOwner it is reentrant like [Mutex], across both sides. A writer may also
 // acquire for reading. Releasing its last write lease then downgrades it, which admits
 // the readers directly after it. An upgrade is lock.ErrInvalid, because two upgrading
-// readers would deadlock.
-type ReadWrite struct{ engine *engine.Engine }
+// readers would deadlock. Inspect and Free cover both sides.
+type ReadWrite struct{ queues }
 
 var (
 	reader = engine.NewSpec(engine.Read, engine.Reader{})
@@ -25,11 +25,7 @@ var (
 // NewReadWrite returns a read-write lock; see [New]. Its keys must not be used with
 // another kind of lock on the same base path.
 func NewReadWrite(conn zkconn.Conn, cfg Config) (*ReadWrite, error) {
-	e, err := engine.New(conn, engine.Config(cfg))
-	if err != nil {
-		return nil, err
-	}
-	return &ReadWrite{engine: e}, nil
+	return newLock[ReadWrite](conn, cfg, writer)
 }
 
 // Reader grants leases for reading. Tokens of readers grow in the order of their
@@ -38,24 +34,6 @@ func (rw *ReadWrite) Reader() lock.Locker { return side{rw.engine, reader} }
 
 // Writer grants leases for writing.
 func (rw *ReadWrite) Writer() lock.Locker { return side{rw.engine, writer} }
-
-// Inspect implements lock.Inspector for both sides; see [Mutex.Inspect].
-func (rw *ReadWrite) Inspect(ctx context.Context, key string) (lock.State, error) {
-	return rw.engine.Inspect(ctx, writer, key)
-}
-
-// Free implements lock.Inspector. It deletes the holder's node.
-func (rw *ReadWrite) Free(ctx context.Context, key string, h lock.Holder) error {
-	return rw.engine.Free(ctx, writer, key, h)
-}
-
-// Forget works like [Mutex.Forget].
-func (rw *ReadWrite) Forget(ctx context.Context, key string) error {
-	return rw.engine.Forget(ctx, writer, key)
-}
-
-// Close works like [Mutex.Close].
-func (rw *ReadWrite) Close() error { return rw.engine.Close() }
 
 // side is one side of a read-write lock.
 type side struct {

@@ -31,11 +31,13 @@ func (c *Client) Set(ctx context.Context, p string, data []byte) error {
 
 // Children implements [Conn].
 func (c *Client) Children(ctx context.Context, p string) ([]string, error) {
-	names, err := call(ctx, c, func() ([]string, error) {
-		names, _, err := c.zk.Children(p)
-		return names, err
-	})
+	names, err := call(ctx, c, func() ([]string, error) { return c.children(p) })
 	return names, c.translate("list", p, err)
+}
+
+func (c *Client) children(p string) ([]string, error) {
+	names, _, err := c.zk.Children(p)
+	return names, err
 }
 
 // Sync implements [Conn].
@@ -58,10 +60,7 @@ func (c *Client) Watch(ctx context.Context, p string, notify func()) (Node, func
 // WatchChildren implements [Conn].
 func (c *Client) WatchChildren(ctx context.Context, p string, notify func()) ([]string, func(), error) {
 	names, leave, err := watch(ctx, c, watchKey{childWatch, p}, notify,
-		func() ([]string, error) {
-			names, _, err := c.zk.Children(p)
-			return names, err
-		},
+		func() ([]string, error) { return c.children(p) },
 		func() ([]string, error) {
 			names, _, _, err := c.zk.ChildrenW(p)
 			return names, err
