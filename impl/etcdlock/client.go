@@ -12,6 +12,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/connectivity"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // NewStore returns a [Store] on c. The caller must close c.
@@ -111,9 +113,7 @@ func (c *client) timeToLive(ctx context.Context, id LeaseID, opts ...clientv3.Le
 	if err != nil {
 		return 0, nil, err
 	}
-	for _, key := range reply.Keys {
-		keys = append(keys, string(key))
-	}
+	keys = slicex.Map(reply.Keys, func(key []byte) string { return string(key) })
 	return time.Duration(reply.TTL) * time.Second, keys, nil
 }
 
@@ -146,7 +146,7 @@ func (localDeadline) Deadline() (time.Time, bool) { return time.Time{}, false }
 func (c *client) Txn(ctx context.Context, txn Txn) (Result, error) {
 	var reply *clientv3.TxnResponse
 	err := c.send(localDeadline{ctx}, func(ctx context.Context) (err error) {
-		reply, err = c.kv.Txn(ctx).If(compares(txn.If)...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
+		reply, err = c.kv.Txn(ctx).If(slicex.Map(txn.If, comparison)...).Then(ops(txn.Then)...).Else(ops(txn.Else)...).Commit()
 		return err
 	})
 	if err != nil {
@@ -154,24 +154,20 @@ func (c *client) Txn(ctx context.Context, txn Txn) (Result, error) {
 	}
 	res := Result{Succeeded: reply.Succeeded, Revision: reply.Header.Revision}
 	for _, r := range reply.Responses {
-		res.Read = append(res.Read, kvs(r.GetResponseRange().GetKvs()))
+		res.Read = append(res.Read, slicex.Map(r.GetResponseRange().GetKvs(), kvOf))
 	}
 	return res, nil
 }
 
-func compares(in []Compare) []clientv3.Cmp {
-	var out []clientv3.Cmp
-	for _, c := range in {
-		cmp := clientv3.Compare(clientv3.CreateRevision(c.Key), "=", c.CreateRevision)
-		if c.ModRevision != 0 {
-			cmp = clientv3.Compare(clientv3.ModRevision(c.Key), "=", c.ModRevision)
-		}
-		if c.Prefix {
-			cmp = cmp.WithPrefix()
-		}
-		out = append(out, cmp)
+func comparison(c Compare) clientv3.Cmp {
+	cmp := clientv3.Compare(clientv3.CreateRevision(c.Key), "=", c.CreateRevision)
+	if c.ModRevision != 0 {
+		cmp = clientv3.Compare(clientv3.ModRevision(c.Key), "=", c.ModRevision)
 	}
-	return out
+	if c.Prefix {
+		return cmp.WithPrefix()
+	}
+	return cmp
 }
 
 func ops(in []Op) []clientv3.Op {
@@ -201,13 +197,9 @@ func newest(o Op) clientv3.Op {
 		clientv3.WithMaxCreateRev(o.MaxCreateRevision))
 }
 
-func kvs(in []*mvccpb.KeyValue) []KV {
-	var out []KV
-	for _, kv := range in {
-		out = append(out, KV{
-			Key: string(kv.Key), Value: string(kv.Value),
-			CreateRevision: kv.CreateRevision, ModRevision: kv.ModRevision, Lease: LeaseID(kv.Lease),
-		})
+func kvOf(kv *mvccpb.KeyValue) KV {
+	return KV{
+		Key: string(kv.Key), Value: string(kv.Value),
+		CreateRevision: kv.CreateRevision, ModRevision: kv.ModRevision, Lease: LeaseID(kv.Lease),
 	}
-	return out
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // errKeyGone ends a grant whose key was deleted by somebody else.
@@ -120,10 +121,7 @@ const txnLimit = 100
 // deleteOrphans deletes the keys that [session.orphan] has recorded.
 func (s *session) deleteOrphans(ctx context.Context) error {
 	s.mu.Lock()
-	var deletes []Op
-	for _, key := range s.orphans {
-		deletes = append(deletes, Delete(key))
-	}
+	deletes := slicex.Map(s.orphans, Delete)
 	s.mu.Unlock()
 	for some := range slices.Chunk(deletes, txnLimit) {
 		if _, err := s.store.Txn(ctx, Txn{Then: some}); err != nil {
@@ -137,10 +135,7 @@ func (s *session) deleteOrphans(ctx context.Context) error {
 func (s *session) checkKeys(ctx context.Context) error {
 	inQueue := s.ticketsWhere(func(t *ticket) bool { return t.revision != 0 })
 	for some := range slices.Chunk(inQueue, txnLimit) {
-		var txn Txn
-		for _, t := range some {
-			txn.Then = append(txn.Then, Get(t.key))
-		}
+		txn := Txn{Then: slicex.Map(some, func(t *ticket) Op { return Get(t.key) })}
 		res, err := s.store.Txn(ctx, txn)
 		if err != nil {
 			return err
@@ -196,5 +191,5 @@ func (s *session) withoutTicket(keys ...string) []string {
 func (s *session) ticketsWhere(match func(*ticket) bool) []*ticket {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.DeleteFunc(slices.Clone(s.tickets), func(t *ticket) bool { return !match(t) })
+	return slicex.Filter(s.tickets, match)
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Address is a parsed URL of [Open]. Unlike a URL of net/url it may have several
@@ -110,11 +112,7 @@ func (a Address) HostPorts(port string) ([]string, error) {
 	if len(a.Hosts) == 0 {
 		return nil, fmt.Errorf("%w: the URL names no host", ErrInvalid)
 	}
-	all := make([]string, len(a.Hosts))
-	for i, h := range a.Hosts {
-		all[i] = withPort(h, port)
-	}
-	return all, nil
+	return slicex.Map(a.Hosts, func(host string) string { return withPort(host, port) }), nil
 }
 
 // HostPort returns the only host. Any other number of hosts is [ErrInvalid].

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -84,11 +85,7 @@ func Open(ctx context.Context, rawURL string) (Client, error) {
 
 // oneLine joins the lines of a driver's error.
 func oneLine(text string) string {
-	lines := strings.Split(text, "\n")
-	for i := range lines {
-		lines[i] = strings.TrimSpace(lines[i])
-	}
-	return strings.Join(lines, " ")
+	return strings.Join(slicex.Map(strings.Split(text, "\n"), strings.TrimSpace), " ")
 }
 
 func open(ctx context.Context, a Address) (Client, error) {

@@ -10,6 +10,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/engine"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // redlock implements engine.Protocol over several servers.
@@ -79,16 +80,7 @@ type votes struct {
 }
 
 // unanswered counts the servers that may have executed the request without replying.
-func (v votes) unanswered() int { return len(v.errs) - v.failed(engine.ChangedNothing) }
-
-func (v votes) failed(with func(error) bool) (n int) {
-	for _, err := range v.errs {
-		if with(err) {
-			n++
-		}
-	}
-	return n
-}
+func (v votes) unanswered() int { return len(v.errs) - slicex.Count(v.errs, engine.ChangedNothing) }
 
 // ask sends a request to all servers concurrently. It waits for every reply or timeout,
 // because a request in flight could be executed after the one that undoes it.
@@ -143,7 +135,7 @@ func (e *quorumError) ChangedNothing() bool { return e.undone || e.yes+e.unanswe
 
 // Retryable implements engine.PartialError.
 func (e *quorumError) Retryable(transient func(error) bool) bool {
-	return e.yes+e.no+e.failed(transient) >= e.quorum
+	return e.yes+e.no+slicex.Count(e.errs, transient) >= e.quorum
 }
 
 func (v votes) failure(ctx context.Context, quorum int) error {
@@ -155,10 +147,7 @@ func (e *quorumError) Unwrap() error { return e.ctx }
 
 // Error implements error.
 func (e *quorumError) Error() string {
-	causes := make([]string, len(e.errs))
-	for i, err := range e.errs {
-		causes[i] = err.Error()
-	}
+	causes := slicex.Map(e.errs, error.Error)
 	return fmt.Sprintf("no majority of the servers answered (%d yes, %d no, %d without an answer, %d needed): %s",
 		e.yes, e.no, len(e.errs), e.quorum, strings.Join(causes, "; "))
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Script is a Lua script that a lock runs on the server.
@@ -22,12 +23,7 @@ type Script struct {
 // Scripts returns all scripts of this package, sorted by name. Use it to identify
 // the digests in a log of commands, such as the output of MONITOR.
 func Scripts() []Script {
-	all := lua.All()
-	list := make([]Script, len(all))
-	for i, s := range all {
-		list[i] = Script(*s)
-	}
-	return list
+	return slicex.Map(lua.All(), func(s *lua.Script) Script { return Script(*s) })
 }
 
 // Load puts all scripts into the server's cache. Without it the first use of

@@ -24,8 +24,7 @@ import (
 // the pool, and blocks other transactions that need the same rows.
 func (d *DB) InTx(ctx context.Context, w Wait, work func(context.Context, *Tx) error) error {
 	err := d.inTx(ctx, w, work)
-	var c commitError
-	if errors.As(err, &c) && d.cfg.Dialect.Class(err) == dialect.Unknown {
+	if _, inCommit := errors.AsType[commitError](err); inCommit && d.cfg.Dialect.Class(err) == dialect.Unknown {
 		return fmt.Errorf("%w: %w", lock.ErrUnknownOutcome, err)
 	}
 	return err

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // MySQLReadOnly is an SQL expression that is true on a MySQL or MariaDB that is a
@@ -146,10 +147,7 @@ func tableArgs(table string) []any {
 
 // value returns the first fact of that name, or "".
 func (c *collector) value(name string) string {
-	if i := slices.IndexFunc(c.facts, func(f fact) bool { return f.name == name }); i >= 0 {
-		return c.facts[i].value
-	}
-	return ""
+	return slicex.Find(c.facts, func(f fact) bool { return f.name == name }).value
 }
 
 func (c *collector) collect(ctx context.Context, table, statement string, args ...any) {

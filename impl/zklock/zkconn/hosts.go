@@ -12,6 +12,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // lookupTimeout limits the look-up of all names.
@@ -72,10 +73,7 @@ func (h *hosts) resolve(ctx context.Context, i int, server string) error {
 	if err != nil {
 		return err
 	}
-	h.known[i] = nil
-	for _, ip := range ips {
-		h.known[i] = append(h.known[i], net.JoinHostPort(ip, port))
-	}
+	h.known[i] = slicex.Map(ips, func(ip string) string { return net.JoinHostPort(ip, port) })
 	return nil
 }
 

@@ -1,6 +1,8 @@
 package zkconn
 
 import (
+	"maps"
+	"slices"
 	"sync"
 
 	"github.com/go-zookeeper/zk"
@@ -94,9 +96,7 @@ func (w *watches) fire(k watchKey) {
 	var waiters []*func()
 	if entry != nil {
 		entry.fired = true
-		for f := range entry.waiters {
-			waiters = append(waiters, f)
-		}
+		waiters = slices.Collect(maps.Keys(entry.waiters))
 	}
 	w.mu.Unlock()
 	for _, f := range waiters {

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/consul/api"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // API is the backend on the official client.
@@ -113,14 +115,10 @@ func rollbackReason(failed api.TxnErrors) (Outcome, error) {
 // txn runs a transaction. It does not use the client's own, which hides the
 // status of a failure: whether the server refused it or failed.
 func (a API) txn(ctx context.Context, ops ...*api.KVTxnOp) (api.TxnResults, api.TxnErrors, error) {
-	body := make(api.TxnOps, len(ops))
-	for i, op := range ops {
-		body[i] = &api.TxnOp{KV: op}
-	}
+	body := slicex.Map(ops, func(op *api.KVTxnOp) *api.TxnOp { return &api.TxnOp{KV: op} })
 	var answer api.TxnResponse
 	_, err := a.Client.Raw().Write("/v1/txn", body, &answer, writeOptions(ctx))
-	var status api.StatusError
-	if errors.As(err, &status) && status.Code == http.StatusConflict {
+	if status, ok := errors.AsType[api.StatusError](err); ok && status.Code == http.StatusConflict {
 		if err := json.Unmarshal([]byte(status.Body), &answer); err != nil {
 			return nil, nil, fmt.Errorf("%w: unreadable reason: %w", ErrRejected, err)
 		}
@@ -194,11 +192,7 @@ func (a API) WatchTree(ctx context.Context, prefix string, since uint64, wait ti
 	if err != nil {
 		return nil, 0, Classify(err)
 	}
-	entries := make([]Entry, len(pairs))
-	for i, pair := range pairs {
-		entries[i] = entryOf(pair.Key, pair)
-	}
-	return entries, meta.LastIndex, nil
+	return slicex.Map(pairs, func(pair *api.KVPair) Entry { return entryOf(pair.Key, pair) }), meta.LastIndex, nil
 }
 
 func entryOf(key string, pair *api.KVPair) Entry {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // cluster is a *redis.ClusterClient, or a type that embeds one.
@@ -39,15 +40,12 @@ func Shard(ctx context.Context, rdb Client, key string) (*redis.Client, error) {
 }
 
 // shards returns a Conn for each primary of a cluster or server of a Ring, or else c.
-func (c Conn) shards(ctx context.Context) (all []Conn, err error) {
+func (c Conn) shards(ctx context.Context) ([]Conn, error) {
 	switch r := c.rdb.(type) {
 	case cluster:
 		return c.primaries(ctx)
 	case ring:
-		for _, shard := range r.GetShardClients() {
-			all = append(all, NewConn(shard, c.clk))
-		}
-		return all, nil
+		return slicex.Map(r.GetShardClients(), func(shard *redis.Client) Conn { return NewConn(shard, c.clk) }), nil
 	}
 	return []Conn{c}, nil
 }
