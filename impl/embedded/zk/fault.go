@@ -22,11 +22,7 @@ const (
 type Fault func(session int64, req state.Request) Action
 
 // SetFault replaces the server's fault. Nil lets every request pass.
-func (s *Server) SetFault(f Fault) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.fault = f
-}
+func (s *Server) SetFault(f Fault) { s.fault.Store(&f) }
 
 // Once returns a fault for the next request of kind op only, alone or in a multi.
 func Once(op state.Op, a Action) Fault {
@@ -40,11 +36,8 @@ func Once(op state.Op, a Action) Fault {
 }
 
 func (s *Server) faultFor(session int64, req state.Request) Action {
-	s.mu.Lock()
-	f := s.fault
-	s.mu.Unlock()
-	if f == nil {
-		return Pass
+	if f := s.fault.Load(); f != nil && *f != nil {
+		return (*f)(session, req)
 	}
-	return f(session, req)
+	return Pass
 }

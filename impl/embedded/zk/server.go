@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
@@ -22,13 +23,13 @@ type Options = state.Options
 type Server struct {
 	machine *state.Machine
 	addr    string // empty without a port
+	fault   atomic.Pointer[Fault]
 
 	mu      sync.Mutex
 	ln      net.Listener // nil while stopped or without a port
 	stopped bool
 	closed  bool
 	conns   map[*conn]struct{}
-	fault   Fault
 	counts  map[state.Op]int
 
 	running sync.WaitGroup

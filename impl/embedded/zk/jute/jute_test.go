@@ -11,6 +11,9 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
 )
 
+func appendInt32(b []byte, v int32) []byte { return binary.BigEndian.AppendUint32(b, uint32(v)) }
+func appendInt64(b []byte, v int64) []byte { return binary.BigEndian.AppendUint64(b, uint64(v)) }
+
 // appendRequest is the inverse of ReadRequest.
 func appendRequest(b []byte, xid int32, q state.Request) []byte {
 	b = appendInt32(appendInt32(b, xid), int32(q.Op))
@@ -18,24 +21,24 @@ func appendRequest(b []byte, xid int32, q state.Request) []byte {
 		return appendRecord(b, q)
 	}
 	for _, sub := range q.Multi {
-		b = appendMultiHeader(b, sub.Op, false, -1)
+		b = appendFixed(b, sub.Op, false, int32(-1))
 		b = appendRecord(b, sub)
 	}
-	return appendMultiHeader(b, -1, true, -1)
+	return appendFixed(b, int32(-1), true, int32(-1))
 }
 
 func appendRecord(b []byte, q state.Request) []byte {
 	switch q.Op {
 	case state.OpCreate, state.OpCreate2, state.OpCreateContainer:
-		b = appendInt32(appendACL(appendBytes(appendString(b, q.Path), q.Data), q.ACL), q.Flags)
+		b = appendInt32(appendVector(appendBytes(appendString(b, q.Path), q.Data), q.ACL, appendACL), q.Flags)
 	case state.OpDelete, state.OpCheck:
 		b = appendInt32(appendString(b, q.Path), q.Version)
 	case state.OpSetData:
 		b = appendInt32(appendBytes(appendString(b, q.Path), q.Data), q.Version)
 	case state.OpSetACL:
-		b = appendInt32(appendACL(appendString(b, q.Path), q.ACL), q.Version)
+		b = appendInt32(appendVector(appendString(b, q.Path), q.ACL, appendACL), q.Version)
 	case state.OpExists, state.OpGetData, state.OpGetChildren, state.OpGetChildren2:
-		b = appendBool(appendString(b, q.Path), q.Watch)
+		b = appendFixed(appendString(b, q.Path), q.Watch)
 	case state.OpGetACL, state.OpSync:
 		b = appendString(b, q.Path)
 	case state.OpSetAuth:
@@ -45,10 +48,10 @@ func appendRecord(b []byte, q state.Request) []byte {
 	case state.OpSetWatches, state.OpSetWatches2:
 		b = appendInt64(b, q.Watches.Since)
 		for _, list := range [][]string{q.Watches.Data, q.Watches.Exist, q.Watches.Child} {
-			b = appendStrings(b, list)
+			b = appendVector(b, list, appendString)
 		}
 		if q.Op == state.OpSetWatches2 {
-			b = appendStrings(appendStrings(b, q.Watches.Persistent), q.Watches.Recursive)
+			b = appendVector(appendVector(b, q.Watches.Persistent, appendString), q.Watches.Recursive, appendString)
 		}
 	}
 	return b

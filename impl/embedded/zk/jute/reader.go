@@ -58,35 +58,22 @@ func (r *reader) bytes() []byte {
 
 func (r *reader) string() string { return string(r.bytes()) }
 
-// count reads the length of a vector whose elements take at least size bytes
-// each. A length that the frame cannot hold is refused before anything is
-// allocated for it.
-func (r *reader) count(size int) int {
-	n := r.int32()
-	if n == -1 {
-		return 0
+// vector reads a vector whose elements take at least size bytes each. A length that the
+// frame cannot hold is refused before anything is allocated for it.
+func vector[T any](r *reader, size int, element func() T) []T {
+	n := int(r.int32())
+	if n < -1 || n > len(r.rest)/size {
+		r.err, n = ErrMalformed, 0
 	}
-	if n < 0 || int(n) > len(r.rest)/size {
-		r.err = ErrMalformed
-		return 0
-	}
-	return int(n)
-}
-
-func (r *reader) strings() []string {
-	n := r.count(4)
-	out := make([]string, 0, n)
-	for range n {
-		out = append(out, r.string())
+	out := make([]T, max(n, 0))
+	for i := range out {
+		out[i] = element()
 	}
 	return out
 }
+
+func (r *reader) strings() []string { return vector(r, 4, r.string) }
 
 func (r *reader) acl() []state.ACL {
-	n := r.count(12)
-	out := make([]state.ACL, 0, n)
-	for range n {
-		out = append(out, state.ACL{Perms: r.int32(), Scheme: r.string(), ID: r.string()})
-	}
-	return out
+	return vector(r, 12, func() state.ACL { return state.ACL{Perms: r.int32(), Scheme: r.string(), ID: r.string()} })
 }

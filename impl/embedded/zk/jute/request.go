@@ -1,6 +1,7 @@
 package jute
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
@@ -82,17 +83,13 @@ func (r *reader) multi() []state.Request {
 			break
 		}
 		ops = append(ops, r.request(op))
-		if !allowedInMulti(op) {
+		if !slices.Contains(allowedInMulti, op) {
 			break
 		}
 	}
 	return ops
 }
 
-func allowedInMulti(op state.Op) bool {
-	switch op {
-	case state.OpCreate, state.OpCreate2, state.OpCreateContainer, state.OpDelete, state.OpSetData, state.OpCheck:
-		return true
-	}
-	return false
+var allowedInMulti = []state.Op{
+	state.OpCreate, state.OpCreate2, state.OpCreateContainer, state.OpDelete, state.OpSetData, state.OpCheck,
 }

@@ -7,15 +7,15 @@ import (
 )
 
 const (
-	eventXid      = -1
-	syncConnected = 3 // the state of the session in an event
+	protocolVersion int32 = 0
+	eventXid        int32 = -1
+	eventZxid       int64 = -1
+	syncConnected   int32 = 3 // the state of the session in an event
 )
 
 // AppendConnected appends the answer to the first frame.
 func AppendConnected(b []byte, c state.ConnectResponse, readOnly bool) []byte {
-	b = appendInt32(b, 0)
-	b = appendInt32(b, int32(c.Timeout.Milliseconds()))
-	b = appendInt64(b, c.Session)
+	b = appendFixed(b, protocolVersion, int32(c.Timeout.Milliseconds()), c.Session)
 	b = appendBytes(b, c.Password)
 	if readOnly {
 		b = append(b, 0) // this server is never read-only
@@ -25,9 +25,7 @@ func AppendConnected(b []byte, c state.ConnectResponse, readOnly bool) []byte {
 
 // AppendResponse appends the answer to request xid.
 func AppendResponse(b []byte, xid int32, r state.Response) []byte {
-	b = appendInt32(b, xid)
-	b = appendInt64(b, r.Zxid)
-	b = appendInt32(b, int32(r.Code))
+	b = appendFixed(b, xid, r.Zxid, r.Code)
 	if r.Code != state.OK {
 		return b
 	}
@@ -42,96 +40,69 @@ func appendBody(b []byte, r state.Response) []byte {
 	case state.OpCreate, state.OpSync:
 		b = appendString(b, r.Path)
 	case state.OpCreate2, state.OpCreateContainer:
-		b = appendStat(appendString(b, r.Path), r.Stat)
+		b = appendFixed(appendString(b, r.Path), r.Stat)
 	case state.OpExists, state.OpSetData, state.OpSetACL:
-		b = appendStat(b, r.Stat)
+		b = appendFixed(b, r.Stat)
 	case state.OpGetData:
-		b = appendStat(appendBytes(b, r.Data), r.Stat)
+		b = appendFixed(appendBytes(b, r.Data), r.Stat)
 	case state.OpGetACL:
-		b = appendStat(appendACL(b, r.ACL), r.Stat)
+		b = appendFixed(appendVector(b, r.ACL, appendACL), r.Stat)
 	case state.OpGetChildren:
-		b = appendStrings(b, r.Children)
+		b = appendVector(b, r.Children, appendString)
 	case state.OpGetChildren2:
-		b = appendStat(appendStrings(b, r.Children), r.Stat)
+		b = appendFixed(appendVector(b, r.Children, appendString), r.Stat)
 	case state.OpError, state.OpAddWatch:
-		b = appendInt32(b, int32(r.Code))
+		b = appendFixed(b, r.Code)
 	}
 	return b
 }
 
+// appendResults puts a header before each result and after the last: the operation, "done" and the code.
 func appendResults(b []byte, results []state.Response) []byte {
 	for _, r := range results {
-		b = appendMultiHeader(b, r.Op, false, r.Code)
+		b = appendFixed(b, r.Op, false, r.Code)
 		b = appendBody(b, r)
 	}
-	return appendMultiHeader(b, state.OpError, true, -1)
-}
-
-func appendMultiHeader(b []byte, op state.Op, done bool, code state.Code) []byte {
-	b = appendInt32(b, int32(op))
-	b = appendBool(b, done)
-	return appendInt32(b, int32(code))
+	return appendFixed(b, state.OpError, true, state.Code(-1))
 }
 
 // AppendEvent appends a watch event.
 func AppendEvent(b []byte, e state.Event) []byte {
-	b = appendInt32(b, eventXid)
-	b = appendInt64(b, -1)
-	b = appendInt32(b, int32(state.OK))
-	b = appendInt32(b, int32(e.Type))
-	b = appendInt32(b, syncConnected)
+	b = appendFixed(b, eventXid, eventZxid, state.OK, e.Type, syncConnected)
 	return appendString(b, e.Path)
 }
 
-func appendStat(b []byte, s state.Stat) []byte {
-	b = appendInt64(b, s.Czxid)
-	b = appendInt64(b, s.Mzxid)
-	b = appendInt64(b, s.Ctime)
-	b = appendInt64(b, s.Mtime)
-	b = appendInt32(b, s.Version)
-	b = appendInt32(b, s.Cversion)
-	b = appendInt32(b, s.Aversion)
-	b = appendInt64(b, s.EphemeralOwner)
-	b = appendInt32(b, s.DataLength)
-	b = appendInt32(b, s.NumChildren)
-	return appendInt64(b, s.Pzxid)
+func appendACL(b []byte, a state.ACL) []byte {
+	b = appendFixed(b, a.Perms)
+	b = appendString(b, a.Scheme)
+	return appendString(b, a.ID)
 }
 
-func appendACL(b []byte, list []state.ACL) []byte {
-	b = appendInt32(b, int32(len(list)))
-	for _, a := range list {
-		b = appendInt32(b, a.Perms)
-		b = appendString(b, a.Scheme)
-		b = appendString(b, a.ID)
+// appendFixed appends values of a fixed size: integers, booleans and a state.Stat, whose
+// fields are in the order of the protocol.
+func appendFixed(b []byte, values ...any) []byte {
+	for _, v := range values {
+		b, _ = binary.Append(b, binary.BigEndian, v) // fails only for other types
 	}
 	return b
 }
 
-func appendStrings(b []byte, list []string) []byte {
-	b = appendInt32(b, int32(len(list)))
-	for _, s := range list {
-		b = appendString(b, s)
+// appendVector appends the length of list, and then each item.
+func appendVector[T any](b []byte, list []T, appendItem func([]byte, T) []byte) []byte {
+	b = appendFixed(b, int32(len(list)))
+	for _, item := range list {
+		b = appendItem(b, item)
 	}
 	return b
 }
-
-func appendBool(b []byte, v bool) []byte {
-	if v {
-		return append(b, 1)
-	}
-	return append(b, 0)
-}
-
-func appendInt32(b []byte, v int32) []byte { return binary.BigEndian.AppendUint32(b, uint32(v)) }
-func appendInt64(b []byte, v int64) []byte { return binary.BigEndian.AppendUint64(b, uint64(v)) }
 
 func appendString(b []byte, s string) []byte {
-	return append(appendInt32(b, int32(len(s))), s...)
+	return append(appendFixed(b, int32(len(s))), s...)
 }
 
 func appendBytes(b, data []byte) []byte {
 	if data == nil {
-		return appendInt32(b, -1)
+		return appendFixed(b, int32(-1))
 	}
-	return append(appendInt32(b, int32(len(data))), data...)
+	return append(appendFixed(b, int32(len(data))), data...)
 }

@@ -1,9 +1,9 @@
 package state
 
 import (
-	"crypto/rand"
-	"encoding/binary"
+	"cmp"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -60,11 +60,7 @@ func (o Options) withDefaults() Options {
 	if o.ContainerCheck <= 0 {
 		o.ContainerCheck = time.Minute
 	}
-	if o.Secret == 0 {
-		var b [8]byte
-		_, _ = rand.Read(b[:]) // never fails
-		o.Secret = binary.BigEndian.Uint64(b[:])
-	}
+	o.Secret = cmp.Or(o.Secret, rand.Uint64())
 	return o
 }
 

@@ -61,7 +61,5 @@ func (n *node) fullStat() Stat {
 	return s
 }
 
-func (n *node) childNames() []string { return append([]string(nil), n.children...) }
-
 // nextSequence returns the suffix for the next sequential child; see also [Wrap].
 func (n *node) nextSequence() string { return fmt.Sprintf("%010d", n.creates) }

@@ -56,7 +56,7 @@ func (m *Machine) readNode(who *session, r Request) Response {
 			m.watch(who, dataWatch, r.Path, oneShot)
 		}
 	case OpGetChildren, OpGetChildren2:
-		resp.Children = n.childNames()
+		resp.Children = append(resp.Children, n.children...)
 		if r.Watch {
 			m.watch(who, childWatch, r.Path, oneShot)
 		}

@@ -14,7 +14,7 @@ type txn struct {
 	now  time.Time
 
 	undo   []func()
-	events []trigger
+	events []Event
 }
 
 // write runs one request that may change something. Like the server it uses up
@@ -53,7 +53,7 @@ func (t *txn) apply(r Request) Response {
 func (t *txn) onUndo(f func()) { t.undo = append(t.undo, f) }
 
 func (t *txn) emit(typ EventType, path string) {
-	t.events = append(t.events, trigger{typ: typ, path: path})
+	t.events = append(t.events, Event{typ, path})
 }
 
 func (t *txn) rollback() {
@@ -98,10 +98,7 @@ func (t *txn) applyPart(r Request) Response {
 }
 
 func failedResults(done []Response, n int) []Response {
-	out := make([]Response, n)
-	for i := range out {
-		out[i] = Response{Op: OpError, Code: RuntimeInconsistency}
-	}
+	out := slices.Repeat([]Response{{Op: OpError, Code: RuntimeInconsistency}}, n)
 	for i, r := range done {
 		out[i].Code = r.Code
 	}

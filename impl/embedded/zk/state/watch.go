@@ -25,12 +25,6 @@ type watchKey struct {
 	path string
 }
 
-// trigger is a change to the tree that may fire watches.
-type trigger struct {
-	typ  EventType
-	path string
-}
-
 // watch registers a watch of s. As in ZooKeeper 3.8, a session has one watch for
 // each kind and path, and the latest mode wins. Watchers stay in the order of
 // their registration, so that a run can be repeated.
@@ -107,22 +101,22 @@ func (m *Machine) prune(k watchKey) {
 
 // fire sends the events of a committed transaction. A session gets each event
 // once, however many of its watches match.
-func (m *Machine) fire(triggers []trigger) {
-	for _, t := range triggers {
+func (m *Machine) fire(events []Event) {
+	for _, e := range events {
 		notified := make(map[*session]bool)
-		for _, s := range m.firedBy(t) {
+		for _, s := range m.firedBy(e) {
 			if !notified[s] {
 				notified[s] = true
-				s.link.Event(Event{Type: t.typ, Path: t.path})
+				s.link.Event(e)
 			}
 		}
 	}
 }
 
-// firedBy returns the session of each watch that t fires, and ends the one-shot watches among them.
-func (m *Machine) firedBy(t trigger) []*session {
-	data, child := watchKey{dataWatch, t.path}, watchKey{childWatch, t.path}
-	switch t.typ {
+// firedBy returns the session of each watch that e fires, and ends the one-shot watches among them.
+func (m *Machine) firedBy(e Event) []*session {
+	data, child := watchKey{dataWatch, e.Path}, watchKey{childWatch, e.Path}
+	switch e.Type {
 	case NodeChildrenChanged:
 		return m.take(child)
 	case NodeDeleted:
