@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/hashicorp/consul/api"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Do applies one write: set, cas, lock, unlock, delete, delete-cas or delete-tree. It
@@ -55,7 +57,10 @@ func (s *Store) Txn(ops []api.KVTxnOp) (api.KVPairs, api.TxnErrors, error) {
 	for i := range ops {
 		entries, err := t.do(&ops[i])
 		failed = appendError(failed, i, err)
-		results = append(results, withoutValues(ops[i].Verb, entries)...)
+		if !strings.HasPrefix(string(ops[i].Verb), "get") {
+			entries = slicex.Map(entries, withoutValue)
+		}
+		results = append(results, entries...)
 	}
 	if len(failed) > 0 {
 		return nil, failed, nil
@@ -87,16 +92,8 @@ func (s *Store) precheck(op *api.KVTxnOp) error {
 	return nil
 }
 
-// withoutValues leaves the values out of the results of anything but reads.
-func withoutValues(verb api.KVOp, entries api.KVPairs) api.KVPairs {
-	if verb == api.KVGet || verb == api.KVGetOrEmpty || verb == api.KVGetTree {
-		return entries
-	}
-	list := make(api.KVPairs, len(entries))
-	for i, e := range entries {
-		short := *e
-		short.Value = nil
-		list[i] = &short
-	}
-	return list
+func withoutValue(e *api.KVPair) *api.KVPair {
+	short := *e
+	short.Value = nil
+	return &short
 }

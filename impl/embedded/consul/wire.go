@@ -1,6 +1,10 @@
 package consul
 
-import "github.com/hashicorp/consul/api"
+import (
+	"github.com/hashicorp/consul/api"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
 
 // wireEntry is the JSON form of an entry. A free key has no Session field: some
 // clients take the presence of the field to mean that the key is held.
@@ -10,11 +14,7 @@ type wireEntry struct {
 }
 
 func wireEntries(entries ...*api.KVPair) []wireEntry {
-	list := make([]wireEntry, len(entries))
-	for i, e := range entries {
-		list[i] = wireEntry{e, e.Session}
-	}
-	return list
+	return slicex.Map(entries, func(e *api.KVPair) wireEntry { return wireEntry{e, e.Session} })
 }
 
 // wireTxn is the JSON form of the answer to a transaction.
