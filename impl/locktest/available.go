@@ -8,11 +8,10 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
-// try calls TryAcquire and returns its error. It releases a granted lease.
-func (e *env) try(ctx context.Context, l lock.Locker) error {
-	lease, err := l.TryAcquire(ctx, key)
+// refusal returns the error of a call that should fail. It releases an unexpected lease.
+func refusal(lease lock.Lease, err error) error {
 	if err == nil {
-		_ = lease.Release(context.WithoutCancel(ctx)) // the caller reports the grant
+		_ = lease.Release(context.Background()) // the caller reports the grant
 	}
 	return err
 }
@@ -43,11 +42,10 @@ func (e *env) wantAcquirable(when string) error {
 func heldError(e *env) {
 	a, b := e.client(), e.client()
 	lease := e.mustAcquire(a, key)
-	ctx, cancel := e.ctx()
-	defer cancel()
+	ctx := e.ctx()
 	must(
-		wantErr("TryAcquire of a lock that the same client holds", e.try(ctx, a), lock.ErrHeld),
-		wantErr("TryAcquire of a lock that another client holds", e.try(ctx, b), lock.ErrHeld),
+		wantErr("TryAcquire of a lock that the same client holds", refusal(a.TryAcquire(ctx, key)), lock.ErrHeld),
+		wantErr("TryAcquire of a lock that another client holds", refusal(b.TryAcquire(ctx, key)), lock.ErrHeld),
 		e.release(lease),
 	)
 }
@@ -57,7 +55,7 @@ func outageError(e *env) {
 	crash()
 	ctx, cancel := context.WithTimeout(e.t.Context(), e.caps.TTL)
 	defer cancel()
-	if err := e.try(ctx, l); !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrHeld) {
+	if err := refusal(l.TryAcquire(ctx, key)); !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrHeld) {
 		fatalf("TryAcquire in an outage = %v, want %q without %q", err, lock.ErrNotAcquired, lock.ErrHeld)
 	}
 }

@@ -35,9 +35,7 @@ func expiry(e *env) {
 	if d := lease.Deadline(); d.IsZero() || d.After(time.Now().Add(e.caps.TTL)) {
 		fatalf("the deadline of a lease of %v is %v after the request", e.caps.TTL, d.Sub(begin))
 	}
-	ctx, cancel := e.ctx()
-	defer cancel()
-	next := e.start(ctx, b, key)
+	next := e.start(e.ctx(), b, key)
 	must(e.awaitLoss(lease, e.lossLimit()))
 	mustIn("after a lease without renewal", next.granted(e.takeoverLimit()))
 	if next.at.Before(lease.Deadline()) {
@@ -76,9 +74,7 @@ func crashedHolder(e *env) {
 	b := e.client()
 	lease := e.mustAcquire(a, key)
 	crash()
-	ctx, cancel := e.ctx()
-	defer cancel()
-	next := e.start(ctx, b, key)
+	next := e.start(e.ctx(), b, key)
 	mustIn("after its holder crashed", next.granted(e.takeoverLimit()))
 	if d := lease.Deadline(); !d.IsZero() && next.at.Before(d) {
 		fatalf("the lock was passed on %v before the crashed holder's deadline", d.Sub(next.at))
@@ -95,15 +91,14 @@ func crashedWaiter(e *env) {
 	a, c := e.client(), e.client()
 	b, crash := e.crashableClient()
 	lease := e.mustAcquire(a, key)
-	ctx, cancel := e.ctx()
-	defer cancel()
+	ctx := e.ctx()
 	dead := e.start(ctx, b, key)
 	must(e.awaitWaiters(1))
 	crash()
 	next := e.start(ctx, c, key)
 	must(e.release(lease))
 	mustIn("behind a waiter that crashed", next.granted(e.takeoverLimit()))
-	cancel()
+	dead.cancel()
 	<-dead.done
 	if dead.err == nil {
 		fatalf("a crashed waiter was granted the lock")

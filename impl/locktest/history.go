@@ -23,12 +23,10 @@ const (
 func contention(e *env) {
 	h := &history{}
 	errs := make(chan error, workers)
-	ctx, cancel := e.ctx()
-	defer cancel()
 	var inside atomic.Int32
 	for id := range workers {
 		l := e.client()
-		go func() { errs <- h.work(ctx, id, l, &inside) }()
+		go func() { errs <- h.work(e.ctx(), id, l, &inside) }()
 	}
 	var failed error
 	for range workers {
@@ -126,5 +124,4 @@ var mutexModel = porcupine.Model{
 		}
 		return holder == free, in.worker
 	},
-	Equal: func(a, b any) bool { return a == b },
 }

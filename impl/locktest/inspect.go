@@ -25,9 +25,7 @@ func inspecting(run func(*env, lock.Inspector, lock.Lease, lock.Holder)) func(*e
 
 // state inspects the lock and expects the given number of holders.
 func (e *env) state(operator lock.Inspector, holders int) (lock.State, error) {
-	ctx, cancel := e.ctx()
-	defer cancel()
-	s, err := operator.Inspect(ctx, key)
+	s, err := operator.Inspect(e.ctx(), key)
 	if err != nil || len(s.Holders) != holders {
 		return s, fmt.Errorf("Inspect = %+v, %v, want %d holders", s, err, holders)
 	}
@@ -57,8 +55,7 @@ func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder
 		return err == nil && (!s.WaitersKnown || len(s.Waiters) == 1)
 	})
 	must(err)
-	ctx, cancel := e.ctx()
-	defer cancel()
+	ctx := e.ctx()
 	if err := operator.Free(ctx, key, h); err != nil {
 		fatalf("Free = %w, want nil", err)
 	}
@@ -74,15 +71,14 @@ func freeHolder(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder
 // staleFree takes the last two grants with one client. They may then share a
 // session or a connection, which must not be all that identifies them.
 func staleFree(e *env, operator lock.Inspector, lease lock.Lease, h lock.Holder) {
-	ctx, cancel := e.ctx()
-	defer cancel()
+	ctx := e.ctx()
 	must(e.release(lease), wantErr("Free of a free lock", operator.Free(ctx, key, h), lock.ErrNotHeld))
 	l := e.client()
 	for range 2 {
 		next := e.mustAcquire(l, key)
-		refusal := wantErr("Free of an earlier grant", operator.Free(ctx, key, h), lock.ErrNotHeld)
+		refused := wantErr("Free of an earlier grant", operator.Free(ctx, key, h), lock.ErrNotHeld)
 		s, err := e.state(operator, 1)
-		must(refusal, err, e.release(next))
+		must(refused, err, e.release(next))
 		h = s.Holders[0]
 	}
 }

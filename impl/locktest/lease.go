@@ -20,11 +20,10 @@ func wantErr(what string, err, want error) error {
 
 // wantRefused expects TryAcquire to fail. It releases an unexpected lease.
 func (e *env) wantRefused(l lock.Locker, key string, opts ...lock.Option) error {
-	ctx, cancel := e.ctx()
+	ctx, cancel := context.WithCancel(e.ctx())
 	defer cancel()
-	lease, err := l.TryAcquire(ctx, key, opts...)
+	err := refusal(l.TryAcquire(ctx, key, opts...))
 	if err == nil {
-		_ = lease.Release(ctx)
 		return fmt.Errorf("TryAcquire(%q) was granted a lock that another holds", key)
 	}
 	return wantErr("TryAcquire of a lock that another holds", err, lock.ErrNotAcquired)
@@ -87,11 +86,9 @@ func exclusion(e *env) {
 
 func releaseTwice(e *env) {
 	lease := e.mustAcquire(e.client(), key)
-	ctx, cancel := e.ctx()
-	defer cancel()
 	results := make(chan error, 2)
 	for range 2 {
-		go func() { results <- lease.Release(ctx) }()
+		go func() { results <- lease.Release(e.ctx()) }()
 	}
 	first, second := <-results, <-results
 	if first != nil {
@@ -104,20 +101,11 @@ func releaseTwice(e *env) {
 
 func invalidRequests(e *env) {
 	l := e.client()
-	ctx, cancel := e.ctx()
-	defer cancel()
-	lease, err := l.Acquire(ctx, "")
-	if err == nil {
-		_ = lease.Release(ctx)
+	must(wantErr("Acquire with an empty key", refusal(l.Acquire(e.ctx(), "")), lock.ErrInvalid))
+	if !e.caps.Reentrant {
+		err := refusal(l.TryAcquire(e.ctx(), key, lock.WithOwner("me")))
+		must(wantErr("TryAcquire with an owner, of a lock that is not reentrant", err, lock.ErrInvalid))
 	}
-	must(wantErr("Acquire with an empty key", err, lock.ErrInvalid))
-	if e.caps.Reentrant {
-		return
-	}
-	if lease, err = l.TryAcquire(ctx, key, lock.WithOwner("me")); err == nil {
-		_ = lease.Release(ctx)
-	}
-	must(wantErr("TryAcquire with an owner, of a lock that is not reentrant", err, lock.ErrInvalid))
 }
 
 func reentry(e *env) {
@@ -161,10 +149,9 @@ func goroutines(e *env) {
 func leasesAndWaits(e *env, holder, waiter lock.Locker, rounds int) {
 	for range rounds {
 		lease := e.mustAcquire(holder, key)
-		ctx, cancel := context.WithCancel(e.t.Context())
-		waiting := e.start(ctx, waiter, key)
+		waiting := e.start(e.t.Context(), waiter, key)
 		runtime.Gosched() // so that some of them start waiting
-		cancel()
+		waiting.cancel()
 		must(waiting.cancelled())
 		must(e.release(lease))
 		holder, waiter = waiter, holder

@@ -218,14 +218,16 @@ func (e *env) client() lock.Locker {
 	return l
 }
 
-// ctx returns a context that ends after waitLimit.
-func (e *env) ctx() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(context.WithoutCancel(e.t.Context()), waitLimit)
+// ctx returns a context that ends after waitLimit, or with the test.
+func (e *env) ctx() context.Context {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(e.t.Context()), waitLimit)
+	e.t.Cleanup(cancel)
+	return ctx
 }
 
 // acquire waits for the lock.
 func (e *env) acquire(l lock.Locker, key string, opts ...lock.Option) (lock.Lease, error) {
-	ctx, cancel := e.ctx()
+	ctx, cancel := context.WithCancel(e.ctx())
 	defer cancel()
 	lease, err := l.Acquire(ctx, key, opts...)
 	if err != nil {
@@ -273,7 +275,7 @@ func (e *env) eventually(what string, limit time.Duration, condition func() bool
 // release releases the leases and expects no error.
 func (e *env) release(leases ...lock.Lease) error {
 	for _, lease := range leases {
-		ctx, cancel := e.ctx()
+		ctx, cancel := context.WithCancel(e.ctx())
 		err := lease.Release(ctx)
 		cancel()
 		if err != nil {

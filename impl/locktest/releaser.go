@@ -14,8 +14,7 @@ func releaseAs(e *env) {
 	if !ok {
 		return
 	}
-	ctx, cancel := e.ctx()
-	defer cancel()
+	ctx := e.ctx()
 	first := e.mustAcquire(e.client(), key)
 	defer first.Release(ctx) //nolint:errcheck // only stops its renewal
 	must(wantErr("ReleaseAs without an owner", r.ReleaseAs(ctx, key, ""), lock.ErrInvalid))
@@ -44,7 +43,5 @@ func handedOver(e *env) {
 	}
 	mustIn("HandOver", err)
 	mustIn("Close", closer.Close())
-	ctx, cancel := e.ctx()
-	defer cancel()
-	mustIn("ReleaseAs after HandOver and Close", releaser.ReleaseAs(ctx, key, lease.Owner()))
+	mustIn("ReleaseAs after HandOver and Close", releaser.ReleaseAs(e.ctx(), key, lease.Owner()))
 }

@@ -14,9 +14,7 @@ func renewReleased(e *env) {
 		must(e.release(lease))
 		return
 	}
-	ctx, cancel := e.ctx()
-	defer cancel()
-	if err := r.Renew(ctx); err != nil {
+	if err := r.Renew(e.ctx()); err != nil {
 		fatalf("Renew of a held lease = %w, want nil", err)
 	}
 	must(e.release(lease))
@@ -38,9 +36,7 @@ func renewLost(e *env) {
 // staysEnded renews an ended lease before, during and after a successor's hold.
 func (e *env) staysEnded(lease lock.Lease, r lock.Renewer) {
 	renew := func(when string) error {
-		ctx, cancel := e.ctx()
-		defer cancel()
-		err := r.Renew(ctx)
+		err := r.Renew(e.ctx())
 		if lease.Err() == nil || !ended(lease) {
 			return fmt.Errorf("Renew revived an ended lease %s", when)
 		}

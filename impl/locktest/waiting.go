@@ -55,8 +55,7 @@ func (a *attempt) failed(what string, cause error) error {
 	case <-time.After(waitLimit):
 		return fmt.Errorf("%s did not return within %v", what, waitLimit)
 	}
-	if a.err == nil {
-		_ = a.lease.Release(context.Background())
+	if refusal(a.lease, a.err) == nil {
 		return fmt.Errorf("%s was granted the lock", what)
 	}
 	return errors.Join(wantErr(what, a.err, lock.ErrNotAcquired), wantErr(what, a.err, cause))
@@ -73,9 +72,7 @@ func (e *env) awaitWaiters(n int) error {
 func releaseWakesWaiter(e *env) {
 	a, b := e.client(), e.client()
 	lease := e.mustAcquire(a, key)
-	ctx, cancel := e.ctx()
-	defer cancel()
-	waiting := e.start(ctx, b, key)
+	waiting := e.start(e.ctx(), b, key)
 	must(e.awaitWaiters(1))
 	select {
 	case <-waiting.done:
@@ -110,10 +107,9 @@ const contextGrace = 10 * time.Millisecond
 func cancelledWait(e *env) {
 	a, b, c := e.client(), e.client(), e.client()
 	lease := e.mustAcquire(a, key)
-	ctx, cancel := context.WithCancel(e.t.Context())
-	waiting := e.start(ctx, b, key)
+	waiting := e.start(e.t.Context(), b, key)
 	err := e.awaitWaiters(1)
-	cancel()
+	waiting.cancel()
 	must(err, waiting.cancelled())
 	if lease.Err() != nil {
 		fatalf("the holder lost its lease to a waiter that gave up: %w", lease.Err())
@@ -127,15 +123,8 @@ func endedContext(e *env) {
 	l := e.client()
 	ctx, cancel := context.WithCancel(e.t.Context())
 	cancel()
-	for name, acquire := range map[string]func(context.Context, string, ...lock.Option) (lock.Lease, error){
-		"Acquire": l.Acquire, "TryAcquire": l.TryAcquire,
-	} {
-		lease, err := acquire(ctx, key)
-		if err == nil {
-			_ = lease.Release(context.WithoutCancel(ctx))
-		}
-		must(wantErr(name+" with a context that has ended", err, context.Canceled))
-	}
+	must(wantErr("Acquire with a context that has ended", refusal(l.Acquire(ctx, key)), context.Canceled))
+	must(wantErr("TryAcquire with a context that has ended", refusal(l.TryAcquire(ctx, key)), context.Canceled))
 }
 
 func order(e *env) {
@@ -143,18 +132,14 @@ func order(e *env) {
 		e.t.Skip("Backend.Waiting is not given")
 	}
 	lease := e.mustAcquire(e.client(), key)
-	ctx, cancel := e.ctx()
-	defer cancel()
 	var queue []*attempt
 	for i := range 4 {
-		queue = append(queue, e.start(ctx, e.client(), key))
+		queue = append(queue, e.start(e.ctx(), e.client(), key))
 		must(e.awaitWaiters(i + 1))
 	}
 	for i, next := range queue {
 		must(e.release(lease))
-		if err := next.granted(waitLimit); err != nil {
-			fatalf("waiter %d, whose turn it was: %w", i+1, err)
-		}
+		mustIn(fmt.Sprintf("waiter %d, whose turn it was", i+1), next.granted(waitLimit))
 		lease = next.lease
 	}
 	must(e.release(lease))
