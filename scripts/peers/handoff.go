@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
 // A contest is a way to let several clients take one lock over and over.
@@ -120,12 +122,8 @@ func (s *server) countDuring(ctx context.Context, start time.Time, d time.Durati
 	return s.countSince(ctx, before)
 }
 
-func waitUntil(ctx context.Context, at time.Time) {
-	select {
-	case <-time.After(time.Until(at)):
-	case <-ctx.Done():
-	}
-}
+// waitUntil returns early if ctx ends, which the next request reports.
+func waitUntil(ctx context.Context, at time.Time) { _ = clock.Real().Sleep(ctx, time.Until(at)) }
 
 // contend is one client's loop. The grant that ends the loop is released but not counted.
 func (r *contention) contend(ctx context.Context, id int, c *Client) {

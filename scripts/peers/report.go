@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // Report is one run of this program.
@@ -86,7 +88,7 @@ func fdatasync() time.Duration {
 		if _, err := f.Write(block); err != nil {
 			return 0
 		}
-		if err := datasync(f); err != nil {
+		if err := unix.Fdatasync(int(f.Fd())); err != nil {
 			return 0
 		}
 		took = append(took, time.Since(start))
