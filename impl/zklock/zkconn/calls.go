@@ -112,19 +112,18 @@ func call[T any](ctx context.Context, c *Client, request func() (T, error)) (T, 
 	if ctx.Done() == nil {
 		return request()
 	}
-	if !c.begin() {
-		return zero, ErrClosed
-	}
 	type answer struct {
 		v   T
 		err error
 	}
 	done := make(chan answer, 1)
-	c.clk.Go(func() {
-		defer c.end()
+	started := c.start(func() {
 		v, err := request()
 		done <- answer{v, err} //lockstep:bare-wait the channel has room
 	})
+	if !started {
+		return zero, ErrClosed
+	}
 	select { //lockstep:bare-wait a backend call with a context, as its callers see it
 	case a := <-done:
 		return a.v, a.err

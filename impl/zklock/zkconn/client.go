@@ -1,13 +1,10 @@
 package zkconn
 
 import (
-	"context"
 	"sync"
 	"time"
 
 	"github.com/go-zookeeper/zk"
-
-	"github.com/lockstep-sim/lockstep/impl/clock"
 )
 
 // Client is a [Conn] on github.com/go-zookeeper/zk.
@@ -19,16 +16,13 @@ type Client struct {
 	creates  *creates
 	events   <-chan zk.Event // closed when the client has ended
 
-	clk clock.Clock
-
 	containers     bool          // the server has container nodes
 	requested      time.Duration // the session timeout that the client asked for
 	severalServers bool          // at the first look-up of the names
 
 	mu     sync.Mutex
 	closed bool
-	calls  int         // under way in goroutines of their own
-	idle   clock.Event // closed, and no call under way
+	calls  sync.WaitGroup //lockstep:bare-wait the calls with goroutines of their own run in real time
 }
 
 var _ Conn = (*Client)(nil)
@@ -47,8 +41,8 @@ func (c *Client) Close() {
 		return
 	}
 	c.zk.Close()
-	c.sessions.opened(Session{})                         // notifies OnSessionEnd
-	_ = c.idle.Wait(context.Background(), clock.NoLimit) // the calls have ended with the client
+	c.sessions.opened(Session{}) // notifies OnSessionEnd
+	c.calls.Wait()               // the calls have ended with the client
 	for running := true; running; {
 		_, running = <-c.events //lockstep:bare-wait the closed client closes the channel
 	}
@@ -58,14 +52,9 @@ func (c *Client) Close() {
 func (c *Client) markClosed() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.closed {
-		return false
-	}
+	open := !c.closed
 	c.closed = true
-	if c.calls == 0 {
-		c.idle.Set()
-	}
-	return true
+	return open
 }
 
 func (c *Client) isClosed() bool {
@@ -74,22 +63,12 @@ func (c *Client) isClosed() bool {
 	return c.closed
 }
 
-// begin and end count the calls that Close waits for.
-func (c *Client) begin() bool {
+// start runs f in a goroutine that Close waits for. It reports false if the client is closed.
+func (c *Client) start(f func()) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.closed {
-		return false
+	if !c.closed {
+		c.calls.Go(f)
 	}
-	c.calls++
-	return true
-}
-
-func (c *Client) end() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.calls--
-	if c.closed && c.calls == 0 {
-		c.idle.Set()
-	}
+	return !c.closed
 }

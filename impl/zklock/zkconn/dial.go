@@ -114,7 +114,6 @@ func connect(ctx context.Context, cfg Config, lookup lookupFunc) (*Client, error
 	}
 	c := &Client{
 		acl: zk.WorldACL(zk.PermAll), sessions: newSessions(cfg.Clock), watches: newWatches(), creates: newCreates(),
-		clk: cfg.Clock, idle: cfg.Clock.NewEvent(),
 		requested: cfg.SessionTimeout, severalServers: severalServers(servers.addresses),
 	}
 	if cfg.Auth != "" {
