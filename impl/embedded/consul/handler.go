@@ -37,8 +37,8 @@ func Handler(s *Store) http.Handler {
 		"GET /v1/session/list":         h.listSessions,
 		"GET /v1/session/node/{node}":  h.nodeSessions,
 		"GET /v1/agent/self":           h.agentSelf,
-		"GET /v1/status/leader":        h.leader,
-		"GET /v1/status/peers":         h.peers,
+		"GET /v1/status/leader":        constant(raftAddr),
+		"GET /v1/status/peers":         constant([]string{raftAddr}),
 	} {
 		mux.Handle(pattern, h.wrap(serve))
 	}

@@ -29,10 +29,7 @@ func (h handler) agentSelf(w http.ResponseWriter, _ *http.Request) error {
 	return writeJSON(w, http.StatusOK, info)
 }
 
-func (h handler) leader(w http.ResponseWriter, _ *http.Request) error {
-	return writeJSON(w, http.StatusOK, raftAddr)
-}
-
-func (h handler) peers(w http.ResponseWriter, _ *http.Request) error {
-	return writeJSON(w, http.StatusOK, []string{raftAddr})
+// constant returns an endpoint that always gives the same answer.
+func constant(answer any) endpoint {
+	return func(w http.ResponseWriter, _ *http.Request) error { return writeJSON(w, http.StatusOK, answer) }
 }

@@ -77,10 +77,7 @@ func (s *Store) checkSession(entry api.SessionEntry) error {
 }
 
 func parseTTL(text string) (time.Duration, error) {
-	if text == "" {
-		return 0, nil
-	}
-	ttl, err := time.ParseDuration(text)
+	ttl, err := time.ParseDuration(cmp.Or(text, "0s"))
 	if err != nil {
 		return 0, badSession("Session TTL '%s' invalid: %v", text, err)
 	}

@@ -1,9 +1,8 @@
 package consul
 
 import (
-	"bytes"
-	"io"
 	"net/http"
+	"net/http/httptest"
 )
 
 // Transport serves the HTTP API of s without a network: each request is answered
@@ -22,31 +21,13 @@ func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err := r.Context().Err(); err != nil {
 		return nil, err
 	}
-	answer := &recorder{header: make(http.Header), status: http.StatusOK}
+	answer := httptest.NewRecorder()
 	t.handler.ServeHTTP(answer, r)
 	// As on a network, a caller that has given up does not get the answer.
 	if err := r.Context().Err(); err != nil {
 		return nil, err
 	}
-	return answer.response(r), nil
-}
-
-// recorder keeps the answer of a handler.
-type recorder struct {
-	header http.Header
-	status int
-	body   bytes.Buffer
-}
-
-func (w *recorder) Header() http.Header         { return w.header }
-func (w *recorder) WriteHeader(status int)      { w.status = status }
-func (w *recorder) Write(p []byte) (int, error) { return w.body.Write(p) }
-
-func (w *recorder) response(r *http.Request) *http.Response {
-	return &http.Response{
-		Status: http.StatusText(w.status), StatusCode: w.status,
-		Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1,
-		Header: w.header, Body: io.NopCloser(&w.body),
-		ContentLength: int64(w.body.Len()), Request: r,
-	}
+	resp := answer.Result()
+	resp.Request, resp.ContentLength = r, int64(answer.Body.Len())
+	return resp, nil
 }
