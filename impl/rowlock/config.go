@@ -6,7 +6,6 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"sync/atomic"
 	"time"
 
@@ -83,9 +82,6 @@ func New(db *sql.DB, cfg Config) (*DB, error) {
 	cfg.Clock = clock.Or(cfg.Clock)
 	cfg.Tries = cmp.Or(cfg.Tries, 5)
 	cfg.RequestTimeout = cmp.Or(cfg.RequestTimeout, 3*time.Second)
-	if cfg.Rand == nil {
-		cfg.Rand = rand.Float64
-	}
 	d := &DB{db: db, cfg: cfg, autocommits: new(atomic.Bool)}
 	d.autocommits.Store(cfg.Dialect.Kind() != dialect.KindMySQL || clock.Simulated(cfg.Clock))
 	return d, nil

@@ -5,7 +5,6 @@ import (
 	"context"
 	"database/sql"
 	"errors"
-	"math/rand/v2"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -70,9 +69,6 @@ func (v Versioned[T]) Write(ctx context.Context, key any, value T, version int64
 // better.
 func (v Versioned[T]) Change(ctx context.Context, key any, compute func(T) (T, error)) error {
 	pause := &sqlengine.Backoff{Min: time.Millisecond, Max: 50 * time.Millisecond, Rand: v.Rand}
-	if pause.Rand == nil {
-		pause.Rand = rand.Float64
-	}
 	_, err := sqlengine.Retry(ctx, clock.Or(v.Clock), pause, cmp.Or(v.Tries, 10), v.retryable,
 		func(ctx context.Context) (struct{}, error) { return struct{}{}, v.change(ctx, key, compute) })
 	return err

@@ -2,6 +2,7 @@ package sqlengine
 
 import (
 	"context"
+	"math/rand/v2"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -17,7 +18,7 @@ const maxTries = 4
 // half of its length.
 type Backoff struct {
 	Min, Max time.Duration
-	// Rand returns a number in [0, 1).
+	// Rand returns a number in [0, 1). Nil means math/rand/v2.
 	Rand func() float64
 
 	last time.Duration
@@ -25,6 +26,9 @@ type Backoff struct {
 
 // Next returns the next pause.
 func (b *Backoff) Next() time.Duration {
+	if b.Rand == nil {
+		b.Rand = rand.Float64
+	}
 	b.last = min(max(2*b.last, b.Min), b.Max)
 	return b.last/2 + time.Duration(b.Rand()*float64(b.last/2))
 }

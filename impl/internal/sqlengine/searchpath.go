@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // PostgreSQL looks for a table in all schemas of search_path, but CREATE TABLE IF NOT EXISTS
@@ -65,10 +66,9 @@ func locate(ctx context.Context, d dialect.Dialect, read ReadRow, tables []strin
 
 // withNames fills in the names of tables as the catalogue has them.
 func withNames(statement string, tables []string) string {
-	var names []string
-	for _, table := range tables {
-		names = append(names, "(parse_ident('"+strings.ReplaceAll(table, "'", "''")+"'))[1]::name")
-	}
+	names := slicex.Map(tables, func(table string) string {
+		return "(parse_ident('" + strings.ReplaceAll(table, "'", "''") + "'))[1]::name"
+	})
 	return strings.Replace(statement, "{names}", strings.Join(names, ", "), 1)
 }
 

@@ -6,41 +6,29 @@ import "github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 // treat "a", "A" and "a " as one key. Its index on the expiry serves processes of earlier
 // releases, whose clean-up would otherwise lock every row.
 var schema = map[dialect.Kind][]string{
-	dialect.KindSQLite: {`
+	dialect.KindSQLite:   {createLocks("TEXT", "INTEGER", "") + " WITHOUT ROWID", createFloor("INTEGER")},
+	dialect.KindPostgres: {createLocks("TEXT", "BIGINT", ""), createFloor("BIGINT")},
+	dialect.KindMySQL: {
+		createLocks("VARBINARY(255)", "BIGINT", ",\nKEY by_expiry (expires_ms)") + " ENGINE = InnoDB",
+		createFloor("BIGINT") + " ENGINE = InnoDB",
+	},
+}
+
+func createLocks(text, number, index string) string {
+	return `
 CREATE TABLE IF NOT EXISTS {table} (
-name TEXT NOT NULL PRIMARY KEY,
-owner TEXT NOT NULL,
-token INTEGER NOT NULL,
-expires_ms INTEGER NOT NULL
-) WITHOUT ROWID`, `
+name ` + text + ` NOT NULL PRIMARY KEY,
+owner ` + text + ` NOT NULL,
+token ` + number + ` NOT NULL,
+expires_ms ` + number + ` NOT NULL` + index + `
+)`
+}
+
+func createFloor(number string) string {
+	return `
 CREATE TABLE IF NOT EXISTS {floor} (
 id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
-token INTEGER NOT NULL,
-raised_ms INTEGER NOT NULL
-)`},
-	dialect.KindPostgres: {`
-CREATE TABLE IF NOT EXISTS {table} (
-name TEXT NOT NULL PRIMARY KEY,
-owner TEXT NOT NULL,
-token BIGINT NOT NULL,
-expires_ms BIGINT NOT NULL
-)`, `
-CREATE TABLE IF NOT EXISTS {floor} (
-id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
-token BIGINT NOT NULL,
-raised_ms BIGINT NOT NULL
-)`},
-	dialect.KindMySQL: {`
-CREATE TABLE IF NOT EXISTS {table} (
-name VARBINARY(255) NOT NULL PRIMARY KEY,
-owner VARBINARY(255) NOT NULL,
-token BIGINT NOT NULL,
-expires_ms BIGINT NOT NULL,
-KEY by_expiry (expires_ms)
-) ENGINE = InnoDB`, `
-CREATE TABLE IF NOT EXISTS {floor} (
-id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
-token BIGINT NOT NULL,
-raised_ms BIGINT NOT NULL
-) ENGINE = InnoDB`},
+token ` + number + ` NOT NULL,
+raised_ms ` + number + ` NOT NULL
+)`
 }
