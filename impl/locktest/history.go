@@ -22,17 +22,15 @@ const (
 // linearizable. That finds a double grant even if the critical sections did not overlap.
 func contention(e *env) {
 	h := &history{}
-	errs := make(chan error, workers)
+	errs := make([]error, workers)
 	var inside atomic.Int32
+	var working sync.WaitGroup
 	for id := range workers {
 		l := e.client()
-		go func() { errs <- h.work(e.ctx(), id, l, &inside) }()
+		working.Go(func() { errs[id] = h.work(e.ctx(), id, l, &inside) })
 	}
-	var failed error
-	for range workers {
-		failed = errors.Join(failed, <-errs)
-	}
-	must(failed)
+	working.Wait()
+	must(errs...)
 	switch porcupine.CheckOperationsTimeout(mutexModel, h.ops, waitLimit) {
 	case porcupine.Ok:
 		return

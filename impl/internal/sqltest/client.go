@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -16,11 +17,10 @@ func Wait(t testing.TB, l lock.Locker, key string) func() (lock.Lease, error) {
 	var lease lock.Lease
 	var err error
 	clk := clock.Real()
-	started, done := clk.NewEvent(), clk.NewEvent()
+	started := clk.NewEvent()
 	waited := false
-	clk.Go(func() {
+	done := lifecycle.Spawn(clk, func() {
 		defer started.Set()
-		defer done.Set()
 		lease, err = l.Acquire(t.Context(), key, lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
 			if e.Kind == lock.EventWaiting {
 				waited = true

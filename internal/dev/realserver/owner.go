@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"sync"
 )
 
 // An Owner decides how long a server runs, and fails if it does not start.
@@ -46,12 +47,9 @@ func (p *program) Fatalf(format string, args ...any) {
 
 // run calls f on a goroutine of its own, which Fatalf may end.
 func (p *program) run(f func()) {
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		f()
-	}()
-	<-done
+	var running sync.WaitGroup
+	running.Go(f)
+	running.Wait()
 }
 
 func (p *program) stop() error {
