@@ -40,13 +40,9 @@ func (t *teller) fact() {
 	}
 	f := t.readable(e.Fact.Or(e.Text).ForReaders(), replace)
 	text := f.In(string(t.lang))
-	if t.phrase != nil {
-		text = t.phrase(e.Text)
-	} else if whole := f.Sentence(string(t.lang), t.name(e.Actor)); whole != "" {
+	if whole := f.Sentence(string(t.lang), t.name(e.Actor)); whole != "" {
 		t.told = append(t.told, whole)
-		return
-	}
-	if e.Actor == "" {
+	} else if e.Actor == "" {
 		t.told = append(t.told, t.finish(text))
 	} else {
 		t.say("%s: %s.", "%s：%s。", t.name(e.Actor), text)
