@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -64,10 +65,7 @@ func (f *breakFlags) options() search.Options {
 // addClasses returns a function that adds a comma-separated list to classes.
 func addClasses(classes *[]story.Class) func(string) error {
 	return func(text string) error {
-		var known []string
-		for _, c := range search.AllClasses {
-			known = append(known, string(c))
-		}
+		known := slicex.Map(search.AllClasses, func(c story.Class) string { return string(c) })
 		for name := range strings.SplitSeq(text, ",") {
 			if name = strings.TrimSpace(name); !slices.Contains(known, name) {
 				return fmt.Errorf("unknown class of fault %q%s (the classes are %s)", name, suggest.DidYouMean(name, known), strings.Join(known, ", "))
@@ -82,11 +80,8 @@ func addClasses(classes *[]story.Class) func(string) error {
 
 // classList describes each class of fault on a line of its own.
 func classList() string {
-	var lines []string
-	for _, c := range search.AllClasses {
-		lines = append(lines, fmt.Sprintf("  %-14s%s", c, search.ClassOf(c).Summary))
-	}
-	return strings.Join(lines, "\n")
+	describe := func(c story.Class) string { return fmt.Sprintf("  %-14s%s", c, search.ClassOf(c).Summary) }
+	return strings.Join(slicex.Map(search.AllClasses, describe), "\n")
 }
 
 // completeClasses completes the last item of a comma-separated list.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
@@ -35,9 +36,7 @@ func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Compl
 func completeVariant(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
 	if sc, ok := argument(args); ok {
-		for _, v := range sc.Variants {
-			out = append(out, v.Name.Text)
-		}
+		out = slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp
 }

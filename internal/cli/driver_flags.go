@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -154,9 +155,5 @@ func (d *driverFlags) suffix() string {
 	if d.Key != "" {
 		text = " --key " + whatif.Quote(d.Key)
 	}
-	text += " --"
-	for _, word := range d.command {
-		text += " " + whatif.Quote(word)
-	}
-	return text
+	return text + " -- " + strings.Join(slicex.Map(d.command, whatif.Quote), " ")
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -109,23 +110,12 @@ func unknownFlag(cmd *cobra.Command, e *pflag.NotExistError) error {
 
 // commandsWith lists the commands that have a flag.
 func commandsWith(root *cobra.Command, flag string) []string {
-	var out []string
-	for _, c := range root.Commands() {
-		if c.Flags().Lookup(flag) != nil {
-			out = append(out, c.CommandPath())
-		}
-	}
-	slices.Sort(out)
-	return out
+	owners := slicex.Filter(root.Commands(), func(c *cobra.Command) bool { return c.Flags().Lookup(flag) != nil })
+	return slices.Sorted(slices.Values(slicex.Map(owners, (*cobra.Command).CommandPath)))
 }
 
 func unknownCommand(cmd *cobra.Command, name string) error {
-	var known []string
-	for _, c := range cmd.Commands() {
-		if c.IsAvailableCommand() {
-			known = append(known, c.Name())
-		}
-	}
+	known := slicex.Map(slicex.Filter(cmd.Commands(), (*cobra.Command).IsAvailableCommand), (*cobra.Command).Name)
 	slices.Sort(known)
 	return unknown("command", name, known)
 }

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
@@ -33,11 +34,8 @@ var exportFormats = []exportFormat{
 
 func drawText(w io.Writer, r picture.Selection) error { return picture.Text(w, r, tui.Lanes) }
 
-func exportFormatNames() (names []string) {
-	for _, f := range exportFormats {
-		names = append(names, f.name)
-	}
-	return names
+func exportFormatNames() []string {
+	return slicex.Map(exportFormats, func(f exportFormat) string { return f.name })
 }
 
 // chooseFormat returns the named format or, without a name, the one that suits the output file.

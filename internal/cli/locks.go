@@ -149,7 +149,7 @@ func (in *inspection) freeHolders(ctx context.Context) error {
 		}
 	}
 	if left > 0 {
-		return negativeResult(count(left, "holder") + " not freed")
+		return negativeResult(i18n.Plural(left, "holder") + " not freed")
 	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -80,13 +81,7 @@ func ifKnown[T any](known bool, v T) *T {
 }
 
 func (r lockReport) state() i18n.Text {
-	n := 0
-	for _, h := range r.Holders {
-		if !h.Minority {
-			n++
-		}
-	}
-	switch {
+	switch n := slicex.Count(r.Holders, func(h *holderReport) bool { return !h.Minority }); {
 	case n > 1:
 		return i18n.Sprintf("held by %d", "有 %d 个持有者", n)
 	case n == 1:

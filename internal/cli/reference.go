@@ -9,6 +9,7 @@ import (
 	"cmp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
@@ -61,11 +62,7 @@ func (a *app) explain(term string, lang i18n.Lang) error {
 
 func termIDs(lang i18n.Lang) []string {
 	terms, _ := lessons.Glossary(lang) // the command itself reports an error
-	ids := make([]string, len(terms))
-	for i, t := range terms {
-		ids[i] = t.ID
-	}
-	return ids
+	return slicex.Map(terms, func(t lessons.Term) string { return t.ID })
 }
 
 func (a *app) guideCommand() *cobra.Command {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/scenarios"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -138,10 +141,7 @@ func (v *verification) differences(report *scenarios.Report, name string) error 
 		v.notices(strayMarks)
 		return nil
 	}
-	var details []any
-	for _, n := range report.Notices {
-		details = append(details, "notice: "+n.String())
-	}
+	details := slicex.Map(report.Notices, func(n scenarios.Notice) any { return "notice: " + n.String() })
 	return v.details(details, report, name)
 }
 
@@ -192,14 +192,14 @@ func (v *verification) report(word string, name string) error {
 }
 
 func (v *verification) finish() error {
-	if err := v.printf("%s, %s: %s\n", count(v.scenarios, "scenario"), count(v.variants, "variant"), v.outcome()); err != nil {
+	if err := v.printf("%s, %s: %s\n", i18n.Plural(v.scenarios, "scenario"), i18n.Plural(v.variants, "variant"), v.outcome()); err != nil {
 		return err
 	}
 	switch {
 	case v.invalid+v.unreadable > 0:
 		return errReported
 	case v.failed > 0:
-		return fmt.Errorf("%w: %s", errDiffers, count(v.failed, "scenario"))
+		return fmt.Errorf("%w: %s", errDiffers, i18n.Plural(v.failed, "scenario"))
 	}
 	return nil
 }
@@ -212,18 +212,8 @@ func (v *verification) outcome() string {
 		what, are string
 	}{{v.failedVariants, "variant", "failed"}, {v.invalid, "scenario", "invalid"}, {v.unreadable, "path", "unreadable"}} {
 		if c.n > 0 {
-			out = append(out, count(c.n, c.what)+" "+c.are)
+			out = append(out, i18n.Plural(c.n, c.what)+" "+c.are)
 		}
 	}
-	if len(out) == 0 {
-		return "ok"
-	}
-	return strings.Join(out, ", ")
-}
-
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
+	return cmp.Or(strings.Join(out, ", "), "ok")
 }

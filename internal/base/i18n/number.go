@@ -1,6 +1,7 @@
 package i18n
 
 import (
+	"fmt"
 	"strconv"
 	"time"
 )
@@ -20,6 +21,14 @@ func Duration(d time.Duration) string {
 
 func in(d, unit time.Duration, name string) string {
 	return strconv.FormatFloat(float64(d)/float64(unit), 'f', -1, 64) + name
+}
+
+// Plural formats n with a regular English noun: 1 lease, 2 leases.
+func Plural[N int | int64](n N, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
 }
 
 // Count formats n ≥ 0 with thousands separators: 4,999.

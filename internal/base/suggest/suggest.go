@@ -2,8 +2,11 @@
 package suggest
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // maxLen is the length, in runes, beyond which a word gets no suggestion.
@@ -47,21 +50,15 @@ func OneTypo(a, b string) bool { return distance([]rune(a), []rune(b), 1) <= 1 }
 
 // containing finds the only known word with part in it.
 func containing(part string, known []string) (string, bool) {
-	best, count := "", 0
-	for _, k := range known {
-		if strings.Contains(string(fold(k)), part) {
-			best = k
-			count++
-		}
-	}
-	return best, count == 1 && len(part) >= 3
+	found := slicex.Filter(known, func(k string) bool { return strings.Contains(strings.ToLower(k), part) })
+	return cmp.Or(found...), len(found) == 1 && len(part) >= 3
 }
 
 func fold(s string) []rune { return []rune(strings.ToLower(s)) }
 
 // distance counts the insertions, deletions, substitutions and swaps of
-// neighbours that turn a into b ("optimal string alignment"). It gives up early
-// and returns limit+1 once the answer is known to be larger than limit.
+// neighbours that turn a into b ("optimal string alignment"). It returns limit+1
+// at once if the lengths alone differ by more than limit.
 func distance(a, b []rune, limit int) int {
 	if abs(len(a)-len(b)) > limit {
 		return limit + 1
@@ -72,17 +69,11 @@ func distance(a, b []rune, limit int) int {
 	}
 	for i := 1; i <= len(a); i++ {
 		row[0] = i
-		least := i
 		for j := 1; j <= len(b); j++ {
 			row[j] = min(prev[j]+1, row[j-1]+1, prev[j-1]+differ(a[i-1], b[j-1]))
 			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
 				row[j] = min(row[j], before[j-2]+1)
 			}
-			least = min(least, row[j])
-		}
-		// A swap looks two rows back, hence the one step of grace.
-		if least > limit+1 {
-			return limit + 1
 		}
 		before, prev, row = prev, row, before
 	}

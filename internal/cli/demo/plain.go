@@ -36,7 +36,7 @@ func (s *session) headline() string {
 	if s.NoLock {
 		how = "no lock"
 	}
-	return fmt.Sprintf("%s, %s, %s, %s", s.name, count(int64(s.Workers), "worker"), how, i18n.Duration(s.Duration))
+	return fmt.Sprintf("%s, %s, %s, %s", s.name, i18n.Plural(s.Workers, "worker"), how, i18n.Duration(s.Duration))
 }
 
 // progress returns one plain line. Its rate covers the time since earlier, and its

@@ -52,7 +52,7 @@ func (s *session) conclusion(r contest.Snapshot) string {
 func whyOverlap(r contest.Snapshot) string {
 	switch {
 	case r.Losses > 0:
-		return count(r.Losses, "lease") + " ended before the work did; a longer --ttl makes that rare, fencing makes it harmless"
+		return i18n.Plural(r.Losses, "lease") + " ended before the work did; a longer --ttl makes that rare, fencing makes it harmless"
 	case r.Overlaps > 0:
 		return "two workers were inside at the same time, " + times(r.Overlaps)
 	}

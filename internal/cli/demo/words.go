@@ -51,13 +51,6 @@ func exceptions(now contest.Snapshot) (list []fact) {
 	return list
 }
 
-func count(n int64, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
-
 func times(n int64) string {
 	if n == 1 {
 		return "once"

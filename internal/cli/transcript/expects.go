@@ -22,18 +22,12 @@ func (t *transcript) expects() {
 		return
 	}
 	t.print("Expectations:", "预期：")
-	failed, applicable := 0, 0
+	byStatus := map[runner.Status]int{}
 	for _, o := range t.r.Expects {
 		t.line("  %s", t.expectation(o))
-		switch o.Status {
-		case runner.Failed:
-			failed++
-			applicable++
-		case runner.Met:
-			applicable++
-		}
+		byStatus[o.Status]++
 	}
-	switch {
+	switch failed, applicable := byStatus[runner.Failed], len(t.r.Expects)-byStatus[runner.NotApplicable]; {
 	case failed > 0:
 		t.print("%d of %d failed.", "%[2]d 条中有 %[1]d 条不符合。", failed, applicable)
 	case applicable < len(t.r.Expects):

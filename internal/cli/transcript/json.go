@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"io"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -82,9 +83,7 @@ func encode(r *runner.Result) variant {
 	for _, b := range r.Trace.Violations() {
 		v.Violations = append(v.Violations, violation{b.Invariant, b.Step, b.At, b.Reason, b.Fact})
 	}
-	for _, m := range r.Measures {
-		v.Measures = append(v.Measures, measured(m))
-	}
+	v.Measures = slicex.Map(r.Measures, func(m runner.Measured) measured { return measured(m) })
 	for i := 1; i <= r.Trace.Len(); i++ {
 		v.Steps = append(v.Steps, encodeStep(r.Trace.Event(i)))
 	}

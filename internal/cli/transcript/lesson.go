@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"text/tabwriter"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
@@ -40,17 +42,10 @@ func writeMeasures(w io.Writer, results []*runner.Result) error {
 		return nil
 	}
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprint(table, "\n")
-	for _, m := range results[0].Measures {
-		fmt.Fprint(table, "\t", m.Name)
-	}
-	fmt.Fprint(table, "\n")
+	names := slicex.Map(results[0].Measures, func(m runner.Measured) string { return m.Name })
+	fmt.Fprintf(table, "\n\t%s\n", strings.Join(names, "\t"))
 	for _, r := range results {
-		fmt.Fprint(table, r.Variant)
-		for _, m := range r.Measures {
-			fmt.Fprint(table, "\t", r.Measure(m.Name))
-		}
-		fmt.Fprint(table, "\n")
+		fmt.Fprintf(table, "%s\t%s\n", r.Variant, strings.Join(slicex.Map(names, r.Measure), "\t"))
 	}
 	return table.Flush()
 }

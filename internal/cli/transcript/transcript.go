@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -125,11 +126,7 @@ func (t *transcript) head() {
 // verdict writes the outcome that the variant is meant to demonstrate.
 func (t *transcript) verdict() {
 	v := t.r.Scenario.Variant(t.r.Variant)
-	var names []string
-	for _, w := range v.Violates {
-		names = append(names, w.Text)
-	}
-	violates := strings.Join(names, ", ")
+	violates := strings.Join(slicex.Map(v.Violates, func(w script.Word) string { return w.Text }), ", ")
 	claim := v.Verdict
 	if len(t.r.Settings.Faults) > 0 {
 		claim = script.NoVerdict

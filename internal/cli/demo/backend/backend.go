@@ -73,11 +73,8 @@ func Open(ctx context.Context, target string, ttl time.Duration) (*Backend, erro
 }
 
 func unknown(name string) error {
-	if near := suggest.DidYouMean(name, Names()); near != "" {
-		return fmt.Errorf("%w: unknown backend %q%s", lock.ErrInvalid, name, near)
-	}
-	return fmt.Errorf("%w: unknown backend %q: there are %s, or a URL such as redis://localhost:6379",
-		lock.ErrInvalid, name, strings.Join(Names(), ", "))
+	all := ": there are " + strings.Join(Names(), ", ") + ", or a URL such as redis://localhost:6379"
+	return fmt.Errorf("%w: unknown backend %q%s", lock.ErrInvalid, name, cmp.Or(suggest.DidYouMean(name, Names()), all))
 }
 
 // Connect returns a locker with a client of its own, as another process would

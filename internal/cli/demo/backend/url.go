@@ -28,15 +28,11 @@ func openURL(rawURL string, ttl time.Duration) (*Backend, error) {
 	}
 	b := &Backend{Name: a.String()}
 	b.connect = func(ctx context.Context) (lock.Locker, error) {
-		client, err := lock.Open(ctx, rawURL)
-		if err != nil {
-			return nil, err
-		}
-		b.onClose(client.Close)
+		client, err := b.own(lock.Open(ctx, rawURL))
 		if c, ok := client.(interface{ URLWarning() error }); ok {
 			b.Warning = c.URLWarning()
 		}
-		return client, nil
+		return client, err
 	}
 	return b, nil
 }

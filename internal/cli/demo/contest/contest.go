@@ -63,7 +63,8 @@ func (c *Contest) Probe(ctx context.Context) error {
 		if err := lease.Release(context.WithoutCancel(ctx)); err != nil {
 			return err
 		}
-		c.stats.probed(c.traffic().Requests - before)
+		requests := c.traffic().Requests - before
+		c.stats.update(func(s *Snapshot) { s.Alone = requests })
 	}
 	return nil
 }
@@ -129,7 +130,7 @@ func (c *Contest) attempt(ctx context.Context, worker int, l lock.Locker) {
 	// Release even if the time is over.
 	switch err := lease.Release(context.WithoutCancel(ctx)); {
 	case errors.Is(err, lock.ErrNotHeld):
-		c.stats.lost()
+		c.stats.update(func(s *Snapshot) { s.Losses++ })
 	case err != nil:
 		c.failed(ctx, err)
 	}
@@ -137,7 +138,7 @@ func (c *Contest) attempt(ctx context.Context, worker int, l lock.Locker) {
 
 // increment reads the counter, waits, and writes it unless the lease has ended.
 func (c *Contest) increment(lease lock.Lease) {
-	seen := c.counter.read()
+	seen, _ := c.counter.state()
 	time.Sleep(workTime)
 	if lease == nil || lease.Err() == nil {
 		c.counter.write(seen + 1)
@@ -146,7 +147,7 @@ func (c *Contest) increment(lease lock.Lease) {
 
 // failed notes an error and gives the backend some time to recover.
 func (c *Contest) failed(ctx context.Context, err error) {
-	c.stats.failed(err)
+	c.stats.update(func(s *Snapshot) { s.Failures, s.LastErr = s.Failures+1, err })
 	select {
 	case <-time.After(retryDelay):
 	case <-ctx.Done():

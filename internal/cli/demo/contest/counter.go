@@ -10,11 +10,6 @@ type counter struct {
 	writes int64
 }
 
-func (c *counter) read() int64 {
-	value, _ := c.state()
-	return value
-}
-
 func (c *counter) write(v int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

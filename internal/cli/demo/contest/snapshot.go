@@ -7,8 +7,8 @@ import (
 
 // Snapshot is the state of a contest at one moment.
 type Snapshot struct {
-	Elapsed, Duration time.Duration
-	Idle              time.Duration // since the latest release, or since the start
+	Elapsed time.Duration
+	Idle    time.Duration // since the latest release, or since the start
 
 	Increments int64 // writes of the counter
 	Value      int64 // its value
@@ -39,25 +39,20 @@ type Snapshot struct {
 func (s Snapshot) Lost() int64 { return s.Increments - s.Value }
 
 // Rate returns the number of grants a second since the beginning.
-func (s Snapshot) Rate() float64 { return perSecond(s.Grants, s.Elapsed) }
+func (s Snapshot) Rate() float64 { return s.RateSince(Snapshot{}) }
 
 // RateSince returns the number of grants a second since an earlier snapshot.
 func (s Snapshot) RateSince(earlier Snapshot) float64 {
-	return perSecond(s.Grants-earlier.Grants, s.Elapsed-earlier.Elapsed)
-}
-
-func perSecond(n int64, d time.Duration) float64 {
-	if d <= 0 {
+	if s.Elapsed <= earlier.Elapsed {
 		return 0
 	}
-	return float64(n) / d.Seconds()
+	return float64(s.Grants-earlier.Grants) / (s.Elapsed - earlier.Elapsed).Seconds()
 }
 
 // Snapshot returns the current state. While the workers run, a grant may be
 // counted whose increment is still under way.
 func (c *Contest) Snapshot() Snapshot {
 	s := c.stats.snapshot()
-	s.Duration = c.cfg.Duration
 	s.Value, s.Increments = c.counter.state()
 	if c.cfg.Traffic == nil {
 		return s

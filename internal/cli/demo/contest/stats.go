@@ -25,10 +25,11 @@ type stats struct {
 	releasedAt time.Time // when it did
 }
 
-func (st *stats) probed(requests int64) {
+// update changes the counted figures under the mutex.
+func (st *stats) update(change func(*Snapshot)) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
-	st.sofar.Alone = requests
+	change(&st.sofar)
 }
 
 func (st *stats) start(workers int, now time.Time, requests int64) {
@@ -74,27 +75,9 @@ func (st *stats) leave(worker int) {
 	st.releasedBy, st.releasedAt = worker, time.Now()
 }
 
-// lost notes a lease that was over before its release.
-func (st *stats) lost() {
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	st.sofar.Losses++
-}
-
-func (st *stats) failed(err error) {
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	st.sofar.Failures++
-	st.sofar.LastErr = err
-}
-
 // Observe counts the lock's warnings. An outage that Acquire waits through shows only there.
 func (st *stats) Observe(_ context.Context, e lock.Event) {
-	if e.Kind != lock.EventWarning {
-		return
+	if e.Kind == lock.EventWarning {
+		st.update(func(s *Snapshot) { s.Warnings, s.LastWarning = s.Warnings+1, e.Err })
 	}
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	st.sofar.Warnings++
-	st.sofar.LastWarning = e.Err
 }
