@@ -5,6 +5,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Term is an entry of the glossary.
@@ -38,11 +40,8 @@ func GlossaryPage(lang Lang) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	var b strings.Builder
-	for _, t := range terms {
-		fmt.Fprintf(&b, "## %s\n\n%s\n\n", t.Name, t.Text)
-	}
-	return strings.TrimSpace(b.String()), nil
+	entries := slicex.Map(terms, func(t Term) string { return "## " + t.Name + "\n\n" + t.Text })
+	return strings.Join(entries, "\n\n"), nil
 }
 
 // sectionsOf returns the sections of a file such as glossary.md.
@@ -51,11 +50,5 @@ func sectionsOf(lang Lang, name string) ([]block, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the %s in language %s: %w", name, lang, err)
 	}
-	var out []block
-	for _, b := range blocks(string(src)) {
-		if strings.HasPrefix(b.heading, "## ") {
-			out = append(out, b)
-		}
-	}
-	return out, nil
+	return slicex.Filter(blocks(string(src)), func(b block) bool { return strings.HasPrefix(b.heading, "## ") }), nil
 }

@@ -155,12 +155,8 @@ func cutOffs(g *generator) []point {
 func atSteps(verb string) func(*generator) []point {
 	return func(g *generator) (out []point) {
 		for _, c := range g.clients {
-			nth := 0
-			for _, step := range c.Steps {
-				if step.Verb.Text == verb {
-					nth++
-					out = append(out, point{Deviation: story.Deviation{Actor: c.Name.Text, Nth: nth}})
-				}
+			for i := range slicex.Count(c.Steps, func(s script.Step) bool { return s.Verb.Text == verb }) {
+				out = append(out, point{Deviation: story.Deviation{Actor: c.Name.Text, Nth: i + 1}})
 			}
 		}
 		return out

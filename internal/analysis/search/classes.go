@@ -276,12 +276,9 @@ func findClass(matches func(*Class) bool) *Class {
 
 // Columns returns the classes of the matrix from left to right, each with its label.
 func Columns() []Class {
-	var out []Class
-	for _, c := range classTable {
-		if c.Column.Number > 0 {
-			c.Column.Label = cmp.Or(c.Column.Label, c.Noun)
-			out = append(out, c)
-		}
+	out := slicex.Filter(classTable, func(c Class) bool { return c.Column.Number > 0 })
+	for i, c := range out {
+		out[i].Column.Label = cmp.Or(c.Column.Label, c.Noun)
 	}
 	slices.SortFunc(out, func(a, b Class) int { return a.Column.Number - b.Column.Number })
 	return out

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -97,8 +98,7 @@ func (o Outcome) Breaks(invariant string) bool { return slices.Contains(o.Broken
 
 // violation returns the first violation of an invariant, which the run must have broken.
 func (o Outcome) violation(invariant string) trace.StepViolation {
-	all := o.Trace.Violations()
-	return all[slices.IndexFunc(all, func(v trace.StepViolation) bool { return v.Invariant == invariant })]
+	return slicex.Find(o.Trace.Violations(), func(v trace.StepViolation) bool { return v.Invariant == invariant })
 }
 
 func (o Outcome) stuck() bool { return is[*kernel.StallError](o.Err) }

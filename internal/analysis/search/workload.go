@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
@@ -91,14 +92,11 @@ func (t template) start(ctx context.Context, base runner.Settings) (*Workload, e
 	case t.earlyOnly:
 		w.Classes = t.early
 	default:
-		w.Classes = slices.DeleteFunc(union(Classes, t.early), func(c story.Class) bool { return !w.supports(ctx, c) })
+		w.Classes = slicex.Filter(AllClasses, func(c story.Class) bool {
+			return (slices.Contains(Classes, c) || slices.Contains(t.early, c)) && w.supports(ctx, c)
+		})
 	}
 	return w, nil
-}
-
-// union returns the classes that are in a or b, in the order of [AllClasses].
-func union(a, b []story.Class) []story.Class {
-	return slices.DeleteFunc(slices.Clone(AllClasses), func(c story.Class) bool { return !slices.Contains(a, c) && !slices.Contains(b, c) })
 }
 
 // supports reports whether the store supports a class. The runner refuses a fault before

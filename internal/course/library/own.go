@@ -74,8 +74,9 @@ type outcome struct {
 }
 
 func outcomeOf(r *runner.Result) outcome {
+	failed := slicex.Filter(r.Expects, func(o runner.Outcome) bool { return o.Status == runner.Failed })
 	return outcome{
-		variant: r.Variant, failed: failed(r), broken: r.Trace.Broken(), stray: r.StrayMarks,
+		variant: r.Variant, failed: failed, broken: r.Trace.Broken(), stray: r.StrayMarks,
 		overlap: overlapOf(r.Trace),
 		open:    r.Scenario.Variant(r.Variant).Verdict == script.NoVerdict,
 	}
@@ -131,10 +132,6 @@ func (o *outcome) verdict(claimed catalog.Verdict) catalog.Verdict {
 	default:
 		return claimed
 	}
-}
-
-func failed(r *runner.Result) []runner.Outcome {
-	return slicex.Filter(r.Expects, func(o runner.Outcome) bool { return o.Status == runner.Failed })
 }
 
 // describe returns the scenario's entry for the list. Each variant reports only its own outcome.

@@ -9,10 +9,7 @@ import (
 
 // Glossary implements [catalog.Library]. It returns nil for an unknown language.
 func (*Library) Glossary(lang i18n.Lang) []catalog.Term {
-	terms, err := lessons.Glossary(lang)
-	if err != nil {
-		return nil
-	}
+	terms, _ := lessons.Glossary(lang) // nil after an error
 	return slicex.Map(terms, func(t lessons.Term) catalog.Term { return catalog.Term(t) })
 }
 

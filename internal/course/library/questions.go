@@ -87,13 +87,9 @@ type question struct {
 }
 
 func writtenQuestion(r *runner.Result, a script.Ask) question {
-	q := question{ask: a, mark: a.Mark.Text, answer: r.Answers[a.Mark.Text], answers: map[string]string{}}
-	for _, m := range r.Trace.Marks() {
-		if m.Name == q.mark {
-			q.step = m.Step
-		}
-	}
-	return q
+	name := a.Mark.Text
+	mark := slicex.Find(r.Trace.Marks(), func(m trace.Mark) bool { return m.Name == name })
+	return question{ask: a, mark: name, step: mark.Step, answer: r.Answers[name], answers: map[string]string{}}
 }
 
 // appendTo adds the question in step order, unless it has no answer or its step is taken.

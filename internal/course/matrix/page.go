@@ -8,6 +8,7 @@ import (
 
 	"github.com/rivo/uniseg"
 
+	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -83,11 +84,9 @@ func (p page) linked(label string, r Evidence, broken bool) string {
 }
 
 func (p page) faults() string {
-	var lines []string
-	for _, f := range columns {
-		lines = append(lines, "- "+f.Column.Label.In(p.lang)+colon.In(p.lang)+f.Column.About.In(p.lang))
-	}
-	return strings.Join(lines, "\n")
+	return strings.Join(slicex.Map(columns, func(f search.Class) string {
+		return "- " + f.Column.Label.In(p.lang) + colon.In(p.lang) + f.Column.About.In(p.lang)
+	}), "\n")
 }
 
 func (p page) details(l Lock) string {

@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path"
@@ -61,10 +62,8 @@ func Load(name string) (*script.Scenario, error) {
 	for _, r := range Runs() {
 		known = append(known, r.Name, path.Join(Prefix, r.Kind, r.Fault))
 	}
-	if near := suggest.DidYouMean(name, known); near != "" {
-		return nil, fmt.Errorf("no run %q%s", name, near)
-	}
-	return nil, fmt.Errorf("no run %q: \"lockstep guide --matrix\" lists them", name)
+	help := cmp.Or(suggest.DidYouMean(name, known), `: "lockstep guide --matrix" lists them`)
+	return nil, fmt.Errorf("no run %q%s", name, help)
 }
 
 // Title names the lock and, for a cell, the fault.

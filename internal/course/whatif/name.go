@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -65,11 +66,7 @@ func command(p *script.Place) string {
 }
 
 func side(names []script.Word) i18n.Text {
-	var parts []i18n.Text
-	for _, name := range names {
-		parts = append(parts, i18n.Same(name.Text))
-	}
-	return join(", ", "、", parts...)
+	return join(", ", "、", slicex.Map(names, func(name script.Word) i18n.Text { return i18n.Same(name.Text) })...)
 }
 
 // subject names the actor or the message that a fault strikes.

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -15,11 +16,8 @@ var parameter = regexp.MustCompile(`\$[\w-]+`)
 func Plans(sc *script.Scenario, variant string, params map[string]string) map[string]string {
 	plans := map[string]string{}
 	for _, m := range sc.Members(variant, params) {
-		words := make([]string, len(m.Steps))
-		for i, s := range sc.StepsOf(m) {
-			words[i] = parameter.ReplaceAllStringFunc(s.String(), func(ref string) string { return cmp.Or(params[ref[1:]], ref) })
-		}
-		plans[m.Name] = strings.Join(words, " · ")
+		line := strings.Join(slicex.Map(sc.StepsOf(m), func(s script.Step) string { return s.String() }), " · ")
+		plans[m.Name] = parameter.ReplaceAllStringFunc(line, func(ref string) string { return cmp.Or(params[ref[1:]], ref) })
 	}
 	return plans
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
@@ -91,11 +92,7 @@ func (s *Search) begin(ctx context.Context) (err error) {
 
 // with returns the experiment with a story's deviations as further faults.
 func (s *Search) with(st story.Story) *Experiment {
-	var texts []string
-	for _, d := range st.Deviations {
-		texts = append(texts, d.String())
-	}
-	return s.x.plus(texts...)
+	return s.x.plus(slicex.Map(st.Deviations, story.Deviation.String)...)
 }
 
 // run runs a story as [Experiment.Try] will run the finding.
