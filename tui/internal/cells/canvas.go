@@ -1,6 +1,7 @@
 package cells
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -23,11 +24,7 @@ type cell struct {
 // NewCanvas returns a blank canvas. Every character that is not plain ASCII is
 // passed through replace, unless that is nil; replace must keep the width.
 func NewCanvas(width, height int, replace func(string) string) *Canvas {
-	c := &Canvas{width: width, height: height, cells: make([]cell, width*height), replace: replace}
-	for i := range c.cells {
-		c.cells[i].text = " "
-	}
-	return c
+	return &Canvas{width: width, height: height, cells: slices.Repeat([]cell{{text: " "}}, width*height), replace: replace}
 }
 
 // Area returns the whole canvas.

@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -67,11 +68,7 @@ func (s *Screen) Load(ctx context.Context) {
 
 // load returns nil if the lesson has no picture. Opening the lesson reports why.
 func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *preview {
-	variant := ""
-	if variants := route.Of(lesson); len(variants) > 0 {
-		variant = variants[0]
-	}
-	rec, err := lib.Open(ctx, lesson.ID, variant)
+	rec, err := lib.Open(ctx, lesson.ID, cmp.Or(route.Of(lesson)...))
 	if err != nil || rec == nil || rec.Trace == nil || ctx.Err() != nil {
 		return nil
 	}

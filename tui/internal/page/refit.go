@@ -78,13 +78,10 @@ func (p *page) nearestNamed(d *document, id string, at int) int {
 
 // passageAt returns the ID of the passage that contains an offset.
 func (d *document) passageAt(at int) string {
-	id := ""
-	for _, p := range d.passages {
-		if p.at <= at {
-			id = p.id
-		}
+	if i := slicex.LastIndex(d.passages, func(p passage) bool { return p.at <= at }); i >= 0 {
+		return d.passages[i].id
 	}
-	return id
+	return ""
 }
 
 // bounds returns the offsets at which a passage begins and ends.

@@ -2,6 +2,7 @@ package screen
 
 import (
 	"cmp"
+	"strings"
 	"unicode"
 
 	tea "github.com/charmbracelet/bubbletea"
@@ -40,14 +41,8 @@ func (p *Prompt) Edit(msg tea.KeyMsg) {
 }
 
 func (p *Prompt) deleteWord() {
-	n := len(p.text)
-	for n > 0 && p.text[n-1] == ' ' {
-		n--
-	}
-	for n > 0 && p.text[n-1] != ' ' {
-		n--
-	}
-	p.text = p.text[:n]
+	text := strings.TrimRight(p.Value(), " ")
+	p.SetValue(text[:strings.LastIndexByte(text, ' ')+1])
 }
 
 // Value returns the text.

@@ -1,6 +1,10 @@
 package screen
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
 
 // Stack holds the open screens. A base screen, such as the list or a run, stands on its
 // own; an overlay, such as the help, belongs to the base below it. The first screen
@@ -22,11 +26,7 @@ func (s *Stack) Base() Screen { return s.layers[s.baseIndex()].screen }
 func (s *Stack) IsFirst(screen Screen) bool { return s.layers[0].screen == screen }
 
 func (s *Stack) baseIndex() int {
-	i := len(s.layers) - 1
-	for s.layers[i].overlay != "" {
-		i--
-	}
-	return i
+	return slicex.LastIndex(s.layers, func(l layer) bool { return l.overlay == "" })
 }
 
 // Push opens a base screen.

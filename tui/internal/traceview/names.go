@@ -5,17 +5,12 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
-func (r *Diagram) names(actors []int) []string {
-	out := make([]string, len(actors))
-	for i, a := range actors {
-		out[i] = r.name(a)
-	}
-	return out
-}
+func (r *Diagram) names(actors []int) []string { return slicex.Map(actors, r.name) }
 
 // ranges joins names and writes three or more with consecutive numbers as W2–W9.
 func ranges(names []string) string {
@@ -54,10 +49,7 @@ func shorten(names []string, width int, ellipsis string) map[string]string {
 // tag abbreviates a server's owners as A, A,C or A+2. It gives a number if the server
 // knows no names.
 func (plan *lanePlan) tag(h *timeline.ServerLocks) string {
-	switch {
-	case h == nil:
-		return ""
-	case len(h.Owners) == 0:
+	if len(h.Owners) == 0 {
 		return strconv.Itoa(h.Count)
 	}
 	first := cmp.Or(plan.tags[h.Owners[0]], cells.FitMiddle(h.Owners[0], 4, plan.ellipsis))

@@ -49,8 +49,6 @@ func (s *stepView) verdictLines(name string, width int) []cells.Line {
 	v := s.world.Violations[i]
 	lines := cells.Hang(cells.Line{{Text: s.Sign.No + " ", Look: looks.Bad}, {Text: s.trf(ruleBroken, s.invariant(name))}}, width, 2)
 	why := s.trf(txt.BrokenAt, timeText(v.At), v.Step) + s.phrase(v.Fact, v.Reason)
-	for _, l := range cells.Wrap(cells.Line{{Text: why, Look: looks.Dim}}, width-2) {
-		lines = append(lines, append(cells.Line{{Text: "  "}}, l...))
-	}
-	return lines
+	reason := cells.Wrap(cells.Line{{Text: why, Look: looks.Dim}}, width-2)
+	return append(lines, cells.Indent(reason, cells.Blank(2), cells.Blank(2))...)
 }

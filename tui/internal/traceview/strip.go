@@ -1,6 +1,7 @@
 package traceview
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -15,11 +16,7 @@ type strip struct {
 }
 
 func (s *stepView) newStrip(a cells.Area, r row) *strip {
-	p := &strip{stepView: s, area: a, row: r}
-	for i := range s.plan.lanes {
-		p.signs = append(p.signs, s.laneSignAt(&s.plan.lanes[i], r.step))
-	}
-	return p
+	return &strip{s, a, r, slicex.Map(s.plan.lanes, func(l lane) laneSign { return s.laneSignAt(&l, r.step) })}
 }
 
 func (p *strip) draw() {
