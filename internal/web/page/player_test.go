@@ -65,7 +65,7 @@ func steps(r reader) {
 	r.isAt("del&step=1")
 	r.Press("mmM")
 	r.sees("#narration", "2 ms · moment 1 of 8")
-	r.sees(".figure", "A's lease, until 300 ms")
+	r.sees(".figure", "lease: 300 ms")
 	r.finds(`document.querySelectorAll(".figure .wrong").length`, 0) // the future is hidden
 	r.Drag(300, 500, 1390, 500)
 	r.sees("#next", "Now attack the fix")

@@ -37,6 +37,10 @@ const showsPoints = `document.getElementById("player").innerText.includes("Remem
 func enterAlone(r reader) {
 	r.open("")
 	variants := built[misDelete].variants
+	for _, sign := range slices.Concat(variants[0].Signs, variants[1].Signs) { // a new sign would add a stop
+		r.Eval(fmt.Sprintf(`localStorage["lockstep-signs"] += " %s"`, sign.Kind), nil)
+	}
+	r.Reload()
 	for i, v := range variants {
 		halts := slices.DeleteFunc(slices.Clone(v.Halts), func(h halt) bool { return h.Step < v.Opening })
 		if i > 0 {

@@ -99,7 +99,9 @@ export function markPlaces(f, move) {
   drawPlace(f, index, struck ? option.struck : option.place);
   if (struck && move !== played && !reducedMotion.matches) {
     f.layers.plot.animate({ clipPath: ["inset(0 100% 0 0)", "inset(0)"] }, playTime);
-    for (const node of document.querySelectorAll("#story p, #next span, #options [aria-current=true] small"))
+    for (const node of document.querySelectorAll(
+      "#story p, #next span, #options [aria-current=true] small, .sign-ring, .sign-note",
+    ))
       node.animate({ opacity: [0, 1] }, { delay: playTime - 100, duration: 200, fill: "backwards" });
   }
   played = move;

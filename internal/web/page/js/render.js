@@ -1,6 +1,6 @@
 // Brings the page in line with the state.
 import { inLanguage } from "./address.js";
-import { showOptions } from "./board.js";
+import { boardOf, showOptions } from "./board.js";
 import { showControls, showVariants } from "./controls.js";
 import { byId, el, fill, remSize, selectAll, set, shrinkToFit } from "./dom.js";
 import { endingPlaces } from "./ending.js";
@@ -36,7 +36,6 @@ function renderTexts() {
   fill(byId("chapter"), say(data.chapter));
   fill(byId("links"), ...(data.links ?? []).map(({ text, href }) => set(el("a", say(text)), { href: inLanguage(href) })));
   fill(byId("lesson"), markup(state.run.lesson ?? runs[0].lesson));
-  fill(byId("legend"), legend(runs.filter((run) => run === state.run || run === state.compared)));
   listSteps(state.run);
 }
 
@@ -88,6 +87,7 @@ export function render() {
   fill(byId("narration"), ...narrationParts(step === entered));
   const request = fill(byId("request"), !ending && requestOf(state));
   request.title = request.textContent;
+  fill(byId("legend"), legend(state.move ? [boardOf(state.move)] : runs.filter((r) => r === run || r === compared)));
   fill(byId("panes"), ...panesOf(pair));
   for (const link of selectAll("[data-site]")) set(link, { href: inLanguage(`${link.getAttribute("href")}`) });
   showVariants();

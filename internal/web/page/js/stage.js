@@ -62,8 +62,8 @@ function drawMove(move) {
   const [step, box] = [lastStep(run), canvasFor(run)];
   fill(stage, box);
   const frame = drawFigure(box, { run, step, runs: [run], now: run.steps[step].at, bare: true, ...sizeOf(box) });
-  markPlaces(frame, move);
   explainSign(box, frame, zoomOfLines());
+  markPlaces(frame, move);
   shownFrames = [];
 }
 
