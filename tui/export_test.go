@@ -3,6 +3,7 @@ package tui
 import (
 	"context"
 
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
@@ -11,4 +12,11 @@ import (
 // because their library imports this package.
 func NewApp(ctx context.Context, lib Library, opts Options) *screen.App {
 	return newApp(ctx, lib, opts, looks.NoColor).App
+}
+
+// KnowSigns marks every sign as explained, so that none adds a stop or a sentence.
+func KnowSigns(a *screen.App) {
+	for _, m := range layout.Meanings {
+		a.Progress.Learn(string(m.Kind))
+	}
 }

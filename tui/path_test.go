@@ -83,6 +83,7 @@ func TestPath_screensExplainThemselves(t *testing.T) {
 
 func TestPath_goesOnWhereAWhatIfBegan(t *testing.T) {
 	a, _ := open(t, library.New(nil), tui.Options{Lesson: "redis/02-del-mis-delete", Variant: "del", At: "102ms"})
+	tui.KnowSigns(a)
 	screentest.Resize(a, 80, 24)
 	before := screentest.Seen(a)
 	screentest.Press(a, "w", "enter")

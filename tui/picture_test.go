@@ -54,9 +54,12 @@ func TestSigns_rememberedFromAnyLesson(t *testing.T) {
 	var visits [2][]layout.Kind
 	for i := range visits {
 		a := tui.NewApp(t.Context(), library.New(nil), opts)
-		screentest.Resize(a, 80, 24)
 		screentest.Finish(a, a.Init())
+		screentest.Resize(a, 80, 24)
 		visits[i] = taughtIn(t, a)
+		if problem := a.Progress.Flush(); problem != nil {
+			t.Fatal(problem.In(tui.English))
+		}
 	}
 	again := slices.ContainsFunc(visits[1], func(k layout.Kind) bool { return slices.Contains(visits[0], k) })
 	if !slices.Contains(visits[0], layout.KindLock) || again {
@@ -65,8 +68,11 @@ func TestSigns_rememberedFromAnyLesson(t *testing.T) {
 }
 
 func TestCard_keepsItsPlaceInTheCourse(t *testing.T) {
-	for _, size := range [][2]int{{80, 24}, {120, 40}} {
+	for i, size := range [][2]int{{80, 24}, {120, 40}, {80, 24}, {120, 40}} {
 		a, want := newcomer(t), [2]int{}
+		if i >= 2 {
+			a.SwitchLang()
+		}
 		screentest.Resize(a, size[0], size[1])
 		screentest.Press(a, "enter")
 		for range lessons.Path() {

@@ -88,7 +88,7 @@ func TestAt_whileNoLineRuns(t *testing.T) {
 		{"redis/02", "compare-and-delete", "work", `"SET"`},
 		{"redis/01", "setnx-expire", "acquire", `"SETNX"`},
 		{"redis/02", "del", "work", `"DEL"`},
-		{"zookeeper/04", "predecessor-gone", "release", "it is our turn"},
+		{"zookeeper/04", "predecessor-gone", "release", "h.awaitDeletion("},
 	} {
 		rec := record(t, c.id, c.variant)
 		f, line := list(rec).At(find(t, rec, trace.KindCall, c.call))

@@ -65,6 +65,7 @@ func (p *Player) rest(h route.Halt) {
 // toNextHalt moves on by halts, but passes the questions that have been answered. It stays in
 // the run, except from its summary.
 func (p *Player) toNextHalt() {
+	p.learn()
 	switch {
 	case p.atEnd():
 		p.onwardFromEnd().do()

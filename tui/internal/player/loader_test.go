@@ -161,7 +161,7 @@ func TestOpened_forgetsKeysThatFoundNoRun(t *testing.T) {
 
 func TestGoOn_passesAVariantThatDoesNotRun(t *testing.T) {
 	inSession(t, &fakeLab{broken: right}, func(s *session) {
-		s.press("G G enter", right+" does not run", "too many steps", "clients believe")
+		s.press("G G enter", right+" does not run", "too many steps", "redis says")
 		s.press("esc", "Remember", "!next: "+right)
 		s.press("v", "!too many steps")
 		s.press("2 v", "too many steps")

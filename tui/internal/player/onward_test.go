@@ -7,6 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
+	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screentest"
 )
 
@@ -23,8 +24,12 @@ func (s *session) spot() spot {
 	return spot{p.variant, p.step, p.asking, p.settings.Scroll}
 }
 
+// A newcomer's way includes the stops at which signs are explained.
 func TestGoBack_retracesTheRoute(t *testing.T) {
 	inSession(t, &fakeLab{}, func(s *session) {
+		s.Progress = progress.New()
+		s.press("q")
+		s.open(catalog.Link{})
 		screentest.Resize(s, 120, 40)
 		var way []spot
 		for keys := []string{"enter", "space", "pgdown"}; !playerOf(s.App).atEnd() && len(way) < 50; s.press(keys[len(way)%3]) {

@@ -60,7 +60,7 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 		link.Variant = variant
 	}
 	p := &Player{
-		app: app, loader: loader, lesson: l, moves: moves, turns: map[string]*turn{},
+		app: app, loader: loader, lesson: l, moves: moves, turns: map[string]*turn{}, teaching: teaching{},
 		selection:     selection{link: &link, linkedMove: move, variant: link.Variant, want: link.Variant, unloadable: map[string]bool{}},
 		cursor:        cursor{opening: noOpening},
 		display:       display{settings: runscreen.Settings{Messages: l.Messages}, presenting: loader.presenting},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/tracetest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -24,9 +25,12 @@ type options struct {
 	Variant string
 }
 
-// overList returns the list of a library, ready to open players.
+// overList returns the list of a library, ready to open players for a learner who knows all signs.
 func overList(t testing.TB, lib catalog.Library, width, height int) *screen.App {
 	a := screentest.NewApp(lib, width, height)
+	for _, m := range layout.Meanings {
+		a.Progress.Learn(string(m.Kind))
+	}
 	loader := NewLoader(t.Context(), lib)
 	a.Global = append(a.Global, page.HelpKey(a))
 	a.Open = func(link catalog.Link) { a.Push(New(a, loader, link)) }

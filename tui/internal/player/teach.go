@@ -1,6 +1,7 @@
 package player
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -9,12 +10,14 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
 )
 
-// teaching says at which steps of a run its unseen signs are explained. It stays while the user
-// walks the run, so that going back finds the same stops.
-type teaching struct {
+// teaching says at which steps of each run its unseen signs are explained. It lasts as long as the
+// player, so that going back finds the same stops, also in an earlier variant.
+type teaching map[visit]map[int]layout.First
+
+// visit is a run, and the step at which the user has entered it.
+type visit struct {
 	run     *loaded
 	opening int
-	signs   map[int]layout.First
 }
 
 // unseen returns the signs of a run that the user has not been taught.
@@ -31,17 +34,18 @@ func (p *Player) withSigns(halts []route.Halt) []route.Halt {
 	if !p.teaches() {
 		return halts
 	}
-	if t := &p.teaching; t.run != p.run || t.opening != p.opening {
+	here := visit{p.run, p.opening}
+	if p.teaching[here] == nil {
 		signs := p.unseen(p.run.Prepared)
-		*t = teaching{p.run, p.opening, map[int]layout.First{}}
+		p.teaching[here] = map[int]layout.First{}
 		firsts := slicex.Map(signs, func(s layout.First) int { return p.run.Scene.Steps[s.Step].Event })
 		for i, step := range route.Teach(firsts, halts) {
 			if step != route.Untaught {
-				t.signs[step] = signs[i]
+				p.teaching[here][step] = signs[i]
 			}
 		}
 	}
-	for step := range p.teaching.signs {
+	for step := range p.teaching[here] {
 		if i, found := slices.BinarySearchFunc(halts, step, func(h route.Halt, step int) int { return h.Step - step }); !found {
 			halts = slices.Insert(halts, i, route.Halt{Step: step})
 		}
@@ -60,16 +64,24 @@ func (p *Player) taughtSign() *layout.First {
 		}
 	case t == nil && !p.atEnd():
 		p.halts() // brings the teaching up to date
-		if sign, ok := p.teaching.signs[p.step]; ok {
+		if sign, ok := p.teaching[visit{p.run, p.opening}][p.step]; ok {
 			return &sign
 		}
 	}
 	return nil
 }
 
-// learn records that the user has seen the screen's sign, on leaving that screen.
+// learn records that the user has seen the screen's sign, on leaving that screen. No other run
+// explains it again.
 func (p *Player) learn() {
-	if sign := p.taughtSign(); sign != nil && p.runView().ShowsFigure() {
-		p.app.Progress.Learn(string(sign.Kind))
+	sign := p.taughtSign()
+	if sign == nil || !p.runView().ShowsFigure() {
+		return
+	}
+	p.app.Progress.Learn(string(sign.Kind))
+	for other, signs := range p.teaching {
+		if other != (visit{p.run, p.opening}) || p.turn != nil {
+			maps.DeleteFunc(signs, func(_ int, s layout.First) bool { return s.Kind == sign.Kind })
+		}
 	}
 }

@@ -23,8 +23,9 @@ type screenKey struct {
 }
 
 type layoutKey struct {
-	run   *Prepared
-	width int
+	run     *Prepared
+	width   int
+	setting string // see [View.Setting]
 }
 
 type bareKey struct {

@@ -79,7 +79,7 @@ type layout struct {
 // layoutOf returns a variant's layout. The route's loaded variants share the card's size. Those
 // with as many rows share their columns up to the first difference, and an own variant follows its origin.
 func (v *View) layoutOf(variant Variant) *layout {
-	key := layoutKey{variant.Run, v.mainWidth()}
+	key := layoutKey{variant.Run, v.mainWidth(), v.Setting}
 	if l := v.cache().layouts[key]; l != nil {
 		return l
 	}
@@ -124,9 +124,9 @@ func (v Variant) alike(other Variant) bool {
 // spareRows returns the rows that the figure may take beyond its height, and whether l fits.
 func (v *View) spareRows(run *scene.Run, l *layout) (spare int, fits bool) {
 	spare = l.seat.row - l.top() - figure.Height(run, l.density)
-	aboveCode := l.seat.row+l.seat.rows < v.Height-1
+	canMove := l.seat.row+l.seat.rows < v.Height-1 && v.Number == "" // in the course, the card keeps its place
 	switch {
-	case l.density > figure.Spaced && v.Height < tallScreen, l.density == figure.Tight && aboveCode:
+	case l.density > figure.Spaced && v.Height < tallScreen, l.density == figure.Tight && canMove:
 		return 0, false
 	case run.Crowd != nil && l.density != figure.Tight:
 		return spare, spare >= crowdRows
@@ -144,12 +144,13 @@ func (h *heights) include(other heights) {
 const maxMeasured = 40
 
 // longestCard measures the cards of a variant's halts, each with its longest verdict. The
-// opening does without empty and extra rows, so that it does not cramp all later cards.
+// opening is the one that the route shows. It does without empty and extra rows, so that it does
+// not cramp all later cards.
 func (v *View) longestCard(variant Variant) heights {
 	if v.Move != nil {
 		return heights{moveCardRows, moveCardRows, moveCardRows - 1}
 	}
-	key := layoutKey{variant.Run, v.mainWidth()}
+	key := layoutKey{variant.Run, v.mainWidth(), v.Setting}
 	h, measured := v.cache().cards[key]
 	if measured {
 		return h
@@ -160,8 +161,12 @@ func (v *View) longestCard(variant Variant) heights {
 		sample.Guesses[q.Event] = longestWrongChoice(&q)
 	}
 	halts := route.Halts(variant.Run.OnRoute(), questions, 0)
+	if v.AllStops { // a training also votes on the asides
+		halts = route.Merge(route.Stops(variant.Run.Timeline, questions, 0), questions)
+	}
 	for _, halt := range halts[:min(len(halts), maxMeasured)] {
 		sample.Step, sample.Question = halt.Step, halt.Asks
+		sample.Follows = halt == (route.Halt{}) && sample.before() != nil
 		c := sample.story(v.mainWidth() - 2)
 		for form := card.Whole; form <= card.Brief; form++ {
 			if halt == (route.Halt{}) {
