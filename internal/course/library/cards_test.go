@@ -17,7 +17,7 @@ func TestCards_firstMockFollowsTheCourse(t *testing.T) {
 	for _, card := range drill.Mock(cards, func(int) drill.Mastery { return drill.New }, rand.IntN) {
 		ids, minutes = append(ids, cards[card].ID), minutes+drill.Minutes(cards, card)
 	}
-	if got := strings.Join(ids, " "); got != "mutex setnx code-release pause herd table stock" || minutes != drill.MockMinutes {
+	if got := strings.Join(ids, " "); got != "mutex del renewal redisson failover redlock token" || minutes != drill.MockMinutes {
 		t.Errorf("it asks %s, in %d minutes", got, minutes)
 	}
 }

@@ -1,6 +1,8 @@
 package library
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -35,6 +37,10 @@ func (*Library) Guide(lang i18n.Lang) []catalog.Question {
 // Path implements [catalog.Course].
 func (*Library) Path() []string { return lessons.Path() }
 
+// firstMock lists the cards of the first mock interview. It follows the usual line of an
+// interviewer, from the mutex to the limits of a Redis lock.
+var firstMock = []string{"mutex", "del", "renewal", "redisson", "failover", "redlock", "token"}
+
 // Cards implements [catalog.Course]. It returns nil for an unknown language.
 func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 	cards, err := lessons.Cards(lang)
@@ -49,7 +55,9 @@ func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 			Steps: slicex.Map(c.Steps, followUp), FollowUps: slicex.Map(c.FollowUps, followUp),
 			Difficulty: int(c.Level),
 		}
-		if lessons.StageOf(c.See.Lesson) != lessons.InCourse {
+		if slices.Contains(firstMock, c.ID) {
+			out[i].Difficulty = 0
+		} else if lessons.StageOf(c.See.Lesson) != lessons.InCourse {
 			out[i].Difficulty += 3 // after all three levels of the course's cards
 		}
 	}

@@ -41,7 +41,8 @@ type Card struct {
 	Answer         string     // Markdown: a model answer, as spoken; may be empty
 	FollowUps      []FollowUp
 	See            Sight
-	// Difficulty orders the unseen cards for a mock interview, lowest first.
+	// Difficulty orders the unseen cards for a mock interview, lowest first. It is 0 for
+	// the cards of the first mock interview.
 	Difficulty int
 }
 

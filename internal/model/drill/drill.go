@@ -20,9 +20,9 @@ const (
 	Practised
 )
 
-// Grade returns Practised if at least three quarters of a card's points are ticked, and otherwise Weak.
-func Grade(ticked, points int) Mastery {
-	if 4*ticked >= 3*points {
+// Grade returns Practised if at least three quarters of a card's points were mentioned, and otherwise Weak.
+func Grade(mentioned, points int) Mastery {
+	if 4*mentioned >= 3*points {
 		return Practised
 	}
 	return Weak
@@ -61,14 +61,15 @@ func Minutes(cards []catalog.Card, card int) int {
 }
 
 // Mock returns the cards of a mock interview, in the order of their subjects. It fills the time
-// with weak cards, then new ones, then the rest. Within a state it spreads them over the subjects,
-// and takes new cards from easy to hard and the others by lot. random returns a number from 0 to n-1.
+// with weak cards, then new ones, then the rest. New cards of difficulty 0 precede the other new ones.
+// Otherwise it spreads a state's cards over the subjects, and takes new cards from easy to hard and the
+// others by lot. random returns a number from 0 to n-1.
 func Mock(cards []catalog.Card, state func(card int) Mastery, random func(n int) int) []int {
 	var mock, left, rank []int
 	for i := range cards {
 		left, rank = append(left, i), append(rank, cards[i].Difficulty)
 		if state(i) != New {
-			rank[i] = random(1000)
+			rank[i] = 1 + random(1000)
 		}
 	}
 	asked := map[string]int{} // by subject
@@ -79,7 +80,8 @@ func Mock(cards []catalog.Card, state func(card int) Mastery, random func(n int)
 			return mock
 		}
 		card := slices.MinFunc(left, func(a, b int) int {
-			return cmp.Or(cmp.Compare(state(a), state(b)), asked[cards[a].Subject]-asked[cards[b].Subject], rank[a]-rank[b])
+			spread := asked[cards[a].Subject] - asked[cards[b].Subject]
+			return cmp.Or(cmp.Compare(state(a), state(b)), min(rank[a], 1)-min(rank[b], 1), spread, rank[a]-rank[b])
 		})
 		mock, minutes = append(mock, card), minutes-Minutes(cards, card)
 		asked[cards[card].Subject]++

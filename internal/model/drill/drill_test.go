@@ -66,6 +66,16 @@ func TestMock_weakThenEasyThenMastered(t *testing.T) {
 	}
 }
 
+func TestMock_difficultyZeroBeatsTheSpread(t *testing.T) {
+	cards := deck()
+	for i := 5; i < 10; i++ {
+		cards[i].Difficulty = 0
+	}
+	if got := Mock(cards, func(int) Mastery { return New }, rand.IntN); !slices.Equal(got, []int{1, 5, 6, 7, 8, 9, 11}) {
+		t.Errorf("got %v", got)
+	}
+}
+
 func TestMock_variesWhenNoCardIsNew(t *testing.T) {
 	for _, all := range []Mastery{Weak, Practised} {
 		cards, random, asked := deck(), rand.New(rand.NewPCG(1, 2)), map[int]bool{}

@@ -20,10 +20,11 @@ var (
 // interviewWords serve the template and the script, which fills in each %d.
 var interviewWords = map[string]i18n.Text{
 	"mock": drill.MockTitle, "mockLength": drill.MockLength, "all": drill.AllQuestions, "again": drill.ToSeeAgain,
-	"practisedOf": drill.PractisedOf, "questionOf": drill.QuestionOf, "clock": drill.Clock, "tickedOf": drill.TickedOf,
+	"practisedOf": drill.PractisedOf, "questionOf": drill.QuestionOf, "clock": drill.Clock, "countOf": drill.CountOf,
 	"sayIt": drill.SayIt, "writeIt": drill.WriteIt, "stepByStep": drill.StepByStep, "stepOf": drill.StepOf,
 	"didMention": drill.DidMention, "checkCode": drill.CheckCode, "model": drill.ModelAnswer, "followUps": drill.FollowUps,
-	"see": drill.SeeItHappen, "comesBack": drill.ComesBack, "result": drill.Result, "skipped": drill.Skipped,
+	"see": drill.SeeItHappen, "comesBack": drill.ComesBack, "result": drill.Result, "unscored": drill.Unscored,
+	"scoreIt": drill.ScoreIt, "noScore": drill.NoScore,
 	"advice":    i18n.New("Say your answer aloud, then open the question to compare.", "先把答案说出来，再展开题目对照。"),
 	"practise":  i18n.New("Practise", "练习"),
 	"practised": i18n.New("answered well", "已掌握"),

@@ -21,6 +21,7 @@ func TestInterview_inBrowser(t *testing.T) {
 	must(t, err)
 	for name, visit := range map[string]func(visitor){
 		"sameRules": visitRules, "mock": visitMock, "weakCards": visitWeakCards, "badStorage": visitBadStorage, "phone": visitPhone,
+		"enterAlone": visitEnterAlone,
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := visitor{Browser: b.For(t), t: t}
@@ -67,21 +68,26 @@ func visitRules(v visitor) {
 	}
 }
 
-// answer ticks the first points of the current card by keyboard, goes through the rest, and returns its question.
-func (v visitor) answer(ticks int) string {
+// answer scores the current card, goes to the next one with five presses in all, and returns its question.
+func (v visitor) answer(points int) string {
 	v.t.Helper()
 	question := v.Text("#question")
-	for v.Text("#shown label") == "" {
-		v.Press(browsertest.Enter)
-	}
-	for range ticks {
-		v.Press(" ", browsertest.Down)
-	}
-	for v.Text("#go-on") != "Next question" {
-		v.Press(browsertest.Enter)
-	}
+	v.Press(browsertest.Enter, fmt.Sprint(points), browsertest.Enter, browsertest.Enter)
+	v.sees("#go-on", "Next question")
 	v.Press(browsertest.Enter)
 	return question
+}
+
+func visitEnterAlone(v visitor) {
+	v.Click("#mock")
+	v.Press(browsertest.Enter, browsertest.Enter)
+	v.sees("#shown", "Not scored yet. Press 0 to 4")
+	v.Press(slices.Repeat([]string{browsertest.Enter}, 7*5-2)...)
+	v.sees("#question", "No question was scored")
+	v.finds(`localStorage.getItem("lockstep-cards") === null`)
+	v.Press(browsertest.Enter, browsertest.Enter, browsertest.Enter)
+	v.Click(".scores button:last-child")
+	v.finds(`JSON.parse(localStorage.getItem("lockstep-cards")).mutex == "practised" && !document.querySelector(".unscored")`)
 }
 
 func visitMock(v visitor) {
@@ -96,9 +102,9 @@ func visitMock(v visitor) {
 	for range 5 {
 		v.answer(3)
 	}
-	v.sees("#question", "5 of 7")
+	v.sees("#question", "5 of 6")
 	v.sees("#shown", weak+" why/01")
-	v.sees("#shown", "skipped")
+	v.sees("#shown", "not scored")
 	v.Press(browsertest.Enter)
 	v.sees("#round", "question 1 of 2 End Foundations · basic "+weak)
 }

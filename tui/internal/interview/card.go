@@ -1,9 +1,12 @@
 package interview
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/lessonid"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -11,7 +14,7 @@ import (
 
 func (r *round) Draw(area cells.Area) {
 	lang := r.app.Lang
-	position, short := drill.QuestionOf.Format(lang, r.at+1, len(r.turns)), drill.TickedOf.Format(lang, r.at+1, len(r.turns))
+	position, short := drill.QuestionOf.Format(lang, r.at+1, len(r.turns)), drill.CountOf.Format(lang, r.at+1, len(r.turns))
 	if !r.isMock() {
 		r.sheet().draw(area, title, position, short)
 		return
@@ -39,21 +42,29 @@ func (r *round) sheet() (s *sheet) {
 }
 
 // parts returns what the card has revealed, in order.
-func (r *round) parts() []func(*sheet) {
-	at := r.turn().phase().kind
-	switch {
-	case at == question:
-		return []func(*sheet){r.addPrompt}
-	case at == code:
-		return []func(*sheet){r.addCode}
-	case at < code:
-		return []func(*sheet){r.addStep}
+func (r *round) parts() (parts []func(*sheet)) {
+	at, c := r.turn().phase(), r.card()
+	switch at.kind {
+	case question:
+		return append(parts, r.addPrompt)
+	case code:
+		return append(parts, r.addCode)
 	}
-	parts := []func(*sheet){r.addPoints}
-	if at >= modelAnswer && r.card().Answer != "" {
+	for i := range c.Steps {
+		if at.kind <= points && r.index(stepQuestion, i) <= r.turn().at {
+			parts = append(parts, func(s *sheet) {
+				s.text(drill.StepOf.Format(r.app.Lang, i+1, len(c.Steps)), looks.Dim)
+				r.addAsked(s, c.Steps[i], r.index(stepQuestion, i))
+			})
+		}
+	}
+	if at.kind >= points {
+		parts = append(parts, r.addPoints)
+	}
+	if at.kind >= modelAnswer && c.Answer != "" {
 		parts = append(parts, r.addAnswer)
 	}
-	if at >= followQuestion {
+	if at.kind >= followQuestion {
 		parts = append(parts, r.addFollowUps)
 	}
 	return parts
@@ -73,43 +84,40 @@ func (r *round) addPrompt(s *sheet) {
 	s.end(0)
 }
 
-func (r *round) addStep(s *sheet) {
-	t, steps := r.turn(), r.card().Steps
-	step := steps[t.phase().n]
-	s.text(drill.StepOf.Format(r.app.Lang, t.phase().n+1, len(steps)), looks.Dim)
-	s.item(t.at, cells.Span{}, step.Question, "")
-	if t.phase().kind == stepAnswer {
-		s.blank()
-		s.detail(step.Answer, lessonid.Short(step.Lesson))
+// addAsked adds a step or a follow-up that is asked in a phase, and after that phase its answer.
+func (r *round) addAsked(s *sheet, f catalog.FollowUp, asked int) {
+	s.item(min(r.turn().at, asked+1), cells.Span{}, "**"+f.Question+"**", "")
+	if r.turn().at > asked {
+		s.detail(f.Answer, lessonid.Short(f.Lesson))
 	}
 }
 
 func (r *round) addCode(s *sheet) {
-	s.prose(nil, r.card().Code)
 	s.end(r.index(code, 0))
+	s.prose(nil, r.card().Code)
+	s.items[len(s.items)-1].to = len(s.lines)
 }
 
-// addPoints adds the points, below the code that they are about.
+// The first column of the numbers that score a card, and the cells of each.
+const numbersColumn, numberWidth = 3, 4
+
+// addPoints adds the points below the code that they are about, and the numbers that score them.
 func (r *round) addPoints(s *sheet) {
 	t, c, heading := r.turn(), r.card(), drill.DidMention
 	if c.Code != "" {
 		r.addCode(s)
-		s.blank()
 		heading = drill.CheckCode
 	}
 	s.text(heading.In(r.app.Lang), looks.Dim)
-	s.remark(drill.TickedOf.Format(r.app.Lang, len(t.ticked), len(c.Points)))
-	sign := r.app.Theme.Sign.Yes
-	if r.app.Theme.ASCII { // "ok" is too wide for a box
-		sign = "x"
+	s.prose(nil, "- "+strings.Join(c.Points, "\n- "))
+	numbers, said := cells.Span{Look: looks.Yours}, pressOne.In(r.app.Lang)
+	for n := range len(c.Points) + 1 {
+		numbers.Text += fmt.Sprintf("[%d] ", n)
 	}
-	for i, text := range c.Points {
-		box := cells.Span{Text: "[ ] "}
-		if t.ticked[i] {
-			box = cells.Span{Text: "[" + sign + "] ", Look: looks.Good}
-		}
-		s.item(r.index(point, i), box, text, "")
+	if t.scored {
+		numbers.Look, said = looks.Dim, drill.CountOf.Format(r.app.Lang, t.score, len(c.Points))
 	}
+	s.item(r.index(points, 0), numbers, said, "")
 }
 
 func (r *round) addAnswer(s *sheet) {
@@ -123,16 +131,11 @@ func (r *round) addFollowUps(s *sheet) {
 	s.text(drill.FollowUps.In(r.app.Lang), looks.Dim)
 	for i, f := range c.FollowUps {
 		asked := r.index(followQuestion, i)
-		if t.at == asked {
-			s.item(asked, cells.Span{}, "**"+f.Question+"**", "")
+		r.addAsked(s, f, asked)
+		if t.at == asked || t.at == asked+1 && i+1 < len(c.FollowUps) {
 			return
 		}
-		s.item(asked+1, cells.Span{}, "**"+f.Question+"**", "")
-		s.detail(f.Answer, lessonid.Short(f.Lesson))
 		s.blank()
-		if t.at == asked+1 && i+1 < len(c.FollowUps) {
-			return
-		}
 	}
 	s.text(drill.SeeItHappen.In(r.app.Lang), looks.Dim)
 	s.item(r.index(sight, 0), cells.Span{}, c.See.Text, lessonid.Short(c.See.Lesson))

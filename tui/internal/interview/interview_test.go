@@ -5,12 +5,15 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	tea "github.com/charmbracelet/bubbletea"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/tui/internal/progress"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -38,14 +41,14 @@ func shortMock() *screen.App {
 	return a
 }
 
-// answer ticks the current card's first points, goes to the next question, and returns the card's ID.
-func answer(a *screen.App, ticks int) string {
+// answer scores the current card, goes to the next question, and returns the card's ID.
+func answer(a *screen.App, score int) string {
 	r := a.Top().(*round)
 	id := r.card().ID
-	for r.turn().phase().kind != point {
+	for r.turn().phase().kind != points {
 		screentest.Press(a, "enter")
 	}
-	screentest.Press(a, append(slices.Repeat([]string{" ", "enter"}, ticks), "tab")...)
+	screentest.Press(a, strconv.Itoa(score), "tab")
 	return id
 }
 
@@ -65,7 +68,7 @@ func wantRest(t *testing.T, a *screen.App, want string) {
 func TestDraw_golden(t *testing.T) {
 	a := shortMock()
 	screentest.Gallery(t, a, "question", *update)
-	screentest.Press(a, "enter", " ", "j", " ", " ", "j", " ", "j", "j", "enter", "enter", "enter")
+	screentest.Press(a, "enter", "2", "enter")
 	screentest.Gallery(t, a, "card", *update)
 	screentest.Press(a, "tab", "tab")
 	screentest.Gallery(t, a, "result", *update)
@@ -126,11 +129,11 @@ func TestMock_clockResultAndSecondTry(t *testing.T) {
 func TestCard_hidesEachAnswerUntilEnter(t *testing.T) {
 	a := start("G", "enter", "tab", "tab")
 	for i, text := range []string{
-		"Write it on paper", "return 0", "Does your code", "", "", "", "no longer be mine", "And a failover?", "lose the key", "And a pause?", "Use a token", "",
-		"through 2 steps", "Step 1 of 2", "lose the key", "Step 2 of 2", "Use a token", "Did you mention",
+		"Write it on paper", "return 0", "And a failover?", "lose the key", "Use a token",
+		"through 2 steps", "Step 1 of 2", "lose the key", "Use a token", "no longer be mine",
 	} {
 		if i > 0 {
-			if text != "" && strings.Contains(screentest.Seen(a), text) {
+			if strings.Contains(screentest.Seen(a), text) {
 				t.Errorf("%q shows too early:\n%s", text, screentest.Seen(a))
 			}
 			screentest.Press(a, "enter")
@@ -185,12 +188,45 @@ func TestEnter_showsEverythingAndEnds(t *testing.T) {
 	for a.Top() == r {
 		before := screentest.Seen(a)
 		seen.WriteString(before)
-		if screentest.Press(a, "enter"); screentest.Seen(a) == before || len(r.turn().ticked) > 0 || len(r.turns) > 16 {
-			t.Fatalf("enter stalls, ticks or never ends:\n%s", screentest.Seen(a))
+		if screentest.Press(a, "enter"); screentest.Seen(a) == before || r.turn().scored || len(r.turns) > 16 {
+			t.Fatalf("enter stalls, scores or never ends:\n%s", screentest.Seen(a))
 		}
 	}
 	if !strings.Contains(seen.String(), "middle") || !strings.Contains(seen.String(), "last") {
 		t.Error("a part of the long answer never shows")
 	}
-	screentest.WantSeen(t, a, "0 of 8")
+	screentest.WantSeen(t, a, "No question was scored", "not scored")
+}
+
+func TestScore_enterSaysThatItIsMissing(t *testing.T) {
+	a := start("enter", "3", "enter", "enter")
+	if screentest.WantSeen(t, a, "Not scored yet"); a.Progress.Card("Q1") != (progress.CardResult{}) {
+		t.Errorf("stored %+v", a.Progress.Card("Q1"))
+	}
+	if screentest.Click(t, a, "[3]"); !a.Progress.Card("Q1").Practised {
+		t.Errorf("a late score does not count:\n%s", screentest.Seen(a))
+	}
+}
+
+func TestCard_takesFivePresses(t *testing.T) {
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+		a := screentest.NewApp(library.New(nil), 80, 24)
+		a.Lang = lang
+		Open(a)
+		m := a.Top().(*menu)
+		for i, c := range m.cards {
+			r, presses := newRound(m, []int{i, i}), 0
+			for a.Push(r); r.at == 0; presses++ {
+				if r.turn().phase().kind == points && r.sheet().below() == 0 {
+					screentest.Press(a, "4")
+				} else {
+					screentest.Press(a, "enter")
+				}
+			}
+			pages := strings.Count(c.Code, "\n") / 15 // long code gets a screen of its own
+			if presses > 5+len(c.Steps)+pages {
+				t.Errorf("%s takes %d presses in %s", c.ID, presses, lang)
+			}
+		}
+	}
 }

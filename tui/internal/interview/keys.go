@@ -2,8 +2,10 @@ package interview
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -11,17 +13,9 @@ import (
 func (r *round) Keys() []screen.Key { return r.keys }
 
 func (r *round) declareKeys() []screen.Key {
-	at := func(kinds ...kind) func() bool {
-		return func() bool { return slices.Contains(kinds, r.turn().phase().kind) }
-	}
-	atPoint, atLink := at(point), func() bool { return r.link().Lesson != "" }
+	atLink := func() bool { return r.link().Lesson != "" }
 	moves := append(screen.LineKeys(txt.HintChoose, r.move), screen.EndKeys(r.move)...)
-	for i := range moves {
-		moves[i] = moves[i].Ranked(40)
-		for j := range moves[i].Hints {
-			moves[i].Hints[j].When = atPoint
-		}
-	}
+	moves = slicex.Map(moves, func(k screen.Key) screen.Key { return k.Ranked(40) })
 	return slices.Concat(
 		[]screen.Key{
 			{
@@ -34,12 +28,9 @@ func (r *round) declareKeys() []screen.Key {
 				},
 			},
 			{
-				Names: []string{" "}, Help: i18n.New("tick a point that you mentioned; open a lesson or a run", "勾出你提到的要点；打开课程或运行记录"),
-				Do: r.act, Off: screen.OffIf(func() bool { return !atPoint() && !atLink() }, noAction),
-				Hints: []screen.Hint{
-					{Rank: 15, Text: i18n.New("tick", "勾选"), When: atPoint},
-					{Rank: 15, Text: txt.HintOpen, When: atLink},
-				},
+				Names: []string{" "}, Help: i18n.New("open the lesson or the run of the chosen answer", "打开所选回答对应的课程或运行记录"),
+				Do: r.openLink, Off: screen.OffIf(func() bool { return !atLink() }, noAction),
+				Hints: []screen.Hint{{Rank: 15, Text: txt.HintOpen, When: atLink}},
 			},
 			{
 				Names: []string{"tab", "right", "l"}, Help: i18n.New("next question", "下一题"),
@@ -57,9 +48,25 @@ func (r *round) declareKeys() []screen.Key {
 				Hints: []screen.Hint{{Rank: 50, Text: i18n.New("end", "结束")}},
 			},
 		},
+		r.scoreKeys(),
 		moves,
 		r.app.GlobalKeys(nil),
 	)
+}
+
+// scoreKeys returns a key for each number of points. All cards have equally many.
+func (r *round) scoreKeys() (keys []screen.Key) {
+	most := len(r.card().Points)
+	for n := range most + 1 {
+		keys = append(keys, screen.Key{
+			Names: []string{strconv.Itoa(n)}, Help: i18n.Sprintf("score: you had %d of the points", "计分：答出了 %d 条要点", n),
+			Do: func() { r.score(n) }, Off: screen.OffIf(func() bool { return r.turn().phase().kind < points }, tooEarly),
+		})
+	}
+	keys[0].Hints = []screen.Hint{{
+		Rank: 5, Text: i18n.New("score", "计分"), Keys: []string{"0-" + strconv.Itoa(most)}, When: func() bool { return !r.turn().scored },
+	}}
+	return keys
 }
 
 // awaitsAnswer reports whether the next phase answers the current one.
@@ -69,14 +76,19 @@ func (r *round) awaitsAnswer() bool {
 }
 
 // Mouse treats a click on an item like choosing it and pressing space, or enter if it is a question.
-func (r *round) Mouse(_, y, wheel int) {
+// A click on a number scores.
+func (r *round) Mouse(x, y, wheel int) {
 	switch i := r.sheet().itemAt(y); {
 	case wheel != 0:
 		r.move(wheel)
+	case i == r.index(points, 0):
+		if n := (x - numbersColumn) / numberWidth; x >= numbersColumn && n <= len(r.card().Points) {
+			r.score(n)
+		}
 	case i == r.turn().at && r.awaitsAnswer():
 		r.goOn()
 	case i >= 0:
 		r.goTo(i)
-		r.act()
+		r.openLink()
 	}
 }

@@ -1,5 +1,5 @@
 // Package interview holds the screens for interview practice: a menu, the cards of a mock
-// interview or of a deck, and the result. The learner compares and ticks, and package drill
+// interview or of a deck, and the result. The learner compares and scores, and package drill
 // decides which cards are asked.
 package interview
 
@@ -161,7 +161,7 @@ func (m *menu) count(entry int, d deck, width int) string {
 	}
 	practised := len(m.having(drill.Practised, d.cards))
 	if width < menuWidth {
-		return drill.TickedOf.Format(m.app.Lang, practised, len(d.cards))
+		return drill.CountOf.Format(m.app.Lang, practised, len(d.cards))
 	}
 	return drill.PractisedOf.Format(m.app.Lang, practised, len(d.cards))
 }

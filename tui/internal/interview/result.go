@@ -15,13 +15,13 @@ import (
 
 // result is the screen that ends a round: the score, and the cards and lessons to see again.
 type result struct {
-	app    *screen.App
-	round  *round
-	keys   []screen.Key
-	asked  int     // the number of different cards
-	again  []*turn // the last attempt at each card that was weak or skipped
-	chosen int     // an index into again
-	took   int     // minutes, in a mock interview
+	app          *screen.App
+	round        *round
+	keys         []screen.Key
+	scored, well int     // numbers of different cards
+	again        []*turn // the last attempt at each card that was weak or not scored
+	chosen       int     // an index into again
+	took         int     // minutes, in a mock interview
 }
 
 func newResult(r *round) *result {
@@ -30,12 +30,12 @@ func newResult(r *round) *result {
 	for _, t := range r.turns {
 		if i := slices.IndexFunc(last, func(other *turn) bool { return other.card == t.card }); i < 0 {
 			last = append(last, t)
-		} else if t.compared {
+		} else if t.scored {
 			last[i] = t
 		}
 	}
-	e.asked = len(last)
-	e.again = slices.DeleteFunc(last, func(t *turn) bool { return t.compared && r.grade(t) != drill.Weak })
+	e.again = slicex.Filter(last, func(t *turn) bool { return !t.scored || r.isWeak(t) })
+	e.scored, e.well = len(slicex.Filter(last, func(t *turn) bool { return t.scored })), len(last)-len(e.again)
 	if r.isMock() {
 		e.took = r.minutes()
 	}
@@ -92,7 +92,10 @@ func (e *result) Draw(area cells.Area) {
 
 func (e *result) sheet() *sheet {
 	s, lang := &sheet{app: e.app, width: e.app.TextWidth(), chosen: e.chosen}, e.app.Lang
-	score := drill.Result.Format(lang, e.asked-len(e.again), e.asked)
+	score := drill.Result.Format(lang, e.well, e.scored)
+	if e.scored == 0 {
+		score = drill.NoScore.In(lang)
+	}
 	s.blank()
 	if len(e.again) == 0 {
 		s.text(score, looks.Good|cells.Bold)
@@ -102,11 +105,11 @@ func (e *result) sheet() *sheet {
 	s.blank()
 	s.text(drill.ToSeeAgain.In(lang), looks.Dim)
 	for i, t := range e.again {
-		c, ticks := &e.round.menu.cards[t.card], drill.Skipped.In(lang)
-		if t.compared {
-			ticks = drill.TickedOf.Format(lang, len(t.ticked), len(c.Points))
+		c, had := &e.round.menu.cards[t.card], drill.Unscored.In(lang)
+		if t.scored {
+			had = drill.CountOf.Format(lang, t.score, len(c.Points))
 		}
-		s.item(i, cells.Span{}, c.Question, ticks)
+		s.item(i, cells.Span{}, c.Question, had)
 		s.note(lessonid.Short(c.See.Lesson) + "  " + e.app.Entry(c.See.Lesson).Title)
 	}
 	return s

@@ -35,19 +35,34 @@ func (r *round) turn() *turn { return r.turns[r.at] }
 
 func (r *round) card() *catalog.Card { return &r.menu.cards[r.turn().card] }
 
-func (r *round) grade(t *turn) drill.Mastery {
-	return drill.Grade(len(t.ticked), len(r.menu.cards[t.card].Points))
+func (r *round) isWeak(t *turn) bool {
+	return t.scored && drill.Grade(t.score, len(r.menu.cards[t.card].Points)) == drill.Weak
 }
 
-// goOn shows the rest of a tall phase, or else the next phase, and after the last the next question.
+// goOn shows the rest of a tall phase, or else the next phases, and after the last the next question.
 func (r *round) goOn() {
 	switch t, below := r.turn(), r.sheet().below(); {
 	case below > 0:
 		r.scroll += min(below, r.app.TextRows()-1)
 	case t.at+1 < len(t.phases):
-		r.goTo(t.at + 1)
+		r.reveal()
 	default:
 		r.next()
+	}
+}
+
+// reveal shows the phases up to the next question, or as many of them as fit the screen together.
+func (r *round) reveal() {
+	t := r.turn()
+	if t.phase().kind >= points && !t.scored {
+		r.app.Notice = drill.ScoreIt.Format(r.app.Lang, len(r.card().Points))
+	}
+	first := t.at + 1
+	for r.goTo(first); !t.waits(); {
+		if t.at++; !r.sheet().showsFrom(first) {
+			t.at--
+			return
+		}
 	}
 }
 
@@ -61,19 +76,16 @@ func (r *round) move(by int) {
 	r.goTo(max(0, min(t.at+by, len(t.phases)-1)))
 }
 
-func (r *round) goTo(at int) {
-	t := r.turn()
-	t.at, r.scroll = at, 0
-	if !t.compared && t.phase().kind >= point {
-		t.compared = true
-		r.record()
-	}
-}
+func (r *round) goTo(at int) { r.turn().at, r.scroll = at, 0 }
 
-// record stores the card's grade with every tick, so that it counts however the round ends.
-func (r *round) record() {
-	weak := r.grade(r.turn()) == drill.Weak
-	r.app.Progress.SetCard(r.card().ID, progress.CardResult{Practised: !weak, Again: weak})
+// score stores the card's grade at once, so that it counts however the round ends. At the points, it also goes on.
+func (r *round) score(n int) {
+	t := r.turn()
+	t.score, t.scored = n, true
+	r.app.Progress.SetCard(r.card().ID, progress.CardResult{Practised: !r.isWeak(t), Again: r.isWeak(t)})
+	if t.phase().kind == points {
+		r.reveal()
+	}
 }
 
 // link returns the lesson or run of the current phase. Most phases have none.
@@ -94,19 +106,15 @@ func runOf(c *catalog.Card) catalog.Link {
 	return catalog.Link{Lesson: c.See.Lesson, Variant: c.See.Variant, At: c.See.Mark, Before: true}
 }
 
-// act ticks the current point, or opens the current link.
-func (r *round) act() {
-	if t := r.turn(); t.phase().kind == point {
-		t.toggle(t.phase().n)
-		r.record()
-	} else if link := r.link(); link.Lesson != "" {
+func (r *round) openLink() {
+	if link := r.link(); link.Lesson != "" {
 		r.app.Open(link)
 	}
 }
 
 // next goes to the next question, or to the result after the last.
 func (r *round) next() {
-	if t := r.turn(); !r.isMock() && t.compared && r.grade(t) == drill.Weak {
+	if !r.isMock() && r.isWeak(r.turn()) {
 		r.askAgain()
 	}
 	if r.at+1 < len(r.turns) {

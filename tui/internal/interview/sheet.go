@@ -104,6 +104,12 @@ func (s *sheet) below() int {
 	return below
 }
 
+// showsFrom reports whether the screen holds everything from an item to the end of the chosen one.
+func (s *sheet) showsFrom(id int) bool {
+	top, below := s.view()
+	return below == 0 && slices.ContainsFunc(s.items, func(it item) bool { return it.id == id && it.from >= top })
+}
+
 // itemAt returns the ID of the item on a row of the screen, or -1.
 func (s *sheet) itemAt(y int) int {
 	top, _ := s.view()

@@ -1,6 +1,8 @@
 package interview
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
@@ -14,26 +16,26 @@ const (
 	stepQuestion
 	stepAnswer
 	code
-	point
+	points
 	modelAnswer
 	followQuestion
 	followAnswer
 	sight
 )
 
-// phase is the part of a card that one press of enter reveals.
+// phase is a part of a card. One press of enter reveals the phases up to the next question.
 type phase struct {
 	kind kind
-	n    int // the index of the step, point or follow-up
+	n    int // the index of the step or follow-up
 }
 
 // turn is one appearance of a card.
 type turn struct {
-	card     int // an index into menu.cards
-	phases   []phase
-	at       int          // the index of the current phase
-	compared bool         // the points have been shown
-	ticked   map[int]bool // the indexes of the ticked points
+	card   int // an index into menu.cards
+	phases []phase
+	at     int // the index of the current phase
+	scored bool
+	score  int // the number of points that the learner had
 }
 
 func newTurn(cards []catalog.Card, card int) *turn {
@@ -44,26 +46,21 @@ func newTurn(cards []catalog.Card, card int) *turn {
 	if c.Code != "" {
 		phases = append(phases, phase{kind: code})
 	}
-	for i := range c.Points {
-		phases = append(phases, phase{point, i})
-	}
+	phases = append(phases, phase{kind: points})
 	if c.Answer != "" {
 		phases = append(phases, phase{kind: modelAnswer})
 	}
 	for i := range c.FollowUps {
 		phases = append(phases, phase{followQuestion, i}, phase{followAnswer, i})
 	}
-	return &turn{card: card, phases: append(phases, phase{kind: sight}), ticked: map[int]bool{}}
+	return &turn{card: card, phases: append(phases, phase{kind: sight})}
 }
 
 func cardsOf(turns []*turn) []int { return slicex.Map(turns, func(t *turn) int { return t.card }) }
 
 func (t *turn) phase() phase { return t.phases[t.at] }
 
-func (t *turn) toggle(point int) {
-	if t.ticked[point] {
-		delete(t.ticked, point)
-	} else {
-		t.ticked[point] = true
-	}
+// waits reports whether the current phase asks something of the learner, or ends the card.
+func (t *turn) waits() bool {
+	return slices.Contains([]kind{stepQuestion, points, followQuestion, sight}, t.phase().kind)
 }

@@ -10,10 +10,10 @@ export const PRACTISED = 2;
 export const MOCK_MINUTES = 20;
 
 /**
- * @param {number} ticked
+ * @param {number} mentioned
  * @param {number} points
  */
-export const grade = (ticked, points) => (4 * ticked >= 3 * points ? PRACTISED : WEAK);
+export const grade = (mentioned, points) => (4 * mentioned >= 3 * points ? PRACTISED : WEAK);
 
 /**
  * @template T
@@ -32,8 +32,9 @@ export function returnAt(round, at) {
 }
 
 /**
- * Fills the time with weak cards, then new ones, then the rest. Within a state it spreads them over
- * the subjects, and takes new cards from easy to hard and the others by lot.
+ * Fills the time with weak cards, then new ones, then the rest. New cards of difficulty 0 precede the other
+ * new ones. Otherwise it spreads a state's cards over the subjects, and takes new cards from easy to hard and
+ * the others by lot.
  * @template {Timed} T
  * @param {T[]} cards
  * @param {(card: T) => number} state
@@ -43,7 +44,7 @@ export function mock(cards, state, random) {
   const lots = cards.map((card) => ({
     card,
     state: state(card),
-    rank: state(card) === NEW ? card.difficulty : random(1000),
+    rank: state(card) === NEW ? card.difficulty : 1 + random(1000),
   }));
   /** @type {T[]} */
   const drawn = [];
@@ -52,7 +53,9 @@ export function mock(cards, state, random) {
   for (let minutes = MOCK_MINUTES; ; ) {
     const left = lots.filter(({ card }) => card.minutes <= minutes && !drawn.includes(card));
     if (left.length === 0) return cards.filter((card) => drawn.includes(card));
-    left.sort((a, b) => a.state - b.state || asked(a.card) - asked(b.card) || a.rank - b.rank);
+    left.sort(
+      (a, b) => a.state - b.state || Math.sign(a.rank) - Math.sign(b.rank) || asked(a.card) - asked(b.card) || a.rank - b.rank,
+    );
     drawn.push(left[0].card);
     minutes -= left[0].card.minutes;
   }

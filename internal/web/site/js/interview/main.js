@@ -37,11 +37,10 @@ function startWith(button, choose) {
 function handleKey(event) {
   if (!inRound() || event.ctrlKey || event.metaKey || event.altKey) return;
   const target = /** @type {HTMLElement} */ (event.target);
-  const boxes = [...document.querySelectorAll("input")];
-  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const number = [...document.querySelectorAll(".scores button")].find((button) => button.textContent === event.key);
   if (event.key === "Escape") endRound();
   else if (event.key === "Enter" && !target.closest("a, button")) goOn();
-  else if (by && target instanceof HTMLInputElement) boxes[boxes.indexOf(target) + by]?.focus();
+  else if (number instanceof HTMLElement) number.click();
   else return;
   event.preventDefault();
 }

@@ -4,7 +4,7 @@ import { copy, one, questionOf, say } from "./cards.js";
 import { grade, WEAK } from "./drill.js";
 
 /** @typedef {import("./cards.js").Card} Card */
-/** @typedef {{card: Card, score?: [ticked: number, points: number]}} Turn one appearance of a card; without a score if skipped */
+/** @typedef {{card: Card, score?: [mentioned: number, points: number]}} Turn one appearance of a card; the learner may leave it without a score */
 
 /**
  * Returns the last attempt at each card.
@@ -25,17 +25,18 @@ export const cardsToSeeAgain = (turns) => missed(turns).map((turn) => turn.card)
 
 /** @param {Turn[]} turns */
 export function resultParts(turns) {
-  const asked = lastAttempts(turns).length;
+  const last = lastAttempts(turns);
+  const scored = last.filter((turn) => turn.score).length;
   const rows = missed(turns).map(missedRow);
   const body = rows.length > 0 ? [el("h2", say("again")), ...rows] : [];
-  return { heading: say("result", asked - rows.length, asked), body };
+  return { heading: scored > 0 ? say("result", last.length - rows.length, scored) : say("noScore"), body };
 }
 
 /** @param {Turn} turn */
 function missedRow({ card, score }) {
   const link = Object.assign(copy(one(".answer", card.source)), { target: "_blank" });
-  const ticks = score ? say("tickedOf", ...score) : say("skipped");
+  const had = score ? say("countOf", ...score) : say("unscored");
   const lesson = `${one("small", link).textContent} ${card.source.dataset.lesson}`;
-  link.replaceChildren(el("span", ...questionOf(card), el("i", lesson)), el("small", ticks));
+  link.replaceChildren(el("span", ...questionOf(card), el("i", lesson)), el("small", had));
   return link;
 }

@@ -1,4 +1,4 @@
-// A mock interview or a round of practice: one card at a time, and one part of it with each "go on".
+// A mock interview or a round of practice: one card at a time, and with each "go on" its parts up to the next question.
 import { el } from "../../../page/js/dom.js";
 import { one, partsOf, questionOf, say } from "./cards.js";
 import { grade, MOCK_MINUTES, returnAt, WEAK } from "./drill.js";
@@ -72,8 +72,7 @@ function offer(word) {
 }
 
 export function goOn() {
-  const part = round.hidden.shift();
-  if (part) reveal(part);
+  if (round.hidden.length > 0) reveal();
   else if (!atResult()) nextCard();
   else if (triesAgain()) beginRound(cardsToSeeAgain(round.turns), false);
   else endRound();
@@ -82,35 +81,38 @@ export function goOn() {
 /** In practice, the weak cards have returned already. */
 const triesAgain = () => round.began > 0 && cardsToSeeAgain(round.turns).length > 0;
 
-/** @param {HTMLElement} part */
-function reveal(part) {
-  document.querySelector("#shown .prompt")?.remove();
-  if (round.hidden[0]?.matches(".sight")) part.append(...round.hidden.splice(0));
-  one("#shown").append(part);
+function reveal() {
+  for (const prompt of document.querySelectorAll("#shown .prompt")) prompt.remove();
+  const scores = document.querySelector(".scores");
+  const parts = round.hidden.splice(0, round.hidden.findIndex((part) => part.matches(".asked, .points, .sight")) + 1);
+  const last = parts[parts.length - 1];
+  one("#shown").append(...parts);
+  if (last.matches(".points")) addScores(last);
+  if (scores && !round.turns[round.at].score) last.append(el("p.prompt.unscored", say("scoreIt", scores.children.length - 1)));
   if (round.hidden.length === 0) offer("next");
-  else offer(part.matches(".asked") ? "compare" : "goOn");
-  if (part.matches(".points")) addBoxes(part);
-  part.scrollIntoView({ block: "nearest" });
+  else offer(last.matches(".asked") ? "compare" : "goOn");
+  for (const part of [last, parts[0]]) part.scrollIntoView({ block: "nearest" });
 }
 
 /**
- * The card's grade is stored with every tick, so that it counts however the round ends.
+ * Adds a button for each number of points. It stores the card's grade at once, so that it counts however the round ends.
  * @param {HTMLElement} part
  */
-function addBoxes(part) {
+function addScores(part) {
   const turn = round.turns[round.at];
-  const boxes = [...part.querySelectorAll("li")].map((point) => {
-    const box = Object.assign(document.createElement("input"), { type: "checkbox" });
-    point.append(el("label", box, el("span", ...point.childNodes)));
-    return box;
-  });
-  const record = () => {
-    turn.score = [boxes.filter((box) => box.checked).length, boxes.length];
-    setState(turn.card, grade(...turn.score));
-  };
-  part.addEventListener("change", record);
-  record();
-  boxes[0].focus({ preventScroll: true });
+  const points = part.querySelectorAll("li").length;
+  const buttons = Array.from({ length: points + 1 }, (_, n) => el("button", `${n}`));
+  for (const [n, button] of buttons.entries()) {
+    button.addEventListener("click", () => {
+      turn.score = [n, points];
+      setState(turn.card, grade(n, points));
+      for (const other of buttons) other.ariaPressed = `${other === button}`;
+      document.querySelector(".unscored")?.remove();
+      if (part.nextElementSibling) one("#go-on").focus({ preventScroll: true });
+      else reveal();
+    });
+  }
+  part.append(el("div.scores", ...buttons));
 }
 
 export function nextCard() {
