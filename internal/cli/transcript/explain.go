@@ -23,9 +23,9 @@ func (t *transcript) explainedStops() []int {
 
 // explain writes what the other views say of a step.
 func (t *transcript) explain(e *trace.Event) {
-	parts := []string{sentence.Of(t.timeline, e.Step, t.opts.Lang)}
+	parts := []string{sentence.Of(t.timeline, e.Step, t.opts.Lang, nil)}
 	for _, v := range e.Violations {
-		parts = append(parts, sentence.Reason(t.timeline, e.Step, v, t.opts.Lang))
+		parts = append(parts, sentence.Reason(t.timeline, e.Step, v, t.opts.Lang, nil))
 	}
 	t.gap()
 	t.line("[%s]", trace.Instant(e.At))

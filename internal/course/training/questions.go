@@ -156,7 +156,7 @@ func (b *builder) askable(l catalog.Lesson, runs []agenda.Showing) (out []agenda
 			q.Scene = watchHint.ReplaceAllString(l.Summary, "")
 		}
 		if q.Why == "" {
-			q.Why = prose.Escape(sentence.Of(tl, answer, b.lang))
+			q.Why = prose.Escape(sentence.Of(tl, answer, b.lang, text.Phrase))
 		}
 		out = append(out, q)
 	}

@@ -122,7 +122,7 @@ func (b *builder) addStep(e *trace.Event) {
 		Text: messageText(e), Gist: b.gist(e), Short: b.short(e), Request: b.request(e),
 	}
 	if e.Step > 0 && e.Kind != KindEnd {
-		s.Sentence = i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Of(b.timeline, e.Step, lang)) })
+		s.Sentence = i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Of(b.timeline, e.Step, lang, nil)) })
 		id := b.timeline.StepID(e.Step)
 		s.ID = clip(fmt.Sprintf("%d%s %s", id.Earlier, id.Kind, id.Actor))
 	}
@@ -135,7 +135,7 @@ func (b *builder) addStep(e *trace.Event) {
 		}
 	}
 	for _, v := range e.Violations {
-		reason := i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Reason(b.timeline, e.Step, v, lang)) })
+		reason := i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Reason(b.timeline, e.Step, v, lang, nil)) })
 		b.Violations = append(b.Violations, Violation{b.step, v.Invariant, reason})
 	}
 	b.followBroken()

@@ -40,9 +40,13 @@ func (t *teller) fact() {
 	}
 	f := t.readable(e.Fact.Or(e.Text).ForReaders(), replace)
 	text := f.In(string(t.lang))
-	if whole := f.Sentence(string(t.lang), t.name(e.Actor)); whole != "" {
+	if t.phrase != nil {
+		text = t.phrase(e.Text)
+	} else if whole := f.Sentence(string(t.lang), t.name(e.Actor)); whole != "" {
 		t.told = append(t.told, whole)
-	} else if e.Actor == "" {
+		return
+	}
+	if e.Actor == "" {
 		t.told = append(t.told, t.finish(text))
 	} else {
 		t.say("%s: %s.", "%s：%s。", t.name(e.Actor), text)

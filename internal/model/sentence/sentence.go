@@ -15,9 +15,10 @@ import (
 )
 
 // Of says what happens in a step, from 1 to tl.Len(), and what follows from it. It never
-// gives away a later step.
-func Of(tl *timeline.Timeline, step int, lang i18n.Lang) string {
-	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang}
+// gives away a later step. A phrase that is not nil translates the run's own words; see
+// [catalog.Explanations].
+func Of(tl *timeline.Timeline, step int, lang i18n.Lang, phrase func(string) string) string {
+	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
 	t.happening()
 	t.owners()
 	t.contradictions()
@@ -53,9 +54,12 @@ func (t *teller) happening() {
 	}
 }
 
-// Reason says in whole sentences how a step breaks a rule.
-func Reason(tl *timeline.Timeline, step int, v trace.Violation, lang i18n.Lang) string {
-	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang}
+// Reason says in whole sentences how a step breaks a rule. A phrase is used as in [Of].
+func Reason(tl *timeline.Timeline, step int, v trace.Violation, lang i18n.Lang, phrase func(string) string) string {
+	t := teller{Timeline: tl, e: tl.Trace.Event(step), lang: lang, phrase: phrase}
+	if phrase != nil {
+		return t.finish(phrase(v.Reason))
+	}
 	facts := []trace.Fact{v.Fact.Or(v.Reason).ForReaders()}
 	if facts[0].ID() == "clauses" {
 		facts = facts[0].Args()
@@ -83,9 +87,10 @@ func Gap(lang i18n.Lang) string {
 // teller words one event in one language.
 type teller struct {
 	*timeline.Timeline
-	e    *trace.Event
-	lang i18n.Lang
-	told []string
+	e      *trace.Event
+	lang   i18n.Lang
+	phrase func(string) string
+	told   []string
 }
 
 // say adds a sentence, given as a format in both languages.

@@ -121,6 +121,9 @@ func (l *List) findInTexts(words []string) (found []catalog.Lesson) {
 	for _, c := range l.app.Contents {
 		for _, lesson := range c.Lessons {
 			texts := []string{lesson.ID, lesson.Title, c.Title, lesson.Question, lesson.Summary}
+			if lesson.Text != nil {
+				texts = append(texts, lesson.Text())
+			}
 			if match.All(match.Normalize(strings.Join(texts, " ")), words) {
 				found = append(found, lesson)
 			}

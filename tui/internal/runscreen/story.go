@@ -92,9 +92,9 @@ func (v *View) narrationAt(step int) string {
 
 // sentences words a step without narration, and says how it breaks each rule.
 func (v *View) sentences(broken []trace.StepViolation) string {
-	parts := []string{sentence.Of(v.timeline(), v.Step, v.Lang)}
+	parts := []string{sentence.Of(v.timeline(), v.Step, v.Lang, v.text().Phrase)}
 	for _, b := range broken {
-		parts = append(parts, sentence.Reason(v.timeline(), b.Step, b.Violation, v.Lang))
+		parts = append(parts, sentence.Reason(v.timeline(), b.Step, b.Violation, v.Lang, v.text().Phrase))
 	}
 	return strings.Join(parts, sentence.Gap(v.Lang))
 }

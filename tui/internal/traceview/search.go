@@ -58,7 +58,7 @@ func (v View) stepTexts() []string {
 // textsOfStep returns the texts that the lanes and the sentence may show for the step.
 func (s *stepView) textsOfStep() []string {
 	e := s.event()
-	texts := []string{s.recorded(e), sentence.Of(s.timeline, e.Step, s.Lang)}
+	texts := []string{s.recorded(e), sentence.Of(s.timeline, e.Step, s.Lang, s.Run.Text(s.Lang).Phrase)}
 	if e.Peer == "" {
 		forms, _ := s.incident(e)
 		texts = append(texts, forms...)

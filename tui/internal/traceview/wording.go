@@ -10,14 +10,26 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
-// phrase renders a fact of the run in the view's language, or returns text if there is none.
+// phrase returns a text of the run in the view's language: as the library translates it,
+// or else rendered from its fact.
 func (s *stepView) phrase(f trace.Fact, text string) string {
+	if translate := s.Run.Text(s.Lang).Phrase; translate != nil {
+		return translate(text)
+	}
 	return f.Or(text).ForReaders().In(string(s.Lang))
+}
+
+// short returns the library's abbreviations of text.
+func (s *stepView) short(text string) []string {
+	if f := s.Run.Text(s.Lang).Short; f != nil {
+		return f(text)
+	}
+	return nil
 }
 
 // factForms returns the forms of an event's own text.
 func (s *stepView) factForms(e *trace.Event) []string {
-	return append(s.elided(s.phrase(e.Fact, e.Text)), e.Fact.Or(e.Text).ForReaders().Short(string(s.Lang))...)
+	return slices.Concat(s.elided(s.phrase(e.Fact, e.Text)), e.Fact.Or(e.Text).ForReaders().Short(string(s.Lang)), s.short(e.Text))
 }
 
 // padding matches the leading zeros of a sequence number.
@@ -55,7 +67,7 @@ func (s *stepView) commandForms(e *trace.Event) []string {
 	case name == "SET" && len(args) > 2: // recorded without short forms
 		options := strings.Join(args[2:], " ")
 		forms = append(forms, "SET "+s.Sign.Ellipsis+" "+options, "SET "+options, "SET "+args[2])
-	default:
+	case len(s.short(e.Text)) == 0:
 		forms = append(forms, s.cutAtWords(forms[len(forms)-1])...)
 	}
 	return append(forms, first, name)
@@ -78,7 +90,7 @@ func (s *stepView) replyForms(e *trace.Event) []string {
 	if _, err := strconv.Atoi(e.Reply); err == nil && e.Sent().Name == "PUBLISH" {
 		return s.forms(listeners, e.Reply)
 	}
-	forms := s.elided(e.Reply)
+	forms := append(s.elided(e.Reply), s.short(e.Reply)...)
 	if e.ShortReply.ID() != "" {
 		forms = append(append(forms, e.ShortReply.In(string(s.Lang))), e.ShortReply.Short(string(s.Lang))...)
 	} else if head, _, more := strings.Cut(forms[len(forms)-1], ", "); more {
