@@ -20,15 +20,18 @@ func TestRun_casRefusals(t *testing.T) {
 }
 
 func TestFetch_staleWrite(t *testing.T) {
-	r := runDefault(t, `resource c=0
+	const rebuild = `resource c=0
 resource d=42
 param ttl=100ms renew=off
 check no-stale-write
-client A: fetch c d 1s
 client B: at 200ms fetch c d 10ms
-`, Options{})
+`
+	if r := runDefault(t, rebuild+"client A: fetch c d 1s\n", Options{}); len(r.Broken()) > 0 {
+		t.Errorf("a query that outlasts its lease breaks %v", r.Broken())
+	}
+	r := runDefault(t, rebuild+"client A: fetch c d 10ms\nfault delay request of A WRITE by 1s\n", Options{})
 	if !slices.Contains(r.Broken(), "no-stale-write") {
-		t.Errorf("the late rebuild breaks only %v", r.Broken())
+		t.Errorf("the delayed write breaks only %v", r.Broken())
 	}
 }
 

@@ -40,8 +40,8 @@ var claims = []claim{
 	{"renewals in the interview", "LANG/interview.md",
 		"It then renews a %d s lease every %d s by default.", "默认租约 %d 秒，每 %d 秒续一次。", watchdog},
 	{"leaseTime", "LANG/redis/05-watchdog.md",
-		"A fixed lease, like Redisson's `leaseTime`, is not renewed and can expire before the work is done.",
-		"固定租期和 Redisson 的 `leaseTime` 一样不续期：工作没做完，锁也会过期。",
+		"A fixed lease, like Redisson's `leaseTime`, is not renewed and expires.",
+		"固定租期（如 Redisson 的 `leaseTime`）不续期，没做完也会过期。",
 		func(t *testing.T) []any {
 			r := play(t, "redisson/05 lease-time")
 			r.want("no renewal", len(r.leases("A")) == 1)
@@ -56,8 +56,8 @@ var claims = []claim{
 			return []any{seconds(r.expiry()), seconds(r.thrown("A") - r.expiry())}
 		}},
 	{"hash of holds", "LANG/redis/05-watchdog.md",
-		"Its key is a hash that counts the owning thread's holds, and only the last `unlock` deletes it.",
-		"它的键是一个哈希，记着持锁线程加了几次锁，最后一次 `unlock` 才删除。",
+		"it counts a thread's holds, and only the last `unlock` frees it.",
+		"记下线程加了几次锁，最后一次 `unlock` 才释放。",
 		func(t *testing.T) []any {
 			r := play(t, "redisson/08 same-lease")
 			r.want("the count goes 1, 2, 1, gone", slices.Equal(r.values("A"), []string{"{A#1: 1}", "{A#1: 2}", "{A#1: 1}", ""}))
@@ -83,12 +83,12 @@ var claims = []claim{
 			return nil
 		}},
 	{"lease left at a pause", "LANG/redis/15-long-pause.md",
-		"What counts is the lease left when the pause begins: %d to %d s, if a %d s lease is renewed every %d s.",
-		"关键是暂停开始时租约还剩多久：%[3]d 秒的租期每 %[4]d 秒续一次，就剩 %[1]d 到 %[2]d 秒。",
+		"What counts is the lease left when a pause begins: here, %d to %d s.",
+		"关键是暂停开始时租约还剩多久：这里是 %d 到 %d 秒。",
 		func(t *testing.T) []any {
 			early, late := play(t, "redisson/15 early"), play(t, "redisson/15 late")
 			early.want("the same pause is harmless after a renewal", len(early.Broken()) == 0 && len(late.Broken()) > 0)
-			return append([]any{seconds(late.leftAtFault()), seconds(early.leftAtFault())}, watchdog(t)...)
+			return []any{seconds(late.leftAtFault()), seconds(early.leftAtFault())}
 		}},
 	{"waits for replicas", "LANG/redis/09-failover.md",
 		"`redislock.Replicated` waits for replicas, and so does Redisson by default.", "`redislock.Replicated` 会等副本确认，Redisson 默认也会。",

@@ -106,8 +106,8 @@ func TestTry_uncheckedOverlapGoesWrong(t *testing.T) {
 }
 
 func TestNew_releasedNameOfThePrice(t *testing.T) {
-	x := experiment("fencing/01", "late-write", "partition B report from 1ms to 2s")
-	if got := x.change.If; len(got) != 1 || got[0] != "partition B price from 1ms to 2s" {
+	x := experiment("fencing/01", "late-write", "remove lock:report from redis at 5ms")
+	if got := x.change.If; len(got) != 1 || got[0] != "remove lock:price from redis at 5ms" {
 		t.Errorf("the change is %q", got)
 	}
 	if _, err := x.Run(t.Context()); err != nil {

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -65,17 +64,15 @@ func On(s runner.Settings, faults []string) (*Experiment, error) {
 	return &Experiment{change: catalog.Change{If: faults}, settings: s, baseEnd: new(atomic.Int64)}, nil
 }
 
-// Up to release 3, the price of these lessons was called report. Links and progress files may still name it so.
-var (
-	withPrice = []string{"redis/09-failover", "redis/13-redlock-clock-jump", "redis/15-long-pause", "fencing/01-stale-write"}
-	report    = regexp.MustCompile(`\breport\b`)
-)
+// withPrice lists the lessons whose key lock:price was lock:report up to release 3. The faults in
+// links and progress files may still name it so.
+var withPrice = []string{"redis/09-failover", "redis/13-redlock-clock-jump", "redis/15-long-pause", "fencing/01-stale-write"}
 
 func withTodaysNames(sc *script.Scenario, fault string) string {
 	if !slices.Contains(withPrice, sc.ID) {
 		return fault
 	}
-	return report.ReplaceAllString(fault, "price")
+	return strings.ReplaceAll(fault, "lock:report", "lock:price")
 }
 
 // split returns the faults of one text, at least one. It accepts lines copied from a file,

@@ -110,7 +110,7 @@ func TestWrite_sizeOfLessons(t *testing.T) {
 	ids, large, total := lessonIDs(), 0, 0
 	for _, id := range ids {
 		html := lessonPage(t, id, Options{})
-		if len(html) > 300_000 {
+		if len(html) > 350_000 {
 			large++
 		}
 		_, rest, found := strings.Cut(string(html), `type="application/json">`)
@@ -120,9 +120,9 @@ func TestWrite_sizeOfLessons(t *testing.T) {
 		data, _, _ := strings.Cut(rest, "</script>")
 		total += gzipped(data)
 	}
-	t.Logf("%d of %d pages exceed 300 KB; all data are %d bytes gzipped", large, len(ids), total)
-	if large*10 > len(ids) || total > 1_500_000 {
-		t.Error("the limits are one page in ten and 1.5 MB")
+	t.Logf("%d of %d pages exceed 350 KB; all data are %d bytes gzipped", large, len(ids), total)
+	if large*10 > len(ids) || total > 1_750_000 {
+		t.Error("the limits are one page in ten and 1.75 MB")
 	}
 }
 

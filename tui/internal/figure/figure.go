@@ -47,7 +47,7 @@ type Options struct {
 	NoGauge bool // leave the lease out, where it would give an answer away
 }
 
-// Figure is a run that has been laid out for one size. It is immutable.
+// Figure is a run that has been laid out for one size. It is not safe for concurrent use.
 type Figure struct {
 	run     *scene.Run
 	scale   layout.Scale
@@ -62,7 +62,8 @@ type Figure struct {
 	left    int    // the first column of the history
 	width   int    // of the history
 	columns []int  // by step, from the start of the history; they may exceed width
-	marks   []mark // of the view that begins with the run
+	marked  int    // the first column of the view that was drawn last
+	marks   []mark // of that view
 }
 
 // New lays a run out.
@@ -138,20 +139,20 @@ type Cursor struct {
 // Draw draws the figure on a blank area, and returns the column of the cursor's step.
 func (f *Figure) Draw(a cells.Area, m Cursor) (nowColumn int) {
 	step := max(0, min(m.Step, len(f.run.Steps)-1))
-	p, marks := f.newPainter(a, step, f.firstColumn(step)), f.marks
-	if p.first > 0 {
-		marks = f.placeMarks(p.first)
+	p := f.newPainter(a, step, f.firstColumn(step))
+	if p.first != f.marked {
+		f.marked, f.marks = p.first, f.placeMarks(p.first)
 	}
 	future := m.Future && !m.Asking && !f.options.Bare
 	if future {
-		p.drawFuture(marks)
+		p.drawFuture(f.marks)
 	}
 	p.drawNames()
 	p.drawStates()
-	p.drawMarks(marks)
+	p.drawMarks(f.marks)
 	p.drawCurrentRequest()
 	if !f.options.Bare {
-		p.drawTimes(marks)
+		p.drawTimes(f.marks)
 	}
 	if step == 0 && !future && !f.options.Bare {
 		p.drawPlans()

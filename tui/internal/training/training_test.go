@@ -75,7 +75,7 @@ func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
 	if last, first := strings.LastIndex(all, "Exercise in pairs  2/2"), strings.Index(all, "Let us vote  1/2"); last < 0 || first < last {
 		t.Error("the exercise does not show all its pictures before the first answer")
 	}
-	for _, want := range []string{"its lease is over, and it works on", "fingers: at minus two", "What would you change?"} {
+	for _, want := range []string{"Shading: the lease is over", "fingers: at minus two", "What would you change?"} {
 		if !strings.Contains(all, want) {
 			t.Errorf("no slide shows %q", want)
 		}
