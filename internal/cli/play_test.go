@@ -92,8 +92,8 @@ func TestThePlayerOpensBeforeTheRun(t *testing.T) {
 
 func TestPlainTellsTheWholeLesson(t *testing.T) {
 	for lang, wants := range map[string][]string{
-		"en": {"# DEL deletes another's lock\n\nAn expiry frees", "\n## What to do instead\n", "\n## Where it comes from\n", "Variant del", "[start, 0ms]\n", "`DEL` returns 1, like", "Variant compare-and-delete", "The script expects"},
-		"zh": {"# DEL 删掉了别人的锁\n\n", "\n## 应该怎么做\n", "\n## 出处\n", "变体 del", "[start, 0ms]\n", "`DEL` 返回 1，", "变体 compare-and-delete", "脚本要的是 A#1"},
+		"en": {"# DEL deletes another's lock\n\nHow does a client", "\n## What to do instead\n", "\n## Where it comes from\n", "Variant del", "[start, 0ms]\n", "It returns 1, like", "Variant compare-and-delete", "Why a script?"},
+		"zh": {"# DEL 删掉了别人的锁\n\n", "\n## 应该怎么做\n", "\n## 出处\n", "变体 del", "[start, 0ms]\n", "`DEL` 只认键名", "变体 compare-and-delete", "为什么要用脚本？"},
 	} {
 		got := lockstep("play", "redis/02", "--plain", "--lang", lang)
 		if got.status != statusOK || got.stderr != "" {

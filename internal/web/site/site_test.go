@@ -74,7 +74,7 @@ func TestRender_documentsLinkEveryPage(t *testing.T) {
 				to = from
 			}
 			linked[to] = true
-			if s.files[to] == nil || !strings.HasPrefix(anchor, "lang=") && strings.Count(texts[to], ` id="`+anchor+`"`) != 1 {
+			if s.files[to] == nil || anchor != "" && !strings.HasPrefix(anchor, "lang=") && strings.Count(texts[to], ` id="`+anchor+`"`) != 1 {
 				t.Errorf("%s: the link %q leads nowhere", from, m[1])
 			}
 		}
