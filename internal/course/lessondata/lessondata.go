@@ -1,5 +1,5 @@
 // Package lessondata holds the lesson content that is no part of a lesson's text: moves, labels,
-// and the narration of real libraries.
+// the questions of a quiz, and the narration of real libraries.
 package lessondata
 
 import (

@@ -115,7 +115,7 @@ func TestQuestions_answerIsNotOnTheScreen(t *testing.T) {
 	})
 }
 
-// A choice follows the number of its key, or of the fingers in a vote.
+// A choice follows the number of its key.
 func TestQuestions_noChoiceBeginsWithANumber(t *testing.T) {
 	number := regexp.MustCompile(`^[-−]?\d`)
 	for _, id := range scenarios.List() {

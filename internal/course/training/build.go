@@ -35,8 +35,9 @@ func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*agenda.Training, err
 		part := agenda.Part{
 			Kind: it.kind, Title: it.heading, Start: s.Minutes, Minutes: it.minutes,
 			Text: list(it.points), Notes: paragraphs(it.notes...),
+			Further: slicex.Map(it.further, func(notes []string) string { return paragraphs(notes...) }),
 		}
-		if it.kind != agenda.Talk && it.kind != agenda.Legend && len(it.notes) > 1 {
+		if it.kind != agenda.Talk && it.kind != agenda.Legend && len(it.notes) > 1 && it.further == nil {
 			part.Notes, part.Closing = it.notes[0], paragraphs(it.notes[1:]...)
 		}
 		var err error
@@ -46,9 +47,10 @@ func (p *Plan) Build(ctx context.Context, lang i18n.Lang) (*agenda.Training, err
 		case agenda.Room:
 			err = b.room(ctx, &part, it.sources)
 		case agenda.Quiz:
-			err = b.quiz(ctx, &part, it.sources, s.Parts)
+			err = b.quiz(ctx, &part, it, s.Parts)
 		case agenda.Legend:
 			part.Title, part.Text = legendTitle.In(lang), paragraphs(legendText.In(lang), part.Text)
+			_, part.Runs, err = b.open(ctx, source{name: "redis/04-ttl-dilemma", variants: []string{"short"}})
 		}
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
@@ -87,6 +89,9 @@ func (b *builder) lesson(ctx context.Context, part *agenda.Part, src source) err
 	}
 	b.taught = append(b.taught, l.ID)
 	part.Cover, part.Needs = lessonCover.Format(b.lang, len(b.taught)), chooseStops(part)
+	if src.move {
+		return b.move(ctx, part, src)
+	}
 	return nil
 }
 

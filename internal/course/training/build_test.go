@@ -69,7 +69,7 @@ func shown(p *agenda.Part) (texts []string) {
 // shape returns what a training has in common with its translation.
 func shape(s *agenda.Training) (out []string) {
 	for _, p := range s.Parts {
-		out = append(out, fmt.Sprint(p.Kind, p.Start, p.Lesson.ID, p.Java, strings.Count(p.Text+p.Fixes, "\n"), strings.Count(p.Notes+p.Closing, "\n")))
+		out = append(out, fmt.Sprint(p.Kind, p.Start, p.Lesson.ID, p.Java, strings.Count(p.Text+p.Fixes, "\n"), strings.Count(p.Notes+p.Closing, "\n"), len(p.Further)))
 		for _, r := range p.Runs {
 			out = append(out, fmt.Sprint(r.Variant.Name, r.Stops, len(r.Asks)))
 		}
@@ -101,7 +101,7 @@ func TestBuild_builtIn(t *testing.T) {
 			}
 			for _, q := range p.Questions {
 				short, _, _ := strings.Cut(q.Lesson.ID, "-")
-				if seen[q.Lesson.ID+q.Run.Variant.Name] || slices.Contains(telling, short) || q.Setting == "" || q.Why == "" {
+				if seen[q.Lesson.ID+q.Run.Variant.Name] || slices.Contains(telling, short) || q.Setting+q.Scene == "" || q.Why == "" {
 					t.Errorf("%s: the question on %s is known to the room, gives itself away or lacks a text", name, q.Lesson.ID)
 				}
 				seen[q.Lesson.ID+q.Run.Variant.Name] = true
@@ -138,6 +138,31 @@ func TestBuild_keepsThePayoffAndADelay(t *testing.T) {
 	for plan, want := range map[string]string{"1 redis/05 no-renewal watchdog": "still refuses", "1 fencing/01": "stuck in the network"} {
 		if got := strings.Join(shown(&mustBuild(t, plan).Parts[0]), "\n"); !strings.Contains(got, want) {
 			t.Errorf("%s lacks %q:\n%s", plan, want, got)
+		}
+	}
+}
+
+func TestBuild_notesBySlide(t *testing.T) {
+	parts := mustBuild(t, "5 redis/02 Move\n> a\n> b\n>> c\n> d*\n》》 e\n>> f\n5 redis/02\n> a\n> b").Parts
+	var got []string
+	for _, p := range parts {
+		got = append(got, p.NotesAt(0, false), p.NotesAt(1, false), p.NotesAt(2, true))
+	}
+	if want := []string{"a\n\nb", "c\n\nd\\*", "e\n\nf", "a", "", "b"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// The Java of a question is a lesson's snippet, so the question must follow when that changes.
+func TestBuild_transferQuiz(t *testing.T) {
+	questions := mustBuild(t, "8 quiz Transfer.").Parts[0].Questions
+	for i, named := range []string{"setIfAbsent(key, owner);", "isHeldByCurrentThread", "lock()", "ZooKeeper"} {
+		q := questions[i]
+		if v, _ := catalog.FindVariant(q.Lesson, q.Run.Variant.Name); v.Verdict != catalog.GoesWrong {
+			t.Errorf("question %d refers to no run that goes wrong", i+1)
+		}
+		if !strings.Contains(q.Scene, named) || strings.Contains(q.Scene, "//") || q.Run.Recording != nil {
+			t.Errorf("question %d lacks %q, or has a comment or a picture:\n%s", i+1, named, q.Scene)
 		}
 	}
 }
@@ -200,6 +225,8 @@ func TestBuild_mistakes(t *testing.T) {
 		"5 redis/01, redis/02":              "a line of its own",
 		"5 redis/07 stop-and-join?":         "asks no question",
 		"5 redis/22 java":                   "has no Java",
+		"5 why/01 move":                     "has no move",
+		"5 redis/02 move del?":              "remove each",
 		"1 legend redis/02":                 "nothing may follow",
 		"5 quiz":                            "no lesson before this quiz",
 		"5 exercise redis/07 stop-and-join": "asks no question",

@@ -16,7 +16,7 @@ import (
 // The beginnings of lines. They are matched with full-width signs replaced by ASCII.
 var (
 	commentLine = regexp.MustCompile(`^(#|$)`)
-	noteLine    = regexp.MustCompile(`^[>》]`)
+	noteLine    = regexp.MustCompile(`^[>》]([>》])?`)
 	pointLine   = regexp.MustCompile(`^([-–—•·・●○◦▪■‣\x{f0a7}\x{f0b7}\x{f0d8}]|([*+]|\d\d?[.)])(\s|$)|\d\d?、)`)
 	wordBullet  = regexp.MustCompile(`^\s*o\t`) // Word's second level
 	titleLine   = regexp.MustCompile(`(?i)^(title|标题)(\s*:|\s|$)`)
@@ -82,11 +82,7 @@ func (p *parser) parseLine(number int, line string) error {
 	open := p.open
 	p.open = nil
 	if m, note := cut(noteLine, line); m != nil {
-		notes := &p.notes
-		if len(p.items) > 0 {
-			notes = &p.items[len(p.items)-1].notes
-		}
-		p.begin(notes, note, indent)
+		p.begin(p.openNotes(m[1] != ""), note, indent)
 		return nil
 	}
 	if m, point := cut(pointLine, line); m != nil && !matches(otherTime, line) {
@@ -102,6 +98,21 @@ func (p *parser) parseLine(number int, line string) error {
 	// A wrong part stays in the list, so that its points cause no further mistakes.
 	p.items = append(p.items, item{line: number, kind: agenda.Talk})
 	return p.items[len(p.items)-1].parse(line)
+}
+
+// openNotes returns the list for the next note. If turns is set, that note begins the part's next slide.
+func (p *Plan) openNotes(turns bool) *[]string {
+	if len(p.items) == 0 {
+		return &p.notes
+	}
+	it := &p.items[len(p.items)-1]
+	if turns {
+		it.further = append(it.further, nil)
+	}
+	if len(it.further) == 0 {
+		return &it.notes
+	}
+	return &it.further[len(it.further)-1]
 }
 
 // begin appends a point or a note to its list.

@@ -48,6 +48,9 @@ func (it *item) parseSubject(text string) error {
 	if it.kind != agenda.Lesson {
 		list = slices.DeleteFunc(split(" "+rest, sourceEnd), func(s string) bool { return strings.TrimSpace(s) == "" })
 	}
+	if it.transfers = it.kind == agenda.Quiz && len(list) == 1 && slices.Equal(words(strings.ToLower(list[0])), []string{"transfer"}); it.transfers {
+		return nil
+	}
 	if it.kind == agenda.Legend && len(list) > 0 {
 		return errors.New(`nothing may follow "legend"`)
 	}
@@ -94,13 +97,15 @@ func parseSource(text string) (source, error) {
 	return source{name: id}.with(all[1:]), err
 }
 
-// with adds the words after a source's name: variants, the marks of votes, and "java".
+// with adds the words after a source's name: variants, the marks of votes, "java" and "move".
 func (s source) with(words []string) source {
 	for _, word := range words {
 		name, votes := strings.CutSuffix(word, "?")
 		switch {
 		case !s.isFile && strings.EqualFold(word, "java"):
 			s.java = true
+		case !s.isFile && strings.EqualFold(word, "move"):
+			s.move = true
 		case word == "?" && len(s.variants) > 0:
 			s.votes = append(s.votes, s.variants[len(s.variants)-1])
 		case votes && name != "":

@@ -75,7 +75,7 @@ var keptMarkup = regexp.MustCompile("`[^`]+`|\\*\\*")
 func (p *Plan) markUp() {
 	lists := [][]string{p.notes}
 	for i := range p.items {
-		lists = append(lists, p.items[i].points, p.items[i].notes)
+		lists = append(append(lists, p.items[i].points, p.items[i].notes), p.items[i].further...)
 	}
 	for _, texts := range lists {
 		for i, text := range texts {

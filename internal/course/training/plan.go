@@ -30,18 +30,20 @@ type Plan struct {
 type item struct {
 	line, minutes int
 	kind          agenda.Kind
-	heading       string   // of a Talk
-	sources       []source // one for a Lesson; none if a Room or a Quiz chooses for itself
-	points, notes []string // Markdown, once Parse has returned
+	heading       string     // of a Talk
+	sources       []source   // one for a Lesson; none if a Room or a Quiz chooses for itself
+	points, notes []string   // Markdown, once Parse has returned
+	further       [][]string // the notes of the second slide and of each after it
+	transfers     bool       // of a Quiz: it asks the questions of transfer.json
 }
 
 // source names a lesson or a scenario file, and optionally some of its variants.
 type source struct {
-	name     string // a lesson's full ID, or a path as the plan writes it
-	isFile   bool
-	variants []string
-	votes    []string // the variants that are followed by a question mark
-	java     bool
+	name       string // a lesson's full ID, or a path as the plan writes it
+	isFile     bool
+	variants   []string
+	votes      []string // the variants that are followed by a question mark
+	java, move bool
 }
 
 //go:embed plans/*.txt

@@ -20,6 +20,7 @@ import (
 const (
 	perTask     = 4 // of an exercise
 	perQuestion = 1 // of a quiz
+	perMove     = 3 // of a lesson, with its ending and its Java
 )
 
 // spareTasks are the tasks of an exercise that names none. They need only the idea of a lease,
@@ -65,9 +66,11 @@ func (b *builder) unseen(n int) (tasks []source) {
 	return tasks
 }
 
-func (b *builder) quiz(ctx context.Context, part *agenda.Part, sources []source, earlier []agenda.Part) (err error) {
-	if len(sources) > 0 {
-		part.Questions, err = b.questions(ctx, sources)
+func (b *builder) quiz(ctx context.Context, part *agenda.Part, it *item, earlier []agenda.Part) (err error) {
+	if it.transfers {
+		part.Questions = b.transfers()
+	} else if len(it.sources) > 0 {
+		part.Questions, err = b.questions(ctx, it.sources)
 	} else if part.Questions = b.review(earlier, min(part.Minutes/perQuestion, MaxQuestions)); len(part.Questions) == 0 {
 		err = errors.New(`no lesson before this quiz has a question: name some, such as "quiz redis/03, redis/07"`)
 	}
@@ -83,7 +86,7 @@ func (b *builder) review(earlier []agenda.Part, n int) (out []agenda.Task) {
 	var stacks [][]agenda.Task
 	for i := range earlier {
 		p := &earlier[i]
-		if slices.Contains(telling, lessonid.Short(p.Lesson.ID)) {
+		if p.Kind != agenda.Lesson || slices.Contains(telling, lessonid.Short(p.Lesson.ID)) {
 			continue
 		}
 		if all := b.askable(p.Lesson, p.Runs); len(all) > 0 {

@@ -77,7 +77,7 @@ func (o outline) weight(stop int, byEvents weight, told bool) weight {
 	switch {
 	case slices.Contains(o.decisive, stop):
 		return decisive
-	case o.awaitsAnswer(stop):
+	case slices.ContainsFunc(o.votes, func(q catalog.Prediction) bool { return route.Awaits(&q, stop) }): // between a vote and its answer
 		return min(byEvents, turn)
 	case byEvents == decisive:
 		return decisive
@@ -91,11 +91,6 @@ func (o outline) weight(stop int, byEvents weight, told bool) weight {
 		return max(byEvents, outcome)
 	}
 	return byEvents
-}
-
-// awaitsAnswer reports whether a step lies between a vote and its answer.
-func (o outline) awaitsAnswer(step int) bool {
-	return slices.ContainsFunc(o.votes, func(q catalog.Prediction) bool { return route.Awaits(&q, step) })
 }
 
 // payoff returns the stop that is nearest in time to the first violation of the previous run, or -1.

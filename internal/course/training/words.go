@@ -19,11 +19,11 @@ var (
 		"Each client has a row. Time runs to the right, and is not to scale. A **lease** is the time for which a lock is granted.",
 		"每个客户端占一行。时间从左向右，不按比例。锁的有效期叫作**租约**。")
 	quizText = i18n.New(
-		"- Everybody for themselves.\n- On three, all show their answer with their fingers.\n- Count a point for each right answer.",
-		"- 各答各的。\n- 数到三，一起伸手指亮出答案。\n- 答对一题得一分。")
+		"- Everybody for themselves.\n- Write down a letter. Then hands go up for each one.\n- Count a point for each right answer.",
+		"- 各答各的。\n- 先写下字母，再按字母举手。\n- 答对一题得一分。")
 	quizNotes = i18n.New(
-		"Read each question aloud, wait 20 seconds, and count to three. Ask for the scores at the end.",
-		"念出题目，等 20 秒，再数到三。最后问问大家得了几分。")
+		"Read each question aloud, wait 20 seconds, and call out the letters. Ask for the scores at the end.",
+		"念出题目，等 20 秒，再逐个念字母，请大家举手。最后问问大家得了几分。")
 )
 
 // pairMinutes returns the share of an exercise that the pairs work. The rest is for the answers.

@@ -3,6 +3,8 @@
 package agenda
 
 import (
+	"strings"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -34,16 +36,19 @@ const (
 // Part is a line of the agenda.
 type Part struct {
 	Kind           Kind
-	Title          string // plain text
-	Start, Minutes int    // Start counts minutes from the beginning
-	Needs          int    // the fewest minutes in which the part can be shown
-	Text           string // Markdown, for the room: a lesson's question, instructions, points; may be empty
-	Notes, Closing string // Markdown, for the speaker at the first slide and at the last; may be empty
+	Title          string   // plain text
+	Start, Minutes int      // Start counts minutes from the beginning
+	Needs          int      // the fewest minutes in which the part can be shown
+	Text           string   // Markdown, for the room: a lesson's question, instructions, points; may be empty
+	Notes, Closing string   // Markdown, for the speaker at the first slide and at the last; may be empty
+	Further        []string // Markdown, for the speaker at the second slide and at each after it
 
 	Lesson    catalog.Lesson // of a Lesson
-	Runs      []Showing      // of a Lesson: the variants to show, in order
+	Runs      []Showing      // of a Lesson: the variants to show, in order; of a Legend: an example
 	Cover     string         // of a Lesson: replaces the Title, which may tell an answer, until the votes are over
 	Java      bool           // of a Lesson: the plan has time for its Java
+	Move      *catalog.Game  // of a Lesson, or nil: the vote and its result, which replace the stops of the Runs
+	Compares  bool           // of a Lesson with a Move: it also shows the ending of the Runs
 	Questions []Task         // of a Room or a Quiz
 	Fixes     string         // of a Room: Markdown that answers [FixesTitle]
 }
@@ -51,14 +56,27 @@ type Part struct {
 // FixesTitle heads the last slide of an exercise.
 var FixesTitle = i18n.New("What would you change?", "该怎么改？")
 
-// Fingers names a choice, counted from 1, by the way to vote for it. A bare number or letter
-// would be mistaken for an answer or a client.
-func Fingers(n int) i18n.Text {
-	if n == 1 {
-		return i18n.New("1 finger", "1 根手指")
+// NotesAt returns the Markdown for the speaker at one of the part's slides, counted from 0.
+// The last slide also gets the notes that are left over.
+func (p *Part) NotesAt(slide int, last bool) string {
+	notes := append([]string{p.Notes}, p.Further...)
+	from, to := min(slide, len(notes)), min(slide+1, len(notes))
+	if last {
+		notes, to = append(notes, p.Closing), len(notes)+1
 	}
-	return i18n.Sprintf("%d fingers", "%d 根手指", n)
+	return strings.TrimSpace(strings.Join(notes[from:to], "\n\n"))
 }
+
+// WithMove returns the slides of a move and the other slides of its lesson, in the order of the course.
+func WithMove[Slide any](g *catalog.Game, move, others []Slide) []Slide {
+	if g.Before == "" {
+		return append(others, move...)
+	}
+	return append(move, others...)
+}
+
+// Letter names a choice of a vote, counted from 0. A capital letter would be mistaken for a client.
+func Letter(choice int) string { return string(rune('a' + choice)) }
 
 // Showing is a variant with the steps to show.
 type Showing struct {
@@ -78,8 +96,8 @@ func (s *Showing) Halts() []route.Halt { return route.Merge(s.Stops, s.Asks) }
 // Task is a task of the room's exercise or of the quiz. Its picture stops at step
 // Prediction.Event-1, and that of its answer at [catalog.AnswerStep].
 type Task struct {
-	Lesson     catalog.Lesson // its title may give the answer away
-	Run        Showing
+	Lesson     catalog.Lesson     // its title may give the answer away
+	Run        Showing            // without a Recording if the question has no picture
 	Scene      string             // Markdown: who does what; empty if the room knows the lesson
 	Setting    string             // Markdown: what is special about this run; may be empty
 	Prediction catalog.Prediction // the text, the choices and the run's answer

@@ -51,6 +51,12 @@ func NewStills(rec *catalog.Recording, lang i18n.Lang, keep ...int) (*Stills, er
 	return &Stills{v.Run, v}, nil
 }
 
+// HideCauses removes the gauges and the watches, which would give away the answer to a move.
+func (s *Stills) HideCauses() {
+	s.Gauges, s.Watches = nil, nil
+	s.view.layout = layout.Of(s.Run)
+}
+
 // Style returns the CSS of all stills on a page: their font, and their colours in a dark scheme.
 func Style() string { return ".still{font-family:" + sansFonts + "}" + darkStyle() }
 

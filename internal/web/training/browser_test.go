@@ -93,7 +93,7 @@ func testNotes(b *browsertest.Browser, deck []byte) {
 	b.Click("#set-clock")
 	b.WaitText("#elapsed", "12:00")
 	b.Press(browsertest.PageUp, browsertest.PageUp)
-	b.WaitText("#notes .solution", "still 900 ms")
+	b.WaitText("#notes .solution", "a) still 0.9 s")
 }
 
 var pdfPage = regexp.MustCompile(`/Type\s*/Page\b`)
@@ -107,7 +107,7 @@ func testKey(t *testing.T, b *browsertest.Browser, quiz []byte) {
 		t.Errorf("one question and its key take %d pages, want 2", n)
 	}
 	b.Click("summary")
-	if key := b.Text("#key"); !strings.Contains(key, "still 900 ms") || !strings.Contains(key, "lockstep play redis/06") {
+	if key := b.Text("#key"); !strings.Contains(key, "a) still 0.9 s") || !strings.Contains(key, "lockstep play redis/06") {
 		t.Errorf("the key is %q", key)
 	}
 }
@@ -132,7 +132,7 @@ func testFits(t *testing.T, b *browsertest.Browser, files map[string][]byte) {
 	var crowded []string
 	b.Eval(`document.body.classList.remove("live");
 		[...document.querySelectorAll(".content")]
-			.filter(c => c.dataset.fit > 3 || c.scrollHeight > c.clientHeight + 2 || c.scrollWidth > c.clientWidth + 2)
+			.filter(c => (c.style.getPropertyValue("--fit") || 1) < 0.74 || c.scrollHeight > c.clientHeight + 2 || c.scrollWidth > c.clientWidth + 2)
 			.map(c => c.closest(".slide").id + ": " + c.innerText.slice(0, 60))`, &crowded)
 	if len(crowded) > 0 {
 		t.Errorf("slides overflow, or their text is too small: %q", crowded)

@@ -50,35 +50,28 @@ type outcome struct {
 var (
 	headlineSize = picture.Options{Width: 740, Type: 20}
 	figureSize   = picture.Options{Width: 1472, Height: 500, Type: 21, Legend: true}
+	wholeSize    = picture.Options{Width: 1472, Height: 470, Type: 21, Ahead: 0.08, Bare: true, Legend: true}
 	outcomeSize  = picture.Options{Width: 690, Height: 420, Type: 19, Ahead: 0.27, Bare: true}
 )
 
-// notes returns the texts that are not empty.
-func notes(texts ...string) (all []told) {
-	for _, text := range texts {
-		if text != "" {
-			all = append(all, told{Text: text})
-		}
-	}
-	return all
-}
+// whole draws a run up to its end.
+func whole(s *picture.Stills) template.HTML { return s.Figure(len(s.Steps)-1, wholeSize) }
 
 // slides returns the deck. The title and the close take no planned time, and the agenda
 // shares that of the first part.
 func (t *training) slides() []slide {
-	deck := []slide{{Kind: "title", Heading: t.Title, Cue: t.say("cueTitle"), Notes: notes(t.Notes)}}
-	pending := []slide{{Kind: "agenda", Heading: t.say("agenda"), Agenda: t.Parts, weight: 1}}
+	deck := []slide{{Kind: "title", Heading: t.Title, Cue: t.say("cueTitle"), Notes: []told{{Text: t.Notes}}}}
+	pending := []slide{{Kind: "agenda", Heading: t.say("agenda"), Agenda: t.Parts, Cue: t.say("cueAgenda"), weight: 1}}
 	for _, p := range t.parts {
 		slides := t.partSlides(&p)
-		slides[0].Opens, slides[0].Notes = true, append(notes(p.Notes), slides[0].Notes...)
-		last := &slides[len(slides)-1]
-		last.Notes = append(last.Notes, notes(p.Closing)...)
+		slides[0].Opens = true
 		title := p.Title
 		for i := len(slides) - 1; i >= 0; i-- {
 			if len(slides[i].Open) > 0 {
 				title = cmp.Or(p.Cover, title)
 			}
 			slides[i].Part = title
+			slides[i].Notes = append([]told{{Text: p.NotesAt(i, i == len(slides)-1)}}, slides[i].Notes...)
 		}
 		deck, pending = append(deck, timed(append(pending, slides...), p.Part)...), nil
 	}
@@ -106,7 +99,7 @@ func (t *training) partSlides(p *part) []slide {
 	case agenda.Lesson:
 		return t.lessonSlides(p)
 	case agenda.Legend:
-		slides[0].Kind = "legend"
+		slides[0].Kind, slides[0].Figure = "legend", whole(p.runs[0].stills)
 	case agenda.Room:
 		var answers []slide
 		for _, task := range p.tasks {
@@ -121,6 +114,10 @@ func (t *training) partSlides(p *part) []slide {
 	case agenda.Quiz:
 		slides[0].weight = 1
 		for _, task := range p.tasks {
+			if task.run.stills == nil {
+				slides = append(slides, t.transferSlides(task)...)
+				continue
+			}
 			shown, asked, answered := t.taskSlides(task)
 			if task.Scene != "" {
 				slides = append(slides, shown)
@@ -139,10 +136,18 @@ func (t *training) taskSlides(task task) (shown, asked, answered slide) {
 	size.Height, size.Until = 450, r.step(catalog.AnswerStep(q))
 	label, before := t.say("question", task.Number), task.before(size)
 	shown = slide{Kind: "task", Label: label, Scene: task.Scene, Setting: task.Setting, Heading: q.Text, Figure: before, Cue: t.say("cueScene"), weight: 2}
-	asked = slide{Kind: "ask", Label: label, Setting: task.Setting, Question: q, Figure: before, Cue: t.say("cueQuiz"), Open: []answer{task.Answer()}, weight: 3}
+	asked = slide{Kind: "ask", Label: label, Setting: task.Setting, Question: q, Figure: before, Cue: t.say("cueAsk"), Open: []answer{task.Answer()}, weight: 3}
 	answered = slide{
 		Kind: "answer", Label: label, Answers: asked.Open, Text: lead(task.Why), Figure: r.stills.Figure(size.Until, size),
-		Notes: notes(task.Why), Broken: r.stills.Broken(size.Until), weight: 2,
+		Notes: []told{{Text: task.Why}}, Broken: r.stills.Broken(size.Until), weight: 2,
 	}
 	return shown, asked, answered
+}
+
+// transferSlides returns the vote on a task without a picture, and its answer.
+func (t *training) transferSlides(task task) []slide {
+	asked := slide{Kind: "transfer", Label: t.say("question", task.Number), Scene: task.Scene, Question: &task.Prediction, weight: 2}
+	answered := asked
+	asked.Open, answered.Answers, answered.Text = []answer{task.Answer()}, []answer{task.Answer()}, task.Why
+	return []slide{asked, answered}
 }

@@ -1,15 +1,27 @@
 package training
 
 import (
+	"cmp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
+	"github.com/lockstep-sim/lockstep/internal/web/picture"
 )
 
 // lessonSlides returns the runs, the ending, the Java and the points. The first run opens with
-// the lesson's question and its scene.
+// the lesson's question and its scene. A move replaces the runs and the points.
 func (t *training) lessonSlides(p *part) (slides []slide) {
+	if p.Move != nil {
+		if p.Compares {
+			slides = append(slides, t.endingSlide(p))
+		}
+		return agenda.WithMove(p.Move, p.vote, append(slides, t.javaSlides(p)...))
+	}
 	for _, r := range p.runs {
 		slides = append(slides, t.runSlides(r, len(p.runs) > 1)...)
 	}
@@ -21,11 +33,7 @@ func (t *training) lessonSlides(p *part) (slides []slide) {
 	if first.Setting != "" { // or it reads as the answer to the question above it
 		first.Setting = t.say("firstRun", first.Setting)
 	}
-	slides = append(slides, t.endingSlide(p))
-	if java := p.Lesson.Java; p.Java {
-		panels := listing.Panels(java)
-		slides = append(slides, t.javaSlide("mistake", java.Library, panels[0]), t.javaSlide("cure", java.Library, panels[1]))
-	}
+	slides = append(append(slides, t.endingSlide(p)), t.javaSlides(p)...)
 	if points := p.remember(); points != "" {
 		slides = append(slides, slide{Kind: "remember", Heading: t.say("remember"), Text: points, weight: 2})
 	}
@@ -51,8 +59,36 @@ func (t *training) endingSlide(p *part) slide {
 	return s
 }
 
-func (t *training) javaSlide(kind, library string, panel listing.Panel) slide {
-	return slide{Kind: kind, Label: library, Heading: t.say(kind), Text: panel.Caption[t.Lang], Code: panel.Rows, weight: 3}
+// javaSlides returns the mistake and the cure, if the plan shows them.
+func (t *training) javaSlides(p *part) (slides []slide) {
+	if !p.Java {
+		return nil
+	}
+	for i, kind := range []string{"mistake", "cure"} {
+		panel := listing.Panels(p.Lesson.Java)[i]
+		slides = append(slides, slide{Kind: kind, Label: p.Lesson.Java.Library, Heading: t.say(kind), Text: panel.Caption[t.Lang], Code: panel.Rows, weight: 3})
+	}
+	return slides
+}
+
+// moveSlides returns the vote on a move, above the run without it, and the run of the option that wins.
+func (t *training) moveSlides(g *catalog.Game) ([]slide, error) {
+	won := g.Options[g.Shown]
+	before, err := picture.NewStills(won.Baseline, t.Lang)
+	after, afterErr := picture.NewStills(won.Recording, t.Lang)
+	if err := cmp.Or(err, afterErr); err != nil {
+		return nil, err
+	}
+	if g.HideCauses {
+		before.HideCauses()
+	}
+	choices := slicex.Map(g.Options, func(o catalog.Outcome) catalog.Choice { return catalog.Choice{Text: o.Label.In(t.Lang)} })
+	q := &catalog.Prediction{Text: g.Goal.In(t.Lang), Choices: choices, Answer: g.Shown}
+	result, right := "**"+prose.Escape(won.Result.In(t.Lang))+"**\n\n"+prose.Escape(won.Why.In(t.Lang)), []answer{answerTo(q)}
+	return []slide{
+		{Kind: "ask", Setting: prose.Escape(g.Given.In(t.Lang)), Question: q, Figure: whole(before), Cue: t.say("cueAsk"), Open: right, weight: 5},
+		{Kind: "answer", Answers: right, Text: result, Figure: whole(after), weight: 3},
+	}, nil
 }
 
 // runSlides returns a slide for each halt of a run. All share one axis.

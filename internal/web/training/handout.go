@@ -43,7 +43,7 @@ func (t *training) handout() *handout {
 
 func (t *training) takeaways() (all []takeaway) {
 	for _, p := range t.parts {
-		if len(p.runs) == 0 {
+		if p.Kind != agenda.Lesson {
 			continue
 		}
 		ending, runs := p.ending()

@@ -13,11 +13,14 @@ import (
 // task is a question of an exercise or a quiz. The papers' templates call its exported methods.
 type task struct {
 	agenda.Task
-	Number int // counts through all parts of its kind, on paper and in the deck alike
-	run    *run
+	Number int  // counts through all parts of its kind, on paper and in the deck alike
+	run    *run // without stills if the question has no picture
 }
 
 func newTask(q agenda.Task, number int, lang i18n.Lang) (task, error) {
+	if q.Run.Recording == nil {
+		return task{q, number, &run{Showing: q.Run}}, nil
+	}
 	r, err := newRun(q.Run, lang, q.Prediction.Event-1, catalog.AnswerStep(&q.Prediction))
 	return task{q, number, r}, err
 }
@@ -42,8 +45,11 @@ func (t task) Sheet() template.HTML {
 	return t.before(picture.Options{Width: 700, Height: t.run.height(330, 42), Type: 11, Ahead: 0.48})
 }
 
-// Small returns the quiz's picture.
+// Small returns the quiz's picture, if the question has one.
 func (t task) Small() template.HTML {
+	if t.run.stills == nil {
+		return ""
+	}
 	return t.before(picture.Options{Width: 700, Height: t.run.height(230, 42), Type: 12})
 }
 
@@ -56,7 +62,7 @@ func (t task) Answer() answer { return answerTo(&t.Prediction) }
 // Command returns the shell command that opens the run at the answer.
 func (t task) Command() string {
 	at := t.Prediction.Mark
-	if at == "" {
+	if at == "" && t.run.stills != nil {
 		at = trace.Instant(t.Run.Recording.Trace.Event(t.Prediction.Event).At)
 	}
 	return t.run.command(t.Lesson, at)
@@ -66,5 +72,5 @@ func (t task) Command() string {
 type answer struct{ Question, Text string }
 
 func answerTo(q *catalog.Prediction) answer {
-	return answer{q.Text, q.Choices[q.Answer].Text}
+	return answer{q.Text, agenda.Letter(q.Answer) + ") " + q.Choices[q.Answer].Text}
 }

@@ -9,6 +9,7 @@ import (
 	"embed"
 	"fmt"
 	"html/template"
+	"slices"
 	"unicode"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -38,7 +39,11 @@ func Files(ctx context.Context, s *agenda.Training) ([]File, error) {
 	}
 	shared := page.BaseStyle() + picture.Style() + page.Styles(assets, "css/parts.css")
 	paper := shared + page.Styles(assets, "css/paper.css")
-	documents := []document{
+	documents := []struct {
+		name          string // of the template, the file and its word
+		items         any
+		style, script string
+	}{
 		{"deck", t.slides(), shared + page.Styles(assets, "css/deck.css", "css/slides.css", "css/speaker.css"), page.Bundle(assets, "js/main.js")},
 		{"handout", t.handout(), paper, ""},
 		{"worksheet", t.tasksOf(agenda.Room), paper, ""},
@@ -48,7 +53,7 @@ func Files(ctx context.Context, s *agenda.Training) ([]File, error) {
 	var files []File
 	for _, d := range documents {
 		var b bytes.Buffer
-		if err := cmp.Or(ctx.Err(), templates.ExecuteTemplate(&b, d.name, d.data(t))); err != nil {
+		if err := cmp.Or(ctx.Err(), templates.ExecuteTemplate(&b, d.name, t.data(d.name, d.items, d.style, d.script))); err != nil {
 			return nil, err
 		}
 		files = append(files, File{d.name + ".html", bytes.Map(printable, b.Bytes())})
@@ -64,22 +69,13 @@ func printable(r rune) rune {
 	return r
 }
 
-// document is a file before its template has run.
-type document struct {
-	name          string // of the template, the file and its word
-	items         any
-	style, script string
-}
-
-func (d document) data(t *training) map[string]any {
-	var scripts []string
-	if d.script != "" {
-		scripts = append(scripts, d.script)
-	}
+// data returns what the template of a file reads. script may be empty.
+func (t *training) data(name string, items any, style, script string) map[string]any {
+	scripts := slices.DeleteFunc([]string{script}, func(s string) bool { return s == "" })
 	return map[string]any{
-		"Generator": template.HTML(page.Generator), "Policy": page.Policy(scripts, []string{d.style}, false),
-		"Style": template.CSS(d.style), "Script": template.JS(d.script), "Chinese": t.Lang == i18n.Chinese,
-		"Name": d.name, "Title": t.Title, "Minutes": t.Minutes, "Items": d.items,
+		"Generator": template.HTML(page.Generator), "Policy": page.Policy(scripts, []string{style}, false),
+		"Style": template.CSS(style), "Script": template.JS(script), "Chinese": t.Lang == i18n.Chinese,
+		"Name": name, "Title": t.Title, "Minutes": t.Minutes, "Items": items,
 	}
 }
 
@@ -91,35 +87,44 @@ type training struct {
 
 type part struct {
 	*agenda.Part
-	runs  []*run // of a lesson
-	tasks []task // of an exercise or a quiz
+	runs  []*run  // of a lesson
+	tasks []task  // of an exercise or a quiz
+	vote  []slide // of a lesson with a move
 }
 
 func prepare(ctx context.Context, s *agenda.Training) (*training, error) {
 	t, numbers := &training{Training: s}, map[agenda.Kind]int{}
 	for i := range s.Parts {
 		p := part{Part: &s.Parts[i]}
-		for _, shown := range p.Runs {
-			r, err := newRun(shown, s.Lang)
-			if err != nil {
-				return nil, fmt.Errorf("%s: %w", scene.Clean(p.Title), err)
-			}
-			p.runs = append(p.runs, r)
-		}
-		for _, q := range p.Questions {
-			numbers[p.Kind]++
-			task, err := newTask(q, numbers[p.Kind], s.Lang)
-			if err != nil {
-				return nil, fmt.Errorf("%s: %w", scene.Clean(p.Title), err)
-			}
-			p.tasks = append(p.tasks, task)
+		if err := t.draw(&p, numbers[p.Kind]); err != nil {
+			return nil, fmt.Errorf("%s: %w", scene.Clean(p.Title), err)
 		}
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
+		numbers[p.Kind] += len(p.tasks)
 		t.parts = append(t.parts, p)
 	}
 	return t, nil
+}
+
+// draw prepares the runs of a part. asked is the number of tasks in earlier parts of its kind.
+func (t *training) draw(p *part, asked int) (err error) {
+	p.runs, p.tasks = make([]*run, len(p.Runs)), make([]task, len(p.Questions))
+	for i, shown := range p.Runs {
+		if p.runs[i], err = newRun(shown, t.Lang); err != nil {
+			return err
+		}
+	}
+	for i, q := range p.Questions {
+		if p.tasks[i], err = newTask(q, asked+i+1, t.Lang); err != nil {
+			return err
+		}
+	}
+	if p.Move != nil {
+		p.vote, err = t.moveSlides(p.Move)
+	}
+	return err
 }
 
 func (t *training) funcs() template.FuncMap {
@@ -131,7 +136,7 @@ func (t *training) funcs() template.FuncMap {
 		"markdown": markdown,
 		"java":     func(rows []listing.Row) template.HTML { return template.HTML(page.JavaRows(rows)) },
 		"ordinal":  func(index int) int { return index + 1 },
-		"fingers":  func(index int) string { return agenda.Fingers(index + 1).In(t.Lang) },
+		"letter":   agenda.Letter,
 		"verdict": func(tone string) string {
 			return map[string]string{scene.ToneGood: "✓ ", scene.ToneWrong: "✗ "}[tone]
 		},

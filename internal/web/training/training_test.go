@@ -163,13 +163,18 @@ func TestSlides_javaWhereThePlanSaysSo(t *testing.T) {
 func TestSlides_hourLongPlan(t *testing.T) {
 	s := session(t, "60", i18n.English)
 	slides, cited := slidesOf(t, s), regexp.MustCompile(`[a-z]/\d\d|goroutine|impl/`)
-	if len(slides) > 92 {
+	if len(slides) > 45 {
 		t.Errorf("%d slides", len(slides))
 	}
-	at := map[string][]int{}
+	var kinds []string
 	for i, slide := range slides {
-		for _, note := range slide.Notes {
-			at[note.Text] = append(at[note.Text], i)
+		kinds = append(kinds, slide.Kind)
+		notes := fmt.Sprint(slide.Notes)
+		if slide.Kind != "agenda" && slide.Kind != "close" && !strings.Contains(notes, "**") {
+			t.Errorf("slide %d has no notes from the plan", i+1)
+		}
+		if slide.Open != nil && !(strings.Contains(notes, "Point at") && strings.Contains(notes, "Usual wrong answer")) {
+			t.Errorf("the vote on slide %d has the notes %s", i+1, notes)
 		}
 		if found := cited.FindString(fmt.Sprint(slide.Text, slide.Scene, slide.Setting, slide.Notes)); found != "" {
 			t.Errorf("slide %d mentions %q", i+1, found)
@@ -181,14 +186,22 @@ func TestSlides_hourLongPlan(t *testing.T) {
 			t.Errorf("slide %d asks below the lesson's title", i+1)
 		}
 	}
-	for _, p := range s.Parts {
-		first, last := at[p.Notes], at[p.Closing]
-		if len(first) != 1 || !slides[first[0]].Opens || p.Closing != "" && (len(last) != 1 || !slides[last[0]+1].Opens) {
-			t.Errorf("the notes of %q are on the slides %v and %v", p.Title, first, last)
-		}
+	if all := strings.Join(kinds, " "); strings.Count(all, "ask answer") != 7 || strings.Count(all, "mistake cure") != 5 || strings.Count(all, "transfer") != 8 {
+		t.Errorf("the slides are %s", all)
 	}
 	if !bytes.Contains(written(t, s)["handout"], []byte("Find one lock in our code")) {
 		t.Error("the handout lacks the checklist")
+	}
+}
+
+func TestSlides_moveHidesItsCause(t *testing.T) {
+	slides := slidesOf(t, session(t, "5 min zookeeper/02 move", i18n.English))
+	vote, result := slides[2], slides[3]
+	if strings.Contains(string(vote.Figure), "watches H") || !strings.Contains(string(result.Figure), "watches H") {
+		t.Error("only the result may show who watches whom")
+	}
+	if got := result.Answers[0].Text; got != "d) H" || len(slides) != 5 {
+		t.Errorf("%d slides, and the answer is %q", len(slides), got)
 	}
 }
 

@@ -20,6 +20,8 @@ type Card struct {
 	Least int
 	// Sideless leaves out the sides of the frame, so that the rows can be selected and pasted.
 	Sideless bool
+	// Name names a choice, counted from 0. It is [Number] unless changed.
+	Name func(choice int) string
 
 	theme  *looks.Theme
 	width  int
@@ -42,7 +44,7 @@ const Margin = 4
 // New returns a card that is width cells wide, with a frame of the given look. The first form
 // of the title that fits goes into the top border; if none does, the longest goes below it.
 func New(theme *looks.Theme, width int, look cells.Look, titles ...string) *Card {
-	c := &Card{theme: theme, width: width, look: look}
+	c := &Card{Name: Number, theme: theme, width: width, look: look}
 	if i := slices.IndexFunc(titles, func(t string) bool { return cells.Width(t) <= width-6 }); i >= 0 {
 		c.title = titles[i]
 	} else if len(titles) > 0 {

@@ -22,7 +22,7 @@ func (c *Card) Choices(texts []string, pointer int, choose func(int)) {
 		if i+1 == pointer {
 			mark, look = cells.Span{Text: c.theme.Sign.Selected, Look: looks.Yours}, looks.Title
 		}
-		return cells.Line{Key(c.theme, strconv.Itoa(i+1), looks.Yours), mark}, cells.Line{{Text: texts[i], Look: look}}
+		return cells.Line{Key(c.theme, c.Name(i), looks.Yours), mark}, cells.Line{{Text: texts[i], Look: look}}
 	}
 	gap, need := usualGap, 0
 	for i := range texts {
@@ -52,3 +52,6 @@ func (c *Card) Choices(texts []string, pointer int, choose func(int)) {
 		c.Item(head, text, i+1 == pointer, func(int) { choose(i) })
 	}
 }
+
+// Number names a choice, counted from 0, by the key that picks it.
+func Number(choice int) string { return strconv.Itoa(choice + 1) }

@@ -91,6 +91,8 @@ func (v *View) moveCard(width int) *card.Card {
 		title, text = v.tr(textYourMove), v.Sign.Play+" "+o.Label.In(v.Lang)
 	case !m.atVerdict():
 		return v.story(width)
+	case v.Voting:
+		title = v.Sign.Yes + " " + v.choiceName(m.Chosen) + ") " + o.Label.In(v.Lang)
 	case o.Wins:
 		title = v.Sign.Yes + " " + title
 	case m.Winnable():
@@ -111,6 +113,7 @@ func (v *View) moveCard(width int) *card.Card {
 		return c
 	}
 	c.Gap()
+	c.Name = v.choiceName
 	c.Choices(slicex.Map(m.Options, func(o catalog.Outcome) string { return o.Label.In(v.Lang) }), v.Pointer, v.Choose)
 	c.Foot = v.triedOptions()
 	return c

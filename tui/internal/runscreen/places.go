@@ -2,7 +2,6 @@ package runscreen
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -44,8 +43,9 @@ func (v *View) placeCell(fig *figure.Figure, p catalog.Place) (from, to, y int) 
 func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
 	const look, width = looks.Yours | cells.Bold, 3
 	v, m := f.view, f.view.Move
-	from, to, y := v.placeCell(fig, m.Options[m.Chosen].Place)
-	a.Fill(from, top+y, to-from, v.Sign.Dash, look)
+	if from, to, y := v.placeCell(fig, m.Options[m.Chosen].Place); !v.Voting {
+		a.Fill(from, top+y, to-from, v.Sign.Dash, look)
+	}
 	taken := map[catalog.Place]int{}
 	for i, o := range slices.Backward(m.Options) {
 		if m.baselines[i] != v.Shown.Run {
@@ -54,9 +54,9 @@ func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
 		_, x, y := v.placeCell(fig, o.Place)
 		x -= taken[o.Place] * width
 		taken[o.Place]++
-		number := cells.Span{Text: "(" + strconv.Itoa(i+1) + ")", Look: look}
-		if i == m.Chosen {
-			number = card.Key(v.Theme, strconv.Itoa(i+1), looks.Yours)
+		number := cells.Span{Text: "(" + v.choiceName(i) + ")", Look: look}
+		if i == m.Chosen && !v.Voting {
+			number = card.Key(v.Theme, v.choiceName(i), looks.Yours)
 			putIfBlank(a, x-1, top+y-1, cells.Span{Text: o.Label.In(v.Lang), Look: look})
 		}
 		a.PutLine(x-1, top+y, cells.Line{number})

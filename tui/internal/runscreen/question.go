@@ -27,6 +27,7 @@ func (v *View) questionCard(width int) *card.Card {
 	c.Say(v.Question.Text, looks.Yours|cells.Bold)
 	c.Gap()
 	texts := slicex.Map(v.Question.Choices, func(choice catalog.Choice) string { return choice.Text })
+	c.Name = v.choiceName
 	c.Choices(texts, v.Pointer, v.Choose)
 	return c
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
@@ -39,6 +40,7 @@ type View struct {
 	Setting  string              // Markdown before the question, for those who have not followed the run
 	Pointer  int                 // the highlighted choice, from 1; 0 for none
 	Choose   func(choice int)    // handles a click on a choice
+	Voting   bool                // a room votes: choices have letters, and none is selected
 	Guesses  map[int]int         // by a question's step: the index of a choice, or [Skipped]
 	AllStops bool                // the stops between a question and its answer were shown, so the answer does not tell them
 
@@ -101,6 +103,13 @@ const (
 )
 
 func (v *View) tr(t i18n.Text, args ...any) string { return t.Format(v.Lang, args...) }
+
+func (v *View) choiceName(choice int) string {
+	if v.Voting {
+		return agenda.Letter(choice)
+	}
+	return card.Number(choice)
+}
 
 func (v *View) timeline() *timeline.Timeline { return v.Shown.Run.Timeline }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
-	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
 
 // slideWidth is the longest line of a slide of text, in cells.
@@ -50,7 +49,7 @@ func (p *presenter) view() *runscreen.View {
 	v := &runscreen.View{
 		Theme: p.app.Theme, Lang: p.show.Lang, Width: p.app.Width, Height: p.app.Height, Cache: &s.stage.layouts,
 		Lesson: part.Lesson, Route: slices.Clone(s.stage.variants), Step: s.halt.Step, Follows: s.opens && s.run > 0,
-		Question: byFingers(s.halt.Asks, p.show.Lang), Guesses: map[int]int{}, Presenting: true, AllStops: true,
+		Question: s.halt.Asks, Voting: true, Guesses: map[int]int{}, Presenting: true, AllStops: true,
 		Settings: runscreen.Settings{Messages: part.Lesson.Messages, Scroll: p.scroll()},
 	}
 	for i := range v.Route {
@@ -75,22 +74,12 @@ func (p *presenter) view() *runscreen.View {
 	for _, q := range asks {
 		v.Guesses[q.Event] = runscreen.Skipped
 	}
+	if s.move != nil {
+		v.ShowMove(s.move, nil)
+		v.Pointer = 0
+	}
 	if s.ends {
 		v.End = &runscreen.End{Lesson: true, Title: i18n.New("What to remember", "本课要点").In(v.Lang)}
 	}
 	return v
-}
-
-// byFingers returns a question whose choices continue their numbers: "2 fingers: -1". q may be nil.
-func byFingers(q *catalog.Prediction, lang i18n.Lang) *catalog.Prediction {
-	if q == nil {
-		return nil
-	}
-	out := *q
-	out.Choices = slices.Clone(q.Choices)
-	for i := range out.Choices {
-		_, unit, _ := strings.Cut(agenda.Fingers(i+1).In(lang), " ")
-		out.Choices[i].Text = unit + txt.Colon.In(lang) + q.Choices[i].Text
-	}
-	return &out
 }

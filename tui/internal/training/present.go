@@ -143,7 +143,7 @@ func (p *presenter) Keys() []screen.Key {
 		{Names: []string{"shift+tab"}, Help: i18n.New("to the previous part", "回到上一个环节"), Do: func() { p.skip(-1) }},
 		{Names: []string{"n"}, Help: i18n.New("the speaker's notes", "讲者备注"), Do: p.toggleNotes, Hints: []screen.Hint{{Rank: 30, Text: notes}}},
 		{Names: []string{"b", "."}, Help: i18n.New("blank the screen", "黑屏"), Do: func() { p.blank = true }},
-		p.javaKey(),
+		page.JavaKey(p.app, p.java, nil),
 		quit,
 	}, p.app.GlobalKeys(map[string]int{"?": 50}))
 	for i := range keys {
@@ -154,17 +154,12 @@ func (p *presenter) Keys() []screen.Key {
 	return keys
 }
 
-// javaKey opens the Java of the shown lesson. The ending advertises it if the plan has time for it.
-func (p *presenter) javaKey() screen.Key {
-	var part agenda.Part
+// java returns the Java of the shown lesson, or nil.
+func (p *presenter) java() *catalog.Java {
 	if i := p.slide().part; i >= 0 {
-		part = p.show.Parts[i]
+		return p.show.Parts[i].Lesson.Java
 	}
-	key := page.JavaKey(p.app, func() *catalog.Java { return part.Lesson.Java }, nil)
-	if part.Java && p.slide().ends {
-		key.Hints = []screen.Hint{{Rank: 15, Text: i18n.New("in Java", "Java 写法")}}
-	}
-	return key
+	return nil
 }
 
 // Mouse implements [screen.Screen]. A click goes on.

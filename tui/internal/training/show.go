@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
@@ -25,12 +26,14 @@ type slide struct {
 	stage   *stage // nil for a slide of text
 	run     int    // an index into the stage's variants
 	halt    route.Halt
-	opens   bool // the first halt of a run
-	ends    bool // the ending of a lesson
-	sheet   bool // a picture for the pairs to work on, before any answer
-	covered bool // a vote of the lesson is still to come
-	fixes   bool // the end of an exercise
-	task    int  // of an exercise or a quiz, from 1; else 0
+	opens   bool            // the first halt of a run
+	ends    bool            // the ending of a lesson
+	sheet   bool            // a picture for the pairs to work on, before any answer
+	covered bool            // a vote of the lesson is still to come
+	fixes   bool            // the end of an exercise
+	task    int             // of an exercise or a quiz, from 1; else 0
+	move    *runscreen.Move // the vote on it, or its result; else nil
+	java    *listing.Panel  // or nil
 }
 
 // stage holds the runs that share a layout: those of a lesson, or that of one question.
@@ -74,14 +77,29 @@ func lessonSlides(part int, p *agenda.Part, source sourceFunc) (slides []slide) 
 	for i := range p.Runs {
 		st.variants = append(st.variants, prepare(&p.Runs[i], p.Runs, source))
 		for j, h := range p.Runs[i].Halts() {
-			slides = append(slides, slide{part: part, stage: st, run: i, halt: h, opens: j == 0})
-			for k := 0; h.Asks != nil && k < len(slides); k++ {
-				slides[k].covered = true
+			if p.Move == nil {
+				slides = append(slides, slide{part: part, stage: st, run: i, halt: h, opens: j == 0})
 			}
 		}
 	}
-	last := len(p.Runs) - 1
-	return append(slides, slide{part: part, stage: st, run: last, halt: route.Halt{Step: p.Runs[last].Recording.Trace.Len()}, ends: true})
+	if last := len(p.Runs) - 1; p.Move == nil || p.Compares {
+		slides = append(slides, slide{part: part, stage: st, run: last, halt: route.Halt{Step: p.Runs[last].Recording.Trace.Len()}, ends: true})
+	}
+	if p.Java {
+		panels := listing.Panels(p.Lesson.Java)
+		slides = append(slides, slide{part: part, java: &panels[0]}, slide{part: part, java: &panels[1]})
+	}
+	if p.Move != nil {
+		vote := runscreen.PrepareMove(p.Move, source)
+		result := vote
+		result.Chosen, result.Struck = p.Move.Shown, true
+		result.Step = result.LastStep()
+		slides = agenda.WithMove(p.Move, []slide{{part: part, stage: st, move: &vote}, {part: part, stage: st, move: &result}}, slides)
+	}
+	for i := range slides {
+		slides[i].covered = slices.ContainsFunc(slides[i:], func(s slide) bool { return s.halt.Asks != nil || s.move != nil && !s.move.Struck })
+	}
+	return slides
 }
 
 // taskSlides returns each question followed by its answer. An exercise first shows all its
@@ -90,6 +108,10 @@ func taskSlides(part int, p *agenda.Part, source sourceFunc) []slide {
 	var pictures, answers []slide
 	for i := range p.Questions {
 		q := &p.Questions[i]
+		if q.Run.Recording == nil {
+			answers = append(answers, slide{part: part, task: i + 1, halt: route.Halt{Asks: &q.Prediction}}, slide{part: part, task: i + 1})
+			continue
+		}
 		variant := prepare(&q.Run, nil, source)
 		variant.Name = "" // it may tell the answer
 		ask := slide{part: part, stage: &stage{variants: []runscreen.Variant{variant}}, task: i + 1}

@@ -2,11 +2,15 @@ package training
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/listing"
+	"github.com/lockstep-sim/lockstep/internal/model/prose"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/codeview"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -19,11 +23,18 @@ func (p *presenter) text() []cells.Line {
 	if i := p.slide().part; i >= 0 {
 		part := &p.show.Parts[i]
 		title, body, notes = part.Title, p.points(part.Text, width), p.notesHere(part)
-		switch {
-		case p.slide().fixes:
-			title, body = agenda.FixesTitle.In(p.show.Lang), p.points(part.Fixes, width)
-		case p.slide().covered:
+		if p.slide().covered {
 			title = part.Cover
+		}
+		switch s := p.slide(); {
+		case s.java != nil:
+			panels, _ := codeview.Columns(theme, p.show.Lang, []listing.Panel{*s.java}, width)
+			body = panels[0][:len(panels[0])-1] // without the gap to a further panel
+		case s.task > 0:
+			title = fmt.Sprintf("%s  %d/%d", title, s.task, len(part.Questions))
+			body = theme.Markdown(transferText(&part.Questions[s.task-1], s.halt.Asks != nil), width)
+		case s.fixes:
+			title, body = agenda.FixesTitle.In(p.show.Lang), p.points(part.Fixes, width)
 		case part.Kind == agenda.Legend:
 			body = append(body, p.signs(width)...)
 		}
@@ -39,13 +50,27 @@ func (p *presenter) text() []cells.Line {
 	return append(lines, body...)
 }
 
-// notesHere returns the part's notes at its first slide and its last, and a reminder in between.
+// transferText returns the Markdown of a task without a picture: with its choices while it is open, then with its answer.
+func transferText(t *agenda.Task, open bool) string {
+	q := &t.Prediction
+	text := t.Scene + "\n\n**" + prose.Escape(q.Text) + "**\n\n"
+	for i, c := range q.Choices {
+		if open || i == q.Answer {
+			text += "- " + agenda.Letter(i) + ") " + prose.Escape(c.Text) + "\n"
+		}
+	}
+	if open {
+		return text
+	}
+	return text + "\n" + t.Why
+}
+
+// notesHere returns the plan's notes for the slide, or else a reminder.
 func (p *presenter) notesHere(part *agenda.Part) string {
-	switch slides, i := p.show.slides, p.slide().part; {
-	case slides[p.at-1].part != i && part.Notes != "":
-		return part.Notes
-	case (p.at == len(slides)-1 || slides[p.at+1].part != i) && part.Closing != "":
-		return part.Closing
+	inPart := func(s slide) bool { return s.part == p.slide().part }
+	first, last := slices.IndexFunc(p.show.slides, inPart), !slices.ContainsFunc(p.show.slides[p.at+1:], inPart)
+	if notes := part.NotesAt(p.at-first, last); notes != "" {
+		return notes
 	}
 	return i18n.New("Read the screen aloud. At a question, take a vote before you go on.", "把屏幕上的内容念出来。遇到提问，先请大家表决，再往下翻。").In(p.show.Lang)
 }

@@ -11,6 +11,7 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	plans "github.com/lockstep-sim/lockstep/internal/course/training"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -57,8 +58,32 @@ func walk(t *testing.T, app *screen.App) (frames []string) {
 	return frames
 }
 
+func TestPresent_hour(t *testing.T) {
+	for _, lang := range []i18n.Lang{i18n.English, i18n.Chinese} {
+		app, p, _ := start(t, "60", 80, 24)
+		if lang == i18n.Chinese {
+			st.Press(app, "L")
+		}
+		frames := walk(t, app)
+		if len(frames) != len(p.show.slides) || len(frames) > 45 {
+			t.Errorf("%s: %d presses for %d slides", lang, len(frames), len(p.show.slides))
+		}
+		for i, part := range p.show.Parts {
+			if n := slicex.Count(p.show.slides, func(s slide) bool { return s.part == i }); n != 1+len(part.Further) {
+				t.Errorf("%s: %q has %d slides, and notes for %d", lang, part.Title, n, 1+len(part.Further))
+			}
+		}
+		all := strings.Join(frames, "\n")
+		for _, want := range []string{"(d)", "✓ d) H", "replica1", "redis.delete", "isHeldByCurrentThread", "• c) "} {
+			if !strings.Contains(all, want) {
+				t.Errorf("%s: no slide shows %q", lang, want)
+			}
+		}
+	}
+}
+
 func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
-	app, p, _ := start(t, "60", 80, 24)
+	app, p, _ := start(t, "90", 80, 24)
 	frames := walk(t, app)
 	if len(frames) != len(p.show.slides) {
 		t.Errorf("%d presses for %d slides: some do not fit the screen", len(frames), len(p.show.slides))
@@ -72,10 +97,10 @@ func TestPresent_nextAloneShowsEverySlide(t *testing.T) {
 		}
 	}
 	all := strings.Join(frames, "\n")
-	if last, first := strings.LastIndex(all, "Exercise in pairs  2/2"), strings.Index(all, "Let us vote  1/2"); last < 0 || first < last {
+	if last, first := strings.LastIndex(all, "Exercise in pairs  3/3"), strings.Index(all, "Let us vote  1/3"); last < 0 || first < last {
 		t.Error("the exercise does not show all its pictures before the first answer")
 	}
-	for _, want := range []string{"Shading: the lease is over", "fingers: at minus two", "What would you change?"} {
+	for _, want := range []string{"Shading: the lease is over", "at minus two", "What would you change?"} {
 		if !strings.Contains(all, want) {
 			t.Errorf("no slide shows %q", want)
 		}
@@ -121,11 +146,12 @@ func TestPresent_java(t *testing.T) {
 	for !p.slide().ends {
 		st.Press(app, "enter")
 	}
-	st.WantSeen(t, app, "J in Java")
 	st.Press(app, "J")
 	st.WantSeen(t, app, "redis.delete")
-	st.Press(app, "J", "n")
+	st.Press(app, "J", "enter", "enter", "n")
 	st.WantSeen(t, app, "Lead on")
+	st.Press(app, "n")
+	st.WantSeen(t, app, "The cure")
 }
 
 func TestOpen_choosesAPlan(t *testing.T) {

@@ -1,7 +1,5 @@
 // Shrinks the text of a slide that holds too much, such as one from a user's plan.
-
-/** The last data-fit of css/deck.css. */
-const smallest = 5;
+import { shrinkToFit } from "../../page/js/dom.js";
 
 /** Lets Chinese headings break between words. Browsers know only breaks between any two characters. */
 function markWords() {
@@ -21,9 +19,5 @@ function markWords() {
  */
 export function fitAll(slides) {
   if (document.documentElement.lang.startsWith("zh")) markWords();
-  let crowded = slides.map((slide) => /** @type {HTMLElement} */ (slide.querySelector(".content")));
-  for (let level = 1; level <= smallest; level++) {
-    crowded = crowded.filter((box) => box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1);
-    for (const box of crowded) box.dataset.fit = `${level}`;
-  }
+  for (const slide of slides) shrinkToFit(/** @type {HTMLElement} */ (slide.querySelector(".content")), 0.44);
 }

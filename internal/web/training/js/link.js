@@ -1,6 +1,7 @@
 // The line between the two windows. Files on disk share no origin, so only messages get through.
 /** @import { State } from "./state.js" */
-import { byId, notesAddress, speaking, state } from "./state.js";
+import { byId } from "../../page/js/dom.js";
+import { notesAddress, speaking, state } from "./state.js";
 
 /** @type {Window | null} */
 let other = speaking ? window.opener : null;

@@ -1,9 +1,10 @@
 // Input, and the slide on the screen.
 /** @import { State } from "./state.js" */
+import { byId } from "../../page/js/dom.js";
 import { fitAll } from "./fit.js";
 import { connect, openNotes, tellOther } from "./link.js";
 import { showClock, showNotes } from "./speaker.js";
-import { byId, plannedStart, slides, speaking, state, update } from "./state.js";
+import { plannedStart, slides, speaking, state, update } from "./state.js";
 
 /** @param {Partial<State>} change */
 function show(change) {

@@ -1,5 +1,6 @@
 // The second window.
-import { byId, planned, slides, state } from "./state.js";
+import { byId } from "../../page/js/dom.js";
+import { planned, slides, state } from "./state.js";
 
 /** @param {HTMLElement | undefined} slide */
 function preview(slide) {

@@ -1,4 +1,5 @@
 // Where the talk is. Both windows hold a copy, and the tab's history keeps it over a reload.
+import { byId } from "../../page/js/dom.js";
 
 /**
  * @typedef {object} State
@@ -6,9 +7,6 @@
  * @property {boolean} blank whether the room's screen is black
  * @property {number} started when the clock showed 0:00, as from Date.now; 0 before it runs
  */
-
-/** @param {string} id */
-export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 export const slides = /** @type {HTMLElement[]} */ ([...byId("slides").children]);
 

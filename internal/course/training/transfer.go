@@ -1,0 +1,37 @@
+package training
+
+import (
+	"regexp"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
+	"github.com/lockstep-sim/lockstep/internal/model/agenda"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+)
+
+// transfer is an entry of transfer.json: a question without a picture, about a case that the room has not seen.
+type transfer struct {
+	Lesson, Variant string    // the run that shows the answer
+	Scene           i18n.Text // empty for the lesson's mistake in Java
+	Question, Why   i18n.Text
+	Choices         []i18n.Text
+	Answer          int // an index into Choices
+}
+
+// javaComment matches the comments of a snippet, which would give the answer away.
+var javaComment = regexp.MustCompile(`(?m)^ *//.*\n| +//.*`)
+
+func (s *shelf) transfers() []agenda.Task {
+	var all []transfer
+	lessondata.MustDecode("transfer", &all)
+	return slicex.Map(all, func(t transfer) agenda.Task {
+		q := agenda.Task{Lesson: s.contents.Find(t.Lesson), Scene: t.Scene.In(s.lang), Why: t.Why.In(s.lang)}
+		if q.Run.Variant.Name = t.Variant; q.Scene == "" {
+			q.Scene = "```java\n" + javaComment.ReplaceAllString(q.Lesson.Java.Mistake.Code, "") + "\n```"
+		}
+		choices := slicex.Map(t.Choices, func(c i18n.Text) catalog.Choice { return catalog.Choice{Text: c.In(s.lang)} })
+		q.Prediction = catalog.Prediction{Text: t.Question.In(s.lang), Choices: choices, Answer: t.Answer}
+		return q
+	})
+}
