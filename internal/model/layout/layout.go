@@ -81,18 +81,15 @@ func Of(run *scene.Run) *Figure {
 
 // Steady returns the layout of a run for a slider, which draws it only at one step. It has no axis
 // and no messages, lists only the commands that move a lock, and explains its signs in place of a legend.
+// It suits a few clients on one server, without faults.
 func Steady(run *scene.Run, step int) *Figure {
 	p := newPlanner(run)
 	p.addCommands(true)
 	p.addBeliefs()
-	p.addCrowd()
-	p.addStates()
 	p.addIncidents()
 	p.addOutcomes()
-	p.addCopies()
 	p.explainMistakes()
 	p.addCauses()
-	p.addTags()
 	p.explainLock()
 	p.Commands = slices.DeleteFunc(p.Commands, func(c Command) bool { return c.Step > step })
 	// A slider has no room right of now, where the labels of the present go.

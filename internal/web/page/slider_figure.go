@@ -4,39 +4,31 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // figure is the part of a [scene.Run] that a slider draws.
 type figure struct {
-	Layout     *layout.Figure    `json:"layout"`
-	Lanes      []scene.Lane      `json:"lanes"`
-	Home       int               `json:"home"`
-	Lines      []scene.Line      `json:"lines"`
-	Violations []scene.Violation `json:"violations"`
-	Incidents  []scene.Incident  `json:"incidents"`
-	Crowd      *scene.Crowd      `json:"crowd,omitempty"`
-	Steps      struct {
-		At    []float64    `json:"at"`
-		Kind  []trace.Kind `json:"kind"`
-		Lane  []int        `json:"lane"`
-		Short []i18n.Text  `json:"short"`
+	Layout *layout.Figure `json:"layout"`
+	Lanes  []scene.Lane   `json:"lanes"`
+	Home   int            `json:"home"`
+	Lines  []scene.Line   `json:"lines"`
+	Steps  struct {
+		At    []float64   `json:"at"`
+		Short []i18n.Text `json:"short"`
 	} `json:"steps"`
 }
 
 // figureUpTo keeps the steps up to a time in milliseconds. It names only the commands that the layout lists.
 func figureUpTo(r *scene.Run, end float64) figure {
-	f := figure{Home: r.Home, Lines: r.Lines, Violations: r.Violations, Incidents: r.Incidents, Crowd: r.Crowd}
+	f := figure{Home: r.Home, Lines: r.Lines}
 	for _, lane := range r.Lanes {
 		lane.Plan, lane.Verb, lane.Until, lane.Woken = i18n.Text{}, nil, nil, nil
 		f.Lanes = append(f.Lanes, lane)
 	}
 	for _, step := range r.Steps {
-		if step.At > end {
-			break
+		if step.At <= end {
+			f.Steps.At = append(f.Steps.At, step.At)
 		}
-		s := &f.Steps
-		s.At, s.Kind, s.Lane = append(s.At, step.At), append(s.Kind, step.Kind), append(s.Lane, step.Lane)
 	}
 	f.Layout, f.Steps.Short = layout.Steady(r, len(f.Steps.At)-1), make([]i18n.Text, len(f.Steps.At))
 	for _, c := range f.Layout.Commands {

@@ -1,18 +1,16 @@
 // What a slider's figure has of its own: an even axis, which stays the same while the run changes.
 /** @import { Frame } from "./frame.js" */
 /** @import { Spot } from "./labels.js" */
-import { shape } from "./dom.js";
 import { duration } from "./text.js";
 
 /**
- * Draws round times, and marks the instant of the headline.
+ * Draws round times, and names the instant of the headline.
  * @param {Frame} f
  */
 export function drawSteadyAxis(f) {
   const { now, steady } = f.view;
   const y = f.top - 0.6 * f.rem;
   const at = steady?.at ?? now;
-  shape(f.layers.ground, "path.difference", { d: `M${f.x(at)} ${f.top}V${f.bottom}` });
   f.labels.put(duration(at), [[f.x(at), y, 0.5]], { size: 0.86, weight: 700, tone: "ink", force: true });
   const least = (now * (f.narrow ? 4.5 : 6) * f.rem) / (f.nowX - f.left);
   const pitch = [1, 2, 5, 10].map((n) => n * 10 ** Math.floor(Math.log10(least))).find((n) => n >= least) ?? now;
