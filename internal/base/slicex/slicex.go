@@ -48,6 +48,27 @@ func Sum[T any, N int | float64](items []T, f func(T) N) (sum N) {
 	return sum
 }
 
+// Total adds up numbers.
+func Total(numbers []float64) float64 { return Sum(numbers, func(n float64) float64 { return n }) }
+
+// Max returns the greatest f of any item, and at least 0.
+func Max[T any, N int | float64](items []T, f func(T) N) (most N) {
+	for _, item := range items {
+		most = max(most, f(item))
+	}
+	return most
+}
+
+// Unique returns the first occurrence of each item, in order. It takes quadratic time.
+func Unique[T comparable](items []T) (out []T) {
+	for _, item := range items {
+		if !slices.Contains(out, item) {
+			out = append(out, item)
+		}
+	}
+	return out
+}
+
 // Count returns the number of items that match.
 func Count[T any](items []T, matches func(T) bool) (n int) {
 	for _, item := range items {

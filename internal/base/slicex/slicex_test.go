@@ -24,3 +24,19 @@ func ExampleFindPointer() {
 	fmt.Println(numbers, FindPointer(numbers, func(n *int) bool { return *n == 9 }))
 	// Output: [1 7 2] <nil>
 }
+
+func ExampleMax() {
+	length := func(s string) int { return len(s) }
+	fmt.Println(Max([]string{"a", "abc", "ab"}, length), Max(nil, length))
+	// Output: 3 0
+}
+
+func ExampleTotal() {
+	fmt.Println(Total([]float64{0.5, 2}))
+	// Output: 2.5
+}
+
+func ExampleUnique() {
+	fmt.Println(Unique([]int{3, 1, 3, 2, 1}))
+	// Output: [3 1 2]
+}

@@ -65,10 +65,7 @@ func (s Scale) Gaps() []float64 {
 
 // Shrink narrows gaps in proportion until they take no more than so many units.
 func Shrink(gaps []float64, most float64) {
-	total := 0.0
-	for _, gap := range gaps {
-		total += gap
-	}
+	total := slicex.Total(gaps)
 	for i := range gaps {
 		gaps[i] *= min(most/total, 1)
 	}

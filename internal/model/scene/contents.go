@@ -2,6 +2,7 @@ package scene
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -39,21 +40,15 @@ func (b *builder) followContents() {
 	}
 	store, owners := b.trustedStore(), b.timeline.Tally(b.world.Step).Owners
 	var keys []candidate
-	add := func(k trace.KeyChange) {
+	for _, k := range append(slices.Collect(maps.Values(b.world.Keys)), b.deleted...) {
 		if k.Store != store && slices.Contains(b.timeline.Stores, k.Store) {
-			return
+			continue
 		}
 		rank := b.timeline.ChangedAt(b.world.Step, trace.KeyID{Store: k.Store, Key: k.Key})
 		if k.Key == b.timeline.Header.Lock || slices.Contains(owners, k.Session) {
 			rank = b.world.Step + 1
 		}
 		keys = append(keys, candidate{k, rank})
-	}
-	for _, k := range b.world.Keys {
-		add(k)
-	}
-	for _, k := range b.deleted {
-		add(k)
 	}
 	byName := func(x, y candidate) int {
 		return cmp.Or(b.laneOf(x.Store)-b.laneOf(y.Store), cmp.Compare(x.Key, y.Key))

@@ -145,9 +145,7 @@ func pairOf(route []Played) (pair []*played) {
 	if len(named) == 2 && !slices.Contains(named, -1) {
 		chosen = named
 	}
-	for _, i := range chosen {
-		pair = append(pair, &played{Played: route[i], history: route[i].Run.history})
-	}
+	pair = slicex.Map(chosen, func(i int) *played { return &played{Played: route[i], history: route[i].Run.history} })
 	for i, p := range pair {
 		if other := pair[len(pair)-1-i]; other != p && goesWrong(other.Played) {
 			p.wrong = other
@@ -201,11 +199,7 @@ func textOf(w catalog.Translations) i18n.Text {
 func comparison(table *catalog.Table) *Table {
 	t := &Table{Columns: slicex.Map(table.Columns, textOf)}
 	for _, row := range table.Rows {
-		cells := make([]Chip, len(row))
-		for i, c := range row {
-			cells[i] = Chip{verdictTones[c.Verdict], textOf(c.Text)}
-		}
-		t.Rows = append(t.Rows, cells)
+		t.Rows = append(t.Rows, slicex.Map(row, func(c catalog.Cell) Chip { return Chip{verdictTones[c.Verdict], textOf(c.Text)} }))
 	}
 	return t
 }

@@ -1,8 +1,6 @@
 package scene
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -25,10 +23,7 @@ func (b *builder) rowsHeadline() Headline {
 	var wanted []i18n.Text
 	for _, s := range sessions {
 		if len(s.Holds) == 0 {
-			waiters = append(waiters, s.Name)
-			if row := rowName(s.WaitFact, s.Waits); !slices.Contains(wanted, row) {
-				wanted = append(wanted, row)
-			}
+			waiters, wanted = append(waiters, s.Name), append(wanted, rowName(s.WaitFact, s.Waits))
 			continue
 		}
 		holders, h.Sides = append(holders, s.Name), append(h.Sides, holderSide(&s, crowded))
@@ -40,7 +35,7 @@ func (b *builder) rowsHeadline() Headline {
 		h.Sides = []Side{{Tone: ToneTruth, Label: i18n.New("locked rows", "被锁住的行"), Value: i18n.New("none", "无")}}
 	}
 	if len(waiters) > 0 {
-		h.Sides = append(h.Sides, Side{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: who(waiters), Note: clipf("for %s", "等待 %s", some(wanted))})
+		h.Sides = append(h.Sides, Side{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: who(waiters), Note: clipf("for %s", "等待 %s", some(slicex.Unique(wanted)))})
 	}
 	if len(circle) == 0 {
 		b.showVictim(&h)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -35,13 +36,9 @@ func (h *history) seatBuyers(step int) (buyers []string, since int) {
 }
 
 // refunded returns the clients whose booking has ended in a refund.
-func (h *history) refunded(step int) (clients []string) {
-	for _, d := range h.actions {
-		if d.Verb == "book" && d.outcome == "rejected" && d.endedBy(step) && !slices.Contains(clients, d.client) {
-			clients = append(clients, d.client)
-		}
-	}
-	return clients
+func (h *history) refunded(step int) []string {
+	refunds := slicex.Filter(h.actions, func(d deed) bool { return d.Verb == "book" && d.outcome == "rejected" && d.endedBy(step) })
+	return slicex.Unique(slicex.Map(refunds, func(d deed) string { return d.client }))
 }
 
 func (b *builder) seatHeadline() Headline {

@@ -47,23 +47,18 @@ func (b *builder) stockHeadline() Headline {
 		return Headline{}
 	}
 	sold := Side{Tone: ToneBelief, Label: i18n.New("sold", "已卖出"), Value: clipf("%d of %d", "%d 件，共 %d 件", s.sold, s.had)}
-	left := clipf("stock now: %d", "现在库存：%d", s.left)
-	h := Headline{Ask: soldAsk}
-	switch _, tone := compared(s.sold, s.had); {
-	case tone == ToneWrong:
-		sold.Tone = tone
-		h.Tone, h.Sides = tone, []Side{sold}
-	case len(s.sentAway) > 0:
-		sold.Note = left
-		lost := Side{Tone: ToneWrong, Label: i18n.New("wrongly sent away", "有货却被拒"), Brief: i18n.New("lost", "被拒"), Value: who(s.sentAway)}
-		h.Tone, h.Sides = ToneWrong, []Side{sold, lost}
-	default:
-		if sold.Note = left; tone == ToneGood {
-			sold.Tone = tone
-		}
-		h.Tone, h.Sides = tone, []Side{sold}
+	_, tone := compared(s.sold, s.had)
+	if tone != ToneWrong {
+		sold.Note = clipf("stock now: %d", "现在库存：%d", s.left)
 	}
-	return h
+	if tone != ToneWrong && len(s.sentAway) > 0 {
+		lost := Side{Tone: ToneWrong, Label: i18n.New("wrongly sent away", "有货却被拒"), Brief: i18n.New("lost", "被拒"), Value: who(s.sentAway)}
+		return Headline{Ask: soldAsk, Tone: ToneWrong, Sides: []Side{sold, lost}}
+	}
+	if tone != ToneQuiet {
+		sold.Tone = tone
+	}
+	return Headline{Ask: soldAsk, Tone: tone, Sides: []Side{sold}}
 }
 
 // total is a value to which clients add.

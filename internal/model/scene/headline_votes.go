@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -20,13 +21,9 @@ func (h *history) addVotes(e *trace.Event) {
 		if delete(owners, holding.Store); len(holding.Owners) != 1 {
 			continue
 		}
-		client, agree := holding.Owners[0], 0
+		client := holding.Owners[0]
 		owners[holding.Store] = client
-		for _, owner := range owners {
-			if owner == client {
-				agree++
-			}
-		}
+		agree := slicex.Count(slices.Collect(maps.Values(owners)), func(owner string) bool { return owner == client })
 		if d := h.running(client); d != nil && agree > len(d.votes) {
 			d.votes = append(d.votes, e.Step)
 		}

@@ -88,10 +88,8 @@ func (b *builder) obstacle(client string, d *deed) Side {
 		}
 		return s
 	}
-	for _, s := range b.now.sessions {
-		if s.Actor == client && s.Waits != "" {
-			return Side{Tone: ToneTruth, Label: i18n.New("for", "等的是"), Value: phrase(s.WaitFact, s.Waits)}
-		}
+	if s := b.now.blockedSession(client); s != nil {
+		return Side{Tone: ToneTruth, Label: i18n.New("for", "等的是"), Value: phrase(s.WaitFact, s.Waits)}
 	}
 	return Side{Tone: ToneBelief, Label: i18n.New("clients waiting", "等待中的客户端"), Brief: i18n.New("waiting", "等待中"), Value: number(int(b.timeline.Counts(b.world.Step).Waiting))}
 }

@@ -4,16 +4,13 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 func (b *builder) addLanes() {
 	b.lanes, b.crowd, b.Home = map[string]int{}, None, None
-	byRole := map[trace.Role][]string{}
-	for _, a := range b.timeline.Header.Actors {
-		byRole[a.Role] = append(byRole[a.Role], a.Name)
-	}
 	add := func(name i18n.Text, role trace.Role) int {
 		b.Lanes = append(b.Lanes, Lane{Name: name, Role: role, Plan: script(b.recording.Plans[name.En])})
 		return len(b.Lanes) - 1
@@ -36,13 +33,13 @@ func (b *builder) addLanes() {
 		add(i18n.New("free", "空闲"), RoleFree)
 	}
 	for _, role := range []trace.Role{trace.RoleStore, trace.RoleMonitor, trace.RoleResource} {
-		for i, name := range byRole[role] {
+		for i, a := range slicex.Filter(actors, func(a trace.Actor) bool { return a.Role == role }) {
 			if role == trace.RoleMonitor && i > 0 { // they rarely speak, so they share a lane
-				b.lanes[name] = len(b.Lanes) - 1
-				b.Lanes[b.lanes[name]].Name = i18n.New("sentinels", "哨兵")
+				b.lanes[a.Name] = len(b.Lanes) - 1
+				b.Lanes[b.lanes[a.Name]].Name = i18n.New("sentinels", "哨兵")
 				continue
 			}
-			b.lanes[name] = add(Plain(name), role)
+			b.lanes[a.Name] = add(Plain(a.Name), role)
 		}
 	}
 }

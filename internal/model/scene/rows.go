@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -101,10 +102,6 @@ func (b *builder) addBlocked(waits []Wait) {
 
 // waitedBefore reports whether a wait only repeats its client's last incident, as after a timeout.
 func (b *builder) waitedBefore(in Incident) bool {
-	for _, o := range slices.Backward(b.Incidents) {
-		if o.Lane == in.Lane {
-			return o.Kind == in.Kind && slices.Equal(o.Labels, in.Labels)
-		}
-	}
-	return false
+	i := slicex.LastIndex(b.Incidents, func(o Incident) bool { return o.Lane == in.Lane })
+	return i >= 0 && b.Incidents[i].Kind == in.Kind && slices.Equal(b.Incidents[i].Labels, in.Labels)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -112,6 +113,11 @@ func (p *Present) rowsOf(client string) (rows []i18n.Text) {
 	return rows
 }
 
+// blockedSession returns the session in which a client waits, or nil.
+func (p *Present) blockedSession(client string) *trace.SessionChange {
+	return slicex.FindPointer(p.sessions, func(s *trace.SessionChange) bool { return s.Actor == client && s.Waits != "" })
+}
+
 // sessionWords describe a client that holds rows or waits for one.
 func (p *Present) sessionWords(client string) Words {
 	rows := p.rowsOf(client)
@@ -122,8 +128,7 @@ func (p *Present) sessionWords(client string) Words {
 			w.Forms[1] = i18n.New("has a lock", "持有一把锁")
 		}
 	}
-	if i := slices.IndexFunc(p.sessions, func(s trace.SessionChange) bool { return s.Actor == client && s.Waits != "" }); i >= 0 {
-		s := &p.sessions[i]
+	if s := p.blockedSession(client); s != nil {
 		forms := []i18n.Text{waitText(s), i18n.New("waits", "等待中")}
 		if len(rows) > 0 {
 			forms = slices.Insert(forms, 0, clipf("%s, %s", "%s，%s", w.Forms[0], forms[0]))

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -48,7 +49,8 @@ func isNumber(text string) bool { return text != "" && strings.Trim(text, "-0123
 // accept words a write that takes effect, and says why it should not have.
 func (t *teller) accept(w *trace.Write) {
 	e, server := t.e, t.subject(t.e.Actor)
-	switch stale := t.broke("stale-write", "stale-insert"); {
+	isStale := func(v trace.Violation) bool { return v.Fact.ID() == "stale-write" || v.Fact.ID() == "stale-insert" }
+	switch stale := slicex.Find(e.Violations, isStale).Fact.Args(); {
 	case len(stale) > 2:
 		t.say("%s accepts %s's write, although %s has written since.", "%[3]s 已经写入，%[1]s 却仍接受了 %[2]s 迟到的写入。", server, e.Peer, stale[2])
 	case t.holder(e.Step-1, e.Peer).Contradicts():

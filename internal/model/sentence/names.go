@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -104,11 +105,7 @@ func (t *teller) lockOf(a trace.Action) i18n.Text {
 
 // listOf is [list] for facts.
 func (t *teller) listOf(facts []trace.Fact) string {
-	items := make([]string, len(facts))
-	for i, f := range facts {
-		items[i] = t.name(f.In(string(t.lang)))
-	}
-	return list(items).In(t.lang)
+	return list(slicex.Map(facts, func(f trace.Fact) string { return t.name(f.In(string(t.lang))) })).In(t.lang)
 }
 
 // list joins names, and counts those of a crowd.

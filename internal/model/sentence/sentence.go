@@ -6,7 +6,6 @@ package sentence
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -102,16 +101,6 @@ func (t *teller) tell(format i18n.Text, args ...any) {
 
 // finish ends a text with a full stop.
 func (t *teller) finish(text string) string { return text + i18n.New(".", "。").In(t.lang) }
-
-// broke returns the arguments of the event's first violation with one of the given facts, or nil.
-func (t *teller) broke(ids ...string) []trace.Fact {
-	for _, v := range t.e.Violations {
-		if slices.Contains(ids, v.Fact.ID()) {
-			return v.Fact.Args()
-		}
-	}
-	return nil
-}
 
 // readable returns a fact with its literal arguments replaced, and its lists written as prose.
 func (t *teller) readable(f trace.Fact, replace func(string) string) trace.Fact {

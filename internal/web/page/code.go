@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -77,10 +78,9 @@ func partsOf(f *listing.File) map[int][]listing.Line {
 		if fold >= 0 && f.Folds[fold].First == i+1 {
 			first = i + 1
 		}
-		cleaned := make(listing.Line, len(line)) // the file of a saved run may contain anything
-		for j, token := range line {
-			cleaned[j] = listing.Token{Class: token.Class, Text: scene.Plain(token.Text).En}
-		}
+		cleaned := slicex.Map(line, func(t listing.Token) listing.Token { // the file of a saved run may contain anything
+			return listing.Token{Class: t.Class, Text: scene.Plain(t.Text).En}
+		})
 		parts[first] = append(parts[first], cleaned)
 	}
 	return parts

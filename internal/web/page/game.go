@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -131,27 +132,19 @@ func boardOf(rec *catalog.Recording, tl *timeline.Timeline, hideCauses bool) (*b
 func (b *board) spread(options []catalog.Outcome) {
 	const leastShare = 0.25 // of the figure's width before the widening
 	times, gaps := layout.ScaleOf(b.Run).Times(), b.Layout.Gaps
-	var instants []int // indexes into times
-	for _, o := range options {
+	instants := slicex.Map(options, func(o catalog.Outcome) int { // indexes into times
 		i, _ := slices.BinarySearch(times, b.place(o.Place).To)
-		instants = append(instants, min(i, len(gaps)))
-	}
+		return min(i, len(gaps))
+	})
 	instants = slices.Compact(slices.Sorted(slices.Values(instants)))
-	least := leastShare * sum(gaps)
+	least := leastShare * slicex.Total(gaps)
 	for i, end := range instants[1:] {
 		between := gaps[instants[i]:end]
-		lacking := max(least-sum(between), 0)
+		lacking := max(least-slicex.Total(between), 0)
 		for j := range between {
 			between[j] += lacking / float64(len(between))
 		}
 	}
-}
-
-func sum(widths []float64) (total float64) {
-	for _, w := range widths {
-		total += w
-	}
-	return total
 }
 
 // place puts an actor without a lane of its own into the crowd's.

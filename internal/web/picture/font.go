@@ -1,6 +1,7 @@
 package picture
 
 import (
+	"cmp"
 	"strings"
 	"unicode"
 
@@ -96,9 +97,7 @@ func (f font) wrap(text string, room float64, most int) (lines []string) {
 			}
 			end += len(word)
 		}
-		if end == 0 {
-			end = fits
-		}
+		end = cmp.Or(end, fits)
 		lines, text = append(lines, strings.TrimSpace(text[:end])), text[end:]
 	}
 	return lines

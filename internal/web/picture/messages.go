@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -95,10 +96,7 @@ func (f *figure) drawCaption() {
 		lines = append(lines, "")
 	}
 	last := len(lines) - 1
-	w, h := look.width(lines[last]+reply), float64(len(lines))*row+padding
-	for _, line := range lines {
-		w = max(w, look.width(line))
-	}
+	w, h := max(look.width(lines[last]+reply), slicex.Max(lines, look.width)), float64(len(lines))*row+padding
 	var spots []spot
 	for away := 0.0; away < f.bottom-f.top; away += 4 {
 		spots = append(spots, spot{x, y + away, atStart}, spot{x, y - away, atStart})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -45,10 +46,8 @@ func (f *figure) deadlineX(lane int) float64 {
 	const stub = 14 // so that a belief that begins now is visible
 	until := f.Lanes[lane].Until.At(f.step)
 	x := max(f.x(until), f.nowX+stub)
-	if end, longest := f.times[len(f.times)-1], 1000.0; until > end {
-		for _, other := range f.Lanes {
-			longest = max(longest, other.Until.At(f.step)-end)
-		}
+	if end := f.times[len(f.times)-1]; until > end {
+		longest := max(1000, slicex.Max(f.Lanes, func(l scene.Lane) float64 { return l.Until.At(f.step) - end }))
 		x += (f.right - x) * layout.Weight(until-end) / layout.Weight(longest)
 	}
 	return x

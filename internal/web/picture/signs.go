@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
@@ -54,11 +55,8 @@ func (f *figure) putLabel(l layout.Sign, style layout.Style) bool {
 		if style.Cut > 0 {
 			text = look.cut(text, min(style.Cut*em, room))
 		}
-		var spots []spot
-		for _, s := range style.Spots {
-			spots = append(spots, f.spotsOf(l, s, look.width(text)+em/2)...)
-		}
-		return f.labels.put(text, look, spots...)
+		spots := slicex.Map(style.Spots, func(s layout.Spot) []spot { return f.spotsOf(l, s, look.width(text)+em/2) })
+		return f.labels.put(text, look, slices.Concat(spots...)...)
 	})
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 const (
@@ -69,15 +71,10 @@ type entry[K, V any] struct {
 	value V
 }
 
-func (r *recent[K, V]) get(key K) (none V) {
+func (r *recent[K, V]) get(key K) V {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for _, e := range r.entries {
-		if e.key == key {
-			return e.value
-		}
-	}
-	return none
+	return slicex.Find(r.entries, func(e entry[K, V]) bool { return e.key == key }).value
 }
 
 func (r *recent[K, V]) put(key K, value V) {

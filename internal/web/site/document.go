@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
@@ -64,16 +65,10 @@ func (d document) render(ctx context.Context) ([]byte, error) {
 	err = templates().ExecuteTemplate(&whole, "frame.html", map[string]any{
 		"Doc": d, "Documents": documents, "Preferred": d.site.lang, "Body": template.HTML(body.String()),
 		"Generator": template.HTML(page.Generator), "Policy": allowSearch(page.Policy(scripts, []string{css}, false)),
-		"Scripts": trusted(scripts), "Style": template.CSS(css), "Preview": page.Preview(d.Lang, title.In(d.Lang), words["description"].In(d.Lang)),
+		"Scripts": slicex.Map(scripts, func(s string) template.JS { return template.JS(s) }), "Style": template.CSS(css),
+		"Preview": page.Preview(d.Lang, title.In(d.Lang), words["description"].In(d.Lang)),
 	})
 	return whole.Bytes(), err
-}
-
-func trusted(scripts []string) (list []template.JS) {
-	for _, script := range scripts {
-		list = append(list, template.JS(script))
-	}
-	return list
 }
 
 // Repository returns the address of the source.

@@ -5,6 +5,8 @@ import (
 	"html/template"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 )
 
@@ -29,9 +31,7 @@ func (d document) Matrix() matrixPage {
 		Intro: matrix.Intro.In(d.Lang), Legend: matrix.Legend.In(d.Lang),
 		DetailsTitle: matrix.DetailsTitle.In(d.Lang), Details: d.matrixDetails(),
 	}
-	for _, fault := range matrix.Faults {
-		m.Faults = append(m.Faults, fault.In(d.Lang))
-	}
+	m.Faults = slicex.Map(matrix.Faults[:], func(fault i18n.Text) string { return fault.In(d.Lang) })
 	for _, row := range matrix.Summary() {
 		r := matrixRow{Name: row.Name.In(d.Lang)}
 		for _, e := range row.Entries {

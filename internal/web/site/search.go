@@ -8,8 +8,10 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
@@ -43,10 +45,7 @@ func (s *Site) searchScript(context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	var entries []searchEntry
-	for _, e := range index.Entries {
-		entries = append(entries, embeddedEntry(e))
-	}
+	entries := slicex.Map(index.Entries, embeddedEntry)
 	if len(s.own) > 0 {
 		all := slices.Clone(index.Entries)
 		for _, r := range s.own {
@@ -76,10 +75,7 @@ func embeddedEntry(e lookup.Entry) searchEntry {
 // ownEntry describes a user's file, for the search and for the front page.
 func ownEntry(r *run, lang i18n.Lang) searchEntry {
 	l, _ := r.source.Lesson(lang)
-	var variants []string
-	for _, v := range l.Variants {
-		variants = append(variants, v.Name)
-	}
+	variants := slicex.Map(l.Variants, func(v catalog.Variant) string { return v.Name })
 	return searchEntry{
 		Href: inEachLanguage(r.path), Label: scene.Plain(r.source.Name()),
 		Title: scene.Plain(l.Title), Text: scene.Plain(strings.Join(variants, " · ")),

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
@@ -91,10 +92,8 @@ func (s *Site) Paths() []string { return slices.Clone(s.paths) }
 
 // PathOf returns the path of a user's file, a lesson or a run of the matrix, or "" for an unknown ID.
 func (s *Site) PathOf(id string) string {
-	for _, r := range s.own {
-		if r.source.ID == id {
-			return r.path
-		}
+	if r := slicex.Find(s.own, func(r *run) bool { return r.source.ID == id }); r != nil {
+		return r.path
 	}
 	return embeddedPath(id)
 }

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"math"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -45,10 +46,8 @@ func (p *painter) drawLevel(x int, g *scene.Gauge, l *scene.Lease) {
 
 // drawGaugeScale says what the upper rows of a tall gauge stand for, if that is the same all along.
 func (p *painter) drawGaugeScale(g *scene.Gauge) {
-	for _, l := range g.Leases {
-		if scene.Rounded(l.Full) != scene.Rounded(g.Full) {
-			return
-		}
+	if slices.ContainsFunc(g.Leases, func(l scene.Lease) bool { return scene.Rounded(l.Full) != scene.Rounded(g.Full) }) {
+		return
 	}
 	for row := 1; row < p.rows.gauge && p.step >= g.Leases[0].Step; row++ {
 		text := p.text(i18n.Same(scene.Rounded(g.Full * float64(row+1) / float64(p.rows.gauge))))

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -10,14 +11,7 @@ import (
 // herd looks like a comb, and a queue like a staircase.
 func Queue(a cells.Area, queue []scene.Queuer, o Options) {
 	const bar = 6 // cells of the holder's
-	head, corner, joint, end := "◂", "╮", "┤", "╯"
-	if o.Theme.ASCII {
-		head, corner, joint, end = "<", "+", "+", "+"
-	}
-	s, left := signsOf(o.Theme), 0
-	for _, q := range queue {
-		left = max(left, cells.Width(q.Name.In(o.Lang))+2)
-	}
+	s, left := signsOf(o.Theme), slicex.Max(queue, func(q scene.Queuer) int { return cells.Width(q.Name.In(o.Lang)) + 2 })
 	column := func(q scene.Queuer) int { return left + bar - 1 + 2*q.Depth } // of the arrow that leaves it
 	for y, q := range queue {
 		a.Put(0, y, q.Name.In(o.Lang), looks.Title)
@@ -27,15 +21,15 @@ func Queue(a cells.Area, queue []scene.Queuer, o Options) {
 		}
 		x := column(q)
 		a.Fill(left, y, x-left, s.waits, looks.Dim)
-		a.Put(x-1, q.On, head+corner, looks.Belief)
+		a.Put(x-1, q.On, s.watch+s.curve[armLeft|armDown], looks.Belief)
 		for above := q.On + 1; above < y; above++ {
 			shaft := s.shaft
 			if queue[above].On == q.On {
-				shaft = joint
+				shaft = s.curve[armLeft|armUp|armDown]
 			}
 			a.Put(x, above, shaft, looks.Belief)
 		}
-		a.Put(x, y, end, looks.Belief)
+		a.Put(x, y, s.curve[armLeft|armUp], looks.Belief)
 		if !q.Fate.IsZero() {
 			a.Put(x+4, y, o.Theme.Fit(s.fault+" "+q.Fate.In(o.Lang), a.Width()-x-4), looks.Tone(q.Tone))
 		}

@@ -3,6 +3,7 @@ package figure
 import (
 	"math"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -11,10 +12,8 @@ import (
 // Race draws the rows of a race, named by label, in at most so many rows. It returns nil if they do not fit.
 func Race(r *scene.Race, label func(variant string) string, o Options, rows int) (draw func(cells.Area), height int) {
 	const tight, airy = 3, 4 // rows of a handover
-	each, left := min((rows-1)/len(r.Rows), airy), 0
-	for _, h := range r.Rows {
-		left = max(left, cells.Width(label(h.Variant))+2)
-	}
+	each := min((rows-1)/len(r.Rows), airy)
+	left := slicex.Max(r.Rows, func(h scene.Handover) int { return cells.Width(label(h.Variant)) + 2 })
 	if each < tight || o.Width-left < MinBareWidth {
 		return nil, 0
 	}

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -94,11 +96,6 @@ func (v *View) addComparison(c *card.Card) {
 }
 
 // brokenUpTo returns the invariants that a run has broken up to a step.
-func brokenUpTo(run *Prepared, step int) (names []string) {
-	for _, b := range run.Trace.At(step).Violations {
-		if !slices.Contains(names, b.Invariant) {
-			names = append(names, b.Invariant)
-		}
-	}
-	return names
+func brokenUpTo(run *Prepared, step int) []string {
+	return slicex.Unique(slicex.Map(run.Trace.At(step).Violations, func(v trace.StepViolation) string { return v.Invariant }))
 }

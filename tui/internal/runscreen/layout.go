@@ -59,10 +59,8 @@ func (v *View) seats(need int) (all []seat) {
 	if v.Height >= codeScreen {
 		all = append(all, seat{bottom - v.Height/4 - usual, usual})
 	}
-	for _, rows := range []int{usual, need, min(need, leastCard)} {
-		all = append(all, seat{bottom - rows, rows})
-	}
-	return all
+	least := min(need, leastCard)
+	return append(all, seat{bottom - usual, usual}, seat{bottom - need, need}, seat{bottom - least, least})
 }
 
 // heights holds the height of a run's longest card in each form.

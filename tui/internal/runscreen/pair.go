@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
@@ -111,10 +112,9 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		if density == figure.Thick && v.Height < tallScreen {
 			continue
 		}
-		rows := 0
-		for _, h := range p.halves {
-			rows = max(rows, cmp.Or(len(h.queue), v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, 0, density, nil}).Height()))
-		}
+		rows := slicex.Max(p.halves, func(h half) int {
+			return cmp.Or(len(h.queue), v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, 0, density, nil}).Height())
+		})
 		spare := room - len(ask) - 2 - rows
 		if spare < 0 {
 			continue

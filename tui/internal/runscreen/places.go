@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
@@ -21,13 +22,11 @@ func (v *View) sceneStep(at time.Duration) int {
 }
 
 // placeSteps returns the steps that need room for the number of an option.
-func (v *View) placeSteps() (steps []int) {
-	if v.choosing() {
-		for _, o := range v.Move.Options {
-			steps = append(steps, v.sceneStep(o.Place.To))
-		}
+func (v *View) placeSteps() []int {
+	if !v.choosing() {
+		return nil
 	}
-	return steps
+	return slicex.Map(v.Move.Options, func(o catalog.Outcome) int { return v.sceneStep(o.Place.To) })
 }
 
 // placeCell returns where a place begins and ends in the figure, and the row of its lane.

@@ -3,6 +3,7 @@ package traceview
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -23,9 +24,7 @@ func (s *stepView) columns() []column {
 		l, last := &s.plan.lanes[i], s.plan.lastPacked(i)
 		c := column{actors: l.crowd, x: l.x, width: s.plan.end(last) - l.x}
 		if l.crowd == nil {
-			for _, member := range s.plan.lanes[i : last+1] {
-				c.actors = append(c.actors, member.actor)
-			}
+			c.actors = slicex.Map(s.plan.lanes[i:last+1], func(member lane) int { return member.actor })
 		}
 		if c.name = l.label; last > i {
 			c.name = ranges(s.Run.names(c.actors))

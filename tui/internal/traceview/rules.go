@@ -3,6 +3,7 @@ package traceview
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -24,20 +25,10 @@ func (v View) Rules(width int) Pane {
 
 // checked returns the invariants' names. The broken ones come first, the most recent at the top,
 // so that a short pane shows the one that matters.
-func (s *stepView) checked() (names []string) {
-	add := func(name string) {
-		if !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	for i := range s.world.Violations {
-		add(s.world.Violations[i].Invariant)
-	}
-	slices.Reverse(names)
-	for _, name := range s.timeline.Header.Checks {
-		add(name)
-	}
-	return names
+func (s *stepView) checked() []string {
+	broken := slicex.Unique(slicex.Map(s.world.Violations, func(v trace.StepViolation) string { return v.Invariant }))
+	slices.Reverse(broken)
+	return slicex.Unique(append(broken, s.timeline.Header.Checks...))
 }
 
 // verdictLines renders an invariant with the time and reason of its first violation.

@@ -3,6 +3,7 @@ package traceview
 import (
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
@@ -46,10 +47,7 @@ func (v View) stepTexts() []string {
 	run.searched, run.searchedIn = make([]string, run.Timeline.Len()), v.Lang
 	for i := range run.searched {
 		s.Step = i + 1
-		texts := s.textsOfStep()
-		for i := range texts {
-			texts[i] = match.Normalize(texts[i])
-		}
+		texts := slicex.Map(s.textsOfStep(), match.Normalize)
 		run.searched[i] = strings.Join(texts, "\n") // so that no phrase spans two texts
 	}
 	return run.searched

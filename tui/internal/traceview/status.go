@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -56,9 +57,7 @@ func (s *stepView) client(actor int) status {
 	case w.Tone == scene.ToneQuiet:
 		st.look = looks.Dim
 	}
-	for _, form := range w.Forms {
-		st.forms = append(st.forms, sign+s.Theme.Text(s.tr(form)))
-	}
+	st.forms = slicex.Map(w.Forms, func(form i18n.Text) string { return sign + s.Theme.Text(s.tr(form)) })
 	return st
 }
 

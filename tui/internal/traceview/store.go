@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -23,7 +24,7 @@ const manyKeys = 6
 type storage struct {
 	name string
 	role trace.Role
-	keys []*keyRow
+	keys []keyRow
 }
 
 // keyRow is a key that exists or that the current step removed.
@@ -55,7 +56,7 @@ func (v View) Store(width, limit int) Pane {
 			if len(c.Lines) > limit {
 				return c
 			}
-			c.Lines = append(c.Lines, s.keyLines(*row, k.isStore(), width)...)
+			c.Lines = append(c.Lines, s.keyLines(row, k.isStore(), width)...)
 		}
 		c.Lines = append(c.Lines, s.sessionLines(k.name, width, limit)...)
 	}
@@ -78,7 +79,7 @@ func (k *storage) isStore() bool { return k.role == trace.RoleStore }
 // isNamed reports whether the storage needs a heading. A resource whose only key is its own
 // name does not.
 func (k *storage) isNamed() bool {
-	return k.isStore() || slices.ContainsFunc(k.keys, func(r *keyRow) bool { return r.Key != k.name })
+	return k.isStore() || slices.ContainsFunc(k.keys, func(r keyRow) bool { return r.Key != k.name })
 }
 
 // storages returns the non-empty resources and then the stores, each in header order.
@@ -100,18 +101,17 @@ func (s *stepView) storages() []storage {
 	return append(resources, stores...)
 }
 
-func (s *stepView) keyRows(store string) []*keyRow {
-	var rows []*keyRow
-	for _, k := range s.world.KeysOf(store) {
-		rows = append(rows, &keyRow{KeyChange: k, changedAt: s.timeline.ChangedAt(s.Step, trace.KeyID{Store: store, Key: k.Key})})
-	}
+func (s *stepView) keyRows(store string) []keyRow {
+	rows := slicex.Map(s.world.KeysOf(store), func(k trace.KeyChange) keyRow {
+		return keyRow{KeyChange: k, changedAt: s.timeline.ChangedAt(s.Step, trace.KeyID{Store: store, Key: k.Key})}
+	})
 	for _, c := range s.event().Changes {
 		if c.Deleted && c.Store == store {
-			rows = append(rows, &keyRow{c, s.Step, s.event().Unreachable(c)})
+			rows = append(rows, keyRow{c, s.Step, s.event().Unreachable(c)})
 		}
 	}
 	if len(rows) > manyKeys {
-		slices.SortStableFunc(rows, func(a, b *keyRow) int { return cmp.Compare(b.changedAt, a.changedAt) })
+		slices.SortStableFunc(rows, func(a, b keyRow) int { return cmp.Compare(b.changedAt, a.changedAt) })
 	}
 	return rows
 }
