@@ -74,7 +74,7 @@ func whatIf(r reader) {
 		r.t.Errorf("the download fails: %v", report.Failures)
 	}
 	r.Press("c")
-	r.WaitText(".compared", safe)
+	r.WaitText(".compared", "compare, then delete")
 	r.Press("u")
 	r.shows(safe, 2)
 	r.Press("w")
