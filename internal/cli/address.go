@@ -3,12 +3,14 @@ package cli
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // takesURL is the annotation of commands that connect to a server.
@@ -21,20 +23,16 @@ func refuseCredentials(root *cobra.Command, args []string) error {
 	if cmd.Annotations[takesURL] != "" || len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
 		return nil
 	}
-	for _, value := range values(args) {
-		if lock.Redact(value) != value && !exists(value) {
-			return notAFile(cmd)
-		}
+	if slices.ContainsFunc(values(args), func(v string) bool { return lock.Redact(v) != v && !exists(v) }) {
+		return notAFile(cmd)
 	}
 	return nil
 }
 
 // refuseAddresses reports a URL in the place of a file.
 func refuseAddresses(cmd *cobra.Command, args []string) error {
-	for _, arg := range args {
-		if strings.Contains(arg, "://") && !exists(arg) {
-			return notAFile(cmd)
-		}
+	if slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, "://") && !exists(arg) }) {
+		return notAFile(cmd)
 	}
 	return nil
 }
@@ -60,12 +58,10 @@ func redactArgs(message string, args []string) string {
 
 // values returns the arguments, with --flag=value reduced to its value.
 func values(args []string) []string {
-	all := make([]string, len(args))
-	for i, arg := range args {
-		all[i] = arg
+	return slicex.Map(args, func(arg string) string {
 		if name, value, ok := strings.Cut(arg, "="); ok && strings.HasPrefix(name, "-") && !strings.Contains(name, ":") {
-			all[i] = value
+			return value
 		}
-	}
-	return all
+		return arg
+	})
 }

@@ -70,9 +70,7 @@ func addClasses(classes *[]story.Class) func(string) error {
 			if name = strings.TrimSpace(name); !slices.Contains(known, name) {
 				return fmt.Errorf("unknown class of fault %q%s (the classes are %s)", name, suggest.DidYouMean(name, known), strings.Join(known, ", "))
 			}
-			if !slices.Contains(*classes, story.Class(name)) {
-				*classes = append(*classes, story.Class(name))
-			}
+			*classes = slicex.Unique(append(*classes, story.Class(name)))
 		}
 		return nil
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -170,11 +171,9 @@ func (in *inspection) chosen() (holders []*holderReport, err error) {
 		if i < 0 {
 			return nil, negativeResult(fmt.Sprintf("nothing freed: no holder has the value %q", value))
 		}
-		if !slices.Contains(holders, all[i]) {
-			holders = append(holders, all[i])
-		}
+		holders = append(holders, all[i])
 	}
-	return holders, nil
+	return slicex.Unique(holders), nil
 }
 
 func (in *inspection) freeHolder(ctx context.Context, h lock.Holder) (freeResult, error) {

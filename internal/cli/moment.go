@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline/moment"
@@ -95,11 +96,7 @@ func (m *momentFlags) marks(sc *script.Scenario, variant string) (out []trace.Ma
 func completeMark(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	var out []cobra.Completion
 	if sc, ok := argument(args); ok {
-		for _, m := range sc.Marks {
-			if !slices.Contains(out, m.Name.Text) {
-				out = append(out, m.Name.Text)
-			}
-		}
+		out = slicex.Unique(slicex.Map(sc.Marks, func(m script.Mark) string { return m.Name.Text }))
 	}
 	return out, cobra.ShellCompDirectiveNoFileComp
 }

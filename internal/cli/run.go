@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/transcript"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -165,17 +166,14 @@ func (a *app) notices(remarks script.Errors) {
 // once. An empty name means all variants.
 func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]string) {
 	a.notices(sc.Doubts())
-	seen := map[runner.Notice]bool{}
+	var all []runner.Notice
 	for _, v := range sc.Variants {
-		if variant != "" && variant != v.Name.Text {
-			continue
+		if variant == "" || variant == v.Name.Text {
+			all = append(all, runner.Settings{Scenario: sc, Variant: v.Name.Text, Params: set}.Notices()...)
 		}
-		for _, n := range (runner.Settings{Scenario: sc, Variant: v.Name.Text, Params: set}).Notices() {
-			if !seen[n] {
-				seen[n] = true
-				a.notice(n)
-			}
-		}
+	}
+	for _, n := range slicex.Unique(all) {
+		a.notice(n)
 	}
 }
 

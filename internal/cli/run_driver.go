@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/recast"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
 	"github.com/lockstep-sim/lockstep/scenarios"
@@ -68,10 +69,8 @@ func (a *app) runOnDriver(ctx context.Context, name string, r runRequest) (sc *s
 		remarks = append(remarks, "this story expects the defect that it was saved with: after a fix, search again with lockstep break")
 	}
 	a.notices(sc.Doubts())
-	for i, remark := range remarks {
-		if !slices.Contains(remarks[:i], remark) {
-			a.notice(remark)
-		}
+	for _, remark := range slicex.Unique(remarks) {
+		a.notice(remark)
 	}
 	return sc, results, nil
 }
@@ -91,9 +90,7 @@ func (r runRequest) runAll(ctx context.Context, variants []recast.Variant, own *
 		}
 		results, remarks = append(results, result), append(remarks, v.Remarks(own.Library.Renews)...)
 		remarks = append(remarks, errorAnswers(result.Trace)...)
-		for _, missed := range result.Missed {
-			remarks = append(remarks, missed.Error())
-		}
+		remarks = append(remarks, slicex.Map(result.Missed, script.Error.Error)...)
 		if r.first {
 			break
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/lookup"
 	"github.com/lockstep-sim/lockstep/internal/course/whatif"
@@ -70,12 +71,10 @@ func listMatches(query lookup.Query, lang i18n.Lang, all bool) string {
 	matches := query.Find()
 	var sections []string
 	for kind, heading := range searchHeadings {
-		section, n := heading.In(lang)+"\n", 0
-		for _, m := range matches {
-			if m.Kind != lookup.Kind(kind) {
-				continue
-			}
-			if n++; all || n <= bestMatches {
+		found := slicex.Filter(matches, func(m lookup.Match) bool { return m.Kind == lookup.Kind(kind) })
+		section, n := heading.In(lang)+"\n", len(found)
+		for i, m := range found {
+			if all || i < bestMatches {
 				section += matchLines(query, m, lang)
 			}
 		}

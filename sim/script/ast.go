@@ -4,6 +4,7 @@
 package script
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -133,10 +134,8 @@ type Step struct {
 
 // Option returns the value of a named argument, and whether the step has it.
 func (st Step) Option(name string) (Value, bool) {
-	for _, o := range st.Opts {
-		if o.Name.Text == name {
-			return o.Value, true
-		}
+	if i := slices.IndexFunc(st.Opts, sets(name)); i >= 0 {
+		return st.Opts[i].Value, true
 	}
 	return Value{}, false
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/textfile"
 )
 
@@ -74,10 +75,7 @@ func (s *Scenario) FormatVariant(v *Variant) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	needed := paramNames(Params())
-	for _, r := range draft.refs {
-		needed = append(needed, r.name)
-	}
+	needed := append(paramNames(Params()), slicex.Map(draft.refs, func(r paramRef) string { return r.name })...)
 	unused := func(set Setting) bool { return !slices.Contains(needed, set.Name.Text) }
 	out.Params = slices.DeleteFunc(slices.Clone(s.Params), unused)
 	out.Variants[0].Set = slices.DeleteFunc(slices.Clone(v.Set), unused)

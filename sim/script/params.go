@@ -43,8 +43,7 @@ func (r *Range) String() string { return fmt.Sprintf("%d to %d", r.From, r.To) }
 
 // Params returns the parameters that every scenario has, declared or not.
 func Params() []Param {
-	out := make([]Param, len(stage.Params))
-	for i, row := range stage.Params {
+	return slicex.Map(stage.Params, func(row stage.Param) Param {
 		p := Param{
 			Name: row.Name, Default: row.Default, Summary: row.Summary,
 			Type: Type(row.Type), Choices: slices.Clone(row.Choices), Least: row.Least,
@@ -57,9 +56,8 @@ func Params() []Param {
 		case p.Type == TypeInteger:
 			p.Range = &Range{row.From, row.To}
 		}
-		out[i] = p
-	}
-	return out
+		return p
+	})
 }
 
 // Check returns an error unless the parameter accepts value.

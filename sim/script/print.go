@@ -1,6 +1,7 @@
 package script
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -94,13 +95,8 @@ func (st Step) String() string {
 		parts = append(parts, "after", st.After.Text)
 	}
 	parts = append(parts, st.Verb.Text)
-	for _, a := range st.Args {
-		parts = append(parts, a.Text)
-	}
-	if len(st.Opts) > 0 {
-		parts = append(parts, spaced(st.Opts, printSetting))
-	}
-	return strings.Join(append(parts, texts(st.Flags)...), " ")
+	args := slicex.Map(st.Args, func(a Value) string { return a.Text })
+	return strings.Join(slices.Concat(parts, args, slicex.Map(st.Opts, printSetting), texts(st.Flags)), " ")
 }
 
 // String returns the expectation as written, without "expect" and the condition.

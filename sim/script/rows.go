@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // source is the text of one directive.
@@ -23,10 +25,7 @@ func (src source) cursor(p *parser) *cursor { return p.cursor(slices.Concat(src.
 
 // layout returns the comment and, for a client, the number of steps of each row.
 func (src source) layout(s *Scenario) []row {
-	out := make([]row, len(src.comments))
-	for i, c := range src.comments {
-		out[i].comment = c
-	}
+	out := slicex.Map(src.comments, func(c string) row { return row{comment: c} })
 	if src.name.Text == "client" {
 		for _, st := range s.Clients[len(s.Clients)-1].Steps {
 			out[st.Verb.Pos.Line-src.name.Pos.Line].steps++

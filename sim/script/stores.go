@@ -75,13 +75,11 @@ func redisNodes(count func(string) int) []string {
 	if count("replicas") == 0 {
 		return []string{"redis"}
 	}
-	out := []string{"primary"}
+	replicas := []string{"replica"}
 	if n := count("replicas"); n > 1 {
-		out = append(out, series("replica", n)...)
-	} else {
-		out = append(out, "replica")
+		replicas = series("replica", n)
 	}
-	return append(out, series("s", count("sentinels"))...)
+	return slices.Concat([]string{"primary"}, replicas, series("s", count("sentinels")))
 }
 
 // series returns name1, name2, … up to n.

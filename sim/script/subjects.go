@@ -98,7 +98,7 @@ func (s Subject) String() string {
 		if s.Actor != "" {
 			of = " of " + s.Actor
 		}
-		return s.Name + of + " from " + s.From.Text + " to " + orEnd(s.At)
+		return s.Name + of + " from " + s.From.Text + " to " + at
 	default:
 		return s.Name + " at " + at
 	}

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -135,10 +136,7 @@ func (p *parser) unused() {
 		if slices.Contains(language, name) || slices.ContainsFunc(p.refs, func(r paramRef) bool { return r.name == name }) {
 			continue
 		}
-		help := suggest.DidYouMean(name, language)
-		if help == "" {
-			help = fmt.Sprintf(": write $%s where its value belongs", name)
-		}
+		help := cmp.Or(suggest.DidYouMean(name, language), fmt.Sprintf(": write $%s where its value belongs", name))
 		p.fail(set.Name.Pos, "parameter %q is not used anywhere%s", name, help)
 	}
 }

@@ -27,9 +27,7 @@ func usage(v *stage.Verb) string {
 	for _, o := range v.Options {
 		parts = append(parts, "["+o.Name+"="+Type(o.Type).placeholder()+"]")
 	}
-	for _, f := range v.Flags {
-		parts = append(parts, "["+f+"]")
-	}
+	parts = append(parts, slicex.Map(v.Flags, func(f string) string { return "[" + f + "]" })...)
 	return strings.Join(parts, " ")
 }
 

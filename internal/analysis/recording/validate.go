@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -75,19 +76,12 @@ func mentioned(e *trace.Event) []string {
 	if e.Msg == 0 {
 		names = slices.DeleteFunc(names, func(name string) bool { return name == "" })
 	}
-	for _, b := range e.Beliefs {
-		names = append(names, b.Actor)
-	}
-	for _, h := range e.Holdings {
-		names = append(names, h.Store)
-	}
-	return append(names, e.Trusted...)
+	believers := slicex.Map(e.Beliefs, func(b trace.Belief) string { return b.Actor })
+	stores := slicex.Map(e.Holdings, func(h trace.Holding) string { return h.Store })
+	return slices.Concat(names, believers, stores, e.Trusted)
 }
 
 func size(w *trace.World) int {
 	n := len(w.Keys) + len(w.Truth) + len(w.Holdings) + len(w.Watches) + len(w.Sessions) + len(w.InFlight) + len(w.Violations) + len(w.Trusted)
-	for _, a := range w.Actors {
-		n += 1 + len(a.Beliefs)
-	}
-	return n
+	return n + slicex.Sum(w.Actors, func(a trace.ActorView) int { return 1 + len(a.Beliefs) })
 }

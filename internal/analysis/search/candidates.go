@@ -184,9 +184,7 @@ func failovers(g *generator) (out []point) {
 		return nil
 	}
 	instants := slicex.Map(g.grants, func(at time.Duration) time.Duration { return roundBetween(at, at+g.lag) })
-	for _, p := range g.quiet {
-		instants = append(instants, p.At)
-	}
+	instants = append(instants, slicex.Map(g.quiet, func(p point) time.Duration { return p.At })...)
 	slices.Sort(instants)
 	primary, others := g.servers[0], slices.Concat(g.servers[1:], g.sentinels)
 	for _, at := range slices.Compact(instants) {

@@ -250,13 +250,9 @@ var Classes = classNames(inAll)
 // workload, such as a holder that renews or a store with sentinels.
 var AllClasses = classNames(inAll, inSpecial)
 
-func classNames(scopes ...scope) (names []story.Class) {
-	for _, c := range classTable {
-		if slices.Contains(scopes, c.scope) {
-			names = append(names, c.Name)
-		}
-	}
-	return names
+func classNames(scopes ...scope) []story.Class {
+	within := slicex.Filter(classTable, func(c Class) bool { return slices.Contains(scopes, c.scope) })
+	return slicex.Map(within, func(c Class) story.Class { return c.Name })
 }
 
 // ClassOf returns the class with a name. For an unknown name, the result has no Name. Callers

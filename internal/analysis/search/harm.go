@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -124,13 +125,8 @@ func (s *incident) blocked(lock string) i18n.Text {
 }
 
 func (s *incident) waiters(lock string) []string {
-	var out []string
-	for _, a := range s.before.Actors {
-		if a.Asks == lock && !a.Gone() {
-			out = append(out, a.Name)
-		}
-	}
-	return out
+	waiting := slicex.Filter(s.before.Actors, func(a trace.ActorView) bool { return a.Asks == lock && !a.Gone() })
+	return slicex.Map(waiting, func(a trace.ActorView) string { return a.Name })
 }
 
 func (s *incident) forgotten(lock string) (i18n.Text, bool) {

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/types"
 	"maps"
+	"slices"
 	"strings"
 )
 
@@ -162,15 +163,9 @@ func (c *checker) calls(h held, nodes ...ast.Node) {
 // args reports a call that is given a context, except to package context, whose
 // functions do not wait.
 func (c *checker) args(call *ast.CallExpr, h held) {
-	if len(h) == 0 || c.isContextCall(call) {
-		return
-	}
-	for _, arg := range call.Args {
-		if c.isContext(arg) {
-			what := "call of " + types.ExprString(call.Fun) + " under a mutex"
-			c.report(call.Pos(), what, whyMutex, "unlock first, or copy what the call needs")
-			return
-		}
+	if len(h) > 0 && !c.isContextCall(call) && slices.ContainsFunc(call.Args, c.isContext) {
+		what := "call of " + types.ExprString(call.Fun) + " under a mutex"
+		c.report(call.Pos(), what, whyMutex, "unlock first, or copy what the call needs")
 	}
 }
 

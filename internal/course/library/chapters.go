@@ -85,11 +85,10 @@ var verdicts = map[script.Verdict]catalog.Verdict{
 
 // describe returns an entry with the scenario's title and variants.
 func describe(sc *script.Scenario) catalog.Lesson {
-	out := catalog.Lesson{ID: sc.ID, Title: sc.Title}
-	for _, v := range sc.Variants {
-		out.Variants = append(out.Variants, catalog.Variant{Name: v.Name.Text, Verdict: verdicts[v.Verdict]})
+	variant := func(v script.Variant) catalog.Variant {
+		return catalog.Variant{Name: v.Name.Text, Verdict: verdicts[v.Verdict]}
 	}
-	return out
+	return catalog.Lesson{ID: sc.ID, Title: sc.Title, Variants: slicex.Map(sc.Variants, variant)}
 }
 
 // outlines returns the entries of the embedded scenarios by ID, without the lessons' texts.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/lessondata"
 	"github.com/lockstep-sim/lockstep/internal/course/matrix"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
@@ -46,11 +47,8 @@ func lessonTexts(r *runner.Result, lesson *lessons.Lesson) catalog.Explanations 
 func (l *Library) ownPredictions(ctx context.Context, r *runner.Result, lang i18n.Lang) []catalog.Prediction {
 	var all []*runner.Result
 	if o := l.own.Load(); o != nil && o.sc == r.Scenario {
-		for _, out := range o.outcomes(ctx) {
-			if out.run != nil {
-				all = append(all, out.run)
-			}
-		}
+		all = slicex.Map(o.outcomes(ctx), func(out outcome) *runner.Result { return out.run })
+		all = slicex.Filter(all, func(run *runner.Result) bool { return run != nil })
 	}
 	return ownQuestions(r, all, lang)
 }

@@ -115,10 +115,8 @@ func (q question) appendTo(list []catalog.Prediction, r *runner.Result, words le
 
 // values returns two to four choices, sorted so that their order gives nothing away.
 func (q question) values(t *trace.Trace) []string {
-	candidates := append([]string{q.answer}, slices.Sorted(maps.Values(q.answers))...)
-	for _, w := range q.ask.Or {
-		candidates = append(candidates, w.Text)
-	}
+	further := slicex.Map(q.ask.Or, func(w script.Word) string { return w.Text })
+	candidates := slices.Concat([]string{q.answer}, slices.Sorted(maps.Values(q.answers)), further)
 	var kept lessons.Ask
 	var out []string
 	for _, v := range append(candidates, plausible(q.ask.Subject, t)...) {
@@ -137,13 +135,8 @@ func (q question) values(t *trace.Trace) []string {
 func plausible(s script.Subject, t *trace.Trace) []string {
 	switch {
 	case namesClients(s):
-		out := []string{none}
-		for _, a := range t.Header().Actors {
-			if a.Role == trace.RoleClient {
-				out = append(out, a.Name)
-			}
-		}
-		return out
+		clients := slicex.Filter(t.Header().Actors, func(a trace.Actor) bool { return a.Role == trace.RoleClient })
+		return append([]string{none}, slicex.Map(clients, func(a trace.Actor) string { return a.Name })...)
 	case s.Name != "step" || s.Field != "":
 		return nil
 	case s.Verb == "acquire" || s.Verb == "try":

@@ -4,6 +4,7 @@
 package reallib
 
 import (
+	"cmp"
 	"embed"
 	"fmt"
 	"strings"
@@ -105,9 +106,7 @@ func (s *Story) Run(variant string) (*runner.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	if variant == "" {
-		variant = sc.Variants[0].Name.Text
-	}
+	variant = cmp.Or(variant, sc.Variants[0].Name.Text)
 	data, err := files.ReadFile(s.file(variant))
 	if err != nil {
 		names := slicex.Map(sc.Variants, func(v script.Variant) string { return v.Name.Text })

@@ -2,9 +2,11 @@ package whatif
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -61,13 +63,9 @@ func (c *cursor) clients() []trace.ActorView {
 	return all[:min(len(all), maxClients)]
 }
 
-func (c *cursor) stores() (names []string) {
-	for _, a := range c.world.Actors {
-		if a.Role == trace.RoleStore {
-			names = append(names, a.Name)
-		}
-	}
-	return names
+func (c *cursor) stores() []string {
+	stores := slicex.Filter(c.world.Actors, func(a trace.ActorView) bool { return a.Role == trace.RoleStore })
+	return slicex.Map(stores, func(a trace.ActorView) string { return a.Name })
 }
 
 // servers returns living servers, starting with the one at the cursor.
@@ -116,12 +114,8 @@ func (c *cursor) connected(client string) bool {
 
 // hasSession reports whether a key depends on the client's session.
 func (c *cursor) hasSession(client string, at time.Duration) bool {
-	for _, k := range c.before(at).Keys {
-		if k.Session == client {
-			return true
-		}
-	}
-	return false
+	keys := slices.Collect(maps.Values(c.before(at).Keys))
+	return slices.ContainsFunc(keys, func(k trace.KeyChange) bool { return k.Session == client })
 }
 
 // aboutToSend returns the request that a client sends later in this instant, or nil.

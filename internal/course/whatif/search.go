@@ -174,11 +174,8 @@ func (s *Search) finding(ctx context.Context, n *search.Suspect) *catalog.Search
 type signature []string
 
 func signatureOf(n *search.Suspect) signature {
-	sig := signature{n.Invariant}
-	for _, d := range n.Story.Deviations {
-		sig = append(sig, string(d.Class))
-	}
-	return sig
+	classes := slicex.Map(n.Story.Deviations, func(d story.Deviation) string { return string(d.Class) })
+	return append(signature{n.Invariant}, classes...)
 }
 
 // includes reports whether sig is a known signature, perhaps with further faults.

@@ -52,9 +52,7 @@ func New(sc *script.Scenario, variant string, change catalog.Change) (*Experimen
 // On is like [New], but adds faults to settings that have none, and name their variant.
 func On(s runner.Settings, faults []string) (*Experiment, error) {
 	faults = slicex.Map(faults, func(text string) string { return withTodaysNames(s.Scenario, text) })
-	for _, text := range faults {
-		s.Faults = append(s.Faults, split(text)...)
-	}
+	s.Faults = append(s.Faults, splitAll(faults)...)
 	if len(s.Faults) > MaxFaults {
 		return nil, fmt.Errorf("%d added faults are too many: the limit is %d", len(s.Faults), MaxFaults)
 	}
@@ -85,13 +83,12 @@ func split(text string) []string {
 	return out
 }
 
+func splitAll(texts []string) []string { return slices.Concat(slicex.Map(texts, split)...) }
+
 // withFaults returns the experiment with other faults, unchecked. Its runs record no source lines.
 func (x *Experiment) withFaults(texts []string) *Experiment {
 	y := *x
-	y.change.If, y.settings.Faults, y.settings.NoSource = texts, nil, true
-	for _, text := range texts {
-		y.settings.Faults = append(y.settings.Faults, split(text)...)
-	}
+	y.change.If, y.settings.Faults, y.settings.NoSource = texts, splitAll(texts), true
 	return &y
 }
 
@@ -131,7 +128,7 @@ func (x *Experiment) duration(text string) time.Duration {
 // parse returns the valid faults in texts.
 func (x *Experiment) parse(texts ...string) []script.Fault {
 	var out []script.Fault
-	for _, text := range x.withFaults(texts).settings.Faults {
+	for _, text := range splitAll(texts) {
 		if f, err := x.settings.Scenario.ParseFault(x.variant(), text, text); err == nil {
 			out = append(out, f)
 		}

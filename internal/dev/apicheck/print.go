@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"go/types"
 	"iter"
+	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // A printer writes the types of one symbol. Unlike types.TypeString, it leaves out
@@ -111,11 +114,7 @@ func (p *printer) typeParams(params *types.TypeParamList) string {
 }
 
 func list[T any](items iter.Seq[T], text func(T) string) string {
-	var texts []string
-	for item := range items {
-		texts = append(texts, text(item))
-	}
-	return strings.Join(texts, ", ")
+	return strings.Join(slicex.Map(slices.Collect(items), text), ", ")
 }
 
 func enclose(left, text, right string) string {
@@ -126,10 +125,5 @@ func enclose(left, text, right string) string {
 }
 
 func anyUnexported[T types.Object](objects iter.Seq[T]) bool {
-	for obj := range objects {
-		if !obj.Exported() {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(slices.Collect(objects), func(obj T) bool { return !obj.Exported() })
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/driver/process"
 )
 
@@ -36,19 +37,16 @@ var Examples = []Example{
 func Command(t testing.TB, name string) []string {
 	t.Helper()
 	skipUnlessWanted(t)
-	for _, e := range Examples {
-		if e.Name != name {
-			continue
-		}
-		command, mark := e.command(filepath.Join(root(t), "examples", name))
-		if _, err := os.Stat(mark); err != nil {
-			missing(t, "%s is not installed: run examples/install %[1]s", name)
-		}
-		Need(t, command[0])
-		return command
+	e := slicex.Find(Examples, func(e Example) bool { return e.Name == name })
+	if e.Name == "" {
+		t.Fatalf("there is no example %q", name)
 	}
-	t.Fatalf("there is no example %q", name)
-	return nil
+	command, mark := e.command(filepath.Join(root(t), "examples", name))
+	if _, err := os.Stat(mark); err != nil {
+		missing(t, "%s is not installed: run examples/install %[1]s", name)
+	}
+	Need(t, command[0])
+	return command
 }
 
 // command returns the same command as examples/run, and the file that marks a complete installation.

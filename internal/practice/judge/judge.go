@@ -15,6 +15,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/practice"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -126,12 +127,9 @@ func (j judge) search(ctx context.Context) practice.Verdict {
 	if err != nil {
 		return j.aborted(err)
 	}
-	for _, f := range r.Findings {
-		if f.Verdict != search.KnownLimit {
-			return j.broken(f)
-		}
-	}
-	switch {
+	switch f := slicex.Find(r.Findings, func(f *search.Finding) bool { return f.Verdict != search.KnownLimit }); {
+	case f != nil:
+		return j.broken(f)
 	case ctx.Err() != nil:
 		return j.aborted(ctx.Err())
 	case len(r.Unjudged) > 0:

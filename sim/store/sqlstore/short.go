@@ -9,6 +9,7 @@ import (
 	"github.com/go-sql-driver/mysql"
 
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/memo"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -61,9 +62,7 @@ var describe = memo.Of(func(statement string) *description {
 	}
 	if m := byKey.FindStringSubmatch(d.text); m != nil {
 		d.row = m[2] + m[3]
-		for _, form := range d.short {
-			d.withRow = append(d.withRow, d.row+": "+form)
-		}
+		d.withRow = slicex.Map(d.short, func(form string) string { return d.row + ": " + form })
 		if table := m[1]; table != "" {
 			d.withRow = append(d.withRow, "UPDATE "+table+": "+d.row)
 		}
