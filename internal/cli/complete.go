@@ -53,9 +53,7 @@ func completeSetting(_ *cobra.Command, args []string, word string) ([]cobra.Comp
 		switch {
 		case !p.Declared:
 		case hasValue && p.Name == name:
-			for _, c := range p.Choices {
-				out = append(out, p.Name+"="+c)
-			}
+			out = append(out, slicex.Map(p.Choices, func(c string) string { return p.Name + "=" + c })...)
 		case !hasValue:
 			out = append(out, cobra.CompletionWithDesc(p.Name+"=", "now "+p.Default))
 		}

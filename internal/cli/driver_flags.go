@@ -105,10 +105,8 @@ func (d *driverFlags) checkAbsence(cmd *cobra.Command, args []string) error {
 	if err := missingDash(cmd, args); err != nil {
 		return err
 	}
-	for _, flag := range []string{"store", "key", "renews"} {
-		if cmd.Flags().Changed(flag) {
-			return fmt.Errorf("--%s describes a driver: add its command at the end, such as: -- python3 driver.py", flag)
-		}
+	if flag := slicex.Find([]string{"store", "key", "renews"}, cmd.Flags().Changed); flag != "" {
+		return fmt.Errorf("--%s describes a driver: add its command at the end, such as: -- python3 driver.py", flag)
 	}
 	return nil
 }

@@ -41,10 +41,8 @@ func exportFormatNames() []string {
 // chooseFormat returns the named format or, without a name, the one that suits the output file.
 func chooseFormat(name, output string) (exportFormat, error) {
 	ext := strings.ToLower(filepath.Ext(output))
-	for _, f := range exportFormats {
-		if f.name == name || name == "" && f.ext == ext {
-			return f, nil
-		}
+	if f := slicex.Find(exportFormats, func(f exportFormat) bool { return f.name == name || name == "" && f.ext == ext }); f.name != "" {
+		return f, nil
 	}
 	if name == "" {
 		if !slices.Contains([]string{".png", ".jpg", ".jpeg", ".gif", ".pdf", ".json", ".md"}, ext) {

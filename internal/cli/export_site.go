@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/site"
@@ -17,10 +18,8 @@ import (
 )
 
 func checkSiteFlags(cmd *cobra.Command, dir string) error {
-	for _, name := range []string{"variant", "at", "if", "set", "output", "format"} {
-		if cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s applies to a single page, not to --site", name)
-		}
+	if name := slicex.Find([]string{"variant", "at", "if", "set", "output", "format"}, cmd.Flags().Changed); name != "" {
+		return fmt.Errorf("--%s applies to a single page, not to --site", name)
 	}
 	return checkFolder("--site", dir)
 }
@@ -76,7 +75,7 @@ func (a *app) openFiles(ctx context.Context, names []string) (own []page.Source,
 // progressLine counts on standard error: in place on a terminal, and otherwise once for each fifth.
 func (a *app) progressLine(format string) (progress func(done, total int), finish func()) {
 	if canRedraw(a.errOut) {
-		return func(done, total int) { fmt.Fprintf(a.errOut, "\r"+format, done, total) }, func() { fmt.Fprint(a.errOut, eraseLine) }
+		return func(done, total int) { fmt.Fprintf(a.errOut, "\r"+format, done, total) }, func() { a.progress("") }
 	}
 	return func(done, total int) {
 		if done == 1 || 5*done/total > 5*(done-1)/total {

@@ -39,11 +39,8 @@ func (m *momentFlags) add(cmd *cobra.Command) {
 }
 
 func (m *momentFlags) change() catalog.Change {
-	c := catalog.Change{If: m.faults}
-	for _, name := range slices.Sorted(maps.Keys(m.set)) {
-		c.Set = append(c.Set, name+"="+m.set[name])
-	}
-	return c
+	setting := func(name string) string { return name + "=" + m.set[name] }
+	return catalog.Change{If: m.faults, Set: slicex.Map(slices.Sorted(maps.Keys(m.set)), setting)}
 }
 
 // setup checks the flags against a scenario, without running it.

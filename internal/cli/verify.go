@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -133,10 +135,7 @@ func (v *verification) verify(ctx context.Context, name string) error {
 
 // differences prints the harmless differences of a scenario that has passed.
 func (v *verification) differences(report *scenarios.Report, name string) error {
-	var strayMarks script.Errors
-	for _, r := range report.Results {
-		strayMarks = append(strayMarks, r.StrayMarks...)
-	}
+	strayMarks := slices.Concat(slicex.Map(report.Results, func(r *runner.Result) script.Errors { return r.StrayMarks })...)
 	if v.update || len(report.Notices) == len(strayMarks) { // the traces are up to date
 		v.notices(strayMarks)
 		return nil

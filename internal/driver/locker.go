@@ -9,6 +9,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 )
 
@@ -153,9 +154,7 @@ func (l *locker) open() error {
 	}
 	words := []any{"open", l.ports[0], millis(l.env.TTL), l.env.Rand.Int32()}
 	if len(l.ports) > 1 {
-		for _, s := range l.env.Wire.Sentinels {
-			words = append(words, l.address(s))
-		}
+		words = append(words, strings.Join(slicex.Map(l.env.Wire.Sentinels, l.address), " "))
 	}
 	if a := l.ask(nil, words...); a.word != "ok" {
 		return fmt.Errorf("open: %w", a.err())

@@ -1,6 +1,7 @@
 package driver
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -46,10 +47,7 @@ func (r *running) step(now Clocks, in *Chunk) (lines []line, out []Chunk, idle t
 		}
 	}
 	lines, err = r.takeLines()
-	if stepErr != nil { // the cause, if a dying driver has printed something
-		err = stepErr
-	}
-	return lines, out, idle, err
+	return lines, out, idle, cmp.Or(stepErr, err) // stepErr is the cause, if a dying driver has printed something
 }
 
 // takeLines parses the complete lines.

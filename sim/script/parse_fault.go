@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -48,13 +49,8 @@ var targets = map[string]useKind{"CLIENT": useClient, "ACTOR": useActor, "NODE":
 
 // wordsAt returns the distinct words at index i of the forms' patterns.
 func wordsAt(forms []faultForm, i int) []string {
-	var out []string
-	for _, f := range forms {
-		if words := f.words(); i < len(words) && !slices.Contains(out, words[i]) {
-			out = append(out, words[i])
-		}
-	}
-	return out
+	long := slicex.Filter(forms, func(f faultForm) bool { return i < len(f.words()) })
+	return slicex.Unique(slicex.Map(long, func(f faultForm) string { return f.words()[i] }))
 }
 
 // match returns the pattern word that accepts the next token.
@@ -97,9 +93,7 @@ func (c *cursor) fill(f *Fault, w, before string) {
 	case "SIDE":
 		f.Place = &Place{Before: c.next().text == "before"}
 	case "COMMAND":
-		if f.Place == nil {
-			f.Place = &Place{}
-		}
+		f.Place = cmp.Or(f.Place, &Place{})
 		f.Place.Command, f.Place.Nth = c.command()
 	case "T", "D":
 		*f.timeField(before) = new(c.value(TypeDuration, slotHelp[w]))

@@ -24,11 +24,9 @@ func usage(v *stage.Verb) string {
 	if v.Assign {
 		parts[0] += "=VALUE"
 	}
-	for _, o := range v.Options {
-		parts = append(parts, "["+o.Name+"="+Type(o.Type).placeholder()+"]")
-	}
-	parts = append(parts, slicex.Map(v.Flags, func(f string) string { return "[" + f + "]" })...)
-	return strings.Join(parts, " ")
+	options := slicex.Map(v.Options, func(o stage.Arg) string { return o.Name + "=" + Type(o.Type).placeholder() })
+	optional := slicex.Map(append(options, v.Flags...), func(word string) string { return "[" + word + "]" })
+	return strings.Join(append(parts, optional...), " ")
 }
 
 func argNames(args []stage.Arg) []string {

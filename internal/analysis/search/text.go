@@ -127,9 +127,7 @@ var endings = map[EndReason]i18n.Text{
 }
 
 // Caveat says that the lock is not to blame, and goes on with [Limit.Advice].
-func (l Limit) Caveat(lang i18n.Lang) string { return l.caveat().In(lang) }
-
-func (l Limit) caveat() i18n.Text {
+func (l Limit) Caveat() i18n.Text {
 	return i18n.Sprintf("This is a known limit, not a defect of the lock. %v", "这是已知的局限，不是锁的缺陷。%v", l.Advice())
 }
 
@@ -137,7 +135,7 @@ func (f *Finding) caveat() i18n.Text {
 	if f.Declared {
 		return i18n.Sprintf("The lock declares the limit %q: %v", "这把锁声明了局限“%v”：%v", string(f.Limit), f.Limit.Advice())
 	}
-	return f.Limit.caveat()
+	return f.Limit.Caveat()
 }
 
 func (p *page) finding(r *Report, f *Finding) {

@@ -26,10 +26,7 @@ var asExpected = map[catalog.Verdict]i18n.Text{
 // countVariants says how many variants a file has, and how many of them fail or else
 // have no result yet.
 func countVariants(lang i18n.Lang, all, bad, slow int) string {
-	count := i18n.New("1 variant", "1 个变体").In(lang)
-	if all > 1 {
-		count = i18n.New("%d variants", "%d 个变体").Format(lang, all)
-	}
+	count := i18n.New(i18n.Plural(all, "variant"), fmt.Sprintf("%d 个变体", all)).In(lang)
 	if bad > 0 {
 		return count + i18n.New(": %d not ok", "：%d 个有问题").Format(lang, bad)
 	}

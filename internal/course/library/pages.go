@@ -43,13 +43,9 @@ var firstMock = []string{"mutex", "del", "renewal", "redisson", "failover", "red
 
 // Cards implements [catalog.Course]. It returns nil for an unknown language.
 func (*Library) Cards(lang i18n.Lang) []catalog.Card {
-	cards, err := lessons.Cards(lang)
-	if err != nil {
-		return nil
-	}
-	out := make([]catalog.Card, len(cards))
-	for i, c := range cards {
-		out[i] = catalog.Card{
+	cards, _ := lessons.Cards(lang) // nil after an error
+	return slicex.Map(cards, func(c lessons.Card) catalog.Card {
+		card := catalog.Card{
 			ID: c.ID, Subject: c.Subject, Level: c.Level.Title(lang),
 			Question: c.Question, Code: c.Code, Points: c.Points, Answer: c.Answer, See: catalog.Sight(c.See),
 			Steps: slicex.Map(c.Steps, followUp), FollowUps: slicex.Map(c.FollowUps, followUp),
@@ -58,10 +54,10 @@ func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 		if slices.Contains(firstMock, c.ID) {
 			out[i].Difficulty = 0
 		} else if lessons.StageOf(c.See.Lesson) != lessons.InCourse {
-			out[i].Difficulty += 3 // after all three levels of the course's cards
+			card.Difficulty += 3 // after all three levels of the course's cards
 		}
-	}
-	return out
+		return card
+	})
 }
 
 func followUp(f lessons.FollowUp) catalog.FollowUp { return catalog.FollowUp(f) }

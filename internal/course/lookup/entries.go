@@ -60,9 +60,7 @@ func (e Entry) fields() []field {
 }
 
 // Embedded returns the index of all embedded texts. It fails if one is malformed.
-func Embedded() (*Index, error) { return embedded() }
-
-var embedded = sync.OnceValues(func() (*Index, error) {
+var Embedded = sync.OnceValues(func() (*Index, error) {
 	entries, enErr := read(i18n.English)
 	chinese, zhErr := read(i18n.Chinese)
 	if err := errors.Join(enErr, zhErr); err != nil {

@@ -6,6 +6,8 @@ import (
 	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 var sentenceEnds = strings.NewReplacer(". ", ".\n", "? ", "?\n", "。", "。\n", "？", "？\n")
@@ -49,10 +51,7 @@ func (q Query) hits(sentence string) (n, first int) {
 		}
 	}
 	terms = q.index.withSynonyms(terms)
-	for _, wanted := range q.wanted {
-		if slices.ContainsFunc(wanted, func(term string) bool { return slices.Contains(terms, term) }) {
-			n++
-		}
-	}
+	occurs := func(term string) bool { return slices.Contains(terms, term) }
+	n = slicex.Count(q.wanted, func(wanted []string) bool { return slices.ContainsFunc(wanted, occurs) })
 	return n, ansi.StringWidth(sentence[:max(at, 0)])
 }

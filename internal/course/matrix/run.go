@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -44,12 +45,8 @@ func Find(name string) (Evidence, bool) {
 	if !strings.HasPrefix(name, Prefix) {
 		return Evidence{}, false
 	}
-	for _, r := range Runs() {
-		if r.Name == name || r.Property != "" && path.Dir(r.Name) == name {
-			return r, true
-		}
-	}
-	return Evidence{}, false
+	r := slicex.Find(Runs(), func(r Evidence) bool { return r.Name == name || r.Property != "" && path.Dir(r.Name) == name })
+	return r, r.Name != ""
 }
 
 // Load returns the scenario of the run with a name. The error for an unknown name suggests
@@ -68,15 +65,8 @@ func Load(name string) (*script.Scenario, error) {
 
 // Title names the lock and, for a cell, the fault.
 func (r Evidence) Title(lang i18n.Lang) string {
-	if label, ok := map[string]i18n.Text{lateWrite: i18n.New("late write", "写入迟到"), lateNotice: i18n.New("late notice", "通知迟到")}[r.Fault]; ok {
-		return r.Kind + colon.In(lang) + label.In(lang)
-	}
-	for _, f := range columns {
-		if string(f.Name) == r.Fault {
-			return r.Kind + colon.In(lang) + f.Column.Label.In(lang)
-		}
-	}
-	return r.Kind
+	label := cmp.Or(twoFaultLabels[r.Fault], slicex.Find(columns, func(f search.Class) bool { return string(f.Name) == r.Fault }).Column.Label)
+	return i18n.Join(colon, i18n.Same(r.Kind), label).In(lang)
 }
 
 // Remark returns what to know besides the sentence, as Markdown: the known limit that applies,
@@ -85,7 +75,7 @@ func (r Evidence) Remark(lang i18n.Lang) string {
 	if r.Limit == "" {
 		return notes[r.Kind].In(lang)
 	}
-	return strings.TrimSpace(r.Limit.Caveat(lang) + "\n\n" + notes[r.Kind].In(lang))
+	return strings.TrimSpace(r.Limit.Caveat().In(lang) + "\n\n" + notes[r.Kind].In(lang))
 }
 
 func (r Evidence) story() (story.Story, error) {

@@ -17,6 +17,8 @@ const (
 	lateNotice = "late-notice"
 )
 
+var twoFaultLabels = map[string]i18n.Text{lateWrite: i18n.New("late write", "写入迟到"), lateNotice: i18n.New("late notice", "通知迟到")}
+
 // twoFaults returns the summary's runs that add two faults to a lock's workload.
 var twoFaults = sync.OnceValue(func() (runs []Evidence) {
 	for _, l := range Locks() {

@@ -45,9 +45,7 @@ type Story struct {
 }
 
 // Stories returns all stories. Callers must not change them.
-func Stories() []*Story { return stories() }
-
-var stories = sync.OnceValue(func() (all []*Story) {
+var Stories = sync.OnceValue(func() (all []*Story) {
 	for _, name := range []string{"redisson", "curator"} {
 		var file struct {
 			Release

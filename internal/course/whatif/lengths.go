@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -53,12 +54,8 @@ func (m *menu) byLease(client string, at time.Duration) []length {
 // An empty name means any client.
 func (m *menu) nearestLease(client string, by int) time.Duration {
 	lease := func(e *trace.Event) time.Duration {
-		for _, b := range e.Beliefs {
-			if b.Holds && b.Until > e.At && (client == "" || client == b.Actor) {
-				return time.Duration(b.Until - e.At)
-			}
-		}
-		return 0
+		lasts := func(b trace.Belief) bool { return b.Holds && b.Until > e.At && (client == "" || client == b.Actor) }
+		return time.Duration(max(0, slicex.Find(e.Beliefs, lasts).Until-e.At))
 	}
 	grants := func(e *trace.Event) bool { return lease(e) > 0 }
 	return lease(cmp.Or(m.find(m.world.Step, by, grants), &trace.Event{}))

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/textbook"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -59,8 +60,7 @@ func (x *Experiment) missedPlaces(ctx context.Context) (missed []string, ok bool
 // productionParams returns the parameters that put a production lock into a variant. A lesson's
 // poll is the pace of a textbook waiter; the production lock's is only a safety net.
 func productionParams(kind string) map[string]string {
-	params := script.Params()
-	poll := params[slices.IndexFunc(params, func(p script.Param) bool { return p.Name == "poll" })]
+	poll := slicex.Find(script.Params(), func(p script.Param) bool { return p.Name == "poll" })
 	return map[string]string{"kind": kind, "poll": poll.Default}
 }
 

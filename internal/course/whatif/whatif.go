@@ -76,11 +76,8 @@ func withTodaysNames(sc *script.Scenario, fault string) string {
 // split returns the faults of one text, at least one. It accepts lines copied from a file,
 // and times as they are printed.
 func split(text string) []string {
-	out := strings.Split(strings.TrimRight(strings.ReplaceAll(text, "；", ";"), "; "), ";")
-	for i, fault := range out {
-		out[i] = moment.Compact(strings.TrimPrefix(strings.TrimSpace(fault), "fault "))
-	}
-	return out
+	faults := strings.Split(strings.TrimRight(strings.ReplaceAll(text, "；", ";"), "; "), ";")
+	return slicex.Map(faults, func(f string) string { return moment.Compact(strings.TrimPrefix(strings.TrimSpace(f), "fault ")) })
 }
 
 func splitAll(texts []string) []string { return slices.Concat(slicex.Map(texts, split)...) }
