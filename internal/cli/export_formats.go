@@ -41,7 +41,8 @@ func exportFormatNames() []string {
 // chooseFormat returns the named format or, without a name, the one that suits the output file.
 func chooseFormat(name, output string) (exportFormat, error) {
 	ext := strings.ToLower(filepath.Ext(output))
-	if f := slicex.Find(exportFormats, func(f exportFormat) bool { return f.name == name || name == "" && f.ext == ext }); f.name != "" {
+	meant := func(f exportFormat) bool { return f.name == name || name == "" && f.ext == ext }
+	if f := slicex.Find(exportFormats, meant); f.name != "" {
 		return f, nil
 	}
 	if name == "" {

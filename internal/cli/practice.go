@@ -83,9 +83,9 @@ func (a *app) exerciseProgress(lang i18n.Lang) func(string, int) {
 	return func(phase string, packages int) {
 		switch {
 		case live && packages > 0:
-			fmt.Fprint(a.errOut, eraseLine, phase, i18n.New(" (package %d)", "（第 %d 个包）").Format(lang, packages))
+			a.progress(phase + i18n.New(" (package %d)", "（第 %d 个包）").Format(lang, packages))
 		case live:
-			fmt.Fprint(a.errOut, eraseLine, phase)
+			a.progress(phase)
 		case phase != last && phase != "":
 			fmt.Fprintln(a.errOut, phase)
 		}

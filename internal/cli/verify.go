@@ -155,16 +155,9 @@ func (v *verification) details(lines []any, report *scenarios.Report, name strin
 // failures prints and counts the failures of a scenario.
 func (v *verification) failures(report *scenarios.Report, name string) error {
 	v.failed++
-	var details []any
-	before := ""
-	for _, f := range report.Failures { // in the order of the variants
-		if f.Variant != before {
-			v.failedVariants++
-			before = f.Variant
-		}
-		details = append(details, f)
-	}
-	return v.details(details, report, name)
+	variants := slicex.Map(report.Failures, func(f scenarios.Failure) string { return f.Variant })
+	v.failedVariants += len(slices.Compact(variants)) // the failures are in the order of the variants
+	return v.details(slicex.Map(report.Failures, func(f scenarios.Failure) any { return f }), report, name)
 }
 
 func (v *verification) replay(ctx context.Context, name string) (*scenarios.Report, error) {

@@ -102,13 +102,9 @@ func summaryTable(name, summary string, rows []Entry) string {
 }
 
 func markdownTable[T any](head []string, rows []T, cells func(T) []string) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "| %s |\n", strings.Join(head, " | "))
-	fmt.Fprintf(&b, "|%s\n", strings.Repeat("---|", len(head)))
-	for _, r := range rows {
-		fmt.Fprintf(&b, "| %s |\n", strings.Join(cells(r), " | "))
-	}
-	return b.String()
+	line := func(cells []string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
+	body := slicex.Map(slicex.Map(rows, cells), line)
+	return line(head) + "|" + strings.Repeat("---|", len(head)) + "\n" + strings.Join(body, "")
 }
 
 func paramType(p Param) string {

@@ -102,14 +102,9 @@ func storeNames() []string { return slicex.Map(Stores(), func(s Store) string { 
 // commands returns the commands of the named stores, or of all stores if a name is unknown, which is
 // reported elsewhere.
 func commands(stores []string) []string {
-	out := slices.Clone(resourceCommands)
 	unknown := slices.ContainsFunc(stores, func(s string) bool { return !slices.Contains(storeNames(), s) })
-	for _, s := range Stores() {
-		if unknown || slices.Contains(stores, s.Name) {
-			out = append(out, s.Commands...)
-		}
-	}
-	return out
+	named := slicex.Filter(Stores(), func(s Store) bool { return unknown || slices.Contains(stores, s.Name) })
+	return slices.Concat(resourceCommands, slices.Concat(slicex.Map(named, func(s Store) []string { return s.Commands })...))
 }
 
 // zkNodes names the servers of an ensemble.

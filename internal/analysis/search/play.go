@@ -60,10 +60,8 @@ func skipsExit(st story.Story, t *trace.Trace) bool {
 // horizon returns a time by which the story has recovered from its deviations, if it ever does.
 func horizon(st story.Story) time.Duration {
 	sc := scaleOf(st.Base)
-	end := sc.span + sc.ttl + sc.linger + sc.bound
-	for _, d := range st.Deviations {
-		end += d.At + d.Length
-	}
+	faults := slicex.Sum(st.Deviations, func(d story.Deviation) time.Duration { return d.At + d.Length })
+	end := sc.span + sc.recovery() + sc.bound + faults
 	return min(end.Truncate(10*time.Second)+10*time.Second, script.MaxTime)
 }
 

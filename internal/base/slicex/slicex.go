@@ -41,7 +41,7 @@ func Filter[T any](items []T, matches func(T) bool) (out []T) {
 }
 
 // Sum adds up f of each item.
-func Sum[T any, N int | float64](items []T, f func(T) N) (sum N) {
+func Sum[T any, N ~int | ~int64 | ~float64](items []T, f func(T) N) (sum N) {
 	for _, item := range items {
 		sum += f(item)
 	}

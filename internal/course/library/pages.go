@@ -52,7 +52,7 @@ func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 			Difficulty: int(c.Level),
 		}
 		if slices.Contains(firstMock, c.ID) {
-			out[i].Difficulty = 0
+			card.Difficulty = 0
 		} else if lessons.StageOf(c.See.Lesson) != lessons.InCourse {
 			card.Difficulty += 3 // after all three levels of the course's cards
 		}

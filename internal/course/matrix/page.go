@@ -90,10 +90,8 @@ func (p page) faults() string {
 }
 
 func (p page) details(l Lock) string {
-	head := []string{faultHead.In(p.lang)}
-	for _, property := range properties {
-		head = append(head, propertyHeads[property].In(p.lang))
-	}
+	heads := slicex.Map(properties, func(property Property) string { return propertyHeads[property].In(p.lang) })
+	head := append([]string{faultHead.In(p.lang)}, heads...)
 	if p.link == nil {
 		head = append(head, runHead.In(p.lang))
 	}
@@ -102,10 +100,8 @@ func (p page) details(l Lock) string {
 		if c.Tried == 0 {
 			continue
 		}
-		row := []string{columns[i].Column.Label.In(p.lang)}
-		for _, property := range properties {
-			row = append(row, p.answer(l, c, property))
-		}
+		answers := slicex.Map(properties, func(property Property) string { return p.answer(l, c, property) })
+		row := append([]string{columns[i].Column.Label.In(p.lang)}, answers...)
 		if p.link == nil {
 			row = append(row, path.Join(Prefix, l.Kind, c.Fault))
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
 
@@ -41,17 +42,13 @@ func (m *menu) parameters(ctx context.Context) {
 	}
 }
 
-func (m *menu) otherValues(name string) (out []string) {
+func (m *menu) otherValues(name string) []string {
 	if name == "renew" {
 		return slices.DeleteFunc([]string{"on", "off"}, func(v string) bool { return v == m.x.params()[name] })
 	}
 	now := m.x.duration("$" + name)
-	for _, d := range []time.Duration{(now / 2).Truncate(time.Millisecond), 2 * now, 4 * now} {
-		if d >= m.x.least(name) {
-			out = append(out, instant(d))
-		}
-	}
-	return out
+	others := []time.Duration{(now / 2).Truncate(time.Millisecond), 2 * now, 4 * now}
+	return slicex.Map(slicex.Filter(others, func(d time.Duration) bool { return d >= m.x.least(name) }), instant)
 }
 
 // least returns the shortest value of a parameter that the store takes.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // check is a run, and the complaint if its expectation fails. Invariants
@@ -62,10 +63,9 @@ var leaseDetails = []check{
 }
 
 // anyPadding checks that the number of leading zeros does not matter.
-func anyPadding() (checks []check) {
-	for _, digits := range []int{3, 4, 7, 15} {
+func anyPadding() []check {
+	return slicex.Map([]int{3, 4, 7, 15}, func(digits int) check {
 		complaint := i18n.Sprintf("A has locked order:42, and B can still lock Order:%s.", "A 已经锁住 order:42，B 却还能锁住 Order:%s。", fmt.Sprintf("%0*d", digits, 42))
-		checks = append(checks, check{alone + "\nclient B: at 100ms try", "B.try = not-acquired", complaint, inputs{digits: digits}})
-	}
-	return checks
+		return check{alone + "\nclient B: at 100ms try", "B.try = not-acquired", complaint, inputs{digits: digits}}
+	})
 }

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 var writtenTable = regexp.MustCompile(`^\s*(?:INSERT INTO|UPDATE|DELETE FROM) (\w+)`)
@@ -56,10 +58,8 @@ func (s *snapshotSession) write(target *SQLite, st Statement) (Answer, *conflict
 
 func (s *snapshotSession) conflict(keys []rowKey) *conflict {
 	for _, key := range keys {
-		for _, other := range s.db.sessions {
-			if other != s && other.holds(key) {
-				return &conflict{key, other}
-			}
+		if other := slicex.Find(s.db.sessions, func(o *snapshotSession) bool { return o != s && o.holds(key) }); other != nil {
+			return &conflict{key, other}
 		}
 	}
 	return nil
