@@ -50,10 +50,9 @@ func (a *app) explain(term string, lang i18n.Lang) error {
 	if err != nil {
 		return err
 	}
-	for _, t := range terms {
-		if strings.EqualFold(t.ID, term) || strings.EqualFold(t.Name, term) {
-			return a.printf("## %s\n\n%s\n", t.Name, t.Text)
-		}
+	named := func(t lessons.Term) bool { return strings.EqualFold(t.ID, term) || strings.EqualFold(t.Name, term) }
+	if t := slicex.Find(terms, named); t.ID != "" {
+		return a.printf("## %s\n\n%s\n", t.Name, t.Text)
 	}
 	ids := termIDs(lang)
 	help := cmp.Or(suggest.DidYouMean(term, ids), "; known: "+strings.Join(ids, ", "))

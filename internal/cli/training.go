@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/course/training"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -75,16 +76,12 @@ func (a *app) trainingCommand() *cobra.Command {
 }
 
 // completePlan offers the built-in plans, and leaves any other word to the shell.
-func completePlan(_ *cobra.Command, args []string, word string) (names []cobra.Completion, _ cobra.ShellCompDirective) {
+func completePlan(_ *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	for _, name := range training.BuiltIn() {
-		if strings.HasPrefix(name, word) {
-			names = append(names, name+"\tminutes")
-		}
-	}
-	return names, cobra.ShellCompDirectiveDefault
+	plans := slicex.Filter(training.BuiltIn(), func(name string) bool { return strings.HasPrefix(name, word) })
+	return slicex.Map(plans, func(name string) string { return name + "\tminutes" }), cobra.ShellCompDirectiveDefault
 }
 
 func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {

@@ -71,14 +71,12 @@ func (p *parser) takesPart(participants participants, client Word, when []Word) 
 	if !ok {
 		return false
 	}
-	for _, v := range p.scn.variantsOf(when) {
-		if parts[v] == nil {
-			others := slices.DeleteFunc(p.scn.variantsOf(nil), func(v string) bool { return parts[v] == nil })
-			p.fail(client.Pos, "client %q takes no part in variant %q: it does when variant=%s", client.Text, v, strings.Join(others, ","))
-			return false
-		}
+	v := slicex.Find(p.scn.variantsOf(when), func(v string) bool { return parts[v] == nil })
+	if v != "" {
+		others := slices.DeleteFunc(p.scn.variantsOf(nil), func(v string) bool { return parts[v] == nil })
+		p.fail(client.Pos, "client %q takes no part in variant %q: it does when variant=%s", client.Text, v, strings.Join(others, ","))
 	}
-	return true
+	return v == ""
 }
 
 func (p *parser) subjectTakesPart(participants participants, s Subject, when []Word) {

@@ -113,10 +113,9 @@ func (s Subject) checkLimits() error {
 	if s.Settings.Lock == nil {
 		return nil
 	}
-	for _, name := range s.Settings.Lock.Limits {
-		if known := LimitNames(); !slices.Contains(known, name) {
-			return fmt.Errorf("the lock's Limits contain %q: use any of %s", name, strings.Join(known, ", "))
-		}
+	known, limits := LimitNames(), s.Settings.Lock.Limits
+	if i := slices.IndexFunc(limits, func(name string) bool { return !slices.Contains(known, name) }); i >= 0 {
+		return fmt.Errorf("the lock's Limits contain %q: use any of %s", limits[i], strings.Join(known, ", "))
 	}
 	return nil
 }

@@ -65,18 +65,15 @@ func (p *page) further(r *Report) {
 		p.line(0, i18n.New("Other faults break it too.", "其他故障也会让它出错。"))
 		p.gap()
 	}
-	for len(rest) > 0 {
-		heading := rest[0].heading(advise)
+	for _, heading := range slicex.Unique(slicex.Map(rest, func(f *Finding) i18n.Text { return f.heading(advise) })) {
 		p.line(0, heading)
-		rest = slices.DeleteFunc(rest, func(f *Finding) bool {
-			belongs := f.heading(advise) == heading
-			if belongs && len(r.Findings) > 0 {
+		for _, f := range slicex.Filter(rest, func(f *Finding) bool { return f.heading(advise) == heading }) {
+			if len(r.Findings) > 0 {
 				p.item(f.label(), f.sentence(i18n.Text{}))
-			} else if belongs {
+			} else {
 				p.item(f.label(), f.Text())
 			}
-			return belongs
-		})
+		}
 		p.gap()
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
@@ -63,11 +64,10 @@ func endingOf(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) (
 
 func answers(e scene.Ending) (lines []i18n.Text) {
 	if e.Table == nil {
-		for _, o := range e.Outcomes {
+		return slicex.Map(e.Outcomes, func(o scene.Outcome) i18n.Text {
 			answer := i18n.Join(semicolon, o.Answer.Value, o.Answer.Note)
-			lines = append(lines, labelled.With(judged(i18n.Same(o.Variant), o.Answer.Tone), answer))
-		}
-		return lines
+			return labelled.With(judged(i18n.Same(o.Variant), o.Answer.Tone), answer)
+		})
 	}
 	for _, row := range e.Table.Rows {
 		var cells []i18n.Text

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 //go:embed c
@@ -131,11 +133,7 @@ func explain(cc string, output []byte, err error) error {
 		return errors.New("a driver needs a 64-bit Linux with glibc 2.31 or later, which this is not (Alpine has musl): " +
 			"run lockstep in a Debian or Ubuntu container")
 	}
-	cause := err.Error()
-	for _, line := range slices.Backward(strings.Split(string(output), "\n")) {
-		if strings.Contains(line, "error") || strings.Contains(line, "cannot") {
-			cause = line
-		}
-	}
+	complains := func(line string) bool { return strings.Contains(line, "error") || strings.Contains(line, "cannot") }
+	cause := cmp.Or(slicex.Find(strings.Split(string(output), "\n"), complains), err.Error())
 	return fmt.Errorf("%s cannot build the clock shim (%.200q): %s", cc, cause, installHint)
 }
