@@ -107,9 +107,8 @@ func (p *parser) narration() {
 		return
 	}
 	setIn := map[string][]Word{} // the variants of each mark
-	var marks []string
+	marks := slicex.Map(s.Marks, func(m Mark) string { return m.Name.Text })
 	for _, m := range s.Marks {
-		marks = append(marks, m.Name.Text)
 		for _, v := range s.variantsOf(m.When) {
 			setIn[m.Name.Text] = append(setIn[m.Name.Text], Word{Text: v})
 		}

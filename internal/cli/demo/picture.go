@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/cli/demo/contest"
 )
 
@@ -44,9 +45,8 @@ func (l *live) picture(now, earlier contest.Snapshot) string {
 		l.line("held by", l.session.holder(now)),
 		l.lost(now),
 	}
-	for _, f := range l.session.facts(now, now.RateSince(earlier)) {
-		lines = append(lines, l.line(f.name, f.value))
-	}
+	facts := l.session.facts(now, now.RateSince(earlier))
+	lines = append(lines, slicex.Map(facts, func(f fact) string { return l.line(f.name, f.value) })...)
 	keys := l.style.dim.Render("q ends it")
 	if room := l.height - 1; len(lines) > room {
 		lines = lines[:room]

@@ -9,7 +9,7 @@ import (
 )
 
 func (s *session) writeVerdict(r contest.Snapshot) error {
-	list := append(s.facts(r, r.Rate()),
+	list := append(s.facts(r, r.RateSince(contest.Snapshot{})),
 		fact{"counter", fmt.Sprint(r.Value)},
 		fact{"lost updates", fmt.Sprint(r.Lost())},
 	)

@@ -38,9 +38,6 @@ type Snapshot struct {
 // Lost returns the number of lost updates: increments that do not show in the counter.
 func (s Snapshot) Lost() int64 { return s.Increments - s.Value }
 
-// Rate returns the number of grants a second since the beginning.
-func (s Snapshot) Rate() float64 { return s.RateSince(Snapshot{}) }
-
 // RateSince returns the number of grants a second since an earlier snapshot.
 func (s Snapshot) RateSince(earlier Snapshot) float64 {
 	if s.Elapsed <= earlier.Elapsed {
