@@ -52,7 +52,7 @@ func TestMove_loseThenWin(t *testing.T) {
 		t.Error("a miss counts as a win")
 	}
 	screentest.Press(a, "2")
-	screentest.WantSeen(t, a, "B will wait for ever", "You did it", "enter  go on")
+	screentest.WantSeen(t, a, "B will wait for ever", "That did it", "enter  go on")
 	if !a.Progress.Lesson(crashLesson).Broke {
 		t.Error("the win is not in the score")
 	}
@@ -151,7 +151,7 @@ func TestMove_presenting(t *testing.T) {
 	screentest.Press(a, "p", "1")
 	screentest.WantSeen(t, a, "Not this time")
 	screentest.Press(a, "left", "right")
-	screentest.WantSeen(t, a, "You did it")
+	screentest.WantSeen(t, a, "That did it")
 	screentest.Press(a, "right")
 	if wantLeg(t, a, "setnx-expire"); a.Progress.Lesson(crashLesson).Broke {
 		t.Error("an audience's win counts")
@@ -167,7 +167,7 @@ func TestMove_mouse(t *testing.T) {
 	screentest.Click(t, a, "try again")
 	screentest.WantSeen(t, a, "1 ▸before SETNX")
 	screentest.Click(t, a, "(2)")
-	screentest.WantSeen(t, a, "You did it")
+	screentest.WantSeen(t, a, "That did it")
 }
 
 func TestMove_placesInTheFigure(t *testing.T) {

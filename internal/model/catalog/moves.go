@@ -76,7 +76,7 @@ const RequestMark = "move-request-"
 func (g *Game) Title(option int) i18n.Text {
 	switch {
 	case g.Options[option].Wins:
-		return i18n.New("You did it", "得手了")
+		return i18n.New("That did it", "得手了")
 	case g.Winnable():
 		return i18n.New("Not this time", "这次没成")
 	}

@@ -25,7 +25,7 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 	case b.serviceLabels(e) != nil:
 		in.Labels = b.serviceLabels(e)
 	case w != nil && e.Sent().Name == "WRITE":
-		in.Labels = writeLabels(w)
+		in.Labels = writeLabels(e, w)
 	case w != nil && e.Sent().Name == "ADD" && strings.HasSuffix(e.Text, " -1"):
 		in.Labels = []i18n.Text{i18n.New("takes 1", "扣减 1")}
 	case w != nil:
@@ -58,9 +58,14 @@ func marksRequest(m trace.Mark) bool { return strings.HasPrefix(m.Name, catalog.
 // commandName returns the name of an event's command or script.
 func commandName(e *trace.Event) i18n.Text { return Plain(strings.TrimSuffix(e.Sent().Name, ".lua")) }
 
-func writeLabels(w *trace.Write) []i18n.Text {
+// carriesToken reports whether a request includes the token that its writer has.
+func carriesToken(e *trace.Event, w *trace.Write) bool {
+	return w.Token > 0 && strings.Contains(e.Text, "token")
+}
+
+func writeLabels(e *trace.Event, w *trace.Write) []i18n.Text {
 	labels := []i18n.Text{clipf("writes %s", "写入 %s", w.Value), i18n.New("writes", "写入")}
-	if w.Token > 0 {
+	if carriesToken(e, w) {
 		return slices.Insert(labels, 0, clipf("%s, token %d", "%s，令牌 %d", labels[0], w.Token))
 	}
 	return labels

@@ -83,7 +83,7 @@ func pathLabels(e *trace.Event, w *trace.Write, fate i18n.Text) []i18n.Text {
 	switch {
 	case e.Kind == trace.KindExec:
 		names = []i18n.Text{clipf("reply to %s", "%s 的应答", commandName(e)), i18n.New("reply", "应答")}
-	case w != nil && w.Token > 0:
+	case w != nil && carriesToken(e, w):
 		names = []i18n.Text{clipf("%s's write, token %d", "%s 的写入，令牌 %d", e.Actor, w.Token), clipf("token %d", "令牌 %d", w.Token)}
 	case w != nil:
 		names = []i18n.Text{clipf("%s's write", "%s 的写入", e.Actor), i18n.New("write", "写入")}

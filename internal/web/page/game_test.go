@@ -41,7 +41,7 @@ func move(r reader) {
 	r.sees("#options [aria-current=true]", "before SETNX") // the next one that is not tried
 	r.Press("52")
 	r.isInMove("1&pick=2", "Go on")
-	r.sees("#headline", "You did it")
+	r.sees("#headline", "That did it")
 
 	r.Press(browsertest.Enter)
 	r.isAt("setnx-expire")

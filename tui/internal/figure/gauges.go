@@ -31,7 +31,7 @@ func (p *painter) drawGauges() {
 // drawLevel draws one column of a gauge. Among narrow teeth it draws the lowest level.
 func (p *painter) drawLevel(x int, g *scene.Gauge, l *scene.Lease) {
 	at, look := max(p.axis.Time(float64(x-p.left+p.first)), p.run.Steps[l.Step].At), looks.Store
-	if next := g.At(l.End); next != nil && next.Renews && p.x(l.End)-p.x(l.Step) < leastTooth {
+	if next := g.At(l.End); next != nil && next.Renews && l.End <= p.scale.Last && p.x(l.End)-p.x(l.Step) < leastTooth {
 		at = p.run.Steps[l.End].At
 	}
 	if l.Expires == 0 {

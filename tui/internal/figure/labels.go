@@ -136,8 +136,9 @@ func (p *placer) labelIncident(in scene.Incident) {
 		}
 		if in.To != scene.None && p.rows.y[in.To] != hidden {
 			arrow := p.spotsAlong(x, y, p.rows.y[in.To])
-			if slices.Reverse(arrow); p.comesByPath(in) {
-				n.spots = nil
+			if slices.Reverse(arrow); p.comesByPath(in) { // far from its sender, the label must name it
+				sender := p.run.Lanes[in.Lane].Name
+				n.spots, n.forms = nil, slicex.Map(n.forms, func(t i18n.Text) i18n.Text { return i18n.Sprintf("%s: %s", "%s：%s", sender, t) })
 			}
 			n.spots = append(n.spots, arrow...)
 		}

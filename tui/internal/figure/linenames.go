@@ -35,6 +35,7 @@ func (p *placer) stretches(line scene.Track[position]) (all []stretch) {
 }
 
 // nameLines names a run's only lock once. Of several locks, each is named wherever a client has it.
+// A name in a server's row would suggest that the server holds the lock.
 func (p *placer) nameLines() {
 	p.since = 0
 	var named []int
@@ -47,10 +48,9 @@ func (p *placer) nameLines() {
 	slices.SortStableFunc(named, func(a, b int) int { return len(p.run.Lines[a].Name.En) - len(p.run.Lines[b].Name.En) })
 	several := len(named) > 1
 	for _, i := range named {
-		stretches := p.stretches(p.lines[i])
-		for _, s := range stretches {
-			if s.lane == p.run.Home && (several || stretches[0].lane != s.lane && p.run.Lanes[s.lane].Role == trace.RoleStore) ||
-				p.putOnBar(s, p.lineNames(p.run.Lines[i]), looks.Store, several) && !several {
+		for _, s := range p.stretches(p.lines[i]) {
+			free := p.run.Lanes[s.lane].Role == trace.RoleStore || several && s.lane == p.run.Home
+			if free || p.putOnBar(s, p.lineNames(p.run.Lines[i]), looks.Store, several) && !several {
 				break
 			}
 		}
