@@ -12,7 +12,7 @@ import (
 type Java struct {
 	Library       string // with versions, such as "Redisson 4.8.0, Spring 7.1.1"
 	Mistake, Cure Snippet
-	Other         []Snippet // a second cure, in one or more parts; usually empty
+	Other         []Snippet // what goes further, such as a second cure; often empty
 }
 
 // Snippet is a piece of Java with its caption.
@@ -25,9 +25,11 @@ type Snippet struct {
 func (s Snippet) Caption(lang Lang) string { return ifKnown(lang, s.caption) }
 
 // JavaOf returns the Java of a lesson, or nil if it has none. The regions of redis/05-watchdog
-// are named "redis/05 mistake" and "redis/05 cure". Any further "redis/05 …" is a part of Other.
+// are named "redis/05 mistake" and "redis/05 cure". Any further "redis/05 …" is a part of Other,
+// which ends with the region "withLock" if a snippet calls that.
 func JavaOf(id string) *Java {
 	var out *Java
+	var callsHelper bool
 	for _, r := range javaRegions() {
 		role, ok := strings.CutPrefix(r.name, lessonid.Short(id)+" ")
 		if !ok {
@@ -36,8 +38,8 @@ func JavaOf(id string) *Java {
 		if out == nil {
 			out = &Java{Library: librariesOf(r.file)}
 		}
-		s := Snippet{r.code, i18n.New(javaCaptions()[English][r.name], javaCaptions()[Chinese][r.name])}
-		switch role {
+		callsHelper = callsHelper || strings.Contains(r.code, javaHelper+"(")
+		switch s := captioned(r.name); role {
 		case "mistake":
 			out.Mistake = s
 		case "cure":
@@ -46,7 +48,19 @@ func JavaOf(id string) *Java {
 			out.Other = append(out.Other, s)
 		}
 	}
+	if callsHelper {
+		out.Other = append(out.Other, captioned(javaHelper))
+	}
 	return out
+}
+
+// javaHelper names the method that several cures call, and its region.
+const javaHelper = "withLock"
+
+// captioned returns a region with its caption.
+func captioned(region string) Snippet {
+	code, _ := JavaSnippet(region)
+	return Snippet{code, i18n.New(javaCaptions()[English][region], javaCaptions()[Chinese][region])}
 }
 
 // javaCaptions returns the captions by language and region.

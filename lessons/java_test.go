@@ -42,8 +42,21 @@ func TestJavaOf_complete(t *testing.T) {
 	}
 }
 
+func TestJavaOf_helperFollowsItsCallers(t *testing.T) {
+	course := Path()
+	for id, want := range map[string]bool{course[len(course)-1]: true, "why/07-hot-cache-entry": true, "redis/05-watchdog": false} {
+		other := JavaOf(id).Other
+		if got := len(other) > 0 && strings.Contains(other[len(other)-1].Code, "T withLock("); got != want {
+			t.Errorf("%s ends with withLock: %v, want %v", id, got, want)
+		}
+	}
+}
+
 func TestJavaSnippet_size(t *testing.T) {
-	longer := map[string]int{"why/03 aspect": 16, "zookeeper-loop": 22}
+	longer := map[string]int{
+		"why/03 aspect": 16, "zookeeper/02 listener": 18, "choose/01 together": 18, javaHelper: 38,
+		"try-finally": 14, "zookeeper-loop": 22,
+	}
 	seen := map[string]bool{}
 	for _, r := range javaRegions() {
 		if seen[r.name] {
@@ -55,7 +68,7 @@ func TestJavaSnippet_size(t *testing.T) {
 			t.Errorf("%s has %d lines, want at most %d", r.name, len(lines), limit)
 		}
 		widest := 72
-		if strings.Contains(r.name, "/") {
+		if strings.Contains(r.name, "/") || r.name == javaHelper {
 			widest = 57 // a lesson's snippets stand side by side in 120 columns
 		}
 		for _, line := range lines {

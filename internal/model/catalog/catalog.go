@@ -80,7 +80,7 @@ func LevelName(l Level) i18n.Text {
 type Java struct {
 	Library       string // with its version, such as "Redisson 3.52.0"
 	Mistake, Cure Snippet
-	Other         []Snippet // a second cure, in one or more parts; usually empty
+	Other         []Snippet // what goes further, such as a second cure; often empty
 }
 
 // Snippet is about ten lines of source code.

@@ -21,8 +21,8 @@ type Panel struct {
 	Rows    []Row
 }
 
-// Panels returns a lesson's Java in reading order: the mistake, the cure, and the parts of
-// another cure. If mistake and cure are mostly the same, the lines that differ are marked.
+// Panels returns a lesson's Java in reading order: the mistake, the cure, and what goes
+// further. If mistake and cure are mostly the same, the lines that differ are marked.
 func Panels(j *catalog.Java) []Panel {
 	panel := func(title i18n.Text, s catalog.Snippet) Panel {
 		return Panel{Title: title, Caption: s.Caption, Rows: slicex.Map(Java(s.Code), func(l Line) Row { return Row{Line: l} })}
@@ -35,10 +35,10 @@ func Panels(j *catalog.Java) []Panel {
 		}
 	}
 	out := []Panel{mistake, cure}
-	title := i18n.New("Another cure", "另一种写法")
+	title := i18n.New("Going further", "更进一步")
 	for _, s := range j.Other {
 		out = append(out, panel(title, s))
-		title = i18n.New("Another cure, continued", "另一种写法（续）")
+		title = i18n.New("Going further, continued", "更进一步（续）")
 	}
 	return out
 }
@@ -55,8 +55,8 @@ func unmatched(rows, others []Row) (out []*Row) {
 
 var (
 	javaToken    = regexp.MustCompile(`//.*|(?s:""".*?""")|"(?:\\.|[^"\\\n])*"|@?\w+`)
-	javaKeywords = strings.Fields(`boolean break byte catch class continue else false final finally for if int interface
-		long new null private public return static synchronized throw throws true try var void while`)
+	javaKeywords = strings.Fields(`boolean break byte catch class continue else extends false final finally for if int
+		interface long new null private public return static synchronized throw throws true try var void while`)
 )
 
 // Java cuts Java source into lines and tokens. Annotations count as keywords, and

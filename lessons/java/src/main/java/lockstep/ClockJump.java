@@ -33,14 +33,13 @@ abstract class ClockJump {
 
     void cure(long id) {
         // @start region="redis/13 cure"
-        // Inside the lock. Catch what unlock throws, or it
-        // hides our exception. Sign first, then read.
+        // Inside the lock. Sign first, then read.
         String me = UUID.randomUUID().toString();
         jdbc.update("UPDATE price SET signer = ? WHERE id = ?",
             me, id);
         long cents = revise(prices.read(id));
         int rows = jdbc.update("""
-            UPDATE price SET cents = ?
+            UPDATE price SET cents = ?, signer = NULL
             WHERE id = ? AND signer = ?
             """, cents, id, me);
         if (rows == 0) throw new LockLostException();

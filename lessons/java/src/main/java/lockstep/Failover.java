@@ -7,6 +7,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 abstract class Failover {
     RedissonClient redisson;
+    Locks locks;
     JdbcTemplate jdbc;
     Prices prices;
 
@@ -26,18 +27,20 @@ abstract class Failover {
         // @end
     }
 
-    void cure(long id) {
+    long cure(long id) {
         // @start region="redis/09 cure"
-        // Inside the lock. Around unlock, catch
-        // IllegalMonitorStateException, or it hides ours.
-        Price old = prices.read(id);
-        int rows = jdbc.update("""
-            UPDATE price SET cents = ?, version = version + 1
-            WHERE id = ? AND version = ?
-            """, revise(old), id, old.version());
-        if (rows == 0) { // somebody wrote since our read
-            throw new LockLostException();
-        }
+        return locks.withLock("price", () -> {
+            Price old = prices.read(id);
+            long cents = revise(old);
+            int rows = jdbc.update("""
+                UPDATE price SET cents = ?, version = version + 1
+                WHERE id = ? AND version = ?
+                """, cents, id, old.version());
+            if (rows == 0) { // somebody wrote since our read
+                throw new LockLostException();
+            }
+            return cents;
+        });
         // @end
     }
 }

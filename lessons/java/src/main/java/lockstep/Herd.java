@@ -5,19 +5,28 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.state.ConnectionStateListener;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-abstract class Herd {
-    ZooKeeper zk;
-    CuratorFramework curator;
+final class Herd {
+    private static final Logger log = LoggerFactory.getLogger(Herd.class);
 
-    abstract void work();
+    private final CuratorFramework curator;
 
-    void mistake(String dir, String mine) throws KeeperException, InterruptedException {
+    Herd(CuratorFramework curator, String dir) {
+        this.curator = curator;
+        this.lock = new InterProcessMutex(curator, dir);
+    }
+
+    static void mistake(ZooKeeper zk, String dir, String mine)
+            throws KeeperException, InterruptedException {
         // @start region="zookeeper/02 mistake"
         while (true) {
             List<String> queue = zk.getChildren(dir, false);
@@ -32,17 +41,49 @@ abstract class Herd {
         // @end
     }
 
-    void cure(String dir) throws Exception {
-        // @start region="zookeeper/02 cure"
-        var lock = new InterProcessMutex(curator, dir);
+    // @start region="zookeeper/02 cure"
+    final InterProcessMutex lock; // one for all calls
+
+    void run(Runnable work) throws Exception {
         if (!lock.acquire(30, SECONDS)) {
             throw new BusyException();
         }
         try {
-            work();
+            work.run();
         } finally {
-            lock.release();
+            releaseOrLog(); // a release() that never throws
         }
-        // @end
+    }
+    // @end
+
+    // @start region="zookeeper/02 listener"
+    void runSteps(List<Runnable> steps) throws Exception {
+        var lost = new AtomicBoolean();
+        ConnectionStateListener listener = (c, state) -> {
+            if (!state.isConnected()) lost.set(true);
+        };
+        var states = curator.getConnectionStateListenable();
+        states.addListener(listener);
+        try {
+            run(() -> steps.forEach(step -> {
+                if (lost.get()) {
+                    throw new LockLostException();
+                }
+                step.run();
+            }));
+        } finally {
+            states.removeListener(listener);
+        }
+    }
+    // @end
+
+    private void releaseOrLog() {
+        try {
+            lock.release();
+        } catch (InterruptedException e) { // Curator still deletes the node
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            log.error("release", e);
+        }
     }
 }

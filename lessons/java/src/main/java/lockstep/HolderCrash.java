@@ -1,9 +1,12 @@
 package lockstep;
 
+import lockstep.Prices.Price;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.redisson.config.Config;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 abstract class HolderCrash {
     String redisUrl;
@@ -38,5 +41,38 @@ abstract class HolderCrash {
             .build();
         // @end
         use(config, curator);
+    }
+
+    /** The course's last snippet: the lock, the transaction inside it, and a guarded write. */
+    abstract static class Shop {
+        Locks locks;
+        TransactionTemplate transaction;
+        JdbcTemplate jdbc;
+        Prices prices;
+
+        abstract long revise(Price old);
+
+        abstract void addToHistory(long id, long cents);
+
+        // @start region="choose/01 together"
+        long reprice(long id) {
+            return locks.withLock("price:" + id,
+                () -> transaction.execute(tx -> write(id)));
+        }
+
+        private long write(long id) {
+            Price old = prices.read(id);
+            long cents = revise(old);
+            addToHistory(id, cents);
+            int rows = jdbc.update("""
+                UPDATE price SET cents = ?, version = version + 1
+                WHERE id = ? AND version = ?
+                """, cents, id, old.version());
+            if (rows == 0) { // rolls back the history too
+                throw new LockLostException();
+            }
+            return cents;
+        }
+        // @end
     }
 }

@@ -11,6 +11,7 @@ abstract class HotCacheEntry {
     }
 
     RedissonClient redisson;
+    Locks locks;
     Cache cache;
 
     /** Queries the database, and stores the result in the cache. */
@@ -32,20 +33,14 @@ abstract class HotCacheEntry {
         // @end
     }
 
-    String cure(String key) throws InterruptedException {
+    String cure(String key) {
         // @start region="why/07 cure"
         String value = cache.get(key);
         if (value != null) return value;
-        RLock lock = redisson.getLock("rebuild:" + key);
-        if (!lock.tryLock(1, SECONDS)) {
-            throw new BusyException();
-        }
-        try {
-            String fresh = cache.get(key);
+        return locks.withLock("rebuild:" + key, () -> {
+            String fresh = cache.get(key); // look again
             return fresh != null ? fresh : rebuild(key);
-        } finally {
-            lock.unlock();
-        }
+        });
         // @end
     }
 }

@@ -9,9 +9,13 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The answers of the interview cards that ask for code. */
 abstract class Interview {
+    private static final Logger log = LoggerFactory.getLogger(Interview.class);
+
     RedissonClient redisson;
     ZooKeeper zk;
 
@@ -21,13 +25,17 @@ abstract class Interview {
         // @start region="try-finally"
         RLock lock = redisson.getLock("lock:order:" + id);
         // Wait 3 s. No leaseTime, so the watchdog renews.
-        if (!lock.tryLock(3, TimeUnit.SECONDS)) {
+        if (!lock.tryLock(3, TimeUnit.SECONDS)) { // or InterruptedException
             throw new BusyException();
         }
         try {
             process(id);
         } finally {
-            lock.unlock(); // throws if the lock was lost
+            try {
+                lock.unlock();
+            } catch (RuntimeException e) { // must not hide the outcome
+                log.error("unlock of order {}", id, e);
+            }
         }
         // @end
     }

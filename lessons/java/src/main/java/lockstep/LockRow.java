@@ -26,11 +26,28 @@ abstract class LockRow {
         boolean tryLock(String name, String owner) {
             int rows = jdbc.update("""
                 INSERT INTO locks (name, owner, expires)
-                VALUES (?, ?, now() + interval '9 seconds')
+                VALUES (?, ?, clock_timestamp() + interval '9s')
                 ON CONFLICT (name) DO UPDATE
                 SET owner = excluded.owner,
                     expires = excluded.expires
-                WHERE locks.expires < now()""", name, owner);
+                WHERE locks.expires < clock_timestamp()
+                """, name, owner);
+            return rows == 1;
+        }
+        // @end
+    }
+
+    class OnMySql {
+        // @start region="database/01 mysql"
+        boolean tryLock(String name, String owner) {
+            jdbc.update("""
+                INSERT IGNORE INTO locks (name, owner, expires)
+                VALUES (?, '', '2000-01-01')""", name);
+            int rows = jdbc.update("""
+                UPDATE locks SET owner = ?,
+                  expires = UTC_TIMESTAMP(6) + INTERVAL 9 SECOND
+                WHERE name = ? AND expires < UTC_TIMESTAMP(6)
+                """, owner, name);
             return rows == 1;
         }
         // @end

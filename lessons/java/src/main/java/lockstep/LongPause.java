@@ -1,13 +1,14 @@
 package lockstep;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static lockstep.Locks.unlockOrLog;
+
 import org.redisson.api.RFencedLock;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
-import org.slf4j.Logger;
 
 abstract class LongPause {
     RedissonClient redisson;
-    Logger log;
     Prices prices;
 
     abstract long compute();
@@ -34,16 +35,15 @@ abstract class LongPause {
     void cure(long id) {
         // @start region="redis/15 cure"
         RFencedLock lock = redisson.getFencedLock("price");
-        long token = lock.lockAndGetToken();
+        Long token = lock.tryLockAndGetToken(3, SECONDS);
+        if (token == null) {
+            throw new BusyException();
+        }
         try {
             // UPDATE ... WHERE id = ? AND token <= ?
             save(id, compute(), token); // or LockLostException
         } finally {
-            try {
-                lock.unlock();
-            } catch (IllegalMonitorStateException lost) {
-                log.warn("the lease was over", lost);
-            }
+            unlockOrLog(lock); // an unlock() that never throws
         }
         // @end
     }

@@ -7,9 +7,10 @@ import org.redisson.api.RedissonClient;
 
 abstract class OtherThread {
     RedissonClient redisson;
+    Locks locks;
     Executor pool;
 
-    abstract void work();
+    abstract String work();
 
     void mistake() {
         // @start region="redis/27 mistake"
@@ -25,16 +26,11 @@ abstract class OtherThread {
         // @end
     }
 
-    void cure() {
+    CompletableFuture<String> cure() {
         // @start region="redis/27 cure"
-        RLock lock = redisson.getLock("lock:job");
-        CompletableFuture.runAsync(() -> {
-            lock.lock(); // in the pool's thread
-            try {
-                work();
-            } finally {
-                lock.unlock();
-            }
+        return CompletableFuture.supplyAsync(() -> {
+            // Locks and unlocks in the pool's thread
+            return locks.withLock("lock:job", this::work);
         }, pool);
         // @end
     }

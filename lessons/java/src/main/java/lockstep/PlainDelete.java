@@ -2,10 +2,15 @@ package lockstep;
 
 import java.util.List;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 
 abstract class PlainDelete {
+    private static final Logger log = LoggerFactory.getLogger(PlainDelete.class);
+
     StringRedisTemplate redis;
 
     abstract boolean tryLock(String key, String owner);
@@ -26,17 +31,20 @@ abstract class PlainDelete {
         // @end
     }
 
-    // @start region="redis/02 cure"
-    static final RedisScript<Long> FREE = RedisScript.of("""
-        if redis.call('GET', KEYS[1]) == ARGV[1] then
-          return redis.call('DEL', KEYS[1])
-        end
-        return 0""", Long.class);
-
     void unlock(String key, String owner) {
-        if (redis.execute(FREE, List.of(key), owner) == 0) {
-            throw new LockLostException();
+        // @start region="redis/02 cure"
+        var free = RedisScript.of("""
+            if redis.call('GET', KEYS[1]) == ARGV[1] then
+              return redis.call('DEL', KEYS[1])
+            end
+            return 0""", Long.class);
+        try { // we are in finally: log, and do not throw
+            if (redis.execute(free, List.of(key), owner) == 0) {
+                log.error("lost {} while working", key);
+            }
+        } catch (DataAccessException down) {
+            log.error("{} may stay until its TTL", key, down);
         }
+        // @end
     }
-    // @end
 }

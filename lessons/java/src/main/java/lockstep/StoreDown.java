@@ -1,5 +1,7 @@
 package lockstep;
 
+import static lockstep.Locks.unlockOrLog;
+
 import org.redisson.api.RLock;
 import org.redisson.client.RedisException;
 
@@ -38,7 +40,7 @@ abstract class StoreDown {
         try {
             readAndSell();
         } finally {
-            lock.unlock();
+            unlockOrLog(lock); // never throws: the sale stands
         }
         // @end
     }

@@ -1,6 +1,7 @@
 package lockstep;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static lockstep.Locks.unlockOrLog;
 
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
@@ -35,7 +36,7 @@ abstract class Watchdog {
         try {
             work(); // 75 s
         } finally {
-            lock.unlock();
+            unlockOrLog(lock); // an unlock() that never throws
         }
         // @end
     }

@@ -1,21 +1,30 @@
 package lockstep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import lockstep.LockAndTransaction.Annotated;
+import lockstep.LockAndTransaction.Annotated.Locked;
 import lockstep.LockAndTransaction.Cure;
 import lockstep.LockAndTransaction.LockAspect;
 import lockstep.LockAndTransaction.Mistake;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
+import org.redisson.misc.CompletableFutureWrapper;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.EnableAspectJAutoProxy;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.support.SimpleTransactionStatus;
@@ -28,7 +37,7 @@ class LockAndTransactionTest {
     static class Proxies {}
 
     private static final List<String> LOCK_OUTSIDE =
-        List.of("lock", "getTransaction", "insert", "commit", "unlock");
+        List.of("tryLockAsync", "getTransaction", "insert", "commit", "unlockAsync");
 
     private final List<String> calls = new ArrayList<>();
     private final AnnotationConfigApplicationContext spring =
@@ -52,19 +61,70 @@ class LockAndTransactionTest {
         assertEquals(LOCK_OUTSIDE, calls);
     }
 
+    @Test
+    void aspectWithoutOrderCanRunInsideTheTransaction() {
+        start(Annotated.class, Unordered.class).like(1, 2);
+        assertEquals(List.of("getTransaction", "aspect", "insert", "commit"), calls);
+    }
+
+    @Test
+    void aspectAtHighestPrecedenceCannotBindItsAnnotation() {
+        Annotated service = start(Annotated.class, Highest.class);
+        var e = assertThrows(IllegalStateException.class, () -> service.like(1, 2));
+        assertTrue(e.getMessage().startsWith("Required to bind 2 arguments"), e.getMessage());
+    }
+
+    @Test
+    void callWithinTheSameBeanSkipsBothAnnotations() {
+        start(SelfCalling.class).likeThroughThis();
+        assertEquals(List.of("insert"), calls);
+    }
+
+    @Test
+    void templateJoinsAnOpenTransactionByDefault() {
+        assertEquals(TransactionTemplate.PROPAGATION_REQUIRED, new TransactionTemplate().getPropagationBehavior());
+    }
+
+    static class SelfCalling extends Annotated {
+        SelfCalling(LockAndTransaction outer) {
+            outer.super();
+        }
+
+        public void likeThroughThis() {
+            like(1, 2);
+        }
+    }
+
+    @Aspect
+    class Unordered {
+        @Around("@annotation(locked)")
+        Object around(ProceedingJoinPoint pjp, Locked locked) throws Throwable {
+            calls.add("aspect");
+            return pjp.proceed();
+        }
+    }
+
+    @Aspect @Order(Ordered.HIGHEST_PRECEDENCE)
+    class Highest extends Unordered {}
+
     @AfterEach
     void stop() {
         spring.close();
     }
 
     private <T> T start(Class<T> service) {
-        RLock lock = recording(RLock.class, null);
+        return start(service, LockAspect.class);
+    }
+
+    private <T> T start(Class<T> service, Class<?> aspect) {
+        RLock lock = recording(RLock.class, new CompletableFutureWrapper<>(true));
         RedissonClient redisson = fake(RedissonClient.class, (self, method, args) -> lock);
         var manager = recording(PlatformTransactionManager.class, new SimpleTransactionStatus());
         spring.registerBean(PlatformTransactionManager.class, () -> manager);
         spring.registerBean(LockAndTransaction.class, () -> new LockAndTransaction(
             redisson, new TransactionTemplate(manager), (post, user) -> calls.add("insert")));
-        spring.register(Proxies.class, service, LockAspect.class);
+        spring.getBeanFactory().registerSingleton("test", this);
+        spring.register(Proxies.class, service, aspect);
         spring.refresh();
         return spring.getBean(service);
     }

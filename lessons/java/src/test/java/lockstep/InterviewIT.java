@@ -1,0 +1,76 @@
+package lockstep;
+
+import static lockstep.Threads.background;
+import static lockstep.Threads.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The Java of the interview cards. */
+class InterviewIT {
+    @AutoClose final Redis redis = new Redis();
+    @AutoClose final Zoo zoo = new Zoo();
+
+    @Test
+    void tryFinallyExcludesAndUnlocks() throws Exception {
+        Interview b = candidate(() -> {});
+        candidate(() -> assertThrows(BusyException.class, () -> b.tryFinally(1))).tryFinally(1);
+        assertFalse(redis.has("lock:order:1"));
+    }
+
+    @Test
+    void tryFinallyKeepsTheExceptionOfTheWork() {
+        assertThrows(LockLostException.class, () -> candidate(() -> {
+            redis.expire("lock:order:1");
+            throw new LockLostException();
+        }).tryFinally(1));
+    }
+
+    @Test
+    void tryFinallySucceedsAndUnlocksWhenTheWorkIsInterrupted() throws Exception {
+        candidate(Thread.currentThread()::interrupt).tryFinally(1);
+        assertTrue(Thread.interrupted());
+        candidate(() -> {}).tryFinally(1);
+    }
+
+    @Test
+    void loopKeepsWaitingWhenItsPredecessorGivesUp() throws Exception {
+        CuratorFramework admin = zoo.curator();
+        admin.create().forPath("/lock");
+        String first = candidate(() -> {}).lock("/lock");
+        Future<String> second = background(() -> candidate(() -> {}).lock("/lock"));
+        zoo.awaitWatchers("/lock", 1);
+        Future<String> third = background(() -> candidate(() -> {}).lock("/lock"));
+        zoo.awaitWatchers("/lock", 2);
+        assertEquals(List.of(1, 1), zoo.watchers("/lock"));
+
+        admin.delete().forPath("/lock/lock-0000000001");
+        eventually("both watch the holder", () -> zoo.watchers("/lock").equals(List.of(2)));
+        assertFalse(third.isDone());
+
+        admin.delete().forPath(first);
+        assertEquals("/lock/lock-0000000002", third.get());
+        assertInstanceOf(LockLostException.class, assertThrows(ExecutionException.class, second::get).getCause());
+    }
+
+    private Interview candidate(Runnable work) {
+        var candidate = new Interview() {
+            @Override
+            void process(long id) {
+                work.run();
+            }
+        };
+        candidate.redisson = redis.client();
+        candidate.zk = Zoo.handleOf(zoo.curator());
+        return candidate;
+    }
+}

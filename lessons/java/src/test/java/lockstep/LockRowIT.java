@@ -1,0 +1,71 @@
+package lockstep;
+
+import static lockstep.Threads.background;
+import static lockstep.Threads.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import lockstep.LockAndTransaction.Cure;
+import lockstep.LockAndTransaction.Mistake;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** database/01: A takes the lock and crashes. */
+class LockRowIT {
+    final LockRow row = new LockRow() {};
+
+    @ParameterizedTest
+    @EnumSource(names = {"MYSQL", "POSTGRESQL"})
+    void mistakeNeverFreesTheRow(Database db) {
+        create(db);
+        assertTrue(row.new Mistake().tryLock("job", "A"));
+        assertFalse(row.new Mistake().tryLock("job", "B"));
+        assertNull(row.jdbc.queryForObject("SELECT expires FROM locks", Object.class));
+    }
+
+    @Test
+    void cureOnPostgreSql() throws Exception {
+        create(Database.POSTGRESQL);
+        oneTakesOverAfterNineSeconds(row.new Cure()::tryLock);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void cureOnMySql(boolean countsChangedRows) throws Exception {
+        create(Database.MYSQL);
+        if (countsChangedRows) row.jdbc = Database.countingChangedRows();
+        oneTakesOverAfterNineSeconds(row.new OnMySql()::tryLock);
+    }
+
+    private void oneTakesOverAfterNineSeconds(BiPredicate<String, String> tryLock) throws Exception {
+        Instant began = Instant.now();
+        assertEquals(1, winnersOfARace(tryLock));
+        eventually("the row expires", () -> tryLock.test("job", "B"));
+        assertEquals(11, Duration.between(began, Instant.now()).toMillis() / 1000.0, 2);
+        assertEquals("B", row.jdbc.queryForObject("SELECT owner FROM locks", String.class));
+        row.jdbc.update("UPDATE locks SET expires = '2001-01-01'");
+        assertEquals(1, winnersOfARace(tryLock));
+    }
+
+    private static int winnersOfARace(BiPredicate<String, String> tryLock) throws Exception {
+        var attempts = IntStream.range(0, 8).mapToObj(i -> background(() -> tryLock.test("job", "A" + i)));
+        int winners = 0;
+        for (var attempt : attempts.toList()) {
+            if (attempt.get()) winners++;
+        }
+        return winners;
+    }
+
+    private void create(Database db) {
+        String time = db == Database.MYSQL ? "DATETIME(6)" : "TIMESTAMPTZ";
+        row.jdbc = db.table("locks", "name VARCHAR(64) PRIMARY KEY, owner VARCHAR(64), expires " + time, "");
+    }
+}

@@ -1,0 +1,169 @@
+package lockstep;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static lockstep.Threads.background;
+import static lockstep.Threads.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.redisson.api.RLock;
+import org.redisson.api.RedissonClient;
+import org.redisson.client.RedisException;
+import org.redisson.config.Config;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** withLock, on Redis. HolderCrashIT adds the transaction and the guarded write. */
+class LocksIT {
+    @AutoClose final Redis redis = new Redis();
+    /** Its lease is 3 s, so that a test sees renewals. */
+    final RedissonClient redisson = redis.client(new Config().setLockWatchdogTimeout(3000));
+    final Locks locks = new Locks(redisson);
+    final RLock rival = redis.client().getLock("key");
+
+    @AfterEach
+    void clearInterrupt() {
+        Thread.interrupted();
+    }
+
+    @Test
+    void excludesOthersBeyondOneLease() throws Exception {
+        assertFalse(locks.withLock("key", () -> rival.tryLock(5, SECONDS)));
+        assertTrue(rival.tryLock());
+    }
+
+    @Test
+    void reenters() {
+        assertTrue(locks.withLock("key", () -> locks.withLock("key", () -> true) && redis.has("key")));
+        assertFalse(redis.has("key"));
+    }
+
+    @Test
+    void contendedWorkNeverOverlaps() throws Exception {
+        var others = new Locks(redis.client());
+        redis.template.opsForValue().set("count", "0");
+        var workers = Stream.of(locks, locks, others, others).map(own -> background(() -> {
+            for (int i = 0; i < 25; i++) own.withLock("key", this::readAndAddOne);
+            return null;
+        })).toList();
+        for (var worker : workers) worker.get();
+        assertEquals("100", redis.template.opsForValue().get("count"));
+    }
+
+    @Test
+    void refusesAfterThreeSeconds() {
+        rival.lock();
+        Instant began = Instant.now();
+        assertThrows(BusyException.class, () -> locks.withLock("key", () -> fail("worked")));
+        assertEquals(4, Duration.between(began, Instant.now()).toMillis() / 1000.0, 1.1);
+        assertTrue(rival.isHeldByCurrentThread());
+    }
+
+    @Test
+    void refusesWhileRedisIsDown() {
+        redis.crash();
+        assertThrows(CompletionException.class, () -> locks.withLock("key", () -> fail("worked")));
+    }
+
+    @Test
+    void refusesInsideATransaction() {
+        var manager = new DataSourceTransactionManager(Database.MYSQL.jdbc().getDataSource());
+        assertThrows(IllegalStateException.class, () -> new TransactionTemplate(manager)
+            .execute(tx -> locks.withLock("key", () -> fail("worked"))));
+        assertFalse(redis.has("key"));
+    }
+
+    @Test
+    void checkedExceptionPassesAndUnlocks() {
+        assertThrows(IOException.class, () -> locks.withLock("key", () -> {
+            throw new IOException();
+        }));
+        assertFalse(redis.has("key"));
+    }
+
+    @Test
+    void lostLockKeepsTheResultAndTheNextHolder() {
+        assertEquals("sold", locks.withLock("key", () -> {
+            redis.expire("key");
+            assertTrue(rival.tryLock());
+            return "sold";
+        }));
+        assertTrue(rival.isHeldByCurrentThread());
+    }
+
+    @Test
+    void failedUnlockKeepsTheException() {
+        assertThrows(LockLostException.class, () -> locks.withLock("key", () -> {
+            redis.crash();
+            throw new LockLostException();
+        }));
+    }
+
+    @Test
+    void failedUnlockStopsTheWatchdog() throws Exception {
+        locks.withLock("key", () -> redis.send("ACL", "SETUSER", "default", "-eval", "-evalsha"));
+        redis.send("ACL", "SETUSER", "default", "+@all");
+        assertTrue(redis.has("key"));
+        assertTrue(rival.tryLock(20, SECONDS));
+    }
+
+    @Test
+    void interruptBeforeTheGrantSkipsTheWork() {
+        delayRepliesAndInterrupt();
+        assertThrows(CancellationException.class, () -> locks.withLock("key", () -> fail("worked")));
+        assertTrue(Thread.interrupted());
+        assertFalse(redis.has("key"));
+    }
+
+    @Test
+    void interruptDuringTheWorkStillUnlocks() {
+        assertEquals("sold", locks.withLock("key", () -> {
+            delayRepliesAndInterrupt();
+            return "sold";
+        }));
+        assertTrue(Thread.interrupted());
+        assertFalse(redis.has("key"));
+    }
+
+    /** The reason for await. */
+    @Test
+    void plainTryLockLeaksTheLockWhenInterrupted() throws Exception {
+        delayRepliesAndInterrupt();
+        assertThrows(RedisException.class, () -> redisson.getLock("key").tryLock(3, SECONDS));
+        assertTrue(Thread.interrupted());
+        eventually("the request arrives", () -> redis.has("key"));
+        assertFalse(rival.tryLock(7, SECONDS));
+    }
+
+    @Test
+    void plainUnlockThrowsWhenInterruptedThoughNothingWasLost() {
+        rival.lock();
+        delayRepliesAndInterrupt();
+        assertThrows(RedisException.class, rival::unlock);
+        assertTrue(Thread.interrupted());
+        assertTrue(locks.withLock("key", () -> true));
+    }
+
+    private void delayRepliesAndInterrupt() {
+        redis.send("CLIENT", "PAUSE", "500");
+        Thread.currentThread().interrupt();
+    }
+
+    private int readAndAddOne() {
+        int count = Integer.parseInt(redis.template.opsForValue().get("count")) + 1;
+        redis.template.opsForValue().set("count", "" + count);
+        return count;
+    }
+}

@@ -1,0 +1,96 @@
+package lockstep;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.util.function.Consumer;
+import lockstep.LockAndTransaction.Cure;
+import lockstep.LockAndTransaction.Mistake;
+import lockstep.Prices.Price;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** redis/15 and fencing/01: A's lease ends just before it writes 80, and B writes 120. */
+class LongPauseIT {
+    @AutoClose final Redis redis = new Redis();
+    final PriceTable table = new PriceTable();
+    final StaleWrite writes = new StaleWrite() {};
+
+    LongPauseIT() {
+        writes.jdbc = table.jdbc;
+    }
+
+    @Test
+    void mistakeOverwritesDespiteItsCheck() {
+        LongPause a = client(80, pauseWhile(b -> b.mistake(1)), writes.new Mistake()::save);
+        assertThrows(IllegalMonitorStateException.class, () -> a.mistake(1));
+        assertEquals(80, table.cents());
+    }
+
+    @Test
+    void statementThatIgnoresTheTokenOverwrites() {
+        client(80, pauseWhile(b -> b.cure(1)), writes.new Mistake()::save).cure(1);
+        assertEquals(80, table.cents());
+    }
+
+    @Test
+    void cureRejectsTheLateWriteAndSaysSo() {
+        LongPause a = client(80, pauseWhile(b -> b.cure(1)), writes.new Cure()::save);
+        assertThrows(LockLostException.class, () -> a.cure(1));
+        assertEquals(120, table.cents());
+    }
+
+    @Test
+    void cureRefusesAHeldLock() {
+        redis.client().getFencedLock("price").lock();
+        assertThrows(BusyException.class, () -> client(80, () -> {}, writes.new Cure()::save).cure(1));
+        assertEquals(100, table.cents());
+    }
+
+    @Test
+    void holderMayWriteTheSameValueTwice() {
+        writes.new Cure().save(1, 80, 33);
+        assertDoesNotThrow(() -> writes.new Cure().save(1, 80, 33));
+    }
+
+    private interface Save {
+        void save(long id, long cents, long token);
+    }
+
+    private Runnable pauseWhile(Consumer<LongPause> turnOfB) {
+        return () -> {
+            redis.expire("price");
+            turnOfB.accept(client(120, () -> {}, writes.new Cure()::save));
+            assertEquals(120, table.cents());
+        };
+    }
+
+    private LongPause client(long price, Runnable beforeWrite, Save statement) {
+        var client = new LongPause() {
+            @Override
+            long compute() {
+                return price;
+            }
+
+            @Override
+            void save(long id, long cents, long token) {
+                beforeWrite.run();
+                statement.save(id, cents, token);
+            }
+        };
+        client.redisson = redis.client();
+        client.prices = new Prices() {
+            @Override
+            public Price read(long id) {
+                return table.read(id);
+            }
+
+            @Override
+            public void save(long id, long cents) {
+                client.save(id, cents, 0);
+            }
+        };
+        return client;
+    }
+}

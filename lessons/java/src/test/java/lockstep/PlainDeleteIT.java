@@ -1,0 +1,52 @@
+package lockstep;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** redis/02: A's work outlasts the TTL, and B has the lock when A releases. */
+class PlainDeleteIT extends PlainDelete {
+    @AutoClose final Redis server = new Redis();
+
+    PlainDeleteIT() {
+        redis = server.template;
+    }
+
+    @Test
+    void mistakeLetsInAThirdClient() {
+        mistake("key");
+        assertTrue(tryLock("key", "C"));
+    }
+
+    @Test
+    void cureDeletesOnlyItsOwnLock() {
+        assertTrue(tryLock("key", "A"));
+        work();
+        unlock("key", "A");
+        assertFalse(tryLock("key", "C"));
+        unlock("key", "B");
+        assertTrue(tryLock("key", "C"));
+    }
+
+    @Test
+    void cureDoesNotThrowWhileRedisIsDown() {
+        assertTrue(tryLock("key", "A"));
+        server.crash();
+        assertDoesNotThrow(() -> unlock("key", "A"));
+    }
+
+    @Override
+    boolean tryLock(String key, String owner) {
+        return redis.opsForValue().setIfAbsent(key, owner, Duration.ofSeconds(30));
+    }
+
+    @Override
+    void work() {
+        server.expire("key");
+        assertTrue(tryLock("key", "B"));
+    }
+}

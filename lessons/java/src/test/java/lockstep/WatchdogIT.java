@@ -1,0 +1,46 @@
+package lockstep;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static lockstep.Threads.background;
+import static lockstep.Threads.unchecked;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.redisson.api.RLock;
+
+/** redis/05, in real time: A works until B has the lock or has waited for 35 s. */
+class WatchdogIT {
+    @AutoClose final Redis fixed = new Redis();
+    @AutoClose final Redis renewed = new Redis();
+
+    /** One test, so that the two waits overlap. */
+    @Test
+    void leaseTimeExpiresAndTheWatchdogRenews() throws Exception {
+        Job mistake = new Job(fixed);
+        var thrown = background(() -> assertThrows(IllegalMonitorStateException.class, mistake::mistake));
+        Job cure = new Job(renewed);
+        cure.cure();
+        assertFalse(cure.overlapped);
+        assertFalse(renewed.has("lock:job"));
+        assertTrue(thrown.get().getMessage().contains("not locked by current thread"));
+        assertTrue(mistake.overlapped);
+    }
+
+    private static final class Job extends Watchdog {
+        private final RLock rival;
+        boolean overlapped;
+
+        Job(Redis redis) {
+            redisson = redis.client();
+            rival = redis.client().getLock("lock:job");
+        }
+
+        @Override
+        void work() {
+            overlapped = unchecked(() -> rival.tryLock(35, SECONDS));
+        }
+    }
+}
