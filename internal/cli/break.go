@@ -32,10 +32,12 @@ With -- COMMAND, the lock is behind a driver: a small program around a real
 library, as in docs/drivers.md. Give its --store in the place of a KIND. --save
 then also writes a recording, FILE.json, which plays without the driver.
 
-Without --runs or --budget, a search gets 20s, or 1m with a driver.
+Without --runs or --budget, a search tries its core stories, and goes on until
+20s have passed, or 1m with a driver. One that ends in its core is inconclusive.
 
 Exit status: 1 if the search finds a failure, 0 if not. The known limits of all
 leases count as failures for a lesson or a file, but not for a KIND or a driver.
+In CI, add --strict, so that an inconclusive search does not pass.
 
 Classes of fault, for --only and --skip:
 `
@@ -70,6 +72,7 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 	if err := checkSave(flags.save, name); err != nil {
 		return err
 	}
+	flags.began = time.Now()
 	find := a.searchBuiltIn
 	if flags.driver.given() {
 		find = a.searchDriver
@@ -86,6 +89,8 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 		return negativeResult("a story breaks " + report.Subject)
 	case report.Ending == search.Interrupted:
 		return ctx.Err()
+	case flags.strict && report.Result() == search.Inconclusive:
+		return errInconclusive
 	}
 	return nil
 }
@@ -118,6 +123,9 @@ func breakSubject(name, variant string) (search.Subject, error) {
 // searchWithProgress keeps a count of the runs on standard error, if that is a terminal.
 func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, flags *breakFlags) (*search.Report, error) {
 	opts := flags.options()
+	if opts.Budget > 0 { // a driver's start counts too
+		opts.Budget = max(opts.Budget-time.Since(flags.began), time.Nanosecond)
+	}
 	var shown time.Time
 	opts.Progress = func(t search.Tried) {
 		if time.Since(shown) >= 100*time.Millisecond {

@@ -22,6 +22,8 @@ import (
 type breakFlags struct {
 	opts          search.Options
 	variant, save string
+	strict        bool
+	began         time.Time // of the command
 	format        *formatFlag
 	lang          *langFlag
 	driver        *driverFlags
@@ -33,6 +35,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	flags := cmd.Flags()
 	flags.StringVar(&f.variant, "variant", "", "`NAME` of the variant to search (default: the first)")
 	flags.Var(outputPath{&f.save}, "save", "write the first story to `FILE.scn`")
+	flags.BoolVar(&f.strict, "strict", false, "exit with 3 if the search is inconclusive")
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")
 	flags.Func("budget", "stop after this `TIME`, such as 5m", positiveDuration(&f.opts.Budget))
 	flags.Func("runs", "try at most `N` stories", countUpTo(math.MaxInt32, &f.opts.Runs))
@@ -49,15 +52,15 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	return f
 }
 
-// options returns the options of the search, which gets 20 s unless a flag bounds it. A driver's
-// runs are slower, so its search gets a minute and ends at the first grave defect.
+// options returns the options of the search, which gets its core or 20 s unless a flag bounds it.
+// A driver's runs are slower, so its search gets a minute and ends at the first grave defect.
 func (f *breakFlags) options() search.Options {
 	opts, budget := f.opts, time.Minute
 	if !f.driver.given() {
 		opts.EachClass, budget = true, 20*time.Second
 	}
 	if opts.Runs == 0 && opts.Budget == 0 {
-		opts.Budget = budget
+		opts.Budget, opts.WholeCore = budget, true
 	}
 	return opts
 }

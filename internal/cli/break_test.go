@@ -73,6 +73,13 @@ func TestBreak_nothingFound(t *testing.T) {
 	}
 }
 
+func TestBreak_outcomes(t *testing.T) {
+	wantParts(t, commandLine("break etcd --budget 1ms"), statusOK, "etcd: inconclusive")
+	wantParts(t, commandLine("break etcd --runs 20 --strict --format json"), statusInconclusive, `"outcome": "inconclusive"`)
+	wantParts(t, commandLine("break etcd --only crash --faults 1 --strict --format json"), statusOK, `"outcome": "nothing"`)
+	wantParts(t, commandLine("break redis/plain-delete --only pause --runs 60 --strict --format json"), statusDiffers, `"outcome": "defect"`)
+}
+
 func TestBreak_defaultBudget(t *testing.T) {
 	for runs, want := range map[int]time.Duration{0: 20 * time.Second, 100: 0} {
 		f := breakFlags{driver: &driverFlags{}}
@@ -80,7 +87,7 @@ func TestBreak_defaultBudget(t *testing.T) {
 			t.Errorf("with %d runs: a budget of %v, want %v", runs, f.options().Budget, want)
 		}
 	}
-	if opts := (&breakFlags{driver: &driverFlags{command: []string{"x"}}}).options(); opts.Budget != time.Minute || opts.EachClass {
+	if opts := (&breakFlags{driver: &driverFlags{command: []string{"x"}}}).options(); opts.Budget != time.Minute || !opts.WholeCore || opts.EachClass {
 		t.Errorf("with a driver: %+v", opts)
 	}
 }

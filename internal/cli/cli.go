@@ -20,10 +20,11 @@ import (
 
 // The exit statuses.
 const (
-	statusOK          = 0   // all is as expected
-	statusDiffers     = 1   // an expectation fails, or an invariant breaks unexpectedly
-	statusUsage       = 2   // wrong usage, or a file that cannot be read or is invalid
-	statusInterrupted = 130 // a signal ended the command before it had a result
+	statusOK           = 0   // all is as expected
+	statusDiffers      = 1   // an expectation fails, or an invariant breaks unexpectedly
+	statusUsage        = 2   // wrong usage, or a file that cannot be read or is invalid
+	statusInconclusive = 3   // break --strict has no answer
+	statusInterrupted  = 130 // a signal ended the command before it had a result
 )
 
 // noquery has done its work, since Bubble Tea is initialised before this package.
@@ -83,9 +84,11 @@ func (a *app) status(ctx context.Context, err error) int {
 		a.complain(err)
 		return statusInterrupted
 	}
-	a.complain(err)
-	if errors.Is(err, errDiffers) {
+	switch a.complain(err); {
+	case errors.Is(err, errDiffers):
 		return statusDiffers
+	case errors.Is(err, errInconclusive):
+		return statusInconclusive
 	}
 	return statusUsage
 }

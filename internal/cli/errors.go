@@ -20,6 +20,8 @@ import (
 var (
 	// errDiffers is wrapped by the errors that mean exit status 1.
 	errDiffers = errors.New("not as expected")
+	// errInconclusive means exit status 3.
+	errInconclusive = errors.New("the search is inconclusive")
 	// errReported ends a command that has printed its errors itself.
 	errReported = errors.New("reported")
 )

@@ -39,7 +39,7 @@ const DefaultRuns = 2000
 type Options struct {
 	// Runs is the most stories to try. Zero means DefaultRuns, or no limit if Budget is set.
 	Runs int
-	// Budget is the most real time for trying stories; zero means no limit.
+	// Budget is the real time for the search, to which its report may add; zero means no limit.
 	Budget time.Duration
 	// Seed chooses among the stories.
 	Seed uint64

@@ -32,6 +32,7 @@ const (
 	crowd     = "crowd"      // finds a cost rather than a harm
 	renewals  = "renewals"   // the same; needs a lock that renews
 	fullLease = "full-lease" // tests the holder's deadline
+	longWait  = "long-wait"  // for a library that renews
 )
 
 const (
@@ -109,6 +110,10 @@ client B: at 100ms await timeout=1m`},
 	{name: renewals, setting: i18n.New("A holds the lock through several renewals", "A 长时间持锁并多次续期"),
 		early: []story.Class{story.Break, story.Drop}, earlyOnly: true, checks: "no-lost-lease", body: `lock job
 client A: acquire; work $long until-lost; release`},
+	{name: longWait, setting: i18n.New("B waits for longer than one TTL", "B 的等待超过了一个 TTL"),
+		earlyOnly: true, checks: "mutual-exclusion no-lost-lease", body: `lock job
+client A: acquire; work 8s until-lost; release
+client B: at 100ms acquire; work 8s until-lost; release`},
 	{name: "replicas", setting: i18n.New("Sentinels watch a primary and its replica", "哨兵监控着一主一从"),
 		only: []string{"redis"}, early: []story.Class{story.Failover}, earlyOnly: true,
 		params: "replicas=1 sentinels=3 down-after=1s", checks: "mutual-exclusion", body: `lock job

@@ -16,13 +16,13 @@ func (r *reporter) confirm(ctx context.Context, n *Suspect) (bool, error) {
 		return true, nil
 	}
 	f, err := r.explain(ctx, n)
-	accuses := n.verdict != KnownLimit || r.subject.isScenario()
+	accuses := r.accuses(n)
 	if err == nil && accuses {
 		err = replayAfresh(ctx, f.Story, n.Invariant, n.limit)
 		f.Replays = freshReplays
 	}
 	switch {
-	case ctx.Err() != nil:
+	case ctx.Err() != nil && (accuses || err != nil): // a known limit may be shown half shrunk
 		return false, nil
 	case errors.Is(err, ErrNotRepeatable):
 		if accuses {
@@ -54,17 +54,11 @@ func (r *reporter) admit(ctx context.Context, s *Searcher, n *Suspect) error {
 }
 
 // confirmed returns those of a library's ranked suspects that the report will show, and that
-// repeat. With a Budget, known limits after the first one get a quarter of it.
-func (r *reporter) confirmed(ctx context.Context, ranked []*Suspect) (kept []*Suspect, err error) {
-	more := ctx
-	if r.opts.Budget > 0 {
-		var cancel context.CancelFunc
-		more, cancel = context.WithTimeout(ctx, r.opts.Budget/4)
-		defer cancel()
-	}
+// repeat. Only the first finding may go on after the end of spare.
+func (r *reporter) confirmed(ctx, spare context.Context, ranked []*Suspect) (kept []*Suspect, err error) {
 	for _, n := range ranked {
-		within := more
-		if len(kept) == 0 {
+		within := spare
+		if len(kept) == 0 && r.accuses(n) {
 			within = ctx
 		}
 		if n.finding == nil && (within.Err() != nil || !r.wouldShow(n, kept)) {
@@ -85,7 +79,7 @@ func (r *reporter) wouldShow(n *Suspect, before []*Suspect) bool {
 		return slices.ContainsFunc(before, func(b *Suspect) bool { return same(n, b.finding) })
 	}
 	switch {
-	case n.verdict == KnownLimit && !r.subject.isScenario():
+	case !r.accuses(n):
 		return !r.opts.DefectsOnly && !repeats(sameLimit) && (len(before) == 0 || before[0].verdict == KnownLimit)
 	case len(before) == 0:
 		return true

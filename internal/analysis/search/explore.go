@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -54,6 +55,7 @@ func (s *Searcher) queueSingles() {
 		}
 	}
 	s.queue = slices.Concat(passes[:]...)
+	s.core = len(s.plan.Workloads) + slicex.Sum(passes[0], func(b batch) int { return len(b.candidates) })
 }
 
 // sample cuts all into n equal stretches and picks one item of each.

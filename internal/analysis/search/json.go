@@ -13,6 +13,8 @@ type reportJSON struct {
 	Version    int           `json:"version"`
 	Subject    string        `json:"subject"`
 	Reference  string        `json:"reference,omitempty"`
+	Outcome    Result        `json:"outcome"`
+	Core       int           `json:"core"`
 	Findings   []findingJSON `json:"findings"`
 	Limits     []findingJSON `json:"limits"`
 	Stories    []findingJSON `json:"stories"`
@@ -44,6 +46,7 @@ func (r *Report) WriteJSON(w io.Writer, lang i18n.Lang) error {
 	enc.SetIndent("", "  ")
 	return enc.Encode(reportJSON{
 		Version: 1, Subject: r.Subject, Reference: r.Reference, Tried: r.Tried, Ending: r.Ending, Unrepeated: r.Unrepeated,
+		Outcome: r.Result(), Core: r.Core,
 		Findings: encode(r.Findings, lang), Limits: encode(r.Limits, lang), Stories: encode(r.Stories, lang),
 	})
 }

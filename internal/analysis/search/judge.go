@@ -114,6 +114,10 @@ func (j *referenceJudge) key(n *Suspect) string {
 func (j *referenceJudge) setVerdict(ctx context.Context, n *Suspect) {
 	switch n.limit = n.Limit(n.Invariant); {
 	case j.subject.reference() == "":
+	case n.losesLeaseUnprovoked():
+		if same := Play(ctx, j.subject.onReference(n.Story)); same.judged() && !same.Breaks(n.Invariant) {
+			n.referenceRuns = 1
+		}
 	case n.limit == "":
 		n.referenceRuns = j.compare(ctx, n)
 	default:

@@ -24,13 +24,14 @@ func libraryOf(s runner.Settings) *ownlock.Library {
 func (s Subject) isLibrary() bool { return libraryOf(s.Settings) != nil }
 
 // leavesOut reports whether a workload would say nothing about the subject. A library has no
-// tokens, its driver chooses its keys, and its known limits are never held against it.
+// tokens, its driver chooses its keys, and a lease that a fault costs it is not held against it.
 func (s Subject) leavesOut(workload string) bool {
 	l := libraryOf(s.Settings)
 	if l == nil {
-		return workload == s.omissions().without
+		return workload == s.omissions().without || workload == longWait
 	}
-	return slices.Contains([]string{fenced, "unfenced", "two-keys", "old-queue", renewals}, workload) || workload == "long-work" && !l.Renews
+	needsRenewal := workload == "long-work" || workload == longWait
+	return slices.Contains([]string{fenced, "unfenced", "two-keys", "old-queue", renewals}, workload) || needsRenewal && !l.Renews
 }
 
 // unnoticed reports whether a library's holder has lost its lease for a good reason, and was told
@@ -46,6 +47,12 @@ func (o Outcome) unnoticed(v trace.StepViolation) bool {
 			(!l.Renews || o.fixedLease(a.Name, v.Step) || 3*silence(o.Story) >= scaleOf(o.Story.Base).ttl)
 	}
 	return slices.ContainsFunc(world.Actors, unaware)
+}
+
+// losesLeaseUnprovoked reports whether a library that renews has lost a lease without any fault.
+func (n *Suspect) losesLeaseUnprovoked() bool {
+	l := libraryOf(n.Story.Base)
+	return l != nil && l.Renews && n.limit == LostLease && n.faultless()
 }
 
 // fixedLease reports whether the client's latest acquire up to a step asked for a fixed lease.

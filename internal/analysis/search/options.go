@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"runtime"
@@ -25,8 +26,11 @@ type Options struct {
 	// Runs is the most stories to try; 0 means no limit. Runs that compare, shrink and
 	// replay a finding are extra.
 	Runs int
-	// Budget is the real time for trying stories. 0 means no limit.
+	// Budget is the real time for the search; 0 means no limit. [Search] may take 3 s more for
+	// its report, and what it needs to shorten and confirm its first finding.
 	Budget time.Duration
+	// WholeCore keeps the Budget from ending the search before its core is done: see [Report.Core].
+	WholeCore bool
 	// Seed chooses the samples and combinations. The runs themselves do not use it.
 	Seed uint64
 	// Faults is the most deviations in a story, up to MaxFaults; 0 means DefaultFaults.
@@ -68,6 +72,14 @@ func (o Options) resolved() (Options, error) {
 
 func (o Options) wants(c story.Class) bool {
 	return (len(o.Only) == 0 || slices.Contains(o.Only, c)) && !slices.Contains(o.Skip, c)
+}
+
+// within returns a context that ends after the given time, if there is a Budget.
+func (o Options) within(ctx context.Context, left time.Duration) (context.Context, context.CancelFunc) {
+	if o.Budget == 0 {
+		return context.WithCancel(ctx)
+	}
+	return context.WithTimeout(ctx, left)
 }
 
 // workersFor returns fewer workers for long runs, whose traces take much memory.

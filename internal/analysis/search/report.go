@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -25,7 +26,10 @@ type Report struct {
 	// invariant, and one without a fault. Defects come first, and [Report.Best] leads.
 	Stories []*Finding
 	Tried   Tried
-	Ending  EndReason
+	// Core is the number of stories that come first: each workload without a fault, and a
+	// sample of each class of fault. It depends on the options, but not on the machine.
+	Core   int
+	Ending EndReason
 	// Unjudged holds the first few stories whose runs ended in an error.
 	Unjudged []Outcome
 	// Unrepeated holds the broken invariant of each story of a library that fresh replays did not confirm.
@@ -41,11 +45,36 @@ func (r *Report) Best() *Finding {
 	return cmp.Or(slices.Concat(r.Findings, r.Limits)...)
 }
 
+// Result says in a word what a search has shown.
+type Result string
+
+// The results.
+const (
+	Defective    Result = "defect"  // or a panic, or a stuck run
+	NothingFound Result = "nothing" // but known limits, in the whole core
+	Inconclusive Result = "inconclusive"
+)
+
+// Result is [Inconclusive] if the search has found no defect but ended within its core, or has
+// a failure that it could not explain or repeat.
+func (r *Report) Result() Result {
+	unexplained := slicex.Count(r.Findings, func(f *Finding) bool { return f.Verdict == Unexplained })
+	limits := slicex.Count(r.Findings, func(f *Finding) bool { return f.Verdict == KnownLimit })
+	switch {
+	case len(r.Findings) > unexplained+limits:
+		return Defective
+	case r.Tried.Runs() < r.Core, unexplained > 0, len(r.Unrepeated) > 0:
+		return Inconclusive
+	}
+	return NothingFound
+}
+
 // Search explores the subject's workloads, judges each failure against the reference lock, and
 // shrinks the findings. If ctx ends, it returns what it has found so far. Errors are for wrong
 // options, for subjects that cannot run, and for a library's driver that fails.
 func Search(ctx context.Context, subject Subject, opts Options) (*Report, error) {
 	defer collectRarely()()
+	began := time.Now()
 	opts, err := opts.resolved()
 	if err != nil {
 		return nil, err
@@ -67,6 +96,7 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 		library: subject.isLibrary(), faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
 	}}
 	for r.report.Ending == "" {
+		s.spent = time.Since(began)
 		n, ending := s.Next(ctx)
 		if n != nil {
 			err = r.admit(ctx, s, n)
@@ -77,8 +107,8 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 			return nil, err
 		}
 	}
-	r.report.Tried, r.report.Unjudged = s.tried, s.unjudged
-	if err := r.conclude(ctx); err != nil {
+	r.report.Tried, r.report.Core, r.report.Unjudged = s.tried, s.core, s.unjudged
+	if err := r.conclude(ctx, max(opts.Budget-time.Since(began), 0)+afterBudget); err != nil {
 		return nil, err
 	}
 	return r.report, nil
@@ -98,33 +128,39 @@ type reporter struct {
 	suspects []*Suspect
 }
 
-// afterInterrupt is how long shrinking goes on after the search was interrupted.
-const afterInterrupt = time.Second
+// How long shrinking goes on after the search was interrupted, and after its budget.
+const afterInterrupt, afterBudget = time.Second, 3 * time.Second
 
-func (r *reporter) conclude(ctx context.Context) (err error) {
+// conclude fills the report. With a Budget, all but the first finding share the time that is left.
+func (r *reporter) conclude(ctx context.Context, left time.Duration) (err error) {
 	if ctx.Err() != nil && !r.subject.isLibrary() { // whose drivers end with ctx
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), afterInterrupt)
 		defer cancel()
 	}
+	spare, cancel := r.opts.within(ctx, left)
+	defer cancel()
 	ranked := slices.DeleteFunc(slices.Clone(r.suspects), func(n *Suspect) bool { return n.Err != nil })
 	slices.SortStableFunc(ranked, func(a, b *Suspect) int { return r.rank(a) - r.rank(b) })
 	mishaps := len(r.suspects) > len(ranked)
 	if r.subject.isLibrary() {
-		if ranked, err = r.confirmed(ctx, ranked); err != nil {
+		if ranked, err = r.confirmed(ctx, spare, ranked); err != nil {
 			return err
 		}
 	}
-	best := slices.IndexFunc(ranked, func(n *Suspect) bool { return n.verdict != KnownLimit || r.subject.isScenario() })
+	best := slices.IndexFunc(ranked, r.accuses)
 	switch {
 	case best >= 0:
 		ranked = slices.Concat(ranked[best:best+1], ranked[:best], ranked[best+1:])
 		r.report.Findings, err = r.findings(ctx, ranked[:1], sameLimit)
 	case !mishaps:
-		r.report.Limits, err = r.findings(ctx, ranked, sameLimit)
+		r.report.Limits, err = r.findings(spare, ranked, sameLimit)
+	}
+	if r.opts.DefectsOnly {
+		ranked = slices.DeleteFunc(ranked, func(n *Suspect) bool { return n.verdict != Defect })
 	}
 	if err == nil && r.opts.EachClass {
-		r.report.Stories, err = r.onePerClass(ctx, ranked)
+		r.report.Stories, err = r.findings(spare, ranked, sameClass)
 	}
 	if err != nil {
 		return err
@@ -132,19 +168,8 @@ func (r *reporter) conclude(ctx context.Context) (err error) {
 	return r.addMishaps(ctx)
 }
 
-// onePerClass returns the best story without a fault and of each class. With a Budget,
-// shrinking takes at most a quarter of it.
-func (r *reporter) onePerClass(ctx context.Context, ranked []*Suspect) ([]*Finding, error) {
-	if r.opts.Budget > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, r.opts.Budget/4)
-		defer cancel()
-	}
-	if r.opts.DefectsOnly {
-		ranked = slices.DeleteFunc(ranked, func(n *Suspect) bool { return n.verdict != Defect })
-	}
-	return r.findings(ctx, ranked, sameClass)
-}
+// accuses reports whether a suspect counts as a finding.
+func (r *reporter) accuses(n *Suspect) bool { return n.verdict != KnownLimit || r.subject.isScenario() }
 
 // findings returns a finding for each suspect that does not repeat an earlier finding.
 func (r *reporter) findings(ctx context.Context, suspects []*Suspect, repeats func(*Suspect, *Finding) bool) (out []*Finding, err error) {

@@ -50,6 +50,7 @@ type Searcher struct {
 	done     bool          // further stories cannot improve the answer
 	failure  error         // of a library's driver; it ends the search
 
+	core     int // the number of stories up to the end of the first sample
 	tried    Tried
 	unjudged []Outcome
 	spent    time.Duration // of the budget
@@ -80,14 +81,14 @@ func (s *Searcher) Tried() Tried { return s.tried }
 // failures do not depend on the number of workers, or on where the search was interrupted.
 func (s *Searcher) Next(ctx context.Context) (*Suspect, EndReason) {
 	defer collectRarely()()
-	budget := ctx
-	if s.opts.Budget > 0 {
-		var cancel context.CancelFunc
-		budget, cancel = context.WithTimeout(ctx, s.opts.Budget-s.spent)
-		defer cancel()
-		defer func(start time.Time) { s.spent += time.Since(start) }(time.Now())
-	}
+	timed, cancel := s.opts.within(ctx, s.opts.Budget-s.spent)
+	defer cancel()
+	defer func(start time.Time) { s.spent += time.Since(start) }(time.Now())
 	for len(s.accepted) == 0 {
+		budget := timed
+		if s.opts.WholeCore && s.tried.Runs() < s.core {
+			budget = ctx
+		}
 		ending := s.ending(ctx, budget)
 		if ending == "" {
 			ending = s.step(budget)

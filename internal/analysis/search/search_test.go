@@ -130,8 +130,35 @@ func TestSearch_interrupted(t *testing.T) {
 }
 
 func TestSearch_budget(t *testing.T) {
-	if r := search(t, file(t, alone), Options{Budget: time.Millisecond}); r.Ending != OutOfTime {
+	if r := search(t, file(t, alone), Options{Budget: time.Nanosecond}); r.Ending != OutOfTime || r.Result() != Inconclusive {
 		t.Errorf("got %+v", r)
+	}
+}
+
+func TestSearch_wholeCoreOutlastsTheBudget(t *testing.T) {
+	r := search(t, Subject{Kind: "etcd"}, Options{Budget: time.Nanosecond, WholeCore: true, Only: []story.Class{story.Crash}})
+	if r.Core <= r.Tried.Workloads || r.Tried.Runs() != r.Core || r.Result() != NothingFound {
+		t.Errorf("tried %+v with a core of %d: %s", r.Tried, r.Core, r.Result())
+	}
+}
+
+func TestReport_result(t *testing.T) {
+	with := func(v Verdict) []*Finding { return []*Finding{{Verdict: v}} }
+	for name, c := range map[string]struct {
+		report Report
+		want   Result
+	}{
+		"the whole core":      {Report{Core: 5, Tried: Tried{Workloads: 2, Singles: 3}}, NothingFound},
+		"one story short":     {Report{Core: 5, Tried: Tried{Workloads: 2, Singles: 2}}, Inconclusive},
+		"an early defect":     {Report{Core: 5, Findings: with(Defect)}, Defective},
+		"a panic":             {Report{Findings: with(Panic)}, Defective},
+		"a lesson's limit":    {Report{Findings: with(KnownLimit)}, NothingFound},
+		"no explanation":      {Report{Findings: with(Unexplained)}, Inconclusive},
+		"a story that varies": {Report{Unrepeated: []string{"mutual-exclusion"}}, Inconclusive},
+	} {
+		if got := c.report.Result(); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
 	}
 }
 

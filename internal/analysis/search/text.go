@@ -24,12 +24,7 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 		p.gap()
 	}
 	if len(r.Findings) == 0 {
-		p.line(0, i18n.Sprintf("%v: no defect found. That does not prove that there is none: a longer search may find one.", "%v：没有找到缺陷，但这不能证明它没有缺陷：搜索更久也许就能找到。", r.Subject))
-		p.gap()
-	}
-	if len(r.Findings) == 0 && r.library && r.Ending == OutOfTime && r.Tried.Singles < r.Tried.AllSingles {
-		p.line(0, i18n.Sprintf("The time was enough for only %v of %v single faults. Allow more to try them all.",
-			"时间只够尝试 %v 个单一故障（共 %v 个）。想全部试完，请给更多时间。", i18n.Count(r.Tried.Singles), i18n.Count(r.Tried.AllSingles)))
+		p.line(0, r.withoutFinding())
 		p.gap()
 	}
 	p.further(r)
@@ -51,6 +46,19 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 	}
 	p.line(0, i18n.Sprintf("%v%v.", "%v%v。", r.Tried.Text(), endings[r.Ending]))
 	return p.String()
+}
+
+// withoutFinding returns the first sentence of a report that has no story to tell.
+func (r *Report) withoutFinding() i18n.Text {
+	switch {
+	case r.Tried.Runs() < r.Core:
+		return i18n.Sprintf("%v: inconclusive: no defect found, but only %v of the %v core stories were tried. Allow more time or runs.",
+			"%v：尚无结论：没有找到缺陷，但只试了 %v 个核心场景（共 %v 个）。请给更多时间或次数。", r.Subject, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
+	case r.Result() == Inconclusive:
+		return i18n.Sprintf("%v: inconclusive: no defect found that repeats.", "%v：尚无结论：没有找到能够重现的缺陷。", r.Subject)
+	}
+	return i18n.Sprintf("%v: no defect found, and all %v core stories were tried. That does not prove that there is none.",
+		"%v：试完了全部 %v 个核心场景，没有找到缺陷，但这不能证明它没有缺陷。", r.Subject, i18n.Count(r.Core))
 }
 
 // further lists the stories that are not shown in full, each after its class of fault. Stories

@@ -18,6 +18,7 @@ class MyLock {
 
   boolean acquire(String name, long waitMs) throws IOException {
     key = name;
+    System.out.println("a log line on standard output, as Logback writes them");
     return call("SET", key, "mine", "NX", "PX", Long.toString(ttlMs)).equals("+OK");
   }
 

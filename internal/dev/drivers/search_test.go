@@ -2,6 +2,8 @@ package drivers
 
 import (
 	"flag"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -90,4 +92,18 @@ func TestKazoo_leakFound(t *testing.T) {
 		t.Fatalf("want a defect after a lost DELETE:\n%s", r.Wrapped(i18n.English, 120))
 	}
 	t.Log(f.Sentence(i18n.English))
+}
+
+// docs/libraries.md describes this fault too.
+func TestExamples_leaseEndedOnArrival(t *testing.T) {
+	Need(t, "node")
+	folder := filepath.Join(root(t), "examples", "others", "node-redlock")
+	if _, err := os.Stat(filepath.Join(folder, "node_modules", "installed")); err != nil {
+		missing(t, "run examples/install others/node-redlock")
+	}
+	r := searchLock(t, "redis", "NAME", []string{"node", filepath.Join(folder, "driver.js")}, search.Options{Runs: 10})
+	f := r.Best()
+	if r.Result() != search.Defective || f.Violation.Invariant != "no-lost-lease" || len(f.Story.Deviations) > 0 {
+		t.Fatalf("want a lost lease without a fault:\n%s", r.Wrapped(i18n.English, 120))
+	}
 }
