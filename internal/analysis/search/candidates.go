@@ -16,6 +16,8 @@ type Candidate struct {
 	// Role is that of the client when the deviation strikes. It is empty for servers and
 	// for deviations that concern the whole run.
 	Role Role
+
+	verb string // of the client's step
 }
 
 // Candidates returns the deviations of a class that the run suggests. Their lengths come
@@ -36,7 +38,7 @@ func (o Outcome) Candidates(name story.Class) []Candidate {
 			d := p.Deviation
 			d.Class, d.Length = name, length.Truncate(time.Millisecond)
 			if fits(o.Story, d) {
-				out = append(out, Candidate{d, p.role})
+				out = append(out, Candidate{d, p.role, p.verb})
 			}
 		}
 	}
@@ -138,7 +140,7 @@ func anywhere(g *generator) []point   { return slices.Concat(g.quiet, g.messages
 // duringWork returns the messages of working holders. Elsewhere a client may have to wait for
 // a lost message without a time limit.
 func duringWork(g *generator) []point {
-	return slices.DeleteFunc(g.messages, func(p point) bool { return p.role != Holds || !p.works })
+	return slices.DeleteFunc(g.messages, func(p point) bool { return p.role != Holds || p.verb != "work" })
 }
 
 // cutOffs separates a client from all servers, in each quiet stretch.

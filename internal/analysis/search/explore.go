@@ -30,7 +30,9 @@ const (
 // queueSingles queues this shard's single deviations. It also samples the classes that are
 // left out, so that a class gets the same stories whichever others are tried.
 func (s *Searcher) queueSingles() {
+	var likely []batch
 	var passes [3][]batch
+	seen := situations{}
 	random, dealt := rand.New(rand.NewPCG(s.opts.Seed, 0)), 0
 	otherShard := func(Candidate) bool {
 		dealt++
@@ -42,6 +44,11 @@ func (s *Searcher) queueSingles() {
 				continue
 			}
 			rest := slices.DeleteFunc(w.Candidates(class), otherShard)
+			if libraryOf(w.Story.Base) != nil && s.opts.wants(class) {
+				b := batch{class: class, workload: w, base: w.Story}
+				b.candidates, rest = seen.split(w, rest)
+				likely = append(likely, b)
+			}
 			for pass, size := range []int{firstSample, secondSample, len(rest)} {
 				if pass == 0 && !slices.Contains(w.early, class) {
 					continue
@@ -49,13 +56,19 @@ func (s *Searcher) queueSingles() {
 				b := batch{class: class, workload: w, base: w.Story}
 				if b.candidates, rest = sample(rest, size, random); s.opts.wants(class) {
 					passes[pass] = append(passes[pass], b)
-					s.tried.AllSingles += len(b.candidates)
 				}
 			}
 		}
 	}
-	s.queue = slices.Concat(passes[:]...)
-	s.core = len(s.plan.Workloads) + slicex.Sum(passes[0], func(b batch) int { return len(b.candidates) })
+	s.queue = slices.Concat(likely, passes[0], passes[1], passes[2])
+	if likely == nil { // a lock that is no library runs fast enough for a larger core
+		likely = passes[0]
+	}
+	s.core, s.tried.AllSingles = len(s.plan.Workloads)+stories(likely), stories(s.queue)
+}
+
+func stories(batches []batch) int {
+	return slicex.Sum(batches, func(b batch) int { return len(b.candidates) })
 }
 
 // sample cuts all into n equal stretches and picks one item of each.

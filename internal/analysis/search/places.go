@@ -22,7 +22,7 @@ const (
 type point struct {
 	story.Deviation // without a class
 	role            Role
-	works           bool // the client is in the middle of its work
+	verb            string // of the step that the client is in, if any
 	now             time.Duration
 	leaseEnd        time.Duration // of the client's latest lease; 0 if unknown
 }
@@ -155,9 +155,11 @@ func (c *collector) add(x exchange) {
 }
 
 func (c *collector) point(d story.Deviation) point {
-	a, ok := c.world.Actor(d.Actor)
-	works := ok && a.Action != nil && a.Action.Verb == "work"
-	return point{Deviation: d, role: roleOf(&c.world, d.Actor), works: works, now: time.Duration(c.world.At), leaseEnd: c.leaseEnds[d.Actor]}
+	p := point{Deviation: d, role: roleOf(&c.world, d.Actor), now: time.Duration(c.world.At), leaseEnd: c.leaseEnds[d.Actor]}
+	if a, ok := c.world.Actor(d.Actor); ok && a.Action != nil {
+		p.verb = a.Action.Verb
+	}
+	return p
 }
 
 func roleOf(w *trace.World, client string) Role {

@@ -1,0 +1,36 @@
+package search
+
+import "github.com/lockstep-sim/lockstep/sim/story"
+
+// situation is what tells two single deviations apart for a library's core, which has one story
+// for each: a class of fault at one request, or its answer, in one kind of step.
+type situation struct {
+	class         story.Class
+	verb, command string
+	reply         bool // the fault strikes the answer; a crash or a pause after it counts as one before the next request
+	waiter        bool // the client finds the lock taken; once it has it, it does as the first one did
+	longWork      bool // the step is work that outlasts the TTL
+}
+
+// situations holds those that have a story.
+type situations map[situation]bool
+
+// split returns the first candidate of each new situation, and the others. The first one has
+// the length that outlasts the lease.
+func (seen situations) split(w *Workload, all []Candidate) (likely, rest []Candidate) {
+	sc, first := scaleOf(w.Story.Base), w.Story.Base.Scenario.Clients[0].Name.Text
+	for _, c := range all {
+		s := situation{
+			class: c.Class, verb: c.verb, command: c.Command,
+			reply:    c.Reply && c.Class != story.Crash && c.Class != story.Pause,
+			waiter:   c.Actor != first && c.verb != "work" && c.verb != "release",
+			longWork: c.verb == "work" && sc.work > sc.ttl,
+		}
+		if seen[s] {
+			rest = append(rest, c)
+		} else {
+			seen[s], likely = true, append(likely, c)
+		}
+	}
+	return likely, rest
+}
