@@ -9,6 +9,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/foreign"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/store/consulstore"
+	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
 // Own is the kind of an importer's lock. It is not among [Kinds], because it cannot run
@@ -74,7 +76,7 @@ func (x *Stage) wire(proc *kernel.Process) *ownlock.Wire {
 		if b, ok := x.backend.(*redisBackend); ok {
 			return b.dial(proc, node, address)
 		}
-		return x.backend.(*zkBackend).store.Dial(proc, node)
+		return x.backend.(*zkstore.Store).Dial(proc, node)
 	}
 	return w
 }
@@ -84,12 +86,12 @@ func (x *Stage) connectOwn(c *Client, env *ownlock.Env) (err error) {
 	switch b := x.backend.(type) {
 	case *redisBackend:
 		env.Redis = b.client(c)
-	case *zkBackend:
-		env.ZooKeeper, err = b.store.Client(c.Proc, x.cfg.ttl)
+	case *zkstore.Store:
+		env.ZooKeeper, err = b.Client(c.Proc, x.cfg.ttl)
 	case *etcdBackend:
 		env.Etcd = b.store.Client(c.Proc)
-	case *consulBackend:
-		env.Consul, err = b.store.Client(c.Proc)
+	case *consulstore.Node:
+		env.Consul, err = b.Client(c.Proc)
 	case *tableBackend:
 		env.SQL = b.db(c)
 	}

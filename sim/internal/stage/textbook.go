@@ -12,14 +12,16 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/textbook/onconsul"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onetcd"
 	"github.com/lockstep-sim/lockstep/impl/textbook/onzookeeper"
+	"github.com/lockstep-sim/lockstep/sim/store/consulstore"
+	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
 )
 
 // The builders of the textbook locks. A wrong copy has the fields of its original, so the
 // function "as" only converts the type.
 
 func textbookZooKeeper(as func(onzookeeper.Locker) lock.Locker) builder {
-	return on(inZooKeeper, func(b *zkBackend, c *Client) (lock.Locker, error) {
-		conn, err := b.store.Client(c.Proc, b.x.cfg.ttl)
+	return on(inZooKeeper, func(store *zkstore.Store, c *Client) (lock.Locker, error) {
+		conn, err := store.Client(c.Proc, c.x.cfg.ttl)
 		return session{as(onzookeeper.Locker{Conn: conn, Clock: c.clk, Owners: c.newOwner}), conn}, err
 	})
 }
@@ -42,14 +44,14 @@ func textbookEtcd(b *etcdBackend, c *Client) (lock.Locker, error) {
 	return onetcd.Locker{Store: b.store.Client(c.Proc), TTL: b.x.cfg.ttl, Clock: c.clk, Owners: c.newOwner, LeaseIDs: b.nextLease}, nil
 }
 
-func textbookConsul(b *consulBackend, c *Client) (lock.Locker, error) {
-	client, err := b.store.Client(c.Proc)
-	delay := b.x.cfg.consul.LockDelay
+func textbookConsul(store *consulstore.Node, c *Client) (lock.Locker, error) {
+	client, err := store.Client(c.Proc)
+	delay := c.x.cfg.consul.LockDelay
 	if delay == consullock.NoLockDelay {
 		delay = time.Millisecond // the client leaves zero out of its request, which means 15 s
 	}
 	return onconsul.Locker{
-		Client: client, TTL: b.x.cfg.ttl, LockDelay: delay, Poll: b.x.cfg.consul.DelayPoll, Clock: c.clk, Owners: c.newOwner,
+		Client: client, TTL: c.x.cfg.ttl, LockDelay: delay, Poll: c.x.cfg.consul.DelayPoll, Clock: c.clk, Owners: c.newOwner,
 	}, err
 }
 

@@ -14,8 +14,8 @@ import (
 
 // onZooKeeper adapts a lock's constructor for [Kinds].
 func onZooKeeper[L lock.Locker](build func(zkconn.Conn, zklock.Config) (L, error)) builder {
-	return on(inZooKeeper, func(b *zkBackend, c *Client) (lock.Locker, error) {
-		conn, err := b.store.Client(c.Proc, b.x.cfg.ttl)
+	return on(inZooKeeper, func(store *zkstore.Store, c *Client) (lock.Locker, error) {
+		conn, err := store.Client(c.Proc, c.x.cfg.ttl)
 		if err != nil {
 			return nil, err
 		}
@@ -30,20 +30,14 @@ func onZooKeeper[L lock.Locker](build func(zkconn.Conn, zklock.Config) (L, error
 // zkBase is the path of all locks, the default of zklock.
 const zkBase = "/lockstep"
 
-// zkBackend is one ZooKeeper server or an ensemble.
-type zkBackend struct {
-	x     *Stage
-	store *zkstore.Store
-}
-
+// newZooKeeper starts one ZooKeeper server or an ensemble.
 func newZooKeeper(x *Stage, _ assignment) (backend, error) {
-	b := &zkBackend{x: x}
 	procs := slicex.Map(x.Nodes, x.newServer)
-	b.store = zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
+	store := zkstore.New(procs, x.net, x.rec, zkstore.Config{Base: zkBase, Wrap: x.cfg.wrap, ReportAlone: x.cfg.skipList, NewestFirst: x.Own != nil})
 	for _, name := range x.Nodes {
-		x.addNode(b.store.Node(name))
+		x.addNode(store.Node(name))
 	}
-	return b, b.store.Prepare(slicex.Map(x.Locks, x.zkParent), x.cfg.sequence)
+	return store, store.Prepare(slicex.Map(x.Locks, x.zkParent), x.cfg.sequence)
 }
 
 // zkParent returns the node under which a lock's clients create theirs. It exists when a run begins.
