@@ -137,7 +137,7 @@ func (db *DB) execute(r *running) (sqlstore.Answer, *wait) {
 	if st.verb == "SELECT" {
 		return t.project(st, found), nil
 	}
-	return db.modify(r, t, found)
+	return db.modify(r, t, found), nil
 }
 
 // snapshot returns the snapshot of a plain SELECT.
@@ -152,14 +152,14 @@ func (db *DB) snapshot(r *running) int64 {
 }
 
 // modify updates or deletes rows, which are locked.
-func (db *DB) modify(r *running, t *table, found []hit) (sqlstore.Answer, *wait) {
+func (db *DB) modify(r *running, t *table, found []hit) sqlstore.Answer {
 	affected := int64(0)
 	for _, h := range found {
 		var values []driver.Value
-		if r.st.verb == "UPDATE" {
+		if r.st.verb != "DELETE" {
 			var err error
 			if values, err = t.assign(r.st.set, h.values); err != nil {
-				return failed(err), nil
+				return failed(err)
 			}
 			if db.innodb() && compareAll(values, h.values) == 0 {
 				continue // InnoDB does not count it
@@ -168,7 +168,7 @@ func (db *DB) modify(r *running, t *table, found []hit) (sqlstore.Answer, *wait)
 		r.tx.change(t, h.row, values)
 		affected++
 	}
-	return sqlstore.Answer{Affected: affected}, nil
+	return sqlstore.Answer{Affected: affected}
 }
 
 // assign returns the values after SET.

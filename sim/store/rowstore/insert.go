@@ -4,6 +4,7 @@ import (
 	"database/sql/driver"
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -75,10 +76,8 @@ func (db *DB) insertRow(r *running, t *table, values []driver.Value) (int64, *wa
 	if found { // deleted, but perhaps still to be seen in a snapshot
 		n = t.rows[i]
 	}
-	w = &wait{running: r, table: t}
-	for _, ix := range t.indexes {
-		w.entries = append(w.entries, ix.entry(n, values))
-	}
+	entries := slicex.Map(t.indexes, func(ix index) []driver.Value { return ix.entry(n, values) })
+	w = &wait{running: r, table: t, entries: entries}
 	if db.innodb() && db.blocked(w) {
 		return 0, w, nil
 	}
@@ -124,11 +123,6 @@ func (db *DB) onDuplicate(r *running, t *table, same *row) (int64, *wait, error)
 		return 0, &wait{running: r, row: same}, nil
 	}
 	r.tx.lock(same)
-	old := same.newest(r.tx)
-	values, err := t.assign(r.st.set, old)
-	if err != nil || db.innodb() && compareAll(values, old) == 0 {
-		return 0, nil, err
-	}
-	r.tx.change(t, same, values)
-	return 1, nil, nil
+	a := db.modify(r, t, []hit{{same, same.newest(r.tx)}})
+	return a.Affected, nil, a.Err
 }

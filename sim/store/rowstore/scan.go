@@ -165,11 +165,8 @@ func (t *table) path(where []condition) path {
 			continue
 		}
 		if c := t.equality(where, ix.columns[0]); c != nil {
-			p := path{index: i}
-			for _, e := range c.values {
-				p.points = append(p.points, []driver.Value{e.literal})
-			}
-			return p
+			points := slicex.Map(c.values, func(e expr) []driver.Value { return []driver.Value{e.literal} })
+			return path{index: i, points: points}
 		}
 	}
 	for i, ix := range t.indexes {

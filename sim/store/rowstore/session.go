@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/sqlstore"
 )
 
@@ -92,7 +93,6 @@ func (s *session) stopIdling() {
 
 // control executes a transaction control statement, and reports false for any other.
 func (s *session) control(st *statement) (sqlstore.Answer, bool) {
-	ok := sqlstore.Answer{Affected: -1}
 	switch st.verb {
 	case "BEGIN":
 		s.begin()
@@ -111,7 +111,7 @@ func (s *session) control(st *statement) (sqlstore.Answer, bool) {
 	default:
 		return sqlstore.Answer{}, false
 	}
-	return ok, true
+	return sqlstore.Answer{Affected: -1}, true
 }
 
 // begin starts a transaction. If one is open, InnoDB commits it and PostgreSQL only warns.
@@ -196,9 +196,7 @@ func (s *session) State() sqlstore.SessionState {
 	}
 	if w := s.waiting; w != nil {
 		out.Wait(w.name())
-		for _, b := range s.db.blockers(w, sqlstore.MaxFor+1) {
-			out.For = append(out.For, b.session)
-		}
+		out.For = slicex.Map(s.db.blockers(w, sqlstore.MaxFor+1), func(b *transaction) sqlstore.Session { return b.session })
 	}
 	return out
 }
