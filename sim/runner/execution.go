@@ -102,12 +102,11 @@ func (x *execution) close() {
 }
 
 // impossible reports the steps that the variant's lock or store cannot perform.
-func (x *execution) impossible() (errs script.Errors) {
-	for _, m := range x.stage.Impossible {
-		errs = append(errs, script.Error{
+func (x *execution) impossible() script.Errors {
+	return slicex.Map(x.stage.Impossible, func(m stage.Impossible) script.Error {
+		return script.Error{
 			File: x.sc.File, Pos: script.Pos{Line: m.Step.Line, Col: m.Step.Col},
 			Msg: fmt.Sprintf("variant %s cannot %s: %s", x.variant.Name.Text, m.Step.Verb.Name, m.Why),
-		})
-	}
-	return errs
+		}
+	})
 }

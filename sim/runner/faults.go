@@ -152,10 +152,9 @@ func (x *execution) checkExpire(f *fault) error {
 		if _, ok := node.(sessionKeeper); ok && !x.stage.Sessionless() {
 			return nil
 		}
-		switch node.(type) {
-		case remover:
+		if _, ok := node.(remover); ok {
 			why += fmt.Sprintf(`; "remove %s from %s at %s" takes it away`, x.sc.Lock(), x.nodes[0], f.At.Text)
-		default:
+		} else {
 			why = fmt.Sprintf(`lasts as long as its connection; "disconnect %s at %s" ends that`, f.Target.Text, f.At.Text)
 		}
 	}

@@ -51,13 +51,8 @@ func (x *execution) file(t *trace.Trace) ([]byte, error) {
 }
 
 func (x *execution) struckFaults() []script.Fault {
-	var out []script.Fault
-	for _, f := range x.faults {
-		if !f.unreached() && f.due == nil {
-			out = append(out, f.Fault)
-		}
-	}
-	return out
+	struck := slicex.Filter(x.faults, func(f *fault) bool { return !f.unreached() && f.due == nil })
+	return slicex.Map(struck, func(f *fault) script.Fault { return f.Fault })
 }
 
 // reachedMarks returns the marks up to the end of the run. A mark whose step is missing

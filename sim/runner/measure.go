@@ -20,11 +20,10 @@ type Measured struct {
 // measure takes all measures of the scenario, in their order.
 func (x *execution) measure(t *trace.Trace) []Measured {
 	var out []Measured
-	for i := range x.sc.Measures {
-		m := &x.sc.Measures[i]
+	for _, m := range x.sc.Measures {
 		value := ""
 		if x.applies(m.When) {
-			value = x.difference(t, m)
+			value = x.difference(t, &m)
 		}
 		// A measure can be defined once for each variant.
 		if n := len(out); n > 0 && out[n-1].Name == m.Name.Text {

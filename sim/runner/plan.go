@@ -191,11 +191,8 @@ func (p *plan) override(set map[string]string) error {
 	if err != nil {
 		return &UsageError{err.Error()}
 	}
-	for _, name := range slices.Sorted(maps.Keys(set)) {
-		if p.params[name] != set[name] {
-			p.changed = append(p.changed, name)
-		}
-	}
+	differs := func(name string) bool { return p.params[name] != set[name] }
+	p.changed = slicex.Filter(slices.Sorted(maps.Keys(set)), differs)
 	p.variant, p.params = v, p.sc.ParamsOf(v)
 	return nil
 }

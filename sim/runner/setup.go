@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
@@ -18,10 +19,7 @@ func (p *plan) stageSetup() stage.Setup {
 	var steps []stage.Step
 	for _, m := range p.members {
 		if m.Index == 0 || p.sc.HasMemberKeys(m.Client) { // otherwise a group shares its steps
-			steps = nil
-			for _, st := range p.sc.StepsOf(m) {
-				steps = append(steps, p.resolve(st))
-			}
+			steps = slicex.Map(p.sc.StepsOf(m), p.resolve)
 		}
 		s.Roles = append(s.Roles, stage.Role{Name: m.Name, Start: time.Duration(m.Index) * p.optional(m.Every), Steps: steps})
 	}

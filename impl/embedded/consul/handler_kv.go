@@ -200,9 +200,8 @@ func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 		return nil, nil
 	}
 	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxValueSize))
-	var tooLarge *http.MaxBytesError
-	switch {
-	case errors.As(err, &tooLarge):
+	switch _, tooLarge := errors.AsType[*http.MaxBytesError](err); {
+	case tooLarge:
 		return nil, statusError(http.StatusRequestEntityTooLarge, "the body is larger than %d bytes", maxValueSize)
 	case err != nil:
 		return nil, badRequest("read the body: %v", err)

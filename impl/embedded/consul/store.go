@@ -75,11 +75,7 @@ func (s *Store) LockDelay(key string) time.Duration {
 }
 
 func (s *Store) delayLeft(key string) time.Duration {
-	until, ok := s.delays[key]
-	if !ok {
-		return 0
-	}
-	left := until.Sub(s.clk.Now())
+	left := s.delays[key].Sub(s.clk.Now())
 	if left <= 0 {
 		delete(s.delays, key)
 		return 0

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/store/ledger"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -71,9 +72,8 @@ func (n *Node) settleSessions(e *trace.Event, entries api.KVPairs) {
 func (n *Node) judge(e *trace.Event, entries api.KVPairs) {
 	for _, lock := range n.cfg.Locks {
 		t := trace.Truth{Lock: lock}
-		i := slices.IndexFunc(entries, func(p *api.KVPair) bool { return p.Key == lock && p.Session != "" })
-		if i >= 0 {
-			t.Grant = string(entries[i].Value)
+		if p := slicex.Find(entries, func(p *api.KVPair) bool { return p.Key == lock && p.Session != "" }); p != nil {
+			t.Grant = string(p.Value)
 			t.Owner = n.cfg.Owner(t.Grant)
 		}
 		n.truths.SettleAlone(e, n.Name(), t)

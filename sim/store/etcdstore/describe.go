@@ -109,13 +109,10 @@ func outcome(txn etcdlock.Txn, res etcdlock.Result, before int64) string {
 func leaseName(id etcdlock.LeaseID) string { return "lease " + strconv.FormatInt(int64(id), 16) }
 
 // keysOf returns the keys and prefixes that a transaction names, sorted.
-func keysOf(txn etcdlock.Txn) (keys []string) {
-	for _, c := range txn.If {
-		keys = append(keys, c.Key)
-	}
-	for _, o := range slices.Concat(txn.Then, txn.Else) {
-		keys = append(keys, o.Key)
-	}
+func keysOf(txn etcdlock.Txn) []string {
+	compared := slicex.Map(txn.If, func(c etcdlock.Compare) string { return c.Key })
+	used := slicex.Map(slices.Concat(txn.Then, txn.Else), func(o etcdlock.Op) string { return o.Key })
+	keys := append(compared, used...)
 	slices.Sort(keys)
 	return slices.Compact(keys)
 }

@@ -1,6 +1,7 @@
 package etcdstore
 
 import (
+	"cmp"
 	"net/url"
 	"slices"
 	"strconv"
@@ -63,17 +64,15 @@ func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 
 // oldest returns the oldest key of a lock that has a lease.
 func oldest(keys []model.Entry, lock string) (model.Entry, bool) {
-	var first model.Entry
 	escaped := url.PathEscape(lock) // as the textbook lock writes it
-	for _, k := range keys {
-		if k.Lease == 0 || k.Key != lock && !strings.HasPrefix(k.Key, lock+"/") && !strings.HasPrefix(k.Key, escaped+"/") {
-			continue
-		}
-		if first.Key == "" || k.CreateRevision < first.CreateRevision {
-			first = k
-		}
+	queue := slicex.Filter(keys, func(k model.Entry) bool {
+		return k.Lease != 0 && (k.Key == lock || strings.HasPrefix(k.Key, lock+"/") || strings.HasPrefix(k.Key, escaped+"/"))
+	})
+	if len(queue) == 0 {
+		return model.Entry{}, false
 	}
-	return first, first.Key != ""
+	byAge := func(a, b model.Entry) int { return cmp.Compare(a.CreateRevision, b.CreateRevision) }
+	return slices.MinFunc(queue, byAge), true
 }
 
 // write returns a transaction's write to a register, or nil.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/store/etcdstore/model"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -103,18 +104,15 @@ func (n *Node) unwatch(w *watch) {
 
 // hangUp ends the watches of a connection that is gone.
 func (n *Node) hangUp(link *network.Link) {
-	for _, w := range slices.Clone(n.watches) {
-		if w.link == link {
-			n.unwatch(w)
-		}
+	for _, w := range slicex.Filter(n.watches, func(w *watch) bool { return w.link == link }) {
+		n.unwatch(w)
 	}
 }
 
 // push sends the watch events of the last change.
 func (n *Node) push() {
 	for _, notice := range n.machine.Notices() {
-		i := slices.IndexFunc(n.watches, func(w *watch) bool { return w.at == notice.Watch })
-		w := n.watches[i]
+		w := slicex.Find(n.watches, func(w *watch) bool { return w.at == notice.Watch })
 		w.link.Notify("EVENT", trace.NewFact("deleted-at", notice.Key, notice.Revision), func() {
 			w.c.resetPing(w.link)
 			w.seen.Set()

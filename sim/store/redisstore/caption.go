@@ -29,10 +29,7 @@ func (n *Node) libraryRequest(args []string) (r *network.Request, short []string
 	case name == "SCRIPT" && subcommand(args) == "LOAD" && len(args) == 3:
 		args, short = []string{name, "LOAD", scriptCaption(args[2])}, []string{"SCRIPT LOAD", "LOAD"}
 	case name == "SCRIPT" && subcommand(args) == "EXISTS":
-		args = slices.Clone(args)
-		for i := 2; i < len(args); i++ {
-			args[i] = abridged(args[i])
-		}
+		args = slices.Concat(args[:2], slicex.Map(args[2:], abridged))
 	default:
 		return n.request(args)
 	}
@@ -46,12 +43,8 @@ var luaCall = regexp.MustCompile(`\.p?call\s*\(\s*['"](\w+)['"]`)
 // scriptCaption returns the writing commands of a script, as in "(hincrby pexpire)". For a script
 // without any it returns the reading ones, or else the hash.
 func scriptCaption(source string) string {
-	var all []string
-	for _, match := range luaCall.FindAllStringSubmatch(source, -1) {
-		if name := strings.ToLower(match[1]); !slices.Contains(all, name) {
-			all = append(all, name)
-		}
-	}
+	calls := luaCall.FindAllStringSubmatch(source, -1)
+	all := slicex.Unique(slicex.Map(calls, func(match []string) string { return strings.ToLower(match[1]) }))
 	switch writing := slicex.Filter(all, func(name string) bool { return writes(strings.ToUpper(name)) }); {
 	case len(writing) > 0:
 		return "(" + strings.Join(writing, " ") + ")"

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // groupName is the name under which the sentinels know the primary.
@@ -37,7 +39,6 @@ func (w *wire) discover(args []string) any {
 	case args[2] != groupName:
 		return failure("ERR No such master with that name")
 	}
-	list := []any{}
 	switch sub {
 	case "GET-MASTER-ADDR-BY-NAME":
 		host, port := w.hostPort(s.primary.Name())
@@ -45,15 +46,10 @@ func (w *wire) discover(args []string) any {
 	case "MASTER":
 		return w.describePrimary()
 	case "SENTINELS":
-		for _, o := range without(s.group.sentinels, s) {
-			list = append(list, w.describeNode(runID(o.name), o.name, "sentinel"))
-		}
-	default:
-		for _, m := range without(s.group.members, s.primary) {
-			list = append(list, w.describeReplica(m))
-		}
+		describe := func(o *Sentinel) any { return w.describeNode(runID(o.name), o.name, "sentinel") }
+		return slicex.Map(without(s.group.sentinels, s), describe)
 	}
-	return list
+	return slicex.Map(without(s.group.members, s.primary), func(m *member) any { return w.describeReplica(m) })
 }
 
 // describeNode returns the fields that all roles have.

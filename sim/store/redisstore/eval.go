@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 func sha(text string) string { return fmt.Sprintf("%x", sha1.Sum([]byte(text))) }
@@ -64,12 +66,10 @@ func (w *wire) script(args []string) any {
 		}
 		return sha(args[2])
 	case sub == "EXISTS":
-		found := []any{}
-		for _, hash := range args[2:] {
+		return slicex.Map(args[2:], func(hash string) any {
 			_, known := w.node.loaded[strings.ToLower(hash)]
-			found = append(found, choose(known, 1, 0))
-		}
-		return found
+			return choose(known, 1, 0)
+		})
 	case sub == "FLUSH":
 		clear(w.node.loaded)
 		return replyOK

@@ -1,9 +1,11 @@
 package redisstore
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
@@ -30,13 +32,8 @@ func (m *member) refusal(command string) string {
 // healthy counts the replicas that have reported recently. A primary that is cut off does not know
 // that they may follow another primary.
 func (m *member) healthy() int {
-	count := 0
-	for _, heard := range m.heard {
-		if m.group.k.Now()-heard <= kernel.Time(m.group.cfg.MaxLag) {
-			count++
-		}
-	}
-	return count
+	recent := func(heard kernel.Time) bool { return m.group.k.Now()-heard <= kernel.Time(m.group.cfg.MaxLag) }
+	return slicex.Count(slices.Collect(maps.Values(m.heard)), recent)
 }
 
 // hangUp removes a dead member from its primary's count of healthy replicas.

@@ -1,5 +1,7 @@
 package redisstore
 
+import "github.com/lockstep-sim/lockstep/internal/base/slicex"
+
 // transaction holds the commands since MULTI. miniredis cannot queue those that it does not run itself.
 type transaction struct {
 	commands [][]string
@@ -42,9 +44,5 @@ func (w *wire) commit(t *transaction) any {
 	case !unchanged:
 		return noArray{}
 	}
-	replies := []any{}
-	for _, args := range t.commands {
-		replies = append(replies, w.doAtOnce(args))
-	}
-	return replies
+	return slicex.Map(t.commands, w.doAtOnce)
 }

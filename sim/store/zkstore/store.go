@@ -124,20 +124,16 @@ func (n *Node) Restart(state string) error {
 
 // ExpireSession ends the sessions of a client at once, and reports whether it had one.
 func (n *Node) ExpireSession(client string) bool {
-	if n.killed {
+	p := slicex.Find(n.store.peers, func(p *peer) bool { return p.proc.Name() == client })
+	if n.killed || p == nil {
 		return false
 	}
-	for _, p := range n.store.peers {
-		if p.proc.Name() == client {
-			ok := false
-			for _, id := range p.sessions {
-				ok = n.store.machine.ExpireSession(id) || ok
-			}
-			n.store.settle()
-			return ok
-		}
+	ok := false
+	for _, id := range p.sessions {
+		ok = n.store.machine.ExpireSession(id) || ok
 	}
-	return false
+	n.store.settle()
+	return ok
 }
 
 // serving reports whether the server reaches a majority of the ensemble, itself

@@ -1,6 +1,7 @@
 package zkstore
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -12,8 +13,8 @@ import (
 
 // watched is the target of a watch: a node or its children.
 type watched struct {
-	path     string
-	children bool
+	path string
+	op   state.Op // the request that sets it: OpGetData or OpGetChildren2
 }
 
 // watcher is one wait for a change.
@@ -21,7 +22,7 @@ type watcher struct{ notify func() }
 
 // Watch implements zkconn.Conn.
 func (c *Client) Watch(ctx context.Context, p string, notify func()) (zkconn.Node, func(), error) {
-	remove := c.addWatcher(watched{path: p}, notify)
+	remove := c.addWatcher(watched{p, state.OpGetData}, notify)
 	r, err := c.do(ctx, state.Request{Op: state.OpGetData, Path: p, Watch: true})
 	if err != nil {
 		remove()
@@ -32,7 +33,7 @@ func (c *Client) Watch(ctx context.Context, p string, notify func()) (zkconn.Nod
 
 // WatchChildren implements zkconn.Conn.
 func (c *Client) WatchChildren(ctx context.Context, p string, notify func()) ([]string, func(), error) {
-	remove := c.addWatcher(watched{path: p, children: true}, notify)
+	remove := c.addWatcher(watched{p, state.OpGetChildren2}, notify)
 	r, err := c.do(ctx, state.Request{Op: state.OpGetChildren2, Path: p, Watch: true})
 	if err != nil {
 		remove()
@@ -53,10 +54,10 @@ func (c *Client) addWatcher(k watched, notify func()) (remove func()) {
 // fire notifies the watchers of an event.
 func (c *Client) fire(e state.Event) {
 	if e.Type != state.NodeChildrenChanged {
-		c.notify(watched{path: e.Path})
+		c.notify(watched{e.Path, state.OpGetData})
 	}
 	if e.Type != state.NodeDataChanged {
-		c.notify(watched{path: e.Path, children: true})
+		c.notify(watched{e.Path, state.OpGetChildren2})
 	}
 }
 
@@ -78,15 +79,7 @@ func (c *Client) fireAll() {
 // open returns the targets that have watchers, sorted by path.
 func (c *Client) open() []watched {
 	out := slicex.Filter(slices.Collect(maps.Keys(c.watchers)), func(k watched) bool { return len(c.watchers[k]) > 0 })
-	slices.SortFunc(out, func(a, b watched) int {
-		switch {
-		case a.path < b.path || a.path == b.path && !a.children && b.children:
-			return -1
-		case a == b:
-			return 0
-		}
-		return 1
-	})
+	slices.SortFunc(out, func(a, b watched) int { return cmp.Or(cmp.Compare(a.path, b.path), cmp.Compare(a.op, b.op)) })
 	return out
 }
 
@@ -94,7 +87,7 @@ func (c *Client) open() []watched {
 func (c *Client) rewatch() {
 	w := &state.OldWatches{Since: c.zxid}
 	for _, k := range c.open() {
-		if k.children {
+		if k.op == state.OpGetChildren2 {
 			w.Child = append(w.Child, k.path)
 		} else {
 			w.Data = append(w.Data, k.path)

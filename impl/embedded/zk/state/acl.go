@@ -72,12 +72,8 @@ func validID(a ACL) bool {
 func validNetwork(id string) bool {
 	addr, bits, hasBits := strings.Cut(id, "/")
 	octets := strings.Split(addr, ".")
-	for _, octet := range octets {
-		if !numberUpTo(octet, 255) {
-			return false
-		}
-	}
-	return len(octets) == 4 && (!hasBits || numberUpTo(bits, 32))
+	invalid := func(octet string) bool { return !numberUpTo(octet, 255) }
+	return len(octets) == 4 && !slices.ContainsFunc(octets, invalid) && (!hasBits || numberUpTo(bits, 32))
 }
 
 func numberUpTo(text string, limit int) bool {

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Node is a snapshot of a node.
@@ -19,12 +21,10 @@ type Node struct {
 func (m *Machine) Tree() []Node {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	out := make([]Node, 0, len(m.nodes))
-	for _, path := range slices.Sorted(maps.Keys(m.nodes)) {
+	return slicex.Map(slices.Sorted(maps.Keys(m.nodes)), func(path string) Node {
 		n := m.nodes[path]
-		out = append(out, Node{Path: path, Data: bytes.Clone(n.data), Stat: n.fullStat()})
-	}
-	return out
+		return Node{Path: path, Data: bytes.Clone(n.data), Stat: n.fullStat()}
+	})
 }
 
 // SessionNode is a node that lives as long as a session.
