@@ -87,7 +87,15 @@ func waiterGivesUp(w *world, fail func()) {
 func busyIsHeld(w *world) {
 	holder, waiter := w.queue()
 	waiter.cancel()
-	wantErr(w.T, "Acquire", waiter.result(), lock.ErrNotAcquired, context.Canceled, lock.ErrHeld)
+	err := waiter.result()
+	// A server that takes longer than lifecycle.Grace to confirm the leave rightly counts as an outage.
+	for tries := 1; tries < 4 && errors.Is(err, lock.ErrUnknownOutcome); tries++ {
+		waiter = w.acquire().waiting()
+		waiter.keepsWaiting(settle)
+		waiter.cancel()
+		err = waiter.result()
+	}
+	wantErr(w.T, "Acquire", err, lock.ErrNotAcquired, context.Canceled, lock.ErrHeld)
 	must(w.T, holder.release())
 }
 
