@@ -46,7 +46,7 @@ func mean(kind Kind, en, zh string) Meaning { return Meaning{kind, i18n.New(en, 
 
 // Meanings lists all kinds of signs, the most common first.
 var Meanings = []Meaning{
-	mean(KindLock, "This line is the lock. It lies in the row of its owner.", "这条线是锁。锁归谁，线就在谁的那一行。"),
+	mean(KindLock, "This line is the lock. It goes to the row of its owner.", "这条线是锁。锁归谁，线就到谁的那一行。"),
 	mean(KindBelief, "A bar: WHO believes that it has the lock.", "色条：WHO 认为自己持有锁。"),
 	mean(KindMistake, "Hatching: WHO thinks it has the lock, and is wrong.", "斜线：WHO 以为自己持有锁，其实没有。"),
 	mean(KindOverdue, "Shading: the lease is over, and WHO works on.", "阴影：租约已结束，WHO 还在工作。"),
