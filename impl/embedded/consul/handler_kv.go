@@ -1,6 +1,7 @@
 package consul
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -75,13 +76,10 @@ func (h handler) readKeys(w http.ResponseWriter, r *http.Request, prefix string,
 func (h handler) putKV(w http.ResponseWriter, r *http.Request) error {
 	params := r.URL.Query()
 	op := api.KVTxnOp{Verb: api.KVSet, Key: r.PathValue("key")}
-	if err := checkKey(op.Key); err != nil {
+	err := cmp.Or(checkKey(op.Key), exclusive(params, "cas", "acquire", "release"))
+	if err != nil {
 		return err
 	}
-	if err := exclusive(params, "cas", "acquire", "release"); err != nil {
-		return err
-	}
-	var err error
 	if op.Flags, err = number(params, "flags"); err != nil {
 		return err
 	}

@@ -95,20 +95,8 @@ func (h handler) destroySession(w http.ResponseWriter, r *http.Request) error {
 	return writeJSON(w, http.StatusOK, true)
 }
 
-func (h handler) sessionInfo(w http.ResponseWriter, r *http.Request) error {
-	return h.sessions(w, r, func(e api.SessionEntry) bool { return e.ID == r.PathValue("id") })
-}
-
-func (h handler) listSessions(w http.ResponseWriter, r *http.Request) error {
-	return h.sessions(w, r, func(api.SessionEntry) bool { return true })
-}
-
-func (h handler) nodeSessions(w http.ResponseWriter, r *http.Request) error {
-	return h.sessions(w, r, func(e api.SessionEntry) bool { return e.Node == r.PathValue("node") })
-}
-
-// sessions answers with the sessions that keep selects.
-func (h handler) sessions(w http.ResponseWriter, r *http.Request, keep func(api.SessionEntry) bool) error {
+// sessions answers with the sessions of the ID or node in the path, or else with all.
+func (h handler) sessions(w http.ResponseWriter, r *http.Request) error {
 	q, err := query(r.URL.Query())
 	if err != nil {
 		return err
@@ -117,7 +105,10 @@ func (h handler) sessions(w http.ResponseWriter, r *http.Request, keep func(api.
 	if err != nil {
 		return err
 	}
-	list := slices.DeleteFunc(all, func(e api.SessionEntry) bool { return !keep(e) })
+	id, node := r.PathValue("id"), r.PathValue("node")
+	list := slices.DeleteFunc(all, func(e api.SessionEntry) bool {
+		return (id != "" && e.ID != id) || (node != "" && e.Node != node)
+	})
 	setMeta(w, index)
 	return writeJSON(w, http.StatusOK, list)
 }
