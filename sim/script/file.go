@@ -94,9 +94,6 @@ var ErrChanged = errors.New("the file has changed meanwhile: not updated")
 //
 // Readers see the old content or the new, never a part. Permissions, owner and symbolic links are kept
 // where the system allows, and a file that already has the content is not touched.
-//
-// A file without write permission is refused with [ErrReadOnly], even where the
-// user could get around it by replacing the file.
 func Rewrite(path string, old, content []byte) error {
 	if err := rewrite(path, old, content); err != nil {
 		return fmt.Errorf("rewrite %s: %w", Printable(path), err)
@@ -110,12 +107,10 @@ func rewrite(path string, old, content []byte) error {
 		return cause(err)
 	}
 	info, err := os.Stat(target)
-	switch {
-	case err != nil:
+	if err := regular(info, err); err != nil {
 		return cause(err)
-	case !info.Mode().IsRegular():
-		return ErrNotRegular
-	case info.Mode().Perm()&0o200 == 0:
+	}
+	if info.Mode().Perm()&0o200 == 0 {
 		return ErrReadOnly
 	}
 	if now, err := ReadRegular(target, MaxBytes+1); err == nil && bytes.Equal(now, content) {

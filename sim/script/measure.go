@@ -32,10 +32,3 @@ func (m Measure) String() string {
 }
 
 func printMeasure(m Measure) string { return m.String() + condition(m.When) }
-
-func (m Measure) subjects() []Subject {
-	if m.Less != nil {
-		return []Subject{m.Subject, *m.Less}
-	}
-	return []Subject{m.Subject}
-}

@@ -91,8 +91,7 @@ func (s *Scenario) LocksOf(members []Member) []string {
 // if every attempt names its key, and otherwise the default.
 func (s *Scenario) impliedLock() string {
 	first := ""
-	for i := range s.Clients {
-		c := &s.Clients[i]
+	for _, c := range s.Clients {
 		for _, st := range c.Steps {
 			switch key, named := lockOption(st); {
 			case !named && takesLock(st) && st.Verb.Text != "release", key.Text == defaultLock:

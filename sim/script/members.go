@@ -41,8 +41,7 @@ func (s *Scenario) Members(variant string, params map[string]string) []Member {
 
 // CheckGroups returns an error unless each group of the variant has 1 to [MaxGroup] clients.
 func (s *Scenario) CheckGroups(variant string, params map[string]string) error {
-	for i := range s.Clients {
-		c := &s.Clients[i]
+	for _, c := range s.Clients {
 		if c.Count == nil || !applies(c.When, variant) {
 			continue
 		}
@@ -86,8 +85,7 @@ func (c *cursor) group(cl *Client) {
 
 // checkGroups reports groups that are too large or too small.
 func (p *parser) checkGroups() {
-	for i := range p.scn.Clients {
-		c := &p.scn.Clients[i]
+	for _, c := range p.scn.Clients {
 		if c.Count == nil || !p.parsed("param", "variant") {
 			continue
 		}

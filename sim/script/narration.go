@@ -137,8 +137,7 @@ func (p *parser) narration() {
 			when = setIn[a.Mark.Text]
 		}
 		asked.addIn(p, "question", a.Mark, texts(when))
-		p.subjectTakesPart(participants, a.Subject, when)
-		p.checkInterval(emptySpan, a.Subject.From, a.Subject.At, when)
+		p.checkSubject(participants, a.Subject, when)
 		for _, v := range when {
 			if !applies(setIn[a.Mark.Text], v.Text) && s.Variant(v.Text) != nil {
 				p.fail(v.Pos, "variant %s has no mark %q", v.Text, a.Mark.Text)

@@ -105,10 +105,7 @@ func (p *parser) line() {
 	text := normalize(p.input[p.n])
 	trimmed := strings.Trim(text, " \t")
 	switch {
-	case trimmed == "":
-		p.n++
-		p.scn.lines = append(p.scn.lines, line{})
-	case trimmed[0] == '#':
+	case trimmed == "" || trimmed[0] == '#':
 		p.n++
 		p.scn.lines = append(p.scn.lines, line{comment: trimmed})
 	case isSpace(text[0]) && !beginsDirective(trimmed):

@@ -128,11 +128,10 @@ func (c *cursor) assigned(v *stage.Verb) Value {
 // extra reads an option or a flag.
 func (c *cursor) extra(v *stage.Verb, st *Step) {
 	w := c.word("an option of " + v.Name)
-	if !c.is("=") {
+	if !c.accept("=") {
 		c.flag(v, st, w)
 		return
 	}
-	c.next()
 	i := slices.Index(argNames(v.Options), w.Text)
 	if i < 0 {
 		c.unknown(w.Pos, "option of "+v.Name, w.Text, argNames(v.Options))

@@ -51,12 +51,10 @@ func (p *parser) firstRow() source {
 // indented row that follows a row ending in ";" or ":". So no step spans two rows.
 func (p *parser) readRows(src *source, continued bool) {
 	src.addRow(src.rest, src.pos)
-	open := continued && src.open()
-	for open && p.n < len(p.input) && p.indented() {
+	for continued && src.open() && p.n < len(p.input) && p.indented() {
 		code, comment, pos := p.takeRow()
 		src.addRow(code, pos)
 		src.comments = append(src.comments, comment)
-		open = src.open()
 	}
 }
 

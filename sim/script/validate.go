@@ -133,7 +133,7 @@ func (p *parser) unused() {
 	language := paramNames(Params())
 	for _, set := range p.scn.Params {
 		name := set.Name.Text
-		if slices.Contains(language, name) || slices.ContainsFunc(p.refs, func(r paramRef) bool { return r.name == name }) {
+		if slices.Contains(language, name) || p.scn.RefersTo(name) {
 			continue
 		}
 		help := cmp.Or(suggest.DidYouMean(name, language), fmt.Sprintf(": write $%s where its value belongs", name))

@@ -25,13 +25,12 @@ func (p *parser) conditions() {
 	}
 	p.faultConditions(participants)
 	for _, e := range p.scn.Expects {
-		p.subjectTakesPart(participants, e.Subject, e.When)
-		p.checkInterval(emptySpan, e.Subject.From, e.Subject.At, e.When)
+		p.checkSubject(participants, e.Subject, e.When)
 	}
 	for _, m := range p.scn.Measures {
-		for _, s := range m.subjects() {
-			p.subjectTakesPart(participants, s, m.When)
-			p.checkInterval(emptySpan, s.From, s.At, m.When)
+		p.checkSubject(participants, m.Subject, m.When)
+		if m.Less != nil {
+			p.checkSubject(participants, *m.Less, m.When)
 		}
 	}
 }
@@ -44,8 +43,6 @@ func (p *parser) faultConditions(participants participants) {
 		p.checkInterval("a partition that begins at %s cannot end at %s", f.From, f.Until, f.When)
 	}
 }
-
-const emptySpan = "nothing can happen from %s on and before %s"
 
 // checkInterval checks that from is before until in every variant that the line applies to. A
 // nil until means the end of the run.
@@ -79,10 +76,12 @@ func (p *parser) takesPart(participants participants, client Word, when []Word) 
 	return v == ""
 }
 
-func (p *parser) subjectTakesPart(participants participants, s Subject, when []Word) {
+// checkSubject checks the client, the step and the interval that a subject names.
+func (p *parser) checkSubject(participants participants, s Subject, when []Word) {
 	if p.takesPart(participants, Word{Text: s.Actor, Pos: s.Pos}, when) && s.Name == "step" {
 		p.hasStep(participants, s, when)
 	}
+	p.checkInterval("nothing can happen from %s on and before %s", s.From, s.At, when)
 }
 
 // hasStep checks that the subject's step exists in every variant that the line applies

@@ -2,9 +2,8 @@
 // in [Verbs], [Kinds] and [Params]. From a [Setup] it builds the stores, resources and clients of a
 // run.
 //
-// Each of the three has one row, in [Verbs], [Kinds] or [Params], with its syntax,
-// summary, stores and meaning. sim/script parses and documents files by these rows;
-// sim/runner turns a parsed file into a [Setup], adds faults and judges the run.
+// A row has the syntax, summary, stores and meaning. sim/script parses and documents files by
+// these rows; sim/runner turns a parsed file into a [Setup], adds faults and judges the run.
 package stage
 
 import (
