@@ -61,7 +61,7 @@ func Files(name string) (files []string, problems []error) {
 type finder struct {
 	list     func(folder string) ([]fs.DirEntry, error)
 	seen     map[string]bool // folders, by their paths without links
-	links    []string        // to folders not visited yet
+	links    []string        // to folders, in the order of their visits
 	files    []string
 	problems []error
 }
@@ -70,10 +70,8 @@ type finder struct {
 // if a link also leads to it.
 func (f *finder) find(folder string) {
 	f.links = []string{folder}
-	for len(f.links) > 0 {
-		next := f.links[0]
-		f.links = f.links[1:]
-		f.walk(next)
+	for i := 0; i < len(f.links); i++ { // the list grows meanwhile
+		f.walk(f.links[i])
 	}
 	slices.SortFunc(f.files, func(a, b string) int {
 		return slices.Compare(strings.Split(a, separator), strings.Split(b, separator))

@@ -28,9 +28,7 @@ var ids = sync.OnceValue(func() []string {
 	if err != nil {
 		panic(fmt.Sprintf("listing the embedded scenarios: %v", err)) // the pattern is malformed
 	}
-	for i, n := range names {
-		names[i] = strings.TrimSuffix(n, Ext)
-	}
+	names = slicex.Map(names, func(name string) string { return strings.TrimSuffix(name, Ext) })
 	slices.Sort(names)
 	return names
 })

@@ -5,6 +5,7 @@ package check
 import (
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -94,12 +95,8 @@ func All() []Info {
 
 // Find returns the invariant with that name.
 func Find(name string) (Info, bool) {
-	for _, i := range All() {
-		if i.Name == name {
-			return i, true
-		}
-	}
-	return Info{}, false
+	info := slicex.Find(All(), func(i Info) bool { return i.Name == name })
+	return info, info.Name != ""
 }
 
 // define returns the row of an invariant that create builds.

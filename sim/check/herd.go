@@ -16,10 +16,8 @@ type noHerd struct {
 func newNoHerd(b base) Invariant { return &noHerd{base: b, woken: map[string][]string{}} }
 
 func (n *noHerd) Check(w *trace.World, e *trace.Event) string {
-	for _, t := range e.Truths {
-		if t.Lock == n.lock {
-			clear(n.woken)
-		}
+	if slices.ContainsFunc(e.Truths, func(t trace.Truth) bool { return t.Lock == n.lock }) {
+		clear(n.woken)
 	}
 	if e.Kind != trace.KindReceive || !e.Wake || waitsFor(w, e.Actor) != n.lock { // a watch can outlive its wait
 		return ""

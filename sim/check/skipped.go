@@ -1,6 +1,10 @@
 package check
 
-import "github.com/lockstep-sim/lockstep/sim/trace"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
 
 // noSkippedJob reports a run in which a client skipped its work and nobody else worked.
 // It treats all work in a run as one job.
@@ -27,10 +31,8 @@ func (n *noSkippedJob) Finish(w *trace.World, orderly bool) string {
 	if n.worked || n.skipper == "" {
 		return ""
 	}
-	for _, a := range w.Actors {
-		if !orderly && a.Unfinished() {
-			return "" // it may still work
-		}
+	if !orderly && slices.ContainsFunc(w.Actors, func(a trace.ActorView) bool { return a.Unfinished() }) {
+		return "" // it may still work
 	}
 	return n.because(trace.NewFact("skipped-job", n.skipper))
 }

@@ -1,6 +1,9 @@
 package check
 
-import "github.com/lockstep-sim/lockstep/sim/trace"
+import (
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
 
 // noForgottenWaiter reports clients that wait for a free lock, because they missed the event that
 // should have woken them.
@@ -57,12 +60,10 @@ func readyWaiters(w *trace.World, lock string) []string {
 		}
 	}
 	t := w.Tally(lock)
-	silent := t.Down
-	for _, name := range w.Trusted {
-		if a, ok := w.Actor(name); ok && a.State == trace.StatePaused {
-			silent++
-		}
-	}
+	silent := t.Down + slicex.Count(w.Trusted, func(name string) bool {
+		a, ok := w.Actor(name)
+		return ok && a.State == trace.StatePaused
+	})
 	if silent > 0 && t.Of-silent < t.Quorum() {
 		return nil
 	}

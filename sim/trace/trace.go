@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"sync"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // interval is the number of steps between two stored worlds: small enough for a
@@ -86,8 +88,7 @@ func (t *Trace) markStep(m Mark) int {
 
 // StepAt returns the first step at or after the virtual time at, or the last step.
 func (t *Trace) StepAt(at int64) int {
-	i, _ := slices.BinarySearchFunc(t.events, at, func(e Event, at int64) int { return cmp.Compare(e.At, at) })
-	return min(i+1, len(t.events))
+	return min(t.StepBefore(at-1)+1, len(t.events))
 }
 
 // StepBefore returns the last step at or before the virtual time at, or 0.
@@ -127,13 +128,7 @@ func (t *Trace) Violations() []StepViolation {
 // Broken returns the names of the broken invariants, each once, in the order in
 // which they broke.
 func (t *Trace) Broken() []string {
-	var names []string
-	for _, v := range t.Violations() {
-		if !slices.Contains(names, v.Invariant) {
-			names = append(names, v.Invariant)
-		}
-	}
-	return names
+	return slicex.Unique(slicex.Map(t.Violations(), func(v StepViolation) string { return v.Invariant }))
 }
 
 // StepViolation is a violation with the step and virtual time of its first

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // wording puts one kind of fact into words. Its texts contain {1} for the fact's first
@@ -100,16 +101,13 @@ func (f Fact) in(lang i18n.Lang) string {
 }
 
 // Short returns the abbreviations of [Fact.In], longest first, or nil if there are none.
-func (f Fact) Short(lang string) (forms []string) {
+func (f Fact) Short(lang string) []string {
 	l, short := i18n.Lang(lang), f.wording().short
 	if short.IsZero() {
 		return nil
 	}
 	args := f.appendArgs(nil, l)
-	for form := range strings.SplitSeq(short.In(l), "|") {
-		forms = append(forms, fill(i18n.Same(form), l, "", args))
-	}
-	return forms
+	return slicex.Map(strings.Split(short.In(l), "|"), func(form string) string { return fill(i18n.Same(form), l, "", args) })
 }
 
 // Sentence returns a whole sentence for an event of actor, or "" if this kind of fact has
@@ -125,12 +123,9 @@ func (f Fact) Predicate() bool { return f.wording().predicate }
 // ForReaders returns f with its durations rounded and spaced for display: "1.5 s" instead of
 // the exact "1.5s" that records store.
 func (f Fact) ForReaders() Fact {
-	args := f.Args()
+	args := slicex.Map(f.Args(), Fact.ForReaders)
 	if args == nil {
 		return f
-	}
-	for i, arg := range args {
-		args[i] = arg.ForReaders()
 	}
 	if n := f.wording().duration; 0 < n && n <= len(args) {
 		if d, err := time.ParseDuration(args[n-1].String()); err == nil {

@@ -3,6 +3,7 @@ package vet
 import (
 	"go/ast"
 	"go/token"
+	"go/types"
 	"path"
 	"strconv"
 	"strings"
@@ -157,11 +158,7 @@ func (c *checker) clauses(s *ast.SelectStmt) {
 }
 
 func (c *checker) selector(s *ast.SelectorExpr) {
-	pkg, ok := s.X.(*ast.Ident)
-	if !ok {
-		return
-	}
-	importPath := c.imports[pkg.Name]
+	importPath := c.imports[types.ExprString(s.X)]
 	b, found := banned[importPath][s.Sel.Name]
 	if !found {
 		return

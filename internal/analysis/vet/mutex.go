@@ -188,9 +188,5 @@ func isContextName(name string) bool {
 
 func (c *checker) isContextCall(call *ast.CallExpr) bool {
 	f, ok := call.Fun.(*ast.SelectorExpr)
-	if !ok {
-		return false
-	}
-	pkg, ok := f.X.(*ast.Ident)
-	return ok && c.imports[pkg.Name] == "context"
+	return ok && c.imports[types.ExprString(f.X)] == "context"
 }

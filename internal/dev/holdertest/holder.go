@@ -87,17 +87,17 @@ func hold(ctx context.Context, a assignment, open func(context.Context, []string
 // goOn does what a program does that was stopped between two instructions: it
 // writes first and looks at its lease afterwards.
 func goOn(ctx context.Context, parent line, g Grant, lease lock.Lease, writer Writer) error {
-	if err := parent.say(g); err != nil {
+	if err := parent.Encode(g); err != nil {
 		return err
 	}
 	var o Outcome
-	if err := parent.hear(&struct{}{}); err != nil { // the word to go on
+	if err := parent.Decode(&struct{}{}); err != nil { // the word to go on
 		return err
 	}
 	if writer != nil {
 		o.Refused = errors.Is(writer.Write(ctx, lease), lock.ErrNotHeld)
 	} else if g.Fenced {
-		if err := errors.Join(parent.say(g.Token), parent.hear(&o.Refused)); err != nil {
+		if err := errors.Join(parent.Encode(g.Token), parent.Decode(&o.Refused)); err != nil {
 			return err
 		}
 	}
@@ -106,19 +106,15 @@ func goOn(ctx context.Context, parent line, g Grant, lease lock.Lease, writer Wr
 	o.Ended, o.Release = fmt.Sprint(ended), fmt.Sprint(release)
 	o.Lost, o.Expired = errors.Is(ended, lock.ErrLost), errors.Is(ended, lock.ErrSessionExpired)
 	o.NotHeld = errors.Is(release, lock.ErrNotHeld)
-	return parent.say(o)
+	return parent.Encode(o)
 }
 
 // line is how the two processes talk: in JSON, through pipes.
 type line struct {
-	in  *json.Decoder
-	out *json.Encoder
+	*json.Decoder
+	*json.Encoder
 }
 
 func newLine(in io.Reader, out io.Writer) line {
 	return line{json.NewDecoder(in), json.NewEncoder(out)}
 }
-
-func (l line) say(message any) error { return l.out.Encode(message) }
-
-func (l line) hear(message any) error { return l.in.Decode(message) }

@@ -110,14 +110,14 @@ func (h *Holder) signal(s os.Signal) {
 
 func (h *Holder) hear(message any) {
 	h.t.Helper()
-	if err := h.line.hear(message); err != nil {
+	if err := h.line.Decode(message); err != nil {
 		h.t.Fatalf("no word from the holder: %v", err)
 	}
 }
 
 func (h *Holder) say(message any) {
 	h.t.Helper()
-	if err := h.line.say(message); err != nil {
+	if err := h.line.Encode(message); err != nil {
 		h.t.Fatalf("the holder hears nothing: %v", err)
 	}
 }

@@ -42,10 +42,8 @@ func (z *zkClaim) find(ctx context.Context) (path string, position int, err erro
 	if z.mistake == SortsWholeNames {
 		slices.Sort(names)
 	}
-	for i, name := range names {
-		if strings.HasPrefix(name, z.prefix) {
-			return z.dir + "/" + name, i, nil
-		}
+	if i := slices.IndexFunc(names, func(name string) bool { return strings.HasPrefix(name, z.prefix) }); i >= 0 {
+		return z.dir + "/" + names[i], i, nil
 	}
 	return "", -1, err
 }

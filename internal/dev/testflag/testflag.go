@@ -3,6 +3,7 @@ package testflag
 
 import (
 	"flag"
+	"maps"
 	"runtime/debug"
 	"slices"
 )
@@ -11,12 +12,9 @@ import (
 // the command line and panics where there is no such flag.
 func Default(values map[string]string) {
 	flag.Parse()
-	given := map[string]bool{}
-	flag.Visit(func(f *flag.Flag) { given[f.Name] = true })
-	for name, value := range values {
-		if given[name] {
-			continue
-		}
+	unset := maps.Clone(values)
+	flag.Visit(func(f *flag.Flag) { delete(unset, f.Name) })
+	for name, value := range unset {
 		if err := flag.Set(name, value); err != nil {
 			panic(err)
 		}
