@@ -3,6 +3,7 @@ package lockstep;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ThreadLocalRandom;
 import org.redisson.api.RFuture;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
@@ -13,8 +14,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Runs work under a Redisson lock. {@code withLock} returns the work's result or throws its
  * exception. Without starting the work, it throws {@link BusyException} after the wait,
- * {@link CancellationException} if the thread is interrupted, {@link IllegalStateException} inside
- * a transaction, and a {@code CompletionException} if Redis fails.
+ * {@link CancellationException} if an interrupted thread gets the lock, {@link IllegalStateException}
+ * inside a transaction, and a {@code CompletionException} if Redis fails or 10 s pass without an answer.
+ *
+ * <p>It is not reentrant. A failed unlock or a late reply leaves the key until its TTL. If the thread
+ * were the owner, each of its later calls would re-enter that key and reset the TTL, and no other
+ * thread would get the lock.
  */
 final class Locks {
     private static final Logger log = LoggerFactory.getLogger(Locks.class);
@@ -38,8 +43,10 @@ final class Locks {
             throw new IllegalStateException("lock first");
         }
         RLock lock = redisson.getLock(key);
-        // Wait 3 s. No leaseTime, so the watchdog renews.
-        if (!await(lock.tryLockAsync(3, SECONDS))) {
+        // A new owner, so as not to re-enter a leftover key.
+        long me = ThreadLocalRandom.current().nextLong();
+        // Wait 3 s. leaseTime -1: the watchdog renews.
+        if (!await(lock.tryLockAsync(3, -1, SECONDS, me))) {
             throw new BusyException();
         }
         try {
@@ -48,22 +55,28 @@ final class Locks {
             }
             return work.run();
         } finally {
-            unlockOrLog(lock);
-        }
-    }
-
-    static void unlockOrLog(RLock lock) {
-        try {
-            await(lock.unlockAsync());
-        } catch (RuntimeException e) { // lost, or Redis down
-            log.error("unlock {}", lock.getName(), e);
+            try {
+                await(lock.unlockAsync(me));
+            } catch (RuntimeException e) { // lost, or down
+                log.error("unlock {}", key, e);
+            }
         }
     }
 
     // Waits through an interrupt. Interrupted, tryLock()
     // can throw and still leave the lock held and renewed.
     static <T> T await(RFuture<T> reply) {
-        return reply.toCompletableFuture().join();
+        return reply.toCompletableFuture()
+            .orTimeout(10, SECONDS).join();
     }
     // @end
+
+    /** Unlocks a lock of the current thread as {@code withLock} does: it logs a failure. */
+    static void unlockOrLog(RLock lock) {
+        try {
+            await(lock.unlockAsync());
+        } catch (RuntimeException e) {
+            log.error("unlock {}", lock.getName(), e);
+        }
+    }
 }

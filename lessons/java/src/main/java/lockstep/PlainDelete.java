@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 
@@ -42,7 +41,7 @@ abstract class PlainDelete {
             if (redis.execute(free, List.of(key), owner) == 0) {
                 log.error("lost {} while working", key);
             }
-        } catch (DataAccessException down) {
+        } catch (RuntimeException down) {
             log.error("{} may stay until its TTL", key, down);
         }
         // @end

@@ -3,6 +3,7 @@ package lockstep;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Threads.background;
 import static lockstep.Threads.eventually;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -45,8 +46,11 @@ class LocksIT {
     }
 
     @Test
-    void reenters() {
-        assertTrue(locks.withLock("key", () -> locks.withLock("key", () -> true) && redis.has("key")));
+    void refusesANestedCallAndKeepsTheLock() {
+        assertTrue(locks.withLock("key", () -> {
+            assertThrows(BusyException.class, () -> locks.withLock("key", () -> fail("worked")));
+            return redis.has("key");
+        }));
         assertFalse(redis.has("key"));
     }
 
@@ -117,6 +121,50 @@ class LocksIT {
         redis.send("ACL", "SETUSER", "default", "+@all");
         assertTrue(redis.has("key"));
         assertTrue(rival.tryLock(20, SECONDS));
+    }
+
+    @Test
+    void nextCallDoesNotProlongALeftoverKey() {
+        locks.withLock("key", () -> redis.send("ACL", "SETUSER", "default", "-eval", "-evalsha"));
+        redis.send("ACL", "SETUSER", "default", "+@all");
+        redis.send("PEXPIRE", "key", "1000");
+        locks.withLock("key", () -> true);
+        assertFalse(redis.has("key"));
+    }
+
+    /** The reason for a new owner in each call. */
+    @Test
+    void plainLockReentersALeftoverKeyAndResetsItsTtl() {
+        rival.lock();
+        redis.send("ACL", "SETUSER", "default", "-eval", "-evalsha");
+        assertThrows(RedisException.class, rival::unlock);
+        redis.send("ACL", "SETUSER", "default", "+@all");
+        redis.send("PEXPIRE", "key", "5000");
+        rival.lock();
+        rival.unlock();
+        assertTrue(rival.remainTimeToLive() > 20_000);
+    }
+
+    @Test
+    void waitEndsThoughTheClientShutsDown() {
+        rival.lock();
+        var waiter = background(() ->
+            assertThrows(CompletionException.class, () -> locks.withLock("key", () -> fail("worked"))));
+        eventually("the waiter subscribes", () -> redis.send("PUBSUB", "CHANNELS").contains("key"));
+        redisson.shutdown();
+        assertDoesNotThrow(() -> waiter.get(30, SECONDS));
+    }
+
+    @Test
+    void grantAfterTheTimeLimitIsReleased() {
+        var config = new Config();
+        config.useSingleServer().setTimeout(60_000).setPingConnectionInterval(0);
+        var patient = new Locks(redis.client(config));
+        redis.send("CLIENT", "PAUSE", "60000", "WRITE");
+        assertThrows(CompletionException.class, () -> patient.withLock("key", () -> fail("worked")));
+        redis.send("CLIENT", "UNPAUSE");
+        eventually("the release is published", () -> redis.send("INFO", "commandstats").contains("publish:"));
+        assertFalse(redis.has("key"));
     }
 
     @Test

@@ -39,6 +39,13 @@ class PlainDeleteIT extends PlainDelete {
         assertDoesNotThrow(() -> unlock("key", "A"));
     }
 
+    @Test
+    void cureDoesNotThrowDuringAShutdown() {
+        assertTrue(tryLock("key", "A"));
+        server.stopTemplate();
+        assertDoesNotThrow(() -> unlock("key", "A"));
+    }
+
     @Override
     boolean tryLock(String key, String owner) {
         return redis.opsForValue().setIfAbsent(key, owner, Duration.ofSeconds(30));

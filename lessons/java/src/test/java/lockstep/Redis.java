@@ -73,6 +73,11 @@ final class Redis implements AutoCloseable {
         assertEquals("1", send("PEXPIREAT", key, "1"), key + " exists");
     }
 
+    /** Stops the template's connections, as Spring does when the application shuts down. */
+    void stopTemplate() {
+        connections.stop();
+    }
+
     void crash() {
         server.kill();
     }
