@@ -56,10 +56,20 @@ func (p *instance) work(b *budget) error {
 		}
 	}
 	if p.stdout.fd < 0 {
-		return errors.New("has closed its standard output")
+		return p.muted()
 	}
 	p.next = p.survey()
 	return nil
+}
+
+// muted explains why the driver's output has ended. A dying driver closes it just before its end is known.
+func (p *instance) muted() error {
+	select {
+	case <-p.keeper.ended:
+		return p.exit()
+	case <-time.After(time.Second):
+		return errors.New("has closed its standard output")
+	}
 }
 
 // timer is a wait with a time limit. The zero value is none.
