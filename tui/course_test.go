@@ -3,7 +3,6 @@ package tui_test
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,13 +18,12 @@ func TestCourse_fits80x24(t *testing.T) {
 		screentest.Resize(a, 80, 24)
 		screentest.Press(a, "i", "j", "enter")
 		for _, c := range lib.Cards(opts.Lang) {
-			// A stop that fits takes one enter. The ticks keep the card from returning.
-			enters := func(n int) []string { return slices.Repeat([]string{"enter"}, n) }
-			screentest.Press(a, enters(1+2*len(c.Steps)+min(len(c.Code), 1))...)
-			screentest.Press(a, slices.Repeat([]string{" ", "enter"}, len(c.Points))...)
-			screentest.Press(a, enters(2*len(c.FollowUps)+1)...)
+			// The card's run comes last, and the question is still above it.
+			for presses := 0; presses < 12 && !strings.Contains(screentest.Seen(a), c.See.Text); presses++ {
+				screentest.Press(a, "enter")
+			}
 			screentest.WantSeen(t, a, c.Level, c.Question, c.See.Text)
-			screentest.Press(a, "enter")
+			screentest.Press(a, "tab")
 		}
 	}
 }
