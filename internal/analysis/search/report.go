@@ -27,7 +27,8 @@ type Report struct {
 	Stories []*Finding
 	Tried   Tried
 	// Core is the number of stories that come first: each workload without a fault, and a
-	// sample of each class of fault. It depends on the options, but not on the machine.
+	// sample of each class of fault, which for a library has each distinct request once.
+	// It depends on the options, but not on the machine.
 	Core   int
 	Ending EndReason
 	// Unjudged holds the first few stories whose runs ended in an error.

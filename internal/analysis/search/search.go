@@ -50,7 +50,7 @@ type Searcher struct {
 	done     bool          // further stories cannot improve the answer
 	failure  error         // of a library's driver; it ends the search
 
-	core     int // the number of stories up to the end of the first sample
+	core     int // see Report.Core
 	tried    Tried
 	unjudged []Outcome
 	spent    time.Duration // of the budget
