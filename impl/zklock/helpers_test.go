@@ -179,6 +179,7 @@ func (w world) wantQueue(key string, n int) {
 
 // requests counts what f makes the server do.
 func (w world) requests(f func()) map[state.Op]int {
+	synctest.Wait() // an earlier call may still have a request on its way
 	before := w.srv.Requests()
 	f()
 	synctest.Wait()
