@@ -37,7 +37,7 @@ Without --runs or --budget, a search tries its core stories, and goes on until
 
 Exit status: 1 if the search finds a failure, 0 if not. The known limits of all
 leases count as failures for a lesson or a file, but not for a KIND or a driver.
-In CI, add --strict, so that an inconclusive search does not pass.
+In CI, add --strict, which fails an inconclusive search and a slow hand-over too.
 
 Classes of fault, for --only and --skip:
 `
@@ -87,6 +87,8 @@ func (a *app) breakLock(ctx context.Context, name string, flags *breakFlags) err
 	switch {
 	case len(report.Findings) > 0:
 		return negativeResult("a story breaks " + report.Subject)
+	case flags.strict && len(report.Slow) > 0:
+		return negativeResult("a hand-over is slow in " + report.Subject)
 	case report.Ending == search.Interrupted:
 		return ctx.Err()
 	case flags.strict && report.Result() == search.Inconclusive:

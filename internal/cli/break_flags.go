@@ -35,7 +35,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 	flags := cmd.Flags()
 	flags.StringVar(&f.variant, "variant", "", "`NAME` of the variant to search (default: the first)")
 	flags.Var(outputPath{&f.save}, "save", "write the first story to `FILE.scn`")
-	flags.BoolVar(&f.strict, "strict", false, "exit with 3 if the search is inconclusive")
+	flags.BoolVar(&f.strict, "strict", false, "exit with 3 if inconclusive, and 1 for a slow hand-over")
 	flags.Uint64Var(&f.opts.Seed, "seed", 0, "seed the choice of stories with `NUMBER`")
 	flags.Func("budget", "stop after this `TIME`, such as 5m", positiveDuration(&f.opts.Budget))
 	flags.Func("runs", "try at most `N` stories", countUpTo(math.MaxInt32, &f.opts.Runs))

@@ -88,7 +88,7 @@ func (r runRequest) runAll(ctx context.Context, variants []recast.Variant, own *
 		if err != nil {
 			return nil, nil, err
 		}
-		results, remarks = append(results, result), append(remarks, v.Remarks(own.Library.Renews)...)
+		results, remarks = append(results, result), append(remarks, v.Remarks(own.Library)...)
 		remarks = append(remarks, errorAnswers(result.Trace)...)
 		remarks = append(remarks, slicex.Map(result.Missed, script.Error.Error)...)
 		if r.first {

@@ -5,7 +5,7 @@
 // as goroutines. In a run, one task stands for each driver and carries its bytes to the simulated
 // store. While the kernel holds that task back, the driver is paused.
 //
-// In reading order: protocol.go, pump.go, locker.go, pool.go, probe.go.
+// In reading order: protocol.go, pump.go, locker.go, pool.go, probe.go, ttl.go.
 package driver
 
 import (
@@ -34,7 +34,7 @@ type Instance interface {
 	// time until the next timer, or Forever. An error completes the words "the driver", as in "has
 	// exited with status 1"; the kernel's errors for a panic or a stall are passed on as they are.
 	Step(now Clocks, in *Chunk) (out []Chunk, idle time.Duration, err error)
-	// Log returns the end of what the driver has written to standard error.
+	// Log returns the end of what the driver has written to standard error since the last call.
 	Log() string
 	// Close ends the driver, and waits until nothing of it is left.
 	Close()

@@ -22,13 +22,15 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // host starts fakes: drivers of a Redis lock, written as state machines.
 type host struct {
-	ready   string                            // the first line; empty means "ready"
-	tweak   func(f *fake, line []string) bool // sees each line first, and reports whether it has dealt with it
-	set     func(f *fake, name string) []string
-	release func(f *fake) []string
-	renews  bool
-	giveUp  bool          // the watchdog stops at its first error
-	every   time.Duration // between renewals; 0 means a quarter of the TTL
+	ready    string                            // the first line; empty means "ready"
+	tweak    func(f *fake, line []string) bool // sees each line first, and reports whether it has dealt with it
+	set      func(f *fake, name string) []string
+	release  func(f *fake) []string
+	wait     func(f *fake, again func()) // between two attempts; nil means to poll
+	renews   bool
+	saysLost bool          // when a renewal is refused
+	giveUp   bool          // the watchdog stops at its first error
+	every    time.Duration // between renewals; 0 means a quarter of the TTL
 
 	started, alive atomic.Int32
 }
@@ -38,6 +40,7 @@ func (*host) Reusable() bool { return true }
 func (h *host) Start(*kernel.Process, func()) (driver.Instance, error) {
 	h.alive.Add(1)
 	f := &fake{host: h, id: fmt.Sprint("owner", h.started.Add(1))}
+	f.log = "log \x1b[31mof " + f.id + "\n"
 	if h.ready == "" {
 		f.say("ready")
 	} else {
@@ -53,6 +56,7 @@ type fake struct {
 	now, ttl time.Duration
 	out      []driver.Chunk
 	err      error
+	log      string // not read yet
 
 	conn, conns int
 	replies     []func(reply string) // of the requests under way; "" is a broken connection
@@ -65,8 +69,12 @@ func (f *fake) Listen(int) ([]int, error) {
 	return []int{7000}, nil
 }
 
-func (f *fake) Log() string { return "log \x1b[31mof " + f.id + "\n" }
-func (f *fake) Close()      { f.alive.Add(-1) }
+func (f *fake) Log() (text string) {
+	text, f.log = f.log, ""
+	return text
+}
+
+func (f *fake) Close() { f.alive.Add(-1) }
 
 func (f *fake) say(line string) { f.out = append(f.out, driver.Chunk{Data: []byte(line + "\n")}) }
 
@@ -105,7 +113,8 @@ func (f *fake) Step(now driver.Clocks, in *driver.Chunk) (out []driver.Chunk, id
 }
 
 func (f *fake) receive(in *driver.Chunk) {
-	for _, reply := range strings.Fields(string(in.Data)) {
+	data := strings.ReplaceAll(string(in.Data), "\r\n$6\r\nsignal\r\n$1\r\n1", "") // the items of BLPOP's reply
+	for _, reply := range strings.Fields(data) {
 		if then := f.replies; len(then) > 0 {
 			f.replies = then[1:]
 			then[0](reply)
@@ -165,6 +174,8 @@ func (f *fake) attempt(end time.Duration) {
 			f.watch()
 		case f.now >= end:
 			f.say("no")
+		case f.wait != nil:
+			f.wait(f, func() { f.attempt(end) })
 		default:
 			f.after(500*time.Millisecond, func() { f.attempt(end) })
 		}
@@ -177,7 +188,12 @@ func (f *fake) watch() {
 	}
 	f.after(cmp.Or(f.every, f.ttl/4), func() {
 		f.request(f.ifOwner("'pexpire',KEYS[1],"+f.px()), func(reply string) {
-			if reply != "" || !f.giveUp {
+			switch {
+			case reply == "" && f.giveUp:
+				f.log = "Traceback:\n  raise error\nConnectionError: \x1b[2Jgone\n"
+			case reply == ":0" && f.saysLost:
+				f.say("lost")
+			default:
 				f.watch()
 			}
 		})

@@ -14,8 +14,8 @@ const oddName = "lone-job"
 // zooKeeperBase is the part of a path that the record leaves out.
 const zooKeeperBase = "/lockstep"
 
-// findKey sets the key to the only one that a lone holder has. A key that does not spell out the
-// lock's name is right only for that name.
+// findKey sets the key to the only one that a lone holder has, or else calls the lock opaque. A
+// key that does not spell out the lock's name is right only for that name.
 func (l *Lock) findKey(ctx context.Context, name string) error {
 	if err := l.lookForKey(ctx, oddName); err != nil || strings.Contains(l.key, Placeholder) {
 		return err
@@ -25,26 +25,30 @@ func (l *Lock) findKey(ctx context.Context, name string) error {
 
 func (l *Lock) lookForKey(ctx context.Context, name string) error {
 	l.key = Placeholder
-	run, err := l.alone(ctx, name, "crash")
+	run, err := l.crash(ctx, name, probeTTL, "")
 	if err != nil {
 		return err
 	}
-	switch keys := l.written(run); len(keys) {
-	case 0:
-		return l.noKey(run)
-	case 1:
-		l.key = keys[0]
-		return nil
-	default:
-		return l.refuse("a lone holder has the keys %q: say which one is the lock, as %s", keys, l.terms.Key)
+	keys := l.written(run, run.granted)
+	if lasting := l.written(run, run.Len()); len(keys) > 1 { // a counter, for example, outlives the lock
+		keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(lasting, key) })
 	}
+	switch {
+	case run.lastExec() == nil:
+		return l.wrongKey(run)
+	case len(keys) == 1:
+		l.key = keys[0]
+	default:
+		l.Library.Opaque = true
+	}
+	return nil
 }
 
 // wrongKey explains why a holder is not the owner.
 func (l *Lock) wrongKey(run loneRun) error {
-	keys := l.written(run)
+	keys := l.written(run, run.granted)
 	if len(keys) == 0 {
-		return l.noKey(run)
+		return l.refuse("a lone client holds the lock, but has no key in the store. %s", l.lastRequest(run))
 	}
 	if slices.Contains(keys, l.key) { // the record has given it an alias
 		return l.refuse("a lone client holds the lock %q under a key that looks random or unprintable: name it as %s", run.name, l.terms.Key)
@@ -52,17 +56,9 @@ func (l *Lock) wrongKey(run loneRun) error {
 	return l.refuse("a lone client holds the lock %q, but not under the key %q. It has %q: name that as %s", run.name, l.Key(run.name), keys, l.terms.Key)
 }
 
-func (l *Lock) noKey(run loneRun) error {
-	what := "key"
-	if l.Store == "zookeeper" {
-		what = "ephemeral node"
-	}
-	return l.refuse("this lock cannot be judged: a lone client holds it, but has no %s in the store. %s", what, l.lastRequest(run))
-}
-
-// written returns the keys that exist when the lock is granted, in the form of [Options.Key].
-func (l *Lock) written(run loneRun) (keys []string) {
-	for step := 1; step <= run.granted; step++ {
+// written returns the keys that exist at a step, in the form of [Options.Key].
+func (l *Lock) written(run loneRun, last int) (keys []string) {
+	for step := 1; step <= last; step++ {
 		for _, c := range run.Event(step).Changes {
 			key := c.Key
 			if l.Store == "zookeeper" {

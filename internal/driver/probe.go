@@ -1,72 +1,71 @@
 package driver
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// probeTTL is that of the search.
+// probeTTL is what a driver is offered in a search.
 const probeTTL = 6 * time.Second
 
-func scenario(store, name, body string) (*script.Scenario, error) {
-	return script.Parse("probe", fmt.Appendf(nil, "store %s\nparam kind=own ttl=%v\nlock %s\n%s", store, probeTTL, name, body))
+func scenario(store, name string, ttl time.Duration, body string) (*script.Scenario, error) {
+	return script.Parse("probe", fmt.Appendf(nil, "store %s\nparam kind=own ttl=%v\nlock %s\n%s", store, ttl, name, body))
 }
 
-// probe makes sure that the simulator sees the lock, and that it ends as the search assumes.
-// Otherwise a search would pass without having tested anything, or accuse a correct lock.
+// probe finds out how the simulator can see the lock, and how the lock ends. Otherwise a search
+// would pass without having tested anything, or accuse a correct lock.
 func (l *Lock) probe(ctx context.Context, name string) error {
 	if l.key == "" {
 		if err := l.findKey(ctx, name); err != nil {
 			return err
 		}
 	}
-	run, err := l.alone(ctx, name, "crash")
+	run, err := l.crash(ctx, name, probeTTL, "")
 	if err != nil {
 		return err
 	}
-	if run.owner(run.granted) == "" {
+	if run.owner(run.granted) == "" && !l.Library.Opaque {
 		return l.wrongKey(run)
 	}
 	l.Library.Queue = l.queues(run)
-	if err := l.checkLease(run); err != nil {
+	if err := l.measureTTL(ctx, run); err != nil {
 		return err
 	}
-	if run, err = l.alone(ctx, name, "work 15s; release; try; release"); err != nil {
-		return err
-	}
-	if run.returned("release") == 0 {
-		return l.refuse("%s does not answer release: %s", l.terms.Driver, l.terms.Silent)
-	}
-	if e := run.Event(run.returned("release")); e.Outcome == "error" && run.returned("try") > 0 { // the first may come too late
-		return l.refuse("a lone client cannot release the lock: %s", e.Reply)
-	}
-	l.Library.Renews = l.Library.Renews || run.owner(run.StepBefore(int64(14*time.Second))) != ""
-	return nil
+	return l.holdLong(ctx, name)
 }
 
-// checkLease looks at how long the lock outlasts a holder that has crashed at once.
-func (l *Lock) checkLease(run loneRun) error {
-	for step := run.granted; step <= run.Len(); step++ {
-		if run.owner(step) != "" {
-			continue
-		}
-		lasted := time.Duration(run.Event(step).At - run.Event(run.granted).At)
-		if lasted < probeTTL/2 || lasted > 2*probeTTL {
-			return l.refuse("this lock cannot be judged: %s was given a TTL of %s, but the lock lasts %s. Pass %s on to the library",
-				l.terms.Driver, i18n.Duration(probeTTL), i18n.Duration(lasted.Round(100*time.Millisecond)), l.terms.TTL)
-		}
-		return nil
+// holdLong lets a client hold the lock for more than two TTLs, to see whether it renews and releases.
+func (l *Lock) holdLong(ctx context.Context, name string) error {
+	ttl := cmp.Or(l.Library.TTL, probeTTL).Milliseconds()
+	steps := fmt.Sprintf("work %dms; release; try; release\nuntil %dms\n", ttl*5/2, ttl*5/2+25_000)
+	if l.Library.Opaque {
+		steps += fmt.Sprintf("client B: at %dms try; release", ttl*7/3)
 	}
-	return l.refuse("this lock cannot be judged: the store does not end it within 2 minutes of its holder's crash. "+
-		"Its key needs %s; an expiry that is kept in the value is invisible to lockstep", l.terms.TTL)
+	run, err := l.alone(ctx, name, probeTTL, steps)
+	if err != nil {
+		return err
+	}
+	released := run.returned("A", "release")
+	if released == 0 {
+		return l.refuse("%s does not answer release: %s", l.terms.Driver, l.terms.Silent)
+	}
+	if e := run.Event(released); e.Outcome == "error" && run.returned("A", "try") > 0 { // the first may come too late
+		return l.refuse("a lone client cannot release the lock: %s", e.Reply)
+	}
+	if tried := run.returned("B", "try"); tried > 0 {
+		l.Library.Renews = l.Library.Renews || run.Event(tried).Outcome == "not-acquired"
+	} else {
+		l.Library.Renews = l.Library.Renews || run.owner(run.StepBefore(ttl*7/3*1e6)) == "A"
+	}
+	return nil
 }
 
 func (l *Lock) refuse(format string, args ...any) error {
@@ -82,21 +81,30 @@ type loneRun struct {
 
 func (r loneRun) owner(step int) string { return r.At(step).Truth[r.name].Owner }
 
-// returned returns the last step at which a verb ended, or 0.
-func (r loneRun) returned(verb string) int {
-	step := r.Len()
-	for step > 0 && (r.Event(step).Kind != trace.KindReturn || r.Event(step).Act().Verb != verb) {
-		step--
+// returned returns the last step at which a client's verb ended, or 0.
+func (r loneRun) returned(client, verb string) int {
+	for step := r.Len(); step > 0; step-- {
+		if e := r.Event(step); e.Kind == trace.KindReturn && e.Actor == client && e.Act().Verb == verb {
+			return step
+		}
 	}
-	return step
+	return 0
+}
+
+// lastExec returns the last request that the store has answered, or nil.
+func (r loneRun) lastExec() *trace.Event {
+	for step := r.Len(); step > 0; step-- {
+		if e := r.Event(step); e.Kind == trace.KindExec {
+			return e
+		}
+	}
+	return nil
 }
 
 // lastRequest returns the last request that the store has answered, as a sentence, or says that there was none.
 func (l *Lock) lastRequest(r loneRun) string {
-	for step := r.Len(); step > 0; step-- {
-		if e := r.Event(step); e.Kind == trace.KindExec {
-			return fmt.Sprintf("Its last request: %s = %s", script.Printable(fmt.Sprintf("%.100s", e.Text)), script.Printable(fmt.Sprintf("%.100s", e.Reply)))
-		}
+	if e := r.lastExec(); e != nil {
+		return fmt.Sprintf("Its last request: %s = %s", script.Printable(fmt.Sprintf("%.100s", e.Text)), script.Printable(fmt.Sprintf("%.100s", e.Reply)))
 	}
 	if l.worked && l.pool.host.Reusable() {
 		return "No request has reached the store, although the run before went well: each open must make a new client for its own port."
@@ -104,13 +112,14 @@ func (l *Lock) lastRequest(r loneRun) string {
 	return fmt.Sprintf("No request has reached the store: is it the right store, and does %s use %s?", l.terms.Driver, l.terms.Port)
 }
 
-// alone runs a client that acquires the lock and then performs further steps.
-func (l *Lock) alone(ctx context.Context, name, then string) (loneRun, error) {
-	until := "until 2m"
-	if then != "crash" {
-		until = "until 40s"
-	}
-	sc, err := scenario(l.Store, name, until+"\nclient A: acquire timeout=5s; "+then)
+// crash runs a client that crashes once it has the lock, and then the lines of others.
+func (l *Lock) crash(ctx context.Context, name string, ttl time.Duration, others string) (loneRun, error) {
+	return l.alone(ctx, name, ttl, "crash\nuntil 11m\n"+others)
+}
+
+// alone runs a client A that acquires the lock. Its further steps, and further lines, follow in then.
+func (l *Lock) alone(ctx context.Context, name string, ttl time.Duration, then string) (loneRun, error) {
+	sc, err := scenario(l.Store, name, ttl, "client A: acquire timeout=5s; "+then)
 	if err != nil {
 		return loneRun{}, err
 	}
@@ -123,12 +132,12 @@ func (l *Lock) alone(ctx context.Context, name, then string) (loneRun, error) {
 		return loneRun{}, err
 	}
 	run := loneRun{Trace: result.Trace, name: name}
-	if run.granted = run.returned("acquire"); run.granted == 0 {
+	if run.granted = run.returned("A", "acquire"); run.granted == 0 {
 		return run, l.refuse("%s gives a lone client no answer: %s %s", l.terms.Driver, l.terms.Silent, l.lastRequest(run))
 	}
 	if e := run.Event(run.granted); e.Outcome != "ok" {
 		return run, l.refuse("a lone client cannot acquire the lock: %s. %s", e.Reply, l.lastRequest(run))
 	}
-	l.worked = l.worked || len(l.written(run)) > 0
+	l.worked = l.worked || run.lastExec() != nil
 	return run, nil
 }

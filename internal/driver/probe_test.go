@@ -42,16 +42,12 @@ func TestOpen_takesKeyAsGiven(t *testing.T) {
 
 func TestOpen_refuses(t *testing.T) {
 	says := func(verb, line string) *host { return &host{tweak: on(verb, func(f *fake) { f.say(line) })} }
-	sets := func(options ...string) *host {
-		return &host{set: func(f *fake, name string) []string { return append([]string{"SET", "lock:" + name, f.id}, options...) }}
-	}
 	for name, c := range map[string]struct {
 		host      *host
 		key, want string
 	}{
 		"wrong key":      {&host{}, "NAME", `not under the key "job". It has ["lock:NAME"]`},
-		"no expiry":      {sets(), "", "does not end it within 2 minutes"},
-		"its own TTL":    {sets("EX", "30"), "", "a TTL of 6 s, but the lock lasts 30 s"},
+		"wrong unit":     {withTTL(&host{}, func(d time.Duration) time.Duration { return d / 10 }), "", "a TTL of 6 s, but the lock lasts 600 ms"},
 		"no request":     {says("acquire", "ok"), "", "has no key in the store. No request has reached the store"},
 		"never granted":  {says("acquire", "no"), "", "a lone client cannot acquire the lock"},
 		"open fails":     {says("open", "error no such module"), "", "open: no such module"},

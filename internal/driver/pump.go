@@ -4,12 +4,15 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
+	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 // pump carries the bytes between a driver and the simulated store in one run. Only tasks of its
@@ -24,6 +27,7 @@ type pump struct {
 	inbox  []input
 	wake   clock.Signal
 	hear   func(line) error
+	logged int // lines of the driver's log that the run has recorded
 }
 
 // input is something that the driver has not been given yet.
@@ -93,6 +97,7 @@ func (p *pump) turn(in *Chunk) (idle time.Duration, err error) {
 	if p.k.Outside(func() { lines, out, idle, err = p.step(now, in) }); err != nil {
 		return 0, err
 	}
+	p.recordTrouble()
 	for _, l := range lines {
 		if err := p.hear(l); err != nil {
 			return 0, err
@@ -102,6 +107,18 @@ func (p *pump) turn(in *Chunk) (idle time.Duration, err error) {
 		p.forward(c)
 	}
 	return idle, nil
+}
+
+// trouble matches a line of a log that tells of a failure. The lines of a stack are indented.
+var trouble = regexp.MustCompile(`(?im)^(?:\S.*)?(?:error|exception|fail|warn).*`)
+
+// recordTrouble adds the last failure that the driver has just logged to the run, a few times at most.
+func (p *pump) recordTrouble() {
+	const most = 5
+	if lines := trouble.FindAllString(p.news, -1); len(lines) > 0 && p.logged < most {
+		p.logged++
+		p.env.Wire.Log(script.Printable(fmt.Sprintf("%.160s", strings.TrimSpace(lines[len(lines)-1]))))
+	}
 }
 
 // forward passes a chunk to the store. The connection's reader reports its end to the driver.

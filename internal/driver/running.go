@@ -20,6 +20,8 @@ type running struct {
 	uptime   time.Duration
 	partial  string   // a line that is not complete yet
 	dialogue []string // the last lines in both directions, for errors
+	log      string   // the end of standard error
+	news     string   // what the last step has added to it
 	asked    string   // the verb that waits for its answer, or ""
 	held     int      // acquires without a release
 	failed   bool
@@ -31,6 +33,9 @@ const (
 	logLines      = 15
 )
 
+// maxLog is how much of standard error is kept, in bytes.
+const maxLog = 16 << 10
+
 func (r *running) can(feature string) bool { return slices.Contains(r.features, feature) }
 
 // step is [Instance.Step], with the lines parsed and taken out of the output.
@@ -39,6 +44,9 @@ func (r *running) step(now Clocks, in *Chunk) (lines []line, out []Chunk, idle t
 		r.note("lockstep", string(in.Data))
 	}
 	all, idle, stepErr := r.Step(now, in)
+	r.news = r.Log()
+	r.log += r.news
+	r.log = r.log[max(0, len(r.log)-maxLog):]
 	for _, c := range all {
 		if c.Conn == Lines {
 			r.partial += string(c.Data)
@@ -94,7 +102,7 @@ func (r *running) output() string {
 		dialogue = append(slices.Clip(dialogue), "driver:   "+r.partial+" (without an end of line)")
 	}
 	var log []string
-	if text := strings.TrimRight(r.Log(), "\r\n"); text != "" {
+	if text := strings.TrimRight(r.log, "\r\n"); text != "" {
 		log = strings.Split(text, "\n")
 	}
 	return section("The last lines:", dialogue) + section("The end of its standard error:", log[max(0, len(log)-logLines):])

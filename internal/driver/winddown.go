@@ -13,7 +13,7 @@ import (
 var aftermaths = sync.OnceValue(func() map[string]*script.Scenario {
 	all := map[string]*script.Scenario{}
 	for _, store := range Stores {
-		all[store], _ = scenario(store, defaultName, "until 1m\nclient A: try") // constant, and run by every test
+		all[store], _ = scenario(store, defaultName, probeTTL, "until 1m\nclient A: try") // constant, and run by every test
 	}
 	return all
 })

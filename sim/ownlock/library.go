@@ -3,6 +3,7 @@ package ownlock
 import (
 	"errors"
 	"io"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
@@ -15,6 +16,13 @@ import (
 type Library struct {
 	// Renews means that the lock extends its lease while it is held.
 	Renews bool
+	// TTL is the lock's own lease time or session timeout. It is 0 if the lock follows [Env.TTL], or has none.
+	TTL time.Duration
+	// Opaque means that no key shows who owns the lock, so only the clients' beliefs can be judged.
+	Opaque bool
+	// Endless means that the lock stays taken after its holder's crash, and Connected that it
+	// ends with its holder's connection.
+	Endless, Connected bool
 	// Queue means that in ZooKeeper the lock's key is the parent of its nodes. Runs then begin
 	// with that parent in place, so that the first CREATE of a client is that of its own node.
 	Queue bool
@@ -38,4 +46,6 @@ type Wire struct {
 	// connection carries the store's wire protocol, and only tasks of Process may use it.
 	// Nodes that tell about others get their HOST:PORT from address.
 	Dial func(node string, address func(node string) string) io.ReadWriteCloser
+	// Log adds a line of the library's log to the run. Only tasks of Process may call it.
+	Log func(line string)
 }

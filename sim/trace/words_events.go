@@ -71,6 +71,7 @@ var eventWords = []wording{
 	fact("flush", "FLUSHALL removes all keys", "FLUSHALL 清空了所有键").orShort("FLUSHALL|flush", "FLUSHALL|flush").
 		orSentence("FLUSHALL deletes all keys in {0}.", "FLUSHALL 清空了 {0} 的所有键。"),
 	predicate("save", "takes a snapshot", "保存快照").orShort("snapshot", "快照"),
+	predicate("logs", "logs: {1}", "记录日志：{1}").orShort("log", "日志"),
 	predicate("restart", "starts again", "重新启动").orShort("restart", "重启"),
 	predicate("restart-empty", "starts again with nothing", "重启，数据全部丢失").orShort("empty", "清空重启").
 		orSentence("{0} restarts and has lost all its data.", "{0} 重启，数据全部丢失。"),

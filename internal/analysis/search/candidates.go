@@ -85,10 +85,13 @@ type generator struct {
 
 func newGenerator(o Outcome) *generator {
 	g := &generator{scale: scaleOf(o.Story.Base), clients: o.Story.Base.Scenario.Clients}
-	g.points = pointsOf(o.Trace, g.latency)
-	if l := libraryOf(o.Story.Base); l != nil {
-		g.renews = l.Renews
+	var untold time.Duration
+	if l := libraryOf(o.Story.Base); l != nil && l.Renews {
+		g.renews = true
+	} else if l != nil {
+		untold = g.ttl
 	}
+	g.points = pointsOf(o.Trace, g.latency, untold)
 	for _, a := range o.Trace.Header().Actors {
 		switch a.Role {
 		case trace.RoleStore:

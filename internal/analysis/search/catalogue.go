@@ -2,12 +2,16 @@ package search
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // template is a workload for kinds of lock.
@@ -177,6 +181,7 @@ func (t template) scenario(s Subject) (*script.Scenario, error) {
 	case checks == "":
 		checks = lockChecks
 	}
+	checks = strings.Join(slicex.Filter(strings.Fields(checks), s.canJudge), " ")
 	if stores[0] == "redis" {
 		tokens = "fencing=on"
 	}
@@ -190,5 +195,25 @@ func (t template) scenario(s Subject) (*script.Scenario, error) {
 	text := fmt.Sprintf("title What breaks this lock\nstore %s\nparam %s\ncheck %s\nvariant %s kind=%s %s\n%s\n",
 		strings.Join(stores, " "), strings.Join(params, " "), checks, t.name, s.Kind,
 		strings.NewReplacer("HANDOVER", s.handOverBound(), "TOKENS", tokens).Replace(t.params), t.body)
+	if l := libraryOf(s.Settings); l != nil && l.TTL > 0 && t.name != fullLease { // which brings its own lease
+		text = fitted(text, l.TTL)
+	}
 	return script.Parse(t.name, []byte(text))
+}
+
+// lengthOfTime matches one in a workload.
+var lengthOfTime = regexp.MustCompile(`(bound=)?\b(\d+m?s)\b`)
+
+// fitted adapts a workload, which is written for a TTL of 6 s, to another one. What lies within
+// a lease never gets longer, which would only add polls, and a bound never gets shorter.
+func fitted(workload string, ttl time.Duration) string {
+	const written = 6 * time.Second
+	return lengthOfTime.ReplaceAllStringFunc(workload, func(text string) string {
+		parts := lengthOfTime.FindStringSubmatch(text)
+		d := duration(nil, parts[2])
+		if ttl > written && d < written || ttl < written && parts[1] != "" {
+			return text
+		}
+		return parts[1] + trace.Instant(int64((d/time.Millisecond*ttl/written)*time.Millisecond))
+	})
 }

@@ -38,11 +38,14 @@ type Finding struct {
 	ReferenceRuns int
 	// Replays counts the runs of a library, each with new drivers, that have confirmed the story.
 	Replays int
+	// Lost is the time that a story with the verdict Slow loses against the run without its fault.
+	Lost time.Duration
 	// Err and Line describe a panic or a stuck run. Line is empty if unknown.
 	Err  error
 	Line string
 
-	setting i18n.Text
+	setting, slowness i18n.Text
+	usual             *trace.Trace // the run of a defect's story without its faults, or nil
 }
 
 // Text returns [Finding.Sentence] in both languages.

@@ -3,6 +3,7 @@ package search
 import (
 	"encoding/json"
 	"io"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -18,6 +19,7 @@ type reportJSON struct {
 	Findings   []findingJSON `json:"findings"`
 	Limits     []findingJSON `json:"limits"`
 	Stories    []findingJSON `json:"stories"`
+	Slow       []findingJSON `json:"slow,omitempty"`
 	Unrepeated []string      `json:"unrepeated,omitempty"`
 	Tried      Tried         `json:"tried"`
 	Ending     EndReason     `json:"ending"`
@@ -35,9 +37,10 @@ type findingJSON struct {
 		Broken   *trace.Event `json:"broken"`
 		Harmless *trace.Event `json:"harmless"`
 	} `json:"difference,omitzero"`
-	Error    string `json:"error,omitempty"`
-	Line     string `json:"line,omitempty"`
-	Scenario string `json:"scenario"`
+	Lost     time.Duration `json:"lost,omitempty"`
+	Error    string        `json:"error,omitempty"`
+	Line     string        `json:"line,omitempty"`
+	Scenario string        `json:"scenario"`
 }
 
 // WriteJSON writes the report as described in docs/break.md, with sentences in lang.
@@ -48,6 +51,7 @@ func (r *Report) WriteJSON(w io.Writer, lang i18n.Lang) error {
 		Version: 1, Subject: r.Subject, Reference: r.Reference, Tried: r.Tried, Ending: r.Ending, Unrepeated: r.Unrepeated,
 		Outcome: r.Result(), Core: r.Core,
 		Findings: encode(r.Findings, lang), Limits: encode(r.Limits, lang), Stories: encode(r.Stories, lang),
+		Slow: encode(r.Slow, lang),
 	})
 }
 
@@ -56,7 +60,7 @@ func encode(findings []*Finding, lang i18n.Lang) []findingJSON {
 	for _, f := range findings {
 		j := findingJSON{
 			Verdict: f.Verdict, Limit: f.Limit, Classes: classesOf(f.Story), Sentence: f.Sentence(lang), Violation: f.Violation,
-			Deviations: append([]story.Deviation{}, f.Story.Deviations...), Line: f.Line, Scenario: string(f.Narrated(lang)),
+			Deviations: append([]story.Deviation{}, f.Story.Deviations...), Lost: f.Lost, Line: f.Line, Scenario: string(f.Narrated(lang)),
 		}
 		j.Difference.Broken, j.Difference.Harmless = f.Difference()
 		if f.Threshold >= 0 {

@@ -19,6 +19,8 @@ const (
 	// KnownLimit means that a correct lock breaks in this way too, or that the lock
 	// declares the [Limit].
 	KnownLimit Verdict = "limit"
+	// Slow means that nothing breaks, but a library's lock is of no use to anybody for half a TTL or more.
+	Slow Verdict = "slow"
 	// Unexplained means that no known limit applies, and the reference does no better. The
 	// cause may be the lock, or the scenario's steps and checks.
 	Unexplained Verdict = "unexplained"
@@ -38,6 +40,7 @@ type Suspect struct {
 	verdict       Verdict
 	limit         Limit  // the known limit that fits, if any; a Defect has one if the reference avoids it
 	referenceRuns int    // similar stories that the reference has passed
+	late          bool   // see [Outcome.reportsLate]
 	line          string // of the panic or the stuck run
 	finding       *Finding
 }
@@ -63,9 +66,9 @@ func (n *Suspect) class() story.Class {
 }
 
 // grave reports whether the suspect is a defect that does harm, rather than one that costs
-// time or work.
+// time or work, or only comes with a known limit.
 func (n *Suspect) grave() bool {
-	return n.verdict == Defect && n.workload.Name != crowd && n.workload.Name != renewals
+	return n.verdict == Defect && n.workload.Name != crowd && n.workload.Name != renewals && !n.late
 }
 
 // referenceJudge gives verdicts by comparing the subject with its reference lock. An
@@ -112,9 +115,9 @@ func (j *referenceJudge) key(n *Suspect) string {
 }
 
 func (j *referenceJudge) setVerdict(ctx context.Context, n *Suspect) {
-	switch n.limit = n.Limit(n.Invariant); {
+	switch n.limit, n.late = n.Limit(n.Invariant), n.reportsLate(n.Invariant); {
 	case j.subject.reference() == "":
-	case n.losesLeaseUnprovoked():
+	case n.losesLeaseUnprovoked(), n.late:
 		if same := Play(ctx, j.subject.onReference(n.Story)); same.judged() && !same.Breaks(n.Invariant) {
 			n.referenceRuns = 1
 		}

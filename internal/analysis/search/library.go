@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -34,19 +35,54 @@ func (s Subject) leavesOut(workload string) bool {
 	return slices.Contains([]string{fenced, "unfenced", "two-keys", "old-queue", renewals}, workload) || needsRenewal && !l.Renews
 }
 
-// unnoticed reports whether a library's holder has lost its lease for a good reason, and was told
-// no deadline. A lease that is renewed must get over faults that last less than a third of the TTL.
-func (o Outcome) unnoticed(v trace.StepViolation) bool {
+// canJudge reports whether an invariant of the workloads says anything about the subject.
+func (s Subject) canJudge(invariant string) bool {
+	switch l := libraryOf(s.Settings); {
+	case l != nil && l.Opaque:
+		return invariant == "mutual-exclusion" || invariant == "no-lost-lease"
+	case l != nil && l.Endless:
+		return !slices.Contains(liveness, invariant)
+	}
+	return true
+}
+
+// unnoticed returns a library's holder that has lost its lease for a good reason, and was told no
+// deadline, or "". A lease that is renewed must get over faults that last less than a third of the TTL.
+func (o Outcome) unnoticed(v trace.StepViolation) string {
 	l := libraryOf(o.Story.Base)
 	if l == nil {
+		return ""
+	}
+	unaware := func(a trace.ActorView) bool {
+		return slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool { return b.Until == 0 }) && o.leaseEnded(a.Name, v) &&
+			(!l.Renews || o.grant(a.Name, v.Step).Act().Options["lease"] != "" || 3*silence(o.Story, "") >= scaleOf(o.Story.Base).ttl)
+	}
+	return slicex.Find(o.Trace.At(v.Step).Actors, unaware).Name
+}
+
+// leaseEnded reports whether a holder's lease has run out by the time of a violation. Where no key
+// shows that, half the TTL must have passed, because the TTL is known only roughly.
+func (o Outcome) leaseEnded(client string, v trace.StepViolation) bool {
+	l := libraryOf(o.Story.Base)
+	if !l.Opaque {
+		return o.storeEnded(client, v.Step)
+	}
+	age := time.Duration(v.At-o.grant(client, v.Step).At) + silence(o.Story, client)
+	return !l.Endless && 2*age >= scaleOf(o.Story.Base).ttl
+}
+
+// reportsLate reports whether a library tells its holder of a loss only after another client has
+// got the lock, although the only fault is a partition, which leaves it free to act.
+func (o Outcome) reportsLate(invariant string) bool {
+	faults, v := o.Story.Deviations, o.violation(invariant)
+	if len(faults) != 1 || faults[0].Class != story.Partition || o.Limit(invariant) != Unnoticed {
 		return false
 	}
-	world := o.Trace.At(v.Step)
-	unaware := func(a trace.ActorView) bool {
-		return slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool { return b.Until == 0 && o.storeEnded(a.Name, v.Step) }) &&
-			(!l.Renews || o.fixedLease(a.Name, v.Step) || 3*silence(o.Story) >= scaleOf(o.Story.Base).ttl)
-	}
-	return slices.ContainsFunc(world.Actors, unaware)
+	holder := o.unnoticed(v)
+	return firstEvent(o.Trace, func(e *trace.Event) bool {
+		ends := slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == holder && !b.Holds })
+		return e.Step > v.Step && e.Kind == trace.KindBelief && ends
+	}) != nil
 }
 
 // losesLeaseUnprovoked reports whether a library that renews has lost a lease without any fault.
@@ -55,14 +91,14 @@ func (n *Suspect) losesLeaseUnprovoked() bool {
 	return l != nil && l.Renews && n.limit == LostLease && n.faultless()
 }
 
-// fixedLease reports whether the client's latest acquire up to a step asked for a fixed lease.
-func (o Outcome) fixedLease(client string, step int) bool {
-	for ; step > 0; step-- {
+// grant returns the end of a holder's latest attempt up to a step.
+func (o Outcome) grant(client string, step int) *trace.Event {
+	for ; step > 1; step-- {
 		if e := o.Trace.Event(step); e.Actor == client && e.Kind == trace.KindReturn && (e.Act().Verb == "acquire" || e.Act().Verb == "try") {
-			return e.Act().Options["lease"] != ""
+			break
 		}
 	}
-	return false
+	return o.Trace.Event(step)
 }
 
 // tellsDeadline reports whether a holder in the run knows when its lease ends.
@@ -86,9 +122,12 @@ func (o Outcome) storeEnded(client string, step int) (ended bool) {
 	return ended
 }
 
-// silence returns how long a story's faults can keep a client from hearing the store.
-func silence(st story.Story) (total time.Duration) {
+// silence returns how long a story's faults can keep a client, or for "" any client, from hearing the store.
+func silence(st story.Story, client string) (total time.Duration) {
 	for _, d := range st.Deviations {
+		if client != "" && d.Actor != client && d.Class != story.Restart {
+			continue
+		}
 		switch d.Class {
 		case story.Partition: // TCP's back-off can double it
 			total += 2 * d.Length

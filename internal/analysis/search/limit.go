@@ -100,7 +100,7 @@ func (o Outcome) Limit(invariant string) Limit {
 		return PausedHolder
 	case o.struck(v, reveals(Revoked)), o.connectionBound() && o.struck(v, func(c *Class) bool { return c.disconnects }):
 		return Revoked
-	case o.unnoticed(v):
+	case o.unnoticed(v) != "":
 		return Unnoticed
 	}
 	return ""
@@ -128,7 +128,8 @@ func (o Outcome) fenced() bool {
 // connectionBound reports whether the lock ends with its connection.
 func (o Outcome) connectionBound() bool {
 	reference := ReferenceOf(paramsOf(o.Story.Base)["kind"])
-	return reference == "rowlock" || reference == "sessionlock"
+	l := libraryOf(o.Story.Base)
+	return reference == "rowlock" || reference == "sessionlock" || l != nil && l.Connected
 }
 
 // lostGrant reports whether the store had ended a grant before the violation, without

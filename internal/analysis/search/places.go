@@ -50,6 +50,7 @@ type collector struct {
 	inStep    map[string]map[string]int // the same, since the client's step began or ended
 	exchanges map[int]exchange
 	leaseEnds map[string]time.Duration
+	untold    time.Duration
 	// skipped holds each client's latest repeated request and its answer. They become points
 	// if they turn out to be the last of their step.
 	skipped map[string][]point
@@ -60,11 +61,12 @@ type exchange struct {
 	repeated bool
 }
 
-func pointsOf(t *trace.Trace, latency time.Duration) points {
+// pointsOf takes a lease whose holder knows no deadline to last for untold, unless that is 0.
+func pointsOf(t *trace.Trace, latency, untold time.Duration) points {
 	header := t.Header()
 	c := collector{
 		world: header.Start(), sent: map[[2]string]int{}, inStep: map[string]map[string]int{},
-		exchanges: map[int]exchange{}, leaseEnds: map[string]time.Duration{}, skipped: map[string][]point{},
+		exchanges: map[int]exchange{}, leaseEnds: map[string]time.Duration{}, skipped: map[string][]point{}, untold: untold,
 	}
 	var since time.Duration // of the quiet stretch
 	for e := range events(t) {
@@ -103,7 +105,9 @@ func (c *collector) addQuiet(at time.Duration) {
 
 func (c *collector) visit(e *trace.Event) {
 	for _, b := range e.Beliefs {
-		if b.Holds {
+		if b.Holds && b.Until == 0 && c.untold > 0 {
+			c.leaseEnds[b.Actor] = time.Duration(e.At) + c.untold
+		} else if b.Holds {
 			c.leaseEnds[b.Actor] = time.Duration(b.Until)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -25,7 +26,9 @@ type Report struct {
 	// Stories holds, with [Options.EachClass], one story for each class of fault that broke an
 	// invariant, and one without a fault. Defects come first, and [Report.Best] leads.
 	Stories []*Finding
-	Tried   Tried
+	// Slow holds, for a library, up to two stories with the verdict Slow. They do not change the result.
+	Slow  []*Finding
+	Tried Tried
 	// Core is the number of stories that come first: each workload without a fault, and a
 	// sample of each class of fault, which for a library has each distinct request once.
 	// It depends on the options, but not on the machine.
@@ -36,14 +39,14 @@ type Report struct {
 	// Unrepeated holds the broken invariant of each story of a library that fresh replays did not confirm.
 	Unrepeated []string
 
-	library       bool
+	library       *ownlock.Library // or nil
 	faultsLeftOut bool
 	inapplicable  []story.Class // of Options.Only, with no place in any workload
 }
 
-// Best returns the first finding, or else the first limit, or nil.
+// Best returns the first finding, or else the first slow story or limit, or nil.
 func (r *Report) Best() *Finding {
-	return cmp.Or(slices.Concat(r.Findings, r.Limits)...)
+	return cmp.Or(slices.Concat(r.Findings, r.Slow, r.Limits)...)
 }
 
 // Result says in a word what a search has shown.
@@ -94,7 +97,7 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 	}
 	r := reporter{referenceJudge: j, report: &Report{
 		Subject: subject.name(), Reference: subject.reference(),
-		library: subject.isLibrary(), faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
+		library: libraryOf(subject.Settings), faultsLeftOut: subject.hasFaults(), inapplicable: inapplicable(opts.Only, workloads),
 	}}
 	for r.report.Ending == "" {
 		s.spent = time.Since(began)
@@ -109,6 +112,7 @@ func Search(ctx context.Context, subject Subject, opts Options) (*Report, error)
 		}
 	}
 	r.report.Tried, r.report.Core, r.report.Unjudged = s.tried, s.core, s.unjudged
+	r.report.Slow = slowFindings(ctx, s.slow)
 	if err := r.conclude(ctx, max(opts.Budget-time.Since(began), 0)+afterBudget); err != nil {
 		return nil, err
 	}
@@ -206,7 +210,8 @@ func sameClass(n *Suspect, f *Finding) bool {
 // explain shrinks a violation's story and replays it. The replay ignores the end of ctx.
 func (r *reporter) explain(ctx context.Context, n *Suspect) (*Finding, error) {
 	st := r.shrink(ctx, n, func(o Outcome) bool {
-		return o.Breaks(n.Invariant) && o.Limit(n.Invariant) == n.limit && (n.verdict != Defect || r.referencePasses(ctx, n, o.Story))
+		return o.Breaks(n.Invariant) && o.Limit(n.Invariant) == n.limit && (!n.late || o.reportsLate(n.Invariant)) &&
+			(n.verdict != Defect || r.referencePasses(ctx, n, o.Story))
 	})
 	ctx = context.WithoutCancel(ctx)
 	f, err := Explain(ctx, st, n.Invariant)
@@ -216,6 +221,9 @@ func (r *reporter) explain(ctx context.Context, n *Suspect) (*Finding, error) {
 	f.Verdict, f.ReferenceRuns, f.setting = n.verdict, n.referenceRuns, n.workload.setting
 	if f.Declared = r.subject.declares(f.Limit); f.Verdict == Defect {
 		f.Limit, f.Avoidable = "", f.Limit
+	}
+	if f.Verdict == Defect && !n.faultless() {
+		f.usual = Play(ctx, story.Story{Base: st.Base}).Trace
 	}
 	if f.Neighbour == nil && f.Verdict == Defect && !r.subject.isLibrary() { // whose requests are all unlike the reference's
 		if ref := Play(ctx, r.onReference(n, st)); !ref.Missed && !ref.Breaks(n.Invariant) {

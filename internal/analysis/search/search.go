@@ -53,6 +53,7 @@ type Searcher struct {
 	core     int // see Report.Core
 	tried    Tried
 	unjudged []Outcome
+	slow     []slowStory
 	spent    time.Duration // of the budget
 }
 
@@ -196,6 +197,7 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, role Role
 		return false
 	}
 	s.tried.add(o)
+	s.noteSlowness(w, o)
 	if o.Err != nil && len(s.unjudged) < maxUnjudged {
 		s.unjudged = append(s.unjudged, o)
 	}

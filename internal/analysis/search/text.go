@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/story"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -27,12 +28,22 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 		p.line(0, r.withoutFinding())
 		p.gap()
 	}
+	if len(r.Slow) > 0 {
+		p.line(0, i18n.New("Slow hand-overs, which break nothing but cost time:", "交接缓慢，不会出错，但浪费时间："))
+		for _, f := range r.Slow {
+			p.item(f.label(), f.Text())
+		}
+		p.gap()
+	}
 	p.further(r)
+	if r.library != nil {
+		p.measured(r.library)
+	}
 	if len(r.Unrepeated) > 0 {
 		p.line(0, i18n.Sprintf("A story broke %v, but does not repeat. Likely causes: jitter that is not seeded, or state that an earlier run has left in the driver.",
 			"有一个场景违反了 %v，但无法重现。可能的原因：随机退避没有固定种子，或者驱动程序里残留着上一次运行的状态。", r.Unrepeated[0]))
 	}
-	if len(r.Unjudged) > 0 && r.library {
+	if len(r.Unjudged) > 0 && r.library != nil {
 		reason, _, _ := strings.Cut(r.Unjudged[0].Err.Error(), "\n")
 		p.line(0, i18n.Sprintf("The first story that could not be judged: %v", "第一个无法判定的场景：%v", reason))
 	}
@@ -46,6 +57,21 @@ func (r *Report) Wrapped(lang i18n.Lang, width int) string {
 	}
 	p.line(0, i18n.Sprintf("%v%v.", "%v%v。", r.Tried.Text(), endings[r.Ending]))
 	return p.String()
+}
+
+// measured says what the search has learnt about a library, and what it has left out for that reason.
+func (p *page) measured(l *ownlock.Library) {
+	if l.TTL > 0 {
+		p.line(0, i18n.Sprintf("The lock keeps its own TTL of %v, and the stories were fitted to it.", "这把锁使用自己的 TTL（%v），各场景已据此调整。", l.TTL))
+	}
+	if l.Opaque {
+		p.line(0, i18n.New("No key shows the lock's owner, so only two believers count. Not judged: a lock that stays taken, and who releases or renews it.",
+			"没有哪个键能表明锁归谁，因此只检查是否有两个客户端同时自认为持锁。未检查：锁是否一直被占，以及由谁释放或续期。"))
+	}
+	if l.Endless {
+		p.line(0, i18n.New("The lock has no expiry, so a crash or a lost release blocks everybody for ever. Waiting was therefore not judged.",
+			"这把锁不会过期，一次崩溃或一次丢失的释放就会让所有人永远等下去，因此没有检查等待。"))
+	}
 }
 
 // withoutFinding returns the first sentence of a report that has no story to tell.
@@ -150,6 +176,7 @@ func (p *page) finding(r *Report, f *Finding) {
 		message, _, _ := strings.Cut(f.Err.Error(), "\ngoroutine ") // a stack differs from run to run
 		p.block(message)
 	} else {
+		p.explanation(f)
 		v := f.Violation
 		p.line(0, i18n.Sprintf("Broken at %v (step %v): %v", "%v 时（第 %v 步）违反了 %v", time.Duration(v.At), v.Step, v.Invariant))
 		p.line(2, recorded(v.Fact, v.Reason))

@@ -72,6 +72,9 @@ func (s Subject) scenarioWorkloads(ctx context.Context) ([]*Workload, error) {
 	if err != nil {
 		return nil, err
 	}
+	if l := libraryOf(base); l != nil && l.TTL > 0 {
+		base = withParam(base, "ttl", l.TTL)
+	}
 	t := template{name: variantOf(base).Name.Text, early: AllClasses}
 	w, err := t.start(ctx, base)
 	if err != nil {
@@ -150,6 +153,14 @@ func clientsOnly(s runner.Settings) (runner.Settings, error) {
 	}
 	s.Scenario, s.Faults = &sc, nil
 	return story.Story{Base: s, Deviations: starts}.Settings()
+}
+
+// withParam returns the settings with another value for a parameter.
+func withParam(s runner.Settings, name string, value time.Duration) runner.Settings {
+	params := map[string]string{}
+	maps.Copy(params, s.Params)
+	params[name], s.Params = trace.Instant(int64(value)), params
+	return s
 }
 
 // duration resolves a literal or a $parameter that the parser has checked.

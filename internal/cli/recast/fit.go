@@ -9,8 +9,11 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/driver"
+	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // lockParams configure the built-in locks, and never reach a driver.
@@ -80,16 +83,19 @@ func (v *Variant) Reference() string {
 	return v.Store
 }
 
-// Remarks lists where the run departs from the original, given whether the driver's lock renews its lease.
-func (v *Variant) Remarks(renews bool) (remarks []string) {
+// Remarks lists where the run departs from the original, given the driver's lock.
+func (v *Variant) Remarks(l *ownlock.Library) (remarks []string) {
+	if l.TTL > 0 && trace.Instant(int64(l.TTL)) != v.Replaced["ttl"] {
+		remarks = append(remarks, "the driver's lock keeps its own TTL of "+i18n.Duration(l.TTL)+", whatever the scenario says")
+	}
 	if v.ownTTL {
 		remarks = append(remarks, "a driver has one TTL, so the steps run without their ttl=")
 	}
 	switch {
 	case v.Store != "redis":
-	case renews && v.Replaced["renew"] == "off":
+	case l.Renews && v.Replaced["renew"] == "off":
 		remarks = append(remarks, "the driver's lock renews its lease, unlike the scenario's")
-	case !renews && v.Replaced["renew"] == "on":
+	case !l.Renews && v.Replaced["renew"] == "on":
 		remarks = append(remarks, "the driver's lock does not renew its lease, unlike the scenario's")
 	}
 	return remarks

@@ -97,7 +97,11 @@ func (p *instance) wornOut() bool {
 }
 
 // Log implements driver.Instance.
-func (p *instance) Log() string { return strings.ReplaceAll(string(p.log), javaNotice, "") }
+func (p *instance) Log() string {
+	text := strings.ReplaceAll(string(p.log), javaNotice, "")
+	p.log = nil
+	return text
+}
 
 // Close implements driver.Instance.
 func (p *instance) Close() {

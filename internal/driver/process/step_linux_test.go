@@ -49,6 +49,15 @@ func TestStep_waitsUntilPastTheDeadline(t *testing.T) {
 	s.expect("", "done")
 }
 
+func TestStep_spinsUntilTheNextTick(t *testing.T) {
+	s := ready(t)
+	for range 3 {
+		s.now += time.Second
+		s.expect("tick", "1")
+		s.expectIdle(driver.Forever)
+	}
+}
+
 func TestStep_threadsWakeEachOther(t *testing.T) {
 	s := ready(t)
 	s.expect("ring", "")
@@ -141,8 +150,8 @@ func TestStep_lastWords(t *testing.T) {
 	s := ready(t, "sh", "-c", `"$0"; exit`, testDriver(t))
 	said, err := s.say("exit 3")
 	wantError(t, err, "has exited with status 3")
-	if said != "bye" || s.Log() != "the cause\n" {
-		t.Errorf("got the output %q and the log %q", said, s.Log())
+	if log := s.Log(); said != "bye" || log != "the cause\n" {
+		t.Errorf("got the output %q and the log %q", said, log)
 	}
 }
 

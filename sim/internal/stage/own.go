@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/store/consulstore"
 	"github.com/lockstep-sim/lockstep/sim/store/zkstore"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Own is the kind of an importer's lock. It is not among [Kinds], because it cannot run
@@ -72,6 +73,9 @@ func (x *Stage) isLibrary() bool { return x.Own != nil && x.Own.Library != nil }
 // wire returns a library's way to the store.
 func (x *Stage) wire(proc *kernel.Process) *ownlock.Wire {
 	w := &ownlock.Wire{Process: proc, Servers: x.servers(), Sentinels: x.sentinels()}
+	w.Log = func(line string) {
+		x.rec.Add(trace.Event{Actor: proc.Name(), Kind: trace.KindNote, Fact: trace.NewFact("logs", line)})
+	}
 	w.Dial = func(node string, address func(string) string) io.ReadWriteCloser {
 		if b, ok := x.backend.(*redisBackend); ok {
 			return b.dial(proc, node, address)

@@ -92,6 +92,11 @@ static void obey(const char *verb, long n) {
     for (long now; (now = millis(CLOCK_MONOTONIC)) <= end;) poll(NULL, 0, end - now);
     puts("done");
   }
+  ON("tick") { // as a maker of time-based ids waits
+    long began = millis(CLOCK_REALTIME);
+    while (millis(CLOCK_REALTIME) == began) {}
+    printf("%ld\n", millis(CLOCK_REALTIME) - began);
+  }
   ON("ring") for (long i = 0; i < 8; i++) start(relay, i);
   ON("relay") { pthread_mutex_lock(&mutex); laps = n, turn = 7; pthread_cond_signal(&turns[7]); pthread_mutex_unlock(&mutex); }
   ON("contend") start(contend, 0);

@@ -76,6 +76,19 @@ static bool is_wall(clockid_t clock) {
 
 static int64_t now(clockid_t clock) { return is_wall(clock) ? page()->wall : page()->monotonic; }
 
+// How often this thread has done something at the present moment.
+struct streak { int64_t moment, count; };
+static __thread __attribute__((tls_model("initial-exec"))) struct streak readings, empty_waits, short_sleeps;
+
+static int64_t extend(struct streak *s) {
+  if (s->moment != now(CLOCK_MONOTONIC)) *s = (struct streak){now(CLOCK_MONOTONIC), 0};
+  return ++s->count;
+}
+
+// reading is now, but shows the next millisecond of the day to a thread that keeps asking.
+// Makers of time-based ids spin until the clock has ticked.
+static int64_t reading(clockid_t clock) { return now(clock) + (is_wall(clock) && extend(&readings) > 100000 ? MILLISECOND : 0); }
+
 static struct timespec to_timespec(int64_t ns) { return (struct timespec){ns / SECOND, ns % SECOND}; }
 
 static struct timeval to_timeval(int64_t ns) { return (struct timeval){ns / SECOND, ns % SECOND / 1000}; }
@@ -83,13 +96,13 @@ static struct timeval to_timeval(int64_t ns) { return (struct timeval){ns / SECO
 int clock_gettime(clockid_t clock, struct timespec *t) {
   if (clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID)
     return syscall(SYS_clock_gettime, clock, t);
-  *t = to_timespec(now(clock));
+  *t = to_timespec(reading(clock));
   return 0;
 }
 
 int gettimeofday(struct timeval *restrict t, void *restrict zone) {
   struct timeval *volatile out = t; // the header rules out NULL, but the kernel allows it
-  if (out) *out = to_timeval(now(CLOCK_REALTIME));
+  if (out) *out = to_timeval(reading(CLOCK_REALTIME));
   if (zone) *(struct timezone *)zone = (struct timezone){0, 0};
   return 0;
 }
@@ -123,15 +136,6 @@ static int64_t at(clockid_t clock, const struct timespec *t) {
 static int64_t left(int64_t until) { return until > now(CLOCK_MONOTONIC) ? until - now(CLOCK_MONOTONIC) : 0; }
 
 // ---- Spinning ----
-
-// How often this thread has done something at the present moment.
-struct streak { int64_t moment, count; };
-static __thread __attribute__((tls_model("initial-exec"))) struct streak empty_waits, short_sleeps;
-
-static int64_t extend(struct streak *s) {
-  if (s->moment != now(CLOCK_MONOTONIC)) *s = (struct streak){now(CLOCK_MONOTONIC), 0};
-  return ++s->count;
-}
 
 // unless_spinning returns until, but lets 1 ms pass for a thread that keeps waiting for no time at
 // all. Ruby does so at the end of each sleep, until the clock is past the deadline.

@@ -1,0 +1,117 @@
+package search
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/story"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// slowness is a way in which a library's lock can be of no use to anybody while nothing breaks.
+type slowness struct {
+	// invariant is what a short bound makes of it.
+	invariant string
+	// classes lists the faults that cannot account for the time themselves; nil means all.
+	classes []story.Class
+	// watch returns a test that is given the world after each event of one run.
+	watch func(lock string) func(*trace.World, *trace.Event) bool
+	harm  i18n.Text // with {length}
+}
+
+var slownesses = []slowness{
+	{"no-forgotten-waiter", []story.Class{story.Shift, story.Pause}, idle,
+		i18n.New("a client waits {length} for a lock that has been released", "锁已释放，客户端却还等了 {length}")},
+	{"no-orphan", nil, kept,
+		i18n.New("the lock stays taken for {length} after its release has reported success", "释放已报告成功，锁却仍被占用了 {length}")},
+}
+
+// idle holds while a client waits for a lock that was released, and nobody is paused.
+func idle(lock string) func(*trace.World, *trace.Event) bool {
+	var released bool
+	return func(w *trace.World, e *trace.Event) bool {
+		if len(e.Truths) > 0 {
+			released = e.Kind == trace.KindExec && w.Truth[lock].Owner == ""
+		}
+		waits := slices.ContainsFunc(w.Actors, func(a trace.ActorView) bool { return a.Asks == lock })
+		return released && waits && !slices.ContainsFunc(w.Actors, func(a trace.ActorView) bool { return a.State == trace.StatePaused })
+	}
+}
+
+// kept holds while the lock's owner is a client whose last release has succeeded.
+func kept(lock string) func(*trace.World, *trace.Event) bool {
+	done := map[string]bool{}
+	return func(w *trace.World, e *trace.Event) bool {
+		if e.Kind == trace.KindCall || e.Kind == trace.KindReturn {
+			done[e.Actor] = e.Act().Verb == "release" && e.Outcome == "ok" && !slices.Contains(w.Believers(lock), e.Actor)
+		}
+		return done[w.Truth[lock].Owner]
+	}
+}
+
+// longest returns the longest stretch of a run that the slowness lasts.
+func (s slowness) longest(o Outcome) (longest time.Duration) {
+	header, holds := o.Trace.Header(), s.watch(o.Story.Base.Scenario.Lock())
+	world, since, lasting := header.Start(), int64(0), false
+	for e := range events(o.Trace) {
+		if !lasting {
+			since = e.At
+		}
+		longest = max(longest, time.Duration(e.At-since))
+		world.Apply(e)
+		lasting = holds(&world, e)
+	}
+	return longest
+}
+
+// slowStory is a story that loses half a TTL or more against its workload.
+type slowStory struct {
+	slowness
+	story       story.Story
+	lost, usual time.Duration
+}
+
+// noteSlowness keeps the first story of each slowness.
+func (s *Searcher) noteSlowness(w *Workload, o Outcome) {
+	faults := o.Story.Deviations
+	if l := libraryOf(o.Story.Base); l == nil || l.Opaque || l.Endless || !o.judged() || len(faults) > 1 || len(o.Broken()) > 0 {
+		return
+	}
+	for _, kind := range slownesses {
+		known := slices.ContainsFunc(s.slow, func(n slowStory) bool { return n.invariant == kind.invariant })
+		if known || len(faults) > 0 && kind.classes != nil && !slices.Contains(kind.classes, faults[0].Class) {
+			continue
+		}
+		n := slowStory{slowness: kind, story: o.finite(), lost: kind.longest(o)}
+		if len(faults) > 0 {
+			n.usual = kind.longest(w.Outcome)
+		}
+		if n.lost > n.bound() {
+			s.slow = append(s.slow, n)
+		}
+	}
+}
+
+func (n slowStory) bound() time.Duration {
+	return (n.usual + scaleOf(n.story.Base).ttl/2).Truncate(time.Millisecond)
+}
+
+// slowFindings returns the stories that repeat, each with a bound that it breaks.
+func slowFindings(ctx context.Context, stories []slowStory) (out []*Finding) {
+	for _, n := range stories {
+		st := rewritten(n.story, func(sc *script.Scenario) { sc.Checks = []script.Word{{Text: n.invariant}} })
+		st.Base = withParam(st.Base, "bound", n.bound())
+		if f, err := Explain(ctx, st, n.invariant); err == nil {
+			f.Verdict, f.Limit, f.Threshold, f.Neighbour, f.Lost = Slow, "", -1, nil, n.lost-n.usual
+			f.slowness = Details{Length: n.lost}.Fill(n.harm)
+			if len(st.Deviations) > 0 {
+				f.slowness = i18n.Sprintf("%v, against %v without the fault", "%v（没有故障时为 %v）", f.slowness, n.usual)
+			}
+			out = append(out, f)
+		}
+	}
+	return out
+}
