@@ -10,17 +10,12 @@ import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
 import org.redisson.config.DelayStrategy;
 
-/**
- * A driver for Redisson's RLock; docs/drivers.md has the protocol. With the argument
- * --default-watchdog it ignores the TTL of "open", and keeps Redisson's 30 s.
- */
+/** A driver for Redisson's RLock, with its own lease of 30 s; docs/drivers.md has the protocol. */
 public class RedissonDriver {
-  static boolean defaultWatchdog;
   static RedissonClient client;
   static RLock lock;
 
   public static void main(String[] args) {
-    defaultWatchdog = Arrays.asList(args).contains("--default-watchdog");
     System.out.println("ready 1 lease nested sentinels");
     for (Scanner in = new Scanner(System.in); in.hasNextLine(); ) {
       try {
@@ -50,7 +45,6 @@ public class RedissonDriver {
   /** Reads "open PORT TTL_MS SEED [SENTINEL...]". Fewer threads and connections make it faster. */
   static Config config(String[] words) {
     Config config = new Config().setThreads(1).setNettyThreads(1);
-    long ttl = Long.parseLong(words[2]);
     BaseConfig<?> servers;
     if (words.length == 4) {
       servers = config.useSingleServer().setAddress("redis://127.0.0.1:" + words[1]).setConnectionMinimumIdleSize(1);
@@ -60,23 +54,9 @@ public class RedissonDriver {
           .setMasterConnectionMinimumIdleSize(1).setSlaveConnectionMinimumIdleSize(1);
     }
     Random random = new Random(Long.parseLong(words[3]));
-    DelayStrategy retry = jitter(random, 1000, 2000);
-    servers.setRetryDelay(retry);
+    servers.setRetryDelay(jitter(random, 1000, 2000));
     servers.setReconnectionDelay(jitter(random, 100, 10_000));
-    if (!defaultWatchdog) {
-      config.setLockWatchdogTimeout(ttl);
-      servers.setTimeout((int) scaled(servers.getTimeout(), ttl));
-      servers.setRetryDelay(attempt -> Duration.ofMillis(scaled(retry.calcDelay(attempt).toMillis(), ttl)));
-    }
     return config;
-  }
-
-  /**
-   * Adapts a time that Redisson chose for a TTL of 30 s. With multiples of 100 ms, from 200 on,
-   * Redisson's timer ticks least often, which makes the search faster.
-   */
-  static long scaled(long ms, long ttl) {
-    return Math.max(200, ms * ttl / 30_000 / 100 * 100);
   }
 
   /** Returns Redisson's default delays in a form that takes a seed, so that a story repeats. */

@@ -129,13 +129,17 @@ func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, fl
 		opts.Budget = max(opts.Budget-time.Since(flags.began), time.Nanosecond)
 	}
 	var shown time.Time
-	opts.Progress = func(t search.Tried) {
+	opts.Progress = func(t search.Tried, core int) {
 		if time.Since(shown) >= 100*time.Millisecond {
 			shown = time.Now()
-			a.progress(i18n.Sprintf("Searching: %d stories", "正在搜索：已试 %d 个场景", t.Runs()).In(flags.lang.lang))
+			text := i18n.Sprintf("Searching: %d stories", "正在搜索：已试 %d 个场景", t.Runs())
+			if t.Runs() < core {
+				text = i18n.Sprintf("Searching: %d of %d core stories", "正在搜索：已试 %d 个核心场景，共 %d 个", t.Runs(), core)
+			}
+			a.progress(text.In(flags.lang.lang))
 		}
 	}
-	opts.Progress(search.Tried{})
+	opts.Progress(search.Tried{}, 0)
 	defer a.progress("")
 	return search.Search(ctx, subject, opts)
 }

@@ -132,14 +132,11 @@ func isProgram(word string) bool {
 // name returns a short, printable name of the command, for titles.
 func (d *driverFlags) name() string {
 	const most = 40 // cells; a title has at most 60
-	words := slices.Clone(d.command)
-	for i, word := range words {
-		if filepath.IsAbs(word) {
-			words[i] = filepath.Base(word)
+	var words []string
+	for i, word := range d.command {
+		if !strings.HasPrefix(word, "-") && (i == 0 || !slices.Contains([]string{"-cp", "-classpath", "--class-path"}, d.command[i-1])) {
+			words = append(words, filepath.Base(word))
 		}
-	}
-	if last := len(words) - 1; last > 0 && len(strings.Join(words, " ")) > most {
-		words = []string{filepath.Base(words[0]), filepath.Base(words[last])}
 	}
 	return ansi.Truncate(script.Printable(strings.Join(words, " ")), most, "…")
 }

@@ -81,24 +81,27 @@ type loneRun struct {
 
 func (r loneRun) owner(step int) string { return r.At(step).Truth[r.name].Owner }
 
-// returned returns the last step at which a client's verb ended, or 0.
-func (r loneRun) returned(client, verb string) int {
+// last returns the last event that matches, or nil.
+func (r loneRun) last(matches func(*trace.Event) bool) *trace.Event {
 	for step := r.Len(); step > 0; step-- {
-		if e := r.Event(step); e.Kind == trace.KindReturn && e.Actor == client && e.Act().Verb == verb {
-			return step
-		}
-	}
-	return 0
-}
-
-// lastExec returns the last request that the store has answered, or nil.
-func (r loneRun) lastExec() *trace.Event {
-	for step := r.Len(); step > 0; step-- {
-		if e := r.Event(step); e.Kind == trace.KindExec {
+		if e := r.Event(step); matches(e) {
 			return e
 		}
 	}
 	return nil
+}
+
+// returned returns the last step at which a client's verb ended, or 0.
+func (r loneRun) returned(client, verb string) int {
+	ends := func(e *trace.Event) bool {
+		return e.Kind == trace.KindReturn && e.Actor == client && e.Act().Verb == verb
+	}
+	return cmp.Or(r.last(ends), &trace.Event{}).Step
+}
+
+// lastExec returns the last request that the store has answered, or nil.
+func (r loneRun) lastExec() *trace.Event {
+	return r.last(func(e *trace.Event) bool { return e.Kind == trace.KindExec })
 }
 
 // lastRequest returns the last request that the store has answered, as a sentence, or says that there was none.
@@ -133,6 +136,9 @@ func (l *Lock) alone(ctx context.Context, name string, ttl time.Duration, then s
 	}
 	run := loneRun{Trace: result.Trace, name: name}
 	if run.granted = run.returned("A", "acquire"); run.granted == 0 {
+		if e := run.last(func(e *trace.Event) bool { return e.Fact.ID() == "logs" }); e != nil {
+			return run, l.refuse("%s gives a lone client no answer, and %s", l.terms.Driver, e.Text)
+		}
 		return run, l.refuse("%s gives a lone client no answer: %s %s", l.terms.Driver, l.terms.Silent, l.lastRequest(run))
 	}
 	if e := run.Event(run.granted); e.Outcome != "ok" {

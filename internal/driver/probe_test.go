@@ -58,6 +58,7 @@ func TestOpen_refuses(t *testing.T) {
 		"valid NaN":      {says("acquire", "valid NaN"), "", "valid takes the milliseconds"},
 		"endless line":   {says("open", strings.Repeat("x", 1<<17)), "", "a line of more than 64 KiB"},
 		"silent acquire": {&host{tweak: on("acquire", func(*fake) {})}, "", "gives a lone client no answer"},
+		"missing jar":    {&host{tweak: on("open", func(f *fake) { f.log += "NoClassDefFoundError: Pool\n\tat Driver\n" })}, "", "no answer, and logs: NoClassDefFoundError: Pool\n"},
 		"silent release": {&host{tweak: on("release", func(*fake) {})}, "", "does not answer release"},
 		"release fails":  {says("release", "error typo"), "", "cannot release the lock: typo"},
 		"works once": {&host{tweak: func(f *fake, line []string) bool {

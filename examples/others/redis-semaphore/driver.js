@@ -6,21 +6,18 @@ import { Mutex } from "redis-semaphore";
 
 /** @type {Redis} */ let client;
 /** @type {Mutex} */ let mutex;
-let ttl = 0;
 
 process.on("unhandledRejection", console.error); // a refresh that fails would end the process
 
 /** @type {Record<string, (...words: string[]) => Promise<string | void>>} */
 const verbs = {
-  async open(port, ttlMs) {
+  async open(port) {
     client = new Redis(Number(port), "127.0.0.1");
-    ttl = Number(ttlMs);
   },
   async acquire(name, waitMs) {
     mutex = new Mutex(client, name, {
       ...(waitMs === "0" ? { acquireAttemptsLimit: 1 } : { acquireTimeout: Number(waitMs) }),
-      lockTimeout: ttl,
-      retryInterval: ttl / 10, // the default of 10 ms would fill the stories with attempts
+      retryInterval: 500, // the default of 10 ms would fill the stories with attempts
       onLockLost: () => console.log("lost"),
     });
     if (!(await mutex.tryAcquire())) return "no";

@@ -47,8 +47,8 @@ type Options struct {
 	Shard, Shards int
 	// Workers is the number of concurrent runs; 0 means one for each processor, up to 16.
 	Workers int
-	// Progress, unless nil, is called after each story, on the caller's goroutine.
-	Progress func(Tried)
+	// Progress, unless nil, is called after each story, on the caller's goroutine. See [Report.Core].
+	Progress func(t Tried, core int)
 }
 
 func (o Options) resolved() (Options, error) {

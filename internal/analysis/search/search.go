@@ -202,7 +202,7 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, role Role
 		s.unjudged = append(s.unjudged, o)
 	}
 	if s.opts.Progress != nil {
-		s.opts.Progress(s.tried)
+		s.opts.Progress(s.tried, s.core)
 	}
 	return true
 }

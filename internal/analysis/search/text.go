@@ -151,6 +151,12 @@ func (t Tried) Text() i18n.Text {
 	return text
 }
 
+var resultWords = map[Result]i18n.Text{
+	Defective:    i18n.New("defect found", "发现缺陷"),
+	NothingFound: i18n.New("only known limits found", "只发现已知的局限"),
+	Inconclusive: i18n.New("inconclusive", "尚无结论"),
+}
+
 var endings = map[EndReason]i18n.Text{
 	OutOfRuns:   i18n.New("; the runs are used up", "；次数已用完"),
 	OutOfTime:   i18n.New("; the budget is used up", "；时间已用完"),
@@ -170,7 +176,7 @@ func (f *Finding) caveat() i18n.Text {
 }
 
 func (p *page) finding(r *Report, f *Finding) {
-	p.line(0, i18n.Sprintf("%v: %v", "%v：%v", r.Subject, f.Text()))
+	p.line(0, i18n.Sprintf("%v: %v. %v", "%v：%v。%v", r.Subject, resultWords[r.Result()], f.Text()))
 	p.gap()
 	if f.Err != nil {
 		message, _, _ := strings.Cut(f.Err.Error(), "\ngoroutine ") // a stack differs from run to run

@@ -2,7 +2,6 @@ package reallib
 
 import (
 	"bytes"
-	"errors"
 	"flag"
 	"os"
 	"regexp"
@@ -16,7 +15,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/dev/drivers"
 	"github.com/lockstep-sim/lockstep/internal/driver"
 	"github.com/lockstep-sim/lockstep/internal/driver/process"
-	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -93,45 +91,13 @@ func outcomes(tr *trace.Trace) map[string][]string {
 
 func example(l Release) string { return strings.ToLower(l.Name) }
 
-// open returns a library's lock. Redisson keeps its default lease.
+// open returns a library's lock.
 func open(t *testing.T, library Release) *driver.Lock {
 	name := example(library)
-	command := drivers.Command(t, name)
-	start := func(args ...string) driver.Host {
-		host := must(process.New(t.Context(), slices.Concat(command, args)))(t)
-		t.Cleanup(host.Close)
-		return host
-	}
-	host := &changingHost{start()}
+	host := must(process.New(t.Context(), drivers.Command(t, name)))(t)
+	t.Cleanup(host.Close)
 	e := drivers.Examples[slices.IndexFunc(drivers.Examples, func(e drivers.Example) bool { return e.Name == name })]
 	lock := must(driver.Open(t.Context(), host, driver.Options{Store: e.Store, Key: e.Key}))(t)
 	t.Cleanup(lock.Close)
-	if library.Name == "Redisson" { // only now, because Open refuses a driver that ignores its TTL
-		host.Host = start("--default-watchdog")
-	}
 	return lock
-}
-
-// changingHost retires its drivers when its Host is replaced.
-type changingHost struct{ driver.Host }
-
-func (h *changingHost) Start(client *kernel.Process, wake func()) (driver.Instance, error) {
-	instance, err := h.Host.Start(client, wake)
-	if err != nil {
-		return nil, err
-	}
-	return &retiring{instance, h, h.Host}, nil
-}
-
-type retiring struct {
-	driver.Instance
-	host   *changingHost
-	origin driver.Host
-}
-
-func (r *retiring) Listen(n int) ([]int, error) {
-	if r.host.Host != r.origin {
-		return nil, errors.New("is retired")
-	}
-	return r.Instance.Listen(n)
 }

@@ -8,7 +8,7 @@ import (
 
 // BenchmarkStories searches each example, and counts the start of its drivers too.
 func BenchmarkStories(b *testing.B) {
-	const stories = 500 // kazoo's fault ends a longer search early
+	const stories = 500 // kazoo's fault ends its search earlier
 	for _, e := range Examples {
 		b.Run(e.Name, func(b *testing.B) {
 			command, tried := Command(b, e.Name), 0

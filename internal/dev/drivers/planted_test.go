@@ -1,8 +1,7 @@
 package drivers
 
 import (
-	"os/exec"
-	"path/filepath"
+	"os"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
@@ -13,10 +12,10 @@ import (
 // plantedKey is that of the locks in testdata.
 const plantedKey = "lock:NAME"
 
-var languages = []string{"python", "node", "java"}
+var languages = []string{"python", "node", "spring", "jedis"}
 
 // planted returns the command of a lock in testdata, without the argument that names its mistake.
-// Each lock uses the Redis client of an example.
+// In Python and Node, it uses the Redis client of an example.
 func planted(t *testing.T, language string) []string {
 	t.Helper()
 	switch language {
@@ -25,14 +24,14 @@ func planted(t *testing.T, language string) []string {
 	case "node":
 		return []string{Command(t, "node-redlock")[0], "testdata/planted.mjs"}
 	}
-	Command(t, "redisson")
-	Need(t, "javac")
-	classes, jars := t.TempDir(), filepath.Join(root(t), "examples/redisson/target/dependency/*")
-	if out, err := exec.Command("javac", "-cp", jars, "-d", classes, "testdata/Planted.java").CombinedOutput(); err != nil {
-		t.Fatalf("javac: %v\n%s", err, out)
+	Need(t, "java")
+	if _, err := os.Stat("testdata/java/target/installed"); err != nil {
+		missing(t, "run examples/install ../internal/dev/drivers/testdata/java")
 	}
-	return java(classes+":"+jars, "Planted")
+	return append(java("testdata/java/target/classes:testdata/java/target/dependency/*", "Planted"), language)
 }
+
+func onJVM(language string) bool { return language == "spring" || language == "jedis" }
 
 func TestPlanted_found(t *testing.T) {
 	mistakes := []struct {
@@ -42,6 +41,9 @@ func TestPlanted_found(t *testing.T) {
 		{"setnx-expire", "eventual-release", story.Crash},
 		{"plain-delete", "only-owner-releases", story.Pause},
 		{"get-then-delete", "only-owner-releases", story.Delay},
+		{"plain-pexpire", "only-owner-renews", story.Delay},
+		{"dying-watchdog", "mutual-exclusion", story.Delay},
+		{"getset", "mutual-exclusion", story.ClientClock},
 		{"unstopped-watchdog", "only-owner-renews", story.Shift},
 	}
 	for _, language := range languages {
@@ -51,7 +53,7 @@ func TestPlanted_found(t *testing.T) {
 				t.Run(m.name, func(t *testing.T) {
 					opts := search.Options{Runs: 1000}
 					if !*long {
-						if language == "java" && m.name != "unstopped-watchdog" { // the cheapest to find
+						if onJVM(language) && (m.name != "unstopped-watchdog" || language != "jedis") { // the cheapest to find
 							t.Skip("needs -long")
 						}
 						opts.Only = []story.Class{m.class}
@@ -73,11 +75,11 @@ func TestPlanted_noAlarmWithoutMistake(t *testing.T) {
 		t.Run(language, func(t *testing.T) {
 			stories := 40
 			switch {
-			case *long && language == "java":
+			case *long && onJVM(language):
 				stories = 300
 			case *long:
 				stories = 1000
-			case language == "java":
+			case onJVM(language):
 				t.Skip("needs -long")
 			}
 			wantNoAlarm(t, "redis", plantedKey, append(planted(t, language), "none"), stories)

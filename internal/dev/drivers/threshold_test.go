@@ -41,7 +41,7 @@ func TestExamples_thresholdRepeats(t *testing.T) {
 				}
 				return 0
 			}
-			threshold := search.BisectLength(time.Second, 10*time.Second, func(d time.Duration) bool { return overlap(d) > 0 })
+			threshold := search.BisectLength(time.Second, 40*time.Second, func(d time.Duration) bool { return overlap(d) > 0 })
 			want := overlap(threshold)
 			if want == 0 {
 				t.Fatalf("a pause of %v gives no overlap", threshold)

@@ -16,19 +16,29 @@ const pollMs = 500;
 let [ttl, key, owner] = [0, "", ""];
 
 async function take() {
+  if (mistake === "getset") {
+    const now = Date.now(); // the value is the end of the lease
+    if (await client.setnx(key, now + ttl)) return true;
+    const end = await client.get(key);
+    return end !== null && Number(end) < now && (await client.getset(key, now + ttl)) === end;
+  }
   if (mistake === "setnx-expire") return (await client.setnx(key, owner)) && (await client.pexpire(key, ttl));
   return client.set(key, owner, "PX", ttl, "NX");
 }
 
 function renew() {
-  const reply = mistake === "unstopped-watchdog" ? client.pexpire(key, ttl) : client.eval(renewScript, 1, key, owner, ttl);
-  reply.catch(() => {}); // the next renewal may still be in time
+  const plain = mistake === "unstopped-watchdog" || mistake === "plain-pexpire";
+  const reply = plain ? client.pexpire(key, ttl) : client.eval(renewScript, 1, key, owner, ttl);
+  reply.catch((error) => {
+    console.error(error); // the next renewal may still be in time
+    if (mistake === "dying-watchdog") clearInterval(watchdogs.at(-1));
+  });
 }
 
 /** @type {Record<string, (...words: string[]) => Promise<string | void>>} */
 const verbs = {
   async open(port, ttlMs) {
-    client = new Redis(Number(port), "127.0.0.1", { retryStrategy: () => pollMs });
+    client = new Redis(Number(port), "127.0.0.1", { retryStrategy: () => pollMs, maxRetriesPerRequest: 0 });
     ttl = Number(ttlMs);
   },
   async acquire(name, waitMs) {
@@ -41,7 +51,7 @@ const verbs = {
   },
   async release() {
     if (mistake !== "unstopped-watchdog") clearInterval(watchdogs.pop());
-    if (mistake === "plain-delete") {
+    if (mistake === "plain-delete" || mistake === "getset") {
       await client.del(key);
     } else if (mistake === "get-then-delete") {
       if ((await client.get(key)) === owner) await client.del(key);

@@ -5,6 +5,7 @@ import sys
 import time
 from contextlib import suppress
 from threading import Event, Thread
+from typing import cast
 
 from redis import Redis, RedisError
 from redis.backoff import NoBackoff
@@ -15,6 +16,7 @@ IF_OWNER = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end return re
 RENEW = IF_OWNER % "'PEXPIRE', KEYS[1], ARGV[2]"
 FREE = IF_OWNER % "'DEL', KEYS[1]"
 POLL_MS = 500
+SURVIVES = [] if MISTAKE == "dying-watchdog" else [RedisError]  # the next renewal may still be in time
 
 
 class Lock:
@@ -34,14 +36,20 @@ class Lock:
         return True
 
     def take(self) -> bool:
+        if MISTAKE == "getset":  # the value is the end of the lease
+            now = int(time.time() * 1000)
+            if self.client.setnx(self.key, now + self.ttl_ms):
+                return True
+            end = cast(bytes | None, self.client.get(self.key))
+            return end is not None and int(end) < now and self.client.getset(self.key, now + self.ttl_ms) == end
         if MISTAKE == "setnx-expire":
             return bool(self.client.setnx(self.key, self.owner) and self.client.pexpire(self.key, self.ttl_ms))
         return bool(self.client.set(self.key, self.owner, nx=True, px=self.ttl_ms))
 
     def watch(self) -> None:
         while not self.stopped.wait(self.ttl_ms / 3000):
-            with suppress(RedisError):  # the next renewal may still be in time
-                if MISTAKE == "unstopped-watchdog":
+            with suppress(*SURVIVES):
+                if MISTAKE in ("unstopped-watchdog", "plain-pexpire"):
                     self.client.pexpire(self.key, self.ttl_ms)
                 else:
                     self.client.eval(RENEW, 1, self.key, self.owner, self.ttl_ms)
@@ -49,7 +57,7 @@ class Lock:
     def release(self) -> None:
         if MISTAKE != "unstopped-watchdog":
             self.stopped.set()
-        if MISTAKE == "plain-delete":
+        if MISTAKE in ("plain-delete", "getset"):
             self.client.delete(self.key)
         elif MISTAKE == "get-then-delete":
             if self.client.get(self.key) == self.owner.encode():

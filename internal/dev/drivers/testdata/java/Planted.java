@@ -1,20 +1,12 @@
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.netty.resolver.DefaultAddressResolverGroup;
-import java.time.Duration;
 import java.util.Scanner;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import org.redisson.client.RedisClient;
-import org.redisson.client.RedisClientConfig;
-import org.redisson.client.RedisConnection;
-import org.redisson.client.RedisException;
-import org.redisson.client.codec.StringCodec;
-import org.redisson.client.protocol.RedisCommand;
 
-/** A driver with a hand-written Redis lock. Its argument names a mistake, or is "none". */
+/** A driver with a hand-written Redis lock. Its arguments are "spring" or "jedis", and a mistake or "none". */
 public class Planted {
   static final String IF_OWNER = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end return ";
   static final String RENEW = IF_OWNER + "redis.call('PEXPIRE', KEYS[1], ARGV[2])";
@@ -22,8 +14,8 @@ public class Planted {
   static final long POLL_MS = 500;
 
   static String mistake;
-  static RedisClient client; // Redisson's plain client, which has no locks
-  static RedisConnection connection;
+  static boolean spring;
+  static Store store;
   static ScheduledExecutorService timer;
   static Future<?> watchdog;
   static long ttlMs;
@@ -31,12 +23,13 @@ public class Planted {
   static String owner;
 
   public static void main(String[] args) throws InterruptedException {
-    mistake = args[0];
+    spring = args[0].equals("spring");
+    mistake = args[1];
     System.out.println("ready 1");
     for (Scanner in = new Scanner(System.in); in.hasNextLine(); ) {
       try {
         System.out.println(serve(in.nextLine().split(" ")) ? "ok" : "no");
-      } catch (RedisException e) {
+      } catch (RuntimeException e) {
         System.out.println("error " + e.toString().replace('\n', ' '));
       }
     }
@@ -46,10 +39,8 @@ public class Planted {
   static boolean serve(String[] words) throws InterruptedException {
     switch (words[0]) {
       case "open" -> {
-        RedisClientConfig config = new RedisClientConfig().setAddress("redis://127.0.0.1:" + words[1]);
-        config.setResolverGroup(DefaultAddressResolverGroup.INSTANCE); // the default needs further jars
-        config.setReconnectionDelay(attempt -> Duration.ofMillis(POLL_MS));
-        client = RedisClient.create(config);
+        int port = Integer.parseInt(words[1]);
+        store = spring ? new OnSpring(port) : new OnJedis(port);
         timer = Executors.newSingleThreadScheduledExecutor();
         ttlMs = Long.parseLong(words[2]);
       }
@@ -59,19 +50,11 @@ public class Planted {
       case "release" -> release();
       case "close" -> {
         timer.shutdownNow();
-        client.shutdown();
-        connection = null;
+        store.close();
       }
       default -> throw new IllegalArgumentException(words[0]);
     }
     return true;
-  }
-
-  static Object call(String command, Object... args) {
-    if (connection == null) {
-      connection = client.connect();
-    }
-    return connection.sync(StringCodec.INSTANCE, new RedisCommand<Object>(command), args);
   }
 
   static boolean acquire(String name, long waitMs) throws InterruptedException {
@@ -88,21 +71,33 @@ public class Planted {
   }
 
   static boolean take() {
-    if (mistake.equals("setnx-expire")) {
-      return call("SETNX", key, owner).equals(1L) && call("PEXPIRE", key, ttlMs).equals(1L);
+    if (mistake.equals("getset")) {
+      long now = System.currentTimeMillis();
+      String mine = Long.toString(now + ttlMs); // the value is the end of the lease
+      if (store.setnx(key, mine)) {
+        return true;
+      }
+      String end = store.get(key);
+      return end != null && Long.parseLong(end) < now && end.equals(store.getset(key, mine));
     }
-    return call("SET", key, owner, "NX", "PX", ttlMs) != null;
+    if (mistake.equals("setnx-expire")) {
+      return store.setnx(key, owner) && store.pexpire(key, ttlMs);
+    }
+    return store.setnx(key, owner, ttlMs);
   }
 
   static void renew() {
     try {
-      if (mistake.equals("unstopped-watchdog")) {
-        call("PEXPIRE", key, ttlMs);
+      if (mistake.equals("unstopped-watchdog") || mistake.equals("plain-pexpire")) {
+        store.pexpire(key, ttlMs);
       } else {
-        call("EVAL", RENEW, 1, key, owner, ttlMs);
+        store.eval(RENEW, key, owner, Long.toString(ttlMs));
       }
-    } catch (RedisException e) {
+    } catch (RuntimeException e) {
       System.err.println(e); // the next renewal may still be in time
+      if (mistake.equals("dying-watchdog")) {
+        throw e; // which cancels all further runs
+      }
     }
   }
 
@@ -111,13 +106,13 @@ public class Planted {
       watchdog.cancel(false);
     }
     switch (mistake) {
-      case "plain-delete" -> call("DEL", key);
+      case "plain-delete", "getset" -> store.delete(key);
       case "get-then-delete" -> {
-        if (owner.equals(call("GET", key))) {
-          call("DEL", key);
+        if (owner.equals(store.get(key))) {
+          store.delete(key);
         }
       }
-      default -> call("EVAL", FREE, 1, key, owner);
+      default -> store.eval(FREE, key, owner);
     }
   }
 }
