@@ -45,8 +45,6 @@ func (i interest) covers(key string) bool {
 type watch struct {
 	interest
 	event clock.Event
-	epoch int
-	index uint64 // of the latest result
 }
 
 // wake wakes the blocked reads that f selects, in order of arrival.
@@ -70,60 +68,46 @@ func (s *Store) Blocked() int {
 // read calls fetch until its index satisfies q. fetch stores the result and returns its
 // index, and runs under the lock.
 func (s *Store) read(ctx context.Context, q Query, on interest, fetch func() uint64) (uint64, error) {
-	w, index, err := s.firstFetch(q, on, fetch)
-	if w == nil {
-		return index, err
-	}
-	defer s.unwatch(w)
-	end := s.clk.Now().Add(q.limit(s.opts))
-	for {
-		err := w.event.Wait(ctx, max(0, end.Sub(s.clk.Now())))
-		if err != nil && !errors.Is(err, clock.ErrTimeout) {
-			return 0, err
-		}
-		if index, done, err := s.refetch(w, q, err != nil, fetch); done {
-			return index, err
-		}
-	}
-}
-
-// firstFetch answers the query, or returns a watch if it has to block.
-func (s *Store) firstFetch(q Query, on interest, fetch func() uint64) (*watch, uint64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
-		return nil, 0, ErrClosed
+		return 0, ErrClosed
 	}
 	index := fetch()
 	if q.Index == 0 || index > q.Index {
-		return nil, index, nil
+		return index, nil
 	}
-	w := &watch{interest: on, event: s.clk.NewEvent(), epoch: s.epoch, index: index}
+
+	w := &watch{interest: on}
 	s.watches = append(s.watches, w)
-	return w, index, nil
+	defer s.unwatch(w)
+	epoch, end := s.epoch, s.clk.Now().Add(q.limit(s.opts))
+	for {
+		err := s.sleep(ctx, w, end)
+		timedOut := errors.Is(err, clock.ErrTimeout)
+		switch {
+		case err != nil && !timedOut:
+			return 0, err
+		case s.closed:
+			return 0, ErrClosed
+		case s.epoch != epoch:
+			// After a Restore the result is stale: the real server does not read again either.
+			return index, nil
+		}
+		if index = fetch(); timedOut || index > q.Index {
+			return index, nil
+		}
+	}
 }
 
-// refetch calls fetch after w was woken or has timed out.
-func (s *Store) refetch(w *watch, q Query, last bool, fetch func() uint64) (index uint64, done bool, err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.closed {
-		return 0, true, ErrClosed
-	}
-	if s.epoch != w.epoch {
-		// After a Restore the result is stale: the real server does not read again either.
-		return w.index, true, nil
-	}
-	w.index = fetch()
-	if last || w.index > q.Index {
-		return w.index, true, nil
-	}
+// sleep unlocks the Store until w is woken, end has come or ctx has ended.
+func (s *Store) sleep(ctx context.Context, w *watch, end time.Time) error {
 	w.event = s.clk.NewEvent()
-	return w.index, false, nil
+	s.mu.Unlock()
+	defer s.mu.Lock()
+	return w.event.Wait(ctx, max(0, end.Sub(s.clk.Now())))
 }
 
 func (s *Store) unwatch(w *watch) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	s.watches = slices.DeleteFunc(s.watches, func(x *watch) bool { return x == w })
 }
