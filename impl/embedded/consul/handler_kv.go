@@ -21,10 +21,7 @@ func (h handler) readKV(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	switch {
-	case params.Has("keys"):
-		return h.readKeys(w, r, key, q)
-	case params.Has("recurse"):
+	if params.Has("keys") || params.Has("recurse") {
 		return h.readTree(w, r, key, q)
 	}
 	if err := checkKey(key); err != nil {
@@ -47,30 +44,21 @@ func (h handler) readKV(w http.ResponseWriter, r *http.Request) error {
 	return writeJSON(w, http.StatusOK, wireEntries(entry))
 }
 
+// readTree answers with the entries below a prefix, or only with their keys.
 func (h handler) readTree(w http.ResponseWriter, r *http.Request, prefix string, q Query) error {
 	list, index, err := h.store.List(r.Context(), prefix, q)
 	if err != nil {
 		return err
 	}
 	setMeta(w, index)
-	if len(list) == 0 {
+	switch params := r.URL.Query(); {
+	case params.Has("keys") && (len(list) > 0 || prefix == ""):
+		return writeJSON(w, http.StatusOK, keysOf(list, prefix, params.Get("separator")))
+	case len(list) == 0:
 		w.WriteHeader(http.StatusNotFound)
 		return nil
 	}
 	return writeJSON(w, http.StatusOK, wireEntries(list...))
-}
-
-func (h handler) readKeys(w http.ResponseWriter, r *http.Request, prefix string, q Query) error {
-	keys, index, err := h.store.Keys(r.Context(), prefix, r.URL.Query().Get("separator"), q)
-	if err != nil {
-		return err
-	}
-	setMeta(w, index)
-	if len(keys) == 0 && prefix != "" {
-		w.WriteHeader(http.StatusNotFound)
-		return nil
-	}
-	return writeJSON(w, http.StatusOK, keys)
 }
 
 func (h handler) putKV(w http.ResponseWriter, r *http.Request) error {
@@ -104,22 +92,17 @@ func (h handler) putKV(w http.ResponseWriter, r *http.Request) error {
 func (h handler) deleteKV(w http.ResponseWriter, r *http.Request) error {
 	params := r.URL.Query()
 	op := api.KVTxnOp{Verb: api.KVDelete, Key: r.PathValue("key")}
-	if err := exclusive(params, "recurse", "cas"); err != nil {
-		return err
-	}
-	if params.Has("recurse") {
-		op.Verb = api.KVDeleteTree
-		return h.do(w, op)
-	}
-	if err := checkKey(op.Key); err != nil {
-		return err
-	}
-	if params.Has("cas") {
-		var err error
-		if op.Index, err = number(params, "cas"); err != nil {
-			return err
-		}
+	var errIndex error
+	op.Index, errIndex = number(params, "cas")
+	errKey := checkKey(op.Key)
+	switch {
+	case params.Has("recurse"):
+		op.Verb, errKey = api.KVDeleteTree, nil // an empty prefix is the whole tree
+	case params.Has("cas"):
 		op.Verb = api.KVDeleteCAS
+	}
+	if err := cmp.Or(exclusive(params, "recurse", "cas"), errKey, errIndex); err != nil {
+		return err
 	}
 	return h.do(w, op)
 }

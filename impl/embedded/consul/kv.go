@@ -51,6 +51,10 @@ func (s *Store) Keys(ctx context.Context, prefix, separator string, q Query) ([]
 	if err != nil {
 		return nil, 0, err
 	}
+	return keysOf(list, prefix, separator), index, nil
+}
+
+func keysOf(list api.KVPairs, prefix, separator string) []string {
 	keys := make([]string, 0, len(list))
 	for _, e := range list {
 		key := e.Key
@@ -59,5 +63,5 @@ func (s *Store) Keys(ctx context.Context, prefix, separator string, q Query) ([]
 		}
 		keys = append(keys, key)
 	}
-	return slices.Compact(keys), index, nil
+	return slices.Compact(keys)
 }
