@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/stage"
 )
 
@@ -84,7 +85,7 @@ func (s *Scenario) LocksOf(members []Member) []string {
 			}
 		}
 	}
-	return eachOnce(keys)
+	return slicex.Unique(keys)
 }
 
 // impliedLock returns the main lock of a file without a lock line: the first member's key

@@ -29,19 +29,8 @@ func newRoster(s *Scenario) *roster {
 			r.nodes = append(r.nodes, NodesOf(st.Text, counts(params))...)
 		}
 	}
-	r.clients, r.locks, r.nodes = eachOnce(r.clients), eachOnce(r.locks), eachOnce(r.nodes)
+	r.clients, r.locks, r.nodes = slicex.Unique(r.clients), slicex.Unique(r.locks), slicex.Unique(r.nodes)
 	return r
-}
-
-// eachOnce returns the names without repetitions, in order.
-func eachOnce(names []string) (out []string) {
-	seen := map[string]bool{}
-	for _, name := range names {
-		if !seen[name] {
-			seen[name], out = true, append(out, name)
-		}
-	}
-	return out
 }
 
 // hasNode reports whether any store has a node of that name.

@@ -59,11 +59,12 @@ func Max[T any, N int | float64](items []T, f func(T) N) (most N) {
 	return most
 }
 
-// Unique returns the first occurrence of each item, in order. It takes quadratic time.
+// Unique returns the first occurrence of each item, in order.
 func Unique[T comparable](items []T) (out []T) {
+	seen := map[T]bool{}
 	for _, item := range items {
-		if !slices.Contains(out, item) {
-			out = append(out, item)
+		if !seen[item] {
+			seen[item], out = true, append(out, item)
 		}
 	}
 	return out

@@ -1,6 +1,10 @@
 package state
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+)
 
 // watchKind separates the two tables of watches that a server keeps. Exists and
 // getData watch a node, getChildren watches its children.
@@ -103,12 +107,8 @@ func (m *Machine) prune(k watchKey) {
 // once, however many of its watches match.
 func (m *Machine) fire(events []Event) {
 	for _, e := range events {
-		notified := make(map[*session]bool)
-		for _, s := range m.firedBy(e) {
-			if !notified[s] {
-				notified[s] = true
-				s.link.Event(e)
-			}
+		for _, s := range slicex.Unique(m.firedBy(e)) {
+			s.link.Event(e)
 		}
 	}
 }
