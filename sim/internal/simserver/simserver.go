@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
+	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -32,6 +33,11 @@ func Begin(rec *record.Recorder, server string, settle func(*trace.Event), descr
 		e.Fact = describe(e.Changes...)
 		rec.Add(e)
 	}
+}
+
+// Execution returns the event in which the server of link executes r.
+func Execution(link *network.Link, r *network.Request) trace.Event {
+	return trace.Event{Actor: link.Server(), Kind: trace.KindExec, Text: r.Text, Peer: link.Client().Name(), Msg: r.ID}
 }
 
 // Clock is the clock of an embedded server. It calls AfterTimer whenever one of the server's

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -86,10 +87,8 @@ func waitOf(r *http.Request) time.Duration {
 
 // answer records an execution and sends resp, which is nil if the client has given up.
 func (n *Node) answer(x *exchange, resp *http.Response, watches ...trace.WatchChange) {
-	e := trace.Event{
-		Actor: n.Name(), Kind: trace.KindExec, Text: x.message.Text, Peer: x.client, Msg: x.message.ID,
-		Reply: "given up", Watches: watches,
-	}
+	e := simserver.Execution(x.link, x.message)
+	e.Reply, e.Watches = "given up", watches
 	if resp != nil {
 		body, _ := contents(resp.Body) // it is in memory
 		resp.Body = io.NopCloser(bytes.NewReader(body))

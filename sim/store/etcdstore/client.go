@@ -129,7 +129,7 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 		link.Refuse(r)
 		return
 	}
-	e := trace.Event{Actor: n.Name(), Kind: trace.KindExec, Text: r.Text, Peer: c.proc.Name(), Msg: r.ID}
+	e := simserver.Execution(link, r)
 	err := execute(&e)
 	switch {
 	case errors.Is(err, model.ErrEnding):

@@ -18,6 +18,7 @@ import (
 	"github.com/alicebob/miniredis/v2/server"
 	"github.com/redis/go-redis/v9"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -160,11 +161,9 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	}
 	reply := n.dispatch(c, args)
 	script, _ := n.script(args)
-	e := trace.Event{
-		Actor: n.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(string(reply)), ShortReply: shortReply(req.Command, reply),
-		Peer: c.link.Client().Name(), Msg: req.ID, Source: trace.Source{File: script.File, Line: script.Line},
-		Aside: listens(req.Command),
-	}
+	e := simserver.Execution(c.link, req)
+	e.Reply, e.ShortReply = describeReply(string(reply)), shortReply(req.Command, reply)
+	e.Source, e.Aside = trace.Source{File: script.File, Line: script.Line}, listens(req.Command)
 	n.conclude(c, e)
 	c.link.Answer(req, e.Reply, func() { c.deliver(reply) })
 	n.flushPushes()

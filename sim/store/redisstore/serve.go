@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // session is the server's state of a wire.
@@ -87,10 +87,8 @@ func (w *wire) answer(reply any) {
 	case c.req == nil:
 		w.link.AnswerQuietly(receive)
 	default:
-		e := trace.Event{
-			Actor: n.Name(), Kind: trace.KindExec, Text: c.req.Text, Reply: libraryReply(c.args, data), ShortReply: shortReply(c.req.Command, data),
-			Peer: w.link.Client().Name(), Msg: c.req.ID, Aside: listens(c.req.Command),
-		}
+		e := simserver.Execution(w.link, c.req)
+		e.Reply, e.ShortReply, e.Aside = libraryReply(c.args, data), shortReply(c.req.Command, data), listens(c.req.Command)
 		n.conclude(w.conn, e)
 		w.link.Answer(c.req, e.Reply, receive)
 		n.flushPushes()

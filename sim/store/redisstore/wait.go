@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // pendingWait is an unanswered WAIT.
@@ -76,10 +76,8 @@ func (m *member) loseWaits() {
 }
 
 func (m *member) answer(c *conn, req *network.Request, reply string) {
-	e := trace.Event{
-		Actor: m.Name(), Kind: trace.KindExec, Text: req.Text, Reply: describeReply(reply),
-		Peer: c.link.Client().Name(), Msg: req.ID,
-	}
+	e := simserver.Execution(c.link, req)
+	e.Reply = describeReply(reply)
 	m.rec.Add(e)
 	c.link.Answer(req, e.Reply, func() { c.deliver([]byte(reply)) })
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -188,7 +189,7 @@ func (c *Client) call(ctx context.Context, r request, execute func(*trace.Event)
 	err = errBroken // unless the answer arrives
 	req := network.NewRequest(r.command, r.text, c.r.name)
 	link.Send(req, func() {
-		e := trace.Event{Actor: c.r.name, Kind: trace.KindExec, Text: req.Text, Peer: c.link.Client().Name(), Msg: req.ID}
+		e := simserver.Execution(link, req)
 		result, failure := execute(&e)
 		if failure != nil {
 			e.Reply, e.ShortReply = refusal(failure)

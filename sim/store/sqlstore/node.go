@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/record"
@@ -91,10 +92,8 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 	c.pending = r
 	c.session.Do(withoutCatalogue(s), func(a Answer) {
 		c.pending = nil
-		e := trace.Event{
-			Actor: n.Name(), Kind: trace.KindExec, Text: r.Text, Reply: a.String(), ShortReply: shortReply(s, a.Err),
-			Peer: c.link.Client().Name(), Msg: r.ID,
-		}
+		e := simserver.Execution(c.link, r)
+		e.Reply, e.ShortReply = a.String(), shortReply(s, a.Err)
 		n.settle(&e)
 		w.note(&e, s, a)
 		n.rec.Add(e)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/network"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -46,10 +47,8 @@ func (a *connection) execute(r *network.Request, req state.Request, done func(an
 			return strings.Compare(b[max(0, len(b)-digits):], a[max(0, len(a)-digits):])
 		})
 	}
-	e := trace.Event{
-		Actor: a.node.Name(), Kind: trace.KindExec, Text: r.Text, Reply: s.describe(resp),
-		Peer: a.proc.Name(), Msg: r.ID,
-	}
+	e := simserver.Execution(a.link, r)
+	e.Reply = s.describe(resp)
 	s.changes(&e)
 	a.watched(&e, req, resp)
 	s.rec.Add(e)
