@@ -28,12 +28,8 @@ func (w *wire) eval(args []string) any {
 	case !known:
 		return failure("NOSCRIPT No matching script. Please use EVAL.")
 	default:
-		box := takeSandbox()
-		defer sandboxes.Put(box)
-		if why := w.load(box, source); why != "" {
-			return why
-		}
-		return box.eval(w, source, rest[:count], rest[count:], strings.HasSuffix(args[0], "_RO"))
+		readOnly := strings.HasSuffix(args[0], "_RO")
+		return w.load(source, func(box *sandbox) any { return box.eval(w, source, rest[:count], rest[count:], readOnly) })
 	}
 }
 
@@ -46,25 +42,25 @@ func (n *Node) source(args []string) (source string, known bool) {
 	return source, known
 }
 
-// load puts a script into the node's cache, or returns why it does not compile.
-func (w *wire) load(box *sandbox, source string) failure {
+// load puts a script into the node's cache and returns the reply of then, or why it does not compile.
+func (w *wire) load(source string, then func(*sandbox) any) any {
+	box, ok := sandboxes.Get().(*sandbox)
+	if !ok {
+		box = newSandbox()
+	}
+	defer sandboxes.Put(box)
 	if err := box.compile(source); err != nil {
 		return failure("ERR Error compiling script (new function): " + err.Error())
 	}
 	w.node.loaded[sha(source)] = source
-	return ""
+	return then(box)
 }
 
 // script handles SCRIPT.
 func (w *wire) script(args []string) any {
 	switch sub := subcommand(args); {
 	case sub == "LOAD" && len(args) == 3:
-		box := takeSandbox()
-		defer sandboxes.Put(box)
-		if why := w.load(box, args[2]); why != "" {
-			return why
-		}
-		return sha(args[2])
+		return w.load(args[2], func(*sandbox) any { return sha(args[2]) })
 	case sub == "EXISTS":
 		return slicex.Map(args[2:], func(hash string) any {
 			_, known := w.node.loaded[strings.ToLower(hash)]

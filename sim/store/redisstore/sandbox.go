@@ -33,14 +33,6 @@ var missingLibraries = []string{"bit", "cmsgpack", "coroutine", "os", "struct"}
 
 var sandboxes sync.Pool
 
-// takeSandbox returns one that the caller puts back into sandboxes.
-func takeSandbox() *sandbox {
-	if s, ok := sandboxes.Get().(*sandbox); ok {
-		return s
-	}
-	return newSandbox()
-}
-
 func newSandbox() *sandbox {
 	s := &sandbox{interpreter: newInterpreter()}
 	l, globals := s.state, s.state.G.Global
