@@ -46,10 +46,7 @@ func (c *Client) lease() lock.Lease {
 
 // pruneGrants forgets refusals and released grants before a new attempt.
 func (c *Client) pruneGrants() {
-	for c.refused() {
-		c.grants = c.grants[:len(c.grants)-1]
-	}
-	c.grants = slices.DeleteFunc(c.grants, func(g *grant) bool { return g.over })
+	c.grants = slices.DeleteFunc(c.grants, func(g *grant) bool { return g.lease == nil || g.over })
 }
 
 // recordAttempt records the result of an attempt and returns err.

@@ -55,11 +55,8 @@ func (c *Client) add(name string, delta int64) error {
 // know yet. A lease that reads its token late does so here.
 func (c *Client) writer() (resource.Writer, error) {
 	lease := c.lease()
-	if lease == nil {
-		return nil, nil //nolint:nilnil // a write without a lease is a write, too
-	}
 	if late, ok := lease.(interface{ ReadToken(context.Context) error }); ok {
 		return lease, late.ReadToken(background)
 	}
-	return lease, nil
+	return lease, nil // a write without a lease is a write, too
 }

@@ -17,12 +17,14 @@ var errRefused = errors.New("refused")
 // default.
 func (c *Client) rowsOf(tries int) *rowlock.DB { return c.x.data.(*rowBackend).rows(c, tries) }
 
-// stockRows is like rowsOf, but fails unless the database keeps the resources.
-func (c *Client) stockRows() (*rowlock.DB, error) {
-	if c.x.OwnResources() {
-		return nil, cannot("the resources are not in this store: resource=stock puts them there")
+// withStock adapts a verb that needs the database to keep the resources.
+func withStock(run func(*Client, *Step, *rowlock.DB) error) func(*Client, *Step) error {
+	return func(c *Client, s *Step) error {
+		if c.x.OwnResources() {
+			return cannot("the resources are not in this store: resource=stock puts them there")
+		}
+		return run(c, s, c.rowsOf(0))
 	}
-	return c.rowsOf(0), nil
 }
 
 // stockIn returns a handle on the stock table.
@@ -44,21 +46,17 @@ func (c *Client) waits(s *Step) rowlock.Wait {
 
 // buy takes one item from the stock. With retry, it tries again while the row is busy,
 // but not when the item is sold out.
-func (c *Client) buy(s *Step) error {
-	err := c.buyOnce(s)
+func (c *Client) buy(s *Step, rows *rowlock.DB) error {
+	err := c.buyOnce(s, rows)
 	pause, again := s.Options["retry"]
 	for again && errors.Is(err, rowlock.ErrBusy) {
 		_ = c.clk.Sleep(background, MustDuration(pause)) // the context is never cancelled
-		err = c.buyOnce(s)
+		err = c.buyOnce(s, rows)
 	}
 	return err
 }
 
-func (c *Client) buyOnce(s *Step) error {
-	rows, err := c.stockRows()
-	if err != nil {
-		return err
-	}
+func (c *Client) buyOnce(s *Step, rows *rowlock.DB) error {
 	stock, item := stockIn(rows), s.Args[0]
 	switch work, works := s.Options["work"]; {
 	case works:
@@ -71,7 +69,7 @@ func (c *Client) buyOnce(s *Step) error {
 		}
 		return nil
 	}
-	_, err = stock.Deduct(background, item, 1, c.waits(s))
+	_, err := stock.Deduct(background, item, 1, c.waits(s))
 	return err
 }
 
@@ -96,27 +94,19 @@ func buySlowly(c *Client, rows *rowlock.DB, item string, work time.Duration, w r
 }
 
 // buyEither takes the first of two items that is available at once.
-func (c *Client) buyEither(s *Step) error {
+func (c *Client) buyEither(s *Step, rows *rowlock.DB) error {
 	items := []string{s.Args[0], s.Args[1]}
-	rows, err := c.stockRows()
-	if err != nil {
-		return err
-	}
 	if s.flag("no-savepoint") {
 		_, err := rowanti.NoSavepoint{DB: c.x.data.(*rowBackend).db(c), Dialect: rows.Dialect(), Table: stockTable}.DeductEither(background, items)
 		return err
 	}
-	_, err = stockIn(rows).DeductEither(background, items, 1)
+	_, err := stockIn(rows).DeductEither(background, items, 1)
 	return err
 }
 
 // move transfers one unit between two stocks.
-func (c *Client) move(s *Step) error {
+func (c *Client) move(s *Step, rows *rowlock.DB) error {
 	from, to := s.Args[0], s.Args[1]
-	rows, err := c.stockRows()
-	if err != nil {
-		return err
-	}
 	if s.flag("call-order") {
 		return rowanti.CallOrder{DB: c.rowsOf(1), Table: stockTable}.Move(background, from, to, 1)
 	}
