@@ -13,15 +13,15 @@ type source struct {
 	// rest is the first row after the name, without its comment. It starts at pos.
 	rest string
 	pos  Pos
-	// rows are the tokens of every row; only clients can have more than one.
-	rows     [][]token
+	// toks are the tokens of all rows; only clients can have more than one row.
+	toks     []token
 	comments []string
 	// body holds the lines between the fences of a trace.
 	body []string
 }
 
 // cursor reads the tokens of all rows.
-func (src source) cursor(p *parser) *cursor { return p.cursor(slices.Concat(src.rows...), src.pos) }
+func (src source) cursor(p *parser) *cursor { return p.cursor(src.toks, src.pos) }
 
 // layout returns the comment and, for a client, the number of steps of each row.
 func (src source) layout(s *Scenario) []row {
@@ -71,18 +71,13 @@ func (p *parser) takeRow() (code, comment string, pos Pos) {
 }
 
 func (src *source) addRow(code string, pos Pos) {
-	src.rows = append(src.rows, lex(code, pos))
+	src.toks = append(src.toks, lex(code, pos)...)
 }
 
 // open reports whether the last token is ";" or ":".
 func (src source) open() bool {
-	for _, toks := range slices.Backward(src.rows) {
-		if n := len(toks); n > 0 {
-			last := toks[n-1]
-			return last.punct && (last.text == ";" || last.text == ":")
-		}
-	}
-	return false
+	last := len(src.toks) - 1
+	return last >= 0 && src.toks[last].punct && slices.Contains([]string{";", ":"}, src.toks[last].text)
 }
 
 // indented reports whether the next line starts with white space and is not
