@@ -6,16 +6,9 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/lockstep-sim/lockstep/sim/internal/frames"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
-
-// module is the import path of this module, found at run time so that a fork
-// under another path still works.
-var module = func() string {
-	pc, _, _, _ := runtime.Caller(0)
-	name, _, _ := strings.Cut(runtime.FuncForPC(pc).Name(), "/sim/record")
-	return name
-}()
 
 // OmitSource stops the recorder from walking the stack for the source position of events.
 func (r *Recorder) OmitSource() { r.noSource = true }
@@ -86,9 +79,9 @@ var (
 )
 
 func roleOf(f runtime.Frame) role {
-	name, inImpl := strings.CutPrefix(f.Function, module+"/impl/")
+	name, inImpl := strings.CutPrefix(f.Function, frames.Module+"impl/")
 	switch {
-	case strings.HasPrefix(f.Function, module+"/sim/internal/stage"):
+	case strings.HasPrefix(f.Function, frames.Module+"sim/internal/stage"):
 		return stage
 	case !inImpl:
 		return skipped

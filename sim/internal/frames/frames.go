@@ -14,11 +14,13 @@ import (
 
 type marker struct{}
 
-var (
-	module = strings.TrimSuffix(reflect.TypeFor[marker]().PkgPath(), "sim/internal/frames")
+// Module is the import path of this module with a final slash, found at run time so that a fork
+// under another path still works.
+var Module = strings.TrimSuffix(reflect.TypeFor[marker]().PkgPath(), "sim/internal/frames")
 
+var (
 	machinery = []string{
-		module + "sim/", module + "impl/", "github.com/redis/go-redis/", "github.com/hashicorp/consul/",
+		Module + "sim/", Module + "impl/", "github.com/redis/go-redis/", "github.com/hashicorp/consul/",
 		"github.com/alicebob/", "github.com/yuin/gopher-lua", "modernc.org/",
 	}
 
@@ -70,13 +72,13 @@ func Innermost(stack string) string {
 	if found := Importer(stack); found != "" {
 		return found
 	}
-	return find(stack, func(function, _ string) bool { return strings.HasPrefix(function, module) })
+	return find(stack, func(function, _ string) bool { return strings.HasPrefix(function, Module) })
 }
 
 func find(stack string, wanted func(function, file string) bool) string {
 	for _, m := range frame.FindAllStringSubmatch(stack, -1) {
 		if function := m[1] + m[2]; wanted(function, m[3]) {
-			return strings.TrimPrefix(function, module) + " (" + path.Base(m[3]) + ":" + m[4] + ")"
+			return strings.TrimPrefix(function, Module) + " (" + path.Base(m[3]) + ":" + m[4] + ")"
 		}
 	}
 	return ""
