@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -76,31 +77,25 @@ func (s *Store) changes(e *trace.Event) {
 // catchUp adds the server's unrecorded changes to e.
 func (n *Node) catchUp(e *trace.Event) {
 	before, now := n.entries, n.store.entries
-	var added, gone []string
-	for p, c := range now {
-		if old, known := before[p]; !known || old.change != c.change {
-			added = append(added, p)
-		}
-	}
-	for p := range before {
-		if _, exists := now[p]; !exists {
-			gone = append(gone, p)
-		}
-	}
-	slices.Sort(added)
-	slices.Sort(gone)
-	for _, p := range added {
+	for _, p := range paths(now, func(p string) bool { return now[p].change != before[p].change }) {
 		c := now[p].change
 		c.Store = n.Name()
 		e.Changes = append(e.Changes, c)
 	}
-	for _, p := range gone {
+	for _, p := range paths(before, func(p string) bool { return now[p] == entry{} }) {
 		c := before[p].change
 		c.Store, c.Deleted, c.Value = n.Name(), true, ""
 		e.Changes = append(e.Changes, c)
 	}
 	n.entries = now
 	n.settleHoldings(e)
+}
+
+// paths returns the matching paths of entries, sorted.
+func paths(entries map[string]entry, matches func(path string) bool) []string {
+	found := slicex.Filter(slices.Collect(maps.Keys(entries)), matches)
+	slices.Sort(found)
+	return found
 }
 
 // settleHoldings adds the server's changed holdings to e.
