@@ -104,54 +104,48 @@ type tappedConn struct {
 	cut bool
 }
 
-// through sends a statement, subject to its fault. It calls discard to drop a lost
-// answer.
-func (c *tappedConn) through(ctx context.Context, statement string, send func() error, discard func()) error {
+// through sends a statement on c, subject to its fault.
+func through[T any](ctx context.Context, c *tappedConn, statement string, send func() (T, error)) (answer T, err error) {
 	if c.cut {
-		return driver.ErrBadConn
+		return answer, driver.ErrBadConn
 	}
 	f := c.tap.take(statement)
 	if f == nil {
 		return send()
 	}
-	err := f.run(ctx, send)
+	err = f.run(ctx, func() (err error) {
+		answer, err = send()
+		return err
+	})
 	if errors.Is(err, ErrCut) {
-		discard()
+		if rows, ok := any(answer).(driver.Rows); ok {
+			_ = rows.Close() // the statement runs to its end
+		}
 		c.cut = true
 		_ = c.Conn.Close()
 	}
-	return err
+	return answer, err
 }
 
 // ExecContext implements driver.ExecerContext.
-func (c *tappedConn) ExecContext(ctx context.Context, statement string, args []driver.NamedValue) (r driver.Result, err error) {
-	err = c.through(ctx, statement, func() (err error) {
-		r, err = c.Conn.(driver.ExecerContext).ExecContext(ctx, statement, args)
-		return err
-	}, func() {})
-	return r, err
+func (c *tappedConn) ExecContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Result, error) {
+	return through(ctx, c, statement, func() (driver.Result, error) {
+		return c.Conn.(driver.ExecerContext).ExecContext(ctx, statement, args)
+	})
 }
 
 // QueryContext implements driver.QueryerContext.
-func (c *tappedConn) QueryContext(ctx context.Context, statement string, args []driver.NamedValue) (r driver.Rows, err error) {
-	err = c.through(ctx, statement, func() (err error) {
-		r, err = c.Conn.(driver.QueryerContext).QueryContext(ctx, statement, args)
-		return err
-	}, func() {
-		if r != nil {
-			_ = r.Close() // the statement runs to its end
-		}
+func (c *tappedConn) QueryContext(ctx context.Context, statement string, args []driver.NamedValue) (driver.Rows, error) {
+	return through(ctx, c, statement, func() (driver.Rows, error) {
+		return c.Conn.(driver.QueryerContext).QueryContext(ctx, statement, args)
 	})
-	return r, err
 }
 
 // PrepareContext implements driver.ConnPrepareContext.
-func (c *tappedConn) PrepareContext(ctx context.Context, statement string) (s driver.Stmt, err error) {
-	err = c.through(ctx, statement, func() (err error) {
-		s, err = c.Conn.(driver.ConnPrepareContext).PrepareContext(ctx, statement)
-		return err
-	}, func() {})
-	return s, err
+func (c *tappedConn) PrepareContext(ctx context.Context, statement string) (driver.Stmt, error) {
+	return through(ctx, c, statement, func() (driver.Stmt, error) {
+		return c.Conn.(driver.ConnPrepareContext).PrepareContext(ctx, statement)
+	})
 }
 
 // CheckNamedValue implements driver.NamedValueChecker.
