@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/hashicorp/consul/api"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // tx is a pending entry of the log: writes on top of the Store that commit atomically.
@@ -33,23 +35,12 @@ func (t *tx) get(key string) *api.KVPair {
 	return t.s.kv[key]
 }
 
-// list returns the entries whose keys start with prefix, in the order of keys.
+// list returns the entries whose keys start with prefix, in the order of keys. It is never nil.
 func (t *tx) list(prefix string) api.KVPairs {
-	merged := make(map[string]*api.KVPair)
-	for _, layer := range []map[string]*api.KVPair{t.s.kv, t.writes} {
-		for key, e := range layer {
-			if strings.HasPrefix(key, prefix) {
-				merged[key] = e
-			}
-		}
-	}
-	list := make(api.KVPairs, 0, len(merged))
-	for _, key := range slices.Sorted(maps.Keys(merged)) {
-		if e := merged[key]; e != nil {
-			list = append(list, e)
-		}
-	}
-	return list
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(t.s.kv)), maps.Keys(t.writes))
+	keys = slicex.Filter(keys, func(key string) bool { return strings.HasPrefix(key, prefix) && t.get(key) != nil })
+	slices.Sort(keys)
+	return append(api.KVPairs{}, slicex.Map(slices.Compact(keys), t.get)...)
 }
 
 // put stores e with new indexes. A write that changes nothing keeps its ModifyIndex.
