@@ -3,6 +3,7 @@ package network
 import (
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 )
 
@@ -94,12 +95,9 @@ func (f *Faults) match(actor, command string) matched {
 
 // of selects the rules for one point and notes that they were reached.
 func (m matched) of(p Point) matched {
-	var out matched
-	for _, r := range m {
-		if r.Point == p {
-			r.hit = true
-			out = append(out, r)
-		}
+	out := slicex.Filter(m, func(r *Rule) bool { return r.Point == p })
+	for _, r := range out {
+		r.hit = true
 	}
 	return out
 }

@@ -37,8 +37,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	}
 	m, err := zklock.New(client, zklock.Config{Base: s.Base, RequestTimeout: s.RequestTimeout})
 	if err != nil {
-		client.Close()
-		return nil, err
+		return handle.Fail(err, handle.NoError(client.Close))
 	}
 	return handle.Warn(handle.New(m, handle.NoError(client.Close)), s.Warning), nil
 }

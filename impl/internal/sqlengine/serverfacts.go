@@ -177,15 +177,9 @@ func readText(ctx context.Context, conn *sql.Conn, statement string, args []any)
 	defer rows.Close()
 	columns, err := rows.Columns()
 	for err == nil && rows.Next() {
-		dest, row := make([]any, len(columns)), make([]string, len(columns))
-		for i := range dest {
-			dest[i] = new(sql.NullString)
-		}
+		dest := slicex.Map(columns, func(string) any { return new(sql.NullString) })
 		err = rows.Scan(dest...)
-		for i := range dest {
-			row[i] = dest[i].(*sql.NullString).String
-		}
-		all = append(all, row)
+		all = append(all, slicex.Map(dest, func(d any) string { return d.(*sql.NullString).String }))
 	}
 	return all, cmp.Or(err, rows.Err())
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/consul/api"
 
 	"github.com/lockstep-sim/lockstep/impl/embedded/consul"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -99,15 +100,12 @@ func (n *Node) ExpireSession(client string) bool {
 	if n.killed {
 		return false
 	}
-	found := false
-	for _, id := range slices.Sorted(maps.Keys(n.sessions)) {
-		if n.clients[id] == client {
-			found = true
-			_ = n.store.DestroySession(id) // fails only where the server is closed
-		}
+	ids := slicex.Filter(slices.Sorted(maps.Keys(n.sessions)), func(id string) bool { return n.clients[id] == client })
+	for _, id := range ids {
+		_ = n.store.DestroySession(id) // fails only where the server is closed
 	}
 	n.afterTimer()
-	return found
+	return len(ids) > 0
 }
 
 // Remove deletes the key of a lock, as "consul kv delete" does. Blocking queries

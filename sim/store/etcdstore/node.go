@@ -2,10 +2,12 @@ package etcdstore
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
@@ -109,13 +111,10 @@ func (n *Node) ExpireSession(client string) bool {
 	if n.killed {
 		return false
 	}
-	var ids []etcdlock.LeaseID
-	for id, by := range n.granted {
-		if _, _, alive := n.machine.Lease(id); alive && by == client {
-			ids = append(ids, id)
-		}
-	}
-	slices.Sort(ids)
+	ids := slicex.Filter(slices.Sorted(maps.Keys(n.granted)), func(id etcdlock.LeaseID) bool {
+		_, _, alive := n.machine.Lease(id)
+		return alive && n.granted[id] == client
+	})
 	for _, id := range ids {
 		_ = n.machine.Revoke(id) // it was just found
 	}

@@ -32,8 +32,7 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	store := consul.NewStore(consul.Options{MinTTL: cfg.MinTTL})
 	client, err := api.NewClient(&api.Config{HttpClient: &http.Client{Transport: consul.Transport(store)}})
 	if err != nil {
-		store.Close()
-		return nil, err
+		return handle.Fail(err, handle.NoError(store.Close))
 	}
 	return consulurl.Open(ctx, client, cfg, store.Close)
 }
