@@ -80,7 +80,7 @@ func (c *cursor) text() Value {
 // subject reads the left side of an expectation.
 func (c *cursor) subject() Subject {
 	w := c.word("what to look at")
-	s := Subject{Pos: w.Pos}
+	s := Subject{Pos: w.Pos, Name: w.Text}
 	switch {
 	case c.failed:
 	case strings.HasPrefix(w.Text, "violation["):
@@ -88,20 +88,16 @@ func (c *cursor) subject() Subject {
 		c.bracket(&s, w)
 		c.field(&s, w)
 	case w.Text == "value":
-		s.Name = "value"
 		s.Arg = c.use(useResource).Text
 		s.At = c.at()
 	case slices.Contains([]string{"owner", "believers", "ttl", "waiting"}, w.Text):
-		s.Name = w.Text
 		s.At = c.at()
 	case w.Text == "wakeups" || w.Text == "requests":
-		s.Name = w.Text
 		if c.accept("of") {
 			s.Actor = c.use(useClient).Text
 		}
 		c.span(&s)
 	case w.Text == "hand-off":
-		s.Name = w.Text
 		c.span(&s)
 	case strings.Contains(w.Text, "."):
 		c.clientSubject(&s, w)
