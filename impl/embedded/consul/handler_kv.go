@@ -64,24 +64,20 @@ func (h handler) readTree(w http.ResponseWriter, r *http.Request, prefix string,
 func (h handler) putKV(w http.ResponseWriter, r *http.Request) error {
 	params := r.URL.Query()
 	op := api.KVTxnOp{Verb: api.KVSet, Key: r.PathValue("key")}
-	err := cmp.Or(checkKey(op.Key), exclusive(params, "cas", "acquire", "release"))
+	var errFlags, errIndex error
+	op.Flags, errFlags = number(params, "flags")
+	op.Index, errIndex = number(params, "cas")
+	err := cmp.Or(checkKey(op.Key), exclusive(params, "cas", "acquire", "release"), errFlags, errIndex)
 	if err != nil {
-		return err
-	}
-	if op.Flags, err = number(params, "flags"); err != nil {
 		return err
 	}
 	switch {
 	case params.Has("cas"):
 		op.Verb = api.KVCAS
-		op.Index, err = number(params, "cas")
 	case params.Has("acquire"):
 		op.Verb, op.Session = api.KVLock, params.Get("acquire")
 	case params.Has("release"):
 		op.Verb, op.Session = api.KVUnlock, params.Get("release")
-	}
-	if err != nil {
-		return err
 	}
 	if op.Value, err = body(w, r); err != nil {
 		return err

@@ -66,9 +66,9 @@ func (s *Store) checkSession(entry api.SessionEntry) error {
 			return badSession("apply failed: Missing check '%s' registration", check)
 		}
 	}
-	ttl, err := parseTTL(entry.TTL)
+	ttl, err := time.ParseDuration(cmp.Or(entry.TTL, "0s"))
 	if err != nil {
-		return err
+		return badSession("Session TTL '%s' invalid: %v", entry.TTL, err)
 	}
 	if ttl != 0 && (ttl < s.opts.MinTTL || ttl > maxTTL) {
 		return badSession("Invalid Session TTL '%d', must be between [%v=%v]", ttl, s.opts.MinTTL, maxTTL)
@@ -76,17 +76,9 @@ func (s *Store) checkSession(entry api.SessionEntry) error {
 	return nil
 }
 
-func parseTTL(text string) (time.Duration, error) {
-	ttl, err := time.ParseDuration(cmp.Or(text, "0s"))
-	if err != nil {
-		return 0, badSession("Session TTL '%s' invalid: %v", text, err)
-	}
-	return ttl, nil
-}
-
 // addSession adds a validated session and starts its TTL.
 func (s *Store) addSession(entry api.SessionEntry) {
-	ttl, _ := parseTTL(entry.TTL)
+	ttl, _ := time.ParseDuration(entry.TTL) // zero for a session without one
 	x := &session{entry: entry, life: time.Duration(float64(ttl) * s.opts.TTLMultiplier)}
 	s.sessions[entry.ID] = x
 	if x.life > 0 {
