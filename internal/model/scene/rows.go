@@ -17,9 +17,7 @@ func (c *Clients) sessionsIn(w *trace.World) (list []trace.SessionChange) {
 		}
 	}
 	slices.SortFunc(list, func(x, y trace.SessionChange) int {
-		i, _ := c.timeline.Actor(x.Actor)
-		j, _ := c.timeline.Actor(y.Actor)
-		return cmp.Or(i-j, cmp.Compare(x.Name, y.Name), cmp.Compare(x.Store, y.Store))
+		return cmp.Or(c.timeline.CompareActors(x.Actor, y.Actor), cmp.Compare(x.Name, y.Name), cmp.Compare(x.Store, y.Store))
 	})
 	return list
 }

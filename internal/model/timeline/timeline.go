@@ -60,6 +60,9 @@ func (t *Timeline) Actor(name string) (int, bool) {
 	return i, ok
 }
 
+// CompareActors orders the names of two actors as the header does.
+func (t *Timeline) CompareActors(a, b string) int { return t.actors[a] - t.actors[b] }
+
 // SourceStep returns the latest step up to step that has a source line, or 0.
 func (t *Timeline) SourceStep(step int) int { return int(t.source[step]) }
 

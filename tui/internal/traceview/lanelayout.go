@@ -22,7 +22,7 @@ func (plan *lanePlan) arrange(r *Diagram) {
 
 	plan.tags = shorten(r.names(r.withRole(trace.RoleClient)), max(4, min(plan.width/max(len(plan.lanes), 1)/4, 10)), plan.ellipsis)
 	plan.spread(r)
-	plan.of = slices.Repeat([]int{-1}, len(r.stepsOf))
+	plan.of = slices.Repeat([]int{-1}, len(r.Timeline.Header.Actors))
 	names := r.names(r.actorsByRole())
 	for i, l := range plan.lanes {
 		plan.of[l.actor], plan.lanes[i].label = i, shorten(names, l.width-1, plan.ellipsis)[r.name(l.actor)]

@@ -24,7 +24,7 @@ func (r *Diagram) actorsByRole() []int {
 
 func (r *Diagram) withRole(role trace.Role) []int {
 	var out []int
-	for i := range r.stepsOf {
+	for i := range r.Timeline.Header.Actors {
 		if r.role(i) == role {
 			out = append(out, i)
 		}
@@ -42,7 +42,7 @@ func (r *Diagram) rank(first int) ranking {
 		switch {
 		case end.Of > 2 && i < maxVoters:
 			ranks.voters = append(ranks.voters, a)
-		case i == 0 || r.firstServed(a) > 0 || end.Primary == r.name(a):
+		case i == 0 || r.serves[a] || end.Primary == r.name(a):
 			stores = append(stores, a)
 		default:
 			ranks.idle = append(ranks.idle, a)
@@ -77,15 +77,4 @@ func (r *Diagram) splitCrowd(clients []int) (own, crowd []int) {
 		}
 	}
 	return own, crowd
-}
-
-// firstServed returns the first step in which a server answers a client or becomes the
-// primary, or 0.
-func (r *Diagram) firstServed(actor int) int {
-	for _, step := range r.stepsOf[actor] {
-		if e := r.Trace.Event(step); e.Kind == trace.KindExec && e.Peer != "" || e.Fact.ID() == "becomes-primary" {
-			return step
-		}
-	}
-	return 0
 }

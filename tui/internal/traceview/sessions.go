@@ -2,6 +2,7 @@ package traceview
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -14,7 +15,9 @@ import (
 // soon after limit lines.
 func (s *stepView) sessionLines(store string, width, limit int) []cells.Line {
 	var lines []cells.Line
-	for _, c := range s.world.SessionsAt(store) {
+	sessions := s.world.SessionsOf(store)
+	slices.SortStableFunc(sessions, func(a, b trace.SessionChange) int { return s.timeline.CompareActors(a.Actor, b.Actor) })
+	for _, c := range sessions {
 		if len(lines) > limit {
 			break
 		}
@@ -60,14 +63,6 @@ func (s *stepView) held(c trace.SessionChange) []string {
 		out[i] = s.phrase(facts[i], text)
 	}
 	return out
-}
-
-// watchers returns the clients that watch each key, computed once per frame.
-func (s *stepView) watchers() map[trace.KeyID][]string {
-	if s.watched == nil {
-		s.watched = s.world.WatchersByKey()
-	}
-	return s.watched
 }
 
 // maxNamed is the number of names that an abbreviated list keeps.

@@ -45,7 +45,7 @@ func (s *stepView) status(actor int) status {
 
 // client returns the model's words for a client, with the diagram's sign and look.
 func (s *stepView) client(actor int) status {
-	w, state := s.present().Words(actor), s.timeline.State(s.Step, actor)
+	w, state := s.clients.Words(actor), s.timeline.State(s.Step, actor)
 	st, sign := status{look: looks.Plain}, ""
 	switch {
 	case state.Process == trace.StateCrashed:
@@ -59,14 +59,6 @@ func (s *stepView) client(actor int) status {
 	}
 	st.forms = slicex.Map(w.Forms, func(form i18n.Text) string { return sign + s.Theme.Text(s.tr(form)) })
 	return st
-}
-
-// present returns the state of the clients, computed once per frame.
-func (s *stepView) present() *scene.Present {
-	if s.clients == nil {
-		s.clients = s.Run.clients.In(&s.world.World)
-	}
-	return s.clients
 }
 
 // truth returns who owns the lock on a server. Without a lock it returns the data.
@@ -135,7 +127,7 @@ func (s *stepView) crowdStatus(crowd []int) status {
 		switch a := &s.world.Actors[actor]; {
 		case !a.Unfinished():
 			done++
-		case s.present().Waits(actor):
+		case s.clients.Waits(actor):
 			waiting++
 		case a.Action != nil:
 			busy++
@@ -162,7 +154,7 @@ func (v View) Unfinished(width int) string {
 	actors := slices.DeleteFunc(s.Run.withRole(trace.RoleClient), func(a int) bool { return !s.world.Actors[a].Unfinished() })
 	names := s.Run.names(actors)
 	for i := 0; len(actors) <= maxNamed && i < len(actors); i++ {
-		if w := s.present().Words(actors[i]); w.Forms != nil {
+		if w := s.clients.Words(actors[i]); w.Forms != nil {
 			names[i] += s.trf(txt.WithReason, w.Forms[0])
 		}
 	}

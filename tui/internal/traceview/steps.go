@@ -25,16 +25,17 @@ type likeness struct {
 	name, fact, peer string
 }
 
-// index classifies the steps and notes which ones concern each actor.
+// index classifies the steps and notes which actors serve.
 func (r *Diagram) index() {
 	r.steps = make([]stepInfo, r.Timeline.Len()+1)
-	r.stepsOf = make([][]int, len(r.Timeline.Header.Actors))
+	r.serves = make([]bool, len(r.Timeline.Header.Actors))
 	likes := map[likeness]int32{}
 	for step := 1; step < len(r.steps); step++ {
 		e := r.Trace.Event(step)
 		info := stepInfo{subject: -1, lasting: r.alarming(step) || r.lasts(e)}
 		if i, ok := r.Timeline.Actor(e.Actor); ok {
-			info.subject, r.stepsOf[i] = int32(i), append(r.stepsOf[i], step)
+			answers := e.Kind == trace.KindExec && e.Peer != ""
+			info.subject, r.serves[i] = int32(i), r.serves[i] || answers || e.Fact.ID() == "becomes-primary"
 		}
 		peer := e.Peer
 		if i, ok := r.Timeline.Actor(e.Peer); ok && r.role(i) == trace.RoleClient {

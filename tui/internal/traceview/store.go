@@ -139,7 +139,7 @@ func (s *stepView) keyLines(k keyRow, sayEndless bool, width int) []cells.Line {
 	if k.Seen > 0 {
 		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.trf(txt.SeenToken, k.Seen), width), Look: looks.Dim}})
 	}
-	if watchers := s.watchers()[trace.KeyID{Store: k.Store, Key: k.Key}]; len(watchers) > 0 {
+	if watchers := s.world.Watchers(k.Store, k.Key); len(watchers) > 0 {
 		lines = append(lines, cells.Line{{Text: s.Fit("  "+s.trf(txt.WatchedBy, some(watchers)), width), Look: looks.Dim}})
 	}
 	return lines

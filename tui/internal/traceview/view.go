@@ -31,7 +31,7 @@ type Diagram struct {
 
 	clients *scene.Clients
 	steps   []stepInfo // by step
-	stepsOf [][]int    // each actor's steps, ascending
+	serves  []bool     // by actor: it answers a client or becomes the primary
 
 	plan       *lanePlan // cache of planFor
 	searched   []string  // cache of stepTexts
@@ -74,13 +74,14 @@ type stepView struct {
 	View
 	timeline *timeline.Timeline
 	plan     *lanePlan
-	world    timeline.Snapshot        // after the step
-	watched  map[trace.KeyID][]string // cache of watchers
-	clients  *scene.Present           // cache of present
+	world    trace.World    // after the step
+	clients  *scene.Present // in that world
 }
 
 func newStepView(v View) *stepView {
-	return &stepView{View: v, timeline: v.Run.Timeline, plan: v.lanePlan(), world: v.Run.Timeline.Snapshot(v.Step)}
+	s := &stepView{View: v, timeline: v.Run.Timeline, plan: v.lanePlan(), world: v.Run.Trace.At(v.Step)}
+	s.clients = v.Run.clients.In(&s.world)
+	return s
 }
 
 func (v View) lanePlan() *lanePlan {
