@@ -36,7 +36,7 @@ func (t *teller) execute() {
 		t.reject(e.Write)
 	case !refusal.IsZero():
 		t.tell(refusal, server, e.Peer, command)
-	case t.role(e.Actor) == trace.RoleResource && command == "READ" && isNumber(e.Reply):
+	case t.Role(e.Actor) == trace.RoleResource && command == "READ" && isNumber(e.Reply):
 		t.say("%s tells %s that its value is %s.", "%s 告诉 %s，当前的值是 %s。", server, e.Peer, e.Reply)
 	default:
 		t.say("%s runs %s's %s.", "%s 执行 %s 的 %s。", server, e.Peer, command)
@@ -72,7 +72,7 @@ func (t *teller) accept(w *trace.Write) {
 // reject words a write that has no effect.
 func (t *teller) reject(w *trace.Write) {
 	e, server := t.e, t.subject(t.e.Actor)
-	if w.Token > 0 && t.role(e.Actor) == trace.RoleResource {
+	if w.Token > 0 && t.Role(e.Actor) == trace.RoleResource {
 		t.say("%s rejects %s's write, because token %d is out of date.", "令牌 %[3]d 已经过时，%[1]s 拒绝了 %[2]s 的写入。", server, e.Peer, w.Token)
 	} else {
 		t.say("%s does not apply %s's write.", "%s 没有采纳 %s 的写入。", server, e.Peer)

@@ -26,7 +26,7 @@ func (t *teller) incident() {
 	default:
 		t.fact()
 	}
-	if e.Kind == trace.KindFault && e.Fact.ID() != "heal" && t.role(e.Actor) == trace.RoleClient {
+	if e.Kind == trace.KindFault && e.Fact.ID() != "heal" && t.Role(e.Actor) == trace.RoleClient {
 		t.struck()
 	}
 }

@@ -20,10 +20,10 @@ func renews(command string) bool {
 // send words a request that leaves, with its purpose.
 func (t *teller) send() {
 	e, command, to := t.e, t.e.Sent().Name, t.object(t.e.Peer)
-	switch a := t.action(e.Step, e.Actor); {
-	case t.role(e.Peer) == trace.RoleResource && command == "READ":
+	switch a := t.Action(e.Step, e.Actor); {
+	case t.Role(e.Peer) == trace.RoleResource && command == "READ":
 		t.say("%s asks %s for its value.", "%s 向 %s 查询当前的值。", e.Actor, to)
-	case t.role(e.Peer) == trace.RoleResource && command != "CHECK":
+	case t.Role(e.Peer) == trace.RoleResource && command != "CHECK":
 		t.say("%s sends its write to %s.", "%s 向 %s 发出写入。", e.Actor, to)
 	case renews(command) || a.Verb == "renew":
 		t.say("To renew its lease, %s sends %s to %s.", "为了续期，%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)

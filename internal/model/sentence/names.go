@@ -25,7 +25,7 @@ var theLock = i18n.New("the lock", "锁")
 
 // name returns an actor's name as prose spells it.
 func (t *teller) name(actor string) string {
-	if t.role(actor) == trace.RoleStore {
+	if t.Role(actor) == trace.RoleStore {
 		return cmp.Or(products[actor], actor)
 	}
 	return actor
@@ -49,23 +49,8 @@ func (t *teller) object(actor string) string {
 
 // takesArticle reports whether an actor is named by a common noun in the singular.
 func (t *teller) takesArticle(actor string) bool {
-	return t.role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
+	return t.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
 		strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
-}
-
-func (t *teller) role(actor string) trace.Role {
-	if i, known := t.Actor(actor); known {
-		return t.Header.Actors[i].Role
-	}
-	return ""
-}
-
-// action returns the action that a client is in after a step.
-func (t *teller) action(step int, client string) trace.Action {
-	if i, known := t.Actor(client); known {
-		return t.Action(step, i)
-	}
-	return trace.Action{}
 }
 
 // holder classifies a client after a step.

@@ -13,7 +13,7 @@ func (t *teller) owners() {
 	for _, c := range changes[:min(len(changes), maxNamed)] {
 		t.ownerChange(c)
 	}
-	if len(changes) == 0 && t.e.Kind == trace.KindExec && t.role(t.e.Actor) == trace.RoleStore {
+	if len(changes) == 0 && t.e.Kind == trace.KindExec && t.Role(t.e.Actor) == trace.RoleStore {
 		t.sameOwner()
 	}
 }

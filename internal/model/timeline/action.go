@@ -3,9 +3,9 @@ package timeline
 import "github.com/lockstep-sim/lockstep/sim/trace"
 
 // Action returns the action that a client is in after a step, or the zero Action.
-func (t *Timeline) Action(step, actor int) trace.Action {
-	if call := t.calls[actor].At(step); call > 0 {
-		return t.Trace.Event(call).Act()
+func (t *Timeline) Action(step int, client string) trace.Action {
+	if actor, known := t.actors[client]; known && t.calls[actor].At(step) > 0 {
+		return t.Trace.Event(t.calls[actor].At(step)).Act()
 	}
 	return trace.Action{}
 }

@@ -48,7 +48,6 @@ func newBuilder(tr *trace.Trace) *builder {
 		ownerChanges:   map[int][]OwnerChange{},
 		changed:        map[trace.KeyID]Track[int]{},
 		legs:           legs(tr),
-		source:         make([]int32, tr.Len()+1),
 		counts:         make([]Counts, tr.Len()+1),
 	}
 	for i, a := range h.Actors {
@@ -88,9 +87,8 @@ func (b *builder) add(w *trace.World, e *trace.Event) {
 	b.addCounts(w, e)
 	b.addLeases(e)
 	b.addCall(e)
-	b.source[e.Step] = b.source[e.Step-1]
 	if e.Source.File != "" {
-		b.source[e.Step] = int32(e.Step)
+		b.source.add(e.Step, e.Step)
 	}
 	for _, c := range e.Changes {
 		id := trace.KeyID{Store: c.Store, Key: c.Key}

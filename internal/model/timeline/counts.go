@@ -42,7 +42,7 @@ func (b *builder) addCounts(w *trace.World, e *trace.Event) {
 	if e.Kind == trace.KindReceive && e.Wake {
 		c.Woken++
 	}
-	if e.Kind == trace.KindSend && b.isStore(e.Peer) {
+	if e.Kind == trace.KindSend && b.Role(e.Peer) == trace.RoleStore {
 		c.Requests++
 	}
 	if e.Asks != nil || e.State != "" || len(e.Sessions) > 0 {

@@ -43,8 +43,7 @@ func (t *Timeline) Crowd() (individuals, crowd []int) {
 // the stores.
 func (t *Timeline) affected() (clients []int) {
 	add := func(name string) {
-		i, known := t.actors[name]
-		if known && t.Header.Actors[i].Role == trace.RoleClient && !slices.Contains(clients, i) {
+		if i := t.actors[name]; t.Role(name) == trace.RoleClient && !slices.Contains(clients, i) {
 			clients = append(clients, i)
 		}
 	}

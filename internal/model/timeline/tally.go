@@ -35,7 +35,7 @@ type ownership struct {
 }
 
 func (b *builder) affectsTally(e *trace.Event) bool {
-	return len(e.Truths) > 0 || len(e.Holdings) > 0 || e.Trusted != nil || e.State != "" && b.isStore(e.Actor)
+	return len(e.Truths)+len(e.Holdings) > 0 || e.Trusted != nil || e.State != "" && b.Role(e.Actor) == trace.RoleStore
 }
 
 func (b *builder) addTally(w *trace.World) {

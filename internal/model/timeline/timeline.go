@@ -35,7 +35,7 @@ type Timeline struct {
 	changed      map[trace.KeyID]Track[int] // the step of the latest change
 
 	legs     []Leg       // by step
-	source   []int32     // by step
+	source   Track[int]  // the latest step with a source line
 	counts   []Counts    // by step
 	instants []stepRange // the instants that changed a count, ascending
 }
@@ -64,14 +64,17 @@ func (t *Timeline) Actor(name string) (int, bool) {
 func (t *Timeline) CompareActors(a, b string) int { return t.actors[a] - t.actors[b] }
 
 // SourceStep returns the latest step up to step that has a source line, or 0.
-func (t *Timeline) SourceStep(step int) int { return int(t.source[step]) }
+func (t *Timeline) SourceStep(step int) int { return t.source.At(step) }
 
 // ChangedAt returns the latest step up to step that changed key, or 0.
 func (t *Timeline) ChangedAt(step int, key trace.KeyID) int { return t.changed[key].At(step) }
 
-func (t *Timeline) isStore(name string) bool {
-	i, known := t.actors[name]
-	return known && t.Header.Actors[i].Role == trace.RoleStore
+// Role returns the role of the named actor, or "" if there is none.
+func (t *Timeline) Role(name string) trace.Role {
+	if i, known := t.actors[name]; known {
+		return t.Header.Actors[i].Role
+	}
+	return ""
 }
 
 // inOrder sorts actor names into header order, in place, and drops duplicates.

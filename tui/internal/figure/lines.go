@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -22,9 +21,7 @@ func (f *Figure) positions(line scene.Line) (track scene.Track[position]) {
 		if last.unknown = lane == scene.None; !last.unknown {
 			last.lane = lane
 		}
-		if track.At(step) != last || step == 0 {
-			track = append(track, timeline.Change[position]{Step: step, Value: last})
-		}
+		track.Set(step, last)
 	}
 	return track
 }
