@@ -8,7 +8,6 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
-	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 )
 
@@ -58,12 +57,10 @@ func (v *View) comparison() pair {
 }
 
 func (v *View) halfAt(variant Variant, step int) half {
-	h, run := half{Variant: variant, at: variant.Run.Timeline.At(step), answer: func(int) cells.Line { return nil }}, variant.Run.Scene
+	h, run := half{Variant: variant, at: variant.Run.Timeline.At(step)}, variant.Run.Scene
 	if run != nil {
 		h.step, h.until = run.StepUpTo(step), len(run.Steps)-1
-		h.answer = func(width int) cells.Line {
-			return headlineLines(v.Theme, v.Lang, run.Headlines[run.Steps[h.step].Headline], width, false)[0]
-		}
+		h.answer = run.Headlines[run.Steps[h.step].Headline]
 	}
 	return h
 }

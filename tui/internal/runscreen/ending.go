@@ -49,9 +49,7 @@ func (v *View) ending() *pair {
 	for _, o := range e.Outcomes {
 		variant := v.Route[v.onRoute(o.Variant)]
 		at := variant.Run.Timeline.At(variant.Run.Scene.Steps[o.Step].Event)
-		p.halves = append(p.halves, half{variant, o.Step, o.Step, at, func(width int) cells.Line {
-			return answerLine(v.Theme, v.Lang, o.Answer, width)
-		}, o.Queue})
+		p.halves = append(p.halves, half{variant, o.Step, o.Step, at, scene.Headline{Sides: []scene.Side{o.Answer}}, o.Queue})
 	}
 	return p
 }

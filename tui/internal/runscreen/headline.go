@@ -44,11 +44,6 @@ func headlineLines(t *looks.Theme, lang i18n.Lang, h scene.Headline, width int, 
 	return []cells.Line{chipEdge(t, line, "▄"), line, chipEdge(t, line, "▀")}
 }
 
-// answerLine returns a variant's answer to the question of an ending.
-func answerLine(t *looks.Theme, lang i18n.Lang, s scene.Side, width int) cells.Line {
-	return headlineLines(t, lang, scene.Headline{Sides: []scene.Side{s}}, width, false)[0]
-}
-
 // chipEdge returns a line with half blocks above or below the chips of another.
 func chipEdge(t *looks.Theme, line cells.Line, block string) (out cells.Line) {
 	if !t.Banded() {

@@ -26,9 +26,9 @@ type pair struct {
 // half is one variant of a pair.
 type half struct {
 	Variant
-	step, until int   // of its scene: the one to draw, and the last one to leave room for
-	at          int64 // the time of the step shown
-	answer      func(width int) cells.Line
+	step, until int            // of its scene: the one to draw, and the last one to leave room for
+	at          int64          // the time of the step shown
+	answer      scene.Headline // empty if the run has no scene
 	queue       []scene.Queuer // replaces its figure, unless it is nil
 }
 
@@ -74,7 +74,7 @@ func (v *View) pairLines(p pair, width int) []cells.Line {
 		return append(lines, tableLines(v.Theme, v.Lang, p.table, width)...)
 	}
 	for _, h := range p.halves {
-		lines = append(lines, v.heading(h, width), h.answer(width))
+		lines = append(lines, v.heading(h, width)...)
 	}
 	return lines
 }
@@ -86,14 +86,16 @@ func (v *View) askLines(p pair, width int) []cells.Line {
 	return cells.Wrap(cells.Line{{Text: p.ask, Look: looks.Title}}, width)
 }
 
-// heading returns a variant's sign and name on a rule, which ends with the time at which its figure stops.
-func (v *View) heading(h half, width int) cells.Line {
+// heading returns a variant's sign and name on a rule, which ends with the time at which its figure stops,
+// and below that its answer.
+func (v *View) heading(h half, width int) []cells.Line {
+	answer := headlineLines(v.Theme, v.Lang, h.answer, width, false)[0]
 	sign, look := v.signOf(h.Variant)
 	at := " " + i18n.Duration(time.Duration(h.at))
 	width -= cells.Width(at)
 	line := cells.Line{{Text: sign + v.nameOf(h.Variant, width-cells.Width(sign)-1) + " ", Look: look | cells.Bold}}
 	rule := strings.Repeat(v.Sign.Rule, max(width-line.Width(), 0))
-	return append(line, cells.Span{Text: rule, Look: looks.Ghost}, cells.Span{Text: at, Look: looks.Dim})
+	return []cells.Line{append(line, cells.Span{Text: rule, Look: looks.Ghost}, cells.Span{Text: at, Look: looks.Dim}), answer}
 }
 
 // layOutFigures sets the halves side by side with their figures, if those fit in room rows.
@@ -136,7 +138,7 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			a.PutLines(margin, 1+first, ask)
 			for i, h := range p.halves {
 				x := i * (v.Width - width)
-				a.PutLines(x+margin, y, []cells.Line{v.heading(h, width-2*margin), h.answer(width - 2*margin)})
+				a.PutLines(x+margin, y, v.heading(h, width-2*margin))
 				if area := a.Sub(x+margin, y+2+afterAnswer, width-2*margin, rows); h.queue != nil {
 					figure.Queue(area, h.queue, figure.Options{Theme: v.Theme, Lang: v.Lang})
 				} else {
