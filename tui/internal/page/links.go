@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
 
@@ -33,15 +34,9 @@ func (p *page) chosenLesson(d document) string {
 	return ""
 }
 
-// moveToLesson chooses the next or previous link.
-func (p *page) moveToLesson(direction int) {
-	d := p.document()
-	if at := startsOf(p.lessonsIn(&d)).Next(p.at, direction); at >= 0 {
-		p.goTo(&d, at)
-	}
-}
+// links returns the offsets at which the page's links begin.
+func (p *page) links() match.Hits { return startsOf(p.lessonsIn(new(p.document()))) }
 
 func (p *page) needsLinks() i18n.Text {
-	d := p.document()
-	return screen.ReasonIf(len(p.lessonsIn(&d)) == 0, i18n.New("no lesson is named here", "此处没有提到别的课"))
+	return screen.ReasonIf(len(p.links()) == 0, i18n.New("no lesson is named here", "此处没有提到别的课"))
 }

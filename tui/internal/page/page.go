@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
 )
@@ -65,23 +66,23 @@ func (p *page) declareKeys() []screen.Key {
 			},
 			{
 				Names: []string{"n"}, Help: txt.HelpNextHit,
-				Do: func() { p.moveToHit(1) }, Off: p.needsHits,
+				Do: func() { p.moveAmong(p.currentSearch().Hits, 1) }, Off: p.needsHits,
 				Hints: []screen.Hint{{Rank: 60, Text: i18n.New("next hit", "下一个匹配"), Keys: []string{"n", "N"}}},
 			},
 			{
 				Names: []string{"N"}, Help: txt.HelpPrevHit,
-				Do: func() { p.moveToHit(-1) }, Off: p.needsHits,
+				Do: func() { p.moveAmong(p.currentSearch().Hits, -1) }, Off: p.needsHits,
 			},
 			LessonKey(p.app),
 			screen.BackKey(p.app.Pop, "q", "esc"),
 			{
 				Names: []string{"tab"}, Help: i18n.New("choose the next lesson that is named", "选择课文提到的下一课"),
-				Do: func() { p.moveToLesson(1) }, Off: p.needsLinks,
+				Do: func() { p.moveAmong(p.links(), 1) }, Off: p.needsLinks,
 				Hints: []screen.Hint{{Rank: 50, Text: i18n.New("lesson", "选课")}},
 			},
 			{
 				Names: []string{"shift+tab"}, Help: i18n.New("choose the lesson named before", "选择课文提到的上一课"),
-				Do: func() { p.moveToLesson(-1) }, Off: p.needsLinks,
+				Do: func() { p.moveAmong(p.links(), -1) }, Off: p.needsLinks,
 			},
 			{
 				Names: []string{"enter"}, Help: txt.HelpOpen,
@@ -110,6 +111,13 @@ func (p *page) scrollBy(by int) {
 	d := p.document()
 	p.scroll = max(0, min(p.scroll+by, len(d.lines)-p.app.TextRows()))
 	p.at = d.startOf(p.scroll) - 1
+}
+
+// moveAmong goes to the next or the previous of some hits or links.
+func (p *page) moveAmong(offsets match.Hits, direction int) {
+	if at := offsets.Next(p.at, direction); at >= 0 {
+		p.goTo(new(p.document()), at)
+	}
 }
 
 // goTo makes an offset the current one and scrolls it into view.

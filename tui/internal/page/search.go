@@ -40,14 +40,6 @@ func (p *page) currentSearch() *screen.TextSearch {
 	return s
 }
 
-// moveToHit goes to the next or previous hit.
-func (p *page) moveToHit(direction int) {
-	d := p.document()
-	if at := p.currentSearch().Hits.Next(p.at, direction); at >= 0 {
-		p.goTo(&d, at)
-	}
-}
-
 // found returns the spans that match a query.
 func (d *document) found(query string) []span {
 	if query == "" {
