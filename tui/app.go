@@ -6,7 +6,6 @@ import (
 	tea "github.com/charmbracelet/bubbletea"
 
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/home"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/player"
@@ -38,7 +37,6 @@ func newApp(ctx context.Context, lib catalog.Library, opts Options, colors looks
 	loader := player.NewLoader(ctx, lib)
 	s.Global = a.globalKeys()
 	s.Open = func(link catalog.Link) { s.Push(player.New(s, loader, link)) }
-	s.OpenExercises = func(lessonID string) { door.OpenExercises(s, lessonID) }
 	if !training.Start(s) {
 		home.Push(s, opts.Lesson)
 	}

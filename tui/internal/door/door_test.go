@@ -27,7 +27,6 @@ func (hall) Mouse(_, _, _ int)    {}
 
 func start(lib catalog.Library, width, height int) *screen.App {
 	a := screentest.NewApp(lib, width, height)
-	a.OpenExercises = func(id string) { OpenExercises(a, id) }
 	a.Push(hall{a})
 	return a
 }
@@ -58,7 +57,7 @@ func TestExercises_namesTheFolderBeforeWriting(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {40, 12}} {
 		lib := &screentest.Doors{Warning: "install Go"}
 		a := start(lib, size[0], size[1])
-		a.OpenExercises(tracetest.MisDeleteID)
+		OpenExercises(a, tracetest.MisDeleteID)
 		screentest.WantSeen(t, a, "▸  2 Broken lock 2", "Job 2 loses its lock.")
 		screentest.Press(a, "enter")
 		screentest.WantSeen(t, a, "/home/me/practice-02", "enter write the folder")
@@ -101,7 +100,7 @@ func TestExercises_mouseAndLanguage(t *testing.T) {
 
 func TestHasExercise(t *testing.T) {
 	with, without := start(&screentest.Doors{}, 80, 24), start(&screentest.Course{}, 80, 24)
-	if !with.HasExercise(tracetest.MisDeleteID) || with.HasExercise("why/02-granularity") || without.HasExercise(tracetest.MisDeleteID) {
+	if !HasExercise(with, tracetest.MisDeleteID) || HasExercise(with, "why/02-granularity") || HasExercise(without, tracetest.MisDeleteID) {
 		t.Error("want an exercise only for its lesson, and only from a library that has it")
 	}
 }

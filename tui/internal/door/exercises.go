@@ -32,6 +32,11 @@ func Exercises(app *screen.App) []catalog.Exercise {
 	return nil
 }
 
+// HasExercise reports whether the library has an exercise on a lesson.
+func HasExercise(app *screen.App, lessonID string) bool {
+	return slices.ContainsFunc(Exercises(app), func(e catalog.Exercise) bool { return e.Lesson == lessonID })
+}
+
 // OpenExercises shows the list of exercises, at the first one on a lesson or else at the top.
 // It does nothing if the library has none.
 func OpenExercises(app *screen.App, lessonID string) {

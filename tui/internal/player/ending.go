@@ -119,7 +119,7 @@ func (p *Player) onwardFromEnd() onward {
 	if next, ok := p.app.NextLesson(p.lesson.ID); ok {
 		return onward{p.lessonLabels(next), func() {
 			p.loader.presenting = p.presenting
-			p.app.OpenNext(p.lesson.ID)
+			p.app.OpenInstead(next.ID)
 		}}
 	}
 	if all := route.Of(p.lesson); p.standsAlone() && len(all) > 0 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/page"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 	"github.com/lockstep-sim/lockstep/tui/internal/txt"
@@ -119,7 +120,7 @@ func (p *Player) otherKeys() []screen.Key {
 		p.javaKey(),
 		{
 			Names: []string{"e"}, Help: i18n.New("the exercise on this lesson", "本课的练习"),
-			Do:  func() { p.app.OpenExercises(p.lesson.ID) },
+			Do:  func() { door.OpenExercises(p.app, p.lesson.ID) },
 			Off: screen.OffIf(func() bool { return !p.hasExercise() }, i18n.New("this lesson has no exercise", "本课没有练习")),
 		},
 		{

@@ -90,22 +90,23 @@ func TestGoOn_offTheRoute(t *testing.T) {
 }
 
 func TestEnding_exercise(t *testing.T) {
-	a, opened := overList(t, realLessons, 80, 24), ""
-	a.Library, a.OpenExercises = practice{Library: realLessons}, func(id string) { opened = id }
+	a := overList(t, realLessons, 80, 24)
+	a.Library = practice{Library: realLessons}
 	watching(t, a, catalog.Link{Lesson: tracetest.MisDeleteID})
 	screentest.Press(a, "G", "enter", "G", "enter")
 	screentest.WantSeen(t, a, "e exercise")
-	if screentest.Press(a, "e"); opened != tracetest.MisDeleteID {
-		t.Errorf("e opens the exercise on %q", opened)
-	}
+	screentest.Press(a, "e")
+	screentest.WantSeen(t, a, "▸  2 On this lesson")
 }
 
-// practice has one exercise, on the sample lesson.
+// practice has two exercises, the second on the sample lesson.
 type practice struct {
 	catalog.Library
 	catalog.Practice
 }
 
 func (practice) Exercises(i18n.Lang) []catalog.Exercise {
-	return []catalog.Exercise{{Number: 1, Lesson: tracetest.MisDeleteID}}
+	return []catalog.Exercise{{Number: 1}, {Number: 2, Title: "On this lesson", Lesson: tracetest.MisDeleteID}}
 }
+
+func (practice) Started(int) bool { return false }

@@ -12,6 +12,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/tui/internal/door"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
@@ -69,7 +70,7 @@ func New(app *screen.App, loader *Loader, link catalog.Link) *Player {
 		edits:         edits{parents: map[runID]catalog.Setup{}},
 		breakSearches: map[runID]*breakSearch{},
 	}
-	p.hasExercise = sync.OnceValue(func() bool { return app.HasExercise(p.lesson.ID) })
+	p.hasExercise = sync.OnceValue(func() bool { return door.HasExercise(app, p.lesson.ID) })
 	loader.presenting = false
 	p.keys = p.declareKeys()
 	return p

@@ -40,8 +40,6 @@ type App struct {
 	Global []Key
 	// Open pushes the screen that plays a run.
 	Open func(catalog.Link)
-	// OpenExercises shows the list of exercises, at the one on a lesson. It may be nil.
-	OpenExercises func(lessonID string)
 	// Terminal receives the sequences of [App.Copy]. It may be nil.
 	Terminal io.Writer
 	// Tick times the frames of an animation, as tea.Tick does. If it is nil, only the last frame shows.

@@ -60,12 +60,10 @@ func (a *App) FromFile(id string) bool {
 	return ok && files.File(id) != ""
 }
 
-// OpenNext replaces the screen that plays lesson id with the next lesson, if there is one.
-func (a *App) OpenNext(id string) {
-	if next, ok := a.NextLesson(id); ok {
-		a.keep(max(a.baseIndex(), 1))
-		a.OpenLesson(next.ID)
-	}
+// OpenInstead replaces the screen that plays a lesson with another lesson.
+func (a *App) OpenInstead(id string) {
+	a.keep(max(a.baseIndex(), 1))
+	a.OpenLesson(id)
 }
 
 // unlister is a library that can open more than its chapters list.
