@@ -7,6 +7,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Question is a page of the guide to choosing a lock: a question with its answers, or
@@ -101,15 +103,12 @@ func GuidePage(lang Lang) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	titles := map[string]string{}
-	for _, q := range questions {
-		titles[q.ID] = q.Title
-	}
 	var b strings.Builder
 	for _, q := range questions {
 		fmt.Fprintf(&b, "## %s\n\n%s\n\n", q.Title, q.Text)
 		for _, a := range q.Answers {
-			fmt.Fprintf(&b, "- %s → %s\n", a.Text, cmp.Or(a.arguments(), titles[a.Next]))
+			next := slicex.Find(questions, func(other Question) bool { return other.ID == a.Next })
+			fmt.Fprintf(&b, "- %s → %s\n", a.Text, cmp.Or(a.arguments(), next.Title))
 		}
 		if len(q.Answers) > 0 {
 			b.WriteString("\n")

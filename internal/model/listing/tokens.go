@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // Class says how a piece of code is coloured.
@@ -33,11 +35,7 @@ type Line []Token
 
 // Text returns the line without its classes.
 func (l Line) Text() string {
-	var b strings.Builder
-	for _, t := range l {
-		b.WriteString(t.Text)
-	}
-	return b.String()
+	return strings.Join(slicex.Map(l, func(t Token) string { return t.Text }), "")
 }
 
 // code returns the line without its comments and outer blanks.

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -36,10 +37,7 @@ var damages = map[string]i18n.Text{
 }
 
 func damage(rule string) i18n.Text {
-	if text, known := damages[rule]; known {
-		return text
-	}
-	return clipf("%s is broken", "违反了 %s", rule)
+	return cmp.Or(damages[rule], clipf("%s is broken", "违反了 %s", rule))
 }
 
 // blame words a violation with the clients in some of its arguments. If the recording does not

@@ -96,11 +96,7 @@ type Line []Span
 
 // Text returns the line without its looks.
 func (l Line) Text() string {
-	var b strings.Builder
-	for _, s := range l {
-		b.WriteString(s.Text)
-	}
-	return b.String()
+	return strings.Join(slicex.Map(l, func(s Span) string { return s.Text }), "")
 }
 
 // Width returns the number of cells that the line takes.

@@ -1,6 +1,7 @@
 package codeview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -71,12 +72,8 @@ func distance(a, b listing.Range) int { return max(a.First-b.Last, b.First-a.Las
 
 // enclosing returns the declaration that contains the focus, or else the whole file.
 func enclosing(f *listing.File, focus listing.Range) listing.Range {
-	for _, fold := range f.Folds {
-		if fold.Has(focus.First) {
-			return fold.Range
-		}
-	}
-	return listing.Range{First: 1, Last: len(f.Lines)}
+	fold := slicex.Find(f.Folds, func(fold listing.Fold) bool { return fold.Has(focus.First) })
+	return cmp.Or(fold.Range, listing.Range{First: 1, Last: len(f.Lines)})
 }
 
 // layout is a file with some of its folds open.

@@ -3,6 +3,7 @@ package figure
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -24,14 +25,9 @@ func (p *placer) stretches(line scene.Track[position]) (all []stretch) {
 			all = append(all, stretch{lane, x, x + 1})
 		}
 	}
-	away := func(s stretch) int {
-		if p.run.Lanes[s.lane].Role == trace.RoleClient {
-			return 0
-		}
-		return 1
-	}
-	slices.SortStableFunc(all, func(a, b stretch) int { return away(a) - away(b) })
-	return all
+	atClient := func(s stretch) bool { return p.run.Lanes[s.lane].Role == trace.RoleClient }
+	first := slicex.Filter(all, atClient)
+	return append(first, slices.DeleteFunc(all, atClient)...)
 }
 
 // nameLines names a run's only lock once. Of several locks, each is named wherever a client has it.

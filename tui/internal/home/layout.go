@@ -89,10 +89,8 @@ func (s *Screen) tight(all cells.Rect) (lay layout) {
 }
 
 func (s *Screen) placeBeside(lay *layout, body cells.Rect) {
-	width := minutesWidth
-	for i := range s.lessons {
-		width = max(width, cells.Width(s.lessons[i].Title)+besideTitle+1)
-	}
+	widest := slicex.Max(s.lessons, func(l catalog.Lesson) int { return cells.Width(l.Title) })
+	width := max(minutesWidth, widest+besideTitle+1)
 	if body.W >= 100 {
 		width += 4
 	}

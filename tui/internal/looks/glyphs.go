@@ -1,6 +1,7 @@
 package looks
 
 import (
+	"cmp"
 	"maps"
 	"strings"
 	"sync"
@@ -89,12 +90,7 @@ var typography = map[string]string{
 }
 
 // plainASCII returns the ASCII form of a sign. Letters, such as Chinese ones, are kept.
-func plainASCII(char string) string {
-	if s, ok := typography[char]; ok {
-		return s
-	}
-	return char
-}
+func plainASCII(char string) string { return cmp.Or(typography[char], char) }
 
 // spelled holds clearer, wider replacements for text that needs no alignment.
 var spelled = map[string]string{

@@ -77,15 +77,13 @@ func (l layout) columnWidths(rows [][]ast.Node) (widths []int, ok bool) {
 
 // wordWidth returns the width of the longest word.
 func wordWidth(text string) int {
-	longest := 0
-	for _, word := range strings.Fields(text) {
+	return slicex.Max(strings.Fields(text), func(word string) int {
 		w := cells.Width(word)
 		if w > len([]rune(word)) {
-			w = min(w, widestWord)
+			return min(w, widestWord)
 		}
-		longest = max(longest, w)
-	}
-	return longest
+		return w
+	})
 }
 
 // tableRow lays out a row, over as many lines as its tallest cell needs.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -29,18 +30,13 @@ func (h help) firstKeys() []screen.Key {
 }
 
 func (h firstHelp) document() document {
-	width, keys, at := h.app.TextWidth(), h.firstKeys(), 0
+	width, keys := h.app.TextWidth(), h.firstKeys()
 	var signs []looks.Meaning
 	if s, ok := h.about.(LegendScreen); ok {
 		signs, _ = s.Legend()
 		signs = signs[:min(len(signs), figure.FirstSigns)]
 	}
-	for _, m := range signs {
-		at = max(at, cells.Width(m.Sign)+2)
-	}
-	for _, k := range keys {
-		at = max(at, cells.Width(h.label(k))+2)
-	}
+	at := 2 + max(widestSign(signs), slicex.Max(slicex.Map(keys, h.label), cells.Width))
 	out := []section{h.rule(i18n.New("Keys to begin with", "常用按键"), width)}
 	for _, k := range keys {
 		name := cells.Span{Text: h.label(k), Look: looks.Accent | cells.Bold}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
@@ -103,14 +104,16 @@ func (h help) legend(s LegendScreen, width int) []section {
 
 // signs explains signs in a column that begins at least at cell at, and after the widest sign.
 func (h help) signs(signs []looks.Meaning, at, width int) (out []section) {
-	for _, m := range signs {
-		at = max(at, cells.Width(m.Sign)+1)
-	}
+	at = max(at, widestSign(signs)+1)
 	for _, m := range signs {
 		text := cells.Line{{Text: m.Text.In(h.app.Lang)}}
 		out = append(out, explained(cells.Span{Text: m.Sign, Look: m.Look}, at, text, width))
 	}
 	return out
+}
+
+func widestSign(signs []looks.Meaning) int {
+	return slicex.Max(signs, func(m looks.Meaning) int { return cells.Width(m.Sign) })
 }
 
 func (h help) subheading(text i18n.Text) section {

@@ -15,8 +15,8 @@ import (
 func (p *Player) answer(choice int) {
 	p.learn()
 	p.recordAnswer(choice)
-	if h, ok := p.haltAfter(p.halts()); ok {
-		p.rest(h)
+	if h := p.haltAfter(p.halts()); h != nil {
+		p.rest(*h)
 	}
 }
 

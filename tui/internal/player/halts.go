@@ -3,6 +3,7 @@ package player
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/tui/internal/runscreen"
@@ -38,13 +39,9 @@ func haltOrder(step int, asking bool) int {
 	return 2 * step
 }
 
-func (p *Player) haltAfter(halts []route.Halt) (route.Halt, bool) {
-	for _, h := range halts {
-		if haltOrder(h.Step, h.Asks != nil) > haltOrder(p.step, p.asking) {
-			return h, true
-		}
-	}
-	return route.Halt{}, false
+func (p *Player) haltAfter(halts []route.Halt) *route.Halt {
+	now := haltOrder(p.step, p.asking)
+	return slicex.FindPointer(halts, func(h *route.Halt) bool { return haltOrder(h.Step, h.Asks != nil) > now })
 }
 
 func (p *Player) haltBefore(halts []route.Halt) (route.Halt, bool) {
@@ -75,14 +72,14 @@ func (p *Player) toNextHalt() {
 	}
 	for i := range p.times() {
 		open := slices.DeleteFunc(p.halts(), func(h route.Halt) bool { return h.Asks != nil && !p.pending(h.Asks.Event) })
-		h, ok := p.haltAfter(open)
-		if !ok {
+		h := p.haltAfter(open)
+		if h == nil {
 			if i == 0 {
 				p.toEnd()
 			}
 			return
 		}
-		p.rest(h)
+		p.rest(*h)
 	}
 }
 

@@ -67,8 +67,8 @@ func (p *Player) onward() onward {
 	case q != nil:
 		return p.onwardTo(textShowMe, func() { p.answer(runscreen.Skipped) })
 	}
-	if h, ok := p.haltAfter(p.halts()); ok {
-		return p.onwardTo(textGoOn, func() { p.rest(h) })
+	if h := p.haltAfter(p.halts()); h != nil {
+		return p.onwardTo(textGoOn, func() { p.rest(*h) })
 	}
 	if m, ok := p.onwardToNextLeg(); ok {
 		return m
