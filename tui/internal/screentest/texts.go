@@ -10,10 +10,8 @@ import (
 
 // Glossary implements [catalog.Library].
 func (f *Fixtures) Glossary(lang i18n.Lang) []catalog.Term {
-	if lang == i18n.Chinese {
-		return []catalog.Term{{ID: "lease", Name: "租约", Text: "到时自行结束的锁。见 redis/15-long-pause。"}}
-	}
-	return []catalog.Term{{ID: "lease", Name: "lease", Text: "A lock that ends by itself at a time. See redis/15-long-pause."}}
+	text := i18n.New("A lock that ends by itself at a time. See redis/15-long-pause.", "到时自行结束的锁。见 redis/15-long-pause。")
+	return []catalog.Term{{ID: "lease", Name: i18n.New("lease", "租约").In(lang), Text: text.In(lang)}}
 }
 
 // Guide implements [catalog.Library].
@@ -34,35 +32,28 @@ func (f *Fixtures) Guide(lang i18n.Lang) []catalog.Question {
 
 // Chapters implements [catalog.Library].
 func (f *Fixtures) Chapters(lang i18n.Lang) []catalog.Chapter {
-	if lang == i18n.Chinese {
-		return []catalog.Chapter{
-			{Title: "为什么需要分布式锁", Lessons: []catalog.Lesson{
-				{ID: "why/02-granularity", Title: "锁的粒度", Question: "一把锁应该保护多大的范围？", Variants: []catalog.Variant{{Name: "only"}}},
-			}},
-			{Title: "用 Redis 做锁", Lessons: []catalog.Lesson{
-				{
-					ID: "redis/02-del-mis-delete", Title: "DEL 删掉了别人的锁", Question: "租约结束之后，DEL 删的是谁的锁？",
-					Summary:  "A 的租约只有 300 毫秒，工作却要 400 毫秒。它释放锁的时候，锁**早已属于 B**。\n\n- `DEL` 不看所有者；\n- 比较并删除的脚本会看。",
-					Variants: []catalog.Variant{{Name: "del-unlock", Text: "比较所有者？不，直接 `DEL`。", Verdict: catalog.GoesWrong}, {Name: "compare-and-delete"}},
-				},
-				{ID: "redis/09-failover", Title: "故障转移", Question: "副本升主之后，锁还在吗？", Variants: []catalog.Variant{{Name: "async", Verdict: catalog.GoesWrong}}},
-				{ID: "redis/15-long-pause", Title: "长时间停顿", Question: "醒来之后它还持有锁吗？", Variants: []catalog.Variant{{Name: "fenced"}}},
-			}},
-		}
-	}
+	in := func(en, zh string) string { return i18n.New(en, zh).In(lang) }
 	return []catalog.Chapter{
-		{Title: "Why distributed locks", Lessons: []catalog.Lesson{
-			{ID: "why/02-granularity", Title: "How much one lock should cover", Question: "How much should one lock cover?", Variants: []catalog.Variant{{Name: "only"}}},
-		}},
-		{Title: "Locks on Redis", Lessons: []catalog.Lesson{
-			{
-				ID: "redis/02-del-mis-delete", Title: "DEL deletes another's lock", Question: "Whose lock does DEL delete once the lease is over?",
-				Summary:  "A's lease lasts 300 ms, its work 400 ms. By the time it releases the lock, the lock **belongs to B**.\n\n- `DEL` does not look at the owner.\n- A script that compares before it deletes does.",
-				Variants: []catalog.Variant{{Name: "del-unlock", Text: "A releases with a plain `DEL`, whoever the owner is.", Verdict: catalog.GoesWrong}, {Name: "compare-and-delete"}},
+		{Title: in("Why distributed locks", "为什么需要分布式锁"), Lessons: []catalog.Lesson{{
+			ID: "why/02-granularity", Title: in("How much one lock should cover", "锁的粒度"),
+			Question: in("How much should one lock cover?", "一把锁应该保护多大的范围？"), Variants: []catalog.Variant{{Name: "only"}},
+		}}},
+		{Title: in("Locks on Redis", "用 Redis 做锁"), Lessons: []catalog.Lesson{{
+			ID: "redis/02-del-mis-delete", Title: in("DEL deletes another's lock", "DEL 删掉了别人的锁"),
+			Question: in("Whose lock does DEL delete once the lease is over?", "租约结束之后，DEL 删的是谁的锁？"),
+			Summary: in("A's lease lasts 300 ms, its work 400 ms. By the time it releases the lock, the lock **belongs to B**.\n\n- `DEL` does not look at the owner.\n- A script that compares before it deletes does.",
+				"A 的租约只有 300 毫秒，工作却要 400 毫秒。它释放锁的时候，锁**早已属于 B**。\n\n- `DEL` 不看所有者；\n- 比较并删除的脚本会看。"),
+			Variants: []catalog.Variant{
+				{Name: "del-unlock", Text: in("A releases with a plain `DEL`, whoever the owner is.", "比较所有者？不，直接 `DEL`。"), Verdict: catalog.GoesWrong},
+				{Name: "compare-and-delete"},
 			},
-			{ID: "redis/09-failover", Title: "Failover loses the lock", Question: "Is the lock still there after a replica takes over?", Variants: []catalog.Variant{{Name: "async", Verdict: catalog.GoesWrong}}},
-			{ID: "redis/15-long-pause", Title: "A long pause", Question: "Does it still hold the lock when it wakes up?", Variants: []catalog.Variant{{Name: "fenced"}}},
-		}},
+		}, {
+			ID: "redis/09-failover", Title: in("Failover loses the lock", "故障转移"), Variants: []catalog.Variant{{Name: "async", Verdict: catalog.GoesWrong}},
+			Question: in("Is the lock still there after a replica takes over?", "副本升主之后，锁还在吗？"),
+		}, {
+			ID: "redis/15-long-pause", Title: in("A long pause", "长时间停顿"), Variants: []catalog.Variant{{Name: "fenced"}},
+			Question: in("Does it still hold the lock when it wakes up?", "醒来之后它还持有锁吗？"),
+		}}},
 	}
 }
 
