@@ -32,25 +32,19 @@ func (t *teller) name(actor string) string {
 }
 
 // subject is name for the start of a sentence: "The report".
-func (t *teller) subject(actor string) string {
-	if t.lang != i18n.Chinese && t.takesArticle(actor) {
-		return "The " + actor
-	}
-	return t.name(actor)
-}
+func (t *teller) subject(actor string) string { return t.withArticle("The", actor) }
 
 // object is name for the middle of a sentence: "the report".
-func (t *teller) object(actor string) string {
-	if t.lang != i18n.Chinese && t.takesArticle(actor) {
-		return "the " + actor
+func (t *teller) object(actor string) string { return t.withArticle("the", actor) }
+
+// withArticle is name, but in English it puts an article before a common noun in the singular.
+func (t *teller) withArticle(article, actor string) string {
+	noun := t.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
+		strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
+	if noun && t.lang != i18n.Chinese {
+		return article + " " + actor
 	}
 	return t.name(actor)
-}
-
-// takesArticle reports whether an actor is named by a common noun in the singular.
-func (t *teller) takesArticle(actor string) bool {
-	return t.Role(actor) == trace.RoleResource && len(actor) > 2 && !strings.HasSuffix(actor, "s") &&
-		strings.Trim(actor, "abcdefghijklmnopqrstuvwxyz") == ""
 }
 
 // holder classifies a client after a step.
