@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -85,7 +84,6 @@ var headlineKinds = map[string]func(*builder) Headline{
 type headliner struct {
 	*history
 	kind, about string
-	questions   []int                 // the steps that they are about
 	refused     []trace.SessionChange // see [builder.noteRefusedWait]
 }
 
@@ -93,7 +91,6 @@ type headliner struct {
 func (b *builder) startHeadlines() {
 	h := headliner{history: b.history}
 	h.kind, h.about, _ = strings.Cut(headlineKind(b.recording.Focus, h.history), ":")
-	h.questions = slicex.Map(catalog.TextIn(b.recording, i18n.English).Predictions, func(q catalog.Prediction) int { return q.Event })
 	b.headliner = h
 }
 
@@ -101,9 +98,9 @@ func (b *builder) startHeadlines() {
 // question, whose answer the headline would give away.
 func (b *builder) horizon() int {
 	last := b.headliner.Len()
-	for _, step := range b.headliner.questions {
-		if step > b.world.Step {
-			last = min(last, step-1)
+	for _, q := range catalog.TextIn(b.recording, i18n.English).Predictions {
+		if q.Event > b.world.Step {
+			last = min(last, q.Event-1)
 		}
 	}
 	return last

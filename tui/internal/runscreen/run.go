@@ -10,15 +10,12 @@ import (
 	"github.com/lockstep-sim/lockstep/tui/internal/traceview"
 )
 
-// Sign is the first sign of its kind in a run.
-type Sign = model.First
-
 // Prepared is a recording prepared for drawing. Drawing fills its caches, so only one goroutine may
 // use it at a time.
 type Prepared struct {
 	*traceview.Diagram
-	Scene *scene.Run // nil if the run is too large for one
-	Signs []Sign     // those that a newcomer is taught
+	Scene *scene.Run    // nil if the run is too large for one
+	Signs []model.First // those that a newcomer is taught
 
 	listing *listing.Listing
 	change  change // cache of changeFrom

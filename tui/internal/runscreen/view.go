@@ -9,6 +9,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -44,9 +45,9 @@ type View struct {
 	Guesses  map[int]int         // by a question's step: the index of a choice, or [Skipped]
 	AllStops bool                // the stops between a question and its answer were shown, so the answer does not tell them
 
-	Enter      []string   // what that key does next, in several forms, longest first
-	Dialog     *card.Card // takes the card's place; [View.CardWidth] wide
-	Teaches    *Sign      // the sign to explain, or nil
+	Enter      []string     // what that key does next, in several forms, longest first
+	Dialog     *card.Card   // takes the card's place; [View.CardWidth] wide
+	Teaches    *model.First // the sign to explain, or nil
 	Hits       match.Hits
 	Playing    string // the speed during playback, else empty
 	Future     bool   // later steps show faintly
