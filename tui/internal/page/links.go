@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/tui/internal/match"
 	"github.com/lockstep-sim/lockstep/tui/internal/screen"
 )
@@ -26,12 +27,8 @@ func (p *page) lessonsIn(d *document) []span {
 
 // chosenLesson returns the ID of the lesson whose link is chosen, or "".
 func (p *page) chosenLesson(d document) string {
-	for _, s := range p.lessonsIn(&d) {
-		if s.from == p.at {
-			return p.app.Contents.Resolve(d.unfolded(s))
-		}
-	}
-	return ""
+	chosen := slicex.Find(p.lessonsIn(&d), func(s span) bool { return s.from == p.at })
+	return p.app.Contents.Resolve(d.unfolded(chosen))
 }
 
 // links returns the offsets at which the page's links begin.

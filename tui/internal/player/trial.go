@@ -193,9 +193,7 @@ func (p *Player) resultCard(guess int, threshold catalog.Translations) *card.Car
 	b := p.newCard(p.tr(title, p.variant), looks.Yours)
 	if guess != runscreen.Skipped {
 		q := &catalog.Prediction{Answer: outcome(t)}
-		for _, text := range guesses {
-			q.Choices = append(q.Choices, catalog.Choice{Text: p.tr(text)})
-		}
+		q.Choices = slicex.Map(guesses, func(text i18n.Text) catalog.Choice { return catalog.Choice{Text: p.tr(text)} })
 		verdict := p.runView().Judge(q, guess)
 		b.Say(verdict.Text, verdict.Look)
 	}
