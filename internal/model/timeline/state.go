@@ -1,6 +1,8 @@
 package timeline
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -16,6 +18,10 @@ type State struct {
 type ServerLocks struct {
 	Owners []string // in header order
 	Count  int      // units without a named owner, such as a latch's count
+}
+
+func (h *ServerLocks) equal(o *ServerLocks) bool {
+	return h == o || h != nil && o != nil && h.Count == o.Count && slices.Equal(h.Owners, o.Owners)
 }
 
 // Alive reports whether the actor can still act.
@@ -34,7 +40,10 @@ func (t *Timeline) ContradictedSince(step int) int { return t.contradicted.At(st
 func (b *builder) addState(w *trace.World, actor int) {
 	a, before := &w.Actors[actor], b.State(w.Step, actor)
 	now := State{Holder: b.holder(w, actor, before.Holder), Process: a.State, Holding: b.holding(w, a)}
-	b.states[actor].Set(w.Step, now)
+	if now.Holder == before.Holder && now.Process == before.Process && now.Holding.equal(before.Holding) {
+		return
+	}
+	b.states[actor].add(w.Step, now)
 	switch was, is := before.Holder.Contradicts(), now.Holder.Contradicts(); {
 	case is && !was:
 		b.contradicting++
