@@ -37,7 +37,7 @@ type LibraryEnv struct {
 	Addr string
 	// Dial connects to the simulated store, whatever the network and the address.
 	Dial func(ctx context.Context, network, addr string) (net.Conn, error)
-	// TTL is the lease time, or the session timeout, that the lock must use.
+	// TTL is the lease time, or the session timeout, that the lock may use. One of its own is measured.
 	TTL time.Duration
 	// Seed repeats from run to run. Use it for jitter, or stories do not repeat.
 	Seed uint64
