@@ -37,7 +37,7 @@ Without --runs or --budget, a search tries its core stories, and goes on until
 
 Exit status: 1 if the search finds a failure, 0 if not. The known limits of all
 leases count as failures for a lesson or a file, but not for a KIND or a driver.
-In CI, add --strict, which fails an inconclusive search and a slow hand-over too.
+In CI, add --strict: it also fails an inconclusive search or a slow hand-over.
 
 Classes of fault, for --only and --skip:
 `

@@ -103,7 +103,7 @@ func TestRunLibrary_wrongSetup(t *testing.T) {
 		})
 		return l
 	}
-	ownTTL, _ := changed(func(l *plainLock, _ *Adapter) { l.TTL = 30 * time.Second })
+	wrongTTL, _ := changed(func(l *plainLock, _ *Adapter) { l.TTL *= 10 })
 	noRelease, _ := changed(func(_ *plainLock, a *Adapter) { a.Release = nil })
 	failing := func(LibraryEnv) (Adapter, error) { return Adapter{}, errors.New("no\n\x1bway") }
 	for want, l := range map[string]Library{
@@ -111,7 +111,7 @@ func TestRunLibrary_wrongSetup(t *testing.T) {
 		"set Open":                              {Store: "redis"},
 		`open: no \x1bway`:                      {Store: "redis", Open: failing},
 		"needs Acquire and Release":             noRelease,
-		"Pass LibraryEnv.TTL on to the library": ownTTL,
+		"Pass LibraryEnv.TTL on as it is":       wrongTTL,
 		`It has ["lock:NAME"]`:                  {Store: "redis", Key: "NAME", Open: planted("").Open},
 		"does the adapter use LibraryEnv.Dial?": acquiring(func(context.Context) (bool, error) { return true, nil }),
 		"the adapter gives a lone client no answer": acquiring(func(ctx context.Context) (bool, error) {

@@ -115,6 +115,12 @@ func under(class story.Class) func(*Finding) bool {
 
 func fallsSilent(f *Finding) bool { return f.missingRequest() != nil && under(story.Break)(f) }
 
+func ownerWaits(f *Finding) bool {
+	w := f.Trace.At(f.Violation.Step - 1)
+	owner, _ := w.Actor(w.Truth[f.Story.Base.Scenario.Lock()].Owner)
+	return owner.Asks != ""
+}
+
 var remedies = []remedy{
 	{"only-owner-releases", nil, "redis/03", "", i18n.New(
 		"Whatever removes the lock should check its owner in the same step on the server.", "删除锁的请求应当在服务器上的同一步里检查锁的所有者。")},
@@ -136,6 +142,9 @@ var remedies = []remedy{
 	{"eventual-release", under(story.Crash), "redis/01", "zookeeper/01", i18n.New(
 		"The request that takes the lock should also make it end.", "加锁的请求本身就应当让锁能够到期。")},
 	{"eventual-release", nil, "redis/07", "zookeeper/12", leftBehind},
+	{"no-orphan", ownerWaits, "redis/26", "zookeeper/07", i18n.New(
+		"A waiter should find out that the lock is its own: look again after each answer that is lost or unexpected.",
+		"等待者应当能发现锁已归自己：每次应答丢失或出乎意料之后，都要再检查一次。")},
 	{"no-orphan", nil, "redis/07", "zookeeper/06", leftBehind},
 	{"no-forgotten-waiter", nil, "redis/20", "zookeeper/07", i18n.New(
 		"A waiter should look again once it has begun to listen, and after every broken connection.", "等待者开始监听之后，以及每次连接中断之后，都应当再检查一次。")},
