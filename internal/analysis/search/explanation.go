@@ -12,7 +12,8 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// explanation adds the few events that lead to a violation and, for a defect, what to change.
+// explanation adds the few events that lead to a violation and, for a defect of the
+// caller's own lock, what to change.
 func (p *page) explanation(f *Finding) {
 	for _, m := range f.moments() {
 		if m.repeats > 0 {
@@ -21,9 +22,9 @@ func (p *page) explanation(f *Finding) {
 		p.hang("  ", 4, m.text)
 	}
 	p.gap()
-	if r := f.remedy(); r.invariant != "" && f.Verdict == Defect {
+	if r := f.remedy(); r.invariant != "" && f.Verdict == Defect && f.Story.Base.Lock != nil {
 		lesson := r.onRedis
-		if base := f.Story.Base; base.Scenario.StoreOf(paramsOf(base)) == "zookeeper" {
+		if f.Story.Base.Lock.Store == "zookeeper" {
 			lesson = cmp.Or(r.onZooKeeper, lesson)
 		}
 		p.line(0, i18n.Sprintf("%v The lesson on this: lockstep play %v", "%v相关课程：lockstep play %v", r.text, lesson))
@@ -142,15 +143,18 @@ var remedies = []remedy{
 	{"eventual-release", under(story.Crash), "redis/01", "zookeeper/01", i18n.New(
 		"The request that takes the lock should also make it end.", "加锁的请求本身就应当让锁能够到期。")},
 	{"eventual-release", nil, "redis/07", "zookeeper/12", leftBehind},
-	{"no-orphan", ownerWaits, "redis/26", "zookeeper/07", i18n.New(
-		"A waiter should find out that the lock is its own: look again after each answer that is lost or unexpected.",
-		"等待者应当能发现锁已归自己：每次应答丢失或出乎意料之后，都要再检查一次。")},
-	{"no-orphan", nil, "redis/07", "zookeeper/06", leftBehind},
-	{"no-forgotten-waiter", nil, "redis/20", "zookeeper/07", i18n.New(
-		"A waiter should look again once it has begun to listen, and after every broken connection.", "等待者开始监听之后，以及每次连接中断之后，都应当再检查一次。")},
+	{"no-orphan", func(f *Finding) bool { return ownerWaits(f) && !under(story.Break)(f) }, "redis/20", "zookeeper/07", lookAgain},
+	{"no-orphan", ownerWaits, "redis/26", "zookeeper/06", i18n.New(
+		"A waiter should find out that the lock is its own: after a lost answer, ask what the request has done.",
+		"等待者应当能发现锁已归自己：应答丢失之后，要查明请求的结果。")},
+	{"no-orphan", nil, "redis/07", "zookeeper/12", leftBehind},
+	{"no-forgotten-waiter", nil, "redis/20", "zookeeper/07", lookAgain},
 	{"no-stale-write", nil, "fencing/03", "", i18n.New(
 		"Each grant should have a larger token than all before it.", "每次授予的令牌都应当大于之前所有的令牌。")},
 }
 
 var leftBehind = i18n.New("After a failed attempt or a release, nothing should keep the lock alive: stop renewing, and retry the clean-up.",
 	"尝试失败或释放之后，不应再有任何东西维持这把锁：要停止续期，并重试清理。")
+
+var lookAgain = i18n.New("A waiter should look again once it has begun to listen, and after every broken connection.",
+	"等待者开始监听之后，以及每次连接中断之后，都应当再检查一次。")
