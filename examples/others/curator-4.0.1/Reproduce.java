@@ -2,6 +2,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,6 +20,7 @@ import org.apache.curator.retry.RetryForever;
 public class Reproduce {
   static final AtomicBoolean created = new AtomicBoolean();
   static volatile boolean losingReplies;
+  static volatile String abandonedSession;
 
   public static void main(String[] args) {
     try {
@@ -34,9 +36,11 @@ public class Reproduce {
     CuratorFramework other = connect(port);
     other.create().forPath(path);
     CuratorFramework client = connect(proxy(port));
+    byte[] session = ByteBuffer.allocate(8).putLong(client.getZookeeperClient().getZooKeeper().getSessionId()).array();
     client.getConnectionStateListenable().addListener((c, state) -> {
       System.out.println("A's connection is " + state);
       if (state == ConnectionState.LOST) {
+        abandonedSession = new String(session, StandardCharsets.ISO_8859_1);
         losingReplies = false;
       }
     });
@@ -58,14 +62,19 @@ public class Reproduce {
    * Loses all replies from that to the first CREATE until A gives up its session. A's attempts to reconnect
    * still reach the server, which therefore keeps the session.
    */
-  static boolean passes(String reply) {
+  static boolean replyPasses(String reply) {
     if (reply.contains("-lock-") && !created.getAndSet(true)) {
       losingReplies = true;
     }
     return !losingReplies;
   }
 
-  /** Returns a port that leads to the server. It closes the connection in place of a lost reply. */
+  /** Loses attempts to resume the abandoned session, which ZooKeeper's old client sometimes still makes. */
+  static boolean requestPasses(String request) {
+    return abandonedSession == null || !request.contains(abandonedSession);
+  }
+
+  /** Returns a port that leads to the server. It closes the connection in place of a lost message. */
   static int proxy(int port) throws IOException {
     InetAddress loopback = InetAddress.getByName("127.0.0.1");
     ServerSocket listener = new ServerSocket(0, 50, loopback);
@@ -74,8 +83,8 @@ public class Reproduce {
         while (true) {
           Socket client = listener.accept();
           Socket server = new Socket(loopback, port);
-          new Thread(() -> forward(client, server, request -> true)).start();
-          new Thread(() -> forward(server, client, Reproduce::passes)).start();
+          new Thread(() -> forward(client, server, Reproduce::requestPasses)).start();
+          new Thread(() -> forward(server, client, Reproduce::replyPasses)).start();
         }
       } catch (IOException e) {
         e.printStackTrace();
