@@ -22,12 +22,6 @@
       <artifactId>lettuce-core</artifactId>
       <version>6.2.6.RELEASE</version>
     </dependency>
-    <dependency>
-      <!-- Without these annotations, javac warns about those of Spring. -->
-      <groupId>com.google.code.findbugs</groupId>
-      <artifactId>jsr305</artifactId>
-      <version>3.0.2</version>
-    </dependency>
   </dependencies>
 
   <build>
