@@ -77,10 +77,11 @@ function drawPlace(f, index, { lane, from, to }) {
   const zoom = figure.width / f.right;
   const [startX, startY] = [(left + width / 2 - figure.left) / zoom, (bottom - figure.top) / zoom];
   const [x, y, bend] = [f.x(Math.min(to, f.view.now)), f.ys[lane], startY / 2];
-  const group = shape(f.layers.names, index === state.move?.index ? "g.place.chosen" : "g.place");
+  const chosen = index === state.move?.index;
+  const group = shape(f.layers.names, chosen ? "g.place.chosen" : "g.place");
   shape(group, "path", { d: `M${startX} ${startY}C${startX} ${bend} ${x} ${bend} ${x} 4V${y - 8}` });
   if (state.move?.struck) return;
-  if (to > from) shape(group, "path.length", { d: `M${f.x(from)} ${y}H${x}` });
+  if (chosen && to > from) shape(group, "path.length", { d: `M${f.x(from)} ${y}H${x}` });
   shape(group, "circle", { cx: x, cy: y, r: 0.45 * f.rem }).onclick = () => strike(index);
 }
 

@@ -8,8 +8,8 @@ import { words } from "./words.js";
 /** From this width in pixels, the source is shown unasked. */
 const wideWindow = 1700;
 
-/** @type {Record<string, string>} by the letter of a listing.Class */
-const tokenClasses = { k: "keyword", s: "string", c: "comment" };
+/** @type {Record<string, string>} the tones of keywords, strings and comments, by the letter of a listing.Class */
+const tokenClasses = { k: "belief", s: "truth", c: "quiet" };
 
 /** @type {SourceFile | undefined} */
 let listedFile;
