@@ -5,6 +5,7 @@ import { go, showEnding } from "./moves.js";
 import { unchangedRun } from "./notice.js";
 import { data, runNamed, runs, stepAt, stepOfEvent } from "./runs.js";
 import { state } from "./state.js";
+import { attempt } from "./storage.js";
 import { say } from "./text.js";
 import { words } from "./words.js";
 
@@ -44,11 +45,8 @@ function fragment(shared = false) {
 }
 
 export function writeAddress() {
-  try {
-    history.replaceState(null, "", fragment());
-  } catch {
-    // Safari limits how often the address may change, and previews in chats forbid it.
-  }
+  // Safari limits how often the address may change, and previews in chats forbid it.
+  attempt(() => history.replaceState(null, "", fragment()));
 }
 
 export function readAddress() {

@@ -1,4 +1,5 @@
 // What the reader has done, in the browser's storage. Where that is denied or damaged, nothing is remembered.
+import { asRecord, attempt, storedRecord } from "./storage.js";
 
 /**
  * @typedef {object} LessonProgress
@@ -10,25 +11,11 @@
 const progressKey = "lockstep-progress";
 
 /**
- * @param {unknown} value
- * @returns {Record<string, any>}
- */
-const asRecord = (value) => (value && typeof value === "object" && !Array.isArray(value) ? value : {});
-
-function storedProgress() {
-  try {
-    return asRecord(JSON.parse(localStorage.getItem(progressKey) ?? "{}"));
-  } catch {
-    return {};
-  }
-}
-
-/**
  * @param {string} lesson
  * @returns {LessonProgress}
  */
 export function progressOf(lesson) {
-  const { done, broke, answers } = asRecord(storedProgress()[lesson]);
+  const { done, broke, answers } = asRecord(storedRecord(progressKey)[lesson]);
   return { done: done === true, broke: broke === true, answers: asRecord(answers) };
 }
 
@@ -41,9 +28,6 @@ export function recordProgress(lesson, news) {
   if (!lesson) return;
   const { done, broke, answers } = progressOf(lesson);
   const merged = { done: done || !!news.done, broke: broke || !!news.broke, answers: { ...news.answers, ...answers } };
-  try {
-    localStorage.setItem(progressKey, JSON.stringify({ ...storedProgress(), [lesson]: merged }));
-  } catch {
-    // The lesson works without it.
-  }
+  // The lesson works without it.
+  attempt(() => localStorage.setItem(progressKey, JSON.stringify({ ...storedRecord(progressKey), [lesson]: merged })));
 }

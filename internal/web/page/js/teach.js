@@ -3,17 +3,12 @@
 import { boardOf } from "./board.js";
 import { el } from "./dom.js";
 import { state } from "./state.js";
+import { attempt } from "./storage.js";
 import { say } from "./text.js";
 
 const signsKey = "lockstep-signs";
 
-function storedSigns() {
-  try {
-    return (localStorage.getItem(signsKey) ?? "").split(" ");
-  } catch {
-    return [];
-  }
-}
+const storedSigns = () => attempt(() => localStorage.getItem(signsKey))?.split(" ") ?? [];
 
 const knownSigns = new Set(storedSigns());
 
@@ -72,11 +67,8 @@ export function learnSign() {
   const sign = taughtSign();
   if (!sign) return;
   knownSigns.add(sign.kind);
-  try {
-    localStorage.setItem(signsKey, [...new Set([...storedSigns(), sign.kind])].join(" ").trim());
-  } catch {
-    // The next page explains it again.
-  }
+  // If this fails, the next page explains it again.
+  attempt(() => localStorage.setItem(signsKey, [...new Set([...storedSigns(), sign.kind])].join(" ").trim()));
 }
 
 /**

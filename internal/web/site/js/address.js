@@ -1,4 +1,6 @@
 // The fragment is an anchor, or parameters: #lang=zh&q=lease.
+import { attempt } from "../../page/js/storage.js";
+
 const root = document.documentElement;
 export const lang = root.lang.slice(0, 2);
 const otherLang = lang === "en" ? "zh" : "en";
@@ -7,15 +9,12 @@ const translations = [...document.querySelectorAll("a")].filter((link) => link.m
 export const parameters = () => new URLSearchParams(location.hash.slice(1));
 
 /** Reports whether this tab has shown no document before. Without storage it reports false. */
-function isFirstVisit() {
-  try {
+const isFirstVisit = () =>
+  !!attempt(() => {
     const seen = sessionStorage.getItem("lockstep-site");
     sessionStorage.setItem("lockstep-site", "seen");
     return !seen;
-  } catch {
-    return false;
-  }
-}
+  });
 
 /**
  * A bare English address leaves the language to the browser. So does an anchor, unless the

@@ -1,5 +1,6 @@
 // Where the talk is. Both windows hold a copy, and the tab's history keeps it over a reload.
 import { byId } from "../../page/js/dom.js";
+import { attempt } from "../../page/js/storage.js";
 
 /**
  * @typedef {object} State
@@ -31,9 +32,6 @@ export const plannedStart = () => Date.now() - 1000 * planned().from;
 export function update(change) {
   Object.assign(state, change);
   state.slide = Math.max(0, Math.min(state.slide, slides.length - 1));
-  try {
-    history.replaceState(state, "", speaking ? notesAddress : `#${state.slide + 1}`);
-  } catch {
-    // Browsers refuse this for a while if a key is held down.
-  }
+  // Browsers refuse this for a while if a key is held down.
+  attempt(() => history.replaceState(state, "", speaking ? notesAddress : `#${state.slide + 1}`));
 }

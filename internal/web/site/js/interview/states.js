@@ -1,4 +1,6 @@
 // The cards' states, in the browser's storage. Where that is denied, they last until the page is closed.
+
+import { storedRecord } from "../../../page/js/storage.js";
 import { NEW, PRACTISED, WEAK } from "./drill.js";
 
 const statesKey = "lockstep-cards";
@@ -7,14 +9,7 @@ const statesKey = "lockstep-cards";
 const unsaved = {};
 
 /** @returns {Record<string, unknown>} "weak" or "practised" by card */
-function storedStates() {
-  try {
-    const stored = JSON.parse(localStorage.getItem(statesKey) ?? "{}");
-    return { ...(stored?.constructor === Object ? stored : {}), ...unsaved };
-  } catch {
-    return unsaved;
-  }
-}
+const storedStates = () => ({ ...storedRecord(statesKey), ...unsaved });
 
 /** @param {{id: string}} card */
 export function stateOf(card) {
