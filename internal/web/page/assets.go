@@ -98,6 +98,9 @@ func Styles(files fs.FS, names ...string) (style string) {
 	return style
 }
 
+// SliderScript returns the module that runs the front page's slider on [SliderData].
+func SliderScript() string { return Bundle(assets, "js/slider.js") }
+
 // SliderStyle returns the CSS that the front page's slider needs besides [BaseStyle].
 func SliderStyle() string {
 	return Styles(assets, "css/headline.css", "css/figure.css", "css/slider.css")

@@ -29,15 +29,9 @@ func documentPath(name string, lang i18n.Lang) string {
 //go:embed html css js
 var assets embed.FS
 
-var (
-	templates = sync.OnceValue(func() *template.Template {
-		return template.Must(template.New("").Funcs(template.FuncMap{"short": library.ShortID}).ParseFS(assets, "html/*"))
-	})
-	bundle = sync.OnceValue(func() string { return page.Bundle(assets, "js/main.js") })
-	style  = sync.OnceValue(func() string {
-		return page.BaseStyle() + page.Styles(assets, "css/frame.css", "css/index.css", "css/reference.css")
-	})
-)
+var templates = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("").Funcs(template.FuncMap{"short": library.ShortID}).ParseFS(assets, "html/*"))
+})
 
 // document is the data of a template, which calls its exported methods.
 type document struct {
@@ -49,12 +43,13 @@ type document struct {
 func (d document) render(ctx context.Context) ([]byte, error) {
 	var body, whole bytes.Buffer
 	data, err := any(d), error(nil)
-	scripts, css, title := []string{bundle()}, style(), words[d.Name+"Title"]
+	scripts, title := []string{page.Bundle(assets, "js/main.js")}, words[d.Name+"Title"]
+	css := page.BaseStyle() + page.Styles(assets, "css/frame.css", "css/index.css", "css/reference.css")
 	if d.Name == "interview" {
-		scripts, css = append(scripts, interviewScript()), css+interviewStyle()
+		scripts, css = append(scripts, page.Bundle(assets, "js/interview/main.js")), css+page.Styles(assets, "css/interview.css")
 	}
 	if d.Name == "index" {
-		scripts, css = append(scripts, sliderScript()), css+sliderStyle()
+		scripts, css = append(scripts, page.SliderScript()), css+page.SliderStyle()
 		if data, err = d.front(ctx); err != nil {
 			return nil, err
 		}

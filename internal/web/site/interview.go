@@ -2,19 +2,11 @@ package site
 
 import (
 	"encoding/json"
-	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/drill"
-	"github.com/lockstep-sim/lockstep/internal/web/page"
-)
-
-// Only the interview's page has this script and style.
-var (
-	interviewScript = sync.OnceValue(func() string { return page.Bundle(assets, "js/interview/main.js") })
-	interviewStyle  = sync.OnceValue(func() string { return page.Styles(assets, "css/interview.css") })
 )
 
 // interviewWords serve the template and the script, which fills in each %d.

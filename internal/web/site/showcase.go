@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/base64"
 	"html/template"
-	"sync"
 
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 	"github.com/lockstep-sim/lockstep/internal/web/picture"
@@ -13,12 +12,6 @@ import (
 
 // showcase is the lesson whose slider the front page has.
 const showcase = page.SliderLesson
-
-// The front page has these besides the script and the style of every document.
-var (
-	sliderScript = sync.OnceValue(func() string { return page.Bundle(assets, "js/showcase.js") })
-	sliderStyle  = sync.OnceValue(page.SliderStyle)
-)
 
 // hero is the top of the front page.
 type hero struct {

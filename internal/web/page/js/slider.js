@@ -57,10 +57,8 @@ function playOnce() {
   moveTo(reducedMotion.matches ? slider.start : 0);
 }
 
-export function startSlider() {
-  byId("slider").hidden = false;
-  byId("slider").oninput = showPosition;
-  range.max = `${slider.positions.length - 1}`;
-  addEventListener("resize", showPosition);
-  playOnce();
-}
+byId("slider").hidden = false;
+byId("slider").oninput = showPosition;
+range.max = `${slider.positions.length - 1}`;
+addEventListener("resize", showPosition);
+playOnce();
