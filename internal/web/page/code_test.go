@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+	"github.com/chromedp/chromedp/kb"
 )
 
 func TestBuild_eachLineOnce(t *testing.T) {
@@ -42,7 +42,7 @@ func code(r reader) {
 	r.Press("s")
 	r.sees(".running", `"DEL"`)
 	r.finds(inView, true)
-	r.Press("M", browsertest.Right) // no request belongs to this step
+	r.Press("M", kb.ArrowRight) // no request belongs to this step
 	r.sees(".running", "")
 	r.Size(1920, 1080)
 	r.open("variant=compare-and-delete&at=403ms")

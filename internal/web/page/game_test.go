@@ -3,7 +3,7 @@ package page
 import (
 	"regexp"
 
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
+	"github.com/chromedp/chromedp/kb"
 )
 
 const crash = "redis/01-setnx-expire-crash"
@@ -27,27 +27,27 @@ func move(r reader) {
 		.every((x, i, all) => !i || x - all[i - 1] > 24)`, true)
 	r.Axe()
 
-	r.Press(browsertest.Left, browsertest.Left)
+	r.Press(kb.ArrowLeft, kb.ArrowLeft)
 	r.sees("#options [aria-current=true]", "after EXPIRE")
 	r.sees("#spoken", "3/4: after EXPIRE")
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.isInMove("1&pick=3", "Try again")
 	r.sees("#headline", "survived")
 	r.sees("#spoken", "Not this time")
 	r.finds(card, before)
 	r.Axe()
 	r.Click("#options button:nth-child(4)")
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.sees("#options [aria-current=true]", "before SETNX") // the next one that is not tried
 	r.Press("52")
 	r.isInMove("1&pick=2", "Go on")
 	r.sees("#headline", "That did it")
 
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.isAt("setnx-expire")
 	r.Click("#previous")
 	r.isInMove("1&pick=2", "Go on")
-	r.Press(browsertest.PageUp, browsertest.PageUp)
+	r.Press(kb.PageUp, kb.PageUp)
 	r.isInMove("1", "rash A here")
 
 	r.OpenHTML(lessonPage(r.t, crash, Options{}), "")
@@ -56,11 +56,11 @@ func move(r reader) {
 	r.OpenHTML(lessonPage(r.t, crash, Options{}), "")
 	r.Click("#skip")
 	r.isAt("setnx-expire")
-	r.Press(browsertest.End, browsertest.Enter)
+	r.Press(kb.End, kb.Enter)
 	r.sees("#options [aria-current=true]", "after SET") // the move that has won meets the cure
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.sees("#headline", "The fix holds")
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.finds("[lockstep.now().variant, !lockstep.now().move]", "[set-nx-px true]")
 }
 
@@ -73,7 +73,7 @@ func moveLinks(r reader) {
 	if pages := regexp.MustCompile(`/Type /Page\b`).FindAll(r.PDF(), -1); len(pages) != 1 {
 		r.t.Errorf("the handout has %d pages", len(pages))
 	}
-	r.Press(browsertest.Right) // a clicker goes on
+	r.Press(kb.ArrowRight) // a clicker goes on
 	r.isAt("setnx-expire&lang=zh&present=1")
 	for fragment, want := range map[string]any{
 		"ending=try": "move", "move=2&pick=9": "rematch", "move=7&pick=x": "move", "ending=1": false, "at=2ms": false, "variant=set-nx-px": false,

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
@@ -57,11 +59,11 @@ func TestPlayer_inBrowser(t *testing.T) {
 func steps(r reader) {
 	r.open("")
 	r.sees(".figure", "lock · work 400 ms · unlock")
-	r.Press(browsertest.Left, browsertest.Right, browsertest.Right, browsertest.Right)
+	r.Press(kb.ArrowLeft, kb.ArrowRight, kb.ArrowRight, kb.ArrowRight)
 	r.isAt("del&at=1ms")
 	r.sees("#spoken", built[misDelete].variants[0].Steps[3].Sentence.En)
 	r.sees("#request", "A → redis SET lock:order:1 A#1 NX PX 300 → OK")
-	r.Press(browsertest.Left, browsertest.Left)
+	r.Press(kb.ArrowLeft, kb.ArrowLeft)
 	r.isAt("del&step=1")
 	r.Press("mmM")
 	r.sees("#narration", "2 ms · moment 1 of 8")
@@ -90,7 +92,7 @@ func questions(r reader) {
 
 	r.open("at=402ms")
 	r.sees(".card", "")
-	r.Press(browsertest.Right)
+	r.Press(kb.ArrowRight)
 	r.Click(fmt.Sprintf(".choices button:nth-child(%d)", q.Answer+1))
 	r.sees(".answer", "and so it is")
 	r.finds("document.activeElement.id", "next")
@@ -110,7 +112,7 @@ func flip(r reader) {
 	r.sees("#narration", built[misDelete].variants[0].Questions[1].Text.En) // an open question stays open
 	r.Press("mvV")
 	r.sees("#narration", "404 ms · moment 6")
-	r.Press(browsertest.End, "v")
+	r.Press(kb.End, "v")
 	r.isAt("compare-and-delete")
 }
 
@@ -162,13 +164,13 @@ func keys(r reader) {
 	r.Press("?")
 	r.Click("#letters")
 	r.Click("#close")
-	r.Press("mv", browsertest.Right)
+	r.Press("mv", kb.ArrowRight)
 	r.isAt("del&step=1")
 	r.Eval(`document.getElementById("forward").focus()`, nil)
 	r.Press(" ") // presses the focused button
 	r.isAt("del&at=0ms")
 	r.Click("#forward")
-	r.Press(browsertest.Enter) // goes on, because the mouse leaves no focus behind
+	r.Press(kb.Enter) // goes on, because the mouse leaves no focus behind
 	r.sees("#narration", "moment 1 of")
 }
 

@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
 func changedRun(r reader) {
@@ -23,10 +24,10 @@ func changedRun(r reader) {
 	r.finds(command, "lockstep play "+misDelete+" --variant del --set ttl=1s")
 	r.Press("mmm")
 	r.sees("#headline", "B = redis says B")
-	r.Press(browsertest.End)
+	r.Press(kb.End)
 	r.sees("#narration", "No rule breaks now")
 	r.sees("#next", "Back to plain DEL")
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.finds(command, "lockstep "+misDelete)
 }
 
@@ -49,7 +50,7 @@ func spoiler(r reader) {
 	p := build(r.t, ownSource(r.t, "client A: acquire; work 1s; release\nmark granted at 2ms\nask granted owner at 2ms or none: Who has it?\n"))
 	r.OpenHTML(written(r.t, p, Options{}), "")
 	r.finds(told, false)
-	r.Press(browsertest.End, browsertest.Home)
+	r.Press(kb.End, kb.Home)
 	r.finds(told, true)
 }
 
@@ -65,7 +66,7 @@ func safeData(r reader) {
 	r.OpenHTML(lessonPage(r.t, "fencing/01-stale-write", Options{}), "variant=fenced-resource&at=1.601s")
 	r.sees("#headline .sign.good", "<")
 	r.sees("#headline .value.good", "rejected")
-	r.Press(browsertest.End)
+	r.Press(kb.End)
 	r.sees("#narration .wrong", "")
 	r.sees("[aria-pressed=true] .good", "✓")
 }

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 )
 
 func TestBuild_halts(t *testing.T) {
@@ -45,13 +46,13 @@ func enterAlone(r reader) {
 		halts := slices.DeleteFunc(slices.Clone(v.Halts), func(h halt) bool { return h.Step < v.Opening })
 		if i > 0 {
 			r.finds("lockstep.now().move", "rematch")
-			r.Press(browsertest.Enter, browsertest.Enter)
+			r.Press(kb.Enter, kb.Enter)
 			halts = halts[1:] // the rematch has introduced the cure
 		}
 		for _, h := range halts {
 			r.finds("[lockstep.now().variant, lockstep.now().event, !!document.querySelector('.card'), "+showsPoints+"]",
 				[]any{v.Name, v.Steps[h.Step].Event, h.Asks > 0, false})
-			r.Press(browsertest.Enter)
+			r.Press(kb.Enter)
 		}
 	}
 	r.finds("location.hash", "#ending=1")
@@ -67,21 +68,21 @@ func clicker(r reader) {
 	r.open("variant=del&step=999&present=1")
 	r.sees("#variants button:not(.to-come)", "✗ plain DEL")
 	r.finds(`document.getElementById("player").innerText.includes("redis.call")`, false)
-	r.Press(browsertest.Right)
+	r.Press(kb.ArrowRight)
 	r.sees("#headline", "Your move")
 	r.sees("#player [data-changed=wrong]", `"DEL"`)
 	r.sees("#player [data-changed]", "redis.call")
 	r.Press("b")
 	r.finds(`document.elementFromPoint(700, 400).id`, "blank")
-	r.Press(browsertest.PageDown) // only ends the blank
+	r.Press(kb.PageDown) // only ends the blank
 	r.sees("#headline", "Your move")
-	r.Press(browsertest.PageDown, browsertest.Right)
+	r.Press(kb.PageDown, kb.ArrowRight)
 	r.finds("[lockstep.now().variant, !lockstep.now().move]", "[compare-and-delete true]")
-	r.Press(browsertest.Left)
+	r.Press(kb.ArrowLeft)
 	r.sees("#narration", "the same up to here")
-	r.Press(browsertest.PageUp)
+	r.Press(kb.PageUp)
 	r.sees("#headline", "The fix holds")
-	r.Press(browsertest.PageUp, browsertest.PageUp)
+	r.Press(kb.PageUp, kb.PageUp)
 	last := len(built[misDelete].variants[0].Stops)
 	r.sees("#narration", fmt.Sprintf("moment %d of %d", last, last))
 	r.finds("lockstep.now().variant", "del")
@@ -95,7 +96,7 @@ func offRoute(r reader) {
 		r.t.Fatalf("all variants of %s are on its route", sideBySide)
 	}
 	r.OpenHTML(html, "step=9999&variant="+p.variants[aside].Name)
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.isAt(p.lesson.Route[0])
 	r.Eval(`location.hash = "ending=1"`, nil)
 	r.Wait(`document.querySelector(".outcomes")`)

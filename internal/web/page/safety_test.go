@@ -5,9 +5,10 @@ import (
 	"net/http/httptest"
 	"strings"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/analysis/recording"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
-	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -49,7 +50,7 @@ func userText(r reader) {
 			return !document.querySelector("u, a[href=b]") && document.documentElement.scrollWidth <= innerWidth
 				&& document.getElementById("player").offsetHeight == innerHeight;
 		})`, "[true true true]")
-		r.Press(browsertest.End, browsertest.PageDown)
+		r.Press(kb.End, kb.PageDown)
 		r.sees("#next", "Start again")
 		r.finds(`!document.querySelector("u, a[href=b]") && document.documentElement.scrollWidth <= innerWidth`, true)
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/course/reallib"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -97,7 +99,7 @@ func TestPlayer_accessible(t *testing.T) {
 	for _, dark := range []bool{false, true} {
 		b.Dark(dark)
 		b.OpenHTML(lessonPage(t, misDelete, Options{Home: "index.html"}), "variant=del")
-		for _, keys := range []string{"mmmmm", "J", "J1s", "c", "cL" + browsertest.End + strings.Repeat(browsertest.PageDown, 9), "?"} {
+		for _, keys := range []string{"mmmmm", "J", "J1s", "c", "cL" + kb.End + strings.Repeat(kb.PageDown, 9), "?"} {
 			b.Press(keys)
 			b.Axe()
 		}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
 	"github.com/lockstep-sim/lockstep/lessons"
@@ -52,7 +54,7 @@ func move(r reader) {
 	r.open(start(r.t, Config{}))
 	r.Eval(`location.hash = "move=2"`, nil)
 	r.WaitText("#options", "400 ms")
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.WaitText("#headline", "The fix holds")
 	r.Press("w")
 	r.panel("What if, at 0 ms")
@@ -63,7 +65,7 @@ func whatIf(r reader) {
 	r.open(start(r.t, Config{}))
 	r.Press("w")
 	r.panel("pauses for")
-	r.Press(strings.Repeat(browsertest.Left, 5), browsertest.Enter)
+	r.Press(strings.Repeat(kb.ArrowLeft, 5), kb.Enter)
 	r.panel("No difference: A pauses")
 	r.Click("#threshold button")
 	r.panel("At 303 ms, A and B")
@@ -79,7 +81,7 @@ func whatIf(r reader) {
 	r.shows(safe, 2)
 	r.Press("w")
 	r.WaitText(".offer:focus", "again A pauses for 202 ms")
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.shows(least, 3)
 	r.WaitText("#threshold", "takes a pause of 202 ms")
 }
@@ -104,9 +106,9 @@ func breakIt(r reader) {
 	r.open(start(r.t, Config{}))
 	r.Press("b")
 	r.panel("Find another way")
-	r.Press(browsertest.Enter)
+	r.Press(kb.Enter)
 	r.WaitText("#variants [aria-pressed=true]", "✗")
-	r.Press(browsertest.Right)
+	r.Press(kb.ArrowRight)
 	r.WaitText("#narration", "Your change")
 }
 
@@ -122,7 +124,7 @@ func fixOfEnding(r reader) {
 }
 
 func stopSearch(r reader) {
-	for _, key := range []string{browsertest.Enter, browsertest.Escape} {
+	for _, key := range []string{kb.Enter, kb.Escape} {
 		c, stopped := startEndless(r.t)
 		r.open(c)
 		r.Press("b")
@@ -161,7 +163,7 @@ func mistakes(r reader) {
 	r.Click("#whatIf")
 	r.panel("crashes")
 	r.Click("#fault")
-	r.Press("<b>|", browsertest.Enter)
+	r.Press("<b>|", kb.Enter)
 	r.panel("<b>|") // as text, in the engine's message
 	c.stop()
 	r.Click(".offer")

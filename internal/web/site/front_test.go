@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
@@ -95,10 +97,10 @@ func visitSlider(v visitor) {
 	v.sees(".hero .lead", "lockstep teaches distributed locks")
 	v.sees("#verdict", "✗ A deletes B's lock. C walks in")
 	v.Eval(`document.querySelector("[type=range]").focus()`, nil)
-	v.Press(strings.Repeat(browsertest.Left, 5))
+	v.Press(strings.Repeat(kb.ArrowLeft, 5))
 	v.sees(".sentence", "275 ms")
 	v.sees("#verdict", "✓ A releases in time")
-	v.Press(browsertest.Right)
+	v.Press(kb.ArrowRight)
 	v.sees("#verdict", "✗")
 	v.Click(".options label:last-child input")
 	v.sees("#verdict", "✓ Redis refuses")
@@ -120,7 +122,7 @@ func visitOpening(v visitor) {
 	v.visit(Index)
 	v.finds(play + `(2) == "✓✓✓"`)
 	v.Eval(`document.getElementById("work").focus()`, nil)
-	v.Press(browsertest.Left)
+	v.Press(kb.ArrowLeft)
 	v.finds("!window.tick")
 	v.sees(".sentence", "175 ms")
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -72,20 +73,20 @@ func visitRules(v visitor) {
 func (v visitor) answer(points int) string {
 	v.t.Helper()
 	question := v.Text("#question")
-	v.Press(browsertest.Enter, fmt.Sprint(points), browsertest.Enter, browsertest.Enter)
+	v.Press(kb.Enter, fmt.Sprint(points), kb.Enter, kb.Enter)
 	v.sees("#go-on", "Next question")
-	v.Press(browsertest.Enter)
+	v.Press(kb.Enter)
 	return question
 }
 
 func visitEnterAlone(v visitor) {
 	v.Click("#mock")
-	v.Press(browsertest.Enter, browsertest.Enter)
+	v.Press(kb.Enter, kb.Enter)
 	v.sees("#shown", "Not scored yet. Press 0 to 4")
-	v.Press(slices.Repeat([]string{browsertest.Enter}, 7*5-2)...)
+	v.Press(slices.Repeat([]string{kb.Enter}, 7*5-2)...)
 	v.sees("#question", "No question was scored")
 	v.finds(`localStorage.getItem("lockstep-cards") === null`)
-	v.Press(browsertest.Enter, browsertest.Enter, browsertest.Enter)
+	v.Press(kb.Enter, kb.Enter, kb.Enter)
 	v.Click(".scores button:last-child")
 	v.finds(`JSON.parse(localStorage.getItem("lockstep-cards")).mutex == "practised" && !document.querySelector(".unscored")`)
 }
@@ -105,7 +106,7 @@ func visitMock(v visitor) {
 	v.sees("#question", "5 of 6")
 	v.sees("#shown", weak+" why/01")
 	v.sees("#shown", "not scored")
-	v.Press(browsertest.Enter)
+	v.Press(kb.Enter)
 	v.sees("#round", "question 1 of 2 End Foundations · basic "+weak)
 }
 
@@ -127,7 +128,7 @@ func visitWeakCards(v visitor) {
 	if first := v.answer(4); first != asked[1] {
 		v.t.Errorf("the next round begins with %q", first)
 	}
-	v.Press(browsertest.Escape)
+	v.Press(kb.Escape)
 	v.finds(`document.querySelector("#weak").hidden && document.activeElement.id == "all"`)
 	v.Click("#mock")
 	v.Eval(`location.hash = "q-del"`, nil)

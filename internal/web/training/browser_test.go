@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/internal/web/page/browsertest"
@@ -37,17 +39,17 @@ func waitForSlide(b *browsertest.Browser, number int) {
 
 func testClicker(t *testing.T, b *browsertest.Browser, deck []byte, count int) {
 	b.OpenHTML(deck, "")
-	next := []string{browsertest.PageDown, browsertest.Right, browsertest.Down, " ", browsertest.Enter}
+	next := []string{kb.PageDown, kb.ArrowRight, kb.ArrowDown, " ", kb.Enter}
 	for i := range count - 1 {
 		b.Press(next[i%len(next)])
 	}
 	waitForSlide(b, count)
-	b.Press(browsertest.PageDown, browsertest.PageUp, browsertest.Left, browsertest.Up)
+	b.Press(kb.PageDown, kb.PageUp, kb.ArrowLeft, kb.ArrowUp)
 	waitForSlide(b, count-3)
 	b.Click(".shown")
-	b.Press(browsertest.F5, ".")
+	b.Press(kb.F5, ".")
 	b.Wait(`getComputedStyle(document.querySelector(".shown")).visibility == "hidden"`)
-	b.Press(browsertest.PageDown) // only ends the blank
+	b.Press(kb.PageDown) // only ends the blank
 	b.Reload()
 	waitForSlide(b, count-2)
 	for _, address := range b.Requests() {
@@ -67,11 +69,11 @@ func testSecondWindow(b *browsertest.Browser, deck []byte) {
 	b.Wait(`document.getElementById("blocked").hidden`)
 	b.Press(" ", " ")
 	notes.WaitText("#notes", "A note from the plan.")
-	notes.Press(browsertest.PageDown, "b")
+	notes.Press(kb.PageDown, "b")
 	waitForSlide(b, 4)
 	b.Wait(`document.body.matches(".blank")`)
 	b.Reload()
-	b.Press("b", browsertest.Home)
+	b.Press("b", kb.Home)
 	notes.WaitText("#current", "A small plan")
 	notes.WaitText("#coming", "Agenda")
 }
@@ -80,7 +82,7 @@ func testNotes(b *browsertest.Browser, deck []byte) {
 	b.OpenHTML(deck, "speaker")
 	b.Eval(`window.minutes = 0; Date.now = () => 1e12 + 60000 * minutes; 0`, nil)
 	b.WaitText("#pace", "starts with the next slide")
-	b.Press(browsertest.PageDown)
+	b.Press(kb.PageDown)
 	b.WaitText("#pace", "on time")
 	b.Eval(`minutes = 5.5`, nil)
 	b.WaitText("#pace", "5 min behind")
@@ -88,11 +90,11 @@ func testNotes(b *browsertest.Browser, deck []byte) {
 	b.Click("#skip")
 	b.Click("#skip")
 	b.WaitText("#current", "Exercise in pairs")
-	b.Press(browsertest.End)
+	b.Press(kb.End)
 	b.WaitText("#pace", "6 min ahead")
 	b.Click("#set-clock")
 	b.WaitText("#elapsed", "12:00")
-	b.Press(browsertest.PageUp, browsertest.PageUp)
+	b.Press(kb.PageUp, kb.PageUp)
 	b.WaitText("#notes .solution", "a) still 0.9 s")
 }
 
@@ -121,7 +123,7 @@ func testAccessible(t *testing.T, b *browsertest.Browser, files map[string][]byt
 			b.Axe()
 		}
 		b.OpenHTML(files["deck"], "speaker")
-		b.Press(browsertest.End, browsertest.PageUp, browsertest.PageUp)
+		b.Press(kb.End, kb.PageUp, kb.PageUp)
 		b.Axe()
 	}
 }

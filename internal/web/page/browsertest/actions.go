@@ -9,22 +9,6 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
-)
-
-// Keys for [Browser.Press].
-const (
-	Left     = kb.ArrowLeft
-	Right    = kb.ArrowRight
-	Up       = kb.ArrowUp
-	Down     = kb.ArrowDown
-	F5       = kb.F5
-	Home     = kb.Home
-	End      = kb.End
-	Enter    = kb.Enter
-	Escape   = kb.Escape
-	PageUp   = kb.PageUp
-	PageDown = kb.PageDown
 )
 
 func (b *Browser) check(err error) {
@@ -77,7 +61,7 @@ func (b *Browser) prefer(scheme, motion string) {
 	b.Wait(fmt.Sprintf(`matchMedia("(prefers-color-scheme: %s) and (prefers-reduced-motion: %s)").matches`, scheme, motion))
 }
 
-// Press types each character of the arguments.
+// Press types each character of the arguments. Chromedp's package kb names the other keys.
 func (b *Browser) Press(keys ...string) {
 	b.t.Helper()
 	run(b, "press", chromedp.KeyEvent(strings.Join(keys, "")))
