@@ -15,11 +15,7 @@ func (t *transcript) explainedStops() []int {
 	if !t.opts.explain || !isChanged(t.r) {
 		return nil
 	}
-	events := make([]trace.Event, t.tr.Len())
-	for i := range events {
-		events[i] = *t.tr.Event(i + 1)
-	}
-	return timeline.New(trace.New(t.tr.Header(), events, nil)).Stops
+	return timeline.New(trace.New(t.tr.Header(), timeline.Events(t.tr), nil)).Stops
 }
 
 // explain writes what the other views say of a step.

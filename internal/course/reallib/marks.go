@@ -8,6 +8,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -33,10 +34,7 @@ func (s *Story) Narration(mark, variant string) i18n.Text {
 
 // withMarks returns a recorded run with the story's marks. It fails if one has no step.
 func (s *Story) withMarks(run *trace.Trace) (*trace.Trace, error) {
-	events := make([]trace.Event, run.Len())
-	for i := range events {
-		events[i] = *run.Event(i + 1)
-	}
+	events := timeline.Events(run)
 	var marks []trace.Mark
 	for _, m := range s.Marks {
 		if !m.appliesTo(run.Header().Variant) {

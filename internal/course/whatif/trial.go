@@ -73,10 +73,7 @@ func (x *Experiment) focus(f catalog.Focus) catalog.Focus {
 // overlap names two clients that work at once in a run that breaks no rule. It is empty if the
 // file gives a verdict, which accepts that.
 func overlap(r *runner.Result) i18n.Text {
-	if r.Scenario.Variant(r.Variant).Verdict != script.NoVerdict {
-		return i18n.Text{}
-	}
-	if o, found := timeline.UncheckedOverlap(r.Trace); found {
+	if o, found := timeline.UncheckedOverlap(r.Trace); found && r.Scenario.Variant(r.Variant).Verdict == script.NoVerdict {
 		return i18n.Sprintf("%v.", "%v。", o.Text())
 	}
 	return i18n.Text{}
@@ -108,11 +105,7 @@ func (x *Experiment) withChangeMark(t *trace.Trace, step int) *trace.Trace {
 		e := t.Event(step)
 		marks = append(marks, trace.Mark{Name: changeMark, At: e.At, Actor: e.Actor, Says: e.Text})
 	}
-	events := make([]trace.Event, t.Len())
-	for i := range events {
-		events[i] = *t.Event(i + 1)
-	}
-	return trace.New(t.Header(), events, marks)
+	return trace.New(t.Header(), timeline.Events(t), marks)
 }
 
 // precedes reports whether a mark has its own event, and that comes before a step. A mark
