@@ -10,13 +10,18 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-// completeScenario offers the IDs that begin with the word, or else files.
-func completeScenario(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
+// firstOnly restricts a completion to the first argument.
+func firstOnly(f cobra.CompletionFunc) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		return f(cmd, args, word)
 	}
-	return completeScenarios(cmd, args, word)
 }
+
+// completeScenario offers the IDs that begin with the word, or else files.
+var completeScenario = firstOnly(completeScenarios)
 
 // completeScenarios is completeScenario for any number of arguments.
 func completeScenarios(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {

@@ -42,18 +42,13 @@ func (a *app) demoCommand() *cobra.Command {
 	o := demo.Options{Workers: 8, Duration: 5 * time.Second, Out: a.out, Warn: a.warn}
 	var plain bool
 	cmd := &cobra.Command{
-		Use:         "demo NAME|URL",
-		Short:       "Let workers compete for a real lock",
-		Long:        demoLong,
-		Example:     demoExample,
-		Args:        oneBackend,
-		Annotations: map[string]string{takesURL: "yes"},
-		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]cobra.Completion, cobra.ShellCompDirective) {
-			if len(args) > 0 {
-				return nil, cobra.ShellCompDirectiveNoFileComp
-			}
-			return backend.Names(), cobra.ShellCompDirectiveNoFileComp
-		},
+		Use:               "demo NAME|URL",
+		Short:             "Let workers compete for a real lock",
+		Long:              demoLong,
+		Example:           demoExample,
+		Args:              oneBackend,
+		Annotations:       map[string]string{takesURL: "yes"},
+		ValidArgsFunction: firstOnly(cobra.FixedCompletions(backend.Names(), cobra.ShellCompDirectiveNoFileComp)),
 	}
 	cmd.Flags().Func("workers", "run `N` workers, 1 to 500 (default 8)", countUpTo(maxWorkers, &o.Workers))
 	cmd.Flags().Func("duration", "run for this `TIME`, such as 10s (default 5s)", positiveDuration(&o.Duration))

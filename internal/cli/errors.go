@@ -54,6 +54,12 @@ func (a *app) notice(remark any) {
 	fmt.Fprintf(a.errOut, "lockstep: notice: %s\n", oneLine(fmt.Sprint(remark)))
 }
 
+func noticeEach[T any](a *app, remarks []T) {
+	for _, r := range remarks {
+		a.notice(r)
+	}
+}
+
 // oneLine joins the lines of a message and escapes the characters that could control a terminal.
 func oneLine(msg string) string {
 	var b strings.Builder

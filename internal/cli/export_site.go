@@ -17,15 +17,11 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
-func checkSiteFlags(cmd *cobra.Command, dir string) error {
+func (a *app) exportSite(cmd *cobra.Command, names []string, f *exportFlags) error {
 	if name := slicex.Find([]string{"variant", "at", "if", "set", "output", "format"}, cmd.Flags().Changed); name != "" {
 		return fmt.Errorf("--%s applies to a single page, not to --site", name)
 	}
-	return checkFolder("--site", dir)
-}
-
-func (a *app) exportSite(cmd *cobra.Command, names []string, f *exportFlags) error {
-	if err := checkSiteFlags(cmd, f.site); err != nil {
+	if err := checkFolder("--site", f.site); err != nil {
 		return err
 	}
 	own, err := a.openFiles(cmd.Context(), names)

@@ -133,7 +133,7 @@ func (a *app) runVariants(ctx context.Context, sc *script.Scenario, m *momentFla
 		if err := m.checkAt(r.Trace); err != nil {
 			return nil, fmt.Errorf("variant %s: %w", r.Variant, err)
 		}
-		a.notices(slices.Concat(r.Missed, r.StrayMarks))
+		noticeEach(a, slices.Concat(r.Missed, r.StrayMarks))
 		results = append(results, r)
 	}
 	return results, nil
@@ -156,25 +156,17 @@ func (a *app) runVariant(ctx context.Context, sc *script.Scenario, m *momentFlag
 	return x.WithSeed(seed).Run(ctx)
 }
 
-func (a *app) notices(remarks script.Errors) {
-	for _, r := range remarks {
-		a.notice(r)
-	}
-}
-
 // noteParams prints the likely mistakes in a file, and each notice about a variant's parameters
 // once. An empty name means all variants.
 func (a *app) noteParams(sc *script.Scenario, variant string, set map[string]string) {
-	a.notices(sc.Doubts())
+	noticeEach(a, sc.Doubts())
 	var all []runner.Notice
 	for _, v := range sc.Variants {
 		if variant == "" || variant == v.Name.Text {
 			all = append(all, runner.Settings{Scenario: sc, Variant: v.Name.Text, Params: set}.Notices()...)
 		}
 	}
-	for _, n := range slicex.Unique(all) {
-		a.notice(n)
-	}
+	noticeEach(a, slicex.Unique(all))
 }
 
 // verdict returns an error if a variant is not as expected.

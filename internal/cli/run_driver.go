@@ -68,10 +68,8 @@ func (a *app) runOnDriver(ctx context.Context, name string, r runRequest) (sc *s
 	}) {
 		remarks = append(remarks, "this story expects the defect that it was saved with: after a fix, search again with lockstep break")
 	}
-	a.notices(sc.Doubts())
-	for _, remark := range slicex.Unique(remarks) {
-		a.notice(remark)
-	}
+	noticeEach(a, sc.Doubts())
+	noticeEach(a, slicex.Unique(remarks))
 	return sc, results, nil
 }
 

@@ -62,10 +62,10 @@ func (a *app) prepare(ctx context.Context, s *subject, m *momentFlags) {
 		a.noteParams(s.Scenario, "", m.set)
 		if len(m.faults) > 0 {
 			if r, err := a.runVariant(ctx, s.Scenario, m, s.setup.Variant, 0); err == nil { // the command reports an error
-				a.notices(r.Missed)
+				noticeEach(a, r.Missed)
 			}
 		}
-		a.notices(lib.Prepare(ctx))
+		noticeEach(a, lib.Prepare(ctx))
 	}
 }
 

@@ -59,7 +59,7 @@ func (a *app) trainingCommand() *cobra.Command {
 		Long:              trainingLong,
 		Example:           trainingExample,
 		Args:              func(cmd *cobra.Command, args []string) error { return atMostOne(cmd, args, "plan") },
-		ValidArgsFunction: completePlan,
+		ValidArgsFunction: firstOnly(completePlan),
 	}
 	f.screen = a.addScreenFlags(cmd)
 	cmd.Flags().VarP(outputPath{&f.dir}, "output", "o", "write the slides and papers into the folder `DIR`")
@@ -76,10 +76,7 @@ func (a *app) trainingCommand() *cobra.Command {
 }
 
 // completePlan offers the built-in plans, and leaves any other word to the shell.
-func completePlan(_ *cobra.Command, args []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
+func completePlan(_ *cobra.Command, _ []string, word string) ([]cobra.Completion, cobra.ShellCompDirective) {
 	plans := slicex.Filter(training.BuiltIn(), func(name string) bool { return strings.HasPrefix(name, word) })
 	return slicex.Map(plans, func(name string) string { return name + "\tminutes" }), cobra.ShellCompDirectiveDefault
 }
@@ -102,9 +99,7 @@ func (a *app) train(ctx context.Context, name string, f *trainingFlags) error {
 			a.notice(fmt.Sprintf("%q takes about %d minutes, and the plan gives it %d", p.Title, p.Needs, p.Minutes))
 		}
 	}
-	for _, text := range slices.Concat(s.Notices, failedExpectations(s)) {
-		a.notice(text)
-	}
+	noticeEach(a, slices.Concat(s.Notices, failedExpectations(s)))
 	switch {
 	case f.dir != "":
 		return a.writeTraining(ctx, s, f)

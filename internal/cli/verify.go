@@ -45,9 +45,8 @@ func (a *app) verifyCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		v := &verification{app: a, update: update}
+		v := &verification{app: a, update: update, unreadable: len(problems)}
 		for _, p := range problems {
-			v.unreadable++
 			v.complain(p)
 		}
 		if len(targets) == 0 {
@@ -115,14 +114,12 @@ func (v *verification) verify(ctx context.Context, name string) error {
 		changed, err = report.Update(name)
 	}
 	switch {
-	case errors.Is(err, scenarios.ErrFailing):
+	case errors.Is(err, scenarios.ErrFailing), !v.update && !report.OK():
 		word = "FAILED"
 	case err != nil:
 		return v.unusable(ctx, name, err)
 	case changed:
 		word = "updated"
-	case !v.update && !report.OK():
-		word = "FAILED"
 	}
 	if err := v.report(word, name); err != nil {
 		return err
@@ -137,7 +134,7 @@ func (v *verification) verify(ctx context.Context, name string) error {
 func (v *verification) differences(report *scenarios.Report, name string) error {
 	strayMarks := slices.Concat(slicex.Map(report.Results, func(r *runner.Result) script.Errors { return r.StrayMarks })...)
 	if v.update || len(report.Notices) == len(strayMarks) { // the traces are up to date
-		v.notices(strayMarks)
+		noticeEach(v.app, strayMarks)
 		return nil
 	}
 	details := slicex.Map(report.Notices, func(n scenarios.Notice) any { return "notice: " + n.String() })

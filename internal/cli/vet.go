@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/vet"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
@@ -42,9 +43,7 @@ func (a *app) vet(paths []string, format formatFlag) error {
 	if len(paths) == 0 {
 		return errors.New("vet needs a folder or a Go file, such as ./mylock")
 	}
-	for i, p := range paths {
-		paths[i] = strings.TrimSuffix(p, "/...") // as for the go command
-	}
+	paths = slicex.Map(paths, func(p string) string { return strings.TrimSuffix(p, "/...") }) // as for the go command
 	r, err := vet.Check(paths...)
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return script.FileError(e.Path, e)

@@ -3,6 +3,7 @@
 package demo
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -50,11 +51,7 @@ func run(ctx context.Context, o Options, program ...tea.ProgramOption) (result c
 	if err != nil {
 		return result, err
 	}
-	defer func() {
-		if closed := b.Close(); err == nil {
-			err = closed
-		}
-	}()
+	defer func() { err = cmp.Or(err, b.Close()) }()
 	c, err := prepare(ready, b, o)
 	if err != nil {
 		return result, err
