@@ -21,17 +21,13 @@ func (*Library) Guide(lang i18n.Lang) []catalog.Question {
 	if err != nil {
 		return nil
 	}
-	questions = withMatrix(questions, lang)
-	out := make([]catalog.Question, len(questions))
-	for i, q := range questions {
-		out[i] = catalog.Question{ID: q.ID, Title: q.Title, Text: q.Text}
-		for _, a := range q.Answers {
-			out[i].Answers = append(out[i].Answers, catalog.Answer{
-				Text: a.Text, Next: a.Next, Lesson: a.Lesson, Variant: a.Variant, At: a.At, Changes: (*catalog.Change)(a.Changes),
-			})
-		}
-	}
-	return out
+	return slicex.Map(withMatrix(questions, lang), func(q lessons.Question) catalog.Question {
+		return catalog.Question{ID: q.ID, Title: q.Title, Text: q.Text, Answers: slicex.Map(q.Answers, guideAnswer)}
+	})
+}
+
+func guideAnswer(a lessons.Answer) catalog.Answer {
+	return catalog.Answer{Text: a.Text, Next: a.Next, Lesson: a.Lesson, Variant: a.Variant, At: a.At, Changes: (*catalog.Change)(a.Changes)}
 }
 
 // Path implements [catalog.Course].

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
@@ -67,14 +68,13 @@ func (s *shelf) open(ctx context.Context, src source) (catalog.Lesson, []agenda.
 
 // asSpelledIn returns the names in the letter case of the lesson's variants, where that is unambiguous.
 func asSpelledIn(l catalog.Lesson, names []string) []string {
-	names = slices.Clone(names)
-	for i, name := range names {
-		alike := slices.DeleteFunc(slices.Clone(l.Variants), func(v catalog.Variant) bool { return !strings.EqualFold(v.Name, name) })
+	return slicex.Map(names, func(name string) string {
+		alike := slicex.Filter(l.Variants, func(v catalog.Variant) bool { return strings.EqualFold(v.Name, name) })
 		if len(alike) == 1 {
-			names[i] = alike[0].Name
+			return alike[0].Name
 		}
-	}
-	return names
+		return name
+	})
 }
 
 // find returns the entry of a source, and the library that runs it.
@@ -93,11 +93,7 @@ func (s *shelf) find(ctx context.Context, src source) (*library.Library, catalog
 		return nil, catalog.Lesson{}, err
 	}
 	lib := library.New(sc)
-	for _, stray := range lib.Prepare(ctx) {
-		if text := stray.Error(); !slices.Contains(s.notices, text) {
-			s.notices = append(s.notices, text)
-		}
-	}
+	s.notices = slicex.Unique(append(s.notices, slicex.Map(lib.Prepare(ctx), script.Error.Error)...))
 	l := catalog.Contents(lib.Chapters(s.lang)).Find(sc.ID)
 	if l.Title == "" {
 		l.Title = filepath.Base(path)

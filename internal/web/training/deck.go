@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"html/template"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/agenda"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/listing"
@@ -81,10 +82,7 @@ func (t *training) slides() []slide {
 
 // timed divides a part's minutes among its slides.
 func timed(slides []slide, p *agenda.Part) []slide {
-	total, done := 0, 0
-	for _, s := range slides {
-		total += s.weight
-	}
+	total, done := slicex.Sum(slides, func(s slide) int { return s.weight }), 0
 	for i := range slides {
 		slides[i].From = 60*p.Start + 60*p.Minutes*done/total
 		done += slides[i].weight
