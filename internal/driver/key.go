@@ -30,8 +30,8 @@ func (l *Lock) lookForKey(ctx context.Context, name string) error {
 		return err
 	}
 	keys := l.written(run, run.granted)
-	if lasting := l.written(run, run.Len()); len(keys) > 1 { // a counter, for example, outlives the lock
-		keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(lasting, key) })
+	if lasting := l.written(run, run.Len()); len(keys) > 1 { // a counter outlives the lock, and a heartbeat lacks its name
+		keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(lasting, key) || !strings.Contains(key, Placeholder) })
 	}
 	switch {
 	case run.lastExec() == nil:
