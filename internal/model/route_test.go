@@ -177,4 +177,8 @@ func TestTeach(t *testing.T) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}
+	halts[0].Asks = &catalog.Prediction{}
+	if got := route.Teach([]int{4, 6}, halts); !slices.Equal(got, []int{10, 20}) {
+		t.Errorf("between a question and its answer: %v", got)
+	}
 }

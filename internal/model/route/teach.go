@@ -25,14 +25,15 @@ const Untaught = -1
 // Teach returns the step at which to explain each of the signs that a reader has not seen, given
 // the steps at which they first appear and the run's halts, both in order. No step gets two
 // signs. A sign gets a stop of its own if another one would appear before the next halt, and else the next
-// halt that is free. The page's teach.js does the same.
+// halt that is free. No stop comes between a question and its answer. The page's teach.js does the same.
 func Teach(firsts []int, all []Halt) []int {
 	steps, halts := make([]int, len(firsts)), slicex.Map(all, func(h Halt) int { return h.Step })
 	for i, first := range firsts {
 		first = max(first, halts[0])
 		next, _ := slices.BinarySearch(halts, first)
 		options := halts[next:]
-		if next < len(halts) && i+1 < len(firsts) && firsts[i+1] <= halts[next] {
+		guessing := next > 0 && all[next-1].Asks != nil
+		if !guessing && next < len(halts) && i+1 < len(firsts) && firsts[i+1] <= halts[next] {
 			options = slices.Concat([]int{first}, options)
 		}
 		steps[i] = Untaught

@@ -28,7 +28,8 @@ function planSigns(run, from) {
   for (const [i, sign] of signs.entries()) {
     const first = Math.max(sign.step, from);
     const options = run.halts.map((halt) => halt.step).filter((step) => step >= first);
-    if (signs[i + 1]?.step <= options[0]) options.unshift(first);
+    const guessing = run.halts.findLast((halt) => halt.step < first)?.asks;
+    if (!guessing && signs[i + 1]?.step <= options[0]) options.unshift(first);
     const step = options.find((option) => !plan.has(option));
     if (step !== undefined) plan.set(step, sign);
   }
