@@ -53,7 +53,7 @@ func (a *app) addBreakFlags(cmd *cobra.Command) *breakFlags {
 }
 
 // options returns the options of the search, which gets its core or 20 s unless a flag bounds it.
-// A driver's runs are slower, so its search gets a minute and ends at the first grave defect.
+// A driver's runs are slower, so its search gets a minute and does not try each class after a defect.
 func (f *breakFlags) options() search.Options {
 	opts, budget := f.opts, time.Minute
 	if !f.driver.given() {

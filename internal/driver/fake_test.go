@@ -29,6 +29,7 @@ type host struct {
 	wait     func(f *fake, again func()) // between two attempts; nil means to poll
 	renews   bool
 	saysLost bool          // when a renewal is refused
+	renewFor int64         // in TTLs; 0 means one
 	giveUp   bool          // the watchdog stops at its first error
 	every    time.Duration // between renewals; 0 means a quarter of the TTL
 
@@ -187,7 +188,7 @@ func (f *fake) watch() {
 		return
 	}
 	f.after(cmp.Or(f.every, f.ttl/4), func() {
-		f.request(f.ifOwner("'pexpire',KEYS[1],"+f.px()), func(reply string) {
+		f.request(f.ifOwner("'pexpire',KEYS[1],"+fmt.Sprint(cmp.Or(f.renewFor, 1)*f.ttl.Milliseconds())), func(reply string) {
 			switch {
 			case reply == "" && f.giveUp:
 				f.log = "Traceback:\n  raise error\nConnectionError: \x1b[2Jgone\n"

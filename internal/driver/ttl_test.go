@@ -130,3 +130,22 @@ func TestSearch_showsTheDriversLastWords(t *testing.T) {
 		}
 	}
 }
+
+func TestSearch_finishesTheCoreAfterADefect(t *testing.T) {
+	r := mustSearch(t, mustOpen(t, &host{renews: true, giveUp: true, release: plainDelete}), search.Options{Runs: 500})
+	var broken []string
+	for _, f := range r.Stories {
+		broken = append(broken, f.Violation.Invariant)
+	}
+	if strings.Join(broken, " ") != "mutual-exclusion only-owner-releases" || r.Tried.Runs() != r.Core || r.Ending != search.Found {
+		t.Errorf("%v after %d stories, with a core of %d:\n%s", broken, r.Tried.Runs(), r.Core, r.Text(i18n.English))
+	}
+}
+
+func TestSearch_listsLeaseThatGrows(t *testing.T) {
+	h := &host{renews: true, renewFor: 2}
+	r := mustSearch(t, mustOpen(t, h), search.Options{Runs: 60, Only: []story.Class{story.Crash}})
+	if text := r.Text(i18n.English); len(r.Findings) > 0 || len(r.Slow) != 1 || !strings.Contains(text, "the lock outlasts its holder by") {
+		t.Error(text)
+	}
+}

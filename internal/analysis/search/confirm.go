@@ -36,15 +36,17 @@ func (r *reporter) confirm(ctx context.Context, n *Suspect) (bool, error) {
 	return true, nil
 }
 
-// admit adds a suspect that the searcher has returned. A grave one ends the search, so it is
+// admit adds a suspect that the searcher has returned. A grave one shortens the search, so it is
 // confirmed at once, and the search goes on if it does not repeat.
 func (r *reporter) admit(ctx context.Context, s *Searcher, n *Suspect) error {
 	if n.grave() {
 		confirmed, err := r.confirm(ctx, n)
 		if !confirmed {
-			if len(r.report.Unrepeated) < maxUnrepeated {
-				s.retract(n)
-				delete(r.seen, r.key(n))
+			if len(r.report.Unrepeated) >= maxUnrepeated {
+				s.done = s.done || s.settled
+			} else {
+				s.retract(n, slices.ContainsFunc(r.suspects, (*Suspect).grave))
+				delete(r.seen, r.key(n, n.Invariant))
 			}
 			return err
 		}

@@ -15,6 +15,7 @@ type batch struct {
 	workload   *Workload
 	base       story.Story
 	candidates []Candidate
+	core       bool // part of a library's core
 }
 
 const (
@@ -45,7 +46,7 @@ func (s *Searcher) queueSingles() {
 			}
 			rest := slices.DeleteFunc(w.Candidates(class), otherShard)
 			if libraryOf(w.Story.Base) != nil && s.opts.wants(class) {
-				b := batch{class: class, workload: w, base: w.Story}
+				b := batch{class: class, workload: w, base: w.Story, core: true}
 				b.candidates, rest = seen.split(w, rest)
 				likely = append(likely, b)
 			}

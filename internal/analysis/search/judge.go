@@ -100,14 +100,19 @@ func (j *referenceJudge) accept(ctx context.Context, n *Suspect) bool {
 	if n.verdict == Unexplained && j.subject.isLibrary() && !j.subject.isScenario() {
 		return false // the reference does no better, in a workload that the library's author did not choose
 	}
-	key := j.key(n)
-	isNew := !j.seen[key]
-	j.seen[key], n.Trace = true, nil // a trace can be large, and a finding replays its story
+	key, broken := j.key(n, n.Invariant), n.Broken()
+	follows := func(earlier string) bool { return j.seen[j.key(n, earlier)] && n.Limit(earlier) == "" }
+	isNew := !j.seen[key] && !slices.ContainsFunc(broken[:max(0, slices.Index(broken, n.Invariant))], follows)
+	j.seen[key], n.Trace = j.seen[key] || isNew, nil // a trace can be large, and a finding replays its story
 	return isNew
 }
 
-// key is equal for suspects of which one can stand for all.
-func (j *referenceJudge) key(n *Suspect) string {
+// key is equal for suspects of which one can stand for all. It takes long to confirm a library's
+// defect, so one for each invariant is enough, unless each class is asked for.
+func (j *referenceJudge) key(n *Suspect, invariant string) string {
+	if n.grave() && j.subject.isLibrary() && !j.opts.EachClass {
+		return invariant
+	}
 	if n.Err != nil {
 		return fmt.Sprintf("%s %s", n.verdict, n.line)
 	}

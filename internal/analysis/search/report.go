@@ -25,8 +25,9 @@ type Report struct {
 	Limits []*Finding
 	// Stories holds, with [Options.EachClass], one story for each class of fault that broke an
 	// invariant, and one without a fault. Defects come first, and [Report.Best] leads.
+	// Without that option, a library has one for each invariant that a grave defect breaks.
 	Stories []*Finding
-	// Slow holds, for a library, up to two stories with the verdict Slow. They do not change the result.
+	// Slow holds, for a library, up to three stories with the verdict Slow. They do not change the result.
 	Slow  []*Finding
 	Tried Tried
 	// Core is the number of stories that come first: each workload without a fault, and a
@@ -166,6 +167,8 @@ func (r *reporter) conclude(ctx context.Context, left time.Duration) (err error)
 	}
 	if err == nil && r.opts.EachClass {
 		r.report.Stories, err = r.findings(spare, ranked, sameClass)
+	} else if err == nil && r.subject.isLibrary() {
+		r.report.Stories = slicex.Map(slicex.Filter(ranked, (*Suspect).grave), func(n *Suspect) *Finding { return n.finding })
 	}
 	if err != nil {
 		return err

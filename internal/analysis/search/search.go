@@ -47,6 +47,7 @@ type Searcher struct {
 	accepted []*Suspect    // not returned yet
 	defect   bool          // a defect was accepted, so combinations are needless
 	finished []story.Class // these have shown a grave defect
+	settled  bool          // the same once a library's core is done, which may show a further defect
 	done     bool          // further stories cannot improve the answer
 	failure  error         // of a library's driver; it ends the search
 
@@ -160,6 +161,9 @@ func (s *Searcher) endRound() EndReason {
 // runBatch works on the first batch of the queue until Next has something to return.
 func (s *Searcher) runBatch(ctx context.Context) {
 	b := &s.queue[0]
+	if s.done = s.settled && !b.core; s.done {
+		return
+	}
 	if len(b.candidates) == 0 || slices.Contains(s.finished, b.class) || s.roundIsFull() {
 		s.queue, s.pool = s.queue[1:], pool{}
 		return
@@ -215,6 +219,8 @@ func (s *Searcher) judge(ctx context.Context, n *Suspect) {
 	s.accepted = append(s.accepted, n)
 	s.defect = s.defect || n.verdict == Defect
 	switch {
+	case n.grave() && !n.combined() && !s.opts.EachClass && libraryOf(n.Story.Base) != nil:
+		s.settled = true
 	case n.verdict == Stuck, n.grave() && (n.combined() || !s.opts.EachClass):
 		s.done = true
 	case n.grave() && !n.faultless():
@@ -223,7 +229,8 @@ func (s *Searcher) judge(ctx context.Context, n *Suspect) {
 }
 
 // retract undoes the effect of a grave suspect that has turned out not to count.
-func (s *Searcher) retract(n *Suspect) {
-	s.done, s.defect = s.failure != nil, len(s.finished) > 1
+// Another one may have counted before it.
+func (s *Searcher) retract(n *Suspect, another bool) {
+	s.done, s.defect, s.settled = s.failure != nil, another, s.settled && another
 	s.finished = slices.DeleteFunc(s.finished, func(c story.Class) bool { return c == n.class() })
 }

@@ -19,14 +19,18 @@ type slowness struct {
 	classes []story.Class
 	// watch returns a test that is given the world after each event of one run.
 	watch func(lock string) func(*trace.World, *trace.Event) bool
-	harm  i18n.Text // with {length}
+	// ttls is how many TTLs it lasts in a correct lock.
+	ttls time.Duration
+	harm i18n.Text // with {length}
 }
 
 var slownesses = []slowness{
-	{"no-forgotten-waiter", []story.Class{story.Shift, story.Pause}, idle,
+	{"no-forgotten-waiter", []story.Class{story.Shift, story.Pause}, idle, 0,
 		i18n.New("a client waits {length} for a lock that has been released", "锁已释放，客户端却还等了 {length}")},
-	{"no-orphan", nil, kept,
+	{"no-orphan", nil, kept, 0,
 		i18n.New("the lock stays taken for {length} after its release has reported success", "释放已报告成功，锁却仍被占用了 {length}")},
+	{"eventual-release", []story.Class{story.Crash, story.Exit}, outlives, 1,
+		i18n.New("the lock outlasts its holder by {length}", "持有者退出后，锁还存在了 {length}")},
 }
 
 // idle holds while a client waits for a lock that was released, and nobody is paused.
@@ -49,6 +53,14 @@ func kept(lock string) func(*trace.World, *trace.Event) bool {
 			done[e.Actor] = e.Act().Verb == "release" && e.Outcome == "ok" && !slices.Contains(w.Believers(lock), e.Actor)
 		}
 		return done[w.Truth[lock].Owner]
+	}
+}
+
+// outlives holds while the lock's owner is gone.
+func outlives(lock string) func(*trace.World, *trace.Event) bool {
+	return func(w *trace.World, _ *trace.Event) bool {
+		owner, ok := w.Actor(w.Truth[lock].Owner)
+		return ok && owner.Gone()
 	}
 }
 
@@ -87,7 +99,7 @@ func (s *Searcher) noteSlowness(w *Workload, o Outcome) {
 		}
 		n := slowStory{slowness: kind, story: o.finite(), lost: kind.longest(o)}
 		if len(faults) > 0 {
-			n.usual = kind.longest(w.Outcome)
+			n.usual = max(kind.longest(w.Outcome), kind.ttls*scaleOf(o.Story.Base).ttl)
 		}
 		if n.lost > n.bound() {
 			s.slow = append(s.slow, n)
@@ -108,7 +120,7 @@ func slowFindings(ctx context.Context, stories []slowStory) (out []*Finding) {
 			f.Verdict, f.Limit, f.Threshold, f.Neighbour, f.Lost = Slow, "", -1, nil, n.lost-n.usual
 			f.slowness = Details{Length: n.lost}.Fill(n.harm)
 			if len(st.Deviations) > 0 {
-				f.slowness = i18n.Sprintf("%v, against %v without the fault", "%v（没有故障时为 %v）", f.slowness, n.usual)
+				f.slowness = i18n.Sprintf("%v, instead of %v", "%v（正常为 %v）", f.slowness, n.usual)
 			}
 			out = append(out, f)
 		}

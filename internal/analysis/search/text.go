@@ -91,7 +91,7 @@ func (r *Report) withoutFinding() i18n.Text {
 // with the same meaning share a heading.
 func (p *page) further(r *Report) {
 	rest := slices.DeleteFunc(slices.Clone(r.Stories), func(f *Finding) bool { return slices.Contains(r.Findings, f) })
-	if r.Stories == nil {
+	if len(r.Stories) == 0 {
 		rest = slices.Clone(r.Limits)
 	}
 	advise := len(rest) > 0 && r.Best().Verdict != Defect // a defect has to be mended first
