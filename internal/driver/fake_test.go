@@ -30,6 +30,8 @@ type host struct {
 	renews   bool
 	saysLost bool          // when a renewal is refused
 	renewFor int64         // in TTLs; 0 means one
+	retakes  bool          // a renewal sets a missing key again
+	forgets  bool          // after a refused release, no watchdog starts any more
 	giveUp   bool          // the watchdog stops at its first error
 	every    time.Duration // between renewals; 0 means a quarter of the TTL
 
@@ -54,6 +56,7 @@ type fake struct {
 	*host
 	id, name string
 	runs     int
+	forgot   bool
 	now, ttl time.Duration
 	out      []driver.Chunk
 	err      error
@@ -143,7 +146,7 @@ func (f *fake) ifOwner(command string) []string {
 func (f *fake) serve(line []string) {
 	switch line[0] {
 	case "open":
-		f.ttl = milliseconds(line[2])
+		f.ttl, f.forgot = milliseconds(line[2]), false
 		f.say("ok")
 	case "acquire":
 		f.name = line[1]
@@ -154,7 +157,10 @@ func (f *fake) serve(line []string) {
 			command = f.release(f)
 		}
 		f.name = ""
-		f.request(command, func(string) { f.say("ok") })
+		f.request(command, func(reply string) {
+			f.forgot = f.forgets && reply == ":0"
+			f.say("ok")
+		})
 	case "close":
 		f.timer, f.name = nil, ""
 		f.say("ok")
@@ -184,11 +190,15 @@ func (f *fake) attempt(end time.Duration) {
 }
 
 func (f *fake) watch() {
-	if !f.renews || f.name == "" {
+	if !f.renews || f.forgot || f.name == "" {
 		return
 	}
 	f.after(cmp.Or(f.every, f.ttl/4), func() {
-		f.request(f.ifOwner("'pexpire',KEYS[1],"+fmt.Sprint(cmp.Or(f.renewFor, 1)*f.ttl.Milliseconds())), func(reply string) {
+		renewal := f.ifOwner("'pexpire',KEYS[1]," + fmt.Sprint(cmp.Or(f.renewFor, 1)*f.ttl.Milliseconds()))
+		if f.retakes {
+			renewal[1] = "redis.call('set',KEYS[1],ARGV[1],'NX') " + renewal[1]
+		}
+		f.request(renewal, func(reply string) {
 			switch {
 			case reply == "" && f.giveUp:
 				f.log = "Traceback:\n  raise error\nConnectionError: \x1b[2Jgone\n"

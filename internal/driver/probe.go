@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
@@ -39,7 +40,26 @@ func (l *Lock) probe(ctx context.Context, name string) error {
 	if err := l.measureTTL(ctx, run); err != nil {
 		return err
 	}
-	return l.holdLong(ctx, name)
+	if err := l.holdLong(ctx, name); err != nil {
+		return err
+	}
+	l.Library.Tells = l.Library.Renews && !l.Library.Endless && l.tells(ctx, name)
+	return ctx.Err()
+}
+
+// tells reports whether a holder that is cut off until another client has the lock learns of that.
+// A driver that fails in this run will do so in the search too, which then names the story.
+func (l *Lock) tells(ctx context.Context, name string) bool {
+	ttl := cmp.Or(l.Library.TTL, probeTTL).Milliseconds()
+	run, err := l.alone(ctx, name, probeTTL, fmt.Sprintf(`work %[1]dms
+client B: at %[2]dms try; work %[1]dms
+fault partition A %[3]s from %[4]dms to %[2]dms
+until %[5]dms`, 5*ttl, ttl*3/2, l.Store, ttl/10, 4*ttl))
+	if err != nil {
+		return false
+	}
+	end := run.At(run.Len())
+	return !slices.Contains(end.Believers(name), "A")
 }
 
 // holdLong lets a client hold the lock for more than two TTLs, to see whether it renews and releases.

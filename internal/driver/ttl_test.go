@@ -73,6 +73,8 @@ func TestSearch_judgesUnusualLocks(t *testing.T) {
 		"30 s":                     {withTTL(&host{renews: true}, always(30*time.Second)), "", "keeps its own TTL of 30 s"},
 		"30 s, plain DEL":          {withTTL(&host{release: plainDelete}, always(30*time.Second)), "only-owner-releases", "play redis/03"},
 		"30 s, watchdog gives up":  {withTTL(&host{renews: true, giveUp: true}, always(30*time.Second)), "mutual-exclusion", "A sends nothing"},
+		"renewal hides a loss":     {&host{renews: true, saysLost: true, retakes: true}, "mutual-exclusion", "still believes that it holds it after"},
+		"no second watchdog":       {&host{renews: true, forgets: true}, "mutual-exclusion", "release; acquire"},
 		"2 s":                      {withTTL(&host{}, always(2*time.Second)), "", "keeps its own TTL of 2 s"},
 		"no expiry":                {noExpiry(), "", "The lock has no expiry"},
 		"expiry in the value":      {expiryInValue(deleteIfOwner), "", "only two believers count"},
@@ -116,7 +118,7 @@ func TestSearch_listsLostWakeUp(t *testing.T) {
 
 func TestSearch_lossMustBeReportedInTime(t *testing.T) {
 	r := mustSearch(t, mustOpen(t, &host{renews: true, saysLost: true}), search.Options{Runs: 30, Only: []story.Class{story.Partition}})
-	if f := r.Best(); f == nil || f.Verdict != search.Defect || f.Avoidable != search.Unnoticed {
+	if f := r.Best(); f == nil || f.Verdict != search.Defect || !strings.Contains(f.Sentence(i18n.English), "before A is told") {
 		t.Error(r.Text(i18n.English))
 	}
 }

@@ -16,6 +16,8 @@ import (
 type Library struct {
 	// Renews means that the lock extends its lease while it is held.
 	Renews bool
+	// Tells means that it can tell a holder of the loss of a lease that it renews.
+	Tells bool
 	// TTL is the lock's own lease time or session timeout. It is 0 if the lock follows [Env.TTL], or has none.
 	TTL time.Duration
 	// Opaque means that no key shows who owns the lock, so only the clients' beliefs can be judged.

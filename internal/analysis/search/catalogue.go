@@ -37,6 +37,8 @@ const (
 	renewals  = "renewals"   // the same; needs a lock that renews
 	fullLease = "full-lease" // tests the holder's deadline
 	longWait  = "long-wait"  // for a library that renews
+	twice     = "twice"      // the same
+	overrun   = "overrun"    // for a library that does not
 )
 
 const (
@@ -118,6 +120,14 @@ client A: acquire; work $long until-lost; release`},
 		earlyOnly: true, checks: "mutual-exclusion no-lost-lease", body: `lock job
 client A: acquire; work 8s until-lost; release
 client B: at 100ms acquire; work 8s until-lost; release`},
+	{name: twice, setting: i18n.New("A holds the lock a second time", "A 第二次持锁"),
+		early: []story.Class{story.Pause}, earlyOnly: true, checks: "mutual-exclusion", body: `lock job
+client A: acquire; work 3s; release; acquire; work 6s until-lost; work 6s until-lost; release
+client B: at 17s try; release`},
+	{name: overrun, setting: i18n.New("Two clients ask at once, and work for longer than a lease", "两个客户端同时加锁，而且工作时间都超过租约"),
+		early: []story.Class{story.Delay}, earlyOnly: true, checks: "only-owner-releases", body: `lock job
+client A: acquire; work 6s; work 6s; release
+client B: acquire; work 6s; work 6s; release`},
 	{name: "replicas", setting: i18n.New("Sentinels watch a primary and its replica", "哨兵监控着一主一从"),
 		only: []string{"redis"}, early: []story.Class{story.Failover}, earlyOnly: true,
 		params: "replicas=1 sentinels=3 down-after=1s", checks: "mutual-exclusion", body: `lock job

@@ -7,9 +7,10 @@ import "github.com/lockstep-sim/lockstep/sim/story"
 type situation struct {
 	class         story.Class
 	verb, command string
-	reply         bool // the fault strikes the answer; a crash or a pause after it counts as one before the next request
-	waiter        bool // the client finds the lock taken; once it has it, it does as the first one did
-	longWork      bool // the step is work that outlasts the TTL
+	reply         bool   // the fault strikes the answer; a crash or a pause after it counts as one before the next request
+	waiter        bool   // the client finds the lock taken; once it has it, it does as the first one did
+	special       string // the workload, if it is one whose point is what came before
+	longWork      bool   // the step is work that outlasts the TTL
 }
 
 // situations holds those that have a story.
@@ -25,6 +26,9 @@ func (seen situations) split(w *Workload, all []Candidate) (likely, rest []Candi
 			reply:    c.Reply && c.Class != story.Crash && c.Class != story.Pause,
 			waiter:   c.Actor != first && c.verb != "work" && c.verb != "release",
 			longWork: c.verb == "work" && sc.work > sc.ttl,
+		}
+		if w.Name == twice || w.Name == overrun {
+			s.special = w.Name
 		}
 		if seen[s] {
 			rest = append(rest, c)

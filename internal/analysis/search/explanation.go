@@ -127,6 +127,8 @@ var remedies = []remedy{
 		"Whatever removes the lock should check its owner in the same step on the server.", "删除锁的请求应当在服务器上的同一步里检查锁的所有者。")},
 	{"only-owner-renews", nil, "redis/06", "", i18n.New(
 		"A renewal should check the owner in the same step on the server, and stop at the release.", "续期应当在服务器上的同一步里检查所有者，并在释放时停止。")},
+	{"mutual-exclusion", func(f *Finding) bool { return f.untold == neverTold }, "redis/06", "zookeeper/05", i18n.New(
+		"A renewal that does not find the holder's own grant should tell the holder at once.", "续期时如果找不到持有者自己的锁，应当立即通知持有者。")},
 	{"mutual-exclusion", fallsSilent, "redis/23", "zookeeper/05", i18n.New(
 		"After a failed request, the holder should go on renewing, or stop believing.", "请求失败之后，持有者应当继续续期，否则就不该再认为自己持锁。")},
 	{"mutual-exclusion", under(story.ClientClock), "database/03", "", i18n.New(
@@ -136,7 +138,7 @@ var remedies = []remedy{
 	{"mutual-exclusion", under(story.Delay), "redis/24", "zookeeper/05", i18n.New(
 		"A late message should change nothing: count a lease from when its request was sent, and check the owner in each write.",
 		"迟到的消息不应造成影响：租约要从发出请求时算起，每次写入都要检查所有者。")},
-	{"mutual-exclusion", nil, "why/01", "zookeeper/04", i18n.New(
+	{"mutual-exclusion", nil, "redis/15", "zookeeper/04", i18n.New(
 		"A client should believe only what the store has granted to it alone, and only while that lasts.", "客户端只应相信存储单独授予它的锁，而且只在授予有效期间相信。")},
 	{"no-lost-lease", nil, "redis/24", "", i18n.New(
 		"A lease should count from the attempt that won it, and be renewed in time.", "租约应当从成功的那次尝试算起，并及时续期。")},

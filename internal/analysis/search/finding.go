@@ -44,8 +44,10 @@ type Finding struct {
 	Err  error
 	Line string
 
-	setting, slowness i18n.Text
-	usual             *trace.Trace // the run of a defect's story without its faults, or nil
+	setting i18n.Text
+	ownHarm i18n.Text // replaces the words for the violation, unless it is zero
+	untold  untold
+	usual   *trace.Trace // the run of a defect's story without its faults, or nil
 }
 
 // Text returns [Finding.Sentence] in both languages.

@@ -35,9 +35,10 @@ var harms = map[string]func(s *incident, lock string) (i18n.Text, bool){
 
 // harm says what goes wrong, and for whom.
 func (f *Finding) harm() i18n.Text {
+	if !f.ownHarm.IsZero() {
+		return f.ownHarm
+	}
 	switch f.Verdict {
-	case Slow:
-		return f.slowness
 	case Panic:
 		return i18n.New("the lock's code panics", "锁的代码发生 panic")
 	case Stuck:

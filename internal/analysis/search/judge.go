@@ -38,9 +38,9 @@ type Suspect struct {
 	workload      *Workload
 	role          Role // of the client that the last deviation strikes
 	verdict       Verdict
-	limit         Limit  // the known limit that fits, if any; a Defect has one if the reference avoids it
-	referenceRuns int    // similar stories that the reference has passed
-	late          bool   // see [Outcome.reportsLate]
+	limit         Limit // the known limit that fits, if any; a Defect has one if the reference avoids it
+	referenceRuns int   // similar stories that the reference has passed
+	untold        untold
 	line          string // of the panic or the stuck run
 	finding       *Finding
 }
@@ -68,7 +68,7 @@ func (n *Suspect) class() story.Class {
 // grave reports whether the suspect is a defect that does harm, rather than one that costs
 // time or work, or only comes with a known limit.
 func (n *Suspect) grave() bool {
-	return n.verdict == Defect && n.workload.Name != crowd && n.workload.Name != renewals && !n.late
+	return n.verdict == Defect && n.workload.Name != crowd && n.workload.Name != renewals && n.untold != toldLate
 }
 
 // referenceJudge gives verdicts by comparing the subject with its reference lock. An
@@ -120,9 +120,11 @@ func (j *referenceJudge) key(n *Suspect, invariant string) string {
 }
 
 func (j *referenceJudge) setVerdict(ctx context.Context, n *Suspect) {
-	switch n.limit, n.late = n.Limit(n.Invariant), n.reportsLate(n.Invariant); {
+	switch n.limit, n.untold = n.Limit(n.Invariant), n.Outcome.untold(n.Invariant); {
 	case j.subject.reference() == "":
-	case n.losesLeaseUnprovoked(), n.late:
+	case !n.untold.IsZero(): // the reference's holder knows its deadline
+		n.referenceRuns = 1
+	case n.losesLeaseUnprovoked():
 		if same := Play(ctx, j.subject.onReference(n.Story)); same.judged() && !same.Breaks(n.Invariant) {
 			n.referenceRuns = 1
 		}

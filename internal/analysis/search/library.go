@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/ownlock"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/story"
@@ -29,9 +28,12 @@ func (s Subject) isLibrary() bool { return libraryOf(s.Settings) != nil }
 func (s Subject) leavesOut(workload string) bool {
 	l := libraryOf(s.Settings)
 	if l == nil {
-		return workload == s.omissions().without || workload == longWait
+		return workload == s.omissions().without || slices.Contains([]string{longWait, twice, overrun}, workload)
 	}
-	needsRenewal := workload == "long-work" || workload == longWait
+	if workload == overrun {
+		return l.Renews || l.Opaque
+	}
+	needsRenewal := slices.Contains([]string{"long-work", longWait, twice}, workload)
 	return slices.Contains([]string{fenced, "unfenced", "two-keys", "old-queue", renewals}, workload) || needsRenewal && !l.Renews
 }
 
@@ -46,18 +48,30 @@ func (s Subject) canJudge(invariant string) bool {
 	return true
 }
 
-// unnoticed returns a library's holder that has lost its lease for a good reason, and was told no
-// deadline, or "". A lease that is renewed must get over faults that last less than a third of the TTL.
-func (o Outcome) unnoticed(v trace.StepViolation) string {
+// unnoticed reports whether a library's holder has lost its lease for a good reason, and was told
+// no deadline. A lease that is renewed must get over faults that last less than a third of the TTL.
+func (o Outcome) unnoticed(v trace.StepViolation) bool {
 	l := libraryOf(o.Story.Base)
 	if l == nil {
-		return ""
+		return false
 	}
 	unaware := func(a trace.ActorView) bool {
-		return slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool { return b.Until == 0 }) && o.leaseEnded(a.Name, v) &&
-			(!l.Renews || o.grant(a.Name, v.Step).Act().Options["lease"] != "" || 3*silence(o.Story, "") >= scaleOf(o.Story.Base).ttl)
+		if !slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool { return b.Until == 0 }) || !o.leaseEnded(a.Name, v) {
+			return false
+		}
+		fixed := !l.Renews || o.grant(a.Name, v.Step).Act().Options["lease"] != ""
+		return fixed || 3*silence(o.Story, "") >= scaleOf(o.Story.Base).ttl && !o.askedAfterPause(a.Name, v)
 	}
-	return slicex.Find(o.Trace.At(v.Step).Actors, unaware).Name
+	return slices.ContainsFunc(o.Trace.At(v.Step).Actors, unaware)
+}
+
+// askedAfterPause reports whether the story's only fault is a pause that was over when a holder asked for the lock.
+func (o Outcome) askedAfterPause(client string, v trace.StepViolation) bool {
+	resumed := firstEvent(o.Trace, func(e *trace.Event) bool { return e.Kind == trace.KindResume })
+	asked := firstEvent(o.Trace, func(e *trace.Event) bool {
+		return resumed != nil && e.Step > resumed.Step && e.Actor == client && e.Kind == trace.KindCall && e.Act().Verb == "acquire"
+	})
+	return len(o.Story.Deviations) == 1 && asked != nil && asked.Step < v.Step
 }
 
 // leaseEnded reports whether a holder's lease has run out by the time of a violation. Where no key
@@ -69,20 +83,6 @@ func (o Outcome) leaseEnded(client string, v trace.StepViolation) bool {
 	}
 	age := time.Duration(v.At-o.grant(client, v.Step).At) + silence(o.Story, client)
 	return !l.Endless && 2*age >= scaleOf(o.Story.Base).ttl
-}
-
-// reportsLate reports whether a library tells its holder of a loss only after another client has
-// got the lock, although the only fault is a partition, which leaves it free to act.
-func (o Outcome) reportsLate(invariant string) bool {
-	faults, v := o.Story.Deviations, o.violation(invariant)
-	if len(faults) != 1 || faults[0].Class != story.Partition || o.Limit(invariant) != Unnoticed {
-		return false
-	}
-	holder := o.unnoticed(v)
-	return firstEvent(o.Trace, func(e *trace.Event) bool {
-		ends := slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool { return b.Actor == holder && !b.Holds })
-		return e.Step > v.Step && e.Kind == trace.KindBelief && ends
-	}) != nil
 }
 
 // losesLeaseUnprovoked reports whether a library that renews has lost a lease without any fault.

@@ -100,7 +100,7 @@ func (o Outcome) Limit(invariant string) Limit {
 		return PausedHolder
 	case o.struck(v, reveals(Revoked)), o.connectionBound() && o.struck(v, func(c *Class) bool { return c.disconnects }):
 		return Revoked
-	case o.unnoticed(v) != "":
+	case o.unnoticed(v):
 		return Unnoticed
 	}
 	return ""

@@ -213,8 +213,8 @@ func sameClass(n *Suspect, f *Finding) bool {
 // explain shrinks a violation's story and replays it. The replay ignores the end of ctx.
 func (r *reporter) explain(ctx context.Context, n *Suspect) (*Finding, error) {
 	st := r.shrink(ctx, n, func(o Outcome) bool {
-		return o.Breaks(n.Invariant) && o.Limit(n.Invariant) == n.limit && (!n.late || o.reportsLate(n.Invariant)) &&
-			(n.verdict != Defect || r.referencePasses(ctx, n, o.Story))
+		return o.Breaks(n.Invariant) && o.Limit(n.Invariant) == n.limit && o.untold(n.Invariant) == n.untold &&
+			(n.verdict != Defect || !n.untold.IsZero() || r.referencePasses(ctx, n, o.Story))
 	})
 	ctx = context.WithoutCancel(ctx)
 	f, err := Explain(ctx, st, n.Invariant)
@@ -224,6 +224,9 @@ func (r *reporter) explain(ctx context.Context, n *Suspect) (*Finding, error) {
 	f.Verdict, f.ReferenceRuns, f.setting = n.verdict, n.referenceRuns, n.workload.setting
 	if f.Declared = r.subject.declares(f.Limit); f.Verdict == Defect {
 		f.Limit, f.Avoidable = "", f.Limit
+	}
+	if f.untold = n.untold; !f.untold.IsZero() {
+		f.ownHarm = Details{Actor: firstBeliever(f.Trace, st.Base.Scenario.Lock(), f.Violation)}.Fill(f.untold)
 	}
 	if f.Verdict == Defect && !n.faultless() {
 		f.usual = Play(ctx, story.Story{Base: st.Base}).Trace

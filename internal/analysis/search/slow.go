@@ -15,7 +15,7 @@ import (
 type slowness struct {
 	// invariant is what a short bound makes of it.
 	invariant string
-	// classes lists the faults that cannot account for the time themselves; nil means all.
+	// classes lists the faults that cannot account for the time themselves.
 	classes []story.Class
 	// watch returns a test that is given the world after each event of one run.
 	watch func(lock string) func(*trace.World, *trace.Event) bool
@@ -27,7 +27,7 @@ type slowness struct {
 var slownesses = []slowness{
 	{"no-forgotten-waiter", []story.Class{story.Shift, story.Pause}, idle, 0,
 		i18n.New("a client waits {length} for a lock that has been released", "锁已释放，客户端却还等了 {length}")},
-	{"no-orphan", nil, kept, 0,
+	{"no-orphan", []story.Class{story.Shift, story.Break, story.Delay, story.Pause, story.Restart}, kept, 0,
 		i18n.New("the lock stays taken for {length} after its release has reported success", "释放已报告成功，锁却仍被占用了 {length}")},
 	{"eventual-release", []story.Class{story.Crash, story.Exit}, outlives, 1,
 		i18n.New("the lock outlasts its holder by {length}", "持有者退出后，锁还存在了 {length}")},
@@ -94,7 +94,7 @@ func (s *Searcher) noteSlowness(w *Workload, o Outcome) {
 	}
 	for _, kind := range slownesses {
 		known := slices.ContainsFunc(s.slow, func(n slowStory) bool { return n.invariant == kind.invariant })
-		if known || len(faults) > 0 && kind.classes != nil && !slices.Contains(kind.classes, faults[0].Class) {
+		if known || len(faults) > 0 && !slices.Contains(kind.classes, faults[0].Class) {
 			continue
 		}
 		n := slowStory{slowness: kind, story: o.finite(), lost: kind.longest(o)}
@@ -118,9 +118,9 @@ func slowFindings(ctx context.Context, stories []slowStory) (out []*Finding) {
 		st.Base = withParam(st.Base, "bound", n.bound())
 		if f, err := Explain(ctx, st, n.invariant); err == nil {
 			f.Verdict, f.Limit, f.Threshold, f.Neighbour, f.Lost = Slow, "", -1, nil, n.lost-n.usual
-			f.slowness = Details{Length: n.lost}.Fill(n.harm)
+			f.ownHarm = Details{Length: n.lost}.Fill(n.harm)
 			if len(st.Deviations) > 0 {
-				f.slowness = i18n.Sprintf("%v, instead of %v", "%v（正常为 %v）", f.slowness, n.usual)
+				f.ownHarm = i18n.Sprintf("%v, instead of %v", "%v（正常为 %v）", f.ownHarm, n.usual)
 			}
 			out = append(out, f)
 		}
