@@ -10,20 +10,14 @@ import (
 // MariaDBServer is a running MariaDB with an empty database named lockstep. It
 // does not wait for the disk, so a commit outlives the process but not the
 // machine.
-type MariaDBServer struct{ server }
-
-// mariadbInit is carried out by the server at every start.
-const mariadbInit = `CREATE DATABASE IF NOT EXISTS lockstep;
-CREATE OR REPLACE USER 'lockstep'@'127.0.0.1' IDENTIFIED BY 'lockstep';
-GRANT ALL ON *.* TO 'lockstep'@'127.0.0.1' WITH GRANT OPTION;
-`
+type MariaDBServer struct{ mysqlFamily }
 
 // MariaDB starts a MariaDB for the length of a test.
 func MariaDB(t testing.TB) *MariaDBServer {
 	t.Helper()
 	program := find(t, "mariadb", "mariadbd", "/usr/sbin/mariadbd")
 	install := find(t, "mariadb", "mariadb-install-db")
-	s := &MariaDBServer{newServer(t, "ready for connections")}
+	s := &MariaDBServer{mysqlFamily{newServer(t, "ready for connections")}}
 	// A server that starts removes the temporary tables that it finds, those of
 	// others too if they share a folder.
 	environment := append(os.Environ(), "TMPDIR="+s.dir)
@@ -33,7 +27,7 @@ func MariaDB(t testing.TB) *MariaDBServer {
 	runToEnd(t, setUp)
 	s.start(t, func(o Owner) *exec.Cmd {
 		cmd := exec.Command(program, "--no-defaults", "--datadir="+s.path("data"),
-			"--init-file="+s.write(o, "init.sql", mariadbInit),
+			"--init-file="+s.write(o, "init.sql", mysqlInit),
 			"--bind-address=127.0.0.1", "--port="+strconv.Itoa(s.port), "--socket="+s.path("s"),
 			"--pid-file="+s.path("pid"), "--skip-name-resolve",
 			"--innodb-flush-log-at-trx-commit=2", "--innodb-log-file-size=8M", "--innodb-buffer-pool-size=32M")
@@ -44,10 +38,4 @@ func MariaDB(t testing.TB) *MariaDBServer {
 		return cmd
 	})
 	return s
-}
-
-// DSN is the data source name for go-sql-driver/mysql, with which a statement
-// with parameters is one request.
-func (s *MariaDBServer) DSN() string {
-	return "lockstep:lockstep@tcp(" + s.Addr() + ")/lockstep?interpolateParams=true"
 }

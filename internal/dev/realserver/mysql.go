@@ -13,13 +13,16 @@ import (
 // MySQLServer is a running MySQL with an empty database named lockstep. It does
 // not wait for the disk, so a commit outlives the process but not the machine.
 type MySQLServer struct {
-	server
+	mysqlFamily
 	settings []string
 }
 
-// mysqlInit runs once, when the data folder is created.
-const mysqlInit = `CREATE DATABASE lockstep;
-CREATE USER 'lockstep'@'127.0.0.1' IDENTIFIED BY 'lockstep';
+// mysqlFamily is MySQL or MariaDB.
+type mysqlFamily struct{ server }
+
+// mysqlInit runs when MySQL's data folder is created, and at every start of MariaDB.
+const mysqlInit = `CREATE DATABASE IF NOT EXISTS lockstep;
+CREATE USER IF NOT EXISTS 'lockstep'@'127.0.0.1' IDENTIFIED BY 'lockstep';
 GRANT ALL ON *.* TO 'lockstep'@'127.0.0.1' WITH GRANT OPTION;
 `
 
@@ -29,7 +32,7 @@ GRANT ALL ON *.* TO 'lockstep'@'127.0.0.1' WITH GRANT OPTION;
 func MySQL(t testing.TB, settings ...string) *MySQLServer {
 	t.Helper()
 	program := findMySQL(t)
-	s := &MySQLServer{newServer(t, "mysqld: ready for connections"), settings}
+	s := &MySQLServer{mysqlFamily{newServer(t, "mysqld: ready for connections")}, settings}
 	command := func(args ...string) *exec.Cmd {
 		cmd := exec.Command(program, "--no-defaults", "--datadir="+s.path("data"), "--tmpdir="+s.dir,
 			"--character-set-server=utf8mb4", "--collation-server=utf8mb4_0900_ai_ci", // some builds have other defaults
@@ -65,7 +68,7 @@ func (s *MySQLServer) RestartWith(t testing.TB, settings ...string) {
 
 // DSN returns the data source name for go-sql-driver/mysql, with which a
 // statement with parameters is one request.
-func (s *MySQLServer) DSN() string {
+func (s *mysqlFamily) DSN() string {
 	return "lockstep:lockstep@tcp(" + s.Addr() + ")/lockstep?interpolateParams=true"
 }
 

@@ -75,12 +75,7 @@ func (s *server) launch(o Owner) (err error) {
 func (s *server) Addr() string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(s.port)) }
 
 // Kill ends the server without notice. Its folder stays for a Restart.
-func (s *server) Kill() {
-	if s.running != nil {
-		s.running.kill()
-		s.running = nil
-	}
-}
+func (s *server) Kill() { s.shutDown(syscall.SIGKILL) }
 
 // Restart kills the server, if it runs, and starts it on the same port and folder.
 func (s *server) Restart(t testing.TB) {
@@ -106,12 +101,13 @@ func (s *server) shutDown(signal syscall.Signal) {
 	if s.running == nil {
 		return
 	}
-	_ = s.running.cmd.Process.Signal(signal) // Kill follows in any case
+	_ = s.running.cmd.Process.Signal(signal) // a kill follows in any case
 	select {
 	case <-s.running.exited:
 	case <-time.After(stopLimit):
 	}
-	s.Kill()
+	s.running.kill()
+	s.running = nil
 }
 
 func (s *server) path(name string) string { return filepath.Join(s.dir, name) }
