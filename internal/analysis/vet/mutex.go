@@ -51,7 +51,7 @@ func (c *checker) stmt(s ast.Stmt, h held) (after held, continues bool) {
 		return c.stmt(s.Stmt, h)
 	case *ast.IfStmt:
 		c.calls(h, s.Init, s.Cond)
-		return c.branches(h, s.Body.List, elseOf(s))
+		return c.branches(h, s.Body.List, []ast.Stmt{s.Else}) // a nil statement does nothing
 	case *ast.ForStmt:
 		c.calls(h, s.Init, s.Cond, s.Post)
 		return c.branches(h, s.Body.List, noBranch)
@@ -115,13 +115,6 @@ func (c *checker) branches(h held, bodies ...[]ast.Stmt) (after held, continues 
 	return after, continues
 }
 
-func elseOf(s *ast.IfStmt) []ast.Stmt {
-	if s.Else == nil {
-		return noBranch
-	}
-	return []ast.Stmt{s.Else}
-}
-
 // clausesOf returns the alternatives of a switch or select. A switch without a
 // default can take none of them; a select then waits.
 func clausesOf(body *ast.BlockStmt) (bodies [][]ast.Stmt) {
@@ -172,18 +165,13 @@ func (c *checker) args(call *ast.CallExpr, h held) {
 // isContext recognises names that end in ctx or Ctx, and calls into package context.
 func (c *checker) isContext(arg ast.Expr) bool {
 	switch arg := arg.(type) {
-	case *ast.Ident:
-		return isContextName(arg.Name)
-	case *ast.SelectorExpr:
-		return isContextName(arg.Sel.Name)
+	case *ast.Ident, *ast.SelectorExpr:
+		name := types.ExprString(arg)
+		return strings.HasSuffix(name, "ctx") || strings.HasSuffix(name, "Ctx")
 	case *ast.CallExpr:
 		return c.isContextCall(arg)
 	}
 	return false
-}
-
-func isContextName(name string) bool {
-	return strings.HasSuffix(name, "ctx") || strings.HasSuffix(name, "Ctx")
 }
 
 func (c *checker) isContextCall(call *ast.CallExpr) bool {
