@@ -69,6 +69,8 @@ func RunIfHolder(open func(ctx context.Context, args []string) (lock.Locker, err
 	os.Exit(0)
 }
 
+// hold takes the lock, and then behaves like a program that was stopped between two
+// instructions: it writes first and looks at its lease afterwards.
 func hold(ctx context.Context, a assignment, open func(context.Context, []string) (lock.Locker, error)) error {
 	locker, err := open(ctx, a.Args)
 	if err != nil {
@@ -81,12 +83,7 @@ func hold(ctx context.Context, a assignment, open func(context.Context, []string
 	writer, _ := locker.(Writer)
 	token, hasToken := lease.Token()
 	g := Grant{Owner: lease.Owner(), Token: token, Fenced: hasToken && writer == nil}
-	return goOn(ctx, newLine(os.Stdin, os.Stdout), g, lease, writer)
-}
-
-// goOn does what a program does that was stopped between two instructions: it
-// writes first and looks at its lease afterwards.
-func goOn(ctx context.Context, parent line, g Grant, lease lock.Lease, writer Writer) error {
+	parent := newLine(os.Stdin, os.Stdout)
 	if err := parent.Encode(g); err != nil {
 		return err
 	}

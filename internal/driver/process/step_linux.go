@@ -12,13 +12,8 @@ import (
 // Step implements driver.Instance.
 func (p *instance) Step(now driver.Clocks, in *driver.Chunk) (out []driver.Chunk, idle time.Duration, err error) {
 	p.beginStep()
-	idle, err = p.step(now, in)
-	return p.out, idle, err
-}
-
-func (p *instance) step(now driver.Clocks, in *driver.Chunk) (idle time.Duration, err error) {
 	if p.ctx.Err() != nil {
-		return 0, p.exit()
+		return nil, 0, p.exit()
 	}
 	b, monotonic := p.newBudget(), boot+now.Uptime
 	p.page.SetClocks(monotonic, now.Wall)
@@ -35,12 +30,12 @@ func (p *instance) step(now driver.Clocks, in *driver.Chunk) (idle time.Duration
 		err = p.work(b)
 	}
 	if err != nil {
-		return 0, err
+		return p.out, 0, err
 	}
 	if p.next.waiter == nil {
-		return driver.Forever, p.checkInput(now.Uptime, false)
+		return p.out, driver.Forever, p.checkInput(now.Uptime, false)
 	}
-	return p.next.until - monotonic, p.checkInput(now.Uptime, true)
+	return p.out, p.next.until - monotonic, p.checkInput(now.Uptime, true)
 }
 
 // work lets the driver run until it is quiet, has taken all the input that it wants, and has written all its output.
