@@ -10,9 +10,7 @@ import (
 
 // awaitLoss waits for a lease to end without a release.
 func (e *env) awaitLoss(lease lock.Lease, limit time.Duration) error {
-	select {
-	case <-lease.Done():
-	case <-time.After(limit):
+	if !closedWithin(lease.Done(), limit) {
 		return fmt.Errorf("Done was not closed within %v", limit)
 	}
 	if errors.Is(lease.Err(), lock.ErrLost) || errors.Is(lease.Err(), lock.ErrSessionExpired) {
@@ -57,9 +55,7 @@ func lateRelease(e *env) {
 func renewal(e *env) {
 	lease := e.mustAcquire(e.client(), key)
 	first := lease.Deadline()
-	select {
-	case <-time.After(3*e.caps.TTL + e.caps.TTL/2):
-	case <-lease.Done():
+	if closedWithin(lease.Done(), 3*e.caps.TTL+e.caps.TTL/2) {
 		fatalf("a lease that should be renewed ended: %w", lease.Err())
 	}
 	if !e.caps.Unbounded && !lease.Deadline().After(first) {
@@ -81,9 +77,7 @@ func crashedHolder(e *env) {
 	}
 	// A crashed client may only be cut off, so its lease must end locally.
 	mustIn("on the side of the crashed holder", e.awaitLoss(lease, e.lossLimit()))
-	if err := lease.Release(e.t.Context()); !errors.Is(err, lock.ErrNotHeld) {
-		fatalf("Release of the crashed holder = %v, want %q", err, lock.ErrNotHeld)
-	}
+	must(wantErr("Release of the crashed holder", lease.Release(e.t.Context()), lock.ErrNotHeld))
 	must(e.release(next.lease))
 }
 

@@ -29,12 +29,22 @@ func (e *env) wantRefused(l lock.Locker, key string, opts ...lock.Option) error 
 	return wantErr("TryAcquire of a lock that another holds", err, lock.ErrNotAcquired)
 }
 
-// ended reports whether Done is closed.
-func ended(lease lock.Lease) bool {
+// closed reports whether c is closed.
+func closed(c <-chan struct{}) bool {
 	select {
-	case <-lease.Done():
+	case <-c:
 		return true
 	default:
+		return false
+	}
+}
+
+// closedWithin waits until c is closed, and reports false if limit passes first.
+func closedWithin(c <-chan struct{}, limit time.Duration) bool {
+	select {
+	case <-c:
+		return true
+	case <-time.After(limit):
 		return false
 	}
 }
@@ -45,7 +55,7 @@ func oneLease(e *env) {
 	switch {
 	case lease.Key() != key:
 		fatalf("Key = %q, want %q", lease.Key(), key)
-	case lease.Err() != nil || ended(lease):
+	case lease.Err() != nil || closed(lease.Done()):
 		fatalf("a new lease has ended: %v", lease.Err())
 	case e.caps.Unbounded != deadline.IsZero():
 		fatalf("Deadline = %v, but Unbounded is %v", deadline, e.caps.Unbounded)
@@ -53,7 +63,7 @@ func oneLease(e *env) {
 		fatalf("Deadline is %v ahead, more than the TTL of %v", time.Until(deadline), e.caps.TTL)
 	}
 	must(e.release(lease))
-	if !ended(lease) {
+	if !closed(lease.Done()) {
 		fatalf("Done is open after the release")
 	}
 	must(wantErr("Err after the release", lease.Err(), lock.ErrReleased))
@@ -76,9 +86,8 @@ func owners(e *env) {
 func exclusion(e *env) {
 	a, b := e.client(), e.client()
 	lease := e.mustAcquire(a, key)
-	for _, l := range []lock.Locker{a, b} {
-		must(e.wantRefused(l, key))
-	}
+	must(e.wantRefused(a, key))
+	must(e.wantRefused(b, key))
 	other, err := e.acquire(b, key+":other")
 	mustIn("while another key is held", err)
 	must(e.release(lease, other))

@@ -37,7 +37,7 @@ func renewLost(e *env) {
 func (e *env) staysEnded(lease lock.Lease, r lock.Renewer) {
 	renew := func(when string) error {
 		err := r.Renew(e.ctx())
-		if lease.Err() == nil || !ended(lease) {
+		if lease.Err() == nil || !closed(lease.Done()) {
 			return fmt.Errorf("Renew revived an ended lease %s", when)
 		}
 		return wantErr("Renew of an ended lease "+when, err, lock.ErrNotHeld)

@@ -41,7 +41,7 @@ func closeHolder(e *env, l lock.Client) {
 	if err := errors.Join(l.Close(), l.Close()); err != nil {
 		fatalf("Close, called twice = %w, want nil", err)
 	}
-	if !ended(lease) {
+	if !closed(lease.Done()) {
 		fatalf("Done is open after Close")
 	}
 	must(

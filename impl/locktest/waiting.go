@@ -32,9 +32,7 @@ func (e *env) start(ctx context.Context, l lock.Locker, key string) *attempt {
 
 // granted waits for the grant, up to a limit.
 func (a *attempt) granted(limit time.Duration) error {
-	select {
-	case <-a.done:
-	case <-time.After(limit):
+	if !closedWithin(a.done, limit) {
 		return fmt.Errorf("a waiting Acquire was not granted within %v", limit)
 	}
 	if a.err != nil {
@@ -50,9 +48,7 @@ func (a *attempt) cancelled() error {
 
 // failed waits until the Acquire returns lock.ErrNotAcquired with the given cause.
 func (a *attempt) failed(what string, cause error) error {
-	select {
-	case <-a.done:
-	case <-time.After(waitLimit):
+	if !closedWithin(a.done, waitLimit) {
 		return fmt.Errorf("%s did not return within %v", what, waitLimit)
 	}
 	if refusal(a.lease, a.err) == nil {
@@ -74,10 +70,8 @@ func releaseWakesWaiter(e *env) {
 	lease := e.mustAcquire(a, key)
 	waiting := e.start(e.ctx(), b, key)
 	must(e.awaitWaiters(1))
-	select {
-	case <-waiting.done:
+	if closed(waiting.done) {
 		fatalf("Acquire of a lock that another holds returned %v", waiting.err)
-	default:
 	}
 	must(e.release(lease))
 	must(waiting.granted(waitLimit))
@@ -92,10 +86,8 @@ func contextOfAcquire(e *env) {
 	must(err)
 	e.leases = append(e.leases, lease)
 	mustIn("after the context of Acquire ended", e.wantRefused(e.client(), key))
-	select { // a lock that makes this mistake may make it in a goroutine
-	case <-lease.Done():
+	if closedWithin(lease.Done(), contextGrace) { // a lock that makes this mistake may make it in a goroutine
 		fatalf("the lease ended with the context of Acquire: %w", lease.Err())
-	case <-time.After(contextGrace):
 	}
 	must(e.release(lease))
 }

@@ -3,10 +3,9 @@ package sqltest
 import (
 	"context"
 	"strings"
+	"sync"
 	"testing"
 
-	"github.com/lockstep-sim/lockstep/impl/clock"
-	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 )
 
@@ -16,24 +15,21 @@ func Wait(t testing.TB, l lock.Locker, key string) func() (lock.Lease, error) {
 	t.Helper()
 	var lease lock.Lease
 	var err error
-	clk := clock.Real()
-	started := clk.NewEvent()
-	waited := false
-	done := lifecycle.Spawn(clk, func() {
-		defer started.Set()
+	var acquiring sync.WaitGroup
+	waited := make(chan bool, 2) // true when the call waits, false when it ends
+	acquiring.Go(func() {
 		lease, err = l.Acquire(t.Context(), key, lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
 			if e.Kind == lock.EventWaiting {
-				waited = true
-				started.Set()
+				waited <- true
 			}
 		})))
+		waited <- false
 	})
-	_ = started.Wait(context.Background(), clock.NoLimit)
-	if !waited {
+	if !<-waited {
 		t.Fatalf("Acquire did not wait: %v", err)
 	}
 	return func() (lock.Lease, error) {
-		_ = done.Wait(context.Background(), clock.NoLimit)
+		acquiring.Wait()
 		return lease, err
 	}
 }
