@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/base/suggest"
 )
 
@@ -52,12 +53,7 @@ func (p *Params) read(name string) (found param, given bool) {
 		p.known = append(p.known, name)
 		p.Ignore(p.aliases[name]...)
 	}
-	var all []param
-	for _, g := range p.given {
-		if g.name == name || slices.Contains(p.aliases[name], g.name) {
-			all = append(all, g)
-		}
-	}
+	all := slicex.Filter(p.given, func(g param) bool { return g.name == name || slices.Contains(p.aliases[name], g.name) })
 	switch {
 	case len(all) == 0:
 		return param{}, false

@@ -5,6 +5,7 @@ package table
 import (
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // A row is free when it has no owner or has expired. The comparison is strict, because
@@ -69,9 +70,7 @@ func NewStatements(d dialect.Dialect, name string, notify bool) Statements {
 	if notify && d.Kind() == dialect.KindPostgres {
 		s.Release = write(releaseNotify)
 	}
-	for _, statement := range schema[d.Kind()] {
-		s.Schema = append(s.Schema, write(statement))
-	}
+	s.Schema = slicex.Map(schema[d.Kind()], write)
 	return s
 }
 
