@@ -113,9 +113,14 @@ func (a *ActorView) Belief(lock string) (Belief, bool) {
 
 // KeysOf lists the keys of one store by name.
 func (w *World) KeysOf(store string) []KeyChange {
-	ids := slicex.Filter(slices.Collect(maps.Keys(w.Keys)), func(id KeyID) bool { return id.Store == store })
-	slices.SortFunc(ids, func(a, b KeyID) int { return cmp.Compare(a.Key, b.Key) })
-	return slicex.Map(ids, func(id KeyID) KeyChange { return w.Keys[id] })
+	var out []KeyChange
+	for id, k := range w.Keys {
+		if id.Store == store {
+			out = append(out, k)
+		}
+	}
+	slices.SortFunc(out, func(a, b KeyChange) int { return cmp.Compare(a.Key, b.Key) })
+	return out
 }
 
 func (w *World) clone() World {
@@ -191,9 +196,14 @@ func (w *World) Watchers(store, key string) []string {
 
 // SessionsOf lists the sessions of one store by name.
 func (w *World) SessionsOf(store string) []SessionChange {
-	ids := slicex.Filter(slices.Collect(maps.Keys(w.Sessions)), func(id SessionID) bool { return id.Store == store })
-	slices.SortFunc(ids, func(a, b SessionID) int { return cmp.Compare(a.Name, b.Name) })
-	return slicex.Map(ids, func(id SessionID) SessionChange { return w.Sessions[id] })
+	var out []SessionChange
+	for id, s := range w.Sessions {
+		if id.Store == store {
+			out = append(out, s)
+		}
+	}
+	slices.SortFunc(out, func(a, b SessionChange) int { return cmp.Compare(a.Name, b.Name) })
+	return out
 }
 
 // Ask sets the lock that an actor is trying to acquire; "" means none.
