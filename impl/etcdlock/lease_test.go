@@ -86,20 +86,24 @@ func TestAnExpiredHolderCannotReleaseItsSuccessor(t *testing.T) {
 	w.release(b)
 }
 
-func TestALostSessionEndsItsLeasesAtTheNextRenewal(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	// A renewal that is already past its keep-alive would only notice that the keys are gone.
+// lockerThatRenewsLater returns a Locker whose keep-alives wait for letRenew. If a test revoked its lease
+// during a renewal that is past its keep-alive, that renewal would only notice that the keys are gone.
+func lockerThatRenewsLater(t *testing.T, w *world) (l *etcdlock.Locker, letRenew func()) {
 	wire := newWire()
 	revoked, letRenew := context.WithCancel(t.Context())
-	defer letRenew()
 	wire.onOpen(func(method string) error {
 		if method == "LeaseKeepAlive" {
 			<-revoked.Done()
 		}
 		return nil
 	})
-	l := w.locker(etcdlock.Config{TTL: 3 * time.Second}, wire.options()...)
+	return w.locker(etcdlock.Config{TTL: 3 * time.Second}, wire.options()...), letRenew
+}
+
+func TestALostSessionEndsItsLeasesAtTheNextRenewal(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	l, letRenew := lockerThatRenewsLater(t, w)
 	a, b := w.acquire(l, "a"), w.acquire(l, "b")
 	w.revoke(w.leaseOf(a.EntryKey()))
 	letRenew()
@@ -254,9 +258,10 @@ func TestCloseEndsEverything(t *testing.T) {
 func TestDoStopsTheWorkWhenTheLeaseEnds(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	l := w.locker(etcdlock.Config{TTL: time.Second})
+	l, letRenew := lockerThatRenewsLater(t, w)
 	err := lock.Do(t.Context(), l, "k", func(ctx context.Context) error {
 		w.revoke(w.leaseOf(w.keys("k/")[0]))
+		letRenew()
 		await(t, "the end of the work", ctx.Done())
 		return context.Cause(ctx)
 	})

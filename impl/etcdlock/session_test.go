@@ -5,7 +5,6 @@ import (
 	"errors"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/etcdlock"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -71,12 +70,14 @@ func TestAWaiterLearnsOfTheEndOfItsSession(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	holder := w.acquire(w.locker(etcdlock.Config{}), "k")
-	b := w.enqueue(t.Context(), w.locker(etcdlock.Config{TTL: time.Second}), "k")
+	l, letRenew := lockerThatRenewsLater(t, w)
+	b := w.enqueue(t.Context(), l, "k")
 	for _, key := range w.keys("k/") {
 		if key != holder.EntryKey() {
 			w.revoke(w.leaseOf(key))
 		}
 	}
+	letRenew()
 	got := await(t, "the end of the wait, with the lock still held", b)
 	if !errors.Is(got.err, lock.ErrSessionExpired) {
 		t.Errorf("Acquire = %v, want ErrSessionExpired", got.err)
