@@ -114,7 +114,9 @@ func under(class story.Class) func(*Finding) bool {
 	return func(f *Finding) bool { return slices.Contains(classesOf(f.Story), class) }
 }
 
-func fallsSilent(f *Finding) bool { return f.missingRequest() != nil && under(story.Break)(f) }
+func fallsSilent(f *Finding) bool {
+	return f.missingRequest() != nil && (under(story.Break)(f) || under(story.Pause)(f))
+}
 
 func ownerWaits(f *Finding) bool {
 	w := f.Trace.At(f.Violation.Step - 1)
@@ -130,7 +132,7 @@ var remedies = []remedy{
 	{"mutual-exclusion", func(f *Finding) bool { return f.untold == neverTold }, "redis/06", "zookeeper/05", i18n.New(
 		"A renewal that does not find the holder's own grant should tell the holder at once.", "续期时如果找不到持有者自己的锁，应当立即通知持有者。")},
 	{"mutual-exclusion", fallsSilent, "redis/23", "zookeeper/05", i18n.New(
-		"After a failed request, the holder should go on renewing, or stop believing.", "请求失败之后，持有者应当继续续期，否则就不该再认为自己持锁。")},
+		"Whatever has failed before, a holder should go on renewing, or stop believing.", "无论之前出过什么错，持有者都应当继续续期，否则就不该再认为自己持锁。")},
 	{"mutual-exclusion", under(story.ClientClock), "database/03", "", i18n.New(
 		"Only the store's clock should end a lease, never a client's time of day.", "租约只应由存储的时钟来结束，不能依赖客户端的墙上时间。")},
 	{"mutual-exclusion", under(story.Partition), "redis/23", "zookeeper/05", i18n.New(

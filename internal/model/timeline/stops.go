@@ -74,8 +74,8 @@ func (t *Timeline) findStops(unmarked int) []int {
 }
 
 // notableSteps stands in for an author's marks. From a step on, it returns every violation,
-// the first few faults and grants, and the first contradiction between two violations; a
-// crowd may have hundreds of contradictions.
+// the first few faults, a driver's errors among them, the first few grants, and the first
+// contradiction between two violations; a crowd may have hundreds of contradictions.
 func (t *Timeline) notableSteps(from int) (steps []int) {
 	const most = 4 // faults, and as many grants
 	faults, grants, contradicted := 0, 0, false
@@ -87,7 +87,7 @@ func (t *Timeline) notableSteps(from int) (steps []int) {
 			steps, contradicted = append(steps, step), true
 		}
 		lostFirst := e.Kind == trace.KindLost && faults == 0 // after another fault, it only follows from that
-		if (e.Kind == trace.KindFault || lostFirst) && faults < most {
+		if (e.Kind == trace.KindFault || lostFirst || e.Fact.ID() == "logs") && faults < most {
 			steps, faults = append(steps, step), faults+1
 		} else if grants < most && t.beginsToHold(e) {
 			steps, grants = append(steps, step), grants+1

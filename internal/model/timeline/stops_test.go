@@ -47,8 +47,9 @@ func TestStops_runWithoutMarks(t *testing.T) {
 	r.Add(2, trace.Event{Actor: "A", Kind: trace.KindReceive, Beliefs: holds}) // a renewal
 	r.Add(3, trace.Event{Actor: "A", Kind: trace.KindFault, State: trace.StateCrashed})
 	r.Add(4, trace.Event{Actor: "redis", Kind: trace.KindNote})
-	if got, want := New(r.Trace(h)).Stops, []int{2, 4}; !slices.Equal(got, want) {
-		t.Errorf("got %v, want the grant and the crash, %v", got, want)
+	r.Add(5, trace.Event{Actor: "A", Kind: trace.KindNote, Fact: trace.NewFact("logs", "IOException")})
+	if got, want := New(r.Trace(h)).Stops, []int{2, 4, 6}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want the grant, the crash and the driver's error, %v", got, want)
 	}
 }
 
