@@ -37,10 +37,16 @@ abstract class HotCacheEntry {
         // @start region="why/07 cure"
         String value = cache.get(key);
         if (value != null) return value;
-        return locks.withLock("rebuild:" + key, () -> {
-            String fresh = cache.get(key); // look again
-            return fresh != null ? fresh : rebuild(key);
-        });
+        try {
+            return locks.withLock("rebuild:" + key, () -> {
+                String fresh = cache.get(key); // look again
+                return fresh != null ? fresh : rebuild(key);
+            });
+        } catch (BusyException busy) { // the queue was long
+            value = cache.get(key);
+            if (value == null) throw busy;
+            return value;
+        }
         // @end
     }
 }

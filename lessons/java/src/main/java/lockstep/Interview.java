@@ -45,17 +45,22 @@ abstract class Interview {
         String path = zk.create(dir + "/lock-", new byte[0],
             Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
         String mine = path.substring(dir.length() + 1);
-        while (true) {
-            List<String> queue = zk.getChildren(dir, false);
-            Collections.sort(queue);
-            int place = queue.indexOf(mine);
-            if (place < 0) throw new LockLostException();
-            if (place == 0) return path; // delete it to unlock
-            String ahead = dir + "/" + queue.get(place - 1);
-            var gone = new CountDownLatch(1);
-            if (zk.exists(ahead, event -> gone.countDown()) != null) {
-                gone.await(); // then list again: it may have given up
+        try {
+            while (true) {
+                List<String> queue = zk.getChildren(dir, false);
+                Collections.sort(queue);
+                int place = queue.indexOf(mine);
+                if (place < 0) throw new LockLostException();
+                if (place == 0) return path; // delete it to unlock
+                String ahead = dir + "/" + queue.get(place - 1);
+                var gone = new CountDownLatch(1);
+                if (zk.exists(ahead, event -> gone.countDown()) != null) {
+                    gone.await(); // then list again: it may have given up
+                }
             }
+        } catch (Exception e) { // our node would block everybody behind
+            zk.delete(path, -1, (code, node, context) -> {}, null);
+            throw e;
         }
     }
     // @end

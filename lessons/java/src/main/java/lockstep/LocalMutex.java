@@ -1,9 +1,5 @@
 package lockstep;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static lockstep.Locks.unlockOrLog;
-
-import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 
 abstract class LocalMutex {
@@ -25,19 +21,17 @@ abstract class LocalMutex {
     }
     // @end
 
-    void cure(long item) throws InterruptedException {
+    boolean cure(long item) {
         // @start region="why/01 cure"
-        RLock lock = redisson.getLock("lock:stock:" + item);
-        if (!lock.tryLock(3, SECONDS)) { // waitTime
-            throw new BusyException();
-        }
-        try {
+        var locks = new Locks(redisson); // our own helper
+        // Locks the key in Redis, runs the lambda, unlocks.
+        return locks.withLock("lock:stock:" + item, () -> {
             if (stock.read(item) > 0) {
                 stock.takeOne(item);
+                return true;
             }
-        } finally {
-            unlockOrLog(lock); // an unlock() that never throws
-        }
+            return false; // sold out
+        });
         // @end
     }
 }

@@ -1,6 +1,7 @@
 package lockstep;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static lockstep.Locks.await;
 import static lockstep.Locks.unlockOrLog;
 
 import org.redisson.api.RFencedLock;
@@ -35,7 +36,8 @@ abstract class LongPause {
     void cure(long id) {
         // @start region="redis/15 cure"
         RFencedLock lock = redisson.getFencedLock("price");
-        Long token = lock.tryLockAndGetToken(3, SECONDS);
+        var reply = lock.tryLockAndGetTokenAsync(3, SECONDS);
+        Long token = await(reply); // as in withLock()
         if (token == null) {
             throw new BusyException();
         }

@@ -1,16 +1,18 @@
 package lockstep;
 
-import static lockstep.Locks.unlockOrLog;
-
+import java.util.concurrent.CompletionException;
 import org.redisson.api.RLock;
 import org.redisson.client.RedisException;
 
 abstract class StoreDown {
-    abstract void readAndSell();
+    Locks locks;
 
-    abstract void alert(RedisException cause);
+    /** Reports whether it sold an item. */
+    abstract boolean readAndSell();
 
-    abstract RuntimeException unavailable(RedisException cause);
+    abstract void alert(RuntimeException cause);
+
+    abstract RuntimeException unavailable(RuntimeException cause);
 
     void mistake(RLock lock) {
         // @start region="redis/25 mistake"
@@ -29,18 +31,14 @@ abstract class StoreDown {
         // @end
     }
 
-    void cure(RLock lock) {
+    boolean cure() {
         // @start region="redis/25 cure"
         try {
-            if (!lock.tryLock()) throw new BusyException();
-        } catch (RedisException down) {
+            // BusyException if the lock is held
+            return locks.withLock("stock", this::readAndSell);
+        } catch (CompletionException down) {
             alert(down);
             throw unavailable(down); // HTTP 503
-        }
-        try {
-            readAndSell();
-        } finally {
-            unlockOrLog(lock); // never throws: the sale stands
         }
         // @end
     }

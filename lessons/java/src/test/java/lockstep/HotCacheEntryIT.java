@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Threads.background;
 import static lockstep.Threads.unchecked;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.Callable;
@@ -64,6 +65,22 @@ class HotCacheEntryIT extends HotCacheEntry {
         cache = redis.template.opsForValue()::get;
         duringQuery = () -> redis.expire("rebuild:key");
         assertEquals("value", cure("key"));
+    }
+
+    @Test
+    void cureServesARefusedWaiterFromTheCache() {
+        redis.client().getLock("rebuild:key").lock();
+        cache = key -> redis.template.opsForValue().getAndSet(key, "value"); // stored just after the miss
+        assertEquals("value", cure("key"));
+        assertEquals(0, queries.get());
+    }
+
+    @Test
+    void cureRefusesWhileTheEntryIsStillMissing() {
+        redis.client().getLock("rebuild:key").lock();
+        cache = redis.template.opsForValue()::get;
+        assertThrows(BusyException.class, () -> cure("key"));
+        assertEquals(0, queries.get());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package lockstep;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Threads.background;
 import static lockstep.Threads.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -60,6 +61,18 @@ class InterviewIT {
         admin.delete().forPath(first);
         assertEquals("/lock/lock-0000000002", third.get());
         assertInstanceOf(LockLostException.class, assertThrows(ExecutionException.class, second::get).getCause());
+    }
+
+    @Test
+    void loopLeavesTheQueueWhenInterrupted() throws Exception {
+        CuratorFramework admin = zoo.curator();
+        admin.create().forPath("/lock");
+        String first = candidate(() -> {}).lock("/lock");
+        Future<String> second = background(() -> candidate(() -> {}).lock("/lock"));
+        zoo.awaitWatchers("/lock", 1);
+        second.cancel(true);
+        admin.delete().forPath(first);
+        assertEquals("/lock/lock-0000000002", background(() -> candidate(() -> {}).lock("/lock")).get(20, SECONDS));
     }
 
     private Interview candidate(Runnable work) {

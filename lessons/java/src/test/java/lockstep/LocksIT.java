@@ -169,7 +169,7 @@ class LocksIT {
 
     @Test
     void interruptBeforeTheGrantSkipsTheWork() {
-        delayRepliesAndInterrupt();
+        redis.delayRepliesAndInterrupt();
         assertThrows(CancellationException.class, () -> locks.withLock("key", () -> fail("worked")));
         assertTrue(Thread.interrupted());
         assertFalse(redis.has("key"));
@@ -178,7 +178,7 @@ class LocksIT {
     @Test
     void interruptDuringTheWorkStillUnlocks() {
         assertEquals("sold", locks.withLock("key", () -> {
-            delayRepliesAndInterrupt();
+            redis.delayRepliesAndInterrupt();
             return "sold";
         }));
         assertTrue(Thread.interrupted());
@@ -188,7 +188,7 @@ class LocksIT {
     /** The reason for await. */
     @Test
     void plainTryLockLeaksTheLockWhenInterrupted() throws Exception {
-        delayRepliesAndInterrupt();
+        redis.delayRepliesAndInterrupt();
         assertThrows(RedisException.class, () -> redisson.getLock("key").tryLock(3, SECONDS));
         assertTrue(Thread.interrupted());
         eventually("the request arrives", () -> redis.has("key"));
@@ -198,15 +198,10 @@ class LocksIT {
     @Test
     void plainUnlockThrowsWhenInterruptedThoughNothingWasLost() {
         rival.lock();
-        delayRepliesAndInterrupt();
+        redis.delayRepliesAndInterrupt();
         assertThrows(RedisException.class, rival::unlock);
         assertTrue(Thread.interrupted());
         assertTrue(locks.withLock("key", () -> true));
-    }
-
-    private void delayRepliesAndInterrupt() {
-        redis.send("CLIENT", "PAUSE", "500");
-        Thread.currentThread().interrupt();
     }
 
     private int readAndAddOne() {

@@ -2,11 +2,11 @@ package lockstep;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.function.Consumer;
-import lockstep.LockAndTransaction.Cure;
-import lockstep.LockAndTransaction.Mistake;
 import lockstep.Prices.Price;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -46,6 +46,16 @@ class LongPauseIT {
         redis.client().getFencedLock("price").lock();
         assertThrows(BusyException.class, () -> client(80, () -> {}, writes.new Cure()::save).cure(1));
         assertEquals(100, table.cents());
+    }
+
+    @Test
+    void cureLeavesNoLockWhenInterrupted() {
+        LongPause a = client(80, () -> {}, writes.new Cure()::save);
+        redis.delayRepliesAndInterrupt();
+        a.cure(1);
+        assertTrue(Thread.interrupted());
+        assertFalse(redis.has("price"));
+        assertEquals(80, table.cents());
     }
 
     @Test

@@ -73,6 +73,12 @@ final class Redis implements AutoCloseable {
         assertEquals("1", send("PEXPIREAT", key, "1"), key + " exists");
     }
 
+    /** Interrupts this thread, and delays replies so that the interrupt meets a request in flight. */
+    void delayRepliesAndInterrupt() {
+        send("CLIENT", "PAUSE", "500");
+        Thread.currentThread().interrupt();
+    }
+
     /** Stops the template's connections, as Spring does when the application shuts down. */
     void stopTemplate() {
         connections.stop();

@@ -1,12 +1,14 @@
 package lockstep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RLock;
-import org.redisson.client.RedisException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** redis/25: Redis goes down, and one item is left. */
@@ -19,30 +21,53 @@ class StoreDownIT {
 
     @Test
     void mistakeOversells() {
+        StoreDown second = shop(() -> {});
+        StoreDown first = shop(() -> second.mistake(b));
         redis.crash();
-        shop(() -> shop(() -> {}).mistake(b)).mistake(a);
+        first.mistake(a);
         assertEquals(-1, left());
     }
 
     @Test
     void cureSellsNothing() {
+        StoreDown shop = shop(() -> {});
         redis.crash();
-        assertThrows(UnsupportedOperationException.class, () -> shop(() -> {}).cure(a));
+        assertThrows(UnsupportedOperationException.class, shop::cure);
         assertEquals(1, left());
         assertEquals(1, alerts);
     }
 
     @Test
     void cureTellsBusyFromDown() {
-        shop(() -> assertThrows(BusyException.class, () -> shop(() -> {}).cure(b))).cure(a);
+        shop(() -> assertThrows(BusyException.class, shop(() -> {})::cure)).cure();
         assertEquals(0, left());
         assertEquals(0, alerts);
     }
 
     @Test
     void cureReportsTheSaleThoughUnlockFails() {
-        shop(redis::crash).cure(a);
+        assertTrue(shop(redis::crash).cure());
         assertEquals(0, left());
+    }
+
+    @Test
+    void cureTellsAnInterruptFromDownAndLeavesNoLock() {
+        StoreDown shop = shop(() -> {});
+        redis.delayRepliesAndInterrupt();
+        assertThrows(CancellationException.class, shop::cure);
+        assertTrue(Thread.interrupted());
+        assertFalse(redis.has("stock"));
+        assertEquals(0, alerts);
+    }
+
+    @Test
+    void cureDoesNotProlongAKeyLeftByAnOutage() {
+        StoreDown shop = shop(() -> redis.send("ACL", "SETUSER", "default", "-eval", "-evalsha"));
+        assertTrue(shop.cure());
+        redis.send("ACL", "SETUSER", "default", "+@all");
+        redis.send("PEXPIRE", "stock", "1000");
+        assertFalse(shop.cure());
+        assertFalse(redis.has("stock"));
     }
 
     private int left() {
@@ -50,23 +75,25 @@ class StoreDownIT {
     }
 
     private StoreDown shop(Runnable afterRead) {
-        return new StoreDown() {
+        var shop = new StoreDown() {
             @Override
-            void readAndSell() {
-                if (left() == 0) return;
+            boolean readAndSell() {
+                if (left() == 0) return false;
                 afterRead.run();
-                jdbc.update("UPDATE stock SET quantity = quantity - 1");
+                return jdbc.update("UPDATE stock SET quantity = quantity - 1") == 1;
             }
 
             @Override
-            void alert(RedisException cause) {
+            void alert(RuntimeException cause) {
                 alerts++;
             }
 
             @Override
-            RuntimeException unavailable(RedisException cause) {
+            RuntimeException unavailable(RuntimeException cause) {
                 return new UnsupportedOperationException(cause);
             }
         };
+        shop.locks = new Locks(redis.client());
+        return shop;
     }
 }
