@@ -59,12 +59,9 @@ func (c *Card) title(lang Lang) string {
 	return levelFormat.Format(lang, c.Question, c.Level.Title(lang))
 }
 
-// solution returns the steps, the code, the points and the model answer as Markdown.
+// solution returns the code, the points and the model answer as Markdown.
 func (c *Card) solution() string {
 	var b strings.Builder
-	for _, step := range c.Steps {
-		fmt.Fprintf(&b, "%s → %s\n\n", step.markdown(), step.Lesson)
-	}
 	if c.Code != "" {
 		b.WriteString(c.Code + "\n\n")
 	}

@@ -24,13 +24,12 @@ import (
 //	See: What happens there -> LESSON --variant VARIANT --at MARK
 //
 // A card that asks for code names it in a line "Code: NAME", a Lua script or a Java snippet.
-// A card that leads through a design has pairs of "Step:" and "A:" lines.
 type Card struct {
 	ID        string // the same in every language
 	Subject   string // the subject's title
 	Level     Level
 	Question  string
-	Steps     []FollowUp // the questions that lead through a design; most cards have none
+	Steps     []FollowUp // always empty: a design is asked like any other question
 	Code      string     // Markdown: the code that the question asks for, if any
 	Points    []string   // Markdown: the four things that a good answer mentions
 	Answer    string     // Markdown: the model answer, as spoken in a minute
@@ -93,7 +92,7 @@ func parseCard(heading, text string) (Card, error) {
 		return Card{}, errors.New("want an ID, a level (basic, intermediate or advanced) and a question")
 	}
 	c := Card{ID: words[0], Level: Level(1 + level), Question: words[2]}
-	asked, list := "", &c.FollowUps
+	asked := ""
 	for line := range strings.Lines(text) {
 		key, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
 		a, err := parseAnswer(rest)
@@ -110,16 +109,14 @@ func parseCard(heading, text string) (Card, error) {
 			if c.Code, err = cardCode(rest); err != nil {
 				return Card{}, err
 			}
-		case "Step:":
-			asked, list = rest, &c.Steps
 		case "Q:":
-			asked, list = rest, &c.FollowUps
+			asked = rest
 		case "A:":
-			*list, asked = append(*list, FollowUp{asked, a.Text, a.Lesson}), ""
+			c.FollowUps, asked = append(c.FollowUps, FollowUp{asked, a.Text, a.Lesson}), ""
 		case "See:":
 			c.See = Sight{a.Text, a.Lesson, a.Variant, a.At}
 		default:
-			return Card{}, fmt.Errorf("a line begins with %q, want -, Say:, Code:, Step:, Q:, A: or See:, then a space", key)
+			return Card{}, fmt.Errorf("a line begins with %q, want -, Say:, Code:, Q:, A: or See:, then a space", key)
 		}
 	}
 	return c, nil

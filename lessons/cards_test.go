@@ -35,8 +35,8 @@ func TestCards_completeAndAlike(t *testing.T) {
 			if same && c.Level < last.Level || !same && seen[c.Subject] {
 				t.Errorf("%s: %s is out of order", lang, c.ID)
 			}
-			shapes[lang] = append(shapes[lang], fmt.Sprint(c.ID, same, c.Level, c.Code, len(c.Steps), c.See.answer().arguments()))
-			for _, f := range slices.Concat(c.Steps, c.FollowUps) {
+			shapes[lang] = append(shapes[lang], fmt.Sprint(c.ID, same, c.Level, c.Code, c.See.answer().arguments()))
+			for _, f := range c.FollowUps {
 				if f.Question == "" || f.Answer == "" || !slices.Contains(scenarios.List(), f.Lesson) {
 					t.Errorf("%s: %s has the follow-up %+v", lang, c.ID, f)
 				}
@@ -111,9 +111,6 @@ func TestGuidePage_printsCardsOnce(t *testing.T) {
 			texts := []string{c.Question, c.Points[3], c.Answer, c.FollowUps[1].Answer}
 			if c.Code != "" {
 				texts = append(texts, c.Code)
-			}
-			for _, step := range c.Steps {
-				texts = append(texts, step.Answer)
 			}
 			for _, text := range texts {
 				if n := strings.Count(page, text); n != 1 {

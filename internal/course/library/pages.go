@@ -44,8 +44,7 @@ func (*Library) Cards(lang i18n.Lang) []catalog.Card {
 		card := catalog.Card{
 			ID: c.ID, Subject: c.Subject, Level: c.Level.Title(lang),
 			Question: c.Question, Code: c.Code, Points: c.Points, Answer: c.Answer, See: catalog.Sight(c.See),
-			Steps: slicex.Map(c.Steps, followUp), FollowUps: slicex.Map(c.FollowUps, followUp),
-			Difficulty: int(c.Level),
+			FollowUps: slicex.Map(c.FollowUps, followUp), Difficulty: int(c.Level),
 		}
 		if slices.Contains(firstMock, c.ID) {
 			card.Difficulty = 0

@@ -13,7 +13,7 @@ import (
 var interviewWords = map[string]i18n.Text{
 	"mock": drill.MockTitle, "mockLength": drill.MockLength, "all": drill.AllQuestions, "again": drill.ToSeeAgain,
 	"practisedOf": drill.PractisedOf, "questionOf": drill.QuestionOf, "clock": drill.Clock, "countOf": drill.CountOf,
-	"sayIt": drill.SayIt, "writeIt": drill.WriteIt, "stepByStep": drill.StepByStep, "stepOf": drill.StepOf,
+	"sayIt": drill.SayIt, "writeIt": drill.WriteIt,
 	"didMention": drill.DidMention, "checkCode": drill.CheckCode, "model": drill.ModelAnswer, "followUps": drill.FollowUps,
 	"see": drill.SeeItHappen, "comesBack": drill.ComesBack, "result": drill.Result, "unscored": drill.Unscored,
 	"scoreIt": drill.ScoreIt, "noScore": drill.NoScore,
@@ -41,9 +41,6 @@ type interviewCard struct {
 	Minutes     int
 	LessonTitle string // of the card's run
 }
-
-// StepNumber counts from 1.
-func (interviewCard) StepNumber(index int) int { return index + 1 }
 
 // Interview returns the questions by subject, and the words around them.
 func (d document) Interview() (interview, error) {

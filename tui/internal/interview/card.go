@@ -103,14 +103,15 @@ const numbersColumn, numberWidth = 3, 4
 
 // addPoints adds the points below the code that they are about, and the numbers that score them.
 func (r *round) addPoints(s *sheet) {
-	t, c, heading := r.turn(), r.card(), drill.DidMention
+	t, c, prompt := r.turn(), r.card(), pressOne
 	if c.Code != "" {
 		r.addCode(s)
-		heading = drill.CheckCode
+		prompt = drill.CheckCode // a heading would push the longest code off 24 rows
+	} else {
+		s.text(drill.DidMention.In(r.app.Lang), looks.Dim)
 	}
-	s.text(heading.In(r.app.Lang), looks.Dim)
 	s.prose(nil, "- "+strings.Join(c.Points, "\n- "))
-	numbers, said := cells.Span{Look: looks.Yours}, pressOne.In(r.app.Lang)
+	numbers, said := cells.Span{Look: looks.Yours}, prompt.In(r.app.Lang)
 	for n := range len(c.Points) + 1 {
 		numbers.Text += fmt.Sprintf("[%d] ", n)
 	}

@@ -223,8 +223,7 @@ func TestCard_takesFivePresses(t *testing.T) {
 					screentest.Press(a, "enter")
 				}
 			}
-			pages := strings.Count(c.Code, "\n") / 15 // long code gets a screen of its own
-			if presses > 5+len(c.Steps)+pages {
+			if presses > 5 {
 				t.Errorf("%s takes %d presses in %s", c.ID, presses, lang)
 			}
 		}

@@ -49,7 +49,7 @@ function ask(notice) {
   one("#notice").textContent = notice;
   one("#topic").textContent = `${card.subject} · ${one(".level-name", card.source).textContent}`;
   showClock();
-  showPage([...questionOf(card)], [prompt], round.hidden[0].matches(".points") ? "compare" : "goOn");
+  showPage([...questionOf(card)], [prompt], "compare");
 }
 
 /**
