@@ -194,6 +194,22 @@ func TestSlides_hourLongPlan(t *testing.T) {
 	}
 }
 
+func TestDeck_marksTheWinningLetter(t *testing.T) {
+	s := session(t, "60", i18n.English)
+	shown := regexp.MustCompile(`(?s)<template>.*?</template>`).ReplaceAllString(string(written(t, s)["deck"]), "")
+	for _, p := range s.Parts {
+		if p.Move == nil {
+			continue
+		}
+		for i, o := range p.Move.Options {
+			choice := agenda.Letter(i) + ") " + o.Label.En
+			if marked := strings.Contains(shown, choice+"</"); marked != o.Wins {
+				t.Errorf("%s: %q is marked: %v, and wins: %v", p.Lesson.ID, choice, marked, o.Wins)
+			}
+		}
+	}
+}
+
 func TestSlides_moveHidesItsCause(t *testing.T) {
 	slides := slidesOf(t, session(t, "5 min zookeeper/02 move", i18n.English))
 	vote, result := slides[2], slides[3]
