@@ -83,7 +83,7 @@ func testNotes(b *browsertest.Browser, deck []byte) {
 	b.Eval(`window.minutes = 0; Date.now = () => 1e12 + 60000 * minutes; 0`, nil)
 	b.WaitText("#pace", "starts with the next slide")
 	b.Press(kb.PageDown)
-	b.WaitText("#pace", "on time")
+	b.Wait(`document.querySelector("#pace").textContent === "on time"`)
 	b.Eval(`minutes = 5.5`, nil)
 	b.WaitText("#pace", "5 min behind")
 	b.WaitText("#elapsed", "5:30")

@@ -44,7 +44,7 @@ var words = map[string]i18n.Text{
 	"next":      i18n.New("Next", "下一页"),
 	"blanked":   i18n.New("The room's screen is blank. Press b.", "投影已黑屏，按 b 恢复。"),
 	"waiting":   i18n.New("starts with the next slide", "翻页后开始计时"),
-	"onTime":    i18n.New("on time", "进度正常"),
+	"punctual":  i18n.New("on time", "进度正常"),
 	"ahead":     i18n.New("# min ahead", "提前 # 分钟"),
 	"behind":    i18n.New("# min behind", "落后 # 分钟"),
 	"setClock":  i18n.New("Set the clock to this slide", "按本页校准计时"),

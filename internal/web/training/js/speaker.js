@@ -17,7 +17,7 @@ export function showClock() {
   const { from, to } = planned();
   const [early, late] = [from - seconds, seconds - to].map((gap) => Math.floor(gap / 60));
   const pace = byId("pace");
-  pace.className = !state.started ? "waiting" : early > 0 ? "ahead" : late > 0 ? "behind" : "onTime";
+  pace.className = !state.started ? "waiting" : early > 0 ? "ahead" : late > 0 ? "behind" : "punctual";
   pace.textContent = `${pace.dataset[pace.className]}`.replace("#", `${Math.max(early, late)}`);
   byId("elapsed").textContent = `${Math.floor(seconds / 60)}:${`${seconds % 60}`.padStart(2, "0")}`;
 }
