@@ -73,8 +73,13 @@ final class Locks {
 
     /** Unlocks a lock of the current thread as {@code withLock} does: it logs a failure. */
     static void unlockOrLog(RLock lock) {
+        unlockOrLog(lock, Thread.currentThread().getId());
+    }
+
+    /** Unlocks a lock that was taken with the given owner id, and logs a failure. */
+    static void unlockOrLog(RLock lock, long owner) {
         try {
-            await(lock.unlockAsync());
+            await(lock.unlockAsync(owner));
         } catch (RuntimeException e) {
             log.error("unlock {}", lock.getName(), e);
         }

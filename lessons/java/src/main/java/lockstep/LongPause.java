@@ -4,7 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Locks.await;
 import static lockstep.Locks.unlockOrLog;
 
-import org.redisson.api.RFencedLock;
+import java.util.concurrent.ThreadLocalRandom;
+import org.redisson.RedissonFencedLock;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 
@@ -35,17 +36,17 @@ abstract class LongPause {
 
     void cure(long id) {
         // @start region="redis/15 cure"
-        RFencedLock lock = redisson.getFencedLock("price");
-        var reply = lock.tryLockAndGetTokenAsync(3, SECONDS);
-        Long token = await(reply); // as in withLock()
-        if (token == null) {
-            throw new BusyException();
-        }
+        var lock = (RedissonFencedLock) // to pass an owner
+            redisson.getFencedLock("price");
+        long me = ThreadLocalRandom.current().nextLong();
+        Long token = await( // me and await: see withLock()
+            lock.tryLockAndGetTokenAsync(3, -1, SECONDS, me));
+        if (token == null) throw new BusyException();
         try {
             // UPDATE ... WHERE id = ? AND token <= ?
             save(id, compute(), token); // or LockLostException
         } finally {
-            unlockOrLog(lock); // an unlock() that never throws
+            unlockOrLog(lock, me); // never throws
         }
         // @end
     }

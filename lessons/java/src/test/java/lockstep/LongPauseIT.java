@@ -1,5 +1,6 @@
 package lockstep;
 
+import static lockstep.Threads.once;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,6 +57,30 @@ class LongPauseIT {
         assertTrue(Thread.interrupted());
         assertFalse(redis.has("price"));
         assertEquals(80, table.cents());
+    }
+
+    @Test
+    void cureDoesNotProlongAKeyLeftByAFailedUnlock() {
+        Runnable outage = once(() -> redis.send("ACL", "SETUSER", "default", "-eval", "-evalsha"));
+        LongPause a = client(80, outage, writes.new Cure()::save);
+        a.cure(1);
+        redis.send("ACL", "SETUSER", "default", "+@all");
+        assertEquals("1", redis.send("PEXPIRE", "price", "1000"));
+        a.cure(1);
+        assertFalse(redis.has("price"));
+    }
+
+    /** B, with token 34, adds 10 to the price. The late write of 33 arrives after B's read. */
+    @Test
+    void tokenGuardsAReadOnlyIfStoredBeforeIt() {
+        StaleWrite.Cure fenced = writes.new Cure();
+        long read = table.cents();
+        fenced.save(1, 80, 33);
+        fenced.save(1, read + 10, 34);
+        assertEquals(110, table.cents()); // the accepted 80 is lost
+
+        table.jdbc.update("UPDATE price SET token = 36 WHERE id = 1 AND token <= 36");
+        assertThrows(LockLostException.class, () -> fenced.save(1, 80, 35));
     }
 
     @Test
