@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.redisson.api.RLock;
@@ -25,7 +26,7 @@ abstract class Interview {
         // @start region="try-finally"
         RLock lock = redisson.getLock("lock:order:" + id);
         // Wait 3 s. No leaseTime, so the watchdog renews.
-        if (!lock.tryLock(3, TimeUnit.SECONDS)) { // or InterruptedException
+        if (!lock.tryLock(3, TimeUnit.SECONDS)) { // an interrupt can leak it
             throw new BusyException();
         }
         try {
@@ -59,9 +60,16 @@ abstract class Interview {
                 }
             }
         } catch (Exception e) { // our node would block everybody behind
-            zk.delete(path, -1, (code, node, context) -> {}, null);
+            deleteWithRetries(path); // our session may outlive an outage
             throw e;
         }
     }
     // @end
+
+    /** Deletes a node in the background, and tries again after each lost connection. */
+    private void deleteWithRetries(String path) {
+        zk.delete(path, -1, (code, node, context) -> {
+            if (Code.get(code) == Code.CONNECTIONLOSS) deleteWithRetries(path);
+        }, null);
+    }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.KeeperException.ConnectionLossException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,27 @@ class InterviewIT {
         second.cancel(true);
         admin.delete().forPath(first);
         assertEquals("/lock/lock-0000000002", background(() -> candidate(() -> {}).lock("/lock")).get(20, SECONDS));
+    }
+
+    @Test
+    void loopLeavesTheQueueAfterAnOutageThatItsSessionSurvives() throws Exception {
+        CuratorFramework admin = zoo.curator();
+        admin.create().forPath("/lock");
+        String first = candidate(() -> {}).lock("/lock");
+        Interview waiter = candidate(() -> {});
+        Future<String> second = background(() -> waiter.lock("/lock"));
+        zoo.awaitWatchers("/lock", 1);
+
+        zoo.stop();
+        assertInstanceOf(ConnectionLossException.class, assertThrows(ExecutionException.class, second::get).getCause());
+        // Requests fail in order, so the waiter's first delete has failed too.
+        assertThrows(ConnectionLossException.class, () -> waiter.zk.exists("/lock", false));
+        zoo.start();
+
+        assertTrue(admin.blockUntilConnected(30, SECONDS));
+        admin.delete().forPath(first);
+        assertEquals("/lock/lock-0000000002", background(() -> candidate(() -> {}).lock("/lock")).get(20, SECONDS));
+        assertTrue(waiter.zk.getState().isAlive());
     }
 
     private Interview candidate(Runnable work) {

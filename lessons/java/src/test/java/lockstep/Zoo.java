@@ -21,16 +21,29 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 /** ZooKeeper's server in this JVM, with the sample configuration's 2 s tick, and its clients. */
 final class Zoo implements AutoCloseable {
     private final Server place = new Server();
-    private final ZooKeeperServer server =
-        unchecked(() -> new ZooKeeperServer(place.dir.toFile(), place.dir.toFile(), 2000));
-    private final ServerCnxnFactory listener = unchecked(() -> {
-        var factory = ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", place.port), 0);
-        factory.startup(server);
-        return factory;
-    });
     private final ServerSocket silent =
         unchecked(() -> new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1")));
     private final List<CuratorFramework> clients = new CopyOnWriteArrayList<>();
+    private ZooKeeperServer server;
+    private ServerCnxnFactory listener;
+
+    Zoo() {
+        start();
+    }
+
+    /** Starts the server. After {@link #stop}, it has the same nodes and sessions. */
+    void start() {
+        server = unchecked(() -> new ZooKeeperServer(place.dir.toFile(), place.dir.toFile(), 2000));
+        listener = unchecked(() -> {
+            var factory = ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", place.port), 0);
+            factory.startup(server);
+            return factory;
+        });
+    }
+
+    void stop() {
+        listener.shutdown();
+    }
 
     String address() {
         return "127.0.0.1:" + place.port;
@@ -76,6 +89,6 @@ final class Zoo implements AutoCloseable {
     public void close() {
         assertDoesNotThrow(silent::close);
         clients.forEach(CuratorFramework::close);
-        listener.shutdown();
+        stop();
     }
 }
