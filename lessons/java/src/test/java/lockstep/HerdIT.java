@@ -2,6 +2,7 @@ package lockstep;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static lockstep.Threads.background;
+import static lockstep.Threads.eventually;
 import static lockstep.Threads.unchecked;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,12 +13,16 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreMutex;
+import org.apache.curator.framework.recipes.locks.PredicateResults;
+import org.apache.curator.framework.recipes.locks.StandardLockInternalsDriver;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -67,6 +72,26 @@ class HerdIT {
             assertEquals(List.of(1, 1, 1, 1), zoo.watchers(DIR));
         });
         for (var waiter : waiters) waiter.get();
+    }
+
+    @Test
+    void releaseWakesAllThreadsThatShareAMutex() throws Exception {
+        Set<Thread> looked = ConcurrentHashMap.newKeySet();
+        var shared = new InterProcessMutex(zoo.curator(), DIR, new StandardLockInternalsDriver() {
+            @Override
+            public PredicateResults getsTheLock(CuratorFramework client, List<String> queue, String node, int leases)
+                    throws Exception {
+                looked.add(Thread.currentThread());
+                return super.getsTheLock(client, queue, node, leases);
+            }
+        });
+        herd.run(() -> {
+            for (int i = 0; i < 4; i++) background(() -> shared.acquire(120, SECONDS));
+            zoo.awaitWatchers(DIR, 4);
+            looked.clear();
+        });
+        eventually("all four look again after one release", () -> looked.size() == 4);
+        looked.forEach(Thread::interrupt);
     }
 
     @Test

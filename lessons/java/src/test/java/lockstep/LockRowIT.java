@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.TimeZone;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import lockstep.LockAndTransaction.Cure;
 import lockstep.LockAndTransaction.Mistake;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +37,22 @@ class LockRowIT {
     void cureOnPostgreSql() throws Exception {
         create(Database.POSTGRESQL);
         oneTakesOverAfterNineSeconds(row.new Cure()::tryLock);
+    }
+
+    /** The driver gives each session the time zone of its JVM. */
+    @ParameterizedTest
+    @CsvSource({"TIMESTAMP, true", "TIMESTAMPTZ, false"})
+    void cureOnPostgreSqlNeedsTimestamptz(String type, boolean twoHolders) {
+        row.jdbc = Database.POSTGRESQL.table("locks", "name TEXT PRIMARY KEY, owner TEXT, expires " + type, "");
+        TimeZone own = TimeZone.getDefault();
+        try {
+            TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+            assertTrue(row.new Cure().tryLock("job", "A"));
+            TimeZone.setDefault(TimeZone.getTimeZone("Asia/Shanghai"));
+            assertEquals(twoHolders, row.new Cure().tryLock("job", "B"));
+        } finally {
+            TimeZone.setDefault(own);
+        }
     }
 
     @ParameterizedTest
