@@ -41,30 +41,27 @@ abstract class Interview {
         // @end
     }
 
-    // @start region="zookeeper-loop"
     String lock(String dir) throws Exception {
+        // @start region="zookeeper-loop"
         String path = zk.create(dir + "/lock-", new byte[0],
             Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
-        String mine = path.substring(dir.length() + 1);
         try {
-            while (true) {
+            while (true) { // list again: the one ahead may have given up
                 List<String> queue = zk.getChildren(dir, false);
                 Collections.sort(queue);
-                int place = queue.indexOf(mine);
+                int place = queue.indexOf(path.substring(dir.length() + 1));
                 if (place < 0) throw new LockLostException();
                 if (place == 0) return path; // delete it to unlock
-                String ahead = dir + "/" + queue.get(place - 1);
                 var gone = new CountDownLatch(1);
-                if (zk.exists(ahead, event -> gone.countDown()) != null) {
-                    gone.await(); // then list again: it may have given up
-                }
+                if (zk.exists(dir + "/" + queue.get(place - 1), // just ahead
+                    event -> gone.countDown()) != null) gone.await();
             }
         } catch (Exception e) { // our node would block everybody behind
             deleteWithRetries(path); // our session may outlive an outage
             throw e;
         }
+        // @end
     }
-    // @end
 
     /** Deletes a node in the background, and tries again after each lost connection. */
     private void deleteWithRetries(String path) {
