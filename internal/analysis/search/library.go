@@ -194,5 +194,5 @@ func (o Outcome) driverFailure() error {
 	if err != nil || len(settings.Faults) == 0 {
 		return cause
 	}
-	return fmt.Errorf("in a story with the faults %q: %w", settings.Faults, cause)
+	return fmt.Errorf("%w\nThe story's faults, which may not have struck yet: %q", cause, settings.Faults)
 }
