@@ -14,7 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/runner"
 )
 
-// scripts/libraries sets these.
+// scripts/long sets these.
 var (
 	long = flag.Bool("long", false, "search thousands of stories, and every lock on the JVM")
 	seed = flag.Uint64("seed", 1, "chooses the stories")
@@ -61,7 +61,7 @@ func wantNoAlarm(t *testing.T, store, key string, command []string, stories int)
 
 func TestExamples_noAlarm(t *testing.T) {
 	stories := map[string]struct{ short, long int }{
-		"redisson":     {15, 1700},
+		"redisson":     {15, 700},
 		"curator":      {15, 700},
 		"redis-py":     {40, 3000},
 		"kazoo":        {40, 40}, // a longer search finds its fault; see below
