@@ -118,8 +118,8 @@ var claims = []claim{
 			return nil
 		}},
 	{"one wake-up", captions,
-		"Curator's `InterProcessMutex` watches only the node just ahead of its own. A release wakes one waiter.",
-		"Curator 的 `InterProcessMutex` 只监听紧排在自己前面的节点。释放一次，只唤醒一个。",
+		"Curator's `InterProcessMutex` watches only the node just ahead of its own. A release wakes one waiter,",
+		"Curator 的 `InterProcessMutex` 只监听紧排在自己前面的节点。释放一次，只唤醒一个等待者",
 		func(t *testing.T) []any {
 			r := play(t, "curator/03 queue")
 			for ahead, waiter := range []string{"B", "C"} {

@@ -42,7 +42,7 @@ func TestPlanted_found(t *testing.T) {
 		{"plain-delete", "only-owner-releases", story.Pause},
 		{"get-then-delete", "only-owner-releases", story.Delay},
 		{"plain-pexpire", "only-owner-renews", story.Delay},
-		{"dying-watchdog", "mutual-exclusion", story.Delay},
+		{"dying-watchdog", "mutual-exclusion", story.Break},
 		{"getset", "mutual-exclusion", story.ClientClock},
 		{"unstopped-watchdog", "only-owner-renews", story.Shift},
 	}
