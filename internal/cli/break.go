@@ -129,17 +129,20 @@ func (a *app) searchWithProgress(ctx context.Context, subject search.Subject, fl
 		opts.Budget = max(opts.Budget-time.Since(flags.began), time.Nanosecond)
 	}
 	var shown time.Time
-	opts.Progress = func(t search.Tried, core int) {
+	opts.Progress = func(t search.Tried, core int, found bool) {
 		if time.Since(shown) >= 100*time.Millisecond {
 			shown = time.Now()
 			text := i18n.Sprintf("Searching: %d stories", "正在搜索：已试 %d 个场景", t.Runs())
 			if t.Runs() < core {
 				text = i18n.Sprintf("Searching: %d of %d core stories", "正在搜索：已试 %d 个核心场景，共 %d 个", t.Runs(), core)
 			}
+			if found {
+				text = i18n.Sprintf("%v; a defect is found, Ctrl-C shows it", "%v；已发现缺陷，按 Ctrl-C 立即查看", text)
+			}
 			a.progress(text.In(flags.lang.lang))
 		}
 	}
-	opts.Progress(search.Tried{}, 0)
+	opts.Progress(search.Tried{}, 0, false)
 	defer a.progress("")
 	return search.Search(ctx, subject, opts)
 }

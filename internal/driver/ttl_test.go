@@ -1,6 +1,7 @@
 package driver_test
 
 import (
+	"context"
 	"fmt"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -141,6 +143,24 @@ func TestSearch_finishesTheCoreAfterADefect(t *testing.T) {
 	}
 	if strings.Join(broken, " ") != "mutual-exclusion only-owner-releases" || r.Tried.Runs() != r.Core || r.Ending != search.Found {
 		t.Errorf("%v after %d stories, with a core of %d:\n%s", broken, r.Tried.Runs(), r.Core, r.Text(i18n.English))
+	}
+}
+
+func TestSearch_showsTheDefectThatProgressAnnounces(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	l := mustOpen(t, &host{release: plainDelete})
+	subject := search.Subject{Kind: "redis", Own: "fake", Settings: runner.Settings{Lock: l.Lock, Params: map[string]string{"kind": "own"}}}
+	r, err := search.Search(ctx, subject, search.Options{Runs: 500, Progress: func(_ search.Tried, _ int, found bool) {
+		if found {
+			interrupt()
+		}
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Result() != search.Defective || r.Tried.Runs() >= r.Core {
+		t.Errorf("want a defect within the core of %d stories:\n%s", r.Core, r.Text(i18n.English))
 	}
 }
 

@@ -48,7 +48,8 @@ type Options struct {
 	// Workers is the number of concurrent runs; 0 means one for each processor, up to 16.
 	Workers int
 	// Progress, unless nil, is called after each story, on the caller's goroutine. See [Report.Core].
-	Progress func(t Tried, core int)
+	// found means that a library's defect is confirmed, and only the rest of its core is left.
+	Progress func(t Tried, core int, found bool)
 }
 
 func (o Options) resolved() (Options, error) {

@@ -206,7 +206,7 @@ func (s *Searcher) record(ctx context.Context, w *Workload, o Outcome, role Role
 		s.unjudged = append(s.unjudged, o)
 	}
 	if s.opts.Progress != nil {
-		s.opts.Progress(s.tried, s.core)
+		s.opts.Progress(s.tried, s.core, s.settled && len(s.accepted) == 0)
 	}
 	return true
 }

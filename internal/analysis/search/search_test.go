@@ -118,7 +118,7 @@ func TestSearch_twoDeviations(t *testing.T) {
 func TestSearch_interrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	r, err := Search(ctx, Subject{Kind: "zookeeper/herd"}, Options{Runs: 1000, Progress: func(tried Tried, _ int) {
+	r, err := Search(ctx, Subject{Kind: "zookeeper/herd"}, Options{Runs: 1000, Progress: func(tried Tried, _ int, _ bool) {
 		if tried.Singles == 5 {
 			cancel()
 		}

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 	"time"
 
@@ -41,6 +42,12 @@ func searchLock(t testing.TB, store, key string, command []string, opts search.O
 	t.Helper()
 	began := time.Now()
 	opts.Seed = *seed
+	logFound := sync.OnceFunc(func() { t.Logf("%s: a defect is confirmed after %.1f s", t.Name(), time.Since(began).Seconds()) })
+	opts.Progress = func(_ search.Tried, _ int, found bool) {
+		if found {
+			logFound()
+		}
+	}
 	report, err := search.Search(t.Context(), search.Subject{Kind: store, Own: t.Name(), Settings: open(t, store, key, command)}, opts)
 	if err != nil {
 		t.Fatal(err)
