@@ -104,7 +104,7 @@ func (s *Search) run(ctx context.Context, st story.Story) search.Outcome {
 	return search.Outcome{Story: st, Trace: r.Trace}
 }
 
-func (s *Search) count(t search.Tried, _ int) {
+func (s *Search) count(t search.Tried, _ int, _ bool) {
 	runs := t.Singles + t.Combinations
 	s.progress.Tried += runs - s.progress.Runs
 	s.progress.Runs = runs
