@@ -124,10 +124,13 @@ func aroundLease(g *generator, p point) []time.Duration {
 func aroundLeaseOrBrief(g *generator, p point) []time.Duration {
 	out := append(aroundLease(g, p), 10*time.Millisecond)
 	if g.renews && g.work > g.ttl {
-		out = append(out, g.ttl*3/10)
+		out = append(out, g.bearable())
 	}
 	return out
 }
+
+// bearable is a length of fault that a lock which renews must get over.
+func (s scale) bearable() time.Duration { return (s.ttl * 3 / 10).Truncate(time.Millisecond) }
 
 func beyondLease(g *generator, _ point) []time.Duration  { return []time.Duration{g.ttl + g.margin()} }
 func halfTheWork(g *generator, _ point) []time.Duration  { return []time.Duration{g.margin()} }

@@ -11,6 +11,7 @@ type situation struct {
 	waiter        bool   // the client finds the lock taken; once it has it, it does as the first one did
 	special       string // the workload, if it is one whose point is what came before
 	longWork      bool   // the step is work that outlasts the TTL
+	bearable      bool   // a renewal is late enough to time out, and early enough to keep the lease
 }
 
 // situations holds those that have a story.
@@ -26,6 +27,7 @@ func (seen situations) split(w *Workload, all []Candidate) (likely, rest []Candi
 			reply:    c.Reply && c.Class != story.Crash && c.Class != story.Pause,
 			waiter:   c.Actor != first && c.verb != "work" && c.verb != "release",
 			longWork: c.verb == "work" && sc.work > sc.ttl,
+			bearable: c.Class == story.Delay && c.verb == "work" && c.Length == sc.bearable(),
 		}
 		if w.Name == twice || w.Name == overrun {
 			s.special = w.Name

@@ -60,8 +60,8 @@ func TestPlanted_found(t *testing.T) {
 					}
 					r := searchLock(t, "redis", plantedKey, append(command, m.name), opts)
 					f := r.Best()
-					if f == nil || f.Verdict != search.Defect || f.Violation.Invariant != m.invariant || f.Replays != 3 {
-						t.Fatalf("want a defect that breaks %s in three replays:\n%s", m.invariant, r.Wrapped(i18n.English, 120))
+					if f == nil || f.Verdict != search.Defect || f.Violation.Invariant != m.invariant || f.Replays != 3 || r.Tried.Runs() > r.Core {
+						t.Fatalf("want a defect in the core that breaks %s in three replays:\n%s", m.invariant, r.Wrapped(i18n.English, 120))
 					}
 					t.Log(f.Sentence(i18n.English))
 				})
