@@ -16,9 +16,13 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
-func searchOn(t *testing.T, l *driver.Lock, opts search.Options) (*search.Report, error) {
+func subjectOf(l *driver.Lock) search.Subject {
 	settings := runner.Settings{Lock: l.Lock, Params: map[string]string{"kind": ownlock.Kind}}
-	return search.Search(t.Context(), search.Subject{Kind: "redis", Own: "fake", Settings: settings}, opts)
+	return search.Subject{Kind: "redis", Own: "fake", Settings: settings}
+}
+
+func searchOn(t *testing.T, l *driver.Lock, opts search.Options) (*search.Report, error) {
+	return search.Search(t.Context(), subjectOf(l), opts)
 }
 
 func mustSearch(t *testing.T, l *driver.Lock, opts search.Options) *search.Report {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/analysis/search"
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/story"
 )
 
@@ -149,8 +148,7 @@ func TestSearch_finishesTheCoreAfterADefect(t *testing.T) {
 func TestSearch_showsTheDefectThatProgressAnnounces(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	l := mustOpen(t, &host{release: plainDelete})
-	subject := search.Subject{Kind: "redis", Own: "fake", Settings: runner.Settings{Lock: l.Lock, Params: map[string]string{"kind": "own"}}}
+	subject := subjectOf(mustOpen(t, &host{release: plainDelete}))
 	r, err := search.Search(ctx, subject, search.Options{Runs: 500, Progress: func(_ search.Tried, _ int, found bool) {
 		if found {
 			interrupt()

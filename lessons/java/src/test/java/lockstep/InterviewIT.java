@@ -47,11 +47,10 @@ class InterviewIT {
     @Test
     void loopKeepsWaitingWhenItsPredecessorGivesUp() throws Exception {
         CuratorFramework admin = zoo.curator();
-        admin.create().forPath("/lock");
-        String first = candidate(() -> {}).lock("/lock");
-        Future<String> second = background(() -> candidate(() -> {}).lock("/lock"));
+        String first = createAndHoldLock(admin);
+        Future<String> second = joinQueue();
         zoo.awaitWatchers("/lock", 1);
-        Future<String> third = background(() -> candidate(() -> {}).lock("/lock"));
+        Future<String> third = joinQueue();
         zoo.awaitWatchers("/lock", 2);
         assertEquals(List.of(1, 1), zoo.watchers("/lock"));
 
@@ -67,20 +66,18 @@ class InterviewIT {
     @Test
     void loopLeavesTheQueueWhenInterrupted() throws Exception {
         CuratorFramework admin = zoo.curator();
-        admin.create().forPath("/lock");
-        String first = candidate(() -> {}).lock("/lock");
-        Future<String> second = background(() -> candidate(() -> {}).lock("/lock"));
+        String first = createAndHoldLock(admin);
+        Future<String> second = joinQueue();
         zoo.awaitWatchers("/lock", 1);
         second.cancel(true);
         admin.delete().forPath(first);
-        assertEquals("/lock/lock-0000000002", background(() -> candidate(() -> {}).lock("/lock")).get(20, SECONDS));
+        assertEquals("/lock/lock-0000000002", joinQueue().get(20, SECONDS));
     }
 
     @Test
     void loopLeavesTheQueueAfterAnOutageThatItsSessionSurvives() throws Exception {
         CuratorFramework admin = zoo.curator();
-        admin.create().forPath("/lock");
-        String first = candidate(() -> {}).lock("/lock");
+        String first = createAndHoldLock(admin);
         Interview waiter = candidate(() -> {});
         Future<String> second = background(() -> waiter.lock("/lock"));
         zoo.awaitWatchers("/lock", 1);
@@ -93,8 +90,18 @@ class InterviewIT {
 
         assertTrue(admin.blockUntilConnected(30, SECONDS));
         admin.delete().forPath(first);
-        assertEquals("/lock/lock-0000000002", background(() -> candidate(() -> {}).lock("/lock")).get(20, SECONDS));
+        assertEquals("/lock/lock-0000000002", joinQueue().get(20, SECONDS));
         assertTrue(waiter.zk.getState().isAlive());
+    }
+
+    /** Returns the node of the first holder. */
+    private String createAndHoldLock(CuratorFramework admin) throws Exception {
+        admin.create().forPath("/lock");
+        return candidate(() -> {}).lock("/lock");
+    }
+
+    private Future<String> joinQueue() {
+        return background(() -> candidate(() -> {}).lock("/lock"));
     }
 
     private Interview candidate(Runnable work) {
