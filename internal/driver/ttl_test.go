@@ -124,6 +124,15 @@ func TestSearch_lossMustBeReportedInTime(t *testing.T) {
 	}
 }
 
+func TestSearch_saysThatNoLossIsReported(t *testing.T) {
+	for _, saysLost := range []bool{false, true} {
+		text := mustSearch(t, mustOpen(t, &host{renews: true, saysLost: saysLost}), search.Options{Runs: 1}).Text(i18n.English)
+		if strings.Contains(text, "reports no lost lease") == saysLost {
+			t.Errorf("with a driver that says lost: %v\n%s", saysLost, text)
+		}
+	}
+}
+
 func TestSearch_showsTheDriversLastWords(t *testing.T) {
 	r := mustSearch(t, mustOpen(t, &host{renews: true, giveUp: true}), search.Options{Runs: 500, Only: []story.Class{story.Break}})
 	text := r.Text(i18n.English)

@@ -32,10 +32,10 @@ func (j *referenceJudge) compare(ctx context.Context, n *Suspect) (runs int) {
 // compareLimit is like compare for a violation that a known limit explains. Whether a limit shows
 // in one story can be a matter of timing, so the reference must pass the whole class of
 // fault, and not merely because its waiters are slower. The limit stands if the lock declares it,
-// for a library, and in a combination, whose faults can add up to the limit of any lock.
+// and in a combination, whose faults can add up to the limit of any lock.
 func (j *referenceJudge) compareLimit(ctx context.Context, n *Suspect) (runs int) {
 	key := limitKey{n.workload, n.class(), n.Invariant}
-	if n.combined() || j.subject.declares(n.limit) || j.subject.isLibrary() || j.shared[key] {
+	if n.combined() || j.subject.declares(n.limit) || j.shared[key] {
 		return 0
 	}
 	same := Play(ctx, j.onReference(n, n.Story))

@@ -122,14 +122,10 @@ func (j *referenceJudge) key(n *Suspect, invariant string) string {
 func (j *referenceJudge) setVerdict(ctx context.Context, n *Suspect) {
 	switch n.limit, n.untold = n.Limit(n.Invariant), n.Outcome.untold(n.Invariant); {
 	case j.subject.reference() == "":
-	case !n.untold.IsZero(): // the reference's holder knows its deadline
-		n.referenceRuns = 1
-	case n.losesLeaseUnprovoked():
-		if same := Play(ctx, j.subject.onReference(n.Story)); same.judged() && !same.Breaks(n.Invariant) {
-			n.referenceRuns = 1
-		}
 	case n.limit == "":
 		n.referenceRuns = j.compare(ctx, n)
+	case j.subject.isLibrary():
+		n.referenceRuns = j.compareLibrary(ctx, n)
 	default:
 		n.referenceRuns = j.compareLimit(ctx, n)
 	}

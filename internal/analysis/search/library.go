@@ -85,10 +85,18 @@ func (o Outcome) leaseEnded(client string, v trace.StepViolation) bool {
 	return !l.Endless && 2*age >= scaleOf(o.Story.Base).ttl
 }
 
-// losesLeaseUnprovoked reports whether a library that renews has lost a lease without any fault.
-func (n *Suspect) losesLeaseUnprovoked() bool {
-	l := libraryOf(n.Story.Base)
-	return l != nil && l.Renews && n.limit == LostLease && n.faultless()
+// compareLibrary is like compareLimit for a library, which answers only for what it offers:
+// to report a loss in time, and to renew a lease that no fault strikes.
+func (j *referenceJudge) compareLibrary(ctx context.Context, n *Suspect) (runs int) {
+	if !n.untold.IsZero() { // the reference's holder knows its deadline
+		return 1
+	}
+	if libraryOf(n.Story.Base).Renews && n.limit == LostLease && n.faultless() {
+		if same := Play(ctx, j.subject.onReference(n.Story)); same.judged() && !same.Breaks(n.Invariant) {
+			return 1
+		}
+	}
+	return 0
 }
 
 // grant returns the end of a holder's latest attempt up to a step.

@@ -68,6 +68,10 @@ func (p *page) measured(l *ownlock.Library) {
 		p.line(0, i18n.New("No key shows the lock's owner, so only two believers count. Not judged: a lock that stays taken, and who releases or renews it.",
 			"没有哪个键能表明锁归谁，因此只检查是否有两个客户端同时自认为持锁。未检查：锁是否一直被占，以及由谁释放或续期。"))
 	}
+	if l.Renews && !l.Tells && !l.Endless && !l.Opaque {
+		p.line(0, i18n.New("The lock reports no lost lease. Not judged: whether a holder is warned in time.",
+			"这把锁不会报告租约丢失。未检查：持有者能否及时得到警告。"))
+	}
 	if l.Endless {
 		p.line(0, i18n.New("The lock has no expiry, so a crash or a lost release blocks everybody for ever. Waiting was therefore not judged.",
 			"这把锁不会过期，一次崩溃或一次丢失的释放就会让所有人永远等下去，因此没有检查等待。"))
@@ -78,8 +82,8 @@ func (p *page) measured(l *ownlock.Library) {
 func (r *Report) withoutFinding() i18n.Text {
 	switch {
 	case r.Tried.Runs() < r.Core:
-		return i18n.Sprintf("%v: inconclusive: no defect found, but only %v of the %v core stories were tried. Allow more time or runs.",
-			"%v：尚无结论：没有找到缺陷，但只试了 %v 个核心场景（共 %v 个）。请给更多时间或次数。", r.Subject, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
+		return i18n.Sprintf("%v: inconclusive: no defect found, but only %v of the %v core stories were tried. Let the search run longer.",
+			"%v：尚无结论：没有找到缺陷，但只试了 %v 个核心场景（共 %v 个）。请让搜索多运行一会儿。", r.Subject, i18n.Count(r.Tried.Runs()), i18n.Count(r.Core))
 	case r.Result() == Inconclusive:
 		return i18n.Sprintf("%v: inconclusive: no defect found that repeats.", "%v：尚无结论：没有找到能够重现的缺陷。", r.Subject)
 	}
@@ -159,7 +163,7 @@ var resultWords = map[Result]i18n.Text{
 
 var endings = map[EndReason]i18n.Text{
 	OutOfRuns:   i18n.New("; the runs are used up", "；次数已用完"),
-	OutOfTime:   i18n.New("; the budget is used up", "；时间已用完"),
+	OutOfTime:   i18n.New("; the time is up", "；时间已用完"),
 	Interrupted: i18n.New("; interrupted", "；搜索被中断"),
 }
 
