@@ -43,6 +43,6 @@ You have **%d min**. Then we vote.`, `1. 两人一组，备好纸笔，不用电
 
 func roomNotes(p *agenda.Part, lang i18n.Lang) string {
 	return i18n.New(
-		`Give each pair a worksheet. The pictures follow on the slides too; share the %d min among them. Walk around, and ask a pair that is stuck: "Whose name is in the lock right now?"`,
-		`每组发一份练习纸。后面的幻灯片上也有这些图，把 %d 分钟平分给它们。在场内走一走，哪组卡住了就问一句：“此刻锁里写的是谁的名字？”`).Format(lang, pairMinutes(p))
+		`Give each pair a worksheet. The slides show its pictures too; allow %d min in all. Walk around, and ask a pair that is stuck: "Whose name is in the lock right now?"`,
+		`每组发一份练习纸。后面的幻灯片上也有同样的图，一共留 %d 分钟。在场内走一走，哪组卡住了就问一句：“此刻锁里写的是谁的名字？”`).Format(lang, pairMinutes(p))
 }
