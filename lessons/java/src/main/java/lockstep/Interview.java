@@ -43,8 +43,8 @@ abstract class Interview {
 
     String lock(String dir) throws Exception {
         // @start region="zookeeper-loop"
-        String path = zk.create(dir + "/lock-", new byte[0],
-            Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+        String path = zk.create(dir + "/lock-", // an interrupt can leak it
+            new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
         try {
             while (true) { // list again: the one ahead may have given up
                 List<String> queue = zk.getChildren(dir, false);

@@ -75,6 +75,18 @@ class InterviewIT {
     }
 
     @Test
+    void loopLeaksItsNodeWhenTheCreateIsInterrupted() throws Exception {
+        CuratorFramework admin = zoo.curator();
+        createAndHoldLock(admin);
+        Interview waiter = candidate(() -> {});
+        eventually("a node stays", () -> { // a very fast reply lets the create pass
+            Thread.currentThread().interrupt();
+            assertThrows(InterruptedException.class, () -> waiter.lock("/lock"));
+            return waiter.zk.getChildren("/lock", false).size() == 2; // a session's requests run in order
+        });
+    }
+
+    @Test
     void loopLeavesTheQueueAfterAnOutageThatItsSessionSurvives() throws Exception {
         CuratorFramework admin = zoo.curator();
         String first = createAndHoldLock(admin);
