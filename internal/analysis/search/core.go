@@ -18,8 +18,9 @@ type situation struct {
 type situations map[situation]bool
 
 // split returns the first candidate of each new situation, and the others. The first one has
-// the length that outlasts the lease.
-func (seen situations) split(w *Workload, all []Candidate) (likely, rest []Candidate) {
+// the length that outlasts the lease. Bearable faults belong at the core's end: one defect is
+// shown for each invariant, and a weak watchdog would hide what a lost lease does to a lock.
+func (seen situations) split(w *Workload, all []Candidate) (likely, bearable, rest []Candidate) {
 	sc, first := scaleOf(w.Story.Base), w.Story.Base.Scenario.Clients[0].Name.Text
 	for _, c := range all {
 		s := situation{
@@ -32,11 +33,15 @@ func (seen situations) split(w *Workload, all []Candidate) (likely, rest []Candi
 		if w.Name == twice || w.Name == overrun {
 			s.special = w.Name
 		}
-		if seen[s] {
+		switch {
+		case seen[s]:
 			rest = append(rest, c)
-		} else {
-			seen[s], likely = true, append(likely, c)
+		case s.bearable:
+			bearable = append(bearable, c)
+		default:
+			likely = append(likely, c)
 		}
+		seen[s] = true
 	}
-	return likely, rest
+	return likely, bearable, rest
 }

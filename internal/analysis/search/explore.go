@@ -31,7 +31,7 @@ const (
 // queueSingles queues this shard's single deviations. It also samples the classes that are
 // left out, so that a class gets the same stories whichever others are tried.
 func (s *Searcher) queueSingles() {
-	var likely []batch
+	var likely, last []batch
 	var passes [3][]batch
 	seen := situations{}
 	random, dealt := rand.New(rand.NewPCG(s.opts.Seed, 0)), 0
@@ -47,8 +47,9 @@ func (s *Searcher) queueSingles() {
 			rest := slices.DeleteFunc(w.Candidates(class), otherShard)
 			if libraryOf(w.Story.Base) != nil && s.opts.wants(class) {
 				b := batch{class: class, workload: w, base: w.Story, core: true}
-				b.candidates, rest = seen.split(w, rest)
-				likely = append(likely, b)
+				mild := b
+				b.candidates, mild.candidates, rest = seen.split(w, rest)
+				likely, last = append(likely, b), append(last, mild)
 			}
 			for pass, size := range []int{firstSample, secondSample, len(rest)} {
 				if pass == 0 && !slices.Contains(w.early, class) {
@@ -61,11 +62,11 @@ func (s *Searcher) queueSingles() {
 			}
 		}
 	}
-	s.queue = slices.Concat(likely, passes[0], passes[1], passes[2])
+	s.queue = slices.Concat(likely, last, passes[0], passes[1], passes[2])
 	if likely == nil { // a lock that is no library runs fast enough for a larger core
 		likely = passes[0]
 	}
-	s.core, s.tried.AllSingles = len(s.plan.Workloads)+stories(likely), stories(s.queue)
+	s.core, s.tried.AllSingles = len(s.plan.Workloads)+stories(likely)+stories(last), stories(s.queue)
 }
 
 func stories(batches []batch) int {
