@@ -29,7 +29,7 @@ func TestOpen_cluster(t *testing.T) {
 	c.first.Do(t, "ACL", "SETUSER", "app", "on", ">s3cret", "+@all", "-cluster", "~*")
 	refuses(t, "redis+cluster://app:s3cret@"+c.first.Addr(), "NOPERM")
 	t.Run("documented ACL", func(t *testing.T) {
-		for _, node := range nodes {
+		for _, node := range []*realserver.RedisServer{c.first, c.second, c.replica} { // PING goes to any of them
 			node.Do(t, documentedACL(t, "a cluster", "tokens", "other kinds")...)
 		}
 		url := strings.Replace(c.url, "://", "://app:s3cret@", 1) + "&prefix=lock:&fencing=true&kind=reentrant"
