@@ -154,6 +154,21 @@ func TestSearch_finishesTheCoreAfterADefect(t *testing.T) {
 	}
 }
 
+// Found any earlier, a late watchdog would hide the other ways to two believers.
+func TestSearch_triesBearableDelaysLast(t *testing.T) {
+	left := 0 // of the core, when the defect is first announced
+	opts := search.Options{Runs: 500, Only: []story.Class{story.Delay, story.Pause}}
+	opts.Progress = func(tried search.Tried, core int, found bool) {
+		if found {
+			left = max(left, core-tried.Runs())
+		}
+	}
+	r := mustSearch(t, mustOpen(t, &host{renews: true, every: 4400 * time.Millisecond}), opts)
+	if f := r.Best(); f == nil || f.Verdict != search.Defect || left > 0 {
+		t.Errorf("want a defect at the end of the core, but %d stories were left:\n%s", left, r.Text(i18n.English))
+	}
+}
+
 func TestSearch_showsTheDefectThatProgressAnnounces(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
