@@ -9,6 +9,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"sync"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
@@ -19,6 +20,9 @@ import (
 type Server struct {
 	mini *miniredis.Miniredis
 	addr string // empty without a listener
+
+	mu     sync.Mutex
+	closed bool
 }
 
 // InMemory starts a server that has no port: only clients made from its own
@@ -66,14 +70,30 @@ func (s *Server) Options() *redis.Options {
 	}
 	if s.addr == "" {
 		o.Addr = "in-memory"
-		o.Dialer = func(context.Context, string, string) (net.Conn, error) { return s.mini.Dial() }
+		o.Dialer = s.dial
 	}
 	return o
+}
+
+// dial connects through a pipe. go-redis dials in the background, also after its client
+// is closed; miniredis would race with Close then, or start again.
+func (s *Server) dial(context.Context, string, string) (net.Conn, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed {
+		return nil, net.ErrClosed
+	}
+	return s.mini.Dial()
 }
 
 // Client returns a client with [Server.Options]. Close it before the server.
 func (s *Server) Client() *redis.Client { return redis.NewClient(s.Options()) }
 
-// Close stops the server, ends its connections and waits for them. Closing
-// again does nothing.
-func (s *Server) Close() { s.mini.Close() }
+// Close stops the server, ends its connections and waits for them. New connections
+// are refused. Closing again does nothing.
+func (s *Server) Close() {
+	s.mu.Lock()
+	s.closed = true
+	s.mu.Unlock()
+	s.mini.Close()
+}

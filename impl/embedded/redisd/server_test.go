@@ -2,6 +2,8 @@ package redisd_test
 
 import (
 	"errors"
+	"net"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -79,6 +81,26 @@ func TestACloseEndsConnections(t *testing.T) {
 	s.Close()
 	if _, err := sub.Receive(t.Context()); err == nil {
 		t.Error("a subscription goes on after Close")
+	}
+}
+
+// go-redis dials in the background, so a dial can outlive its client.
+func TestClose_refusesLateDials(t *testing.T) {
+	for range 100 {
+		s := redisd.InMemory()
+		dial := s.Options().Dialer
+		if _, err := dial(t.Context(), "", ""); err != nil {
+			t.Fatal(err)
+		}
+		var dials sync.WaitGroup
+		for range 4 {
+			dials.Go(func() { _, _ = dial(t.Context(), "", "") }) // a connection that survives Close is a leak
+		}
+		s.Close()
+		dials.Wait()
+		if _, err := dial(t.Context(), "", ""); !errors.Is(err, net.ErrClosed) {
+			t.Fatalf("a dial after Close = %v, want net.ErrClosed", err)
+		}
 	}
 }
 
