@@ -73,7 +73,7 @@ func inNamespace(t testing.TB, newClient clientMaker) *world {
 		c, err := newClient(opts...)
 		if err == nil {
 			c.KV = namespace.NewKV(c.KV, prefix)
-			c.Watcher = namespace.NewWatcher(c.Watcher, prefix)
+			c.Watcher = closableWatcher{namespace.NewWatcher(c.Watcher, prefix), c.Watcher}
 			c.Lease = namespace.NewLease(c.Lease, prefix)
 		}
 		return c, err
@@ -81,6 +81,15 @@ func inNamespace(t testing.TB, newClient clientMaker) *world {
 	w.client = w.connect()
 	return w
 }
+
+// closableWatcher lets a test crash a waiter by closing its client. The Close of etcd's
+// namespace wrapper races with a concurrent Watch; that of the client's own watcher does not.
+type closableWatcher struct {
+	clientv3.Watcher
+	own clientv3.Watcher
+}
+
+func (w closableWatcher) Close() error { return w.own.Close() }
 
 // newOwnWorld starts a server, for a test that stops it, needs its address, or touches
 // what has no namespace: the list of leases, alarms, compaction.

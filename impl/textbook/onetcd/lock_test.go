@@ -41,7 +41,9 @@ func TestConformance(t *testing.T) {
 			return locktest.Backend{
 				Client: func(t *testing.T) (lock.Locker, func()) {
 					client := connect(t, server)
-					return onetcd.Locker{Store: etcdlock.NewStore(client), TTL: ttl}, func() { _ = client.Close() }
+					// Closing the whole client would race with Watch in etcd's namespace wrapper.
+					crash := func() { _ = client.ActiveConnection().Close() }
+					return onetcd.Locker{Store: etcdlock.NewStore(client), TTL: ttl}, crash
 				},
 				Left:    func(t *testing.T) []string { return keys(t, admin, "") },
 				Waiting: func(t *testing.T, key string) int { return len(keys(t, admin, key+"/")) - 1 },
@@ -98,7 +100,7 @@ func start(t *testing.T) *etcd.Server {
 func connect(t *testing.T, server *etcd.Server) *clientv3.Client {
 	client, err := server.NewClient()
 	must(t, err)
-	t.Cleanup(func() { _ = client.Close() }) // a crash has closed it already
+	t.Cleanup(func() { _ = client.Close() }) // it fails after a crash
 	client.KV, client.Watcher = namespace.NewKV(client.KV, t.Name()+"/"), namespace.NewWatcher(client.Watcher, t.Name()+"/")
 	return client
 }
