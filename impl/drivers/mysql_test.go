@@ -13,7 +13,7 @@ func TestOpen_mariadbTable(t *testing.T) {
 	t.Parallel()
 	b := sqltest.MariaDB(t)
 	url := func(user string) string { return "mysql://" + user + "@" + b.Server.Addr() + "/lockstep?tls=false" }
-	sqltest.Use(t, url("lockstep:lockstep"))
+	useLock(t, url("lockstep:lockstep"))
 	works(t, "mysql://lockstep:lockstep@"+b.Server.Addr()+"/lockstep?ttl=5s")
 
 	sqltest.Refused(t, url("lockstep:lockstep")+"&table=order", `"order" seems to be a reserved word`)
@@ -23,7 +23,7 @@ func TestOpen_mariadbTable(t *testing.T) {
 	b.Exec(t, "GRANT SELECT ON lockstep_locks_floor TO app")
 	sqltest.Refused(t, url("app"), "INSERT command denied")
 	b.Exec(t, "GRANT INSERT, UPDATE ON lockstep_locks TO app")
-	c := sqltest.Use(t, url("app"))
+	c := useLock(t, url("app"))
 
 	b.Exec(t, "SET GLOBAL read_only = ON")
 	sqltest.Refused(t, url("app"), "read-only")

@@ -70,7 +70,7 @@ func TestOpen_pgbouncer(t *testing.T) {
 		"another client sets search_path": func(s shop) {
 			s.install("shop")
 			pooled := s.pooler("default_pool_size = 1").DSN()
-			a, b := sqltest.Use(s, pooled), sqltest.Use(s, s.url("postgres"))
+			a, b := useLock(s, pooled), useLock(s, s.url("postgres"))
 			_, err := dialSQL(s.T, "postgres", pooled).Exec("SET search_path = shop")
 			must(s.T, err)
 			s.wantExclusion(a, b)
@@ -82,7 +82,7 @@ func TestOpen_pgbouncer(t *testing.T) {
 			must(s.T, errors.Join(users.Chmod(0o644), users.Close()))
 			must(s.T, os.WriteFile(users.Name(), []byte(`"postgres" "first"`), 0o644))
 			pooler := s.pooler("auth_type = md5", "auth_file = "+users.Name())
-			table := sqltest.Use(s, pooler.DSN()+"&password=first")
+			table := useLock(s, pooler.DSN()+"&password=first")
 			session, err := sqltest.Open(s, sessionURL(pooler.DSN())+"&password=first")
 			must(s.T, err)
 			must(s.T, os.WriteFile(users.Name(), []byte(`"postgres" "second"`), 0o644))

@@ -24,7 +24,7 @@ func TestOpen_postgresTable(t *testing.T) {
 	b := sqltest.Postgres(t)
 	server := b.Server.(*realserver.PostgresServer)
 	sqltest.Refused(t, server.DSN()+"&schema=false", "does not exist")
-	sqltest.Use(t, server.DSN())
+	useLock(t, server.DSN())
 	sqltest.Refused(t, server.DSN()+"&table=order", `"order" seems to be a reserved word`)
 	sqltest.Refused(t, server.DSN()+"&table=user", `"user" seems to be a reserved word`) // valid in a SELECT
 
@@ -34,11 +34,11 @@ func TestOpen_postgresTable(t *testing.T) {
 		b.Exec(t, "CREATE USER app; GRANT SELECT ON lockstep_locks, lockstep_locks_floor TO app")
 		sqltest.Refused(t, url, "permission denied for table lockstep_locks")
 		b.Exec(t, "GRANT INSERT, UPDATE ON lockstep_locks TO app")
-		sqltest.Use(t, url)
+		useLock(t, url)
 	})
 	t.Run("pooler", func(t *testing.T) {
 		pooler := realserver.PgBouncer(t, server, "default_pool_size = 1")
-		holder, waiter := sqltest.Use(t, pooler.DSN()), sqltest.Use(t, pooler.DSN())
+		holder, waiter := useLock(t, pooler.DSN()), useLock(t, pooler.DSN())
 		lease, err := holder.Acquire(t.Context(), "pooled")
 		sqltest.Must(t, err)
 		result := sqltest.Wait(t, waiter, "pooled")
@@ -93,10 +93,10 @@ func refuseLogins(t *testing.T) (addr string) {
 func TestOpen_tableWithStandby(t *testing.T) {
 	t.Parallel()
 	primary := realserver.Postgres(t)
-	sqltest.Use(t, primary.DSN())
+	useLock(t, primary.DSN())
 	standby := primary.Standby(t)
 	sqltest.Refused(t, standby.DSN(), "standby")
-	c := sqltest.Use(t, tableURL("postgres", standby.Addr(), primary.Addr()))
+	c := useLock(t, tableURL("postgres", standby.Addr(), primary.Addr()))
 
 	primary.Kill()
 	result := sqltest.Wait(t, c, "x")

@@ -72,14 +72,14 @@ func (s shop) wantTablesIn(want string) {
 
 // install creates the lock tables in a schema, for all users.
 func (s shop) install(schema string) {
-	sqltest.Use(s, s.url("postgres")+"&table="+schema+".lockstep_locks")
+	useLock(s, s.url("postgres")+"&table="+schema+".lockstep_locks")
 	s.exec("GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO PUBLIC")
 }
 
 // wantOneLock checks that clients of the two URLs exclude each other.
 func (s shop) wantOneLock(first, second string) {
 	s.Helper()
-	a, b := sqltest.Use(s, first), sqltest.Use(s, second)
+	a, b := useLock(s, first), useLock(s, second)
 	s.wantExclusion(a, b)
 }
 
@@ -113,7 +113,7 @@ func (s shop) migrate(stray, kept string) {
 func TestOpen_searchPath(t *testing.T) {
 	inShop(t, map[string]func(shop){
 		"no right on the table": func(s shop) {
-			sqltest.Use(s, s.url("postgres"))
+			useLock(s, s.url("postgres"))
 			sqltest.Refused(s, s.url("app"), "permission denied")
 			s.wantTablesIn("public")
 		},
@@ -142,7 +142,7 @@ func TestOpen_searchPath(t *testing.T) {
 			s.wantTablesIn("public")
 		},
 		"the role's path, quoted": func(s shop) {
-			sqltest.Use(s, s.url("postgres")+"&schema="+oddSchemaInURL)
+			useLock(s, s.url("postgres")+"&schema="+oddSchemaInURL)
 			s.exec("ALTER ROLE app SET search_path = shop, " + oddSchema)
 			sqltest.Refused(s, s.url("app"), "permission denied")
 			s.exec("GRANT ALL ON ALL TABLES IN SCHEMA " + oddSchema + " TO app")
@@ -150,19 +150,19 @@ func TestOpen_searchPath(t *testing.T) {
 			s.wantTablesIn(oddSchema)
 		},
 		"a path in options, in upper case": func(s shop) {
-			sqltest.Use(s, s.url("postgres"))
+			useLock(s, s.url("postgres"))
 			sqltest.Refused(s, s.url("app")+"&table=LockStep_Locks&options=-c%20search_path%3DShop,%5C%20PUBLIC", "permission denied")
 			s.wantTablesIn("public")
 		},
 		"tenants": func(s shop) {
 			s.exec("ALTER ROLE app SET search_path = shop")
 			for _, url := range []string{s.url("postgres"), s.url("app"), s.url("job") + "&schema=job"} {
-				sqltest.Use(s, url)
+				useLock(s, url)
 			}
 			s.wantTablesIn("job public shop")
 		},
 		"another user was first": func(s shop) {
-			sqltest.Use(s, s.url("app"))
+			useLock(s, s.url("app"))
 			s.wantUnsafe(s.url("job"), "own schema (app)")
 			s.wantUnsafe(s.url("postgres"), "own schema (app)")
 			s.wantTablesIn("app")
@@ -179,7 +179,7 @@ func TestOpen_searchPath(t *testing.T) {
 		},
 		"a second table appears later": func(s shop) {
 			s.install("public")
-			a, b := sqltest.Use(s, s.url("postgres")), sqltest.Use(s, s.url("app"))
+			a, b := useLock(s, s.url("postgres")), useLock(s, s.url("app"))
 			s.install("app")
 			s.exec("SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE usename = 'app'")
 			for range 2 { // the first request may meet the closed connection
@@ -193,13 +193,13 @@ func TestOpen_searchPath(t *testing.T) {
 			s.exec("INSERT INTO app.lockstep_locks VALUES ('high', '', 70, 0); INSERT INTO app.lockstep_locks_floor VALUES (1, 50, 0)")
 			s.wantUnsafe(s.url("app"), migration)
 			s.wantUnsafe(s.url("app")+"&schema=false", migration)
-			sqltest.Use(s, s.url("app")+"&schema=app")
+			useLock(s, s.url("app")+"&schema=app")
 			s.wantWarning(s.url("postgres"), "own schema (app)")
 
 			s.migrate("app", "public")
 			s.wantOneLock(s.url("app"), s.url("postgres"))
 			for key, last := range map[string]lock.Token{"high": 70, "used": 50, "cleaned up": 50} {
-				lease, err := sqltest.Use(s, s.url("app")).TryAcquire(s.Context(), key)
+				lease, err := useLock(s, s.url("app")).TryAcquire(s.Context(), key)
 				must(s.T, err)
 				if token, _ := lease.Token(); token <= last {
 					s.Errorf("%s has token %d after %d", key, token, last)
@@ -305,7 +305,7 @@ func TestCreateSchema_mariadbUserWithoutCreate(t *testing.T) {
 
 func TestCreateSchema_attachedSQLite(t *testing.T) {
 	shared := filepath.Join(t.TempDir(), "shared.db")
-	sqltest.Use(t, "sqlite:"+filepath.ToSlash(shared)+"?schema=true")
+	useLock(t, "sqlite:"+filepath.ToSlash(shared)+"?schema=true")
 	db, err := sql.Open("sqlite", ":memory:")
 	must(t, err)
 	defer db.Close()

@@ -175,3 +175,17 @@ func TestOpen_mysql(t *testing.T) {
 		unsafeAtOpen(t, "mysql+session"+at)
 	})
 }
+
+// useLock opens url and acquires, renews, inspects and frees a lock there.
+func useLock(t testing.TB, url string) lock.Client {
+	t.Helper()
+	c, err := sqltest.Open(t, url)
+	sqltest.Must(t, err)
+	lease, err := c.TryAcquire(t.Context(), "used")
+	sqltest.Must(t, err)
+	sqltest.Must(t, lease.(lock.Renewer).Renew(t.Context()))
+	state, err := c.(lock.Inspector).Inspect(t.Context(), "used")
+	sqltest.Must(t, err)
+	sqltest.Must(t, c.(lock.Inspector).Free(t.Context(), "used", state.Holders[0]))
+	return c
+}

@@ -44,20 +44,6 @@ func Open(t testing.TB, url string) (lock.Client, error) {
 	return c, err
 }
 
-// Use opens url and acquires, renews, inspects and frees a lock there.
-func Use(t testing.TB, url string) lock.Client {
-	t.Helper()
-	c, err := Open(t, url)
-	Must(t, err)
-	lease, err := c.TryAcquire(t.Context(), "used")
-	Must(t, err)
-	Must(t, lease.(lock.Renewer).Renew(t.Context()))
-	state, err := c.(lock.Inspector).Inspect(t.Context(), "used")
-	Must(t, err)
-	Must(t, c.(lock.Inspector).Free(t.Context(), "used", state.Holders[0]))
-	return c
-}
-
 // Refused fails the test unless opening url gives an error that contains reason.
 func Refused(t testing.TB, url, reason string) {
 	t.Helper()

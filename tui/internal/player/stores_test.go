@@ -24,7 +24,7 @@ func queue() *trace.Trace {
 }
 
 func TestDraw_transactions(t *testing.T) {
-	a := openTrace(t, i18n.English, tracetest.Transactions())
+	a := openTrace(t, i18n.English, rowQueue())
 	screentest.Press(a, "tab")
 	screentest.WantSeen(t, a, "A in transaction · holds row 1 · sees stock=3", "B waits for row 1 (A)")
 }
@@ -67,4 +67,16 @@ func TestDraw_tallies(t *testing.T) {
 			screentest.WantSeen(t, a, c.zh)
 		})
 	}
+}
+
+// rowQueue returns a run in which B, W2 and W10 queue for a row that A holds.
+func rowQueue() *trace.Trace {
+	t := &tracetest.Tape{}
+	t.Add(1, trace.Event{Actor: "mysql", Kind: trace.KindNote, Text: "B waits", Sessions: []trace.SessionChange{
+		{Store: "mysql", Name: "A", Actor: "A", State: "in transaction", Holds: []string{"row 1"}, Sees: "stock=3"},
+		{Store: "mysql", Name: "B", Actor: "B", State: "waiting", Waits: "row 1", For: []string{"A"}},
+		{Store: "mysql", Name: "W10", Actor: "W10", State: "waiting", Waits: "row 1", For: []string{"A", "B", "W2"}},
+		{Store: "mysql", Name: "W2", Actor: "W2", State: "waiting", Waits: "row 1", For: []string{"A", "B"}},
+	}})
+	return t.Trace(trace.Header{Actors: tracetest.ActorsOf("mysql", "A", "B", "W2", "W10")})
 }

@@ -143,15 +143,3 @@ func Crowd(clients, n int) *trace.Trace {
 	}
 	return t.Trace(h)
 }
-
-// Transactions returns a run in which B, W2 and W10 queue for a row that A holds.
-func Transactions() *trace.Trace {
-	t := &Tape{}
-	t.Add(1, trace.Event{Actor: "mysql", Kind: trace.KindNote, Text: "B waits", Sessions: []trace.SessionChange{
-		{Store: "mysql", Name: "A", Actor: "A", State: "in transaction", Holds: []string{"row 1"}, Sees: "stock=3"},
-		{Store: "mysql", Name: "B", Actor: "B", State: "waiting", Waits: "row 1", For: []string{"A"}},
-		{Store: "mysql", Name: "W10", Actor: "W10", State: "waiting", Waits: "row 1", For: []string{"A", "B", "W2"}},
-		{Store: "mysql", Name: "W2", Actor: "W2", State: "waiting", Waits: "row 1", For: []string{"A", "B"}},
-	}})
-	return t.Trace(trace.Header{Actors: ActorsOf("mysql", "A", "B", "W2", "W10")})
-}
