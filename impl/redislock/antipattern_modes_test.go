@@ -36,6 +36,7 @@ func TestTwoUpgradesWaitForEachOther(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
+				closeWithTest(t, rw)
 				first, second := acquire(t, rw.Reader(), alice), acquire(t, rw.Reader(), bob)
 				start := time.Now()
 				done := make(chan error)

@@ -70,6 +70,7 @@ func (w *wrongWorld) lock(construct maker, cfg redislock.Config, hook middleware
 	if err != nil {
 		w.t.Fatal(err)
 	}
+	closeWithTest(w.t, l)
 	return l
 }
 

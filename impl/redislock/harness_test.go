@@ -3,6 +3,7 @@ package redislock_test
 import (
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"sync"
@@ -123,6 +124,14 @@ func (s *store) client() (*redis.Client, *wire) {
 func (s *store) mutex(cfg redislock.Config) (*redislock.Mutex, *wire) {
 	s.t.Helper()
 	return locker(s, redislock.New, cfg)
+}
+
+// closeWithTest closes a locker before its client and its server. An Acquire whose context
+// ends during a request leaves a clean-up in the background, and only Close waits for it.
+func closeWithTest(t *testing.T, locker any) {
+	if c, ok := locker.(io.Closer); ok {
+		t.Cleanup(func() { _ = c.Close() }) // the test may have cut its connection
+	}
 }
 
 // owner is what stands in the lock, or empty.

@@ -24,6 +24,7 @@ func locker[L any](s *store, f func(redislock.Client, redislock.Config) (L, erro
 	if err != nil {
 		s.t.Fatal(err)
 	}
+	closeWithTest(s.t, l)
 	return l, w
 }
 
