@@ -82,6 +82,7 @@ func (en *Engine) Close() error {
 	}
 	for _, s := range en.sessions() {
 		s.grant.End(lock.ErrReleased)
+		en.ended(s) // its timer may have come first, and not yet have called this
 	}
 	en.destroyEnded(context.Background())
 	return errors.Join(errs...)

@@ -16,10 +16,9 @@ import (
 // The locks themselves are tested in package consullock.
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-func TestEngineForgetsWhatHasEnded(t *testing.T) {
-	ctx := context.Background()
+func newEngine(t *testing.T) (*Engine, *consul.Store) {
 	store := consul.NewStore(consul.Options{})
-	defer store.Close()
+	t.Cleanup(store.Close)
 	client, err := api.NewClient(&api.Config{HttpClient: &http.Client{Transport: consul.Transport(store)}})
 	if err != nil {
 		t.Fatal(err)
@@ -28,6 +27,12 @@ func TestEngineForgetsWhatHasEnded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return en, store
+}
+
+func TestEngineForgetsWhatHasEnded(t *testing.T) {
+	ctx := context.Background()
+	en, store := newEngine(t)
 	acquire := func() lock.Lease {
 		t.Helper()
 		lease, err := en.Acquire(ctx, "k", OneKey("k"), true, nil)
@@ -62,5 +67,23 @@ func TestEngineForgetsWhatHasEnded(t *testing.T) {
 	}
 	if len(en.dead) != 0 {
 		t.Errorf("%d dead sessions are kept after the close", len(en.dead))
+	}
+}
+
+// A session's timer first ends its grant, and then runs the callbacks. Close can come in between.
+func TestClose_whileASessionEnds(t *testing.T) {
+	en, _ := newEngine(t)
+	s, err := en.open(t.Context(), lock.Request{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.grant.End(lock.ErrLost) // its callbacks run after Close
+	s.grant = lock.NewGrant(en.clk, lock.GrantInfo{})
+	s.grant.End(lock.ErrLost)
+	if err := en.Close(); err != nil {
+		t.Error(err)
+	}
+	if !s.gone.Load() {
+		t.Error("Close has neither stopped nor destroyed the session")
 	}
 }

@@ -77,12 +77,14 @@ func (en *Engine) expire(s *session) {
 }
 
 // ended ends the leases of a session. If the server was only unreachable, it may keep the
-// session for about twice its TTL.
+// session for about twice its TTL. It may be called more than once.
 func (en *Engine) ended(s *session) {
 	en.shared.Forget(s)
 	en.mu.Lock()
-	en.live = slices.DeleteFunc(en.live, func(other *session) bool { return other == s })
-	en.dead = append(en.dead, s)
+	if i := slices.Index(en.live, s); i >= 0 {
+		en.live = slices.Delete(en.live, i, i+1)
+		en.dead = append(en.dead, s)
+	}
 	en.mu.Unlock()
 	for _, h := range en.granted(s) {
 		h.lease.End(errSession)
