@@ -1,6 +1,7 @@
 package consullock
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"testing/synctest"
@@ -69,4 +70,24 @@ func TestCloseDuringTheCreationOfTheSessionLeavesNone(t *testing.T) {
 		}
 		mustBeClean(t, store)
 	})
+}
+
+func TestClose_endsLeasesFirst(t *testing.T) {
+	for _, opts := range [][]lock.Option{nil, {lock.WithTTL(time.Minute)}} {
+		synctest.Test(t, func(t *testing.T) {
+			a := newProcess(t, newStore(t), Config{})
+			lease := mustAcquire(t, a, "k", opts...)
+			for _, kind := range []string{free, destroy} {
+				a.net.inject(fault{kind: kind, before: func(context.Context) error {
+					if lease.Err() == nil {
+						t.Errorf("Close sends %s while the lease is live", kind)
+					}
+					return nil
+				}})
+			}
+			if err := a.Close(); err != nil {
+				t.Error(err)
+			}
+		})
+	}
 }

@@ -13,7 +13,9 @@ import (
 const (
 	// BehaviorRelease leaves the key without a holder.
 	BehaviorRelease = api.SessionBehaviorRelease
-	// BehaviorDelete deletes the key, so that a crash leaves nothing behind.
+	// BehaviorDelete deletes the key, so that a crash leaves nothing behind. A grant usually
+	// costs a second request, which checks the lock-delay. If one client of a key uses it, all must:
+	// the others can skip its lock-delay when they ask just as its session ends.
 	BehaviorDelete = api.SessionBehaviorDelete
 )
 

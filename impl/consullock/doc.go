@@ -73,4 +73,5 @@
 //  3. target.go: the keys of a mutex and of a semaphore
 //  4. lock.go, hold.go: unanswered requests, and the release
 //  5. session.go, renewal.go, lockdelay.go: the shared session, its watchdog and its deadline
+//  6. confirm.go: the second check of the lock-delay, for [BehaviorDelete]
 package consullock

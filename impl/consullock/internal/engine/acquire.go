@@ -24,6 +24,7 @@ type call struct {
 	queue     *queue // nil unless the call waits
 	base      *lifecycle.Call
 	ctx       context.Context // the caller's; once the call waits it also ends with Close
+	readAt    uint64          // the index of the latest read of the free keys; 0 before the first
 	unsettled *hold           // an unanswered request that may have taken its key
 	unknown   error           // lock.ErrUnknownOutcome, if the call may leave something behind
 }
@@ -118,6 +119,9 @@ func (c *call) take(v KeyVersion) (*lifecycle.Lease, Outcome, error) {
 		}
 		h := c.newHold(s, v, Contender{Session: s.id, Owner: c.owner, Flags: c.target.Flags()})
 		outcome, err := c.request(h)
+		if outcome == Granted && c.mayHaveSkippedDelay(v, h.version) {
+			outcome, err = c.confirm(h)
+		}
 		if err != nil || outcome == Refused || outcome == Delayed {
 			return nil, outcome, err
 		}
@@ -173,10 +177,18 @@ func (c *call) start(h *hold) bool {
 	if h.attach(c.base.Start(info, h)) {
 		return true
 	}
+	c.giveBack(h)
+	return false
+}
+
+// giveBack frees a key that was granted but gets no lease, and leaves the session.
+func (c *call) giveBack(h *hold) {
 	err := c.keeper.Finish(c.ctx, func(ctx context.Context) error {
 		defer h.leave(ctx)
 		return h.undo(ctx)
 	})
 	c.unknown = cmp.Or(err, c.unknown)
-	return false
+	if err != nil && c.ctx.Err() == nil {
+		c.unsettled = h
+	}
 }

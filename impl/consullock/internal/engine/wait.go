@@ -74,6 +74,7 @@ func (c *call) readFree(since uint64) ([]KeyVersion, uint64, error) {
 	defer cancel()
 	free, next, err := c.target.Free(ctx, c.backend, q)
 	if err == nil {
+		c.readAt = next
 		c.reached.Store(true)
 		c.base.Answered()
 	}
