@@ -109,7 +109,7 @@ func call[T any](ctx context.Context, c *Client, request func() (T, error)) (T, 
 	if err := ctx.Err(); err != nil {
 		return zero, err
 	}
-	if ctx.Done() == nil {
+	if ctx.Done() == nil && !c.isClosed() {
 		return request()
 	}
 	type answer struct {

@@ -33,16 +33,16 @@ func (c *Client) Session() Session { return c.sessions.get() }
 // OnSessionEnd implements [Conn].
 func (c *Client) OnSessionEnd(f func(id int64)) (stop func()) { return c.sessions.listen(f) }
 
-// Close ends the session, which deletes its ephemeral nodes at once, and waits for the
-// client's goroutines. Without a connection it gives up after a second, and the session
-// expires. Closing again does nothing.
+// Close notifies OnSessionEnd, so that leases end before their locks are free. It then ends the
+// session, which deletes its ephemeral nodes at once, and waits for the client's goroutines. Without
+// a connection it gives up after a second, and the session expires. Closing again does nothing.
 func (c *Client) Close() {
 	if !c.markClosed() {
 		return
 	}
+	c.sessions.close()
 	c.zk.Close()
-	c.sessions.opened(Session{}) // notifies OnSessionEnd
-	c.calls.Wait()               // the calls have ended with the client
+	c.calls.Wait() // the calls have ended with the client
 	for running := true; running; {
 		_, running = <-c.events //lockstep:bare-wait the closed client closes the channel
 	}

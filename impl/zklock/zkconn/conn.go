@@ -102,6 +102,7 @@ type Conn interface {
 	// OnSessionEnd calls f with the id of every session that has expired, as
 	// soon as the client knows. It also does so when a server resumes the session
 	// with a shorter timeout, which voids deadlines that count on the old one.
+	// A client that closes its session calls f before it tells the server.
 	// f must not block. The returned function ends the calls.
 	OnSessionEnd(f func(id int64)) (stop func())
 

@@ -198,3 +198,14 @@ func TestCloseEndsTheSessionAndTellsIt(t *testing.T) {
 		c.Close()
 	})
 }
+
+func TestClose_lateHandshake(t *testing.T) {
+	inBubble(t, func(t *testing.T, _ *zk.Server, _ *zk.Link, c *Client) {
+		session := c.Session()
+		c.Close()
+		c.sessions.opened(session)
+		if got := c.Session(); got.ID != 0 {
+			t.Errorf("a closed client has the session %+v", got)
+		}
+	})
+}

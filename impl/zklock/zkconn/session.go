@@ -17,6 +17,7 @@ type sessions struct {
 
 	mu        sync.Mutex
 	current   Session
+	closed    bool
 	listeners map[*func(int64)]struct{}
 }
 
@@ -38,6 +39,10 @@ func (s *sessions) get() Session {
 // if the previous one has expired. See [Conn] for a session whose timeout shrinks.
 func (s *sessions) opened(next Session) {
 	s.mu.Lock()
+	if s.closed && next.ID != 0 {
+		s.mu.Unlock()
+		return
+	}
 	ended := s.current.ID
 	if ended == next.ID && next.Timeout >= s.current.Timeout {
 		ended = 0
@@ -54,6 +59,14 @@ func (s *sessions) opened(next Session) {
 	if next.ID != 0 {
 		s.ready.Set()
 	}
+}
+
+// close ends the current session for good: a handshake that is under way cannot bring it back.
+func (s *sessions) close() {
+	s.mu.Lock()
+	s.closed = true
+	s.mu.Unlock()
+	s.opened(Session{})
 }
 
 func (s *sessions) listen(f func(int64)) (stop func()) {

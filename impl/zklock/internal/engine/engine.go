@@ -124,10 +124,10 @@ func (e *Engine) Close() error {
 	if e.closed.Swap(true) {
 		return nil
 	}
-	e.stopEvents()
 	for _, h := range e.holds() {
 		h.close()
 	}
+	e.stopEvents()       // only now, because the client may be closing too
 	_ = e.keeper.Close() // no lease is left whose release could fail
 	return nil
 }
