@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -33,6 +34,7 @@ type client struct {
 	conn    *grpc.ClientConn
 	leases  clientv3.Lease // names keys as kv does if the client has a namespace
 	lease   pb.LeaseClient
+	stream  atomic.Uint64 // the number of the stream for new watches; 0 is the client's usual one
 }
 
 // send runs a request and classifies its error. A member without a leader would

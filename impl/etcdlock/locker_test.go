@@ -333,3 +333,19 @@ func testUnreachableServer(t *testing.T) {
 		t.Errorf("Close = %v", err)
 	}
 }
+
+func TestClose_endsLeasesFirst(t *testing.T) {
+	t.Parallel()
+	w, sent := newWorld(t), newWire()
+	l := w.locker(etcdlock.Config{TTL: time.Hour}, sent.options()...)
+	shared, own := w.acquire(l, "shared"), w.acquire(l, "own", lock.WithTTL(time.Hour))
+	sent.onSend(func(ctx context.Context, method string, send func(context.Context) error) error {
+		if (method == "Txn" || method == "LeaseRevoke") && (shared.Err() == nil || own.Err() == nil) {
+			t.Errorf("Close sends %s while a lease is live", method)
+		}
+		return send(ctx)
+	})
+	if err := l.Close(); err != nil {
+		t.Error(err)
+	}
+}
