@@ -12,6 +12,7 @@ type formerCommand struct{ kind, command string }
 // A row cannot merge two commands that a lock still sends, because "SELECT#3" counts both.
 // sqlstore.command does that for SHOW and SELECT.
 var successors = map[formerCommand]string{
+	{"consul/textbook", "ACQUIRE"}:        "TXN",
 	{"redis", "PTTL"}:                     "wait.lua",
 	{"redis/multi", "PTTL"}:               "wait.lua",
 	{"redis/multi-kept", "PTTL"}:          "wait.lua",

@@ -10,6 +10,7 @@
 //
 // The production package rowlock adds what is missing here ("lockstep database/04" opens a lesson):
 //   - Checks of the connection: a holder that has lost the lock finds out only in Release (database/04).
+//   - Checks of the server: a holder does not notice that its primary has been demoted.
 //   - Time limits and retries: only ctx limits a wait (database/08), and an error ends Acquire.
 //   - Your own SQL in the lock's transaction, so that it is undone if the lock is lost (choose/02).
 //   - MySQL (database/12), events and Close.

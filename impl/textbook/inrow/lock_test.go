@@ -95,6 +95,26 @@ func TestRelease_frozenServer(t *testing.T) {
 	sqltest.Must(t, next.Release(t.Context()))
 }
 
+func TestLocker_demotedServer(t *testing.T) {
+	server := postgres(t)
+	db, _ := connect(t, server)
+	db.SetMaxOpenConns(2) // the holder's, and one whose setting we can wait for
+	l := inrow.Locker{DB: db}
+	lease, err := l.Acquire(t.Context(), key)
+	sqltest.Must(t, err)
+	server.Exec(t, "ALTER SYSTEM SET default_transaction_read_only = on")
+	server.Exec(t, "SELECT pg_reload_conf()")
+	for readOnly := ""; readOnly != "on"; {
+		sqltest.Must(t, db.QueryRowContext(t.Context(), "SHOW default_transaction_read_only").Scan(&readOnly))
+	}
+	if _, err := l.TryAcquire(t.Context(), "other"); err == nil || !strings.Contains(err.Error(), "read-only") {
+		t.Errorf("TryAcquire = %v, want the server's refusal", err)
+	}
+	if err := errors.Join(lease.Err(), lease.Release(t.Context())); err != nil {
+		t.Errorf("the holder gets %v, but the package comment says that it does not notice", err)
+	}
+}
+
 func TestLocker_defaults(t *testing.T) {
 	lease, err := inrow.Locker{DB: postgres(t).DB}.Acquire(t.Context(), key)
 	sqltest.Must(t, err)

@@ -3,7 +3,6 @@
 //
 // The production package consullock adds what is missing here ("lockstep consul/01" opens a lesson):
 //   - Recovery: an error ends Acquire (consul/03).
-//   - A prompt hand-over: a waiter that was refused just before a release sleeps for Poll (choose/03).
 //   - Shared sessions: each attempt creates and destroys its own, and released keys stay (consul/01).
 //   - A holder that notices when somebody deletes its key (consul/05), Inspect (why/06), events and Close.
 //
@@ -14,8 +13,12 @@ package onconsul
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"path"
+	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/hashicorp/consul/api"
 
@@ -33,10 +36,13 @@ type Locker struct {
 	Owners    lock.Owners   // default: random ids
 }
 
+var errDelayed = fmt.Errorf("%w: its lock-delay has not ended", lock.ErrHeld)
+
 // holder is one attempt to get the lock. If it succeeds, it is also the lock.Lease.
 type holder struct {
 	Locker
 	session string
+	path    string // the key as Consul reads it in a URL: a//b is a/b
 	index   uint64 // at which we acquired the key
 	*lock.Grant
 }
@@ -49,15 +55,19 @@ func (l Locker) acquire(ctx context.Context, key string, wait bool) (lock.Lease,
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
-	h := &holder{Locker: l, session: session}
+	h := &holder{Locker: l, session: session, path: strings.TrimPrefix(path.Clean("/"+key), "/")}
+	if strings.HasSuffix(key, "/") {
+		h.path += "/"
+	}
 	// A Grant is our local belief that our session lives; it sends nothing. A timer ends it at the
 	// deadline, renewals move the deadline, and End ends it at once. The caller watches its Done and Err.
 	h.Grant = lock.NewGrant(l.Clock, lock.GrantInfo{Key: key, Owner: l.Owners.New(), Deadline: sent.Add(l.safeFor())})
 	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: sent, Every: l.safeFor() / 3, Timeout: l.safeFor() / 3, Renew: h.renew})
-	if err := h.take(ctx, wait); err != nil {
-		if h.Err() != nil { // our session has ended, which is the real cause
-			err = h.Err()
-		}
+	err = h.take(ctx, wait)
+	if !l.Clock.Now().Before(h.Deadline()) { // we were paused, and the reply may be stale
+		err = lock.ErrSessionExpired
+	}
+	if err = cmp.Or(h.Err(), err); err != nil { // if our session has ended, that is the real cause
 		_ = h.Release(ctx) // after a lost reply, the key may be ours
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, err)
 	}
@@ -68,34 +78,59 @@ func (l Locker) acquire(ctx context.Context, key string, wait bool) (lock.Lease,
 func (h *holder) take(ctx context.Context, wait bool) error {
 	ctx, stop := lock.WithLease(ctx, h) // stop waiting if our session ends
 	defer stop()
-	fresh := &api.QueryOptions{RequireConsistent: true}
-	claim := &api.KVPair{Key: h.Key(), Session: h.session, Value: []byte(h.Owner())}
 	for {
-		_, _, err := h.Client.KV().Acquire(claim, with(ctx)) // bind the key to our session if it is free; a refusal is no error
-		if err != nil {
-			return err
-		}
-		pair, meta, err := h.Client.KV().Get(h.Key(), fresh.WithContext(ctx)) // who has the key now, and since which index?
+		pair, meta, err := h.read(ctx)
 		switch {
 		case err != nil:
 			return err
-		case !h.Clock.Now().Before(h.Deadline()):
-			return lock.ErrSessionExpired // we were paused, and the reply may be stale
-		case pair != nil && pair.Session == h.session:
-			h.index = pair.ModifyIndex
-			return nil
+		case pair.LockIndex == 0 && len(pair.Value) > 0, // from a plain write
+			pair.Flags != 0 && pair.Flags != api.LockFlagValue: // marked as something other than a lock
+			return fmt.Errorf("%w: the key %q contains data", lock.ErrInvalid, h.path)
+		case pair.Session == "":
+			h.index, err = h.write(ctx, api.KVLock, h.Owner(), pair.ModifyIndex) // bind the key to our session
+			if !wait || !errors.Is(err, lock.ErrHeld) {
+				return err
+			}
+			if errors.Is(err, errDelayed) { // no wake-up will come
+				_ = h.Clock.Sleep(ctx, h.Poll) // if ctx ends, the next read fails
+			}
 		case !wait:
 			return lock.ErrHeld
-		case pair == nil || pair.Session == "": // in its lock-delay, or just released: no wake-up will come
-			err = h.Clock.Sleep(ctx, h.Poll)
 		default:
-			changed := &api.QueryOptions{WaitIndex: meta.LastIndex, WaitTime: h.TTL}
-			_, _, err = h.Client.KV().Get(h.Key(), changed.WithContext(ctx)) // a blocking query: it returns when the key changes
-		}
-		if err != nil {
-			return err
+			changed := &api.QueryOptions{WaitIndex: meta.LastIndex, WaitTime: h.TTL} // blocks until the key changes
+			if _, _, err := h.Client.KV().Get(h.path, changed.WithContext(ctx)); err != nil {
+				return err
+			}
 		}
 	}
+}
+
+// read returns the key as the leader has it. An absent key has index 0.
+func (h *holder) read(ctx context.Context) (*api.KVPair, *api.QueryMeta, error) {
+	pair, meta, err := h.Client.KV().Get(h.path, (&api.QueryOptions{RequireConsistent: true}).WithContext(ctx))
+	return cmp.Or(pair, &api.KVPair{}), meta, err
+}
+
+// write locks or unlocks the key if it still has the given index, and returns its new one. Without that check, we
+// could erase data, or skip the lock-delay of a session that ends while Consul commits our request.
+func (h *holder) write(ctx context.Context, verb api.KVOp, value string, index uint64) (uint64, error) {
+	check := &api.KVTxnOp{Verb: api.KVCheckIndex, Key: h.path, Index: index}
+	if index == 0 {
+		check.Verb = api.KVCheckNotExists
+	}
+	change := &api.KVTxnOp{Verb: verb, Key: h.path, Session: h.session, Value: []byte(value)}
+	ok, reply, _, err := h.Client.KV().Txn(api.KVTxnOps{check, change}, new(api.QueryOptions).WithContext(ctx))
+	switch {
+	case err != nil:
+		return 0, err
+	case ok:
+		return reply.Results[len(reply.Results)-1].ModifyIndex, nil
+	case strings.Contains(reply.Errors[0].What, "lock delay"):
+		return 0, errDelayed
+	case reply.Errors[0].OpIndex == 0 && !strings.Contains(reply.Errors[0].What, "Permission denied"):
+		return 0, lock.ErrHeld // the key has changed
+	}
+	return 0, errors.New(reply.Errors[0].What)
 }
 
 // renew runs every third of safeFor. It renews the session and returns our new deadline.
@@ -124,9 +159,14 @@ func (h *holder) Release(ctx context.Context) error {
 	}
 	ctx, cancel := h.Clock.WithTimeout(context.WithoutCancel(ctx), h.TTL/3)
 	defer cancel()
-	ours, _, err := h.Client.KV().Release(&api.KVPair{Key: h.Key(), Session: h.session}, with(ctx))
+	if h.index == 0 { // the reply to our write may have been lost
+		if pair, _, _ := h.read(ctx); string(pair.Value) == h.Owner() {
+			h.index = pair.ModifyIndex
+		}
+	}
+	_, err := h.write(ctx, api.KVUnlock, "", h.index)
 	_, _ = h.Client.Session().Destroy(h.session, with(ctx)) // if this fails, the session expires
-	if err == nil && !ours {
+	if errors.Is(err, lock.ErrHeld) {
 		return lock.ErrNotHeld
 	}
 	return err
@@ -146,8 +186,8 @@ func (l Locker) TryAcquire(ctx context.Context, key string, opts ...lock.Option)
 }
 
 func (l Locker) checkAndAcquire(ctx context.Context, key string, opts []lock.Option, wait bool) (lock.Lease, error) {
-	if key == "" || len(opts) > 0 {
-		return nil, fmt.Errorf("%w: this lock needs a key, and takes no options", lock.ErrInvalid)
+	if key == "" || !utf8.ValidString(key) || len(opts) > 0 {
+		return nil, fmt.Errorf("%w: this lock needs a key in UTF-8, and takes no options", lock.ErrInvalid)
 	}
 	l.TTL = cmp.Or(l.TTL, 15*time.Second) // Or returns its first argument that is not zero
 	l.LockDelay = cmp.Or(l.LockDelay, 15*time.Second)

@@ -17,6 +17,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -59,11 +60,10 @@ func (h *holder) awaitTurn(ctx context.Context, queue string, ours int64, wait b
 	ctx, stop := lock.WithLease(ctx, h) // stop waiting if our session ends
 	defer stop()
 	for {
-		got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Newest(queue, 2, ours)}})
+		keys, err := h.list(ctx, queue, 2, ours) // our key, and then the next older one
 		if err != nil {
 			return err
 		}
-		keys := got.Read[0] // our key, and then the next older one
 		switch {
 		case len(keys) == 0 || keys[0].CreateRevision != ours:
 			return lock.ErrSessionExpired // our key has gone
@@ -79,6 +79,19 @@ func (h *holder) awaitTurn(ctx context.Context, queue string, ours int64, wait b
 			return err
 		}
 	}
+}
+
+// list reads the queue backwards from our key. It skips keys without a session, which are somebody's data.
+func (h *holder) list(ctx context.Context, queue string, limit int, ours int64) ([]etcd.KV, error) {
+	got, err := h.Store.Txn(ctx, etcd.Txn{Then: []etcd.Op{etcd.Newest(queue, limit, ours)}})
+	if err != nil {
+		return nil, err
+	}
+	isData := func(kv etcd.KV) bool { return kv.Lease == 0 }
+	if limit > 0 && slices.ContainsFunc(got.Read[0], isData) {
+		return h.list(ctx, queue, 0, ours) // the data may hide an older key, so read without a limit
+	}
+	return slices.DeleteFunc(got.Read[0], isData), nil
 }
 
 func (h *holder) awaitDeletion(ctx context.Context, other string) error {

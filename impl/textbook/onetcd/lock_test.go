@@ -78,6 +78,24 @@ func TestLocker_defaults(t *testing.T) {
 	must(t, lease.Release(t.Context()))
 }
 
+func TestTryAcquire_dataInQueue(t *testing.T) {
+	client := connect(t, start(t))
+	l := onetcd.Locker{Store: etcdlock.NewStore(client)}
+	_, err := client.Put(t.Context(), "config/db", "data")
+	must(t, err)
+	lease, err := l.TryAcquire(t.Context(), "config")
+	must(t, err)
+	_, err = client.Put(t.Context(), "config/cache", "data")
+	must(t, err)
+	if _, err := l.TryAcquire(t.Context(), "config"); !errors.Is(err, lock.ErrHeld) {
+		t.Errorf("TryAcquire with data after the holder's key = %v, want ErrHeld", err)
+	}
+	must(t, lease.Release(t.Context()))
+	if left := keys(t, client, ""); len(left) != 2 {
+		t.Errorf("the keys are %q, want the two with data", left)
+	}
+}
+
 // A request with an option is refused before anything is sent, so the Locker needs no Store.
 func TestAcquire_options(t *testing.T) {
 	for name, option := range map[string]lock.Option{

@@ -148,6 +148,20 @@ func expiry(t *testing.T, l onredis.Locker, key string) time.Duration {
 	return left
 }
 
+func TestTryAcquire_unknownSentinelName(t *testing.T) {
+	primary := realserver.Redis(t)
+	primary.Replica(t)
+	sentinel := primary.Sentinel(t)
+	client := redis.NewFailoverClient(&redis.FailoverOptions{
+		MasterName: "mistyped", SentinelAddrs: []string{sentinel.Addr()}, MaxRetries: -1,
+	})
+	defer client.Close()
+	_, err := onredis.Locker{Client: client}.TryAcquire(t.Context(), key)
+	if !errors.Is(err, lock.ErrNotAcquired) || errors.Is(err, lock.ErrHeld) {
+		t.Errorf("TryAcquire = %v, want ErrNotAcquired without ErrHeld", err)
+	}
+}
+
 func inMemory(t *testing.T) redis.Options {
 	server := redisd.InMemory()
 	t.Cleanup(server.Close)

@@ -62,6 +62,9 @@ func (l Locker) acquire(ctx context.Context, key string, wait bool) (lock.Lease,
 	lock.StartWatchdog(l.Clock, h.Grant, lock.Renewal{From: h.listed, Every: timeout / 3, Timeout: timeout / 3, Renew: h.renew})
 	removeListener := l.Conn.OnSessionEnd(func(int64) { h.End(lock.ErrSessionExpired) })
 	h.OnEnd(removeListener)
+	if l.Conn.Session().ID == 0 { // the session ended before we listened
+		h.End(lock.ErrSessionExpired)
+	}
 	return h, nil
 }
 

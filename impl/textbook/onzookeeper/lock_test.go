@@ -167,6 +167,39 @@ func TestAcquire_lateCreate(t *testing.T) {
 	})
 }
 
+func TestLease_connCloses(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		server := inMemory(t)
+		conn := connect(t, "127.0.0.1", server.Dial)
+		lease, err := onzookeeper.Locker{Conn: conn}.Acquire(t.Context(), key)
+		must(t, err)
+		server.SetFault(func(_ int64, req state.Request) zk.Action {
+			if req.Has(state.OpCloseSession) && lease.Err() == nil {
+				t.Error("the server frees the node while the lease is live")
+			}
+			return zk.Pass
+		})
+		conn.Close()
+	})
+}
+
+// closingConn closes its client just before a holder listens for the end of the session.
+type closingConn struct{ *zkconn.Client }
+
+func (c closingConn) OnSessionEnd(f func(int64)) func() {
+	c.Close()
+	return c.Client.OnSessionEnd(f)
+}
+
+func TestAcquire_connCloses(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		conn := closingConn{connect(t, "127.0.0.1", inMemory(t).Dial)}
+		if lease, err := (onzookeeper.Locker{Conn: conn}).Acquire(t.Context(), key); err == nil && lease.Err() == nil {
+			t.Error("a closed client has a live lease")
+		}
+	})
+}
+
 func inMemory(t *testing.T) *zk.Server {
 	server := zk.InMemory(zk.Options{})
 	t.Cleanup(func() { _ = server.Close() })
@@ -201,7 +234,7 @@ func (w wire) Write(p []byte) (int, error) {
 	return w.Conn.Write(p)
 }
 
-func connect(t *testing.T, addr string, dial dialer) zkconn.Conn {
+func connect(t *testing.T, addr string, dial dialer) *zkconn.Client {
 	conn, err := zkconn.Dial(t.Context(), zkconn.Config{Servers: []string{addr}, SessionTimeout: timeout, DialTimeout: time.Minute, Dialer: dial})
 	must(t, err)
 	t.Cleanup(conn.Close)

@@ -65,7 +65,7 @@ func (l SetnxExpire) TryAcquire(ctx context.Context, key string, opts ...lock.Op
 	owner, sent := l.Owners.New(), l.Clock.Now()
 	token, err := l.take(ctx, key, owner)
 	deadline := sent.Add(l.TTL) // counted from before the request, so we give up before Redis does
-	if errors.Is(err, redis.Nil) {
+	if err == redis.Nil {       // not errors.Is: the error for an unknown Sentinel name wraps redis.Nil
 		err = lock.ErrHeld
 	} else if err == nil && !l.Clock.Now().Before(deadline) {
 		err = lock.ErrLost // we were paused, and the key may have expired already

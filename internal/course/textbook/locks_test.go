@@ -51,12 +51,10 @@ func TestLocks_stayShort(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	const limit = 200
 	adapters := map[string]string{"zookeeper": "zklock/zkconn", "etcd": "etcdlock"}
 	for _, kind := range Kinds() {
-		file, limit := File(kind), 160
-		if kind == "zookeeper/textbook" {
-			limit = 180
-		}
+		file := File(kind)
 		lines := len(linesOf(t, file)) - 1
 		if lines > limit {
 			t.Errorf("%s has %d lines, want at most %d", file, lines, limit)

@@ -67,7 +67,7 @@ func instant(duration string) string {
 
 // txnText describes a transaction's conditions and operations; KEY@N is a key with
 // modify index N. A transaction that only reads is called CHECK, so that a
-// fault on the nth TXN counts only locks and releases.
+// fault on the nth TXN counts only locks and deletions. A conditional unlock is called RELEASE, like a plain one.
 func txnText(body []byte) (command, text string, keys []string) {
 	ops := decodeOps(string(body))
 	var parts []string
@@ -79,6 +79,9 @@ func txnText(body []byte) (command, text string, keys []string) {
 	}
 	if len(ops) > 0 && ops[0].KV.Verb == api.KVGetOrEmpty {
 		return "CHECK", strings.Join(parts, " "), keys
+	}
+	if len(ops) == 2 && ops[1].KV.Verb == api.KVUnlock {
+		return "RELEASE", strings.Join(parts, " "), keys
 	}
 	return "TXN", strings.Join(parts, " "), keys
 }
@@ -112,10 +115,15 @@ func decode[T any](body string) (v T) {
 	return v
 }
 
+// isWriteTxn reports whether x is a transaction that writes. Only such a RELEASE has operations in its body.
+func (x *exchange) isWriteTxn() bool {
+	return x.message.Command == "TXN" || x.message.Command == "RELEASE" && len(decodeOps(string(x.body))) > 0
+}
+
 // outcome returns the answer to x in a few words.
 func outcome(x *exchange, resp *http.Response, body []byte) string {
 	switch command := x.message.Command; {
-	case command == "TXN":
+	case x.isWriteTxn():
 		return txnOutcome(decodeOps(string(x.body)), resp, body)
 	case command == "GET":
 		return entryText(resp, body)

@@ -93,7 +93,7 @@ func (n *Node) answer(x *exchange, resp *http.Response, watches ...trace.WatchCh
 		body, _ := contents(resp.Body) // it is in memory
 		resp.Body = io.NopCloser(bytes.NewReader(body))
 		e.Reply = outcome(x, resp, body)
-		if x.message.Command == "TXN" && resp.StatusCode != http.StatusOK {
+		if x.isWriteTxn() && resp.StatusCode != http.StatusOK {
 			e.ShortReply = trace.NewFact("reply-refused")
 		}
 	}
