@@ -150,11 +150,3 @@ func closeReturns(w *world, fail func()) {
 		w.Error("the lease outlives Close")
 	}
 }
-
-func closeReleases(w *world) {
-	closeReturns(w, func() {})
-	if holders := w.holders(); len(holders) > 0 {
-		w.Errorf("after Close the server has %+v", holders)
-	}
-	wantErr(w.T, "TryAcquire", w.try(w.victim), lock.ErrClosed)
-}

@@ -19,6 +19,7 @@ type proxy struct {
 	links   map[*link]bool
 	loss    loss
 	struck  func() // called when a reply is lost
+	tap     func() // see beforeReply
 }
 
 // port forwards to one server.
@@ -139,6 +140,9 @@ func (p *proxy) lose(n int, how loss, struck func()) {
 	})
 }
 
+// beforeReply holds back each reply, and each hang-up of a server, until f has returned.
+func (p *proxy) beforeReply(f func()) { p.locked(func() { p.tap = f }) }
+
 func (p *proxy) locked(f func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -178,7 +182,11 @@ func (p *proxy) forward(l *link, from, to net.Conn, admit func() bool) {
 		for p.hanging {
 			p.resumed.Wait()
 		}
+		tap := p.tap
 		p.mu.Unlock()
+		if tap != nil && from == l.server {
+			tap()
+		}
 		if admitted {
 			_, err = to.Write(buf[:n])
 		}

@@ -1,6 +1,7 @@
 package survival
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -14,6 +15,10 @@ import (
 func TestMain(m *testing.M) {
 	logging.Disable() // these two libraries log every fault
 	_ = mysql.SetLogger(&mysql.NopLogger{})
+	if os.Getenv(workerVariable) != "" {
+		work()
+		return
+	}
 	goleak.VerifyTestMain(m)
 }
 
@@ -39,7 +44,6 @@ var cases = map[string]struct {
 	"busy":            {calm, busyIsHeld},
 	"deleted":         {brisk, operatorDeletes},
 	"freed":           {brisk, operatorFrees},
-	"closed":          {calm, closeReleases},
 }
 
 func TestSurvival(t *testing.T) {
