@@ -50,18 +50,33 @@ func TestScore_firstAnswersAndWhatToSeeAgain(t *testing.T) {
 	screentest.WantSeen(t, a, "finished the course", "Interviewers also ask about", a.Contents.Find("redis/08-reentrant").Title)
 }
 
-// The file is that of a learner who answered all 30 questions of 01572ea9 with the first choice.
-// Most of those are no longer asked, and must not keep their lessons on the list for ever.
+// Each file is that of a learner who finished a release's course. Most of the 30 questions of 01572ea9
+// are no longer asked, and must not keep their lessons on the list for ever.
 func TestScore_releasedProgress(t *testing.T) {
-	data, err := os.ReadFile("../internal/dev/compat/testdata/01572ea9/course-progress.json")
+	for file, want := range map[string]struct{ stored, retaken progress.Score }{
+		"01572ea9/course-progress.json": {
+			progress.Score{Right: 10, Answered: 30, Wrong: 20},
+			progress.Score{Right: 10, Answered: 30, Broke: 10},
+		},
+		"4ddd3021/progress.json": { // one question was skipped
+			progress.Score{Right: 4, Answered: 7, Wrong: 2, Broke: 10},
+			progress.Score{Right: 5, Answered: 8, Broke: 10},
+		},
+	} {
+		t.Run(file, func(t *testing.T) { retakeCourse(t, file, want.stored, want.retaken) })
+	}
+}
+
+func retakeCourse(t *testing.T, file string, stored, retaken progress.Score) {
+	data, err := os.ReadFile("../internal/dev/compat/testdata/" + file)
 	path := filepath.Join(t.TempDir(), "progress.json")
 	if err != nil || os.WriteFile(path, data, 0o600) != nil {
 		t.Fatal("cannot copy the file", err)
 	}
 	a := newcomer(t)
 	a.Progress, _ = progress.Open(path)
-	if got, want := a.Progress.Score(lessons.Path()...), (progress.Score{Right: 10, Answered: 30, Wrong: 20}); got != want {
-		t.Fatalf("the score is %+v, want %+v", got, want)
+	if got := a.Progress.Score(lessons.Path()...); got != stored {
+		t.Fatalf("the score is %+v, want %+v", got, stored)
 	}
 	for _, id := range lessons.Path() {
 		a.OpenLesson(id)
@@ -71,8 +86,8 @@ func TestScore_releasedProgress(t *testing.T) {
 		takeLesson(t, a, func(string) {})
 		a.PopAll()
 	}
-	if got, want := a.Progress.Score(lessons.Path()...), (progress.Score{Right: 10, Answered: 30, Broke: 10}); got != want {
-		t.Errorf("after a second time without mistakes, the score is %+v, want %+v", got, want)
+	if got := a.Progress.Score(lessons.Path()...); got != retaken {
+		t.Errorf("after a second time without mistakes, the score is %+v, want %+v", got, retaken)
 	}
 }
 

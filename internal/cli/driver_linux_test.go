@@ -206,15 +206,19 @@ func TestRun_driverWithAFaultAtItsOwnCommand(t *testing.T) {
 	wantParts(t, commandLine("run a.scn --key lock:NAME -- python3 driver.py counts"), statusOK, "HINCRBY attempts", "crash")
 }
 
-// TestRun_releasedDriver replays a story that 01572ea9 saved, on the driver that it was found with.
+// TestRun_releasedDriver replays the stories that releases saved, on the drivers that they were found with.
 func TestRun_releasedDriver(t *testing.T) {
 	drivers.Need(t, "python3")
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("../dev/compat/testdata/01572ea9/driver")); err != nil {
-		t.Fatal(err)
+	for _, commit := range []string{"01572ea9", "4ddd3021"} {
+		t.Run(commit, func(t *testing.T) {
+			dir := t.TempDir()
+			if err := os.CopyFS(dir, os.DirFS("../dev/compat/testdata/"+commit+"/driver")); err != nil {
+				t.Fatal(err)
+			}
+			t.Chdir(dir)
+			got := commandLine("run story.scn --key lock:NAME -- python3 driver.py plain-delete")
+			wantParts(t, got, statusOK, "VIOLATION of only-owner-releases", "Expectations")
+			wantNoDrivers(t)
+		})
 	}
-	t.Chdir(dir)
-	got := commandLine("run story.scn --key lock:NAME -- python3 driver.py plain-delete")
-	wantParts(t, got, statusOK, "VIOLATION of only-owner-releases", "Expectations")
-	wantNoDrivers(t)
 }

@@ -14,7 +14,7 @@ import (
 // TestCheck_releasedFolder goes on with the folders that releases wrote, after the checkout
 // that they point to was updated. Commit ab955ea had no exercises.
 func TestCheck_releasedFolder(t *testing.T) {
-	for _, commit := range []string{"19a8ac36", "01572ea9"} {
+	for _, commit := range []string{"19a8ac36", "01572ea9", "4ddd3021"} {
 		t.Run(commit, func(t *testing.T) {
 			f := releasedFolder(t, commit)
 			if e, open, err := f.Hint(); err != nil || e.Number != 3 || open != 2 || !strings.HasPrefix(e.Lesson, "redis/03") {

@@ -13,6 +13,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/course/library"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/lessons"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -98,7 +99,7 @@ func wantKept(t *testing.T, path string, want, got any) {
 	}
 }
 
-// TestProgress_releasedNames checks that the lessons, variants, questions, changes and cards
+// TestProgress_releasedNames checks that the lessons, variants, questions, changes, cards and signs
 // in a progress file still exist. Package progress tests the file's format.
 func TestProgress_releasedNames(t *testing.T) {
 	each(t, "progress.json", func(t *testing.T, file string) {
@@ -113,6 +114,7 @@ func TestProgress_releasedNames(t *testing.T) {
 			}
 			Cards []string `json:"cards_practised"`
 			Again []string `json:"cards_again"`
+			Signs []layout.Kind
 		}
 		decodeFile(t, file, &progress)
 		lib := library.New(nil)
@@ -132,6 +134,11 @@ func TestProgress_releasedNames(t *testing.T) {
 			for _, own := range lesson.Own {
 				_, err := lib.Try(t.Context(), catalog.Setup{Lesson: id, Variant: own.Base, Change: own.Change})
 				must(t, err)
+			}
+		}
+		for _, sign := range progress.Signs {
+			if !slices.ContainsFunc(layout.Meanings, func(m layout.Meaning) bool { return m.Kind == sign }) {
+				t.Errorf("there is no sign %q", sign)
 			}
 		}
 		cards, err := lessons.Cards(i18n.English)

@@ -27,7 +27,7 @@ const readToEnding = `(() => {
 
 func TestSite_courseFromFrontPage(t *testing.T) {
 	b, dir, s := browsertest.Start(t), t.TempDir(), newSite(t)
-	needed := regexp.MustCompile(`^(path/|player\.|(index|score)\.html)`)
+	needed := regexp.MustCompile(`^(path/|player\.|(index|score|interview)\.html)`)
 	s.paths = slices.DeleteFunc(s.paths, func(path string) bool {
 		return !needed.MatchString(path)
 	})
@@ -61,4 +61,7 @@ func TestSite_courseFromFrontPage(t *testing.T) {
 	// A moment without a variant is about the lesson's first variant, which this route shows last.
 	v.visit(coursePath("choose/01-holder-crash") + "#at=1ms")
 	v.finds(`lockstep.now().variant === "row"`)
+
+	t.Run("releasedLinks", func(t *testing.T) { visitReleasedLinks(visitor{b.For(t), t, v.root}) })
+	t.Run("releasedStorage", func(t *testing.T) { visitReleasedStorage(visitor{b.For(t), t, v.root}) })
 }

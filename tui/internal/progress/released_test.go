@@ -48,6 +48,28 @@ func TestOpen_releasedScore(t *testing.T) {
 	wantFile(t, path, string(data))
 }
 
+// TestOpen_releasedCourse reads a file of 4ddd3021, which added the signs. Its player has been through
+// the course with all moves, and through a mock interview.
+func TestOpen_releasedCourse(t *testing.T) {
+	data, err := os.ReadFile("../../../internal/dev/compat/testdata/4ddd3021/progress.json")
+	must(t, err)
+	path := fileWith(t, string(data))
+	s := open(t, path)
+
+	wantEqual(t, s.Lesson("why/03-lock-and-transaction"), Lesson{
+		Seen: []string{"released-inside", "early-snapshot", "lock-outside"}, Done: true, Broke: true,
+		Answers: map[string]Guess{"early-snapshot b-sees-nothing": Corrected},
+	})
+	wantEqual(t, s.Knows("gauge"), true)
+	wantEqual(t, s.Card("token"), CardResult{Practised: true})
+	wantEqual(t, s.Card("redlock"), CardResult{Again: true})
+
+	must(t, os.Remove(path))
+	s.SetLang("zh")
+	wantNone(t, s.Save())
+	wantFile(t, path, string(data))
+}
+
 // The player of 19a8ac36 ignores unknown fields, but does not save to a file of a higher version.
 func TestSetTheme_keepsTheReleasedVersion(t *testing.T) {
 	path := fileWith(t, `{"version": 1}`)
