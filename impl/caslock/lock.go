@@ -15,6 +15,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -77,6 +78,9 @@ func (l Locker) attempt(ctx context.Context, key string, opts []lock.Option, see
 	if version != seen.version || seen.since.IsZero() { // the record has changed, so restart our stopwatch
 		*seen = sighting{version, l.Clock.Now()}
 	}
+	if current != "" && !isRecord.MatchString(current) {
+		return nil, fmt.Errorf("%w: %w: the key contains other data", lock.ErrNotAcquired, lock.ErrHeld)
+	}
 	if current != "" && l.Clock.Now().Sub(seen.since) < l.ttlOf(current) {
 		return nil, fmt.Errorf("%w: %w", lock.ErrNotAcquired, lock.ErrHeld)
 	}
@@ -85,6 +89,10 @@ func (l Locker) attempt(ctx context.Context, key string, opts []lock.Option, see
 
 // record returns what a holder writes, such as "A ttl=15s".
 func (l Locker) record(owner string) string { return owner + " ttl=" + l.TTL.String() }
+
+// isRecord matches a holder with its TTL, or the bare random id that older versions write. Anything else
+// is never taken over. Acquire still waits for it to go, as it may be an older holder with an id of its own.
+var isRecord = regexp.MustCompile(` ttl=\S*$|^[A-Z2-7]{26}$`)
 
 // ttlOf returns the TTL in a record. Older versions write none, and then ours must do.
 func (l Locker) ttlOf(record string) time.Duration {

@@ -82,7 +82,7 @@ func TestConformance(t *testing.T) {
 func TestAcquire_renewalJustBeforeTheTakeover(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m, start := newMemory(), time.Now()
-		m.holders[key], m.versions[key] = "silent", 1
+		m.holders[key], m.versions[key] = "silent ttl=15s", 1
 		c := &conn{memory: m, beforeSwap: sync.OnceFunc(func() { m.versions[key]++ })}
 		lease, err := caslock.Locker{Store: c}.Acquire(t.Context(), key)
 		must(t, err)
@@ -96,7 +96,7 @@ func TestAcquire_renewalJustBeforeTheTakeover(t *testing.T) {
 func TestAcquire_outage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &conn{memory: newMemory()}
-		c.holders[key], c.versions[key] = "silent", 1
+		c.holders[key], c.versions[key] = "silent ttl=15s", 1
 		c.down.Store(true)
 		if _, err := (caslock.Locker{Store: c}).Acquire(t.Context(), key); !errors.Is(err, errDown) {
 			t.Errorf("Acquire = %v, want the error of a store that was never reached", err)
@@ -202,7 +202,7 @@ func TestAcquire_holderWithAnotherTTL(t *testing.T) {
 }
 
 func TestAcquire_recordWithoutAValidTTL(t *testing.T) {
-	for _, record := range []string{"old", "1ms", "old ttl=", "old ttl=soon", "old ttl=0s", "old ttl=-1s"} {
+	for _, record := range []string{lock.Owners(nil).New(), "old ttl=", "old ttl=soon", "old ttl=0s", "old ttl=-1s"} {
 		synctest.Test(t, func(t *testing.T) {
 			m, start := newMemory(), time.Now()
 			m.holders[key], m.versions[key] = record, 1
@@ -212,6 +212,21 @@ func TestAcquire_recordWithoutAValidTTL(t *testing.T) {
 				t.Errorf("took %q over after %v, want the waiter's own TTL", record, waited)
 			}
 			must(t, lease.Release(t.Context()))
+		})
+	}
+}
+
+func TestAcquire_keyHoldsOtherData(t *testing.T) {
+	for _, data := range []string{"old", "1ms", `{"host": "db"}`, "cache ttl=1s size=2"} {
+		synctest.Test(t, func(t *testing.T) {
+			m := newMemory()
+			m.holders[key], m.versions[key] = data, 1
+			ctx, cancel := context.WithTimeout(t.Context(), 10*ttl+time.Second)
+			defer cancel()
+			_, err := caslock.Locker{Store: &conn{memory: m}}.Acquire(ctx, key)
+			if !errors.Is(err, lock.ErrHeld) || m.holders[key] != data {
+				t.Errorf("Acquire = %v and leaves %q, want ErrHeld and %q", err, m.holders[key], data)
+			}
 		})
 	}
 }
