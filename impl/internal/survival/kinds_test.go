@@ -128,7 +128,8 @@ func redisTextbook(rdb *redis.Client, at target) (lock.Client, error) {
 
 func record(d dialect.Dialect) builder[*sql.DB] {
 	return func(db *sql.DB, at target) (lock.Client, error) {
-		return withSchema(rowlock.NewRecord(db, rowlock.RecordConfig{Dialect: d, TTL: at.TTL, RequestTimeout: at.Timeout}))
+		cfg := rowlock.RecordConfig{Dialect: d, TTL: at.TTL, RequestTimeout: at.Timeout}
+		return withSchema(rowlock.NewRecord(db, cfg))
 	}
 }
 

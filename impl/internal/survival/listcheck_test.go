@@ -52,7 +52,7 @@ func TestList_everyPair(t *testing.T) {
 			inDocs := strings.Contains(string(docs), row)
 			switch {
 			case inDocs != (cell == documented):
-				t.Errorf("%s, %s: the list says %q; docs/textbook.md has the row %q: %v", name, mishap, cell, row, inDocs)
+				t.Errorf("%s, %s: the list says %q; docs/textbook.md has %q: %v", name, mishap, cell, row, inDocs)
 			case isTextbook(short) && mishap == "data" && cell != runs:
 				t.Errorf("%s: nothing excuses lost data", name)
 			case cell == documented && !isTextbook(short):

@@ -71,7 +71,8 @@ func consulCluster(t *testing.T) store {
 	var follower *api.Client
 	for range members - 1 {
 		addr := realserver.Program(t, "Consul agent running", func(addr, dir string) *exec.Cmd {
-			config := fmt.Sprintf(consulFollower, cfg.Ports.SerfLan, portOf(addr), portOf(reserve(t)), portOf(reserve(t)))
+			gossip, raft := portOf(reserve(t)), portOf(reserve(t))
+			config := fmt.Sprintf(consulFollower, cfg.Ports.SerfLan, portOf(addr), gossip, raft)
 			return exec.Command("consul", "agent", "-node", newName(), "-data-dir", dir, "-hcl", config)
 		})
 		follower = consulAdmin(t, target{Hosts: []string{addr}})
@@ -88,15 +89,20 @@ func consulCluster(t *testing.T) store {
 		}
 		return nil
 	})
-	return store{at: target{Hosts: []string{first.Addr()}}, handOver: func(t *testing.T) {
-		thaw := first.Freeze(t)
-		defer thaw()
+	awaitNewLeader := func(t *testing.T, member *api.Client) {
 		eventually(t, func() error {
-			leader, err := follower.Status().LeaderWithQueryOptions(&api.QueryOptions{AllowStale: true})
+			leader, err := member.Status().LeaderWithQueryOptions(&api.QueryOptions{AllowStale: true})
 			if err == nil && (leader == "" || portOf(leader) == fmt.Sprint(cfg.Ports.Server)) {
 				return errors.New("no new leader")
 			}
 			return err
 		})
+	}
+	at := target{Hosts: []string{first.Addr()}}
+	return store{at: at, handOver: func(t *testing.T) {
+		thaw := first.Freeze(t)
+		awaitNewLeader(t, follower)
+		thaw()
+		awaitNewLeader(t, consulAdmin(t, at))
 	}}
 }

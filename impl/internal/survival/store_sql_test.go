@@ -3,7 +3,6 @@ package survival
 import (
 	"context"
 	"database/sql"
-	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -126,7 +125,7 @@ func inColumn(dial func(context.Context, target) (*sql.DB, func(), error)) map[s
 		db, hangUp, err := dial(tr.Context(), at)
 		must(tr.T, err)
 		tr.Cleanup(hangUp)
-		execute(tr, db, "ALTER TABLE "+tr.table+" ADD note text", fmt.Sprintf("UPDATE %s SET note = '%s'", tr.table, precious))
+		execute(tr, db, "ALTER TABLE "+tr.table+" ADD note text", "UPDATE "+tr.table+" SET note = '"+precious+"'")
 		return func() (note string) {
 			must(tr.T, db.QueryRow("SELECT note FROM "+tr.table).Scan(&note))
 			return note

@@ -36,7 +36,7 @@ func visitReleasedLinks(v visitor) {
 		v.Eval(fmt.Sprintf(follow, link.Fragment), &got)
 		arrived := got.At > 0 // a lock's requests may change, and shift the moment
 		if link.Move != "" {
-			arrived = strings.HasPrefix(got.Hash, "#"+link.Fragment) // the page rewrites an address that it cannot follow
+			arrived = strings.HasPrefix(got.Hash, "#"+link.Fragment) // the page drops a pick that it lacks
 		}
 		if got.Move != link.Move || got.Variant != link.Variant || !arrived {
 			v.t.Errorf("%+v opens %+v", link, got)
