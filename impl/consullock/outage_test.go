@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -96,4 +97,37 @@ func TestMutex_tooManyRequests(t *testing.T) {
 		time.Sleep(2 * ttl)
 		mustRelease(t, lease)
 	})
+}
+
+// A server that catches up after a stall can answer a read before it commits an earlier write.
+func TestAcquire_lateGrant(t *testing.T) {
+	for _, behavior := range []string{BehaviorRelease, BehaviorDelete} {
+		for lostReads := range 3 {
+			synctest.Test(t, func(t *testing.T) {
+				store := newStore(t)
+				a := newProcess(t, store, Config{Behavior: behavior, TTL: time.Minute})
+				late, arrived := make(chan struct{}), make(chan int)
+				a.net.inject(fault{kind: take, late: late, arrived: arrived})
+				for range lostReads {
+					a.net.inject(fault{kind: read, before: hang})
+				}
+				catchUp := sync.OnceFunc(func() {
+					close(late)
+					<-arrived
+				})
+				for _, write := range []string{take, destroy} {
+					a.net.inject(fault{kind: write, before: func(context.Context) error {
+						catchUp()
+						return nil
+					}})
+				}
+				start := time.Now()
+				mustRelease(t, mustAcquire(t, a, "k"))
+				if d := time.Since(start); d >= time.Minute {
+					t.Errorf("%s, %d lost reads: granted after %v, its own lock-delay", behavior, lostReads, d)
+				}
+				mustBeClean(t, store)
+			})
+		}
+	}
 }

@@ -136,7 +136,7 @@ func (c *call) take(v KeyVersion) (*lifecycle.Lease, Outcome, error) {
 func (c *call) request(h *hold) (Outcome, error) {
 	outcome, err := h.lock(c.ctx)
 	switch {
-	case isAmbiguous(err) && c.tookEffect(h):
+	case isAmbiguous(err) && c.tookEffect(h, err):
 		return Granted, nil
 	case isAmbiguous(err):
 		return Refused, err
@@ -151,9 +151,9 @@ func (c *call) request(h *hold) (Outcome, error) {
 
 // tookEffect reports whether an unanswered request has got the key for a caller that
 // still wants it. Otherwise it cleans up.
-func (c *call) tookEffect(h *hold) bool {
+func (c *call) tookEffect(h *hold, cause error) bool {
 	if c.ctx.Err() == nil {
-		taken, err := h.tookKey(c.ctx)
+		taken, err := c.settle(h, cause)
 		if taken {
 			return true
 		}
@@ -167,6 +167,22 @@ func (c *call) tookEffect(h *hold) bool {
 	}
 	c.unknown = cmp.Or(c.keeper.Finish(c.ctx, h.abandon), c.unknown)
 	return false
+}
+
+// settle reports whether an unanswered request has taken the key. A read can overtake that request, and destroying
+// the session could then start a lock-delay. So while the session lives, a waiting call repeats the request until
+// Consul answers it. At most one of the copies finds the key unchanged.
+func (c *call) settle(h *hold, cause error) (bool, error) {
+	for {
+		taken, err := h.tookKey(c.ctx)
+		cause = cmp.Or(err, cause)
+		if taken || cause == nil || !h.session.alive(c.clk.Now()) || c.backOff(cause, false) != nil {
+			return taken, err
+		}
+		if err == nil {
+			_, cause = h.lock(c.ctx)
+		}
+	}
 }
 
 // start gives a granted hold its lease. If the session or the engine has ended

@@ -22,8 +22,10 @@ func (h *hold) lock(ctx context.Context) (Outcome, error) {
 	ctx, cancel := h.en.withTimeout(ctx, h.session.ttl)
 	defer cancel()
 	index, outcome, err := h.en.backend.Lock(ctx, h.version, h.contender)
-	if outcome == Granted || isAmbiguous(err) {
+	if outcome == Granted {
 		h.version.Index = index
+	}
+	if outcome == Granted || isAmbiguous(err) {
 		h.trackKey()
 	}
 	return outcome, err
