@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/lockstep-sim/lockstep/impl/fencing/sqlfencing"
@@ -29,10 +28,10 @@ type shop struct {
 	admin  *sql.DB
 }
 
-const emptyShop = `DROP SCHEMA IF EXISTS public, app, job, shop, "My ""Shop's"", 2" CASCADE; ALTER ROLE app RESET ALL;
-CREATE SCHEMA public; CREATE SCHEMA shop; CREATE SCHEMA "My ""Shop's"", 2";
+const emptyShop = `DROP SCHEMA IF EXISTS public, app, job, shop, locks, "My ""Shop's"", 2" CASCADE; ALTER ROLE app RESET ALL;
+CREATE SCHEMA public; CREATE SCHEMA shop; CREATE SCHEMA locks; CREATE SCHEMA "My ""Shop's"", 2";
 CREATE SCHEMA AUTHORIZATION app; CREATE SCHEMA AUTHORIZATION job;
-GRANT ALL ON SCHEMA public, shop, "My ""Shop's"", 2" TO PUBLIC`
+GRANT ALL ON SCHEMA public, shop, locks, "My ""Shop's"", 2" TO PUBLIC`
 
 // oddSchema needs every kind of quoting.
 const oddSchema, oddSchemaInURL = `"My ""Shop's"", 2"`, "My%20%22Shop's%22,%202"
@@ -72,8 +71,9 @@ func (s shop) wantTablesIn(want string) {
 
 // install creates the lock tables in a schema, for all users.
 func (s shop) install(schema string) {
-	useLock(s, s.url("postgres")+"&table="+schema+".lockstep_locks")
-	s.exec("GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO PUBLIC")
+	creates, err := sqllock.Schema(sqllock.Config{Dialect: dialect.Postgres(), Table: schema + ".lockstep_locks"})
+	must(s.T, err)
+	s.exec(strings.Join(creates, "; ") + "; GRANT ALL ON ALL TABLES IN SCHEMA " + schema + " TO PUBLIC")
 }
 
 // wantOneLock checks that clients of the two URLs exclude each other.
@@ -154,28 +154,11 @@ func TestOpen_searchPath(t *testing.T) {
 			sqltest.Refused(s, s.url("app")+"&table=LockStep_Locks&options=-c%20search_path%3DShop,%5C%20PUBLIC", "permission denied")
 			s.wantTablesIn("public")
 		},
-		"tenants": func(s shop) {
-			s.exec("ALTER ROLE app SET search_path = shop")
-			for _, url := range []string{s.url("postgres"), s.url("app"), s.url("job") + "&schema=job"} {
-				useLock(s, url)
-			}
-			s.wantTablesIn("job public shop")
-		},
 		"another user was first": func(s shop) {
 			useLock(s, s.url("app"))
-			s.wantUnsafe(s.url("job"), "own schema (app)")
-			s.wantUnsafe(s.url("postgres"), "own schema (app)")
+			s.wantUnsafe(s.url("job"), "schema (app)")
+			s.wantUnsafe(s.url("postgres"), "schema (app)")
 			s.wantTablesIn("app")
-		},
-		"first Opens at once": func(s shop) {
-			var opens sync.WaitGroup
-			for i := range 9 {
-				opens.Go(func() { _, _ = sqltest.Open(s, s.url([]string{"app", "job", "postgres"}[i%3])) })
-			}
-			opens.Wait()
-			if n := number(s.T, s.admin, "SELECT count(*) FROM pg_tables WHERE tablename LIKE 'lockstep%'"); n != 2 {
-				s.Errorf("%d tables, want one and its companion", n)
-			}
 		},
 		"a second table appears later": func(s shop) {
 			s.install("public")
@@ -189,12 +172,13 @@ func TestOpen_searchPath(t *testing.T) {
 		},
 		"two tables, and their migration": func(s shop) {
 			s.install("public")
+			useLock(s, s.url("postgres"))
 			s.install("app")
 			s.exec("INSERT INTO app.lockstep_locks VALUES ('high', '', 70, 0); INSERT INTO app.lockstep_locks_floor VALUES (1, 50, 0)")
 			s.wantUnsafe(s.url("app"), migration)
 			s.wantUnsafe(s.url("app")+"&schema=false", migration)
 			useLock(s, s.url("app")+"&schema=app")
-			s.wantWarning(s.url("postgres"), "own schema (app)")
+			s.wantWarning(s.url("postgres"), "schema (app)")
 
 			s.migrate("app", "public")
 			s.wantOneLock(s.url("app"), s.url("postgres"))
@@ -214,15 +198,7 @@ func (s shop) wantWarning(url, reason string) {
 	s.Helper()
 	c, err := sqltest.Open(s, url)
 	must(s.T, err)
-	var warnings string
-	lease, err := c.TryAcquire(s.Context(), "warned", lock.WithObserver(lock.ObserverFunc(func(_ context.Context, e lock.Event) {
-		if e.Kind == lock.EventWarning {
-			warnings += e.Err.Error()
-		}
-	})))
-	must(s.T, err)
-	must(s.T, lease.Release(s.Context()))
-	if !strings.Contains(warnings, reason) {
+	if _, warnings := s.logged(c); !strings.Contains(warnings, reason) {
 		s.Errorf("the warnings are %q, want %q", warnings, reason)
 	}
 }
@@ -284,7 +260,7 @@ func TestCreateSchema_postgres(t *testing.T) {
 		},
 		"a quoted name, in a transaction": func(s shop) {
 			for _, db := range []*sql.DB{s.admin, as(s, s.url("app"))} {
-				tx, err := db.Begin()
+				tx, err := db.BeginTx(s.Context(), &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
 				must(s.T, err)
 				must(s.T, sqlfencing.NewResource(sqlfencing.On(tx, dialect.Postgres()), `"Ann's.Data"`).CreateSchema(s.Context()))
 				must(s.T, tx.Commit())

@@ -105,7 +105,7 @@ func waiting(t *testing.T, w *world, how order, want int64) {
 	var outcome error
 	w.Tap.On("COMMIT", func(_ context.Context, send func() error) error {
 		refused := make(chan struct{})
-		w.Tap.On("INSERT INTO "+sqllock.DefaultTable, func(_ context.Context, send func() error) error {
+		w.Tap.On("(name, owner, token, expires_ms)", func(_ context.Context, send func() error) error {
 			defer close(refused)
 			return send()
 		})

@@ -43,6 +43,9 @@ type Event struct {
 	Duration time.Duration
 	// Err is the cause of a failure or a warning.
 	Err error
+	// Table is the database table that stores the lock, with its schema on PostgreSQL. It is
+	// empty for other locks, and until the locker has found its table.
+	Table string
 }
 
 // Observer receives events, for logs and metrics. Package lockslog has one for

@@ -17,7 +17,8 @@ type MutexConfig struct {
 	// Dialect is dialect.Postgres() or dialect.MySQL().
 	Dialect dialect.Dialect
 
-	// Table is the name of the table. Empty means "lockstep_rows".
+	// Table is the name of the table. Empty means "lockstep_rows". See sqllock.Config.Table
+	// for its schema on PostgreSQL.
 	Table string
 
 	// Clock is the source of local time. Nil means the real one.
@@ -63,7 +64,7 @@ type MutexConfig struct {
 // A holder loses its lease when MySQL or MariaDB becomes read-only, as in a switchover.
 type Mutex struct {
 	db     *DB
-	table  string
+	table  *sqlengine.Table
 	locker *pinned.Locker
 }
 
@@ -77,14 +78,15 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 	if err != nil {
 		return nil, err
 	}
-	table, err := sqlengine.TableName("rowlock", cfg.Dialect, cfg.Table, "lockstep_rows")
+	name, err := sqlengine.TableName("rowlock", cfg.Dialect, cfg.Table, "lockstep_rows")
 	if err != nil {
 		return nil, err
 	}
+	table := sqlengine.NewTable(cfg.Dialect, name)
 	cfg.NewOwner = lock.Owners(cfg.NewOwner).New
 	locker, err := pinned.New(db, newRowProtocol(rows, table, cfg.NewOwner), pinned.Config{
 		Name: "rowlock", Dialect: cfg.Dialect, Clock: cfg.Clock,
-		Server:     sqlengine.Server{Lock: sqlengine.RowLock, Tables: []string{table}},
+		Server:     sqlengine.Server{Lock: sqlengine.RowLock, Table: table},
 		CheckEvery: cfg.CheckEvery, RequestTimeout: cfg.RequestTimeout, Slice: cfg.Slice,
 	})
 	if err != nil {
@@ -96,7 +98,9 @@ func NewMutex(db *sql.DB, cfg MutexConfig) (*Mutex, error) {
 // CreateSchema creates the table if it is missing. An existing MySQL table whose
 // engine is not InnoDB is lock.ErrInvalid.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
-	err := m.db.schema().With(m.table, "name {name} NOT NULL PRIMARY KEY").Create(ctx)
+	schema := m.db.schema().With(m.table.Configured(), "name {name} NOT NULL PRIMARY KEY")
+	schema.Location = m.table.Location()
+	err := schema.Create(ctx)
 	if err == nil {
 		m.locker.NoteWrite()
 	}

@@ -31,7 +31,7 @@ func (m *Mutex) Inspect(ctx context.Context, key string) (state lock.State, err 
 func (m *Mutex) holders(ctx context.Context, key string) ([]lock.Holder, error) {
 	if m.db.Dialect().Kind() == dialect.KindMySQL {
 		// NOWAIT is ambiguous: MariaDB gives the same error for a locked table.
-		query := inTable(m.table, "SELECT 1 FROM {table} WHERE name = ?")
+		query := inTable(m.table.SQL(), "SELECT 1 FROM {table} WHERE name = ?")
 		if err := m.db.One(ctx, query, []any{key}, new(int)); err != nil {
 			return nil, err
 		}
@@ -44,7 +44,7 @@ func (m *Mutex) holders(ctx context.Context, key string) ([]lock.Holder, error) 
 		return nil, err
 	}
 	var h lock.Holder
-	query := inTable(m.table, "SELECT r.xmax::text, 'backend ' || a.pid"+holderOfRow)
+	query := inTable(m.table.SQL(), "SELECT r.xmax::text, 'backend ' || a.pid"+holderOfRow)
 	if err := m.db.One(ctx, query, []any{key}, &h.ID, &h.Detail); err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (m *Mutex) Free(ctx context.Context, key string, h lock.Holder) error {
 		if m.db.Dialect().Kind() == dialect.KindMySQL {
 			return fmt.Errorf("%w: find the holder in information_schema.INNODB_TRX and KILL its connection", errors.ErrUnsupported)
 		}
-		query := inTable(m.table, "SELECT pg_terminate_backend(a.pid)"+holderOfRow+" AND r.xmax::text = ?")
+		query := inTable(m.table.SQL(), "SELECT pg_terminate_backend(a.pid)"+holderOfRow+" AND r.xmax::text = ?")
 		return m.locker.Evict(ctx, func(ctx context.Context) (bool, error) {
 			n, err := m.db.Exec(ctx, query, key, h.ID)
 			return n > 0, err

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/pinned"
+	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
@@ -16,13 +17,13 @@ import (
 // rowProtocol implements pinned.Protocol.
 type rowProtocol struct {
 	db       *DB
-	table    string
+	table    *sqlengine.Table
 	newOwner func() string
 	server   rowServer
 	insert   string // in the database's dialect
 }
 
-func newRowProtocol(db *DB, table string, newOwner func() string) *rowProtocol {
+func newRowProtocol(db *DB, table *sqlengine.Table, newOwner func() string) *rowProtocol {
 	d := db.Dialect()
 	var server rowServer = postgresRows{}
 	ifPresent := "ON CONFLICT (name) DO NOTHING"
@@ -31,7 +32,7 @@ func newRowProtocol(db *DB, table string, newOwner func() string) *rowProtocol {
 	}
 	return &rowProtocol{
 		db: db, table: table, newOwner: newOwner, server: server,
-		insert: d.Rewrite("INSERT INTO "+table+" (name) VALUES (?) "+ifPresent, nil),
+		insert: d.Rewrite("INSERT INTO {table} (name) VALUES (?) "+ifPresent, nil),
 	}
 }
 
@@ -89,7 +90,7 @@ func (s *rowSession) held(busy error) error {
 }
 
 func (s *rowSession) lockRow(ctx context.Context, w Wait, tag string) error {
-	return s.protocol.server.lock(ctx, s.tx.conn, s.protocol.table, s.key, w.clause(s.tx.Dialect().Kind())+tag)
+	return s.protocol.server.lock(ctx, s.tx.conn, s.protocol.table.SQL(), s.key, w.clause(s.tx.Dialect().Kind())+tag)
 }
 
 // lockUnlessHeld handles an error that may mean a locked row or a locked table. SKIP
@@ -122,7 +123,7 @@ func (s *rowSession) findRow(ctx context.Context) error {
 			return err
 		}
 	}
-	query := d.Rewrite("SELECT 1 FROM "+s.protocol.table+" WHERE name = ?", nil)
+	query := d.Rewrite("SELECT 1 FROM "+s.protocol.table.SQL()+" WHERE name = ?", nil)
 	return s.tx.conn.QueryRowContext(ctx, query, s.key).Scan(new(int))
 }
 
@@ -140,7 +141,7 @@ func (s *rowSession) createRow(ctx context.Context, tag string) error {
 	if err := t.send(ctx, slices.Concat([]string{"ROLLBACK"}, setUp, t.script.begin)...); err != nil {
 		return err
 	}
-	if _, err := t.conn.ExecContext(ctx, s.protocol.insert+tag, s.key); err != nil {
+	if _, err := t.conn.ExecContext(ctx, inTable(s.protocol.table.SQL(), s.protocol.insert)+tag, s.key); err != nil {
 		return err
 	}
 	return t.send(ctx, append([]string{"COMMIT"}, t.script.begin...)...)

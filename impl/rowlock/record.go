@@ -57,14 +57,15 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	table, err := sqlengine.TableName("rowlock", cfg.Dialect, cfg.Table, "lockstep_records")
+	name, err := sqlengine.TableName("rowlock", cfg.Dialect, cfg.Table, "lockstep_records")
 	if err != nil {
 		return nil, err
 	}
+	table := sqlengine.NewTable(cfg.Dialect, name, name+"_holds")
 	p := recordProtocol{db: rows, table: table, logsStatements: new(atomic.Bool)}
 	e, err := sqlengine.New(p, sqlengine.Config{
 		Name: "rowlock", Dialect: cfg.Dialect, Reentrant: true,
-		Server: sqlengine.Server{DB: db, Lock: sqlengine.RecordLock, Tables: []string{table, table + "_holds"}},
+		Server: sqlengine.Server{DB: db, Lock: sqlengine.RecordLock, Table: table},
 		Clock:  cfg.Clock, TTL: cfg.TTL, RenewEvery: cfg.RenewEvery, NoRenew: cfg.NoRenew,
 		RequestTimeout: cfg.RequestTimeout, PollMin: cfg.PollMin, PollMax: cfg.PollMax,
 		Rand: cfg.Rand, NewOwner: cfg.NewOwner,
@@ -78,7 +79,7 @@ func NewRecord(db *sql.DB, cfg RecordConfig) (*Record, error) {
 // CreateSchema creates the tables where they are missing, and checks the server's
 // settings as [Record.Ping] does.
 func (r *Record) CreateSchema(ctx context.Context) error {
-	table := r.protocol.table
+	table := r.protocol.table.Configured()
 	return r.engine.Create(ctx, r.protocol.db.schema().
 		With(table, "name {name} NOT NULL PRIMARY KEY, owner {name} NOT NULL, token BIGINT NOT NULL, expires_ms BIGINT NOT NULL").
 		With(table+"_holds", "name {name} NOT NULL, grant_id {name} NOT NULL, PRIMARY KEY (name, grant_id)"))

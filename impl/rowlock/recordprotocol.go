@@ -15,7 +15,7 @@ import (
 // recordProtocol implements sqlengine.Protocol.
 type recordProtocol struct {
 	db    *DB
-	table string
+	table *sqlengine.Table
 	// logsStatements is set once MySQL has refused READ COMMITTED.
 	logsStatements *atomic.Bool
 }

@@ -69,5 +69,6 @@ func (p recordProtocol) create(ctx context.Context, key string) error {
 }
 
 func (p recordProtocol) sql(statement string) string {
-	return strings.ReplaceAll(inTable(p.table, statement), "{holds}", p.table+"_holds")
+	table := p.table.SQL()
+	return strings.ReplaceAll(inTable(table, statement), "{holds}", table+"_holds")
 }

@@ -19,6 +19,9 @@ type Config struct {
 	// Table names the table, with or without a schema: up to 41 letters, digits and
 	// underscores, and not a reserved word. On PostgreSQL the schema may be in double quotes.
 	// The lock uses a second table with the suffix "_floor". Empty means [DefaultTable].
+	//
+	// On PostgreSQL, the first request looks for a name without a schema on the search_path.
+	// The mutex then keeps to that schema, and lock.Event.Table shows it.
 	Table string
 
 	// Notify makes every release on PostgreSQL send a NOTIFY on the channel named like the

@@ -14,7 +14,7 @@ func Schema(cfg Config) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return table.NewStatements(cfg.Dialect, name, false).Schema, nil
+	return table.Schema(cfg.Dialect, name), nil
 }
 
 // CreateSchema creates the missing tables, and checks the server's settings as
@@ -22,7 +22,8 @@ func Schema(cfg Config) ([]string, error) {
 // reserved word, or an existing MySQL table that is not InnoDB, is lock.ErrInvalid.
 // On PostgreSQL, a table in several schemas of the search_path is lock.ErrUnsafeServer.
 func (m *Mutex) CreateSchema(ctx context.Context) error {
-	return m.engine.Create(ctx, m.engine.Schema(m.protocol.Statements.Schema))
+	statements := table.Schema(m.protocol.Dialect, m.protocol.Table.Configured())
+	return m.engine.Create(ctx, m.engine.Schema(statements))
 }
 
 // Ping checks that the tables exist and that the user may write locks; on MySQL a

@@ -67,7 +67,7 @@ var (
 		"clock.", "embedded/", "caslock.Etcd.",
 		"consullock/internal/engine.API.txn",
 		"etcdlock.caller.", "etcdlock/antipattern.base.ask", "etcdlock/antipattern.base.txn",
-		"internal/sqlengine.Retry", "internal/sqlengine.(*Engine).Do",
+		"internal/sqlengine.Retry", "internal/sqlengine.sendToTable", "internal/sqlengine.(*Engine).Do",
 		"redislock/internal/engine.Conn.",
 		"sessionlock.(*session).",
 		"sqllock/internal/table.Protocol.changed",

@@ -54,7 +54,7 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sqlurl.Open(ctx, db, settings)
+	return sqlurl.Open(ctx, db, settings, db.Close)
 }
 
 func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {

@@ -26,11 +26,9 @@ const hostLimit = 5 * time.Second
 // connector finds the host that accepts writes. Unlike pgx it remembers that host,
 // so a silent one earlier in the list does not delay every connection.
 type connector struct {
-	hosts   []*pgx.ConnConfig
-	first   atomic.Int64 // index of the host to try first
-	pooled  atomic.Bool  // set once a connection has gone through a pooler
-	path    string       // the search_path that every session must have, or ""
-	warning error        // about the schema that qualify has found
+	hosts  []*pgx.ConnConfig
+	first  atomic.Int64 // index of the host to try first
+	pooled atomic.Bool  // set once a connection has gone through a pooler
 }
 
 // newConnector reports bad parameters, so the caller reads its own first.
@@ -111,7 +109,7 @@ func (c *connector) dial(ctx context.Context, cfg pgx.ConnConfig) (driver.Conn, 
 	return stdlib.GetConnector(cfg).Connect(ctx)
 }
 
-// validate refuses a read-only server or a wrong search_path, and detects a pooler, which
+// validate refuses a read-only server, and detects a pooler, which
 // makes up the process id that it sends at login.
 func (c *connector) validate(ctx context.Context, conn *pgconn.PgConn) error {
 	r := conn.ExecParams(ctx, "SELECT pg_backend_pid() WHERE current_setting('transaction_read_only') = 'off'",
@@ -123,9 +121,6 @@ func (c *connector) validate(ctx context.Context, conn *pgconn.PgConn) error {
 		return sqlengine.ErrReadOnly
 	case string(r.Rows[0][0]) != strconv.FormatUint(uint64(conn.PID()), 10):
 		c.pooled.Store(true)
-	}
-	if c.path != "" {
-		return verifyPath(ctx, conn, c.path)
 	}
 	return nil
 }

@@ -32,7 +32,8 @@
 //
 // Every statement of a lock table names its schema: that of table or schema, or else the one in
 // which Open finds the table. Open returns lock.ErrUnsafeServer if the search_path contains several
-// such tables, or if a pooler has dropped the search_path that the URL asks for.
+// such tables, or if a pooler has dropped the search_path that the URL asks for. "Which table on
+// PostgreSQL?" in docs/production.md has all cases.
 //
 // Among several hosts the driver uses the one that accepts writes, and looks for it
 // again after a failover. With only standbys, Open returns lock.ErrUnsafeServer.
@@ -43,11 +44,13 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/handle"
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/pgnotify"
 )
@@ -61,6 +64,7 @@ func init() {
 
 func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 	settings := sqlurl.Parse(a.Params, dialect.Postgres())
+	settings.Lock.Table = cmp.Or(settings.Lock.Table, sqllock.DefaultTable)
 	settings.Lock.Notify = a.Params.Bool("notify", true)
 	size := sqlurl.PoolSize(a.Params)
 	c, err := newConnector(a)
@@ -68,20 +72,22 @@ func openTable(ctx context.Context, a lock.Address) (lock.Client, error) {
 		return nil, err
 	}
 	db := sqlurl.Pool(c, a, size)
-	if settings.Lock.Table, err = c.qualify(ctx, db, a, settings); err != nil {
+	location, err := c.locate(ctx, db, a, settings)
+	if err != nil {
 		return handle.Fail(markUnsafe(err), db.Close)
 	}
+	settings.Lock.Table = location.Qualify(settings.Lock.Table)
 	m, err := sqlurl.Mutex(ctx, db, settings)
 	if err != nil {
-		return nil, markUnsafe(err)
+		return handle.Fail(markUnsafe(err), db.Close)
 	}
 	// In transaction mode a pooler hands the listening session to other clients.
 	if listen := a.Params.Bool("notify", !c.pooled.Load()); !listen {
-		return handle.Warn(handle.New(m, db.Close), c.warning), nil
+		return handle.Warn(handle.New(m, db.Close), location.Warning), nil
 	}
 	listening := sqlurl.Pool(c, a, 1) // the listener keeps its connection, which must not starve the lock
 	listener := pgnotify.ListenOnDemand(listening, m, pgnotify.Config{Table: settings.Lock.Table})
-	return handle.Warn(handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), c.warning), nil
+	return handle.Warn(handle.New(m, db.Close, listening.Close, handle.NoError(listener.Close)), location.Warning), nil
 }
 
 func openSession(ctx context.Context, a lock.Address) (lock.Client, error) {

@@ -154,7 +154,11 @@ func (c *Call) now() time.Time {
 }
 
 func (c *Call) report(kind lock.EventKind, owner string, since time.Time, err error) {
-	if c.observer != nil {
-		c.observer.Observe(c.ctx, lock.Event{Kind: kind, Key: c.key, Owner: owner, Duration: c.now().Sub(since), Err: err})
+	if c.observer == nil {
+		return
 	}
+	table, _ := c.keeper.table.Load().(string)
+	c.observer.Observe(c.ctx, lock.Event{
+		Kind: kind, Key: c.key, Table: table, Owner: owner, Duration: c.now().Sub(since), Err: err,
+	})
 }

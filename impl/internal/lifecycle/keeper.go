@@ -33,7 +33,8 @@ type Keeper struct {
 	clk     clock.Clock
 	reached atomic.Bool
 	server  serverCheck
-	idle    clock.Event // set once it is closed and nothing is running
+	table   atomic.Value // a string; see SetTable
+	idle    clock.Event  // set once it is closed and nothing is running
 
 	mu      sync.Mutex
 	closed  bool
@@ -46,6 +47,9 @@ type Keeper struct {
 func NewKeeper(name string, clk clock.Clock) *Keeper {
 	return &Keeper{name: name, clk: clk, idle: clk.NewEvent()}
 }
+
+// SetTable sets lock.Event.Table for all later events.
+func (k *Keeper) SetTable(name string) { k.table.Store(name) }
 
 // Describe adds the locker's name, the operation and the key to err. Nil stays nil.
 func (k *Keeper) Describe(verb, key string, err error) error {

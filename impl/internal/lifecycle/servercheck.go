@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"context"
+	"sync"
 	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -23,10 +24,12 @@ type Verdict struct {
 
 // serverCheck runs a Check until it has passed once.
 type serverCheck struct {
-	check    Check
-	due      atomic.Bool
-	running  atomic.Pointer[clock.Event] // set while a caller asks; the others wait for it
-	warnings atomic.Pointer[[]error]     // until a call with an observer reports them
+	check   Check
+	due     atomic.Bool
+	running atomic.Pointer[clock.Event] // set while a caller asks; the others wait for it
+
+	mu       sync.Mutex
+	warnings []error // until a call with an observer reports them
 }
 
 // SetCheck makes the first call ask the server before it takes a lock. It must be
@@ -64,10 +67,25 @@ func (k *Keeper) CheckServer(ctx context.Context) error {
 	if verdict.Refusal != nil {
 		return Also(lock.ErrUnsafeServer, verdict.Refusal)
 	}
-	if s.due.Swap(false) && len(verdict.Warnings) > 0 {
-		s.warnings.Store(&verdict.Warnings)
+	if s.due.Swap(false) {
+		k.WarnLater(verdict.Warnings...)
 	}
 	return nil
+}
+
+// WarnLater keeps warnings for the next call that has an observer.
+func (k *Keeper) WarnLater(warnings ...error) {
+	k.server.mu.Lock()
+	defer k.server.mu.Unlock()
+	k.server.warnings = append(k.server.warnings, warnings...)
+}
+
+func (s *serverCheck) takeWarnings() []error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	warnings := s.warnings
+	s.warnings = nil
+	return warnings
 }
 
 // checkServer runs the check for a call and reports its warnings.
@@ -78,10 +96,8 @@ func (c *Call) checkServer() error {
 	if c.observer == nil {
 		return nil
 	}
-	if warnings := c.keeper.server.warnings.Swap(nil); warnings != nil {
-		for _, w := range *warnings {
-			c.Warn(w)
-		}
+	for _, w := range c.keeper.server.takeWarnings() {
+		c.Warn(w)
 	}
 	return nil
 }

@@ -77,6 +77,9 @@ func (l *Locker) begin(ctx context.Context, key string, wait time.Duration) (Ses
 	}
 	ctx, cancel := l.withTimeout(ctx)
 	defer cancel()
+	if err := l.cfg.Server.Table.Pin(ctx); err != nil {
+		return nil, err
+	}
 	return l.protocol.Begin(ctx, key, wait)
 }
 

@@ -96,6 +96,7 @@ func New(db *sql.DB, p Protocol, cfg Config) (*Locker, error) {
 	}
 	cfg.Server.DB, cfg.Server.Dialect, cfg.Server.MaxIdle = db, cfg.Dialect, cfg.CheckEvery+cfg.RequestTimeout
 	l := &Locker{db: db, protocol: p, cfg: cfg, keeper: lifecycle.NewKeeper(cfg.Name, cfg.Clock), extraConn: cfg.Clock.NewSignal()}
+	cfg.Server.Table.Attach(db, l.keeper, cfg.Clock)
 	l.keeper.SetCheck(l.checkServer)
 	l.preflightOK.Store(cfg.Preflight == nil)
 	l.extraConn.Notify()
@@ -154,6 +155,9 @@ func (l *Locker) Operate(ctx context.Context, verb, key string, request func(con
 	ctx, cancel := l.withTimeout(ctx)
 	defer cancel()
 	err := sqlengine.CheckName("key", key)
+	if err == nil {
+		err = l.cfg.Server.Table.Pin(ctx)
+	}
 	if err == nil {
 		err = sqlengine.ExplainFullPool(l.db, request(ctx))
 	}

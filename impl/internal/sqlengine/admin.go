@@ -58,9 +58,9 @@ func (a Admin) Ping(ctx context.Context) error {
 		err = a.probe(ctx)
 	}
 	if err == nil {
-		err = RequireInnoDB(ctx, a.cfg.Dialect, a.read, a.cfg.Server.Tables...)
+		err = RequireInnoDB(ctx, a.cfg.Dialect, a.read, a.cfg.Server.Table.names...)
 	}
-	return lifecycle.Wrapf(err, "%s: check table %s", a.cfg.Name, a.cfg.Server.Tables[0])
+	return lifecycle.Wrapf(err, "%s: check table %s", a.cfg.Name, dropQuotes(a.cfg.Server.Table.SQL()))
 }
 
 func (a Admin) probe(ctx context.Context) error {
@@ -70,7 +70,7 @@ func (a Admin) probe(ctx context.Context) error {
 	}
 	for _, statement := range statements {
 		if _, err := a.exec(ctx, statement); err != nil {
-			return explainSyntax(a.cfg.Server.Tables[0], err)
+			return explainSyntax(a.cfg.Server.Table.Configured(), err)
 		}
 	}
 	return nil
@@ -78,11 +78,15 @@ func (a Admin) probe(ctx context.Context) error {
 
 // Schema returns both tables with a statement for each. Its requests have the engine's time limit.
 func (a Admin) Schema(statements []string) Schema {
-	return Schema{a.cfg.Name, a.cfg.Dialect, a.read, a.exec, a.cfg.Server.Tables, statements}
+	return Schema{
+		Package: a.cfg.Name, Dialect: a.cfg.Dialect, Read: a.read, Exec: a.exec,
+		Tables: a.cfg.Server.Table.names, Statements: statements,
+	}
 }
 
 // Create runs [Schema.Create], and then checks the server's settings.
 func (a Admin) Create(ctx context.Context, s Schema) error {
+	s.Location = a.cfg.Server.Table.Location()
 	if err := s.Create(ctx); err != nil {
 		return err
 	}
@@ -105,6 +109,7 @@ func (a Admin) read(ctx context.Context, query string, args []any, dest ...any) 
 }
 
 func (a Admin) rewrite(statement string) string {
-	tables := a.cfg.Server.Tables
-	return a.cfg.Dialect.Rewrite(statement, map[string]string{"table": tables[0], "second": tables[1]})
+	t := a.cfg.Server.Table
+	second := escapeMarkers(t.Location().Qualify(t.names[1]))
+	return a.cfg.Dialect.Rewrite(statement, map[string]string{"table": t.SQL(), "second": second})
 }

@@ -115,6 +115,13 @@ var (
 	syntaxError = codes{[]string{"42601"}, []uint16{1064}} // syntax_error, ER_PARSE_ERROR
 	noTable     = codes{[]string{"42P01"}, []uint16{1146}} // undefined_table, ER_NO_SUCH_TABLE
 
+	// noCatalogue comes from a server that hides its catalogue or only resembles PostgreSQL.
+	noCatalogue = codes{states: []string{
+		"0A000", // feature_not_supported
+		"42501", // insufficient_privilege
+		"42883", // undefined_function
+	}}
+
 	writesRefused = codes{
 		[]string{"25006"}, // read_only_sql_transaction
 		[]uint16{

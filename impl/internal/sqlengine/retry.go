@@ -58,6 +58,14 @@ func Retry[T any](
 func send[T any](ctx context.Context, e *Engine, spec LeaseSpec, request func(context.Context) (T, error)) (T, error) {
 	ctx, cancel := e.clk.WithTimeout(ctx, lifecycle.RequestTimeout(e.cfg.RequestTimeout, spec.TTL))
 	defer cancel()
+	return sendToTable(ctx, e, request)
+}
+
+// sendToTable pins the table, and then runs request with retries.
+func sendToTable[T any](ctx context.Context, e *Engine, request func(context.Context) (T, error)) (none T, _ error) {
+	if err := e.cfg.Server.Table.Pin(ctx); err != nil {
+		return none, NoEffect(err)
+	}
 	return Retry(ctx, e.clk, e.backoff(), maxTries, e.transient, request)
 }
 
@@ -66,7 +74,7 @@ func send[T any](ctx context.Context, e *Engine, spec LeaseSpec, request func(co
 func (e *Engine) Do(ctx context.Context, request func(context.Context) (int64, error)) (int64, error) {
 	ctx, cancel := e.clk.WithTimeout(ctx, e.cfg.RequestTimeout)
 	defer cancel()
-	n, err := Retry(ctx, e.clk, e.backoff(), maxTries, e.transient, request)
+	n, err := sendToTable(ctx, e, request)
 	if err == nil {
 		e.keeper.Reached()
 	}

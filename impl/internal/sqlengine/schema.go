@@ -3,51 +3,12 @@ package sqlengine
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
-
-// plainName matches the names that need no quoting, unless they are reserved words.
-var plainName = regexp.MustCompile(`^([A-Za-z_][A-Za-z0-9_]{0,40}\.)?[A-Za-z_][A-Za-z0-9_]{0,40}$`)
-
-// quotedSchema matches a schema in PostgreSQL's quotes, without the markers of dialect.Rewrite.
-var quotedSchema = regexp.MustCompile(`^("[^"?{\x00]+")+\.`)
-
-// Channel returns the name under which a table's releases are announced. It omits a quoted
-// schema, so that a URL with schema= shares its channel with earlier releases.
-func Channel(table string) string { return quotedSchema.ReplaceAllString(table, "") }
-
-// TableName returns name, or fallback if name is empty. Only the schema may be quoted, and
-// only on PostgreSQL. Any other name that needs quoting is lock.ErrInvalid, in an error that
-// begins with pkg.
-func TableName(pkg string, d dialect.Dialect, name, fallback string) (string, error) {
-	plain := name
-	if d.Kind() == dialect.KindPostgres {
-		plain = quotedSchema.ReplaceAllString(name, "schema.")
-	}
-	switch {
-	case name == "":
-		return fallback, nil
-	case !plainName.MatchString(plain):
-		return "", fmt.Errorf("%s: %w: table name %q: use up to 41 letters, digits and underscores, "+
-			"after a schema and a dot if need be", pkg, lock.ErrInvalid, name)
-	}
-	return name, nil
-}
-
-// explainSyntax names the cause of a syntax error in a statement whose only variable
-// part is the name of a table. Each database and version reserves other words.
-func explainSyntax(table string, err error) error {
-	if err == nil || !syntaxError.match(err) && !strings.Contains(err.Error(), `": syntax error`) { // SQLite has no code for it
-		return err
-	}
-	return fmt.Errorf("%w: the table name %q seems to be a reserved word of this database, so choose another: %w",
-		lock.ErrInvalid, table, err)
-}
 
 // nameType returns a column type that compares byte by byte. On MySQL a text column would
 // treat "a" and "A" as equal.
@@ -75,6 +36,8 @@ type Schema struct {
 	Exec    func(ctx context.Context, statement string, args ...any) (int64, error)
 	// Statements contains a CREATE TABLE IF NOT EXISTS for each of the Tables.
 	Tables, Statements []string
+	// Location is where a locker has found the tables before, or zero.
+	Location Location
 }
 
 // With returns s with one more table. In columns, {name} stands for nameType.
@@ -89,22 +52,28 @@ func (s Schema) With(table, columns string) Schema {
 
 // Create creates the tables that the server does not have, and applies [RequireInnoDB]. It
 // returns lock.ErrUnsafeServer if PostgreSQL's search_path can lead to several tables.
-func (s Schema) Create(ctx context.Context) error {
-	home, err := s.home(ctx)
+func (s Schema) Create(ctx context.Context) (err error) {
+	if s.Location.Schema == "" {
+		s.Location, err = s.Resolve(ctx, "", true)
+	}
 	for i := 0; i < len(s.Tables) && err == nil; i++ {
-		table, statement := s.Tables[i], s.Statements[i]
-		if home != "" {
-			table, statement = home+"."+table, strings.Replace(statement, "EXISTS ", "EXISTS "+home+".", 1)
-		}
+		table := s.Location.Qualify(s.Tables[i])
+		statement := strings.Replace(s.Statements[i], "EXISTS ", "EXISTS "+escapeMarkers(s.Location.Qualify("")), 1)
 		var exists bool
-		if exists, err = s.exists(ctx, table); err == nil && !exists {
+		exists, err = s.exists(ctx, table)
+		switch {
+		case err != nil || exists:
+		case s.Location.hidden: // it could be a second table
+			err = s.Location.Warning
+		default:
 			err = s.create(ctx, statement)
 		}
+		err = explainSyntax(s.Tables[0], err)
 	}
 	if err == nil {
 		err = RequireInnoDB(ctx, s.Dialect, s.Read, s.Tables...)
 	}
-	return lifecycle.Wrapf(explainSyntax(s.Tables[0], err), "%s: create schema", s.Package)
+	return lifecycle.Wrapf(err, "%s: create schema", s.Package)
 }
 
 // exists asks first because IF NOT EXISTS needs the CREATE privilege even if the table

@@ -38,8 +38,8 @@ type Server struct {
 	DB      *sql.DB
 	Dialect dialect.Dialect
 	Lock    Locks
-	// Tables are the lock's tables. The first one has a row for each key.
-	Tables []string
+	// Table has a row for each key. It is nil for a session lock.
+	Table *Table
 	// AllowReplica accepts a writable server that replicates from another.
 	AllowReplica bool
 	// MaxIdle is the longest time between two requests on a holder's connection.
@@ -159,14 +159,10 @@ func (s Server) Check(clk clock.Clock, timeout time.Duration) lifecycle.Check {
 		if err != nil || v.Refusal != nil {
 			return v, err
 		}
-		p, err := locate(ctx, s.Dialect, Pool{s.DB}.One, s.Tables)
-		if err != nil && !permanent(err) {
-			return v, err
+		if err = s.Table.Pin(ctx); errors.Is(err, lock.ErrUnsafeServer) {
+			return lifecycle.Verdict{Refusal: err}, nil
 		}
-		if v.Refusal = p.refusal(); p.warning() != nil {
-			v.Warnings = append(v.Warnings, p.warning())
-		}
-		return v, nil
+		return v, err
 	}
 }
 

@@ -74,11 +74,15 @@ func (s Server) facts(ctx context.Context) ([]fact, error) {
 		return nil, err
 	}
 	defer conn.Close()
+	var tables []string
+	if s.Table != nil {
+		tables = s.Table.names
+	}
 	c := &collector{conn: conn}
 	if s.Dialect.Kind() == dialect.KindPostgres {
-		c.postgres(ctx, s.Tables)
+		c.postgres(ctx, tables)
 	} else {
-		c.mysql(ctx, s.Tables)
+		c.mysql(ctx, tables)
 	}
 	// The next connection may lead to the primary, and this one may be in a transaction.
 	if s.evaluate(c.facts).Refusal != nil || c.value("autocommit") == "OFF" {

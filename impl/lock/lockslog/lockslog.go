@@ -16,8 +16,8 @@ import (
 // [slog.Default] at the time of the event.
 //
 // The message is "lock " and the kind of the event. The attributes are key,
-// duration and, where the event has them, owner and error. The handler runs in the
-// lock's goroutines, so a handler that blocks delays renewals.
+// duration and, where the event has them, table, owner and error. The handler runs in
+// the lock's goroutines, so a handler that blocks delays renewals.
 func New(logger *slog.Logger) lock.Observer { return NewWithLevels(logger, Level) }
 
 // NewWithLevels is like [New], but level chooses the level of each event. Nil
@@ -55,7 +55,10 @@ func write(ctx context.Context, logger *slog.Logger, level slog.Level, e lock.Ev
 	if !logger.Enabled(ctx, level) {
 		return
 	}
-	attrs := append(make([]slog.Attr, 0, 4), slog.String("key", e.Key), slog.Duration("duration", e.Duration))
+	attrs := append(make([]slog.Attr, 0, 5), slog.String("key", e.Key), slog.Duration("duration", e.Duration))
+	if e.Table != "" {
+		attrs = append(attrs, slog.String("table", e.Table))
+	}
 	if e.Owner != "" {
 		attrs = append(attrs, slog.String("owner", e.Owner))
 	}

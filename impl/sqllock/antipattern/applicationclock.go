@@ -32,10 +32,7 @@ type applicationClock struct {
 // now returns the correct protocol, with the application's time in place of the
 // database's.
 func (p applicationClock) now() table.Protocol {
-	wrong := p.correct
-	wrong.Dialect = wrong.Dialect.WithNow(strconv.FormatInt(clock.Wall(p.clk).UnixMilli(), 10))
-	wrong.Statements = table.NewStatements(wrong.Dialect, wrong.Table, false)
-	return wrong
+	return p.correct.WithNow(strconv.FormatInt(clock.Wall(p.clk).UnixMilli(), 10))
 }
 
 // Grant implements sqlengine.Protocol.

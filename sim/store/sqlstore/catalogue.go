@@ -9,7 +9,7 @@ func withoutCatalogue(s Statement) Statement {
 	case strings.Contains(s.Text, "FROM information_schema.TABLES"):
 		return Statement{Text: "SELECT 'InnoDB'", Query: true}
 	case strings.Contains(s.Text, "FROM pg_namespace"):
-		return Statement{Text: "SELECT 0, 0, 0, '', ''", Query: true}
+		return Statement{Text: "SELECT '[]'", Query: true}
 	case strings.HasPrefix(s.Text, "SELECT to_regclass("):
 		return Statement{Text: "SELECT 0", Query: true}
 	}

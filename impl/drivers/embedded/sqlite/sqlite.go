@@ -24,5 +24,5 @@ func open(ctx context.Context, a lock.Address) (lock.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sqlurl.Open(ctx, db.DB, settings)
+	return sqlurl.Open(ctx, db.DB, settings, db.Close)
 }

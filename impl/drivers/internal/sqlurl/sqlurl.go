@@ -45,16 +45,16 @@ func Parse(p *lock.Params, d dialect.Dialect) Settings {
 	}
 }
 
-// Open returns a client for the lock table in db, and takes over closing db.
-func Open(ctx context.Context, db *sql.DB, s Settings) (lock.Client, error) {
+// Open returns a client for the lock table in db, which calls closeDB when it closes or fails.
+func Open(ctx context.Context, db *sql.DB, s Settings, closeDB func() error) (lock.Client, error) {
 	m, err := Mutex(ctx, db, s)
 	if err != nil {
-		return nil, err
+		return handle.Fail(err, closeDB)
 	}
-	return handle.New(m, db.Close), nil
+	return handle.New(m, closeDB), nil
 }
 
-// Mutex returns a mutex whose table is ready for use. On failure it closes db.
+// Mutex returns a mutex whose table is ready for use.
 func Mutex(ctx context.Context, db *sql.DB, s Settings) (*sqllock.Mutex, error) {
 	m, err := sqllock.New(db, s.Lock)
 	if err == nil {
@@ -64,7 +64,6 @@ func Mutex(ctx context.Context, db *sql.DB, s Settings) (*sqllock.Mutex, error) 
 		err = prepare(ctx, m, s)
 	}
 	if err != nil {
-		_ = db.Close() // err is the one to report
 		return nil, err
 	}
 	return m, nil

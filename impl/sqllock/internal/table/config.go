@@ -3,6 +3,7 @@ package table
 import (
 	"database/sql"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/clock"
@@ -56,7 +57,7 @@ func NewProtocol(db *sql.DB, c Config) (Protocol, error) {
 			lock.ErrInvalid, table, maxChannel)
 	}
 	return Protocol{
-		Pool: sqlengine.Pool{DB: db}, Dialect: c.Dialect, Table: table,
-		Statements: NewStatements(c.Dialect, table, c.Notify),
+		Pool: sqlengine.Pool{DB: db}, Dialect: c.Dialect, Table: sqlengine.NewTable(c.Dialect, table, table+"_floor"),
+		notify: c.Notify, cached: new(atomic.Pointer[statements]),
 	}, nil
 }

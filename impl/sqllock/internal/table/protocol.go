@@ -2,6 +2,7 @@ package table
 
 import (
 	"context"
+	"sync/atomic"
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -10,10 +11,12 @@ import (
 
 // Protocol sends the statements of leases. It implements sqlengine.Protocol.
 type Protocol struct {
-	Pool       sqlengine.Pool
-	Dialect    dialect.Dialect
-	Table      string
-	Statements Statements
+	Pool    sqlengine.Pool
+	Dialect dialect.Dialect
+	Table   *sqlengine.Table
+
+	notify bool
+	cached *atomic.Pointer[statements]
 }
 
 // Grant implements sqlengine.Protocol. A refusal returns no row: an upsert whose
@@ -22,12 +25,12 @@ func (p Protocol) Grant(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Tok
 	if p.Dialect.Kind() == dialect.KindMySQL {
 		return p.grantMySQL(ctx, spec)
 	}
-	token, err := p.Pool.Number(ctx, p.Statements.Acquire, spec.Key, spec.Owner, spec.Millis(), spec.Millis())
+	token, err := p.Pool.Number(ctx, p.statements().acquire, spec.Key, spec.Owner, spec.Millis(), spec.Millis())
 	return lock.Token(token.Int64), token.Valid, err
 }
 
 func (p Protocol) grantMySQL(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Token, bool, error) {
-	r, err := p.Pool.Exec(ctx, p.Statements.Acquire,
+	r, err := p.Pool.Exec(ctx, p.statements().acquire,
 		spec.Key, spec.Owner, spec.Millis(), spec.Owner, spec.Owner, spec.Millis())
 	if err != nil {
 		return 0, false, err
@@ -38,12 +41,12 @@ func (p Protocol) grantMySQL(ctx context.Context, spec sqlengine.LeaseSpec) (loc
 
 // Renew implements sqlengine.Protocol.
 func (p Protocol) Renew(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
-	return p.changed(ctx, p.Statements.Renew, spec.Millis(), spec.Millis(), spec.Key, spec.Owner)
+	return p.changed(ctx, p.statements().renew, spec.Millis(), spec.Millis(), spec.Key, spec.Owner)
 }
 
 // Release implements sqlengine.Protocol.
 func (p Protocol) Release(ctx context.Context, spec sqlengine.LeaseSpec) (bool, error) {
-	return p.changed(ctx, p.Statements.Release, spec.Key, spec.Owner) // UPDATE the row if it is still ours
+	return p.changed(ctx, p.statements().release, spec.Key, spec.Owner) // UPDATE the row if it is still ours
 }
 
 // changed reports whether the statement found its row. With Notify, PostgreSQL's release
@@ -53,8 +56,16 @@ func (p Protocol) changed(ctx context.Context, statement string, args ...any) (b
 	return n > 0, err
 }
 
+// WithNow returns p with another clock; see dialect.Dialect.WithNow.
+func (p Protocol) WithNow(expr string) Protocol {
+	p.Dialect, p.cached = p.Dialect.WithNow(expr), new(atomic.Pointer[statements])
+	return p
+}
+
 // Rewrite fills in {table} and {floor}, and translates the statement into the dialect.
-func (p Protocol) Rewrite(statement string) string { return rewrite(p.Dialect, p.Table, statement) }
+func (p Protocol) Rewrite(statement string) string {
+	return rewrite(p.Dialect, p.Table.SQL(), statement)
+}
 
 // Exec returns a request that runs the statement and counts the changed rows.
 func (p Protocol) Exec(statement string, args ...any) func(context.Context) (int64, error) {

@@ -14,6 +14,14 @@ var schema = map[dialect.Kind][]string{
 	},
 }
 
+// Schema returns the statements that create the named table and its floor.
+func Schema(d dialect.Dialect, name string) (creates []string) {
+	for _, statement := range schema[d.Kind()] {
+		creates = append(creates, rewrite(d, name, statement))
+	}
+	return creates
+}
+
 func createLocks(text, number, index string) string {
 	return `
 CREATE TABLE IF NOT EXISTS {table} (

@@ -3,9 +3,10 @@
 package table
 
 import (
+	"strings"
+
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 )
 
 // A row is free when it has no owner or has expired. The comparison is strict, because
@@ -54,27 +55,28 @@ WHERE name = ? AND owner = ? AND expires_ms >= {now}`
 RETURNING pg_notify('{channel}', name)`
 )
 
-// Statements contains the statements above in one dialect.
-type Statements struct {
-	Acquire, Renew, Release string
-	Schema                  []string
-}
+// statements contains the statements above for one name of the table, in one dialect.
+type statements struct{ table, acquire, renew, release string }
 
-// NewStatements returns the statements for the named table.
-func NewStatements(d dialect.Dialect, name string, notify bool) Statements {
-	write := func(statement string) string { return rewrite(d, name, statement) }
-	s := Statements{Acquire: write(acquireReturning), Renew: write(renew), Release: write(release)}
-	if d.Kind() == dialect.KindMySQL {
-		s.Acquire = write(acquireMySQL)
+// statements returns the statements for the table's present name, which changes at most once.
+func (p Protocol) statements() *statements {
+	table := p.Table.SQL()
+	if s := p.cached.Load(); s != nil && s.table == table {
+		return s
 	}
-	if notify && d.Kind() == dialect.KindPostgres {
-		s.Release = write(releaseNotify)
+	acquireText, releaseText := acquireReturning, release
+	if p.Dialect.Kind() == dialect.KindMySQL {
+		acquireText = acquireMySQL
 	}
-	s.Schema = slicex.Map(schema[d.Kind()], write)
+	if p.notify && p.Dialect.Kind() == dialect.KindPostgres {
+		releaseText = strings.Replace(releaseNotify, "{channel}", sqlengine.Channel(p.Table.Configured()), 1)
+	}
+	s := &statements{table, p.Rewrite(acquireText), p.Rewrite(renew), p.Rewrite(releaseText)}
+	p.cached.Store(s)
 	return s
 }
 
-// rewrite fills in {table}, {floor} and {channel}, and translates the statement into the dialect.
+// rewrite fills in {table} and {floor}, and translates the statement into the dialect.
 func rewrite(d dialect.Dialect, name, statement string) string {
-	return d.Rewrite(statement, map[string]string{"table": name, "floor": name + "_floor", "channel": sqlengine.Channel(name)})
+	return d.Rewrite(statement, map[string]string{"table": name, "floor": name + "_floor"})
 }

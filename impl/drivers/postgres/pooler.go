@@ -15,30 +15,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/drivers/internal/sqlurl"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
-	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
-
-// qualify returns the name of the lock table with its schema, so that no statement depends on
-// a session's search_path. If the URL names no schema, the table is looked up or created first.
-func (c *connector) qualify(ctx context.Context, db *sql.DB, a lock.Address, s sqlurl.Settings) (string, error) {
-	table, err := sqlengine.TableName("sqllock", s.Lock.Dialect, s.Lock.Table, sqllock.DefaultTable)
-	if err != nil || strings.Contains(table, ".") {
-		return table, err
-	}
-	schema := sqlurl.SchemaName(a.Params)
-	if schema != "" && c.hosts[0].RuntimeParams["search_path"] == "" {
-		return pgx.Identifier{schema}.Sanitize() + "." + table, c.refuseStrayTable(ctx, db, a, schema, table)
-	}
-	c.path = askedPath(c.hosts[0].RuntimeParams)
-	m, err := sqlurl.Mutex(ctx, db, s)
-	if err != nil {
-		return "", err
-	}
-	defer m.Close()
-	c.warning = sqlengine.SchemaWarning(ctx, db, table)
-	schema, err = schemaOf(ctx, db, table)
-	return pgx.Identifier{schema}.Sanitize() + "." + table, err
-}
 
 // schemaOf returns the schema in which search_path finds a table, or "".
 func schemaOf(ctx context.Context, db *sql.DB, table string) (schema string, err error) {
@@ -85,12 +62,16 @@ func askedPath(params map[string]string) (path string) {
 
 // verifyPath refuses a session whose schemas are not those of path. It sets the path for one
 // statement only, since a pooler passes the session on.
-func verifyPath(ctx context.Context, conn *pgconn.PgConn, path string) error {
-	r := conn.ExecParams(ctx, "SELECT current_schemas(false), set_config('search_path', $1, true), current_schemas(false)",
-		[][]byte{[]byte(path)}, nil, nil, nil).Read()
-	if r.Err != nil || string(r.Rows[0][0]) == string(r.Rows[0][2]) {
-		return r.Err
+func verifyPath(ctx context.Context, db *sql.DB, path string) error {
+	if path == "" {
+		return nil
+	}
+	const query = "SELECT current_schemas(false)::text, set_config('search_path', $1, true), current_schemas(false)::text"
+	var searched, asked string
+	err := db.QueryRowContext(ctx, query, path).Scan(&searched, new(string), &asked)
+	if err != nil || searched == asked {
+		return err
 	}
 	return fmt.Errorf("%w: a pooler has dropped search_path=%s, and the session searches %s: write schema=NAME instead; "+
-		"if earlier releases have used this URL, %s", lock.ErrUnsafeServer, path, r.Rows[0][0], sqlengine.Migration)
+		"if earlier releases have used this URL, %s", lock.ErrUnsafeServer, path, searched, sqlengine.Migration)
 }

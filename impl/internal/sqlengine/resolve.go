@@ -1,0 +1,130 @@
+package sqlengine
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
+)
+
+// Migration ends the errors about two tables of one name.
+const Migration = `follow the migration "Merging two lock tables" in lockstep's docs/production.md, or name the ` +
+	"schema if both tables are meant"
+
+// withoutSchema matches a table name, quoted or not, that has no schema.
+var withoutSchema = regexp.MustCompile(`^([^".]+|("[^"]*")+)$`)
+
+// dependsOnPath reports whether PostgreSQL's search_path decides which table a name means.
+func dependsOnPath(d dialect.Dialect, table string) bool {
+	return d.Kind() == dialect.KindPostgres && withoutSchema.MatchString(table)
+}
+
+// A Location is the PostgreSQL schema of a table and its companion.
+type Location struct {
+	// Schema is empty if the table's name needs none, or if the table was not found.
+	Schema string
+	// Warning, if not nil, says why other clients may use another table.
+	Warning error
+
+	hidden bool // the user cannot read the catalogue, so the search_path decides
+}
+
+// Qualify returns table after the quoted schema, if there is one.
+func (l Location) Qualify(table string) string {
+	if l.Schema == "" {
+		return table
+	}
+	return quote(l.Schema) + "." + table
+}
+
+// Resolve decides which table a name without a schema means. Every lock and every CreateSchema
+// gets its answer here. named is the schema= of a URL, or empty. If no schema is named and the
+// table is missing, create lets Resolve settle the question by creating the first table.
+//
+// The error is lock.ErrUnsafeServer if clients with the same settings can end up in different tables.
+func (s Schema) Resolve(ctx context.Context, named string, create bool) (Location, error) {
+	table := s.Tables[0]
+	if !dependsOnPath(s.Dialect, table) {
+		return Location{}, nil
+	}
+	all, err := s.namespaces(ctx)
+	if noCatalogue.match(err) {
+		warning := fmt.Errorf("cannot look up the schema of table %s (%w): name it, as in SCHEMA.%[1]s", table, err)
+		return Location{Warning: warning, hidden: true}, nil
+	}
+	if err != nil {
+		return Location{}, err
+	}
+	location, err := choose(table, named, all)
+	if err != nil || location.Schema != "" || !create || len(all) == 0 {
+		return location, err
+	}
+
+	if err := s.createFirst(ctx, all); err != nil {
+		return Location{}, explainSyntax(table, err)
+	}
+	location, err = s.Resolve(ctx, named, false)
+	if err == nil && location.Schema == "" {
+		err = fmt.Errorf("%w: another user has created the table in its own schema: %v",
+			lock.ErrUnsafeServer, location.Warning)
+	}
+	return location, err
+}
+
+// choose picks the schema whose table is on the search_path, or else the named one. An existing
+// table comes first because releases 3 and 4 follow a URL's search_path in spite of its schema=.
+func choose(table, named string, all []namespace) (Location, error) {
+	var everywhere, onPath []string
+	chosen, usable := named, true
+	namedOnPath := false
+	for _, n := range all {
+		if n.HasTable {
+			everywhere = append(everywhere, n.Name)
+		}
+		if n.HasTable && n.Searched {
+			onPath = append(onPath, n.Name)
+			chosen, usable = n.Name, n.Usable
+		}
+		if n.Name == named {
+			namedOnPath = n.Searched
+		}
+	}
+	namesakes := slices.DeleteFunc(slices.Clone(everywhere), func(name string) bool { return name == chosen })
+	overruled := named != "" && chosen != named
+
+	location := Location{Schema: chosen}
+	switch {
+	case len(onPath) > 1, overruled && len(namesakes) > 0:
+		return Location{}, fmt.Errorf("%w: table %s or its companion is in several schemas (%s), "+
+			"so clients may not exclude each other: %s, as in SCHEMA.%[2]s",
+			lock.ErrUnsafeServer, table, listSchemas(everywhere), Migration)
+	case !usable:
+		return Location{}, fmt.Errorf("%w: table %s is in schema %s, but permission is denied: "+
+			"run GRANT USAGE ON SCHEMA %[3]s", lock.ErrUnsafeServer, table, showSchema(chosen))
+	case overruled:
+		location.Warning = fmt.Errorf("the locks stay in %s.%s in spite of schema=%s, because earlier releases "+
+			"follow this URL's search_path: give all clients table=%[1]s.%[2]s", showSchema(chosen), table, named)
+	case len(namesakes) > 0 && !namedOnPath:
+		location.Warning = fmt.Errorf("there is a table %s in another schema (%s), whose clients do not share "+
+			"these locks: name the table that you mean, as in SCHEMA.%[1]s", table, listSchemas(namesakes))
+	}
+	return location, nil
+}
+
+// maxListed limits the schemas in a message, since a database may have one for each of many tenants.
+const maxListed = 5
+
+func listSchemas(schemas []string) string {
+	var shown []string
+	for _, schema := range schemas[:min(len(schemas), maxListed)] {
+		shown = append(shown, showSchema(schema))
+	}
+	if more := len(schemas) - len(shown); more > 0 {
+		shown = append(shown, fmt.Sprintf("and %d more", more))
+	}
+	return strings.Join(shown, ", ")
+}
