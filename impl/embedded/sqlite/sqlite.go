@@ -36,6 +36,8 @@ type Config struct {
 	BusyTimeout time.Duration
 }
 
+func (c Config) busyTimeout() time.Duration { return max(0, cmp.Or(c.BusyTimeout, 2*time.Second)) }
+
 // Memory is SQLite's name for a database in memory.
 const Memory = ":memory:"
 
@@ -99,20 +101,36 @@ func NewConnector(cfg Config) (driver.Connector, error) {
 		}
 		cfg.Path = dir + string(filepath.Separator) + cfg.Path // Join would misread ".." after a link
 	}
-	return connector{driver: drv, dsn: dsn(cfg)}, nil
+	return connector{driver: drv, dsn: dsn(cfg), busyTimeout: cfg.busyTimeout()}, nil
 }
 
 type connector struct {
-	driver *modernc.Driver
-	dsn    string
+	driver      *modernc.Driver
+	dsn         string
+	busyTimeout time.Duration
 }
 
-// Connect implements [driver.Connector].
+// busyPause is the time between two attempts to connect to a busy database.
+const busyPause = 5 * time.Millisecond
+
+// Connect implements [driver.Connector]. It retries within the busy timeout, because SQLite
+// does not: the switch to WAL promotes a read lock, and waiting for that could deadlock. See
+// sqlite3_busy_handler in its manual.
 func (c connector) Connect(ctx context.Context) (driver.Conn, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	return c.driver.Open(c.dsn)
+	clk := clock.Real()
+	deadline := clk.Now().Add(c.busyTimeout)
+	for {
+		conn, err := c.driver.Open(c.dsn)
+		if err == nil || dialect.SQLite().Class(err) != dialect.Busy || !clk.Now().Before(deadline) {
+			return conn, err
+		}
+		if ended := clk.Sleep(ctx, busyPause); ended != nil {
+			return nil, fmt.Errorf("%w: %w", ended, err)
+		}
+	}
 }
 
 // Driver implements [driver.Connector].
@@ -123,8 +141,7 @@ func (c connector) Driver() driver.Driver { return c.driver }
 var databases atomic.Int64
 
 func dsn(cfg Config) string {
-	busy := max(0, cmp.Or(cfg.BusyTimeout, 2*time.Second))
-	q := url.Values{"_pragma": {fmt.Sprintf("busy_timeout(%d)", busy.Milliseconds())}}
+	q := url.Values{"_pragma": {fmt.Sprintf("busy_timeout(%d)", cfg.busyTimeout().Milliseconds())}}
 	if cfg.Path == "" || cfg.Path == Memory { // SQLite would give each connection another one
 		q.Set("vfs", "memdb")
 		return fmt.Sprintf("file:/lockstep-%d?%s", databases.Add(1), q.Encode())

@@ -2,6 +2,7 @@ package sqlite_test
 
 import (
 	"context"
+	"database/sql"
 	"os"
 	"path/filepath"
 	"sync"
@@ -183,4 +184,30 @@ func TestOpen_relativePathAfterChdir(t *testing.T) {
 	if _, err := db.Exec("SELECT name FROM locks"); err != nil {
 		t.Errorf("a new connection has opened another file: %v", err)
 	}
+}
+
+func TestOpen_waitsToSwitchToWAL(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		cfg := sqlite.Config{Path: filepath.Join(t.TempDir(), "new.db")}
+		writer, err := sql.Open("sqlite", cfg.Path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer writer.Close()
+		if _, err := writer.Exec("BEGIN IMMEDIATE"); err != nil {
+			t.Fatal(err)
+		}
+
+		start := time.Now()
+		if _, err := sqlite.Open(t.Context(), cfg); err == nil || time.Since(start) != 2*time.Second {
+			t.Fatalf("Open = %v after %v, want an error after the busy timeout", err, time.Since(start))
+		}
+
+		time.AfterFunc(time.Second, func() { _ = writer.Close() })
+		db, err := sqlite.Open(t.Context(), cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = db.Close()
+	})
 }
