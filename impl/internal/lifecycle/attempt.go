@@ -48,7 +48,7 @@ type Terms struct {
 func (t Terms) deadline(sent time.Time) time.Time { return sent.Add(t.TTL - t.Drift) }
 
 // ErrTooLate means that a grant was released because its answer took longer than
-// the lease. A waiter retries.
+// the lease, or than its request could wait. A waiter retries.
 var ErrTooLate = errors.New("the answer came after the lease had ended: no validity time was left")
 
 // Attempt asks for the lock once, and releases a grant that it cannot use. The
@@ -69,8 +69,7 @@ func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error
 		return nil, Also(ctx.Err(), err)
 	}
 	if !a.Granted {
-		c.Held()
-		return nil, lock.ErrHeld
+		return nil, c.refused(ctx, t)
 	}
 	c.Answered()
 	switch {
@@ -86,11 +85,23 @@ func (c *Call) Attempt(ctx context.Context, claim Claim, t Terms) (*Lease, error
 	return c.startWithTTL(claim, t, a, sent), nil
 }
 
+// refused returns the error of an attempt that found the lock taken.
+func (c *Call) refused(ctx context.Context, t Terms) error {
+	if c.releaseStrays(ctx, t.TTL) {
+		c.Answered()
+		c.held = false
+		return ErrTooLate
+	}
+	c.Held()
+	return lock.ErrHeld
+}
+
 // abandon cleans up after a request without an answer. The clean-up travels on
 // another connection: if it finds nothing, it may have overtaken the request.
 func (c *Call) abandon(ctx context.Context, claim Claim, t Terms) {
 	if released, err := c.Withdraw(ctx, claim, t); err == nil && !released {
 		c.unknown = fmt.Errorf("%w, it may last for %v: the request may still arrive", lock.ErrUnknownOutcome, t.TTL)
+		c.strays = append(c.strays, stray{claim: claim})
 	}
 }
 
@@ -121,11 +132,14 @@ func (c *Call) retryWithdrawal(ctx context.Context) error {
 		return err
 	}
 	released, err := c.unreleased.Release(ctx)
-	if err == nil {
-		c.unreleased = nil
-	}
-	if released {
+	switch {
+	case err != nil:
+		return err
+	case released:
 		c.unknown = c.olderUnknown
+	default:
+		c.strays = append(c.strays, stray{claim: c.unreleased})
 	}
-	return err
+	c.unreleased = nil
+	return nil
 }

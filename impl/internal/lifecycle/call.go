@@ -25,6 +25,7 @@ type Call struct {
 	unknown      error // lock.ErrUnknownOutcome, if an abandoned request may still take the lock
 	unreleased   Claim // an abandoned claim whose clean-up failed
 	olderUnknown error // the value of unknown before that failure
+	strays       []stray
 }
 
 // Acquire runs get as one call for a key and a request that have been validated.

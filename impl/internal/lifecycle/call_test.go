@@ -67,6 +67,39 @@ func TestAttempt_repeatsFailedCleanUp(t *testing.T) {
 	})
 }
 
+func TestAttempt_ownLateGrant(t *testing.T) {
+	slowNo := reply{after: 30 * time.Second, no: true}
+	for name, tt := range map[string]struct {
+		replies  []reply
+		requests string
+	}{
+		"overtaken by its clean-up": {
+			[]reply{unanswered, no, no, yes, no}, "grant, release, grant, release, grant, grant",
+		},
+		"overtaken by its second clean-up": {
+			[]reply{unanswered, unanswered, no, no}, "grant, release, release, grant, release, grant",
+		},
+		"a failure keeps the stray": {
+			[]reply{unanswered, no, no, unsent, no}, "grant, release, grant, release, grant, release, grant",
+		},
+		"never arrives": {
+			[]reply{unanswered, no, slowNo, no, slowNo, no, no}, "grant, release, grant, release, grant, release, grant, grant",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, tt.replies, func(w *world) {
+				w.must(w.call(w.Context(), func(c *lifecycle.Call) (l *lifecycle.Lease, err error) {
+					for l == nil {
+						l, err = c.Attempt(w.Context(), w, w.terms)
+					}
+					return l, err
+				}))
+				w.wantLog(&w.requests, tt.requests)
+			})
+		})
+	}
+}
+
 func TestAcquire_endedContext(t *testing.T) {
 	run(t, nil, func(w *world) {
 		_, err := w.call(w.timeout(0), nil)

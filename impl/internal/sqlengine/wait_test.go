@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/go-sql-driver/mysql"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/internal/sqltest"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock"
 )
 
 var waitCases = []serverCase{
@@ -22,6 +24,8 @@ var waitCases = []serverCase{
 	{"Acquire_killedQuery", mysqlFamily, killedQuery},
 	{"Acquire_userLimit", mysqlFamily, userLimit},
 	{"Acquire_offlineMode", "mysql", offlineMode},
+	{"Acquire_ownLateGrant", everywhere, ownLateGrant},
+	{"Acquire_globalReadLock", mysqlFamily, globalReadLock},
 	{"Acquire_fullPool", everywhere, fullPool},
 	{"TryAcquire_lockedTable", everywhere, lockedTable},
 	{"TryAcquire_blockedInsert", "postgres", blockedInsert},
@@ -241,5 +245,44 @@ func failureAfterCommit(w *world) {
 				w.Fatalf("%s after %v: Inspect = %+v, %v; want a free lock", kind, failure, state, err)
 			}
 		}
+	}
+}
+
+// The server applies an unanswered grant only after its clean-up has found nothing.
+func ownLateGrant(w *world) {
+	var owners atomic.Int64
+	m, err := sqllock.New(w.b.DB, sqllock.Config{
+		Dialect: w.b.Dialect, Table: w.table(table), TTL: time.Hour, RequestTimeout: patience,
+		NewOwner: func() string { return fmt.Sprint("attempt ", owners.Add(1)) },
+	})
+	must(w, err)
+	defer m.Close()
+	w.b.Tap.LoseRequest("INSERT")
+	w.b.Tap.On("INSERT", func(_ context.Context, send func() error) error {
+		w.b.Exec(w, "INSERT INTO "+w.table(table)+" VALUES (?, 'attempt 1', 1, {now} + 3600000)", w.key)
+		return send()
+	})
+	w.take(m)
+}
+
+// A backup stalls a grant and its clean-ups, and the server then runs them in any order.
+func globalReadLock(w *world) {
+	var lockers []locker
+	for range 8 {
+		other := newWorld(w.T, w.b)
+		other.timeout = time.Second
+		lockers = append(lockers, other.locker(table, w.b.DB))
+	}
+	end := w.transaction("FLUSH TABLES WITH READ LOCK")
+	var calls []*call
+	for _, l := range lockers {
+		calls = append(calls, w.acquire(l))
+	}
+	for _, c := range calls {
+		c.waiting("deadline")
+	}
+	end()
+	for _, c := range calls {
+		must(w, c.result())
 	}
 }
