@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/go-sql-driver/mysql"
+
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/rowlock"
 	"github.com/lockstep-sim/lockstep/impl/sqllock"
@@ -15,6 +17,8 @@ import (
 var dataCases = []serverCase{
 	{"Acquire_oddKeys", everywhere, oddKeys},
 	{"Put_longNames", mysqlFamily, longNames},
+	{"Acquire_autoIncrement", mysqlFamily, autoIncrement},
+	{"Acquire_raisedFloor", mysqlFamily, raisedFloor},
 	{"CleanUp_busyRows", everywhere, cleanUpBusyRows},
 	{"Lease_concurrentIndex", "postgres", concurrentIndex},
 	{"Lease_concurrentIndexBehindPooler", "postgres", func(w *world) {
@@ -116,4 +120,46 @@ func (w *world) buildIndexUnder(l lock.Locker) {
 		_, err := w.b.DB.ExecContext(ctx, "CREATE INDEX CONCURRENTLY ON "+w.table(table)+" (token)")
 		return err
 	}))
+}
+
+// wantToken takes a lock, checks its token and that it excludes, and releases it.
+func (w *world) wantToken(l lock.Locker, key string, want lock.Token) {
+	w.Helper()
+	lease, err := l.Acquire(w.within(patience), key)
+	must(w, err)
+	if token, _ := lease.Token(); token != want {
+		w.Errorf("%s has token %d, want %d", key, token, want)
+	}
+	_, err = l.TryAcquire(w.Context(), key)
+	w.want("a second TryAcquire", err, lock.ErrHeld)
+	must(w, lease.Release(w.Context()))
+}
+
+func autoIncrement(w *world) {
+	w.alterAll("DROP PRIMARY KEY, ADD id BIGINT AUTO_INCREMENT PRIMARY KEY, ADD UNIQUE (name), AUTO_INCREMENT = 10")
+	for _, kind := range []string{table, record} {
+		for _, params := range []string{"&clientFoundRows=false", "&clientFoundRows=true", "&interpolateParams=false"} {
+			l := w.locker(kind, w.pool(params))
+			for token := range lock.Token(3) {
+				w.wantToken(l, kind+params, token+1)
+			}
+		}
+	}
+
+	// The row is taken when the reading of its token fails, so the waiter must release it.
+	deadlock := &mysql.MySQLError{Number: 1213}
+	w.b.Tap.On("LAST_INSERT_ID(token)", func(context.Context, func() error) error { return deadlock })
+	defer w.b.Tap.Clear()
+	w.wantToken(w.locker(table, w.b.DB), "interrupted", 2)
+}
+
+func raisedFloor(w *world) {
+	w.exec("INSERT INTO " + w.table(table) + "_floor VALUES (1, 40, 0)")
+	l := w.locker(table, w.b.DB)
+	w.wantToken(l, "first", 41)
+	w.b.Tap.Requests()
+	w.wantToken(l, "second", 41)
+	if sent := w.b.Tap.Requests(); len(sent) != 3 {
+		w.Errorf("a grant, a refusal and a release sent %q", sent)
+	}
 }

@@ -24,6 +24,19 @@ type noEffect struct{ error }
 
 func (e noEffect) Unwrap() error { return e.error }
 
+// AfterEffect marks the error of a statement that follows a committed one, so that the
+// request is cleaned up instead of repeated. It overrides [NoEffect]. err must not be nil.
+func AfterEffect(err error) error { return afterEffect{err} }
+
+type afterEffect struct{ error }
+
+func (e afterEffect) Unwrap() error { return e.error }
+
+func hadEffect(err error) bool {
+	_, marked := errors.AsType[afterEffect](err)
+	return marked
+}
+
 // request sends the statements for one lease through a protocol.
 type request struct {
 	engine   *Engine
@@ -78,6 +91,9 @@ func (r *request) Release(ctx context.Context) (bool, error) {
 // ChangedNothing reports whether err proves that a request had no effect.
 // driver.ErrBadConn is no proof: pgx also returns it for a COMMIT whose answer was lost.
 func (r *request) ChangedNothing(err error) bool {
+	if hadEffect(err) {
+		return false
+	}
 	_, marked := errors.AsType[noEffect](err)
 	return marked || lifecycle.DialFailed(err) || r.engine.class(err) != dialect.Unknown
 }
@@ -96,7 +112,7 @@ func (r *request) acquire(ctx context.Context, call *lifecycle.Call) (lease *Lea
 		case err == nil:
 			return lease, nil
 		case errors.Is(err, lock.ErrHeld), errors.Is(err, lifecycle.ErrTooLate), e.transient(err):
-		case ctx.Err() == nil && Outage(e.keeper, e.cfg.Dialect, err):
+		case ctx.Err() == nil && (e.class(err).Transient() || Outage(e.keeper, e.cfg.Dialect, err)):
 			call.Outage(err)
 			r = r.forRetry(err)
 		default:

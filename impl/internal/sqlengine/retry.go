@@ -81,6 +81,7 @@ func (e *Engine) Do(ctx context.Context, request func(context.Context) (int64, e
 	return n, err
 }
 
-func (e *Engine) transient(err error) bool { return e.class(err).Transient() }
+// transient reports whether a request can be repeated as it is.
+func (e *Engine) transient(err error) bool { return e.class(err).Transient() && !hadEffect(err) }
 
 func (e *Engine) class(err error) dialect.Class { return e.cfg.Dialect.Class(err) }

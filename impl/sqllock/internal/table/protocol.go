@@ -15,8 +15,9 @@ type Protocol struct {
 	Dialect dialect.Dialect
 	Table   *sqlengine.Table
 
-	notify bool
-	cached *atomic.Pointer[statements]
+	notify     bool
+	knownFloor *atomic.Int64 // see tokenOfNewRow
+	cached     *atomic.Pointer[statements]
 }
 
 // Grant implements sqlengine.Protocol. A refusal returns no row: an upsert whose
@@ -27,16 +28,6 @@ func (p Protocol) Grant(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Tok
 	}
 	token, err := p.Pool.Number(ctx, p.statements().acquire, spec.Key, spec.Owner, spec.Millis(), spec.Millis())
 	return lock.Token(token.Int64), token.Valid, err
-}
-
-func (p Protocol) grantMySQL(ctx context.Context, spec sqlengine.LeaseSpec) (lock.Token, bool, error) {
-	r, err := p.Pool.Exec(ctx, p.statements().acquire,
-		spec.Key, spec.Owner, spec.Millis(), spec.Owner, spec.Owner, spec.Millis())
-	if err != nil {
-		return 0, false, err
-	}
-	token, err := r.LastInsertId()
-	return lock.Token(token), token != 0, err
 }
 
 // Renew implements sqlengine.Protocol.
