@@ -61,7 +61,7 @@ type MutexConfig struct {
 // does not wait for a holder, except on the lock's table and on tables that the holder
 // has written with [InLease].
 //
-// A holder loses its lease when MySQL or MariaDB becomes read-only, as in a switchover.
+// A holder loses its lease when the server becomes read-only, as in a switchover.
 type Mutex struct {
 	db     *DB
 	table  *sqlengine.Table

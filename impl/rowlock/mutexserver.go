@@ -37,11 +37,9 @@ func (postgresRows) lock(ctx context.Context, conn *sql.Conn, table, key, clause
 	return sql.ErrNoRows
 }
 
-// check uses SHOW because even SELECT 1 takes a snapshot. A primary cannot become a
-// standby without ending its sessions.
+// check need not allow for a read-only role, which cannot lock a row.
 func (postgresRows) check(ctx context.Context, conn *sql.Conn) error {
-	_, err := conn.ExecContext(ctx, "SHOW transaction_isolation")
-	return err
+	return sqlengine.RequireWritable(ctx, conn)
 }
 
 // isRowLocked knows the English message only; another language costs more requests.

@@ -26,7 +26,7 @@ func mutexPinned(t *testing.T, w *world) {
 	w.mutex(t, rowlock.MutexConfig{})
 	pinnedtest.Subject{
 		Backend: w.Backend, Waiters: w.waiters, NoFree: w.Kind() == dialect.KindMySQL,
-		Lock: "FOR UPDATE", Check: map[dialect.Kind]string{dialect.KindPostgres: "SHOW transaction_isolation", dialect.KindMySQL: "SELECT NOT"}[w.Kind()],
+		Lock: "FOR UPDATE", Check: map[dialect.Kind]string{dialect.KindPostgres: "SHOW default", dialect.KindMySQL: "SELECT NOT"}[w.Kind()],
 		Unlock: "COMMIT",
 		New: func(t *testing.T, slice, timeout time.Duration) pinnedtest.Locker {
 			return w.mutex(t, rowlock.MutexConfig{CheckEvery: 20 * time.Millisecond, Slice: slice, RequestTimeout: timeout})

@@ -80,7 +80,17 @@ func (s *advisorySession) Lock(ctx context.Context, tag string) (err error) {
 }
 
 func (s *advisorySession) Check(ctx context.Context) error {
-	return s.explainLoss(s.confirm(ctx, "SELECT "+sessionOwner+" = $1", s.owner))
+	var answer string
+	err := s.conn.QueryRowContext(ctx, "SELECT "+sessionOwner+withMark).Scan(&answer)
+	switch {
+	case err != nil, answer == s.owner:
+		return err
+	case answer != s.owner+readOnlyMark:
+		return s.explainLoss(lock.ErrNotHeld)
+	case s.readOnlyRole:
+		return nil
+	}
+	return sqlengine.ErrDemoted
 }
 
 func (s *advisorySession) Unlock(ctx context.Context) error {
@@ -123,7 +133,11 @@ func (s *advisoryTransaction) Lock(ctx context.Context, tag string) error {
 
 // Check sends a statement that takes no snapshot. No pooler moves an open transaction.
 func (s *advisoryTransaction) Check(ctx context.Context) error {
-	return s.exec(ctx, "SHOW lockstep.owner")
+	err := sqlengine.RequireWritable(ctx, s.conn)
+	if s.readOnlyRole && errors.Is(err, sqlengine.ErrDemoted) {
+		return nil
+	}
+	return err
 }
 
 func (s *advisoryTransaction) Unlock(ctx context.Context) error { return s.exec(ctx, "COMMIT") }

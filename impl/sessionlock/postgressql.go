@@ -1,5 +1,7 @@
 package sessionlock
 
+import "github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
+
 // advisorySQL contains the statements for one of PostgreSQL's two key spaces. $1 is
 // the key, $2 the owner and $3 the wait in milliseconds. They use CASE because it
 // fixes the order of evaluation.
@@ -21,6 +23,11 @@ var (
 const (
 	ownerPrefix  = "lockstep "
 	sessionOwner = "COALESCE(current_setting('lockstep.owner', true), '')"
+
+	// readOnlyMark ends the answers of a session that is read-only by default, and withMark appends it.
+	readOnlyMark = ", read-only"
+	withMark     = " || CASE WHEN current_setting('" + sqlengine.PostgresReadOnly + "', true) = 'on' " +
+		"THEN '" + readOnlyMark + "' ELSE '' END"
 )
 
 // newAdvisorySQL takes the arguments of the lock functions and the objsubid that
@@ -47,7 +54,7 @@ func newAdvisorySQL(key, space string) *advisorySQL {
 func newLockSQL(function, local, occupied string) lockSQL {
 	before := "SELECT CASE WHEN pg_is_in_recovery() THEN 'read-only' WHEN " + occupied
 	after := " WHEN set_config('lockstep.owner', $2, " + local + ") || " +
-		"set_config('application_name', '" + ownerPrefix + "' || $2, " + local + ") <> '' THEN 'granted' END"
+		"set_config('application_name', '" + ownerPrefix + "' || $2, " + local + ") <> '' THEN 'granted' END" + withMark
 	return lockSQL{
 		try: before + " WHEN NOT pg_try_" + function + " THEN 'held'" + after,
 		// These two conditions are never true; they run for their effect.

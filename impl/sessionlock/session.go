@@ -3,6 +3,7 @@ package sessionlock
 import (
 	"context"
 	"database/sql"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -73,6 +74,8 @@ type session struct {
 	wait     time.Duration
 	owner    string
 	answer   string // to the locking statement; empty if there was none
+	// readOnlyRole means that the session was read-only at the grant, and so cannot see a demotion.
+	readOnlyRole bool
 }
 
 // The answers of a locking statement.
@@ -89,9 +92,15 @@ func (s *session) ReturnConn(context.Context) { _ = s.conn.Close() } // fails on
 
 // take sends a locking statement.
 func (s *session) take(ctx context.Context, query string, args ...any) error {
-	if err := s.conn.QueryRowContext(ctx, query, args...).Scan(&s.answer); err != nil {
-		s.answer = ""
+	var answer string
+	if err := s.conn.QueryRowContext(ctx, query, args...).Scan(&answer); err != nil {
 		return err
+	}
+	s.answer, s.readOnlyRole = strings.CutSuffix(answer, readOnlyMark)
+	if s.readOnlyRole {
+		if err := sqlengine.RequireReadOnlyRole(ctx, s.conn); err != nil {
+			return err
+		}
 	}
 	switch s.answer {
 	case granted:

@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/clock"
 	"github.com/lockstep-sim/lockstep/impl/internal/sqlengine"
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/sqllock/dialect"
 )
 
 // waitingAfter is how long a locking statement runs before the call counts as
@@ -94,9 +95,26 @@ func (l *Locker) send(ctx context.Context, s Session, wait time.Duration) *reque
 	clk.Go(func() {
 		defer r.done.Set()
 		defer r.cancel()
-		r.err = s.Lock(r.ctx, r.tag)
+		r.err = l.lock(r)
 	})
 	return r
+}
+
+// lock sends the request. A statement does not see a demotion of PostgreSQL during its wait,
+// which may be the very reason why the holder let go. So a check follows a wait.
+func (l *Locker) lock(r *request) error {
+	sent := l.cfg.Clock.Now()
+	err := r.session.Lock(r.ctx, r.tag)
+	if err == nil && l.cfg.Dialect.Kind() == dialect.KindPostgres && l.roleIsStale(sent, waitingAfter) {
+		err = r.session.Check(r.ctx)
+	}
+	return err
+}
+
+// roleIsStale reports whether the server's role was last read limit or more ago. A simulated
+// server has no role that could change.
+func (l *Locker) roleIsStale(read time.Time, limit time.Duration) bool {
+	return !clock.Simulated(l.cfg.Clock) && l.cfg.Clock.Now().Sub(read) >= limit
 }
 
 // cleanUp runs undo to its end, and remembers if the session may have the lock.

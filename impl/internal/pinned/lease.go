@@ -20,6 +20,7 @@ type Lease struct {
 	life    *lifecycle.Lease
 	locker  *Locker
 	session Session
+	checked time.Time // when the latest check was sent; like session, it has one user at a time
 
 	mu       sync.Mutex
 	watchdog *lock.Watchdog
@@ -33,7 +34,7 @@ type use struct {
 }
 
 func (c *call) start(s Session) *Lease {
-	l := &Lease{locker: c.locker, session: s}
+	l := &Lease{locker: c.locker, session: s, checked: c.locker.cfg.Clock.Now()}
 	l.life = c.Start(lock.GrantInfo{Key: c.key, Owner: s.Owner()}, hold{l})
 	l.Grant = l.life.Grant
 	l.watch()
@@ -79,6 +80,11 @@ func Use(ctx context.Context, l *Lease, work func(context.Context) (intact bool,
 		}
 	}()
 	l.watchdog.Stop()
+	if l.locker.roleIsStale(l.checked, l.locker.cfg.CheckEvery) { // frequent uses keep the watchdog from running
+		if _, err := (hold{l}).Renew(ctx); err != nil {
+			return err
+		}
+	}
 	intact, err = work(ctx)
 	return err
 }
@@ -117,9 +123,9 @@ type hold struct{ *Lease }
 func (h hold) Renew(ctx context.Context) (time.Time, error) {
 	ctx, cancel := h.locker.withTimeout(context.WithoutCancel(ctx))
 	defer cancel()
-	sent := h.locker.cfg.Clock.Now()
+	h.checked = h.locker.cfg.Clock.Now()
 	err := h.session.Check(ctx)
-	lifecycle.Renewed(h.life, sent, err)
+	lifecycle.Renewed(h.life, h.checked, err)
 	if err != nil {
 		h.End(lock.ErrSessionExpired) // before closing frees the lock
 		sqlengine.Discard(h.session.Conn())

@@ -73,6 +73,7 @@ var rules = []rule{
 	// Roles. A standby grants row and session locks that its primary does not know, and
 	// read_only does not stop a privileged user's writes.
 	{fact: "pg_is_in_recovery()", bad: is("true"), refuse: allLocks, kind: ErrReadOnly},
+	{fact: PostgresReadOnly, bad: is("on"), refuse: withoutTable, kind: ErrReadOnly}, // the other locks fail to write
 	{fact: "read_only", bad: isNot("OFF"), refuse: allLocks, kind: ErrReadOnly},
 	{fact: "innodb_read_only", bad: is("ON"), refuse: allLocks, kind: ErrReadOnly},
 	// A MySQL replica is writable by default. It may also be the active one of two

@@ -63,6 +63,9 @@ var settingCases = []serverCase{
 // roleCases come last, because they change the server for good.
 var roleCases = []serverCase{
 	{"Lease_switchover", mysqlFamily, switchover},
+	{"Lease_demotion", "postgres", demotion},
+	{"Lease_readOnlyRole", "postgres", readOnlyRole},
+	{"InLease_demotion", "postgres", demotionBetweenUses},
 	{"Check_standby", "postgres", func(w *world) {
 		standby := w.b.Server.(*realserver.PostgresServer).Standby(w)
 		w.verdicts(w.dial(standby.DSN()), "pg_is_in_recovery", kinds, nil)

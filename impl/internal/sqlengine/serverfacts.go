@@ -38,9 +38,10 @@ func (f fact) String() string {
 // Queries for facts. Each returns rows of a name and a value. The arguments of those
 // about a MySQL table are its schema, or NULL, and its name.
 const (
-	postgresSettings = "SELECT name, setting FROM pg_settings WHERE name IN (%s)"
-	postgresRole     = "SELECT 'pg_is_in_recovery()', pg_is_in_recovery()::text"
-	postgresTable    = "SELECT '" + factPersistence + "', CASE relpersistence WHEN 'u' THEN 'unlogged' ELSE 'temporary' END " +
+	postgresSettings = "SELECT name, setting FROM pg_settings WHERE name IN (%s) AND " +
+		"(name <> '" + PostgresReadOnly + "' OR " + serverWide + ")"
+	postgresRole  = "SELECT 'pg_is_in_recovery()', pg_is_in_recovery()::text"
+	postgresTable = "SELECT '" + factPersistence + "', CASE relpersistence WHEN 'u' THEN 'unlogged' ELSE 'temporary' END " +
 		"FROM pg_class WHERE oid = to_regclass($1::text) AND relpersistence <> 'p'"
 
 	mysqlSettings = "SHOW VARIABLES WHERE Variable_name IN ('version', %s)"

@@ -57,14 +57,16 @@ func currentSetting(r *running, args []driver.Value) driver.Value {
 	if value, ok := r.tx.config(fmt.Sprint(args[0])); ok {
 		return value
 	}
-	return nil
+	return defaultSettings[fmt.Sprint(args[0])]
+}
+
+var defaultSettings = map[string]driver.Value{
+	"transaction_isolation":         "read committed",
+	"default_transaction_read_only": "off",
 }
 
 // show returns the value of a setting, as PostgreSQL's SHOW does.
 func show(name string) formula {
-	if name == "transaction_isolation" {
-		return constant("read committed")
-	}
 	return func(r *running) driver.Value { return currentSetting(r, []driver.Value{name}) }
 }
 

@@ -1,0 +1,91 @@
+package sqlengine_test
+
+import (
+	"context"
+	"database/sql"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/impl/internal/pinned/pinnedtest"
+	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/impl/rowlock"
+)
+
+// demote makes PostgreSQL read-only as a switchover does, until undo or the end of the test.
+func (w *world) demote() (undo func()) {
+	set := func(value string) {
+		w.exec("ALTER SYSTEM SET default_transaction_read_only = " + value)
+		w.exec("SELECT pg_reload_conf()")
+		// The server signals all sessions before it starts one with the new value.
+		fresh := w.pool("")
+		fresh.SetMaxIdleConns(0)
+		for got := ""; got != value; {
+			must(w, fresh.QueryRow("SHOW default_transaction_read_only").Scan(&got))
+		}
+	}
+	undo = sync.OnceFunc(func() { set("off") })
+	w.Cleanup(undo)
+	set("on")
+	return undo
+}
+
+func demotion(w *world) {
+	for _, kind := range []string{row, session, xact} {
+		w.checkEvery, w.slice = 10*time.Millisecond, time.Hour
+		holder := w.locker(kind, w.b.DB)
+		lease := w.take(holder)
+		waiter := w.acquire(w.locker(kind, w.b.DB))
+		w.until("SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND now() - query_start > '100 ms'")
+
+		undo := w.demote()
+		select {
+		case <-lease.Done():
+		case <-w.within(patience).Done():
+			w.Fatalf("%s: the holder keeps its lease on the old primary", kind)
+		}
+		waiter.waiting("read-only")
+		_, err := holder.TryAcquire(w.Context(), w.key)
+		w.wantNotHeld(kind, err)
+		if kind != row {
+			w.want(kind, w.locker(kind, w.b.DB).Ping(w.Context()), lock.ErrUnsafeServer)
+		}
+
+		undo()
+		waiter.granted()
+	}
+}
+
+func readOnlyRole(w *world) {
+	w.checkEvery = time.Millisecond
+	w.exec("CREATE USER reader; ALTER ROLE reader SET default_transaction_read_only = on")
+	asRole := w.dial(strings.Replace(w.b.Server.DSN(), "postgres@", "reader@", 1))
+	for _, db := range []*sql.DB{asRole, w.pool("&default_transaction_read_only=on")} {
+		for _, kind := range []string{session, xact} {
+			l := w.locker(kind, db)
+			observer, checked := pinnedtest.Await(lock.EventRenewed)
+			lease, err := l.TryAcquire(w.Context(), w.key, observer)
+			must(w, err)
+			select {
+			case <-checked:
+			case <-lease.Done():
+			}
+			_, err = l.TryAcquire(w.Context(), w.key)
+			w.want(kind, err, lock.ErrHeld)
+			must(w, lease.Release(w.Context()))
+		}
+	}
+}
+
+// The uses follow each other faster than the checks would.
+func demotionBetweenUses(w *world) {
+	w.checkEvery = time.Second
+	lease := w.take(w.locker(row, w.b.DB))
+	w.demote()
+	ctx := w.within(patience)
+	var err error
+	for err == nil {
+		err = rowlock.InLease(ctx, lease, func(context.Context, *rowlock.Tx) error { return nil })
+	}
+	w.want("InLease", err, lock.ErrNotHeld, lock.ErrSessionExpired)
+}
