@@ -12,12 +12,15 @@ import (
 	"unicode/utf8"
 )
 
-// This file keeps credentials out of messages: the user and password of a URL, and
-// the values of parameters with names such as password, token or user.
+// This file keeps the credentials of an address out of errors.
 
 const (
 	passwordNames = `password|passwd|pass|pwd|secret|token|ssl[-_]?key`
 	userNames     = `user|username`
+
+	// minSecret is the length below which an unknown parameter's value is hidden only where it
+	// stands alone, so that retries=1 leaves 127.0.0.1 readable.
+	minSecret = 4
 
 	// hidden replaces a credential.
 	hidden = "…"
@@ -29,33 +32,11 @@ const (
 var (
 	passwordName = regexp.MustCompile(`(?i)(` + passwordNames + `)$`)
 	userName     = regexp.MustCompile(`(?i)(` + userNames + `)$`)
-	// assignment matches a secret parameter within another part of a URL.
-	assignment = regexp.MustCompile(`(?i)(` + passwordNames + `|` + userNames + `)\s*=`)
-	// credentials matches them in any text, in these forms:
-	credentials = regexp.MustCompile(`(?is)` +
-		`://.*(@|%40)` + // a URL with a user
-		`|^([^/\\:\s=]{2,}:|[^/\\:\s=]?:[^/\\]).*@` + // user:password@host, but not C:\dir@2
-		`|[/\\][^/\\=]*:.*@|//.*@` + // a URL with a typo in its ://
-		`|(password|passwd|pwd)\s*=` + // host=db password=x
-		`|:.*[?&;,]\w*(` + passwordNames + `|` + userNames + `)=`)
-	// strayPassword matches //user:password in a URL that has lost its @. It also matches some
-	// well-formed hosts, so it counts only for a URL that does not parse.
-	strayPassword = regexp.MustCompile(`//[^/]*:`)
+	// nestedParam matches a parameter that has become part of another's value.
+	nestedParam = regexp.MustCompile(`(?i)(\?` + paramName + `|` + passwordNames + `|` + userNames + `)\s*=`)
+	// strayParam matches a parameter before the question mark.
+	strayParam = regexp.MustCompile(`[&;,]` + paramName + `=`)
 )
-
-// Redact returns s in a form that is safe to print. If s is a URL or a connection
-// string with credentials, well-formed or not, the result contains at most its
-// scheme, hosts and path. Any other text is returned unchanged.
-func Redact(s string) string {
-	a, err := ParseAddress(s)
-	switch secret := credentials.MatchString(s); {
-	case secret && err == nil:
-		return a.String()
-	case secret, err != nil && strayPassword.MatchString(s):
-		return hidden
-	}
-	return s
-}
 
 // Redact returns an error that wraps err and whose text contains none of the
 // address's credentials. It returns err itself if there is nothing to hide. [Open]
@@ -82,7 +63,8 @@ func (a Address) Redact(err error) error {
 	return &rewordedError{text, err}
 }
 
-// credentials returns the passwords and the user names of the address.
+// credentials returns the passwords and the user names of the address. Every parameter
+// counts as one unless it is known to be harmless.
 func (a Address) credentials() (passwords, users []string) {
 	if a.User != nil {
 		users = append(users, a.User.Username())
@@ -95,17 +77,18 @@ func (a Address) credentials() (passwords, users []string) {
 	}
 	for _, p := range a.Params.given {
 		switch {
-		case passwordName.MatchString(p.name):
-			passwords = append(passwords, p.value)
-		case userName.MatchString(p.name):
+		case p.harmless():
+		case userName.MatchString(p.name), len(p.value) < minSecret && !passwordName.MatchString(p.name):
 			users = append(users, p.value)
+		default:
+			passwords = append(passwords, p.value)
 		}
 	}
 	return passwords, users
 }
 
-// afterSecret returns the unknown names and the values that follow a secret
-// parameter. An unescaped & in the secret makes them part of it.
+// afterSecret returns the unknown names and the values that follow a parameter that may be
+// secret. An unescaped & in the secret makes them part of it.
 func (p *Params) afterSecret() (pieces []string) {
 	after := false
 	for _, g := range p.given {
@@ -115,7 +98,7 @@ func (p *Params) afterSecret() (pieces []string) {
 				pieces = append(pieces, g.name)
 			}
 		}
-		after = after || isSecret(g.name)
+		after = after || !g.harmless()
 	}
 	return pieces
 }
@@ -135,9 +118,16 @@ func (a Address) misplaced(rest string) bool {
 	if strings.Contains(tail, "@") && !isFile {
 		return true
 	}
-	hosts := strings.Join(a.Hosts, ",")
-	return strings.Contains(hosts, "%40") || assignment.MatchString(authority+a.Path+a.Name) && !isFile ||
-		slices.ContainsFunc(a.Params.given, func(p param) bool { return !isSecret(p.name) && assignment.MatchString(p.value) })
+	for _, p := range a.Params.given {
+		if !isSecret(p.name) && nestedParam.MatchString(p.value) {
+			return true
+		}
+	}
+	path := a.Path + a.Name
+	if strayParam.MatchString(authority+path) || nestedParam.MatchString(authority) {
+		return true
+	}
+	return strings.Contains(strings.Join(a.Hosts, ","), "%40") || strings.Contains(path, "=") && !isFile
 }
 
 // hide replaces the secrets in text, also in their quoted and escaped forms, wherever

@@ -137,3 +137,74 @@ func TestRedact_anyTypo(t *testing.T) {
 		}
 	}
 }
+
+// randomName returns the name of a parameter that no list of secrets could foresee.
+func randomName(r *rand.Rand) string {
+	if r.IntN(3) == 0 {
+		names := []string{"acl-token", "X-Consul-Token", "auth", "sig", "api.key", "key", "p%61ssword", "auth[0]"}
+		return names[r.IntN(len(names))]
+	}
+	const letters = "abcdefghijklmnopqrstuvwxyzABCXYZ_-."
+	name := []byte{'y'}
+	for range r.IntN(12) {
+		name = append(name, letters[r.IntN(len(letters))])
+	}
+	return string(name)
+}
+
+func TestRedact_anyNameAndSurroundings(t *testing.T) {
+	registerEcho()
+	r := rand.New(rand.NewPCG(3, 4))
+	forms := []string{
+		"SCHEME://db:1?NAME=SECRET", "SCHEME://db/0?ttl=1s&NAME=SECRET&poll=1s", "SCHEME://db/0&NAME=SECRET",
+		"SCHEME://db/0;NAME=SECRET", "SCHEME://db:1,NAME=SECRET", "SCHEME://db?ttl=1s?NAME=SECRET",
+		"SCHEME://db#SECRET", "SCHEME://us3r:SECRET@db", "SCHEME://SECRET@db", "SCHEME:a.db?NAME=SECRET",
+		"jdbc:SCHEME://db;NAME=SECRET", "SCHEME//db?NAME=SECRET", "db:1?NAME=SECRET", "db:6379,ssl=true,NAME=SECRET",
+		"us3r:SECRET@tcp(db)/app", "us3r:SECRET@unix(/run/db)/app", "us3r:Qx7@db/app", "tcp(db)/app?NAME=SECRET",
+		"host=db NAME=SECRET", "NAME = 'SECRET' dbname = app", "Server=db;NAME=SECRET;", "Data Source=db; NAME=SECRET",
+		"jdbc:oracle:thin:us3r/Qx7@db", "SCHEME://db?ttl=1s& key=SECRET", "SCHEME:a.db?2NAME=SECRET",
+		"us3r:Qx7tcp(db)/app",
+	}
+	surroundings := []string{"%s", "%s", "DSN=%s", "--store=%s", `export URL="%s"`, "open %s: refused", `{"url":"%s"}`}
+	schemes := []string{"unreserved", "consul", "sqlite", "https"}
+	for range 20000 {
+		parts := strings.NewReplacer(
+			"SCHEME", schemes[r.IntN(len(schemes))], "NAME", randomName(r), "SECRET", randomSecret(r))
+		bare := parts.Replace(forms[r.IntN(len(forms))])
+		text := fmt.Sprintf(surroundings[r.IntN(len(surroundings))], bare)
+		if got := lock.Redact(text); showsSecret(got) {
+			t.Fatalf("Redact(%q) = %q", text, got)
+		}
+		if !strings.HasPrefix(bare, "unreserved:") {
+			continue
+		}
+		if _, err := lock.Open(t.Context(), bare); showsSecret(err.Error()) {
+			t.Fatalf("Open(%q) = %v", bare, err)
+		}
+	}
+}
+
+func TestRedact_harmlessText(t *testing.T) {
+	for _, s := range []string{
+		"", "why?", "ttl=3s,token=4", "a=lock:1,b=2", "at 12:30 ask bob@example.com", "A=1 B=2 node driver.js",
+		"java -cp lib/*:. -Dmode=fair Driver", "npx ioredis@5", `out=C:\runs\a@2.scn`, "host=db port=5432 dbname=app",
+		"see https://example.com/docs, then retry", `URL="redis://db:1/0"`, "etcd://[::1]:2379,two:2379?prefix=app/",
+		"mysql://tcp(db:3306)/app?parseTime=true", "sqlite:///数据/a.db?table=locks", "jdbc:postgresql://db/app",
+		"node driver.js --host=db --mode=fair", "redis://", "node driver.js redis://$ADDR",
+	} {
+		if got := lock.Redact(s); got != s {
+			t.Errorf("Redact(%q) = %q, want it unchanged", s, got)
+		}
+	}
+}
+
+func TestAddressRedact_unknownParameter(t *testing.T) {
+	a, err := lock.ParseAddress("other://127.0.0.1?sig=s3cret&retries=1&table=jobs")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "127.0.0.1 refuses sig:… for jobs"
+	if got := a.Redact(errors.New("127.0.0.1 refuses sig:s3cret for jobs")); got.Error() != want {
+		t.Errorf("Redact = %q, want %q", got, want)
+	}
+}

@@ -101,6 +101,13 @@ func decodeLock(t *testing.T, got output) (r lockReport) {
 	return r
 }
 
+func TestLocks_keyWithAQuery(t *testing.T) {
+	got := lockstep("locks", redisURL(t), "https://example.com/page?id=s3cret")
+	if !strings.Contains(got.stdout, "https://example.com/page") || leaks(got) {
+		t.Errorf("%+v, want a report without the query", got)
+	}
+}
+
 func TestLocks_wrongUsageHidesPasswords(t *testing.T) {
 	server := strings.TrimPrefix(redisURL(t), "redis://")
 	for args, want := range map[string]string{
