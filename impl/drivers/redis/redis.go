@@ -28,6 +28,9 @@
 // The usual parameters for an application's own commands, such as read_timeout and
 // pool_size, are accepted and ignored.
 //
+// A sentinel or a cluster's node that does not name the primaries within a second is passed
+// over. On a slower network, raise the parameter dial: the limit is a fifth of it.
+//
 // With redis://, Open refuses a replica, a sentinel, and a node of a cluster with
 // several shards.
 //
@@ -40,7 +43,6 @@ package redis
 import (
 	"context"
 	"fmt"
-	"io"
 	"slices"
 	"time"
 
@@ -63,24 +65,24 @@ func init() {
 	handle.Register("redlock", openRedlock)
 }
 
-func opener(client newClient) lock.Opener {
+func opener(connect newClient) lock.Opener {
 	return func(ctx context.Context, a lock.Address) (lock.Client, error) {
-		rdb, o, err := client(a)
+		server, err := connect(a)
 		if err != nil {
 			return nil, err
 		}
-		closer := func() error { return closeSoon(rdb) }
-		l, err := redisurl.New(rdb, a.Params)
+		closer := func() error { return closeSoon(server.close) }
+		l, err := redisurl.New(server.rdb, a.Params)
 		if err != nil {
 			return handle.Fail(err, closer)
 		}
 		c, err := handle.Connect(ctx, l, closer)
 		if err != nil {
-			return nil, advise(err, o)
+			return nil, advise(err, server.options)
 		}
 		cfg := redisurl.Config(a.Params)
 		return handle.RaiseWith(c, func(ctx context.Context, key string, floor lock.Token) (lock.Token, error) {
-			return redislock.RaiseToken(ctx, rdb, cfg, key, floor)
+			return redislock.RaiseToken(ctx, server.rdb, cfg, key, floor)
 		}), nil
 	}
 }
@@ -88,11 +90,11 @@ func opener(client newClient) lock.Opener {
 // closeTimeout limits the wait for a client to close.
 const closeTimeout = 250 * time.Millisecond
 
-// closeSoon closes rdb, in the background if need be: Close blocks for as long as
+// closeSoon closes a client, in the background if need be: Close blocks for as long as
 // go-redis waits for a silent sentinel.
-func closeSoon(rdb io.Closer) error {
+func closeSoon(closeClient func() error) error {
 	var err error
-	closed := lifecycle.Spawn(clock.Real(), func() { err = rdb.Close() })
+	closed := lifecycle.Spawn(clock.Real(), func() { err = closeClient() })
 	if closed.Wait(context.Background(), closeTimeout) != nil {
 		return nil
 	}

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/lockstep-sim/lockstep/impl/internal/lifecycle"
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock/internal/lua"
 )
@@ -39,9 +41,7 @@ func (l *Locker) ping(ctx context.Context, conn Conn) error {
 		defer cancel()
 	}
 	conn = conn.cancelable()
-	// A lock does not need the right to ping.
-	err := conn.send(ctx, []any{"PING"}).Err()
-	if err != nil && !(hasCode(err, "NOPERM") && strings.Contains(err.Error(), "'ping'")) {
+	if err := conn.pingAny(ctx); err != nil {
 		return err
 	}
 	if _, direct := conn.rdb.(*redis.Client); direct {
@@ -51,6 +51,41 @@ func (l *Locker) ping(ctx context.Context, conn Conn) error {
 	}
 	l.keeper.Reached()
 	return nil
+}
+
+// pingAny succeeds as soon as one primary of a cluster answers. go-redis would pick one at
+// random, which may be silent while the others grant locks.
+func (c Conn) pingAny(ctx context.Context) error {
+	if c.cluster == nil {
+		return c.pingOne(ctx)
+	}
+	primaries, err := c.primaries(ctx)
+	if err != nil {
+		return err
+	}
+	if len(primaries) < 2 {
+		return c.pingOne(ctx)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	errs := make([]error, len(primaries))
+	lifecycle.Together(c.clk, len(primaries), func(i int) {
+		if errs[i] = primaries[i].cancelable().pingOne(ctx); errs[i] == nil {
+			cancel()
+		}
+	})
+	if slices.Contains(errs, nil) {
+		return nil
+	}
+	return errs[0]
+}
+
+func (c Conn) pingOne(ctx context.Context) error {
+	err := c.send(ctx, []any{"PING"}).Err()
+	if hasCode(err, "NOPERM") && strings.Contains(err.Error(), "'ping'") {
+		return nil // a lock does not need the right to ping
+	}
+	return err
 }
 
 // checkRole refuses a server that would reject locks. Before Redis 6.2, HELLO without
