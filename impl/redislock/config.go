@@ -62,7 +62,8 @@ type Config struct {
 	// TokenKey names the key that counts the grants of the lock named key. On
 	// a cluster the two must share a hash slot. Nil means "{key}:token", or
 	// "key:token" if the key has a hash tag of its own. (That fails on a
-	// cluster for a key with a closing brace and no hash tag.)
+	// cluster for a key with a closing brace and no hash tag.) On a cluster, a name
+	// without a hash tag costs Fair, Reentrant and writers a second request per attempt.
 	TokenKey func(key string) string
 
 	// Channel names the channel on which a release of the lock named key is

@@ -80,15 +80,19 @@
 //
 // # The client
 //
-// On a cluster all requests go to primaries. While a lock's slot moves, a request that
-// needs several keys, such as a fenced grant, is retried until the move is over or its
-// time is up. A key with a closing brace and no hash tag shares its slot with no other
+// On a cluster all requests go to primaries. Renewals and releases work while a lock's slot
+// moves. A grant that needs several keys or WAIT, such as a fenced one, waits for the end
+// of the move: Acquire as long as its context allows, TryAcquire for Config.RequestTimeout.
+// A key with a closing brace and no hash tag shares its slot with no other
 // key: it has no queue, and [Fair], [ReadWrite] and fencing fail with lock.ErrInvalid.
 //
 // Every request is bounded by Config.RequestTimeout. Unless the client is a
 // *redis.Client with Options.ContextTimeoutEnabled, that costs a goroutine for each
 // request and up to 20 ms more. go-redis retries no request, whatever MaxRetries says:
 // if only the answer to a grant was lost, the retry would be refused.
+//
+// Give a failover client or a cluster client ReadTimeout: time.Second and MaxRetries: -1.
+// With its defaults, go-redis can spend all of a request's time on a silent sentinel or node.
 //
 // All waiters that use one client share one connection outside its pool (on a Ring,
 // one for each lock). It closes within 300 ms of the last wait. With Sentinel it is

@@ -78,5 +78,25 @@ func (p fair) Renew(ctx context.Context, s engine.Spec) (bool, error) {
 
 // Release deletes the lock if the owner holds it, and removes the owner from the queue.
 func (p fair) Release(ctx context.Context, s engine.Spec) (bool, error) {
-	return p.conn.Run(ctx, s, lua.FairRelease, fairKeys(s), s.Owner, s.Channel).Bool()
+	released, err := p.conn.Run(ctx, engine.FailFast(s), lua.FairRelease, fairKeys(s), s.Owner, s.Channel).Bool()
+	if engine.SlotMoving(err) {
+		return p.releaseKeyByKey(ctx, s)
+	}
+	return released, err
+}
+
+// releaseKeyByKey is Release with one key to a request, which a cluster serves at every stage of a move.
+func (p fair) releaseKeyByKey(ctx context.Context, s engine.Spec) (bool, error) {
+	released, err := p.conn.Run(ctx, s, lua.Release, []string{s.Key}, s.Owner, s.Channel).Bool()
+	if err != nil {
+		return false, err
+	}
+	err = p.conn.Run(ctx, s, lua.FairLeave, []string{engine.Subkey(s.Key, "queue")}, s.Owner, s.Channel).Err()
+	switch {
+	case released:
+		return true, nil // without a message, the waiters find out by their next heartbeat
+	case err != nil:
+		return false, err
+	}
+	return false, p.conn.Do(ctx, s, "ZREM", engine.Subkey(s.Key, "deadlines"), s.Owner).Err()
 }

@@ -240,3 +240,58 @@ func TestReentrant_tokenOfAHold(t *testing.T) {
 		enter(501)
 	})
 }
+
+func TestReadWrite_tokenOfAHold(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		cfg := redislock.Config{TTL: long, Fencing: true, Clock: s.clock}
+		rw := must(redislock.NewReadWrite(s.admin, cfg))
+		closeWithTest(t, rw)
+		enter := func(want lock.Token) lock.Lease {
+			t.Helper()
+			return checkToken(t, granted(t, rw.Writer(), lock.WithOwner("me")), want)
+		}
+
+		raiseToken(t, s, 479)
+		first := enter(480)
+		s.admin.Del(t.Context(), "{"+key+"}:token") // evicted
+		second := enter(480)
+		release(t, first)
+		if err := second.(lock.Renewer).Renew(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := rw.Reader().TryAcquire(t.Context(), key); !errors.Is(err, lock.ErrHeld) {
+			t.Errorf("TryAcquire = %v, want ErrHeld", err)
+		}
+		raiseToken(t, s, 500)
+		release(t, enter(480))
+		release(t, second)
+		if s.admin.Exists(t.Context(), key).Val() != 0 {
+			t.Error("the last release has left the key behind")
+		}
+
+		enter(501)
+		operator := rw.Writer().(lock.Inspector)
+		if err := operator.Free(t.Context(), key, must(operator.Inspect(t.Context(), key)).Holders[0]); err != nil {
+			t.Fatal(err)
+		}
+		enter(502)
+		enter(502)
+
+		s.admin.ZRemRangeByScore(t.Context(), key, "-inf", "1") // as the scripts of released versions do
+		raiseToken(t, s, 600)
+		enter(502)
+	})
+}
+
+func TestFair_counterLostBetweenTwoCopiesOfAGrant(t *testing.T) {
+	onEachStore(t, func(t *testing.T, s *store) {
+		l, w := locker(s, redislock.NewFair, redislock.Config{TTL: long, Fencing: true})
+		w.fail(func(ctx context.Context, name string, send func() error) error {
+			if name == "fair_acquire.lua" && send() == nil {
+				s.admin.Del(ctx, "{"+key+"}:token")
+			}
+			return send()
+		})
+		release(t, checkToken(t, granted(t, l), 1))
+	})
+}

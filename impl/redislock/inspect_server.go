@@ -70,7 +70,11 @@ func (l storedLock) token(ctx context.Context) lock.Token {
 	if l.spec.TokenKey == "" {
 		return 0
 	}
-	counter, err := l.read(ctx, l.spec.TokenKey, engine.NoteKey(l.spec))
+	var counter content
+	err := engine.WithNote(l.spec, func(noteKey string) (err error) {
+		counter, err = l.readCounter(ctx, noteKey)
+		return err
+	})
 	if err != nil || counter.kind != "string" {
 		return 0
 	}
@@ -80,6 +84,21 @@ func (l storedLock) token(ctx context.Context) lock.Token {
 	}
 	n, _ := strconv.ParseUint(text, 10, 64)
 	return lock.Token(n)
+}
+
+// readCounter returns the token counter, followed by its note if there is one. While the slot
+// moves, that takes two requests.
+func (l storedLock) readCounter(ctx context.Context, noteKey string) (content, error) {
+	counter, err := storedLock{l.conn, engine.FailFast(l.spec)}.read(ctx, l.spec.TokenKey, noteKey)
+	if !engine.SlotMoving(err) {
+		return counter, err
+	}
+	if counter, err = l.read(ctx, l.spec.TokenKey); err != nil {
+		return content{}, err
+	}
+	note, err := l.read(ctx, noteKey)
+	counter.items = append(counter.items, note.items...)
+	return counter, err
 }
 
 // content is the reply of inspect.lua.

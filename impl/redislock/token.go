@@ -37,7 +37,10 @@ func RaiseToken(ctx context.Context, rdb Client, cfg Config, key string, floor l
 	}
 	var counter uint64
 	if err == nil {
-		counter, err = conn.Run(ctx, s, lua.RaiseToken, []string{key, s.TokenKey, engine.NoteKey(s)}, uint64(floor)).Uint64()
+		err = engine.WithNote(s, func(noteKey string) (err error) {
+			counter, err = conn.Run(ctx, s, lua.RaiseToken, []string{key, s.TokenKey, noteKey}, uint64(floor)).Uint64()
+			return err
+		})
 	}
 	if err != nil {
 		return 0, fmt.Errorf("redislock: raise the token of %q: %w", key, err)

@@ -16,6 +16,12 @@ expect A.sends[SET] = 5
 expect owner at 1ms = A
 expect A.release = ok
 `,
+		"a writer's token is no hold": `
+variant v kind=redis/read-write fencing=on expect no-violation
+client A: acquire write; work 100ms; release write
+expect owner at 50ms = A
+expect owner at 150ms = none
+`,
 		"a primary with replicas": `
 param lag=10ms
 variant v replicas=2 expect no-violation

@@ -95,6 +95,9 @@ func (n *Node) value(key string) string {
 		return "{" + strings.Join(members, ", ") + "}"
 	case "zset":
 		holds, _ := n.mini.ZMembers(key)
+		if len(holds) > 1 && strings.HasPrefix(holds[0], "token ") { // rw_acquire.lua keeps it before the write holds
+			holds = holds[1:]
+		}
 		text := "(" + strings.Join(holds, ", ") + ")"
 		for i, h := range holds { // LENGTH:OWNER:GRANT or GRANT
 			holds[i] = h[strings.LastIndex(h, ":")+1:]

@@ -60,14 +60,16 @@ func (c Conn) Through(wrapper Client) Conn {
 	return c
 }
 
-// Do sends one command and waits at most s.Timeout for the reply. The server executes it
-// at most once, regardless of MaxRetries.
+// Do sends one command and waits at most s.Timeout for the reply. It repeats the command only
+// if a moving slot has kept it from taking effect, regardless of MaxRetries.
 func (c Conn) Do(ctx context.Context, s Spec, args ...any) *redis.Cmd {
 	ctx, cancel := c.clk.WithTimeout(ctx, s.Timeout)
 	defer cancel()
 	for {
 		cmd := c.send(ctx, args)
-		if s.failFast || !hasCode(cmd.Err(), "TRYAGAIN") || c.clk.Sleep(ctx, tryAgainPause) != nil {
+		err := cmd.Err()
+		again := keyLeft(err) || SlotMoving(err) && !s.failFast
+		if !again || c.clk.Sleep(ctx, tryAgainPause) != nil {
 			return cmd
 		}
 	}

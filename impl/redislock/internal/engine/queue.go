@@ -74,10 +74,8 @@ func (Conn) withQueue(s Spec, send func(s Spec, queueKey ...string) error) error
 	if s.queueKey == "" || s.breaker.err() != nil {
 		return send(s)
 	}
-	first := s
-	first.failFast = true
-	refusal := send(first, s.queueKey)
-	if !Refused(refusal) && !hasCode(refusal, "TRYAGAIN") && !hasCode(refusal, writesRefused...) {
+	refusal := send(FailFast(s), s.queueKey)
+	if !Refused(refusal) && !SlotMoving(refusal) && !hasCode(refusal, writesRefused...) {
 		return refusal
 	}
 	if err := send(s); err != nil {

@@ -62,9 +62,17 @@ func Refused(err error) bool { return isReply(err) && !transient(err) }
 // follow a write: a demoted primary ends WAIT with UNBLOCKED, and a cluster checks its
 // state at each command of a script.
 func transient(err error) bool {
-	return hasCode(err, transientCodes...) || hasCode(err, "UNBLOCKED") ||
-		inScript(err) && (strings.Contains(err.Error(), "non local key") || strings.Contains(err.Error(), "cluster is down"))
+	return hasCode(err, transientCodes...) || hasCode(err, "UNBLOCKED") || keyLeft(err) ||
+		inScript(err) && strings.Contains(err.Error(), "cluster is down")
 }
+
+// SlotMoving reports whether a cluster has refused a request because its slot is moving, and
+// neither node has all of its keys. A key that does not exist counts as missing on both.
+func SlotMoving(err error) bool { return hasCode(err, "TRYAGAIN") }
+
+// keyLeft reports whether a script has emptied a key of a moving slot and then touched it
+// again. It has removed only expired entries, so it may run again; see package lua.
+func keyLeft(err error) bool { return inScript(err) && strings.Contains(err.Error(), "non local key") }
 
 // inScript reports whether err names a line of a script. The embedded server does so
 // with a traceback.

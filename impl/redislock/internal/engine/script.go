@@ -46,13 +46,20 @@ func (c Conn) RunPair(ctx context.Context, s Spec, script *lua.Script, keys []st
 // RunGrant runs a script that returns a status and a value. With fencing it appends the
 // token counter and its note to keys, and the outcome has the token.
 func (c Conn) RunGrant(ctx context.Context, s Spec, script *lua.Script, fencing bool, keys []string, args ...any) (Outcome, error) {
-	if fencing {
-		keys = append(keys, s.TokenKey)
+	var status, value int64
+	run := func(more ...string) (err error) {
+		status, value, err = c.RunPair(ctx, s, script, append(keys, more...), args...)
+		return err
 	}
-	if fencing && script != lua.Acquire { // a mutex never grants twice to one owner
-		keys = append(keys, NoteKey(s))
+	var err error
+	switch {
+	case !fencing:
+		err = run()
+	case script == lua.Acquire: // a mutex never grants twice to one owner
+		err = run(s.TokenKey)
+	default:
+		err = WithNote(s, func(noteKey string) error { return run(s.TokenKey, noteKey) })
 	}
-	status, value, err := c.RunPair(ctx, s, script, keys, args...)
 	switch {
 	case err != nil:
 		return Outcome{}, err

@@ -37,14 +37,32 @@ type Spec struct {
 
 	queueKey string // empty if a release wakes all waiters
 	breaker  *queueBreaker
-	failFast bool // do not retry after TRYAGAIN: the caller has a fallback
+	failFast bool // see FailFast
 }
 
 // Millis returns the TTL in the unit of PX and PEXPIRE.
 func (s Spec) Millis() int64 { return s.TTL.Milliseconds() }
 
-// NoteKey returns the key in which raise_token.lua keeps the current holder's token.
-func NoteKey(s Spec) string { return s.TokenKey + ":raised" }
+// FailFast returns a Spec whose requests do not wait after [SlotMoving], for a caller that
+// can do with fewer keys.
+func FailFast(s Spec) Spec {
+	s.failFast = true
+	return s
+}
+
+// WithNote calls send with the key in which raise_token.lua keeps the current holder's token.
+// If the counter has no hash tag, a cluster refuses the usual name, and send is called again
+// with a name in the lock's slot. The server decides, so all kinds of client agree.
+func WithNote(s Spec, send func(noteKey string) error) error {
+	err := send(s.TokenKey + ":raised")
+	switch {
+	case !hasCode(err, "CROSSSLOT") || hasTag(s.TokenKey):
+		return err
+	case untaggable(s.Key):
+		return send(Subkey(s.TokenKey, "raised"))
+	}
+	return send(Subkey(s.Key, "token:raised"))
+}
 
 // NewSpec returns a Spec with a new id. The error is lock.ErrInvalid.
 func (l *Locker) NewSpec(key string, r lock.Request) (Spec, error) {

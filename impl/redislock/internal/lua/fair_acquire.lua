@@ -18,7 +18,8 @@ local now = t[1] * 1000 + math.floor(t[2] / 1000)
 
 local holder = redis.call("GET", lock)
 if holder == owner then -- a repeated request
-  local counter, note = KEYS[4] and redis.call("GET", KEYS[4]) or "0", KEYS[5] and redis.call("GET", KEYS[5]) or ""
+  local counter = KEYS[4] and (redis.call("GET", KEYS[4]) or redis.call("INCR", KEYS[4])) or "0"
+  local note = KEYS[5] and redis.call("GET", KEYS[5]) or ""
   return {1, tonumber(string.match(note, "^" .. counter .. " (%d+)$") or counter)}
 end
 -- A later deadline than any waiter could have means that the clock was set back.

@@ -13,14 +13,19 @@ if held then
 end
 redis.call("ZREM", deadlines, owner)
 redis.call("LREM", queue, 1, owner)
+-- While the slot moves, reading a queue that has just become empty is an error.
+local function first()
+  local waiter = redis.pcall("LINDEX", queue, 0)
+  return type(waiter) == "string" and waiter
+end
 if held or not holder then
   local t = redis.call("TIME")
   local now = t[1] * 1000 + math.floor(t[2] / 1000)
-  local head = redis.call("LINDEX", queue, 0)
+  local head = first()
   while head and tonumber(redis.call("ZSCORE", deadlines, head) or 0) < now do
     redis.call("LPOP", queue)
     redis.call("ZREM", deadlines, head)
-    head = redis.call("LINDEX", queue, 0)
+    head = first()
   end
   if head then
     redis.pcall("PUBLISH", ARGV[2] .. ":" .. head, "your turn")

@@ -3,7 +3,7 @@
 -- ARGV: hold, TTL in milliseconds. Returns 1, or 0 if there is no such hold.
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
-redis.call("ZREMRANGEBYSCORE", KEYS[1], "-inf", "(" .. now)
+redis.call("ZREMRANGEBYSCORE", KEYS[1], "(0", "(" .. now) -- a writer's token has the score 0
 local expiry = redis.call("ZSCORE", KEYS[1], ARGV[1])
 if not expiry then
   return 0

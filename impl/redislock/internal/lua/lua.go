@@ -1,5 +1,9 @@
 // Package lua embeds the scripts of the locks on Redis. Each file documents its keys,
 // arguments and replies.
+//
+// While a cluster slot moves, the old node aborts a script that touches a key which it has
+// just emptied (getNodeByQuery in cluster.c), and the engine runs that script again. So
+// after it has removed a live hold or waiter, a script reads that key only with pcall.
 package lua
 
 import (
@@ -27,6 +31,7 @@ var all []*Script
 var (
 	Acquire          = load("acquire.lua")
 	FairAcquire      = load("fair_acquire.lua")
+	FairLeave        = load("fair_leave.lua")
 	FairRelease      = load("fair_release.lua")
 	Free             = load("free.lua")
 	HoldRenew        = load("hold_renew.lua")

@@ -1,7 +1,8 @@
 -- Grants one read hold or write hold.
 -- KEYS: the write holds, the read holds; the waiting writers if they are preferred;
 -- optionally the token counter and the note of raise_token.lua. The first three are sorted
--- sets, scored by expiry in milliseconds of this server's clock.
+-- sets, scored by expiry in milliseconds of this server's clock. The write holds also contain
+-- the writer's token, as "token N" with the score 0.
 -- ARGV: "read" or "write", the prefix of the owner's holds, hold, TTL in milliseconds; if
 -- writers are preferred, how long a refused one counts as waiting, in milliseconds.
 -- Returns {1, token} if granted (0 to a reader); {0, milliseconds until the last conflicting
@@ -15,20 +16,22 @@ local wanted = mode == "write" and KEYS[1] or KEYS[2]
 local t = redis.call("TIME")
 local now = t[1] * 1000 + math.floor(t[2] / 1000)
 
--- owns returns whether the owner has a hold in the set, and the latest expiry among the
--- holds of other owners.
+-- owns returns whether the owner has a hold in the set, the latest expiry among the
+-- holds of other owners, and the member with the token.
 local function owns(set)
-  redis.call("ZREMRANGEBYSCORE", set, "-inf", "(" .. now)
+  redis.call("ZREMRANGEBYSCORE", set, "(0", "(" .. now)
   local holds = redis.call("ZRANGE", set, 0, -1, "WITHSCORES")
-  local own, expiry = false, nil
+  local own, expiry, kept = false, nil, nil
   for i = 1, #holds, 2 do
-    if string.sub(holds[i], 1, #prefix) == prefix then
+    if tonumber(holds[i + 1]) == 0 then
+      kept = holds[i]
+    elseif string.sub(holds[i], 1, #prefix) == prefix then
       own = true
     else
       expiry = tonumber(holds[i + 1])
     end
   end
-  return own, expiry
+  return own, expiry, kept
 end
 
 -- add inserts the hold into a set, which expires with its last entry.
@@ -38,7 +41,7 @@ local function add(set, ms)
   redis.call("PEXPIRE", set, last[2] - now + 1)
 end
 
-local writes, expiry = owns(KEYS[1])
+local writes, expiry, kept = owns(KEYS[1])
 if mode == "write" and not expiry and not writes then
   local reads, last = owns(KEYS[2])
   if reads then
@@ -60,12 +63,19 @@ end
 -- The counter comes first, so that nothing is granted if it fails.
 local token = 0
 if mode == "write" and counter and writes then -- re-entry
+  -- Older versions keep no token with the holds. Theirs is the counter, unless that was raised.
   local value, note = redis.call("GET", counter) or "0", redis.call("GET", KEYS[#KEYS]) or ""
-  token = tonumber(string.match(note, "^" .. value .. " (%d+)$") or value)
+  token = tonumber(string.match(kept or "", "%d+") or string.match(note, "^" .. value .. " (%d+)$") or value)
 elseif mode == "write" and counter then
   token = redis.call("INCR", counter)
 end
 add(wanted, ARGV[4])
+if kept and not writes then
+  redis.call("ZREM", KEYS[1], kept) -- its writer has expired or was freed
+end
+if token > 0 then
+  redis.call("ZADD", KEYS[1], 0, string.format("token %d", token))
+end
 if writer_ttl > 0 then
   redis.call("ZREM", waiting, hold)
 end

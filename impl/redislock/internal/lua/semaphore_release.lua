@@ -12,7 +12,9 @@ end
 -- A waiter that got its permit out of turn is still in the queue. It must not use up this wakeup.
 while KEYS[2] do
   local first = (redis.pcall("ZRANGE", KEYS[2], 0, 0) or {})[1]
-  if not (first and (first == ARGV[1] or redis.call("ZSCORE", KEYS[1], first)) and redis.pcall("ZREM", KEYS[2], first) == 1) then
+  -- While the slot moves, reading a set that has just become empty is an error.
+  local served = first and (first == ARGV[1] or type(redis.pcall("ZSCORE", KEYS[1], first)) == "string")
+  if not served or redis.pcall("ZREM", KEYS[2], first) ~= 1 then
     break
   end
 end
