@@ -14,6 +14,7 @@ import (
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/impl/redislock"
 	"github.com/lockstep-sim/lockstep/internal/dev/realserver"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 )
 
 // resharding is a cluster of two primaries. Each test moves a slot of its own.
@@ -141,7 +142,8 @@ var lockKinds = map[string]func(redislock.Client, redislock.Config) (holder, wai
 	},
 }
 
-func TestCluster_movingSlot(t *testing.T) {
+func TestDeployment_movingSlot(t *testing.T) {
+	sweep.Only(t)
 	t.Parallel()
 	nodes := realserver.RedisCluster(t, 2)
 	rdb := redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{nodes[0].Addr()}, ReadTimeout: patience})

@@ -39,7 +39,8 @@ func single(a lock.Address) (*client, error) {
 func sentinel(a lock.Address) (*client, error) {
 	name, db, _ := strings.Cut(strings.TrimPrefix(a.Path, "/"), "/")
 	if name == "" {
-		return nil, fmt.Errorf("%w: the URL needs the name of the primary, as in %s://host/mymaster", lock.ErrInvalid, a.Scheme)
+		return nil, fmt.Errorf("%w: the URL needs the name of the primary, as in %s://host/mymaster",
+			lock.ErrInvalid, a.Scheme)
 	}
 	o, err := options(a, sentinelPort, db)
 	if err != nil {
