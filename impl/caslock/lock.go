@@ -5,6 +5,7 @@
 // It is written to be read ("lockstep etcd/10" opens its lesson), and leaves some things out:
 //   - Waiters poll, in no order, and a lost reply can leave the record held for one TTL.
 //   - Records are never deleted.
+//   - With Owners set, other data in the key counts as a holder's id, and is overwritten.
 //
 // Clocks may differ, but must run at the same rate. A paused holder can outlive its lease, so
 // the storage must check fencing tokens (fencing/01).
@@ -78,7 +79,7 @@ func (l Locker) attempt(ctx context.Context, key string, opts []lock.Option, see
 	if version != seen.version || seen.since.IsZero() { // the record has changed, so restart our stopwatch
 		*seen = sighting{version, l.Clock.Now()}
 	}
-	if current != "" && !isRecord.MatchString(current) {
+	if current != "" && !l.isRecord(current) {
 		return nil, fmt.Errorf("%w: %w: the key contains other data", lock.ErrNotAcquired, lock.ErrHeld)
 	}
 	if current != "" && l.Clock.Now().Sub(seen.since) < l.ttlOf(current) {
@@ -90,9 +91,11 @@ func (l Locker) attempt(ctx context.Context, key string, opts []lock.Option, see
 // record returns what a holder writes, such as "A ttl=15s".
 func (l Locker) record(owner string) string { return owner + " ttl=" + l.TTL.String() }
 
-// isRecord matches a holder with its TTL, or the bare random id that older versions write. Anything else
-// is never taken over. Acquire still waits for it to go, as it may be an older holder with an id of its own.
-var isRecord = regexp.MustCompile(` ttl=\S*$|^[A-Z2-7]{26}$`)
+// recordForms matches a holder with its TTL, or the bare random id that older versions write.
+var recordForms = regexp.MustCompile(` ttl=\S*$|^[A-Z2-7]{26}$`)
+
+// isRecord reports whether a value may be taken over. A bare id from the caller's Owners can have any form.
+func (l Locker) isRecord(value string) bool { return l.Owners != nil || recordForms.MatchString(value) }
 
 // ttlOf returns the TTL in a record. Older versions write none, and then ours must do.
 func (l Locker) ttlOf(record string) time.Duration {

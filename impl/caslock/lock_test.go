@@ -230,3 +230,15 @@ func TestAcquire_keyHoldsOtherData(t *testing.T) {
 		})
 	}
 }
+
+func TestAcquire_olderHolderWithItsOwnID(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := newMemory()
+		m.holders[key], m.versions[key] = "pod-7", 1
+		ctx, cancel := context.WithTimeout(t.Context(), 2*ttl)
+		defer cancel()
+		lease, err := caslock.Locker{Store: &conn{memory: m}, Owners: func() string { return "pod-8" }}.Acquire(ctx, key)
+		must(t, err)
+		must(t, lease.Release(ctx))
+	})
+}
