@@ -16,6 +16,9 @@ func (c *connector) locate(
 	ctx context.Context, db *sql.DB, a lock.Address, s sqlurl.Settings,
 ) (sqlengine.Location, error) {
 	table, named, params := s.Lock.Table, sqlurl.SchemaName(a.Params), c.hosts[0].RuntimeParams
+	if _, err := sqllock.New(db, s.Lock); err != nil { // a bad setting must not create a table
+		return sqlengine.Location{}, err
+	}
 	statements, err := sqllock.Schema(s.Lock)
 	if err != nil || strings.Contains(table, ".") {
 		return sqlengine.Location{}, err
