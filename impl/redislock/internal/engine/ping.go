@@ -53,7 +53,7 @@ func (l *Locker) ping(ctx context.Context, conn Conn) error {
 	return nil
 }
 
-// pingAny succeeds as soon as one primary of a cluster answers. go-redis would pick one at
+// pingAny succeeds as soon as one primary of a cluster answers. go-redis would pick a node at
 // random, which may be silent while the others grant locks.
 func (c Conn) pingAny(ctx context.Context) error {
 	if c.cluster == nil {
@@ -63,7 +63,7 @@ func (c Conn) pingAny(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if len(primaries) < 2 {
+	if len(primaries) == 0 { // no slot is assigned yet
 		return c.pingOne(ctx)
 	}
 	ctx, cancel := context.WithCancel(ctx)
