@@ -16,10 +16,7 @@ import (
 // and the others must hear that it is held.
 func startTogether(s scene) {
 	const processes = 4
-	var crew []*worker
-	for range processes {
-		crew = append(crew, startWorker(s.t))
-	}
+	crew := startCrew(s.t, processes)
 	s.inTurn(func(tr *trial) {
 		for range 2 + s.extraStarts {
 			o := order{Task: contend, Kind: tr.name, At: s.empty(tr.T).paced(calm), Key: newName()}
@@ -49,7 +46,7 @@ func startTogether(s scene) {
 func keyHoldsData(s scene) {
 	s.atOnce(func(tr *trial) {
 		at := s.empty(tr.T)
-		c := tr.victim(at, brisk)
+		c := tr.victim(at, patient)
 		g := group{t: tr.T}
 		defer g.Wait()
 		for shape, plant := range s.data {
@@ -118,7 +115,7 @@ func closeDuringHold(s scene) {
 
 // nothingLeftOpen opens, uses and closes clients in a process of their own. No descriptor or goroutine may stay.
 func nothingLeftOpen(s scene) {
-	w := startWorker(s.t)
+	w := startCrew(s.t, 1)[0]
 	s.inTurn(func(tr *trial) {
 		w.send(tr.T, order{Task: cycle, Kind: tr.name, At: s.at.paced(calm)})
 		w.receive(tr.T)
@@ -166,7 +163,7 @@ func serverDemoted(s scene) {
 	}
 	var promote func()
 	s.atOnce(func(tr *trial) {
-		c, idle, rival := tr.victim(s.at, brisk), tr.victim(s.at, brisk), tr.rival(s.at)
+		c, idle, rival := tr.victim(s.at, patient), tr.victim(s.at, patient), tr.rival(s.at)
 		holder, free := tr.hold(c), newName()
 		must(tr.T, acquire(tr.T, idle, free).granted().release())
 		tr.step()
@@ -239,7 +236,7 @@ func loginExpires(s scene) {
 	s.atOnce(func(tr *trial) {
 		at, expire := s.login(tr.T)
 		at, proxy := tr.proxied(at)
-		c := tr.victim(at, brisk)
+		c := tr.victim(at, patient)
 		holder := tr.hold(c)
 		expire()
 		proxy.away()
@@ -257,7 +254,7 @@ func tokenExpires(s scene) {
 	s.atOnce(func(tr *trial) {
 		direct, expire := s.login(tr.T)
 		at, proxy := tr.proxied(direct)
-		c, rival := tr.victim(at, brisk), tr.rival(s.at)
+		c, rival := tr.victim(at, pace{calm.ttl / 2, calm.timeout}), tr.rival(direct)
 		var replies atomic.Int64
 		proxy.beforeReply(func() { replies.Add(1) })
 		waitQuietly := func(holder *call) *call {
@@ -274,8 +271,15 @@ func tokenExpires(s scene) {
 		own, first, second := tr.hold(c), tr.hold(rival), tr.hold(rival)
 		early := waitQuietly(first)
 		expire()
+		deadline := own.lease.Deadline()
 		late := waitQuietly(second)
 		must(tr.T, errors.Join(first.release(), second.release()))
+		eventually(tr.T, func() error {
+			if !own.lease.Deadline().After(deadline) {
+				return errors.New("the holder has not renewed")
+			}
+			return nil
+		})
 		for _, c := range []*call{own, early, late} {
 			tr.excludes(c.granted().lease, rival)
 			must(tr.T, c.release())

@@ -3,6 +3,7 @@ package survival
 import (
 	"context"
 	"crypto/rand"
+	"database/sql/driver"
 	"errors"
 	"path"
 	"strings"
@@ -154,7 +155,7 @@ func (tr *trial) rival(at target) lock.Client          { return tr.connect(tr.ri
 func (tr *trial) connect(name string, at target) lock.Client {
 	tr.Helper()
 	c, err := kinds[name].open(tr.Context(), at)
-	if errors.Is(err, context.DeadlineExceeded) { // a busy machine
+	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, driver.ErrBadConn) { // a busy machine
 		c, err = kinds[name].open(tr.Context(), at)
 	}
 	must(tr.T, err)

@@ -13,14 +13,8 @@ import (
 
 // etcdStore runs etcd in this process, where it cannot be frozen. A proxy causes the stall.
 func etcdStore(t *testing.T) store {
-	server, err := etcd.Start(t.Context())
-	must(t, err)
-	front := newProxy(t, []string{strings.TrimPrefix(closeLater(t, server).Endpoint(), "http://")})
-	at := target{Hosts: []string{front.hosts()}, User: "root", Password: password}
-	anonymous := etcdAdmin(t, target{Hosts: at.Hosts})
-	addEtcdUser(t, anonymous, at.User)
-	_, err = anonymous.AuthEnable(t.Context())
-	must(t, err)
+	front := newProxy(t, etcdServer(t))
+	at := target{Hosts: []string{front.hosts()}}
 	admin := etcdAdmin(t, at)
 	plant := func(below string) planter {
 		return func(tr *trial, _ target, key string) func() string {
@@ -34,21 +28,33 @@ func etcdStore(t *testing.T) store {
 		}
 	}
 	return store{
-		at: at, logsInAgain: true,
+		at: at, login: etcdLogin, logsInAgain: true,
 		data: map[string]planter{"value": plant(""), "child": plant("/db")},
 		stall: func(testing.TB) func() {
 			front.hang()
 			return front.heal
 		},
-		login: func(t *testing.T) (target, func()) {
-			at := at
-			at.User = newName()
-			addEtcdUser(t, admin, at.User)
-			return at, func() { // setting the same password drops the user's tokens, as their expiry does
-				_, err := admin.UserChangePassword(t.Context(), at.User, password)
-				must(t, err)
-			}
-		},
+	}
+}
+
+func etcdServer(t *testing.T) (hosts []string) {
+	server, err := etcd.Start(t.Context())
+	must(t, err)
+	return []string{strings.TrimPrefix(closeLater(t, server).Endpoint(), "http://")}
+}
+
+// etcdLogin starts another server. With passwords, every renewal costs a bcrypt check, which under
+// the race detector would starve the other mishaps.
+func etcdLogin(t *testing.T) (target, func()) {
+	at := target{Hosts: etcdServer(t), User: "root", Password: password}
+	anonymous := etcdAdmin(t, target{Hosts: at.Hosts})
+	_, errUser := anonymous.UserAdd(t.Context(), at.User, password)
+	_, errRole := anonymous.UserGrantRole(t.Context(), at.User, "root")
+	_, err := anonymous.AuthEnable(t.Context())
+	must(t, errors.Join(errUser, errRole, err))
+	return at, func() { // setting the same password drops the user's tokens, as their expiry does
+		_, err := etcdAdmin(t, at).UserChangePassword(t.Context(), at.User, password)
+		must(t, err)
 	}
 }
 
@@ -56,13 +62,6 @@ func etcdAdmin(t *testing.T, at target) *clientv3.Client {
 	c, err := etcdClient(at.paced(calm))
 	must(t, err)
 	return closeLater(t, c)
-}
-
-func addEtcdUser(t *testing.T, admin *clientv3.Client, name string) {
-	_, err := admin.UserAdd(t.Context(), name, password)
-	must(t, err)
-	_, err = admin.UserGrantRole(t.Context(), name, "root")
-	must(t, err)
 }
 
 func etcdCluster(t *testing.T) store {

@@ -26,6 +26,8 @@ type pace struct{ ttl, timeout time.Duration }
 var (
 	// brisk is for cases that wait for a renewal, a timeout or an expiry.
 	brisk = pace{12 * time.Second, 3 * time.Second}
+	// patient is for cases that wait for an expiry, but for no timeout.
+	patient = pace{brisk.ttl, 10 * time.Second}
 	// calm is for all others, so that expiry cannot hide a missing clean-up.
 	calm = pace{time.Minute, 20 * time.Second}
 )

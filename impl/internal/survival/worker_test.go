@@ -23,6 +23,7 @@ const workerVariable = "LOCKSTEP_SURVIVAL_WORKER"
 type worker struct {
 	orders  *json.Encoder
 	reports *json.Decoder
+	stuck   bool // a report has not come
 }
 
 type task int
@@ -45,6 +46,18 @@ type report struct {
 	Failure string
 }
 
+// crews limits the tests that have workers. More would starve the cases with short timeouts.
+var crews = make(chan struct{}, 2)
+
+func startCrew(t *testing.T, workers int) (crew []*worker) {
+	crews <- struct{}{}
+	t.Cleanup(func() { <-crews })
+	for range workers {
+		crew = append(crew, startWorker(t))
+	}
+	return crew
+}
+
 // startWorker returns once the process awaits orders.
 func startWorker(t *testing.T) *worker {
 	program, err := os.Executable()
@@ -58,7 +71,7 @@ func startWorker(t *testing.T) *worker {
 	must(t, err)
 	must(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Wait() }) // the context has killed it
-	w := &worker{json.NewEncoder(in), json.NewDecoder(out)}
+	w := &worker{orders: json.NewEncoder(in), reports: json.NewDecoder(out)}
 	w.send(t, order{Task: greet})
 	w.receive(t)
 	return w
@@ -69,7 +82,12 @@ func (w *worker) send(t *testing.T, o order) { must(t, w.orders.Encode(o)) }
 // receive waits for a report. A failure in it fails the test.
 func (w *worker) receive(t *testing.T) (r report) {
 	t.Helper()
+	if w.stuck {
+		t.Fatal("the worker is stuck in an earlier order")
+	}
+	w.stuck = true
 	must(t, await(t, "a worker", begin(func() error { return w.reports.Decode(&r) })))
+	w.stuck = false
 	if r.Failure != "" {
 		t.Error(r.Failure)
 	}
