@@ -37,8 +37,8 @@ var whichTable = []struct{ want, rolePath, params string }{
 	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&schema=locks"},
 	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&schema=locks&search_path=locks"},
 	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&schema=locks&options=--search_path%3Dshop"},
-	{"locks   locks!  shop!   locks   locks!  refused refused", "", "&schema=locks&search_path=shop"},
-	{"locks   locks!  shop!   locks   locks!  refused refused", "", "&schema=locks&currentSchema=shop"},
+	{"locks!  locks!  shop!   locks!  locks!  refused refused", "", "&schema=locks&search_path=shop"},
+	{"locks!  locks!  shop!   locks!  locks!  refused refused", "", "&schema=locks&currentSchema=shop"},
 	{"locks   locks   locks   locks   locks   locks   locks  ", "", "&table=locks.lockstep_locks&schema=shop"},
 }
 
@@ -228,6 +228,7 @@ func TestNew_whichTable(t *testing.T) {
 			defer m.Close()
 			s.wantExclusion(m, useLock(s, s.url("postgres")))
 			s.wantExclusion(m, useLock(s, s.url("app")))
+			sqltest.Refused(s, s.url("app")+"&schema=locks&search_path=public", "permission denied")
 		},
 	})
 }

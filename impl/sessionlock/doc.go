@@ -8,8 +8,11 @@
 // later) or wait_timeout (MySQL) to more than CheckEvery + RequestTimeout.
 //
 // Session locks are not replicated. All clients must use the same server, also on
-// Galera, and a failover drops every lock. A PostgreSQL standby and a read-only MySQL are
-// refused at every attempt. A MySQL replica is writable by default. It is refused with
+// Galera, and a failover drops every lock. A standby or a read-only server is refused at
+// every attempt, and a lease ends when its server turns read-only; docs/production.md names
+// the blind spots.
+//
+// A MySQL replica is writable by default. It is refused with
 // lock.ErrUnsafeServer if the mutex sees it replicate before its first lock. On MySQL
 // that needs the REPLICATION CLIENT privilege, unless the source's binary log has a
 // customary name. Set read_only on replicas to be sure.

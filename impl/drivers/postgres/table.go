@@ -36,5 +36,9 @@ func (c *connector) locate(
 			return sqlengine.Changed(db.ExecContext(ctx, statement, args...))
 		},
 	}
-	return schema.Resolve(ctx, named, s.Schema)
+	location, err := schema.Resolve(ctx, named, s.Schema)
+	if location.Schema == "" { // the mutex looks again, and gives the warning itself
+		return sqlengine.Location{}, err
+	}
+	return location, nil
 }

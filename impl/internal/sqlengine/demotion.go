@@ -33,7 +33,13 @@ func RequireWritable(ctx context.Context, conn *sql.Conn) error {
 
 // RequireReadOnlyRole returns [ErrDemoted] unless a read-only session has that setting from
 // its role, database or client. pg_settings is too slow to be read for other sessions.
+// A user who may not read it passes.
 func RequireReadOnlyRole(ctx context.Context, conn *sql.Conn) error {
+	var readable bool // a refused query would abort the session's transaction
+	err := conn.QueryRowContext(ctx, "SELECT has_table_privilege('pg_settings', 'SELECT')").Scan(&readable)
+	if err != nil || !readable {
+		return err
+	}
 	const query = "SELECT source = 'default' OR " + serverWide + " FROM pg_settings WHERE name = '" + PostgresReadOnly + "'"
 	var fromServer bool // the source is the default if the demotion has just been undone
 	if err := conn.QueryRowContext(ctx, query).Scan(&fromServer); err != nil || !fromServer {

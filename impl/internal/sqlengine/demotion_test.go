@@ -56,7 +56,9 @@ func demotion(w *world) {
 	}
 }
 
+// The role may not read pg_settings, while the superuser with a read-only connection may.
 func readOnlyRole(w *world) {
+	w.execAndUndo("REVOKE SELECT ON pg_settings FROM PUBLIC", "GRANT SELECT ON pg_settings TO PUBLIC")
 	w.checkEvery = time.Millisecond
 	w.exec("CREATE USER reader; ALTER ROLE reader SET default_transaction_read_only = on")
 	asRole := w.dial(strings.Replace(w.b.Server.DSN(), "postgres@", "reader@", 1))

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
@@ -12,8 +11,8 @@ import (
 )
 
 // Migration ends the errors about two tables of one name.
-const Migration = `follow the migration "Merging two lock tables" in lockstep's docs/production.md, or name the ` +
-	"schema if both tables are meant"
+const Migration = `if the clients must share their locks, see "Merging two lock tables" in lockstep's ` +
+	"docs/production.md; if both tables are meant, name yours"
 
 // withoutSchema matches a table name, quoted or not, that has no schema.
 var withoutSchema = regexp.MustCompile(`^([^".]+|("[^"]*")+)$`)
@@ -52,12 +51,12 @@ func (s Schema) Resolve(ctx context.Context, named string, create bool) (Locatio
 		return Location{}, nil
 	}
 	all, err := s.namespaces(ctx)
-	if noCatalogue.match(err) {
-		warning := fmt.Errorf("cannot look up the schema of table %s (%w): name it, as in SCHEMA.%[1]s", table, err)
+	if noCatalogue.match(err) && named == "" {
+		warning := fmt.Errorf("cannot look up the schema of table %s (%w): name it, as in table=SCHEMA.%[1]s", table, err)
 		return Location{Warning: warning, hidden: true}, nil
 	}
 	if err != nil {
-		return Location{}, err
+		return Location{}, fmt.Errorf("look for table %s: %w", table, err)
 	}
 	location, err := choose(table, named, all)
 	if err != nil || location.Schema != "" || !create || len(all) == 0 {
@@ -78,13 +77,10 @@ func (s Schema) Resolve(ctx context.Context, named string, create bool) (Locatio
 // choose picks the schema whose table is on the search_path, or else the named one. An existing
 // table comes first because releases 3 and 4 follow a URL's search_path in spite of its schema=.
 func choose(table, named string, all []namespace) (Location, error) {
-	var everywhere, onPath []string
+	var onPath []string
 	chosen, usable := named, true
 	namedOnPath := false
 	for _, n := range all {
-		if n.HasTable {
-			everywhere = append(everywhere, n.Name)
-		}
 		if n.HasTable && n.Searched {
 			onPath = append(onPath, n.Name)
 			chosen, usable = n.Name, n.Usable
@@ -93,24 +89,36 @@ func choose(table, named string, all []namespace) (Location, error) {
 			namedOnPath = n.Searched
 		}
 	}
-	namesakes := slices.DeleteFunc(slices.Clone(everywhere), func(name string) bool { return name == chosen })
+	var namesakes []string
+	for _, n := range all {
+		if n.HasTable && n.Name != chosen {
+			namesakes = append(namesakes, n.Name)
+		}
+	}
 	overruled := named != "" && chosen != named
 
 	location := Location{Schema: chosen}
 	switch {
-	case len(onPath) > 1, overruled && len(namesakes) > 0:
+	case len(onPath) > 1:
 		return Location{}, fmt.Errorf("%w: table %s or its companion is in several schemas (%s), "+
-			"so clients may not exclude each other: %s, as in SCHEMA.%[2]s",
-			lock.ErrUnsafeServer, table, listSchemas(everywhere), Migration)
+			"so clients may not exclude each other: %s, as in table=SCHEMA.%[2]s",
+			lock.ErrUnsafeServer, table, listSchemas(onPath), Migration)
+	case overruled && len(namesakes) > 0:
+		return Location{}, fmt.Errorf("%w: earlier releases lock in %s.%s in spite of schema=%s, and another schema "+
+			"has that table too (%s): %s, as in table=%[2]s.%[3]s",
+			lock.ErrUnsafeServer, showSchema(chosen), table, named, listSchemas(namesakes), Migration)
 	case !usable:
 		return Location{}, fmt.Errorf("%w: table %s is in schema %s, but permission is denied: "+
 			"run GRANT USAGE ON SCHEMA %[3]s", lock.ErrUnsafeServer, table, showSchema(chosen))
 	case overruled:
 		location.Warning = fmt.Errorf("the locks stay in %s.%s in spite of schema=%s, because earlier releases "+
 			"follow this URL's search_path: give all clients table=%[1]s.%[2]s", showSchema(chosen), table, named)
-	case len(namesakes) > 0 && !namedOnPath:
+	case named != "" && !namedOnPath:
+		location.Warning = fmt.Errorf("the locks are in %s.%s, but earlier releases follow this URL's search_path "+
+			"to another table: give all clients the same table=", showSchema(chosen), table)
+	case named == "" && len(namesakes) > 0:
 		location.Warning = fmt.Errorf("there is a table %s in another schema (%s), whose clients do not share "+
-			"these locks: name the table that you mean, as in SCHEMA.%[1]s", table, listSchemas(namesakes))
+			"these locks: name the table that you mean, as in table=SCHEMA.%[1]s", table, listSchemas(namesakes))
 	}
 	return location, nil
 }
