@@ -36,6 +36,10 @@ var (
 	nestedParam = regexp.MustCompile(`(?i)(\?` + paramName + `|` + passwordNames + `|` + userNames + `)\s*=`)
 	// strayParam matches a parameter before the question mark.
 	strayParam = regexp.MustCompile(`[&;,]` + paramName + `=`)
+	// strayFlag matches a flag that was copied with the URL from a command line, as in "-a PASSWORD".
+	strayFlag = regexp.MustCompile(`\s--?\pL`)
+	// plainName matches a parameter's name, unless its value has run into it after a mistyped =.
+	plainName = regexp.MustCompile(`^\s*(` + paramName + `)?\s*$`)
 )
 
 // Redact returns an error that wraps err and whose text contains none of the
@@ -119,12 +123,15 @@ func (a Address) misplaced(rest string) bool {
 		return true
 	}
 	for _, p := range a.Params.given {
-		if !isSecret(p.name) && nestedParam.MatchString(p.value) {
+		if !plainName.MatchString(p.name) || !isSecret(p.name) && nestedParam.MatchString(p.value) {
+			return true
+		}
+		if p.name != "options" && strayFlag.MatchString(p.value) { // PostgreSQL's options are flags
 			return true
 		}
 	}
 	path := a.Path + a.Name
-	if strayParam.MatchString(authority+path) || nestedParam.MatchString(authority) {
+	if strayParam.MatchString(authority+path) || nestedParam.MatchString(authority) || strayFlag.MatchString(path) {
 		return true
 	}
 	return strings.Contains(strings.Join(a.Hosts, ","), "%40") || strings.Contains(path, "=") && !isFile

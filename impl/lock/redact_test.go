@@ -79,6 +79,15 @@ func TestOpen_neverShowsCredentials(t *testing.T) {
 	}
 }
 
+func TestOpen_flagAfterTheURL(t *testing.T) {
+	registerEcho()
+	for _, rawURL := range []string{"unreserved://db/0 -a Qx7", "unreserved://db?ttl=1s --pass Qx7"} {
+		if _, err := lock.Open(t.Context(), rawURL); showsSecret(err.Error()) {
+			t.Errorf("Open(%q) = %v", rawURL, err)
+		}
+	}
+}
+
 func TestOpen_keepsTheCause(t *testing.T) {
 	registerEcho()
 	for rawURL, want := range map[string]string{
@@ -163,7 +172,8 @@ func TestRedact_anyNameAndSurroundings(t *testing.T) {
 		"us3r:SECRET@tcp(db)/app", "us3r:SECRET@unix(/run/db)/app", "us3r:Qx7@db/app", "tcp(db)/app?NAME=SECRET",
 		"host=db NAME=SECRET", "NAME = 'SECRET' dbname = app", "Server=db;NAME=SECRET;", "Data Source=db; NAME=SECRET",
 		"jdbc:oracle:thin:us3r/Qx7@db", "SCHEME://db?ttl=1s& key=SECRET", "SCHEME:a.db?2NAME=SECRET",
-		"us3r:Qx7tcp(db)/app",
+		"us3r:Qx7tcp(db)/app", "SCHEME://db?NAME:Qx7", "SCHEME://db?NAME%3DQx7", "AccountName=a;NAME=SECRET",
+		"Qx7@db:6379", "us3r/Qx7@db:1521/app", "SCHEME%3A%2F%2F%3AQx7%40db",
 	}
 	surroundings := []string{"%s", "%s", "DSN=%s", "--store=%s", `export URL="%s"`, "open %s: refused", `{"url":"%s"}`}
 	schemes := []string{"unreserved", "consul", "sqlite", "https"}

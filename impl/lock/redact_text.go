@@ -29,6 +29,7 @@ var (
 	loginForm = regexp.MustCompile(`(?s)` +
 		`//.*(@|%40)|[/\\][^/\\=]*:.*@` + // in a URL, also with a typo in its ://
 		`|^\S*:.*@|:\S*@` + // in the first word, or within a later one
+		`|\S@[\w.-]+:\d{4,5}\b|(?i:%3A%2F%2F).*%40` + // before a host and its port, or in an escaped URL
 		`|(@|:[^/\s]+)(tcp[46]?|unix)\(`) // as go-sql-driver/mysql writes it
 	// noLogin matches the colons of C:\dir@2 and of a lock's key, as in key=user:1@eu.
 	noLogin = regexp.MustCompile(`(^|[\s="'])[A-Za-z]:(\\|/\b)|^key=[\w:{}.-]+@[\w.-]+$`)
@@ -36,7 +37,7 @@ var (
 	urlWord = regexp.MustCompile(`://|//[^/]*:|[?&]` + paramName + `=|(^[^=]*:\d+|:\d{4,5})[;,]` + paramName + `=`)
 	// settingsForm matches a connection string such as host=db port=1 or Server=db;Uid=me.
 	settingsForm = regexp.MustCompile(`(?is)` +
-		`(^|[\s;="'])(host|hostaddr|dbname|server|data source|database|endpoint|user id|uid)\s*=` +
+		`(^|[\s;="'])(accountname|host|hostaddr|dbname|server|data source|database|endpoint|user id|uid)\s*=` +
 		`|://\S*\s+\pL[\w.-]*=` + // a URL with a space before a parameter
 		`|(password|passwd|pwd)\s*=|:.*[;,]\w*(` + passwordNames + `|` + userNames + `)=`)
 	settingName = regexp.MustCompile(`([^\s;,?&="']*)\s*=`)

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,10 +24,20 @@ func refuseCredentials(root *cobra.Command, args []string) error {
 	if cmd.Annotations[takesURL] != "" || len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
 		return nil
 	}
-	if slices.ContainsFunc(values(args), func(v string) bool { return lock.Redact(v) != v && !exists(v) }) {
+	if slices.ContainsFunc(values(args), func(v string) bool { return hasCredentials(v) && !exists(v) }) {
 		return notAFile(cmd)
 	}
 	return nil
+}
+
+// credentialSigns matches a login, also one that has lost its @, and a parameter that is named like a secret.
+var credentialSigns = regexp.MustCompile(`(?i)@|%40|//[^/\s\[]*:\d*\pL|` +
+	`(password|passwd|pass|pwd|secret|token|ssl[-_]?key|user|username)\s*=`)
+
+// hasCredentials reports whether an argument must be refused. lock.Redact also hides all that it
+// does not know, but a key or a search may well contain the address of a page.
+func hasCredentials(arg string) bool {
+	return lock.Redact(arg) != arg && credentialSigns.MatchString(arg)
 }
 
 // refuseAddresses reports a URL in the place of a file.

@@ -54,7 +54,6 @@ var resultTexts = map[freeResult]i18n.Text{
 // inspection is one run of the locks command.
 type inspection struct {
 	*app
-	key       string
 	inspector lock.Inspector
 	report    lockReport
 	lang      i18n.Lang
@@ -101,27 +100,18 @@ func (in *inspection) checkArgs(_ *cobra.Command, args []string) error {
 		return errors.New("locks needs a URL and a key, such as redis://localhost:6379 order:1")
 	case !in.free && (in.yes || len(in.only) > 0):
 		return errors.New("--yes and --holder need --free")
-	case shownKey(args[1]) != args[1] && !strings.HasPrefix(args[1], "http"): // the address of a page can be a key
+	case strings.Contains(args[1], "://") && hasCredentials(args[1]): // the report would print it
 		return errors.New("the key is a URL with credentials: locks needs the URL first, then the key")
 	}
 	return nil
 }
 
-// shownKey returns key for the report. A URL loses the parts that may be credentials.
-func shownKey(key string) string {
-	if strings.Contains(key, "://") {
-		return lock.Redact(key)
-	}
-	return key
-}
-
 func (in *inspection) run(ctx context.Context, server, key string) error {
-	in.key = key
 	state, err := in.inspector.Inspect(ctx, key)
 	if err != nil {
 		return err
 	}
-	in.report = newLockReport(server, shownKey(key), state, time.Now())
+	in.report = newLockReport(server, key, state, time.Now())
 	if err = in.say(in.report.text(in.lang)); err == nil && in.free && len(in.report.Holders) > 0 {
 		err = in.freeHolders(ctx)
 	}
@@ -192,7 +182,7 @@ func (in *inspection) freeHolder(ctx context.Context, h lock.Holder) (freeResult
 			return resultKept, err
 		}
 	}
-	switch err := in.inspector.Free(ctx, in.key, h); {
+	switch err := in.inspector.Free(ctx, in.report.Key, h); {
 	case errors.Is(err, lock.ErrNotHeld):
 		return resultChanged, nil
 	case err != nil:

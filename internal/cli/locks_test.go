@@ -101,10 +101,21 @@ func decodeLock(t *testing.T, got output) (r lockReport) {
 	return r
 }
 
-func TestLocks_keyWithAQuery(t *testing.T) {
-	got := lockstep("locks", redisURL(t), "https://example.com/page?id=s3cret")
-	if !strings.Contains(got.stdout, "https://example.com/page") || leaks(got) {
-		t.Errorf("%+v, want a report without the query", got)
+func TestLocks_keyIsAnAddress(t *testing.T) {
+	server := redisURL(t)
+	for _, key := range []string{
+		"https://example.com/a?page=2", "lock:{https://example.com:8443/a}", "s3://bucket/dt=2026/part",
+		"https://example.com/Go_(game)#top",
+	} {
+		wantParts(t, lockstep("locks", server, key), statusOK, key)
+		if got := lockstep("search", "watchdog", key); strings.Contains(got.stderr, "not URLs") {
+			t.Errorf("search refuses %s", key)
+		}
+	}
+	for _, key := range []string{"https://me:s3cret@example.com", "consul://db?acl-token=s3cret", "redis://me:s3cretdb"} {
+		if got := lockstep("locks", server, key); leaks(got) {
+			t.Errorf("%+v shows a secret", got)
+		}
 	}
 }
 
