@@ -154,6 +154,7 @@ func (tr *trial) rival(at target) lock.Client          { return tr.connect(tr.ri
 
 func (tr *trial) connect(name string, at target) lock.Client {
 	tr.Helper()
+	awaitLull()
 	c, err := kinds[name].open(tr.Context(), at)
 	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, driver.ErrBadConn) { // a busy machine
 		c, err = kinds[name].open(tr.Context(), at)

@@ -3,6 +3,7 @@ package survival
 import (
 	"errors"
 	"io"
+	"runtime/metrics"
 	"sync"
 	"testing"
 	"time"
@@ -39,6 +40,23 @@ type group struct {
 }
 
 func (g *group) run(name string, f func(*testing.T)) { g.Go(func() { g.t.Run(name, f) }) }
+
+var admission sync.Mutex
+
+// awaitLull lets callers pass one at a time, each once no goroutine waits for a processor, or after a
+// second. On a busy machine, new cases would otherwise make the requests of running ones time out.
+func awaitLull() {
+	const lookEvery = 5 * time.Millisecond
+	admission.Lock()
+	defer admission.Unlock()
+	runnable := []metrics.Sample{{Name: "/sched/goroutines/runnable:goroutines"}}
+	for end := time.Now().Add(time.Second); time.Now().Before(end); {
+		time.Sleep(lookEvery)
+		if metrics.Read(runnable); runnable[0].Value.Uint64() == 0 {
+			return
+		}
+	}
+}
 
 // begin runs f in the background and delivers its error.
 func begin(f func() error) <-chan error {
