@@ -18,7 +18,7 @@ func TestDeployment_upgradeBehindPgBouncer(t *testing.T) {
 	for _, r := range releases {
 		released = append(released, releasedVersion(r.name, buildReleased(t, r.commit)))
 	}
-	latest := released[len(released)-1]
+	third, fourth := released[2], released[3] // the third is the last that creates stray tables unchecked
 	server := realserver.Postgres(t)
 	db, err := sql.Open("pgx", server.DSN())
 	must(t, err)
@@ -37,7 +37,9 @@ func TestDeployment_upgradeBehindPgBouncer(t *testing.T) {
 				"ignore_startup_parameters = search_path")
 			pooled := pooler.DSN() + params
 			t.Run("old direct, new pooled", func(t *testing.T) {
-				roll(t, latest.start(t, "url", direct+"&schema=shop"), current.start(t, "url", pooled+"&schema=shop"))
+				for _, old := range released[2:] {
+					roll(t, old.start(t, "url", direct+"&schema=shop"), current.start(t, "url", pooled+"&schema=shop"))
+				}
 			})
 			t.Run("table", func(t *testing.T) {
 				subject{kind: "url", address: pooled, tokens: true, since: "19a8ac36"}.share(t, released)
@@ -52,7 +54,7 @@ func TestDeployment_upgradeBehindPgBouncer(t *testing.T) {
 				})
 			}
 			t.Run("dropped schema", func(t *testing.T) {
-				old := latest.start(t, "url", pooled+"&schema=shop") // locks in public
+				old := third.start(t, "url", pooled+"&schema=shop") // locks in public
 				wantMigration(t, pooled+"&schema=shop")
 				roll(t, old, current.start(t, "url", pooled+"&table=public.lockstep_locks"))
 			})
@@ -62,10 +64,20 @@ func TestDeployment_upgradeBehindPgBouncer(t *testing.T) {
 		execute(t, "CREATE USER app; CREATE SCHEMA AUTHORIZATION app; GRANT USAGE ON SCHEMA public TO app")
 		current.start(t, "url", direct)
 		app := strings.Replace(direct, "postgres@", "app@", 1)
-		old := latest.start(t, "url", app) // may not use public's table, so creates its own
+		old := third.start(t, "url", app) // may not use public's table, so creates its own
 		wantMigration(t, app)
 		roll(t, old, current.start(t, "url", app+"&table=app.lockstep_locks"))
 	})
+	for _, v := range []version{third, fourth} {
+		t.Run("schema and search_path/"+v.name, func(t *testing.T) {
+			execute(t, "DROP SCHEMA IF EXISTS public, app, shop, locks CASCADE")
+			execute(t, "CREATE SCHEMA public; CREATE SCHEMA shop; CREATE SCHEMA locks")
+			both := direct + "&schema=locks&search_path=shop"
+			old := v.start(t, "url", both)
+			execute(t, "SELECT FROM shop.lockstep_locks") // it has followed the path
+			roll(t, old, current.start(t, "url", both))
+		})
+	}
 }
 
 // roll hands a lock from an old process to a new one and back.
