@@ -38,8 +38,9 @@ var (
 	strayParam = regexp.MustCompile(`[&;,]` + paramName + `=`)
 	// strayFlag matches a flag that was copied with the URL from a command line, as in "-a PASSWORD".
 	strayFlag = regexp.MustCompile(`\s--?\pL`)
-	// plainName matches a parameter's name, unless its value has run into it after a mistyped =.
-	plainName = regexp.MustCompile(`^\s*(` + paramName + `)?\s*$`)
+	// gluedSecret matches a secret that has lost the = after its name.
+	gluedSecret = regexp.MustCompile(`(?i)(password|secret|token).`)
+	plainName   = regexp.MustCompile(`^\s*(` + paramName + `)?\s*$`)
 )
 
 // Redact returns an error that wraps err and whose text contains none of the
@@ -59,6 +60,11 @@ func (a Address) Redact(err error) error {
 	passwords, users := a.credentials()
 	if a.Params != nil && errors.Is(err, ErrInvalid) {
 		passwords = append(passwords, a.Params.afterSecret()...)
+	}
+	for _, user := range users {
+		if hide(user, passwords, wholeWord) != user { // hiding the password within it would leave the rest
+			passwords = append(passwords, user)
+		}
 	}
 	text = hide(hide(text, passwords, wholeWord), users, wholeName)
 	if text == err.Error() {
@@ -123,7 +129,7 @@ func (a Address) misplaced(rest string) bool {
 		return true
 	}
 	for _, p := range a.Params.given {
-		if !plainName.MatchString(p.name) || !isSecret(p.name) && nestedParam.MatchString(p.value) {
+		if p.hasValueInName() || !isSecret(p.name) && nestedParam.MatchString(p.value) {
 			return true
 		}
 		if p.name != "options" && strayFlag.MatchString(p.value) { // PostgreSQL's options are flags
@@ -135,6 +141,14 @@ func (a Address) misplaced(rest string) bool {
 		return true
 	}
 	return strings.Contains(strings.Join(a.Hosts, ","), "%40") || strings.Contains(path, "=") && !isFile
+}
+
+// hasValueInName reports whether a secret may have run into p's name after a mistyped or missing =.
+func (p param) hasValueInName() bool {
+	if name, value, _ := strings.Cut(p.name, ":"); (param{name, value}).harmless() {
+		return false
+	}
+	return !plainName.MatchString(p.name) || p.value == "" && gluedSecret.MatchString(p.name)
 }
 
 // hide replaces the secrets in text, also in their quoted and escaped forms, wherever

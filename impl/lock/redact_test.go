@@ -173,7 +173,7 @@ func TestRedact_anyNameAndSurroundings(t *testing.T) {
 		"host=db NAME=SECRET", "NAME = 'SECRET' dbname = app", "Server=db;NAME=SECRET;", "Data Source=db; NAME=SECRET",
 		"jdbc:oracle:thin:us3r/Qx7@db", "SCHEME://db?ttl=1s& key=SECRET", "SCHEME:a.db?2NAME=SECRET",
 		"us3r:Qx7tcp(db)/app", "SCHEME://db?NAME:Qx7", "SCHEME://db?NAME%3DQx7", "AccountName=a;NAME=SECRET",
-		"Qx7@db:6379", "us3r/Qx7@db:1521/app", "SCHEME%3A%2F%2F%3AQx7%40db",
+		"SCHEME://db?passwordQx7", "Qx7@db:6379", "us3r/Qx7@db:1521/app", "SCHEME%3A%2F%2F%3AQx7%40db",
 	}
 	surroundings := []string{"%s", "%s", "DSN=%s", "--store=%s", `export URL="%s"`, "open %s: refused", `{"url":"%s"}`}
 	schemes := []string{"unreserved", "consul", "sqlite", "https"}

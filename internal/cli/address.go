@@ -31,7 +31,8 @@ func refuseCredentials(root *cobra.Command, args []string) error {
 }
 
 // credentialSigns matches a login, also one that has lost its @, and a parameter that is named like a secret.
-var credentialSigns = regexp.MustCompile(`(?i)@|%40|//[^/\s\[]*:\d*\pL|` +
+// It spares a setting such as image=app:1@sha256.
+var credentialSigns = regexp.MustCompile(`(?is)^[^=]*@|/.*@|@.*[/(]|%40|//[^/\s\[]*:\d*\pL|` +
 	`(password|passwd|pass|pwd|secret|token|ssl[-_]?key|user|username)\s*=`)
 
 // hasCredentials reports whether an argument must be refused. lock.Redact also hides all that it

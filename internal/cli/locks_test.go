@@ -105,7 +105,7 @@ func TestLocks_keyIsAnAddress(t *testing.T) {
 	server := redisURL(t)
 	for _, key := range []string{
 		"https://example.com/a?page=2", "lock:{https://example.com:8443/a}", "s3://bucket/dt=2026/part",
-		"https://example.com/Go_(game)#top",
+		"https://example.com/Go_(game)#top", "owner=user:bob@example.com",
 	} {
 		wantParts(t, lockstep("locks", server, key), statusOK, key)
 		if got := lockstep("search", "watchdog", key); strings.Contains(got.stderr, "not URLs") {
