@@ -221,14 +221,17 @@ func TestNew_whichTable(t *testing.T) {
 		},
 		"a hidden catalogue": func(s shop) {
 			s.install("public")
+			defer s.exec("GRANT SELECT ON pg_roles, pg_namespace TO PUBLIC")
 			s.exec("REVOKE SELECT ON pg_roles FROM PUBLIC")
-			defer s.exec("GRANT SELECT ON pg_roles TO PUBLIC")
+			s.wantOneLock(s.url("app")+"&schema=locks&search_path=public", s.url("postgres"))
+
+			s.exec("REVOKE SELECT ON pg_namespace FROM PUBLIC")
 			m, err := sqllock.New(dialSQL(s.T, "postgres", s.url("app")), sqllock.Config{Dialect: dialect.Postgres()})
 			must(s.T, err)
 			defer m.Close()
 			s.wantExclusion(m, useLock(s, s.url("postgres")))
 			s.wantExclusion(m, useLock(s, s.url("app")))
-			sqltest.Refused(s, s.url("app")+"&schema=locks&search_path=public", "permission denied")
+			sqltest.Refused(s, s.url("app")+"&schema=locks&search_path=public", "table=SCHEMA")
 		},
 	})
 }

@@ -26,7 +26,7 @@ FROM regexp_matches(current_setting('search_path'), '(("[^"]*")+|[^,[:space:]]+)
 ), schemas AS (
 SELECT oid::bigint AS id, nspname AS name, has_schema_privilege(oid, 'USAGE') AS usable,
 nspname IN (SELECT CASE entry WHEN '$user' THEN current_user ELSE entry::name END FROM path) AS searched,
-nspname IN (SELECT rolname FROM pg_roles WHERE '$user' IN (SELECT entry FROM path)) AS personal,
+to_regrole(quote_ident(nspname)) IS NOT NULL AND '$user' IN (SELECT entry FROM path) AS personal,
 oid IN (SELECT relnamespace {tables}) AS hastable
 FROM pg_namespace)
 SELECT COALESCE(json_agg(schemas ORDER BY name)::text, '[]') FROM schemas WHERE hastable OR searched OR personal`

@@ -51,12 +51,14 @@ func (s Schema) Resolve(ctx context.Context, named string, create bool) (Locatio
 		return Location{}, nil
 	}
 	all, err := s.namespaces(ctx)
-	if noCatalogue.match(err) && named == "" {
-		warning := fmt.Errorf("cannot look up the schema of table %s (%w): name it, as in table=SCHEMA.%[1]s", table, err)
-		return Location{Warning: warning, hidden: true}, nil
+	if noCatalogue.match(err) {
+		err = fmt.Errorf("cannot look up the schema of table %s (%w): name it, as in table=SCHEMA.%[1]s", table, err)
+		if named == "" { // otherwise the search_path would overrule it unseen
+			return Location{Warning: err, hidden: true}, nil
+		}
 	}
 	if err != nil {
-		return Location{}, fmt.Errorf("look for table %s: %w", table, err)
+		return Location{}, err
 	}
 	location, err := choose(table, named, all)
 	if err != nil || location.Schema != "" || !create || len(all) == 0 {
@@ -115,7 +117,7 @@ func choose(table, named string, all []namespace) (Location, error) {
 			"follow this URL's search_path: give all clients table=%[1]s.%[2]s", showSchema(chosen), table, named)
 	case named != "" && !namedOnPath:
 		location.Warning = fmt.Errorf("the locks are in %s.%s, but earlier releases follow this URL's search_path "+
-			"to another table: give all clients the same table=", showSchema(chosen), table)
+			"to another table, which gives two holders: give all clients the same table=", showSchema(chosen), table)
 	case named == "" && len(namesakes) > 0:
 		location.Warning = fmt.Errorf("there is a table %s in another schema (%s), whose clients do not share "+
 			"these locks: name the table that you mean, as in table=SCHEMA.%[1]s", table, listSchemas(namesakes))
