@@ -54,7 +54,7 @@ type builder struct {
 
 func build(rec *catalog.Recording, tl *timeline.Timeline, keep []int) (*Run, error) {
 	b := &builder{
-		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed, history: newHistory(tl)},
+		Run:       &Run{Subject: tl.Subject, Changed: tl.Changed, Tenure: i18n.New("lease", "租约"), history: newHistory(tl)},
 		recording: rec, timeline: tl, world: tl.Header.Start(), clients: ClientsOf(tl), changed: true,
 		strands: map[string][]strand{}, spare: map[string]Track[int]{}, exclusive: map[string]bool{}, labelled: map[recurring]bool{},
 		headlines: map[string]int{}, keys: map[Key]int{}, latency: fastestMessage(tl), renewals: map[string]renewal{},

@@ -110,6 +110,13 @@ func (p *Present) status(actor int) Status {
 	return status
 }
 
+// reads reports whether a client holds a read lock, and no write lock.
+func (p *Present) reads(actor int) bool {
+	beliefs := p.world.Actors[actor].Beliefs
+	exclusive := slices.ContainsFunc(beliefs, func(o trace.Belief) bool { return !o.Shared })
+	return len(beliefs) > 0 && p.memory(actor).hasMode && !exclusive
+}
+
 // mode returns the mode in which a client holds its lock, if it asked for one.
 func (p *Present) mode(actor int) i18n.Text {
 	switch beliefs := p.world.Actors[actor].Beliefs; {

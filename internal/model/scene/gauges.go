@@ -66,7 +66,7 @@ func (b *builder) addGauges() {
 func (b *builder) nameLeaseCommands(g *Gauge) {
 	for i, l := range g.Leases {
 		s := b.Steps[l.Step]
-		in := Incident{l.Step, s.Peer, IncidentRequest, ToneQuiet, []i18n.Text{commandName(b.timeline.Trace.Event(s.Event))}, None}
+		in := Incident{l.Step, s.Peer, IncidentRequest, ToneQuiet, []i18n.Text{commandName(b.timeline.Trace.Event(s.Event))}, None, nil}
 		if i > 0 && g.Leases[i-1].Expires == 0 && g.Leases[i-1].End == l.Step {
 			in.To = g.Lane
 		}

@@ -18,6 +18,9 @@ type Incident struct {
 	Tone   string       `json:"tone,omitempty"` // empty for plain
 	Labels []i18n.Text  `json:"-"`              // longest first; may be empty
 	To     int          `json:"-"`              // the lane that a request goes to, or None
+	// Steps are the steps that it stands for, ascending: of a request, those that send, execute and
+	// answer it. Nil means only Step.
+	Steps []int `json:"-"`
 }
 
 // IncidentKind says what happened. The kinds are ordered by how much their labels matter.
@@ -27,6 +30,7 @@ type IncidentKind uint8
 const (
 	IncidentDecisive IncidentKind = iota // a request that breaks a rule, or is harmless although it comes late
 	IncidentCrash
+	IncidentExit  // a client ends normally while the store lists it as an owner
 	IncidentPause // it lasts while the lane's state is paused
 	IncidentFault
 	IncidentRepair  // the end of a fault
@@ -46,7 +50,7 @@ const (
 )
 
 func (b *builder) addIncident(lane int, kind IncidentKind, tone string, labels ...i18n.Text) {
-	b.insertIncident(Incident{b.step, lane, kind, tone, labels, None})
+	b.insertIncident(Incident{b.step, lane, kind, tone, labels, None, nil})
 }
 
 // insertIncident keeps the incidents in order. Of those that recur, such as renewals and a lane's
@@ -146,7 +150,7 @@ func (b *builder) addMistakes() {
 	for i, lane := range b.Lanes {
 		for j, c := range lane.Status {
 			if c.Value == StatusWrong && b.Lasts(lane.Status, j) {
-				b.insertIncident(Incident{c.Step, i, IncidentMistake, ToneWrong, labels, None})
+				b.insertIncident(Incident{c.Step, i, IncidentMistake, ToneWrong, labels, None, nil})
 			}
 		}
 	}
@@ -229,7 +233,7 @@ func (b *builder) addBeliefIncidents(e *trace.Event) {
 	case !mode.IsZero() && mode != l.Mode.At(b.step-1):
 		b.addIncident(lane, IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
 	case believed && e.Asks != nil && slices.Contains(b.world.Believers(*e.Asks), e.Actor):
-		b.insertIncident(Incident{b.step, lane, IncidentRequest, ToneQuiet, []i18n.Text{i18n.New("asks again", "再次加锁")}, b.Home})
+		b.insertIncident(Incident{b.step, lane, IncidentRequest, ToneQuiet, []i18n.Text{i18n.New("asks again", "再次加锁")}, b.Home, nil})
 	case !timeline.Granted(e, e.Actor):
 	case believed && e.Kind != trace.KindReturn && l.Until.At(b.step) > l.Until.At(b.step-1):
 		b.addRenewal(lane)

@@ -13,7 +13,7 @@ import (
 // late release that leaves another client its lock, and the requests that a move is about.
 func (b *builder) addRequestIncident(e *trace.Event) {
 	name := commandName(e)
-	in := Incident{b.step, b.laneOf(e.Peer), IncidentWrite, ToneQuiet, []i18n.Text{name}, b.laneOf(e.Actor)}
+	in := Incident{b.step, b.laneOf(e.Peer), IncidentWrite, ToneQuiet, []i18n.Text{name}, b.laneOf(e.Actor), nil}
 	before, now := b.timeline.Tally(e.Step-1).Owners, b.timeline.Tally(e.Step).Owners
 	broken := len(e.Violations) > 0
 	switch w := e.Write; {

@@ -82,6 +82,7 @@ func (b *builder) followLanes() {
 		lane.Side.Set(b.step, b.tracker.sides[name])
 		lane.Woken.Set(b.step, b.now.woken(actor))
 		lane.Mode.Set(b.step, b.now.mode(actor))
+		lane.Shared.Set(b.step, b.now.reads(actor))
 	}
 	if b.crowd != None {
 		b.followCrowd()

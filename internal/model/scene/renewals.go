@@ -77,7 +77,7 @@ func (b *builder) addRenewal(lane int) {
 	if b.RoleOf(b.Home) == trace.RoleStore {
 		to = b.Home
 	}
-	b.insertIncident(Incident{b.step, lane, IncidentRenewal, ToneTruth, []i18n.Text{renews}, to})
+	b.insertIncident(Incident{b.step, lane, IncidentRenewal, ToneTruth, []i18n.Text{renews}, to, nil})
 	b.addTag(lane, TagRenewal, renews)
 }
 

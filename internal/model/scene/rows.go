@@ -88,7 +88,7 @@ func (b *builder) addBlocked(waits []Wait) {
 		if slices.ContainsFunc(b.Waits.At(b.step), func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }) {
 			continue
 		}
-		in := Incident{b.step, w.Lane, IncidentBlocked, ToneQuiet, []i18n.Text{w.Text}, w.For}
+		in := Incident{b.step, w.Lane, IncidentBlocked, ToneQuiet, []i18n.Text{w.Text}, w.For, nil}
 		if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
 			in.Tone, in.Labels = ToneWrong, []i18n.Text{clipf("%s: %s", "%s：%s", w.Text, deadlock), deadlock}
 		} else if b.waitedBefore(in) {

@@ -39,6 +39,7 @@ type Run struct {
 	Subject    timeline.Subject     `json:"-"`
 	Requests   int                  `json:"-"` // sent to stores
 	Changed    bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
+	Tenure     i18n.Text            `json:"-"` // the noun for what a holder's claim rests on: "lease" or "session"
 
 	history *history // for its ending
 }
@@ -64,6 +65,7 @@ type Lane struct {
 	State  Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
 	Has    Track[i18n.Text]        `json:"has,omitempty"`   // the owners on one of several servers, or a count
 	Mode   Track[i18n.Text]        `json:"mode,omitempty"`  // "read" or "write", while it holds a lock that has modes
+	Shared Track[bool]             `json:"-"`               // it holds the lock in read mode
 	Holds  Track[i18n.Text]        `json:"holds,omitempty"` // the names of its locks or rows, if the run has several
 	Woken  Track[bool]             `json:"woken,omitempty"` // in the instant
 	Side   Track[int]              `json:"side,omitempty"`  // 1 or 2 while the network is split into two groups, else 0
@@ -94,6 +96,8 @@ type Line struct {
 	Brief i18n.Text  `json:"-"`             // a shorter name, if there is one
 	Own   bool       `json:"own,omitempty"` // a mutex inside one client, which never leaves its lane
 	Lane  Track[int] `json:"lane"`          // begins at step 0; None while no server can answer
+	// Barred is true while nobody holds the lock and nobody can, as during Consul's lock-delay.
+	Barred Track[bool] `json:"barred,omitempty"`
 }
 
 // Steps begins with the state before the first event. Each further step is one event,
