@@ -137,6 +137,18 @@ type Event struct {
 	// Missed lists the request that a crash has prevented, or the copies of Changes that never
 	// reach a replica.
 	Missed []Missed `json:"missed,omitempty"`
+
+	// Op describes the request on every event of its exchange; [Event.Request] also works
+	// without it. A notification has none.
+	Op *Op `json:"op,omitempty"`
+	// Effect is what the store did with the request (KindExec and KindReceive), if that is known.
+	Effect Effect `json:"effect,omitempty"`
+	// Value is the result of a read of data, if that is one value (KindExec and KindReceive).
+	Value string `json:"value,omitempty"`
+	// Hold is set if a client begins to wait inside a store or a pool.
+	Hold      *Hold      `json:"hold,omitempty"`
+	Deadlines []Deadline `json:"deadlines,omitempty"` // deadlines that were set, moved or lifted
+	Ends      []End      `json:"ends,omitempty"`      // sessions that ended, and then keys and leases
 }
 
 // Missed is a message from an event's actor that has no events, because it never arrives.
@@ -146,6 +158,8 @@ type Missed struct {
 	Command *Command `json:"command,omitempty"`
 	// Due is the virtual time at which a copy would have arrived; it is 0 for a request.
 	Due int64 `json:"due_ns,omitempty"`
+	// Op describes Command.
+	Op *Op `json:"op,omitempty"`
 }
 
 // ActorState is whether an actor runs.
@@ -179,6 +193,13 @@ type KeyChange struct {
 	// Seen is the largest fencing token that a resource has accepted for the key;
 	// 0 if it has accepted none or does not check tokens.
 	Seen uint64 `json:"seen_token,omitempty"`
+	// Table is the table of a row; it is empty for other keys.
+	Table string `json:"table,omitempty"`
+	// Signer names the client whose signature Value is, on a resource that its holders sign.
+	Signer string `json:"signer,omitempty"`
+	// Record means that the key is a lock whose lease is written in its value. The store keeps
+	// the key when the lease is over.
+	Record bool `json:"record,omitempty"`
 }
 
 // WatchChange is the start or end of a client's watch on a key.
@@ -187,6 +208,8 @@ type WatchChange struct {
 	Actor string `json:"actor"` // the client that watches
 	Key   string `json:"key"`
 	Gone  bool   `json:"gone,omitempty"`
+	// Owner names the client whose key it is when the watch begins, if it is anybody's.
+	Owner string `json:"owner,omitempty"`
 }
 
 // AndMore ends a truncated list of names.
@@ -213,6 +236,8 @@ type SessionChange struct {
 	// HoldFacts and WaitFact are the sources of Holds and Waits, if those contain words.
 	HoldFacts []Fact `json:"hold_facts,omitempty"`
 	WaitFact  Fact   `json:"wait_fact,omitzero"`
+	// WaitsOn is the kind of thing that Waits names: [ObjectRow], [ObjectLock] or [ObjectPool].
+	WaitsOn Object `json:"waits_on,omitempty"`
 }
 
 // Belief is a client's answer to "do you hold this lock?".
