@@ -1,21 +1,16 @@
 package scenarios_test
 
 import (
-	"errors"
 	"flag"
-	"maps"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/lockstep-sim/lockstep/internal/dev/dice"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
 	"github.com/lockstep-sim/lockstep/scenarios/internal/outcome"
-	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/runner"
 	"github.com/lockstep-sim/lockstep/sim/script"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 var (
@@ -35,22 +30,14 @@ var correctKinds = []string{
 // goroutines that stay.
 func TestRun_randomFaults(t *testing.T) {
 	sweep.Only(t)
-	for i, kind := range slices.Sorted(maps.Keys(script.Kinds)) {
-		if len(script.Kinds[kind].Stores) == 0 {
-			continue // it sends nothing
-		}
+	for _, kind := range dice.Kinds() {
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
-			d, completed := dice{rand.New(rand.NewPCG(*randomSeed, uint64(i)))}, 0
-			for range *randomCases {
-				text := d.workload(kind)
-				last := runRandom(t, kind, text)
-				for n := 0; n < 3 && last != nil; n++ {
-					more := text + d.fault(last)
-					if tr := runRandom(t, kind, more); tr != nil {
-						text, last = more, tr
-						completed++
-					}
+			completed := 0
+			for story := range dice.Stories(t, kind, *randomSeed, *randomCases) {
+				checkStory(t, kind, story)
+				if story.Faults > 0 {
+					completed++
 				}
 			}
 			t.Logf("%d runs with faults completed", completed)
@@ -61,23 +48,9 @@ func TestRun_randomFaults(t *testing.T) {
 	}
 }
 
-// runRandom returns nil for a run that ends with a message to its user: a fault is
-// never reached, or a client waits for ever in a scenario without until.
-func runRandom(t *testing.T, kind, text string) *trace.Trace {
+func checkStory(t *testing.T, kind string, story dice.Story) {
 	t.Helper()
-	sc, err := script.Parse("random.scn", []byte(text))
-	if err != nil {
-		t.Fatalf("%v\n%s", err, text)
-	}
-	const horizon = 3 * time.Minute
-	r, err := runner.Run(t.Context(), sc, "v", runner.Options{Limits: kernel.Limits{Time: horizon, Stall: time.Minute}})
-	_, mistake := errors.AsType[script.Errors](err)
-	if limit, ok := errors.AsType[*kernel.LimitError](err); mistake || ok && limit.At > kernel.Time(horizon) {
-		return nil
-	}
-	if err != nil {
-		t.Fatalf("%v\n%s", err, text)
-	}
+	r := story.Result
 	for _, v := range r.Trace.Violations() {
 		if slices.Contains(correctKinds, kind) && strings.HasPrefix(v.Invariant, "only-owner-") {
 			t.Errorf("false alarm of %s: %s", v.Invariant, v.Reason)
@@ -87,9 +60,8 @@ func runRandom(t *testing.T, kind, text string) *trace.Trace {
 		checkLastOwners(t, r)
 	}
 	if t.Failed() {
-		t.Fatalf("in\n%s", text)
+		t.Fatalf("in\n%s", story.Text)
 	}
-	return r.Trace
 }
 
 // checkLastOwners compares the owners that are read from the lines of a trace with

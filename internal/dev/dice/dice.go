@@ -1,4 +1,5 @@
-package scenarios_test
+// Package dice draws random scenarios with random faults, and runs them.
+package dice
 
 import (
 	"fmt"
@@ -99,7 +100,7 @@ func (d dice) fault(tr *trace.Trace) string {
 		"drop WAY of WHO PLACE", "break WAY of WHO PLACE", "delay WAY of WHO PLACE by LENGTH",
 		"duplicate request of WHO PLACE", "disconnect WHO at NOW", "drift WHO by 7ms every 1s",
 	}
-	if roles(tr, trace.RoleStore)[r.Peer] {
+	if slices.Contains(tr.Header().Actors, trace.Actor{Name: r.Peer, Role: trace.RoleStore}) {
 		forms = append(forms,
 			"partition WHO NODE from NOW to LATER", "block WHO NODE from NOW to LATER", "block NODE WHO from NOW to LATER",
 			"kill NODE at NOW\nfault restart NODE at LATER from log", "remove a from NODE at NOW",

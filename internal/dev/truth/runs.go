@@ -1,0 +1,126 @@
+// Package truth tests that no picture contradicts its run. Its own tests check each sign against
+// owners, expiries, watches, messages and the outcomes of calls, and [Each] gives the same runs to
+// the tests of the painters.
+package truth
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/course/library"
+	"github.com/lockstep-sim/lockstep/internal/dev/dice"
+	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+var (
+	workloads = flag.Int("truth.cases", 2, "random scenarios for each kind of lock, each with up to three faults")
+	seed      = flag.Uint64("truth.seed", 1, "seed of the random scenarios")
+)
+
+// sample lists the lessons of a plain "go test": those whose requests are the easiest to mistake.
+var sample = []string{
+	"why/03", "redis/02", "redis/08", "redis/20", "redis/22", "redis/26", "fencing/01", "zookeeper/08",
+	"etcd/03", "etcd/04", "etcd/07", "etcd/10", "consul/02", "database/05",
+}
+
+// Run is a recording and its picture.
+type Run struct {
+	Recording *catalog.Recording
+	Timeline  *timeline.Timeline
+	Scene     *scene.Run
+}
+
+// Each calls check in a subtest for every variant and every option of a move, and for seeded runs
+// with random faults. Unless sweeps are wanted, it takes a sample of both. The subtests run in
+// parallel, under names such as lessons/redis/02/del and random/etcd/3.
+func Each(t *testing.T, check func(*testing.T, Run)) {
+	t.Run("lessons", func(t *testing.T) {
+		lib := library.New(nil)
+		for _, chapter := range lib.Chapters(i18n.English) {
+			for _, lesson := range chapter.Lessons {
+				if id := library.ShortID(lesson.ID); sweep.Wanted() || slices.Contains(sample, id) {
+					t.Run(id, func(t *testing.T) { eachOfLesson(t, lib, lesson, check) })
+				}
+			}
+		}
+	})
+	t.Run("random", func(t *testing.T) {
+		for _, kind := range sweep.Sample(dice.Kinds()) {
+			t.Run(kind, func(t *testing.T) { eachOfKind(t, kind, check) })
+		}
+	})
+}
+
+// Open returns one variant of a lesson such as "redis/02". An empty variant means the first.
+func Open(t *testing.T, lesson, variant string) Run {
+	t.Helper()
+	id, err := library.Resolve(lesson)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return open(t, library.New(nil), id, variant)
+}
+
+func open(t *testing.T, lib catalog.Library, id, variant string) Run {
+	t.Helper()
+	rec, err := lib.Open(t.Context(), id, variant)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return runOf(t, rec, timeline.New(rec.Trace))
+}
+
+func eachOfLesson(t *testing.T, lib *library.Library, lesson catalog.Lesson, check func(*testing.T, Run)) {
+	t.Parallel()
+	for _, v := range lesson.Variants {
+		t.Run(v.Name, func(t *testing.T) { check(t, open(t, lib, lesson.ID, v.Name)) })
+	}
+	for _, move := range lib.Moves(lesson.ID) {
+		game, err := lib.Play(t.Context(), lesson.ID, move.Name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, o := range game.Options {
+			t.Run(fmt.Sprint(move.Name, i+1), func(t *testing.T) {
+				check(t, runOf(t, o.Recording, timeline.New(o.Recording.Trace).AsChanged()))
+			})
+		}
+	}
+}
+
+func eachOfKind(t *testing.T, kind string, check func(*testing.T, Run)) {
+	t.Parallel()
+	n := 0
+	for story := range dice.Stories(t, kind, *seed, *workloads) {
+		n++
+		t.Run(fmt.Sprint(n), func(t *testing.T) {
+			t.Cleanup(func() {
+				if t.Failed() {
+					t.Logf("in\n%s", story.Text)
+				}
+			})
+			tr := story.Result.Trace
+			check(t, runOf(t, &catalog.Recording{Trace: tr}, timeline.New(tr)))
+		})
+	}
+}
+
+// runOf skips the test if the run is too long to have a picture.
+func runOf(t *testing.T, rec *catalog.Recording, tl *timeline.Timeline) Run {
+	t.Helper()
+	run, err := scene.OfRecording(rec, tl)
+	if errors.Is(err, scene.ErrTooLarge) {
+		t.Skip(err)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return Run{rec, tl, run}
+}
