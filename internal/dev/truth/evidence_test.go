@@ -1,0 +1,183 @@
+package truth
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// evidence answers questions about a run from its keys, owners, beliefs, messages and outcomes. It
+// must not read what the scene reads: an event's Op, Effect, Ends and Deadlines, or a watch's Owner.
+// Of the scene it takes only the names of the lanes and the events of the steps.
+type evidence struct {
+	run       *scene.Run
+	trace     *trace.Trace
+	events    []*trace.Event         // by their numbers; the first is empty
+	exchanges map[int][]*trace.Event // by message
+	worlds    map[int]*trace.World   // a cache, by event
+	lanes     map[string]int         // by actor
+}
+
+func evidenceOf(r Run) *evidence {
+	v := &evidence{
+		run: r.Scene, trace: r.Recording.Trace, events: []*trace.Event{{}},
+		exchanges: map[int][]*trace.Event{}, worlds: map[int]*trace.World{}, lanes: map[string]int{},
+	}
+	for i := 1; i <= v.trace.Len(); i++ {
+		e := v.trace.Event(i)
+		if v.events = append(v.events, e); e.Msg != 0 {
+			v.exchanges[e.Msg] = append(v.exchanges[e.Msg], e)
+		}
+	}
+	for _, a := range v.trace.Header().Actors {
+		v.lanes[a.Name] = v.run.CrowdLane()
+		for i, lane := range v.run.Lanes {
+			if lane.Name.En == a.Name || lane.Role == a.Role && a.Role == trace.RoleMonitor {
+				v.lanes[a.Name] = i
+			}
+		}
+	}
+	return v
+}
+
+// in reports whether an actor is drawn in a lane.
+func (v *evidence) in(lane int, actor string) bool {
+	own, known := v.lanes[actor]
+	return known && own == lane
+}
+
+func (v *evidence) anyIn(lane int, actors []string) bool {
+	return slices.ContainsFunc(actors, func(actor string) bool { return v.in(lane, actor) })
+}
+
+// eventOf returns the event of a step, or the last event.
+func (v *evidence) eventOf(step int) *trace.Event {
+	return v.events[v.run.Steps[min(step, len(v.run.Steps)-1)].Event]
+}
+
+func (v *evidence) after(e *trace.Event) *trace.World {
+	if v.worlds[e.Step] == nil {
+		v.worlds[e.Step] = new(v.trace.At(e.Step))
+	}
+	return v.worlds[e.Step]
+}
+
+func (v *evidence) before(e *trace.Event) *trace.World { return v.after(v.events[max(e.Step-1, 0)]) }
+
+// actor returns an empty actor for an unknown name.
+func actor(w *trace.World, name string) *trace.ActorView {
+	if a, ok := w.Actor(name); ok {
+		return a
+	}
+	return &trace.ActorView{}
+}
+
+// part returns the first event of a kind in the exchange of e, or an empty event.
+func (v *evidence) part(e *trace.Event, kind trace.Kind) *trace.Event {
+	if e.Kind == kind {
+		return e
+	}
+	for _, other := range v.exchanges[e.Msg] {
+		if other.Kind == kind {
+			return other
+		}
+	}
+	return v.events[0]
+}
+
+// owners returns the owners of all locks, by the trusted servers, and the holders of rows.
+func owners(w *trace.World) (names []string) {
+	for id := range w.Holdings {
+		names = append(names, w.Tally(id.Lock).Owners...)
+	}
+	for _, s := range w.Sessions {
+		if len(s.Holds) > 0 {
+			names = append(names, s.Actor)
+		}
+	}
+	return names
+}
+
+// holdsOn counts the locks that one server lists for a client.
+func holdsOn(w *trace.World, store, client string) (n int) {
+	for id, h := range w.Holdings {
+		if id.Store == store && slices.Contains(h.Owners, client) {
+			n++
+		}
+	}
+	return n
+}
+
+// takesFrom reports whether a client has fewer locks on the server of e after it.
+func (v *evidence) takesFrom(e *trace.Event, client string) bool {
+	return holdsOn(v.after(e), e.Actor, client) < holdsOn(v.before(e), e.Actor, client)
+}
+
+func command(e *trace.Event) string { return strings.TrimSuffix(e.Sent().Name, ".lua") }
+
+// refusals matches "COMMAND reply" where a store denies a request.
+var refusals = regexp.MustCompile(`^(` + strings.Join([]string{
+	`SET \(nil\)`, `SETNX 0`, `(\w*acquire|rw_write) (\(nil\)|\[0 |\[-)`, `ACQUIRE false`, `CREATE node exists`,
+	`TXN refused`, `(INSERT|UPDATE) (0 rows|no row|error: UNIQUE)`, `SELECT ('held'|false|0$)`,
+}, "|") + `)`)
+
+func refuses(e *trace.Event) bool {
+	withdraws := strings.Contains(e.Text, "SET owner = ''")
+	return !withdraws && refusals.MatchString(command(e)+" "+e.Reply)
+}
+
+// round returns the events of e's actor from e on, for as long as it sends one request after another.
+func (v *evidence) round(e *trace.Event) (events []*trace.Event) {
+	at, awaited := e.At, 0
+	for _, next := range v.events[e.Step:] {
+		if awaited == 0 && next.At > at {
+			break
+		}
+		if next.Actor != e.Actor {
+			continue
+		}
+		events, at = append(events, next), next.At
+		switch {
+		case next.Kind == trace.KindReturn:
+			return events
+		case next.Kind == trace.KindSend:
+			awaited = next.Msg
+		case next.Msg == awaited:
+			awaited = 0
+		}
+	}
+	return events
+}
+
+// keyOwner returns the client to whose session or lease a key is tied, or "".
+func keyOwner(w *trace.World, key string) string {
+	for id, k := range w.Keys {
+		if id.Key != key {
+			continue
+		}
+		if k.Session != "" {
+			return k.Session
+		}
+		// A key in etcd's queue holds its grant, such as B#2.
+		if client, _, ok := strings.Cut(k.Value, "#"); ok && strings.Contains(key, "/") {
+			return client
+		}
+	}
+	return ""
+}
+
+// barred reports whether Consul's lock-delay is running after an event.
+func (v *evidence) barred(now *trace.Event) bool {
+	for _, e := range slices.Backward(v.events[:now.Step+1]) {
+		if e.Fact.ID() == "invalidates-delay" {
+			return float64(now.At-e.At) < nanoseconds(e.Fact.Args()[1].String())
+		}
+		if len(e.Holdings) > 0 || e.State != "" && v.in(v.run.Home, e.Actor) {
+			break
+		}
+	}
+	return false
+}

@@ -1,0 +1,261 @@
+package truth
+
+import (
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// wording is a label in English, and the condition under which it is true.
+type wording struct {
+	pattern *regexp.Regexp
+	holds   func(c claim, parts []string) bool // parts are the pattern's groups
+}
+
+var placeholders = strings.NewReplacer("TIME", `([\d.]+ ?(?:[µm]?s|min|h)|0)`, "WHO", `([^ ]+)`)
+
+func saying(pattern string, holds func(claim, []string) bool) wording {
+	return wording{regexp.MustCompile("^(?:" + placeholders.Replace(pattern) + ")$"), holds}
+}
+
+func word(pattern string, holds func(claim) bool) wording {
+	return saying(pattern, func(c claim, _ []string) bool { return holds(c) })
+}
+
+// wordings lists the labels that do more than quote the run. A label that is in no row fails.
+var wordings = []wording{
+	// Requests.
+	word(`renews`, claim.renews),
+	word(`releases|unlock`, func(c claim) bool { return c.takesFrom(c.exec(), c.exec().Peer) }),
+	word(`lock`, func(c claim) bool { return holdsOn(c.after(c.e), c.e.Actor, c.name()) > 0 }),
+	word(`asks again`, func(c claim) bool {
+		a := actor(c.after(c.e), c.name())
+		return a.Asks != "" && len(a.Beliefs) > 0
+	}),
+	saying(`(\S+) removes WHO's lock`, func(c claim, p []string) bool {
+		return p[0] == command(c.e) && p[1] != c.e.Peer && c.takesFrom(c.e, p[1])
+	}),
+	saying(`(\S+) spares WHO's lock`, func(c claim, p []string) bool {
+		endsOwnSession := p[0] == "REVOKE" || p[0] == "DESTROY"
+		return p[0] == command(c.e) && !endsOwnSession && p[1] != c.e.Peer && holdsOn(c.after(c.e), c.e.Actor, p[1]) > 0
+	}),
+	word(`refused`, claim.refused),
+	word(`gives up`, returns("not-acquired")),
+	word(`rolled back`, returns("deadlock")),
+	word(`error`, func(c claim) bool { return c.e.Kind == trace.KindReturn && c.e.Reply != "" }),
+	word(`check|count`, executes("SELECT")),
+	word(`insert`, executes("INSERT")),
+
+	// Data.
+	saying(`reads ?(.*)`, func(c claim, p []string) bool { return c.e.Write == nil && optional(p[0], c.e.Reply) }),
+	saying(`writes ?(.*?)(?:, token (\d+))?`, func(c claim, p []string) bool {
+		w := c.e.Write
+		return w != nil && w.Accepted && optional(p[0], w.Value) && optional(p[1], w.Token)
+	}),
+	saying(`WHO: (.*)`, func(c claim, p []string) bool {
+		return c.e.Write != nil && c.e.Write.Accepted && p[0] == c.e.Peer && p[1] == c.e.Write.Value
+	}),
+	saying(`(?:✓ WHO: |write )?rejected`, func(c claim, p []string) bool {
+		return c.e.Write != nil && !c.e.Write.Accepted && optional(p[0], c.e.Peer)
+	}),
+	saying(`takes (\d+)`, func(c claim, p []string) bool { return strings.Contains(c.e.Text+" ", " -"+p[0]+" ") }),
+	word(`buys|holds|pays|query|refund`, claim.hasMessage),
+	saying(`token (\d+)`, func(c claim, p []string) bool {
+		return slices.ContainsFunc(c.e.Beliefs, func(b trace.Belief) bool { return optional(p[0], b.Token) })
+	}),
+
+	// Beliefs.
+	word(`read( lock)?`, lasting(reader)),
+	word(`write( lock)?`, lasting(writer)),
+	word(`is wrong|unaware|thinks it has (it|the lock)|\S+ still counts on it`, lasting(mistaken)),
+	word(`overdue`, lasting(overdue)),
+	saying(`(works on, )?(lease|session) over`, func(c claim, p []string) bool {
+		awaitsReply := actor(c.after(c.e), c.name()).Performs("write")
+		return c.throughout(overdue) && c.restsOn(p[1]) && (p[0] == "" || !awaitsReply)
+	}),
+	saying(`(?:\S+'s (lease|session), |\w+ lock, |\S+ still counts on it, )?until TIME`, func(c claim, p []string) bool {
+		return c.restsOn(p[0]) && c.countsOn(p[1], 0)
+	}),
+	saying(`(?:\S+'s (lease|session): )?TIME left`, func(c claim, p []string) bool {
+		return c.restsOn(p[0]) && c.countsOn(p[1], c.e.At)
+	}),
+
+	// The ends of keys and sessions.
+	word(`ends`, func(c claim) bool { return c.e.Kind == trace.KindExpire }),
+	word(`expires`, claim.expires),
+	saying(`WHO's (?:session|lease|key) expires`, func(c claim, p []string) bool { return c.expires() && c.ends(p[0]) }),
+	saying(`(?:lease: |refilled to )?TIME`, func(c claim, p []string) bool { return hasLeft(c.after(c.e), c.e, p[0]) }),
+	saying(`drains to TIME, is refilled to TIME`, func(c claim, p []string) bool {
+		return hasLeft(c.before(c.e), c.e, p[0]) && hasLeft(c.after(c.e), c.e, p[1])
+	}),
+	word(`no expiry`, claim.endless),
+	saying(`this (key|row) never drains`, func(c claim, p []string) bool {
+		return c.endless() && (p[0] == "row") == slices.Contains([]string{"sqlite", "postgres", "mysql", "db"}, c.name())
+	}),
+
+	// Waiting.
+	saying(`watches WHO`, func(c claim, p []string) bool { return c.To >= 0 && c.run.Lanes[c.To].Name.En == p[0] }),
+	word(`woken`, claim.woken),
+	word(`gets the lock`, func(c claim) bool { return c.anyIn(c.Lane, owners(c.after(c.e))) }),
+	word(`woken for nothing`, func(c claim) bool {
+		return c.woken() && !slices.Contains(owners(c.after(c.e)), c.e.Actor)
+	}),
+	saying(`(\d+) woken`, func(c claim, p []string) bool { return optional(p[0], c.wokenNow()) }),
+	saying(`(\d+) waiting`, func(c claim, p []string) bool {
+		elsewhere := func(name string) bool { return !c.in(c.Lane, name) }
+		return optional(p[0], len(slices.DeleteFunc(c.after(c.e).Waiters(), elsewhere)))
+	}),
+	saying(`waits for (.+)`, claim.waitsFor),
+	word(`(waits for .+: )?deadlock`, func(c claim) bool {
+		return slices.ContainsFunc(c.events[c.e.Step:], isDeadlock)
+	}),
+
+	// Faults.
+	word(`crash`, enters(trace.StateCrashed)),
+	word(`exits`, enters(trace.StateExited)),
+	word(`paused`, enters(trace.StatePaused)),
+	word(`(machine )?vanishes`, hasFact("vanish")),
+	word(`fault`, claim.faulted),
+	word(`restarts, empty`, hasFact("restart-empty", "restart-empty-index")),
+	word(`restarts from a snapshot`, hasFact("restart-snapshot")),
+	word(`link is back|network is whole|healed`, hasFact("heal", "group-heal")),
+	saying(`(?:cut off: )?side ([12])`, func(c claim, p []string) bool {
+		return c.e.Fact.ID() == "group-partition" &&
+			slices.Contains(strings.Split(c.e.Fact.Args()[p[0][0]-'1'].String(), ", "), c.name())
+	}),
+	word(`promoted`, hasFact("becomes-primary")),
+	word(`promoted, (empty|without .+'s key)`, func(c claim) bool {
+		return len(c.after(c.e).Holdings[trace.HoldingID{Store: c.name(), Lock: c.trace.Header().Lock}].Owners) == 0
+	}),
+
+	// The network.
+	saying(`(?:(.+): )?lost`, func(c claim, p []string) bool { return c.isLost() && c.namesMessage(p[0]) }),
+	saying(`(?:(.+): )?TIME late`, func(c claim, p []string) bool {
+		return c.namesMessage(p[0]) && about(p[1], c.eventOf(c.End).At-c.e.At-c.latency())
+	}),
+	saying(`(?:(\S+).*: )?never sent`, func(c claim, p []string) bool {
+		return len(c.e.Missed) > 0 && c.e.Missed[0].Command != nil && strings.HasPrefix(c.e.Missed[0].Command.Name, p[0])
+	}),
+	word(`never arrives|lost`, claim.missed),
+	word(`copy of the release`, func(c claim) bool { return len(c.e.Holdings) > 0 && len(c.e.Holdings[0].Owners) == 0 }),
+	saying(`copy(?: of (.+?)(?:'s key)?)?`, func(c claim, p []string) bool {
+		return len(c.e.Holdings) > 0 && optional(p[0], strings.Join(c.e.Holdings[0].Owners, ", "))
+	}),
+}
+
+// says reports whether a label quotes the sign's event, or is a wording that holds.
+func (c claim) says(label string) bool {
+	fact := c.e.Fact.Or(c.e.Text).ForReaders()
+	if c.e.Msg != 0 && (label == command(c.e) || label == c.e.Sent().Name) ||
+		label == fact.String() || slices.Contains(fact.Short("en"), label) {
+		return true
+	}
+	return slices.ContainsFunc(wordings, func(w wording) bool {
+		parts := w.pattern.FindStringSubmatch(label)
+		return parts != nil && w.holds(c, parts[1:])
+	})
+}
+
+// optional reports whether a part of a label is absent or has a value.
+func optional(part string, value any) bool { return part == "" || part == fmt.Sprint(value) }
+
+// nanoseconds reads a length such as "1.2 s". It returns NaN, which equals nothing, for any other text.
+func nanoseconds(text string) float64 {
+	d, err := time.ParseDuration(strings.NewReplacer(" ", "", "min", "m").Replace(text))
+	if err != nil {
+		return math.NaN()
+	}
+	return float64(d)
+}
+
+// about reports whether a text gives a length, rounded to two digits or to a millisecond.
+func about(text string, ns int64) bool {
+	return math.Abs(nanoseconds(text)-float64(ns)) <= max(0.05*float64(ns), 0.5e6)
+}
+
+// hasLeft reports whether a key of the server of e has so much time left.
+func hasLeft(w *trace.World, e *trace.Event, length string) bool {
+	return slices.ContainsFunc(w.KeysOf(e.Actor), func(k trace.KeyChange) bool { return about(length, k.Expires-e.At) })
+}
+
+// restsOn checks the noun for a holder's claim: ZooKeeper and Consul have sessions, and Redis has none.
+func (c claim) restsOn(noun string) bool {
+	for name := range c.lanes {
+		if strings.HasPrefix(name, "zk") || name == "zookeeper" || name == "consul" {
+			return noun != "lease"
+		}
+		if name == "redis" {
+			return noun != "session"
+		}
+	}
+	return true
+}
+
+// countsOn reports whether the client's deadline lies a length after a time. The deadline may be one
+// that a reply is bringing.
+func (c claim) countsOn(length string, since int64) bool {
+	beliefs := slices.Clone(actor(c.after(c.e), c.name()).Beliefs)
+	for _, e := range c.round(c.part(c.e, trace.KindReceive)) {
+		beliefs = append(beliefs, e.Beliefs...)
+	}
+	return slices.ContainsFunc(beliefs, func(b trace.Belief) bool { return about(length, b.Until-since) })
+}
+
+// expires reports whether something is gone because its time ran out.
+func (c claim) expires() bool {
+	return c.e.Kind == trace.KindExpire && !hasFact("leases-revoked", "record-lease-over", "session-closed")(c)
+}
+
+// ends reports whether the sign's event ends a lock, a key or a session of a client.
+func (c claim) ends(client string) bool {
+	return c.takesFrom(c.e, client) ||
+		slices.ContainsFunc(c.e.Sessions, func(s trace.SessionChange) bool { return s.Actor == client }) ||
+		slices.ContainsFunc(c.e.Changes, func(k trace.KeyChange) bool { return keyOwner(c.before(c.e), k.Key) == client })
+}
+
+// endless reports whether the server has a key without a deadline, and time does not end the sign.
+func (c claim) endless() bool {
+	return c.eventOf(c.End).Kind != trace.KindExpire &&
+		slices.ContainsFunc(c.after(c.e).KeysOf(c.name()), func(k trace.KeyChange) bool { return k.Expires == 0 })
+}
+
+func (c claim) waitsFor(parts []string) bool {
+	for _, s := range c.after(c.e).Sessions {
+		if c.in(c.Lane, s.Actor) && strings.Contains(s.Waits, parts[0]) {
+			return true
+		}
+	}
+	return isDeadlock(c.e)
+}
+
+func isDeadlock(e *trace.Event) bool { return strings.Contains(strings.ToLower(e.Reply), "deadlock") }
+
+// namesMessage checks the name of the message that leaves in the sign's step.
+func (c claim) namesMessage(name string) bool {
+	names := []string{"", command(c.e)}
+	if c.e.Kind == trace.KindExec {
+		names = []string{"", "reply", "reply to " + command(c.e)}
+	} else if w := c.exec().Write; w != nil {
+		token, write := fmt.Sprint("token ", w.Token), c.e.Actor+"'s write"
+		names = append(names, "write", write, token, write+", "+token)
+	}
+	return slices.Contains(names, name)
+}
+
+// latency returns the time that the fastest message of the run takes, in nanoseconds.
+func (v *evidence) latency() int64 {
+	fastest := int64(math.MaxInt64)
+	for _, events := range v.exchanges {
+		for i, e := range events[1:] {
+			if e.Kind == trace.KindExec || e.Kind == trace.KindReceive {
+				fastest = min(fastest, e.At-events[i].At)
+			}
+		}
+	}
+	return fastest
+}

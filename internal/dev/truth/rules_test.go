@@ -1,0 +1,256 @@
+package truth
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// claim is a sign with the evidence for it.
+type claim struct {
+	sign
+	*evidence
+	e *trace.Event // of its step
+}
+
+// name returns the name of the sign's lane.
+func (c claim) name() string {
+	if c.Lane == scene.None {
+		return ""
+	}
+	return c.run.Lanes[c.Lane].Name.En
+}
+
+func (c claim) exec() *trace.Event { return c.part(c.e, trace.KindExec) }
+
+func (c claim) ownEvent() bool { return c.in(c.Lane, c.e.Actor) }
+
+// throughout reports whether a condition holds at each step at which the sign is open.
+func (c claim) throughout(holds func(*trace.World, *trace.ActorView) bool) bool {
+	for step := c.Step; step < max(c.End, c.Step+1); step++ {
+		if w := c.after(c.eventOf(step)); !holds(w, actor(w, c.name())) {
+			return false
+		}
+	}
+	return true
+}
+
+// lasting returns the rule of a sign that shows a state of its lane.
+func lasting(holds func(*trace.World, *trace.ActorView) bool) func(claim) bool {
+	return func(c claim) bool { return c.throughout(holds) }
+}
+
+func inState(state trace.ActorState) func(claim) bool {
+	return lasting(func(_ *trace.World, a *trace.ActorView) bool { return a.State == state })
+}
+
+func enters(state trace.ActorState) func(claim) bool {
+	return func(c claim) bool { return c.ownEvent() && c.e.State == state }
+}
+
+func believes(_ *trace.World, a *trace.ActorView) bool { return len(a.Beliefs) > 0 }
+
+// undisputed reports whether a client believes in a lock, and no other client owns that.
+func undisputed(w *trace.World, a *trace.ActorView) bool {
+	return len(a.Beliefs) > 0 && !slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool {
+		owner := w.Truth[b.Lock].Owner
+		return !b.Shared && owner != "" && owner != a.Name
+	})
+}
+
+func mistaken(w *trace.World, a *trace.ActorView) bool {
+	return slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool {
+		return w.Truth[b.Lock].Owner != a.Name || w.Truth[b.Lock].Grant != b.Owner
+	})
+}
+
+func writer(_ *trace.World, a *trace.ActorView) bool {
+	return slices.ContainsFunc(a.Beliefs, func(b trace.Belief) bool { return !b.Shared })
+}
+
+func reader(w *trace.World, a *trace.ActorView) bool { return believes(w, a) && !writer(w, a) }
+
+func overdue(_ *trace.World, a *trace.ActorView) bool { return len(a.Beliefs) == 0 && a.Unfinished() }
+
+func waits(w *trace.World, a *trace.ActorView) bool {
+	return slices.Contains(w.Waiters(), a.Name) || a.Performs("await")
+}
+
+// owns accepts a belief in place of an owner where no store is asked, as with a client's own mutex.
+// The step of a deadlock shows the circle, as it was before the victim lost its rows.
+func (c claim) owns() bool {
+	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
+		if e := c.events[w.Step]; isDeadlock(e) && e.Kind == trace.KindExec {
+			w = c.before(e)
+		}
+		return c.anyIn(c.Lane, owners(w)) || len(w.Holdings) == 0 && c.run.Requests == 0 && believes(w, a)
+	})
+}
+
+// hasMessage reports whether the sign's step belongs to a message between its lanes.
+func (c claim) hasMessage() bool {
+	joins := func(from, to string) bool { return c.in(c.Lane, from) && (c.To == scene.None || c.in(c.To, to)) }
+	return c.e.Msg != 0 && (joins(c.e.Actor, c.e.Peer) || joins(c.e.Peer, c.e.Actor))
+}
+
+// requested also accepts a call that sends nothing, if the sign has no arrow.
+func (c claim) requested() bool { return c.hasMessage() || c.To == scene.None && c.ownEvent() }
+
+// decides checks the tone of a decisive request: wrong if it breaks a rule, and good if not.
+func (c claim) decides() bool {
+	return c.hasMessage() && (c.Tone == scene.ToneWrong) == (len(c.e.Violations) > 0)
+}
+
+// renews reports whether a holder's request moves the store's deadline, and neither takes nor
+// releases. Where the store shows no deadline, the client's own must move.
+func (c claim) renews() bool {
+	exec := c.exec()
+	if exec.Step == 0 {
+		return c.To == scene.None && c.extends(c.e)
+	}
+	if !c.hasMessage() || strings.Contains(command(exec), "release") || strings.Contains(command(exec), "acquire") {
+		return false
+	}
+	for _, k := range exec.Changes {
+		old, existed := c.before(exec).Keys[trace.KeyID{Store: k.Store, Key: k.Key}]
+		if existed && !k.Deleted && (k.Expires > exec.At && old.Expires > 0 || k.Expires == 0 && k.Value != old.Value) {
+			return !c.takesFrom(exec, exec.Peer)
+		}
+	}
+	return slices.ContainsFunc(c.round(c.part(c.e, trace.KindReceive)), c.extends)
+}
+
+// extends reports whether an event moves a deadline of the sign's client.
+func (c claim) extends(e *trace.Event) bool {
+	return slices.ContainsFunc(e.Beliefs, func(b trace.Belief) bool {
+		old, held := actor(c.before(e), b.Actor).Belief(b.Lock)
+		return c.in(c.Lane, b.Actor) && held && b.Until > old.Until
+	})
+}
+
+// turnedDown reports whether a store denies the sign's request, or its call fails.
+func (c claim) turnedDown() bool {
+	if c.e.Kind == trace.KindReturn {
+		return c.ownEvent() && c.e.Outcome != "ok" && c.e.Outcome != "skipped"
+	}
+	return c.hasMessage() && refuses(c.exec())
+}
+
+// refused is turnedDown, except for a call that ends because no answer came.
+func (c claim) refused() bool {
+	return c.turnedDown() && !strings.Contains(c.e.Reply, "i/o timeout") &&
+		(c.e.Kind != trace.KindReturn || c.e.Outcome == "not-acquired")
+}
+
+func (c claim) faulted() bool {
+	general := c.e.Actor == ""
+	return (c.e.Kind == trace.KindFault || strings.HasPrefix(c.e.Fact.ID(), "restart")) && (general || c.ownEvent())
+}
+
+// watches reports whether a watch begins in the sign's step, on a key of the lane that it points at.
+func (c claim) watches() bool {
+	for _, e := range c.events[c.eventOf(max(c.Step-1, 0)).Step+1 : c.e.Step+1] {
+		for _, w := range e.Watches {
+			if w.Gone || !c.in(c.Lane, w.Actor) {
+				continue
+			}
+			if owner := keyOwner(c.after(e), w.Key); c.in(c.To, owner) || owner == "" && c.in(c.To, w.Store) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// blocked reports whether a session of the sign's client waits for one of the lane that it points at.
+// The request that closes a circle is refused at once, so its session never waits.
+func (c claim) blocked() bool {
+	w := c.after(c.e)
+	for _, s := range w.Sessions {
+		if s.Waits == "" || !c.in(c.Lane, s.Actor) {
+			continue
+		}
+		if c.To == scene.None {
+			return true
+		}
+		for _, name := range s.For {
+			blocker := w.Sessions[trace.SessionID{Store: s.Store, Name: name}]
+			if c.in(c.To, blocker.Actor) && !strings.Contains(s.Waits, "connection") {
+				return true
+			}
+		}
+	}
+	return isDeadlock(c.e)
+}
+
+// drains reports whether the server has an owner, and a key that ends when the gauge is empty.
+func (c claim) drains() bool {
+	deadline := c.Points[len(c.Points)-1].At * 1e6
+	if c.Tone == scene.ToneWrong {
+		deadline = 0
+	}
+	return c.throughout(func(w *trace.World, a *trace.ActorView) bool {
+		return slices.ContainsFunc(w.KeysOf(a.Name), func(k trace.KeyChange) bool {
+			return math.Abs(float64(k.Expires)-deadline) < 1
+		})
+	})
+}
+
+// travels reports whether one message leaves at the sign's step, and arrives later at its end.
+func (c claim) travels() bool {
+	end := c.eventOf(c.End)
+	return c.hasMessage() && end.At > c.e.At && end.Kind != trace.KindLost && end.Actor == c.e.Peer &&
+		(end.Msg == c.e.Msg || end.Kind == trace.KindNote)
+}
+
+func (c claim) isLost() bool {
+	end := c.eventOf(c.End)
+	return c.hasMessage() && end.Kind == trace.KindLost && end.Msg == c.e.Msg || c.ownEvent() && len(c.e.Missed) > 0
+}
+
+// missed reports whether a message of the sign's lane fails to leave in its step, or is still due.
+func (c claim) missed() bool {
+	for _, e := range c.events[:c.e.Step+1] {
+		for _, m := range e.Missed {
+			if c.in(c.Lane, e.Actor) && c.in(c.To, m.Peer) && (e == c.e || m.Due >= c.e.At) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// executes returns the rule of a sign for one of some commands.
+func executes(names ...string) func(claim) bool {
+	return func(c claim) bool { return c.hasMessage() && slices.Contains(names, command(c.e)) }
+}
+
+func hasFact(ids ...string) func(claim) bool {
+	return func(c claim) bool { return slices.Contains(ids, c.e.Fact.ID()) }
+}
+
+func returns(outcomes ...string) func(claim) bool {
+	return func(c claim) bool { return c.ownEvent() && slices.Contains(outcomes, c.e.Outcome) }
+}
+
+// wokenNow counts the clients of the sign's lane that have been woken in its instant.
+func (c claim) wokenNow() int {
+	woken := map[string]bool{}
+	for _, e := range slices.Backward(c.events[:c.e.Step+1]) {
+		if e.At < c.e.At {
+			break
+		}
+		if e.Wake && e.Kind == trace.KindReceive && c.in(c.Lane, e.Actor) {
+			woken[e.Actor] = true
+		}
+	}
+	return len(woken)
+}
+
+func (c claim) woken() bool { return c.wokenNow() > 0 }
+
+// onlyLabel is the rule of a sign that says nothing but its label.
+func onlyLabel(c claim) bool { return len(c.Forms) > 0 }
