@@ -6,66 +6,87 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // maxKeys is the number of keys that the store's pane has room for.
 const maxKeys = 4
 
-func (b *builder) noteChanges(e *trace.Event) {
-	b.changed = b.changed || len(e.Changes) > 0 || e.Trusted != nil || e.State != ""
-	if len(e.Changes) > 0 {
-		b.deleted = slices.DeleteFunc(slices.Clone(e.Changes), func(c trace.KeyChange) bool { return !c.Deleted || e.Unreachable(c) })
+// contentsOf returns [Run.Keys] and [Run.Contents].
+func contentsOf(x *index) (keys []Key, contents Track[Stored]) {
+	known := map[Key]int{}
+	var deleted []trace.KeyChange // by the latest event that changed a key
+	for step, now := range x.replay() {
+		changed := step == 0
+		for e := range x.eventsIn(step) {
+			changed = changed || len(e.Changes) > 0 || e.Trusted != nil || e.State != ""
+			if len(e.Changes) > 0 {
+				deleted = slicex.Filter(e.Changes, func(c trace.KeyChange) bool { return c.Deleted && !e.Unreachable(c) })
+			}
+		}
+		if !changed {
+			continue
+		}
+		store := trustedStore(now.world)
+		shown, more := relevantKeys(x, now.world, store, deleted)
+		stored := Stored{Store: Plain(store), Down: now.world.Gone(store), More: more}
+		for _, c := range shown {
+			k := keyOf(x.tl, c, store)
+			stored.Resource = stored.Resource || c.Store != store
+			stored.Keys = append(stored.Keys, intern(&keys, known, k, k))
+		}
+		contents.Set(step, stored)
 	}
+	return keys, contents
 }
 
 // trustedStore returns the first trusted server that is up, else the first trusted one, or "".
-func (b *builder) trustedStore() string {
-	trusted := b.world.Trusted
+func trustedStore(w *trace.World) string {
+	trusted := w.Trusted
 	if len(trusted) == 0 {
 		return ""
 	}
-	return trusted[max(0, slices.IndexFunc(trusted, func(name string) bool { return !b.world.Gone(name) }))]
+	return trusted[max(0, slices.IndexFunc(trusted, func(name string) bool { return !w.Gone(name) }))]
 }
 
-// followContents lists the lock's key and the latest changes, in the order of their names.
-func (b *builder) followContents() {
-	if !b.changed {
-		return
-	}
-	b.changed = false
+// relevantKeys returns the lock's key and the latest changes of a store and the resources, in the
+// order of their names, and counts the keys that it leaves out.
+func relevantKeys(x *index, w *trace.World, store string, deleted []trace.KeyChange) (shown []*trace.KeyChange, more int) {
 	type candidate struct {
-		trace.KeyChange
+		key  *trace.KeyChange
 		rank int
 	}
-	store, owners := b.trustedStore(), b.timeline.Tally(b.world.Step).Owners
-	var keys []candidate
-	for _, k := range append(slices.Collect(maps.Values(b.world.Keys)), b.deleted...) {
-		if k.Store != store && slices.Contains(b.timeline.Stores, k.Store) {
+	var candidates []candidate
+	owners := x.tl.Tally(w.Step).Owners
+	for _, k := range append(slices.Collect(maps.Values(w.Keys)), deleted...) {
+		if k.Store != store && slices.Contains(x.tl.Stores, k.Store) {
 			continue
 		}
-		rank := b.timeline.ChangedAt(b.world.Step, trace.KeyID{Store: k.Store, Key: k.Key})
-		if k.Key == b.timeline.Header.Lock || slices.Contains(owners, k.Session) {
-			rank = b.world.Step + 1
+		rank := x.tl.ChangedAt(w.Step, trace.KeyID{Store: k.Store, Key: k.Key})
+		if k.Key == x.tl.Header.Lock || slices.Contains(owners, k.Session) {
+			rank = w.Step + 1
 		}
-		keys = append(keys, candidate{k, rank})
+		candidates = append(candidates, candidate{&k, rank})
 	}
-	byName := func(x, y candidate) int {
-		return cmp.Or(b.laneOf(x.Store)-b.laneOf(y.Store), cmp.Compare(x.Key, y.Key))
+	byName := func(a, b *trace.KeyChange) int {
+		return cmp.Or(x.laneOf(a.Store)-x.laneOf(b.Store), cmp.Compare(a.Key, b.Key))
 	}
-	slices.SortFunc(keys, func(x, y candidate) int { return cmp.Or(y.rank-x.rank, byName(x, y)) })
-	shown := keys[:min(len(keys), maxKeys)]
+	slices.SortFunc(candidates, func(a, b candidate) int {
+		if a.rank != b.rank {
+			return b.rank - a.rank
+		}
+		return byName(a.key, b.key)
+	})
+	for _, c := range candidates[:min(len(candidates), maxKeys)] {
+		shown = append(shown, c.key)
+	}
 	slices.SortFunc(shown, byName)
-	stored := Stored{Store: Plain(store), Down: b.world.Gone(store), More: len(keys) - len(shown)}
-	for _, c := range shown {
-		k := b.key(&c.KeyChange, store)
-		stored.Resource = stored.Resource || c.Store != store
-		stored.Keys = append(stored.Keys, intern(&b.Keys, b.keys, k, k))
-	}
-	b.Contents.Set(b.step, stored)
+	return shown, len(candidates) - len(shown)
 }
 
-func (b *builder) key(c *trace.KeyChange, store string) Key {
+func keyOf(tl *timeline.Timeline, c *trace.KeyChange, store string) Key {
 	k := Key{Name: Plain(c.Key), Value: phrase(c.Fact, c.Value), Expires: millis(c.Expires), TTL: millis(c.TTL)}
 	switch {
 	case c.Deleted:
@@ -77,7 +98,7 @@ func (b *builder) key(c *trace.KeyChange, store string) Key {
 	case c.Expires > 0:
 	case c.Session != "":
 		k.Note = clipf("%s's session", "%s 的会话", c.Session)
-	case slices.Contains(b.timeline.Locks, c.Key):
+	case slices.Contains(tl.Locks, c.Key):
 		k.Note = i18n.New("no expiry", "永不过期")
 	}
 	return k

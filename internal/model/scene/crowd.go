@@ -27,14 +27,22 @@ type Crowd struct {
 	Peak    int         `json:"peak"`  // the most that ever wait or are woken
 }
 
-func (b *builder) followCrowd() {
-	waiting, woken := slicex.Count(b.members, b.now.Waits), slicex.Count(b.members, b.now.woken)
-	wrong := slicex.Count(b.members, func(actor int) bool { return b.timeline.State(b.world.Step, actor).Holder.Contradicts() })
-	b.Crowd.Waiting.Set(b.step, waiting)
-	b.Crowd.Woken.Set(b.step, woken)
-	b.Crowd.Wrong.Set(b.step, wrong)
-	b.Crowd.Peak = max(b.Crowd.Peak, waiting, woken)
-	b.Crowd.Herd.Set(b.step, woken > 0 && b.now.wakeTone() == ToneWrong)
+// crowdOf returns nil if every client has a lane of its own.
+func crowdOf(x *index) *Crowd {
+	if x.crowd == None {
+		return nil
+	}
+	c := &Crowd{Size: len(x.members)}
+	for step, now := range x.replay() {
+		contradicts := func(actor int) bool { return x.tl.State(now.world.Step, actor).Holder.Contradicts() }
+		waiting, woken := slicex.Count(x.members, now.Waits), slicex.Count(x.members, now.woken)
+		c.Waiting.Set(step, waiting)
+		c.Woken.Set(step, woken)
+		c.Wrong.Set(step, slicex.Count(x.members, contradicts))
+		c.Herd.Set(step, woken > 0 && wakeTone(x.tl, now.world.At) == ToneWrong)
+		c.Peak = max(c.Peak, waiting, woken)
+	}
+	return c
 }
 
 // crowdName names a crowd by its first and last member, unless other clients lie between them.
@@ -58,23 +66,21 @@ func folded(tl *timeline.Timeline) []int {
 	return crowd[maxExamples:]
 }
 
-func (b *builder) inCrowd(name string) bool { return b.crowd != None && b.laneOf(name) == b.crowd }
-
-// kept returns the events that become steps. Of a crowd's events it keeps the required ones,
+// keptEvents returns the events that become steps. Of a crowd's events it keeps the required ones,
 // changes of owner, and the last of an instant that wakes clients, borders on a pause, or
 // is due as a sample.
-func (b *builder) kept(required map[int]bool) map[int]bool {
+func keptEvents(tl *timeline.Timeline, c *cast, required map[int]bool) (kept []*trace.Event) {
 	const pause = int64(20 * time.Millisecond)
-	kept := map[int]bool{}
 	last, notable := 0, false
-	for event, n := 1, b.timeline.Len(); event <= n; event++ {
-		e := b.timeline.Trace.Event(event)
-		gap := b.timeline.GapBefore(event + 1)
-		notable = notable || e.Wake || b.timeline.GapBefore(event) >= pause
+	for event, n := 1, tl.Len(); event <= n; event++ {
+		e := tl.Trace.Event(event)
+		gap := tl.GapBefore(event + 1)
+		notable = notable || e.Wake || tl.GapBefore(event) >= pause
 		sample := gap >= pause || gap > 0 && (notable || event-last > n/crowdSamples)
-		ownLanes := !b.inCrowd(e.Actor) && !b.inCrowd(e.Peer)
-		if ownLanes || sample || required[event] || event == n || len(b.timeline.OwnerChanges(event)) > 0 {
-			kept[event], last, notable = true, event, false
+		ownLanes := !c.inCrowd(e.Actor) && !c.inCrowd(e.Peer)
+		if ownLanes || sample || required[event] || event == n || len(tl.OwnerChanges(event)) > 0 {
+			kept = append(kept, e)
+			last, notable = event, false
 		}
 	}
 	return kept

@@ -7,14 +7,15 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// addFlights links each departing message to the next event of its exchange. A request that
-// a store holds back arrives when the store says so, not when it is finally executed.
-func (b *builder) addFlights() {
+// flightsOf returns [Step.Flight] for each step. A request that a store holds back arrives
+// when the store says so, not when it is finally executed.
+func flightsOf(x *index) []int {
+	flights := make([]int, len(x.events))
 	type route struct{ client, store string }
 	next := map[int]int{}   // by exchange
 	held := map[route]int{} // the next event that holds a request back
-	for event := b.timeline.Len(); event > 0; event-- {
-		e := b.timeline.Trace.Event(event)
+	for event := x.tl.Len(); event > 0; event-- {
+		e := x.tl.Trace.Event(event)
 		if client := heldBack(e); client != "" {
 			held[route{client, e.Actor}] = event
 		}
@@ -23,18 +24,19 @@ func (b *builder) addFlights() {
 			arrival = held[way]
 			delete(held, way)
 		}
-		step := b.StepOf(event)
-		s := &b.Steps[step]
-		if s.Event == event && s.Lane != None && s.Peer != None && (timeline.Departs(e) || e.Kind == trace.KindResend) {
-			s.Flight = -1
+		step := x.stepOf(event)
+		betweenLanes := x.laneOf(e.Actor) != None && x.laneOf(e.Peer) != None
+		if x.events[step] == e && betweenLanes && (timeline.Departs(e) || e.Kind == trace.KindResend) {
+			flights[step] = -1
 			if arrival > 0 {
-				s.Flight = b.StepOf(arrival) - step
+				flights[step] = x.stepOf(arrival) - step
 			}
 		}
 		if e.Msg != 0 {
 			next[e.Msg] = event
 		}
 	}
+	return flights
 }
 
 // heldBack returns the client whose request begins to block in e, or "".

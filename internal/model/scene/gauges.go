@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -44,51 +45,40 @@ func (g *Gauge) Level(l *Lease, at float64) float64 {
 	return max(0, min((l.Expires-at)/l.Full, 1))
 }
 
-func (b *builder) addGauges() {
-	if b.clients.storage != byOwner || len(b.timeline.Locks) != 1 || len(b.Lines) > 1 {
-		return
+// gaugesOf returns a gauge for each server, if the run has one lock with one holder at a time.
+func gaugesOf(x *index) (gauges []Gauge) {
+	if x.clients.storage != byOwner || len(x.tl.Locks) != 1 || x.tl.Subject == timeline.SubjectRows {
+		return nil
+	}
+	if slices.ContainsFunc(x.events, func(e *trace.Event) bool { return len(x.tl.Tally(e.Step).Owners) > 1 }) {
+		return nil
 	}
 	matters := false
-	for _, store := range b.timeline.Stores {
-		if g, decides := b.gaugeOf(store); len(g.Leases) > 0 {
-			b.Gauges, matters = append(b.Gauges, g), matters || decides
+	for _, store := range x.tl.Stores {
+		if g, decides := gaugeOf(x, store); len(g.Leases) > 0 {
+			gauges, matters = append(gauges, g), matters || decides
 		}
 	}
 	if !matters {
-		b.Gauges = nil
-		return
+		return nil
 	}
-	b.labelLeases(&b.Gauges[0])
-	b.nameLeaseCommands(&b.Gauges[0])
-}
-
-// nameLeaseCommands names the command that makes a key without an expiry, and the one that adds it.
-func (b *builder) nameLeaseCommands(g *Gauge) {
-	for i, l := range g.Leases {
-		s := b.Steps[l.Step]
-		in := Incident{l.Step, s.Peer, IncidentRequest, ToneQuiet, []i18n.Text{commandName(b.timeline.Trace.Event(s.Event))}, None, nil}
-		if i > 0 && g.Leases[i-1].Expires == 0 && g.Leases[i-1].End == l.Step {
-			in.To = g.Lane
-		}
-		if s.Kind == trace.KindExec && (l.Expires == 0 || in.To != None) {
-			b.insertIncident(in)
-		}
-	}
+	labelLeases(x, &gauges[0])
+	return gauges
 }
 
 // gaugeOf returns a server's gauge, and reports whether a lease decides anything there.
-func (b *builder) gaugeOf(store string) (g Gauge, decides bool) {
-	lock := b.timeline.Locks[0]
-	g.Lane = b.laneOf(store)
+func gaugeOf(x *index, store string) (g Gauge, decides bool) {
+	lock := x.tl.Locks[0]
+	g.Lane = x.laneOf(store)
 	var holding trace.Holding
-	for event := 1; event <= b.timeline.Len(); event++ {
-		e, step, before := b.timeline.Trace.Event(event), b.StepOf(event), holding
-		open := g.At(len(b.Steps) - 1)
+	for step, e := range x.allEvents() {
+		before := holding
+		open := g.At(len(x.events) - 1)
 		dies := e.State == trace.StateCrashed || e.State == trace.StateExited
 		if open != nil && dies && slices.Contains(holding.Owners, e.Actor) {
 			if decides = true; open.Expires == 0 { // only now is it certain that no expiry will follow
 				open.End = step
-				g.Leases = append(g.Leases, Lease{Step: step, End: len(b.Steps)})
+				g.Leases = append(g.Leases, Lease{Step: step, End: len(x.events)})
 			}
 			continue
 		}
@@ -103,7 +93,7 @@ func (b *builder) gaugeOf(store string) (g Gauge, decides bool) {
 		if i < 0 || !held || e.Changes[i].Deleted || e.Changes[i].Session != "" {
 			continue
 		}
-		l := Lease{Step: step, End: len(b.Steps), Expires: millis(e.Changes[i].Expires)}
+		l := Lease{Step: step, End: len(x.events), Expires: millis(e.Changes[i].Expires)}
 		l.Renews = open != nil && same && open.Expires > 0 && l.Expires > open.Expires
 		l.Full = max(l.Expires-millis(e.At), 0)
 		g.Leases, g.Full, g.Renewed = append(g.Leases, l), max(g.Full, l.Full), g.Renewed || l.Renews
@@ -111,15 +101,15 @@ func (b *builder) gaugeOf(store string) (g Gauge, decides bool) {
 	return g, decides || g.Renewed
 }
 
-func (b *builder) labelLeases(g *Gauge) {
+func labelLeases(x *index, g *Gauge) {
 	labelled := map[string]bool{}
 	for i := range g.Leases {
 		l := &g.Leases[i]
-		at := b.Steps[l.Step].At
+		at := x.at(l.Step)
 		length := Rounded(l.Full)
 		kind, labels := length, []i18n.Text{clipf("lease: %s", "租约：%s", length), Plain(length)}
 		switch {
-		case l.Expires == 0 && b.Steps[l.Step].Lane != g.Lane:
+		case l.Expires == 0 && x.laneOf(x.events[l.Step].Actor) != g.Lane:
 			kind, labels = "orphan", []i18n.Text{i18n.New("this key never drains", "这个键永不到期")}
 		case l.Expires == 0:
 			kind, labels = "never", []i18n.Text{i18n.New("no expiry", "没有过期时间")}
@@ -133,4 +123,23 @@ func (b *builder) labelLeases(g *Gauge) {
 			labelled[kind], l.Labels = true, labels
 		}
 	}
+}
+
+// leaseIncidents names the command that makes a key without an expiry, and the one that adds it.
+func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
+	if len(gauges) == 0 {
+		return nil
+	}
+	g := &gauges[0]
+	for i, l := range g.Leases {
+		e := x.events[l.Step]
+		in := incident(IncidentRequest, ToneQuiet, commandName(e)).at(l.Step, x.laneOf(e.Peer))
+		if i > 0 && g.Leases[i-1].Expires == 0 && g.Leases[i-1].End == l.Step {
+			in.To = g.Lane
+		}
+		if e.Kind == trace.KindExec && (l.Expires == 0 || in.To != None) {
+			list = append(list, in)
+		}
+	}
+	return list
 }

@@ -21,40 +21,44 @@ type Ghost struct {
 	Labels []i18n.Text `json:"labels"` // longest first
 }
 
-// addGhosts adds the ghosts, and the paths of the copies. It leaves out copies that change no owner.
-func (b *builder) addGhosts() {
-	for step, s := range b.Steps {
-		if s.Lane == None || s.Lane == b.crowd || s.Kind == KindEnd {
-			continue
+func ghostsOf(x *index) (ghosts []Ghost) {
+	for step := range x.events {
+		if g, ok := ghostOf(x, step); ok {
+			ghosts = append(ghosts, g)
 		}
-		e, g := b.timeline.Trace.Event(s.Event), Ghost{Step: step, From: s.Lane, Due: s.At}
-		for _, m := range e.Missed {
-			if to := b.laneOf(m.Peer); to != None && to != s.Lane {
-				g.To, g.Due = append(g.To, to), max(g.Due, millis(m.Due))
-			}
-		}
-		switch {
-		case g.To == nil:
-			continue
-		case e.Missed[0].Command != nil:
-			g.Labels = unsentLabels(e.Missed[0].Command)
-		case len(e.Holdings) == 0:
-			continue
-		default:
-			g.Step, g.Labels = b.lossOfCopy(step, g.Due), []i18n.Text{i18n.New("never arrives", "永远到不了"), i18n.New("lost", "丢失")}
-			b.Paths = append(b.Paths, Path{step, g.Step, g.From, g.To[0], true, true, copyLabels(e.Holdings[0])})
-		}
-		b.Ghosts = append(b.Ghosts, g)
 	}
-	slices.SortStableFunc(b.Paths, func(x, y Path) int { return x.Step - y.Step })
-	slices.SortStableFunc(b.Ghosts, func(x, y Ghost) int { return x.Step - y.Step })
+	slices.SortStableFunc(ghosts, func(a, b Ghost) int { return a.Step - b.Step })
+	return ghosts
+}
+
+// ghostOf returns the ghost of the messages that a step misses. A copy that changes no owner has none.
+func ghostOf(x *index, step int) (g Ghost, ok bool) {
+	e := x.events[step]
+	g = Ghost{Step: step, From: x.laneOf(e.Actor), Due: millis(e.At)}
+	for _, m := range e.Missed {
+		if to := x.laneOf(m.Peer); to != None && to != g.From {
+			g.To, g.Due = append(g.To, to), max(g.Due, millis(m.Due))
+		}
+	}
+	switch {
+	case g.To == nil || g.From == None || g.From == x.crowd:
+		return Ghost{}, false
+	case e.Missed[0].Command != nil:
+		g.Labels = unsentLabels(e.Missed[0].Command)
+	case len(e.Holdings) == 0:
+		return Ghost{}, false
+	default:
+		g.Step = lossOfCopy(x, step, g.Due)
+		g.Labels = []i18n.Text{i18n.New("never arrives", "永远到不了"), i18n.New("lost", "丢失")}
+	}
+	return g, true
 }
 
 // lossOfCopy returns the first fault that strikes a server or the network while a copy is under way.
 // Without one, the way was blocked when the copy left.
-func (b *builder) lossOfCopy(left int, due float64) (step int) {
-	for i := left + 1; i < len(b.Steps) && b.Steps[i].At <= due; i++ {
-		if s := b.Steps[i]; s.Kind == trace.KindFault && b.RoleOf(s.Lane) != trace.RoleClient {
+func lossOfCopy(x *index, left int, due float64) (step int) {
+	for i := left + 1; i < len(x.events) && x.at(i) <= due; i++ {
+		if e := x.events[i]; e.Kind == trace.KindFault && x.roleOf(x.laneOf(e.Actor)) != trace.RoleClient {
 			return i
 		}
 	}
@@ -70,12 +74,4 @@ func unsentLabels(c *trace.Command) []i18n.Text {
 		}
 	}
 	return []i18n.Text{clipf("%s: never sent", "%s：没能发出", name), i18n.New("never sent", "没能发出")}
-}
-
-func copyLabels(h trace.Holding) []i18n.Text {
-	short := i18n.New("copy", "复制")
-	if len(h.Owners) == 0 {
-		return []i18n.Text{i18n.New("copy of the release", "复制这次释放"), short}
-	}
-	return []i18n.Text{clipf("copy of %s's key", "复制 %s 的键", who(h.Owners)), clipf("copy of %s", "复制 %s", who(h.Owners)), short}
 }

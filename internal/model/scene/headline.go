@@ -2,13 +2,10 @@ package scene
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // Headline answers the lesson's question at one step. Its sides also read as one sentence
@@ -61,75 +58,75 @@ type Chip struct {
 
 // headlineKinds are the kinds that lessons/routes.txt can name. A kind returns a headline
 // without sides at a step about which it has nothing to say.
-var headlineKinds = map[string]func(*builder) Headline{
-	"holders": (*builder).holdersHeadline, // who believes in the lock, and who owns it
-	"tokens":  (*builder).tokensHeadline,  // the clients' tokens, and what the resource accepts
-	"stock":   (*builder).stockHeadline,   // items sold, and items there were
-	"sum":     (*builder).sumHeadline,     // a value, and the sum of its updates
-	"likes":   (*builder).likesHeadline,   // how often one like is stored
-	"runs":    (*builder).runsHeadline,    // how often a job has run
-	"queries": (*builder).queriesHeadline, // how often a cache entry is rebuilt
-	"seat":    (*builder).seatHeadline,    // how often one seat is sold
-	"permits": (*builder).permitsHeadline, // the holder of each permit
-	"woken":   (*builder).wokenHeadline,   // the waiters that a release wakes
-	"circle":  (*builder).circleHeadline,  // who waits for whom
-	"rows":    (*builder).rowsHeadline,    // who has which row
-	"wait":    (*builder).waitHeadline,    // how long a client waits, or the longest wait
-	"order":   (*builder).orderHeadline,   // the order of grants
-	"votes":   (*builder).votesHeadline,   // the servers that agree to an attempt
-	"cost":    (*builder).costHeadline,    // requests, and the time between two holders
+var headlineKinds = map[string]func(moment) Headline{
+	"holders": holdersHeadline, // who believes in the lock, and who owns it
+	"tokens":  tokensHeadline,  // the clients' tokens, and what the resource accepts
+	"stock":   stockHeadline,   // items sold, and items there were
+	"sum":     sumHeadline,     // a value, and the sum of its updates
+	"likes":   likesHeadline,   // how often one like is stored
+	"runs":    runsHeadline,    // how often a job has run
+	"queries": queriesHeadline, // how often a cache entry is rebuilt
+	"seat":    seatHeadline,    // how often one seat is sold
+	"permits": permitsHeadline, // the holder of each permit
+	"woken":   wokenHeadline,   // the waiters that a release wakes
+	"circle":  circleHeadline,  // who waits for whom
+	"rows":    rowsHeadline,    // who has which row
+	"wait":    waitHeadline,    // how long a client waits, or the longest wait
+	"order":   orderHeadline,   // the order of grants
+	"votes":   votesHeadline,   // the servers that agree to an attempt
+	"cost":    costHeadline,    // requests, and the time between two holders
 }
 
-// headliner holds what the headlines of a run need besides the world.
-type headliner struct {
-	*history
-	kind, about string
-	refused     []trace.SessionChange // see [builder.noteRefusedWait]
+// evidence is what the headlines know of a whole run.
+type evidence struct {
+	past        *history
+	topic       topic
+	renewals    renewals
+	uncommitted Track[[]string] // see [transactions]
+	keys        []Key
+	contents    Track[Stored]
 }
 
-// startHeadlines is called before the first event.
-func (b *builder) startHeadlines() {
-	h := headliner{history: b.history}
-	h.kind, h.about, _ = strings.Cut(headlineKind(b.recording.Focus, h.history), ":")
-	b.headliner = h
+// moment is the input of a headline: the state after one step, and the evidence. Headlines only read it.
+type moment struct {
+	*Present
+	*evidence
+	step int
 }
 
-// horizon returns the last step that a headline may look ahead to. It ends before the next
-// question, whose answer the headline would give away.
-func (b *builder) horizon() int {
-	last := b.headliner.Len()
-	for _, q := range catalog.TextIn(b.recording, i18n.English).Predictions {
-		if q.Event > b.world.Step {
-			last = min(last, q.Event-1)
-		}
+// headlinesOf returns the headline of each step.
+func headlinesOf(x *index, known evidence) []Headline {
+	headlines := make([]Headline, len(x.events))
+	for step, now := range x.replay() {
+		headlines[step] = headline(moment{now, &known, step})
 	}
-	return last
+	return headlines
 }
 
-func (b *builder) headline() (h Headline) {
-	if kind := headlineKinds[b.headliner.kind]; kind != nil {
-		h = kind(b)
+func headline(m moment) (h Headline) {
+	if kind := headlineKinds[m.topic.kind]; kind != nil {
+		h = kind(m)
 	}
 	if len(h.Sides) == 0 {
-		h = b.holdersHeadline()
+		h = holdersHeadline(m)
 	}
-	return b.withBrokenRules(h)
+	return withBrokenRules(m, h)
 }
 
 // holdersHeadline shows who has the thing that the clients contend for.
-func (b *builder) holdersHeadline() Headline {
-	if h := b.lateWriteHeadline(); len(h.Sides) > 0 {
+func holdersHeadline(m moment) Headline {
+	if h := lateWriteHeadline(m); len(h.Sides) > 0 {
 		return h
 	}
-	switch b.timeline.Subject {
+	switch m.timeline.Subject {
 	case timeline.SubjectRows:
-		return b.rowsHeadline()
+		return rowsHeadline(m)
 	case timeline.SubjectCount:
-		return b.countHeadline()
+		return countHeadline(m)
 	case timeline.SubjectNone:
-		return b.storedHeadline()
+		return storedHeadline(m)
 	default:
-		return b.lockHeadline()
+		return lockHeadline(m)
 	}
 }
 
@@ -175,4 +172,16 @@ func both(names []string) i18n.Text {
 		return clipf("%s and %s", "%s 和 %s", names[0], names[1])
 	}
 	return who(names)
+}
+
+// horizon returns the last step of the trace that a headline may look ahead to. It ends before the
+// next question, whose answer the headline would give away.
+func horizon(m moment) int {
+	last := m.past.Len()
+	for _, event := range m.topic.questions {
+		if event > m.world.Step {
+			last = min(last, event-1)
+		}
+	}
+	return last
 }

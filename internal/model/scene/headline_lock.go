@@ -10,11 +10,11 @@ import (
 )
 
 // storeSide returns a side that quotes the trusted servers.
-func (b *builder) storeSide(value i18n.Text) Side {
+func storeSide(m moment, value i18n.Text) Side {
 	s := Side{Tone: ToneTruth, Value: value}
-	trusted := b.world.Trusted
-	if b.world.At == 0 && b.headliner.trusted != nil {
-		trusted = b.headliner.trusted
+	trusted := m.world.Trusted
+	if m.world.At == 0 && m.past.trusted != nil {
+		trusted = m.past.trusted
 	}
 	switch len(trusted) {
 	case 0:
@@ -28,25 +28,25 @@ func (b *builder) storeSide(value i18n.Text) Side {
 }
 
 // acting returns the clients that act as holders, rightly or not.
-func (b *builder) acting() []string {
-	return b.timeline.Holders(b.world.Step, timeline.HolderValid, timeline.HolderMistaken, timeline.HolderUnleased)
+func acting(m moment) []string {
+	return m.timeline.Holders(m.world.Step, timeline.HolderValid, timeline.HolderMistaken, timeline.HolderUnleased)
 }
 
-func (b *builder) lockHeadline() Headline {
-	tally, believers := b.timeline.Tally(b.world.Step), b.acting()
+func lockHeadline(m moment) Headline {
+	tally, believers := m.timeline.Tally(m.world.Step), acting(m)
 	h := Headline{Ask: i18n.New("Who has the lock?", "谁持有锁？"), Sides: []Side{
 		{Tone: ToneBelief, Label: i18n.New("the clients believe", "客户端认为"), Brief: i18n.New("clients say", "客户端"), Value: who(believers)},
-		b.storeSide(who(tally.Owners)),
+		storeSide(m, who(tally.Owners)),
 	}}
 	if len(believers) == 0 {
 		h.Sides[0].Label, h.Sides[0].Brief = i18n.New("the lock is claimed by", "自认持锁的"), i18n.New("claimed by", "自认持锁")
 	}
-	if len(b.timeline.Locks) > 1 {
+	if len(m.timeline.Locks) > 1 {
 		h.Ask = i18n.New("Who has one of the locks?", "谁持有其中的锁？")
 	}
 	belief, truth := &h.Sides[0], &h.Sides[1]
-	h.Sign = b.compare(believers, &tally, truth)
-	if workers := b.timeline.Holders(b.world.Step, timeline.HolderUnleased); len(workers) > 0 {
+	h.Sign = compare(m, believers, &tally, truth)
+	if workers := m.timeline.Holders(m.world.Step, timeline.HolderUnleased); len(workers) > 0 {
 		belief.Label, belief.Brief = i18n.New("acting as holder", "仍按持有者行事"), i18n.New("at work", "在工作")
 		truth.Note = clipf("%s works without a lease", "%s 仍在工作，已无租约", who(workers))
 		if len(workers) > 1 {
@@ -56,41 +56,41 @@ func (b *builder) lockHeadline() Headline {
 			h.Sign = SignUnsettled
 		}
 	}
-	if mistaken := b.timeline.Holders(b.world.Step, timeline.HolderMistaken); len(mistaken) > 0 {
+	if mistaken := m.timeline.Holders(m.world.Step, timeline.HolderMistaken); len(mistaken) > 0 {
 		h.Sign = SignDiffer
-		if actor, _ := b.timeline.Actor(mistaken[0]); len(believers) == 1 && b.timeline.Superseded(b.world.Step, actor) {
-			lease, _ := b.timeline.Lease(b.world.Step, actor)
+		if actor, _ := m.timeline.Actor(mistaken[0]); len(believers) == 1 && m.timeline.Superseded(m.world.Step, actor) {
+			lease, _ := m.timeline.Lease(m.world.Step, actor)
 			belief.Value, truth.Value = Plain(lease.Grant), Plain(tally.Grant)
 		}
 	}
-	b.showMisuse(&h, believers, tally.Owners)
+	showMisuse(m, &h, believers, tally.Owners)
 	h.Tone = map[string]string{SignAgree: ToneGood, SignDiffer: ToneWrong, SignUnsettled: ToneQuiet}[h.Sign]
-	past := upTo(b.headliner.violations, b.world.Step, func(v trace.StepViolation) int { return v.Step })
+	past := upTo(m.past.violations, m.world.Step, func(v trace.StepViolation) int { return v.Step })
 	switch {
 	case h.Sign != SignAgree || !truth.Note.IsZero():
 	case len(believers) == 0 && len(past) > 0: // a free lock does not undo the damage
 		h.Tone, truth.Note = ToneQuiet, clipf("earlier: %s", "此前：%s", damage(past[len(past)-1].Invariant))
 	default:
-		truth.Note = b.renewalNote(tally.Owners)
+		truth.Note = renewalNote(m, tally.Owners)
 	}
 	return h
 }
 
 // showMisuse marks a lock that is stuck, or that another client than its owner has just changed.
-func (b *builder) showMisuse(h *Headline, believers, owners []string) {
+func showMisuse(m moment, h *Headline, believers, owners []string) {
 	belief, truth := &h.Sides[0], &h.Sides[1]
-	if len(owners) > 0 && b.stuck() {
+	if len(owners) > 0 && stuck(m) {
 		if h.Sign = SignDiffer; slices.Equal(believers, owners) {
 			*belief = Side{Tone: ToneBelief, Label: i18n.New("using the lock", "在用锁的"), Brief: i18n.New("using it", "在用"), Value: who(nil)}
 			truth.Note = clipf("%s does not release it", "%s 一直不释放", who(owners))
-		} else if dead, ok := b.deadFor(owners[0]); ok && len(believers) == 0 {
+		} else if dead, ok := deadFor(m, owners[0]); ok && len(believers) == 0 {
 			*belief = Side{Tone: ToneWrong, Label: clipf("%s has been dead for", "%s 已崩溃", owners[0]), Value: Plain(Rounded(dead))}
 			belief.Brief, truth.Note = clipf("%s dead", "%s 已崩溃", owners[0]), i18n.Text{}
-		} else if a, ok := b.world.Actor(owners[0]); ok && !a.Gone() && len(a.Beliefs) == 0 {
+		} else if a, ok := m.world.Actor(owners[0]); ok && !a.Gone() && len(a.Beliefs) == 0 {
 			truth.Note = clipf("%s does not know it", "%s 自己并不知道", a.Name)
 		}
 	}
-	for _, v := range b.timeline.BrokenAt(b.world.Step) {
+	for _, v := range m.timeline.BrokenAt(m.world.Step) {
 		var owner []string
 		switch id := v.Fact.ID(); {
 		case id == "taken-away" && h.Sign == SignDiffer:
@@ -108,38 +108,41 @@ func (b *builder) showMisuse(h *Headline, believers, owners []string) {
 	}
 }
 
-// deadFor returns the milliseconds since a client with a lane of its own has crashed, if it has.
-func (b *builder) deadFor(client string) (ms float64, ok bool) {
-	lane, own := b.lanes[client]
-	if !own || b.Lanes[lane].State.At(b.step-1) != trace.StateCrashed {
+// deadFor returns the milliseconds since a client's crash, if an earlier step has crashed it.
+func deadFor(m moment, client string) (ms float64, ok bool) {
+	if a, known := m.world.Actor(client); !known || a.State != trace.StateCrashed {
 		return 0, false
 	}
-	states := b.Lanes[lane].State
-	return millis(b.world.At) - b.Steps[states[len(states)-1].Step].At, true
+	for _, step := range slices.Backward(upTo(m.past.crashes, m.world.Step, itself)) {
+		if e := m.past.Trace.Event(step); e.Actor == client {
+			return millis(m.world.At - e.At), step < m.world.Step
+		}
+	}
+	return 0, false
 }
 
 // stuck reports whether a rule has found the lock abandoned, and no owner has changed since.
-func (b *builder) stuck() bool {
-	found := b.headliner.broken(0, b.world.Step, "eventual-release", "no-orphan", "nothing-left-behind")
-	return len(found) > 0 && b.tracker.ownerChanged <= found[len(found)-1].Step
+func stuck(m moment) bool {
+	found := m.past.broken(0, m.world.Step, "eventual-release", "no-orphan", "nothing-left-behind")
+	return len(found) > 0 && m.past.ownerChanged.At(m.world.Step) <= found[len(found)-1].Step
 }
 
 // compare completes the store's side and returns the sign, assuming that no client is mistaken.
-func (b *builder) compare(believers []string, tally *timeline.Tally, truth *Side) string {
+func compare(m moment, believers []string, tally *timeline.Tally, truth *Side) string {
 	switch {
-	case b.clients.storage == inClients:
+	case m.storage == inClients:
 		*truth = Side{Tone: ToneTruth, Label: i18n.New("a lock allows", "锁只允许"), Value: i18n.New("one", "一个"), Note: i18n.New("no server is asked", "没有询问任何服务器")}
 		if len(believers) > 1 {
 			return SignDiffer
 		}
 		return ""
-	case b.clients.storage == unseen:
+	case m.storage == unseen:
 		truth.Value, truth.Note = Plain("—"), i18n.New("no owner is recorded", "没有记录持有者")
 		return ""
 	case tally.Silent():
 		truth.Value, truth.Note = Plain("—"), i18n.New("it is down", "已宕机")
 		return SignUnsettled
-	case b.clients.storage == byCount:
+	case m.storage == byCount:
 		truth.Value, truth.Note = clipf("%d taken", "已占 %d", tally.Count), i18n.New("a count without names", "只有计数，没有名字")
 		if tally.Count != len(believers) {
 			return SignUnsettled
@@ -158,7 +161,7 @@ func (b *builder) compare(believers []string, tally *timeline.Tally, truth *Side
 		truth.Note = i18n.New("they share it", "共同持有")
 	}
 	for _, owner := range tally.Owners {
-		if a, ok := b.world.Actor(owner); ok && !slices.Contains(believers, owner) {
+		if a, ok := m.world.Actor(owner); ok && !slices.Contains(believers, owner) {
 			truth.Note = unaware(a)
 			return SignUnsettled
 		}
@@ -178,4 +181,17 @@ func unaware(a *trace.ActorView) i18n.Text {
 		return clipf("%s has not been told yet", "%s 还不知道", a.Name)
 	}
 	return clipf("%s does not count on it", "%s 并不认为自己持有", a.Name)
+}
+
+// renewalNote words the store's new expiry in the step that renews the lock, and is otherwise empty.
+func renewalNote(m moment, owners []string) i18n.Text {
+	if len(owners) != 1 || !m.renewals.executes(owners[0], m.world.Step) {
+		return i18n.Text{}
+	}
+	for _, c := range m.timeline.Trace.Event(m.world.Step).Changes {
+		if c.Key == m.timeline.Header.Lock && c.Expires > m.world.At {
+			return clipf("renewed: %s left", "已续期：还剩 %s", span(c.Expires-m.world.At))
+		}
+	}
+	return i18n.Text{}
 }

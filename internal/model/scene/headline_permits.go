@@ -12,12 +12,12 @@ import (
 // maxChips is the number of permits that a headline shows one by one.
 const maxChips = 6
 
-func (b *builder) permitsHeadline() Headline {
-	permits := b.recording.Focus.Permits
-	if permits < 2 || permits > maxChips || b.timeline.Subject != timeline.SubjectLock {
+func permitsHeadline(m moment) Headline {
+	permits := m.topic.permits
+	if permits < 2 || permits > maxChips || m.timeline.Subject != timeline.SubjectLock {
 		return Headline{}
 	}
-	alive, dead := b.permitHolders()
+	alive, dead := permitHolders(m)
 	held := Side{Tone: ToneBelief, Label: i18n.New("permits", "许可")}
 	held.Chips = slicex.Map(dead, func(name string) Chip { return Chip{ToneWrong, clipf("%s: dead", "%s 已崩溃", name)} })
 	held.Chips = append(held.Chips, slicex.Map(alive, func(name string) Chip { return Chip{ToneBelief, Plain(name)} })...)
@@ -28,7 +28,7 @@ func (b *builder) permitsHeadline() Headline {
 	if held.Value = some(texts); len(held.Chips) > maxChips {
 		held.Chips = nil
 	}
-	h := Headline{Ask: clipf("Who has the %d permits?", "%d 个许可在谁手里？", permits), Sides: []Side{held, waitingSide(b.world.Waiters())}}
+	h := Headline{Ask: clipf("Who has the %d permits?", "%d 个许可在谁手里？", permits), Sides: []Side{held, waitingSide(m.world.Waiters())}}
 	switch {
 	case len(alive) > permits:
 		h.Tone, h.Sides[0].Tone, h.Sides[1].Note = ToneWrong, ToneWrong, damage("at-most-permits")
@@ -39,13 +39,13 @@ func (b *builder) permitsHeadline() Headline {
 }
 
 // permitHolders returns the living holders, and the dead ones whose permits are still taken.
-func (b *builder) permitHolders() (alive, dead []string) {
-	tally, alive := b.timeline.Tally(b.world.Step), b.acting()
-	for _, g := range b.headliner.grantsUpTo(b.world.Step) {
-		if actor, known := b.timeline.Actor(g.Actor); !known || !b.world.Actors[actor].Gone() || slices.Contains(dead, g.Actor) {
+func permitHolders(m moment) (alive, dead []string) {
+	tally, alive := m.timeline.Tally(m.world.Step), acting(m)
+	for _, g := range m.past.grantsUpTo(m.world.Step) {
+		if actor, known := m.timeline.Actor(g.Actor); !known || !m.world.Actors[actor].Gone() || slices.Contains(dead, g.Actor) {
 			continue
 		}
-		released := b.headliner.latest(g.Actor, b.world.Step, func(d *deed) bool { return d.Verb == "release" && d.from > g.step }) != nil
+		released := m.past.latest(g.Actor, m.world.Step, func(d *deed) bool { return d.Verb == "release" && d.from > g.step }) != nil
 		if slices.Contains(tally.Owners, g.Actor) || !released && tally.Count > len(alive)+len(dead) {
 			dead = append(dead, g.Actor)
 		}
@@ -54,10 +54,10 @@ func (b *builder) permitHolders() (alive, dead []string) {
 }
 
 // countHeadline serves a latch.
-func (b *builder) countHeadline() Headline {
-	waiting := slicex.Count(b.world.Actors, func(a trace.ActorView) bool { return a.Performs("await") || a.Asks != "" })
+func countHeadline(m moment) Headline {
+	waiting := slicex.Count(m.world.Actors, func(a trace.ActorView) bool { return a.Performs("await") || a.Asks != "" })
 	return Headline{Ask: i18n.New("How many wait, and what is the count?", "几个在等待，计数是多少？"), Sides: []Side{
 		{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: number(waiting)},
-		{Tone: ToneTruth, Label: i18n.New("the count is", "计数"), Brief: i18n.New("count", "计数"), Value: number(b.timeline.Tally(b.world.Step).Count)},
+		{Tone: ToneTruth, Label: i18n.New("the count is", "计数"), Brief: i18n.New("count", "计数"), Value: number(m.timeline.Tally(m.world.Step).Count)},
 	}}
 }

@@ -30,8 +30,8 @@ func (h *history) largestBurst(step int) (largest []int) {
 	return largest
 }
 
-func (b *builder) wokenHeadline() Headline {
-	counts, woken := b.timeline.Counts(b.world.Step), len(b.headliner.burst(b.world.Step))
+func wokenHeadline(m moment) Headline {
+	counts, woken := m.timeline.Counts(m.world.Step), len(m.past.burst(m.world.Step))
 	h := Headline{Ask: wokenAsk}
 	if woken == 0 {
 		h.Sides = []Side{
@@ -41,7 +41,7 @@ func (b *builder) wokenHeadline() Headline {
 		return h
 	}
 	label := i18n.New("woken", "被唤醒")
-	if most := len(b.headliner.largestBurst(b.world.Step)); woken == 1 && most > 1 { // the last of a herd is no proof of a queue
+	if most := len(m.past.largestBurst(m.world.Step)); woken == 1 && most > 1 { // the last of a herd is no proof of a queue
 		woken, label = most, i18n.New("woken at worst", "最多时唤醒")
 	}
 	h.Sign, h.Tone = compared(woken, 1)
@@ -70,16 +70,16 @@ func served(grants []grant) i18n.Text {
 	return i18n.Join(Plain(", "), items...)
 }
 
-func (b *builder) orderHeadline() Headline {
-	grants := b.headliner.grantsUpTo(b.world.Step)
+func orderHeadline(m moment) Headline {
+	grants := m.past.grantsUpTo(m.world.Step)
 	h := Headline{Ask: i18n.New("Who is served, and in which order?", "按什么顺序拿到锁？"), Sides: []Side{
 		{Tone: ToneTruth, Label: i18n.New("served in turn", "依次拿到锁"), Brief: i18n.New("served", "顺序"), Value: served(grants)},
-		waitingSide(b.world.Waiters()),
+		waitingSide(m.world.Waiters()),
 	}}
 	if len(grants) == 0 {
 		return h
 	}
-	for _, v := range b.headliner.broken(grants[len(grants)-1].step, b.world.Step, "fifo") {
+	for _, v := range m.past.broken(grants[len(grants)-1].step, m.world.Step, "fifo") {
 		h.Tone, h.Sides[0].Tone = ToneWrong, ToneWrong
 		h.Sides[1].Note = blame(v, "%s overtook %s", "%s 插到了 %s 前面", 0, 2)
 	}
@@ -108,8 +108,8 @@ func (h *history) addIdleness(e *trace.Event) {
 	}
 }
 
-func (b *builder) costHeadline() Headline {
-	past, step := b.headliner, b.world.Step
+func costHeadline(m moment) Headline {
+	past, step := m.past, m.world.Step
 	idle := Side{Tone: ToneQuiet, Label: i18n.New("the last hand-off took", "上次交接用时"), Brief: i18n.New("hand-off", "交接"), Value: Plain("—")}
 	if all := upTo(past.idle, step, func(i idleness) int { return i.from }); len(all) > 0 {
 		last := all[len(all)-1]
@@ -122,7 +122,7 @@ func (b *builder) costHeadline() Headline {
 		}
 	}
 	return Headline{Ask: i18n.New("What does the lock cost?", "这把锁的开销有多大？"), Sides: []Side{
-		{Tone: ToneBelief, Label: i18n.New("requests so far", "累计请求"), Brief: i18n.New("requests", "请求"), Value: number(int(b.timeline.Counts(step).Requests))},
+		{Tone: ToneBelief, Label: i18n.New("requests so far", "累计请求"), Brief: i18n.New("requests", "请求"), Value: number(int(m.timeline.Counts(step).Requests))},
 		idle,
 	}}
 }

@@ -11,9 +11,9 @@ const maxSides = 4
 
 // rowsHeadline gives each holder a column, and one to all who only wait. In a deadlock it
 // shows just the circle.
-func (b *builder) rowsHeadline() Headline {
+func rowsHeadline(m moment) Headline {
 	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
-	sessions := b.now.sessions
+	sessions := m.sessions
 	circle := slicex.Filter(sessions, func(s trace.SessionChange) bool { return len(s.Holds) > 0 && waitsFor(sessions, &s, s.Name) })
 	if len(circle) > 0 {
 		sessions, h.Ask, h.Sign, h.Tone = circle, circleAsk, SignDeadlock, ToneWrong
@@ -38,19 +38,19 @@ func (b *builder) rowsHeadline() Headline {
 		h.Sides = append(h.Sides, Side{Tone: ToneBelief, Label: i18n.New("waiting", "等待中"), Value: who(waiters), Note: clipf("for %s", "等待 %s", some(slicex.Unique(wanted)))})
 	}
 	if len(circle) == 0 {
-		b.showVictim(&h)
+		showVictim(m, &h)
 	}
 	return h
 }
 
 // showVictim adds the client that the database has rolled back to end a deadlock.
-func (b *builder) showVictim(h *Headline) {
-	victims := upTo(b.headliner.deadlocks, b.world.Step, itself)
+func showVictim(m moment, h *Headline) {
+	victims := upTo(m.past.deadlocks, m.world.Step, itself)
 	if len(victims) == 0 {
 		return
 	}
-	name := b.timeline.Trace.Event(victims[len(victims)-1]).Peer
-	if d := b.headliner.latest(name, b.world.Step, (*deed).waits); d != nil && d.outcome == "deadlock" {
+	name := m.timeline.Trace.Event(victims[len(victims)-1]).Peer
+	if d := m.past.latest(name, m.world.Step, (*deed).waits); d != nil && d.outcome == "deadlock" {
 		h.Tone, h.Sides = ToneWrong, append(h.Sides[:min(len(h.Sides), 2)], Side{
 			Tone: ToneWrong, Label: i18n.New("the deadlock rolls back", "因死锁被回滚"), Brief: i18n.New("victim", "被回滚"), Value: Plain(name),
 		})

@@ -55,9 +55,9 @@ func blame(v trace.StepViolation, en, zh string, arguments ...int) i18n.Text {
 
 // withBrokenRules keeps a headline from saying that all is well in an instant that breaks a
 // rule. From the step that breaks it, a headline that does not show the damage names it.
-func (b *builder) withBrokenRules(h Headline) Headline {
-	violations := upTo(b.headliner.violations, min(b.headliner.Trace.StepBefore(b.world.At), b.horizon()), func(v trace.StepViolation) int { return v.Step })
-	if len(violations) == 0 || violations[len(violations)-1].At != b.world.At {
+func withBrokenRules(m moment, h Headline) Headline {
+	violations := upTo(m.past.violations, min(m.past.Trace.StepBefore(m.world.At), horizon(m)), func(v trace.StepViolation) int { return v.Step })
+	if len(violations) == 0 || violations[len(violations)-1].At != m.world.At {
 		return h
 	}
 	if h.Sign == SignAgree {
@@ -71,7 +71,7 @@ func (b *builder) withBrokenRules(h Headline) Headline {
 			h.Sides[i].Tone = ToneTruth
 		}
 	}
-	broken := b.timeline.BrokenAt(b.world.Step)
+	broken := m.timeline.BrokenAt(m.world.Step)
 	if len(broken) == 0 || h.alarms() {
 		return h
 	}

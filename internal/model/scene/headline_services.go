@@ -5,7 +5,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 var queriesAsk = i18n.New("How often is the database queried?", "数据库被查了几次？")
@@ -13,9 +12,9 @@ var queriesAsk = i18n.New("How often is the database queried?", "数据库被查
 var seatAsk = i18n.New("How often is the seat sold?", "这个座位卖了几次？")
 
 // queriesHeadline counts the rebuilds of a cache entry, each of which is a piece of work.
-func (b *builder) queriesHeadline() Headline {
-	n, _ := b.headliner.jobRuns(b.world.Step)
-	h := b.onceHeadline(n, queriesAsk, i18n.New("queries", "查库次数"), i18n.Text{})
+func queriesHeadline(m moment) Headline {
+	n, _ := m.past.jobRuns(m.world.Step)
+	h := onceHeadline(m, n, queriesAsk, i18n.New("queries", "查库次数"), i18n.Text{})
 	h.Sides[1].Label, h.Sides[1].Note = i18n.New("needed", "只需"), i18n.Text{}
 	return h
 }
@@ -41,11 +40,11 @@ func (h *history) refunded(step int) []string {
 	return slicex.Unique(slicex.Map(refunds, func(d deed) string { return d.client }))
 }
 
-func (b *builder) seatHeadline() Headline {
-	buyers, _ := b.headliner.seatBuyers(b.world.Step)
-	h := b.onceHeadline(len(buyers), seatAsk, i18n.New("tickets sold", "已售票数"), i18n.New("sold", "已售"))
+func seatHeadline(m moment) Headline {
+	buyers, _ := m.past.seatBuyers(m.world.Step)
+	h := onceHeadline(m, len(buyers), seatAsk, i18n.New("tickets sold", "已售票数"), i18n.New("sold", "已售"))
 	h.Sides[1].Label, h.Sides[1].Note = i18n.New("seats", "座位数"), i18n.Text{}
-	if refunded := b.headliner.refunded(b.world.Step); len(refunded) > 0 {
+	if refunded := m.past.refunded(m.world.Step); len(refunded) > 0 {
 		h.Sides[1].Note = clipf("refunded: %s", "已退款：%s", both(refunded))
 	} else if len(buyers) > 0 {
 		h.Sides[1].Note = clipf("sold to %s", "卖给了 %s", both(buyers))
@@ -60,27 +59,6 @@ func (p *played) seat() verdict {
 		v.value = clipf("%s, and %s is refunded", "%s，%s 得到退款", v.value, refunded[0])
 	}
 	return v
-}
-
-// serviceLabels names the request that e executes, if these headlines count it: the query of a
-// fetch, or a step of a booking.
-func (b *builder) serviceLabels(e *trace.Event) []i18n.Text {
-	d := b.headliner.latest(e.Peer, e.Step, func(d *deed) bool { return d.Verb != "work" })
-	switch {
-	case d == nil:
-	case d.Verb == "fetch" && len(d.Args) > 1 && d.Args[1] == e.Actor:
-		return []i18n.Text{i18n.New("query", "查库")}
-	case d.Verb != "book" || e.Write == nil:
-	case e.Write.Name != "seat" && b.headliner.wasRejected(d, e.Step):
-		return []i18n.Text{i18n.New("refund", "退款")}
-	case e.Write.Name != "seat":
-		return []i18n.Text{i18n.New("pays", "付款")}
-	case len(e.Changes) > 0 && e.Changes[0].Fact.ID() == "seat-held":
-		return []i18n.Text{i18n.New("holds", "占座")}
-	default:
-		return []i18n.Text{i18n.New("buys", "出票")}
-	}
-	return nil
 }
 
 // wasRejected reports whether a write of an action has been rejected by a step.

@@ -41,8 +41,8 @@ func (h *history) sales(step int) (s sales, ok bool) {
 	return s, err == nil
 }
 
-func (b *builder) stockHeadline() Headline {
-	s, ok := b.headliner.sales(b.world.Step)
+func stockHeadline(m moment) Headline {
+	s, ok := m.past.sales(m.world.Step)
 	if !ok {
 		return Headline{}
 	}
@@ -91,8 +91,8 @@ func (h *history) total(step int) (t total, ok bool) {
 	return t, err == nil
 }
 
-func (b *builder) sumHeadline() Headline {
-	t, ok := b.headliner.total(b.world.Step)
+func sumHeadline(m moment) Headline {
+	t, ok := m.past.total(m.world.Step)
 	if !ok {
 		return Headline{}
 	}
@@ -110,15 +110,15 @@ func (b *builder) sumHeadline() Headline {
 }
 
 // storedHeadline serves runs without a lock.
-func (b *builder) storedHeadline() Headline {
+func storedHeadline(m moment) Headline {
 	h := Headline{Ask: i18n.New("There is no lock. What is stored?", "这里没有锁。数据是什么？")}
-	for _, i := range b.Contents.At(b.step).Keys {
-		if k := b.Keys[i]; !k.Deleted && len(h.Sides) < 2 {
+	for _, i := range m.contents.At(m.step).Keys {
+		if k := m.keys[i]; !k.Deleted && len(h.Sides) < 2 {
 			h.Sides = append(h.Sides, Side{Tone: ToneTruth, Label: k.Name, Value: k.Value})
 		}
 	}
 	if h.Sides == nil {
-		h.Sides = []Side{b.storeSide(i18n.New("nothing", "空"))}
+		h.Sides = []Side{storeSide(m, i18n.New("nothing", "空"))}
 	}
 	return h
 }

@@ -52,11 +52,11 @@ func tableOf(key string) string {
 	return table
 }
 
-func (b *builder) likesHeadline() Headline {
-	n, _ := b.headliner.copies("likes", b.world.Step)
-	h := b.onceHeadline(n, likesAsk, i18n.New("likes stored", "已存的赞"), i18n.New("likes", "赞"))
-	if len(b.uncommitted) > 0 && n <= 1 {
-		h.Sides[1].Note = clipf("inserted, not committed: %s", "已插入，未提交：%s", both(b.uncommitted))
+func likesHeadline(m moment) Headline {
+	n, _ := m.past.copies("likes", m.world.Step)
+	h := onceHeadline(m, n, likesAsk, i18n.New("likes stored", "已存的赞"), i18n.New("likes", "赞"))
+	if uncommitted := m.uncommitted.At(m.step); len(uncommitted) > 0 && n <= 1 {
+		h.Sides[1].Note = clipf("inserted, not committed: %s", "已插入，未提交：%s", both(uncommitted))
 		if n == 1 {
 			h.Sign, h.Tone, h.Sides[0].Tone = SignUnsettled, ToneQuiet, ToneTruth
 		}
@@ -64,41 +64,41 @@ func (b *builder) likesHeadline() Headline {
 	return h
 }
 
-func (b *builder) runsHeadline() Headline {
-	n, _ := b.headliner.jobRuns(b.world.Step)
-	return b.onceHeadline(n, runsAsk, i18n.New("runs of the job", "任务执行次数"), i18n.New("runs", "次数"))
+func runsHeadline(m moment) Headline {
+	n, _ := m.past.jobRuns(m.world.Step)
+	return onceHeadline(m, n, runsAsk, i18n.New("runs of the job", "任务执行次数"), i18n.New("runs", "次数"))
 }
 
 // onceHeadline counts something that should happen exactly once.
-func (b *builder) onceHeadline(n int, ask, label, brief i18n.Text) Headline {
+func onceHeadline(m moment, n int, ask, label, brief i18n.Text) Headline {
 	h := Headline{Ask: ask, Sides: []Side{
 		{Tone: ToneTruth, Label: label, Brief: brief, Value: number(n)},
 		{Tone: ToneBelief, Label: i18n.New("wanted", "应为"), Value: number(1)},
 	}}
 	h.Sign, h.Tone = compared(n, 1)
-	if n == 0 && len(b.headliner.broken(0, b.world.Step, "no-skipped-job")) > 0 {
+	if n == 0 && len(m.past.broken(0, m.world.Step, "no-skipped-job")) > 0 {
 		h.Tone, h.Sides[1].Note = ToneWrong, damage("no-skipped-job")
 	}
 	if h.Tone != ToneQuiet {
 		h.Sides[0].Tone = h.Tone
 	}
 	if h.Tone != ToneWrong {
-		h.Sides[1].Note = b.repetitionNote()
+		h.Sides[1].Note = repetitionNote(m)
 	}
 	return h
 }
 
 // repetitionNote names the client whose repetition was stopped, or else the holders.
-func (b *builder) repetitionNote() i18n.Text {
-	if writes := b.headliner.writesUpTo(b.world.Step); len(writes) > 0 && !writes[len(writes)-1].Accepted {
+func repetitionNote(m moment) i18n.Text {
+	if writes := m.past.writesUpTo(m.world.Step); len(writes) > 0 && !writes[len(writes)-1].Accepted {
 		return clipf("%s's write is rejected", "%s 的写入被拒绝", writes[len(writes)-1].client)
 	}
-	for _, d := range slices.Backward(b.headliner.actions) {
-		if d.outcome == "already" && d.endedBy(b.world.Step) {
+	for _, d := range slices.Backward(m.past.actions) {
+		if d.outcome == "already" && d.endedBy(m.world.Step) {
 			return clipf("%s finds it done", "%s 发现已经做过", d.client)
 		}
 	}
-	switch holders := b.acting(); len(holders) {
+	switch holders := acting(m); len(holders) {
 	case 0:
 		return i18n.Text{}
 	case 1:

@@ -67,9 +67,9 @@ func token(t uint64) i18n.Text { return Plain(strconv.FormatUint(t, 10)) }
 
 // lateWriteHeadline shows the fate of a write that came after a later holder's, or that had too
 // low a token. It stays until the next write or grant.
-func (b *builder) lateWriteHeadline() Headline {
-	past := b.headliner
-	writes, grants := past.writesUpTo(b.world.Step), past.grantsUpTo(b.world.Step)
+func lateWriteHeadline(m moment) Headline {
+	past := m.past
+	writes, grants := past.writesUpTo(m.world.Step), past.grantsUpTo(m.world.Step)
 	if len(writes) == 0 {
 		return Headline{}
 	}
@@ -94,7 +94,7 @@ func (b *builder) lateWriteHeadline() Headline {
 	}
 	h := Headline{Ask: clipf("Does the %s accept %s's write?", "%s 会接受 %s 的写入吗？", w.Name, w.client), Tone: fate.Tone}
 	own, seen := past.tokenOf(w), past.tokenOf(before)
-	if own == 0 || seen == 0 || past.kind != "tokens" && !before.checked {
+	if own == 0 || seen == 0 || m.topic.kind != "tokens" && !before.checked {
 		fate.Label, fate.Brief = clipf("%s's late write is", "%s 迟到的写入", w.client), clipf("%s's write", "%s 的写入", w.client)
 		h.Sides = []Side{fate}
 		return h
@@ -115,14 +115,14 @@ func (b *builder) lateWriteHeadline() Headline {
 
 // tokensHeadline shows the tokens of the first and the last client that may still write, and
 // what the resource contains.
-func (b *builder) tokensHeadline() Headline {
-	past := b.headliner
-	if h := b.lateWriteHeadline(); len(h.Sides) > 0 || len(past.writes) == 0 {
+func tokensHeadline(m moment) Headline {
+	past := m.past
+	if h := lateWriteHeadline(m); len(h.Sides) > 0 || len(past.writes) == 0 {
 		return h
 	}
 	name := past.writes[0].Name
 	h := Headline{Ask: i18n.New("Who has which token?", "谁拿着哪个令牌？")}
-	writers := b.writers()
+	writers := writers(m)
 	if len(writers) > 2 {
 		writers = []grant{writers[0], writers[len(writers)-1]}
 	}
@@ -139,7 +139,7 @@ func (b *builder) tokensHeadline() Headline {
 		h.Sign, h.Tone = SignLess, ToneQuiet
 	}
 	stored := Side{Tone: ToneTruth, Label: clipf("the %s has", "%s 里是", name), Brief: Plain(name), Value: i18n.New("no result yet", "还没有结果")}
-	writes := past.writesUpTo(b.world.Step)
+	writes := past.writesUpTo(m.world.Step)
 	if i := lastAccepted(writes, name); i != None {
 		if stored.Value, stored.Tone = writes[i].content(); writes[i].checked {
 			stored.Note = clipf("token %d", "令牌 %d", writes[i].Token)
@@ -150,10 +150,10 @@ func (b *builder) tokensHeadline() Headline {
 }
 
 // writers returns the latest grant of each client that acts as holder or is writing, oldest first.
-func (b *builder) writers() (list []grant) {
-	acting, seen := b.acting(), map[string]bool{}
-	for _, g := range slices.Backward(b.headliner.grantsUpTo(b.world.Step)) {
-		if i, ok := b.timeline.Actor(g.Actor); ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || b.world.Actors[i].Performs("write")) {
+func writers(m moment) (list []grant) {
+	acting, seen := acting(m), map[string]bool{}
+	for _, g := range slices.Backward(m.past.grantsUpTo(m.world.Step)) {
+		if i, ok := m.timeline.Actor(g.Actor); ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || m.world.Actors[i].Performs("write")) {
 			list = append(list, g)
 		}
 		seen[g.Actor] = true

@@ -32,8 +32,8 @@ func (h *history) addVotes(e *trace.Event) {
 
 // votesHeadline shows the latest attempt to get a majority, until its client is gone or has
 // lost that majority.
-func (b *builder) votesHeadline() Headline {
-	past, step, tally := b.headliner, b.world.Step, b.timeline.Tally(b.world.Step)
+func votesHeadline(m moment) Headline {
+	past, step, tally := m.past, m.world.Step, m.timeline.Tally(m.world.Step)
 	if tally.Of < 2 {
 		return Headline{}
 	}
@@ -45,7 +45,7 @@ func (b *builder) votesHeadline() Headline {
 		d := &past.actions[i]
 		votes := min(len(upTo(d.votes, step, itself)), tally.Of)
 		refused := d.endedBy(step) && d.outcome != "ok"
-		if b.world.Gone(d.client) || votes >= tally.Quorum() && !refused && !slices.Contains(tally.Owners, d.client) {
+		if m.world.Gone(d.client) || votes >= tally.Quorum() && !refused && !slices.Contains(tally.Owners, d.client) {
 			return Headline{}
 		}
 		h.Sides[0] = Side{Tone: ToneBelief, Label: clipf("%s won", "%s 拿到", d.client), Value: clipf("%d of %d", "%d/%d", votes, tally.Of)}

@@ -40,9 +40,9 @@ func waitAsk(client string) i18n.Text {
 	return clipf("How long does %s wait?", "%s 要等多久？", client)
 }
 
-func (b *builder) waitHeadline() Headline {
-	past, step, client := b.headliner, b.world.Step, b.headliner.about
-	if _, takesPart := b.timeline.Actor(client); !takesPart {
+func waitHeadline(m moment) Headline {
+	past, step, client := m.past, m.world.Step, m.topic.client
+	if _, takesPart := m.timeline.Actor(client); !takesPart {
 		client = ""
 	}
 	waited := Side{Tone: ToneQuiet, Label: clipf("%s has waited", "%s 已等待", client), Brief: clipf("%s waits", "%s 等待", client), Value: span(0)}
@@ -60,7 +60,7 @@ func (b *builder) waitHeadline() Headline {
 	if client == "" {
 		waited.Label, waited.Brief = i18n.New("the longest wait", "最长等待"), i18n.New("longest", "最长")
 	}
-	h := Headline{Ask: waitAsk(client), Sides: []Side{waited, b.obstacle(client, d)}}
+	h := Headline{Ask: waitAsk(client), Sides: []Side{waited, obstacle(m, client, d)}}
 	if waited.Tone == ToneWrong {
 		h.Tone = ToneWrong
 	}
@@ -68,28 +68,28 @@ func (b *builder) waitHeadline() Headline {
 }
 
 // obstacle shows what a client waits for. d is its wait, or nil before it asks.
-func (b *builder) obstacle(client string, d *deed) Side {
-	if client != "" && b.timeline.Subject == timeline.SubjectLock && b.clients.storage == byOwner {
-		lock := b.timeline.Header.Lock
+func obstacle(m moment, client string, d *deed) Side {
+	if client != "" && m.timeline.Subject == timeline.SubjectLock && m.storage == byOwner {
+		lock := m.timeline.Header.Lock
 		if d != nil && d.lock != "" {
 			lock = d.lock
 		}
-		tally := b.world.Tally(lock)
+		tally := m.world.Tally(lock)
 		owners := tally.Owners
 		s := Side{Tone: ToneTruth, Label: i18n.New("the lock is with", "持有者"), Brief: i18n.New("owner", "持有者"), Value: who(owners)}
 		if tally.Silent() || len(owners) == 0 && undecided(&tally) {
 			s.Value, s.Note = Plain("—"), i18n.New("the store is down", "存储已宕机")
 		} else if len(owners) == 0 {
 			s.Label, s.Brief, s.Value = i18n.New("the lock is", "锁"), i18n.New("lock", "锁"), i18n.New("free", "空闲")
-		} else if a, ok := b.world.Actor(owners[0]); ok && a.Gone() {
+		} else if a, ok := m.world.Actor(owners[0]); ok && a.Gone() {
 			s.Note = unaware(a)
-		} else if slices.Contains(owners, client) && d != nil && d.asksForLock() && !d.endedBy(b.world.Step) {
+		} else if slices.Contains(owners, client) && d != nil && d.asksForLock() && !d.endedBy(m.world.Step) {
 			s.Note = clipf("%s does not know it", "%s 自己并不知道", client)
 		}
 		return s
 	}
-	if s := b.now.blockedSession(client); s != nil {
+	if s := m.blockedSession(client); s != nil {
 		return Side{Tone: ToneTruth, Label: i18n.New("for", "等的是"), Value: phrase(s.WaitFact, s.Waits)}
 	}
-	return Side{Tone: ToneBelief, Label: i18n.New("clients waiting", "等待中的客户端"), Brief: i18n.New("waiting", "等待中"), Value: number(int(b.timeline.Counts(b.world.Step).Waiting))}
+	return Side{Tone: ToneBelief, Label: i18n.New("clients waiting", "等待中的客户端"), Brief: i18n.New("waiting", "等待中"), Value: number(int(m.timeline.Counts(m.world.Step).Waiting))}
 }

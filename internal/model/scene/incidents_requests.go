@@ -9,21 +9,34 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// addRequestIncident keeps the requests that break a rule or reach a resource, the releases, a
+// requestIncidents returns the requests that break a rule or reach a resource, the releases, a
 // late release that leaves another client its lock, and the requests that a move is about.
-func (b *builder) addRequestIncident(e *trace.Event) {
+func requestIncidents(x *index, about topic, past *history) (list []Incident) {
+	for step, e := range x.events {
+		if e.Kind != trace.KindExec {
+			continue
+		}
+		if in, ok := requestIncident(x, about, past, e); ok {
+			list = append(list, in.at(step, x.laneOf(e.Peer)))
+		}
+	}
+	return list
+}
+
+func requestIncident(x *index, about topic, past *history, e *trace.Event) (in Incident, ok bool) {
 	name := commandName(e)
-	in := Incident{b.step, b.laneOf(e.Peer), IncidentWrite, ToneQuiet, []i18n.Text{name}, b.laneOf(e.Actor), nil}
-	before, now := b.timeline.Tally(e.Step-1).Owners, b.timeline.Tally(e.Step).Owners
+	in = incident(IncidentWrite, ToneQuiet, name)
+	in.To = x.laneOf(e.Actor)
+	before, now := x.tl.Tally(e.Step-1).Owners, x.tl.Tally(e.Step).Owners
 	broken := len(e.Violations) > 0
 	switch w := e.Write; {
-	case in.Lane == None || in.To == None:
-		return
+	case in.To == None:
+		return in, false
 	case w != nil && !w.Accepted:
 		in.Kind, in.Tone = IncidentDecisive, ToneGood
 		in.Labels = []i18n.Text{i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝")}
-	case b.serviceLabels(e) != nil:
-		in.Labels = b.serviceLabels(e)
+	case serviceLabels(past, e) != nil:
+		in.Labels = serviceLabels(past, e)
 	case w != nil && e.Sent().Name == "WRITE":
 		in.Labels = writeLabels(e, w)
 	case w != nil && e.Sent().Name == "ADD" && strings.HasSuffix(e.Text, " -1"):
@@ -31,26 +44,26 @@ func (b *builder) addRequestIncident(e *trace.Event) {
 	case w != nil:
 	case broken && len(before) == 1 && before[0] != e.Peer && len(now) == 0:
 		in.Labels = []i18n.Text{clipf("%s removes %s's lock", "%s 删掉了 %s 的锁", name, before[0]), name}
-	case broken && b.statementOf(e) != nil:
+	case broken && statementOf(about, e) != nil:
 		in.Labels = nil // its tag names it
 	case broken:
-	case len(now) == 1 && now[0] != e.Peer && slices.Equal(before, now) && b.endsRelease(e):
+	case len(now) == 1 && now[0] != e.Peer && slices.Equal(before, now) && endsRelease(x, e):
 		in.Kind, in.Tone = IncidentDecisive, ToneGood
 		in.Labels = []i18n.Text{clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now)), name}
-	case b.RoleOf(in.To) == trace.RoleResource && len(b.timeline.Stores) <= 1 && name.En != "SELECT" && b.statementOf(e) == nil:
+	case x.roleOf(in.To) == trace.RoleResource && len(x.tl.Stores) <= 1 && name.En != "SELECT" && statementOf(about, e) == nil:
 		if in.Kind = IncidentRequest; e.Sent().Name == "READ" {
 			in.Labels = []i18n.Text{clipf("reads %s", "读到 %s", e.Reply), i18n.New("reads", "读取")}
 		}
-	case b.releases(e) && b.statementOf(e) == nil && slices.Contains(before, e.Peer) && !slices.Contains(now, e.Peer):
+	case releases(x, e) && statementOf(about, e) == nil && slices.Contains(before, e.Peer) && !slices.Contains(now, e.Peer):
 		in.Kind, in.Labels, in.To = IncidentRequest, []i18n.Text{i18n.New("releases", "释放")}, None
-	case slices.ContainsFunc(b.timeline.MarksOn(e.Step), marksRequest):
+	case slices.ContainsFunc(x.tl.MarksOn(e.Step), marksRequest):
 	default:
-		return
+		return in, false
 	}
 	if broken {
 		in.Kind, in.Tone = IncidentDecisive, ToneWrong
 	}
-	b.insertIncident(in)
+	return in, true
 }
 
 func marksRequest(m trace.Mark) bool { return strings.HasPrefix(m.Name, catalog.RequestMark) }
@@ -72,20 +85,40 @@ func writeLabels(e *trace.Event, w *trace.Write) []i18n.Text {
 }
 
 // releases reports whether e executes a request of a client that is releasing a lock.
-func (b *builder) releases(e *trace.Event) bool {
-	a, _ := b.world.Actor(e.Peer)
-	return a.Performs("release")
+func releases(x *index, e *trace.Event) bool {
+	return x.tl.Action(e.Step, e.Peer).Verb == "release"
 }
 
 // endsRelease reports whether e executes the last request of a release that finds the lock lost.
-func (b *builder) endsRelease(e *trace.Event) bool {
-	if !b.releases(e) || len(b.timeline.Stores) > 1 {
+func endsRelease(x *index, e *trace.Event) bool {
+	if !releases(x, e) || len(x.tl.Stores) > 1 {
 		return false
 	}
-	for step := e.Step + 1; step <= b.timeline.Len(); step++ {
-		if next := b.timeline.Trace.Event(step); next.Actor == e.Peer && next.Kind != trace.KindReceive {
+	for step := e.Step + 1; step <= x.tl.Len(); step++ {
+		if next := x.tl.Trace.Event(step); next.Actor == e.Peer && next.Kind != trace.KindReceive {
 			return next.Outcome == "not-held"
 		}
 	}
 	return false
+}
+
+// serviceLabels names the request that e executes, if a headline counts it: the query of a
+// fetch, or a step of a booking.
+func serviceLabels(past *history, e *trace.Event) []i18n.Text {
+	d := past.latest(e.Peer, e.Step, func(d *deed) bool { return d.Verb != "work" })
+	switch {
+	case d == nil:
+	case d.Verb == "fetch" && len(d.Args) > 1 && d.Args[1] == e.Actor:
+		return []i18n.Text{i18n.New("query", "查库")}
+	case d.Verb != "book" || e.Write == nil:
+	case e.Write.Name != "seat" && past.wasRejected(d, e.Step):
+		return []i18n.Text{i18n.New("refund", "退款")}
+	case e.Write.Name != "seat":
+		return []i18n.Text{i18n.New("pays", "付款")}
+	case len(e.Changes) > 0 && e.Changes[0].Fact.ID() == "seat-held":
+		return []i18n.Text{i18n.New("holds", "占座")}
+	default:
+		return []i18n.Text{i18n.New("buys", "出票")}
+	}
+	return nil
 }

@@ -1,92 +1,105 @@
 package scene
 
 import (
-	"slices"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-func (b *builder) addLanes() {
-	b.lanes, b.crowd, b.Home = map[string]int{}, None, None
-	add := func(name i18n.Text, role trace.Role) int {
-		b.Lanes = append(b.Lanes, Lane{Name: name, Role: role, Plan: script(b.recording.Plans[name.En])})
-		return len(b.Lanes) - 1
-	}
-	actors, crowd := b.timeline.Header.Actors, folded(b.timeline)
-	for i, a := range actors {
-		if _, shares := slices.BinarySearch(crowd, i); a.Role == trace.RoleClient && !shares {
-			b.lanes[a.Name] = add(Plain(a.Name), trace.RoleClient)
+// lanesOf returns the lanes without their holds, tags and transactions.
+func lanesOf(x *index, plans map[string]string, renewals renewals, paths []Path) []Lane {
+	lanes := make([]Lane, len(x.lanes))
+	for i, head := range x.lanes {
+		lanes[i] = Lane{
+			Name: head.name, Short: shortNames(x.lanes, i), Role: head.role, Plan: planOf(x, plans, i),
+			Side: sidesOf(x, i), Value: valuesOf(x, i), TopToken: topTokensOf(x, i),
 		}
 	}
-	if len(crowd) > 0 {
-		last := actors[crowd[len(crowd)-1]].Name
-		b.crowd = add(crowdName(actors, crowd), RoleCrowd)
-		b.Lanes[b.crowd].Plan, b.Crowd, b.members = script(b.recording.Plans[last]), &Crowd{Size: len(crowd)}, crowd
-	}
-	if len(b.timeline.Stores) > 0 {
-		b.Home = len(b.Lanes)
-	}
-	if len(b.timeline.Stores) > 1 {
-		add(i18n.New("free", "空闲"), RoleFree)
-	}
-	for _, role := range []trace.Role{trace.RoleStore, trace.RoleMonitor, trace.RoleResource} {
-		for i, a := range slicex.Filter(actors, func(a trace.Actor) bool { return a.Role == role }) {
-			if role == trace.RoleMonitor && i > 0 { // they rarely speak, so they share a lane
-				b.lanes[a.Name] = len(b.Lanes) - 1
-				b.Lanes[b.lanes[a.Name]].Name = i18n.New("sentinels", "哨兵")
-				continue
+	for step, now := range x.replay() {
+		for i, head := range x.lanes {
+			if head.actor != None {
+				lanes[i].follow(step, now, head.actor, renewals)
 			}
-			b.lanes[a.Name] = add(Plain(a.Name), role)
 		}
+	}
+	for _, p := range paths {
+		if e := x.events[p.Step]; !p.Lost && x.tl.Action(e.Step, e.Actor).Verb == "write" {
+			lanes[p.From].dropDoing(p.Step) // the path shows when it wrote
+		}
+	}
+	return lanes
+}
+
+// follow records the state of the lane's actor after a step.
+func (l *Lane) follow(step int, now *Present, actor int, renewals renewals) {
+	a := &now.world.Actors[actor]
+	verb, doing := action(a)
+	l.Status.Set(step, now.status(actor))
+	l.Verb.Set(step, Plain(verb))
+	l.Doing.Set(step, script(doing))
+	l.State.Set(step, halted(a.State))
+	l.Until.Set(step, millis(renewals.deadline(a, now.world.Step)))
+	l.Has.Set(step, has(now.timeline, now.world.Step, actor))
+	l.Woken.Set(step, now.woken(actor))
+	l.Mode.Set(step, now.mode(actor))
+	l.Shared.Set(step, now.reads(actor))
+}
+
+// dropDoing removes the text of the action that is under way at a step.
+func (l *Lane) dropDoing(step int) {
+	if i := slicex.LastIndex(l.Doing, func(c timeline.Change[i18n.Text]) bool { return c.Step <= step }); i >= 0 {
+		l.Doing[i].Value = i18n.Text{}
 	}
 }
 
-// laneOf returns an actor's lane, or None for any other name.
-func (b *builder) laneOf(name string) int {
-	if lane, ok := b.lanes[name]; ok {
-		return lane
+// halted returns the state of a paused or crashed process, and "" for any other.
+func halted(state trace.ActorState) trace.ActorState {
+	if state == trace.StatePaused || state == trace.StateCrashed {
+		return state
 	}
-	if _, ok := b.timeline.Actor(name); ok {
-		return b.crowd
-	}
-	return None
+	return ""
 }
 
-// sharesLane reports whether the lane's name does not identify the actor.
-func (b *builder) sharesLane(name string) bool {
-	lane := b.laneOf(name)
-	return lane != None && (lane == b.crowd || b.Lanes[lane].Role == trace.RoleMonitor)
+// planOf returns [Lane.Plan].
+func planOf(x *index, plans map[string]string, lane int) i18n.Text {
+	actor := x.lanes[lane].actor
+	if lane == x.crowd {
+		actor = x.members[len(x.members)-1]
+	}
+	if actor == None {
+		return i18n.Text{}
+	}
+	return script(plans[x.tl.Header.Actors[actor].Name])
 }
 
-func (b *builder) followLanes() {
-	for name, i := range b.lanes {
-		if b.sharesLane(name) {
-			continue
+// sidesOf returns [Lane.Side].
+func sidesOf(x *index, lane int) (sides Track[int]) {
+	for step, e := range x.events {
+		switch e.Fact.ID() {
+		case "group-partition":
+			for side, group := range e.Fact.Args() {
+				for _, name := range names(group) {
+					if i, own := x.ownLane(name); own && i == lane {
+						sides.Set(step, side+1)
+					}
+				}
+			}
+		case "group-heal":
+			sides.Set(step, 0)
 		}
-		actor, _ := b.timeline.Actor(name)
-		lane, a, state := &b.Lanes[i], &b.world.Actors[actor], b.timeline.State(b.world.Step, actor)
-		process := a.State
-		if process != trace.StatePaused && process != trace.StateCrashed {
-			process = ""
+	}
+	return sides
+}
+
+// primaryOf returns [Run.Primary].
+func primaryOf(x *index) (lanes Track[int]) {
+	for step, e := range x.events {
+		if primary := x.tl.Tally(max(e.Step, 1)).Primary; primary != "" { // the first event names it
+			lanes.Set(step, x.laneOf(primary))
 		}
-		lane.Status.Set(b.step, b.now.status(actor))
-		verb, doing := action(a)
-		lane.Verb.Set(b.step, Plain(verb))
-		lane.Doing.Set(b.step, script(doing))
-		lane.State.Set(b.step, process)
-		lane.Until.Set(b.step, millis(b.deadline(a)))
-		lane.Has.Set(b.step, b.has(state.Holding))
-		lane.Side.Set(b.step, b.tracker.sides[name])
-		lane.Woken.Set(b.step, b.now.woken(actor))
-		lane.Mode.Set(b.step, b.now.mode(actor))
-		lane.Shared.Set(b.step, b.now.reads(actor))
 	}
-	if b.crowd != None {
-		b.followCrowd()
-	}
+	return lanes
 }
 
 // action returns the verb of a client's action, and its text. The text is empty for taking
@@ -104,13 +117,13 @@ func action(a *trace.ActorView) (verb, text string) {
 }
 
 // has words a server's holding unless the lock line shows it already.
-func (b *builder) has(h *timeline.ServerLocks) i18n.Text {
-	switch {
+func has(tl *timeline.Timeline, event, server int) i18n.Text {
+	switch h := tl.State(event, server).Holding; {
 	case h == nil:
 		return i18n.Text{}
 	case len(h.Owners) == 0:
 		return number(h.Count)
-	case len(b.timeline.Stores) > 1:
+	case len(tl.Stores) > 1:
 		return who(h.Owners)
 	}
 	return i18n.Text{}

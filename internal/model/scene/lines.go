@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -13,71 +15,136 @@ import (
 // maxLines limits the lines of a figure. The headline still counts every owner.
 const maxLines = 12
 
-// storage says where a run's locks are kept.
-type storage uint8
+// lines are the lines of a run, and the locks or rows that they belong to.
+type lines struct {
+	all   []Line
+	locks [][]int // for each lock or row, its strands as indexes into all
+}
 
-const (
-	byOwner   storage = iota // a store names the owners
-	byCount                  // a store only counts them
-	inClients                // each client has a mutex of its own
-	unseen                   // the record does not say
-)
+// claim says who has a lock or row after a step.
+type claim struct {
+	lock        string
+	name, brief i18n.Text
+	owners      []string
+	home        int // the lane of a strand without an owner, or None
+}
 
-func storageOf(tl *timeline.Timeline) storage {
-	var counted, believed bool
-	for event := 1; event <= tl.Len(); event++ {
-		e := tl.Trace.Event(event)
-		for _, h := range e.Holdings {
-			if len(h.Owners) > 0 {
-				return byOwner
+// braid follows the strands of one lock or row.
+type braid struct {
+	lines  []int      // by strand: an index into the run's lines
+	owners []string   // by strand; empty while it is free
+	spare  Track[int] // the lanes of a strand that has never had an owner
+}
+
+// linesOf gives each simultaneous owner of a lock or row a strand. An owner keeps its strand,
+// and an exclusive owner takes all of them.
+func linesOf(x *index, lockIsRow bool) (l lines) {
+	braids := map[string]*braid{}  // by lock or row
+	exclusive := map[string]bool{} // by client
+	for step, now := range x.replay() {
+		for _, h := range x.events[step].Holdings {
+			if len(h.Owners) != 1 {
+				continue
 			}
-			counted = counted || h.Count > 0
+			if sole, known := excludesOthers(now, h.Owners[0]); known {
+				exclusive[h.Owners[0]] = sole
+			}
 		}
-		believed = believed || len(e.Beliefs) > 0
+		for _, c := range claimsIn(x, now, maps.Keys(braids)) {
+			if braids[c.lock] == nil {
+				braids[c.lock] = &braid{spare: Track[int]{{Value: c.home}}}
+			}
+			b := braids[c.lock]
+			l.all = b.assign(l.all, c, x.clients.storage == inClients)
+			spare := c.home
+			if len(c.owners) == 1 && exclusive[c.owners[0]] {
+				spare = x.laneOf(c.owners[0])
+			}
+			b.spare.Set(step, spare)
+			for i, owner := range b.owners {
+				lane := spare
+				if owner != "" {
+					lane = x.laneOf(owner)
+				}
+				l.all[b.lines[i]].Lane.Set(step, lane)
+			}
+		}
 	}
-	switch {
-	case counted:
-		return byCount
-	case !believed:
-		return byOwner
-	case tl.Counts(tl.Len()).Requests == 0:
-		return inClients
+	for _, b := range braids {
+		if len(b.lines) > 0 {
+			l.locks = append(l.locks, b.lines)
+		}
 	}
-	return unseen
+	slices.SortFunc(l.locks, slices.Compare)
+	if x.tl.Subject == timeline.SubjectLock && x.clients.storage == byOwner && len(x.tl.Locks) <= 1 {
+		l.all = asOnlyLock(l.all, x.home, lockIsRow)
+	}
+	return l
 }
 
-// strand is the line that carries one of a lock's simultaneous owners.
-type strand struct {
-	line  int
-	owner string
+// assign gives each owner a strand, and returns all with the lines that this adds.
+func (b *braid) assign(all []Line, c claim, own bool) []Line {
+	for i, owner := range b.owners {
+		if !slices.Contains(c.owners, owner) {
+			b.owners[i] = ""
+		}
+	}
+	for _, owner := range c.owners {
+		switch free := slices.Index(b.owners, ""); {
+		case slices.Contains(b.owners, owner):
+		case free >= 0:
+			b.owners[free] = owner
+		case len(all) < maxLines:
+			line := Line{Own: own, Lane: slices.Clone(b.spare)}
+			if len(b.lines) == 0 {
+				line.Name, line.Brief, line.Lane = c.name, c.brief, Track[int]{{Value: c.home}}
+			}
+			b.lines, b.owners = append(b.lines, len(all)), append(b.owners, owner)
+			all = append(all, line)
+		}
+	}
+	return all
 }
 
-func (b *builder) followLines() {
-	if primary := b.timeline.Tally(max(b.world.Step, 1)).Primary; primary != "" { // the first event names it
-		b.Primary.Set(b.step, b.laneOf(primary))
-	}
+// claimsIn returns the claims to all locks, or to the rows that are or have been locked.
+func claimsIn(x *index, now *Present, earlier iter.Seq[string]) (claims []claim) {
 	switch {
-	case b.timeline.Subject == timeline.SubjectRows:
-		b.followRows()
-	case b.timeline.Subject != timeline.SubjectLock:
-	case b.clients.storage == inClients:
-		for i := range b.world.Actors {
-			a := &b.world.Actors[i]
-			var owners []string
+	case x.tl.Subject == timeline.SubjectRows:
+		return rowClaims(now.sessions, earlier, x.home)
+	case x.tl.Subject != timeline.SubjectLock:
+	case now.storage == inClients:
+		for _, a := range now.world.Actors {
+			c := claim{lock: a.Name, home: None}
 			if len(a.Beliefs) > 0 {
-				owners = []string{a.Name}
+				c.name, c.owners = clipf("%s's own mutex", "%s 自己的互斥锁", a.Name), []string{a.Name}
 			}
-			b.place(a.Name, Line{Name: clipf("%s's own mutex", "%s 自己的互斥锁", a.Name)}, owners, None)
+			claims = append(claims, c)
 		}
-	case b.clients.storage == byOwner:
-		for _, lock := range b.timeline.Locks {
-			tally, home := b.world.Tally(lock), b.Home
+	case now.storage == byOwner:
+		for _, lock := range x.tl.Locks {
+			tally := now.world.Tally(lock)
+			c := claim{lock, Plain(lock), Plain(strings.TrimPrefix(lock, "lock:")), tally.Owners, x.home}
 			if len(tally.Owners) == 0 && undecided(&tally) {
-				home = None
+				c.home = None
 			}
-			b.place(lock, Line{Name: Plain(lock), Brief: Plain(strings.TrimPrefix(lock, "lock:"))}, tally.Owners, home)
+			claims = append(claims, c)
 		}
 	}
+	return claims
+}
+
+func rowClaims(sessions []trace.SessionChange, earlier iter.Seq[string], home int) []claim {
+	rows := map[string]claim{}
+	for row := range earlier {
+		rows[row] = claim{lock: row, home: home}
+	}
+	for _, s := range sessions {
+		for i, row := range s.Holds {
+			f := heldFact(&s, i)
+			rows[row] = claim{row, phrase(f, row), rowName(f, row), append(rows[row].owners, s.Actor), home}
+		}
+	}
+	return slices.SortedFunc(maps.Values(rows), func(a, b claim) int { return cmp.Compare(a.lock, b.lock) })
 }
 
 // undecided reports whether the servers that are down could make somebody the owner.
@@ -85,102 +152,49 @@ func undecided(t *trace.Tally) bool {
 	return t.Silent() || slices.ContainsFunc(t.Votes, func(v trace.Vote) bool { return v.Servers+t.Down >= t.Quorum() })
 }
 
-// place gives each owner a strand of the lock, and returns the other strands to home. An
-// owner keeps its strand, and an exclusive owner takes all of them.
-func (b *builder) place(lock string, named Line, owners []string, home int) {
-	strands := b.strands[lock]
-	find := func(owner string) int {
-		return slices.IndexFunc(strands, func(s strand) bool { return s.owner == owner })
+// excludesOthers reports whether a sole owner shuts all others out, as a writer does. The store
+// knows an owner before the client does, so this looks ahead to the grant.
+func excludesOthers(now *Present, owner string) (sole, known bool) {
+	if a, ok := now.world.Actor(owner); ok && len(a.Beliefs) > 0 {
+		return !a.Beliefs[0].Shared, true
 	}
-	for i, s := range strands {
-		if !slices.Contains(owners, s.owner) {
-			strands[i].owner = ""
+	for e := range eventsBetween(now.timeline, now.world.Step, now.timeline.Len()) {
+		if timeline.Granted(e, owner) {
+			return !slices.ContainsFunc(e.Beliefs, func(o trace.Belief) bool { return o.Shared }), true
 		}
 	}
-	for _, owner := range owners {
-		switch free := find(""); {
-		case find(owner) >= 0:
-		case free >= 0:
-			strands[free].owner = owner
-		case len(b.Lines) < maxLines:
-			line := Line{Own: b.clients.storage == inClients, Lane: Track[int]{{Value: home}}}
-			if len(strands) == 0 {
-				line.Name, line.Brief = named.Name, named.Brief
-			} else {
-				line.Lane = slices.Clone(b.spare[lock])
-			}
-			strands, b.Lines = append(strands, strand{len(b.Lines), owner}), append(b.Lines, line)
-		}
-	}
-	b.strands[lock] = strands
-	spare := b.spare[lock]
-	if spare == nil {
-		spare = Track[int]{{Value: home}}
-	}
-	if len(owners) == 1 && b.exclusive[owners[0]] {
-		home = b.laneOf(owners[0])
-	}
-	spare.Set(b.step, home)
-	b.spare[lock] = spare
-	for _, s := range strands {
-		lane := home
-		if s.owner != "" {
-			lane = b.laneOf(s.owner)
-		}
-		b.Lines[s.line].Lane.Set(b.step, lane)
-	}
+	return false, false
 }
 
-// noteExclusive remembers whether a sole owner shuts all others out, as a writer does. The
-// store knows an owner before the client does, so this looks ahead to the grant.
-func (b *builder) noteExclusive(e *trace.Event) {
-	for _, h := range e.Holdings {
-		if len(h.Owners) != 1 {
-			continue
-		}
-		owner := h.Owners[0]
-		if a, ok := b.world.Actor(owner); ok && len(a.Beliefs) > 0 {
-			b.exclusive[owner] = !a.Beliefs[0].Shared
-			continue
-		}
-		for event := e.Step; event <= b.timeline.Len(); event++ {
-			if next := b.timeline.Trace.Event(event); timeline.Granted(next, owner) {
-				b.exclusive[owner] = !slices.ContainsFunc(next.Beliefs, func(o trace.Belief) bool { return o.Shared })
-				break
+// asOnlyLock calls a run's only lock "the lock", and gives it a line even if it is never granted.
+func asOnlyLock(strands []Line, home int, isRow bool) []Line {
+	if len(strands) == 0 {
+		strands = []Line{{Lane: Track[int]{{Value: home}}}}
+	}
+	first := &strands[0]
+	first.Name, first.Brief = i18n.New("the lock", "锁"), i18n.Text{}
+	if isRow {
+		first.Name, first.Brief = i18n.New("the lock, a row", "锁（一行记录）"), first.Name
+	}
+	if len(strands) > 1 {
+		first.Name = i18n.New("the lock: a strand for each holder", "锁：每个持有者一股")
+	}
+	return strands
+}
+
+// holdsOf returns [Lane.Holds].
+func holdsOf(x *index, l lines, lane int) (holds Track[i18n.Text]) {
+	if len(l.locks) < 2 || lane == x.home {
+		return nil
+	}
+	for step := range x.events {
+		var names []i18n.Text
+		for _, strands := range l.locks {
+			if slices.ContainsFunc(strands, func(i int) bool { return l.all[i].Lane.At(step) == lane }) {
+				names = append(names, l.all[strands[0]].Name)
 			}
 		}
+		holds.Set(step, some(names))
 	}
-}
-
-func (b *builder) followRows() {
-	owners, names := map[string][]string{}, map[string]Line{}
-	for row := range b.strands {
-		owners[row] = nil
-	}
-	for _, s := range b.now.sessions {
-		for i, row := range s.Holds {
-			owners[row] = append(owners[row], s.Actor)
-			names[row] = Line{Name: phrase(heldFact(&s, i), row), Brief: rowName(heldFact(&s, i), row)}
-		}
-	}
-	for _, row := range slices.Sorted(maps.Keys(owners)) {
-		b.place(row, names[row], owners[row], b.Home)
-	}
-}
-
-// nameLines calls a run's only lock "the lock", and draws it even if it is never granted.
-func (b *builder) nameLines() {
-	if b.timeline.Subject != timeline.SubjectLock || b.clients.storage != byOwner || len(b.timeline.Locks) > 1 {
-		return
-	}
-	if len(b.Lines) == 0 {
-		b.Lines = []Line{{Lane: Track[int]{{Value: b.Home}}}}
-	}
-	b.Lines[0].Name, b.Lines[0].Brief = i18n.New("the lock", "锁"), i18n.Text{}
-	if slices.ContainsFunc(b.Lanes, func(l Lane) bool { return slices.ContainsFunc(l.Tags, func(t Tag) bool { return t.Kind == TagLock }) }) {
-		b.Lines[0].Name, b.Lines[0].Brief = i18n.New("the lock, a row", "锁（一行记录）"), b.Lines[0].Name
-	}
-	if len(b.Lines) > 1 {
-		b.Lines[0].Name = i18n.New("the lock: a strand for each holder", "锁：每个持有者一股")
-	}
+	return holds
 }

@@ -23,20 +23,20 @@ func (l *Lane) NameThat(fits func(i18n.Text) bool) i18n.Text {
 	return name
 }
 
-// shortenNames gives each long name its shorter forms.
-func (b *builder) shortenNames() {
-	names := slicex.Map(b.Lanes, func(l Lane) string { return l.Name.En })
-	for i, lane := range b.Lanes {
-		if lane.Name.En != lane.Name.Zh {
-			continue // a word of ours, such as "sentinels"
-		}
-		name, others := []rune(names[i]), slices.Delete(slices.Clone(names), i, i+1)
-		for _, n := range shortNameLengths {
-			if len(name) > n+2 {
-				b.Lanes[i].Short = append(b.Lanes[i].Short, i18n.Same(abbreviate(name, n, others, i+1)))
-			}
+// shortNames returns [Lane.Short].
+func shortNames(lanes []laneHead, lane int) (forms []i18n.Text) {
+	if name := lanes[lane].name; name.En != name.Zh {
+		return nil // a word of ours, such as "sentinels"
+	}
+	names := slicex.Map(lanes, func(l laneHead) string { return l.name.En })
+	name := []rune(names[lane])
+	others := slices.Delete(names, lane, lane+1)
+	for _, n := range shortNameLengths {
+		if len(name) > n+2 {
+			forms = append(forms, i18n.Same(abbreviate(name, n, others, lane+1)))
 		}
 	}
+	return forms
 }
 
 // abbreviate returns n characters of a name that none of the others could stand for: its

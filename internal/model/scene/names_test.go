@@ -7,7 +7,7 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-func TestShortenNames(t *testing.T) {
+func TestShortNames(t *testing.T) {
 	const long = "aaaaaaaaaaaaaaa"
 	for name, c := range map[string]struct{ names, shortest []string }{
 		"short":            {[]string{"pod-3", "pod-13"}, []string{"pod-3", "pod-13"}},
@@ -16,14 +16,14 @@ func TestShortenNames(t *testing.T) {
 		"common ends":      {[]string{"order-eu-worker", "order-us-worker"}, []string{"…-eu-…", "…-us-…"}},
 		"only the length":  {[]string{long, long + "a"}, []string{"aa…#1", "aa…#2"}},
 	} {
-		b := &builder{Run: &Run{}}
+		var lanes []laneHead
 		for _, name := range c.names {
-			b.Lanes = append(b.Lanes, Lane{Name: i18n.Same(name)})
+			lanes = append(lanes, laneHead{name: i18n.Same(name)})
 		}
-		b.shortenNames()
 		var got []string
-		for _, lane := range b.Lanes {
-			got = append(got, append([]i18n.Text{lane.Name}, lane.Short...)[len(lane.Short)].En)
+		for i, lane := range lanes {
+			forms := append([]i18n.Text{lane.name}, shortNames(lanes, i)...)
+			got = append(got, forms[len(forms)-1].En)
 		}
 		if !slices.Equal(got, c.shortest) {
 			t.Errorf("%s: got %q, want %q", name, got, c.shortest)

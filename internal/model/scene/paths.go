@@ -2,6 +2,7 @@ package scene
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -35,46 +36,59 @@ func fastestMessage(tl *timeline.Timeline) int64 {
 	return fastest
 }
 
-// addPaths finds the slow and the lost messages.
-func (b *builder) addPaths() {
+// pathsOf returns the slow messages, the lost ones and the lost copies.
+func pathsOf(x *index, flights []int) []Path {
+	paths := append(messagePaths(x, flights), copyPaths(x)...)
+	slices.SortStableFunc(paths, func(a, b Path) int { return a.Step - b.Step })
+	return paths
+}
+
+func messagePaths(x *index, flights []int) (paths []Path) {
+	latency := fastestMessage(x.tl)
 	lostBefore := map[int]bool{} // by lane
-	for i, s := range b.Steps {
-		if s.Flight <= 0 || s.Lane == b.crowd || s.Peer == b.crowd {
+	for step, e := range x.events {
+		if flights[step] <= 0 || x.inCrowd(e.Actor) || x.inCrowd(e.Peer) {
 			continue
 		}
-		p := Path{Step: i, Arrives: i + s.Flight, From: s.Lane, To: s.Peer}
-		e, arrival := b.timeline.Trace.Event(s.Event), b.timeline.Trace.Event(b.Steps[p.Arrives].Event)
+		p := Path{Step: step, Arrives: step + flights[step], From: x.laneOf(e.Actor), To: x.laneOf(e.Peer)}
+		arrival := x.events[p.Arrives]
+		took := arrival.At - e.At
 		switch p.Lost = arrival.Kind == trace.KindLost; {
 		case p.Lost && !lostBefore[p.From]:
 			lostBefore[p.From] = true
 			p.Labels = pathLabels(e, nil, i18n.New("lost", "丢失"))
 		case p.Lost:
-		case b.isSlow(e, arrival):
-			p.Labels = pathLabels(e, arrival.Write, clipf("%s late", "晚到 %s", Rounded(millis(arrival.At-e.At-b.latency))))
-			b.addDelay(p)
+		case took > delayFactor*latency && !waitsAtReceiver(x.tl, e, arrival):
+			p.Labels = pathLabels(e, arrival.Write, clipf("%s late", "晚到 %s", Rounded(millis(took-latency))))
 		default:
 			continue
 		}
-		b.Paths = append(b.Paths, p)
+		paths = append(paths, p)
 	}
+	return paths
 }
 
-// isSlow reports whether the network holds a message up. It is not to blame for one that waits for
-// a paused receiver, or inside a store as WAIT does.
-func (b *builder) isSlow(e, arrival *trace.Event) bool {
-	if arrival.At-e.At <= delayFactor*b.latency || e.Kind == trace.KindSend && strings.HasPrefix(e.Text, "WAIT") {
-		return false
-	}
-	justBefore := b.StepUpTo(b.timeline.Trace.StepBefore(arrival.At - 1))
-	return b.Lanes[b.laneOf(e.Peer)].State.At(justBefore) == ""
-}
-
-func (b *builder) addDelay(p Path) {
-	if lane := &b.Lanes[p.From]; lane.Verb.At(p.Step).En == "write" { // the path shows when it wrote
-		if j := slicex.LastIndex(lane.Doing, func(c timeline.Change[i18n.Text]) bool { return c.Step <= p.Step }); j >= 0 {
-			lane.Doing[j].Value = i18n.Text{}
+// copyPaths returns the way of each lost copy up to its ghost.
+func copyPaths(x *index) (paths []Path) {
+	for step, e := range x.events {
+		if g, ok := ghostOf(x, step); ok && e.Missed[0].Command == nil {
+			paths = append(paths, Path{
+				Step: step, Arrives: g.Step, From: g.From, To: g.To[0],
+				Lost: true, Copy: true, Labels: copyLabels(e.Holdings[0]),
+			})
 		}
 	}
+	return paths
+}
+
+// waitsAtReceiver reports whether a message waits for a paused receiver, or inside a store as WAIT
+// does. The network is not to blame for either.
+func waitsAtReceiver(tl *timeline.Timeline, e, arrival *trace.Event) bool {
+	if e.Kind == trace.KindSend && strings.HasPrefix(e.Text, "WAIT") {
+		return true
+	}
+	receiver, _ := tl.Actor(e.Peer)
+	return halted(tl.State(tl.Trace.StepBefore(arrival.At-1), receiver).Process) != ""
 }
 
 // pathLabels names the message that leaves with e, and its fate. w is the write that it carries, or nil.
@@ -91,4 +105,12 @@ func pathLabels(e *trace.Event, w *trace.Write, fate i18n.Text) []i18n.Text {
 		names = []i18n.Text{commandName(e)}
 	}
 	return append(slicex.Map(names, func(name i18n.Text) i18n.Text { return clipf("%s: %s", "%s：%s", name, fate) }), fate)
+}
+
+func copyLabels(h trace.Holding) []i18n.Text {
+	short := i18n.New("copy", "复制")
+	if len(h.Owners) == 0 {
+		return []i18n.Text{i18n.New("copy of the release", "复制这次释放"), short}
+	}
+	return []i18n.Text{clipf("copy of %s's key", "复制 %s 的键", who(h.Owners)), clipf("copy of %s", "复制 %s", who(h.Owners)), short}
 }

@@ -2,11 +2,9 @@ package scene
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 )
 
 // Prediction is a [catalog.Prediction] in both languages.
@@ -19,38 +17,23 @@ type Prediction struct {
 	Aside      bool        `json:"aside,omitempty"` // a reader is not asked
 }
 
-// OfRecording returns the picture of a run; tl must be the timeline of the recording's trace. Its
-// stops, violations and questions, and the trace steps in keep, are never folded into a crowd.
-// The error wraps [ErrTooLarge] beyond [MaxSteps].
-func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*Run, error) {
+func questionsOf(x *index, rec *catalog.Recording) (questions []Prediction) {
 	en, zh := catalog.TextIn(rec, i18n.English), catalog.TextIn(rec, i18n.Chinese)
-	keep = slices.Clone(keep)
-	for _, p := range en.Predictions {
-		keep = append(keep, p.Event-1, p.Event)
-	}
-	r, err := build(rec, tl, keep)
-	if err != nil {
-		return nil, err
-	}
-	r.Rules = map[string]i18n.Text{}
-	for _, name := range rec.Trace.Broken() {
-		r.Rules[name] = cleaned(en.Invariants[name], zh.Invariants[name], name)
-	}
 	for i, p := range en.Predictions {
 		translated := p
 		if i < len(zh.Predictions) && len(zh.Predictions[i].Choices) == len(p.Choices) {
 			translated = zh.Predictions[i]
 		}
 		q := Prediction{
-			Step: r.StepOf(p.Event), AnswerStep: r.StepOf(catalog.AnswerStep(&p)),
+			Step: x.stepOf(p.Event), AnswerStep: x.stepOf(catalog.AnswerStep(&p)),
 			Text: cleaned(p.Text, translated.Text, ""), Answer: p.Answer, Aside: p.Aside,
 		}
 		for j, c := range p.Choices {
 			q.Choices = append(q.Choices, cleaned(c.Text, translated.Choices[j].Text, c.Value))
 		}
-		r.Questions = append(r.Questions, q)
+		questions = append(questions, q)
 	}
-	return r, nil
+	return questions
 }
 
 // cleaned applies [Clean] to both languages. An empty one gets the fallback.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -14,39 +15,55 @@ type renewal struct {
 	until           int64
 }
 
-// noteRenewal looks ahead from a command to the deadline that its reply gives the client. A
+// renewals holds each client's latest renewal, over the steps of the trace.
+type renewals map[string]Track[renewal]
+
+func renewalsOf(x *index) renewals {
+	if len(x.tl.Stores) != 1 {
+		return nil
+	}
+	all, latency := renewals{}, fastestMessage(x.tl)
+	for step, now := range x.replay() {
+		e := x.events[step]
+		if r, ok := renewalOf(x.tl, now.world, e, latency); ok {
+			all[e.Peer] = append(all[e.Peer], timeline.Change[renewal]{Step: e.Step, Value: r})
+		}
+	}
+	return all
+}
+
+// renewalOf looks ahead from a command to the deadline that its reply gives the client. A
 // reply that is lost or late gives none, so the figure keeps to what the client believes.
-func (b *builder) noteRenewal(e *trace.Event) {
-	a, ok := b.world.Actor(e.Peer)
-	if e.Kind != trace.KindExec || !ok || len(a.Beliefs) != 1 || len(b.timeline.Stores) != 1 || e.Actor != b.timeline.Stores[0] {
-		return
+func renewalOf(tl *timeline.Timeline, w *trace.World, e *trace.Event, latency int64) (r renewal, ok bool) {
+	a, ok := w.Actor(e.Peer)
+	if e.Kind != trace.KindExec || !ok || len(a.Beliefs) != 1 || e.Actor != tl.Stores[0] {
+		return r, false
 	}
 	if a.Asks != "" || a.Performs("release") { // taking it again, or giving up one hold, is no renewal
-		return
+		return r, false
 	}
-	arrives, held := int(b.timeline.Leg(e.Step).Arrives), a.Beliefs[0]
-	if held.Until == 0 && b.world.Truth[held.Lock].Owner == a.Name && prolongs(e, held.Lock) { // a library that tells no deadline
-		b.renewals[a.Name] = renewal{executed: e.Step}
-		return
+	arrives, held := int(tl.Leg(e.Step).Arrives), a.Beliefs[0]
+	if held.Until == 0 && w.Truth[held.Lock].Owner == a.Name && prolongs(e, held.Lock) { // a library that tells no deadline
+		return renewal{executed: e.Step}, true
 	}
-	if arrives == 0 || b.timeline.Leg(e.Step).Lost || b.timeline.UnderWay(arrives) > b.latency {
-		return
+	if arrives == 0 || tl.Leg(e.Step).Lost || tl.UnderWay(arrives) > latency {
+		return r, false
 	}
-	for step := arrives; step <= b.timeline.Len() && b.timeline.At(step) == b.timeline.At(arrives); step++ {
-		next := b.timeline.Trace.Event(step)
+	for step := arrives; step <= tl.Len() && tl.At(step) == tl.At(arrives); step++ {
+		next := tl.Trace.Event(step)
 		if next.Actor != a.Name || next.Kind == trace.KindReturn && next.Act().Verb != "renew" {
 			continue
 		}
 		if next.Kind == trace.KindReceive && next.Peer == e.Actor && step > arrives { // another reply
-			return
+			return r, false
 		}
 		for _, belief := range next.Beliefs {
 			if belief.Holds && belief.Lock == held.Lock && belief.Owner == held.Owner && belief.Until > held.Until {
-				b.renewals[a.Name] = renewal{e.Step, step, belief.Until}
-				return
+				return renewal{e.Step, step, belief.Until}, true
 			}
 		}
 	}
+	return r, false
 }
 
 // prolongs reports whether e sets the expiry of the key under which an importer's code keeps a lock.
@@ -55,8 +72,8 @@ func prolongs(e *trace.Event, lock string) bool {
 }
 
 // deadline returns the earliest end of a client's leases, or 0.
-func (b *builder) deadline(a *trace.ActorView) (until int64) {
-	if r := b.renewals[a.Name]; b.world.Step < r.heard && len(a.Beliefs) > 0 {
+func (all renewals) deadline(a *trace.ActorView, event int) (until int64) {
+	if r := all[a.Name].At(event); event < r.heard && len(a.Beliefs) > 0 {
 		return r.until
 	}
 	for _, belief := range a.Beliefs {
@@ -67,29 +84,26 @@ func (b *builder) deadline(a *trace.ActorView) (until int64) {
 	return until
 }
 
-// renews reports whether a step of the trace executes a client's renewal.
-func (b *builder) renews(client string, event int) bool {
-	return event > 0 && b.renewals[client].executed == event
+// executes reports whether a step of the trace executes a client's renewal.
+func (all renewals) executes(client string, event int) bool {
+	return event > 0 && all[client].At(event).executed == event
 }
 
-func (b *builder) addRenewal(lane int) {
-	renews, to := i18n.New("renews", "续期"), None
-	if b.RoleOf(b.Home) == trace.RoleStore {
-		to = b.Home
-	}
-	b.insertIncident(Incident{b.step, lane, IncidentRenewal, ToneTruth, []i18n.Text{renews}, to, nil})
-	b.addTag(lane, TagRenewal, renews)
-}
+var renewsLabel = i18n.New("renews", "续期")
 
-// renewalNote words the store's new expiry in the step that renews the lock, and is otherwise empty.
-func (b *builder) renewalNote(owners []string) i18n.Text {
-	if len(owners) != 1 || !b.renews(owners[0], b.world.Step) {
-		return i18n.Text{}
-	}
-	for _, c := range b.timeline.Trace.Event(b.world.Step).Changes {
-		if c.Key == b.timeline.Header.Lock && c.Expires > b.world.At {
-			return clipf("renewed: %s left", "已续期：还剩 %s", span(c.Expires-b.world.At))
+func renewalIncidents(x *index, all renewals) (list []Incident) {
+	for step, e := range x.events {
+		if lane, own := x.ownLane(e.Peer); own && all.executes(e.Peer, e.Step) {
+			list = append(list, renewalIncident(x).at(step, lane))
 		}
 	}
-	return i18n.Text{}
+	return list
+}
+
+func renewalIncident(x *index) Incident {
+	in := incident(IncidentRenewal, ToneTruth, renewsLabel)
+	if x.roleOf(x.home) == trace.RoleStore {
+		in.To = x.home
+	}
+	return in
 }

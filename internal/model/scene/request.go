@@ -17,11 +17,25 @@ type Request struct {
 	Text     i18n.Text `json:"text"`           // in full
 	Reply    i18n.Text `json:"reply,omitzero"` // of several servers, the replies in their order; empty while OnItsWay
 	Tone     string    `json:"tone,omitempty"` // of the reply: ToneTruth, ToneGood, ToneWrong or ToneFault
+	Name     i18n.Text `json:"-"`              // of the command; empty if a tag names it
 	OnItsWay bool      `json:"-"`
 }
 
-// requests follows the exchanges of a run.
-type requests struct {
+// requestsOf returns [Step.Request] for each step.
+func requestsOf(x *index, about topic) []*Request {
+	requests := make([]*Request, len(x.events))
+	open := exchanges{byMessage: map[int]*exchange{}, latest: map[string]*exchange{}}
+	for step, e := range x.allEvents() {
+		open.add(e)
+		if own := open.of(e); own != nil && e == x.events[step] {
+			requests[step] = own.request(about, e)
+		}
+	}
+	return requests
+}
+
+// exchanges follows the exchanges of a run.
+type exchanges struct {
 	byMessage map[int]*exchange
 	latest    map[string]*exchange // by client, since its action began
 }
@@ -34,9 +48,8 @@ type exchange struct {
 	tone    string
 }
 
-// noteRequest adds an event to its exchange.
-func (b *builder) noteRequest(e *trace.Event) {
-	r := &b.requests
+// add adds an event to its exchange.
+func (r exchanges) add(e *trace.Event) {
 	switch x := r.byMessage[e.Msg]; {
 	case e.Kind == trace.KindCall:
 		delete(r.latest, e.Actor)
@@ -73,22 +86,26 @@ func (b *builder) noteRequest(e *trace.Event) {
 // asSigner words the mark of a fenced-by-mark resource as the lesson does.
 var asSigner = strings.NewReplacer(" mark ", " signer ")
 
-// request returns the request of a message's step. The end of an action gets the action's
+// of returns the exchange of a message's step. The end of an action gets the action's
 // last request, unless that was only a renewal in the background.
-func (b *builder) request(e *trace.Event) *Request {
-	x := b.requests.byMessage[e.Msg]
+func (r exchanges) of(e *trace.Event) *exchange {
 	if verb := e.Act().Verb; e.Kind == trace.KindReturn && verb != "work" && verb != "sleep" {
-		x = b.requests.latest[e.Actor]
+		return r.latest[e.Actor]
 	}
-	if x == nil {
-		return nil
-	}
+	return r.byMessage[e.Msg]
+}
+
+// request words the exchange as far as it has come with e.
+func (x *exchange) request(about topic, e *trace.Event) *Request {
 	r := &Request{From: Plain(x.first.Actor), To: Plain(strings.Join(x.servers, ", ")), Text: messageText(x.first), Tone: x.tone}
-	if gist := b.gist(e); !gist.IsZero() && e.Reply != "" { // the gist includes the reply
+	if statementOf(about, x.first) == nil {
+		r.Name = commandName(x.first)
+	}
+	if gist := gist(about, e); !gist.IsZero() && e.Reply != "" { // the gist includes the reply
 		r.Text = gist
 		return r
 	}
-	r.Text = cmp.Or(b.gist(x.first), r.Text)
+	r.Text = cmp.Or(gist(about, x.first), r.Text)
 	if name := x.first.Sent().Name; name == "READ" || name == "WRITE" {
 		r.Text = i18n.New(asSigner.Replace(r.Text.En), asSigner.Replace(r.Text.Zh))
 	}

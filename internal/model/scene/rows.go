@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -62,44 +61,4 @@ func rowName(f trace.Fact, text string) i18n.Text {
 
 func waitText(s *trace.SessionChange) i18n.Text {
 	return clipf("waits for %s", "等待 %s", rowName(s.WaitFact, s.Waits))
-}
-
-func (b *builder) followWaits() {
-	var waits []Wait
-	sessions := b.now.sessions
-	for _, s := range sessions {
-		lane, named := b.lanes[s.Actor]
-		if s.Waits == "" || !named {
-			continue
-		}
-		w := Wait{Lane: lane, For: None, Text: waitText(&s), Circle: waitsFor(sessions, &s, s.Name)}
-		if len(s.For) > 0 {
-			w.For = b.laneOf(findSession(sessions, s.Store, s.For[0]).Actor)
-		}
-		waits = append(waits, w)
-	}
-	b.addBlocked(waits)
-	b.Waits.Set(b.step, waits)
-}
-
-// addBlocked records the waits that begin. The one that closes a circle is the deadlock.
-func (b *builder) addBlocked(waits []Wait) {
-	for _, w := range waits {
-		if slices.ContainsFunc(b.Waits.At(b.step), func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }) {
-			continue
-		}
-		in := Incident{b.step, w.Lane, IncidentBlocked, ToneQuiet, []i18n.Text{w.Text}, w.For, nil}
-		if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
-			in.Tone, in.Labels = ToneWrong, []i18n.Text{clipf("%s: %s", "%s：%s", w.Text, deadlock), deadlock}
-		} else if b.waitedBefore(in) {
-			continue
-		}
-		b.insertIncident(in)
-	}
-}
-
-// waitedBefore reports whether a wait only repeats its client's last incident, as after a timeout.
-func (b *builder) waitedBefore(in Incident) bool {
-	i := slicex.LastIndex(b.Incidents, func(o Incident) bool { return o.Lane == in.Lane })
-	return i >= 0 && b.Incidents[i].Kind == in.Kind && slices.Equal(b.Incidents[i].Labels, in.Labels)
 }

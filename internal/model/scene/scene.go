@@ -1,6 +1,9 @@
 // Package scene turns a timeline into the parts of its picture: lanes, lock lines, messages,
 // headlines, stops and questions. Package layout decides how the views arrange them.
 //
+// [OfRecording] assembles a [Run]. Each part comes from a function of its own, which reads the
+// timeline and the finished parts among its arguments, and changes neither.
+//
 // Times are milliseconds of virtual time. A step is an index into [Run.Steps], and a lane
 // is an index into [Run.Lanes].
 package scene

@@ -1,6 +1,10 @@
 package scene
 
-import "github.com/lockstep-sim/lockstep/internal/base/i18n"
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
 
 // Tag is a word beside a client's bar, at the step that it names.
 type Tag struct {
@@ -21,6 +25,14 @@ const (
 	TagRenewal                  // above the bar, with a sign on the lock's line
 )
 
-func (b *builder) addTag(lane int, kind TagKind, text i18n.Text) {
-	b.Lanes[lane].Tags = append(b.Lanes[lane].Tags, Tag{b.step, kind, text})
+// tagsOf returns [Lane.Tags]: the statements of a like, and the renewals.
+func tagsOf(lane int, likes transactions, incidents []Incident) []Tag {
+	tags := slices.Clone(likes.tags[lane])
+	for _, in := range incidents {
+		if in.Lane == lane && in.Kind == IncidentRenewal {
+			tags = append(tags, Tag{in.Step, TagRenewal, renewsLabel})
+		}
+	}
+	slices.SortStableFunc(tags, func(a, b Tag) int { return a.Step - b.Step })
+	return tags
 }

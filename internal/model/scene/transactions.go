@@ -38,16 +38,16 @@ var statements = []statement{
 
 // statementOf returns the statement that a message belongs to. It returns nil unless the run is
 // about likes, whose point is the order of the statements and not their SQL.
-func (b *builder) statementOf(e *trace.Event) *statement {
-	if e.Msg == 0 || b.headliner.kind != "likes" {
+func statementOf(about topic, e *trace.Event) *statement {
+	if e.Msg == 0 || about.kind != "likes" {
 		return nil
 	}
 	return slicex.FindPointer(statements, func(s *statement) bool { return strings.HasPrefix(e.Text, s.prefix) })
 }
 
 // gist returns [Step.Gist].
-func (b *builder) gist(e *trace.Event) i18n.Text {
-	s := b.statementOf(e)
+func gist(about topic, e *trace.Event) i18n.Text {
+	s := statementOf(about, e)
 	switch {
 	case s == nil || s.gist.IsZero():
 		return i18n.Text{}
@@ -61,30 +61,57 @@ func (b *builder) gist(e *trace.Event) i18n.Text {
 	return clipf("%s → %s", "%s → %s", s.gist, s.outcomes[1])
 }
 
-// followTransactions fills [Lane.Transaction], and tags the statements of a like.
-func (b *builder) followTransactions(e *trace.Event) {
-	if lane, own := b.lanes[e.Actor]; own && e.State == trace.StateCrashed {
-		b.endTransaction(lane, e.Actor)
-	}
-	s := b.statementOf(e)
-	lane, own := b.lanes[e.Peer]
-	if s == nil || !own || e.Kind != trace.KindExec || s.kind == TagLock && len(b.timeline.OwnerChanges(e.Step)) == 0 {
-		return
-	}
-	b.addTag(lane, s.kind, s.name)
-	switch {
-	case s.kind == TagBegin:
-		b.Lanes[lane].Transaction.Set(b.step, true)
-		b.addIncident(lane, IncidentBegin, "", s.name)
-	case s.kind == TagEnd:
-		b.endTransaction(lane, e.Peer)
-		b.addIncident(lane, IncidentEnd, "", s.name)
-	case s.prefix == insertsLike && e.ShortReply.ID() == "" && b.Lanes[lane].Transaction.At(b.step):
-		b.uncommitted = append(b.uncommitted, e.Peer)
-	}
+// transactions describe the likes of a run. They are empty if it is about something else.
+type transactions struct {
+	tags        [][]Tag         // by lane
+	open        []Track[bool]   // by lane; see [Lane.Transaction]
+	uncommitted Track[[]string] // the clients whose open transaction has inserted a like
 }
 
-func (b *builder) endTransaction(lane int, client string) {
-	b.Lanes[lane].Transaction.Set(b.step, false)
-	b.uncommitted = slices.DeleteFunc(b.uncommitted, func(name string) bool { return name == client })
+func transactionsOf(x *index, about topic) transactions {
+	t := transactions{tags: make([][]Tag, len(x.lanes)), open: make([]Track[bool], len(x.lanes))}
+	end := func(step int, client string) {
+		t.open[x.laneOf(client)].Set(step, false)
+		t.uncommitted.Set(step, slicex.Filter(t.uncommitted.At(step), func(name string) bool { return name != client }))
+	}
+	for step, e := range x.events {
+		if _, own := x.ownLane(e.Actor); own && e.State == trace.StateCrashed {
+			end(step, e.Actor)
+		}
+		s := statementOf(about, e)
+		lane, own := x.ownLane(e.Peer)
+		if s == nil || !own || e.Kind != trace.KindExec || s.kind == TagLock && len(x.tl.OwnerChanges(e.Step)) == 0 {
+			continue
+		}
+		t.tags[lane] = append(t.tags[lane], Tag{step, s.kind, s.name})
+		switch {
+		case s.kind == TagBegin:
+			t.open[lane].Set(step, true)
+		case s.kind == TagEnd:
+			end(step, e.Peer)
+		case s.prefix == insertsLike && e.ShortReply.ID() == "" && t.open[lane].At(step):
+			t.uncommitted.Set(step, append(slices.Clone(t.uncommitted.At(step)), e.Peer))
+		}
+	}
+	return t
+}
+
+// lockIsRow reports whether statements take the lock.
+func (t transactions) lockIsRow() bool {
+	return slices.ContainsFunc(slices.Concat(t.tags...), func(tag Tag) bool { return tag.Kind == TagLock })
+}
+
+// transactionIncidents returns the beginning and the end of each transaction.
+func transactionIncidents(t transactions) (list []Incident) {
+	for lane, tags := range t.tags {
+		for _, tag := range tags {
+			switch tag.Kind {
+			case TagBegin:
+				list = append(list, incident(IncidentBegin, "", tag.Text).at(tag.Step, lane))
+			case TagEnd:
+				list = append(list, incident(IncidentEnd, "", tag.Text).at(tag.Step, lane))
+			}
+		}
+	}
+	return list
 }

@@ -1,9 +1,12 @@
 package scene
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -13,39 +16,36 @@ type Value struct {
 	Wrong bool // the write that stored it broke a rule
 }
 
-// latestKey returns the key of a store or resource that was written last, or else its first.
-func (b *builder) latestKey(store string) (key trace.KeyChange, ok bool) {
-	if e := b.tracker.written[store]; e != nil {
-		for _, c := range e.Changes {
-			if c.Store == store && !c.Deleted {
-				return c, true
+// valuesOf returns [Lane.Value]: the key of a resource that was written last, or else its first.
+func valuesOf(x *index, lane int) (values Track[Value]) {
+	if x.roleOf(lane) != trace.RoleResource {
+		return nil
+	}
+	keys := map[string]trace.KeyChange{}
+	var value Value
+	for step := range x.events {
+		for e := range x.eventsIn(step) {
+			changes := slicex.Filter(e.Changes, func(c trace.KeyChange) bool { return x.laneOf(c.Store) == lane })
+			for _, c := range changes {
+				if keys[c.Key] = c; c.Deleted {
+					delete(keys, c.Key)
+				}
+			}
+			if i := slices.IndexFunc(changes, func(c trace.KeyChange) bool { return !c.Deleted }); i >= 0 {
+				value = Value{valueText(x, changes[i]), len(e.Violations) > 0}
+			} else if len(changes) > 0 && len(keys) > 0 {
+				first := slices.Min(slices.Collect(maps.Keys(keys)))
+				value = Value{valueText(x, keys[first]), len(e.Violations) > 0}
 			}
 		}
+		values.Set(step, value)
 	}
-	for id, k := range b.world.Keys {
-		if id.Store == store && (!ok || k.Key < key.Key) {
-			key, ok = k, true
-		}
-	}
-	return key, ok
-}
-
-// followValues records the value of each resource.
-func (b *builder) followValues() {
-	for name, i := range b.lanes {
-		if b.Lanes[i].Role != trace.RoleResource {
-			continue
-		}
-		if k, ok := b.latestKey(name); ok {
-			e := b.tracker.written[name]
-			b.Lanes[i].Value.Set(b.step, Value{b.valueText(k), e != nil && len(e.Violations) > 0})
-		}
-	}
+	return values
 }
 
 // valueText words a resource's value. A grant's id, such as A#1, goes by its client.
-func (b *builder) valueText(k trace.KeyChange) i18n.Text {
-	if client, _, isID := strings.Cut(k.Value, "#"); isID && b.laneOf(client) != None {
+func valueText(x *index, k trace.KeyChange) i18n.Text {
+	if client, _, isID := strings.Cut(k.Value, "#"); isID && x.laneOf(client) != None {
 		return clipf("%s signs", "%s 签名", client)
 	}
 	return phrase(k.Fact, k.Value)

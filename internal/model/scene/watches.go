@@ -3,6 +3,7 @@ package scene
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -21,39 +22,41 @@ func (r *Run) WatchesAt(step int) []Watch {
 	return slices.DeleteFunc(slices.Clone(r.Watches), func(w Watch) bool { return step < w.Step || step >= w.End })
 }
 
-func (b *builder) addWatches() {
+func watchesOf(x *index) (watches []Watch) {
 	owners := map[string]string{}   // by key: the client whose session it belongs to
-	open := map[trace.WatchID]int{} // indexes into b.Watches
+	open := map[trace.WatchID]int{} // indexes into watches
 	latest := map[string]int{}      // the same, by client
 	watchers := map[int]int{}       // by index: how many share it
 	end := func(id trace.WatchID, step int) {
 		if i, ok := open[id]; ok {
 			delete(open, id)
 			if watchers[i]--; watchers[i] == 0 {
-				b.Watches[i].End = step
+				watches[i].End = step
 			}
 		}
 	}
-	for event := 1; event <= b.timeline.Len(); event++ {
-		e, step := b.timeline.Trace.Event(event), b.StepOf(event)
+	for step, e := range x.allEvents() {
 		for _, c := range e.Changes {
 			owners[c.Key] = c.Session
 		}
 		for _, c := range e.Watches {
 			id := trace.WatchID{Store: c.Store, Actor: c.Actor, Key: c.Key}
 			end(id, step)
-			w := Watch{Lane: b.laneOf(c.Actor), On: b.laneOf(owners[c.Key]), Step: step, End: len(b.Steps)}
+			w := Watch{Lane: x.laneOf(c.Actor), On: x.laneOf(owners[c.Key]), Step: step, End: len(x.events)}
 			if w.On == None {
-				w.On = b.laneOf(c.Store)
+				w.On = x.laneOf(c.Store)
 			}
 			if !c.Gone && w.Lane != None && w.On != None && w.Lane != w.On {
-				i := b.addWatch(w)
+				i := slices.IndexFunc(watches, func(o Watch) bool { return o.Lane == w.Lane && o.On == w.On && o.End == w.End })
+				if i < 0 {
+					i, watches = len(watches), append(watches, w)
+				}
 				open[id], latest[c.Actor] = i, i
 				watchers[i]++
 			}
 		}
-		if i, ok := latest[e.Actor]; ok && e.Wake && b.Watches[i].Woken == 0 {
-			b.Watches[i].Woken = step
+		if i, ok := latest[e.Actor]; ok && e.Wake && watches[i].Woken == 0 {
+			watches[i].Woken = step
 		}
 		if e.State == trace.StateCrashed || e.State == trace.StateExited || e.Asks != nil && *e.Asks == "" {
 			for id := range open {
@@ -63,13 +66,24 @@ func (b *builder) addWatches() {
 			}
 		}
 	}
+	return watches
 }
 
-// addWatch returns the index of an open watch between the same lanes, or else appends w.
-func (b *builder) addWatch(w Watch) int {
-	i := slices.IndexFunc(b.Watches, func(o Watch) bool { return o.Lane == w.Lane && o.On == w.On && o.End == w.End })
-	if i < 0 {
-		i, b.Watches = len(b.Watches), append(b.Watches, w)
+// wakeIncidents returns the wake-ups of a run that is about waking.
+func wakeIncidents(x *index, about topic) (list []Incident) {
+	woken := i18n.New("woken", "被唤醒")
+	for step, e := range x.events {
+		if !about.waking || e.Kind != trace.KindReceive || !e.Wake {
+			continue
+		}
+		in := incident(IncidentWake, wakeTone(x.tl, e.At), woken)
+		switch owners := x.tl.Tally(e.Step).Owners; {
+		case slices.Contains(owners, e.Actor):
+			in = incident(IncidentWake, ToneTruth, i18n.New("gets the lock", "得到锁"), woken)
+		case len(owners) > 0:
+			in.Labels = []i18n.Text{i18n.New("woken for nothing", "白白被唤醒"), woken}
+		}
+		list = append(list, in.at(step, x.laneOf(e.Actor)))
 	}
-	return i
+	return list
 }

@@ -44,7 +44,7 @@ func (p *Present) waiterWords(actor int, owns bool) Words {
 	case p.woken(actor) && owns:
 		return say(ToneBelief, "woken, gets the lock", "被唤醒，将得到锁", "woken", "被唤醒")
 	case p.woken(actor):
-		return say(p.wakeTone(), "woken", "被唤醒")
+		return say(wakeTone(p.timeline, p.world.At), "woken", "被唤醒")
 	case p.justAsks(actor):
 		return asking(ToneBelief)
 	}
@@ -64,9 +64,9 @@ func (p *Present) justAsks(actor int) bool {
 	return a.Asks != "" && (request == 0 || undecided || a.Performs("try") || slices.Contains(owners, a.Name))
 }
 
-// wakeTone returns the tone of this instant's wake-ups: wrong for a herd.
-func (p *Present) wakeTone() string {
-	broken := p.timeline.BrokenAt(p.timeline.Trace.StepBefore(p.world.At))
+// wakeTone returns the tone of an instant's wake-ups: wrong for a herd.
+func wakeTone(tl *timeline.Timeline, at int64) string {
+	broken := tl.BrokenAt(tl.Trace.StepBefore(at))
 	if slices.ContainsFunc(broken, func(v trace.StepViolation) bool { return v.Invariant == "no-herd" }) {
 		return ToneWrong
 	}

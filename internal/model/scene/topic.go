@@ -2,9 +2,30 @@ package scene
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 )
+
+// topic says what a run is about, and thus which details its picture includes.
+type topic struct {
+	kind      string // a key of headlineKinds
+	client    string // the client that the headline asks about; may be empty
+	permits   int    // of a semaphore, or 0
+	waking    bool   // the run checks how waiters are woken
+	questions []int  // the steps of the trace that a reader is asked to predict
+}
+
+func topicOf(rec *catalog.Recording, past *history) topic {
+	t := topic{permits: rec.Focus.Permits}
+	t.kind, t.client, _ = strings.Cut(headlineKind(rec.Focus, past), ":")
+	t.waking = slices.Contains(past.Header.Checks, "no-herd") || slices.Contains(past.Header.Checks, "no-forgotten-waiter")
+	for _, q := range catalog.TextIn(rec, i18n.English).Predictions {
+		t.questions = append(t.questions, q.Event)
+	}
+	return t
+}
 
 // fewChecks is the number of rules up to which each one tells what a run is about.
 const fewChecks = 6

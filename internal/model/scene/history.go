@@ -14,18 +14,20 @@ import (
 // order of their steps, which are those of the trace.
 type history struct {
 	*timeline.Timeline
-	violations []trace.StepViolation
-	grants     []grant
-	writes     []write
-	actions    []deed
-	byClient   map[string][]int // indexes into actions
-	wakes      []int            // steps
-	deadlocks  []int            // the steps at which a database reports one
-	idle       []idleness
-	initial    map[string]string            // the first value of each key
-	changes    map[string][]change          // by key; the rows of a table by its name
-	trusted    []string                     // the servers that decide at the start, unless all do
-	owners     map[string]map[string]string // by lock and server, while the history is being made
+	violations   []trace.StepViolation
+	grants       []grant
+	writes       []write
+	actions      []deed
+	byClient     map[string][]int // indexes into actions
+	wakes        []int            // steps
+	deadlocks    []int            // the steps at which a database reports one
+	crashes      []int            // steps
+	ownerChanged Track[int]       // the step of the latest change of an owner
+	idle         []idleness
+	initial      map[string]string            // the first value of each key
+	changes      map[string][]change          // by key; the rows of a table by its name
+	trusted      []string                     // the servers that decide at the start, unless all do
+	owners       map[string]map[string]string // by lock and server, while the history is being made
 }
 
 // grant is a lock as its client learns of it.
@@ -92,6 +94,12 @@ func newHistory(tl *timeline.Timeline) *history {
 		}
 		if e.Kind == trace.KindExec && e.ShortReply.ID() == "reply-deadlock" {
 			h.deadlocks = append(h.deadlocks, step)
+		}
+		if e.State == trace.StateCrashed {
+			h.crashes = append(h.crashes, step)
+		}
+		if len(tl.OwnerChanges(step)) > 0 {
+			h.ownerChanged.Set(step, step)
 		}
 		if e.At == 0 && e.Trusted != nil {
 			h.trusted = e.Trusted
@@ -190,4 +198,12 @@ func argument(v trace.StepViolation, i int) []string {
 		return names(args[i])
 	}
 	return nil
+}
+
+// names returns the items of a list, or the only one.
+func names(list trace.Fact) []string {
+	if list.ID() == "" {
+		return []string{list.String()}
+	}
+	return slicex.Map(list.Args(), trace.Fact.String)
 }

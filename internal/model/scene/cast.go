@@ -1,0 +1,93 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// cast assigns a run's actors to lanes.
+type cast struct {
+	lanes   []laneHead     // top to bottom
+	byName  map[string]int // the lane of every actor
+	home    int            // see [Run.Home]
+	crowd   int            // its lane, or None
+	members []int          // the actors in the crowd
+}
+
+// laneHead says whose lane it is.
+type laneHead struct {
+	name  i18n.Text
+	role  trace.Role
+	actor int // an index into the header's actors; None unless the lane is one actor's alone
+}
+
+func castOf(tl *timeline.Timeline) cast {
+	actors := tl.Header.Actors
+	c := cast{byName: map[string]int{}, home: None, crowd: None, members: folded(tl)}
+	add := func(name i18n.Text, role trace.Role, actor int) int {
+		c.lanes = append(c.lanes, laneHead{name, role, actor})
+		return len(c.lanes) - 1
+	}
+	addEach := func(role trace.Role) {
+		for i, a := range actors {
+			if _, shares := slices.BinarySearch(c.members, i); a.Role == role && !shares {
+				c.byName[a.Name] = add(Plain(a.Name), role, i)
+			}
+		}
+	}
+	addEach(trace.RoleClient)
+	if len(c.members) > 0 {
+		c.crowd = add(crowdName(actors, c.members), RoleCrowd, None)
+		for _, i := range c.members {
+			c.byName[actors[i].Name] = c.crowd
+		}
+	}
+	if len(tl.Stores) > 0 {
+		c.home = len(c.lanes)
+	}
+	if len(tl.Stores) > 1 {
+		add(i18n.New("free", "空闲"), RoleFree, None)
+	}
+	addEach(trace.RoleStore)
+	monitors := None // they rarely speak, so they share a lane
+	for _, a := range actors {
+		if a.Role != trace.RoleMonitor {
+			continue
+		}
+		if monitors == None {
+			monitors = add(Plain(a.Name), a.Role, None)
+		} else {
+			c.lanes[monitors].name = i18n.New("sentinels", "哨兵")
+		}
+		c.byName[a.Name] = monitors
+	}
+	addEach(trace.RoleResource)
+	return c
+}
+
+// laneOf returns an actor's lane, or None for any other name.
+func (c *cast) laneOf(name string) int {
+	if lane, ok := c.byName[name]; ok {
+		return lane
+	}
+	return None
+}
+
+// ownLane returns an actor's lane, and reports whether the actor has it to itself.
+func (c *cast) ownLane(name string) (lane int, own bool) {
+	lane = c.laneOf(name)
+	return lane, lane != None && c.lanes[lane].actor != None
+}
+
+// roleOf returns a lane's role, or "" for None.
+func (c *cast) roleOf(lane int) trace.Role {
+	if lane == None {
+		return ""
+	}
+	return c.lanes[lane].role
+}
+
+func (c *cast) inCrowd(name string) bool { return c.crowd != None && c.laneOf(name) == c.crowd }

@@ -1,0 +1,59 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// beliefIncidents returns grants, repeated attempts of a holder, and the start of work without the lock.
+func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
+	tokensMatter := past.breaks("tokens-grow") || slices.ContainsFunc(past.writes, func(w write) bool { return w.Token > 0 })
+	for step, now := range x.replay() {
+		e := x.events[step]
+		lane := x.laneOf(e.Actor)
+		if x.roleOf(lane) != trace.RoleClient {
+			continue
+		}
+		l := &lanes[lane]
+		before := l.Status.At(step - 1)
+		believed := before == StatusHolds || before == StatusWrong
+		var in Incident
+		switch mode := l.Mode.At(step); {
+		case l.Status.At(step) == StatusWorks && before != StatusWorks:
+			in = incident(IncidentOverdue, ToneQuiet,
+				i18n.New("works on, lease over", "租约已结束，仍在工作"), i18n.New("lease over", "租约已结束"), i18n.New("overdue", "已超期"))
+		case !mode.IsZero() && mode != l.Mode.At(step-1):
+			in = incident(IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
+		case believed && e.Asks != nil && slices.Contains(now.world.Believers(*e.Asks), e.Actor):
+			in = incident(IncidentRequest, ToneQuiet, i18n.New("asks again", "再次加锁"))
+			in.To = x.home
+		case !timeline.Granted(e, e.Actor):
+			continue
+		case believed && e.Kind != trace.KindReturn && l.Until.At(step) > l.Until.At(step-1):
+			in = renewalIncident(x)
+		case !believed && e.Beliefs[0].Token > 0 && tokensMatter:
+			in = incident(IncidentGrant, ToneBelief, clipf("token %d", "令牌 %d", e.Beliefs[0].Token))
+		default:
+			continue
+		}
+		list = append(list, in.at(step, lane))
+	}
+	return list
+}
+
+// mistakeIncidents returns the beginning of each wrong belief that lasts.
+func mistakeIncidents(lanes []Lane, lasts func(Track[Status], int) bool) (list []Incident) {
+	mistake := incident(IncidentMistake, ToneWrong,
+		i18n.New("thinks it has the lock", "以为自己持有锁"), i18n.New("thinks it has it", "以为持有"), i18n.New("unaware", "不知情"))
+	for i, lane := range lanes {
+		for j, c := range lane.Status {
+			if c.Value == StatusWrong && lasts(lane.Status, j) {
+				list = append(list, mistake.at(c.Step, i))
+			}
+		}
+	}
+	return list
+}

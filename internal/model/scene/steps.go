@@ -1,0 +1,74 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// stepsOf returns the steps without their headlines.
+func stepsOf(x *index, about topic, flights []int) Steps {
+	steps, requests := make(Steps, len(x.events)), requestsOf(x, about)
+	for i, e := range x.events {
+		s := Step{
+			Event: e.Step, At: millis(e.At), Kind: e.Kind, Lane: x.laneOf(e.Actor), Peer: x.laneOf(e.Peer),
+			Text: messageText(e), Gist: gist(about, e), Short: short(x, about, e),
+			Flight: flights[i], Request: requests[i],
+		}
+		if e.Step > 0 && e.Kind != KindEnd {
+			s.Sentence = i18n.Of(func(lang i18n.Lang) string { return clip(sentence.Of(x.tl, e.Step, lang, nil)) })
+			id := x.tl.StepID(e.Step)
+			s.ID = clip(fmt.Sprintf("%d%s %s", id.Earlier, id.Kind, id.Actor))
+		}
+		if e.Kind != trace.KindReturn {
+			s.Reply = Plain(e.Reply)
+		}
+		for _, name := range []string{e.Peer, e.Actor} {
+			if lane, own := x.ownLane(name); lane != None && !own {
+				s.Member = Plain(name)
+			}
+		}
+		steps[i] = s
+	}
+	return steps
+}
+
+// short returns the label that an event leaves in the figure, if any.
+func short(x *index, about topic, e *trace.Event) i18n.Text {
+	switch {
+	case e.Write != nil && !e.Write.Accepted:
+		return clipf("%s: rejected", "%s：被拒绝", e.Peer)
+	case e.Write != nil:
+		return clipf("%s: %s", "%s: %s", e.Peer, e.Write.Value)
+	case e.Aside && (e.Kind == trace.KindExpire || !about.waking && about.kind != "cost"):
+		return i18n.Text{}
+	case e.Kind == trace.KindExec && statementOf(about, e) != nil: // its tag names it
+		return i18n.Text{}
+	case e.Kind == trace.KindExec:
+		return Plain(e.Sent().Name)
+	case e.Kind == trace.KindExpire:
+		return i18n.New("expires", "到期")
+	case e.Kind != trace.KindFault && x.tl.Role(e.Actor) != trace.RoleMonitor:
+		return i18n.Text{}
+	}
+	return append(shortForms(e.Fact), phrase(e.Fact, e.Text))[0]
+}
+
+// messageText returns an event's text, or the store's gist of it.
+func messageText(e *trace.Event) i18n.Text { return phrase(e.Fact, cmp.Or(e.Gist, e.Text)) }
+
+func stopsOf(x *index, rec *catalog.Recording) (stops []Stop) {
+	for _, event := range x.tl.Stops {
+		if event > 0 {
+			marks := x.tl.MarksOn(event)
+			names := slicex.Map(marks, func(m trace.Mark) string { return m.Name })
+			stops = append(stops, Stop{x.stepOf(event), names, catalog.IsAside(rec, marks)})
+		}
+	}
+	return stops
+}

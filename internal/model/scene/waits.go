@@ -1,0 +1,95 @@
+package scene
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// waitsOf returns [Run.Waits].
+func waitsOf(x *index) (track Track[[]Wait]) {
+	for step, now := range x.replay() {
+		var waits []Wait
+		for _, s := range now.sessions {
+			lane, own := x.ownLane(s.Actor)
+			if s.Waits == "" || !own {
+				continue
+			}
+			w := Wait{Lane: lane, For: None, Text: waitText(&s), Circle: waitsFor(now.sessions, &s, s.Name)}
+			if len(s.For) > 0 {
+				w.For = x.laneOf(findSession(now.sessions, s.Store, s.For[0]).Actor)
+			}
+			waits = append(waits, w)
+		}
+		track.Set(step, waits)
+	}
+	return track
+}
+
+// waitIncidents returns the beginning of each wait. The one that closes a circle is the deadlock.
+func waitIncidents(waits Track[[]Wait]) (list []Incident) {
+	for _, c := range waits {
+		for _, w := range c.Value {
+			if slices.ContainsFunc(waits.At(c.Step-1), func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }) {
+				continue
+			}
+			in := incident(IncidentBlocked, ToneQuiet, w.Text)
+			if deadlock := i18n.New("deadlock", "死锁"); w.Circle {
+				in = incident(IncidentBlocked, ToneWrong, clipf("%s: %s", "%s：%s", w.Text, deadlock), deadlock)
+			}
+			in.To = w.For
+			list = append(list, in.at(c.Step, w.Lane))
+		}
+	}
+	return list
+}
+
+// withRefusedWait returns the sessions of w as they would be with the wait that e refuses, because it
+// would close a circle. MySQL does so at once, so no state of the run contains that circle.
+// It returns nil for any other event.
+func withRefusedWait(c *Clients, w *trace.World, e *trace.Event) []trace.SessionChange {
+	if e.Kind != trace.KindExec || e.ShortReply.ID() != "reply-deadlock" {
+		return nil
+	}
+	sessions := c.sessionsIn(w)
+	victim := slices.IndexFunc(sessions, func(s trace.SessionChange) bool { return s.Actor == e.Peer && s.Store == e.Actor })
+	if victim < 0 || sessions[victim].Waits != "" {
+		return nil
+	}
+	v, named := &sessions[victim], false
+	for _, s := range sessions {
+		if named || s.Name == v.Name || !waitsFor(sessions, &s, v.Name) {
+			continue
+		}
+		for i, held := range s.Holds {
+			v.Waits, v.WaitFact, v.For = held, heldFact(&s, i), []string{s.Name}
+			if args := v.WaitFact.Args(); len(args) == 1 && slices.Contains(e.Sent().Args, args[0].String()) {
+				named = true
+				break
+			}
+		}
+	}
+	if v.Waits == "" {
+		return nil
+	}
+	return sessions
+}
+
+// waitsFor reports whether a session waits for the named one, directly or through others.
+func waitsFor(sessions []trace.SessionChange, s *trace.SessionChange, target string) bool {
+	seen := map[string]bool{}
+	for todo := slices.Clone(s.For); len(todo) > 0 && !seen[target]; todo = todo[1:] {
+		if name := todo[0]; !seen[name] {
+			seen[name] = true
+			todo = append(todo, findSession(sessions, s.Store, name).For...)
+		}
+	}
+	return seen[target]
+}
+
+// findSession returns the zero value for an unknown session.
+func findSession(sessions []trace.SessionChange, store, name string) trace.SessionChange {
+	return slicex.Find(sessions, func(s trace.SessionChange) bool { return s.Store == store && s.Name == name })
+}
