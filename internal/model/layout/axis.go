@@ -42,7 +42,7 @@ const (
 // agree, provided that this hardly distorts it.
 func (s Scale) Axis(width float64, alike *Axis) *Axis {
 	beats := s.beats()
-	own := &Axis{s.run, s.fit([]knot{{}}, beats, width)}
+	own := &Axis{s.run, fit([]knot{{}}, beats, width, s.point())}
 	if alike == nil {
 		return own
 	}
@@ -53,7 +53,7 @@ func (s Scale) Axis(width float64, alike *Axis) *Axis {
 		return own
 	}
 	rest := beats[sort.Search(len(beats), func(i int) bool { return beats[i].step > last.step })-1:]
-	return &Axis{s.run, s.fit(slices.Clone(alike.knots[:n]), rest, width)}
+	return &Axis{s.run, fit(slices.Clone(alike.knots[:n]), rest, width, s.point())}
 }
 
 // sharedSteps returns the last step up to which two runs agree.
@@ -71,7 +71,8 @@ func sharedSteps(run, other *scene.Run) (last int) {
 type gap struct{ ms, least, wish float64 }
 
 // fit appends a knot for each beat but the first, which stands for the last of the knots.
-func (s Scale) fit(knots []knot, beats []beat, width float64) []knot {
+// The time after point, in ms, may be hurried.
+func fit(knots []knot, beats []beat, width, point float64) []knot {
 	from := knots[len(knots)-1]
 	beats[0].at = from.at
 	story := len(beats) - 1
@@ -80,7 +81,6 @@ func (s Scale) fit(knots []knot, beats []beat, width float64) []knot {
 	}
 	gaps := gapsOf(beats, story, min(width/usualWidth, 1))
 	room := width - from.x - max(Tail, min(beats[story].briefAfter, width/3))
-	point := s.point()
 	if story > 1 && beats[story].before == 0 { // nothing happens at the end
 		point = min(point, beats[story-1].at)
 	}

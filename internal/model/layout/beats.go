@@ -35,7 +35,7 @@ var (
 var rooms = map[scene.IncidentKind]room{
 	scene.IncidentCrash: decisive, scene.IncidentPause: cause, scene.IncidentFault: cause, scene.IncidentPromotion: cause,
 	scene.IncidentDecisive: change, scene.IncidentExpiry: change, scene.IncidentWrite: change, scene.IncidentBlocked: change,
-	scene.IncidentRepair: glance,
+	scene.IncidentRepair: glance, scene.IncidentExit: decisive,
 }
 
 // beat is an instant, or a part of one, that gets a position of its own on the axis.

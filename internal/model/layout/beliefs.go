@@ -59,56 +59,85 @@ func (p planner) wakeOf(lane, step int) *scene.Incident {
 // addBeliefs adds each client's bars, and says what it counts on.
 func (p planner) addBeliefs() {
 	for i := range p.run.Lanes {
-		var bars, beliefs scene.Track[belief]
+		p.addBars(i)
+		var beliefs scene.Track[belief]
+		var last belief
 		for step := range p.run.Steps {
-			b := p.beliefAt(i, step)
-			bars.Set(step, belief{status: b.status, mode: b.mode})
-			beliefs.Set(step, b)
-		}
-		for c, end := range spans(p, bars) {
-			switch b := c.Value; {
-			case b.status == scene.StatusWaits && !p.lasts(c.Step, end, 0):
-			case b.status == scene.StatusWorks:
-				p.add("works", i, c.Step, end, scene.ToneWrong, i18n.New("lease over", "租约已结束"))
-			case b.status == scene.StatusWrong:
-				p.add("wrong", i, c.Step, end, "")
-				p.add("badge", i, c.Step, c.Step, scene.ToneWrong)
-			case !b.mode.IsZero():
-				p.add(b.mode.En, i, c.Step, end, scene.ToneBelief, modeName.With(b.mode))
-			default:
-				p.add(string(b.status), i, c.Step, end, "")
+			if b := p.beliefAt(i, step); b != last {
+				beliefs.Set(step, b)
+				last = b
 			}
 		}
 		for c, end := range spans(p, beliefs) {
-			if style, tone, forms := c.Value.label(p.nameOf(i)); style != "" {
+			if style, tone, forms := c.Value.label(p.nameOf(i), p.run.Tenure); style != "" {
 				p.add(style, i, c.Step, end, tone, forms...)
 			}
 		}
 	}
 }
 
+// addBars adds a bar for each status of a client. A wait of a few round trips gets none.
+func (p planner) addBars(i int) {
+	lane := &p.run.Lanes[i]
+	for j, c := range lane.Status {
+		switch end := endOf(p, lane.Status, j); c.Value {
+		case scene.StatusWaits:
+			if p.run.Lasts(lane.Status, j) {
+				p.add(StyleWaits, i, c.Step, end, scene.ToneQuiet)
+			}
+		case scene.StatusWorks:
+			p.add(StyleWorks, i, c.Step, end, scene.ToneWrong, p.labelsOf(scene.IncidentOverdue, i, c.Step)...)
+		case scene.StatusWrong:
+			p.add(StyleWrong, i, c.Step, end, scene.ToneWrong, p.labelsOf(scene.IncidentMistake, i, c.Step)...)
+			p.add(StyleBadge, i, c.Step, c.Step, scene.ToneWrong)
+		case scene.StatusHolds:
+			from := c.Step
+			for _, change := range lane.Mode {
+				if from < change.Step && change.Step < end {
+					p.addHold(i, from, change.Step)
+					from = change.Step
+				}
+			}
+			p.addHold(i, from, end)
+		}
+	}
+}
+
+// addHold adds a stretch in which a client holds the lock in one mode.
+func (p planner) addHold(i, step, end int) {
+	lane := &p.run.Lanes[i]
+	switch mode := lane.Mode.At(step); {
+	case mode.IsZero():
+		p.add(StyleHolds, i, step, end, scene.ToneBelief)
+	case lane.Shared.At(step):
+		p.add(StyleRead, i, step, end, scene.ToneBelief, modeName.With(mode), mode)
+	default:
+		p.add(StyleWrite, i, step, end, scene.ToneBelief, modeName.With(mode), mode)
+	}
+}
+
 // label returns an empty style if the bar says it all.
-func (b belief) label(client i18n.Text) (style, tone string, forms []i18n.Text) {
+func (b belief) label(client, tenure i18n.Text) (style Style, tone string, forms []i18n.Text) {
 	until := i18n.Sprintf("until %s", "至 %s", scene.Duration(b.until))
 	lasting := func(what i18n.Text) []i18n.Text {
 		return []i18n.Text{i18n.Sprintf("%s, %s", "%s，%s", what, until), until}
 	}
 	switch {
 	case b.wake != nil:
-		return "alarm", b.wake.Tone, b.wake.Labels
+		return StyleAlarm, b.wake.Tone, b.wake.Labels
 	case b.status == scene.StatusWrong && b.until > 0:
-		return "alarm", scene.ToneWrong, []i18n.Text{lasting(countsOn.With(client))[0], countsOn.With(client), isWrong}
+		return StyleAlarm, scene.ToneWrong, []i18n.Text{lasting(countsOn.With(client))[0], countsOn.With(client), isWrong}
 	case b.status == scene.StatusWrong:
-		return "alarm", scene.ToneWrong, []i18n.Text{countsOn.With(client), isWrong}
+		return StyleAlarm, scene.ToneWrong, []i18n.Text{countsOn.With(client), isWrong}
 	case !b.mode.IsZero() && b.until > 0:
-		return "lease", "", []i18n.Text{lasting(modeName.With(b.mode))[0], modeName.With(b.mode)}
+		return StyleLease, "", []i18n.Text{lasting(modeName.With(b.mode))[0], modeName.With(b.mode)}
 	case !b.mode.IsZero():
-		return "lease", "", []i18n.Text{modeName.With(b.mode)}
+		return StyleLease, "", []i18n.Text{modeName.With(b.mode)}
 	case b.left != "":
 		left := i18n.Sprintf("%s left", "还剩 %s", b.left)
-		return "lease", "", []i18n.Text{i18n.Sprintf("%s's lease: %s", "%s 的租约：%s", client, left), left}
+		return StyleLease, "", []i18n.Text{i18n.Sprintf("%s's %s: %s", "%s 的%s：%s", client, tenure, left), left}
 	case b.until > 0:
-		return "lease", "", lasting(i18n.Sprintf("%s's lease", "%s 的租约", client))
+		return StyleLease, "", lasting(i18n.Sprintf("%s's %s", "%s 的%s", client, tenure))
 	}
 	return "", "", nil
 }
@@ -118,7 +147,7 @@ func (p planner) explainMistakes() {
 	for i, lane := range p.run.Lanes {
 		for c, end := range spans(p, lane.Status) {
 			if c.Value == scene.StatusWrong && p.lasts(c.Step, end, roundTrip) {
-				p.add("mistake", i, c.Step, end, scene.ToneWrong, countsOn.With(p.nameOf(i)))
+				p.add(StyleMistake, i, c.Step, end, scene.ToneWrong, countsOn.With(p.nameOf(i)))
 			}
 		}
 	}

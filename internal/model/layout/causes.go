@@ -15,12 +15,6 @@ func (p planner) addCauses() {
 	p.addPaths()
 	p.addGhosts()
 	p.addWatches()
-	p.addTopTokens()
-}
-
-// addLine adds a sign with a line through some points.
-func (p planner) addLine(style string, lane, step, end int, tone string, forms []i18n.Text, points ...Point) {
-	p.Signs = append(p.Signs, Sign{style, lane, step, end, tone, forms, points})
 }
 
 func (p planner) point(step, lane int, row Row) Point {
@@ -52,25 +46,28 @@ func (p planner) landing(step, lane int) Point {
 	return p.point(step, lane, Row{Edge: -1})
 }
 
+var gaugeNames = []i18n.Text{i18n.New("lease left", "剩余租约"), i18n.New("lease", "租约")}
+
 // addGauges draws each lease down to its deadline. The painter stops where the lease ends.
 func (p planner) addGauges() {
 	last := p.run.Steps[len(p.run.Steps)-1].At
 	for _, g := range p.run.Gauges {
+		style := StyleServerGauge
 		if g.Lane == p.run.Home {
-			p.addLine("gaugeName", g.Lane, 0, len(p.run.Steps), scene.ToneTruth,
-				[]i18n.Text{i18n.New("lease left", "剩余租约"), i18n.New("lease", "租约")}, p.point(0, g.Lane, p.gaugeRow(g.Lane, 0.72)))
+			name := p.add(StyleGaugeName, g.Lane, 0, len(p.run.Steps), scene.ToneTruth, gaugeNames...)
+			name.Points = []Point{p.point(0, g.Lane, p.gaugeRow(g.Lane, 0.72))}
+			style = StyleGauge
 		}
-		for _, l := range g.Leases {
+		for i, l := range g.Leases {
 			level := func(at float64) Point { return Point{Row: p.gaugeRow(g.Lane, g.Level(&l, at)), At: at, Lane: g.Lane} }
-			tone, until, labels := scene.ToneTruth, l.Expires, l.Labels
+			tone, until := scene.ToneTruth, l.Expires
 			if until == 0 {
 				tone, until = scene.ToneWrong, last
 			}
-			if g.Lane != p.run.Home { // its lane has room only for the owner's name
-				labels = nil
-			}
 			floor := p.point(l.Step, g.Lane, p.gaugeRow(g.Lane, 0))
-			p.addLine("gauge", g.Lane, l.Step, l.End, tone, labels, floor, level(floor.At), level(until))
+			s := p.add(style, g.Lane, l.Step, l.End, tone, l.Labels...)
+			s.Due, s.Full, s.Points = l.Expires, l.Full, []Point{floor, level(floor.At), level(until)}
+			s.Refilled = i+1 < len(g.Leases) && g.Leases[i+1].Renews
 		}
 	}
 }
@@ -88,19 +85,26 @@ func (p planner) addPaths() {
 		lane, from := p.pathLane(path), p.point(path.Step, path.From, facing(path.From, path.To))
 		leaves, turns := p.point(path.Step, lane, pathRow), p.point(path.Arrives, lane, pathRow)
 		to := p.point(path.Arrives, path.To, facing(path.To, path.From))
+		var style Style
+		var points []Point
 		switch {
 		case path.Copy:
 			from.Row = Row{Edge: 1}
-			p.addLine("lost", lane, path.Step, path.Arrives, scene.ToneFault, path.Labels, from, leaves, turns)
+			style, points = StyleLostCopy, []Point{from, leaves, turns}
 		case path.Lost:
 			to.DY, to.DX = 0.5*to.Edge, aside
-			p.addLine("lost", lane, path.Step, path.Arrives, scene.ToneFault, path.Labels, from, to)
+			style, points = StyleLost, []Point{from, to}
+			if p.run.RoleOf(p.run.Home) == scene.RoleFree && p.run.RoleOf(path.To) == trace.RoleStore {
+				style = StyleMissed
+			}
 		default:
 			if path.To < path.From {
 				leaves.DX = aside
 			}
-			p.addLine("path", lane, path.Step, path.Arrives, scene.ToneFault, path.Labels, from, leaves, turns, to)
+			style, points = StylePath, []Point{from, leaves, turns, to}
 		}
+		s := p.add(style, path.From, path.Step, path.Arrives, scene.ToneFault, path.Labels...)
+		s.To, s.Points, s.BesideTo = path.To, points, lane != path.From
 	}
 }
 
@@ -111,58 +115,29 @@ func (p planner) addGhosts() {
 		labels := g.Labels
 		for _, lane := range g.To {
 			from, to := p.point(g.Step, g.From, Row{Edge: 1}), p.landing(g.Step, lane)
-			points := []Point{from, to}
+			style, points := StyleGhost, []Point{from, to}
 			if p.run.RoleOf(g.From) != trace.RoleClient {
-				from.Row = pathRow
+				style, from.Row = StyleGhostCopy, pathRow
 				turn := Point{Row: pathRow, At: g.Due, Lane: g.From, DX: ghostReach}
 				points = []Point{from, turn, {At: g.Due, Lane: lane, DX: ghostReach}}
 			}
-			p.addLine("ghost", g.From, g.Step, g.Step, scene.ToneFault, labels, points...)
+			s := p.add(style, g.From, g.Step, g.Step, scene.ToneFault, labels...)
+			s.To, s.Due, s.Points = lane, g.Due, points
 			labels = nil
 		}
 	}
 }
 
-// addWatches draws an arrow where each watch is set. Only a client's first watch has a label.
+// addWatches adds each watch. One that a client sets again on the same lane has no label.
 func (p planner) addWatches() {
-	labelled := map[int]bool{}
+	labelled := map[[2]int]bool{}
 	for _, w := range p.run.Watches {
-		var labels []i18n.Text
-		if !labelled[w.Lane] {
-			labelled[w.Lane], labels = true, []i18n.Text{i18n.Sprintf("watches %s", "监听 %s", p.nameOf(w.On))}
-		}
-		p.addLine("watch", w.Lane, w.Step, w.End, scene.ToneBelief, labels,
-			p.point(w.Step, w.Lane, level), p.point(w.Step, w.On, facing(w.On, w.Lane)))
-	}
-}
-
-// addTopTokens gives a fenced resource a second row.
-func (p planner) addTopTokens() {
-	for i, lane := range p.run.Lanes {
-		if len(lane.TopToken) > 0 {
-			p.addLine("rowName", i, 0, len(p.run.Steps), "", []i18n.Text{scene.TopTokenName, i18n.New("token", "令牌")}, p.point(0, i, tokenRow))
-		}
-		for c, end := range spans(p, lane.TopToken) {
-			tone := ""
-			if p.run.Succeeds(c.Step) {
-				tone = scene.ToneGood
-			}
-			p.add("topToken", i, c.Step, end, tone, c.Value)
-		}
-	}
-}
-
-// addRequests keeps the arrows of renewals, and of requests that break a rule or narrowly do not.
-func (p planner) addRequests() {
-	for _, in := range p.run.Incidents {
-		from := p.point(in.Step, in.Lane, Row{Edge: 1})
-		switch server := p.run.Steps[in.Step].Lane; {
-		case p.run.RoleOf(server) != trace.RoleStore:
-		case in.Kind == scene.IncidentRenewal:
-			p.addLine("renewal", in.Lane, in.Step, in.Step, in.Tone, in.Labels, from, p.landing(in.Step, server))
-		case in.Kind == scene.IncidentDecisive && !p.Tagged && p.departure(in.Step) > 0:
-			from.At = p.run.Steps[p.departure(in.Step)].At
-			p.addLine("decisive", in.Lane, in.Step, in.Step, in.Tone, in.Labels, from, p.point(in.Step, server, Row{Edge: -1}))
+		s := p.add(StyleWatch, w.Lane, w.Step, w.End, scene.ToneBelief)
+		s.To, s.Points = w.On, []Point{p.point(w.Step, w.Lane, level), p.point(w.Step, w.On, facing(w.On, w.Lane))}
+		if lanes := [2]int{w.Lane, w.On}; !labelled[lanes] {
+			labelled[lanes] = true
+			s.Forms = []i18n.Text{i18n.Sprintf("watches %s", "监听 %s", p.nameOf(w.On))}
+			s.Joint = i18n.Sprintf("each watches %s", "都监听 %s", p.nameOf(w.On))
 		}
 	}
 }

@@ -24,7 +24,8 @@ func Instants(run *scene.Run) (all []Instant) {
 		}
 	}
 	add(0)
-	addIncidents(scene.IncidentCrash, scene.IncidentPause, scene.IncidentFault, scene.IncidentExpiry, scene.IncidentPromotion)
+	addIncidents(scene.IncidentCrash, scene.IncidentExit, scene.IncidentPause, scene.IncidentFault,
+		scene.IncidentExpiry, scene.IncidentPromotion)
 	for _, g := range run.Ghosts {
 		all = append(all, Instant{g.Step, g.Due})
 	}

@@ -1,11 +1,7 @@
-// Package layout decides how a scene is laid out: its time scale, what is folded, whether it is
-// busy, and which signs and labels it shows. The terminal, the page and the SVG only place the result at
-// their own width.
+// Package layout turns a scene into a [Figure]: one list of signs, and the time scale that they stand on.
+// The terminal, the page and the SVG place those signs at their own size, and decide nothing about their meaning.
 //
-// The terminal, which has whole cells and draws no messages, reads a [Scale], [Ticks] and
-// [Incidents]. The page and the SVG read a [Figure], which is made from the same scale and ticks.
-//
-// To add a sign to both, give it a row in [Styles] and add it to the figure in [Of].
+// styles.go lists the styles of signs, and cells.go and pixels.go their looks. docs/extending.md shows how to add one.
 package layout
 
 import (
@@ -23,9 +19,11 @@ const (
 	leastWedge    = 3 // clients of a crowd that are woken at once
 )
 
-// Figure is the layout of a run for a painter with pixels. It covers all steps, and the painter
+// Figure is the layout of a run. It covers all steps, and the painter
 // leaves out what lies after the step that it draws.
 type Figure struct {
+	Scene *scene.Run `json:"-"` // for the names of lanes and the times of steps
+
 	Heights []float64 `json:"heights"` // by lane, relative to each other
 	Middles []float64 `json:"middles"` // by lane: the distance of its line from its top
 	Busy    bool      `json:"busy"`    // it has many lanes, so earlier messages are faint and replies are left out
@@ -44,13 +42,7 @@ type Figure struct {
 	Fleeting scene.Track[bool] `json:"fleeting"` // by the step at which a message leaves: it is drawn only while current
 	Wedges   scene.Track[int]  `json:"wedges"`   // the size of a mass wake-up, or 0
 	Commands []Command         `json:"commands"` // where they collide, the current step wins, and then the earlier in this list
-	Signs    []Sign            `json:"signs"`    // where labels of one [Turn] collide, the earlier wins
-}
-
-// planner holds what is needed only while a figure is laid out.
-type planner struct {
-	*Figure
-	run *scene.Run
+	Signs    Signs             `json:"signs"`    // where labels of one [Turn] collide, the earlier wins
 }
 
 // Of returns the layout of a run.
@@ -66,16 +58,19 @@ func Of(run *scene.Run) *Figure {
 	p.addBeliefs()
 	p.addCrowd()
 	p.addStates()
+	p.addAccesses()
 	p.addIncidents()
-	p.addOutcomes()
+	p.addStrands()
 	p.addCopies()
 	p.addHolds()
 	p.addCauses()
+	p.addValues()
 	p.addRequests()
 	p.addTags()
 	p.addMessages()
 	p.addLockName()
 	p.addActions()
+	p.demoteRepeats()
 	return p.Figure
 }
 
@@ -86,22 +81,24 @@ func Steady(run *scene.Run, step int) *Figure {
 	p := newPlanner(run)
 	p.addCommands(true)
 	p.addBeliefs()
+	p.addAccesses()
 	p.addIncidents()
-	p.addOutcomes()
+	p.addStrands()
 	p.explainMistakes()
 	p.addCauses()
+	p.addValues()
 	p.explainLock()
 	p.Commands = slices.DeleteFunc(p.Commands, func(c Command) bool { return c.Step > step })
 	// A slider has no room right of now, where the labels of the present go.
 	p.Signs = slices.DeleteFunc(p.Signs, func(s Sign) bool {
-		spots := Styles[s.Style].Spots
+		spots := Pixels[s.Style].Spots
 		return s.Step > step || len(spots) > 0 && spots[0].Open
 	})
 	return p.Figure
 }
 
 func newPlanner(run *scene.Run) planner {
-	p := planner{&Figure{Busy: len(run.Lanes) > mostCalmLanes, Tagged: tagged(run), Strands: 1}, run}
+	p := planner{&Figure{Scene: run, Busy: len(run.Lanes) > mostCalmLanes, Tagged: tagged(run), Strands: 1}, run}
 	p.addHeights()
 	if n := len(run.Lines); n > 1 && n <= mostStrands && !run.Lines[0].Own {
 		p.Strands = n

@@ -8,7 +8,7 @@ import (
 
 // Key is an entry of the legend.
 type Key struct {
-	Styles  []string  `json:"styles"` // it is shown if the figure has a sign of one of these
+	Styles  []Style   `json:"styles"` // it is shown if the figure has a sign of one of these
 	Sample  Shape     `json:"sample"` // a glyph of 24 × 12 pixels, from the middle of its left edge
 	Meaning i18n.Text `json:"meaning"`
 }
@@ -20,20 +20,20 @@ const (
 
 // Legend explains the signs that have no label of their own, or not everywhere.
 var Legend = []Key{
-	{[]string{"lock", "held", "firstHeld"}, Shape{Glyph: "m2 0h20", Stroke: "truth", Width: 5}, i18n.New("the lock", "锁")},
-	{[]string{"holds", "read", "write"}, Shape{Glyph: sampleBar, Fill: "belief-tint", Stroke: "belief", Width: 1.5},
+	{[]Style{StyleLock, StyleHeld, StyleFirstHeld}, Shape{Glyph: "m2 0h20", Stroke: "truth", Width: 5}, i18n.New("the lock", "锁")},
+	{[]Style{StyleHolds, StyleRead, StyleWrite}, Shape{Glyph: sampleBar, Fill: "belief-tint", Stroke: "belief", Width: 1.5},
 		i18n.New("believes it has the lock", "认为自己持有锁")},
-	{[]string{"wrong"}, Shape{Glyph: sampleBar + "m0 12l8-12m0 12l8-12m0 12l8-12", Fill: "wrong-tint", Stroke: "wrong", Width: 1.5},
+	{[]Style{StyleWrong}, Shape{Glyph: sampleBar + "m0 12l8-12m0 12l8-12m0 12l8-12", Fill: "wrong-tint", Stroke: "wrong", Width: 1.5},
 		i18n.New("wrongly believes it", "误以为持有锁")},
-	{[]string{"works"}, Shape{Glyph: sampleBar, Stroke: "wrong", Width: 1.5, Dashes: "3 5"},
+	{[]Style{StyleWorks}, Shape{Glyph: sampleBar, Stroke: "wrong", Width: 1.5, Dashes: "3 5"},
 		i18n.New("works without a lease", "无租约仍在工作")},
-	{[]string{"waits"}, Shape{Glyph: "m1 0h23", Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}, i18n.New("waits", "等待")},
-	{[]string{"transaction"}, Shape{Glyph: "m2 0h20", Stroke: toneFar, Width: 5}, i18n.New("an open transaction", "未结束的事务")},
-	{[]string{"gauge"}, Shape{Glyph: "m0 6v-12l24 12z", Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5},
+	{[]Style{StyleWaits}, Shape{Glyph: "m1 0h23", Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}, i18n.New("waits", "等待")},
+	{[]Style{StyleTransaction}, Shape{Glyph: "m2 0h20", Stroke: toneFar, Width: 5}, i18n.New("an open transaction", "未结束的事务")},
+	{[]Style{StyleGauge, StyleServerGauge}, Shape{Glyph: "m0 6v-12l24 12z", Fill: "truth", Opacity: gaugeOpacity, Stroke: "truth", Width: 1.5},
 		i18n.New("lease left", "剩余租约")},
-	{[]string{"path"}, Shape{Glyph: sampleArrow, Stroke: "fault", Width: 2.5}, i18n.New("a slow message", "迟到的消息")},
-	{[]string{"ghost"}, Shape{Glyph: "h24", Stroke: "fault", Width: 2, Dashes: ghostDashes}, i18n.New("did not happen", "没有发生")},
-	{[]string{"watch"}, Shape{Glyph: sampleArrow, Stroke: "belief", Width: 1.8}, i18n.New("a watch", "监听")},
+	{[]Style{StylePath}, Shape{Glyph: sampleArrow, Stroke: "fault", Width: 2.5}, i18n.New("a slow message", "迟到的消息")},
+	{[]Style{StyleGhost, StyleGhostCopy}, Shape{Glyph: "h24", Stroke: "fault", Width: 2, Dashes: ghostDashes}, i18n.New("did not happen", "没有发生")},
+	{[]Style{StyleWatch}, Shape{Glyph: sampleArrow, Stroke: "belief", Width: 1.8}, i18n.New("a watch", "监听")},
 }
 
 // Keys returns the entries of the legend for the signs up to a step.

@@ -28,7 +28,7 @@ func (p planner) addMessages() {
 		}
 		awaited := !p.Tagged && !p.run.InCrowd(s) && p.run.RoleOf(s.Peer) == trace.RoleResource // it stays current until it arrives
 		if awaited && arrives > sent+1 {
-			p.add("underWay", s.Peer, sent+1, arrives, "", s.Text)
+			p.add(StyleUnderWay, s.Peer, sent+1, arrives, "", s.Text)
 		}
 		p.highlight(sent, arrives, awaited)
 	}

@@ -1,308 +1,140 @@
 package layout
 
 import (
-	"encoding/json"
+	"maps"
 	"slices"
-
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 )
 
-// Sign is a label in a [Figure], the shapes of its style, or both. It appears at Step, and is open until End.
-type Sign struct {
-	Style     string // a key of [Styles]
-	Lane      int    // or [scene.None], for a zigzag across all lanes
-	Step, End int
-	Tone      string      // a tone of the scene, or "far-side"; empty for plain
-	Forms     []i18n.Text // of its label; the first that finds a spot is shown
-	Points    []Point     // of its style's [Line]
+// Style says what a sign means. [Cells] and [Pixels] say how it looks.
+type Style string
+
+// trait is the part of a style that is the same for all painters.
+type trait struct {
+	rank Rank
+	kind Kind // empty if no hint should point at it
 }
 
-// Point is a corner of a sign's line.
-type Point struct {
-	Row
-	At   float64 `json:"at"` // in ms
-	Lane int     `json:"lane"`
-	DX   float64 `json:"dx,omitempty"` // further right
+// traits is filled by the declarations below.
+var traits = map[Style]trait{}
+
+func newStyle(name Style, rank Rank, kind Kind) Style {
+	traits[name] = trait{rank, kind}
+	return name
 }
 
-const toneFar = "far-side" // of transactions, and of the second side of a split network
+// Styles returns all styles, sorted.
+func Styles() []Style { return slices.Sorted(maps.Keys(traits)) }
 
-// MarshalJSON writes the fields as an array.
-func (s Sign) MarshalJSON() ([]byte, error) {
-	fields := []any{s.Style, s.Lane, s.Step, s.End, s.Tone, s.Forms}
-	if s.Points != nil {
-		fields = append(fields, s.Points)
-	}
-	return json.Marshal(fields)
-}
+// Kind returns the entry of [Meanings] that explains a style, or "".
+func (s Style) Kind() Kind { return traits[s].kind }
 
-// Style says how a kind of sign looks, and where its label may go. Lengths are multiples of the
-// painter's base font size.
-type Style struct {
-	Turn   Turn    `json:"turn"`
-	Size   float64 `json:"size,omitempty"` // 0 means the size of ordinary labels
-	Bold   bool    `json:"bold,omitempty"`
-	Ground string  `json:"ground,omitempty"` // "plate" and "pill" cover what lies behind, and "bare" never does
-	Cut    float64 `json:"cut,omitempty"`    // a wider text is cut; 0 keeps it whole
-	Roomy  bool    `json:"roomy,omitempty"`  // the text is left out where the lanes are thin
-	Once   bool    `json:"once,omitempty"`   // a figure shows one label of this style
-	Spots  []Spot  `json:"spots,omitempty"`  // best first
-
-	Shapes []Shape `json:"shapes,omitempty"`
-	Line   *Line   `json:"line,omitempty"`
-	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
-	Apart  float64 `json:"apart,omitempty"`  // without a label, a sign is left out if it ends this close to the start of its neighbour
-}
-
-// Shape is a glyph at a sign's first step, or else a bar or a line from there to its end. Its colours
-// are named like the page's CSS variables; "tone" is the sign's tone, and "hatch" is the hatching.
-type Shape struct {
-	Row
-	Glyph   string  `json:"glyph,omitempty"`  // an SVG path with relative commands, in pixels
-	Height  float64 `json:"height,omitempty"` // as a multiple of a client's bar; 0 makes a line
-	Band    bool    `json:"band,omitempty"`   // it fills its lane, and while it is open also the room right of now
-	Fill    string  `json:"fill,omitempty"`
-	Opacity float64 `json:"opacity,omitempty"` // of the fill; 0 means opaque
-	Stroke  string  `json:"stroke,omitempty"`
-	Width   float64 `json:"width,omitempty"` // of the stroke, in pixels
-	Dashes  string  `json:"dashes,omitempty"`
-}
-
-// Line joins a sign's points. One with a fill is the area down to its first point, and any other
-// begins with a dot.
-type Line struct {
-	Shape
-	Grows bool   `json:"grows,omitempty"` // it stops at the sign's end, and at now while the sign is open
-	Tip   string `json:"tip,omitempty"`
-}
-
-// The tips of lines.
-const (
-	TipArrow  = "arrow"
-	TipHollow = "hollow"
-	TipCross  = "cross"
-)
-
-// Turn says when a painter places a sign. Its label keeps clear of all that was placed before.
-type Turn string
-
-// The turns, in their order.
-const (
-	BeforeLines  Turn = "beforeLines" // so it may cover the lines
-	AfterLines   Turn = "afterLines"
-	WithMessages Turn = "withMessages" // only if the figure shows messages
-	AfterCaption Turn = "afterCaption"
-)
-
-// Row is a height in relation to the line of a lane.
-type Row struct {
-	Edge  float64 `json:"edge,omitempty"`  // -1 is the top of the lane's bar or lines, and 1 is their bottom
-	DY    float64 `json:"dy,omitempty"`    // further down
-	Lanes float64 `json:"lanes,omitempty"` // further down, in the unit of [Figure.Heights]
-}
-
-// Spot is a position, or a series of them, at which a label may go.
-type Spot struct {
-	Row
-	At     Relation `json:"at"`
-	DX     float64  `json:"dx,omitempty"`
-	Anchor float64  `json:"anchor,omitempty"` // the point of the text that lies there: 0 is its left end, and 1 its right
-	Open   bool     `json:"open,omitempty"`   // only while the sign is open
-}
-
-// Relation relates a spot to the stretch from a sign's step to its end, or to now while it is open.
-type Relation string
-
-// The relations.
-const (
-	AtStart Relation = "start"
-	AtEnd   Relation = "end"
-	Along   Relation = "along"  // the text begins anywhere in the stretch
-	Inside  Relation = "inside" // all of it lies in the stretch, as near to its anchor's end as possible
-	Ahead   Relation = "ahead"  // anywhere right of the stretch
-	AtTurn  Relation = "turn"   // where the last part of its line begins
-	AtNames Relation = "names"  // in the column of names, level with its point
-)
-
+// Beliefs. Each is a bar in a client's lane.
 var (
-	level        = Row{}
-	above        = Row{Edge: -1, DY: -0.55}
-	below        = Row{Edge: 1, DY: 0.55}
-	transactions = Row{Edge: 1, DY: 0.45}
-	statements   = over(Row{Edge: 1, DY: 1.25}, Row{Edge: 1, DY: 2.25})
-	onHeap       = Spot{Row: Row{Edge: 1}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
-	pathRow      = Row{Edge: 1, Lanes: 0.3}
-	tokenRow     = Row{Lanes: 0.55}
-	underGauge   = Row{DY: 0.75}
+	StyleWaits = newStyle("waits", RankMinor, KindWait)
+	StyleHolds = newStyle("holds", RankDetail, KindBelief)
+	StyleRead  = newStyle("read", RankDetail, KindBelief)  // it holds the lock in read mode
+	StyleWrite = newStyle("write", RankDetail, KindBelief) // it holds the lock in write mode
+	StyleWrong = newStyle("wrong", RankState, KindMistake) // it believes that it holds the lock, and does not
+	StyleWorks = newStyle("works", RankState, KindOverdue) // it works after its lease has ended
 )
 
-// present returns the spot right of now.
-func present(dx float64) Spot { return Spot{At: AtEnd, DX: dx, Open: true} }
-
-func along(row Row, dx float64) Spot { return Spot{Row: row, At: Along, DX: dx} }
-
-// beside returns the spots right and left of a sign.
-func beside(row Row) []Spot {
-	return []Spot{{Row: row, At: AtStart, DX: 0.35}, {Row: row, At: AtStart, DX: -0.35, Anchor: 1}}
-}
-
-// over returns spots that are centred on a step as far as possible.
-func over(rows ...Row) (spots []Spot) {
-	for _, row := range rows {
-		for _, anchor := range []float64{0.5, 0.9, 0.1, 1.15, -0.15} {
-			spots = append(spots, Spot{Row: row, At: AtStart, Anchor: anchor})
-		}
-	}
-	return spots
-}
-
-// pathStyle writes the label on the path, or else beside it.
-func pathStyle(width float64, tip string) Style {
-	return Style{Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(width, tip, true), Spots: []Spot{
-		{Row: pathRow, At: Inside, DX: 0.7}, {Row: pathRow, At: Inside, DX: 0.1},
-		{Row: pathRow, At: AtEnd, DX: 0.6},
-		{Row: pathRow, At: AtEnd, DX: 0.6 + aside}, {Row: pathRow, At: AtStart, DX: -0.4, Anchor: 1},
-	}}
-}
-
-func arrow(width float64, tip string, grows bool) *Line {
-	return &Line{Shape{Stroke: "tone", Width: width}, grows, tip}
-}
-
-// heldStyle keeps a label in the client's own row, because between two rows it could belong to either.
-func heldStyle(before ...Spot) Style {
-	spots := append([]Spot{{At: Inside, DX: 0.7}, present(0.9)}, before...)
-	spots = append(spots, Spot{At: Ahead, DX: 2, Open: true}, Spot{At: AtEnd, DX: -0.8, Anchor: 1, Open: true})
-	return Style{Turn: AfterLines, Bold: true, Ground: "plate", Cut: 18, Spots: spots}
-}
-
-// modeStyle is a hollow bar for a read lock, and a solid one for a write lock.
-func modeStyle(fill string) Style {
-	spots := []Spot{{At: Inside, DX: 0.4}}
-	return Style{Turn: AfterLines, Bold: true, Ground: "plate", Spots: spots, Shapes: bar(fill, "belief"), Leased: true}
-}
-
-func incidentStyle(shapes []Shape, spots ...[]Spot) Style {
-	return Style{Turn: BeforeLines, Bold: true, Cut: 22, Apart: 0.6, Shapes: shapes, Spots: slices.Concat(spots...)}
-}
-
-func bar(fill, stroke string) []Shape {
-	return []Shape{{Height: 1, Fill: fill, Stroke: stroke, Width: 1.5}}
-}
-
-func glyph(path string, row Row) []Shape {
-	return []Shape{{Row: row, Glyph: path, Fill: "tone", Stroke: "page", Width: 1}}
-}
-
-const (
-	bolt     = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
-	dot      = "m0-5a5 5 0 1 0 .1 0z"
-	disc     = "m0-11a11 11 0 1 0 .1 0z"
-	ring     = "m0-4a4 4 0 1 0 .1 0z"
-	cross    = "m-6-6l12 12m0-12l-12 12"
-	triangle = "m0-7l7 12h-14z"
-	unequal  = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
-)
-
-const (
-	gaugeOpacity = 0.3
-	ghostDashes  = "3 6"
-	aside        = 0.8 // keeps a path off the lock, which may change hands as it leaves
-	ghostReach   = 2
-)
-
+// A stretch of a lock's line in one lane.
 var (
-	atTurn  = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
-	rowName = Style{Turn: BeforeLines, Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
+	StyleStrand        = newStyle("strand", RankName, KindLock)            // a client owns it
+	StyleOwnStrand     = newStyle("ownStrand", RankName, "")               // a mutex inside the client
+	StyleFreeStrand    = newStyle("freeStrand", RankName, "")              // nobody owns it
+	StyleBarredStrand  = newStyle("barredStrand", RankContext, KindBarred) // nobody owns it, and nobody can
+	StyleUnknownStrand = newStyle("unknownStrand", RankName, KindUnknown)  // no server can say; it stays in its last lane
 )
 
-// Styles holds the style of each kind of sign.
-var Styles = map[string]Style{
-	// Beliefs. A status and the English name of a mode are styles too.
-	"waits": {Turn: BeforeLines, Shapes: []Shape{{Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}}},
-	"holds": {Turn: BeforeLines, Shapes: bar("belief-tint", "belief"), Leased: true, Apart: 0.4},
-	"read":  modeStyle("page"),
-	"write": modeStyle("belief"),
-	"wrong": {Turn: BeforeLines, Shapes: bar("hatch", "wrong"), Leased: true},
-	"badge": {Turn: AfterLines, Shapes: append(glyph(disc, level), Shape{Glyph: unequal, Stroke: "page", Width: 1.8})},
-	"works": {
-		Turn: BeforeLines, Bold: true, Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(0.9)},
-		Shapes: []Shape{{Height: 1, Stroke: "wrong", Width: 1.5, Dashes: "3 5"}},
-	},
+// Faults and their ends.
+var (
+	StyleCrash    = newStyle("crash", RankCause, KindCrash) // of a client
+	StyleDown     = newStyle("down", RankCause, KindCrash)  // the crash of a server
+	StyleCrashed  = newStyle("crashed", RankCause, "")      // the time after a crash
+	StyleExit     = newStyle("exit", RankCause, KindExit)   // a client ends normally, and leaves its lock behind
+	StylePaused   = newStyle("paused", RankCause, KindPause)
+	StyleStruck   = newStyle("struck", RankCause, KindFault)   // another fault of a client or the only server
+	StyleDowntime = newStyle("downtime", RankCause, KindFault) // another fault of any other lane
+	StyleNetwork  = newStyle("network", RankCause, KindFault)  // a fault without a lane
+	StyleSplit    = newStyle("split", RankCause, "")           // the network splits in two
+	StyleSide     = newStyle("side", RankCause, KindFault)     // a lane's side of a split network
+	StylePromoted = newStyle("promoted", RankTurn, KindPromotion)
+)
 
-	// The present, right of now.
-	"plan":    {Turn: BeforeLines, Size: 1, Ground: "plate", Cut: 99, Spots: []Spot{present(1.5)}},
-	"blocked": {Turn: BeforeLines, Size: 0.86, Bold: true, Ground: "pill", Cut: 99, Spots: []Spot{present(2)}},
-	"lease":   {Turn: BeforeLines, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
-	"alarm": {Turn: BeforeLines, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
-		present(1.1), present(0.4), {At: Inside, DX: 0.9, Anchor: 1, Open: true},
-	}},
-	"woken":    {Turn: BeforeLines, Size: 1.45, Bold: true, Spots: []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}}},
-	"waiting":  {Turn: BeforeLines, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
-	"underWay": {Turn: WithMessages, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
-	"free":     {Turn: AfterCaption, Bold: true, Cut: 99, Spots: []Spot{present(1.7)}},
+// Messages, from Lane to To.
+var (
+	StylePath      = newStyle("path", RankCause, KindPath) // a slow message
+	StyleLost      = newStyle("lost", RankLoss, KindLoss)
+	StyleMissed    = newStyle("missed", RankLoss, KindLoss)      // lost on its way to one of several servers
+	StyleLostCopy  = newStyle("lostCopy", RankCause, "")         // a primary's copy, up to where it is lost
+	StyleGhost     = newStyle("ghost", RankCause, KindGhost)     // a request that is never sent
+	StyleGhostCopy = newStyle("ghostCopy", RankCause, KindGhost) // the rest of the way of a lost copy
+	StyleDecisive  = newStyle("decisive", RankHarm, KindRequest) // it breaks a rule, or narrowly does not
+	StyleArrival   = newStyle("arrival", RankHarm, "")           // the outcome of a request that a path shows
+	StyleChange    = newStyle("change", RankDetail, KindRequest) // it changes data
+	StyleRequest   = newStyle("request", RankMinor, KindRequest) // any other request that the story needs
+	StyleRenewal   = newStyle("renewal", RankMinor, KindRequest)
+	StyleLeaving   = newStyle("leaving", RankMinor, "") // see [Figure.Passing]
+)
 
-	// Causes.
-	"gauge": {
-		Turn: AfterLines, Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
-		Line: &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true},
-	},
-	"gaugeName": rowName,
-	"path":      pathStyle(2.5, TipArrow),
-	"lost":      pathStyle(2, TipCross),
-	"ghost": {
-		Turn: AfterLines, Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
-		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
-	},
-	"watch":   {Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
-	"renewal": {Turn: AfterLines, Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
-	"decisive": {
-		Turn: AfterLines, Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
-		Spots: slices.Concat(beside(level)[:1], beside(above), beside(below)),
-	},
-	"rowName": rowName,
-	"topToken": {Turn: BeforeLines, Size: 0.9, Bold: true, Ground: "plate", Shapes: []Shape{{Row: tokenRow, Stroke: "quiet", Width: 1}},
-		Spots: []Spot{{Row: tokenRow, At: AtStart, Anchor: 0.5}, along(tokenRow, -0.6), {Row: tokenRow, At: AtStart, DX: 1, Anchor: 1}},
-	},
+// Single steps of a client.
+var (
+	StyleRefused   = newStyle("refused", RankRefusal, KindRefusal) // an attempt ends without the lock
+	StyleRenewed   = newStyle("renewed", RankMinor, "")            // a renewal on several servers
+	StyleRemark    = newStyle("remark", RankMinor, "")             // it names a move of the lock, such as a release
+	StyleToken     = newStyle("token", RankDetail, "")             // of a grant
+	StyleWake      = newStyle("wake", RankTurn, "")
+	StyleBegin     = newStyle("begin", RankTurn, KindTransaction)
+	StyleEnd       = newStyle("end", RankTurn, KindTransaction) // of a transaction
+	StyleStatement = newStyle("statement", RankContext, "")
+	StyleLocking   = newStyle("locking", RankTurn, "") // a statement that takes or releases the lock
+)
 
-	// States of a lane.
-	"crashed":     {Turn: BeforeLines, Shapes: []Shape{{Stroke: "page", Width: 3}}},
-	"paused":      {Turn: AfterLines, Shapes: []Shape{{Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5}}},
-	"transaction": {Turn: BeforeLines, Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
-	"side": {
-		Turn: BeforeLines, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},
-		Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}},
-	},
-	"copy": {
-		Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
-		Shapes: []Shape{{Height: 0.75, Fill: "truth-tint", Stroke: "truth", Width: 1.2}},
-	},
+// Other stretches of a client.
+var (
+	StylePlan        = newStyle("plan", RankContext, "") // its script, before the first event
+	StyleTransaction = newStyle("transaction", RankContext, "")
+	StyleWatch       = newStyle("watch", RankContext, KindWatch) // on the lane To
+	StyleBlocked     = newStyle("blocked", RankTurn, "")         // it waits inside a database, for To if that is a lane
+	StyleBlocks      = newStyle("blocks", RankTurn, KindBlocked) // the step at which such a wait begins
+)
 
-	"gaugedCopy": {Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
+// Servers and resources.
+var (
+	StyleGauge       = newStyle("gauge", RankContext, KindGauge)       // a lease on the only server
+	StyleServerGauge = newStyle("serverGauge", RankContext, KindGauge) // a lease on one of several
+	StyleExpiry      = newStyle("expiry", RankTurn, "")
+	StyleCopy        = newStyle("copy", RankContext, "")       // the owners on one of several servers, or a count
+	StyleGaugedCopy  = newStyle("gaugedCopy", RankContext, "") // the same beside a gauge
+	StyleValue       = newStyle("value", RankContext, "")      // of a resource
+	StyleTopToken    = newStyle("topToken", RankContext, "")
+	StyleRowName     = newStyle("rowName", RankContext, "") // the name of a lane's second row
+)
 
-	// Single steps.
-	"promoted": incidentStyle(glyph(triangle, level), beside(level)),
-	"token":    {Turn: AfterLines, Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{At: AtStart, DX: 1.8}})},
-	"refused": {
-		Turn: AfterLines, Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
-		Shapes: []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}},
-	},
-	"crash": incidentStyle([]Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}},
-		over(Row{DY: -1.15}), beside(level), beside(below)),
-	"struck":    incidentStyle(glyph(bolt, above), beside(above), beside(below)),
-	"downtime":  incidentStyle(glyph(bolt, level), beside(level)),
-	"network":   incidentStyle(nil, beside(level)),
-	"access":    incidentStyle(glyph(dot, level), beside(level)),
-	"written":   incidentStyle(glyph(dot, level), beside(level), over(Row{DY: -1.05})),
-	"bracket":   {Turn: AfterLines, Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
-	"statement": {Turn: AfterLines, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
-	"locking":   {Turn: AfterLines, Bold: true, Roomy: true, Spots: over(above, Row{Edge: -1, DY: -1.55})},
+// A crowd. Count says how many of its clients are meant.
+var (
+	StyleHeap       = newStyle("heap", RankContext, "") // they wait
+	StyleWoken      = newStyle("woken", RankState, "")
+	StyleHerd       = newStyle("herd", RankState, "")      // their wake-up breaks a rule
+	StyleWrongCrowd = newStyle("wrongCrowd", RankHarm, "") // they act without the lock
+)
 
-	// Names of lines and bars.
-	"firstHeld": heldStyle(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
-	"held":      heldStyle(),
-	"mistake":   {Turn: AfterLines, Bold: true, Spots: []Spot{along(above, 0.7), {Row: above, At: AtEnd, Anchor: 1}}},
-	"owner":     {Turn: AfterLines, Bold: true, Spots: []Spot{{Row: below, At: AtStart, DX: 0.5}}},
-	"lock":      {Turn: AfterCaption, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
-	"action":    {Turn: AfterCaption, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
-}
+// Annotations that repeat other signs, where a painter has room for them.
+var (
+	StyleBadge     = newStyle("badge", RankState, "")     // the start of a wrong belief
+	StyleAlarm     = newStyle("alarm", RankState, "")     // a client is wrong or woken at present
+	StyleLease     = newStyle("lease", RankContext, "")   // a client's deadline or mode at present
+	StyleWaiting   = newStyle("waiting", RankContext, "") // the waiters of a crowd at present
+	StyleUnderWay  = newStyle("underWay", RankMinor, "")  // a request that a resource has yet to get
+	StyleWritten   = newStyle("written", RankDetail, "")  // a write, in the resource's lane
+	StyleAccess    = newStyle("access", RankMinor, "")    // another step of a resource or a sentinel
+	StyleAction    = newStyle("action", RankName, "")     // a client's step of its script
+	StyleGaugeName = newStyle("gaugeName", RankContext, "")
+	StyleFree      = newStyle("free", RankName, "")      // the name of a lock before its first owner
+	StyleLock      = newStyle("lock", RankName, "")      // the name of the only lock
+	StyleFirstHeld = newStyle("firstHeld", RankName, "") // the name of the first of a client's locks
+	StyleHeld      = newStyle("held", RankName, "")      // the names of a client's locks
+	StyleMistake   = newStyle("mistake", RankState, "")  // explains the hatching
+	StyleOwner     = newStyle("owner", RankName, "")     // explains the line
+)

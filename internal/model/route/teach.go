@@ -5,7 +5,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
 // taught lists the kinds of signs that a newcomer is taught. The others come with a label.
@@ -14,9 +13,9 @@ var taught = []layout.Kind{
 	layout.KindGauge, layout.KindPath, layout.KindGhost, layout.KindWatch, layout.KindRefusal, layout.KindCrash,
 }
 
-// Signs returns the signs of a run that a newcomer is taught, in the order in which they appear.
-func Signs(run *scene.Run) []layout.First {
-	return slicex.Filter(layout.Firsts(run), func(f layout.First) bool { return slices.Contains(taught, f.Kind) })
+// Signs returns the signs of a figure that a newcomer is taught, in the order in which they appear.
+func Signs(figure *layout.Figure) []layout.First {
+	return slicex.Filter(figure.Firsts(), func(f layout.First) bool { return slices.Contains(taught, f.Kind) })
 }
 
 // Untaught is the step of a sign that has to wait for another run.

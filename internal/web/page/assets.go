@@ -80,7 +80,7 @@ func Bundle(files fs.FS, entry string) string {
 
 // stylesScript declares the styles of the signs and their legend. They are the same for all pages.
 var stylesScript = sync.OnceValue(func() string {
-	styles, _ := json.Marshal(layout.Styles) // strings and finite numbers do not fail
+	styles, _ := json.Marshal(layout.Pixels) // strings and finite numbers do not fail
 	legend, _ := json.Marshal(layout.Legend)
 	return "const signStyles = " + string(styles) + ", legendKeys = " + string(legend) + ";\n"
 })

@@ -119,7 +119,8 @@ func boardOf(rec *catalog.Recording, tl *timeline.Timeline, hideCauses bool) (*b
 	if hideCauses {
 		run.Gauges, run.Watches = nil, nil
 	}
-	b := &board{run, route.Signs(run), layout.Of(run)}
+	figure := layout.Of(run)
+	b := &board{run, route.Signs(figure), figure}
 	run.Headlines, run.Keys, run.Contents = nil, nil, nil
 	for i := range run.Steps {
 		s := &run.Steps[i]

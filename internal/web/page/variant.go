@@ -78,7 +78,7 @@ func (p *Page) describe(v Variant) (*variantData, error) {
 		}
 		d.Stops = append(d.Stops, narrated)
 	}
-	d.Signs = route.Signs(run)
+	d.Signs = route.Signs(layout.Of(run))
 	d.addDifferences(p.variants)
 	d.addExchanges()
 	d.addSource(p.variants)

@@ -75,7 +75,7 @@ func (f *figure) drawLine(sign layout.Sign, line *layout.Line) {
 // avoidLines keeps labels off the upright parts of the signs' lines.
 func (f *figure) avoidLines() {
 	for _, sign := range f.layout.Signs {
-		if line := layout.Styles[sign.Style].Line; line != nil && line.Fill == "" && sign.Step <= max(f.step, f.until) {
+		if line := layout.Pixels[sign.Style].Line; line != nil && sign.InPixels() && line.Fill == "" && sign.Step <= max(f.step, f.until) {
 			corners := f.corners(sign.Points, math.Inf(1))
 			for i, c := range corners[1:] {
 				if from := corners[i]; from.y != c.y {

@@ -11,7 +11,7 @@ import (
 )
 
 // drawShapes draws the shapes of a sign that begins at x.
-func (f *figure) drawShapes(sign layout.Sign, style layout.Style, x float64) {
+func (f *figure) drawShapes(sign layout.Sign, style layout.PixelLook, x float64) {
 	if sign.Lane == scene.None {
 		f.bars.path(format("M%v %v", x, f.top)+strings.Repeat("l3 5l-3 5", int(f.bottom-f.top)/10), none, stroke(quiet, 1))
 	}

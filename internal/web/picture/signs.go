@@ -11,23 +11,24 @@ import (
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 )
 
-// em is the base font size, in pixels. The lengths of a [layout.Style] are multiples of it.
+// em is the base font size, in pixels. The lengths of a [layout.PixelLook] are multiples of it.
 const em = 15.4
 
 // drawSigns places the layout's signs of one turn.
 func (f *figure) drawSigns(turn layout.Turn) {
 	type styleInLane struct {
-		style string
+		style layout.Style
 		lane  int
 	}
-	labelled, previous := map[string]bool{}, map[styleInLane]float64{} // the x of the sign drawn last
+	labelled, previous := map[layout.Style]bool{}, map[styleInLane]float64{} // the x of the sign drawn last
 	for _, l := range f.layout.Signs {
-		style, key := layout.Styles[l.Style], styleInLane{l.Style, l.Lane}
-		if style.Turn != turn || l.Step > f.step || l.End < f.first || style.Once && labelled[l.Style] {
+		l.Lane = l.PixelLane()
+		style, key := layout.Pixels[l.Style], styleInLane{l.Style, l.Lane}
+		if !l.InPixels() || style.Turn != turn || l.Step > f.step || l.End < f.first || style.Once && labelled[l.Style] {
 			continue
 		}
 		x := f.stepX(l.Step)
-		labelled[l.Style] = len(l.Forms) > 0 && (f.roomy || !style.Roomy) && f.putLabel(l, style)
+		labelled[l.Style] = len(l.Forms) > 0 && len(style.Spots) > 0 && (f.roomy || !style.Roomy) && f.putLabel(l, style)
 		if !labelled[l.Style] && l.End <= f.step && math.Abs(f.stepX(l.End)-previous[key]) < style.Apart*em {
 			continue
 		}
@@ -37,7 +38,7 @@ func (f *figure) drawSigns(turn layout.Turn) {
 }
 
 // putLabel writes the first form that finds a spot, and reports whether one did.
-func (f *figure) putLabel(l layout.Sign, style layout.Style) bool {
+func (f *figure) putLabel(l layout.Sign, style layout.PixelLook) bool {
 	look := font{size: math.Round(cmp.Or(style.Size, 0.78) * em), colour: tones[l.Tone], bold: style.Bold}
 	if style.Ground != "bare" && (style.Ground != "" || style.Spots[0].Edge == 0) {
 		look.plate = paper

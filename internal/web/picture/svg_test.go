@@ -9,7 +9,6 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/dev/sweep"
-	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/web/page"
 )
 
@@ -68,15 +67,6 @@ func TestSVG_everyLesson(t *testing.T) {
 			r := lesson(t, l.ID, "", "", i18n.English)
 			svg := written(t, SVG, r)
 			contains(t, shown(t, svg), l.Title, "|lockstep")
-			v, err := open(r, (*view).lastEvent)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, sign := range layout.Of(v.Run).Signs {
-				if _, known := layout.Styles[sign.Style]; !known {
-					t.Errorf("%s has a sign of the unknown style %q", l.ID, sign.Style)
-				}
-			}
 			if svg != written(t, SVG, r) {
 				t.Errorf("%s differs when it is written again", l.ID)
 			}

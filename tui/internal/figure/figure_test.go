@@ -205,7 +205,7 @@ func TestCell_holdsTheFirstSign(t *testing.T) {
 	for id, variant := range map[string]string{"redis/01": "setnx-expire", "fencing/01": "late-write", "zookeeper/02": "herd", "redis/15": ""} {
 		run, _ := open(t, id, variant, "")
 		f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})
-		for _, first := range layout.Firsts(run) {
+		for _, first := range layout.Of(run).Firsts() {
 			c, _ := draw(f, Cursor{Step: first.Step})
 			if got, _ := c.Area().At(f.Cell(first, first.Step)); glyphs[first.Kind] != "" && got != glyphs[first.Kind] {
 				t.Errorf("%s: the cell of the first %s holds %q\n%s", id, first.Kind, got, text(c))

@@ -14,8 +14,9 @@ import (
 // use it at a time.
 type Prepared struct {
 	*traceview.Diagram
-	Scene *scene.Run    // nil if the run is too large for one
-	Signs []model.First // those that a newcomer is taught
+	Scene  *scene.Run    // nil if the run is too large for one
+	Layout *model.Figure // of Scene
+	Signs  []model.First // those that a newcomer is taught
 
 	listing *listing.Listing
 	change  change // cache of changeFrom
@@ -25,7 +26,8 @@ type Prepared struct {
 func Prepare(rec *catalog.Recording, tl *timeline.Timeline, source func(file string) (string, error)) *Prepared {
 	r := &Prepared{Diagram: traceview.NewDiagram(rec, tl), listing: listing.New(rec, tl, source)}
 	if s, err := scene.OfRecording(rec, tl); err == nil { // otherwise the message diagram shows the run
-		r.Scene, r.Signs = s, route.Signs(s)
+		r.Scene, r.Layout = s, model.Of(s)
+		r.Signs = route.Signs(r.Layout)
 	}
 	return r
 }

@@ -1,4 +1,4 @@
-package scene_test
+package layout_test
 
 import (
 	"fmt"
@@ -6,12 +6,33 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/scenarios"
+	"github.com/lockstep-sim/lockstep/sim/runner"
 )
 
+// at returns the scene of a variant, and its last step at a time.
+func at(t *testing.T, id, variant string, ms float64) (r *scene.Run, step int) {
+	t.Helper()
+	sc, err := scenarios.Load(id)
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := runner.Settings{Scenario: sc, Variant: variant}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err = scene.OfRecording(&catalog.Recording{Trace: result.Trace}, timeline.New(result.Trace)); err != nil {
+		t.Fatal(err)
+	}
+	return r, r.StepOf(result.Trace.StepBefore(int64(ms * 1e6)))
+}
+
 // labelsAt returns the English labels of the open signs of a style.
-func labelsAt(f *layout.Figure, style string, step int) (labels []string) {
+func labelsAt(f *layout.Figure, style layout.Style, step int) (labels []string) {
 	for _, s := range f.Signs {
 		if s.Style == style && s.Step <= step && step < s.End {
 			labels = append(labels, s.Forms[0].En)
@@ -108,7 +129,7 @@ func TestLayout_currentMessages(t *testing.T) {
 func TestFirsts(t *testing.T) {
 	r, _ := at(t, "redis/01-setnx-expire-crash", "setnx-expire", 0)
 	var got []string
-	for _, f := range layout.Firsts(r) {
+	for _, f := range layout.Of(r).Firsts() {
 		got = append(got, fmt.Sprintf("%s at %v", f.Kind, r.Steps[f.Step].At))
 		if f.Kind == layout.KindCrash && f.Sentence.En != "A cross: A crashes." {
 			t.Errorf("the crash is explained by %q", f.Sentence.En)

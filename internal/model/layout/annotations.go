@@ -1,0 +1,102 @@
+package layout
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// addHolds says what each client holds of several locks, the latest first.
+func (p planner) addHolds() {
+	for i, lane := range p.run.Lanes {
+		first := len(p.Signs)
+		for c, end := range spans(p, lane.Holds) {
+			style := StyleHeld
+			if lane.Holds.At(c.Step - 1).IsZero() {
+				style = StyleFirstHeld
+			}
+			p.add(style, i, c.Step, end, scene.ToneTruth, c.Value)
+		}
+		slices.Reverse(p.Signs[first:])
+	}
+}
+
+// addLockName names a run's only lock at its first owner, and until then right of now.
+func (p planner) addLockName() {
+	lines := p.run.Lines
+	if len(lines) == 0 || slices.ContainsFunc(lines[1:], func(l scene.Line) bool { return !l.Name.IsZero() }) {
+		return
+	}
+	for i, c := range lines[0].Lane {
+		if c.Value == scene.None {
+			continue
+		}
+		if c.Step == 0 {
+			name := lines[0].Name
+			if c.Value == p.run.Home && len(lines) == 1 {
+				name = i18n.Sprintf("%s: free", "%s：空闲", name)
+			}
+			p.add(StyleFree, c.Value, 0, endOf(p, lines[0].Lane, i), scene.ToneTruth, name)
+		} else if c.Value != p.run.Home {
+			p.add(StyleLock, c.Value, c.Step, endOf(p, lines[0].Lane, i), scene.ToneTruth, lines[0].Name)
+		}
+	}
+}
+
+// addActions names the actions that the bars and the lock line do not already show.
+func (p planner) addActions() {
+	for i, lane := range p.run.Lanes {
+		for c, end := range spans(p, lane.Doing) {
+			if p.lasts(c.Step, end, 0) {
+				p.add(StyleAction, i, c.Step, end, scene.ToneQuiet, c.Value)
+			}
+		}
+	}
+}
+
+// explainLock says what the lock's line means, below its first holder.
+func (p planner) explainLock() {
+	if len(p.run.Lines) == 0 || p.run.Lines[0].Own {
+		return
+	}
+	for _, c := range p.run.Lines[0].Lane {
+		if p.run.RoleOf(c.Value) == trace.RoleClient {
+			text := i18n.Sprintf("the lock is with %s", "锁在 %s 手里", p.nameOf(c.Value))
+			p.add(StyleOwner, c.Value, c.Step, c.Step, scene.ToneTruth, text)
+			return
+		}
+	}
+}
+
+// addAccesses marks the steps of resources and sentinels in their own lanes: the writes first, and of
+// each group the latest first.
+func (p planner) addAccesses() {
+	tones := map[int]string{} // of the writes, by step
+	for _, in := range p.run.Incidents {
+		switch in.Kind {
+		case scene.IncidentDecisive:
+			tones[in.Step] = in.Tone
+		case scene.IncidentWrite:
+			tones[in.Step] = ""
+		}
+	}
+	var others []int
+	for i, s := range slices.Backward(p.run.Steps) {
+		role := p.run.RoleOf(s.Lane)
+		tone, writes := tones[i]
+		switch {
+		case role == trace.RoleResource && writes:
+			if tone == scene.ToneGood {
+				s.Short = i18n.Sprintf("✓ %s", "✓ %s", s.Short)
+			}
+			p.add(StyleWritten, s.Lane, i, i, tone, s.Short)
+		case role == trace.RoleResource && s.Kind == trace.KindExec, role == trace.RoleMonitor && s.Kind != trace.KindFault:
+			others = append(others, i)
+		}
+	}
+	for _, i := range others {
+		p.add(StyleAccess, p.run.Steps[i].Lane, i, i, "", p.run.Steps[i].Short)
+	}
+}

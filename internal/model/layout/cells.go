@@ -1,0 +1,136 @@
+package layout
+
+import "github.com/lockstep-sim/lockstep/internal/model/scene"
+
+// CellLook says how a style looks in a terminal.
+type CellLook struct {
+	Shape        CellShape
+	Glyph, ASCII string // one cell each; not for the shapes that are made of many pieces
+	Ink          string // the tone of its shape, if that is not the sign's
+	Bold         bool
+	Reverse      bool
+	Band         bool // a bar has a coloured ground, on terminals that show one
+	Solid        bool // that ground replaces its glyph
+	Row          int  // of a value or a name: 1 is the lane's second row
+	Apart        int  // the least distance of two such signs in a lane, in columns
+	Label        CellLabel
+}
+
+// CellShape is a shape that the terminal can draw.
+type CellShape uint8
+
+// The shapes. Those before CellText last from a sign's step to its end.
+const (
+	CellBar        CellShape = iota + 1 // the glyph in each column
+	CellUnderlay                        // the same, but behind bars and lines
+	CellDots                            // the same, and it gives way to anything
+	CellGap                             // an empty row
+	CellLine                            // a heavy line that turns from the lane of the stretch before
+	CellGauge                           // blocks as high as [Sign.Level]
+	CellHeap                            // the glyph, piled as high as Count
+	CellValue                           // the label, followed by a thin line
+	CellBracket                         // above the lane
+	CellHook                            // an arrow to To, anywhere in the stretch
+	CellPath                            // a line that ends in an arrow to To
+	CellCutPath                         // a line that ends in the glyph
+	CellText                            // only a label
+	CellGlyph                           // the glyph in the lane
+	CellGlyphAtTo                       // the glyph in the lane To, at the sign's end
+	CellArrow                           // the glyph, if any, and an arrow to To
+	CellShaft                           // the same without a head
+	CellCutArrow                        // an arrow whose head is the glyph
+	CellGhostArrow                      // a dashed arrow to To
+	CellGhostPath                       // a dashed line up to Due, and from there a dashed arrow
+	CellScript                          // a list of actions, right of the present
+	CellName                            // a label in the column of names
+)
+
+// CellLabel says where the terminal tries a sign's label first.
+type CellLabel uint8
+
+// The positions of labels.
+const (
+	LabelNear    CellLabel = iota // wherever the shape suggests
+	LabelNone                     // it has none
+	LabelAfter                    // right of the sign
+	LabelBefore                   // left of it
+	LabelUnder                    // below its lane
+	LabelOn                       // inside its stretch
+	LabelAtHead                   // beside the head of an arrow to To, with the name of its actor
+	LabelLargest                  // only for the sign of its style with the largest Count
+)
+
+var (
+	beliefCells = CellLook{Shape: CellBar, Glyph: "█", ASCII: "#", Band: true, Solid: true}
+	lineCells   = CellLook{Shape: CellLine, Glyph: "━", ASCII: "=", Label: LabelOn}
+	crashCells  = CellLook{Shape: CellGlyph, Glyph: "╳", ASCII: "X", Ink: scene.ToneWrong}
+	faultCells  = CellLook{Shape: CellGlyph, Glyph: "!", ASCII: "!", Bold: true}
+)
+
+// Cells holds the looks of signs in the terminal, which skips a style without one.
+var Cells = map[Style]CellLook{
+	StyleWaits: {Shape: CellDots, Glyph: "·", ASCII: "."},
+	StyleHolds: beliefCells,
+	StyleRead:  beliefCells,
+	StyleWrite: beliefCells,
+	StyleWrong: {Shape: CellBar, Glyph: "╱", ASCII: "/", Band: true},
+	StyleWorks: {Shape: CellBar, Glyph: "░", ASCII: "~"},
+
+	StyleStrand:        lineCells,
+	StyleFreeStrand:    lineCells,
+	StyleBarredStrand:  {Shape: CellLine, Glyph: "═", ASCII: "x", Label: LabelOn},
+	StyleUnknownStrand: {Shape: CellLine, Glyph: "╍", ASCII: "?"},
+
+	StyleCrash:    crashCells,
+	StyleDown:     crashCells,
+	StyleCrashed:  {Shape: CellGap},
+	StyleExit:     {Shape: CellGlyph, Glyph: "□", ASCII: "E", Bold: true},
+	StylePaused:   {Shape: CellBracket, Glyph: "!", ASCII: "!"},
+	StyleStruck:   faultCells,
+	StyleDowntime: faultCells,
+	StyleNetwork:  faultCells,
+	StyleSide:     {Shape: CellGlyph, Glyph: "!", ASCII: "!", Bold: true, Ink: scene.ToneFault},
+	StylePromoted: {Shape: CellGlyph, Glyph: "▲", ASCII: "^"},
+
+	StylePath:      {Shape: CellPath, Glyph: "●", ASCII: "o"},
+	StyleLost:      {Shape: CellCutArrow, Glyph: "×", ASCII: "x", Apart: 4},
+	StyleMissed:    {Shape: CellGlyphAtTo, Glyph: "×", ASCII: "x", Bold: true, Apart: 4, Label: LabelNone},
+	StyleLostCopy:  {Shape: CellCutPath, Glyph: "×", ASCII: "x"},
+	StyleGhost:     {Shape: CellGhostArrow},
+	StyleGhostCopy: {Shape: CellGhostPath},
+	StyleDecisive:  {Shape: CellArrow, Glyph: "●", ASCII: "o"},
+	StyleArrival:   {Shape: CellText, Label: LabelAtHead},
+	StyleChange:    {Shape: CellArrow, Glyph: "●", ASCII: "o"},
+	StyleRequest:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 2},
+	StyleRenewal:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 4},
+	StyleLeaving:   {Shape: CellShaft, Glyph: "●", ASCII: "o"},
+
+	StyleRefused:   {Shape: CellGlyph, Glyph: "○", ASCII: "o", Apart: 5, Label: LabelAfter},
+	StyleRenewed:   {Shape: CellGlyph, Glyph: "●", ASCII: "o", Apart: 4},
+	StyleRemark:    {Shape: CellText},
+	StyleToken:     {Shape: CellText, Label: LabelAfter},
+	StyleWake:      {Shape: CellGlyph, Glyph: "!", ASCII: "!", Bold: true, Reverse: true, Label: LabelAfter},
+	StyleBegin:     {Shape: CellGlyph, Glyph: "[", ASCII: "[", Bold: true},
+	StyleEnd:       {Shape: CellGlyph, Glyph: "]", ASCII: "]", Bold: true},
+	StyleStatement: {Shape: CellGlyph, Glyph: "●", ASCII: "o", Label: LabelUnder},
+	StyleLocking:   {Shape: CellText},
+
+	StylePlan:        {Shape: CellScript},
+	StyleTransaction: {Shape: CellUnderlay, Glyph: "─", ASCII: "-"},
+	StyleWatch:       {Shape: CellHook},
+	StyleBlocks:      {Shape: CellArrow, Label: LabelAfter},
+
+	StyleGauge:       {Shape: CellGauge},
+	StyleServerGauge: {Shape: CellGauge},
+	StyleExpiry:      {Shape: CellText, Label: LabelBefore}, // on its right, it would seem to be about the next owner
+	StyleCopy:        {Shape: CellValue, Ink: scene.ToneTruth},
+	StyleGaugedCopy:  {Shape: CellValue, Ink: scene.ToneTruth},
+	StyleValue:       {Shape: CellValue},
+	StyleTopToken:    {Shape: CellValue, Row: 1},
+	StyleRowName:     {Shape: CellName, Row: 1},
+
+	StyleHeap:       {Shape: CellHeap, Glyph: "·", ASCII: ".", Ink: scene.ToneQuiet, Label: LabelLargest},
+	StyleWoken:      {Shape: CellText, Label: LabelLargest},
+	StyleHerd:       {Shape: CellHeap, Glyph: "!", ASCII: "!", Reverse: true},
+	StyleWrongCrowd: {Shape: CellBar, Glyph: "╱", ASCII: "/", Band: true, Label: LabelLargest},
+}

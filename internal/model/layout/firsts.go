@@ -1,0 +1,54 @@
+package layout
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+)
+
+// First is the first sign of a kind in a run.
+type First struct {
+	Kind     Kind      `json:"kind"`
+	Style    Style     `json:"style"`
+	Step     int       `json:"step"`
+	Lane     int       `json:"lane"`
+	Sentence i18n.Text `json:"sentence"` // names that lane, where the meaning depends on it
+}
+
+// Firsts returns the first sign of each kind, in the order of their steps. It leaves out a crowd's
+// signs, and mistakes that do not last.
+func (f *Figure) Firsts() []First {
+	first := map[Kind]*Sign{}
+	for i := range f.Signs {
+		s := &f.Signs[i]
+		if kind := s.Style.Kind(); (first[kind] == nil || s.Step < first[kind].Step) && f.exemplary(s) {
+			first[kind] = s
+		}
+	}
+	var all []First
+	for _, m := range Meanings {
+		if s := first[m.Kind]; s != nil {
+			sentence := i18n.Of(func(lang i18n.Lang) string {
+				return strings.Replace(m.sentence.In(lang), "WHO", f.Scene.Lanes[s.Lane].Name.In(lang), 1)
+			})
+			all = append(all, First{m.Kind, s.Style, s.Step, s.Lane, sentence})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b First) int { return a.Step - b.Step })
+	return all
+}
+
+// exemplary reports whether a sign suits as an example of its kind.
+func (f *Figure) exemplary(s *Sign) bool {
+	if s.Lane == scene.None || f.Scene.RoleOf(s.Lane) == scene.RoleCrowd {
+		return false
+	}
+	if s.Style != StyleWrong && s.Style != StyleWorks {
+		return true
+	}
+	status := f.Scene.Lanes[s.Lane].Status
+	return f.Scene.Lasts(status, sort.Search(len(status), func(i int) bool { return status[i].Step >= s.Step }))
+}

@@ -1,0 +1,126 @@
+package layout
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// incidentStyles holds the incidents whose style depends on nothing else. The labels of pauses and of
+// wrong beliefs go with their stretches, and transactions with their tags.
+var incidentStyles = map[scene.IncidentKind]Style{
+	scene.IncidentExit:      StyleExit,
+	scene.IncidentPromotion: StylePromoted,
+	scene.IncidentExpiry:    StyleExpiry,
+	scene.IncidentWake:      StyleWake,
+	scene.IncidentRefusal:   StyleRefused,
+	scene.IncidentBlocked:   StyleBlocks,
+}
+
+// addIncident adds the sign of an incident.
+func (p planner) addIncident(style Style, in scene.Incident) *Sign {
+	s := p.add(style, in.Lane, in.Step, in.Step, in.Tone, in.Labels...)
+	s.To = in.To
+	if in.Steps != nil {
+		s.Steps = in.Steps
+	}
+	return s
+}
+
+// addIncidents adds the incidents that are no requests. Of a crowd, it keeps only the faults.
+func (p planner) addIncidents() {
+	split := 0 // the step of the latest
+	for _, in := range p.run.Incidents {
+		style := p.incidentStyle(in)
+		switch {
+		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && traits[style].rank > RankHarm:
+			continue
+		case style == StyleSplit:
+			if in.Step != split {
+				p.add(style, scene.None, in.Step, in.Step, in.Tone, p.run.Steps[in.Step].Short)
+			}
+			split = in.Step
+			continue
+		case style == StyleNetwork:
+			in.Lane = scene.None
+		}
+		if s := p.addIncident(style, in); in.Kind == scene.IncidentRepair {
+			s.Rank = RankLoss
+		} else if style == StyleBlocks && in.Tone == scene.ToneWrong {
+			s.Rank = RankHarm
+		}
+	}
+}
+
+// incidentStyle returns the style of an incident's sign, or "" if it has none of its own.
+func (p planner) incidentStyle(in scene.Incident) Style {
+	lane := &p.run.Lanes[in.Lane]
+	client := lane.Role == trace.RoleClient || lane.Role == scene.RoleCrowd
+	switch in.Kind {
+	case scene.IncidentCrash:
+		if client {
+			return StyleCrash
+		}
+		return StyleDown
+	case scene.IncidentGrant:
+		if lane.Mode.At(in.Step).IsZero() { // otherwise its bar names the mode
+			return StyleToken
+		}
+	case scene.IncidentPause:
+		if lane.State.At(in.Step) == lane.State.At(in.Step-1) { // it begins no stretch, as in a shared lane
+			return StyleStruck
+		}
+	case scene.IncidentFault, scene.IncidentRepair:
+		side := lane.Side.At(in.Step)
+		switch {
+		case side != 0 && side != lane.Side.At(in.Step-1):
+			return StyleSplit
+		case p.run.Steps[in.Step].Lane == scene.None:
+			return StyleNetwork
+		case client || in.Lane == p.run.Home:
+			return StyleStruck
+		}
+		return StyleDowntime
+	}
+	return incidentStyles[in.Kind]
+}
+
+// addTags names the statements of transactions, their beginnings and ends first.
+func (p planner) addTags() {
+	tags := map[scene.TagKind]struct {
+		style Style
+		tone  string
+	}{
+		scene.TagBegin:     {StyleBegin, toneFar},
+		scene.TagEnd:       {StyleEnd, toneFar},
+		scene.TagStatement: {StyleStatement, ""},
+		scene.TagLock:      {StyleLocking, scene.ToneTruth},
+	}
+	first := len(p.Signs)
+	for i, lane := range p.run.Lanes {
+		for _, tag := range lane.Tags {
+			if t, ok := tags[tag.Kind]; ok {
+				p.add(t.style, i, tag.Step, tag.Step, t.tone, tag.Text)
+			}
+		}
+	}
+	slices.SortStableFunc(p.Signs[first:], func(a, b Sign) int { return cmp.Compare(a.Rank, b.Rank) })
+}
+
+// demoteRepeats keeps a cause that recurs from taking the room of one that does not.
+func (p planner) demoteRepeats() {
+	named := map[i18n.Text]bool{}
+	for i := range p.Signs {
+		s := &p.Signs[i]
+		if s.Rank > RankHarm || len(s.Forms) == 0 {
+			continue
+		}
+		if named[s.Forms[0]] {
+			s.Rank = RankLoss
+		}
+		named[s.Forms[0]] = true
+	}
+}

@@ -1,0 +1,60 @@
+package layout
+
+import (
+	"math"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+// OtherScale marks the second of two runs side by side that do not share a scale.
+var OtherScale = i18n.New("other time scale", "时间比例不同")
+
+// leastShared is the share of the width that the shorter of two runs needs on their common scale.
+const leastShared = 0.5
+
+// Pair returns the axes of two runs that stand side by side, each so many columns wide. If shared is
+// true, a time has the same position on both. Otherwise that would squeeze one of them, each has its
+// own scale, and the painter must show [OtherScale].
+func Pair(scales [2]Scale, width float64) (axes [2]*Axis, shared bool) {
+	beats, steps := mergeBeats([2][]beat{scales[0].beats(), scales[1].beats()})
+	knots := fit([]knot{{}}, beats, width, max(scales[0].point(), scales[1].point()))
+	shared = true
+	for side, s := range scales {
+		axes[side] = &Axis{s.run, slices.Clone(knots)}
+		for i := range knots {
+			axes[side].knots[i].step = steps[i][side]
+		}
+		end := axes[side].Step(s.Last)
+		shared = shared && leastShared*width <= end && end <= width
+	}
+	if !shared {
+		axes[0] = scales[0].Axis(width, nil)
+		axes[1] = scales[1].Axis(width, axes[0])
+	}
+	return axes, shared
+}
+
+// mergeBeats returns the beats of two runs in order of time, and for each the first step that it has in
+// either run. Beats of the same instant are joined in pairs.
+func mergeBeats(sides [2][]beat) (merged []beat, steps [][2]int) {
+	for len(sides[0])+len(sides[1]) > 0 {
+		joint := beat{at: math.Inf(1)}
+		for _, rest := range sides {
+			if len(rest) > 0 {
+				joint.at = min(joint.at, rest[0].at)
+			}
+		}
+		var first [2]int // a run without this beat puts the whole instant on its first one
+		if n := len(merged); n > 0 && merged[n-1].at == joint.at {
+			first = [2]int{math.MaxInt, math.MaxInt}
+		}
+		for side, rest := range sides {
+			if len(rest) > 0 && rest[0].at == joint.at {
+				joint.room, first[side], sides[side] = joint.or(rest[0].room), rest[0].step, rest[1:]
+			}
+		}
+		merged, steps = append(merged, joint), append(steps, first)
+	}
+	return merged, steps
+}

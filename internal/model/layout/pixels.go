@@ -1,0 +1,301 @@
+package layout
+
+import (
+	"slices"
+)
+
+// Point is a corner of a sign's line.
+type Point struct {
+	Row
+	At   float64 `json:"at"` // in ms
+	Lane int     `json:"lane"`
+	DX   float64 `json:"dx,omitempty"` // further right
+}
+
+const toneFar = "far-side" // of transactions, and of the second side of a split network
+
+// PixelLook says how a kind of sign looks, and where its label may go. Lengths are multiples of the
+// painter's base font size.
+type PixelLook struct {
+	Turn   Turn    `json:"turn"`
+	Size   float64 `json:"size,omitempty"` // 0 means the size of ordinary labels
+	Bold   bool    `json:"bold,omitempty"`
+	Ground string  `json:"ground,omitempty"` // "plate" and "pill" cover what lies behind, and "bare" never does
+	Cut    float64 `json:"cut,omitempty"`    // a wider text is cut; 0 keeps it whole
+	Roomy  bool    `json:"roomy,omitempty"`  // the text is left out where the lanes are thin
+	Once   bool    `json:"once,omitempty"`   // a figure shows one label of this style
+	Spots  []Spot  `json:"spots,omitempty"`  // best first
+
+	Shapes []Shape `json:"shapes,omitempty"`
+	Line   *Line   `json:"line,omitempty"`
+	Leased bool    `json:"leased,omitempty"` // while it is open, its first shape goes on faintly to the lane's deadline
+	Apart  float64 `json:"apart,omitempty"`  // without a label, a sign is left out if it ends this close to the start of its neighbour
+}
+
+// Shape is a glyph at a sign's first step, or else a bar or a line from there to its end. Its colours
+// are named like the page's CSS variables; "tone" is the sign's tone, and "hatch" is the hatching.
+type Shape struct {
+	Row
+	Glyph   string  `json:"glyph,omitempty"`  // an SVG path with relative commands, in pixels
+	Height  float64 `json:"height,omitempty"` // as a multiple of a client's bar; 0 makes a line
+	Band    bool    `json:"band,omitempty"`   // it fills its lane, and while it is open also the room right of now
+	Fill    string  `json:"fill,omitempty"`
+	Opacity float64 `json:"opacity,omitempty"` // of the fill; 0 means opaque
+	Stroke  string  `json:"stroke,omitempty"`
+	Width   float64 `json:"width,omitempty"` // of the stroke, in pixels
+	Dashes  string  `json:"dashes,omitempty"`
+}
+
+// Line joins a sign's points. One with a fill is the area down to its first point, and any other
+// begins with a dot.
+type Line struct {
+	Shape
+	Grows bool   `json:"grows,omitempty"` // it stops at the sign's end, and at now while the sign is open
+	Tip   string `json:"tip,omitempty"`
+}
+
+// The tips of lines.
+const (
+	TipArrow  = "arrow"
+	TipHollow = "hollow"
+	TipCross  = "cross"
+)
+
+// Turn says when a painter places a sign. Its label keeps clear of all that was placed before.
+type Turn string
+
+// The turns, in their order.
+const (
+	BeforeLines  Turn = "beforeLines" // so it may cover the lines
+	AfterLines   Turn = "afterLines"
+	WithMessages Turn = "withMessages" // only if the figure shows messages
+	AfterCaption Turn = "afterCaption"
+)
+
+// Row is a height in relation to the line of a lane.
+type Row struct {
+	Edge  float64 `json:"edge,omitempty"`  // -1 is the top of the lane's bar or lines, and 1 is their bottom
+	DY    float64 `json:"dy,omitempty"`    // further down
+	Lanes float64 `json:"lanes,omitempty"` // further down, in the unit of [Figure.Heights]
+}
+
+// Spot is a position, or a series of them, at which a label may go.
+type Spot struct {
+	Row
+	At     Relation `json:"at"`
+	DX     float64  `json:"dx,omitempty"`
+	Anchor float64  `json:"anchor,omitempty"` // the point of the text that lies there: 0 is its left end, and 1 its right
+	Open   bool     `json:"open,omitempty"`   // only while the sign is open
+}
+
+// Relation relates a spot to the stretch from a sign's step to its end, or to now while it is open.
+type Relation string
+
+// The relations.
+const (
+	AtStart Relation = "start"
+	AtEnd   Relation = "end"
+	Along   Relation = "along"  // the text begins anywhere in the stretch
+	Inside  Relation = "inside" // all of it lies in the stretch, as near to its anchor's end as possible
+	Ahead   Relation = "ahead"  // anywhere right of the stretch
+	AtTurn  Relation = "turn"   // where the last part of its line begins
+	AtNames Relation = "names"  // in the column of names, level with its point
+)
+
+var (
+	level        = Row{}
+	above        = Row{Edge: -1, DY: -0.55}
+	below        = Row{Edge: 1, DY: 0.55}
+	transactions = Row{Edge: 1, DY: 0.45}
+	statements   = over(Row{Edge: 1, DY: 1.25}, Row{Edge: 1, DY: 2.25})
+	onHeap       = Spot{Row: Row{Edge: 1}, At: AtEnd, DX: -2.5, Anchor: 1, Open: true} // of a crowd
+	pathRow      = Row{Edge: 1, Lanes: 0.3}
+	tokenRow     = Row{Lanes: 0.55}
+	underGauge   = Row{DY: 0.75}
+)
+
+// present returns the spot right of now.
+func present(dx float64) Spot { return Spot{At: AtEnd, DX: dx, Open: true} }
+
+func along(row Row, dx float64) Spot { return Spot{Row: row, At: Along, DX: dx} }
+
+// beside returns the spots right and left of a sign.
+func beside(row Row) []Spot {
+	return []Spot{{Row: row, At: AtStart, DX: 0.35}, {Row: row, At: AtStart, DX: -0.35, Anchor: 1}}
+}
+
+// over returns spots that are centred on a step as far as possible.
+func over(rows ...Row) (spots []Spot) {
+	for _, row := range rows {
+		for _, anchor := range []float64{0.5, 0.9, 0.1, 1.15, -0.15} {
+			spots = append(spots, Spot{Row: row, At: AtStart, Anchor: anchor})
+		}
+	}
+	return spots
+}
+
+// pathLook writes the label on the path, or else beside it.
+func pathLook(width float64, tip string) PixelLook {
+	return PixelLook{Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(width, tip, true), Spots: []Spot{
+		{Row: pathRow, At: Inside, DX: 0.7}, {Row: pathRow, At: Inside, DX: 0.1},
+		{Row: pathRow, At: AtEnd, DX: 0.6},
+		{Row: pathRow, At: AtEnd, DX: 0.6 + aside}, {Row: pathRow, At: AtStart, DX: -0.4, Anchor: 1},
+	}}
+}
+
+func arrow(width float64, tip string, grows bool) *Line {
+	return &Line{Shape{Stroke: "tone", Width: width}, grows, tip}
+}
+
+// heldLook keeps a label in the client's own row, because between two rows it could belong to either.
+func heldLook(before ...Spot) PixelLook {
+	spots := append([]Spot{{At: Inside, DX: 0.7}, present(0.9)}, before...)
+	spots = append(spots, Spot{At: Ahead, DX: 2, Open: true}, Spot{At: AtEnd, DX: -0.8, Anchor: 1, Open: true})
+	return PixelLook{Turn: AfterLines, Bold: true, Ground: "plate", Cut: 18, Spots: spots}
+}
+
+// modeLook is a hollow bar for a read lock, and a solid one for a write lock.
+func modeLook(fill string) PixelLook {
+	spots := []Spot{{At: Inside, DX: 0.4}}
+	return PixelLook{Turn: AfterLines, Bold: true, Ground: "plate", Spots: spots, Shapes: bar(fill, "belief"), Leased: true}
+}
+
+func incidentLook(shapes []Shape, spots ...[]Spot) PixelLook {
+	return PixelLook{Turn: BeforeLines, Bold: true, Cut: 22, Apart: 0.6, Shapes: shapes, Spots: slices.Concat(spots...)}
+}
+
+func bar(fill, stroke string) []Shape {
+	return []Shape{{Height: 1, Fill: fill, Stroke: stroke, Width: 1.5}}
+}
+
+func glyph(path string, row Row) []Shape {
+	return []Shape{{Row: row, Glyph: path, Fill: "tone", Stroke: "page", Width: 1}}
+}
+
+const (
+	bolt     = "m3-10l-9 11h4.5l-2 9l9-11h-4.5z"
+	dot      = "m0-5a5 5 0 1 0 .1 0z"
+	disc     = "m0-11a11 11 0 1 0 .1 0z"
+	ring     = "m0-4a4 4 0 1 0 .1 0z"
+	cross    = "m-6-6l12 12m0-12l-12 12"
+	triangle = "m0-7l7 12h-14z"
+	unequal  = "m-5-2.5h10m-10 5h10m-2.5-8.5l-5 12"
+)
+
+const (
+	gaugeOpacity = 0.3
+	ghostDashes  = "3 6"
+	aside        = 0.8 // keeps a path off the lock, which may change hands as it leaves
+	ghostReach   = 2
+)
+
+var (
+	atTurn      = []Spot{{At: AtTurn, DX: 0.5, Row: Row{DY: 0.8}}, {At: AtTurn, DX: 0.5}, {At: AtTurn, DX: 0.5, Row: Row{DY: 2}}}
+	gaugeLine   = &Line{Shape: Shape{Fill: "tone", Opacity: gaugeOpacity, Stroke: "tone", Width: 1.5}, Grows: true}
+	crashShapes = []Shape{{Glyph: cross, Stroke: "page", Width: 7}, {Glyph: cross, Stroke: "fault", Width: 3}}
+	ghostLook   = PixelLook{
+		Turn: AfterLines, Size: 0.84, Bold: true, Ground: "plate", Spots: atTurn,
+		Line: &Line{Shape: Shape{Stroke: "tone", Width: 2, Dashes: ghostDashes}, Tip: TipHollow},
+	}
+	bracketLook = PixelLook{Turn: AfterLines, Bold: true, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements}
+	rowName     = PixelLook{Turn: BeforeLines, Size: 0.72, Ground: "bare", Spots: []Spot{{At: AtNames}}}
+)
+
+// Pixels holds the looks of signs on the page and in the SVG. Those painters skip a style without one:
+// they draw every message and command, so they need no arrow for a selected request.
+var Pixels = map[Style]PixelLook{
+	// Beliefs.
+	StyleWaits: {Turn: BeforeLines, Shapes: []Shape{{Stroke: "quiet", Width: 2.5, Dashes: "0.5 6"}}},
+	StyleHolds: {Turn: BeforeLines, Shapes: bar("belief-tint", "belief"), Leased: true, Apart: 0.4},
+	StyleRead:  modeLook("page"),
+	StyleWrite: modeLook("belief"),
+	StyleWrong: {Turn: BeforeLines, Shapes: bar("hatch", "wrong"), Leased: true},
+	StyleBadge: {Turn: AfterLines, Shapes: append(glyph(disc, level), Shape{Glyph: unequal, Stroke: "page", Width: 1.8})},
+	StyleWorks: {
+		Turn: BeforeLines, Bold: true, Spots: []Spot{{At: Inside, DX: 0.3, Anchor: 1}, present(0.9)},
+		Shapes: []Shape{{Height: 1, Stroke: "wrong", Width: 1.5, Dashes: "3 5"}},
+	},
+
+	// The present, right of now.
+	StylePlan:    {Turn: BeforeLines, Size: 1, Ground: "plate", Cut: 99, Spots: []Spot{present(1.5)}},
+	StyleBlocked: {Turn: BeforeLines, Size: 0.86, Bold: true, Ground: "pill", Cut: 99, Spots: []Spot{present(2)}},
+	StyleLease:   {Turn: BeforeLines, Size: 0.82, Ground: "plate", Spots: []Spot{present(1.1)}},
+	StyleAlarm: {Turn: BeforeLines, Size: 0.82, Bold: true, Ground: "plate", Spots: []Spot{
+		present(1.1), present(0.4), {At: Inside, DX: 0.9, Anchor: 1, Open: true},
+	}},
+	StyleWoken:    {Turn: BeforeLines, Size: 1.45, Bold: true, Spots: []Spot{present(0.9), {At: AtEnd, Anchor: 1, Open: true}}},
+	StyleWaiting:  {Turn: BeforeLines, Size: 0.95, Bold: true, Ground: "bare", Spots: []Spot{onHeap, present(1.2)}},
+	StyleUnderWay: {Turn: WithMessages, Bold: true, Ground: "plate", Spots: []Spot{{Row: Row{DY: -0.5}, At: AtEnd, DX: 2.2, Open: true}}},
+	StyleFree:     {Turn: AfterCaption, Bold: true, Cut: 99, Spots: []Spot{present(1.7)}},
+
+	// Causes.
+	StyleServerGauge: {Turn: AfterLines, Line: gaugeLine},
+	StyleGauge: {
+		Turn: AfterLines, Bold: true, Ground: "bare", Spots: []Spot{along(underGauge, 0), {Row: underGauge, At: AtEnd, Anchor: 1}},
+		Line: gaugeLine,
+	},
+	StyleGaugeName: rowName,
+	StylePath:      pathLook(2.5, TipArrow),
+	StyleLost:      pathLook(2, TipCross),
+	StyleMissed:    pathLook(2, TipCross),
+	StyleLostCopy:  pathLook(2, TipCross),
+	StyleGhost:     ghostLook,
+	StyleGhostCopy: ghostLook,
+	StyleWatch:     {Turn: AfterLines, Bold: true, Ground: "plate", Line: arrow(1.8, TipArrow, false), Spots: []Spot{along(level, 0.4)}},
+	StyleRenewal:   {Turn: AfterLines, Bold: true, Line: arrow(1.5, TipArrow, false), Apart: 0.5, Spots: over(above)},
+	StyleDecisive: {
+		Turn: AfterLines, Size: 0.86, Bold: true, Ground: "plate", Line: arrow(2.5, TipArrow, false),
+		Spots: slices.Concat(beside(level)[:1], beside(above), beside(below)),
+	},
+	StyleRowName: rowName,
+	StyleTopToken: {Turn: BeforeLines, Size: 0.9, Bold: true, Ground: "plate", Shapes: []Shape{{Row: tokenRow, Stroke: "quiet", Width: 1}},
+		Spots: []Spot{{Row: tokenRow, At: AtStart, Anchor: 0.5}, along(tokenRow, -0.6), {Row: tokenRow, At: AtStart, DX: 1, Anchor: 1}},
+	},
+
+	// States of a lane.
+	StyleCrashed: {Turn: BeforeLines, Shapes: []Shape{{Stroke: "page", Width: 3}}},
+	StylePaused: {
+		Turn: BeforeLines, Bold: true, Spots: slices.Concat(beside(above), beside(below)),
+		Shapes: append(glyph(bolt, above), Shape{Height: 1.16, Fill: "quiet", Opacity: 0.35, Stroke: "text", Width: 1.5}),
+	},
+	StyleTransaction: {Turn: BeforeLines, Shapes: []Shape{{Row: transactions, Stroke: toneFar, Width: 5}}},
+	StyleSide: {
+		Turn: BeforeLines, Bold: true, Ground: "plate", Spots: []Spot{{At: AtStart, DX: -0.2, Anchor: 1}, along(level, 0.3)},
+		Shapes: []Shape{{Band: true, Fill: "tone", Opacity: 0.15}},
+	},
+	StyleCopy: {
+		Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: Inside, DX: 0.2}, {At: Along, DX: 0.2, Open: true}},
+		Shapes: []Shape{{Height: 0.75, Fill: "truth-tint", Stroke: "truth", Width: 1.2}},
+	},
+
+	StyleGaugedCopy: {Turn: BeforeLines, Bold: true, Ground: "bare", Spots: []Spot{{At: AtStart, DX: 0.1}, {At: AtStart, DX: -0.2, Anchor: 1}}},
+
+	// Single steps.
+	StylePromoted: incidentLook(glyph(triangle, level), beside(level)),
+	StyleToken:    {Turn: AfterLines, Bold: true, Roomy: true, Spots: slices.Concat(beside(above), []Spot{{At: AtStart, DX: 1.8}})},
+	StyleRefused: {
+		Turn: AfterLines, Roomy: true, Apart: 0.7, Spots: over(Row{DY: 0.9}, Row{DY: -0.9}),
+		Shapes: []Shape{{Glyph: ring, Fill: "page", Stroke: "tone", Width: 1.5}},
+	},
+	StyleCrash:     incidentLook(crashShapes, over(Row{DY: -1.15}), beside(level), beside(below)),
+	StyleDown:      incidentLook(crashShapes, beside(level)),
+	StyleExit:      incidentLook(glyph("m-6-6h12v12h-12z", level), over(Row{DY: -1.15}), beside(level), beside(below)),
+	StyleSplit:     incidentLook(nil, beside(level)),
+	StyleStruck:    incidentLook(glyph(bolt, above), beside(above), beside(below)),
+	StyleDowntime:  incidentLook(glyph(bolt, level), beside(level)),
+	StyleNetwork:   incidentLook(nil, beside(level)),
+	StyleAccess:    incidentLook(glyph(dot, level), beside(level)),
+	StyleWritten:   incidentLook(glyph(dot, level), beside(level), over(Row{DY: -1.05})),
+	StyleBegin:     bracketLook,
+	StyleEnd:       bracketLook,
+	StyleStatement: {Turn: AfterLines, Roomy: true, Shapes: glyph(dot, transactions), Spots: statements},
+	StyleLocking:   {Turn: AfterLines, Bold: true, Roomy: true, Spots: over(above, Row{Edge: -1, DY: -1.55})},
+
+	// Names of lines and bars.
+	StyleFirstHeld: heldLook(Spot{At: AtStart, DX: -0.6, Anchor: 1}),
+	StyleHeld:      heldLook(),
+	StyleMistake:   {Turn: AfterLines, Bold: true, Spots: []Spot{along(above, 0.7), {Row: above, At: AtEnd, Anchor: 1}}},
+	StyleOwner:     {Turn: AfterLines, Bold: true, Spots: []Spot{{Row: below, At: AtStart, DX: 0.5}}},
+	StyleLock:      {Turn: AfterCaption, Bold: true, Ground: "plate", Cut: 16, Once: true, Spots: []Spot{{At: Inside, DX: 1.6}}},
+	StyleAction:    {Turn: AfterCaption, Cut: 14, Roomy: true, Spots: []Spot{along(above, 0)}},
+}

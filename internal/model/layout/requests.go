@@ -1,0 +1,76 @@
+package layout
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+var requestStyles = map[scene.IncidentKind]Style{
+	scene.IncidentDecisive: StyleDecisive,
+	scene.IncidentWrite:    StyleChange,
+	scene.IncidentRequest:  StyleRequest,
+	scene.IncidentRenewal:  StyleRenewal,
+}
+
+// addRequests adds the requests that the story needs. Of a crowd, it keeps only the decisive ones.
+func (p planner) addRequests() {
+	for _, in := range p.run.Incidents {
+		switch style := requestStyles[in.Kind]; {
+		case style == "", p.run.RoleOf(in.Lane) == scene.RoleCrowd && style != StyleDecisive:
+		case in.To == scene.None && style == StyleRenewal:
+			p.addIncident(StyleRenewed, in)
+		case in.To == scene.None:
+			p.addIncident(StyleRemark, in)
+		case p.comesByPath(in):
+			p.addIncident(StyleArrival, in).Rank = traits[style].rank
+		default:
+			p.addIncident(style, in).Points = p.arrowOf(in)
+		}
+	}
+}
+
+// comesByPath reports whether a request has been slow, so that a path shows it.
+func (p planner) comesByPath(in scene.Incident) bool {
+	return slices.ContainsFunc(p.run.Paths, func(path scene.Path) bool { return path.Arrives == in.Step && path.To == in.To })
+}
+
+// arrowOf returns the points of a request to a store that should stand out from the other messages, or nil.
+func (p planner) arrowOf(in scene.Incident) []Point {
+	from := p.point(in.Step, in.Lane, Row{Edge: 1})
+	switch server := p.run.Steps[in.Step].Lane; {
+	case p.run.RoleOf(server) != trace.RoleStore:
+	case in.Kind == scene.IncidentRenewal:
+		return []Point{from, p.landing(in.Step, server)}
+	case in.Kind == scene.IncidentDecisive && !p.Tagged && p.departure(in.Step) > 0:
+		from.At = p.run.Steps[p.departure(in.Step)].At
+		return []Point{from, p.point(in.Step, server, Row{Edge: -1})}
+	}
+	return nil
+}
+
+// Passing returns the message that leaves or is executed in a step, for a painter that shows it only
+// during that step. It reports false if there is none, or another sign shows it.
+func (f *Figure) Passing(step int) (Sign, bool) {
+	s := f.Scene.Steps[step]
+	sign := Sign{Style: StyleLeaving, Rank: RankMinor, Lane: s.Lane, To: s.Peer, Step: step, End: step, Steps: []int{step}}
+	if s.Kind == trace.KindExec {
+		sign.Style, sign.Lane, sign.To = StyleRequest, s.Peer, s.Lane
+	} else if s.Flight == 0 {
+		return Sign{}, false
+	}
+	if s.Lane == scene.None || s.Peer == scene.None || s.Request == nil || f.Scene.InCrowd(s) {
+		return Sign{}, false
+	}
+	for _, path := range f.Scene.Paths {
+		if path.From == sign.Lane && (path.Step == step || path.Arrives == step) {
+			return Sign{}, false
+		}
+	}
+	if !s.Request.Name.IsZero() {
+		sign.Forms = []i18n.Text{s.Request.Name}
+	}
+	return sign, true
+}

@@ -1,0 +1,55 @@
+package layout
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+)
+
+// addStrands cuts each line into stretches, in order. A stretch at a client carries the line's name.
+func (p planner) addStrands() {
+	for i, line := range p.run.Lines {
+		var steps []int
+		for _, c := range line.Lane {
+			steps = append(steps, c.Step)
+		}
+		for _, c := range line.Barred {
+			steps = append(steps, c.Step)
+		}
+		slices.Sort(steps)
+		steps = append(slices.Compact(steps), len(p.run.Steps))
+		last := scene.None
+		for j, step := range steps[:len(steps)-1] {
+			style, lane, forms := StyleStrand, line.Lane.At(step), p.lineNames(line)
+			switch {
+			case lane == scene.None && (line.Own || last == scene.None):
+				continue
+			case lane == scene.None:
+				style, lane, forms = StyleUnknownStrand, last, nil
+			case line.Own:
+				style = StyleOwnStrand
+			case line.Barred.At(step):
+				style, forms = StyleBarredStrand, []i18n.Text{i18n.New("lock-delay", "锁延迟")}
+			case lane == p.run.Home: // a name would suggest that the server holds the lock
+				style, forms = StyleFreeStrand, nil
+			}
+			p.add(style, lane, step, steps[j+1], scene.ToneTruth, forms...).Line = i
+			last = lane
+		}
+	}
+}
+
+// lineNames returns the forms of a line's name. Locks go by their brief names.
+func (p planner) lineNames(line scene.Line) []i18n.Text {
+	switch {
+	case line.Name.IsZero():
+		return nil
+	case line.Brief.IsZero():
+		return []i18n.Text{line.Name}
+	case p.run.Subject == timeline.SubjectLock:
+		return []i18n.Text{line.Brief}
+	}
+	return []i18n.Text{line.Name, line.Brief}
+}
