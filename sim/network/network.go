@@ -6,6 +6,7 @@
 package network
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -90,15 +91,26 @@ type Request struct {
 	Wakes bool
 	// ID of the exchange, set by Send.
 	ID int
+	// Op describes the request, and the record shares it. Its Name defaults to Command, and the
+	// network sets Learned.
+	Op trace.Op
 
 	args     *[]string // a pointer keeps Request comparable
 	rules    *matched  // set by Send, for the answer
 	answered bool
+	givenUp  bool
 }
 
 // NewRequest returns a request with its arguments, as trace.Command describes them.
 func NewRequest(command, text string, args ...string) *Request {
 	return &Request{Command: command, Text: text, args: &args}
+}
+
+// GiveUp notes that the client has stopped waiting for the answer without having read it.
+func (r *Request) GiveUp() {
+	if r.givenUp = true; r.Op.Learned == trace.LearnedReply {
+		r.Op.Learned = trace.LearnedTooLate
+	}
 }
 
 func (r *Request) command() *trace.Command {
@@ -113,18 +125,19 @@ func (r *Request) command() *trace.Command {
 // request arrives, which it may never do.
 func (l *Link) Send(r *Request, deliver func()) {
 	n := l.n
+	r.Op.Name, r.Op.Learned = cmp.Or(r.Op.Name, r.Command), trace.LearnedNothing
 	n.visit(l.client.Name(), r.Command)
 	rules := n.faults.match(l.client.Name(), r.Command)
 	if before := n.rec.Len(); n.strike(rules, BeforeSend, l.client) {
 		if l.client.Dead() {
-			n.rec.Miss(before+1, trace.Missed{Peer: l.server, Command: r.command()})
+			n.rec.Miss(before+1, trace.Missed{Peer: l.server, Command: r.command(), Op: &r.Op})
 		}
 		n.k.Yield() // a crash or pause takes effect here
 	}
 	r.ID, r.rules = n.rec.NewMessage(), &rules
 	n.rec.Add(trace.Event{
 		Actor: l.client.Name(), Kind: trace.KindSend, Text: r.Text, Peer: l.server, Msg: r.ID,
-		Command: r.command(), Gist: r.Gist,
+		Command: r.command(), Gist: r.Gist, Op: &r.Op,
 	})
 	l.transmit(request(r.ID), rules.of(OnRequest), deliver)
 }
@@ -142,6 +155,9 @@ func (l *Link) Answer(r *Request, text string, receive func()) {
 	r.answered = true
 	rules := *r.rules
 	l.transmit(message{id: r.ID, direction: toClient, what: trace.NewFact("answer")}, rules.of(OnReply), func() {
+		if r.Op.Learned = trace.LearnedReply; r.givenUp {
+			r.Op.Learned = trace.LearnedTooLate
+		}
 		l.n.rec.Add(trace.Event{
 			Actor: l.client.Name(), Kind: trace.KindReceive, Text: r.Text, Reply: text, Peer: l.server, Msg: r.ID, Wake: r.Wakes,
 		})

@@ -52,6 +52,9 @@ func (r *Recorder) complete(e *trace.Event) {
 		e.Source = r.position()
 	}
 	e.Source = cmp.Or(e.Source, x.source)
+	if x.sent > 0 && e.Op == nil {
+		e.Op = r.events[x.sent-1].Op
+	}
 	switch {
 	case e.Msg != 0 && e.Kind == trace.KindSend:
 		r.exchanges[e.Msg] = exchange{sent: step, source: e.Source, command: e.Command}
@@ -64,8 +67,24 @@ func (r *Recorder) complete(e *trace.Event) {
 	case e.Kind == trace.KindReceive:
 		e.Gist = r.events[x.sent-1].Gist
 		if e.Command = cmp.Or(e.Command, x.command); x.answer > 0 {
-			e.ShortReply = r.events[x.answer-1].ShortReply
+			answer := &r.events[x.answer-1]
+			e.ShortReply, e.Effect, e.Value = answer.ShortReply, answer.Effect, answer.Value
 		}
 		delete(r.exchanges, e.Msg)
+	}
+}
+
+// observeEffect completes the effect of a request from the changes that it has made.
+func observeEffect(e *trace.Event) {
+	if e.Kind != trace.KindExec || e.Op == nil {
+		return
+	}
+	joins := e.Effect == trace.EffectDone && e.Op.Purpose == trace.PurposeTake && e.Op.Object == trace.ObjectEntry
+	grants := func(h trace.Holding) bool { return slices.Contains(h.Owners, e.Peer) }
+	switch {
+	case e.Effect == "" && len(e.Changes) > 0:
+		e.Effect = trace.EffectDone
+	case joins && !slices.ContainsFunc(e.Holdings, grants):
+		e.Effect = trace.EffectQueued
 	}
 }

@@ -31,6 +31,8 @@ type Recorder struct {
 	asks      map[string]string    // Event.Asks by actor, not yet recorded
 	trusted   []string             // Event.Trusted, not yet recorded
 	exchanges map[int]exchange     // by message id, until the answer arrives
+	calls     map[string]Call      // by client
+	deadlines deadlines
 	lastMsg   int
 	adapter   Adapter // nil for the built-in locks
 	noSource  bool
@@ -42,6 +44,7 @@ func New(k *kernel.Kernel, h trace.Header, checks []check.Invariant) *Recorder {
 	r := &Recorder{
 		k: k, header: h, checks: checks, events: *buffers.Get().(*[]trace.Event),
 		beliefs: map[string][]*belief{}, exchanges: map[int]exchange{}, asks: map[string]string{},
+		calls: map[string]Call{},
 	}
 	for _, c := range checks {
 		r.header.Checks = append(r.header.Checks, c.Name())
@@ -105,6 +108,9 @@ func (r *Recorder) Add(e trace.Event) {
 	e.Beliefs = append(e.Beliefs, r.takeBeliefs(e.Actor)...)
 	e.Asks = r.takeAsks(e.Actor)
 	e.Trusted, r.trusted = r.trusted, nil
+	if e.Deadlines == nil {
+		e.Deadlines, r.deadlines.pending = r.deadlines.pending, nil
+	}
 	r.append(e)
 	if e.State != "" || e.Doing != nil || e.Asks != nil || len(e.Sessions) > 0 {
 		r.scheduleTimed()
@@ -118,7 +124,7 @@ func (r *Recorder) Miss(step int, m trace.Missed) {
 		return
 	}
 	if m.Command != nil && r.adapter != nil { // it has not seen the request, so it has no aliases for its random ids
-		m.Command = &trace.Command{Name: m.Command.Name}
+		m.Command, m.Op = &trace.Command{Name: m.Command.Name}, &trace.Op{Name: m.Command.Name}
 	}
 	r.events[step-1].Missed = append(r.events[step-1].Missed, m)
 }
@@ -137,6 +143,8 @@ func (r *Recorder) append(event trace.Event) {
 			e.Gist = ""
 		}
 	}
+	observeEffect(e)
+	r.world.Attribute(e)
 	r.world.Apply(e)
 	for _, c := range r.checks {
 		if reason := c.Check(&r.world, e); reason != "" {

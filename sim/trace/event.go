@@ -193,6 +193,8 @@ type KeyChange struct {
 	// Seen is the largest fencing token that a resource has accepted for the key;
 	// 0 if it has accepted none or does not check tokens.
 	Seen uint64 `json:"seen_token,omitempty"`
+	// Owner names the client that has put a key with a lease into etcd.
+	Owner string `json:"owner,omitempty"`
 	// Table is the table of a row; it is empty for other keys.
 	Table string `json:"table,omitempty"`
 	// Signer names the client whose signature Value is, on a resource that its holders sign.

@@ -3,7 +3,7 @@ package trace
 // Deadline is the time at which a store ends something that is not a key with an expiry. It
 // replaces the earlier deadline of the same store, object and name.
 type Deadline struct {
-	Store string `json:"store"`
+	Store string `json:"store"` // of an ensemble, the first server
 	// Object is [ObjectSession], [ObjectLockDelay], or [ObjectLock] for a lease that is written
 	// in a record.
 	Object Object `json:"object"`
@@ -30,11 +30,12 @@ type Cause string
 
 // The causes of ends.
 const (
-	CauseExpired  Cause = "expired"  // its time ran out
-	CauseLapsed   Cause = "lapsed"   // the lease is over, but its record or row stays
-	CauseReleased Cause = "released" // by a request with PurposeRelease, not necessarily the owner's
-	CauseDeleted  Cause = "deleted"  // by any other request
-	CauseClosed   Cause = "closed"   // the client ended its session
+	CauseExpired   Cause = "expired"    // its time ran out
+	CauseLapsed    Cause = "lapsed"     // the lease is over, but its record or row stays
+	CauseReleased  Cause = "released"   // by a request of its owner, or by anybody's with PurposeRelease
+	CauseTakenOver Cause = "taken-over" // by another client's request with PurposeTake
+	CauseDeleted   Cause = "deleted"    // by any other request
+	CauseClosed    Cause = "closed"     // the client ended its session
 	// CauseDisconnected: the connection that the session depends on is gone.
 	CauseDisconnected Cause = "disconnected"
 	CauseRevoked      Cause = "revoked" // a fault ended the session before its time

@@ -10,12 +10,12 @@ type Op struct {
 	Object  Object  `json:"object,omitempty"`
 	// Target names the object: a key, a path, a session, a resource or a table.
 	Target string `json:"target,omitempty"`
-	// Lock is the lock on whose behalf the client sends the request.
+	// Lock is the lock that the request is about.
 	Lock string `json:"lock,omitempty"`
 
-	// TTL is the time to live that the request asks for, in nanoseconds.
+	// TTL is the time to live that the request asks for, in nanoseconds. An SQL statement has none.
 	TTL int64 `json:"ttl_ns,omitempty"`
-	// Brief is Name with the only argument besides the key, if that is a number: "EXPIRE 30".
+	// Brief is Name with the TTL as the request spells it, if it sets nothing else: "EXPIRE 30".
 	Brief string `json:"brief,omitempty"`
 	// Amount is the number that a request with [DetailAdd] adds; it may be negative.
 	Amount int64 `json:"amount,omitempty"`

@@ -37,8 +37,10 @@ type Header struct {
 }
 
 // New makes a trace of events in order of their steps. The marks need only
-// their name and time. The slices belong to the trace from then on.
+// their name and time. The slices belong to the trace from then on. If no event has
+// an [Op], as in older records, New derives what it can from their texts.
 func New(h Header, events []Event, marks []Mark) *Trace {
+	upgrade(&h, events)
 	t := &Trace{header: h, events: events, marks: marks}
 	for i := range t.marks {
 		t.marks[i].Step = t.markStep(t.marks[i])

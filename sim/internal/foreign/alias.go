@@ -87,6 +87,13 @@ func (a *Adapter) rename(e *trace.Event) {
 		c.Key, c.Value, c.Fact = a.text(c.Key), a.text(c.Value), a.fact(c.Fact)
 		return c
 	})
+	e.Value = a.text(e.Value)
+	for i := range e.Deadlines {
+		e.Deadlines[i].Name = a.text(e.Deadlines[i].Name)
+	}
+	for i := range e.Ends {
+		e.Ends[i].Name = a.text(e.Ends[i].Name)
+	}
 	e.Watches = slicex.Map(e.Watches, func(w trace.WatchChange) trace.WatchChange {
 		w.Key = a.text(w.Key)
 		return w

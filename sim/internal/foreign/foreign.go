@@ -50,6 +50,9 @@ func (a *Adapter) Amend(e *trace.Event) {
 	a.judge(e)
 	if e.Kind == trace.KindSend {
 		a.learn(e)
+		if e.Op != nil {
+			a.describe(e.Actor, e.Op)
+		}
 	}
 	a.learnNodes(e)
 	a.rename(e)

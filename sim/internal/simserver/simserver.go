@@ -37,7 +37,9 @@ func Begin(rec *record.Recorder, server string, settle func(*trace.Event), descr
 
 // Execution returns the event in which the server of link executes r.
 func Execution(link *network.Link, r *network.Request) trace.Event {
-	return trace.Event{Actor: link.Server(), Kind: trace.KindExec, Text: r.Text, Peer: link.Client().Name(), Msg: r.ID}
+	return trace.Event{
+		Actor: link.Server(), Kind: trace.KindExec, Text: r.Text, Peer: link.Client().Name(), Msg: r.ID, Op: &r.Op,
+	}
 }
 
 // Clock is the clock of an embedded server. It calls AfterTimer whenever one of the server's

@@ -7,6 +7,8 @@ import (
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/sim/record"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // grant is a client's attempt to get a lock. Re-entry nests grants of the same lock.
@@ -49,9 +51,15 @@ func (c *Client) pruneGrants() {
 	c.grants = slices.DeleteFunc(c.grants, func(g *grant) bool { return g.lease == nil || g.over })
 }
 
+// beginAttempt tells the stores that the client is asking for a lock, until recordAttempt.
+func (c *Client) beginAttempt(key string) {
+	c.x.rec.Enter(c.Name, record.Call{Purpose: trace.PurposeTake, Lock: key})
+}
+
 // recordAttempt records the result of an attempt and returns err.
 func (c *Client) recordAttempt(key, mode string, lease lock.Lease, err error) error {
 	c.x.rec.Ask(c.Name, "")
+	c.x.rec.Enter(c.Name, record.Call{})
 	c.pruneGrants()
 	if err != nil {
 		c.grants = append(c.grants, &grant{key: key, mode: mode})

@@ -83,7 +83,7 @@ var luaScripts = sync.OnceValue(func() map[string]redisstore.Script {
 	out := map[string]redisstore.Script{}
 	add := func(folder string, scripts []redislock.Script) {
 		for _, s := range scripts {
-			out[s.SHA] = redisstore.Script{Name: s.Name, File: folder + s.Name, Line: firstCode(s.Source), Source: s.Source}
+			out[s.SHA] = newScript(s.Name, s.Source, folder+s.Name, firstCode(s.Source))
 		}
 	}
 	add("impl/redislock/internal/lua/", redislock.Scripts())

@@ -89,7 +89,7 @@ func newTableStore(x *Stage, d assignment) (backend, error) {
 	}
 	table, view := b.lockTable()
 	if d.locks != nil {
-		cfg.Views = append(cfg.Views, view)
+		cfg.Views, cfg.LeaseTables = append(cfg.Views, view), b.leaseTables()
 	}
 	b.store = sqlstore.New(proc, x.net, x.rec, engine, cfg)
 	x.onClose(b.store.Close)
@@ -152,6 +152,14 @@ func (b *tableBackend) lockTable() (table, view string) {
 		return recordTable, recordView
 	}
 	return lockTable, lockView
+}
+
+// leaseTables returns all tables that the run's kind of lock uses.
+func (b *tableBackend) leaseTables() []string {
+	if b.x.Own != nil {
+		return []string{b.x.Own.Table.Name}
+	}
+	return []string{lockTable, lockTable + "_floor", recordTable, recordTable + "_holds"}
 }
 
 // noJitter turns off the jitter of retries, so that lessons have round times.

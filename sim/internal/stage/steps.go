@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lockstep-sim/lockstep/impl/lock"
+	"github.com/lockstep-sim/lockstep/sim/record"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
@@ -25,6 +26,7 @@ func (c *Client) ask(ctx context.Context, s *Step, attempt method) error {
 	var lease lock.Lease
 	locker, err := c.lockerFor(s)
 	if err == nil {
+		c.beginAttempt(c.key(s))
 		lease, err = attempt(locker, ctx, c.key(s), c.lockOptions(s)...)
 	}
 	return c.recordAttempt(c.key(s), s.mode(), lease, err)
@@ -135,11 +137,13 @@ type recordingLocker struct{ *Client }
 
 func (h recordingLocker) Acquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
 	h.x.rec.Ask(h.Name, key)
+	h.beginAttempt(key)
 	lease, err := h.locker.Acquire(ctx, key, opts...)
 	return lease, h.recordAttempt(key, "", lease, err)
 }
 
 func (h recordingLocker) TryAcquire(ctx context.Context, key string, opts ...lock.Option) (lock.Lease, error) {
+	h.beginAttempt(key)
 	lease, err := h.locker.TryAcquire(ctx, key, opts...)
 	return lease, h.recordAttempt(key, "", lease, err)
 }
@@ -157,6 +161,8 @@ func (*Client) closeSession(_ *Step, l io.Closer) error { return l.Close() }
 
 // cleanUp runs the job that deletes unused rows from the lock table.
 func (c *Client) cleanUp(s *Step, job cleaner) error {
+	c.x.rec.Enter(c.Name, record.Call{Purpose: trace.PurposeHousekeeping})
+	defer c.x.rec.Enter(c.Name, record.Call{})
 	_, err := job.CleanUp(background, MustDuration(s.Args[0]))
 	return err
 }

@@ -64,7 +64,7 @@ var inlineScripts = memo.Of(func(file string) map[string]redisstore.Script {
 	for _, at := range inlineScript.FindAllStringSubmatchIndex(text, -1) {
 		source, name := text[at[2]:at[3]], text[at[4]:at[5]]
 		line := strings.Count(text[:at[2]], "\n") + firstCode(source)
-		out[redis.NewScript(source).Hash()] = redisstore.Script{Name: name, File: file, Line: line, Source: source}
+		out[redis.NewScript(source).Hash()] = newScript(name, source, file, line)
 	}
 	return out
 })

@@ -79,11 +79,13 @@ func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	var short []string
 	x.message, short = describe(x.http, body)
+	x.message.Op = t.node.op(x.http, body)
 	x.link.OnBreak(func() { x.end(nil, errBroken) })
 	x.link.OnClose(func() { x.hangUp() })
 	x.link.Send(x.message, func() { t.node.arrive(x) })
 	t.node.rec.Abbreviate(x.message.ID, short)
 	if err := x.done.Wait(r.Context(), clock.NoLimit); err != nil {
+		x.message.GiveUp()
 		x.link.Close()
 		return nil, err
 	}

@@ -82,8 +82,10 @@ func (n *Node) nextSession() string {
 	return id
 }
 
-// afterTimer records that a session has ended, if one has.
-func (n *Node) afterTimer() {
+func (n *Node) afterTimer() { n.recordEnds(trace.CauseExpired) }
+
+// recordEnds records that a session has ended, if one has.
+func (n *Node) recordEnds(cause trace.Cause) {
 	if n.killed {
 		return
 	}
@@ -91,6 +93,7 @@ func (n *Node) afterTimer() {
 	n.settle(&e)
 	if len(e.Sessions) > 0 {
 		e.Fact = n.invalidation(e.Sessions)
+		n.endSessions(&e, cause)
 		n.rec.Add(e)
 	}
 }
@@ -104,7 +107,7 @@ func (n *Node) ExpireSession(client string) bool {
 	for _, id := range ids {
 		_ = n.store.DestroySession(id) // fails only where the server is closed
 	}
-	n.afterTimer()
+	n.recordEnds(trace.CauseRevoked)
 	return len(ids) > 0
 }
 
@@ -153,6 +156,10 @@ func (n *Node) Restart(from string) error {
 	}
 	n.killed = false
 	n.settle(&e)
+	n.endSessions(&e, trace.CauseLost)
+	for _, lock := range n.cfg.Locks {
+		n.noteLockDelay(lock, "")
+	}
 	n.rec.Add(e)
 	return nil
 }

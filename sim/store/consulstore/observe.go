@@ -44,6 +44,7 @@ func (n *Node) describeKey(p *api.KVPair) trace.KeyChange {
 func (n *Node) settleSessions(e *trace.Event, entries api.KVPairs) {
 	list, _, _ := n.store.Sessions(context.Background(), consul.Query{}) // fails only where the server is closed
 	for _, s := range list {
+		n.noteSession(s.ID)
 		c := trace.SessionChange{Store: n.Name(), Name: s.ID, Actor: n.clients[s.ID], State: "alive"}
 		for _, p := range entries {
 			if p.Session == s.ID {

@@ -62,9 +62,10 @@ func (n *Node) hold(x *exchange) {
 	ctx, cancel := context.WithCancel(context.Background())
 	// The server's process ends the query, so that it looks at its context.
 	x.hangUp = func() { n.proc.After(0, cancel) }
+	x.message.Op.HeldFor = trace.ObjectLock
 	n.rec.Add(trace.Event{
 		Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("holds-query", x.client, watch.Key),
-		Watches: []trace.WatchChange{watch},
+		Watches: []trace.WatchChange{watch}, Hold: &trace.Hold{Client: x.client, Msg: x.message.ID, For: trace.ObjectLock},
 	})
 	end := n.net.Kernel().Now() + kernel.Time(waitOf(x.http))
 	n.proc.Go("query", func() {
@@ -92,12 +93,16 @@ func (n *Node) answer(x *exchange, resp *http.Response, watches ...trace.WatchCh
 	if resp != nil {
 		body, _ := contents(resp.Body) // it is in memory
 		resp.Body = io.NopCloser(bytes.NewReader(body))
-		e.Reply = outcome(x, resp, body)
+		e.Reply, e.Effect = outcome(x, resp, body), effect(resp, body)
 		if x.isWriteTxn() && resp.StatusCode != http.StatusOK {
 			e.ShortReply = trace.NewFact("reply-refused")
 		}
 	}
 	n.settle(&e)
+	n.endSessions(&e, trace.CauseClosed)
+	if e.Op.Detail == trace.DetailClose && len(e.Ends) == 0 { // the server answers true anyway
+		e.Effect = trace.EffectNothing
+	}
 	n.rec.Add(e)
 	x.link.Answer(x.message, e.Reply, func() { x.end(resp, nil) })
 }

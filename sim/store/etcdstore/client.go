@@ -117,6 +117,7 @@ func (c *Client) send(ctx context.Context, r *network.Request, execute func(*tra
 	err := pending.done.Wait(ctx, clock.NoLimit)
 	c.calls = slices.DeleteFunc(c.calls, func(o *call) bool { return o == pending })
 	if err != nil {
+		r.GiveUp()
 		return err
 	}
 	return pending.err
@@ -130,15 +131,16 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 		return
 	}
 	e := simserver.Execution(link, r)
+	e.Effect = trace.EffectDone
 	err := execute(&e)
 	switch {
 	case errors.Is(err, model.ErrEnding):
 		n.ending = append(n.ending, func() { c.arrive(link, r, pending, execute) })
 		return
 	case errors.Is(err, etcdlock.ErrLeaseNotFound):
-		e.Reply = "lease not found"
+		e.Reply, e.Effect = "lease not found", trace.EffectNothing
 	case err != nil:
-		e.Reply = err.Error()
+		e.Reply, e.Effect = err.Error(), trace.EffectFailed
 	}
 	n.settle(&e)
 	n.rec.Add(e)
@@ -151,10 +153,12 @@ func (c *Client) arrive(link *network.Link, r *network.Request, pending *call, e
 
 // Grant implements etcdlock.Store.
 func (c *Client) Grant(ctx context.Context, id etcdlock.LeaseID, ttl time.Duration) (granted time.Duration, err error) {
-	text := "GRANT " + leaseName(id) + " " + trace.Instant(int64(ttl))
-	err = c.send(ctx, &network.Request{Command: "GRANT", Text: text}, func(e *trace.Event) error {
+	r := leaseRequest("GRANT", id, trace.Op{Purpose: trace.PurposeHousekeeping, Detail: trace.DetailOpen, TTL: int64(ttl)})
+	r.Text += " " + trace.Instant(int64(ttl))
+	err = c.send(ctx, r, func(e *trace.Event) error {
 		granted = c.node.machine.Grant(c.node.now(), id, ttl)
 		c.node.granted[id] = c.proc.Name()
+		c.node.noteLease(id)
 		e.Reply = trace.Instant(int64(granted))
 		return nil
 	})
@@ -163,8 +167,10 @@ func (c *Client) Grant(ctx context.Context, id etcdlock.LeaseID, ttl time.Durati
 
 // KeepAlive implements etcdlock.Store.
 func (c *Client) KeepAlive(ctx context.Context, id etcdlock.LeaseID) (ttl time.Duration, err error) {
-	err = c.send(ctx, &network.Request{Command: "KEEPALIVE", Text: "KEEPALIVE " + leaseName(id)}, func(e *trace.Event) (err error) {
+	r := leaseRequest("KEEPALIVE", id, trace.Op{Purpose: trace.PurposeRenew})
+	err = c.send(ctx, r, func(e *trace.Event) (err error) {
 		ttl, err = c.node.machine.KeepAlive(c.node.now(), id)
+		c.node.noteLease(id)
 		e.Reply = trace.Instant(int64(ttl))
 		return err
 	})
@@ -173,9 +179,14 @@ func (c *Client) KeepAlive(ctx context.Context, id etcdlock.LeaseID) (ttl time.D
 
 // Revoke implements etcdlock.Store.
 func (c *Client) Revoke(ctx context.Context, id etcdlock.LeaseID) error {
-	return c.send(ctx, &network.Request{Command: "REVOKE", Text: "REVOKE " + leaseName(id)}, func(e *trace.Event) error {
+	hasKeys := slices.ContainsFunc(c.node.machine.Keys(), func(k model.Entry) bool { return k.Lease == id })
+	return c.send(ctx, leaseRequest("REVOKE", id, simserver.Closing(leaseName(id), hasKeys)), func(e *trace.Event) error {
 		e.Reply = "ok"
-		return c.node.machine.Revoke(id)
+		err := c.node.machine.Revoke(id)
+		if err == nil {
+			c.node.endLease(e, id, trace.CauseClosed)
+		}
+		return err
 	})
 }
 
@@ -183,6 +194,7 @@ func (c *Client) Revoke(ctx context.Context, id etcdlock.LeaseID) error {
 func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result, err error) {
 	write, _ := ctx.Value(writerKey{}).(trace.Write)
 	r := network.NewRequest(command(txn), describe(txn), keysOf(txn)...)
+	r.Op = c.node.txnOp(c.proc.Name(), txn)
 	err = c.send(ctx, r, func(e *trace.Event) (err error) {
 		before := c.node.machine.Revision()
 		if res, err = c.node.machine.Txn(txn); err == nil {
@@ -193,6 +205,7 @@ func (c *Client) Txn(ctx context.Context, txn etcdlock.Txn) (res etcdlock.Result
 			if len(txn.If) > 0 && !res.Succeeded {
 				e.ShortReply = trace.NewFact("reply-refused")
 			}
+			noteEffect(e, &r.Op, res, before)
 			e.Write = c.node.write(txn, res, write)
 		}
 		return err

@@ -87,7 +87,7 @@ func (n *Node) Kill() {
 	n.killed = true
 	n.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindFault, Fact: trace.NewFact("kill"), State: trace.StateCrashed})
 	n.net.BreakAll(n.Name())
-	n.ended(trace.Fact{}, nil) // loses the pending keep-alives
+	n.ended(trace.Fact{}, "", nil) // loses the pending keep-alives
 }
 
 // StartsFrom accepts only "log", because etcd logs every write before it answers.
@@ -100,6 +100,9 @@ func (n *Node) Restart(state string) error {
 	}
 	n.killed = false
 	n.machine.Restart(n.now())
+	for _, id := range slices.Sorted(maps.Keys(n.granted)) {
+		n.noteLease(id)
+	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart"), State: trace.StateRunning}
 	n.settle(&e)
 	n.rec.Add(e)
@@ -118,7 +121,7 @@ func (n *Node) ExpireSession(client string) bool {
 	for _, id := range ids {
 		_ = n.machine.Revoke(id) // it was just found
 	}
-	n.ended(trace.NewFact("leases-revoked", leases(ids)), ids)
+	n.ended(trace.NewFact("leases-revoked", leases(ids)), trace.CauseRevoked, ids)
 	return len(ids) > 0
 }
 
@@ -159,13 +162,16 @@ func (n *Node) at(t, every time.Duration, do func(turn time.Duration)) *kernel.E
 // expire revokes the expired leases.
 func (n *Node) expire(turn time.Duration) {
 	ids := n.machine.Expire(turn)
-	n.ended(trace.NewFact("leases-expire", leases(ids)), ids)
+	n.ended(trace.NewFact("leases-expire", leases(ids)), trace.CauseExpired, ids)
 }
 
 // ended records the end of leases and answers their pending keep-alives.
-func (n *Node) ended(how trace.Fact, ids []etcdlock.LeaseID) {
+func (n *Node) ended(how trace.Fact, cause trace.Cause, ids []etcdlock.LeaseID) {
 	if len(ids) > 0 {
 		e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire, Fact: how}
+		for _, id := range ids {
+			n.endLease(&e, id, cause)
+		}
 		n.settle(&e)
 		n.rec.Add(e)
 		n.push()

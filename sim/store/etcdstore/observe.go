@@ -39,10 +39,13 @@ func (n *Node) describe(k model.Entry) trace.KeyChange {
 	c := trace.KeyChange{Store: n.Name(), Key: k.Key, Value: k.Value}
 	if n.isRecord(k.Key) {
 		c.Fact = recordFact(k.KV)
-		c.Value = c.Fact.String()
+		c.Value, c.Record = c.Fact.String(), true
 	}
 	if end, ttl, ok := n.machine.Lease(k.Lease); ok {
 		c.Expires, c.TTL = int64(n.proc.Virtual(kernel.Epoch.Add(end))), int64(ttl)
+		if c.Owner = n.granted[k.Lease]; n.cfg.Owner != nil { // clients may share a lease
+			c.Owner = cmp.Or(n.cfg.Owner(k.Value), c.Owner)
+		}
 	}
 	return c
 }
@@ -54,6 +57,7 @@ func (n *Node) judge(e *trace.Event, keys []model.Entry) {
 		if n.cfg.RecordTTL > 0 {
 			t.Grant = n.recordHolder(keys, lock)
 			t.Owner = n.cfg.Owner(t.Grant)
+			n.noteRecord(t)
 		} else if k, taken := oldest(keys, lock); taken {
 			t.Grant = k.Value
 			t.Owner = n.cfg.Owner(t.Grant)

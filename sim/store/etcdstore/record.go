@@ -17,6 +17,7 @@ import (
 // lastWrite is the last write to a lock that is a plain key; see [Config.RecordTTL].
 type lastWrite struct {
 	revision int64
+	until    kernel.Time
 	end      *kernel.Event // nil once it has not changed for the TTL
 }
 
@@ -43,13 +44,23 @@ func (n *Node) startRecord(lock string, revision int64) {
 	}
 	k, r := n.net.Kernel(), &lastWrite{revision: revision}
 	n.records[lock] = r
-	r.end = k.At(k.Now()+kernel.Time(n.cfg.RecordTTL), func() {
+	r.until = k.Now() + kernel.Time(n.cfg.RecordTTL)
+	r.end = k.At(r.until, func() {
 		r.end = nil
 		e := trace.Event{Actor: n.Name(), Kind: trace.KindExpire, Fact: trace.NewFact("record-lease-over", lock)}
 		if n.settle(&e); len(e.Truths) > 0 {
 			n.rec.Add(e)
 		}
 	})
+}
+
+// noteRecord records the deadline of the lease in a lock's plain key.
+func (n *Node) noteRecord(t trace.Truth) {
+	d := trace.Deadline{Store: n.Name(), Object: trace.ObjectLock, Name: t.Lock, Owner: t.Owner}
+	if t.Grant != "" {
+		d.Until = int64(n.records[t.Lock].until)
+	}
+	n.rec.SetDeadline(d)
 }
 
 func (n *Node) isRecord(key string) bool {

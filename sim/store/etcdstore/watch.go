@@ -39,7 +39,9 @@ func (c *Client) WatchFrom(ctx context.Context, key string, revision int64) (etc
 		text += fmt.Sprintf(" from %d", revision)
 	}
 	w := &watch{c: c, link: c.connection(), key: key, seen: c.proc.Clock().NewEvent()}
-	err := c.send(ctx, network.NewRequest("WATCH", text, key), func(e *trace.Event) error {
+	r := network.NewRequest("WATCH", text, key)
+	r.Op = c.node.keyOp(trace.PurposeWait, key)
+	err := c.send(ctx, r, func(e *trace.Event) error {
 		e.Reply = "watching"
 		if !w.closed && w.at == nil { // neither given up by the client nor a duplicate
 			c.node.watch(w, revision)

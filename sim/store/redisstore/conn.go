@@ -119,6 +119,7 @@ func (c *conn) send(args []string) {
 		c.refuse()
 	default:
 		req, short := c.node.request(args)
+		req.Op = c.node.op(c.link.Client().Name(), args)
 		c.link.Send(req, func() { c.node.execute(c, args, req) })
 		c.node.rec.Abbreviate(req.ID, short)
 	}
@@ -126,6 +127,16 @@ func (c *conn) send(args []string) {
 
 func setup(command string) bool {
 	return slices.Contains([]string{"HELLO", "AUTH", "SELECT", "CLIENT"}, strings.ToUpper(command))
+}
+
+// respond sends the reply to a request. A client that has timed out has closed the connection.
+func (c *conn) respond(req *network.Request, text string, receive func()) {
+	c.link.Answer(req, text, func() {
+		if c.closed {
+			req.GiveUp()
+		}
+		receive()
+	})
 }
 
 // deliver hands bytes to the client.

@@ -81,6 +81,12 @@ type Script struct {
 	// Lua state. It may use redis.call, redis.pcall and the base, table, string and math
 	// libraries, and must not change them.
 	Source string
+	// Purpose and Object describe its calls, if they are set. A script that takes, renews or
+	// releases a lock must report success with a positive number, alone or first in a list.
+	Purpose trace.Purpose
+	Object  trace.Object
+	// TTLArg is the index in ARGV, from 1, of the TTL in milliseconds; 0 means none.
+	TTLArg int
 }
 
 // New starts a node. It must be closed.
@@ -164,8 +170,9 @@ func (n *Node) execute(c *conn, args []string, req *network.Request) {
 	e := simserver.Execution(c.link, req)
 	e.Reply, e.ShortReply = describeReply(string(reply)), shortReply(req.Command, reply)
 	e.Source, e.Aside = trace.Source{File: script.File, Line: script.Line}, listens(req.Command)
+	e.Effect = n.effect(e.Op, args, reply)
 	n.conclude(c, e)
-	c.link.Answer(req, e.Reply, func() { c.deliver(reply) })
+	c.respond(req, e.Reply, func() { c.deliver(reply) })
 	n.flushPushes()
 }
 

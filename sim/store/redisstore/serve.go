@@ -89,8 +89,9 @@ func (w *wire) answer(reply any) {
 	default:
 		e := simserver.Execution(w.link, c.req)
 		e.Reply, e.ShortReply, e.Aside = libraryReply(c.args, data), shortReply(c.req.Command, data), listens(c.req.Command)
+		e.Effect = n.effect(e.Op, c.args, data)
 		n.conclude(w.conn, e)
-		w.link.Answer(c.req, e.Reply, receive)
+		w.respond(c.req, e.Reply, receive)
 		n.flushPushes()
 	}
 	if last {
@@ -101,6 +102,9 @@ func (w *wire) answer(reply any) {
 func (w *wire) suspend(b *block) {
 	n := w.node
 	w.blocked, n.blocked = b, append(n.blocked, w)
+	if req := w.queue[0].req; req != nil {
+		req.Op.HeldFor = req.Op.Object
+	}
 	if b.timeout > 0 {
 		b.timer = n.proc.After(b.timeout, func() {
 			n.tick()

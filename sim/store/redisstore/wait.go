@@ -11,6 +11,7 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
 	"github.com/lockstep-sim/lockstep/sim/kernel"
 	"github.com/lockstep-sim/lockstep/sim/network"
+	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // pendingWait is an unanswered WAIT.
@@ -32,11 +33,14 @@ func (m *member) wait(c *conn, args []string, req *network.Request) {
 	replicas, err := strconv.Atoi(args[1])
 	millis, err2 := strconv.Atoi(args[2])
 	if err != nil || err2 != nil || replicas < 0 || millis < 0 {
-		m.answer(c, req, "-ERR value is not an integer or out of range\r\n")
+		m.answer(c, req, trace.EffectFailed, "-ERR value is not an integer or out of range\r\n")
 		return
 	}
 	w := &pendingWait{conn: c, req: req, write: c.written, replicas: replicas}
 	m.waits = append(m.waits, w)
+	if m.reached(w.write) < replicas {
+		req.Op.HeldFor = trace.ObjectReplicas
+	}
 	m.answerWaits()
 	if millis > 0 {
 		m.proc.At(m.group.k.Now()+kernel.Time(time.Duration(millis)*time.Millisecond), func() { m.end(w) })
@@ -64,7 +68,9 @@ func (m *member) end(w *pendingWait) {
 		return
 	}
 	m.waits = slices.Delete(m.waits, i, i+1)
-	m.answer(w.conn, w.req, fmt.Sprintf(":%d\r\n", m.reached(w.write)))
+	reached := m.reached(w.write)
+	effect := choose(reached >= w.replicas, trace.EffectDone, trace.EffectFailed)
+	m.answer(w.conn, w.req, effect, fmt.Sprintf(":%d\r\n", reached))
 }
 
 // loseWaits drops the open WAITs of a server that dies or becomes a replica.
@@ -75,9 +81,9 @@ func (m *member) loseWaits() {
 	m.waits = nil
 }
 
-func (m *member) answer(c *conn, req *network.Request, reply string) {
+func (m *member) answer(c *conn, req *network.Request, effect trace.Effect, reply string) {
 	e := simserver.Execution(c.link, req)
-	e.Reply = describeReply(reply)
+	e.Reply, e.Effect = describeReply(reply), effect
 	m.rec.Add(e)
-	c.link.Answer(req, e.Reply, func() { c.deliver([]byte(reply)) })
+	c.respond(req, e.Reply, func() { c.deliver([]byte(reply)) })
 }

@@ -114,7 +114,7 @@ func (w *wire) send(c call) {
 		return
 	}
 	req, short := w.node.libraryRequest(c.args)
-	c.req = req
+	c.req, req.Op = req, w.node.op(w.link.Client().Name(), c.args)
 	w.link.Send(req, func() { w.arrive(c) })
 	w.node.rec.Abbreviate(req.ID, short)
 }

@@ -27,12 +27,12 @@ type entryLog struct{ entries []fencing.Entry }
 func (b *Bucket) Last(ctx context.Context) (int64, fencing.Entry, error) {
 	r := b.Client.r
 	var last fencing.Entry
-	n, err := b.Client.call(ctx, request{"READ", "READ " + r.name + " last", []string{"READ last"}}, func(e *trace.Event) (int64, error) {
+	n, err := b.Client.call(ctx, request{opRead, "READ " + r.name + " last", []string{"READ last"}}, func(e *trace.Event) (int64, error) {
 		n := int64(len(r.log.entries))
-		e.Reply = "(nil)"
+		e.Reply, e.Effect = "(nil)", trace.EffectNothing
 		if n > 0 {
 			last = r.log.entries[n-1]
-			e.Reply = r.object(n) + ": " + content(last)
+			e.Reply, e.Effect, e.Value = r.object(n)+": "+content(last), trace.EffectDone, string(last.Data)
 		}
 		return n, nil
 	})
@@ -52,7 +52,9 @@ func (b *Bucket) Put(ctx context.Context, n int64, entry fencing.Entry) error {
 func (b *Bucket) put(ctx context.Context, n int64, entry fencing.Entry, condition string) error {
 	r := b.Client.r
 	text := fmt.Sprintf("WRITE %s = %s%s", r.object(n), content(entry), condition)
-	_, err := b.Client.call(ctx, request{command: "WRITE", text: text}, func(e *trace.Event) (int64, error) {
+	op := opWrite
+	op.Token = uint64(entry.Token)
+	_, err := b.Client.call(ctx, request{op: op, text: text}, func(e *trace.Event) (int64, error) {
 		next := int64(len(r.log.entries)) + 1
 		e.Write = &trace.Write{Name: r.name, Value: string(entry.Data), Grant: b.Grant, Token: uint64(entry.Token), Adds: n == next}
 		switch {

@@ -11,42 +11,48 @@ import (
 
 // request describes a message to the resource.
 type request struct {
-	command, text string
-	short         []string
+	op    trace.Op
+	text  string
+	short []string
 }
 
-// request describes a command on the register; value and guard may be empty. The short forms
-// omit the register, which the message's arrow points to.
-func (r *Resource) request(command, value, guard string) request {
-	text, short := command+" "+r.name, command
+// The commands of a resource.
+var (
+	opRead  = trace.Op{Name: "READ", Purpose: trace.PurposeRead}
+	opCheck = trace.Op{Name: "CHECK", Purpose: trace.PurposeRead, Detail: trace.DetailCheck}
+	opWrite = trace.Op{Name: "WRITE", Purpose: trace.PurposeWrite, Detail: trace.DetailSet}
+	opAdd   = trace.Op{Name: "ADD", Purpose: trace.PurposeWrite, Detail: trace.DetailAdd}
+)
+
+// request describes a command on the register, with the token or mark of w. value may be empty, and
+// w nil. The short forms omit the register, which the message's arrow points to.
+func (r *Resource) request(op trace.Op, value string, w Writer) request {
+	text, short := op.Name+" "+r.name, op.Name
 	switch {
-	case command == "WRITE":
-		text, short = text+" = "+value, command+" "+value
+	case op.Detail == trace.DetailSet:
+		text, short = text+" = "+value, short+" "+value
 	case value != "":
-		text, short = text+" "+value, command+" "+value
+		text, short = text+" "+value, short+" "+value
 	}
-	switch {
-	case guard == "":
-		return request{command, text, []string{short}}
-	case value == "":
-		return request{command, text + " " + guard, []string{short + " " + guard}}
+	var guard string
+	switch _, marks := r.regs.(ByMark); {
+	case marks && w != nil && op == opRead:
+		guard, op.Signed = "mark "+w.Owner(), text+" signer "+w.Owner()
+	case marks && w != nil:
+		guard, op.Signed = "if mark "+w.Owner(), text+" if signer "+w.Owner()
+	case token(w) != 0:
+		guard, op.Token = fmt.Sprintf("token %d", token(w)), uint64(token(w))
+	default:
+		return request{op, text, []string{short}}
 	}
-	return request{command, text + " " + guard, []string{short + " " + guard, value + ", " + guard, guard, short}}
+	if value == "" {
+		return request{op, text + " " + guard, []string{short + " " + guard}}
+	}
+	return request{op, text + " " + guard, []string{short + " " + guard, value + ", " + guard, guard, short}}
 }
 
-// guard describes the token or mark on which a write depends, if any.
-func (r *Resource) guard(w Writer) string {
-	if _, ok := r.regs.(ByMark); ok && w != nil {
-		return "if mark " + w.Owner()
-	}
-	if t := token(w); t != 0 {
-		return fmt.Sprintf("token %d", t)
-	}
-	return ""
-}
-
-// refusal returns the reply to a request that failed, and its short form.
-func refusal(err error) (reply string, short trace.Fact) {
+// refusal returns the reply to a request that failed, its short form, and its effect.
+func refusal(err error) (reply string, short trace.Fact, effect trace.Effect) {
 	switch stale, _ := errors.AsType[*fencing.StaleError](err); {
 	case stale != nil && stale.By != "":
 		reply = fmt.Sprintf("token %d was used by %s", stale.Token, stale.By)
@@ -59,7 +65,7 @@ func refusal(err error) (reply string, short trace.Fact) {
 	case errors.Is(err, fs.ErrExist):
 		reply = "exists"
 	default:
-		return "error: " + err.Error(), trace.NewFact("reply-error")
+		return "error: " + err.Error(), trace.NewFact("reply-error"), trace.EffectFailed
 	}
-	return "rejected: " + reply, trace.NewFact("reply-rejected")
+	return "rejected: " + reply, trace.NewFact("reply-rejected"), trace.EffectRefused
 }

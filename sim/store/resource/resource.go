@@ -90,16 +90,17 @@ type Update struct {
 // Read returns the value. On [ByMark] registers it also leaves the reader's mark.
 func (c *Client) Read(ctx context.Context, w Writer) (int64, error) {
 	if regs, ok := c.r.regs.(ByMark); ok && w != nil {
-		return c.begin(ctx, regs, w.Owner())
+		return c.begin(ctx, regs, w)
 	}
-	return c.call(ctx, c.r.request("READ", "", ""), func(*trace.Event) (int64, error) {
+	return c.call(ctx, c.r.request(opRead, "", nil), func(*trace.Event) (int64, error) {
 		return c.r.regs.Read(c.r.name), nil
 	})
 }
 
-func (c *Client) begin(ctx context.Context, regs ByMark, owner string) (int64, error) {
-	return c.call(ctx, c.r.request("READ", "", "mark "+owner), func(e *trace.Event) (int64, error) {
-		e.Changes = append(e.Changes, trace.KeyChange{Store: c.r.name, Key: "mark", Value: owner})
+func (c *Client) begin(ctx context.Context, regs ByMark, w Writer) (int64, error) {
+	owner, signer := w.Owner(), c.link.Client().Name()
+	return c.call(ctx, c.r.request(opRead, "", w), func(e *trace.Event) (int64, error) {
+		e.Changes = append(e.Changes, trace.KeyChange{Store: c.r.name, Key: "mark", Value: owner, Signer: signer})
 		return regs.Begin(owner, c.r.name), nil
 	})
 }
@@ -111,7 +112,7 @@ func (c *Client) Write(ctx context.Context, u Update, w Writer) error {
 	if regs, ok := c.r.regs.(TwoSteps); ok {
 		return c.checkAndPut(ctx, regs, u, w)
 	}
-	_, err := c.call(ctx, c.r.request("WRITE", strconv.FormatInt(u.Value, 10), c.r.guard(w)), func(e *trace.Event) (int64, error) {
+	_, err := c.call(ctx, c.r.request(opWrite, strconv.FormatInt(u.Value, 10), w), func(e *trace.Event) (int64, error) {
 		err := c.r.write(u.Value, w)
 		c.note(e, u.From, w, err)
 		return u.Value, err
@@ -121,7 +122,7 @@ func (c *Client) Write(ctx context.Context, u Update, w Writer) error {
 
 // checkAndPut is Write in two requests.
 func (c *Client) checkAndPut(ctx context.Context, regs TwoSteps, u Update, w Writer) error {
-	_, err := c.call(ctx, c.r.request("CHECK", "", c.r.guard(w)), func(e *trace.Event) (int64, error) {
+	_, err := c.call(ctx, c.r.request(opCheck, "", w), func(e *trace.Event) (int64, error) {
 		e.Reply = "fine"
 		err := regs.Check(c.r.name, token(w))
 		if err == nil {
@@ -132,7 +133,7 @@ func (c *Client) checkAndPut(ctx context.Context, regs TwoSteps, u Update, w Wri
 	if err != nil {
 		return err
 	}
-	_, err = c.call(ctx, c.r.request("WRITE", strconv.FormatInt(u.Value, 10), ""), func(e *trace.Event) (int64, error) {
+	_, err = c.call(ctx, c.r.request(opWrite, strconv.FormatInt(u.Value, 10), nil), func(e *trace.Event) (int64, error) {
 		regs.Put(c.r.name, u.Value)
 		c.note(e, u.From, w, nil)
 		return u.Value, nil
@@ -142,7 +143,9 @@ func (c *Client) checkAndPut(ctx context.Context, regs TwoSteps, u Update, w Wri
 
 // Add changes the value by delta in one step and returns the result.
 func (c *Client) Add(ctx context.Context, delta int64, w Writer) (int64, error) {
-	return c.call(ctx, c.r.request("ADD", fmt.Sprintf("%+d", delta), c.r.guard(w)), func(e *trace.Event) (int64, error) {
+	op := opAdd
+	op.Amount = delta
+	return c.call(ctx, c.r.request(op, fmt.Sprintf("%+d", delta), w), func(e *trace.Event) (int64, error) {
 		v, err := c.r.add(delta, w)
 		c.note(e, "", w, err)
 		return v, err
@@ -187,14 +190,20 @@ func (c *Client) call(ctx context.Context, r request, execute func(*trace.Event)
 	link, answered := c.link, c.clock.NewEvent()
 	link.OnBreak(answered.Set)
 	err = errBroken // unless the answer arrives
-	req := network.NewRequest(r.command, r.text, c.r.name)
+	req := network.NewRequest(r.op.Name, r.text, c.r.name)
+	req.Op = r.op
+	req.Op.Object, req.Op.Target = trace.ObjectData, c.r.name
 	link.Send(req, func() {
 		e := simserver.Execution(link, req)
+		e.Effect = trace.EffectDone
 		result, failure := execute(&e)
 		if failure != nil {
-			e.Reply, e.ShortReply = refusal(failure)
+			e.Reply, e.ShortReply, e.Effect = refusal(failure)
 		} else if e.Reply == "" {
 			e.Reply = strconv.FormatInt(result, 10)
+			if r.op.Purpose == trace.PurposeRead {
+				e.Value = e.Reply
+			}
 		}
 		c.r.rec.Add(e)
 		link.Answer(req, e.Reply, func() {
@@ -204,6 +213,7 @@ func (c *Client) call(ctx context.Context, r request, execute func(*trace.Event)
 	})
 	c.r.rec.Abbreviate(req.ID, r.short)
 	if werr := answered.Wait(ctx, clock.NoLimit); werr != nil {
+		req.GiveUp()
 		return 0, werr
 	}
 	return value, err

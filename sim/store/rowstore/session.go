@@ -84,6 +84,17 @@ func (s *session) startIdling() {
 	}
 }
 
+// IdleLimit returns how long the session may stay idle after its last answer; 0 means no limit.
+func (s *session) IdleLimit() time.Duration {
+	switch {
+	case s.idle == nil:
+		return 0
+	case s.tx != nil:
+		return s.db.cfg.Idle
+	}
+	return s.db.cfg.IdleSession
+}
+
 func (s *session) stopIdling() {
 	if s.idle != nil {
 		s.idle()

@@ -100,6 +100,7 @@ type conn struct {
 	recorded trace.SessionChange // as last recorded
 	onEnd    func()              // called when the server ends the session; may be called twice
 
+	tx       progress
 	rechecks bool // the next statement takes no time; see grantedAfterWait
 }
 
@@ -170,6 +171,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 		return c.setup(s)
 	}
 	r, texts := request(c.node.readable(s))
+	r.Op = c.op(s, texts.row)
 	var answer *Answer
 	done := c.clk.NewEvent()
 	c.done = done
@@ -178,6 +180,7 @@ func (c *conn) do(ctx context.Context, s Statement) (_ Answer, err error) {
 	})
 	c.node.rec.Abbreviate(r.ID, c.node.abbreviations(texts))
 	if err := done.Wait(ctx, clock.NoLimit); err != nil {
+		r.GiveUp()
 		c.broken = true
 		return Answer{}, err
 	}

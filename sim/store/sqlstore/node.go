@@ -28,6 +28,9 @@ type Config struct {
 	// LockTable is the table whose locked rows are the locks, for locks that are
 	// held by a transaction.
 	LockTable string
+	// LeaseTables are the tables in which locks keep their owners and expiries. An UPDATE that
+	// empties a column there is a release, and any other of a single column sets the expiry.
+	LeaseTables []string
 	// SessionKeys maps the names of session locks to their keys in a [SessionLocker].
 	SessionKeys map[string]driver.Value
 	// Owner maps the value of such a row to the client whose grant it is.
@@ -96,10 +99,14 @@ func (n *Node) execute(c *conn, r *network.Request, s Statement, w *writing, rec
 		e.Reply, e.ShortReply = a.String(), shortReply(s, a.Err)
 		n.settle(&e)
 		w.note(&e, s, a)
+		c.noteEffect(&e, &r.Op, s, a)
+		c.noteDeadline()
 		n.rec.Add(e)
 		c.link.Answer(r, e.Reply, func() { receive(a) })
 	})
 	if c.pending != nil {
+		r.Op.HeldFor = trace.ObjectTransaction // unless the engine says more
+		c.noteDeadline()
 		n.recordWait(c)
 	}
 }
@@ -129,5 +136,6 @@ func (n *Node) hangUp(c *conn) {
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("rollback-disconnected")}
 	e.Sessions = []trace.SessionChange{{Store: n.Name(), Name: c.name, Actor: c.recorded.Actor, Gone: true}}
+	c.endSession(&e, trace.CauseDisconnected)
 	n.record(e)
 }

@@ -38,8 +38,10 @@ func (n *Node) settle(e *trace.Event) {
 			n.net.Kernel().Fail(fmt.Errorf("%s: %w", view, err))
 			return
 		}
+		table := shapeOf(view).op.Target
 		for _, row := range rows {
 			c := n.shown(row)
+			c.Table = table
 			now[c.Key] = c
 		}
 	}

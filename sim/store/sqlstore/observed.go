@@ -39,6 +39,17 @@ func (s *SessionState) Wait(what trace.Fact) {
 	s.State, s.Waits, s.waitFact = "waiting", what.String(), what
 }
 
+// waitsOn returns the kind of thing that the session waits for, or "".
+func (s *SessionState) waitsOn() trace.Object {
+	switch {
+	case s.Waits == "":
+		return ""
+	case s.waitFact.ID() == "session-lock":
+		return trace.ObjectLock
+	}
+	return trace.ObjectRow
+}
+
 // MaxFor limits the named blockers of a session. In a long queue each waiter blocks all
 // later ones.
 const MaxFor = 20
@@ -71,6 +82,11 @@ func (n *Node) sessionEnded(text string, s Session) {
 	case c.recorded.State == "" && n.cfg.SessionKeys != nil: // there was no transaction to roll back
 		e.Fact = trace.NewFact("session-locks-freed", c.name)
 	}
+	cause := trace.CauseDisconnected
+	if text == IdleSession || trace.Term(text).ID() == "rollback-idle" {
+		cause = trace.CauseExpired
+	}
+	c.endSession(&e, cause)
 	n.record(e)
 	c.onEnd()
 }
@@ -86,6 +102,8 @@ func (n *Node) recordWait(c *conn) {
 		return
 	}
 	e := trace.Event{Actor: n.Name(), Kind: trace.KindNote}
+	e.Hold = &trace.Hold{Client: c.link.Client().Name(), Msg: c.pending.ID, For: st.waitsOn()}
+	c.pending.Op.HeldFor = e.Hold.For
 	e.Fact = trace.NewFact("session-waits", c.name, st.waitFact.Or(st.Waits), trace.List(n.namesOf(st.For)))
 	n.record(e)
 }
@@ -129,7 +147,7 @@ func (n *Node) observe(e *trace.Event) {
 		now := trace.SessionChange{
 			Store: n.Name(), Name: c.name, Actor: c.link.Client().Name(), Gone: st.State == "",
 			State: st.State, Holds: st.Holds, Waits: st.Waits, For: n.namesOf(st.For),
-			HoldFacts: st.holdFacts, WaitFact: st.waitFact,
+			HoldFacts: st.holdFacts, WaitFact: st.waitFact, WaitsOn: st.waitsOn(),
 		}
 		if !now.Gone {
 			now.Sees = n.sees(o, committed())

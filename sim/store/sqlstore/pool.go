@@ -91,7 +91,7 @@ func (c pooled) take(ctx context.Context, t *ticket) (err error) {
 	users := slicex.Map(p.users, func(u *ticket) string { return u.client.Name() })
 	what := trace.NewFact("connection")
 	c.record(trace.NewFact("pool-wait", len(p.queue)), trace.SessionChange{
-		State: "waiting", Waits: what.String(), WaitFact: what, For: users,
+		State: "waiting", Waits: what.String(), WaitFact: what, WaitsOn: trace.ObjectPool, For: users,
 	})
 	if err := t.turn.Wait(ctx, clock.NoLimit); err != nil {
 		c.record(trace.NewFact("pool-given-up"), trace.SessionChange{Gone: true})
@@ -105,7 +105,11 @@ func (c pooled) take(ctx context.Context, t *ticket) (err error) {
 func (c pooled) record(fact trace.Fact, s trace.SessionChange) {
 	client := c.proc.Name()
 	s.Store, s.Name, s.Actor = c.node.Name(), client+"/pool", client
-	c.node.rec.Add(trace.Event{Actor: client, Kind: trace.KindNote, Fact: fact, Sessions: []trace.SessionChange{s}})
+	e := trace.Event{Actor: client, Kind: trace.KindNote, Fact: fact, Sessions: []trace.SessionChange{s}}
+	if !s.Gone {
+		e.Hold = &trace.Hold{Client: client, For: trace.ObjectPool}
+	}
+	c.node.rec.Add(e)
 }
 
 // drop ends a ticket, whether or not it has had its turn.

@@ -149,7 +149,7 @@ func (c *Client) do(ctx context.Context, req state.Request) (answer, error) {
 	if c.unanswered++; c.unanswered == 1 {
 		c.since = c.clk.Now()
 	}
-	c.conn.send(req, func(resp answer) {
+	sent := c.conn.send(req, func(resp answer) {
 		c.heard, c.zxid = c.clk.Now(), max(c.zxid, resp.Zxid)
 		c.unanswered, c.since = max(0, c.unanswered-1), c.heard
 		p.resp = resp
@@ -159,6 +159,7 @@ func (c *Client) do(ctx context.Context, req state.Request) (answer, error) {
 	c.pending = slices.DeleteFunc(c.pending, func(o *call) bool { return o == p })
 	switch {
 	case err != nil:
+		sent.GiveUp()
 		return answer{}, err
 	case p.lost:
 		return answer{}, zkconn.ErrDisconnected

@@ -62,6 +62,7 @@ func (a *connection) handshake(req state.ConnectRequest) (state.ConnectResponse,
 	}
 	if a.session = r.Session; r.Session != 0 {
 		a.store.owners[r.Session] = a.proc.Name()
+		a.store.noteSession(r.Session)
 	}
 	if req.Session == 0 {
 		a.sessions = append(a.sessions, r.Session)
@@ -72,10 +73,12 @@ func (a *connection) handshake(req state.ConnectRequest) (state.ConnectResponse,
 func (a *connection) disconnect() { a.store.machine.Disconnect(a.session, a) }
 
 // send sends a request that the record shows and that faults can name. It calls done at the client.
-func (a *connection) send(req state.Request, done func(answer)) {
+func (a *connection) send(req state.Request, done func(answer)) *network.Request {
 	r, short := a.store.label(req)
+	r.Op = a.op(req)
 	a.link.Send(r, func() { a.execute(r, req, done) })
 	a.store.rec.Abbreviate(r.ID, short)
+	return r
 }
 
 // sendQuietly is like send for a client library's own business, such as a ping.

@@ -30,6 +30,7 @@ func (a *connection) alone(req state.Request, resp state.Response) (alone bool) 
 // do runs a request in the connection's session.
 func (a *connection) do(req state.Request) (resp state.Response) {
 	a.store.machine.Do(a.session, a, req, func(got state.Response) { resp = got })
+	a.store.noteSession(a.session)
 	return resp
 }
 
@@ -48,7 +49,7 @@ func (a *connection) execute(r *network.Request, req state.Request, done func(an
 		})
 	}
 	e := simserver.Execution(a.link, r)
-	e.Reply = s.describe(resp)
+	e.Reply, e.Effect = s.describe(resp), effect(resp)
 	s.changes(&e)
 	a.watched(&e, req, resp)
 	s.rec.Add(e)
@@ -63,10 +64,8 @@ func (a *connection) closeSession(session int64) (resp state.Response) {
 	s.machine.Do(session, a, state.Request{Op: state.OpCloseSession}, func(got state.Response) { resp = got })
 	delete(s.owners, session)
 	client := a.proc.Name()
-	e := trace.Event{
-		Actor: a.node.Name(), Kind: trace.KindNote, Fact: trace.NewFact("session-closed", client),
-		Sessions: []trace.SessionChange{{Store: a.node.Name(), Name: client, Actor: client, Gone: true}},
-	}
+	e := trace.Event{Actor: a.node.Name(), Kind: trace.KindNote, Fact: trace.NewFact("session-closed", client)}
+	s.endSession(&e, client, trace.CauseClosed)
 	s.changes(&e)
 	s.rec.Add(e)
 	s.flush()

@@ -20,14 +20,14 @@ type push struct {
 }
 
 // settle records the sessions that ended without a request.
-func (s *Store) settle() {
+func (s *Store) settle(cause trace.Cause) {
 	if names := s.ended(); len(names) > 0 {
 		e := trace.Event{Kind: trace.KindExpire, Fact: trace.NewFact("session-expires", trace.List(names))}
 		if n := s.majority(); n != nil {
 			e.Actor = n.Name()
 		}
 		for _, n := range names {
-			e.Sessions = append(e.Sessions, trace.SessionChange{Store: e.Actor, Name: n, Actor: n, Gone: true})
+			s.endSession(&e, n, cause)
 		}
 		s.changes(&e)
 		s.rec.Add(e)

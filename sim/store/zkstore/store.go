@@ -31,6 +31,7 @@ type Store struct {
 	holders map[string]trace.Truth // of the locks that are taken
 	seen    int64                  // the zxid of entries and holders
 	owners  map[int64]string       // clients by live session
+	queues  map[string]bool        // the parents of ephemeral nodes, and whether those are sequential
 }
 
 // Config sets up a store.
@@ -62,13 +63,14 @@ func New(procs []*kernel.Process, net *network.Network, rec *record.Recorder, cf
 	s := &Store{
 		net: net, rec: rec, cfg: cfg,
 		entries: map[string]entry{}, truths: ledger.Truths{}, owners: map[int64]string{},
-		libraries: map[*kernel.Process]*library{},
+		libraries: map[*kernel.Process]*library{}, queues: map[string]bool{},
 	}
 	for _, p := range procs {
 		s.nodes = append(s.nodes, &Node{store: s, proc: p, holdings: ledger.Holdings{}})
 	}
 	s.machine = state.New(state.Options{
-		Clock: simserver.Clock{Clock: procs[0].Clock(), AfterTimer: s.settle}, Wrap: cfg.Wrap, Secret: 1,
+		Clock: simserver.Clock{Clock: procs[0].Clock(), AfterTimer: func() { s.settle(trace.CauseExpired) }},
+		Wrap:  cfg.Wrap, Secret: 1,
 		MinTimeout: time.Millisecond, MaxTimeout: math.MaxInt32 * time.Millisecond, // all that the protocol can ask for
 	})
 	return s
@@ -100,6 +102,7 @@ func (n *Node) Kill() {
 	n.store.net.BreakAll(n.Name())
 	if n.store.majority() == nil {
 		n.store.machine.Suspend()
+		n.store.noteSessions()
 	}
 }
 
@@ -118,6 +121,7 @@ func (n *Node) Restart(state string) error {
 	n.store.rec.Add(trace.Event{Actor: n.Name(), Kind: trace.KindNote, Fact: trace.NewFact("restart"), State: trace.StateRunning})
 	if lost && n.store.majority() != nil {
 		n.store.machine.Resume()
+		n.store.noteSessions()
 	}
 	return nil
 }
@@ -132,7 +136,7 @@ func (n *Node) ExpireSession(client string) bool {
 	for _, id := range p.sessions {
 		ok = n.store.machine.ExpireSession(id) || ok
 	}
-	n.store.settle()
+	n.store.settle(trace.CauseRevoked)
 	return ok
 }
 

@@ -71,6 +71,17 @@ func (m *Machine) Sessions() []Session {
 	return out
 }
 
+// Deadline returns when a session expires unless the server hears from its client. It reports false
+// for an unknown session, and while the machine is suspended.
+func (m *Machine) Deadline(session int64) (time.Time, bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if s := m.sessions[session]; s != nil && !m.suspended {
+		return s.deadline, true
+	}
+	return time.Time{}, false
+}
+
 // SetCounter sets the sequence number of the next sequential child of path, so that a
 // test can reach the end of the range without two billion creates.
 func (m *Machine) SetCounter(path string, created int32) error {

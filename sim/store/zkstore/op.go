@@ -1,0 +1,103 @@
+package zkstore
+
+import (
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/impl/embedded/zk/state"
+	"github.com/lockstep-sim/lockstep/sim/internal/simserver"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// op describes a request.
+func (a *connection) op(req state.Request) trace.Op {
+	s := a.store
+	op := trace.Op{Purpose: trace.PurposeRead, Object: trace.ObjectQueue, Target: s.key(req.Path)}
+	ephemeral := req.Flags == state.Ephemeral || req.Flags == state.EphemeralSequential
+	if ephemeral {
+		s.queues[path.Dir(req.Path)] = req.Flags == state.EphemeralSequential
+	}
+	if sequential, ok := s.queues[path.Dir(req.Path)]; ok {
+		op.Object, op.Lock = trace.ObjectLock, lockOf(req.Path)
+		if sequential {
+			op.Object = trace.ObjectEntry
+		}
+	} else if _, ok := s.queues[req.Path]; ok {
+		op.Lock = lockOf(req.Path + "/")
+	}
+	switch req.Op {
+	case state.OpCreate, state.OpCreate2, state.OpCreateContainer:
+		op.Purpose = purposeIf(ephemeral, trace.PurposeTake)
+	case state.OpDelete:
+		op.Purpose = purposeIf(op.Object != trace.ObjectQueue, trace.PurposeRelease)
+	case state.OpSync: // a holder's heartbeat, which only a server with a majority answers
+		op.Purpose = purposeIf(simserver.Believes(s.rec, a.proc.Name(), op.Lock), trace.PurposeRenew)
+		op.Object, op.Target = trace.ObjectSession, a.proc.Name()
+	case state.OpExists, state.OpGetData, state.OpGetChildren, state.OpGetChildren2:
+		if req.Watch {
+			op.Purpose = trace.PurposeWait
+		}
+	case state.OpAddWatch:
+		op.Purpose = trace.PurposeWait
+	case state.OpRemoveWatches:
+		op.Purpose, op.Detail = trace.PurposeHousekeeping, trace.DetailClose
+	case state.OpSetData:
+		op.Purpose = trace.PurposeWrite
+	default:
+		return trace.Op{}
+	}
+	return op
+}
+
+// purposeIf returns purpose if it applies, and otherwise housekeeping.
+func purposeIf(applies bool, purpose trace.Purpose) trace.Purpose {
+	if applies {
+		return purpose
+	}
+	return trace.PurposeHousekeeping
+}
+
+// effect returns what the server has done with a request.
+func effect(r state.Response) trace.Effect {
+	for _, part := range r.Results {
+		if part.Code != state.OK {
+			return effect(part)
+		}
+	}
+	switch r.Code {
+	case state.OK:
+		return trace.EffectDone
+	case state.NoNode:
+		return trace.EffectNothing
+	case state.NodeExists, state.NotEmpty, state.BadVersion:
+		return trace.EffectRefused
+	}
+	return trace.EffectFailed
+}
+
+// noteSession records the deadline of a client's session. The first server stands for an ensemble.
+func (s *Store) noteSession(id int64) {
+	client, known := s.owners[id]
+	if !known {
+		return
+	}
+	d := trace.Deadline{Store: s.nodes[0].Name(), Object: trace.ObjectSession, Name: client, Owner: client}
+	if until, ok := s.machine.Deadline(id); ok {
+		d.Until = int64(s.nodes[0].proc.Virtual(until))
+	}
+	s.rec.SetDeadline(d)
+}
+
+// noteSessions records the deadlines of all sessions.
+func (s *Store) noteSessions() {
+	for _, id := range slices.Sorted(maps.Keys(s.owners)) {
+		s.noteSession(id)
+	}
+}
+
+// endSession adds the end of a client's session to e.
+func (s *Store) endSession(e *trace.Event, client string, cause trace.Cause) {
+	e.Sessions = append(e.Sessions, trace.SessionChange{Store: e.Actor, Name: client, Actor: client, Gone: true})
+	simserver.EndSession(s.rec, e, trace.End{Store: s.nodes[0].Name(), Name: client, Owner: client, Cause: cause})
+}
