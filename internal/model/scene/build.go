@@ -38,7 +38,7 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 		Paths:     pathsOf(x, flights),
 		Ghosts:    ghostsOf(x),
 		Watches:   watchesOf(x),
-		Tenure:    i18n.New("lease", "租约"),
+		Tenure:    x.clients.tenure,
 		Subject:   tl.Subject,
 		Requests:  int(tl.Counts(tl.Len()).Requests),
 		Changed:   tl.Changed,
@@ -48,18 +48,18 @@ func OfRecording(rec *catalog.Recording, tl *timeline.Timeline, keep ...int) (*R
 	r.Keys, r.Contents = contentsOf(x)
 
 	likes := transactionsOf(x, about)
-	lines := linesOf(x, likes.lockIsRow())
+	lines := linesOf(x, past.delays, about.lockIsRow)
 	r.Lines = lines.all
 	r.Lanes = lanesOf(x, rec.Plans, renewals, r.Paths)
 	r.Incidents = mergeIncidents(x,
-		transactionIncidents(likes),
+		transactionIncidents(x, likes),
 		waitIncidents(r.Waits),
 		requestIncidents(x, about, past),
 		renewalIncidents(x, renewals),
 		faultIncidents(x, r.Lanes),
 		expiryIncidents(x),
 		wakeIncidents(x, about),
-		refusalIncidents(x),
+		refusalIncidents(x, past),
 		beliefIncidents(x, past, r.Lanes),
 		mistakeIncidents(r.Lanes, r.Lasts),
 		leaseIncidents(x, r.Gauges),

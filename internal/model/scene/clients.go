@@ -13,6 +13,7 @@ import (
 type Clients struct {
 	timeline *timeline.Timeline
 	storage  storage
+	tenure   i18n.Text       // see [Run.Tenure]
 	gapWaits bool            // a session waits for a gap between rows
 	memories []Track[memory] // by actor
 }
@@ -27,7 +28,8 @@ type memory struct {
 
 // ClientsOf prepares the description of a run's clients.
 func ClientsOf(tl *timeline.Timeline) *Clients {
-	c := &Clients{timeline: tl, storage: storageOf(tl), memories: make([]Track[memory], len(tl.Header.Actors))}
+	c := &Clients{timeline: tl, storage: storageOf(tl), tenure: tenureOf(tl)}
+	c.memories = make([]Track[memory], len(tl.Header.Actors))
 	for step := 1; step <= tl.Len(); step++ {
 		e := tl.Trace.Event(step)
 		for _, s := range e.Sessions {
@@ -58,12 +60,16 @@ func (c *Clients) remember(m memory, e *trace.Event) memory {
 
 // isCopy reports whether e sends the request of first to another server.
 func isCopy(e, first *trace.Event) bool {
-	return e.At == first.At && e.Text == first.Text && e.Peer != first.Peer
+	a, b := e.Sent(), first.Sent()
+	return e.At == first.At && e.Peer != first.Peer && a.Name == b.Name && slices.Equal(a.Args, b.Args)
 }
 
 // namesMode reports whether an action is about a read or a write lock.
 func namesMode(a trace.Action) bool {
-	words := slices.Concat(a.Flags, a.Args)
+	if a.Verb != "acquire" && a.Verb != "try" && a.Verb != "release" {
+		return false
+	}
+	words := slices.Concat(a.Flags, a.Args) // an old recording has no flags
 	return slices.Contains(words, "read") || slices.Contains(words, "write")
 }
 

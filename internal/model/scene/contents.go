@@ -23,7 +23,9 @@ func contentsOf(x *index) (keys []Key, contents Track[Stored]) {
 		for e := range x.eventsIn(step) {
 			changed = changed || len(e.Changes) > 0 || e.Trusted != nil || e.State != ""
 			if len(e.Changes) > 0 {
-				deleted = slicex.Filter(e.Changes, func(c trace.KeyChange) bool { return c.Deleted && !e.Unreachable(c) })
+				deleted = slicex.Filter(e.Changes, func(c trace.KeyChange) bool {
+					return c.Deleted && !e.Unreachable(c)
+				})
 			}
 		}
 		if !changed {
@@ -53,7 +55,7 @@ func trustedStore(w *trace.World) string {
 
 // relevantKeys returns the lock's key and the latest changes of a store and the resources, in the
 // order of their names, and counts the keys that it leaves out.
-func relevantKeys(x *index, w *trace.World, store string, deleted []trace.KeyChange) (shown []*trace.KeyChange, more int) {
+func relevantKeys(x *index, w *trace.World, store string, deleted []trace.KeyChange) ([]*trace.KeyChange, int) {
 	type candidate struct {
 		key  *trace.KeyChange
 		rank int
@@ -79,6 +81,7 @@ func relevantKeys(x *index, w *trace.World, store string, deleted []trace.KeyCha
 		}
 		return byName(a.key, b.key)
 	})
+	var shown []*trace.KeyChange
 	for _, c := range candidates[:min(len(candidates), maxKeys)] {
 		shown = append(shown, c.key)
 	}
@@ -95,7 +98,7 @@ func keyOf(tl *timeline.Timeline, c *trace.KeyChange, store string) Key {
 		k.Note = clipf("highest token: %d", "最大令牌：%d", c.Seen)
 	case c.Store != store:
 		k.Note = i18n.New("kept by the resource", "保存在资源一侧")
-	case c.Expires > 0:
+	case c.Expires > 0, c.Record:
 	case c.Session != "":
 		k.Note = clipf("%s's session", "%s 的会话", c.Session)
 	case slices.Contains(tl.Locks, c.Key):

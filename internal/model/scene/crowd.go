@@ -48,7 +48,9 @@ func crowdOf(x *index) *Crowd {
 // crowdName names a crowd by its first and last member, unless other clients lie between them.
 func crowdName(actors []trace.Actor, crowd []int) i18n.Text {
 	first, last := actors[crowd[0]].Name, actors[crowd[len(crowd)-1]].Name
-	clients := slicex.Count(actors[crowd[0]:crowd[len(crowd)-1]+1], func(a trace.Actor) bool { return a.Role == trace.RoleClient })
+	clients := slicex.Count(actors[crowd[0]:crowd[len(crowd)-1]+1], func(a trace.Actor) bool {
+		return a.Role == trace.RoleClient
+	})
 	if clients > len(crowd) || timeline.Group(first) != timeline.Group(last) {
 		return i18n.Sprintf("%d others", "其他 %d 个", len(crowd))
 	}

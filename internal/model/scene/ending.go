@@ -88,7 +88,8 @@ var endingKinds = map[string]func(*played) verdict{
 
 // endingsByRule give a run without a lesson its closing question. Damaged data come first.
 var endingsByRule = []struct{ rule, kind string }{
-	{"no-oversell", "stock"}, {"no-lost-update", "sum"}, {"no-stale-write", "data"}, {"mutual-exclusion", "holders"}, {"one-at-work", "workers"},
+	{"no-oversell", "stock"}, {"no-lost-update", "sum"}, {"no-stale-write", "data"},
+	{"mutual-exclusion", "holders"}, {"one-at-work", "workers"},
 }
 
 // EndingOf returns the ending of a route, given its variants in order, at least one.
@@ -190,7 +191,9 @@ func (p *played) drawnUpTo(step int) int {
 	return step
 }
 
-var verdictTones = map[catalog.Verdict]string{catalog.StaysRight: ToneGood, catalog.DataRight: ToneGood, catalog.GoesWrong: ToneWrong}
+var verdictTones = map[catalog.Verdict]string{
+	catalog.StaysRight: ToneGood, catalog.DataRight: ToneGood, catalog.GoesWrong: ToneWrong,
+}
 
 func textOf(w catalog.Translations) i18n.Text {
 	return cleaned(w[i18n.English], w[i18n.Chinese], w[i18n.English])
@@ -199,7 +202,9 @@ func textOf(w catalog.Translations) i18n.Text {
 func comparison(table *catalog.Table) *Table {
 	t := &Table{Columns: slicex.Map(table.Columns, textOf)}
 	for _, row := range table.Rows {
-		t.Rows = append(t.Rows, slicex.Map(row, func(c catalog.Cell) Chip { return Chip{verdictTones[c.Verdict], textOf(c.Text)} }))
+		t.Rows = append(t.Rows, slicex.Map(row, func(c catalog.Cell) Chip {
+			return Chip{verdictTones[c.Verdict], textOf(c.Text)}
+		}))
 	}
 	return t
 }

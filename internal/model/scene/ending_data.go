@@ -64,7 +64,7 @@ func (p *played) sum() verdict {
 }
 
 func (p *played) likes() verdict {
-	n, since := p.copies("likes", p.Len())
+	n, since := p.copies(likesTable, p.Len())
 	return p.once(likesAsk, n, since)
 }
 

@@ -93,7 +93,8 @@ func (p *played) victim() verdict {
 			break
 		}
 	}
-	if answer := p.lastAnswer(); answer > v.step && p.At(answer) < p.At(v.step)*3/2 { // the consequence, if it follows soon
+	// The consequence, if it follows soon.
+	if answer := p.lastAnswer(); answer > v.step && p.At(answer) < p.At(v.step)*3/2 {
 		v.step = answer
 	}
 	if !slices.ContainsFunc(p.grants, func(g grant) bool { return g.Actor == p.about }) {
@@ -105,7 +106,8 @@ func (p *played) victim() verdict {
 func (p *played) permit() verdict {
 	for step := 1; step <= p.Len(); step++ {
 		crash := p.Trace.Event(step)
-		if crash.State != trace.StateCrashed || !slices.ContainsFunc(p.grantsUpTo(step), func(g grant) bool { return g.Actor == crash.Actor }) {
+		own := func(g grant) bool { return g.Actor == crash.Actor }
+		if crash.State != trace.StateCrashed || !slices.ContainsFunc(p.grantsUpTo(step), own) {
 			continue
 		}
 		v := verdict{ask: clipf("Does %s's permit come back?", "%s 的许可会回来吗？", crash.Actor)}
@@ -114,7 +116,8 @@ func (p *played) permit() verdict {
 			return v
 		}
 		for v.step = step; v.step <= p.Len(); v.step++ {
-			if e := p.Trace.Event(v.step); len(e.Holdings) > 0 && e.Holdings[0].Count == 0 && !slices.Contains(e.Holdings[0].Owners, crash.Actor) {
+			e := p.Trace.Event(v.step)
+			if len(e.Holdings) > 0 && e.Holdings[0].Count == 0 && !slices.Contains(e.Holdings[0].Owners, crash.Actor) {
 				v.value, v.step = clipf("yes, %s after the crash", "会，在崩溃后 %s", span(e.At-crash.At)), max(v.step, p.lastAnswer())
 				return v
 			}

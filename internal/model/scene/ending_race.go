@@ -50,7 +50,9 @@ func handoverOf(run *Run) (h Handover, crashAt float64, ok bool) {
 		return h, 0, false
 	}
 	crash, line := run.Incidents[i], run.Lines[0].Lane
-	freed := slices.IndexFunc(line, func(c timeline.Change[int]) bool { return c.Step > crash.Step && c.Value != crash.Lane })
+	freed := slices.IndexFunc(line, func(c timeline.Change[int]) bool {
+		return c.Step > crash.Step && c.Value != crash.Lane
+	})
 	next := slices.IndexFunc(run.history.grants, func(g grant) bool { return run.StepOf(g.step) > crash.Step })
 	if line.At(crash.Step) != crash.Lane || freed < 0 || next < 0 {
 		return h, 0, false

@@ -66,3 +66,17 @@ func TestEndingOf_matrix(t *testing.T) {
 		closing(t, sc.ID, library.New(nil), sc.ID)
 	}
 }
+
+func TestEndingOf_waitsAndResults(t *testing.T) {
+	for _, c := range []struct{ id, variant, want string }{
+		{"database/10", "wait", "60 ms"},
+		{"database/10", "skip-locked", "not at all"},
+		{"database/07", "index", "not at all"},
+		{"redis/12", "two-of-five", "not confirmed, with 2 of 5 servers"},
+	} {
+		e := scene.EndingOf([]scene.Played{playVariant(t, c.id, c.variant)})
+		if got := e.Outcomes[0].Answer.Value.En; got != c.want {
+			t.Errorf("%s %s: %s %s, want %q", c.id, c.variant, e.Ask.En, got, c.want)
+		}
+	}
+}

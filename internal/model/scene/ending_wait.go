@@ -39,7 +39,8 @@ func (p *played) waited() verdict {
 	if d == nil {
 		return verdict{}
 	}
-	v := verdict{ask: waitAsk(p.about), value: span(p.length(d, p.Len())), wrong: p.keptWaiting(d, p.Len()), step: cmp.Or(d.to, p.Len())}
+	v := verdict{ask: waitAsk(p.about), value: span(p.length(d, p.Len())), step: cmp.Or(d.to, p.Len())}
+	v.wrong = p.keptWaiting(d, p.Len())
 	switch {
 	case d.to == 0 && d.cut > 0:
 		v.value, v.open = clipf("%s, then it is gone", "%s，然后进程结束", v.value), true
@@ -47,6 +48,8 @@ func (p *played) waited() verdict {
 		v.value, v.open = clipf("%s, and it still waits", "%s，仍在等待", v.value), true
 	case d.outcome == "not-acquired", d.outcome == "timeout":
 		v.value = clipf("%s, then it gives up", "%s，然后放弃", v.value)
+	case p.length(d, p.Len()) == 0:
+		v.value = i18n.New("not at all", "不用等")
 	}
 	return v
 }
@@ -80,7 +83,9 @@ func (p *played) woken() verdict {
 		return verdict{}
 	}
 	v := verdict{ask: wokenAsk, wrong: p.breaks("no-herd"), step: largest[len(largest)-1], queue: p.queue()}
-	waiting := slicex.Count(p.actions, func(d deed) bool { return d.asksForLock() && d.from < v.step && !d.endedBy(largest[0]) })
+	waiting := slicex.Count(p.actions, func(d deed) bool {
+		return d.asksForLock() && d.from < v.step && !d.endedBy(largest[0])
+	})
 	if v.value = clipf("%d of %d waiters", "%d 个（共 %d 个在等）", len(largest), max(waiting, len(largest))); len(p.wakes) > len(largest) {
 		v.note = clipf("%d in all", "累计 %d 次", len(p.wakes))
 	}

@@ -1,8 +1,6 @@
 package scene
 
 import (
-	"strings"
-
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -16,11 +14,13 @@ func flightsOf(x *index) []int {
 	held := map[route]int{} // the next event that holds a request back
 	for event := x.tl.Len(); event > 0; event-- {
 		e := x.tl.Trace.Event(event)
-		if client := heldBack(e); client != "" {
-			held[route{client, e.Actor}] = event
+		if e.Hold != nil && e.Hold.For != trace.ObjectPool {
+			held[route{e.Hold.Client, e.Actor}] = event
 		}
 		arrival := next[e.Msg]
-		if way := (route{e.Actor, e.Peer}); e.Kind == trace.KindSend && held[way] > 0 && (arrival == 0 || held[way] < arrival) {
+		way := route{e.Actor, e.Peer}
+		if e.Kind == trace.KindSend && e.Request().HeldFor != "" && held[way] > 0 &&
+			(arrival == 0 || held[way] < arrival) {
 			arrival = held[way]
 			delete(held, way)
 		}
@@ -37,12 +37,4 @@ func flightsOf(x *index) []int {
 		}
 	}
 	return flights
-}
-
-// heldBack returns the client whose request begins to block in e, or "".
-func heldBack(e *trace.Event) (client string) {
-	if id := e.Fact.ID(); (id == "session-waits" || id == "holds-query") && len(e.Fact.Args()) > 0 {
-		client, _, _ = strings.Cut(e.Fact.Args()[0].String(), "/") // A/2 is A's second session
-	}
-	return client
 }

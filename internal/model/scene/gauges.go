@@ -10,7 +10,8 @@ import (
 )
 
 // Gauge is the lease that is left on the lock's key at one server. A run has gauges only if a key
-// expires, is renewed or outlives its holder. A key that is tied to a session has none.
+// expires, is renewed or outlives its holder. A key that is tied to a session has none, nor has
+// a record that outlasts its lease.
 type Gauge struct {
 	Lane    int     `json:"lane"`
 	Full    float64 `json:"full"` // the longest lease in ms; 0 if no key has an expiry
@@ -21,17 +22,19 @@ type Gauge struct {
 // Lease is a stretch in which a gauge drains towards one deadline. A renewal begins a new one,
 // and so does the death of a holder whose key has no expiry.
 type Lease struct {
-	Step    int         `json:"step"`
-	End     int         `json:"end"`     // the step that ends it, or the number of steps
-	Expires float64     `json:"expires"` // 0 means never: the gauge is full, flat and wrong
-	Full    float64     `json:"full"`    // the ms that fill the gauge: its own length, so that a short lease drains visibly too
-	Renews  bool        `json:"renews,omitempty"`
-	Labels  []i18n.Text `json:"labels,omitempty"` // longest first; only the first lease of its kind and length has any
+	Step    int     `json:"step"`
+	End     int     `json:"end"`     // the step that ends it, or the number of steps
+	Expires float64 `json:"expires"` // 0 means never: the gauge is full, flat and wrong
+	// Full is the ms that fill the gauge: its own length, so that a short lease drains visibly too.
+	Full   float64     `json:"full"`
+	Renews bool        `json:"renews,omitempty"`
+	Labels []i18n.Text `json:"labels,omitempty"` // longest first; only the first lease of its kind and length has any
 }
 
 // At returns the lease after a step, or nil.
 func (g *Gauge) At(step int) *Lease {
-	if i := sort.Search(len(g.Leases), func(i int) bool { return g.Leases[i].End > step }); i < len(g.Leases) && g.Leases[i].Step <= step {
+	i := sort.Search(len(g.Leases), func(i int) bool { return g.Leases[i].End > step })
+	if i < len(g.Leases) && g.Leases[i].Step <= step {
 		return &g.Leases[i]
 	}
 	return nil
@@ -85,12 +88,14 @@ func gaugeOf(x *index, store string) (g Gauge, decides bool) {
 		if i := slices.IndexFunc(e.Holdings, func(h trace.Holding) bool { return h.Store == store }); i >= 0 {
 			holding = e.Holdings[i]
 		}
-		i := slices.IndexFunc(e.Changes, func(c trace.KeyChange) bool { return c.Store == store && (c.Key == lock || c.Lock == lock) })
+		i := slices.IndexFunc(e.Changes, func(c trace.KeyChange) bool {
+			return c.Store == store && (c.Key == lock || c.Lock == lock)
+		})
 		held, same := len(holding.Owners) > 0, slices.Equal(holding.Owners, before.Owners)
 		if open != nil && (i >= 0 || !held) {
 			open.End, decides = step, decides || e.Kind == trace.KindExpire
 		}
-		if i < 0 || !held || e.Changes[i].Deleted || e.Changes[i].Session != "" {
+		if i < 0 || !held || e.Changes[i].Deleted || onSession(e.Changes[i]) || e.Changes[i].Record {
 			continue
 		}
 		l := Lease{Step: step, End: len(x.events), Expires: millis(e.Changes[i].Expires)}
@@ -111,6 +116,9 @@ func labelLeases(x *index, g *Gauge) {
 		switch {
 		case l.Expires == 0 && x.laneOf(x.events[l.Step].Actor) != g.Lane:
 			kind, labels = "orphan", []i18n.Text{i18n.New("this key never drains", "这个键永不到期")}
+			if lockIsRow(x.tl) {
+				labels[0] = i18n.New("this row never drains", "这一行永不到期")
+			}
 		case l.Expires == 0:
 			kind, labels = "never", []i18n.Text{i18n.New("no expiry", "没有过期时间")}
 		case l.Renews:
@@ -133,7 +141,7 @@ func leaseIncidents(x *index, gauges []Gauge) (list []Incident) {
 	g := &gauges[0]
 	for i, l := range g.Leases {
 		e := x.events[l.Step]
-		in := incident(IncidentRequest, ToneQuiet, commandName(e)).at(l.Step, x.laneOf(e.Peer))
+		in := incident(IncidentRequest, ToneQuiet, commandName(e)).atRequest(x, l.Step)
 		if i > 0 && g.Leases[i-1].Expires == 0 && g.Leases[i-1].End == l.Step {
 			in.To = g.Lane
 		}

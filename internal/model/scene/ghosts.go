@@ -1,9 +1,8 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -44,7 +43,7 @@ func ghostOf(x *index, step int) (g Ghost, ok bool) {
 	case g.To == nil || g.From == None || g.From == x.crowd:
 		return Ghost{}, false
 	case e.Missed[0].Command != nil:
-		g.Labels = unsentLabels(e.Missed[0].Command)
+		g.Labels = unsentLabels(e.Missed[0].Op)
 	case len(e.Holdings) == 0:
 		return Ghost{}, false
 	default:
@@ -65,13 +64,11 @@ func lossOfCopy(x *index, left int, due float64) (step int) {
 	return left
 }
 
-// unsentLabels names a request with its number, if it has only that and a key: "EXPIRE 30".
-func unsentLabels(c *trace.Command) []i18n.Text {
-	name := strings.TrimSuffix(c.Name, ".lua")
-	if len(c.Args) == 2 {
-		if _, err := strconv.Atoi(c.Args[1]); err == nil {
-			name += " " + c.Args[1]
-		}
+// unsentLabels names a request that a crash has prevented; op may be nil.
+func unsentLabels(op *trace.Op) []i18n.Text {
+	unsent := i18n.New("never sent", "没能发出")
+	if op == nil {
+		return []i18n.Text{unsent}
 	}
-	return []i18n.Text{clipf("%s: never sent", "%s：没能发出", name), i18n.New("never sent", "没能发出")}
+	return []i18n.Text{clipf("%s: %s", "%s：%s", cmp.Or(op.Brief, op.Name), unsent), unsent}
 }

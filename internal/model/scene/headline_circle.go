@@ -38,12 +38,14 @@ func circleHeadline(m moment) Headline {
 // gone and a store that is down to the headline that can explain them.
 func noCircleHeadline(m moment) Headline {
 	tally, holders, waiters := m.timeline.Tally(m.world.Step), acting(m), m.world.Waiters()
-	if m.timeline.ContradictedSince(m.world.Step) > 0 || tally.Silent() || slices.ContainsFunc(tally.Owners, m.world.Gone) {
+	if m.timeline.ContradictedSince(m.world.Step) > 0 || tally.Silent() ||
+		slices.ContainsFunc(tally.Owners, m.world.Gone) {
 		return Headline{}
 	}
 	for _, owner := range tally.Owners {
 		if !slices.Contains(holders, owner) { // its grant or its release is on the way
-			holders, waiters = append(holders, owner), slices.DeleteFunc(waiters, func(name string) bool { return name == owner })
+			holders = append(holders, owner)
+			waiters = slices.DeleteFunc(waiters, func(name string) bool { return name == owner })
 		}
 	}
 	slices.Sort(holders)
@@ -65,7 +67,8 @@ func lockCircle(m moment) []string {
 			continue
 		}
 		d := past.latest(a.Name, step, (*deed).waits)
-		if d == nil || d.answered == 0 || d.answered > step || len(past.broken(d.from, d.reached(horizon(m)), "no-deadlock", "no-orphan")) == 0 {
+		if d == nil || d.answered == 0 || d.answered > step ||
+			len(past.broken(d.from, d.reached(horizon(m)), "no-deadlock", "no-orphan")) == 0 {
 			continue
 		}
 		owners := m.world.Tally(a.Asks).Owners

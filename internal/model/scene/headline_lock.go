@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -32,6 +33,8 @@ func acting(m moment) []string {
 	return m.timeline.Holders(m.world.Step, timeline.HolderValid, timeline.HolderMistaken, timeline.HolderUnleased)
 }
 
+var signTones = map[string]string{SignAgree: ToneGood, SignDiffer: ToneWrong, SignUnsettled: ToneQuiet}
+
 func lockHeadline(m moment) Headline {
 	tally, believers := m.timeline.Tally(m.world.Step), acting(m)
 	h := Headline{Ask: i18n.New("Who has the lock?", "谁持有锁？"), Sides: []Side{
@@ -48,23 +51,21 @@ func lockHeadline(m moment) Headline {
 	h.Sign = compare(m, believers, &tally, truth)
 	if workers := m.timeline.Holders(m.world.Step, timeline.HolderUnleased); len(workers) > 0 {
 		belief.Label, belief.Brief = i18n.New("acting as holder", "仍按持有者行事"), i18n.New("at work", "在工作")
-		truth.Note = clipf("%s works without a lease", "%s 仍在工作，已无租约", who(workers))
-		if len(workers) > 1 {
-			truth.Note = clipf("%s work without a lease", "%s 仍在工作，已无租约", both(workers))
-		}
+		truth.Note = overdueNote(m, workers)
 		if h.Sign = SignDiffer; slices.Equal(believers, tally.Owners) {
 			h.Sign = SignUnsettled
 		}
 	}
 	if mistaken := m.timeline.Holders(m.world.Step, timeline.HolderMistaken); len(mistaken) > 0 {
 		h.Sign = SignDiffer
-		if actor, _ := m.timeline.Actor(mistaken[0]); len(believers) == 1 && m.timeline.Superseded(m.world.Step, actor) {
+		actor, _ := m.timeline.Actor(mistaken[0])
+		if len(believers) == 1 && m.timeline.Superseded(m.world.Step, actor) {
 			lease, _ := m.timeline.Lease(m.world.Step, actor)
 			belief.Value, truth.Value = Plain(lease.Grant), Plain(tally.Grant)
 		}
 	}
 	showMisuse(m, &h, believers, tally.Owners)
-	h.Tone = map[string]string{SignAgree: ToneGood, SignDiffer: ToneWrong, SignUnsettled: ToneQuiet}[h.Sign]
+	h.Tone = cmp.Or(signTones[h.Sign], h.Tone)
 	past := upTo(m.past.violations, m.world.Step, func(v trace.StepViolation) int { return v.Step })
 	switch {
 	case h.Sign != SignAgree || !truth.Note.IsZero():
@@ -74,6 +75,17 @@ func lockHeadline(m moment) Headline {
 		truth.Note = renewalNote(m, tally.Owners)
 	}
 	return h
+}
+
+// overdueNote says what some clients do although their claim has ended.
+func overdueNote(m moment, clients []string) i18n.Text {
+	if len(clients) > 1 {
+		return clipf("%s go on without a %s", "%s 仍在继续，已无%s", both(clients), m.tenure)
+	}
+	if a, _ := m.world.Actor(clients[0]); awaitsReply(a) {
+		return clipf("%s's write outlasts its %s", "%s 的写入未完，已无%s", a.Name, m.tenure)
+	}
+	return clipf("%s works without a %s", "%s 仍在工作，已无%s", clients[0], m.tenure)
 }
 
 // showMisuse marks a lock that is stuck, or that another client than its owner has just changed.
@@ -86,6 +98,7 @@ func showMisuse(m moment, h *Headline, believers, owners []string) {
 		} else if dead, ok := deadFor(m, owners[0]); ok && len(believers) == 0 {
 			*belief = Side{Tone: ToneWrong, Label: clipf("%s has been dead for", "%s 已崩溃", owners[0]), Value: Plain(Rounded(dead))}
 			belief.Brief, truth.Note = clipf("%s dead", "%s 已崩溃", owners[0]), i18n.Text{}
+			h.Sign, h.Tone = "", ToneWrong // a time and a name cannot be compared
 		} else if a, ok := m.world.Actor(owners[0]); ok && !a.Gone() && len(a.Beliefs) == 0 {
 			truth.Note = clipf("%s does not know it", "%s 自己并不知道", a.Name)
 		}
@@ -155,6 +168,8 @@ func compare(m moment, believers []string, tally *timeline.Tally, truth *Side) s
 			truth.Value, truth.Note = Plain("—"), clipf("%s; %d down", "%s，%d 台宕机", truth.Note, tally.Down)
 			return SignUnsettled
 		}
+	case len(tally.Owners) == 0 && m.past.delays.bars(m.timeline.Header.Lock, m.world):
+		truth.Note = barredNote
 	case tally.Agree > 0:
 		truth.Note = clipf("%d of %d servers", "%d/%d 台服务器", tally.Agree, tally.Of)
 	case tally.Shared:

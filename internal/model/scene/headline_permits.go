@@ -20,7 +20,9 @@ func permitsHeadline(m moment) Headline {
 	alive, dead := permitHolders(m)
 	held := Side{Tone: ToneBelief, Label: i18n.New("permits", "许可")}
 	held.Chips = slicex.Map(dead, func(name string) Chip { return Chip{ToneWrong, clipf("%s: dead", "%s 已崩溃", name)} })
-	held.Chips = append(held.Chips, slicex.Map(alive, func(name string) Chip { return Chip{ToneBelief, Plain(name)} })...)
+	held.Chips = append(held.Chips, slicex.Map(alive, func(name string) Chip {
+		return Chip{ToneBelief, Plain(name)}
+	})...)
 	for len(held.Chips) < permits {
 		held.Chips = append(held.Chips, Chip{ToneQuiet, i18n.New("free", "空闲")})
 	}
@@ -42,10 +44,13 @@ func permitsHeadline(m moment) Headline {
 func permitHolders(m moment) (alive, dead []string) {
 	tally, alive := m.timeline.Tally(m.world.Step), acting(m)
 	for _, g := range m.past.grantsUpTo(m.world.Step) {
-		if actor, known := m.timeline.Actor(g.Actor); !known || !m.world.Actors[actor].Gone() || slices.Contains(dead, g.Actor) {
+		actor, known := m.timeline.Actor(g.Actor)
+		if !known || !m.world.Actors[actor].Gone() || slices.Contains(dead, g.Actor) {
 			continue
 		}
-		released := m.past.latest(g.Actor, m.world.Step, func(d *deed) bool { return d.Verb == "release" && d.from > g.step }) != nil
+		released := m.past.latest(g.Actor, m.world.Step, func(d *deed) bool {
+			return d.Verb == "release" && d.from > g.step
+		}) != nil
 		if slices.Contains(tally.Owners, g.Actor) || !released && tally.Count > len(alive)+len(dead) {
 			dead = append(dead, g.Actor)
 		}

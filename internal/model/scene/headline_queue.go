@@ -41,7 +41,8 @@ func wokenHeadline(m moment) Headline {
 		return h
 	}
 	label := i18n.New("woken", "被唤醒")
-	if most := len(m.past.largestBurst(m.world.Step)); woken == 1 && most > 1 { // the last of a herd is no proof of a queue
+	// The last of a herd is no proof of a queue.
+	if most := len(m.past.largestBurst(m.world.Step)); woken == 1 && most > 1 {
 		woken, label = most, i18n.New("woken at worst", "最多时唤醒")
 	}
 	h.Sign, h.Tone = compared(woken, 1)
@@ -94,7 +95,9 @@ func (h *history) addIdleness(e *trace.Event) {
 		if t.Lock != h.Header.Lock {
 			continue
 		}
-		waited := slices.ContainsFunc(h.actions, func(d deed) bool { return d.to == 0 && d.Verb == "acquire" && d.client != t.Owner })
+		waited := slices.ContainsFunc(h.actions, func(d deed) bool {
+			return d.to == 0 && d.Verb == "acquire" && d.client != t.Owner
+		})
 		switch n := len(h.idle); {
 		case n > 0 && h.idle[n-1].to == 0:
 			if t.Owner != "" {
@@ -110,7 +113,7 @@ func (h *history) addIdleness(e *trace.Event) {
 
 func costHeadline(m moment) Headline {
 	past, step := m.past, m.world.Step
-	idle := Side{Tone: ToneQuiet, Label: i18n.New("the last hand-off took", "上次交接用时"), Brief: i18n.New("hand-off", "交接"), Value: Plain("—")}
+	idle := Side{Tone: ToneQuiet, Label: i18n.New("free between holders", "易主时空闲"), Brief: i18n.New("free for", "空闲"), Value: Plain("—")}
 	if all := upTo(past.idle, step, func(i idleness) int { return i.from }); len(all) > 0 {
 		last := all[len(all)-1]
 		if last.to == 0 || last.to > step {

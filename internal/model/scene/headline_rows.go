@@ -14,7 +14,9 @@ const maxSides = 4
 func rowsHeadline(m moment) Headline {
 	h := Headline{Ask: i18n.New("Who has which row?", "谁持有哪一行？")}
 	sessions := m.sessions
-	circle := slicex.Filter(sessions, func(s trace.SessionChange) bool { return len(s.Holds) > 0 && waitsFor(sessions, &s, s.Name) })
+	circle := slicex.Filter(sessions, func(s trace.SessionChange) bool {
+		return len(s.Holds) > 0 && waitsFor(sessions, &s, s.Name)
+	})
 	if len(circle) > 0 {
 		sessions, h.Ask, h.Sign, h.Tone = circle, circleAsk, SignDeadlock, ToneWrong
 	}

@@ -56,7 +56,8 @@ func blame(v trace.StepViolation, en, zh string, arguments ...int) i18n.Text {
 // withBrokenRules keeps a headline from saying that all is well in an instant that breaks a
 // rule. From the step that breaks it, a headline that does not show the damage names it.
 func withBrokenRules(m moment, h Headline) Headline {
-	violations := upTo(m.past.violations, min(m.past.Trace.StepBefore(m.world.At), horizon(m)), func(v trace.StepViolation) int { return v.Step })
+	last := min(m.past.Trace.StepBefore(m.world.At), horizon(m))
+	violations := upTo(m.past.violations, last, func(v trace.StepViolation) int { return v.Step })
 	if len(violations) == 0 || violations[len(violations)-1].At != m.world.At {
 		return h
 	}

@@ -26,17 +26,17 @@ func (p *played) queries() verdict {
 
 // seatBuyers returns the clients to which the seat has been sold, and the step of the last sale.
 func (h *history) seatBuyers(step int) (buyers []string, since int) {
-	for _, c := range h.changesUpTo("seat", step) {
-		if args := c.Fact.Args(); c.Fact.ID() == "seat-sold" && len(args) > 0 {
-			buyers, since = append(buyers, args[0].String()), c.step
-		}
+	for _, c := range changesUpTo(h.seatSales, step) {
+		buyers, since = append(buyers, c.Fact.Args()[0].String()), c.step
 	}
 	return buyers, since
 }
 
 // refunded returns the clients whose booking has ended in a refund.
 func (h *history) refunded(step int) []string {
-	refunds := slicex.Filter(h.actions, func(d deed) bool { return d.Verb == "book" && d.outcome == "rejected" && d.endedBy(step) })
+	refunds := slicex.Filter(h.actions, func(d deed) bool {
+		return d.Verb == "book" && d.outcome == "rejected" && d.endedBy(step)
+	})
 	return slicex.Unique(slicex.Map(refunds, func(d deed) string { return d.client }))
 }
 
@@ -63,5 +63,7 @@ func (p *played) seat() verdict {
 
 // wasRejected reports whether a write of an action has been rejected by a step.
 func (h *history) wasRejected(d *deed, step int) bool {
-	return slices.ContainsFunc(h.writesUpTo(step), func(w write) bool { return w.client == d.client && w.step > d.from && !w.Accepted })
+	return slices.ContainsFunc(h.writesUpTo(step), func(w write) bool {
+		return w.client == d.client && w.step > d.from && !w.Accepted
+	})
 }

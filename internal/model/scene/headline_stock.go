@@ -18,19 +18,20 @@ type sales struct {
 
 // sales reports false if the run has nothing to sell.
 func (h *history) sales(step int) (s sales, ok bool) {
-	item, taken := "stock", 0 // if no customer gets as far as asking
+	item, taken := h.firstResource, 0 // if no customer gets as far as asking
 	if first := h.first("take", "buy"); first != nil && len(first.Args) > 0 {
 		item = first.Args[0]
 	}
 	had, err := strconv.Atoi(h.initial[item])
 	s.had, s.left = had, had
-	for _, c := range h.changesUpTo(item, step) {
+	for _, c := range changesUpTo(h.changes[item], step) {
 		if n, err := strconv.Atoi(c.Value); err == nil && n != s.left {
 			s.left, s.changed = n, c.step
 		}
 	}
 	for _, w := range h.writesUpTo(step) { // an overwritten sale does not show in the stock
-		if d := h.latest(w.client, w.step, (*deed).waits); w.Accepted && w.Name == item && d != nil && d.Verb == "take" {
+		d := h.latest(w.client, w.step, (*deed).waits)
+		if w.Accepted && w.Name == item && d != nil && d.Verb == "take" {
 			taken++
 		}
 	}

@@ -39,7 +39,7 @@ func TestHeadline_kinds(t *testing.T) {
 		{"redis/17-read-write", "upgrade-waits", 1023, "✗ A waits for [B] ⇄ B waits for [A]"},
 		{"redis/08-reentrant", "hash-of-counts", 103, "holding [A] waiting [A, B]"},
 		{"redis/18-semaphore-and-latch", "counter", 4000, "✗ permits [A: dead, B, C] waiting [D, E]"},
-		{"redis/20-wake-up", "poll", 1000, "requests so far [7] the last hand-off took [91 ms]"},
+		{"redis/20-wake-up", "poll", 1000, "requests so far [7] free between holders [91 ms]"},
 		{"etcd/03-herd-and-queue", "herd", 2000, "✗ woken at worst [9] > can get the lock [1]"},
 		{"database/10-skip-locked", "skip-locked-mysql", 15, "W1 has [row 1] W2 has [row 2] W3 has [row 3] W4 has [row 4]"},
 	} {
@@ -126,7 +126,7 @@ func TestHeadline_afterFault(t *testing.T) {
 	}{
 		{"redis/12", "", "crash A at 3ms", 11000, "the lock is claimed by [nobody] … the majority says [—]"},
 		{"redis/17", "", "crash A at 5ms", 6000, "the lock is claimed by [nobody] … redis says [A]"},
-		{"consul/02", "crash", "crash B at 7s", 40000, "B waited [1 s] the lock is [free]"},
+		{"consul/02", "crash", "crash B at 7s", 40000, "B waited [1 s] the lock is [barred]"},
 		{"zookeeper/13", "late-reader", "kill zookeeper at 3s", 3000, "B waited [4 ms] the lock is with [—]"},
 		{"why/06", "check-reads", "crash A at 1s", 1000, "runs of the job [0] < wanted [1]"},
 	} {

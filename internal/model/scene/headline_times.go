@@ -3,9 +3,14 @@ package scene
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+)
+
+// The simulator's tables for the actions "like" and "enter".
+const (
+	likesTable  = "likes"
+	ledgerTable = "ledger"
 )
 
 var likesAsk = i18n.New("How often is the like stored?", "这个赞存了几次？")
@@ -16,7 +21,7 @@ var runsAsk = i18n.New("How often is the job done?", "任务执行了几次？")
 // it got there. A row that counts its likes stands for that many.
 func (h *history) copies(table string, step int) (most, since int) {
 	values, counts := map[string]string{}, map[string]int{} // by key, and by value
-	for _, c := range h.changesUpTo(table, step) {
+	for _, c := range changesUpTo(h.rows[table], step) {
 		counts[values[c.Key]]--
 		if values[c.Key] = c.Value; c.Deleted {
 			continue
@@ -36,24 +41,20 @@ func (h *history) copies(table string, step int) (most, since int) {
 // jobRuns counts the entries that a job has made, or else its starts that no crash cuts short.
 func (h *history) jobRuns(step int) (n, since int) {
 	if h.first("enter") != nil {
-		return h.copies("ledger", step)
+		return h.copies(ledgerTable, step)
 	}
 	for _, d := range h.actions {
-		if d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step) && d.from <= step+1 && h.At(d.from) <= h.At(step) { // it starts with the grant
+		// It starts with the grant.
+		if d.Verb == "work" && d.outcome != "skipped" && !d.cutBy(step) && d.from <= step+1 &&
+			h.At(d.from) <= h.At(step) {
 			n, since = n+1, d.from
 		}
 	}
 	return n, since
 }
 
-// tableOf returns the table of a key such as likes#2, and any other key as it is.
-func tableOf(key string) string {
-	table, _, _ := strings.Cut(key, "#")
-	return table
-}
-
 func likesHeadline(m moment) Headline {
-	n, _ := m.past.copies("likes", m.world.Step)
+	n, _ := m.past.copies(likesTable, m.world.Step)
 	h := onceHeadline(m, n, likesAsk, i18n.New("likes stored", "已存的赞"), i18n.New("likes", "赞"))
 	if uncommitted := m.uncommitted.At(m.step); len(uncommitted) > 0 && n <= 1 {
 		h.Sides[1].Note = clipf("inserted, not committed: %s", "已插入，未提交：%s", both(uncommitted))

@@ -32,7 +32,9 @@ func (h *history) addWrite(e *trace.Event) {
 		before := &h.writes[w.before]
 		w.late = w.grant != None && w.grant < before.grant && !h.grants[w.grant].Shared
 		if w.Accepted && slices.Contains(h.Header.Checks, "no-stale-write") {
-			w.late = slices.ContainsFunc(e.Violations, func(v trace.Violation) bool { return v.Invariant == "no-stale-write" })
+			w.late = slices.ContainsFunc(e.Violations, func(v trace.Violation) bool {
+				return v.Invariant == "no-stale-write"
+			})
 		}
 	}
 	h.writes = append(h.writes, w)
@@ -153,7 +155,8 @@ func tokensHeadline(m moment) Headline {
 func writers(m moment) (list []grant) {
 	acting, seen := acting(m), map[string]bool{}
 	for _, g := range slices.Backward(m.past.grantsUpTo(m.world.Step)) {
-		if i, ok := m.timeline.Actor(g.Actor); ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || m.world.Actors[i].Performs("write")) {
+		i, ok := m.timeline.Actor(g.Actor)
+		if ok && !seen[g.Actor] && (slices.Contains(acting, g.Actor) || m.world.Actors[i].Performs("write")) {
 			list = append(list, g)
 		}
 		seen[g.Actor] = true

@@ -9,8 +9,6 @@ import (
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-func (d *deed) asksForLock() bool { return d.Verb == "try" || d.Verb == "acquire" }
-
 // addVotes counts the servers that agree at one time, so that retries do not add up.
 func (h *history) addVotes(e *trace.Event) {
 	for _, holding := range e.Holdings {
@@ -58,17 +56,4 @@ func votesHeadline(m moment) Headline {
 		}
 	}
 	return h
-}
-
-// result words the outcome of an attempt. A refusal is no error.
-func (d *deed) result() (text i18n.Text, tone string) {
-	switch d.outcome {
-	case "ok":
-		return i18n.New("granted", "成功"), ToneGood
-	case "not-acquired", "unknown", "busy":
-		return i18n.New("refused", "被拒绝"), ToneFault
-	case "deadlock":
-		return i18n.New("a deadlock error", "死锁错误"), ToneWrong
-	}
-	return clipf("an error: %s", "出错：%s", d.outcome), ToneWrong
 }

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -10,9 +11,17 @@ import (
 // waitRules are the rules that break when a client is kept waiting.
 var waitRules = []string{"no-long-wait", "no-forgotten-waiter", "eventual-release", "no-orphan"}
 
-// length returns how long an action has taken after a step.
-func (h *history) length(d *deed, step int) int64 {
-	return h.At(d.reached(step)) - h.At(d.from)
+// length returns how long an action has waited after a step. Among rows, that is the time for which
+// it was blocked. An attempt to get a lock waits from its start to its end.
+func (h *history) length(d *deed, step int) (ns int64) {
+	step = d.reached(step)
+	if h.Subject != timeline.SubjectRows && h.Subject != timeline.SubjectNone {
+		return h.At(step) - h.At(d.from)
+	}
+	for _, b := range upTo(d.blocks, step, func(b block) int { return b.from }) {
+		ns += h.At(min(cmp.Or(b.to, step), step)) - h.At(b.from)
+	}
+	return ns
 }
 
 // keptWaiting reports whether a rule about waiting has broken during an action.
@@ -81,6 +90,9 @@ func obstacle(m moment, client string, d *deed) Side {
 			s.Value, s.Note = Plain("—"), i18n.New("the store is down", "存储已宕机")
 		} else if len(owners) == 0 {
 			s.Label, s.Brief, s.Value = i18n.New("the lock is", "锁"), i18n.New("lock", "锁"), i18n.New("free", "空闲")
+			if m.past.delays.bars(lock, m.world) {
+				s.Value, s.Note = i18n.New("barred", "暂不可用"), barredNote
+			}
 		} else if a, ok := m.world.Actor(owners[0]); ok && a.Gone() {
 			s.Note = unaware(a)
 		} else if slices.Contains(owners, client) && d != nil && d.asksForLock() && !d.endedBy(m.world.Step) {

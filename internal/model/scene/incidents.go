@@ -56,6 +56,19 @@ func (in Incident) at(step, lane int) Incident {
 	return in
 }
 
+// atRequest places an incident at the step that executes a request, in the lane of its sender.
+func (in Incident) atRequest(x *index, step int) Incident {
+	e := x.events[step]
+	in.Steps = x.exchanges[e.Msg]
+	return in.at(step, x.laneOf(e.Peer))
+}
+
+// withArrow is like atRequest, and points at the request's receiver.
+func (in Incident) withArrow(x *index, step int) Incident {
+	in.To = x.laneOf(x.events[step].Actor)
+	return in.atRequest(x, step)
+}
+
 // fewLanes is the number of lanes up to which each labels its own reads and refusals.
 const fewLanes = 6
 

@@ -10,7 +10,9 @@ import (
 
 // beliefIncidents returns grants, repeated attempts of a holder, and the start of work without the lock.
 func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
-	tokensMatter := past.breaks("tokens-grow") || slices.ContainsFunc(past.writes, func(w write) bool { return w.Token > 0 })
+	tokensMatter := past.breaks("tokens-grow") || slices.ContainsFunc(past.writes, func(w write) bool {
+		return w.Token > 0
+	})
 	for step, now := range x.replay() {
 		e := x.events[step]
 		lane := x.laneOf(e.Actor)
@@ -23,17 +25,19 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 		var in Incident
 		switch mode := l.Mode.At(step); {
 		case l.Status.At(step) == StatusWorks && before != StatusWorks:
-			in = incident(IncidentOverdue, ToneQuiet,
-				i18n.New("works on, lease over", "租约已结束，仍在工作"), i18n.New("lease over", "租约已结束"), i18n.New("overdue", "已超期"))
+			in = overdue(&now.world.Actors[x.lanes[lane].actor], now.tenure)
 		case !mode.IsZero() && mode != l.Mode.At(step-1):
 			in = incident(IncidentGrant, ToneBelief, clipf("%s lock", "%s锁", mode), mode)
 		case believed && e.Asks != nil && slices.Contains(now.world.Believers(*e.Asks), e.Actor):
-			in = incident(IncidentRequest, ToneQuiet, i18n.New("asks again", "再次加锁"))
-			in.To = x.home
+			list = append(list, reentry(x, step))
+			continue
 		case !timeline.Granted(e, e.Actor):
 			continue
 		case believed && e.Kind != trace.KindReturn && l.Until.At(step) > l.Until.At(step-1):
-			in = renewalIncident(x)
+			if in, ok := heardRenewal(x, step); ok {
+				list = append(list, in)
+			}
+			continue
 		case !believed && e.Beliefs[0].Token > 0 && tokensMatter:
 			in = incident(IncidentGrant, ToneBelief, clipf("token %d", "令牌 %d", e.Beliefs[0].Token))
 		default:
@@ -42,6 +46,33 @@ func beliefIncidents(x *index, past *history, lanes []Lane) (list []Incident) {
 		list = append(list, in.at(step, lane))
 	}
 	return list
+}
+
+func overdue(a *trace.ActorView, tenure i18n.Text) Incident {
+	labels := []i18n.Text{clipf("%s over", "%s已结束", tenure), i18n.New("overdue", "已超期")}
+	if !awaitsReply(a) {
+		labels = slices.Insert(labels, 0, clipf("works on, %s", "%s，仍在工作", labels[0]))
+	}
+	return incident(IncidentOverdue, ToneQuiet, labels...)
+}
+
+// reentry returns the incident of a holder that asks for its lock again at a step. It has an arrow
+// only if the attempt's first request reaches a store.
+func reentry(x *index, step int) Incident {
+	client := x.events[step].Actor
+	in := incident(IncidentRequest, ToneQuiet, i18n.New("asks again", "再次加锁"))
+	for _, e := range x.events[step:] {
+		if e.Actor != client {
+			continue
+		}
+		if e.Kind == trace.KindReturn || e.At > x.events[step].At {
+			break
+		}
+		if exec := x.partOf(e.Msg, trace.KindExec); exec > step && e.Request().Purpose != trace.PurposeRenew {
+			return in.withArrow(x, exec)
+		}
+	}
+	return in.at(step, x.laneOf(client))
 }
 
 // mistakeIncidents returns the beginning of each wrong belief that lasts.

@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"cmp"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -10,16 +12,56 @@ func expiryIncidents(x *index) (list []Incident) {
 	for step, e := range x.events {
 		matters := len(e.Holdings)+len(e.Sessions) > 0 || len(x.tl.Stores) == 1 && len(e.Changes) > 0
 		if e.Kind == trace.KindExpire && !e.Aside && matters {
-			in := incident(IncidentExpiry, ToneTruth, expiryLabel(e), i18n.New("expires", "到期"), i18n.New("ends", "到期"))
+			in := incident(IncidentExpiry, ToneTruth, endLabels(e)...)
 			list = append(list, in.at(step, x.laneOf(e.Actor)))
 		}
 	}
 	return list
 }
 
-func expiryLabel(e *trace.Event) i18n.Text {
+// endLabels say what an event of KindExpire ends, and why. They name the owner of a session, and of
+// a lease whose end the lock's line does not show.
+func endLabels(e *trace.Event) []i18n.Text {
+	end, noun := firstEnd(e), leaseNoun
 	if len(e.Sessions) > 0 {
-		return clipf("%s's session expires", "%s 的会话到期", e.Sessions[0].Actor)
+		end.Owner, noun = cmp.Or(end.Owner, e.Sessions[0].Actor), sessionNoun
 	}
-	return i18n.New("expires", "到期")
+	whose := clipf("%s's %s", "%s 的%s", end.Owner, noun)
+	if end.Owner == "" {
+		whose = clipf("the %s", "%s", noun)
+	}
+	brief, ends := endWord(e), i18n.New("ends", "结束")
+	switch end.Cause {
+	case trace.CauseExpired:
+		if len(e.Sessions) == 0 && (len(e.Holdings) > 0 || end.Object != trace.ObjectSession) {
+			return []i18n.Text{brief, ends}
+		}
+		return []i18n.Text{clipf("%s expires", "%s到期", whose), brief, ends}
+	case trace.CauseRevoked:
+		return []i18n.Text{clipf("%s is revoked", "%s被撤销", whose), brief, ends}
+	case trace.CauseLapsed:
+		return []i18n.Text{brief, ends}
+	}
+	return []i18n.Text{clipf("%s ends", "%s结束", whose), ends}
+}
+
+// endWord says in brief why an event of KindExpire ends something.
+func endWord(e *trace.Event) i18n.Text {
+	switch firstEnd(e).Cause {
+	case trace.CauseExpired:
+		return i18n.New("expires", "到期")
+	case trace.CauseRevoked:
+		return i18n.New("revoked", "被撤销")
+	case trace.CauseLapsed:
+		return i18n.New("lease ends", "租约到期")
+	}
+	return i18n.New("ends", "结束")
+}
+
+// firstEnd returns the end from which an event's other ends follow, or the zero value.
+func firstEnd(e *trace.Event) trace.End {
+	if len(e.Ends) == 0 {
+		return trace.End{}
+	}
+	return e.Ends[0]
 }

@@ -2,12 +2,16 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
+
+// restarts are the facts with which a server starts again.
+var restarts = []string{
+	"restart", "restart-empty", "restart-log", "restart-snapshot", "restart-index", "restart-empty-index",
+}
 
 // faultIncidents returns faults and their repairs, promotions, and the exits of owners.
 func faultIncidents(x *index, lanes []Lane) (list []Incident) {
@@ -21,7 +25,7 @@ func faultIncidents(x *index, lanes []Lane) (list []Incident) {
 					list = append(list, incident(IncidentFault, ToneFault, long, brief).at(step, i))
 				}
 			}
-		case e.Kind == trace.KindFault || strings.HasPrefix(id, "restart"):
+		case e.Kind == trace.KindFault || slices.Contains(restarts, id):
 			if lane == None || id == "group-heal" {
 				lane = x.home
 			}
@@ -29,7 +33,7 @@ func faultIncidents(x *index, lanes []Lane) (list []Incident) {
 		case e.State == trace.StateCrashed:
 			list = append(list, incident(IncidentCrash, ToneFault, i18n.New("crash", "崩溃")).at(step, lane))
 		case e.State == trace.StateExited && slices.Contains(x.tl.Tally(e.Step).Owners, e.Actor):
-			list = append(list, incident(IncidentCrash, ToneFault, i18n.New("exits", "退出")).at(step, lane))
+			list = append(list, incident(IncidentExit, ToneQuiet, i18n.New("exits", "退出")).at(step, lane))
 		case id == "becomes-primary" && lane != None:
 			list = append(list, promotion(x.tl, e, lanes[lane].Has.At(step).IsZero()).at(step, lane))
 		}

@@ -1,64 +1,127 @@
 package scene
 
 import (
+	"slices"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
-// refusalIncidents returns the attempts and actions that fail.
-func refusalIncidents(x *index) (list []Incident) {
-	queued := map[string]bool{} // by client: its current attempt has changed a key
-	for step, now := range x.replay() {
-		e := x.events[step]
-		for e := range x.eventsIn(step) {
-			if e.Kind == trace.KindExec && len(e.Changes) > 0 {
-				queued[e.Peer] = true
-			} else if e.Kind == trace.KindCall {
-				delete(queued, e.Actor)
-			}
+var refusedLabel = i18n.New("refused", "被拒")
+
+// refusalIncidents returns the refusals of a lock that a client hears of, and the actions that fail.
+// A refusal that ends its action is one incident. A client that joins a queue, or has waited inside
+// the store, is not refused.
+func refusalIncidents(x *index, past *history) (list []Incident) {
+	causes := map[int]*trace.Event{} // by the event that ends an action: the refusal that has led to it
+	for step, e := range x.events {
+		if labels, fails := failure(past, e); fails {
+			list = append(list, refusal(x, step, causes[e.Step], labels))
+			continue
 		}
-		labels, fails := failure(x.tl, e)
-		if e.Kind == trace.KindReceive && !e.Wake && !queued[e.Actor] && endsRound(x.tl, now.world, e) {
-			labels, fails = []i18n.Text{refusedLabel}, true
+		if !isRefusal(e) || e.Request().HeldFor != "" || !deniesMajority(x.tl, e) {
+			continue
 		}
-		if fails {
-			list = append(list, incident(IncidentRefusal, ToneQuiet, labels...).at(step, x.laneOf(e.Actor)))
+		switch next := sequel(x.tl, e); {
+		case next == nil:
+			list = append(list, refusal(x, step, e, []i18n.Text{refusedLabel}))
+		case next.Kind == trace.KindReturn:
+			causes[next.Step] = e
 		}
 	}
 	return list
 }
 
-var refusedLabel = i18n.New("refused", "被拒")
+// refusal returns the incident of a failure that a client learns of at a step; reply may be nil.
+// If the lock has changed hands since the store refused it, the incident stands at the store's step.
+func refusal(x *index, step int, reply *trace.Event, labels []i18n.Text) Incident {
+	in := incident(IncidentRefusal, ToneQuiet, labels...).at(step, x.laneOf(x.events[step].Actor))
+	if reply == nil || !slices.Contains(labels, refusedLabel) {
+		return in
+	}
+	in.Steps = x.exchangeUpTo(reply.Msg, step)
+	changesOwner := func(e *trace.Event) bool { return len(x.tl.OwnerChanges(e.Step)) > 0 }
+	exec := x.partOf(reply.Msg, trace.KindExec)
+	if exec > 0 && slices.ContainsFunc(x.events[exec+1:step], changesOwner) {
+		in.Step = exec
+	}
+	return in
+}
+
+// answersTake reports whether e tells a client what has become of its request for a lock.
+func answersTake(e *trace.Event) bool {
+	op := e.Request()
+	return e.Kind == trace.KindReceive && op.Purpose == trace.PurposeTake && op.Learned == trace.LearnedReply
+}
+
+func isRefusal(e *trace.Event) bool { return answersTake(e) && e.Effect == trace.EffectRefused }
+
+// deniesMajority reports whether a refusal is the one after which too few of the asked servers remain.
+func deniesMajority(tl *timeline.Timeline, reply *trace.Event) bool {
+	tally := tl.Tally(reply.Step)
+	if tally.Of < 2 {
+		return true
+	}
+	refusers := map[string]bool{}
+	for event := reply.Step; event > 0; event-- {
+		e := tl.Trace.Event(event)
+		if e.Actor == reply.Actor && isRefusal(e) {
+			refusers[e.Peer] = true
+		}
+		if e.Msg == reply.Msg && e.Kind == trace.KindSend {
+			break
+		}
+	}
+	return len(refusers) == tally.Of-tally.Quorum()+1
+}
+
+// sequel follows a refused client for as long as it sends one request after another. It returns the
+// end of its action, its entry into a queue or the answer to its next attempt, and nil if the client
+// begins to wait first.
+func sequel(tl *timeline.Timeline, reply *trace.Event) *trace.Event {
+	at, awaited := reply.At, map[int]bool{}
+	for e := range eventsBetween(tl, reply.Step+1, tl.Len()) {
+		switch op := e.Request(); {
+		case e.At > at && len(awaited) == 0:
+			return nil
+		case awaited[e.Msg] && op.Purpose == trace.PurposeWait && len(e.Changes) > 0:
+			return e
+		case e.Actor != reply.Actor:
+		case e.Kind == trace.KindReturn, awaited[e.Msg] && answersTake(e):
+			return e
+		case e.Kind == trace.KindSend && op.HeldFor == "" && op.Learned == trace.LearnedReply:
+			awaited[e.Msg] = true
+		case e.Kind == trace.KindReceive && awaited[e.Msg]:
+			delete(awaited, e.Msg)
+			at = e.At
+		}
+	}
+	return nil
+}
 
 // failure reports whether e ends an action that has failed, and words that.
-func failure(tl *timeline.Timeline, e *trace.Event) (labels []i18n.Text, fails bool) {
-	switch {
-	case e.Kind != trace.KindReturn:
-	case e.Outcome == "not-acquired" && e.Act().Verb == "acquire":
-		return []i18n.Text{i18n.New("gives up", "放弃")}, true
-	case sentence.Unanswered(tl, e):
-		return []i18n.Text{i18n.New("error", "出错")}, true
-	case e.Outcome == "not-acquired":
+func failure(past *history, e *trace.Event) (labels []i18n.Text, fails bool) {
+	if e.Kind != trace.KindReturn {
+		return nil, false
+	}
+	switch e.Outcome {
+	case "not-acquired":
+		d := past.latest(e.Actor, e.Step, func(d *deed) bool { return d.to == e.Step })
+		switch {
+		case d == nil || d.Verb == "acquire":
+			return []i18n.Text{i18n.New("gives up", "放弃")}, true
+		case d.answer == answerMissing:
+			return []i18n.Text{i18n.New("no reply", "没有应答")}, true
+		case d.answer == answerError || sentence.Unanswered(past.Timeline, e):
+			return []i18n.Text{i18n.New("error", "出错")}, true
+		}
 		return []i18n.Text{refusedLabel}, true
-	case e.Outcome == "deadlock":
+	case "deadlock":
 		return []i18n.Text{i18n.New("rolled back", "被回滚")}, true
-	case e.Outcome == "timeout" || e.Outcome == "busy" || e.Outcome == "conflict":
+	case "timeout", "busy", "conflict":
 		return shortForms(e.Fact), true
 	}
 	return nil, false
-}
-
-// endsRound reports whether a reply is the last thing in its instant for a client that asks for a taken lock.
-func endsRound(tl *timeline.Timeline, w *trace.World, e *trace.Event) bool {
-	if a, ok := w.Actor(e.Actor); !ok || a.Asks == "" || len(tl.Tally(e.Step).Owners) == 0 {
-		return false
-	}
-	for next := range eventsBetween(tl, e.Step+1, tl.Trace.StepBefore(e.At)) {
-		if next.Actor == e.Actor {
-			return false
-		}
-	}
-	return true
 }

@@ -1,105 +1,146 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
 
 // requestIncidents returns the requests that break a rule or reach a resource, the releases, a
-// late release that leaves another client its lock, and the requests that a move is about.
+// late release that leaves another client its lock, the requests of unknown purpose on behalf
+// of a lock, and the requests that a move is about.
 func requestIncidents(x *index, about topic, past *history) (list []Incident) {
 	for step, e := range x.events {
-		if e.Kind != trace.KindExec {
+		if e.Kind != trace.KindExec || x.laneOf(e.Actor) == None {
 			continue
 		}
-		if in, ok := requestIncident(x, about, past, e); ok {
-			list = append(list, in.at(step, x.laneOf(e.Peer)))
+		in, ok := dataIncident(x, about, past, step)
+		if !ok {
+			in, ok = lockIncident(x, about, step)
+		}
+		if !ok && slices.ContainsFunc(x.tl.MarksOn(e.Step), marksRequest) {
+			in, ok = incident(IncidentWrite, ToneQuiet, commandName(e)).withArrow(x, step), true
+		}
+		if len(e.Violations) > 0 {
+			in.Kind, in.Tone = IncidentDecisive, ToneWrong
+		}
+		if ok {
+			list = append(list, in)
 		}
 	}
 	return list
 }
 
-func requestIncident(x *index, about topic, past *history, e *trace.Event) (in Incident, ok bool) {
-	name := commandName(e)
-	in = incident(IncidentWrite, ToneQuiet, name)
-	in.To = x.laneOf(e.Actor)
-	before, now := x.tl.Tally(e.Step-1).Owners, x.tl.Tally(e.Step).Owners
-	broken := len(e.Violations) > 0
-	switch w := e.Write; {
-	case in.To == None:
+// dataIncident returns the incident of a write, or of a read of a resource.
+func dataIncident(x *index, about topic, past *history, step int) (in Incident, ok bool) {
+	e := x.events[step]
+	op, service := e.Request(), serviceLabels(past, e)
+	_, isTable := past.rows[op.Target]
+	switch {
+	case e.Write != nil && !e.Write.Accepted:
+		in = incident(IncidentDecisive, ToneGood, i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝"))
+	case service != nil:
+		in = incident(IncidentWrite, ToneQuiet, service...)
+	case e.Write != nil:
+		in = incident(IncidentWrite, ToneQuiet, writeLabels(e)...)
+	case x.tl.Role(e.Actor) != trace.RoleResource || len(x.tl.Stores) > 1 || statementOf(about, e) != nil:
 		return in, false
-	case w != nil && !w.Accepted:
-		in.Kind, in.Tone = IncidentDecisive, ToneGood
-		in.Labels = []i18n.Text{i18n.New("write rejected", "写入被拒绝"), i18n.New("rejected", "被拒绝")}
-	case serviceLabels(past, e) != nil:
-		in.Labels = serviceLabels(past, e)
-	case w != nil && e.Sent().Name == "WRITE":
-		in.Labels = writeLabels(e, w)
-	case w != nil && e.Sent().Name == "ADD" && strings.HasSuffix(e.Text, " -1"):
-		in.Labels = []i18n.Text{i18n.New("takes 1", "扣减 1")}
-	case w != nil:
-	case broken && len(before) == 1 && before[0] != e.Peer && len(now) == 0:
-		in.Labels = []i18n.Text{clipf("%s removes %s's lock", "%s 删掉了 %s 的锁", name, before[0]), name}
-	case broken && statementOf(about, e) != nil:
-		in.Labels = nil // its tag names it
-	case broken:
-	case len(now) == 1 && now[0] != e.Peer && slices.Equal(before, now) && endsRelease(x, e):
-		in.Kind, in.Tone = IncidentDecisive, ToneGood
-		in.Labels = []i18n.Text{clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now)), name}
-	case x.roleOf(in.To) == trace.RoleResource && len(x.tl.Stores) <= 1 && name.En != "SELECT" && statementOf(about, e) == nil:
-		if in.Kind = IncidentRequest; e.Sent().Name == "READ" {
-			in.Labels = []i18n.Text{clipf("reads %s", "读到 %s", e.Reply), i18n.New("reads", "读取")}
-		}
-	case releases(x, e) && statementOf(about, e) == nil && slices.Contains(before, e.Peer) && !slices.Contains(now, e.Peer):
-		in.Kind, in.Labels, in.To = IncidentRequest, []i18n.Text{i18n.New("releases", "释放")}, None
-	case slices.ContainsFunc(x.tl.MarksOn(e.Step), marksRequest):
+	case op.Purpose == trace.PurposeRead && isTable:
+		return in, false
+	case op.Purpose == trace.PurposeRead && op.Detail == "":
+		in = incident(IncidentRequest, ToneQuiet, clipf("reads %s", "读到 %s", e.Reply), i18n.New("reads", "读取"))
 	default:
-		return in, false
+		in = incident(IncidentRequest, ToneQuiet, commandName(e))
 	}
-	if broken {
-		in.Kind, in.Tone = IncidentDecisive, ToneWrong
+	return in.withArrow(x, step), true
+}
+
+// lockIncident returns the incident of any other request, if it breaks a rule or explains the lock's line.
+func lockIncident(x *index, about topic, step int) (in Incident, ok bool) {
+	e := x.events[step]
+	op, name, tagged := e.Request(), commandName(e), statementOf(about, e) != nil
+	before, now := x.tl.Tally(e.Step-1).Owners, x.tl.Tally(e.Step).Owners
+	owned, owns := slices.Contains(before, e.Peer), slices.Contains(now, e.Peer)
+	request := func(labels ...i18n.Text) Incident {
+		return incident(IncidentRequest, ToneQuiet, labels...).atRequest(x, step)
 	}
-	return in, true
-}
-
-func marksRequest(m trace.Mark) bool { return strings.HasPrefix(m.Name, catalog.RequestMark) }
-
-// commandName returns the name of an event's command or script.
-func commandName(e *trace.Event) i18n.Text { return Plain(strings.TrimSuffix(e.Sent().Name, ".lua")) }
-
-// carriesToken reports whether a request includes the token that its writer has.
-func carriesToken(e *trace.Event, w *trace.Write) bool {
-	return w.Token > 0 && strings.Contains(e.Text, "token")
-}
-
-func writeLabels(e *trace.Event, w *trace.Write) []i18n.Text {
-	labels := []i18n.Text{clipf("writes %s", "写入 %s", w.Value), i18n.New("writes", "写入")}
-	if carriesToken(e, w) {
-		return slices.Insert(labels, 0, clipf("%s, token %d", "%s，令牌 %d", labels[0], w.Token))
+	switch {
+	case len(e.Violations) > 0:
+		in = incident(IncidentDecisive, ToneWrong, name)
+		if len(before) == 1 && !owned && len(now) == 0 {
+			in.Labels = []i18n.Text{clipf("%s removes %s's lock", "%s 删掉了 %s 的锁", name, before[0]), name}
+		} else if tagged {
+			in.Labels = nil
+		}
+		return in.withArrow(x, step), true
+	case len(now) == 1 && !owns && slices.Equal(before, now) && findsLockLost(x.tl, e):
+		spares := clipf("%s spares %s's lock", "%s 没动 %s 的锁", name, who(now))
+		return incident(IncidentDecisive, ToneGood, spares, name).withArrow(x, step), true
+	case tagged:
+	case op.Purpose == "" && owned && !owns:
+		return request(clipf("%s: lock removed", "%s：锁被删除", name), name), true
+	case op.Purpose == "" && owns && !owned:
+		return request(clipf("%s: lock set", "%s：锁被写入", name), name), true
+	case op.Purpose == "" && owns && prolongs(e, x.tl.Header.Lock):
+		return request(clipf("%s: new expiry", "%s：重设过期时间", name), name).withArrow(x, step), true
+	case op.Purpose == "" && op.Lock != "" && !owns && len(now) > 0 && len(e.Changes) == 0:
+		return request(clipf("%s: no change", "%s：没有改动", name), name), true
+	case !owned || x.tl.Action(e.Step, e.Peer).Verb != "release":
+	case !owns:
+		return request(i18n.New("releases", "释放")), true
+	case op.Purpose == trace.PurposeRelease && op.Object == trace.ObjectLock && keepsKey(e):
+		return request(i18n.New("releases one hold", "释放一层"), i18n.New("one hold less", "少一层")), true
 	}
-	return labels
+	return in, false
 }
 
-// releases reports whether e executes a request of a client that is releasing a lock.
-func releases(x *index, e *trace.Event) bool {
-	return x.tl.Action(e.Step, e.Peer).Verb == "release"
+// keepsKey reports whether a request changes its key, and neither deletes it nor changes an owner.
+func keepsKey(e *trace.Event) bool {
+	rewrites := func(c trace.KeyChange) bool { return c.Key == e.Request().Target && !c.Deleted }
+	return len(e.Holdings) == 0 && slices.ContainsFunc(e.Changes, rewrites)
 }
 
-// endsRelease reports whether e executes the last request of a release that finds the lock lost.
-func endsRelease(x *index, e *trace.Event) bool {
-	if !releases(x, e) || len(x.tl.Stores) > 1 {
+// findsLockLost reports whether e executes the last request about the lock itself, in a release that
+// fails because the lock is another's. Ending one's own session or queue entry spares nobody.
+func findsLockLost(tl *timeline.Timeline, e *trace.Event) bool {
+	aboutLock := func(e *trace.Event) bool {
+		op := e.Request()
+		return op.Purpose == "" || op.Object == trace.ObjectLock && op.Purpose != trace.PurposeRenew
+	}
+	if !aboutLock(e) || tl.Action(e.Step, e.Peer).Verb != "release" || len(tl.Stores) > 1 {
 		return false
 	}
-	for step := e.Step + 1; step <= x.tl.Len(); step++ {
-		if next := x.tl.Trace.Event(step); next.Actor == e.Peer && next.Kind != trace.KindReceive {
+	for next := range eventsBetween(tl, e.Step+1, tl.Len()) {
+		if next.Actor == e.Peer && (next.Kind == trace.KindReturn || next.Kind == trace.KindSend && aboutLock(next)) {
 			return next.Outcome == "not-held"
 		}
 	}
 	return false
+}
+
+func marksRequest(m trace.Mark) bool { return strings.HasPrefix(m.Name, catalog.RequestMark) }
+
+// commandName returns the name of an event's command, script or notification.
+func commandName(e *trace.Event) i18n.Text { return Plain(cmp.Or(e.Request().Name, e.Sent().Name)) }
+
+// writeLabels word an accepted write.
+func writeLabels(e *trace.Event) []i18n.Text {
+	switch op := e.Request(); {
+	case op.Detail == trace.DetailSet:
+		labels := []i18n.Text{clipf("writes %s", "写入 %s", e.Write.Value), i18n.New("writes", "写入")}
+		if op.Token > 0 {
+			return slices.Insert(labels, 0, clipf("%s, token %d", "%s，令牌 %d", labels[0], op.Token))
+		}
+		return labels
+	case op.Detail == trace.DetailAdd && op.Amount < 0:
+		return []i18n.Text{clipf("takes %d", "扣减 %d", -op.Amount)}
+	}
+	return []i18n.Text{commandName(e)}
 }
 
 // serviceLabels names the request that e executes, if a headline counts it: the query of a
@@ -111,9 +152,9 @@ func serviceLabels(past *history, e *trace.Event) []i18n.Text {
 	case d.Verb == "fetch" && len(d.Args) > 1 && d.Args[1] == e.Actor:
 		return []i18n.Text{i18n.New("query", "查库")}
 	case d.Verb != "book" || e.Write == nil:
-	case e.Write.Name != "seat" && past.wasRejected(d, e.Step):
+	case e.Request().Detail == trace.DetailAdd && past.wasRejected(d, e.Step):
 		return []i18n.Text{i18n.New("refund", "退款")}
-	case e.Write.Name != "seat":
+	case e.Request().Detail == trace.DetailAdd:
 		return []i18n.Text{i18n.New("pays", "付款")}
 	case len(e.Changes) > 0 && e.Changes[0].Fact.ID() == "seat-held":
 		return []i18n.Text{i18n.New("holds", "占座")}

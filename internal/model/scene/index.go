@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -20,9 +21,10 @@ var ErrTooLarge = errors.New("too large for a page")
 // index maps a timeline's events to steps and its actors to lanes. It never changes.
 type index struct {
 	cast
-	tl      *timeline.Timeline
-	clients *Clients
-	events  []*trace.Event // by step; the first is empty, and the last may be of KindEnd
+	tl        *timeline.Timeline
+	clients   *Clients
+	events    []*trace.Event // by step; the first is empty, and the last may be of KindEnd
+	exchanges map[int][]int  // by message: the steps that send, execute and receive it
 }
 
 // newIndex gives a step of its own to each stop, each violation and each event in keep.
@@ -42,9 +44,16 @@ func newIndex(tl *timeline.Timeline, keep []int) (*index, error) {
 	events := append([]*trace.Event{{}}, kept...)
 	if last := tl.Len(); required[last] || last == 0 {
 		over := trace.NewFact("run-over")
-		events = append(events, &trace.Event{Step: last, At: tl.At(last), Kind: KindEnd, Fact: over, Text: over.String()})
+		end := &trace.Event{Step: last, At: tl.At(last), Kind: KindEnd, Fact: over, Text: over.String()}
+		events = append(events, end)
 	}
-	return &index{cast: lanes, tl: tl, clients: ClientsOf(tl), events: events}, nil
+	exchanges := map[int][]int{}
+	for step, e := range events {
+		if e.Msg != 0 && (e.Kind == trace.KindSend || e.Kind == trace.KindExec || e.Kind == trace.KindReceive) {
+			exchanges[e.Msg] = append(exchanges[e.Msg], step)
+		}
+	}
+	return &index{cast: lanes, tl: tl, clients: ClientsOf(tl), events: events, exchanges: exchanges}, nil
 }
 
 // stepOf returns the first step that includes an event, or the last step.
@@ -54,6 +63,16 @@ func (x *index) stepOf(event int) int {
 
 // at returns the time of a step.
 func (x *index) at(step int) float64 { return millis(x.events[step].At) }
+
+// partOf returns the step of a kind in a message's exchange, or 0.
+func (x *index) partOf(msg int, kind trace.Kind) int {
+	return slicex.Find(x.exchanges[msg], func(step int) bool { return x.events[step].Kind == kind })
+}
+
+// exchangeUpTo returns the steps of a finished exchange, and then the step of its consequence.
+func (x *index) exchangeUpTo(msg, step int) []int {
+	return append(slices.Clone(upTo(x.exchanges[msg], step-1, itself)), step)
+}
 
 // eventsIn yields the events that are folded into a step, and then the step's own.
 func (x *index) eventsIn(step int) iter.Seq[*trace.Event] {

@@ -5,7 +5,6 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -38,7 +37,7 @@ type braid struct {
 
 // linesOf gives each simultaneous owner of a lock or row a strand. An owner keeps its strand,
 // and an exclusive owner takes all of them.
-func linesOf(x *index, lockIsRow bool) (l lines) {
+func linesOf(x *index, delays lockDelays, isRow bool) (l lines) {
 	braids := map[string]*braid{}  // by lock or row
 	exclusive := map[string]bool{} // by client
 	for step, now := range x.replay() {
@@ -66,7 +65,9 @@ func linesOf(x *index, lockIsRow bool) (l lines) {
 				if owner != "" {
 					lane = x.laneOf(owner)
 				}
-				l.all[b.lines[i]].Lane.Set(step, lane)
+				line := &l.all[b.lines[i]]
+				line.Lane.Set(step, lane)
+				line.Barred.Set(step, lane == x.home && delays.bars(c.lock, now.world))
 			}
 		}
 	}
@@ -77,7 +78,7 @@ func linesOf(x *index, lockIsRow bool) (l lines) {
 	}
 	slices.SortFunc(l.locks, slices.Compare)
 	if x.tl.Subject == timeline.SubjectLock && x.clients.storage == byOwner && len(x.tl.Locks) <= 1 {
-		l.all = asOnlyLock(l.all, x.home, lockIsRow)
+		l.all = asOnlyLock(l.all, x.home, isRow)
 	}
 	return l
 }
@@ -123,7 +124,7 @@ func claimsIn(x *index, now *Present, earlier iter.Seq[string]) (claims []claim)
 	case now.storage == byOwner:
 		for _, lock := range x.tl.Locks {
 			tally := now.world.Tally(lock)
-			c := claim{lock, Plain(lock), Plain(strings.TrimPrefix(lock, "lock:")), tally.Owners, x.home}
+			c := claim{lock, Plain(lock), Plain(withoutNamespace(lock, x.tl.Locks)), tally.Owners, x.home}
 			if len(tally.Owners) == 0 && undecided(&tally) {
 				c.home = None
 			}

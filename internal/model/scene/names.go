@@ -44,7 +44,8 @@ func shortNames(lanes []laneHead, lane int) (forms []i18n.Text) {
 func abbreviate(name []rune, n int, others []string, number int) string {
 	for _, first := range []int{n, n / 2, 0} {
 		head, tail := string(name[:first]), string(name[len(name)-n+first:])
-		if !slices.ContainsFunc(others, func(o string) bool { return strings.HasPrefix(o, head) && strings.HasSuffix(o, tail) }) {
+		resembles := func(o string) bool { return strings.HasPrefix(o, head) && strings.HasSuffix(o, tail) }
+		if !slices.ContainsFunc(others, resembles) {
 			return head + "…" + tail
 		}
 	}
@@ -59,4 +60,13 @@ func abbreviate(name []rune, n int, others []string, number int) string {
 		return "…" + parts[len(parts)/2] + "…" // has the difference in its middle
 	}
 	return fmt.Sprintf("%s…#%d", string(name[:n-2]), number)
+}
+
+// withoutNamespace shortens a lock's name by its part up to the first colon, if all locks share that.
+func withoutNamespace(lock string, all []string) string {
+	namespace, rest, _ := strings.Cut(lock, ":")
+	if rest == "" || slices.ContainsFunc(all, func(o string) bool { return !strings.HasPrefix(o, namespace+":") }) {
+		return lock
+	}
+	return rest
 }

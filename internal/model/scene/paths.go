@@ -3,7 +3,6 @@ package scene
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -84,7 +83,7 @@ func copyPaths(x *index) (paths []Path) {
 // waitsAtReceiver reports whether a message waits for a paused receiver, or inside a store as WAIT
 // does. The network is not to blame for either.
 func waitsAtReceiver(tl *timeline.Timeline, e, arrival *trace.Event) bool {
-	if e.Kind == trace.KindSend && strings.HasPrefix(e.Text, "WAIT") {
+	if e.Kind == trace.KindSend && arrival.Hold == nil && e.Request().HeldFor != "" {
 		return true
 	}
 	receiver, _ := tl.Actor(e.Peer)
@@ -97,14 +96,16 @@ func pathLabels(e *trace.Event, w *trace.Write, fate i18n.Text) []i18n.Text {
 	switch {
 	case e.Kind == trace.KindExec:
 		names = []i18n.Text{clipf("reply to %s", "%s 的应答", commandName(e)), i18n.New("reply", "应答")}
-	case w != nil && carriesToken(e, w):
+	case w != nil && e.Request().Token > 0:
 		names = []i18n.Text{clipf("%s's write, token %d", "%s 的写入，令牌 %d", e.Actor, w.Token), clipf("token %d", "令牌 %d", w.Token)}
 	case w != nil:
 		names = []i18n.Text{clipf("%s's write", "%s 的写入", e.Actor), i18n.New("write", "写入")}
 	case e.Sent().Name != "":
 		names = []i18n.Text{commandName(e)}
 	}
-	return append(slicex.Map(names, func(name i18n.Text) i18n.Text { return clipf("%s: %s", "%s：%s", name, fate) }), fate)
+	return append(slicex.Map(names, func(name i18n.Text) i18n.Text {
+		return clipf("%s: %s", "%s：%s", name, fate)
+	}), fate)
 }
 
 func copyLabels(h trace.Holding) []i18n.Text {

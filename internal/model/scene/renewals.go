@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -39,11 +40,12 @@ func renewalOf(tl *timeline.Timeline, w *trace.World, e *trace.Event, latency in
 	if e.Kind != trace.KindExec || !ok || len(a.Beliefs) != 1 || e.Actor != tl.Stores[0] {
 		return r, false
 	}
-	if a.Asks != "" || a.Performs("release") { // taking it again, or giving up one hold, is no renewal
+	if !renews(tl, e) {
 		return r, false
 	}
 	arrives, held := int(tl.Leg(e.Step).Arrives), a.Beliefs[0]
-	if held.Until == 0 && w.Truth[held.Lock].Owner == a.Name && prolongs(e, held.Lock) { // a library that tells no deadline
+	// A library that tells no deadline.
+	if held.Until == 0 && w.Truth[held.Lock].Owner == a.Name && prolongs(e, held.Lock) {
 		return renewal{executed: e.Step}, true
 	}
 	if arrives == 0 || tl.Leg(e.Step).Lost || tl.UnderWay(arrives) > latency {
@@ -66,9 +68,39 @@ func renewalOf(tl *timeline.Timeline, w *trace.World, e *trace.Event, latency in
 	return r, false
 }
 
-// prolongs reports whether e sets the expiry of the key under which an importer's code keeps a lock.
+// renews reports whether e executes or answers a successful renewal, or the read with which a
+// client completes one: a holder in ZooKeeper renews its session and then looks for its node.
+func renews(tl *timeline.Timeline, e *trace.Event) bool {
+	op := e.Request()
+	if e.Effect != trace.EffectDone {
+		return false
+	}
+	if op.Purpose != trace.PurposeRead || op.Object == trace.ObjectData {
+		return op.Purpose == trace.PurposeRenew
+	}
+	for e.Kind != trace.KindSend && tl.Leg(e.Step).Left > 0 {
+		e = tl.Trace.Event(int(tl.Leg(e.Step).Left))
+	}
+	reply := latestReply(tl, e)
+	return reply != nil && reply.Request().Purpose == trace.PurposeRenew && reply.Effect == trace.EffectDone
+}
+
+// latestReply returns the last reply that the actor of e has received in its instant, up to e, or nil.
+func latestReply(tl *timeline.Timeline, e *trace.Event) *trace.Event {
+	for event := e.Step; event > 0 && tl.At(event) == e.At; event-- {
+		reply := tl.Trace.Event(event)
+		if reply.Actor == e.Actor && reply.Kind == trace.KindReceive && reply.Op != nil {
+			return reply
+		}
+	}
+	return nil
+}
+
+// prolongs reports whether e sets the expiry of a lock's key.
 func prolongs(e *trace.Event, lock string) bool {
-	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Lock == lock && c.Expires > e.At })
+	return slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool {
+		return cmp.Or(c.Lock, c.Key) == lock && c.Expires > e.At
+	})
 }
 
 // deadline returns the earliest end of a client's leases, or 0.
@@ -93,17 +125,21 @@ var renewsLabel = i18n.New("renews", "续期")
 
 func renewalIncidents(x *index, all renewals) (list []Incident) {
 	for step, e := range x.events {
-		if lane, own := x.ownLane(e.Peer); own && all.executes(e.Peer, e.Step) {
-			list = append(list, renewalIncident(x).at(step, lane))
+		if _, own := x.ownLane(e.Peer); own && all.executes(e.Peer, e.Step) {
+			list = append(list, incident(IncidentRenewal, ToneTruth, renewsLabel).withArrow(x, step))
 		}
 	}
 	return list
 }
 
-func renewalIncident(x *index) Incident {
-	in := incident(IncidentRenewal, ToneTruth, renewsLabel)
-	if x.roleOf(x.home) == trace.RoleStore {
-		in.To = x.home
+// heardRenewal returns the incident of a client whose deadline moves at a step, as after a late reply
+// or the replies of a majority. It reports false unless the reply to a renewal moves it.
+func heardRenewal(x *index, step int) (in Incident, ok bool) {
+	reply := latestReply(x.tl, x.events[step])
+	if reply == nil || !renews(x.tl, reply) {
+		return in, false
 	}
-	return in
+	in = incident(IncidentRenewal, ToneTruth, renewsLabel).at(step, x.laneOf(reply.Actor))
+	in.Steps = x.exchangeUpTo(reply.Msg, step)
+	return in, true
 }

@@ -56,7 +56,7 @@ func (r exchanges) add(e *trace.Event) {
 	case e.Msg == 0:
 	case e.Kind == trace.KindSend, e.Kind == trace.KindPush:
 		x = r.latest[e.Actor]
-		if x == nil || x.first.At != e.At || x.first.Text != e.Text || slices.Contains(x.servers, e.Peer) || e.Kind == trace.KindPush {
+		if x == nil || !isCopy(e, x.first) || slices.Contains(x.servers, e.Peer) || e.Kind == trace.KindPush {
 			x = &exchange{first: e, replies: map[string]i18n.Text{}, tone: ToneTruth}
 		}
 		x.servers = append(x.servers, e.Peer)
@@ -83,9 +83,6 @@ func (r exchanges) add(e *trace.Event) {
 	}
 }
 
-// asSigner words the mark of a fenced-by-mark resource as the lesson does.
-var asSigner = strings.NewReplacer(" mark ", " signer ")
-
 // of returns the exchange of a message's step. The end of an action gets the action's
 // last request, unless that was only a renewal in the background.
 func (r exchanges) of(e *trace.Event) *exchange {
@@ -97,7 +94,9 @@ func (r exchanges) of(e *trace.Event) *exchange {
 
 // request words the exchange as far as it has come with e.
 func (x *exchange) request(about topic, e *trace.Event) *Request {
-	r := &Request{From: Plain(x.first.Actor), To: Plain(strings.Join(x.servers, ", ")), Text: messageText(x.first), Tone: x.tone}
+	r := &Request{
+		From: Plain(x.first.Actor), To: Plain(strings.Join(x.servers, ", ")), Text: messageText(x.first), Tone: x.tone,
+	}
 	if statementOf(about, x.first) == nil {
 		r.Name = commandName(x.first)
 	}
@@ -106,8 +105,8 @@ func (x *exchange) request(about topic, e *trace.Event) *Request {
 		return r
 	}
 	r.Text = cmp.Or(gist(about, x.first), r.Text)
-	if name := x.first.Sent().Name; name == "READ" || name == "WRITE" {
-		r.Text = i18n.New(asSigner.Replace(r.Text.En), asSigner.Replace(r.Text.Zh))
+	if signed := x.first.Request().Signed; signed != "" {
+		r.Text = Plain(signed)
 	}
 	if n := len(x.servers); n > 2 {
 		r.To = Plain(x.servers[0] + "–" + x.servers[n-1])

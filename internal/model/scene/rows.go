@@ -16,7 +16,8 @@ func (c *Clients) sessionsIn(w *trace.World) (list []trace.SessionChange) {
 		}
 	}
 	slices.SortFunc(list, func(x, y trace.SessionChange) int {
-		return cmp.Or(c.timeline.CompareActors(x.Actor, y.Actor), cmp.Compare(x.Name, y.Name), cmp.Compare(x.Store, y.Store))
+		byClient := c.timeline.CompareActors(x.Actor, y.Actor)
+		return cmp.Or(byClient, cmp.Compare(x.Name, y.Name), cmp.Compare(x.Store, y.Store))
 	})
 	return list
 }

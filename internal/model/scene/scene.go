@@ -19,30 +19,32 @@ import (
 
 // Run is the picture of one run at every step.
 type Run struct {
-	Lanes      []Lane               `json:"lanes"`             // top to bottom
-	Home       int                  `json:"home"`              // the lane of a free lock, or None
-	Primary    Track[int]           `json:"primary,omitempty"` // the lane of the primary, if the servers are a primary and its replicas
-	Steps      Steps                `json:"steps"`
-	Lines      []Line               `json:"lines"`
-	Headlines  []Headline           `json:"headlines"`
-	Violations []Violation          `json:"violations"`
-	Broken     Track[[]int]         `json:"broken"` // indexes into Violations: those to show at a step, the latest first
-	Rules      map[string]i18n.Text `json:"rules"`  // the titles of the broken invariants
-	Questions  []Prediction         `json:"questions"`
-	Stops      []Stop               `json:"-"`
-	Waits      Track[[]Wait]        `json:"waits"` // clients blocked inside a database
-	Keys       []Key                `json:"keys"`
-	Contents   Track[Stored]        `json:"contents"`
-	Crowd      *Crowd               `json:"crowd,omitempty"`
-	Incidents  []Incident           `json:"incidents"` // in the order of their steps
-	Gauges     []Gauge              `json:"-"`
-	Paths      []Path               `json:"-"` // in the order of their steps, as are the next two
-	Ghosts     []Ghost              `json:"-"`
-	Watches    []Watch              `json:"-"`
-	Subject    timeline.Subject     `json:"-"`
-	Requests   int                  `json:"-"` // sent to stores
-	Changed    bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
-	Tenure     i18n.Text            `json:"-"` // the noun for what a holder's claim rests on: "lease" or "session"
+	Lanes []Lane `json:"lanes"` // top to bottom
+	Home  int    `json:"home"`  // the lane of a free lock, or None
+	// Primary is the lane of the primary, if the servers are a primary and its replicas.
+	Primary    Track[int]  `json:"primary,omitempty"`
+	Steps      Steps       `json:"steps"`
+	Lines      []Line      `json:"lines"`
+	Headlines  []Headline  `json:"headlines"`
+	Violations []Violation `json:"violations"`
+	// Broken holds indexes into Violations: those to show at a step, the latest first.
+	Broken    Track[[]int]         `json:"broken"`
+	Rules     map[string]i18n.Text `json:"rules"` // the titles of the broken invariants
+	Questions []Prediction         `json:"questions"`
+	Stops     []Stop               `json:"-"`
+	Waits     Track[[]Wait]        `json:"waits"` // clients blocked inside a database
+	Keys      []Key                `json:"keys"`
+	Contents  Track[Stored]        `json:"contents"`
+	Crowd     *Crowd               `json:"crowd,omitempty"`
+	Incidents []Incident           `json:"incidents"` // in the order of their steps
+	Gauges    []Gauge              `json:"-"`
+	Paths     []Path               `json:"-"` // in the order of their steps, as are the next two
+	Ghosts    []Ghost              `json:"-"`
+	Watches   []Watch              `json:"-"`
+	Subject   timeline.Subject     `json:"-"`
+	Requests  int                  `json:"-"` // sent to stores
+	Changed   bool                 `json:"-"` // by the reader, so its marks do not tell the whole story
+	Tenure    i18n.Text            `json:"-"` // the noun for what a holder's claim rests on: "lease" or "session"
 
 	history *history // for its ending
 }
@@ -58,12 +60,15 @@ const (
 
 // Lane is one row of the figure.
 type Lane struct {
-	Name   i18n.Text               `json:"name"`
-	Short  []i18n.Text             `json:"short,omitempty"` // forms of a long name, longest first, that fit no other lane
-	Role   trace.Role              `json:"role"`
-	Status Track[Status]           `json:"status,omitempty"`
-	Until  Track[float64]          `json:"until,omitempty"` // the client's own deadline, or the one that a renewal is bringing; 0 means none
-	Doing  Track[i18n.Text]        `json:"doing,omitempty"` // its action, such as "work 2s", unless Status and the lines show it
+	Name i18n.Text `json:"name"`
+	// Short holds forms of a long name, longest first, that fit no other lane.
+	Short  []i18n.Text   `json:"short,omitempty"`
+	Role   trace.Role    `json:"role"`
+	Status Track[Status] `json:"status,omitempty"`
+	// Until is the client's own deadline, or the one that a renewal is bringing; 0 means none.
+	Until Track[float64] `json:"until,omitempty"`
+	// Doing is its action, such as "work 2s", unless Status and the lines show it.
+	Doing  Track[i18n.Text]        `json:"doing,omitempty"`
 	Verb   Track[i18n.Text]        `json:"verb,omitempty"`  // the verb of any action
 	State  Track[trace.ActorState] `json:"state,omitempty"` // paused, crashed, or empty
 	Has    Track[i18n.Text]        `json:"has,omitempty"`   // the owners on one of several servers, or a count
@@ -113,21 +118,23 @@ const KindEnd trace.Kind = "end"
 
 // Step is one position of the player.
 type Step struct {
-	Event    int        `json:"event"` // the step of the trace
-	At       float64    `json:"at"`
-	ID       string     `json:"id"` // equal for corresponding steps of two variants at the same time; see [timeline.StepID]
-	Kind     trace.Kind `json:"kind"`
-	Lane     int        `json:"lane"`
-	Peer     int        `json:"peer"`
-	Member   i18n.Text  `json:"member"` // the actor or peer, if it shares its lane
-	Text     i18n.Text  `json:"text"`
-	Reply    i18n.Text  `json:"reply"`
-	Gist     i18n.Text  `json:"gist"`     // Text and Reply in plain words, for a caption; usually empty
-	Short    i18n.Text  `json:"short"`    // an executed command's name, or a fault or a write in brief
-	Flight   int        `json:"flight"`   // steps until the message to Peer arrives or is lost; 0: none leaves; -1: never
-	Headline int        `json:"headline"` // an index into Run.Headlines
-	Sentence i18n.Text  `json:"sentence"` // what happens and what follows from it, for a step without narration
-	Request  *Request   `json:"-"`        // nil if the step belongs to none
+	Event int     `json:"event"` // the step of the trace
+	At    float64 `json:"at"`
+	// ID is equal for corresponding steps of two variants at the same time; see [timeline.StepID].
+	ID     string     `json:"id"`
+	Kind   trace.Kind `json:"kind"`
+	Lane   int        `json:"lane"`
+	Peer   int        `json:"peer"`
+	Member i18n.Text  `json:"member"` // the actor or peer, if it shares its lane
+	Text   i18n.Text  `json:"text"`
+	Reply  i18n.Text  `json:"reply"`
+	Gist   i18n.Text  `json:"gist"`  // Text and Reply in plain words, for a caption; usually empty
+	Short  i18n.Text  `json:"short"` // an executed command's name, or a fault or a write in brief
+	// Flight counts the steps until the message to Peer arrives or is lost; 0: none leaves; -1: never.
+	Flight   int       `json:"flight"`
+	Headline int       `json:"headline"` // an index into Run.Headlines
+	Sentence i18n.Text `json:"sentence"` // what happens and what follows from it, for a step without narration
+	Request  *Request  `json:"-"`        // nil if the step belongs to none
 }
 
 // Stop is a step at which a reader stops; see [timeline.Timeline.Stops].
@@ -206,7 +213,8 @@ func (r *Run) Lasts(status Track[Status], i int) bool {
 	if i+1 >= len(status) {
 		return true
 	}
-	ms, brief := r.Steps[status[i+1].Step].At-r.Steps[status[i].Step].At, len(r.Stops) > 0 && r.Steps[r.Stops[len(r.Stops)-1].Step].At < 200
+	ms := r.Steps[status[i+1].Step].At - r.Steps[status[i].Step].At
+	brief := len(r.Stops) > 0 && r.Steps[r.Stops[len(r.Stops)-1].Step].At < 200
 	return ms > 5 || ms > 2 && brief
 }
 

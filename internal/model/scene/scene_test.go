@@ -51,7 +51,7 @@ func TestNew_headlineAndLines(t *testing.T) {
 		{"redis/02-del-mis-delete", "del", 1, "A", "the lock is claimed by nobody […] redis says A (A has not been told yet)"},
 		{"redis/02-del-mis-delete", "del", 303, "B", "acting as holder A, B [≠] redis says B (A works without a lease)"},
 		{"redis/02-del-mis-delete", "del", 403, "redis", "the clients believe B [≠] redis says nobody (A deleted B's lock)"},
-		{"redis/01-setnx-expire-crash", "setnx-expire", 45002, "A", "A has been dead for 45 s [≠] redis says A"},
+		{"redis/01-setnx-expire-crash", "setnx-expire", 45002, "A", "A has been dead for 45 s [] redis says A"},
 		{"redis/09-failover", "async", 50, "", "the clients believe A […] primary says — (it is down)"},
 		{"redis/09-failover", "async", 2000, "free", "the clients believe A [≠] replica1 says nobody"},
 		{"redis/09-failover", "redlock", 5002, "A", "the clients believe A [=] the majority says A (4 of 5 servers)"},
@@ -64,7 +64,7 @@ func TestNew_headlineAndLines(t *testing.T) {
 		{"redis/05-watchdog", "no-renewal", 75003, "redis", "the lock is claimed by nobody [=] redis says nobody (earlier: two at work at once)"},
 		{"why/03-lock-and-transaction", "released-inside", 31, "postgres", "likes stored 1 […] wanted 1 (inserted, not committed: A)"},
 		{"database/06-deadlock-order", "call-order-postgres", 5, "A B", "A has mug (waits for cup) [⇄] B has cup (waits for mug)"},
-		{"database/10-skip-locked", "wait", 15, "W1 postgres postgres postgres", "the longest wait 15 ms [] clients waiting 3"},
+		{"database/10-skip-locked", "wait", 25, "W1 postgres postgres postgres", "the longest wait 10 ms [] clients waiting 3"},
 		{"database/11-optimistic-version", "unversioned", 23, "", "the balance is 110 [≠] it should be 130 (an update is lost)"},
 	} {
 		r, step := at(t, c.id, c.variant, c.ms)

@@ -47,7 +47,9 @@ func TestGauges(t *testing.T) {
 		{"redis/05", "watchdog", "crash A at 12s", "redis 1–10001 lease: 30 s; redis 10001–40001 drains to 20 s, is refilled to 30 s; redis 41009–46011"},
 		{"redis/09", "async", "", ""},
 		{"redis/13", "jump", "", "n1 1–4055 lease: 10 s; n2 1–4055; n3 1–2000; n3 3001–3507; n4 3001–3507; n5 3001–3507"},
-		{"database/01", "", "", "sqlite 1–1002 no expiry; sqlite 1002– this key never drains"},
+		{"database/01", "", "", "sqlite 1–1002 no expiry; sqlite 1002– this row never drains"},
+		{"database/14", "mysql-crash", "", ""},
+		{"etcd/10", "holder-crashes", "", ""},
 		{"zookeeper/02", "herd", "crash H at 1s", ""},
 	}, func(d describer) (all []string) {
 		for _, g := range d.Gauges {
@@ -124,4 +126,40 @@ func TestTopToken(t *testing.T) {
 		}
 		return all
 	})
+}
+
+func TestWatches_ownerOfKeyInEtcd(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"etcd/03", "herd", "", "W1→H; W2→H; W3→H"},
+		{"etcd/03", "queue", "", "W1→H; W2→W1; W3→W2"},
+	}, func(d describer) (all []string) {
+		for _, w := range d.Watches[:3] {
+			all = append(all, d.lane(w.Lane)+"→"+d.lane(w.On))
+		}
+		return all
+	})
+}
+
+func TestLines_barred(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"consul/02", "crash", "", "35001 true; 50001 false"},
+		{"consul/04", "no-delay", "", ""},
+	}, func(d describer) (all []string) {
+		for _, c := range d.Lines[0].Barred {
+			all = append(all, fmt.Sprint(d.Steps[c.Step].At, c.Value))
+		}
+		return all
+	})
+}
+
+func TestTenure(t *testing.T) {
+	checkSigns(t, []signCase{
+		{"choose/01", "redis", "", "lease"},
+		{"choose/01", "etcd", "", "lease"},
+		{"choose/01", "table", "", "lease"},
+		{"choose/01", "consul", "", "session"},
+		{"choose/01", "row", "", "session"},
+		{"zookeeper/02", "herd", "", "session"},
+		{"database/14", "pinned", "", "session"},
+	}, func(d describer) []string { return []string{d.Tenure.En} })
 }

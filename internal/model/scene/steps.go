@@ -52,7 +52,7 @@ func short(x *index, about topic, e *trace.Event) i18n.Text {
 	case e.Kind == trace.KindExec:
 		return Plain(e.Sent().Name)
 	case e.Kind == trace.KindExpire:
-		return i18n.New("expires", "到期")
+		return endWord(e)
 	case e.Kind != trace.KindFault && x.tl.Role(e.Actor) != trace.RoleMonitor:
 		return i18n.Text{}
 	}

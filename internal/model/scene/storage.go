@@ -1,6 +1,13 @@
 package scene
 
-import "github.com/lockstep-sim/lockstep/internal/model/timeline"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
 
 // storage says where a run's locks are kept.
 type storage uint8
@@ -33,4 +40,47 @@ func storageOf(tl *timeline.Timeline) storage {
 		return inClients
 	}
 	return unseen
+}
+
+// The things that a holder's claim can rest on.
+var (
+	leaseNoun   = i18n.New("lease", "租约")
+	sessionNoun = i18n.New("session", "会话")
+)
+
+// tenureOf returns [Run.Tenure]. The first owner's claim rests on a session if its key is tied
+// to one, or if the lock is no key and the store lists a session of that client.
+func tenureOf(tl *timeline.Timeline) i18n.Text {
+	for e := range eventsBetween(tl, 1, tl.Len()) {
+		if len(e.Holdings) == 0 || len(e.Holdings[0].Owners) == 0 {
+			continue
+		}
+		owner, w := e.Holdings[0].Owners[0], tl.Trace.At(e.Step)
+		listed := slices.ContainsFunc(w.SessionsOf(e.Actor), func(s trace.SessionChange) bool {
+			return s.Actor == owner
+		})
+		tied := slices.ContainsFunc(e.Changes, onSession)
+		if tied || listed && len(e.Changes) == 0 {
+			return sessionNoun
+		}
+		break
+	}
+	return leaseNoun
+}
+
+// onSession reports whether a key ends with a session, as an ephemeral node or an advisory lock does.
+func onSession(c trace.KeyChange) bool {
+	return c.Session != "" || c.Fact.ID() == "db-session" || c.Fact.ID() == "db-session-times"
+}
+
+// lockIsRow reports whether the run's lock is a row of a table.
+func lockIsRow(tl *timeline.Timeline) bool {
+	for e := range eventsBetween(tl, 1, tl.Len()) {
+		for _, c := range e.Changes {
+			if slices.Contains(tl.Locks, cmp.Or(c.Lock, c.Key)) {
+				return c.Table != ""
+			}
+		}
+	}
+	return false
 }

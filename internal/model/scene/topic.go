@@ -14,13 +14,16 @@ type topic struct {
 	client    string // the client that the headline asks about; may be empty
 	permits   int    // of a semaphore, or 0
 	waking    bool   // the run checks how waiters are woken
+	lockIsRow bool   // in a run about likes, the lock is a row in their database
 	questions []int  // the steps of the trace that a reader is asked to predict
 }
 
 func topicOf(rec *catalog.Recording, past *history) topic {
 	t := topic{permits: rec.Focus.Permits}
 	t.kind, t.client, _ = strings.Cut(headlineKind(rec.Focus, past), ":")
-	t.waking = slices.Contains(past.Header.Checks, "no-herd") || slices.Contains(past.Header.Checks, "no-forgotten-waiter")
+	t.lockIsRow = t.kind == "likes" && lockIsRow(past.Timeline)
+	t.waking = slices.Contains(past.Header.Checks, "no-herd") ||
+		slices.Contains(past.Header.Checks, "no-forgotten-waiter")
 	for _, q := range catalog.TextIn(rec, i18n.English).Predictions {
 		t.questions = append(t.questions, q.Event)
 	}

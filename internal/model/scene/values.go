@@ -3,7 +3,6 @@ package scene
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
@@ -32,10 +31,10 @@ func valuesOf(x *index, lane int) (values Track[Value]) {
 				}
 			}
 			if i := slices.IndexFunc(changes, func(c trace.KeyChange) bool { return !c.Deleted }); i >= 0 {
-				value = Value{valueText(x, changes[i]), len(e.Violations) > 0}
+				value = Value{valueText(changes[i]), len(e.Violations) > 0}
 			} else if len(changes) > 0 && len(keys) > 0 {
 				first := slices.Min(slices.Collect(maps.Keys(keys)))
-				value = Value{valueText(x, keys[first]), len(e.Violations) > 0}
+				value = Value{valueText(keys[first]), len(e.Violations) > 0}
 			}
 		}
 		values.Set(step, value)
@@ -43,10 +42,9 @@ func valuesOf(x *index, lane int) (values Track[Value]) {
 	return values
 }
 
-// valueText words a resource's value. A grant's id, such as A#1, goes by its client.
-func valueText(x *index, k trace.KeyChange) i18n.Text {
-	if client, _, isID := strings.Cut(k.Value, "#"); isID && x.laneOf(client) != None {
-		return clipf("%s signs", "%s 签名", client)
+func valueText(k trace.KeyChange) i18n.Text {
+	if k.Signer != "" {
+		return clipf("%s signs", "%s 签名", k.Signer)
 	}
 	return phrase(k.Fact, k.Value)
 }

@@ -18,7 +18,7 @@ func waitsOf(x *index) (track Track[[]Wait]) {
 				continue
 			}
 			w := Wait{Lane: lane, For: None, Text: waitText(&s), Circle: waitsFor(now.sessions, &s, s.Name)}
-			if len(s.For) > 0 {
+			if len(s.For) > 0 && s.WaitsOn != trace.ObjectPool { // any connection will do
 				w.For = x.laneOf(findSession(now.sessions, s.Store, s.For[0]).Actor)
 			}
 			waits = append(waits, w)
@@ -32,7 +32,8 @@ func waitsOf(x *index) (track Track[[]Wait]) {
 func waitIncidents(waits Track[[]Wait]) (list []Incident) {
 	for _, c := range waits {
 		for _, w := range c.Value {
-			if slices.ContainsFunc(waits.At(c.Step-1), func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }) {
+			same := func(o Wait) bool { return o.Lane == w.Lane && o.Text == w.Text }
+			if slices.ContainsFunc(waits.At(c.Step-1), same) {
 				continue
 			}
 			in := incident(IncidentBlocked, ToneQuiet, w.Text)
@@ -54,7 +55,9 @@ func withRefusedWait(c *Clients, w *trace.World, e *trace.Event) []trace.Session
 		return nil
 	}
 	sessions := c.sessionsIn(w)
-	victim := slices.IndexFunc(sessions, func(s trace.SessionChange) bool { return s.Actor == e.Peer && s.Store == e.Actor })
+	victim := slices.IndexFunc(sessions, func(s trace.SessionChange) bool {
+		return s.Actor == e.Peer && s.Store == e.Actor
+	})
 	if victim < 0 || sessions[victim].Waits != "" {
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 // same lane share one, and those that watch each other have none.
 type Watch struct {
 	Lane  int `json:"lane"`
-	On    int `json:"on"`              // the lane of the client whose session owns the key, or else of the store
+	On    int `json:"on"`              // the lane of the client whose key it is, or else of the store
 	Step  int `json:"step"`            // at which it is set
 	End   int `json:"end"`             // the step at which it fires or its client stops waiting, or the number of steps
 	Woken int `json:"woken,omitempty"` // the step at which it first wakes its client; 0 means never
@@ -23,7 +23,6 @@ func (r *Run) WatchesAt(step int) []Watch {
 }
 
 func watchesOf(x *index) (watches []Watch) {
-	owners := map[string]string{}   // by key: the client whose session it belongs to
 	open := map[trace.WatchID]int{} // indexes into watches
 	latest := map[string]int{}      // the same, by client
 	watchers := map[int]int{}       // by index: how many share it
@@ -36,18 +35,17 @@ func watchesOf(x *index) (watches []Watch) {
 		}
 	}
 	for step, e := range x.allEvents() {
-		for _, c := range e.Changes {
-			owners[c.Key] = c.Session
-		}
 		for _, c := range e.Watches {
 			id := trace.WatchID{Store: c.Store, Actor: c.Actor, Key: c.Key}
 			end(id, step)
-			w := Watch{Lane: x.laneOf(c.Actor), On: x.laneOf(owners[c.Key]), Step: step, End: len(x.events)}
+			w := Watch{Lane: x.laneOf(c.Actor), On: x.laneOf(c.Owner), Step: step, End: len(x.events)}
 			if w.On == None {
 				w.On = x.laneOf(c.Store)
 			}
 			if !c.Gone && w.Lane != None && w.On != None && w.Lane != w.On {
-				i := slices.IndexFunc(watches, func(o Watch) bool { return o.Lane == w.Lane && o.On == w.On && o.End == w.End })
+				i := slices.IndexFunc(watches, func(o Watch) bool {
+					return o.Lane == w.Lane && o.On == w.On && o.End == w.End
+				})
 				if i < 0 {
 					i, watches = len(watches), append(watches, w)
 				}

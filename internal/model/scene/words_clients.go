@@ -27,8 +27,7 @@ func (p *Present) Words(actor int) Words {
 	case paused:
 		return say(ToneFault, "paused", "暂停中")
 	case status == StatusWorks:
-		return say(ToneWrong, "still working, its lease is over", "租约已结束，仍在工作",
-			"working, lease over", "租约已过，仍在工作", "works, no lease", "无租约仍工作", "overdue", "已超期")
+		return p.overdueWords(a)
 	case aboutRows && (p.blocked[a.Name] || len(p.rowsOf(a.Name)) > 0):
 		return p.sessionWords(a.Name)
 	case status == StatusWaits:
@@ -37,6 +36,20 @@ func (p *Present) Words(actor int) Words {
 		return say(ToneWrong, "owns it, and does not count on it", "锁仍归它，它却不再理会", "still owns it", "锁仍归它", "owns it", "锁归它")
 	}
 	return p.actionWords(actor)
+}
+
+// awaitsReply reports whether a client's action is one request, so that it does no work meanwhile.
+func awaitsReply(a *trace.ActorView) bool { return a.Performs("write") || a.Performs("read") }
+
+func (p *Present) overdueWords(a *trace.ActorView) Words {
+	w := say(ToneWrong, "overdue", "已超期")
+	if awaitsReply(a) {
+		return w.after(clipf("awaits a reply, %s over", "%s已过，仍在等应答", p.tenure), clipf("%s over", "%s已结束", p.tenure))
+	}
+	return w.after(
+		clipf("still working, its %s is over", "%s已结束，仍在工作", p.tenure),
+		clipf("working, %s over", "%s已过，仍在工作", p.tenure),
+		clipf("works, no %s", "无%s仍工作", p.tenure))
 }
 
 func (p *Present) waiterWords(actor int, owns bool) Words {
@@ -115,7 +128,9 @@ func (p *Present) rowsOf(client string) (rows []i18n.Text) {
 
 // blockedSession returns the session in which a client waits, or nil.
 func (p *Present) blockedSession(client string) *trace.SessionChange {
-	return slicex.FindPointer(p.sessions, func(s *trace.SessionChange) bool { return s.Actor == client && s.Waits != "" })
+	return slicex.FindPointer(p.sessions, func(s *trace.SessionChange) bool {
+		return s.Actor == client && s.Waits != ""
+	})
 }
 
 // sessionWords describe a client that holds rows or waits for one.

@@ -1,0 +1,126 @@
+package scene_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/internal/model/timeline"
+	"github.com/lockstep-sim/lockstep/sim/runner"
+	"github.com/lockstep-sim/lockstep/sim/script"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+)
+
+// incidents describes a lane's incidents of some kinds by their times, arrows and labels.
+func (d describer) incidents(lane string, kinds ...scene.IncidentKind) string {
+	var all []string
+	for _, in := range d.Incidents {
+		if d.lane(in.Lane) != lane || !slices.Contains(kinds, in.Kind) {
+			continue
+		}
+		text := fmt.Sprint(d.Steps[in.Step].At)
+		if in.To != scene.None {
+			text += "→" + d.lane(in.To)
+		}
+		all = append(all, text+longest(in.Labels))
+	}
+	return strings.Join(all, "; ")
+}
+
+func traceOf(t *testing.T, scenario string) *trace.Trace {
+	t.Helper()
+	sc, err := script.Parse("mine.scn", []byte(scenario))
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := runner.Settings{Scenario: sc}.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result.Trace
+}
+
+func sceneOf(t *testing.T, tr *trace.Trace) describer {
+	t.Helper()
+	return describer{playRecording(t, catalog.Variant{}, &catalog.Recording{Trace: tr}).Run}
+}
+
+func TestIncidents(t *testing.T) {
+	for _, c := range []struct {
+		id, variant, lane string
+		kind              scene.IncidentKind
+		want              string
+	}{
+		{"consul/02", "crash", "B", scene.IncidentRefusal, "6004 refused; 35004; 38006; 41008; 44010; 47012"},
+		{"consul/04", "delay-15s", "B", scene.IncidentRefusal, "2004 refused; 28004; 31006; 34008; 37010; 40012"},
+		{"etcd/02", "ignored", "B", scene.IncidentRefusal, "5004 refused"},
+		{"choose/01", "redis", "B", scene.IncidentRefusal, ""},       // it joins the queue
+		{"database/04", "host-lost", "B", scene.IncidentRefusal, ""}, // it waits in the database
+		{"redis/26", "retry", "A", scene.IncidentRefusal, "1000 no reply; 1502 refused"},
+		{"etcd/07", "compare", "A", scene.IncidentDecisive, "17005→etcd TXN spares B's lock"},
+		{"etcd/04", "unseen", "B", scene.IncidentDecisive, ""},
+		{"etcd/04", "unseen", "etcd", scene.IncidentExpiry, "4500 B's lease is revoked"},
+		{"etcd/10", "holder-crashes", "etcd", scene.IncidentExpiry, "20005 lease ends"},
+		{"zookeeper/08", "one-node", "A", scene.IncidentRequest, "104 asks again; 305 releases"},
+		{"redis/08", "hash-of-counts", "A", scene.IncidentRenewal, ""},
+		{"redis/08", "hash-of-counts", "A", scene.IncidentRequest, "103→redis asks again; 605 releases one hold; 707 releases"},
+		{"choose/01", "zookeeper", "A", scene.IncidentRenewal, "5005→zookeeper renews"},
+		{"redis/22", "", "A", scene.IncidentCrash, ""},
+		{"redis/22", "", "A", scene.IncidentExit, "2 exits"},
+		{"database/05", "work-inside", "Q", scene.IncidentBlocked, "10 waits for a connection"},
+		{"fencing/01", "late-write", "A", scene.IncidentOverdue, "500 lease over"},
+	} {
+		if got := (describer{playWith(t, c.id, c.variant, "")}).incidents(c.lane, c.kind); got != c.want {
+			t.Errorf("%s %s, kind %d of %s:\ngot  %s\nwant %s", c.id, c.variant, c.kind, c.lane, got, c.want)
+		}
+	}
+}
+
+func TestIncidents_refusalHeardAfterRelease(t *testing.T) {
+	d := describer{playWith(t, "redis/20", "poll", "delay reply of B SET#2 by 50ms")}
+	if got := d.incidents("B", scene.IncidentRefusal); !strings.HasPrefix(got, "102 refused; 203;") {
+		t.Errorf("refusals at %s, want the second before the release at 214 ms", got)
+	}
+}
+
+func TestIncidents_stepsOfRequest(t *testing.T) {
+	run := playWith(t, "fencing/01", "late-write", "")
+	i := slices.IndexFunc(run.Incidents, func(in scene.Incident) bool { return in.Kind == scene.IncidentDecisive })
+	var times []float64
+	for _, step := range run.Incidents[i].Steps {
+		times = append(times, run.Steps[step].At)
+	}
+	if want := []float64{402, 1603, 1604}; !slices.Equal(times, want) {
+		t.Errorf("the late write stands for steps at %v ms, want %v", times, want)
+	}
+}
+
+func TestIncidents_unknownPurpose(t *testing.T) {
+	known := traceOf(t, "param ttl=3s\nclient A: acquire; work 1500ms; release\nclient B: at 5ms try")
+	events := timeline.Events(known)
+	for i, e := range events {
+		if e.Op != nil {
+			events[i].Op = &trace.Op{Name: "EVAL", Lock: e.Op.Lock, Learned: e.Op.Learned}
+		}
+	}
+	d := sceneOf(t, trace.New(known.Header(), events, nil))
+	for lane, want := range map[string]string{
+		"A": "1 EVAL: lock set; 1001→redis EVAL: new expiry; 1503 EVAL: lock removed",
+		"B": "6 EVAL: no change",
+	} {
+		if got := d.incidents(lane, scene.IncidentRequest, scene.IncidentRenewal); got != want {
+			t.Errorf("%s: got %q, want %q", lane, got, want)
+		}
+	}
+}
+
+func TestRequest_resourceNamedMark(t *testing.T) {
+	d := sceneOf(t, traceOf(t, "resource mark=0\nclient A: acquire; write mark=7; release"))
+	i := slices.IndexFunc(d.Steps, func(s scene.Step) bool { return d.RoleOf(s.Peer) == trace.RoleResource })
+	if got := d.Steps[i].Request.Text.En; !strings.HasPrefix(got, "WRITE mark = 7") {
+		t.Errorf("the request reads %q", got)
+	}
+}
