@@ -67,6 +67,28 @@ func TestOf_decisiveSteps(t *testing.T) {
 	}
 }
 
+func TestOf_purposesAndCauses(t *testing.T) {
+	const waiter = "\nclient A: acquire; work 20s; release\nclient B: at 1s acquire timeout=15s\n"
+	for _, c := range []struct{ scenario, want, never string }{
+		{"store etcd" + waiter, "To show that it is alive, B sends KEEPALIVE", "lock and sends KEEPALIVE"},
+		{"store zookeeper" + waiter, "To undo its attempt, B sends DELETE", "lock and sends DELETE"},
+		{"store zookeeper" + waiter + "fault expire A at 2s", "ends A's session before its time", "not heard"},
+		{"store consul" + waiter + "fault expire A at 2s", "Nobody can get the lock until 17 s.", "is free"},
+		{"store sqlite" + waiter, "To renew its lease, A sends UPDATE", "To renew its lease, B"},
+		{"param kind=redis/reentrant\nclient A: do 1s", "To release the lock, A sends reentrant_release.lua", "renew"},
+		{"client A: acquire timeout=1s; after 5s try\nfault delay reply of A SET by 4s", "comes too late", "renew its"},
+	} {
+		sc, err := script.Parse("case.scn", []byte(c.scenario))
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := strings.Join(told(run(t, sc, ""), i18n.English), "\n")
+		if !strings.Contains(got, c.want) || strings.Contains(got, c.never) {
+			t.Errorf("%s\nwant %q and no %q in\n%s", c.scenario, c.want, c.never, got)
+		}
+	}
+}
+
 var (
 	logLine = regexp.MustCompile(`%!|\{\d\}|→|  |^\S+: |\?`)
 	han     = regexp.MustCompile(`\p{Han}`)

@@ -22,13 +22,14 @@ func (w *World) Attribute(e *Event) {
 			e.addEnd(End{Store: c.Store, Object: object, Name: c.Key, Owner: owner})
 		}
 	}
+	keys := e.Ends
 	for _, h := range e.Holdings {
-		w.endLeases(e, h)
+		w.endLeases(e, h, keys)
 	}
 }
 
-// endLeases adds the ends of the leases that a changed holding lacks, unless a key's end stands for them.
-func (w *World) endLeases(e *Event, h Holding) {
+// endLeases adds the ends of the leases that a changed holding lacks, unless one of keys stands for them.
+func (w *World) endLeases(e *Event, h Holding, keys []End) {
 	before := w.Holdings[HoldingID{h.Store, h.Lock}].Owners
 	for _, owner := range before {
 		withKey := func(end End) bool {
@@ -36,7 +37,7 @@ func (w *World) endLeases(e *Event, h Holding) {
 		}
 		end := End{Store: h.Store, Object: ObjectLock, Name: h.Lock, Owner: owner}
 		switch {
-		case slices.Contains(h.Owners, owner), slices.ContainsFunc(e.Ends, withKey):
+		case slices.Contains(h.Owners, owner), slices.ContainsFunc(keys, withKey):
 		case owner != e.Peer && slices.Contains(before, e.Peer): // a fellow holder's request sweeps it away
 			end.Cause = CauseExpired
 			e.Ends = append(e.Ends, end)

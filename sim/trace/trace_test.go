@@ -174,7 +174,7 @@ func TestJSONNamesEveryField(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `"events":[{"step":1,"at_ns":5,"actor":"A","kind":"send","text":"SET","peer":"redis","msg":1,` +
-		`"source":"impl/redislock/mutex.go:7","doing":"work 1s"}]`
+		`"source":"impl/redislock/mutex.go:7","doing":"work 1s","op":{"name":"SET","learned":"nothing"}}]`
 	if !strings.Contains(string(b), want) || !strings.HasPrefix(string(b), `{"version":1,`) {
 		t.Errorf("got %s", b)
 	}

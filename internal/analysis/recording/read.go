@@ -2,6 +2,7 @@ package recording
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,8 +15,8 @@ import (
 
 // The limits of a file.
 const (
-	maxBytes  = 8 << 20
-	maxValues = 300_000 // two bytes of JSON can decode to a whole event
+	maxBytes  = 12 << 20
+	maxValues = 450_000 // two bytes of JSON can decode to a whole event
 	maxText   = 1000    // bytes; longer texts are cut
 )
 
@@ -51,6 +52,7 @@ func Parse(data []byte) (*Stored, error) {
 	if err := d.validate(); err != nil {
 		return nil, err
 	}
+	shareOps(d.Events)
 	r := &Stored{Trace: trace.New(d.Header, d.Events, d.Marks), Summary: d.Summary, sources: map[string]map[int]string{}}
 	for _, l := range d.Sources {
 		if r.sources[l.At.File] == nil {
@@ -59,6 +61,17 @@ func Parse(data []byte) (*Stored, error) {
 		r.sources[l.At.File][l.At.Line] = l.Text
 	}
 	return r, nil
+}
+
+// shareOps gives all events of an exchange the Op of its first.
+func shareOps(events []trace.Event) {
+	ops := map[int]*trace.Op{}
+	for i := range events {
+		if e := &events[i]; e.Msg != 0 {
+			e.Op = cmp.Or(ops[e.Msg], e.Op)
+			ops[e.Msg] = e.Op
+		}
+	}
 }
 
 // decode escapes the strings before it assigns them, so that no field can be overlooked.

@@ -68,6 +68,8 @@ func TestParse_refusals(t *testing.T) {
 		{small, "[]", "unexpected array"},
 		{small, strings.Repeat(" ", maxBytes+1), "too large"},
 		{`"events":[`, `"events":[` + strings.Repeat("{},", maxValues), "too large"},
+		{`"kind":"call"`, `"kind":"call","holdings":[{"store":"A","owners":[` + strings.Repeat(`"A",`, maxOwners) + `"A"]}]`, "too large"},
+		{`"kind":"call"`, `"kind":"call","hold":{"client":"stranger"}`, "not among the header's actors"},
 		{`:1"}`, `:1"}` + keys.String(), "too many actors, keys"},
 		{`"version":1`, `"version":2`, "has version 2"},
 		{`"step":1`, `"step":7`, "out of order"},

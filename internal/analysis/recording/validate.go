@@ -14,6 +14,7 @@ import (
 // world could otherwise fill the memory.
 const (
 	maxActors = 1100
+	maxOwners = 10 * maxActors // before and after one step, over all servers and locks
 	maxLine   = 100_000
 	maxState  = 5_000_000 // entries of the world, summed over the steps
 )
@@ -47,7 +48,8 @@ func (d *document) validate() error {
 				return fmt.Errorf("event %d: %.40q is not among the header's actors", i+1, name)
 			}
 		}
-		if state += size(&w) * (1 + len(e.Beliefs)); state > maxState || len(e.Beliefs) > maxActors {
+		state += size(&w) * (1 + len(e.Beliefs))
+		if state > maxState || len(e.Beliefs) > maxActors || owners(&w, e) > maxOwners {
 			return fmt.Errorf("too large: too many actors, keys or messages at event %d", i+1)
 		}
 		w.Apply(e)
@@ -78,7 +80,18 @@ func mentioned(e *trace.Event) []string {
 	}
 	believers := slicex.Map(e.Beliefs, func(b trace.Belief) string { return b.Actor })
 	stores := slicex.Map(e.Holdings, func(h trace.Holding) string { return h.Store })
+	if e.Hold != nil {
+		names = append(names, e.Hold.Client)
+	}
 	return slices.Concat(names, believers, stores, e.Trusted)
+}
+
+// owners counts the owners that trace.World.Attribute compares for e.
+func owners(w *trace.World, e *trace.Event) (n int) {
+	for _, h := range e.Holdings {
+		n += len(h.Owners) + len(w.Holdings[trace.HoldingID{Store: h.Store, Lock: h.Lock}].Owners)
+	}
+	return n
 }
 
 func size(w *trace.World) int {

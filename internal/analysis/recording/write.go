@@ -21,8 +21,14 @@ const margin = 15
 func Marshal(t *trace.Trace, summary string) ([]byte, error) {
 	d := document{Version: trace.Version, Summary: summary, Header: t.Header(), Marks: t.Marks()}
 	executed := map[string]map[int]bool{}
+	described := map[int]bool{} // exchanges
 	for step := 1; step <= t.Len(); step++ {
 		e := *t.Event(step)
+		if described[e.Msg] {
+			e.Op = nil // shareOps restores it
+		} else if e.Msg != 0 && e.Op != nil {
+			described[e.Msg] = true
+		}
 		if file := e.Source.File; file != "" {
 			if executed[file] == nil {
 				executed[file] = map[int]bool{}

@@ -4,20 +4,41 @@ import (
 	"cmp"
 	"regexp"
 	"strings"
+	"time"
 
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/sim/script"
 )
 
 var parameter = regexp.MustCompile(`\$[\w-]+`)
 
 // Plans returns each client's script as one line, by the client's name, with the values of
-// params and a group member's number filled in.
+// params and a group member's number filled in. Its times count from the start of the run.
 func Plans(sc *script.Scenario, variant string, params map[string]string) map[string]string {
 	plans := map[string]string{}
 	for _, m := range sc.Members(variant, params) {
-		line := strings.Join(slicex.Map(sc.StepsOf(m), func(s script.Step) string { return s.String() }), " · ")
-		plans[m.Name] = parameter.ReplaceAllStringFunc(line, func(ref string) string { return cmp.Or(params[ref[1:]], ref) })
+		var steps []string
+		for i, s := range sc.StepsOf(m) {
+			start := time.Duration(m.Index) * planned(m.Every, params)
+			if m.Every != nil && (i == 0 || s.At != nil) {
+				at := start + planned(cmp.Or(s.At, s.After), params)
+				s.At, s.After = &script.Value{Text: at.String()}, nil
+			}
+			steps = append(steps, withParams(s.String(), params))
+		}
+		plans[m.Name] = strings.Join(steps, " · ")
 	}
 	return plans
+}
+
+func withParams(text string, params map[string]string) string {
+	return parameter.ReplaceAllStringFunc(text, func(ref string) string { return cmp.Or(params[ref[1:]], ref) })
+}
+
+// planned returns the duration that a script gives, or 0 for nil.
+func planned(v *script.Value, params map[string]string) time.Duration {
+	if v == nil {
+		return 0
+	}
+	d, _ := time.ParseDuration(withParams(v.Text, params)) // the scenario has been checked
+	return d
 }

@@ -13,3 +13,17 @@ func TestPlans_memberNumber(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestPlans_staggeredGroup(t *testing.T) {
+	for steps, want := range map[string]string{
+		"at 100ms acquire; after 1s renew; at 3s release": "at 120ms acquire · after 1s renew · at 3.02s release",
+		"after 1s try": "at 1.02s try",
+		"try":          "at 20ms try",
+	} {
+		sc := must(script.Parse("group.scn", []byte("param gap=10ms\nclient W[3] every $gap: "+steps)))
+		v := &sc.Variants[0]
+		if got := Plans(sc, v.Name.Text, sc.ParamsOf(v))["W3"]; got != want {
+			t.Errorf("%s: got %q, want %q", steps, got, want)
+		}
+	}
+}

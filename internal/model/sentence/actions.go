@@ -61,9 +61,13 @@ func (t *teller) end() {
 	}
 }
 
+// grantFacts lists the facts of grants, and whether their third argument is a token.
+var grantFacts = map[string]bool{"granted": false, "granted-until": false, "granted-token": true, "granted-token-until": true}
+
 // grants reports whether the end of an action gives its client a lock.
 func (t *teller) grants() bool {
-	return strings.HasPrefix(t.e.Fact.ID(), "granted") || timeline.Granted(t.e, t.e.Actor) && t.e.Act().Verb != "renew"
+	_, granted := grantFacts[t.e.Fact.ID()]
+	return granted || timeline.Granted(t.e, t.e.Actor) && t.e.Act().Verb != "renew"
 }
 
 // succeeds reports whether the event is the successful end of an action.
@@ -115,7 +119,7 @@ func (t *teller) hasHeld(client string) bool {
 // grant words the end of a successful attempt, with its token and its deadline.
 func (t *teller) grant(a trace.Action) {
 	e := t.e
-	if args := e.Fact.Args(); strings.HasPrefix(e.Fact.ID(), "granted-token") && len(args) > 2 {
+	if args := e.Fact.Args(); grantFacts[e.Fact.ID()] && len(args) > 2 {
 		t.say("%s gets %s, with token %s.", "%s 拿到了 %s，令牌为 %s。", e.Actor, t.lockOf(a), args[2])
 	} else {
 		t.does(t.success())

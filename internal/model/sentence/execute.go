@@ -2,7 +2,6 @@ package sentence
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
@@ -36,15 +35,13 @@ func (t *teller) execute() {
 		t.reject(e.Write)
 	case !refusal.IsZero():
 		t.tell(refusal, server, e.Peer, command)
-	case t.Role(e.Actor) == trace.RoleResource && command == "READ" && isNumber(e.Reply):
-		t.say("%s tells %s that its value is %s.", "%s 告诉 %s，当前的值是 %s。", server, e.Peer, e.Reply)
+	case e.Value != "" && e.Request().Target == e.Actor:
+		t.say("%s tells %s that its value is %s.", "%s 告诉 %s，当前的值是 %s。", server, e.Peer, e.Value)
 	default:
 		t.say("%s runs %s's %s.", "%s 执行 %s 的 %s。", server, e.Peer, command)
 		t.sideEffect()
 	}
 }
-
-func isNumber(text string) bool { return text != "" && strings.Trim(text, "-0123456789") == "" }
 
 // accept words a write that takes effect, and says why it should not have.
 func (t *teller) accept(w *trace.Write) {
@@ -72,7 +69,7 @@ func (t *teller) accept(w *trace.Write) {
 // reject words a write that has no effect.
 func (t *teller) reject(w *trace.Write) {
 	e, server := t.e, t.subject(t.e.Actor)
-	if w.Token > 0 && t.Role(e.Actor) == trace.RoleResource {
+	if token := e.Request().Token; token > 0 && token < t.Trace.At(e.Step).Keys[trace.KeyID{Store: e.Actor, Key: w.Name}].Seen {
 		t.say("%s rejects %s's write, because token %d is out of date.", "令牌 %[3]d 已经过时，%[1]s 拒绝了 %[2]s 的写入。", server, e.Peer, w.Token)
 	} else {
 		t.say("%s does not apply %s's write.", "%s 没有采纳 %s 的写入。", server, e.Peer)
@@ -86,8 +83,9 @@ func (t *teller) sideEffect() {
 	if len(t.OwnerChanges(e.Step)) > 0 || len(e.Holdings) > 0 {
 		return
 	}
+	renews := e.Request().Purpose == trace.PurposeRenew && t.holder(e.Step, e.Peer) == timeline.HolderValid
 	for _, c := range e.Changes {
-		if c.Expires > 0 && !c.Deleted && (c.Key == t.Header.Lock || renews(e.Sent().Name) && t.holder(e.Step, e.Peer) == timeline.HolderValid) {
+		if c.Expires > 0 && !c.Deleted && (c.Key == t.Header.Lock || renews) {
 			t.say("The lock now expires at %s.", "锁现在到 %s 才过期。", time.Duration(c.Expires))
 			return
 		}

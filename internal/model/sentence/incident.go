@@ -19,6 +19,8 @@ func (t *teller) incident() {
 		t.say("%s learns that its lease is lost.", "%s 得知租约已经丢失。", e.Actor)
 	case t.lockExpires():
 		t.say("The lock's key expires in %s.", "锁的键在 %s 上过期了。", t.name(e.Actor))
+	case id == "session-expires" && len(e.Ends) > 0 && e.Ends[0].Cause == trace.CauseRevoked:
+		t.say("%s ends %s's session before its time is up.", "%s 提前结束了 %s 的会话。", t.name(e.Actor), e.Ends[0].Owner)
 	case id == "session-ended" && len(args) == 2 && args[1].ID() == "rollback-idle":
 		t.say("%s rolls back %s's transaction, which was idle for too long.", "%[2]s 的事务空闲过久，被 %[1]s 回滚。", t.name(e.Actor), args[0])
 	case id == "session-ended" && len(args) == 2 && args[1].ID() == "rollback-disconnected":

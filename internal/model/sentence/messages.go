@@ -2,7 +2,6 @@ package sentence
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -12,25 +11,32 @@ import (
 // slow is the shortest travel time of a message that a sentence mentions.
 const slow = 10 * time.Millisecond
 
-// renews reports whether a command extends a lease or a session.
-func renews(command string) bool {
-	return command == "KEEPALIVE" || command == "RENEW" || strings.HasSuffix(command, "renew.lua")
-}
-
-// send words a request that leaves, with its purpose.
+// send words a request that leaves, with its purpose if that is known.
 func (t *teller) send() {
-	e, command, to := t.e, t.e.Sent().Name, t.object(t.e.Peer)
-	switch a := t.Action(e.Step, e.Actor); {
-	case t.Role(e.Peer) == trace.RoleResource && command == "READ":
+	e, op, command, to := t.e, t.e.Request(), t.e.Sent().Name, t.object(t.e.Peer)
+	a := t.Action(e.Step, e.Actor)
+	asking, service := a.Verb == "acquire" || a.Verb == "try", op.Object == trace.ObjectData && op.Target == e.Peer
+	lock := t.lock(op.Lock)
+	if asking && op.Purpose != trace.PurposeRelease || a.Verb == "release" {
+		lock = t.lockOf(a)
+	}
+	switch {
+	case service && op.Purpose == trace.PurposeRead && op.Detail == "":
 		t.say("%s asks %s for its value.", "%s 向 %s 查询当前的值。", e.Actor, to)
-	case t.Role(e.Peer) == trace.RoleResource && command != "CHECK":
+	case op.Purpose == trace.PurposeWrite && t.Role(e.Peer) == trace.RoleResource:
 		t.say("%s sends its write to %s.", "%s 向 %s 发出写入。", e.Actor, to)
-	case renews(command) || a.Verb == "renew":
+	case op.Purpose == trace.PurposeRenew && op.Object == trace.ObjectSession:
+		t.say("To show that it is alive, %s sends %s to %s.", "为了表明自己还活着，%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
+	case op.Purpose == trace.PurposeRenew:
 		t.say("To renew its lease, %s sends %s to %s.", "为了续期，%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
-	case a.Verb == "acquire" || a.Verb == "try":
-		t.say("%s is trying to get %s and sends %s to %s.", "%[1]s 正在申请 %[2]s，向 %[4]s 发送 %[3]s。", e.Actor, t.lockOf(a), command, to)
+	case op.Purpose == trace.PurposeRelease && a.Verb != "release" && (asking || !t.hasHeld(e.Actor)):
+		t.say("To undo its attempt, %s sends %s to %s.", "为了撤销加锁尝试，%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
+	case op.Purpose == trace.PurposeRelease:
+		t.say("To release %[2]s, %[1]s sends %[3]s to %[4]s.", "为了释放 %[2]s，%[1]s 向 %[4]s 发送 %[3]s。", e.Actor, lock, command, to)
+	case op.Purpose == trace.PurposeTake, asking:
+		t.say("%s is trying to get %s and sends %s to %s.", "%[1]s 正在申请 %[2]s，向 %[4]s 发送 %[3]s。", e.Actor, lock, command, to)
 	case a.Verb == "release":
-		t.say("To release %[2]s, %[1]s sends %[3]s to %[4]s.", "为了释放 %[2]s，%[1]s 向 %[4]s 发送 %[3]s。", e.Actor, t.lockOf(a), command, to)
+		t.say("%s is releasing %s and sends %s to %s.", "%[1]s 正在释放 %[2]s，向 %[4]s 发送 %[3]s。", e.Actor, lock, command, to)
 	default:
 		t.say("%s sends %s to %s.", "%[1]s 向 %[3]s 发送 %[2]s。", e.Actor, command, to)
 	}
@@ -40,7 +46,7 @@ func (t *teller) send() {
 func (t *teller) notify() {
 	e, from := t.e, t.subject(t.e.Actor)
 	switch id, args := e.Fact.ID(), e.Fact.Args(); {
-	case strings.HasPrefix(id, "published"):
+	case id == "published", id == "published-payload":
 		t.say("%s passes a published message on to %s.", "%s 把发布的消息转发给 %s。", from, e.Peer)
 	case (id == "node-deleted" || id == "deleted-at") && len(args) > 0:
 		t.say("%s notifies %s that %s is gone.", "%s 通知 %s：%s 已被删除。", from, e.Peer, args[0])
@@ -55,9 +61,11 @@ func (t *teller) notify() {
 func (t *teller) receive() {
 	e, from := t.e, t.object(t.e.Peer)
 	switch {
+	case e.Request().Learned == trace.LearnedTooLate:
+		t.say("The reply from %[2]s comes too late: %[1]s has stopped waiting for it.", "%[2]s 的应答来晚了，%[1]s 已经不再等它。", e.Actor, from)
 	case e.Wake:
 		t.say("A message from %[2]s wakes %[1]s.", "%[2]s 的消息唤醒了 %[1]s。", e.Actor, from)
-	case e.Command == nil && e.Reply == "":
+	case e.Op == nil:
 		t.say("%s gets a notification from %s.", "%s 收到 %s 的通知。", e.Actor, from)
 	case e.Command == nil:
 		t.say("%s gets the reply from %s.", "%s 收到 %s 的应答。", e.Actor, from)

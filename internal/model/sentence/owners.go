@@ -2,6 +2,7 @@ package sentence
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
@@ -21,6 +22,9 @@ func (t *teller) owners() {
 func (t *teller) ownerChange(c timeline.OwnerChange) {
 	e, v, lock := t.e, c.Tally, t.lock(c.Lock)
 	before := t.Tally(e.Step - 1)
+	delay := slices.IndexFunc(e.Deadlines, func(d trace.Deadline) bool {
+		return d.Object == trace.ObjectLockDelay && d.Name == c.Lock && d.Until > e.At
+	})
 	switch {
 	case v.Silent():
 		t.say("No server can say who owns %s.", "没有服务器能回答 %s 归谁。", lock)
@@ -32,6 +36,8 @@ func (t *teller) ownerChange(c timeline.OwnerChange) {
 		t.say("Now %s belongs to %s.", "现在 %s 归 %s。", lock, v.Owners[0])
 	case len(v.Votes) > 0:
 		t.say("Now nobody has a majority of the servers.", "现在没有人占到过半数的服务器。")
+	case delay >= 0:
+		t.say("Nobody can get %s until %s.", "%[2]s 之前，谁也拿不到 %[1]s。", lock, time.Duration(e.Deadlines[delay].Until))
 	case e.Kind == trace.KindExec && len(t.Locks) == 1 && len(before.Owners) == 1 && before.Owners[0] != e.Peer:
 		t.say("That frees the lock, which belonged to %s.", "原本属于 %s 的锁就这样没了。", before.Owners[0])
 	default:

@@ -1,6 +1,7 @@
 package sentence
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -63,10 +64,59 @@ func Step(script string) i18n.Text {
 	return text
 }
 
+// between separates the steps of a script.
+const between = " · "
+
 // Script words the steps of a script that are joined by " · ".
 func Script(line string) i18n.Text {
-	const between = " · "
 	return i18n.Join(i18n.Same(between), slicex.Map(strings.Split(line, between), Step)...)
+}
+
+// SharedScript words what the scripts of a crowd have in common, and the range of their times. It
+// ends before the first step in which they do different things.
+func SharedScript(lines []string) i18n.Text {
+	var shared []i18n.Text
+	for rest := slices.Clone(lines); len(rest) > 0 && !slices.Contains(rest, ""); {
+		each := make([]string, len(rest))
+		for i := range rest {
+			each[i], rest[i], _ = strings.Cut(rest[i], between)
+		}
+		step := sharedStep(each)
+		if step.IsZero() {
+			break
+		}
+		shared = append(shared, step)
+	}
+	return i18n.Join(i18n.Same(between), shared...)
+}
+
+// sharedStep words steps that differ at most in their times and their locks. It is empty for others.
+func sharedStep(each []string) i18n.Text {
+	if !slices.ContainsFunc(each, func(step string) bool { return step != each[0] }) {
+		return Step(each[0])
+	}
+	var shared i18n.Text
+	var times []time.Duration
+	for i, step := range each {
+		words := slices.DeleteFunc(strings.Fields(step), func(word string) bool { return strings.HasPrefix(word, "on=") })
+		if len(words) > 2 && words[0] == "at" {
+			if at, err := time.ParseDuration(words[1]); err == nil {
+				times, words = append(times, at), words[2:]
+			}
+		}
+		text := Step(strings.Join(words, " "))
+		if i > 0 && text != shared {
+			return i18n.Text{}
+		}
+		shared = text
+	}
+	if len(times) < len(each) {
+		return shared
+	}
+	if first, last := slices.Min(times), slices.Max(times); first < last {
+		return i18n.New("between %[2]s and %[3]s %[1]s", "%[2]s 到 %[3]s 之间陆续%[1]s").With(shared, first, last)
+	}
+	return fill(starts["at"], shared, times[0])
 }
 
 // fill fills as many of args into a text as it takes.

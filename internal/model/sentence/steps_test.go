@@ -22,3 +22,17 @@ func TestScript(t *testing.T) {
 		}
 	}
 }
+
+func TestSharedScript(t *testing.T) {
+	for _, c := range []struct{ first, second, want string }{
+		{"at 1s acquire · release", "at 3s acquire · release", "between 1 s and 3 s lock · unlock"},
+		{"at 1s acquire on=a", "at 1s acquire on=a", "at 1 s lock a"},
+		{"at 1s acquire on=a", "at 1s acquire on=b", "at 1 s lock"},
+		{"acquire · work 1s · release", "at 2s acquire · work 2s · release", "lock"},
+		{"acquire", "", ""},
+	} {
+		if got := SharedScript([]string{c.first, c.second}).En; got != c.want {
+			t.Errorf("%q and %q: got %q, want %q", c.first, c.second, got, c.want)
+		}
+	}
+}

@@ -2,7 +2,6 @@ package timeline
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -44,13 +43,8 @@ func subjectOf(tr *trace.Trace) Subject {
 	}
 }
 
-// mentions reports whether an event changes the lock's key, or names it or a key made
-// from it.
+// mentions reports whether an event asks for a lock, changes its key, or is a request about it.
 func mentions(e *trace.Event, lock string) bool {
-	if e.Command == nil && e.Action == nil && e.Fact.ID() == "" { // recorded with text alone
-		return lock != "" && strings.Contains(e.Text, lock)
-	}
-	return lock != "" && (e.Act().Options["on"] == lock ||
-		slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == lock }) ||
-		slices.ContainsFunc(e.Sent().Args, func(arg string) bool { return strings.Contains(arg, lock) }))
+	return lock != "" && (e.Act().Options["on"] == lock || e.Request().Lock == lock || e.Asks != nil && *e.Asks == lock ||
+		slices.ContainsFunc(e.Changes, func(c trace.KeyChange) bool { return c.Key == lock }))
 }
