@@ -76,9 +76,9 @@ func TestOf_purposesAndCauses(t *testing.T) {
 		{"store consul" + waiter + "fault expire A at 2s", "Nobody can get the lock until 17 s.", "is free"},
 		{"store sqlite" + waiter, "To renew its lease, A sends UPDATE", "To renew its lease, B"},
 		{"param kind=redis/reentrant\nclient A: do 1s", "To release the lock, A sends reentrant_release.lua", "renew"},
-		{"client A: acquire timeout=1s; after 5s try\nfault delay reply of A SET by 4s", "comes too late", "renew its"},
+		{"client A: acquire timeout=1s; after 5s try\nfault delay reply of A SET by 4s", "comes too late", "To release"},
 	} {
-		sc, err := script.Parse("case.scn", []byte(c.scenario))
+		sc, err := script.Parse("case.scn", []byte("until 19s\n"+c.scenario))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -2,6 +2,7 @@ package library
 
 import (
 	"fmt"
+	"regexp"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -118,4 +119,28 @@ func TestLessonQuestions_answersBeforeTheNextQuestion(t *testing.T) {
 func TestOwnQuestions_skipsTimeLeft(t *testing.T) {
 	all := runEach(t, "variant a ttl=1s\nvariant b ttl=2s\nclient A: acquire; work 200ms; release\nclient B: at 100ms acquire; release")
 	checkQuestions(t, all[0], ownQuestions(all[0], all, i18n.English))
+}
+
+// relativeToNow matches the words that are true only at their own step.
+var relativeToNow = regexp.MustCompile(`\b(s|ms|seconds?|minutes?) ago\b|\bWatch (how|wh)`)
+
+// The narration between a question and its answer is shown with the answer, at a later time.
+func TestLessonQuestions_passedNarrationStaysTrue(t *testing.T) {
+	for _, id := range sweep.Sample(scenarios.List()) {
+		for _, variant := range lessons.RouteOf(id).Variants {
+			rec, err := New(nil).Open(t.Context(), id, variant)
+			if err != nil {
+				t.Fatal(err)
+			}
+			texts := rec.Texts[i18n.English]
+			for _, q := range texts.Predictions {
+				answered := rec.Trace.Event(catalog.AnswerStep(&q)).At
+				for _, m := range rec.Trace.Marks() {
+					if n := texts.Narration[m.Name]; q.Event <= m.Step && m.At < answered && relativeToNow.MatchString(n.Body) {
+						t.Errorf("%s %s, mark %s at %s: %s", id, variant, m.Name, trace.Instant(m.At), n.Body)
+					}
+				}
+			}
+		}
+	}
 }
