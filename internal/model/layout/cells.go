@@ -6,7 +6,7 @@ import "github.com/lockstep-sim/lockstep/internal/model/scene"
 type CellLook struct {
 	Shape        CellShape
 	Glyph, ASCII string // one cell each; not for the shapes that are made of many pieces
-	Ink          string // the tone of its shape, if that is not the sign's
+	Ink          string // the tone of its shape; empty for the sign's
 	Bold         bool
 	Reverse      bool
 	Band         bool // a bar has a coloured ground, on terminals that show one
@@ -55,31 +55,30 @@ const (
 	LabelAfter                    // right of the sign
 	LabelBefore                   // left of it
 	LabelUnder                    // below its lane
-	LabelOn                       // inside its stretch
 	LabelAtHead                   // beside the head of an arrow to To, with the name of its actor
 	LabelLargest                  // only for the sign of its style with the largest Count
 )
 
 var (
-	beliefCells = CellLook{Shape: CellBar, Glyph: "█", ASCII: "#", Band: true, Solid: true}
-	lineCells   = CellLook{Shape: CellLine, Glyph: "━", ASCII: "=", Label: LabelOn}
+	beliefCells = CellLook{Shape: CellBar, Glyph: "█", ASCII: "#", Ink: scene.ToneBelief, Band: true, Solid: true}
+	lineCells   = CellLook{Shape: CellLine, Glyph: "━", ASCII: "=", Ink: scene.ToneTruth}
 	crashCells  = CellLook{Shape: CellGlyph, Glyph: "╳", ASCII: "X", Ink: scene.ToneWrong}
-	faultCells  = CellLook{Shape: CellGlyph, Glyph: "!", ASCII: "!", Bold: true}
+	faultCells  = CellLook{Shape: CellGlyph, Glyph: "!", ASCII: "!", Ink: scene.ToneFault, Bold: true}
 )
 
 // Cells holds the looks of signs in the terminal, which skips a style without one.
 var Cells = map[Style]CellLook{
-	StyleWaits: {Shape: CellDots, Glyph: "·", ASCII: "."},
+	StyleWaits: {Shape: CellDots, Glyph: "·", ASCII: ".", Ink: scene.ToneQuiet},
 	StyleHolds: beliefCells,
 	StyleRead:  beliefCells,
 	StyleWrite: beliefCells,
-	StyleWrong: {Shape: CellBar, Glyph: "╱", ASCII: "/", Band: true},
-	StyleWorks: {Shape: CellBar, Glyph: "░", ASCII: "~"},
+	StyleWrong: {Shape: CellBar, Glyph: "╱", ASCII: "/", Ink: scene.ToneWrong, Band: true},
+	StyleWorks: {Shape: CellBar, Glyph: "░", ASCII: "~", Ink: scene.ToneWrong},
 
 	StyleStrand:        lineCells,
 	StyleFreeStrand:    lineCells,
-	StyleBarredStrand:  {Shape: CellLine, Glyph: "═", ASCII: "x", Label: LabelOn},
-	StyleUnknownStrand: {Shape: CellLine, Glyph: "╍", ASCII: "?"},
+	StyleBarredStrand:  {Shape: CellLine, Glyph: "═", ASCII: "x", Ink: scene.ToneTruth},
+	StyleUnknownStrand: {Shape: CellLine, Glyph: "╍", ASCII: "?", Ink: scene.ToneTruth},
 
 	StyleCrash:    crashCells,
 	StyleDown:     crashCells,
@@ -89,13 +88,13 @@ var Cells = map[Style]CellLook{
 	StyleStruck:   faultCells,
 	StyleDowntime: faultCells,
 	StyleNetwork:  faultCells,
-	StyleSide:     {Shape: CellGlyph, Glyph: "!", ASCII: "!", Bold: true, Ink: scene.ToneFault},
-	StylePromoted: {Shape: CellGlyph, Glyph: "▲", ASCII: "^"},
+	StyleSide:     faultCells,
+	StylePromoted: {Shape: CellGlyph, Glyph: "▲", ASCII: "^", Ink: scene.ToneFault},
 
 	StylePath:      {Shape: CellPath, Glyph: "●", ASCII: "o"},
-	StyleLost:      {Shape: CellCutArrow, Glyph: "×", ASCII: "x", Apart: 4},
-	StyleMissed:    {Shape: CellGlyphAtTo, Glyph: "×", ASCII: "x", Bold: true, Apart: 4, Label: LabelNone},
-	StyleLostCopy:  {Shape: CellCutPath, Glyph: "×", ASCII: "x"},
+	StyleLost:      {Shape: CellCutArrow, Glyph: "×", ASCII: "x", Ink: scene.ToneFault, Apart: 4},
+	StyleMissed:    {Shape: CellGlyphAtTo, Glyph: "×", ASCII: "x", Ink: scene.ToneFault, Bold: true, Apart: 4, Label: LabelNone},
+	StyleLostCopy:  {Shape: CellCutPath, Glyph: "×", ASCII: "x", Ink: scene.ToneFault},
 	StyleGhost:     {Shape: CellGhostArrow},
 	StyleGhostCopy: {Shape: CellGhostPath},
 	StyleDecisive:  {Shape: CellArrow, Glyph: "●", ASCII: "o"},
@@ -132,5 +131,5 @@ var Cells = map[Style]CellLook{
 	StyleHeap:       {Shape: CellHeap, Glyph: "·", ASCII: ".", Ink: scene.ToneQuiet, Label: LabelLargest},
 	StyleWoken:      {Shape: CellText, Label: LabelLargest},
 	StyleHerd:       {Shape: CellHeap, Glyph: "!", ASCII: "!", Reverse: true},
-	StyleWrongCrowd: {Shape: CellBar, Glyph: "╱", ASCII: "/", Band: true, Label: LabelLargest},
+	StyleWrongCrowd: {Shape: CellBar, Glyph: "╱", ASCII: "/", Ink: scene.ToneWrong, Band: true, Label: LabelLargest},
 }

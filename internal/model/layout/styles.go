@@ -67,7 +67,7 @@ var (
 	StylePath      = newStyle("path", RankCause, KindPath) // a slow message
 	StyleLost      = newStyle("lost", RankLoss, KindLoss)
 	StyleMissed    = newStyle("missed", RankLoss, KindLoss)      // lost on its way to one of several servers
-	StyleLostCopy  = newStyle("lostCopy", RankCause, "")         // a primary's copy, up to where it is lost
+	StyleLostCopy  = newStyle("lostCopy", RankLoss, "")          // a primary's copy, up to where it is lost
 	StyleGhost     = newStyle("ghost", RankCause, KindGhost)     // a request that is never sent
 	StyleGhostCopy = newStyle("ghostCopy", RankCause, KindGhost) // the rest of the way of a lost copy
 	StyleDecisive  = newStyle("decisive", RankHarm, KindRequest) // it breaks a rule, or narrowly does not

@@ -21,13 +21,13 @@ func (p *painter) headRow(from, lane int) int {
 
 // placeArrow places an arrow from a row to a lane.
 func (p *placer) placeArrow(x, from, lane int, look cells.Look) {
-	y, head := p.headRow(from, lane), p.signs.down
+	y, head := p.headRow(from, lane), p.glyphs.down
 	if from > p.rows.y[lane] {
-		head = p.signs.up
+		head = p.glyphs.up
 	}
-	p.placeShaft(x, from, y, p.signs.shaft, look)
+	p.placeShaft(x, from, y, p.glyphs.shaft, look)
 	if y == from {
-		p.mark(x, y, head, look, sign)
+		p.mark(x, y, head, look, symbol)
 	}
 	p.placeBehind(x, y, head, look)
 }
@@ -42,15 +42,7 @@ func (p *placer) placeShaft(x, from, to int, text string, look cells.Look) {
 
 // placeBehind places a piece of an arrow, which passes behind lines, bars and other signs.
 func (p *placer) placeBehind(x, y int, text string, look cells.Look) {
-	if old, _ := p.area.At(x, y); p.use(x, y) <= filled || p.use(x, y) == sign && (old == p.signs.shaft || old == text) {
-		p.mark(x, y, text, look, sign)
+	if old, _ := p.area.At(x, y); p.use(x, y) <= filled || p.use(x, y) == symbol && (old == p.glyphs.shaft || old == text) {
+		p.mark(x, y, text, look, symbol)
 	}
-}
-
-// besideLine returns the column for a sign. If the line turns or passes there, that is the one before.
-func (p *painter) besideLine(x, y int) int {
-	if p.use(x, y) == upright && p.use(x-1, y) <= bar {
-		return x - 1
-	}
-	return x
 }

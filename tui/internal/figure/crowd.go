@@ -1,77 +1,49 @@
 package figure
 
-import (
-	"github.com/lockstep-sim/lockstep/internal/base/i18n"
-	"github.com/lockstep-sim/lockstep/internal/base/slicex"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
-	"github.com/lockstep-sim/lockstep/internal/model/timeline"
-	"github.com/lockstep-sim/lockstep/tui/internal/cells"
-	"github.com/lockstep-sim/lockstep/tui/internal/looks"
-)
+import "github.com/lockstep-sim/lockstep/internal/model/layout"
 
-// drawCrowd draws a heap as high as the crowd's waiters, a column for each herd, and hatching
-// while one of them is wrong.
-func (p *painter) drawCrowd() {
-	crowd := p.run.Crowd
-	if crowd == nil {
-		return
-	}
-	top := p.rows.y[p.run.CrowdLane()]
-	bottom := top + p.rows.crowd - 1
-	pile := func(x, clients int, text string, look cells.Look, u use) {
-		for i := range ceilDiv(clients*p.rows.crowd, max(crowd.Peak, p.rows.crowd)) {
-			p.put(x, bottom-i, text, look, u)
+// drawHeaps piles glyphs up in a crowd's rows. The heap of a single step covers the others.
+func (p *painter) drawHeaps() {
+	for s := range shaped(p.signs, layout.CellHeap) {
+		from, to := p.stretch(s)
+		u := blank
+		if s.End == s.Step && p.inView(s) {
+			to, u = from+1, symbol
 		}
-	}
-	for x := p.left; x < p.now; x++ {
-		pile(x, crowd.Waiting.At(p.steps[x]), p.signs.waits, looks.Dim, blank)
-		if crowd.Wrong.At(p.steps[x]) > 0 {
-			p.put(x, top, p.signs.wrong, looks.Bad|looks.WrongBand, bar)
-		}
-	}
-	for _, c := range crowd.Woken {
-		if c.Step <= p.step && crowd.Herd.At(c.Step) {
-			pile(p.x(c.Step), c.Value, p.signs.fault, looks.Bad|cells.Reverse, sign)
-		}
-	}
-}
-
-// crowdLabels returns labels for the most clients in view that are woken or wait at once.
-func (p *placer) crowdLabels() (notes []note) {
-	crowd, lane := p.run.Crowd, p.run.CrowdLane()
-	if crowd == nil {
-		return nil
-	}
-	add := func(counts scene.Track[int], look cells.Look, en, zh string) {
-		var most timeline.Change[int]
-		for _, c := range counts {
-			if c.Value > most.Value && p.inView(c.Step) {
-				most = c
+		p.current = s
+		height := ceilDiv(s.Count*p.rows.crowd, max(p.rows.peak, p.rows.crowd))
+		for x := from; x < to; x++ {
+			for y := p.rows.end[s.lane] - height; y < p.rows.end[s.lane]; y++ {
+				if p.use(x, y) <= u {
+					p.put(x, y, p.glyph(s), s.ink(), u)
+				}
 			}
 		}
-		spots := []spot{along(p.rows.above(lane), p.x(most.Step), p.x(most.Step)+4)}
-		for y := p.rows.y[lane]; y < p.rows.end[lane]; y++ {
-			spots = append([]spot{beside(p.x(most.Step), y)}, append(spots, along(y, p.x(most.Step), p.edge))...)
-		}
-		if most.Value > 0 {
-			notes = append(notes, note{most.Step, []i18n.Text{i18n.Sprintf(en, zh, most.Value)}, look, spots})
-		}
 	}
-	add(crowd.Woken, looks.Title, "%d woken", "%d 个被唤醒")
-	add(crowd.Waiting, looks.Plain, "%d waiting", "%d 个在等待")
-	return notes
 }
 
-// labelWrongCrowd says on the hatching how many of a crowd are the first to be wrong.
-func (p *placer) labelWrongCrowd() {
-	if p.run.Crowd == nil {
-		return
+// largest returns, for each style that labels only one sign, the first in view with the largest count.
+func (p *painter) largest() map[layout.Style]*sign {
+	most := map[layout.Style]*sign{}
+	for _, s := range p.signs {
+		if s.Label == layout.LabelLargest && p.inView(s) && (most[s.Style] == nil || s.Count > most[s.Style].Count) {
+			most[s.Style] = s
+		}
 	}
-	c := slicex.Find(p.run.Crowd.Wrong, func(c timeline.Change[int]) bool { return c.Value > 0 && p.inView(c.Step) })
-	if text := p.text(i18n.Sprintf(" %d acting without the lock ", " %d 个没有锁却在行事 ", c.Value)); c.Value > 0 {
-		p.since = c.Step
-		p.mark(min(p.x(c.Step)+1, p.edge-cells.Width(text)), p.rows.y[p.run.CrowdLane()], text, looks.Bad, label)
+	return most
+}
+
+// crowdSpots returns the spots beside a sign in a crowd's rows, and then those on and above its stretch.
+func (p *placer) crowdSpots(s *sign) (spots []spot) {
+	from, to := p.stretch(s)
+	for y := p.rows.end[s.lane] - 1; y >= p.rows.y[s.lane]; y-- {
+		spots = append(spots, p.beside(from, y))
 	}
+	spots = append(spots, p.over(from, p.rows.above(s.lane), s.lane))
+	for y := p.rows.y[s.lane]; y < p.rows.end[s.lane]; y++ {
+		spots = append(spots, along(y, from, to))
+	}
+	return spots
 }
 
 func ceilDiv(a, b int) int { return (a + b - 1) / b }

@@ -1,4 +1,4 @@
-// Package figure draws a scene in the terminal: a row for each lane, with time running to the right.
+// Package figure draws the signs of a [layout.Figure] in the terminal: a row for each lane, with time running to the right.
 //
 // Rows, columns, signs and labels are placed for the whole picture, and each is shown from its
 // step on. So going on moves nothing. The cost of a frame depends on the size of the figure,
@@ -6,9 +6,6 @@
 package figure
 
 import (
-	"math"
-	"sort"
-
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -49,60 +46,66 @@ type Options struct {
 
 // Figure is a run that has been laid out for one size. It is not safe for concurrent use.
 type Figure struct {
-	run     *scene.Run
+	layout  *layout.Figure
+	run     *scene.Run // only for its lanes and times
 	scale   layout.Scale
 	axis    *layout.Axis
 	options Options
-	signs   *signs
-	gauges  []scene.Gauge
+	glyphs  *glyphs
+	signs   []*sign // the most important first
 	rows    rows
 	names   []string // by lane
 	lines   []scene.Track[position]
-	values  []valueRow
-	left    int    // the first column of the history
-	width   int    // of the history
-	columns []int  // by step, from the start of the history; they may exceed width
-	marked  int    // the first column of the view that was drawn last
-	marks   []mark // of that view
+
+	hasSeveralLocks bool     // so a line is named wherever a client has it
+	left            int      // the first column of the history
+	width           int      // of the history
+	columns         *columns // they may exceed width
+	marked          int      // the first column of the view that was drawn last
+	marks           []mark   // of that view
 }
 
 // New lays a run out.
-func New(run *scene.Run, o Options) *Figure {
-	f := &Figure{run: run, options: o, signs: signsOf(o.Theme), scale: layout.ScaleOf(run)}
-	if o.Bare {
-		f.scale = layout.ScaleUpTo(run, o.Until)
+func New(l *layout.Figure, o Options) *Figure {
+	f := newFigure(l, o)
+	var alike *layout.Axis
+	if other := o.Alike; other != nil && other.left == f.left && other.width == f.width {
+		alike = other.axis
 	}
-	if !o.NoGauge {
-		f.gauges = run.Gauges
-	}
-	f.rows = layOutRows(run, f.gauges, o)
-	f.left = f.margin() + f.nameLanes() + 2
-	f.width = max(o.Width-f.left-f.margin(), 4)
-	for _, line := range run.Lines {
-		if !line.Own {
-			f.lines = append(f.lines, f.positions(line))
-		}
-	}
-	f.values = f.valueRows()
-	f.layOutColumns()
-	f.marks = f.placeMarks(0)
+	f.place(f.scale.Axis(float64(f.width-1), alike))
 	return f
 }
 
-func (f *Figure) layOutColumns() {
-	var alike *layout.Axis
-	if other := f.options.Alike; other != nil && other.left == f.left && other.width == f.width {
-		alike = other.axis
-	}
-	f.scale.Apart = f.options.Apart
-	f.axis = f.scale.Axis(float64(f.width-1), alike)
-	for step := range f.run.Steps {
-		f.columns = append(f.columns, column(f.axis.Step(min(step, f.scale.Last))))
-	}
+// Pair lays two runs out to stand side by side, and reports whether they share a scale; see [layout.Pair].
+func Pair(layouts [2]*layout.Figure, options [2]Options) (pair [2]*Figure, shared bool) {
+	a, b := newFigure(layouts[0], options[0]), newFigure(layouts[1], options[1])
+	axes, shared := layout.Pair([2]layout.Scale{a.scale, b.scale}, float64(min(a.width, b.width)-1))
+	a.place(axes[0])
+	b.place(axes[1])
+	return [2]*Figure{a, b}, shared
 }
 
-// column rounds a position on the axis. A sum of lengths may fall just short of a half.
-func column(x float64) int { return int(math.Round(min(x, math.MaxInt32) + 1e-9)) }
+// newFigure returns a figure with its rows and its scale.
+func newFigure(l *layout.Figure, o Options) *Figure {
+	f := &Figure{layout: l, run: l.Scene, options: o, glyphs: glyphsOf(o.Theme), signs: signsOf(l, o)}
+	f.scale = layout.ScaleOf(f.run)
+	if o.Bare {
+		f.scale = layout.ScaleUpTo(f.run, o.Until)
+	}
+	f.scale.Apart = o.Apart
+	f.rows = layOutRows(f.run, f.signs, o)
+	f.left = f.margin() + f.nameLanes() + 2
+	f.width = max(o.Width-f.left-f.margin(), 4)
+	f.followLines()
+	return f
+}
+
+// place gives the steps their columns on an axis, and the signs their cells.
+func (f *Figure) place(axis *layout.Axis) {
+	f.axis, f.columns = axis, newColumns(axis, f.scale.Last, f.width)
+	f.seatSigns()
+	f.marks = f.placeMarks(0)
+}
 
 func (f *Figure) margin() int {
 	if f.options.Bare {
@@ -115,10 +118,10 @@ func (f *Figure) margin() int {
 func (f *Figure) nameLanes() (width int) {
 	names := slicex.Map(f.run.Lanes, func(l scene.Lane) string { return f.text(l.Name) })
 	f.names = cells.Distinct(names, min(maxNameWidth, f.options.Width/3), f.options.Theme.Sign.Ellipsis)
+	for s := range shaped(f.signs, layout.CellName) {
+		width = max(width, cells.Width(f.text(s.Forms[0])))
+	}
 	for i, name := range f.names {
-		if len(f.run.Lanes[i].TopToken) > 0 {
-			width = max(width, cells.Width(f.text(scene.TopTokenName)))
-		}
 		if f.rows.y[i] != hidden {
 			width = max(width, cells.Width(name))
 		}
@@ -138,7 +141,12 @@ type Cursor struct {
 
 // Draw draws the figure on a blank area, and returns the column of the cursor's step.
 func (f *Figure) Draw(a cells.Area, m Cursor) (nowColumn int) {
-	step := max(0, min(m.Step, len(f.run.Steps)-1))
+	p := f.paint(a, m)
+	return p.x(p.step)
+}
+
+func (f *Figure) paint(a cells.Area, m Cursor) *painter {
+	step := max(0, min(m.Step, f.scale.Last))
 	p := f.newPainter(a, step, f.firstColumn(step))
 	if p.first != f.marked {
 		f.marked, f.marks = p.first, f.placeMarks(p.first)
@@ -150,55 +158,36 @@ func (f *Figure) Draw(a cells.Area, m Cursor) (nowColumn int) {
 	p.drawNames()
 	p.drawStates()
 	p.drawMarks(f.marks)
-	p.drawCurrentRequest()
+	p.drawPassing()
 	if !f.options.Bare {
 		p.drawTimes(f.marks)
 	}
 	if step == 0 && !future && !f.options.Bare {
 		p.drawPlans()
 	}
-	return p.x(step)
+	return p
 }
 
 // Column returns the column of a step in the figure as it is drawn at step now.
-func (f *Figure) Column(step, now int) int { return f.left + f.columns[step] - f.firstColumn(now) }
+func (f *Figure) Column(step, now int) int { return f.left + f.columns.of(step) - f.firstColumn(now) }
 
 // Row returns the row of a lane, or -1 if the figure leaves the lane out.
 func (f *Figure) Row(lane int) int { return f.rows.y[lane] }
 
-// Cell returns the cell at which a first sign shows best, in the figure as it is drawn at step now.
-// That must not be before the sign's step. The sign may go on to the right, up to the present.
-func (f *Figure) Cell(sign layout.First, now int) (x, y int) {
-	x, y = f.Column(sign.Step, now), f.rows.y[sign.Lane]
-	switch under, above := f.rows.under(sign.Lane), f.rows.above(sign.Lane); sign.Kind {
-	case layout.KindRequest, layout.KindPath, layout.KindGhost, layout.KindLoss:
-		return x, max(y, under)
-	case layout.KindWatch:
-		return x + watchLead, y
-	case layout.KindPause:
-		if above != hidden {
-			return x, above
-		}
-	}
-	return x, y
-}
-
 // firstColumn returns the first column of the history that is in view at a step. The view
 // jumps by half its width, or to the end of the run.
 func (f *Figure) firstColumn(step int) int {
-	over := f.columns[step] - f.width + 1
+	over := f.columns.of(step) - f.width + 1
 	if half := f.width / 2; over > 0 && !f.options.Bare {
-		return min((over+half-1)/half*half, f.columns[f.scale.Last]+layout.Tail+1-f.width)
+		return min((over+half-1)/half*half, f.columns.of(f.scale.Last)+layout.Tail+1-f.width)
 	}
 	return max(over, 0)
 }
 
 // StepAt returns the last step in or before a column of the figure as it is drawn at step now.
 func (f *Figure) StepAt(column, now int) int {
-	return f.lastStepIn(column - f.left + f.firstColumn(now))
+	return f.columns.lastStepIn(column - f.left + f.firstColumn(now))
 }
-
-func (f *Figure) lastStepIn(column int) int { return max(sort.SearchInts(f.columns, column+1)-1, 0) }
 
 // text returns a text in the figure's language and character set.
 func (f *Figure) text(t i18n.Text) string { return f.options.Theme.Text(t.In(f.options.Lang)) }

@@ -184,7 +184,7 @@ func checkStops(t *testing.T, name string, f *Figure) {
 			t.Errorf("%s leaves its area at step %d:\n%s", name, stop.Step, text(c))
 		}
 	}
-	if end := f.columns[f.scale.StoryEnd]; !f.options.Bare && f.run.Steps[f.scale.StoryEnd].At > 0 && (end < f.width*3/5 || end >= f.width) {
+	if end := f.columns.of(f.scale.StoryEnd); !f.options.Bare && f.run.Steps[f.scale.StoryEnd].At > 0 && (end < f.width*3/5 || end >= f.width) {
 		t.Errorf("%s ends in column %d of %d", name, end, f.width)
 	}
 }
@@ -276,7 +276,7 @@ func TestDraw_staysInside(t *testing.T) {
 				if lines[f.Height()] != "" || slices.ContainsFunc(lines, func(l string) bool { return cells.Width(l) > o.Width }) {
 					t.Fatalf("%+v, step %d: it leaves its area\n%s", o, step, text(c))
 				}
-				if got := f.StepAt(now, step); f.columns[got] != f.columns[step] {
+				if got := f.StepAt(now, step); f.columns.of(got) != f.columns.of(step) {
 					t.Errorf("%+v: a click on the present of step %d leads to %d", o, step, got)
 				}
 				scrolled = scrolled || f.firstColumn(step) > 0
@@ -300,7 +300,7 @@ func TestDraw_wrongClientInACrowd(t *testing.T) {
 func TestNew_unmarkedRunHasRoomToItsEnd(t *testing.T) {
 	run, step := open(t, "redis/02", "del", "102ms")
 	run.Stops, run.Questions, run.Violations = []scene.Stop{{Step: step}}, nil, nil
-	if f := New(run, Options{Theme: plain, Width: 80}); f.columns[step] > f.width/3 || f.columns[len(run.Steps)-1] >= f.width {
+	if f := New(run, Options{Theme: plain, Width: 80}); f.columns.of(step) > f.width/3 || f.columns.of(len(run.Steps)-1) >= f.width {
 		t.Errorf("columns %v in a width of %d", f.columns, f.width)
 	}
 }

@@ -1,25 +1,30 @@
 package figure
 
 import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 )
 
 // mark is a sign or a label that has its place in the whole picture.
 type mark struct {
+	sign   *sign // nil for a time
 	x, y   int
 	text   string
 	look   cells.Look
 	use    use
-	since  int  // the step from which it shows
-	trails bool // it also waits until the present has passed it
+	since  int // the step from which it shows
+	until  int // the step from which it does not, or 0
+	passed int // it also waits until the present has reached this x
 }
 
 // placer finds the places of the marks, on a picture of all that a view will ever show.
 type placer struct {
 	*painter
 	marks  []mark
-	levels []int // the cells of the level parts of paths, as indexes into uses
-	since  int   // of the marks that are being placed
+	labels []mark // those of the marks
+	since  int    // of the marks that are being placed
 }
 
 // placeMarks returns the marks of the view that begins with a column of the history.
@@ -28,16 +33,64 @@ func (f *Figure) placeMarks(first int) []mark {
 	p := &placer{painter: f.newPainter(area, f.scale.Last, first)}
 	p.drawStates()
 	p.placeValues()
-	paths := p.placePaths()
-	incidents := p.visibleIncidents()
-	p.placeIncidents(incidents)
-	ghosts, watches := p.placeGhosts(), p.placeWatches()
+	notes := p.placeSigns()
+	notes = append(notes, p.placeHooks()...)
 	p.keepApartFree()
-	p.placeLabels(incidents, append(paths, ghosts...), watches)
+	p.placeLabels(notes)
 	if !f.options.Bare {
 		p.placeTimes()
 	}
 	return p.marks
+}
+
+// placeSigns places the shapes, the most important last, and returns their labels.
+func (p *placer) placeSigns() (notes []note) {
+	largest := p.largest()
+	for _, s := range slices.Backward(p.signs) {
+		if from, to := p.stretch(s); from >= to && !p.inView(s) {
+			continue
+		}
+		p.current, p.since = s, s.Step
+		spots := p.placeSign(s)
+		switch {
+		case largest[s.Style] == s:
+			spots = append(p.crowdSpots(s), spots...)
+		case s.Label == layout.LabelLargest, s.Label == layout.LabelNone:
+			continue
+		}
+		if len(spots) > 0 && len(s.Forms) > 0 {
+			notes = append(notes, note{s, p.since, s.Forms, spots})
+		}
+	}
+	slices.Reverse(notes)
+	return notes
+}
+
+// placeSign places the shape of a sign, unless each frame draws that, and returns the spots for its label.
+func (p *placer) placeSign(s *sign) []spot {
+	switch s.Shape {
+	case layout.CellBar, layout.CellUnderlay, layout.CellDots:
+		return p.barSpots(s)
+	case layout.CellLine:
+		return p.lineSpots(s)
+	case layout.CellGauge:
+		return p.gaugeSpots(s)
+	case layout.CellText:
+		return p.pointSpots(s)
+	case layout.CellGlyph, layout.CellGlyphAtTo:
+		return p.placeGlyph(s)
+	case layout.CellArrow, layout.CellShaft:
+		return p.placeRequest(s)
+	case layout.CellBracket:
+		return p.placeBracket(s)
+	case layout.CellPath, layout.CellCutPath:
+		return p.placePath(s)
+	case layout.CellCutArrow:
+		return p.placeCutArrow(s)
+	case layout.CellGhostArrow, layout.CellGhostPath:
+		return p.placeGhost(s)
+	}
+	return nil
 }
 
 // keepApartFree keeps labels away from the cells in which a lane may get a marker.
@@ -45,34 +98,30 @@ func (p *placer) keepApartFree() {
 	for _, step := range p.options.Apart {
 		for _, y := range p.rows.y {
 			for x := p.x(step) - 1; x <= p.x(step)+1; x++ {
-				if p.use(x, y) < sign {
-					p.uses[y*p.edge+x] = sign
+				if p.use(x, y) < symbol {
+					p.grid[y*p.edge+x].use = symbol
 				}
 			}
 		}
 	}
 }
 
-// inView reports whether a step lies on the scale and in the view.
-func (p *placer) inView(step int) bool {
-	return step <= p.step && p.x(step) >= p.left && p.x(step) < p.edge
-}
-
 func (p *placer) mark(x, y int, text string, look cells.Look, u use) {
 	p.put(x, y, text, look, u)
-	p.marks = append(p.marks, mark{x, y, text, look, u, p.since, false})
+	p.marks = append(p.marks, mark{sign: p.current, x: x, y: y, text: text, look: look, use: u, since: p.since})
 }
 
 // trail places a mark that is a part of something that grows with time.
 func (p *placer) trail(x, y int, text string, look cells.Look, u use) {
 	p.mark(x, y, text, look, u)
-	p.marks[len(p.marks)-1].trails = true
+	p.marks[len(p.marks)-1].passed = x + 1
 }
 
 // drawMarks draws the marks that show at the painter's step.
 func (p *painter) drawMarks(marks []mark) {
 	for _, m := range marks {
-		if m.since <= p.step && (!m.trails || m.x+cells.Width(m.text) <= p.now) {
+		if m.since <= p.step && (m.until == 0 || p.step < m.until) && m.passed <= p.now {
+			p.current = m.sign
 			p.put(m.x, m.y, m.text, m.look, m.use)
 		}
 	}

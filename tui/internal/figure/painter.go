@@ -2,6 +2,7 @@ package figure
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -15,36 +16,44 @@ type use uint8
 
 const (
 	blank   use = iota // nothing, or a sign that may give way, such as a dot
-	filled             // a gauge, or the level part of a path; arrows cross it
+	filled             // a gauge, or the level part of a path or a bracket; arrows cross it
 	bar                // a belief, or a level piece of a line
 	upright            // a corner or an upright piece of a line
-	sign               // a sign or an arrow
+	symbol             // a glyph, a value or an arrow
 	label
 )
+
+// cell is what has been drawn in one cell.
+type cell struct {
+	use    use
+	sign   *sign // on top
+	ground *sign // the bar behind it
+}
 
 // painter draws one frame. Its x and y are those of the area.
 type painter struct {
 	*Figure
-	area   cells.Area
-	step   int
-	first  int   // the first column of the history that is in view
-	now    int   // the x after the last column of the present
-	edge   int   // the x after the last column of the view
-	steps  []int // by x: the last step up to that column, for the columns before now
-	uses   []use // by y*edge + x
-	banded bool
+	area    cells.Area
+	step    int
+	first   int    // the first column of the history that is in view
+	now     int    // the x after the last column of the present
+	edge    int    // the x after the last column of the view
+	steps   []int  // by x: the last step up to that column, for the columns before now
+	grid    []cell // by y*edge + x
+	current *sign  // the one being drawn
+	banded  bool
 }
 
 func (f *Figure) newPainter(a cells.Area, step, first int) *painter {
 	p := &painter{Figure: f, area: a, step: step, first: first, edge: f.left + f.width, banded: f.options.Theme.Banded()}
-	tail := min(column(f.axis.Next(step))-f.columns[step]-1, layout.Tail)
+	tail := min(column(f.axis.Next(step))-f.columns.of(step)-1, layout.Tail)
 	p.now = max(p.left, min(p.x(step)+1+max(tail, 0), p.edge))
 	if step == 0 {
 		p.now = p.left + 1
 	}
-	p.steps, p.uses = make([]int, p.now), make([]use, p.edge*f.rows.height)
+	p.steps, p.grid = make([]int, p.now), make([]cell, p.edge*f.rows.height)
 	for x := f.left - 1; x < p.now; x++ {
-		p.steps[x] = min(f.lastStepIn(x-f.left+first), step)
+		p.steps[x] = min(f.columns.lastStepIn(x-f.left+first), step)
 	}
 	if first == 0 {
 		p.steps[f.left-1] = 0
@@ -53,14 +62,46 @@ func (f *Figure) newPainter(a cells.Area, step, first int) *painter {
 }
 
 // x returns the column of a step, which is less than left if the step is out of view.
-func (p *painter) x(step int) int { return p.left + p.columns[step] - p.first }
+func (p *painter) x(step int) int { return p.left + p.columns.of(step) - p.first }
 
-// use returns what a cell holds. Outside the history, all is taken.
-func (p *painter) use(x, y int) use {
-	if x < p.left || x >= p.edge || y < p.rows.first || y >= p.rows.height {
-		return sign
+// xOf returns the column in which a sign begins.
+func (p *painter) xOf(s *sign) int { return p.left + p.columns.at(s.slot) - p.first }
+
+// xOfTime returns the column of a time in ms, between those of the steps around it.
+func (p *painter) xOfTime(ms float64) int {
+	x := p.left + column(p.axis.At(ms)) - p.first
+	next := sort.Search(p.scale.Last+1, func(i int) bool { return p.run.Steps[i].At > ms })
+	if next <= p.scale.Last {
+		x = min(x, p.x(next))
 	}
-	return p.uses[y*p.edge+x]
+	return max(x, p.x(next-1))
+}
+
+// inView reports whether a sign has begun, in a column of the view.
+func (p *painter) inView(s *sign) bool {
+	return s.Step <= p.step && p.xOf(s) >= p.left && p.xOf(s) < p.edge
+}
+
+// stretch returns the first column of the view in which a sign is open, and the one after the last.
+func (p *painter) stretch(s *sign) (from, to int) {
+	from, to = max(p.xOf(s), p.left), p.now
+	if s.Step > p.step {
+		return from, from
+	}
+	if s.End <= p.step {
+		to = min(p.x(s.End), to)
+	}
+	return from, to
+}
+
+func (p *painter) use(x, y int) use { return p.cell(x, y).use }
+
+// cell returns what a cell holds. Outside the history, all is taken.
+func (p *painter) cell(x, y int) cell {
+	if x < p.left || x >= p.edge || y < p.rows.first || y >= p.rows.height {
+		return cell{use: symbol}
+	}
+	return p.grid[y*p.edge+x]
 }
 
 // put writes a text into the history, on the backgrounds that are there.
@@ -73,12 +114,16 @@ func (p *painter) put(x, y int, text string, look cells.Look, u use) {
 		look |= old.Band()
 	}
 	for end := min(p.area.Sub(0, 0, p.edge, p.rows.height).Put(x, y, text, look), p.edge); x < end; x++ {
-		p.uses[y*p.edge+x] = u
+		c := &p.grid[y*p.edge+x]
+		c.use, c.sign = u, p.current
 	}
 }
 
 // drawNames draws the names, and the band behind the servers.
 func (p *painter) drawNames() {
+	for s := range shaped(p.signs, layout.CellName) {
+		p.area.Put(p.margin(), p.rows.y[s.lane]+s.Row, p.text(s.Forms[0]), looks.Dim)
+	}
 	for i, lane := range p.run.Lanes {
 		y, look := p.rows.y[i], looks.Title
 		if y == hidden {
@@ -98,11 +143,8 @@ func (p *painter) drawNames() {
 			p.area.Sub(edge, y, p.options.Width-2*edge, 1).Restyle(func(l cells.Look) cells.Look { return l | look.Band() })
 		}
 		p.area.Put(p.margin(), y, p.names[i], look)
-		if len(lane.TopToken) > 0 {
-			p.area.Put(p.margin(), y+1, p.text(scene.TopTokenName), looks.Dim)
-		}
 		if p.first > 0 {
-			p.area.Put(p.left-1, y, p.signs.more, looks.Dim|look.Band())
+			p.area.Put(p.left-1, y, p.glyphs.more, looks.Dim|look.Band())
 		}
 	}
 }
@@ -116,8 +158,8 @@ func (p *painter) serverBand() cells.Look {
 
 // drawStates draws what lasts, up to the present.
 func (p *painter) drawStates() {
-	p.drawBeliefs()
-	p.drawCrowd()
+	p.drawBars()
+	p.drawHeaps()
 	p.drawGauges()
 	p.drawLines()
 	p.drawValueLines()

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -17,7 +18,7 @@ func Race(r *scene.Race, label func(variant string) string, o Options, rows int)
 	if each < tight || o.Width-left < MinBareWidth {
 		return nil, 0
 	}
-	d := race{r, o, signsOf(o.Theme), o.Width - left}
+	d := race{r, o, glyphsOf(o.Theme), o.Width - left}
 	return func(a cells.Area) {
 		d.drawTicks(a.Sub(left, 0, d.width, 1))
 		for i, h := range r.Rows {
@@ -31,8 +32,8 @@ func Race(r *scene.Race, label func(variant string) string, o Options, rows int)
 type race struct {
 	*scene.Race
 	Options
-	signs *signs
-	width int // of the axis
+	glyphs *glyphs
+	width  int // of the axis
 }
 
 // column leaves room for the name of a client at each end.
@@ -53,10 +54,10 @@ func (r race) drawTicks(a cells.Area) {
 func (r race) drawHandover(a cells.Area, h scene.Handover) {
 	crash := r.column(r.Crash)
 	granted := max(r.column(h.Granted), crash) + 1
-	a.Fill(0, 0, crash, r.signs.holds, looks.Belief)
+	a.Fill(0, 0, crash, glyphOf(layout.Cells[layout.StyleHolds], r.Theme), looks.Belief)
 	a.Put(0, 0, h.Holder.In(r.Lang), looks.Title)
-	a.Fill(crash, 0, granted-crash, r.signs.line[armLeft|armRight], looks.Store)
-	a.Put(crash, 0, r.signs.crash, looks.Bad|cells.Bold)
+	a.Fill(crash, 0, granted-crash, r.glyphs.line[armLeft|armRight], looks.Store)
+	a.Put(crash, 0, glyphOf(layout.Cells[layout.StyleCrash], r.Theme), looks.Bad|cells.Bold)
 	x, wait := a.Put(granted, 0, h.Next.In(r.Lang), looks.Title), " "+h.Wait.In(r.Lang)+" "
 	if cells.Width(wait)+2 < granted-crash {
 		x = (crash + granted + 1 - cells.Width(wait)) / 2
@@ -68,7 +69,7 @@ func (r race) drawHandover(a cells.Area, h scene.Handover) {
 		from, to := r.column(l.From), r.column(l.To)
 		for x := from; x <= to; x++ {
 			level := 1 - (1-l.Left)*float64(x-from)/float64(to-from+1)
-			a.Put(x, 1, r.signs.levels[int(math.Ceil(level*float64(len(r.signs.levels))))-1], looks.Store)
+			a.Put(x, 1, r.glyphs.levels[int(math.Ceil(level*float64(len(r.glyphs.levels))))-1], looks.Store)
 		}
 		y = 2
 	}

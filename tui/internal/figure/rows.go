@@ -3,6 +3,7 @@ package figure
 import (
 	"slices"
 
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -30,16 +31,19 @@ const hidden = -1
 
 // rows positions the lanes.
 type rows struct {
-	y      []int // by lane; a crowd's first row, and a gauge's last
-	top    []int // by lane: its first row
-	end    []int // by lane: the row after its last
-	gaps   []int // by lane: the blank rows before it; one more for those after the last lane
-	crowd  int   // the number of the crowd's rows
-	gauge  int   // the number of a gauge's rows
-	ruler  int   // its row
-	first  int   // the first row below the times and the ruler
-	thick  bool
-	height int
+	y       []int // by lane; a crowd's first row, and a gauge's last
+	top     []int // by lane: its first row
+	end     []int // by lane: the row after its last
+	gaps    []int // by lane: the blank rows before it; one more for those after the last lane
+	crowd   int   // the number of the crowd's rows
+	peak    int   // the largest count of a crowd
+	gauged  []int // the lanes with a gauge
+	doubled []int // the lanes with a second row
+	gauge   int   // the number of a gauge's rows
+	ruler   int   // its row
+	first   int   // the first row below the times and the ruler
+	thick   bool
+	height  int
 }
 
 // above returns the blank row above a lane.
@@ -58,6 +62,16 @@ func (r *rows) under(lane int) int {
 	return r.end[lane]
 }
 
+// isGap reports whether a row belongs to no lane.
+func (r *rows) isGap(y int) bool {
+	for lane := range r.y {
+		if r.top[lane] <= y && y < r.end[lane] {
+			return false
+		}
+	}
+	return true
+}
+
 // next returns the next lane that has a row, or the number of lanes.
 func (r *rows) next(lane int) int {
 	for lane++; lane < len(r.y) && r.y[lane] == hidden; {
@@ -66,15 +80,26 @@ func (r *rows) next(lane int) int {
 	return lane
 }
 
-// Height returns the least number of rows that a run takes at a density.
-func Height(run *scene.Run, d Density) int {
-	return layOutRows(run, run.Gauges, Options{Density: d}).height
+// Height returns the least number of rows that a run takes with some options.
+func Height(l *layout.Figure, o Options) int {
+	o.Spare = 0
+	return layOutRows(l.Scene, signsOf(l, o), o).height
 }
 
 // layOutRows grants the wishes that a density includes, and then the others as far as spare rows allow.
-func layOutRows(run *scene.Run, gauges []scene.Gauge, o Options) rows {
+func layOutRows(run *scene.Run, signs []*sign, o Options) rows {
 	n := len(run.Lanes)
-	r := rows{y: make([]int, n), gaps: make([]int, n+1), crowd: minCrowdRows, gauge: 1, ruler: hidden, thick: o.Density == Thick && run.Crowd == nil}
+	r := rows{y: make([]int, n), gaps: make([]int, n+1), crowd: minCrowdRows, gauge: 1, ruler: hidden}
+	r.thick = o.Density == Thick && run.CrowdLane() == scene.None
+	for _, s := range signs {
+		r.peak = max(r.peak, s.Count)
+		if s.Shape == layout.CellGauge && !slices.Contains(r.gauged, s.lane) {
+			r.gauged = append(r.gauged, s.lane)
+		}
+		if s.Row > 0 {
+			r.doubled = append(r.doubled, s.lane)
+		}
+	}
 	if !o.Bare {
 		r.first = 1
 		if o.Density >= Ruled {
@@ -82,24 +107,24 @@ func layOutRows(run *scene.Run, gauges []scene.Gauge, o Options) rows {
 		}
 	}
 	for i := range run.Lanes {
-		if needless(run, i) {
+		if needless(run, signs, i) {
 			r.y[i] = hidden
 		}
 	}
-	needs, wishes := r.wishes(run, gauges)
+	needs, wishes := r.wishes(run, signs)
 	if o.Density == Tight {
 		needs, wishes = nil, append(needs, wishes...)
 	}
 	for _, grant := range needs {
 		grant(&r)
 	}
-	r.stack(run, gauges)
+	r.stack(run)
 	most := r.height + o.Spare
 	for _, grant := range wishes {
 		more := r
 		more.y, more.gaps = slices.Clone(r.y), slices.Clone(r.gaps)
 		grant(&more)
-		if more.stack(run, gauges); more.height <= most {
+		if more.stack(run); more.height <= most {
 			r = more
 		}
 	}
@@ -108,25 +133,23 @@ func layOutRows(run *scene.Run, gauges []scene.Gauge, o Options) rows {
 
 // needless reports whether a lane has nothing to show: that of a free lock, which can lie in the
 // primary's row, and that of sentinels to which nothing happens.
-func needless(run *scene.Run, lane int) bool {
+func needless(run *scene.Run, signs []*sign, lane int) bool {
 	if run.Lanes[lane].Role == trace.RoleMonitor {
-		return !slices.ContainsFunc(run.Incidents, func(in scene.Incident) bool { return in.Lane == lane })
+		return !slices.ContainsFunc(signs, func(s *sign) bool { return s.lane == lane })
 	}
 	return lane == run.Home && len(run.Primary) > 0
 }
 
 // wishes returns the changes that give the labels their rows, and those that add air. Both begin
 // with the most useful.
-func (r *rows) wishes(run *scene.Run, gauges []scene.Gauge) (needs, wishes []func(*rows)) {
+func (r *rows) wishes(run *scene.Run, signs []*sign) (needs, wishes []func(*rows)) {
 	var paths, copies, copied, clients, servers, leases, resources []int // the lanes after the gaps
-	for _, p := range run.Paths {
-		if !p.Lost || p.Copy {
-			paths = append(paths, r.pathGap(p))
-		}
-	}
-	for _, g := range run.Ghosts {
-		if run.RoleOf(g.From) == trace.RoleStore {
-			copies, copied = append(copies, r.next(g.From)), append(copied, g.To...)
+	for _, s := range signs {
+		switch s.Shape {
+		case layout.CellPath, layout.CellCutPath:
+			paths = append(paths, r.pathGap(s))
+		case layout.CellGhostPath:
+			copies, copied = append(copies, r.next(s.lane)), append(copied, s.to)
 		}
 	}
 	for i, lane := range run.Lanes {
@@ -140,8 +163,8 @@ func (r *rows) wishes(run *scene.Run, gauges []scene.Gauge) (needs, wishes []fun
 			servers = append(servers, next)
 		}
 	}
-	if len(gauges) == 1 {
-		leases = []int{r.next(gauges[0].Lane)}
+	if len(r.gauged) == 1 {
+		leases = []int{r.next(r.gauged[0])}
 	}
 	gap := func(height int, lanes ...[]int) func(*rows) {
 		return func(r *rows) {
@@ -155,11 +178,11 @@ func (r *rows) wishes(run *scene.Run, gauges []scene.Gauge) (needs, wishes []fun
 	first := []int{0}
 	needs = []func(*rows){gap(1, paths), gap(1, first), gap(1, clients), gap(1, servers), gap(1, leases)}
 	wishes = []func(*rows){gap(1, resources), gap(2, copies), gap(1, copied)}
-	if run.Crowd != nil {
-		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+run.Crowd.Peak/4) }
+	if r.peak > 0 {
+		grow := func(r *rows) { r.crowd = min(r.crowd+1, maxCrowdRows, minCrowdRows+r.peak/4) }
 		wishes = append(wishes, slices.Repeat([]func(*rows){grow}, maxCrowdRows-minCrowdRows)...)
 	}
-	if len(gauges) == 1 && gauges[0].Renewed {
+	if len(r.gauged) == 1 && slices.ContainsFunc(signs, func(s *sign) bool { return s.Refilled }) {
 		wishes = append(wishes, func(r *rows) { r.gauge = tallGauge })
 	}
 	if wishes = append(wishes, gap(2, first), gap(2, clients, servers), gap(2, resources)); !r.thick {
@@ -169,15 +192,15 @@ func (r *rows) wishes(run *scene.Run, gauges []scene.Gauge) (needs, wishes []fun
 }
 
 // pathGap returns the lane after the gap in which a path runs.
-func (r *rows) pathGap(p scene.Path) int {
-	if p.To > p.From {
-		return r.next(p.From)
+func (r *rows) pathGap(s *sign) int {
+	if s.to > s.lane {
+		return r.next(s.lane)
 	}
-	return p.From
+	return s.lane
 }
 
 // stack places the lanes from the top.
-func (r *rows) stack(run *scene.Run, gauges []scene.Gauge) {
+func (r *rows) stack(run *scene.Run) {
 	r.top, r.end = slices.Clone(r.y), slices.Clone(r.y)
 	y := r.first
 	for i, lane := range run.Lanes {
@@ -190,9 +213,9 @@ func (r *rows) stack(run *scene.Run, gauges []scene.Gauge) {
 			after = r.crowd - 1
 		case lane.Role == trace.RoleClient && r.thick:
 			before, after = 1, 1
-		case len(lane.TopToken) > 0:
+		case slices.Contains(r.doubled, i):
 			after = 1
-		case len(gauges) > 0 && gauges[0].Lane == i:
+		case slices.Contains(r.gauged, i):
 			before = r.gauge - 1
 		}
 		r.top[i] = y + r.gaps[i]

@@ -29,7 +29,7 @@ func (p *placer) placeTimes() {
 	for _, t := range layout.Instants(p.run) {
 		x := p.x(t.Step)
 		if t.At != p.run.Steps[t.Step].At {
-			x = p.left + column(p.axis.At(t.At)) - p.first
+			x = p.xOfTime(t.At)
 		}
 		place(x, t.At, t.Step)
 	}
@@ -52,17 +52,17 @@ func (p *painter) drawTimes(marks []mark) {
 	if p.step == 0 {
 		p.area.Put(end+2, timesRow, p.text(i18n.New("time runs to the right", "时间向右")), looks.Dim)
 	}
-	p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.signs.thin, looks.Ghost)
+	p.area.Fill(p.left, p.rows.ruler, p.now-p.left, p.glyphs.thin, looks.Ghost)
 	for _, m := range marks {
 		if m.y == timesRow && m.since <= p.step && m.text != present.text && !p.touch(m, present) {
 			p.area.Put(p.start(m), timesRow, m.text, looks.Dim)
-			p.area.Put(m.x, p.rows.ruler, p.signs.tick, looks.Ghost)
+			p.area.Put(m.x, p.rows.ruler, p.glyphs.tick, looks.Ghost)
 		}
 	}
-	p.area.Put(present.x, p.rows.ruler, p.signs.tick, looks.Title)
+	p.area.Put(present.x, p.rows.ruler, p.glyphs.tick, looks.Title)
 	for _, v := range p.run.Violations {
 		if x := p.x(v.Step); v.Step <= p.step && x >= p.left {
-			p.area.Put(x, p.rows.ruler, p.signs.broken, looks.Bad)
+			p.area.Put(x, p.rows.ruler, p.glyphs.broken, looks.Bad)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/model/catalog"
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/route"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
@@ -26,7 +27,7 @@ type previews struct {
 
 // preview is the first run of a lesson, up to a question.
 type preview struct {
-	run    *scene.Run
+	layout *model.Figure
 	until  figure.Cursor
 	figure *figure.Figure // laid out for room
 	room   room
@@ -84,7 +85,7 @@ func load(ctx context.Context, lib catalog.Library, lesson catalog.Lesson) *prev
 			break
 		}
 	}
-	return &preview{run: run, until: until}
+	return &preview{layout: model.Of(run), until: until}
 }
 
 // minTime is how long a run must last to make a picture. A preview passes an earlier
@@ -127,7 +128,7 @@ func (v *preview) drawShortened(area cells.Area) {
 // layOut returns the roomiest figure that fits, or else the tightest.
 func (v *preview) layOut(r room) (f *figure.Figure) {
 	for _, density := range []figure.Density{figure.Thick, figure.Spaced, figure.Tight} {
-		f = figure.New(v.run, figure.Options{Theme: r.theme, Lang: r.lang, Width: r.width, Density: density, Bare: true, Until: v.until.Step})
+		f = figure.New(v.layout, figure.Options{Theme: r.theme, Lang: r.lang, Width: r.width, Density: density, Bare: true, Until: v.until.Step})
 		if f.Height() <= r.height {
 			break
 		}

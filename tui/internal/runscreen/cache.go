@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 	"github.com/lockstep-sim/lockstep/tui/internal/looks"
@@ -12,7 +13,7 @@ type Cache struct {
 	screen  screenKey
 	layouts map[layoutKey]*layout
 	cards   map[layoutKey]heights
-	bare    map[bareKey]*figure.Figure
+	bare    map[bareKey]bareFigures
 	ending  *scene.Ending
 }
 
@@ -29,10 +30,16 @@ type layoutKey struct {
 }
 
 type bareKey struct {
-	run                 *Prepared
-	until, width, spare int
-	density             figure.Density
-	alike               *figure.Figure
+	runs         [2]*Prepared
+	until        [2]int
+	width, spare int
+	density      figure.Density
+}
+
+// bareFigures are the figures of a pair's halves.
+type bareFigures struct {
+	figures [2]*figure.Figure
+	shared  bool // they have one time scale
 }
 
 // Forget drops all layouts, so that the next ones suit the variants that have loaded since.
@@ -41,17 +48,28 @@ func (c *Cache) Forget() { *c = Cache{} }
 func (v *View) cache() *Cache {
 	if key := (screenKey{v.Theme, v.Lang, v.Width, v.Height}); v.Cache.screen != key {
 		*v.Cache = Cache{
-			screen: key, layouts: map[layoutKey]*layout{}, cards: map[layoutKey]heights{}, bare: map[bareKey]*figure.Figure{},
+			screen: key, layouts: map[layoutKey]*layout{}, cards: map[layoutKey]heights{}, bare: map[bareKey]bareFigures{},
 		}
 	}
 	return v.Cache
 }
 
-func (v *View) bareFigure(key bareKey) *figure.Figure {
-	if v.cache().bare[key] == nil {
-		v.Cache.bare[key] = figure.New(key.run.Scene, figure.Options{
-			Theme: v.Theme, Lang: v.Lang, Width: key.width, Density: key.density, Spare: key.spare, Bare: true, Until: key.until, Alike: key.alike,
-		})
+func (v *View) bareFigures(halves []half, o figure.Options) bareFigures {
+	key := bareKey{width: o.Width, spare: o.Spare, density: o.Density}
+	layouts, options := [2]*model.Figure{}, [2]figure.Options{o, o}
+	for i, h := range halves {
+		key.runs[i], key.until[i] = h.Run, h.until
+		layouts[i], options[i].Until = h.Run.Layout, h.until
 	}
-	return v.Cache.bare[key]
+	bare, known := v.cache().bare[key]
+	if known {
+		return bare
+	}
+	if len(halves) == 1 {
+		bare.figures[0] = figure.New(layouts[0], options[0])
+	} else {
+		bare.figures, bare.shared = figure.Pair(layouts, options)
+	}
+	v.Cache.bare[key] = bare
+	return bare
 }

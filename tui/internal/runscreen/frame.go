@@ -84,6 +84,11 @@ func (v *View) ShowsFigure() bool {
 	return !v.ShowsMessages() && !v.Enlarged && v.Code == NoCode && !v.paired()
 }
 
+// ShowsHint reports whether the screen explains a sign.
+func (v *View) ShowsHint() bool {
+	return v.Teaches != nil && v.ShowsFigure() && v.layoutOf(v.Shown).figure.Shows(*v.Teaches, v.Shown.Run.Scene.StepUpTo(v.Step))
+}
+
 // CardWidth returns the width of the card with its frame.
 func (v *View) CardWidth() int {
 	if v.Enlarged || v.Code != NoCode || v.paired() {
@@ -139,7 +144,7 @@ func (f *Frame) drawFigure(a cells.Area, l *layout) {
 	at := cells.NewRect(0, l.top(), v.mainWidth(), l.figure.Height())
 	l.figure.Draw(at.Of(a), figure.Cursor{Step: step, Asking: v.Question != nil, Future: v.Future})
 	if v.Teaches != nil {
-		l.figure.Explain(a.Sub(0, at.Y, at.W, f.top-at.Y), *v.Teaches, step)
+		l.figure.Explain(a.Sub(0, at.Y-1, at.W, f.top-at.Y+1), *v.Teaches, step)
 	}
 	f.aim(at, func(x, _ int) Target { return Target{Step: run.Steps[l.figure.StepAt(x, step)].Event} })
 	if v.choosing() {

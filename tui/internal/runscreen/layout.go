@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/route"
-	"github.com/lockstep-sim/lockstep/internal/model/scene"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
 )
@@ -88,8 +87,7 @@ func (v *View) layoutOf(variant Variant) *layout {
 			l.cards.include(v.longestCard(other))
 		}
 	}
-	run := variant.Run.Scene
-	if run == nil || key.width < figure.MinWidth {
+	if variant.Run.Scene == nil || key.width < figure.MinWidth {
 		return l
 	}
 	o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: key.width, Apart: v.placeSteps()}
@@ -103,9 +101,9 @@ func (v *View) layoutOf(variant Variant) *layout {
 	}
 	for _, l.seat = range v.seats(l.cards[card.Brief]) {
 		for _, l.level = range levels {
-			if spare, ok := v.spareRows(run, l); ok {
+			if spare, ok := v.spareRows(variant.Run, l); ok {
 				o.Density, o.Spare = l.density, spare
-				l.figure = figure.New(run, o)
+				l.figure = figure.New(variant.Run.Layout, o)
 				return l
 			}
 		}
@@ -120,13 +118,13 @@ func (v Variant) alike(other Variant) bool {
 }
 
 // spareRows returns the rows that the figure may take beyond its height, and whether l fits.
-func (v *View) spareRows(run *scene.Run, l *layout) (spare int, fits bool) {
-	spare = l.seat.row - l.top() - figure.Height(run, l.density)
+func (v *View) spareRows(run *Prepared, l *layout) (spare int, fits bool) {
+	spare = l.seat.row - l.top() - figure.Height(run.Layout, figure.Options{Density: l.density})
 	canMove := l.seat.row+l.seat.rows < v.Height-1 && v.Number == "" // in the course, the card keeps its place
 	switch {
 	case l.density > figure.Spaced && v.Height < tallScreen, l.density == figure.Tight && canMove:
 		return 0, false
-	case run.Crowd != nil && l.density != figure.Tight:
+	case run.Scene.Crowd != nil && l.density != figure.Tight:
 		return spare, spare >= crowdRows
 	}
 	return spare, spare >= 0

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
+
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -114,9 +116,8 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		if density == figure.Thick && v.Height < tallScreen {
 			continue
 		}
-		rows := slicex.Max(p.halves, func(h half) int {
-			return cmp.Or(len(h.queue), v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, 0, density, nil}).Height())
-		})
+		o := figure.Options{Theme: v.Theme, Lang: v.Lang, Width: width - 2*margin, Density: density, Bare: true}
+		rows := slicex.Max(p.halves, func(h half) int { return cmp.Or(len(h.queue), figure.Height(h.Run.Layout, o)) })
 		spare := room - len(ask) - 2 - rows
 		if spare < 0 {
 			continue
@@ -128,9 +129,10 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 		}
 		first, last, afterAsk, afterAnswer := air(), air(), min(len(ask), 1)*air(), air()
 		y := 1 + first + len(ask) + afterAsk
-		figures := make([]*figure.Figure, len(p.halves))
+		o.Spare = spare
+		bare := v.bareFigures(p.halves, o)
+		figures := bare.figures
 		for i, h := range p.halves {
-			figures[i] = v.bareFigure(bareKey{h.Run, h.until, width - 2*margin, spare, density, figures[0]})
 			rows = max(rows, cmp.Or(len(h.queue), figures[i].Height()))
 		}
 		f.top = y + 2 + afterAnswer + rows + last
@@ -138,17 +140,28 @@ func (f *Frame) layOutFigures(p pair, room int) bool {
 			a.PutLines(margin, 1+first, ask)
 			for i, h := range p.halves {
 				x := i * (v.Width - width)
-				a.PutLines(x+margin, y, v.heading(h, width-2*margin))
+				a.PutLines(x+margin, y, v.heading(h, o.Width))
 				if area := a.Sub(x+margin, y+2+afterAnswer, width-2*margin, rows); h.queue != nil {
 					figure.Queue(area, h.queue, figure.Options{Theme: v.Theme, Lang: v.Lang})
 				} else {
 					figures[i].Draw(area, figure.Cursor{Step: h.step})
 				}
 			}
+			if len(p.halves) > 1 && !bare.shared && p.halves[1].queue == nil {
+				v.markOtherScale(a, y)
+			}
 		}
 		return true
 	}
 	return false
+}
+
+// markOtherScale says near the right half's heading, which is in row y, that its time runs differently.
+func (v *View) markOtherScale(a cells.Area, y int) {
+	mark := cells.Span{Text: "(" + v.tr(model.OtherScale) + ")", Look: looks.Dim}
+	if !putIfBlank(a, v.Width, y+1, mark) && !putIfBlank(a, v.Width, y-1, mark) && !putIfBlank(a, v.Width, y+2, mark) {
+		a.Put(v.Width-margin-cells.Width(mark.Text)-1, y+1, " "+mark.Text, mark.Look)
+	}
 }
 
 // layOutRace puts the variants on one axis, if that fits in room rows.

@@ -43,7 +43,7 @@ func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
 	const look, width = looks.Yours | cells.Bold, 3
 	v, m := f.view, f.view.Move
 	if from, to, y := v.placeCell(fig, m.Options[m.Chosen].Place); !v.Voting {
-		a.Fill(from, top+y, to-from, v.Sign.Dash, look)
+		a.Fill(from, top+y, to-from, v.Sign.Line, look)
 	}
 	taken := map[catalog.Place]int{}
 	for i, o := range slices.Backward(m.Options) {
@@ -64,13 +64,15 @@ func (f *Frame) drawPlaces(a cells.Area, top int, fig *figure.Figure) {
 }
 
 // putIfBlank writes a text from a column on, or as near as the edge allows, unless it would touch another.
-func putIfBlank(a cells.Area, x, y int, s cells.Span) {
+// It reports whether it did.
+func putIfBlank(a cells.Area, x, y int, s cells.Span) bool {
 	width := cells.Width(s.Text)
 	x = min(x, a.Width()-margin-width)
-	for i := x - 1; i <= x+width; i++ {
+	for i := x - figure.LabelGap; i < x+width+figure.LabelGap; i++ {
 		if text, _ := a.At(i, y); strings.TrimSpace(text) != "" {
-			return
+			return false
 		}
 	}
 	a.Put(x, y, s.Text, s.Look)
+	return true
 }

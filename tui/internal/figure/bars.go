@@ -1,0 +1,72 @@
+package figure
+
+import (
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// drawBars draws the stretches of clients, from back to front.
+func (p *painter) drawBars() {
+	p.drawRules()
+	for _, shape := range []layout.CellShape{layout.CellGap, layout.CellUnderlay, layout.CellDots, layout.CellBar} {
+		for s := range shaped(p.signs, shape) {
+			p.current = s
+			for x, to := p.stretch(s); x < to; x++ {
+				p.drawBarCell(s, x, p.rows.y[s.lane])
+			}
+		}
+	}
+}
+
+func (p *painter) drawBarCell(s *sign, x, y int) {
+	switch s.Shape {
+	case layout.CellGap:
+		p.area.Put(x, y, " ", looks.Plain)
+	case layout.CellDots:
+		p.put(x, y, p.glyph(s), s.ink(), blank)
+	default:
+		if s.Band && p.banded {
+			p.drawBand(x, y, s.Tone)
+		}
+		if s.Solid && p.banded {
+			p.put(x, y, " ", looks.Plain, bar)
+		} else {
+			p.put(x, y, p.glyph(s), s.ink(), bar)
+		}
+		p.grid[y*p.edge+x].ground = s
+	}
+}
+
+// drawRules guides the eye along thick rows.
+func (p *painter) drawRules() {
+	for i, lane := range p.run.Lanes {
+		if lane.Role == trace.RoleClient && p.banded && p.rows.thick && p.step > 0 {
+			p.area.Fill(p.left, p.rows.y[i], p.now-p.left, p.glyphs.thin, looks.Ghost)
+		}
+	}
+}
+
+// drawBand draws one column of a bar's ground.
+func (p *painter) drawBand(x, y int, tone string) {
+	band, edge := looks.BeliefBand, looks.BeliefEdge
+	if tone == scene.ToneWrong {
+		band, edge = looks.WrongBand, looks.WrongEdge
+	}
+	p.area.Put(x, y, " ", band)
+	if p.rows.thick {
+		p.area.Put(x, y-1, "▄", edge)
+		p.area.Put(x, y+1, "▀", edge)
+	}
+}
+
+// onBar returns the look for a text in a cell. Where a bar is made of blocks, the text
+// continues it in reverse.
+func (p *painter) onBar(x, y int, look cells.Look) cells.Look {
+	if s := p.cell(x, y).sign; s != nil && s.Solid && !p.banded && !p.options.Theme.ASCII {
+		return s.ink() | cells.Reverse
+	}
+	return look
+}

@@ -1,0 +1,55 @@
+package figure
+
+import (
+	"strings"
+
+	"github.com/lockstep-sim/lockstep/tui/internal/looks"
+)
+
+// glyphs are the pieces of shapes, each one cell wide.
+type glyphs struct {
+	line, bend, curve    [16]string // of a heavy, a thin and a round line, by their arms
+	dot, shaft, down, up string
+	ghost, ghostShaft    string
+	ghostDown, ghostUp   string
+	watch, lead          string
+	levels               []string // of a gauge, from the lowest
+	broken, tick         string
+	thin, more           string
+	pointers             map[string]string // of hints, by direction
+}
+
+// The arms of a piece of a line.
+const (
+	armLeft = 1 << iota
+	armRight
+	armUp
+	armDown
+)
+
+var unicodeGlyphs = glyphs{
+	line: [16]string{" ", "━", "━", "━", "┃", "┛", "┗", "┻", "┃", "┓", "┏", "┳", "┃", "┫", "┣", "╋"},
+	lead: "·", pointers: map[string]string{"left": "←", "up": "↑", "down": "↓"},
+	dot: "●", shaft: "│", down: "▼", up: "▲", ghost: "╌", ghostShaft: "╎", ghostDown: "▽", ghostUp: "△",
+	bend:  [16]string{" ", "─", "─", "─", "│", "┘", "└", "┴", "│", "┐", "┌", "┬", "│", "┤", "├", "┼"},
+	curve: [16]string{" ", "─", "─", "─", "│", "╯", "╰", "┴", "│", "╮", "╭", "┬", "│", "┤", "├", "┼"},
+	watch: "◂", levels: strings.Split("▁▂▃▄▅▆▇", ""),
+	broken: "✗", tick: "┴", thin: "─", more: "…",
+}
+
+var asciiBends = [16]string{" ", "-", "-", "-", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"}
+
+var asciiGlyphs = glyphs{
+	line: [16]string{" ", "=", "=", "=", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"},
+	lead: ".", pointers: map[string]string{"left": "<", "up": "^", "down": "v"},
+	dot: "o", shaft: "|", down: "v", up: "^", ghost: "-", ghostShaft: ":", ghostDown: "v", ghostUp: "^",
+	bend: asciiBends, curve: asciiBends, watch: "<", levels: strings.Split("_-=#", ""),
+	broken: "x", tick: "+", thin: "-", more: "<",
+}
+
+func glyphsOf(t *looks.Theme) *glyphs {
+	if t.ASCII {
+		return &asciiGlyphs
+	}
+	return &unicodeGlyphs
+}

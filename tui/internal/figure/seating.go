@@ -1,0 +1,150 @@
+package figure
+
+import (
+	"slices"
+
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/sim/trace"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+)
+
+// seating gives each sign of a single step a cell of its own, and drops the lesser ones where columns run out.
+type seating struct {
+	*Figure
+	taken [][]int              // by lane: the slots that have a cell in its row, ascending
+	alike map[likeness][]*sign // those that have a cell
+}
+
+// likeness is equal for signs that repeat each other.
+type likeness struct {
+	style    layout.Style
+	lane, to int
+}
+
+// seatSigns adjusts the columns, and removes the signs that the figure cannot show.
+func (f *Figure) seatSigns() {
+	t := seating{f, make([][]int, len(f.run.Lanes)), map[likeness][]*sign{}}
+	f.signs = slices.DeleteFunc(f.signs, func(s *sign) bool { return s.Step > f.scale.Last || !f.hasRows(s) })
+	t.seatLines()
+	for s := range shaped(f.signs, layout.CellBar) {
+		f.columns.preserve(s.slot, slotOf(s.End))
+	}
+	var seated []*sign
+	for _, s := range f.signs {
+		if t.seat(s) {
+			seated = append(seated, s)
+		}
+	}
+	f.signs = seated
+}
+
+func (f *Figure) hasRows(s *sign) bool {
+	return f.rows.y[s.lane] != hidden && (s.to == scene.None || f.rows.y[s.to] != hidden)
+}
+
+// seatLines takes the cells in which a line turns or passes a row.
+func (t seating) seatLines() {
+	for _, line := range t.lines {
+		for i := 1; i < len(line) && line[i].Step <= t.scale.Last; i++ {
+			from, to, slot := line[i-1].Value.lane, line[i].Value.lane, slotOf(line[i].Step)
+			t.columns.preserve(slotOf(line[i-1].Step), slot)
+			for lane := min(from, to); from != to && lane <= max(from, to); lane++ {
+				t.take(lane, slot)
+			}
+		}
+	}
+}
+
+// seat finds the slot of a sign, and reports whether to draw it.
+func (t seating) seat(s *sign) bool {
+	switch s.Shape {
+	case layout.CellValue:
+		t.seatValue(s)
+	case layout.CellBracket:
+		if t.rows.above(s.lane) == hidden {
+			t.seatIn(s.lane, s)
+		}
+		t.columns.open(gap{s.slot, slotOf(s.End), 1}, 1)
+	case layout.CellPath, layout.CellCutPath:
+		t.seatIn(s.lane, s)
+		t.columns.open(gap{s.slot, slotOf(s.End), 1}, 1)
+	case layout.CellGlyphAtTo:
+		s.slot = slotOf(s.End)
+		return s.End <= t.scale.Last && t.seatPoint(s.to, s)
+	case layout.CellGlyph, layout.CellCutArrow:
+		return t.seatPoint(s.lane, s)
+	case layout.CellArrow:
+		seated := t.seatPoint(s.lane, s)
+		if seated && s.to != scene.None {
+			t.clear(s.to, s.slot) // for its head
+		}
+		return seated
+	}
+	return true
+}
+
+// seatPoint reports whether to draw a sign in a lane's row. A cause or a harm is drawn even on a line.
+func (t seating) seatPoint(lane int, s *sign) bool {
+	key := likeness{s.Style, s.lane, s.to}
+	for _, other := range t.alike[key] {
+		distance := t.columns.at(s.slot) - t.columns.at(other.slot)
+		if max(distance, -distance) < max(s.Apart, 1) && (len(s.Forms) == 0 || slices.Equal(s.Forms, other.Forms)) {
+			return false
+		}
+	}
+	if !t.seatIn(lane, s) && s.Rank > layout.RankHarm {
+		return false
+	}
+	t.alike[key] = append(t.alike[key], s)
+	return true
+}
+
+// seatIn takes a cell in a lane's row, and reports whether there was one. Where a line turns in the
+// same step, a server's message follows the turn, and any other sign precedes it.
+func (t seating) seatIn(lane int, s *sign) bool {
+	if t.isTaken(lane, s.slot) {
+		if s.to != scene.None && t.run.RoleOf(s.lane) == trace.RoleStore {
+			s.slot++
+		} else {
+			s.slot--
+		}
+	}
+	if !t.clear(lane, s.slot) {
+		return false
+	}
+	t.take(lane, s.slot)
+	return true
+}
+
+// seatValue keeps a value off a line's corner, and makes room for its text unless it is replaced at once.
+func (t seating) seatValue(s *sign) {
+	if t.isTaken(s.lane, s.slot) {
+		t.columns.open(gap{s.slot, s.slot + 1, 1}, 1)
+		s.slot++
+	}
+	if x := t.columns.at(s.slot); x == 0 || x < t.columns.of(s.End) {
+		t.columns.open(gap{s.slot, slotOf(s.End), cells.Width(t.valueText(s)) + 1}, 1)
+	}
+}
+
+// clear moves a slot away from its neighbours in a lane's row, and reports whether it could.
+func (t seating) clear(lane, slot int) bool {
+	taken := t.taken[lane]
+	i, found := slices.BinarySearch(taken, slot)
+	if found || i > 0 && !t.columns.open(gap{taken[i-1], slot, 1}, 1) {
+		return false
+	}
+	return i == len(taken) || t.columns.open(gap{slot, taken[i], 1}, -1)
+}
+
+func (t seating) isTaken(lane, slot int) bool {
+	_, found := slices.BinarySearch(t.taken[lane], slot)
+	return found
+}
+
+func (t seating) take(lane, slot int) {
+	if i, found := slices.BinarySearch(t.taken[lane], slot); !found {
+		t.taken[lane] = slices.Insert(t.taken[lane], i, slot)
+	}
+}
