@@ -11,6 +11,7 @@ type CellLook struct {
 	Reverse      bool
 	Band         bool // a bar has a coloured ground, on terminals that show one
 	Solid        bool // that ground replaces its glyph
+	Terse        bool // an arrow without a label is drawn only towards a gauge; otherwise its glyph will do
 	Row          int  // of a value or a name: 1 is the lane's second row
 	Apart        int  // the least distance of two such signs in a lane, in columns
 	Label        CellLabel
@@ -101,7 +102,7 @@ var Cells = map[Style]CellLook{
 	StyleArrival:   {Shape: CellText, Label: LabelAtHead},
 	StyleChange:    {Shape: CellArrow, Glyph: "●", ASCII: "o"},
 	StyleRequest:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 2},
-	StyleRenewal:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 4},
+	StyleRenewal:   {Shape: CellArrow, Glyph: "●", ASCII: "o", Apart: 4, Terse: true},
 	StyleLeaving:   {Shape: CellShaft, Glyph: "●", ASCII: "o"},
 
 	StyleRefused:   {Shape: CellGlyph, Glyph: "○", ASCII: "o", Apart: 5, Label: LabelAfter},

@@ -91,7 +91,7 @@ func TestDraw_gallery(t *testing.T) {
 	} {
 		run, step := open(t, c.id, c.variant, c.at)
 		c.Until = step
-		canvas, _ := draw(New(run, c.Options), Cursor{Step: step})
+		canvas, _ := draw(New(layout.Of(run), c.Options), Cursor{Step: step})
 		fmt.Fprintf(&got, "== %s %s %s\n%s\n", c.id, c.variant, c.at, text(canvas))
 	}
 	const path = "testdata/gallery.golden"
@@ -108,7 +108,7 @@ func TestDraw_gallery(t *testing.T) {
 func TestDraw_goingOnMovesNothing(t *testing.T) {
 	for _, id := range []string{"redis/01", "redis/02", "redis/09", "redis/18", "fencing/01", "database/06", "zookeeper/02", "etcd/04"} {
 		run, _ := open(t, id, "", "")
-		f := New(run, Options{Theme: plain, Width: 80, Density: Spaced, Spare: 6})
+		f := New(layout.Of(run), Options{Theme: plain, Width: 80, Density: Spaced, Spare: 6})
 		last, _ := draw(f, Cursor{Step: f.scale.StoryEnd})
 		for step := 1; step < f.scale.StoryEnd; step++ {
 			if s := run.Steps[step]; s.Flight != 0 || s.Kind == trace.KindExec {
@@ -143,11 +143,11 @@ func TestDraw_showsTheCause(t *testing.T) {
 	} {
 		run, step := open(t, c.id, c.variant, c.at)
 		o := Options{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced}
-		if Height(run, Spaced) > 14 {
+		if Height(layout.Of(run), o) > 14 {
 			o.Density = Tight
 		}
-		o.Spare = 14 - Height(run, o.Density)
-		canvas, _ := draw(New(run, o), Cursor{Step: step})
+		o.Spare = 14 - Height(layout.Of(run), o)
+		canvas, _ := draw(New(layout.Of(run), o), Cursor{Step: step})
 		for want := range strings.SplitSeq(c.want, "|") {
 			if !strings.Contains(text(canvas), want) {
 				t.Errorf("%s %s lacks %q:\n%s", c.id, c.variant, want, text(canvas))
@@ -167,7 +167,7 @@ func TestDraw_everyLesson(t *testing.T) {
 					{Theme: banded, Lang: i18n.Chinese, Width: 120, Density: Thick, Spare: 9},
 					{Theme: ascii, Lang: i18n.English, Width: MinBareWidth, Bare: true, Until: len(run.Steps) / 2},
 				} {
-					checkStops(t, lesson.ID+" "+v.Name, New(run, o))
+					checkStops(t, lesson.ID+" "+v.Name, New(layout.Of(run), o))
 				}
 			}
 		}
@@ -191,26 +191,9 @@ func checkStops(t *testing.T, name string, f *Figure) {
 
 func TestNew_noGauge(t *testing.T) {
 	run, step := open(t, "redis/01", "setnx-expire", "45002ms")
-	c, _ := draw(New(run, Options{Theme: plain, Width: 80, Density: Spaced, NoGauge: true}), Cursor{Step: step})
+	c, _ := draw(New(layout.Of(run), Options{Theme: plain, Width: 80, Density: Spaced, NoGauge: true}), Cursor{Step: step})
 	if strings.Contains(text(c), "▇") || strings.Contains(text(c), "no expiry") {
 		t.Errorf("the gauge shows:\n%s", text(c))
-	}
-}
-
-func TestCell_holdsTheFirstSign(t *testing.T) {
-	glyphs := map[layout.Kind]string{
-		layout.KindLock: "┏", layout.KindGauge: "┛", layout.KindGhost: "╎", layout.KindCrash: "╳", layout.KindRefusal: "○",
-		layout.KindPath: "└", layout.KindWatch: "╯", layout.KindPause: "╭",
-	}
-	for id, variant := range map[string]string{"redis/01": "setnx-expire", "fencing/01": "late-write", "zookeeper/02": "herd", "redis/15": ""} {
-		run, _ := open(t, id, variant, "")
-		f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})
-		for _, first := range layout.Of(run).Firsts() {
-			c, _ := draw(f, Cursor{Step: first.Step})
-			if got, _ := c.Area().At(f.Cell(first, first.Step)); glyphs[first.Kind] != "" && got != glyphs[first.Kind] {
-				t.Errorf("%s: the cell of the first %s holds %q\n%s", id, first.Kind, got, text(c))
-			}
-		}
 	}
 }
 
@@ -225,7 +208,7 @@ func TestLegend_hasEverySign(t *testing.T) {
 func BenchmarkDraw(b *testing.B) {
 	for _, c := range [][2]string{{"redis/05", "watchdog"}, {"zookeeper/02", "herd-1000"}} {
 		run, _ := open(b, c[0], c[1], "")
-		f := New(run, Options{Theme: banded, Width: 200, Density: Thick, Spare: 20})
+		f := New(layout.Of(run), Options{Theme: banded, Width: 200, Density: Thick, Spare: 20})
 		for name, step := range map[string]int{"story": f.scale.StoryEnd, "end": f.scale.Last} {
 			b.Run(c[1]+"/"+name, func(b *testing.B) {
 				for b.Loop() {
@@ -240,8 +223,8 @@ func TestNew_sharesColumnsUpToTheDifference(t *testing.T) {
 	first, _ := open(t, "redis/02", "del", "")
 	second, step := open(t, "redis/02", "compare-and-delete", "401ms")
 	o := Options{Theme: plain, Width: 80, Density: Spaced}
-	o.Alike = New(first, o)
-	got, _ := draw(New(second, o), Cursor{Step: step})
+	o.Alike = New(layout.Of(first), o)
+	got, _ := draw(New(layout.Of(second), o), Cursor{Step: step})
 	if want, _ := draw(o.Alike, Cursor{Step: step}); text(got) != text(want) {
 		t.Errorf("got\n%s\nwant\n%s", text(got), text(want))
 	}
@@ -266,8 +249,8 @@ func TestDraw_staysInside(t *testing.T) {
 			{Theme: plain, Width: MinWidth}, {Theme: banded, Width: 80, Density: Thick, Spare: 9}, {Theme: ascii, Width: 70, Density: Ruled},
 			{Theme: banded, Width: MinBareWidth, Density: Spaced, Bare: true, Until: len(run.Steps)},
 		} {
-			f := New(run, o)
-			if most := Height(run, o.Density) + o.Spare; f.Height() > most {
+			f := New(layout.Of(run), o)
+			if most := Height(layout.Of(run), o) + o.Spare; f.Height() > most {
 				t.Errorf("%+v: %d rows, want at most %d", o, f.Height(), most)
 			}
 			for step := 0; step < len(run.Steps); step += 1 + len(run.Steps)/60 {
@@ -291,7 +274,7 @@ func TestDraw_staysInside(t *testing.T) {
 func TestDraw_wrongClientInACrowd(t *testing.T) {
 	run := crowdOf(t, 30, 100)
 	i := slices.IndexFunc(run.Crowd.Wrong, func(c timeline.Change[int]) bool { return c.Value > 0 })
-	c, _ := draw(New(run, Options{Theme: plain, Width: 100}), Cursor{Step: run.Crowd.Wrong[i].Step})
+	c, _ := draw(New(layout.Of(run), Options{Theme: plain, Width: 100}), Cursor{Step: run.Crowd.Wrong[i].Step})
 	if got := text(c); !strings.Contains(got, "1 acting without the lock") {
 		t.Errorf("the crowd hides it:\n%s", got)
 	}
@@ -300,14 +283,14 @@ func TestDraw_wrongClientInACrowd(t *testing.T) {
 func TestNew_unmarkedRunHasRoomToItsEnd(t *testing.T) {
 	run, step := open(t, "redis/02", "del", "102ms")
 	run.Stops, run.Questions, run.Violations = []scene.Stop{{Step: step}}, nil, nil
-	if f := New(run, Options{Theme: plain, Width: 80}); f.columns.of(step) > f.width/3 || f.columns.of(len(run.Steps)-1) >= f.width {
+	if f := New(layout.Of(run), Options{Theme: plain, Width: 80}); f.columns.of(step) > f.width/3 || f.columns.of(len(run.Steps)-1) >= f.width {
 		t.Errorf("columns %v in a width of %d", f.columns, f.width)
 	}
 }
 
 func TestDraw_future(t *testing.T) {
 	run, step := open(t, "redis/02", "del", "102ms")
-	f := New(run, Options{Theme: plain, Width: 80, Density: Spaced})
+	f := New(layout.Of(run), Options{Theme: plain, Width: 80, Density: Spaced})
 	for m, want := range map[Cursor]bool{{step, false, false}: false, {step, false, true}: true, {step, true, true}: false} {
 		if c, _ := draw(f, m); strings.Contains(text(c), "╱") != want {
 			t.Errorf("%+v: want B's later mistake shown: %t\n%s", m, want, text(c))

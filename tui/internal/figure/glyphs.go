@@ -16,7 +16,7 @@ type glyphs struct {
 	levels               []string // of a gauge, from the lowest
 	broken, tick         string
 	thin, more           string
-	pointers             map[string]string // of hints, by direction
+	left, above, below   string // the arrows of hints, by where they point
 }
 
 // The arms of a piece of a line.
@@ -29,7 +29,7 @@ const (
 
 var unicodeGlyphs = glyphs{
 	line: [16]string{" ", "━", "━", "━", "┃", "┛", "┗", "┻", "┃", "┓", "┏", "┳", "┃", "┫", "┣", "╋"},
-	lead: "·", pointers: map[string]string{"left": "←", "up": "↑", "down": "↓"},
+	lead: "·", left: "←", above: "↑", below: "↓",
 	dot: "●", shaft: "│", down: "▼", up: "▲", ghost: "╌", ghostShaft: "╎", ghostDown: "▽", ghostUp: "△",
 	bend:  [16]string{" ", "─", "─", "─", "│", "┘", "└", "┴", "│", "┐", "┌", "┬", "│", "┤", "├", "┼"},
 	curve: [16]string{" ", "─", "─", "─", "│", "╯", "╰", "┴", "│", "╮", "╭", "┬", "│", "┤", "├", "┼"},
@@ -41,7 +41,7 @@ var asciiBends = [16]string{" ", "-", "-", "-", "|", "+", "+", "+", "|", "+", "+
 
 var asciiGlyphs = glyphs{
 	line: [16]string{" ", "=", "=", "=", "|", "+", "+", "+", "|", "+", "+", "+", "|", "+", "+", "+"},
-	lead: ".", pointers: map[string]string{"left": "<", "up": "^", "down": "v"},
+	lead: ".", left: "<", above: "^", below: "v",
 	dot: "o", shaft: "|", down: "v", up: "^", ghost: "-", ghostShaft: ":", ghostDown: "v", ghostUp: "^",
 	bend: asciiBends, curve: asciiBends, watch: "<", levels: strings.Split("_-=#", ""),
 	broken: "x", tick: "+", thin: "-", more: "<",

@@ -59,42 +59,66 @@ func (p *placer) placeNote(n note) bool {
 
 // placeLabel writes the current sign's label at a spot, and reports whether that had room.
 func (p *placer) placeLabel(text string, at spot) bool {
-	s, width := p.current, cells.Width(text)
+	width := cells.Width(text)
 	for _, x := range at.starts(width) {
-		if !p.fits(x, width, at) || !p.standsAlone(x, at.y, width) || !p.keepsOrder(x, width) {
-			continue
+		if p.fits(x, width, at) && !p.leansOnAnother(x, width, at) && !p.captionsAnother(x, at.y, width) &&
+			p.standsAlone(x, at.y, width) && p.keepsOrder(x, width) {
+			p.writeLabel(text, x, at)
+			return true
 		}
-		if !at.named && p.captionsAnother(x, at.y, width) {
-			continue
-		}
-		look := looks.Tone(s.Tone)
-		if s.Rank == layout.RankHarm || at.covers && s.Rank != layout.RankName {
-			look |= cells.Bold
-		}
-		first := len(p.marks)
-		for _, side := range []int{x - 1, x + width} { // it clears the dots or the line next to it
-			if p.mayCover(side, at) && p.use(side, at.y) < upright {
-				p.mark(side, at.y, " ", p.onBar(side, at.y, looks.Plain), blank)
-			}
-		}
-		p.mark(x, at.y, text, p.onBar(x, at.y, look), label)
-		p.labels = append(p.labels, p.marks[len(p.marks)-1])
-		for i := first; i < len(p.marks) && at.covers && (s.Shape == layout.CellLine || s.Shape == layout.CellBar); i++ {
-			p.marks[i].passed = x + width + 1
-		}
-		return true
 	}
 	return false
 }
 
-// fits reports whether the cells of a label are free, and no sign stands just before them.
-func (p *placer) fits(x, width int, at spot) bool {
-	for i := x; i < x+width; i++ {
-		if !p.mayCover(i, at) || at.covers && p.current.Rank > layout.RankHarm && p.cell(i, at.y).ground != p.cell(x, at.y).ground {
-			return false
+// writeLabel writes the current sign's label, and clears the dots or the line next to it. On its own
+// stretch, a label shows once the stretch has grown past it.
+func (p *placer) writeLabel(text string, x int, at spot) {
+	s, first, end := p.current, len(p.marks), x+cells.Width(text)
+	look := looks.Tone(s.Tone)
+	if s.Rank == layout.RankHarm || at.covers && s.Rank != layout.RankName {
+		look |= cells.Bold
+	}
+	for _, side := range []int{x - 1, end} {
+		if p.mayCover(side, at) && p.use(side, at.y) < upright {
+			p.mark(side, at.y, " ", p.onBar(side, at.y, looks.Plain), blank)
 		}
 	}
-	return x == p.left || p.use(x-1, at.y) < upright
+	p.mark(x, at.y, text, p.onBar(x, at.y, look), label)
+	p.labels = append(p.labels, p.marks[len(p.marks)-1])
+	if at.covers && s.End > s.Step && s.Rank > layout.RankHarm {
+		for i := first; i < len(p.marks); i++ {
+			p.marks[i].passed = end + 1
+		}
+	}
+}
+
+// fits reports whether a label may take its cells.
+func (p *placer) fits(x, width int, at spot) bool {
+	const mostCut = 2 // upright lines
+	cut := 0
+	for i := x; i < x+width; i++ {
+		c := p.cell(i, at.y)
+		if !p.mayCover(i, at) || p.current.Shape == layout.CellLine && c.ground != p.cell(x, at.y).ground {
+			return false
+		}
+		if c.use >= upright {
+			cut++
+		}
+	}
+	return cut <= mostCut
+}
+
+// leansOnAnother reports whether a label would stand so close to another sign that it seems to belong to that.
+func (p *placer) leansOnAnother(x, width int, at spot) bool {
+	if x > p.left && p.use(x-1, at.y) >= upright {
+		return true
+	}
+	if before := p.cell(x-2, at.y); at.covers && before.use == symbol && before.sign != nil && before.sign.Shape == layout.CellValue {
+		return true
+	}
+	after := p.cell(x+width, at.y)
+	text, _ := p.area.At(x+width, at.y)
+	return after.use == symbol && after.sign != nil && after.sign != p.current && after.sign.Shape != layout.CellBracket && text != p.glyphs.shaft
 }
 
 // mayCover reports whether the current sign's label may take a cell. On a path or a bracket, it would
@@ -119,11 +143,11 @@ func (p *placer) mayCover(x int, at spot) bool {
 func (p *placer) standsAlone(x, y, width int) bool {
 	for _, side := range []struct{ from, by int }{{x - 1, -1}, {x + width, 1}} {
 		for i := range LabelGap {
-			u := p.use(side.from+i*side.by, y)
-			if u == label {
+			c := p.cell(side.from+i*side.by, y)
+			if c.use == label {
 				return false
 			}
-			if u >= upright {
+			if c.use == upright && c.sign.Step <= p.since || c.use == symbol && (c.sign == nil || c.sign.End <= p.since) {
 				break
 			}
 		}

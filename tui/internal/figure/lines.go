@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -87,14 +88,13 @@ func (p *painter) addPieces(column []piece, from, to position) {
 		return
 	}
 	end := &column[p.rows.y[to.lane]]
-	end.strand = to.strand
 	if from.lane == to.lane || from.strand == nil {
-		end.arms |= armLeft | armRight
+		end.arms, end.strand = end.arms|armLeft|armRight, cmp.Or(end.strand, to.strand)
 		return
 	}
 	top, bottom := p.rows.y[from.lane], p.rows.y[to.lane]
 	start := &column[top]
-	start.strand = to.strand
+	start.strand, end.strand = to.strand, to.strand
 	start.arms, start.corner, end.arms, end.corner = start.arms|armLeft, true, end.arms|armRight, true
 	top, bottom = min(top, bottom), max(top, bottom)
 	column[top].arms |= armDown

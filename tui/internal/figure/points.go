@@ -2,6 +2,7 @@ package figure
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/internal/model/scene"
@@ -25,6 +26,9 @@ func (p *placer) placeGlyph(s *sign) []spot {
 func (p *placer) placeRequest(s *sign) []spot {
 	if s.to == scene.None || s.to == s.lane {
 		return p.pointSpots(s)
+	}
+	if s.Terse && len(s.Forms) == 0 && !slices.Contains(p.rows.gauged, s.to) {
+		return p.placeGlyph(s)
 	}
 	x, y := p.xOf(s), p.rows.y[s.lane]
 	if s.Shape == layout.CellShaft {

@@ -73,6 +73,7 @@ func (t seating) seat(s *sign) bool {
 		s.slot = slotOf(s.End)
 		return s.End <= t.scale.Last && t.seatPoint(s.to, s)
 	case layout.CellGlyph, layout.CellCutArrow:
+		t.makeRoomForCause(s)
 		return t.seatPoint(s.lane, s)
 	case layout.CellArrow:
 		seated := t.seatPoint(s.lane, s)
@@ -125,6 +126,18 @@ func (t seating) seatValue(s *sign) {
 	}
 	if x := t.columns.at(s.slot); x == 0 || x < t.columns.of(s.End) {
 		t.columns.open(gap{s.slot, slotOf(s.End), cells.Width(t.valueText(s)) + 1}, 1)
+	}
+}
+
+// makeRoomForCause keeps a cause far enough from the value before it for its label, if that has no other row.
+func (t seating) makeRoomForCause(s *sign) {
+	if s.Rank != layout.RankCause || len(s.Forms) == 0 || t.rows.above(s.lane) != hidden {
+		return
+	}
+	for value := range shaped(t.signs, layout.CellValue) {
+		if value.lane == s.lane && value.Step < s.Step && s.Step <= value.End {
+			t.columns.open(gap{value.slot, s.slot, cells.Width(t.valueText(value)+t.text(s.Forms[0])) + LabelGap}, 1)
+		}
 	}
 }
 

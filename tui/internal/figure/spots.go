@@ -119,7 +119,11 @@ func (p *placer) barSpots(s *sign) []spot {
 	}
 	on := within(p.rows.y[s.lane], from+3, to-3)
 	on.covers = true
-	return []spot{{y: p.rows.above(s.lane), starts: starts}, {y: p.rows.under(s.lane), starts: starts}, on}
+	spots := []spot{{y: p.rows.above(s.lane), starts: starts}}
+	if p.rows.gaps[p.rows.next(s.lane)] > 1 { // a single row belongs to the next lane
+		spots = append(spots, spot{y: p.rows.under(s.lane), starts: starts})
+	}
+	return append(spots, on)
 }
 
 // lineSpots returns the spots on a stretch of a line. The first keeps away from other signs, which the
@@ -156,7 +160,7 @@ func (p *placer) lastResorts(n note) [][]spot {
 	if s.Rank > layout.RankHarm {
 		return [][]spot{higher}
 	}
-	var covering, anywhere []spot
+	var covering, nearby, anywhere []spot
 	for _, at := range n.spots {
 		at.covers = true
 		covering = append(covering, at)
@@ -165,8 +169,13 @@ func (p *placer) lastResorts(n note) [][]spot {
 	slices.SortStableFunc(rows, func(a, b int) int { return max(a-y, y-a) - max(b-y, y-b) })
 	for _, row := range rows {
 		if row == y || p.rows.isGap(row) {
-			anywhere = append(anywhere, named(row, far))
+			at := named(row, 2*near)
+			at.covers = true
+			nearby, anywhere = append(nearby, at), append(anywhere, named(row, far))
 		}
 	}
-	return [][]spot{higher, covering, anywhere}
+	if s.Rank == layout.RankHarm { // its arrow speaks for it
+		anywhere = nil
+	}
+	return [][]spot{higher, covering, nearby, anywhere}
 }

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"image"
+	"math"
 	"strings"
 
 	"github.com/lockstep-sim/lockstep/internal/model/layout"
@@ -20,8 +21,12 @@ func (f *Figure) cellsOf(first layout.First, now int) (all []image.Point) {
 		for y := range f.rows.height {
 			c := p.cell(x, y)
 			banded := c.use <= upright && p.banded && meant(c.ground) && c.ground.Band
-			if banded || meant(c.sign) && c.use != label && !isBlank(p.area, x, y, 1) {
+			drawn := c.use != label && (c.use != blank || c.sign != nil && c.sign.Shape == layout.CellDots)
+			if banded || meant(c.sign) && drawn && !isBlank(p.area, x, y, 1) {
 				all = append(all, image.Pt(x, y))
+			}
+			if banded && f.rows.thick {
+				all = append(all, image.Pt(x, y-1), image.Pt(x, y+1))
 			}
 		}
 	}
@@ -30,78 +35,116 @@ func (f *Figure) cellsOf(first layout.First, now int) (all []image.Point) {
 
 // hint is a sentence with an arrow, and its position.
 type hint struct {
-	x, y int
-	text string
+	x, y   int
+	text   string
+	target image.Point // the cell that it points at
 }
 
 // Explain writes a sentence that points at a visible sign, on an area that holds the figure at step
-// now from its second row on. The hint covers nothing but that first row, and is one plate, so that
-// it cannot be taken for an event. Without a visible sign it writes nothing.
+// now from its second row on. The hint is one plate, so that it cannot be taken for an event. It covers
+// no label, time or glyph. Without a visible sign it writes nothing.
 func (f *Figure) Explain(a cells.Area, first layout.First, now int) {
-	targets := f.cellsOf(first, now)
-	if len(targets) == 0 {
-		return
-	}
 	const look = looks.Title | cells.Reverse
-	sentence := f.text(first.Sentence)
-	for distance := 1; distance < a.Height(); distance++ {
-		for _, target := range targets {
-			if h, ok := f.hintNear(a, target.Add(image.Pt(0, 1)), distance, sentence); ok {
-				a.Put(h.x, h.y, h.text, look)
-				return
+	best, least := hint{}, math.MaxInt
+	const mostTried = 40 // cells of a long sign
+	targets := f.cellsOf(first, now)
+	for i := 0; i < len(targets) && least > 1; i += 1 + len(targets)/mostTried {
+		target := targets[i]
+		for _, h := range f.hintsAt(a, target.Add(image.Pt(0, 1)), f.text(first.Sentence)) {
+			if cost, ok := f.costOf(a, h); ok && cost < least {
+				best, least = h, cost
 			}
 		}
 	}
-	// Other shapes stand in the way, so the sign takes the plate's look too.
-	target := targets[len(targets)/2]
-	h := f.upright(a, target.X, 0, "down", sentence)
-	a.Row(0).Clear()
-	a.Put(h.x, h.y, h.text, look)
-	a.Sub(target.X, target.Y+1, 1, 1).Restyle(func(cells.Look) cells.Look { return look })
+	if best.text == "" {
+		return
+	}
+	if best.y == 0 {
+		a.Row(0).Clear()
+	}
+	a.Put(best.x, best.y, best.text, look)
+	if least >= obstacleCost { // the arrow alone would point at another shape
+		a.Sub(best.target.X, best.target.Y, 1, 1).Restyle(func(cells.Look) cells.Look { return look })
+	}
 }
 
-// hintNear returns a hint at some distance from a cell, with only blank cells under it and between them.
-func (f *Figure) hintNear(a cells.Area, at image.Point, distance int, sentence string) (hint, bool) {
-	free := func(h hint) bool {
-		width := cells.Width(h.text)
-		inside := h.x >= 0 && h.x+width < a.Width() && h.y > timesRow+1 && h.y < a.Height()
-		return inside && isBlank(a, h.x-1, h.y, width+2)
+// hintsAt returns the hints that point at a cell: one right of it, and one in each other row.
+func (f *Figure) hintsAt(a cells.Area, target image.Point, sentence string) []hint {
+	all := []hint{{target.X + 2, target.Y, " " + f.glyphs.left + " " + sentence + " ", target}}
+	above := f.upright(a, target, f.glyphs.below, sentence)
+	below := f.upright(a, target, f.glyphs.above, sentence)
+	for above.y = target.Y - 1; above.y >= 0; above.y-- {
+		all = append(all, above)
 	}
-	if h := (hint{at.X + 2, at.Y, " " + f.glyphs.pointers["left"] + " " + sentence + " "}); free(h) {
-		return h, true
+	for below.y = target.Y + 1; below.y < a.Height(); below.y++ {
+		all = append(all, below)
 	}
-	for _, side := range []struct {
-		by    int
-		arrow string
-	}{{1, "up"}, {-1, "down"}} {
-		h, inSight := f.upright(a, at.X, at.Y+side.by*distance, side.arrow, sentence), true
-		for i := 1; i < distance; i++ {
-			inSight = inSight && isBlank(a, at.X, at.Y+side.by*i, 1)
-		}
-		if inSight && free(h) {
-			return h, true
-		}
-	}
-	return hint{}, false
+	return all
 }
 
-// upright returns a hint whose arrow stands in column x: before the sentence, after it, or where
+// The costs of a hint, in rows of distance from its sign.
+const (
+	coverCost    = 2   // for each upright line that it covers
+	splitCost    = 3   // if its arrow stands inside the sentence
+	obstacleCost = 100 // for each shape between it and its sign
+)
+
+// mostCovered is the number of upright lines that a hint may cover.
+const mostCovered = 5
+
+// costOf rates a hint's position, and reports false if it would hide anything but an upright line.
+func (f *Figure) costOf(a cells.Area, h hint) (cost int, ok bool) {
+	end := h.x + cells.Width(h.text)
+	if h.x < 0 || end >= a.Width() || 0 < h.y && h.y <= f.rows.first {
+		return 0, false
+	}
+	if h.y == h.target.Y && !isBlank(a, h.x-1, h.y, 1) {
+		return 0, false
+	}
+	for x := max(h.x-1, 0); x <= end && h.y > 0; x++ {
+		switch text, _ := a.At(x, h.y); text {
+		case " ":
+		case f.glyphs.shaft, f.glyphs.line[armUp|armDown]:
+			cost += coverCost
+		default:
+			return 0, false
+		}
+	}
+	if cost > mostCovered*coverCost {
+		return 0, false
+	}
+	for y := min(h.y, h.target.Y) + 1; y < max(h.y, h.target.Y); y++ {
+		if cost++; y > f.rows.first && !isBlank(a, h.target.X, y, 1) {
+			cost += obstacleCost
+		}
+	}
+	if h.y != h.target.Y {
+		cost++
+	}
+	if h.x+1 < h.target.X && h.target.X < end-2 {
+		cost += splitCost
+	}
+	return cost, true
+}
+
+// upright returns a hint whose arrow stands in the column of a cell: before the sentence, after it, or where
 // neither has room, between two of its words.
-func (f *Figure) upright(a cells.Area, x, y int, direction, sentence string) hint {
-	arrow := " " + f.glyphs.pointers[direction] + " "
+func (f *Figure) upright(a cells.Area, target image.Point, arrow, sentence string) hint {
+	x, y := target.X, target.Y
+	arrow = " " + arrow + " "
 	before, after := x-2, a.Width()-x-4 // cells
 	switch width := cells.Width(sentence); {
 	case width <= after:
-		return hint{x - 1, y, arrow + sentence + " "}
+		return hint{x - 1, y, arrow + sentence + " ", target}
 	case width <= before:
-		return hint{before - width, y, " " + sentence + arrow}
+		return hint{before - width, y, " " + sentence + arrow, target}
 	}
 	head := ""
 	for _, part := range cells.Wrap(cells.Line{{Text: sentence}}, before)[0] {
 		head += part.Text
 	}
 	tail := f.options.Theme.Fit(strings.TrimSpace(strings.TrimPrefix(sentence, head)), after)
-	return hint{before - cells.Width(head), y, " " + head + arrow + tail + " "}
+	return hint{before - cells.Width(head), y, " " + head + arrow + tail + " ", target}
 }
 
 // isBlank reports whether n cells from x, y on are empty. Those outside the area are.

@@ -75,7 +75,7 @@ func (p *Player) taughtSign() *layout.First {
 // explains it again.
 func (p *Player) learn() {
 	sign := p.taughtSign()
-	if sign == nil || !p.runView().ShowsHint() {
+	if sign == nil || !p.runView().ShowsSign(*sign) {
 		return
 	}
 	p.app.Progress.Learn(string(sign.Kind))

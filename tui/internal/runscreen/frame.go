@@ -2,6 +2,7 @@ package runscreen
 
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	model "github.com/lockstep-sim/lockstep/internal/model/layout"
 	"github.com/lockstep-sim/lockstep/tui/internal/card"
 	"github.com/lockstep-sim/lockstep/tui/internal/cells"
 	"github.com/lockstep-sim/lockstep/tui/internal/figure"
@@ -84,9 +85,9 @@ func (v *View) ShowsFigure() bool {
 	return !v.ShowsMessages() && !v.Enlarged && v.Code == NoCode && !v.paired()
 }
 
-// ShowsHint reports whether the screen explains a sign.
-func (v *View) ShowsHint() bool {
-	return v.Teaches != nil && v.ShowsFigure() && v.layoutOf(v.Shown).figure.Shows(*v.Teaches, v.Shown.Run.Scene.StepUpTo(v.Step))
+// ShowsSign reports whether the screen has a sign for a hint to point at.
+func (v *View) ShowsSign(sign model.First) bool {
+	return v.ShowsFigure() && v.layoutOf(v.Shown).figure.Shows(sign, v.Shown.Run.Scene.StepUpTo(v.Step))
 }
 
 // CardWidth returns the width of the card with its frame.

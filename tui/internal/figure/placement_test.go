@@ -1,0 +1,205 @@
+package figure
+
+import (
+	"fmt"
+	"image"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/lockstep-sim/lockstep/internal/base/i18n"
+	"github.com/lockstep-sim/lockstep/internal/dev/truth"
+	"github.com/lockstep-sim/lockstep/internal/model/layout"
+	"github.com/lockstep-sim/lockstep/internal/model/route"
+	"github.com/lockstep-sim/lockstep/internal/model/scene"
+	"github.com/lockstep-sim/lockstep/tui/internal/cells"
+)
+
+// eachFrame calls check for the stops of all runs of the test of truth, in the sizes of a lesson and of an ending.
+func eachFrame(t *testing.T, check func(p *painter) error) {
+	truth.Each(t, func(t *testing.T, r truth.Run) {
+		l, last := layout.Of(r.Scene), len(r.Scene.Steps)-1
+		for _, o := range []Options{
+			{Theme: plain, Lang: i18n.English, Width: 80, Density: Spaced, Spare: 4},
+			{Theme: banded, Lang: i18n.Chinese, Width: 120, Density: Thick, Spare: 9},
+			{Theme: ascii, Lang: i18n.English, Width: 36, Spare: 3, Bare: true, Until: last},
+		} {
+			f := New(l, o)
+			for _, stop := range append(slices.Clone(r.Scene.Stops), scene.Stop{Step: last}) {
+				c := o.Theme.Canvas(o.Width, f.Height())
+				if err := check(f.paint(c.Area(), Cursor{Step: stop.Step})); err != nil {
+					t.Fatalf("width %d, step %d: %v\n%s", o.Width, stop.Step, err, text(c))
+				}
+			}
+		}
+	})
+}
+
+// stepsOfCell returns the first and the last step that a cell's shape can stand for. It reports
+// false for a cell that claims no time.
+func stepsOfCell(c cell) (first, last int, ok bool) {
+	s := c.sign
+	switch {
+	case s == nil || c.use == label || c.use == blank:
+		return 0, 0, false
+	case s.Shape == layout.CellGhostPath, s.Shape == layout.CellValue: // the future; a text
+		return 0, 0, false
+	case c.use == upright:
+		return s.Step, s.Step, s.Style == layout.StyleStrand
+	}
+	return s.Step, s.End, true
+}
+
+func TestDraw_order(t *testing.T) {
+	eachFrame(t, func(p *painter) error {
+		var latest *sign // to begin in an earlier column
+		for x := p.left; x < p.edge; x++ {
+			next := latest
+			for y := p.rows.first; y < p.rows.height; y++ {
+				c := p.cell(x, y)
+				first, last, ok := stepsOfCell(c)
+				if ok && latest != nil && last < latest.Step {
+					return fmt.Errorf("%s of step %d in column %d stands right of %s of step %d", c.sign.Style, last, x, latest.Style, latest.Step)
+				}
+				if ok && (next == nil || first > next.Step) {
+					next = c.sign
+				}
+			}
+			latest = next
+		}
+		return nil
+	})
+}
+
+// touches reports whether a label is within a few cells of its sign: of a cell that it has marked, or
+// of its stretch in its lane.
+func touches(p *painter, m mark) bool {
+	const reach = 4 // columns
+	s := m.sign
+	around := image.Rect(m.x-reach, m.y-1, m.x+cells.Width(m.text)+reach, m.y+2)
+	for _, part := range p.marks {
+		if part.sign == s && part.use != label && part.text != " " && image.Pt(part.x, part.y).In(around) {
+			return true
+		}
+	}
+	top, end := p.rows.top[s.lane], p.rows.end[s.lane]
+	if s.to != scene.None && s.Shape != layout.CellText { // its arrow may run behind a line
+		top, end = min(top, p.rows.top[s.to]), max(end, p.rows.end[s.to])
+	}
+	return around.Overlaps(image.Rect(p.xOf(s), top, p.x(s.End)+1, end))
+}
+
+func TestDraw_labelsBelongToTheirSigns(t *testing.T) {
+	eachFrame(t, func(p *painter) error {
+		for _, m := range p.marks {
+			if m.use != label {
+				continue
+			}
+			named := slices.ContainsFunc(p.layout.Named(m.sign.Sign), func(form i18n.Text) bool { return p.text(form) == m.text })
+			if !named && !touches(p, m) {
+				return fmt.Errorf("%q neither touches its sign nor names its actor", m.text)
+			}
+			for _, other := range p.marks {
+				end := m.x + cells.Width(m.text)
+				between := other.x - end
+				parted := slices.ContainsFunc(span(end, min(other.x, end+LabelGap)-1), func(x int) bool { return !isBlank(p.area, x, m.y, 1) })
+				shown := p.cell(m.x, m.y).sign == m.sign && p.use(other.x, m.y) == label
+				if shown && other.use == label && other.y == m.y && other.x > m.x && between < LabelGap && !parted {
+					return fmt.Errorf("%q and %q read as one", m.text, other.text)
+				}
+			}
+		}
+		return nil
+	})
+}
+
+// A lesser label must never take the room of a cause's: with only the causes labelled, no more of them show.
+func TestNew_causeIsDroppedLast(t *testing.T) {
+	truth.Each(t, func(t *testing.T, r truth.Run) {
+		o := Options{Theme: plain, Width: 36, Spare: 3, Bare: true, Until: len(r.Scene.Steps)}
+		f := New(layout.Of(r.Scene), o)
+		causes := func() (labels []string) {
+			for _, m := range f.placeMarks(0) {
+				if m.use == label && m.sign.Rank == layout.RankCause {
+					labels = append(labels, m.text)
+				}
+			}
+			return labels
+		}
+		got := causes()
+		for _, s := range f.signs {
+			if s.Rank != layout.RankCause {
+				s.Label = layout.LabelNone
+			}
+		}
+		if want := causes(); !slices.Equal(got, want) {
+			t.Errorf("the causes are labelled %q, but have room for %q", got, want)
+		}
+	})
+}
+
+func TestExplain_pointsAtItsSign(t *testing.T) {
+	glyphs := map[layout.Kind]string{
+		layout.KindLock: "┏━┓┃┗┛┣┫┳┻╋", layout.KindBelief: "█", layout.KindMistake: "╱", layout.KindOverdue: "░",
+		layout.KindWait: "·", layout.KindRequest: "●│▼▲", layout.KindGauge: "▁▂▃▄▅▆▇", layout.KindPath: "●│└─┐▼┌┘▲",
+		layout.KindGhost: "╎╌▽△┐┘", layout.KindWatch: "◂╮│┤╯", layout.KindRefusal: "○", layout.KindCrash: "╳",
+	}
+	truth.Each(t, func(t *testing.T, r truth.Run) {
+		l := layout.Of(r.Scene)
+		f := New(l, Options{Theme: plain, Width: 80, Density: Spaced, Spare: 4})
+		for _, first := range route.Signs(l) {
+			for _, now := range []int{first.Step, f.scale.Last} {
+				bare, _ := draw(f, Cursor{Step: now})
+				c := plain.Canvas(80, f.Height()+1)
+				f.Draw(c.Area().Sub(0, 1, 80, f.Height()), Cursor{Step: now})
+				f.Explain(c.Area(), first, now)
+				target, covered := readHint(c.Area(), bare.Area())
+				if (target != "") != f.Shows(first, now) || !strings.Contains(glyphs[first.Kind], target) || strings.Trim(covered, " │┃") != "" {
+					t.Errorf("the hint for %s points at %q and covers %q:\n%s", first.Kind, target, covered, text(c))
+				}
+			}
+		}
+	})
+}
+
+// readHint returns the glyph that a hint highlights or else points at, and those that it hides.
+func readHint(with, without cells.Area) (target, covered string) {
+	directions := map[string]image.Point{"←": {-1, 0}, "↑": {0, -1}, "↓": {0, 1}}
+	var from, by image.Point
+	for y := range with.Height() {
+		for x := range with.Width() {
+			is, look := with.At(x, y)
+			if d, ok := directions[is]; ok {
+				from, by = image.Pt(x, y), d
+			}
+			if was, old := without.At(x, y-1); y > 0 && was != is {
+				covered += was
+			} else if y > 0 && is != " " && look != old {
+				target = is
+			}
+		}
+	}
+	inside := image.Rect(0, 0, with.Width(), with.Height())
+	for at := from.Add(by); target == "" && at != from && at.In(inside); at = at.Add(by) {
+		if is, _ := with.At(at.X, at.Y); is != " " && at.Y > timesRow+1 {
+			target = is
+		}
+	}
+	return target, covered
+}
+
+// The recipe of docs/extending.md: a style and its look suffice.
+func TestDraw_newStyle(t *testing.T) {
+	const style layout.Style = "star"
+	layout.Cells[style] = layout.CellLook{Shape: layout.CellGlyph, Glyph: "★", ASCII: "*"}
+	defer delete(layout.Cells, style)
+	run, step := open(t, "redis/02", "del", "102ms")
+	l := layout.Of(run)
+	l.Signs = append(l.Signs, layout.Sign{
+		Style: style, Lane: 2, To: scene.None, Step: step, End: step, Forms: []i18n.Text{i18n.Same("shines")},
+	})
+	c, _ := draw(New(l, Options{Theme: plain, Width: 80}), Cursor{Step: step})
+	if !strings.Contains(text(c), "★ shines") {
+		t.Errorf("the sign is missing:\n%s", text(c))
+	}
+}
