@@ -12,17 +12,17 @@ func expiryIncidents(x *index) (list []Incident) {
 	for step, e := range x.events {
 		matters := len(e.Holdings)+len(e.Sessions) > 0 || len(x.tl.Stores) == 1 && len(e.Changes) > 0
 		if e.Kind == trace.KindExpire && !e.Aside && matters {
-			in := incident(IncidentExpiry, ToneTruth, endLabels(e)...)
+			in := incident(IncidentExpiry, ToneTruth, endLabels(e, x.clients.tenure)...)
 			list = append(list, in.at(step, x.laneOf(e.Actor)))
 		}
 	}
 	return list
 }
 
-// endLabels say what an event of KindExpire ends, and why. They name the owner of a session, and of
-// a lease whose end the lock's line does not show.
-func endLabels(e *trace.Event) []i18n.Text {
-	end, noun := firstEnd(e), leaseNoun
+// endLabels say what an event of KindExpire ends, and why; noun is the run's tenure. They name the
+// owner of a session, and of a lease whose end the lock's line does not show.
+func endLabels(e *trace.Event, noun i18n.Text) []i18n.Text {
+	end := firstEnd(e)
 	if len(e.Sessions) > 0 {
 		end.Owner, noun = cmp.Or(end.Owner, e.Sessions[0].Actor), sessionNoun
 	}
@@ -38,6 +38,9 @@ func endLabels(e *trace.Event) []i18n.Text {
 		}
 		return []i18n.Text{clipf("%s expires", "%s到期", whose), brief, ends}
 	case trace.CauseRevoked:
+		if noun == sessionNoun { // only leases are said to be revoked
+			return []i18n.Text{clipf("%s ends early", "%s提前结束", whose), brief, ends}
+		}
 		return []i18n.Text{clipf("%s is revoked", "%s被撤销", whose), brief, ends}
 	case trace.CauseLapsed:
 		return []i18n.Text{brief, ends}
@@ -51,7 +54,7 @@ func endWord(e *trace.Event) i18n.Text {
 	case trace.CauseExpired:
 		return i18n.New("expires", "到期")
 	case trace.CauseRevoked:
-		return i18n.New("revoked", "被撤销")
+		return i18n.New("ends early", "提前结束")
 	case trace.CauseLapsed:
 		return i18n.New("lease ends", "租约到期")
 	}

@@ -15,6 +15,7 @@ var refusedLabel = i18n.New("refused", "被拒")
 // A refusal that ends its action is one incident. A client that joins a queue, or has waited inside
 // the store, is not refused.
 func refusalIncidents(x *index, past *history) (list []Incident) {
+	patience := 2 * delayFactor * fastestMessage(x.tl)
 	causes := map[int]*trace.Event{} // by the event that ends an action: the refusal that has led to it
 	for step, e := range x.events {
 		if labels, fails := failure(past, e); fails {
@@ -24,7 +25,7 @@ func refusalIncidents(x *index, past *history) (list []Incident) {
 		if !isRefusal(e) || e.Request().HeldFor != "" || !deniesMajority(x.tl, e) {
 			continue
 		}
-		switch next := sequel(x.tl, e); {
+		switch next := sequel(x.tl, e, patience); {
 		case next == nil:
 			list = append(list, refusal(x, step, e, []i18n.Text{refusedLabel}))
 		case next.Kind == trace.KindReturn:
@@ -79,12 +80,12 @@ func deniesMajority(tl *timeline.Timeline, reply *trace.Event) bool {
 
 // sequel follows a refused client for as long as it sends one request after another. It returns the
 // end of its action, its entry into a queue or the answer to its next attempt, and nil if the client
-// begins to wait first.
-func sequel(tl *timeline.Timeline, reply *trace.Event) *trace.Event {
+// begins to wait first, or a reply takes more than patience nanoseconds.
+func sequel(tl *timeline.Timeline, reply *trace.Event, patience int64) *trace.Event {
 	at, awaited := reply.At, map[int]bool{}
 	for e := range eventsBetween(tl, reply.Step+1, tl.Len()) {
 		switch op := e.Request(); {
-		case e.At > at && len(awaited) == 0:
+		case e.At > at && len(awaited) == 0, e.At-at > patience:
 			return nil
 		case awaited[e.Msg] && op.Purpose == trace.PurposeWait && len(e.Changes) > 0:
 			return e

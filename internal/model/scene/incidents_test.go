@@ -63,6 +63,7 @@ func TestIncidents(t *testing.T) {
 		{"etcd/07", "compare", "A", scene.IncidentDecisive, "17005→etcd TXN spares B's lock"},
 		{"etcd/04", "unseen", "B", scene.IncidentDecisive, ""},
 		{"etcd/04", "unseen", "etcd", scene.IncidentExpiry, "4500 B's lease is revoked"},
+		{"consul/05", "session-ends", "consul", scene.IncidentExpiry, "3000 A's session ends early"},
 		{"etcd/10", "holder-crashes", "etcd", scene.IncidentExpiry, "20005 lease ends"},
 		{"zookeeper/08", "one-node", "A", scene.IncidentRequest, "104 asks again; 305 releases"},
 		{"redis/08", "hash-of-counts", "A", scene.IncidentRenewal, ""},
@@ -122,5 +123,12 @@ func TestRequest_resourceNamedMark(t *testing.T) {
 	i := slices.IndexFunc(d.Steps, func(s scene.Step) bool { return d.RoleOf(s.Peer) == trace.RoleResource })
 	if got := d.Steps[i].Request.Text.En; !strings.HasPrefix(got, "WRITE mark = 7") {
 		t.Errorf("the request reads %q", got)
+	}
+}
+
+func TestIncidents_refusalBeforePause(t *testing.T) {
+	d := describer{playWith(t, "choose/01", "redis", "pause B at 6003ms for 2s")}
+	if got, want := d.incidents("B", scene.IncidentRefusal), "6002 refused"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -139,7 +139,7 @@ func heardRenewal(x *index, step int) (in Incident, ok bool) {
 	if reply == nil || !renews(x.tl, reply) {
 		return in, false
 	}
-	in = incident(IncidentRenewal, ToneTruth, renewsLabel).at(step, x.laneOf(reply.Actor))
+	in = incident(IncidentRenewal, ToneTruth, renewsLabel).at(x.stepOf(reply.Step), x.laneOf(reply.Actor))
 	in.Steps = x.exchangeUpTo(reply.Msg, step)
 	return in, true
 }
