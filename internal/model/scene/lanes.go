@@ -3,6 +3,7 @@ package scene
 import (
 	"github.com/lockstep-sim/lockstep/internal/base/i18n"
 	"github.com/lockstep-sim/lockstep/internal/base/slicex"
+	"github.com/lockstep-sim/lockstep/internal/model/sentence"
 	"github.com/lockstep-sim/lockstep/internal/model/timeline"
 	"github.com/lockstep-sim/lockstep/sim/trace"
 )
@@ -63,14 +64,15 @@ func halted(state trace.ActorState) trace.ActorState {
 
 // planOf returns [Lane.Plan].
 func planOf(x *index, plans map[string]string, lane int) i18n.Text {
-	actor := x.lanes[lane].actor
+	plan := func(actor int) string { return plans[x.tl.Header.Actors[actor].Name] }
 	if lane == x.crowd {
-		actor = x.members[len(x.members)-1]
+		return clipf("%s", "%s", sentence.SharedScript(slicex.Map(x.members, plan)))
 	}
+	actor := x.lanes[lane].actor
 	if actor == None {
 		return i18n.Text{}
 	}
-	return script(plans[x.tl.Header.Actors[actor].Name])
+	return script(plan(actor))
 }
 
 // sidesOf returns [Lane.Side].

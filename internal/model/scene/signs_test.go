@@ -163,3 +163,10 @@ func TestTenure(t *testing.T) {
 		{"database/14", "pinned", "", "session"},
 	}, func(d describer) []string { return []string{d.Tenure.En} })
 }
+
+func TestPlan_crowd(t *testing.T) {
+	run := playWith(t, "database/08", "default", "")
+	if got, want := run.Lanes[run.CrowdLane()].Plan.En, "between 3 s and 12 s buy one"; got != want {
+		t.Errorf("the crowd's plan is %q, want %q", got, want)
+	}
+}

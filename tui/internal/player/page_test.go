@@ -43,7 +43,7 @@ func TestDraw_lateWriteHasNoLease(t *testing.T) {
 	violations := p.run.Trace.Violations()
 	p.MoveTo(violations[len(violations)-1].Step) // the stale write
 	screentest.Press(a, "d")
-	screentest.WantSeen(t, a, "≠ working, lease over")
+	screentest.WantSeen(t, a, "≠ awaits a reply, lease over")
 }
 
 // The page draws the scene, so the terminal must stop where the scene does, flag the same
