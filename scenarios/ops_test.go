@@ -62,7 +62,8 @@ func wrongOp(w *trace.World, e *trace.Event) string {
 		}
 	}
 	claims := op.Purpose == trace.PurposeTake || op.Purpose == trace.PurposeRenew // a renewal can revive a record
-	alone := len(w.Trusted) == 1                                                  // a server of an ensemble may catch up during any request
+
+	alone := len(w.Trusted) == 1 // a server of an ensemble may catch up during any request
 	switch {
 	case e.Effect == "" && op.HeldFor == "":
 		return "it has no effect"
@@ -83,7 +84,8 @@ func wrongOp(w *trace.World, e *trace.Event) string {
 func wrongEnd(e *trace.Event, deadlines map[string]int64) string {
 	for _, end := range e.Ends {
 		until := deadlines[end.Name]
-		if end.Object == trace.ObjectSession && end.Cause == trace.CauseExpired && (until == 0 || e.At < until-int64(time.Microsecond)) {
+		expires := end.Object == trace.ObjectSession && end.Cause == trace.CauseExpired
+		if expires && (until == 0 || e.At < until-int64(time.Microsecond)) {
 			return "the session's deadline was " + trace.Instant(until)
 		}
 	}
@@ -156,7 +158,8 @@ func TestOps_decisiveSteps(t *testing.T) {
 }
 
 func TestOps_deadlineAfterPings(t *testing.T) {
-	const text = "store zookeeper\nparam ttl=6s\nclient A: acquire; work 30s; release\nclient B: at 1s acquire\nfault crash B at 15s"
+	const text = "store zookeeper\nparam ttl=6s\nclient A: acquire; work 30s; release\n" +
+		"client B: at 1s acquire\nfault crash B at 15s"
 	sc, err := script.Parse("pings.scn", []byte(text))
 	if err != nil {
 		t.Fatal(err)
@@ -176,4 +179,24 @@ func TestOps_deadlineAfterPings(t *testing.T) {
 		}
 	}
 	t.Error("no session expires")
+}
+
+func TestOps_resourceNamedMark(t *testing.T) {
+	for kind, want := range map[string]string{"plain": "", "fenced-by-mark": "WRITE mark = 7 if signer A#1"} {
+		text := "resource mark=0\nparam resource=" + kind + "\nclient A: acquire; read mark; write mark=7; release"
+		sc, err := script.Parse("mark.scn", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		tr := runAgain(t, sc)[0].Trace
+		var got []string
+		for step := 1; step <= tr.Len(); step++ {
+			if e := tr.Event(step); e.Write != nil {
+				got = append(got, e.Op.Signed)
+			}
+		}
+		if !slices.Equal(got, []string{want}) {
+			t.Errorf("%s: got %q, want %q", kind, got, want)
+		}
+	}
 }

@@ -62,7 +62,9 @@ func (t *teller) end() {
 }
 
 // grantFacts lists the facts of grants, and whether their third argument is a token.
-var grantFacts = map[string]bool{"granted": false, "granted-until": false, "granted-token": true, "granted-token-until": true}
+var grantFacts = map[string]bool{
+	"granted": false, "granted-until": false, "granted-token": true, "granted-token-until": true,
+}
 
 // grants reports whether the end of an action gives its client a lock.
 func (t *teller) grants() bool {

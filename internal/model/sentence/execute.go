@@ -69,7 +69,8 @@ func (t *teller) accept(w *trace.Write) {
 // reject words a write that has no effect.
 func (t *teller) reject(w *trace.Write) {
 	e, server := t.e, t.subject(t.e.Actor)
-	if token := e.Request().Token; token > 0 && token < t.Trace.At(e.Step).Keys[trace.KeyID{Store: e.Actor, Key: w.Name}].Seen {
+	seen := t.Trace.At(e.Step).Keys[trace.KeyID{Store: e.Actor, Key: w.Name}].Seen
+	if token := e.Request().Token; 0 < token && token < seen {
 		t.say("%s rejects %s's write, because token %d is out of date.", "令牌 %[3]d 已经过时，%[1]s 拒绝了 %[2]s 的写入。", server, e.Peer, w.Token)
 	} else {
 		t.say("%s does not apply %s's write.", "%s 没有采纳 %s 的写入。", server, e.Peer)

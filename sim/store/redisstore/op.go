@@ -117,7 +117,8 @@ func (n *Node) inQueue(args []string) bool {
 const firstOption = 3
 
 func hasOption(args []string, option string) bool {
-	return slices.ContainsFunc(args[min(firstOption, len(args)):], func(a string) bool { return strings.EqualFold(a, option) })
+	options := args[min(firstOption, len(args)):]
+	return slices.ContainsFunc(options, func(a string) bool { return strings.EqualFold(a, option) })
 }
 
 // ttl returns a number of units in nanoseconds, or 0 if it is no usable TTL.

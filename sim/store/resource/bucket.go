@@ -27,7 +27,8 @@ type entryLog struct{ entries []fencing.Entry }
 func (b *Bucket) Last(ctx context.Context) (int64, fencing.Entry, error) {
 	r := b.Client.r
 	var last fencing.Entry
-	n, err := b.Client.call(ctx, request{opRead, "READ " + r.name + " last", []string{"READ last"}}, func(e *trace.Event) (int64, error) {
+	read := request{opRead, "READ " + r.name + " last", []string{"READ last"}}
+	n, err := b.Client.call(ctx, read, func(e *trace.Event) (int64, error) {
 		n := int64(len(r.log.entries))
 		e.Reply, e.Effect = "(nil)", trace.EffectNothing
 		if n > 0 {

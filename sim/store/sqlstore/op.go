@@ -142,5 +142,6 @@ func (c *conn) noteDeadline() {
 
 // endSession adds the end of the connection's session to e.
 func (c *conn) endSession(e *trace.Event, cause trace.Cause) {
-	simserver.EndSession(c.node.rec, e, trace.End{Store: e.Actor, Name: c.name, Owner: c.link.Client().Name(), Cause: cause})
+	end := trace.End{Store: e.Actor, Name: c.name, Owner: c.link.Client().Name(), Cause: cause}
+	simserver.EndSession(c.node.rec, e, end)
 }

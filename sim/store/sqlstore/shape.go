@@ -27,7 +27,8 @@ var statementOps = []struct {
 	object  trace.Object
 }{
 	{sqlPattern(`^(BEGIN|START)\b`), trace.PurposeTransaction, trace.DetailBegin, trace.ObjectTransaction},
-	{sqlPattern(`^(SAVEPOINT|RELEASE|ROLLBACK TO)\b`), trace.PurposeTransaction, trace.DetailSavepoint, trace.ObjectTransaction},
+	{sqlPattern(`^(SAVEPOINT|RELEASE)\b`), trace.PurposeTransaction, trace.DetailSavepoint, trace.ObjectTransaction},
+	{sqlPattern(`^ROLLBACK TO\b`), trace.PurposeTransaction, trace.DetailSavepoint, trace.ObjectTransaction},
 	{sqlPattern(`^(COMMIT|END)\b`), trace.PurposeTransaction, trace.DetailCommit, trace.ObjectTransaction},
 	{sqlPattern(`^ROLLBACK\b`), trace.PurposeTransaction, trace.DetailRollback, trace.ObjectTransaction},
 	{sqlPattern(`^(INSERT|REPLACE)\b`), trace.PurposeWrite, trace.DetailInsert, trace.ObjectData},
@@ -64,7 +65,8 @@ var shapeOf = memo.Of(func(statement string) *shape {
 			break
 		}
 	}
-	if m := tableName.FindStringSubmatch(subquery.ReplaceAllString(line, "?")); m != nil && s.op.Object == trace.ObjectData {
+	outer := subquery.ReplaceAllString(line, "?")
+	if m := tableName.FindStringSubmatch(outer); m != nil && s.op.Object == trace.ObjectData {
 		s.op.Target = m[1]
 	}
 	s.forTx = s.op.Detail == trace.DetailLocking || strings.Contains(line, "_xact_lock(")
